@@ -19,15 +19,15 @@ use tokio::time::{Instant, timeout};
 
 use crate::ctx::Ctx;
 use crate::peer::Direction;
-use crate::target::Spawned;
-use crate::verdict::{Judged, Verdict, check};
+use crate::target::SpawnedTarget;
+use crate::verdict::{CaseResult, Verdict, check};
 
 /// Maximum number of attacking loopback addresses, starting at 127.0.0.2.
 pub const ADDRESSES: u8 = 8;
 /// Minimum duration of an attack.
 const ATTACK_TIME: Duration = Duration::from_secs(3);
 /// Number of times the honest peer is served, both before and during the attack.
-const SERVICES: u32 = 20;
+const HONEST_EXCHANGES: u32 = 20;
 /// Maximum growth of the target's memory, in bytes. It exceeds all budgets of limits.md and
 /// relay.md, section 9, for eight addresses, and is far less than the data sent.
 const GROWTH_MAX: u64 = 96 << 20;
@@ -82,18 +82,18 @@ macro_rules! attack {
 pub(crate) use attack;
 
 /// An honest peer that must keep being served.
-pub trait Honest {
+pub trait HonestPeer {
     /// Performs one complete exchange with the target.
     ///
     /// # Errors
     ///
     /// The verdict, if the exchange failed.
-    fn serve(&mut self, ctx: &mut Ctx) -> impl Future<Output = Judged>;
+    fn serve(&mut self, ctx: &mut Ctx) -> impl Future<Output = CaseResult>;
 }
 
 /// The parameters of an attack.
 #[derive(Debug, Clone, Copy)]
-pub struct Plan {
+pub struct AttackPlan {
     /// The behaviour of each connection.
     pub attack: Attack,
     /// Number of source addresses.
@@ -110,13 +110,13 @@ pub struct Plan {
 ///
 /// If the honest peer is not served, the target's memory grows too much, or the attack could not be
 /// carried out.
-pub async fn under(
+pub async fn run_attack(
     ctx: &mut Ctx,
-    target: &Spawned,
-    honest: &mut impl Honest,
-    plan: Plan,
-) -> Judged {
-    let calm = services(ctx, honest, Instant::now()).await?;
+    target: &SpawnedTarget,
+    honest: &mut impl HonestPeer,
+    plan: AttackPlan,
+) -> CaseResult {
+    let calm = run_honest_exchanges(ctx, honest, Instant::now()).await?;
     let before = resident(target)?;
     let effort = Arc::new(AtomicU64::new(0));
     // Use a separate thread, so that the attackers' computation is not counted as the target's
@@ -127,17 +127,17 @@ pub async fn under(
         for number in 0..plan.connections {
             let mut attacker = Attacker::new(last, number, target.address);
             attacker.effort = Arc::clone(&effort);
-            attackers.spawn(again_and_again(attacker, plan.attack));
+            attackers.spawn(attack_loop(attacker, plan.attack));
         }
     }
     let count = usize::from(plan.addresses) * plan.connections;
     ctx.log.add(Direction::Note, format!("attacking with {count} connections"), &[]);
-    let served = services(ctx, honest, Instant::now() + ATTACK_TIME).await;
+    let served = run_honest_exchanges(ctx, honest, Instant::now() + ATTACK_TIME).await;
     let after = resident(target);
     attackers.shutdown_background();
     let effort = effort.load(Ordering::Relaxed);
     let ms = |time: Duration| time.as_millis();
-    let attacked = served.map_err(|verdict| during(verdict, effort))?;
+    let attacked = served.map_err(|verdict| verdict_under_attack(verdict, effort))?;
     let growth = after?.saturating_sub(before);
     let text = format!(
         "effort {effort}; slowest response {} ms, {} ms without load; memory grew by {} KiB",
@@ -156,7 +156,7 @@ pub async fn under(
     honest.serve(ctx).await
 }
 
-fn during(verdict: Verdict, effort: u64) -> Verdict {
+fn verdict_under_attack(verdict: Verdict, effort: u64) -> Verdict {
     let text = format!("under attack ({effort} steps): {}", verdict.detail());
     match verdict {
         // Missing the deadline is the attacker's goal, so it counts as a failure.
@@ -165,7 +165,7 @@ fn during(verdict: Verdict, effort: u64) -> Verdict {
     }
 }
 
-async fn again_and_again(attacker: Attacker, attack: Attack) {
+async fn attack_loop(attacker: Attacker, attack: Attack) {
     loop {
         if attack(attacker.clone()).await.is_err() {
             // The target may refuse any connection; the attacker retries.
@@ -176,14 +176,14 @@ async fn again_and_again(attacker: Attacker, attack: Attack) {
 }
 
 /// Runs honest exchanges until there were enough and `until` has passed. Returns the slowest time.
-async fn services(
+async fn run_honest_exchanges(
     ctx: &mut Ctx,
-    honest: &mut impl Honest,
+    honest: &mut impl HonestPeer,
     until: Instant,
 ) -> Result<Duration, Verdict> {
     let mut slowest = Duration::ZERO;
     let mut count = 0;
-    while count < SERVICES || Instant::now() < until {
+    while count < HONEST_EXCHANGES || Instant::now() < until {
         let start = Instant::now();
         honest.serve(ctx).await?;
         slowest = slowest.max(start.elapsed());
@@ -195,7 +195,7 @@ async fn services(
 }
 
 /// Returns the target process's resident memory, in bytes.
-fn resident(target: &Spawned) -> Result<u64, Verdict> {
+fn resident(target: &SpawnedTarget) -> Result<u64, Verdict> {
     let lacking = || Verdict::Error("cannot read the target's memory usage from /proc".to_owned());
     let id = target.process_id().ok_or_else(lacking)?;
     let status = std::fs::read_to_string(format!("/proc/{id}/status")).map_err(|_| lacking())?;

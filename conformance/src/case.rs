@@ -10,7 +10,7 @@ use crate::spec::Level;
 use crate::verdict::Verdict;
 
 /// The future of a running case.
-pub type Running<'a> = Pin<Box<dyn Future<Output = Verdict> + 'a>>;
+pub type CaseFuture<'a> = Pin<Box<dyn Future<Output = Verdict> + 'a>>;
 
 /// The way a case is run.
 #[derive(Debug, Clone, Copy)]
@@ -18,18 +18,18 @@ pub enum Run {
     /// As a row of a table-driven test.
     Row(&'static dyn Row),
     /// As a free-form script.
-    Script(for<'a> fn(&'a mut Ctx) -> Running<'a>),
+    Script(for<'a> fn(&'a mut Ctx) -> CaseFuture<'a>),
 }
 
 /// One row of a table of invalid inputs that are checked in the same way.
 pub trait Row: Sync + Debug {
     /// Sends the input to the target and checks the response.
-    fn run<'a>(&'static self, ctx: &'a mut Ctx) -> Running<'a>;
+    fn run<'a>(&'static self, ctx: &'a mut Ctx) -> CaseFuture<'a>;
 }
 
 /// The isolation that a case needs from concurrent cases.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Company {
+pub enum Isolation {
     /// Shares its target with similar cases. It uses fresh strangers and one or two connections at
     /// a time, and leaves no state behind.
     Shared,
@@ -37,11 +37,11 @@ pub enum Company {
     /// clients. Stranger cases may run concurrently.
     Contacts,
     /// Has its target to itself, because it measures limits shared by all peers.
-    Alone,
+    ExclusiveTarget,
     /// Runs alongside any case, because it starts its own target.
-    Apart,
+    OwnTarget,
     /// Runs with no other case anywhere, because it measures the service that other peers get.
-    Calm,
+    Serial,
 }
 
 /// A test of one requirement, either against one invalid input or by observing compliance.
@@ -58,7 +58,7 @@ pub struct Case {
     /// True if it waits more than 5 s.
     pub slow: bool,
     /// Its isolation from concurrent cases.
-    pub company: Company,
+    pub company: Isolation,
     /// Incremented when a change to the case can change its verdict.
     pub version: u16,
     /// Feature groups (annex-targets.md, section 6) that it needs, beyond those implied by its id

@@ -6,20 +6,20 @@ pub mod contacts;
 pub mod delivery;
 pub mod dialled;
 pub mod discovery;
+pub mod envelopes;
 pub mod gossip;
 pub mod identity;
-pub mod letters;
 pub mod limits;
 pub mod link;
 pub mod link_frames;
 pub mod link_scripts;
-pub mod recognised;
+pub mod recognition;
 pub mod relay;
 pub mod relaying;
 pub mod safety;
 pub mod seal;
 
-use crate::case::{Case, Company, Run};
+use crate::case::{Case, Isolation, Run};
 use crate::role::{Profile, Role};
 
 /// Returns every case of the suite, in the order of the spec documents.
@@ -39,48 +39,50 @@ pub fn all() -> Vec<Case> {
     };
     let mut all = Vec::new();
     all.extend(
-        link::FAULTS.iter().map(|f| wire(f.id, f.req, f.about, Company::Shared, Run::Row(f))),
+        link::CASES.iter().map(|f| wire(f.id, f.req, f.about, Isolation::Shared, Run::Row(f))),
     );
     all.extend(
-        dialled::FAULTS.iter().map(|f| wire(f.id, f.req, f.about, Company::Shared, Run::Row(f))),
+        dialled::CASES.iter().map(|f| wire(f.id, f.req, f.about, Isolation::Shared, Run::Row(f))),
     );
     all.extend(
-        link_frames::FAULTS
+        link_frames::CASES
             .iter()
-            .map(|f| wire(f.id, f.req, f.about, Company::Shared, Run::Row(f))),
+            .map(|f| wire(f.id, f.req, f.about, Isolation::Shared, Run::Row(f))),
     );
     all.extend(
-        identity::FAULTS.iter().map(|f| wire(f.id, f.req, f.about, Company::Shared, Run::Row(f))),
+        identity::CASES.iter().map(|f| wire(f.id, f.req, f.about, Isolation::Shared, Run::Row(f))),
     );
     all.extend(
-        letters::FAULTS.iter().map(|f| wire(f.id, f.req, f.about, Company::Contacts, Run::Row(f))),
+        envelopes::CASES
+            .iter()
+            .map(|f| wire(f.id, f.req, f.about, Isolation::Contacts, Run::Row(f))),
     );
     for (role, scripts) in [
         (Role::Node, identity::cards::SCRIPTS),
         (Role::Node, contacts::SCRIPTS),
-        (Role::Node, contacts::asking::SCRIPTS),
+        (Role::Node, contacts::outgoing_requests::SCRIPTS),
         (Role::Node, contacts::answering::SCRIPTS),
-        (Role::Node, contacts::moving::SCRIPTS),
+        (Role::Node, contacts::succession::SCRIPTS),
         (Role::Node, gossip::SCRIPTS),
-        (Role::Node, gossip::kept::SCRIPTS),
+        (Role::Node, gossip::duplicate_links::SCRIPTS),
         (Role::Node, gossip::origin::SCRIPTS),
         (Role::Node, gossip::clocks::SCRIPTS),
         (Role::Node, link_scripts::SCRIPTS),
-        (Role::Node, recognised::SCRIPTS),
+        (Role::Node, recognition::SCRIPTS),
         (Role::Node, discovery::SCRIPTS),
         (Role::Node, discovery::beacons::SCRIPTS),
         (Role::Node, seal::SCRIPTS),
         (Role::Node, delivery::SCRIPTS),
-        (Role::Node, delivery::shown::SCRIPTS),
+        (Role::Node, delivery::states::SCRIPTS),
         (Role::Node, delivery::chains::SCRIPTS),
         (Role::Node, limits::SCRIPTS),
-        (Role::Node, carrying::giving::SCRIPTS),
-        (Role::Node, carrying::taking::SCRIPTS),
+        (Role::Node, carrying::forwarding::SCRIPTS),
+        (Role::Node, carrying::accepting::SCRIPTS),
         (Role::Node, relaying::own::SCRIPTS),
-        (Role::Node, relaying::leaving::SCRIPTS),
-        (Role::Node, relaying::reading::SCRIPTS),
-        (Role::Node, relaying::asking::SCRIPTS),
-        (Role::Node, relaying::secured::SCRIPTS),
+        (Role::Node, relaying::deposit::SCRIPTS),
+        (Role::Node, relaying::card_fetch::SCRIPTS),
+        (Role::Node, relaying::requests::SCRIPTS),
+        (Role::Node, relaying::tls::SCRIPTS),
         (Role::Node, safety::SCRIPTS),
         (Role::Node, attacks::links::SCRIPTS),
         (Role::Relay, relay::SCRIPTS),
@@ -88,13 +90,13 @@ pub fn all() -> Vec<Case> {
         (Role::Relay, relay::fetching::SCRIPTS),
         (Role::Relay, relay::proofs::SCRIPTS),
         (Role::Relay, relay::drops::SCRIPTS),
-        (Role::Relay, relay::edges::SCRIPTS),
+        (Role::Relay, relay::boundaries::SCRIPTS),
         (Role::Relay, relay::kills::SCRIPTS),
         (Role::Relay, relay::shares::SCRIPTS),
         (Role::Relay, relay::stops::SCRIPTS),
         (Role::Relay, relay::streams::SCRIPTS),
-        (Role::Relay, relay::places::SCRIPTS),
-        (Role::Relay, relay::times::SCRIPTS),
+        (Role::Relay, relay::slots::SCRIPTS),
+        (Role::Relay, relay::expiry::SCRIPTS),
         (Role::Relay, attacks::calls::SCRIPTS),
     ] {
         all.extend(scripts.iter().map(|s| Case {
@@ -122,42 +124,42 @@ pub struct Script {
     /// True if it waits more than 5 s.
     pub slow: bool,
     /// Its isolation from concurrent cases.
-    pub company: Company,
+    pub company: Isolation,
     /// As [`Case::needs`].
     pub needs: &'static [&'static str],
     /// The function to run.
-    pub script: for<'a> fn(&'a mut crate::ctx::Ctx) -> crate::case::Running<'a>,
+    pub script: for<'a> fn(&'a mut crate::ctx::Ctx) -> crate::case::CaseFuture<'a>,
 }
 
 impl Script {
     /// Gives the case its own target, which the suite starts, kills and stops.
     #[must_use]
     pub const fn managed(self) -> Self {
-        Self { profile: Profile::Managed, company: Company::Apart, ..self }
+        Self { profile: Profile::Managed, company: Isolation::OwnTarget, ..self }
     }
 
     /// Gives the case its own target with a control channel.
     #[must_use]
     pub const fn shim(self) -> Self {
-        Self { profile: Profile::Shim, company: Company::Apart, ..self }
+        Self { profile: Profile::Shim, company: Isolation::OwnTarget, ..self }
     }
 
     /// Lets the case share a target with others.
     #[must_use]
     pub const fn shared(self) -> Self {
-        Self { company: Company::Shared, ..self }
+        Self { company: Isolation::Shared, ..self }
     }
 
     /// Gives the case exclusive use of its target.
     #[must_use]
-    pub const fn alone(self) -> Self {
-        Self { company: Company::Alone, ..self }
+    pub const fn exclusive_target(self) -> Self {
+        Self { company: Isolation::ExclusiveTarget, ..self }
     }
 
     /// Makes the case run while no other case does.
     #[must_use]
-    pub const fn calm(self) -> Self {
-        Self { company: Company::Calm, ..self }
+    pub const fn serial(self) -> Self {
+        Self { company: Isolation::Serial, ..self }
     }
 
     /// Sets the additional feature groups that the case needs.
@@ -182,7 +184,7 @@ macro_rules! script {
             about: $about,
             profile: $crate::role::Profile::Wire,
             slow: false,
-            company: $crate::case::Company::Contacts,
+            company: $crate::case::Isolation::Contacts,
             needs: &[],
             script: |ctx| {
                 Box::pin(async move {

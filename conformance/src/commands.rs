@@ -11,15 +11,15 @@ use conformance::vectors::program;
 use conformance::verdict::Exit;
 use conformance::{cases, nulls, spec, steady};
 
-use crate::{Acted, Cli, VectorsOf, usage};
+use crate::{Cli, CommandResult, VectorsArgs, usage};
 
-pub(crate) fn cards(out: &Path) -> Acted {
+pub(crate) fn cards(out: &Path) -> CommandResult {
     let paths = write_cards(out).map_err(|e| usage(format!("{}: {e}", out.display())))?;
     paths.iter().for_each(|path| say!("{}", path.display()));
     Ok(Exit::Passed)
 }
 
-pub(crate) async fn vectors(of: &VectorsOf) -> Acted {
+pub(crate) async fn vectors(of: &VectorsArgs) -> CommandResult {
     if of.answer {
         return answer();
     }
@@ -42,7 +42,7 @@ pub(crate) async fn vectors(of: &VectorsOf) -> Acted {
 }
 
 /// Answers queries from standard input until it closes.
-fn answer() -> Acted {
+fn answer() -> CommandResult {
     for line in std::io::stdin().lines() {
         let line = line.map_err(|error| usage(error.to_string()))?;
         let answer = program::answer(&line).map_err(usage)?;
@@ -53,7 +53,7 @@ fn answer() -> Acted {
     Ok(Exit::Passed)
 }
 
-pub(crate) async fn null_targets(only: &str) -> Acted {
+pub(crate) async fn null_targets(only: &str) -> CommandResult {
     let allowed = nulls::allowed(nulls::ALLOWED).map_err(|text| (Exit::SelfCheck, text))?;
     let (mut ran, mut unexpected) = (0, 0);
     for null in nulls::NULLS.iter().filter(|null| matches(only, null.name)) {
@@ -86,13 +86,13 @@ pub(crate) async fn null_targets(only: &str) -> Acted {
     })
 }
 
-pub(crate) fn steady(runs: u64, busy: u64, arguments: &[String]) -> Acted {
+pub(crate) fn steady(runs: u64, busy: u64, arguments: &[String]) -> CommandResult {
     let program = std::env::current_exe().map_err(|error| usage(error.to_string()))?;
     let found = steady::run(&program, runs, busy, arguments, |line| say!("{line}"));
     found.map_err(|error| usage(format!("steady: {error}")))
 }
 
-pub(crate) fn list(cli: &Cli) -> Acted {
+pub(crate) fn list(cli: &Cli) -> CommandResult {
     let role = crate::testing::role_given(cli);
     let wanted = |id: &str| cli.run.is_empty() || cli.run.iter().any(|glob| matches(glob, id));
     let mut count = 0;
@@ -100,7 +100,7 @@ pub(crate) fn list(cli: &Cli) -> Acted {
         if !wanted(case.id) || role.is_some_and(|role| role != case.role) {
             continue;
         }
-        let (profile, level) = (case.profile.word(), case.level().word());
+        let (profile, level) = (case.profile.name(), case.level().keyword());
         let slow = if case.slow { "slow " } else { "" };
         let role = if case.role == Role::Node { "node " } else { "relay" };
         say!("{:<36} {role} {:<7} {level:<7} {profile:<8} {slow}{}", case.id, case.req, case.about);
@@ -109,15 +109,15 @@ pub(crate) fn list(cli: &Cli) -> Acted {
     Ok(if count == 0 { Exit::NothingSelected } else { Exit::Passed })
 }
 
-pub(crate) fn explain(id: &str) -> Acted {
+pub(crate) fn explain(id: &str) -> CommandResult {
     let all = cases::all();
     let chosen: Vec<_> = all.iter().filter(|case| case.id == id || case.req == id).collect();
     let req = chosen.first().map_or(id, |case| case.req);
     let found = spec::requirement(req)
         .ok_or_else(|| usage(format!("{id} is neither a case nor a requirement; see --list")))?;
-    say!("{} ({}, {})\n  {}", found.id, found.document, found.level.word(), found.sentence);
+    say!("{} ({}, {})\n  {}", found.id, found.document, found.level.keyword(), found.sentence);
     for case in &chosen {
-        let (version, profile) = (case.version, case.profile.word());
+        let (version, profile) = (case.version, case.profile.name());
         say!("{} (version {version}, {profile})\n  {}", case.id, case.about);
     }
     if chosen.is_empty() {
@@ -130,7 +130,7 @@ pub(crate) fn explain(id: &str) -> Acted {
     Ok(Exit::Passed)
 }
 
-pub(crate) fn requirements(cli: &Cli) -> Acted {
+pub(crate) fn requirements(cli: &Cli) -> CommandResult {
     let lock = uncovered::lock(uncovered::LOCK);
     let coverage = Coverage::of(&cases::all(), uncovered::REASONS, &lock)
         .map_err(|text| (Exit::SelfCheck, text))?;
@@ -150,12 +150,12 @@ pub(crate) fn requirements(cli: &Cli) -> Acted {
         say!("{}: {before} ids before, {after} now, {} open", path.display(), blessed.open);
         return Ok(Exit::Passed);
     }
-    coverage.faults.iter().for_each(|line| say!("{line}"));
+    coverage.errors.iter().for_each(|line| say!("{line}"));
     if !coverage.stale.is_empty() {
         let ids = coverage.stale.join(" ");
         say!("uncovered.lock: obsolete entries: {ids}; run `--uncovered --bless`");
     }
-    let held = coverage.faults.is_empty() && coverage.stale.is_empty();
+    let held = coverage.errors.is_empty() && coverage.stale.is_empty();
     say!("{} in the lock file, {} open", lock.ids.len(), coverage.open().len());
     Ok(if held { Exit::Passed } else { Exit::Failed })
 }

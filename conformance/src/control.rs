@@ -13,8 +13,8 @@ use tokio::time::{Instant, sleep, timeout};
 use crate::peer::{Direction, Log};
 use crate::people::Person;
 use crate::stack::card::Card;
-use crate::target::Spawned;
-use crate::verdict::{Judged, Verdict, check};
+use crate::target::SpawnedTarget;
+use crate::verdict::{CaseResult, Verdict, check};
 
 /// Timeout for a response.
 const ANSWER_WITHIN: Duration = Duration::from_secs(10);
@@ -28,22 +28,22 @@ const NO_SUCH_THING: &str = "no-such-thing-5f0c";
 pub struct Control {
     read: BufReader<OwnedReadHalf>,
     write: OwnedWriteHalf,
-    asked: u64,
+    last_id: u64,
     log: Log,
 }
 
 /// A case's own target, with the control channel that acts as its user.
 #[derive(Debug)]
-pub struct Operated {
+pub struct ControlledTarget {
     /// Its process.
-    pub spawned: Spawned,
+    pub spawned: SpawnedTarget,
     /// Its control channel.
     pub control: Control,
 }
 
 /// An error response from the target.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Declined {
+pub struct ControlError {
     /// `unsupported`, `unknown` or `refused`.
     pub error: String,
     /// A human-readable reason.
@@ -61,8 +61,8 @@ impl Control {
             Verdict::Fail(format!("no control channel, although --spawn has {{control}}: {error}"))
         })?;
         let (read, write) = stream.into_split();
-        let mut control = Self { read: BufReader::new(read), write, asked: 0, log };
-        match control.ask(NO_SUCH_THING, json!({})).await? {
+        let mut control = Self { read: BufReader::new(read), write, last_id: 0, log };
+        match control.request(NO_SUCH_THING, json!({})).await? {
             Err(declined) if declined.error == "unsupported" => Ok(control),
             other => Err(Verdict::Fail(format!(
                 "the target claims to support {NO_SUCH_THING}: {other:?}"
@@ -75,17 +75,17 @@ impl Control {
     /// # Errors
     ///
     /// A verdict if the channel violates the protocol.
-    pub async fn ask(
+    pub async fn request(
         &mut self,
         what: &str,
         arguments: Value,
-    ) -> Result<Result<Value, Declined>, Verdict> {
-        self.asked += 1;
+    ) -> Result<Result<Value, ControlError>, Verdict> {
+        self.last_id += 1;
         let mut line = match arguments {
             Value::Object(map) => map,
             _ => Map::new(),
         };
-        line.insert("id".to_owned(), json!(self.asked));
+        line.insert("id".to_owned(), json!(self.last_id));
         line.insert("do".to_owned(), json!(what));
         let line = Value::Object(line).to_string();
         self.log.add(Direction::Note, format!("control → {line}"), &[]);
@@ -98,10 +98,10 @@ impl Control {
         self.log.add(Direction::Note, format!("control ← {}", answer.trim_end()), &[]);
         let answer: Value = serde_json::from_str(&answer)
             .map_err(|error| Verdict::Fail(format!("invalid control channel response: {error}")))?;
-        check(answer["id"] == self.asked, || "the response has a different id".to_owned())?;
+        check(answer["id"] == self.last_id, || "the response has a different id".to_owned())?;
         if let Some(error) = answer["error"].as_str() {
             let why = answer["why"].as_str().unwrap_or_default().to_owned();
-            return Ok(Err(Declined { error: error.to_owned(), why }));
+            return Ok(Err(ControlError { error: error.to_owned(), why }));
         }
         check(answer["ok"].is_object(), || "the response has no `ok`".to_owned())?;
         Ok(Ok(answer["ok"].clone()))
@@ -112,8 +112,8 @@ impl Control {
     /// # Errors
     ///
     /// `not-tested` if the target does not support it; a failure on any other error.
-    pub async fn have(&mut self, what: &str, arguments: Value) -> Result<Value, Verdict> {
-        self.ask(what, arguments).await?.map_err(|declined| match declined.error.as_str() {
+    pub async fn execute(&mut self, what: &str, arguments: Value) -> Result<Value, Verdict> {
+        self.request(what, arguments).await?.map_err(|declined| match declined.error.as_str() {
             "unsupported" => Verdict::NotTested(format!("the target cannot {what}")),
             error => Verdict::Fail(format!("{what}: {error}: {}", declined.why)),
         })
@@ -123,9 +123,9 @@ impl Control {
     ///
     /// # Errors
     ///
-    /// As [`Self::have`].
+    /// As [`Self::execute`].
     pub async fn card(&mut self) -> Result<Card, Verdict> {
-        let answer = self.have("card.export", json!({})).await?;
+        let answer = self.execute("card.export", json!({})).await?;
         let bytes = bytes(&answer["card"])?;
         Card::read(&bytes)
             .map_err(|refusal| Verdict::Fail(format!("cannot get the target's card: {refusal}")))
@@ -135,10 +135,10 @@ impl Control {
     ///
     /// # Errors
     ///
-    /// As [`Self::have`].
+    /// As [`Self::execute`].
     pub async fn send(&mut self, to: &Person, text: &str) -> Result<[u8; 32], Verdict> {
         let arguments = json!({"identity": hex(&to.identity()), "text": text});
-        let answer = self.have("send", arguments).await?;
+        let answer = self.execute("send", arguments).await?;
         let id = bytes(&answer["message_id"])?;
         id.try_into().map_err(|_| Verdict::Fail("a message_id must have 32 bytes".to_owned()))
     }
@@ -147,9 +147,9 @@ impl Control {
     ///
     /// # Errors
     ///
-    /// As [`Self::have`].
+    /// As [`Self::execute`].
     pub async fn state(&mut self, message_id: &[u8; 32]) -> Result<(String, u64), Verdict> {
-        let answer = self.have("state", json!({"message_id": hex(message_id)})).await?;
+        let answer = self.execute("state", json!({"message_id": hex(message_id)})).await?;
         let word = answer["state"].as_str().unwrap_or_default().to_owned();
         Ok((word, answer["handed"].as_u64().unwrap_or_default()))
     }
@@ -159,7 +159,7 @@ impl Control {
     /// # Errors
     ///
     /// A failure if that does not happen within 4 s.
-    pub async fn shows(&mut self, message_id: &[u8; 32], word: &str) -> Judged {
+    pub async fn wait_for_state(&mut self, message_id: &[u8; 32], word: &str) -> CaseResult {
         let until = Instant::now() + SHOWN_WITHIN;
         loop {
             let (shown, _) = self.state(message_id).await?;
@@ -176,18 +176,18 @@ impl Control {
     ///
     /// # Errors
     ///
-    /// As [`Self::have`].
-    pub async fn about(&mut self, what: &str, who: &Person) -> Result<Value, Verdict> {
-        self.have(what, json!({"identity": hex(&who.identity())})).await
+    /// As [`Self::execute`].
+    pub async fn execute_for(&mut self, what: &str, who: &Person) -> Result<Value, Verdict> {
+        self.execute(what, json!({"identity": hex(&who.identity())})).await
     }
 
     /// Returns the stored texts from a person, in order.
     ///
     /// # Errors
     ///
-    /// As [`Self::have`].
+    /// As [`Self::execute`].
     pub async fn inbox(&mut self, who: &Person) -> Result<Vec<String>, Verdict> {
-        let answer = self.about("inbox", who).await?;
+        let answer = self.execute_for("inbox", who).await?;
         let texts = answer["messages"].as_array().into_iter().flatten();
         Ok(texts.filter_map(|message| message["text"].as_str().map(str::to_owned)).collect())
     }
@@ -196,18 +196,18 @@ impl Control {
     ///
     /// # Errors
     ///
-    /// As [`Self::have`].
+    /// As [`Self::execute`].
     pub async fn missing(&mut self, who: &Person) -> Result<u64, Verdict> {
-        Ok(self.about("missing", who).await?["count"].as_u64().unwrap_or_default())
+        Ok(self.execute_for("missing", who).await?["count"].as_u64().unwrap_or_default())
     }
 
     /// Returns one of the target's counters.
     ///
     /// # Errors
     ///
-    /// As [`Self::have`]; `not-tested` if the target has no such counter.
+    /// As [`Self::execute`]; `not-tested` if the target has no such counter.
     pub async fn counter(&mut self, name: &str) -> Result<u64, Verdict> {
-        let answer = self.have("counters", json!({})).await?;
+        let answer = self.execute("counters", json!({})).await?;
         let none = || Verdict::NotTested(format!("the target has no counter {name}"));
         answer[name].as_u64().ok_or_else(none)
     }
@@ -216,9 +216,9 @@ impl Control {
     ///
     /// # Errors
     ///
-    /// As [`Self::have`].
+    /// As [`Self::execute`].
     pub async fn requests(&mut self) -> Result<Vec<String>, Verdict> {
-        let answer = self.have("requests.list", json!({})).await?;
+        let answer = self.execute("requests.list", json!({})).await?;
         let lines = answer["requests"].as_array().into_iter().flatten();
         Ok(lines.filter_map(|line| line["identity"].as_str().map(str::to_owned)).collect())
     }

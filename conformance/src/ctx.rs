@@ -7,12 +7,12 @@ use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
 use serde_json::{Value, json};
 
-use crate::control::{Control, Operated};
-use crate::peer::{Ended, Link, Log, Plan, Reached, dial};
+use crate::control::{Control, ControlledTarget};
+use crate::peer::{InitiatorProgress, Link, LinkPlan, Log, ReadError, dial};
 use crate::people::Person;
 use crate::stack::crypto::Rng;
-use crate::target::{Program, Spawned};
-use crate::verdict::{Judged, Verdict};
+use crate::target::{SpawnedTarget, TargetLauncher};
+use crate::verdict::{CaseResult, Verdict};
 
 /// The context of a running case.
 #[derive(Debug)]
@@ -29,7 +29,7 @@ pub struct Ctx {
     /// The transcript of the wire traffic.
     pub log: Log,
     /// Launcher for more targets, if the suite was given a command.
-    pub program: Option<Arc<Program>>,
+    pub program: Option<Arc<TargetLauncher>>,
     /// Limits that the target declares to be lower than the spec's.
     pub limits: Arc<BTreeMap<String, u64>>,
     /// Offset by which the clocks of the case's own target are ahead of ours, in ms.
@@ -71,7 +71,7 @@ impl Ctx {
     /// # Errors
     ///
     /// `not-tested` if the suite was not given a command to start targets.
-    pub fn program(&self) -> Result<Arc<Program>, Verdict> {
+    pub fn program(&self) -> Result<Arc<TargetLauncher>, Verdict> {
         let lacking = || Verdict::NotTested("needs --spawn".to_owned());
         self.program.clone().ok_or_else(lacking)
     }
@@ -83,10 +83,10 @@ impl Ctx {
     ///
     /// `not-tested` if the suite cannot start or configure a target; a failure if the target does
     /// not start.
-    pub async fn own_target(&mut self, settings: &Value) -> Result<Spawned, Verdict> {
+    pub async fn own_target(&mut self, settings: &Value) -> Result<SpawnedTarget, Verdict> {
         let program = self.program()?;
         let wanted = settings.as_object().is_some_and(|map| !map.is_empty());
-        if wanted && !program.takes("settings") {
+        if wanted && !program.has_placeholder("settings") {
             let text = "the --spawn command has no {settings}";
             return Err(Verdict::NotTested(text.to_owned()));
         }
@@ -103,19 +103,22 @@ impl Ctx {
     /// # Errors
     ///
     /// As [`Self::own_target`], and if the channel does not conform to the annex.
-    pub async fn own_user(&mut self, settings: &Value) -> Result<Operated, Verdict> {
-        if self.program.as_ref().is_none_or(|program| !program.takes("control")) {
+    pub async fn own_controlled_target(
+        &mut self,
+        settings: &Value,
+    ) -> Result<ControlledTarget, Verdict> {
+        if self.program.as_ref().is_none_or(|program| !program.has_placeholder("control")) {
             let text = "the --spawn command has no {control}";
             return Err(Verdict::NotTested(text.to_owned()));
         }
         let spawned = self.own_target(settings).await?;
         let control = Control::connect(&spawned.control, self.log.clone()).await?;
-        Ok(Operated { spawned, control })
+        Ok(ControlledTarget { spawned, control })
     }
 
     /// Returns a plan for a person's usual device, with a new instance id.
-    pub fn plan<'a>(&mut self, person: &'a Person) -> Plan<'a> {
-        Plan {
+    pub fn plan<'a>(&mut self, person: &'a Person) -> LinkPlan<'a> {
+        LinkPlan {
             person,
             device_id: person.device_id,
             instance_id: self.fresh.array(),
@@ -129,7 +132,7 @@ impl Ctx {
     /// # Errors
     ///
     /// A verdict if the TCP connection fails.
-    pub async fn dial(&mut self, plan: &Plan<'_>) -> Result<Reached, Verdict> {
+    pub async fn dial(&mut self, plan: &LinkPlan<'_>) -> Result<InitiatorProgress, Verdict> {
         dial(self.target, plan, &mut self.fresh, self.deadline, &self.log)
             .await
             .map_err(|error| Verdict::Fail(format!("cannot connect: {error}")))
@@ -143,12 +146,13 @@ impl Ctx {
     pub async fn link(&mut self, person: &Person) -> Result<Box<Link>, Verdict> {
         let plan = self.plan(person);
         match self.dial(&plan).await? {
-            Reached::Up(link) => Ok(link),
-            Reached::First(ended, _) => {
-                Err(unserved(&format!("a valid handshake gets no message 2: {ended}"), &ended))
-            }
-            Reached::Second(ended, _) => {
-                Err(unserved(&format!("a valid handshake gets no Auth: {ended}"), &ended))
+            InitiatorProgress::Up(link) => Ok(link),
+            InitiatorProgress::First(ended, _) => Err(unserved_verdict(
+                &format!("a valid handshake gets no message 2: {ended}"),
+                &ended,
+            )),
+            InitiatorProgress::Second(ended, _) => {
+                Err(unserved_verdict(&format!("a valid handshake gets no Auth: {ended}"), &ended))
             }
         }
     }
@@ -163,16 +167,16 @@ impl Ctx {
         let person = Person::stranger(&mut self.fresh);
         let mut link = self.link(&person).await?;
         link.ping().await.map_err(|ended| {
-            unserved(&format!("a fresh link does not answer a ping: {ended}"), &ended)
+            unserved_verdict(&format!("a fresh link does not answer a ping: {ended}"), &ended)
         })
     }
 }
 
 /// Returns the verdict for an honest peer that is not served. A timeout alone is inconclusive.
 #[must_use]
-pub fn unserved(text: &str, ended: &Ended) -> Verdict {
+pub fn unserved_verdict(text: &str, ended: &ReadError) -> Verdict {
     match ended {
-        Ended::TimedOut => Verdict::Inconclusive(text.to_owned()),
+        ReadError::TimedOut => Verdict::Inconclusive(text.to_owned()),
         _ => Verdict::Fail(text.to_owned()),
     }
 }
@@ -182,9 +186,9 @@ impl Control {
     ///
     /// # Errors
     ///
-    /// As [`Self::have`].
-    pub async fn advance(&mut self, ctx: &mut Ctx, ms: u64) -> Judged {
-        self.have("clock.advance", json!({"ms": ms})).await?;
+    /// As [`Self::execute`].
+    pub async fn advance(&mut self, ctx: &mut Ctx, ms: u64) -> CaseResult {
+        self.execute("clock.advance", json!({"ms": ms})).await?;
         ctx.ahead += ms;
         Ok(())
     }
@@ -193,21 +197,21 @@ impl Control {
     ///
     /// # Errors
     ///
-    /// As [`Self::have`].
-    pub async fn set_clock(&mut self, ctx: &Ctx, by: i64) -> Judged {
+    /// As [`Self::execute`].
+    pub async fn set_clock(&mut self, ctx: &Ctx, by: i64) -> CaseResult {
         let unix_ms = ctx.now().saturating_add_signed(by);
-        self.have("clock.set", json!({"unix_ms": unix_ms})).await.map(drop)
+        self.execute("clock.set", json!({"unix_ms": unix_ms})).await.map(drop)
     }
 }
 
-impl Operated {
+impl ControlledTarget {
     /// Sends SIGKILL, restarts the target on its stored data, and reconnects the channel. This
     /// resets the clocks.
     ///
     /// # Errors
     ///
     /// A failure if it does not start.
-    pub async fn restart(&mut self, ctx: &mut Ctx) -> Judged {
+    pub async fn restart(&mut self, ctx: &mut Ctx) -> CaseResult {
         let started = self.spawned.restart().await;
         started.map_err(|error| Verdict::Fail(format!("cannot restart the target: {error}")))?;
         ctx.ahead = 0;

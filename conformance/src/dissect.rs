@@ -30,7 +30,7 @@ pub struct Part {
 /// Dissects a transcript entry into parts, in order and without gaps.
 #[must_use]
 pub fn parts(what: &str, bytes: &[u8]) -> Vec<Part> {
-    let mut walk = Walk { bytes, at: 0, end: bytes.len(), depth: 0, parts: Vec::new() };
+    let mut walk = Dissector { bytes, at: 0, end: bytes.len(), depth: 0, parts: Vec::new() };
     let word = what.split(|c: char| !c.is_ascii_alphanumeric()).next().unwrap_or_default();
     let is_frame = !what.contains("record") && frame_starts(bytes);
     if what.starts_with("handshake message") || what.starts_with("message ") {
@@ -76,7 +76,7 @@ fn frame_name(kind: u16) -> Option<String> {
 }
 
 /// A cursor that names the bytes it consumes.
-struct Walk<'a> {
+struct Dissector<'a> {
     bytes: &'a [u8],
     at: usize,
     end: usize,
@@ -84,7 +84,7 @@ struct Walk<'a> {
     parts: Vec<Part>,
 }
 
-impl<'a> Walk<'a> {
+impl<'a> Dissector<'a> {
     fn left(&self) -> &'a [u8] {
         &self.bytes[self.at..self.end]
     }
@@ -112,12 +112,12 @@ impl<'a> Walk<'a> {
     fn number(&mut self, length: usize, name: &str) -> Option<u64> {
         let bytes = self.take(length, name)?;
         let value = bytes.iter().fold(0, |sum: u64, byte| sum << 8 | u64::from(*byte));
-        self.say(number_text(name, value));
+        self.set_value(number_text(name, value));
         Some(value)
     }
 
     /// Sets the value of the last part.
-    fn say(&mut self, value: String) {
+    fn set_value(&mut self, value: String) {
         if let Some(last) = self.parts.last_mut() {
             last.value = value;
         }
@@ -175,7 +175,7 @@ impl<'a> Walk<'a> {
             let name = u16::try_from(kind).ok().and_then(frame_name);
             let critical = if kind < 0x8000 { "may be skipped" } else { "critical" };
             let word = name.clone().unwrap_or_else(|| format!("unknown, {critical}"));
-            self.say(format!("0x{kind:04x} {word}"));
+            self.set_value(format!("0x{kind:04x} {word}"));
             let body = usize::try_from(length).unwrap_or(usize::MAX).saturating_sub(2);
             self.within(body, |walk| {
                 if let Some(name) = name {
@@ -212,7 +212,7 @@ impl<'a> Walk<'a> {
                 0 => {
                     let Some(value) = self.varint(&field) else { return };
                     if let Some(word) = enum_word(kind, value) {
-                        self.say(format!("{value} {word}"));
+                        self.set_value(format!("{value} {word}"));
                     }
                     self.merge(start);
                 }
@@ -222,7 +222,7 @@ impl<'a> Walk<'a> {
                     self.parts[start].value = format!("{length} bytes");
                     self.parts[start].name.clone_from(&field);
                     let length = usize::try_from(length).unwrap_or(usize::MAX);
-                    self.within(length, |walk| walk.inside(name, &field, kind));
+                    self.within(length, |walk| walk.field_content(name, &field, kind));
                 }
                 1 => drop(self.take(8, &field)),
                 5 => drop(self.take(4, &field)),
@@ -241,7 +241,7 @@ impl<'a> Walk<'a> {
     }
 
     /// Dissects the content of a length-delimited field.
-    fn inside(&mut self, message_name: &str, field: &str, kind: &str) {
+    fn field_content(&mut self, message_name: &str, field: &str, kind: &str) {
         match (message_name, field) {
             (_, "envelope") if kind.is_empty() => self.envelope(),
             ("Card", "card") => self.card(),
@@ -351,7 +351,7 @@ mod tests {
     }
 
     #[test]
-    fn no_bytes_make_it_fail() {
+    fn dissector_never_panics() {
         let card =
             Frame::Card(v1::Card { card: Person::contact(1).card_bytes(1, 1_790_000_000_000) })
                 .bytes();

@@ -20,7 +20,7 @@ pub struct Features {
     /// Groups of cases that are not run.
     pub absent: Vec<String>,
     /// Requirements that it does not meet, each with its reason.
-    pub keeps_not: BTreeMap<String, String>,
+    pub unmet: BTreeMap<String, String>,
     /// Limits that are lower than the spec's.
     pub limits: BTreeMap<String, u64>,
 }
@@ -54,9 +54,9 @@ impl Features {
             if reason.is_empty() {
                 return Err(format!("keeps_not: {id} has no reason; add it to `reasons`"));
             }
-            features.keeps_not.insert(id, reason.to_owned());
+            features.unmet.insert(id, reason.to_owned());
         }
-        match reasons.keys().find(|id| !features.keeps_not.contains_key(*id)) {
+        match reasons.keys().find(|id| !features.unmet.contains_key(*id)) {
             Some(id) => Err(format!("reasons: {id} is not in keeps_not")),
             None => Ok(features),
         }
@@ -153,7 +153,7 @@ mod tests {
         let (example, _) = after.split_once("```").expect("which ends");
         let features = Features::read(example).expect("it can be read");
         assert_eq!(features.role, Some(Role::Node));
-        assert!(features.keeps_not.contains_key("LNK-12"));
+        assert!(features.unmet.contains_key("LNK-12"));
         assert_eq!(features.limits.get("mailbox_bytes"), Some(&1_048_576));
         for group in GROUPS {
             assert!(annex.contains(&format!("`{group}`")), "{group}");

@@ -42,11 +42,11 @@ struct Cli {
     jobs: usize,
     /// Role of the target; detected if omitted
     #[arg(long)]
-    role: Option<RoleWord>,
+    role: Option<RoleArg>,
     /// Level of control over the target; defaults to managed with --spawn, and to shim if that has
     /// {control}
     #[arg(long)]
-    profile: Option<ProfileWord>,
+    profile: Option<ProfileArg>,
     /// Run only cases whose id matches; `*` is a wildcard
     #[arg(long, value_name = "GLOB")]
     run: Vec<String>,
@@ -103,7 +103,7 @@ enum Command {
         out: PathBuf,
     },
     /// Run the test vectors in spec/vectors
-    Vectors(VectorsOf),
+    Vectors(VectorsArgs),
     /// Run all cases against targets that implement nothing; none may pass
     NullTargets {
         /// Use only null targets whose name matches
@@ -126,7 +126,7 @@ enum Command {
 
 #[derive(Debug, clap::Args)]
 #[group(required = true, multiple = false)]
-struct VectorsOf {
+struct VectorsArgs {
     /// Test the suite's own protocol stack
     #[arg(long = "self")]
     own: bool,
@@ -139,13 +139,13 @@ struct VectorsOf {
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
-enum RoleWord {
+enum RoleArg {
     Node,
     Relay,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
-enum ProfileWord {
+enum ProfileArg {
     Wire,
     Managed,
     Shim,
@@ -162,7 +162,7 @@ async fn main() -> ExitCode {
             return ExitCode::from(if fine { 0 } else { Exit::Usage.code() });
         }
     };
-    match act(cli).await {
+    match execute(cli).await {
         Ok(exit) => ExitCode::from(exit.code()),
         Err((exit, text)) => {
             eprintln!("conformance: {text}");
@@ -171,13 +171,13 @@ async fn main() -> ExitCode {
     }
 }
 
-type Acted = Result<Exit, (Exit, String)>;
+type CommandResult = Result<Exit, (Exit, String)>;
 
 fn usage(text: impl Into<String>) -> (Exit, String) {
     (Exit::Usage, text.into())
 }
 
-async fn act(cli: Cli) -> Acted {
+async fn execute(cli: Cli) -> CommandResult {
     match &cli.command {
         Some(Command::Cards { out }) => return commands::cards(out),
         Some(Command::Vectors(of)) => return commands::vectors(of).await,

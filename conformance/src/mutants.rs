@@ -38,7 +38,7 @@ pub struct Mutant {
 
 /// The mutants for one requirement.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub struct Broken {
+pub struct RequirementMutants {
     /// The mutants.
     pub mutants: Vec<Mutant>,
     /// The reason it cannot have a mutant of its own.
@@ -50,8 +50,8 @@ pub struct Broken {
 /// # Errors
 ///
 /// A one-line description of the problem.
-pub fn declared(texts: &[&str]) -> Result<BTreeMap<String, Broken>, String> {
-    let mut all = BTreeMap::<String, Broken>::new();
+pub fn declared(texts: &[&str]) -> Result<BTreeMap<String, RequirementMutants>, String> {
+    let mut all = BTreeMap::<String, RequirementMutants>::new();
     for text in texts {
         let file: toml::Table = text.parse().map_err(|error| format!("mutants: {error}"))?;
         for (req, entries) in &file {
@@ -83,10 +83,10 @@ pub fn count() -> usize {
 
 /// Renders a table of the cases and mutants for each tested MUST, with totals.
 #[must_use]
-pub fn table(cases: &[Case], declared: &BTreeMap<String, Broken>) -> String {
+pub fn table(cases: &[Case], declared: &BTreeMap<String, RequirementMutants>) -> String {
     let mut text = String::new();
     let (mut broken, mut excused, mut open) = (0, 0, Vec::new());
-    let judged = judged(cases);
+    let judged = tested_musts(cases);
     for (req, ids) in &judged {
         let first = ids.first().copied().unwrap_or_default();
         text += &match ids.len() {
@@ -94,13 +94,13 @@ pub fn table(cases: &[Case], declared: &BTreeMap<String, Broken>) -> String {
             count => format!("{req}  {first} and {} more\n", count - 1),
         };
         match declared.get(*req) {
-            Some(Broken { mutants, .. }) if !mutants.is_empty() => {
+            Some(RequirementMutants { mutants, .. }) if !mutants.is_empty() => {
                 broken += 1;
                 for Mutant { name, kills, .. } in mutants {
                     text += &format!("        {name}: {}\n", kills.join(" "));
                 }
             }
-            Some(Broken { none: Some(why), .. }) => {
+            Some(RequirementMutants { none: Some(why), .. }) => {
                 excused += 1;
                 text += &format!("        none: {why}\n");
             }
@@ -118,7 +118,7 @@ pub fn table(cases: &[Case], declared: &BTreeMap<String, Broken>) -> String {
 }
 
 /// Returns each tested MUST with its cases.
-fn judged(cases: &[Case]) -> BTreeMap<&str, Vec<&str>> {
+fn tested_musts(cases: &[Case]) -> BTreeMap<&str, Vec<&str>> {
     let mut judged = BTreeMap::<&str, Vec<&str>>::new();
     for case in cases.iter().filter(|case| case.level() == Level::Must) {
         judged.entry(case.req).or_default().push(case.id);
@@ -135,7 +135,7 @@ mod tests {
         let declared = declared(DECLARED).expect("it is read");
         let cases = crate::cases::all();
         let open: Vec<&str> =
-            judged(&cases).into_keys().filter(|req| !declared.contains_key(*req)).collect();
+            tested_musts(&cases).into_keys().filter(|req| !declared.contains_key(*req)).collect();
         assert!(open.is_empty(), "break these once, or say why not: {open:?}");
     }
 

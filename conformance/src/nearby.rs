@@ -4,14 +4,14 @@
 //! Other nodes and suites may run on the same host. Traffic that is not from the target is ignored,
 //! so several runs can coexist.
 
-mod ear;
+mod beacon_listener;
 mod host;
-mod whose;
+mod socket_owner;
 
 use std::net::{IpAddr, Ipv4Addr, SocketAddr, SocketAddrV4, UdpSocket};
 
-pub use ear::{Ear, Heard};
-pub use host::{Host, Mouth};
+pub use beacon_listener::{BeaconListener, ReceivedDatagram};
+pub use host::{BeaconSender, Host};
 
 /// The IPv4 multicast group.
 pub const GROUP: Ipv4Addr = Ipv4Addr::new(239, 1, 2, 3);
@@ -48,14 +48,14 @@ pub fn own_address(target: SocketAddr) -> std::io::Result<Ipv4Addr> {
 /// Returns the process that listens on a local address, or `None` if the system does not say.
 #[must_use]
 pub fn listener(target: SocketAddr) -> Option<u32> {
-    whose::listener(target)
+    socket_owner::listener(target)
 }
 
 /// Returns whether the process listening at `target` has the beacon UDP port open, or `None` if the
 /// system does not say.
 #[must_use]
 pub fn has_beacon_port(target: SocketAddr) -> Option<bool> {
-    whose::has_datagrams(target, PORT)
+    socket_owner::has_datagrams(target, PORT)
 }
 
 /// Returns the IP TTL of the next beacon that announces this port.
@@ -68,5 +68,5 @@ pub async fn next_ttl(
     port: u16,
     patience: std::time::Duration,
 ) -> std::io::Result<Option<u8>> {
-    ear::next_ttl(own.into(), port, patience).await
+    beacon_listener::next_ttl(own.into(), port, patience).await
 }

@@ -53,7 +53,7 @@ pub enum Kind {
 
 /// One null target.
 #[derive(Debug)]
-pub struct Null {
+pub struct NullTarget {
     /// Its name in `null-targets.toml`.
     pub name: &'static str,
     /// The role it is tested as.
@@ -64,13 +64,13 @@ pub struct Null {
     pub about: &'static str,
 }
 
-const fn null(name: &'static str, role: Role, kind: Kind, about: &'static str) -> Null {
-    Null { name, role, kind, about }
+const fn null(name: &'static str, role: Role, kind: Kind, about: &'static str) -> NullTarget {
+    NullTarget { name, role, kind, about }
 }
 
 /// All null targets.
 #[rustfmt::skip] // a table
-pub const NULLS: &[Null] = &[
+pub const NULLS: &[NullTarget] = &[
     null("node-closes", Role::Node, Kind::Closes, "closes immediately"),
     null("node-silent", Role::Node, Kind::Silent, "accepts connections and sends nothing"),
     null("node-echoes", Role::Node, Kind::Echoes, "echoes everything"),
@@ -91,7 +91,7 @@ pub const NULLS: &[Null] = &[
 
 /// The results for one null target.
 #[derive(Debug)]
-pub struct Found {
+pub struct NullTargetResults {
     /// Number of cases run.
     pub cases: usize,
     /// The cases that passed, sorted.
@@ -138,27 +138,27 @@ pub fn start(kind: Kind) -> io::Result<SocketAddr> {
 /// # Errors
 ///
 /// If no loopback port is free.
-pub async fn run(null: &Null) -> io::Result<Found> {
+pub async fn run(null: &NullTarget) -> io::Result<NullTargetResults> {
     // Targets that respond at all get enough time to do so on a busy host.
     let (deadline, at_once) = match null.kind {
         Kind::NodeYes | Kind::NodeNo | Kind::RelayYes | Kind::RelayNo => (800, 24),
         _ => (150, 64),
     };
-    relay_client::unpaced();
+    relay_client::disable_pacing();
     let started = Instant::now();
     let target = start(null.kind)?;
     let wanted =
         |case: &Case| case.role == null.role && case.profile == Profile::Wire && !case.slow;
     let chosen: Vec<Case> = cases::all().into_iter().filter(wanted).collect();
     let count = chosen.len();
-    let running = each(chosen, target, Duration::from_millis(deadline), at_once);
+    let running = run_cases(chosen, target, Duration::from_millis(deadline), at_once);
     let mut passed = LocalSet::new().run_until(running).await;
     passed.sort_unstable();
-    Ok(Found { cases: count, passed, took: started.elapsed() })
+    Ok(NullTargetResults { cases: count, passed, took: started.elapsed() })
 }
 
 /// Runs the cases and returns the ids of those that pass.
-async fn each(
+async fn run_cases(
     chosen: Vec<Case>,
     target: SocketAddr,
     deadline: Duration,

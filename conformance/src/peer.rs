@@ -8,10 +8,10 @@ mod link;
 pub(crate) mod odd_signatures;
 mod transcript;
 
-pub use answer::{Answered, answer};
+pub use answer::{ResponderProgress, answer};
 pub use codec::{CASE_LOG, Codec};
 pub use deviation::Deviation;
-pub use dial::{Plan, Reached, dial, dial_over, second_message};
+pub use dial::{InitiatorProgress, LinkPlan, dial, dial_over, second_message};
 pub(crate) use dial::{add_order, any_signature_of_neutral as signature_of_neutral};
-pub use link::{Ended, Link, Seen};
+pub use link::{Link, LinkState, ReadError};
 pub use transcript::{Direction, Entry, Log};

@@ -15,7 +15,7 @@ use tonic::transport::Endpoint;
 use tonic::{Code, Request};
 
 use crate::ctx::Ctx;
-use crate::peer::{Codec, Direction, Seen};
+use crate::peer::{Codec, Direction, LinkState};
 use crate::people::Person;
 use crate::role::Role;
 use crate::stack::frame::raw;
@@ -33,13 +33,13 @@ pub async fn role(target: SocketAddr, deadline: Duration) -> std::io::Result<Opt
     /// The preface and an empty SETTINGS frame.
     const HTTP2: &[u8] = b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\x04\0\0\0\0\0";
     // A node reads the preface as an out-of-range length, and closes.
-    let answer = ask(target, HTTP2, 9, deadline).await?;
+    let answer = exchange(target, HTTP2, 9, deadline).await?;
     if answer.len() == 9 && answer[3] == 4 && answer[5..] == [0; 4] {
         return Ok(Some(Role::Relay));
     }
     let mut handshake = Handshake::new([0x5f; 32]);
     let first = with_length(&handshake.write_first(&version_list(&[1])));
-    let answer = ask(target, &first, 514, deadline).await?;
+    let answer = exchange(target, &first, 514, deadline).await?;
     let message = answer.get(2..).unwrap_or_default();
     let whole = answer.first_chunk::<2>().map(|l| usize::from(u16::from_be_bytes(*l)));
     let is_node = whole == Some(message.len()) && handshake.read_second(message).is_ok();
@@ -48,7 +48,7 @@ pub async fn role(target: SocketAddr, deadline: Duration) -> std::io::Result<Opt
 
 /// Sends bytes and returns up to `most` bytes of the reply, reading until it is complete or the
 /// connection ends.
-async fn ask(
+async fn exchange(
     target: SocketAddr,
     bytes: &[u8],
     most: usize,
@@ -85,7 +85,7 @@ async fn ask(
 /// # Errors
 ///
 /// A verdict if it cannot be probed.
-pub async fn invents(
+pub async fn claims_nonexistent(
     ctx: &mut Ctx,
     role: Role,
     control: Option<&Path>,
@@ -129,24 +129,24 @@ async fn frames(ctx: &mut Ctx) -> Result<Option<String>, Verdict> {
     link.send_plain(&raw(0x7f00, &nonsense), "an undefined frame type").await;
     // Probe twice, because a reply to the frame may follow the first pong.
     let seen = match link.probe().await {
-        Seen::Alive => link.probe().await,
+        LinkState::Alive => link.probe().await,
         seen => seen,
     };
     match seen {
-        Seen::Alive if link.unknown_bytes() > 0 => {
+        LinkState::Alive if link.unknown_bytes() > 0 => {
             return Ok(Some(
                 "the target answers a frame of type 0x7f00 with an unknown frame".into(),
             ));
         }
-        Seen::Alive => {}
+        LinkState::Alive => {}
         seen => {
             return Ok(Some(format!("the target does not skip a frame of type 0x7f00: {seen:?}")));
         }
     }
     link.send_plain(&raw(0xff00, &nonsense), "an undefined critical frame type").await;
     match link.probe_end().await {
-        Seen::Closed(_) => Ok(None),
-        Seen::Alive => {
+        LinkState::Closed(_) => Ok(None),
+        LinkState::Alive => {
             Ok(Some("the target continues after a critical frame of type 0xff00".into()))
         }
         seen => Ok(Some(format!(
@@ -206,7 +206,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn a_control_channel_that_knows_everything_is_not_believed() {
+    async fn control_channel_that_accepts_everything_is_flagged() {
         assert_eq!(found("{\"id\": 1, \"error\": \"unsupported\"}\n").await, Ok(None));
         let text = found("{\"id\": 1, \"ok\": {}}\n").await.expect("it was asked");
         assert!(text.is_some_and(|text| text.contains("no-such-thing-")));

@@ -26,7 +26,7 @@ use crate::verdict::Verdict;
 static UNPACED: AtomicBool = AtomicBool::new(false);
 
 /// Disables [`pace`], because null targets have no rate limits.
-pub fn unpaced() {
+pub fn disable_pacing() {
     UNPACED.store(true, Ordering::Relaxed);
 }
 
@@ -71,7 +71,7 @@ pub async fn pace(client: &Client) {
 
 /// The result of depositing an envelope.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Fate {
+pub enum DepositResult {
     /// Listed as new in a valid receipt.
     Stored,
     /// Listed as a duplicate in a valid receipt.
@@ -121,7 +121,7 @@ impl Owner {
 /// A deliberate defect in an owner's proof.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[allow(missing_docs)] // each is one field
-pub enum ProofFault {
+pub enum ProofDefect {
     None,
     Signature,
     OtherChallenge,
@@ -137,7 +137,7 @@ pub enum ProofFault {
 
 /// An owner's authenticated pull stream.
 #[derive(Debug)]
-pub struct Pulling {
+pub struct PullStream {
     send: mpsc::Sender<v1::PullRequest>,
     answers: Streaming<v1::PullResponse>,
     /// The epoch of the sequence numbers.
@@ -147,7 +147,7 @@ pub struct Pulling {
     deadline: Duration,
 }
 
-impl Pulling {
+impl PullStream {
     /// Returns the relay's next step, or `None` at the end of the stream.
     ///
     /// # Errors
@@ -288,7 +288,7 @@ impl Client {
     pub async fn deposit(
         &mut self,
         requests: Vec<v1::SyncRequest>,
-    ) -> (BTreeMap<Vec<u8>, Fate>, Result<(), Status>) {
+    ) -> (BTreeMap<Vec<u8>, DepositResult>, Result<(), Status>) {
         let mut fates = BTreeMap::new();
         let ended = self.deposit_into(requests, &mut fates).await;
         (fates, ended)
@@ -297,7 +297,7 @@ impl Client {
     async fn deposit_into(
         &mut self,
         requests: Vec<v1::SyncRequest>,
-        fates: &mut BTreeMap<Vec<u8>, Fate>,
+        fates: &mut BTreeMap<Vec<u8>, DepositResult>,
     ) -> Result<(), Status> {
         let mut answers = self.calls.sync(tokio_stream::iter(requests)).await?.into_inner();
         let silent = || Status::cancelled("no response before the deadline");
@@ -305,7 +305,7 @@ impl Client {
             timeout(self.deadline, answers.message()).await.map_err(|_| silent())??
         {
             for refusal in &answer.refusals {
-                fates.insert(refusal.id.clone(), Fate::Refused(refusal.reason));
+                fates.insert(refusal.id.clone(), DepositResult::Refused(refusal.reason));
             }
             verified_ids(&self.relay_key, &answer).map_err(Status::unknown)?;
             let Some(v1::storage_receipt::Form::List(list)) = answer.receipt.and_then(|r| r.form)
@@ -313,10 +313,10 @@ impl Client {
                 continue;
             };
             for id in list.stored.chunks(32) {
-                fates.insert(id.to_vec(), Fate::Stored);
+                fates.insert(id.to_vec(), DepositResult::Stored);
             }
             for id in list.duplicates.chunks(32) {
-                fates.insert(id.to_vec(), Fate::Duplicate);
+                fates.insert(id.to_vec(), DepositResult::Duplicate);
             }
         }
         Ok(())
@@ -330,10 +330,10 @@ impl Client {
     pub async fn pull(
         &mut self,
         owner: &Owner,
-        fault: ProofFault,
+        fault: ProofDefect,
         rng: &mut Rng,
-    ) -> Result<Pulling, Status> {
-        let ack_first = fault == ProofFault::AckFirst;
+    ) -> Result<PullStream, Status> {
+        let ack_first = fault == ProofDefect::AckFirst;
         self.pull_first(|client, challenge| {
             let first = if ack_first {
                 let ack = v1::PullAck { epoch: challenge.epoch.clone(), up_to: 0 };
@@ -354,12 +354,12 @@ impl Client {
     pub async fn pull_first(
         &mut self,
         first: impl FnOnce(&Self, &v1::PullChallenge) -> v1::PullRequest,
-    ) -> Result<Pulling, Status> {
+    ) -> Result<PullStream, Status> {
         pace(self).await;
         let (send, receive) = mpsc::channel(16);
         let answers = self.calls.pull(ReceiverStream::new(receive)).await?.into_inner();
         let (epoch, deadline) = (Vec::new(), self.deadline);
-        let mut pulling = Pulling { send, answers, epoch, registered_until: 0, deadline };
+        let mut pulling = PullStream { send, answers, epoch, registered_until: 0, deadline };
         let Some(pull_response::Step::Challenge(challenge)) = pulling.next().await? else {
             return Err(Status::unknown("the first message is not a challenge"));
         };
@@ -398,26 +398,26 @@ impl Client {
     pub fn proof(
         &self,
         owner: &Owner,
-        fault: ProofFault,
+        fault: ProofDefect,
         challenge: &[u8],
         rng: &mut Rng,
     ) -> v1::PullProof {
         let is = |this| fault == this;
         let nonce: [u8; 32] = rng.array();
         let mut mailbox = owner.mailbox();
-        if is(ProofFault::SmallOrder) {
+        if is(ProofDefect::SmallOrder) {
             mailbox = [0; 32];
             mailbox[0] = 1;
         }
-        let authority = if is(ProofFault::OtherAuthority) {
+        let authority = if is(ProofDefect::OtherAuthority) {
             Authority::host("elsewhere.example", 443).bytes()
         } else {
             self.authority.clone()
         };
         let mut signature = PullProof {
-            relay: if is(ProofFault::OtherRelay) { &[7; 32] } else { &self.relay_key },
+            relay: if is(ProofDefect::OtherRelay) { &[7; 32] } else { &self.relay_key },
             authority: &authority,
-            challenge: if is(ProofFault::OtherChallenge) { &[7; 32] } else { challenge },
+            challenge: if is(ProofDefect::OtherChallenge) { &[7; 32] } else { challenge },
             client_nonce: &nonce,
             mailbox: &mailbox,
             consumer: &[0; 8],
@@ -425,11 +425,11 @@ impl Client {
         }
         .sign(&owner.seed);
         match fault {
-            ProofFault::Signature => signature[7] ^= 1,
-            ProofFault::SmallOrder => {
+            ProofDefect::Signature => signature[7] ^= 1,
+            ProofDefect::SmallOrder => {
                 signature = crate::peer::signature_of_neutral(&owner.seed);
             }
-            ProofFault::OtherMailbox => mailbox = public(&rng.array()),
+            ProofDefect::OtherMailbox => mailbox = public(&rng.array()),
             _ => {}
         }
         let mut proof = v1::PullProof {
@@ -441,9 +441,9 @@ impl Client {
             signature: signature.to_vec(),
         };
         match fault {
-            ProofFault::NoMailbox => proof.mailbox.clear(),
-            ProofFault::ShortMailbox => proof.mailbox.truncate(31),
-            ProofFault::ShortNonce => proof.client_nonce.truncate(31),
+            ProofDefect::NoMailbox => proof.mailbox.clear(),
+            ProofDefect::ShortMailbox => proof.mailbox.truncate(31),
+            ProofDefect::ShortNonce => proof.client_nonce.truncate(31),
             _ => {}
         }
         proof
@@ -492,7 +492,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn clients_of_one_target_have_other_addresses_whatever_is_tested_beside_it() {
+    fn source_addresses_rotate_per_target() {
         let [ours, beside] = [1, 2].map(|port| SocketAddr::from((Ipv4Addr::LOCALHOST, port)));
         let first = next_source(ours);
         for _ in 1..SOURCES.len() {

@@ -30,7 +30,7 @@ pub fn notable(verdict: &Verdict) -> bool {
 #[must_use]
 pub fn lines(outcome: &Outcome, options: &Options) -> String {
     let Outcome { case, verdict, took, transcript } = outcome;
-    let mut text = format!("{:<12} {} [{}]", verdict.word(), case.id, case.req);
+    let mut text = format!("{:<12} {} [{}]", verdict.name(), case.id, case.req);
     if !verdict.detail().is_empty() {
         text += &format!(": {}", verdict.detail());
     }
@@ -54,13 +54,13 @@ pub fn lines(outcome: &Outcome, options: &Options) -> String {
 }
 
 /// Returns the command that reruns one case.
-fn again(report: &Report, id: &str) -> String {
+fn rerun_command(report: &Report, id: &str) -> String {
     let Options { again, seed, .. } = &report.options;
     format!("{again} --run {id} --seed {seed}")
 }
 
 /// All verdict names, in report order.
-const WORDS: [&str; 10] = [
+const VERDICT_NAMES: [&str; 10] = [
     "pass",
     "fail",
     "xpass",
@@ -79,9 +79,9 @@ pub struct Claim {
     /// Each verdict that occurred, with its number of cases.
     pub verdicts: Vec<(&'static str, usize)>,
     /// Number of MUSTs with a passing case and no failing one.
-    pub shown: usize,
+    pub passed_musts: usize,
     /// Number of MUSTs with a case that ran and did not pass.
-    pub broken: usize,
+    pub failed_musts: usize,
     /// Number of MUSTs that have a case for this kind of target.
     pub testable: usize,
     /// Number of MUSTs in the spec.
@@ -104,20 +104,20 @@ impl Claim {
             }
         }
         let count =
-            |word: &str| report.outcomes.iter().filter(|o| o.verdict.word() == word).count();
+            |word: &str| report.outcomes.iter().filter(|o| o.verdict.name() == word).count();
         let lock = uncovered::lock(uncovered::LOCK);
         let all = cases::all();
         let role = report.options.role;
         let own = all.iter().filter(|case| case.role == role && case.level() == Level::Must);
         let testable: BTreeSet<&str> = own.map(|case| case.req).collect();
         Self {
-            verdicts: WORDS
+            verdicts: VERDICT_NAMES
                 .map(|word| (word, count(word)))
                 .into_iter()
                 .filter(|(_, n)| *n > 0)
                 .collect(),
-            shown: good.difference(&bad).count(),
-            broken: bad.len(),
+            passed_musts: good.difference(&bad).count(),
+            failed_musts: bad.len(),
             testable: testable.len(),
             musts: spec::requirements().iter().filter(|r| r.level == Level::Must).count(),
             coverage: Coverage::of(&all, uncovered::REASONS, &lock).ok(),
@@ -157,7 +157,7 @@ impl Claim {
         vec![
             ("target", options.target.clone()),
             ("verdicts", counts.join(", ")),
-            ("MUSTs tested here", format!("{} of {}", self.shown, self.testable)),
+            ("MUSTs tested here", format!("{} of {}", self.passed_musts, self.testable)),
             ("spec", spec::fingerprint()),
             ("seed", options.seed.to_string()),
             ("round trip", format!("{:.1} ms", report.rtt.as_secs_f64() * 1000.0)),
@@ -177,10 +177,10 @@ impl Claim {
                 "In this run and environment, the target passed {passed} cases with profile {}. \
                  They cover {} of the {} MUSTs that have a case for a {} ({} MUSTs in total, \
                  spec {}).",
-                report.options.profile.word(),
-                self.shown,
+                report.options.profile.name(),
+                self.passed_musts,
                 self.testable,
-                report.options.role.word(),
+                report.options.role.name(),
                 self.musts,
                 spec::fingerprint(),
             ),
@@ -199,12 +199,12 @@ impl Claim {
     #[must_use]
     pub fn disclaims(&self, report: &Report) -> Vec<String> {
         let mut texts = Vec::new();
-        let rest = self.musts - self.shown - self.broken;
+        let rest = self.musts - self.passed_musts - self.failed_musts;
         let mut text = format!("This run says nothing about {rest} other MUSTs. ");
         if let Some(coverage) = &self.coverage {
             let excepted: usize = KINDS.iter().map(|(word, _)| coverage.excepted(word)).sum();
             let cases: usize = [Profile::Wire, Profile::Managed, Profile::Shim]
-                .map(|p| coverage.by(p))
+                .map(|p| coverage.count_for_profile(p))
                 .iter()
                 .sum();
             text += &format!(
@@ -215,10 +215,13 @@ impl Claim {
             );
         }
         texts.push(text);
-        if self.broken > 0 {
-            texts.push(format!("{} MUSTs were violated or could not be confirmed.", self.broken));
+        if self.failed_musts > 0 {
+            texts.push(format!(
+                "{} MUSTs were violated or could not be confirmed.",
+                self.failed_musts
+            ));
         }
-        let (slow, profile) = report.left_out();
+        let (slow, profile) = report.skipped_counts();
         if slow + profile > 0 {
             texts.push(format!(
                 "{slow} cases were skipped because they are slow (--slow), and {profile} because \
@@ -234,7 +237,7 @@ impl Claim {
         if !untried.is_empty() {
             texts.push(format!("Known failures that were not run: {}.", untried.join(", ")));
         }
-        let kept_not = report.options.features.keeps_not.len();
+        let kept_not = report.options.features.unmet.len();
         if kept_not > 0 {
             texts.push(format!(
                 "The features file declares {kept_not} requirements as not met; they count as \
@@ -292,9 +295,9 @@ pub fn json(report: &Report) -> Value {
                 "id": outcome.case.id,
                 "version": outcome.case.version,
                 "requirement": outcome.case.req,
-                "level": outcome.case.level().word(),
-                "profile": outcome.case.profile.word(),
-                "verdict": outcome.verdict.word(),
+                "level": outcome.case.level().keyword(),
+                "profile": outcome.case.profile.name(),
+                "verdict": outcome.verdict.name(),
                 "detail": outcome.verdict.detail(),
                 "ms": outcome.took.as_millis() as u64,
                 "transcript": if notable(&outcome.verdict) { transcript } else { Vec::new() },
@@ -304,7 +307,7 @@ pub fn json(report: &Report) -> Value {
     json!({
         "spec": spec::fingerprint(),
         "seed": report.options.seed,
-        "profile": report.options.profile.word(),
+        "profile": report.options.profile.name(),
         "exit": report.exit.code(),
         "remark": report.remark,
         "cases": cases,
@@ -347,7 +350,7 @@ pub fn junit(report: &Report) -> String {
     );
     for outcome in &report.outcomes {
         let (id, seconds) = (outcome.case.id, outcome.took.as_secs_f64());
-        let (word, detail) = (outcome.verdict.word(), escaped(outcome.verdict.detail()));
+        let (word, detail) = (outcome.verdict.name(), escaped(outcome.verdict.detail()));
         let inner = match &outcome.verdict {
             Verdict::NotTested(_) | Verdict::Unsupported(_) | Verdict::ExpectedFail(_) => {
                 format!("<skipped message=\"{word}: {detail}\"/>")

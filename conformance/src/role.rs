@@ -23,7 +23,7 @@ pub enum Profile {
 impl Role {
     /// Returns its command-line name.
     #[must_use]
-    pub fn word(self) -> &'static str {
+    pub fn name(self) -> &'static str {
         match self {
             Self::Node => "node",
             Self::Relay => "relay",
@@ -34,7 +34,7 @@ impl Role {
 impl Profile {
     /// Returns its command-line name.
     #[must_use]
-    pub fn word(self) -> &'static str {
+    pub fn name(self) -> &'static str {
         match self {
             Self::Wire => "wire",
             Self::Managed => "managed",

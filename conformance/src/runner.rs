@@ -1,6 +1,6 @@
 //! Runs the selected cases, with a sanity check before and after.
 
-mod bench;
+mod scheduler;
 
 use std::collections::BTreeMap;
 use std::net::SocketAddr;
@@ -10,14 +10,14 @@ use std::time::{Duration, Instant};
 use serde_json::json;
 use tokio::task::LocalSet;
 
-use self::bench::Bench;
+use self::scheduler::Scheduler;
 use crate::case::{Case, Run};
 use crate::ctx::Ctx;
 use crate::features::Features;
 use crate::peer::Entry;
 use crate::role::{Profile, Role};
 use crate::spec::Level;
-use crate::target::{Program, Spawned};
+use crate::target::{SpawnedTarget, TargetLauncher};
 use crate::verdict::{Exit, Verdict};
 use crate::{cases, probe, vectors};
 
@@ -56,9 +56,9 @@ pub struct Options {
 #[derive(Debug)]
 pub struct Started {
     /// The launcher.
-    pub program: Arc<Program>,
+    pub program: Arc<TargetLauncher>,
     /// The target under test.
-    pub process: Spawned,
+    pub process: SpawnedTarget,
 }
 
 /// The result of one case.
@@ -180,7 +180,7 @@ pub async fn run(
     let has_control = report.options.profile == Profile::Shim;
     let control = started.as_ref().filter(|_| has_control);
     let control = control.map(|started| started.process.control.as_path());
-    let invented = match probe::invents(&mut ctx, role, control).await {
+    let invented = match probe::claims_nonexistent(&mut ctx, role, control).await {
         Ok(invented) => invented,
         Err(verdict) => Some(verdict.detail().to_owned()),
     };
@@ -199,10 +199,10 @@ pub async fn run(
     }
     let targets = std::iter::once(target).chain(more.iter().map(|more| more.address)).collect();
     let program = started.as_ref().map(|started| Arc::clone(&started.program));
-    let bench = Arc::new(Bench::new(targets, program, deadline, invented, options));
+    let bench = Arc::new(Scheduler::new(targets, program, deadline, invented, options));
     report.outcomes = LocalSet::new().run_until(bench.cases(chosen, each)).await;
     report.exit = Exit::of(report.outcomes.iter().map(|outcome| &outcome.verdict));
-    kept_after_all(&mut report);
+    flag_unneeded_excuses(&mut report);
     let mut ctx = Ctx::new(target, seed, DEADLINE_MAX, "sanity.last");
     let last = sanity(&mut ctx, role).await;
     if last != Verdict::Pass {
@@ -219,8 +219,8 @@ pub async fn run(
 
 /// Flags requirements that the features file excuses although all their cases pass, which is an
 /// error in that file.
-fn kept_after_all(report: &mut Report) {
-    for id in report.options.features.keeps_not.keys() {
+fn flag_unneeded_excuses(report: &mut Report) {
+    for id in report.options.features.unmet.keys() {
         let of = |outcome: &&mut Outcome| outcome.case.req == id;
         let mut cases: Vec<_> = report.outcomes.iter_mut().filter(of).collect();
         if cases.is_empty() || cases.iter().any(|outcome| outcome.verdict != Verdict::Pass) {
@@ -237,7 +237,7 @@ fn kept_after_all(report: &mut Report) {
 impl Report {
     /// Returns the number of cases skipped as slow, and the number skipped for lack of a profile.
     #[must_use]
-    pub fn left_out(&self) -> (usize, usize) {
+    pub fn skipped_counts(&self) -> (usize, usize) {
         let options = &self.options;
         let not_run = self.outcomes.iter().filter(|o| matches!(o.verdict, Verdict::NotTested(_)));
         let (profile, rest): (Vec<_>, Vec<_>) =
@@ -264,7 +264,7 @@ pub async fn run_case(ctx: &mut Ctx, case: &Case) -> Verdict {
 
 /// Adjusts a verdict for the requirement's level and the list of known failures.
 #[must_use]
-pub fn judged(found: Verdict, case: &Case, options: &Options) -> Verdict {
+pub fn adjust_verdict(found: Verdict, case: &Case, options: &Options) -> Verdict {
     let found = match found {
         Verdict::Fail(text) if case.level() != Level::Must && !options.strict => {
             Verdict::Warn(text)
@@ -273,7 +273,7 @@ pub fn judged(found: Verdict, case: &Case, options: &Options) -> Verdict {
         other => other,
     };
     let known = options.known_failing.get(case.id);
-    match (known, options.features.keeps_not.get(case.req), found) {
+    match (known, options.features.unmet.get(case.req), found) {
         (Some(reason), _, Verdict::Fail(text)) | (None, Some(reason), Verdict::Fail(text)) => {
             Verdict::ExpectedFail(format!("{text}; known: {reason}"))
         }

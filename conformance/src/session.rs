@@ -1,7 +1,7 @@
 //! A link on which the suite acts as an accepted contact of a node.
 
-use crate::ctx::{Ctx, unserved};
-use crate::peer::{Ended, Link};
+use crate::ctx::{Ctx, unserved_verdict};
+use crate::peer::{Link, ReadError};
 use crate::people::Person;
 use crate::stack::card::Card;
 use crate::stack::crypto::{Rng, public};
@@ -9,7 +9,7 @@ use crate::stack::envelope::{Envelope, HOUR_MS, envelope_id, key_id, purge_hash}
 use crate::stack::frame::Frame;
 use crate::stack::proofs::sign_mailbox;
 use crate::stack::seal::{self, Encapsulation, Signed};
-use crate::stack::{Taken, v1};
+use crate::stack::{StackResult, v1};
 use crate::verdict::Verdict;
 
 /// A session with the target, as one of its contacts.
@@ -25,7 +25,7 @@ pub struct Session {
 
 /// Formats an `Ack`'s result and reason.
 #[must_use]
-pub fn words(ack: &v1::Ack) -> String {
+pub fn describe_ack(ack: &v1::Ack) -> String {
     let result = v1::AckResult::try_from(ack.result).map_or("?", |r| r.as_str_name());
     let reason = v1::RefusalReason::try_from(ack.reason).map_or("?", |r| r.as_str_name());
     format!("{result} {reason}")
@@ -67,7 +67,7 @@ pub fn hello(person: &Person, now: u64) -> v1::Hello {
 /// # Errors
 ///
 /// If none arrives.
-pub async fn expect_card(link: &mut Link, kind: u8) -> Result<Card, Ended> {
+pub async fn expect_card(link: &mut Link, kind: u8) -> Result<Card, ReadError> {
     link.expect(|frame| match frame {
         Frame::Card(card) => Card::read(&card.card).ok().filter(|card| card.kind == kind),
         _ => None,
@@ -87,12 +87,12 @@ impl Session {
         introduce(&mut link, &person, 1, ctx.now()).await;
         let card = match expect_card(&mut link, 1).await {
             Ok(card) => card,
-            Err(Ended::TimedOut) => {
+            Err(ReadError::TimedOut) => {
                 let text = format!("the target has not accepted {}: see `cards`", person.name);
                 return Err(Verdict::NotTested(text));
             }
             Err(ended) => {
-                return Err(unserved(&format!("no contact card arrived: {ended}"), &ended));
+                return Err(unserved_verdict(&format!("no contact card arrived: {ended}"), &ended));
             }
         };
         let proved = link.auth.as_ref().map(|auth| auth.identity.as_slice());
@@ -109,8 +109,8 @@ impl Session {
     /// # Errors
     ///
     /// A verdict if its card has no currently valid key.
-    pub fn letter(&self, now: u64, rng: &mut Rng) -> Result<Letter, Verdict> {
-        Letter::new(&self.person, &self.card, now, rng).ok_or_else(|| {
+    pub fn draft(&self, now: u64, rng: &mut Rng) -> Result<MessageDraft, Verdict> {
+        MessageDraft::new(&self.person, &self.card, now, rng).ok_or_else(|| {
             Verdict::Fail("the target's card has no currently valid sealing key".into())
         })
     }
@@ -120,7 +120,7 @@ impl Session {
     /// # Errors
     ///
     /// If none arrives.
-    pub async fn hand_over(&mut self, envelope: &[u8]) -> Result<v1::Ack, Ended> {
+    pub async fn hand_over(&mut self, envelope: &[u8]) -> Result<v1::Ack, ReadError> {
         hand_over(&mut self.link, envelope).await
     }
 }
@@ -130,7 +130,7 @@ impl Session {
 /// # Errors
 ///
 /// If no `Ack` with its id arrives.
-pub async fn hand_over(link: &mut Link, envelope: &[u8]) -> Result<v1::Ack, Ended> {
+pub async fn hand_over(link: &mut Link, envelope: &[u8]) -> Result<v1::Ack, ReadError> {
     let id = envelope_id(envelope);
     let message = v1::Msg { ttl: 0, stamp: Vec::new(), envelope: envelope.to_vec() };
     link.send(&Frame::Msg(message)).await;
@@ -143,7 +143,7 @@ pub async fn hand_over(link: &mut Link, envelope: &[u8]) -> Result<v1::Ack, Ende
 
 /// A message before sealing. Every field can be modified to make it invalid.
 #[derive(Debug, Clone)]
-pub struct Letter {
+pub struct MessageDraft {
     /// The envelope header; `sealed` is filled in last.
     pub envelope: Envelope,
     /// The sealing key.
@@ -160,7 +160,7 @@ pub struct Letter {
     pub signer_seed: [u8; 32],
 }
 
-impl Letter {
+impl MessageDraft {
     /// Creates a text to the owner of `card`, for their contact mailbox, or their intro mailbox if
     /// there is none.
     #[must_use]
@@ -203,7 +203,7 @@ impl Letter {
     }
 
     /// Sets a body that is not part of a chain.
-    pub fn invisible(&mut self, body_type: u16, body: Vec<u8>) {
+    pub fn set_unchained(&mut self, body_type: u16, body: Vec<u8>) {
         self.signed.chain_id = [0; 8];
         self.signed.counter = 0;
         self.signed.body_type = body_type;
@@ -215,7 +215,7 @@ impl Letter {
     /// # Errors
     ///
     /// If the sealing key is invalid.
-    pub fn seal(&self, change: impl FnOnce(&mut Vec<u8>)) -> Taken<Vec<u8>> {
+    pub fn seal(&self, change: impl FnOnce(&mut Vec<u8>)) -> StackResult<Vec<u8>> {
         let signed = self.signed.bytes();
         let signature = seal::sign_message(&self.signer_seed, &signed);
         let mut plain = seal::plaintext(&self.purge_key, &signed, &signature);

@@ -14,7 +14,7 @@ use tokio::sync::Notify;
 use tokio::task::AbortHandle;
 use tokio::time::{Instant, timeout_at};
 
-use crate::served::Served;
+use crate::mock_relay::MockRelay;
 use crate::stack::relay::Authority;
 use crate::verdict::Verdict;
 
@@ -33,7 +33,7 @@ const RESOLVE: u8 = 0xf0;
 
 /// The behaviour of the mock port.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Manner {
+pub enum ProxyBehaviour {
     /// Behaves like Tor.
     Tor,
     /// The same, with replies of 22 bytes.
@@ -48,7 +48,7 @@ pub enum Manner {
 
 /// A recorded SOCKS connection from the target.
 #[derive(Debug, Clone, Default)]
-pub struct Asked {
+pub struct SocksRequest {
     /// The methods that it offered.
     pub methods: Vec<u8>,
     /// User name and password.
@@ -63,7 +63,7 @@ pub struct Asked {
     pub sent: Vec<u8>,
 }
 
-impl Asked {
+impl SocksRequest {
     /// Returns true if it requested a stream.
     #[must_use]
     pub fn connects(&self) -> bool {
@@ -73,14 +73,14 @@ impl Asked {
 
 #[derive(Debug, Default)]
 struct Shared {
-    asked: Mutex<BTreeMap<usize, Asked>>,
+    asked: Mutex<BTreeMap<usize, SocksRequest>>,
     /// Streams to cut.
     cut: Mutex<BTreeSet<usize>>,
     more: Notify,
 }
 
 impl Shared {
-    fn asked(&self) -> MutexGuard<'_, BTreeMap<usize, Asked>> {
+    fn asked(&self) -> MutexGuard<'_, BTreeMap<usize, SocksRequest>> {
         self.asked.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
@@ -98,7 +98,7 @@ impl Shared {
         }
     }
 
-    fn note(&self, number: usize, note: impl FnOnce(&mut Asked)) {
+    fn record(&self, number: usize, note: impl FnOnce(&mut SocksRequest)) {
         note(self.asked().entry(number).or_default());
         self.more.notify_waiters();
     }
@@ -124,7 +124,7 @@ impl Socks {
     /// # Errors
     ///
     /// If no port can be bound.
-    pub async fn start(relay: &Served, manner: Manner) -> Result<Self, Verdict> {
+    pub async fn start(relay: &MockRelay, manner: ProxyBehaviour) -> Result<Self, Verdict> {
         let broken = |error: io::Error| Verdict::Error(error.to_string());
         let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).await.map_err(broken)?;
         let address = listener.local_addr().map_err(broken)?;
@@ -134,7 +134,7 @@ impl Socks {
             let mut streams = tokio::task::JoinSet::new();
             while let Ok((stream, _)) = listener.accept().await {
                 let number = seen.asked().len();
-                seen.note(number, |_| {});
+                seen.record(number, |_| {});
                 let seen = Arc::clone(&seen);
                 streams.spawn(async move { serve(&seen, number, stream, to, manner).await });
             }
@@ -145,7 +145,7 @@ impl Socks {
     /// Returns target settings with Safety on, this port, and the relay behind its onion service
     /// (annex-targets.md, section 4).
     #[must_use]
-    pub fn settings(&self, relay: &Served) -> Value {
+    pub fn settings(&self, relay: &MockRelay) -> Value {
         let mut setting = relay.setting();
         setting["url"] = json!(format!("http://{ONION}:{ONION_PORT}"));
         json!({"safety": true, "tor_socks": self.address.to_string(), "relays": [setting]})
@@ -157,7 +157,7 @@ impl Socks {
         Authority { kind: 2, address: KEY.to_vec(), port: ONION_PORT }
     }
 
-    /// Cuts streams, by their index in [`Socks::asked`].
+    /// Cuts streams, by their index in [`Socks::requests`].
     pub fn cut(&self, numbers: impl IntoIterator<Item = usize>) {
         self.shared.cut.lock().unwrap_or_else(PoisonError::into_inner).extend(numbers);
         self.shared.more.notify_waiters();
@@ -165,19 +165,23 @@ impl Socks {
 
     /// Returns all recorded connections, in order.
     #[must_use]
-    pub fn asked(&self) -> Vec<Asked> {
+    pub fn requests(&self) -> Vec<SocksRequest> {
         self.shared.asked().values().cloned().collect()
     }
 
     /// Waits until `fits` or the timeout, and returns the connections recorded by then.
-    pub async fn wait(&self, patience: Duration, fits: impl Fn(&[Asked]) -> bool) -> Vec<Asked> {
+    pub async fn wait(
+        &self,
+        patience: Duration,
+        fits: impl Fn(&[SocksRequest]) -> bool,
+    ) -> Vec<SocksRequest> {
         let until = Instant::now() + patience;
         loop {
             let more = self.shared.more.notified();
             tokio::pin!(more);
             // Register before checking, so that no notification is missed.
             more.as_mut().enable();
-            let asked = self.asked();
+            let asked = self.requests();
             if fits(&asked) || timeout_at(until, more).await.is_err() {
                 return asked;
             }
@@ -190,19 +194,19 @@ async fn serve(
     number: usize,
     mut stream: TcpStream,
     to: SocketAddr,
-    manner: Manner,
+    manner: ProxyBehaviour,
 ) -> io::Result<()> {
     let [_, count] = read(&mut stream).await?;
     let mut methods = vec![0; count.into()];
     stream.read_exact(&mut methods).await?;
     let offered = methods.contains(&USER_AND_PASSWORD);
-    shared.note(number, |asked| asked.methods = methods);
+    shared.record(number, |asked| asked.methods = methods);
     match manner {
         // Read everything and never respond.
-        Manner::Silent => {
+        ProxyBehaviour::Silent => {
             return tokio::io::copy(&mut stream, &mut tokio::io::sink()).await.map(drop);
         }
-        Manner::NoPassword => stream.write_all(&[5, 0]).await?,
+        ProxyBehaviour::NoPassword => stream.write_all(&[5, 0]).await?,
         _ if !offered => return stream.write_all(&[5, 0xff]).await,
         _ => {
             stream.write_all(&[5, USER_AND_PASSWORD]).await?;
@@ -214,7 +218,7 @@ async fn serve(
             stream.read_exact(&mut password).await?;
             credentials.push(0);
             credentials.extend(password);
-            shared.note(number, |asked| asked.credentials = credentials);
+            shared.record(number, |asked| asked.credentials = credentials);
             stream.write_all(&[1, 0]).await?;
         }
     }
@@ -231,17 +235,19 @@ async fn serve(
         (1, &[a, b, c, d]) => Ipv4Addr::new(a, b, c, d).to_string(),
         _ => String::from_utf8_lossy(&address).into_owned(),
     };
-    shared.note(number, |asked| {
+    shared.record(number, |asked| {
         (asked.command, asked.address_type, asked.address) = (Some(command), address_type, address);
     });
     let reply = match command {
-        RESOLVE if manner == Manner::OtherProxy => return stream.write_all(&refusal(7)).await,
+        RESOLVE if manner == ProxyBehaviour::OtherProxy => {
+            return stream.write_all(&refusal(7)).await;
+        }
         RESOLVE => match text.parse::<Ipv4Addr>() {
             Ok(ip) => [&[5, 0, 0, 1][..], &ip.octets(), &[0, 0]].concat(),
             Err(_) => return stream.write_all(&refusal(4)).await,
         },
         CONNECT if text == ONION || address_type != 3 => match manner {
-            Manner::LongReplies => [&[5, 0, 0, 4][..], &[0; 18]].concat(),
+            ProxyBehaviour::LongReplies => [&[5, 0, 0, 4][..], &[0; 18]].concat(),
             _ => vec![5, 0, 0, 1, 0, 0, 0, 0, 0, 0],
         },
         CONNECT => return stream.write_all(&refusal(4)).await,
@@ -249,13 +255,13 @@ async fn serve(
     };
     stream.write_all(&reply).await?;
     if command == CONNECT {
-        pass_on(shared, number, stream, TcpStream::connect(to).await?).await?;
+        forward(shared, number, stream, TcpStream::connect(to).await?).await?;
     }
     Ok(())
 }
 
 /// Forwards data both ways, recording what the target sends.
-async fn pass_on(
+async fn forward(
     shared: &Shared,
     number: usize,
     mut target: TcpStream,
@@ -270,7 +276,7 @@ async fn pass_on(
             if len == 0 {
                 return to_relay.shutdown().await;
             }
-            shared.note(number, |asked| {
+            shared.record(number, |asked| {
                 let room = KEPT_BYTES_MAX.saturating_sub(asked.sent.len());
                 asked.sent.extend(&bytes[..len.min(room)]);
             });

@@ -35,7 +35,7 @@ pub enum Level {
 impl Level {
     /// Returns the keyword.
     #[must_use]
-    pub fn word(self) -> &'static str {
+    pub fn keyword(self) -> &'static str {
         match self {
             Self::Must => "MUST",
             Self::Should => "SHOULD",
@@ -109,7 +109,7 @@ mod tests {
     }
 
     #[test]
-    fn no_id_stands_twice() {
+    fn ids_are_unique() {
         let mut ids: Vec<String> = requirements().iter().map(|r| r.id.clone()).collect();
         let count = ids.len();
         ids.sort();

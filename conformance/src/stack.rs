@@ -31,7 +31,7 @@ pub mod v1 {
 
 /// The error classes of `spec/README.md`, as named in the vectors.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Class {
+pub enum ErrorClass {
     /// The bytes do not match the layout.
     Decode,
     /// The bytes parse but violate a rule.
@@ -46,10 +46,10 @@ pub enum Class {
     Policy,
 }
 
-impl Class {
+impl ErrorClass {
     /// Returns its name in a vector's `expect`.
     #[must_use]
-    pub fn word(self) -> &'static str {
+    pub fn name(self) -> &'static str {
         match self {
             Self::Decode => "decode",
             Self::Rule => "rule",
@@ -63,37 +63,37 @@ impl Class {
 
 /// The reason input was rejected: the error class, and the requirement that applies.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
-#[error("{}: {why}", class.word())]
-pub struct Refused {
+#[error("{}: {why}", class.name())]
+pub struct StackError {
     /// The class.
-    pub class: Class,
+    pub class: ErrorClass,
     /// A short description.
     pub why: &'static str,
 }
 
 /// The result of parsing or verifying.
-pub type Taken<T> = Result<T, Refused>;
+pub type StackResult<T> = Result<T, StackError>;
 
 /// Returns an error for bytes that do not match the layout.
 #[must_use]
-pub fn decode(why: &'static str) -> Refused {
-    Refused { class: Class::Decode, why }
+pub fn decode(why: &'static str) -> StackError {
+    StackError { class: ErrorClass::Decode, why }
 }
 
 /// Returns an error for a violated rule.
 #[must_use]
-pub fn rule(why: &'static str) -> Refused {
-    Refused { class: Class::Rule, why }
+pub fn rule(why: &'static str) -> StackError {
+    StackError { class: ErrorClass::Rule, why }
 }
 
 /// Returns an error for an invalid signature or proof.
 #[must_use]
-pub fn unsigned(why: &'static str) -> Refused {
-    Refused { class: Class::Signature, why }
+pub fn signature_error(why: &'static str) -> StackError {
+    StackError { class: ErrorClass::Signature, why }
 }
 
 /// Returns an error for a seal that does not open.
 #[must_use]
-pub fn sealed(why: &'static str) -> Refused {
-    Refused { class: Class::Seal, why }
+pub fn seal_error(why: &'static str) -> StackError {
+    StackError { class: ErrorClass::Seal, why }
 }

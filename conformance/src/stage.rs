@@ -3,10 +3,10 @@
 
 use std::time::Duration;
 
-use crate::ctx::{Ctx, unserved};
-use crate::peer::{Ended, Link};
+use crate::ctx::{Ctx, unserved_verdict};
+use crate::peer::{Link, ReadError};
 use crate::people::Person;
-use crate::session::{Letter, expect_card, hello, words};
+use crate::session::{MessageDraft, describe_ack, expect_card, hello};
 use crate::stack::body::{Body, ReceiptEntry};
 use crate::stack::card::Card;
 use crate::stack::crypto::{Rng, public};
@@ -15,19 +15,19 @@ use crate::stack::frame::Frame;
 use crate::stack::proofs::sign_mailbox;
 use crate::stack::seal::{self, SealingKey};
 use crate::stack::v1::{self, AckResult, RefusalReason};
-use crate::verdict::{Judged, Verdict, check};
+use crate::verdict::{CaseResult, Verdict, check};
 
 /// Slightly more than the time allowed for a receipt.
 pub const RECEIPT_WITHIN: Duration = Duration::from_millis(5_500);
 
 /// Returns a function that converts a failed read into a verdict about `what`.
-pub fn came(what: &str) -> impl Fn(Ended) -> Verdict {
-    move |ended| unserved(&format!("{what}: {ended}"), &ended)
+pub fn on_link_end(what: &str) -> impl Fn(ReadError) -> Verdict {
+    move |ended| unserved_verdict(&format!("{what}: {ended}"), &ended)
 }
 
 /// Options for the initial frames of a link.
 #[derive(Debug, Clone)]
-pub struct Start {
+pub struct LinkOptions {
     /// True to prove mailboxes.
     pub mailboxes: bool,
     /// True to pull envelopes.
@@ -42,13 +42,13 @@ pub struct Start {
     pub card: Option<Vec<u8>>,
 }
 
-impl Default for Start {
+impl Default for LinkOptions {
     fn default() -> Self {
         Self { mailboxes: true, pull: true, ahead: 0, store_id: None, unacked_max: 256, card: None }
     }
 }
 
-impl Start {
+impl LinkOptions {
     /// Neither proves mailboxes nor pulls.
     #[must_use]
     pub fn quiet() -> Self {
@@ -84,22 +84,26 @@ pub async fn pull(link: &mut Link) {
 /// # Errors
 ///
 /// `not-tested` if the target has not accepted the suite's contacts.
-pub async fn arrive(ctx: &mut Ctx, person: &Person, start: &Start) -> Result<Box<Link>, Verdict> {
-    Ok(meet(ctx, person, start).await?.0)
+pub async fn connect_contact(
+    ctx: &mut Ctx,
+    person: &Person,
+    start: &LinkOptions,
+) -> Result<Box<Link>, Verdict> {
+    Ok(connect_contact_with_card(ctx, person, start).await?.0)
 }
 
 /// The same, also returning the card.
 ///
 /// # Errors
 ///
-/// As [`arrive`].
-pub async fn meet(
+/// As [`connect_contact`].
+pub async fn connect_contact_with_card(
     ctx: &mut Ctx,
     person: &Person,
-    start: &Start,
+    start: &LinkOptions,
 ) -> Result<(Box<Link>, Card), Verdict> {
     let mut link = ctx.link(person).await?;
-    begin(ctx, &mut link, person, start).await;
+    send_initial_frames(ctx, &mut link, person, start).await;
     match expect_card(&mut link, 1).await {
         Ok(card) => {
             let proved = link.auth.as_ref().map(|auth| auth.identity.as_slice());
@@ -108,16 +112,16 @@ pub async fn meet(
             })?;
             Ok((link, card))
         }
-        Err(Ended::TimedOut) => {
+        Err(ReadError::TimedOut) => {
             let text = format!("the target has not accepted {}: see `cards`", person.name);
             Err(Verdict::NotTested(text))
         }
-        Err(ended) => Err(unserved(&format!("no contact card arrived: {ended}"), &ended)),
+        Err(ended) => Err(unserved_verdict(&format!("no contact card arrived: {ended}"), &ended)),
     }
 }
 
 /// Sends the initial frames of a link.
-pub async fn begin(ctx: &Ctx, link: &mut Link, person: &Person, start: &Start) {
+pub async fn send_initial_frames(ctx: &Ctx, link: &mut Link, person: &Person, start: &LinkOptions) {
     if start.mailboxes {
         prove(link, person).await;
     }
@@ -139,12 +143,12 @@ pub async fn begin(ctx: &Ctx, link: &mut Link, person: &Person, start: &Start) {
 ///
 /// # Errors
 ///
-/// As [`arrive`].
+/// As [`connect_contact`].
 pub async fn contacts(ctx: &mut Ctx) -> Result<[(Person, Box<Link>); 3], Verdict> {
     let (ada, ben, cyr) = (Person::contact(0), Person::contact(1), Person::contact(2));
-    let to_ada = arrive(ctx, &ada, &Start::default()).await?;
-    let to_ben = arrive(ctx, &ben, &Start::default()).await?;
-    let to_cyr = arrive(ctx, &cyr, &Start::default()).await?;
+    let to_ada = connect_contact(ctx, &ada, &LinkOptions::default()).await?;
+    let to_ben = connect_contact(ctx, &ben, &LinkOptions::default()).await?;
+    let to_cyr = connect_contact(ctx, &cyr, &LinkOptions::default()).await?;
     Ok([(ada, to_ada), (ben, to_ben), (cyr, to_cyr)])
 }
 
@@ -202,7 +206,7 @@ impl Parcel {
 }
 
 /// Returns a parcel for a random mailbox.
-pub fn for_nobody(ctx: &mut Ctx) -> Parcel {
+pub fn parcel_for_unknown_mailbox(ctx: &mut Ctx) -> Parcel {
     let mailbox = public(&ctx.fresh.array());
     Parcel::new(mailbox, ctx.now(), &mut ctx.fresh)
 }
@@ -217,9 +221,9 @@ pub fn parcel_for(ctx: &mut Ctx, person: &Person) -> Parcel {
 /// # Errors
 ///
 /// If none arrives.
-pub async fn give(link: &mut Link, parcel: &Parcel, ttl: u32) -> Result<v1::Ack, Verdict> {
+pub async fn send_parcel(link: &mut Link, parcel: &Parcel, ttl: u32) -> Result<v1::Ack, Verdict> {
     link.send(&parcel.frame(ttl)).await;
-    acknowledged(link, parcel).await
+    wait_for_ack(link, parcel).await
 }
 
 /// Waits for the `Ack` of a parcel that was sent.
@@ -227,14 +231,14 @@ pub async fn give(link: &mut Link, parcel: &Parcel, ttl: u32) -> Result<v1::Ack,
 /// # Errors
 ///
 /// If none arrives.
-pub async fn acknowledged(link: &mut Link, parcel: &Parcel) -> Result<v1::Ack, Verdict> {
+pub async fn wait_for_ack(link: &mut Link, parcel: &Parcel) -> Result<v1::Ack, Verdict> {
     let id = parcel.id;
     link.expect(|frame| match frame {
         Frame::Ack(ack) if ack.id == id => Some(ack.clone()),
         _ => None,
     })
     .await
-    .map_err(came("no Ack"))
+    .map_err(on_link_end("no Ack"))
 }
 
 /// Sends a parcel and expects this result.
@@ -242,10 +246,17 @@ pub async fn acknowledged(link: &mut Link, parcel: &Parcel) -> Result<v1::Ack, V
 /// # Errors
 ///
 /// If the result differs or none arrives.
-pub async fn gives(link: &mut Link, parcel: &Parcel, ttl: u32, result: AckResult) -> Judged {
-    let ack = give(link, parcel, ttl).await?;
+pub async fn send_expecting(
+    link: &mut Link,
+    parcel: &Parcel,
+    ttl: u32,
+    result: AckResult,
+) -> CaseResult {
+    let ack = send_parcel(link, parcel, ttl).await?;
     let expected = result.as_str_name();
-    check(ack.result == result as i32, || format!("expected {expected}, got {}", words(&ack)))
+    check(ack.result == result as i32, || {
+        format!("expected {expected}, got {}", describe_ack(&ack))
+    })
 }
 
 /// Sends a parcel and expects it to be stored.
@@ -253,8 +264,8 @@ pub async fn gives(link: &mut Link, parcel: &Parcel, ttl: u32, result: AckResult
 /// # Errors
 ///
 /// If the result differs or none arrives.
-pub async fn stored(link: &mut Link, parcel: &Parcel, ttl: u32) -> Judged {
-    gives(link, parcel, ttl, AckResult::Stored).await
+pub async fn send_expect_stored(link: &mut Link, parcel: &Parcel, ttl: u32) -> CaseResult {
+    send_expecting(link, parcel, ttl, AckResult::Stored).await
 }
 
 /// Sends a parcel and expects it to be refused with this reason.
@@ -262,10 +273,14 @@ pub async fn stored(link: &mut Link, parcel: &Parcel, ttl: u32) -> Judged {
 /// # Errors
 ///
 /// If the result differs or none arrives.
-pub async fn refused(link: &mut Link, parcel: &Parcel, reason: RefusalReason) -> Judged {
-    let ack = give(link, parcel, 2).await?;
+pub async fn send_expect_refused(
+    link: &mut Link,
+    parcel: &Parcel,
+    reason: RefusalReason,
+) -> CaseResult {
+    let ack = send_parcel(link, parcel, 2).await?;
     let fits = ack.result == AckResult::Refused as i32 && ack.reason == reason as i32;
-    check(fits, || format!("expected {}, got {}", reason.as_str_name(), words(&ack)))
+    check(fits, || format!("expected {}, got {}", reason.as_str_name(), describe_ack(&ack)))
 }
 
 fn offers(frame: &Frame, id: &[u8; 32]) -> bool {
@@ -277,13 +292,13 @@ fn offers(frame: &Frame, id: &[u8; 32]) -> bool {
 /// # Errors
 ///
 /// If none arrives.
-pub async fn offered(link: &mut Link, parcel: &Parcel) -> Judged {
+pub async fn wait_for_offer(link: &mut Link, parcel: &Parcel) -> CaseResult {
     let frame = link
         .expect(|frame| offers(frame, &parcel.id).then(|| frame.clone()))
         .await
-        .map_err(came("no Have for the envelope"))?;
+        .map_err(on_link_end("no Have for the envelope"))?;
     // Keep the frame, because its other ids may matter later.
-    link.passed_over.push(frame);
+    link.skipped_frames.push(frame);
     Ok(())
 }
 
@@ -294,7 +309,7 @@ pub async fn offered(link: &mut Link, parcel: &Parcel) -> Judged {
 ///
 /// If the link ends.
 pub async fn is_offered(link: &mut Link, parcel: &Parcel) -> Result<bool, Verdict> {
-    match offered(link, parcel).await {
+    match wait_for_offer(link, parcel).await {
         Ok(()) => Ok(true),
         Err(Verdict::Inconclusive(_)) => Ok(false),
         Err(other) => Err(other),
@@ -304,7 +319,7 @@ pub async fn is_offered(link: &mut Link, parcel: &Parcel) -> Result<bool, Verdic
 /// Returns how often it has been offered so far.
 #[must_use]
 pub fn offers_of(link: &Link, parcel: &Parcel) -> usize {
-    link.passed_over.iter().filter(|frame| offers(frame, &parcel.id)).count()
+    link.skipped_frames.iter().filter(|frame| offers(frame, &parcel.id)).count()
 }
 
 /// Requests a parcel.
@@ -327,19 +342,19 @@ fn wants(frame: &Frame, id: &[u8; 32]) -> bool {
 /// # Errors
 ///
 /// If it does not.
-pub async fn wanted(link: &mut Link, parcel: &Parcel) -> Judged {
+pub async fn wait_for_want(link: &mut Link, parcel: &Parcel) -> CaseResult {
     let frame = link
         .expect(|frame| wants(frame, &parcel.id).then(|| frame.clone()))
         .await
-        .map_err(came("no Want for the envelope"))?;
-    link.passed_over.push(frame);
+        .map_err(on_link_end("no Want for the envelope"))?;
+    link.skipped_frames.push(frame);
     Ok(())
 }
 
 /// Returns true if the target has requested it so far.
 #[must_use]
 pub fn was_wanted(link: &Link, parcel: &Parcel) -> bool {
-    link.passed_over.iter().any(|frame| wants(frame, &parcel.id))
+    link.skipped_frames.iter().any(|frame| wants(frame, &parcel.id))
 }
 
 fn carries(frame: &Frame, id: &[u8; 32]) -> bool {
@@ -351,13 +366,13 @@ fn carries(frame: &Frame, id: &[u8; 32]) -> bool {
 /// # Errors
 ///
 /// A failure if it does not arrive although the target answers a later frame.
-pub async fn handed(link: &mut Link, parcel: &Parcel) -> Result<v1::Msg, Verdict> {
+pub async fn wait_for_parcel(link: &mut Link, parcel: &Parcel) -> Result<v1::Msg, Verdict> {
     let found = link.expect(|frame| match frame {
         Frame::Msg(msg) if carries(frame, &parcel.id) => Some(msg.clone()),
         _ => None,
     });
-    let found = found.await.map_err(came("the envelope is not handed over"));
-    due(link, found).await
+    let found = found.await.map_err(on_link_end("the envelope is not handed over"));
+    require_due(link, found).await
 }
 
 /// Turns a timeout for something that is due into a failure if the target answers a frame sent now,
@@ -366,7 +381,7 @@ pub async fn handed(link: &mut Link, parcel: &Parcel) -> Result<v1::Msg, Verdict
 /// # Errors
 ///
 /// The original error, or that failure.
-pub async fn due<T>(link: &mut Link, found: Result<T, Verdict>) -> Result<T, Verdict> {
+pub async fn require_due<T>(link: &mut Link, found: Result<T, Verdict>) -> Result<T, Verdict> {
     match found {
         Err(Verdict::Inconclusive(text)) => {
             settle(link).await?;
@@ -379,7 +394,7 @@ pub async fn due<T>(link: &mut Link, found: Result<T, Verdict>) -> Result<T, Ver
 /// Returns true if it is among the frames skipped so far.
 #[must_use]
 pub fn was_handed(link: &Link, parcel: &Parcel) -> bool {
-    link.passed_over.iter().any(|frame| carries(frame, &parcel.id))
+    link.skipped_frames.iter().any(|frame| carries(frame, &parcel.id))
 }
 
 /// Acknowledges a received parcel with this result.
@@ -405,9 +420,9 @@ pub fn ack_frame(parcel: &Parcel, result: AckResult) -> Frame {
 ///
 /// If it is not offered or does not arrive.
 pub async fn fetch(link: &mut Link, parcel: &Parcel) -> Result<v1::Msg, Verdict> {
-    offered(link, parcel).await?;
+    wait_for_offer(link, parcel).await?;
     want(link, parcel).await;
-    handed(link, parcel).await
+    wait_for_parcel(link, parcel).await
 }
 
 /// Waits until the target has processed everything sent on a link, by sending junk and awaiting its
@@ -416,9 +431,9 @@ pub async fn fetch(link: &mut Link, parcel: &Parcel) -> Result<v1::Msg, Verdict>
 /// # Errors
 ///
 /// If there is no response.
-pub async fn settle(link: &mut Link) -> Judged {
+pub async fn settle(link: &mut Link) -> CaseResult {
     let junk = Parcel::of(vec![9], [0; 32]);
-    give(link, &junk, 0).await.map(drop)
+    send_parcel(link, &junk, 0).await.map(drop)
 }
 
 /// Purges parcels, so that a case leaves no quota in use.
@@ -434,7 +449,7 @@ pub async fn purge(link: &mut Link, parcels: &[&Parcel]) {
 /// # Errors
 ///
 /// If the target stops responding.
-pub async fn cleared(link: &mut Link, parcels: &[&Parcel]) -> Judged {
+pub async fn purge_and_settle(link: &mut Link, parcels: &[&Parcel]) -> CaseResult {
     purge(link, parcels).await;
     settle(link).await
 }
@@ -466,10 +481,10 @@ pub fn text_changed(
     ctx: &mut Ctx,
     from: &Person,
     card: &Card,
-    change: impl FnOnce(&mut Letter),
+    change: impl FnOnce(&mut MessageDraft),
 ) -> Result<Text, Verdict> {
     let none = || Verdict::Fail("the target's card has no currently valid sealing key".to_owned());
-    let mut letter = Letter::new(from, card, ctx.now(), &mut ctx.fresh).ok_or_else(none)?;
+    let mut letter = MessageDraft::new(from, card, ctx.now(), &mut ctx.fresh).ok_or_else(none)?;
     change(&mut letter);
     let bytes = letter.seal(|_| {}).map_err(|r| Verdict::Fail(format!("the key: {r}")))?;
     let parcel = Parcel::of(bytes, letter.purge_key);
@@ -499,7 +514,7 @@ impl Receipt {
 
     /// Returns true if it confirms this message.
     #[must_use]
-    pub fn names(&self, message_id: &[u8; 32]) -> bool {
+    pub fn confirms(&self, message_id: &[u8; 32]) -> bool {
         self.entries.iter().any(|entry| entry.message_id == *message_id)
     }
 
@@ -515,7 +530,7 @@ impl Receipt {
 /// # Errors
 ///
 /// If none arrives.
-pub async fn receipt_with(
+pub async fn wait_for_receipt(
     link: &mut Link,
     person: &Person,
     key: &SealingKey,
@@ -526,21 +541,25 @@ pub async fn receipt_with(
     let usual = std::mem::replace(&mut link.deadline, RECEIPT_WITHIN);
     let found = link.expect(|frame| {
         let Frame::Msg(msg) = frame else { return None };
-        Receipt::read(msg, key, &me).filter(|receipt| receipt.names(message_id))
+        Receipt::read(msg, key, &me).filter(|receipt| receipt.confirms(message_id))
     });
-    let found = found.await.map_err(came("no receipt for the text"));
+    let found = found.await.map_err(on_link_end("no receipt for the text"));
     link.deadline = usual;
-    due(link, found).await
+    require_due(link, found).await
 }
 
 /// The same with the person's usual key, acknowledging the receipt.
 ///
 /// # Errors
 ///
-/// As [`receipt_with`].
-pub async fn confirmed(link: &mut Link, person: &Person, text: &Text) -> Result<Receipt, Verdict> {
+/// As [`wait_for_receipt`].
+pub async fn wait_and_ack_receipt(
+    link: &mut Link,
+    person: &Person,
+    text: &Text,
+) -> Result<Receipt, Verdict> {
     let key = person.sealing_key();
-    let receipt = receipt_with(link, person, &key, &text.message_id).await?;
+    let receipt = wait_for_receipt(link, person, &key, &text.message_id).await?;
     answer(link, &receipt.parcel(), AckResult::Stored).await;
     Ok(receipt)
 }
@@ -553,7 +572,7 @@ pub fn receipts(link: &Link, person: &Person, key: &SealingKey) -> Vec<Receipt> 
         Frame::Msg(msg) => Receipt::read(msg, key, &me),
         _ => None,
     };
-    link.passed_over.iter().filter_map(read).collect()
+    link.skipped_frames.iter().filter_map(read).collect()
 }
 
 /// Receives and acknowledges everything the target has for this peer.
@@ -561,10 +580,10 @@ pub fn receipts(link: &Link, person: &Person, key: &SealingKey) -> Vec<Receipt> 
 /// # Errors
 ///
 /// If the target stops responding.
-pub async fn drain(link: &mut Link) -> Judged {
+pub async fn drain(link: &mut Link) -> CaseResult {
     settle(link).await?;
-    while let Some(at) = link.passed_over.iter().position(|f| matches!(f, Frame::Msg(_))) {
-        if let Frame::Msg(msg) = link.passed_over.remove(at) {
+    while let Some(at) = link.skipped_frames.iter().position(|f| matches!(f, Frame::Msg(_))) {
+        if let Frame::Msg(msg) = link.skipped_frames.remove(at) {
             let parcel = Parcel::of(msg.envelope, [0; 32]);
             answer(link, &parcel, AckResult::Stored).await;
         }

@@ -60,7 +60,7 @@ fn settings(role: Option<Role>, wanted: &Value) -> Value {
 
 /// Launcher for targets, used whenever a case needs its own.
 #[derive(Debug)]
-pub struct Program {
+pub struct TargetLauncher {
     template: String,
     work: PathBuf,
     patience: Duration,
@@ -69,7 +69,7 @@ pub struct Program {
     pub role: OnceLock<Role>,
 }
 
-impl Program {
+impl TargetLauncher {
     /// Creates a launcher. `template` is a command line with the placeholders of annex-targets.md,
     /// section 4; target directories are created under `work`.
     #[must_use]
@@ -80,7 +80,7 @@ impl Program {
 
     /// Returns true if the command line has a placeholder, such as `settings`.
     #[must_use]
-    pub fn takes(&self, placeholder: &str) -> bool {
+    pub fn has_placeholder(&self, placeholder: &str) -> bool {
         self.template.contains(&format!("{{{placeholder}}}"))
     }
 
@@ -103,7 +103,7 @@ impl Program {
     /// # Errors
     ///
     /// If it cannot be started, exits, or does not accept a connection in time.
-    pub async fn start(&self, wanted: &Value) -> io::Result<Spawned> {
+    pub async fn start(&self, wanted: &Value) -> io::Result<SpawnedTarget> {
         let number = self.count.fetch_add(1, Ordering::Relaxed);
         let folder = self.work.join(number.to_string());
         let (data, cards) = (folder.join("target"), folder.join("cards"));
@@ -119,7 +119,7 @@ impl Program {
             .replace("{cards}", &cards.to_string_lossy())
             .replace("{settings}", &settings_file.to_string_lossy())
             .replace("{control}", &folder.join("control").to_string_lossy());
-        let mut spawned = Spawned {
+        let mut spawned = SpawnedTarget {
             command,
             role,
             settings: settings_file,
@@ -136,7 +136,7 @@ impl Program {
 
 /// A target process started by the suite. It is killed on drop.
 #[derive(Debug)]
-pub struct Spawned {
+pub struct SpawnedTarget {
     /// The command line, still containing `{port}`.
     command: String,
     role: Option<Role>,
@@ -151,7 +151,7 @@ pub struct Spawned {
     child: Option<Child>,
 }
 
-impl Spawned {
+impl SpawnedTarget {
     /// Starts it on its stored data, and waits until it accepts a connection.
     ///
     /// # Errors
@@ -197,7 +197,7 @@ impl Spawned {
         ending.map_err(|_late| io::Error::other("a second instance is still running after 10 s"))?
     }
 
-    /// Changes its settings for the next start, with overrides as in [`Program::start`].
+    /// Changes its settings for the next start, with overrides as in [`TargetLauncher::start`].
     ///
     /// # Errors
     ///
@@ -315,7 +315,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_node_is_told_all_its_settings_whatever_a_case_wants() {
+    fn node_gets_all_settings_despite_overrides() {
         let hidden = settings(Some(Role::Node), &json!({"visibility": "nobody", "relays": []}));
         assert_eq!(hidden["visibility"], "nobody");
         assert_eq!(hidden["request_receipts"], true);

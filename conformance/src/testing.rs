@@ -9,16 +9,16 @@ use std::time::Duration;
 use conformance::features::Features;
 use conformance::role::{Profile, Role};
 use conformance::runner::{self, Options, Started};
-use conformance::target::Program;
+use conformance::target::TargetLauncher;
 use conformance::verdict::Exit;
 use conformance::{cases, probe, report};
 
-use crate::{Acted, Cli, ProfileWord, RoleWord, usage};
+use crate::{Cli, CommandResult, ProfileArg, RoleArg, usage};
 
 /// Timeout for detecting a target's role.
 const ROLE_DEADLINE: Duration = Duration::from_secs(5);
 
-pub(crate) async fn test(cli: &Cli) -> Acted {
+pub(crate) async fn test(cli: &Cli) -> CommandResult {
     let reports = reports(&cli.report)?;
     let profile = profile(cli)?;
     let features = features(cli)?;
@@ -30,7 +30,7 @@ pub(crate) async fn test(cli: &Cli) -> Acted {
     let (address, process) = target(cli, said).await?;
     let role = match said {
         Some(role) => role,
-        None => role_found(address).await?,
+        None => detect_role(address).await?,
     };
     if let Some(started) = &process {
         started.program.role.get_or_init(|| role);
@@ -46,7 +46,7 @@ pub(crate) async fn test(cli: &Cli) -> Acted {
         seed: cli.seed,
         features,
         target: cli.target.clone().or_else(|| cli.spawn.clone()).unwrap_or_default(),
-        again: again(cli, role),
+        again: rerun_command(cli, role),
         jobs: cli.jobs.clamp(1, 16),
         wrong_vector: cli.wrong_vector,
     };
@@ -83,7 +83,7 @@ async fn target(
         (Some(target), _) => Ok((resolve(target)?, None)),
         (None, Some(template)) => {
             let folder = cli.work.clone().unwrap_or_else(own_folder);
-            let program = Arc::new(Program::new(template, &folder, Duration::from_secs(20)));
+            let program = Arc::new(TargetLauncher::new(template, &folder, Duration::from_secs(20)));
             if let Some(role) = role {
                 program.role.get_or_init(|| role);
             }
@@ -106,15 +106,15 @@ fn resolve(target: &str) -> Result<SocketAddr, (Exit, String)> {
 
 pub(crate) fn role_given(cli: &Cli) -> Option<Role> {
     cli.role.map(|word| match word {
-        RoleWord::Node => Role::Node,
-        RoleWord::Relay => Role::Relay,
+        RoleArg::Node => Role::Node,
+        RoleArg::Relay => Role::Relay,
     })
 }
 
-async fn role_found(address: SocketAddr) -> Result<Role, (Exit, String)> {
+async fn detect_role(address: SocketAddr) -> Result<Role, (Exit, String)> {
     match probe::role(address, ROLE_DEADLINE).await {
         Ok(Some(role)) => {
-            say!("{address} is a {}", role.word());
+            say!("{address} is a {}", role.name());
             Ok(role)
         }
         Ok(None) => {
@@ -130,14 +130,14 @@ async fn role_found(address: SocketAddr) -> Result<Role, (Exit, String)> {
 
 fn profile(cli: &Cli) -> Result<Profile, (Exit, String)> {
     match (cli.profile, &cli.spawn) {
-        (Some(ProfileWord::Wire), _) | (None, None) => Ok(Profile::Wire),
+        (Some(ProfileArg::Wire), _) | (None, None) => Ok(Profile::Wire),
         (None, Some(command)) if command.contains("{control}") => Ok(Profile::Shim),
-        (Some(ProfileWord::Managed), Some(_)) | (None, Some(_)) => Ok(Profile::Managed),
-        (Some(ProfileWord::Managed), None) => Err(usage("the profile managed needs --spawn")),
-        (Some(ProfileWord::Shim), Some(command)) if command.contains("{control}") => {
+        (Some(ProfileArg::Managed), Some(_)) | (None, Some(_)) => Ok(Profile::Managed),
+        (Some(ProfileArg::Managed), None) => Err(usage("the profile managed needs --spawn")),
+        (Some(ProfileArg::Shim), Some(command)) if command.contains("{control}") => {
             Ok(Profile::Shim)
         }
-        (Some(ProfileWord::Shim), _) => Err(usage("the profile shim needs --spawn with {control}")),
+        (Some(ProfileArg::Shim), _) => Err(usage("the profile shim needs --spawn with {control}")),
     }
 }
 
@@ -168,7 +168,7 @@ fn known_failing(path: &Path) -> Result<BTreeMap<String, String>, (Exit, String)
 }
 
 /// Returns the command that tests the same target again.
-fn again(cli: &Cli, role: Role) -> String {
+fn rerun_command(cli: &Cli, role: Role) -> String {
     let mut words = vec!["conformance".to_owned()];
     let mut option = |name: &str, value: &str| {
         let plain = |c: char| c.is_ascii_alphanumeric() || "-_./:=,".contains(c);
@@ -184,11 +184,11 @@ fn again(cli: &Cli, role: Role) -> String {
         (None, Some(command)) => option("spawn", command),
         (None, None) => {}
     }
-    option("role", role.word());
+    option("role", role.name());
     if let Some(features) = &cli.features {
         option("features", &features.to_string_lossy());
     }
-    if cli.profile == Some(ProfileWord::Shim) {
+    if cli.profile == Some(ProfileArg::Shim) {
         option("profile", "shim");
     }
     if cli.slow {

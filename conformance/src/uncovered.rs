@@ -60,7 +60,7 @@ pub struct Coverage {
     /// Each id with its coverage.
     pub musts: Vec<(String, Cover)>,
     /// Errors, one line each.
-    pub faults: Vec<String>,
+    pub errors: Vec<String>,
     /// Ids that no longer need to be in the lock.
     pub stale: Vec<String>,
 }
@@ -184,10 +184,10 @@ impl Coverage {
             }
             musts.push((id, cover));
         }
-        let mut coverage = Self { musts, faults, stale: Vec::new() };
+        let mut coverage = Self { musts, errors: faults, stale: Vec::new() };
         let open = coverage.open().len();
         if open > lock.open {
-            coverage.faults.push(format!(
+            coverage.errors.push(format!(
                 "{open} MUSTs have neither a case nor a reason, and the limit is {}: see \
                  --requirements",
                 lock.open
@@ -220,7 +220,7 @@ impl Coverage {
 
     /// Returns the number of MUSTs whose least demanding case needs this profile.
     #[must_use]
-    pub fn by(&self, profile: Profile) -> usize {
+    pub fn count_for_profile(&self, profile: Profile) -> usize {
         self.musts.iter().filter(|(_, cover)| *cover == Cover::Case(profile)).count()
     }
 
@@ -236,7 +236,11 @@ impl Coverage {
     pub fn table(&self) -> String {
         let mut text = format!("{:>4} MUSTs in spec {}\n", self.musts.len(), spec::fingerprint());
         for profile in [Profile::Wire, Profile::Managed, Profile::Shim] {
-            text += &format!("{:>4} have a case, profile {}\n", self.by(profile), profile.word());
+            text += &format!(
+                "{:>4} have a case, profile {}\n",
+                self.count_for_profile(profile),
+                profile.name()
+            );
         }
         for (word, meaning) in KINDS {
             text += &format!("{:>4} excepted, {word}: {meaning}\n", self.excepted(word));
@@ -276,7 +280,7 @@ mod tests {
     #[test]
     fn every_must_has_a_case_or_a_reason_or_is_in_the_lock() {
         let coverage = of(REASONS, LOCK);
-        assert!(coverage.faults.is_empty(), "\n{}", coverage.faults.join("\n"));
+        assert!(coverage.errors.is_empty(), "\n{}", coverage.errors.join("\n"));
         println!("{}", coverage.table());
     }
 
@@ -285,13 +289,13 @@ mod tests {
         let known = lock(LOCK);
         let one = known.ids.iter().next().expect("some are without a case").clone();
         let fewer = LOCK.replace(&format!("{one}\n"), "");
-        let faults = of(REASONS, &fewer).faults;
+        let faults = of(REASONS, &fewer).errors;
         assert!(faults.iter().any(|fault| fault.contains(&format!("--bless {one}"))), "{faults:?}");
     }
 
     #[test]
     fn wrong_entries_are_named() {
-        let wrong = |text: &str| of(text, &format!("open 1000\n{LOCK}")).faults.join("\n");
+        let wrong = |text: &str| of(text, &format!("open 1000\n{LOCK}")).errors.join("\n");
         assert!(wrong(&entry("LNK-15")).contains("LNK-15 has a case (link.length-0"));
         assert!(wrong(&entry("ZZZ-99")).contains("there is no ZZZ-99"));
         assert!(wrong(&entry("LNK-24")).contains("LNK-24 is not a MUST"));
@@ -302,7 +306,7 @@ mod tests {
     }
 
     #[test]
-    fn a_blessing_only_takes_out_unless_an_id_is_named() {
+    fn bless_only_removes_unless_an_id_is_given() {
         let coverage = of(REASONS, LOCK);
         let (gone, new) = ("LNK-15".to_owned(), "TOR-01".to_owned());
         let mut known = lock(LOCK);

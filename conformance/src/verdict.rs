@@ -28,7 +28,7 @@ pub enum Verdict {
 impl Verdict {
     /// Returns its name, which is the same in every report.
     #[must_use]
-    pub fn word(&self) -> &'static str {
+    pub fn name(&self) -> &'static str {
         match self {
             Self::Pass => "pass",
             Self::Fail(_) => "fail",
@@ -62,20 +62,20 @@ impl Verdict {
 }
 
 /// The result of a case's steps. The first verdict other than a pass ends the case.
-pub type Judged = Result<(), Verdict>;
+pub type CaseResult = Result<(), Verdict>;
 
 /// Fails with a message unless `holds` is true.
 ///
 /// # Errors
 ///
 /// The failure.
-pub fn check(holds: bool, text: impl FnOnce() -> String) -> Judged {
+pub fn check(holds: bool, text: impl FnOnce() -> String) -> CaseResult {
     if holds { Ok(()) } else { Err(Verdict::Fail(text())) }
 }
 
 /// Converts the result of a case's steps into a verdict.
 #[must_use]
-pub fn verdict(judged: Judged) -> Verdict {
+pub fn verdict(judged: CaseResult) -> Verdict {
     judged.err().unwrap_or(Verdict::Pass)
 }
 

@@ -7,7 +7,7 @@ use std::sync::atomic::{AtomicU8, Ordering};
 use std::thread;
 
 use conformance::nulls::{self, Kind};
-use conformance::stack::link::{End, Who};
+use conformance::stack::link::{EndpointIdentity, LinkEndpoint};
 use conformance::stack::noise::Role;
 
 /// Serves each connection in its own thread until the test process exits.
@@ -50,7 +50,7 @@ enum Refusal {
     /// Closes, as the spec requires.
     Close,
     /// Sends something before closing.
-    Tell,
+    Respond,
     /// Waits indefinitely.
     Wait,
 }
@@ -62,8 +62,8 @@ fn node(stream: TcpStream, refusal: Refusal) -> std::io::Result<()> {
 }
 
 fn node_with(mut stream: TcpStream, refusal: Refusal, secret: [u8; 32]) -> std::io::Result<()> {
-    let who = Who { identity_seed: [5; 32], device_id: [5; 8], instance_id: [5; 16] };
-    let mut end = End::new(Role::Responder, who, secret);
+    let who = EndpointIdentity { identity_seed: [5; 32], device_id: [5; 8], instance_id: [5; 16] };
+    let mut end = LinkEndpoint::new(Role::Responder, who, secret);
     let mut buffer = [0; 65_536];
     loop {
         let length = stream.read(&mut buffer)?;
@@ -73,7 +73,7 @@ fn node_with(mut stream: TcpStream, refusal: Refusal, secret: [u8; 32]) -> std::
         match end.flight(&buffer[..length]) {
             Ok(answer) => stream.write_all(&answer)?,
             Err(_) if refusal == Refusal::Close => return Ok(()),
-            Err(_) if refusal == Refusal::Tell => return stream.write_all(b"no"),
+            Err(_) if refusal == Refusal::Respond => return stream.write_all(b"no"),
             Err(_) => {
                 while stream.read(&mut buffer)? > 0 {}
                 return Ok(());
@@ -87,8 +87,8 @@ fn closing(stream: TcpStream) {
     let _gone = node(stream, Refusal::Close);
 }
 
-fn telling(stream: TcpStream) {
-    let _gone = node(stream, Refusal::Tell);
+fn responding(stream: TcpStream) {
+    let _gone = node(stream, Refusal::Respond);
 }
 
 fn waiting(stream: TcpStream) {
@@ -97,7 +97,7 @@ fn waiting(stream: TcpStream) {
 
 #[test]
 #[ignore = "slow: it waits out the suite's patience"]
-fn a_node_that_speaks_links_passes_what_is_about_links() {
+fn link_only_node_passes_the_link_cases() {
     let target = serve(closing);
     let runs = ["link.*auth*", "link.share-*order*", "record.*", "frame.unknown-*"];
     at_once(runs, |run| {
@@ -113,7 +113,7 @@ fn a_node_that_repeats_its_share_fails() {
 
 #[test]
 fn a_node_that_answers_what_it_refuses_fails() {
-    assert_eq!(code(&against(serve(telling), "link.share-zero")), 1);
+    assert_eq!(code(&against(serve(responding), "link.share-zero")), 1);
 }
 
 #[test]
@@ -128,7 +128,7 @@ fn null(kind: Kind) -> String {
 
 #[test]
 #[ignore = "slow: it waits out the suite's patience"]
-fn nobody_is_claimed_anything_of_who_serves_no_honest_peer() {
+fn no_claims_about_a_target_that_fails_sanity() {
     let kinds = [Kind::Closes, Kind::Echoes, Kind::Silent];
     at_once(
         kinds.into_iter().flat_map(|kind| [(kind, "node"), (kind, "relay")]),
@@ -172,7 +172,7 @@ fn a_suite_that_differs_from_the_vectors_says_nothing_about_targets() {
 }
 
 #[test]
-fn what_is_absent_is_believed_of_those_who_claim_nothing_else() {
+fn absent_features_are_trusted_only_if_the_probe_passes() {
     let folder = tempfile::tempdir().expect("a folder for the test");
     let features = folder.path().join("features.toml");
     std::fs::write(&features, "role = \"node\"\nabsent = [\"gossip\"]\n").expect("it is there");
@@ -193,7 +193,7 @@ fn what_is_absent_is_believed_of_those_who_claim_nothing_else() {
 }
 
 #[test]
-fn a_page_has_the_sentence_the_fields_and_the_line_that_repeats_it() {
+fn html_report_has_requirement_fields_and_rerun_command() {
     let folder = tempfile::tempdir().expect("a folder for the test");
     let page = folder.path().join("page.html");
     let target = serve(closing).to_string();
@@ -238,7 +238,7 @@ fn a_program_that_lies_on_one_vector_is_noticed() {
 }
 
 #[test]
-fn runs_that_differ_are_told_from_runs_that_do_not() {
+fn steady_detects_differing_runs() {
     let steady = |target: &str, case: &str| {
         let output = conformance(&[
             "steady", "--runs", "2", "--busy", "1", "--", "--target", target, "--run", case,

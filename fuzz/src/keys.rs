@@ -22,10 +22,10 @@ use tortalk_seal::card_drop::{self, Expected};
 /// not supersede itself.
 pub fn card(bytes: &[u8]) {
     let Ok(card) = with_any_signature(|| Card::parse(bytes)) else { return };
-    judge_card(&card, bytes);
+    check_card(&card, bytes);
 }
 
-fn judge_card(card: &Card, bytes: &[u8]) {
+fn check_card(card: &Card, bytes: &[u8]) {
     assert_eq!(card.as_bytes(), bytes);
     assert!(bytes.len() <= CARD_BYTES_MAX && card.name().len() <= NAME_BYTES_MAX);
     assert!((1..=CARD_SEALING_KEYS_MAX).contains(&card.sealing_keys().len()));
@@ -48,7 +48,7 @@ fn judge_card(card: &Card, bytes: &[u8]) {
     assert!(!card.is_ahead_of(UnixMillis(u64::MAX)));
 }
 
-fn survives(relay: &RelayAddress) {
+fn check_round_trip(relay: &RelayAddress) {
     assert_eq!(RelayAddress::parse(&relay.to_bytes()).as_ref(), Ok(relay));
     let authority = relay.authority();
     assert_eq!(Authority::parse(&authority.to_bytes()), Ok(authority));
@@ -86,7 +86,7 @@ pub fn card_drop(bytes: &[u8]) {
     assert_eq!(card.seq(), seq);
     assert_eq!(&plain[2..2 + written.len()], written);
     assert!(plain[2 + written.len()..].iter().all(|&byte| byte == 0));
-    judge_card(&card, &plain[2..2 + written.len()]);
+    check_card(&card, &plain[2..2 + written.len()]);
 }
 
 /// Checks that an accepted invite round-trips as bytes, text and QR text.
@@ -97,11 +97,11 @@ pub fn invite(bytes: &[u8]) {
         let Ok(invite) = Invite::parse(bytes) else { continue };
         assert!(bytes.len() <= INVITE_BYTES_MAX);
         assert_eq!(invite.to_bytes(), bytes);
-        judge_invite(&invite);
+        check_invite(&invite);
     }
 }
 
-fn judge_invite(invite: &Invite) {
+fn check_invite(invite: &Invite) {
     if let Invite::Full { relays, .. } = invite {
         assert!(relays.len() <= INVITE_RELAYS_MAX);
         relays.iter().for_each(survives);
@@ -122,7 +122,7 @@ pub fn invite_text(bytes: &[u8]) {
     let text = String::from_utf8_lossy(bytes);
     match Invite::find(&text) {
         Ok(invite) => {
-            judge_invite(&invite);
+            check_invite(&invite);
             let pasted = format!("> \u{feff}“{}”. See you!", invite.to_text());
             assert_eq!(Invite::find(&pasted).as_ref(), Ok(&invite));
         }
@@ -133,7 +133,7 @@ pub fn invite_text(bytes: &[u8]) {
             assert!(text.len() <= INVITE_TEXT_BYTES_MAX);
             let plain: String = text.chars().filter(|c| !c.is_whitespace()).collect();
             assert_eq!(plain.to_ascii_lowercase(), invite.to_text());
-            judge_invite(&invite);
+            check_invite(&invite);
         }
         Err(error) => {
             let line = error.to_string();
@@ -173,19 +173,19 @@ pub fn recovery(bytes: &[u8]) {
 pub fn authority(bytes: &[u8]) {
     if let Ok(authority) = Authority::parse(bytes) {
         assert_eq!(authority.to_bytes(), bytes);
-        judge_authority(&authority);
+        check_authority(&authority);
     }
     if let Ok(relay) = RelayAddress::parse(bytes) {
         assert_eq!(relay.to_bytes(), bytes);
-        survives(&relay);
+        check_round_trip(&relay);
     }
     if let Ok(authority) = parse_authority(&String::from_utf8_lossy(bytes)) {
-        judge_authority(&authority);
+        check_authority(&authority);
         assert_eq!(Authority::parse(&authority.to_bytes()), Ok(authority));
     }
 }
 
-fn judge_authority(authority: &Authority) {
+fn check_authority(authority: &Authority) {
     assert!(authority.port() != 0 && authority.to_bytes().len() <= Authority::BYTES_MAX);
     if let RelayHost::Name(name) = authority.host() {
         assert!((1..=RELAY_HOST_BYTES_MAX).contains(&name.len()));

@@ -46,7 +46,7 @@ fn hostile(bytes: &[u8]) {
             }
         }
         heard += piece.len();
-        said += settle(&mut link);
+        said += drain_output(&mut link);
         if !admitted {
             assert!(said <= UNAUTHENTICATED_BYTES_MAX, "a stranger is told too much");
             let ended = result.is_err();
@@ -109,7 +109,7 @@ fn pair() -> (Link, Link) {
 }
 
 /// Drains a link's output as its owner would, checks the announced length, and returns it.
-fn settle(link: &mut Link) -> usize {
+fn drain_output(link: &mut Link) -> usize {
     let announced = link.output_len();
     let output = link.take_output();
     assert_eq!(output.len(), announced, "the length of the output was announced wrongly");
@@ -126,7 +126,7 @@ fn end(seed: u8, dials: bool) -> Link {
         device_id: DeviceId::from_bytes([seed; 8]),
         instance_id: InstanceId::from_bytes([seed; 16]),
     };
-    let (now, entropy) = (MonoMillis(0), &mut Same(seed));
+    let (now, entropy) = (MonoMillis(0), &mut ConstantEntropy(seed));
     if dials {
         Link::initiator(me, AUTH_TIMEOUT, now, entropy)
     } else {
@@ -134,9 +134,9 @@ fn end(seed: u8, dials: bool) -> Link {
     }
 }
 
-struct Same(u8);
+struct ConstantEntropy(u8);
 
-impl Entropy for Same {
+impl Entropy for ConstantEntropy {
     fn fill(&mut self, out: &mut [u8]) {
         out.fill(self.0);
     }

@@ -7,14 +7,14 @@ mod stage;
 
 use arbitrary::{Arbitrary, Unstructured};
 
-use stage::Stage;
+use stage::Harness;
 
 /// Maximum events per run; more would cost more time than they add coverage.
 const EVENTS_MAX: usize = 96;
 
 /// An event for the state machine.
 #[derive(Debug, Arbitrary)]
-pub(crate) enum Happening {
+pub(crate) enum FuzzEvent {
     /// A peer links, optionally introducing itself.
     Link {
         who: u8,
@@ -27,11 +27,11 @@ pub(crate) enum Happening {
     },
     Say {
         link: u8,
-        what: Saying,
+        what: PeerFrame,
     },
-    Wish {
+    UserCommand {
         who: u8,
-        what: Wish,
+        what: UserCommand,
     },
     Wait {
         ms: Time,
@@ -53,7 +53,7 @@ pub(crate) enum Happening {
     /// The next commit fails.
     DiskFull,
     Relay {
-        what: RelaySaying,
+        what: RelayEvent,
     },
 }
 
@@ -68,7 +68,7 @@ pub(crate) enum Time {
 
 /// A frame from a peer.
 #[derive(Debug, Arbitrary)]
-pub(crate) enum Saying {
+pub(crate) enum PeerFrame {
     Proofs {
         own: bool,
     },
@@ -95,7 +95,7 @@ pub(crate) enum Saying {
     },
     /// An envelope for us that contains a message.
     Message {
-        body: Telling,
+        body: PeerMessage,
         from: u8,
         intro: bool,
         ttl: u8,
@@ -138,7 +138,7 @@ pub(crate) enum Saying {
 
 /// The body of a peer's message.
 #[derive(Debug, Arbitrary)]
-pub(crate) enum Telling {
+pub(crate) enum PeerMessage {
     Text { counter: u8, chain: u8, salt: u8 },
     Receipt { nth: u8, read: bool, right: bool },
     Request { len: u16, seq: u8 },
@@ -150,7 +150,7 @@ pub(crate) enum Telling {
 
 /// A user command.
 #[derive(Debug, Arbitrary)]
-pub(crate) enum Wish {
+pub(crate) enum UserCommand {
     Write { len: u16 },
     Add { invite: bool, len: u8 },
     Accept,
@@ -168,7 +168,7 @@ pub(crate) enum Wish {
 
 /// A relay's response, or a change of its connection.
 #[derive(Debug, Arbitrary)]
-pub(crate) enum RelaySaying {
+pub(crate) enum RelayEvent {
     Up { half_hours: i16, epoch: u8 },
     Down { why: u8 },
     Challenged { own: bool },
@@ -186,12 +186,12 @@ pub(crate) enum RelaySaying {
 /// store.
 pub fn events(bytes: &[u8]) {
     let mut unstructured = Unstructured::new(bytes);
-    let mut stage = Stage::new();
+    let mut stage = Harness::new();
     for _ in 0..EVENTS_MAX {
         if unstructured.is_empty() {
             break;
         }
-        let Ok(happening) = Happening::arbitrary(&mut unstructured) else { break };
+        let Ok(happening) = FuzzEvent::arbitrary(&mut unstructured) else { break };
         stage.happen(happening);
     }
     stage.end();

@@ -23,11 +23,11 @@ use tortalk_rpc::{
 pub fn request(bytes: &[u8]) {
     let Some((&kind, bytes)) = bytes.split_first() else { return };
     match kind % 6 {
-        0 => drop(survives::<v1::GetInfoRequest, InfoQuestion>(bytes)),
+        0 => drop(check_round_trip::<v1::GetInfoRequest, InfoQuestion>(bytes)),
         1 => with_any_signature(|| deposit(bytes)),
         2 => with_any_signature(|| pull(bytes)),
         3 => {
-            let keys = survives::<v1::PurgeRequest, PurgeKeys>(bytes);
+            let keys = check_round_trip::<v1::PurgeRequest, PurgeKeys>(bytes);
             assert!(keys.is_none_or(|keys| keys.into_vec().len() <= PURGE_KEYS_MAX));
         }
         4 => with_any_signature(|| put_card(bytes)),
@@ -42,16 +42,18 @@ pub fn request(bytes: &[u8]) {
 pub fn response(bytes: &[u8]) {
     let Some((&kind, bytes)) = bytes.split_first() else { return };
     match kind % 5 {
-        0 => drop(survives::<v1::GetInfoResponse, Info>(bytes)),
+        0 => drop(check_round_trip::<v1::GetInfoResponse, Info>(bytes)),
         1 => {
-            let Some(answer) = survives::<v1::SyncResponse, SyncAnswer>(bytes) else { return };
+            let Some(answer) = check_round_trip::<v1::SyncResponse, SyncAnswer>(bytes) else {
+                return;
+            };
             assert!(answer.refusals.len() <= RECEIPT_IDS_MAX);
             let ids = answer.receipt.map(|receipt| receipt.ids().len());
             assert!(ids.is_none_or(|ids| (1..=RECEIPT_IDS_MAX).contains(&ids)));
         }
-        2 => drop(survives::<v1::PullResponse, PullAnswer>(bytes)),
-        3 => drop(survives::<v1::PutCardResponse, PutCardAnswer>(bytes)),
-        _ => drop(survives::<v1::GetCardResponse, CardDrop>(bytes)),
+        2 => drop(check_round_trip::<v1::PullResponse, PullAnswer>(bytes)),
+        3 => drop(check_round_trip::<v1::PutCardResponse, PutCardAnswer>(bytes)),
+        _ => drop(check_round_trip::<v1::GetCardResponse, CardDrop>(bytes)),
     }
 }
 
@@ -81,7 +83,7 @@ where
 }
 
 fn deposit(bytes: &[u8]) {
-    let Some(deposit) = survives::<v1::SyncRequest, Deposit>(bytes) else { return };
+    let Some(deposit) = check_round_trip::<v1::SyncRequest, Deposit>(bytes) else { return };
     assert!(deposit.envelope.len() <= ENVELOPE_BYTES_MAX && deposit.stamp.len() <= STAMP_BYTES_MAX);
     let (mut window, now) = (Window::default(), UnixMillis(1_800_000_000_000));
     let envelope = Envelope::parse(deposit.envelope.to_vec());
@@ -94,7 +96,7 @@ fn deposit(bytes: &[u8]) {
 
 fn pull(bytes: &[u8]) {
     let authorities = [authority()];
-    match survives::<v1::PullRequest, PullStep>(bytes) {
+    match check_round_trip::<v1::PullRequest, PullStep>(bytes) {
         Some(PullStep::Proof(proof)) => {
             let key = relay_secret().public();
             if let Ok(proved) = check_proof(&proof, &[7; 32], key, &authorities) {
@@ -114,7 +116,7 @@ fn pull(bytes: &[u8]) {
 }
 
 fn put_card(bytes: &[u8]) {
-    let Some(put) = survives::<v1::PutCardRequest, PutCard>(bytes) else { return };
+    let Some(put) = check_round_trip::<v1::PutCardRequest, PutCard>(bytes) else { return };
     assert!((1..=CARD_BLOB_BYTES_MAX).contains(&put.card.blob.len()));
     let _signed = check_card(&put);
 }

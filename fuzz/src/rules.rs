@@ -22,8 +22,8 @@ const HOUR: u64 = 3_600_000;
 
 /// The operations of one transaction, and what follows it.
 #[derive(Debug, Arbitrary)]
-struct Turn {
-    deeds: Vec<Deed>,
+struct Transaction {
+    deeds: Vec<StoreOp>,
     ends: End,
     wait_hours: u16,
 }
@@ -41,7 +41,7 @@ enum End {
 }
 
 #[derive(Debug, Arbitrary)]
-enum Deed {
+enum StoreOp {
     Register { owner: u8, stamps: bool },
     Deposit { owner: u8, is_stamped: bool, days: u8, is_large: bool, purge: u8, salt: u8 },
     Purge { key: u8 },
@@ -53,7 +53,7 @@ enum Deed {
 /// acknowledged, purged or expired, and that nothing from a failed transaction is. Totals must be
 /// correct and within the quotas, and a drop's sequence number may only increase.
 pub fn rules(bytes: &[u8]) {
-    let Ok(turns) = Vec::<Turn>::arbitrary(&mut Unstructured::new(bytes)) else { return };
+    let Ok(turns) = Vec::<Transaction>::arbitrary(&mut Unstructured::new(bytes)) else { return };
     let mut relay = Relay::new();
     for turn in turns.iter().take(64) {
         relay.turn(turn);
@@ -64,12 +64,12 @@ struct Relay {
     backend: MemoryBackend,
     now: UnixMillis,
     keys: [MailboxKey; OWNERS],
-    known: Known,
+    known: ExpectedState,
 }
 
 /// The expected state, from the relay's responses.
 #[derive(Clone, Default)]
-struct Known {
+struct ExpectedState {
     /// Stored envelopes with their owners, which must be delivered.
     held: Vec<(usize, Envelope)>,
     registered_until: [UnixMillis; OWNERS],
@@ -86,11 +86,11 @@ impl Relay {
             backend: MemoryBackend::new(Epoch::from_bytes([9; 16])),
             now: UnixMillis(1_800_000_000_000).ceil_to_hour(),
             keys: KEYS.with(|keys| *keys),
-            known: Known::default(),
+            known: ExpectedState::default(),
         }
     }
 
-    fn turn(&mut self, turn: &Turn) {
+    fn turn(&mut self, turn: &Transaction) {
         let (mut backend, mut known) = (self.backend.clone(), self.known.clone());
         let group = backend.group().expect("memory does not fail");
         let mut batch = Batch::begin(group, self.now, QUOTAS).expect("memory does not fail");
@@ -110,9 +110,9 @@ impl Relay {
         self.now = UnixMillis(self.now.0 + u64::from(turn.wait_hours % 200) * HOUR);
     }
 
-    fn carry_out(&self, batch: &mut Batch<'_>, known: &mut Known, deed: &Deed) {
+    fn carry_out(&self, batch: &mut Batch<'_>, known: &mut ExpectedState, deed: &StoreOp) {
         match deed {
-            Deed::Register { owner, stamps } => {
+            StoreOp::Register { owner, stamps } => {
                 let owner = usize::from(*owner) % OWNERS;
                 let key = stamps.then(|| DepositKey::from_bytes(deposit_key(owner)));
                 let registered = batch.register(&self.keys[owner], key).expect("memory");
@@ -121,7 +121,7 @@ impl Relay {
                     known.registered_until[owner] = until;
                 }
             }
-            Deed::Deposit { owner, is_stamped, .. } => {
+            StoreOp::Deposit { owner, is_stamped, .. } => {
                 let owner = usize::from(*owner) % OWNERS;
                 let envelope = self.envelope(owner, deed);
                 if check_expiry(&envelope, self.now).is_err() {
@@ -135,12 +135,12 @@ impl Relay {
                     known.held.push((owner, incoming.envelope));
                 }
             }
-            Deed::Purge { key } => {
+            StoreOp::Purge { key } => {
                 let key = PurgeKey::from_bytes([*key; 32]);
                 known.held.retain(|(_, envelope)| !envelope.is_purged_by(&key));
                 batch.purge(&[key]).expect("memory");
             }
-            Deed::PutCard { owner, seq, blob } => {
+            StoreOp::PutCard { owner, seq, blob } => {
                 let owner = usize::from(*owner) % OWNERS;
                 let blob = vec![*blob; 8].try_into().expect("a short blob");
                 let card = CardDrop { seq: *seq, blob, signature: [0; 64] };
@@ -152,7 +152,7 @@ impl Relay {
                     known.card_seq[owner] = *seq;
                 }
             }
-            Deed::Sweep => {
+            StoreOp::Sweep => {
                 batch.sweep().expect("memory");
                 // Cards and mailboxes of absent owners are deleted.
                 known.card_seq = [0; OWNERS];
@@ -160,8 +160,8 @@ impl Relay {
         }
     }
 
-    fn envelope(&self, owner: usize, deed: &Deed) -> Envelope {
-        let Deed::Deposit { days, is_large, purge, salt, .. } = deed else {
+    fn envelope(&self, owner: usize, deed: &StoreOp) -> Envelope {
+        let StoreOp::Deposit { days, is_large, purge, salt, .. } = deed else {
             unreachable!("it is called for deposits")
         };
         let header = EnvelopeHeader {

@@ -30,7 +30,7 @@ pub fn sealed(bytes: &[u8]) {
         place.copy_from_slice(with_key(SealingSecret::key_id).as_bytes());
     }
     let Ok(envelope) = Envelope::parse(bytes) else { return };
-    with_any_signature(|| judge(&envelope));
+    with_any_signature(|| check_opened(&envelope));
 }
 
 /// Fuzzes the plaintext of a valid seal. Its first 32 bytes are the purge key, to which the header
@@ -51,10 +51,10 @@ pub fn opened(bytes: &[u8]) {
     };
     let sealed = with_key(|key| seal_plaintext(key, &header, &plaintext));
     let envelope = Envelope::build(&header, &sealed).expect("a bucket");
-    with_any_signature(|| judge(&envelope));
+    with_any_signature(|| check_opened(&envelope));
 }
 
-fn judge(envelope: &Envelope) {
+fn check_opened(envelope: &Envelope) {
     let Ok(message) = with_key(|key| open(envelope, key, &me())) else { return };
     let fields = message.message().fields();
     assert_eq!(fields.audience, me(), "somebody else's message was opened");

@@ -31,7 +31,7 @@ pub fn frame_body(bytes: &[u8]) {
     assert_eq!(frames.len() + usize::from(error.is_some()), 1, "one frame or one fault");
     for frame in &frames {
         assert_eq!(frame.frame_type(), kind);
-        survives(frame);
+        check_round_trip(frame);
     }
 }
 
@@ -55,14 +55,14 @@ pub(crate) fn decode(pieces: &[&[u8]]) -> (Vec<Frame>, Option<FrameError>) {
     (frames, None)
 }
 
-fn survives(frame: &Frame) {
+fn check_round_trip(frame: &Frame) {
     let bytes = frame.encode();
     assert!(bytes.len() <= 4 + FRAME_BYTES_MAX, "a frame over the limit was accepted");
     let (again, error) = decode(&[&bytes]);
     assert_eq!((again, error), (vec![frame.clone()], None), "a frame does not survive its bytes");
-    assert_eq!(again_bytes(&bytes), bytes);
+    assert_eq!(reencode(&bytes), bytes);
 }
 
-fn again_bytes(bytes: &[u8]) -> Vec<u8> {
+fn reencode(bytes: &[u8]) -> Vec<u8> {
     decode(&[bytes]).0.iter().flat_map(Frame::encode).collect()
 }

@@ -2,7 +2,8 @@
 
 use arbitrary::{Arbitrary, Unstructured};
 use tortalk_sim::plan::{
-    Cards, CrashPoint, Friends, Incident, Lie, Person, Plan, RelayLoss, Then, Waits, WireKind,
+    Cards, CrashPoint, Friends, Incident, Misbehaviour, Person, Plan, RelayLoss, Then, Waits,
+    WireKind,
 };
 use tortalk_sim::time::{DAY, HOUR, Moment};
 use tortalk_sim::{Keep, run};
@@ -13,34 +14,34 @@ const INCIDENTS_MAX: usize = 24;
 #[derive(Debug, Arbitrary)]
 struct World {
     seed: u8,
-    people: [Whoever; 4],
+    people: [FuzzPerson; 4],
     count: u8,
     relays: u8,
     knows: [bool; 6],
     bytes: bool,
     latency: u8,
-    incidents: Vec<(Pause, What)>,
+    incidents: Vec<(Pause, FuzzIncident)>,
 }
 
 #[derive(Debug, Arbitrary)]
-struct Whoever {
-    place: Place,
+struct FuzzPerson {
+    place: FuzzNetwork,
     offset_hours: i8,
-    lie: Option<Lying>,
+    lie: Option<FuzzMisbehaviour>,
     read_receipts: bool,
     relays: [bool; 2],
     later: bool,
 }
 
 #[derive(Debug, Clone, Copy, Arbitrary)]
-enum Place {
+enum FuzzNetwork {
     Nowhere,
     Here,
     There,
 }
 
 #[derive(Debug, Clone, Copy, Arbitrary)]
-enum Lying {
+enum FuzzMisbehaviour {
     Forgets,
     Keeps,
     Corrupts,
@@ -58,9 +59,9 @@ enum Pause {
 }
 
 #[derive(Debug, Arbitrary)]
-enum What {
+enum FuzzIncident {
     Write { from: u8, to: u8, len: u16 },
-    Move { device: u8, place: Place },
+    Move { device: u8, place: FuzzNetwork },
     Crash { device: u8, point: u8, gone_s: u16 },
     Disk { device: u8, full: bool },
     Clock { device: u8, offset_hours: i16 },
@@ -125,18 +126,18 @@ impl World {
     }
 }
 
-impl Whoever {
+impl FuzzPerson {
     fn person(&self, relays: usize) -> Person {
         Person {
             place: self.place.number(),
             clock_offset_ms: i64::from(self.offset_hours) * 3_600_000,
             drift: 0,
             lie: self.lie.map(|lie| match lie {
-                Lying::Forgets => Lie::Forgets,
-                Lying::Keeps => Lie::Keeps,
-                Lying::Corrupts => Lie::Corrupts,
-                Lying::Replays => Lie::Replays,
-                Lying::Junk => Lie::Junk,
+                FuzzMisbehaviour::Forgets => Misbehaviour::Forgets,
+                FuzzMisbehaviour::Keeps => Misbehaviour::Keeps,
+                FuzzMisbehaviour::Corrupts => Misbehaviour::Corrupts,
+                FuzzMisbehaviour::Replays => Misbehaviour::Replays,
+                FuzzMisbehaviour::Junk => Misbehaviour::Junk,
             }),
             read_receipts: self.read_receipts,
             relays: (0..relays).filter(|relay| self.relays[*relay]).collect(),
@@ -145,7 +146,7 @@ impl Whoever {
     }
 }
 
-impl Place {
+impl FuzzNetwork {
     const fn number(self) -> Option<usize> {
         match self {
             Self::Nowhere => None,
@@ -166,7 +167,7 @@ impl Pause {
     }
 }
 
-impl What {
+impl FuzzIncident {
     fn incident(&self, people: usize, relays: usize) -> Option<Incident> {
         let device = |number: u8| usize::from(number) % people;
         let relay = |number: u8| (relays > 0).then(|| usize::from(number) % relays.max(1));

@@ -10,9 +10,9 @@ use tortalk_fuzz::{TARGETS, run};
 const CORPUS_BYTES_MAX: u64 = 1_500_000;
 
 /// Guard that reports the current input if a target panics.
-struct Running<'a>(&'a Path);
+struct InputGuard<'a>(&'a Path);
 
-impl Drop for Running<'_> {
+impl Drop for InputGuard<'_> {
     fn drop(&mut self) {
         if thread::panicking() {
             eprintln!("{}", self.0.display());
@@ -36,7 +36,7 @@ fn every_known_input_passes() {
         for _ in 0..workers {
             scope.spawn(|| {
                 while let Some((target, path)) = next() {
-                    let _named_if_it_panics = Running(&path);
+                    let _named_if_it_panics = InputGuard(&path);
                     run(target, &fs::read(&path).expect("readable"));
                 }
             });
@@ -45,7 +45,7 @@ fn every_known_input_passes() {
 }
 
 #[test]
-fn each_target_has_a_program_and_nothing_else_lies_about() {
+fn each_target_has_a_binary_and_there_are_no_stray_files() {
     let names: Vec<&str> = TARGETS.iter().map(|(name, _)| *name).collect();
     let manifest = fs::read_to_string(root().join("Cargo.toml")).expect("readable");
     for name in &names {

@@ -89,7 +89,7 @@ pub fn call(method: &str) -> Vec<u8> {
 /// A connection that has sent its preface.
 #[derive(Debug)]
 pub struct Connection {
-    stream: TcpStream,
+    next_stream_id: TcpStream,
     next_stream: u32,
 }
 
@@ -105,11 +105,11 @@ impl Connection {
             [INITIAL_WINDOW_SIZE.to_be_bytes().as_slice(), &window.to_be_bytes()].concat();
         let first = [PREFACE, &frame(kind::SETTINGS, 0, 0, &setting)].concat();
         stream.write_all(&first).await?;
-        Ok(Self { stream, next_stream: 1 })
+        Ok(Self { next_stream_id: stream, next_stream: 1 })
     }
 
     /// Allocates a new stream id.
-    pub fn stream(&mut self) -> u32 {
+    pub fn next_stream_id(&mut self) -> u32 {
         let stream = self.next_stream;
         self.next_stream += 2;
         stream
@@ -122,7 +122,7 @@ impl Connection {
     /// If the target has closed the connection.
     pub async fn write(&mut self, bytes: &[u8]) -> io::Result<()> {
         self.drain()?;
-        self.stream.write_all(bytes).await
+        self.next_stream_id.write_all(bytes).await
     }
 
     /// Writes without reading, so that the target's output backs up on its side.
@@ -130,14 +130,14 @@ impl Connection {
     /// # Errors
     ///
     /// If the target has closed the connection.
-    pub async fn write_deaf(&mut self, bytes: &[u8]) -> io::Result<()> {
-        self.stream.write_all(bytes).await
+    pub async fn write_without_reading(&mut self, bytes: &[u8]) -> io::Result<()> {
+        self.next_stream_id.write_all(bytes).await
     }
 
     fn drain(&mut self) -> io::Result<()> {
         let mut buffer = [0; 16_384];
         loop {
-            match self.stream.try_read(&mut buffer) {
+            match self.next_stream_id.try_read(&mut buffer) {
                 Ok(0) => return Err(io::ErrorKind::ConnectionReset.into()),
                 Ok(_) => {}
                 Err(error) if error.kind() == io::ErrorKind::WouldBlock => return Ok(()),
@@ -162,10 +162,10 @@ impl Connection {
     /// If the target has closed the connection.
     pub async fn read_head(&mut self) -> io::Result<(u8, u8, u32)> {
         let mut head = [0; 9];
-        self.stream.read_exact(&mut head).await?;
+        self.next_stream_id.read_exact(&mut head).await?;
         let length = u32::from_be_bytes([0, head[0], head[1], head[2]]);
         let mut payload = vec![0; length as usize];
-        self.stream.read_exact(&mut payload).await?;
+        self.next_stream_id.read_exact(&mut payload).await?;
         let stream = u32::from_be_bytes([head[5], head[6], head[7], head[8]]);
         Ok((head[3], head[4], stream & 0x7fff_ffff))
     }

@@ -1,5 +1,5 @@
 //! Store-and-forward (`spec/carrying.md`). Ada, Ben and Cyr are contacts of the target, and give it
 //! envelopes for each other and for unknown mailboxes.
 
-pub mod giving;
-pub mod taking;
+pub mod accepting;
+pub mod forwarding;

@@ -1,12 +1,12 @@
 //! The target as initiator: it receives a beacon from the suite and dials (`spec/link.md` sections
 //! 3 to 4.3, `spec/discovery.md` section 5.2).
 
-use crate::case::{Row, Running};
-use crate::ctx::{Ctx, unserved};
+use crate::case::{CaseFuture, Row};
+use crate::ctx::{Ctx, unserved_verdict};
 use crate::nearby::Host;
-use crate::peer::{Answered, Deviation, Ended, Link, Plan, answer};
+use crate::peer::{Deviation, Link, LinkPlan, ReadError, ResponderProgress, answer};
 use crate::people::Person;
-use crate::verdict::{Judged, Verdict, check, verdict};
+use crate::verdict::{CaseResult, Verdict, check, verdict};
 
 /// The expected reaction to a deviation by the responder.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -22,7 +22,7 @@ pub enum Expect {
 /// A case in which the responder deviates.
 #[derive(Debug)]
 #[allow(missing_docs)] // as in Case
-pub struct ReplyFault {
+pub struct ResponderCase {
     pub id: &'static str,
     pub req: &'static str,
     pub about: &'static str,
@@ -30,45 +30,52 @@ pub struct ReplyFault {
     pub expect: Expect,
 }
 
-impl Row for ReplyFault {
-    fn run<'a>(&'static self, ctx: &'a mut Ctx) -> Running<'a> {
+impl Row for ResponderCase {
+    fn run<'a>(&'static self, ctx: &'a mut Ctx) -> CaseFuture<'a> {
         Box::pin(run(ctx, self))
     }
 }
 
 /// Runs a case: first the valid control, then the deviation, then another honest link.
-pub async fn run(ctx: &mut Ctx, fault: &ReplyFault) -> Verdict {
-    verdict(judge(ctx, fault).await)
+pub async fn run(ctx: &mut Ctx, fault: &ResponderCase) -> Verdict {
+    verdict(run_checks(ctx, fault).await)
 }
 
-async fn judge(ctx: &mut Ctx, fault: &ReplyFault) -> Judged {
+async fn run_checks(ctx: &mut Ctx, fault: &ResponderCase) -> CaseResult {
     honest(ctx, "the valid control").await?;
     let host = host(ctx).await?;
     let person = Person::stranger(&mut ctx.fresh);
-    let answered = taken(ctx, &host, &person, Some(fault.deviation)).await?;
+    let answered = answer_dial(ctx, &host, &person, Some(fault.deviation)).await?;
     let fail = |text: String| Err(Verdict::Fail(text));
     match (fault.expect, answered) {
-        (Expect::Accept, Answered::Up(mut link)) => link
-            .ping()
-            .await
-            .map_err(|ended| unserved(&format!("the link came up and then: {ended}"), &ended))?,
-        (Expect::Accept, Answered::Second(ended, _) | Answered::Auth(ended)) => {
-            return Err(unserved(&format!("the input is valid, but: {ended}"), &ended));
+        (Expect::Accept, ResponderProgress::Up(mut link)) => {
+            link.ping().await.map_err(|ended| {
+                unserved_verdict(&format!("the link came up and then: {ended}"), &ended)
+            })?
         }
-        (_, Answered::First(ended)) => {
-            return Err(unserved(&format!("no message 1: {ended}"), &ended));
+        (Expect::Accept, ResponderProgress::Second(ended, _) | ResponderProgress::Auth(ended)) => {
+            return Err(unserved_verdict(&format!("the input is valid, but: {ended}"), &ended));
         }
-        (_, Answered::Up(_)) => return fail("the target continues after our Auth".to_owned()),
-        (_, Answered::Second(Ended::TimedOut, 0) | Answered::Auth(Ended::TimedOut)) => {
+        (_, ResponderProgress::First(ended)) => {
+            return Err(unserved_verdict(&format!("no message 1: {ended}"), &ended));
+        }
+        (_, ResponderProgress::Up(_)) => {
+            return fail("the target continues after our Auth".to_owned());
+        }
+        (
+            _,
+            ResponderProgress::Second(ReadError::TimedOut, 0)
+            | ResponderProgress::Auth(ReadError::TimedOut),
+        ) => {
             let text = "the target neither continued nor closed the connection";
             return Err(Verdict::Inconclusive(text.to_owned()));
         }
-        (Expect::CloseAfterSecond, Answered::Second(Ended::Closed, 0)) => {}
-        (Expect::CloseAfterAuth, Answered::Auth(Ended::Closed)) => {}
-        (_, Answered::Second(ended, bytes)) => {
+        (Expect::CloseAfterSecond, ResponderProgress::Second(ReadError::Closed, 0)) => {}
+        (Expect::CloseAfterAuth, ResponderProgress::Auth(ReadError::Closed)) => {}
+        (_, ResponderProgress::Second(ended, bytes)) => {
             return fail(format!("after message 2 and {bytes} bytes from the target: {ended}"));
         }
-        (_, Answered::Auth(ended)) => {
+        (_, ResponderProgress::Auth(ended)) => {
             return fail(format!("the target sent its Auth; then: {ended}"));
         }
     }
@@ -91,13 +98,13 @@ pub async fn host(ctx: &mut Ctx) -> Result<Host, Verdict> {
 /// # Errors
 ///
 /// If the target does not dial.
-pub async fn taken(
+pub async fn answer_dial(
     ctx: &mut Ctx,
     host: &Host,
     person: &Person,
     deviation: Option<Deviation>,
-) -> Result<Answered, Verdict> {
-    let plan = Plan { deviation, ..ctx.plan(person) };
+) -> Result<ResponderProgress, Verdict> {
+    let plan = LinkPlan { deviation, ..ctx.plan(person) };
     answered(ctx, host, plan).await
 }
 
@@ -106,19 +113,23 @@ pub async fn taken(
 /// # Errors
 ///
 /// If the target does not dial.
-pub async fn taken_as(
+pub async fn answer_dial_with_tag(
     ctx: &mut Ctx,
     host: &Host,
     person: &Person,
     tag_for: Option<[u8; 32]>,
-) -> Result<Answered, Verdict> {
-    let plan = Plan { tag_for, ..ctx.plan(person) };
+) -> Result<ResponderProgress, Verdict> {
+    let plan = LinkPlan { tag_for, ..ctx.plan(person) };
     answered(ctx, host, plan).await
 }
 
-async fn answered(ctx: &mut Ctx, host: &Host, plan: Plan<'_>) -> Result<Answered, Verdict> {
-    let plan = Plan { instance_id: host.instance_id, ..plan };
-    let Some(stream) = host.invite(ctx.deadline).await else {
+async fn answered(
+    ctx: &mut Ctx,
+    host: &Host,
+    plan: LinkPlan<'_>,
+) -> Result<ResponderProgress, Verdict> {
+    let plan = LinkPlan { instance_id: host.instance_id, ..plan };
+    let Some(stream) = host.solicit_dial(ctx.deadline).await else {
         let text =
             "the target dialled none of the suite's beacons (DSC-28): check that UDP reaches it";
         return Err(Verdict::Inconclusive(text.to_owned()));
@@ -131,35 +142,42 @@ async fn answered(ctx: &mut Ctx, host: &Host, plan: Plan<'_>) -> Result<Answered
 /// # Errors
 ///
 /// A verdict that says how far the handshake got.
-pub async fn up(ctx: &mut Ctx, host: &Host, person: &Person) -> Result<Box<Link>, Verdict> {
-    match taken(ctx, host, person, None).await? {
-        Answered::Up(link) => Ok(link),
-        Answered::First(ended) | Answered::Second(ended, _) | Answered::Auth(ended) => Err(
-            unserved(&format!("a link that the target dials does not come up: {ended}"), &ended),
-        ),
+pub async fn dialled_link(
+    ctx: &mut Ctx,
+    host: &Host,
+    person: &Person,
+) -> Result<Box<Link>, Verdict> {
+    match answer_dial(ctx, host, person, None).await? {
+        ResponderProgress::Up(link) => Ok(link),
+        ResponderProgress::First(ended)
+        | ResponderProgress::Second(ended, _)
+        | ResponderProgress::Auth(ended) => Err(unserved_verdict(
+            &format!("a link that the target dials does not come up: {ended}"),
+            &ended,
+        )),
     }
 }
 
-async fn honest(ctx: &mut Ctx, what: &str) -> Judged {
+async fn honest(ctx: &mut Ctx, what: &str) -> CaseResult {
     ctx.log.add(crate::peer::Direction::Note, format!("{what}: a valid link"), &[]);
     let host = host(ctx).await?;
     let person = Person::stranger(&mut ctx.fresh);
-    let mut link = up(ctx, &host, &person).await?;
+    let mut link = dialled_link(ctx, &host, &person).await?;
     let pinged = link.ping().await;
     pinged.map_err(|ended| {
-        unserved(&format!("{what}: a dialled link has no pong: {ended}"), &ended)
+        unserved_verdict(&format!("{what}: a dialled link has no pong: {ended}"), &ended)
     })?;
     check(link.auth.is_some(), || "no Auth".to_owned())
 }
 
-const fn fault(
+const fn case_row(
     id: &'static str,
     req: &'static str,
     deviation: Deviation,
     expect: Expect,
     about: &'static str,
-) -> ReplyFault {
-    ReplyFault { id, req, about, deviation, expect }
+) -> ResponderCase {
+    ResponderCase { id, req, about, deviation, expect }
 }
 
 use Deviation as D;
@@ -167,123 +185,125 @@ use Expect::{Accept, CloseAfterAuth, CloseAfterSecond};
 
 /// The cases of this module.
 #[rustfmt::skip] // a table
-pub const FAULTS: &[ReplyFault] = &[
-    fault("dialled.length-0", "LNK-15", D::LengthZero, CloseAfterSecond,
+pub const CASES: &[ResponderCase] = &[
+    case_row("dialled.length-0", "LNK-15", D::LengthZero, CloseAfterSecond,
         "A message 2 of length 0. The target closes without its Auth."),
-    fault("dialled.length-513", "LNK-15", D::LengthTooLong, CloseAfterSecond,
+    case_row("dialled.length-513", "LNK-15", D::LengthTooLong, CloseAfterSecond,
         "A length prefix of 513 and no body. The target closes without waiting for it."),
-    fault("dialled.length-513-whole", "LNK-15", D::MessageTooLong, CloseAfterSecond,
+    case_row("dialled.length-513-whole", "LNK-15", D::MessageTooLong, CloseAfterSecond,
         "A message 2 of 513 bytes, otherwise valid. The target closes without its Auth."),
-    fault("dialled.length-512", "LNK-15", D::MessageLongest, Accept,
+    case_row("dialled.length-512", "LNK-15", D::MessageLongest, Accept,
         "A message 2 of 512 bytes, the maximum. The link comes up."),
-    fault("dialled.banner", "LNK-20", D::Banner, CloseAfterSecond,
+    case_row("dialled.banner", "LNK-20", D::Banner, CloseAfterSecond,
         "An SMTP greeting. The target closes without sending anything more."),
-    fault("dialled.share-short", "LNK-19", D::ShareShort, CloseAfterSecond,
+    case_row("dialled.share-short", "LNK-19", D::ShareShort, CloseAfterSecond,
         "A message 2 of 31 bytes. The target closes without its Auth."),
-    fault("dialled.share-high-bit", "LNK-17", D::ShareHighBit, CloseAfterSecond,
+    case_row("dialled.share-high-bit", "LNK-17", D::ShareHighBit, CloseAfterSecond,
         "A share whose highest bit is set. The target closes without its Auth."),
-    fault("dialled.share-not-reduced", "LNK-17", D::ShareNotReduced, CloseAfterSecond,
+    case_row("dialled.share-not-reduced", "LNK-17", D::ShareNotReduced, CloseAfterSecond,
         "A share of 2^255 - 10. The target closes without its Auth."),
-    fault("dialled.share-zero", "LNK-18", D::ShareZero, CloseAfterSecond,
+    case_row("dialled.share-zero", "LNK-18", D::ShareZero, CloseAfterSecond,
         "An all-zero share, with the payload sealed under the resulting key. The target closes \
          without its Auth."),
-    fault("dialled.share-one", "LNK-18", D::ShareOne, CloseAfterSecond,
+    case_row("dialled.share-one", "LNK-18", D::ShareOne, CloseAfterSecond,
         "The share 1, of low order. The target closes without its Auth."),
-    fault("dialled.share-order-8", "LNK-18", D::ShareOrderEight, CloseAfterSecond,
+    case_row("dialled.share-order-8", "LNK-18", D::ShareOrderEight, CloseAfterSecond,
         "A share of order 8. The target closes without its Auth."),
-    fault("dialled.share-other-order-8", "LNK-18", D::ShareOtherOrderEight, CloseAfterSecond,
+    case_row("dialled.share-other-order-8", "LNK-18", D::ShareOtherOrderEight, CloseAfterSecond,
         "The other share of order 8. The target closes without its Auth."),
-    fault("dialled.share-minus-one", "LNK-18", D::ShareMinusOne, CloseAfterSecond,
+    case_row("dialled.share-minus-one", "LNK-18", D::ShareMinusOne, CloseAfterSecond,
         "The share 2^255 - 20, of low order. The target closes without its Auth."),
-    fault("dialled.share-other", "LNK-19", D::ShareOther, CloseAfterSecond,
+    case_row("dialled.share-other", "LNK-19", D::ShareOther, CloseAfterSecond,
         "A share that differs from the one used to seal the payload. The target closes without \
          its Auth."),
-    fault("dialled.payload-flipped", "LNK-19", D::PayloadFlipped, CloseAfterSecond,
+    case_row("dialled.payload-flipped", "LNK-19", D::PayloadFlipped, CloseAfterSecond,
         "One bit of the sealed payload is flipped. The target closes without its Auth."),
-    fault("dialled.tag-flipped", "LNK-19", D::TagFlipped, CloseAfterSecond,
+    case_row("dialled.tag-flipped", "LNK-19", D::TagFlipped, CloseAfterSecond,
         "One bit of the payload's tag is flipped. The target closes without its Auth."),
-    fault("dialled.reflected", "LNK-19", D::Reflected, CloseAfterSecond,
+    case_row("dialled.reflected", "LNK-19", D::Reflected, CloseAfterSecond,
         "Message 1 is reflected. The target closes without its Auth."),
-    fault("dialled.prologue", "LNK-01", D::OtherPrologue, CloseAfterSecond,
+    case_row("dialled.prologue", "LNK-01", D::OtherPrologue, CloseAfterSecond,
         "A message 2 made with another prologue. The target closes without its Auth."),
-    fault("dialled.versions-absent", "LNK-21", D::VersionsAbsent, CloseAfterSecond,
+    case_row("dialled.versions-absent", "LNK-21", D::VersionsAbsent, CloseAfterSecond,
         "A message 2 without a version list. The target closes without its Auth."),
-    fault("dialled.versions-none", "LNK-21", D::VersionsNone, CloseAfterSecond,
+    case_row("dialled.versions-none", "LNK-21", D::VersionsNone, CloseAfterSecond,
         "A version list of length 0. The target closes without its Auth."),
-    fault("dialled.versions-cut-off", "LNK-21", D::VersionsCutOff, CloseAfterSecond,
+    case_row("dialled.versions-cut-off", "LNK-21", D::VersionsCutOff, CloseAfterSecond,
         "A version list that announces two and has one. The target closes without its Auth."),
-    fault("dialled.versions-17", "LNK-21", D::VersionsTooMany, CloseAfterSecond,
+    case_row("dialled.versions-17", "LNK-21", D::VersionsTooMany, CloseAfterSecond,
         "A version list of 17. The target closes without its Auth."),
-    fault("dialled.versions-16", "LNK-21", D::VersionsSixteen, Accept,
+    case_row("dialled.versions-16", "LNK-21", D::VersionsSixteen, Accept,
         "A version list of 16, the maximum. The link comes up."),
-    fault("dialled.versions-later", "LNK-22", D::VersionsLater, Accept,
+    case_row("dialled.versions-later", "LNK-22", D::VersionsLater, Accept,
         "Versions 9, 1 and 7, with trailing bytes. The link comes up with version 1."),
-    fault("dialled.versions-not-common", "LNK-23", D::VersionsNotCommon, CloseAfterSecond,
+    case_row("dialled.versions-not-common", "LNK-23", D::VersionsNotCommon, CloseAfterSecond,
         "Versions 2 and 0. The target closes without its Auth."),
-    fault("dialled.byte-by-byte", "LNK-19", D::ByteByByte, Accept,
+    case_row("dialled.byte-by-byte", "LNK-19", D::ByteByByte, Accept,
         "Message 2 and Auth arrive byte by byte. The link comes up."),
-    fault("dialled.auth-late", "LNK-10", D::AuthLate, Accept,
+    case_row("dialled.auth-late", "LNK-10", D::AuthLate, Accept,
         "Our Auth is delayed. The target sends only its own Auth before it; then the link comes \
          up."),
-    fault("dialled.budget", "LNK-16", D::Budget, CloseAfterAuth,
+    case_row("dialled.budget", "LNK-16", D::Budget, CloseAfterAuth,
         "A record length that would total 2,049 bytes. The target closes without waiting for the \
          body."),
-    fault("dialled.budget-whole", "LNK-16", D::AuthTooLong, CloseAfterAuth,
+    case_row("dialled.budget-whole", "LNK-16", D::AuthTooLong, CloseAfterAuth,
         "A valid Auth that totals 2,049 bytes. The target closes without sending anything more."),
-    fault("dialled.budget-exact", "LNK-40", D::AuthPadded, Accept,
+    case_row("dialled.budget-exact", "LNK-40", D::AuthPadded, Accept,
         "An Auth with an unknown field; 2,048 bytes in all. The link comes up."),
-    fault("dialled.record-flipped", "LNK-26", D::RecordFlipped, CloseAfterAuth,
+    case_row("dialled.record-flipped", "LNK-26", D::RecordFlipped, CloseAfterAuth,
         "One bit of the first record is flipped. The target closes without sending anything more."),
-    fault("dialled.record-other-key", "LNK-26", D::RecordOtherKey, CloseAfterAuth,
+    case_row("dialled.record-other-key", "LNK-26", D::RecordOtherKey, CloseAfterAuth,
         "The first record is sealed with the target's sending key. The target closes without \
          sending anything more."),
-    fault("dialled.record-empty", "LNK-25", D::RecordEmpty, CloseAfterAuth,
+    case_row("dialled.record-empty", "LNK-25", D::RecordEmpty, CloseAfterAuth,
         "A first record without plaintext. The target closes without sending anything more."),
-    fault("dialled.auth-missing", "LNK-27", D::AuthMissing, CloseAfterAuth,
+    case_row("dialled.auth-missing", "LNK-27", D::AuthMissing, CloseAfterAuth,
         "A Ping instead of Auth. The target closes without sending anything more."),
-    fault("dialled.auth-after-unknown", "LNK-27", D::AuthAfterUnknown, CloseAfterAuth,
+    case_row("dialled.auth-after-unknown", "LNK-27", D::AuthAfterUnknown, CloseAfterAuth,
         "A skippable frame instead of Auth. The target closes."),
-    fault("dialled.auth-and-more", "LNK-27", D::AuthAndMore, CloseAfterAuth,
+    case_row("dialled.auth-and-more", "LNK-27", D::AuthAndMore, CloseAfterAuth,
         "Auth and a Ping in the first record. The target closes without sending anything more."),
-    fault("dialled.auth-split", "LNK-27", D::AuthSplit, CloseAfterAuth,
+    case_row("dialled.auth-split", "LNK-27", D::AuthSplit, CloseAfterAuth,
         "Auth split over two records. The target closes without sending anything more."),
-    fault("dialled.auth-identity-short", "LNK-39", D::AuthIdentityShort, CloseAfterAuth,
+    case_row("dialled.auth-identity-short", "LNK-39", D::AuthIdentityShort, CloseAfterAuth,
         "An identity of 31 bytes. The target closes without sending anything more."),
-    fault("dialled.auth-device-long", "LNK-39", D::AuthDeviceLong, CloseAfterAuth,
+    case_row("dialled.auth-device-long", "LNK-39", D::AuthDeviceLong, CloseAfterAuth,
         "A device id of 9 bytes. The target closes without sending anything more."),
-    fault("dialled.auth-signature-short", "LNK-39", D::AuthSignatureShort, CloseAfterAuth,
+    case_row("dialled.auth-signature-short", "LNK-39", D::AuthSignatureShort, CloseAfterAuth,
         "A signature of 63 bytes. The target closes without sending anything more."),
-    fault("dialled.auth-identity-small-order", "LNK-28", D::AuthIdentitySmallOrder, CloseAfterAuth,
+    case_row("dialled.auth-identity-small-order", "LNK-28", D::AuthIdentitySmallOrder,
+        CloseAfterAuth,
         "An identity of small order. The target closes without sending anything more."),
-    fault("dialled.auth-identity-not-canonical", "LNK-28", D::AuthIdentityNotCanonical,
+    case_row("dialled.auth-identity-not-canonical", "LNK-28", D::AuthIdentityNotCanonical,
         CloseAfterAuth,
         "An identity that is not canonically encoded. The target closes without sending anything \
          more."),
-    fault("dialled.auth-signature-flipped", "LNK-29", D::AuthSignatureFlipped, CloseAfterAuth,
+    case_row("dialled.auth-signature-flipped", "LNK-29", D::AuthSignatureFlipped, CloseAfterAuth,
         "One bit of the signature is flipped. The target closes without sending anything more."),
-    fault("dialled.auth-signature-malleable", "CNV-12", D::AuthSignatureMalleable, CloseAfterAuth,
+    case_row("dialled.auth-signature-malleable", "CNV-12", D::AuthSignatureMalleable,
+        CloseAfterAuth,
         "L is added to the signature's S. The target closes without sending anything more."),
-    fault("dialled.auth-other-role", "IDN-05", D::AuthOtherRole, CloseAfterAuth,
+    case_row("dialled.auth-other-role", "IDN-05", D::AuthOtherRole, CloseAfterAuth,
         "The signature is made for the initiator role. The target closes without sending \
          anything more."),
-    fault("dialled.auth-other-hash", "IDN-03", D::AuthOtherHash, CloseAfterAuth,
+    case_row("dialled.auth-other-hash", "IDN-03", D::AuthOtherHash, CloseAfterAuth,
         "The signature is over another handshake. The target closes without sending anything \
          more."),
-    fault("dialled.auth-other-own-list", "LNK-29", D::AuthOtherOwnList, CloseAfterAuth,
+    case_row("dialled.auth-other-own-list", "LNK-29", D::AuthOtherOwnList, CloseAfterAuth,
         "The signature is over a different copy of our version list. The target closes."),
-    fault("dialled.auth-other-peer-list", "LNK-29", D::AuthOtherPeerList, CloseAfterAuth,
+    case_row("dialled.auth-other-peer-list", "LNK-29", D::AuthOtherPeerList, CloseAfterAuth,
         "The signature is over a different copy of the target's version list. The target closes."),
-    fault("dialled.auth-other-device", "LNK-29", D::AuthOtherDevice, CloseAfterAuth,
+    case_row("dialled.auth-other-device", "LNK-29", D::AuthOtherDevice, CloseAfterAuth,
         "The signature is for another device. The target closes without sending anything more."),
-    fault("dialled.auth-other-instance", "LNK-29", D::AuthOtherInstance, CloseAfterAuth,
+    case_row("dialled.auth-other-instance", "LNK-29", D::AuthOtherInstance, CloseAfterAuth,
         "The signature is for another instance. The target closes without sending anything more."),
-    fault("dialled.auth-other-signer", "LNK-29", D::AuthOtherSigner, CloseAfterAuth,
+    case_row("dialled.auth-other-signer", "LNK-29", D::AuthOtherSigner, CloseAfterAuth,
         "A key other than the claimed identity signs. The target closes without sending anything \
          more."),
-    fault("dialled.auth-other-label", "IDN-02", D::AuthOtherLabel, CloseAfterAuth,
+    case_row("dialled.auth-other-label", "IDN-02", D::AuthOtherLabel, CloseAfterAuth,
         "The signature was made under another label. The target closes without sending anything \
          more."),
-    fault("dialled.auth-version", "LNK-30", D::AuthVersion, CloseAfterAuth,
+    case_row("dialled.auth-version", "LNK-30", D::AuthVersion, CloseAfterAuth,
         "Auth names version 2, which only one side offered. The target closes without sending \
          anything more."),
 ];

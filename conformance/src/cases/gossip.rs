@@ -2,17 +2,17 @@
 //! `spec/delivery.md`), and durability across a kill.
 
 pub mod clocks;
-pub mod kept;
+pub mod duplicate_links;
 pub mod origin;
 
 use serde_json::json;
 
-use super::letters::{Answer, good, said};
+use super::envelopes::{AckOutcome, ack_outcome, send_valid};
 use super::{Script, script};
-use crate::ctx::{Ctx, unserved};
-use crate::peer::Ended;
+use crate::ctx::{Ctx, unserved_verdict};
+use crate::peer::ReadError;
 use crate::people::Person;
-use crate::session::{Letter, Session, expect_card, hand_over, introduce, words};
+use crate::session::{MessageDraft, Session, describe_ack, expect_card, hand_over, introduce};
 use crate::stack::body::{self, Body, ReceiptEntry, kind};
 use crate::stack::crypto::public;
 use crate::stack::envelope::{Envelope, HOUR_MS};
@@ -20,24 +20,27 @@ use crate::stack::frame::Frame;
 use crate::stack::proofs::verify_mailbox;
 use crate::stack::seal::{Opened, open, signed_hash};
 use crate::stack::v1::{AckResult, Mailboxes, Msg, RefusalReason};
-use crate::stage::{RECEIPT_WITHIN, Start, confirmed, due, meet, pull, stored, text, text_changed};
-use crate::verdict::{Judged, Verdict, check, verdict};
+use crate::stage::{
+    LinkOptions, RECEIPT_WITHIN, connect_contact_with_card, pull, require_due, send_expect_stored,
+    text, text_changed, wait_and_ack_receipt,
+};
+use crate::verdict::{CaseResult, Verdict, check, verdict};
 
-pub(super) fn came(what: &str) -> impl Fn(Ended) -> Verdict {
-    move |ended| unserved(&format!("{what}: {ended}"), &ended)
+pub(super) fn on_link_end(what: &str) -> impl Fn(ReadError) -> Verdict {
+    move |ended| unserved_verdict(&format!("{what}: {ended}"), &ended)
 }
 
 /// Sanity check, run before and after all cases: an honest link comes up and answers a ping.
 pub async fn sanity(ctx: &mut Ctx) -> Verdict {
     let person = Person::stranger(&mut ctx.fresh);
     let judged = match ctx.link(&person).await {
-        Ok(mut link) => link.ping().await.map_err(came("no pong")),
+        Ok(mut link) => link.ping().await.map_err(on_link_end("no pong")),
         Err(verdict) => Err(verdict),
     };
     verdict(judged)
 }
 
-async fn fresh_share(ctx: &mut Ctx) -> Judged {
+async fn fresh_share(ctx: &mut Ctx) -> CaseResult {
     let person = Person::stranger(&mut ctx.fresh);
     for _ in 0..2 {
         ctx.link(&person).await?;
@@ -55,12 +58,12 @@ async fn fresh_share(ctx: &mut Ctx) -> Judged {
     check(count == 2 && shares.len() == 2, || "two links have the same share".to_owned())
 }
 
-async fn hello_and_proofs(ctx: &mut Ctx) -> Judged {
+async fn hello_and_proofs(ctx: &mut Ctx) -> CaseResult {
     let person = Person::stranger(&mut ctx.fresh);
     let mut link = ctx.link(&person).await?;
     introduce(&mut link, &person, 0, ctx.now()).await;
     let hash = link.handshake_hash();
-    let proofs = link.expect(mailboxes).await.map_err(came("no Mailboxes"))?.proofs;
+    let proofs = link.expect(mailboxes).await.map_err(on_link_end("no Mailboxes"))?.proofs;
     for proof in &proofs {
         let mailbox = proof.mailbox.as_slice().try_into().expect("its length was checked");
         let signature = proof.signature.as_slice().try_into().expect("its length was checked");
@@ -77,28 +80,28 @@ fn mailboxes(frame: &Frame) -> Option<Mailboxes> {
     }
 }
 
-async fn stranger_card(ctx: &mut Ctx) -> Judged {
+async fn stranger_card(ctx: &mut Ctx) -> CaseResult {
     let person = Person::stranger(&mut ctx.fresh);
     let mut link = ctx.link(&person).await?;
     introduce(&mut link, &person, 1, ctx.now()).await;
     // The contact card may arrive instead.
     let intro = expect_card(&mut link, 0).await;
-    link.ping().await.map_err(came("no pong"))?;
-    let contact = link.passed_over.iter().any(|frame| match frame {
+    link.ping().await.map_err(on_link_end("no pong"))?;
+    let contact = link.skipped_frames.iter().any(|frame| match frame {
         Frame::Card(card) => card.card.get(1) == Some(&1),
         _ => false,
     });
     check(!contact, || "a stranger was given the contact card".to_owned())?;
-    intro.map(drop).map_err(came("no intro card"))
+    intro.map(drop).map_err(on_link_end("no intro card"))
 }
 
-async fn stranger_proofs(ctx: &mut Ctx) -> Judged {
+async fn stranger_proofs(ctx: &mut Ctx) -> CaseResult {
     let session = Session::open(ctx, Person::contact(1)).await?;
     let secret = session.card.mailbox(1).expect("a contact card has one");
     let person = Person::stranger(&mut ctx.fresh);
     let mut link = ctx.link(&person).await?;
     introduce(&mut link, &person, 1, ctx.now()).await;
-    let proofs = link.expect(mailboxes).await.map_err(came("no Mailboxes"))?.proofs;
+    let proofs = link.expect(mailboxes).await.map_err(on_link_end("no Mailboxes"))?.proofs;
     check(proofs.iter().all(|proof| proof.mailbox != secret), || {
         "the contact mailbox was proved to a stranger".to_owned()
     })
@@ -110,34 +113,34 @@ async fn from_stranger(ctx: &mut Ctx, kind: u8) -> Result<String, Verdict> {
     let person = Person::stranger(&mut ctx.fresh);
     let mut link = ctx.link(&person).await?;
     introduce(&mut link, &person, 1, ctx.now()).await;
-    let mut letter = Letter::new(&person, &session.card, ctx.now(), &mut ctx.fresh)
+    let mut letter = MessageDraft::new(&person, &session.card, ctx.now(), &mut ctx.fresh)
         .ok_or_else(|| Verdict::Fail("no sealing key in the card".to_owned()))?;
     letter.envelope.mailbox = session.card.mailbox(kind).expect("a contact card has both");
     let bytes = letter.seal(|_| {}).map_err(|r| Verdict::Fail(r.to_string()))?;
-    let ack = hand_over(&mut link, &bytes).await.map_err(came("no Ack"))?;
-    match said(&ack) {
-        Some(Answer::Refused(RefusalReason::NotForMe)) => Ok(String::new()),
-        _ => Ok(words(&ack)),
+    let ack = hand_over(&mut link, &bytes).await.map_err(on_link_end("no Ack"))?;
+    match ack_outcome(&ack) {
+        Some(AckOutcome::Refused(RefusalReason::NotForMe)) => Ok(String::new()),
+        _ => Ok(describe_ack(&ack)),
     }
 }
 
-async fn stranger_text(ctx: &mut Ctx) -> Judged {
+async fn stranger_text(ctx: &mut Ctx) -> CaseResult {
     let words = from_stranger(ctx, 0).await?;
     check(words.is_empty(), || format!("expected NOT_FOR_ME, got {words}"))
 }
 
-async fn stranger_contact_mailbox(ctx: &mut Ctx) -> Judged {
+async fn stranger_contact_mailbox(ctx: &mut Ctx) -> CaseResult {
     let words = from_stranger(ctx, 1).await?;
     check(words.is_empty(), || format!("expected NOT_FOR_ME, got {words}"))
 }
 
-async fn duplicate(ctx: &mut Ctx) -> Judged {
+async fn duplicate(ctx: &mut Ctx) -> CaseResult {
     let mut session = Session::open(ctx, Person::contact(2)).await?;
-    let text = session.letter(ctx.now(), &mut ctx.fresh)?;
+    let text = session.draft(ctx.now(), &mut ctx.fresh)?;
     // A receipt is not stored as a message, so it must be deduplicated by its envelope.
-    let mut receipt = session.letter(ctx.now(), &mut ctx.fresh)?;
+    let mut receipt = session.draft(ctx.now(), &mut ctx.fresh)?;
     let entry = ReceiptEntry { message_id: [7; 32], signed_hash: [7; 32], kind: 1 };
-    receipt.invisible(kind::RECEIPT, body::receipt(&[entry]));
+    receipt.set_unchained(kind::RECEIPT, body::receipt(&[entry]));
     for letter in [text, receipt] {
         let bytes = letter.seal(|_| {}).map_err(|r| Verdict::Fail(r.to_string()))?;
         expect_result(&mut session, &bytes, AckResult::Stored).await?;
@@ -146,16 +149,16 @@ async fn duplicate(ctx: &mut Ctx) -> Judged {
     Ok(())
 }
 
-async fn expect_result(session: &mut Session, bytes: &[u8], result: AckResult) -> Judged {
-    let ack = session.hand_over(bytes).await.map_err(came("no Ack"))?;
+async fn expect_result(session: &mut Session, bytes: &[u8], result: AckResult) -> CaseResult {
+    let ack = session.hand_over(bytes).await.map_err(on_link_end("no Ack"))?;
     check(ack.result == result as i32, || {
-        format!("expected {}, got {}", result.as_str_name(), words(&ack))
+        format!("expected {}, got {}", result.as_str_name(), describe_ack(&ack))
     })
 }
 
-async fn sealed_again(ctx: &mut Ctx) -> Judged {
+async fn sealed_again(ctx: &mut Ctx) -> CaseResult {
     let mut session = Session::open(ctx, Person::contact(3)).await?;
-    let mut letter = session.letter(ctx.now(), &mut ctx.fresh)?;
+    let mut letter = session.draft(ctx.now(), &mut ctx.fresh)?;
     let first = letter.seal(|_| {}).map_err(|r| Verdict::Fail(r.to_string()))?;
     expect_result(&mut session, &first, AckResult::Stored).await?;
     letter.eseed = ctx.fresh.array();
@@ -169,9 +172,9 @@ async fn sealed_again(ctx: &mut Ctx) -> Judged {
 pub(super) async fn receipt_for(
     ctx: &mut Ctx,
     number: usize,
-) -> Result<(Letter, Msg, Opened), Verdict> {
+) -> Result<(MessageDraft, Msg, Opened), Verdict> {
     let mut session = Session::open(ctx, Person::contact(number)).await?;
-    let letter = session.letter(ctx.now(), &mut ctx.fresh)?;
+    let letter = session.draft(ctx.now(), &mut ctx.fresh)?;
     let bytes = letter.seal(|_| {}).map_err(|r| Verdict::Fail(r.to_string()))?;
     expect_result(&mut session, &bytes, AckResult::Stored).await?;
     let me = session.person.identity();
@@ -189,7 +192,7 @@ pub(super) async fn receipt_for(
             names_it.then(|| (msg.clone(), opened.clone()))
         })
         .await;
-    if let Some(unread) = session.link.passed_over.iter().find_map(|frame| match frame {
+    if let Some(unread) = session.link.skipped_frames.iter().find_map(|frame| match frame {
         Frame::Msg(msg) => Some(msg.envelope.clone()),
         _ => None,
     }) {
@@ -198,12 +201,12 @@ pub(super) async fn receipt_for(
             return Err(Verdict::Fail(format!("an envelope from the target: {refused}")));
         }
     }
-    let found = found.map_err(came("no receipt that names the text"));
-    let (msg, opened) = due(&mut session.link, found).await?;
+    let found = found.map_err(on_link_end("no receipt that names the text"));
+    let (msg, opened) = require_due(&mut session.link, found).await?;
     Ok((letter, msg, opened))
 }
 
-async fn receipt(ctx: &mut Ctx) -> Judged {
+async fn receipt(ctx: &mut Ctx) -> CaseResult {
     let (letter, _, opened) = receipt_for(ctx, 4).await?;
     let Body::Receipt(entries) = &opened.body else { return Ok(()) };
     let hash = signed_hash(&letter.signed.bytes());
@@ -212,7 +215,7 @@ async fn receipt(ctx: &mut Ctx) -> Judged {
     check(entry.is_some(), || "the receipt names another hash or kind".to_owned())
 }
 
-async fn receipt_envelope(ctx: &mut Ctx) -> Judged {
+async fn receipt_envelope(ctx: &mut Ctx) -> CaseResult {
     let (_, msg, opened) = receipt_for(ctx, 5).await?;
     check(opened.signed.chain_id == [0; 8] && opened.signed.counter == 0, || {
         "the receipt has a chain position".to_owned()
@@ -222,7 +225,7 @@ async fn receipt_envelope(ctx: &mut Ctx) -> Judged {
     })
 }
 
-async fn receipt_expiry(ctx: &mut Ctx) -> Judged {
+async fn receipt_expiry(ctx: &mut Ctx) -> CaseResult {
     let now = ctx.now();
     let (_, msg, _) = receipt_for(ctx, 6).await?;
     let envelope = Envelope::read(&msg.envelope).expect("it was opened");
@@ -232,7 +235,7 @@ async fn receipt_expiry(ctx: &mut Ctx) -> Judged {
     })
 }
 
-async fn receipt_mailbox(ctx: &mut Ctx) -> Judged {
+async fn receipt_mailbox(ctx: &mut Ctx) -> CaseResult {
     let (_, msg, _) = receipt_for(ctx, 7).await?;
     let envelope = Envelope::read(&msg.envelope).expect("it was opened");
     let own = public(&Person::contact(7).contact_seed);
@@ -241,15 +244,15 @@ async fn receipt_mailbox(ctx: &mut Ctx) -> Judged {
     })
 }
 
-async fn critical_unconfirmed(ctx: &mut Ctx) -> Judged {
+async fn critical_unconfirmed(ctx: &mut Ctx) -> CaseResult {
     let mut session = Session::open(ctx, Person::contact(1)).await?;
-    let mut letter = session.letter(ctx.now(), &mut ctx.fresh)?;
+    let mut letter = session.draft(ctx.now(), &mut ctx.fresh)?;
     letter.signed.body_type = 0x8777;
     let unconfirmed = letter.signed.message_id();
     let bytes = letter.seal(|_| {}).map_err(|r| Verdict::Fail(r.to_string()))?;
-    session.hand_over(&bytes).await.map_err(came("no Ack"))?;
+    session.hand_over(&bytes).await.map_err(on_link_end("no Ack"))?;
     // A later text, whose receipt shows that the first would have had one by now.
-    let marker = session.letter(ctx.now(), &mut ctx.fresh)?;
+    let marker = session.draft(ctx.now(), &mut ctx.fresh)?;
     let bytes = marker.seal(|_| {}).map_err(|r| Verdict::Fail(r.to_string()))?;
     expect_result(&mut session, &bytes, AckResult::Stored).await?;
     let (key, me) = (session.person.sealing_key(), session.person.identity());
@@ -264,51 +267,51 @@ async fn critical_unconfirmed(ctx: &mut Ctx) -> Judged {
         .link
         .expect(|f| read(f).filter(|e| e.iter().any(|entry| entry.message_id == wanted)))
         .await
-        .map_err(came("no receipt for the following text"))?;
-    let before = session.link.passed_over.iter().filter_map(read).flatten();
+        .map_err(on_link_end("no receipt for the following text"))?;
+    let before = session.link.skipped_frames.iter().filter_map(read).flatten();
     let wrong = before.chain(entries).any(|entry| entry.message_id == unconfirmed);
     check(!wrong, || "an unknown critical body has a receipt".to_owned())
 }
 
-async fn unknown_confirmed(ctx: &mut Ctx) -> Judged {
+async fn unknown_confirmed(ctx: &mut Ctx) -> CaseResult {
     let person = Person::contact(3);
-    let (mut link, card) = meet(ctx, &person, &Start::default()).await?;
+    let (mut link, card) = connect_contact_with_card(ctx, &person, &LinkOptions::default()).await?;
     let later = text_changed(ctx, &person, &card, |letter| letter.signed.body_type = 0x0777)?;
-    stored(&mut link, &later.parcel, 0).await?;
-    confirmed(&mut link, &person, &later).await.map(drop)
+    send_expect_stored(&mut link, &later.parcel, 0).await?;
+    wait_and_ack_receipt(&mut link, &person, &later).await.map(drop)
 }
 
 /// A message from Ada contains a card with an invalid signature.
-async fn broken_card_inside(ctx: &mut Ctx) -> Judged {
+async fn broken_card_inside(ctx: &mut Ctx) -> CaseResult {
     let ada = Person::contact(0);
-    let (mut link, card) = meet(ctx, &ada, &Start::default()).await?;
+    let (mut link, card) = connect_contact_with_card(ctx, &ada, &LinkOptions::default()).await?;
     let mut broken = ada.card_bytes(1, ctx.now());
     *broken.last_mut().expect("a card has a signature") ^= 1;
-    let sealed = text_changed(ctx, &ada, &card, |letter| letter.invisible(kind::CARD, broken))?;
-    stored(&mut link, &sealed.parcel, 0).await?;
-    confirmed(&mut link, &ada, &sealed).await.map(drop)
+    let sealed = text_changed(ctx, &ada, &card, |letter| letter.set_unchained(kind::CARD, broken))?;
+    send_expect_stored(&mut link, &sealed.parcel, 0).await?;
+    wait_and_ack_receipt(&mut link, &ada, &sealed).await.map(drop)
 }
 
 /// Ben proves his mailboxes but does not pull, so his receipt must be held back on his only link.
-async fn before_pull(ctx: &mut Ctx) -> Judged {
+async fn before_pull(ctx: &mut Ctx) -> CaseResult {
     let (ada, ben) = (Person::contact(0), Person::contact(1));
-    let start = Start { pull: false, ..Start::default() };
-    let (mut link, card) = meet(ctx, &ben, &start).await?;
+    let start = LinkOptions { pull: false, ..LinkOptions::default() };
+    let (mut link, card) = connect_contact_with_card(ctx, &ben, &start).await?;
     let first = text(ctx, &ben, &card)?;
-    stored(&mut link, &first.parcel, 0).await?;
+    send_expect_stored(&mut link, &first.parcel, 0).await?;
     // Ada's receipt for a later text shows that his would have been sent by now.
-    let (mut to_ada, card) = meet(ctx, &ada, &Start::default()).await?;
+    let (mut to_ada, card) = connect_contact_with_card(ctx, &ada, &LinkOptions::default()).await?;
     let marker = text(ctx, &ada, &card)?;
-    stored(&mut to_ada, &marker.parcel, 0).await?;
-    confirmed(&mut to_ada, &ada, &marker).await?;
-    link.ping().await.map_err(came("no pong"))?;
-    let early = link.passed_over.iter().any(|frame| matches!(frame, Frame::Msg(_)));
+    send_expect_stored(&mut to_ada, &marker.parcel, 0).await?;
+    wait_and_ack_receipt(&mut to_ada, &ada, &marker).await?;
+    link.ping().await.map_err(on_link_end("no pong"))?;
+    let early = link.skipped_frames.iter().any(|frame| matches!(frame, Frame::Msg(_)));
     check(!early, || "a Msg arrived before our Pull".to_owned())?;
     pull(&mut link).await;
-    confirmed(&mut link, &ben, &first).await.map(drop)
+    wait_and_ack_receipt(&mut link, &ben, &first).await.map(drop)
 }
 
-async fn reflection(ctx: &mut Ctx) -> Judged {
+async fn reflection(ctx: &mut Ctx) -> CaseResult {
     // Reflecting an Auth across roles is covered by `link.auth-other-role`. This case checks that
     // the target does not echo our identity.
     let person = Person::stranger(&mut ctx.fresh);
@@ -317,12 +320,12 @@ async fn reflection(ctx: &mut Ctx) -> Judged {
     check(auth.identity != person.identity(), || "the target echoes our identity".to_owned())
 }
 
-async fn kill_after_stored(ctx: &mut Ctx) -> Judged {
+async fn kill_after_stored(ctx: &mut Ctx) -> CaseResult {
     let mut target = ctx.own_target(&json!({})).await?;
     for _ in 0..3 {
         let mut session = Session::open(ctx, Person::contact(1)).await?;
-        good(ctx, &mut session, "a letter").await?;
-        let letter = session.letter(ctx.now(), &mut ctx.fresh)?;
+        send_valid(ctx, &mut session, "a letter").await?;
+        let letter = session.draft(ctx.now(), &mut ctx.fresh)?;
         let bytes = letter.seal(|_| {}).map_err(|r| Verdict::Fail(r.to_string()))?;
         expect_result(&mut session, &bytes, AckResult::Stored).await?;
         session.link.note("SIGKILL and restart");

@@ -4,9 +4,9 @@ use std::time::Duration;
 
 use super::{Script, script};
 use crate::ctx::Ctx;
-use crate::peer::{Ended, Link};
+use crate::peer::{Link, ReadError};
 use crate::people::Person;
-use crate::session::{expect_card, words};
+use crate::session::{describe_ack, expect_card};
 use crate::stack::card::Card;
 use crate::stack::crypto::public;
 use crate::stack::envelope::{Envelope, HOUR_MS, key_id};
@@ -14,30 +14,31 @@ use crate::stack::frame::Frame;
 use crate::stack::proofs::sign_mailbox;
 use crate::stack::v1::{self, AckResult, ByeReason, RefusalReason};
 use crate::stage::{
-    Parcel, Start, acknowledged, arrive, begin, came, give, meet, refused, settle, text,
+    LinkOptions, Parcel, connect_contact, connect_contact_with_card, on_link_end,
+    send_expect_refused, send_initial_frames, send_parcel, settle, text, wait_for_ack,
 };
-use crate::verdict::{Judged, Verdict, check};
+use crate::verdict::{CaseResult, Verdict, check};
 
 /// Returns a stranger, their link, and the target's intro card.
 async fn stranger(ctx: &mut Ctx) -> Result<(Person, Box<Link>, Card), Verdict> {
     let eve = Person::stranger(&mut ctx.fresh);
     let mut link = ctx.link(&eve).await?;
-    begin(ctx, &mut link, &eve, &Start::default()).await;
-    let card = expect_card(&mut link, 0).await.map_err(came("no intro card"))?;
+    send_initial_frames(ctx, &mut link, &eve, &LinkOptions::default()).await;
+    let card = expect_card(&mut link, 0).await.map_err(on_link_end("no intro card"))?;
     Ok((eve, link, card))
 }
 
 /// Expects the link to end with `Bye{PROTOCOL}`.
-async fn says_bye(link: &mut Link, what: &str) -> Judged {
+async fn expect_protocol_bye(link: &mut Link, what: &str) -> CaseResult {
     let ended = link.to_end().await;
     let protocol = ByeReason::Protocol as i32;
     let bye = |frame: &Frame| matches!(frame, Frame::Bye(bye) if bye.reason == protocol);
-    let said = link.passed_over.iter().any(bye);
+    let said = link.skipped_frames.iter().any(bye);
     check(said, || format!("{what}: expected Bye{{PROTOCOL}}, got none, and {ended}"))?;
-    check(ended == Ended::Closed, || format!("{what}: after the Bye: {ended}"))
+    check(ended == ReadError::Closed, || format!("{what}: after the Bye: {ended}"))
 }
 
-async fn mailboxes(ctx: &mut Ctx) -> Judged {
+async fn mailboxes(ctx: &mut Ctx) -> CaseResult {
     let eve = Person::stranger(&mut ctx.fresh);
     let mut link = ctx.link(&eve).await?;
     let (hash, role) = (link.handshake_hash(), link.role);
@@ -54,12 +55,12 @@ async fn mailboxes(ctx: &mut Ctx) -> Judged {
     settle(&mut link).await?;
     link.note("the 17th");
     link.send(&Frame::Mailboxes(v1::Mailboxes { proofs: proofs[16..].to_vec() })).await;
-    says_bye(&mut link, "17 mailboxes").await?;
+    expect_protocol_bye(&mut link, "17 mailboxes").await?;
     ctx.still_serves().await
 }
 
 /// The target's next `Hello` shows which of these cards it accepted.
-async fn cards(ctx: &mut Ctx) -> Judged {
+async fn cards(ctx: &mut Ctx) -> CaseResult {
     const CARDS: u64 = 12;
     let ada = Person::contact(0);
     let first = ctx.now();
@@ -68,8 +69,8 @@ async fn cards(ctx: &mut Ctx) -> Judged {
     for at in 1..=CARDS {
         stream.extend(Frame::Card(v1::Card { card: ada.card_bytes(1, first + at) }).bytes());
     }
-    let start = Start { card: Some(ada.card_bytes(1, first)), ..Start::default() };
-    let mut link = arrive(ctx, &ada, &start).await?;
+    let start = LinkOptions { card: Some(ada.card_bytes(1, first)), ..LinkOptions::default() };
+    let mut link = connect_contact(ctx, &ada, &start).await?;
     for chunk in stream.chunks(16_384) {
         link.send_plain(chunk, "cards").await;
     }
@@ -82,7 +83,7 @@ async fn cards(ctx: &mut Ctx) -> Judged {
             _ => None,
         })
         .await
-        .map_err(came("no Hello"))?;
+        .map_err(on_link_end("no Hello"))?;
     // Two, plus two more if a new second has started; the first of them came on the previous link.
     let taken = hello.your_card_seq.checked_sub(first);
     check(taken.is_some_and(|taken| taken < 5), || {
@@ -95,31 +96,31 @@ async fn cards(ctx: &mut Ctx) -> Judged {
     Ok(())
 }
 
-async fn junk_of_stranger(ctx: &mut Ctx) -> Judged {
+async fn junk_of_stranger(ctx: &mut Ctx) -> CaseResult {
     let (_, mut link, _) = stranger(ctx).await?;
-    nine(&mut link, |at| Parcel::of(vec![9, at], [0; 32])).await?;
+    ninth_ends_link(&mut link, |at| Parcel::of(vec![9, at], [0; 32])).await?;
     ctx.still_serves().await
 }
 
-async fn junk_of_contact(ctx: &mut Ctx) -> Judged {
+async fn junk_of_contact(ctx: &mut Ctx) -> CaseResult {
     let ada = Person::contact(0);
-    let mut link = arrive(ctx, &ada, &Start::default()).await?;
-    nine(&mut link, |at| Parcel::of(vec![9, at], [0; 32])).await?;
-    arrive(ctx, &ada, &Start::default()).await.map(drop)
+    let mut link = connect_contact(ctx, &ada, &LinkOptions::default()).await?;
+    ninth_ends_link(&mut link, |at| Parcel::of(vec![9, at], [0; 32])).await?;
+    connect_contact(ctx, &ada, &LinkOptions::default()).await.map(drop)
 }
 
 /// Expects eight to be refused as malformed, and the ninth to end the link.
-async fn nine(link: &mut Link, mut make: impl FnMut(u8) -> Parcel) -> Judged {
+async fn ninth_ends_link(link: &mut Link, mut make: impl FnMut(u8) -> Parcel) -> CaseResult {
     for at in 0..8 {
         let parcel = make(at);
-        refused(link, &parcel, RefusalReason::Malformed).await?;
+        send_expect_refused(link, &parcel, RefusalReason::Malformed).await?;
     }
     let parcel = make(8);
     link.note("the ninth");
     link.send(&parcel.frame(0)).await;
-    says_bye(link, "the ninth malformed envelope").await?;
+    expect_protocol_bye(link, "the ninth malformed envelope").await?;
     let id = parcel.id;
-    let acked = link.passed_over.iter().any(|f| matches!(f, Frame::Ack(ack) if ack.id == id));
+    let acked = link.skipped_frames.iter().any(|f| matches!(f, Frame::Ack(ack) if ack.id == id));
     check(!acked, || "the ninth has an Ack".to_owned())
 }
 
@@ -134,39 +135,39 @@ fn unopenable(ctx: &mut Ctx, card: &Card) -> Parcel {
     })
 }
 
-async fn unopened_of_stranger(ctx: &mut Ctx) -> Judged {
+async fn unopened_of_stranger(ctx: &mut Ctx) -> CaseResult {
     let (_, mut link, card) = stranger(ctx).await?;
     let parcels: Vec<Parcel> = (0..9).map(|_| unopenable(ctx, &card)).collect();
     // Eight decryptions per second are within LIM-09; the ninth must wait for its turn.
     for parcel in &parcels[..8] {
-        refused(&mut link, parcel, RefusalReason::Malformed).await?;
+        send_expect_refused(&mut link, parcel, RefusalReason::Malformed).await?;
     }
     let begun = std::time::Instant::now();
     loop {
         link.send(&parcels[8].frame(0)).await;
-        match acknowledged(&mut link, &parcels[8]).await {
+        match wait_for_ack(&mut link, &parcels[8]).await {
             Ok(ack)
                 if ack.reason == RefusalReason::Busy as i32 && begun.elapsed().as_secs() < 4 =>
             {
                 tokio::time::sleep(Duration::from_millis(200)).await;
             }
-            Ok(ack) => return Err(Verdict::Fail(format!("the ninth: {}", words(&ack)))),
+            Ok(ack) => return Err(Verdict::Fail(format!("the ninth: {}", describe_ack(&ack)))),
             Err(_) => break,
         }
     }
-    says_bye(&mut link, "the ninth that does not open").await?;
+    expect_protocol_bye(&mut link, "the ninth that does not open").await?;
     ctx.still_serves().await
 }
 
-async fn unopened_of_contact(ctx: &mut Ctx) -> Judged {
+async fn unopened_of_contact(ctx: &mut Ctx) -> CaseResult {
     let ada = Person::contact(0);
-    let (mut link, card) = meet(ctx, &ada, &Start::default()).await?;
+    let (mut link, card) = connect_contact_with_card(ctx, &ada, &LinkOptions::default()).await?;
     for _ in 0..20 {
         let parcel = unopenable(ctx, &card);
-        refused(&mut link, &parcel, RefusalReason::Malformed).await?;
+        send_expect_refused(&mut link, &parcel, RefusalReason::Malformed).await?;
     }
     let good = text(ctx, &ada, &card)?;
-    crate::stage::stored(&mut link, &good.parcel, 0).await
+    crate::stage::send_expect_stored(&mut link, &good.parcel, 0).await
 }
 
 /// Returns `count` texts from a stranger, each of which costs the target a decryption.
@@ -175,40 +176,40 @@ fn texts(ctx: &mut Ctx, eve: &Person, card: &Card, count: usize) -> Result<Vec<P
 }
 
 /// Returns how many were decrypted: those get NOT_FOR_ME, the others BUSY.
-async fn opened(link: &mut Link, parcels: &[Parcel]) -> Result<usize, Verdict> {
+async fn count_decrypted(link: &mut Link, parcels: &[Parcel]) -> Result<usize, Verdict> {
     let mut count = 0;
     for parcel in parcels {
-        let ack = acknowledged(link, parcel).await?;
+        let ack = wait_for_ack(link, parcel).await?;
         if ack.reason == RefusalReason::NotForMe as i32 {
             count += 1;
         } else {
             let busy =
                 ack.result == AckResult::Refused as i32 && ack.reason == RefusalReason::Busy as i32;
-            check(busy, || format!("expected NOT_FOR_ME or BUSY, got {}", words(&ack)))?;
+            check(busy, || format!("expected NOT_FOR_ME or BUSY, got {}", describe_ack(&ack)))?;
         }
     }
     Ok(count)
 }
 
-async fn openings_of_one(ctx: &mut Ctx) -> Judged {
+async fn openings_of_one(ctx: &mut Ctx) -> CaseResult {
     let (eve, mut link, card) = stranger(ctx).await?;
     let parcels = texts(ctx, &eve, &card, 40)?;
     let begun = std::time::Instant::now();
     for parcel in &parcels {
         link.send(&parcel.frame(0)).await;
     }
-    let count = opened(&mut link, &parcels).await?;
+    let count = count_decrypted(&mut link, &parcels).await?;
     let most = 8 * (2 + begun.elapsed().as_secs() as usize);
     check((1..=most).contains(&count), || format!("{count} of 40 were opened at once"))?;
     // An envelope that was refused as busy is decrypted on retry.
     tokio::time::sleep(Duration::from_millis(1_100)).await;
-    let ack = give(&mut link, &parcels[39], 0).await?;
+    let ack = send_parcel(&mut link, &parcels[39], 0).await?;
     check(ack.reason == RefusalReason::NotForMe as i32, || {
-        format!("a second later: {}", words(&ack))
+        format!("a second later: {}", describe_ack(&ack))
     })
 }
 
-async fn openings_of_all(ctx: &mut Ctx) -> Judged {
+async fn openings_of_all(ctx: &mut Ctx) -> CaseResult {
     const STRANGERS: usize = 24;
     let mut all = Vec::new();
     for _ in 0..STRANGERS {
@@ -224,7 +225,7 @@ async fn openings_of_all(ctx: &mut Ctx) -> Judged {
     }
     let mut count = 0;
     for (link, parcels) in &mut all {
-        count += opened(link, parcels).await?;
+        count += count_decrypted(link, parcels).await?;
     }
     let took = begun.elapsed();
     let most = 64 * (2 + took.as_secs() as usize);
@@ -236,9 +237,9 @@ async fn openings_of_all(ctx: &mut Ctx) -> Judged {
     })?;
     // A contact's envelope is still decrypted.
     let ada = Person::contact(0);
-    let (mut link, card) = meet(ctx, &ada, &Start::default()).await?;
+    let (mut link, card) = connect_contact_with_card(ctx, &ada, &LinkOptions::default()).await?;
     let good = text(ctx, &ada, &card)?;
-    crate::stage::stored(&mut link, &good.parcel, 0).await
+    crate::stage::send_expect_stored(&mut link, &good.parcel, 0).await
 }
 
 /// The cases of this module.
@@ -254,15 +255,15 @@ pub const SCRIPTS: &[Script] = &[
         "A contact's ninth malformed envelope. Bye{PROTOCOL}, and no Ack.", junk_of_contact),
     script!("limits.unopened", "LIM-08",
         "A stranger's ninth envelope that does not open. Bye{PROTOCOL}.",
-        unopened_of_stranger).alone(),
+        unopened_of_stranger).exclusive_target(),
     script!("limits.unopened-contact", "LIM-08",
         "Twenty envelopes from a contact that do not open. A following text is stored.",
         unopened_of_contact),
     script!("limits.openings", "LIM-09",
         "A burst of 40 texts from one stranger. Two seconds' worth are opened; the others get \
          BUSY.",
-        openings_of_one).alone(),
+        openings_of_one).exclusive_target(),
     script!("limits.openings-all", "LIM-09",
         "24 strangers with 8 texts each. Not all of them are opened at once.",
-        openings_of_all).alone(),
+        openings_of_all).exclusive_target(),
 ];

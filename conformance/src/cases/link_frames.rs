@@ -3,9 +3,9 @@
 
 use prost::Message;
 
-use crate::case::{Row, Running};
-use crate::ctx::{Ctx, unserved};
-use crate::peer::{Link, Seen};
+use crate::case::{CaseFuture, Row};
+use crate::ctx::{Ctx, unserved_verdict};
+use crate::peer::{Link, LinkState};
 use crate::people::Person;
 use crate::session::{hand_over, hello};
 use crate::stack::crypto::public;
@@ -17,7 +17,7 @@ use crate::verdict::Verdict;
 
 /// Selects the invalid input or its valid control.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Make {
+pub enum InputVariant {
     /// The valid control.
     Good,
     /// The invalid input.
@@ -26,7 +26,7 @@ pub enum Make {
 
 /// Context for building a frame.
 #[derive(Debug)]
-pub struct Desk<'a> {
+pub struct FrameContext<'a> {
     /// The sender.
     pub person: &'a Person,
     /// The link's handshake hash.
@@ -34,12 +34,12 @@ pub struct Desk<'a> {
     /// The wall-clock time.
     pub now: u64,
     /// The variant to build.
-    pub make: Make,
+    pub make: InputVariant,
 }
 
-impl Desk<'_> {
+impl FrameContext<'_> {
     fn bad(&self) -> bool {
-        self.make == Make::Bad
+        self.make == InputVariant::Bad
     }
 
     /// Returns the value for the current variant.
@@ -50,7 +50,7 @@ impl Desk<'_> {
 
 /// The way the target must end the link.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum End {
+pub enum ExpectedEnd {
     /// It closes.
     Close,
     /// It closes, and should first send `Bye{PROTOCOL}` (LNK-43).
@@ -58,14 +58,14 @@ pub enum End {
     /// It sends `Bye{PROTOCOL}` and closes.
     ByeMust,
     /// It keeps the link, because the input is allowed.
-    Goes,
+    StaysUp,
 }
 
 /// The input to send.
 #[derive(Debug, Clone, Copy)]
-pub enum Wrong {
+pub enum FrameInput {
     /// A plaintext, split into as many records as needed.
-    Plain(fn(&Desk<'_>) -> Vec<u8>),
+    Plain(fn(&FrameContext<'_>) -> Vec<u8>),
     /// Raw records, built from pings.
     Records(fn(&mut Link) -> Vec<u8>),
 }
@@ -73,79 +73,81 @@ pub enum Wrong {
 /// A case with one invalid frame or record.
 #[derive(Debug)]
 #[allow(missing_docs)] // as in Case
-pub struct FrameFault {
+pub struct FrameCase {
     pub id: &'static str,
     pub req: &'static str,
     pub about: &'static str,
-    pub wrong: Wrong,
-    pub end: End,
+    pub wrong: FrameInput,
+    pub end: ExpectedEnd,
 }
 
-impl Row for FrameFault {
-    fn run<'a>(&'static self, ctx: &'a mut Ctx) -> Running<'a> {
+impl Row for FrameCase {
+    fn run<'a>(&'static self, ctx: &'a mut Ctx) -> CaseFuture<'a> {
         Box::pin(run(ctx, self))
     }
 }
 
 /// Runs a case: first the valid control, then the invalid input, then a fresh connection.
-pub async fn run(ctx: &mut Ctx, fault: &FrameFault) -> Verdict {
-    match judge(ctx, fault).await {
+pub async fn run(ctx: &mut Ctx, fault: &FrameCase) -> Verdict {
+    match run_checks(ctx, fault).await {
         Ok(verdict) | Err(verdict) => verdict,
     }
 }
 
-async fn judge(ctx: &mut Ctx, fault: &FrameFault) -> Result<Verdict, Verdict> {
-    match send(ctx, fault, Make::Good).await? {
-        Seen::Alive => {}
-        Seen::Nothing => {
+async fn run_checks(ctx: &mut Ctx, fault: &FrameCase) -> Result<Verdict, Verdict> {
+    match send(ctx, fault, InputVariant::Good).await? {
+        LinkState::Alive => {}
+        LinkState::Unresponsive => {
             return Err(Verdict::Inconclusive(
                 "the valid control was not answered in time".to_owned(),
             ));
         }
         seen => return Err(Verdict::Fail(format!("the valid control is not accepted: {seen:?}"))),
     }
-    let seen = send(ctx, fault, Make::Bad).await?;
+    let seen = send(ctx, fault, InputVariant::Bad).await?;
     let protocol = ByeReason::Protocol as i32;
     let verdict = match (fault.end, seen) {
-        (End::Goes, Seen::Alive) => Verdict::Pass,
-        (End::Goes, Seen::Closed(bye)) => {
+        (ExpectedEnd::StaysUp, LinkState::Alive) => Verdict::Pass,
+        (ExpectedEnd::StaysUp, LinkState::Closed(bye)) => {
             return Err(Verdict::Fail(format!(
                 "the input is valid, but the link ended, bye {bye:?}"
             )));
         }
-        (_, Seen::Alive) => return Err(Verdict::Fail("the link continues".to_owned())),
-        (_, Seen::Nothing) => {
+        (_, LinkState::Alive) => return Err(Verdict::Fail("the link continues".to_owned())),
+        (_, LinkState::Unresponsive) => {
             let text = "the link neither ended nor continued before the deadline";
             return Err(Verdict::Inconclusive(text.to_owned()));
         }
-        (_, Seen::Broken(refused)) => {
+        (_, LinkState::Violation(refused)) => {
             return Err(Verdict::Fail(format!("the target sent invalid data: {refused}")));
         }
-        (End::ByeShould | End::ByeMust, Seen::Closed(Some(bye))) if bye == protocol => {
+        (ExpectedEnd::ByeShould | ExpectedEnd::ByeMust, LinkState::Closed(Some(bye)))
+            if bye == protocol =>
+        {
             Verdict::Pass
         }
-        (End::ByeMust, Seen::Closed(bye)) => {
+        (ExpectedEnd::ByeMust, LinkState::Closed(bye)) => {
             return Err(Verdict::Fail(format!("closed with bye {bye:?} instead of PROTOCOL")));
         }
-        (End::ByeShould, Seen::Closed(bye)) => {
+        (ExpectedEnd::ByeShould, LinkState::Closed(bye)) => {
             Verdict::Warn(format!("closed with bye {bye:?} instead of PROTOCOL (LNK-43)"))
         }
-        (End::Close, Seen::Closed(_)) => Verdict::Pass,
+        (ExpectedEnd::Close, LinkState::Closed(_)) => Verdict::Pass,
     };
     ctx.still_serves().await?;
     Ok(verdict)
 }
 
-async fn send(ctx: &mut Ctx, fault: &FrameFault, make: Make) -> Result<Seen, Verdict> {
+async fn send(ctx: &mut Ctx, fault: &FrameCase, make: InputVariant) -> Result<LinkState, Verdict> {
     let person = Person::stranger(&mut ctx.fresh);
     let now = ctx.now();
     let mut link = ctx.link(&person).await?;
-    link.ping()
-        .await
-        .map_err(|ended| unserved(&format!("no pong before the violation: {ended}"), &ended))?;
-    let desk = Desk { person: &person, handshake_hash: link.handshake_hash(), now, make };
+    link.ping().await.map_err(|ended| {
+        unserved_verdict(&format!("no pong before the violation: {ended}"), &ended)
+    })?;
+    let desk = FrameContext { person: &person, handshake_hash: link.handshake_hash(), now, make };
     match (fault.wrong, make) {
-        (Wrong::Plain(plain), _) => {
+        (FrameInput::Plain(plain), _) => {
             for chunk in plain(&desk).chunks(16_384) {
                 link.send_plain(
                     chunk,
@@ -154,19 +156,19 @@ async fn send(ctx: &mut Ctx, fault: &FrameFault, make: Make) -> Result<Seen, Ver
                 .await;
             }
         }
-        (Wrong::Records(records), Make::Bad) => {
+        (FrameInput::Records(records), InputVariant::Bad) => {
             let bytes = records(&mut link);
             link.write(&bytes, "the fault, as records").await;
         }
-        (Wrong::Records(_), Make::Good) => {
+        (FrameInput::Records(_), InputVariant::Good) => {
             let two = [ping(2), ping(3)].concat();
             link.send_plain(&two, "the valid control").await;
         }
     }
-    if desk.bad() && fault.end != End::Goes {
+    if desk.bad() && fault.end != ExpectedEnd::StaysUp {
         return Ok(link.probe_end().await);
     }
-    if matches!(fault.end, End::ByeMust | End::Goes) {
+    if matches!(fault.end, ExpectedEnd::ByeMust | ExpectedEnd::StaysUp) {
         // A Pong may come from another layer. This junk envelope is answered by the layer that
         // validates such frames, so its Ack shows that they were processed.
         let answered = hand_over(&mut link, &[9]).await;
@@ -179,11 +181,11 @@ fn ping(nonce: u64) -> Vec<u8> {
     Frame::Ping(v1::Ping { nonce }).bytes()
 }
 
-fn mailboxes(desk: &Desk<'_>, change: fn(&mut v1::Mailboxes)) -> Vec<u8> {
+fn mailboxes(desk: &FrameContext<'_>, change: fn(&mut v1::Mailboxes)) -> Vec<u8> {
     mailboxes_as(desk, Role::Initiator, change)
 }
 
-fn mailboxes_as(desk: &Desk<'_>, role: Role, change: fn(&mut v1::Mailboxes)) -> Vec<u8> {
+fn mailboxes_as(desk: &FrameContext<'_>, role: Role, change: fn(&mut v1::Mailboxes)) -> Vec<u8> {
     let seed = &desk.person.intro_seed;
     let signature = sign_mailbox(seed, role, &desk.handshake_hash).to_vec();
     let mailbox = public(seed).to_vec();
@@ -194,7 +196,7 @@ fn mailboxes_as(desk: &Desk<'_>, role: Role, change: fn(&mut v1::Mailboxes)) -> 
     Frame::Mailboxes(frame).bytes()
 }
 
-fn greeting(desk: &Desk<'_>, change: fn(&mut v1::Hello)) -> Vec<u8> {
+fn hello_frame(desk: &FrameContext<'_>, change: fn(&mut v1::Hello)) -> Vec<u8> {
     let mut frame = hello(desk.person, desk.now);
     if desk.bad() {
         change(&mut frame);
@@ -204,7 +206,7 @@ fn greeting(desk: &Desk<'_>, change: fn(&mut v1::Hello)) -> Vec<u8> {
 
 /// Encodes a `Hello`. The "bad" variant, which is still valid, has its fields reversed and one
 /// repeated.
-fn reversed_hello(desk: &Desk<'_>) -> Vec<u8> {
+fn reversed_hello(desk: &FrameContext<'_>) -> Vec<u8> {
     let whole = hello(desk.person, desk.now);
     if !desk.bad() {
         return whole.encode_to_vec();
@@ -219,7 +221,7 @@ fn reversed_hello(desk: &Desk<'_>) -> Vec<u8> {
     last_first.iter().flat_map(Message::encode_to_vec).collect()
 }
 
-fn card(desk: &Desk<'_>, change: fn(&mut Vec<u8>)) -> Vec<u8> {
+fn card(desk: &FrameContext<'_>, change: fn(&mut Vec<u8>)) -> Vec<u8> {
     let mut card = desk.person.card_bytes(0, desk.now);
     if desk.bad() {
         change(&mut card);
@@ -227,7 +229,7 @@ fn card(desk: &Desk<'_>, change: fn(&mut Vec<u8>)) -> Vec<u8> {
     Frame::Card(v1::Card { card }).bytes()
 }
 
-fn ack(desk: &Desk<'_>, change: fn(&mut v1::Ack)) -> Vec<u8> {
+fn ack(desk: &FrameContext<'_>, change: fn(&mut v1::Ack)) -> Vec<u8> {
     // An Ack for an envelope that was never sent is ignored (GSP-15).
     let mut frame = v1::Ack {
         id: vec![7; 32],
@@ -243,7 +245,7 @@ fn ack(desk: &Desk<'_>, change: fn(&mut v1::Ack)) -> Vec<u8> {
 }
 
 /// Builds a `Have`, `Want` or `Purge`, which share one shape. A stranger's are ignored.
-fn ids(desk: &Desk<'_>, kind: FrameType, change: fn(&mut Vec<Vec<u8>>)) -> Vec<u8> {
+fn ids(desk: &FrameContext<'_>, kind: FrameType, change: fn(&mut Vec<Vec<u8>>)) -> Vec<u8> {
     let mut ids = vec![vec![7; 32]; 256];
     if desk.bad() {
         change(&mut ids);
@@ -251,7 +253,7 @@ fn ids(desk: &Desk<'_>, kind: FrameType, change: fn(&mut Vec<Vec<u8>>)) -> Vec<u
     raw(kind as u16, &v1::Have { ids }.encode_to_vec())
 }
 
-fn msg(desk: &Desk<'_>, change: fn(&mut v1::Msg)) -> Vec<u8> {
+fn msg(desk: &FrameContext<'_>, change: fn(&mut v1::Msg)) -> Vec<u8> {
     // A single malformed envelope is refused without ending the link (GSP-23).
     let mut frame = v1::Msg { ttl: 255, stamp: vec![0; 64], envelope: vec![9] };
     if desk.bad() {
@@ -263,11 +265,11 @@ fn msg(desk: &Desk<'_>, change: fn(&mut v1::Msg)) -> Vec<u8> {
 const fn plain(
     id: &'static str,
     req: &'static str,
-    end: End,
+    end: ExpectedEnd,
     about: &'static str,
-    make: fn(&Desk<'_>) -> Vec<u8>,
-) -> FrameFault {
-    FrameFault { id, req, about, wrong: Wrong::Plain(make), end }
+    make: fn(&FrameContext<'_>) -> Vec<u8>,
+) -> FrameCase {
+    FrameCase { id, req, about, wrong: FrameInput::Plain(make), end }
 }
 
 const fn records(
@@ -275,15 +277,15 @@ const fn records(
     req: &'static str,
     about: &'static str,
     make: fn(&mut Link) -> Vec<u8>,
-) -> FrameFault {
-    FrameFault { id, req, about, wrong: Wrong::Records(make), end: End::Close }
+) -> FrameCase {
+    FrameCase { id, req, about, wrong: FrameInput::Records(make), end: ExpectedEnd::Close }
 }
 
-use End::{ByeMust, ByeShould, Goes};
+use ExpectedEnd::{ByeMust, ByeShould, StaysUp};
 
 /// The cases of this module.
 #[rustfmt::skip] // a table
-pub const FAULTS: &[FrameFault] = &[
+pub const CASES: &[FrameCase] = &[
     records("record.flipped", "LNK-26", "One bit of a record is flipped. The link ends.",
         |link| { let mut r = link.record(&ping(2)); r[5] ^= 1; r }),
     records("record.replayed", "LNK-26", "A record is sent twice. The link ends.",
@@ -306,13 +308,13 @@ pub const FAULTS: &[FrameFault] = &[
     plain("frame.length-131073-whole", "LNK-34", ByeShould,
         "A complete skippable frame of 131,073 bytes. The link ends.",
         |d| raw(0x0fff, &vec![0; d.pick(131_070, 131_071)])),
-    plain("frame.length-131072", "LNK-34", Goes,
+    plain("frame.length-131072", "LNK-34", StaysUp,
         "A frame of 131,072 bytes, the maximum. The link continues.",
         |_| raw(0x0fff, &[0; 131_070])),
     plain("frame.unknown-critical", "LNK-35", ByeShould,
         "An unknown critical type. The link ends.",
         |d| raw(d.pick(0x0fff, 0x8fff), b"later")),
-    plain("frame.unknown-skipped", "LNK-36", Goes,
+    plain("frame.unknown-skipped", "LNK-36", StaysUp,
         "An unknown non-critical type. It is skipped.",
         |_| raw(0x0fff, b"later")),
     plain("frame.unknown-too-much", "LNK-37", ByeShould,
@@ -320,9 +322,9 @@ pub const FAULTS: &[FrameFault] = &[
         |d| raw(0x0fff, &[0; 131_070]).repeat(d.pick(7, 9))),
     plain("frame.body-cut", "LNK-38", ByeShould, "A Ping with a truncated number. The link ends.",
         |d| raw(5, d.pick(&[8, 1], &[8]))),
-    plain("frame.unknown-field", "LNK-40", Goes, "A Ping with a field 15. It is answered.",
+    plain("frame.unknown-field", "LNK-40", StaysUp, "A Ping with a field 15. It is answered.",
         |d| raw(5, d.pick(&[8, 1], &[8, 1, 0x7a, 1, 0]))),
-    plain("frame.field-order", "LNK-38", Goes,
+    plain("frame.field-order", "LNK-38", StaysUp,
         "A Hello with its fields in reverse order. It is accepted.",
         |d| raw(FrameType::Hello as u16, &reversed_hello(d))),
     plain("frame.second-auth", "LNK-33", ByeShould, "A second Auth. The link ends.",
@@ -337,13 +339,13 @@ pub const FAULTS: &[FrameFault] = &[
     plain("frame.mailbox-short", "LNK-39", ByeShould, "A mailbox of 31 bytes. The link ends.",
         |d| mailboxes(d, |m| m.proofs[0].mailbox.truncate(31))),
     plain("frame.hello-features-257", "LNK-39", ByeShould, "257 bytes of features. The link ends.",
-        |d| greeting(d, |m| m.features = vec![0; 257])),
+        |d| hello_frame(d, |m| m.features = vec![0; 257])),
     plain("frame.hello-store-short", "LNK-39", ByeShould, "A store id of 15 bytes. The link ends.",
-        |d| greeting(d, |m| m.store_id.truncate(15))),
+        |d| hello_frame(d, |m| m.store_id.truncate(15))),
     plain("frame.hello-unacked-0", "LNK-39", ByeShould, "unacked_max 0. The link ends.",
-        |d| greeting(d, |m| m.unacked_max = 0)),
+        |d| hello_frame(d, |m| m.unacked_max = 0)),
     plain("frame.hello-unacked-65536", "LNK-39", ByeShould, "unacked_max 65,536. The link ends.",
-        |d| greeting(d, |m| m.unacked_max = 65_536)),
+        |d| hello_frame(d, |m| m.unacked_max = 65_536)),
     plain("frame.card-empty", "LNK-39", ByeShould, "A Card without a card. The link ends.",
         |d| card(d, Vec::clear)),
     plain("frame.card-8129", "LNK-39", ByeShould, "A card of 8,129 bytes. The link ends.",
@@ -374,7 +376,7 @@ pub const FAULTS: &[FrameFault] = &[
               else { bytes.extend(v1::Hello { now: clock, ..v1::Hello::default() }
                   .encode_to_vec()); }
               raw(FrameType::Hello as u16, &bytes) }),
-    plain("frame.enum-wide", "CNV-19", Goes,
+    plain("frame.enum-wide", "CNV-19", StaysUp,
         "An Ack whose result is 2^32 + 1, which is STORED. The link continues.",
         |d| { let result = v1::AckResult::Stored as i32;
               let with = |result| v1::Ack { id: vec![7; 32], result, ..v1::Ack::default() };
@@ -395,7 +397,8 @@ pub const FAULTS: &[FrameFault] = &[
         |d| mailboxes(d, |m| m.proofs[0].signature[3] ^= 1)),
     plain("gossip.proof-other-link", "IDN-04", ByeMust,
         "A mailbox proof of another link. Bye{PROTOCOL}.",
-        |d| mailboxes(&Desk { handshake_hash: d.pick(d.handshake_hash, [7; 64]), ..*d }, |_| {})),
+        |d| mailboxes(&FrameContext { handshake_hash: d.pick(d.handshake_hash, [7; 64]), ..*d },
+            |_| {})),
     plain("gossip.proof-other-role", "IDN-05", ByeMust,
         "A mailbox proof for the role of the target. Bye{PROTOCOL}.",
         |d| mailboxes_as(d, d.pick(Role::Initiator, Role::Responder), |_| {})),
@@ -408,7 +411,8 @@ pub const FAULTS: &[FrameFault] = &[
         |d| card(d, |c| { let last = c.len() - 1; c[last] ^= 1; })),
     plain("gossip.card-of-another", "GSP-11", ByeMust,
         "A valid card of another person. Bye{PROTOCOL}.",
-        |d| card(&Desk { person: d.pick(d.person, &Person::published("cyr")), ..*d }, |_| {})),
+        |d| card(&FrameContext { person: d.pick(d.person, &Person::published("cyr")), ..*d },
+            |_| {})),
     plain("gossip.push-twice", "GSP-13", ByeMust,
         "A Push before the End of another. Bye{PROTOCOL}.",
         |d| { let push = Frame::Push(v1::Push { count: 0 }).bytes();

@@ -9,8 +9,8 @@ use tokio::net::{TcpSocket, TcpStream};
 use tokio::time::{Instant, sleep, timeout};
 
 use super::{Script, script};
-use crate::ctx::{Ctx, unserved};
-use crate::peer::{Deviation, Ended, Link, Reached, dial_over};
+use crate::ctx::{Ctx, unserved_verdict};
+use crate::peer::{Deviation, InitiatorProgress, Link, ReadError, dial_over};
 use crate::people::Person;
 use crate::session::{Session, hello, introduce};
 use crate::stack::envelope::envelope_id;
@@ -18,10 +18,10 @@ use crate::stack::frame::{Frame, raw};
 use crate::stack::link::with_length;
 use crate::stack::noise::{Handshake, version_list, versions_in};
 use crate::stack::v1::{self, AckResult, ByeReason};
-use crate::verdict::{Judged, Verdict, check};
+use crate::verdict::{CaseResult, Verdict, check};
 
-fn came(what: &str) -> impl Fn(Ended) -> Verdict {
-    move |ended| unserved(&format!("{what}: {ended}"), &ended)
+fn on_link_end(what: &str) -> impl Fn(ReadError) -> Verdict {
+    move |ended| unserved_verdict(&format!("{what}: {ended}"), &ended)
 }
 
 async fn stranger(ctx: &mut Ctx) -> Result<Box<Link>, Verdict> {
@@ -29,7 +29,7 @@ async fn stranger(ctx: &mut Ctx) -> Result<Box<Link>, Verdict> {
     ctx.link(&person).await
 }
 
-async fn own_versions(ctx: &mut Ctx) -> Judged {
+async fn own_versions(ctx: &mut Ctx) -> CaseResult {
     let link = stranger(ctx).await?;
     let mut versions = versions_in(&link.peer_list).map_err(|r| Verdict::Fail(r.to_string()))?;
     let count = versions.len();
@@ -47,51 +47,57 @@ async fn own_versions(ctx: &mut Ctx) -> Judged {
     plan.deviation = Some(Deviation::VersionsNotCommon);
     let reached = ctx.dial(&plan).await?;
     check(
-        !matches!(reached, Reached::First(Ended::Closed, _) | Reached::Second(Ended::Closed, _)),
+        !matches!(
+            reached,
+            InitiatorProgress::First(ReadError::Closed, _)
+                | InitiatorProgress::Second(ReadError::Closed, _)
+        ),
         || "the target offers version 2 but does not speak it".to_owned(),
     )
 }
 
-async fn highest_version(ctx: &mut Ctx) -> Judged {
+async fn highest_version(ctx: &mut Ctx) -> CaseResult {
     let person = Person::stranger(&mut ctx.fresh);
     let mut plan = ctx.plan(&person);
     plan.deviation = Some(Deviation::VersionsLater);
     match ctx.dial(&plan).await? {
         // The signature check has already confirmed version 1.
-        Reached::Up(mut link) => link.ping().await.map_err(came("no pong")),
-        Reached::First(ended, _) | Reached::Second(ended, _) => Err(came("no link")(ended)),
+        InitiatorProgress::Up(mut link) => link.ping().await.map_err(on_link_end("no pong")),
+        InitiatorProgress::First(ended, _) | InitiatorProgress::Second(ended, _) => {
+            Err(on_link_end("no link")(ended))
+        }
     }
 }
 
-async fn first_record(ctx: &mut Ctx) -> Judged {
+async fn first_record(ctx: &mut Ctx) -> CaseResult {
     // Any other first record would have failed the suite's handshake.
     let mut link = stranger(ctx).await?;
     check(link.auth.is_some(), || "no Auth".to_owned())?;
-    link.ping().await.map_err(came("no pong"))
+    link.ping().await.map_err(on_link_end("no pong"))
 }
 
-async fn first_record_dialled(ctx: &mut Ctx) -> Judged {
+async fn first_record_dialled(ctx: &mut Ctx) -> CaseResult {
     let host = super::dialled::host(ctx).await?;
     let person = Person::stranger(&mut ctx.fresh);
-    let mut link = super::dialled::up(ctx, &host, &person).await?;
-    link.ping().await.map_err(came("no pong"))
+    let mut link = super::dialled::dialled_link(ctx, &host, &person).await?;
+    link.ping().await.map_err(on_link_end("no pong"))
 }
 
 /// Opens a contact's link and waits for all of the target's initial frames.
 async fn introduced(ctx: &mut Ctx) -> Result<Session, Verdict> {
     let mut session = Session::open(ctx, Person::contact(0)).await?;
-    session.link.ping().await.map_err(came("no pong"))?;
+    session.link.ping().await.map_err(on_link_end("no pong"))?;
     Ok(session)
 }
 
-async fn records(ctx: &mut Ctx) -> Judged {
+async fn records(ctx: &mut Ctx) -> CaseResult {
     // The suite's reader fails on empty records and on frames with a wrong length.
     let session = introduced(ctx).await?;
-    let frames = session.link.passed_over.len();
+    let frames = session.link.skipped_frames.len();
     check(frames > 0, || "the target sends nothing on a contact's link".to_owned())
 }
 
-async fn short_records(ctx: &mut Ctx) -> Judged {
+async fn short_records(ctx: &mut Ctx) -> CaseResult {
     let session = introduced(ctx).await?;
     let longest = session.link.longest;
     check(longest <= 16_384, || format!("{longest} bytes of plaintext in one record"))
@@ -100,12 +106,12 @@ async fn short_records(ctx: &mut Ctx) -> Judged {
 /// Sends a frame that ends the link, and returns the link with its final frames.
 async fn ended_by(ctx: &mut Ctx, plain: &[u8]) -> Result<Box<Link>, Verdict> {
     let mut link = stranger(ctx).await?;
-    link.ping().await.map_err(came("no pong"))?;
-    link.passed_over.clear();
+    link.ping().await.map_err(on_link_end("no pong"))?;
+    link.skipped_frames.clear();
     link.send_plain(plain, "input that ends a link").await;
     match link.to_end().await {
-        Ended::Closed => Ok(link),
-        ended => Err(came("the link does not end")(ended)),
+        ReadError::Closed => Ok(link),
+        ended => Err(on_link_end("the link does not end")(ended)),
     }
 }
 
@@ -113,30 +119,30 @@ fn is_bye(frame: &Frame) -> bool {
     matches!(frame, Frame::Bye(_))
 }
 
-async fn last_word(ctx: &mut Ctx) -> Judged {
+async fn nothing_after_bye(ctx: &mut Ctx) -> CaseResult {
     // Ping before and after the violation; replies to the later pings would be frames after Bye.
     let ping = Frame::Ping(v1::Ping { nonce: 7 }).bytes();
     let plain = [ping.clone(), raw(0x8fff, b"later"), ping.repeat(20)].concat();
     let link = ended_by(ctx, &plain).await?;
-    let bye = link.passed_over.iter().position(is_bye);
+    let bye = link.skipped_frames.iter().position(is_bye);
     let Some(at) = bye else {
         return Err(Verdict::Inconclusive("the target sends no Bye (LNK-43)".to_owned()));
     };
-    check(at + 1 == link.passed_over.len(), || "a frame arrives after its Bye".to_owned())
+    check(at + 1 == link.skipped_frames.len(), || "a frame arrives after its Bye".to_owned())
 }
 
-async fn said_why(ctx: &mut Ctx) -> Judged {
+async fn bye_has_reason(ctx: &mut Ctx) -> CaseResult {
     let link = ended_by(ctx, &raw(0x8fff, b"later")).await?;
-    let last = link.passed_over.last();
+    let last = link.skipped_frames.last();
     let said = matches!(last, Some(Frame::Bye(b)) if b.reason == ByeReason::Protocol as i32);
     check(said, || format!("the target's last frame is {}", last.map_or("none", Frame::name)))
 }
 
-async fn bye_unknown(ctx: &mut Ctx) -> Judged {
+async fn bye_unknown(ctx: &mut Ctx) -> CaseResult {
     for reason in [0, 77] {
         let link = ended_by(ctx, &Frame::Bye(v1::Bye { reason }).bytes()).await?;
         let blamed = link
-            .passed_over
+            .skipped_frames
             .iter()
             .any(|frame| matches!(frame, Frame::Bye(b) if b.reason == ByeReason::Protocol as i32));
         check(!blamed, || format!("Bye with the reason {reason} is treated as a violation"))?;
@@ -144,47 +150,48 @@ async fn bye_unknown(ctx: &mut Ctx) -> Judged {
     ctx.still_serves().await
 }
 
-async fn refusal_unknown(ctx: &mut Ctx) -> Judged {
+async fn refusal_unknown(ctx: &mut Ctx) -> CaseResult {
     let mut link = stranger(ctx).await?;
     let result = AckResult::Refused as i32;
     let ack = v1::Ack { id: vec![7; 32], result, reason: 77, ..v1::Ack::default() };
     link.send(&Frame::Ack(ack)).await;
-    link.ping().await.map_err(came("after a refusal with an unknown reason"))?;
-    link.ping().await.map_err(came("after a refusal with an unknown reason"))
+    link.ping().await.map_err(on_link_end("after a refusal with an unknown reason"))?;
+    link.ping().await.map_err(on_link_end("after a refusal with an unknown reason"))
 }
 
-async fn after_bye(ctx: &mut Ctx) -> Judged {
+async fn after_bye(ctx: &mut Ctx) -> CaseResult {
     let mut session = introduced(ctx).await?;
-    let letter = session.letter(ctx.now(), &mut ctx.fresh)?;
+    let letter = session.draft(ctx.now(), &mut ctx.fresh)?;
     let envelope = letter.seal(|_| {}).map_err(|r| Verdict::Fail(r.to_string()))?;
     let bye = Frame::Bye(v1::Bye { reason: 0 }).bytes();
     let msg = v1::Msg { ttl: 0, stamp: Vec::new(), envelope: envelope.clone() };
     let both = [bye, Frame::Msg(msg).bytes()].concat();
     session.link.send_plain(&both, "Bye, followed by an envelope").await;
     let ended = session.link.to_end().await;
-    check(ended == Ended::Closed, || format!("after our Bye: {ended}"))?;
+    check(ended == ReadError::Closed, || format!("after our Bye: {ended}"))?;
     let id = envelope_id(&envelope);
     let acked =
-        session.link.passed_over.iter().any(|f| matches!(f, Frame::Ack(ack) if ack.id == id));
+        session.link.skipped_frames.iter().any(|f| matches!(f, Frame::Ack(ack) if ack.id == id));
     check(!acked, || "data after our Bye was acknowledged".to_owned())?;
     let mut again = introduced(ctx).await?;
-    let ack = again.hand_over(&envelope).await.map_err(came("no Ack"))?;
+    let ack = again.hand_over(&envelope).await.map_err(on_link_end("no Ack"))?;
     check(ack.result == AckResult::Stored as i32, || "data after our Bye was processed".to_owned())
 }
 
-async fn nonces(ctx: &mut Ctx) -> Judged {
+async fn nonces(ctx: &mut Ctx) -> CaseResult {
     let mut link = stranger(ctx).await?;
     for nonce in [0, 1, 127, 128, u64::from(u32::MAX) + 1, u64::MAX] {
         link.send(&Frame::Ping(v1::Ping { nonce })).await;
         let pong = |f: &Frame| if let Frame::Pong(p) = f { Some(p.nonce) } else { None };
-        let said = link.expect(pong).await.map_err(came(&format!("no Pong of {nonce:#x}")))?;
+        let said =
+            link.expect(pong).await.map_err(on_link_end(&format!("no Pong of {nonce:#x}")))?;
         check(said == nonce, || format!("a Pong of {said:#x} for a Ping of {nonce:#x}"))?;
     }
     Ok(())
 }
 
 /// Splits frames of each class into two records, at each of their first 24 and last 8 bytes.
-async fn cut_frames(ctx: &mut Ctx) -> Judged {
+async fn cut_frames(ctx: &mut Ctx) -> CaseResult {
     let person = Person::stranger(&mut ctx.fresh);
     let mut link = ctx.link(&person).await?;
     let frames = [
@@ -203,20 +210,20 @@ async fn cut_frames(ctx: &mut Ctx) -> Judged {
             link.send_plain(&frame[..at], "the first part of a frame").await;
             link.send_plain(&frame[at..], "the second part").await;
         }
-        link.ping().await.map_err(came("after split frames"))?;
+        link.ping().await.map_err(on_link_end("after split frames"))?;
     }
     Ok(())
 }
 
 /// Sends each byte of a record in its own packet, then many frames in one record.
-async fn cut_stream(ctx: &mut Ctx) -> Judged {
+async fn cut_stream(ctx: &mut Ctx) -> CaseResult {
     let mut link = stranger(ctx).await?;
     link.each_byte = true;
-    link.ping().await.map_err(came("bytes that come one by one"))?;
+    link.ping().await.map_err(on_link_end("bytes that come one by one"))?;
     link.each_byte = false;
     let many = Frame::Ping(v1::Ping { nonce: 5 }).bytes().repeat(500);
     link.send_plain(&many, "500 pings in one record").await;
-    link.ping().await.map_err(came("500 frames in one record"))
+    link.ping().await.map_err(on_link_end("500 frames in one record"))
 }
 
 /// Proxies a dial of the target to `other` until one side closes or the deadline passes. Returns
@@ -225,9 +232,12 @@ async fn cut_stream(ctx: &mut Ctx) -> Judged {
 /// # Errors
 ///
 /// If the target does not dial, or `other` cannot be reached.
-pub(super) async fn joined(ctx: &mut Ctx, other: SocketAddr) -> Result<(usize, usize), Verdict> {
+pub(super) async fn proxy_dial(
+    ctx: &mut Ctx,
+    other: SocketAddr,
+) -> Result<(usize, usize), Verdict> {
     let host = super::dialled::host(ctx).await?;
-    let Some(mut dialled) = host.invite(ctx.deadline).await else {
+    let Some(mut dialled) = host.solicit_dial(ctx.deadline).await else {
         return Err(Verdict::Inconclusive("the target dialled no beacon".to_owned()));
     };
     let mut back = TcpStream::connect(other)
@@ -259,8 +269,8 @@ pub(super) async fn joined(ctx: &mut Ctx, other: SocketAddr) -> Result<(usize, u
 }
 
 /// Makes the target dial itself through the suite.
-async fn itself(ctx: &mut Ctx) -> Judged {
-    let (forth, auth) = joined(ctx, ctx.target).await?;
+async fn dials_itself(ctx: &mut Ctx) -> CaseResult {
+    let (forth, auth) = proxy_dial(ctx, ctx.target).await?;
     check(forth > 37, || "the handshake did not reach Auth".to_owned())?;
     check(auth == 0, || format!("the target answers itself with an Auth of {auth} bytes"))?;
     ctx.still_serves().await
@@ -288,9 +298,9 @@ async fn lifetime(ctx: &mut Ctx, say: &[u8]) -> Result<Duration, Verdict> {
 }
 
 /// Completes the handshake but sends no `Auth`.
-async fn five_seconds_halfway(ctx: &mut Ctx) -> Judged {
+async fn five_seconds_halfway(ctx: &mut Ctx) -> CaseResult {
     let began = Instant::now();
-    let stream = halfway(ctx, Ipv4Addr::UNSPECIFIED).await?;
+    let stream = half_open_connection(ctx, Ipv4Addr::UNSPECIFIED).await?;
     let mut stream = stream.ok_or_else(|| Verdict::Fail("no message 2".to_owned()))?;
     match timeout(Duration::from_secs(9), stream.read(&mut [0; 64])).await {
         Ok(Ok(0) | Err(_)) => after_five_seconds(ctx, began.elapsed()).await,
@@ -299,20 +309,20 @@ async fn five_seconds_halfway(ctx: &mut Ctx) -> Judged {
     }
 }
 
-async fn five_seconds(ctx: &mut Ctx, say: &[u8]) -> Judged {
+async fn five_seconds(ctx: &mut Ctx, say: &[u8]) -> CaseResult {
     let lived = lifetime(ctx, say).await?;
     after_five_seconds(ctx, lived).await
 }
 
-async fn after_five_seconds(ctx: &mut Ctx, lived: Duration) -> Judged {
+async fn after_five_seconds(ctx: &mut Ctx, lived: Duration) -> CaseResult {
     let fine = (Duration::from_millis(4_000)..Duration::from_millis(6_500)).contains(&lived);
     check(fine, || format!("the connection is closed after {lived:?}"))?;
     ctx.still_serves().await
 }
 
-async fn pinged(ctx: &mut Ctx) -> Judged {
+async fn pinged(ctx: &mut Ctx) -> CaseResult {
     let mut link = stranger(ctx).await?;
-    link.ping().await.map_err(came("no pong"))?;
+    link.ping().await.map_err(on_link_end("no pong"))?;
     let silent = Instant::now();
     link.deadline = Duration::from_secs(18);
     let end = Instant::now() + link.deadline;
@@ -320,8 +330,8 @@ async fn pinged(ctx: &mut Ctx) -> Judged {
         // Its pings are answered while waiting for another frame.
         link.deadline = Duration::from_millis(500);
         match link.expect(|_| None::<()>).await {
-            Ok(()) | Err(Ended::TimedOut) => {}
-            Err(ended) => return Err(came("the link ends")(ended)),
+            Ok(()) | Err(ReadError::TimedOut) => {}
+            Err(ended) => return Err(on_link_end("the link ends")(ended)),
         }
     }
     let after = silent.elapsed();
@@ -332,9 +342,9 @@ async fn pinged(ctx: &mut Ctx) -> Judged {
 }
 
 /// Occasional bytes of an incomplete record do not count as liveness.
-async fn dead(ctx: &mut Ctx) -> Judged {
+async fn dead(ctx: &mut Ctx) -> CaseResult {
     let mut link = stranger(ctx).await?;
-    link.ping().await.map_err(came("no pong"))?;
+    link.ping().await.map_err(on_link_end("no pong"))?;
     let silent = Instant::now();
     let record = link.record(&[0; 100]);
     for byte in record.iter().take(10) {
@@ -344,13 +354,13 @@ async fn dead(ctx: &mut Ctx) -> Judged {
     link.deadline = Duration::from_secs(10);
     let ended = link.to_end_unanswered().await;
     let after = silent.elapsed();
-    check(ended == Ended::Closed, || format!("after {after:?}: {ended}"))?;
+    check(ended == ReadError::Closed, || format!("after {after:?}: {ended}"))?;
     let fine = (Duration::from_secs(43)..Duration::from_secs(48)).contains(&after);
     check(fine, || format!("the link ends after {after:?}"))
 }
 
 /// Opens a connection from `from` that receives message 2 and then stays silent.
-async fn halfway(ctx: &mut Ctx, from: Ipv4Addr) -> Result<Option<TcpStream>, Verdict> {
+async fn half_open_connection(ctx: &mut Ctx, from: Ipv4Addr) -> Result<Option<TcpStream>, Verdict> {
     let lacking =
         |e: std::io::Error| Verdict::NotTested(format!("no such address on this host: {e}"));
     let socket = TcpSocket::new_v4().map_err(lacking)?;
@@ -369,7 +379,7 @@ async fn halfway(ctx: &mut Ctx, from: Ipv4Addr) -> Result<Option<TcpStream>, Ver
 }
 
 /// Returns how many connections remain open once they have settled.
-async fn open_ones(streams: &mut Vec<TcpStream>, most: usize) -> usize {
+async fn count_open(streams: &mut Vec<TcpStream>, most: usize) -> usize {
     let until = Instant::now() + Duration::from_secs(2);
     loop {
         streams.retain(|stream| {
@@ -382,18 +392,18 @@ async fn open_ones(streams: &mut Vec<TcpStream>, most: usize) -> usize {
     }
 }
 
-async fn half_open(ctx: &mut Ctx, addresses: u8, each: usize, most: usize) -> Judged {
+async fn half_open(ctx: &mut Ctx, addresses: u8, each: usize, most: usize) -> CaseResult {
     if !ctx.target.ip().is_loopback() {
         return Err(Verdict::NotTested("the target is not on loopback".to_owned()));
     }
     let mut streams = Vec::new();
     for last in 0..addresses {
         for _ in 0..each {
-            streams.extend(halfway(ctx, Ipv4Addr::new(127, 0, 9, last + 1)).await?);
+            streams.extend(half_open_connection(ctx, Ipv4Addr::new(127, 0, 9, last + 1)).await?);
         }
     }
     check(!streams.is_empty(), || "no connection gets a message 2".to_owned())?;
-    let open = open_ones(&mut streams, most).await;
+    let open = count_open(&mut streams, most).await;
     check(open <= most, || format!("{open} connections are open, unauthenticated"))?;
     drop(streams);
     ctx.still_serves().await
@@ -405,14 +415,14 @@ async fn linked_from(ctx: &mut Ctx, person: &Person, device: u8) -> Option<Box<L
     plan.device_id[0] ^= device;
     let stream = TcpStream::connect(ctx.target).await.ok()?;
     match dial_over(stream, &plan, &mut ctx.fresh, ctx.deadline, &ctx.log).await {
-        Reached::Up(link) => Some(link),
-        Reached::First(..) | Reached::Second(..) => None,
+        InitiatorProgress::Up(link) => Some(link),
+        InitiatorProgress::First(..) | InitiatorProgress::Second(..) => None,
     }
 }
 
 /// Opens `tried` concurrent links, of which `most` may stay up. They come from strangers or from
 /// one person's devices.
-async fn at_once(ctx: &mut Ctx, one: Option<&str>, tried: u8, most: usize) -> Judged {
+async fn concurrent_links(ctx: &mut Ctx, one: Option<&str>, tried: u8, most: usize) -> CaseResult {
     let mut links = Vec::new();
     for number in 0..tried {
         let person = one.map_or_else(|| Person::stranger(&mut ctx.fresh), Person::published);
@@ -427,7 +437,7 @@ async fn at_once(ctx: &mut Ctx, one: Option<&str>, tried: u8, most: usize) -> Ju
     let other = Person::published(if one == Some("ada") { "ben" } else { "ada" });
     let mut link = ctx.link(&other).await?;
     introduce(&mut link, &other, 1, ctx.now()).await;
-    link.ping().await.map_err(came("a contact meanwhile"))?;
+    link.ping().await.map_err(on_link_end("a contact meanwhile"))?;
     drop(links);
     // So is a stranger, as soon as a slot is free.
     for _ in 0..50 {
@@ -454,7 +464,7 @@ pub const SCRIPTS: &[Script] = &[
         "The target dials. Its first record is its Auth and nothing else.", first_record_dialled),
     script!("link.itself", "LNK-31",
         "The suite connects the target's dial back to the target. It does not answer itself.",
-        itself).alone().needs(&["discovery"]),
+        dials_itself).exclusive_target().needs(&["discovery"]),
     script!("record.sent", "LNK-11",
         "On a contact's link, the target sends no record without plaintext.", records),
     script!("record.sent-short", "LNK-12",
@@ -463,9 +473,9 @@ pub const SCRIPTS: &[Script] = &[
         "On a contact's link, the target's frame lengths count exactly the type and body.",
         records),
     script!("frame.last-word", "LNK-14",
-        "A ping, a violation and more pings. Nothing follows the target's Bye.", last_word),
+        "A ping, a violation and more pings. Nothing follows the target's Bye.", nothing_after_bye),
     script!("frame.bye-said", "LNK-43",
-        "An unknown critical type. Bye{PROTOCOL} is the last frame.", said_why),
+        "An unknown critical type. Bye{PROTOCOL} is the last frame.", bye_has_reason),
     script!("frame.bye-unknown", "LNK-41",
         "Bye with an unknown reason. The link ends as with one without a reason.",
         bye_unknown),
@@ -499,14 +509,14 @@ pub const SCRIPTS: &[Script] = &[
         "A link on which half a record arrives, byte by byte. It ends after 45 s.", dead).slow(),
     script!("link.half-open-8", "LIM-02",
         "20 handshakes from one address that stop halfway. At most 8 stay open.",
-        half_open, 1, 20, 8).alone(),
+        half_open, 1, 20, 8).exclusive_target(),
     script!("link.half-open-64", "LIM-02",
         "80 handshakes from ten addresses that stop halfway. At most 64 stay open.",
-        half_open, 10, 8, 64).alone(),
+        half_open, 10, 8, 64).exclusive_target(),
     script!("link.strangers-64", "LIM-05",
         "70 strangers at once. At most 64 get a link; a contact still gets one.",
-        at_once, None, 70, 64).alone(),
+        concurrent_links, None, 70, 64).exclusive_target(),
     script!("link.devices-8", "LIM-10",
         "11 devices of one contact at once. At most 8 have a link.",
-        at_once, Some("ada"), 11, 8).alone(),
+        concurrent_links, Some("ada"), 11, 8).exclusive_target(),
 ];

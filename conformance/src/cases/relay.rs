@@ -1,17 +1,17 @@
 //! Relay cases (`spec/relay.md`). Each script includes its own control: an honest owner and
 //! depositor are served before and after.
 
+pub mod boundaries;
 pub mod depositing;
 pub mod drops;
-pub mod edges;
+pub mod expiry;
 pub mod fetching;
 pub mod kills;
-pub mod places;
 pub mod proofs;
 pub mod shares;
+pub mod slots;
 pub mod stops;
 pub mod streams;
-pub mod times;
 
 use tonic::{Code, Status};
 
@@ -22,19 +22,19 @@ use self::drops::{
 };
 use super::{Script, script};
 use crate::ctx::Ctx;
-use crate::relay_client::{Client, Fate, Owner, ProofFault, unexpected, verified};
+use crate::relay_client::{Client, DepositResult, Owner, ProofDefect, unexpected, verified};
 use crate::stack::crypto::{blake2b_256, label};
 use crate::stack::envelope::{Envelope, HOUR_MS, envelope_id};
 use crate::stack::proofs::stamp;
 use crate::stack::relay::Authority;
 use crate::stack::v1::{self, DepositRefusal, PullEndReason, pull_response};
-use crate::verdict::{Judged, Verdict, check, verdict};
+use crate::verdict::{CaseResult, Verdict, check, verdict};
 
-fn saw(what: &str) -> impl Fn(Status) -> Verdict {
+fn on_status(what: &str) -> impl Fn(Status) -> Verdict {
     move |status| unexpected(what, &status)
 }
 
-fn expect_code<T>(result: Result<T, Status>, code: Code) -> Judged {
+fn expect_code<T>(result: Result<T, Status>, code: Code) -> CaseResult {
     match result {
         Ok(_) => Err(Verdict::Fail(format!("accepted instead of {code:?}"))),
         Err(status) if status.code() == code => Ok(()),
@@ -51,8 +51,12 @@ pub async fn sanity(ctx: &mut Ctx) -> Verdict {
 pub(super) async fn registered(ctx: &mut Ctx) -> Result<(Client, Owner), Verdict> {
     let mut client = Client::connect(ctx).await?;
     let owner = Owner::new(&mut ctx.fresh);
-    let pulling = client.pull(&owner, ProofFault::None, &mut ctx.fresh).await;
-    pulling.map_err(saw("a valid proof"))?.close().await.map_err(saw("closing a Pull"))?;
+    let pulling = client.pull(&owner, ProofDefect::None, &mut ctx.fresh).await;
+    pulling
+        .map_err(on_status("a valid proof"))?
+        .close()
+        .await
+        .map_err(on_status("closing a Pull"))?;
     Ok((client, owner))
 }
 
@@ -66,20 +70,24 @@ fn stamped(owner: &Owner, envelope: &Envelope) -> v1::SyncRequest {
     v1::SyncRequest { stamp, envelope: bytes }
 }
 
-async fn fate(client: &mut Client, request: v1::SyncRequest, expected: Fate) -> Judged {
+async fn expect_deposit(
+    client: &mut Client,
+    request: v1::SyncRequest,
+    expected: DepositResult,
+) -> CaseResult {
     let id = envelope_id(&request.envelope).to_vec();
     let (fates, ended) = client.deposit(vec![request]).await;
-    ended.map_err(saw("a deposit"))?;
+    ended.map_err(on_status("a deposit"))?;
     let got = fates.get(&id).copied();
     check(got == Some(expected), || format!("expected {expected:?}, got {got:?}"))
 }
 
-pub(super) async fn good_deposit(ctx: &mut Ctx, client: &mut Client, owner: &Owner) -> Judged {
+pub(super) async fn good_deposit(ctx: &mut Ctx, client: &mut Client, owner: &Owner) -> CaseResult {
     let (envelope, _) = owner.envelope(ctx.now(), &mut ctx.fresh);
-    fate(client, stamped(owner, &envelope), Fate::Stored).await
+    expect_deposit(client, stamped(owner, &envelope), DepositResult::Stored).await
 }
 
-async fn info_authority(ctx: &mut Ctx) -> Judged {
+async fn info_authority(ctx: &mut Ctx) -> CaseResult {
     let mut client = Client::connect(ctx).await?;
     let other = Authority::host("elsewhere.example", 443).bytes();
     let nonce: [u8; 32] = ctx.fresh.array();
@@ -87,12 +95,12 @@ async fn info_authority(ctx: &mut Ctx) -> Judged {
     Client::connect(ctx).await.map(drop)
 }
 
-async fn info_nonce(ctx: &mut Ctx) -> Judged {
+async fn info_nonce(ctx: &mut Ctx) -> CaseResult {
     let mut client = Client::connect(ctx).await?;
     let authority = client.authority.clone();
     for _ in 0..2 {
         let nonce: [u8; 32] = ctx.fresh.array();
-        let info = client.info(&nonce, &authority).await.map_err(saw("GetInfo"))?;
+        let info = client.info(&nonce, &authority).await.map_err(on_status("GetInfo"))?;
         check(verified(&info, &nonce, &authority).is_some(), || {
             "the signature is not over this nonce".to_owned()
         })?;
@@ -105,159 +113,168 @@ async fn info_nonce(ctx: &mut Ctx) -> Judged {
     Ok(())
 }
 
-async fn proof_fault(ctx: &mut Ctx, fault: ProofFault, code: Code) -> Judged {
+async fn proof_fault(ctx: &mut Ctx, fault: ProofDefect, code: Code) -> CaseResult {
     let (mut client, owner) = registered(ctx).await?;
     expect_code(client.pull(&owner, fault, &mut ctx.fresh).await, code)?;
     registered(ctx).await.map(drop)
 }
 
-async fn stored_and_duplicate(ctx: &mut Ctx) -> Judged {
+async fn stored_and_duplicate(ctx: &mut Ctx) -> CaseResult {
     let (mut client, owner) = registered(ctx).await?;
     let (envelope, _) = owner.envelope(ctx.now(), &mut ctx.fresh);
-    fate(&mut client, stamped(&owner, &envelope), Fate::Stored).await?;
-    fate(&mut client, stamped(&owner, &envelope), Fate::Duplicate).await
+    expect_deposit(&mut client, stamped(&owner, &envelope), DepositResult::Stored).await?;
+    expect_deposit(&mut client, stamped(&owner, &envelope), DepositResult::Duplicate).await
 }
 
 async fn refused(
     ctx: &mut Ctx,
     change: fn(&mut v1::SyncRequest, Envelope, u64),
     reason: DepositRefusal,
-) -> Judged {
+) -> CaseResult {
     let (mut client, owner) = registered(ctx).await?;
     good_deposit(ctx, &mut client, &owner).await?;
     let (envelope, _) = owner.envelope(ctx.now(), &mut ctx.fresh);
     let mut request = stamped(&owner, &envelope);
     change(&mut request, envelope, ctx.now());
-    fate(&mut client, request, Fate::Refused(reason as i32)).await?;
+    expect_deposit(&mut client, request, DepositResult::Refused(reason as i32)).await?;
     good_deposit(ctx, &mut client, &owner).await
 }
 
-async fn ended(ctx: &mut Ctx, change: fn(&mut v1::SyncRequest)) -> Judged {
+async fn ended(ctx: &mut Ctx, change: fn(&mut v1::SyncRequest)) -> CaseResult {
     let (mut client, owner) = registered(ctx).await?;
     let (envelope, _) = owner.envelope(ctx.now(), &mut ctx.fresh);
     let mut request = stamped(&owner, &envelope);
-    fate(&mut client, request.clone(), Fate::Stored).await?;
+    expect_deposit(&mut client, request.clone(), DepositResult::Stored).await?;
     change(&mut request);
     let (_, ended) = client.deposit(vec![request]).await;
     expect_code(ended, Code::InvalidArgument)?;
     good_deposit(ctx, &mut client, &owner).await
 }
 
-async fn malformed_nine(ctx: &mut Ctx) -> Judged {
+async fn malformed_nine(ctx: &mut Ctx) -> CaseResult {
     let (mut client, owner) = registered(ctx).await?;
     let junk = |n: u8| v1::SyncRequest { stamp: Vec::new(), envelope: vec![9, n] };
     let (fates, eight) = client.deposit((0..8).map(junk).collect()).await;
-    eight.map_err(saw("eight malformed envelopes"))?;
+    eight.map_err(on_status("eight malformed envelopes"))?;
     check(fates.len() == 8, || format!("{} answers to eight envelopes", fates.len()))?;
     let (_, nine) = client.deposit((0..9).map(junk).collect()).await;
     expect_code(nine, Code::InvalidArgument)?;
     good_deposit(ctx, &mut client, &owner).await
 }
 
-async fn unregistered(ctx: &mut Ctx) -> Judged {
+async fn unregistered(ctx: &mut Ctx) -> CaseResult {
     let (mut client, owner) = registered(ctx).await?;
     good_deposit(ctx, &mut client, &owner).await?;
     let nobody = Owner::new(&mut ctx.fresh);
     let (envelope, _) = nobody.envelope(ctx.now(), &mut ctx.fresh);
-    fate(&mut client, plain(&envelope), Fate::Refused(DepositRefusal::NoRoom as i32)).await
+    expect_deposit(
+        &mut client,
+        plain(&envelope),
+        DepositResult::Refused(DepositRefusal::NoRoom as i32),
+    )
+    .await
 }
 
-async fn strangers_64(ctx: &mut Ctx) -> Judged {
+async fn strangers_64(ctx: &mut Ctx) -> CaseResult {
     let (mut client, owner) = registered(ctx).await?;
     let mut requests = Vec::new();
     for _ in 0..64 {
         requests.push(plain(&owner.envelope(ctx.now(), &mut ctx.fresh).0));
     }
     let (fates, ended) = client.deposit(requests).await;
-    ended.map_err(saw("64 unstamped envelopes"))?;
-    let stored = fates.values().filter(|fate| **fate == Fate::Stored).count();
+    ended.map_err(on_status("64 unstamped envelopes"))?;
+    let stored = fates.values().filter(|fate| **fate == DepositResult::Stored).count();
     check(stored == 64, || format!("{stored} of 64 unstamped envelopes are stored"))?;
     let (envelope, _) = owner.envelope(ctx.now(), &mut ctx.fresh);
-    let no_room = Fate::Refused(DepositRefusal::NoRoom as i32);
-    fate(&mut client, plain(&envelope), no_room).await?;
+    let no_room = DepositResult::Refused(DepositRefusal::NoRoom as i32);
+    expect_deposit(&mut client, plain(&envelope), no_room).await?;
     // A stamp for another envelope is invalid.
     let mut wrong = plain(&envelope);
     wrong.stamp = stamp(&owner.deposit_key, &[7; 32]).to_vec();
-    fate(&mut client, wrong, no_room).await?;
-    fate(&mut client, stamped(&owner, &envelope), Fate::Stored).await
+    expect_deposit(&mut client, wrong, no_room).await?;
+    expect_deposit(&mut client, stamped(&owner, &envelope), DepositResult::Stored).await
 }
 
 /// Fills the mailbox's quota for strangers, so that anything stored afterwards was counted as
 /// stamped.
-async fn stamp_formula(ctx: &mut Ctx, make: fn(&Owner, &[u8; 32]) -> Vec<u8>) -> Judged {
+async fn stamp_formula(ctx: &mut Ctx, make: fn(&Owner, &[u8; 32]) -> Vec<u8>) -> CaseResult {
     let (mut client, owner) = registered(ctx).await?;
     let mut requests = Vec::new();
     for _ in 0..64 {
         requests.push(plain(&owner.envelope(ctx.now(), &mut ctx.fresh).0));
     }
-    client.deposit(requests).await.1.map_err(saw("64 unstamped envelopes"))?;
+    client.deposit(requests).await.1.map_err(on_status("64 unstamped envelopes"))?;
     let (envelope, _) = owner.envelope(ctx.now(), &mut ctx.fresh);
     let mut wrong = plain(&envelope);
     wrong.stamp = make(&owner, &envelope_id(&wrong.envelope));
-    let no_room = Fate::Refused(DepositRefusal::NoRoom as i32);
-    fate(&mut client, wrong, no_room).await?;
-    fate(&mut client, stamped(&owner, &envelope), Fate::Stored).await
+    let no_room = DepositResult::Refused(DepositRefusal::NoRoom as i32);
+    expect_deposit(&mut client, wrong, no_room).await?;
+    expect_deposit(&mut client, stamped(&owner, &envelope), DepositResult::Stored).await
 }
 
 /// Deposits three envelopes and returns them in order, with a connected client.
-async fn three(ctx: &mut Ctx) -> Result<(Client, Owner, Vec<Vec<u8>>), Verdict> {
+async fn deposit_three(ctx: &mut Ctx) -> Result<(Client, Owner, Vec<Vec<u8>>), Verdict> {
     let (mut client, owner) = registered(ctx).await?;
     let mut sent = Vec::new();
     for _ in 0..3 {
         let (envelope, _) = owner.envelope(ctx.now(), &mut ctx.fresh);
-        fate(&mut client, stamped(&owner, &envelope), Fate::Stored).await?;
+        expect_deposit(&mut client, stamped(&owner, &envelope), DepositResult::Stored).await?;
         sent.push(envelope.bytes());
     }
     Ok((client, owner, sent))
 }
 
-async fn pull_order(ctx: &mut Ctx) -> Judged {
-    let (mut client, owner, mut sent) = three(ctx).await?;
+async fn pull_order(ctx: &mut Ctx) -> CaseResult {
+    let (mut client, owner, mut sent) = deposit_three(ctx).await?;
     for _ in 0..2 {
         // Nothing was acknowledged, so everything is sent again.
-        let pulling = client.pull(&owner, ProofFault::None, &mut ctx.fresh).await;
-        let mut pulling = pulling.map_err(saw("a valid proof"))?;
+        let pulling = client.pull(&owner, ProofDefect::None, &mut ctx.fresh).await;
+        let mut pulling = pulling.map_err(on_status("a valid proof"))?;
         let mut last = 0;
         for bytes in &sent {
-            let got = pulling.envelope().await.map_err(saw("a queued envelope"))?;
+            let got = pulling.envelope().await.map_err(on_status("a queued envelope"))?;
             check(got.seq > last, || format!("sequence {} after {last}", got.seq))?;
             check(&got.envelope == bytes, || "a different envelope or different bytes".to_owned())?;
             last = got.seq;
         }
         let (live, _) = owner.envelope(ctx.now(), &mut ctx.fresh);
-        fate(&mut client, stamped(&owner, &live), Fate::Stored).await?;
-        let got = pulling.envelope().await.map_err(saw("a live envelope"))?;
+        expect_deposit(&mut client, stamped(&owner, &live), DepositResult::Stored).await?;
+        let got = pulling.envelope().await.map_err(on_status("a live envelope"))?;
         check(got.seq > last && got.envelope == live.bytes(), || {
             "the live envelope is a different one or its sequence is not higher".to_owned()
         })?;
         sent.push(live.bytes());
-        pulling.close().await.map_err(saw("closing"))?;
+        pulling.close().await.map_err(on_status("closing"))?;
     }
     Ok(())
 }
 
-async fn acknowledged(ctx: &mut Ctx) -> Judged {
-    let (mut client, owner, sent) = three(ctx).await?;
-    let pulling = client.pull(&owner, ProofFault::None, &mut ctx.fresh).await;
-    let mut pulling = pulling.map_err(saw("a valid proof"))?;
+async fn acknowledged(ctx: &mut Ctx) -> CaseResult {
+    let (mut client, owner, sent) = deposit_three(ctx).await?;
+    let pulling = client.pull(&owner, ProofDefect::None, &mut ctx.fresh).await;
+    let mut pulling = pulling.map_err(on_status("a valid proof"))?;
     for _ in 0..2 {
-        let got = pulling.envelope().await.map_err(saw("an envelope"))?;
+        let got = pulling.envelope().await.map_err(on_status("an envelope"))?;
         pulling.ack(&pulling.epoch.clone(), got.seq).await;
     }
-    let end = pulling.close().await.map_err(saw("closing"))?;
+    let end = pulling.close().await.map_err(on_status("closing"))?;
     check(end == Some(PullEndReason::Closed as i32), || format!("the stream ended with {end:?}"))?;
-    let pulling = client.pull(&owner, ProofFault::None, &mut ctx.fresh).await;
-    let got = pulling.map_err(saw("a valid proof"))?.envelope().await.map_err(saw("the third"))?;
+    let pulling = client.pull(&owner, ProofDefect::None, &mut ctx.fresh).await;
+    let got = pulling
+        .map_err(on_status("a valid proof"))?
+        .envelope()
+        .await
+        .map_err(on_status("the third"))?;
     check(got.envelope == sent[2], || "an acknowledged envelope arrived again".to_owned())
 }
 
-async fn wrong_ack(ctx: &mut Ctx, other_epoch: bool) -> Judged {
-    let (mut client, owner, sent) = three(ctx).await?;
-    let pulling = client.pull(&owner, ProofFault::None, &mut ctx.fresh).await;
-    let mut pulling = pulling.map_err(saw("a valid proof"))?;
+async fn wrong_ack(ctx: &mut Ctx, other_epoch: bool) -> CaseResult {
+    let (mut client, owner, sent) = deposit_three(ctx).await?;
+    let pulling = client.pull(&owner, ProofDefect::None, &mut ctx.fresh).await;
+    let mut pulling = pulling.map_err(on_status("a valid proof"))?;
     let mut last = 0;
     for _ in 0..3 {
-        last = pulling.envelope().await.map_err(saw("an envelope"))?.seq;
+        last = pulling.envelope().await.map_err(on_status("an envelope"))?.seq;
     }
     if other_epoch {
         pulling.ack(&[7; 16], last).await;
@@ -265,18 +282,22 @@ async fn wrong_ack(ctx: &mut Ctx, other_epoch: bool) -> Judged {
         pulling.ack(&pulling.epoch.clone(), last + 1).await;
     }
     expect_code(pulling.next().await, Code::InvalidArgument)?;
-    let pulling = client.pull(&owner, ProofFault::None, &mut ctx.fresh).await;
-    let got = pulling.map_err(saw("a valid proof"))?.envelope().await.map_err(saw("the first"))?;
+    let pulling = client.pull(&owner, ProofDefect::None, &mut ctx.fresh).await;
+    let got = pulling
+        .map_err(on_status("a valid proof"))?
+        .envelope()
+        .await
+        .map_err(on_status("the first"))?;
     check(got.envelope == sent[0], || "a wrong acknowledgement released something".to_owned())
 }
 
-async fn superseded(ctx: &mut Ctx) -> Judged {
+async fn superseded(ctx: &mut Ctx) -> CaseResult {
     let (mut client, owner) = registered(ctx).await?;
-    let older = client.pull(&owner, ProofFault::None, &mut ctx.fresh).await;
-    let mut older = older.map_err(saw("a valid proof"))?;
-    let newer = client.pull(&owner, ProofFault::None, &mut ctx.fresh).await;
-    let _newer = newer.map_err(saw("a second proof"))?;
-    match older.next().await.map_err(saw("the older stream"))? {
+    let older = client.pull(&owner, ProofDefect::None, &mut ctx.fresh).await;
+    let mut older = older.map_err(on_status("a valid proof"))?;
+    let newer = client.pull(&owner, ProofDefect::None, &mut ctx.fresh).await;
+    let _newer = newer.map_err(on_status("a second proof"))?;
+    match older.next().await.map_err(on_status("the older stream"))? {
         Some(pull_response::Step::End(end)) => {
             check(end.reason == PullEndReason::Superseded as i32, || format!("{end:?}"))
         }
@@ -284,23 +305,23 @@ async fn superseded(ctx: &mut Ctx) -> Judged {
     }
 }
 
-async fn kill_after_stored(ctx: &mut Ctx) -> Judged {
+async fn kill_after_stored(ctx: &mut Ctx) -> CaseResult {
     let mut target = ctx.own_target(&json!({})).await?;
-    let (_, owner, sent) = three(ctx).await?;
+    let (_, owner, sent) = deposit_three(ctx).await?;
     let started = target.restart().await;
     started.map_err(|error| Verdict::Fail(format!("cannot restart the target: {error}")))?;
     let mut client = Client::connect(ctx).await?;
-    let pulling = client.pull(&owner, ProofFault::None, &mut ctx.fresh).await;
-    let mut pulling = pulling.map_err(saw("a valid proof"))?;
+    let pulling = client.pull(&owner, ProofDefect::None, &mut ctx.fresh).await;
+    let mut pulling = pulling.map_err(on_status("a valid proof"))?;
     for bytes in &sent {
-        let got = pulling.envelope().await.map_err(saw("a stored envelope"))?;
+        let got = pulling.envelope().await.map_err(on_status("a stored envelope"))?;
         check(&got.envelope == bytes, || "a different envelope than was stored".to_owned())?;
     }
     Ok(())
 }
 
 use DepositRefusal::{Expiry, Malformed};
-use ProofFault as P;
+use ProofDefect as P;
 
 /// The cases of this module.
 #[rustfmt::skip] // a table

@@ -11,7 +11,7 @@ use crate::stack::card::WINDOW_MAX_MS;
 use crate::stack::crypto::verify;
 use crate::stack::envelope::{Envelope, HOUR_MS, key_id};
 use crate::stack::seal::{Opened, plaintext, signed_hash};
-use crate::verdict::{Judged, Verdict, check};
+use crate::verdict::{CaseResult, Verdict, check};
 
 /// Overhead of the sealed part: the encapsulation and the tag.
 const SEALED_OVERHEAD: usize = 1120 + 16;
@@ -23,12 +23,12 @@ async fn receipt(ctx: &mut Ctx, number: usize) -> Result<(Envelope, Opened), Ver
     Ok((envelope, opened))
 }
 
-async fn opens(ctx: &mut Ctx) -> Judged {
+async fn opens(ctx: &mut Ctx) -> CaseResult {
     let (envelope, _) = receipt(ctx, 0).await?;
     check(envelope.suite == 1, || format!("the receipt opens, but its suite is {}", envelope.suite))
 }
 
-async fn bucket(ctx: &mut Ctx) -> Judged {
+async fn bucket(ctx: &mut Ctx) -> CaseResult {
     let (envelope, opened) = receipt(ctx, 1).await?;
     let least = plaintext(&opened.purge_key, &opened.signed_bytes, &opened.signature).len();
     let has = envelope.sealed.len() - SEALED_OVERHEAD;
@@ -37,7 +37,7 @@ async fn bucket(ctx: &mut Ctx) -> Judged {
 
 /// Any bytes parse as some value, so check the positions of the fields whose values are known in
 /// advance.
-async fn layout(ctx: &mut Ctx) -> Judged {
+async fn layout(ctx: &mut Ctx) -> CaseResult {
     let auth = Session::open(ctx, Person::contact(2)).await?.link.auth.clone();
     let (_, opened) = receipt(ctx, 2).await?;
     let device = auth.is_some_and(|auth| auth.device_id == opened.signed.device_id);
@@ -48,7 +48,7 @@ async fn layout(ctx: &mut Ctx) -> Judged {
     })
 }
 
-async fn audience(ctx: &mut Ctx) -> Judged {
+async fn audience(ctx: &mut Ctx) -> CaseResult {
     let (_, opened) = receipt(ctx, 3).await?;
     let me = Person::contact(3).identity();
     check(opened.signed.audience_kind == 0 && opened.signed.audience == me, || {
@@ -56,7 +56,7 @@ async fn audience(ctx: &mut Ctx) -> Judged {
     })
 }
 
-async fn signature(ctx: &mut Ctx) -> Judged {
+async fn signature(ctx: &mut Ctx) -> CaseResult {
     let target = Session::open(ctx, Person::contact(4)).await?.card.identity;
     let (_, opened) = receipt(ctx, 4).await?;
     check(opened.signed.sender == target, || "the sender is not the target".to_owned())?;
@@ -64,7 +64,7 @@ async fn signature(ctx: &mut Ctx) -> Judged {
     check(signed.is_ok(), || "the target's identity did not sign the receipt".to_owned())
 }
 
-async fn fresh(ctx: &mut Ctx) -> Judged {
+async fn fresh(ctx: &mut Ctx) -> CaseResult {
     let (first, one) = receipt(ctx, 5).await?;
     let (second, other) = receipt(ctx, 5).await?;
     check(one.signed_bytes != other.signed_bytes, || "one receipt arrived twice".to_owned())?;
@@ -74,20 +74,20 @@ async fn fresh(ctx: &mut Ctx) -> Judged {
     })
 }
 
-async fn nonces(ctx: &mut Ctx) -> Judged {
+async fn nonces(ctx: &mut Ctx) -> CaseResult {
     let (_, one) = receipt(ctx, 6).await?;
     let (_, other) = receipt(ctx, 6).await?;
     check(one.signed.nonce != other.signed.nonce, || "two messages share a nonce".to_owned())
 }
 
-async fn key(ctx: &mut Ctx) -> Judged {
+async fn key(ctx: &mut Ctx) -> CaseResult {
     let (envelope, _) = receipt(ctx, 7).await?;
     let ours = key_id(&Person::contact(7).sealing_key().public);
     check(envelope.key_id == ours, || "the key_id is not that of our key".to_owned())
 }
 
 /// Checks how the target's receipt identifies the text it confirms.
-async fn names(ctx: &mut Ctx, number: usize, hash: bool) -> Judged {
+async fn names(ctx: &mut Ctx, number: usize, hash: bool) -> CaseResult {
     let (letter, _, opened) = receipt_for(ctx, number).await?;
     let id = letter.signed.message_id();
     let Body::Receipt(entries) = &opened.body else { return Ok(()) };
@@ -98,7 +98,7 @@ async fn names(ctx: &mut Ctx, number: usize, hash: bool) -> Judged {
     })
 }
 
-async fn window(ctx: &mut Ctx) -> Judged {
+async fn window(ctx: &mut Ctx) -> CaseResult {
     let card = Session::open(ctx, Person::contact(8)).await?.card;
     let longest = card.sealing.iter().map(|key| key.not_after - key.not_before).max();
     check(longest.is_some_and(|longest| longest <= WINDOW_MAX_MS), || {

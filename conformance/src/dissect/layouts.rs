@@ -1,9 +1,9 @@
 //! Dissectors for the spec's byte layouts: envelopes (envelope.md), cards (identity.md) and
 //! authorities (relay.md).
 
-use super::Walk;
+use super::Dissector;
 
-impl Walk<'_> {
+impl Dissector<'_> {
     /// envelope.md, section 1, and the parts of `sealed` for suite 1 (seal.md).
     pub(super) fn envelope(&mut self) {
         let _cut = self.envelope_fields();
@@ -17,7 +17,7 @@ impl Walk<'_> {
         self.number(8, "expires_at")?;
         self.take(32, "purge_hash")?;
         let ext = self.size(2, "ext_len")?;
-        self.some(ext, "ext")?;
+        self.take_nonempty(ext, "ext")?;
         let sealed = self.size(4, "sealed_len")?;
         if suite == 1 && sealed > 1136 && self.left().len() >= sealed {
             self.take(1088, "sealed: ML-KEM-768 ciphertext")?;
@@ -25,7 +25,7 @@ impl Walk<'_> {
             self.take(sealed - 1136, "sealed: ciphertext")?;
             self.take(16, "sealed: tag")?;
         } else {
-            self.some(sealed, "sealed")?;
+            self.take_nonempty(sealed, "sealed")?;
         }
         Some(())
     }
@@ -38,14 +38,14 @@ impl Walk<'_> {
     fn card_fields(&mut self) -> Option<()> {
         self.number(1, "layout")?;
         let kind = self.number(1, "kind")?;
-        self.say(if kind == 0 { "0 intro card" } else { "1 contact card" }.to_owned());
+        self.set_value(if kind == 0 { "0 intro card" } else { "1 contact card" }.to_owned());
         self.take(32, "identity")?;
         self.take(8, "device_id")?;
         self.number(8, "seq")?;
         let name = self.size(1, "name_len")?;
         if name > 0 {
             let text = String::from_utf8_lossy(self.take(name, "name")?).into_owned();
-            self.say(format!("{text:?}"));
+            self.set_value(format!("{text:?}"));
         }
         for _ in 0..self.number(1, "sealing_count")? {
             self.take(8, "sealing key: device_id")?;
@@ -73,9 +73,9 @@ impl Walk<'_> {
             }
         }
         let features = self.size(2, "features_len")?;
-        self.some(features, "features")?;
+        self.take_nonempty(features, "features")?;
         let ext = self.size(2, "ext_len")?;
-        self.some(ext, "ext")?;
+        self.take_nonempty(ext, "ext")?;
         self.take(64, "signature")?;
         Some(())
     }
@@ -91,7 +91,7 @@ impl Walk<'_> {
         if length > 0 {
             let address = self.take(length, "authority: address")?;
             if kind == 1 {
-                self.say(String::from_utf8_lossy(address).into_owned());
+                self.set_value(String::from_utf8_lossy(address).into_owned());
             }
         }
         self.number(2, "authority: port")?;
@@ -103,7 +103,7 @@ impl Walk<'_> {
     }
 
     /// Like `take`, but adds no part for zero bytes.
-    fn some(&mut self, length: usize, name: &str) -> Option<()> {
+    fn take_nonempty(&mut self, length: usize, name: &str) -> Option<()> {
         if length > 0 {
             self.take(length, name)?;
         }

@@ -9,19 +9,19 @@ use socket2::SockRef;
 use tokio::net::{TcpListener, TcpStream};
 use tokio::time::{Instant, timeout_at};
 
-use super::{group, own_address, whose};
+use super::{group, own_address, socket_owner};
 use crate::peer::{Direction, Log};
 use crate::stack::crypto::Rng;
 use crate::stack::v1::Beacon;
 
 /// Interval at which a beacon is repeated, in case one is lost.
-const AGAIN: Duration = Duration::from_millis(900);
+const BEACON_REPEAT: Duration = Duration::from_millis(900);
 
 /// Sends beacons from one address.
 #[derive(Debug)]
-pub struct Mouth(UdpSocket);
+pub struct BeaconSender(UdpSocket);
 
-impl Mouth {
+impl BeaconSender {
     /// Binds to this address, on its interface.
     ///
     /// # Errors
@@ -53,7 +53,7 @@ impl Mouth {
     /// # Errors
     ///
     /// Any socket error.
-    pub fn say(&self, datagram: &[u8]) -> io::Result<()> {
+    pub fn send(&self, datagram: &[u8]) -> io::Result<()> {
         self.0.send_to(datagram, group()).map(|_| ())
     }
 
@@ -68,7 +68,7 @@ impl Mouth {
 #[derive(Debug)]
 pub struct Host {
     /// Sends its beacons.
-    pub mouth: Mouth,
+    pub beacon_sender: BeaconSender,
     listener: TcpListener,
     /// Its listen address.
     pub address: SocketAddrV4,
@@ -109,8 +109,8 @@ impl Host {
     ) -> io::Result<Self> {
         let listener = TcpListener::bind(own).await?;
         let address = SocketAddrV4::new(*own.ip(), listener.local_addr()?.port());
-        let (mouth, instance_id, log) = (Mouth::open(*own.ip())?, rng.array(), log.clone());
-        Ok(Self { mouth, listener, address, instance_id, target, log })
+        let (mouth, instance_id, log) = (BeaconSender::open(*own.ip())?, rng.array(), log.clone());
+        Ok(Self { beacon_sender: mouth, listener, address, instance_id, target, log })
     }
 
     /// Returns the beacon that announces this listener.
@@ -121,20 +121,20 @@ impl Host {
     }
 
     /// Sends a datagram.
-    pub fn say(&self, datagram: &[u8], what: &str) {
+    pub fn send_datagram(&self, datagram: &[u8], what: &str) {
         self.log.add(Direction::Sent, format!("datagram: {what}"), datagram);
-        if let Err(error) = self.mouth.say(datagram) {
+        if let Err(error) = self.beacon_sender.send(datagram) {
             self.log.add(Direction::Note, format!("sending failed: {error}"), &[]);
         }
     }
 
     /// Sends the beacon periodically until the target dials.
-    pub async fn invite(&self, patience: Duration) -> Option<TcpStream> {
+    pub async fn solicit_dial(&self, patience: Duration) -> Option<TcpStream> {
         let datagram = self.beacon().encode_to_vec();
         let until = Instant::now() + patience;
         loop {
-            self.say(&datagram, "a beacon");
-            let next = (Instant::now() + AGAIN).min(until);
+            self.send_datagram(&datagram, "a beacon");
+            let next = (Instant::now() + BEACON_REPEAT).min(until);
             if let Some(stream) = self.dialled(next).await {
                 return Some(stream);
             }
@@ -161,7 +161,7 @@ impl Host {
             return canonical(from.ip()) == canonical(self.target.ip());
         }
         // If the system does not say, assume that it is the target.
-        whose::has(self.target, from, to).unwrap_or(true)
+        socket_owner::owns_connection(self.target, from, to).unwrap_or(true)
     }
 }
 

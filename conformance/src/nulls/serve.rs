@@ -7,7 +7,7 @@ use std::thread;
 
 use super::Kind;
 use crate::stack::frame::Frame;
-use crate::stack::link::{End, Who, with_length};
+use crate::stack::link::{EndpointIdentity, LinkEndpoint, with_length};
 use crate::stack::noise::{Handshake, Role, version_list};
 use crate::stack::v1;
 
@@ -76,8 +76,8 @@ fn other_version(stream: &mut TcpStream) -> io::Result<()> {
 fn node(stream: &mut TcpStream, yes: bool) -> io::Result<()> {
     stream.set_nodelay(true)?;
     let seed: [u8; 32] = crate::stack::crypto::blake2b_256(&[format!("{stream:?}").as_bytes()]);
-    let who = Who { identity_seed: [5; 32], device_id: [5; 8], instance_id: [5; 16] };
-    let mut end = End::new(Role::Responder, who, seed);
+    let who = EndpointIdentity { identity_seed: [5; 32], device_id: [5; 8], instance_id: [5; 16] };
+    let mut end = LinkEndpoint::new(Role::Responder, who, seed);
     let mut buffer = [0; 65_536];
     loop {
         let length = stream.read(&mut buffer)?;
@@ -98,10 +98,10 @@ fn node(stream: &mut TcpStream, yes: bool) -> io::Result<()> {
                     stream.write_all(&end.send(&frame))?;
                 }
             }
-            Err(_) if yes => end.forgive(),
+            Err(_) if yes => end.reset_decoder(),
             Err(_) => return Ok(()),
         }
-        for frame in std::mem::take(&mut end.given) {
+        for frame in std::mem::take(&mut end.delivered) {
             let answer = match frame {
                 Frame::Msg(msg) => Frame::Ack(v1::Ack {
                     id: crate::stack::envelope::envelope_id(&msg.envelope).to_vec(),

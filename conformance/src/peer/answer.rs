@@ -5,8 +5,8 @@ use std::time::Duration;
 use tokio::net::TcpStream;
 
 use super::deviation::Deviation;
-use super::dial::{Lists, Plan, read_auth, send_auth, verify_auth};
-use super::link::{Ended, Link};
+use super::dial::{LinkPlan, Lists, read_auth, send_auth, verify_auth};
+use super::link::{Link, ReadError};
 use super::transcript::Log;
 use crate::stack::crypto::{Rng, x25519_public};
 use crate::stack::link::with_length;
@@ -15,32 +15,32 @@ use crate::stack::{rule, tags};
 
 /// The progress of a link that the target dialled.
 #[derive(Debug)]
-pub enum Answered {
+pub enum ResponderProgress {
     /// The target considers it up, or sent something after our `Auth`.
     Up(Box<Link>),
     /// It ended before the target's message 1 was complete.
-    First(Ended),
+    First(ReadError),
     /// It ended between our message 2 and the target's `Auth`, with this many bytes received after
     /// message 2.
-    Second(Ended, usize),
+    Second(ReadError, usize),
     /// It ended after our first record, without another byte.
-    Auth(Ended),
+    Auth(ReadError),
 }
 
 /// Acts as the responder on a connection that the target opened.
 pub async fn answer(
     stream: TcpStream,
-    plan: &Plan<'_>,
+    plan: &LinkPlan<'_>,
     rng: &mut Rng,
     deadline: Duration,
     log: &Log,
-) -> Answered {
+) -> ResponderProgress {
     // A failure here only makes the link slower.
     let _set = stream.set_nodelay(true);
     let mut link = Link::new(stream, Role::Responder, deadline, log.clone());
     let first = match link.read_message().await {
         Ok(first) => first,
-        Err(ended) => return Answered::First(ended),
+        Err(ended) => return ResponderProgress::First(ended),
     };
     let secret = rng.array();
     let mut handshake = match plan.deviation {
@@ -53,7 +53,7 @@ pub async fn answer(
     });
     let theirs = match read {
         Ok(list) => list,
-        Err(refused) => return Answered::First(Ended::Broken(refused)),
+        Err(refused) => return ResponderProgress::First(ReadError::Violation(refused)),
     };
     let mut own = plan.deviation.map_or_else(|| version_list(&[1]), |d| d.payload(48));
     if let Some(target) = plan.tag_for {
@@ -80,7 +80,7 @@ pub async fn answer(
     let before = link.received;
     let plain = match link.read_record().await {
         Ok(plain) => plain,
-        Err(ended) => return Answered::Second(ended, link.received - before),
+        Err(ended) => return ResponderProgress::Second(ended, link.received - before),
     };
     let lists = Lists { own: &own, peer: &theirs };
     let auth = read_auth(&plain).and_then(|auth| {
@@ -91,26 +91,26 @@ pub async fn answer(
         Ok(auth) => link.auth = Some(auth),
         Err(refused) => {
             let came = link.received - before;
-            return Answered::Second(Ended::Broken(refused), came);
+            return ResponderProgress::Second(ReadError::Violation(refused), came);
         }
     }
     if plan.deviation == Some(Deviation::AuthLate) {
         let rule = rule("LNK-10: a byte before the responder's Auth");
         if let Err(ended) = link.stays_silent(rule).await {
-            return Answered::Second(ended, link.received - before);
+            return ResponderProgress::Second(ended, link.received - before);
         }
     }
     if plan.deviation != Some(Deviation::AuthNever) {
         send_auth(&mut link, plan, lists).await;
     }
-    if plan.deviation.is_none_or(Deviation::is_fine) {
+    if plan.deviation.is_none_or(Deviation::is_allowed) {
         link.each_byte = false;
         link.note("the link is up");
-        return Answered::Up(Box::new(link));
+        return ResponderProgress::Up(Box::new(link));
     }
     match link.read_end().await {
-        Ok(_) => Answered::Up(Box::new(link)),
-        Err(ended) => Answered::Auth(ended),
+        Ok(_) => ResponderProgress::Up(Box::new(link)),
+        Err(ended) => ResponderProgress::Auth(ended),
     }
 }
 

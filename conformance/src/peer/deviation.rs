@@ -128,7 +128,7 @@ pub enum Deviation {
 impl Deviation {
     /// Returns true if a conforming target accepts it.
     #[must_use]
-    pub fn is_fine(self) -> bool {
+    pub fn is_allowed(self) -> bool {
         matches!(
             self,
             Self::VersionsLater

@@ -6,7 +6,7 @@ use std::time::Duration;
 use tokio::net::TcpStream;
 
 use super::deviation::Deviation;
-use super::link::{Ended, Link};
+use super::link::{Link, ReadError};
 use super::transcript::Log;
 use crate::people::Person;
 use crate::stack::crypto::{Rng, sign, x25519_public};
@@ -22,7 +22,7 @@ const TAG: usize = 16;
 
 /// The identity that the suite uses on a link, and its deviation.
 #[derive(Debug, Clone)]
-pub struct Plan<'a> {
+pub struct LinkPlan<'a> {
     /// The person.
     pub person: &'a Person,
     /// The person's device.
@@ -37,14 +37,14 @@ pub struct Plan<'a> {
 
 /// The progress of a link that the suite dialled.
 #[derive(Debug)]
-pub enum Reached {
+pub enum InitiatorProgress {
     /// Up: both ends are authenticated.
     Up(Box<Link>),
     /// It ended before the target's message 2, with this many bytes received.
-    First(Ended, usize),
+    First(ReadError, usize),
     /// It ended between message 2 and the target's `Auth`, with this many bytes received after
     /// message 2.
-    Second(Ended, usize),
+    Second(ReadError, usize),
 }
 
 /// Returns the payload of the target's message 2 and both ends' shares, sending nothing after
@@ -58,16 +58,16 @@ pub async fn second_message(
     rng: &mut Rng,
     deadline: Duration,
     log: &Log,
-) -> Result<(Vec<u8>, [[u8; 32]; 2]), Ended> {
+) -> Result<(Vec<u8>, [[u8; 32]; 2]), ReadError> {
     let connecting = tokio::time::timeout(deadline, TcpStream::connect(target)).await;
-    let stream = connecting.map_err(|_| Ended::TimedOut)?.map_err(|_| Ended::Closed)?;
+    let stream = connecting.map_err(|_| ReadError::TimedOut)?.map_err(|_| ReadError::Closed)?;
     let mut link = Link::new(stream, Role::Initiator, deadline, log.clone());
     let secret = rng.array();
     let mut handshake = Handshake::new(secret);
     let message = handshake.write_first(&version_list(&[1]));
     link.write(&with_length(&message), "message 1").await;
     let second = link.read_message().await?;
-    let (payload, _) = handshake.read_second(&second).map_err(Ended::Broken)?;
+    let (payload, _) = handshake.read_second(&second).map_err(ReadError::Violation)?;
     let theirs = *second.first_chunk().expect("it was read");
     Ok((payload, [x25519_public(&secret), theirs]))
 }
@@ -79,11 +79,11 @@ pub async fn second_message(
 /// If the TCP connection fails.
 pub async fn dial(
     target: SocketAddr,
-    plan: &Plan<'_>,
+    plan: &LinkPlan<'_>,
     rng: &mut Rng,
     deadline: Duration,
     log: &Log,
-) -> std::io::Result<Reached> {
+) -> std::io::Result<InitiatorProgress> {
     let connecting = tokio::time::timeout(deadline, TcpStream::connect(target));
     let stream = connecting.await.map_err(|_| std::io::ErrorKind::TimedOut)??;
     stream.set_nodelay(true)?;
@@ -93,11 +93,11 @@ pub async fn dial(
 /// The same, over an existing connection.
 pub async fn dial_over(
     stream: TcpStream,
-    plan: &Plan<'_>,
+    plan: &LinkPlan<'_>,
     rng: &mut Rng,
     deadline: Duration,
     log: &Log,
-) -> Reached {
+) -> InitiatorProgress {
     let mut link = Link::new(stream, Role::Initiator, deadline, log.clone());
     let secret = rng.array();
     let mut handshake = match plan.deviation {
@@ -115,7 +115,7 @@ pub async fn dial_over(
         let (head, tail) = bytes.split_at(bytes.len() / 2);
         link.write(head, "the first half of message 1").await;
         if let Err(ended) = link.stays_silent(rule("LNK-07: a byte before message 1")).await {
-            return Reached::First(ended, link.received - before);
+            return InitiatorProgress::First(ended, link.received - before);
         }
         link.write(tail, "the second half of message 1").await;
     } else {
@@ -125,12 +125,12 @@ pub async fn dial_over(
 
     let second = match link.read_message().await {
         Ok(second) => second,
-        Err(ended) => return Reached::First(ended, link.received - before),
+        Err(ended) => return InitiatorProgress::First(ended, link.received - before),
     };
     let after = link.received;
     match after_second(&mut link, plan, handshake, &payload, &second).await {
-        Ok(()) => Reached::Up(Box::new(link)),
-        Err(ended) => Reached::Second(ended, link.received - after),
+        Ok(()) => InitiatorProgress::Up(Box::new(link)),
+        Err(ended) => InitiatorProgress::Second(ended, link.received - after),
     }
 }
 
@@ -152,26 +152,26 @@ fn first_bytes(deviation: Option<Deviation>, message: &[u8]) -> Vec<u8> {
 
 async fn after_second(
     link: &mut Link,
-    plan: &Plan<'_>,
+    plan: &LinkPlan<'_>,
     handshake: Handshake,
     own_list: &[u8],
     second: &[u8],
-) -> Result<(), Ended> {
-    let (peer_list, keys) = handshake.read_second(second).map_err(Ended::Broken)?;
+) -> Result<(), ReadError> {
+    let (peer_list, keys) = handshake.read_second(second).map_err(ReadError::Violation)?;
     link.keys = Some(keys);
     link.peer_list.clone_from(&peer_list);
-    let theirs = versions_in(&peer_list).map_err(Ended::Broken)?;
+    let theirs = versions_in(&peer_list).map_err(ReadError::Violation)?;
     if plan.deviation != Some(Deviation::VersionsNotCommon) {
-        common_version(&[1], &theirs).map_err(Ended::Broken)?;
+        common_version(&[1], &theirs).map_err(ReadError::Violation)?;
         if plan.deviation == Some(Deviation::AuthLate) {
             link.stays_silent(rule("LNK-09: a byte before the initiator's Auth")).await?;
         }
         send_auth(link, plan, Lists { own: own_list, peer: &peer_list }).await;
     }
     let plain = link.read_record().await?;
-    let auth = read_auth(&plain).map_err(Ended::Broken)?;
+    let auth = read_auth(&plain).map_err(ReadError::Violation)?;
     let lists = Lists { own: own_list, peer: &peer_list };
-    verify_auth(link, &auth, lists).map_err(Ended::Broken)?;
+    verify_auth(link, &auth, lists).map_err(ReadError::Violation)?;
     link.auth = Some(auth);
     link.each_byte = false;
     link.note("the link is up");
@@ -196,7 +196,7 @@ impl<'a> Lists<'a> {
 }
 
 /// Sends our first record, or the deviation's replacement for it.
-pub(super) async fn send_auth(link: &mut Link, plan: &Plan<'_>, lists: Lists<'_>) {
+pub(super) async fn send_auth(link: &mut Link, plan: &LinkPlan<'_>, lists: Lists<'_>) {
     use Deviation as D;
     let is = |deviation| plan.deviation == Some(deviation);
     let ping = Frame::Ping(v1::Ping { nonce: 1 }).bytes();
@@ -262,7 +262,7 @@ pub(super) async fn send_auth(link: &mut Link, plan: &Plan<'_>, lists: Lists<'_>
     }
 }
 
-fn deviating_auth(link: &Link, plan: &Plan<'_>, lists: Lists<'_>) -> v1::Auth {
+fn deviating_auth(link: &Link, plan: &LinkPlan<'_>, lists: Lists<'_>) -> v1::Auth {
     use Deviation as D;
     let is = |deviation| plan.deviation == Some(deviation);
     let seed = plan.person.identity_seed;
@@ -345,7 +345,7 @@ pub(crate) fn add_order(signature: &mut [u8; 64]) {
     }
 }
 
-pub(super) fn read_auth(plain: &[u8]) -> crate::stack::Taken<v1::Auth> {
+pub(super) fn read_auth(plain: &[u8]) -> crate::stack::StackResult<v1::Auth> {
     let fault = rule("LNK-08: the first record is not exactly one Auth");
     let (head, body) = plain.split_first_chunk::<6>().ok_or(fault)?;
     let length = u32::from_be_bytes([head[0], head[1], head[2], head[3]]) as usize;
@@ -364,7 +364,7 @@ pub(super) fn verify_auth(
     link: &Link,
     auth: &v1::Auth,
     lists: Lists<'_>,
-) -> crate::stack::Taken<()> {
+) -> crate::stack::StackResult<()> {
     let fault = || rule("the length of a field of Auth");
     let signature = auth.signature.as_slice().try_into().map_err(|_| fault())?;
     let (initiator_payload, responder_payload) = lists.in_order(link.role);

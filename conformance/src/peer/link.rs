@@ -7,43 +7,43 @@ use tokio::net::TcpStream;
 use tokio::time::{Instant, timeout_at};
 
 use super::transcript::{Direction, Log};
-use crate::stack::Refused;
+use crate::stack::StackError;
 use crate::stack::frame::{Frame, Frames};
 use crate::stack::noise::{Keys, Role, next_record};
 use crate::stack::v1;
 
 /// The reason a read produced nothing.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Ended {
+pub enum ReadError {
     /// The target closed the connection.
     Closed,
     /// Nothing arrived within the deadline, which is inconclusive.
     TimedOut,
     /// The target sent something that the spec forbids.
-    Broken(Refused),
+    Violation(StackError),
 }
 
-impl std::fmt::Display for Ended {
+impl std::fmt::Display for ReadError {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         match self {
             Self::Closed => f.write_str("the target closed the connection"),
             Self::TimedOut => f.write_str("nothing arrived before the deadline"),
-            Self::Broken(refused) => write!(f, "the target sent invalid data: {refused}"),
+            Self::Violation(refused) => write!(f, "the target sent invalid data: {refused}"),
         }
     }
 }
 
 /// The state of a link after something was sent on it.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Seen {
+pub enum LinkState {
     /// It was closed, with the reason of the `Bye` if there was one.
     Closed(Option<i32>),
     /// It answered the ping that followed.
     Alive,
     /// It neither closed nor answered.
-    Nothing,
+    Unresponsive,
     /// The target sent something that the spec forbids.
-    Broken(Refused),
+    Violation(StackError),
 }
 
 /// A connection on which the suite acts as one end.
@@ -69,7 +69,7 @@ pub struct Link {
     pub longest: usize,
     frames: Frames,
     /// Frames that were skipped while waiting for another.
-    pub passed_over: Vec<Frame>,
+    pub skipped_frames: Vec<Frame>,
     pings: u64,
     pongs: u64,
     log: Log,
@@ -91,7 +91,7 @@ impl Link {
             each_byte: false,
             longest: 0,
             frames: Frames::default(),
-            passed_over: Vec::new(),
+            skipped_frames: Vec::new(),
             pings: 0,
             pongs: 0,
             log,
@@ -101,10 +101,10 @@ impl Link {
     /// Writes raw bytes. Errors on a closed connection are ignored; the next read reveals them.
     pub async fn write(&mut self, bytes: &[u8], what: &str) {
         self.log.add(Direction::Sent, what, bytes);
-        self.put(bytes).await;
+        self.write_raw(bytes).await;
     }
 
-    async fn put(&mut self, bytes: &[u8]) {
+    async fn write_raw(&mut self, bytes: &[u8]) {
         let step = if self.each_byte { 1 } else { bytes.len().max(1) };
         for chunk in bytes.chunks(step) {
             if let Err(error) = self.stream.write_all(chunk).await {
@@ -119,15 +119,15 @@ impl Link {
     /// # Errors
     ///
     /// If the target has closed the connection.
-    pub async fn write_now(&mut self, bytes: &[u8]) -> std::io::Result<()> {
+    pub async fn write_unlogged(&mut self, bytes: &[u8]) -> std::io::Result<()> {
         self.stream.write_all(bytes).await
     }
 
-    async fn read_more(&mut self, until: Instant) -> Result<(), Ended> {
+    async fn read_more(&mut self, until: Instant) -> Result<(), ReadError> {
         let mut buffer = [0; 16_384];
         match timeout_at(until, self.stream.read(&mut buffer)).await {
-            Err(_) => Err(Ended::TimedOut),
-            Ok(Ok(0) | Err(_)) => Err(Ended::Closed),
+            Err(_) => Err(ReadError::TimedOut),
+            Ok(Ok(0) | Err(_)) => Err(ReadError::Closed),
             Ok(Ok(length)) => {
                 self.received += length;
                 self.input.extend_from_slice(&buffer[..length]);
@@ -141,7 +141,7 @@ impl Link {
     /// # Errors
     ///
     /// If no complete message arrives.
-    pub async fn read_message(&mut self) -> Result<Vec<u8>, Ended> {
+    pub async fn read_message(&mut self) -> Result<Vec<u8>, ReadError> {
         let until = Instant::now() + self.deadline;
         loop {
             if let Some((length, rest)) = self.input.split_first_chunk::<2>() {
@@ -161,8 +161,8 @@ impl Link {
     ///
     /// # Errors
     ///
-    /// [`Ended::Closed`] is the expected result.
-    pub async fn read_end(&mut self) -> Result<usize, Ended> {
+    /// [`ReadError::Closed`] is the expected result.
+    pub async fn read_end(&mut self) -> Result<usize, ReadError> {
         let before = self.received - self.input.len();
         self.read_more(Instant::now() + self.deadline).await?;
         Ok(self.received - before)
@@ -174,14 +174,14 @@ impl Link {
     /// # Errors
     ///
     /// If data arrives or the connection closes.
-    pub async fn stays_silent(&mut self, fault: Refused) -> Result<(), Ended> {
+    pub async fn stays_silent(&mut self, fault: StackError) -> Result<(), ReadError> {
         const MOMENT: Duration = Duration::from_millis(200);
         if !self.input.is_empty() {
-            return Err(Ended::Broken(fault));
+            return Err(ReadError::Violation(fault));
         }
         match self.read_more(Instant::now() + MOMENT).await {
-            Ok(()) => Err(Ended::Broken(fault)),
-            Err(Ended::TimedOut) => Ok(()),
+            Ok(()) => Err(ReadError::Violation(fault)),
+            Err(ReadError::TimedOut) => Ok(()),
             Err(ended) => Err(ended),
         }
     }
@@ -193,7 +193,7 @@ impl Link {
     }
 
     /// Reads records until the link ends, without answering any.
-    pub async fn to_end_unanswered(&mut self) -> Ended {
+    pub async fn to_end_unanswered(&mut self) -> ReadError {
         let until = Instant::now() + self.deadline;
         loop {
             if let Err(ended) = self.read_record_until(until).await {
@@ -203,9 +203,9 @@ impl Link {
     }
 
     /// Reads and keeps frames until the link ends.
-    pub async fn to_end(&mut self) -> Ended {
+    pub async fn to_end(&mut self) -> ReadError {
         match self.expect(|_| None::<()>).await {
-            Ok(()) => Ended::TimedOut,
+            Ok(()) => ReadError::TimedOut,
             Err(ended) => ended,
         }
     }
@@ -227,7 +227,7 @@ impl Link {
     pub async fn send_plain(&mut self, plain: &[u8], what: &str) {
         let record = self.record(plain);
         self.log.add(Direction::Sent, format!("{what}, in clear:"), plain);
-        self.put(&record).await;
+        self.write_raw(&record).await;
     }
 
     /// Sends a frame in its own record, or in several if it is long.
@@ -243,13 +243,13 @@ impl Link {
     /// # Errors
     ///
     /// If no complete record arrives, or it does not decrypt.
-    pub async fn read_record(&mut self) -> Result<Vec<u8>, Ended> {
+    pub async fn read_record(&mut self) -> Result<Vec<u8>, ReadError> {
         self.read_record_until(Instant::now() + self.deadline).await
     }
 
-    async fn read_record_until(&mut self, until: Instant) -> Result<Vec<u8>, Ended> {
+    async fn read_record_until(&mut self, until: Instant) -> Result<Vec<u8>, ReadError> {
         loop {
-            if let Some((record, _)) = next_record(&self.input).map_err(Ended::Broken)? {
+            if let Some((record, _)) = next_record(&self.input).map_err(ReadError::Violation)? {
                 let record = record.to_vec();
                 self.input.drain(..record.len() + 2);
                 let keys = self.keys.as_mut().expect("only after the handshake");
@@ -257,7 +257,7 @@ impl Link {
                     Role::Initiator => &mut keys.back,
                     Role::Responder => &mut keys.forth,
                 };
-                let plain = direction.open(&record).map_err(Ended::Broken)?;
+                let plain = direction.open(&record).map_err(ReadError::Violation)?;
                 self.longest = self.longest.max(plain.len());
                 return Ok(plain);
             }
@@ -265,9 +265,9 @@ impl Link {
         }
     }
 
-    async fn next_frame_until(&mut self, until: Instant) -> Result<Frame, Ended> {
+    async fn next_frame_until(&mut self, until: Instant) -> Result<Frame, ReadError> {
         loop {
-            while let Some(frame) = self.frames.next().map_err(Ended::Broken)? {
+            while let Some(frame) = self.frames.next().map_err(ReadError::Violation)? {
                 self.log.add(Direction::Received, frame.name(), &frame.bytes());
                 if let Frame::Ping(ping) = &frame {
                     self.pongs += 1;
@@ -286,17 +286,17 @@ impl Link {
     /// # Errors
     ///
     /// If no such frame arrives.
-    pub async fn expect<T>(&mut self, pick: impl Fn(&Frame) -> Option<T>) -> Result<T, Ended> {
-        if let Some(at) = self.passed_over.iter().position(|frame| pick(frame).is_some()) {
-            let frame = self.passed_over.remove(at);
-            return pick(&frame).ok_or(Ended::TimedOut);
+    pub async fn expect<T>(&mut self, pick: impl Fn(&Frame) -> Option<T>) -> Result<T, ReadError> {
+        if let Some(at) = self.skipped_frames.iter().position(|frame| pick(frame).is_some()) {
+            let frame = self.skipped_frames.remove(at);
+            return pick(&frame).ok_or(ReadError::TimedOut);
         }
         let until = Instant::now() + self.deadline;
         loop {
             let frame = self.next_frame_until(until).await?;
             match pick(&frame) {
                 Some(picked) => return Ok(picked),
-                None => self.passed_over.push(frame),
+                None => self.skipped_frames.push(frame),
             }
         }
     }
@@ -306,7 +306,7 @@ impl Link {
     /// # Errors
     ///
     /// If it does not arrive.
-    pub async fn ping(&mut self) -> Result<(), Ended> {
+    pub async fn ping(&mut self) -> Result<(), ReadError> {
         self.pings += 1;
         let nonce = 0x7e57_0000_0000_0000 | self.pings;
         self.send(&Frame::Ping(v1::Ping { nonce })).await;
@@ -314,36 +314,36 @@ impl Link {
     }
 
     /// Sends a ping and returns the link's state.
-    pub async fn probe(&mut self) -> Seen {
+    pub async fn probe(&mut self) -> LinkState {
         match self.ping().await {
-            Ok(()) => Seen::Alive,
-            Err(ended) => self.seen(ended),
+            Ok(()) => LinkState::Alive,
+            Err(ended) => self.state_after(ended),
         }
     }
 
     /// The same, for a link that is expected to end. A `Pong` says nothing about earlier frames,
     /// which another layer of the target may still be processing. So the link counts as alive only
     /// if it answers a second ping after the deadline.
-    pub async fn probe_end(&mut self) -> Seen {
+    pub async fn probe_end(&mut self) -> LinkState {
         match self.probe().await {
-            Seen::Alive => {}
+            LinkState::Alive => {}
             seen => return seen,
         }
         match self.expect(|_| None::<()>).await {
-            Ok(()) | Err(Ended::TimedOut) => self.probe().await,
-            Err(ended) => self.seen(ended),
+            Ok(()) | Err(ReadError::TimedOut) => self.probe().await,
+            Err(ended) => self.state_after(ended),
         }
     }
 
-    fn seen(&self, ended: Ended) -> Seen {
-        let bye = self.passed_over.iter().find_map(|frame| match frame {
+    fn state_after(&self, ended: ReadError) -> LinkState {
+        let bye = self.skipped_frames.iter().find_map(|frame| match frame {
             Frame::Bye(bye) => Some(bye.reason),
             _ => None,
         });
         match ended {
-            Ended::Closed => Seen::Closed(bye),
-            Ended::TimedOut => Seen::Nothing,
-            Ended::Broken(refused) => Seen::Broken(refused),
+            ReadError::Closed => LinkState::Closed(bye),
+            ReadError::TimedOut => LinkState::Unresponsive,
+            ReadError::Violation(refused) => LinkState::Violation(refused),
         }
     }
 

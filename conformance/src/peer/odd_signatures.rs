@@ -117,7 +117,7 @@ mod tests {
     }
 
     #[test]
-    fn each_is_what_it_says() {
+    fn edge_cases_have_their_stated_properties() {
         let seed = [7; 32];
         let parts: [&[u8]; 1] = [b"words"];
         let message = [label("sign/message").as_slice(), parts[0]].concat();

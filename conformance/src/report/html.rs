@@ -54,8 +54,8 @@ fn head(page: &mut String, report: &Report, claim: &Claim) {
         format_args!(
             "<header>\n<p class=\"kicker\">torTalk conformance · {} · profile {}</p>\n\
          <h1 class=\"{}\">{}</h1>\n",
-            options.role.word(),
-            options.profile.word(),
+            options.role.name(),
+            options.profile.name(),
             if report.exit.code() == 0 { "good" } else { "bad" },
             escaped(&claim.headline()),
         ),
@@ -141,12 +141,12 @@ fn case(page: &mut String, report: &Report, outcome: &Outcome) {
             "<details class=\"case {}{}\" id=\"{}\"{}>\n\
              <summary><span class=\"verdict v-{}\">{}</span>\
          <code>{}</code><span class=\"req\">{}</span><span class=\"ms\">{} ms</span></summary>\n",
-            verdict.word(),
+            verdict.name(),
             if look { " look" } else { "" },
             case.id,
             if look { " open" } else { "" },
-            verdict.word(),
-            verdict.word(),
+            verdict.name(),
+            verdict.name(),
             case.id,
             case.req,
             took.as_millis(),
@@ -160,21 +160,21 @@ fn case(page: &mut String, report: &Report, outcome: &Outcome) {
                 prose(&found.sentence),
                 found.id,
                 found.document,
-                found.level.word()
+                found.level.keyword()
             ),
         );
     }
     put(page, format_args!("<p><b>Description:</b> {}</p>\n", escaped(case.about)));
     if !verdict.detail().is_empty() {
         let detail = escaped(verdict.detail());
-        put(page, format_args!("<p class=\"detail\"><b>{}.</b> {detail}</p>\n", verdict.word()));
+        put(page, format_args!("<p class=\"detail\"><b>{}.</b> {detail}</p>\n", verdict.name()));
     }
     timeline(page, transcript, if look { &WHOLE } else { &SHORT });
     put(
         page,
         format_args!(
             "<p class=\"again\">Again: <code>{}</code></p>\n</details>\n",
-            escaped(&super::again(report, case.id))
+            escaped(&super::rerun_command(report, case.id))
         ),
     );
 }

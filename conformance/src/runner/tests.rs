@@ -35,10 +35,10 @@ fn known_failures_are_judged_and_stale_ones_fail() {
     let mut options = options();
     options.known_failing = BTreeMap::from([(case.id.to_owned(), "so it is".to_owned())]);
     let fail = || Verdict::Fail("no".to_owned());
-    assert_eq!(judged(fail(), &case, &options).word(), "xfail");
-    assert_eq!(judged(Verdict::Pass, &case, &options).word(), "xpass");
+    assert_eq!(adjust_verdict(fail(), &case, &options).name(), "xfail");
+    assert_eq!(adjust_verdict(Verdict::Pass, &case, &options).name(), "xpass");
     options.known_failing.clear();
-    assert_eq!(judged(fail(), &case, &options).word(), "fail");
+    assert_eq!(adjust_verdict(fail(), &case, &options).name(), "fail");
 }
 
 #[test]
@@ -46,17 +46,17 @@ fn a_should_warns_unless_strict() {
     let all = cases::all();
     let case = all.iter().find(|case| case.level() == Level::Should).expect("LNK-24 has one");
     let mut options = options();
-    assert_eq!(judged(Verdict::Fail(String::new()), case, &options).word(), "warn");
+    assert_eq!(adjust_verdict(Verdict::Fail(String::new()), case, &options).name(), "warn");
     options.strict = true;
-    assert_eq!(judged(Verdict::Fail(String::new()), case, &options).word(), "fail");
+    assert_eq!(adjust_verdict(Verdict::Fail(String::new()), case, &options).name(), "fail");
 }
 
 #[test]
-fn what_a_target_says_that_it_does_not_keep_is_known_and_not_excused() {
+fn declared_unmet_requirements_are_known_but_not_excused() {
     let case = cases::all()[0];
     let mut options = options();
-    options.features.keeps_not.insert(case.req.to_owned(), "it is small".to_owned());
-    let verdict = judged(Verdict::Fail("no".to_owned()), &case, &options);
+    options.features.unmet.insert(case.req.to_owned(), "it is small".to_owned());
+    let verdict = adjust_verdict(Verdict::Fail("no".to_owned()), &case, &options);
     assert_eq!(verdict, Verdict::ExpectedFail("no; known: it is small".to_owned()));
     let outcome = |verdict| Outcome { case, verdict, took: Duration::ZERO, transcript: Vec::new() };
     let mut report = Report {
@@ -67,10 +67,10 @@ fn what_a_target_says_that_it_does_not_keep_is_known_and_not_excused() {
         took: Duration::ZERO,
         options,
     };
-    kept_after_all(&mut report);
-    assert_eq!((report.exit, report.outcomes[0].verdict.word()), (Exit::Failed, "xpass"));
+    flag_unneeded_excuses(&mut report);
+    assert_eq!((report.exit, report.outcomes[0].verdict.name()), (Exit::Failed, "xpass"));
     report.outcomes = vec![outcome(Verdict::Pass), outcome(Verdict::ExpectedFail("no".into()))];
     report.exit = Exit::Passed;
-    kept_after_all(&mut report);
+    flag_unneeded_excuses(&mut report);
     assert_eq!(report.exit, Exit::Passed);
 }

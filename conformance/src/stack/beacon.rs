@@ -2,14 +2,14 @@
 
 use prost::Message;
 
-use super::{Taken, decode, rule, v1};
+use super::{StackResult, decode, rule, v1};
 
 /// Parses a datagram according to DSC-02 to DSC-04.
 ///
 /// # Errors
 ///
 /// `decode` or `rule`.
-pub fn read(datagram: &[u8]) -> Taken<v1::Beacon> {
+pub fn read(datagram: &[u8]) -> StackResult<v1::Beacon> {
     if datagram.len() > 64 {
         return Err(decode("DSC-02: more than 64 bytes"));
     }

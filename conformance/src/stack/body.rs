@@ -1,7 +1,7 @@
 //! Message bodies (`spec/seal.md` sections 1 and 5).
 
 use super::bytes::{Reader, bytes16, join};
-use super::{Taken, decode, rule};
+use super::{StackResult, decode, rule};
 
 /// The body types of version 1.
 #[allow(missing_docs)] // named as registry.md names them
@@ -67,7 +67,7 @@ impl Body {
     /// # Errors
     ///
     /// `decode` or `rule`, according to SEA-28 and SEA-30 to SEA-35.
-    pub fn read(kind: u16, bytes: &[u8]) -> Taken<Self> {
+    pub fn read(kind: u16, bytes: &[u8]) -> StackResult<Self> {
         let text = |bytes: &[u8]| {
             String::from_utf8(bytes.to_vec()).map_err(|_| decode("SEA-30, SEA-33: not UTF-8"))
         };

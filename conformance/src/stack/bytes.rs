@@ -1,6 +1,6 @@
 //! Reading and writing the spec's byte layouts (CNV-02 to CNV-05).
 
-use super::{Taken, decode};
+use super::{StackResult, decode};
 
 /// A cursor for parsing a layout.
 #[derive(Debug, Clone)]
@@ -21,7 +21,7 @@ impl<'a> Reader<'a> {
     /// # Errors
     ///
     /// `decode` if fewer remain.
-    pub fn take(&mut self, length: usize) -> Taken<&'a [u8]> {
+    pub fn take(&mut self, length: usize) -> StackResult<&'a [u8]> {
         let (head, rest) =
             self.rest.split_at_checked(length).ok_or_else(|| decode("unexpected end of input"))?;
         self.rest = rest;
@@ -33,7 +33,7 @@ impl<'a> Reader<'a> {
     /// # Errors
     ///
     /// `decode` if fewer remain.
-    pub fn array<const N: usize>(&mut self) -> Taken<[u8; N]> {
+    pub fn array<const N: usize>(&mut self) -> StackResult<[u8; N]> {
         Ok(self.take(N)?.try_into().expect("just taken with this length"))
     }
 
@@ -42,7 +42,7 @@ impl<'a> Reader<'a> {
     /// # Errors
     ///
     /// `decode` if the input ends early.
-    pub fn u8(&mut self) -> Taken<u8> {
+    pub fn u8(&mut self) -> StackResult<u8> {
         Ok(self.array::<1>()?[0])
     }
 
@@ -51,7 +51,7 @@ impl<'a> Reader<'a> {
     /// # Errors
     ///
     /// `decode` if the input ends early.
-    pub fn u16(&mut self) -> Taken<u16> {
+    pub fn u16(&mut self) -> StackResult<u16> {
         self.array().map(u16::from_be_bytes)
     }
 
@@ -60,7 +60,7 @@ impl<'a> Reader<'a> {
     /// # Errors
     ///
     /// `decode` if the input ends early.
-    pub fn u32(&mut self) -> Taken<u32> {
+    pub fn u32(&mut self) -> StackResult<u32> {
         self.array().map(u32::from_be_bytes)
     }
 
@@ -69,7 +69,7 @@ impl<'a> Reader<'a> {
     /// # Errors
     ///
     /// `decode` if the input ends early.
-    pub fn u64(&mut self) -> Taken<u64> {
+    pub fn u64(&mut self) -> StackResult<u64> {
         self.array().map(u64::from_be_bytes)
     }
 
@@ -78,7 +78,7 @@ impl<'a> Reader<'a> {
     /// # Errors
     ///
     /// `decode` if it exceeds `most`.
-    pub fn bounded(value: usize, most: usize) -> Taken<usize> {
+    pub fn bounded(value: usize, most: usize) -> StackResult<usize> {
         if value > most {
             return Err(decode("a length or count is over its limit"));
         }
@@ -101,7 +101,7 @@ impl<'a> Reader<'a> {
     /// # Errors
     ///
     /// `decode` if there are trailing bytes.
-    pub fn end(&self) -> Taken<()> {
+    pub fn end(&self) -> StackResult<()> {
         if self.rest.is_empty() { Ok(()) } else { Err(decode("trailing bytes")) }
     }
 }

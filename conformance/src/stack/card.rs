@@ -4,7 +4,7 @@ use super::bytes::{Reader, bytes8, bytes16, join};
 use super::crypto::{sign, valid_key, verify};
 use super::proofs::verify_owner;
 use super::relay::RelayEntry;
-use super::{Taken, decode, rule};
+use super::{StackResult, decode, rule};
 
 /// Maximum size of a card.
 pub const CARD_MAX: usize = 8128;
@@ -126,7 +126,7 @@ impl Card {
     /// # Errors
     ///
     /// `decode`, `rule` or `signature`.
-    pub fn read(bytes: &[u8]) -> Taken<Self> {
+    pub fn read(bytes: &[u8]) -> StackResult<Self> {
         let (card, signed, signature) = Self::read_layout(bytes)?;
         card.check()?;
         for entry in &card.mailboxes {
@@ -137,7 +137,7 @@ impl Card {
         Ok(card)
     }
 
-    fn read_layout(bytes: &[u8]) -> Taken<(Self, &[u8], [u8; 64])> {
+    fn read_layout(bytes: &[u8]) -> StackResult<(Self, &[u8], [u8; 64])> {
         if bytes.len() > CARD_MAX {
             return Err(decode("IDN-27: invalid card length"));
         }
@@ -181,7 +181,7 @@ impl Card {
         Ok((card, signed, signature))
     }
 
-    fn check(&self) -> Taken<()> {
+    fn check(&self) -> StackResult<()> {
         let name =
             std::str::from_utf8(&self.name).map_err(|_| rule("IDN-35: the name is not UTF-8"))?;
         valid_key(&self.identity)?;
@@ -236,7 +236,7 @@ impl Card {
     }
 }
 
-fn read_sealing(reader: &mut Reader<'_>) -> Taken<Vec<SealingEntry>> {
+fn read_sealing(reader: &mut Reader<'_>) -> StackResult<Vec<SealingEntry>> {
     let count = Reader::bounded(usize::from(reader.u8()?), 4)?;
     if count == 0 {
         return Err(decode("IDN-30: no sealing key"));
@@ -252,7 +252,7 @@ fn read_sealing(reader: &mut Reader<'_>) -> Taken<Vec<SealingEntry>> {
     Ok(keys)
 }
 
-fn read_mailboxes(reader: &mut Reader<'_>) -> Taken<Vec<MailboxEntry>> {
+fn read_mailboxes(reader: &mut Reader<'_>) -> StackResult<Vec<MailboxEntry>> {
     let count = Reader::bounded(usize::from(reader.u8()?), 4)?;
     if count == 0 {
         return Err(decode("IDN-31: no mailbox"));
@@ -271,11 +271,12 @@ fn read_mailboxes(reader: &mut Reader<'_>) -> Taken<Vec<MailboxEntry>> {
     Ok(mailboxes)
 }
 
-fn read_contact(reader: &mut Reader<'_>) -> Taken<ContactPart> {
+fn read_contact(reader: &mut Reader<'_>) -> StackResult<ContactPart> {
     let deposit_key = reader.array()?;
     let read_key = reader.array()?;
     let count = Reader::bounded(usize::from(reader.u8()?), 4)?;
-    let relays = (0..count).map(|_| RelayEntry::read_from(reader)).collect::<Taken<Vec<_>>>()?;
+    let relays =
+        (0..count).map(|_| RelayEntry::read_from(reader)).collect::<StackResult<Vec<_>>>()?;
     let onion = match reader.u8()? {
         0 => None,
         1 => {

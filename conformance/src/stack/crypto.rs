@@ -7,7 +7,7 @@ use orion::hazardous::aead::{chacha20poly1305, xchacha20poly1305};
 use orion::hazardous::stream::chacha20::{Nonce, SecretKey};
 use orion::hazardous::stream::xchacha20::Nonce as XNonce;
 
-use super::{Taken, rule, sealed, unsigned};
+use super::{StackResult, rule, seal_error, signature_error};
 
 /// Returns `"tortalk/v1/<use>"` followed by a zero byte (CNV-07).
 #[must_use]
@@ -91,7 +91,7 @@ pub fn below_p(bytes: &[u8; 32]) -> bool {
 /// # Errors
 ///
 /// `rule` for any other key.
-pub fn valid_key(bytes: &[u8; 32]) -> Taken<VerifyingKey> {
+pub fn valid_key(bytes: &[u8; 32]) -> StackResult<VerifyingKey> {
     if !below_p(bytes) {
         return Err(rule("CNV-10: the key is not canonical"));
     }
@@ -108,8 +108,13 @@ pub fn valid_key(bytes: &[u8; 32]) -> Taken<VerifyingKey> {
 /// # Errors
 ///
 /// `signature` if the signature or the key is invalid.
-pub fn verify(key: &[u8; 32], purpose: &str, parts: &[&[u8]], signature: &[u8; 64]) -> Taken<()> {
-    let fault = unsigned("CNV-10 to CNV-15: invalid signature");
+pub fn verify(
+    key: &[u8; 32],
+    purpose: &str,
+    parts: &[&[u8]],
+    signature: &[u8; 64],
+) -> StackResult<()> {
+    let fault = signature_error("CNV-10 to CNV-15: invalid signature");
     let key = valid_key(key).map_err(|_| fault)?;
     let mut message = label(purpose);
     parts.iter().for_each(|part| message.extend_from_slice(part));
@@ -153,8 +158,13 @@ pub fn aead_seal(key: &[u8; 32], nonce: &[u8; 12], aad: &[u8], plain: &[u8]) -> 
 /// # Errors
 ///
 /// `seal` if authentication fails.
-pub fn aead_open(key: &[u8; 32], nonce: &[u8; 12], aad: &[u8], sealed_: &[u8]) -> Taken<Vec<u8>> {
-    let fault = sealed("the tag does not match");
+pub fn aead_open(
+    key: &[u8; 32],
+    nonce: &[u8; 12],
+    aad: &[u8],
+    sealed_: &[u8],
+) -> StackResult<Vec<u8>> {
+    let fault = seal_error("the tag does not match");
     let mut out = vec![0; sealed_.len().checked_sub(16).ok_or(fault)?];
     let key = SecretKey::from(*key);
     let nonce = Nonce::from(*nonce);
@@ -179,8 +189,13 @@ pub fn xaead_seal(key: &[u8; 32], nonce: &[u8; 24], aad: &[u8], plain: &[u8]) ->
 /// # Errors
 ///
 /// `seal` if authentication fails.
-pub fn xaead_open(key: &[u8; 32], nonce: &[u8; 24], aad: &[u8], sealed_: &[u8]) -> Taken<Vec<u8>> {
-    let fault = sealed("the tag does not match");
+pub fn xaead_open(
+    key: &[u8; 32],
+    nonce: &[u8; 24],
+    aad: &[u8],
+    sealed_: &[u8],
+) -> StackResult<Vec<u8>> {
+    let fault = seal_error("the tag does not match");
     let mut out = vec![0; sealed_.len().checked_sub(16).ok_or(fault)?];
     let key = SecretKey::from(*key);
     let nonce = XNonce::from(*nonce);

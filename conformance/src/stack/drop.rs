@@ -2,7 +2,7 @@
 
 use super::bytes::{bytes16, join};
 use super::crypto::{label, xaead_open, xaead_seal};
-use super::{Taken, decode, rule};
+use super::{StackResult, decode, rule};
 
 /// The allowed blob lengths.
 pub const SIZES: [usize; 4] = [2048, 4096, 6144, 8192];
@@ -32,7 +32,12 @@ pub fn seal(
 /// # Errors
 ///
 /// `decode`, `seal` or `rule`.
-pub fn open(read_key: &[u8; 32], mailbox: &[u8; 32], seq: u64, blob: &[u8]) -> Taken<Vec<u8>> {
+pub fn open(
+    read_key: &[u8; 32],
+    mailbox: &[u8; 32],
+    seq: u64,
+    blob: &[u8],
+) -> StackResult<Vec<u8>> {
     if !SIZES.contains(&blob.len()) {
         return Err(decode("RLY-54: invalid blob length"));
     }

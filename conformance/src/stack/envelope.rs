@@ -2,7 +2,7 @@
 
 use super::bytes::{Reader, bytes16, join};
 use super::crypto::hash;
-use super::{Taken, decode, rule};
+use super::{StackResult, decode, rule};
 
 /// An hour in ms.
 pub const HOUR_MS: u64 = 3_600_000;
@@ -61,7 +61,7 @@ impl Envelope {
     /// # Errors
     ///
     /// `decode` or `rule`.
-    pub fn read(bytes: &[u8]) -> Taken<Self> {
+    pub fn read(bytes: &[u8]) -> StackResult<Self> {
         let mut reader = Reader::new(bytes);
         let layout = reader.u8()?;
         if layout != 1 {

@@ -3,7 +3,7 @@
 use prost::Message;
 
 use super::v1::{self, FrameType};
-use super::{Taken, decode, rule};
+use super::{StackResult, decode, rule};
 
 /// Maximum size of type and body.
 pub const FRAME_MAX: usize = 131_072;
@@ -113,7 +113,7 @@ impl Frames {
     ///
     /// `decode` or `rule`, according to LNK-34 to LNK-42.
     #[allow(clippy::should_implement_trait)] // fallible and resumable
-    pub fn next(&mut self) -> Taken<Option<Frame>> {
+    pub fn next(&mut self) -> StackResult<Option<Frame>> {
         loop {
             let Some(head) = self.stream.first_chunk::<4>() else { return Ok(None) };
             let length = u32::from_be_bytes(*head) as usize;
@@ -146,7 +146,7 @@ impl Frames {
     }
 }
 
-fn message<M: Message + Default>(body: &[u8]) -> Taken<M> {
+fn message<M: Message + Default>(body: &[u8]) -> StackResult<M> {
     M::decode(body).map_err(|_| decode("LNK-38: the body does not parse"))
 }
 
@@ -155,7 +155,7 @@ fn message<M: Message + Default>(body: &[u8]) -> Taken<M> {
 /// # Errors
 ///
 /// `decode` or `rule`, according to LNK-38, LNK-39 and LNK-42.
-pub fn parse(kind: FrameType, body: &[u8]) -> Taken<Frame> {
+pub fn parse(kind: FrameType, body: &[u8]) -> StackResult<Frame> {
     let fits = |fine: bool| if fine { Ok(()) } else { Err(rule("LNK-39: invalid frame field")) };
     let ids = |list: &[Vec<u8>]| {
         fits((1..=256).contains(&list.len()) && list.iter().all(|id| id.len() == 32))

@@ -5,7 +5,7 @@ use data_encoding::BASE32_NOPAD;
 use super::bytes::{Reader, join};
 use super::crypto::{hash, valid_key};
 use super::relay::RelayEntry;
-use super::{Taken, decode};
+use super::{StackResult, decode};
 
 /// A parsed invite.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -56,7 +56,7 @@ impl Invite {
     /// # Errors
     ///
     /// `decode` or `rule`.
-    pub fn read_text(text: &str) -> Taken<Self> {
+    pub fn read_text(text: &str) -> StackResult<Self> {
         if text.len() > 4096 {
             return Err(decode("IDN-15: invalid text length"));
         }
@@ -76,7 +76,7 @@ impl Invite {
     /// # Errors
     ///
     /// `decode` or `rule`.
-    pub fn read(bytes: &[u8]) -> Taken<Self> {
+    pub fn read(bytes: &[u8]) -> StackResult<Self> {
         let (content, sum) =
             bytes.split_last_chunk::<4>().ok_or_else(|| decode("IDN-18: no checksum"))?;
         if hash("invite-sum", &[content])[..4] != *sum {

@@ -8,7 +8,7 @@ use super::frame::{Frame, Frames, parse};
 use super::noise::{Direction, Handshake, Keys, Role, common_version, version_list, versions_in};
 use super::proofs::LinkAuth;
 use super::v1::{self, FrameType};
-use super::{Class, Refused, Taken, decode, rule, tags};
+use super::{ErrorClass, StackError, StackResult, decode, rule, tags};
 
 /// Bytes that a peer may send before it is authenticated, lengths included.
 pub const UNAUTHENTICATED_MAX: usize = 2048;
@@ -16,7 +16,7 @@ pub const UNAUTHENTICATED_MAX: usize = 2048;
 /// The identity of an endpoint.
 #[derive(Debug, Clone)]
 #[allow(missing_docs)] // named as proto/ names them
-pub struct Who {
+pub struct EndpointIdentity {
     pub identity_seed: [u8; 32],
     pub device_id: [u8; 8],
     pub instance_id: [u8; 16],
@@ -32,9 +32,9 @@ enum State {
 
 /// One endpoint of a link.
 #[derive(Debug)]
-pub struct End {
+pub struct LinkEndpoint {
     role: Role,
-    who: Who,
+    who: EndpointIdentity,
     state: State,
     input: Vec<u8>,
     taken: usize,
@@ -43,7 +43,7 @@ pub struct End {
     keys: Option<Keys>,
     frames: Frames,
     /// Frames passed to the application, in order of arrival.
-    pub given: Vec<Frame>,
+    pub delivered: Vec<Frame>,
     /// The peer's identity, once it is authenticated.
     pub peer: Option<[u8; 32]>,
     /// As initiator: if set, the only identities to which it reveals its own.
@@ -51,11 +51,11 @@ pub struct End {
     own_share: [u8; 32],
 }
 
-impl End {
+impl LinkEndpoint {
     /// Creates an endpoint; `secret` is its X25519 key. The first bytes to write are those returned
     /// by a first [`Self::flight`] with empty input.
     #[must_use]
-    pub fn new(role: Role, who: Who, secret: [u8; 32]) -> Self {
+    pub fn new(role: Role, who: EndpointIdentity, secret: [u8; 32]) -> Self {
         Self {
             role,
             who,
@@ -66,7 +66,7 @@ impl End {
             version: 0,
             keys: None,
             frames: Frames::default(),
-            given: Vec::new(),
+            delivered: Vec::new(),
             peer: None,
             shown_to: None,
             own_share: x25519_public(&secret),
@@ -97,22 +97,22 @@ impl End {
     /// # Errors
     ///
     /// Anything that section 4 rejects.
-    pub fn flight(&mut self, bytes: &[u8]) -> Taken<Vec<u8>> {
+    pub fn flight(&mut self, bytes: &[u8]) -> StackResult<Vec<u8>> {
         self.input.extend_from_slice(bytes);
         let mut out = Vec::new();
         while let Some(part) = self.next_part()? {
             match std::mem::replace(&mut self.state, State::Up) {
                 State::First(handshake) => out.extend(self.answer_first(handshake, &part)?),
-                State::Second(handshake) => out.extend(self.take_second(handshake, &part)?),
-                State::Auth => out.extend(self.take_auth(&part)?),
-                State::Up => out.extend(self.take_record(&part)?),
+                State::Second(handshake) => out.extend(self.handle_second(handshake, &part)?),
+                State::Auth => out.extend(self.handle_auth(&part)?),
+                State::Up => out.extend(self.handle_record(&part)?),
             }
         }
         Ok(out)
     }
 
     /// Returns the next complete handshake message or record body.
-    fn next_part(&mut self) -> Taken<Option<Vec<u8>>> {
+    fn next_part(&mut self) -> StackResult<Option<Vec<u8>>> {
         let Some(length) = self.input.first_chunk::<2>() else { return Ok(None) };
         let length = usize::from(u16::from_be_bytes(*length));
         match self.state {
@@ -135,7 +135,7 @@ impl End {
         Ok(Some(part[2..].to_vec()))
     }
 
-    fn answer_first(&mut self, mut handshake: Handshake, part: &[u8]) -> Taken<Vec<u8>> {
+    fn answer_first(&mut self, mut handshake: Handshake, part: &[u8]) -> StackResult<Vec<u8>> {
         self.lists[0] = handshake.read_first(part)?;
         let theirs = versions_in(&self.lists[0])?;
         self.lists[1] = version_list(&[1]);
@@ -146,7 +146,7 @@ impl End {
         Ok(with_length(&message))
     }
 
-    fn take_second(&mut self, handshake: Handshake, part: &[u8]) -> Taken<Vec<u8>> {
+    fn handle_second(&mut self, handshake: Handshake, part: &[u8]) -> StackResult<Vec<u8>> {
         let (payload, keys) = handshake.read_second(part)?;
         let theirs = versions_in(&payload)?;
         self.version = common_version(&[1], &theirs)?;
@@ -158,7 +158,7 @@ impl End {
                 is_one |= tags::is_in(&payload, &tags::tag(&pair, shares));
             }
             if !is_one {
-                return Err(Refused { class: Class::Policy, why: "DSC-39: not a contact" });
+                return Err(StackError { class: ErrorClass::Policy, why: "DSC-39: not a contact" });
             }
         }
         self.lists[1] = payload;
@@ -203,7 +203,7 @@ impl End {
     }
 
     /// Continues after a rejected frame, which a conforming endpoint must not do.
-    pub fn forgive(&mut self) {
+    pub fn reset_decoder(&mut self) {
         self.frames = Frames::default();
     }
 
@@ -212,14 +212,14 @@ impl End {
         direction(self.keys.as_mut().expect("after the handshake"), role).seal(plain)
     }
 
-    fn open(&mut self, part: &[u8]) -> Taken<Vec<u8>> {
+    fn open(&mut self, part: &[u8]) -> StackResult<Vec<u8>> {
         let role = self.role.other();
         direction(self.keys.as_mut().expect("after the handshake"), role)
             .open(part)
-            .map_err(|_| super::noise::not_the_next())
+            .map_err(|_| super::noise::record_error())
     }
 
-    fn take_auth(&mut self, part: &[u8]) -> Taken<Vec<u8>> {
+    fn handle_auth(&mut self, part: &[u8]) -> StackResult<Vec<u8>> {
         let plain = self.open(part)?;
         let fault = rule("LNK-27: not exactly one Auth");
         let head = plain.first_chunk::<6>().ok_or(fault)?;
@@ -228,7 +228,7 @@ impl End {
         if kind != FrameType::Auth as u16 || plain.len() != length + 4 {
             return Err(fault);
         }
-        let faults_of_frames = |refused: Refused| decode(refused.why);
+        let faults_of_frames = |refused: StackError| decode(refused.why);
         let Frame::Auth(auth) = parse(FrameType::Auth, &plain[6..]).map_err(faults_of_frames)?
         else {
             return Err(fault);
@@ -243,8 +243,8 @@ impl End {
         if identity == super::crypto::public(&self.who.identity_seed)
             && auth.instance_id == self.who.instance_id
         {
-            return Err(Refused {
-                class: Class::Policy,
+            return Err(StackError {
+                class: ErrorClass::Policy,
                 why: "LNK-31: the peer has our own identity",
             });
         }
@@ -258,7 +258,7 @@ impl End {
         Ok(self.own_auth())
     }
 
-    fn take_record(&mut self, part: &[u8]) -> Taken<Vec<u8>> {
+    fn handle_record(&mut self, part: &[u8]) -> StackResult<Vec<u8>> {
         let plain = self.open(part)?;
         self.frames.put(&plain);
         let mut out = Vec::new();
@@ -270,7 +270,7 @@ impl End {
                     out.extend(self.record(&pong.bytes()));
                 }
                 Frame::Pong(_) | Frame::Bye(_) => {}
-                frame => self.given.push(frame),
+                frame => self.delivered.push(frame),
             }
         }
         Ok(out)

@@ -1,7 +1,7 @@
 //! `Noise_NN_25519_ChaChaPoly_BLAKE2b`, implemented as spelled out in `spec/link.md` section 2.
 
 use super::crypto::{aead_open, aead_seal, blake2b_512, label, x25519, x25519_public};
-use super::{Taken, rule, sealed};
+use super::{StackResult, rule, seal_error};
 
 /// The role of a link endpoint.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -82,7 +82,7 @@ impl Direction {
     /// # Errors
     ///
     /// `seal` if it is not the next record.
-    pub fn open(&mut self, body: &[u8]) -> Taken<Vec<u8>> {
+    pub fn open(&mut self, body: &[u8]) -> StackResult<Vec<u8>> {
         let plain = aead_open(&self.key, &nonce(self.number), &[], body)?;
         self.number += 1;
         Ok(plain)
@@ -148,7 +148,7 @@ impl Handshake {
     /// # Errors
     ///
     /// `rule`, according to LNK-17 to LNK-19.
-    pub fn read_first(&mut self, message: &[u8]) -> Taken<Vec<u8>> {
+    pub fn read_first(&mut self, message: &[u8]) -> StackResult<Vec<u8>> {
         let (share, payload) = split_share(message)?;
         if x25519(&self.secret, &share) == [0; 32] {
             return Err(rule("LNK-18: a low-order share"));
@@ -182,7 +182,7 @@ impl Handshake {
     /// # Errors
     ///
     /// `rule`, according to LNK-17 to LNK-19.
-    pub fn read_second(mut self, message: &[u8]) -> Taken<(Vec<u8>, Keys)> {
+    pub fn read_second(mut self, message: &[u8]) -> StackResult<(Vec<u8>, Keys)> {
         let (share, body) = split_share(message)?;
         let shared = x25519(&self.secret, &share);
         if shared == [0; 32] {
@@ -207,7 +207,7 @@ impl Handshake {
     }
 }
 
-fn split_share(message: &[u8]) -> Taken<([u8; 32], &[u8])> {
+fn split_share(message: &[u8]) -> StackResult<([u8; 32], &[u8])> {
     let (share, rest) =
         message.split_first_chunk::<32>().ok_or_else(|| rule("LNK-19: too short for a share"))?;
     if share[31] & 0x80 != 0 || !super::crypto::below_p(share) {
@@ -229,7 +229,7 @@ pub fn version_list(versions: &[u16]) -> Vec<u8> {
 /// # Errors
 ///
 /// `rule`, according to LNK-21.
-pub fn versions_in(payload: &[u8]) -> Taken<Vec<u16>> {
+pub fn versions_in(payload: &[u8]) -> StackResult<Vec<u16>> {
     let fault = rule("LNK-21: invalid version list");
     let (&count, rest) = payload.split_first().ok_or(fault)?;
     if count == 0 || count > 16 {
@@ -244,11 +244,12 @@ pub fn versions_in(payload: &[u8]) -> Taken<Vec<u16>> {
 /// # Errors
 ///
 /// `policy` if there is none (LNK-23).
-pub fn common_version(ours: &[u16], theirs: &[u16]) -> Taken<u16> {
+pub fn common_version(ours: &[u16], theirs: &[u16]) -> StackResult<u16> {
     let both = ours.iter().filter(|version| **version != 0 && theirs.contains(version));
-    both.max()
-        .copied()
-        .ok_or(super::Refused { class: super::Class::Policy, why: "LNK-23: no version in common" })
+    both.max().copied().ok_or(super::StackError {
+        class: super::ErrorClass::Policy,
+        why: "LNK-23: no version in common",
+    })
 }
 
 /// Splits the next record body off a stream, checking its length prefix first.
@@ -256,7 +257,7 @@ pub fn common_version(ours: &[u16], theirs: &[u16]) -> Taken<u16> {
 /// # Errors
 ///
 /// `rule` for a length below 17 (LNK-25).
-pub fn next_record(stream: &[u8]) -> Taken<Option<(&[u8], &[u8])>> {
+pub fn next_record(stream: &[u8]) -> StackResult<Option<(&[u8], &[u8])>> {
     let Some((length, rest)) = stream.split_first_chunk::<2>() else { return Ok(None) };
     let length = usize::from(u16::from_be_bytes(*length));
     if length < 17 {
@@ -267,6 +268,6 @@ pub fn next_record(stream: &[u8]) -> Taken<Option<(&[u8], &[u8])>> {
 
 /// Returns the error for a record that does not decrypt (LNK-26).
 #[must_use]
-pub fn not_the_next() -> super::Refused {
-    sealed("LNK-26: not the peer's next record")
+pub fn record_error() -> super::StackError {
+    seal_error("LNK-26: not the peer's next record")
 }

@@ -3,7 +3,7 @@
 use super::bytes::{bytes16, join};
 use super::crypto::{hash, keyed, label, sign, verify};
 use super::noise::Role;
-use super::{Taken, unsigned};
+use super::{StackResult, signature_error};
 
 /// The data that an `Auth` signs (LNK-02).
 #[derive(Debug, Clone)]
@@ -43,7 +43,7 @@ impl LinkAuth<'_> {
     ///
     /// # Errors
     /// `signature`.
-    pub fn verify(&self, signature: &[u8; 64]) -> Taken<()> {
+    pub fn verify(&self, signature: &[u8; 64]) -> StackResult<()> {
         verify(&self.identity, "sign/link-auth", &[&self.bytes()], signature)
     }
 }
@@ -63,7 +63,7 @@ pub fn verify_mailbox(
     role: Role,
     handshake_hash: &[u8],
     signature: &[u8; 64],
-) -> Taken<()> {
+) -> StackResult<()> {
     verify(mailbox, "sign/mailbox-proof", &[&[role.byte()], handshake_hash], signature)
 }
 
@@ -83,7 +83,7 @@ pub fn verify_owner(
     identity: &[u8; 32],
     kind: u8,
     signature: &[u8; 64],
-) -> Taken<()> {
+) -> StackResult<()> {
     verify(mailbox, "sign/mailbox-owner", &[identity, &[kind]], signature)
 }
 
@@ -98,11 +98,15 @@ pub fn stamp(deposit_key: &[u8; 32], envelope_id: &[u8; 32]) -> [u8; 16] {
 /// # Errors
 ///
 /// `signature`.
-pub fn check_stamp(deposit_key: &[u8; 32], envelope_id: &[u8; 32], bytes: &[u8]) -> Taken<()> {
+pub fn check_stamp(
+    deposit_key: &[u8; 32],
+    envelope_id: &[u8; 32],
+    bytes: &[u8],
+) -> StackResult<()> {
     if bytes == stamp(deposit_key, envelope_id) {
         return Ok(());
     }
-    Err(unsigned("IDN-08: wrong stamp"))
+    Err(signature_error("IDN-08: wrong stamp"))
 }
 
 /// Returns the safety number that two users compare (IDN-10).

@@ -5,7 +5,7 @@ use data_encoding::BASE32_NOPAD;
 use super::bytes::{Reader, bytes16, join};
 use super::card::Card;
 use super::crypto::{hash, public, sign, valid_key, verify};
-use super::{Taken, decode, rule, unsigned};
+use super::{StackResult, decode, rule, signature_error};
 
 /// Size of a statement.
 pub const STATEMENT: usize = 193;
@@ -22,7 +22,7 @@ const NOBODY: [u8; 32] = [0; 32];
 /// # Errors
 ///
 /// `decode`.
-pub fn read_code(text: &str) -> Taken<[u8; 16]> {
+pub fn read_code(text: &str) -> StackResult<[u8; 16]> {
     let is_dash = |c: char| matches!(c, '-' | '\u{2010}'..='\u{2015}' | '\u{2212}');
     let letters = text.chars().filter(|c| !c.is_whitespace() && !is_dash(*c));
     let letters: String = letters.map(|c| c.to_ascii_uppercase()).collect();
@@ -70,13 +70,18 @@ pub struct Statement {
 impl Statement {
     /// Signs a statement that `heir` succeeds `identity`.
     #[must_use]
-    pub fn made(seed: &[u8; 32], identity: [u8; 32], heir: [u8; 32], recovery: [u8; 32]) -> Self {
+    pub fn succession(
+        seed: &[u8; 32],
+        identity: [u8; 32],
+        heir: [u8; 32],
+        recovery: [u8; 32],
+    ) -> Self {
         Self::by(seed, identity, Some(heir), recovery)
     }
 
     /// Signs a statement that `identity` is revoked.
     #[must_use]
-    pub fn ends(seed: &[u8; 32], identity: [u8; 32]) -> Self {
+    pub fn revocation(seed: &[u8; 32], identity: [u8; 32]) -> Self {
         Self::by(seed, identity, None, NOBODY)
     }
 
@@ -103,7 +108,7 @@ impl Statement {
     /// # Errors
     ///
     /// `decode` or `rule`.
-    pub fn read(bytes: &[u8]) -> Taken<Self> {
+    pub fn read(bytes: &[u8]) -> StackResult<Self> {
         let mut reader = Reader::new(bytes);
         if reader.u8()? != 1 {
             return Err(decode("IDN-57: unknown layout"));
@@ -130,9 +135,9 @@ impl Statement {
     /// # Errors
     ///
     /// `signature`.
-    pub fn holds(&self, recovery: &[u8; 32]) -> Taken<()> {
+    pub fn verify(&self, recovery: &[u8; 32]) -> StackResult<()> {
         if recovery_hash(&self.key) != *recovery {
-            return Err(unsigned("IDN-58: wrong recovery key"));
+            return Err(signature_error("IDN-58: wrong recovery key"));
         }
         verify(&self.key, "sign/recovery", &[&self.signed()], &self.signature)
     }
@@ -146,18 +151,18 @@ pub fn item(kind: u16, value: &[u8]) -> Vec<u8> {
 
 /// Returns the card's statements, if they form a chain to its identity (IDN-59).
 #[must_use]
-pub fn earlier(card: &Card) -> Vec<Statement> {
+pub fn succession_chain(card: &Card) -> Vec<Statement> {
     let mut reader = Reader::new(&card.ext);
     let mut next = || {
         let kind = reader.u16()?;
         let length = reader.u16()?;
-        Ok::<_, super::Refused>((kind, reader.take(length.into())?))
+        Ok::<_, super::StackError>((kind, reader.take(length.into())?))
     };
     let value = core::iter::from_fn(|| next().ok())
         .find(|(kind, _)| *kind == ITEM_EARLIER)
         .map(|(_, value)| value.to_vec())
         .unwrap_or_default();
-    let read: Taken<Vec<Statement>> = value.chunks(STATEMENT).map(Statement::read).collect();
+    let read: StackResult<Vec<Statement>> = value.chunks(STATEMENT).map(Statement::read).collect();
     let read = read.unwrap_or_default();
     let next = read.iter().skip(1).map(|next| next.identity).chain([card.identity]);
     let leads = read.iter().zip(next).all(|(statement, next)| statement.heir == Some(next));
@@ -169,11 +174,15 @@ pub fn earlier(card: &Card) -> Vec<Statement> {
 /// # Errors
 ///
 /// `signature`.
-pub fn place(card: &Card, identity: &[u8; 32], recovery: &[u8; 32]) -> Taken<[u8; 32]> {
-    let statements = earlier(card);
+pub fn verify_succession(
+    card: &Card,
+    identity: &[u8; 32],
+    recovery: &[u8; 32],
+) -> StackResult<[u8; 32]> {
+    let statements = succession_chain(card);
     let first = statements.iter().position(|statement| statement.identity == *identity);
-    let first = first.ok_or_else(|| unsigned("no statement about this identity"))?;
+    let first = first.ok_or_else(|| signature_error("no statement about this identity"))?;
     statements[first..].iter().try_fold(*recovery, |recovery, statement| {
-        statement.holds(&recovery).map(|()| statement.heir_recovery)
+        statement.verify(&recovery).map(|()| statement.heir_recovery)
     })
 }

@@ -2,7 +2,7 @@
 
 use super::bytes::{Reader, bytes8, bytes16, join};
 use super::crypto::{sign, valid_key, verify};
-use super::{Taken, rule};
+use super::{StackResult, rule};
 
 /// The address of a relay: kind, address, port.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -33,7 +33,7 @@ impl Authority {
     /// # Errors
     ///
     /// `decode` or `rule`.
-    pub fn read_from(reader: &mut Reader<'_>) -> Taken<Self> {
+    pub fn read_from(reader: &mut Reader<'_>) -> StackResult<Self> {
         let kind = reader.u8()?;
         let length = Reader::bounded(usize::from(reader.u8()?), 64)?;
         let address = reader.take(length)?.to_vec();
@@ -46,7 +46,7 @@ impl Authority {
     /// # Errors
     ///
     /// `rule`.
-    pub fn check(&self) -> Taken<()> {
+    pub fn check(&self) -> StackResult<()> {
         match self.kind {
             1 => {
                 let fine =
@@ -74,7 +74,7 @@ impl Authority {
     /// # Errors
     ///
     /// `decode` or `rule`.
-    pub fn read(bytes: &[u8]) -> Taken<Self> {
+    pub fn read(bytes: &[u8]) -> StackResult<Self> {
         let mut reader = Reader::new(bytes);
         let authority = Self::read_from(&mut reader)?;
         reader.end()?;
@@ -113,7 +113,7 @@ impl Info<'_> {
     ///
     /// # Errors
     /// `signature`.
-    pub fn verify(&self, relay: &[u8; 32], signature: &[u8; 64]) -> Taken<()> {
+    pub fn verify(&self, relay: &[u8; 32], signature: &[u8; 64]) -> StackResult<()> {
         verify(relay, "sign/relay-info", &[&self.bytes()], signature)
     }
 }
@@ -135,9 +135,9 @@ pub fn verify_receipt(
     store_until: u64,
     ids: &[u8],
     signature: &[u8; 64],
-) -> Taken<()> {
+) -> StackResult<()> {
     if !ids.len().is_multiple_of(32) || !(1..=256).contains(&(ids.len() / 32)) {
-        return Err(super::unsigned("RLY-02: invalid id count"));
+        return Err(super::signature_error("RLY-02: invalid id count"));
     }
     let bytes = receipt_bytes(relay, time, store_until, ids);
     verify(relay, "sign/relay-receipt", &[&bytes], signature)
@@ -185,7 +185,7 @@ impl PullProof<'_> {
     ///
     /// # Errors
     /// `signature`.
-    pub fn verify(&self, signature: &[u8; 64]) -> Taken<()> {
+    pub fn verify(&self, signature: &[u8; 64]) -> StackResult<()> {
         verify(self.mailbox, "sign/relay-pull", &[&self.bytes()], signature)
     }
 }
@@ -200,9 +200,14 @@ pub fn sign_drop(seed: &[u8; 32], mailbox: &[u8; 32], seq: u64, blob: &[u8]) -> 
 ///
 /// # Errors
 /// `signature`.
-pub fn verify_drop(mailbox: &[u8; 32], seq: u64, blob: &[u8], signature: &[u8; 64]) -> Taken<()> {
+pub fn verify_drop(
+    mailbox: &[u8; 32],
+    seq: u64,
+    blob: &[u8],
+    signature: &[u8; 64],
+) -> StackResult<()> {
     if !(1..=8192).contains(&blob.len()) {
-        return Err(super::unsigned("RLY-46: invalid blob length"));
+        return Err(super::signature_error("RLY-46: invalid blob length"));
     }
     verify(mailbox, "sign/card-drop", &[mailbox, &seq.to_be_bytes(), &bytes16(blob)], signature)
 }
@@ -229,7 +234,7 @@ impl RelayEntry {
     /// # Errors
     ///
     /// `decode` or `rule`.
-    pub fn read_from(reader: &mut Reader<'_>) -> Taken<Self> {
+    pub fn read_from(reader: &mut Reader<'_>) -> StackResult<Self> {
         let authority = Authority::read_from(reader)?;
         let key = reader.array()?;
         authority.check()?;
@@ -241,7 +246,7 @@ impl RelayEntry {
     /// # Errors
     ///
     /// `rule`.
-    pub fn check_key(&self) -> Taken<()> {
+    pub fn check_key(&self) -> StackResult<()> {
         valid_key(&self.key).map(drop)
     }
 }

@@ -13,7 +13,7 @@ use super::crypto::{
     aead_open, aead_seal, hash, label, sign, valid_key, verify, x25519, x25519_public,
 };
 use super::envelope::{BUCKETS, Envelope, purge_hash};
-use super::{Class, Refused, Taken, decode, rule, sealed, unsigned};
+use super::{ErrorClass, StackError, StackResult, decode, rule, seal_error, signature_error};
 
 /// Size of a public sealing key.
 pub const PUBLIC_LEN: usize = 1216;
@@ -47,15 +47,15 @@ impl SealingKey {
         Self { pair, x_secret, public }
     }
 
-    fn decapsulate(&self, enc: &[u8]) -> Taken<[u8; 32]> {
-        let fault = sealed("SEA-18: invalid encapsulation");
+    fn decapsulate(&self, enc: &[u8]) -> StackResult<[u8; 32]> {
+        let fault = seal_error("SEA-18: invalid encapsulation");
         let (ct_m, ct_x) = enc.split_at_checked(CT_M).ok_or(fault)?;
         let ct_x: [u8; 32] = ct_x.try_into().map_err(|_| fault)?;
         let ciphertext = Ciphertext::try_from(ct_m).map_err(|_| fault)?;
         let ss_m = self.pair.decap(&ciphertext).map_err(|_| fault)?;
         let ss_x = x25519(&self.x_secret, &ct_x);
         if ss_x == [0; 32] {
-            return Err(sealed("SEA-05: all-zero X25519 result"));
+            return Err(seal_error("SEA-05: all-zero X25519 result"));
         }
         Ok(combine(ss_m.unprotected_as_ref(), &ss_x, &ct_x, &self.public[1184..]))
     }
@@ -65,7 +65,13 @@ impl SealingKey {
     /// # Errors
     ///
     /// `seal` if it does not open.
-    pub fn open(&self, enc: &[u8], info: &[u8], aad: &[u8], ciphertext: &[u8]) -> Taken<Vec<u8>> {
+    pub fn open(
+        &self,
+        enc: &[u8],
+        info: &[u8],
+        aad: &[u8],
+        ciphertext: &[u8],
+    ) -> StackResult<Vec<u8>> {
         let (key, nonce) = key_schedule(&self.decapsulate(enc)?, info);
         aead_open(&key, &nonce, aad, ciphertext)
     }
@@ -76,7 +82,7 @@ impl SealingKey {
 /// # Errors
 ///
 /// `decode` for a wrong length, `rule` for a part that is not reduced.
-pub fn check_public(public: &[u8]) -> Taken<()> {
+pub fn check_public(public: &[u8]) -> StackResult<()> {
     if public.len() != PUBLIC_LEN {
         return Err(decode("SEA-04: invalid sealing key length"));
     }
@@ -132,7 +138,7 @@ impl Encapsulation {
     /// # Errors
     ///
     /// According to SEA-04. A low-order share is not rejected, so that cases can use one.
-    pub fn new(public: &[u8], eseed: &[u8; 64]) -> Taken<Self> {
+    pub fn new(public: &[u8], eseed: &[u8; 64]) -> StackResult<Self> {
         let e: [u8; 32] = eseed[32..].try_into().expect("half of 64");
         Self::with_share(public, eseed, &x25519_public(&e))
     }
@@ -142,7 +148,7 @@ impl Encapsulation {
     /// # Errors
     ///
     /// According to SEA-04.
-    pub fn with_share(public: &[u8], eseed: &[u8; 64], share: &[u8; 32]) -> Taken<Self> {
+    pub fn with_share(public: &[u8], eseed: &[u8; 64], share: &[u8; 32]) -> StackResult<Self> {
         check_public(public)?;
         let (m, e) = eseed.split_at(32);
         let key =
@@ -205,7 +211,7 @@ impl Signed {
     /// # Errors
     ///
     /// `decode`.
-    pub fn read(bytes: &[u8]) -> Taken<Self> {
+    pub fn read(bytes: &[u8]) -> StackResult<Self> {
         let mut reader = Reader::new(bytes);
         let layout = reader.u8()?;
         if layout != 1 {
@@ -272,7 +278,7 @@ pub fn seal_into(
     public: &[u8],
     eseed: &[u8; 64],
     plain: &[u8],
-) -> Taken<()> {
+) -> StackResult<()> {
     let encapsulation = Encapsulation::new(public, eseed)?;
     let pk_x: [u8; 32] = public[1184..].try_into().expect("its length was checked");
     let e: [u8; 32] = eseed[32..].try_into().expect("half of 64");
@@ -304,15 +310,15 @@ pub struct Opened {
 /// # Errors
 ///
 /// Any class except `policy`.
-pub fn open(envelope: &Envelope, key: &SealingKey, me: &[u8; 32]) -> Taken<Opened> {
+pub fn open(envelope: &Envelope, key: &SealingKey, me: &[u8; 32]) -> StackResult<Opened> {
     if envelope.suite != 1 {
-        return Err(sealed("SEA-15: unknown suite"));
+        return Err(seal_error("SEA-15: unknown suite"));
     }
     if envelope.key_id != super::envelope::key_id(&key.public) {
-        return Err(sealed("SEA-16: sealed to another key"));
+        return Err(seal_error("SEA-16: sealed to another key"));
     }
     let (enc, ciphertext) =
-        envelope.sealed.split_at_checked(ENC_LEN).ok_or_else(|| sealed("SEA-18: too short"))?;
+        envelope.sealed.split_at_checked(ENC_LEN).ok_or_else(|| seal_error("SEA-18: too short"))?;
     let plain = key.open(enc, &info(&envelope.header()), &[], ciphertext)?;
     let purge_key: [u8; 32] = plain[..32].try_into().expect("a bucket is longer");
     if purge_hash(&purge_key) != envelope.purge_hash {
@@ -331,14 +337,14 @@ pub fn open(envelope: &Envelope, key: &SealingKey, me: &[u8; 32]) -> Taken<Opene
         return Err(rule("SEA-22: a smaller bucket would fit"));
     }
     let signed = Signed::read(signed_bytes)?;
-    let audience = |why| Refused { class: Class::Audience, why };
+    let audience = |why| StackError { class: ErrorClass::Audience, why };
     if signed.audience_kind != 0 {
         return Err(audience("SEA-24: unknown audience kind"));
     }
     if &signed.audience != me {
         return Err(audience("SEA-25: addressed to another identity"));
     }
-    valid_key(&signed.sender).map_err(|_| unsigned("SEA-26: invalid sender key"))?;
+    valid_key(&signed.sender).map_err(|_| signature_error("SEA-26: invalid sender key"))?;
     verify(&signed.sender, "sign/message", &[signed_bytes], signature)?;
     let body = Body::read(signed.body_type, &signed.body)?;
     if !body::visible(signed.body_type) && (signed.chain_id != [0; 8] || signed.counter != 0) {

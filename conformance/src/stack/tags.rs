@@ -2,7 +2,7 @@
 
 use ed25519_dalek::SigningKey;
 
-use super::Taken;
+use super::StackResult;
 use super::crypto::{hash, keyed, label, public, valid_key, x25519};
 
 /// Number of tags in message 2.
@@ -15,7 +15,7 @@ pub const BYTES: usize = 8;
 /// # Errors
 ///
 /// `rule` if the other key is invalid.
-pub fn pair(seed: &[u8; 32], other: &[u8; 32]) -> Taken<[u8; 32]> {
+pub fn pair(seed: &[u8; 32], other: &[u8; 32]) -> StackResult<[u8; 32]> {
     let theirs = valid_key(other)?.to_montgomery().to_bytes();
     let shared = x25519(&SigningKey::from_bytes(seed).to_scalar_bytes(), &theirs);
     let own = public(seed);

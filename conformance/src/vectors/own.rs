@@ -11,10 +11,12 @@ use crate::stack::body::{self, Body};
 use crate::stack::card::Card;
 use crate::stack::envelope::{Envelope, envelope_id, key_id, purge_hash};
 use crate::stack::invite::Invite;
-use crate::stack::link::{End, Who};
+use crate::stack::link::{EndpointIdentity, LinkEndpoint};
 use crate::stack::noise::Role;
 use crate::stack::relay::{Authority, Info, PullProof, RelayEntry};
-use crate::stack::{Taken, beacon, crypto, decode, drop, proofs, recovery, relay, rule, tags, v1};
+use crate::stack::{
+    StackResult, beacon, crypto, decode, drop, proofs, recovery, relay, rule, tags, v1,
+};
 
 /// Returns the stack's result for a vector's input.
 #[must_use]
@@ -44,7 +46,7 @@ pub fn answer(object: &str, input: &Value) -> Answer {
             verdict: "ok".to_owned(),
             output: output.as_object().cloned().unwrap_or_default(),
         },
-        Err(refused) => Answer { verdict: refused.class.word().to_owned(), output: Map::new() },
+        Err(refused) => Answer { verdict: refused.class.name().to_owned(), output: Map::new() },
     }
 }
 
@@ -79,13 +81,13 @@ fn hex(bytes: &[u8]) -> String {
     HEXLOWER.encode(bytes)
 }
 
-fn beacon(input: &Input<'_>) -> Taken<Value> {
+fn beacon(input: &Input<'_>) -> StackResult<Value> {
     let beacon = beacon::read(&input.bytes("datagram"))?;
     let instance_id = hex(&beacon.instance_id);
     Ok(json!({"version": beacon.version, "port": beacon.port, "instance_id": instance_id}))
 }
 
-fn body(input: &Input<'_>) -> Taken<Value> {
+fn body(input: &Input<'_>) -> StackResult<Value> {
     let kind = input.number("body_type") as u16;
     let bytes = input.bytes("bytes");
     let mut output = match Body::read(kind, &bytes)? {
@@ -114,7 +116,7 @@ fn body(input: &Input<'_>) -> Taken<Value> {
     Ok(output)
 }
 
-fn card(input: &Input<'_>) -> Taken<Value> {
+fn card(input: &Input<'_>) -> StackResult<Value> {
     /// One hour after 2026-01-01T00:00:00Z.
     const NOW: u64 = 1_767_225_600_000 + 3_600_000;
     let card = Card::read(&input.bytes("card"))?;
@@ -142,7 +144,7 @@ fn card(input: &Input<'_>) -> Taken<Value> {
     }))
 }
 
-fn card_drop(input: &Input<'_>) -> Taken<Value> {
+fn card_drop(input: &Input<'_>) -> StackResult<Value> {
     let (mailbox, seq) = (input.array("mailbox"), input.number("seq"));
     let bytes = drop::open(&input.array("read_key"), &mailbox, seq, &input.bytes("blob"))?;
     let card = Card::read(&bytes)?;
@@ -155,7 +157,7 @@ fn card_drop(input: &Input<'_>) -> Taken<Value> {
     Ok(json!({"card": hex(&bytes)}))
 }
 
-fn envelope(input: &Input<'_>) -> Taken<Value> {
+fn envelope(input: &Input<'_>) -> StackResult<Value> {
     let bytes = [input.bytes("bytes"), vec![0; input.number("zeros") as usize]].concat();
     match input.text("op") {
         "parse" => {
@@ -191,7 +193,7 @@ fn relay_entry(entry: &RelayEntry) -> Value {
     }
 }
 
-fn invite(input: &Input<'_>) -> Taken<Value> {
+fn invite(input: &Input<'_>) -> StackResult<Value> {
     let invite = match input.0.get("text") {
         Some(text) => Invite::read_text(text.as_str().unwrap_or_default())?,
         None => Invite::read(&input.bytes("bytes"))?,
@@ -214,13 +216,13 @@ fn role(word: &str) -> Role {
     if word == "initiator" { Role::Initiator } else { Role::Responder }
 }
 
-fn link(input: &Input<'_>) -> Taken<Value> {
-    let who = Who {
+fn link(input: &Input<'_>) -> StackResult<Value> {
+    let who = EndpointIdentity {
         identity_seed: input.array("identity_seed"),
         device_id: input.array("device_id"),
         instance_id: input.array("instance_id"),
     };
-    let mut end = End::new(role(input.text("role")), who, input.array("ephemeral"));
+    let mut end = LinkEndpoint::new(role(input.text("role")), who, input.array("ephemeral"));
     if let Some(contacts) = input.0.get("contacts").and_then(Value::as_array) {
         let keys = contacts.iter().filter_map(|key| HEXLOWER.decode(key.as_str()?.as_bytes()).ok());
         end.shown_to = Some(keys.filter_map(|key| key.try_into().ok()).collect());
@@ -230,7 +232,7 @@ fn link(input: &Input<'_>) -> Taken<Value> {
         let bytes = HEXLOWER.decode(flight.as_str().unwrap_or_default().as_bytes());
         writes.push(hex(&end.flight(&bytes.unwrap_or_default())?));
     }
-    let given: Vec<String> = end.given.iter().map(|frame| hex(&frame.bytes())).collect();
+    let given: Vec<String> = end.delivered.iter().map(|frame| hex(&frame.bytes())).collect();
     Ok(json!({
         "writes": writes,
         "frames": given,
@@ -243,7 +245,7 @@ fn kind_of(word: &str) -> u8 {
     u8::from(word == "contact")
 }
 
-fn proof(input: &Input<'_>) -> Taken<Value> {
+fn proof(input: &Input<'_>) -> StackResult<Value> {
     let key: [u8; 32] = input.array("key");
     let signature: [u8; 64] = input.array("signature");
     let nothing = |()| json!({});
@@ -297,7 +299,7 @@ fn proof(input: &Input<'_>) -> Taken<Value> {
     }
 }
 
-fn recovery(input: &Input<'_>) -> Taken<Value> {
+fn recovery(input: &Input<'_>) -> StackResult<Value> {
     let known: [u8; 32] = input.array("recovery");
     match input.text("op") {
         "code" => {
@@ -312,19 +314,19 @@ fn recovery(input: &Input<'_>) -> Taken<Value> {
         }
         "statement" => {
             let statement = recovery::Statement::read(&input.bytes("statement"))?;
-            statement.holds(&known)?;
+            statement.verify(&known)?;
             let heir = statement.heir.map(|heir| hex(&heir));
             Ok(json!({"identity": hex(&statement.identity), "heir": heir}))
         }
         _ => {
             let card = Card::read(&input.bytes("card"))?;
-            let next = recovery::place(&card, &input.array("identity"), &known)?;
+            let next = recovery::verify_succession(&card, &input.array("identity"), &known)?;
             Ok(json!({"recovery": hex(&next)}))
         }
     }
 }
 
-fn relay_object(input: &Input<'_>) -> Taken<Value> {
+fn relay_object(input: &Input<'_>) -> StackResult<Value> {
     let key: [u8; 32] = input.array("key");
     let signature: [u8; 64] = input.array("signature");
     let nothing = |()| json!({});
@@ -376,8 +378,8 @@ fn relay_object(input: &Input<'_>) -> Taken<Value> {
 }
 
 /// Decodes and re-encodes a message of `relay.proto`.
-fn rpc(input: &Input<'_>) -> Taken<Value> {
-    fn again<M: prost::Message + Default>(bytes: &[u8]) -> Taken<Value> {
+fn rpc(input: &Input<'_>) -> StackResult<Value> {
+    fn again<M: prost::Message + Default>(bytes: &[u8]) -> StackResult<Value> {
         let message = M::decode(bytes).map_err(|_| decode("CNV-18: it does not parse"))?;
         Ok(json!({"again": hex(&message.encode_to_vec())}))
     }

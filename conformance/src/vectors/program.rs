@@ -17,7 +17,7 @@ use crate::verdict::Exit;
 pub const UNSUPPORTED: &str = "unsupported";
 
 /// Timeout for one answer.
-const PATIENCE: Duration = Duration::from_secs(30);
+const ANSWER_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// The results of a run.
 #[derive(Debug, Default)]
@@ -55,7 +55,7 @@ impl Tally {
 }
 
 /// A program under test, queried line by line.
-struct Asked {
+struct ExternalProgram {
     /// Killed on drop.
     _child: Child,
     questions: ChildStdin,
@@ -69,7 +69,7 @@ struct Asked {
 ///
 /// A one-line message if it cannot be started, exits early, or gives a malformed answer.
 pub async fn run(command: &str) -> Result<Tally, String> {
-    let mut asked = Asked::start(command)?;
+    let mut asked = ExternalProgram::start(command)?;
     // Probe with a nonexistent object. If the program claims to know it, its "unsupported" answers
     // are not trusted.
     let probe = asked.ask("no-such-object-5f0c", &json!({})).await?;
@@ -95,7 +95,7 @@ fn ids(vector: &Vector) -> String {
     vector.req.join(", ")
 }
 
-impl Asked {
+impl ExternalProgram {
     fn start(command: &str) -> Result<Self, String> {
         let mut words = command.split_whitespace();
         let program = words.next().ok_or("--impl is empty")?;
@@ -121,9 +121,9 @@ impl Asked {
         let ended = |error: std::io::Error| format!("question {number}: {error}");
         self.questions.write_all(format!("{question}\n").as_bytes()).await.map_err(ended)?;
         self.questions.flush().await.map_err(ended)?;
-        let line = timeout(PATIENCE, self.answers.next_line())
+        let line = timeout(ANSWER_TIMEOUT, self.answers.next_line())
             .await
-            .map_err(|_| format!("query {number} ({object}): no answer within {PATIENCE:?}"))?
+            .map_err(|_| format!("query {number} ({object}): no answer within {ANSWER_TIMEOUT:?}"))?
             .map_err(ended)?
             .ok_or_else(|| format!("query {number} ({object}): the program exited"))?;
         let wrong = || format!("query {number} ({object}): invalid answer: {line}");

@@ -245,7 +245,7 @@ mod tests {
     }
 
     #[test]
-    fn safety_is_told_in_the_fields_that_it_is_answered_with() {
+    fn safety_event_has_the_same_fields_as_the_response() {
         let safety = Safety { on: true, ..Safety::default() };
         let line = EventLine { at: 5, event: NodeEvent::Safety(Box::new(safety.clone())) };
         let value: serde_json::Value = serde_json::from_slice(&line.to_line()).unwrap();

@@ -1,24 +1,24 @@
 //! Requests, responses and errors of the control socket.
 
-mod answers;
 mod delivery;
 mod diagnosis;
 mod messages;
+mod responses;
 mod safety;
 mod settings;
 
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value, json};
 
-pub use answers::{
-    Address, CarriedLine, ContactLine, ContactRelay, Dialled, Elsewhere, NearbyLine, OwnCard,
-    Queued, RelayLine, RelayState, RequestedLine, Response, SafetyNumber, Status,
-};
 pub use delivery::DeliveryState;
 pub use diagnosis::{
     BeaconLine, ClockLine, Diagnosis, DialLine, DialOutcome, LinkLine, NeighbourLine, Unreached,
 };
 pub use messages::{ChatLine, EvidenceLine, MessageLine};
+pub use responses::{
+    Address, CarriedLine, ContactLine, ContactRelay, Dialled, Elsewhere, NearbyLine, OwnCard,
+    Queued, RelayLine, RelayState, RequestedLine, Response, SafetyNumber, Status,
+};
 pub use safety::{
     HeldUp, MissingTor, NetworkLine, OnionServiceState, Safety, TorLine, TorState, Way, WayLine,
     WayTo, WhichTor,
@@ -208,7 +208,7 @@ pub enum Request {
         /// Section and key, such as `network.tcp_port`.
         key: String,
         /// A value that is valid for the key, or null for the default.
-        #[serde(deserialize_with = "settings::without_fractions")]
+        #[serde(deserialize_with = "settings::deserialize_without_floats")]
         value: Value,
     },
     /// Add a relay to the settings: [`SettingsLine`].
@@ -258,7 +258,7 @@ pub enum Request {
 pub enum Visible {
     /// Everyone on the network.
     Everyone,
-    /// Contacts, and peers that this node discovers first.
+    /// Contacts only.
     Contacts,
     /// Hidden from everyone.
     Nobody,
@@ -358,7 +358,7 @@ impl RequestLine {
     /// The parse error, with the request id if it could be read.
     pub fn parse(line: &[u8]) -> Result<Self, (Option<u64>, RequestError)> {
         let bad = |id, why: String| {
-            let why = one_line(&why);
+            let why = sanitize_error(&why);
             let message = format!("{why}: expected a line such as {{\"id\":1,\"do\":\"status\"}}");
             (id, RequestError::new(ErrorKind::BadRequest, message))
         };
@@ -388,7 +388,7 @@ impl RequestLine {
 
 /// Truncates a parse error and replaces its control characters. The error may quote the input,
 /// which must not break the line or move a terminal's cursor.
-fn one_line(why: &str) -> String {
+fn sanitize_error(why: &str) -> String {
     const CHARS_MAX: usize = 1_000;
     let shown = why.chars().take(CHARS_MAX);
     shown.map(|c| if c.is_control() { char::REPLACEMENT_CHARACTER } else { c }).collect()

@@ -15,10 +15,10 @@ use crate::output::Output;
 use crate::{chat, demo, doctor};
 
 mod address;
+mod contact_request;
 mod contacts;
 mod history;
 mod init;
-mod meeting;
 mod nearby;
 mod passphrase;
 mod recovery;
@@ -75,7 +75,7 @@ fn yes_or_no(out: Output, question: &str) -> Result<Option<bool>, Failure> {
     let mut answer = String::new();
     io::stdin()
         .read_line(&mut answer)
-        .map_err(|error| Failure::world(format!("cannot read the answer ({error})")))?;
+        .map_err(|error| Failure::environment(format!("cannot read the answer ({error})")))?;
     Ok(match answer.trim().to_lowercase().as_str() {
         "y" | "yes" => Some(true),
         "n" | "no" => Some(false),

@@ -4,7 +4,7 @@ use std::ffi::OsStr;
 use std::path::PathBuf;
 
 use tortalk_client::profiles::{
-    self, Asked, FolderError, NoPassphrase, Passphrase, Profile, given,
+    self, FolderError, NoPassphrase, Passphrase, PassphraseAttempt, Profile, given,
 };
 use tortalk_client::session::{Reach, Session};
 use tortalk_node::control::protocol::{Request, Response};
@@ -15,14 +15,14 @@ use crate::output::{Format, Output};
 use crate::passphrase;
 
 /// Number of passphrase attempts allowed on a terminal.
-const TRIES: usize = 3;
+const PASSPHRASE_ATTEMPTS: usize = 3;
 
 /// The result of an operation that may need network access.
 #[derive(Debug)]
-pub(crate) enum Found<T> {
-    Enough(T),
+pub(crate) enum Attempt<T> {
+    Complete(T),
     /// A partial result, which network access could improve.
-    Little(T),
+    Partial(T),
 }
 
 /// Context shared by all commands.
@@ -46,7 +46,7 @@ impl Context {
 
     /// Opens the profile, with its passphrase if it has one.
     pub(crate) fn open_profile(&self) -> Result<Profile, Failure> {
-        Ok(profiles::open(&self.dir, self.asking())?)
+        Ok(profiles::open(&self.dir, self.passphrase_source())?)
     }
 
     /// Runs `work` with a node session and then closes the session.
@@ -55,45 +55,48 @@ impl Context {
         reach: Reach,
         work: impl AsyncFnOnce(&Session) -> Result<T, Failure>,
     ) -> Result<T, Failure> {
-        Session::open(&self.dir, reach, self.asking()).await?.with(work).await
+        Session::open(&self.dir, reach, self.passphrase_source()).await?.with(work).await
     }
 
     /// Runs `work` with the running node, or offline on the profile if there is none. If the
     /// offline result is partial, runs it again with an embedded node on the network.
     pub(crate) async fn with_network_if_needed<T>(
         &self,
-        work: impl AsyncFn(&Session, Reach) -> Result<Found<T>, Failure>,
+        work: impl AsyncFn(&Session, Reach) -> Result<Attempt<T>, Failure>,
     ) -> Result<T, Failure> {
         let mut known = None;
         let session =
-            Session::open_with(&self.dir, Reach::Profile, &mut known, self.asking()).await?;
+            Session::open_with(&self.dir, Reach::Profile, &mut known, self.passphrase_source())
+                .await?;
         let reach = if session.is_running() { Reach::Network } else { Reach::Profile };
         match session.with(async |session| work(session, reach).await).await? {
-            Found::Little(_) if reach == Reach::Profile => {}
-            Found::Enough(found) | Found::Little(found) => return Ok(found),
+            Attempt::Partial(_) if reach == Reach::Profile => {}
+            Attempt::Complete(found) | Attempt::Partial(found) => return Ok(found),
         }
         let session = Session::open(&self.dir, Reach::Network, given(known)).await?;
         match session.with(async |session| work(session, Reach::Network).await).await? {
-            Found::Enough(found) | Found::Little(found) => Ok(found),
+            Attempt::Complete(found) | Attempt::Partial(found) => Ok(found),
         }
     }
 
     /// Sends one request that needs no network access.
-    pub(crate) async fn ask(&self, request: Request) -> Result<Response, Failure> {
+    pub(crate) async fn request(&self, request: Request) -> Result<Response, Failure> {
         self.with_node(Reach::Profile, async |session| Ok(session.request(request).await?)).await
     }
 
     /// Returns a passphrase source that reads the passphrase file, or prompts a few times on the
     /// terminal.
-    pub(crate) fn asking(&self) -> impl FnMut(Asked) -> Result<Passphrase, NoPassphrase> {
+    pub(crate) fn passphrase_source(
+        &self,
+    ) -> impl FnMut(PassphraseAttempt) -> Result<Passphrase, NoPassphrase> {
         let mut tries = 0;
         let mut marked = None;
         move |asked| {
-            if asked == Asked::Again {
+            if asked == PassphraseAttempt::Again {
                 if let Some(marked) = marked.take() {
                     return Ok(marked);
                 }
-                if self.passphrase_file.is_some() || tries == TRIES {
+                if self.passphrase_file.is_some() || tries == PASSPHRASE_ATTEMPTS {
                     return Err(NoPassphrase::None);
                 }
                 crate::output::warn("the passphrase is wrong: try again");

@@ -19,14 +19,14 @@ use crate::exit::Failure;
 use crate::output::Style;
 use actor::{Actor, Problem};
 use relay_process::Relay;
-use stage::Stage;
+use stage::Narrator;
 
 /// Runs the demo. Any failed check is an error.
 pub(crate) async fn run(context: &Context, args: &DemoArgs) -> Result<(), Failure> {
-    play(Stage { out: context.out }, args).await.map_err(Failure::world)
+    play(Narrator { out: context.out }, args).await.map_err(Failure::environment)
 }
 
-async fn play(stage: Stage, args: &DemoArgs) -> Result<(), Problem> {
+async fn play(stage: Narrator, args: &DemoArgs) -> Result<(), Problem> {
     let folder = tempfile::tempdir()
         .map_err(|error| format!("cannot create a temporary folder: {error}"))?;
     let folder = folder.path();

@@ -1,7 +1,7 @@
 //! `tortalk doctor`: prints the findings of [`tortalk_client::doctor`] as text or JSON.
 
 use tortalk_client::doctor::{self, Check, Finding, Verdict};
-use tortalk_client::profiles::{Asked, NoPassphrase};
+use tortalk_client::profiles::{NoPassphrase, PassphraseAttempt};
 
 use crate::context::Context;
 use crate::exit::{Exit, Failure};
@@ -9,22 +9,22 @@ use crate::output::{Output, Style};
 use crate::passphrase;
 
 /// The hint for supplying a passphrase without a terminal.
-const GIVE_IT: &str = ": provide it with --passphrase-file";
+const PASSPHRASE_HINT: &str = ": provide it with --passphrase-file";
 /// The summary when nothing is wrong but the locked profile could not be checked.
 const LOCKED: &str =
     "no problems found, but the profile was not checked because it needs a passphrase";
 
 pub(crate) async fn doctor(context: &Context) -> Result<(), Failure> {
     let can_ask = context.passphrase_file.is_some() || passphrase::is_interactive();
-    let mut ask = context.asking();
-    let ask = |asked: Asked| if can_ask { ask(asked) } else { Err(NoPassphrase::None) };
+    let mut ask = context.passphrase_source();
+    let ask = |asked: PassphraseAttempt| if can_ask { ask(asked) } else { Err(NoPassphrase::None) };
     let mut found = doctor::examine(&context.dir, ask).await;
     let is_locked = |f: &&mut Finding| f.check == Check::Profile && f.verdict == Verdict::Note;
-    found.iter_mut().filter(is_locked).for_each(|finding| finding.line.push_str(GIVE_IT));
-    tell(context.out, found)
+    found.iter_mut().filter(is_locked).for_each(|finding| finding.line.push_str(PASSPHRASE_HINT));
+    print_findings(context.out, found)
 }
 
-fn tell(out: Output, mut found: Vec<Finding>) -> Result<(), Failure> {
+fn print_findings(out: Output, mut found: Vec<Finding>) -> Result<(), Failure> {
     let first = doctor::first_wrong(&found).map(|finding| finding.line.clone());
     if out.is_json() {
         for finding in &found {
@@ -34,7 +34,7 @@ fn tell(out: Output, mut found: Vec<Finding>) -> Result<(), Failure> {
         out.line(&match &first {
             Some(line) => out.paint(Style::Bad, line),
             None if doctor::was_locked(&found) => {
-                out.paint(Style::Waiting, &format!("{LOCKED}{GIVE_IT}"))
+                out.paint(Style::Waiting, &format!("{LOCKED}{PASSPHRASE_HINT}"))
             }
             None => out.paint(Style::Good, "no problems found"),
         })?;
@@ -50,5 +50,5 @@ fn tell(out: Output, mut found: Vec<Finding>) -> Result<(), Failure> {
         }
     }
     // The problem has already been printed.
-    if first.is_some() { Err(Failure::quiet(Exit::World)) } else { Ok(()) }
+    if first.is_some() { Err(Failure::quiet(Exit::Environment)) } else { Ok(()) }
 }

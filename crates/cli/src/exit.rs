@@ -10,7 +10,7 @@ use tortalk_node::control::protocol::{ErrorKind, RequestError};
 use tortalk_node::profile::{
     CreateError, FileError, IdentityFault, OpenError, PassphraseError, RecoveryError, RepairError,
 };
-use tortalk_node::{DatabaseError, LockError, NodeError, StartError, StoreError, StoreFault};
+use tortalk_node::{DatabaseError, LockError, NodeError, SqliteError, StartError, StoreError};
 
 use crate::text;
 
@@ -19,7 +19,7 @@ use crate::text;
 #[repr(u8)]
 pub(crate) enum Exit {
     Done = 0,
-    World = 1,
+    Environment = 1,
     Profile = 3,
     Passphrase = 4,
     NotFound = 5,
@@ -49,7 +49,7 @@ impl Failure {
     pub(crate) fn new(exit: Exit, line: impl AsRef<str>) -> Self {
         let kind = match exit {
             Exit::Done => "done",
-            Exit::World => "failed",
+            Exit::Environment => "failed",
             Exit::Profile => "profile",
             Exit::Passphrase => "passphrase",
             Exit::NotFound => "not_found",
@@ -61,8 +61,8 @@ impl Failure {
         Self { exit, kind: kind.to_owned(), line: text::one_line(line.as_ref()) }
     }
 
-    pub(crate) fn world(line: impl AsRef<str>) -> Self {
-        Self::new(Exit::World, line)
+    pub(crate) fn environment(line: impl AsRef<str>) -> Self {
+        Self::new(Exit::Environment, line)
     }
 
     /// Creates a silent failure, for example after the reader has closed stdout.
@@ -71,8 +71,8 @@ impl Failure {
     }
 
     /// Creates the failure for a response of the wrong type.
-    pub(crate) fn strange_answer() -> Self {
-        Self::world(ClientError::Answer.to_string())
+    pub(crate) fn unexpected_response() -> Self {
+        Self::environment(ClientError::Answer.to_string())
     }
 
     /// Creates the failure for a write error on stdout.
@@ -80,7 +80,7 @@ impl Failure {
         if error.kind() == io::ErrorKind::BrokenPipe {
             return Self::quiet(Exit::Done);
         }
-        Self::world(format!("cannot write the output ({error}): check its destination"))
+        Self::environment(format!("cannot write the output ({error}): check its destination"))
     }
 }
 
@@ -103,7 +103,7 @@ impl From<RequestError> for Failure {
             | ErrorKind::BadName
             | ErrorKind::BadCard
             | ErrorKind::CardOutdated => Exit::Data,
-            _ => Exit::World,
+            _ => Exit::Environment,
         };
         let kind = serde_json::to_value(error.kind).ok();
         let kind = kind.and_then(|kind| kind.as_str().map(str::to_owned));
@@ -119,7 +119,7 @@ impl From<SessionError> for Failure {
             SessionError::Start(error) => error.into(),
             SessionError::Refused(error) => error.into(),
             SessionError::Ended(error) => error.into(),
-            error => Self::world(error.to_string()),
+            error => Self::environment(error.to_string()),
         }
     }
 }
@@ -140,9 +140,9 @@ impl From<OpenError> for Failure {
                 fault: IdentityFault::NeedsPassphrase | IdentityFault::WrongPassphrase,
                 ..
             } => Exit::Passphrase,
-            OpenError::Lock(error) => of_lock(error),
-            OpenError::File(_) => Exit::World,
-            OpenError::Store(error) => of_store(error),
+            OpenError::Lock(error) => lock_exit(error),
+            OpenError::File(_) => Exit::Environment,
+            OpenError::Store(error) => store_exit(error),
             _ => Exit::Profile,
         };
         Self::new(exit, error.to_string())
@@ -153,7 +153,7 @@ impl From<CreateProfileError> for Failure {
     fn from(error: CreateProfileError) -> Self {
         match error {
             CreateProfileError::Create(error) => (*error).into(),
-            error => Self::world(error.to_string()),
+            error => Self::environment(error.to_string()),
         }
     }
 }
@@ -164,9 +164,9 @@ impl From<CreateError> for Failure {
             CreateError::Name(name) => {
                 return Self::new(Exit::Data, format!("{name}: choose another name"));
             }
-            CreateError::Lock(error) => of_lock(error),
-            CreateError::Store(error) => of_store(error),
-            CreateError::File(_) | CreateError::SetName(_) => Exit::World,
+            CreateError::Lock(error) => lock_exit(error),
+            CreateError::Store(error) => store_exit(error),
+            CreateError::File(_) | CreateError::SetName(_) => Exit::Environment,
             _ => Exit::Profile,
         };
         Self::new(exit, error.to_string())
@@ -177,7 +177,7 @@ impl From<PassphraseError> for Failure {
     fn from(error: PassphraseError) -> Self {
         match error {
             PassphraseError::Open(error) => error.into(),
-            error => Self::world(error.to_string()),
+            error => Self::environment(error.to_string()),
         }
     }
 }
@@ -189,7 +189,7 @@ impl From<RecoveryError> for Failure {
             RecoveryError::Unchanged(ref cause) => {
                 Self::new(Self::from(cause.clone()).exit, error.to_string())
             }
-            RecoveryError::Unfinished(_) => Self::world(error.to_string()),
+            RecoveryError::Unfinished(_) => Self::environment(error.to_string()),
             RecoveryError::None => Self::new(Exit::Profile, error.to_string()),
             error => Self::new(Exit::Data, error.to_string()),
         }
@@ -198,15 +198,15 @@ impl From<RecoveryError> for Failure {
 
 impl From<FileError> for Failure {
     fn from(error: FileError) -> Self {
-        Self::world(error.to_string())
+        Self::environment(error.to_string())
     }
 }
 
 impl From<RepairError> for Failure {
     fn from(error: RepairError) -> Self {
         let exit = match &error {
-            RepairError::Store(error) => of_store(error),
-            _ => Exit::World,
+            RepairError::Store(error) => store_exit(error),
+            _ => Exit::Environment,
         };
         Self::new(exit, error.to_string())
     }
@@ -215,8 +215,8 @@ impl From<RepairError> for Failure {
 impl From<StartError> for Failure {
     fn from(error: StartError) -> Self {
         let exit = match &error {
-            StartError::Store(error) => of_store(error),
-            _ => Exit::World,
+            StartError::Store(error) => store_exit(error),
+            _ => Exit::Environment,
         };
         Self::new(exit, error.to_string())
     }
@@ -225,33 +225,33 @@ impl From<StartError> for Failure {
 impl From<NodeError> for Failure {
     fn from(error: NodeError) -> Self {
         let exit = match &error {
-            NodeError::Store(error) => of_store(error),
-            _ => Exit::World,
+            NodeError::Store(error) => store_exit(error),
+            _ => Exit::Environment,
         };
         Self::new(exit, error.to_string())
     }
 }
 
-const fn of_lock(error: &LockError) -> Exit {
+const fn lock_exit(error: &LockError) -> Exit {
     match error {
-        LockError::Fault { fault, .. } => of_fault(*fault),
+        LockError::Fault { fault, .. } => sqlite_exit(*fault),
         _ => Exit::Profile,
     }
 }
 
-const fn of_store(error: &StoreError) -> Exit {
+const fn store_exit(error: &StoreError) -> Exit {
     match error {
         StoreError::Fault(fault) | StoreError::Open(DatabaseError::Fault { fault, .. }) => {
-            of_fault(*fault)
+            sqlite_exit(*fault)
         }
         _ => Exit::Profile,
     }
 }
 
 /// Disk errors count as environment errors, and damaged data as a profile error.
-const fn of_fault(fault: StoreFault) -> Exit {
+const fn sqlite_exit(fault: SqliteError) -> Exit {
     match fault {
-        StoreFault::Damaged => Exit::Profile,
-        _ => Exit::World,
+        SqliteError::Damaged => Exit::Profile,
+        _ => Exit::Environment,
     }
 }

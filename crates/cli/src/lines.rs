@@ -1,6 +1,6 @@
 //! Formatting shared by the commands and the chat.
 
-use tortalk_client::{when, words};
+use tortalk_client::{strings, time_format};
 use tortalk_node::control::protocol::{DeliveryState, MessageLine, Request, RequestedLine};
 
 use crate::output::{Output, Style};
@@ -35,7 +35,7 @@ pub(crate) fn message_lines(
     }
     let mark = match message.delivery_state() {
         Some(state) => {
-            let words = words::state_of(message, &message.name);
+            let words = strings::state_of(message, &message.name);
             Some((style_of(state), words.to_string()))
         }
         None => late(message).map(|words| (Style::Waiting, words)),
@@ -48,7 +48,7 @@ pub(crate) fn message_lines(
 
 /// For a message that is late or has a wrong timestamp, formats both times and marks it if unread.
 fn late(message: &MessageLine) -> Option<String> {
-    let times = || when::written_and_came(message.sent_at, message.stored_at);
+    let times = || time_format::written_and_came(message.sent_at, message.stored_at);
     let new = if message.read == Some(false) { ", new" } else { "" };
     message.late.then(|| times() + new)
 }
@@ -74,18 +74,18 @@ pub(crate) fn style_of(state: DeliveryState) -> Style {
 /// Returns the request that fetches a message's carriers, if its line lacks them.
 pub(crate) fn carriers_of(message: &MessageLine) -> Option<Request> {
     let word = message.state.as_deref().unwrap_or_default();
-    words::asks_for_carriers(word, message.peers, &message.evidence)
+    strings::asks_for_carriers(word, message.peers, &message.evidence)
         .then(|| Request::Message { id: message.message_id.clone() })
 }
 
 /// Describes what happens next to an undelivered message. `running` is true if the node outlives
 /// this command.
-pub(crate) const fn goes_on(running: bool) -> &'static str {
+pub(crate) const fn retry_hint(running: bool) -> &'static str {
     if running { "torTalk will keep trying" } else { "`tortalk run` will keep trying" }
 }
 
 /// Formats a stranger's contact request with the command to accept it.
-pub(crate) fn asks(request: &RequestedLine) -> String {
+pub(crate) fn contact_request_line(request: &RequestedLine) -> String {
     let number = text::digits(&request.identity);
     let who = match &*request.own_name {
         "" => "Someone with no name".to_owned(),
@@ -103,7 +103,7 @@ mod tests {
 
     // req: DLV-29
     #[test]
-    fn what_came_late_says_both_times_and_whether_it_is_new() {
+    fn a_late_message_shows_both_times_and_its_unread_state() {
         let written = 1_790_000_000_000;
         let mut message = MessageLine {
             row: 1,
@@ -124,7 +124,7 @@ mod tests {
         };
         let out = Output::new(Format::Human, ColorChoice::Never);
         let lines = |message: &MessageLine| message_lines(out, "15:57", 5, message);
-        let times = when::written_and_came(written, written + 86_400_000);
+        let times = time_format::written_and_came(written, written + 86_400_000);
         let last = |mark: &str| ["15:57  Bob: one".to_owned(), format!("       two{mark}")];
         assert_eq!(lines(&message), last(&format!("  [{times}, new]")));
         message.read = Some(true);

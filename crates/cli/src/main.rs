@@ -39,7 +39,7 @@ use output::Format;
 
 fn main() -> ExitCode {
     tortalk_client::process::write_no_core_dumps();
-    let cli = match Cli::try_parse().and_then(checked) {
+    let cli = match Cli::try_parse().and_then(validate_args) {
         Ok(cli) => cli,
         Err(error) => return usage(&error),
     };
@@ -53,7 +53,7 @@ fn main() -> ExitCode {
 
 /// Validates what clap cannot: it resolves a requirement on a global option only among the
 /// subcommand's own options.
-fn checked(cli: Cli) -> Result<Cli, clap::Error> {
+fn validate_args(cli: Cli) -> Result<Cli, clap::Error> {
     if matches!(&cli.command, Command::Run(run) if run.until_eof) && !cli.global.json {
         let line = "--until-eof requires --json: add --json or remove --until-eof";
         return Err(Cli::command().error(ErrorKind::MissingRequiredArgument, line));
@@ -62,7 +62,7 @@ fn checked(cli: Cli) -> Result<Cli, clap::Error> {
 }
 
 fn run(cli: Cli) -> Result<(), Failure> {
-    log(&cli.global, matches!(cli.command, Command::Run(_)));
+    init_logging(&cli.global, matches!(cli.command, Command::Run(_)));
     if let Command::Completions { shell } = cli.command {
         return commands::completions(shell);
     }
@@ -70,7 +70,7 @@ fn run(cli: Cli) -> Result<(), Failure> {
     let runtime = tokio::runtime::Builder::new_multi_thread()
         .enable_all()
         .build()
-        .map_err(|error| Failure::world(format!("cannot start threads ({error})")))?;
+        .map_err(|error| Failure::environment(format!("cannot start threads ({error})")))?;
     let result = runtime.block_on(commands::run(&context, cli.command));
     // Do not wait for a thread that is still blocked on stdin.
     runtime.shutdown_background();
@@ -128,7 +128,7 @@ const NODE_CRATES: [&str; 5] =
 
 /// Sets up logging to stderr: warnings while running a node, nothing for other commands, and more
 /// with each `-v`.
-fn log(global: &Global, runs: bool) {
+fn init_logging(global: &Global, runs: bool) {
     let verbose = global.verbose;
     let colours = match global.color {
         ColorChoice::Always => true,

@@ -7,9 +7,9 @@ use tokio::time::{Instant, sleep};
 /// Minimum number of digits of a torTalk number that identify a user.
 const DIGITS_MIN: usize = 8;
 /// Time to wait for a peer given by digits. Any nearby peer is linked by then.
-pub(crate) const SEEN_WITHIN: Duration = Duration::from_secs(5);
+pub(crate) const DISCOVERY_TIMEOUT: Duration = Duration::from_secs(5);
 /// Polling interval while waiting.
-const LOOK_EVERY: Duration = Duration::from_millis(50);
+const POLL_INTERVAL: Duration = Duration::from_millis(50);
 
 /// True if a text is a torTalk number, as `nearby` and `requests` show it.
 pub(crate) fn is_number(who: &str) -> bool {
@@ -19,7 +19,7 @@ pub(crate) fn is_number(who: &str) -> bool {
 
 /// Retries a request while a user given by digits is unknown, because discovery may still be in
 /// progress.
-pub(crate) async fn once_near<T, E>(
+pub(crate) async fn retry_until_discovered<T, E>(
     who: &str,
     within: Duration,
     is_unknown: impl Fn(&E) -> bool,
@@ -31,7 +31,7 @@ pub(crate) async fn once_near<T, E>(
             Err(error) if is_number(who) && is_unknown(&error) && Instant::now() < until => {}
             answer => return answer,
         }
-        sleep(LOOK_EVERY).await;
+        sleep(POLL_INTERVAL).await;
     }
 }
 
@@ -40,7 +40,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn names_and_addresses_are_no_numbers() {
+    fn names_and_invites_are_not_numbers() {
         for who in ["Bob", "decade", "0102030", "mesh:abcdefgh", "5f0c2a91 x"] {
             assert!(!is_number(who), "{who}");
         }

@@ -97,13 +97,13 @@ impl Output {
 
 /// A progress line, updated in place on a terminal and printed once per step elsewhere.
 #[derive(Debug)]
-pub(crate) struct Live {
+pub(crate) struct ProgressLine {
     out: Output,
     in_place: bool,
     last: String,
 }
 
-impl Live {
+impl ProgressLine {
     pub(crate) fn new(out: Output) -> Self {
         let dumb = std::env::var_os("TERM").is_none_or(|term| term == "dumb");
         Self { out, in_place: io::stdout().is_terminal() && !dumb, last: String::new() }

@@ -13,7 +13,7 @@ use crate::exit::{Exit, Failure};
 const LINE_BYTES_MAX: u64 = 4096;
 
 /// The byte-order mark that some editors prepend.
-const MARK: char = '\u{feff}';
+const BOM: char = '\u{feff}';
 
 /// Reads a new passphrase from the first line of a file. `-` is stdin, the rest of which is left
 /// for other readers.
@@ -34,7 +34,7 @@ pub(crate) fn read(path: &Path) -> Result<(Passphrase, Option<Passphrase>), Fail
         let path = path.display();
         fail(format!("{path}: cannot read the passphrase ({error}): check the file"))
     })?;
-    let (line, marked) = without_mark(line);
+    let (line, marked) = strip_bom(line);
     Ok((checked(line)?, marked.and_then(Passphrase::new)))
 }
 
@@ -74,8 +74,8 @@ pub(crate) fn is_interactive() -> bool {
     io::stdin().is_terminal() || io::stderr().is_terminal()
 }
 
-fn without_mark(mut line: String) -> (String, Option<String>) {
-    if !line.starts_with(MARK) {
+fn strip_bom(mut line: String) -> (String, Option<String>) {
+    if !line.starts_with(BOM) {
         return (line, None);
     }
     let marked = line.clone();
@@ -124,9 +124,9 @@ mod tests {
     }
 
     #[test]
-    fn a_byte_order_mark_is_no_letter_but_may_have_been_one() {
-        assert_eq!(without_mark("horse".into()), ("horse".into(), None));
+    fn a_bom_is_stripped_but_kept_as_a_fallback() {
+        assert_eq!(strip_bom("horse".into()), ("horse".into(), None));
         let marked = "\u{feff}horse".to_owned();
-        assert_eq!(without_mark(marked.clone()), ("horse".into(), Some(marked)));
+        assert_eq!(strip_bom(marked.clone()), ("horse".into(), Some(marked)));
     }
 }

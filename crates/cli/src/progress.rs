@@ -2,7 +2,7 @@
 
 use tortalk_client::profiles::KeyChangeProgress;
 
-use crate::output::{Live, Output, Style};
+use crate::output::{Output, ProgressLine, Style};
 
 /// Keeps the output short where each step is a line of its own.
 const PERCENT_STEP: u8 = 5;
@@ -12,7 +12,7 @@ pub(crate) fn show_key_change<T>(
     out: Output,
     change: impl FnOnce(&mut dyn FnMut(KeyChangeProgress)) -> T,
 ) -> T {
-    let mut live = Live::new(out);
+    let mut live = ProgressLine::new(out);
     let outcome = change(&mut |progress| {
         if out.is_json() || !progress.is_noticeable() {
             return;

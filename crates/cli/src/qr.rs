@@ -3,7 +3,7 @@
 use qrcode::{Color, EcLevel, QrCode};
 
 /// Width of the quiet zone that scanners rely on, in modules.
-const QUIET: usize = 4;
+const QUIET_ZONE: usize = 4;
 
 /// Renders a QR code as lines of text. The light modules are drawn, because a terminal without
 /// colours is assumed to be dark.
@@ -13,11 +13,11 @@ pub(crate) fn lines(text: &str) -> Option<Vec<String>> {
     let code = QrCode::with_error_correction_level(text.as_bytes(), EcLevel::L).ok()?;
     let size = code.width();
     let light = |column: usize, row: usize| {
-        let inside = |at: usize| at.checked_sub(QUIET).filter(|&at| at < size);
+        let inside = |at: usize| at.checked_sub(QUIET_ZONE).filter(|&at| at < size);
         match (inside(column), inside(row)) {
             (Some(x), Some(y)) => code[(x, y)] == Color::Light,
             // With an odd number of rows, the last half row stays empty.
-            _ => row < size + 2 * QUIET,
+            _ => row < size + 2 * QUIET_ZONE,
         }
     };
     let line = |top: usize| {
@@ -27,9 +27,9 @@ pub(crate) fn lines(text: &str) -> Option<Vec<String>> {
             (false, true) => '▄',
             (false, false) => ' ',
         };
-        (0..size + 2 * QUIET).map(half).collect()
+        (0..size + 2 * QUIET_ZONE).map(half).collect()
     };
-    Some((0..size + 2 * QUIET).step_by(2).map(line).collect())
+    Some((0..size + 2 * QUIET_ZONE).step_by(2).map(line).collect())
 }
 
 #[cfg(test)]
@@ -43,16 +43,16 @@ mod tests {
             lines(text).expect("fits").iter().map(|line| line.chars().collect()).collect();
         let code = QrCode::with_error_correction_level(text, EcLevel::L).expect("fits");
         let size = code.width();
-        assert!(lines.iter().all(|line| line.len() == size + 2 * QUIET));
+        assert!(lines.iter().all(|line| line.len() == size + 2 * QUIET_ZONE));
         for y in 0..size {
             for x in 0..size {
-                let drawn = lines[(y + QUIET) / 2][x + QUIET];
-                let upper = (y + QUIET).is_multiple_of(2);
+                let drawn = lines[(y + QUIET_ZONE) / 2][x + QUIET_ZONE];
+                let upper = (y + QUIET_ZONE).is_multiple_of(2);
                 let light = drawn == '█' || drawn == if upper { '▀' } else { '▄' };
                 assert_eq!(light, code[(x, y)] == Color::Light, "{x} {y}");
             }
         }
-        assert!(lines[..QUIET / 2].iter().flatten().all(|&c| c == '█'));
+        assert!(lines[..QUIET_ZONE / 2].iter().flatten().all(|&c| c == '█'));
     }
 
     #[test]
@@ -63,7 +63,7 @@ mod tests {
     }
 
     #[test]
-    fn what_does_not_fit_is_no_code() {
+    fn overlong_text_has_no_code() {
         assert!(lines(&"A".repeat(10_000)).is_none());
     }
 }

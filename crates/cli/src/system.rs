@@ -20,7 +20,7 @@ pub(crate) fn stop_signal() -> Result<impl Future<Output = ()>, Failure> {
 }
 
 fn unheard(error: &io::Error) -> Failure {
-    Failure::world(format!("cannot install signal handlers ({error})"))
+    Failure::environment(format!("cannot install signal handlers ({error})"))
 }
 
 /// Writes a control sequence to the terminal, ignoring errors if it is gone.

@@ -10,25 +10,25 @@ use std::path::Path;
 use serde::Serialize;
 use tortalk_node::{SETTINGS_FILE, Settings};
 
-use crate::profiles::{Asked, NoPassphrase, Passphrase};
+use crate::profiles::{NoPassphrase, Passphrase, PassphraseAttempt};
 use crate::session::Session;
 use crate::text;
-use node::Running;
-use said::{Said, says};
+use finding::{FindingText, says};
+use node::NodeSnapshot;
 
-pub use said::Value;
+pub use finding::Value;
 pub use tor::{BRIDGES, trouble as tor_trouble};
 
 mod clock;
 mod files;
-mod filter;
+mod finding;
+mod firewall;
 mod holder;
 mod neighbours;
 mod network;
 mod node;
 mod reach;
 mod relays;
-mod said;
 mod settings;
 mod tor;
 
@@ -146,40 +146,40 @@ pub enum Verdict {
 /// Findings are sorted by importance. Takes several seconds if something does not respond.
 pub async fn examine(
     dir: &Path,
-    ask: impl FnMut(Asked) -> Result<Passphrase, NoPassphrase>,
+    ask: impl FnMut(PassphraseAttempt) -> Result<Passphrase, NoPassphrase>,
 ) -> Vec<Finding> {
     let mut found = Findings::default();
-    if let Err(said) = files::can_look_into(dir) {
+    if let Err(said) = files::check_access(dir) {
         found.wrong(Check::Profile, said);
-        return found.by_weight();
+        return found.into_sorted();
     }
-    match node::look(dir, &mut found).await {
-        node::Found::Running(running) => {
+    match node::check(dir, &mut found).await {
+        node::NodePresence::Running(running) => {
             let (session, running) = *running;
-            let latest = files::look_at_messages(&session, &mut found).await;
-            look_around(dir, latest, Some(&running), &mut found).await;
+            let latest = files::check_messages(&session, &mut found).await;
+            check_environment(dir, latest, Some(&running), &mut found).await;
         }
-        node::Found::None => {
-            let latest = files::look_at_profile(dir, ask, &mut found).await;
-            look_around(dir, latest, None, &mut found).await;
+        node::NodePresence::None => {
+            let latest = files::check_profile(dir, ask, &mut found).await;
+            check_environment(dir, latest, None, &mut found).await;
         }
         // A profile that another process has open cannot be inspected.
-        node::Found::Silent => look_around(dir, None, None, &mut found).await,
+        node::NodePresence::Silent => check_environment(dir, None, None, &mut found).await,
     }
-    found.by_weight()
+    found.into_sorted()
 }
 
 /// Examines a profile through an existing session, including one with an in-process node.
 pub async fn examine_through(session: &Session, dir: &Path) -> Vec<Finding> {
     let mut found = Findings::default();
-    match node::look_at(session, &mut found).await {
+    match node::check_session(session, &mut found).await {
         Some(running) => {
-            let latest = files::look_at_messages(session, &mut found).await;
-            look_around(dir, latest, Some(&running), &mut found).await;
+            let latest = files::check_messages(session, &mut found).await;
+            check_environment(dir, latest, Some(&running), &mut found).await;
         }
-        None => look_around(dir, None, None, &mut found).await,
+        None => check_environment(dir, None, None, &mut found).await,
     }
-    found.by_weight()
+    found.into_sorted()
 }
 
 /// Returns the most likely root cause among the problems.
@@ -194,26 +194,26 @@ pub fn was_locked(found: &[Finding]) -> bool {
 }
 
 /// Checks the directory, disk, clock, network and relays.
-async fn look_around(
+async fn check_environment(
     dir: &Path,
     latest_message: Option<u64>,
-    running: Option<&Running>,
+    running: Option<&NodeSnapshot>,
     found: &mut Findings,
 ) {
     let settings = Settings::load(&dir.join(SETTINGS_FILE));
-    files::look_at_folder(dir, settings.as_ref().ok(), found);
-    clock::look(dir, latest_message, running, found);
+    files::check_folder(dir, settings.as_ref().ok(), found);
+    clock::check(dir, latest_message, running, found);
     match &settings {
         Ok(settings) => {
-            let chosen = network::look(settings, running, found).await;
+            let chosen = network::check(settings, running, found).await;
             if let Some(running) = running {
                 if let Some(safety) = &running.safety {
-                    tor::look(safety, found);
+                    tor::check(safety, found);
                 }
-                neighbours::look(settings, running, &chosen, found).await;
+                neighbours::check(settings, running, &chosen, found).await;
             }
-            relays::look(settings, running, found);
-            settings::look(settings, dir, running, found);
+            relays::check(settings, running, found);
+            settings::check(settings, dir, running, found);
         }
         // Without a node, a missing or unopenable profile was already reported.
         Err(error) if running.is_some() => {
@@ -229,8 +229,8 @@ async fn look_around(
 struct Findings(Vec<Finding>);
 
 impl Findings {
-    fn add(&mut self, check: Check, verdict: Verdict, said: Said) {
-        let Said { id, line, mut values } = said;
+    fn add(&mut self, check: Check, verdict: Verdict, said: FindingText) {
+        let FindingText { id, line, mut values } = said;
         let (line, place) = (text::one_line(&line), self.0.len());
         for value in values.values_mut() {
             if let Value::Text(words) = value {
@@ -246,15 +246,15 @@ impl Findings {
         self.0.push(Finding { place, ..finding });
     }
 
-    fn good(&mut self, check: Check, said: Said) {
+    fn good(&mut self, check: Check, said: FindingText) {
         self.add(check, Verdict::Good, said);
     }
 
-    fn note(&mut self, check: Check, said: Said) {
+    fn note(&mut self, check: Check, said: FindingText) {
         self.add(check, Verdict::Note, said);
     }
 
-    fn wrong(&mut self, check: Check, said: Said) {
+    fn wrong(&mut self, check: Check, said: FindingText) {
         self.add(check, Verdict::Wrong, said);
     }
 
@@ -266,7 +266,7 @@ impl Findings {
         self.0.iter().any(|f| f.check == check && f.verdict == Verdict::Wrong)
     }
 
-    fn by_weight(mut self) -> Vec<Finding> {
+    fn into_sorted(mut self) -> Vec<Finding> {
         self.0.sort_by_key(|finding| (finding.verdict, finding.check));
         self.0
     }

@@ -4,7 +4,7 @@
 //! - [`profiles`]: locating, creating and opening profiles
 //! - [`doctor`]: diagnostics for a profile and its environment
 //! - [`process`]: process hardening for a binary that holds keys
-//! - [`words`], [`when`] and [`text`]: human-readable formatting of a node's data
+//! - [`strings`], [`time_format`] and [`text`]: human-readable formatting of a node's data
 //! - [`system`]: platform differences
 //!
 //! This crate never prints, never reads a terminal and never exits the process. Problems are
@@ -12,11 +12,15 @@
 #![forbid(unsafe_code)]
 #![deny(missing_docs)]
 
+mod compat;
 pub mod doctor;
 pub mod process;
 pub mod profiles;
 pub mod session;
+pub mod strings;
 pub mod system;
 pub mod text;
-pub mod when;
-pub mod words;
+pub mod time_format;
+
+#[allow(deprecated, reason = "the re-export of a deprecated alias")]
+pub use crate::compat::{when, words};

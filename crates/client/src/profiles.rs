@@ -8,16 +8,19 @@ use std::time::{SystemTime, UNIX_EPOCH};
 
 use tortalk_node::entropy::OsEntropy;
 use tortalk_node::profile::{
-    self, Argon2Cost, CreateError, IdentityFault, NewProfile, NextPerson, OpenError,
-    PassphraseError, RecoveryError,
+    self, Argon2Cost, CreateError, IdentityFault, NewProfile, OpenError, PassphraseError,
+    PreparedSuccessor, RecoveryError,
 };
 use tortalk_node::{SETTINGS_FILE, Settings, UnixMillis};
 
 pub use tortalk_node::profile::{KeyChangeProgress, Passphrase, Profile};
 
+#[allow(deprecated, reason = "the re-export of a deprecated alias")]
+pub use crate::compat::{Asked, Known};
+
 /// A profile in the platform's default directory.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Known {
+pub struct ProfileInfo {
     /// The name that [`folder`] resolves.
     pub name: String,
     /// Its directory.
@@ -101,7 +104,7 @@ impl From<OpenError> for OpenProfileError {
 
 /// The attempt for which a passphrase is requested.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Asked {
+pub enum PassphraseAttempt {
     /// The first attempt.
     First,
     /// The previous passphrase was wrong.
@@ -143,13 +146,13 @@ pub fn folder(profile: impl AsRef<OsStr>) -> Result<PathBuf, FolderError> {
 /// # Errors
 ///
 /// If the directory exists but cannot be read.
-pub fn all() -> io::Result<Vec<Known>> {
+pub fn all() -> io::Result<Vec<ProfileInfo>> {
     let of_some_name = profile::default_dir("name");
     let Some(root) = of_some_name.as_deref().and_then(Path::parent) else { return Ok(Vec::new()) };
     all_in(root)
 }
 
-fn all_in(root: &Path) -> io::Result<Vec<Known>> {
+fn all_in(root: &Path) -> io::Result<Vec<ProfileInfo>> {
     let entries = match fs::read_dir(root) {
         Ok(entries) => entries,
         Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(Vec::new()),
@@ -164,7 +167,7 @@ fn all_in(root: &Path) -> io::Result<Vec<Known>> {
             continue;
         }
         let settings = Settings::load(&dir.join(SETTINGS_FILE)).ok();
-        known.push(Known {
+        known.push(ProfileInfo {
             own_name: settings.and_then(|settings| settings.user.username).unwrap_or_default(),
             needs_passphrase: profile::needs_passphrase(&dir).unwrap_or(false),
             name,
@@ -202,7 +205,7 @@ pub fn create(
 /// See [`OpenProfileError`].
 pub fn open(
     dir: &Path,
-    mut ask: impl FnMut(Asked) -> Result<Passphrase, NoPassphrase>,
+    mut ask: impl FnMut(PassphraseAttempt) -> Result<Passphrase, NoPassphrase>,
 ) -> Result<Profile, OpenProfileError> {
     open_with(dir, &mut None, &mut ask)
 }
@@ -229,7 +232,7 @@ pub fn change_passphrase(
 #[expect(clippy::result_large_err, reason = "a released error type, returned once per key change")]
 pub fn rotate_identity(
     mut profile: Profile,
-    next: NextPerson,
+    next: PreparedSuccessor,
     mut progress: impl FnMut(KeyChangeProgress),
 ) -> Result<(), RecoveryError> {
     profile.rotate_identity(next, &mut OsEntropy, &mut progress)
@@ -238,7 +241,7 @@ pub fn rotate_identity(
 /// Returns a prompt that yields each of these passphrases once.
 pub fn given(
     passphrases: impl IntoIterator<Item = Passphrase, IntoIter: Send>,
-) -> impl FnMut(Asked) -> Result<Passphrase, NoPassphrase> + Send {
+) -> impl FnMut(PassphraseAttempt) -> Result<Passphrase, NoPassphrase> + Send {
     let mut passphrases = passphrases.into_iter();
     move |_| passphrases.next().ok_or(NoPassphrase::None)
 }
@@ -248,9 +251,9 @@ pub fn given(
 pub(crate) fn open_with(
     dir: &Path,
     known: &mut Option<Passphrase>,
-    ask: &mut impl FnMut(Asked) -> Result<Passphrase, NoPassphrase>,
+    ask: &mut impl FnMut(PassphraseAttempt) -> Result<Passphrase, NoPassphrase>,
 ) -> Result<Profile, OpenProfileError> {
-    let mut asked = Asked::First;
+    let mut asked = PassphraseAttempt::First;
     loop {
         let error = match profile::open(dir, known.as_ref()) {
             Ok(profile) => return Ok(profile),
@@ -258,7 +261,7 @@ pub(crate) fn open_with(
         };
         match &error {
             OpenProfileError::NeedsPassphrase { .. } => {}
-            OpenProfileError::WrongPassphrase { .. } => asked = Asked::Again,
+            OpenProfileError::WrongPassphrase { .. } => asked = PassphraseAttempt::Again,
             _ => return Err(error),
         }
         *known = None;

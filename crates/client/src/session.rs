@@ -10,13 +10,13 @@ use tortalk_node::control::protocol::{ErrorKind, Request, RequestError, Response
 use tortalk_node::profile::{OpenError, Profile};
 use tortalk_node::{Control, Events, LockError, Network, Node, NodeError, NodeOptions, StartError};
 
-use crate::profiles::{self, Asked, NoPassphrase, OpenProfileError, Passphrase};
+use crate::profiles::{self, NoPassphrase, OpenProfileError, Passphrase, PassphraseAttempt};
 
 /// The maximum wait while another process holds the profile. A starting node opens its socket
 /// within this time.
 const IN_USE_FOR: Duration = Duration::from_secs(3);
 /// The polling interval for the profile lock and the socket.
-const LOOK_EVERY: Duration = Duration::from_millis(20);
+const POLL_INTERVAL: Duration = Duration::from_millis(20);
 
 /// A session with a node. Several tasks may make requests concurrently.
 #[derive(Debug)]
@@ -85,7 +85,7 @@ impl Session {
     pub async fn open(
         dir: &Path,
         reach: Reach,
-        ask: impl FnMut(Asked) -> Result<Passphrase, NoPassphrase>,
+        ask: impl FnMut(PassphraseAttempt) -> Result<Passphrase, NoPassphrase>,
     ) -> Result<Self, SessionError> {
         Self::open_with(dir, reach, &mut None, ask).await
     }
@@ -100,7 +100,7 @@ impl Session {
         dir: &Path,
         reach: Reach,
         known: &mut Option<Passphrase>,
-        ask: impl FnMut(Asked) -> Result<Passphrase, NoPassphrase>,
+        ask: impl FnMut(PassphraseAttempt) -> Result<Passphrase, NoPassphrase>,
     ) -> Result<Self, SessionError> {
         match find_with(dir, known, ask).await? {
             Found::Node(client) => Ok(Self::Running(client)),
@@ -222,7 +222,7 @@ pub enum Found {
 /// [`SessionError::Open`], or [`SessionError::Client`] if a node is running but unreachable.
 pub async fn find(
     dir: &Path,
-    ask: impl FnMut(Asked) -> Result<Passphrase, NoPassphrase>,
+    ask: impl FnMut(PassphraseAttempt) -> Result<Passphrase, NoPassphrase>,
 ) -> Result<Found, SessionError> {
     find_with(dir, &mut None, ask).await
 }
@@ -230,7 +230,7 @@ pub async fn find(
 async fn find_with(
     dir: &Path,
     known: &mut Option<Passphrase>,
-    mut ask: impl FnMut(Asked) -> Result<Passphrase, NoPassphrase>,
+    mut ask: impl FnMut(PassphraseAttempt) -> Result<Passphrase, NoPassphrase>,
 ) -> Result<Found, SessionError> {
     let began = Instant::now();
     loop {
@@ -246,7 +246,7 @@ async fn find_with(
                 if began.elapsed() < IN_USE_FOR => {}
             Err(error) => return Err(error.into()),
         }
-        tokio::time::sleep(LOOK_EVERY).await;
+        tokio::time::sleep(POLL_INTERVAL).await;
     }
 }
 

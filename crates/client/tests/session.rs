@@ -13,7 +13,7 @@ use tortalk_node::control::protocol::{ErrorKind, Request, Response, Status};
 
 const ALONE: &str = "[network]\ninterfaces = [\"lo\"]\nbeacons = false\nmdns = false\n";
 /// A generous timeout, even for a busy host.
-const PATIENCE: Duration = Duration::from_secs(30);
+const DEADLINE: Duration = Duration::from_secs(30);
 
 fn profile(passphrase: Option<&str>) -> (TempDir, PathBuf) {
     let root = TempDir::new().expect("a folder");
@@ -64,7 +64,7 @@ async fn the_first_session_starts_a_node_and_others_use_it() {
         }
         panic!("the last event is missing");
     };
-    tokio::time::timeout(PATIENCE, ending).await.expect("an end");
+    tokio::time::timeout(DEADLINE, ending).await.expect("an end");
     let gone = other.request(Request::Status).await.map(drop);
     assert!(matches!(gone, Err(SessionError::Client(_))), "{gone:?}");
 }

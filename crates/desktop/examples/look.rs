@@ -7,14 +7,14 @@ use std::time::{Duration, Instant};
 
 use clap::{Parser, ValueEnum};
 use eframe::egui::{self, Rect, ScrollArea, Sense, Ui, UiBuilder, ViewportBuilder, pos2, vec2};
-use tortalk_desktop::look::{
-    Side, credits,
-    icons::{self, Icon, State, icon},
-    theme::{self, Type},
+use tortalk_desktop::design::{
+    LayoutDirection, credits,
+    icons::{self, DeliveryIcon, Icon, icon},
+    theme::{self, Typography},
     widgets::{
-        Anchor, Face, Field, Kind, Lead, avatar, badge, button, choice, dialog, galley, group,
-        here_dot, icon_button, label, line, list_row, menu, menu_row, on_off, paint, progress, row,
-        row_button, switch, words,
+        Anchor, AvatarSeed, ButtonKind, Field, MenuIcon, avatar, badge, button, dialog, galley,
+        group, icon_button, label, line, line_label, list_row, menu, menu_row, online_dot, paint,
+        progress, row, row_button, segmented_control, switch, switch_row,
     },
 };
 
@@ -49,7 +49,7 @@ const PEOPLE: [(&str, &str, &str); 7] = [
     ("สมชาย ใจดี", "พรุ่งนี้เจอกันที่ห้องสมุดนะ", "12 Mar"),
 ];
 
-const SAID: [&str; 10] = [
+const SAMPLE_MESSAGES: [&str; 10] = [
     "Meet at 18:00 بالقرب من المحطة ok?",
     "أراك غدًا (الساعة 18:30) عند محطة Central Station، لا تنسَ التذاكر!",
     "می‌خواهم کتاب‌ها را بخوانم؛ قیمت ۱۲۳٬۴۵۶ تومان «خوب» است.",
@@ -109,16 +109,16 @@ impl eframe::App for Gallery {
                 ui.set_clip_rect(rect);
                 let t = theme::of(ui);
                 ui.painter().rect_filled(rect, 0, t.page);
-                let column = Side::of(ui).column();
+                let column = LayoutDirection::of(ui).column();
                 let inside = UiBuilder::new().max_rect(rect.shrink(24.0)).layout(column);
                 ui.scope_builder(inside, |ui| match self.args.page {
                     Page::Controls | Page::Dialog | Page::Popup => controls(ui, half),
-                    Page::Text => talk(ui, half),
-                    Page::Icons => signs(ui),
+                    Page::Text => text_page(ui, half),
+                    Page::Icons => icons_page(ui),
                 });
             });
         }
-        floating(ui, self.args.page, all);
+        show_overlay(ui, self.args.page, all);
         self.frames += 1;
         self.busy += start.elapsed();
         if self.args.frames {
@@ -127,25 +127,27 @@ impl eframe::App for Gallery {
     }
 }
 
-fn face(name: &str) -> Face<'_> {
-    Face { key: name.as_bytes(), name }
+fn face(name: &str) -> AvatarSeed<'_> {
+    AvatarSeed { key: name.as_bytes(), name }
 }
 
 fn controls(ui: &mut Ui, half: &mut Half) {
     let t = theme::of(ui);
-    let side = Side::of(ui);
+    let side = LayoutDirection::of(ui);
     let width = ui.available_width();
-    label(ui, Type::Title, t.text, "Verify \u{2068}דני\u{2069}");
-    label(ui, Type::Body, t.soft, "Every part in one window, and each of them in its place.");
+    label(ui, Typography::Title, t.text, "Verify \u{2068}דני\u{2069}");
+    label(ui, Typography::Body, t.soft, "Every part in one window, and each of them in its place.");
     ui.add_space(16.0);
     ui.horizontal(|ui| {
-        button(ui, Kind::Main, Some(Icon::Copy), "Copy invite", None);
+        button(ui, ButtonKind::Primary, Some(Icon::Copy), "Copy invite", None);
         ui.add_space(8.0);
-        button(ui, Kind::Quiet, None, "إرسال 👍🏽", None);
+        button(ui, ButtonKind::Secondary, None, "إرسال 👍🏽", None);
         ui.add_space(8.0);
-        button(ui, Kind::Grave, None, "They do not match", None);
+        button(ui, ButtonKind::Danger, None, "They do not match", None);
         ui.add_space(8.0);
-        ui.add_enabled_ui(false, |ui| button(ui, Kind::Quiet, Some(Icon::Camera), "Scan", None));
+        ui.add_enabled_ui(false, |ui| {
+            button(ui, ButtonKind::Secondary, Some(Icon::Camera), "Scan", None)
+        });
     });
     ui.add_space(16.0);
     Field::new(&mut half.name, "Your name").show(ui);
@@ -161,7 +163,7 @@ fn controls(ui: &mut Ui, half: &mut Half) {
     }
     switch(ui, side.start(rect, 72.0), true, true, "Connecting");
     let options = ["Light", "Dark", "כמו המערכת"];
-    if let Some(chosen) = choice(ui, side.end(rect, 0.0), &options, half.chosen) {
+    if let Some(chosen) = segmented_control(ui, side.end(rect, 0.0), &options, half.chosen) {
         half.chosen = chosen;
     }
     icon_button(ui, side.start(rect, 124.0), Icon::ArrowBack, "Back");
@@ -172,47 +174,61 @@ fn controls(ui: &mut Ui, half: &mut Half) {
     ui.add_space(16.0);
 
     group(ui, "This laptop", |ui| {
-        on_off(ui, "Open at login", "Off: you start it yourself.", &mut half.on);
+        switch_row(ui, "Open at login", "Off: you start it yourself.", &mut half.on);
         row_button(ui, "Network diagnostics", "");
         let rect = row(ui, "Version", "", 80.0);
-        words(ui, side.end(rect, 16.0), Anchor::End, Type::Small, t.soft, "0.1.0", 80.0);
+        line_label(ui, side.end(rect, 16.0), Anchor::End, Typography::Small, t.soft, "0.1.0", 80.0);
     });
     for (i, (name, last, time)) in PEOPLE.iter().enumerate().take(4) {
         let (rect, _, fill) = list_row(ui, 64.0, &format!("{name}, {last}, {time}"), i == 1);
         let at = side.start(rect, 30.0);
         avatar(ui, at, 44.0, &face(name));
         if i < 2 {
-            here_dot(ui, at, 44.0, fill);
+            online_dot(ui, at, 44.0, fill);
         }
-        let time =
-            line(ui, side.at_end(rect, 12.0, 22.0), Anchor::End, Type::Small, t.soft, time, 80.0);
+        let time = line(
+            ui,
+            side.at_end(rect, 12.0, 22.0),
+            Anchor::End,
+            Typography::Small,
+            t.soft,
+            time,
+            80.0,
+        );
         let room = rect.width() - 64.0 - 12.0;
         let (top, below) = (side.at(rect, 64.0, 22.0), side.at(rect, 64.0, 43.0));
-        line(ui, top, Anchor::Start, Type::Strong, t.text, name, room - time.width() - 8.0);
+        line(ui, top, Anchor::Start, Typography::Strong, t.text, name, room - time.width() - 8.0);
         let taken = if i == 0 {
-            icons::state(ui, side.at_end(rect, 20.0, 43.0), 16.0, State::WithFriend, t.soft);
+            icons::delivery_icon(
+                ui,
+                side.at_end(rect, 20.0, 43.0),
+                16.0,
+                DeliveryIcon::WithCarrier,
+                t.soft,
+            );
             16.0
         } else {
             badge(ui, side.at_end(rect, 12.0, 43.0), "3").width()
         };
-        line(ui, below, Anchor::Start, Type::Small, t.soft, last, room - taken - 8.0);
+        line(ui, below, Anchor::Start, Typography::Small, t.soft, last, room - taken - 8.0);
     }
 }
 
-fn talk(ui: &mut Ui, half: &mut Half) {
+fn text_page(ui: &mut Ui, half: &mut Half) {
     let t = theme::of(ui);
-    let side = Side::of(ui);
+    let side = LayoutDirection::of(ui);
     let room = ui.available_height() - 176.0;
     ScrollArea::vertical().max_height(room).auto_shrink(false).show(ui, |ui| {
         let width = ui.available_width();
-        for (i, text) in SAID.iter().enumerate() {
+        for (i, text) in SAMPLE_MESSAGES.iter().enumerate() {
             let mine = i % 3 == 1;
-            let galley = galley(ui, Type::Body, t.text, text, width * 0.82 - 24.0, usize::MAX);
+            let galley =
+                galley(ui, Typography::Body, t.text, text, width * 0.82 - 24.0, usize::MAX);
             let size = galley.size() + vec2(24.0, 16.0);
             let (row, _) = ui.allocate_exact_size(vec2(width, size.y), Sense::hover());
             let (from, to) = if mine { (width - size.x, width) } else { (0.0, size.x) };
             let bubble = side.between(row, from, to);
-            ui.painter().rect_filled(bubble, 16, if mine { t.mine } else { t.theirs });
+            ui.painter().rect_filled(bubble, 16, if mine { t.outgoing } else { t.incoming });
             paint(ui, bubble.min + vec2(12.0, 8.0), galley);
             ui.add_space(8.0);
         }
@@ -222,28 +238,28 @@ fn talk(ui: &mut Ui, half: &mut Half) {
     ui.add_space(8.0);
     Field::new(&mut half.draft, "Message \u{2068}דני\u{2069}")
         .rows(1, 6)
-        .sends()
-        .room(40.0)
+        .enter_submits()
+        .end_space(40.0)
         .show(ui);
 }
 
-fn signs(ui: &mut Ui) {
+fn icons_page(ui: &mut Ui) {
     let t = theme::of(ui);
-    let side = Side::of(ui);
+    let side = LayoutDirection::of(ui);
     let all = ui.max_rect();
-    icons::sign(ui, side.at(all, 36.0, 36.0), 72.0, t.accent_fill, t.chosen);
+    icons::logo(ui, side.at(all, 36.0, 36.0), 72.0, t.accent_fill, t.selected);
     let states = [
-        State::Waiting,
-        State::WithFriend,
-        State::AtRelay,
-        State::Delivered,
-        State::Read,
-        State::Failed,
+        DeliveryIcon::Waiting,
+        DeliveryIcon::WithCarrier,
+        DeliveryIcon::AtRelay,
+        DeliveryIcon::Delivered,
+        DeliveryIcon::Read,
+        DeliveryIcon::Failed,
     ];
     for (i, state) in states.into_iter().enumerate() {
         let x = 110.0 + 56.0 * i as f32;
-        icons::state(ui, side.at(all, x, 24.0), 32.0, state, state.color(t));
-        icons::state(ui, side.at(all, x, 60.0), 16.0, state, state.color(t));
+        icons::delivery_icon(ui, side.at(all, x, 24.0), 32.0, state, state.color(t));
+        icons::delivery_icon(ui, side.at(all, x, 60.0), 16.0, state, state.color(t));
     }
     let across = (all.width() / 44.0) as usize;
     for (i, glyph) in Icon::ALL.iter().enumerate() {
@@ -254,34 +270,34 @@ fn signs(ui: &mut Ui) {
         avatar(ui, side.at(all, 36.0 + 72.0 * i as f32, 640.0), 56.0, &face(name));
     }
     for (i, credit) in credits().iter().enumerate() {
-        let words = format!("{} · {} · {}", credit.what, credit.by, credit.licence);
+        let words = format!("{} · {} · {}", credit.name, credit.author, credit.licence);
         let at = side.at(all, 0.0, 700.0 + 20.0 * i as f32);
-        line(ui, at, Anchor::Start, Type::Small, t.soft, &words, all.width());
+        line(ui, at, Anchor::Start, Typography::Small, t.soft, &words, all.width());
     }
 }
 
-fn floating(ui: &mut Ui, page: Page, all: Rect) {
+fn show_overlay(ui: &mut Ui, page: Page, all: Rect) {
     let t = theme::of(ui);
     let closed = match page {
         Page::Dialog => dialog(ui, "Verify Bob", 464.0, |ui| {
-            label(ui, Type::Title, t.text, "Verify Bob");
+            label(ui, Typography::Title, t.text, "Verify Bob");
             ui.add_space(4.0);
-            label(ui, Type::Body, t.soft, "Compare these numbers in person or on a call.");
+            label(ui, Typography::Body, t.soft, "Compare these numbers in person or on a call.");
             ui.add_space(20.0);
-            label(ui, Type::Digits, t.text, "20571 88302 41975 60213");
+            label(ui, Typography::Digits, t.text, "20571 88302 41975 60213");
             ui.add_space(20.0);
             ui.horizontal(|ui| {
-                button(ui, Kind::Main, Some(Icon::BadgeCheck), "They match", Some(204.0));
+                button(ui, ButtonKind::Primary, Some(Icon::BadgeCheck), "They match", Some(204.0));
                 ui.add_space(8.0);
-                button(ui, Kind::Grave, None, "They do not match", Some(204.0));
+                button(ui, ButtonKind::Danger, None, "They do not match", Some(204.0));
             });
         }),
         Page::Popup => {
             let from = Rect::from_center_size(pos2(all.center().x, 60.0), vec2(36.0, 36.0));
             menu(ui, "More", from, |ui| {
-                menu_row(ui, Lead::Icon(Icon::BadgeCheck), "Verify Bob", "", false);
-                menu_row(ui, Lead::Face(face("Bob")), "Bob", "Ctrl 1", true);
-                menu_row(ui, Lead::Grave(Icon::Ban), "Block", "", false);
+                menu_row(ui, MenuIcon::Icon(Icon::BadgeCheck), "Verify Bob", "", false);
+                menu_row(ui, MenuIcon::Avatar(face("Bob")), "Bob", "Ctrl 1", true);
+                menu_row(ui, MenuIcon::Danger(Icon::Ban), "Block", "", false);
             })
         }
         _ => false,
@@ -306,7 +322,7 @@ fn main() -> eframe::Result {
                 println!("fonts and colours: {:?}", start.elapsed());
             }
             if args.rtl {
-                Side::Rtl.set(&cc.egui_ctx);
+                LayoutDirection::Rtl.set(&cc.egui_ctx);
             }
             cc.egui_ctx.set_zoom_factor(args.scale);
             let halves = Default::default();

@@ -11,16 +11,16 @@ use eframe::egui::{
     Context, Event, Modifiers, MouseWheelSource, MouseWheelUnit, RawInput, Rect, TouchPhase, pos2,
     vec2,
 };
-use tortalk_desktop::look::theme;
+use tortalk_desktop::design::theme;
+use tortalk_desktop::i18n::Translator;
 use tortalk_desktop::state::{self, Action, Page};
-use tortalk_desktop::window::{self, Memory};
-use tortalk_desktop::words::Words;
+use tortalk_desktop::window::{self, ViewState};
 
 #[allow(dead_code, reason = "the tests use all of it")]
-#[path = "../src/window/talk/tests/node.rs"]
+#[path = "../src/window/chat/tests/node.rs"]
 mod node;
 
-use node::{NOW, Node, bob, said, who};
+use node::{FakeNode, NOW, bob, bob_id, message_line};
 
 /// Frames per run.
 const FRAMES: usize = 2_000;
@@ -60,16 +60,17 @@ fn main() {
 /// Opens a conversation and scrolls through it. Returns the time to open it, followed by each frame
 /// time.
 fn measure(count: usize) -> Vec<f64> {
-    let mut node = Node::with((0..count).map(|at| {
+    let mut node = FakeNode::with((0..count).map(|at| {
         let direction = if at % 5 < 3 { "in" } else { "out" };
         let text = format!("{} {at}", TEXTS[at * 31 % TEXTS.len()]);
-        said(direction, &text, (count - at) as u64)
+        message_line(direction, &text, (count - at) as u64)
     }));
     let mut state = node.open(bob());
-    let (ctx, words, mut memory) = (Context::default(), Words::of("en"), Memory::default());
+    let (ctx, words, mut memory) =
+        (Context::default(), Translator::for_language("en"), ViewState::default());
     theme::install(&ctx);
     let mut time = 0.0;
-    let mut frame = |node: &mut Node, state: &mut state::State, scroll: f32| {
+    let mut frame = |node: &mut FakeNode, state: &mut state::State, scroll: f32| {
         time += 1.0 / 60.0;
         let start = Instant::now();
         let mut out = Vec::new();
@@ -80,8 +81,8 @@ fn measure(count: usize) -> Vec<f64> {
         let triangles = ctx.tessellate(output.shapes, output.pixels_per_point);
         assert!(!triangles.is_empty(), "something was painted");
         for action in out {
-            let orders = state.act(action);
-            node.carry_out(state, orders);
+            let orders = state.handle_action(action);
+            node.execute(state, orders);
         }
         start.elapsed().as_secs_f64() * 1_000.0
     };
@@ -89,8 +90,8 @@ fn measure(count: usize) -> Vec<f64> {
         frame(&mut node, &mut state, 0.0);
     }
     let start = Instant::now();
-    let orders = state.act(Action::Go(Page::Chat(who())));
-    node.carry_out(&mut state, orders);
+    let orders = state.handle_action(Action::Navigate(Page::Chat(bob_id())));
+    node.execute(&mut state, orders);
     frame(&mut node, &mut state, 0.0);
     let mut times = vec![start.elapsed().as_secs_f64() * 1_000.0];
 

@@ -18,28 +18,28 @@ use eframe::egui::{Context, Ui, ViewportCommand};
 use tortalk_client::profiles;
 use tortalk_client::session::{Reach, Session};
 use tortalk_desktop::app::{App, Options};
-use tortalk_desktop::backend::Tell;
+use tortalk_desktop::backend::EventSender;
 
 const FIRST_FRAME_MAX: f64 = 500.0;
 const MEMORY_MIB_MAX: f64 = 150.0;
 const IDLE_PERCENT_MAX: f64 = 0.5;
 /// Time for links, names and the tray to settle.
-const SETTLED: Duration = Duration::from_secs(15);
+const SETTLE_FRAMES: Duration = Duration::from_secs(15);
 const IDLE: Duration = Duration::from_secs(60);
 /// Clock ticks per second, the unit in which the OS reports CPU time.
-const TICKS_A_SECOND: f64 = 100.0;
+const TICKS_PER_SECOND: f64 = 100.0;
 
 /// The app, instrumented with its time to first frame and a frame counter.
-struct Watched {
+struct InstrumentedApp {
     app: App,
     began: Instant,
     first: Arc<Mutex<Option<Duration>>>,
     frames: Arc<AtomicU64>,
 }
 
-impl eframe::App for Watched {
+impl eframe::App for InstrumentedApp {
     fn logic(&mut self, ctx: &Context, _: &mut eframe::Frame) {
-        self.app.take_in(ctx);
+        self.app.process_events(ctx);
     }
 
     fn ui(&mut self, ui: &mut Ui, _: &mut eframe::Frame) {
@@ -61,7 +61,7 @@ fn main() -> ExitCode {
     if let [friend, folder] = &arguments[..]
         && friend == "--friend"
     {
-        return run_friend(Path::new(folder));
+        return run_peer(Path::new(folder));
     }
     match measure(began) {
         Ok(true) => ExitCode::SUCCESS,
@@ -76,7 +76,7 @@ fn main() -> ExitCode {
 fn measure(began: Instant) -> Result<bool, Box<dyn std::error::Error>> {
     let home = tempfile::tempdir()?;
     let dir = home.path().join("alice");
-    settings(&dir)?;
+    write_loopback_settings(&dir)?;
     drop(profiles::create(&dir, "Alice", None)?);
     // Exclude profile creation from the startup time.
     let prepared = began.elapsed();
@@ -94,15 +94,15 @@ fn measure(began: Instant) -> Result<bool, Box<dyn std::error::Error>> {
         Box::new(move |cc| {
             let ctx = cc.egui_ctx.clone();
             thread::spawn(move || {
-                let found = watch(&friends, &counted);
+                let found = measure_idle(&friends, &counted);
                 if let Ok(mut told) = told.lock() {
                     *told = found;
                 }
                 ctx.send_viewport_cmd(ViewportCommand::Close);
                 ctx.request_repaint();
             });
-            let app = App::new(&cc.egui_ctx, options, Tell::new());
-            Ok(Box::new(Watched { app, began, first: seen, frames }))
+            let app = App::new(&cc.egui_ctx, options, EventSender::new());
+            Ok(Box::new(InstrumentedApp { app, began, first: seen, frames }))
         }),
     )?;
     let first = first.lock().ok().and_then(|first| *first).ok_or("nothing was painted")?;
@@ -121,13 +121,13 @@ fn measure(began: Instant) -> Result<bool, Box<dyn std::error::Error>> {
 }
 
 /// Measures this process's memory, CPU use and frame count while two peers are linked.
-fn watch(home: &Path, frames: &AtomicU64) -> Option<(f64, f64, f64)> {
-    let friends: Vec<Friend> =
-        ["bob", "carol"].iter().filter_map(|name| Friend::start(&home.join(name))).collect();
-    thread::sleep(SETTLED);
+fn measure_idle(home: &Path, frames: &AtomicU64) -> Option<(f64, f64, f64)> {
+    let friends: Vec<PeerProcess> =
+        ["bob", "carol"].iter().filter_map(|name| PeerProcess::start(&home.join(name))).collect();
+    thread::sleep(SETTLE_FRAMES);
     let (ticks, painted) = (processor_ticks()?, frames.load(Ordering::Relaxed));
     thread::sleep(IDLE);
-    let percent = (processor_ticks()? - ticks) / TICKS_A_SECOND / IDLE.as_secs_f64() * 100.0;
+    let percent = (processor_ticks()? - ticks) / TICKS_PER_SECOND / IDLE.as_secs_f64() * 100.0;
     let painted = frames.load(Ordering::Relaxed) - painted;
     drop(friends);
     Some((memory_mib()?, percent, painted as f64))
@@ -147,15 +147,15 @@ fn memory_mib() -> Option<f64> {
 }
 
 /// Writes settings that restrict the node to loopback.
-fn settings(dir: &Path) -> std::io::Result<()> {
+fn write_loopback_settings(dir: &Path) -> std::io::Result<()> {
     fs::create_dir_all(dir)?;
     fs::write(dir.join("settings.toml"), "[network]\ninterfaces = [\"lo\"]\nmdns = false\n")
 }
 
 /// A peer in a child process, which exits when its stdin closes.
-struct Friend(Child);
+struct PeerProcess(Child);
 
-impl Friend {
+impl PeerProcess {
     fn start(dir: &Path) -> Option<Self> {
         let program = std::env::current_exe().ok()?;
         let mut command = Command::new(program);
@@ -164,7 +164,7 @@ impl Friend {
     }
 }
 
-impl Drop for Friend {
+impl Drop for PeerProcess {
     fn drop(&mut self) {
         drop(self.0.stdin.take());
         // The child exits by itself; its status is irrelevant.
@@ -172,9 +172,9 @@ impl Drop for Friend {
     }
 }
 
-fn run_friend(dir: &Path) -> ExitCode {
+fn run_peer(dir: &Path) -> ExitCode {
     let run = || -> Result<(), Box<dyn std::error::Error>> {
-        settings(dir)?;
+        write_loopback_settings(dir)?;
         let profile = profiles::create(dir, "Friend", None)?;
         let runtime = tokio::runtime::Runtime::new()?;
         let session = runtime.block_on(Session::start(profile, Reach::Network))?;

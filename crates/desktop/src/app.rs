@@ -10,117 +10,127 @@ use std::time::{Duration, Instant, SystemTime, UNIX_EPOCH};
 
 use eframe::egui::{self, Context, ThemePreference, Ui};
 
-use crate::backend::{Backend, Start, Tell};
+use crate::backend::{Backend, BackendConfig, EventSender};
+use crate::design::theme::Motion;
+use crate::design::{self, LayoutDirection};
+use crate::i18n::{Translator, time_format};
 use crate::input::InputQueue;
-use crate::look::theme::Motion;
-use crate::look::{self, Side};
-use crate::machine::Surroundings;
 pub use crate::options::Options;
+use crate::platform::PlatformServices;
 use crate::prefs::{Animations, Prefs, Theme};
-use crate::state::{About, Action, Dialog, Export, Machine, News, Order, Stage, State};
+use crate::state::{
+    Action, BackendEvent, Dialog, Effect, Export, NoticeScope, PlatformCommand, ProfileStage, State,
+};
 use crate::system::sheet;
-use crate::window::{self, Memory};
-use crate::words::{Words, when};
+use crate::window::{self, ViewState};
 use backlog::Backlog;
-use close_prompt::Answer;
+use close_prompt::CloseChoice;
 use idle::Idle;
 use visibility::Visibility;
-pub(crate) use visibility::{Raising, WindowRequest};
+pub(crate) use visibility::{RaiseStrategy, WindowRequest};
 
 /// Maximum delay between a change to a draft and saving it.
-const NOTES_EVERY: Duration = Duration::from_secs(2);
+const NOTES_SAVE_INTERVAL: Duration = Duration::from_secs(2);
 
 /// The desktop application.
 pub struct App {
     state: State,
-    memory: Memory,
-    words: Arc<Words>,
+    view_state: ViewState,
+    words: Arc<Translator>,
     backend: Backend,
-    around: Surroundings,
-    news: mpsc::Receiver<News>,
-    written: Instant,
+    platform: PlatformServices,
+    events: mpsc::Receiver<BackendEvent>,
+    notes_saved_at: Instant,
     visibility: Visibility,
     idle: Idle,
     backlog: Backlog,
     /// The context that background threads wake: the current window's, if there is one.
-    awake: Arc<Mutex<Context>>,
+    wake_context: Arc<Mutex<Context>>,
     /// The app was started hidden and has not yet found out whether the profile opens.
     starting_hidden: bool,
     /// True if the system requests reduced motion.
-    less_motion: bool,
+    reduced_motion: bool,
 }
 
 impl App {
     /// Starts the backend and attaches a window. `told` is both ends of the event channel, which
     /// the caller creates because senders may start before the window exists.
-    pub fn new(ctx: &Context, options: Options, told: (Tell, mpsc::Receiver<News>)) -> Self {
+    pub fn new(
+        ctx: &Context,
+        options: Options,
+        told: (EventSender, mpsc::Receiver<BackendEvent>),
+    ) -> Self {
         let mut app = Self::without_window(options, told);
-        app.attach(ctx, Raising::InPlace);
+        app.attach(ctx, RaiseStrategy::InPlace);
         app
     }
 
     /// Starts the node and the desktop services; [`Self::attach`] adds a window.
-    pub(crate) fn without_window(options: Options, told: (Tell, mpsc::Receiver<News>)) -> Self {
+    pub(crate) fn without_window(
+        options: Options,
+        told: (EventSender, mpsc::Receiver<BackendEvent>),
+    ) -> Self {
         let (tell, news) = told;
         let awake = Arc::new(Mutex::new(Context::default()));
         let wake = Arc::clone(&awake);
-        tell.wake_with(move || {
+        tell.set_waker(move || {
             let ctx = wake.lock().unwrap_or_else(PoisonError::into_inner).clone();
             ctx.request_repaint();
         });
         let backlog = Backlog::new(now());
-        let around = Surroundings::new(&options, tell.clone());
+        let around = PlatformServices::new(&options, tell.clone());
         let prefs = around.prefs();
-        let start = Start { profile: options.profile.clone(), folder: options.folder.clone() };
+        let start =
+            BackendConfig { profile: options.profile.clone(), folder: options.folder.clone() };
         let backend = Backend::start(start, tell.clone());
         if let Some(invite) = options.invite {
-            tell.news(News::Invite(invite));
+            tell.send(BackendEvent::Invite(invite));
         }
         let mut app = Self {
             state: State::default(),
-            memory: Memory::default(),
-            words: Arc::new(Words::of("")),
+            view_state: ViewState::default(),
+            words: Arc::new(Translator::for_language("")),
             backend,
-            around,
-            news,
-            written: Instant::now(),
+            platform: around,
+            events: news,
+            notes_saved_at: Instant::now(),
             visibility: Visibility::new(options.hidden),
             idle: Idle::new(),
             backlog,
-            awake,
+            wake_context: awake,
             starting_hidden: options.hidden,
-            less_motion: false,
+            reduced_motion: false,
         };
         app.state.prefs = prefs;
         app
     }
 
     /// Continues in a new window.
-    pub(crate) fn attach(&mut self, ctx: &Context, raising: Raising) {
-        look::theme::install(ctx);
+    pub(crate) fn attach(&mut self, ctx: &Context, raising: RaiseStrategy) {
+        design::theme::install(ctx);
         ctx.add_plugin(InputQueue::default());
         self.switch_context(ctx);
         self.visibility.opened(raising);
         self.idle = Idle::new();
         self.starting_hidden = false;
-        self.around.window_opened();
+        self.platform.window_opened();
     }
 
     /// Continues without a window; `ctx` only carries wake-ups.
     pub(crate) fn detach(&mut self, ctx: &Context) {
         // Widget state refers to the fonts and textures of the old window.
-        self.memory = Memory::default();
+        self.view_state = ViewState::default();
         self.switch_context(ctx);
         self.visibility.closed();
         if self.visibility.is_hidden() && self.state.dialog.is_some() {
             // A dialog may have the camera on.
-            self.act(ctx, Action::Close);
+            self.dispatch(ctx, Action::CloseDialog);
         }
     }
 
     fn switch_context(&mut self, ctx: &Context) {
-        *self.awake.lock().unwrap_or_else(PoisonError::into_inner) = ctx.clone();
-        self.like(ctx, self.state.prefs.clone());
+        *self.wake_context.lock().unwrap_or_else(PoisonError::into_inner) = ctx.clone();
+        self.apply_prefs(ctx, self.state.prefs.clone());
     }
 
     pub(crate) const fn take_window_request(&mut self) -> Option<WindowRequest> {
@@ -139,7 +149,7 @@ impl App {
     /// Stores preferences whose change needs no repaint.
     pub(crate) fn save_prefs(&mut self, prefs: Prefs) {
         if prefs != self.state.prefs {
-            self.around.save(&prefs);
+            self.platform.save(&prefs);
             self.state.prefs = prefs;
         }
     }
@@ -150,7 +160,7 @@ impl App {
     }
 
     /// Applies the user's preferences to the whole window.
-    fn like(&mut self, ctx: &Context, prefs: Prefs) {
+    fn apply_prefs(&mut self, ctx: &Context, prefs: Prefs) {
         // Used if the system reports no theme.
         ctx.options_mut(|options| options.fallback_theme = egui::Theme::Light);
         ctx.set_theme(match prefs.theme {
@@ -160,9 +170,17 @@ impl App {
         });
         ctx.set_zoom_factor(prefs.scale);
         let language = &prefs.language;
-        let words = if language.is_empty() { Words::of_system() } else { Words::of(language) };
-        self.words = Arc::new(words.with_time_locale(&when::system_locale(), prefs.clock));
-        let side = if self.words.language.right_to_left { Side::Rtl } else { Side::Ltr };
+        let words = if language.is_empty() {
+            Translator::for_system_language()
+        } else {
+            Translator::for_language(language)
+        };
+        self.words = Arc::new(words.with_time_locale(&time_format::system_locale(), prefs.clock));
+        let side = if self.words.language.right_to_left {
+            LayoutDirection::Rtl
+        } else {
+            LayoutDirection::Ltr
+        };
         side.set(ctx);
         self.state.prefs = prefs;
         self.set_motion(ctx);
@@ -170,41 +188,41 @@ impl App {
 
     fn set_motion(&self, ctx: &Context) {
         let moves = match self.state.prefs.animations {
-            Animations::System => !self.less_motion,
+            Animations::System => !self.reduced_motion,
             Animations::On => true,
             Animations::Off => false,
         };
-        look::theme::set_motion(ctx, if moves { Motion::Some } else { Motion::None });
+        design::theme::set_motion(ctx, if moves { Motion::Enabled } else { Motion::Disabled });
     }
 
-    fn carry_out(&mut self, ctx: &Context, orders: Vec<Order>) {
+    fn execute(&mut self, ctx: &Context, orders: Vec<Effect>) {
         for order in orders {
             match order {
-                Order::Machine(machine) => self.let_machine(ctx, machine),
-                Order::Notify { who, name, text } => {
+                Effect::Platform(machine) => self.execute_platform_command(ctx, machine),
+                Effect::Notify { who, name, text } => {
                     let how = self.state.prefs.notifications;
-                    self.around.notify(&self.words, how, &who, &name, &text);
+                    self.platform.notify(&self.words, how, &who, &name, &text);
                 }
-                Order::Withdraw(who) => self.around.withdraw(&who),
-                order => self.backend.order(order),
+                Effect::WithdrawNotification(who) => self.platform.withdraw(&who),
+                order => self.backend.submit(order),
             }
         }
     }
 
-    fn let_machine(&mut self, ctx: &Context, machine: Machine) {
+    fn execute_platform_command(&mut self, ctx: &Context, machine: PlatformCommand) {
         match machine {
-            Machine::Copy(text) => ctx.copy_text(text),
-            Machine::ExportSheet(Export::Copy, sheet) => {
+            PlatformCommand::Copy(text) => ctx.copy_text(text),
+            PlatformCommand::ExportSheet(Export::Copy, sheet) => {
                 ctx.copy_text(sheet::text(sheet.code.as_str(), &sheet.address).to_string());
                 let copied = self.words.say("machine-sheet-copied").into_owned();
-                self.state.hear(News::Succeeded(About::Dialog, copied));
+                self.state.handle_event(BackendEvent::Succeeded(NoticeScope::Dialog, copied));
             }
-            Machine::Prefs(prefs) => {
-                self.around.save(&prefs);
-                self.like(ctx, *prefs);
+            PlatformCommand::Prefs(prefs) => {
+                self.platform.save(&prefs);
+                self.apply_prefs(ctx, *prefs);
             }
-            Machine::Quit => self.visibility.quit(ctx),
-            other => self.around.carry_out(&self.words, other),
+            PlatformCommand::Quit => self.visibility.quit(ctx),
+            other => self.platform.execute(&self.words, other),
         }
     }
 
@@ -214,102 +232,104 @@ impl App {
             && !self.visibility.is_asking
             && visibility::has_focus(ctx)
             && !self.idle.is_idle();
-        if looking != self.state.looking {
-            let orders = self.state.act(Action::Look(looking));
-            self.carry_out(ctx, orders);
+        if looking != self.state.is_attended {
+            let orders = self.state.handle_action(Action::SetAttended(looking));
+            self.execute(ctx, orders);
         }
     }
 
     /// Keeps the window, the tray icon and the camera watch in step with the state.
-    fn watch(&mut self, ctx: &Context) {
-        self.state.tray_missing = !self.around.has_tray();
-        self.visibility.update(ctx, self.state.prefs.background, self.around.has_tray());
-        if self.starting_hidden && !matches!(self.state.stage, Stage::Looking | Stage::Opening) {
+    fn sync_platform(&mut self, ctx: &Context) {
+        self.state.tray_missing = !self.platform.has_tray();
+        self.visibility.update(ctx, self.state.prefs.background, self.platform.has_tray());
+        if self.starting_hidden
+            && !matches!(self.state.stage, ProfileStage::Searching | ProfileStage::Opening)
+        {
             self.starting_hidden = false;
-            if self.state.stage != Stage::Open {
-                self.around.notify_not_receiving(&self.words);
+            if self.state.stage != ProfileStage::Open {
+                self.platform.notify_not_receiving(&self.words);
             }
         }
-        self.around.look_for_cameras(self.state.dialog == Some(Dialog::Add));
-        self.around.show_unread(ctx, &self.words, self.state.unread());
+        self.platform.watch_cameras(self.state.dialog == Some(Dialog::Add));
+        self.platform.show_unread(ctx, &self.words, self.state.unread());
     }
 
-    fn write_notes(&mut self, ctx: &Context) {
+    fn save_notes_if_due(&mut self, ctx: &Context) {
         if !self.state.notes.changed {
             return;
         }
-        let due = self.written + NOTES_EVERY;
+        let due = self.notes_saved_at + NOTES_SAVE_INTERVAL;
         if Instant::now() < due {
             ctx.request_repaint_after(due - Instant::now());
             return;
         }
-        self.written = Instant::now();
+        self.notes_saved_at = Instant::now();
         if let Some(order) = self.state.write_notes() {
-            self.backend.order(order);
+            self.backend.submit(order);
         }
     }
 }
 
 impl App {
     /// Processes the events that arrived since the last frame.
-    pub fn take_in(&mut self, ctx: &Context) {
+    pub fn process_events(&mut self, ctx: &Context) {
         // First, because it decides whether a new message notifies.
         self.update_attention(ctx);
-        while let Ok(news) = self.news.try_recv() {
+        while let Ok(news) = self.events.try_recv() {
             self.backlog.observe(&news, &self.state);
             match news {
-                News::Raise(token) => self.visibility.raise(ctx, token),
-                News::LessMotion(less) => {
-                    self.less_motion = less;
+                BackendEvent::Raise(token) => self.visibility.raise(ctx, token),
+                BackendEvent::ReducedMotion(less) => {
+                    self.reduced_motion = less;
                     self.set_motion(ctx);
                 }
-                News::Tray(event) => {
-                    if self.around.at_tray(event) {
+                BackendEvent::Tray(event) => {
+                    if self.platform.on_tray_event(event) {
                         self.visibility.quit(ctx);
                     }
                 }
                 news => {
-                    let orders = self.state.hear(news);
-                    self.carry_out(ctx, orders);
+                    let orders = self.state.handle_event(news);
+                    self.execute(ctx, orders);
                 }
             }
         }
         let orders = self.backlog.take_ready(&self.state);
-        self.carry_out(ctx, orders);
-        self.watch(ctx);
-        self.write_notes(ctx);
+        self.execute(ctx, orders);
+        self.sync_platform(ctx);
+        self.save_notes_if_due(ctx);
     }
 
     /// Renders the UI and applies the user's actions.
     pub fn paint(&mut self, ui: &mut Ui) {
         self.idle.record_input(ui.ctx());
         // Before the views, so that Esc reaches the question first.
-        self.ask_about_closing(ui);
+        self.show_close_prompt(ui);
         let mut out = Vec::new();
-        window::show(ui, &self.state, &self.words, now(), &mut self.memory, &mut out);
+        window::show(ui, &self.state, &self.words, now(), &mut self.view_state, &mut out);
         let ctx = ui.ctx().clone();
         for action in out {
-            self.act(&ctx, action);
+            self.dispatch(&ctx, action);
         }
     }
 
-    fn ask_about_closing(&mut self, ui: &Ui) {
+    fn show_close_prompt(&mut self, ui: &Ui) {
         if !self.visibility.is_asking {
             return;
         }
         let Some(answer) = close_prompt::show(ui, &self.words) else { return };
         self.visibility.is_asking = false;
         match answer {
-            Answer::KeepRunning => self.visibility.close(ui.ctx()),
-            Answer::Quit => self.visibility.quit(ui.ctx()),
-            Answer::Cancel => ui.ctx().request_repaint(),
+            CloseChoice::KeepRunning => self.visibility.close(ui.ctx()),
+            CloseChoice::Quit => self.visibility.quit(ui.ctx()),
+            CloseChoice::Cancel => ui.ctx().request_repaint(),
         }
     }
 
     /// Applies a user action.
-    pub fn act(&mut self, ctx: &Context, action: Action) {
-        let orders = self.state.act(action);
-        self.carry_out(ctx, orders);
+    pub fn dispatch(&mut self, ctx: &Context, action: Action) {
+        let orders = self.state.handle_action(action);
+        self.execute(ctx, orders);
         // Show the result immediately.
         ctx.request_repaint();
     }
@@ -317,7 +337,7 @@ impl App {
     /// Saves unsaved notes and stops the embedded node.
     pub fn close(&mut self) {
         if let Some(order) = self.state.write_notes() {
-            self.backend.order(order);
+            self.backend.submit(order);
         }
         self.backend.stop();
     }
@@ -325,7 +345,7 @@ impl App {
 
 impl eframe::App for App {
     fn logic(&mut self, ctx: &Context, _: &mut eframe::Frame) {
-        self.take_in(ctx);
+        self.process_events(ctx);
     }
 
     fn ui(&mut self, ui: &mut Ui, _: &mut eframe::Frame) {

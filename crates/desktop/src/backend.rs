@@ -1,7 +1,7 @@
 //! Runs the node on background threads, so that no frame blocks on it.
 //!
-//! [`Backend::order`] submits work, and results come back as [`News`]. Mutating requests run in
-//! submission order; queries may overtake them.
+//! [`Backend::submit`] submits work, and results come back as [`BackendEvent`]. Mutating requests
+//! run in submission order; queries may overtake them.
 
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -20,23 +20,25 @@ use tortalk_node::profile::{self, OpenError};
 use tortalk_node::{NodeError, StartError};
 
 use crate::notice_text::NoticeText;
-use crate::state::{Finding, Known, News, Order, Refusal, Secret, Stage, Why};
+use crate::state::{
+    BackendEvent, Effect, Finding, ProfileEntry, ProfileStage, RequestFailure, RequestTag, Secret,
+};
 
+mod event_sender;
 mod key_changes;
 mod recover;
-mod tell;
 
-use recover::Pending;
-pub use tell::Tell;
+pub use event_sender::EventSender;
+use recover::PendingRecovery;
 
 /// Name of the profile created on first start.
-const FIRST: &str = "default";
+const DEFAULT_PROFILE: &str = "default";
 /// Time allowed for queued writes to finish when the profile is closed.
-const LAST_WRITES_MAX: Duration = Duration::from_secs(5);
+const FLUSH_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// Selects the profile to open at startup.
 #[derive(Debug, Clone, Default)]
-pub struct Start {
+pub struct BackendConfig {
     /// The profile directory. Defaults to the only existing profile.
     pub profile: Option<PathBuf>,
     /// The directory that holds the profiles. Defaults to the platform's directory.
@@ -50,14 +52,14 @@ pub struct Backend {
 }
 
 enum Task {
-    Order(Order),
+    Effect(Effect),
     /// The node of the session with this number has stopped.
-    Ended(u64),
+    NodeStopped(u64),
 }
 
 impl Backend {
     /// Starts the threads and looks for a profile.
-    pub fn start(start: Start, tell: Tell) -> Self {
+    pub fn start(config: BackendConfig, tell: EventSender) -> Self {
         let (tasks, todo) = unbounded_channel();
         let to_self = tasks.clone();
         let broken = tell.clone();
@@ -65,33 +67,33 @@ impl Backend {
             let runtime =
                 tokio::runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build();
             match runtime {
-                Ok(runtime) => runtime.block_on(Desk::new(start, tell, to_self).run(todo)),
+                Ok(runtime) => runtime.block_on(BackendLoop::new(config, tell, to_self).run(todo)),
                 Err(error) => {
                     let line = NoticeText::detailed("error-start", error);
-                    tell.news(News::Stage(Stage::Broken(line)));
+                    tell.send(BackendEvent::Stage(ProfileStage::Broken(line)));
                 }
             }
         };
         let thread = thread::Builder::new().name("backend".to_owned()).spawn(run);
         if let Err(error) = &thread {
             let line = NoticeText::detailed("error-start", error);
-            broken.news(News::Stage(Stage::Broken(line)));
+            broken.send(BackendEvent::Stage(ProfileStage::Broken(line)));
         }
         Self { tasks: Some(tasks), thread: thread.ok() }
     }
 
     /// Submits an effect for execution.
-    pub fn order(&self, order: Order) {
+    pub fn submit(&self, order: Effect) {
         if let Some(tasks) = &self.tasks {
             // The receiver only closes when the app exits.
-            let _ended = tasks.send(Task::Order(order));
+            let _ended = tasks.send(Task::Effect(order));
         }
     }
 
     /// Finishes the submitted work, shuts down the embedded node gracefully and waits for it.
     pub fn stop(&mut self) {
         let Some(tasks) = self.tasks.take() else { return };
-        let _ended = tasks.send(Task::Ended(u64::MAX));
+        let _ended = tasks.send(Task::NodeStopped(u64::MAX));
         if let Some(thread) = self.thread.take()
             && thread.join().is_err()
         {
@@ -107,90 +109,99 @@ impl Drop for Backend {
 }
 
 /// An open profile and its session with a node.
-struct Open {
+struct OpenSession {
     number: u64,
     session: Arc<Session>,
     /// Queries, the event subscription and doctor runs.
     tasks: JoinSet<()>,
-    writes: UnboundedSender<(Request, Why)>,
+    writes: UnboundedSender<(Request, RequestTag)>,
     writer: JoinHandle<()>,
 }
 
 /// The backend's main loop and its state.
-struct Desk {
-    start: Start,
-    tell: Tell,
+struct BackendLoop {
+    config: BackendConfig,
+    sender: EventSender,
     to_self: UnboundedSender<Task>,
     dir: PathBuf,
     /// The passphrase that opened the profile, kept for restarting the node.
     passphrase: Option<Secret>,
     /// The recovery operation whose sheet is on screen.
-    pending: Option<Pending>,
-    open: Option<Open>,
-    opened: u64,
+    pending: Option<PendingRecovery>,
+    open: Option<OpenSession>,
+    sessions_opened: u64,
 }
 
-impl Desk {
-    fn new(start: Start, tell: Tell, to_self: UnboundedSender<Task>) -> Self {
+impl BackendLoop {
+    fn new(start: BackendConfig, tell: EventSender, to_self: UnboundedSender<Task>) -> Self {
         let dir = PathBuf::new();
-        Self { start, tell, to_self, dir, passphrase: None, pending: None, open: None, opened: 0 }
+        Self {
+            config: start,
+            sender: tell,
+            to_self,
+            dir,
+            passphrase: None,
+            pending: None,
+            open: None,
+            sessions_opened: 0,
+        }
     }
 
     async fn run(mut self, mut todo: UnboundedReceiver<Task>) {
-        let tell = self.tell.clone();
+        let tell = self.sender.clone();
         tokio::spawn(async move {
             // Without a handler, a signal terminates the process immediately.
             if let Ok(stop) = stop_signal() {
                 stop.await;
-                tell.news(News::Quit);
+                tell.send(BackendEvent::Quit);
             }
         });
-        self.look().await;
+        self.find_profile().await;
         while let Some(task) = todo.recv().await {
             match task {
-                Task::Order(order) => self.carry_out(order).await,
-                Task::Ended(u64::MAX) => break,
-                Task::Ended(number) => self.ended(number).await,
+                Task::Effect(order) => self.execute(order).await,
+                Task::NodeStopped(u64::MAX) => break,
+                Task::NodeStopped(number) => self.on_node_stopped(number).await,
             }
         }
         self.close_or_log().await;
     }
 
-    async fn carry_out(&mut self, order: Order) {
+    async fn execute(&mut self, order: Effect) {
         match order {
-            Order::Ask(request, why) => self.ask(request, why),
-            Order::Look => self.look().await,
-            Order::Open(dir, passphrase) => {
+            Effect::Request(request, why) => self.submit_request(request, why),
+            Effect::FindProfiles => self.find_profile().await,
+            Effect::Open(dir, passphrase) => {
                 if !dir.as_os_str().is_empty() {
                     self.dir = dir;
                 }
                 self.passphrase = passphrase;
                 self.open().await;
             }
-            Order::Create { name } => self.create(&name).await,
-            Order::Repair => self.look_at_damage(Damage::Repair).await,
-            Order::Restart => self.restart().await,
-            Order::ChangePassphrase { old, new } => self.change_passphrase(old, new).await,
-            Order::Recover(what) => self.recover(what).await,
-            Order::SettleSheet { confirmed } => self.settle_sheet(confirmed).await,
-            Order::Lock => {
+            Effect::Create { name } => self.create(&name).await,
+            Effect::Repair => self.salvage_profile(DamageAction::Repair).await,
+            Effect::Restart => self.restart().await,
+            Effect::ChangePassphrase { old, new } => self.change_passphrase(old, new).await,
+            Effect::Recover(what) => self.recover(what).await,
+            Effect::FinishRecovery { confirmed } => self.finish_recovery(confirmed).await,
+            Effect::Lock => {
                 self.close_or_log().await;
                 (self.passphrase, self.pending) = (None, None);
             }
-            Order::Examine => self.examine(),
+            Effect::RunDoctor => self.run_doctor(),
             // The UI thread executes these.
-            Order::Notify { .. } | Order::Withdraw(_) | Order::Machine(_) => {}
+            Effect::Notify { .. } | Effect::WithdrawNotification(_) | Effect::Platform(_) => {}
         }
     }
 
     /// Opens the only profile, or lets the user choose or create one.
-    async fn look(&mut self) {
-        if let Some(dir) = &self.start.profile {
+    async fn find_profile(&mut self) {
+        if let Some(dir) = &self.config.profile {
             self.dir.clone_from(dir);
             return self.open().await;
         }
-        let known = match &self.start.folder {
-            Some(folder) => Ok(vec![(FIRST.to_owned(), folder.join(FIRST))]),
+        let known = match &self.config.folder {
+            Some(folder) => Ok(vec![(DEFAULT_PROFILE.to_owned(), folder.join(DEFAULT_PROFILE))]),
             None => profiles::all()
                 .map(|all| all.into_iter().map(|known| (known.name, known.dir)).collect()),
         };
@@ -198,7 +209,7 @@ impl Desk {
             Ok(known) => known,
             Err(error) => {
                 let line = NoticeText::detailed("error-profile-file", error);
-                return self.stage(Stage::Broken(line));
+                return self.send_stage(ProfileStage::Broken(line));
             }
         };
         if let [(_, dir)] = &known[..] {
@@ -206,51 +217,51 @@ impl Desk {
             return self.open().await;
         }
         if known.is_empty() {
-            match profiles::folder(FIRST) {
+            match profiles::folder(DEFAULT_PROFILE) {
                 Ok(dir) => self.dir = dir,
                 Err(error) => {
                     let text = NoticeText::detailed("error-profile-file", error);
-                    return self.stage(Stage::Broken(text));
+                    return self.send_stage(ProfileStage::Broken(text));
                 }
             }
-            return self.stage(Stage::Welcome { busy: false, trouble: None });
+            return self.send_stage(ProfileStage::Welcome { busy: false, trouble: None });
         }
-        let known = known.into_iter().map(|(name, dir)| Known { name, dir }).collect();
-        self.stage(Stage::Choosing(known));
+        let known = known.into_iter().map(|(name, dir)| ProfileEntry { name, dir }).collect();
+        self.send_stage(ProfileStage::Choosing(known));
     }
 
-    fn stage(&self, stage: Stage) {
-        self.tell.news(News::Stage(stage));
+    fn send_stage(&self, stage: ProfileStage) {
+        self.sender.send(BackendEvent::Stage(stage));
     }
 
     /// Opens the profile in `dir`, or reports what is needed to open it.
     async fn open(&mut self) {
-        self.tell.news(News::Opens(self.dir.clone()));
+        self.sender.send(BackendEvent::Opening(self.dir.clone()));
         let tried = self.passphrase.is_some();
         let ask = profiles::given(self.passphrase.as_ref().and_then(to_passphrase));
         match Session::open(&self.dir, Reach::Network, ask).await {
             // Another process has opened the profile, so nothing has checked the passphrase.
             Ok(session) if tried && session.is_running() && !self.is_passphrase_right().await => {
-                self.stage(Stage::Locked { busy: false, wrong: true });
+                self.send_stage(ProfileStage::Locked { busy: false, wrong: true });
             }
-            Ok(session) => self.begin(session).await,
+            Ok(session) => self.attach_session(session).await,
             Err(SessionError::Open(error)) => {
                 let stage = match error {
                     OpenProfileError::Open(OpenError::NotThere { .. }) => {
-                        Stage::Welcome { busy: false, trouble: None }
+                        ProfileStage::Welcome { busy: false, trouble: None }
                     }
                     OpenProfileError::NeedsPassphrase { .. } => {
-                        Stage::Locked { busy: false, wrong: tried }
+                        ProfileStage::Locked { busy: false, wrong: tried }
                     }
                     OpenProfileError::WrongPassphrase { .. } => {
-                        Stage::Locked { busy: false, wrong: true }
+                        ProfileStage::Locked { busy: false, wrong: true }
                     }
-                    error => Stage::Broken(error.into()),
+                    error => ProfileStage::Broken(error.into()),
                 };
-                self.stage(stage);
+                self.send_stage(stage);
             }
-            Err(error) if is_damage(&error) => self.look_at_damage(Damage::Show).await,
-            Err(error) => self.stage(Stage::Broken(error.into())),
+            Err(error) if is_damage(&error) => self.salvage_profile(DamageAction::Show).await,
+            Err(error) => self.send_stage(ProfileStage::Broken(error.into())),
         }
     }
 
@@ -263,22 +274,22 @@ impl Desk {
 
     /// Determines which contacts and messages can be salvaged, and adopts them if the user asked
     /// for a repair.
-    async fn look_at_damage(&mut self, damage: Damage) {
+    async fn salvage_profile(&mut self, damage: DamageAction) {
         let (dir, passphrase) =
             (self.dir.clone(), self.passphrase.as_ref().and_then(to_passphrase));
         let looking = tokio::task::spawn_blocking(move || {
             let profile = profiles::open(&dir, profiles::given(passphrase))?;
             let salvage = profile.salvage()?;
             let found = salvage.found;
-            if damage == Damage::Repair {
+            if damage == DamageAction::Repair {
                 salvage.adopt()?;
             }
             Ok::<_, NoticeText>(found)
         });
         match looking.await.unwrap_or_else(|error| Err(error.into())) {
-            Ok(_) if damage == Damage::Repair => Box::pin(self.open()).await,
-            Ok(found) => self.stage(Stage::Damaged { busy: false, found }),
-            Err(line) => self.stage(Stage::Broken(line)),
+            Ok(_) if damage == DamageAction::Repair => Box::pin(self.open()).await,
+            Ok(found) => self.send_stage(ProfileStage::Damaged { busy: false, found }),
+            Err(line) => self.send_stage(ProfileStage::Broken(line)),
         }
     }
 
@@ -287,64 +298,65 @@ impl Desk {
         let making = tokio::task::spawn_blocking(move || profiles::create(&dir, &name, None));
         let trouble = match making.await {
             Ok(Ok(profile)) => match Session::start(profile, Reach::Network).await {
-                Ok(session) => return self.begin(session).await,
+                Ok(session) => return self.attach_session(session).await,
                 Err(error) => error.into(),
             },
             Ok(Err(error)) => error.into(),
             Err(error) => error.into(),
         };
-        self.stage(Stage::Welcome { busy: false, trouble: Some(trouble) });
+        self.send_stage(ProfileStage::Welcome { busy: false, trouble: Some(trouble) });
     }
 
-    async fn begin(&mut self, session: Session) {
+    async fn attach_session(&mut self, session: Session) {
         let mut events = match session.events().await {
             Ok(events) => events,
-            Err(error) => return self.stage(Stage::Broken(error.into())),
+            Err(error) => return self.send_stage(ProfileStage::Broken(error.into())),
         };
-        self.opened += 1;
-        let (number, shared) = (self.opened, session.is_running());
+        self.sessions_opened += 1;
+        let (number, shared) = (self.sessions_opened, session.is_running());
         let session = Arc::new(session);
         let mut tasks = JoinSet::new();
-        let (tell, to_self) = (self.tell.clone(), self.to_self.clone());
+        let (tell, to_self) = (self.sender.clone(), self.to_self.clone());
         tasks.spawn(async move {
             while let Some(event) = events.next().await {
                 if event.event == NodeEvent::Stopped {
                     break;
                 }
-                tell.event(event);
+                tell.send_node_event(event);
             }
-            let _closing = to_self.send(Task::Ended(number));
+            let _closing = to_self.send(Task::NodeStopped(number));
         });
         let (writes, mut to_write) = unbounded_channel();
-        let (asked, tell) = (Arc::clone(&session), self.tell.clone());
+        let (asked, tell) = (Arc::clone(&session), self.sender.clone());
         let writer = tokio::spawn(async move {
             while let Some((request, why)) = to_write.recv().await {
-                answer(&asked, request, why, &tell).await;
+                request_and_report(&asked, request, why, &tell).await;
             }
         });
-        self.open = Some(Open { number, session, tasks, writes, writer });
-        self.tell.news(News::HasPassphrase(self.passphrase.is_some()));
-        self.tell.news(News::Opened { shared });
+        self.open = Some(OpenSession { number, session, tasks, writes, writer });
+        self.sender.send(BackendEvent::HasPassphrase(self.passphrase.is_some()));
+        self.sender.send(BackendEvent::Opened { shared });
     }
 
-    fn ask(&mut self, request: Request, why: Why) {
+    fn submit_request(&mut self, request: Request, why: RequestTag) {
         let Some(open) = &mut self.open else { return };
         // Reap finished tasks.
         while open.tasks.try_join_next().is_some() {}
-        if changes(&request) {
+        if is_mutation(&request) {
             let _ended = open.writes.send((request, why));
             return;
         }
-        let (session, tell) = (Arc::clone(&open.session), self.tell.clone());
-        open.tasks.spawn(async move { answer(&session, request, why, &tell).await });
+        let (session, tell) = (Arc::clone(&open.session), self.sender.clone());
+        open.tasks.spawn(async move { request_and_report(&session, request, why, &tell).await });
     }
 
-    fn examine(&mut self) {
+    fn run_doctor(&mut self) {
         let Some(open) = &mut self.open else { return };
-        let (session, tell, dir) = (Arc::clone(&open.session), self.tell.clone(), self.dir.clone());
+        let (session, tell, dir) =
+            (Arc::clone(&open.session), self.sender.clone(), self.dir.clone());
         open.tasks.spawn(async move {
             let found = doctor::examine_through(&session, &dir).await;
-            tell.news(News::Examined(found.into_iter().map(Finding::from).collect()));
+            tell.send(BackendEvent::DoctorFindings(found.into_iter().map(Finding::from).collect()));
         });
     }
 
@@ -354,7 +366,7 @@ impl Desk {
     }
 
     /// Handles a node that stopped unexpectedly.
-    async fn ended(&mut self, number: u64) {
+    async fn on_node_stopped(&mut self, number: u64) {
         if self.open.as_ref().is_none_or(|open| open.number != number) {
             return;
         }
@@ -363,7 +375,7 @@ impl Desk {
             Ok(()) => self.open().await,
             // Reopening reports the repair options.
             Err(error) if is_damage(&error) => self.open().await,
-            Err(error) => self.stage(Stage::Broken(error.into())),
+            Err(error) => self.send_stage(ProfileStage::Broken(error.into())),
         }
     }
 
@@ -376,9 +388,9 @@ impl Desk {
     /// Finishes queued writes and closes the profile.
     async fn close(&mut self) -> Result<(), SessionError> {
         let Some(open) = self.open.take() else { return Ok(()) };
-        let Open { session, mut tasks, writes, writer, .. } = open;
+        let OpenSession { session, mut tasks, writes, writer, .. } = open;
         drop(writes);
-        if tokio::time::timeout(LAST_WRITES_MAX, writer).await.is_err() {
+        if tokio::time::timeout(FLUSH_TIMEOUT, writer).await.is_err() {
             tracing::warn!("the node did not respond in time");
         }
         tasks.shutdown().await;
@@ -391,7 +403,7 @@ impl Desk {
 
 /// Action to take on a damaged database.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Damage {
+enum DamageAction {
     Show,
     Repair,
 }
@@ -405,31 +417,36 @@ fn is_damage(error: &SessionError) -> bool {
     }
 }
 
-async fn answer(session: &Session, request: Request, why: Why, tell: &Tell) {
-    if is_standing(&request) {
+async fn request_and_report(
+    session: &Session,
+    request: Request,
+    why: RequestTag,
+    tell: &EventSender,
+) {
+    if is_snapshot_query(&request) {
         let ask = || {
             let (request, why) = (request.clone(), why.clone());
-            async move { News::Answer(why, outcome(session, request).await) }
+            async move { BackendEvent::Response(why, send_request(session, request).await) }
         };
-        return tell.standing(ask).await;
+        return tell.send_snapshot(ask).await;
     }
-    let outcome = outcome(session, request).await;
+    let outcome = send_request(session, request).await;
     // A long conversation causes many mark-as-read requests; report only the failures.
-    if let (Why::Read(_), Ok(Response::Done {})) = (&why, &outcome) {
+    if let (RequestTag::Read(_), Ok(Response::Done {})) = (&why, &outcome) {
         return;
     }
-    tell.news(News::Answer(why, outcome));
+    tell.send(BackendEvent::Response(why, outcome));
 }
 
-async fn outcome(session: &Session, request: Request) -> Result<Response, Refusal> {
-    session.request(request).await.map_err(|error| Refusal {
+async fn send_request(session: &Session, request: Request) -> Result<Response, RequestFailure> {
+    session.request(request).await.map_err(|error| RequestFailure {
         kind: error.kind().unwrap_or(ErrorKind::Other),
         line: error.to_string(),
     })
 }
 
 /// True if the request reads a snapshot of state that events also update.
-const fn is_standing(request: &Request) -> bool {
+const fn is_snapshot_query(request: &Request) -> bool {
     matches!(
         request,
         Request::Status
@@ -445,7 +462,7 @@ const fn is_standing(request: &Request) -> bool {
 }
 
 /// True if the request mutates state and must therefore run in order.
-const fn changes(request: &Request) -> bool {
+const fn is_mutation(request: &Request) -> bool {
     matches!(
         request,
         Request::Send { .. }
@@ -476,7 +493,7 @@ fn to_passphrase(secret: &Secret) -> Option<Passphrase> {
 }
 
 /// Returns the directory that holds the profiles.
-pub fn folder_of_profiles(start: Option<&Path>) -> Option<PathBuf> {
-    let own = || profiles::folder(FIRST).ok()?.parent().map(Path::to_owned);
+pub fn profiles_dir(start: Option<&Path>) -> Option<PathBuf> {
+    let own = || profiles::folder(DEFAULT_PROFILE).ok()?.parent().map(Path::to_owned);
     start.map(Path::to_owned).or_else(own)
 }

@@ -22,7 +22,7 @@ pub(crate) struct InputQueue {
 
 /// The batching rule for an event.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Class {
+enum EventClass {
     /// Motion, key releases and the like: may share a frame with anything.
     Passive,
     /// Inserts text: may share a frame with other text.
@@ -57,7 +57,7 @@ impl InputQueue {
         // Auto-repeat of a held key is compressed. Otherwise it could outrun the frame rate, and
         // the key would go on acting after its release.
         let is_repeat = matches!(event, Event::Key { pressed: true, .. })
-            && class(&event) != Class::Text
+            && class(&event) != EventClass::Text
             && self.pending.back() == Some(&event);
         if !is_repeat {
             self.pending.push_back(event);
@@ -71,21 +71,21 @@ impl InputQueue {
         let mut has_text = false;
         while let Some(class) = self.pending.front().map(class) {
             let must_wait = match class {
-                Class::Passive => false,
-                Class::Text => is_settling,
-                Class::Edit | Class::Command => is_settling || has_text,
+                EventClass::Passive => false,
+                EventClass::Text => is_settling,
+                EventClass::Edit | EventClass::Command => is_settling || has_text,
                 // A delay would turn a double click into two clicks.
-                Class::Button { .. } => has_text,
+                EventClass::Button { .. } => has_text,
             };
             if must_wait {
                 break;
             }
             batch.extend(self.pending.pop_front());
             match class {
-                Class::Passive => {}
-                Class::Text => has_text = true,
-                Class::Edit | Class::Button { pressed: true } => break,
-                Class::Command | Class::Button { pressed: false } => {
+                EventClass::Passive => {}
+                EventClass::Text => has_text = true,
+                EventClass::Edit | EventClass::Button { pressed: true } => break,
+                EventClass::Command | EventClass::Button { pressed: false } => {
                     self.settle_frames = SETTLE_FRAMES;
                     break;
                 }
@@ -95,15 +95,15 @@ impl InputQueue {
     }
 }
 
-fn class(event: &Event) -> Class {
+fn class(event: &Event) -> EventClass {
     match event {
-        Event::Text(_) | Event::Ime(_) | Event::Paste(_) => Class::Text,
-        Event::Copy | Event::Cut | Event::MiddleClickPaste { .. } => Class::Edit,
-        Event::PasteImage(_) | Event::AccessKitActionRequest(_) => Class::Command,
-        Event::PointerButton { pressed, .. } => Class::Button { pressed: *pressed },
+        Event::Text(_) | Event::Ime(_) | Event::Paste(_) => EventClass::Text,
+        Event::Copy | Event::Cut | Event::MiddleClickPaste { .. } => EventClass::Edit,
+        Event::PasteImage(_) | Event::AccessKitActionRequest(_) => EventClass::Command,
+        Event::PointerButton { pressed, .. } => EventClass::Button { pressed: *pressed },
         Event::Key { key, pressed: true, modifiers, .. } => match key {
-            Key::Enter | Key::Escape | Key::Tab | Key::Menu | Key::F10 => Class::Command,
-            _ if modifiers.alt || modifiers.command => Class::Command,
+            Key::Enter | Key::Escape | Key::Tab | Key::Menu | Key::F10 => EventClass::Command,
+            _ if modifiers.alt || modifiers.command => EventClass::Command,
             Key::ArrowUp
             | Key::ArrowDown
             | Key::ArrowLeft
@@ -113,10 +113,10 @@ fn class(event: &Event) -> Class {
             | Key::PageUp
             | Key::PageDown
             | Key::Backspace
-            | Key::Delete => Class::Edit,
-            _ => Class::Text,
+            | Key::Delete => EventClass::Edit,
+            _ => EventClass::Text,
         },
-        _ => Class::Passive,
+        _ => EventClass::Passive,
     }
 }
 

@@ -14,10 +14,10 @@ use tortalk_node::control::protocol::ErrorKind;
 use tortalk_node::profile::{
     CreateError, FileError, IdentityFault, OpenError, PassphraseError, RecoveryError, RepairError,
 };
-use tortalk_node::{DatabaseError, LockError, NodeError, StartError, StoreError, StoreFault};
+use tortalk_node::{DatabaseError, LockError, NodeError, SqliteError, StartError, StoreError};
 
+use crate::i18n::Translator;
 use crate::say;
-use crate::words::Words;
 
 #[cfg(test)]
 mod tests;
@@ -67,7 +67,7 @@ impl NoticeText {
     }
 
     /// The text in the language of `words`.
-    pub fn localize(&self, words: &Words) -> String {
+    pub fn localize(&self, words: &Translator) -> String {
         match self {
             Self::Literal(text) => text.clone(),
             Self::Message(id) => words.say(id).into_owned(),
@@ -224,8 +224,8 @@ fn create_error_id(error: &CreateError) -> &'static str {
 
 const fn store_error_id(error: &StoreError) -> &'static str {
     match error {
-        StoreError::Fault(StoreFault::Full)
-        | StoreError::Open(DatabaseError::Fault { fault: StoreFault::Full, .. }) => {
+        StoreError::Fault(SqliteError::Full)
+        | StoreError::Open(DatabaseError::Fault { fault: SqliteError::Full, .. }) => {
             "error-disk-full"
         }
         StoreError::Open(DatabaseError::Newer { .. }) => "error-newer",
@@ -235,7 +235,7 @@ const fn store_error_id(error: &StoreError) -> &'static str {
 
 const fn file_error_id(error: &FileError) -> &'static str {
     match error {
-        FileError::Unwritable { fault: StoreFault::Full, .. } => "error-disk-full",
+        FileError::Unwritable { fault: SqliteError::Full, .. } => "error-disk-full",
         _ => "error-profile-file",
     }
 }
@@ -244,7 +244,7 @@ const fn lock_error_id(error: &LockError) -> &'static str {
     match error {
         LockError::InUse { .. } => "error-profile-in-use",
         LockError::NoFolder { .. } => "error-profile-missing",
-        LockError::Fault { fault: StoreFault::Full, .. } => "error-disk-full",
+        LockError::Fault { fault: SqliteError::Full, .. } => "error-disk-full",
         _ => "error-profile-file",
     }
 }

@@ -150,7 +150,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_liked_comes_back_and_rubbish_is_as_at_first() {
+    fn prefs_round_trip_and_invalid_values_fall_back_to_defaults() {
         let dir = tempfile::tempdir().expect("a folder");
         let file = dir.path().join("deep").join(FILE);
         assert_eq!(Prefs::load(&file), Prefs::default());

@@ -16,8 +16,8 @@ use winit::event_loop::{ActiveEventLoop, ControlFlow, EventLoop};
 use winit::platform::run_on_demand::EventLoopExtRunOnDemand as _;
 use winit::window::WindowId;
 
-use crate::app::{App, Raising, WindowRequest};
-use crate::machine;
+use crate::app::{App, RaiseStrategy, WindowRequest};
+use crate::platform;
 use crate::system::{APP_ID, APP_NAME};
 use placement::{Monitor, Placement};
 
@@ -35,7 +35,7 @@ pub(crate) enum ShellError {
 /// The connection to the display server.
 pub(crate) struct Shell {
     event_loop: EventLoop<UserEvent>,
-    raising: Raising,
+    raising: RaiseStrategy,
     /// On X11 copied text is served by this process, and only while a clipboard handle exists.
     _clipboard: Option<arboard::Clipboard>,
 }
@@ -43,8 +43,8 @@ pub(crate) struct Shell {
 impl Shell {
     pub(crate) fn connect() -> Result<Self, ShellError> {
         let event_loop = EventLoop::with_user_event().build().map_err(ShellError::Display)?;
-        let raising = platform::raising(&event_loop);
-        let clipboard = (raising == Raising::InPlace).then(arboard::Clipboard::new);
+        let raising = os::raising(&event_loop);
+        let clipboard = (raising == RaiseStrategy::InPlace).then(arboard::Clipboard::new);
         Ok(Self { event_loop, raising, _clipboard: clipboard.and_then(Result::ok) })
     }
 
@@ -88,13 +88,13 @@ impl Shell {
         let viewport = ViewportBuilder::default()
             .with_title(APP_NAME)
             .with_app_id(APP_ID)
-            .with_icon(machine::window_icon(0));
+            .with_icon(platform::window_icon(0));
         let options = eframe::NativeOptions {
             viewport: placement.apply(viewport),
             ..eframe::NativeOptions::default()
         };
         if let Some(token) = request.activation_token {
-            platform::use_activation_token(token);
+            os::use_activation_token(token);
         }
         let (raising, mut created) = (self.raising, false);
         let (lent_app, lent_placement, lent_created) = (&mut *app, &mut placement, &mut created);
@@ -148,7 +148,8 @@ impl ApplicationHandler<UserEvent> for Windowless<'_> {
     fn about_to_wait(&mut self, event_loop: &ActiveEventLoop) {
         if !event_loop.exiting() && self.due.take_if(|due| *due <= Instant::now()).is_some() {
             // Without a window there is nothing to apply the output to.
-            let _output = self.ctx.run_logic(&RawInput::default(), |ctx| self.app.take_in(ctx));
+            let _output =
+                self.ctx.run_logic(&RawInput::default(), |ctx| self.app.process_events(ctx));
             if self.app.is_quitting() {
                 event_loop.exit();
             } else if let Some(request) = self.app.take_window_request() {
@@ -188,15 +189,15 @@ impl eframe::App for Windowed<'_> {
 }
 
 #[cfg(target_os = "linux")]
-mod platform {
+mod os {
     use winit::platform::startup_notify::set_activation_token_env;
     use winit::platform::wayland::EventLoopExtWayland as _;
     use winit::window::ActivationToken;
 
-    use super::{EventLoop, Raising, UserEvent};
+    use super::{EventLoop, RaiseStrategy, UserEvent};
 
-    pub(super) fn raising(event_loop: &EventLoop<UserEvent>) -> Raising {
-        if event_loop.is_wayland() { Raising::ByReopening } else { Raising::InPlace }
+    pub(super) fn raising(event_loop: &EventLoop<UserEvent>) -> RaiseStrategy {
+        if event_loop.is_wayland() { RaiseStrategy::ByReopening } else { RaiseStrategy::InPlace }
     }
 
     /// The environment is the only way to pass a token to eframe, which takes it from there
@@ -210,11 +211,11 @@ mod platform {
 }
 
 #[cfg(not(target_os = "linux"))]
-mod platform {
-    use super::{EventLoop, Raising, UserEvent};
+mod os {
+    use super::{EventLoop, RaiseStrategy, UserEvent};
 
-    pub(super) const fn raising(_: &EventLoop<UserEvent>) -> Raising {
-        Raising::InPlace
+    pub(super) const fn raising(_: &EventLoop<UserEvent>) -> RaiseStrategy {
+        RaiseStrategy::InPlace
     }
 
     pub(super) fn use_activation_token(_: String) {}

@@ -9,12 +9,12 @@ use clap::Parser;
 use tortalk_client::profiles;
 
 use crate::app::{App, Options};
-use crate::backend::{Tell, folder_of_profiles};
+use crate::backend::{EventSender, profiles_dir};
+use crate::i18n::Translator;
 use crate::shell::{Shell, ShellError};
-use crate::state::News;
+use crate::state::BackendEvent;
 use crate::system::notify;
-use crate::system::once::{self, Call};
-use crate::words::Words;
+use crate::system::single_instance::{self, InstanceRequest};
 
 /// An end-to-end encrypted messenger that works without the internet.
 #[derive(Debug, Parser)]
@@ -52,22 +52,23 @@ pub fn run() -> ExitCode {
         return fail(1, line);
     }
     let options = Options { profile, invite: args.invite, hidden: args.hidden, folder: None };
-    let (tell, heard) = Tell::new();
+    let (tell, heard) = EventSender::new();
     let called = tell.clone();
     let on_call = move |call, token| {
-        if let Call::Link(invite) = call {
-            called.news(News::Invite(invite));
+        if let InstanceRequest::Link(invite) = call {
+            called.send(BackendEvent::Invite(invite));
         }
-        called.news(News::Raise(token));
+        called.send(BackendEvent::Raise(token));
     };
-    let call = options.invite.clone().map_or(Call::Show, Call::Link);
+    let call = options.invite.clone().map_or(InstanceRequest::Show, InstanceRequest::Link);
     // Without a named profile, a single instance serves all profiles.
-    let folder = options.profile.clone().or_else(|| folder_of_profiles(None));
+    let folder = options.profile.clone().or_else(|| profiles_dir(None));
     let token = env::var("XDG_ACTIVATION_TOKEN").ok();
-    let first =
-        folder.map(|folder| once::start(&folder, &call, token.as_deref(), on_call)).transpose();
+    let first = folder
+        .map(|folder| single_instance::start(&folder, &call, token.as_deref(), on_call))
+        .transpose();
     let _guard = match first {
-        Ok(Some(once::Start::Handed)) => return ExitCode::SUCCESS,
+        Ok(Some(single_instance::InstanceRole::Forwarded)) => return ExitCode::SUCCESS,
         Ok(first) => first,
         Err(error) => return fail(1, &error.to_string()),
     };
@@ -88,8 +89,8 @@ fn report(error: &ShellError) -> ExitCode {
         ShellError::NoOpenGl => "system-no-opengl",
         ShellError::WindowLost => "system-window-lost",
     };
-    notify::show_error(&Words::of_system().say(id));
-    let mut line = Words::of("en").say(id).into_owned();
+    notify::show_error(&Translator::for_system_language().say(id));
+    let mut line = Translator::for_language("en").say(id).into_owned();
     if let ShellError::Display(cause) = error {
         // winit puts its own source location before the cause.
         let cause = cause.to_string();

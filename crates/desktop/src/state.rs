@@ -11,8 +11,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use tortalk_client::doctor::{self, Value};
-use tortalk_client::words::first_name;
-use tortalk_client::words::safety::{Stand, stand};
+use tortalk_client::strings::first_name;
+use tortalk_client::strings::safety::{SafetySummary, summary};
 use tortalk_node::control::protocol::{
     ContactRelay, MessageLine, NetworkLine, RelayLine, Request, RequestedLine, Safety,
     SettingsLine, Status,
@@ -24,41 +24,43 @@ use zeroize::Zeroizing;
 use crate::notice_text::NoticeText;
 use crate::prefs::Prefs;
 
-mod act;
-mod hear;
-mod machine;
-mod news;
+mod actions;
+mod backend_event;
+mod events;
+mod jump;
 mod notes;
+mod paging;
 mod person;
-mod reading;
+mod platform;
 mod recovery;
 mod thread;
-mod turn;
 
 #[cfg(test)]
 mod tests;
 
-pub use act::Action;
-pub use machine::{Camera, Dropped, Export, Holds, Machine, Picture, Scan};
-pub use news::{News, Refusal, Why};
+pub use actions::Action;
+pub use backend_event::{BackendEvent, RequestFailure, RequestTag};
 pub use notes::{Notes, Unsent};
-pub use person::{Near, Person, PersonId};
-pub use recovery::{Outcome, Recover, Recovery, Sheet};
-pub use thread::{End, Thread, Toward};
+pub use person::{NearbyPeer, Person, PersonId};
+pub use platform::{
+    CameraState, DroppedImage, Export, GreyFrame, ImageContent, PlatformCommand, Scan,
+};
+pub use recovery::{Recovery, RecoveryOp, RecoveryOutcome, RecoverySheet};
+pub use thread::{LoadState, PageDirection, Thread};
 
 /// The whole application state.
 #[derive(Debug, Default)]
 pub struct State {
     /// Progress in opening a profile.
-    pub stage: Stage,
+    pub stage: ProfileStage,
     /// Directory of the profile that was last opened or tried.
     pub folder: Option<std::path::PathBuf>,
     /// The local user.
-    pub me: Me,
+    pub me: LocalUser,
     /// Contacts, including blocked ones.
     pub people: BTreeMap<PersonId, Person>,
     /// Linked peers that are not contacts.
-    pub nearby: BTreeMap<PersonId, Near>,
+    pub nearby: BTreeMap<PersonId, NearbyPeer>,
     /// Incoming contact requests.
     pub requests: Vec<RequestedLine>,
     /// Conversations opened since startup.
@@ -66,7 +68,7 @@ pub struct State {
     /// The page shown next to the sidebar.
     pub page: Page,
     /// The back stack for settings and similar pages, most recent last.
-    trail: Vec<Page>,
+    back_stack: Vec<Page>,
     /// The open modal dialog.
     pub dialog: Option<Dialog>,
     /// Drafts, muted contacts and unsent messages. The node stores them encrypted.
@@ -78,7 +80,7 @@ pub struct State {
     /// The profile's settings.
     pub settings: Option<Box<SettingsLine>>,
     /// The profile's passphrase status.
-    pub passphrase: Lock,
+    pub passphrase: PassphraseStatus,
     /// The percentage done, while the profile is re-encrypted under a new key.
     pub key_change: Option<u8>,
     /// The recovery sheet for a lost or stolen device.
@@ -88,13 +90,13 @@ pub struct State {
     /// Status of Safety, Tor and the networks, as reported by the node.
     pub safety: Box<Safety>,
     /// True if the node predates Safety, so that changes apply only from its next start.
-    pub node_is_older: bool,
+    pub node_predates_safety: bool,
     /// Delivery details of one message, fetched by id on demand.
     pub evidence: Option<Box<MessageLine>>,
     /// The relays of the contact in view, with their last known state.
     contact_relays: Option<(PersonId, Vec<ContactRelay>)>,
     /// The safety number for the contact in the open dialog.
-    pub number: Option<(PersonId, String)>,
+    pub safety_number: Option<(PersonId, String)>,
     /// The search query and its results.
     pub search: Search,
     /// The findings of `doctor` about this host and its network.
@@ -102,7 +104,7 @@ pub struct State {
     /// A one-line notice, shown until it is dismissed or an operation succeeds.
     pub notice: Option<Notice>,
     /// Per-contact notices, each shown above the conversation until the user leaves it.
-    pub remarks: BTreeMap<PersonId, Remark>,
+    pub contact_notices: BTreeMap<PersonId, ContactNotice>,
     /// State of scanning an invite from an image or camera.
     pub scan: Scan,
     /// True if a camera is available for scanning.
@@ -116,19 +118,19 @@ pub struct State {
     /// True if another process runs the node, which then outlives the window.
     pub node_is_shared: bool,
     /// True if the user is looking at the window.
-    pub looking: bool,
+    pub is_attended: bool,
     /// Contacts with a lookup in flight.
-    asked: BTreeSet<PersonId>,
+    pending_lookups: BTreeSet<PersonId>,
 }
 
 /// Progress in opening a profile.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub enum Stage {
+pub enum ProfileStage {
     /// Searching for profiles.
     #[default]
-    Looking,
+    Searching,
     /// Several profiles exist, and none was specified.
-    Choosing(Vec<Known>),
+    Choosing(Vec<ProfileEntry>),
     /// No profile exists: this is the first start.
     Welcome {
         /// A profile is being created.
@@ -160,7 +162,7 @@ pub enum Stage {
 
 /// A profile that exists on this host.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Known {
+pub struct ProfileEntry {
     /// The directory's name.
     pub name: String,
     /// The directory's path.
@@ -169,7 +171,7 @@ pub struct Known {
 
 /// The local user.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub struct Me {
+pub struct LocalUser {
     /// The user's display name; may be empty.
     pub name: String,
     /// The user's identity.
@@ -177,12 +179,12 @@ pub struct Me {
     /// The invite, `mesh:…`.
     pub invite: String,
     /// True if the invite names no relay, so it works only on the same network.
-    pub invite_is_near: bool,
+    pub invite_is_lan_only: bool,
 }
 
 /// A profile's passphrase status.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-pub struct Lock {
+pub struct PassphraseStatus {
     /// True if the profile has a passphrase.
     pub is_set: bool,
     /// True while the passphrase is being set, changed or removed.
@@ -194,7 +196,7 @@ pub struct Lock {
 pub enum Page {
     /// Nothing is selected yet.
     #[default]
-    Nobody,
+    Empty,
     /// A conversation.
     Chat(PersonId),
     /// The details of a contact.
@@ -215,7 +217,7 @@ pub enum Page {
 
 impl Page {
     /// True if Back leads from this page to the previous one.
-    pub const fn has_way_back(&self) -> bool {
+    pub const fn can_go_back(&self) -> bool {
         matches!(
             self,
             Self::Settings | Self::Network | Self::Safety | Self::Credits | Self::Contact(_)
@@ -239,7 +241,7 @@ pub enum Dialog {
     /// The command palette (Ctrl K).
     Palette,
     /// The list of keyboard shortcuts.
-    Keys,
+    Shortcuts,
     /// Confirms opening a link from a message in the browser.
     Link(String),
     /// A new recovery sheet that waits for confirmation.
@@ -250,7 +252,7 @@ pub enum Dialog {
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Search {
     /// The query; empty if no search is active.
-    pub words: String,
+    pub query: String,
     /// Restricts the search to this conversation.
     pub with: Option<PersonId>,
     /// The results, newest first; `None` while the search runs.
@@ -314,16 +316,16 @@ pub enum Verdict {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Notice {
     /// The place where it is shown.
-    pub about: About,
+    pub scope: NoticeScope,
     /// The cause and the remedy.
     pub line: NoticeText,
     /// The presentation style.
-    pub tone: Tone,
+    pub tone: NoticeKind,
 }
 
 /// The kind of a notice.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Tone {
+pub enum NoticeKind {
     /// An action failed.
     Problem,
     /// An action succeeded.
@@ -332,20 +334,20 @@ pub enum Tone {
 
 /// An unsolicited notice about a contact.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Remark {
+pub enum ContactNotice {
     /// The contact got a different name, because another contact has the requested one.
-    OtherName(String),
+    NameTaken(String),
     /// The contact re-requested this many messages that it had already received.
-    AskedAgain(u64),
+    ResendRequested(u64),
     /// The contact sends too much for all of it to be stored immediately.
-    TooMuch,
+    Throttled,
     /// The contact's key is revoked.
-    GivenUp,
+    Revoked,
 }
 
 /// The place where a notice is shown.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum About {
+pub enum NoticeScope {
     /// The store cannot accept writes. Shown at the top of the window.
     Store,
     /// The app as a whole. Shown at the top of the window.
@@ -360,11 +362,11 @@ pub enum About {
 
 /// A side effect to execute outside [`State`].
 #[derive(Debug, Clone, PartialEq)]
-pub enum Order {
-    /// Send a request to the node. The response comes back tagged with `Why`.
-    Ask(Request, Why),
+pub enum Effect {
+    /// Send a request to the node. The response comes back tagged with `RequestTag`.
+    Request(Request, RequestTag),
     /// Discover the existing profiles.
-    Look,
+    FindProfiles,
     /// Open a profile, with its passphrase if it needs one.
     Open(std::path::PathBuf, Option<Secret>),
     /// Create a profile and open it.
@@ -383,17 +385,18 @@ pub enum Order {
         /// The new one; `None` removes it.
         new: Option<Secret>,
     },
-    /// Prepare a recovery operation. If it needs a new sheet, it waits for [`Self::SettleSheet`].
-    Recover(Recover),
+    /// Prepare a recovery operation. If it needs a new sheet, it waits for
+    /// [`Self::FinishRecovery`].
+    Recover(RecoveryOp),
     /// Commit or discard the operation that waits for its sheet.
-    SettleSheet {
+    FinishRecovery {
         /// The user has confirmed the sheet.
         confirmed: bool,
     },
     /// Close the profile and forget its passphrase.
     Lock,
     /// Run the `doctor` checks.
-    Examine,
+    RunDoctor,
     /// Show a desktop notification.
     Notify {
         /// The sender of the message or contact request.
@@ -404,9 +407,9 @@ pub enum Order {
         text: String,
     },
     /// Withdraw the notification about a contact.
-    Withdraw(PersonId),
+    WithdrawNotification(PersonId),
     /// Execute a platform command.
-    Machine(Machine),
+    Platform(PlatformCommand),
 }
 
 /// A passphrase or recovery code. Redacted in debug output and zeroised on drop.
@@ -436,7 +439,7 @@ impl State {
     pub fn chats(&self) -> Vec<&Person> {
         let mut all: Vec<&Person> =
             self.people.values().filter(|person| !person.is_blocked()).collect();
-        all.sort_by(|a, b| b.order().cmp(&a.order()).then_with(|| a.name.cmp(&b.name)));
+        all.sort_by(|a, b| b.sort_key().cmp(&a.sort_key()).then_with(|| a.name.cmp(&b.name)));
         all
     }
 
@@ -499,8 +502,8 @@ impl State {
     }
 
     /// Returns the Safety status, never overstating it.
-    pub fn stand(&self) -> Stand {
-        stand(&self.safety)
+    pub fn safety_status(&self) -> SafetySummary {
+        summary(&self.safety)
     }
 
     /// Returns the untrusted networks, on which discovery is disabled.

@@ -9,10 +9,10 @@ pub mod files;
 pub mod icon;
 pub mod motion;
 pub mod notify;
-pub mod once;
 pub mod print;
 pub mod qr;
 pub mod sheet;
+pub mod single_instance;
 pub mod tray;
 
 mod pdf;
@@ -43,10 +43,10 @@ impl std::fmt::Debug for Picture {
 /// The desktop or OS does not support the feature.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[error("not supported on this desktop")]
-pub struct NotHere;
+pub struct Unsupported;
 
 /// Runs slow `work` on a named background thread.
-fn aside(name: &str, work: impl FnOnce() + Send + 'static) {
+fn spawn_named(name: &str, work: impl FnOnce() + Send + 'static) {
     let thread = std::thread::Builder::new().name(name.to_owned());
     if let Err(error) = thread.spawn(work) {
         tracing::warn!(%error, name, "could not start a thread");

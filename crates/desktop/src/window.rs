@@ -6,13 +6,14 @@ use std::hash::Hash;
 
 use eframe::egui::{Key, KeyboardShortcut, Modifiers, Rect, Ui, UiBuilder};
 
-use crate::look::text::registry;
-use crate::look::{Side, theme};
+use crate::design::text::registry;
+use crate::design::{LayoutDirection, theme};
+use crate::i18n::Translator;
 use crate::prefs::Prefs;
-use crate::state::{Action, Dialog, Machine, Page, Stage, State};
-use crate::words::Words;
+use crate::state::{Action, Dialog, Page, PlatformCommand, ProfileStage, State};
 
 mod banners;
+pub mod chat;
 mod edit_menu;
 mod finding_text;
 pub mod people;
@@ -21,24 +22,23 @@ pub mod quick;
 mod relay_status;
 mod safety;
 pub mod settings;
-pub mod side;
-pub mod talk;
+pub mod sidebar;
 
 #[cfg(test)]
-pub(crate) mod access;
+pub(crate) mod accessibility;
 
 /// Below this width the window has one column: the sidebar or the selected page.
 const ONE_COLUMN: f32 = 720.0;
 /// The width of the sidebar.
-const SIDE: f32 = 320.0;
+const SIDEBAR_WIDTH: f32 = 320.0;
 
 /// The read-only inputs of a view.
 #[derive(Clone, Copy)]
-pub struct Scene<'a> {
+pub struct ViewContext<'a> {
     /// The application state.
     pub state: &'a State,
     /// The UI strings in the user's language.
-    pub words: &'a Words,
+    pub words: &'a Translator,
     /// Unix time in milliseconds.
     pub now: u64,
     /// True if the window has one column.
@@ -47,12 +47,12 @@ pub struct Scene<'a> {
 
 /// View state that persists between frames.
 #[derive(Default)]
-pub struct Memory {
-    side: side::Memory,
-    talk: talk::Memory,
-    people: people::Memory,
-    settings: settings::Memory,
-    quick: quick::Memory,
+pub struct ViewState {
+    sidebar: sidebar::SidebarState,
+    chat: chat::ChatViewState,
+    people: people::PeopleViewState,
+    settings: settings::SettingsViewState,
+    quick: quick::QuickViewState,
     /// True if a text field had the focus in the last frame.
     typing: bool,
 }
@@ -61,23 +61,25 @@ pub struct Memory {
 pub fn show(
     ui: &mut Ui,
     state: &State,
-    words: &Words,
+    words: &Translator,
     now: u64,
-    memory: &mut Memory,
+    memory: &mut ViewState,
     out: &mut Vec<Action>,
 ) {
     let all = ui.ctx().content_rect();
-    let scene = Scene { state, words, now, narrow: all.width() < ONE_COLUMN };
+    let scene = ViewContext { state, words, now, narrow: all.width() < ONE_COLUMN };
     ui.painter().rect_filled(all, 0, theme::of(ui).page);
     registry::forget_closed_fields(ui.ctx());
     edit_menu::close_on_key(ui);
-    if state.stage == Stage::Open {
+    if state.stage == ProfileStage::Open {
         show_profile(ui, all, scene, memory, out);
     } else {
         // Nothing that was typed or selected survives locking.
-        *memory =
-            Memory { people: std::mem::take(&mut memory.people).locked(), ..Memory::default() };
-        people::before(ui, all, scene, &mut memory.people, out);
+        *memory = ViewState {
+            people: std::mem::take(&mut memory.people).locked(),
+            ..ViewState::default()
+        };
+        people::show_startup(ui, all, scene, &mut memory.people, out);
     }
     edit_menu::show(ui, words);
 }
@@ -86,15 +88,15 @@ pub fn show(
 fn show_profile(
     ui: &mut Ui,
     all: Rect,
-    scene: Scene<'_>,
-    memory: &mut Memory,
+    scene: ViewContext<'_>,
+    memory: &mut ViewState,
     out: &mut Vec<Action>,
 ) {
-    let Scene { state, narrow, .. } = scene;
+    let ViewContext { state, narrow, .. } = scene;
     memory.people.opened();
     // An unconfirmed recovery sheet must not be replaced by another dialog.
     if state.dialog != Some(Dialog::Sheet) {
-        keys(ui, scene, out);
+        handle_shortcuts(ui, scene, out);
     } else if state.can_lock() && ui.input_mut(|input| input.consume_shortcut(&LOCK)) {
         out.push(Action::Lock);
     }
@@ -105,16 +107,16 @@ fn show_profile(
         memory.settings.leave();
     }
     let all = banners::notices(ui, all, scene, out);
-    let list_only = narrow && state.page == Page::Nobody;
+    let list_only = narrow && state.page == Page::Empty;
     let (side, page) = columns(ui, all, narrow);
     if !narrow || list_only {
-        within(ui, "side", side, |ui| side::show(ui, side, scene, &mut memory.side, out));
+        within(ui, "side", side, |ui| sidebar::show(ui, side, scene, &mut memory.sidebar, out));
     }
     if !narrow || !list_only {
         // Widget state, such as undo history, is keyed by page and so by conversation.
         within(ui, &state.page, page, |ui| match &state.page {
-            Page::Nobody => talk::nobody(ui, page, scene, out),
-            Page::Chat(who) => talk::show(ui, page, who, scene, &mut memory.talk, out),
+            Page::Empty => chat::show_empty_state(ui, page, scene, out),
+            Page::Chat(who) => chat::show(ui, page, who, scene, &mut memory.chat, out),
             Page::Contact(who) => settings::contact(ui, page, who, scene, out),
             Page::Request(who) => {
                 people::request(ui, page, who, scene, &mut memory.people, out);
@@ -128,31 +130,32 @@ fn show_profile(
     }
     match &state.dialog {
         None => memory.people.closed(),
-        Some(Dialog::Palette | Dialog::Keys) => quick::show(ui, scene, &mut memory.quick, out),
-        Some(Dialog::Link(url)) => talk::link(ui, url, scene, out),
+        Some(Dialog::Palette | Dialog::Shortcuts) => quick::show(ui, scene, &mut memory.quick, out),
+        Some(Dialog::Link(url)) => chat::confirm_link(ui, url, scene, out),
         Some(Dialog::Sheet) => people::recovery_sheet(ui, scene, out),
         Some(dialog) => people::dialog(ui, dialog, scene, &mut memory.people, out),
     }
-    people::dropped(ui, scene, out);
-    if state.open_chat().is_none() || out.iter().any(|action| matches!(action, Action::Go(_))) {
-        memory.talk.focus_composer();
+    people::handle_dropped_files(ui, scene, out);
+    if state.open_chat().is_none() || out.iter().any(|action| matches!(action, Action::Navigate(_)))
+    {
+        memory.chat.focus_composer();
     }
-    back(ui, scene, memory, out);
-    keep_size(ui, scene, out);
+    handle_escape(ui, scene, memory, out);
+    persist_zoom(ui, scene, out);
 }
 
 /// Persists a zoom level that was changed with the keyboard.
-fn keep_size(ui: &Ui, scene: Scene<'_>, out: &mut Vec<Action>) {
+fn persist_zoom(ui: &Ui, scene: ViewContext<'_>, out: &mut Vec<Action>) {
     let (prefs, scale) = (&scene.state.prefs, ui.ctx().zoom_factor());
     if (scale - prefs.scale).abs() > 0.001 {
         let prefs = Prefs { scale, ..prefs.clone() };
-        out.push(Action::Machine(Machine::Prefs(Box::new(prefs))));
+        out.push(Action::Platform(PlatformCommand::Prefs(Box::new(prefs))));
     }
 }
 
 /// Splits the window into sidebar and page. The sidebar is at the start of the reading direction.
 fn columns(ui: &Ui, all: Rect, narrow: bool) -> (Rect, Rect) {
-    if narrow { (all, all) } else { Side::of(ui).split(all, SIDE) }
+    if narrow { (all, all) } else { LayoutDirection::of(ui).split(all, SIDEBAR_WIDTH) }
 }
 
 /// Renders `content` clipped to `rect`, in its own id scope.
@@ -167,27 +170,28 @@ pub fn within(ui: &mut Ui, name: impl Hash + Debug, rect: Rect, content: impl Fn
 const LOCK: KeyboardShortcut = KeyboardShortcut::new(Modifiers::COMMAND, Key::L);
 
 /// Handles the global keyboard shortcuts.
-fn keys(ui: &Ui, scene: Scene<'_>, out: &mut Vec<Action>) {
+fn handle_shortcuts(ui: &Ui, scene: ViewContext<'_>, out: &mut Vec<Action>) {
     let pressed = |modifiers, key| {
         ui.input_mut(|input| input.consume_shortcut(&KeyboardShortcut::new(modifiers, key)))
     };
-    let dialogs = [(Key::K, Dialog::Palette), (Key::N, Dialog::Add), (Key::Slash, Dialog::Keys)];
+    let dialogs =
+        [(Key::K, Dialog::Palette), (Key::N, Dialog::Add), (Key::Slash, Dialog::Shortcuts)];
     for (key, dialog) in dialogs {
         if pressed(Modifiers::COMMAND, key) {
             let open = scene.state.dialog.as_ref() == Some(&dialog);
-            out.push(if open { Action::Close } else { Action::Ask(dialog) });
+            out.push(if open { Action::CloseDialog } else { Action::OpenDialog(dialog) });
         }
     }
     if pressed(Modifiers::COMMAND, Key::Comma) {
-        out.push(Action::Go(Page::Settings));
+        out.push(Action::Navigate(Page::Settings));
     }
     if pressed(LOCK.modifiers, LOCK.logical_key) {
         if scene.state.can_lock() {
             out.push(Action::Lock);
         } else {
             // Staying in the chat could send a passphrase that is typed next as a message.
-            settings::open_at(ui.ctx(), settings::Part::Passphrase);
-            out.extend([Action::Close, Action::Go(Page::Settings)]);
+            settings::open_at(ui.ctx(), settings::SettingId::Passphrase);
+            out.extend([Action::CloseDialog, Action::Navigate(Page::Settings)]);
         }
     }
     let chats = scene.state.chats();
@@ -211,17 +215,17 @@ fn keys(ui: &Ui, scene: Scene<'_>, out: &mut Vec<Action>) {
         digits.into_iter().position(|key| pressed(Modifiers::COMMAND, key))
     };
     if let Some(person) = step.and_then(|at| chats.get(at)) {
-        out.push(Action::Go(Page::Chat(person.id.clone())));
+        out.push(Action::Navigate(Page::Chat(person.id.clone())));
     }
 }
 
 /// Navigates back on Esc, unless a view consumed the key or it only left a settings field.
-fn back(ui: &Ui, scene: Scene<'_>, memory: &mut Memory, out: &mut Vec<Action>) {
+fn handle_escape(ui: &Ui, scene: ViewContext<'_>, memory: &mut ViewState, out: &mut Vec<Action>) {
     let was_typing = std::mem::replace(&mut memory.typing, ui.ctx().text_edit_focused());
     let to = match &scene.state.page {
-        page if page.has_way_back() && !was_typing => Action::Back,
+        page if page.can_go_back() && !was_typing => Action::Back,
         Page::Chat(_) | Page::Request(_) | Page::Hello(_) if scene.narrow => {
-            Action::Go(Page::Nobody)
+            Action::Navigate(Page::Empty)
         }
         _ => return,
     };

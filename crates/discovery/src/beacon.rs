@@ -17,16 +17,16 @@ use tortalk_model::limits::BEACON_BYTES_MAX;
 use tortalk_wire::{BEACON_VERSION, Beacon};
 
 use super::DiscoveryEvent;
-pub use super::group::Groups;
-use super::group::{RETRY_AFTER, SocketKey, Task, keep_in_step};
 use super::interfaces::Usable;
-use budget::SourceBudget;
+pub use super::multicast::Groups;
+use super::multicast::{AbortOnDrop, RETRY_AFTER, SocketKey, sync_sockets};
 pub use counts::BeaconCount;
 use counts::Counts;
+use rate_limit::BeaconRateLimiter;
 
-mod budget;
 mod counts;
 pub mod probe;
+mod rate_limit;
 
 /// Sends beacons on every interface that is in use at the moment.
 #[derive(Debug, Clone)]
@@ -34,7 +34,7 @@ pub struct BeaconSender(Arc<Shared>);
 
 #[derive(Debug)]
 struct Shared {
-    said: Mutex<Said>,
+    payload: Mutex<BeaconPayload>,
     groups: Groups,
     sockets: Mutex<BTreeMap<SocketKey, UdpSocket>>,
     counts: Counts,
@@ -42,12 +42,12 @@ struct Shared {
 
 /// The contents of outgoing beacons.
 #[derive(Debug)]
-struct Said {
+struct BeaconPayload {
     tcp_port: u16,
     instances: Instances,
 }
 
-impl Said {
+impl BeaconPayload {
     fn datagram(&self) -> Vec<u8> {
         let instance = self.instances.now();
         // req: DSC-01
@@ -59,9 +59,9 @@ impl Said {
 impl BeaconSender {
     /// Creates a sender without sockets. [`Beacons`] opens them.
     pub fn new(tcp_port: u16, instance_id: InstanceId, groups: Groups) -> Self {
-        let said = Said { tcp_port, instances: Instances::begin(instance_id) };
+        let said = BeaconPayload { tcp_port, instances: Instances::new(instance_id) };
         Self(Arc::new(Shared {
-            said: Mutex::new(said),
+            payload: Mutex::new(said),
             groups,
             sockets: Mutex::default(),
             counts: Counts::default(),
@@ -74,16 +74,16 @@ impl BeaconSender {
     /// follows soon.
     pub fn send(&self) -> usize {
         let shared = &self.0;
-        let datagram = shared.said().datagram();
+        let datagram = shared.payload().datagram();
         let mut sent = 0;
         for (key, socket) in shared.sockets().iter() {
             match socket.send_to(&datagram, key.group(&shared.groups)) {
                 Ok(_) => {
                     sent += 1;
-                    shared.counts.sent(key);
+                    shared.counts.record_sent(key);
                 }
                 Err(error) => {
-                    shared.counts.failed(key);
+                    shared.counts.record_failed(key);
                     tracing::debug!(?key, %error, "cannot send a beacon on this interface");
                 }
             }
@@ -94,19 +94,19 @@ impl BeaconSender {
     /// Announces a new instance id from now on. Looped-back beacons with a previous id are still
     /// recognised as our own.
     pub fn rename(&self, instance_id: InstanceId) {
-        self.0.said().instances.renew(instance_id);
+        self.0.payload().instances.renew(instance_id);
     }
 
     /// Returns the counters of each open socket.
     pub fn counts(&self) -> Vec<BeaconCount> {
         let keys: Vec<SocketKey> = self.0.sockets().keys().cloned().collect();
-        keys.iter().map(|key| self.0.counts.of(key)).collect()
+        keys.iter().map(|key| self.0.counts.snapshot(key)).collect()
     }
 }
 
 impl Shared {
-    fn said(&self) -> MutexGuard<'_, Said> {
-        self.said.lock().unwrap_or_else(PoisonError::into_inner)
+    fn payload(&self) -> MutexGuard<'_, BeaconPayload> {
+        self.payload.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     fn sockets(&self) -> MutexGuard<'_, BTreeMap<SocketKey, UdpSocket>> {
@@ -133,7 +133,7 @@ impl Beacons {
         interfaces: watch::Receiver<Usable>,
         events: mpsc::Sender<DiscoveryEvent>,
     ) -> Self {
-        let follower = Follower {
+        let follower = SocketManager {
             shared: Arc::clone(&sender.0),
             budget: Arc::default(),
             events,
@@ -151,21 +151,21 @@ impl Drop for Beacons {
 }
 
 /// The task that opens and closes sockets.
-struct Follower {
+struct SocketManager {
     shared: Arc<Shared>,
-    budget: Arc<Mutex<SourceBudget>>,
+    budget: Arc<Mutex<BeaconRateLimiter>>,
     events: mpsc::Sender<DiscoveryEvent>,
-    listeners: BTreeMap<SocketKey, Task>,
+    listeners: BTreeMap<SocketKey, AbortOnDrop>,
 }
 
-impl Follower {
+impl SocketManager {
     async fn run(mut self, interfaces: watch::Receiver<Usable>) {
-        keep_in_step(interfaces, |wanted| self.follow(wanted)).await;
+        sync_sockets(interfaces, |wanted| self.reconcile(wanted)).await;
     }
 
     /// Closes unwanted sockets and opens missing ones. Returns true if all are open.
     // req: DSC-13
-    fn follow(&mut self, wanted: &[SocketKey]) -> bool {
+    fn reconcile(&mut self, wanted: &[SocketKey]) -> bool {
         self.listeners.retain(|key, _| wanted.contains(key));
         self.shared.sockets().retain(|key, _| self.listeners.contains_key(key));
         let (mut complete, mut gained) = (true, false);
@@ -183,7 +183,7 @@ impl Follower {
             }
         }
         if gained {
-            tell(&self.events, DiscoveryEvent::AddressUp);
+            emit_hint(&self.events, DiscoveryEvent::AddressUp);
         }
         complete
     }
@@ -191,7 +191,7 @@ impl Follower {
     fn open(&mut self, key: &SocketKey) -> io::Result<()> {
         let sending = key.open(&self.shared.groups)?;
         let hearing = tokio::net::UdpSocket::from_std(sending.try_clone()?)?;
-        let listener = Task::spawn(listen(
+        let listener = AbortOnDrop::spawn(listen(
             hearing,
             key.clone(),
             Arc::clone(&self.shared),
@@ -209,7 +209,7 @@ async fn listen(
     socket: tokio::net::UdpSocket,
     key: SocketKey,
     shared: Arc<Shared>,
-    budget: Arc<Mutex<SourceBudget>>,
+    budget: Arc<Mutex<BeaconRateLimiter>>,
     events: mpsc::Sender<DiscoveryEvent>,
 ) {
     // One byte more than the maximum, to detect oversized datagrams.
@@ -221,10 +221,10 @@ async fn listen(
                     let mut budget = budget.lock().unwrap_or_else(PoisonError::into_inner);
                     budget.admit(ip, Instant::now())
                 };
-                let is_own = |instance| shared.said().instances.is_own(instance);
-                if let Some(event) = heard(&buffer[..len], source, &key, is_own, admit) {
-                    shared.counts.heard(&key);
-                    tell(&events, event);
+                let is_own = |instance| shared.payload().instances.is_own(instance);
+                if let Some(event) = validate_beacon(&buffer[..len], source, &key, is_own, admit) {
+                    shared.counts.record_received(&key);
+                    emit_hint(&events, event);
                 }
             }
             Err(error) => {
@@ -236,7 +236,7 @@ async fn listen(
 }
 
 /// Validates a datagram, cheapest checks first.
-fn heard(
+fn validate_beacon(
     datagram: &[u8],
     source: SocketAddr,
     key: &SocketKey,
@@ -263,7 +263,7 @@ fn heard(
 }
 
 /// Emits a hint. It is dropped if the channel is full, and will recur.
-pub(crate) fn tell(events: &mpsc::Sender<DiscoveryEvent>, event: DiscoveryEvent) {
+pub(crate) fn emit_hint(events: &mpsc::Sender<DiscoveryEvent>, event: DiscoveryEvent) {
     if let Err(error) = events.try_send(event) {
         tracing::debug!(%error, "dropped a discovery hint");
     }

@@ -10,13 +10,13 @@ use std::ops::Deref;
 
 use tokio::sync::watch;
 
-pub use device::tie;
+pub use device::bind_to_interface;
 
 mod device;
 
 /// Name prefixes of interfaces that do not lead to the LAN: tunnels, virtual machines, containers
 /// and bridges.
-const LEFT_OUT: &[&str] = &[
+const VIRTUAL_INTERFACE_PREFIXES: &[&str] = &[
     "tun",
     "tap",
     "utun",
@@ -96,19 +96,20 @@ impl InterfaceChoice {
             Self::Named(names) => names.contains(&interface.name),
             Self::Usual => {
                 interface.kind == InterfaceKind::Loopback
-                    || interface.kind == InterfaceKind::Network && !is_left_out(&interface.name)
+                    || interface.kind == InterfaceKind::Network
+                        && !is_virtual_interface(&interface.name)
             }
         }
     }
 }
 
 /// Recognises tunnels, containers and bridges by name.
-fn is_left_out(name: &str) -> bool {
+fn is_virtual_interface(name: &str) -> bool {
     let name = name.to_ascii_lowercase();
     // `br0` and `bridge0` are bridges, but `brcm0` could be a network card.
     let numbered_bridge =
         name.strip_prefix("br").is_some_and(|rest| rest.starts_with(|c: char| c.is_ascii_digit()));
-    numbered_bridge || LEFT_OUT.iter().any(|start| name.starts_with(start))
+    numbered_bridge || VIRTUAL_INTERFACE_PREFIXES.iter().any(|start| name.starts_with(start))
 }
 
 impl Interface {
@@ -196,7 +197,7 @@ pub fn is_on_link(address: &SocketAddr, interfaces: &[Interface]) -> bool {
 /// on trusted networks.
 ///
 /// Code that opens sockets based on this list keeps a clone until they are closed.
-/// [`Usable::others_gone`] waits for that.
+/// [`Usable::previous_lists_released`] waits for that.
 #[derive(Debug, Clone, Default)]
 pub struct Usable {
     interfaces: Vec<Interface>,
@@ -204,7 +205,7 @@ pub struct Usable {
     /// A guard that is released when the last clone of this list is dropped.
     _held: Option<watch::Receiver<()>>,
     /// Earlier lists that were still held.
-    others: Vec<watch::Sender<()>>,
+    previous_lists: Vec<watch::Sender<()>>,
 }
 
 impl PartialEq for Usable {
@@ -235,16 +236,16 @@ impl Usable {
 
     /// Marks this list as superseding `others`. Returns a sender that closes when the last clone of
     /// this list is dropped.
-    pub(crate) fn after(&mut self, others: Vec<watch::Sender<()>>) -> watch::Sender<()> {
+    pub(crate) fn supersede(&mut self, others: Vec<watch::Sender<()>>) -> watch::Sender<()> {
         let (hold, held) = watch::channel(());
-        (self._held, self.others) = (Some(held), others);
+        (self._held, self.previous_lists) = (Some(held), others);
         hold
     }
 
     /// Waits until all earlier lists are released, which means that every socket that is no longer
     /// allowed has been closed.
-    pub async fn others_gone(&self) {
-        for other in &self.others {
+    pub async fn previous_lists_released(&self) {
+        for other in &self.previous_lists {
             other.closed().await;
         }
     }
@@ -331,7 +332,7 @@ pub fn all() -> io::Result<Vec<Interface>> {
 ///
 /// A link-local IPv6 address needs an interface, given by name or index after `%`. Without one, it
 /// expands to every network interface that has a link-local address.
-pub fn meant_by(host: &str, port: u16, here: &[Interface]) -> Option<Vec<SocketAddr>> {
+pub fn expand_ip_literal(host: &str, port: u16, here: &[Interface]) -> Option<Vec<SocketAddr>> {
     let (ip, scope) = host.split_once('%').map_or((host, None), |(ip, scope)| (ip, Some(scope)));
     let ip: IpAddr = ip.parse().ok()?;
     let Some(v6) = is_link_local_v6(ip) else {

@@ -8,7 +8,7 @@
 //! - [`networks`]: which networks these are on, and which are trusted
 //! - [`beacon`]: the hello beacons, sent and heard
 //! - [`mdns`]: the same by mDNS
-//! - `group`: the sockets of both, on the interfaces that may be used
+//! - `multicast`: the sockets of both, on the interfaces that may be used
 //!
 //! [`Discovery`] holds the three together and can make the node vanish.
 //!
@@ -24,9 +24,9 @@ use tortalk_model::InstanceId;
 use tortalk_settings::TrustedNetwork;
 
 use beacon::{BeaconSender, Beacons, Groups};
-use follow::InterfaceWatch;
 use interfaces::{InterfaceChoice, Usable};
 use mdns::Mdns;
+use monitor::InterfaceWatch;
 use networks::Networks;
 
 #[allow(deprecated, reason = "the re-export of a deprecated alias")]
@@ -34,15 +34,15 @@ pub use crate::compat::BeaconUse;
 
 pub mod beacon;
 mod compat;
-mod follow;
-mod group;
 pub mod interfaces;
 pub mod mdns;
+mod monitor;
+mod multicast;
 pub mod networks;
 mod random;
 
 /// The OS keeps repeating its multicast leave reports for this long.
-const LEAVING: Duration = Duration::from_millis(1500);
+const GROUP_LEAVE_DELAY: Duration = Duration::from_millis(1500);
 
 /// An event that the drivers send into one bounded channel.
 ///
@@ -103,12 +103,12 @@ pub struct Discovery {
     events: mpsc::Sender<DiscoveryEvent>,
     watch: InterfaceWatch,
     sender: BeaconSender,
-    shown: Option<Shown>,
+    active: Option<ActiveDrivers>,
 }
 
 /// The drivers that run while the node is visible.
 #[derive(Debug)]
-struct Shown {
+struct ActiveDrivers {
     _beacons: Option<Beacons>,
     mdns: Option<Mdns>,
     /// The value of [`Networks::moves`] when mDNS was started.
@@ -137,13 +137,13 @@ impl Discovery {
         let (choice, safety) = (options.interfaces.clone(), options.safety.clone());
         let watch = InterfaceWatch::start(choice, safety, &options.trusted);
         let sender = BeaconSender::new(options.tcp_port, options.instance_id, options.groups);
-        Self { options, events, watch, sender, shown: None }
+        Self { options, events, watch, sender, active: None }
     }
 
     /// Joins the groups and starts mDNS. [`DiscoveryEvent::AddressUp`] follows once there is an
     /// address. Idempotent.
     pub fn show(&mut self) {
-        if self.shown.is_some() {
+        if self.active.is_some() {
             return;
         }
         let beacons = (self.options.beacons == Use::Always).then(|| {
@@ -151,18 +151,18 @@ impl Discovery {
         });
         let mdns = self.options.start_mdns(&self.watch, &self.events);
         let moves = *self.networks().moves().borrow();
-        self.shown = Some(Shown { _beacons: beacons, mdns, moves });
+        self.active = Some(ActiveDrivers { _beacons: beacons, mdns, moves });
     }
 
     /// Leaves the groups and stops mDNS, for visibility `nobody` (DSC-22).
     pub fn hide(&mut self) {
-        self.shown = None;
+        self.active = None;
     }
 
     /// Restarts mDNS with a new peer id, so that new announcements are unlinkable to earlier ones.
     // req: DSC-33
-    pub fn begin_anew(&mut self) {
-        if let Some(shown) = &mut self.shown {
+    pub fn rotate_mdns_peer_id(&mut self) {
+        if let Some(shown) = &mut self.active {
             // Stop the old responder first, or both would answer each query.
             shown.mdns = None;
             shown.moves = *self.watch.networks().moves().borrow();
@@ -172,7 +172,9 @@ impl Discovery {
 
     /// Stops discovery, and sends mDNS goodbye packets wherever the node is announcing itself.
     pub async fn shut_down(mut self) {
-        let Some(Shown { mdns: Some(mdns), moves, .. }) = self.shown.take() else { return };
+        let Some(ActiveDrivers { mdns: Some(mdns), moves, .. }) = self.active.take() else {
+            return;
+        };
         // The old PeerId would identify this node on its new network.
         // req: DSC-47
         if moves != *self.networks().moves().borrow() {

@@ -20,11 +20,11 @@ use tokio::time::{Instant, timeout_at};
 use tortalk_model::limits::BEACON_PORT_MIN;
 
 use super::DiscoveryEvent;
-use super::beacon::tell;
-use super::group::{Groups, RETRY_AFTER, SocketKey, Task, keep_in_step};
+use super::beacon::emit_hint;
 use super::interfaces::{Interface, InterfaceKind, Usable, is_link_local_v6, is_on_link};
+use super::multicast::{AbortOnDrop, Groups, RETRY_AFTER, SocketKey, sync_sockets};
 use crate::random;
-use message::{Heard, Named, Question, Speaker, generate_peer_id};
+use message::{AnnouncedAddress, MdnsCodec, MdnsMessage, Question, generate_peer_id};
 use schedule::{Multicast, Schedule};
 
 const GROUPS: Groups = Groups {
@@ -42,18 +42,18 @@ const ANSWER_DELAY_MS: RangeInclusive<u64> = 20..=120;
 const RECORDS_MAX: usize = 4096;
 /// The interval at which neighbours are reported again, so that failed dials and closed links are
 /// retried.
-const REPORT_AGAIN: Duration = Duration::from_secs(30);
-/// Maximum addresses reported per [`REPORT_SPAN`].
+const REPORT_INTERVAL: Duration = Duration::from_secs(30);
+/// Maximum addresses reported per [`REPORT_WINDOW`].
 const REPORTS_MAX: usize = 64;
 /// The sliding window for [`REPORTS_MAX`].
-const REPORT_SPAN: Duration = Duration::from_secs(10);
+const REPORT_WINDOW: Duration = Duration::from_secs(10);
 /// The maximum message size. Larger messages do not fit in a packet on any network.
 const MESSAGE_BYTES_MAX: usize = 9000;
 
 /// A running mDNS service. Dropping it stops it and closes its sockets.
 #[derive(Debug)]
 pub struct Mdns {
-    _task: Task,
+    _task: AbortOnDrop,
     leaving: watch::Sender<bool>,
 }
 
@@ -78,7 +78,7 @@ impl Mdns {
             neighbours: Mutex::default(),
             events,
         });
-        Self { _task: Task::spawn(run(shared, interfaces)), leaving }
+        Self { _task: AbortOnDrop::spawn(run(shared, interfaces)), leaving }
     }
 
     /// Sends a goodbye packet on each network that may still be used, then stops. Dropping the
@@ -101,8 +101,8 @@ struct Shared {
 }
 
 async fn run(shared: Arc<Shared>, interfaces: watch::Receiver<Usable>) {
-    let mut tasks: BTreeMap<SocketKey, Task> = BTreeMap::new();
-    let following = keep_in_step(interfaces, |wanted| {
+    let mut tasks: BTreeMap<SocketKey, AbortOnDrop> = BTreeMap::new();
+    let following = sync_sockets(interfaces, |wanted| {
         let is_wanted = |key: &SocketKey| wanted.contains(key) && !is_loopback(key);
         tasks.retain(|key, _| is_wanted(key));
         let mut complete = true;
@@ -114,7 +114,7 @@ async fn run(shared: Arc<Shared>, interfaces: watch::Receiver<Usable>) {
                 Ok(socket) => {
                     let endpoint = Endpoint::new(socket, key.clone(), Arc::clone(&shared));
                     let talking = endpoint.run(shared.leaving.subscribe());
-                    tasks.insert(key.clone(), Task::spawn(talking));
+                    tasks.insert(key.clone(), AbortOnDrop::spawn(talking));
                 }
                 Err(error) => {
                     tracing::debug!(?key, %error, "mDNS is temporarily unavailable on this \
@@ -126,7 +126,7 @@ async fn run(shared: Arc<Shared>, interfaces: watch::Receiver<Usable>) {
         complete
     });
     let reporting = async {
-        let mut again = tokio::time::interval(REPORT_AGAIN);
+        let mut again = tokio::time::interval(REPORT_INTERVAL);
         loop {
             again.tick().await;
             let now = Instant::now();
@@ -141,14 +141,14 @@ async fn run(shared: Arc<Shared>, interfaces: watch::Receiver<Usable>) {
 struct Endpoint {
     socket: UdpSocket,
     key: SocketKey,
-    speaker: Speaker,
+    speaker: MdnsCodec,
     schedule: Schedule,
     shared: Arc<Shared>,
 }
 
 impl Endpoint {
     fn new(socket: UdpSocket, key: SocketKey, shared: Arc<Shared>) -> Self {
-        let speaker = Speaker::new(shared.peer_id.clone(), RECORD_TTL);
+        let speaker = MdnsCodec::new(shared.peer_id.clone(), RECORD_TTL);
         Self { socket, key, speaker, schedule: Schedule::new(Instant::now()), shared }
     }
 
@@ -176,9 +176,11 @@ impl Endpoint {
         let _ready = self.socket.writable().await;
         loop {
             match self.schedule.poll(Instant::now()) {
-                Some(Multicast::Query) => self.multicast(&self.speaker.question()),
+                Some(Multicast::Query) => self.multicast(&self.speaker.encode_query()),
                 Some(Multicast::Answer) => {
-                    self.multicast(&self.speaker.answer(&self.shared.own_addresses(&self.key)));
+                    self.multicast(
+                        &self.speaker.encode_response(&self.shared.own_addresses(&self.key)),
+                    );
                 }
                 None => {
                     let receiving = self.socket.recv_from(&mut buffer);
@@ -200,9 +202,9 @@ impl Endpoint {
         if !self.key.is_on_link(&source) {
             return;
         }
-        match self.speaker.hear(datagram) {
-            Some(Heard::Question(question)) => self.on_question(question, source),
-            Some(Heard::Answer(named)) if self.shared.take(&named, source) => {
+        match self.speaker.decode(datagram) {
+            Some(MdnsMessage::Query(question)) => self.on_question(question, source),
+            Some(MdnsMessage::Response(named)) if self.shared.handle_response(&named, source) => {
                 self.schedule.on_answer(Instant::now());
             }
             _ => {}
@@ -253,14 +255,16 @@ impl Shared {
     }
 
     /// Records and reports the peers in a response. Returns true if any can be dialled.
-    fn take(&self, answer: &[Named], source: SocketAddr) -> bool {
+    fn handle_response(&self, answer: &[AnnouncedAddress], source: SocketAddr) -> bool {
         let now = Instant::now();
         let mut found = false;
         for named in answer {
-            let Some(address) = address(named, source, &self.interfaces.borrow()) else { continue };
+            let Some(address) = dial_address(named, source, &self.interfaces.borrow()) else {
+                continue;
+            };
             // A goodbye is not an answer to a query.
             found |= !named.ttl.is_zero();
-            let is_news = self.neighbours().note(address, named, now);
+            let is_news = self.neighbours().record(address, named, now);
             if is_news {
                 self.report(address, now);
             }
@@ -270,7 +274,7 @@ impl Shared {
 
     fn report(&self, address: SocketAddr, now: Instant) {
         if self.neighbours().reports.admit(now) {
-            tell(&self.events, DiscoveryEvent::Neighbour { address });
+            emit_hint(&self.events, DiscoveryEvent::Neighbour { address });
         }
     }
 }
@@ -285,7 +289,11 @@ fn is_loopback(key: &SocketKey) -> bool {
 
 /// Returns the address to dial: the packet's source IP, since a responder may speak only for
 /// itself, with the announced port.
-fn address(named: &Named, source: SocketAddr, here: &[Interface]) -> Option<SocketAddr> {
+fn dial_address(
+    named: &AnnouncedAddress,
+    source: SocketAddr,
+    here: &[Interface],
+) -> Option<SocketAddr> {
     let port = named.address.port();
     // A link-local address is announced without its scope.
     let is_local =
@@ -302,12 +310,12 @@ fn address(named: &Named, source: SocketAddr, here: &[Interface]) -> Option<Sock
 /// Cache of recent responders.
 #[derive(Debug, Default)]
 struct Neighbours {
-    known: BTreeMap<SocketAddr, Known>,
-    reports: Reports,
+    known: BTreeMap<SocketAddr, CachedRecord>,
+    reports: ReportRateLimiter,
 }
 
 #[derive(Debug)]
-struct Known {
+struct CachedRecord {
     /// The peer id. A different id means a different run of a node.
     peer: String,
     until: Instant,
@@ -315,7 +323,7 @@ struct Known {
 
 impl Neighbours {
     /// Caches an announcement if there is room. Returns true if it is new.
-    fn note(&mut self, address: SocketAddr, named: &Named, now: Instant) -> bool {
+    fn record(&mut self, address: SocketAddr, named: &AnnouncedAddress, now: Instant) -> bool {
         if named.ttl.is_zero() {
             // A restarted node may already have announced itself at the same address.
             if self.known.get(&address).is_some_and(|known| known.peer == named.peer) {
@@ -332,7 +340,7 @@ impl Neighbours {
             return is_news;
         }
         let until = now + named.ttl.min(RECORD_TTL);
-        self.known.insert(address, Known { peer: named.peer.clone(), until });
+        self.known.insert(address, CachedRecord { peer: named.peer.clone(), until });
         is_news
     }
 
@@ -345,11 +353,11 @@ impl Neighbours {
 
 /// Timestamps of the reports within the rate-limit window.
 #[derive(Debug, Default)]
-struct Reports(VecDeque<Instant>);
+struct ReportRateLimiter(VecDeque<Instant>);
 
-impl Reports {
+impl ReportRateLimiter {
     fn admit(&mut self, now: Instant) -> bool {
-        while self.0.front().is_some_and(|&at| now.saturating_duration_since(at) >= REPORT_SPAN) {
+        while self.0.front().is_some_and(|&at| now.saturating_duration_since(at) >= REPORT_WINDOW) {
             self.0.pop_front();
         }
         // req: DSC-35

@@ -13,18 +13,18 @@ use tortalk_api::protocol::NetworkLine;
 use tortalk_settings::{LinkAddress, TRUSTED_MAX, TrustedNetwork};
 
 use super::interfaces::{Interface, InterfaceKind, Usable};
-use moves::{Moves, Place};
+use move_detection::{Attachment, MoveDetector};
 
 #[cfg(not(target_os = "linux"))]
 mod elsewhere;
 #[cfg(target_os = "linux")]
 mod linux;
-mod moves;
+mod move_detection;
 
 #[cfg(not(target_os = "linux"))]
 pub(crate) use elsewhere::{Changes, look};
 #[cfg(target_os = "linux")]
-pub(crate) use linux::{Changes, look};
+pub(crate) use linux::{Changes, query_networks};
 
 /// A network this host is attached to.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -74,7 +74,7 @@ impl fmt::Display for Identity {
 /// The OS's view of the network on an interface.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 #[non_exhaustive]
-pub struct Attached {
+pub struct NetworkInfo {
     /// The gateway of its default route.
     pub gateway: Gateway,
     /// The number of times the interface has gone down, if the OS counts it.
@@ -99,7 +99,7 @@ pub enum Gateway {
 #[non_exhaustive]
 pub enum TrustError {
     /// No such interface is up, or it is loopback.
-    #[error("`{interface}` is not connected to a network: {}", others(there))]
+    #[error("`{interface}` is not connected to a network: {}", interface_hint(there))]
     NoNetwork {
         /// The requested interface.
         interface: String,
@@ -123,7 +123,7 @@ pub enum TrustError {
     TooMany,
 }
 
-fn others(there: &[String]) -> String {
+fn interface_hint(there: &[String]) -> String {
     match there {
         [] => "connect it to one".to_owned(),
         there => format!("choose one of {}", there.join(", ")),
@@ -149,25 +149,25 @@ struct State {
     safety: bool,
     chosen: Vec<Interface>,
     /// Keyed by interface index. `None` if the OS query failed.
-    attached: Option<BTreeMap<u32, Attached>>,
+    attached: Option<BTreeMap<u32, NetworkInfo>>,
     marked: BTreeSet<TrustedNetwork>,
     /// Temporarily trusted networks, which have no gateway.
-    for_now: Vec<ForNow>,
-    moves: Moves,
+    temporarily_trusted: Vec<TemporaryTrust>,
+    moves: MoveDetector,
     /// Published lists of usable interfaces that may still be held, newest last.
     lists: Vec<watch::Sender<()>>,
 }
 
 /// A network that is trusted until its interface goes down.
 #[derive(Debug)]
-struct ForNow {
+struct TemporaryTrust {
     index: u32,
-    downs: Option<u32>,
+    down_count: Option<u32>,
     identity: Identity,
 }
 
 impl Networks {
-    /// Starts with no networks; [`Networks::see`] supplies them.
+    /// Starts with no networks; [`Networks::update`] supplies them.
     pub fn new(safety: bool, trusted: &[TrustedNetwork]) -> Self {
         let marked = trusted.iter().cloned().collect();
         let state = State { safety, marked, ..State::default() };
@@ -210,16 +210,20 @@ impl Networks {
     }
 
     /// Enables or disables Safety's rules.
-    pub(crate) fn be_safe(&self, safety: bool) {
+    pub(crate) fn set_safety(&self, safety: bool) {
         self.change(|state| state.safety = safety);
     }
 
     /// Applies the result of an OS scan.
-    pub fn see(&self, chosen: Option<Vec<Interface>>, attached: Option<BTreeMap<u32, Attached>>) {
+    pub fn update(
+        &self,
+        chosen: Option<Vec<Interface>>,
+        attached: Option<BTreeMap<u32, NetworkInfo>>,
+    ) {
         self.change(|state| {
-            state.see(chosen, attached);
-            let places = state.places();
-            if state.moves.see(places) {
+            state.update(chosen, attached);
+            let places = state.attachments();
+            if state.moves.update(places) {
                 self.0.moved.send_modify(|moves| *moves += 1);
             }
         });
@@ -235,7 +239,7 @@ impl Networks {
                 return false;
             }
             state.lists.retain(|list| list.receiver_count() > 0);
-            let list = usable.after(state.lists.clone());
+            let list = usable.supersede(state.lists.clone());
             state.lists.push(list);
             *old = core::mem::take(&mut usable);
             true
@@ -251,17 +255,21 @@ impl Networks {
 }
 
 impl State {
-    fn see(&mut self, chosen: Option<Vec<Interface>>, attached: Option<BTreeMap<u32, Attached>>) {
+    fn update(
+        &mut self,
+        chosen: Option<Vec<Interface>>,
+        attached: Option<BTreeMap<u32, NetworkInfo>>,
+    ) {
         if let Some(chosen) = chosen {
             self.chosen = chosen;
         }
         self.attached = attached;
         let Some(attached) = &self.attached else { return };
-        self.for_now.retain(|network| {
+        self.temporarily_trusted.retain(|network| {
             let is_up = self.chosen.iter().any(|interface| interface.index == network.index);
             let downs = attached.get(&network.index).and_then(|attached| attached.downs);
             // req: TOR-55
-            if !is_up || downs != network.downs {
+            if !is_up || downs != network.down_count {
                 return false;
             }
             true
@@ -288,15 +296,15 @@ impl State {
     }
 
     /// Returns the attachment of every chosen interface except loopback.
-    fn places(&self) -> BTreeMap<u32, Place> {
-        let mut places = BTreeMap::<u32, Place>::new();
+    fn attachments(&self) -> BTreeMap<u32, Attachment> {
+        let mut places = BTreeMap::<u32, Attachment>::new();
         for found in self.chosen.iter().filter(|found| found.kind != InterfaceKind::Loopback) {
             places.entry(found.index).or_default().ips.insert(found.ip);
         }
         for (index, place) in &mut places {
             place.identity = self.identity(*index);
             let attached = self.attached.as_ref().and_then(|all| all.get(index));
-            place.downs = attached.and_then(|attached| attached.downs);
+            place.down_count = attached.and_then(|attached| attached.downs);
         }
         places
     }
@@ -319,9 +327,10 @@ impl State {
         let Some(identity) = self.identity(index) else { return false };
         let is_marked = match &identity {
             Identity::Gateway(network) => self.marked.contains(network),
-            Identity::Prefixes(_) => {
-                self.for_now.iter().any(|one| one.index == index && one.identity == identity)
-            }
+            Identity::Prefixes(_) => self
+                .temporarily_trusted
+                .iter()
+                .any(|one| one.index == index && one.identity == identity),
         };
         // req: TOR-13
         if !is_marked {
@@ -354,11 +363,15 @@ impl State {
                 Ok(Some(network))
             }
             Identity::Prefixes(_) => {
-                self.for_now.retain(|one| one.index != index);
+                self.temporarily_trusted.retain(|one| one.index != index);
                 if trusted {
                     let attached = self.attached.as_ref().and_then(|all| all.get(&index));
                     let downs = attached.and_then(|attached| attached.downs);
-                    self.for_now.push(ForNow { index, downs, identity });
+                    self.temporarily_trusted.push(TemporaryTrust {
+                        index,
+                        down_count: downs,
+                        identity,
+                    });
                 }
                 Ok(None)
             }

@@ -9,8 +9,8 @@ use tortalk_store::StoreError;
 use tortalk_wire::ByeReason;
 
 use crate::requests::PostCommit;
-use crate::restore::Copied;
-use crate::{Driver, Engine, EngineInput, LinkedTo};
+use crate::restore::RestoreState;
+use crate::{Driver, Engine, EngineInput, LinkPeer};
 
 /// Maximum inputs per commit.
 const BATCH_INPUTS_MAX: usize = 1024;
@@ -57,22 +57,22 @@ impl<D: Driver> Engine<D> {
     /// # Errors
     /// If the store is damaged.
     pub fn run_batch(&mut self) -> Result<(), StoreError> {
-        self.batch(None)
+        self.run_batch_with(None)
     }
 
     /// Processes an input and all other queued inputs in one commit.
-    pub(crate) fn batch(
+    pub(crate) fn run_batch_with(
         &mut self,
         first: Option<EngineInput<D::Responder>>,
     ) -> Result<(), StoreError> {
         let mut batch = Batch::default();
-        match self.fill(&mut batch, first).and_then(|()| self.make_durable(&mut batch)) {
+        match self.fill_batch(&mut batch, first).and_then(|()| self.commit_batch(&mut batch)) {
             Ok(()) => self.dispatch(batch),
             Err(error) => self.fail(batch, error),
         }
     }
 
-    pub(crate) fn fill(
+    pub(crate) fn fill_batch(
         &mut self,
         batch: &mut Batch<D>,
         first: Option<EngineInput<D::Responder>>,
@@ -94,7 +94,7 @@ impl<D: Driver> Engine<D> {
                 }
                 _ => {}
             }
-            self.take(batch, input)?;
+            self.handle_input(batch, input)?;
             let full = inputs >= BATCH_INPUTS_MAX
                 || bytes >= BATCH_BYTES_MAX
                 || batch.deferred.len() >= BATCH_DEFERRED_MAX;
@@ -113,7 +113,7 @@ impl<D: Driver> Engine<D> {
         if self.core.state.is_stale() {
             let (keyring, config) = (Arc::clone(&self.core.keyring), self.core.config.clone());
             self.core.mesh = Mesh::new(keyring, config, self.driver.entropy(), &self.core.store)?;
-            self.core.state.built();
+            self.core.state.mark_rebuilt();
         }
         let fresh = self.core.state.is_fresh();
         if fresh {
@@ -122,10 +122,10 @@ impl<D: Driver> Engine<D> {
                 // Replay: the address came up before this state machine was built.
                 self.step(batch, Input::AddressUp)?;
             }
-            self.tell_of_tor(batch)?;
+            self.replay_tor_state(batch)?;
         }
-        if fresh || self.copied == Copied::Renewed {
-            self.settle_in(batch)?;
+        if fresh || self.restore_state == RestoreState::Renewed {
+            self.apply_restore(batch)?;
         }
         let now = self.driver.now();
         if self.core.mesh.next_deadline(now) <= now.mono {
@@ -134,7 +134,7 @@ impl<D: Driver> Engine<D> {
         Ok(())
     }
 
-    fn take(
+    fn handle_input(
         &mut self,
         batch: &mut Batch<D>,
         input: EngineInput<D::Responder>,
@@ -142,7 +142,7 @@ impl<D: Driver> Engine<D> {
         match input {
             // While the store is failing, only requests trigger an attempt.
             EngineInput::Request(asker, request, responder) => {
-                self.request(batch, asker, *request, responder)
+                self.handle_request(batch, asker, *request, responder)
             }
             // Reject a link that began under the previous instance id, because the two ends would
             // use different ids to decide which duplicate link to keep.
@@ -152,18 +152,18 @@ impl<D: Driver> Engine<D> {
                 self.driver.apply_links(vec![LinkAction::Close(link, ByeReason::Unspecified)]);
                 Ok(())
             }
-            EngineInput::Moved(instance_id) => self.rename(batch, instance_id),
+            EngineInput::Moved(instance_id) => self.rotate_instance_id(batch, instance_id),
             EngineInput::Mesh(input) => {
                 if matches!(input, Input::AddressUp) {
                     self.addresses_up = true;
                 }
-                self.over_tor.note(&input);
+                self.over_tor.record(&input);
                 if self.is_broken() { Ok(()) } else { self.step(batch, input) }
             }
             EngineInput::LinkUp { link, role, peer, handshake_hash, way, .. } => {
                 let (identity, instance_id) = (peer.identity, peer.instance_id);
                 let since = self.driver.now().mono;
-                let to = LinkedTo { way, identity, instance_id, role, since };
+                let to = LinkPeer { way, identity, instance_id, role, since };
                 self.core.links.insert(link, to);
                 self.step(batch, Input::LinkUp { link, role, peer, handshake_hash, way })
             }
@@ -216,7 +216,7 @@ impl<D: Driver> Engine<D> {
     }
 
     // req: GSP-01
-    pub(crate) fn make_durable(&mut self, batch: &mut Batch<D>) -> Result<(), StoreError> {
+    pub(crate) fn commit_batch(&mut self, batch: &mut Batch<D>) -> Result<(), StoreError> {
         if batch.awake {
             let ready = self.core.mesh.settle(self.driver.now(), &self.core.store)?;
             self.absorb(batch, ready)?;

@@ -68,7 +68,7 @@ pub struct Connection {
     /// The last time at which `output` was refilled or partly sent.
     progress_at: MonoMillis,
     /// Bytes received since frames were last taken.
-    unclaimed: usize,
+    undelivered_bytes: usize,
     is_authenticated: bool,
 }
 
@@ -81,7 +81,7 @@ impl Connection {
             output: Vec::new(),
             written: 0,
             progress_at: MonoMillis(0),
-            unclaimed: 0,
+            undelivered_bytes: 0,
             is_authenticated: false,
         }
     }
@@ -130,8 +130,8 @@ impl Connection {
     /// [`CloseReason::Rejected`]. Frames that preceded the error can still be taken.
     pub fn receive(&mut self, bytes: &[u8], now: MonoMillis) -> Result<(), CloseReason> {
         // Only the last read of the handshake can contain frames.
-        let before = if self.is_authenticated { self.unclaimed } else { 0 };
-        self.unclaimed = before.saturating_add(bytes.len());
+        let before = if self.is_authenticated { self.undelivered_bytes } else { 0 };
+        self.undelivered_bytes = before.saturating_add(bytes.len());
         self.link.receive(bytes, now).map_err(CloseReason::Rejected)
     }
 
@@ -157,7 +157,7 @@ impl Connection {
             })
             .collect();
         (!frames.is_empty())
-            .then(|| Received { frames, bytes: core::mem::take(&mut self.unclaimed) })
+            .then(|| Received { frames, bytes: core::mem::take(&mut self.undelivered_bytes) })
     }
 
     /// Admits the authenticated peer of a responder. `unread` holds bytes that are waiting in the

@@ -4,13 +4,13 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use tortalk_keys::link_auth::Role;
-use tortalk_mesh::{ClockOwner, Contact, Keyring, LinkId, Mesh, MeshConfig, Nearby, Way};
+use tortalk_mesh::{ClockOwner, Contact, Keyring, LinkId, Mesh, MeshConfig, Nearby, Transport};
 use tortalk_model::{IdentityKey, InstanceId, MonoMillis, Now};
 use tortalk_store::{Store, StoreError};
 
-use crate::contacts::Contacts;
-use crate::render::stranger;
-use crate::state::State;
+use crate::contacts::ContactCache;
+use crate::render::stranger_name;
+use crate::state::EngineHealth;
 
 /// The state machine, the store and the tables that the engine keeps beside them.
 pub struct Core {
@@ -19,18 +19,18 @@ pub struct Core {
     pub(crate) keyring: Arc<Keyring>,
     pub(crate) config: MeshConfig,
     /// Every link between its `LinkUp` and its `LinkDown`.
-    pub(crate) links: BTreeMap<LinkId, LinkedTo>,
+    pub(crate) links: BTreeMap<LinkId, LinkPeer>,
     /// Loaded lazily.
-    pub(crate) contacts: Option<Contacts>,
-    pub(crate) state: State,
+    pub(crate) contacts: Option<ContactCache>,
+    pub(crate) state: EngineHealth,
 }
 
 /// The peer and transport of a link.
 #[derive(Debug, Clone, Copy)]
 #[non_exhaustive]
-pub struct LinkedTo {
+pub struct LinkPeer {
     /// The transport.
-    pub way: Way,
+    pub way: Transport,
     /// The peer's identity.
     pub identity: IdentityKey,
     /// The peer's instance id.
@@ -68,13 +68,13 @@ impl Core {
     }
 
     /// The links that are up.
-    pub fn links(&self) -> impl Iterator<Item = &LinkedTo> {
+    pub fn links(&self) -> impl Iterator<Item = &LinkPeer> {
         self.links.values()
     }
 
     /// The message of the last store failure, until a commit succeeds again.
     pub fn store_error(&self) -> Option<&str> {
-        self.state.fault()
+        self.state.failure()
     }
 
     /// The clock offsets of connected contacts and relays, in milliseconds. Empty while the state
@@ -86,7 +86,7 @@ impl Core {
     /// Returns a contact's local name, or a prefix of the identity for a stranger.
     pub fn name_of(&mut self, identity: &IdentityKey) -> Result<String, StoreError> {
         let name = self.contact(identity)?.map(|contact| contact.name.clone());
-        Ok(name.unwrap_or_else(|| stranger(identity)))
+        Ok(name.unwrap_or_else(|| stranger_name(identity)))
     }
 
     /// The name of a contact, or `None` for a stranger.
@@ -99,9 +99,9 @@ impl Core {
         if self.state.is_stale() { Vec::new() } else { self.mesh.nearby() }
     }
 
-    pub(crate) fn contacts(&mut self) -> Result<&Contacts, StoreError> {
+    pub(crate) fn contacts(&mut self) -> Result<&ContactCache, StoreError> {
         if self.contacts.is_none() {
-            self.contacts = Some(Contacts::of(tortalk_mesh::Read::contacts(&self.store)?));
+            self.contacts = Some(ContactCache::new(tortalk_mesh::Read::contacts(&self.store)?));
         }
         Ok(self.contacts.get_or_insert_default())
     }

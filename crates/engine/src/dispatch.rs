@@ -6,19 +6,19 @@ use tortalk_store::StoreError;
 use tortalk_wire::ByeReason;
 
 use crate::batch::Commands;
-use crate::failure::is_beyond_use;
+use crate::failure::is_fatal;
 use crate::{Batch, Driver, Engine, Responder as _};
 
 impl<D: Driver> Engine<D> {
     /// Dispatches the output of a committed batch.
     pub(crate) fn dispatch(&mut self, mut batch: Batch<D>) -> Result<(), StoreError> {
         if batch.awake {
-            self.has_settled_in();
-            self.core.state.settled();
+            self.finish_restore();
+            self.core.state.mark_running();
         }
         if batch.open && self.core.state.store_works() {
             tracing::info!("storage has recovered");
-            self.tell(NodeEvent::StoreWorks);
+            self.emit(NodeEvent::StoreWorks);
         }
         for (error, responder) in batch.refused {
             responder.respond(Err(error));
@@ -26,18 +26,18 @@ impl<D: Driver> Engine<D> {
         self.dispatch_ready(batch.ready, &mut batch.commands);
         for (request, responder) in batch.deferred {
             if let Err(error) = self.reply(&request, responder) {
-                self.beyond_use.get_or_insert(error);
+                self.fatal_error.get_or_insert(error);
             }
         }
-        self.beyond_use.take().map_or(Ok(()), Err)
+        self.fatal_error.take().map_or(Ok(()), Err)
     }
 
     /// Handles a failure to read committed data. Nothing is rolled back. Corruption stops the node
     /// after the remaining output is dispatched.
-    pub(crate) fn cannot_read(&mut self, error: StoreError) {
+    pub(crate) fn on_read_error(&mut self, error: StoreError) {
         tracing::error!("cannot read back committed data: {error}");
-        if is_beyond_use(&error) {
-            self.beyond_use.get_or_insert(error);
+        if is_fatal(&error) {
+            self.fatal_error.get_or_insert(error);
         }
     }
 
@@ -52,7 +52,7 @@ impl<D: Driver> Engine<D> {
         self.driver.apply_relays(ready.relays);
         for Answer { request, outcome } in ready.answers {
             if let Some((then, responder)) = commands.remove(&request) {
-                let answer = self.conclude(then, outcome);
+                let answer = self.finish_command(then, outcome);
                 responder.respond(answer);
             }
         }
@@ -60,20 +60,20 @@ impl<D: Driver> Engine<D> {
         for event in ready.events {
             // The holder of the old key has every secret that we shared with its owner.
             if matches!(event, Event::ContactMoved { .. } | Event::ContactRevoked { .. }) {
-                self.key_looks.known_to_others();
+                self.key_schedule.secrets_exposed();
             }
             match self.render_event(event) {
-                Ok(Some(event)) => self.tell(event),
+                Ok(Some(event)) => self.emit(event),
                 Ok(None) => {}
                 Err(error) => {
                     missed += 1;
-                    self.cannot_read(error);
+                    self.on_read_error(error);
                 }
             }
         }
         // This prompts subscribers to reload their state.
         if missed > 0 {
-            self.tell(NodeEvent::Missed { count: missed });
+            self.emit(NodeEvent::Missed { count: missed });
         }
         for dial in ready.dials {
             self.driver.dial(dial);
@@ -90,17 +90,17 @@ impl<D: Driver> Engine<D> {
     }
 
     /// Closes all links and relay connections before the state machine is rebuilt.
-    pub(crate) fn lose_links(&mut self, reason: ByeReason) {
+    pub(crate) fn reset_connections(&mut self, reason: ByeReason) {
         for person in self.core.nearby() {
             let contact = person.contact.then_some(person.name);
-            self.tell(NodeEvent::PeerDown { identity: person.identity.to_string(), contact });
+            self.emit(NodeEvent::PeerDown { identity: person.identity.to_string(), contact });
         }
         if self.core.mesh.elsewhere().is_some() {
-            self.tell(NodeEvent::ProfileElsewhere { how: None });
+            self.emit(NodeEvent::ProfileElsewhere { how: None });
         }
         self.close_links(reason);
         self.driver.disconnect_relays();
-        self.core.state.lose_machine();
+        self.core.state.mark_stale();
     }
 
     /// Closes and forgets all links. Further input from them is ignored.
@@ -109,7 +109,7 @@ impl<D: Driver> Engine<D> {
         self.driver.apply_links(links.map(|link| LinkAction::Close(link, reason)).collect());
     }
 
-    pub(crate) fn tell(&mut self, event: NodeEvent) {
+    pub(crate) fn emit(&mut self, event: NodeEvent) {
         let at = self.driver.now().wall.0;
         self.driver.emit(EventLine { at, event });
     }

@@ -8,7 +8,7 @@ use tortalk_keys::acquaintance::Acquaintances;
 use tortalk_keys::link_auth::Role;
 use tortalk_mesh::{
     Access, Dial, Input, LinkAction, LinkId, OnionDial, PeerAuth, Ready, RelayAction, RelayInput,
-    Way,
+    Transport,
 };
 use tortalk_model::entropy::Entropy;
 use tortalk_model::{InstanceId, Now};
@@ -16,7 +16,7 @@ use tortalk_profile::KeySet;
 use tortalk_store::{Store, StoreError};
 use tortalk_wire::Frame;
 
-use crate::{Asker, Core, Host};
+use crate::{ClientId, Core, Host};
 
 /// Supplies the engine's inputs and performs its effects.
 ///
@@ -114,7 +114,7 @@ pub enum EngineInput<R> {
         /// Binds mailbox proofs to this link.
         handshake_hash: [u8; 64],
         /// The transport.
-        way: Way,
+        way: Transport,
     },
     /// Frames arrived on a link.
     Frames {
@@ -140,7 +140,7 @@ pub enum EngineInput<R> {
         weight: usize,
     },
     /// A client's request.
-    Request(Asker, Box<Request>, R),
+    Request(ClientId, Box<Request>, R),
     /// The driver has handled or discarded an event itself. It only counts towards the batch
     /// limits, so that a flood of such events cannot delay the commit.
     Handled {

@@ -10,11 +10,11 @@ use tortalk_model::entropy::Entropy;
 use tortalk_store::{Store, StoreError};
 use tortalk_wire::ByeReason;
 
-use crate::query_queue::{Asker, Question, Questions};
-use crate::restore::Copied;
-use crate::rotation::KeyLooks;
-use crate::state::State;
-use crate::tor_status::OverTor;
+use crate::query_queue::{ClientId, PendingQuery, QueryQueue};
+use crate::restore::RestoreState;
+use crate::rotation::KeySchedule;
+use crate::state::EngineHealth;
+use crate::tor_status::TorReplayState;
 use crate::{Core, Driver};
 
 /// A node's protocol state machine and store, run by the driver `D`.
@@ -27,16 +27,16 @@ pub struct Engine<D: Driver> {
     /// For new keys. The state machine has a source of its own.
     pub(crate) entropy: Box<dyn Entropy + Send>,
     pub(crate) last_request: u64,
-    pub(crate) questions: Questions<D::Responder>,
+    pub(crate) query_queue: QueryQueue<D::Responder>,
     /// A fatal store error detected after the commit, when rollback was no longer possible.
-    pub(crate) beyond_use: Option<StoreError>,
+    pub(crate) fatal_error: Option<StoreError>,
     /// Discovery has reported a usable address.
     pub(crate) addresses_up: bool,
-    pub(crate) over_tor: OverTor,
-    pub(crate) key_looks: KeyLooks,
-    pub(crate) copied: Copied,
+    pub(crate) over_tor: TorReplayState,
+    pub(crate) key_schedule: KeySchedule,
+    pub(crate) restore_state: RestoreState,
     /// Searches waiting for the history texts to be loaded.
-    pub(crate) searches: Vec<(Asker, Question<D::Responder>)>,
+    pub(crate) searches: Vec<(ClientId, PendingQuery<D::Responder>)>,
 }
 
 impl<D: Driver> Engine<D> {
@@ -46,23 +46,23 @@ impl<D: Driver> Engine<D> {
     /// # Errors
     /// If the store cannot be read.
     pub fn new(store: Store, config: MeshConfig, mut driver: D) -> Result<Self, StoreError> {
-        let copied = Copied::look(&store, driver.location())?;
+        let copied = RestoreState::detect(&store, driver.location())?;
         let (now, mut entropy) = (driver.now(), driver.entropy());
-        let key_looks = KeyLooks::begin(driver.keys(), now, &mut *entropy);
+        let key_looks = KeySchedule::start(driver.keys(), now, &mut *entropy);
         let keyring = Arc::new(driver.keys().keyring(store.store_id()));
         let mesh = Mesh::new(Arc::clone(&keyring), config.clone(), driver.entropy(), &store)?;
-        let (links, state) = (BTreeMap::new(), State::begin());
+        let (links, state) = (BTreeMap::new(), EngineHealth::new());
         Ok(Self {
             core: Core { mesh, store, keyring, config, links, contacts: None, state },
             driver,
             entropy,
             last_request: 0,
-            questions: Questions::default(),
-            beyond_use: None,
+            query_queue: QueryQueue::default(),
+            fatal_error: None,
             addresses_up: false,
-            over_tor: OverTor::default(),
-            key_looks,
-            copied,
+            over_tor: TorReplayState::default(),
+            key_schedule: key_looks,
+            restore_state: copied,
             searches: Vec::new(),
         })
     }
@@ -92,7 +92,7 @@ impl<D: Driver> Engine<D> {
         let now = self.driver.now();
         let due =
             self.core.state.next_try(now.mono).unwrap_or_else(|| self.core.mesh.next_deadline(now));
-        due.min(self.key_looks.next)
+        due.min(self.key_schedule.next)
     }
 
     /// Does the work that follows a batch: it advances waiting searches, rotates and erases keys,
@@ -105,8 +105,8 @@ impl<D: Driver> Engine<D> {
             // A search is waiting, so make progress even under load.
             self.read_texts();
         }
-        self.look_after_keys()?;
-        self.look_after_copies()
+        self.maintain_keys()?;
+        self.check_outdated_copy()
     }
 
     /// Sets the user's relays whose keys are known, out of `configured` in total. A change
@@ -115,13 +115,13 @@ impl<D: Driver> Engine<D> {
         if known != self.core.config.relays {
             self.core.config.awaits_relays = known.len() < configured;
             self.core.config.relays = known;
-            self.lose_links(ByeReason::Unspecified);
+            self.reset_connections(ByeReason::Unspecified);
         }
     }
 
     /// Saves the key expiry timers, closes all links and the store, and returns the driver.
     pub fn shut_down(mut self) -> D {
-        self.leave_keys();
+        self.persist_uptime();
         self.close_links(ByeReason::Shutdown);
         self.driver
     }

@@ -2,7 +2,7 @@
 
 use tortalk_api::event::NodeEvent;
 use tortalk_api::protocol::{ErrorKind, RequestError};
-use tortalk_sqlite::StoreFault;
+use tortalk_sqlite::SqliteError;
 use tortalk_store::StoreError;
 use tortalk_wire::ByeReason;
 
@@ -32,13 +32,13 @@ impl<D: Driver> Engine<D> {
         }
         // Unacknowledged peers will resend, to a state machine rebuilt from the store.
         // req: GSP-02
-        self.lose_links(ByeReason::Unspecified);
+        self.reset_connections(ByeReason::Unspecified);
         self.core.contacts = None;
         if self.core.state.store_failed(&line, self.driver.now().mono) {
             tracing::error!("{line}");
-            self.tell(NodeEvent::StoreFailed { message: line });
+            self.emit(NodeEvent::StoreFailed { message: line });
         }
-        if is_beyond_use(&error) { Err(error) } else { Ok(()) }
+        if is_fatal(&error) { Err(error) } else { Ok(()) }
     }
 }
 
@@ -48,6 +48,6 @@ pub(crate) fn store_failed(error: &StoreError) -> RequestError {
 }
 
 /// Returns true if retrying cannot fix the error.
-pub(crate) const fn is_beyond_use(error: &StoreError) -> bool {
-    matches!(error, StoreError::Damaged { .. } | StoreError::Fault(StoreFault::Damaged))
+pub(crate) const fn is_fatal(error: &StoreError) -> bool {
+    matches!(error, StoreError::Damaged { .. } | StoreError::Fault(SqliteError::Damaged))
 }

@@ -7,7 +7,7 @@ use tortalk_mesh::{Command, Visibility};
 use tortalk_model::RelayKey;
 use tortalk_store::StoreError;
 
-use crate::{Core, QueryError, where_is};
+use crate::{Core, QueryError, format_relay_address};
 
 /// Host features that the engine does not implement: the settings file, notes, Tor, network
 /// diagnosis and the status of relay connections.
@@ -33,7 +33,7 @@ pub trait Host {
     ///
     /// # Errors
     /// If the change applies but could not be saved.
-    fn conclude_change(
+    fn finish_settings_change(
         &mut self,
         core: &mut Core,
         change: Self::SettingsChange,
@@ -87,7 +87,7 @@ pub trait Host {
 
     /// The connection status of a relay in a contact's card.
     fn contact_relay_status(&self, _core: &Core, relay: &RelayAddress) -> ContactRelay {
-        ContactRelay::new(where_is(relay), None, None)
+        ContactRelay::new(format_relay_address(relay), None, None)
     }
 
     /// The URL of a configured relay, as written in the settings.

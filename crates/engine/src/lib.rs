@@ -54,13 +54,13 @@ mod tor_status;
 #[cfg(test)]
 mod tests;
 
-pub use core_state::{Core, LinkedTo};
+pub use core_state::{Core, LinkPeer};
 pub use driver::{Driver, EngineInput, Responder};
 pub use engine::Engine;
 pub use host::Host;
 pub use queries::QueryError;
-pub use query_queue::Asker;
-pub use relays::{relay_state, where_is};
-pub use render::stranger;
+pub use query_queue::ClientId;
+pub use relays::{format_relay_address, relay_state};
+pub use render::stranger_name;
 
 use batch::Batch;

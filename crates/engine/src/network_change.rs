@@ -10,7 +10,7 @@ impl<D: Driver> Engine<D> {
     /// Switches to a new instance id, so that the node cannot be tracked across networks. Existing
     /// links, over Tor or loopback, are unaffected.
     // req: DSC-40
-    pub(crate) fn rename(
+    pub(crate) fn rotate_instance_id(
         &mut self,
         batch: &mut Batch<D>,
         instance_id: InstanceId,

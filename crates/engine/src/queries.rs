@@ -9,17 +9,17 @@ use tortalk_api::protocol::{
 };
 use tortalk_keys::invite::Invite;
 use tortalk_keys::safety_number;
-use tortalk_mesh::{Nearby, Read as _, Standing};
+use tortalk_mesh::{ContactStatus, Nearby, Read as _};
 use tortalk_model::IdentityKey;
 use tortalk_store::{HistoryEntry, Rows, StoreError};
 
-use crate::failure::is_beyond_use;
+use crate::failure::is_fatal;
 use crate::render::relays_in_card;
 use crate::requests::{PlanError, message_id, visible};
 use crate::{Driver, Engine, Responder as _};
 
 /// The default and the maximum page size of a history.
-const HISTORY_USUAL: usize = 50;
+const HISTORY_DEFAULT: usize = 50;
 const HISTORY_MAX: usize = 500;
 
 /// Maximum characters in a chat preview. A list row shows no more, and there may be thousands of
@@ -46,7 +46,7 @@ impl QueryError {
     /// Returns the store error if it is fatal to the node.
     fn fatal(&self) -> Option<StoreError> {
         match self {
-            Self::Store(error) if is_beyond_use(error) => Some(error.clone()),
+            Self::Store(error) if is_fatal(error) => Some(error.clone()),
             _ => None,
         }
     }
@@ -103,7 +103,7 @@ impl<D: Driver> Engine<D> {
             Request::OwnCard => self.own_card(),
             Request::Contacts => Ok(Response::Contacts { contacts: self.contact_lines()? }),
             Request::Contact { who } => {
-                let identity = self.who(who)?;
+                let identity = self.resolve_identity(who)?;
                 let contact = self.contact_line(&identity)?.ok_or_else(not_a_contact)?;
                 Ok(Response::Contact { contact })
             }
@@ -114,7 +114,7 @@ impl<D: Driver> Engine<D> {
             }
             Request::SafetyNumber { who } => self.safety_number(who),
             Request::ContactRelays { who } => {
-                let identity = self.who(who)?;
+                let identity = self.resolve_identity(who)?;
                 let relays =
                     relays_in_card(self.core.contact(&identity)?.ok_or_else(not_a_contact)?);
                 let relays = relays
@@ -131,7 +131,7 @@ impl<D: Driver> Engine<D> {
                 Err(QueryError::Refused(RequestError::new(ErrorKind::BadRequest, message)))
             }
             Request::History { with, before, below, after, limit, search } => {
-                let limit = limit.unwrap_or(HISTORY_USUAL).min(HISTORY_MAX);
+                let limit = limit.unwrap_or(HISTORY_DEFAULT).min(HISTORY_MAX);
                 let rows = Rows { before: *before, below: *below, after: *after };
                 self.history(with.as_deref(), rows, limit, search.as_deref())
             }
@@ -143,7 +143,8 @@ impl<D: Driver> Engine<D> {
     fn status(&mut self) -> Result<Response, QueryError> {
         let nearby = self.core.nearby();
         let contacts_linked = nearby.iter().filter(|person| person.contact).count();
-        let accepted = |contact: &&tortalk_mesh::Contact| contact.standing == Standing::Accepted;
+        let accepted =
+            |contact: &&tortalk_mesh::Contact| contact.standing == ContactStatus::Accepted;
         let contacts = self.core.contacts()?.all().iter().filter(accepted).count();
         let unread = self.core.store.unread()?.into_iter().map(|(_, count)| count).sum();
         let mut carried = CarriedLine::default();
@@ -168,8 +169,8 @@ impl<D: Driver> Engine<D> {
             unread,
             carried,
             waiting: self.core.store.waiting()?,
-            store_failed: self.core.state.fault().map(str::to_owned),
-            elsewhere: self.core.mesh.elsewhere().map(crate::restore::shown),
+            store_failed: self.core.state.failure().map(str::to_owned),
+            elsewhere: self.core.mesh.elsewhere().map(crate::restore::elsewhere_to_protocol),
             recovery: Some(self.driver.keys().has_recovery()),
             relays: Vec::new(),
         };
@@ -183,7 +184,7 @@ impl<D: Driver> Engine<D> {
             .core
             .config
             .relays_for_invite(self.core.keyring.intro_mailbox.public(), &self.core.store)?;
-        let named = relays.iter().map(crate::relays::where_is).collect();
+        let named = relays.iter().map(crate::relays::format_relay_address).collect();
         let lacks = self.driver.relays_missing_from_invite(&relays);
         let invite = Invite::Full {
             identity,
@@ -208,7 +209,7 @@ impl<D: Driver> Engine<D> {
             QueryError::Refused(RequestError::new(ErrorKind::KeysFailed, message))
         })?;
         self.reload_keyring();
-        self.key_looks.renewed();
+        self.key_schedule.renewed();
         Ok(self.address()?)
     }
 
@@ -222,7 +223,7 @@ impl<D: Driver> Engine<D> {
     }
 
     fn safety_number(&mut self, who: &str) -> Result<Response, QueryError> {
-        let (identity, me) = (self.who(who)?, self.me());
+        let (identity, me) = (self.resolve_identity(who)?, self.me());
         if identity == me {
             let message = "this is your own identity: a safety number needs two people";
             return Err(QueryError::Refused(RequestError::new(ErrorKind::Yourself, message)));
@@ -256,7 +257,7 @@ impl<D: Driver> Engine<D> {
             contacts.map(|contact| (contact.identity, contact.name.as_str())).collect();
         let line = |entry: &HistoryEntry| {
             let name = names.get(&entry.contact).map(|name| (*name).to_owned());
-            let name = name.unwrap_or_else(|| crate::render::stranger(&entry.contact));
+            let name = name.unwrap_or_else(|| crate::render::stranger_name(&entry.contact));
             let mut last = crate::render::history_line(entry, name);
             last.text = last.text.map(|text| text.chars().take(CHAT_CHARS_MAX).collect());
             ChatLine { identity: last.identity.clone(), last }
@@ -271,7 +272,7 @@ impl<D: Driver> Engine<D> {
         limit: usize,
         search: Option<&str>,
     ) -> Result<Response, QueryError> {
-        let with = with.map(|who| self.who(who)).transpose()?;
+        let with = with.map(|who| self.resolve_identity(who)).transpose()?;
         let mut entries = match search {
             None => self.core.store.history(with.as_ref(), rows, limit)?,
             Some(words) => self.core.store.search(words, with.as_ref(), rows, limit)?,
@@ -286,7 +287,7 @@ impl<D: Driver> Engine<D> {
         for entry in entries {
             let mut line = self.history_line(&entry)?;
             if tells_places {
-                line.under = Some(self.core.store.stands_under(&entry)?.unwrap_or(0));
+                line.under = Some(self.core.store.predecessor_of(&entry)?.unwrap_or(0));
             }
             bytes += line.text.as_ref().map_or(0, String::len);
             if bytes > HISTORY_BYTES_MAX && !messages.is_empty() {

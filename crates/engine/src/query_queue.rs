@@ -10,9 +10,9 @@ use crate::{Driver, Engine, Responder as _};
 
 /// A client whose queries are answered in order: one connection or one in-process component.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Asker(u64);
+pub struct ClientId(u64);
 
-impl Asker {
+impl ClientId {
     /// The client with this number, which the driver chooses.
     pub const fn new(id: u64) -> Self {
         Self(id)
@@ -20,22 +20,22 @@ impl Asker {
 }
 
 /// Pending queries per client. Each client bounds its own queue.
-pub(crate) struct Questions<R>(VecDeque<(Asker, VecDeque<Question<R>>)>);
+pub(crate) struct QueryQueue<R>(VecDeque<(ClientId, VecDeque<PendingQuery<R>>)>);
 
-pub(crate) type Question<R> = (Request, R);
+pub(crate) type PendingQuery<R> = (Request, R);
 
-impl<R> Default for Questions<R> {
+impl<R> Default for QueryQueue<R> {
     fn default() -> Self {
         Self(VecDeque::new())
     }
 }
 
-impl<R> Questions<R> {
+impl<R> QueryQueue<R> {
     pub(crate) fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
-    pub(crate) fn add(&mut self, asker: Asker, question: Question<R>) {
+    pub(crate) fn add(&mut self, asker: ClientId, question: PendingQuery<R>) {
         match self.0.iter_mut().find(|(known, _)| *known == asker) {
             Some((_, theirs)) => theirs.push_back(question),
             None => self.0.push_back((asker, VecDeque::from([question]))),
@@ -43,7 +43,7 @@ impl<R> Questions<R> {
     }
 
     /// Pops the next query, round-robin.
-    fn take(&mut self) -> Option<(Asker, Question<R>)> {
+    fn pop(&mut self) -> Option<(ClientId, PendingQuery<R>)> {
         let (asker, mut theirs) = self.0.pop_front()?;
         let question = theirs.pop_front()?;
         if !theirs.is_empty() {
@@ -56,7 +56,7 @@ impl<R> Questions<R> {
 impl<D: Driver> Engine<D> {
     /// True if [`Self::answer_next_query`] has work.
     pub fn has_queries(&self) -> bool {
-        !self.questions.is_empty()
+        !self.query_queue.is_empty()
     }
 
     /// Answers one queued query, taking the clients in turn.
@@ -64,7 +64,7 @@ impl<D: Driver> Engine<D> {
     /// # Errors
     /// If the store is damaged. The client gets the error too.
     pub fn answer_next_query(&mut self) -> Result<(), StoreError> {
-        while let Some((asker, (request, responder))) = self.questions.take() {
+        while let Some((asker, (request, responder))) = self.query_queue.pop() {
             // Skip the queries of a disconnected client, which may have queued many.
             if responder.is_closed() {
                 continue;
@@ -80,7 +80,7 @@ impl<D: Driver> Engine<D> {
 }
 
 /// Returns true if a request is read-only. All others are executed in order.
-pub(crate) const fn is_question(request: &Request) -> bool {
+pub(crate) const fn is_query(request: &Request) -> bool {
     matches!(
         request,
         Request::Status

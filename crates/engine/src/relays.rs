@@ -4,7 +4,7 @@ use tortalk_api::protocol::RelayState;
 use tortalk_keys::onion_name;
 use tortalk_keys::relay::{RelayAddress, RelayHost};
 use tortalk_mesh::Read as _;
-use tortalk_mesh::relay::RelayDown;
+use tortalk_mesh::relay_io::RelayDown;
 use tortalk_model::RelayKey;
 use tortalk_store::StoreError;
 
@@ -12,17 +12,17 @@ use crate::{Driver, Engine};
 
 impl<D: Driver> Engine<D> {
     /// Returns the address of one of our relays, configured or adopted from an invite.
-    pub(crate) fn own_relay_place(&self, relay: &RelayKey) -> Result<Option<String>, StoreError> {
+    pub(crate) fn own_relay_address(&self, relay: &RelayKey) -> Result<Option<String>, StoreError> {
         if let Some(url) = self.driver.relay_url(relay) {
             return Ok(Some(url));
         }
         let adopted = self.core.store.adopted_relays()?;
-        Ok(adopted.iter().find(|adopted| adopted.key() == *relay).map(where_is))
+        Ok(adopted.iter().find(|adopted| adopted.key() == *relay).map(format_relay_address))
     }
 }
 
 /// Formats the address of a relay that is not in the settings.
-pub fn where_is(relay: &RelayAddress) -> String {
+pub fn format_relay_address(relay: &RelayAddress) -> String {
     match relay.host() {
         RelayHost::Name(name) if name.contains(':') => format!("[{name}]:{}", relay.port()),
         RelayHost::Name(name) => format!("{name}:{}", relay.port()),

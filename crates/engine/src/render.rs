@@ -9,15 +9,15 @@ use tortalk_api::protocol::{
 use tortalk_keys::card::Card;
 use tortalk_keys::relay::RelayAddress;
 use tortalk_mesh::{
-    Contact, ContactRequest, DeliveryState, Ended, Event, Evidence, IncomingMessage, RequestSource,
-    Standing,
+    Contact, ContactRequest, ContactStatus, DeliveryState, Event, Evidence, IncomingMessage,
+    RequestSource, Retirement,
 };
 use tortalk_model::limits::CHAIN_GAP_SHOWN_AFTER;
 use tortalk_model::{IdentityKey, UnixMillis};
 use tortalk_seal::{Body, ReceiptKind};
 use tortalk_store::{Direction, HistoryEntry, StoreError, is_late};
 
-use crate::relays::{relay_state, where_is};
+use crate::relays::{format_relay_address, relay_state};
 use crate::{Driver, Engine};
 
 impl<D: Driver> Engine<D> {
@@ -77,7 +77,7 @@ impl<D: Driver> Engine<D> {
             Event::ContactRemoved { identity } => {
                 NodeEvent::ContactRemoved { identity: identity.to_string() }
             }
-            Event::ContactChanged(contact) if is_another_now(&contact) => {
+            Event::ContactChanged(contact) if is_superseded(&contact) => {
                 NodeEvent::ContactRemoved { identity: contact.identity.to_string() }
             }
             Event::ContactMoved { identity, name, before } => NodeEvent::ContactMoved {
@@ -94,8 +94,8 @@ impl<D: Driver> Engine<D> {
                 by: by.to_string(),
             },
             Event::ContactChanged(contact) => {
-                let around = self.around_contacts(Some(&contact.identity))?;
-                NodeEvent::Contact { contact: line_of(&contact, &around) }
+                let around = self.contact_context(Some(&contact.identity))?;
+                NodeEvent::Contact { contact: render_contact(&contact, &around) }
             }
             Event::ClockDiffers { contact, offset_ms } => NodeEvent::ClockDiffers {
                 identity: contact.to_string(),
@@ -103,9 +103,11 @@ impl<D: Driver> Engine<D> {
                 offset_ms,
             },
             Event::ProfileElsewhere { how } => {
-                NodeEvent::ProfileElsewhere { how: how.map(crate::restore::shown) }
+                NodeEvent::ProfileElsewhere { how: how.map(crate::restore::elsewhere_to_protocol) }
             }
-            Event::RelayAdopted { relay } => NodeEvent::RelayAdopted { relay: where_is(&relay) },
+            Event::RelayAdopted { relay } => {
+                NodeEvent::RelayAdopted { relay: format_relay_address(&relay) }
+            }
             Event::RelayUp { relay } => {
                 return Ok(self.driver.record_relay_state(&self.core, &relay, RelayState::Up));
             }
@@ -126,43 +128,45 @@ impl<D: Driver> Engine<D> {
         &mut self,
         identity: &IdentityKey,
     ) -> Result<Option<ContactLine>, StoreError> {
-        let around = self.around_contacts(Some(identity))?;
-        Ok(self.core.contact(identity)?.map(|contact| line_of(contact, &around)))
+        let around = self.contact_context(Some(identity))?;
+        Ok(self.core.contact(identity)?.map(|contact| render_contact(contact, &around)))
     }
 
     /// Renders a contact on a best-effort basis, even if related data cannot be read.
-    pub(crate) fn known_line(&mut self, identity: &IdentityKey) -> Option<ContactLine> {
-        let around = self.around_contacts(Some(identity)).unwrap_or_else(|error| {
-            self.cannot_read(error);
-            self.around_contacts_but(BTreeMap::new())
+    pub(crate) fn best_effort_contact_line(
+        &mut self,
+        identity: &IdentityKey,
+    ) -> Option<ContactLine> {
+        let around = self.contact_context(Some(identity)).unwrap_or_else(|error| {
+            self.on_read_error(error);
+            self.contact_context_with(BTreeMap::new())
         });
         match self.core.contact(identity) {
-            Ok(contact) => contact.map(|contact| line_of(contact, &around)),
+            Ok(contact) => contact.map(|contact| render_contact(contact, &around)),
             Err(error) => {
-                self.cannot_read(error);
+                self.on_read_error(error);
                 None
             }
         }
     }
 
     pub(crate) fn contact_lines(&mut self) -> Result<Vec<ContactLine>, StoreError> {
-        let around = self.around_contacts(None)?;
-        let contacts =
-            self.core.contacts()?.all().iter().filter(|contact| !is_another_now(contact));
-        Ok(contacts.map(|contact| line_of(contact, &around)).collect())
+        let around = self.contact_context(None)?;
+        let contacts = self.core.contacts()?.all().iter().filter(|contact| !is_superseded(contact));
+        Ok(contacts.map(|contact| render_contact(contact, &around)).collect())
     }
 
     /// Loads the context for one contact, or for all.
-    fn around_contacts(&self, one: Option<&IdentityKey>) -> Result<AroundContacts, StoreError> {
+    fn contact_context(&self, one: Option<&IdentityKey>) -> Result<ContactContext, StoreError> {
         let unread = match one {
             Some(one) => BTreeMap::from([(*one, self.core.store.unread_from(one)?)]),
             None => self.core.store.unread()?.into_iter().collect(),
         };
-        Ok(self.around_contacts_but(unread))
+        Ok(self.contact_context_with(unread))
     }
 
-    fn around_contacts_but(&self, unread: BTreeMap<IdentityKey, u64>) -> AroundContacts {
-        AroundContacts {
+    fn contact_context_with(&self, unread: BTreeMap<IdentityKey, u64>) -> ContactContext {
+        ContactContext {
             unread,
             linked: self.core.nearby().into_iter().map(|person| person.identity).collect(),
             now: self.driver.now().wall,
@@ -178,7 +182,7 @@ impl<D: Driver> Engine<D> {
         for evidence in &entry.evidence {
             let name = match evidence {
                 Evidence::Handed { peer, .. } => self.core.contact_name(peer)?,
-                Evidence::AtRelay { relay, .. } => self.own_relay_place(relay)?,
+                Evidence::AtRelay { relay, .. } => self.own_relay_address(relay)?,
                 _ => None,
             };
             lines.push(EvidenceLine { name, ..evidence_line(evidence, &entry.contact) });
@@ -211,35 +215,35 @@ fn evidence_line(evidence: &Evidence, recipient: &IdentityKey) -> EvidenceLine {
 }
 
 /// Data that is shown with contacts but not stored in them.
-struct AroundContacts {
+struct ContactContext {
     unread: BTreeMap<IdentityKey, u64>,
     linked: BTreeSet<IdentityKey>,
     now: UnixMillis,
 }
 
 /// Returns the display name of a stranger: a prefix of the identity.
-pub fn stranger(identity: &IdentityKey) -> String {
+pub fn stranger_name(identity: &IdentityKey) -> String {
     identity.to_string()[..16].to_owned()
 }
 
 pub(crate) fn relays_in_card(contact: &Contact) -> Vec<RelayAddress> {
-    let card = contact.card.as_deref().and_then(|bytes| Card::reread(bytes).ok());
+    let card = contact.card.as_deref().and_then(|bytes| Card::parse_trusted(bytes).ok());
     card.as_ref().and_then(Card::contact).map(|part| part.relays.clone()).unwrap_or_default()
 }
 
 /// Returns true if this identity is hidden because the contact has moved to a successor.
-fn is_another_now(contact: &Contact) -> bool {
-    let moved = matches!(contact.recovery.ended, Some(Ended::Moved(_)));
-    moved && contact.standing == Standing::Unwanted
+fn is_superseded(contact: &Contact) -> bool {
+    let moved = matches!(contact.recovery.ended, Some(Retirement::Moved(_)));
+    moved && contact.standing == ContactStatus::Unwanted
 }
 
-fn line_of(contact: &Contact, around: &AroundContacts) -> ContactLine {
+fn render_contact(contact: &Contact, around: &ContactContext) -> ContactLine {
     ContactLine {
         identity: contact.identity.to_string(),
         name: contact.name.clone(),
         standing: match contact.standing {
-            Standing::Accepted => "accepted",
-            Standing::Blocked | Standing::Unwanted => "blocked",
+            ContactStatus::Accepted => "accepted",
+            ContactStatus::Blocked | ContactStatus::Unwanted => "blocked",
         }
         .to_owned(),
         verified: contact.verified,
@@ -271,7 +275,7 @@ pub(crate) fn history_line(entry: &HistoryEntry, name: String) -> MessageLine {
         identity: entry.contact.to_string(),
         name,
         request: is_request(&entry.body),
-        text: shown(&entry.body),
+        text: body_text(&entry.body),
         sent_at: entry.sent_at.0,
         stored_at: entry.at.0,
         late: entry.late,
@@ -291,7 +295,7 @@ fn incoming_line(message: &IncomingMessage, row: Option<u64>, name: String) -> M
         identity: message.contact.to_string(),
         name,
         request: is_request(&message.body),
-        text: shown(&message.body),
+        text: body_text(&message.body),
         sent_at: message.sent_at.0,
         stored_at: message.received_at.0,
         late: is_late(message),
@@ -321,7 +325,7 @@ const fn is_request(body: &Body) -> bool {
 }
 
 /// Returns the body's text, if this version can display it.
-fn shown(body: &Body) -> Option<String> {
+fn body_text(body: &Body) -> Option<String> {
     match body {
         Body::Text(text) | Body::ContactRequest { text, .. } => Some(text.clone()),
         _ => None,

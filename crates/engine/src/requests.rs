@@ -7,14 +7,14 @@ use tortalk_api::protocol::{
     ContactLine, ErrorKind, Queued, Request, RequestError, Response, Visible,
 };
 use tortalk_mesh::{
-    Command, CommandError, Input, Outcome, Read as _, RequestId, Standing, Visibility,
+    Command, CommandError, ContactStatus, Input, Outcome, Read as _, RequestId, Visibility,
 };
 use tortalk_model::{IdentityKey, MessageId};
 use tortalk_store::StoreError;
 
-use crate::query_queue::{Asker, is_question};
+use crate::query_queue::{ClientId, is_query};
 use crate::render::api_state;
-use crate::resolve::{self, WhoError};
+use crate::resolve::{self, ResolveError};
 use crate::{Batch, Driver, Engine, hex};
 
 /// The action to run after a command has succeeded and is committed.
@@ -30,16 +30,16 @@ pub(crate) enum PostCommit<C> {
 }
 
 /// A command and its follow-up actions.
-struct Planned<C> {
+struct PlannedCommand<C> {
     command: Command,
-    then: PostCommit<C>,
+    post_commit: PostCommit<C>,
     /// True if the state machine needs the profile's new secrets directly after the command.
     rekeyed: bool,
 }
 
-impl<C> From<(Command, PostCommit<C>)> for Planned<C> {
+impl<C> From<(Command, PostCommit<C>)> for PlannedCommand<C> {
     fn from((command, then): (Command, PostCommit<C>)) -> Self {
-        Self { command, then, rekeyed: false }
+        Self { command, post_commit: then, rekeyed: false }
     }
 }
 
@@ -55,14 +55,14 @@ impl From<StoreError> for PlanError {
     }
 }
 
-impl From<WhoError> for PlanError {
-    fn from(error: WhoError) -> Self {
+impl From<ResolveError> for PlanError {
+    fn from(error: ResolveError) -> Self {
         let kind = match error {
-            WhoError::Unknown(_) | WhoError::UnknownDigits(_) | WhoError::FewDigits(_) => {
-                ErrorKind::UnknownWho
-            }
-            WhoError::Ambiguous { .. } => ErrorKind::AmbiguousWho,
-            WhoError::Address(_) => ErrorKind::BadAddress,
+            ResolveError::Unknown(_)
+            | ResolveError::UnknownDigits(_)
+            | ResolveError::FewDigits(_) => ErrorKind::UnknownWho,
+            ResolveError::Ambiguous { .. } => ErrorKind::AmbiguousWho,
+            ResolveError::Address(_) => ErrorKind::BadAddress,
         };
         Self::Refused(RequestError::new(kind, error.to_string()))
     }
@@ -70,20 +70,20 @@ impl From<WhoError> for PlanError {
 
 impl<D: Driver> Engine<D> {
     /// Adds a request to the batch.
-    pub(crate) fn request(
+    pub(crate) fn handle_request(
         &mut self,
         batch: &mut Batch<D>,
-        asker: Asker,
+        asker: ClientId,
         request: Request,
         responder: D::Responder,
     ) -> Result<(), StoreError> {
-        if is_question(&request) {
-            self.questions.add(asker, (request, responder));
+        if is_query(&request) {
+            self.query_queue.add(asker, (request, responder));
             return Ok(());
         }
         match self.plan(&request) {
             Ok(None) => batch.deferred.push((request, responder)),
-            Ok(Some(Planned { command, then, rekeyed })) => {
+            Ok(Some(PlannedCommand { command, post_commit: then, rekeyed })) => {
                 self.last_request += 1;
                 let id = RequestId(self.last_request);
                 // Register the responder before anything can fail.
@@ -105,37 +105,42 @@ impl<D: Driver> Engine<D> {
     }
 
     /// Returns the command for a request, or `None` if the state machine is not involved.
-    fn plan(&mut self, request: &Request) -> Result<Option<Planned<D::SettingsChange>>, PlanError> {
+    fn plan(
+        &mut self,
+        request: &Request,
+    ) -> Result<Option<PlannedCommand<D::SettingsChange>>, PlanError> {
         let command = match request {
             Request::Add { address, name, text } => Command::AddContact {
-                identity: self.whom(address)?.map_err(WhoError::of_address)?,
+                identity: self.try_resolve_identity(address)?.map_err(ResolveError::of_address)?,
                 name: name.clone(),
                 invite: resolve::full_invite(address),
                 text: text.clone(),
             },
             Request::Accept { who, name } => {
-                Command::AcceptRequest { identity: self.who(who)?, name: name.clone() }
+                Command::AcceptRequest { identity: self.resolve_identity(who)?, name: name.clone() }
             }
-            Request::Decline { who } => Command::DeclineRequest { identity: self.who(who)? },
+            Request::Decline { who } => {
+                Command::DeclineRequest { identity: self.resolve_identity(who)? }
+            }
             Request::Import { card, name } => {
                 Command::ImportCard { card: decode_card(card)?, name: name.clone() }
             }
             Request::Rename { who, name } => {
-                Command::Rename { identity: self.who(who)?, name: name.clone() }
+                Command::Rename { identity: self.resolve_identity(who)?, name: name.clone() }
             }
             Request::Block { who } => {
-                let identity = self.who(who)?;
+                let identity = self.resolve_identity(who)?;
                 let block = Command::SetBlocked { identity, blocked: true };
-                return self.plan_parting(identity, block, "blocked").map(Some);
+                return self.plan_revocation(identity, block, "blocked").map(Some);
             }
             Request::Unblock { who } => {
-                Command::SetBlocked { identity: self.who(who)?, blocked: false }
+                Command::SetBlocked { identity: self.resolve_identity(who)?, blocked: false }
             }
             Request::Verify { who, yes } => {
-                Command::SetVerified { identity: self.who(who)?, verified: *yes }
+                Command::SetVerified { identity: self.resolve_identity(who)?, verified: *yes }
             }
             Request::Send { to, text } => {
-                Command::SendText { to: self.who(to)?, text: text.clone() }
+                Command::SendText { to: self.resolve_identity(to)?, text: text.clone() }
             }
             Request::Cancel { id } => Command::Cancel { message_id: message_id(id)? },
             Request::MarkRead { id } => Command::MarkRead { message_id: message_id(id)? },
@@ -151,9 +156,9 @@ impl<D: Driver> Engine<D> {
                 ));
             }
             Request::Remove { who } => {
-                let identity = self.who(who)?;
+                let identity = self.resolve_identity(who)?;
                 let remove = Command::RemoveContact { identity };
-                return self.plan_parting(identity, remove, "removed").map(Some);
+                return self.plan_revocation(identity, remove, "removed").map(Some);
             }
             Request::Set { .. } | Request::AddRelay { .. } | Request::RemoveRelay { .. } => {
                 let planned = self.driver.plan_change(request).map_err(PlanError::Refused)?;
@@ -169,16 +174,16 @@ impl<D: Driver> Engine<D> {
     /// Plans removing or blocking a contact. The contact secrets they know are first rotated on
     /// disk. If the command then fails, the rotation was merely unnecessary.
     // req: REQ-26
-    fn plan_parting(
+    fn plan_revocation(
         &mut self,
         identity: IdentityKey,
         command: Command,
         parted: &str,
-    ) -> Result<Planned<D::SettingsChange>, PlanError> {
+    ) -> Result<PlannedCommand<D::SettingsChange>, PlanError> {
         let standing = self.core.contact(&identity)?.map(|contact| contact.standing);
         // Only an accepted contact knows the current secrets. A stranger never had them, and a
         // blocked contact has outdated ones.
-        if standing != Some(Standing::Accepted) {
+        if standing != Some(ContactStatus::Accepted) {
             return Ok((command, PostCommit::Answer).into());
         }
         let now = self.driver.now().wall;
@@ -187,15 +192,18 @@ impl<D: Driver> Engine<D> {
             PlanError::Refused(RequestError::new(ErrorKind::KeysFailed, message))
         })?;
         self.reload_keyring();
-        Ok(Planned { command, then: PostCommit::Answer, rekeyed: true })
+        Ok(PlannedCommand { command, post_commit: PostCommit::Answer, rekeyed: true })
     }
 
     /// Resolves a name, address or identity prefix to an identity.
-    pub(crate) fn who(&mut self, who: &str) -> Result<IdentityKey, PlanError> {
-        Ok(self.whom(who)??)
+    pub(crate) fn resolve_identity(&mut self, who: &str) -> Result<IdentityKey, PlanError> {
+        Ok(self.try_resolve_identity(who)??)
     }
 
-    fn whom(&mut self, who: &str) -> Result<Result<IdentityKey, WhoError>, StoreError> {
+    fn try_resolve_identity(
+        &mut self,
+        who: &str,
+    ) -> Result<Result<IdentityKey, ResolveError>, StoreError> {
         let mut others: Vec<IdentityKey> =
             self.core.nearby().into_iter().map(|person| person.identity).collect();
         others.extend(self.core.store.requests()?.iter().map(|request| request.identity));
@@ -204,7 +212,7 @@ impl<D: Driver> Engine<D> {
 
     /// Converts a command's outcome to a response. The command is already committed, so a read
     /// error must not make it appear to have failed.
-    pub(crate) fn conclude(
+    pub(crate) fn finish_command(
         &mut self,
         then: PostCommit<D::SettingsChange>,
         outcome: Result<Outcome, CommandError>,
@@ -221,7 +229,7 @@ impl<D: Driver> Engine<D> {
                 self.driver.save_visibility(visibility)
             }
             PostCommit::Changed(change) => {
-                return self.driver.conclude_change(&mut self.core, change);
+                return self.driver.finish_settings_change(&mut self.core, change);
             }
         };
         kept?;
@@ -231,16 +239,20 @@ impl<D: Driver> Engine<D> {
                 message_id: message_id.to_string(),
                 state: api_state(state).to_string(),
             }),
-            Outcome::Contact(identity) => self.contact_answer(&identity, None),
+            Outcome::Contact(identity) => self.contact_response(&identity, None),
             Outcome::ContactOfOtherName { identity, wanted } => {
-                self.contact_answer(&identity, Some(wanted))
+                self.contact_response(&identity, Some(wanted))
             }
         })
     }
 
     /// Builds a response with the contact's current state, and the requested name if it was taken.
-    fn contact_answer(&mut self, identity: &IdentityKey, wanted_name: Option<String>) -> Response {
-        match self.known_line(identity) {
+    fn contact_response(
+        &mut self,
+        identity: &IdentityKey,
+        wanted_name: Option<String>,
+    ) -> Response {
+        match self.best_effort_contact_line(identity) {
             Some(contact) => Response::Contact { contact: ContactLine { wanted_name, ..contact } },
             None => Response::Done {},
         }

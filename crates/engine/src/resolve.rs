@@ -4,16 +4,16 @@ use tortalk_keys::identity_from_bytes;
 use tortalk_keys::invite::{Invite, InviteError};
 use tortalk_model::IdentityKey;
 
-use crate::contacts::Contacts;
+use crate::contacts::ContactCache;
 
 /// The minimum length of an identity prefix.
 const DIGITS_MIN: usize = 8;
 /// Maximum candidates listed in an error.
-const NAMED_MAX: usize = 4;
+const CANDIDATES_MAX: usize = 4;
 
 /// An error resolving an identity.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-pub(crate) enum WhoError {
+pub(crate) enum ResolveError {
     #[error(
         "no one is named `{0}`: see `tortalk contacts list` for your contacts, or `tortalk nearby` \
          for people nearby"
@@ -35,7 +35,7 @@ pub(crate) enum WhoError {
     Address(#[from] InviteError),
 }
 
-impl WhoError {
+impl ResolveError {
     /// Adapts the error for input that had to be an address, not a name.
     pub(crate) fn of_address(self) -> Self {
         match self {
@@ -54,9 +54,9 @@ impl WhoError {
 /// people choose their own names.
 pub(crate) fn resolve(
     who: &str,
-    contacts: &Contacts,
+    contacts: &ContactCache,
     nearby: &[IdentityKey],
-) -> Result<IdentityKey, WhoError> {
+) -> Result<IdentityKey, ResolveError> {
     let who = who.trim();
     let damaged = match Invite::find(who) {
         Ok(invite) => return Ok(invite.identity()),
@@ -71,7 +71,7 @@ pub(crate) fn resolve(
     {
         return Ok(identity);
     }
-    let mut found = contacts.called(&wanted).to_vec();
+    let mut found = contacts.by_name(&wanted).to_vec();
     if is_digits(&wanted) {
         let known = contacts.all().iter().map(|contact| contact.identity);
         let known = known.chain(nearby.iter().copied());
@@ -111,32 +111,32 @@ fn whole_identity(digits: &str) -> Option<IdentityKey> {
     identity_from_bytes(crate::hex::decode(digits)?).ok()
 }
 
-fn unknown(who: &str) -> WhoError {
+fn unknown(who: &str) -> ResolveError {
     let digits = who.bytes().all(|byte| byte.is_ascii_hexdigit());
     // Treat a short word of only the letters a to f as a name.
     let number = digits && who.bytes().any(|byte| byte.is_ascii_digit());
     match who.len() {
-        DIGITS_MIN.. if digits => WhoError::UnknownDigits(who.to_owned()),
-        4..DIGITS_MIN if number => WhoError::FewDigits(who.to_owned()),
-        _ => WhoError::Unknown(who.to_owned()),
+        DIGITS_MIN.. if digits => ResolveError::UnknownDigits(who.to_owned()),
+        4..DIGITS_MIN if number => ResolveError::FewDigits(who.to_owned()),
+        _ => ResolveError::Unknown(who.to_owned()),
     }
 }
 
-fn ambiguous(who: &str, found: &[IdentityKey]) -> WhoError {
+fn ambiguous(who: &str, found: &[IdentityKey]) -> ResolveError {
     let mut names: Vec<String> = found
         .iter()
-        .take(NAMED_MAX)
+        .take(CANDIDATES_MAX)
         .map(|identity| identity.to_string()[..16].to_owned())
         .collect();
-    if found.len() > NAMED_MAX {
-        names.push(format!("{} more", found.len() - NAMED_MAX));
+    if found.len() > CANDIDATES_MAX {
+        names.push(format!("{} more", found.len() - CANDIDATES_MAX));
     }
-    WhoError::Ambiguous { who: who.to_owned(), candidates: names.join(" or ") }
+    ResolveError::Ambiguous { who: who.to_owned(), candidates: names.join(" or ") }
 }
 
 #[cfg(test)]
 mod tests {
-    use tortalk_mesh::{Contact, Standing};
+    use tortalk_mesh::{Contact, ContactStatus};
     use tortalk_model::{ChainId, UnixMillis};
 
     use super::*;
@@ -147,7 +147,7 @@ mod tests {
         Contact {
             identity: IdentityKey::from_bytes(identity),
             name: name.to_owned(),
-            standing: Standing::Accepted,
+            standing: ContactStatus::Accepted,
             verified: false,
             card: None,
             invite: None,
@@ -162,8 +162,8 @@ mod tests {
         }
     }
 
-    fn find(who: &str, contacts: &[Contact]) -> Result<IdentityKey, WhoError> {
-        let contacts = Contacts::of(contacts.to_vec());
+    fn find(who: &str, contacts: &[Contact]) -> Result<IdentityKey, ResolveError> {
+        let contacts = ContactCache::new(contacts.to_vec());
         resolve(who, &contacts, &[IdentityKey::from_bytes([0xee; 32])])
     }
 
@@ -196,18 +196,21 @@ mod tests {
     fn nobody_and_too_few_digits_are_unknown() {
         let contacts = [contact("Bob", [1, 2, 3, 4])];
         for who in ["bo", "", "007", "carol", "decade"] {
-            assert!(matches!(find(who, &contacts), Err(WhoError::Unknown(_))), "{who}");
+            assert!(matches!(find(who, &contacts), Err(ResolveError::Unknown(_))), "{who}");
         }
         // Identity prefixes get different errors than names.
-        assert_eq!(find("0102030", &contacts), Err(WhoError::FewDigits("0102030".into())));
-        assert_eq!(find("ffffffff", &contacts), Err(WhoError::UnknownDigits("ffffffff".into())));
+        assert_eq!(find("0102030", &contacts), Err(ResolveError::FewDigits("0102030".into())));
+        assert_eq!(
+            find("ffffffff", &contacts),
+            Err(ResolveError::UnknownDigits("ffffffff".into()))
+        );
         for address in ["mesh:a", "MESH:a", " me sh:a", "mesh\n:a", "m\u{2003}esh: a"] {
-            assert!(matches!(find(address, &contacts), Err(WhoError::Address(_))), "{address}");
+            assert!(matches!(find(address, &contacts), Err(ResolveError::Address(_))), "{address}");
         }
     }
 
     #[test]
-    fn an_address_is_found_in_what_is_pasted_and_a_damaged_one_is_nobodys_name() {
+    fn pasted_address_resolves_and_a_damaged_one_is_not_a_name() {
         let identity = tortalk_keys::IdentitySecret::from_seed([7; 32]).public();
         let address = Invite::Bare { identity }.to_text();
         let contacts = [contact("Bob (mesh: near)", [1, 2, 3, 4])];
@@ -215,10 +218,10 @@ mod tests {
             assert_eq!(find(&who, &contacts), Ok(identity), "{who}");
         }
         let cut = format!("<{}>", &address[..40]);
-        assert_eq!(find(&cut, &contacts), Err(WhoError::Address(InviteError::Truncated)));
+        assert_eq!(find(&cut, &contacts), Err(ResolveError::Address(InviteError::Truncated)));
         assert_eq!(find("bob (mesh: near)", &contacts), Ok(contacts[0].identity));
         let unknown = find("Carol", &contacts).expect_err("nobody");
-        assert_eq!(unknown.of_address(), WhoError::Address(InviteError::NotAnAddress));
+        assert_eq!(unknown.of_address(), ResolveError::Address(InviteError::NotAnAddress));
     }
 
     #[test]
@@ -232,7 +235,7 @@ mod tests {
     #[test]
     fn a_name_that_poses_as_digits_of_another_is_not_followed() {
         let contacts = [contact("Bob", [0xaa, 2, 3, 4]), contact("aa020304", [9, 9, 9, 9])];
-        assert!(matches!(find("aa020304", &contacts), Err(WhoError::Ambiguous { .. })));
+        assert!(matches!(find("aa020304", &contacts), Err(ResolveError::Ambiguous { .. })));
         // A full identity takes precedence over a contact with that name.
         let whole = contacts[0].identity.to_string();
         let contacts = [contacts[0].clone(), contact(&whole, [9, 9, 9, 9])];

@@ -13,18 +13,18 @@ use tortalk_store::StoreError;
 use crate::{Driver, Engine, EngineInput};
 
 /// The check interval. Rotation is weekly, but erasure depends on observing the clock continuously.
-const LOOK_EVERY: Duration = Duration::from_secs(60);
+const CHECK_INTERVAL: Duration = Duration::from_secs(60);
 /// The minimum interval between logged key file errors.
-const COMPLAIN_EVERY: Duration = Duration::from_secs(3600);
+const ERROR_LOG_INTERVAL: Duration = Duration::from_secs(3600);
 /// The minimum interval between forced renewals, because each old contact mailbox is still polled
 /// for 44 days after its successor is created.
 const RENEW_AGAIN_AFTER: Duration = Duration::from_secs(24 * 3600);
 
 /// The schedule for key maintenance.
-pub(crate) struct KeyLooks {
+pub(crate) struct KeySchedule {
     pub(crate) next: MonoMillis,
     /// True if a non-contact knows the contact secrets.
-    known_to_others: bool,
+    secrets_exposed: bool,
     renew_from: MonoMillis,
     quiet_until: MonoMillis,
     /// True if the profile has keys that the state machine lacks.
@@ -38,17 +38,17 @@ enum Keys {
     Changed,
 }
 
-impl KeyLooks {
+impl KeySchedule {
     /// Runs the first check, before the state machine exists.
-    pub(crate) fn begin(profile: &mut KeySet, now: Now, entropy: &mut dyn Entropy) -> Self {
+    pub(crate) fn start(profile: &mut KeySet, now: Now, entropy: &mut dyn Entropy) -> Self {
         let mut looks = Self {
             next: now.mono,
-            known_to_others: false,
+            secrets_exposed: false,
             renew_from: now.mono,
             quiet_until: now.mono,
             has_new: false,
         };
-        looks.look(profile, now, entropy);
+        looks.check(profile, now, entropy);
         looks
     }
 
@@ -58,14 +58,14 @@ impl KeyLooks {
     }
 
     /// Schedules a renewal of the contact secrets, because a non-contact knows them.
-    pub(crate) const fn known_to_others(&mut self) {
-        (self.next, self.known_to_others) = (MonoMillis(0), true);
+    pub(crate) const fn secrets_exposed(&mut self) {
+        (self.next, self.secrets_exposed) = (MonoMillis(0), true);
     }
 
     /// Rotates the sealing key and erases expired keys when due. After a disk error the existing
     /// keys stay in use.
-    fn look(&mut self, profile: &mut KeySet, now: Now, entropy: &mut dyn Entropy) -> Keys {
-        self.next = now.mono + LOOK_EVERY;
+    fn check(&mut self, profile: &mut KeySet, now: Now, entropy: &mut dyn Entropy) -> Keys {
+        self.next = now.mono + CHECK_INTERVAL;
         // Rotate first, so that a key remains when the last old one is erased.
         let rotated = profile.rotate_if_due(now.wall, entropy);
         let erased = profile.erase_if_due(now, entropy);
@@ -74,21 +74,21 @@ impl KeyLooks {
         }
         let nothing_erased = erased.is_nothing();
         if let Some(error) = erased.trouble {
-            self.complain("cannot erase old keys yet", &error, now);
+            self.log_error("cannot erase old keys yet", &error, now);
         }
         match rotated {
             Ok(Rotation::NotDue) if nothing_erased => Keys::Same,
             Ok(_) => Keys::Changed,
             Err(error) => {
-                self.complain("cannot create a new sealing key", &error, now);
+                self.log_error("cannot create a new sealing key", &error, now);
                 if nothing_erased { Keys::Same } else { Keys::Changed }
             }
         }
     }
 
-    fn complain(&mut self, what: &str, error: &FileError, now: Now) {
+    fn log_error(&mut self, what: &str, error: &FileError, now: Now) {
         if now.mono >= self.quiet_until {
-            self.quiet_until = now.mono + COMPLAIN_EVERY;
+            self.quiet_until = now.mono + ERROR_LOG_INTERVAL;
             tracing::error!("{what}: {error}");
         }
     }
@@ -96,28 +96,29 @@ impl KeyLooks {
 
 impl<D: Driver> Engine<D> {
     /// Runs key maintenance if it is due.
-    pub(crate) fn look_after_keys(&mut self) -> Result<(), StoreError> {
-        if self.driver.now().mono < self.key_looks.next {
+    pub(crate) fn maintain_keys(&mut self) -> Result<(), StoreError> {
+        if self.driver.now().mono < self.key_schedule.next {
             return Ok(());
         }
         let now = self.driver.now();
-        let has_new = core::mem::take(&mut self.key_looks.has_new);
-        let mut keys = self.key_looks.look(self.driver.keys(), now, &mut *self.entropy);
+        let has_new = core::mem::take(&mut self.key_schedule.has_new);
+        let mut keys = self.key_schedule.check(self.driver.keys(), now, &mut *self.entropy);
         if has_new {
             keys = Keys::Changed;
         }
         // req: REQ-46
-        let is_stolen = self.key_looks.known_to_others && now.mono >= self.key_looks.renew_from;
+        let is_stolen =
+            self.key_schedule.secrets_exposed && now.mono >= self.key_schedule.renew_from;
         if is_stolen || self.core.mesh.is_known_to_former_relay() {
             match self.driver.keys().renew_contact_secrets(now.wall, &mut *self.entropy) {
                 Ok(()) => {
                     keys = Keys::Changed;
-                    self.key_looks.known_to_others = false;
+                    self.key_schedule.secrets_exposed = false;
                     if is_stolen {
-                        self.key_looks.renew_from = now.mono + RENEW_AGAIN_AFTER;
+                        self.key_schedule.renew_from = now.mono + RENEW_AGAIN_AFTER;
                     }
                 }
-                Err(error) => self.key_looks.complain(
+                Err(error) => self.key_schedule.log_error(
                     "cannot replace the contact mailbox, which non-contacts know",
                     &error,
                     now,
@@ -137,11 +138,11 @@ impl<D: Driver> Engine<D> {
     pub(crate) fn change_keyring(&mut self) -> Result<(), StoreError> {
         self.reload_keyring();
         let changed = Input::KeyringChanged(Arc::clone(&self.core.keyring));
-        self.batch(Some(EngineInput::Mesh(changed)))
+        self.run_batch_with(Some(EngineInput::Mesh(changed)))
     }
 
     /// Persists the accumulated uptime for the next start.
-    pub(crate) fn leave_keys(&mut self) {
+    pub(crate) fn persist_uptime(&mut self) {
         let now = self.driver.now();
         if let Err(error) = self.driver.keys().note_running_time(now, &mut *self.entropy) {
             tracing::warn!("cannot save the running time: {error}");

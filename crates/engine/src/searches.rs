@@ -36,7 +36,7 @@ impl<D: Driver> Engine<D> {
         }
         if !self.core.store.is_reading_texts() {
             for (asker, search) in self.searches.drain(..) {
-                self.questions.add(asker, search);
+                self.query_queue.add(asker, search);
             }
         }
     }

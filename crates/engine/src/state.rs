@@ -5,19 +5,19 @@ use std::time::Duration;
 use tortalk_model::{Backoff, MonoMillis};
 
 /// The initial backoff after a failure. It doubles with each further failure.
-const PAUSE_MIN: Duration = Duration::from_secs(1);
-const PAUSE_MAX: Duration = Duration::from_secs(60);
+const BACKOFF_MIN: Duration = Duration::from_secs(1);
+const BACKOFF_MAX: Duration = Duration::from_secs(60);
 
 /// The health of the state machine and the store.
 #[derive(Debug)]
-pub(crate) struct State {
-    machine: Machine,
+pub(crate) struct EngineHealth {
+    machine: MeshState,
     /// The last store failure, if no write has succeeded since.
-    fault: Option<Fault>,
+    failure: Option<StoreFailure>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Machine {
+enum MeshState {
     /// It contains uncommitted state and must be rebuilt.
     Stale,
     /// It has been built but not yet started.
@@ -27,74 +27,76 @@ enum Machine {
 }
 
 #[derive(Debug, Clone)]
-struct Fault {
+struct StoreFailure {
     /// One line with the cause and the remedy.
     line: String,
     /// The end of the backoff. Until then links are rejected and only requests are attempted.
     until: MonoMillis,
-    pause: Duration,
+    backoff: Duration,
 }
 
-impl State {
+impl EngineHealth {
     /// Returns the state for a newly built state machine.
-    pub(crate) const fn begin() -> Self {
-        Self { machine: Machine::Fresh, fault: None }
+    pub(crate) const fn new() -> Self {
+        Self { machine: MeshState::Fresh, failure: None }
     }
 
     /// Returns true during the backoff after a store failure.
     pub(crate) fn is_broken(&self, now: MonoMillis) -> bool {
-        self.fault.as_ref().is_some_and(|fault| now < fault.until)
+        self.failure.as_ref().is_some_and(|fault| now < fault.until)
     }
 
     /// Returns the store's current error, if any.
-    pub(crate) fn fault(&self) -> Option<&str> {
-        self.fault.as_ref().map(|fault| fault.line.as_str())
+    pub(crate) fn failure(&self) -> Option<&str> {
+        self.failure.as_ref().map(|fault| fault.line.as_str())
     }
 
     /// Returns the time of the next retry, or `None` if the state machine's own deadline applies.
     pub(crate) fn next_try(&self, now: MonoMillis) -> Option<MonoMillis> {
-        match &self.fault {
+        match &self.failure {
             Some(fault) if self.is_broken(now) => Some(fault.until),
-            _ => (self.machine != Machine::Running).then_some(now),
+            _ => (self.machine != MeshState::Running).then_some(now),
         }
     }
 
     pub(crate) fn is_stale(&self) -> bool {
-        self.machine == Machine::Stale
+        self.machine == MeshState::Stale
     }
 
     pub(crate) fn is_fresh(&self) -> bool {
-        self.machine == Machine::Fresh
+        self.machine == MeshState::Fresh
     }
 
     /// Marks the state machine as stale.
-    pub(crate) const fn lose_machine(&mut self) {
-        self.machine = Machine::Stale;
+    pub(crate) const fn mark_stale(&mut self) {
+        self.machine = MeshState::Stale;
     }
 
     /// Records that the state machine was rebuilt from the store.
-    pub(crate) const fn built(&mut self) {
-        self.machine = Machine::Fresh;
+    pub(crate) const fn mark_rebuilt(&mut self) {
+        self.machine = MeshState::Fresh;
     }
 
     /// Records that the state machine's first batch is committed.
-    pub(crate) fn settled(&mut self) {
+    pub(crate) fn mark_running(&mut self) {
         if self.is_fresh() {
-            self.machine = Machine::Running;
+            self.machine = MeshState::Running;
         }
     }
 
     /// Records a store failure. Returns true if the error is new.
     pub(crate) fn store_failed(&mut self, line: &str, now: MonoMillis) -> bool {
-        let before = self.fault.take();
+        let before = self.failure.take();
         let is_news = before.as_ref().is_none_or(|before| before.line != line);
-        let pause = Backoff::new(PAUSE_MIN, PAUSE_MAX).after(before.map(|before| before.pause));
-        self.fault = Some(Fault { line: line.to_owned(), until: now + pause, pause });
+        let pause =
+            Backoff::new(BACKOFF_MIN, BACKOFF_MAX).after(before.map(|before| before.backoff));
+        self.failure =
+            Some(StoreFailure { line: line.to_owned(), until: now + pause, backoff: pause });
         is_news
     }
 
     /// Records a successful write. Returns true if the store had been failing.
     pub(crate) fn store_works(&mut self) -> bool {
-        self.fault.take().is_some()
+        self.failure.take().is_some()
     }
 }

@@ -13,13 +13,15 @@ use tempfile::TempDir;
 use tortalk_api::event::NodeEvent;
 use tortalk_api::protocol::{ErrorKind, Request, RequestError, Response};
 use tortalk_keys::link_auth::Role;
-use tortalk_mesh::{Input, Keyring, LinkAction, LinkId, MeshConfig, PeerAuth, Visibility, Way};
+use tortalk_mesh::{
+    Input, Keyring, LinkAction, LinkId, MeshConfig, PeerAuth, Transport, Visibility,
+};
 use tortalk_model::{DeviceId, IdentityKey, InstanceId, UnixMillis};
 use tortalk_profile::entropy::OsEntropy;
 use tortalk_profile::{Argon2Cost, NewProfile};
-use tortalk_sqlite::StoreFault;
+use tortalk_sqlite::SqliteError;
 use tortalk_store::{Store, StoreError};
-use tortalk_testkit::disk::{Fault, failing};
+use tortalk_testkit::disk::{DiskFailure, inject_failure};
 
 use super::*;
 use driver::{Answered, START, TestDriver, TestResponder};
@@ -65,8 +67,8 @@ impl Bench {
     }
 
     fn ask(&mut self, request: Request) -> Result<Response, RequestError> {
-        let (request, mut answered) = asked(1, request);
-        self.engine.batch(Some(request)).unwrap();
+        let (request, mut answered) = request_input(1, request);
+        self.engine.run_batch_with(Some(request)).unwrap();
         self.answer_all();
         answered.try_recv().expect("an answer at once")
     }
@@ -95,9 +97,9 @@ impl Bench {
                 instance_id: InstanceId::from_bytes([2; 16]),
             },
             handshake_hash: [0; 64],
-            way: Way::Address(([192, 0, 2, 1], 45_454).into()),
+            way: Transport::Address(([192, 0, 2, 1], 45_454).into()),
         };
-        self.engine.batch(Some(up)).unwrap();
+        self.engine.run_batch_with(Some(up)).unwrap();
         given
     }
 
@@ -107,7 +109,7 @@ impl Bench {
         }
     }
 
-    fn told(&mut self) -> Vec<NodeEvent> {
+    fn drain_events(&mut self) -> Vec<NodeEvent> {
         core::mem::take(&mut self.engine.driver.events)
     }
 
@@ -125,7 +127,7 @@ impl Bench {
     }
 
     /// Skips the rest of the backoff after a failure and returns its length.
-    fn wait_out_the_pause(&mut self) -> Duration {
+    fn skip_backoff(&mut self) -> Duration {
         let now = self.engine.driver.now.mono;
         let pause = self.engine.core.state.next_try(now).expect("the store has failed").since(now);
         self.engine.driver.advance(pause);
@@ -144,9 +146,9 @@ impl Bench {
 }
 
 /// Builds a request from the client with this id.
-fn asked(asker: u64, request: Request) -> (EngineInput<TestResponder>, Answered) {
+fn request_input(asker: u64, request: Request) -> (EngineInput<TestResponder>, Answered) {
     let (responder, answered) = TestResponder::new();
-    (EngineInput::Request(Asker::new(asker), Box::new(request), responder), answered)
+    (EngineInput::Request(ClientId::new(asker), Box::new(request), responder), answered)
 }
 
 fn send(text: &str) -> Request {
@@ -172,16 +174,16 @@ fn a_full_disk_refuses_with_a_line_and_nothing_is_kept_shown_or_sent() {
     let before = bench.link_up(1, peer);
     assert!(matches!(before.try_recv(), Ok(LinkAction::Admit(_))));
     while before.try_recv().is_ok() {}
-    bench.told();
+    bench.drain_events();
 
-    let Some(disk) = failing(Fault::Full) else { return };
+    let Some(disk) = inject_failure(DiskFailure::Full) else { return };
     let refused = bench.ask(send("lost?")).unwrap_err();
     assert_eq!(refused.kind, ErrorKind::StoreFailed);
     assert_eq!(
         refused.message,
         "nothing was saved: the disk is full: free some space and try again"
     );
-    let told = bench.told();
+    let told = bench.drain_events();
     assert!(told.iter().any(|event| matches!(event, NodeEvent::StoreFailed { .. })), "{told:?}");
     assert!(told.iter().any(|event| matches!(event, NodeEvent::PeerDown { .. })), "{told:?}");
     assert!(!told.iter().any(|event| matches!(event, NodeEvent::State { .. })), "{told:?}");
@@ -195,12 +197,12 @@ fn a_full_disk_refuses_with_a_line_and_nothing_is_kept_shown_or_sent() {
     let turned_away = bench.link_up(2, peer);
     assert!(matches!(turned_away.try_recv(), Ok(LinkAction::Close(..))));
     assert_eq!(bench.ask(send("again")).unwrap_err().kind, ErrorKind::StoreFailed);
-    assert!(bench.told().is_empty());
+    assert!(bench.drain_events().is_empty());
 
     // With space available again, the next request succeeds immediately.
     drop(disk);
     assert!(matches!(bench.ask(send("kept")), Ok(Response::Queued(_))));
-    assert!(bench.told().contains(&NodeEvent::StoreWorks));
+    assert!(bench.drain_events().contains(&NodeEvent::StoreWorks));
     let Ok(Response::History { messages }) = bench.ask(history()) else { panic!("no history") };
     assert_eq!(messages.len(), 1);
     assert_eq!(messages[0].text.as_deref(), Some("kept"));
@@ -209,17 +211,17 @@ fn a_full_disk_refuses_with_a_line_and_nothing_is_kept_shown_or_sent() {
 }
 
 #[test]
-fn links_are_let_in_again_after_a_pause_that_grows() {
+fn links_are_admitted_again_after_a_growing_backoff() {
     let mut bench = Bench::new();
     let peer = bench.add(7);
-    let Some(disk) = failing(Fault::Broken) else { return };
+    let Some(disk) = inject_failure(DiskFailure::Broken) else { return };
     bench.ask(send("x")).unwrap_err();
-    let first = bench.wait_out_the_pause();
+    let first = bench.skip_backoff();
     bench.ask(send("x")).unwrap_err();
-    let second = bench.wait_out_the_pause();
+    let second = bench.skip_backoff();
     assert!(second > first + Duration::from_millis(500), "{first:?} {second:?}");
     drop(disk);
-    bench.wait_out_the_pause();
+    bench.skip_backoff();
     let given = bench.link_up(1, peer);
     assert!(matches!(given.try_recv(), Ok(LinkAction::Admit(_))));
 }
@@ -229,29 +231,30 @@ fn a_damaged_database_ends_the_engine_with_its_line() {
     let mut bench = Bench::new();
     bench.add(7);
     bench.reopen_after("ALTER TABLE message RENAME COLUMN shown TO lost");
-    let (request, mut answered) = asked(1, send("x"));
-    let ended = bench.engine.batch(Some(request));
-    assert_eq!(ended, Err(StoreError::Fault(StoreFault::Damaged)));
+    let (request, mut answered) = request_input(1, send("x"));
+    let ended = bench.engine.run_batch_with(Some(request));
+    assert_eq!(ended, Err(StoreError::Fault(SqliteError::Damaged)));
     let refused = answered.try_recv().unwrap().unwrap_err();
     assert!(refused.message.contains("damaged"), "{}", refused.message);
 }
 
 #[test]
-fn what_is_committed_is_answered_as_such_though_it_cannot_be_read() {
+fn a_committed_request_succeeds_even_if_reading_back_fails() {
     let mut bench = Bench::new();
     let peer = bench.add(7).to_string();
-    bench.told();
+    bench.drain_events();
     let hide = "ALTER TABLE message RENAME TO m; ALTER TABLE unread RENAME TO u;";
     let mend = "DROP VIEW message; DROP VIEW unread;
         ALTER TABLE m RENAME TO message; ALTER TABLE u RENAME TO unread;";
     // An integer overflow is an ordinary error, while text in its place is corruption.
     for (value, is_damage, name) in [("abs(1 << 63)", false, "P7"), ("'text'", true, "p7")] {
-        let (text, mut sent) = asked(1, send("kept"));
-        let (name, mut renamed) = asked(1, Request::Rename { who: "p7".into(), name: name.into() });
+        let (text, mut sent) = request_input(1, send("kept"));
+        let (name, mut renamed) =
+            request_input(1, Request::Rename { who: "p7".into(), name: name.into() });
         bench.engine.driver.inputs.push_back(name);
         let mut batch = Batch::default();
-        bench.engine.fill(&mut batch, Some(text)).unwrap();
-        bench.engine.make_durable(&mut batch).unwrap();
+        bench.engine.fill_batch(&mut batch, Some(text)).unwrap();
+        bench.engine.commit_batch(&mut batch).unwrap();
         bench.reopen_after(&format!(
             "{hide}
             CREATE VIEW message AS SELECT id, message_id, direction, {value} AS shown FROM m;
@@ -267,7 +270,7 @@ fn what_is_committed_is_answered_as_such_though_it_cannot_be_read() {
             other => panic!("{other:?}"),
         }
         // Subscribers are told to reload instead of receiving the unreadable event.
-        let told = bench.told();
+        let told = bench.drain_events();
         assert!(matches!(told[..], [NodeEvent::Missed { count: 1.. }]), "{told:?}");
         bench.reopen_after(mend);
     }
@@ -275,17 +278,17 @@ fn what_is_committed_is_answered_as_such_though_it_cannot_be_read() {
 }
 
 #[test]
-fn whoever_asks_much_waits_for_it_alone() {
+fn a_busy_client_delays_only_itself() {
     let mut bench = Bench::new();
     bench.add(7);
     let mut much: Vec<Answered> = Vec::new();
     for _ in 0..64 {
-        let (question, answered) = asked(1, history());
-        bench.engine.batch(Some(question)).unwrap();
+        let (question, answered) = request_input(1, history());
+        bench.engine.run_batch_with(Some(question)).unwrap();
         much.push(answered);
     }
-    let (question, mut status) = asked(2, Request::Status);
-    bench.engine.batch(Some(question)).unwrap();
+    let (question, mut status) = request_input(2, Request::Status);
+    bench.engine.run_batch_with(Some(question)).unwrap();
     // After each answered query, another client's query and all queued inputs get their turn.
     bench.engine.answer_next_query().unwrap();
     assert!(status.try_recv().is_err());
@@ -295,12 +298,12 @@ fn whoever_asks_much_waits_for_it_alone() {
     assert!(bench.engine.has_queries());
     // A disconnected client's queries are skipped and delay no other client.
     drop(much);
-    let (question, mut status) = asked(2, Request::Status);
-    bench.engine.batch(Some(question)).unwrap();
+    let (question, mut status) = request_input(2, Request::Status);
+    bench.engine.run_batch_with(Some(question)).unwrap();
     bench.engine.answer_next_query().unwrap();
     assert!(matches!(status.try_recv(), Ok(Ok(Response::Status(_)))));
     bench.answer_all();
-    assert!(bench.engine.questions.is_empty());
+    assert!(bench.engine.query_queue.is_empty());
 }
 
 // req: DSC-25
@@ -314,8 +317,8 @@ fn a_hint_changes_nothing_that_is_stored_and_no_link() {
     let address = ([192, 0, 2, 1], 45_454).into();
     for instance_id in [InstanceId::from_bytes([2; 16]), InstanceId::from_bytes([9; 16])] {
         let heard = Input::Heard { address, instance_id };
-        bench.engine.batch(Some(EngineInput::Mesh(heard))).unwrap();
-        bench.engine.batch(Some(EngineInput::Mesh(Input::Neighbour { address }))).unwrap();
+        bench.engine.run_batch_with(Some(EngineInput::Mesh(heard))).unwrap();
+        bench.engine.run_batch_with(Some(EngineInput::Mesh(Input::Neighbour { address }))).unwrap();
     }
     let after = (bench.commits(), bench.ask(Request::Contacts), bench.ask(Request::Nearby));
     assert_eq!(before, after);
@@ -323,7 +326,7 @@ fn a_hint_changes_nothing_that_is_stored_and_no_link() {
 }
 
 #[test]
-fn what_is_there_shares_one_commit_and_a_question_needs_none() {
+fn queued_inputs_share_one_commit_and_a_query_needs_none() {
     let mut bench = Bench::new();
     bench.add(7);
     let before = bench.commits();
@@ -333,7 +336,7 @@ fn what_is_there_shares_one_commit_and_a_question_needs_none() {
 
     let mut answers = Vec::new();
     for number in 0..100 {
-        let (request, answered) = asked(1, send(&number.to_string()));
+        let (request, answered) = request_input(1, send(&number.to_string()));
         bench.engine.driver.inputs.push_back(request);
         answers.push(answered);
     }
@@ -350,7 +353,7 @@ fn count(response: Response) -> usize {
 }
 
 #[test]
-fn a_search_waits_for_the_texts_and_nobody_waits_for_the_search() {
+fn a_search_waits_for_the_texts_without_blocking_other_queries() {
     let mut bench = Bench::new();
     bench.add(7);
     bench.ask(send("the quick fox")).unwrap();
@@ -361,8 +364,8 @@ fn a_search_waits_for_the_texts_and_nobody_waits_for_the_search() {
         };
         let search = Some("fox".to_owned());
         let search = Request::History { with, before, below, after, limit, search };
-        let (search, found) = asked(1, search);
-        bench.engine.batch(Some(search)).unwrap();
+        let (search, found) = request_input(1, search);
+        bench.engine.run_batch_with(Some(search)).unwrap();
         found
     });
     bench.answer_all();

@@ -8,13 +8,13 @@ use crate::{Batch, Driver, Engine};
 
 /// Tor state to replay into a rebuilt state machine.
 #[derive(Default)]
-pub(crate) struct OverTor {
+pub(crate) struct TorReplayState {
     works: bool,
     own: Option<OnionAddress>,
 }
 
-impl OverTor {
-    pub(crate) fn note(&mut self, input: &Input) {
+impl TorReplayState {
+    pub(crate) fn record(&mut self, input: &Input) {
         match input {
             Input::Tor { works } => self.works = *works,
             Input::OnionUp(own) => self.own = Some(own.clone()),
@@ -25,7 +25,7 @@ impl OverTor {
 
 impl<D: Driver> Engine<D> {
     /// Replays the Tor state into a newly built state machine.
-    pub(crate) fn tell_of_tor(&mut self, batch: &mut Batch<D>) -> Result<(), StoreError> {
+    pub(crate) fn replay_tor_state(&mut self, batch: &mut Batch<D>) -> Result<(), StoreError> {
         if let Some(own) = self.over_tor.own.clone() {
             self.step(batch, Input::OnionUp(own))?;
         }

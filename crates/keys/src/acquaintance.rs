@@ -29,7 +29,7 @@ pub type LinkTag = [u8; LINK_TAG_BYTES];
 pub type Shares<'a> = [&'a [u8; 32]; 2];
 
 /// Tag lookup is padded to a multiple of this many contacts, so its timing hides the exact count.
-const COMPARED: usize = 1024;
+const LOOKUP_PADDING: usize = 1024;
 
 /// The pair secret shared with one other user. It is never revealed.
 pub struct Acquaintance {
@@ -76,10 +76,10 @@ fn tag(pair: &[u8; 32], [initiator, responder]: Shares<'_>) -> LinkTag {
 #[derive(Default)]
 pub struct Acquaintances {
     /// Users who get a tag on every link.
-    first: Vec<Arc<Acquaintance>>,
+    priority: Vec<Arc<Acquaintance>>,
     /// Users who share the remaining tag slots.
     others: Vec<Arc<Acquaintance>>,
-    turns: Mutex<Turns>,
+    rotation: Mutex<TagRotation>,
 }
 
 impl fmt::Debug for Acquaintances {
@@ -98,8 +98,8 @@ impl Acquaintances {
     /// Creates the set. `first` get a tag on every link, up to the number of slots. `others` rotate
     /// through the remaining slots if they do not all fit.
     pub fn new(first: Vec<Arc<Acquaintance>>, others: Vec<Arc<Acquaintance>>) -> Self {
-        let turns = Mutex::new(Turns { order: (0..others.len()).collect(), next: 0 });
-        Self { first, others, turns }
+        let turns = Mutex::new(TagRotation { order: (0..others.len()).collect(), next: 0 });
+        Self { priority: first, others, rotation: turns }
     }
 
     /// Precomputes all pair secrets. Links skip unprepared entries so that they never wait for the
@@ -109,30 +109,30 @@ impl Acquaintances {
     }
 
     fn all(&self) -> impl Iterator<Item = &Acquaintance> {
-        self.first.iter().chain(&self.others).map(|one| &**one)
+        self.priority.iter().chain(&self.others).map(|one| &**one)
     }
 
     /// Randomly selects who gets a tag on the next link, and in which slot.
     // req: LNK-51
-    pub fn draw(&self, entropy: &mut dyn Entropy) -> TagKeys {
+    pub fn sample_tag_keys(&self, entropy: &mut dyn Entropy) -> TagKeys {
         let mut keys = Zeroizing::new(vec![[0; 32]; LINK_TAGS]);
         entropy.fill(keys.as_flattened_mut());
         let mut dice = [[0; 8]; 2 * LINK_TAGS];
         entropy.fill(dice.as_flattened_mut());
         let (for_turns, for_places) = dice.split_at(LINK_TAGS);
-        let first = self.first.len().min(LINK_TAGS);
+        let first = self.priority.len().min(LINK_TAGS);
         let turns = {
-            let mut turns = self.turns.lock().unwrap_or_else(PoisonError::into_inner);
-            turns.take(&for_turns[first..])
+            let mut turns = self.rotation.lock().unwrap_or_else(PoisonError::into_inner);
+            turns.select(&for_turns[first..])
         };
-        let drawn = self.first[..first].iter().chain(turns.iter().map(|&at| &self.others[at]));
+        let drawn = self.priority[..first].iter().chain(turns.iter().map(|&at| &self.others[at]));
         for (key, acquaintance) in keys.iter_mut().zip(drawn) {
             if let Some(pair) = acquaintance.pair.get() {
                 key.copy_from_slice(&pair[..]);
             }
         }
         for (place, dice) in for_places.iter().enumerate() {
-            keys.swap(place, die(*dice, place..LINK_TAGS));
+            keys.swap(place, random_index(*dice, place..LINK_TAGS));
         }
         TagKeys(keys)
     }
@@ -141,10 +141,11 @@ impl Acquaintances {
     ///
     /// The running time does not reveal whether or which tag matched, and reveals the size of the
     /// set only to the next multiple of 1,024.
-    pub fn made_one_of(&self, tags: &[LinkTag; LINK_TAGS], shares: Shares<'_>) -> bool {
+    pub fn recognises_any(&self, tags: &[LinkTag; LINK_TAGS], shares: Shares<'_>) -> bool {
         let nobody = [0; 32];
         let pairs = self.all().map(|one| one.pair.get().map(|pair| &**pair));
-        let count = (self.first.len() + self.others.len()).max(1).next_multiple_of(COMPARED);
+        let count =
+            (self.priority.len() + self.others.len()).max(1).next_multiple_of(LOOKUP_PADDING);
         let mut found = Choice::from(0);
         for pair in pairs.chain(core::iter::repeat(None)).take(count) {
             let is_somebody = Choice::from(u8::from(pair.is_some()));
@@ -161,23 +162,23 @@ impl Acquaintances {
 
 /// Rotation of the users who compete for the remaining tag slots.
 #[derive(Default)]
-struct Turns {
+struct TagRotation {
     /// Circular queue that starts at `next`, longest-waiting first.
     order: Vec<usize>,
     next: usize,
 }
 
-impl Turns {
+impl TagRotation {
     /// Selects one distinct user per element of `dice`, or all users if there are fewer. Each is
     /// picked at random from the half that has waited longest. With a fixed order, a peer who dials
     /// every second link could starve.
-    fn take(&mut self, dice: &[[u8; 8]]) -> Vec<usize> {
+    fn select(&mut self, dice: &[[u8; 8]]) -> Vec<usize> {
         let all = self.order.len();
         let count = dice.len().min(all);
         let among = (all - count).min(all / 2) + 1;
         let mut taken = Vec::with_capacity(count);
         for dice in &dice[..count] {
-            let drawn = (self.next + die(*dice, 0..among)) % all;
+            let drawn = (self.next + random_index(*dice, 0..among)) % all;
             self.order.swap(self.next, drawn);
             taken.push(self.order[self.next]);
             self.next = (self.next + 1) % all;
@@ -187,7 +188,7 @@ impl Turns {
 }
 
 /// Maps random bytes to a number in the small range `among`. The modulo bias is below 2^-32.
-fn die(dice: [u8; 8], among: Range<usize>) -> usize {
+fn random_index(dice: [u8; 8], among: Range<usize>) -> usize {
     among.start + (u64::from_le_bytes(dice) % among.len() as u64) as usize
 }
 
@@ -239,26 +240,26 @@ mod tests {
     }
 
     #[test]
-    fn a_tag_is_found_wherever_it_stands() {
+    fn tag_is_found_in_any_slot() {
         let known: Acquaintances = (2..9).map(|other| with(1, other)).collect();
         let mut tags = [[7; LINK_TAG_BYTES]; LINK_TAGS];
-        assert!(!known.made_one_of(&tags, SHARES));
+        assert!(!known.recognises_any(&tags, SHARES));
         for (at, other) in [(0, 2), (LINK_TAGS - 1, 8), (20, 5)] {
             let before = core::mem::replace(&mut tags[at], tag_of(other, 1));
-            assert!(known.made_one_of(&tags, SHARES));
-            assert!(!known.made_one_of(&tags, [&[1; 32], &[3; 32]]));
-            assert!(!Acquaintances::default().made_one_of(&tags, SHARES));
+            assert!(known.recognises_any(&tags, SHARES));
+            assert!(!known.recognises_any(&tags, [&[1; 32], &[3; 32]]));
+            assert!(!Acquaintances::default().recognises_any(&tags, SHARES));
             tags[at] = before;
         }
         tags[3] = tag_of(9, 1);
-        assert!(!known.made_one_of(&tags, SHARES), "no contact");
+        assert!(!known.recognises_any(&tags, SHARES), "no contact");
         tags[3] = tag(&[0; 32], SHARES);
-        assert!(!known.made_one_of(&tags, SHARES), "what is compared to take time is nobody's");
+        assert!(!known.recognises_any(&tags, SHARES), "what is compared to take time is nobody's");
     }
 
     // req: LNK-51
     #[test]
-    fn who_comes_first_has_a_tag_each_time_and_the_others_take_turns() {
+    fn priority_users_always_get_a_tag_and_others_rotate() {
         let first = (1..=20).map(|other| with(0, other)).collect();
         let all = Acquaintances::new(first, (21..=76).map(|other| with(0, other)).collect());
         let expected: Vec<_> = (1..=76).map(|other| tag_of(0, other)).collect();
@@ -266,7 +267,7 @@ mod tests {
         let mut last = [0; 76];
         let (mut longest, mut places) = (0, BTreeSet::new());
         for link in 1..=200 {
-            let tags = all.draw(&mut entropy).tags(SHARES);
+            let tags = all.sample_tag_keys(&mut entropy).tags(SHARES);
             assert_eq!(BTreeSet::from(tags).len(), LINK_TAGS, "nobody twice");
             assert!(expected[..20].iter().all(|tag| tags.contains(tag)));
             let known = tags.iter().filter(|tag| expected.contains(tag)).count();
@@ -287,10 +288,11 @@ mod tests {
 
     // req: LNK-51
     #[test]
-    fn few_have_a_tag_each_time_and_the_rest_is_random() {
+    fn unused_tag_slots_are_random() {
         for count in [0, 1, 47, 48] {
             let all: Acquaintances = (1..=count).map(|other| with(0, other)).collect();
-            let [one, other] = [1, 2].map(|seed| all.draw(&mut Seeded::new(seed)).tags(SHARES));
+            let [one, other] =
+                [1, 2].map(|seed| all.sample_tag_keys(&mut Seeded::new(seed)).tags(SHARES));
             let both = BTreeSet::from(one).intersection(&BTreeSet::from(other)).count();
             assert_eq!(both, usize::from(count));
             assert!((1..=count).all(|other| one.contains(&tag_of(0, other))));
@@ -298,7 +300,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_key_has_nothing_in_common_with_anybody() {
+    fn invalid_key_has_no_tag() {
         for none in [[0; 32], [0xff; 32]] {
             let none = Acquaintance::new(secret(1), IdentityKey::from_bytes(none));
             none.prepare();

@@ -179,7 +179,7 @@ impl Card {
         identity: &IdentitySecret,
         mailboxes: &[MailboxSigner<'_>],
     ) -> Result<Self, CardError> {
-        let signed = layout::write(&layout::Fields::of_draft(draft, identity, mailboxes))?;
+        let signed = layout::write(&layout::Fields::from_draft(draft, identity, mailboxes))?;
         let signature = check::sign(identity, &signed);
         Self::parse(&[&signed[..], signature.as_bytes()].concat())
     }
@@ -203,7 +203,7 @@ impl Card {
     /// # Errors
     ///
     /// [`CardError::Layout`] and exceeded limits.
-    pub fn reread(bytes: &[u8]) -> Result<Self, CardError> {
+    pub fn parse_trusted(bytes: &[u8]) -> Result<Self, CardError> {
         let (fields, _) = layout::read(bytes)?;
         Ok(Self { bytes: bytes.to_vec(), fields })
     }
@@ -239,13 +239,13 @@ impl Card {
     }
 
     /// Returns the `name` field, which has no invisible characters and may be empty. For display,
-    /// use [`Self::called`].
+    /// use [`Self::display_name`].
     pub fn name(&self) -> &str {
         &self.fields.name
     }
 
     /// Returns the display name as the user spells it. May be empty.
-    pub fn called(&self) -> &str {
+    pub fn display_name(&self) -> &str {
         spelling::read(&self.fields.name, &self.fields.ext).unwrap_or(&self.fields.name)
     }
 
@@ -281,28 +281,29 @@ impl Card {
 
     /// Returns the recovery statement that names this identity's successor or revokes it. The
     /// statement is unverified; check it with [`Statement::holds`].
-    pub fn end(&self) -> Option<Statement> {
-        items::end(self.ext()).filter(|statement| statement.identity == self.identity())
+    pub fn retirement_statement(&self) -> Option<Statement> {
+        items::retirement_statement(self.ext())
+            .filter(|statement| statement.identity == self.identity())
     }
 
     /// Returns the succession statements of this identity's predecessors, oldest first. Each names
     /// the subject of the next as its successor, and the last names this identity. They are
-    /// unverified; see [`Self::takes_place_of`].
-    pub fn earlier(&self) -> Vec<Statement> {
-        items::earlier(self.ext(), &self.identity())
+    /// unverified; see [`Self::verify_succession`].
+    pub fn predecessors(&self) -> Vec<Statement> {
+        items::predecessors(self.ext(), &self.identity())
     }
 
     /// Verifies that this identity succeeds `earlier`, whose recovery key hashes to `recovery`. If
     /// so, returns the hash of this identity's recovery key.
-    pub fn takes_place_of(
+    pub fn verify_succession(
         &self,
         earlier: &IdentityKey,
         recovery: &RecoveryHash,
     ) -> Option<RecoveryHash> {
-        let statements = self.earlier();
+        let statements = self.predecessors();
         let first = statements.iter().position(|statement| statement.identity == *earlier)?;
         statements[first..].iter().try_fold(*recovery, |recovery, statement| {
-            let heir = statement.heir.filter(|_| statement.holds(&recovery))?;
+            let heir = statement.heir.filter(|_| statement.is_signed_by(&recovery))?;
             Some(heir.recovery)
         })
     }

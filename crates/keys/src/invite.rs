@@ -165,7 +165,7 @@ impl Invite {
     pub fn to_bytes(&self) -> Vec<u8> {
         let body = match self {
             Self::Full { identity, intro_mailbox, read_key, relays } => {
-                let relays = fitting(relays);
+                let relays = relays_that_fit(relays);
                 let head = Writer::with_capacity(INVITE_BYTES_MAX)
                     .u8(LAYOUT_FULL)
                     .raw(identity.as_bytes())
@@ -220,7 +220,7 @@ fn checksum_of(body: &[u8]) -> [u8; CHECKSUM_BYTES] {
 }
 
 /// Returns the longest prefix of `relays` that fits into an invite.
-fn fitting(relays: &[RelayAddress]) -> &[RelayAddress] {
+fn relays_that_fit(relays: &[RelayAddress]) -> &[RelayAddress] {
     let mut left = INVITE_BYTES_MAX - (1 + 3 * 32 + 1 + CHECKSUM_BYTES);
     let count = relays
         .iter()

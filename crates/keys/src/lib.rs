@@ -22,6 +22,7 @@
 
 pub mod acquaintance;
 pub mod card;
+mod compat;
 #[cfg(fuzzing)]
 pub mod fuzzing;
 pub mod invite;

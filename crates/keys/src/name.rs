@@ -36,7 +36,7 @@ pub fn check(name: &str) -> Result<(), NameError> {
     let all: Vec<char> = name.chars().filter(|character| *character != '\u{fe0f}').collect();
     for (at, &character) in all.iter().enumerate() {
         let before = at.checked_sub(1).map(|before| all[before]);
-        if !is_seen(character) && !shapes(before, character, all.get(at + 1).copied()) {
+        if !is_visible(character) && !shapes_previous(before, character, all.get(at + 1).copied()) {
             return Err(NameError::Forbidden(character));
         }
     }
@@ -47,7 +47,7 @@ pub fn check(name: &str) -> Result<(), NameError> {
 pub(crate) fn check_field(name: &str) -> Result<(), NameError> {
     for character in name.chars() {
         // req: IDN-36
-        if !is_seen(character) {
+        if !is_visible(character) {
             return Err(NameError::Forbidden(character));
         }
     }
@@ -55,33 +55,33 @@ pub(crate) fn check_field(name: &str) -> Result<(), NameError> {
 }
 
 /// Strips invisible shaping characters, giving the value of a card's `name` field.
-pub(crate) fn field_of(name: &str) -> String {
-    name.chars().filter(|character| is_seen(*character)).collect()
+pub(crate) fn strip_invisible(name: &str) -> String {
+    name.chars().filter(|character| is_visible(*character)).collect()
 }
 
 /// Returns true if an invisible character shapes the preceding one, per the table in
 /// spec/identity.md, section 6.6.
-fn shapes(before: Option<char>, character: char, after: Option<char>) -> bool {
+fn shapes_previous(before: Option<char>, character: char, after: Option<char>) -> bool {
     let Some(before) = before else { return false };
     match character {
-        '\u{200c}' | '\u{200d}' if is_joined(before) => true,
-        '\u{200d}' => is_picture(before) && after.is_some_and(is_picture),
+        '\u{200c}' | '\u{200d}' if is_joining_script(before) => true,
+        '\u{200d}' => is_pictographic(before) && after.is_some_and(is_pictographic),
         '\u{fe00}'..='\u{fe02}' | '\u{e0100}'..='\u{e01ef}' => is_ideograph(before),
-        '\u{fe0e}' => is_picture(before),
+        '\u{fe0e}' => is_pictographic(before),
         _ => false,
     }
 }
 
 /// Returns true for scripts in which a letter's form depends on its neighbours.
-const fn is_joined(character: char) -> bool {
+const fn is_joining_script(character: char) -> bool {
     matches!(character,
         '\u{600}'..='\u{dff}' | '\u{f00}'..='\u{109f}' | '\u{1700}'..='\u{18af}'
         | '\u{1900}'..='\u{1cff}' | '\u{a800}'..='\u{aaff}' | '\u{abc0}'..='\u{abff}'
         | '\u{10a00}'..='\u{11fff}' | '\u{1e900}'..='\u{1e95f}')
-        && is_seen(character)
+        && is_visible(character)
 }
 
-const fn is_picture(character: char) -> bool {
+const fn is_pictographic(character: char) -> bool {
     matches!(character, '\u{2190}'..='\u{2bff}' | '\u{1f000}'..='\u{1fffd}')
 }
 
@@ -92,7 +92,7 @@ const fn is_ideograph(character: char) -> bool {
 
 /// Returns true if a card's `name` field may contain `character`, that is, if spec/identity.md does
 /// not list it.
-const fn is_seen(character: char) -> bool {
+const fn is_visible(character: char) -> bool {
     !matches!(
         character,
         '\u{0000}'..='\u{001f}' // control
@@ -146,7 +146,7 @@ mod tests {
             "☺\u{fe0e}",
         ] {
             assert_eq!(check(name), Ok(()), "{name:?}");
-            assert!(check_field(name).is_err() && check_field(&field_of(name)).is_ok());
+            assert!(check_field(name).is_err() && check_field(&strip_invisible(name)).is_ok());
         }
         for name in [
             "Bo\u{200d}b",

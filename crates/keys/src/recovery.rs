@@ -16,9 +16,12 @@ mod code;
 
 pub use code::{Code, CodeError};
 
+#[allow(deprecated, reason = "the re-export of a deprecated alias")]
+pub use crate::compat::Heir;
+
 const LAYOUT: u8 = 1;
 /// Placeholder for an absent successor.
-const NOBODY: [u8; 32] = [0; 32];
+const NO_SUCCESSOR: [u8; 32] = [0; 32];
 
 /// Computes the hash by which contacts know a recovery key before it is used.
 pub fn hash_of(key: &RecoveryKey) -> RecoveryHash {
@@ -27,7 +30,7 @@ pub fn hash_of(key: &RecoveryKey) -> RecoveryHash {
 
 /// The successor of an identity.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Heir {
+pub struct Successor {
     /// The new identity.
     pub identity: IdentityKey,
     /// The hash of the new identity's recovery key.
@@ -47,7 +50,7 @@ pub struct Statement {
     /// The identity being retired.
     pub identity: IdentityKey,
     /// The successor, or `None` for a revocation.
-    pub heir: Option<Heir>,
+    pub heir: Option<Successor>,
     /// The recovery key that signed the statement.
     key: RecoveryKey,
     signature: Signature,
@@ -76,7 +79,7 @@ pub enum StatementError {
 
 impl Statement {
     /// Signs a statement about `identity` with its recovery key.
-    pub fn sign(secret: &RecoverySecret, identity: IdentityKey, heir: Option<Heir>) -> Self {
+    pub fn sign(secret: &RecoverySecret, identity: IdentityKey, heir: Option<Successor>) -> Self {
         let key = secret.public();
         let signature = secret.sign(label::SIGN_RECOVERY, &signed(&identity, heir, &key));
         Self { identity, heir, key, signature }
@@ -103,15 +106,15 @@ impl Statement {
         let signature = Signature::from_bytes(reader.array("signature")?);
         reader.finish()?;
         let identity = identity_from_bytes(identity)?;
-        let heir = if heir == NOBODY {
+        let heir = if heir == NO_SUCCESSOR {
             // req: IDN-57
-            if recovery != NOBODY {
+            if recovery != NO_SUCCESSOR {
                 return Err(StatementError::HashOfNobody);
             }
             None
         } else {
             let recovery = RecoveryHash::from_bytes(recovery);
-            Some(Heir { identity: identity_from_bytes(heir)?, recovery })
+            Some(Successor { identity: identity_from_bytes(heir)?, recovery })
         };
         // req: IDN-57
         if heir.is_some_and(|heir| heir.identity == identity) {
@@ -128,7 +131,7 @@ impl Statement {
     }
 
     /// Returns true if the statement is signed by the recovery key with this hash.
-    pub fn holds(&self, recovery: &RecoveryHash) -> bool {
+    pub fn is_signed_by(&self, recovery: &RecoveryHash) -> bool {
         // Do the cheap check first, since anyone can present statements.
         // req: IDN-58
         if hash_of(&self.key) != *recovery {
@@ -140,9 +143,10 @@ impl Statement {
     }
 }
 
-fn signed(identity: &IdentityKey, heir: Option<Heir>, key: &RecoveryKey) -> Vec<u8> {
-    let (heir, recovery) = heir
-        .map_or((NOBODY, NOBODY), |heir| (*heir.identity.as_bytes(), *heir.recovery.as_bytes()));
+fn signed(identity: &IdentityKey, heir: Option<Successor>, key: &RecoveryKey) -> Vec<u8> {
+    let (heir, recovery) = heir.map_or((NO_SUCCESSOR, NO_SUCCESSOR), |heir| {
+        (*heir.identity.as_bytes(), *heir.recovery.as_bytes())
+    });
     Writer::with_capacity(STATEMENT_BYTES)
         .u8(LAYOUT)
         .raw(identity.as_bytes())

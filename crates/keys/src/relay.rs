@@ -101,7 +101,7 @@ impl RelayAddress {
 
     /// Returns the address to dial, without the key.
     pub fn authority(&self) -> Authority {
-        Authority::of_address(self)
+        Authority::from_address(self)
     }
 
     /// Parses the output of [`RelayAddress::to_bytes`].
@@ -227,7 +227,7 @@ mod tests {
 
     // req: IDN-23
     #[test]
-    fn dots_hide_no_onion_name() {
+    fn trailing_dots_do_not_hide_an_onion_name() {
         let new = |name: &str| {
             RelayAddress::new(RelayHost::Name(name.to_owned()), 443, RelayKey::from_bytes([0; 32]))
         };

@@ -79,7 +79,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_secret_shows_its_public_half_and_keeps_its_seed() {
+    fn debug_prints_only_the_public_key() {
         let secret = IdentitySecret::from_seed([7; 32]);
         assert_eq!(secret.seed(), &[7; 32]);
         assert_eq!(format!("{secret:?}"), format!("IdentitySecret({:?})", secret.public()));

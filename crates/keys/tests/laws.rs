@@ -32,12 +32,12 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(64))]
 
     #[test]
-    fn an_address_says_what_it_was_made_of(address in address()) {
+    fn address_round_trips(address in address()) {
         prop_assert_eq!(RelayAddress::parse(&address.to_bytes()), Ok(address));
     }
 
     #[test]
-    fn an_address_has_one_form(
+    fn address_encoding_is_canonical(
         address in address(),
         at in any::<prop::sample::Index>(),
         by: u8,
@@ -51,7 +51,7 @@ proptest! {
 
     /// A signature is valid for exactly the claim it was made for.
     #[test]
-    fn a_link_is_proved_for_itself_alone(
+    fn link_auth_is_bound_to_its_claim_and_transcript(
         seed: [u8; 32],
         payloads in any::<(Vec<u8>, Vec<u8>)>(),
         hash: [u8; 32],

@@ -8,7 +8,7 @@ use tortalk_model::limits::UNAUTHENTICATED_BYTES_MAX;
 use tortalk_model::{DeviceId, IdentityKey, InstanceId};
 use tortalk_wire::{Auth, Frame, FrameDecoder, FrameType};
 
-use crate::error::{LinkError, PeerFault};
+use crate::error::{LinkError, PeerViolation};
 use crate::session::Session;
 
 /// This node's identity on its links.
@@ -69,15 +69,15 @@ pub(crate) fn verify(
 ) -> Result<PeerAuth, LinkError> {
     // req: LNK-27
     if !is_one_auth(plain) {
-        return Err(PeerFault::NotAuth.into());
+        return Err(PeerViolation::NotAuth.into());
     }
     let mut decoder = FrameDecoder::with_limits(UNAUTHENTICATED_BYTES_MAX, 0);
     let Some(Frame::Auth(auth)) = decoder.next(&mut &plain[..])? else {
-        return Err(PeerFault::NotAuth.into());
+        return Err(PeerViolation::NotAuth.into());
     };
     // req: LNK-28
     if identity_from_bytes(*auth.identity.as_bytes()).is_err() {
-        return Err(PeerFault::Identity.into());
+        return Err(PeerViolation::Identity.into());
     }
     let claim = AuthClaim {
         identity: auth.identity,
@@ -89,11 +89,11 @@ pub(crate) fn verify(
     let holds_for = |role| link_auth::verify(role, &claim, &transcript, &signature).is_ok();
     // req: LNK-29
     if !holds_for(role) {
-        return Err(PeerFault::Signature.into());
+        return Err(PeerViolation::Signature.into());
     }
     // req: LNK-30
     if auth.version != session.version {
-        return Err(PeerFault::Version(auth.version).into());
+        return Err(PeerViolation::Version(auth.version).into());
     }
     let this_person = claim.identity == me.identity.public();
     // req: LNK-31

@@ -28,7 +28,7 @@ pub enum LinkError {
     SelfDial,
     /// The peer violated the link protocol.
     #[error("protocol violation by the peer: {0}")]
-    Peer(#[from] PeerFault),
+    Peer(#[from] PeerViolation),
     /// The peer violated the framing.
     #[error("framing error from the peer: {0}")]
     Frame(#[from] FrameError),
@@ -50,7 +50,7 @@ pub enum LinkError {
 /// A protocol violation by the peer.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
-pub enum PeerFault {
+pub enum PeerViolation {
     /// More bytes than an unauthenticated peer may send (LNK-16).
     #[error("too many bytes before authentication")]
     Budget,

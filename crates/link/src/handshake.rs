@@ -16,7 +16,7 @@ const NOISE: &str = "Noise_NN_25519_ChaChaPoly_BLAKE2b";
 
 /// A handshake failure, deliberately opaque.
 #[derive(Debug)]
-pub(crate) struct Failed;
+pub(crate) struct HandshakeFailed;
 
 /// A handshake in progress.
 pub(crate) struct Handshake {
@@ -50,10 +50,10 @@ impl Handshake {
     ///
     /// # Errors
     ///
-    /// [`Failed`] if the peer's share has low order.
-    pub(crate) fn write(&mut self, payload: &[u8]) -> Result<Vec<u8>, Failed> {
+    /// [`HandshakeFailed`] if the peer's share has low order.
+    pub(crate) fn write(&mut self, payload: &[u8]) -> Result<Vec<u8>, HandshakeFailed> {
         let mut out = vec![0; 2 + HANDSHAKE_BYTES_MAX];
-        let len = self.state.write_message(payload, &mut out[2..]).map_err(|_| Failed)?;
+        let len = self.state.write_message(payload, &mut out[2..]).map_err(|_| HandshakeFailed)?;
         out.truncate(2 + len);
         let prefix = u16::try_from(len).expect("a handshake message is short");
         out[..2].copy_from_slice(&prefix.to_be_bytes());
@@ -64,16 +64,16 @@ impl Handshake {
     ///
     /// # Errors
     ///
-    /// [`Failed`] for any message that an honest peer would not send.
-    pub(crate) fn read(&mut self, message: &[u8]) -> Result<Vec<u8>, Failed> {
-        let share = message.first_chunk::<32>().ok_or(Failed)?;
+    /// [`HandshakeFailed`] for any message that an honest peer would not send.
+    pub(crate) fn read(&mut self, message: &[u8]) -> Result<Vec<u8>, HandshakeFailed> {
+        let share = message.first_chunk::<32>().ok_or(HandshakeFailed)?;
         // req: LNK-17
         if !is_canonical(share) {
-            return Err(Failed);
+            return Err(HandshakeFailed);
         }
         let mut payload = vec![0; message.len()];
         // req: LNK-19
-        let len = self.state.read_message(message, &mut payload).map_err(|_| Failed)?;
+        let len = self.state.read_message(message, &mut payload).map_err(|_| HandshakeFailed)?;
         payload.truncate(len);
         Ok(payload)
     }

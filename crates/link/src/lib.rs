@@ -14,11 +14,12 @@
 #![deny(missing_docs)]
 
 mod auth;
+mod compat;
+mod deframer;
 mod error;
 #[cfg(fuzzing)]
 pub mod fuzzing;
 mod handshake;
-mod inlet;
 mod link;
 #[cfg_attr(fuzzing, allow(dead_code))]
 mod primitives;
@@ -34,9 +35,12 @@ use fuzzing as crypto;
 use primitives as crypto;
 
 pub use auth::{LinkSelf, PeerAuth};
-pub use error::{LinkError, PeerFault};
+pub use error::{LinkError, PeerViolation};
 pub use link::{Link, LinkEvent};
 pub use tortalk_keys::acquaintance::{Acquaintance, Acquaintances};
 pub use tortalk_keys::link_auth::Role;
 pub use versions::SUPPORTED_VERSIONS;
 pub use x25519::x25519_public;
+
+#[allow(deprecated, reason = "the re-export of a deprecated alias")]
+pub use crate::compat::PeerFault;

@@ -15,9 +15,9 @@ use tortalk_model::limits::{
 use tortalk_wire::{Bye, ByeReason, Frame, FrameDecoder, Ping, Pong};
 
 use crate::auth::{self, LinkSelf, PeerAuth};
-use crate::error::{LinkError, PeerFault};
+use crate::deframer::Deframer;
+use crate::error::{LinkError, PeerViolation};
 use crate::handshake::Handshake;
-use crate::inlet::Inlet;
 use crate::session::{Session, TAG, written_len};
 use crate::tags;
 use crate::versions::{self, SUPPORTED_VERSIONS};
@@ -46,7 +46,7 @@ pub struct Link {
     tags: Option<TagKeys>,
     /// Initiator only: if set, we reveal our identity only to these contacts.
     shown_to: Option<Arc<Acquaintances>>,
-    inlet: Inlet,
+    deframer: Deframer,
     /// Bytes received before the peer authenticated.
     unauthenticated: usize,
     /// Messages that are ready for the socket.
@@ -55,7 +55,7 @@ pub struct Link {
     frames: Vec<u8>,
     /// Nonce of the newest unanswered ping (LNK-48).
     pong_owed: Option<u64>,
-    said_bye: bool,
+    bye_sent: bool,
     events: VecDeque<LinkEvent>,
     handshake_hash: Option<[u8; 64]>,
     peer: Option<PeerAuth>,
@@ -78,9 +78,9 @@ enum Phase {
 struct Timers {
     started: MonoMillis,
     /// Time allowed for mutual authentication, from the start.
-    auth_within: Duration,
-    heard: MonoMillis,
-    pinged: MonoMillis,
+    auth_timeout: Duration,
+    last_received: MonoMillis,
+    last_ping: MonoMillis,
     pings: u64,
     age_reported: bool,
 }
@@ -88,7 +88,7 @@ struct Timers {
 impl Link {
     /// Creates the dialling side. Its first output is available immediately.
     ///
-    /// The link closes unless both sides authenticate within `auth_within` of the connection being
+    /// The link closes unless both sides authenticate within `auth_timeout` of the connection being
     /// established: 5 s, or 30 s over Tor (TOR-51).
     pub fn initiator(
         me: LinkSelf,
@@ -104,7 +104,7 @@ impl Link {
     }
 
     /// Creates the accepting side, which sends nothing until it has received a message. See
-    /// [`Link::initiator`] for `auth_within`.
+    /// [`Link::initiator`] for `auth_timeout`.
     // req: LNK-07, LIM-03
     pub fn responder(
         me: LinkSelf,
@@ -130,20 +130,20 @@ impl Link {
             phase: Phase::Handshake { state, our_payload },
             tags: None,
             shown_to: None,
-            inlet: Inlet::default(),
+            deframer: Deframer::default(),
             unauthenticated: 0,
             out: Vec::new(),
             frames: Vec::new(),
             pong_owed: None,
-            said_bye: false,
+            bye_sent: false,
             events: VecDeque::new(),
             handshake_hash: None,
             peer: None,
             timers: Timers {
                 started: now,
-                auth_within,
-                heard: now,
-                pinged: now,
+                auth_timeout: auth_within,
+                last_received: now,
+                last_ping: now,
                 pings: 0,
                 age_reported: false,
             },
@@ -154,7 +154,7 @@ impl Link {
     /// If there are too many, each link gets a different subset. Call before receiving anything.
     #[must_use]
     pub fn known_to(mut self, contacts: &Acquaintances, entropy: &mut dyn Entropy) -> Self {
-        self.tags = Some(contacts.draw(entropy));
+        self.tags = Some(contacts.sample_tag_keys(entropy));
         self
     }
 
@@ -221,11 +221,11 @@ impl Link {
         let own = matches!(frame, Frame::Auth(_));
         debug_assert!(!own, "only the link itself may send Auth");
         // req: LNK-14
-        if self.said_bye || own || matches!(self.phase, Phase::Closed) {
+        if self.bye_sent || own || matches!(self.phase, Phase::Closed) {
             return;
         }
         frame.encode_to(&mut self.frames);
-        self.said_bye = matches!(frame, Frame::Bye(_));
+        self.bye_sent = matches!(frame, Frame::Bye(_));
     }
 
     /// Takes all bytes that are ready for the socket.
@@ -264,13 +264,13 @@ impl Link {
             return Ok(());
         }
         // req: LNK-49
-        if now >= self.timers.heard + LINK_DEAD_AFTER {
+        if now >= self.timers.last_received + LINK_DEAD_AFTER {
             return Err(self.fail(LinkError::Dead));
         }
         // req: LNK-46
         if now >= self.ping_at() {
             self.timers.pings += 1;
-            self.timers.pinged = now;
+            self.timers.last_ping = now;
             self.send(&Frame::Ping(Ping { nonce: self.timers.pings }));
         }
         // req: LNK-50
@@ -288,20 +288,20 @@ impl Link {
             Phase::Closed => None,
             Phase::Up(_) => {
                 let life = (!timers.age_reported).then(|| timers.started + LINK_LIFE_MAX);
-                let dead = timers.heard + LINK_DEAD_AFTER;
+                let dead = timers.last_received + LINK_DEAD_AFTER;
                 life.into_iter().chain([dead, self.ping_at()]).min()
             }
-            _ => Some(timers.started + timers.auth_within),
+            _ => Some(timers.started + timers.auth_timeout),
         }
     }
 
     fn ping_at(&self) -> MonoMillis {
-        self.timers.heard.max(self.timers.pinged) + PING_AFTER
+        self.timers.last_received.max(self.timers.last_ping) + PING_AFTER
     }
 
     fn check_auth_timeout(&mut self, now: MonoMillis) -> Result<(), LinkError> {
         let up = matches!(self.phase, Phase::Up(_) | Phase::Closed);
-        let late = now >= self.timers.started + self.timers.auth_within;
+        let late = now >= self.timers.started + self.timers.auth_timeout;
         // req: LNK-45, LIM-01, TOR-51
         if !up && late {
             return Err(self.fail(LinkError::Timeout));
@@ -313,11 +313,11 @@ impl Link {
         while !input.is_empty() {
             // req: LNK-32
             if matches!(self.phase, Phase::Policy(_)) {
-                return Err(PeerFault::Early.into());
+                return Err(PeerViolation::Early.into());
             }
-            let Some(length) = self.inlet.length(input) else { break };
+            let Some(length) = self.deframer.length(input) else { break };
             self.check_length(length)?;
-            let Some(message) = self.inlet.message(length, input) else { break };
+            let Some(message) = self.deframer.message(length, input) else { break };
             self.unauthenticated = self.unauthenticated.saturating_add(2 + length);
             match core::mem::replace(&mut self.phase, Phase::Closed) {
                 Phase::Handshake { state, our_payload } => {
@@ -345,11 +345,11 @@ impl Link {
         let up = matches!(self.phase, Phase::Up(_));
         // req: LNK-16
         if !up && self.unauthenticated + 2 + length > UNAUTHENTICATED_BYTES_MAX {
-            return Err(PeerFault::Budget.into());
+            return Err(PeerViolation::Budget.into());
         }
         // req: LNK-25
         if !handshake && length <= TAG {
-            return Err(PeerFault::RecordLength(length).into());
+            return Err(PeerViolation::RecordLength(length).into());
         }
         Ok(())
     }
@@ -380,7 +380,8 @@ impl Link {
         }
         if let Some(contacts) = self.shown_to.take() {
             let later = &their_payload[1 + 2 * theirs.len()..];
-            let is_contact = tags::is_of(&contacts, later, [&state.share(), &their_share]);
+            let is_contact =
+                tags::has_contact_tag(&contacts, later, [&state.share(), &their_share]);
             // req: DSC-39
             if !is_contact {
                 return Err(LinkError::Unrecognised);
@@ -414,12 +415,12 @@ impl Link {
         record: &[u8],
         now: MonoMillis,
     ) -> Result<(), LinkError> {
-        let plain = session.cipher.read(record).ok_or(PeerFault::Record)?;
+        let plain = session.cipher.read(record).ok_or(PeerViolation::Record)?;
         let peer = auth::verify(&self.me, self.role, &session, &plain)?;
         self.peer = Some(peer);
         self.events.push_back(LinkEvent::Authenticated(peer));
-        self.timers.heard = now;
-        self.timers.pinged = now;
+        self.timers.last_received = now;
+        self.timers.last_ping = now;
         self.phase = match self.role {
             Role::Initiator => Phase::Up(session),
             Role::Responder => Phase::Policy(session),
@@ -434,8 +435,8 @@ impl Link {
         now: MonoMillis,
     ) -> Result<(), LinkError> {
         // req: LNK-26
-        let plain = session.cipher.read(record).ok_or(PeerFault::Record)?;
-        self.timers.heard = now;
+        let plain = session.cipher.read(record).ok_or(PeerViolation::Record)?;
+        self.timers.last_received = now;
         let mut rest = &plain[..];
         let result = loop {
             match session.decoder.next(&mut rest) {
@@ -444,7 +445,7 @@ impl Link {
                 Ok(Some(Frame::Pong(_))) => {}
                 // req: LNK-33
                 Ok(Some(Frame::Auth(_))) => {
-                    break Err(PeerFault::SecondAuth.into());
+                    break Err(PeerViolation::SecondAuth.into());
                 }
                 // req: LNK-44
                 Ok(Some(frame @ Frame::Bye(_))) => {
@@ -461,7 +462,8 @@ impl Link {
 
     /// Closes the link, keeping only output that the peer is allowed to see.
     fn fail(&mut self, error: LinkError) -> LinkError {
-        let told = matches!(error, LinkError::Frame(_) | LinkError::Peer(PeerFault::SecondAuth));
+        let told =
+            matches!(error, LinkError::Frame(_) | LinkError::Peer(PeerViolation::SecondAuth));
         if told && matches!(self.phase, Phase::Up(_)) {
             // req: LNK-43
             self.send(&Frame::Bye(Bye { reason: ByeReason::Protocol }));
@@ -491,7 +493,7 @@ impl Link {
     /// Returns the pending pong, if it can still be sent.
     // req: LNK-47
     fn pong(&self) -> Option<Frame> {
-        let nonce = self.pong_owed.filter(|_| !self.said_bye)?;
+        let nonce = self.pong_owed.filter(|_| !self.bye_sent)?;
         Some(Frame::Pong(Pong { nonce }))
     }
 }

@@ -35,7 +35,7 @@ impl CryptoResolver for Resolver {
         if self.used.replace(true) {
             return None;
         }
-        Some(Box::new(OneKey(Some(self.ephemeral.clone()))))
+        Some(Box::new(SingleUseRng(Some(self.ephemeral.clone()))))
     }
 
     fn resolve_dh(&self, choice: &DHChoice) -> Option<Box<dyn Dh>> {
@@ -61,9 +61,9 @@ impl CryptoResolver for Resolver {
 }
 
 /// An RNG that yields its 32 bytes once.
-struct OneKey(Option<Zeroizing<[u8; 32]>>);
+struct SingleUseRng(Option<Zeroizing<[u8; 32]>>);
 
-impl Random for OneKey {
+impl Random for SingleUseRng {
     fn try_fill_bytes(&mut self, dest: &mut [u8]) -> Result<(), Error> {
         let bytes = self.0.take().ok_or(Error::Rng)?;
         if dest.len() != bytes.len() {

@@ -6,9 +6,13 @@ use tortalk_model::limits::{LINK_TAG_BYTES, LINK_TAGS};
 
 /// Returns true if the bytes after the version list contain a tag from one of `contacts`.
 /// Implementations without tag support send none.
-pub(crate) fn is_of(contacts: &Acquaintances, later_bytes: &[u8], shares: Shares<'_>) -> bool {
+pub(crate) fn has_contact_tag(
+    contacts: &Acquaintances,
+    later_bytes: &[u8],
+    shares: Shares<'_>,
+) -> bool {
     let mut tags = [[0; LINK_TAG_BYTES]; LINK_TAGS];
     let Some(found) = later_bytes.get(..LINK_TAGS * LINK_TAG_BYTES) else { return false };
     tags.as_flattened_mut().copy_from_slice(found);
-    contacts.made_one_of(&tags, shares)
+    contacts.recognises_any(&tags, shares)
 }

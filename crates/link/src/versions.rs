@@ -47,7 +47,7 @@ mod tests {
 
     // req: LNK-06, LNK-22
     #[test]
-    fn a_list_survives_its_own_bytes_and_what_later_versions_add() {
+    fn version_list_round_trips_and_ignores_trailing_bytes() {
         assert_eq!(payload(SUPPORTED_VERSIONS), [1, 0, 1]);
         assert_eq!(parse(&[2, 0, 1, 1, 0]), Ok(vec![1, 256]));
         assert_eq!(parse(&[1, 0, 1, 9, 9, 9]), Ok(vec![1]));

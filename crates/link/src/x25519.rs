@@ -13,7 +13,7 @@ mod tests {
 
     /// RFC 7748, section 6.1.
     #[test]
-    fn public_halves_are_those_of_the_standard() {
+    fn public_key_matches_rfc_7748() {
         let [secret, public] = ALICE;
         assert_eq!(x25519_public(&secret), public);
     }

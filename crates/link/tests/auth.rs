@@ -2,10 +2,10 @@
 
 mod common;
 
-use common::raw::{Raw, messages};
+use common::raw::{RawPeer, messages};
 use common::{START, events, initiator, is_authenticated, pass, person, responder};
 use tortalk_keys::link_auth::Role;
-use tortalk_link::{Link, LinkError, LinkSelf, PeerFault};
+use tortalk_link::{Link, LinkError, LinkSelf, PeerViolation};
 use tortalk_model::limits::{AUTH_TIMEOUT, UNAUTHENTICATED_BYTES_MAX};
 use tortalk_model::{DeviceId, IdentityKey, InstanceId};
 use tortalk_testkit::Seeded;
@@ -15,8 +15,8 @@ const V1: &[u8] = &[1, 0, 1];
 
 /// Returns a link of `role` for user 2 that has completed the handshake with a raw peer, with its
 /// output drained.
-fn through(role: Role) -> (Link, Raw) {
-    let mut raw = Raw::new(role.other(), [0x33; 32]);
+fn after_handshake(role: Role) -> (Link, RawPeer) {
+    let mut raw = RawPeer::new(role.other(), [0x33; 32]);
     let link = match role {
         Role::Responder => {
             let mut link = responder(2);
@@ -36,13 +36,13 @@ fn through(role: Role) -> (Link, Raw) {
 }
 
 /// Returns the result of receiving the `Auth` built by `make`. Both roles must agree.
-fn verdict(make: impl Fn(&Raw) -> Auth) -> Result<(), LinkError> {
+fn verdict(make: impl Fn(&RawPeer) -> Auth) -> Result<(), LinkError> {
     first_record(|raw| Frame::Auth(make(raw)).encode())
 }
 
-fn first_record(make: impl Fn(&Raw) -> Vec<u8>) -> Result<(), LinkError> {
+fn first_record(make: impl Fn(&RawPeer) -> Vec<u8>) -> Result<(), LinkError> {
     let results = [Role::Initiator, Role::Responder].map(|role| {
-        let (mut link, mut raw) = through(role);
+        let (mut link, mut raw) = after_handshake(role);
         let plain = make(&raw);
         let record = raw.record(&plain);
         let result = link.receive(&record, START);
@@ -67,9 +67,10 @@ fn an_honest_auth_is_accepted_by_both_roles() {
 
 // req: LNK-29
 #[test]
-fn a_signature_holds_for_its_signer_role_and_link_only() {
-    let invalid = Err(PeerFault::Signature.into());
-    let signed_by = |n: u8| move |raw: &Raw| raw.auth_as(raw.role, &person(1), &person(n).identity);
+fn signature_is_bound_to_signer_role_and_link() {
+    let invalid = Err(PeerViolation::Signature.into());
+    let signed_by =
+        |n: u8| move |raw: &RawPeer| raw.auth_as(raw.role, &person(1), &person(n).identity);
     assert_eq!(verdict(signed_by(1)), Ok(()));
     assert_eq!(verdict(signed_by(3)), invalid);
     // The opposite role, as in a reflected `Auth`.
@@ -80,7 +81,7 @@ fn a_signature_holds_for_its_signer_role_and_link_only() {
     // A different link between the same users.
     assert_eq!(
         verdict(|raw| {
-            let mut other = Raw::new(raw.role, [0x44; 32]);
+            let mut other = RawPeer::new(raw.role, [0x44; 32]);
             other.initiator_payload.clone_from(&raw.initiator_payload);
             other.responder_payload.clone_from(&raw.responder_payload);
             other.auth(&person(1))
@@ -106,7 +107,7 @@ fn a_signature_holds_for_its_signer_role_and_link_only() {
 
 // req: LNK-28
 #[test]
-fn an_identity_that_is_no_key_is_refused() {
+fn invalid_identity_key_is_rejected() {
     let mut order_1 = [0; 32];
     order_1[0] = 1;
     let mut not_canonical = [0xff; 32];
@@ -120,7 +121,7 @@ fn an_identity_that_is_no_key_is_refused() {
             auth.signature[..32].copy_from_slice(&order_1);
             auth
         });
-        assert_eq!(result, Err(PeerFault::Identity.into()), "{identity:?}");
+        assert_eq!(result, Err(PeerViolation::Identity.into()), "{identity:?}");
     }
 }
 
@@ -129,15 +130,15 @@ fn an_identity_that_is_no_key_is_refused() {
 fn another_version_than_the_chosen_one_is_refused() {
     for version in [0, 2, u16::MAX] {
         let result = verdict(|raw| Auth { version, ..raw.auth(&person(1)) });
-        assert_eq!(result, Err(PeerFault::Version(version).into()));
+        assert_eq!(result, Err(PeerViolation::Version(version).into()));
     }
 }
 
 // req: LNK-27
 #[test]
 fn the_first_record_is_one_auth_and_nothing_else() {
-    let not_auth = Err(PeerFault::NotAuth.into());
-    let auth = |raw: &Raw| Frame::Auth(raw.auth(&person(1))).encode();
+    let not_auth = Err(PeerViolation::NotAuth.into());
+    let auth = |raw: &RawPeer| Frame::Auth(raw.auth(&person(1))).encode();
     assert_eq!(first_record(|raw| [auth(raw), Frame::Pull.encode()].concat()), not_auth);
     assert_eq!(first_record(|raw| [auth(raw), vec![0]].concat()), not_auth);
     assert_eq!(first_record(|raw| [auth(raw), auth(raw)].concat()), not_auth);
@@ -160,24 +161,27 @@ fn the_first_record_is_one_auth_and_nothing_else() {
 #[test]
 fn an_unauthenticated_peer_has_a_budget_that_is_checked_before_bytes_are_kept() {
     for role in [Role::Initiator, Role::Responder] {
-        let (mut link, raw) = through(role);
+        let (mut link, raw) = after_handshake(role);
         let handshake = match role {
             Role::Initiator => 2 + 32 + raw.responder_payload.len() + 16,
             Role::Responder => 2 + 32 + raw.initiator_payload.len(),
         };
         let left = u16::try_from(UNAUTHENTICATED_BYTES_MAX - handshake - 2).expect("small");
-        let (mut other, _) = through(role);
-        assert_eq!(link.receive(&(left + 1).to_be_bytes(), START), Err(PeerFault::Budget.into()));
+        let (mut other, _) = after_handshake(role);
+        assert_eq!(
+            link.receive(&(left + 1).to_be_bytes(), START),
+            Err(PeerViolation::Budget.into())
+        );
         assert_eq!(other.receive(&left.to_be_bytes(), START), Ok(()));
-        assert_eq!(other.receive(&vec![0; left.into()], START), Err(PeerFault::Record.into()));
+        assert_eq!(other.receive(&vec![0; left.into()], START), Err(PeerViolation::Record.into()));
     }
 }
 
 // req: LNK-32
 #[test]
-fn frames_before_both_are_through_end_the_link() {
+fn frames_before_mutual_auth_close_the_link() {
     let early = |extra: &[u8]| {
-        let (mut link, mut raw) = through(Role::Responder);
+        let (mut link, mut raw) = after_handshake(Role::Responder);
         let auth = raw.auth_record(&person(1));
         let stream = [&auth, extra].concat();
         let result = link.receive(&stream, START);
@@ -189,16 +193,16 @@ fn frames_before_both_are_through_end_the_link() {
     let (result, output) = early(&[]);
     assert_eq!(result, Ok(()));
     assert!(!output.is_empty());
-    let (mut link, mut raw) = through(Role::Responder);
+    let (mut link, mut raw) = after_handshake(Role::Responder);
     let auth = raw.auth_record(&person(1));
     let frame = raw.record(&Frame::Pull.encode());
     for extra in [&frame[..], &[0], &frame[..5]] {
         let (result, output) = early(extra);
-        assert_eq!(result, Err(PeerFault::Early.into()));
+        assert_eq!(result, Err(PeerViolation::Early.into()));
         assert!(output.is_empty());
     }
     link.receive(&auth, START).expect("an honest Auth");
-    assert_eq!(link.receive(&frame, START), Err(PeerFault::Early.into()));
+    assert_eq!(link.receive(&frame, START), Err(PeerViolation::Early.into()));
     assert!(is_authenticated(&mut link).is_some() && events(&mut link).is_empty());
 }
 

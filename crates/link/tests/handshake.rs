@@ -2,28 +2,28 @@
 
 mod common;
 
-use common::raw::{Raw, messages, prefixed};
+use common::raw::{RawPeer, messages, prefixed};
 use common::{
     LOW_ORDER, OneKey, START, events, initiator, is_authenticated, pair, pass, person, responder,
 };
 use proptest::prelude::*;
 use tortalk_keys::{MailboxSecret, mailbox_proof};
-use tortalk_link::{Link, LinkError, PeerFault, Role};
+use tortalk_link::{Link, LinkError, PeerViolation, Role};
 use tortalk_model::limits::AUTH_TIMEOUT;
 use tortalk_wire::{Frame, FrameDecoder};
 
 const V1: &[u8] = &[1, 0, 1];
 
-fn raw_initiator() -> Raw {
-    Raw::new(Role::Initiator, [0x11; 32])
+fn raw_initiator() -> RawPeer {
+    RawPeer::new(Role::Initiator, [0x11; 32])
 }
 
-fn raw_responder() -> Raw {
-    Raw::new(Role::Responder, [0x22; 32])
+fn raw_responder() -> RawPeer {
+    RawPeer::new(Role::Responder, [0x22; 32])
 }
 
 /// Returns a responder that has answered `raw`'s first message, which offered `payload`.
-fn answered(raw: &mut Raw, payload: &[u8]) -> Link {
+fn answered(raw: &mut RawPeer, payload: &[u8]) -> Link {
     let mut link = responder(2);
     link.receive(&raw.message_1(payload), START).expect("an honest first message");
     let answer = messages(&link.take_output());
@@ -32,7 +32,7 @@ fn answered(raw: &mut Raw, payload: &[u8]) -> Link {
 }
 
 /// Returns an initiator that dialled `raw`, which answered with `payload`, and its `Auth` frame.
-fn dialled(raw: &mut Raw, payload: &[u8]) -> (Link, Frame) {
+fn dialled(raw: &mut RawPeer, payload: &[u8]) -> (Link, Frame) {
     let mut link = initiator(1);
     raw.read_1(&messages(&link.take_output())[0]);
     link.receive(&raw.message_2(payload), START).expect("an honest second message");
@@ -46,7 +46,7 @@ fn dialled(raw: &mut Raw, payload: &[u8]) -> (Link, Frame) {
 
 // req: LNK-01, LNK-02, LNK-06, LNK-08
 #[test]
-fn the_machine_dials_a_peer_written_by_hand() {
+fn initiator_interoperates_with_raw_peer() {
     let mut raw = raw_responder();
     let (mut link, auth) = dialled(&mut raw, V1);
     let Frame::Auth(auth) = auth else { panic!("{auth:?}") };
@@ -65,7 +65,7 @@ fn the_machine_dials_a_peer_written_by_hand() {
 
 // req: LNK-01, LNK-02, LNK-08, LNK-09
 #[test]
-fn the_machine_answers_a_peer_written_by_hand() {
+fn responder_interoperates_with_raw_peer() {
     let mut raw = raw_initiator();
     let mut link = answered(&mut raw, V1);
     assert_eq!(link.handshake_hash(), Some(&raw.hash));
@@ -92,7 +92,7 @@ fn another_prologue_or_protocol_name_gets_nowhere() {
     let others =
         [(noise, &b"tortalk/v2/link\0"[..]), (noise, &[]), ("Noise_XX", b"tortalk/v1/link\0")];
     for (name, prologue) in others {
-        let mut raw = Raw::with_name(Role::Responder, [0x22; 32], name, prologue);
+        let mut raw = RawPeer::with_name(Role::Responder, [0x22; 32], name, prologue);
         let mut link = initiator(1);
         raw.read_1(&messages(&link.take_output())[0]);
         assert_eq!(link.receive(&raw.message_2(V1), START), Err(LinkError::Handshake));
@@ -106,7 +106,7 @@ fn every_link_has_its_own_ephemeral_key() {
     let share = |link: &mut Link| messages(&link.take_output())[0][..32].to_vec();
     assert_ne!(share(&mut initiator(1)), share(&mut initiator(2)));
     let fixed = Link::initiator(person(1), AUTH_TIMEOUT, START, &mut OneKey([9; 32])).take_output();
-    assert_eq!(messages(&fixed)[0][..32], Raw::new(Role::Initiator, [9; 32]).share());
+    assert_eq!(messages(&fixed)[0][..32], RawPeer::new(Role::Initiator, [9; 32]).share());
 }
 
 // req: LNK-07, LNK-09, LIM-03
@@ -248,7 +248,7 @@ fn a_reflected_link_is_refused() {
     assert!(b.receive(&second, START).is_err());
     a.receive(&second, START).expect("the second message");
     let auth = a.take_output();
-    assert_eq!(a.receive(&auth, START), Err(PeerFault::Record.into()));
+    assert_eq!(a.receive(&auth, START), Err(PeerViolation::Record.into()));
     assert!(events(&mut a).is_empty() && events(&mut b).is_empty());
 }
 
@@ -347,12 +347,12 @@ fn an_altered_version_list_is_noticed() {
     let mut link = answered(&mut raw, V1);
     raw.initiator_payload = vec![2, 0, 1, 0, 2];
     let record = raw.auth_record(&person(1));
-    assert_eq!(link.receive(&record, START), Err(PeerFault::Signature.into()));
+    assert_eq!(link.receive(&record, START), Err(PeerViolation::Signature.into()));
 }
 
 // req: LNK-03
 #[test]
-fn a_mailbox_proof_holds_for_its_link_and_end_only() {
+fn mailbox_proof_is_bound_to_link_and_role() {
     let (a, b) = pair();
     let mailbox = MailboxSecret::from_seed([5; 32]);
     let hash = |link: &Link| *link.handshake_hash().expect("the handshake is through");
@@ -367,7 +367,7 @@ fn a_mailbox_proof_holds_for_its_link_and_end_only() {
 }
 
 #[test]
-fn a_pair_of_machines_is_up_after_four_flights() {
+fn link_pair_is_up_after_four_flights() {
     let (a, b) = pair();
     assert_eq!(a.role(), Role::Initiator);
     assert_eq!(b.role(), Role::Responder);

@@ -4,11 +4,11 @@ mod common;
 
 use std::time::Duration;
 
-use common::raw::{Raw, messages, prefixed};
+use common::raw::{RawPeer, messages, prefixed};
 use common::{START, events, frames, initiator, is_authenticated, pair, pass, person, responder};
 use proptest::prelude::*;
 use tortalk_keys::link_auth::Role;
-use tortalk_link::{Link, LinkError, LinkEvent, PeerFault};
+use tortalk_link::{Link, LinkError, LinkEvent, PeerViolation};
 use tortalk_model::MonoMillis;
 use tortalk_model::limits::{
     AUTH_TIMEOUT, AUTH_TIMEOUT_OVER_TOR, LINK_DEAD_AFTER, LINK_LIFE_MAX, PING_AFTER,
@@ -20,8 +20,8 @@ use tortalk_wire::{Bye, ByeReason, Card, Frame, FrameError, FrameType, Msg, Ping
 const V1: &[u8] = &[1, 0, 1];
 
 /// Returns a responder (user 2) that is up with a raw peer.
-fn up() -> (Link, Raw) {
-    let mut raw = Raw::new(Role::Initiator, [0x55; 32]);
+fn up() -> (Link, RawPeer) {
+    let mut raw = RawPeer::new(Role::Initiator, [0x55; 32]);
     let mut link = responder(2);
     link.receive(&raw.message_1(V1), START).expect("an honest first message");
     raw.read_2(&messages(&link.take_output())[0]);
@@ -34,7 +34,7 @@ fn up() -> (Link, Raw) {
 }
 
 /// Returns an established link's response to one record with this plaintext.
-fn says(plain: &[u8]) -> (Result<(), LinkError>, Vec<Frame>, Vec<Vec<u8>>) {
+fn response_to_record(plain: &[u8]) -> (Result<(), LinkError>, Vec<Frame>, Vec<Vec<u8>>) {
     let (mut link, mut raw) = up();
     let record = raw.record(plain);
     let result = link.receive(&record, START);
@@ -88,9 +88,9 @@ proptest! {
             *start = [0, 0, 0, start[3] % 64, 0, 0];
             start[4..].copy_from_slice(&FrameType::ALL[kind].0.0.to_be_bytes());
         }
-        let (result, _, answer) = says(&plain);
+        let (result, _, answer) = response_to_record(&plain);
         prop_assert!(answer.len() <= 1);
-        prop_assert!(result.is_ok() || result == Err(PeerFault::SecondAuth.into())
+        prop_assert!(result.is_ok() || result == Err(PeerViolation::SecondAuth.into())
             || matches!(result, Err(LinkError::Frame(_))));
     }
 }
@@ -148,14 +148,14 @@ fn records_of_every_allowed_length_are_read_and_empty_ones_refused() {
         let body = vec![0; len - 6];
         [&u32::try_from(len - 4).expect("small").to_be_bytes()[..], &[0, 0x70], &body].concat()
     };
-    let (result, _, _) = says(&unknown(RECORD_PLAINTEXT_BYTES_MAX));
+    let (result, _, _) = response_to_record(&unknown(RECORD_PLAINTEXT_BYTES_MAX));
     assert_eq!(result, Ok(()));
-    assert_eq!(says(&[]).0, Err(PeerFault::RecordLength(16).into()));
+    assert_eq!(response_to_record(&[]).0, Err(PeerViolation::RecordLength(16).into()));
     for length in [0u16, 1, 15, 16] {
         let (mut link, _) = up();
         assert_eq!(
             link.receive(&length.to_be_bytes(), START),
-            Err(PeerFault::RecordLength(length.into()).into())
+            Err(PeerViolation::RecordLength(length.into()).into())
         );
     }
 }
@@ -163,7 +163,7 @@ fn records_of_every_allowed_length_are_read_and_empty_ones_refused() {
 // req: LNK-26
 #[test]
 fn replayed_reordered_and_changed_records_end_the_link() {
-    let fault = Err(PeerFault::Record.into());
+    let fault = Err(PeerViolation::Record.into());
     let (mut link, mut raw) = up();
     let first = raw.record(&Frame::Pull.encode());
     assert_eq!(link.receive(&[&first[..], &first].concat(), START), fault);
@@ -193,7 +193,7 @@ fn replayed_reordered_and_changed_records_end_the_link() {
 
 // req: LNK-34, LNK-35, LNK-37, LNK-38, LNK-43
 #[test]
-fn broken_frames_end_the_link_with_a_word_and_spare_what_came_before() {
+fn malformed_frames_close_with_bye_and_keep_earlier_frames() {
     let good = Frame::Pull.encode();
     let too_long = FrameError::TooLong { found: 131_073, limit: 131_072 };
     let not_known = FrameError::UnknownCritical(FrameType(0x803f));
@@ -222,7 +222,7 @@ fn broken_frames_end_the_link_with_a_word_and_spare_what_came_before() {
         assert_eq!(link.receive(&[0], START), Err(LinkError::Closed));
         assert_eq!(link.next_deadline(), None);
     }
-    let (result, before, last) = says(&[0, 0, 0, 4, 0x80, 0x24, 0x0a, 0]);
+    let (result, before, last) = response_to_record(&[0, 0, 0, 4, 0x80, 0x24, 0x0a, 0]);
     let error = result.expect_err("an Ack without an id").to_string();
     assert_eq!(error, "framing error from the peer: Ack.result: the value 0 is not allowed");
     assert!(before.is_empty() && last == [bye(ByeReason::Protocol).encode()]);
@@ -233,7 +233,7 @@ fn broken_frames_end_the_link_with_a_word_and_spare_what_came_before() {
 fn a_second_auth_ends_the_link() {
     let (mut link, mut raw) = up();
     let again = raw.auth_record(&person(1));
-    assert_eq!(link.receive(&again, START), Err(PeerFault::SecondAuth.into()));
+    assert_eq!(link.receive(&again, START), Err(PeerViolation::SecondAuth.into()));
     assert!(events(&mut link).is_empty());
     assert_eq!(raw.read_records(&link.take_output()), [bye(ByeReason::Protocol).encode()]);
 }
@@ -242,7 +242,7 @@ fn a_second_auth_ends_the_link() {
 #[test]
 fn unknown_frames_that_are_not_critical_are_skipped() {
     let unknown = [0, 0, 0, 5, 0x7f, 0xff, 1, 2, 3];
-    let (result, seen, _) = says(&[&unknown[..], &Frame::End.encode()].concat());
+    let (result, seen, _) = response_to_record(&[&unknown[..], &Frame::End.encode()].concat());
     assert_eq!((result, seen), (Ok(()), vec![Frame::End]));
 }
 
@@ -263,7 +263,8 @@ fn a_bye_is_the_last_word() {
     a.tick(after(PING_AFTER)).expect("not silent yet");
     assert!(!a.has_output());
 
-    let (result, seen, _) = says(&[bye(ByeReason::Age).encode(), Frame::End.encode()].concat());
+    let (result, seen, _) =
+        response_to_record(&[bye(ByeReason::Age).encode(), Frame::End.encode()].concat());
     assert_eq!((result, seen), (Ok(()), vec![bye(ByeReason::Age)]));
 }
 
@@ -375,8 +376,8 @@ fn a_pong_carries_the_nonce_of_the_newest_ping() {
 
 // req: LNK-50
 #[test]
-fn the_day_of_a_link_begins_with_its_connection() {
-    let mut raw = Raw::new(Role::Initiator, [0x55; 32]);
+fn link_age_counts_from_connection() {
+    let mut raw = RawPeer::new(Role::Initiator, [0x55; 32]);
     let mut link = responder(2);
     let late = after(AUTH_TIMEOUT - Duration::from_secs(1));
     link.receive(&raw.message_1(V1), late).expect("an honest first message");
@@ -391,7 +392,7 @@ fn the_day_of_a_link_begins_with_its_connection() {
 
 // req: LNK-50
 #[test]
-fn a_link_of_a_day_says_so_once_and_still_works() {
+fn aged_link_reports_once_and_still_works() {
     let (mut a, mut b) = pair();
     let day = after(LINK_LIFE_MAX);
     b.send(&Frame::End);

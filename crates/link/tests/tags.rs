@@ -41,7 +41,7 @@ fn dial(responder: &mut Link) -> Result<(), LinkError> {
 
 // req: DSC-39, LNK-51
 #[test]
-fn who_shows_itself_to_contacts_alone_says_nothing_to_anybody_else() {
+fn contacts_only_initiator_reveals_nothing_to_others() {
     assert_eq!(dial(&mut known_to(2, [1], 1)), Ok(()));
     assert_eq!(dial(&mut known_to(3, 1..40, 1)), Ok(()));
     let unrecognised = Err(LinkError::Unrecognised);
@@ -65,7 +65,7 @@ fn who_shows_itself_to_contacts_alone_says_nothing_to_anybody_else() {
 
 // req: LNK-51
 #[test]
-fn of_many_contacts_each_has_a_turn_and_nobody_sees_how_many_there_are() {
+fn tags_rotate_and_hide_the_contact_count() {
     let (many, mut entropy) = (contacts(2, 1..=250), Seeded::new(1));
     let mut is_known = || dial(&mut responder(2).known_to(&many, &mut entropy)).is_ok();
     let known = (0..100).filter(|_| is_known()).count();

@@ -4,12 +4,12 @@ mod common;
 
 use std::sync::Arc;
 
-use common::raw::{Raw, messages, prefixed};
+use common::raw::{RawPeer, messages, prefixed};
 use common::{OneKey, START};
 use serde_json::Value;
 use tortalk_keys::IdentitySecret;
 use tortalk_link::{
-    Acquaintance, Acquaintances, Link, LinkError, LinkEvent, LinkSelf, PeerFault, Role,
+    Acquaintance, Acquaintances, Link, LinkError, LinkEvent, LinkSelf, PeerViolation, Role,
 };
 use tortalk_model::limits::AUTH_TIMEOUT;
 use tortalk_model::{DeviceId, IdentityKey, InstanceId};
@@ -115,8 +115,8 @@ fn run(vector: &Vector) -> Outcome {
 fn verdict(error: LinkError) -> Verdict {
     match error {
         LinkError::Frame(_) => Verdict::Decode,
-        LinkError::Peer(PeerFault::Signature) => Verdict::Signature,
-        LinkError::Peer(PeerFault::Record) => Verdict::Seal,
+        LinkError::Peer(PeerViolation::Signature) => Verdict::Signature,
+        LinkError::Peer(PeerViolation::Record) => Verdict::Seal,
         LinkError::NoCommonVersion { .. } | LinkError::SelfDial | LinkError::Unrecognised => {
             Verdict::Policy
         }
@@ -156,8 +156,8 @@ fn accepted(vector: Vector, flights: &[Vec<u8>]) -> Vector {
 }
 
 /// Returns a peer that has completed the handshake with the tested side, and its first flight.
-fn through(role: Role, payload: &[u8]) -> (Raw, Vec<u8>) {
-    let mut raw = Raw::new(role.other(), THEIR_EPHEMERAL);
+fn after_handshake(role: Role, payload: &[u8]) -> (RawPeer, Vec<u8>) {
+    let mut raw = RawPeer::new(role.other(), THEIR_EPHEMERAL);
     let mut entropy = OneKey(OUR_EPHEMERAL);
     match role {
         Role::Initiator => {
@@ -191,7 +191,7 @@ fn vectors() -> Vec<Vector> {
 
 fn honest(role: Role) -> Vec<Vector> {
     let ok = |id, req: &[&str], comment| case(id, req, comment, Verdict::Ok, role);
-    let (mut raw, first) = through(role, V1);
+    let (mut raw, first) = after_handshake(role, V1);
     let auth = raw.auth_record(&them());
     let frames = [Frame::Push(Push { count: 0 }), Frame::End];
     let both: Vec<u8> = frames.iter().flat_map(Frame::encode).collect();
@@ -207,7 +207,7 @@ fn honest(role: Role) -> Vec<Vector> {
     );
 
     let later = [&[3, 0, 9, 0, 1, 0, 7][..], b"later"].concat();
-    let (mut raw, first) = through(role, &later);
+    let (mut raw, first) = after_handshake(role, &later);
     let auth = raw.auth_record(&them());
     let versions = accepted(
         ok("later-versions", &["LNK-04", "LNK-22"], "versions 9, 1, 7 and bytes after the list"),
@@ -224,8 +224,8 @@ fn tagged() -> Vec<Vector> {
         with.prepare();
         with.tag(shares).expect("it is prepared")
     };
-    let theirs = Raw::new(Role::Responder, THEIR_EPHEMERAL).share();
-    let ours = Raw::new(role, OUR_EPHEMERAL).share();
+    let theirs = RawPeer::new(Role::Responder, THEIR_EPHEMERAL).share();
+    let ours = RawPeer::new(role, OUR_EPHEMERAL).share();
     let theirs_for_us = tag(&them(), &us(), [&ours, &theirs]);
     let list = |tag: [u8; 8], place: usize| {
         let mut tags = [[0x5a; 8]; 48];
@@ -238,13 +238,13 @@ fn tagged() -> Vec<Vector> {
         vector.value("contacts", contacts.to_vec())
     };
     let ok = |id, comment, payload: &[u8]| {
-        let (mut raw, first) = through(role, payload);
+        let (mut raw, first) = after_handshake(role, payload);
         let auth = raw.auth_record(&them());
         let req = ["LNK-51", "DSC-39"];
         accepted(contacts(case(id, &req, comment, Verdict::Ok, role)), &[first, auth])
     };
     let refused = |id, comment, payload: &[u8]| {
-        let (_, first) = through(role, payload);
+        let (_, first) = after_handshake(role, payload);
         receives(contacts(case(id, &["DSC-39"], comment, Verdict::Policy, role)), &[first])
     };
     let mut later = list(theirs_for_us, 47);
@@ -270,7 +270,7 @@ fn broken_handshakes(role: Role) -> Vec<Vector> {
     let refused = |id, req, comment, flight: Vec<u8>| {
         receives(case(id, &[req], comment, Verdict::Rule, role), &[flight])
     };
-    let (_, honest) = through(role, V1);
+    let (_, honest) = after_handshake(role, V1);
     let mut share = honest.clone();
     share[2 + 31] |= 0x80;
     let mut vectors = vec![
@@ -312,7 +312,8 @@ fn broken_handshakes(role: Role) -> Vec<Vector> {
             Link::initiator(us(), AUTH_TIMEOUT, START, &mut OneKey(OUR_EPHEMERAL)).take_output();
         vectors.push(refused("reflected", "LNK-19", "its own first message", first.clone()));
         let noise = "Noise_NN_25519_ChaChaPoly_BLAKE2b";
-        let mut raw = Raw::with_name(Role::Responder, THEIR_EPHEMERAL, noise, b"tortalk/v2/link\0");
+        let mut raw =
+            RawPeer::with_name(Role::Responder, THEIR_EPHEMERAL, noise, b"tortalk/v2/link\0");
         raw.read_1(&messages(&first)[0]);
         vectors.push(refused("prologue", "LNK-01", "another prologue", raw.message_2(V1)));
     }
@@ -321,7 +322,7 @@ fn broken_handshakes(role: Role) -> Vec<Vector> {
 
 /// Returns the peer's handshake message with an invalid payload.
 fn broken_payload(role: Role, payload: &[u8]) -> Vec<u8> {
-    let mut raw = Raw::new(role.other(), THEIR_EPHEMERAL);
+    let mut raw = RawPeer::new(role.other(), THEIR_EPHEMERAL);
     if role == Role::Responder {
         return raw.message_1(payload);
     }
@@ -334,7 +335,7 @@ fn broken_payload(role: Role, payload: &[u8]) -> Vec<u8> {
 fn low_order(role: Role) -> Vec<Vector> {
     let make = |(i, share): (usize, &&str)| {
         let share: [u8; 32] = hex::array(share);
-        let mut raw = Raw::new(role.other(), THEIR_EPHEMERAL);
+        let mut raw = RawPeer::new(role.other(), THEIR_EPHEMERAL);
         let flight = match role {
             Role::Responder => raw.message_1_with(share, V1),
             Role::Initiator => {
@@ -354,16 +355,16 @@ fn low_order(role: Role) -> Vec<Vector> {
 
 fn broken_auth(role: Role) -> Vec<Vector> {
     use Verdict::{Decode, Policy, Rule, Signature};
-    let plain = |id, req, comment, expect, make: &dyn Fn(&Raw) -> Vec<u8>| {
-        let (mut raw, first) = through(role, V1);
+    let plain = |id, req, comment, expect, make: &dyn Fn(&RawPeer) -> Vec<u8>| {
+        let (mut raw, first) = after_handshake(role, V1);
         let plain = make(&raw);
         let record = raw.record(&plain);
         receives(case(id, &[req], comment, expect, role), &[first, record])
     };
-    let auth = |id, req, comment, expect, make: &dyn Fn(&Raw) -> Auth| {
+    let auth = |id, req, comment, expect, make: &dyn Fn(&RawPeer) -> Auth| {
         plain(id, req, comment, expect, &|raw| Frame::Auth(make(raw)).encode())
     };
-    let small_order = |raw: &Raw| {
+    let small_order = |raw: &RawPeer| {
         let mut auth = raw.auth(&them());
         let mut identity = [0; 32];
         identity[0] = 1;
@@ -373,13 +374,13 @@ fn broken_auth(role: Role) -> Vec<Vector> {
         auth
     };
     let changed = |change: fn(&mut Auth)| {
-        move |raw: &Raw| {
+        move |raw: &RawPeer| {
             let mut auth = raw.auth(&them());
             change(&mut auth);
             auth
         }
     };
-    let altered_list = |raw: &Raw| {
+    let altered_list = |raw: &RawPeer| {
         let mut other = twin(raw);
         other.initiator_payload = vec![2, 0, 1, 0, 2];
         other.auth(&them())
@@ -449,8 +450,8 @@ fn broken_auth(role: Role) -> Vec<Vector> {
 }
 
 /// Returns a peer with the same handshake state as `raw`.
-fn twin(raw: &Raw) -> Raw {
-    let mut twin = Raw::new(raw.role, THEIR_EPHEMERAL);
+fn twin(raw: &RawPeer) -> RawPeer {
+    let mut twin = RawPeer::new(raw.role, THEIR_EPHEMERAL);
     twin.hash = raw.hash;
     twin.initiator_payload.clone_from(&raw.initiator_payload);
     twin.responder_payload.clone_from(&raw.responder_payload);
@@ -459,13 +460,13 @@ fn twin(raw: &Raw) -> Raw {
 
 fn broken_records(role: Role) -> Vec<Vector> {
     use Verdict::{Decode, Rule, Seal};
-    let after_auth = |id, req, comment, expect, make: &dyn Fn(&mut Raw) -> Vec<u8>| {
-        let (mut raw, first) = through(role, V1);
+    let after_auth = |id, req, comment, expect, make: &dyn Fn(&mut RawPeer) -> Vec<u8>| {
+        let (mut raw, first) = after_handshake(role, V1);
         let auth = raw.auth_record(&them());
         let flight = make(&mut raw);
         receives(case(id, &[req], comment, expect, role), &[first, auth, flight])
     };
-    let (mut raw, first) = through(role, V1);
+    let (mut raw, first) = after_handshake(role, V1);
     let honest_auth = raw.auth_record(&them());
     let budget = receives(
         case("budget", &["LNK-16"], "a first record of 2,100 bytes announced", Rule, role),

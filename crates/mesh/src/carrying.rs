@@ -7,12 +7,12 @@
 //!
 //! - `offering`: the giver's side, which sends `Have` and answers `Want`
 //! - `wanting`: the taker's side, which answers `Have`
-//! - `taking`: admission of envelopes to carry
+//! - `admission`: admission of envelopes to carry
 //! - `purging`: deletion of delivered envelopes
 
+mod admission;
 mod offering;
 mod purging;
-mod taking;
 mod wanting;
 
 use core::time::Duration;
@@ -23,15 +23,15 @@ use tortalk_model::limits::{
 };
 use tortalk_model::{EnvelopeId, IdentityKey, MonoMillis, PurgeKey};
 
-use crate::budget::Budget;
 use crate::input::LinkId;
 use crate::links::Link;
 use crate::mesh::Mesh;
-use crate::read::{Carried, Read};
+use crate::rate_limit::TokenBucket;
 use crate::step::Step;
-use crate::write::Write;
+use crate::store_read::{Carried, Read};
+use crate::store_write::Write;
 
-pub(crate) use taking::Beside;
+pub(crate) use admission::ForwardingMeta;
 use wanting::Wants;
 
 /// Minimum interval between batches of `Have` and `Purge` on one link, so that a burst of messages
@@ -41,9 +41,9 @@ const BUNDLE_INTERVAL: Duration = Duration::from_millis(100);
 /// Store-and-forward state across all links.
 #[derive(Default)]
 pub(crate) struct Carrying {
-    room: Room,
+    usage: CarryUsage,
     /// Per-link state.
-    on: BTreeMap<LinkId, Spread>,
+    per_link: BTreeMap<LinkId, LinkSpread>,
     /// Unacknowledged spreads and their links.
     spreading: BTreeMap<EnvelopeId, LinkId>,
     /// Envelopes that a peer may be waiting for, to be served when the batch is settled.
@@ -52,13 +52,13 @@ pub(crate) struct Carrying {
 }
 
 /// Store-and-forward state of one link.
-struct Spread {
+struct LinkSpread {
     /// Rate limit for incoming `Have`, `Want` and `Purge` frames.
-    budget: Budget,
+    rate_limit: TokenBucket,
     /// True if the store may hold envelopes not yet offered on this link.
     backlog: bool,
     /// True if the store may hold purge keys owed to the peer.
-    owes: bool,
+    owes_purges: bool,
     /// Envelopes to offer.
     queue: BTreeSet<EnvelopeId>,
     /// Our offers on this link and their states.
@@ -68,7 +68,7 @@ struct Spread {
     /// Time until which the peer asked to be given nothing to carry.
     retry_at: Option<MonoMillis>,
     /// The peer's offers that we have not requested yet.
-    offers: BTreeSet<EnvelopeId>,
+    peer_offers: BTreeSet<EnvelopeId>,
     /// Purge keys to send to the peer.
     purges: BTreeMap<EnvelopeId, PurgeKey>,
     /// Earliest time for the next batch.
@@ -84,17 +84,17 @@ enum Offer {
     Done,
 }
 
-impl Spread {
+impl LinkSpread {
     fn new() -> Self {
         Self {
-            budget: Budget::per_second(SPREAD_FRAMES_PER_S),
+            rate_limit: TokenBucket::per_second(SPREAD_FRAMES_PER_S),
             backlog: false,
-            owes: false,
+            owes_purges: false,
             queue: BTreeSet::new(),
             offered: BTreeMap::new(),
             stalled: BTreeSet::new(),
             retry_at: None,
-            offers: BTreeSet::new(),
+            peer_offers: BTreeSet::new(),
             purges: BTreeMap::new(),
             bundle_at: MonoMillis(0),
         }
@@ -105,7 +105,7 @@ impl Spread {
     }
 
     // req: CAR-34
-    fn has_place(&self) -> bool {
+    fn has_capacity(&self) -> bool {
         self.queue.len() + self.offered.len() < OFFERS_MAX
     }
 
@@ -121,13 +121,13 @@ impl Spread {
     }
 
     fn has_bundle(&self) -> bool {
-        self.backlog || self.owes || !self.queue.is_empty() || !self.purges.is_empty()
+        self.backlog || self.owes_purges || !self.queue.is_empty() || !self.purges.is_empty()
     }
 }
 
 /// In-memory totals of carried envelopes per giver, so that quota checks need no store read.
 #[derive(Default)]
-struct Room {
+struct CarryUsage {
     by_giver: BTreeMap<IdentityKey, Amount>,
     /// True if expired envelopes are being deleted and the totals must be reloaded afterwards.
     /// Until then they can only overestimate.
@@ -150,8 +150,8 @@ impl Amount {
     }
 }
 
-impl Room {
-    fn of(carried: Vec<Carried>) -> Self {
+impl CarryUsage {
+    fn from_totals(carried: Vec<Carried>) -> Self {
         let amount = |c: Carried| (c.giver, Amount { envelopes: c.envelopes, bytes: c.bytes });
         Self { by_giver: carried.into_iter().map(amount).collect(), stale: false }
     }
@@ -173,7 +173,7 @@ impl Room {
         *amount = amount.plus(1, len as u64);
     }
 
-    fn take(&mut self, giver: &IdentityKey, len: usize) {
+    fn remove(&mut self, giver: &IdentityKey, len: usize) {
         if let Some(amount) = self.by_giver.get_mut(giver) {
             amount.envelopes = amount.envelopes.saturating_sub(1);
             amount.bytes = amount.bytes.saturating_sub(len as u64);
@@ -183,17 +183,17 @@ impl Room {
 
 impl Carrying {
     pub(crate) fn load<R: Read>(store: &R) -> Result<Self, R::Error> {
-        Ok(Self { room: Room::of(store.carried()?), ..Self::default() })
+        Ok(Self { usage: CarryUsage::from_totals(store.carried()?), ..Self::default() })
     }
 
     /// Marks the usage totals stale because expired envelopes are about to be deleted.
-    pub(crate) fn note_expiry(&mut self) {
-        self.room.stale = true;
+    pub(crate) fn mark_usage_stale(&mut self) {
+        self.usage.stale = true;
     }
 
     /// Schedules a rescan for offers on all links, because more peers may now be eligible.
-    pub(crate) fn look_for_offers_again(&mut self) {
-        for spread in self.on.values_mut() {
+    pub(crate) fn rescan_offers(&mut self) {
+        for spread in self.per_link.values_mut() {
             spread.backlog = true;
             let wanted = spread.offered.iter().filter(|(_, offer)| **offer == Offer::Wanted);
             self.to_serve.extend(wanted.map(|(id, _)| *id));
@@ -201,14 +201,14 @@ impl Carrying {
     }
 
     /// Creates the state for a new link.
-    pub(crate) fn begin_carrying_on(&mut self, link: LinkId) {
-        self.on.insert(link, Spread::new());
+    pub(crate) fn add_link(&mut self, link: LinkId) {
+        self.per_link.insert(link, LinkSpread::new());
     }
 
     /// Schedules offers and owed purge keys for a link whose peer has started to accept envelopes.
-    pub(crate) fn look_for_offers_on(&mut self, link: LinkId) {
-        if let Some(spread) = self.on.get_mut(&link) {
-            (spread.backlog, spread.owes) = (true, true);
+    pub(crate) fn rescan_offers_on(&mut self, link: LinkId) {
+        if let Some(spread) = self.per_link.get_mut(&link) {
+            (spread.backlog, spread.owes_purges) = (true, true);
         }
     }
 }
@@ -216,12 +216,12 @@ impl Carrying {
 impl Mesh {
     /// Queues offers and owed purge keys, once per batch of inputs. Must run before this batch's
     /// envelopes are created, since those are not in the store yet.
-    pub(crate) fn look_for_offers<R: Read>(
+    pub(crate) fn queue_offers_and_purges<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
     ) -> Result<(), R::Error> {
-        if self.carrying.room.stale {
-            self.carrying.room = Room::of(step.store.carried()?);
+        if self.carrying.usage.stale {
+            self.carrying.usage = CarryUsage::from_totals(step.store.carried()?);
         }
         self.queue_owed_purges(step)?;
         self.queue_backlogs(step)
@@ -240,29 +240,30 @@ impl Mesh {
         self.relays.forget_envelope(&id);
         self.carrying.to_serve.remove(&id);
         self.links.forget_envelope(&id);
-        self.carrying.on.values_mut().for_each(|spread| spread.forget(&id));
+        self.carrying.per_link.values_mut().for_each(|spread| spread.forget(&id));
     }
 
     /// Runs any store-and-forward timers that are due.
     pub(crate) fn wake_carrying<R: Read>(&mut self, step: &mut Step<'_, R>) {
         let now = step.now.mono;
-        for spread in self.carrying.on.values_mut() {
+        for spread in self.carrying.per_link.values_mut() {
             if spread.retry_at.is_some_and(|at| now >= at) {
                 spread.retry_at = None;
                 self.carrying.to_serve.append(&mut spread.stalled);
             }
         }
         if self.links.wake_direct_first(now) {
-            self.carrying.look_for_offers_again();
+            self.carrying.rescan_offers();
         }
-        self.give_up_wants(step);
+        self.reassign_expired_wants(step);
     }
 
     /// Returns when [`Mesh::wake_carrying`] or a batch is next due.
     pub(crate) fn carrying_deadline(&self) -> MonoMillis {
         let links = self.links.values().filter_map(|link| {
-            let spread = self.carrying.on.get(&link.id)?;
-            let ready = link.takes_envelopes() && self.people.is_accepted(&link.peer.identity);
+            let spread = self.carrying.per_link.get(&link.id)?;
+            let ready =
+                link.takes_envelopes() && self.contact_book.is_accepted(&link.peer.identity);
             let bundle = (ready && spread.has_bundle()).then_some(spread.bundle_at);
             [bundle, spread.retry_at].into_iter().flatten().min()
         });
@@ -276,8 +277,8 @@ impl Mesh {
     }
 
     /// Cleans up after a closed link and reschedules the transfers that were in flight on it.
-    pub(crate) fn end_carrying_on<R: Read>(&mut self, step: &mut Step<'_, R>, gone: LinkId) {
-        self.carrying.on.remove(&gone);
+    pub(crate) fn remove_carrying_link<R: Read>(&mut self, step: &mut Step<'_, R>, gone: LinkId) {
+        self.carrying.per_link.remove(&gone);
         let Carrying { spreading, to_serve, .. } = &mut self.carrying;
         spreading.retain(|id, link| {
             let stays = *link != gone;
@@ -286,6 +287,6 @@ impl Mesh {
             }
             stays
         });
-        self.want_elsewhere(step, gone);
+        self.reassign_link_wants(step, gone);
     }
 }

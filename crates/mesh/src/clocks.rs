@@ -9,10 +9,10 @@ use core::time::Duration;
 use tortalk_model::{MonoMillis, Now, UnixMillis};
 
 /// Drift between the wall and monotonic clocks that counts as a clock jump.
-const SET_BY_MS: u64 = 60_000;
+const JUMP_THRESHOLD_MS: u64 = 60_000;
 /// A gap this long means that the host was suspended. The state machine is polled at least once a
 /// minute.
-const ASLEEP_FOR: Duration = Duration::from_secs(150);
+const SUSPEND_THRESHOLD: Duration = Duration::from_secs(150);
 /// How long the wall clock must run without a jump before it is trusted for long intervals.
 pub(crate) const STEADY_FOR: Duration = Duration::from_secs(3600);
 
@@ -21,21 +21,21 @@ pub(crate) const STEADY_FOR: Duration = Duration::from_secs(3600);
 pub(crate) struct OwnClock {
     /// A reading since which the clock has not jumped.
     since: Option<Now>,
-    last_look: Option<MonoMillis>,
+    last_poll: Option<MonoMillis>,
 }
 
 impl OwnClock {
     /// Returns true if the host has just resumed from suspend.
     pub(crate) fn has_woken(&mut self, now: MonoMillis) -> bool {
-        self.last_look.replace(now).is_some_and(|last| now.since(last) >= ASLEEP_FOR)
+        self.last_poll.replace(now).is_some_and(|last| now.since(last) >= SUSPEND_THRESHOLD)
     }
 
     /// Returns the size in milliseconds of a clock jump, if there was one.
-    pub(crate) fn look(&mut self, now: Now) -> Option<i64> {
+    pub(crate) fn detect_jump(&mut self, now: Now) -> Option<i64> {
         let since = *self.since.get_or_insert(now);
         let passed = i64::try_from(now.mono.since(since.mono).as_millis()).unwrap_or(i64::MAX);
         let set_by = offset_ms(now.wall, since.wall).saturating_sub(passed);
-        if set_by.unsigned_abs() < SET_BY_MS {
+        if set_by.unsigned_abs() < JUMP_THRESHOLD_MS {
             return None;
         }
         self.since = Some(now);
@@ -51,14 +51,14 @@ impl OwnClock {
 /// A peer's reported time, and when it was received.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct PeerClock {
-    pub(crate) said: UnixMillis,
+    pub(crate) reported: UnixMillis,
     pub(crate) at: MonoMillis,
 }
 
 impl PeerClock {
     /// Extrapolates the peer's current time.
     pub(crate) fn now(self, now: Now) -> UnixMillis {
-        self.said.saturating_add(now.mono.since(self.at))
+        self.reported.saturating_add(now.mono.since(self.at))
     }
 }
 

@@ -6,7 +6,7 @@ use tortalk_model::limits::ENVELOPE_LIFE_MAX;
 use tortalk_seal::OpenedMessage;
 use tortalk_seal::ReceiptKind;
 
-use crate::write::{Evidence, OutgoingMessage};
+use crate::store_write::{Evidence, OutgoingMessage};
 
 /// The delivery state of an outgoing message.
 ///
@@ -87,7 +87,7 @@ impl DeliveryState {
 
 /// The reason a message is re-evaluated.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Cause {
+pub(crate) enum RetryCause {
     /// New information: a card, a clock reading or a contact's acceptance.
     Change,
     /// The recipient has a new store and has since presented a card.

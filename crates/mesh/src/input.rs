@@ -11,7 +11,10 @@ use tortalk_wire::Frame;
 
 use crate::OnionDial;
 use crate::keyring::Keyring;
-use crate::relay::RelayInput;
+use crate::relay_io::RelayInput;
+
+#[allow(deprecated, reason = "the re-export of a deprecated alias")]
+pub use crate::compat::Way;
 
 /// Driver-assigned id of a link, unique within one run.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -34,7 +37,7 @@ pub struct PeerAuth {
 
 /// The transport of a link.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Way {
+pub enum Transport {
     /// TCP, with the peer's address (the dialled one if we are the initiator). Includes addresses
     /// reached through a Tor exit.
     Address(SocketAddr),
@@ -43,7 +46,7 @@ pub enum Way {
     Onion,
 }
 
-impl Way {
+impl Transport {
     /// Returns the address to use for per-address limits. All onion peers share one address.
     pub(crate) const fn ip(self) -> IpAddr {
         match self {
@@ -92,7 +95,7 @@ pub enum Input {
         /// The hash that mailbox proofs sign.
         handshake_hash: [u8; 64],
         /// The link's transport.
-        way: Way,
+        way: Transport,
     },
     /// A frame arrived on an established link.
     Frame {

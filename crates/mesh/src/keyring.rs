@@ -90,7 +90,7 @@ impl Keyring {
 
     /// Returns the secret for an envelope's `key_id`.
     pub fn sealing_secret(&self, key_id: KeyId) -> Option<&SealingSecret> {
-        self.sealing.iter().map(|key| &key.secret).find(|secret| secret.is_named(key_id))
+        self.sealing.iter().map(|key| &key.secret).find(|secret| secret.has_key_id(key_id))
     }
 }
 

@@ -21,24 +21,25 @@
 //!
 //! | component | state | responsibility |
 //! |---|---|---|
-//! | `people` | contacts, requests, own cards | decides who may talk to us |
+//! | `contact_book` | contacts, requests, own cards | decides who may talk to us |
 //! | `links` | connected peers, dial targets | admits peers, hands over envelopes |
 //! | `relays` | stored and pending deposits | deposits, pulls, fetches cards |
 //! | `carrying` | envelopes held for others | forwards them and copies of ours |
 //! | `messages` | pending retries and receipts | message lifecycle |
-//! | `relations` | pending card updates, clones | requests, accepts, blocks, signs cards |
+//! | `contact_flow` | pending card updates, clones | requests, accepts, blocks, signs cards |
 //! | `incoming` | none | dispatches input from links and relays |
 //!
 //! They build on the state machine's four interfaces ([`input`], [`ready`], [`mod@write`] and
-//! [`read`], plus [`relay`] for relay traffic), the context of one input (`step`), wall-clock
-//! tracking (`clocks`) and delivery states ([`delivery`]).
+//! [`store_read`], plus [`relay_io`] for relay traffic), the context of one input (`step`),
+//! wall-clock tracking (`clocks`) and delivery states ([`delivery`]).
 #![forbid(unsafe_code)]
 #![deny(missing_docs)]
 
-mod budget;
 mod carrying;
 mod clocks;
 mod compat;
+mod contact_book;
+mod contact_flow;
 pub mod delivery;
 mod incoming;
 pub mod input;
@@ -46,37 +47,39 @@ pub mod keyring;
 mod links;
 mod mesh;
 mod messages;
-mod people;
-pub mod read;
+mod rate_limit;
 pub mod ready;
 mod records;
-mod relations;
-pub mod relay;
+pub mod relay_io;
 mod relays;
 mod step;
+pub mod store_read;
+pub mod store_write;
 mod verdict;
-pub mod write;
 
-#[allow(deprecated, reason = "the re-export of a deprecated alias")]
-pub use compat::{chains, relaying, requests};
 pub use delivery::DeliveryState;
-pub use input::{Command, Input, LinkId, PeerAuth, RequestId, Visibility, Way};
+pub use input::{Command, Input, LinkId, PeerAuth, RequestId, Transport, Visibility};
 pub use keyring::{Keyring, Published, RetiredMailbox, SealingKey};
 pub use links::Nearby;
 pub use links::discovery::Instances;
 pub use mesh::{Mesh, MeshConfig};
-pub use read::{Carried, Read};
 pub use ready::{
-    Access, Answer, Audience, CommandError, Dial, Elsewhere, Event, LinkAction, OnionDial, Outcome,
-    Ready,
+    Access, Answer, Audience, CloneEvidence, CommandError, Dial, Event, LinkAction, OnionDial,
+    Outcome, Ready,
 };
 pub use records::{
-    ContactRequest, Ended, MissingRange, OwnRecovery, PeerChain, Recovery, RelayLife,
-    RequestSource, StorageProof,
+    ContactRequest, MissingRange, OwnRecovery, PeerChain, Recovery, RelayEpoch, RequestSource,
+    Retirement, StorageProof,
 };
-pub use relay::{RelayAction, RelayInput};
+pub use relay_io::{RelayAction, RelayInput};
 pub use relays::ClockOwner;
-pub use write::{
-    CardOwed, Contact, Evidence, HeldEnvelope, IncomingMessage, OutgoingMessage, OwnCardBytes,
-    Purpose, RegisteredMailbox, Standing, Write,
+pub use store_read::{Carried, Read};
+pub use store_write::{
+    CardOwed, Contact, ContactStatus, Evidence, HeldEnvelope, IncomingMessage, OutgoingMessage,
+    OwnCardBytes, Purpose, RegisteredMailbox, Write,
+};
+
+#[allow(deprecated, reason = "the re-export of a deprecated alias")]
+pub use crate::compat::{
+    Elsewhere, Ended, RelayLife, Standing, Way, chains, read, relay, relaying, requests, write,
 };

@@ -1,15 +1,15 @@
 //! Connected peers: link lifecycle, admission (`admission`), what peers report about themselves
-//! (`greeting`, `shown`), discovery and dialling (`discovery`, `hints`, `onions`), and envelope
-//! handover (`handover`, `direct_first`).
+//! (`hello`, `sent_card_seqs`), discovery and dialling (`discovery`, `hints`, `onions`), and
+//! envelope handover (`handover`, `direct_first`).
 
 mod admission;
 mod direct_first;
 pub(crate) mod discovery;
-mod greeting;
 pub(crate) mod handover;
+mod hello;
 pub(crate) mod hints;
 pub(crate) mod onions;
-mod shown;
+mod peer_info;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -21,18 +21,18 @@ use tortalk_model::limits::{STRANGER_OPENS_PER_S, UNACKED_ENVELOPES_MAX};
 use tortalk_model::{EnvelopeId, IdentityKey, InstanceId, MailboxKey, MonoMillis, Now, StoreId};
 use tortalk_wire::Frame;
 
-use crate::budget::Budget;
 use crate::clocks::PeerClock;
-use crate::input::{LinkId, PeerAuth, Way};
-use crate::links::admission::{ACK_PATIENCE, RETIRE_MAX};
+use crate::input::{LinkId, PeerAuth, Transport};
+use crate::links::admission::{ACK_TIMEOUT, RETIRE_MAX};
 use crate::links::handover::Unacked;
 use crate::mesh::Mesh;
-use crate::read::Read;
+use crate::rate_limit::TokenBucket;
 use crate::ready::{Event, LinkAction};
 use crate::step::Step;
+use crate::store_read::Read;
 use direct_first::DirectFirst;
 use discovery::{Beacons, Dials, Instances};
-use hints::Acquainted;
+use hints::AcquaintanceCache;
 use onions::Onions;
 
 /// All open links, and the discovery and dialling state.
@@ -41,19 +41,19 @@ pub(crate) struct Links {
     dials: Dials,
     beacons: Beacons,
     instances: Instances,
-    acquainted: Acquainted,
+    acquainted: AcquaintanceCache,
     onions: Onions,
     direct_first: DirectFirst,
 }
 
 impl Links {
-    pub(crate) fn begin(own: InstanceId, onions: Onions) -> Self {
+    pub(crate) fn new(own: InstanceId, onions: Onions) -> Self {
         Self {
             open: BTreeMap::new(),
             dials: Dials::default(),
             beacons: Beacons::default(),
-            instances: Instances::begin(own),
-            acquainted: Acquainted::default(),
+            instances: Instances::new(own),
+            acquainted: AcquaintanceCache::default(),
             onions,
             direct_first: DirectFirst::default(),
         }
@@ -80,17 +80,17 @@ impl Links {
     }
 
     /// Returns this node's current instance id.
-    pub(crate) const fn own_name(&self) -> InstanceId {
+    pub(crate) const fn own_instance_id(&self) -> InstanceId {
         self.instances.now()
     }
 
     /// Returns true if `name` is a current or former instance id of this node.
-    pub(crate) fn is_own_name(&self, name: InstanceId) -> bool {
+    pub(crate) fn is_own_instance_id(&self, name: InstanceId) -> bool {
         self.instances.is_own(name)
     }
 
     /// Switches this node to a new instance id.
-    pub(crate) fn rename(&mut self, name: InstanceId) {
+    pub(crate) fn renew_instance_id(&mut self, name: InstanceId) {
         self.instances.renew(name);
     }
 
@@ -121,9 +121,9 @@ impl Links {
 
 /// The lifecycle state of a link.
 #[derive(Clone, Copy)]
-pub(crate) enum Duty {
+pub(crate) enum LinkState {
     /// In normal use.
-    Full,
+    Active,
     /// A duplicate of another link, draining its unacknowledged envelopes.
     Retiring { since: MonoMillis },
     /// `Bye` was sent and the link is about to go down. Further input is ignored.
@@ -135,10 +135,10 @@ pub(crate) struct Link {
     pub(crate) id: LinkId,
     pub(crate) role: Role,
     /// Our instance id when the link came up.
-    pub(crate) own: InstanceId,
+    pub(crate) own_instance: InstanceId,
     pub(crate) peer: PeerAuth,
     pub(crate) handshake_hash: [u8; 64],
-    pub(crate) way: Way,
+    pub(crate) transport: Transport,
     pub(crate) up_at: MonoMillis,
     /// Mailboxes whose keys the peer has proved to hold.
     pub(crate) proved: Vec<MailboxKey>,
@@ -149,30 +149,30 @@ pub(crate) struct Link {
     /// The peer's card that supersedes all others seen on this link.
     pub(crate) card: Option<Card>,
     /// Sequences of our intro card and contact card last sent to the peer.
-    pub(crate) shown: [Option<u64>; 2],
+    pub(crate) sent_card_seqs: [Option<u64>; 2],
     /// Rate limit for cards, whose signatures are costly to verify.
-    pub(crate) cards: Budget,
-    pub(crate) opens: Budget,
+    pub(crate) card_limit: TokenBucket,
+    pub(crate) open_limit: TokenBucket,
     /// True if the peer is ready to receive envelopes.
     pub(crate) pulled: bool,
     /// When the peer became ready.
     pub(crate) ready_at: Option<MonoMillis>,
     /// True if the direct-first period after the peer became ready has passed.
-    pub(crate) direct_over: bool,
+    pub(crate) direct_first_over: bool,
     /// True if the peer's `Pull` is still unanswered.
     pub(crate) pull_unanswered: bool,
     /// True if the store may hold envelopes for this peer that were not handed over.
     pub(crate) backlog: bool,
     /// Envelopes for this peer that are skipped for now: rejected on this link, or addressed to an
     /// unproved mailbox.
-    pub(crate) aside: BTreeSet<EnvelopeId>,
+    pub(crate) skipped: BTreeSet<EnvelopeId>,
     /// Handed over and not acknowledged.
     pub(crate) unacked: BTreeMap<EnvelopeId, Unacked>,
     pub(crate) unacked_bytes: usize,
     pub(crate) unacked_max: usize,
     /// Start of the acknowledgement timeout: the peer's last acknowledgement, or the first
     /// unacknowledged handover. `None` if nothing is outstanding.
-    pub(crate) owes_since: Option<MonoMillis>,
+    pub(crate) awaiting_ack_since: Option<MonoMillis>,
     /// Time until which the peer asked us to back off.
     pub(crate) retry_at: Option<MonoMillis>,
     /// Number of envelopes announced by the peer's open `Push`.
@@ -180,8 +180,8 @@ pub(crate) struct Link {
     /// Number of malformed envelopes from this peer.
     pub(crate) malformed: u32,
     /// True if the link is closing because of a protocol error.
-    pub(crate) at_fault: bool,
-    pub(crate) duty: Duty,
+    pub(crate) protocol_error: bool,
+    pub(crate) state: LinkState,
 }
 
 impl Link {
@@ -190,78 +190,78 @@ impl Link {
         role: Role,
         (own, peer): (InstanceId, PeerAuth),
         handshake_hash: [u8; 64],
-        way: Way,
+        way: Transport,
         now: Now,
     ) -> Self {
         Self {
             id,
             role,
-            own,
+            own_instance: own,
             peer,
             handshake_hash,
-            way,
+            transport: way,
             up_at: now.mono,
             proved: Vec::new(),
             clock: None,
             store_id: None,
             card: None,
-            shown: [None; 2],
-            cards: Budget::per_second(2),
-            opens: Budget::per_second(STRANGER_OPENS_PER_S),
+            sent_card_seqs: [None; 2],
+            card_limit: TokenBucket::per_second(2),
+            open_limit: TokenBucket::per_second(STRANGER_OPENS_PER_S),
             pulled: false,
             ready_at: None,
-            direct_over: false,
+            direct_first_over: false,
             pull_unanswered: false,
             backlog: false,
-            aside: BTreeSet::new(),
+            skipped: BTreeSet::new(),
             unacked: BTreeMap::new(),
             unacked_bytes: 0,
             unacked_max: UNACKED_ENVELOPES_MAX,
-            owes_since: None,
+            awaiting_ack_since: None,
             retry_at: None,
             push_open: None,
             malformed: 0,
-            at_fault: false,
-            duty: Duty::Full,
+            protocol_error: false,
+            state: LinkState::Active,
         }
     }
 
     /// Returns true if envelopes may be handed over on this link.
     pub(crate) const fn takes_envelopes(&self) -> bool {
-        self.pulled && matches!(self.duty, Duty::Full)
+        self.pulled && matches!(self.state, LinkState::Active)
     }
 
     pub(crate) const fn is_retired(&self) -> bool {
-        !matches!(self.duty, Duty::Full)
+        !matches!(self.state, LinkState::Active)
     }
 
     const fn is_over_tor(&self) -> bool {
-        matches!(self.way, Way::Onion)
+        matches!(self.transport, Transport::Onion)
     }
 
     pub(crate) const fn is_closing(&self) -> bool {
-        matches!(self.duty, Duty::Closing)
+        matches!(self.state, LinkState::Closing)
     }
 
     /// Schedules a rescan of the backlog, including skipped envelopes.
-    pub(crate) fn look_again(&mut self) {
+    pub(crate) fn rescan_backlog(&mut self) {
         self.backlog = true;
-        self.aside.clear();
+        self.skipped.clear();
     }
 
     pub(crate) fn deadline(&self) -> Option<MonoMillis> {
-        let retire = match self.duty {
-            Duty::Retiring { since } => Some(since + RETIRE_MAX),
-            Duty::Full | Duty::Closing => None,
+        let retire = match self.state {
+            LinkState::Retiring { since } => Some(since + RETIRE_MAX),
+            LinkState::Active | LinkState::Closing => None,
         };
-        let silent = self.owes_since.map(|since| since + ACK_PATIENCE);
+        let silent = self.awaiting_ack_since.map(|since| since + ACK_TIMEOUT);
         [retire, silent, self.retry_at].into_iter().flatten().min()
     }
 
     /// Returns the initiator's instance id.
     const fn initiator(&self) -> InstanceId {
         match self.role {
-            Role::Initiator => self.own,
+            Role::Initiator => self.own_instance,
             Role::Responder => self.peer.instance_id,
         }
     }
@@ -286,14 +286,14 @@ impl Mesh {
         let mut people = BTreeMap::new();
         for link in self.links.values() {
             let identity = link.peer.identity;
-            let contact = self.people.is_accepted(&identity);
+            let contact = self.contact_book.is_accepted(&identity);
             let card = link.card.as_ref();
-            let name = match self.people.get(&identity) {
+            let name = match self.contact_book.get(&identity) {
                 Some(known) if contact => known.contact.name.clone(),
-                _ => card.map_or_else(String::new, |card| card.called().to_owned()),
+                _ => card.map_or_else(String::new, |card| card.display_name().to_owned()),
             };
             let accepted_us = card.is_some_and(|card| card.contact().is_some())
-                || self.people.get(&identity).is_some_and(|known| known.card.is_some());
+                || self.contact_book.get(&identity).is_some_and(|known| known.card.is_some());
             people.insert(identity, Nearby { identity, name, contact, accepted_us });
         }
         people.into_values().collect()
@@ -302,25 +302,25 @@ impl Mesh {
     /// Admits a link and greets its peer, or closes it. Returns true if admitted.
     pub(crate) fn admit<R: Read>(&mut self, step: &mut Step<'_, R>, link: Link) -> bool {
         let id = link.id;
-        if let Some(refusal) = self.refuses(&link) {
+        if let Some(refusal) = self.admission_refusal(&link) {
             step.ready.links.push(refusal);
             return false;
         }
-        match (link.role, link.way) {
+        match (link.role, link.transport) {
             (Role::Responder, _) => step.ready.links.push(LinkAction::Admit(id)),
-            (Role::Initiator, Way::Address(at)) => {
+            (Role::Initiator, Transport::Address(at)) => {
                 self.links.dials.answered(at, link.peer.instance_id)
             }
-            (Role::Initiator, Way::Onion) => {}
+            (Role::Initiator, Transport::Onion) => {}
         }
         let (identity, is_near) = (link.peer.identity, !link.is_over_tor());
         let first = !self.links.values().any(|other| other.peer.identity == identity);
         self.links.open.insert(id, link);
-        self.links.linked_with(&identity);
-        self.links.linked_lately(identity);
+        self.links.on_contact_linked(&identity);
+        self.links.record_recent_link(identity);
         self.links.retire_duplicate(step.now.mono, id);
         if first {
-            let contact = self.people.is_accepted(&identity);
+            let contact = self.contact_book.is_accepted(&identity);
             step.ready.events.push(Event::PeerUp { identity, contact });
             // A peer over Tor is not a neighbour, and beacon timing must not reveal it.
             if is_near {
@@ -328,13 +328,13 @@ impl Mesh {
             }
         }
         self.prove_mailboxes(step, id);
-        self.say_hello(step, id);
+        self.send_hello(step, id);
         step.ready.links.push(LinkAction::Send(id, Frame::Pull));
         true
     }
 
     /// Removes a closed link and returns its peer's identity.
-    pub(crate) fn forget_link<R: Read>(
+    pub(crate) fn remove_link<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
         id: LinkId,
@@ -353,9 +353,9 @@ impl Mesh {
             if !gone.is_over_tor() {
                 self.links.beacons.peer_gone(step.now.mono);
             }
-            self.unlinked_from(&gone);
+            self.on_last_link_closed(&gone);
             self.links.dials.lost(gone.peer.instance_id, step.now.mono);
-            self.look_for_the_lost(step);
+            self.redial_lost_peers(step);
         }
         Some(identity)
     }

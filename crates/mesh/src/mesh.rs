@@ -8,22 +8,22 @@ use tortalk_model::entropy::Entropy;
 use tortalk_model::limits::STRANGERS_OPENS_PER_S;
 use tortalk_model::{InstanceId, MonoMillis, Now};
 
-use crate::budget::Budget;
 use crate::carrying::Carrying;
 use crate::clocks::OwnClock;
+use crate::contact_book::ContactBook;
+use crate::contact_flow::ContactFlow;
 use crate::input::{Command, Input, RequestId, Visibility};
 use crate::keyring::Keyring;
-use crate::links::hints::By;
+use crate::links::hints::AddressSource;
 use crate::links::onions::Onions;
 use crate::links::{Link, Links};
 use crate::messages::Messages;
-use crate::people::People;
-use crate::read::Read;
+use crate::rate_limit::TokenBucket;
 use crate::ready::{Answer, CommandError, Outcome, Ready};
-use crate::relations::Relations;
 use crate::relays::Relays;
 use crate::step::Step;
-use crate::write::Write;
+use crate::store_read::Read;
+use crate::store_write::Write;
 
 /// Maximum interval between ticks, so that wall-clock jumps are detected promptly.
 const TICK_MAX_MS: u64 = 60_000;
@@ -56,15 +56,15 @@ pub struct Mesh {
     pub(crate) config: MeshConfig,
     pub(crate) entropy: Box<dyn Entropy + Send>,
     pub(crate) clock: OwnClock,
-    pub(crate) strangers_opens: Budget,
+    pub(crate) strangers_opens: TokenBucket,
     pub(crate) next_tick: MonoMillis,
     pub(crate) next_expiry: MonoMillis,
-    pub(crate) people: People,
+    pub(crate) contact_book: ContactBook,
     pub(crate) links: Links,
     pub(crate) relays: Relays,
     pub(crate) carrying: Carrying,
     pub(crate) messages: Messages,
-    pub(crate) relations: Relations,
+    pub(crate) contact_flow: ContactFlow,
 }
 
 impl Mesh {
@@ -79,29 +79,29 @@ impl Mesh {
         entropy: Box<dyn Entropy + Send>,
         store: &R,
     ) -> Result<Self, R::Error> {
-        let mut people = People::load(store)?;
-        let relations = Relations::load(store, &mut people, keyring.identity.public())?;
+        let mut contact_book = ContactBook::load(store)?;
+        let contact_flow = ContactFlow::load(store, &mut contact_book, keyring.identity.public())?;
         let relays = Relays::load(&config.relays, store)?;
-        let onions = Onions::load(people.own_card(CardKind::Contact));
-        let links = Links::begin(config.instance_id, onions);
-        let messages = Messages::begin(people.ids(), store.next_due()?);
+        let onions = Onions::load(contact_book.own_card(CardKind::Contact));
+        let links = Links::new(config.instance_id, onions);
+        let messages = Messages::new(contact_book.ids(), store.next_due()?);
         let mut mesh = Self {
             keyring,
             config,
             entropy,
             clock: OwnClock::default(),
-            strangers_opens: Budget::per_second(STRANGERS_OPENS_PER_S),
+            strangers_opens: TokenBucket::per_second(STRANGERS_OPENS_PER_S),
             next_tick: MonoMillis(0),
             next_expiry: MonoMillis(0),
-            people,
+            contact_book,
             links,
             relays,
             carrying: Carrying::load(store)?,
             messages,
-            relations,
+            contact_flow,
         };
-        mesh.note_clients();
-        mesh.get_acquainted();
+        mesh.load_onion_clients();
+        mesh.load_acquaintances();
         Ok(mesh)
     }
 
@@ -118,51 +118,57 @@ impl Mesh {
         store: &R,
     ) -> Result<Ready, R::Error> {
         let mut step = Step::new(now, store);
-        self.notice_clock(&mut step)?;
+        self.check_own_clock(&mut step)?;
         let is_woken = matches!(input, Input::Tick);
         match input {
             Input::Started => self.started(&mut step)?,
-            Input::Copied(keyring) => self.begin_as_copy(&mut step, keyring)?,
+            Input::Copied(keyring) => self.start_as_copy(&mut step, keyring)?,
             Input::Tick => self.tick(&mut step)?,
             Input::LinkUp { link, role, peer, handshake_hash, way } => {
-                let own = self.links.own_name();
-                self.link_up(
+                let own = self.links.own_instance_id();
+                self.on_link_up(
                     &mut step,
                     Link::new(link, role, (own, peer), handshake_hash, way, now),
                 );
             }
-            Input::Frame { link, frame } => self.frame(&mut step, link, frame)?,
-            Input::LinkDown { link } => self.link_down(&mut step, link),
-            Input::PeerFault { link } => self.note_fault(link, now.mono),
+            Input::Frame { link, frame } => self.on_frame(&mut step, link, frame)?,
+            Input::LinkDown { link } => self.on_link_down(&mut step, link),
+            Input::PeerFault { link } => self.record_protocol_error(link, now.mono),
             Input::Heard { address, instance_id } => {
-                self.heard(&mut step, address, instance_id);
+                self.on_beacon(&mut step, address, instance_id);
             }
-            Input::Neighbour { address } => self.neighbour(&mut step, address, By::Hint),
-            Input::Named { address } => self.neighbour(&mut step, address, By::Hand),
-            Input::Dialled { address, reached } => self.links.dialled(&step, address, reached),
-            Input::Unrecognised { address } => self.links.unrecognised(&step, address),
-            Input::Renamed(instance_id) => self.links.rename(instance_id),
+            Input::Neighbour { address } => {
+                self.on_peer_address(&mut step, address, AddressSource::Hint)
+            }
+            Input::Named { address } => {
+                self.on_peer_address(&mut step, address, AddressSource::User)
+            }
+            Input::Dialled { address, reached } => {
+                self.links.on_dial_finished(&step, address, reached)
+            }
+            Input::Unrecognised { address } => self.links.on_unrecognised(&step, address),
+            Input::Renamed(instance_id) => self.links.renew_instance_id(instance_id),
             Input::AddressUp => self.address_up(&mut step),
-            Input::Tor { works } => self.tor_works(works),
+            Input::Tor { works } => self.on_tor_status(works),
             // req: TOR-43
             Input::OnionUp(own) => {
                 self.links.onion_up(own);
                 self.refresh_own_cards(&mut step);
             }
-            Input::OnionDialled(dial) => self.onion_dialled(&step, &dial),
-            Input::Relay(input) => self.relay_input(&mut step, input)?,
+            Input::OnionDialled(dial) => self.on_onion_dialled(&step, &dial),
+            Input::Relay(input) => self.on_relay_input(&mut step, input)?,
             Input::KeyringChanged(keyring) => {
                 self.keyring_changed(&mut step, keyring);
-                self.open_what_was_kept(&mut step)?;
+                self.retry_all_unopened(&mut step)?;
             }
             Input::Command(request, command) => self.command(&mut step, request, command)?,
         }
         // Do this before the driver settles, so that store queries there include what is sealed
         // here.
-        self.give_cards(&mut step, is_woken)?;
-        self.take_next_steps(&mut step)?;
-        self.follow_for_onions(&step);
-        self.follow_for_hints(&step);
+        self.run_card_broadcast(&mut step, is_woken)?;
+        self.advance_messages(&mut step)?;
+        self.track_onion_writes(&step);
+        self.track_acquaintance_writes(&step);
         Ok(step.ready)
     }
 
@@ -176,17 +182,17 @@ impl Mesh {
     /// See [`Mesh::handle`].
     pub fn settle<R: Read>(&mut self, now: Now, store: &R) -> Result<Ready, R::Error> {
         let mut step = Step::new(now, store);
-        self.notice_clocks_of_others(now);
-        self.look_for_offers(&mut step)?;
+        self.check_peer_clocks(now);
+        self.queue_offers_and_purges(&mut step)?;
         self.hand_over_backlogs(&mut step)?;
         self.make_receipts(&mut step);
         self.spread(&mut step)?;
         self.serve_relays(&mut step)?;
-        self.follow_for_onions(&step);
+        self.track_onion_writes(&step);
         self.serve_onions(&mut step, Self::can_seal)?;
         self.links.close_retired_links(&mut step);
         self.links.close_silent_links(&mut step);
-        self.tell_acquaintances(&mut step);
+        self.emit_acquaintances(&mut step);
         step.ready.beacon = self.config.visibility != Visibility::Nobody
             && self.links.is_beacon_due(now.mono, &mut *self.entropy);
         Ok(step.ready)
@@ -204,22 +210,22 @@ impl Mesh {
         let links = self.links.values().filter_map(Link::deadline).min();
         let links = links.unwrap_or(MonoMillis(u64::MAX));
         let others = self.carrying_deadline().min(self.relays.deadline(now.mono));
-        let others = if self.messages.is_considered() { others } else { now.mono };
+        let others = if self.messages.is_review_done() { others } else { now.mono };
         let onions = self.onions_deadline().unwrap_or(MonoMillis(u64::MAX));
-        let telling = self.telling_deadline(now.mono).unwrap_or(MonoMillis(u64::MAX));
+        let telling = self.card_broadcast_deadline(now.mono).unwrap_or(MonoMillis(u64::MAX));
         due.min(beacon).min(self.next_tick).min(links).min(others).min(onions).min(telling)
     }
 
     fn started<R: Read>(&mut self, step: &mut Step<'_, R>) -> Result<(), R::Error> {
         self.learn_names(step);
-        self.begin_as_heir(step)?;
+        self.start_as_successor(step)?;
         self.refresh_own_cards(step);
-        self.follow_requests(step)?;
+        self.apply_request_statements(step)?;
         self.start_relays(step)?;
-        self.open_what_was_kept(step)?;
-        self.ask_who_waits(step);
-        self.consider_everybody();
-        self.check_tries(step)
+        self.retry_all_unopened(step)?;
+        self.send_deferred_requests(step);
+        self.queue_review_of_all();
+        self.clamp_retries_at_start(step)
     }
 
     fn tick<R: Read>(&mut self, step: &mut Step<'_, R>) -> Result<(), R::Error> {
@@ -228,16 +234,16 @@ impl Mesh {
         self.wake_carrying(step);
         self.wake_own_cards(step);
         self.refresh_old_cards(step);
-        self.wake_copies(step)?;
-        self.open_within_budget(step)?;
+        self.wake_clone_detection(step)?;
+        self.retry_rate_limited_unopened(step)?;
         if step.now.mono >= self.next_expiry {
             self.next_expiry = MonoMillis(step.now.mono.0.saturating_add(3_600_000));
             let before = step.now.wall.saturating_sub(tortalk_model::limits::EXPIRY_TOLERANCE);
             step.write(Write::Expire { before });
-            self.carrying.note_expiry();
+            self.carrying.mark_usage_stale();
             self.drop_old_requests(step);
         }
-        self.look_at_chains(step)
+        self.check_chains(step)
     }
 
     fn command<R: Read>(
@@ -286,20 +292,20 @@ impl Mesh {
     }
 
     /// Handles wall-clock jumps and resumption from suspend.
-    fn notice_clock<R: Read>(&mut self, step: &mut Step<'_, R>) -> Result<(), R::Error> {
+    fn check_own_clock<R: Read>(&mut self, step: &mut Step<'_, R>) -> Result<(), R::Error> {
         if self.clock.has_woken(step.now.mono) {
             self.address_up(step);
         }
-        let Some(set_by) = self.clock.look(step.now) else { return Ok(()) };
+        let Some(set_by) = self.clock.detect_jump(step.now) else { return Ok(()) };
         // Contacts' clock offsets are relative to our old clock. A forward jump may be a suspend
         // during which the monotonic clock stopped, so it cannot be used to correct them.
-        for known in self.people.all_mut() {
+        for known in self.contact_book.all_mut() {
             let offset_ms = known.clock_offset_ms.filter(|_| set_by < 0);
             known.clock_offset_ms = offset_ms.map(|offset| offset.saturating_sub(set_by));
         }
-        self.consider_everybody();
+        self.queue_review_of_all();
         if set_by < 0 {
-            return self.bring_tries_forward(step);
+            return self.clamp_retries_after_clock_jump(step);
         }
         Ok(())
     }

@@ -1,48 +1,48 @@
-//! Message lifecycle: sending (`sending`, `ahead`), acknowledgements in transit (`at_peers`,
-//! `at_relays`), `receipts`, gaps in incoming messages (`chains`), and scheduling of undelivered
-//! messages (`next`, `retry`).
+//! Message lifecycle: sending (`sending`, `precomputed`), acknowledgements in transit (`peer_acks`,
+//! `relay_acks`), `receipts`, gaps in incoming messages (`chains`), and scheduling of undelivered
+//! messages (`scheduler`, `retry`).
 
-mod ahead;
-mod at_peers;
-mod at_relays;
 mod chains;
-mod next;
+mod peer_acks;
+mod precompute;
 mod receipts;
+mod relay_acks;
 mod retry;
+mod scheduler;
 mod sending;
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use tortalk_model::{IdentityKey, MessageId, MonoMillis, UnixMillis};
 
-use ahead::Ahead;
-use next::Considering;
+use precompute::Precomputed;
 use receipts::Receipts;
+use scheduler::ReviewQueue;
 
 /// In-memory message state that supplements the store.
 pub(crate) struct Messages {
     /// Contacts whose chains may have gaps.
     with_gaps: BTreeSet<IdentityKey>,
-    ahead: Ahead,
+    precomputed: Precomputed,
     receipts: Receipts,
     /// When each message was last resealed for a carrier's clock.
     sealed_for_clock: BTreeMap<MessageId, MonoMillis>,
     next_due: Option<UnixMillis>,
-    considering: Considering,
+    review_queue: ReviewQueue,
 }
 
 impl Messages {
-    pub(crate) fn begin(
+    pub(crate) fn new(
         contacts: impl Iterator<Item = IdentityKey>,
         next_due: Option<UnixMillis>,
     ) -> Self {
         Self {
             with_gaps: contacts.collect(),
-            ahead: Ahead::default(),
+            precomputed: Precomputed::default(),
             receipts: Receipts::default(),
             sealed_for_clock: BTreeMap::new(),
             next_due,
-            considering: Considering::default(),
+            review_queue: ReviewQueue::default(),
         }
     }
 
@@ -57,7 +57,7 @@ impl Messages {
     }
 
     /// Returns true if no message is waiting to be re-evaluated.
-    pub(crate) fn is_considered(&self) -> bool {
-        self.considering.is_over()
+    pub(crate) fn is_review_done(&self) -> bool {
+        self.review_queue.is_empty()
     }
 }

@@ -13,8 +13,11 @@ use tortalk_wire::{ByeReason, Frame};
 use crate::delivery::DeliveryState;
 use crate::input::{LinkId, RequestId};
 use crate::records::ContactRequest;
-use crate::relay::{RelayAction, RelayDown};
-use crate::write::{Contact, IncomingMessage, Write};
+use crate::relay_io::{RelayAction, RelayDown};
+use crate::store_write::{Contact, IncomingMessage, Write};
+
+#[allow(deprecated, reason = "the re-export of a deprecated alias")]
+pub use crate::compat::Elsewhere;
 
 /// All effects of one input.
 ///
@@ -311,7 +314,7 @@ pub enum Event {
     /// with `None` after a while without evidence.
     ProfileElsewhere {
         /// The kind of evidence.
-        how: Option<Elsewhere>,
+        how: Option<CloneEvidence>,
     },
     /// A relay is connected and has proved its key.
     RelayUp {
@@ -367,7 +370,7 @@ impl fmt::Debug for Access {
 
 /// Evidence of another copy of this profile, ordered from weakest to strongest.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Elsewhere {
+pub enum CloneEvidence {
     /// Someone has a card of ours that was not signed here. The other copy may have stopped since,
     /// or this one may be a restored backup.
     Card,

@@ -1,8 +1,8 @@
 //! A node's use of relays (spec/relaying.md).
 //!
 //! Our own relays host our mailboxes: we register and pull them there and upload our cards (`own`,
-//! `fetching`, `unopened`). At contacts' relays we deposit envelopes and fetch their cards
-//! (`leaving`, `answers`, `reading`). `lives` detects relays that have lost their data,
+//! `pulls`, `unopened`). At contacts' relays we deposit envelopes and fetch their cards
+//! (`deposits`, `answers`, `card_fetches`). `epochs` detects relays that have lost their data,
 //! `connections` decides which relays to connect to, and `purging` tells them what to delete.
 //!
 //! Events, such as an envelope being held or dropped, only update the state in `Relays`. Once
@@ -18,31 +18,31 @@ use tortalk_model::{
 
 use crate::clocks::PeerClock;
 use crate::mesh::Mesh;
-use crate::read::Read;
 use crate::ready::Event;
-use crate::relay::RelayDown;
+use crate::relay_io::RelayDown;
 use crate::step::Step;
-use crate::write::{Purpose, RegisteredMailbox};
+use crate::store_read::Read;
+use crate::store_write::{Purpose, RegisteredMailbox};
 
 mod answers;
+mod card_fetch;
 mod clock;
 mod connections;
-mod fetching;
-mod leaving;
-mod lives;
+mod deposit;
+mod epochs;
 mod own;
+mod pull;
 mod purging;
-mod reading;
 mod unopened;
 
-pub(crate) use answers::Refusal;
+pub(crate) use answers::RelayRefusal;
+use card_fetch::CardFetches;
 pub use clock::ClockOwner;
-pub(crate) use fetching::Fate;
-use fetching::Fetching;
-use leaving::{Leaving, Unread};
-use lives::Lives;
+use deposit::{DepositQueue, ScanQueue};
+use epochs::RelayEpochs;
 pub(crate) use own::Registration;
-use reading::Readings;
+use pull::MailboxPull;
+pub(crate) use pull::PullOutcome;
 use unopened::Unopened;
 
 /// In-memory state of all relays.
@@ -50,23 +50,23 @@ pub(crate) struct Relays {
     /// Our own relays: the configured ones in order, then the adopted ones.
     own: Vec<RelayKey>,
     /// Number of own relays that come from the settings.
-    set: usize,
+    configured_count: usize,
     /// Relays adopted from an invite while the user had configured none.
     adopted: Vec<RelayAddress>,
     /// Our mailbox registrations, mirroring the store.
     registered: BTreeSet<RegisteredMailbox>,
     /// Our own relays, and other users' relays while they are in use.
-    known: BTreeMap<RelayKey, Relay>,
+    known: BTreeMap<RelayKey, RelayState>,
     /// Envelopes to deposit, in creation order.
-    leaving: Leaving,
+    deposits: DepositQueue,
     /// Contacts for whom the store may hold envelopes that are not in `leaving`.
-    unread: Unread,
-    reading: Readings,
+    unread: ScanQueue,
+    card_fetches: CardFetches,
     unopened: Unopened,
     /// Each relay's epoch as of its last connection.
-    lives: Lives,
+    epochs: RelayEpochs,
     /// Contacts that have changed since the last pass and may have different relays.
-    others: BTreeSet<IdentityKey>,
+    changed_contacts: BTreeSet<IdentityKey>,
     /// True if anything has changed since the last pass.
     changed: bool,
     /// The next timer deadline.
@@ -74,13 +74,13 @@ pub(crate) struct Relays {
 }
 
 /// State of one relay.
-struct Relay {
+struct RelayState {
     address: RelayAddress,
     /// Alternative addresses, since contacts may disagree on where the relay is.
-    elsewhere: VecDeque<RelayAddress>,
+    alternative_addresses: VecDeque<RelayAddress>,
     own: bool,
     /// When the driver was told to connect.
-    asked: Option<MonoMillis>,
+    connect_requested_at: Option<MonoMillis>,
     /// Its clock, while it is up.
     up: Option<PeerClock>,
     /// True if the driver has reported a failure since it was told to connect.
@@ -90,26 +90,26 @@ struct Relay {
     /// When the relay was last needed.
     needed_at: MonoMillis,
     /// When it last got one of the connection slots for other users' relays.
-    had_place_at: MonoMillis,
+    got_slot_at: MonoMillis,
     /// The streams of our own mailboxes.
-    fetching: BTreeMap<MailboxKey, Fetching>,
+    pulls: BTreeMap<MailboxKey, MailboxPull>,
     /// Deposits awaiting an answer.
-    unanswered: BTreeMap<EnvelopeId, Left>,
+    unanswered: BTreeMap<EnvelopeId, InFlightDeposit>,
     /// Flow-control windows. Over Tor there is one per contact, so that one mailbox's traffic
     /// neither blocks nor reveals another's. Otherwise there is a single one.
     windows: BTreeMap<Option<IdentityKey>, Window>,
     /// Number of deposits made in this run.
-    left: u64,
+    deposit_count: u64,
     /// Purge keys to send.
     purges: Vec<(MailboxKey, PurgeKey)>,
     /// Earliest time for the next purge call.
     purge_from: MonoMillis,
     /// True after an epoch change: contacts must be notified once our mailbox is registered again.
-    begins_anew: bool,
+    epoch_changed: bool,
     /// True if it has no free mailbox for us.
     full: bool,
     /// Earliest time to act on another report that the relay holds newer cards of ours.
-    old_again_from: MonoMillis,
+    next_newer_card_check: MonoMillis,
 }
 
 /// Count and size of unanswered deposits.
@@ -121,9 +121,9 @@ struct Window {
 
 /// A deposit in flight to a relay.
 #[derive(Clone, Copy)]
-pub(crate) struct Left {
+pub(crate) struct InFlightDeposit {
     /// The held envelope that was deposited, or that it was resealed from.
-    of: EnvelopeId,
+    held_id: EnvelopeId,
     pub(crate) contact: IdentityKey,
     pub(crate) purpose: Purpose,
     len: usize,
@@ -135,35 +135,35 @@ pub(crate) struct Left {
     pub(crate) resealed: bool,
 }
 
-impl Relay {
+impl RelayState {
     const fn new(address: RelayAddress, own: bool) -> Self {
         Self {
             address,
-            elsewhere: VecDeque::new(),
+            alternative_addresses: VecDeque::new(),
             own,
-            asked: None,
+            connect_requested_at: None,
             up: None,
             failed: false,
             through_tor: false,
             needed_at: MonoMillis(0),
-            had_place_at: MonoMillis(0),
-            fetching: BTreeMap::new(),
+            got_slot_at: MonoMillis(0),
+            pulls: BTreeMap::new(),
             unanswered: BTreeMap::new(),
             windows: BTreeMap::new(),
-            left: 0,
+            deposit_count: 0,
             purges: Vec::new(),
             purge_from: MonoMillis(0),
-            begins_anew: false,
+            epoch_changed: false,
             full: false,
-            old_again_from: MonoMillis(0),
+            next_newer_card_check: MonoMillis(0),
         }
     }
 
     /// Clears the per-connection state.
-    fn lose(&mut self) {
+    fn reset_connection_state(&mut self) {
         self.up = None;
         self.full = false;
-        self.fetching.clear();
+        self.pulls.clear();
         self.unanswered.clear();
         self.windows.clear();
     }
@@ -172,12 +172,12 @@ impl Relay {
 impl Relays {
     /// Removes an envelope that is no longer held.
     pub(crate) fn forget_envelope(&mut self, id: &EnvelopeId) {
-        self.leaving.forget(id);
+        self.deposits.forget(id);
     }
 
     /// Marks a contact as changed.
-    pub(crate) fn note_other(&mut self, contact: IdentityKey) {
-        self.others.insert(contact);
+    pub(crate) fn mark_contact_changed(&mut self, contact: IdentityKey) {
+        self.changed_contacts.insert(contact);
     }
 
     pub(crate) fn load<R: Read>(configured: &[RelayAddress], store: &R) -> Result<Self, R::Error> {
@@ -188,22 +188,22 @@ impl Relays {
         for address in configured.iter().chain(&adopted) {
             if own.len() < OWN_RELAYS_MAX && !own.contains(&address.key()) {
                 own.push(address.key());
-                known.insert(address.key(), Relay::new(address.clone(), true));
+                known.insert(address.key(), RelayState::new(address.clone(), true));
             }
         }
         let is_set = |key: &&RelayKey| configured.iter().any(|address| address.key() == **key);
         Ok(Self {
-            set: own.iter().filter(is_set).count(),
+            configured_count: own.iter().filter(is_set).count(),
             own,
             adopted,
             registered: store.own_relays()?.into_iter().collect(),
             known,
-            leaving: Leaving::default(),
-            unread: Unread::default(),
-            reading: Readings::default(),
+            deposits: DepositQueue::default(),
+            unread: ScanQueue::default(),
+            card_fetches: CardFetches::default(),
             unopened: Unopened::default(),
-            lives: Lives::load(store.relay_lives()?),
-            others: BTreeSet::new(),
+            epochs: RelayEpochs::load(store.relay_lives()?),
+            changed_contacts: BTreeSet::new(),
             changed: true,
             next: MonoMillis(u64::MAX),
         })
@@ -215,7 +215,7 @@ impl Relays {
     }
 
     /// Marks the state as changed, so that the next pass runs.
-    pub(crate) const fn look_again(&mut self) {
+    pub(crate) const fn mark_changed(&mut self) {
         self.changed = true;
     }
 
@@ -235,21 +235,21 @@ impl Relays {
     }
 
     /// Returns the relay's state if it is up.
-    fn up(&mut self, relay: &RelayKey) -> Option<&mut Relay> {
+    fn up(&mut self, relay: &RelayKey) -> Option<&mut RelayState> {
         self.known.get_mut(relay).filter(|relay| relay.up.is_some())
     }
 
-    pub(crate) fn relay_down<R: Read>(
+    pub(crate) fn on_relay_down<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
         relay: RelayKey,
         why: RelayDown,
     ) {
         let Some(known) = self.known.get_mut(&relay) else { return };
-        known.lose();
+        known.reset_connection_state();
         known.failed = true;
-        known.try_elsewhere(step, relay);
-        self.leaving.lost(&relay);
+        known.try_next_address(step, relay);
+        self.deposits.requeue_in_flight(&relay);
         step.ready.events.push(Event::RelayDown { relay, why });
     }
 }
@@ -257,7 +257,7 @@ impl Relays {
 impl Mesh {
     /// Initialises the per-run state from the store.
     pub(crate) fn start_relays<R: Read>(&mut self, step: &Step<'_, R>) -> Result<(), R::Error> {
-        for contact in self.people.ids() {
+        for contact in self.contact_book.ids() {
             self.relays.unread.add(contact);
         }
         self.relays.unopened = Unopened::load(step.store.unopened()?);
@@ -265,7 +265,7 @@ impl Mesh {
     }
 
     /// Handles a new relay connection, with the relay's time and epoch.
-    pub(crate) fn relay_up<R: Read>(
+    pub(crate) fn on_relay_up<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
         relay: RelayKey,
@@ -273,11 +273,11 @@ impl Mesh {
         through_tor: bool,
     ) -> Result<(), R::Error> {
         let Some(known) = self.relays.known.get_mut(&relay) else { return Ok(()) };
-        known.lose();
-        known.up = Some(PeerClock { said: now, at: step.now.mono });
+        known.reset_connection_state();
+        known.up = Some(PeerClock { reported: now, at: step.now.mono });
         (known.failed, known.through_tor) = (false, through_tor);
-        self.relays.leaving.lost(&relay);
-        self.note_life(step, relay, epoch, now)?;
+        self.relays.deposits.requeue_in_flight(&relay);
+        self.record_relay_epoch(step, relay, epoch, now)?;
         step.ready.events.push(Event::RelayUp { relay });
         Ok(())
     }
@@ -286,23 +286,23 @@ impl Mesh {
     /// after everything that can change what is needed.
     pub(crate) fn serve_relays<R: Read>(&mut self, step: &mut Step<'_, R>) -> Result<(), R::Error> {
         let now = step.now.mono;
-        self.follow_contacts(step)?;
+        self.apply_contact_changes(step)?;
         if !self.relays.changed && now < self.relays.next {
             return Ok(());
         }
         self.relays.changed = false;
         self.relays.next = MonoMillis(u64::MAX);
-        self.relays.wake_for_budget(now);
-        self.relays.let_silent_relays_go(step);
-        self.fetch_own_mailboxes(step);
+        self.relays.wake_for_rate_limit(now);
+        self.relays.disconnect_unresponsive(step);
+        self.maintain_pull_streams(step);
         self.put_own_cards(step);
         let mut wanted = BTreeSet::new();
-        self.find_what_to_leave(step)?;
-        self.leave_what_is_due(step, &mut wanted)?;
-        self.read_drops(step, &mut wanted);
+        self.refill_deposit_queue(step)?;
+        self.send_due_deposits(step, &mut wanted)?;
+        self.run_card_fetches(step, &mut wanted);
         self.relays.connect_relays(step, &wanted);
         self.relays.purge_at_relays(step);
-        self.relays.acknowledge_fetched(step);
+        self.relays.acknowledge_pulled(step);
         Ok(())
     }
 }

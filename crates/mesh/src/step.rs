@@ -6,9 +6,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use tortalk_model::{EnvelopeId, IdentityKey, MessageId, Now};
 
 use crate::delivery::DeliveryState;
-use crate::read::Read;
 use crate::ready::{Event, Ready};
-use crate::write::{Evidence, HeldEnvelope, IncomingMessage, OutgoingMessage, Write};
+use crate::store_read::Read;
+use crate::store_write::{Evidence, HeldEnvelope, IncomingMessage, OutgoingMessage, Write};
 
 /// The context for handling one input.
 ///
@@ -20,12 +20,12 @@ pub(crate) struct Step<'a, R: Read> {
     pub(crate) now: Now,
     pub(crate) store: &'a R,
     pub(crate) ready: Ready,
-    written: Written,
+    written: WriteIndex,
 }
 
 /// Index of a step's writes by message and envelope.
 #[derive(Default)]
-struct Written {
+struct WriteIndex {
     messages: BTreeMap<MessageId, Vec<usize>>,
     envelopes: BTreeMap<EnvelopeId, Vec<usize>>,
     seen: BTreeSet<EnvelopeId>,
@@ -33,7 +33,7 @@ struct Written {
 
 impl<'a, R: Read> Step<'a, R> {
     pub(crate) fn new(now: Now, store: &'a R) -> Self {
-        Self { now, store, ready: Ready::default(), written: Written::default() }
+        Self { now, store, ready: Ready::default(), written: WriteIndex::default() }
     }
 
     /// Queues a write for the end of the step.
@@ -85,7 +85,7 @@ impl<'a, R: Read> Step<'a, R> {
     /// Returns an outgoing message, with pending writes applied.
     pub(crate) fn outgoing(&self, id: &MessageId) -> Result<Option<OutgoingMessage>, R::Error> {
         let mut message = self.store.outgoing(id)?;
-        for write in self.about(self.written.messages.get(id)) {
+        for write in self.writes_at(self.written.messages.get(id)) {
             match (write, &mut message) {
                 (Write::PutOutgoing(new), None) => message = Some((**new).clone()),
                 (Write::SealedIn { envelope_id, .. }, Some(message)) => {
@@ -109,7 +109,7 @@ impl<'a, R: Read> Step<'a, R> {
     /// Returns an incoming message, with pending writes applied.
     pub(crate) fn incoming(&self, id: &MessageId) -> Result<Option<IncomingMessage>, R::Error> {
         let mut message = self.store.incoming(id)?;
-        for write in self.about(self.written.messages.get(id)) {
+        for write in self.writes_at(self.written.messages.get(id)) {
             match (write, &mut message) {
                 (Write::PutIncoming(new), None) => message = Some((**new).clone()),
                 (Write::ReceiptMade { at, .. }, Some(message)) => message.receipt_at = Some(*at),
@@ -124,7 +124,7 @@ impl<'a, R: Read> Step<'a, R> {
     pub(crate) fn envelope(&self, id: &EnvelopeId) -> Result<Option<HeldEnvelope>, R::Error> {
         let Some(writes) = self.written.envelopes.get(id) else { return self.store.envelope(id) };
         let mut held = self.store.envelope(id)?;
-        for write in self.about(Some(writes)) {
+        for write in self.writes_at(Some(writes)) {
             match (write, &mut held) {
                 (Write::PutEnvelope(new), _) => held = Some((**new).clone()),
                 (Write::DropEnvelope(_), _) => held = None,
@@ -150,12 +150,12 @@ impl<'a, R: Read> Step<'a, R> {
         Ok(self.written.seen.contains(id) || self.store.seen(id)?)
     }
 
-    fn about(&self, writes: Option<&Vec<usize>>) -> impl Iterator<Item = &Write> {
+    fn writes_at(&self, writes: Option<&Vec<usize>>) -> impl Iterator<Item = &Write> {
         writes.into_iter().flatten().filter_map(|at| self.ready.writes.get(*at))
     }
 }
 
-impl Written {
+impl WriteIndex {
     fn message(&mut self, id: MessageId, at: usize) {
         self.messages.entry(id).or_default().push(at);
     }

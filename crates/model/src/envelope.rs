@@ -225,7 +225,7 @@ mod tests {
     }
 
     #[test]
-    fn an_envelope_survives_its_own_bytes() {
+    fn envelope_round_trips() {
         let built = Envelope::build(&header(), &smallest()).expect("a well-formed envelope");
         let parsed = Envelope::parse(built.as_bytes().to_vec()).expect("its own bytes");
         assert_eq!(parsed, built);
@@ -261,7 +261,7 @@ mod tests {
 
     // req: ENV-01, ENV-02, ENV-04, ENV-08, ENV-09
     #[test]
-    fn each_fault_has_its_error() {
+    fn each_malformation_has_its_own_error() {
         let good = Envelope::build(&header(), &smallest()).expect("a well-formed envelope");
         let mut bytes = good.as_bytes().to_vec();
         bytes[0] = 2;

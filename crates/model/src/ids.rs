@@ -177,7 +177,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_secret_id_shows_nothing_and_a_public_one_its_start() {
+    fn debug_redacts_secret_ids_and_abbreviates_public_ones() {
         assert_eq!(format!("{:?}", PurgeKey::from_bytes([7; 32])), "PurgeKey(…)");
         assert_eq!(format!("{:?}", KeyId::from_bytes([0xab; 8])), "KeyId(abababab…)");
         assert_eq!(KeyId::from_bytes([1; 8]).to_string(), "0101010101010101");

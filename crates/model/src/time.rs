@@ -75,7 +75,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_hour_is_rounded_up_and_the_ends_of_time_hold() {
+    fn time_rounds_up_to_hours_and_saturates() {
         assert_eq!(UnixMillis(1).ceil_to_hour(), UnixMillis(3_600_000));
         assert_eq!(UnixMillis(3_600_000).ceil_to_hour(), UnixMillis(3_600_000));
         assert_eq!(UnixMillis(u64::MAX).ceil_to_hour().0 % 3_600_000, 0);

@@ -32,7 +32,7 @@ fn sealed() -> impl Strategy<Value = Vec<u8>> {
 
 proptest! {
     #[test]
-    fn an_envelope_says_what_it_was_made_of(header in header(), sealed in sealed()) {
+    fn envelope_preserves_header_and_sealed_part(header in header(), sealed in sealed()) {
         let made = Envelope::build(&header, &sealed).expect("within every limit");
         prop_assert_eq!(made.header(), &header);
         prop_assert_eq!(made.header_bytes(), &header.to_bytes()[..]);
@@ -45,7 +45,7 @@ proptest! {
     /// After changing, inserting or removing one byte, the input is either rejected or parses as a
     /// different envelope that re-encodes to the same bytes.
     #[test]
-    fn whatever_is_read_is_written_as_it_came(
+    fn mutated_envelope_is_rejected_or_round_trips(
         header in header(),
         sealed in sealed(),
         at in any::<prop::sample::Index>(),

@@ -30,7 +30,7 @@ fn envelope() {
 
 fn run(vector: &Vector) -> Outcome {
     match vector.str("op") {
-        "parse" => match Envelope::parse(whole(vector)) {
+        "parse" => match Envelope::parse(input_bytes(vector)) {
             Ok(envelope) => fields(&envelope),
             Err(error) => verdict(error).into(),
         },
@@ -49,7 +49,7 @@ fn run(vector: &Vector) -> Outcome {
 }
 
 /// Returns `bytes` followed by the vector's trailing zeros.
-fn whole(vector: &Vector) -> Vec<u8> {
+fn input_bytes(vector: &Vector) -> Vec<u8> {
     let zeros = if vector.input.contains_key("zeros") { vector.u64("zeros") } else { 0 };
     [vector.bytes("bytes"), vec![0; zeros as usize]].concat()
 }
@@ -161,7 +161,7 @@ fn accepted() -> Vec<Vector> {
 }
 
 /// Sets the input to an envelope whose sealed part is `sealed` zero bytes.
-fn of_zeros(vector: Vector, header: &EnvelopeHeader, sealed: u32) -> Vector {
+fn with_zeroed_sealed_part(vector: Vector, header: &EnvelopeHeader, sealed: u32) -> Vector {
     let head = Writer::new().raw(&header.to_bytes()).u32(sealed).into_vec();
     vector.text("op", "parse").hex("bytes", head).number("zeros", sealed.into())
 }
@@ -173,7 +173,7 @@ fn buckets() -> Vec<Vector> {
         let sealed = 1120 + bucket + 16;
         let of = |id: String, comment: &str, expect, sealed| {
             let vector = Vector::refused(&id, &["ENV-08"], comment, expect);
-            of_zeros(vector, &suite_1(), sealed)
+            with_zeroed_sealed_part(vector, &suite_1(), sealed)
         };
         let mut fits = of(format!("env-bucket-{bucket}"), "A bucket.", Verdict::Ok, sealed);
         fits.output = run(&fits).output;
@@ -188,7 +188,7 @@ fn buckets() -> Vec<Vector> {
             vectors.push(of(id, comment, expect, sealed));
         }
     }
-    let mut largest = of_zeros(
+    let mut largest = with_zeroed_sealed_part(
         Vector::ok("env-sealed-largest", &["ENV-01"], "66,672 bytes in an unknown suite."),
         &header(),
         66_672,
@@ -200,7 +200,7 @@ fn buckets() -> Vec<Vector> {
         "66,673 bytes in an unknown suite, all of them there.",
         Verdict::Decode,
     );
-    vectors.extend([largest, of_zeros(over, &header(), 66_673)]);
+    vectors.extend([largest, with_zeroed_sealed_part(over, &header(), 66_673)]);
     vectors
 }
 

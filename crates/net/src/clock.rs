@@ -16,12 +16,12 @@ use tortalk_model::{MonoMillis, Now, UnixMillis};
 pub struct Clock {
     /// The start time on the system clock that keeps running during suspend.
     start: Duration,
-    shift: Arc<watch::Sender<Shift>>,
+    shift: Arc<watch::Sender<ClockOffset>>,
 }
 
 /// Offsets from the system clocks, in milliseconds.
 #[derive(Debug, Clone, Copy, Default)]
-pub struct Shift {
+pub struct ClockOffset {
     wall: i64,
     mono: u64,
 }
@@ -35,7 +35,7 @@ impl Default for Clock {
 impl Clock {
     /// Returns the system clocks. The monotonic clock starts at 0.
     pub fn system() -> Self {
-        Self { start: system::awake_or_asleep(), shift: Arc::new(watch::Sender::default()) }
+        Self { start: system::uptime(), shift: Arc::new(watch::Sender::default()) }
     }
 
     /// Sets the wall clock. The monotonic clock is unaffected.
@@ -78,17 +78,17 @@ impl Clock {
     }
 
     fn elapsed(&self) -> Duration {
-        system::awake_or_asleep().saturating_sub(self.start)
+        system::uptime().saturating_sub(self.start)
     }
 
-    /// While polled, notifies [`Clock::moves`] when the system clock is set or the host resumes
-    /// from suspend. Stays pending on systems that report neither.
+    /// While polled, notifies [`Clock::subscribe_jumps`] when the system clock is set or the host
+    /// resumes from suspend. Stays pending on systems that report neither.
     pub async fn watch_system(&self) {
-        system::each_jump(|| self.shift.send_modify(|_| {})).await;
+        system::watch_jumps(|| self.shift.send_modify(|_| {})).await;
     }
 
     /// Subscribes to clock jumps. Deadlines computed before a jump must be recomputed.
-    pub fn moves(&self) -> watch::Receiver<Shift> {
+    pub fn subscribe_jumps(&self) -> watch::Receiver<ClockOffset> {
         self.shift.subscribe()
     }
 }
@@ -104,7 +104,7 @@ mod tests {
     use super::*;
 
     #[tokio::test]
-    async fn a_set_wall_clock_goes_on_and_nothing_passes_by_the_other() {
+    async fn set_wall_leaves_the_monotonic_clock_unchanged() {
         let clock = Clock::system();
         let before = clock.mono();
         clock.set_wall(UnixMillis(1_900_000_000_000));
@@ -114,10 +114,10 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn an_advance_is_told_and_makes_a_later_moment_come_now() {
+    async fn advance_notifies_and_expires_deadlines() {
         const DAY_MS: u64 = 24 * 3600 * 1000;
         let clock = Clock::system();
-        let mut moves = clock.moves();
+        let mut moves = clock.subscribe_jumps();
         let (then, wall) = (MonoMillis(clock.mono().0 + DAY_MS), clock.wall());
         assert!(clock.instant(then) > Instant::now() + Duration::from_secs(23 * 3600));
         clock.clone().advance(DAY_MS);

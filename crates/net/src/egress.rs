@@ -14,7 +14,7 @@ mod guarded;
 mod happy_eyeballs;
 mod leases;
 mod status;
-mod tor_use;
+mod tor_lifecycle;
 
 use std::io;
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr};
@@ -30,13 +30,13 @@ use tortalk_tor::socks::{ConnectError, Credentials, Destination};
 use tortalk_tor::{Options, Tor, onion_name, socks};
 use zeroize::Zeroizing;
 
-pub(crate) use direct::cut;
-use direct::{Direct, Rules};
-pub(crate) use guarded::{Guard, Guarded};
+pub(crate) use direct::set_abortive_close;
+use direct::{DirectStream, LeaseGuard};
+pub(crate) use guarded::{Guarded, StreamGuard};
 pub(crate) use leases::Lease;
-use leases::{Ends, Leases};
-use status::Notes;
-use tor_use::TorShown;
+use leases::{Endpoints, Leases};
+use status::ConnectionLog;
+use tor_lifecycle::TorStatus;
 
 /// The only name that is never resolved.
 pub(crate) const LOCALHOST: &str = "localhost";
@@ -52,7 +52,7 @@ pub(crate) type Stream = Box<dyn Duplex>;
 
 /// The phase of Safety.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Safety {
+pub(crate) enum SafetyPhase {
     Off,
     /// The rules apply, but forbidden connections are still being closed.
     Closing,
@@ -76,10 +76,10 @@ pub(crate) struct Connected {
 }
 
 /// Opens every outbound connection, directly or through Tor, as Safety requires.
-pub struct Outlet {
+pub struct Egress {
     /// True while Safety's rules apply.
     strict: watch::Sender<bool>,
-    safety: watch::Sender<Safety>,
+    safety: watch::Sender<SafetyPhase>,
     /// The currently usable interfaces.
     usable: OnceLock<watch::Receiver<Usable>>,
     leases: Leases,
@@ -88,14 +88,14 @@ pub struct Outlet {
     /// True if one of the user's own relays is an onion service.
     onion_relay: watch::Sender<bool>,
     tor: watch::Sender<Option<Tor>>,
-    tor_shown: watch::Sender<TorShown>,
+    tor_status: watch::Sender<TorStatus>,
     circuits: watch::Sender<u64>,
     /// The networks this host is attached to.
     networks: watch::Sender<Vec<NetworkLine>>,
-    notes: watch::Sender<Notes>,
+    notes: watch::Sender<ConnectionLog>,
 }
 
-impl Outlet {
+impl Egress {
     /// Creates the egress with the configured Safety state. Nothing is open yet, so it takes effect
     /// immediately.
     ///
@@ -105,18 +105,18 @@ impl Outlet {
     pub fn new(safety: bool, options: Options) -> Arc<Self> {
         let outlet = Arc::new(Self {
             strict: watch::channel(safety).0,
-            safety: watch::channel(if safety { Safety::On } else { Safety::Off }).0,
+            safety: watch::channel(if safety { SafetyPhase::On } else { SafetyPhase::Off }).0,
             usable: OnceLock::new(),
             leases: Leases::default(),
             options: watch::channel(options).0,
             onion_relay: watch::channel(false).0,
             tor: watch::channel(None).0,
-            tor_shown: watch::channel(TorShown::default()).0,
+            tor_status: watch::channel(TorStatus::default()).0,
             circuits: watch::channel(0).0,
             networks: watch::channel(Vec::new()).0,
-            notes: watch::channel(Notes::default()).0,
+            notes: watch::channel(ConnectionLog::default()).0,
         });
-        tokio::spawn(Arc::clone(&outlet).tell_tor_state());
+        tokio::spawn(Arc::clone(&outlet).publish_tor_status());
         outlet
     }
 
@@ -126,12 +126,12 @@ impl Outlet {
     }
 
     /// Subscribes to the phase of Safety.
-    pub(crate) fn safety(&self) -> watch::Receiver<Safety> {
+    pub(crate) fn safety(&self) -> watch::Receiver<SafetyPhase> {
         self.safety.subscribe()
     }
 
     /// Sets the source of the usable interfaces.
-    pub fn follow(&self, usable: watch::Receiver<Usable>) {
+    pub fn set_interfaces(&self, usable: watch::Receiver<Usable>) {
         self.usable.get_or_init(|| usable);
     }
 
@@ -142,13 +142,13 @@ impl Outlet {
 
     /// Returns the addresses that an IP literal denotes on the usable networks, or `None` for a
     /// host name.
-    pub fn meant_by(&self, host: &str, port: u16) -> Option<Vec<SocketAddr>> {
+    pub fn expand_ip_literal(&self, host: &str, port: u16) -> Option<Vec<SocketAddr>> {
         let usable = self.usable.get().map(|usable| usable.borrow().clone());
-        interfaces::meant_by(host, port, &usable.unwrap_or_default())
+        interfaces::expand_ip_literal(host, port, &usable.unwrap_or_default())
     }
 
     /// Returns true if the address is loopback or on one of this host's usable networks.
-    pub fn is_near(&self, address: &SocketAddr) -> bool {
+    pub fn is_local_address(&self, address: &SocketAddr) -> bool {
         address.ip().to_canonical().is_loopback() || self.is_usable(address)
     }
 
@@ -157,8 +157,8 @@ impl Outlet {
     }
 
     /// Returns true if a node at this address is reached through Tor.
-    pub fn is_far(&self, address: &SocketAddr) -> bool {
-        self.is_strict() && !self.is_near(address)
+    pub fn needs_tor(&self, address: &SocketAddr) -> bool {
+        self.is_strict() && !self.is_local_address(address)
     }
 
     /// Switches Safety. Switching on returns once all forbidden connections are closed, and Safety
@@ -166,28 +166,28 @@ impl Outlet {
     pub(crate) async fn switch(self: &Arc<Self>, on: bool) {
         if !on {
             // Report it as off before lifting the rules.
-            self.safety.send_replace(Safety::Off);
+            self.safety.send_replace(SafetyPhase::Off);
             self.strict.send_replace(false);
-            self.look_after_tor();
+            self.maintain_tor();
             return;
         }
         self.strict.send_replace(true);
         self.safety.send_if_modified(|safety| {
-            let changes = *safety == Safety::Off;
+            let changes = *safety == SafetyPhase::Off;
             if changes {
-                *safety = Safety::Closing;
+                *safety = SafetyPhase::Closing;
             }
             changes
         });
-        self.look_after_tor();
+        self.maintain_tor();
         self.wait_for_strict_interfaces().await;
         // req: TOR-08
         self.leases.wait_until_none(|ends| !self.allows(ends)).await;
         self.safety.send_if_modified(|safety| {
             // It may have been switched off meanwhile.
-            let closed = *safety == Safety::Closing;
+            let closed = *safety == SafetyPhase::Closing;
             if closed {
-                *safety = Safety::On;
+                *safety = SafetyPhase::On;
             }
             closed
         });
@@ -202,7 +202,7 @@ impl Outlet {
             let now = usable.wait_for(Usable::is_strict).await.map(|now| now.clone());
             // If discovery has stopped, there is nothing to wait for.
             if let Ok(now) = now {
-                now.others_gone().await;
+                now.previous_lists_released().await;
             }
         };
         tokio::select! {
@@ -221,14 +221,14 @@ impl Outlet {
 
     /// Returns true if the rules allow a direct connection.
     // req: TOR-01
-    fn allows(&self, ends: &Ends) -> bool {
+    fn allows(&self, ends: &Endpoints) -> bool {
         if !self.is_strict() {
             return true;
         }
         match ends {
-            Ends::Resolver | Ends::Listener => false,
-            Ends::Addresses { remote, .. } if remote.ip().to_canonical().is_loopback() => true,
-            Ends::Addresses { local, remote } => {
+            Endpoints::Resolver | Endpoints::Listener => false,
+            Endpoints::Addresses { remote, .. } if remote.ip().to_canonical().is_loopback() => true,
+            Endpoints::Addresses { local, remote } => {
                 let usable = self.usable.get().map(|usable| usable.borrow());
                 let is_ours = |ip: &IpAddr| {
                     usable.as_ref().is_some_and(|all| all.iter().any(|i| i.ip == ip.to_canonical()))
@@ -244,13 +244,13 @@ impl Outlet {
             let uses_tor = self.is_strict() || *self.onion_relay.borrow();
             return if uses_tor { Route::Tor } else { Route::Nowhere };
         }
-        if !self.is_strict() || self.is_local(authority) { Route::Direct } else { Route::Tor }
+        if !self.is_strict() || self.is_local_host(authority) { Route::Direct } else { Route::Tor }
     }
 
     /// Returns true if the host is known to be local without resolving its name.
-    fn is_local(&self, authority: &Authority) -> bool {
+    fn is_local_host(&self, authority: &Authority) -> bool {
         let RelayHost::Name(name) = authority.host() else { return false };
-        let is_near = |ip| self.is_near(&SocketAddr::new(ip, authority.port()));
+        let is_near = |ip| self.is_local_address(&SocketAddr::new(ip, authority.port()));
         name == LOCALHOST || name.parse().is_ok_and(is_near)
     }
 
@@ -269,7 +269,7 @@ impl Outlet {
         let route = self.route(authority);
         let connected = self.connect_on(route, authority, credentials).await;
         if connected.is_ok() {
-            self.note_way(authority, route);
+            self.record_route(authority, route);
         }
         connected
     }
@@ -296,8 +296,8 @@ impl Outlet {
             Route::Direct => {
                 let addresses = self.resolve(authority).await?;
                 let connect = |address| self.connect_directly(address);
-                let (stream, lease) = happy_eyeballs::first_of(addresses, connect).await?;
-                Ok(Box::new(Direct::new(stream, Rules::new(lease))))
+                let (stream, lease) = happy_eyeballs::race_connect(addresses, connect).await?;
+                Ok(Box::new(DirectStream::new(stream, LeaseGuard::new(lease))))
             }
         }
     }
@@ -311,9 +311,9 @@ impl Outlet {
         self: &Arc<Self>,
         address: SocketAddr,
     ) -> io::Result<Connected> {
-        if self.is_far(&address) {
+        if self.needs_tor(&address) {
             let to = Destination { host: address.ip().to_string(), port: address.port() };
-            let stream = self.connect_through_tor(&to, &Credentials::draw()).await?;
+            let stream = self.connect_through_tor(&to, &Credentials::generate()).await?;
             return Ok(Connected { stream, lease: None });
         }
         let (stream, lease) = self.connect_directly(address).await?;
@@ -325,12 +325,12 @@ impl Outlet {
         to: &Destination,
         credentials: &Credentials,
     ) -> io::Result<socks::Stream> {
-        let connected = match self.tor_now() {
+        let connected = match self.current_tor() {
             Some(tor) => tor.connect(to, credentials).await,
             None => Err(ConnectError::NoTor),
         };
         connected.map_err(|error| {
-            self.note_error(&error);
+            self.record_error(&error);
             io::Error::new(kind_of(&error), error)
         })
     }
@@ -346,9 +346,9 @@ impl Outlet {
         port: u16,
         client_secret: &Zeroizing<[u8; 32]>,
     ) -> Result<socks::Stream, ConnectError> {
-        let tor = self.tor_now().ok_or(ConnectError::NoTor)?;
+        let tor = self.current_tor().ok_or(ConnectError::NoTor)?;
         let to = Destination { host: onion_name::of_key(public), port };
-        tor.connect_as(&to, &Credentials::draw(), client_secret).await
+        tor.connect_as(&to, &Credentials::generate(), client_secret).await
     }
 
     /// Returns a lease for an inbound connection, or `None` if the rules forbid it.
@@ -356,15 +356,15 @@ impl Outlet {
         let local = stream.local_addr().ok()?.ip().to_canonical();
         let remote = SocketAddr::new(remote.ip().to_canonical(), remote.port());
         // req: TOR-11
-        self.lease(Ends::Addresses { local: Some(local), remote })
+        self.lease(Endpoints::Addresses { local: Some(local), remote })
     }
 
     /// Returns a lease for a wildcard listener.
     pub(crate) fn listen(self: &Arc<Self>) -> Option<Lease> {
-        self.lease(Ends::Listener)
+        self.lease(Endpoints::Listener)
     }
 
-    fn lease(self: &Arc<Self>, ends: Ends) -> Option<Lease> {
+    fn lease(self: &Arc<Self>, ends: Endpoints) -> Option<Lease> {
         let lease = Lease::new(Arc::clone(self), ends);
         // Check after registering, so that either a concurrent switch sees the lease or the lease
         // sees the switch.
@@ -376,13 +376,13 @@ impl Outlet {
         address: SocketAddr,
     ) -> io::Result<(TcpStream, Lease)> {
         let forbidden = || io::Error::from(io::ErrorKind::Unsupported);
-        let ends = Ends::Addresses { local: None, remote: address };
+        let ends = Endpoints::Addresses { local: None, remote: address };
         let mut lease = self.lease(ends).ok_or_else(forbidden)?;
         let socket = direct::socket(&address)?;
         if self.is_strict() && !address.ip().is_loopback() {
             // Another network may have the same addresses.
             let usable = self.usable.get().ok_or_else(forbidden)?.borrow().clone();
-            direct::bind_to_interface(&socket, &address, &usable)?;
+            direct::bind_on_link(&socket, &address, &usable)?;
         }
         let stream = tokio::select! {
             connected = socket.connect(address) => connected?,
@@ -391,7 +391,7 @@ impl Outlet {
         // Disable Nagle's algorithm, since a response is one small write.
         stream.set_nodelay(true)?;
         let local = stream.local_addr()?.ip().to_canonical();
-        lease.is_from(local);
+        lease.set_local_ip(local);
         if self.allows(lease.ends()) { Ok((stream, lease)) } else { Err(forbidden()) }
     }
 
@@ -408,7 +408,7 @@ impl Outlet {
             let ips: [IpAddr; 2] = [Ipv4Addr::LOCALHOST.into(), Ipv6Addr::LOCALHOST.into()];
             return Ok(ips.map(|ip| SocketAddr::new(ip, port)).to_vec());
         }
-        self.look_up(name.clone(), port).await
+        self.resolve_name(name.clone(), port).await
     }
 
     /// Resolves a name with the system resolver.
@@ -417,20 +417,24 @@ impl Outlet {
     ///
     /// `Unsupported` for an onion name, and while Safety is on, because the query would reveal the
     /// destination.
-    pub async fn look_up(self: &Arc<Self>, name: String, port: u16) -> io::Result<Vec<SocketAddr>> {
+    pub async fn resolve_name(
+        self: &Arc<Self>,
+        name: String,
+        port: u16,
+    ) -> io::Result<Vec<SocketAddr>> {
         // req: TOR-06
         if name.ends_with(".onion") {
             return Err(io::ErrorKind::Unsupported.into());
         }
         // req: TOR-02
-        let lease = self.lease(Ends::Resolver).ok_or(io::ErrorKind::Unsupported)?;
+        let lease = self.lease(Endpoints::Resolver).ok_or(io::ErrorKind::Unsupported)?;
         // The lookup cannot be cancelled and keeps sending queries, so Safety is not on until it
         // ends.
         let asking = tokio::task::spawn_blocking(move || {
             let found = std::net::ToSocketAddrs::to_socket_addrs(&(name.as_str(), port));
             drop(lease);
             found.map(|found| {
-                let mut addresses = happy_eyeballs::in_turn(&found.collect::<Vec<_>>());
+                let mut addresses = happy_eyeballs::interleave_families(&found.collect::<Vec<_>>());
                 addresses.truncate(ADDRESSES_MAX);
                 addresses
             })
@@ -439,7 +443,7 @@ impl Outlet {
         asking.await.map_err(io::Error::other)?.map_err(|_| io::ErrorKind::NotFound.into())
     }
 
-    fn tor_now(&self) -> Option<Tor> {
+    fn current_tor(&self) -> Option<Tor> {
         self.tor.borrow().clone()
     }
 }

@@ -6,12 +6,12 @@ use std::sync::Arc;
 use tokio::sync::{OwnedSemaphorePermit, mpsc};
 use tortalk_keys::link_auth::Role;
 use tortalk_keys::relay::{Authority, RelayAddress};
-use tortalk_mesh::relay::RelayDown;
-use tortalk_mesh::{Input, LinkId, PeerAuth, Way};
+use tortalk_mesh::relay_io::RelayDown;
+use tortalk_mesh::{Input, LinkId, PeerAuth, Transport};
 use tortalk_model::InstanceId;
 use tortalk_wire::Frame;
 
-use crate::links::Orders;
+use crate::links::LinkCommandSender;
 use crate::relays::RelayReport;
 
 /// An event from a link, a relay or the onion service.
@@ -23,7 +23,7 @@ pub enum NetEvent {
         /// The new link.
         link: LinkId,
         /// The channel that controls the link.
-        orders: Orders,
+        orders: LinkCommandSender,
         /// This node's instance id on the link.
         own: InstanceId,
         /// This node's role in the handshake.
@@ -33,7 +33,7 @@ pub enum NetEvent {
         /// The Noise handshake hash.
         handshake_hash: [u8; 64],
         /// The transport of the link.
-        way: Way,
+        way: Transport,
     },
     /// Frames arrived on a link.
     Frames {

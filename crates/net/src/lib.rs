@@ -16,6 +16,7 @@
 #![deny(missing_docs)]
 
 pub mod clock;
+mod compat;
 pub mod egress;
 pub mod event;
 pub mod links;

@@ -7,7 +7,7 @@
 //! Logs identify a peer only by its link id.
 
 mod connection;
-mod guard;
+mod handshake_limiter;
 pub mod listener;
 pub mod onion;
 
@@ -21,16 +21,16 @@ use tokio::sync::{Semaphore, mpsc, oneshot, watch};
 use tortalk_discovery::interfaces::Usable;
 use tortalk_engine::connection::STALL_TIMEOUT;
 use tortalk_link::{Acquaintances, LinkSelf, PeerAuth};
-use tortalk_mesh::{Audience, LinkId, Way};
+use tortalk_mesh::{Audience, LinkId, Transport};
 use tortalk_model::InstanceId;
 use tortalk_wire::{ByeReason, Frame};
 
 use crate::Phase;
 use crate::clock::Clock;
-use crate::egress::Outlet;
+use crate::egress::Egress;
 use crate::event::EventSender;
-use crate::net_stats::Observed;
-use guard::Guard;
+use crate::net_stats::NetStats;
+use handshake_limiter::HandshakeLimiter;
 
 /// The timeout for a direct connection.
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(5);
@@ -45,25 +45,25 @@ pub struct Links {
     /// The peers that may recognise us and that we recognise.
     acquaintances: Mutex<Arc<Acquaintances>>,
     /// True once connections are accepted, which waits until contacts can recognise us.
-    answers: watch::Sender<bool>,
+    accepting: watch::Sender<bool>,
     clock: Clock,
     to_engine: EventSender,
     /// Permits for bytes queued for the engine.
-    room: Arc<Semaphore>,
+    queue_permits: Arc<Semaphore>,
     next: AtomicU64,
     phase: watch::Receiver<Phase>,
-    outlet: Arc<Outlet>,
-    guard: Guard,
+    egress: Arc<Egress>,
+    guard: HandshakeLimiter,
     /// A peer that reads nothing for this long is considered dead.
     stall_max: Duration,
-    observed: Observed,
+    net_stats: NetStats,
     /// Cloned by every connection. The channel closes when all have ended.
     alive: Mutex<Option<mpsc::Sender<()>>>,
 }
 
 /// A command from the engine to a connection.
 #[derive(Debug)]
-pub enum LinkOrder {
+pub enum LinkCommand {
     /// Accept the authenticated peer.
     Admit,
     /// Send these frames.
@@ -75,7 +75,7 @@ pub enum LinkOrder {
 }
 
 /// The engine's command channel to a connection. Dropping it closes the link.
-pub type Orders = mpsc::UnboundedSender<LinkOrder>;
+pub type LinkCommandSender = mpsc::UnboundedSender<LinkCommand>;
 
 /// The reason a dial produced no link.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
@@ -121,22 +121,22 @@ impl Links {
         clock: Clock,
         to_engine: EventSender,
         phase: watch::Receiver<Phase>,
-        outlet: Arc<Outlet>,
+        outlet: Arc<Egress>,
     ) -> (Arc<Self>, mpsc::Receiver<()>) {
         let (alive, gone) = mpsc::channel(1);
         let links = Self {
             me: Mutex::new(me),
             acquaintances: Mutex::default(),
-            answers: watch::channel(false).0,
+            accepting: watch::channel(false).0,
             clock,
             to_engine,
-            room: Arc::new(Semaphore::new(WAITING_BYTES_MAX)),
+            queue_permits: Arc::new(Semaphore::new(WAITING_BYTES_MAX)),
             next: AtomicU64::new(0),
             phase,
-            outlet,
-            guard: Guard::default(),
+            egress: outlet,
+            guard: HandshakeLimiter::default(),
             stall_max: STALL_TIMEOUT,
-            observed: Observed::default(),
+            net_stats: NetStats::default(),
             alive: Mutex::new(Some(alive)),
         };
         (Arc::new(links), gone)
@@ -148,7 +148,7 @@ impl Links {
     }
 
     /// Sets the instance id for new links.
-    pub fn rename(&self, instance_id: InstanceId) {
+    pub fn set_instance_id(&self, instance_id: InstanceId) {
         self.me.lock().unwrap_or_else(PoisonError::into_inner).instance_id = instance_id;
     }
 
@@ -157,18 +157,18 @@ impl Links {
     }
 
     /// Sets the peers that may recognise us, and that we recognise, on new links.
-    pub fn get_acquainted(&self, acquaintances: Arc<Acquaintances>) {
+    pub fn set_acquaintances(&self, acquaintances: Arc<Acquaintances>) {
         *self.acquaintances.lock().unwrap_or_else(PoisonError::into_inner) = acquaintances;
     }
 
     /// Starts accepting connections.
-    pub fn begin_to_answer(&self) {
-        self.answers.send_replace(true);
+    pub fn start_accepting(&self) {
+        self.accepting.send_replace(true);
     }
 
     /// Waits until connections are accepted.
-    async fn answering(&self) {
-        let mut answers = self.answers.subscribe();
+    async fn wait_until_accepting(&self) {
+        let mut answers = self.accepting.subscribe();
         let _begun = answers.wait_for(|&answers| answers).await.expect("we have the sender");
     }
 
@@ -186,7 +186,7 @@ impl Links {
         audience: Audience,
     ) -> Result<PeerAuth, DialError> {
         let dialled = self.try_to_dial(address, audience).await;
-        self.observed.dialled(address, &dialled);
+        self.net_stats.record_dial(address, &dialled);
         dialled
     }
 
@@ -198,18 +198,18 @@ impl Links {
         let (up, answered) = oneshot::channel();
         let links = Arc::clone(self);
         tokio::spawn(async move {
-            let patience = match links.outlet.is_far(&address) {
+            let patience = match links.egress.needs_tor(&address) {
                 true => CONNECT_THROUGH_TOR_TIMEOUT,
                 false => CONNECT_TIMEOUT,
             };
-            let connecting = tokio::time::timeout(patience, links.outlet.connect_link(address));
+            let connecting = tokio::time::timeout(patience, links.egress.connect_link(address));
             let connected = tokio::select! {
                 connected = connecting => connected,
                 () = links.stopping() => return,
             };
             let not_reached = match connected {
                 Ok(Ok(connected)) => {
-                    let way = Way::Address(address);
+                    let way = Transport::Address(address);
                     return connection::initiate(&links, connected, way, audience, up);
                 }
                 Ok(Err(error)) => error.kind(),
@@ -225,13 +225,13 @@ impl Links {
     }
 
     /// Returns the network statistics.
-    pub const fn observed(&self) -> &Observed {
-        &self.observed
+    pub const fn net_stats(&self) -> &NetStats {
+        &self.net_stats
     }
 
     /// Returns the egress point for connections.
-    pub const fn outlet(&self) -> &Arc<Outlet> {
-        &self.outlet
+    pub const fn egress(&self) -> &Arc<Egress> {
+        &self.egress
     }
 
     pub(crate) const fn clock(&self) -> &Clock {
@@ -240,8 +240,8 @@ impl Links {
 
     /// Waits until a local address disappears. Stays pending if no monitored interface has the
     /// address.
-    async fn gone(&self, ip: IpAddr) {
-        if let Some(mut interfaces) = self.outlet.usable() {
+    async fn address_removed(&self, ip: IpAddr) {
+        if let Some(mut interfaces) = self.egress.usable() {
             let is_there = |all: &Usable| all.iter().any(|interface| interface.ip == ip);
             let was_there = interfaces.wait_for(is_there).await.is_ok();
             if was_there && interfaces.wait_for(|all| !is_there(all)).await.is_ok() {

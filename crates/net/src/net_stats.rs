@@ -26,17 +26,17 @@ const FRESH: Duration = Duration::from_secs(120);
 
 /// A node's network statistics since startup.
 #[derive(Debug, Default)]
-pub struct Observed {
+pub struct NetStats {
     beacons: OnceLock<BeaconSender>,
-    noted: Mutex<Noted>,
+    state: Mutex<NetStatsState>,
 }
 
 #[derive(Debug, Default)]
-struct Noted {
+struct NetStatsState {
     neighbours: BTreeMap<InstanceId, Neighbour>,
     /// True if a recently seen neighbour was evicted.
     crowded: bool,
-    dials: BTreeMap<SocketAddr, Dialled>,
+    dials: BTreeMap<SocketAddr, DialRecord>,
     accepted: u64,
 }
 
@@ -53,7 +53,7 @@ pub struct Neighbour {
 
 /// The result of the last dial to an address.
 #[derive(Debug, Clone, Copy)]
-pub struct Dialled {
+pub struct DialRecord {
     /// The result of the dial.
     pub outcome: DialOutcome,
     /// The time at which the dial ended.
@@ -64,7 +64,7 @@ pub struct Dialled {
 
 /// A snapshot of the statistics.
 #[derive(Debug)]
-pub struct Seen {
+pub struct NetStatsSnapshot {
     /// The beacon counters of each socket.
     pub beacons: Vec<BeaconCount>,
     /// The instances whose beacons were received.
@@ -72,19 +72,19 @@ pub struct Seen {
     /// True if a recent neighbour was evicted, so that `neighbours` is incomplete.
     pub crowded: bool,
     /// The last dial to each address.
-    pub dials: BTreeMap<SocketAddr, Dialled>,
+    pub dials: BTreeMap<SocketAddr, DialRecord>,
     /// The number of inbound connections.
     pub accepted: u64,
 }
 
-impl Observed {
+impl NetStats {
     /// Registers the source of the beacon counters.
-    pub fn follow(&self, beacons: BeaconSender) {
+    pub fn set_beacon_source(&self, beacons: BeaconSender) {
         self.beacons.get_or_init(|| beacons);
     }
 
     /// Records a received beacon.
-    pub fn heard(&self, address: SocketAddr, instance_id: InstanceId) {
+    pub fn record_beacon(&self, address: SocketAddr, instance_id: InstanceId) {
         let mut noted = self.lock();
         let now = Instant::now();
         if noted.neighbours.len() >= NEIGHBOURS_MAX && !noted.neighbours.contains_key(&instance_id)
@@ -109,7 +109,7 @@ impl Observed {
     }
 
     /// Records the result of a dial.
-    pub(crate) fn dialled<T>(&self, address: SocketAddr, result: &Result<T, DialError>) {
+    pub(crate) fn record_dial<T>(&self, address: SocketAddr, result: &Result<T, DialError>) {
         let outcome = match result {
             Ok(_) => DialOutcome::Linked,
             Err(DialError::Stopping) => return,
@@ -123,24 +123,25 @@ impl Observed {
                 noted.dials.remove(&oldest);
             }
         }
-        let dialled = noted.dials.entry(address).or_insert(Dialled { outcome, at: now, failed: 0 });
+        let dialled =
+            noted.dials.entry(address).or_insert(DialRecord { outcome, at: now, failed: 0 });
         let failed = match outcome {
             DialOutcome::Linked => 0,
             _ => dialled.failed.saturating_add(1),
         };
-        *dialled = Dialled { outcome, at: now, failed };
+        *dialled = DialRecord { outcome, at: now, failed };
     }
 
     /// Records a connection from another host.
-    pub fn accepted(&self) {
+    pub fn record_accept(&self) {
         self.lock().accepted += 1;
     }
 
     /// Returns a snapshot.
-    pub fn seen(&self) -> Seen {
+    pub fn snapshot(&self) -> NetStatsSnapshot {
         let beacons = self.beacons.get().map(BeaconSender::counts).unwrap_or_default();
         let noted = self.lock();
-        Seen {
+        NetStatsSnapshot {
             beacons,
             neighbours: noted.neighbours.values().cloned().collect(),
             crowded: noted.crowded,
@@ -149,8 +150,8 @@ impl Observed {
         }
     }
 
-    fn lock(&self) -> MutexGuard<'_, Noted> {
-        self.noted.lock().unwrap_or_else(PoisonError::into_inner)
+    fn lock(&self) -> MutexGuard<'_, NetStatsState> {
+        self.state.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 
@@ -180,16 +181,16 @@ mod tests {
     }
 
     #[test]
-    fn strangers_cannot_make_it_grow_and_it_says_when_it_forgot() {
-        let observed = Observed::default();
+    fn tables_are_bounded_and_eviction_is_flagged() {
+        let observed = NetStats::default();
         for number in 0..=u8::MAX {
-            observed.heard(address(number), InstanceId::from_bytes([number; 16]));
-            observed.heard(address(1), InstanceId::from_bytes([0xff; 16]));
-            observed.heard(address(number), InstanceId::from_bytes([0xff; 16]));
-            observed.dialled::<()>(address(number), &Err(DialError::TurnedAway));
-            assert_eq!(observed.seen().crowded, usize::from(number) + 2 > NEIGHBOURS_MAX);
+            observed.record_beacon(address(number), InstanceId::from_bytes([number; 16]));
+            observed.record_beacon(address(1), InstanceId::from_bytes([0xff; 16]));
+            observed.record_beacon(address(number), InstanceId::from_bytes([0xff; 16]));
+            observed.record_dial::<()>(address(number), &Err(DialError::TurnedAway));
+            assert_eq!(observed.snapshot().crowded, usize::from(number) + 2 > NEIGHBOURS_MAX);
         }
-        let seen = observed.seen();
+        let seen = observed.snapshot();
         assert_eq!((seen.neighbours.len(), seen.dials.len()), (NEIGHBOURS_MAX, DIALS_MAX));
         assert!(seen.neighbours.iter().all(|known| known.addresses.len() <= ADDRESSES_MAX));
         // The most recent entries are kept.
@@ -198,17 +199,17 @@ mod tests {
 
     #[test]
     fn failures_count_until_a_link_comes_about() {
-        let observed = Observed::default();
+        let observed = NetStats::default();
         let timed_out: Result<(), _> = Err(DialError::NotReached(io::ErrorKind::TimedOut));
-        observed.dialled(address(1), &timed_out);
-        observed.dialled(address(1), &timed_out);
-        observed.dialled::<()>(address(1), &Err(DialError::Stopping));
-        let of = |observed: &Observed| {
-            let dialled = observed.seen().dials[&address(1)];
+        observed.record_dial(address(1), &timed_out);
+        observed.record_dial(address(1), &timed_out);
+        observed.record_dial::<()>(address(1), &Err(DialError::Stopping));
+        let of = |observed: &NetStats| {
+            let dialled = observed.snapshot().dials[&address(1)];
             (dialled.outcome, dialled.failed)
         };
         assert_eq!(of(&observed), (DialOutcome::TimedOut, 2));
-        observed.dialled(address(1), &Ok(()));
+        observed.record_dial(address(1), &Ok(()));
         assert_eq!(of(&observed), (DialOutcome::Linked, 0));
     }
 }

@@ -23,22 +23,22 @@ use tortalk_mesh::{Access, Input};
 use tortalk_profile::OnionKeys;
 use tortalk_tor::Tor;
 use tortalk_tor::service::{Service, ServiceState};
-use tortalk_tor::state::{State, Which};
+use tortalk_tor::state::{State, TorInstance};
 
-use crate::clock::Shift;
+use crate::clock::ClockOffset;
 use crate::event::{EventSender, NetEvent};
 use crate::links::Links;
 use crate::links::listener::DEFAULT_PORT;
-use crate::links::onion::{Door, Onion};
+use crate::links::onion::{Onion, OnionListener};
 
 /// The interval between reachability checks of our service.
-const LOOK_EVERY: Duration = Duration::from_secs(15 * 60);
+const SELF_CHECK_INTERVAL: Duration = Duration::from_secs(15 * 60);
 /// The interval while the service is unreachable.
-const LOOK_AGAIN: Duration = Duration::from_secs(60);
+const SELF_CHECK_RETRY: Duration = Duration::from_secs(60);
 /// The service is republished after this many failed checks.
-const LOOKS_IN_VAIN: u32 = 3;
+const SELF_CHECK_FAILURES_MAX: u32 = 3;
 /// The retry delay if the keys or the listener are missing.
-const AGAIN: Duration = Duration::from_secs(60);
+const SETUP_RETRY: Duration = Duration::from_secs(60);
 
 /// Onion service configuration published by the engine.
 pub struct Onions {
@@ -54,12 +54,12 @@ impl Default for Onions {
 
 impl Onions {
     /// Sets the clients that are authorised for our service.
-    pub fn let_in(&self, access: Access) {
+    pub fn set_access(&self, access: Access) {
         self.access.send_replace(access);
     }
 
     /// Supplies the profile's keys.
-    pub fn have_keys(&self, keys: OnionKeys) {
+    pub fn set_keys(&self, keys: OnionKeys) {
         self.keys.send_replace(Some(keys));
     }
 
@@ -70,7 +70,7 @@ impl Onions {
 }
 
 /// The task that keeps the onion service in sync with Tor.
-pub struct Follower {
+pub struct OnionServiceTask {
     /// The keys and access list from the engine.
     pub onions: Arc<Onions>,
     /// The links, which take the connections to the service.
@@ -83,15 +83,15 @@ pub struct Follower {
     pub listen: Option<SocketAddr>,
 }
 
-impl Follower {
+impl OnionServiceTask {
     /// Runs until shutdown begins.
     pub async fn run(self) {
-        let mut tor = self.links.outlet().tor();
+        let mut tor = self.links.egress().tor();
         loop {
             let in_use = tor.borrow_and_update().clone();
             let following = async {
                 match &in_use {
-                    Some(tor) => tokio::join!(self.serve(tor), self.look_for_ourselves(tor)).0,
+                    Some(tor) => tokio::join!(self.serve(tor), self.check_reachability(tor)).0,
                     None => std::future::pending().await,
                 }
             };
@@ -100,7 +100,7 @@ impl Follower {
                 changed = tor.changed() => if changed.is_err() { return },
                 () = following => {}
             }
-            self.tell(Input::Tor { works: false }).await;
+            self.send_input(Input::Tor { works: false }).await;
         }
     }
 
@@ -109,12 +109,12 @@ impl Follower {
         let (mut states, mut services) = (tor.state(), tor.service());
         let (mut given, mut accesses) =
             (self.onions.keys.subscribe(), self.onions.access.subscribe());
-        let mut strict = self.links.outlet().strict();
-        let mut upheavals = Upheavals::since_now(&self.links);
+        let mut strict = self.links.egress().strict();
+        let mut upheavals = Disruptions::since_now(&self.links);
         let (mut worked, mut named) = (false, None);
-        let mut door: Option<(Which, Door)> = None;
+        let mut door: Option<(TorInstance, OnionListener)> = None;
         loop {
-            let which = takes_keys(&states.borrow_and_update());
+            let which = client_auth_capable(&states.borrow_and_update());
             let can_link = which.is_some();
             let keys = given.borrow_and_update().clone();
             if can_link && keys.is_none() {
@@ -122,14 +122,14 @@ impl Follower {
             }
             let works = can_link && keys.is_some();
             if core::mem::replace(&mut worked, works) != works {
-                self.tell(Input::Tor { works }).await;
+                self.send_input(Input::Tor { works }).await;
             }
             if let Some(which) = which
                 && door.as_ref().is_none_or(|(of, _)| *of != which)
             {
                 // Close the old listener first, since both may use the same address.
                 drop(door.take());
-                door = self.open_door(&which).await.map(|door| (which, door));
+                door = self.open_listener(&which).await.map(|door| (which, door));
             }
             let is_wanted = *strict.borrow_and_update();
             let access = accesses.borrow_and_update().clone();
@@ -144,7 +144,7 @@ impl Follower {
                 named = Some(public);
                 let client_auth = x25519_public(&keys.client);
                 let own = OnionAddress { public, port: DEFAULT_PORT, client_auth };
-                self.tell(Input::OnionUp(own)).await;
+                self.send_input(Input::OnionUp(own)).await;
             }
             let lacks = can_link && (keys.is_none() || door.is_none());
             tokio::select! {
@@ -154,21 +154,24 @@ impl Follower {
                 Ok(()) = accesses.changed() => {}
                 Ok(()) = strict.changed() => {}
                 () = upheavals.next() => {
-                    tor.look_again();
+                    tor.retry_now();
                     worked = false;
                 }
-                () = tokio::time::sleep(AGAIN), if lacks => {}
+                () = tokio::time::sleep(SETUP_RETRY), if lacks => {}
                 else => return,
             }
         }
     }
 
-    async fn open_door(&self, which: &Which) -> Option<Door> {
+    async fn open_listener(&self, which: &TorInstance) -> Option<OnionListener> {
         let opened = match (which, self.listen) {
-            (Which::Private, _) => Door::in_folder(&self.links, &self.folder).await,
-            (Which::Running { .. }, Some(address)) => Door::at(&self.links, address).await,
-            (Which::Running { .. }, None) => {
-                Door::at(&self.links, SocketAddr::new(Ipv4Addr::LOCALHOST.into(), 0)).await
+            (TorInstance::Private, _) => OnionListener::in_folder(&self.links, &self.folder).await,
+            (TorInstance::Running { .. }, Some(address)) => {
+                OnionListener::bind_tcp(&self.links, address).await
+            }
+            (TorInstance::Running { .. }, None) => {
+                OnionListener::bind_tcp(&self.links, SocketAddr::new(Ipv4Addr::LOCALHOST.into(), 0))
+                    .await
             }
         };
         opened
@@ -181,9 +184,9 @@ impl Follower {
     /// Periodically connects to our own service, because Tor's reported status does not prove
     /// reachability. Also checks immediately after each disruption.
     // req: TOR-52
-    async fn look_for_ourselves(&self, tor: &Tor) {
+    async fn check_reachability(&self, tor: &Tor) {
         let mut service = tor.service();
-        let mut upheavals = Upheavals::since_now(&self.links);
+        let mut upheavals = Disruptions::since_now(&self.links);
         let mut in_vain = 0;
         loop {
             let up = service.wait_for(|state| matches!(state, ServiceState::Up { .. })).await;
@@ -191,14 +194,14 @@ impl Follower {
             let Some(keys) = self.onions.keys() else { return };
             let own = Onion { public, port: DEFAULT_PORT };
             let found =
-                tor.is_service_found().await && self.links.is_answered(own, &keys.client).await;
+                tor.is_service_found().await && self.links.probe_onion(own, &keys.client).await;
             in_vain = if found { 0 } else { in_vain + 1 };
-            if in_vain == LOOKS_IN_VAIN {
+            if in_vain == SELF_CHECK_FAILURES_MAX {
                 tracing::info!("our onion service's descriptor was not found: publishing it again");
                 tor.offer_again();
                 in_vain = 0;
             }
-            let next = Instant::now() + if found { LOOK_EVERY } else { LOOK_AGAIN };
+            let next = Instant::now() + if found { SELF_CHECK_INTERVAL } else { SELF_CHECK_RETRY };
             tokio::select! {
                 () = tokio::time::sleep_until(next) => {}
                 () = upheavals.next() => {}
@@ -206,21 +209,21 @@ impl Follower {
         }
     }
 
-    async fn tell(&self, input: Input) {
+    async fn send_input(&self, input: Input) {
         // The engine may have stopped.
         let _ended = self.to_engine.send(NetEvent::Mesh(input)).await;
     }
 }
 
 /// Events that may silently break all Tor circuits: suspend and network changes.
-struct Upheavals {
-    moves: watch::Receiver<Shift>,
+struct Disruptions {
+    moves: watch::Receiver<ClockOffset>,
     networks: watch::Receiver<Vec<NetworkLine>>,
 }
 
-impl Upheavals {
+impl Disruptions {
     fn since_now(links: &Links) -> Self {
-        Self { moves: links.clock().moves(), networks: links.outlet().networks() }
+        Self { moves: links.clock().subscribe_jumps(), networks: links.egress().networks() }
     }
 
     /// Waits for the next disruption.
@@ -235,16 +238,16 @@ impl Upheavals {
 
 /// Returns the Tor in use if it accepts client authorisation keys, without which no service can be
 /// reached.
-fn takes_keys(state: &State) -> Option<Which> {
+fn client_auth_capable(state: &State) -> Option<TorInstance> {
     match state {
-        State::Working { which: Which::Running { control: false, .. } } => None,
+        State::Working { which: TorInstance::Running { control: false, .. } } => None,
         State::Working { which } => Some(which.clone()),
         _ => None,
     }
 }
 
 /// Builds our service, authorised for the allowed contacts and for ourselves.
-fn service_for(keys: &OnionKeys, door: &Door, access: Access) -> Option<Service> {
+fn service_for(keys: &OnionKeys, door: &OnionListener, access: Access) -> Option<Service> {
     let Access::Contacts(contacts) = access else { return None };
     let own = x25519_public(&keys.client);
     let others = contacts.into_iter().filter(|key| *key != own);
@@ -265,14 +268,18 @@ mod tests {
 
     // req: TOR-52
     #[tokio::test(start_paused = true)]
-    async fn another_network_is_an_upheaval_and_the_same_one_is_none() {
+    async fn only_a_changed_network_is_a_disruption() {
         let links = Side::new(1).links;
         let at = |interface: &str| {
             let interface = interface.to_owned();
-            links.outlet().note_networks(&[Network { interface, identity: None, trusted: false }]);
+            links.egress().record_networks(&[Network {
+                interface,
+                identity: None,
+                trusted: false,
+            }]);
         };
         at("wlan0");
-        let mut upheavals = Upheavals::since_now(&links);
+        let mut upheavals = Disruptions::since_now(&links);
         for (interface, is_other) in [("wlan0", false), ("eth0", true), ("eth0", false)] {
             at(interface);
             let next = tokio::time::timeout(Duration::from_secs(60), upheavals.next()).await;

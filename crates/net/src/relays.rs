@@ -53,31 +53,31 @@ use tokio::sync::{Notify, OwnedSemaphorePermit, Semaphore, mpsc};
 use tortalk_api::protocol::Unreached;
 use tortalk_keys::relay::{Authority, RelayAddress};
 use tortalk_mesh::RelayAction;
-use tortalk_mesh::relay::{RelayDown, RelayInput};
+use tortalk_mesh::relay_io::{RelayDown, RelayInput};
 use tortalk_model::limits::relay::DEPOSIT_TIMEOUT;
 use tortalk_model::{MailboxKey, PurgeKey, RelayKey, UnixMillis};
 use tortalk_settings::Settings;
 
-use crate::egress::Outlet;
+use crate::egress::Egress;
 use crate::event::{EventSender, NetEvent};
 use crate::links::WAITING_BYTES_MAX;
 pub(crate) use dial::Dialler;
-use isolation::Asked;
+use isolation::InFlight;
 use own::Pinning;
 pub use own::{OwnRelay, authority, has_onion, own_relays};
-pub(crate) use reasons::Reasons;
-pub(crate) use slots::Places;
-use target::Target;
+pub(crate) use reasons::FailureReasons;
+pub(crate) use slots::TorSlots;
+use target::RelayTarget;
 pub(crate) use tls::Tls;
 pub use tls_policy::is_loopback;
-pub(crate) use tls_policy::{Told, Ways};
+pub(crate) use tls_policy::{RelayTlsPolicy, TlsPolicies};
 
 /// Capacity of one relay's command queue. A deposit window is 256.
-const ORDERS_WAITING_MAX: usize = 2_048;
+const COMMANDS_WAITING_MAX: usize = 2_048;
 
 /// Timeouts and intervals. Tests use shorter ones.
 #[derive(Debug, Clone, Copy)]
-pub(crate) struct Times {
+pub(crate) struct Timeouts {
     /// The connect timeout, including TLS.
     pub(crate) connect: Duration,
     /// The timeout for the relay to prove its key.
@@ -89,13 +89,13 @@ pub(crate) struct Times {
     /// The keepalive timeout, after which the connection is dead.
     pub(crate) ping: Duration,
     /// The initial reconnect backoff. It doubles on each attempt.
-    pub(crate) wait_min: Duration,
+    pub(crate) backoff_min: Duration,
     /// The maximum reconnect backoff.
-    pub(crate) wait_max: Duration,
+    pub(crate) backoff_max: Duration,
     /// A connection that was up this long resets the backoff.
-    pub(crate) steady: Duration,
+    pub(crate) stable_after: Duration,
     /// The time allowed for sent data to arrive when we close a connection.
-    pub(crate) goodbye: Duration,
+    pub(crate) close: Duration,
     /// Through Tor: an envelope unanswered for this long is sent by other routes.
     pub(crate) answer: Duration,
     /// Through Tor: the idle timeout for a connection to another user's relay.
@@ -107,18 +107,18 @@ pub(crate) struct Times {
     pub(crate) renewal: Duration,
 }
 
-impl Times {
+impl Timeouts {
     /// The values for direct connections.
-    pub(crate) const USUAL: Self = Self {
+    pub(crate) const DIRECT: Self = Self {
         connect: Duration::from_secs(10),
         proof: Duration::from_secs(10),
         call: Duration::from_secs(30),
         ping_every: Duration::from_secs(20),
         ping: Duration::from_secs(10),
-        wait_min: Duration::from_secs(1),
-        wait_max: Duration::from_secs(60),
-        steady: Duration::from_secs(5),
-        goodbye: Duration::from_secs(1),
+        backoff_min: Duration::from_secs(1),
+        backoff_max: Duration::from_secs(60),
+        stable_after: Duration::from_secs(5),
+        close: Duration::from_secs(1),
         answer: DEPOSIT_TIMEOUT,
         idle: Duration::from_secs(50),
         password: Duration::from_secs(24 * 3_600),
@@ -132,38 +132,38 @@ impl Times {
         call: Duration::from_secs(90),
         ping_every: Duration::from_secs(30),
         ping: Duration::from_secs(30),
-        wait_max: Duration::from_secs(15 * 60),
-        ..Self::USUAL
+        backoff_max: Duration::from_secs(15 * 60),
+        ..Self::DIRECT
     };
 }
 
 /// State shared by all relay connections of a node.
-pub(crate) struct Common {
+pub(crate) struct RelayContext {
     /// The failure reasons of unreachable relays.
-    pub(crate) unreached: Reasons,
+    pub(crate) failure_reasons: FailureReasons,
     pub(crate) dialler: Box<dyn Dialler>,
-    pub(crate) ways: Ways,
+    pub(crate) tls_policies: TlsPolicies,
     pub(crate) tls: Tls,
-    pub(crate) times: Times,
-    pub(crate) tor_times: Times,
+    pub(crate) timeouts: Timeouts,
+    pub(crate) tor_timeouts: Timeouts,
     /// Connection slots shared by all relays.
-    pub(crate) places: Places,
+    pub(crate) slots: TorSlots,
     /// Notified when this host regains a network.
-    pub(crate) network_returns: Notify,
+    pub(crate) network_recovered: Notify,
     /// The file in which the onion addresses of the user's relays are saved.
     pub(crate) settings_file: PathBuf,
 }
 
-impl Common {
-    const fn times_of(&self, through_tor: bool) -> &Times {
-        if through_tor { &self.tor_times } else { &self.times }
+impl RelayContext {
+    const fn timeouts_for(&self, through_tor: bool) -> &Timeouts {
+        if through_tor { &self.tor_timeouts } else { &self.timeouts }
     }
 
     /// Waits until the network or Tor recovers, which may unblock connections through Tor.
-    async fn way_out_returns(&self) {
+    async fn connectivity_recovered(&self) {
         tokio::select! {
-            () = self.network_returns.notified() => {}
-            () = self.dialler.tor_returns() => {}
+            () = self.network_recovered.notified() => {}
+            () = self.dialler.tor_recovered() => {}
         }
     }
 }
@@ -171,7 +171,7 @@ impl Common {
 /// An input from a relay, tagged with its task and connection.
 pub struct RelayReport {
     relay: RelayKey,
-    life: u64,
+    task_id: u64,
     connection: u64,
     input: RelayInput,
     /// Permits for its bytes, released when the engine has consumed it.
@@ -187,7 +187,7 @@ impl RelayReport {
 
 /// The connection state of a relay.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Condition {
+pub enum RelayConnState {
     /// The first connection attempt is in progress.
     Connecting,
     /// It has proved its key.
@@ -198,30 +198,30 @@ pub enum Condition {
 
 /// The engine's handle to all relays that the state machine has requested.
 pub struct Relays {
-    common: Arc<Common>,
+    common: Arc<RelayContext>,
     to_engine: EventSender,
     runtime: tokio::runtime::Handle,
     room: Arc<Semaphore>,
     /// Cloned by every task. The channel closes when all have ended.
     alive: mpsc::Sender<()>,
-    last_life: u64,
-    wanted: BTreeMap<RelayKey, Wanted>,
+    last_task_id: u64,
+    wanted: BTreeMap<RelayKey, RelayEntry>,
     pinning: Vec<Pinning>,
 }
 
-struct Wanted {
+struct RelayEntry {
     address: RelayAddress,
-    life: u64,
-    orders: mpsc::Sender<Order>,
+    task_id: u64,
+    orders: mpsc::Sender<RelayCommand>,
     /// Notified to force a reconnect.
-    again: Arc<Notify>,
-    condition: Condition,
+    reconnect: Arc<Notify>,
+    condition: RelayConnState,
     /// The id of the connection known to the state machine.
     up: Option<u64>,
 }
 
 /// An action for one connection.
-struct Order {
+struct RelayCommand {
     connection: u64,
     action: RelayAction,
 }
@@ -232,19 +232,19 @@ impl Relays {
     pub fn start(
         settings: &Settings,
         settings_file: PathBuf,
-        outlet: Arc<Outlet>,
+        outlet: Arc<Egress>,
         to_engine: EventSender,
         runtime: tokio::runtime::Handle,
     ) -> (Self, mpsc::Receiver<()>) {
-        let common = Common {
-            unreached: Reasons::default(),
+        let common = RelayContext {
+            failure_reasons: FailureReasons::default(),
             dialler: Box::new(outlet),
-            ways: own::ways(settings),
-            tls: Tls::of_this_machine(),
-            times: Times::USUAL,
-            tor_times: Times::THROUGH_TOR,
-            places: Places::default(),
-            network_returns: Notify::new(),
+            tls_policies: own::tls_policies(settings),
+            tls: Tls::with_native_roots(),
+            timeouts: Timeouts::DIRECT,
+            tor_timeouts: Timeouts::THROUGH_TOR,
+            slots: TorSlots::default(),
+            network_recovered: Notify::new(),
             settings_file,
         };
         Self::new(Arc::new(common), to_engine, runtime)
@@ -253,19 +253,19 @@ impl Relays {
     /// Returns an empty set of relays, and a receiver that closes once the set is dropped and its
     /// last task has ended.
     pub(crate) fn new(
-        common: Arc<Common>,
+        common: Arc<RelayContext>,
         to_engine: EventSender,
         runtime: tokio::runtime::Handle,
     ) -> (Self, mpsc::Receiver<()>) {
         let (alive, gone) = mpsc::channel(1);
         let room = Arc::new(Semaphore::new(WAITING_BYTES_MAX));
         let (wanted, pinning) = (BTreeMap::new(), Vec::new());
-        (Self { common, to_engine, runtime, room, alive, last_life: 0, wanted, pinning }, gone)
+        (Self { common, to_engine, runtime, room, alive, last_task_id: 0, wanted, pinning }, gone)
     }
 
     /// Skips long backoffs, because the host has regained a network.
     pub fn try_now(&self) {
-        self.common.network_returns.notify_waiters();
+        self.common.network_recovered.notify_waiters();
     }
 
     /// Executes an action of the state machine. Never blocks.
@@ -288,10 +288,10 @@ impl Relays {
         let Some(wanted) = self.wanted.get(&relay) else { return };
         let Some(connection) = wanted.up else { return };
         if let Err(mpsc::error::TrySendError::Full(_)) =
-            wanted.orders.try_send(Order { connection, action })
+            wanted.orders.try_send(RelayCommand { connection, action })
         {
-            tracing::info!(relay = wanted.life, "the relay is not keeping up");
-            wanted.again.notify_one();
+            tracing::info!(relay = wanted.task_id, "the relay is not keeping up");
+            wanted.reconnect.notify_one();
         }
     }
 
@@ -301,15 +301,15 @@ impl Relays {
     }
 
     /// Converts a report to a state machine input. Returns `None` if it is stale.
-    pub fn take(&mut self, report: RelayReport) -> Option<RelayInput> {
-        let RelayReport { relay, life, connection, input, _room } = report;
-        let wanted = self.wanted.get_mut(&relay).filter(|wanted| wanted.life == life)?;
+    pub fn accept_report(&mut self, report: RelayReport) -> Option<RelayInput> {
+        let RelayReport { relay, task_id: life, connection, input, _room } = report;
+        let wanted = self.wanted.get_mut(&relay).filter(|wanted| wanted.task_id == life)?;
         match &input {
             RelayInput::Up { .. } => {
-                (wanted.up, wanted.condition) = (Some(connection), Condition::Up);
+                (wanted.up, wanted.condition) = (Some(connection), RelayConnState::Up);
             }
             RelayInput::Down { why, .. } => {
-                (wanted.up, wanted.condition) = (None, Condition::Down(*why));
+                (wanted.up, wanted.condition) = (None, RelayConnState::Down(*why));
             }
             _ if wanted.up != Some(connection) => return None,
             _ => {}
@@ -318,37 +318,37 @@ impl Relays {
     }
 
     /// Returns the connection state of a requested relay.
-    pub fn condition(&self, relay: &RelayKey) -> Option<Condition> {
+    pub fn condition(&self, relay: &RelayKey) -> Option<RelayConnState> {
         self.wanted.get(relay).map(|wanted| wanted.condition)
     }
 
     /// Returns the reason the last attempt to use a relay failed, if known. `time` is the current
     /// time according to peers, if any are connected.
     pub fn reason(&self, authority: &Authority, time: Option<UnixMillis>) -> Option<Unreached> {
-        self.common.unreached.of(authority, time)
+        self.common.failure_reasons.get(authority, time)
     }
 
     fn connect(&mut self, address: RelayAddress, own: bool) {
         if self.wanted.get(&address.key()).is_some_and(|wanted| wanted.address == address) {
             return;
         }
-        self.last_life += 1;
-        let life = self.last_life;
-        let (orders, from_engine) = mpsc::channel(ORDERS_WAITING_MAX);
+        self.last_task_id += 1;
+        let life = self.last_task_id;
+        let (orders, from_engine) = mpsc::channel(COMMANDS_WAITING_MAX);
         let again = Arc::new(Notify::new());
         let reporter = Reporter {
             relay: address.key(),
-            life,
+            task_id: life,
             connection: 0,
             to_engine: self.to_engine.clone(),
             room: Arc::clone(&self.room),
-            asked: None,
+            in_flight: None,
         };
-        let keeper = supervisor::Keeper {
+        let keeper = supervisor::RelaySupervisor {
             common: Arc::clone(&self.common),
-            target: Arc::new(Target::new(&self.common, address.clone(), own)),
-            orders: from_engine,
-            again: Arc::clone(&again),
+            target: Arc::new(RelayTarget::new(&self.common, address.clone(), own)),
+            commands: from_engine,
+            reconnect: Arc::clone(&again),
             reporter,
         };
         let alive = self.alive.clone();
@@ -356,8 +356,9 @@ impl Relays {
             keeper.run().await;
             drop(alive);
         });
-        let condition = Condition::Connecting;
-        let wanted = Wanted { address, life, orders, again, condition, up: None };
+        let condition = RelayConnState::Connecting;
+        let wanted =
+            RelayEntry { address, task_id: life, orders, reconnect: again, condition, up: None };
         self.wanted.insert(wanted.address.key(), wanted);
     }
 }
@@ -366,32 +367,32 @@ impl Relays {
 #[derive(Clone)]
 struct Reporter {
     relay: RelayKey,
-    life: u64,
+    task_id: u64,
     connection: u64,
     to_engine: EventSender,
     room: Arc<Semaphore>,
     /// Tracks responses when a request may be sent on more than one connection.
-    asked: Option<Asked>,
+    in_flight: Option<InFlight>,
 }
 
 /// The engine has stopped.
 struct EngineGone;
 
 impl Reporter {
-    fn with(self, asked: Asked) -> Self {
-        Self { asked: Some(asked), ..self }
+    fn with_in_flight(self, asked: InFlight) -> Self {
+        Self { in_flight: Some(asked), ..self }
     }
 
     /// Records that the relay was asked to purge these.
     fn purged(&self, keys: &[(MailboxKey, PurgeKey)]) {
-        if let Some(asked) = &self.asked {
+        if let Some(asked) = &self.in_flight {
             asked.purged(keys);
         }
     }
 
     /// Sends an input to the engine, waiting for queue capacity.
-    async fn tell(&self, input: RelayInput) -> Result<(), EngineGone> {
-        let answer = self.asked.as_ref().map(|asked| (asked, asked.answer(&input)));
+    async fn send(&self, input: RelayInput) -> Result<(), EngineGone> {
+        let answer = self.in_flight.as_ref().map(|asked| (asked, asked.match_response(&input)));
         let weight = u32::try_from(weight(&input)).unwrap_or(u32::MAX);
         let room = match weight {
             0 => None,
@@ -400,12 +401,12 @@ impl Reporter {
                 Some(room.map_err(|_| EngineGone)?)
             }
         };
-        let Self { relay, life, connection, .. } = *self;
-        let report = RelayReport { relay, life, connection, input, _room: room };
+        let Self { relay, task_id: life, connection, .. } = *self;
+        let report = RelayReport { relay, task_id: life, connection, input, _room: room };
         self.to_engine.send(NetEvent::Relay(report)).await.map_err(|_| EngineGone)?;
         // Mark it only after sending, because a task cancelled while waiting has reported nothing.
         if let Some((asked, answer)) = answer {
-            asked.answered(&answer);
+            asked.complete(&answer);
         }
         Ok(())
     }

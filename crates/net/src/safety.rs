@@ -5,8 +5,8 @@
 //! user ◄─ engine ◄── actual state ────┘
 //! ```
 //!
-//! The engine writes the user's choice to the settings, then publishes it in [`Wanted`]. Only
-//! [`Shown`] reports the actual state, which may lag behind.
+//! The engine writes the user's choice to the settings, then publishes it in [`DesiredSafety`].
+//! Only [`SafetyStatus`] reports the actual state, which may lag behind.
 
 use std::collections::BTreeMap;
 
@@ -19,7 +19,7 @@ use tortalk_tor::state::State;
 
 /// The desired state of Safety.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub struct Wanted {
+pub struct DesiredSafety {
     /// True if Safety should be on.
     pub on: bool,
     /// Incremented whenever all Tor connections must restart (TOR-58).
@@ -28,7 +28,7 @@ pub struct Wanted {
 
 /// The actual state of Safety.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Shown {
+pub struct SafetyStatus {
     /// True if all connections that TOR-01 forbids are closed and none can be opened.
     pub on: bool,
     /// The state of Tor.
@@ -43,9 +43,9 @@ pub struct Shown {
     pub last_error: Option<String>,
 }
 
-impl Shown {
+impl SafetyStatus {
     /// Returns the state of a node that was started with Safety on or off.
-    pub const fn since_start(on: bool) -> Self {
+    pub const fn initial(on: bool) -> Self {
         Self {
             on,
             tor: State::Off,
@@ -57,7 +57,7 @@ impl Shown {
     }
 
     /// Returns the route of the last connection to a relay, or the one it would take.
-    pub fn way_to(&self, relay: &Authority) -> Way {
+    pub fn route_to(&self, relay: &Authority) -> Way {
         let would = || match relay.host() {
             RelayHost::Onion(_) => Way::Onion,
             RelayHost::Name(name) if crate::relays::is_loopback(name) => Way::Network,
@@ -70,52 +70,54 @@ impl Shown {
 
 /// The engine's end of the interface.
 #[derive(Debug)]
-pub struct Switch {
-    wanted: watch::Sender<Wanted>,
+pub struct SafetySwitch {
+    desired: watch::Sender<DesiredSafety>,
     /// `None` for a node without a network, where the desired state is the actual state.
-    shown: Option<watch::Receiver<Shown>>,
+    status: Option<watch::Receiver<SafetyStatus>>,
 }
 
-impl Switch {
+impl SafetySwitch {
     /// Creates the switch for a node without a network.
-    pub fn alone(settings: &Settings) -> Self {
-        Self { wanted: wanted(settings).0, shown: None }
+    pub fn offline(settings: &Settings) -> Self {
+        Self { desired: desired_channel(settings).0, status: None }
     }
 
     /// Creates the switch for a networked node, with the channel ends for the egress.
-    pub fn new(settings: &Settings) -> (Self, watch::Receiver<Wanted>, watch::Sender<Shown>) {
-        let (wanted, follow) = wanted(settings);
-        let (show, shown) = watch::channel(Shown::since_start(settings.server.safety_mode));
-        (Self { wanted, shown: Some(shown) }, follow, show)
+    pub fn new(
+        settings: &Settings,
+    ) -> (Self, watch::Receiver<DesiredSafety>, watch::Sender<SafetyStatus>) {
+        let (wanted, follow) = desired_channel(settings);
+        let (show, shown) = watch::channel(SafetyStatus::initial(settings.server.safety_mode));
+        (Self { desired: wanted, status: Some(shown) }, follow, show)
     }
 
     /// The requested state.
-    pub fn wanted(&self) -> Wanted {
-        self.wanted.borrow().clone()
+    pub fn desired(&self) -> DesiredSafety {
+        self.desired.borrow().clone()
     }
 
     /// Updates the desired state. Returns true if it takes effect without a restart.
-    pub fn want(&self, change: impl FnOnce(&mut Wanted)) -> bool {
-        self.wanted.send_modify(change);
-        self.shown.is_none() || self.wanted.receiver_count() > 0
+    pub fn update_desired(&self, change: impl FnOnce(&mut DesiredSafety)) -> bool {
+        self.desired.send_modify(change);
+        self.status.is_none() || self.desired.receiver_count() > 0
     }
 
     /// Returns true if the node has no network.
-    pub const fn is_alone(&self) -> bool {
-        self.shown.is_none()
+    pub const fn is_offline(&self) -> bool {
+        self.status.is_none()
     }
 
     /// Returns the actual state.
-    pub fn shown(&self) -> Shown {
-        match &self.shown {
+    pub fn status(&self) -> SafetyStatus {
+        match &self.status {
             Some(shown) => shown.borrow().clone(),
-            None => Shown::since_start(self.wanted.borrow().on),
+            None => SafetyStatus::initial(self.desired.borrow().on),
         }
     }
 
     /// Returns true if the actual state has changed since the last call.
-    pub fn has_moved(&mut self) -> bool {
-        let Some(shown) = &mut self.shown else { return false };
+    pub fn take_changed(&mut self) -> bool {
+        let Some(shown) = &mut self.status else { return false };
         let moved = shown.has_changed().unwrap_or(false);
         if moved {
             shown.mark_unchanged();
@@ -123,9 +125,9 @@ impl Switch {
         moved
     }
 
-    /// Waits until [`Switch::has_moved`] would return true.
-    pub async fn moves(&mut self) {
-        if let Some(shown) = &mut self.shown
+    /// Waits until [`SafetySwitch::take_changed`] would return true.
+    pub async fn changed(&mut self) {
+        if let Some(shown) = &mut self.status
             && shown.changed().await.is_ok()
         {
             return shown.mark_changed();
@@ -134,6 +136,8 @@ impl Switch {
     }
 }
 
-fn wanted(settings: &Settings) -> (watch::Sender<Wanted>, watch::Receiver<Wanted>) {
-    watch::channel(Wanted { on: settings.server.safety_mode, circuits: 0 })
+fn desired_channel(
+    settings: &Settings,
+) -> (watch::Sender<DesiredSafety>, watch::Receiver<DesiredSafety>) {
+    watch::channel(DesiredSafety { on: settings.server.safety_mode, circuits: 0 })
 }

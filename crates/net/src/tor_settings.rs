@@ -29,7 +29,7 @@ pub fn tor_options(settings: &Settings, profile: &Path) -> tortalk_tor::Options 
             .tor
             .control
             .as_ref()
-            .map(|control| port_address(control).unwrap_or(PortAddress::Tcp(NOBODY))),
+            .map(|control| port_address(control).unwrap_or(PortAddress::Tcp(UNREACHABLE))),
         bridges: settings.tor.bridges.clone(),
         transports: settings.tor.transports.clone(),
         ..tortalk_tor::Options::default()
@@ -37,7 +37,7 @@ pub fn tor_options(settings: &Settings, profile: &Path) -> tortalk_tor::Options 
 }
 
 /// An unreachable address that replaces an unusable configured one, so that no default is tried.
-const NOBODY: SocketAddr = SocketAddr::new(IpAddr::V4(Ipv4Addr::UNSPECIFIED), 0);
+const UNREACHABLE: SocketAddr = SocketAddr::new(IpAddr::V4(Ipv4Addr::UNSPECIFIED), 0);
 
 /// Returns a port's address, or `None` for a host name other than `localhost`.
 pub fn port_address(port: &TorPort) -> Option<PortAddress> {
@@ -65,7 +65,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_name_in_place_of_tors_address_is_said_with_what_to_do() {
+    fn a_host_name_as_tor_address_is_reported_with_a_remedy() {
         let options = |host: &str| {
             let text = format!("[server]\ntor_socks = \"socks5h://{host}:9050\"\n");
             tor_options(&Settings::parse(&text).expect("profiles have it"), Path::new("p"))

@@ -15,7 +15,7 @@ use tortalk_keys::card::{
 };
 use tortalk_keys::relay::{RelayAddress, RelayHost};
 use tortalk_keys::{IdentitySecret, MailboxSecret, relay_from_bytes};
-use tortalk_mesh::{Contact, Evidence, IncomingMessage, OutgoingMessage, Standing, Write};
+use tortalk_mesh::{Contact, ContactStatus, Evidence, IncomingMessage, OutgoingMessage, Write};
 use tortalk_model::entropy::Entropy as _;
 use tortalk_model::{
     ChainId, DeviceId, IdentityKey, MessageId, Nonce, SignedHash, UnixMillis, hash,
@@ -26,19 +26,19 @@ use tortalk_seal::{Body, BodyType, Draft, ReceiptKind, SealingSecret, SignedMess
 use tortalk_store::Store;
 use tortalk_testkit::Seeded;
 
-type Problem = Box<dyn Error>;
+type BoxError = Box<dyn Error>;
 
 const HOUR: u64 = 3_600_000;
 const YEAR: u64 = 365 * 24 * HOUR;
 /// Messages per transaction.
-const AT_ONCE: u32 = 10_000;
+const BATCH_SIZE: u32 = 10_000;
 const WORDS: [&str; 24] = [
     "harbour", "lantern", "river", "tomorrow", "evening", "train", "bread", "window", "letter",
     "garden", "bicycle", "winter", "music", "kitchen", "mountain", "paper", "coffee", "street",
     "morning", "island", "market", "bridge", "yellow", "quiet",
 ];
 
-fn main() -> Result<(), Problem> {
+fn main() -> Result<(), BoxError> {
     let arguments: Vec<String> = std::env::args().skip(1).collect();
     let (dir, contacts, messages, relay) = match &arguments[..] {
         [dir, contacts, messages] => (dir, contacts, messages, None),
@@ -70,9 +70,9 @@ fn main() -> Result<(), Problem> {
     }
     store.commit()?;
     let messages: u32 = messages.parse()?;
-    for first in (0..messages).step_by(AT_ONCE as usize) {
+    for first in (0..messages).step_by(BATCH_SIZE as usize) {
         store.begin()?;
-        for n in first..messages.min(first + AT_ONCE) {
+        for n in first..messages.min(first + BATCH_SIZE) {
             let written_at = now - YEAR + YEAR / u64::from(messages) * u64::from(n);
             let write = message(n, UnixMillis(written_at), &mut people);
             store.apply(&[write])?;
@@ -81,7 +81,7 @@ fn main() -> Result<(), Problem> {
     }
     store.begin()?;
     for person in people.iter_mut().step_by(10) {
-        store.apply(&[waiting(person, UnixMillis(now))])?;
+        store.apply(&[queued_message(person, UnixMillis(now))])?;
     }
     store.commit()?;
     Ok(())
@@ -91,7 +91,7 @@ fn main() -> Result<(), Problem> {
 struct Person {
     contact: Contact,
     signed: SignedMessage,
-    said: u64,
+    message_count: u64,
 }
 
 impl Person {
@@ -136,7 +136,7 @@ impl Person {
         let contact = Contact {
             identity: identity.public(),
             name: format!("person {n}"),
-            standing: Standing::Accepted,
+            standing: ContactStatus::Accepted,
             verified: false,
             card: Some(card.as_bytes().to_vec()),
             invite: None,
@@ -150,7 +150,7 @@ impl Person {
             added_at: UnixMillis(now - YEAR),
         };
         let signed = SignedMessage::sign(&identity, draft).expect("a text that fits");
-        Self { contact, signed, said: 0 }
+        Self { contact, signed, message_count: 0 }
     }
 }
 
@@ -167,7 +167,7 @@ fn message(n: u32, written_at: UnixMillis, people: &mut [Person]) -> Write {
     let whose = (drawn.powi(3) * people.len() as f64) as usize;
     let whose = whose.min(people.len() - 1);
     let person = &mut people[whose];
-    person.said += 1;
+    person.message_count += 1;
     let (contact, text) = (person.contact.identity, text(&mut random));
     let message_id = MessageId::from_bytes(hash::labelled(b"message", &[&n.to_be_bytes()]));
     if n.is_multiple_of(2) {
@@ -193,7 +193,7 @@ fn message(n: u32, written_at: UnixMillis, people: &mut [Person]) -> Write {
         sent_at: written_at,
         received_at: written_at,
         chain_id: person.contact.chain_id,
-        counter: person.said,
+        counter: person.message_count,
         body: Body::Text(text),
         receipt_at: Some(written_at),
         read: !n.is_multiple_of(5),
@@ -201,9 +201,9 @@ fn message(n: u32, written_at: UnixMillis, people: &mut [Person]) -> Write {
 }
 
 /// Builds a queued message that has not been sealed to the recipient's key yet.
-fn waiting(person: &mut Person, now: UnixMillis) -> Write {
+fn queued_message(person: &mut Person, now: UnixMillis) -> Write {
     let message_id = MessageId::from_bytes(*person.contact.identity.as_bytes());
-    person.said += 1;
+    person.message_count += 1;
     let text = "are you there?".to_owned();
     Write::PutOutgoing(Box::new(OutgoingMessage {
         next_try: Some(now.saturating_add(core::time::Duration::from_secs(6 * 3600))),
@@ -224,7 +224,7 @@ fn outgoing(
         signed: person.signed.bytes().to_vec(),
         signature: *person.signed.signature().as_bytes(),
         body_type: BodyType::TEXT,
-        counter: person.said,
+        counter: person.message_count,
         text,
         written_at,
         envelope_id: None,

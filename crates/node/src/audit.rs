@@ -206,7 +206,8 @@ impl Audit<'_> {
             let message = "`peers` has no effect while `visibility` is \"nobody\"";
             self.unused("network.peers", message.to_owned());
         }
-        let is_name = |peer: &&HostPort| interfaces::meant_by(&peer.host, peer.port, &[]).is_none();
+        let is_name =
+            |peer: &&HostPort| interfaces::expand_ip_literal(&peer.host, peer.port, &[]).is_none();
         for peer in settings.network.peers.iter().filter(is_name) {
             if peer.host.ends_with(".onion") {
                 let message = format!(

@@ -4,3 +4,7 @@
 pub mod alike {
     pub use tortalk_textnorm::{composed, is_unspaced, letters, name};
 }
+
+/// The former name of [`SqliteError`](crate::SqliteError).
+#[deprecated(note = "renamed to `SqliteError`")]
+pub use crate::SqliteError as StoreFault;

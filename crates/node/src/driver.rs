@@ -19,7 +19,7 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use tokio::sync::{OwnedSemaphorePermit, broadcast, mpsc, oneshot, watch};
-use tortalk_engine::{Asker, Engine};
+use tortalk_engine::{ClientId, Engine};
 use tortalk_mesh::{Input, MeshConfig};
 use tortalk_model::{InstanceId, RelayKey};
 use tortalk_net::clock::Clock;
@@ -27,7 +27,7 @@ use tortalk_net::event::NetEvent;
 use tortalk_net::links::Links;
 use tortalk_net::onions::Onions;
 use tortalk_net::relays::{OwnRelay, Relays};
-use tortalk_net::safety::Switch;
+use tortalk_net::safety::SafetySwitch;
 use tortalk_settings::Settings;
 use tortalk_store::{Store, StoreError};
 
@@ -37,14 +37,14 @@ use crate::discovery::networks::Networks;
 use crate::handle::Phase;
 use crate::profile::Profile;
 use links::LinkTable;
-pub(crate) use settings::seen_by;
+pub(crate) use settings::mesh_visibility;
 
 /// The time slice for queries before the engine checks for other work.
 const QUERY_SLICE: Duration = Duration::from_millis(10);
 /// The same when the node ends.
 const FINAL_QUERY_SLICE: Duration = Duration::from_millis(500);
 /// The minimum interval between deadline wakeups, which prevents a busy loop.
-const REST: Duration = Duration::from_millis(2);
+const MIN_WAKE_INTERVAL: Duration = Duration::from_millis(2);
 /// Capacity of the engine's input queue.
 pub(crate) const INPUTS_WAITING_MAX: usize = 1024;
 
@@ -60,7 +60,7 @@ pub(crate) enum DriverEvent {
     /// The host has left all its previous networks. Carries the node's new instance id.
     Moved(InstanceId),
     /// A user or program asks for something.
-    Request(Asker, Box<Request>, ResponseSender),
+    Request(ClientId, Box<Request>, ResponseSender),
 }
 
 impl From<NetEvent> for DriverEvent {
@@ -88,15 +88,15 @@ pub(crate) struct EngineContext {
     pub(crate) beacon: Arc<tokio::sync::Notify>,
     /// Publishes the node's visibility.
     pub(crate) visibility: watch::Sender<tortalk_mesh::Visibility>,
-    pub(crate) safety: Switch,
+    pub(crate) safety: SafetySwitch,
     /// The host's networks; `None` without a network.
     pub(crate) networks: Option<Networks>,
     pub(crate) onions: Arc<Onions>,
-    pub(crate) about: About,
+    pub(crate) about: NodeInfo,
 }
 
 /// Values that are constant while a node runs.
-pub(crate) struct About {
+pub(crate) struct NodeInfo {
     pub(crate) dir: std::path::PathBuf,
     pub(crate) port: u16,
     pub(crate) started_at: u64,
@@ -125,15 +125,15 @@ pub(crate) struct EventLoop {
 }
 
 /// The reason the engine woke.
-enum Woken {
+enum WakeReason {
     Input,
     Deadline,
     /// A query is pending.
-    Question,
+    Query,
     /// Safety's state changed. It is checked after every iteration.
     Safety,
     /// The engine is idle and has background work.
-    Spare,
+    Idle,
     Stop,
 }
 
@@ -170,15 +170,15 @@ impl EventLoop {
             self.maintain()?;
             self.answer(QUERY_SLICE)?;
             match self.wait() {
-                Woken::Input => self.engine.run_batch()?,
-                Woken::Deadline => {
-                    self.rested = Instant::now() + REST;
+                WakeReason::Input => self.engine.run_batch()?,
+                WakeReason::Deadline => {
+                    self.rested = Instant::now() + MIN_WAKE_INTERVAL;
                     self.engine.run_batch()?;
                 }
-                Woken::Question | Woken::Safety => {}
-                Woken::Spare => self.engine.do_background_work(),
+                WakeReason::Query | WakeReason::Safety => {}
+                WakeReason::Idle => self.engine.do_background_work(),
                 // Answer pending queries within a short grace period.
-                Woken::Stop => return self.answer(FINAL_QUERY_SLICE),
+                WakeReason::Stop => return self.answer(FINAL_QUERY_SLICE),
             }
         }
     }
@@ -189,7 +189,7 @@ impl EventLoop {
         let (known, configured) = (own.iter().filter_map(OwnRelay::address).collect(), own.len());
         self.engine.set_relays(known, configured);
         let (driver, core) = self.engine.parts_mut();
-        driver.look_after_safety(core);
+        driver.poll_safety(core);
         self.engine.maintain()
     }
 
@@ -205,19 +205,23 @@ impl EventLoop {
         Ok(())
     }
 
-    fn wait(&mut self) -> Woken {
+    fn wait(&mut self) -> WakeReason {
         let driver = self.engine.driver_mut();
         if *driver.context.phase.borrow() >= Phase::Stopping {
-            return Woken::Stop;
+            return WakeReason::Stop;
         }
         driver.received = driver.received.take().or_else(|| driver.context.inputs.try_recv().ok());
         if driver.received.is_some() {
-            return Woken::Input;
+            return WakeReason::Input;
         }
         let clock = &self.engine.driver().context.clock;
         let deadline = clock.instant(self.engine.next_deadline()).max(self.rested);
         if self.engine.has_queries() {
-            return if deadline <= Instant::now() { Woken::Deadline } else { Woken::Question };
+            return if deadline <= Instant::now() {
+                WakeReason::Deadline
+            } else {
+                WakeReason::Query
+            };
         }
         let is_spare = self.engine.has_background_work() && Instant::now() < deadline;
         let NodeDriver { context, received, .. } = self.engine.driver_mut();
@@ -225,14 +229,14 @@ impl EventLoop {
         runtime.block_on(async {
             tokio::select! {
                 biased;
-                _ = phase.wait_for(|&phase| phase >= Phase::Stopping) => Woken::Stop,
+                _ = phase.wait_for(|&phase| phase >= Phase::Stopping) => WakeReason::Stop,
                 input = inputs.recv() => {
                     *received = input;
-                    if received.is_some() { Woken::Input } else { Woken::Stop }
+                    if received.is_some() { WakeReason::Input } else { WakeReason::Stop }
                 }
-                () = safety.moves() => Woken::Safety,
-                () = std::future::ready(()), if is_spare => Woken::Spare,
-                () = tokio::time::sleep_until(deadline.into()) => Woken::Deadline,
+                () = safety.changed() => WakeReason::Safety,
+                () = std::future::ready(()), if is_spare => WakeReason::Idle,
+                () = tokio::time::sleep_until(deadline.into()) => WakeReason::Deadline,
             }
         })
     }

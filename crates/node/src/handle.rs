@@ -4,24 +4,24 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 
 use tokio::sync::{broadcast, mpsc, oneshot, watch};
-use tortalk_engine::Asker;
+use tortalk_engine::ClientId;
 pub(crate) use tortalk_net::Phase;
 pub(crate) use tortalk_net::clock::unix_now;
 use tortalk_net::links::Links;
 
 use crate::control::event::{EventLine, NodeEvent};
 use crate::control::protocol::{Dialled, ErrorKind, Request, RequestError, Response};
-use crate::discovery::interfaces::meant_by;
+use crate::discovery::interfaces::expand_ip_literal;
 use crate::driver::DriverEvent;
 
 /// Events buffered for a slow subscriber.
-pub(crate) const EVENTS_KEPT: usize = 1024;
+pub(crate) const EVENT_BUFFER_LEN: usize = 1024;
 
 /// A cloneable handle to a running node, usable from any task.
 #[derive(Clone)]
 pub struct Handle {
     pub(crate) shared: Arc<Shared>,
-    asker: Asker,
+    client_id: ClientId,
 }
 
 /// State shared by all handles of a node.
@@ -31,20 +31,20 @@ pub(crate) struct Shared {
     pub(crate) phase: watch::Sender<Phase>,
     pub(crate) ready: NodeEvent,
     pub(crate) links: Option<Arc<Links>>,
-    pub(crate) askers: AtomicU64,
+    pub(crate) last_client_id: AtomicU64,
 }
 
 impl Handle {
     pub(crate) fn new(shared: Shared) -> Self {
-        Self { shared: Arc::new(shared), asker: Asker::new(0) }
+        Self { shared: Arc::new(shared), client_id: ClientId::new(0) }
     }
 
     /// Returns a handle for a separate client. Queries are answered round-robin across clients,
     /// however many each has queued.
     #[must_use]
     pub fn for_another(&self) -> Self {
-        let asker = Asker::new(self.shared.askers.fetch_add(1, Ordering::Relaxed) + 1);
-        Self { shared: Arc::clone(&self.shared), asker }
+        let asker = ClientId::new(self.shared.last_client_id.fetch_add(1, Ordering::Relaxed) + 1);
+        Self { shared: Arc::clone(&self.shared), client_id: asker }
     }
 
     /// Sends a request and waits for the response.
@@ -67,7 +67,7 @@ impl Handle {
             Request::Dial { address } => self.dial(&address),
             request => {
                 let (answer, answered) = oneshot::channel();
-                let input = DriverEvent::Request(self.asker, Box::new(request), answer);
+                let input = DriverEvent::Request(self.client_id, Box::new(request), answer);
                 // If the engine has stopped, the dropped responder signals the error.
                 let _stopped = self.shared.to_engine.send(input).await;
                 Pending(answered)
@@ -117,7 +117,7 @@ impl Handle {
                 "this request needs the network: start torTalk with `tortalk run`",
             )));
         };
-        let meant = links.outlet().meant_by(host, port).unwrap_or_default();
+        let meant = links.egress().expand_ip_literal(host, port).unwrap_or_default();
         let mut why = format!(
             "{address}: this computer is not on such a network; a link-local address must be \
              followed by its interface, as in [fe80::7%wlan0]:45454"
@@ -148,7 +148,7 @@ fn split_address(text: &str) -> Option<(&str, u16)> {
         None => text.split_once(':')?,
     };
     // Reject host names. This does not depend on the host's interfaces.
-    meant_by(host, 0, &[])?;
+    expand_ip_literal(host, 0, &[])?;
     Some((host, port.parse().ok()?))
 }
 
@@ -222,7 +222,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn who_is_dialled_by_hand_has_an_ip_address_and_a_port() {
+    fn manual_dial_requires_an_ip_address_and_a_port() {
         assert_eq!(split_address("192.0.2.7:45454"), Some(("192.0.2.7", 45_454)));
         assert_eq!(split_address("[2001:db8::7]:1"), Some(("2001:db8::7", 1)));
         assert_eq!(split_address("[fe80::7%wlan0]:1"), Some(("fe80::7%wlan0", 1)));

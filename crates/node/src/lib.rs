@@ -24,7 +24,6 @@ mod driver;
 mod handle;
 pub mod node;
 
-pub use compat::alike;
 pub use handle::{Events, Handle, Pending};
 pub use node::{Control, Network, Node, NodeError, NodeOptions, StartError};
 pub use tortalk_discovery as discovery;
@@ -40,8 +39,11 @@ pub use tortalk_profile::entropy;
 pub use tortalk_settings::{
     Encoding, HostPort, RELAYS_MAX, RelayUrl, SETTINGS_FILE, Scheme, Settings, Visibility,
 };
-pub use tortalk_sqlite::{LockError, OpenError as DatabaseError, StoreFault};
+pub use tortalk_sqlite::{LockError, OpenError as DatabaseError, SqliteError};
 pub use tortalk_store::StoreError;
 /// Text normalisation for comparing names and matching search terms.
 pub use tortalk_textnorm as textnorm;
 pub use tortalk_tor::install;
+
+#[allow(deprecated, reason = "the re-export of a deprecated alias")]
+pub use crate::compat::{StoreFault, alike};

@@ -14,12 +14,12 @@ use tortalk_mesh::{Input, MeshConfig};
 use tortalk_model::entropy;
 use tortalk_model::{InstanceId, StoreId};
 use tortalk_net::clock::Clock;
-use tortalk_net::egress::Outlet;
+use tortalk_net::egress::Egress;
 use tortalk_net::links::Links;
-use tortalk_net::links::listener::{First, ListenError, Listeners, Port, Reach};
-use tortalk_net::onions::Follower;
+use tortalk_net::links::listener::{InitialBind, ListenError, ListenScope, Listeners, Port};
+use tortalk_net::onions::OnionServiceTask;
 use tortalk_net::relays::{self, OwnRelay, Relays};
-use tortalk_net::safety::Switch;
+use tortalk_net::safety::SafetySwitch;
 use tortalk_net::tor_settings::{TOR_FOLDER, listen_address, tor_options};
 use tortalk_settings::{SETTINGS_FILE, Settings};
 use tortalk_store::{Store, StoreError};
@@ -28,16 +28,18 @@ use crate::audit;
 use crate::control::event::{EventLine, NodeEvent};
 use crate::control::server::{ControlError, ControlSocket};
 use crate::discovery::beacon::Groups;
-use crate::driver::{About, DriverEvent, EngineContext, EventLoop, INPUTS_WAITING_MAX, seen_by};
+use crate::driver::{
+    DriverEvent, EngineContext, EventLoop, INPUTS_WAITING_MAX, NodeInfo, mesh_visibility,
+};
 use crate::entropy::OsEntropy;
-use crate::handle::{EVENTS_KEPT, Events, Handle, Phase, Shared, unix_now};
+use crate::handle::{EVENT_BUFFER_LEN, Events, Handle, Phase, Shared, unix_now};
 use crate::profile::Profile;
 use neighbourhood::Neighbourhood;
 
 /// The timeout for links to close gracefully.
-const GOODBYE_MAX: Duration = Duration::from_secs(3);
+const LINKS_CLOSE_TIMEOUT: Duration = Duration::from_secs(3);
 /// The timeout for relay connections to close.
-const RELAYS_GOODBYE_MAX: Duration = Duration::from_secs(2);
+const RELAYS_CLOSE_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// Options for running a node. Everything else comes from its settings.
 #[derive(Debug, Clone)]
@@ -139,7 +141,7 @@ impl Node {
             Network::On => {
                 let safety = settings.server.safety_mode;
                 let wide = !safety && settings.network.interfaces.is_none();
-                let first = if wide { First::Everywhere } else { First::Here };
+                let first = if wide { InitialBind::Everywhere } else { InitialBind::Here };
                 Some(Listeners::bind(port(&settings), first)?)
             }
             Network::Off => None,
@@ -161,22 +163,22 @@ impl Node {
             for issue in audit::check(&settings, profile.dir(), None) {
                 tracing::warn!("{}", issue.message);
             }
-            let outlet = links.outlet();
+            let outlet = links.egress();
             let strict = outlet.strict();
             let neighbourhood =
                 Neighbourhood::start(&settings, &config, &context, strict, options.groups);
-            outlet.follow(neighbourhood.interfaces());
+            outlet.set_interfaces(neighbourhood.interfaces());
             context.networks = Some(neighbourhood.networks());
-            outlet.has_onion_relay(relays::has_onion(&context.own_relays));
-            outlet.look_after_tor();
+            outlet.set_has_onion_relay(relays::has_onion(&context.own_relays));
+            outlet.maintain_tor();
             let reach = match settings.network.interfaces {
-                Some(_) => Reach::Named,
-                None => Reach::Everywhere,
+                Some(_) => ListenScope::Named,
+                None => ListenScope::Everywhere,
             };
             helpers.push(listeners.start(&links, reach).map_err(StartError::System)?);
             relays_gone = Some(start_relays(&settings, &profile, &mut context, outlet));
             helpers.push(tokio::spawn(neighbourhood.run(Arc::clone(&links))));
-            let follower = Follower {
+            let follower = OnionServiceTask {
                 onions: Arc::clone(&context.onions),
                 links: Arc::clone(&links),
                 to_engine: context.to_self.clone().into(),
@@ -185,10 +187,10 @@ impl Node {
             };
             helpers.push(tokio::spawn(follower.run()));
             let (peers, to_engine) = (settings.network.peers, context.to_self.clone());
-            helpers.push(tokio::spawn(neighbourhood::name_peers(peers, to_engine, links)));
+            helpers.push(tokio::spawn(neighbourhood::report_static_peers(peers, to_engine, links)));
         }
         let (clock, phase) = (context.clock.clone(), context.phase.clone());
-        helpers.push(tokio::spawn(tell_jumps(clock, context.to_self.clone(), phase)));
+        helpers.push(tokio::spawn(tick_on_clock_jumps(clock, context.to_self.clone(), phase)));
         let engine_ended = start_engine(store, profile, config, context)?;
         if let Some(control) = control {
             helpers.push(tokio::spawn(control.serve(handle.clone())));
@@ -271,7 +273,7 @@ impl Parts {
         let instance_id = InstanceId::from_bytes(entropy::array(&mut OsEntropy));
         let config = MeshConfig {
             name: settings.user.username.clone().unwrap_or_default(),
-            visibility: seen_by(settings.network.visibility),
+            visibility: mesh_visibility(settings.network.visibility),
             read_receipts: settings.messages.read_receipts,
             request_receipts: settings.messages.request_receipts,
             carry: settings.network.carry,
@@ -282,21 +284,21 @@ impl Parts {
         let keyring = profile.keyring(store_id);
         let (to_engine, inputs) = mpsc::channel(INPUTS_WAITING_MAX);
         let (phase_sender, phase) = watch::channel(Phase::Running);
-        let (events, first_listener) = broadcast::channel(EVENTS_KEPT);
+        let (events, first_listener) = broadcast::channel(EVENT_BUFFER_LEN);
         let me = LinkSelf {
             identity: Arc::clone(&keyring.identity),
             device_id: keyring.device_id,
             instance_id,
         };
-        let outlet = Outlet::new(settings.server.safety_mode, tor_options(settings, profile.dir()));
+        let outlet = Egress::new(settings.server.safety_mode, tor_options(settings, profile.dir()));
         let (links, gone) =
             Links::new(me, clock.clone(), to_engine.clone().into(), phase.clone(), outlet);
         let links = (port != 0).then_some(links);
         let safety = match &links {
-            None => Switch::alone(settings),
+            None => SafetySwitch::offline(settings),
             Some(links) => {
-                let (switch, wanted, show) = Switch::new(settings);
-                tokio::spawn(Arc::clone(links.outlet()).serve(wanted, show));
+                let (switch, wanted, show) = SafetySwitch::new(settings);
+                tokio::spawn(Arc::clone(links.egress()).serve(wanted, show));
                 switch
             }
         };
@@ -322,11 +324,12 @@ impl Parts {
             safety,
             networks: None,
             onions: Arc::default(),
-            about: About { dir: profile.dir().to_owned(), port, started_at },
+            about: NodeInfo { dir: profile.dir().to_owned(), port, started_at },
         };
         let from_start = Events::new(ready.clone(), first_listener);
         let (phase, askers) = (phase_sender, AtomicU64::default());
-        let handle = Handle::new(Shared { to_engine, events, phase, ready, links, askers });
+        let handle =
+            Handle::new(Shared { to_engine, events, phase, ready, links, last_client_id: askers });
         Self { handle, context, config, gone, from_start }
     }
 }
@@ -337,7 +340,7 @@ fn start_relays(
     settings: &Settings,
     profile: &Profile,
     context: &mut EngineContext,
-    outlet: &Arc<Outlet>,
+    outlet: &Arc<Egress>,
 ) -> mpsc::Receiver<()> {
     let (to_engine, runtime) = (context.to_self.clone().into(), context.runtime.clone());
     let file = profile.dir().join(SETTINGS_FILE);
@@ -349,12 +352,12 @@ fn start_relays(
 }
 
 /// Ticks the state machine after every clock jump, since its deadlines may have passed.
-async fn tell_jumps(
+async fn tick_on_clock_jumps(
     clock: Clock,
     to_engine: mpsc::Sender<DriverEvent>,
     mut phase: watch::Receiver<Phase>,
 ) {
-    let mut moves = clock.moves();
+    let mut moves = clock.subscribe_jumps();
     let told = async {
         while moves.changed().await.is_ok() {
             if to_engine.send(DriverEvent::Mesh(Input::Tick)).await.is_err() {
@@ -386,7 +389,7 @@ async fn open_store(profile: &Profile) -> Result<Store, StartError> {
 }
 
 /// The result of the engine thread, with the still-locked profile.
-type Ended = (Profile, Result<(), StoreError>);
+type EngineExit = (Profile, Result<(), StoreError>);
 
 /// Starts the engine thread. The receiver gets its result after the store is closed.
 fn start_engine(
@@ -394,7 +397,7 @@ fn start_engine(
     profile: Profile,
     config: MeshConfig,
     context: EngineContext,
-) -> Result<oneshot::Receiver<Ended>, StartError> {
+) -> Result<oneshot::Receiver<EngineExit>, StartError> {
     let engine = EventLoop::new(store, profile, config, context)?;
     let (ended, engine_ended) = oneshot::channel();
     std::thread::Builder::new()
@@ -416,22 +419,22 @@ struct Supervisor {
 }
 
 impl Supervisor {
-    async fn run(mut self, engine_ended: oneshot::Receiver<Ended>) -> Result<(), NodeError> {
+    async fn run(mut self, engine_ended: oneshot::Receiver<EngineExit>) -> Result<(), NodeError> {
         let (profile, outcome) = match engine_ended.await {
             Ok((profile, outcome)) => (Some(profile), outcome.map_err(NodeError::Store)),
             Err(_) => (None, Err(NodeError::Crashed)),
         };
         self.handle.stop();
-        let outlet = self.links.as_ref().map(|links| Arc::clone(links.outlet()));
+        let outlet = self.links.as_ref().map(|links| Arc::clone(links.egress()));
         if let Some(links) = self.links.take() {
             links.close();
         }
-        if tokio::time::timeout(GOODBYE_MAX, self.gone.recv()).await.is_err() {
+        if tokio::time::timeout(LINKS_CLOSE_TIMEOUT, self.gone.recv()).await.is_err() {
             tracing::debug!("some links did not close cleanly");
         }
         // Relay connections have their own timeout and began closing before the links.
         if let Some(relays_gone) = &mut self.relays_gone
-            && tokio::time::timeout(RELAYS_GOODBYE_MAX, relays_gone.recv()).await.is_err()
+            && tokio::time::timeout(RELAYS_CLOSE_TIMEOUT, relays_gone.recv()).await.is_err()
         {
             tracing::debug!("some relay connections did not close cleanly");
         }

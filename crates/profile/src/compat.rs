@@ -2,12 +2,14 @@
 
 use std::sync::PoisonError;
 
+use tortalk_keys::recovery::Code;
+use tortalk_model::IdentityKey;
 use tortalk_model::entropy::Entropy;
 
 use super::error::PassphraseError;
 use super::identity_file::{IdentityFile, Protection};
 use super::passphrase::{Argon2Cost, Passphrase};
-use super::{Profile, files, key_change};
+use super::{PreparedSuccessor, Profile, RecoveryError, files, key_change};
 
 impl Profile {
     /// Sets, changes or (with `None`) removes the passphrase.
@@ -39,4 +41,32 @@ impl Argon2Cost {
     /// The former name of [`Self::MIN`].
     #[deprecated(note = "renamed to `MIN`")]
     pub const FOR_TESTS: Self = Self::MIN;
+}
+
+/// The former name of [`PreparedSuccessor`](crate::PreparedSuccessor).
+#[deprecated(note = "renamed to `PreparedSuccessor`")]
+pub type NextPerson = crate::PreparedSuccessor;
+
+impl Profile {
+    /// The former name of [`Self::claim_succession`].
+    #[deprecated(note = "renamed to `claim_succession`")]
+    pub fn come_after(
+        &mut self,
+        earlier: IdentityKey,
+        code: &Code,
+        entropy: &mut dyn Entropy,
+    ) -> Result<Option<Code>, RecoveryError> {
+        self.claim_succession(earlier, code, entropy)
+    }
+
+    /// The former name of [`Self::prepare_successor`].
+    #[deprecated(note = "renamed to `prepare_successor`")]
+    pub fn next_person(
+        &self,
+        code: &Code,
+        greeting: &str,
+        entropy: &mut dyn Entropy,
+    ) -> Result<PreparedSuccessor, RecoveryError> {
+        self.prepare_successor(code, greeting, entropy)
+    }
 }

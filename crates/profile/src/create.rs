@@ -83,7 +83,7 @@ pub fn create(
         return Err(CreateError::AlreadyThere { dir: new.dir.to_owned() });
     }
     refuse_other_folders(new.dir)?;
-    if settings_there(new.dir) == SettingsFile::Theirs {
+    if settings_origin(new.dir) == SettingsFile::Theirs {
         reserved::check(new.dir, &Settings::load(&new.dir.join(SETTINGS_FILE))?)?;
     }
     let folder = files::private_folder(new.dir)?;
@@ -101,8 +101,8 @@ pub fn create(
         return Err(CreateError::AlreadyThere { dir: new.dir.to_owned() });
     }
     refuse_other_folders(new.dir)?;
-    let settings = settings_there(new.dir);
-    let work = Work { dir: new.dir, folder, settings, store: None, done: false };
+    let settings = settings_origin(new.dir);
+    let work = CreationGuard { dir: new.dir, folder, settings, store: None, done: false };
     build(new, lock, now, entropy, work)
 }
 
@@ -111,7 +111,7 @@ fn build(
     lock: DirLock,
     now: UnixMillis,
     entropy: &mut dyn Entropy,
-    mut work: Work<'_>,
+    mut work: CreationGuard<'_>,
 ) -> Result<Profile, CreateError> {
     let dir = new.dir;
     files::replace(&dir.join(CREATING_FILE), b"")?;
@@ -153,7 +153,7 @@ fn refuse_other_folders(dir: &Path) -> Result<(), CreateError> {
     let was_at_work = dir.join(CREATING_FILE).exists();
     for entry in entries {
         let name = entry.map_err(unreadable)?.file_name();
-        let is_secret = name == key_files::FOLDER || is_of_store(&name);
+        let is_secret = name == key_files::FOLDER || is_store_file(&name);
         if is_secret && !was_at_work {
             return Err(CreateError::Remains { dir: dir.to_owned() });
         }
@@ -170,13 +170,13 @@ fn refuse_other_folders(dir: &Path) -> Result<(), CreateError> {
 }
 
 /// The suffixes of a SQLite database and its auxiliary files.
-pub(crate) const STORE_ENDS: [&str; 4] = ["", "-wal", "-shm", "-journal"];
+pub(crate) const STORE_SUFFIXES: [&str; 4] = ["", "-wal", "-shm", "-journal"];
 
 /// Returns true for the database and its auxiliary files.
-fn is_of_store(name: &OsStr) -> bool {
+fn is_store_file(name: &OsStr) -> bool {
     name.to_str()
         .and_then(|name| name.strip_prefix(STORE_FILE))
-        .is_some_and(|rest| STORE_ENDS.contains(&rest))
+        .is_some_and(|rest| STORE_SUFFIXES.contains(&rest))
 }
 
 /// The origin of the directory's `settings.toml`.
@@ -186,12 +186,12 @@ enum SettingsFile {
     Ours,
 }
 
-fn settings_there(dir: &Path) -> SettingsFile {
+fn settings_origin(dir: &Path) -> SettingsFile {
     if dir.join(SETTINGS_FILE).exists() { SettingsFile::Theirs } else { SettingsFile::Ours }
 }
 
 /// A guard that removes a partly created profile on drop.
-struct Work<'a> {
+struct CreationGuard<'a> {
     dir: &'a Path,
     folder: Created,
     settings: SettingsFile,
@@ -200,12 +200,12 @@ struct Work<'a> {
     done: bool,
 }
 
-impl Work<'_> {
+impl CreationGuard<'_> {
     /// Removes the keys and database of this attempt or of a crashed one.
     fn remove_secrets(&self) {
         let in_folder = self.dir.join(STORE_FILE);
         for store in self.store.iter().chain([&in_folder]) {
-            for end in STORE_ENDS {
+            for end in STORE_SUFFIXES {
                 files::remove_quietly(&files::with_suffix(store, end));
             }
         }
@@ -219,7 +219,7 @@ impl Work<'_> {
     }
 }
 
-impl Drop for Work<'_> {
+impl Drop for CreationGuard<'_> {
     fn drop(&mut self) {
         if self.done {
             return;

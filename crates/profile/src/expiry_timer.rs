@@ -17,33 +17,33 @@ use tortalk_model::{KeyId, MonoMillis, Now};
 use super::sealing::StoredKey;
 
 /// Maximum counters in the file, which must stay small.
-pub(crate) const NOTED_MAX: usize = 200;
+pub(crate) const PERSISTED_MAX: usize = 200;
 /// The amount subtracted by a check at which a seed is not due. Setting the clock back once a day
 /// therefore cannot preserve a seed.
-const TAKEN_OFF: Duration = Duration::from_secs(3600);
+const NOT_DUE_PENALTY: Duration = Duration::from_secs(3600);
 /// A counter is persisted after growing by this much.
-const NOTE_EVERY: Duration = Duration::from_secs(3600);
+const PERSIST_INTERVAL: Duration = Duration::from_secs(3600);
 
 /// The uptime for which each seed has been due.
-pub(crate) type Counts = BTreeMap<KeyId, Duration>;
+pub(crate) type DueTimes = BTreeMap<KeyId, Duration>;
 
 /// The current counters and their last persisted values.
 #[derive(Debug, Default)]
-pub(crate) struct Due {
-    counts: Counts,
-    noted: Counts,
-    looked: Option<MonoMillis>,
+pub(crate) struct ExpiryTimers {
+    counts: DueTimes,
+    persisted: DueTimes,
+    last_check: Option<MonoMillis>,
 }
 
-impl Due {
+impl ExpiryTimers {
     /// Resumes from the counters of an earlier run.
-    pub(crate) fn resume(noted: Counts) -> Self {
-        Self { counts: noted.clone(), noted, looked: None }
+    pub(crate) fn resume(noted: DueTimes) -> Self {
+        Self { counts: noted.clone(), persisted: noted, last_check: None }
     }
 
     /// Updates the counters for the current time.
-    pub(crate) fn look(&mut self, sealing: &[StoredKey], now: Now) {
-        let before = self.looked.replace(now.mono);
+    pub(crate) fn update(&mut self, sealing: &[StoredKey], now: Now) {
+        let before = self.last_check.replace(now.mono);
         let ran = before.map_or(Duration::ZERO, |before| now.mono.since(before));
         // req: SEA-48
         let ran = ran.min(SEALING_SEED_LOOK);
@@ -53,7 +53,7 @@ impl Due {
                 count.map_or(Duration::ZERO, |count| count.saturating_add(ran))
             } else {
                 // req: SEA-47
-                count?.checked_sub(TAKEN_OFF)?
+                count?.checked_sub(NOT_DUE_PENALTY)?
             };
             Some((key.key_id, count))
         });
@@ -61,7 +61,7 @@ impl Due {
     }
 
     /// Returns true if this seed has been due long enough to be erased.
-    pub(crate) fn is_over(&self, key_id: KeyId) -> bool {
+    pub(crate) fn is_expired(&self, key_id: KeyId) -> bool {
         let Some(count) = self.counts.get(&key_id) else { return false };
         // req: SEA-43
         if *count < SEALING_SEED_DUE {
@@ -75,31 +75,31 @@ impl Due {
     }
 
     /// Returns the counters if they should be persisted now.
-    pub(crate) fn to_note(&self, when: Note) -> Option<Counts> {
-        let counts: Counts =
-            self.counts.iter().take(NOTED_MAX).map(|(key, count)| (*key, *count)).collect();
-        let has_changed = !counts.keys().eq(self.noted.keys());
+    pub(crate) fn to_persist(&self, when: PersistPolicy) -> Option<DueTimes> {
+        let counts: DueTimes =
+            self.counts.iter().take(PERSISTED_MAX).map(|(key, count)| (*key, *count)).collect();
+        let has_changed = !counts.keys().eq(self.persisted.keys());
         let has_grown = counts.iter().any(|(key, count)| {
-            self.noted.get(key).is_none_or(|noted| {
+            self.persisted.get(key).is_none_or(|noted| {
                 count < noted
-                    || *count >= noted.saturating_add(NOTE_EVERY)
+                    || *count >= noted.saturating_add(PERSIST_INTERVAL)
                     || (*count >= SEALING_SEED_DUE && *noted < SEALING_SEED_DUE)
             })
         });
-        let ends = when == Note::AtTheEnd && counts != self.noted;
+        let ends = when == PersistPolicy::Shutdown && counts != self.persisted;
         (has_changed || has_grown || ends).then_some(counts)
     }
 
-    pub(crate) fn noted(&mut self, counts: Counts) {
-        self.noted = counts;
+    pub(crate) fn persisted(&mut self, counts: DueTimes) {
+        self.persisted = counts;
     }
 }
 
 /// The policy for persisting counters.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Note {
+pub(crate) enum PersistPolicy {
     /// Only after a significant change.
-    InTime,
+    Periodic,
     /// After any change.
-    AtTheEnd,
+    Shutdown,
 }

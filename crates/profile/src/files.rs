@@ -4,13 +4,13 @@ use std::fs::{self, DirBuilder, File, OpenOptions};
 use std::io::{self, Read as _, Write as _};
 use std::path::{Path, PathBuf};
 
-use tortalk_sqlite::StoreFault;
+use tortalk_sqlite::SqliteError;
 use zeroize::Zeroizing;
 
 /// Suffix of a file that [`replace`] is writing.
-pub(crate) const NEW_END: &str = ".new";
+pub(crate) const NEW_SUFFIX: &str = ".new";
 /// Suffix of a file that a key change has staged.
-pub(crate) const STAGED_END: &str = ".rekey";
+pub(crate) const STAGED_SUFFIX: &str = ".rekey";
 
 /// An error reading or writing a file. Each prints as one line.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
@@ -30,13 +30,13 @@ pub enum FileError {
         /// The file.
         path: PathBuf,
         /// The cause.
-        fault: StoreFault,
+        fault: SqliteError,
     },
 }
 
 impl FileError {
     pub(crate) fn unwritable(path: &Path, error: &io::Error) -> Self {
-        Self::Unwritable { path: path.to_owned(), fault: StoreFault::of_io(error) }
+        Self::Unwritable { path: path.to_owned(), fault: SqliteError::of_io(error) }
     }
 }
 
@@ -62,12 +62,12 @@ pub(crate) fn read(path: &Path, limit: usize) -> Result<Option<Zeroizing<Vec<u8>
 pub(crate) fn replace(path: &Path, bytes: &[u8]) -> Result<(), FileError> {
     // Preserve a symlink and replace its target.
     let target = resolve(path);
-    let beside = hidden_beside(&target, NEW_END);
+    let beside = hidden_beside(&target, NEW_SUFFIX);
     let replaced = write_new(&beside, bytes)
         .and_then(|()| fs::rename(&beside, &target))
         .and_then(|()| sync_folder_of(&target));
     replaced.map_err(|error| {
-        super::secure_delete::quietly(&beside);
+        super::secure_delete::wipe_quietly(&beside);
         FileError::unwritable(path, &error)
     })
 }
@@ -168,7 +168,7 @@ pub(crate) fn unhide<'a>(name: &'a str, end: &str) -> Option<&'a str> {
 
 /// The name of the file that the temporary file `name` is to replace, if it is one.
 pub(crate) fn temporary_for(name: &str) -> Option<&str> {
-    unhide(name, NEW_END).or_else(|| unhide(name, STAGED_END))
+    unhide(name, NEW_SUFFIX).or_else(|| unhide(name, STAGED_SUFFIX))
 }
 
 pub(crate) fn write_new(path: &Path, bytes: &[u8]) -> io::Result<()> {

@@ -23,14 +23,14 @@ use tortalk_store::vault::ProfileKey;
 use tortalk_store::{Store, StoreError};
 
 use super::Profile;
-use super::create::STORE_ENDS;
+use super::create::STORE_SUFFIXES;
 use super::error::{OpenError, PassphraseError};
 use super::files::{self, FileError};
 use super::identity_file::{IdentityFile, Protection};
 use super::key_files::{self, KEY_CHANGE_DUE, KeyFiles, LAYOUT};
 use super::notes::{self, Notes};
 use super::passphrase::{Argon2Cost, Passphrase};
-use super::recovery::Moving;
+use super::recovery::IdentityRotation;
 use super::staging::Staged;
 use crate::entropy::OsEntropy;
 
@@ -62,7 +62,7 @@ impl KeyChangeProgress {
 
 /// A failed key change.
 #[derive(Debug)]
-pub(crate) enum Failure {
+pub(crate) enum KeyChangeFailure {
     /// Before the commit: the profile is unchanged.
     Unchanged(OpenError),
     /// After the commit: the next open finishes the change.
@@ -87,11 +87,11 @@ impl Profile {
     ) -> Result<(), PassphraseError> {
         let protection = Protection::new(new, cost, entropy);
         self.change_key(protection, None, entropy, progress).map_err(|failure| match failure {
-            Failure::Unchanged(OpenError::File(error @ FileError::Unwritable { .. })) => {
+            KeyChangeFailure::Unchanged(OpenError::File(error @ FileError::Unwritable { .. })) => {
                 PassphraseError::Write(error)
             }
-            Failure::Unchanged(error) => PassphraseError::Open(error),
-            Failure::Unfinished(error) => PassphraseError::Unfinished(error),
+            KeyChangeFailure::Unchanged(error) => PassphraseError::Open(error),
+            KeyChangeFailure::Unfinished(error) => PassphraseError::Unfinished(error),
         })
     }
 
@@ -106,11 +106,11 @@ impl Profile {
         }
         match self.change_key(self.protection(), None, &mut OsEntropy, &mut |_| {}) {
             Ok(()) => Ok(()),
-            Err(Failure::Unchanged(error)) => {
+            Err(KeyChangeFailure::Unchanged(error)) => {
                 tracing::warn!("the profile still uses its old storage key: {error}");
                 Ok(())
             }
-            Err(Failure::Unfinished(error)) => Err(error),
+            Err(KeyChangeFailure::Unfinished(error)) => Err(error),
         }
     }
 
@@ -124,10 +124,10 @@ impl Profile {
     pub(crate) fn change_key(
         &mut self,
         protection: Protection,
-        successor: Option<&Moving>,
+        successor: Option<&IdentityRotation>,
         entropy: &mut dyn Entropy,
         progress: &mut dyn FnMut(KeyChangeProgress),
-    ) -> Result<(), Failure> {
+    ) -> Result<(), KeyChangeFailure> {
         let key = ProfileKey::from_bytes(entropy::array(entropy));
         let identity = Staged::of(&self.settings.identity.path);
         let file = IdentityFile::new(&key, &self.keys.secrets, &protection, entropy);
@@ -143,7 +143,7 @@ impl Profile {
         let (replaced, was_copied) = committed.map_err(|error| {
             discard_files(&self.dir, &self.settings, &self.keys.key);
             discard_store(&Staged::of(self.store_path()));
-            Failure::Unchanged(error)
+            KeyChangeFailure::Unchanged(error)
         })?;
         (self.keys.key, self.protection) = (key, protection.into());
 
@@ -151,12 +151,12 @@ impl Profile {
             .finish()
             .and_then(|()| install_files(&self.dir, &self.settings, &self.keys.key))
             .and_then(|_| install_store(&Staged::of(self.store_path())))
-            .map_err(|error| Failure::Unfinished(error.into()))?;
+            .map_err(|error| KeyChangeFailure::Unfinished(error.into()))?;
         files::remove_quietly(&self.keys.files.path(KEY_CHANGE_DUE));
         // A successor starts like a restored copy: it asks contacts for missed messages.
         if !was_copied
             && successor.is_none()
-            && let Err(error) = self.record_place()
+            && let Err(error) = self.record_location()
         {
             tracing::debug!(%error, "the next start will treat the profile as a copy");
         }
@@ -170,7 +170,7 @@ impl Profile {
         progress: &mut dyn FnMut(KeyChangeProgress),
     ) -> Result<bool, OpenError> {
         let mut store = open_store(self.store_path(), &self.keys.key)?;
-        let was_copied = store.place()?.is_some_and(|place| Some(place) != self.place());
+        let was_copied = store.location()?.is_some_and(|place| Some(place) != self.location());
         let staged = Staged::of(self.store_path());
         discard_store(&staged);
         let mut report = |done, total| progress(KeyChangeProgress { done, total });
@@ -182,11 +182,11 @@ impl Profile {
     }
 
     /// Records the replaced files as the profile's own, or they would look like a restore.
-    fn record_place(&self) -> Result<(), StoreError> {
+    fn record_location(&self) -> Result<(), StoreError> {
         let mut store = open_store(self.store_path(), &self.keys.key)?;
-        let Some(place) = self.place() else { return Ok(()) };
+        let Some(place) = self.location() else { return Ok(()) };
         store.begin()?;
-        store.put_place(&place)?;
+        store.put_location(&place)?;
         store.commit()
     }
 }
@@ -272,7 +272,7 @@ fn staged_files(dir: &Path, key: &ProfileKey) -> Result<Vec<(Staged, bool)>, Fil
 fn install_store(staged: &Staged) -> Result<(), FileError> {
     let target = staged.target();
     // SQLite would replay a log of the old database into the new one.
-    for end in STORE_ENDS.iter().filter(|end| !end.is_empty()) {
+    for end in STORE_SUFFIXES.iter().filter(|end| !end.is_empty()) {
         match fs::remove_file(files::with_suffix(target, end)) {
             Err(error) if error.kind() != io::ErrorKind::NotFound => {
                 return Err(FileError::unwritable(target, &error));
@@ -286,7 +286,7 @@ fn install_store(staged: &Staged) -> Result<(), FileError> {
 
 /// Unlinking is enough: the only copy of its key is in the staged identity file.
 fn discard_store(staged: &Staged) {
-    for end in STORE_ENDS.iter().rev() {
+    for end in STORE_SUFFIXES.iter().rev() {
         files::remove_quietly(&files::with_suffix(staged.path(), end));
     }
 }

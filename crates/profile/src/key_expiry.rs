@@ -3,21 +3,21 @@
 use tortalk_model::entropy::Entropy;
 use tortalk_model::{KeyId, MailboxKey, Now};
 
-use super::expiry_timer::{Due, Note};
+use super::expiry_timer::{ExpiryTimers, PersistPolicy};
 use super::files::FileError;
 use super::sealing::StoredKey;
 use super::{EraseError, KeySet};
 
 /// A profile's key expiry state.
 #[derive(Debug, Default)]
-pub(crate) struct Erasing {
-    pub(crate) due: Due,
-    pub(crate) rest: Rest,
+pub(crate) struct KeyExpiry {
+    pub(crate) timers: ExpiryTimers,
+    pub(crate) leftovers: Leftovers,
 }
 
 /// Indicates if discarded key files remain to be erased.
 #[derive(Debug, Default, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Rest {
+pub(crate) enum Leftovers {
     #[default]
     Nothing,
     Something,
@@ -41,7 +41,7 @@ impl Erased {
         self.keys.is_empty() && self.mailboxes.is_empty()
     }
 
-    fn note(&mut self, result: Result<(), FileError>) -> bool {
+    fn record_error(&mut self, result: Result<(), FileError>) -> bool {
         let failed = result.is_err();
         self.trouble = self.trouble.take().or_else(|| result.err());
         failed
@@ -58,17 +58,19 @@ impl KeySet {
     /// [`KeySet::keyring`] makes from then on.
     pub fn erase_if_due(&mut self, now: Now, entropy: &mut dyn Entropy) -> Erased {
         let mut erased = Erased::default();
-        if self.erasing.rest == Rest::Something && !erased.note(self.files.finish_erasing()) {
-            self.erasing.rest = Rest::Nothing;
+        if self.erasing.leftovers == Leftovers::Something
+            && !erased.record_error(self.files.finish_erasing())
+        {
+            self.erasing.leftovers = Leftovers::Nothing;
         }
-        self.erasing.due.look(&self.sealing, now);
+        self.erasing.timers.update(&self.sealing, now);
         // Persist first, so that erasure resumes immediately after a crash.
         // req: SEA-49
-        erased.note(self.note_due(Note::InTime, entropy));
+        erased.record_error(self.persist_expiry_timers(PersistPolicy::Periodic, entropy));
 
         let Self { files, sealing, mailboxes, erasing, .. } = self;
-        let Erasing { due, rest } = erasing;
-        let is_over = |key: &StoredKey| due.is_over(key.key_id);
+        let KeyExpiry { timers: due, leftovers: rest } = erasing;
+        let is_over = |key: &StoredKey| due.is_expired(key.key_id);
         let erase = |key: &StoredKey| files.erase_sealing(key.key_id);
         let gone = erase_each(sealing, is_over, erase, rest, &mut erased);
         erased.keys.extend(gone.iter().map(|key| key.key_id));
@@ -78,7 +80,7 @@ impl KeySet {
         let erase = |retired: &super::mailboxes::Retired| files.erase(&retired.file);
         let gone = erase_each(&mut mailboxes.retired, is_over, erase, rest, &mut erased);
         erased.mailboxes.extend(gone.iter().map(|retired| retired.mailbox.public()));
-        erased.note(self.note_due(Note::InTime, entropy));
+        erased.record_error(self.persist_expiry_timers(PersistPolicy::Periodic, entropy));
         erased
     }
 
@@ -92,14 +94,18 @@ impl KeySet {
         now: Now,
         entropy: &mut dyn Entropy,
     ) -> Result<(), FileError> {
-        self.erasing.due.look(&self.sealing, now);
-        self.note_due(Note::AtTheEnd, entropy)
+        self.erasing.timers.update(&self.sealing, now);
+        self.persist_expiry_timers(PersistPolicy::Shutdown, entropy)
     }
 
-    fn note_due(&mut self, when: Note, entropy: &mut dyn Entropy) -> Result<(), FileError> {
-        let Some(counts) = self.erasing.due.to_note(when) else { return Ok(()) };
+    fn persist_expiry_timers(
+        &mut self,
+        when: PersistPolicy,
+        entropy: &mut dyn Entropy,
+    ) -> Result<(), FileError> {
+        let Some(counts) = self.erasing.timers.to_persist(when) else { return Ok(()) };
         self.files.write_due(&counts, &self.key, entropy)?;
-        self.erasing.due.noted(counts);
+        self.erasing.timers.persisted(counts);
         Ok(())
     }
 }
@@ -110,7 +116,7 @@ fn erase_each<K>(
     all: &mut Vec<K>,
     is_over: impl Fn(&K) -> bool,
     erase: impl Fn(&K) -> Result<(), EraseError>,
-    rest: &mut Rest,
+    rest: &mut Leftovers,
     erased: &mut Erased,
 ) -> Vec<K> {
     let mut gone = Vec::new();
@@ -124,11 +130,11 @@ fn erase_each<K>(
             Ok(()) => gone.push(all.remove(at)),
             Err(EraseError::NotWiped(error)) => {
                 gone.push(all.remove(at));
-                erased.note(Err(error));
-                *rest = Rest::Something;
+                erased.record_error(Err(error));
+                *rest = Leftovers::Something;
             }
             Err(EraseError::NotRemoved(error)) => {
-                erased.note(Err(error));
+                erased.record_error(Err(error));
                 at += 1;
             }
         }

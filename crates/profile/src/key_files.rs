@@ -40,11 +40,11 @@ use tortalk_store::vault::ProfileKey;
 use zeroize::Zeroizing;
 
 use super::error::OpenError;
-use super::expiry_timer::{Counts, NOTED_MAX};
+use super::expiry_timer::{DueTimes, PERSISTED_MAX};
 use super::files::{self, FileError};
 use super::key_store::{DirectoryKeyStore, EraseError, KeyStore};
 use super::mailboxes::{AddressKeys, ContactKeys, Retired};
-use super::sealing::{StoredKey, life};
+use super::sealing::{StoredKey, max_lifetime};
 use super::staging::Staged;
 
 pub(crate) const INTRO: &str = "intro.mailbox";
@@ -55,32 +55,32 @@ const ADDRESS: &str = "address.mailbox";
 pub(crate) const FOLDER: &str = "keys";
 const DUE: &str = "seeds.due";
 pub(crate) const ONION: &str = "onion.keys";
-pub(crate) const KNOWN: &str = "recovery.known";
-pub(crate) const MOVING: &str = "moving.person";
+pub(crate) const RECOVERY: &str = "recovery.known";
+pub(crate) const ROTATION: &str = "moving.person";
 pub(crate) const KEY_CHANGE_DUE: &str = "key-change.due";
 
 const MAGIC: &[u8; 8] = b"torTkey\0";
 const VERSION: u16 = 1;
 /// The version of seed files. Earlier torTalk versions must reject them, or they would publish the
 /// keys in the wrong cards.
-const VERSION_OF_SEEDS: u16 = 2;
+const SEED_VERSION: u16 = 2;
 pub(crate) const LAYOUT: u8 = 1;
 const LAYOUT_RENEWED: u8 = 2;
 const PURPOSE: &str = "keys";
 pub(crate) const BYTES_MAX: usize = 4096;
 /// Magic and version.
 const HEADER_BYTES: usize = 10;
-const SEED_START: &str = "sealing-";
-const SEED_END: &str = ".seed";
-const RETIRED_START: &str = "retired-";
-const RETIRED_END: &str = ".mailbox";
+const SEED_PREFIX: &str = "sealing-";
+const SEED_SUFFIX: &str = ".seed";
+const RETIRED_PREFIX: &str = "retired-";
+const RETIRED_SUFFIX: &str = ".mailbox";
 
 /// True for the names that a profile gives to files in `keys/`. No other file there is ever
 /// read, changed or removed.
 pub(crate) fn is_ours(name: &str) -> bool {
-    [INTRO, CONTACT, ADDRESS, DUE, ONION, KNOWN, MOVING, KEY_CHANGE_DUE].contains(&name)
-        || files::is_hex_between(name, SEED_START, SEED_END)
-        || files::is_hex_between(name, RETIRED_START, RETIRED_END)
+    [INTRO, CONTACT, ADDRESS, DUE, ONION, RECOVERY, ROTATION, KEY_CHANGE_DUE].contains(&name)
+        || files::is_hex_between(name, SEED_PREFIX, SEED_SUFFIX)
+        || files::is_hex_between(name, RETIRED_PREFIX, RETIRED_SUFFIX)
 }
 
 /// The `keys/` directory of one profile.
@@ -89,12 +89,12 @@ pub(crate) struct KeyFiles {
 }
 
 /// An error decoding a key file.
-pub(crate) enum Fault {
+pub(crate) enum DecodeError {
     Newer,
     Damaged,
 }
 
-impl From<LayoutError> for Fault {
+impl From<LayoutError> for DecodeError {
     fn from(_: LayoutError) -> Self {
         Self::Damaged
     }
@@ -139,7 +139,7 @@ impl KeyFiles {
 
     /// Reads the renewed intro mailbox and the read key of its drop, if any.
     pub(crate) fn read_address(&self, key: &ProfileKey) -> Result<Option<AddressKeys>, OpenError> {
-        self.read_if_there(ADDRESS, |bytes| {
+        self.read_optional(ADDRESS, |bytes| {
             let plaintext = open(bytes, ADDRESS, key)?;
             let mut reader = layout(&plaintext)?;
             let mailbox = MailboxSecret::from_seed(*Zeroizing::new(reader.array("seed")?));
@@ -194,8 +194,9 @@ impl KeyFiles {
 
     /// Reads the retired mailboxes, sorted by expiry.
     pub(crate) fn read_retired(&self, key: &ProfileKey) -> Result<Vec<Retired>, OpenError> {
-        let mut all = self
-            .read_all((RETIRED_START, RETIRED_END), |bytes, name| read_retired(bytes, name, key))?;
+        let mut all = self.read_all((RETIRED_PREFIX, RETIRED_SUFFIX), |bytes, name| {
+            read_retired(bytes, name, key)
+        })?;
         all.sort_by(|a, b| (a.until, &a.file).cmp(&(b.until, &b.file)));
         Ok(all)
     }
@@ -213,15 +214,15 @@ impl KeyFiles {
         );
         // Use a fresh random name that reveals nothing.
         let id = KeyId::from_bytes(entropy::array(entropy));
-        let name = format!("{RETIRED_START}{id}{RETIRED_END}");
+        let name = format!("{RETIRED_PREFIX}{id}{RETIRED_SUFFIX}");
         self.write(&name, &plaintext, key, entropy)?;
         Ok(name)
     }
 
     /// Reads the sealing keys in creation order. There may be none, because backups exclude seeds.
     pub(crate) fn read_sealing(&self, key: &ProfileKey) -> Result<Vec<StoredKey>, OpenError> {
-        let mut keys =
-            self.read_all((SEED_START, SEED_END), |bytes, name| read_sealing(bytes, name, key))?;
+        let mut keys = self
+            .read_all((SEED_PREFIX, SEED_SUFFIX), |bytes, name| read_sealing(bytes, name, key))?;
         keys.sort_by_key(|stored| (stored.number, stored.key_id));
         Ok(keys)
     }
@@ -230,7 +231,7 @@ impl KeyFiles {
     fn read_all<K>(
         &self,
         (start, end): (&str, &str),
-        read: impl Fn(&[u8], &str) -> Result<K, Fault>,
+        read: impl Fn(&[u8], &str) -> Result<K, DecodeError>,
     ) -> Result<Vec<K>, OpenError> {
         let mut keys = Vec::new();
         for name in self.names()?.iter().filter(|name| files::is_hex_between(name, start, end)) {
@@ -248,7 +249,7 @@ impl KeyFiles {
 
     /// True if the file exists and is sealed under `key`.
     pub(crate) fn opens(&self, name: &str, key: &ProfileKey) -> bool {
-        matches!(self.read_if_there(name, |bytes| open(bytes, name, key)), Ok(Some(_)))
+        matches!(self.read_optional(name, |bytes| open(bytes, name, key)), Ok(Some(_)))
     }
 
     /// Stages every key file under the key `new`, with the same version and content.
@@ -263,7 +264,7 @@ impl KeyFiles {
             if name == KEY_CHANGE_DUE || name == DUE && !self.opens(DUE, old) {
                 continue;
             }
-            let resealed = self.read_if_there(&name, |bytes| {
+            let resealed = self.read_optional(&name, |bytes| {
                 let plaintext = open(bytes, &name, old)?;
                 let sealed = seal(&name, &plaintext, new, entropy);
                 Ok([&bytes[..HEADER_BYTES], &sealed].concat())
@@ -288,19 +289,19 @@ impl KeyFiles {
 
     /// Reads the counters of due seeds. An unusable file resets them, which delays erasure and
     /// loses no seed.
-    pub(crate) fn read_due(&self, key: &ProfileKey) -> Counts {
+    pub(crate) fn read_due(&self, key: &ProfileKey) -> DueTimes {
         let Ok(Some(bytes)) = self.store.read(DUE, BYTES_MAX) else {
-            return Counts::new();
+            return DueTimes::new();
         };
         read_due(&bytes, key).unwrap_or_else(|_| {
             tracing::warn!("{DUE} is damaged: restarting the expiry timers of the seeds");
-            Counts::new()
+            DueTimes::new()
         })
     }
 
     pub(crate) fn write_due(
         &self,
-        counts: &Counts,
+        counts: &DueTimes,
         key: &ProfileKey,
         entropy: &mut dyn Entropy,
     ) -> Result<(), FileError> {
@@ -343,14 +344,14 @@ impl KeyFiles {
                 .into_vec(),
         );
         let name = seed_name(stored.key_id);
-        self.write_as(VERSION_OF_SEEDS, &name, &plaintext, key, entropy)
+        self.write_as(SEED_VERSION, &name, &plaintext, key, entropy)
     }
 
     /// Reads an optional key file.
-    pub(crate) fn read_if_there<K>(
+    pub(crate) fn read_optional<K>(
         &self,
         name: &str,
-        read: impl FnOnce(&[u8]) -> Result<K, Fault>,
+        read: impl FnOnce(&[u8]) -> Result<K, DecodeError>,
     ) -> Result<Option<K>, OpenError> {
         let path = self.path(name);
         let Some(bytes) = self.store.read(name, BYTES_MAX)? else { return Ok(None) };
@@ -400,7 +401,7 @@ enum Replaceable {
     No,
 }
 
-impl Fault {
+impl DecodeError {
     fn at(self, path: PathBuf, replaceable: Replaceable) -> OpenError {
         match self {
             Self::Newer => OpenError::KeyNewer { path },
@@ -411,7 +412,7 @@ impl Fault {
     }
 }
 
-fn read_mailbox(bytes: &[u8], name: &str, key: &ProfileKey) -> Result<MailboxSecret, Fault> {
+fn read_mailbox(bytes: &[u8], name: &str, key: &ProfileKey) -> Result<MailboxSecret, DecodeError> {
     let plaintext = open(bytes, name, key)?;
     let mut reader = layout(&plaintext)?;
     let seed = Zeroizing::new(reader.array("seed")?);
@@ -423,7 +424,7 @@ fn read_contact(
     bytes: &[u8],
     key: &ProfileKey,
     [deposit_key, read_key]: [&[u8; 32]; 2],
-) -> Result<ContactKeys, Fault> {
+) -> Result<ContactKeys, DecodeError> {
     let plaintext = open(bytes, CONTACT, key)?;
     let mut reader = Reader::new(&plaintext);
     let layout = reader.u8("layout")?;
@@ -432,13 +433,13 @@ fn read_contact(
     let (deposit_key, read_key) = match layout {
         LAYOUT => (Zeroizing::new(*deposit_key), Zeroizing::new(*read_key)),
         LAYOUT_RENEWED => (secret("deposit_key")?, secret("read_key")?),
-        _ => return Err(Fault::Damaged),
+        _ => return Err(DecodeError::Damaged),
     };
     reader.finish()?;
     Ok(ContactKeys { mailbox, deposit_key, read_key })
 }
 
-fn read_retired(bytes: &[u8], name: &str, key: &ProfileKey) -> Result<Retired, Fault> {
+fn read_retired(bytes: &[u8], name: &str, key: &ProfileKey) -> Result<Retired, DecodeError> {
     let plaintext = open(bytes, name, key)?;
     let mut reader = layout(&plaintext)?;
     let seed = Zeroizing::new(reader.array("seed")?);
@@ -447,14 +448,14 @@ fn read_retired(bytes: &[u8], name: &str, key: &ProfileKey) -> Result<Retired, F
     Ok(Retired { mailbox: MailboxSecret::from_seed(*seed), until, file: name.to_owned() })
 }
 
-fn read_due(bytes: &[u8], key: &ProfileKey) -> Result<Counts, Fault> {
+fn read_due(bytes: &[u8], key: &ProfileKey) -> Result<DueTimes, DecodeError> {
     let plaintext = open(bytes, DUE, key)?;
     let mut reader = layout(&plaintext)?;
     let count = reader.u16("count")?;
-    if usize::from(count) > NOTED_MAX {
-        return Err(Fault::Damaged);
+    if usize::from(count) > PERSISTED_MAX {
+        return Err(DecodeError::Damaged);
     }
-    let mut counts = Counts::new();
+    let mut counts = DueTimes::new();
     for _ in 0..count {
         let key_id = KeyId::from_bytes(reader.array("key_id")?);
         counts.insert(key_id, Duration::from_millis(reader.u64("running time")?));
@@ -463,7 +464,7 @@ fn read_due(bytes: &[u8], key: &ProfileKey) -> Result<Counts, Fault> {
     Ok(counts)
 }
 
-fn read_sealing(bytes: &[u8], name: &str, key: &ProfileKey) -> Result<StoredKey, Fault> {
+fn read_sealing(bytes: &[u8], name: &str, key: &ProfileKey) -> Result<StoredKey, DecodeError> {
     let plaintext = open(bytes, name, key)?;
     let mut reader = layout(&plaintext)?;
     let number = reader.u64("number")?;
@@ -472,12 +473,13 @@ fn read_sealing(bytes: &[u8], name: &str, key: &ProfileKey) -> Result<StoredKey,
     let seed = Zeroizing::new(reader.array("seed")?);
     // Version 1 files have no kind byte.
     let published = if reader.rest().is_empty() { 0 } else { reader.u8("published")? };
-    let published = KINDS.get(usize::from(published)).copied().ok_or(Fault::Damaged)?;
+    let published = KINDS.get(usize::from(published)).copied().ok_or(DecodeError::Damaged)?;
     reader.finish()?;
     let stored = StoredKey::new(number, not_before, not_after, published, seed);
-    let window = not_before < not_after && not_after <= not_before.saturating_add(life(published));
+    let window =
+        not_before < not_after && not_after <= not_before.saturating_add(max_lifetime(published));
     if !window || seed_name(stored.key_id) != name {
-        return Err(Fault::Damaged);
+        return Err(DecodeError::Damaged);
     }
     Ok(stored)
 }
@@ -486,26 +488,26 @@ pub(crate) fn open(
     bytes: &[u8],
     name: &str,
     key: &ProfileKey,
-) -> Result<Zeroizing<Vec<u8>>, Fault> {
+) -> Result<Zeroizing<Vec<u8>>, DecodeError> {
     let mut reader = Reader::new(bytes);
     if reader.array("magic")? != *MAGIC {
-        return Err(Fault::Damaged);
+        return Err(DecodeError::Damaged);
     }
-    let latest = if name.starts_with(SEED_START) { VERSION_OF_SEEDS } else { VERSION };
+    let latest = if name.starts_with(SEED_PREFIX) { SEED_VERSION } else { VERSION };
     match reader.u16("version")? {
-        0 => return Err(Fault::Damaged),
-        newer if newer > latest => return Err(Fault::Newer),
+        0 => return Err(DecodeError::Damaged),
+        newer if newer > latest => return Err(DecodeError::Newer),
         _ => {}
     }
     key.open(PURPOSE, name.as_bytes(), reader.rest())
         .map(Zeroizing::new)
-        .map_err(|_| Fault::Damaged)
+        .map_err(|_| DecodeError::Damaged)
 }
 
-pub(crate) fn layout(plaintext: &[u8]) -> Result<Reader<'_>, Fault> {
+pub(crate) fn layout(plaintext: &[u8]) -> Result<Reader<'_>, DecodeError> {
     let mut reader = Reader::new(plaintext);
     if reader.u8("layout")? != LAYOUT {
-        return Err(Fault::Damaged);
+        return Err(DecodeError::Damaged);
     }
     Ok(reader)
 }
@@ -520,5 +522,5 @@ fn number_of(published: Published) -> u8 {
 }
 
 fn seed_name(key_id: KeyId) -> String {
-    format!("{SEED_START}{key_id}{SEED_END}")
+    format!("{SEED_PREFIX}{key_id}{SEED_SUFFIX}")
 }

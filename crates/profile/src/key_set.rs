@@ -9,9 +9,9 @@ use tortalk_model::{DeviceId, StoreId, UnixMillis};
 use tortalk_store::vault::ProfileKey;
 use zeroize::Zeroizing;
 
-use crate::expiry_timer::Due;
+use crate::expiry_timer::ExpiryTimers;
 use crate::identity_file::{self, IdentityFile, Protection};
-use crate::key_expiry::{Erasing, Rest};
+use crate::key_expiry::{KeyExpiry, Leftovers};
 use crate::key_files::{self, KeyFiles};
 use crate::mailboxes::{AddressKeys, ContactKeys, Mailboxes};
 use crate::sealing::{self, StoredKey};
@@ -31,7 +31,7 @@ pub struct KeySet {
     pub(crate) sealing: Vec<StoredKey>,
     pub(crate) onion: Option<OnionKeys>,
     pub(crate) recovery: OwnRecovery,
-    pub(crate) erasing: Erasing,
+    pub(crate) erasing: KeyExpiry,
 }
 
 /// The secrets that `identity.bin` holds under the profile key.
@@ -165,7 +165,7 @@ impl KeySet {
     pub fn onion_keys(&mut self, entropy: &mut dyn Entropy) -> Result<&OnionKeys, FileError> {
         let keys = match self.onion.take() {
             Some(keys) => keys,
-            None => OnionKeys::make(&self.files, &self.key, entropy)?,
+            None => OnionKeys::generate(&self.files, &self.key, entropy)?,
         };
         Ok(self.onion.insert(keys))
     }
@@ -205,15 +205,19 @@ impl KeySet {
             },
             retired: Vec::new(),
         };
-        let sealing =
-            vec![StoredKey::of_seed(1, now, Published::ToContacts, Zeroizing::new(person.sealing))];
+        let sealing = vec![StoredKey::from_seed(
+            1,
+            now,
+            Published::ToContacts,
+            Zeroizing::new(person.sealing),
+        )];
 
         files.write_mailbox(key_files::INTRO, &mailboxes.address.mailbox, &key, entropy)?;
         files.write_mailbox(key_files::CONTACT, &mailboxes.contact.mailbox, &key, entropy)?;
         for stored in &sealing {
             files.write_sealing(stored, &key, entropy)?;
         }
-        let (recovery, erasing) = (OwnRecovery::default(), Erasing::default());
+        let (recovery, erasing) = (OwnRecovery::default(), KeyExpiry::default());
         Ok(Self { files, key, secrets, mailboxes, sealing, onion: None, recovery, erasing })
     }
 
@@ -236,19 +240,22 @@ impl KeySet {
         let sealing = files.read_sealing(&key)?;
         let onion = OnionKeys::read(&files, &key)?;
         let recovery = recovery::read(&files, &key)?;
-        let erasing = Erasing { due: Due::resume(files.read_due(&key)), rest: Rest::Nothing };
+        let erasing = KeyExpiry {
+            timers: ExpiryTimers::resume(files.read_due(&key)),
+            leftovers: Leftovers::Nothing,
+        };
         Ok(Self { files, key, secrets, mailboxes, sealing, onion, recovery, erasing })
     }
 
     /// Erases the remains of an interrupted renewal or erasure.
     pub(crate) fn remove_leftovers(&mut self) {
-        for double in self.mailboxes.take_doubles() {
+        for double in self.mailboxes.take_duplicates() {
             // If this fails, the next start finds the duplicate again.
             let _stays = self.files.erase(&double.file);
         }
         if let Err(error) = self.files.finish_erasing() {
             tracing::warn!("{error}");
-            self.erasing.rest = Rest::Something;
+            self.erasing.leftovers = Leftovers::Something;
         }
     }
 }

@@ -6,7 +6,7 @@ use tortalk_model::entropy::Entropy;
 use tortalk_model::{IdentityKey, Now, StoreId, UnixMillis};
 
 use crate::sealing::Rotation;
-use crate::{Erased, FileError, NextPerson, OnionKeys, Profile, RecoveryError};
+use crate::{Erased, FileError, OnionKeys, PreparedSuccessor, Profile, RecoveryError};
 
 impl Profile {
     /// See [`KeySet::keyring`](crate::KeySet::keyring).
@@ -86,7 +86,7 @@ impl Profile {
     }
 
     /// See [`KeySet::come_after`](crate::KeySet::come_after).
-    pub fn come_after(
+    pub fn claim_succession(
         &mut self,
         earlier: IdentityKey,
         code: &Code,
@@ -96,12 +96,12 @@ impl Profile {
     }
 
     /// See [`KeySet::next_person`](crate::KeySet::next_person).
-    pub fn next_person(
+    pub fn prepare_successor(
         &self,
         code: &Code,
         greeting: &str,
         entropy: &mut dyn Entropy,
-    ) -> Result<NextPerson, RecoveryError> {
+    ) -> Result<PreparedSuccessor, RecoveryError> {
         self.keys.next_person(code, greeting, entropy)
     }
 }

@@ -58,7 +58,7 @@ use identity_file::{IdentityFile, Protection};
 use key_files::KeyFiles;
 use key_set::Secrets;
 use notes::Notes;
-use recovery::Moving;
+use recovery::IdentityRotation;
 
 mod compat;
 mod create;
@@ -100,9 +100,12 @@ pub use notes::NoteError;
 pub use onion_keys::OnionKeys;
 pub use onion_urls::check_onions;
 pub use passphrase::{Argon2Cost, Passphrase};
-pub use recovery::{NextPerson, generate_code};
+pub use recovery::{PreparedSuccessor, generate_code};
 pub use repair::{RepairError, Salvage};
 pub use tortalk_store::{Count, Salvaged};
+
+#[allow(deprecated, reason = "the re-export of a deprecated alias")]
+pub use crate::compat::NextPerson;
 
 /// The socket's file name in the profile directory.
 pub const SOCKET_FILE: &str = "control.sock";
@@ -150,13 +153,13 @@ pub fn open(dir: &Path, passphrase: Option<&Passphrase>) -> Result<Profile, Open
     let (key, protection) = file.unlock(passphrase).map_err(identity_error)?;
     let keys = KeyFiles::in_profile(dir);
     let was_committed = key_change::install_files(dir, &settings, &key)?;
-    let secrets = match Moving::read(&keys, &key)? {
+    let secrets = match IdentityRotation::read(&keys, &key)? {
         Some(moving) => {
             // Released versions started an identity rotation without changing the profile key.
             if !was_committed {
                 key_change::mark_due(&keys, &key, &mut OsEntropy)?;
             }
-            moving.carry_out(&keys, &key, identity_path, &mut OsEntropy)?.0
+            moving.execute(&keys, &key, identity_path, &mut OsEntropy)?.0
         }
         None => file.secrets(&key).map_err(identity_error)?,
     };
@@ -259,10 +262,10 @@ impl Profile {
         &self.settings.storage.path
     }
 
-    /// Returns a fingerprint of the profile's location for [`tortalk_store::Store::put_place`]. It
-    /// changes when the profile is copied or restored. `None` if the OS does not provide one.
-    pub fn place(&self) -> Option<Vec<u8>> {
-        location::of(&self.keys.files.path(key_files::INTRO), self.store_path())
+    /// Returns a fingerprint of the profile's location for [`tortalk_store::Store::put_location`].
+    /// It changes when the profile is copied or restored. `None` if the OS does not provide one.
+    pub fn location(&self) -> Option<Vec<u8>> {
+        location::fingerprint(&self.keys.files.path(key_files::INTRO), self.store_path())
     }
 
     /// The profile's secrets.

@@ -16,12 +16,12 @@ use std::path::Path;
 use tortalk_model::bytes::Writer;
 
 /// Returns the opaque location fingerprint, or `None` if the OS does not provide one.
-pub(crate) fn of(marker: &Path, store: &Path) -> Option<Vec<u8>> {
-    told_by(marker, store).ok()
+pub(crate) fn fingerprint(marker: &Path, store: &Path) -> Option<Vec<u8>> {
+    read_fingerprint(marker, store).ok()
 }
 
 #[cfg(unix)]
-fn told_by(marker: &Path, store: &Path) -> io::Result<Vec<u8>> {
+fn read_fingerprint(marker: &Path, store: &Path) -> io::Result<Vec<u8>> {
     use std::os::unix::fs::MetadataExt;
     use std::time::UNIX_EPOCH;
 
@@ -35,6 +35,6 @@ fn told_by(marker: &Path, store: &Path) -> io::Result<Vec<u8>> {
 }
 
 #[cfg(not(unix))]
-fn told_by(_: &Path, _: &Path) -> io::Result<Vec<u8>> {
+fn read_fingerprint(_: &Path, _: &Path) -> io::Result<Vec<u8>> {
     Err(io::ErrorKind::Unsupported.into())
 }

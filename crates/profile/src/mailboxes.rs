@@ -63,7 +63,7 @@ impl Mailboxes {
     /// Generates new contact secrets, writing them to disk first.
     ///
     /// The old mailbox is written to its own file before it is replaced. A crash in between leaves
-    /// the same key in both files, and [`Mailboxes::take_doubles`] discards the retired copy.
+    /// the same key in both files, and [`Mailboxes::take_duplicates`] discards the retired copy.
     pub(crate) fn renew(
         &mut self,
         files: &KeyFiles,
@@ -88,7 +88,7 @@ impl Mailboxes {
 
     /// Removes and returns the duplicates left by an unfinished renewal: copies of the current
     /// mailbox, and all but the last file of a retired one.
-    pub(crate) fn take_doubles(&mut self) -> Vec<Retired> {
+    pub(crate) fn take_duplicates(&mut self) -> Vec<Retired> {
         let mut doubles = Vec::new();
         let mut at = 0;
         while at < self.retired.len() {

@@ -29,7 +29,7 @@ use tortalk_store::vault::{ProfileKey, SEALED_OVERHEAD};
 use zeroize::Zeroizing;
 
 use super::files::{self, FileError};
-use super::key_files::Fault;
+use super::key_files::DecodeError;
 use super::secure_delete;
 use super::staging::Staged;
 
@@ -43,7 +43,7 @@ const NAME_BYTES_MAX: usize = 64;
 const FILE_BYTES_MAX: usize = NOTE_BYTES_MAX + 4 * (NAME_BYTES_MAX + SEALED_OVERHEAD);
 
 pub(crate) const FOLDER: &str = "notes";
-const END: &str = ".note";
+const SUFFIX: &str = ".note";
 const MAGIC: &[u8; 8] = b"torTnote";
 const VERSION: u16 = 2;
 const KIND_NOTE: u8 = 1;
@@ -109,8 +109,8 @@ impl Notes {
         let Some(bytes) = files::read(&path, FILE_BYTES_MAX)? else { return Ok(None) };
         match decode(&bytes, name, key) {
             Ok(text) => Ok(Some(text.to_string())),
-            Err(Fault::Newer) => Err(NoteError::Newer { path }),
-            Err(Fault::Damaged) => Err(NoteError::Damaged { path }),
+            Err(DecodeError::Newer) => Err(NoteError::Newer { path }),
+            Err(DecodeError::Damaged) => Err(NoteError::Damaged { path }),
         }
     }
 
@@ -211,7 +211,7 @@ impl Notes {
 
 /// True for the names that a profile gives to files in `notes/`.
 pub(crate) fn is_ours(name: &str) -> bool {
-    files::is_hex_between(name, "", END)
+    files::is_hex_between(name, "", SUFFIX)
 }
 
 /// True if `path` is a note file of the current version that is sealed under `key`.
@@ -221,7 +221,7 @@ pub(crate) fn opens(path: &Path, key: &ProfileKey) -> Result<bool, FileError> {
 }
 
 fn file_name(name: &str, key: &ProfileKey) -> String {
-    format!("{}{END}", HEXLOWER.encode(&key.tag(PURPOSE, name.as_bytes())))
+    format!("{}{SUFFIX}", HEXLOWER.encode(&key.tag(PURPOSE, name.as_bytes())))
 }
 
 fn encode(plaintext: &[u8], key: &ProfileKey, entropy: &mut dyn Entropy) -> Vec<u8> {
@@ -230,19 +230,20 @@ fn encode(plaintext: &[u8], key: &ProfileKey, entropy: &mut dyn Entropy) -> Vec<
 }
 
 /// The text in a file, if it holds the note `name`.
-fn decode(bytes: &[u8], name: &str, key: &ProfileKey) -> Result<Zeroizing<String>, Fault> {
+fn decode(bytes: &[u8], name: &str, key: &ProfileKey) -> Result<Zeroizing<String>, DecodeError> {
     let text = |bytes: &[u8]| match str::from_utf8(bytes) {
         Ok(text) => Ok(Zeroizing::new(text.to_owned())),
-        Err(_) => Err(Fault::Damaged),
+        Err(_) => Err(DecodeError::Damaged),
     };
     let plaintext = match split(bytes)? {
         (1, sealed) => {
-            let opened = key.open(PURPOSE, name.as_bytes(), sealed).map_err(|_| Fault::Damaged)?;
+            let opened =
+                key.open(PURPOSE, name.as_bytes(), sealed).map_err(|_| DecodeError::Damaged)?;
             return text(&Zeroizing::new(opened));
         }
         (VERSION, sealed) => open(sealed, key)?,
-        (0, _) => return Err(Fault::Damaged),
-        _ => return Err(Fault::Newer),
+        (0, _) => return Err(DecodeError::Damaged),
+        _ => return Err(DecodeError::Newer),
     };
     let mut reader = Reader::new(&plaintext);
     match reader.u8("kind")? {
@@ -253,17 +254,17 @@ fn decode(bytes: &[u8], name: &str, key: &ProfileKey) -> Result<Zeroizing<String
             let earlier = ProfileKey::from_bytes(reader.array("key")?);
             decode(reader.rest(), name, &earlier)
         }
-        _ => Err(Fault::Damaged),
+        _ => Err(DecodeError::Damaged),
     }
 }
 
 /// The version of a file and its sealed bytes.
-fn split(bytes: &[u8]) -> Result<(u16, &[u8]), Fault> {
-    let rest = bytes.strip_prefix(MAGIC).ok_or(Fault::Damaged)?;
-    let (version, sealed) = rest.split_first_chunk().ok_or(Fault::Damaged)?;
+fn split(bytes: &[u8]) -> Result<(u16, &[u8]), DecodeError> {
+    let rest = bytes.strip_prefix(MAGIC).ok_or(DecodeError::Damaged)?;
+    let (version, sealed) = rest.split_first_chunk().ok_or(DecodeError::Damaged)?;
     Ok((u16::from_be_bytes(*version), sealed))
 }
 
-fn open(sealed: &[u8], key: &ProfileKey) -> Result<Zeroizing<Vec<u8>>, Fault> {
-    key.open(PURPOSE_VERSION_2, &[], sealed).map(Zeroizing::new).map_err(|_| Fault::Damaged)
+fn open(sealed: &[u8], key: &ProfileKey) -> Result<Zeroizing<Vec<u8>>, DecodeError> {
+    key.open(PURPOSE_VERSION_2, &[], sealed).map(Zeroizing::new).map_err(|_| DecodeError::Damaged)
 }

@@ -18,7 +18,7 @@ use zeroize::Zeroizing;
 
 use super::error::OpenError;
 use super::files::FileError;
-use super::key_files::{Fault, KeyFiles, LAYOUT, ONION, layout, open};
+use super::key_files::{DecodeError, KeyFiles, LAYOUT, ONION, layout, open};
 
 /// The onion service key and client key. They are passed only to Tor.
 #[derive(Clone)]
@@ -32,11 +32,11 @@ pub struct OnionKeys {
 impl OnionKeys {
     /// Reads a profile's keys, if it has any.
     pub(crate) fn read(files: &KeyFiles, key: &ProfileKey) -> Result<Option<Self>, OpenError> {
-        files.read_if_there(ONION, |bytes| read(bytes, key))
+        files.read_optional(ONION, |bytes| read(bytes, key))
     }
 
     /// Generates new keys and writes them durably.
-    pub(crate) fn make(
+    pub(crate) fn generate(
         files: &KeyFiles,
         key: &ProfileKey,
         entropy: &mut dyn Entropy,
@@ -52,7 +52,7 @@ impl OnionKeys {
     }
 }
 
-fn read(bytes: &[u8], key: &ProfileKey) -> Result<OnionKeys, Fault> {
+fn read(bytes: &[u8], key: &ProfileKey) -> Result<OnionKeys, DecodeError> {
     let plaintext = open(bytes, ONION, key)?;
     let mut reader = layout(&plaintext)?;
     let service = Zeroizing::new(reader.array("service")?);

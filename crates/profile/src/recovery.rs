@@ -25,7 +25,7 @@
 use std::path::Path;
 
 use tortalk_keys::invite::Invite;
-use tortalk_keys::recovery::{Code, Heir, Statement, hash_of};
+use tortalk_keys::recovery::{Code, Statement, Successor, hash_of};
 use tortalk_keys::{IdentitySecret, MailboxSecret};
 use tortalk_mesh::OwnRecovery;
 use tortalk_model::bytes::{LayoutError, Reader, Writer};
@@ -38,22 +38,22 @@ use zeroize::Zeroizing;
 use super::error::{IdentityFault, OpenError, RecoveryError};
 use super::files::{self, FileError};
 use super::identity_file::{self, IdentityFile};
-use super::key_change::{Failure, KeyChangeProgress};
-use super::key_expiry::Erasing;
-use super::key_files::{self, Fault, KNOWN, KeyFiles, LAYOUT, MOVING, layout, open};
+use super::key_change::{KeyChangeFailure, KeyChangeProgress};
+use super::key_expiry::KeyExpiry;
+use super::key_files::{self, DecodeError, KeyFiles, LAYOUT, RECOVERY, ROTATION, layout, open};
 use super::mailboxes::{AddressKeys, ContactKeys, Mailboxes};
 use super::{KeySet, Profile, Secrets};
 
 /// Reads the profile's recovery data, if it has any.
 pub(crate) fn read(files: &KeyFiles, key: &ProfileKey) -> Result<OwnRecovery, OpenError> {
-    let read = |bytes: &[u8]| -> Result<OwnRecovery, Fault> {
-        let plaintext = open(bytes, KNOWN, key)?;
+    let read = |bytes: &[u8]| -> Result<OwnRecovery, DecodeError> {
+        let plaintext = open(bytes, RECOVERY, key)?;
         let mut reader = layout(&plaintext)?;
-        let known = read_known(&mut reader)?;
+        let known = decode_recovery(&mut reader)?;
         reader.finish()?;
         Ok(known)
     };
-    Ok(files.read_if_there(KNOWN, read)?.unwrap_or_default())
+    Ok(files.read_optional(RECOVERY, read)?.unwrap_or_default())
 }
 
 fn write(
@@ -62,11 +62,11 @@ fn write(
     key: &ProfileKey,
     entropy: &mut dyn Entropy,
 ) -> Result<(), FileError> {
-    let writer = write_known(Writer::with_capacity(2048).u8(LAYOUT), known);
-    files.write(KNOWN, writer.as_slice(), key, entropy)
+    let writer = encode_recovery(Writer::with_capacity(2048).u8(LAYOUT), known);
+    files.write(RECOVERY, writer.as_slice(), key, entropy)
 }
 
-fn write_known(writer: Writer, known: &OwnRecovery) -> Writer {
+fn encode_recovery(writer: Writer, known: &OwnRecovery) -> Writer {
     let hash = known.hash.expect("only what has a hash is written");
     let count = u8::try_from(known.earlier.len()).expect("at most four are kept");
     let writer = writer.raw(hash.as_bytes()).u8(count);
@@ -75,7 +75,7 @@ fn write_known(writer: Writer, known: &OwnRecovery) -> Writer {
     writer.bytes16(known.greeting.as_bytes())
 }
 
-fn read_known(reader: &mut Reader<'_>) -> Result<OwnRecovery, LayoutError> {
+fn decode_recovery(reader: &mut Reader<'_>) -> Result<OwnRecovery, LayoutError> {
     let damaged = |field| LayoutError::Truncated(field);
     let hash = Some(RecoveryHash::from_bytes(reader.array("hash")?));
     let statement = |reader: &mut Reader<'_>| {
@@ -96,12 +96,12 @@ pub fn generate_code(entropy: &mut dyn Entropy) -> Code {
 
 /// A prepared successor identity. Nothing changes before [`Profile::go_on_as`], so the user can
 /// save its recovery sheet first.
-pub struct NextPerson {
-    moving: Moving,
+pub struct PreparedSuccessor {
+    rotation: IdentityRotation,
     code: Code,
 }
 
-impl NextPerson {
+impl PreparedSuccessor {
     /// Returns the successor's recovery code.
     pub const fn code(&self) -> &Code {
         &self.code
@@ -109,7 +109,7 @@ impl NextPerson {
 
     /// The identity.
     pub fn identity(&self) -> IdentityKey {
-        self.moving.secrets.identity.public()
+        self.rotation.secrets.identity.public()
     }
 
     /// As [`Profile::bare_address`].
@@ -119,16 +119,16 @@ impl NextPerson {
 }
 
 /// All secrets and recovery data of a successor identity.
-pub(crate) struct Moving {
+pub(crate) struct IdentityRotation {
     secrets: Secrets,
     intro: MailboxSecret,
     contact: MailboxSecret,
-    known: OwnRecovery,
+    recovery: OwnRecovery,
 }
 
-impl Moving {
+impl IdentityRotation {
     /// Generates a new identity with no predecessor yet.
-    fn drawn(entropy: &mut dyn Entropy) -> Self {
+    fn generate(entropy: &mut dyn Entropy) -> Self {
         Self {
             secrets: Secrets {
                 identity: IdentitySecret::from_seed(entropy::array(entropy)),
@@ -139,14 +139,14 @@ impl Moving {
             },
             intro: MailboxSecret::from_seed(entropy::array(entropy)),
             contact: MailboxSecret::from_seed(entropy::array(entropy)),
-            known: OwnRecovery::default(),
+            recovery: OwnRecovery::default(),
         }
     }
 
     /// Reads the committed but unfinished rotation, if any.
     pub(crate) fn read(files: &KeyFiles, key: &ProfileKey) -> Result<Option<Self>, OpenError> {
-        files.read_if_there(MOVING, |bytes| {
-            let plaintext = open(bytes, MOVING, key)?;
+        files.read_optional(ROTATION, |bytes| {
+            let plaintext = open(bytes, ROTATION, key)?;
             let mut reader = layout(&plaintext)?;
             let seed = Zeroizing::new(reader.array("identity")?);
             let device_id = DeviceId::from_bytes(reader.array("device_id")?);
@@ -159,11 +159,11 @@ impl Moving {
                 intro_read_key: secret("intro_read_key")?,
                 contact_read_key: secret("contact_read_key")?,
             };
-            let known = read_known(&mut reader)?;
+            let known = decode_recovery(&mut reader)?;
             reader.finish()?;
             let (intro, contact) =
                 (MailboxSecret::from_seed(*intro), MailboxSecret::from_seed(*contact));
-            Ok(Self { secrets, intro, contact, known })
+            Ok(Self { secrets, intro, contact, recovery: known })
         })
     }
 
@@ -183,12 +183,12 @@ impl Moving {
             .raw(&*self.secrets.deposit_key)
             .raw(&*self.secrets.intro_read_key)
             .raw(&*self.secrets.contact_read_key);
-        let plaintext = Zeroizing::new(write_known(writer, &self.known).into_vec());
-        files.stage(MOVING, &plaintext, key, entropy)
+        let plaintext = Zeroizing::new(encode_recovery(writer, &self.recovery).into_vec());
+        files.stage(ROTATION, &plaintext, key, entropy)
     }
 
     /// Installs the new identity and erases all files with the old one's secrets.
-    pub(crate) fn carry_out(
+    pub(crate) fn execute(
         self,
         files: &KeyFiles,
         key: &ProfileKey,
@@ -211,16 +211,16 @@ impl Moving {
         };
         files.write_mailbox(key_files::INTRO, &self.intro, key, entropy)?;
         files.replace_contact(&contact, key, entropy)?;
-        write(&self.known, files, key, entropy)?;
+        write(&self.recovery, files, key, entropy)?;
         let file = file.with_secrets(key, &self.secrets, entropy);
         files::replace(identity_path, &file.to_bytes())?;
-        for name in obsolete.iter().map(String::as_str).chain([MOVING]) {
+        for name in obsolete.iter().map(String::as_str).chain([ROTATION]) {
             files.erase(name).map_err(FileError::from)?;
         }
         let address =
             AddressKeys { mailbox: self.intro, read_key: self.secrets.intro_read_key.clone() };
         let mailboxes = Mailboxes { address, contact, retired: Vec::new() };
-        Ok((self.secrets, mailboxes, self.known))
+        Ok((self.secrets, mailboxes, self.recovery))
     }
 }
 
@@ -234,7 +234,8 @@ fn new_code(entropy: &mut dyn Entropy) -> (Code, RecoveryHash) {
 /// The old identity's sealing keys, retired mailboxes and onion keys. A file counts only if
 /// it has one of our names and is sealed under the profile key.
 fn obsolete_files(files: &KeyFiles, key: &ProfileKey) -> Result<Vec<String>, FileError> {
-    let kept = [key_files::INTRO, key_files::CONTACT, key_files::KEY_CHANGE_DUE, KNOWN, MOVING];
+    let kept =
+        [key_files::INTRO, key_files::CONTACT, key_files::KEY_CHANGE_DUE, RECOVERY, ROTATION];
     let mut names = files.names()?;
     names.retain(|name| !kept.contains(&name.as_str()) && files.opens(name, key));
     Ok(names)
@@ -317,7 +318,7 @@ impl KeySet {
                 (Some(code), hash)
             }
         };
-        let heir = Some(Heir { identity, recovery });
+        let heir = Some(Successor { identity, recovery });
         let earlier = vec![Statement::sign(&code.secret(), earlier, heir)];
         let known = OwnRecovery { hash: Some(recovery), earlier, ..self.recovery.clone() };
         write(&known, &self.files, &self.key, entropy)?;
@@ -336,7 +337,7 @@ impl KeySet {
         code: &Code,
         greeting: &str,
         entropy: &mut dyn Entropy,
-    ) -> Result<NextPerson, RecoveryError> {
+    ) -> Result<PreparedSuccessor, RecoveryError> {
         if !self.has_recovery() {
             return Err(RecoveryError::None);
         }
@@ -347,16 +348,16 @@ impl KeySet {
             return Err(RecoveryError::LongGreeting(greeting.len()));
         }
         let (own, recovery) = new_code(entropy);
-        let mut moving = Moving::drawn(entropy);
-        let heir = Heir { identity: moving.secrets.identity.public(), recovery };
+        let mut moving = IdentityRotation::generate(entropy);
+        let heir = Successor { identity: moving.secrets.identity.public(), recovery };
         let statement = Statement::sign(&code.secret(), self.secrets.identity.public(), Some(heir));
         let mut earlier = self.recovery.earlier.clone();
         earlier.push(statement);
         // Contacts that missed all retained statements get a request as if from a stranger.
         earlier.drain(..earlier.len().saturating_sub(EARLIER_MAX));
         let greeting = greeting.to_owned();
-        moving.known = OwnRecovery { hash: Some(recovery), earlier, end: None, greeting };
-        Ok(NextPerson { moving, code: own })
+        moving.recovery = OwnRecovery { hash: Some(recovery), earlier, end: None, greeting };
+        Ok(PreparedSuccessor { rotation: moving, code: own })
     }
 }
 
@@ -374,7 +375,7 @@ impl Profile {
     /// be dropped and the profile opened again.
     pub fn go_on_as(
         &mut self,
-        next: NextPerson,
+        next: PreparedSuccessor,
         entropy: &mut dyn Entropy,
     ) -> Result<(), RecoveryError> {
         self.rotate_identity(next, entropy, &mut |_| {})
@@ -386,24 +387,24 @@ impl Profile {
     /// As [`Self::go_on_as`].
     pub fn rotate_identity(
         &mut self,
-        next: NextPerson,
+        next: PreparedSuccessor,
         entropy: &mut dyn Entropy,
         progress: &mut dyn FnMut(KeyChangeProgress),
     ) -> Result<(), RecoveryError> {
-        let changed = self.change_key(self.protection(), Some(&next.moving), entropy, progress);
+        let changed = self.change_key(self.protection(), Some(&next.rotation), entropy, progress);
         changed.map_err(|failure| match failure {
-            Failure::Unchanged(error) => RecoveryError::Unchanged(error),
-            Failure::Unfinished(error) => RecoveryError::Unfinished(error),
+            KeyChangeFailure::Unchanged(error) => RecoveryError::Unchanged(error),
+            KeyChangeFailure::Unfinished(error) => RecoveryError::Unfinished(error),
         })?;
         let (secrets, mailboxes, known) = next
-            .moving
-            .carry_out(&self.keys.files, &self.keys.key, &self.settings.identity.path, entropy)
+            .rotation
+            .execute(&self.keys.files, &self.keys.key, &self.settings.identity.path, entropy)
             .map_err(RecoveryError::Unfinished)?;
         let keys = &mut self.keys;
         (keys.secrets, keys.mailboxes, keys.recovery) = (secrets, mailboxes, known);
         // New keys are generated when a node starts.
         keys.sealing.clear();
-        (keys.onion, keys.erasing) = (None, Erasing::default());
+        (keys.onion, keys.erasing) = (None, KeyExpiry::default());
         Ok(())
     }
 }

@@ -15,12 +15,12 @@ use std::path::{Path, PathBuf};
 use tortalk_store::{Salvaged, StoreError};
 
 use super::Profile;
-use super::create::STORE_ENDS;
+use super::create::STORE_SUFFIXES;
 use super::files::{self, FileError, with_suffix};
 use crate::entropy::OsEntropy;
 
-pub(crate) const REPAIRED_END: &str = ".repaired";
-pub(crate) const READING_END: &str = ".reading";
+pub(crate) const REPAIRED_SUFFIX: &str = ".repaired";
+pub(crate) const READING_SUFFIX: &str = ".reading";
 
 /// An error repairing a profile. No existing data is lost.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
@@ -55,11 +55,11 @@ impl Profile {
     pub fn salvage(&self) -> Result<Salvage<'_>, RepairError> {
         let store = self.store_path();
         let (repaired, reading) =
-            (with_suffix(store, REPAIRED_END), with_suffix(store, READING_END));
+            (with_suffix(store, REPAIRED_SUFFIX), with_suffix(store, READING_SUFFIX));
         // A crash may have left them.
         [&repaired, &reading].into_iter().for_each(|path| remove(path));
         let is_there = |path: &Path| fs::metadata(path).is_ok_and(|found| found.len() > 0);
-        let before = asides(store).take_while(|path| path.exists()).last();
+        let before = damaged_paths(store).take_while(|path| path.exists()).last();
         let source = Some(store.to_owned()).filter(|path| is_there(path)).or(before);
         let mut salvage = Salvage { profile: self, found: Salvaged::default(), repaired };
         salvage.found = tortalk_store::salvage(
@@ -88,9 +88,10 @@ impl Salvage<'_> {
     pub fn adopt(self) -> Result<Option<PathBuf>, RepairError> {
         let store = self.profile.store_path();
         let failed = |error: &io::Error| FileError::unwritable(store, error);
-        let aside = store.exists().then(|| asides(store).find(|path| !path.exists())).flatten();
+        let aside =
+            store.exists().then(|| damaged_paths(store).find(|path| !path.exists())).flatten();
         if let Some(aside) = &aside {
-            for end in STORE_ENDS {
+            for end in STORE_SUFFIXES {
                 let (from, to) = (with_suffix(store, end), with_suffix(aside, end));
                 // Some file systems have no hard links.
                 let kept = fs::hard_link(&from, &to).or_else(|_| fs::rename(&from, &to));
@@ -100,7 +101,7 @@ impl Salvage<'_> {
         }
         // SQLite would apply the old auxiliary files to the new database. Remove the main file
         // first, because without its log it would silently lack the latest writes.
-        for end in STORE_ENDS {
+        for end in STORE_SUFFIXES {
             let removed = fs::remove_file(with_suffix(store, end)).or_else(unless_missing);
             removed.map_err(|error| failed(&error))?;
         }
@@ -118,13 +119,13 @@ impl Drop for Salvage<'_> {
 }
 
 /// Returns the sequence of names for damaged databases.
-fn asides(store: &Path) -> impl Iterator<Item = PathBuf> {
+fn damaged_paths(store: &Path) -> impl Iterator<Item = PathBuf> {
     let further = (2..).map(|count: u32| format!(".damaged-{count}"));
     std::iter::once(".damaged".to_owned()).chain(further).map(|end| with_suffix(store, &end))
 }
 
 fn remove(database: &Path) {
-    STORE_ENDS.iter().for_each(|end| files::remove_quietly(&with_suffix(database, end)));
+    STORE_SUFFIXES.iter().for_each(|end| files::remove_quietly(&with_suffix(database, end)));
 }
 
 fn unless_missing(error: io::Error) -> io::Result<()> {

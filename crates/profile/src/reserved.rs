@@ -6,9 +6,9 @@ use std::path::{Path, PathBuf};
 use tortalk_settings::{SETTINGS_FILE, Settings};
 use tortalk_sqlite::LOCK_FILE;
 
-use super::create::STORE_ENDS;
+use super::create::STORE_SUFFIXES;
 use super::error::ReservedPath;
-use super::repair::{READING_END, REPAIRED_END};
+use super::repair::{READING_SUFFIX, REPAIRED_SUFFIX};
 use super::{CREATING_FILE, files, key_files, notes, secure_delete};
 use crate::SOCKET_FILE;
 
@@ -46,12 +46,12 @@ fn is_reserved(dir: &Path, path: &Path) -> bool {
 fn is_companion(path: &Path, other: &Path) -> bool {
     let bases = [
         other.to_owned(),
-        files::with_suffix(other, REPAIRED_END),
-        files::with_suffix(other, READING_END),
-        files::hidden_beside(other, files::NEW_END),
-        files::hidden_beside(other, files::STAGED_END),
+        files::with_suffix(other, REPAIRED_SUFFIX),
+        files::with_suffix(other, READING_SUFFIX),
+        files::hidden_beside(other, files::NEW_SUFFIX),
+        files::hidden_beside(other, files::STAGED_SUFFIX),
     ];
-    bases.iter().any(|base| STORE_ENDS.iter().any(|end| files::with_suffix(base, end) == path))
+    bases.iter().any(|base| STORE_SUFFIXES.iter().any(|end| files::with_suffix(base, end) == path))
 }
 
 /// `path` with its folder resolved, as far as that exists.

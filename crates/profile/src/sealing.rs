@@ -64,17 +64,17 @@ impl StoredKey {
     }
 
     /// Generates a key that is valid at `now`.
-    pub(crate) fn made(
+    pub(crate) fn generate(
         number: u64,
         now: UnixMillis,
         published: Published,
         entropy: &mut dyn Entropy,
     ) -> Self {
-        Self::of_seed(number, now, published, Zeroizing::new(entropy::array(entropy)))
+        Self::from_seed(number, now, published, Zeroizing::new(entropy::array(entropy)))
     }
 
     /// Builds a key from an existing seed.
-    pub(crate) fn of_seed(
+    pub(crate) fn from_seed(
         number: u64,
         now: UnixMillis,
         published: Published,
@@ -82,7 +82,7 @@ impl StoredKey {
     ) -> Self {
         let not_before = now.saturating_sub(BACKDATED);
         // req: SEA-39
-        let not_after = not_before.saturating_add(life(published));
+        let not_after = not_before.saturating_add(max_lifetime(published));
         Self::new(number, not_before, not_after, published, seed)
     }
 
@@ -115,7 +115,7 @@ impl StoredKey {
 }
 
 /// Returns the maximum lifetime of a kind of key.
-pub(crate) const fn life(published: Published) -> Duration {
+pub(crate) const fn max_lifetime(published: Published) -> Duration {
     match published {
         Published::ToContactsForDays => DAY_KEY_LIFE,
         _ => SEALING_KEY_LIFE,
@@ -165,7 +165,7 @@ fn add(
 ) -> Result<KeyId, FileError> {
     // req: SEA-38
     let number = sealing.last().map_or(1, |newest| newest.number.saturating_add(1));
-    let stored = StoredKey::made(number, now, kind, entropy);
+    let stored = StoredKey::generate(number, now, kind, entropy);
     files.write_sealing(&stored, key, entropy)?;
     let key_id = stored.key_id;
     sealing.push(stored);

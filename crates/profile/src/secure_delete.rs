@@ -20,17 +20,17 @@ use tortalk_model::entropy::Entropy;
 use super::files::{self, FileError};
 use crate::entropy::OsEntropy;
 
-const ERASING_END: &str = ".erasing";
+const ERASING_SUFFIX: &str = ".erasing";
 /// Bytes overwritten with one system call.
 const BLOCK_BYTES: usize = 64 * 1024;
 
 /// A discarded key file that has yet to be erased.
 #[derive(Debug)]
-pub(crate) struct Marked(PathBuf);
+pub(crate) struct MarkedFile(PathBuf);
 
 /// Step 1. The file is unchanged unless this succeeds.
-pub(crate) fn mark(path: &Path) -> Result<Marked, FileError> {
-    let marked = files::with_suffix(path, ERASING_END);
+pub(crate) fn mark(path: &Path) -> Result<MarkedFile, FileError> {
+    let marked = files::with_suffix(path, ERASING_SUFFIX);
     let renamed = match fs::rename(path, &marked) {
         // Either an earlier attempt renamed it and then failed to sync the directory, or it was
         // removed externally.
@@ -40,10 +40,10 @@ pub(crate) fn mark(path: &Path) -> Result<Marked, FileError> {
     renamed
         .and_then(|()| files::sync_folder_of(&marked))
         .map_err(|error| FileError::unwritable(path, &error))?;
-    Ok(Marked(marked))
+    Ok(MarkedFile(marked))
 }
 
-impl Marked {
+impl MarkedFile {
     /// Steps 2 to 4. [`finish`] retries after a failure.
     // req: SEA-44, SEA-50
     pub(crate) fn erase(self) -> Result<(), FileError> {
@@ -60,7 +60,7 @@ impl Marked {
 pub(crate) fn finish(folder: &Path, is_ours: fn(&str) -> bool) -> Result<(), FileError> {
     let mut result = Ok(());
     for name in files::names_in(folder)? {
-        let original = original_name(&name).or_else(|| files::unhide(&name, files::NEW_END));
+        let original = original_name(&name).or_else(|| files::unhide(&name, files::NEW_SUFFIX));
         if original.is_some_and(is_ours) {
             let path = folder.join(&name);
             let done = wipe(&path).map_err(|error| FileError::unwritable(&path, &error));
@@ -72,12 +72,12 @@ pub(crate) fn finish(folder: &Path, is_ours: fn(&str) -> bool) -> Result<(), Fil
 
 /// The name that a file had before [`mark`], if `name` is that of a marked file.
 pub(crate) fn original_name(name: &str) -> Option<&str> {
-    name.strip_suffix(ERASING_END)
+    name.strip_suffix(ERASING_SUFFIX)
 }
 
 /// Overwrites and unlinks a file that does not have a key's name. After a failure it is left for
 /// [`finish`].
-pub(crate) fn quietly(path: &Path) {
+pub(crate) fn wipe_quietly(path: &Path) {
     match wipe(path) {
         Err(error) if error.kind() != io::ErrorKind::NotFound => {
             tracing::debug!(path = %path.display(), %error, "cannot erase a file yet");

@@ -5,7 +5,7 @@ use std::fs::{self, File, OpenOptions};
 use std::io;
 use std::path::{Path, PathBuf};
 
-use super::files::{self, FileError, STAGED_END};
+use super::files::{self, FileError, STAGED_SUFFIX};
 use super::secure_delete;
 
 /// The replacement for one file. It may not exist.
@@ -19,7 +19,7 @@ impl Staged {
     /// The replacement for `path`. A symbolic link is kept, and its target is replaced.
     pub(crate) fn of(path: &Path) -> Self {
         let target = files::resolve(path);
-        Self { path: files::hidden_beside(&target, STAGED_END), target }
+        Self { path: files::hidden_beside(&target, STAGED_SUFFIX), target }
     }
 
     /// The existing replacements for files in `folder` that `is_ours` accepts, by file name.
@@ -28,7 +28,7 @@ impl Staged {
         is_ours: fn(&str) -> bool,
     ) -> Result<Vec<(String, Self)>, FileError> {
         let names = files::names_in(folder)?;
-        let names = names.iter().map(|name| files::unhide(name, STAGED_END).unwrap_or(name));
+        let names = names.iter().map(|name| files::unhide(name, STAGED_SUFFIX).unwrap_or(name));
         let names: BTreeSet<&str> = names.filter(|name| is_ours(name)).collect();
         let all = names.into_iter().map(|name| (name.to_owned(), Self::of(&folder.join(name))));
         Ok(all.filter(|(_, staged)| staged.exists()).collect())
@@ -70,7 +70,7 @@ impl Staged {
     /// Erases the replacement. One that stays is found again by the next open.
     pub(crate) fn discard(&self) {
         if self.exists() {
-            secure_delete::quietly(&self.path);
+            secure_delete::wipe_quietly(&self.path);
         }
     }
 }

@@ -20,7 +20,7 @@ use tortalk_model::{KeyId, StoreId, UnixMillis};
 use tortalk_sqlite::LockError;
 use tortalk_store::Store;
 use tortalk_testkit::secret_search::contents;
-use tortalk_testkit::{Seeded, holds};
+use tortalk_testkit::{Seeded, contains_bytes};
 
 use super::sealing::Rotation;
 use super::*;
@@ -78,7 +78,7 @@ fn identity_of(profile: &Profile) -> (Vec<u8>, Vec<KeyId>) {
 }
 
 #[test]
-fn what_was_made_is_what_is_opened() {
+fn a_created_profile_opens_unchanged() {
     let secret = passphrase("correct horse");
     for passphrase in [None, Some(&secret)] {
         let (_parent, dir) = place();
@@ -128,7 +128,7 @@ fn no_secret_is_on_disk_in_clear_under_a_passphrase() {
     let files = contents(&dir);
     for secret in secrets.chunks_exact(32).chain([&key[..]]) {
         for (path, bytes) in &files {
-            assert!(!holds(bytes, secret), "{}", path.display());
+            assert!(!contains_bytes(bytes, secret), "{}", path.display());
         }
     }
 }
@@ -167,7 +167,7 @@ fn a_folder_without_a_profile_is_left_alone() {
 }
 
 #[test]
-fn a_window_may_be_there_before_its_profile() {
+fn desktop_app_files_do_not_block_creation() {
     let (_parent, dir) = place();
     fs::create_dir(&dir).expect("a folder");
     for file in ["window.lock", "window.toml"] {
@@ -203,7 +203,7 @@ fn a_profile_that_is_there_is_never_made_again() {
 }
 
 #[test]
-fn damage_is_told_from_other_kinds_of_files_and_versions() {
+fn damage_is_distinguished_from_other_files_and_versions() {
     let (_parent, dir) = place();
     let secret = passphrase("correct horse");
     made(&dir, Some(&secret));
@@ -313,7 +313,7 @@ fn no_node_runs_on_a_profile_that_does_not_say_whether_safety_is_on() {
 }
 
 #[test]
-fn wrong_settings_are_told_before_the_passphrase_is_asked() {
+fn invalid_settings_are_reported_before_the_passphrase_is_needed() {
     let (_parent, dir) = place();
     made(&dir, Some(&passphrase("correct horse")));
     fs::write(dir.join("settings.toml"), "[network]\nmdms = true\n").expect("settings");
@@ -346,7 +346,7 @@ fn settings_that_are_there_already_stay() {
 }
 
 #[test]
-fn a_profile_whose_making_was_interrupted_is_none_and_can_be_made() {
+fn an_interrupted_creation_can_be_repeated() {
     let (_parent, dir) = place();
     made(&dir, None);
     let old = identity_of(&open(&dir, None).expect("it opens"));
@@ -369,7 +369,7 @@ fn a_profile_whose_making_was_interrupted_is_none_and_can_be_made() {
 }
 
 #[test]
-fn a_making_that_fails_leaves_nothing() {
+fn a_failed_creation_leaves_nothing() {
     let (parent, dir) = place();
     fs::write(parent.path().join("other"), "").expect("a file");
     // Configure the identity at a path where no file can be created.

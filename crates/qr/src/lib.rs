@@ -11,9 +11,13 @@
 
 use std::panic::{self, AssertUnwindSafe};
 
-use self::eyes::Dots;
+use self::finder::BinaryImage;
 
-mod eyes;
+#[allow(deprecated, reason = "the re-export of a deprecated alias")]
+pub use crate::compat::at_a_glance;
+
+mod compat;
+mod finder;
 mod modules;
 
 /// A greyscale image.
@@ -25,40 +29,40 @@ pub struct Gray {
 }
 
 /// Maximum side of an image that is scanned as one tile.
-const PIECE: usize = 1600;
+const TILE_SIDE: usize = 1600;
 /// Overlap between adjacent tiles. A larger code is found at a smaller scale.
-const SHARED: usize = PIECE / 3;
+const TILE_OVERLAP: usize = TILE_SIDE / 3;
 /// Maximum pixel count of a scanned scale. A larger image is only scanned downscaled.
-const DOTS_MAX: usize = 60_000_000;
+const PIXELS_MAX: usize = 60_000_000;
 /// Maximum number of finder pattern triples tried per pass.
-const FACES_MAX: usize = 12;
+const TRIPLES_MAX: usize = 12;
 /// Below this side length, the modules of an invite's code cannot be resolved.
 const SIDE_MIN: usize = 300;
 
 /// Parameters for adaptive thresholding against the mean of a square around each pixel.
 #[derive(Debug, Clone, Copy)]
-struct Way {
+struct Threshold {
     /// The square's radius.
-    reach: usize,
+    radius: usize,
     /// Percentage of the mean below which a pixel is dark.
     dark: u32,
-    code: Ink,
+    code: Polarity,
 }
 
 /// The polarity of a code.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Ink {
+enum Polarity {
     Dark,
     /// Light modules on a dark background, as dark-themed apps may show them.
     Light,
 }
 
-const fn way(reach: usize, dark: u32) -> Way {
-    Way { reach, dark, code: Ink::Dark }
+const fn threshold(reach: usize, dark: u32) -> Threshold {
+    Threshold { radius: reach, dark, code: Polarity::Dark }
 }
 
 /// The first reads nearly every photo, and the second some with hard shadows.
-const WAYS: [Way; 2] = [way(24, 90), way(60, 85)];
+const THRESHOLDS: [Threshold; 2] = [threshold(24, 90), threshold(60, 85)];
 
 /// Returns the texts of the QR codes in an image.
 pub fn find(picture: Gray) -> Vec<String> {
@@ -68,22 +72,22 @@ pub fn find(picture: Gray) -> Vec<String> {
         sizes.extend([between, half]);
     }
     let (large, small): (Vec<_>, Vec<_>) =
-        sizes.into_iter().partition(|size| size.longest() > PIECE);
-    let whole = |ways: &[Way]| small.iter().find_map(|size| size.look(ways));
-    let inverted = WAYS.map(|way| Way { code: Ink::Light, ..way });
+        sizes.into_iter().partition(|size| size.longest() > TILE_SIDE);
+    let whole = |ways: &[Threshold]| small.iter().find_map(|size| size.scan(ways));
+    let inverted = THRESHOLDS.map(|way| Threshold { code: Polarity::Light, ..way });
     // From small to large, since each scale takes twice as long as the previous one.
-    let large = large.iter().rev().filter(|size| size.light.len() <= DOTS_MAX);
-    let in_pieces = || large.flat_map(Gray::pieces).find_map(|piece| piece.look(&WAYS[..1]));
-    let plain = || small.iter().find_map(Gray::plain);
-    let found = whole(&WAYS).or_else(|| whole(&inverted)).or_else(in_pieces).or_else(plain);
+    let large = large.iter().rev().filter(|size| size.light.len() <= PIXELS_MAX);
+    let in_pieces = || large.flat_map(Gray::tiles).find_map(|piece| piece.scan(&THRESHOLDS[..1]));
+    let plain = || small.iter().find_map(Gray::scan_with_rqrr);
+    let found = whole(&THRESHOLDS).or_else(|| whole(&inverted)).or_else(in_pieces).or_else(plain);
     found.unwrap_or_default()
 }
 
 /// Runs one quick pass and returns the texts found. The parameters vary with `turn`.
-pub fn at_a_glance(picture: &Gray, turn: usize) -> Vec<String> {
-    let way = WAYS[turn % WAYS.len()];
-    let inverted = Way { code: Ink::Light, ..way };
-    picture.look(&[if turn % 4 == 3 { inverted } else { way }]).unwrap_or_default()
+pub fn scan_frame(picture: &Gray, turn: usize) -> Vec<String> {
+    let way = THRESHOLDS[turn % THRESHOLDS.len()];
+    let inverted = Threshold { code: Polarity::Light, ..way };
+    picture.scan(&[if turn % 4 == 3 { inverted } else { way }]).unwrap_or_default()
 }
 
 impl Gray {
@@ -97,7 +101,7 @@ impl Gray {
     }
 
     /// Runs `rqrr`'s own detector, which reads clean images however small their modules are.
-    fn plain(&self) -> Option<Vec<String>> {
+    fn scan_with_rqrr(&self) -> Option<Vec<String>> {
         let [width, height] = self.size;
         let read = || {
             let light = |x, y| self.light[y * width + x];
@@ -155,11 +159,13 @@ impl Gray {
     }
 
     /// Splits a large image into overlapping tiles.
-    fn pieces(&self) -> impl Iterator<Item = Self> {
-        let starts = |side: usize| (0..side.saturating_sub(SHARED).max(1)).step_by(PIECE - SHARED);
+    fn tiles(&self) -> impl Iterator<Item = Self> {
+        let starts = |side: usize| {
+            (0..side.saturating_sub(TILE_OVERLAP).max(1)).step_by(TILE_SIDE - TILE_OVERLAP)
+        };
         let cut = move |left: usize, top: usize| {
             let (right, bottom) =
-                ((left + PIECE).min(self.size[0]), (top + PIECE).min(self.size[1]));
+                ((left + TILE_SIDE).min(self.size[0]), (top + TILE_SIDE).min(self.size[1]));
             let lines = (top..bottom)
                 .map(|y| &self.light[y * self.size[0] + left..y * self.size[0] + right]);
             Self { size: [right - left, bottom - top], light: lines.flatten().copied().collect() }
@@ -169,18 +175,19 @@ impl Gray {
     }
 
     /// Returns the texts from the first threshold that finds any.
-    fn look(&self, ways: &[Way]) -> Option<Vec<String>> {
+    fn scan(&self, ways: &[Threshold]) -> Option<Vec<String>> {
         // The decoder makes assumptions that hold for most codes, and can panic on others.
-        let look = |way: &Way| panic::catch_unwind(AssertUnwindSafe(|| self.texts(*way))).ok();
+        let look =
+            |way: &Threshold| panic::catch_unwind(AssertUnwindSafe(|| self.texts(*way))).ok();
         ways.iter().filter_map(look).find(|texts| !texts.is_empty())
     }
 
-    fn texts(&self, way: Way) -> Vec<String> {
+    fn texts(&self, way: Threshold) -> Vec<String> {
         let mut texts = Vec::new();
-        let mut eyes = Dots::new(self, way).eyes();
-        while let Some((face, text)) = eyes::faces(&eyes)
+        let mut eyes = BinaryImage::new(self, way).finder_patterns();
+        while let Some((face, text)) = finder::finder_triples(&eyes)
             .into_iter()
-            .take(FACES_MAX)
+            .take(TRIPLES_MAX)
             .find_map(|face| Some((face, modules::read(self, &face, way.code)?)))
         {
             texts.push(text);

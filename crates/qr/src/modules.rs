@@ -3,29 +3,29 @@
 use qrcode::{Color, EcLevel, QrCode, Version};
 use rqrr::{Grid, SimpleGrid};
 
-use crate::eyes::{Face, distance};
-use crate::{Gray, Ink};
+use crate::finder::{FinderTriple, distance};
+use crate::{Gray, Polarity};
 
 /// Distance from a code's edge to the centre of its finder patterns, in modules.
-const EYE: f32 = 3.5;
+const FINDER_CENTER: f32 = 3.5;
 /// Fraction of the function modules that must match before the rest is decoded.
-const ALIKE_MIN: f32 = 0.75;
+const MATCH_MIN: f32 = 0.75;
 
 /// Decodes the code located by these finder patterns.
-pub(super) fn read(picture: &Gray, face: &Face, code: Ink) -> Option<String> {
+pub(super) fn read(picture: &Gray, face: &FinderTriple, code: Polarity) -> Option<String> {
     let [corner, right, below] = face;
     let arms = distance(corner.at, right.at) + distance(corner.at, below.at);
     let module = (corner.module * 2.0 + right.module + below.module) / 4.0;
     // Sides are 21, 25, 29 … 177 modules. Perspective makes this an estimate.
-    let guess = ((arms / 2.0 / module + 2.0 * EYE - 17.0) / 4.0).round() as i16;
-    let mut fits: Vec<(f32, Version, Plane)> = [0, 1, -1, 2, -2]
+    let guess = ((arms / 2.0 / module + 2.0 * FINDER_CENTER - 17.0) / 4.0).round() as i16;
+    let mut fits: Vec<(f32, Version, Homography)> = [0, 1, -1, 2, -2]
         .into_iter()
         .map(|more| guess + more)
         .filter(|version| (1..=40).contains(version))
         .filter_map(|version| {
             let version = Version::Normal(version);
-            let (alike, plane) = Pattern::new(version, code)?.fit(picture, face);
-            (alike >= ALIKE_MIN).then_some((alike, version, plane))
+            let (alike, plane) = FunctionPattern::new(version, code)?.fit(picture, face);
+            (alike >= MATCH_MIN).then_some((alike, version, plane))
         })
         .collect();
     fits.sort_by(|(one, ..), (other, ..)| other.total_cmp(one));
@@ -38,41 +38,41 @@ pub(super) fn read(picture: &Gray, face: &Face, code: Ink) -> Option<String> {
 }
 
 /// Thresholds each module against its neighbours, so that shadows do not matter.
-fn ink(picture: &Gray, plane: &Plane, side: usize, code: Ink) -> Vec<bool> {
+fn ink(picture: &Gray, plane: &Homography, side: usize, code: Polarity) -> Vec<bool> {
     let modules = || (0..side * side).map(|module| (module % side, module / side));
     let light: Vec<u32> = modules().map(|(x, y)| plane.module(picture, x, y)).collect();
     let is_ink = |(x, y): (usize, usize)| {
         let near = |at: usize| at.saturating_sub(4)..(at + 5).min(side);
         let count = near(x).len() * near(y).len();
         let sum: u32 = near(y).flat_map(|y| &light[y * side..][near(x)]).sum();
-        (light[y * side + x] * (count as u32) < sum) == (code == Ink::Dark)
+        (light[y * side + x] * (count as u32) < sum) == (code == Polarity::Dark)
     };
     modules().map(is_ink).collect()
 }
 
 /// The function modules, which are the same in every code of one size.
-struct Pattern {
+struct FunctionPattern {
     side: usize,
     /// Column, row, and true if the module is dark in the image.
     modules: Vec<(usize, usize, bool)>,
 }
 
-impl Pattern {
-    fn new(version: Version, code: Ink) -> Option<Self> {
+impl FunctionPattern {
+    fn new(version: Version, code: Polarity) -> Option<Self> {
         let same = QrCode::with_version([], version, EcLevel::L).ok()?;
         let side = same.width();
         let modules = (0..side * side).map(|module| (module % side, module / side));
-        let dark = |at| (same[at] == Color::Dark) == (code == Ink::Dark);
+        let dark = |at| (same[at] == Color::Dark) == (code == Polarity::Dark);
         let modules = modules.filter(|&(x, y)| same.is_functional(x, y));
         Some(Self { side, modules: modules.map(|(x, y)| (x, y, dark((x, y)))).collect() })
     }
 
     /// Adjusts the corners to best match the pattern. Returns the matching fraction and the
     /// transform.
-    fn fit(&self, picture: &Gray, face: &Face) -> (f32, Plane) {
+    fn fit(&self, picture: &Gray, face: &FinderTriple) -> (f32, Homography) {
         let [corner, right, below] = face.map(|eye| eye.at);
         let far = [0, 1].map(|i| right[i] + below[i] - corner[i]);
-        let plane = |corners| Plane::new(corners, self.side);
+        let plane = |corners| Homography::new(corners, self.side);
         let clear = |corners: [[f32; 2]; 4], from: usize| {
             let plane = plane(corners);
             let light = |&&(x, y, dark): &&(usize, usize, bool)| {
@@ -82,7 +82,7 @@ impl Pattern {
             let near = self.modules.iter().filter(|&&(x, y, _)| x.min(y) >= from);
             near.map(|module| light(&module)).sum::<i64>()
         };
-        let module = distance(corner, right) / (self.side as f32 - 2.0 * EYE);
+        let module = distance(corner, right) / (self.side as f32 - 2.0 * FINDER_CENTER);
         // Perspective can move the fourth corner by several modules. The alignment pattern next to
         // it gives its position.
         let mut corners = [corner, right, far, below];
@@ -108,14 +108,14 @@ impl Pattern {
             }
         }
         let plane = plane(corners);
-        let ink = ink(picture, &plane, self.side, Ink::Dark);
+        let ink = ink(picture, &plane, self.side, Polarity::Dark);
         let alike = self.modules.iter().filter(|&&(x, y, dark)| ink[y * self.side + x] == dark);
         (alike.count() as f32 / self.modules.len() as f32, plane)
     }
 }
 
 /// The perspective transform from module coordinates to image coordinates.
-struct Plane {
+struct Homography {
     x: [f32; 3],
     y: [f32; 3],
     far: [f32; 2],
@@ -123,7 +123,7 @@ struct Plane {
     unit: f32,
 }
 
-impl Plane {
+impl Homography {
     /// Builds the transform from the centres of the finder patterns and the position of a
     /// hypothetical fourth, in order around the code from the upper left.
     fn new([a, b, c, d]: [[f32; 2]; 4], side: usize) -> Self {
@@ -135,11 +135,11 @@ impl Plane {
         let all = cross(right, down);
         let far = [cross(skew, down) / all, cross(right, skew) / all];
         let row = |i: usize| [b[i] - a[i] + far[0] * b[i], d[i] - a[i] + far[1] * d[i], a[i]];
-        Self { x: row(0), y: row(1), far, unit: 1.0 / (side as f32 - 2.0 * EYE) }
+        Self { x: row(0), y: row(1), far, unit: 1.0 / (side as f32 - 2.0 * FINDER_CENTER) }
     }
 
     fn at(&self, x: f32, y: f32) -> [f32; 2] {
-        let (u, v) = ((x - EYE) * self.unit, (y - EYE) * self.unit);
+        let (u, v) = ((x - FINDER_CENTER) * self.unit, (y - FINDER_CENTER) * self.unit);
         let scale = self.far[0] * u + self.far[1] * v + 1.0;
         [self.x, self.y].map(|row| (row[0] * u + row[1] * v + row[2]) / scale)
     }

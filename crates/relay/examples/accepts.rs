@@ -64,7 +64,7 @@ type Client = RelayServiceClient<Channel>;
 
 fn main() -> Result<(), Failure> {
     let options = Options::parse();
-    let envelopes = make(options.count);
+    let envelopes = make_envelopes(options.count);
     println!("round  same rows/s   relay/s  ratio   plain rows/s  ratio   fdatasync ms");
     let (mut ratios, mut plain_ratios) = (Vec::new(), Vec::new());
     for round in 1..=options.rounds {
@@ -125,7 +125,7 @@ fn owner(i: u8) -> MailboxKey {
 }
 
 /// Generates distinct envelopes of the smallest size, with their stamps.
-fn make(count: usize) -> Vec<(Envelope, [u8; 16])> {
+fn make_envelopes(count: usize) -> Vec<(Envelope, [u8; 16])> {
     let expires_at = in_a_week();
     let owners: Vec<MailboxKey> = (0..OWNERS).map(owner).collect();
     (0..count)
@@ -242,13 +242,13 @@ fn over_streams(envelopes: &[(Envelope, [u8; 16])]) -> Result<Duration, Failure>
             clients.push(RelayServiceClient::new(endpoint.tcp_nodelay(true).connect().await?));
         }
         for i in 0..OWNERS {
-            come(&mut clients[0], relay_key, &authority, i).await?;
+            register_mailbox(&mut clients[0], relay_key, &authority, i).await?;
         }
         let started = Instant::now();
         let streams: Vec<_> = clients
             .into_iter()
             .zip(requests)
-            .map(|(client, requests)| tokio::spawn(leave(client, requests)))
+            .map(|(client, requests)| tokio::spawn(deposit_all(client, requests)))
             .collect();
         for stream in streams {
             stream.await?.map_err(|status| format!("a stream failed: {status}"))?;
@@ -264,7 +264,7 @@ fn over_streams(envelopes: &[(Envelope, [u8; 16])]) -> Result<Duration, Failure>
 }
 
 /// Registers a mailbox by proving ownership, without fetching anything.
-async fn come(
+async fn register_mailbox(
     client: &mut Client,
     relay: RelayKey,
     authority: &Authority,
@@ -299,7 +299,10 @@ async fn come(
 }
 
 /// Deposits all envelopes, with at most 256 in flight.
-async fn leave(mut client: Client, requests: Vec<v1::SyncRequest>) -> Result<(), tonic::Status> {
+async fn deposit_all(
+    mut client: Client,
+    requests: Vec<v1::SyncRequest>,
+) -> Result<(), tonic::Status> {
     let (sender, receiver) = mpsc::channel(WINDOW);
     let mut answers = client.sync(ReceiverStream::new(receiver)).await?.into_inner();
     let count = requests.len();

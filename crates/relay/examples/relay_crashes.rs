@@ -28,7 +28,7 @@ use tortalk_relay::rules::sync::{Incoming, Outcome};
 use tortalk_relay::store::sqlite::{STORE_FILE, SqliteBackend, SqliteReader, SqliteWriter};
 use tortalk_relay::store::{Backend, Reader, StoreError, Writer};
 use tortalk_rpc::{CardBlob, CardDrop, PutCard, PutCardResult};
-use tortalk_testkit::crash::{self, Diary, NOTHING, Problem, Subject};
+use tortalk_testkit::crash::{self, CommitJournal, NOTHING, Problem, Subject};
 use tortalk_testkit::{Seeded, hex};
 
 fn main() -> ExitCode {
@@ -51,12 +51,12 @@ const GROUP: u64 = 8;
 const PROBE: u64 = u64::MAX;
 
 /// An open store with a writer and a reader, as in a relay.
-struct Open {
+struct OpenStore {
     writer: SqliteWriter,
     reader: SqliteReader,
 }
 
-impl Open {
+impl OpenStore {
     fn new(folder: &Path, seed: u64) -> Result<Self, StoreError> {
         let backend = SqliteBackend::open(folder, &mut Seeded::new(seed))?;
         Ok(Self { writer: backend.writer()?, reader: backend.reader()? })
@@ -66,12 +66,12 @@ impl Open {
 impl Subject for Relay {
     const NAME: &'static str = "relay";
 
-    fn work(folder: &Path, diary: &mut Diary) -> Result<(), Problem> {
+    fn work(folder: &Path, diary: &mut CommitJournal) -> Result<(), Problem> {
         let mut open = None;
         diary.commit(
             &mut open,
             |open| {
-                *open = Some(Open::new(folder, WORK).map_err(said)?);
+                *open = Some(OpenStore::new(folder, WORK).map_err(to_problem)?);
                 Ok(())
             },
             |open| content(open.as_mut().ok_or("no store")?),
@@ -82,18 +82,18 @@ impl Subject for Relay {
             match k % 16 {
                 // A WAL checkpoint, as SQLite runs by itself when the log is long. The log then
                 // restarts.
-                7 => copy_log(folder)?,
+                7 => checkpoint_wal(folder)?,
                 // Closing the last connection removes the log.
                 15 => {
                     drop(open);
-                    open = Open::new(folder, WORK).map_err(said)?;
+                    open = OpenStore::new(folder, WORK).map_err(to_problem)?;
                 }
                 _ => {}
             }
             diary.commit(&mut open, |open| group(&mut open.writer, k), content)?;
-            ascending(&mut open.reader, &mut given)?;
+            check_unique_sequences(&mut open.reader, &mut given)?;
         }
-        let totals = open.reader.totals().map_err(said)?;
+        let totals = open.reader.totals().map_err(to_problem)?;
         // Otherwise the workload does not cover what it is meant to.
         if totals.first_seq <= 1 || totals.bytes == 0 || totals.mailboxes < u64::from(OWNERS) {
             return Err(format!("no mailbox was forgotten and came back: {totals:?}"));
@@ -102,22 +102,23 @@ impl Subject for Relay {
     }
 
     fn check(folder: &Path) -> Result<String, Problem> {
-        let mut open = Open::new(folder, CHECK).map_err(said)?;
-        let fresh = open.reader.epoch().map_err(said)? == epoch_of(CHECK);
+        let mut open = OpenStore::new(folder, CHECK).map_err(to_problem)?;
+        let fresh = open.reader.epoch().map_err(to_problem)? == epoch_of(CHECK);
         // A store without an epoch is otherwise empty too.
         let before = content(&mut open)?;
         probe(&mut open)?;
         drop(open);
         let mailbox = owner(0).public();
-        let backend = SqliteBackend::open(folder, &mut Seeded::new(CHECK + 1)).map_err(said)?;
-        let mut reader = backend.reader().map_err(said)?;
-        let held = reader.queued(&mailbox, 0, usize::MAX, usize::MAX).map_err(said)?;
+        let backend =
+            SqliteBackend::open(folder, &mut Seeded::new(CHECK + 1)).map_err(to_problem)?;
+        let mut reader = backend.reader().map_err(to_problem)?;
+        let held = reader.queued(&mailbox, 0, usize::MAX, usize::MAX).map_err(to_problem)?;
         let envelope = envelope(&mailbox, PROBE, late());
         if held.last().is_none_or(|last| Envelope::id_of(&last.envelope) != envelope.id()) {
             return Err("takes no new envelope".into());
         }
         drop(reader);
-        contradictions(folder)?;
+        integrity_check(folder)?;
         Ok(if fresh { NOTHING.to_owned() } else { before })
     }
 }
@@ -129,7 +130,7 @@ fn epoch_of(seed: u64) -> Epoch {
     Epoch::from_bytes(Seeded::new(seed).bytes())
 }
 
-fn said(error: impl std::fmt::Display) -> Problem {
+fn to_problem(error: impl std::fmt::Display) -> Problem {
     error.to_string()
 }
 
@@ -170,7 +171,7 @@ fn envelope(mailbox: &MailboxKey, number: u64, now: UnixMillis) -> Envelope {
 }
 
 /// Returns the recipient of envelope `i` in commit `k`.
-fn to(k: u64, i: u64) -> u8 {
+fn recipient(k: u64, i: u64) -> u8 {
     ((k + i) % u64::from(OWNERS)) as u8
 }
 
@@ -178,7 +179,7 @@ fn to(k: u64, i: u64) -> u8 {
 static SENT: LazyLock<Vec<(EnvelopeId, PurgeHash)>> = LazyLock::new(|| {
     let numbers = (0..COMMITS).flat_map(|k| (0..GROUP).map(move |i| (k, i)));
     let sent = numbers.map(|(k, i)| {
-        let envelope = envelope(&owner(to(k, i)).public(), k * GROUP + i, now(k));
+        let envelope = envelope(&owner(recipient(k, i)).public(), k * GROUP + i, now(k));
         (envelope.id(), envelope.header().purge_hash)
     });
     sent.collect()
@@ -190,46 +191,48 @@ fn purge_key(number: u64) -> PurgeKey {
 
 /// Runs one group commit with a mix of client operations.
 fn group(writer: &mut SqliteWriter, k: u64) -> Result<(), Problem> {
-    let group = writer.group().map_err(said)?;
-    let mut batch = Batch::begin(group, now(k), Quotas::default()).map_err(said)?;
+    let group = writer.group().map_err(to_problem)?;
+    let mut batch = Batch::new(group, now(k), Quotas::default()).map_err(to_problem)?;
     let who = (k % u64::from(OWNERS)) as u8;
     let mailbox = owner(who).public();
     // All owners register at first, and again when they return.
     if k < 4 || k % 10 == 1 || k >= ABSENT_FROM + 4 {
         let key = Some(DepositKey::from_bytes(deposit_key(who)));
-        let done = batch.register(&mailbox, key).map_err(said)?;
+        let done = batch.register(&mailbox, key).map_err(to_problem)?;
         if done == Registered::NoPlace {
             return Err("no place for a mailbox".into());
         }
     }
     for i in 0..(k * 5) % (GROUP + 1) {
-        let to = to(k, i);
+        let to = recipient(k, i);
         let envelope = envelope(&owner(to).public(), k * GROUP + i, now(k));
         let stamp = match i % 4 {
             3 => Vec::new(),
             _ => stamp(&deposit_key(to), &envelope.id()).to_vec(),
         };
-        let outcome = batch.deposit(&Incoming { envelope, stamp }).map_err(said)?;
+        let outcome = batch.deposit(&Incoming { envelope, stamp }).map_err(to_problem)?;
         if outcome == Outcome::Duplicate {
             return Err("an envelope that was never sent is a duplicate".into());
         }
     }
     match k % 4 {
-        0 => batch.acknowledge(&mailbox, k).map_err(said)?,
-        1 => batch.purge(&[purge_key((k - 1) * GROUP), purge_key(k * GROUP)]).map_err(said)?,
+        0 => batch.acknowledge(&mailbox, k).map_err(to_problem)?,
+        1 => {
+            batch.purge(&[purge_key((k - 1) * GROUP), purge_key(k * GROUP)]).map_err(to_problem)?
+        }
         2 => {
-            let _more = batch.sweep().map_err(said)?;
+            let _more = batch.sweep().map_err(to_problem)?;
         }
         _ => put_card(&mut batch, who, k)?,
     }
-    batch.commit().map(drop).map_err(said)
+    batch.commit().map(drop).map_err(to_problem)
 }
 
 fn put_card(batch: &mut Batch<'_>, who: u8, k: u64) -> Result<(), Problem> {
     let (secret, bytes) = (owner(who), vec![k as u8; 3_000]);
     let signature = *card_drop::sign(&secret, k, &bytes).as_bytes();
-    let card = CardDrop { seq: k, blob: CardBlob::try_from(bytes).map_err(said)?, signature };
-    let answer = batch.put_card(&PutCard { mailbox: secret.public(), card }).map_err(said)?;
+    let card = CardDrop { seq: k, blob: CardBlob::try_from(bytes).map_err(to_problem)?, signature };
+    let answer = batch.put_card(&PutCard { mailbox: secret.public(), card }).map_err(to_problem)?;
     match answer.result {
         PutCardResult::Stored | PutCardResult::Unregistered => Ok(()),
         other => Err(format!("a card was not taken: {other:?}")),
@@ -238,20 +241,20 @@ fn put_card(batch: &mut Batch<'_>, who: u8, k: u64) -> Result<(), Problem> {
 
 /// Registers an owner and deposits an envelope. Its sequence number must exceed every one that the
 /// mailbox has issued.
-fn probe(open: &mut Open) -> Result<(), Problem> {
+fn probe(open: &mut OpenStore) -> Result<(), Problem> {
     let (mailbox, now) = (owner(0).public(), late());
-    let mut group = open.writer.group().map_err(said)?;
-    let next = match group.find(&mailbox).map_err(said)? {
+    let mut group = open.writer.group().map_err(to_problem)?;
+    let next = match group.find(&mailbox).map_err(to_problem)? {
         Some((_, known)) => known.next_seq,
-        None => group.totals().map_err(said)?.first_seq,
+        None => group.totals().map_err(to_problem)?.first_seq,
     };
-    let mut batch = Batch::begin(group, now, Quotas::default()).map_err(said)?;
-    batch.register(&mailbox, Some(DepositKey::from_bytes(deposit_key(0)))).map_err(said)?;
+    let mut batch = Batch::new(group, now, Quotas::default()).map_err(to_problem)?;
+    batch.register(&mailbox, Some(DepositKey::from_bytes(deposit_key(0)))).map_err(to_problem)?;
     let envelope = envelope(&mailbox, PROBE, now);
     let stamp = stamp(&deposit_key(0), &envelope.id()).to_vec();
-    let outcome = batch.deposit(&Incoming { envelope, stamp }).map_err(said)?;
-    batch.commit().map_err(said)?;
-    let held = open.reader.queued(&mailbox, 0, usize::MAX, usize::MAX).map_err(said)?;
+    let outcome = batch.deposit(&Incoming { envelope, stamp }).map_err(to_problem)?;
+    batch.commit().map_err(to_problem)?;
+    let held = open.reader.queued(&mailbox, 0, usize::MAX, usize::MAX).map_err(to_problem)?;
     match (outcome, held.last()) {
         (Outcome::Stored, Some(last)) if last.seq >= next => Ok(()),
         other => Err(format!("a new envelope became {:?}", other.0)),
@@ -259,12 +262,13 @@ fn probe(open: &mut Open) -> Result<(), Problem> {
 }
 
 /// Checks that no mailbox reuses a sequence number, even after it was deleted.
-fn ascending(
+fn check_unique_sequences(
     reader: &mut SqliteReader,
     given: &mut BTreeMap<(u8, u64), [u8; 32]>,
 ) -> Result<(), Problem> {
     for n in 0..OWNERS {
-        let held = reader.queued(&owner(n).public(), 0, usize::MAX, usize::MAX).map_err(said)?;
+        let held =
+            reader.queued(&owner(n).public(), 0, usize::MAX, usize::MAX).map_err(to_problem)?;
         for queued in held {
             let id = *Envelope::id_of(&queued.envelope).as_bytes();
             if given.insert((n, queued.seq), id).is_some_and(|before| before != id) {
@@ -276,12 +280,12 @@ fn ascending(
 }
 
 /// Returns a hash of the store's entire contents.
-fn content(open: &mut Open) -> Result<String, Problem> {
-    let text = read(open).map_err(said)?;
+fn content(open: &mut OpenStore) -> Result<String, Problem> {
+    let text = read(open).map_err(to_problem)?;
     Ok(hex::encode(hash::labelled(b"content", &[text.as_bytes()])))
 }
 
-fn read(open: &mut Open) -> Result<String, StoreError> {
+fn read(open: &mut OpenStore) -> Result<String, StoreError> {
     let mut text = String::new();
     let mut add = |part: &dyn std::fmt::Debug| text.push_str(&format!("{part:?}\n"));
     add(&open.reader.epoch()?);
@@ -308,13 +312,13 @@ fn read(open: &mut Open) -> Result<String, StoreError> {
     Ok(text)
 }
 
-fn copy_log(folder: &Path) -> Result<(), Problem> {
-    let other = rusqlite::Connection::open(folder.join(STORE_FILE)).map_err(said)?;
+fn checkpoint_wal(folder: &Path) -> Result<(), Problem> {
+    let other = rusqlite::Connection::open(folder.join(STORE_FILE)).map_err(to_problem)?;
     let copied: (i64, i64, i64) = other
         .query_row("PRAGMA wal_checkpoint(PASSIVE)", [], |row| {
             Ok((row.get(0)?, row.get(1)?, row.get(2)?))
         })
-        .map_err(said)?;
+        .map_err(to_problem)?;
     match copied {
         (0, all, done) if all == done => Ok(()),
         _ => Err(format!("the log was not copied: {copied:?}")),
@@ -322,9 +326,9 @@ fn copy_log(folder: &Path) -> Result<(), Problem> {
 }
 
 /// Runs SQLite's integrity check, including the indexes, which opening the database skips.
-fn contradictions(folder: &Path) -> Result<(), Problem> {
-    let other = rusqlite::Connection::open(folder.join(STORE_FILE)).map_err(said)?;
+fn integrity_check(folder: &Path) -> Result<(), Problem> {
+    let other = rusqlite::Connection::open(folder.join(STORE_FILE)).map_err(to_problem)?;
     let verdict: String =
-        other.query_row("PRAGMA integrity_check(1)", [], |row| row.get(0)).map_err(said)?;
+        other.query_row("PRAGMA integrity_check(1)", [], |row| row.get(0)).map_err(to_problem)?;
     if verdict == "ok" { Ok(()) } else { Err(format!("contradicts itself: {verdict}")) }
 }

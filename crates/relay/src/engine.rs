@@ -14,7 +14,7 @@ use tortalk_model::{MailboxKey, PurgeKey, UnixMillis};
 use tortalk_rpc::{DepositRefusal, PutCard, PutCardAnswer, PutCardResult};
 
 use crate::rules::config::Quotas;
-use crate::rules::origin::{Origin, onion_part};
+use crate::rules::origin::{Origin, onion_share};
 use crate::rules::quota::{DepositKey, Mailbox, cost_of};
 use crate::rules::sync::{Incoming, Outcome};
 use crate::store::{Group, MailboxId, Room, StoreError, StoredCard, Totals};
@@ -71,7 +71,7 @@ impl<'g> Batch<'g> {
     /// # Errors
     ///
     /// [`StoreError`], here and in all other methods. The batch must then be dropped.
-    pub fn begin(
+    pub fn new(
         mut group: Box<dyn Group + 'g>,
         now: UnixMillis,
         quotas: Quotas,
@@ -104,7 +104,7 @@ impl<'g> Batch<'g> {
     ///
     /// # Errors
     ///
-    /// As [`Batch::begin`].
+    /// As [`Batch::new`].
     pub fn deposit(&mut self, incoming: &Incoming) -> Result<Outcome, StoreError> {
         let (envelope, now) = (&incoming.envelope, self.now);
         let cost = cost_of(envelope);
@@ -147,7 +147,7 @@ impl<'g> Batch<'g> {
             Err(reason) => return Ok(Outcome::Refused(reason)),
         };
         self.group.insert(id, seq, class, cost, envelope)?;
-        self.count_share(id);
+        self.update_share(id);
         self.totals.bytes += cost;
         self.room.take(cost);
         self.waiting += 1;
@@ -157,15 +157,15 @@ impl<'g> Batch<'g> {
 
     /// True if a client from this origin may register a new mailbox. The last slots are reserved
     /// for clients that do not use the onion service.
-    pub fn has_place_for(&self, origin: Origin) -> bool {
+    pub fn has_slot_for(&self, origin: Origin) -> bool {
         // req: RLY-73
         if matches!(origin, Origin::Circuit(_))
-            && self.totals.mailboxes >= onion_part(self.quotas.mailboxes)
+            && self.totals.mailboxes >= onion_share(self.quotas.mailboxes)
         {
             return false;
         }
         // req: RLY-81
-        self.shares.as_ref().is_none_or(|shares| shares.has_place(origin, &self.quotas))
+        self.shares.as_ref().is_none_or(|shares| shares.has_slot(origin, &self.quotas))
     }
 
     /// Records that a mailbox's owner has authenticated from `origin`, so that the mailbox counts
@@ -173,12 +173,12 @@ impl<'g> Batch<'g> {
     ///
     /// # Errors
     ///
-    /// As [`Batch::begin`].
-    pub fn came_from(&mut self, key: &MailboxKey, origin: Origin) -> Result<(), StoreError> {
+    /// As [`Batch::new`].
+    pub fn record_origin(&mut self, key: &MailboxKey, origin: Origin) -> Result<(), StoreError> {
         let Some(id) = self.find(key)? else { return Ok(()) };
         let bytes = self.mailbox(id).bytes();
         if let Some(shares) = &mut self.shares {
-            shares.came_from(id, origin, bytes, &self.quotas);
+            shares.record_origin(id, origin, bytes, &self.quotas);
         }
         Ok(())
     }
@@ -187,7 +187,7 @@ impl<'g> Batch<'g> {
     ///
     /// # Errors
     ///
-    /// As [`Batch::begin`].
+    /// As [`Batch::new`].
     pub fn register(
         &mut self,
         key: &MailboxKey,
@@ -218,7 +218,7 @@ impl<'g> Batch<'g> {
     ///
     /// # Errors
     ///
-    /// As [`Batch::begin`].
+    /// As [`Batch::new`].
     pub fn renew(
         &mut self,
         key: &MailboxKey,
@@ -235,7 +235,7 @@ impl<'g> Batch<'g> {
     ///
     /// # Errors
     ///
-    /// As [`Batch::begin`].
+    /// As [`Batch::new`].
     pub fn acknowledge(&mut self, key: &MailboxKey, up_to: u64) -> Result<(), StoreError> {
         let Some(id) = self.find(key)? else { return Ok(()) };
         let mailbox = self.mailbox(id);
@@ -252,7 +252,7 @@ impl<'g> Batch<'g> {
         mailbox.stamped.remove(sums.stamped);
         mailbox.strangers.remove(sums.strangers);
         mailbox.purged = mailbox.purged.saturating_sub(sums.purged);
-        self.count_share(id);
+        self.update_share(id);
         self.waiting -= (sums.stamped.count + sums.strangers.count).cast_signed();
         self.release(sums.stamped.bytes + sums.strangers.bytes);
         Ok(())
@@ -262,7 +262,7 @@ impl<'g> Batch<'g> {
     ///
     /// # Errors
     ///
-    /// As [`Batch::begin`].
+    /// As [`Batch::new`].
     pub fn purge(&mut self, keys: &[PurgeKey]) -> Result<(), StoreError> {
         for key in keys {
             // req: RLY-44
@@ -283,7 +283,7 @@ impl<'g> Batch<'g> {
                     mailbox.purged += 1;
                     self.group.forget_content(row.mailbox, row.seq)?;
                 }
-                self.count_share(row.mailbox);
+                self.update_share(row.mailbox);
                 self.waiting -= 1;
                 self.release(row.cost);
             }
@@ -295,7 +295,7 @@ impl<'g> Batch<'g> {
     ///
     /// # Errors
     ///
-    /// As [`Batch::begin`].
+    /// As [`Batch::new`].
     pub fn put_card(&mut self, put: &PutCard) -> Result<PutCardAnswer, StoreError> {
         let now = self.now;
         let known = self.find(&put.mailbox)?;
@@ -327,7 +327,7 @@ impl<'g> Batch<'g> {
     ///
     /// # Errors
     ///
-    /// As [`Batch::begin`]. None of the batch has then taken effect.
+    /// As [`Batch::new`]. None of the batch has then taken effect.
     pub fn commit(mut self) -> Result<Vec<MailboxKey>, StoreError> {
         self.flush()?;
         // Each deposit sweeps two acknowledged envelopes, so that reclaiming space keeps up with
@@ -344,7 +344,7 @@ impl<'g> Batch<'g> {
         // req: RLY-22, RLY-33, RLY-50
         self.group.commit()?;
         if let Some(shares) = self.shares {
-            shares.keep();
+            shares.commit();
         }
         Ok(self.fresh)
     }
@@ -360,7 +360,7 @@ impl<'g> Batch<'g> {
     }
 
     /// Refuses all new data. Operations that free space still run.
-    pub const fn take_nothing(&mut self) {
+    pub const fn refuse_new_data(&mut self) {
         self.room = Room::NONE;
     }
 
@@ -373,7 +373,7 @@ impl<'g> Batch<'g> {
     ///
     /// # Errors
     ///
-    /// As [`Batch::begin`].
+    /// As [`Batch::new`].
     pub fn has_room_for_card(&mut self, mailbox: &MailboxKey) -> Result<bool, StoreError> {
         if self.room.has(CARD_BYTES) {
             return Ok(true);
@@ -383,11 +383,11 @@ impl<'g> Batch<'g> {
     }
 
     /// Updates the share after a mailbox's size has changed.
-    fn count_share(&mut self, id: MailboxId) {
+    fn update_share(&mut self, id: MailboxId) {
         if let Some(shares) = &mut self.shares
             && let Some(mailbox) = self.mailboxes.get(&id)
         {
-            shares.holds(id, mailbox.bytes());
+            shares.set_bytes(id, mailbox.bytes());
         }
     }
 

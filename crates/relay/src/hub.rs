@@ -95,7 +95,7 @@ mod tests {
 
     // req: RLY-34
     #[tokio::test]
-    async fn the_newer_one_has_the_place_and_the_older_one_hears_of_it() {
+    async fn a_newer_subscription_supersedes_the_older_one() {
         let hub = Arc::new(Hub::default());
         let mut older = hub.subscribe(mailbox(1));
         let mut newer = hub.subscribe(mailbox(1));
@@ -107,7 +107,7 @@ mod tests {
         assert!(hub.lock().is_empty());
     }
     #[tokio::test]
-    async fn one_that_lost_its_place_long_ago_takes_nobody_elses() {
+    async fn dropping_a_superseded_subscription_keeps_the_current_one() {
         let hub = Arc::new(Hub::default());
         let first = hub.subscribe(mailbox(1));
         drop(hub.subscribe(mailbox(1)));

@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 
 use tortalk_keys::RelaySecret;
 use tortalk_model::entropy::{self, Entropy};
-use tortalk_sqlite::{DirLock, LockError, StoreFault};
+use tortalk_sqlite::{DirLock, LockError, SqliteError};
 use zeroize::Zeroizing;
 
 use crate::store::sqlite::STORE_FILE;
@@ -18,7 +18,7 @@ use crate::store::sqlite::STORE_FILE;
 pub const KEY_FILE: &str = "relay.key";
 
 /// Temporary name for writing the key atomically.
-const BESIDE: &str = "relay.key.new";
+const TEMP_FILE: &str = "relay.key.new";
 
 const LAYOUT: u8 = 1;
 const BYTES: usize = 33;
@@ -75,7 +75,7 @@ pub enum KeyFileError {
 /// [`KeyFileError::Exists`] if there is a key. It is never overwritten.
 pub fn create(folder: &Path, entropy: &mut dyn Entropy) -> Result<RelaySecret, KeyFileError> {
     let path = folder.join(KEY_FILE);
-    let failed = |error: io::Error| fault(&path, &error);
+    let failed = |error: io::Error| io_error(&path, &error);
     make_folder(folder).map_err(failed)?;
     let is_free = || match read(folder) {
         Err(KeyFileError::Missing { .. }) => Ok(()),
@@ -90,7 +90,7 @@ pub fn create(folder: &Path, entropy: &mut dyn Entropy) -> Result<RelaySecret, K
     let seed = Zeroizing::new(entropy::array::<32>(entropy));
     bytes[0] = LAYOUT;
     bytes[1..].copy_from_slice(&seed[..]);
-    let beside = folder.join(BESIDE);
+    let beside = folder.join(TEMP_FILE);
     // A leftover from an earlier attempt may have other permissions. Usually there is none.
     let _gone = fs::remove_file(&beside);
     let written = write(&beside, &bytes[..]).and_then(|()| fs::rename(&beside, &path));
@@ -116,9 +116,9 @@ fn write(path: &Path, bytes: &[u8]) -> io::Result<()> {
     file.sync_all()
 }
 
-fn fault(path: &Path, error: &io::Error) -> KeyFileError {
-    let reason = match StoreFault::of_io(error) {
-        fault @ (StoreFault::Full | StoreFault::ReadOnly) => fault.to_string(),
+fn io_error(path: &Path, error: &io::Error) -> KeyFileError {
+    let reason = match SqliteError::of_io(error) {
+        fault @ (SqliteError::Full | SqliteError::ReadOnly) => fault.to_string(),
         _ => error.to_string(),
     };
     KeyFileError::Io { path: path.to_owned(), reason }
@@ -133,7 +133,7 @@ pub fn read(folder: &Path) -> Result<RelaySecret, KeyFileError> {
     let path = folder.join(KEY_FILE);
     let failed = |error: io::Error| match error.kind() {
         ErrorKind::NotFound => KeyFileError::Missing { path: path.clone() },
-        _ => fault(&path, &error),
+        _ => io_error(&path, &error),
     };
     let file = File::open(&path).map_err(failed)?;
     let metadata = file.metadata().map_err(failed)?;
@@ -208,7 +208,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_missing_or_damaged_is_told_apart() {
+    fn missing_and_damaged_files_are_distinguished() {
         let folder = tempfile::tempdir().expect("a folder");
         let path = folder.path().join(KEY_FILE);
         let missing = KeyFileError::Missing { path: path.clone() };
@@ -229,12 +229,12 @@ mod tests {
             let path = folder.path().join(KEY_FILE);
             // As left by a full disk or a power failure.
             write(&path, bytes).expect("our own folder");
-            fs::write(folder.path().join(BESIDE), [7; 99]).expect("our own folder");
+            fs::write(folder.path().join(TEMP_FILE), [7; 99]).expect("our own folder");
             let missing = KeyFileError::Missing { path: path.clone() };
             assert_eq!(read(folder.path()).map(|_| ()), Err(missing));
             let made = create(folder.path(), &mut Seeded::new(1)).expect("nobody has used it");
             assert_eq!(read(folder.path()).expect("whole").seed(), made.seed());
-            assert!(!folder.path().join(BESIDE).exists());
+            assert!(!folder.path().join(TEMP_FILE).exists());
 
             fs::write(folder.path().join(STORE_FILE), []).expect("our own folder");
             write(&path, bytes).expect("our own file");

@@ -14,6 +14,7 @@
 #![deny(missing_docs)]
 
 pub mod authority_text;
+mod compat;
 pub mod engine;
 pub mod env;
 pub mod key_file;

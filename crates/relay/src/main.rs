@@ -12,7 +12,7 @@ use clap::Parser as _;
 use tortalk_keys::RelaySecret;
 use tortalk_relay::env::{Clock, OsEntropy};
 use tortalk_relay::key_file;
-use tortalk_relay::program::{self, Failure, say};
+use tortalk_relay::program::{self, Failure, print_line};
 use tortalk_relay::store::sqlite::SqliteBackend;
 use tortalk_relay::store::{Backend as _, Reader as _, Totals};
 use tortalk_sqlite::DirLock;
@@ -53,7 +53,7 @@ fn show_key(folder: &Path) -> Result<(), Failure> {
 }
 
 fn print_key(secret: &RelaySecret) -> Result<(), Failure> {
-    Ok(say(&format!("key {}", secret.public()))?)
+    Ok(print_line(&format!("key {}", secret.public()))?)
 }
 
 fn show_status(folder: &Path) -> Result<(), Failure> {
@@ -64,7 +64,7 @@ fn show_status(folder: &Path) -> Result<(), Failure> {
         (totals, waiting) = (reader.totals()?, reader.waiting()?);
     }
     let Totals { mailboxes, bytes, .. } = totals;
-    Ok(say(&format!("mailboxes {mailboxes}\nwaiting {waiting}\nbytes {bytes}"))?)
+    Ok(print_line(&format!("mailboxes {mailboxes}\nwaiting {waiting}\nbytes {bytes}"))?)
 }
 
 // req: RLY-69
@@ -73,7 +73,7 @@ fn restored(folder: &Path) -> Result<(), Failure> {
     let _lock = DirLock::acquire(folder)?;
     let backend = SqliteBackend::open(folder, &mut OsEntropy)?;
     backend.renew_epoch(&mut OsEntropy)?;
-    Ok(say("new epoch")?)
+    Ok(print_line("new epoch")?)
 }
 
 /// Logs this crate's events to stderr. Libraries are silenced, because they log addresses.

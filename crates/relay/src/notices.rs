@@ -14,9 +14,9 @@ const OVER_AFTER: Duration = Duration::from_secs(60);
 /// The active problems, each with the time it last occurred. Bounded by the number of distinct
 /// messages in the code.
 #[derive(Debug, Default)]
-pub(crate) struct Notices(Mutex<BTreeMap<String, MonoMillis>>);
+pub(crate) struct ProblemLog(Mutex<BTreeMap<String, MonoMillis>>);
 
-impl Notices {
+impl ProblemLog {
     /// Logs a store failure.
     pub(crate) fn failed(&self, error: &impl std::fmt::Display, now: MonoMillis) {
         let line = format!("storage error: {error}");
@@ -26,14 +26,14 @@ impl Notices {
     }
 
     /// Logs a resource shortage that makes the relay accept less.
-    pub(crate) fn short(&self, line: &str, now: MonoMillis) {
+    pub(crate) fn shortage(&self, line: &str, now: MonoMillis) {
         if self.is_new(line, now) {
             tracing::warn!("{line}");
         }
     }
 
     /// Records a successful operation, and logs if all problems are over.
-    pub(crate) fn works(&self, now: MonoMillis) {
+    pub(crate) fn succeeded(&self, now: MonoMillis) {
         if self.is_over(now) {
             tracing::info!("storage has recovered and is accepting messages again");
         }
@@ -60,8 +60,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_goes_on_is_said_once_and_its_end_too() {
-        let notices = Notices::default();
+    fn an_ongoing_problem_and_its_end_are_logged_once() {
+        let notices = ProblemLog::default();
         let at = |seconds: u64| MonoMillis(seconds * 1_000);
         assert!(!notices.is_over(at(0)), "nothing was wrong");
         assert!(notices.is_new("full", at(0)));

@@ -16,7 +16,7 @@ use crate::authority_text::{authority_of, parse_authority};
 use crate::env::{Clock, OsEntropy, SharedEntropy};
 use crate::key_file;
 use crate::rules::config::{Config, Quotas};
-use crate::server::{Doors, Tls, bind, serve_doors, serve_metrics};
+use crate::server::{Listeners, Tls, bind, serve_listeners, serve_metrics};
 use crate::service::{Environment, Relay};
 use crate::store::sqlite::SqliteBackend;
 
@@ -24,7 +24,10 @@ mod certificate;
 mod onion;
 mod unused;
 
-use certificate::{Hangup, Place, keep_fresh};
+use certificate::{CertificatePaths, Hangup, reload_on_change};
+
+#[allow(deprecated, reason = "the re-export of a deprecated alias")]
+pub use crate::compat::say;
 
 /// The default listen address.
 const LISTEN: &str = "127.0.0.1:8443";
@@ -140,7 +143,7 @@ pub fn run(
     let _lock = DirLock::acquire(folder)?;
     let tls = match (&options.tls_cert, &options.tls_key) {
         (Some(certificate), Some(key)) => {
-            let place = Place { certificate: certificate.clone(), key: key.clone() };
+            let place = CertificatePaths { certificate: certificate.clone(), key: key.clone() };
             let files = place.read()?;
             Some((Tls::new(&files)?, place, files))
         }
@@ -150,7 +153,7 @@ pub fn run(
     let runtime = tokio::runtime::Builder::new_multi_thread().enable_all().build()?;
     let thread = runtime.block_on(async {
         let mut config = Config::new(options.authority.clone());
-        let mut doors = Doors::default();
+        let mut doors = Listeners::default();
         let mut address = None;
         if let Some(at) = port {
             let listener = listen(at).await?;
@@ -181,7 +184,7 @@ pub fn run(
         let environment = Environment { clock, entropy: SharedEntropy::new(OsEntropy) };
         let stop = stop_signal()?;
         if let Some((tls, place, files)) = tls {
-            tokio::spawn(keep_fresh(tls, place, files, Hangup::listen()?));
+            tokio::spawn(reload_on_change(tls, place, files, Hangup::listen()?));
         }
         let mut tor = None;
         if options.onion {
@@ -193,22 +196,22 @@ pub fn run(
         started(&relay)?;
         if let Some(address) = options.metrics {
             let listener = listen(address).await?;
-            say(&format!("metrics {}", listener.local_addr()?))?;
+            print_line(&format!("metrics {}", listener.local_addr()?))?;
             tokio::spawn(serve_metrics(listener, relay.metrics()));
         }
         if let Some(address) = address {
-            say(&format!("listening {address}"))?;
+            print_line(&format!("listening {address}"))?;
         }
         if let Some(tor) = &tor {
             tokio::spawn(onion::log(tor.state()));
-            tokio::spawn(onion::name(tor.service(), relay.clone(), key));
+            tokio::spawn(onion::announce(tor.service(), relay.clone(), key));
         }
         tracing::info!("serving");
         let stop = async move {
             stop.await;
             tracing::info!("stopping");
         };
-        serve_doors(relay, doors, Duration::from_secs(options.grace), stop).await?;
+        serve_listeners(relay, doors, Duration::from_secs(options.grace), stop).await?;
         if let Some(tor) = tor {
             tor.stop().await;
         }
@@ -256,7 +259,7 @@ fn stop_signal() -> std::io::Result<impl Future<Output = ()>> {
 /// # Errors
 ///
 /// If stdout cannot be written.
-pub fn say(line: &str) -> std::io::Result<()> {
+pub fn print_line(line: &str) -> std::io::Result<()> {
     let mut out = std::io::stdout().lock();
     writeln!(out, "{line}")?;
     out.flush()

@@ -5,35 +5,39 @@ use std::sync::{Arc, Mutex, PoisonError};
 use tokio::sync::Semaphore;
 
 use crate::env::Clock;
-use crate::notices::Notices;
+use crate::notices::ProblemLog;
 use crate::store::{Reader, StoreError};
 use crate::writer::Unavailable;
 
 /// A pool of read connections.
 #[derive(Clone)]
-pub(crate) struct Readers {
+pub(crate) struct ReaderPool {
     idle: Arc<Mutex<Vec<Box<dyn Reader>>>>,
-    turns: Arc<Semaphore>,
-    notices: Arc<Notices>,
+    permits: Arc<Semaphore>,
+    notices: Arc<ProblemLog>,
     clock: Clock,
 }
 
 /// A checked-out reader, returned to the pool on drop, even after a panic.
-struct Lent {
+struct PooledReader {
     reader: Option<Box<dyn Reader>>,
     idle: Arc<Mutex<Vec<Box<dyn Reader>>>>,
 }
 
-impl Drop for Lent {
+impl Drop for PooledReader {
     fn drop(&mut self) {
         lock(&self.idle).extend(self.reader.take());
     }
 }
 
-impl Readers {
-    pub(crate) fn new(readers: Vec<Box<dyn Reader>>, notices: Arc<Notices>, clock: Clock) -> Self {
+impl ReaderPool {
+    pub(crate) fn new(
+        readers: Vec<Box<dyn Reader>>,
+        notices: Arc<ProblemLog>,
+        clock: Clock,
+    ) -> Self {
         let turns = Arc::new(Semaphore::new(readers.len()));
-        Self { idle: Arc::new(Mutex::new(readers)), turns, notices, clock }
+        Self { idle: Arc::new(Mutex::new(readers)), permits: turns, notices, clock }
     }
 
     /// Runs a read on a blocking thread.
@@ -41,13 +45,13 @@ impl Readers {
         &self,
         read: impl FnOnce(&mut dyn Reader) -> Result<T, StoreError> + Send + 'static,
     ) -> Result<T, Unavailable> {
-        let turn = Arc::clone(&self.turns).acquire_owned().await.map_err(|_| Unavailable)?;
+        let turn = Arc::clone(&self.permits).acquire_owned().await.map_err(|_| Unavailable)?;
         let idle = Arc::clone(&self.idle);
         let task = tokio::task::spawn_blocking(move || {
             // Dropped after the reader, so that a permit holder always finds one.
             let _turn = turn;
             let reader = lock(&idle).pop();
-            let mut lent = Lent { reader, idle };
+            let mut lent = PooledReader { reader, idle };
             read(&mut **lent.reader.as_mut().expect("there are as many readers as turns"))
         });
         match task.await {

@@ -25,6 +25,9 @@ pub use metrics::serve_metrics;
 pub use onion::OnionListener;
 pub use tls::{Tls, TlsError, TlsFiles};
 
+#[allow(deprecated, reason = "the re-export of a deprecated alias")]
+pub use crate::compat::{Doors, serve_doors};
+
 /// The HTTP/2 flow control window per call.
 const STREAM_WINDOW_BYTES: u32 = 256 * 1024;
 /// The HTTP/2 flow control window per connection.
@@ -61,7 +64,7 @@ pub enum ServeError {
 
 /// The listeners that clients connect to.
 #[derive(Default)]
-pub struct Doors {
+pub struct Listeners {
     /// A TCP port, with or without TLS.
     pub port: Option<(TcpListener, Option<Tls>)>,
     /// The relay's own onion service. Tor encrypts, so there is no TLS.
@@ -81,7 +84,8 @@ pub async fn serve(
     stop: impl Future<Output = ()> + Send + 'static,
 ) -> Result<(), ServeError> {
     let tls = tls.map(|files| Tls::new(&files)).transpose()?;
-    serve_doors(relay, Doors { port: Some((listener, tls)), onion: None }, grace, stop).await
+    serve_listeners(relay, Listeners { port: Some((listener, tls)), onion: None }, grace, stop)
+        .await
 }
 
 /// Like [`serve`], on any combination of listeners.
@@ -89,9 +93,9 @@ pub async fn serve(
 /// # Errors
 ///
 /// [`ServeError`] if it cannot start or the sockets fail.
-pub async fn serve_doors(
+pub async fn serve_listeners(
     relay: Relay,
-    doors: Doors,
+    doors: Listeners,
     grace: Duration,
     stop: impl Future<Output = ()> + Send + 'static,
 ) -> Result<(), ServeError> {
@@ -112,7 +116,7 @@ pub async fn serve_doors(
         let Some((listener, tls)) = doors.port else { return Ok(()) };
         let connections = incoming::listen(listener, gate.clone());
         let router = server().add_routes(routes.clone());
-        let stop = come(stopping.clone());
+        let stop = wait_for_stop(stopping.clone());
         let served = match tls {
             Some(tls) => {
                 let connections = incoming::encrypt(connections, tls);
@@ -126,7 +130,8 @@ pub async fn serve_doors(
         let Some(listener) = doors.onion else { return Ok(()) };
         let connections = incoming::listen_onion(listener, gate.clone());
         let router = server().add_routes(routes.clone());
-        let served = router.serve_with_incoming_shutdown(connections, come(stopping.clone()));
+        let served =
+            router.serve_with_incoming_shutdown(connections, wait_for_stop(stopping.clone()));
         served.await.map_err(ServeError::Transport)
     };
     let sweeper = tokio::spawn(sweep(relay.clone()));
@@ -160,7 +165,7 @@ fn server() -> Server {
 }
 
 /// Completes when the relay should stop.
-async fn come(mut stopping: watch::Receiver<bool>) {
+async fn wait_for_stop(mut stopping: watch::Receiver<bool>) {
     // A dropped sender also means that serving has ended.
     let _gone = stopping.wait_for(|stopping| *stopping).await;
 }

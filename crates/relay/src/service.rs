@@ -10,33 +10,33 @@ use tortalk_keys::relay::Authority;
 use tortalk_model::Epoch;
 use tortalk_model::limits::relay::{CARD_LIFE, PURGE_KEYS_MAX};
 use tortalk_rpc::v1::relay_service_server::RelayService;
-use tortalk_rpc::{BodyError, CardDrop, InfoQuestion, PurgeKeys, PutCard, mailbox_asked, v1};
+use tortalk_rpc::{BodyError, CardDrop, InfoQuestion, PurgeKeys, PutCard, requested_mailbox, v1};
 
 use crate::engine::check_card;
 use crate::env::{Clock, SharedEntropy};
 use crate::hub::Hub;
 use crate::metrics::{Metrics, add, set};
-use crate::notices::Notices;
-use crate::readers::Readers;
+use crate::notices::ProblemLog;
+use crate::readers::ReaderPool;
 use crate::rules::config::{Bounds, Config};
 use crate::rules::info;
 use crate::rules::origin::Origin;
-use crate::rules::rate::Meter;
-use crate::service::ends::Ends;
+use crate::rules::rate::RateLimiter;
 use crate::service::outbox::Outbox;
 use crate::service::peer::Peer;
-use crate::service::places::Places;
-use crate::service::turns::Turns;
+use crate::service::shutdown::ShutdownSignal;
+use crate::service::slots::StreamSlots;
+use crate::service::sync_slots::SyncSlots;
 use crate::store::{Backend, Reader, StoreError};
 use crate::writer::{self, Context, Job, Jobs, Unavailable};
 
-mod ends;
 mod outbox;
 pub(crate) mod peer;
-mod places;
 mod pull;
+mod shutdown;
+mod slots;
 mod sync;
-mod turns;
+mod sync_slots;
 
 /// Number of read connections, in addition to the writer.
 const READERS: usize = 2;
@@ -70,23 +70,23 @@ pub(crate) struct Shared {
     epoch: Epoch,
     environment: Environment,
     jobs: Jobs,
-    readers: Readers,
+    readers: ReaderPool,
     hub: Arc<Hub>,
     metrics: Arc<Metrics>,
-    meters: Mutex<Meters>,
+    meters: Mutex<RateLimiters>,
     streams: AtomicU64,
-    sync_streams: Arc<Turns>,
-    pull_streams: Places,
+    sync_streams: Arc<SyncSlots>,
+    pull_streams: StreamSlots,
     /// Byte budget for envelopes queued for writing.
     waiting: Arc<Semaphore>,
     /// Byte budget for outgoing envelopes.
     sending: Arc<Semaphore>,
-    ends: Ends,
+    shutdown: ShutdownSignal,
 }
 
-struct Meters {
-    calls: Meter,
-    mailboxes: Meter,
+struct RateLimiters {
+    calls: RateLimiter,
+    mailboxes: RateLimiter,
 }
 
 /// The writer thread. It exits when the last handle to the relay is dropped.
@@ -123,7 +123,7 @@ impl Relay {
         set(&metrics.waiting, reader.waiting()?);
         set(&metrics.held_bytes, totals.bytes);
         set(&metrics.mailboxes, totals.mailboxes);
-        let notices = Arc::new(Notices::default());
+        let notices = Arc::new(ProblemLog::default());
         let context = Context {
             clock: environment.clock.clone(),
             quotas: config.quotas,
@@ -133,12 +133,12 @@ impl Relay {
         };
         let (jobs, thread) = writer::start(backend.writer()?, context);
         let now = environment.clock.now();
-        let readers = Readers::new(readers, notices, environment.clock.clone());
-        let (ends, now) = (Ends::new(now), now.mono);
+        let readers = ReaderPool::new(readers, notices, environment.clock.clone());
+        let (ends, now) = (ShutdownSignal::new(now), now.mono);
         let bounds = &config.bounds;
-        let meters = Meters {
-            calls: Meter::new(bounds.calls_per_source, bounds.calls, now),
-            mailboxes: Meter::new(bounds.mailboxes_per_source, bounds.mailboxes, now),
+        let meters = RateLimiters {
+            calls: RateLimiter::new(bounds.calls_per_source, bounds.calls, now),
+            mailboxes: RateLimiter::new(bounds.mailboxes_per_source, bounds.mailboxes, now),
         };
         let semaphore = |room: usize| Arc::new(Semaphore::new(room));
         let shared = Shared {
@@ -151,11 +151,11 @@ impl Relay {
             metrics,
             meters: Mutex::new(meters),
             streams: AtomicU64::new(0),
-            sync_streams: Turns::new(bounds.sync_streams, bounds.sync_streams_per_source),
-            pull_streams: Places::new(bounds.pull_streams),
+            sync_streams: SyncSlots::new(bounds.sync_streams, bounds.sync_streams_per_source),
+            pull_streams: StreamSlots::new(bounds.pull_streams),
             waiting: semaphore(bounds.waiting_bytes),
             sending: semaphore(SENDING_BYTES),
-            ends,
+            shutdown: ends,
             bounds: bounds.clone(),
             config: RwLock::new(Arc::new(config)),
         };
@@ -164,7 +164,7 @@ impl Relay {
 
     /// Ends all streams gracefully: received requests are answered, and no more are read.
     pub fn drain(&self) {
-        self.shared.ends.stop();
+        self.shared.shutdown.stop();
     }
 
     /// Adds an address that clients may use to dial this relay.
@@ -177,7 +177,7 @@ impl Relay {
     }
 
     /// Advertises this onion service to clients from now on.
-    pub fn name_onion(&self, public: [u8; 32], port: u16) {
+    pub fn advertise_onion(&self, public: [u8; 32], port: u16) {
         self.shared.configure(|config| config.onion = Some((public, port)));
     }
 
@@ -198,13 +198,13 @@ impl Relay {
 
     /// Completes when the writer has failed, after which the relay is unusable.
     pub(crate) async fn broken(&self) {
-        self.shared.jobs.gone().await;
+        self.shared.jobs.closed().await;
     }
 
     /// Deletes everything that is due, and detects a jump of the wall clock.
     pub async fn sweep(&self) {
-        self.shared.ends.notice_clock(self.clock().now());
-        while let Ok(crate::engine::Sweep::More) = self.shared.jobs.ask(Job::Sweep).await {}
+        self.shared.shutdown.detect_clock_jump(self.clock().now());
+        while let Ok(crate::engine::Sweep::More) = self.shared.jobs.submit(Job::Sweep).await {}
     }
 }
 
@@ -240,7 +240,7 @@ impl Shared {
         self.meters().mailboxes.give_back(origin, 1);
     }
 
-    fn meters(&self) -> MutexGuard<'_, Meters> {
+    fn meters(&self) -> MutexGuard<'_, RateLimiters> {
         self.meters.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
@@ -313,7 +313,7 @@ impl RelayService for Relay {
         self.shared.admit(&peer, PURGE_CALLS)?;
         let keys = PurgeKeys::try_from(request.into_inner()).map_err(malformed)?.into_vec();
         debug_assert!(keys.len() <= PURGE_KEYS_MAX);
-        self.shared.jobs.ask(|reply| Job::Purge(keys, reply)).await.map_err(unavailable)?;
+        self.shared.jobs.submit(|reply| Job::Purge(keys, reply)).await.map_err(unavailable)?;
         // req: RLY-45
         Ok(Response::new(v1::PurgeResponse {}))
     }
@@ -327,7 +327,7 @@ impl RelayService for Relay {
         self.shared.admit(&peer, 1)?;
         let put = PutCard::try_from(request.into_inner()).map_err(malformed)?;
         check_card(&put).map_err(|error| Status::unauthenticated(error.to_string()))?;
-        let answer = self.shared.jobs.ask(|reply| Job::PutCard(put, reply)).await;
+        let answer = self.shared.jobs.submit(|reply| Job::PutCard(put, reply)).await;
         Ok(Response::new(answer.map_err(unavailable)?.into()))
     }
 
@@ -338,7 +338,7 @@ impl RelayService for Relay {
         let peer = Peer::of(&request);
         let _call = peer.call();
         self.shared.admit(&peer, 1)?;
-        let mailbox = mailbox_asked(request.get_ref()).map_err(malformed)?;
+        let mailbox = requested_mailbox(request.get_ref()).map_err(malformed)?;
         let now = self.shared.environment.clock.now().wall;
         let stored = self.shared.readers.read(move |reader| reader.card(&mailbox)).await;
         let card: Option<CardDrop> = stored

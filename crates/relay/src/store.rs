@@ -20,7 +20,7 @@ pub mod sqlite;
 pub enum StoreError {
     /// The disk or the database failed.
     #[error("{0}")]
-    Fault(#[from] tortalk_sqlite::StoreFault),
+    Fault(#[from] tortalk_sqlite::SqliteError),
     /// The store could not be opened.
     #[error("{0}")]
     Open(#[from] tortalk_sqlite::OpenError),

@@ -4,7 +4,7 @@
 //! It never waits to fill a group. The next one accumulates during the fsync.
 //!
 //! A failed group is reported to its callers, and the next one proceeds. If writing fails
-//! permanently, the thread exits and the relay stops ([`Jobs::gone`]).
+//! permanently, the thread exits and the relay stops ([`Jobs::closed`]).
 
 use std::collections::BTreeMap;
 use std::panic::{AssertUnwindSafe, catch_unwind};
@@ -16,13 +16,13 @@ use tortalk_model::limits::ENVELOPE_BYTES_MAX;
 use tortalk_model::limits::relay::GROUP_MAX;
 use tortalk_model::{EnvelopeId, MailboxKey, MonoMillis, PurgeKey, UnixMillis};
 use tortalk_rpc::{DepositRefusal, PutCard, PutCardAnswer};
-use tortalk_sqlite::StoreFault;
+use tortalk_sqlite::SqliteError;
 
 use crate::engine::{Batch, Registered, Shares, Sweep};
 use crate::env::Clock;
 use crate::hub::Hub;
 use crate::metrics::{Metrics, add, set};
-use crate::notices::Notices;
+use crate::notices::ProblemLog;
 use crate::rules::config::Quotas;
 use crate::rules::origin::Origin;
 use crate::rules::quota::DepositKey;
@@ -109,7 +109,10 @@ impl Jobs {
     }
 
     /// Submits a job and waits for its result.
-    pub(crate) async fn ask<T>(&self, job: impl FnOnce(Reply<T>) -> Job) -> Result<T, Unavailable> {
+    pub(crate) async fn submit<T>(
+        &self,
+        job: impl FnOnce(Reply<T>) -> Job,
+    ) -> Result<T, Unavailable> {
         let (reply, answer) = oneshot::channel();
         self.send(job(reply)).await?;
         answer.await.map_err(|_| Unavailable)?
@@ -117,7 +120,7 @@ impl Jobs {
 
     /// Completes when the thread has exited, which it does by itself only if it can no longer
     /// write.
-    pub(crate) async fn gone(&self) {
+    pub(crate) async fn closed(&self) {
         self.0.closed().await;
     }
 }
@@ -128,7 +131,7 @@ pub(crate) struct Context {
     pub(crate) quotas: Quotas,
     pub(crate) hub: Arc<Hub>,
     pub(crate) metrics: Arc<Metrics>,
-    pub(crate) notices: Arc<Notices>,
+    pub(crate) notices: Arc<ProblemLog>,
 }
 
 /// Starts the thread. It exits once every [`Jobs`] is dropped and all jobs are done.
@@ -165,7 +168,7 @@ fn run(mut writer: impl Writer, context: &Context, mut jobs: mpsc::Receiver<Job>
 }
 
 /// A job's result, before it is sent.
-enum Said {
+enum JobResult {
     Deposits(Vec<Outcome>),
     Registered(Registered),
     Nothing,
@@ -177,7 +180,7 @@ enum Said {
 
 /// The durable result of a group.
 struct Written {
-    said: Vec<Said>,
+    results: Vec<JobResult>,
     fresh: Vec<MailboxKey>,
     totals: Totals,
     /// Net change in the number of waiting envelopes.
@@ -203,7 +206,7 @@ fn write_group(
 ) -> bool {
     let now = context.clock.now();
     let mut written = attempt(writer, context, shares, now.wall, &jobs, true);
-    if let Err(error @ GroupError::Store(StoreError::Fault(StoreFault::Full))) = &written {
+    if let Err(error @ GroupError::Store(StoreError::Fault(SqliteError::Full))) = &written {
         // Other processes have filled the disk. Operations that free space write little and may
         // still succeed.
         context.notices.failed(error, now.mono);
@@ -216,10 +219,10 @@ fn write_group(
             add(&context.metrics.waiting, written.waiting.cast_unsigned());
             set(&context.metrics.held_bytes, written.totals.bytes);
             set(&context.metrics.mailboxes, written.totals.mailboxes);
-            note_room(context, &written, now.mono);
-            context.notices.works(now.mono);
+            warn_if_full(context, &written, now.mono);
+            context.notices.succeeded(now.mono);
             context.hub.wake(&written.fresh);
-            tell(context, now.wall, jobs, written.said);
+            send_replies(context, now.wall, jobs, written.results);
             true
         }
         Err(error) => {
@@ -242,85 +245,91 @@ fn attempt(
 ) -> Result<Written, GroupError> {
     // Unwinding rolls the transaction back, so the writer's state is unchanged.
     let written = catch_unwind(AssertUnwindSafe(|| {
-        let batch = Batch::begin(writer.group()?, now, context.quotas)?;
+        let batch = Batch::new(writer.group()?, now, context.quotas)?;
         let mut batch = batch.with_shares(shares);
         if !takes_new {
-            batch.take_nothing();
+            batch.refuse_new_data();
         }
-        let said: Vec<Said> =
+        let said: Vec<JobResult> =
             jobs.iter().map(|job| apply(&mut batch, job)).collect::<Result<_, StoreError>>()?;
         let (totals, waiting, room) = (*batch.totals(), batch.waiting(), batch.room());
-        Ok::<_, StoreError>(Written { said, fresh: batch.commit()?, totals, waiting, room })
+        Ok::<_, StoreError>(Written {
+            results: said,
+            fresh: batch.commit()?,
+            totals,
+            waiting,
+            room,
+        })
     }));
     Ok(written.map_err(|_| GroupError::Panic)??)
 }
 
 /// Logs a warning if the relay is full.
-fn note_room(context: &Context, written: &Written, now: MonoMillis) {
+fn warn_if_full(context: &Context, written: &Written, now: MonoMillis) {
     let largest = ENVELOPE_BYTES_MAX as u64;
     let allowed = context.quotas.total_bytes.saturating_sub(written.totals.bytes);
     if written.room.on_disk < largest {
         let line = "the disk is nearly full: refusing new messages until space is freed or \
                     messages are fetched";
-        context.notices.short(line, now);
+        context.notices.shortage(line, now);
     } else if written.room.allowed.min(allowed) < largest {
         let line = "the --total-mib limit is reached: refusing new messages until some are fetched";
-        context.notices.short(line, now);
+        context.notices.shortage(line, now);
     }
 }
 
-fn apply(batch: &mut Batch<'_>, job: &Job) -> Result<Said, StoreError> {
+fn apply(batch: &mut Batch<'_>, job: &Job) -> Result<JobResult, StoreError> {
     Ok(match job {
         Job::Deposits(deposits) => {
             let outcomes = deposits.items.iter().map(|item| batch.deposit(item));
-            Said::Deposits(outcomes.collect::<Result<_, _>>()?)
+            JobResult::Deposits(outcomes.collect::<Result<_, _>>()?)
         }
-        Job::Register(key, deposit_key, origin, _) if batch.has_place_for(*origin) => {
+        Job::Register(key, deposit_key, origin, _) if batch.has_slot_for(*origin) => {
             let registered = batch.register(key, deposit_key.clone())?;
-            batch.came_from(key, *origin)?;
-            Said::Registered(registered)
+            batch.record_origin(key, *origin)?;
+            JobResult::Registered(registered)
         }
         Job::Register(key, deposit_key, origin, _) | Job::Renew(key, deposit_key, origin, _) => {
             let registered = batch.renew(key, deposit_key.clone())?;
-            batch.came_from(key, *origin)?;
-            Said::Registered(registered)
+            batch.record_origin(key, *origin)?;
+            JobResult::Registered(registered)
         }
         Job::Acknowledge(key, up_to, _) => {
             batch.acknowledge(key, *up_to)?;
-            Said::Nothing
+            JobResult::Nothing
         }
         Job::Purge(keys, _) => {
             batch.purge(keys)?;
-            Said::Nothing
+            JobResult::Nothing
         }
         Job::PutCard(put, _) if batch.has_room_for_card(&put.mailbox)? => {
-            Said::PutCard(batch.put_card(put)?)
+            JobResult::PutCard(batch.put_card(put)?)
         }
-        Job::PutCard(..) => Said::NoRoom,
-        Job::Sweep(_) => Said::Sweep(batch.sweep()?),
+        Job::PutCard(..) => JobResult::NoRoom,
+        Job::Sweep(_) => JobResult::Sweep(batch.sweep()?),
     })
 }
 
 /// Sends each job's durable result. Callers that have gone are skipped.
-fn tell(context: &Context, now: UnixMillis, jobs: Vec<Job>, said: Vec<Said>) {
+fn send_replies(context: &Context, now: UnixMillis, jobs: Vec<Job>, said: Vec<JobResult>) {
     let mut streams: BTreeMap<u64, (mpsc::UnboundedSender<Committed>, Committed)> = BTreeMap::new();
     for pair in jobs.into_iter().zip(said) {
         match pair {
-            (Job::Deposits(deposits), Said::Deposits(outcomes)) => {
+            (Job::Deposits(deposits), JobResult::Deposits(outcomes)) => {
                 let (_, committed) = streams.entry(deposits.stream).or_insert_with(|| {
                     (deposits.reply.clone(), Committed { now, outcomes: Vec::new(), bytes: 0 })
                 });
-                note(context, committed, deposits, outcomes);
+                record_outcomes(context, committed, deposits, outcomes);
             }
-            (Job::Register(.., reply) | Job::Renew(.., reply), Said::Registered(said)) => {
+            (Job::Register(.., reply) | Job::Renew(.., reply), JobResult::Registered(said)) => {
                 answer(reply, Ok(said));
             }
-            (Job::Acknowledge(.., reply) | Job::Purge(_, reply), Said::Nothing) => {
+            (Job::Acknowledge(.., reply) | Job::Purge(_, reply), JobResult::Nothing) => {
                 answer(reply, Ok(()));
             }
-            (Job::PutCard(_, reply), Said::PutCard(said)) => answer(reply, Ok(said)),
-            (Job::PutCard(_, reply), Said::NoRoom) => answer(reply, Err(Unavailable)),
-            (Job::Sweep(reply), Said::Sweep(said)) => answer(reply, Ok(said)),
+            (Job::PutCard(_, reply), JobResult::PutCard(said)) => answer(reply, Ok(said)),
+            (Job::PutCard(_, reply), JobResult::NoRoom) => answer(reply, Err(Unavailable)),
+            (Job::Sweep(reply), JobResult::Sweep(said)) => answer(reply, Ok(said)),
             _ => unreachable!("`apply` says of each job what belongs to it"),
         }
     }
@@ -329,7 +338,12 @@ fn tell(context: &Context, now: UnixMillis, jobs: Vec<Job>, said: Vec<Said>) {
     }
 }
 
-fn note(context: &Context, committed: &mut Committed, deposits: Deposits, outcomes: Vec<Outcome>) {
+fn record_outcomes(
+    context: &Context,
+    committed: &mut Committed,
+    deposits: Deposits,
+    outcomes: Vec<Outcome>,
+) {
     let Deposits { items, room, .. } = deposits;
     for (item, outcome) in items.into_iter().zip(outcomes) {
         context.metrics.count(outcome);
@@ -345,7 +359,7 @@ fn fail(context: &Context, now: UnixMillis, job: Job) {
             let outcomes = vec![Outcome::Refused(DepositRefusal::Busy); deposits.items.len()];
             let reply = deposits.reply.clone();
             let mut committed = Committed { now, outcomes: Vec::new(), bytes: 0 };
-            note(context, &mut committed, deposits, outcomes);
+            record_outcomes(context, &mut committed, deposits, outcomes);
             let _gone = reply.send(committed);
         }
         Job::Register(.., reply) | Job::Renew(.., reply) => answer(reply, Err(Unavailable)),

@@ -2,9 +2,9 @@
 
 use tortalk_model::MailboxKey;
 use tortalk_model::limits::relay::CARD_BLOB_BYTES_MAX;
-use tortalk_wire::{BodyError, BoundedBytes, FieldFault};
+use tortalk_wire::{BodyError, BoundedBytes, FieldError};
 
-use crate::field::{bounded, fault, fixed};
+use crate::field::{body_error, bounded, fixed};
 use crate::v1;
 
 /// The sealed card in a drop, 1..=8,192 bytes.
@@ -88,8 +88,8 @@ impl TryFrom<v1::PutCardResponse> for PutCardAnswer {
             P::Old => PutCardResult::Old,
             P::Unregistered => PutCardResult::Unregistered,
             P::Unspecified => {
-                let found = FieldFault::Value(response.result);
-                return Err(fault("PutCardResponse", "result", found));
+                let found = FieldError::Value(response.result);
+                return Err(body_error("PutCardResponse", "result", found));
             }
         };
         Ok(Self { result, seq: response.seq })
@@ -113,7 +113,7 @@ impl From<PutCardAnswer> for v1::PutCardResponse {
 /// # Errors
 ///
 /// [`BodyError`] if the key is not 32 bytes long.
-pub fn mailbox_asked(request: &v1::GetCardRequest) -> Result<MailboxKey, BodyError> {
+pub fn requested_mailbox(request: &v1::GetCardRequest) -> Result<MailboxKey, BodyError> {
     fixed("GetCardRequest", "mailbox", &request.mailbox)
 }
 

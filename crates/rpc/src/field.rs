@@ -1,6 +1,6 @@
 //! Conversion helpers for length-checked fields.
 
-use tortalk_wire::{BodyError, BoundedBytes, FieldFault};
+use tortalk_wire::{BodyError, BoundedBytes, FieldError};
 
 /// An encoded authority of 5..=68 bytes. Only the length is validated.
 pub type AuthorityBytes = BoundedBytes<5, 68>;
@@ -11,7 +11,7 @@ pub(crate) fn fixed<'a, T: TryFrom<&'a [u8]>>(
     field: &'static str,
     bytes: &'a [u8],
 ) -> Result<T, BodyError> {
-    T::try_from(bytes).map_err(|_| fault(message, field, FieldFault::Length(bytes.len())))
+    T::try_from(bytes).map_err(|_| body_error(message, field, FieldError::Length(bytes.len())))
 }
 
 /// Converts a fixed-length field that may be empty.
@@ -30,7 +30,7 @@ pub(crate) fn bounded<T: TryFrom<Vec<u8>>>(
     bytes: Vec<u8>,
 ) -> Result<T, BodyError> {
     let found = bytes.len();
-    T::try_from(bytes).map_err(|_| fault(message, field, FieldFault::Length(found)))
+    T::try_from(bytes).map_err(|_| body_error(message, field, FieldError::Length(found)))
 }
 
 /// Converts a number that must fit in 16 bits.
@@ -39,7 +39,7 @@ pub(crate) fn u16_of(
     field: &'static str,
     number: u32,
 ) -> Result<u16, BodyError> {
-    u16::try_from(number).map_err(|_| fault(message, field, FieldFault::Range(number.into())))
+    u16::try_from(number).map_err(|_| body_error(message, field, FieldError::Range(number.into())))
 }
 
 /// Unwraps a required submessage.
@@ -48,13 +48,13 @@ pub(crate) fn present<T>(
     field: &'static str,
     value: Option<T>,
 ) -> Result<T, BodyError> {
-    value.ok_or_else(|| fault(message, field, FieldFault::Length(0)))
+    value.ok_or_else(|| body_error(message, field, FieldError::Length(0)))
 }
 
-pub(crate) const fn fault(
+pub(crate) const fn body_error(
     message: &'static str,
     field: &'static str,
-    fault: FieldFault,
+    fault: FieldError,
 ) -> BodyError {
     BodyError { message, field, fault }
 }

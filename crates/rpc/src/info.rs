@@ -2,9 +2,9 @@
 
 use tortalk_model::limits::relay::{NONCE_BYTES, VERSIONS_MAX};
 use tortalk_model::{Epoch, RelayKey, UnixMillis};
-use tortalk_wire::{BodyError, FieldFault};
+use tortalk_wire::{BodyError, FieldError};
 
-use crate::field::{AuthorityBytes, bounded, fault, fixed, optional, present, u16_of};
+use crate::field::{AuthorityBytes, body_error, bounded, fixed, optional, present, u16_of};
 use crate::v1;
 
 /// Maximum authorities in a response.
@@ -80,11 +80,11 @@ impl TryFrom<v1::GetInfoResponse> for Info {
         const M: &str = "GetInfoResponse";
         let versions = response.versions.len();
         if versions == 0 || versions > VERSIONS_MAX {
-            return Err(fault(M, "versions", FieldFault::Length(versions)));
+            return Err(body_error(M, "versions", FieldError::Length(versions)));
         }
         let authorities = response.authorities.len();
         if authorities > AUTHORITIES_MAX {
-            return Err(fault(M, "authorities", FieldFault::Length(authorities)));
+            return Err(body_error(M, "authorities", FieldError::Length(authorities)));
         }
         let port = u16_of(M, "onion_port", response.onion_port)?;
         let onion = optional(M, "onion", &response.onion)?.map(|public| (public, port));

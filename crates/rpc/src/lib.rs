@@ -8,19 +8,23 @@
 #![deny(missing_docs)]
 
 mod cards;
+mod compat;
 mod field;
 mod info;
 mod pull;
 mod purge;
 mod sync;
 
-pub use cards::{CardBlob, CardDrop, PutCard, PutCardAnswer, PutCardResult, mailbox_asked};
+pub use cards::{CardBlob, CardDrop, PutCard, PutCardAnswer, PutCardResult, requested_mailbox};
 pub use field::AuthorityBytes;
 pub use info::{Info, InfoQuestion, RelayLimits};
 pub use pull::{PullAck, PullAnswer, PullEndReason, PullProof, PullStep};
 pub use purge::PurgeKeys;
 pub use sync::{Deposit, DepositRefusal, Receipt, Refusal, SyncAnswer};
-pub use tortalk_wire::{BodyError, EnvelopeBytes, FieldFault, LengthError, StampBytes};
+pub use tortalk_wire::{BodyError, EnvelopeBytes, FieldError, LengthError, StampBytes};
+
+#[allow(deprecated, reason = "the re-export of a deprecated alias")]
+pub use crate::compat::{FieldFault, mailbox_asked};
 
 /// Code generated from the service's `.proto` file.
 pub mod v1 {

@@ -2,9 +2,9 @@
 
 use tortalk_model::PurgeKey;
 use tortalk_model::limits::relay::PURGE_KEYS_MAX;
-use tortalk_wire::{BodyError, FieldFault, LengthError};
+use tortalk_wire::{BodyError, FieldError, LengthError};
 
-use crate::field::{fault, fixed};
+use crate::field::{body_error, fixed};
 use crate::v1;
 
 /// At most 256 purge keys.
@@ -42,7 +42,7 @@ impl TryFrom<v1::PurgeRequest> for PurgeKeys {
             .iter()
             .map(|key| fixed(M, "keys", key).map(PurgeKey::from_bytes))
             .collect::<Result<_, _>>()?;
-        Self::new(keys).map_err(|error| fault(M, "keys", FieldFault::Length(error.found)))
+        Self::new(keys).map_err(|error| body_error(M, "keys", FieldError::Length(error.found)))
     }
 }
 

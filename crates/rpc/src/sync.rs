@@ -2,9 +2,9 @@
 
 use tortalk_model::limits::relay::RECEIPT_IDS_MAX;
 use tortalk_model::{EnvelopeId, UnixMillis};
-use tortalk_wire::{BodyError, EnvelopeBytes, FieldFault, StampBytes};
+use tortalk_wire::{BodyError, EnvelopeBytes, FieldError, StampBytes};
 
-use crate::field::{bounded, fault, fixed};
+use crate::field::{body_error, bounded, fixed};
 use crate::v1;
 
 /// An envelope to store. Only the lengths are validated.
@@ -102,7 +102,7 @@ impl TryFrom<v1::SyncResponse> for SyncAnswer {
         const M: &str = "SyncResponse";
         let refusals = response.refusals.len();
         if refusals > RECEIPT_IDS_MAX {
-            return Err(fault(M, "refusals", FieldFault::Length(refusals)));
+            return Err(body_error(M, "refusals", FieldError::Length(refusals)));
         }
         let receipt = match response.receipt.and_then(|receipt| receipt.form) {
             Some(v1::storage_receipt::Form::List(list)) => Some(list.try_into()?),
@@ -141,7 +141,7 @@ impl TryFrom<v1::ReceiptList> for Receipt {
             (ids_of(M, "stored", &list.stored)?, ids_of(M, "duplicates", &list.duplicates)?);
         let count = stored.len() + duplicates.len();
         if count == 0 || count > RECEIPT_IDS_MAX {
-            return Err(fault(M, "stored", FieldFault::Length(count)));
+            return Err(body_error(M, "stored", FieldError::Length(count)));
         }
         Ok(Self {
             time: UnixMillis(list.time),
@@ -171,7 +171,7 @@ fn ids_of(
     bytes: &[u8],
 ) -> Result<Vec<EnvelopeId>, BodyError> {
     if bytes.len() > RECEIPT_IDS_MAX * EnvelopeId::LEN {
-        return Err(fault(message, field, FieldFault::Length(bytes.len())));
+        return Err(body_error(message, field, FieldError::Length(bytes.len())));
     }
     bytes.chunks(EnvelopeId::LEN).map(|id| fixed(message, field, id)).collect()
 }

@@ -5,11 +5,11 @@ use tortalk_model::{EnvelopeId, Epoch, MailboxKey, PurgeKey, RelayKey, UnixMilli
 use tortalk_rpc::{
     AuthorityBytes, CardBlob, CardDrop, Deposit, DepositRefusal, EnvelopeBytes, Info, InfoQuestion,
     PullAck, PullAnswer, PullEndReason, PullProof, PullStep, PurgeKeys, PutCard, PutCardAnswer,
-    PutCardResult, Receipt, Refusal, RelayLimits, StampBytes, SyncAnswer, mailbox_asked, v1,
+    PutCardResult, Receipt, Refusal, RelayLimits, StampBytes, SyncAnswer, requested_mailbox, v1,
 };
 
 /// Round-trips a value through its protobuf message.
-fn again<P, T>(value: T) -> T
+fn round_trip<P, T>(value: T) -> T
 where
     P: From<T> + prost::Message + Default,
     T: TryFrom<P>,
@@ -58,18 +58,18 @@ fn proof() -> PullProof {
 }
 
 #[test]
-fn every_message_says_what_it_was_made_of() {
+fn every_message_round_trips() {
     let question = InfoQuestion { nonce: [1; 32], authority: authority() };
-    assert_eq!(again::<v1::GetInfoRequest, _>(question.clone()), question);
+    assert_eq!(round_trip::<v1::GetInfoRequest, _>(question.clone()), question);
     for onion in [info().onion, None] {
         let info = Info { onion, ..info() };
-        assert_eq!(again::<v1::GetInfoResponse, _>(info.clone()), info);
+        assert_eq!(round_trip::<v1::GetInfoResponse, _>(info.clone()), info);
     }
     let deposit = Deposit {
         stamp: StampBytes::from([1; 16]),
         envelope: EnvelopeBytes::try_from(&[2; 67_017][..]).expect("the limit"),
     };
-    assert_eq!(again::<v1::SyncRequest, _>(deposit.clone()), deposit);
+    assert_eq!(round_trip::<v1::SyncRequest, _>(deposit.clone()), deposit);
     let refusals: Vec<Refusal> = [
         DepositRefusal::Malformed,
         DepositRefusal::Expiry,
@@ -81,14 +81,14 @@ fn every_message_says_what_it_was_made_of() {
     .to_vec();
     for receipt in [Some(receipt()), None] {
         let answer = SyncAnswer { now: UnixMillis(9), receipt, refusals: refusals.clone() };
-        assert_eq!(again::<v1::SyncResponse, _>(answer.clone()), answer);
+        assert_eq!(round_trip::<v1::SyncResponse, _>(answer.clone()), answer);
     }
     let ack = PullAck { epoch: Epoch::from_bytes([1; 16]), up_to: u64::MAX };
     for deposit_key in [Some([3; 32]), None] {
         let step = PullStep::Proof(PullProof { deposit_key, ..proof() });
-        assert_eq!(again::<v1::PullRequest, _>(step.clone()), step);
+        assert_eq!(round_trip::<v1::PullRequest, _>(step.clone()), step);
     }
-    assert_eq!(again::<v1::PullRequest, _>(PullStep::Ack(ack)), PullStep::Ack(ack));
+    assert_eq!(round_trip::<v1::PullRequest, _>(PullStep::Ack(ack)), PullStep::Ack(ack));
     for answer in [
         PullAnswer::Challenge {
             challenge: [1; 32],
@@ -106,18 +106,18 @@ fn every_message_says_what_it_was_made_of() {
         PullAnswer::End(PullEndReason::Drain),
         PullAnswer::End(PullEndReason::Unspecified),
     ] {
-        assert_eq!(again::<v1::PullResponse, _>(answer.clone()), answer);
+        assert_eq!(round_trip::<v1::PullResponse, _>(answer.clone()), answer);
     }
     let keys = PurgeKeys::new(vec![PurgeKey::from_bytes([1; 32]); 256]).expect("the limit");
-    assert_eq!(again::<v1::PurgeRequest, _>(keys.clone()), keys);
+    assert_eq!(round_trip::<v1::PurgeRequest, _>(keys.clone()), keys);
     let blob = CardBlob::try_from(&[1; 8_192][..]).expect("the limit");
     let card = CardDrop { seq: u64::MAX, blob, signature: [2; 64] };
-    assert_eq!(again::<v1::GetCardResponse, _>(card.clone()), card);
+    assert_eq!(round_trip::<v1::GetCardResponse, _>(card.clone()), card);
     let put = PutCard { mailbox: MailboxKey::from_bytes([3; 32]), card };
-    assert_eq!(again::<v1::PutCardRequest, _>(put.clone()), put);
+    assert_eq!(round_trip::<v1::PutCardRequest, _>(put.clone()), put);
     for result in [PutCardResult::Stored, PutCardResult::Old, PutCardResult::Unregistered] {
         let answer = PutCardAnswer { result, seq: 4 };
-        assert_eq!(again::<v1::PutCardResponse, _>(answer), answer);
+        assert_eq!(round_trip::<v1::PutCardResponse, _>(answer), answer);
     }
 }
 
@@ -192,11 +192,11 @@ fn a_length_or_number_out_of_range_is_refused_with_its_field() {
     let result = v1::PutCardResponse { result: 9, seq: 1 };
     assert_eq!(of::<_, PutCardAnswer>(result), "result");
     let short = v1::GetCardRequest { mailbox: vec![0; 31] };
-    assert_eq!(mailbox_asked(&short).map_err(|error| error.field), Err("mailbox"));
+    assert_eq!(requested_mailbox(&short).map_err(|error| error.field), Err("mailbox"));
 }
 
 #[test]
-fn what_a_later_version_says_is_read_as_nothing_special() {
+fn unknown_values_from_later_versions_get_defaults() {
     let id = vec![1; 32];
     let refusal = v1::Refusal { id, reason: 77, retry_after_s: 0 };
     let read = Refusal::try_from(refusal).expect("an unknown reason is no error");

@@ -147,7 +147,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(128))]
 
     #[test]
-    fn questions_about_a_relay(nonce: [u8; 32], authority in bytes(), info in info()) {
+    fn get_info_round_trips(nonce: [u8; 32], authority in bytes(), info in info()) {
         check::<v1::GetInfoRequest, _>(InfoQuestion { nonce, authority })?;
         check::<v1::GetInfoResponse, _>(info)?;
     }
@@ -182,7 +182,7 @@ proptest! {
 
     /// Changes one byte of a well-formed message.
     #[test]
-    fn what_is_understood_stays_as_it_is(
+    fn decoded_message_is_stable_under_reencoding(
         info in info(),
         sync in sync_answer(),
         step in pull_step(),

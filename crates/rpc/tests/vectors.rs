@@ -22,23 +22,23 @@ fn rpc() {
 fn run(vector: &Vector) -> Outcome {
     let bytes = &vector.bytes("bytes")[..];
     let again = match vector.str("type") {
-        "GetInfoRequest" => again::<v1::GetInfoRequest>(bytes),
-        "GetInfoResponse" => again::<v1::GetInfoResponse>(bytes),
-        "SyncRequest" => again::<v1::SyncRequest>(bytes),
-        "SyncResponse" => again::<v1::SyncResponse>(bytes),
-        "PullRequest" => again::<v1::PullRequest>(bytes),
-        "PullResponse" => again::<v1::PullResponse>(bytes),
-        "PurgeRequest" => again::<v1::PurgeRequest>(bytes),
-        "PutCardRequest" => again::<v1::PutCardRequest>(bytes),
-        "PutCardResponse" => again::<v1::PutCardResponse>(bytes),
-        "GetCardRequest" => again::<v1::GetCardRequest>(bytes),
-        "GetCardResponse" => again::<v1::GetCardResponse>(bytes),
+        "GetInfoRequest" => round_trip::<v1::GetInfoRequest>(bytes),
+        "GetInfoResponse" => round_trip::<v1::GetInfoResponse>(bytes),
+        "SyncRequest" => round_trip::<v1::SyncRequest>(bytes),
+        "SyncResponse" => round_trip::<v1::SyncResponse>(bytes),
+        "PullRequest" => round_trip::<v1::PullRequest>(bytes),
+        "PullResponse" => round_trip::<v1::PullResponse>(bytes),
+        "PurgeRequest" => round_trip::<v1::PurgeRequest>(bytes),
+        "PutCardRequest" => round_trip::<v1::PutCardRequest>(bytes),
+        "PutCardResponse" => round_trip::<v1::PutCardResponse>(bytes),
+        "GetCardRequest" => round_trip::<v1::GetCardRequest>(bytes),
+        "GetCardResponse" => round_trip::<v1::GetCardResponse>(bytes),
         other => panic!("{}: type `{other}`", vector.id),
     };
     again.map_or_else(|| Verdict::Decode.into(), |again| Outcome::ok().hex("again", again))
 }
 
-fn again<M: Message + Default>(bytes: &[u8]) -> Option<Vec<u8>> {
+fn round_trip<M: Message + Default>(bytes: &[u8]) -> Option<Vec<u8>> {
     M::decode(bytes).ok().map(|message| message.encode_to_vec())
 }
 

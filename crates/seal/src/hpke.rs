@@ -57,7 +57,7 @@ pub(crate) fn seal(
     info: &[u8],
     plaintext: &[u8],
 ) -> Result<Vec<u8>, HpkeError> {
-    let (key, nonce) = schedule(&secret[..], info).map_err(|_| HpkeError)?;
+    let (key, nonce) = key_schedule(&secret[..], info).map_err(|_| HpkeError)?;
     let mut sealed = vec![0; SUITE_1_ENC_BYTES + plaintext.len() + SUITE_1_TAG_BYTES];
     let (head, ciphertext) = sealed.split_at_mut(SUITE_1_ENC_BYTES);
     head.copy_from_slice(&enc[..]);
@@ -81,7 +81,7 @@ pub(crate) fn open(
     let enc = xwing::Ciphertext::try_from(enc).map_err(|_| HpkeError)?;
     // req: SEA-05
     let shared = key.pair().decap(&enc).map_err(|_| HpkeError)?;
-    let (key, nonce) = schedule(shared.unprotected_as_ref(), info).map_err(|_| HpkeError)?;
+    let (key, nonce) = key_schedule(shared.unprotected_as_ref(), info).map_err(|_| HpkeError)?;
     let mut plaintext = Zeroizing::new(vec![0; len]);
     ChaCha20Poly1305::open(&key, &nonce, ciphertext, None, &mut plaintext)
         .map_err(|_| HpkeError)?;
@@ -94,7 +94,7 @@ pub(crate) fn open(
 /// orion's own HPKE is not used: its recipient re-expands the key seed on every open, and its
 /// sender cannot start before the plaintext is known.
 // req: SEA-01
-fn schedule(shared: &[u8], info: &[u8]) -> Result<(SecretKey, Nonce), UnknownCryptoError> {
+fn key_schedule(shared: &[u8], info: &[u8]) -> Result<(SecretKey, Nonce), UnknownCryptoError> {
     const VERSION: &[u8] = b"HPKE-v1";
     const SUITE: &[u8] = b"HPKE\x64\x7a\x00\x01\x00\x03";
     let extract = |salt: &[u8], label: &[u8], ikm: &[u8]| {

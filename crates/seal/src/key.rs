@@ -61,7 +61,7 @@ impl SealingSecret {
     }
 
     /// Returns true if `key_id` matches this key (SEA-16).
-    pub fn is_named(&self, key_id: KeyId) -> bool {
+    pub fn has_key_id(&self, key_id: KeyId) -> bool {
         self.key_id() == key_id
     }
 
@@ -149,7 +149,7 @@ mod tests {
 
     // req: SEA-04
     #[test]
-    fn bytes_that_are_no_key_are_refused() {
+    fn invalid_public_keys_are_rejected() {
         let good = SealingSecret::from_seed([7; 32]).public().as_bytes().to_vec();
         assert_eq!(SealingPublic::from_bytes(&good[1..]), Err(SealingKeyError::Length(1215)));
         let long = [&good[..], &[0]].concat();

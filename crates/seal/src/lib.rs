@@ -12,6 +12,7 @@
 
 mod body;
 pub mod card_drop;
+mod compat;
 #[cfg(fuzzing)]
 pub mod fuzzing;
 #[cfg_attr(fuzzing, allow(dead_code))]

@@ -87,7 +87,7 @@ pub fn open(
         return Err(OpenError::UnknownSuite(envelope.header().suite));
     }
     // req: SEA-16
-    if !key.is_named(envelope.header().key_id) {
+    if !key.has_key_id(envelope.header().key_id) {
         return Err(OpenError::OtherKey);
     }
     // req: SEA-18

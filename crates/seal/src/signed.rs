@@ -196,7 +196,7 @@ impl SignedMessage {
     }
 
     /// Returns true if a receipt with this id and hash confirms this message (DLV-06).
-    pub fn is_named(&self, message_id: &MessageId, signed_hash: &SignedHash) -> bool {
+    pub fn matches_receipt(&self, message_id: &MessageId, signed_hash: &SignedHash) -> bool {
         self.message_id == *message_id && self.signed_hash == *signed_hash
     }
 

@@ -19,7 +19,7 @@ const DAYS_28: u64 = 28 * 24 * 3_600_000;
 
 // req: IDN-06, IDN-42
 #[test]
-fn the_people_of_suites_are_those_that_are_published() {
+fn test_users_match_the_published_file() {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../spec/targets.json");
     let made = file();
     if std::env::var_os("UPDATE_VECTORS").is_some_and(|value| value == "1") {

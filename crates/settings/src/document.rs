@@ -10,25 +10,25 @@ use toml::de::{DeArray, DeString, DeTable, DeValue};
 use crate::{Hint, SettingsError, relays};
 
 /// The schema: sections and their keys.
-pub(crate) type Known = &'static [(&'static str, &'static [&'static str])];
+pub(crate) type Schema = &'static [(&'static str, &'static [&'static str])];
 
 /// Maximum characters quoted from the file in a message.
-const SHOWN_CHARS: usize = 40;
+const EXCERPT_CHARS: usize = 40;
 
 /// A parsed document and the errors found so far.
 pub(crate) struct Document<'t> {
     text: &'t str,
     table: DeTable<'t>,
-    mistakes: Vec<SettingsError>,
+    errors: Vec<SettingsError>,
 }
 
 impl<'t> Document<'t> {
     /// Parses the text and checks for unknown names.
-    pub(crate) fn parse(text: &'t str, known: Known) -> Result<Self, SettingsError> {
+    pub(crate) fn parse(text: &'t str, known: Schema) -> Result<Self, SettingsError> {
         let table = table(text)?;
-        let mut document = Self { text, table, mistakes: Vec::new() };
-        document.look_for_unknown(known);
-        document.look_at_relays(known);
+        let mut document = Self { text, table, errors: Vec::new() };
+        document.check_unknown_names(known);
+        document.check_relays(known);
         Ok(document)
     }
 
@@ -61,18 +61,18 @@ impl<'t> Document<'t> {
     ) -> Option<T> {
         let value = entry(&self.table, index)?.get(key)?;
         let (result, mistake) = read_value(self.text, value, relays::SECTION, key, allowed, read);
-        self.mistakes.extend(mistake);
+        self.errors.extend(mistake);
         result
     }
 
     /// Records an error.
-    pub(crate) fn mistake(&mut self, mistake: SettingsError) {
-        self.mistakes.push(mistake);
+    pub(crate) fn push_error(&mut self, mistake: SettingsError) {
+        self.errors.push(mistake);
     }
 
     /// Returns the first error by line, if any.
     pub(crate) fn finish(self) -> Result<(), SettingsError> {
-        match self.mistakes.into_iter().min_by_key(|mistake| mistake.line()) {
+        match self.errors.into_iter().min_by_key(|mistake| mistake.line()) {
             Some(first) => Err(first),
             None => Ok(()),
         }
@@ -89,31 +89,31 @@ impl<'t> Document<'t> {
     ) -> Option<T> {
         let value = find(&self.table, section, key)?;
         let (result, mistake) = read_value(self.text, value, section, key, allowed, read);
-        self.mistakes.extend(mistake);
+        self.errors.extend(mistake);
         result
     }
 
     /// Checks that the relays are an array of tables without unknown keys.
-    fn look_at_relays(&mut self, known: Known) {
+    fn check_relays(&mut self, known: Schema) {
         let Some((name, value)) = self.table.get_key_value(relays::LIST) else { return };
         let line = line_of(self.text, name.span().start);
         let entries = value.get_ref().as_array();
         let Some(entries) = entries.filter(|e| e.iter().all(|e| e.get_ref().is_table())) else {
-            self.mistakes.push(SettingsError::RelaysNotAList { line });
+            self.errors.push(SettingsError::RelaysNotAList { line });
             return;
         };
         for table in entries.iter().filter_map(|entry| entry.get_ref().as_table()) {
             let unknown = table.keys().filter(|key| !relays::KEYS.contains(&&**key.get_ref()));
-            self.mistakes.extend(unknown.map(|key| SettingsError::UnknownKey {
+            self.errors.extend(unknown.map(|key| SettingsError::UnknownKey {
                 line: line_of(self.text, key.span().start),
                 section: relays::SECTION,
-                key: shown(key.get_ref()),
+                key: excerpt(key.get_ref()),
                 hint: key_hint(key.get_ref(), relays::SECTION, known),
             }));
         }
     }
 
-    fn look_for_unknown(&mut self, known: Known) {
+    fn check_unknown_names(&mut self, known: Schema) {
         for (name, value) in self.table.iter().filter(|(name, _)| *name.get_ref() != relays::LIST) {
             let line = line_of(self.text, name.span().start);
             let is_table = value.get_ref().is_table();
@@ -121,10 +121,10 @@ impl<'t> Document<'t> {
             let mistake = match (section, value.get_ref()) {
                 (Some((section, keys)), DeValue::Table(table)) => {
                     let unknown = table.keys().filter(|key| !keys.contains(&&**key.get_ref()));
-                    self.mistakes.extend(unknown.map(|key| SettingsError::UnknownKey {
+                    self.errors.extend(unknown.map(|key| SettingsError::UnknownKey {
                         line: line_of(self.text, key.span().start),
                         section,
-                        key: shown(key.get_ref()),
+                        key: excerpt(key.get_ref()),
                         hint: key_hint(key.get_ref(), section, known),
                     }));
                     continue;
@@ -138,14 +138,14 @@ impl<'t> Document<'t> {
                         let list = near == relays::LIST;
                         Hint::SectionLike(if list { relays::SECTION } else { near })
                     });
-                    SettingsError::UnknownSection { line, name: shown(name.get_ref()), hint }
+                    SettingsError::UnknownSection { line, name: excerpt(name.get_ref()), hint }
                 }
                 (None, _) => {
                     let hint = key_hint(name.get_ref(), "", known);
-                    SettingsError::OutsideOfSection { line, key: shown(name.get_ref()), hint }
+                    SettingsError::OutsideOfSection { line, key: excerpt(name.get_ref()), hint }
                 }
             };
-            self.mistakes.push(mistake);
+            self.errors.push(mistake);
         }
     }
 }
@@ -155,13 +155,13 @@ pub(crate) fn table(text: &str) -> Result<DeTable<'_>, SettingsError> {
     DeTable::parse(text).map(Spanned::into_inner).map_err(|error| {
         let at = error.span().map_or(0, |span| span.start);
         let said = || error.message().replace(['\n', '\r'], " ");
-        let reason = without_quotes(text, at).unwrap_or_else(said);
+        let reason = quoting_hint(text, at).unwrap_or_else(said);
         SettingsError::Syntax { line: line_of(text, at), reason }
     })
 }
 
 /// Returns a suggestion if the value at this offset is unquoted or has typographic quotes.
-fn without_quotes(text: &str, at: usize) -> Option<String> {
+fn quoting_hint(text: &str, at: usize) -> Option<String> {
     let line = text.get(at..)?.lines().next()?;
     let before = text[..at].lines().next_back()?;
     let word = line.split(['#', ',', ']', '"', '\'']).next()?.trim();
@@ -173,8 +173,8 @@ fn without_quotes(text: &str, at: usize) -> Option<String> {
     }
     let lower = plain.to_lowercase();
     Some(match lower.as_str() {
-        "true" | "false" => format!("write `{lower}`, not `{}`", shown(word)),
-        _ => format!("strings need straight quotes: write \"{}\"", shown(plain)),
+        "true" | "false" => format!("write `{lower}`, not `{}`", excerpt(word)),
+        _ => format!("strings need straight quotes: write \"{}\"", excerpt(plain)),
     })
 }
 
@@ -352,7 +352,7 @@ pub(crate) fn nearest(
     known: impl Iterator<Item = &'static str>,
 ) -> Option<&'static str> {
     // Edit distance costs the product of the lengths.
-    if name.chars().count() > SHOWN_CHARS {
+    if name.chars().count() > EXCERPT_CHARS {
         return None;
     }
     let plain = name.to_lowercase().replace(['-', ' ', '.'], "_");
@@ -365,7 +365,7 @@ pub(crate) fn nearest(
 
 /// Returns a suggestion for an unknown key. Tries an exact match in another section, a near match
 /// in this one, then a near match in another.
-fn key_hint(key: &str, section: &str, known: Known) -> Hint {
+fn key_hint(key: &str, section: &str, known: Schema) -> Hint {
     let known = || known.iter().copied().chain([(relays::SECTION, relays::KEYS)]);
     if let Some((other, _)) = known().find(|(_, keys)| keys.contains(&key)) {
         return Hint::BelongsIn(other);
@@ -384,15 +384,15 @@ fn key_hint(key: &str, section: &str, known: Known) -> Hint {
 /// Describes a value for an error message.
 fn describe(value: &DeValue<'_>) -> String {
     match value {
-        DeValue::String(text) => format!("\"{}\"", shown(text)),
-        DeValue::Integer(integer) => shown(&integer.to_string()),
-        DeValue::Float(float) => shown(&float.to_string()),
+        DeValue::String(text) => format!("\"{}\"", excerpt(text)),
+        DeValue::Integer(integer) => excerpt(&integer.to_string()),
+        DeValue::Float(float) => excerpt(&float.to_string()),
         DeValue::Boolean(flag) => flag.to_string(),
         DeValue::Datetime(_) => "a date".to_owned(),
         DeValue::Array(values) if values.is_empty() => "an empty list".to_owned(),
         DeValue::Array(values) => {
             let parts: Vec<_> = values.iter().map(|value| part(value.get_ref())).collect();
-            format!("[{}]", shown(&parts.join(", ")))
+            format!("[{}]", excerpt(&parts.join(", ")))
         }
         DeValue::Table(_) => "a section".to_owned(),
     }
@@ -407,9 +407,9 @@ fn part<'a>(value: &'a DeValue<'_>) -> Cow<'a, str> {
 }
 
 /// Escapes and truncates text from the file for a one-line message.
-pub(crate) fn shown(text: &str) -> String {
-    let mut shown: String = text.chars().take(SHOWN_CHARS).flat_map(char::escape_debug).collect();
-    if text.chars().nth(SHOWN_CHARS).is_some() {
+pub(crate) fn excerpt(text: &str) -> String {
+    let mut shown: String = text.chars().take(EXCERPT_CHARS).flat_map(char::escape_debug).collect();
+    if text.chars().nth(EXCERPT_CHARS).is_some() {
         shown.push('…');
     }
     shown

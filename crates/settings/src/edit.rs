@@ -12,8 +12,8 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 use toml::Spanned;
 use toml::de::{DeTable, DeValue};
 
-use crate::document::{find, find_key, section_spans, shown, table};
-use crate::settings::{KNOWN, SETTINGS_BYTES_MAX, read_text};
+use crate::document::{excerpt, find, find_key, section_spans, table};
+use crate::settings::{SCHEMA, SETTINGS_BYTES_MAX, read_text};
 use crate::{Encoding, HostPort, RelayUrl, Settings, SettingsError, TrustedNetwork};
 
 /// A value to write.
@@ -89,7 +89,7 @@ impl Change {
     /// See [`SetError`]. The new text is parsed before it is written, and is rejected unless it
     /// contains exactly this change.
     pub fn write(&self, file: &Path) -> Result<Settings, SetError> {
-        let _one_at_a_time = one_at_a_time();
+        let _one_at_a_time = lock_edits();
         let (old, encoding) = read_text(file)?;
         write(file, &self.text(&old)?, encoding)
     }
@@ -158,7 +158,7 @@ pub fn set(file: &Path, section: &str, key: &str, value: &Value) -> Result<Setti
 ///
 /// See [`SetError`].
 pub fn pin_relay(file: &Path, url: &RelayUrl, key: &[u8; 32]) -> Result<Settings, SetError> {
-    let _one_at_a_time = one_at_a_time();
+    let _one_at_a_time = lock_edits();
     let (old, encoding) = read_text(file)?;
     write(file, &relays::with_key(&old, url, key)?, encoding)
 }
@@ -170,14 +170,14 @@ pub fn pin_relay(file: &Path, url: &RelayUrl, key: &[u8; 32]) -> Result<Settings
 ///
 /// See [`SetError`].
 pub fn keep_onion(file: &Path, url: &RelayUrl, onion: &HostPort) -> Result<Settings, SetError> {
-    let _one_at_a_time = one_at_a_time();
+    let _one_at_a_time = lock_edits();
     let (old, encoding) = read_text(file)?;
     write(file, &relays::with_onion(&old, url, onion)?, encoding)
 }
 
 /// Takes the lock that is held from reading the file until replacing it. It prevents lost updates
 /// within a process, where relays are pinned concurrently.
-fn one_at_a_time() -> MutexGuard<'static, ()> {
+fn lock_edits() -> MutexGuard<'static, ()> {
     static EDITING: Mutex<()> = Mutex::new(());
     EDITING.lock().unwrap_or_else(PoisonError::into_inner)
 }
@@ -217,7 +217,7 @@ pub(crate) fn with_value(
             None => insert(old, &before, section, &format!("{key} = {written}")),
         },
     };
-    let form = || SetError::Form { section: shown(section), key: shown(key) };
+    let form = || SetError::Form { section: excerpt(section), key: excerpt(key) };
     // An invalid value is the caller's error and is reported as such.
     Settings::parse(&new).map_err(|error| match error {
         SettingsError::Syntax { .. } | SettingsError::OutsideOfSection { .. } => form(),
@@ -230,13 +230,13 @@ pub(crate) fn with_value(
 /// Returns the text with one value's line removed, keeping any comment.
 fn without_value(old: &str, section: &str, key: &str) -> Result<String, SetError> {
     Settings::parse(old)?;
-    if !KNOWN.iter().any(|(known, keys)| *known == section && keys.contains(&key)) {
+    if !SCHEMA.iter().any(|(known, keys)| *known == section && keys.contains(&key)) {
         // Set a dummy value to get the error for the unknown name.
         return with_value(old, section, key, &Value::Flag(false));
     }
     let before = table(old)?;
     let Some((name, value)) = find_key(&before, section, key) else { return Ok(old.to_owned()) };
-    let form = || SetError::Form { section: shown(section), key: shown(key) };
+    let form = || SetError::Form { section: excerpt(section), key: excerpt(key) };
     let start = line_start(old, name.span().start);
     let end = line_end(old, value.span().end);
     let rest = old[value.span().end..end].trim_start_matches([' ', '\t']);
@@ -316,12 +316,16 @@ fn only_change(
         let mut all = Vec::new();
         for (name, keys) in table {
             let DeValue::Table(keys) = keys.get_ref() else {
-                all.push((name.get_ref().to_string(), String::new(), meaning(keys.get_ref())));
+                all.push((
+                    name.get_ref().to_string(),
+                    String::new(),
+                    canonical_form(keys.get_ref()),
+                ));
                 continue;
             };
             for (inner, value) in keys {
                 if name.get_ref() != section || inner.get_ref() != key {
-                    let value = meaning(value.get_ref());
+                    let value = canonical_form(value.get_ref());
                     all.push((name.get_ref().to_string(), inner.get_ref().to_string(), value));
                 }
             }
@@ -331,22 +335,23 @@ fn only_change(
     let wanted = written.and_then(|written| {
         let text = format!("v = {written}");
         let table = DeTable::parse(&text).ok()?;
-        table.get_ref().get("v").map(|value| meaning(value.get_ref()))
+        table.get_ref().get("v").map(|value| canonical_form(value.get_ref()))
     });
-    let found = find(after, section, key).map(|value| meaning(value.get_ref()));
+    let found = find(after, section, key).map(|value| canonical_form(value.get_ref()));
     flat(before) == flat(after) && found.is_some() == written.is_some() && found == wanted
 }
 
 /// Returns a value's canonical form, without spans.
-fn meaning(value: &DeValue<'_>) -> String {
+fn canonical_form(value: &DeValue<'_>) -> String {
     match value {
         DeValue::Array(values) => {
-            let parts: Vec<_> = values.iter().map(|value| meaning(value.get_ref())).collect();
+            let parts: Vec<_> =
+                values.iter().map(|value| canonical_form(value.get_ref())).collect();
             format!("{parts:?}")
         }
         DeValue::Table(keys) => {
             let pair = |(key, value): (&Spanned<_>, &Spanned<DeValue<'_>>)| {
-                format!("{:?}={}", key.get_ref(), meaning(value.get_ref()))
+                format!("{:?}={}", key.get_ref(), canonical_form(value.get_ref()))
             };
             let parts: Vec<_> = keys.iter().map(pair).collect();
             format!("{parts:?}")

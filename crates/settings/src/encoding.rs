@@ -74,7 +74,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_read_is_written_again_as_it_was() {
+    fn every_encoding_round_trips() {
         for encoding in
             [Encoding::Utf8, Encoding::Utf8WithMark, Encoding::Utf16Le, Encoding::Utf16Be]
         {
@@ -87,7 +87,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_text_says_where() {
+    fn invalid_text_reports_its_position() {
         let before = |bytes: &[u8]| Encoding::read(bytes).unwrap_err();
         assert_eq!(before(b"a\n\xfcb"), "a\n");
         assert_eq!(before(b"\xff\xfea\0\n\0b"), "a\n");

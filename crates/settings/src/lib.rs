@@ -16,6 +16,7 @@
 #![forbid(unsafe_code)]
 #![deny(missing_docs)]
 
+mod compat;
 mod document;
 mod edit;
 mod encoding;

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::settings::KNOWN;
+use crate::settings::SCHEMA;
 use crate::{Settings, Visibility, relays};
 
 /// The rows of the table below a heading, without backticks around the cells.
@@ -17,8 +17,9 @@ fn rows(heading: &str) -> Vec<Vec<&'static str>> {
 
 #[test]
 fn every_key_is_documented() {
-    let known =
-        KNOWN.iter().flat_map(|(table, keys)| keys.iter().map(move |key| format!("{table}.{key}")));
+    let known = SCHEMA
+        .iter()
+        .flat_map(|(table, keys)| keys.iter().map(move |key| format!("{table}.{key}")));
     let documented = rows("Node settings").into_iter().map(|row| row[0].to_owned());
     assert_eq!(documented.collect::<BTreeSet<_>>(), known.collect());
 

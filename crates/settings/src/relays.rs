@@ -68,7 +68,7 @@ pub struct RelayUrlError;
 
 impl RelayUrl {
     /// Returns true if the path is private without TLS: loopback or an onion service.
-    pub fn is_inside(&self) -> bool {
+    pub fn is_loopback_or_onion(&self) -> bool {
         let host = self.at.host.as_str();
         host == "localhost"
             || host.ends_with(".onion")
@@ -141,15 +141,15 @@ impl Settings {
             let Some(url) = url else {
                 // If a key is misspelt, that error is already recorded and explains this one.
                 if file.lacks(i, "url") {
-                    file.mistake(SettingsError::RelayWithoutUrl { line });
+                    file.push_error(SettingsError::RelayWithoutUrl { line });
                 }
                 continue;
             };
-            if url.scheme == Scheme::Http && !url.is_inside() && !insecure {
-                file.mistake(SettingsError::RelayInTheClear { line });
+            if url.scheme == Scheme::Http && !url.is_loopback_or_onion() && !insecure {
+                file.push_error(SettingsError::RelayInTheClear { line });
             }
             if self.relays.iter().any(|other| other.url.at == url.at) {
-                file.mistake(SettingsError::RelayTwice { line });
+                file.push_error(SettingsError::RelayTwice { line });
             }
             self.relays.push(Relay { url, key, insecure, onion });
         }
@@ -157,7 +157,7 @@ impl Settings {
         let room = RELAYS_MAX - usize::from(self.server_relay().is_some());
         if count > room {
             let line = file.entry_line(room);
-            file.mistake(SettingsError::TooManyRelays { line, max: RELAYS_MAX });
+            file.push_error(SettingsError::TooManyRelays { line, max: RELAYS_MAX });
         }
     }
 }
@@ -209,7 +209,7 @@ mod tests {
             (&format!("http://{onion}"), &format!("http://{onion}:80"), true),
         ] {
             let url: RelayUrl = text.parse().expect(text);
-            assert_eq!((url.to_string().as_str(), url.is_inside()), (shown, inside));
+            assert_eq!((url.to_string().as_str(), url.is_loopback_or_onion()), (shown, inside));
         }
         for text in [
             "relay.example",

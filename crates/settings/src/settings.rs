@@ -5,7 +5,7 @@ use std::io::Read as _;
 use std::path::{Path, PathBuf};
 
 use crate::document::{
-    Document, Known, flag, integer, line_of, lines, list, nearest, optional, or_none, text, word,
+    Document, Schema, flag, integer, line_of, lines, list, nearest, optional, or_none, text, word,
 };
 use crate::networks::{TrustedNetwork, trusted};
 use crate::values::{interface, path, peer, server_url, tor_line, tor_port, tor_socks, username};
@@ -24,7 +24,7 @@ pub const TRUSTED_MAX: usize = LIST_MAX;
 /// Maximum entries in a list.
 const LIST_MAX: usize = 64;
 
-pub(crate) const KNOWN: Known = &[
+pub(crate) const SCHEMA: Schema = &[
     ("identity", &["path"]),
     ("storage", &["path"]),
     (
@@ -194,9 +194,9 @@ impl Settings {
     ///
     /// The first error in the text.
     pub fn parse(toml: &str) -> Result<Self, SettingsError> {
-        let mut file = Document::parse(toml, KNOWN)?;
+        let mut file = Document::parse(toml, SCHEMA)?;
         let mut settings = Self::default();
-        settings.read_places(&mut file);
+        settings.read_paths(&mut file);
         settings.read_network(&mut file);
         settings.read_server(&mut file);
         settings.read_tor(&mut file);
@@ -215,7 +215,7 @@ impl Settings {
         self
     }
 
-    fn read_places(&mut self, file: &mut Document<'_>) {
+    fn read_paths(&mut self, file: &mut Document<'_>) {
         const PATH: &str =
             "an absolute path or one relative to the profile folder (`~` is not expanded)";
         let mut place = |section: &'static str| file.read(section, "path", PATH, |v| text(v, path));

@@ -190,7 +190,7 @@ pub(crate) fn interface(text: &str) -> Result<String, Hint> {
 }
 
 /// Returns true for Unicode bidirectional control characters.
-const fn turns(character: char) -> bool {
+const fn is_bidi_control(character: char) -> bool {
     matches!(character,
         '\u{061c}' | '\u{200e}' | '\u{200f}' // marks
         | '\u{202a}'..='\u{202e}' // embeddings and overrides
@@ -199,7 +199,7 @@ const fn turns(character: char) -> bool {
 
 /// Parses a name that is valid in a card.
 pub(crate) fn username(text: &str) -> Result<String, Hint> {
-    let unfit = |c: char| c.is_control() || turns(c);
+    let unfit = |c: char| c.is_control() || is_bidi_control(c);
     if text.len() > USERNAME_BYTES_MAX || text.contains(unfit) {
         return Err(Hint::None);
     }

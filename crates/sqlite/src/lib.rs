@@ -7,9 +7,9 @@
 //! - [`open`]: creates or opens a file, rejects foreign, newer and damaged ones, and migrates older
 //!   ones
 //! - [`Schema`], [`Migration`]: numbered SQL files, each applied in its own transaction
-//! - [`StoreFault`]: classification of any [`rusqlite::Error`], with a one-line message that says
+//! - [`SqliteError`]: classification of any [`rusqlite::Error`], with a one-line message that says
 //!   what to do
-//! - [`Wreck`]: salvage of the readable parts of a damaged database
+//! - [`DamagedDb`]: salvage of the readable parts of a damaged database
 //! - [`DirLock`]: one process per profile; released by the kernel
 //!
 //! By convention tables are `STRICT`, so a value of the wrong type is an error on write and
@@ -19,14 +19,18 @@
 #![forbid(unsafe_code)]
 #![deny(missing_docs)]
 
-mod fault;
+mod compat;
+mod error;
 mod lock;
 mod open;
+mod salvage;
 mod schema;
-mod wreck;
 
-pub use fault::StoreFault;
+pub use error::SqliteError;
 pub use lock::{DirLock, LOCK_FILE, LockError};
 pub use open::{BUSY_TIMEOUT, OpenError, check, open};
+pub use salvage::DamagedDb;
 pub use schema::{Erasure, Migration, Schema};
-pub use wreck::Wreck;
+
+#[allow(deprecated, reason = "the re-export of a deprecated alias")]
+pub use crate::compat::{StoreFault, Wreck};

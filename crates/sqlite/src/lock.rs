@@ -4,7 +4,7 @@ use std::fs::{File, OpenOptions, TryLockError};
 use std::io::{self, Read as _, Seek as _, Write as _};
 use std::path::{Path, PathBuf};
 
-use crate::StoreFault;
+use crate::SqliteError;
 
 /// The name of the lock file inside the directory.
 pub const LOCK_FILE: &str = "lock";
@@ -46,7 +46,7 @@ pub enum LockError {
         /// The directory.
         dir: PathBuf,
         /// The underlying error.
-        fault: StoreFault,
+        fault: SqliteError,
     },
 }
 
@@ -59,7 +59,7 @@ impl DirLock {
     pub fn acquire(dir: &Path) -> Result<Self, LockError> {
         let fault = |error: io::Error| LockError::Fault {
             dir: dir.to_owned(),
-            fault: StoreFault::of_io(&error),
+            fault: SqliteError::of_io(&error),
         };
         let mut options = OpenOptions::new();
         // Do not truncate yet: another process may hold the lock.
@@ -123,7 +123,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn it_is_free_although_a_process_that_just_starts_has_a_copy() {
+    fn lock_is_released_despite_a_duplicated_descriptor() {
         let dir = tempfile::tempdir().expect("a temporary folder");
         let lock = DirLock::acquire(dir.path()).expect("nobody has it");
         let _copy = lock.file.try_clone().expect("as a fork makes one");

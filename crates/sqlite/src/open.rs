@@ -9,7 +9,7 @@ use rusqlite::config::DbConfig;
 use rusqlite::{Connection, OpenFlags, TransactionBehavior};
 
 use crate::schema::Sharing;
-use crate::{Erasure, Migration, Schema, StoreFault};
+use crate::{Erasure, Migration, Schema, SqliteError};
 
 /// False in a browser, where files exist only inside SQLite's virtual file system.
 const HAS_FILE_SYSTEM: bool = cfg!(not(all(target_family = "wasm", target_os = "unknown")));
@@ -20,7 +20,7 @@ const CHECKPOINT_PAGES: i64 = 1_000;
 /// At a checkpoint the WAL is reused from the start, and truncated only if one transaction grew it
 /// beyond this size. Closing removes it. (Preallocating it with zeros was measured and gains
 /// nothing.)
-const LOG_BYTES_KEPT: i64 = 64 * 1024 * 1024;
+const WAL_SIZE_LIMIT: i64 = 64 * 1024 * 1024;
 /// Files of up to this many pages (32 MiB, some tens of milliseconds) are fully checked on open. In
 /// larger ones only the start of each table is checked.
 const CHECKED_PAGES_MAX: i64 = 8_192;
@@ -31,7 +31,7 @@ const CACHE_KIB: i64 = 16 * 1024;
 const PAGE_BYTES_MIN: u64 = 512;
 /// Capacity of the prepared statement cache. It exceeds the number of statements in any of our
 /// binaries, since an evicted one would be recompiled on each use.
-const STATEMENTS_KEPT: usize = 256;
+const STATEMENT_CACHE_CAPACITY: usize = 256;
 
 /// Error from opening a database. Nothing was changed, except that migrations before a failed one
 /// stay applied.
@@ -65,7 +65,7 @@ pub enum OpenError {
         /// The file.
         path: PathBuf,
         /// The underlying error.
-        fault: StoreFault,
+        fault: SqliteError,
     },
     /// A migration failed, which is a bug in torTalk. The file stays at the previous version.
     #[error("{}: migration {number} failed ({reason}): please report this", path.display())]
@@ -90,7 +90,7 @@ pub enum OpenError {
 pub fn open(path: &Path, schema: &Schema) -> Result<Connection, OpenError> {
     open_file(path, schema).map_err(|error| match error {
         OpenError::Fault { path, fault } => {
-            OpenError::Fault { fault: fault.looked_at(&path), path }
+            OpenError::Fault { fault: fault.refine_by_probing_disk(&path), path }
         }
         error => error,
     })
@@ -98,12 +98,12 @@ pub fn open(path: &Path, schema: &Schema) -> Result<Connection, OpenError> {
 
 fn open_file(path: &Path, schema: &Schema) -> Result<Connection, OpenError> {
     let fault =
-        |fault: StoreFault| OpenError::Fault { path: path.to_owned(), fault: at_open(fault) };
-    let sql = |error: rusqlite::Error| fault(StoreFault::of(&error));
+        |fault: SqliteError| OpenError::Fault { path: path.to_owned(), fault: at_open(fault) };
+    let sql = |error: rusqlite::Error| fault(SqliteError::of(&error));
 
     // An absolute path cannot be mistaken for a `file:` URI.
     let absolute = if HAS_FILE_SYSTEM { std::path::absolute(path) } else { Ok(path.to_owned()) };
-    let path = &absolute.map_err(|error| fault(StoreFault::of_io(&error)))?;
+    let path = &absolute.map_err(|error| fault(SqliteError::of_io(&error)))?;
     if HAS_FILE_SYSTEM {
         prepare_file(path).map_err(fault)?;
     }
@@ -111,18 +111,18 @@ fn open_file(path: &Path, schema: &Schema) -> Result<Connection, OpenError> {
     let mut connection = Connection::open_with_flags(path, flags).map_err(sql)?;
     // SQLite silently falls back to read-only mode.
     if connection.is_readonly("main").map_err(sql)? {
-        return Err(fault(StoreFault::ReadOnly));
+        return Err(fault(SqliteError::ReadOnly));
     }
 
-    if schema.sharing == Sharing::Nobody {
+    if schema.sharing == Sharing::Exclusive {
         // Must precede the first read, which would create the shared memory.
         let mode = Some("EXCLUSIVE");
         connection.pragma_update_and_check(None, "locking_mode", mode, |_| Ok(())).map_err(sql)?;
     }
-    restrict(&connection).map_err(sql)?;
+    harden(&connection).map_err(sql)?;
     let found = recognise(&connection, path, schema)?;
     if HAS_FILE_SYSTEM {
-        restrict_existing(path).map_err(|error| fault(StoreFault::of_io(&error)))?;
+        restrict_existing(path).map_err(|error| fault(SqliteError::of_io(&error)))?;
     }
     configure(&connection, schema.erasure).map_err(sql)?;
     check_cheaply(&connection).map_err(fault)?;
@@ -135,17 +135,17 @@ fn open_file(path: &Path, schema: &Schema) -> Result<Connection, OpenError> {
 ///
 /// # Errors
 ///
-/// [`StoreFault::Damaged`] if the check fails.
-pub fn check(connection: &Connection) -> Result<(), StoreFault> {
+/// [`SqliteError::Damaged`] if the check fails.
+pub fn check(connection: &Connection) -> Result<(), SqliteError> {
     let verdict: String = connection
         .query_row("PRAGMA quick_check(1)", [], |row| row.get(0))
-        .map_err(|error| StoreFault::of(&error))?;
-    if verdict == "ok" { Ok(()) } else { Err(StoreFault::Damaged) }
+        .map_err(|error| SqliteError::of(&error))?;
+    if verdict == "ok" { Ok(()) } else { Err(SqliteError::Damaged) }
 }
 
 /// Creates an empty file, or checks that the existing one could be a database.
-fn prepare_file(path: &Path) -> Result<(), StoreFault> {
-    let io = |error: io::Error| StoreFault::of_io(&error);
+fn prepare_file(path: &Path) -> Result<(), SqliteError> {
+    let io = |error: io::Error| SqliteError::of_io(&error);
     let mut options = OpenOptions::new();
     options.write(true).create_new(true);
     #[cfg(unix)]
@@ -163,7 +163,7 @@ fn prepare_file(path: &Path) -> Result<(), StoreFault> {
             let metadata = fs::metadata(path).map_err(io)?;
             // SQLite would treat a partial header as an empty file and overwrite it.
             if metadata.len() > 0 && metadata.len() < PAGE_BYTES_MIN {
-                return Err(StoreFault::Damaged);
+                return Err(SqliteError::Damaged);
             }
             Ok(())
         }
@@ -215,7 +215,7 @@ fn sync_dir(path: &Path) -> io::Result<()> {
 }
 
 /// Hardens the connection against untrusted files. Does not modify the file.
-fn restrict(connection: &Connection) -> rusqlite::Result<()> {
+fn harden(connection: &Connection) -> rusqlite::Result<()> {
     connection.busy_timeout(BUSY_TIMEOUT)?;
     for (setting, on) in [
         (DbConfig::SQLITE_DBCONFIG_DEFENSIVE, true),
@@ -232,15 +232,15 @@ fn restrict(connection: &Connection) -> rusqlite::Result<()> {
     connection.pragma_update(None, "cell_size_check", true)?;
     // With mmap, a failed read raises a signal instead of returning an error.
     connection.pragma_update_and_check(None, "mmap_size", 0, |_| Ok(())).or_else(no_rows)?;
-    connection.set_prepared_statement_cache_capacity(STATEMENTS_KEPT);
+    connection.set_prepared_statement_cache_capacity(STATEMENT_CACHE_CAPACITY);
     Ok(())
 }
 
 /// Maps an internal error during opening to damage. The steps are the same for every file, so a
 /// failure not caused by the disk or another process is the file's.
-const fn at_open(fault: StoreFault) -> StoreFault {
+const fn at_open(fault: SqliteError) -> SqliteError {
     match fault {
-        StoreFault::Internal => StoreFault::Damaged,
+        SqliteError::Internal => SqliteError::Damaged,
         fault => fault,
     }
 }
@@ -248,7 +248,7 @@ const fn at_open(fault: StoreFault) -> StoreFault {
 /// Checks that the file is ours and returns its schema version. Read-only.
 fn recognise(connection: &Connection, path: &Path, schema: &Schema) -> Result<u32, OpenError> {
     let fault =
-        |fault: StoreFault| OpenError::Fault { path: path.to_owned(), fault: at_open(fault) };
+        |fault: SqliteError| OpenError::Fault { path: path.to_owned(), fault: at_open(fault) };
     let number = |sql: &str| -> Result<i64, OpenError> {
         connection.query_row(sql, [], |row| row.get(0)).map_err(|error| fault((&error).into()))
     };
@@ -259,7 +259,7 @@ fn recognise(connection: &Connection, path: &Path, schema: &Schema) -> Result<u3
     if !empty && mark != i64::from(schema.application_id) {
         return Err(OpenError::Foreign { path: path.to_owned(), what: schema.what });
     }
-    let found = u32::try_from(version).map_err(|_| fault(StoreFault::Damaged))?;
+    let found = u32::try_from(version).map_err(|_| fault(SqliteError::Damaged))?;
     if found > schema.version() {
         return Err(OpenError::Newer { what: schema.what, found, known: schema.version() });
     }
@@ -290,15 +290,15 @@ fn configure(connection: &Connection, erasure: Erasure) -> rusqlite::Result<()> 
     for (pragma, value) in [
         ("secure_delete", erase.to_owned()),
         ("wal_autocheckpoint", CHECKPOINT_PAGES.to_string()),
-        ("journal_size_limit", LOG_BYTES_KEPT.to_string()),
+        ("journal_size_limit", WAL_SIZE_LIMIT.to_string()),
     ] {
         connection.pragma_update_and_check(None, pragma, value, |_| Ok(()))?;
     }
     Ok(())
 }
 
-fn check_cheaply(connection: &Connection) -> Result<(), StoreFault> {
-    let sql = |error: rusqlite::Error| StoreFault::of(&error);
+fn check_cheaply(connection: &Connection) -> Result<(), SqliteError> {
+    let sql = |error: rusqlite::Error| SqliteError::of(&error);
     let pages: i64 =
         connection.query_row("PRAGMA page_count", [], |row| row.get(0)).map_err(sql)?;
     if pages <= CHECKED_PAGES_MAX {
@@ -329,10 +329,10 @@ fn migrate(
     let missing = schema.migrations.iter().filter(|migration| migration.number > found);
     let mut switched = false;
     for migration in missing {
-        let failed = |error: rusqlite::Error| match StoreFault::of(&error) {
+        let failed = |error: rusqlite::Error| match SqliteError::of(&error) {
             // The file has just passed its check, so treat a migration that does not fit it as a
             // bug.
-            StoreFault::Internal | StoreFault::Damaged => OpenError::Migration {
+            SqliteError::Internal | SqliteError::Damaged => OpenError::Migration {
                 path: path.to_owned(),
                 number: migration.number,
                 reason: one_line(&error),

@@ -30,7 +30,7 @@ pub enum Erasure {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Sharing {
     Connections,
-    Nobody,
+    Exclusive,
 }
 
 /// The schema and settings of a database.
@@ -77,7 +77,7 @@ impl Schema {
     /// file, which makes the OS kill the process without an error if the disk is full.
     #[must_use]
     pub const fn for_one_connection(self) -> Self {
-        Self { sharing: Sharing::Nobody, ..self }
+        Self { sharing: Sharing::Exclusive, ..self }
     }
 
     /// Returns the schema as of migration `version`, or the whole schema if that is newer.
@@ -107,7 +107,7 @@ mod tests {
 
     #[test]
     #[should_panic(expected = "no application id")]
-    fn a_schema_without_a_mark_is_refused() {
+    fn zero_application_id_is_rejected() {
         let _ = Schema::new("profile", 0, Erasure::Pages, &GAP[..1]);
     }
 }

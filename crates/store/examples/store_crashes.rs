@@ -15,7 +15,7 @@ use tortalk_model::hash;
 use tortalk_model::{EnvelopeId, MailboxKey, UnixMillis};
 use tortalk_seal::{Body, ReceiptKind};
 use tortalk_store::{Rows, Store, StoreError};
-use tortalk_testkit::crash::{self, Diary, NOTHING, Problem, Subject};
+use tortalk_testkit::crash::{self, CommitJournal, NOTHING, Problem, Subject};
 use tortalk_testkit::hex;
 
 #[allow(dead_code, reason = "made for the tests, which use all of it")]
@@ -45,7 +45,7 @@ const CARRIED: u8 = 52;
 const ARRIVED: u8 = 180;
 const UNOPENED: u8 = 120;
 const STRANGER: u8 = 60;
-const ASKED: u8 = 130;
+const REQUEST: u8 = 130;
 /// Number of the data that the check inserts.
 const PROBE: u8 = 250;
 /// Text length that makes a row span several pages.
@@ -54,13 +54,13 @@ const LONG: usize = 5_000;
 impl Subject for Node {
     const NAME: &'static str = "node";
 
-    fn work(folder: &Path, diary: &mut Diary) -> Result<(), Problem> {
+    fn work(folder: &Path, diary: &mut CommitJournal) -> Result<(), Problem> {
         let path = path(folder);
         let mut store = None;
         diary.commit(
             &mut store,
             |store| {
-                *store = Some(Store::create(&path, key(), entropy()).map_err(said)?);
+                *store = Some(Store::create(&path, key(), entropy()).map_err(to_problem)?);
                 Ok(())
             },
             |store| content(store.as_ref().ok_or("no store")?),
@@ -70,11 +70,11 @@ impl Subject for Node {
             // Closing checkpoints the WAL and removes it.
             if matches!(n % 26, 9 | 18 | 25) {
                 drop(store);
-                store = Store::open(&path, key(), entropy()).map_err(said)?;
+                store = Store::open(&path, key(), entropy()).map_err(to_problem)?;
             }
             diary.commit(
                 &mut store,
-                |store| commit(store, &writes(n)).map_err(said),
+                |store| commit(store, &writes(n)).map_err(to_problem),
                 |store| content(store),
             )?;
         }
@@ -90,25 +90,25 @@ impl Subject for Node {
             }
             // The profile is then created again.
             Err(StoreError::NotThere { .. }) => {
-                let store = Store::create(&path, key(), entropy()).map_err(said)?;
+                let store = Store::create(&path, key(), entropy()).map_err(to_problem)?;
                 (store, NOTHING.to_owned())
             }
-            Err(error) => return Err(said(error)),
+            Err(error) => return Err(to_problem(error)),
         };
         let newest = |store: &Store| -> Result<_, Problem> {
-            let newest = store.history(None, Rows::ALL, 1).map_err(said)?.pop();
+            let newest = store.history(None, Rows::ALL, 1).map_err(to_problem)?.pop();
             Ok(newest.map_or((0, None), |entry| (entry.row, Some(entry.message_id))))
         };
         let (last, _) = newest(&store)?;
-        commit(&mut store, &probe()).map_err(said)?;
+        commit(&mut store, &probe()).map_err(to_problem)?;
         drop(store);
-        let store = Store::open(&path, key(), entropy()).map_err(said)?;
+        let store = Store::open(&path, key(), entropy()).map_err(to_problem)?;
         let (row, found) = newest(&store)?;
         if found != Some(message_id(PROBE)) || row <= last {
             return Err("takes no new message".into());
         }
         drop(store);
-        contradictions(&path)?;
+        check_integrity(&path)?;
         Ok(before)
     }
 }
@@ -117,7 +117,7 @@ fn path(folder: &Path) -> PathBuf {
     folder.join("store.sqlite")
 }
 
-fn said(error: impl std::fmt::Display) -> Problem {
+fn to_problem(error: impl std::fmt::Display) -> Problem {
     error.to_string()
 }
 
@@ -137,14 +137,14 @@ fn probe() -> [Write; 2] {
 
 /// Returns the writes of commit `n`, as the state machine would group them.
 fn writes(n: u8) -> Vec<Write> {
-    let mut writes = talk(n);
-    writes.extend(beside(n));
+    let mut writes = conversation_writes(n);
+    writes.extend(background_writes(n));
     writes
 }
 
 /// Returns the background writes: carrying, requests and relays. Each starts something in one
 /// commit and finishes or continues it in a later one.
-fn beside(n: u8) -> Vec<Write> {
+fn background_writes(n: u8) -> Vec<Write> {
     let who = n % PEOPLE;
     let until = UnixMillis((u64::from(n) + 30) * HOUR);
     let carried_in = |n: u8| id(CARRIED + n / 2);
@@ -164,13 +164,13 @@ fn beside(n: u8) -> Vec<Write> {
             writes.push(Write::OwePurge { peer: person(who), envelope_id });
         }
         2 => {
-            let asked = request(ASKED + n, STRANGER + who, "may I?");
+            let asked = request(REQUEST + n, STRANGER + who, "may I?");
             writes.push(Write::PutRequest(Box::new(asked)));
             let envelope_id = carried_in(n - 2);
             writes.push(Write::LeftAtRelay(envelope_id));
             writes.push(Write::SetTtl { envelope_id, ttl: 1 });
             if ended && n >= 4 {
-                let message_id = message_id(ASKED + n - 4);
+                let message_id = message_id(REQUEST + n - 4);
                 writes.push(Write::DropRequest(person(STRANGER + (n - 4) % PEOPLE)));
                 writes.push(Write::Declined { message_id, until });
             }
@@ -192,7 +192,7 @@ fn beside(n: u8) -> Vec<Write> {
     writes
 }
 
-fn talk(n: u8) -> Vec<Write> {
+fn conversation_writes(n: u8) -> Vec<Write> {
     let who = n % PEOPLE;
     let text = format!("message {n} about the harbour");
     let at = |hours: u8| UnixMillis((u64::from(n) + u64::from(hours)) * HOUR);
@@ -272,7 +272,7 @@ fn bulk(n: u8) -> Vec<Write> {
 fn content(store: &Store) -> Result<String, Problem> {
     read(store)
         .map(|text| hex::encode(hash::labelled(b"content", &[text.as_bytes()])))
-        .map_err(said)
+        .map_err(to_problem)
 }
 
 fn read(store: &Store) -> Result<String, StoreError> {
@@ -306,7 +306,7 @@ fn read(store: &Store) -> Result<String, StoreError> {
     for n in 0..NUMBERS {
         add(&store.outgoing(&message_id(n))?);
         add(&store.incoming(&message_id(n))?);
-        add(&store.declined(&message_id(ASKED + n))?);
+        add(&store.declined(&message_id(REQUEST + n))?);
         add(&[store.seen(&id(n))?, store.seen(&id(n + NUMBERS))?]);
         add(&store.purge_key(&id(n + NUMBERS))?.map(|key| *key.as_bytes()));
         add(&(store.is_left_at_relay(&id(n))?, store.handed_to(&id(n))?));
@@ -320,14 +320,14 @@ fn read(store: &Store) -> Result<String, StoreError> {
 }
 
 /// Runs SQLite's full integrity checks, including indexes, which opening the store skips.
-fn contradictions(path: &Path) -> Result<(), Problem> {
-    let other = rusqlite::Connection::open(path).map_err(said)?;
+fn check_integrity(path: &Path) -> Result<(), Problem> {
+    let other = rusqlite::Connection::open(path).map_err(to_problem)?;
     let verdict: String =
-        other.query_row("PRAGMA integrity_check(1)", [], |row| row.get(0)).map_err(said)?;
+        other.query_row("PRAGMA integrity_check(1)", [], |row| row.get(0)).map_err(to_problem)?;
     let dangling = other.prepare("PRAGMA foreign_key_check").and_then(|mut check| check.exists([]));
     match dangling {
         Ok(false) if verdict == "ok" => Ok(()),
         Ok(_) => Err(format!("contradicts itself: {verdict}")),
-        Err(error) => Err(said(error)),
+        Err(error) => Err(to_problem(error)),
     }
 }

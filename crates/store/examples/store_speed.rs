@@ -100,7 +100,7 @@ fn main() -> Result<(), Box<dyn Error>> {
         ("stored after the middle", Rows::after(middle)),
     ] {
         let mut shown = 0;
-        let (first, best) = several(|| {
+        let (first, best) = first_and_best(|| {
             shown = store.history(Some(&person()), rows, PAGE)?.len();
             Ok(())
         })?;
@@ -114,7 +114,7 @@ fn main() -> Result<(), Box<dyn Error>> {
     }
     store.commit()?;
     let mut people = 0;
-    let (first, best) = several(|| {
+    let (first, best) = first_and_best(|| {
         people = store.newest()?.len();
         Ok(())
     })?;
@@ -282,7 +282,7 @@ fn timed(run: impl FnOnce() -> Result<(), Box<dyn Error>>) -> Result<Duration, B
 
 /// Returns the time in milliseconds of the first (cold) run and of the best repeat. Repeats hit the
 /// page cache, and taking the best filters out noise on a busy host.
-fn several(
+fn first_and_best(
     mut run: impl FnMut() -> Result<(), Box<dyn Error>>,
 ) -> Result<(f64, f64), Box<dyn Error>> {
     let first = timed(&mut run)?;

@@ -2,7 +2,7 @@
 --
 -- Every `sealed` column is a byte layout of src/rows.rs under the profile key
 -- (src/vault.rs). Its associated data are the table and the other columns of
--- its row, as src/cell.rs encodes them, so no sealed value opens in another row
+-- its row, as src/sealed_column.rs encodes them, so no sealed value opens in another row
 -- or next to modified columns. Each cleartext column is listed with its reason.
 -- Cleartext times are Unix milliseconds, and are in clear so that queries can compare them.
 

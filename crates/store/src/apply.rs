@@ -8,17 +8,16 @@ use tortalk_model::limits::{EXPIRY_TOLERANCE, PROOF_KEPT};
 use tortalk_model::{Envelope, EnvelopeId, IdentityKey, MessageId, PurgeKey, UnixMillis};
 use tortalk_seal::{Body, BodyType};
 
-use crate::cell::{Place, Table};
 use crate::error::StoreError;
 use crate::messages::{
-    Direction, EnvelopeColumns, incoming_place, message_place, outgoing_place, seen_place,
-    unopened_place,
+    Direction, EnvelopeColumns, incoming_aad, message_aad, outgoing_aad, seen_aad, unopened_aad,
 };
-use crate::order::{By, Said};
+use crate::order::{Author, OrderedMessage};
 use crate::reads::column_of_limit;
 use crate::rows::{self, IncomingState, OutgoingState};
-use crate::search::Entry;
-use crate::store::{ADOPTED, CARD_OWED, CARDS, KNOWN_UNTIL, LIVES, RELAYS, Store};
+use crate::sealed_column::{ColumnAad, Table};
+use crate::search::IndexEntry;
+use crate::store::{ADOPTED, CARD_OWED, CARDS, KNOWN_UNTIL, RELAY_EPOCHS, RELAYS, Store};
 
 impl Store {
     /// Applies writes in order to the open transaction.
@@ -38,7 +37,7 @@ impl Store {
         match write {
             Write::PutContact(contact) => self.put_contact(contact),
             Write::DropContact(identity) => self.drop_contact(identity),
-            Write::TakePlace { heir, of } => self.take_place(heir, of),
+            Write::TakePlace { heir, of } => self.swap_identities(heir, of),
             Write::PutRequest(request) => self.put_request(request),
             Write::DropRequest(identity) => self.drop_request(identity),
             Write::Declined { message_id, until } => self.decline(message_id, *until),
@@ -52,13 +51,13 @@ impl Store {
             }
             Write::SetTtl { envelope_id, ttl } => self.set_ttl(envelope_id, *ttl),
             Write::DropEnvelope(id) => self.drop_envelope(id),
-            Write::HandedOver { peer, envelope_id } => self.handed_over(peer, envelope_id),
-            Write::LeftAtRelay(id) => self.left_at_relay(id),
-            Write::LeaveAgain { contact } => self.leave_again(contact),
+            Write::HandedOver { peer, envelope_id } => self.mark_handed_over(peer, envelope_id),
+            Write::LeftAtRelay(id) => self.mark_at_relay(id),
+            Write::LeaveAgain { contact } => self.clear_at_relay(contact),
             Write::ForgetHandedOver { peer } => self.forget_handed_over(peer),
             Write::HandOverAgain { peer, envelope_id } => self.hand_over_again(peer, envelope_id),
             Write::AddEvidence { message_id, evidence } => self.add_evidence(message_id, evidence),
-            Write::NotAtRelay { message_id, relay } => self.not_at_relay(message_id, *relay),
+            Write::NotAtRelay { message_id, relay } => self.drop_relay_evidence(message_id, *relay),
             Write::NextTry { message_id, attempts, at } => {
                 self.change_outgoing(message_id, |state| {
                     state.attempts = *attempts;
@@ -70,10 +69,10 @@ impl Store {
                 self.change_incoming(message_id, |state| state.receipt_at = Some(*at))
             }
             Write::Seen { envelope_id, until, purge_key } => {
-                self.see(envelope_id, *until, purge_key.as_ref())
+                self.put_seen(envelope_id, *until, purge_key.as_ref())
             }
             Write::OwePurge { peer, envelope_id } => self.owe_purge(peer, envelope_id),
-            Write::PurgeTold { peer, envelope_id } => self.purge_told(peer, envelope_id),
+            Write::PurgeTold { peer, envelope_id } => self.drop_owed_purge(peer, envelope_id),
             Write::MarkRead(message_id) => {
                 self.change_incoming(message_id, |state| state.read = true)
             }
@@ -82,7 +81,7 @@ impl Store {
             Write::PutAdoptedRelays(relays) => {
                 self.put_meta(ADOPTED, &rows::adopted_relays(relays)?)
             }
-            Write::PutRelayLives(lives) => self.put_meta(LIVES, &rows::relay_lives(lives)?),
+            Write::PutRelayLives(lives) => self.put_meta(RELAY_EPOCHS, &rows::relay_epochs(lives)?),
             Write::KeyKnownUntil(until) => self.put_meta(KNOWN_UNTIL, &rows::time(*until)),
             Write::CardOwed(owed) => self.put_meta(CARD_OWED, &rows::card_owed(*owed)),
             Write::PutUnopened { envelope, until } => self.put_unopened(envelope, *until),
@@ -91,14 +90,14 @@ impl Store {
     }
 
     fn put_contact(&mut self, contact: &Contact) -> Result<(), StoreError> {
-        let person = self.db.number_person(&contact.identity, &mut *self.entropy)?;
+        let person = self.db.intern_person(&contact.identity, &mut *self.entropy)?;
         let known =
             self.db.row("SELECT id FROM contact WHERE person = ?1", [person], |row| row.get(0))?;
         let id = match known {
             Some(id) => id,
             None => self.db.next_id("SELECT ifnull(max(id), 0) + 1 FROM contact")?,
         };
-        let place = Place::new(Table::Contact, id).number(person);
+        let place = ColumnAad::new(Table::Contact, id).number(person);
         let sealed = place.seal(&self.db.key, &mut *self.entropy, &rows::contact(contact));
         self.db.execute(
             "INSERT INTO contact (id, person, sealed) VALUES (?1, ?2, ?3)
@@ -116,7 +115,7 @@ impl Store {
 
     /// Swaps the identities of two `person` rows, so every row that referenced `of` now references
     /// its successor `heir`, and vice versa.
-    fn take_place(&mut self, heir: &IdentityKey, of: &IdentityKey) -> Result<(), StoreError> {
+    fn swap_identities(&mut self, heir: &IdentityKey, of: &IdentityKey) -> Result<(), StoreError> {
         let (before, after) = (self.db.person(of)?, self.db.person(heir)?);
         if before == after {
             return Ok(());
@@ -127,22 +126,22 @@ impl Store {
         }
         for (number, identity) in [(before, heir), (after, of)] {
             if let Some(number) = number {
-                self.db.rename_person(number, identity, &mut *self.entropy)?;
+                self.db.reassign_person(number, identity, &mut *self.entropy)?;
             }
         }
-        self.db.forget_numbers();
+        self.db.clear_caches();
         Ok(())
     }
 
     fn put_request(&mut self, request: &ContactRequest) -> Result<(), StoreError> {
-        let person = self.db.number_person(&request.identity, &mut *self.entropy)?;
+        let person = self.db.intern_person(&request.identity, &mut *self.entropy)?;
         let known =
             self.db.row("SELECT id FROM request WHERE person = ?1", [person], |row| row.get(0))?;
         let id = match known {
             Some(id) => id,
             None => self.db.next_id("SELECT ifnull(max(id), 0) + 1 FROM request")?,
         };
-        let place = Place::new(Table::Request, id).number(person);
+        let place = ColumnAad::new(Table::Request, id).number(person);
         let sealed = place.seal(&self.db.key, &mut *self.entropy, &rows::request(request));
         self.db.execute(
             "INSERT INTO request (id, person, sealed) VALUES (?1, ?2, ?3)
@@ -175,9 +174,9 @@ impl Store {
             &message.contact,
             Direction::Outgoing,
             is_shown(message.body_type)
-                .then_some((message.text.as_str(), By::Us(message.written_at))),
+                .then_some((message.text.as_str(), Author::Us(message.written_at))),
             &message.message_id,
-            number_of(message.counter),
+            column_of_counter(message.counter),
             &rows::outgoing(message),
         )?;
         let state = OutgoingState {
@@ -200,7 +199,7 @@ impl Store {
         let (row, person) = self.put_message(
             &message.contact,
             Direction::Incoming,
-            shown_text(&message.body).map(|text| (text, By::them(message))),
+            shown_text(&message.body).map(|text| (text, Author::of_incoming(message))),
             &message.message_id,
             None,
             &rows::incoming(message)?,
@@ -217,20 +216,20 @@ impl Store {
         &mut self,
         contact: &IdentityKey,
         direction: Direction,
-        shown: Option<(&str, By)>,
+        shown: Option<(&str, Author)>,
         message_id: &MessageId,
         number: Option<i64>,
         plaintext: &[u8],
     ) -> Result<(i64, i64), StoreError> {
-        let person = self.db.number_person(contact, &mut *self.entropy)?;
+        let person = self.db.intern_person(contact, &mut *self.entropy)?;
         let row = self.db.next_id("SELECT ifnull(max(id), 0) + 1 FROM message")?;
         let is_shown = i64::from(shown.is_some());
-        let cell = message_place(row, person, direction, is_shown, message_id, number);
+        let cell = message_aad(row, person, direction, is_shown, message_id, number);
         let sealed = cell.seal(&self.db.key, &mut *self.entropy, plaintext);
         let mut place = None;
         if let Some((text, by)) = shown {
-            place = Some(self.conversations.put(&self.db, person, Said { row, by })?);
-            self.index.add(Entry { row, person }, text);
+            place = Some(self.conversations.put(&self.db, person, OrderedMessage { row, by })?);
+            self.index.add(IndexEntry { row, person }, text);
         }
         self.db.execute(
             "INSERT INTO message (id, person, direction, shown, message_id, number, sealed, place)
@@ -264,7 +263,7 @@ impl Store {
     ) -> Result<(), StoreError> {
         let waiting_for = state.envelope_id.is_none().then_some(person);
         let retry_at = state.next_try.filter(|_| !state.receipted).map(column_of_time);
-        let place = outgoing_place(row, waiting_for, retry_at);
+        let place = outgoing_aad(row, waiting_for, retry_at);
         let sealed = place.seal(&self.db.key, &mut *self.entropy, &rows::outgoing_state(state));
         self.db.execute(
             "INSERT INTO outgoing (message, waiting_for, retry_at, due_to, sealed)
@@ -316,7 +315,7 @@ impl Store {
         unread_from: Option<i64>,
         state: &IncomingState,
     ) -> Result<(), StoreError> {
-        let place = incoming_place(row, unread_from);
+        let place = incoming_aad(row, unread_from);
         let sealed = place.seal(&self.db.key, &mut *self.entropy, &rows::incoming_state(state));
         self.db.execute(
             "INSERT INTO incoming (message, unread_from, sealed) VALUES (?1, ?2, ?3)
@@ -345,7 +344,7 @@ impl Store {
     /// Inserts or updates an envelope. An update keeps its position in the order and the record of
     /// who has stored it.
     fn put_envelope(&mut self, held: &HeldEnvelope) -> Result<(), StoreError> {
-        let person = self.db.number_person(&held.contact, &mut *self.entropy)?;
+        let person = self.db.intern_person(&held.contact, &mut *self.entropy)?;
         let envelope_id = held.envelope.id();
         let id = match self.db.envelope_row(&envelope_id)? {
             Some(id) => id,
@@ -369,7 +368,7 @@ impl Store {
             purge: self.db.purge_tag(&header.purge_hash),
             forget_at,
         };
-        let place = columns.place(&envelope_id);
+        let place = columns.aad(&envelope_id);
         let sealed = place.seal(&self.db.key, &mut *self.entropy, &rows::envelope(held));
         let EnvelopeColumns { carried, spreads, size, mailbox, purge, .. } = columns;
         self.db.execute(
@@ -410,9 +409,9 @@ impl Store {
         Ok(())
     }
 
-    fn handed_over(&mut self, peer: &IdentityKey, id: &EnvelopeId) -> Result<(), StoreError> {
+    fn mark_handed_over(&mut self, peer: &IdentityKey, id: &EnvelopeId) -> Result<(), StoreError> {
         let Some(envelope) = self.db.envelope_row(id)? else { return Ok(()) };
-        let peer = self.db.number_person(peer, &mut *self.entropy)?;
+        let peer = self.db.intern_person(peer, &mut *self.entropy)?;
         self.db.execute(
             "INSERT INTO handed (envelope, peer) VALUES (?1, ?2) ON CONFLICT DO NOTHING",
             (envelope, peer),
@@ -424,13 +423,13 @@ impl Store {
         Ok(())
     }
 
-    fn left_at_relay(&self, id: &EnvelopeId) -> Result<(), StoreError> {
+    fn mark_at_relay(&self, id: &EnvelopeId) -> Result<(), StoreError> {
         let left = "UPDATE envelope SET at_relay = 1 WHERE envelope_id = ?1";
         self.db.execute(left, [id.as_bytes()])?;
         Ok(())
     }
 
-    fn leave_again(&self, contact: &IdentityKey) -> Result<(), StoreError> {
+    fn clear_at_relay(&self, contact: &IdentityKey) -> Result<(), StoreError> {
         let Some(person) = self.db.person(contact)? else { return Ok(()) };
         let again = "UPDATE envelope SET at_relay = 0 WHERE person = ?1 AND carried = 0";
         self.db.execute(again, [person])?;
@@ -459,14 +458,14 @@ impl Store {
         Ok(())
     }
 
-    fn see(
+    fn put_seen(
         &mut self,
         id: &EnvelopeId,
         until: UnixMillis,
         purge_key: Option<&PurgeKey>,
     ) -> Result<(), StoreError> {
         let sealed = purge_key
-            .map(|key| seen_place(id).seal(&self.db.key, &mut *self.entropy, &rows::seen(key)));
+            .map(|key| seen_aad(id).seal(&self.db.key, &mut *self.entropy, &rows::seen(key)));
         self.db.execute(
             "INSERT INTO seen (envelope_id, until, sealed) VALUES (?1, ?2, ?3)
              ON CONFLICT (envelope_id) DO UPDATE SET until = max(until, excluded.until),
@@ -477,7 +476,7 @@ impl Store {
     }
 
     fn owe_purge(&mut self, peer: &IdentityKey, id: &EnvelopeId) -> Result<(), StoreError> {
-        let peer = self.db.number_person(peer, &mut *self.entropy)?;
+        let peer = self.db.intern_person(peer, &mut *self.entropy)?;
         self.db.execute(
             "INSERT INTO owed (peer, envelope_id)
              SELECT ?1, envelope_id FROM seen WHERE envelope_id = ?2
@@ -487,7 +486,7 @@ impl Store {
         Ok(())
     }
 
-    fn purge_told(&self, peer: &IdentityKey, id: &EnvelopeId) -> Result<(), StoreError> {
+    fn drop_owed_purge(&self, peer: &IdentityKey, id: &EnvelopeId) -> Result<(), StoreError> {
         let Some(peer) = self.db.person(peer)? else { return Ok(()) };
         self.db.execute(
             "DELETE FROM owed WHERE peer = ?1 AND envelope_id = ?2",
@@ -517,7 +516,7 @@ impl Store {
         }
         let id = self.db.next_id("SELECT ifnull(max(id), 0) + 1 FROM unopened")?;
         let forget_at = column_of_time(until);
-        let place = unopened_place(id, &envelope_id, forget_at);
+        let place = unopened_aad(id, &envelope_id, forget_at);
         let sealed = place.seal(&self.db.key, &mut *self.entropy, &rows::unopened(envelope));
         self.db.execute(
             "INSERT INTO unopened (id, envelope_id, forget_at, sealed) VALUES (?1, ?2, ?3, ?4)",
@@ -559,7 +558,7 @@ pub(crate) const fn is_shown(body_type: BodyType) -> bool {
 }
 
 /// Converts a chain counter for its column. Counters start at 1; 0 becomes `None`.
-fn number_of(counter: u64) -> Option<i64> {
+fn column_of_counter(counter: u64) -> Option<i64> {
     (counter > 0).then(|| i64::try_from(counter).unwrap_or(i64::MAX))
 }
 

@@ -8,18 +8,18 @@ use std::sync::Arc;
 use rusqlite::{Connection, OptionalExtension as _, Params, Row};
 use tortalk_model::IdentityKey;
 use tortalk_model::entropy::Entropy;
-use tortalk_sqlite::StoreFault;
+use tortalk_sqlite::SqliteError;
 
-use crate::cell::{Place, Table};
 use crate::error::{StoreError, sql};
 use crate::rows;
+use crate::sealed_column::{ColumnAad, Table};
 use crate::vault::ProfileKey;
 
 /// The connection and the key for its sealed columns.
 pub(crate) struct Db {
     pub(crate) connection: Connection,
     pub(crate) key: ProfileKey,
-    people: RefCell<People>,
+    people: RefCell<PersonCache>,
     /// Cache of the last proof stored or read. Neighbouring evidence usually shares it.
     pub(crate) last_proof: RefCell<Option<SharedProof>>,
 }
@@ -32,7 +32,7 @@ pub(crate) struct SharedProof {
 
 /// Cache of `person` row ids, cleared on rollback.
 #[derive(Default)]
-struct People {
+struct PersonCache {
     numbers: BTreeMap<IdentityKey, i64>,
     identities: BTreeMap<i64, IdentityKey>,
 }
@@ -51,7 +51,7 @@ impl Db {
         self.connection
             .prepare_cached(statement)
             .and_then(|mut prepared| prepared.execute(params))
-            .map_err(|error| StoreFault::on(&self.connection, &error).into())
+            .map_err(|error| SqliteError::on(&self.connection, &error).into())
     }
 
     /// Returns the first row of a query.
@@ -64,7 +64,7 @@ impl Db {
         self.connection
             .prepare_cached(query)
             .and_then(|mut prepared| prepared.query_row(params, read).optional())
-            .map_err(|error| StoreFault::on(&self.connection, &error).into())
+            .map_err(|error| SqliteError::on(&self.connection, &error).into())
     }
 
     /// Returns all rows of a query.
@@ -77,11 +77,11 @@ impl Db {
         self.connection
             .prepare_cached(query)
             .and_then(|mut prepared| prepared.query_map(params, read)?.collect())
-            .map_err(|error| StoreFault::on(&self.connection, &error).into())
+            .map_err(|error| SqliteError::on(&self.connection, &error).into())
     }
 
     /// Calls `visit` for each row of a query until it breaks.
-    pub(crate) fn each(
+    pub(crate) fn for_each_row(
         &self,
         query: &'static str,
         params: impl Params,
@@ -99,7 +99,7 @@ impl Db {
 
     /// Runs several queries in one read transaction. Otherwise each would recheck whether the file
     /// has changed.
-    pub(crate) fn at_once<T>(
+    pub(crate) fn in_read_transaction<T>(
         &self,
         read: impl FnOnce() -> Result<T, StoreError>,
     ) -> Result<T, StoreError> {
@@ -130,7 +130,7 @@ impl Db {
     }
 
     /// Returns the `person` row id of an identity, inserting a row if needed.
-    pub(crate) fn number_person(
+    pub(crate) fn intern_person(
         &self,
         identity: &IdentityKey,
         entropy: &mut dyn Entropy,
@@ -140,7 +140,7 @@ impl Db {
         }
         let number = self.next_id("SELECT ifnull(max(id), 0) + 1 FROM person")?;
         let tag = self.person_tag(identity);
-        let place = Place::new(Table::Person, number).bytes(&tag);
+        let place = ColumnAad::new(Table::Person, number).bytes(&tag);
         let sealed = place.seal(&self.key, entropy, &rows::person(identity));
         self.execute(
             "INSERT INTO person (id, tag, sealed) VALUES (?1, ?2, ?3)",
@@ -151,15 +151,15 @@ impl Db {
     }
 
     /// Assigns a different identity to a `person` row. The caller must then call
-    /// [`Self::forget_numbers`].
-    pub(crate) fn rename_person(
+    /// [`Self::clear_caches`].
+    pub(crate) fn reassign_person(
         &self,
         number: i64,
         identity: &IdentityKey,
         entropy: &mut dyn Entropy,
     ) -> Result<(), StoreError> {
         let tag = self.person_tag(identity);
-        let place = Place::new(Table::Person, number).bytes(&tag);
+        let place = ColumnAad::new(Table::Person, number).bytes(&tag);
         let sealed = place.seal(&self.key, entropy, &rows::person(identity));
         let params = (number, tag, sealed);
         self.execute("UPDATE person SET tag = ?2, sealed = ?3 WHERE id = ?1", params)?;
@@ -176,15 +176,15 @@ impl Db {
                 Ok((row.get::<_, [u8; 16]>(0)?, row.get::<_, Vec<u8>>(1)?))
             })?
             .ok_or_else(|| Table::Person.damaged(number))?;
-        let place = Place::new(Table::Person, number).bytes(&tag);
+        let place = ColumnAad::new(Table::Person, number).bytes(&tag);
         let identity = place.open(&self.key, &sealed, rows::read_person)?;
         self.remember(identity, number);
         Ok(identity)
     }
 
     /// Clears the caches. Ids assigned in a rolled-back transaction are invalid.
-    pub(crate) fn forget_numbers(&self) {
-        self.people.replace(People::default());
+    pub(crate) fn clear_caches(&self) {
+        self.people.replace(PersonCache::default());
         self.last_proof.replace(None);
     }
 

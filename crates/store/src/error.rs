@@ -2,14 +2,14 @@
 
 use std::path::PathBuf;
 
-use tortalk_sqlite::{OpenError, StoreFault};
+use tortalk_sqlite::{OpenError, SqliteError};
 
 /// Error from the store. Each prints as one line.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum StoreError {
     /// The file could not be opened as a profile's database.
-    #[error("{}", opening(.0))]
+    #[error("{}", describe_open_error(.0))]
     Open(#[from] OpenError),
     /// There is no database at this path, or it was never written to.
     #[error(
@@ -38,7 +38,7 @@ pub enum StoreError {
         path: PathBuf,
     },
     /// A row fails to decrypt or is invalid, so it was modified or moved.
-    #[error("the database is damaged ({table} {row}): {MEND}")]
+    #[error("the database is damaged ({table} {row}): {REPAIR_HINT}")]
     Damaged {
         /// The table.
         table: &'static str,
@@ -46,8 +46,8 @@ pub enum StoreError {
         row: i64,
     },
     /// A disk or file error.
-    #[error("{}", fault(.0))]
-    Fault(#[from] StoreFault),
+    #[error("{}", describe_sqlite_error(.0))]
+    Fault(#[from] SqliteError),
     /// A message body cannot be encoded, which is a bug in torTalk.
     #[error("a message of {0} bytes cannot be stored: please report this")]
     Unstorable(usize),
@@ -63,7 +63,7 @@ pub enum StoreError {
 }
 
 /// Advice appended to errors about damage.
-const MEND: &str = "recover what is readable with `tortalk repair`, or restore a backup";
+const REPAIR_HINT: &str = "recover what is readable with `tortalk repair`, or restore a backup";
 
 impl StoreError {
     /// Returns true if [`crate::salvage`] can help: the problem is in the file, not the disk, and
@@ -72,30 +72,30 @@ impl StoreError {
         match self {
             Self::NotThere { .. } | Self::WrongKey { .. } | Self::Damaged { .. } => true,
             Self::Open(OpenError::Fault { fault, .. }) | Self::Fault(fault) => {
-                matches!(fault, StoreFault::Damaged)
+                matches!(fault, SqliteError::Damaged)
             }
             _ => false,
         }
     }
 }
 
-fn opening(error: &OpenError) -> String {
+fn describe_open_error(error: &OpenError) -> String {
     match error {
-        OpenError::Fault { path, fault: StoreFault::Damaged } => {
-            format!("{}: {}", path.display(), fault(&StoreFault::Damaged))
+        OpenError::Fault { path, fault: SqliteError::Damaged } => {
+            format!("{}: {}", path.display(), describe_sqlite_error(&SqliteError::Damaged))
         }
         error => error.to_string(),
     }
 }
 
-fn fault(fault: &StoreFault) -> String {
+fn describe_sqlite_error(fault: &SqliteError) -> String {
     match fault {
-        StoreFault::Damaged => format!("the database is damaged: {MEND}"),
+        SqliteError::Damaged => format!("the database is damaged: {REPAIR_HINT}"),
         fault => fault.to_string(),
     }
 }
 
 /// Converts a statement's error. Not a `From` impl, so that rusqlite stays out of the public API.
 pub(crate) fn sql(error: rusqlite::Error) -> StoreError {
-    StoreError::Fault(StoreFault::of(&error))
+    StoreError::Fault(SqliteError::of(&error))
 }

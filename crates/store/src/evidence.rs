@@ -9,19 +9,19 @@ use std::sync::Arc;
 use tortalk_mesh::Evidence;
 use tortalk_model::{EnvelopeId, MessageId, RelayKey, UnixMillis};
 
-use crate::cell::{Place, Table};
 use crate::db::{Db, SharedProof};
 use crate::error::StoreError;
 use crate::messages::Direction;
 use crate::rows;
-use crate::store::{BARE, Store, meta, meta_place};
+use crate::sealed_column::{ColumnAad, Table};
+use crate::store::{PROOFS_DELETED_UP_TO, Store, meta, meta_aad};
 
 /// Maximum size of an inline proof; a separate row would take as much space. Longer inline proofs
 /// are found by looking for sealed columns of more than 640 bytes.
-const WITH_EVIDENCE_MAX: usize = 512;
+const INLINE_PROOF_MAX: usize = 512;
 /// Number of evidence rows processed per batch of background work.
-const MOVED: i64 = 8;
-pub(crate) const LONG: &str = "SELECT id, message, tag, sealed FROM evidence
+const BATCH_ROWS: i64 = 8;
+pub(crate) const LONG_INLINE_PROOFS: &str = "SELECT id, message, tag, sealed FROM evidence
     WHERE proof IS NULL AND length(sealed) > 640 LIMIT ?1";
 
 /// Selects whether evidence is read with its proofs.
@@ -30,7 +30,7 @@ pub(crate) enum Proofs {
     /// With the complete proofs.
     Whole,
     /// Without proofs, which are not needed to display a message's state.
-    LeftOut,
+    Omitted,
 }
 
 impl Store {
@@ -58,7 +58,7 @@ impl Store {
         Ok(())
     }
 
-    pub(crate) fn not_at_relay(
+    pub(crate) fn drop_relay_evidence(
         &mut self,
         message_id: &MessageId,
         relay: RelayKey,
@@ -91,22 +91,24 @@ impl Store {
     /// own transaction. Returns true if there may be more.
     // req: DLV-35
     pub(crate) fn forget_old_proofs(&mut self, before: UnixMillis) -> Result<bool, StoreError> {
-        let mut last = match meta(&self.db, BARE)? {
-            Some(sealed) => meta_place(BARE).open(&self.db.key, &sealed, rows::read_row)?,
+        let mut last = match meta(&self.db, PROOFS_DELETED_UP_TO)? {
+            Some(sealed) => {
+                meta_aad(PROOFS_DELETED_UP_TO).open(&self.db.key, &sealed, rows::read_row)?
+            }
             None => 0,
         };
         let next = "SELECT id, message, tag, proof, sealed FROM evidence
             WHERE id > ?1 ORDER BY id LIMIT ?2";
-        let found = self.db.rows(next, (last, MOVED), |row| {
+        let found = self.db.rows(next, (last, BATCH_ROWS), |row| {
             let (id, message, proof): (i64, i64, Option<i64>) =
                 (row.get(0)?, row.get(1)?, row.get(3)?);
             Ok((id, message, row.get::<_, [u8; 16]>(2)?, proof, row.get::<_, Vec<u8>>(4)?))
         })?;
         let mut old = Vec::new();
         for (id, message, tag, proof, sealed) in found {
-            let place = evidence_place(id, message, &tag, proof);
+            let place = evidence_aad(id, message, &tag, proof);
             let evidence = place.open(&self.db.key, &sealed, rows::read_evidence)?;
-            if came_at(&evidence) >= before {
+            if received_at(&evidence) >= before {
                 break;
             }
             old.push((id, message, tag, proof, evidence));
@@ -125,7 +127,7 @@ impl Store {
                 store.db.execute(put, (id, sealed))?;
                 proof.map_or(Ok(()), |proof| store.drop_unused_proof(proof))?;
             }
-            store.put_meta(BARE, &rows::row(last))
+            store.put_meta(PROOFS_DELETED_UP_TO, &rows::row(last))
         });
         let committed = self.commit();
         forgotten.and(committed)?;
@@ -135,7 +137,7 @@ impl Store {
     /// Moves one batch of long inline proofs, written by an earlier version, to the `proof` table,
     /// in its own transaction. Returns true if there may be more.
     pub(crate) fn share_long_proofs(&mut self) -> Result<bool, StoreError> {
-        let found = self.db.rows(LONG, [MOVED], |row| {
+        let found = self.db.rows(LONG_INLINE_PROOFS, [BATCH_ROWS], |row| {
             Ok((row.get(0)?, row.get(1)?, row.get::<_, [u8; 16]>(2)?, row.get::<_, Vec<u8>>(3)?))
         })?;
         if found.is_empty() {
@@ -144,7 +146,7 @@ impl Store {
         self.begin()?;
         let moved = self.change(|store| {
             for (id, message, tag, sealed) in found {
-                let evidence = evidence_place(id, message, &tag, None).open(
+                let evidence = evidence_aad(id, message, &tag, None).open(
                     &store.db.key,
                     &sealed,
                     rows::read_evidence,
@@ -171,13 +173,13 @@ impl Store {
     ) -> Result<(Option<i64>, Vec<u8>), StoreError> {
         let mut own = evidence.clone();
         let mut proof = None;
-        if let Some((begins, shared)) = in_two(evidence) {
+        if let Some((begins, shared)) = split_proof(evidence) {
             proof = Some(self.put_proof(shared)?);
             if let Some(proof) = proof_of(&mut own) {
                 *proof = begins.into();
             }
         }
-        let place = evidence_place(id, message, tag, proof);
+        let place = evidence_aad(id, message, tag, proof);
         let sealed = place.seal(&self.db.key, &mut *self.entropy, &rows::evidence(&own));
         Ok((proof, sealed))
     }
@@ -195,7 +197,7 @@ impl Store {
             Some(id) => id,
             None => {
                 let id = self.db.next_id("SELECT ifnull(max(id), 0) + 1 FROM proof")?;
-                let place = Place::new(Table::Proof, id).bytes(&tag);
+                let place = ColumnAad::new(Table::Proof, id).bytes(&tag);
                 let sealed = place.seal(&self.db.key, &mut *self.entropy, &rows::proof(bytes));
                 self.db.execute(
                     "INSERT INTO proof (id, tag, sealed) VALUES (?1, ?2, ?3)",
@@ -222,10 +224,10 @@ impl Db {
             |row| Ok((row.get(0)?, row.get(1)?, row.get(2)?, row.get::<_, Vec<u8>>(3)?)),
         )?;
         let open = |(id, tag, proof, sealed): (i64, [u8; 16], Option<i64>, Vec<u8>)| {
-            let place = evidence_place(id, message, &tag, proof);
+            let place = evidence_aad(id, message, &tag, proof);
             let mut evidence = place.open(&self.key, &sealed, rows::read_evidence)?;
             match (proofs, proof, proof_of(&mut evidence)) {
-                (Proofs::LeftOut, _, Some(own)) => *own = [].into(),
+                (Proofs::Omitted, _, Some(own)) => *own = [].into(),
                 (Proofs::Whole, Some(shared), Some(own)) => {
                     let shared = self.shared_proof(shared)?;
                     *own = if own.is_empty() { shared } else { [&**own, &*shared].concat().into() };
@@ -247,7 +249,7 @@ impl Db {
                 Ok((row.get::<_, [u8; 16]>(0)?, row.get::<_, Vec<u8>>(1)?))
             })?
             .ok_or_else(|| Table::Proof.damaged(id))?;
-        let place = Place::new(Table::Proof, id).bytes(&tag);
+        let place = ColumnAad::new(Table::Proof, id).bytes(&tag);
         let bytes: Arc<[u8]> = place.open(&self.key, &sealed, rows::read_proof)?.into();
         *last = Some(SharedProof { id, bytes: Arc::clone(&bytes) });
         Ok(bytes)
@@ -258,21 +260,21 @@ impl Db {
     }
 
     pub(crate) fn evidence_tag(&self, message_id: &MessageId, evidence: &Evidence) -> [u8; 16] {
-        self.key.tag("store/evidence", &rows::evidence_sameness(message_id, evidence))
+        self.key.tag("store/evidence", &rows::evidence_dedup_key(message_id, evidence))
     }
 }
 
 /// Builds an evidence row's associated data. `proof` is included only if set, so rows that predate
 /// the column remain valid.
-pub(crate) fn evidence_place(id: i64, message: i64, tag: &[u8; 16], proof: Option<i64>) -> Place {
-    let place = Place::new(Table::Evidence, id).number(message).bytes(tag);
+pub(crate) fn evidence_aad(id: i64, message: i64, tag: &[u8; 16], proof: Option<i64>) -> ColumnAad {
+    let place = ColumnAad::new(Table::Evidence, id).number(message).bytes(tag);
     match proof {
         Some(proof) => place.number(proof),
         None => place,
     }
 }
 
-const fn came_at(evidence: &Evidence) -> UnixMillis {
+const fn received_at(evidence: &Evidence) -> UnixMillis {
     match evidence {
         Evidence::Handed { at, .. }
         | Evidence::Receipt { at, .. }
@@ -290,7 +292,7 @@ fn proof_of(evidence: &mut Evidence) -> Option<&mut Arc<[u8]>> {
 }
 
 /// Splits a long proof into its per-message part and its shared part.
-fn in_two(evidence: &Evidence) -> Option<(&[u8], &[u8])> {
+fn split_proof(evidence: &Evidence) -> Option<(&[u8], &[u8])> {
     let (proof, own) = match evidence {
         Evidence::Receipt { proof, .. } => (proof, 0),
         // The message's envelope id comes first, followed by the relay's receipt.
@@ -299,7 +301,7 @@ fn in_two(evidence: &Evidence) -> Option<(&[u8], &[u8])> {
             return None;
         }
     };
-    (proof.len() > WITH_EVIDENCE_MAX).then(|| proof.split_at(own))
+    (proof.len() > INLINE_PROOF_MAX).then(|| proof.split_at(own))
 }
 
 #[cfg(test)]

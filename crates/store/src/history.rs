@@ -9,12 +9,12 @@ use tortalk_model::limits::MESSAGE_LATE_AFTER;
 use tortalk_model::{IdentityKey, MessageId, UnixMillis};
 use tortalk_seal::{Body, BodyType};
 
-use crate::cell::Table;
 use crate::error::{StoreError, sql};
 use crate::evidence::Proofs;
 use crate::messages::{Direction, MessageRow, message_columns};
 use crate::reads::column_of_limit;
-use crate::search::Words;
+use crate::sealed_column::Table;
+use crate::search::SearchQuery;
 use crate::store::Store;
 
 pub(crate) const PAGE: &str =
@@ -33,9 +33,9 @@ pub(crate) const BELOW: &str = message_columns!(
     "WHERE person = ?1 AND shown = 1 AND place < ?2 AND place > ?3 AND +id < ?4 AND +id > ?5
      ORDER BY place LIMIT ?6"
 );
-pub(crate) const PLACE_OF: &str =
+pub(crate) const POSITION_OF: &str =
     "SELECT place FROM message WHERE id = ?1 AND person = ?2 AND shown = 1";
-pub(crate) const UNDER: &str = "SELECT id FROM message
+pub(crate) const PREDECESSOR: &str = "SELECT id FROM message
     WHERE person = ?1 AND shown = 1 AND +id < ?2
         AND place < (SELECT place FROM message WHERE id = ?2)
     ORDER BY place DESC LIMIT 1";
@@ -148,8 +148,8 @@ impl Store {
         limit: usize,
     ) -> Result<Vec<HistoryEntry>, StoreError> {
         let rows = rows.into();
-        self.db.at_once(|| {
-            let Some(whose) = self.whose(contact)? else { return Ok(Vec::new()) };
+        self.db.in_read_transaction(|| {
+            let Some(whose) = self.scope_of(contact)? else { return Ok(Vec::new()) };
             let mut found = Vec::new();
             self.each_row(whose, rows, column_of_limit(limit), |row| {
                 found.push(row);
@@ -162,26 +162,26 @@ impl Store {
     /// Calls `visit` for up to `limit` messages in page order, until it breaks.
     fn each_row(
         &self,
-        whose: Whose,
+        whose: Scope,
         rows: Rows,
         limit: i64,
         mut visit: impl FnMut(MessageRow) -> Result<ControlFlow<()>, StoreError>,
     ) -> Result<(), StoreError> {
         let (before, after) = rows.columns();
-        let visit = |row: &rusqlite::Row<'_>| visit(MessageRow::of(row).map_err(sql)?);
+        let visit = |row: &rusqlite::Row<'_>| visit(MessageRow::from_row(row).map_err(sql)?);
         match whose {
-            Whose::All if rows.is_forward() => {
-                self.db.each(PAGE_AFTER, (before, limit, after), visit)
+            Scope::All if rows.is_forward() => {
+                self.db.for_each_row(PAGE_AFTER, (before, limit, after), visit)
             }
-            Whose::All => self.db.each(PAGE, (before, limit), visit),
-            Whose::Of(person) if rows.after.is_some() => {
-                self.db.each(PAGE_WITH_AFTER, (person, before, limit, after), visit)
+            Scope::All => self.db.for_each_row(PAGE, (before, limit), visit),
+            Scope::Person(person) if rows.after.is_some() => {
+                self.db.for_each_row(PAGE_WITH_AFTER, (person, before, limit, after), visit)
             }
-            Whose::Of(person) => {
-                let Between { places, rows: between } = self.between(person, rows)?;
+            Scope::Person(person) => {
+                let Bounds { places, rows: between } = self.bounds_of(person, rows)?;
                 let page = if rows.is_forward() { BELOW } else { ABOVE };
                 let params = (person, places.1, places.0, between.1, between.0, limit);
-                self.db.each(page, params, visit)
+                self.db.for_each_row(page, params, visit)
             }
         }
     }
@@ -204,7 +204,7 @@ impl Store {
     ///
     /// See [`Store::history`].
     pub fn newest(&self) -> Result<Vec<HistoryEntry>, StoreError> {
-        let mut found = self.db.rows(NEWEST, [], MessageRow::of)?;
+        let mut found = self.db.rows(NEWEST, [], MessageRow::from_row)?;
         found.sort_unstable_by_key(|row| Reverse(row.row));
         found.iter().map(|row| self.entry(row)).collect()
     }
@@ -216,10 +216,10 @@ impl Store {
     /// # Errors
     ///
     /// See [`Store::history`].
-    pub fn stands_under(&self, entry: &HistoryEntry) -> Result<Option<u64>, StoreError> {
+    pub fn predecessor_of(&self, entry: &HistoryEntry) -> Result<Option<u64>, StoreError> {
         let Some(person) = self.db.person(&entry.contact)? else { return Ok(None) };
         let row = row_of_number(entry.row);
-        let found = self.db.row(UNDER, (person, row), |found| found.get::<_, i64>(0))?;
+        let found = self.db.row(PREDECESSOR, (person, row), |found| found.get::<_, i64>(0))?;
         Ok(found.map(i64::cast_unsigned))
     }
 
@@ -240,17 +240,17 @@ impl Store {
         limit: usize,
     ) -> Result<Vec<HistoryEntry>, StoreError> {
         let rows = rows.into();
-        let Some(whose) = self.whose(contact)? else { return Ok(Vec::new()) };
-        let words = Words::of(words);
+        let Some(whose) = self.scope_of(contact)? else { return Ok(Vec::new()) };
+        let words = SearchQuery::parse(words);
         if words.is_empty() || limit == 0 {
             return Ok(Vec::new());
         }
-        if !self.index.is_whole() {
+        if !self.index.is_complete() {
             return self.search_on_disk(&words, whose, rows, limit);
         }
         match whose {
-            Whose::Of(person) if rows.after.is_none() => {
-                self.search_with(&words, person, rows, limit)
+            Scope::Person(person) if rows.after.is_none() => {
+                self.search_conversation(&words, person, rows, limit)
             }
             whose => {
                 let (before, after) = rows.columns();
@@ -262,7 +262,7 @@ impl Store {
                 } else {
                     found.take(limit).collect()
                 };
-                page.into_iter().map(|row| self.entry(&self.db.shown(row)?)).collect()
+                page.into_iter().map(|row| self.entry(&self.db.visible_message(row)?)).collect()
             }
         }
     }
@@ -270,14 +270,14 @@ impl Store {
     /// Searches by decrypting each message in turn. Used while the in-memory index is incomplete.
     fn search_on_disk(
         &self,
-        words: &Words,
-        whose: Whose,
+        words: &SearchQuery,
+        whose: Scope,
         rows: Rows,
         limit: usize,
     ) -> Result<Vec<HistoryEntry>, StoreError> {
         let mut found = Vec::new();
         self.each_row(whose, rows, i64::MAX, |row| {
-            if words.are_in(&row.text(&self.db)?) {
+            if words.matches(&row.text(&self.db)?) {
                 found.push(row);
             }
             let is_full = found.len() >= limit;
@@ -287,9 +287,9 @@ impl Store {
     }
 
     /// Searches one conversation and returns the hits in conversation order, newest first.
-    fn search_with(
+    fn search_conversation(
         &self,
-        words: &Words,
+        words: &SearchQuery,
         person: i64,
         rows: Rows,
         limit: usize,
@@ -297,13 +297,13 @@ impl Store {
         let hits = self.index.find(words, |_, of| of == person);
         let hits: Vec<i64> = hits.take(HITS_SORTED_MAX + 1).collect();
         if hits.len() > HITS_SORTED_MAX {
-            return self.search_on_disk(words, Whose::Of(person), rows, limit);
+            return self.search_on_disk(words, Scope::Person(person), rows, limit);
         }
-        let between = self.between(person, rows)?;
+        let between = self.bounds_of(person, rows)?;
         let mut found = Vec::new();
         for row in hits {
-            let row = self.db.shown(row)?;
-            let place = row.place.ok_or_else(|| Table::Message.damaged(row.row))?;
+            let row = self.db.visible_message(row)?;
+            let place = row.position.ok_or_else(|| Table::Message.damaged(row.row))?;
             if between.includes(place, row.row) {
                 found.push((place, row));
             }
@@ -315,17 +315,18 @@ impl Store {
         self.entries(found.into_iter().take(limit).map(|(_, row)| row).collect(), rows)
     }
 
-    fn whose(&self, contact: Option<&IdentityKey>) -> Result<Option<Whose>, StoreError> {
+    fn scope_of(&self, contact: Option<&IdentityKey>) -> Result<Option<Scope>, StoreError> {
         match contact {
-            None => Ok(Some(Whose::All)),
-            Some(contact) => Ok(self.db.person(contact)?.map(Whose::Of)),
+            None => Ok(Some(Scope::All)),
+            Some(contact) => Ok(self.db.person(contact)?.map(Scope::Person)),
         }
     }
 
     /// Resolves a range to position and row bounds within a conversation.
-    fn between(&self, person: i64, asked: Rows) -> Result<Between, StoreError> {
-        let place = |row: i64| self.db.row(PLACE_OF, (row, person), |found| found.get::<_, i64>(0));
-        let mut between = Between { places: (i64::MIN, i64::MAX), rows: (i64::MIN, i64::MAX) };
+    fn bounds_of(&self, person: i64, asked: Rows) -> Result<Bounds, StoreError> {
+        let place =
+            |row: i64| self.db.row(POSITION_OF, (row, person), |found| found.get::<_, i64>(0));
+        let mut between = Bounds { places: (i64::MIN, i64::MAX), rows: (i64::MIN, i64::MAX) };
         if let Some(row) = asked.below.map(row_of_number) {
             match place(row)? {
                 Some(place) => between.places.0 = place,
@@ -405,14 +406,14 @@ impl Store {
     }
 
     fn entry(&self, row: &MessageRow) -> Result<HistoryEntry, StoreError> {
-        if row.is_shown() && row.place.is_none() {
+        if row.is_shown() && row.position.is_none() {
             return Err(Table::Message.damaged(row.row));
         }
         let number = row.row.cast_unsigned();
         let (direction, message_id) = (row.direction, row.message_id);
         match direction {
             Direction::Outgoing => {
-                let message = self.db.outgoing_of(row, Proofs::LeftOut)?;
+                let message = self.db.outgoing_of(row, Proofs::Omitted)?;
                 Ok(HistoryEntry {
                     row: number,
                     direction,
@@ -449,29 +450,29 @@ impl Store {
 
 /// The conversations that a query covers.
 #[derive(Debug, Clone, Copy)]
-enum Whose {
+enum Scope {
     All,
     /// The conversation with this `person` row.
-    Of(i64),
+    Person(i64),
 }
 
-impl Whose {
+impl Scope {
     const fn includes(self, person: i64) -> bool {
         match self {
             Self::All => true,
-            Self::Of(one) => one == person,
+            Self::Person(one) => one == person,
         }
     }
 }
 
 /// Exclusive bounds within a conversation. A bound that is not part of the conversation is compared
 /// by row id.
-struct Between {
+struct Bounds {
     places: (i64, i64),
     rows: (i64, i64),
 }
 
-impl Between {
+impl Bounds {
     const fn includes(&self, place: i64, row: i64) -> bool {
         let (places, rows) = (self.places, self.rows);
         places.0 < place && place < places.1 && rows.0 < row && row < rows.1

@@ -12,12 +12,12 @@
 //! column.
 //!
 //! - [`vault`]: the profile's key, which also seals the other files in the profile
-//! - `schema`, `cell`, `rows`: the tables, the binding of sealed values to their rows, and the
-//!   plaintext layouts
+//! - `schema`, `sealed_column`, `rows`: the tables, the binding of sealed values to their rows, and
+//!   the plaintext layouts
 //! - `apply`, `reads`: writes and reads for the state machine
 //! - `evidence`: delivery evidence, with deduplicated proofs
 //! - `history`, `search`: user queries
-//! - `order`, `places`: the position of a message in its conversation
+//! - `order`, `positions`: the position of a message in its conversation
 //! - `rekey`: copying the database under a new key
 //! - `repair`: salvaging a damaged database into a new one
 //!
@@ -27,7 +27,7 @@
 #![deny(missing_docs)]
 
 mod apply;
-mod cell;
+mod compat;
 mod db;
 mod error;
 mod evidence;
@@ -36,12 +36,13 @@ pub mod fuzzing;
 mod history;
 mod messages;
 mod order;
-mod places;
+mod positions;
 mod reads;
 mod rekey;
 mod repair;
 mod rows;
 mod schema;
+mod sealed_column;
 mod search;
 mod store;
 pub mod vault;

@@ -5,11 +5,11 @@ use tortalk_model::{EnvelopeId, MailboxKey, MessageId, PurgeHash};
 use tortalk_seal::Body;
 use zeroize::Zeroizing;
 
-use crate::cell::{Place, Table};
 use crate::db::Db;
 use crate::error::StoreError;
 use crate::evidence::Proofs;
 use crate::rows::{self, IncomingState, OutgoingState};
+use crate::sealed_column::{ColumnAad, Table};
 
 /// The direction of a message.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -29,7 +29,7 @@ pub(crate) struct MessageRow {
     shown: i64,
     number: Option<i64>,
     sealed: Vec<u8>,
-    pub(crate) place: Option<i64>,
+    pub(crate) position: Option<i64>,
 }
 
 /// Builds a query that selects the columns of [`MessageRow`].
@@ -45,7 +45,7 @@ pub(crate) use message_columns;
 
 impl MessageRow {
     /// Reads the columns of `message_columns!`.
-    pub(crate) fn of(row: &rusqlite::Row<'_>) -> rusqlite::Result<Self> {
+    pub(crate) fn from_row(row: &rusqlite::Row<'_>) -> rusqlite::Result<Self> {
         Ok(Self {
             row: row.get(0)?,
             person: row.get(1)?,
@@ -58,7 +58,7 @@ impl MessageRow {
             message_id: MessageId::from_bytes(row.get(4)?),
             number: row.get(5)?,
             sealed: row.get(6)?,
-            place: row.get(7)?,
+            position: row.get(7)?,
         })
     }
 
@@ -66,10 +66,10 @@ impl MessageRow {
     pub(crate) fn open<T>(
         &self,
         db: &Db,
-        read: impl FnOnce(&[u8]) -> Result<T, rows::NotARow>,
+        read: impl FnOnce(&[u8]) -> Result<T, rows::MalformedRow>,
     ) -> Result<T, StoreError> {
         let Self { row, person, direction, shown, number, .. } = *self;
-        message_place(row, person, direction, shown, &self.message_id, number).open(
+        message_aad(row, person, direction, shown, &self.message_id, number).open(
             &db.key,
             &self.sealed,
             read,
@@ -96,8 +96,8 @@ impl MessageRow {
 
 impl Db {
     /// Returns a visible message that must exist.
-    pub(crate) fn shown(&self, row: i64) -> Result<MessageRow, StoreError> {
-        let found = self.row(message_columns!("WHERE id = ?1"), [row], MessageRow::of)?;
+    pub(crate) fn visible_message(&self, row: i64) -> Result<MessageRow, StoreError> {
+        let found = self.row(message_columns!("WHERE id = ?1"), [row], MessageRow::from_row)?;
         found.ok_or_else(|| Table::Message.damaged(row))
     }
 
@@ -122,7 +122,7 @@ impl Db {
         self.row(
             message_columns!("WHERE message_id = ?1 AND direction = ?2"),
             (id.as_bytes(), direction as i64),
-            MessageRow::of,
+            MessageRow::from_row,
         )
     }
 
@@ -175,11 +175,7 @@ impl Db {
                 |row| Ok((row.get(0)?, row.get(1)?, row.get::<_, Vec<u8>>(2)?)),
             )?
             .ok_or_else(|| Table::Outgoing.damaged(row))?;
-        outgoing_place(row, waiting_for, retry_at).open(
-            &self.key,
-            &sealed,
-            rows::read_outgoing_state,
-        )
+        outgoing_aad(row, waiting_for, retry_at).open(&self.key, &sealed, rows::read_outgoing_state)
     }
 
     /// Returns an incoming message's sender if it is unread, and its mutable state, which always
@@ -194,7 +190,7 @@ impl Db {
             })?
             .ok_or_else(|| Table::Incoming.damaged(row))?;
         let state =
-            incoming_place(row, unread_from).open(&self.key, &sealed, rows::read_incoming_state)?;
+            incoming_aad(row, unread_from).open(&self.key, &sealed, rows::read_incoming_state)?;
         Ok((unread_from, state))
     }
 
@@ -217,39 +213,39 @@ impl Db {
             "SELECT id, person, carried, spreads, size, mailbox, purge, forget_at, sealed
              FROM envelope WHERE envelope_id = ?1",
             [id.as_bytes()],
-            |row| Ok((EnvelopeColumns::of(row)?, row.get::<_, Vec<u8>>(8)?)),
+            |row| Ok((EnvelopeColumns::from_row(row)?, row.get::<_, Vec<u8>>(8)?)),
         )?;
         let Some((columns, sealed)) = found else { return Ok(None) };
         let contact = self.identity(columns.person)?;
         columns
-            .place(id)
+            .aad(id)
             .open(&self.key, &sealed, |bytes| rows::read_envelope(contact, id, bytes))
             .map(Some)
     }
 }
 
-pub(crate) fn message_place(
+pub(crate) fn message_aad(
     row: i64,
     person: i64,
     direction: Direction,
     shown: i64,
     message_id: &MessageId,
     number: Option<i64>,
-) -> Place {
-    Place::new(Table::Message, row)
+) -> ColumnAad {
+    ColumnAad::new(Table::Message, row)
         .number(person)
         .number(direction as i64)
         .number(shown)
         .bytes(message_id.as_bytes())
-        .maybe(number)
+        .nullable(number)
 }
 
-pub(crate) fn outgoing_place(row: i64, waiting_for: Option<i64>, retry_at: Option<i64>) -> Place {
-    Place::new(Table::Outgoing, row).maybe(waiting_for).maybe(retry_at)
+pub(crate) fn outgoing_aad(row: i64, waiting_for: Option<i64>, retry_at: Option<i64>) -> ColumnAad {
+    ColumnAad::new(Table::Outgoing, row).nullable(waiting_for).nullable(retry_at)
 }
 
-pub(crate) fn incoming_place(row: i64, unread_from: Option<i64>) -> Place {
-    Place::new(Table::Incoming, row).maybe(unread_from)
+pub(crate) fn incoming_aad(row: i64, unread_from: Option<i64>) -> ColumnAad {
+    ColumnAad::new(Table::Incoming, row).nullable(unread_from)
 }
 
 /// The plaintext columns of `envelope` in table order, except the envelope id. `pending` is omitted
@@ -266,7 +262,7 @@ pub(crate) struct EnvelopeColumns {
 }
 
 impl EnvelopeColumns {
-    fn of(row: &rusqlite::Row<'_>) -> rusqlite::Result<Self> {
+    fn from_row(row: &rusqlite::Row<'_>) -> rusqlite::Result<Self> {
         Ok(Self {
             row: row.get(0)?,
             person: row.get(1)?,
@@ -279,8 +275,8 @@ impl EnvelopeColumns {
         })
     }
 
-    pub(crate) fn place(&self, envelope_id: &EnvelopeId) -> Place {
-        Place::new(Table::Envelope, self.row)
+    pub(crate) fn aad(&self, envelope_id: &EnvelopeId) -> ColumnAad {
+        ColumnAad::new(Table::Envelope, self.row)
             .bytes(envelope_id.as_bytes())
             .number(self.person)
             .number(self.carried)
@@ -288,15 +284,15 @@ impl EnvelopeColumns {
             .number(self.size)
             .bytes(&self.mailbox)
             .bytes(&self.purge)
-            .maybe(self.forget_at)
+            .nullable(self.forget_at)
     }
 }
 
 /// Builds a `seen` row's associated data. `until` is omitted because it only increases.
-pub(crate) fn seen_place(envelope_id: &EnvelopeId) -> Place {
-    Place::new(Table::Seen, 0).bytes(envelope_id.as_bytes())
+pub(crate) fn seen_aad(envelope_id: &EnvelopeId) -> ColumnAad {
+    ColumnAad::new(Table::Seen, 0).bytes(envelope_id.as_bytes())
 }
 
-pub(crate) fn unopened_place(row: i64, envelope_id: &EnvelopeId, forget_at: i64) -> Place {
-    Place::new(Table::Unopened, row).bytes(envelope_id.as_bytes()).number(forget_at)
+pub(crate) fn unopened_aad(row: i64, envelope_id: &EnvelopeId, forget_at: i64) -> ColumnAad {
+    ColumnAad::new(Table::Unopened, row).bytes(envelope_id.as_bytes()).number(forget_at)
 }

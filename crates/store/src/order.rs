@@ -1,7 +1,7 @@
 //! Placement of incoming messages in their conversation (spec/delivery.md, section 5).
 //!
-//! Outgoing messages are always appended. For incoming ones, the pure function [`place`] decides
-//! once per message, based on what is stored at that moment.
+//! Outgoing messages are always appended. For incoming ones, the pure function [`insertion_index`]
+//! decides once per message, based on what is stored at that moment.
 
 use core::time::Duration;
 
@@ -10,31 +10,31 @@ use tortalk_model::limits::{ENVELOPE_LIFE_MAX, MESSAGE_LATE_AFTER, RESEAL_FOR};
 use tortalk_model::{ChainId, UnixMillis};
 
 /// Number of our preceding messages used to estimate the clock offset.
-const NEAR: usize = 8;
+const CLOCK_SAMPLES: usize = 8;
 /// Maximum transit time of a message, unless it is resent on request.
-const UNDER_WAY_MAX: Duration = RESEAL_FOR.saturating_add(ENVELOPE_LIFE_MAX);
+const TRANSIT_MAX: Duration = RESEAL_FOR.saturating_add(ENVELOPE_LIFE_MAX);
 
 /// A message with its ordering data.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) struct Said {
+pub(crate) struct OrderedMessage {
     /// Its row id.
     pub(crate) row: i64,
     /// Its author and timestamps.
-    pub(crate) by: By,
+    pub(crate) by: Author,
 }
 
 /// The author of a message.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum By {
+pub(crate) enum Author {
     /// We wrote it, at this time by our clock.
     Us(UnixMillis),
     /// The contact wrote it.
-    Them(Theirs),
+    Them(IncomingOrder),
 }
 
 /// Ordering data of an incoming message.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) struct Theirs {
+pub(crate) struct IncomingOrder {
     /// Its chain.
     pub(crate) chain_id: ChainId,
     /// Its counter in that chain; 0 if it has none.
@@ -45,27 +45,27 @@ pub(crate) struct Theirs {
     pub(crate) received_at: UnixMillis,
 }
 
-impl By {
+impl Author {
     /// Extracts the ordering data of an incoming message.
-    pub(crate) const fn them(message: &IncomingMessage) -> Self {
+    pub(crate) const fn of_incoming(message: &IncomingMessage) -> Self {
         let &IncomingMessage { chain_id, counter, sent_at, received_at, .. } = message;
-        Self::Them(Theirs { chain_id, counter, sent_at, received_at })
+        Self::Them(IncomingOrder { chain_id, counter, sent_at, received_at })
     }
 }
 
 /// The timestamps of a receipt for one of our messages.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) struct Receipt {
+pub(crate) struct ReceiptTimes {
     /// When it was created, by their clock. They had the message by then.
     pub(crate) made_at: UnixMillis,
     /// When it arrived, by our clock.
-    pub(crate) came_at: UnixMillis,
+    pub(crate) received_at: UnixMillis,
 }
 
 /// The last messages of a conversation, in display order.
 #[derive(Debug, Clone, Copy)]
-pub(crate) struct End<'a> {
-    pub(crate) said: &'a [Said],
+pub(crate) struct ConversationTail<'a> {
+    pub(crate) messages: &'a [OrderedMessage],
     /// True if these are the whole conversation.
     pub(crate) is_whole: bool,
 }
@@ -76,18 +76,18 @@ pub(crate) struct End<'a> {
 /// # Errors
 ///
 /// Any error from `receipt_for`.
-pub(crate) fn place<E>(
-    new: &Theirs,
-    end: End<'_>,
-    mut receipt_for: impl FnMut(i64) -> Result<Option<Receipt>, E>,
+pub(crate) fn insertion_index<E>(
+    new: &IncomingOrder,
+    end: ConversationTail<'_>,
+    mut receipt_for: impl FnMut(i64) -> Result<Option<ReceiptTimes>, E>,
 ) -> Result<Option<usize>, E> {
-    let End { said, is_whole } = end;
-    let Some((first, last)) = between_numbers(new, end) else { return Ok(None) };
+    let ConversationTail { messages: said, is_whole } = end;
+    let Some((first, last)) = counter_bounds(new, end) else { return Ok(None) };
     // Without a lower bound, the message could belong above the loaded tail.
     let (mut first, mut is_bound) = (first.unwrap_or(0), first.is_some() || is_whole);
     let mut clocks = Vec::new();
     for (at, one) in said.iter().enumerate().take(last).skip(first).rev() {
-        let By::Us(written_at) = one.by else { continue };
+        let Author::Us(written_at) = one.by else { continue };
         let Some(receipt) = receipt_for(one.row)? else { continue };
         // req: DLV-27
         if receipt.made_at <= new.sent_at {
@@ -105,11 +105,11 @@ pub(crate) fn place<E>(
     // Earlier messages say more about their clock at that time than later ones.
     let (mut near, mut earliest) = (Vec::new(), None);
     let ours = said[..first].iter().rev().filter_map(|one| match one.by {
-        By::Us(written_at) => Some((one.row, written_at)),
-        By::Them(_) => None,
+        Author::Us(written_at) => Some((one.row, written_at)),
+        Author::Them(_) => None,
     });
-    let ours: Vec<_> = ours.take(NEAR).collect();
-    if ours.len() < NEAR && !is_whole {
+    let ours: Vec<_> = ours.take(CLOCK_SAMPLES).collect();
+    if ours.len() < CLOCK_SAMPLES && !is_whole {
         return Ok(None);
     }
     for (row, written_at) in ours {
@@ -117,20 +117,23 @@ pub(crate) fn place<E>(
         near.extend(receipt_for(row)?.map(|receipt| (written_at, receipt)));
     }
     near.extend(clocks.into_iter().rev());
-    let written_at = written_at(new, &near, earliest);
+    let written_at = estimate_written_at(new, &near, earliest);
     Ok(Some(first + fewest_contradictions(new, written_at, &said[first..last])))
 }
 
 /// Returns the range of positions allowed by the chain's counters: the first, if there is a lower
 /// bound, and the last. Returns `None` if that depends on earlier messages.
-fn between_numbers(new: &Theirs, end: End<'_>) -> Option<(Option<usize>, usize)> {
-    let said = end.said;
+fn counter_bounds(
+    new: &IncomingOrder,
+    end: ConversationTail<'_>,
+) -> Option<(Option<usize>, usize)> {
+    let said = end.messages;
     let mut last = said.len();
     if new.counter == 0 {
         return Some((None, last));
     }
     for (at, one) in said.iter().enumerate().rev() {
-        let By::Them(other) = one.by else { continue };
+        let Author::Them(other) = one.by else { continue };
         if other.chain_id != new.chain_id || other.counter == 0 {
             continue;
         }
@@ -146,16 +149,16 @@ fn between_numbers(new: &Theirs, end: End<'_>) -> Option<(Option<usize>, usize)>
 
 /// Estimates when a message was written by our clock. Assumes the smallest clock offset consistent
 /// with the receipts, applied nearest first.
-fn written_at(
-    new: &Theirs,
-    near: &[(UnixMillis, Receipt)],
+fn estimate_written_at(
+    new: &IncomingOrder,
+    near: &[(UnixMillis, ReceiptTimes)],
     earliest: Option<UnixMillis>,
 ) -> UnixMillis {
     // Bounds on their clock minus ours. The message was written before it arrived.
     let (mut least, mut most) = (minus(new.sent_at, new.received_at), i128::MAX);
     for (written_at, receipt) in near {
         // A receipt is created after we wrote the message and before it arrives.
-        let from = least.max(minus(receipt.made_at, receipt.came_at));
+        let from = least.max(minus(receipt.made_at, receipt.received_at));
         let to = most.min(minus(receipt.made_at, *written_at));
         if from <= to {
             (least, most) = (from, to);
@@ -167,7 +170,7 @@ fn written_at(
     // maximum transit time.
     let is_before = |time, by| written_at.saturating_add(by) < time;
     let impossible = earliest.is_some_and(|earliest| is_before(earliest, MESSAGE_LATE_AFTER))
-        || near.is_empty() && is_before(new.received_at, UNDER_WAY_MAX);
+        || near.is_empty() && is_before(new.received_at, TRANSIT_MAX);
     if impossible { new.received_at } else { written_at }
 }
 
@@ -177,12 +180,16 @@ fn minus(theirs: UnixMillis, ours: UnixMillis) -> i128 {
 
 /// Returns the last position that minimises the number of messages whose timestamps put them on the
 /// wrong side. A single wrong timestamp therefore has little effect.
-fn fewest_contradictions(new: &Theirs, written_at: UnixMillis, said: &[Said]) -> usize {
+fn fewest_contradictions(
+    new: &IncomingOrder,
+    written_at: UnixMillis,
+    said: &[OrderedMessage],
+) -> usize {
     let (mut best, mut wrong, mut fewest) = (0, 0_i64, 0_i64);
     for (at, one) in said.iter().enumerate() {
         let is_later = match one.by {
-            By::Us(at) => at > written_at,
-            By::Them(other) => other.sent_at > new.sent_at,
+            Author::Us(at) => at > written_at,
+            Author::Them(other) => other.sent_at > new.sent_at,
         };
         wrong += if is_later { 1 } else { -1 };
         // req: DLV-28

@@ -4,7 +4,7 @@ use rusqlite::Row;
 use tortalk_keys::relay::RelayAddress;
 use tortalk_mesh::{
     CardOwed, Carried, Contact, ContactRequest, HeldEnvelope, IncomingMessage, OutgoingMessage,
-    Read, RegisteredMailbox, RelayLife,
+    Read, RegisteredMailbox, RelayEpoch,
 };
 use tortalk_model::{
     ChainId, Envelope, EnvelopeId, IdentityKey, MailboxKey, MessageId, PurgeHash, PurgeKey,
@@ -12,13 +12,13 @@ use tortalk_model::{
 };
 
 use crate::apply::column_of_time;
-use crate::cell::{Place, Table};
 use crate::error::StoreError;
 use crate::evidence::Proofs;
-use crate::messages::{Direction, MessageRow, message_columns, seen_place, unopened_place};
+use crate::messages::{Direction, MessageRow, message_columns, seen_aad, unopened_aad};
 use crate::rows;
+use crate::sealed_column::{ColumnAad, Table};
 use crate::store::{
-    ADOPTED, CARD_OWED, CARDS, KNOWN_UNTIL, LIVES, RELAYS, Store, meta, meta_place,
+    ADOPTED, CARD_OWED, CARDS, KNOWN_UNTIL, RELAY_EPOCHS, RELAYS, Store, meta, meta_aad,
 };
 
 const DUE: &str = "SELECT message.message_id FROM outgoing
@@ -33,7 +33,8 @@ const ALL_UNFINISHED: &str = "SELECT outgoing.message, message.message_id FROM o
     WHERE outgoing.retry_at IS NOT NULL";
 const WRITTEN: &str = "SELECT message_id FROM message
     WHERE person = ?1 AND number >= ?2 AND number <= ?3 ORDER BY number LIMIT 1024";
-const HEARD: &str = message_columns!("WHERE person = ?1 AND shown = 1 ORDER BY id DESC LIMIT 1024");
+const LATEST_SHOWN: &str =
+    message_columns!("WHERE person = ?1 AND shown = 1 ORDER BY id DESC LIMIT 1024");
 const NEXT_DUE: &str = "SELECT min(retry_at) FROM outgoing WHERE retry_at IS NOT NULL";
 const PENDING: &str = "SELECT envelope_id FROM envelope
     WHERE person = ?1 AND pending = 1 AND id > ?2 ORDER BY id LIMIT ?3";
@@ -59,7 +60,7 @@ const OWED: &str = "SELECT seen.envelope_id, seen.sealed FROM owed
     JOIN seen ON seen.envelope_id = owed.envelope_id
     WHERE owed.peer = ?1 AND seen.sealed IS NOT NULL ORDER BY owed.envelope_id LIMIT ?2";
 /// A `person` id that is never assigned.
-const NOBODY: i64 = 0;
+const NO_PERSON: i64 = 0;
 
 impl Store {
     /// Returns the number of our envelopes that no peer or relay has acknowledged storing.
@@ -85,7 +86,7 @@ impl Read for Store {
             .into_iter()
             .map(|(id, person, sealed)| {
                 let identity = self.db.identity(person)?;
-                let place = Place::new(Table::Contact, id).number(person);
+                let place = ColumnAad::new(Table::Contact, id).number(person);
                 place.open(&self.db.key, &sealed, |bytes| rows::read_contact(identity, bytes))
             })
             .collect()
@@ -100,7 +101,7 @@ impl Read for Store {
             .into_iter()
             .map(|(id, person, sealed)| {
                 let identity = self.db.identity(person)?;
-                let place = Place::new(Table::Request, id).number(person);
+                let place = ColumnAad::new(Table::Request, id).number(person);
                 place.open(&self.db.key, &sealed, |bytes| rows::read_request(identity, bytes))
             })
             .collect()
@@ -115,7 +116,7 @@ impl Read for Store {
 
     fn own_cards(&self) -> Result<Option<(Vec<u8>, Vec<u8>)>, StoreError> {
         let Some(sealed) = meta(&self.db, CARDS)? else { return Ok(None) };
-        meta_place(CARDS).open(&self.db.key, &sealed, rows::read_cards).map(Some)
+        meta_aad(CARDS).open(&self.db.key, &sealed, rows::read_cards).map(Some)
     }
 
     fn outgoing(&self, id: &MessageId) -> Result<Option<OutgoingMessage>, StoreError> {
@@ -199,7 +200,7 @@ impl Read for Store {
         after: Option<EnvelopeId>,
         limit: usize,
     ) -> Result<Vec<EnvelopeId>, StoreError> {
-        let peer = self.db.person(peer)?.unwrap_or(NOBODY);
+        let peer = self.db.person(peer)?.unwrap_or(NO_PERSON);
         let after = self.row_after(after)?;
         self.db.rows(TO_SPREAD, (after, peer, column_of_limit(limit)), |row| {
             row.get(0).map(EnvelopeId::from_bytes)
@@ -214,7 +215,7 @@ impl Read for Store {
         after: Option<EnvelopeId>,
         limit: usize,
     ) -> Result<Vec<EnvelopeId>, StoreError> {
-        let peer = self.db.person(peer)?.unwrap_or(NOBODY);
+        let peer = self.db.person(peer)?.unwrap_or(NO_PERSON);
         let after = self.row_after(after)?;
         let mailbox = self.db.mailbox_tag(mailbox);
         self.db.rows(CARRIED_FOR, (mailbox, after, peer, column_of_limit(limit)), |row| {
@@ -249,7 +250,7 @@ impl Read for Store {
             [id.as_bytes()],
             |row| row.get(0),
         )?;
-        let open = |sealed: Vec<u8>| seen_place(id).open(&self.db.key, &sealed, rows::read_seen);
+        let open = |sealed: Vec<u8>| seen_aad(id).open(&self.db.key, &sealed, rows::read_seen);
         sealed.flatten().map(open).transpose()
     }
 
@@ -258,12 +259,12 @@ impl Read for Store {
         peer: &IdentityKey,
         limit: usize,
     ) -> Result<Vec<(EnvelopeId, PurgeKey)>, StoreError> {
-        let peer = self.db.person(peer)?.unwrap_or(NOBODY);
+        let peer = self.db.person(peer)?.unwrap_or(NO_PERSON);
         let found = self.db.rows(OWED, (peer, column_of_limit(limit)), |row| {
             Ok((EnvelopeId::from_bytes(row.get(0)?), row.get::<_, Vec<u8>>(1)?))
         })?;
         let open = |(id, sealed): (EnvelopeId, Vec<u8>)| {
-            Ok((id, seen_place(&id).open(&self.db.key, &sealed, rows::read_seen)?))
+            Ok((id, seen_aad(&id).open(&self.db.key, &sealed, rows::read_seen)?))
         };
         found.into_iter().map(open).collect()
     }
@@ -285,7 +286,7 @@ impl Read for Store {
     fn heard(&self, contact: &IdentityKey, chain_id: &ChainId) -> Result<Vec<u64>, StoreError> {
         let Some(person) = self.db.person(contact)? else { return Ok(Vec::new()) };
         let mut numbers = Vec::new();
-        for row in self.db.rows(HEARD, [person], MessageRow::of)? {
+        for row in self.db.rows(LATEST_SHOWN, [person], MessageRow::from_row)? {
             if row.direction == Direction::Incoming {
                 let fixed = row.open(&self.db, rows::read_incoming)?;
                 if fixed.chain_id == *chain_id {
@@ -298,27 +299,27 @@ impl Read for Store {
 
     fn own_relays(&self) -> Result<Vec<RegisteredMailbox>, StoreError> {
         let Some(sealed) = meta(&self.db, RELAYS)? else { return Ok(Vec::new()) };
-        meta_place(RELAYS).open(&self.db.key, &sealed, rows::read_own_relays)
+        meta_aad(RELAYS).open(&self.db.key, &sealed, rows::read_own_relays)
     }
 
     fn adopted_relays(&self) -> Result<Vec<RelayAddress>, StoreError> {
         let Some(sealed) = meta(&self.db, ADOPTED)? else { return Ok(Vec::new()) };
-        meta_place(ADOPTED).open(&self.db.key, &sealed, rows::read_adopted_relays)
+        meta_aad(ADOPTED).open(&self.db.key, &sealed, rows::read_adopted_relays)
     }
 
-    fn relay_lives(&self) -> Result<Vec<RelayLife>, StoreError> {
-        let Some(sealed) = meta(&self.db, LIVES)? else { return Ok(Vec::new()) };
-        meta_place(LIVES).open(&self.db.key, &sealed, rows::read_relay_lives)
+    fn relay_lives(&self) -> Result<Vec<RelayEpoch>, StoreError> {
+        let Some(sealed) = meta(&self.db, RELAY_EPOCHS)? else { return Ok(Vec::new()) };
+        meta_aad(RELAY_EPOCHS).open(&self.db.key, &sealed, rows::read_relay_epochs)
     }
 
     fn key_known_until(&self) -> Result<Option<UnixMillis>, StoreError> {
         let Some(sealed) = meta(&self.db, KNOWN_UNTIL)? else { return Ok(None) };
-        meta_place(KNOWN_UNTIL).open(&self.db.key, &sealed, rows::read_time).map(Some)
+        meta_aad(KNOWN_UNTIL).open(&self.db.key, &sealed, rows::read_time).map(Some)
     }
 
     fn card_owed(&self) -> Result<Option<CardOwed>, StoreError> {
         let Some(sealed) = meta(&self.db, CARD_OWED)? else { return Ok(None) };
-        meta_place(CARD_OWED).open(&self.db.key, &sealed, rows::read_card_owed)
+        meta_aad(CARD_OWED).open(&self.db.key, &sealed, rows::read_card_owed)
     }
 
     fn unopened(&self) -> Result<Vec<EnvelopeId>, StoreError> {
@@ -333,7 +334,7 @@ impl Read for Store {
             |row| Ok((row.get(0)?, row.get(1)?, row.get::<_, Vec<u8>>(2)?)),
         )?;
         let Some((row, forget_at, sealed)) = found else { return Ok(None) };
-        unopened_place(row, id, forget_at)
+        unopened_aad(row, id, forget_at)
             .open(&self.db.key, &sealed, |bytes| rows::read_unopened(id, bytes))
             .map(Some)
     }
@@ -357,9 +358,9 @@ pub(crate) fn column_of_limit(limit: usize) -> i64 {
 mod tests {
     use super::*;
     use crate::history::{
-        ABOVE, BELOW, NEWEST, PAGE, PAGE_AFTER, PAGE_WITH_AFTER, PLACE_OF, UNDER,
+        ABOVE, BELOW, NEWEST, PAGE, PAGE_AFTER, PAGE_WITH_AFTER, POSITION_OF, PREDECESSOR,
     };
-    use crate::{evidence, places};
+    use crate::{evidence, positions};
 
     /// Queries that must stay fast with 10,000 envelopes and 100,000 messages use an index, with no
     /// sort and no full table scan.
@@ -373,9 +374,9 @@ mod tests {
             (UNFINISHED, "outgoing_due_to"),
             (ALL_UNFINISHED, "outgoing_due"),
             (WAITING_HERE, "envelope_here"),
-            (evidence::LONG, "evidence_long"),
+            (evidence::LONG_INLINE_PROOFS, "evidence_long"),
             (WRITTEN, "message_number"),
-            (HEARD, "message_of"),
+            (LATEST_SHOWN, "message_of"),
             (NEXT_DUE, "outgoing_due"),
             (PENDING, "envelope_pending"),
             (TO_SPREAD, "envelope_spreads"),
@@ -388,11 +389,11 @@ mod tests {
             (PAGE_WITH_AFTER, "message_of"),
             (ABOVE, "message_place"),
             (BELOW, "message_place"),
-            (UNDER, "message_place"),
-            (places::BELOW, "message_place"),
-            (places::LAST, "message_place"),
-            (places::END, "message_place"),
-            (PLACE_OF, "INTEGER PRIMARY KEY"),
+            (PREDECESSOR, "message_place"),
+            (positions::BELOW, "message_place"),
+            (positions::LAST, "message_place"),
+            (positions::TAIL, "message_place"),
+            (POSITION_OF, "INTEGER PRIMARY KEY"),
             (NEWEST, "message_of"),
         ] {
             let mut plan = connection.prepare(&format!("EXPLAIN QUERY PLAN {query}")).expect("SQL");

@@ -9,20 +9,19 @@ use rusqlite::types::{FromSql, ToSqlOutput};
 use rusqlite::{Connection, Row};
 use tortalk_model::entropy::Entropy;
 use tortalk_model::{EnvelopeId, MessageId};
-use tortalk_sqlite::StoreFault;
+use tortalk_sqlite::SqliteError;
 use zeroize::Zeroizing;
 
-use crate::cell::{Place, Table};
 use crate::db::Db;
 use crate::error::{StoreError, sql};
-use crate::evidence::evidence_place;
+use crate::evidence::evidence_aad;
 use crate::messages::{
-    Direction, EnvelopeColumns, incoming_place, message_place, outgoing_place, seen_place,
-    unopened_place,
+    Direction, EnvelopeColumns, incoming_aad, message_aad, outgoing_aad, seen_aad, unopened_aad,
 };
 use crate::rows;
 use crate::schema::SCHEMA;
-use crate::store::{Store, meta_place};
+use crate::sealed_column::{ColumnAad, Table};
+use crate::store::{Store, meta_aad};
 use crate::vault::ProfileKey;
 
 /// Rows copied between two progress reports.
@@ -72,7 +71,7 @@ impl Store {
             })?;
             // The count comes from an index, so it exposes a table that has lost pages.
             if done - before != *expected {
-                return Err(StoreFault::Damaged.into());
+                return Err(SqliteError::Damaged.into());
             }
         }
         new.execute("COMMIT", [])?;
@@ -97,8 +96,8 @@ fn tables(db: &Db) -> Result<Vec<(String, u64)>, StoreError> {
 fn set_journal_mode(connection: &Connection, mode: &str) -> Result<(), StoreError> {
     let set: String = connection
         .pragma_update_and_check(None, "journal_mode", mode, |row| row.get(0))
-        .map_err(|error| StoreFault::on(connection, &error))?;
-    if set == mode { Ok(()) } else { Err(StoreFault::Io.into()) }
+        .map_err(|error| SqliteError::on(connection, &error))?;
+    if set == mode { Ok(()) } else { Err(SqliteError::Io.into()) }
 }
 
 fn quoted(name: &str) -> String {
@@ -133,7 +132,7 @@ impl Copier<'_> {
                 };
                 insert.raw_bind_parameter(index + 1, value).map_err(sql)?;
             }
-            insert.raw_execute().map_err(|error| StoreFault::on(&new.connection, &error))?;
+            insert.raw_execute().map_err(|error| SqliteError::on(&new.connection, &error))?;
             on_row();
         }
         Ok(())
@@ -152,10 +151,10 @@ impl Copier<'_> {
             "proof" => return self.proof(row),
             "evidence" => return self.evidence(row),
             "envelope" => return self.envelope(row, &envelope_id()?),
-            "meta" => meta_place(&column::<String>(row, "name")?),
-            "contact" => Place::new(Table::Contact, number("id")?).number(number("person")?),
-            "request" => Place::new(Table::Request, number("id")?).number(number("person")?),
-            "message" => message_place(
+            "meta" => meta_aad(&column::<String>(row, "name")?),
+            "contact" => ColumnAad::new(Table::Contact, number("id")?).number(number("person")?),
+            "request" => ColumnAad::new(Table::Request, number("id")?).number(number("person")?),
+            "message" => message_aad(
                 number("id")?,
                 number("person")?,
                 if number("direction")? == 0 { Direction::Incoming } else { Direction::Outgoing },
@@ -164,13 +163,13 @@ impl Copier<'_> {
                 maybe("number")?,
             ),
             "outgoing" => {
-                outgoing_place(number("message")?, maybe("waiting_for")?, maybe("retry_at")?)
+                outgoing_aad(number("message")?, maybe("waiting_for")?, maybe("retry_at")?)
             }
-            "incoming" => incoming_place(number("message")?, maybe("unread_from")?),
-            "seen" => seen_place(&envelope_id()?),
-            "unopened" => unopened_place(number("id")?, &envelope_id()?, number("forget_at")?),
+            "incoming" => incoming_aad(number("message")?, maybe("unread_from")?),
+            "seen" => seen_aad(&envelope_id()?),
+            "unopened" => unopened_aad(number("id")?, &envelope_id()?, number("forget_at")?),
             // A table that a migration added has to be listed above.
-            _ => return Err(StoreFault::Internal.into()),
+            _ => return Err(SqliteError::Internal.into()),
         };
         Ok(vec![self.reseal(row, &place, &place)?])
     }
@@ -178,19 +177,19 @@ impl Copier<'_> {
     fn person(&mut self, row: &Row<'_>) -> Result<Changes, StoreError> {
         let id = column(row, "id")?;
         let tag = self.new.person_tag(&self.old.identity(id)?);
-        self.retag(row, tag, |tag| Place::new(Table::Person, id).bytes(tag))
+        self.retag(row, tag, |tag| ColumnAad::new(Table::Person, id).bytes(tag))
     }
 
     fn proof(&mut self, row: &Row<'_>) -> Result<Changes, StoreError> {
         let id = column(row, "id")?;
         let tag = self.new.proof_tag(&self.old.shared_proof(id)?);
-        self.retag(row, tag, |tag| Place::new(Table::Proof, id).bytes(tag))
+        self.retag(row, tag, |tag| ColumnAad::new(Table::Proof, id).bytes(tag))
     }
 
     fn evidence(&mut self, row: &Row<'_>) -> Result<Changes, StoreError> {
         let (id, message) = (column(row, "id")?, column(row, "message")?);
         let proof = column(row, "proof")?;
-        let place = |tag: &[u8; 16]| evidence_place(id, message, tag, proof);
+        let place = |tag: &[u8; 16]| evidence_aad(id, message, tag, proof);
         let sealed: Vec<u8> = column(row, "sealed")?;
         let evidence =
             place(&column(row, "tag")?).open(&self.old.key, &sealed, rows::read_evidence)?;
@@ -218,7 +217,7 @@ impl Copier<'_> {
         let mailbox = self.new.mailbox_tag(&header.mailbox);
         let purge = self.new.purge_tag(&header.purge_hash);
         let new = EnvelopeColumns { mailbox, purge, ..old };
-        let sealed = self.reseal(row, &old.place(id), &new.place(id))?;
+        let sealed = self.reseal(row, &old.aad(id), &new.aad(id))?;
         Ok(vec![("mailbox", mailbox.into()), ("purge", purge.into()), sealed])
     }
 
@@ -227,7 +226,7 @@ impl Copier<'_> {
         &mut self,
         row: &Row<'_>,
         tag: [u8; 16],
-        place: impl Fn(&[u8; 16]) -> Place,
+        place: impl Fn(&[u8; 16]) -> ColumnAad,
     ) -> Result<Changes, StoreError> {
         let sealed = self.reseal(row, &place(&column(row, "tag")?), &place(&tag))?;
         Ok(vec![("tag", tag.into()), sealed])
@@ -236,8 +235,8 @@ impl Copier<'_> {
     fn reseal(
         &mut self,
         row: &Row<'_>,
-        from: &Place,
-        to: &Place,
+        from: &ColumnAad,
+        to: &ColumnAad,
     ) -> Result<(&'static str, Vec<u8>), StoreError> {
         let sealed: Vec<u8> = column(row, "sealed")?;
         let plaintext =

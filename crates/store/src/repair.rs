@@ -7,7 +7,7 @@ use tortalk_mesh::{MissingRange, PeerChain, Read as _, Write};
 use tortalk_model::entropy::{self, Entropy};
 use tortalk_model::limits::{CHAIN_GAPS_MAX, RESEND_MESSAGES_MAX};
 use tortalk_model::{EnvelopeId, StoreId, UnixMillis};
-use tortalk_sqlite::{StoreFault, Wreck};
+use tortalk_sqlite::{DamagedDb, SqliteError};
 
 use crate::apply::is_receipt;
 use crate::db::Db;
@@ -17,7 +17,8 @@ use crate::messages::{Direction, MessageRow, message_columns};
 use crate::rows::{self, IncomingState, OutgoingState};
 use crate::schema::SCHEMA;
 use crate::store::{
-    ADOPTED, BARE, CARD_OWED, CARDS, KNOWN_UNTIL, LIVES, RELAYS, STORE, Store, meta, meta_place,
+    ADOPTED, CARD_OWED, CARDS, KNOWN_UNTIL, PROOFS_DELETED_UP_TO, RELAY_EPOCHS, RELAYS, STORE,
+    Store, meta, meta_aad,
 };
 use crate::vault::ProfileKey;
 
@@ -64,7 +65,7 @@ pub fn salvage(
 ) -> Result<Salvaged, StoreError> {
     let (mut contacts, mut messages, mut is_sound) = (None, None, false);
     if damaged.exists() {
-        let wreck = Wreck::open(damaged, &SCHEMA, scratch)?;
+        let wreck = DamagedDb::open(damaged, &SCHEMA, scratch)?;
         let as_it_was = tortalk_sqlite::open(fresh, &SCHEMA.up_to(wreck.version()))?;
         is_sound = wreck.is_sound();
         wreck.copy_into(&as_it_was)?;
@@ -74,14 +75,14 @@ pub fn salvage(
     }
     let db = Db::new(tortalk_sqlite::open(fresh, &SCHEMA)?, key);
     let store_id = StoreId::from_bytes(entropy::array(&mut *entropy));
-    let mut store = Store::around(db, entropy, store_id);
+    let mut store = Store::from_parts(db, entropy, store_id);
     // Dangling references are removed before the commit.
     store.db.connection.execute_batch("PRAGMA foreign_keys = OFF").map_err(sql)?;
     store.begin()?;
     let before = store.db.connection.total_changes();
-    let mut came = Came::new();
+    let mut came = ReceivedCounters::new();
     store.change(|store| {
-        came = store.leave_out_what_does_not_open()?;
+        came = store.drop_unreadable_rows()?;
         Ok(())
     })?;
     is_sound &= store.db.connection.total_changes() == before;
@@ -90,10 +91,10 @@ pub fn salvage(
         if is_sound {
             return Ok(());
         }
-        store.count_unread_anew()?;
-        store.note_what_is_missing(&came)
+        store.recount_unread()?;
+        store.record_lost_messages(&came)
     })?;
-    store.put_place(REPAIRED)?;
+    store.put_location(REPAIRED)?;
     store.commit()?;
     let count = |there: Option<i64>, query| {
         let saved = store.db.row(query, [], |row| row.get::<_, i64>(0))?.unwrap_or(0);
@@ -112,44 +113,56 @@ pub fn salvage(
 
 impl Store {
     /// Deletes all rows that do not open. Returns the counters of the remaining incoming messages.
-    fn leave_out_what_does_not_open(&mut self) -> Result<Came, StoreError> {
-        for name in [STORE, CARDS, RELAYS, ADOPTED, LIVES, KNOWN_UNTIL, CARD_OWED, BARE] {
+    fn drop_unreadable_rows(&mut self) -> Result<ReceivedCounters, StoreError> {
+        for name in [
+            STORE,
+            CARDS,
+            RELAYS,
+            ADOPTED,
+            RELAY_EPOCHS,
+            KNOWN_UNTIL,
+            CARD_OWED,
+            PROOFS_DELETED_UP_TO,
+        ] {
             let sealed = meta(&self.db, name)?;
             let opens = sealed.is_none_or(|sealed| {
-                meta_place(name).open(&self.db.key, &sealed, |_| Ok(())).is_ok()
+                meta_aad(name).open(&self.db.key, &sealed, |_| Ok(())).is_ok()
             });
             if !opens {
                 self.db.execute("DELETE FROM meta WHERE name = ?1", [name])?;
             }
         }
         for person in self.ids("SELECT id FROM person")? {
-            self.weed(|store| store.db.identity(person).map(drop))?;
+            self.drop_damaged_rows(|store| store.db.identity(person).map(drop))?;
         }
         // Evidence that references a deleted proof is removed too.
         for proof in self.ids("SELECT id FROM proof")? {
-            self.weed(|store| store.db.shared_proof(proof).map(drop))?;
+            self.drop_damaged_rows(|store| store.db.shared_proof(proof).map(drop))?;
         }
-        self.drop_loose_ends()?;
-        self.weed(|store| store.contacts().map(drop))?;
-        self.weed(|store| store.requests().map(drop))?;
-        let came = self.weed_messages()?;
+        self.drop_dangling_rows()?;
+        self.drop_damaged_rows(|store| store.contacts().map(drop))?;
+        self.drop_damaged_rows(|store| store.requests().map(drop))?;
+        let came = self.drop_damaged_messages()?;
         for id in self.envelope_ids("SELECT envelope_id FROM envelope")? {
-            self.weed(|store| store.db.held(&id).map(drop))?;
+            self.drop_damaged_rows(|store| store.db.held(&id).map(drop))?;
         }
         for id in self.envelope_ids("SELECT envelope_id FROM unopened")? {
-            self.weed(|store| store.unopened_envelope(&id).map(drop))?;
+            self.drop_damaged_rows(|store| store.unopened_envelope(&id).map(drop))?;
         }
         for id in self.envelope_ids("SELECT envelope_id FROM seen WHERE sealed IS NOT NULL")? {
             if self.purge_key(&id).is_err() {
                 self.db.execute("DELETE FROM seen WHERE envelope_id = ?1", [id.as_bytes()])?;
             }
         }
-        self.drop_loose_ends()?;
+        self.drop_dangling_rows()?;
         Ok(came)
     }
 
     /// Repeats `read`, deleting each row that it reports as damaged, until it succeeds.
-    fn weed(&self, read: impl Fn(&Self) -> Result<(), StoreError>) -> Result<(), StoreError> {
+    fn drop_damaged_rows(
+        &self,
+        read: impl Fn(&Self) -> Result<(), StoreError>,
+    ) -> Result<(), StoreError> {
         loop {
             let Err(error) = read(self) else { return Ok(()) };
             let StoreError::Damaged { table, row } = error else { return Err(error) };
@@ -163,16 +176,16 @@ impl Store {
     }
 
     /// Keeps each message whose text opens. Returns the counters of the incoming ones.
-    fn weed_messages(&mut self) -> Result<Came, StoreError> {
-        let mut came = Came::new();
+    fn drop_damaged_messages(&mut self) -> Result<ReceivedCounters, StoreError> {
+        let mut came = ReceivedCounters::new();
         for id in self.ids("SELECT id FROM message ORDER BY id")? {
             let found = message_columns!("WHERE id = ?1");
-            let Some(row) = self.db.row(found, [id], MessageRow::of)? else { continue };
+            let Some(row) = self.db.row(found, [id], MessageRow::from_row)? else { continue };
             let opened = match row.direction {
                 Direction::Outgoing => row.open(&self.db, rows::read_outgoing).map(drop),
                 Direction::Incoming => row.open(&self.db, rows::read_incoming).map(|fixed| {
                     // Invisible messages have no counter.
-                    if row.place.is_some() && fixed.counter > 0 {
+                    if row.position.is_some() && fixed.counter > 0 {
                         let chain = (row.person, *fixed.chain_id.as_bytes());
                         came.entry(chain).or_default().insert(fixed.counter);
                     }
@@ -191,7 +204,9 @@ impl Store {
                     )?;
                 }
                 Direction::Outgoing => {
-                    self.weed(|store| store.db.evidence_for(id, Proofs::Whole).map(drop))?;
+                    self.drop_damaged_rows(|store| {
+                        store.db.evidence_for(id, Proofs::Whole).map(drop)
+                    })?;
                     if self.db.outgoing_state(id).is_err() {
                         // Its progress is unknown, so retry it. The recipient ignores duplicates.
                         let state = OutgoingState {
@@ -214,7 +229,7 @@ impl Store {
     }
 
     /// Deletes rows with dangling foreign keys.
-    fn drop_loose_ends(&self) -> Result<(), StoreError> {
+    fn drop_dangling_rows(&self) -> Result<(), StoreError> {
         loop {
             let mut statement =
                 self.db.connection.prepare("PRAGMA foreign_key_check").map_err(sql)?;
@@ -245,14 +260,14 @@ impl Store {
                     _ => 0,
                 };
                 if dropped == 0 {
-                    return Err(StoreFault::Internal.into());
+                    return Err(SqliteError::Internal.into());
                 }
             }
         }
     }
 
     /// Recomputes the unread counts, since unread messages may have been lost.
-    fn count_unread_anew(&self) -> Result<(), StoreError> {
+    fn recount_unread(&self) -> Result<(), StoreError> {
         self.db.execute("DELETE FROM unread", [])?;
         self.db.execute(
             "INSERT INTO unread (person, count) SELECT unread_from, count(*) FROM incoming
@@ -263,13 +278,13 @@ impl Store {
     }
 
     /// Records lost incoming messages as gaps, so that their senders are asked to resend them.
-    fn note_what_is_missing(&mut self, came: &Came) -> Result<(), StoreError> {
+    fn record_lost_messages(&mut self, came: &ReceivedCounters) -> Result<(), StoreError> {
         for mut contact in self.contacts()? {
             let Some(chain) = &mut contact.their_chain else { continue };
             let Some(person) = self.db.person(&contact.identity)? else { continue };
             let none = BTreeSet::new();
             let numbers = came.get(&(person, *chain.chain_id.as_bytes())).unwrap_or(&none);
-            if note_gaps(chain, numbers) {
+            if recompute_gaps(chain, numbers) {
                 self.apply_one(&Write::PutContact(Box::new(contact)))?;
             }
         }
@@ -286,10 +301,10 @@ impl Store {
 }
 
 /// Counters of incoming messages, by `person` id and chain.
-type Came = BTreeMap<(i64, [u8; 8]), BTreeSet<u64>>;
+type ReceivedCounters = BTreeMap<(i64, [u8; 8]), BTreeSet<u64>>;
 
 /// Recomputes a chain's gaps from the stored counters. Returns true if it changed.
-fn note_gaps(chain: &mut PeerChain, numbers: &BTreeSet<u64>) -> bool {
+fn recompute_gaps(chain: &mut PeerChain, numbers: &BTreeSet<u64>) -> bool {
     let before = chain.clone();
     // Messages after the last stored one are requested at the next start, as for any copy.
     let last = numbers.last().copied().unwrap_or(0);

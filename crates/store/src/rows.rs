@@ -8,9 +8,9 @@ use core::net::IpAddr;
 
 use tortalk_keys::relay::RelayAddress;
 use tortalk_mesh::{
-    CardOwed, Contact, ContactRequest, Ended, Evidence, HeldEnvelope, IncomingMessage,
-    MissingRange, OutgoingMessage, PeerChain, Purpose, Recovery, RegisteredMailbox, RelayLife,
-    RequestSource, Standing,
+    CardOwed, Contact, ContactRequest, ContactStatus, Evidence, HeldEnvelope, IncomingMessage,
+    MissingRange, OutgoingMessage, PeerChain, Purpose, Recovery, RegisteredMailbox, RelayEpoch,
+    RequestSource, Retirement,
 };
 use tortalk_model::bytes::{LayoutError, Reader, Writer};
 use tortalk_model::{
@@ -29,9 +29,9 @@ const ANY: usize = u32::MAX as usize;
 
 /// Error for plaintext that does not match its table's layout.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) struct NotARow;
+pub(crate) struct MalformedRow;
 
-impl From<LayoutError> for NotARow {
+impl From<LayoutError> for MalformedRow {
     fn from(_: LayoutError) -> Self {
         Self
     }
@@ -42,37 +42,37 @@ type Plaintext = Zeroizing<Vec<u8>>;
 
 /// `store_id 16`.
 pub(crate) fn store_id(id: &StoreId) -> Plaintext {
-    finish(begin(0).raw(id.as_bytes()))
+    finish(start_row(0).raw(id.as_bytes()))
 }
 
-pub(crate) fn read_store_id(bytes: &[u8]) -> Result<StoreId, NotARow> {
+pub(crate) fn read_store_id(bytes: &[u8]) -> Result<StoreId, MalformedRow> {
     read(bytes, |reader| Ok(StoreId::from_bytes(reader.array("store_id")?)))
 }
 
 /// `place bytes`.
-pub(crate) fn place(place: &[u8]) -> Plaintext {
-    finish(begin(place.len()).bytes32(place))
+pub(crate) fn location(place: &[u8]) -> Plaintext {
+    finish(start_row(place.len()).bytes32(place))
 }
 
-pub(crate) fn read_place(bytes: &[u8]) -> Result<Vec<u8>, NotARow> {
+pub(crate) fn read_location(bytes: &[u8]) -> Result<Vec<u8>, MalformedRow> {
     read(bytes, |reader| vec(reader, "place"))
 }
 
 /// `intro bytes ‖ contact bytes`.
 pub(crate) fn cards(intro: &[u8], contact: &[u8]) -> Plaintext {
-    finish(begin(intro.len() + contact.len()).bytes32(intro).bytes32(contact))
+    finish(start_row(intro.len() + contact.len()).bytes32(intro).bytes32(contact))
 }
 
-pub(crate) fn read_cards(bytes: &[u8]) -> Result<(Vec<u8>, Vec<u8>), NotARow> {
+pub(crate) fn read_cards(bytes: &[u8]) -> Result<(Vec<u8>, Vec<u8>), MalformedRow> {
     read(bytes, |reader| Ok((vec(reader, "intro")?, vec(reader, "contact")?)))
 }
 
 /// `identity 32`.
 pub(crate) fn person(identity: &IdentityKey) -> Plaintext {
-    finish(begin(0).raw(identity.as_bytes()))
+    finish(start_row(0).raw(identity.as_bytes()))
 }
 
-pub(crate) fn read_person(bytes: &[u8]) -> Result<IdentityKey, NotARow> {
+pub(crate) fn read_person(bytes: &[u8]) -> Result<IdentityKey, MalformedRow> {
     read(bytes, |reader| Ok(IdentityKey::from_bytes(reader.array("identity")?)))
 }
 
@@ -86,11 +86,11 @@ pub(crate) fn contact(contact: &Contact) -> Plaintext {
     let cards = [&contact.card, &contact.recovery.ask_by];
     let cards: usize = cards.into_iter().flatten().map(Vec::len).sum();
     let long = contact.name.len() + cards + 384;
-    let writer = begin(long).bytes32(contact.name.as_bytes());
+    let writer = start_row(long).bytes32(contact.name.as_bytes());
     let writer = writer.u8(match contact.standing {
-        Standing::Accepted => 1,
-        Standing::Blocked => 2,
-        Standing::Unwanted => 3,
+        ContactStatus::Accepted => 1,
+        ContactStatus::Blocked => 2,
+        ContactStatus::Unwanted => 3,
     });
     let writer = writer.u8(contact.verified.into());
     let writer = maybe(writer, contact.card.as_ref(), |writer, card| writer.bytes32(card));
@@ -110,7 +110,7 @@ fn recovery(writer: Writer, recovery: &Recovery) -> Writer {
     }
     let writer = maybe(writer, recovery.hash, |writer, hash| writer.raw(hash.as_bytes()));
     let writer = maybe(writer, recovery.ended, |writer, ended| {
-        let heir = if let Ended::Moved(heir) = ended { Some(heir) } else { None };
+        let heir = if let Retirement::Moved(heir) = ended { Some(heir) } else { None };
         maybe(writer, heir, |writer, heir| writer.raw(heir.as_bytes()))
     });
     let writer = maybe(writer, recovery.before, |writer, before| writer.raw(before.as_bytes()));
@@ -118,7 +118,7 @@ fn recovery(writer: Writer, recovery: &Recovery) -> Writer {
 }
 
 /// Reads the recovery state, which rows from earlier versions lack.
-fn read_recovery(reader: &mut Reader<'_>) -> Result<Recovery, NotARow> {
+fn read_recovery(reader: &mut Reader<'_>) -> Result<Recovery, MalformedRow> {
     if reader.rest().is_empty() {
         return Ok(Recovery::default());
     }
@@ -127,23 +127,23 @@ fn read_recovery(reader: &mut Reader<'_>) -> Result<Recovery, NotARow> {
         ended: read_maybe(reader, |reader| {
             let heir =
                 read_maybe(reader, |reader| Ok(IdentityKey::from_bytes(reader.array("heir")?)))?;
-            Ok(heir.map_or(Ended::Revoked, Ended::Moved))
+            Ok(heir.map_or(Retirement::Revoked, Retirement::Moved))
         })?,
         before: read_maybe(reader, |reader| Ok(IdentityKey::from_bytes(reader.array("before")?)))?,
         ask_by: read_maybe(reader, |reader| vec(reader, "ask_by"))?,
     })
 }
 
-pub(crate) fn read_contact(identity: IdentityKey, bytes: &[u8]) -> Result<Contact, NotARow> {
+pub(crate) fn read_contact(identity: IdentityKey, bytes: &[u8]) -> Result<Contact, MalformedRow> {
     read(bytes, |reader| {
         Ok(Contact {
             identity,
             name: text(reader, "name")?,
             standing: match reader.u8("standing")? {
-                1 => Standing::Accepted,
-                2 => Standing::Blocked,
-                3 => Standing::Unwanted,
-                _ => return Err(NotARow),
+                1 => ContactStatus::Accepted,
+                2 => ContactStatus::Blocked,
+                3 => ContactStatus::Unwanted,
+                _ => return Err(MalformedRow),
             },
             verified: flag(reader, "verified")?,
             card: read_maybe(reader, |reader| vec(reader, "card"))?,
@@ -178,7 +178,7 @@ fn chain(writer: Writer, chain: &PeerChain) -> Writer {
     earlier.fold(writer.u16(count), |writer, id| writer.raw(id.as_bytes()))
 }
 
-fn read_chain(reader: &mut Reader<'_>) -> Result<PeerChain, NotARow> {
+fn read_chain(reader: &mut Reader<'_>) -> Result<PeerChain, MalformedRow> {
     let chain_id = ChainId::from_bytes(reader.array("chain_id")?);
     let next = reader.u64("next")?;
     let asked = read_maybe(reader, |reader| Ok(MessageId::from_bytes(reader.array("asked")?)))?;
@@ -202,7 +202,7 @@ fn read_chain(reader: &mut Reader<'_>) -> Result<PeerChain, NotARow> {
 /// sent_at u64 ‖ received_at u64 ‖ source u8 (4 address 4, 6 address 16, 8 relay 32)`.
 pub(crate) fn request(request: &ContactRequest) -> Plaintext {
     let long = request.name.len() + request.card.len() + request.text.len();
-    let writer = begin(long)
+    let writer = start_row(long)
         .bytes32(request.name.as_bytes())
         .bytes32(&request.card)
         .bytes32(request.text.as_bytes())
@@ -217,7 +217,10 @@ pub(crate) fn request(request: &ContactRequest) -> Plaintext {
     })
 }
 
-pub(crate) fn read_request(identity: IdentityKey, bytes: &[u8]) -> Result<ContactRequest, NotARow> {
+pub(crate) fn read_request(
+    identity: IdentityKey,
+    bytes: &[u8],
+) -> Result<ContactRequest, MalformedRow> {
     read(bytes, |reader| {
         Ok(ContactRequest {
             identity,
@@ -232,7 +235,7 @@ pub(crate) fn read_request(identity: IdentityKey, bytes: &[u8]) -> Result<Contac
                 4 => RequestSource::Address(reader.array::<4>("address")?.into()),
                 6 => RequestSource::Address(reader.array::<16>("address")?.into()),
                 8 => RequestSource::Relay(RelayKey::from_bytes(reader.array("relay")?)),
-                _ => return Err(NotARow),
+                _ => return Err(MalformedRow),
             },
         })
     })
@@ -242,7 +245,7 @@ pub(crate) fn read_request(identity: IdentityKey, bytes: &[u8]) -> Result<Contac
 /// bytes ‖ signed bytes ‖ signature 64`.
 pub(crate) fn outgoing(message: &OutgoingMessage) -> Plaintext {
     finish(
-        begin(message.text.len() + message.signed.len())
+        start_row(message.text.len() + message.signed.len())
             .u64(message.written_at.0)
             .u16(message.body_type.0)
             .u64(message.counter)
@@ -262,7 +265,7 @@ pub(crate) struct OutgoingFixed {
     pub(crate) signature: [u8; 64],
 }
 
-pub(crate) fn read_outgoing(bytes: &[u8]) -> Result<OutgoingFixed, NotARow> {
+pub(crate) fn read_outgoing(bytes: &[u8]) -> Result<OutgoingFixed, MalformedRow> {
     read(bytes, |reader| {
         Ok(OutgoingFixed {
             written_at: UnixMillis(reader.u64("written_at")?),
@@ -287,13 +290,13 @@ pub(crate) struct OutgoingState {
 
 /// `envelope_id maybe 32 ‖ attempts u32 ‖ next_try maybe u64 ‖ receipted u8`.
 pub(crate) fn outgoing_state(state: &OutgoingState) -> Plaintext {
-    let writer = maybe(begin(0), state.envelope_id, |writer, id| writer.raw(id.as_bytes()));
+    let writer = maybe(start_row(0), state.envelope_id, |writer, id| writer.raw(id.as_bytes()));
     let writer = writer.u32(state.attempts);
     let writer = maybe(writer, state.next_try, |writer, at| writer.u64(at.0));
     finish(writer.u8(state.receipted.into()))
 }
 
-pub(crate) fn read_outgoing_state(bytes: &[u8]) -> Result<OutgoingState, NotARow> {
+pub(crate) fn read_outgoing_state(bytes: &[u8]) -> Result<OutgoingState, MalformedRow> {
     read(bytes, |reader| {
         Ok(OutgoingState {
             envelope_id: read_maybe(reader, |reader| {
@@ -316,7 +319,7 @@ pub(crate) fn incoming(message: &IncomingMessage) -> Result<Plaintext, StoreErro
     let body = message.body.to_bytes().map(Zeroizing::new);
     let body = body.map_err(|_| StoreError::Unstorable(body_len(&message.body)))?;
     Ok(finish(
-        begin(body.len())
+        start_row(body.len())
             .raw(message.signed_hash.as_bytes())
             .u64(message.sent_at.0)
             .u64(message.received_at.0)
@@ -337,7 +340,7 @@ pub(crate) struct IncomingFixed {
     pub(crate) body: Body,
 }
 
-pub(crate) fn read_incoming(bytes: &[u8]) -> Result<IncomingFixed, NotARow> {
+pub(crate) fn read_incoming(bytes: &[u8]) -> Result<IncomingFixed, MalformedRow> {
     read(bytes, |reader| {
         Ok(IncomingFixed {
             signed_hash: SignedHash::from_bytes(reader.array("signed_hash")?),
@@ -347,7 +350,7 @@ pub(crate) fn read_incoming(bytes: &[u8]) -> Result<IncomingFixed, NotARow> {
             counter: reader.u64("counter")?,
             body: {
                 let body_type = BodyType(reader.u16("body_type")?);
-                Body::parse(body_type, reader.bytes32("body", ANY)?).map_err(|_| NotARow)?
+                Body::parse(body_type, reader.bytes32("body", ANY)?).map_err(|_| MalformedRow)?
             },
         })
     })
@@ -362,11 +365,11 @@ pub(crate) struct IncomingState {
 
 /// `receipt_at maybe u64 ‖ read u8`.
 pub(crate) fn incoming_state(state: &IncomingState) -> Plaintext {
-    let writer = maybe(begin(0), state.receipt_at, |writer, at| writer.u64(at.0));
+    let writer = maybe(start_row(0), state.receipt_at, |writer, at| writer.u64(at.0));
     finish(writer.u8(state.read.into()))
 }
 
-pub(crate) fn read_incoming_state(bytes: &[u8]) -> Result<IncomingState, NotARow> {
+pub(crate) fn read_incoming_state(bytes: &[u8]) -> Result<IncomingState, MalformedRow> {
     read(bytes, |reader| {
         Ok(IncomingState {
             receipt_at: read_maybe(reader, |reader| Ok(UnixMillis(reader.u64("receipt_at")?)))?,
@@ -379,7 +382,7 @@ pub(crate) fn read_incoming_state(bytes: &[u8]) -> Result<IncomingState, NotARow
 /// (read) `proof bytes`, for 4 (cancelled) and 5 (gave up) nothing more, for 6 (at
 /// relay) `relay 32 ‖ store_until u64 ‖ proof bytes`.
 pub(crate) fn evidence(evidence: &Evidence) -> Plaintext {
-    let head = |kind: u8, at: &UnixMillis, long| begin(long).u8(kind).u64(at.0);
+    let head = |kind: u8, at: &UnixMillis, long| start_row(long).u8(kind).u64(at.0);
     finish(match evidence {
         Evidence::Handed { peer, at } => head(1, at, 0).raw(peer.as_bytes()),
         Evidence::Receipt { kind: ReceiptKind::Delivered, at, proof } => {
@@ -396,7 +399,7 @@ pub(crate) fn evidence(evidence: &Evidence) -> Plaintext {
     })
 }
 
-pub(crate) fn read_evidence(bytes: &[u8]) -> Result<Evidence, NotARow> {
+pub(crate) fn read_evidence(bytes: &[u8]) -> Result<Evidence, MalformedRow> {
     read(bytes, |reader| {
         let kind = reader.u8("kind")?;
         let at = UnixMillis(reader.u64("at")?);
@@ -415,23 +418,23 @@ pub(crate) fn read_evidence(bytes: &[u8]) -> Result<Evidence, NotARow> {
                 store_until: UnixMillis(reader.u64("store_until")?),
                 proof: vec(reader, "proof")?.into(),
             },
-            _ => return Err(NotARow),
+            _ => return Err(MalformedRow),
         })
     })
 }
 
 /// `bytes`: the shared suffix of proofs in [`evidence`].
 pub(crate) fn proof(shared: &[u8]) -> Plaintext {
-    finish(begin(shared.len()).bytes32(shared))
+    finish(start_row(shared.len()).bytes32(shared))
 }
 
-pub(crate) fn read_proof(bytes: &[u8]) -> Result<Vec<u8>, NotARow> {
+pub(crate) fn read_proof(bytes: &[u8]) -> Result<Vec<u8>, MalformedRow> {
     read(bytes, |reader| vec(reader, "proof"))
 }
 
 /// Returns the deduplication key for a piece of evidence. A message has at most one per peer, relay
 /// and receipt kind, one cancellation and one give-up.
-pub(crate) fn evidence_sameness(message_id: &MessageId, evidence: &Evidence) -> Vec<u8> {
+pub(crate) fn evidence_dedup_key(message_id: &MessageId, evidence: &Evidence) -> Vec<u8> {
     let (kind, peer): (u8, &[u8]) = match evidence {
         Evidence::Handed { peer, .. } => (1, peer.as_bytes()),
         Evidence::Receipt { kind: ReceiptKind::Delivered, .. } => (2, &[]),
@@ -446,7 +449,7 @@ pub(crate) fn evidence_sameness(message_id: &MessageId, evidence: &Evidence) -> 
 /// `purpose u8 (1 message ‖ message_id 32, 2 receipt, 3 carried) ‖ ttl u8 ‖ stamp
 /// bytes ‖ purge_key maybe 32 ‖ envelope bytes`.
 pub(crate) fn envelope(held: &HeldEnvelope) -> Plaintext {
-    let begin = begin(held.stamp.len() + held.envelope.as_bytes().len());
+    let begin = start_row(held.stamp.len() + held.envelope.as_bytes().len());
     let writer = match &held.purpose {
         Purpose::Message(message_id) => begin.u8(1).raw(message_id.as_bytes()),
         Purpose::Receipt => begin.u8(2),
@@ -461,21 +464,21 @@ pub(crate) fn read_envelope(
     contact: IdentityKey,
     id: &EnvelopeId,
     bytes: &[u8],
-) -> Result<HeldEnvelope, NotARow> {
+) -> Result<HeldEnvelope, MalformedRow> {
     read(bytes, |reader| {
         let purpose = match reader.u8("purpose")? {
             1 => Purpose::Message(MessageId::from_bytes(reader.array("message_id")?)),
             2 => Purpose::Receipt,
             3 => Purpose::Carried,
-            _ => return Err(NotARow),
+            _ => return Err(MalformedRow),
         };
         let ttl = reader.u8("ttl")?;
         let stamp = vec(reader, "stamp")?;
         let purge_key =
             read_maybe(reader, |reader| Ok(PurgeKey::from_bytes(reader.array("purge_key")?)))?;
-        let envelope = Envelope::parse(vec(reader, "envelope")?).map_err(|_| NotARow)?;
+        let envelope = Envelope::parse(vec(reader, "envelope")?).map_err(|_| MalformedRow)?;
         if envelope.id() != *id {
-            return Err(NotARow);
+            return Err(MalformedRow);
         }
         Ok(HeldEnvelope { envelope, contact, purpose, ttl, stamp, purge_key })
     })
@@ -483,10 +486,10 @@ pub(crate) fn read_envelope(
 
 /// `purge_key 32`.
 pub(crate) fn seen(purge_key: &PurgeKey) -> Plaintext {
-    finish(begin(0).raw(purge_key.as_bytes()))
+    finish(start_row(0).raw(purge_key.as_bytes()))
 }
 
-pub(crate) fn read_seen(bytes: &[u8]) -> Result<PurgeKey, NotARow> {
+pub(crate) fn read_seen(bytes: &[u8]) -> Result<PurgeKey, MalformedRow> {
     read(bytes, |reader| Ok(PurgeKey::from_bytes(reader.array("purge_key")?)))
 }
 
@@ -496,13 +499,13 @@ pub(crate) fn read_seen(bytes: &[u8]) -> Result<PurgeKey, NotARow> {
 /// [`StoreError::Unstorable`] for more than 65,535.
 pub(crate) fn own_relays(relays: &[RegisteredMailbox]) -> Result<Plaintext, StoreError> {
     let count = u16::try_from(relays.len()).map_err(|_| StoreError::Unstorable(relays.len()))?;
-    let writer = begin(64 * relays.len()).u16(count);
+    let writer = start_row(64 * relays.len()).u16(count);
     Ok(finish(relays.iter().fold(writer, |writer, registered| {
         writer.raw(registered.relay.as_bytes()).raw(registered.mailbox.as_bytes())
     })))
 }
 
-pub(crate) fn read_own_relays(bytes: &[u8]) -> Result<Vec<RegisteredMailbox>, NotARow> {
+pub(crate) fn read_own_relays(bytes: &[u8]) -> Result<Vec<RegisteredMailbox>, MalformedRow> {
     read(bytes, |reader| {
         let count = reader.u16("count")?;
         (0..count)
@@ -520,21 +523,21 @@ pub(crate) fn read_own_relays(bytes: &[u8]) -> Result<Vec<RegisteredMailbox>, No
 ///
 /// # Errors
 /// [`StoreError::Unstorable`] for more than 65,535.
-pub(crate) fn relay_lives(lives: &[RelayLife]) -> Result<Plaintext, StoreError> {
+pub(crate) fn relay_epochs(lives: &[RelayEpoch]) -> Result<Plaintext, StoreError> {
     let count = u16::try_from(lives.len()).map_err(|_| StoreError::Unstorable(lives.len()))?;
-    let writer = begin(56 * lives.len()).u16(count);
+    let writer = start_row(56 * lives.len()).u16(count);
     Ok(finish(lives.iter().fold(writer, |writer, life| {
         let writer = writer.raw(life.relay.as_bytes()).raw(life.epoch.as_bytes());
         writer.u64(life.offset_ms.cast_unsigned())
     })))
 }
 
-pub(crate) fn read_relay_lives(bytes: &[u8]) -> Result<Vec<RelayLife>, NotARow> {
+pub(crate) fn read_relay_epochs(bytes: &[u8]) -> Result<Vec<RelayEpoch>, MalformedRow> {
     read(bytes, |reader| {
         let count = reader.u16("count")?;
         (0..count)
             .map(|_| {
-                Ok(RelayLife {
+                Ok(RelayEpoch {
                     relay: RelayKey::from_bytes(reader.array("relay")?),
                     epoch: Epoch::from_bytes(reader.array("epoch")?),
                     offset_ms: reader.u64("offset_ms")?.cast_signed(),
@@ -546,30 +549,30 @@ pub(crate) fn read_relay_lives(bytes: &[u8]) -> Result<Vec<RelayLife>, NotARow> 
 
 /// `row u64`.
 pub(crate) fn row(id: i64) -> Plaintext {
-    finish(begin(8).u64(id.cast_unsigned()))
+    finish(start_row(8).u64(id.cast_unsigned()))
 }
 
-pub(crate) fn read_row(bytes: &[u8]) -> Result<i64, NotARow> {
+pub(crate) fn read_row(bytes: &[u8]) -> Result<i64, MalformedRow> {
     read(bytes, |reader| Ok(reader.u64("row")?.cast_signed()))
 }
 
 /// `time u64`, unix milliseconds.
 pub(crate) fn time(time: UnixMillis) -> Plaintext {
-    finish(begin(8).u64(time.0))
+    finish(start_row(8).u64(time.0))
 }
 
-pub(crate) fn read_time(bytes: &[u8]) -> Result<UnixMillis, NotARow> {
+pub(crate) fn read_time(bytes: &[u8]) -> Result<UnixMillis, MalformedRow> {
     read(bytes, |reader| Ok(UnixMillis(reader.u64("time")?)))
 }
 
 /// `owed u8 (1 if a broadcast is pending) ‖ after maybe 32`.
 pub(crate) fn card_owed(owed: Option<CardOwed>) -> Plaintext {
-    finish(maybe(begin(0), owed, |writer, owed| {
+    finish(maybe(start_row(0), owed, |writer, owed| {
         maybe(writer, owed.after, |writer, after| writer.raw(after.as_bytes()))
     }))
 }
 
-pub(crate) fn read_card_owed(bytes: &[u8]) -> Result<Option<CardOwed>, NotARow> {
+pub(crate) fn read_card_owed(bytes: &[u8]) -> Result<Option<CardOwed>, MalformedRow> {
     read(bytes, |reader| {
         read_maybe(reader, |reader| {
             let after =
@@ -586,28 +589,28 @@ pub(crate) fn read_card_owed(bytes: &[u8]) -> Result<Option<CardOwed>, NotARow> 
 /// [`StoreError::Unstorable`] for more than 65,535.
 pub(crate) fn adopted_relays(relays: &[RelayAddress]) -> Result<Plaintext, StoreError> {
     let count = u16::try_from(relays.len()).map_err(|_| StoreError::Unstorable(relays.len()))?;
-    let writer = begin(256 * relays.len()).u16(count);
+    let writer = start_row(256 * relays.len()).u16(count);
     Ok(finish(relays.iter().fold(writer, |writer, relay| writer.bytes32(&relay.to_bytes()))))
 }
 
-pub(crate) fn read_adopted_relays(bytes: &[u8]) -> Result<Vec<RelayAddress>, NotARow> {
+pub(crate) fn read_adopted_relays(bytes: &[u8]) -> Result<Vec<RelayAddress>, MalformedRow> {
     read(bytes, |reader| {
         let count = reader.u16("count")?;
-        let address = |_| RelayAddress::parse(&vec(reader, "relay")?).map_err(|_| NotARow);
+        let address = |_| RelayAddress::parse(&vec(reader, "relay")?).map_err(|_| MalformedRow);
         (0..count).map(address).collect()
     })
 }
 
 /// `envelope bytes`.
 pub(crate) fn unopened(envelope: &Envelope) -> Plaintext {
-    finish(begin(envelope.as_bytes().len()).bytes32(envelope.as_bytes()))
+    finish(start_row(envelope.as_bytes().len()).bytes32(envelope.as_bytes()))
 }
 
-pub(crate) fn read_unopened(id: &EnvelopeId, bytes: &[u8]) -> Result<Envelope, NotARow> {
+pub(crate) fn read_unopened(id: &EnvelopeId, bytes: &[u8]) -> Result<Envelope, MalformedRow> {
     read(bytes, |reader| {
-        let envelope = Envelope::parse(vec(reader, "envelope")?).map_err(|_| NotARow)?;
+        let envelope = Envelope::parse(vec(reader, "envelope")?).map_err(|_| MalformedRow)?;
         if envelope.id() != *id {
-            return Err(NotARow);
+            return Err(MalformedRow);
         }
         Ok(envelope)
     })
@@ -615,7 +618,7 @@ pub(crate) fn read_unopened(id: &EnvelopeId, bytes: &[u8]) -> Result<Envelope, N
 
 /// Starts a row. `long` is the total size of its variable-length fields. Reserving it avoids
 /// reallocations, which would leave copies of the plaintext in memory.
-fn begin(long: usize) -> Writer {
+fn start_row(long: usize) -> Writer {
     Writer::with_capacity(256 + long).u8(ROW_LAYOUT)
 }
 
@@ -625,11 +628,11 @@ fn finish(writer: Writer) -> Plaintext {
 
 fn read<'a, T>(
     bytes: &'a [u8],
-    fields: impl FnOnce(&mut Reader<'a>) -> Result<T, NotARow>,
-) -> Result<T, NotARow> {
+    fields: impl FnOnce(&mut Reader<'a>) -> Result<T, MalformedRow>,
+) -> Result<T, MalformedRow> {
     let mut reader = Reader::new(bytes);
     if reader.u8("layout")? != ROW_LAYOUT {
-        return Err(NotARow);
+        return Err(MalformedRow);
     }
     let value = fields(&mut reader)?;
     reader.finish()?;
@@ -645,25 +648,25 @@ fn maybe<T>(writer: Writer, value: Option<T>, write: impl FnOnce(Writer, T) -> W
 
 fn read_maybe<'a, T>(
     reader: &mut Reader<'a>,
-    field: impl FnOnce(&mut Reader<'a>) -> Result<T, NotARow>,
-) -> Result<Option<T>, NotARow> {
+    field: impl FnOnce(&mut Reader<'a>) -> Result<T, MalformedRow>,
+) -> Result<Option<T>, MalformedRow> {
     if flag(reader, "present")? { field(reader).map(Some) } else { Ok(None) }
 }
 
-fn flag(reader: &mut Reader<'_>, field: &'static str) -> Result<bool, NotARow> {
+fn flag(reader: &mut Reader<'_>, field: &'static str) -> Result<bool, MalformedRow> {
     match reader.u8(field)? {
         0 => Ok(false),
         1 => Ok(true),
-        _ => Err(NotARow),
+        _ => Err(MalformedRow),
     }
 }
 
-fn vec(reader: &mut Reader<'_>, field: &'static str) -> Result<Vec<u8>, NotARow> {
+fn vec(reader: &mut Reader<'_>, field: &'static str) -> Result<Vec<u8>, MalformedRow> {
     Ok(reader.bytes32(field, ANY)?.to_vec())
 }
 
-fn text(reader: &mut Reader<'_>, field: &'static str) -> Result<String, NotARow> {
-    String::from_utf8(vec(reader, field)?).map_err(|_| NotARow)
+fn text(reader: &mut Reader<'_>, field: &'static str) -> Result<String, MalformedRow> {
+    String::from_utf8(vec(reader, field)?).map_err(|_| MalformedRow)
 }
 
 /// Returns a body's size, for error messages.

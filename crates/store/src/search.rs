@@ -30,26 +30,26 @@ pub(crate) struct SearchIndex {
     /// Rows below this one are not indexed yet; `None` if all are.
     missing_below: Option<i64>,
     /// Entries added since the last commit, discarded on rollback.
-    pending: Vec<(Entry, Zeroizing<String>)>,
+    pending: Vec<(IndexEntry, Zeroizing<String>)>,
 }
 
 struct Block {
     texts: Zeroizing<String>,
-    entries: Vec<(Entry, usize)>,
+    entries: Vec<(IndexEntry, usize)>,
 }
 
 /// The message that an indexed text belongs to.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) struct Entry {
+pub(crate) struct IndexEntry {
     pub(crate) row: i64,
     pub(crate) person: i64,
 }
 
 /// A search query: words as produced by [`normalise`], longest first.
-pub(crate) struct Words(Vec<Zeroizing<String>>);
+pub(crate) struct SearchQuery(Vec<Zeroizing<String>>);
 
-impl Words {
-    pub(crate) fn of(query: &str) -> Self {
+impl SearchQuery {
+    pub(crate) fn parse(query: &str) -> Self {
         let mut words: Vec<_> =
             query.split_whitespace().map(normalise).filter(|word| !word.is_empty()).collect();
         // The longest word is usually the rarest.
@@ -63,11 +63,11 @@ impl Words {
     }
 
     /// Returns true if `text` contains all the words.
-    pub(crate) fn are_in(&self, text: &str) -> bool {
-        self.are_in_normalised(&normalise(text))
+    pub(crate) fn matches(&self, text: &str) -> bool {
+        self.matches_normalised(&normalise(text))
     }
 
-    fn are_in_normalised(&self, text: &str) -> bool {
+    fn matches_normalised(&self, text: &str) -> bool {
         self.0.iter().all(|word| text.contains(word.as_str()))
     }
 }
@@ -80,7 +80,7 @@ impl SearchIndex {
     }
 
     /// Returns true if all messages are indexed.
-    pub(crate) const fn is_whole(&self) -> bool {
+    pub(crate) const fn is_complete(&self) -> bool {
         self.missing_below.is_none()
     }
 
@@ -90,8 +90,8 @@ impl SearchIndex {
     }
 
     /// Adds the next older message.
-    pub(crate) fn add_older(&mut self, entry: Entry, text: &str) {
-        keep(&mut self.older, entry, &normalise(text));
+    pub(crate) fn add_older(&mut self, entry: IndexEntry, text: &str) {
+        append_to_blocks(&mut self.older, entry, &normalise(text));
         self.missing_below = Some(entry.row);
     }
 
@@ -101,14 +101,14 @@ impl SearchIndex {
     }
 
     /// Adds a message inserted by the open transaction.
-    pub(crate) fn add(&mut self, entry: Entry, text: &str) {
+    pub(crate) fn add(&mut self, entry: IndexEntry, text: &str) {
         self.pending.push((entry, normalise(text)));
     }
 
     /// Handles the commit of the open transaction.
     pub(crate) fn commit(&mut self) {
         for (entry, text) in std::mem::take(&mut self.pending) {
-            keep(&mut self.blocks, entry, &text);
+            append_to_blocks(&mut self.blocks, entry, &text);
         }
     }
 
@@ -121,7 +121,7 @@ impl SearchIndex {
     /// newest first.
     pub(crate) fn find(
         &self,
-        words: &Words,
+        words: &SearchQuery,
         wanted: impl Fn(i64, i64) -> bool,
     ) -> impl Iterator<Item = i64> {
         let pending = self.pending.iter().rev().map(|(entry, text)| (*entry, text.as_str()));
@@ -131,13 +131,13 @@ impl SearchIndex {
             .filter(move |(entry, text)| {
                 !words.is_empty()
                     && wanted(entry.row, entry.person)
-                    && words.are_in_normalised(text)
+                    && words.matches_normalised(text)
             })
             .map(|(entry, _)| entry.row)
     }
 }
 
-fn keep(blocks: &mut Vec<Block>, entry: Entry, text: &str) {
+fn append_to_blocks(blocks: &mut Vec<Block>, entry: IndexEntry, text: &str) {
     let fits = |block: &&mut Block| block.texts.capacity() - block.texts.len() >= text.len();
     let block = match blocks.last_mut().filter(fits) {
         Some(block) => block,
@@ -154,7 +154,7 @@ fn keep(blocks: &mut Vec<Block>, entry: Entry, text: &str) {
 
 impl Block {
     /// Returns the texts in insertion order.
-    fn texts(&self) -> impl DoubleEndedIterator<Item = (Entry, &str)> {
+    fn texts(&self) -> impl DoubleEndedIterator<Item = (IndexEntry, &str)> {
         (0..self.entries.len()).map(|i| {
             let start = i.checked_sub(1).map_or(0, |before| self.entries[before].1);
             let (entry, end) = self.entries[i];
@@ -169,15 +169,15 @@ fn normalise(text: &str) -> Zeroizing<String> {
     // Split at zero-width non-joiners, which separate parts of words and which users often omit.
     for part in text.split(|c: char| c.is_whitespace() || c == '\u{200c}') {
         if part.is_ascii() {
-            put_down(part.chars().map(|c| c.to_ascii_lowercase()), &mut out);
+            push_words(part.chars().map(|c| c.to_ascii_lowercase()), &mut out);
         } else {
-            put_down(composed(letters(part)), &mut out);
+            push_words(composed(letters(part)), &mut out);
         }
     }
     out
 }
 
-fn put_down(letters: impl Iterator<Item = char>, out: &mut String) {
+fn push_words(letters: impl Iterator<Item = char>, out: &mut String) {
     let mut inside = false;
     for letter in letters {
         if !letter.is_alphanumeric() {
@@ -200,14 +200,14 @@ mod tests {
     fn index(texts: &[&str]) -> SearchIndex {
         let mut index = SearchIndex::beginning_at(1);
         for (row, text) in (1..).zip(texts) {
-            index.add(Entry { row, person: row % 2 }, text);
+            index.add(IndexEntry { row, person: row % 2 }, text);
         }
         index.commit();
         index
     }
 
     fn found(index: &SearchIndex, query: &str) -> Vec<i64> {
-        index.find(&Words::of(query), |_, _| true).collect()
+        index.find(&SearchQuery::parse(query), |_, _| true).collect()
     }
 
     #[test]
@@ -220,7 +220,7 @@ mod tests {
         assert_eq!(found(&index, "ox"), [0i64; 0]);
         assert_eq!(found(&index, "quick cat"), [0i64; 0]);
         assert_eq!(found(&index, " ?! "), [0i64; 0]);
-        let fox = Words::of("fox");
+        let fox = SearchQuery::parse("fox");
         assert_eq!(index.find(&fox, |_, person| person == 1).collect::<Vec<_>>(), [1]);
     }
 
@@ -263,7 +263,7 @@ mod tests {
     #[test]
     fn what_is_rolled_back_is_not_found() {
         let mut index = index(&["kept"]);
-        index.add(Entry { row: 2, person: 0 }, "kept for now");
+        index.add(IndexEntry { row: 2, person: 0 }, "kept for now");
         assert_eq!(found(&index, "kept"), [2, 1]);
         index.rollback();
         assert_eq!(found(&index, "kept"), [1]);
@@ -274,7 +274,7 @@ mod tests {
         let long = "word ".repeat(BLOCK_BYTES / 4);
         let mut index = SearchIndex::beginning_at(1);
         for (row, text) in [(1, "first"), (2, long.as_str()), (3, "last")] {
-            index.add(Entry { row, person: 0 }, text);
+            index.add(IndexEntry { row, person: 0 }, text);
             index.commit();
         }
         assert_eq!(found(&index, "word"), [2]);

@@ -7,19 +7,19 @@ use std::path::Path;
 use tortalk_model::entropy::{self, Entropy};
 use tortalk_model::{StoreId, UnixMillis};
 
-use crate::cell::{Place, Table};
 use crate::db::Db;
 use crate::error::StoreError;
 use crate::history::PAGE;
 use crate::messages::MessageRow;
-use crate::places::Conversations;
+use crate::positions::Conversations;
 use crate::rows;
 use crate::schema::SCHEMA;
-use crate::search::{Entry, SearchIndex};
+use crate::sealed_column::{ColumnAad, Table};
+use crate::search::{IndexEntry, SearchIndex};
 use crate::vault::ProfileKey;
 
 /// Number of messages indexed per batch for [`Store::search`].
-const READ_AT_ONCE: i64 = 256;
+const INDEX_BATCH: i64 = 256;
 
 /// A profile's database.
 ///
@@ -36,7 +36,7 @@ pub struct Store {
     /// Cutoff for a pending cleanup: proofs received before this time may still be stored.
     pub(crate) old_proofs: Option<UnixMillis>,
     /// True if messages remain to be added to the search index.
-    has_unread_texts: bool,
+    has_unindexed_texts: bool,
     store_id: StoreId,
     transaction: Transaction,
 }
@@ -69,7 +69,7 @@ impl Store {
             return Err(StoreError::AlreadyThere { path: path.to_owned() });
         }
         let store_id = StoreId::from_bytes(entropy::array(&mut *entropy));
-        let mut store = Self::around(db, entropy, store_id);
+        let mut store = Self::from_parts(db, entropy, store_id);
         store.begin()?;
         store.put_meta(STORE, &rows::store_id(&store_id))?;
         store.commit()?;
@@ -97,25 +97,25 @@ impl Store {
         }
         let db = Db::new(tortalk_sqlite::open(path, &SCHEMA)?, key);
         let sealed = meta(&db, STORE)?.ok_or_else(not_there)?;
-        let store_id = meta_place(STORE)
+        let store_id = meta_aad(STORE)
             .open(&db.key, &sealed, rows::read_store_id)
             .map_err(|_| StoreError::WrongKey { path: path.to_owned() })?;
         let next = db.next_id("SELECT ifnull(max(id), 0) + 1 FROM message")?;
         let index = SearchIndex::beginning_at(next);
-        let (has_long_proofs, has_unread_texts) = (true, !index.is_whole());
-        let store = Self::around(db, entropy, store_id);
-        Ok(Self { index, has_long_proofs, has_unread_texts, ..store })
+        let (has_long_proofs, has_unread_texts) = (true, !index.is_complete());
+        let store = Self::from_parts(db, entropy, store_id);
+        Ok(Self { index, has_long_proofs, has_unindexed_texts: has_unread_texts, ..store })
     }
 
     /// Returns true if [`Store::work`] has anything to do.
     pub const fn has_work(&self) -> bool {
-        self.has_long_proofs || self.old_proofs.is_some() || self.has_unread_texts
+        self.has_long_proofs || self.old_proofs.is_some() || self.has_unindexed_texts
     }
 
     /// Returns true while [`Store::work`] is still indexing messages. [`Store::search`] is slower
     /// until then.
     pub const fn is_reading_texts(&self) -> bool {
-        self.has_unread_texts
+        self.has_unindexed_texts
     }
 
     /// Performs about a millisecond of optional background work: indexing messages for
@@ -131,18 +131,18 @@ impl Store {
             self.has_long_proofs = self.share_long_proofs()?;
         } else if let Some(before) = self.old_proofs.take() {
             self.old_proofs = self.forget_old_proofs(before)?.then_some(before);
-        } else if core::mem::take(&mut self.has_unread_texts) {
-            self.has_unread_texts = self.read_texts()?;
+        } else if core::mem::take(&mut self.has_unindexed_texts) {
+            self.has_unindexed_texts = self.index_next_batch()?;
         }
         Ok(())
     }
 
     /// Indexes the next batch of messages. Returns true if there may be more.
-    fn read_texts(&mut self) -> Result<bool, StoreError> {
+    fn index_next_batch(&mut self) -> Result<bool, StoreError> {
         let Some(below) = self.index.missing_below() else { return Ok(false) };
-        let found = self.db.rows(PAGE, (below, READ_AT_ONCE), MessageRow::of)?;
+        let found = self.db.rows(PAGE, (below, INDEX_BATCH), MessageRow::from_row)?;
         for row in &found {
-            let entry = Entry { row: row.row, person: row.person };
+            let entry = IndexEntry { row: row.row, person: row.person };
             self.index.add_older(entry, &row.text(&self.db)?);
         }
         if found.is_empty() {
@@ -171,14 +171,14 @@ impl Store {
         Ok(())
     }
 
-    /// Returns the database's location as recorded by [`Store::put_place`].
+    /// Returns the database's location as recorded by [`Store::put_location`].
     ///
     /// # Errors
     ///
     /// If the store cannot be read.
-    pub fn place(&self) -> Result<Option<Vec<u8>>, StoreError> {
-        let Some(sealed) = meta(&self.db, PLACE)? else { return Ok(None) };
-        meta_place(PLACE).open(&self.db.key, &sealed, rows::read_place).map(Some)
+    pub fn location(&self) -> Result<Option<Vec<u8>>, StoreError> {
+        let Some(sealed) = meta(&self.db, LOCATION)? else { return Ok(None) };
+        meta_aad(LOCATION).open(&self.db.key, &sealed, rows::read_location).map(Some)
     }
 
     /// Records the database's location in the open transaction. The value is opaque to the store.
@@ -186,8 +186,8 @@ impl Store {
     /// # Errors
     ///
     /// See [`Store::apply`].
-    pub fn put_place(&mut self, place: &[u8]) -> Result<(), StoreError> {
-        self.change(|store| store.put_meta(PLACE, &rows::place(place)))
+    pub fn put_location(&mut self, place: &[u8]) -> Result<(), StoreError> {
+        self.change(|store| store.put_meta(LOCATION, &rows::location(place)))
     }
 
     /// Opens a transaction.
@@ -246,7 +246,7 @@ impl Store {
         self.transaction = Transaction::None;
         self.index.rollback();
         self.conversations.rollback();
-        self.db.forget_numbers();
+        self.db.clear_caches();
         // SQLite rolls back automatically when the disk is full or fails.
         if !self.db.connection.is_autocommit() {
             self.db.execute("ROLLBACK", [])?;
@@ -277,7 +277,7 @@ impl Store {
         name: &'static str,
         plaintext: &[u8],
     ) -> Result<(), StoreError> {
-        let sealed = meta_place(name).seal(&self.db.key, &mut *self.entropy, plaintext);
+        let sealed = meta_aad(name).seal(&self.db.key, &mut *self.entropy, plaintext);
         self.db.execute(
             "INSERT INTO meta (name, sealed) VALUES (?1, ?2)
              ON CONFLICT (name) DO UPDATE SET sealed = excluded.sealed",
@@ -286,7 +286,7 @@ impl Store {
         Ok(())
     }
 
-    pub(crate) fn around(db: Db, entropy: Box<dyn Entropy + Send>, store_id: StoreId) -> Self {
+    pub(crate) fn from_parts(db: Db, entropy: Box<dyn Entropy + Send>, store_id: StoreId) -> Self {
         Self {
             db,
             entropy,
@@ -294,7 +294,7 @@ impl Store {
             conversations: Conversations::default(),
             has_long_proofs: false,
             old_proofs: None,
-            has_unread_texts: false,
+            has_unindexed_texts: false,
             store_id,
             transaction: Transaction::None,
         }
@@ -309,17 +309,17 @@ impl fmt::Debug for Store {
 
 /// Keys of the `meta` table.
 pub(crate) const STORE: &str = "store";
-const PLACE: &str = "place";
+const LOCATION: &str = "place";
 pub(crate) const CARDS: &str = "cards";
 pub(crate) const RELAYS: &str = "relays";
 /// Relays adopted from an invite.
 pub(crate) const ADOPTED: &str = "adopted";
 /// Each relay's epoch as of its last connection.
-pub(crate) const LIVES: &str = "relay lives";
+pub(crate) const RELAY_EPOCHS: &str = "relay lives";
 /// Cursor of the card broadcast.
 pub(crate) const CARD_OWED: &str = "card owed";
 /// The last evidence row whose proof was deleted.
-pub(crate) const BARE: &str = "bare";
+pub(crate) const PROOFS_DELETED_UP_TO: &str = "bare";
 /// Expiry of the newest key that our contacts could have learned.
 pub(crate) const KNOWN_UNTIL: &str = "key known until";
 
@@ -327,6 +327,6 @@ pub(crate) fn meta(db: &Db, name: &'static str) -> Result<Option<Vec<u8>>, Store
     db.row("SELECT sealed FROM meta WHERE name = ?1", [name], |row| row.get(0))
 }
 
-pub(crate) fn meta_place(name: &str) -> Place {
-    Place::new(Table::Meta, 0).bytes(name.as_bytes())
+pub(crate) fn meta_aad(name: &str) -> ColumnAad {
+    ColumnAad::new(Table::Meta, 0).bytes(name.as_bytes())
 }

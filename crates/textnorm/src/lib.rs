@@ -23,12 +23,12 @@ const CASES: CaseMapperBorrowed<'static> = CaseMapper::new();
 pub fn name(text: &str) -> String {
     let mut words = String::with_capacity(text.len());
     if text.is_ascii() {
-        one_space(text, &mut words);
+        collapse_whitespace(text, &mut words);
         words.make_ascii_lowercase();
         return words;
     }
-    let seen: String = text.chars().filter(|c| !is_unseen(*c)).collect();
-    one_space(&seen, &mut words);
+    let seen: String = text.chars().filter(|c| !is_invisible(*c)).collect();
+    collapse_whitespace(&seen, &mut words);
     // Case folding does not preserve normalisation, so normalise before and after.
     let parts = DecomposingNormalizerBorrowed::new_nfd().normalize(&words);
     // Treat the Turkish dotless and dotted I as plain `i`.
@@ -36,7 +36,7 @@ pub fn name(text: &str) -> String {
     ComposingNormalizerBorrowed::new_nfc().normalize(&folded).into_owned()
 }
 
-fn one_space(text: &str, words: &mut String) {
+fn collapse_whitespace(text: &str, words: &mut String) {
     for word in text.split_whitespace() {
         if !words.is_empty() {
             words.push(' ');
@@ -61,7 +61,7 @@ pub fn letters(text: &str) -> impl Iterator<Item = char> {
         // In `й` and `ў` the breve is part of the letter, not an accent.
         let is_letter = letter == '\u{306}' && matches!(before, 'И' | 'и' | 'У' | 'у');
         before = letter;
-        is_letter || !is_accent(letter) && !is_unseen(letter)
+        is_letter || !is_accent(letter) && !is_invisible(letter)
     });
     kept.flat_map(|letter| {
         let (first, second) = match CASES.simple_fold(letter) {
@@ -100,7 +100,7 @@ const fn is_accent(letter: char) -> bool {
 }
 
 /// Returns true for invisible characters: joiners, direction controls and variation selectors.
-const fn is_unseen(letter: char) -> bool {
+const fn is_invisible(letter: char) -> bool {
     matches!(letter,
         '\u{ad}' | '\u{34f}' | '\u{61c}' | '\u{180b}'..='\u{180f}' | '\u{200b}'..='\u{200f}'
         | '\u{202a}'..='\u{202e}' | '\u{2060}'..='\u{206f}' | '\u{fe00}'..='\u{fe0f}'
@@ -138,7 +138,7 @@ mod tests {
     }
 
     #[test]
-    fn a_search_passes_over_case_accents_and_forms() {
+    fn search_ignores_case_accents_and_forms() {
         let searched = |text| composed(letters(text)).collect::<String>();
         for (text, letters) in [
             ("KÄSE", "kase"),

@@ -5,7 +5,7 @@ use std::net::{IpAddr, Ipv4Addr};
 use std::time::Duration;
 
 use crate::PortAddress;
-use crate::socks::{self, Command, Credentials, Destination, Patience, RequestError};
+use crate::socks::{self, Command, Credentials, Destination, RequestError, SocksTimeouts};
 
 /// The time limit for Tor's answer to `RESOLVE`.
 const ANSWER_MAX: Duration = Duration::from_secs(10);
@@ -56,9 +56,9 @@ async fn resolve(
     socks: &PortAddress,
     address: Ipv4Addr,
 ) -> Result<Option<IpAddr>, NotTor> {
-    let patience = Patience { answer: answer_max, connection: answer_max };
+    let patience = SocksTimeouts { answer: answer_max, connection: answer_max };
     let to = Destination { host: address.to_string(), port: 0 };
-    match socks::request(patience, socks, &Credentials::draw(), Command::Resolve, &to).await {
+    match socks::request(patience, socks, &Credentials::generate(), Command::Resolve, &to).await {
         Ok((_, answer)) => Ok(answer),
         Err(RequestError::Broken(_) | RequestError::Failed(_) | RequestError::BadName) => Ok(None),
         Err(RequestError::Closed(kind)) => Err(NotTor::Closed(kind)),

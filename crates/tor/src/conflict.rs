@@ -6,9 +6,9 @@
 use std::fs;
 
 use crate::Options;
-use crate::keeper::System;
 use crate::private::bridges::{BridgeError, Bridges};
-use crate::private::folder::MORE;
+use crate::private::folder::EXTRA_TORRC;
+use crate::supervisor::System;
 
 /// Options of Tor that decide how it enters the Tor network.
 const ENTRY_OPTIONS: [&str; 6] =
@@ -36,7 +36,7 @@ impl Options {
         if self.folder.as_os_str().is_empty() {
             return Vec::new();
         }
-        let text = fs::read(self.folder.join(MORE)).unwrap_or_default();
+        let text = fs::read(self.folder.join(EXTRA_TORRC)).unwrap_or_default();
         option_names(&String::from_utf8_lossy(&text))
     }
 
@@ -69,7 +69,7 @@ impl Options {
         let is_entry =
             |name: &String| ENTRY_OPTIONS.iter().any(|known| known.eq_ignore_ascii_case(name));
         let name = self.extra_options().into_iter().find(is_entry)?;
-        Some(format!("`{name}` in tor/{MORE}"))
+        Some(format!("`{name}` in tor/{EXTRA_TORRC}"))
     }
 }
 

@@ -34,7 +34,7 @@ const EVENTS_MAX: usize = 1024;
 const STEPS: u32 = 30;
 
 /// The commands allowed on a shared Tor.
-const TO_A_RUNNING_TOR: &[&str] = &[
+const SHARED_TOR_COMMANDS: &[&str] = &[
     "PROTOCOLINFO",
     "AUTHCHALLENGE",
     "AUTHENTICATE",
@@ -50,11 +50,11 @@ const TO_A_RUNNING_TOR: &[&str] = &[
 
 /// The ownership of a Tor.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Whose {
+pub(crate) enum TorOwnership {
     /// Started by this process and used only by it.
     Own,
     /// Shared with other users.
-    Others,
+    Shared,
 }
 
 /// The reason a command failed.
@@ -65,7 +65,7 @@ pub(crate) enum ControlError {
     Unreachable(io::ErrorKind),
     /// Authentication failed.
     #[error("cannot authenticate to Tor's control port ({0})")]
-    NotLetIn(String),
+    AuthFailed(String),
     /// The command is not allowed on this Tor.
     #[error("this command is not allowed on a shared Tor")]
     NotAllowed,
@@ -79,14 +79,14 @@ pub(crate) enum ControlError {
     },
     /// The connection has closed, or Tor is hung.
     #[error("the connection to Tor's control port is closed")]
-    Over,
+    Closed,
 }
 
 /// A control port connection. Clones share it.
 #[derive(Debug, Clone)]
 pub(crate) struct Control {
-    asks: mpsc::Sender<Ask>,
-    whose: Whose,
+    commands: mpsc::Sender<PendingCommand>,
+    ownership: TorOwnership,
 }
 
 /// The event stream of a [`Control`].
@@ -94,7 +94,7 @@ pub(crate) struct Control {
 pub(crate) struct Events(mpsc::Receiver<Message>);
 
 #[derive(Debug)]
-struct Ask {
+struct PendingCommand {
     /// The command, including its line ending.
     line: Zeroizing<String>,
     answer: oneshot::Sender<Message>,
@@ -105,7 +105,7 @@ impl Control {
     /// Otherwise the path that Tor reports is used.
     pub(crate) async fn open(
         at: &PortAddress,
-        whose: Whose,
+        whose: TorOwnership,
         cookie: Option<&Path>,
         patience: Duration,
     ) -> Result<(Self, Events), ControlError> {
@@ -116,23 +116,23 @@ impl Control {
         let (asks, asked) = mpsc::channel(WAITING_MAX);
         let (events, heard) = mpsc::channel(EVENTS_MAX);
         tokio::spawn(async move {
-            let end = talk(stream, asked, &events, patience).await;
+            let end = run_connection(stream, asked, &events, patience).await;
             tracing::debug!(?end, "the connection to Tor's control port is closed");
         });
-        let control = Self { asks, whose };
+        let control = Self { commands: asks, ownership: whose };
         control.authenticate(cookie).await?;
         Ok((control, Events(heard)))
     }
 
     /// Sends a command and waits for the reply.
-    pub(crate) async fn ask(
+    pub(crate) async fn command(
         &self,
         command: impl Into<Zeroizing<String>>,
     ) -> Result<Message, ControlError> {
         let mut line = command.into();
         let verb = line.split(' ').next().unwrap_or_default();
         // req: TOR-57
-        if self.whose == Whose::Others && !TO_A_RUNNING_TOR.contains(&verb) {
+        if self.ownership == TorOwnership::Shared && !SHARED_TOR_COMMANDS.contains(&verb) {
             return Err(ControlError::NotAllowed);
         }
         // Guard against command injection. External input was already validated on entry.
@@ -144,9 +144,12 @@ impl Control {
         }
         line.push_str("\r\n");
         let (answer, answered) = oneshot::channel();
-        self.asks.send(Ask { line, answer }).await.map_err(|_| ControlError::Over)?;
-        let message = answered.await.map_err(|_| ControlError::Over)?;
-        if message.is_done() {
+        self.commands
+            .send(PendingCommand { line, answer })
+            .await
+            .map_err(|_| ControlError::Closed)?;
+        let message = answered.await.map_err(|_| ControlError::Closed)?;
+        if message.is_success() {
             Ok(message)
         } else {
             Err(ControlError::Refused { code: message.code, said: message.last().into() })
@@ -155,17 +158,17 @@ impl Control {
 
     /// Returns the `GETINFO` value of one key.
     pub(crate) async fn info(&self, key: &str) -> Result<String, ControlError> {
-        let answer = self.ask(format!("GETINFO {key}")).await?;
+        let answer = self.command(format!("GETINFO {key}")).await?;
         Ok(answer.value(key).unwrap_or_default().to_owned())
     }
 
     /// Returns true if this Tor is shared with other users.
-    pub(crate) fn is_of_others(&self) -> bool {
-        self.whose == Whose::Others
+    pub(crate) fn is_shared(&self) -> bool {
+        self.ownership == TorOwnership::Shared
     }
 
     async fn authenticate(&self, cookie: Option<&Path>) -> Result<(), ControlError> {
-        let info = self.ask("PROTOCOLINFO 1".to_owned()).await?;
+        let info = self.command("PROTOCOLINFO 1".to_owned()).await?;
         let auth = info.lines.iter().find(|line| line.starts_with("AUTH "));
         let auth = auth.map_or("", String::as_str);
         let methods = text::named(auth, "METHODS").unwrap_or_default();
@@ -185,8 +188,8 @@ impl Control {
         } else {
             return Err(refusal("it requires a password"));
         };
-        match self.ask(format!("AUTHENTICATE {proof}").trim_end().to_owned()).await {
-            Err(ControlError::Refused { said, .. }) => Err(ControlError::NotLetIn(said)),
+        match self.command(format!("AUTHENTICATE {proof}").trim_end().to_owned()).await {
+            Err(ControlError::Refused { said, .. }) => Err(ControlError::AuthFailed(said)),
             other => other.map(drop),
         }
     }
@@ -196,16 +199,16 @@ impl Control {
         getrandom::fill(&mut ours)
             .map_err(|_| refusal("the system random number generator failed"))?;
         let nonce = HEX.encode(&ours);
-        let answer = self.ask(format!("AUTHCHALLENGE SAFECOOKIE {nonce}")).await?;
+        let answer = self.command(format!("AUTHCHALLENGE SAFECOOKIE {nonce}")).await?;
         let of = |name| {
             let value = text::named(answer.last(), name)?;
             HEX.decode(value.as_bytes()).ok()
         };
         let proof = Proof::new(cookie, ours, of("SERVERNONCE").unwrap_or_default());
-        if !proof.is_of_tor(&of("SERVERHASH").unwrap_or_default()) {
+        if !proof.verify_server_hash(&of("SERVERHASH").unwrap_or_default()) {
             return Err(refusal("its proof does not match the cookie"));
         }
-        Ok(proof.of_ours())
+        Ok(proof.client_hash())
     }
 }
 
@@ -216,13 +219,13 @@ impl Events {
     }
 
     /// Returns an already queued event without waiting.
-    pub(crate) fn waiting(&mut self) -> Option<Message> {
+    pub(crate) fn try_next(&mut self) -> Option<Message> {
         self.0.try_recv().ok()
     }
 }
 
 fn refusal(why: &str) -> ControlError {
-    ControlError::NotLetIn(why.to_owned())
+    ControlError::AuthFailed(why.to_owned())
 }
 
 fn cookie_file(auth: &str) -> Option<PathBuf> {
@@ -243,7 +246,7 @@ fn read_cookie(path: &Path) -> io::Result<Zeroizing<[u8; COOKIE_BYTES]>> {
 
 /// The reason a connection ended.
 #[derive(Debug)]
-enum End {
+enum CloseReason {
     /// All handles were dropped.
     Unused,
     /// Tor closed it.
@@ -254,12 +257,12 @@ enum End {
     Garbled,
 }
 
-async fn talk(
+async fn run_connection(
     mut stream: Stream,
-    mut asks: mpsc::Receiver<Ask>,
+    mut asks: mpsc::Receiver<PendingCommand>,
     events: &mpsc::Sender<Message>,
     patience: Duration,
-) -> End {
+) -> CloseReason {
     let mut reader = Reader::default();
     let mut waiting = VecDeque::new();
     let mut buffer = vec![0; 4096];
@@ -270,7 +273,7 @@ async fn talk(
         tokio::select! {
             biased;
             read = stream.read(&mut buffer) => {
-                let Ok(read @ 1..) = read else { return End::Closed };
+                let Ok(read @ 1..) = read else { return CloseReason::Closed };
                 let understood = reader.read(&buffer[..read], |message| {
                     if message.is_event() {
                         if events.try_send(message).is_err() {
@@ -284,26 +287,26 @@ async fn talk(
                     }
                 });
                 if understood.is_err() {
-                    return End::Garbled;
+                    return CloseReason::Garbled;
                 }
             }
             ask = asks.recv(), if waiting.len() < WAITING_MAX => {
-                let Some(Ask { line, answer }) = ask else { return End::Unused };
+                let Some(PendingCommand { line, answer }) = ask else { return CloseReason::Unused };
                 if waiting.is_empty() {
                     silent = 0;
                 }
                 waiting.push_back(answer);
                 match time::timeout(patience, stream.write_all(line.as_bytes())).await {
                     Ok(Ok(())) => {}
-                    Ok(Err(_)) => return End::Closed,
-                    Err(_) => return End::Hung,
+                    Ok(Err(_)) => return CloseReason::Closed,
+                    Err(_) => return CloseReason::Hung,
                 }
             }
             _ = steps.tick(), if !waiting.is_empty() => {
                 silent += 1;
                 // req: TOR-32
                 if silent > STEPS {
-                    return End::Hung;
+                    return CloseReason::Hung;
                 }
             }
         }

@@ -11,7 +11,7 @@ use crate::socks::{Command, Credentials, Destination, RequestError};
 pub fn socks_reply(bytes: &[u8]) -> Option<(usize, Result<Option<IpAddr>, u8>)> {
     let script = [&AUTHENTICATED, bytes].concat();
     let mut unread = &script[..];
-    let (handshake, credentials) = (Handshake::default(), Credentials::draw());
+    let (handshake, credentials) = (Handshake::default(), Credentials::generate());
     let to = Destination { host: "relay.example".to_owned(), port: 443 };
     let stream = tokio::io::join(&mut unread, tokio::io::sink());
     let polled = Box::pin(handshake.run(stream, &credentials, Command::Connect, &to))

@@ -20,7 +20,7 @@ enum System {
 
 /// Returns the command that installs Tor on this system, if known.
 pub fn tor() -> Option<&'static str> {
-    Some(match here()? {
+    Some(match current_system()? {
         System::Debian => "sudo apt install tor",
         System::Fedora => "sudo dnf install tor",
         System::Arch => "sudo pacman -S tor",
@@ -31,7 +31,7 @@ pub fn tor() -> Option<&'static str> {
 
 /// Returns the command that installs a pluggable transport, if known.
 pub fn transport(name: &str) -> Option<&'static str> {
-    match (here()?, name) {
+    match (current_system()?, name) {
         (System::Debian, "obfs4") => Some("sudo apt install obfs4proxy"),
         (System::Debian, "snowflake") => Some("sudo apt install snowflake-client"),
         (System::MacOs, "obfs4") => Some("brew install obfs4proxy"),
@@ -39,12 +39,12 @@ pub fn transport(name: &str) -> Option<&'static str> {
     }
 }
 
-fn here() -> Option<System> {
+fn current_system() -> Option<System> {
     static HERE: OnceLock<Option<System>> = OnceLock::new();
-    *HERE.get_or_init(look)
+    *HERE.get_or_init(detect_system)
 }
 
-fn look() -> Option<System> {
+fn detect_system() -> Option<System> {
     if cfg!(target_os = "macos") {
         return Some(System::MacOs);
     }

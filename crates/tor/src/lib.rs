@@ -13,12 +13,12 @@
 #![deny(missing_docs)]
 
 pub mod check;
+mod compat;
 mod conflict;
 mod control;
 #[cfg(fuzzing)]
 pub mod fuzzing;
 pub mod install;
-mod keeper;
 pub mod onion_name;
 mod port;
 mod private;
@@ -27,9 +27,13 @@ pub mod service;
 mod session;
 pub mod socks;
 pub mod state;
+mod supervisor;
 mod tor;
 
 pub use port::{Near, PortAddress};
-pub use private::Kept;
+pub use private::PersistentService;
 pub use private::bridges::{BadBridge, check_bridge};
 pub use tor::{Options, Tor};
+
+#[allow(deprecated, reason = "the re-export of a deprecated alias")]
+pub use crate::compat::Kept;

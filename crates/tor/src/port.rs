@@ -16,7 +16,7 @@ pub enum PortAddress {
 
 impl PortAddress {
     /// Returns true if a listener on this address is reachable at `other`.
-    pub(crate) fn leads_to(&self, other: &Self) -> bool {
+    pub(crate) fn is_reachable_at(&self, other: &Self) -> bool {
         match (self, other) {
             (Self::Tcp(here), Self::Tcp(there)) => {
                 here.port() == there.port()
@@ -64,7 +64,7 @@ impl Near {
     }
 
     /// Returns true if the port is on this host or on a network that the user allows.
-    pub(crate) fn has(&self, port: &PortAddress) -> bool {
+    pub(crate) fn allows(&self, port: &PortAddress) -> bool {
         match port {
             PortAddress::Unix(_) => true,
             PortAddress::Tcp(address) => {
@@ -99,19 +99,25 @@ mod tests {
         let near = Near::new(|ip| ip.to_string() == "10.152.152.10");
         let here = ["127.0.0.1:9050", "[::1]:9050", "[::ffff:127.0.0.1]:9", "unix:/run/tor/socks"];
         for near in [&near, &Near::default()] {
-            assert!(here.iter().all(|text| near.has(&port(text))));
-            assert!(!near.has(&other) && !near.has(&port("0.0.0.0:9050")));
+            assert!(here.iter().all(|text| near.allows(&port(text))));
+            assert!(!near.allows(&other) && !near.allows(&port("0.0.0.0:9050")));
         }
-        assert!(near.has(&gateway) && !Near::default().has(&gateway));
+        assert!(near.allows(&gateway) && !Near::default().allows(&gateway));
     }
 
     #[test]
     fn a_listener_is_known_by_where_it_is_reached() {
         let port = |text: &str| PortAddress::read(text).expect("it is one");
         let socks = port("127.0.0.1:9050");
-        assert!(port("127.0.0.1:9050").leads_to(&socks) && port("0.0.0.0:9050").leads_to(&socks));
-        assert!(!port("127.0.0.1:9150").leads_to(&socks) && !port("unix:/a").leads_to(&socks));
-        assert!(port("unix:/a b").leads_to(&PortAddress::Unix("/a b".into())));
+        assert!(
+            port("127.0.0.1:9050").is_reachable_at(&socks)
+                && port("0.0.0.0:9050").is_reachable_at(&socks)
+        );
+        assert!(
+            !port("127.0.0.1:9150").is_reachable_at(&socks)
+                && !port("unix:/a").is_reachable_at(&socks)
+        );
+        assert!(port("unix:/a b").is_reachable_at(&PortAddress::Unix("/a b".into())));
         assert_eq!(PortAddress::read("elsewhere"), None);
     }
 }

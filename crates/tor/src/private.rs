@@ -16,21 +16,21 @@ use tokio::process::{Child, Command};
 use tokio::sync::watch;
 use tokio::time::{self, Instant};
 
-use self::bridges::{Bridges, Way};
+use self::bridges::{Bridges, TransportProvider};
 use self::folder::Folder;
 use crate::PortAddress;
-use crate::control::{Control, ControlError, Events, Whose};
+use crate::control::{Control, ControlError, Events, TorOwnership};
 
 /// The polling interval while waiting for the control port to open.
-const LOOK_AGAIN: Duration = Duration::from_millis(20);
+const POLL_INTERVAL: Duration = Duration::from_millis(20);
 /// The grace period before a Tor that was asked to exit is killed.
-const END_MAX: Duration = Duration::from_secs(5);
+const EXIT_TIMEOUT: Duration = Duration::from_secs(5);
 /// The maximum length kept of one line of Tor's output.
 const LINE_BYTES_MAX: usize = 500;
 
 /// A persistent onion service, whose key a private Tor stores in its directory.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Kept {
+pub struct PersistentService {
     /// The service's virtual port.
     pub port: u16,
     /// The target to which Tor forwards connections, each preceded by a PROXY protocol (version 1)
@@ -38,7 +38,7 @@ pub struct Kept {
     pub target: PortAddress,
 }
 
-impl Kept {
+impl PersistentService {
     fn folder(&self, folder: &Folder) -> PathBuf {
         folder.root().join("onion")
     }
@@ -74,21 +74,21 @@ pub(crate) enum StartError {
 
 /// A Tor child process. It exits with this process.
 #[derive(Debug)]
-pub(crate) struct Private {
+pub(crate) struct PrivateTor {
     child: Child,
     control: Option<Control>,
-    said: watch::Receiver<String>,
+    last_error: watch::Receiver<String>,
     /// Held until the process has exited.
     folder: Folder,
 }
 
-impl Private {
+impl PrivateTor {
     /// Starts a Tor in `folder`.
     pub(crate) fn start(
         program: &Path,
         folder: Folder,
         bridges: &mut Bridges,
-        kept: Option<&Kept>,
+        kept: Option<&PersistentService>,
     ) -> Result<Self, StartError> {
         let at = |path: &Path| {
             let path = path.to_owned();
@@ -126,13 +126,13 @@ impl Private {
         let mut child = command.spawn().map_err(at(program))?;
         let (say, said) = watch::channel(String::new());
         if let Some(output) = child.stdout.take() {
-            tokio::spawn(listen(output, say.clone()));
+            tokio::spawn(drain_output(output, say.clone()));
         }
         if let Some(output) = child.stderr.take() {
-            tokio::spawn(listen(output, say));
+            tokio::spawn(drain_output(output, say));
         }
         tracing::debug!(program = %program.display(), "starting a private Tor");
-        Ok(Self { child, control: None, said, folder })
+        Ok(Self { child, control: None, last_error: said, folder })
     }
 
     /// Waits for the control port and takes ownership of the process.
@@ -143,44 +143,45 @@ impl Private {
         let until = Instant::now() + patience;
         let (control, events) = loop {
             if self.child.try_wait().is_ok_and(|status| status.is_some()) {
-                return Err(StartError::Ended { said: self.last_word().await });
+                return Err(StartError::Ended { said: self.exit_message().await });
             }
             let opened = match self.folder.control_address() {
                 Some(at) => {
-                    Control::open(&at, Whose::Own, Some(&self.folder.cookie()), patience).await
+                    Control::open(&at, TorOwnership::Own, Some(&self.folder.cookie()), patience)
+                        .await
                 }
                 None => Err(ControlError::Unreachable(io::ErrorKind::NotFound)),
             };
             match opened {
                 Ok(opened) => break opened,
                 // The port opens shortly before the cookie is written.
-                Err(_) if Instant::now() < until => time::sleep(LOOK_AGAIN).await,
+                Err(_) if Instant::now() < until => time::sleep(POLL_INTERVAL).await,
                 Err(error) => return Err(error.into()),
             }
         };
         self.control = Some(control.clone());
         // req: TOR-31
-        control.ask("TAKEOWNERSHIP".to_owned()).await?;
+        control.command("TAKEOWNERSHIP".to_owned()).await?;
         Ok((control, events))
     }
 
     /// Returns the persistent service's onion address, once Tor has generated the key.
-    pub(crate) fn name_of(&self, kept: &Kept) -> Option<String> {
+    pub(crate) fn name_of(&self, kept: &PersistentService) -> Option<String> {
         kept.name(&self.folder)
     }
 
     /// Stops the process, gracefully if it still responds, and waits for it to exit.
-    pub(crate) async fn end(mut self) {
+    pub(crate) async fn stop(mut self) {
         if self.child.try_wait().is_ok_and(|status| status.is_some()) {
             return;
         }
         let asked = async {
             // Tor exits when its owning control connection closes.
             let control = self.control.take()?;
-            control.ask("QUIT".to_owned()).await.ok()?;
+            control.command("QUIT".to_owned()).await.ok()?;
             self.child.wait().await.ok()
         };
-        if time::timeout(END_MAX, asked).await.ok().flatten().is_none() {
+        if time::timeout(EXIT_TIMEOUT, asked).await.ok().flatten().is_none() {
             tracing::debug!("the private Tor did not exit on its own");
             if let Err(error) = self.child.kill().await {
                 tracing::warn!(%error, "cannot kill the private Tor");
@@ -189,13 +190,13 @@ impl Private {
     }
 
     /// Returns the last error message of an exited process.
-    async fn last_word(&mut self) -> String {
+    async fn exit_message(&mut self) -> String {
         // Both readers finish once the pipes are drained.
-        let all = async { while self.said.changed().await.is_ok() {} };
-        if time::timeout(END_MAX, all).await.is_err() {
+        let all = async { while self.last_error.changed().await.is_ok() {} };
+        if time::timeout(EXIT_TIMEOUT, all).await.is_err() {
             tracing::debug!("a child process of Tor is keeping its output open");
         }
-        let said = self.said.borrow().clone();
+        let said = self.last_error.borrow().clone();
         if said.is_empty() { "it exited without any output".into() } else { said }
     }
 }
@@ -207,7 +208,7 @@ const CREATE_NO_WINDOW: u32 = 0x0800_0000;
 /// splits the transport line at spaces.
 fn link_programs(bridges: &mut Bridges, root: &Path) -> io::Result<()> {
     for (number, transport) in bridges.transports.iter_mut().enumerate() {
-        let Way::Program(program, _) = &mut transport.way else { continue };
+        let TransportProvider::Program(program, _) = &mut transport.provider else { continue };
         if !program.to_string_lossy().contains(' ') {
             continue;
         }
@@ -228,7 +229,7 @@ fn link_programs(bridges: &mut Bridges, root: &Path) -> io::Result<()> {
 
 /// Continuously drains Tor's output, because Tor stops responding when the pipe is full. Keeps the
 /// last warning or error.
-async fn listen(mut output: impl AsyncRead + Unpin, said: watch::Sender<String>) {
+async fn drain_output(mut output: impl AsyncRead + Unpin, said: watch::Sender<String>) {
     let mut line = Vec::new();
     let mut buffer = vec![0; 4096];
     while let Ok(read @ 1..) = output.read(&mut buffer).await {

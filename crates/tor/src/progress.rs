@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use crate::control::message::Message;
 use crate::control::text::{named, words};
-use crate::state::HeldUp;
+use crate::state::StallReason;
 
 /// The time without progress before a reason is reported. Most startup problems resolve within it.
 const QUIET: Duration = Duration::from_secs(5);
@@ -19,9 +19,9 @@ pub(crate) struct Progress {
     percent: u8,
     has_circuits: bool,
     /// The time without progress, excluding suspend.
-    still: Duration,
+    stalled_for: Duration,
     /// The time since the last requested retry, also excluding suspend.
-    since_anew: Duration,
+    since_retry: Duration,
     /// Relay connections launched since the last success.
     tries: u32,
     /// The reason the last one failed.
@@ -29,16 +29,16 @@ pub(crate) struct Progress {
     seconds_ahead: Option<i64>,
     has_expired: bool,
     transport: Option<String>,
-    said: String,
+    last_message: String,
 }
 
 impl Progress {
     /// Records polled status: the bootstrap phase, and if Tor has circuits and a relay connection.
-    pub(crate) fn asked(&mut self, phase: &str, has_circuits: bool, is_connected: bool) {
+    pub(crate) fn on_status(&mut self, phase: &str, has_circuits: bool, is_connected: bool) {
         let percent = named(phase, "PROGRESS").and_then(|text| text.parse().ok());
         let percent = percent.unwrap_or(self.percent);
         if percent > self.percent || has_circuits != self.has_circuits {
-            self.got_on();
+            self.on_progress();
         }
         self.percent = percent;
         self.has_circuits = has_circuits;
@@ -46,12 +46,12 @@ impl Progress {
             self.tries = 0;
         }
         if let Some(said) = named(phase, "WARNING").or_else(|| named(phase, "SUMMARY")) {
-            self.said = said;
+            self.last_message = said;
         }
     }
 
     /// Records an asynchronous event.
-    pub(crate) fn heard(&mut self, event: &Message) {
+    pub(crate) fn on_event(&mut self, event: &Message) {
         let text = event.last();
         let mut parts = text.splitn(2, ' ');
         let (kind, rest) = (parts.next().unwrap_or_default(), parts.next().unwrap_or_default());
@@ -63,7 +63,7 @@ impl Progress {
             }
             // This kind of clock skew has no event. All relays' certificates just appear expired.
             "WARN" if rest.contains("certificate expired") => self.has_expired = true,
-            "WARN" => self.said = rest.to_owned(),
+            "WARN" => self.last_message = rest.to_owned(),
             _ => {}
         }
     }
@@ -74,21 +74,21 @@ impl Progress {
     }
 
     /// Clears the reported problem after a possible fix. It is reported again only if it persists.
-    pub(crate) fn begin_anew(&mut self) {
-        self.since_anew = Duration::ZERO;
+    pub(crate) fn reset_problems(&mut self) {
+        self.since_retry = Duration::ZERO;
         self.has_expired = false;
         self.seconds_ahead = None;
     }
 
     /// Advances the timers by time in which this process was awake.
-    pub(crate) fn pass(&mut self, time: Duration) {
-        self.since_anew = self.since_anew.saturating_add(time);
-        self.still = if self.is_working() { Duration::ZERO } else { self.still + time };
+    pub(crate) fn advance(&mut self, time: Duration) {
+        self.since_retry = self.since_retry.saturating_add(time);
+        self.stalled_for = if self.is_working() { Duration::ZERO } else { self.stalled_for + time };
     }
 
     /// Returns the time without progress, which is zero while Tor works.
-    pub(crate) fn still(&self) -> Duration {
-        self.still
+    pub(crate) fn stalled_for(&self) -> Duration {
+        self.stalled_for
     }
 
     /// Returns true if Tor has launched relay connections since the last success.
@@ -107,28 +107,28 @@ impl Progress {
     }
 
     /// Returns the reason Tor is not progressing. `stalled` is the timeout when no cause is known.
-    pub(crate) fn held_up(&self, stalled: Duration) -> Option<HeldUp> {
+    pub(crate) fn held_up(&self, stalled: Duration) -> Option<StallReason> {
         if let Some(name) = &self.transport {
-            return Some(HeldUp::Transport { name: name.clone() });
+            return Some(StallReason::Transport { name: name.clone() });
         }
-        let still = self.still.min(self.since_anew);
+        let still = self.stalled_for.min(self.since_retry);
         if still < QUIET {
             return None;
         }
         if self.seconds_ahead.is_some() || self.has_expired {
-            return Some(HeldUp::Clock { seconds_ahead: self.seconds_ahead });
+            return Some(StallReason::Clock { seconds_ahead: self.seconds_ahead });
         }
         if self.tries >= TRIES {
             return Some(match self.failed.as_str() {
-                "NOROUTE" => HeldUp::NoNetwork,
-                _ => HeldUp::Blocked,
+                "NOROUTE" => StallReason::NoNetwork,
+                _ => StallReason::Blocked,
             });
         }
-        (still >= stalled).then(|| HeldUp::Stalled { said: self.said.clone() })
+        (still >= stalled).then(|| StallReason::Stalled { said: self.last_message.clone() })
     }
 
-    fn got_on(&mut self) {
-        self.still = Duration::ZERO;
+    fn on_progress(&mut self) {
+        self.stalled_for = Duration::ZERO;
         self.transport = None;
         self.has_expired = false;
     }
@@ -160,11 +160,11 @@ mod tests {
         let mut progress = Progress::default();
         for line in lines {
             match line.split_once("STATUS_CLIENT ") {
-                Some((_, phase)) => progress.asked(phase, false, false),
-                None => progress.heard(&Message { code: 650, lines: vec![(*line).to_owned()] }),
+                Some((_, phase)) => progress.on_status(phase, false, false),
+                None => progress.on_event(&Message { code: 650, lines: vec![(*line).to_owned()] }),
             }
         }
-        progress.pass(QUIET);
+        progress.advance(QUIET);
         progress
     }
 
@@ -177,73 +177,73 @@ mod tests {
         (6..9).flat_map(try_of).collect()
     }
 
-    fn held_up(lines: &[&str]) -> Option<HeldUp> {
+    fn held_up(lines: &[&str]) -> Option<StallReason> {
         after(lines).held_up(STALLED)
     }
 
     #[test]
-    fn what_holds_tor_up_is_told_apart() {
+    fn stall_reasons_are_distinguished() {
         let said = |reason| tried(reason);
         let of = |lines: Vec<String>, more: &[&str]| {
             let lines: Vec<_> =
                 lines.iter().map(String::as_str).chain(more.iter().copied()).collect();
             held_up(&lines)
         };
-        assert_eq!(of(said("NOROUTE"), &[]), Some(HeldUp::NoNetwork));
-        assert_eq!(of(said("CONNECTREFUSED"), &[]), Some(HeldUp::Blocked));
+        assert_eq!(of(said("NOROUTE"), &[]), Some(StallReason::NoNetwork));
+        assert_eq!(of(said("CONNECTREFUSED"), &[]), Some(StallReason::Blocked));
         let expired = "WARN Received a bad CERTS cell: At least one certificate expired.";
-        assert_eq!(of(said("DONE"), &[expired]), Some(HeldUp::Clock { seconds_ahead: None }));
+        assert_eq!(of(said("DONE"), &[expired]), Some(StallReason::Clock { seconds_ahead: None }));
         let skewed = "STATUS_GENERAL WARN CLOCK_SKEW SKEW=-172800 SOURCE=OR:127.0.0.1:23010";
-        let clock = HeldUp::Clock { seconds_ahead: Some(-172_800) };
+        let clock = StallReason::Clock { seconds_ahead: Some(-172_800) };
         assert_eq!(held_up(&[skewed]), Some(clock));
         // An unreachable bridge is relaunched repeatedly.
         let bridge = "ORCONN 127.0.0.1:23930 LAUNCHED ID=6";
-        assert_eq!(held_up(&[bridge; 3]), Some(HeldUp::Blocked));
+        assert_eq!(held_up(&[bridge; 3]), Some(StallReason::Blocked));
         assert_eq!(held_up(&[bridge; 2]), None);
         let connected = "ORCONN $69F94917D9C1EE963331FD2DBEE01CAE0D2751FA CONNECTED ID=9";
         assert_eq!(of(said("NOROUTE"), &[connected]), None);
     }
 
     #[test]
-    fn who_gets_on_is_not_held_up() {
+    fn a_progressing_tor_is_not_stalled() {
         let skewed = "STATUS_GENERAL WARN CLOCK_SKEW SKEW=10800 SOURCE=OR:127.0.0.1:23010";
         let begun = r#"STATUS_CLIENT NOTICE BOOTSTRAP PROGRESS=14 TAG=handshake SUMMARY="Hand""#;
         let further = r#"NOTICE BOOTSTRAP PROGRESS=50 TAG=loading SUMMARY="Loading descriptors""#;
         let mut progress = after(&[begun, skewed]);
-        progress.asked(further, false, true);
+        progress.on_status(further, false, true);
         assert_eq!((progress.percent(), progress.held_up(STALLED)), (50, None));
         for _ in 0..119 {
-            progress.asked(further, false, true);
-            progress.pass(Duration::from_secs(1));
+            progress.on_status(further, false, true);
+            progress.advance(Duration::from_secs(1));
         }
-        assert!(matches!(progress.held_up(STALLED), Some(HeldUp::Clock { .. })));
+        assert!(matches!(progress.held_up(STALLED), Some(StallReason::Clock { .. })));
         progress.seconds_ahead = None;
         assert_eq!(progress.held_up(STALLED), None);
-        progress.pass(Duration::from_secs(1));
+        progress.advance(Duration::from_secs(1));
         let said = "Loading descriptors".to_owned();
-        assert_eq!(progress.held_up(STALLED), Some(HeldUp::Stalled { said }));
-        progress.asked("NOTICE BOOTSTRAP PROGRESS=100 TAG=done", true, true);
-        progress.pass(STALLED);
-        assert!(progress.is_working() && progress.still() == Duration::ZERO);
+        assert_eq!(progress.held_up(STALLED), Some(StallReason::Stalled { said }));
+        progress.on_status("NOTICE BOOTSTRAP PROGRESS=100 TAG=done", true, true);
+        progress.advance(STALLED);
+        assert!(progress.is_working() && progress.stalled_for() == Duration::ZERO);
     }
 
     #[test]
     fn a_network_that_went_is_noticed() {
         let done = r#"NOTICE BOOTSTRAP PROGRESS=100 TAG=done SUMMARY="Done""#;
         let mut progress = after(&[]);
-        progress.asked(done, true, true);
+        progress.on_status(done, true, true);
         for line in tried("NOROUTE") {
-            progress.heard(&Message { code: 650, lines: vec![line] });
+            progress.on_event(&Message { code: 650, lines: vec![line] });
         }
         // One relay may be down while others are connected.
-        progress.asked(done, true, true);
+        progress.on_status(done, true, true);
         assert!(progress.is_working());
         for line in tried("NOROUTE") {
-            progress.heard(&Message { code: 650, lines: vec![line] });
+            progress.on_event(&Message { code: 650, lines: vec![line] });
         }
-        progress.asked(done, true, false);
-        progress.pass(QUIET);
+        progress.on_status(done, true, false);
+        progress.advance(QUIET);
         assert_eq!((progress.is_working(), progress.percent()), (false, 99));
-        assert_eq!(progress.held_up(STALLED), Some(HeldUp::NoNetwork));
+        assert_eq!(progress.held_up(STALLED), Some(StallReason::NoNetwork));
     }
 }

@@ -11,18 +11,18 @@ use crate::check;
 use crate::control::message::Message;
 use crate::control::text::words;
 use crate::control::{Control, ControlError, Events};
-use crate::keeper::{Board, Times, Way, Wish, Wishes};
 use crate::private::bridges::Bridges;
 use crate::progress::Progress;
 use crate::service::ServiceState;
-use crate::service::announce::Announced;
-use crate::state::{State, Which};
+use crate::service::announce::PublishedService;
+use crate::state::{State, TorInstance};
+use crate::supervisor::{HandleInputs, StatusPublisher, Timeouts, TorEndpoints, TorRequest};
 
 /// The event sets to subscribe to, in order of preference. A control port filter may allow only the
 /// last.
 const EVENTS: &[&str] = &["STATUS_CLIENT STATUS_GENERAL ORCONN WARN HS_DESC", "HS_DESC"];
 /// Tor is polled after this many ticks without an event.
-const LOOK_STEPS: u32 = 10;
+const POLL_STEPS: u32 = 10;
 
 /// The kind of Tor in a session.
 #[derive(Debug, Clone)]
@@ -43,7 +43,7 @@ pub(crate) enum Tor<'a> {
 
 /// The reason a session ended.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Over {
+pub(crate) enum SessionEnd {
     /// Tor has exited or is hung.
     Gone,
     /// Tor made no progress for so long that a restart may help.
@@ -55,12 +55,12 @@ pub(crate) struct Session<'a> {
     tor: Tor<'a>,
     control: Control,
     events: Events,
-    board: &'a Board,
-    times: &'a Times,
+    status: &'a StatusPublisher,
+    timeouts: &'a Timeouts,
     progress: Progress,
-    service: Announced,
+    service: PublishedService,
     /// True if the desired service has yet to be sent to Tor.
-    is_owed: bool,
+    needs_offer: bool,
     /// Callers waiting for the result of a descriptor lookup.
     searches: Vec<oneshot::Sender<bool>>,
     /// True if a stream through this Tor has succeeded.
@@ -75,23 +75,23 @@ impl<'a> Session<'a> {
     pub(crate) fn new(
         tor: Tor<'a>,
         (control, events): (Control, Events),
-        board: &'a Board,
-        times: &'a Times,
+        board: &'a StatusPublisher,
+        times: &'a Timeouts,
     ) -> Self {
         let service = match &tor {
-            Tor::Private { kept: Some(name), .. } => Announced::kept(name),
-            _ => Announced::default(),
+            Tor::Private { kept: Some(name), .. } => PublishedService::persistent(name),
+            _ => PublishedService::default(),
         };
         let is_owed = service.state() == ServiceState::None;
         Self {
             tor,
             control,
             events,
-            board,
-            times,
+            status: board,
+            timeouts: times,
             progress: Progress::default(),
             service,
-            is_owed,
+            needs_offer: is_owed,
             searches: Vec::new(),
             has_carried: false,
             nudged: Duration::ZERO,
@@ -100,36 +100,36 @@ impl<'a> Session<'a> {
     }
 
     /// Monitors this Tor until the session ends.
-    pub(crate) async fn run(mut self, wishes: &mut Wishes) -> Over {
+    pub(crate) async fn run(mut self, wishes: &mut HandleInputs) -> SessionEnd {
         let over = self.watch(wishes).await.unwrap_or_else(|error| {
             tracing::debug!(%error, "lost the control connection to Tor");
-            Over::Gone
+            SessionEnd::Gone
         });
-        self.board.service(ServiceState::None);
+        self.status.service(ServiceState::None);
         over
     }
 
-    async fn watch(&mut self, wishes: &mut Wishes) -> Result<Over, ControlError> {
+    async fn watch(&mut self, wishes: &mut HandleInputs) -> Result<SessionEnd, ControlError> {
         self.subscribe().await?;
-        let mut steps = time::interval(self.times.step);
+        let mut steps = time::interval(self.timeouts.step);
         steps.set_missed_tick_behavior(MissedTickBehavior::Delay);
         let mut until_look = 0;
         loop {
             // req: TOR-46
-            if self.is_owed {
+            if self.needs_offer {
                 self.offer(wishes).await?;
             }
             if until_look == 0 {
-                self.look().await?;
-                until_look = LOOK_STEPS;
+                self.poll_status().await?;
+                until_look = POLL_STEPS;
             }
-            self.show();
+            self.publish();
             tokio::select! {
                 event = self.events.next() => {
-                    let Some(event) = event else { return Ok(Over::Gone) };
-                    let mut says = self.heard(&event);
-                    while let Some(event) = self.events.waiting() {
-                        says |= self.heard(&event);
+                    let Some(event) = event else { return Ok(SessionEnd::Gone) };
+                    let mut says = self.on_event(&event);
+                    while let Some(event) = self.events.try_next() {
+                        says |= self.on_event(&event);
                     }
                     if says {
                         until_look = 0;
@@ -137,22 +137,24 @@ impl<'a> Session<'a> {
                 }
                 _ = steps.tick() => {
                     until_look -= 1;
-                    self.progress.pass(self.times.step);
+                    self.progress.advance(self.timeouts.step);
                     if self.service.is_given_up() {
                         self.found(false);
                     }
-                    if let Some(over) = self.push_on().await? {
+                    if let Some(over) = self.nudge_if_stalled().await? {
                         return Ok(over);
                     }
                 }
-                changed = wishes.service.changed(), if !self.keeps() => match changed {
-                    Ok(()) => self.is_owed = true,
-                    // All handles are gone, so this task is about to be cancelled.
-                    Err(_) => future::pending().await,
-                },
-                wish = wishes.asked.recv() => {
-                    if !self.fulfil(wish).await? {
-                        return Ok(Over::Gone);
+                changed = wishes.service.changed(), if !self.has_persistent_service() => {
+                    match changed {
+                        Ok(()) => self.needs_offer = true,
+                        // All handles are gone, so this task is about to be cancelled.
+                        Err(_) => future::pending().await,
+                    }
+                }
+                wish = wishes.requests.recv() => {
+                    if !self.handle_request(wish).await? {
+                        return Ok(SessionEnd::Gone);
                     }
                     until_look = 0;
                 }
@@ -161,13 +163,13 @@ impl<'a> Session<'a> {
     }
 
     /// Returns true if Tor manages a persistent service, in which case no other is offered.
-    fn keeps(&self) -> bool {
+    fn has_persistent_service(&self) -> bool {
         matches!(self.tor, Tor::Private { kept: Some(_), .. })
     }
 
     async fn subscribe(&self) -> Result<(), ControlError> {
         for events in EVENTS {
-            match self.control.ask(format!("SETEVENTS {events}")).await {
+            match self.control.command(format!("SETEVENTS {events}")).await {
                 Err(ControlError::Refused { said, .. }) => {
                     tracing::debug!(said, "cannot subscribe to {events} on Tor's control port");
                 }
@@ -177,9 +179,9 @@ impl<'a> Session<'a> {
         Ok(())
     }
 
-    async fn offer(&mut self, wishes: &mut Wishes) -> Result<(), ControlError> {
+    async fn offer(&mut self, wishes: &mut HandleInputs) -> Result<(), ControlError> {
         let service = wishes.service.borrow_and_update().clone();
-        self.is_owed = false;
+        self.needs_offer = false;
         match self.service.offer(&self.control, service.as_ref()).await {
             Err(error @ ControlError::Refused { .. }) => {
                 tracing::warn!(%error, "onion service unavailable");
@@ -190,9 +192,9 @@ impl<'a> Session<'a> {
     }
 
     /// Queries Tor's status and its SOCKS port.
-    async fn look(&mut self) -> Result<(), ControlError> {
-        let phase = self.known("status/bootstrap-phase").await?;
-        let has_circuits = match self.known("status/circuit-established").await?.as_str() {
+    async fn poll_status(&mut self) -> Result<(), ControlError> {
+        let phase = self.query_info("status/bootstrap-phase").await?;
+        let has_circuits = match self.query_info("status/circuit-established").await?.as_str() {
             // req: TOR-26
             "1" => true,
             "0" => false,
@@ -200,10 +202,14 @@ impl<'a> Session<'a> {
             _ => self.has_carried,
         };
         let is_connected = self.progress.is_trying()
-            && self.known("orconn-status").await?.lines().any(|line| line.ends_with(" CONNECTED"));
-        self.progress.asked(&phase, has_circuits, is_connected);
+            && self
+                .query_info("orconn-status")
+                .await?
+                .lines()
+                .any(|line| line.ends_with(" CONNECTED"));
+        self.progress.on_status(&phase, has_circuits, is_connected);
         // req: TOR-33
-        let listeners = listeners(&self.known("net/listeners/socks").await?);
+        let listeners = listeners(&self.query_info("net/listeners/socks").await?);
         self.socks = match &self.tor {
             // Listeners added by the user come after ours.
             Tor::Private { .. } => listeners.into_iter().next(),
@@ -213,7 +219,7 @@ impl<'a> Session<'a> {
     }
 
     /// Returns a `GETINFO` value, or an empty string if Tor or a filter refuses.
-    async fn known(&self, key: &str) -> Result<String, ControlError> {
+    async fn query_info(&self, key: &str) -> Result<String, ControlError> {
         match self.control.info(key).await {
             Err(ControlError::Refused { .. }) => Ok(String::new()),
             other => other,
@@ -221,10 +227,10 @@ impl<'a> Session<'a> {
     }
 
     /// Handles an event. Returns true if it concerns Tor's status.
-    fn heard(&mut self, event: &Message) -> bool {
+    fn on_event(&mut self, event: &Message) -> bool {
         let text = event.last();
         if text.starts_with("HS_DESC ") {
-            if self.service.heard(event) {
+            if self.service.on_event(event) {
                 self.found(true);
             }
             return false;
@@ -236,71 +242,71 @@ impl<'a> Session<'a> {
         {
             self.progress.lost_transport(name);
         }
-        self.progress.heard(event);
+        self.progress.on_event(event);
         true
     }
 
-    fn show(&self) {
+    fn publish(&self) {
         let which = match &self.tor {
-            Tor::Private { .. } => Which::Private,
-            Tor::Running { socks } => Which::Running { socks: socks.clone(), control: true },
+            Tor::Private { .. } => TorInstance::Private,
+            Tor::Running { socks } => TorInstance::Running { socks: socks.clone(), control: true },
         };
         let socks = self.socks.clone().filter(|_| self.progress.is_working());
         // Withhold the port until Tor has circuits, because an earlier stream may never be retried
         // once they exist.
-        self.board.way(match socks {
-            Some(socks) => Way::Here { socks, control: Some(self.control.clone()) },
-            None => Way::Looking,
+        self.status.endpoints(match socks {
+            Some(socks) => TorEndpoints::Available { socks, control: Some(self.control.clone()) },
+            None => TorEndpoints::Pending,
         });
-        self.board.state(if self.progress.is_working() {
+        self.status.state(if self.progress.is_working() {
             State::Working { which }
         } else {
             State::Starting {
                 percent: self.progress.percent(),
-                held_up: self.progress.held_up(self.times.stalled),
+                held_up: self.progress.held_up(self.timeouts.stalled),
             }
         });
-        self.board.service(self.service.state());
+        self.status.service(self.service.state());
     }
 
     /// Nudges a stalled private Tor, which backs off after each failure and does not notice when
     /// the network returns.
-    async fn push_on(&mut self) -> Result<Option<Over>, ControlError> {
+    async fn nudge_if_stalled(&mut self) -> Result<Option<SessionEnd>, ControlError> {
         if !matches!(self.tor, Tor::Private { .. }) {
             return Ok(None);
         }
-        let still = self.progress.still();
+        let still = self.progress.stalled_for();
         self.nudged = self.nudged.min(still);
-        if still >= self.nudged + self.times.nudge {
+        if still >= self.nudged + self.timeouts.nudge {
             self.nudged = still;
-            self.control.ask("SIGNAL RELOAD".to_owned()).await?;
+            self.control.command("SIGNAL RELOAD".to_owned()).await?;
         }
         // req: TOR-34
-        if still < self.times.stuck {
+        if still < self.timeouts.stuck {
             return Ok(None);
         }
-        Ok(Some(Over::Stuck))
+        Ok(Some(SessionEnd::Stuck))
     }
 
     /// Executes a handle's request. Returns `false` if this Tor is gone.
-    async fn fulfil(&mut self, wish: Option<Wish>) -> Result<bool, ControlError> {
+    async fn handle_request(&mut self, wish: Option<TorRequest>) -> Result<bool, ControlError> {
         match wish {
             None => future::pending().await,
-            Some(Wish::Connected) => self.has_carried = true,
-            Some(Wish::NotReached) => {
+            Some(TorRequest::Connected) => self.has_carried = true,
+            Some(TorRequest::NotReached) => {
                 if let Tor::Running { socks } = &self.tor {
                     return Ok(check::is_tor(socks).await.is_ok());
                 }
             }
-            Some(Wish::LookAgain) => {
-                self.progress.begin_anew();
+            Some(TorRequest::Retry) => {
+                self.progress.reset_problems();
                 let is_private = matches!(self.tor, Tor::Private { .. });
                 if is_private && !self.progress.is_working() {
-                    self.control.ask("SIGNAL RELOAD".to_owned()).await?;
+                    self.control.command("SIGNAL RELOAD".to_owned()).await?;
                 }
             }
-            Some(Wish::Announce) => self.is_owed = !self.keeps(),
-            Some(Wish::Find(answer)) => {
+            Some(TorRequest::Announce) => self.needs_offer = !self.has_persistent_service(),
+            Some(TorRequest::Find(answer)) => {
                 self.searches.push(answer);
                 if !self.service.find(&self.control).await? {
                     self.found(false);

@@ -41,7 +41,7 @@ impl Credentials {
     /// # Panics
     ///
     /// If the OS provides no randomness, without which nothing can be done safely.
-    pub fn draw() -> Self {
+    pub fn generate() -> Self {
         let mut random = [0; 16];
         getrandom::fill(&mut random).expect("the system's generator answers");
         Self { password: HEXLOWER.encode(&random) }
@@ -83,15 +83,15 @@ pub enum ConnectError {
 
 /// SOCKS timeouts.
 #[derive(Debug, Clone, Copy)]
-pub(crate) struct Patience {
+pub(crate) struct SocksTimeouts {
     /// For replies that Tor generates locally.
     pub(crate) answer: Duration,
     /// For a whole connection (TOR-21).
     pub(crate) connection: Duration,
 }
 
-impl Patience {
-    pub(crate) const USUAL: Self =
+impl SocksTimeouts {
+    pub(crate) const DEFAULT: Self =
         Self { answer: Duration::from_secs(10), connection: Duration::from_secs(120) };
 }
 
@@ -105,11 +105,11 @@ pub async fn connect(
     to: &Destination,
     credentials: &Credentials,
 ) -> Result<Stream, ConnectError> {
-    connect_within(Patience::USUAL, socks, to, credentials).await
+    connect_within(SocksTimeouts::DEFAULT, socks, to, credentials).await
 }
 
 async fn connect_within(
-    patience: Patience,
+    patience: SocksTimeouts,
     socks: &PortAddress,
     to: &Destination,
     credentials: &Credentials,
@@ -129,15 +129,15 @@ async fn connect_within(
     };
     let is_onion = to.host.ends_with(".onion");
     // Without extended errors, Tor also uses this code for every unreachable service.
-    let is_exact = code != GENERAL || is_onion && tells_errors_apart(patience, socks).await;
-    Err(if is_exact { meaning(code) } else { ConnectError::NotReached })
+    let is_exact = code != GENERAL || is_onion && has_extended_errors(patience, socks).await;
+    Err(if is_exact { error_for_code(code) } else { ConnectError::NotReached })
 }
 
 /// The general failure code.
 const GENERAL: u8 = 0x01;
 
 /// Maps a reply code from a Tor with extended errors.
-const fn meaning(code: u8) -> ConnectError {
+const fn error_for_code(code: u8) -> ConnectError {
     match code {
         GENERAL | 0x05 => ConnectError::Refused,
         0xf4 | 0xf5 => ConnectError::NotAllowed,
@@ -148,10 +148,10 @@ const fn meaning(code: u8) -> ConnectError {
 
 /// Returns true if this SOCKS port has `ExtendedErrors`. Probes with an invalid address, which Tor
 /// rejects locally and immediately.
-async fn tells_errors_apart(patience: Patience, socks: &PortAddress) -> bool {
-    let patience = Patience { connection: patience.answer, ..patience };
+async fn has_extended_errors(patience: SocksTimeouts, socks: &PortAddress) -> bool {
+    let patience = SocksTimeouts { connection: patience.answer, ..patience };
     let to = Destination { host: NO_ONION.to_owned(), port: 80 };
-    let answered = request(patience, socks, &Credentials::draw(), Command::Connect, &to).await;
+    let answered = request(patience, socks, &Credentials::generate(), Command::Connect, &to).await;
     matches!(answered, Err(RequestError::Failed(0xf0..)))
 }
 
@@ -188,7 +188,7 @@ pub(crate) enum RequestError {
 /// Opens a SOCKS port and makes one request. Returns the stream, positioned after the reply, and
 /// the IP address in the reply.
 pub(crate) async fn request(
-    patience: Patience,
+    patience: SocksTimeouts,
     socks: &PortAddress,
     credentials: &Credentials,
     command: Command,

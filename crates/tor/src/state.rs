@@ -2,6 +2,9 @@
 
 use crate::PortAddress;
 
+#[allow(deprecated, reason = "the re-export of a deprecated alias")]
+pub use crate::compat::{HeldUp, Which};
+
 /// The state of Tor, in terms that a user can act on.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
@@ -15,12 +18,12 @@ pub enum State {
         /// Bootstrap progress, 0 to 99.
         percent: u8,
         /// The reason it is stalled, if known.
-        held_up: Option<HeldUp>,
+        held_up: Option<StallReason>,
     },
     /// Circuits are established (TOR-26).
     Working {
         /// The Tor instance in use.
-        which: Which,
+        which: TorInstance,
     },
     /// There is no Tor, and none can be started.
     Missing(Missing),
@@ -28,7 +31,7 @@ pub enum State {
 
 /// The Tor instance in use.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Which {
+pub enum TorInstance {
     /// Started by this process.
     Private,
     /// Already running on this host, or named in the settings.
@@ -43,7 +46,7 @@ pub enum Which {
 /// The reason Tor's bootstrap is stalled.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
-pub enum HeldUp {
+pub enum StallReason {
     /// This host's clock is wrong.
     Clock {
         /// The skew if Tor reports it, positive when this clock is ahead.

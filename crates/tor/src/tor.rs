@@ -11,12 +11,14 @@ use tokio::time;
 use zeroize::Zeroizing;
 
 use crate::control::Control;
-use crate::keeper::{Board, Keeper, System, Times, Way, Wish, Wishes};
 use crate::onion_name;
-use crate::private::Kept;
+use crate::private::PersistentService;
 use crate::service::{Service, ServiceState};
 use crate::socks::{self, ConnectError, Credentials, Destination, Stream};
 use crate::state::State;
+use crate::supervisor::{
+    HandleInputs, StatusPublisher, System, Timeouts, TorEndpoints, TorRequest, TorSupervisor,
+};
 use crate::{Near, PortAddress};
 
 /// The timeout for a stream, including waiting for Tor to start and for a circuit.
@@ -24,7 +26,7 @@ const CONNECT_MAX: Duration = Duration::from_secs(120);
 /// The timeout for a descriptor lookup.
 const FIND_MAX: Duration = Duration::from_secs(60);
 /// Capacity of the request queue. Excess requests are duplicates and are dropped.
-const WISHES_MAX: usize = 64;
+const REQUESTS_MAX: usize = 64;
 
 /// Options for selecting and configuring a Tor.
 #[derive(Debug, Clone, Default)]
@@ -47,7 +49,7 @@ pub struct Options {
     pub transports: Vec<String>,
     /// A persistent onion service, whose key is stored in the directory. It requires a private Tor,
     /// and [`Tor::service`] reports its state.
-    pub kept: Option<Kept>,
+    pub kept: Option<PersistentService>,
 }
 
 /// A cloneable handle to the Tor in use. A private Tor exits when the last clone is dropped.
@@ -57,10 +59,10 @@ pub struct Tor(Arc<Handle>);
 struct Handle {
     ended: watch::Sender<bool>,
     wanted: watch::Sender<Option<Service>>,
-    wishes: mpsc::Sender<Wish>,
+    requests: mpsc::Sender<TorRequest>,
     state: watch::Receiver<State>,
     service: watch::Receiver<ServiceState>,
-    way: watch::Receiver<Way>,
+    endpoints: watch::Receiver<TorEndpoints>,
 }
 
 impl fmt::Debug for Tor {
@@ -76,22 +78,27 @@ impl Tor {
     ///
     /// Outside a tokio runtime with timers and sockets.
     pub fn start(options: Options) -> Self {
-        Self::start_with(options, System::new(), Times::USUAL)
+        Self::start_with(options, System::new(), Timeouts::DEFAULT)
     }
 
-    pub(crate) fn start_with(options: Options, system: System, times: Times) -> Self {
+    pub(crate) fn start_with(options: Options, system: System, times: Timeouts) -> Self {
         let (ended, ends) = watch::channel(false);
         let (wanted, wants) = watch::channel(None);
-        let (wishes, asked) = mpsc::channel(WISHES_MAX);
+        let (wishes, asked) = mpsc::channel(REQUESTS_MAX);
         let (state, now) = watch::channel(State::Looking);
         let (service, service_now) = watch::channel(ServiceState::None);
-        let (way, way_now) = watch::channel(Way::Looking);
-        let board = Board { state, service, way };
-        let keeper =
-            Keeper { options, system, times, board, wishes: Wishes { service: wants, asked } };
-        tokio::spawn(keeper.keep(ends));
+        let (way, way_now) = watch::channel(TorEndpoints::Pending);
+        let board = StatusPublisher { state, service, endpoints: way };
+        let keeper = TorSupervisor {
+            options,
+            system,
+            timeouts: times,
+            status: board,
+            inputs: HandleInputs { service: wants, requests: asked },
+        };
+        tokio::spawn(keeper.run(ends));
         let (state, service, way) = (now, service_now, way_now);
-        Self(Arc::new(Handle { ended, wanted, wishes, state, service, way }))
+        Self(Arc::new(Handle { ended, wanted, requests: wishes, state, service, endpoints: way }))
     }
 
     /// Subscribes to the state of Tor.
@@ -115,8 +122,8 @@ impl Tor {
         credentials: &Credentials,
     ) -> Result<Stream, ConnectError> {
         let connected = async {
-            let (socks, _) = self.way().await?;
-            self.through(&socks, to, credentials).await
+            let (socks, _) = self.endpoints().await?;
+            self.connect_via(&socks, to, credentials).await
         };
         time::timeout(CONNECT_MAX, connected).await.unwrap_or(Err(ConnectError::TimedOut))
     }
@@ -134,17 +141,17 @@ impl Tor {
         client_secret: &Zeroizing<[u8; 32]>,
     ) -> Result<Stream, ConnectError> {
         let connected = async {
-            let (socks, control) = self.way().await?;
+            let (socks, control) = self.endpoints().await?;
             let control = control.ok_or(ConnectError::NoTor)?;
             // req: TOR-50
-            give_key(&control, &to.host, client_secret).await?;
-            let mut connected = self.through(&socks, to, credentials).await;
+            add_client_key(&control, &to.host, client_secret).await?;
+            let mut connected = self.connect_via(&socks, to, credentials).await;
             if connected.as_ref().is_err_and(|error| *error == ConnectError::NotAllowed) {
                 // Tor dropped the key in the meantime.
-                give_key(&control, &to.host, client_secret).await?;
-                connected = self.through(&socks, to, credentials).await;
+                add_client_key(&control, &to.host, client_secret).await?;
+                connected = self.connect_via(&socks, to, credentials).await;
             }
-            take_key_back(&control, &to.host).await;
+            remove_client_key(&control, &to.host).await;
             connected
         };
         time::timeout(CONNECT_MAX, connected).await.unwrap_or(Err(ConnectError::TimedOut))
@@ -163,7 +170,7 @@ impl Tor {
     /// not prove that the service is reachable.
     pub async fn is_service_found(&self) -> bool {
         let (answer, answered) = oneshot::channel();
-        if self.0.wishes.send(Wish::Find(answer)).await.is_err() {
+        if self.0.requests.send(TorRequest::Find(answer)).await.is_err() {
             return false;
         }
         matches!(time::timeout(FIND_MAX, answered).await, Ok(Ok(true)))
@@ -171,13 +178,13 @@ impl Tor {
 
     /// Republishes the service under the same address, for when clients cannot find or reach it.
     pub fn offer_again(&self) {
-        self.wish(Wish::Announce);
+        self.request(TorRequest::Announce);
     }
 
     /// Retries immediately, skipping any backoff. Call this after a network change, after a
     /// suspend, or at the user's request.
-    pub fn look_again(&self) {
-        self.wish(Wish::LookAgain);
+    pub fn retry_now(&self) {
+        self.request(TorRequest::Retry);
     }
 
     /// Stops supervision and any private Tor, and waits for it to exit.
@@ -188,16 +195,16 @@ impl Tor {
     }
 
     /// Waits until Tor's ports are known.
-    async fn way(&self) -> Result<(PortAddress, Option<Control>), ConnectError> {
-        let mut way = self.0.way.clone();
-        let known = way.wait_for(|way| !matches!(way, Way::Looking)).await;
+    async fn endpoints(&self) -> Result<(PortAddress, Option<Control>), ConnectError> {
+        let mut way = self.0.endpoints.clone();
+        let known = way.wait_for(|way| !matches!(way, TorEndpoints::Pending)).await;
         match known.as_deref() {
-            Ok(Way::Here { socks, control }) => Ok((socks.clone(), control.clone())),
+            Ok(TorEndpoints::Available { socks, control }) => Ok((socks.clone(), control.clone())),
             _ => Err(ConnectError::NoTor),
         }
     }
 
-    async fn through(
+    async fn connect_via(
         &self,
         socks: &PortAddress,
         to: &Destination,
@@ -206,24 +213,24 @@ impl Tor {
         let connected = socks::connect(socks, to, credentials).await;
         match &connected {
             Ok(_) if !matches!(*self.0.state.borrow(), State::Working { .. }) => {
-                self.wish(Wish::Connected);
+                self.request(TorRequest::Connected);
             }
             // req: TOR-27
-            Err(ConnectError::NoTor) => self.wish(Wish::NotReached),
+            Err(ConnectError::NoTor) => self.request(TorRequest::NotReached),
             _ => {}
         }
         connected
     }
 
-    fn wish(&self, wish: Wish) {
-        if self.0.wishes.try_send(wish).is_err() {
-            tracing::trace!("the Tor supervisor's request queue is full");
+    fn request(&self, wish: TorRequest) {
+        if self.0.requests.try_send(wish).is_err() {
+            tracing::trace!("the Tor supervisor's wish queue is full");
         }
     }
 }
 
 /// Registers a client key. Tor forgets these whenever it reloads its configuration.
-async fn give_key(
+async fn add_client_key(
     control: &Control,
     host: &str,
     secret: &Zeroizing<[u8; 32]>,
@@ -234,7 +241,7 @@ async fn give_key(
     command.push_str(name);
     command.push_str(" x25519:");
     BASE64.encode_append(&**secret, &mut command);
-    match control.ask(command).await {
+    match control.command(command).await {
         Ok(_) => Ok(()),
         Err(error) => {
             tracing::debug!(%error, "cannot add a client authorisation key to Tor");
@@ -245,9 +252,9 @@ async fn give_key(
 
 /// Removes a client key from a shared Tor, so that its other users cannot use it. Open streams are
 /// unaffected.
-async fn take_key_back(control: &Control, host: &str) {
-    if let Some(name) = service_name(host).filter(|_| control.is_of_others())
-        && let Err(error) = control.ask(format!("ONION_CLIENT_AUTH_REMOVE {name}")).await
+async fn remove_client_key(control: &Control, host: &str) {
+    if let Some(name) = service_name(host).filter(|_| control.is_shared())
+        && let Err(error) = control.command(format!("ONION_CLIENT_AUTH_REMOVE {name}")).await
     {
         tracing::debug!(%error, "cannot remove a client authorisation key from Tor");
     }

@@ -93,7 +93,7 @@ mod tests {
     }
 
     #[test]
-    fn a_beacon_survives_its_own_bytes() {
+    fn beacon_round_trips() {
         assert_eq!(Beacon::decode(&beacon().encode()), Ok(beacon()));
         let largest = Beacon { version: u32::MAX, port: u16::MAX, ..beacon() };
         assert_eq!(largest.encode().len(), 28);
@@ -102,7 +102,7 @@ mod tests {
 
     // req: DSC-02, DSC-03
     #[test]
-    fn each_fault_has_its_error() {
+    fn each_malformation_has_its_own_error() {
         let decode = |bytes: &[u8]| Beacon::decode(bytes).expect_err("a broken beacon");
         assert_eq!(decode(&[0; 65]), BeaconError::TooLong(65));
         assert_eq!(decode(&[0xff; 64]), BeaconError::NotProtobuf);

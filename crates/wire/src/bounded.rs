@@ -77,7 +77,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn both_ends_of_the_range_hold() {
+    fn both_length_bounds_are_enforced() {
         type Two = BoundedBytes<1, 2>;
         assert_eq!(Two::try_from(vec![]), Err(LengthError { found: 0, min: 1, max: 2 }));
         assert_eq!(Two::try_from(vec![7]).map(Two::into_vec), Ok(vec![7]));

@@ -21,13 +21,13 @@ pub struct BodyError {
     /// The field name in `proto/`, or `*` for the whole message.
     pub field: &'static str,
     /// The reason the field is invalid.
-    pub fault: FieldFault,
+    pub fault: FieldError,
 }
 
 /// The reason a field is invalid.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
-pub enum FieldFault {
+pub enum FieldError {
     /// The bytes are not protobuf, or a known field has the wrong wire type.
     #[error("invalid protobuf")]
     NotProtobuf,
@@ -147,7 +147,7 @@ fn read<P: prost::Message + Default, T>(
 ) -> Result<T, BodyError> {
     // req: LNK-38, LNK-40
     let parsed =
-        P::decode(body).ok().ok_or_else(|| fault(message, "*", FieldFault::NotProtobuf))?;
+        P::decode(body).ok().ok_or_else(|| body_error(message, "*", FieldError::NotProtobuf))?;
     check(parsed)
 }
 
@@ -158,7 +158,7 @@ fn auth(auth: proto::Auth) -> Result<Auth, BodyError> {
         device_id: fixed(M, "device_id", &auth.device_id)?,
         instance_id: fixed(M, "instance_id", &auth.instance_id)?,
         version: u16::try_from(auth.version)
-            .map_err(|_| fault(M, "version", FieldFault::Range(auth.version.into())))?,
+            .map_err(|_| body_error(M, "version", FieldError::Range(auth.version.into())))?,
         signature: fixed(M, "signature", &auth.signature)?,
     })
 }
@@ -175,7 +175,8 @@ fn mailboxes(mailboxes: proto::Mailboxes) -> Result<Mailboxes, BodyError> {
             })
         })
         .collect::<Result<_, _>>()?;
-    Mailboxes::new(proofs).map_err(|e| fault("Mailboxes", "proofs", FieldFault::Length(e.found)))
+    Mailboxes::new(proofs)
+        .map_err(|e| body_error("Mailboxes", "proofs", FieldError::Length(e.found)))
 }
 
 fn hello(hello: proto::Hello) -> Result<Hello, BodyError> {
@@ -187,8 +188,9 @@ fn hello(hello: proto::Hello) -> Result<Hello, BodyError> {
         now: UnixMillis(hello.now),
         your_card_seq: hello.your_card_seq,
         my_card_seq: hello.my_card_seq,
-        unacked_max: unacked_max
-            .ok_or_else(|| fault(M, "unacked_max", FieldFault::Range(hello.unacked_max.into())))?,
+        unacked_max: unacked_max.ok_or_else(|| {
+            body_error(M, "unacked_max", FieldError::Range(hello.unacked_max.into()))
+        })?,
     })
 }
 
@@ -226,7 +228,7 @@ fn msg(msg: proto::Msg) -> Result<Msg, BodyError> {
     const M: &str = "Msg";
     Ok(Msg {
         ttl: u8::try_from(msg.ttl)
-            .map_err(|_| fault(M, "ttl", FieldFault::Range(msg.ttl.into())))?,
+            .map_err(|_| body_error(M, "ttl", FieldError::Range(msg.ttl.into())))?,
         stamp: bounded(M, "stamp", msg.stamp)?,
         envelope: bounded(M, "envelope", msg.envelope)?,
     })
@@ -240,13 +242,13 @@ fn ack(ack: proto::Ack) -> Result<Ack, BodyError> {
         proto::AckResult::Duplicate => AckResult::Duplicate,
         proto::AckResult::Refused => AckResult::Refused(refusal_reason(ack.reason())),
         proto::AckResult::Unspecified => {
-            return Err(fault(M, "result", FieldFault::Value(ack.result)));
+            return Err(body_error(M, "result", FieldError::Value(ack.result)));
         }
     };
     let refused = matches!(result, AckResult::Refused(_));
     // req: LNK-42
     if !refused && reason != 0 {
-        return Err(fault(M, "reason", FieldFault::Value(reason)));
+        return Err(body_error(M, "reason", FieldError::Value(reason)));
     }
     Ok(Ack {
         id: fixed(M, "id", &ack.id)?,
@@ -258,13 +260,13 @@ fn ack(ack: proto::Ack) -> Result<Ack, BodyError> {
 
 fn envelope_ids(message: &'static str, ids: &[Vec<u8>]) -> Result<EnvelopeIds, BodyError> {
     let ids = ids.iter().map(|id| fixed(message, "ids", id)).collect::<Result<_, _>>()?;
-    EnvelopeIds::new(ids).map_err(|e| fault(message, "ids", FieldFault::Length(e.found)))
+    EnvelopeIds::new(ids).map_err(|e| body_error(message, "ids", FieldError::Length(e.found)))
 }
 
 fn purge(purge: proto::Purge) -> Result<PurgeKeys, BodyError> {
     const M: &str = "Purge";
     let keys = purge.keys.iter().map(|key| fixed(M, "keys", key)).collect::<Result<_, _>>()?;
-    PurgeKeys::new(keys).map_err(|e| fault(M, "keys", FieldFault::Length(e.found)))
+    PurgeKeys::new(keys).map_err(|e| body_error(M, "keys", FieldError::Length(e.found)))
 }
 
 fn id_vecs(ids: &EnvelopeIds) -> Vec<Vec<u8>> {
@@ -308,7 +310,7 @@ fn fixed<'a, T: TryFrom<&'a [u8]>>(
     field: &'static str,
     bytes: &'a [u8],
 ) -> Result<T, BodyError> {
-    T::try_from(bytes).map_err(|_| fault(message, field, FieldFault::Length(bytes.len())))
+    T::try_from(bytes).map_err(|_| body_error(message, field, FieldError::Length(bytes.len())))
 }
 
 /// Converts a field whose type bounds its length.
@@ -318,10 +320,10 @@ fn bounded<T: TryFrom<Vec<u8>>>(
     bytes: Vec<u8>,
 ) -> Result<T, BodyError> {
     let found = bytes.len();
-    T::try_from(bytes).map_err(|_| fault(message, field, FieldFault::Length(found)))
+    T::try_from(bytes).map_err(|_| body_error(message, field, FieldError::Length(found)))
 }
 
-const fn fault(message: &'static str, field: &'static str, fault: FieldFault) -> BodyError {
+const fn body_error(message: &'static str, field: &'static str, fault: FieldError) -> BodyError {
     BodyError { message, field, fault }
 }
 

@@ -128,7 +128,7 @@ fn read<'a>(pieces: impl IntoIterator<Item = &'a [u8]>) -> Result<Vec<Frame>, Fr
 
 proptest! {
     #[test]
-    fn a_frame_says_what_it_was_made_of(frame in frame()) {
+    fn frame_round_trips(frame in frame()) {
         let bytes = frame.encode();
         prop_assert_eq!(read([&bytes[..]]), Ok(vec![frame]));
     }
@@ -136,7 +136,7 @@ proptest! {
     /// Protobuf encodings are not canonical, but anything that decodes must decode to the same
     /// frame after re-encoding.
     #[test]
-    fn what_is_understood_stays_as_it_is(
+    fn decoded_frame_is_stable_under_reencoding(
         frame in frame(),
         at in any::<prop::sample::Index>(),
         byte in any::<u8>(),
@@ -153,7 +153,7 @@ proptest! {
     }
 
     #[test]
-    fn a_beacon_says_what_it_was_made_of(
+    fn beacon_round_trips(
         version in 1..=u32::MAX,
         port in 1024..=u16::MAX,
         instance: [u8; 16],

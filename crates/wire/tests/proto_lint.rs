@@ -46,7 +46,7 @@ fn the_proto_files_keep_the_rules() {
 }
 
 #[test]
-fn the_rules_find_what_breaks_them() {
+fn lints_detect_violations() {
     let source = r#"
         syntax = "proto3";
         package wrong;

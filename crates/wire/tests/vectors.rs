@@ -9,7 +9,7 @@ use tortalk_model::{
 use tortalk_testkit::hex;
 use tortalk_testkit::vectors::{Outcome, Vector, Verdict, check};
 use tortalk_wire::{
-    Ack, AckResult, Auth, Beacon, BeaconError, Bye, ByeReason, Card, EnvelopeIds, FieldFault,
+    Ack, AckResult, Auth, Beacon, BeaconError, Bye, ByeReason, Card, EnvelopeIds, FieldError,
     Frame, FrameDecoder, FrameError, Hello, MailboxProof, Mailboxes, Msg, Ping, Pong, PurgeKeys,
     Push, RefusalReason,
 };
@@ -54,7 +54,7 @@ fn run_frames(stream: &[u8]) -> Outcome {
             Err(FrameError::TooShort(_) | FrameError::TooLong { .. }) => {
                 return Verdict::Decode.into();
             }
-            Err(FrameError::Body(body)) if body.fault == FieldFault::NotProtobuf => {
+            Err(FrameError::Body(body)) if body.fault == FieldError::NotProtobuf => {
                 return Verdict::Decode.into();
             }
             Err(_) => return Verdict::Rule.into(),

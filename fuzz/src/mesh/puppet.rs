@@ -11,7 +11,7 @@ use tortalk_mesh::PeerAuth;
 use tortalk_model::entropy::Entropy;
 use tortalk_model::{ChainId, DeviceId, IdentityKey, InstanceId, Nonce, UnixMillis};
 use tortalk_seal::{Body, Draft, SealingSecret, SignedMessage};
-use tortalk_sim::dice::Dice;
+use tortalk_sim::rng::SimRng;
 use tortalk_wire::{CardBytes, Frame, MailboxProof, Mailboxes};
 
 use super::stage::{DAY, START};
@@ -30,7 +30,7 @@ pub(super) struct Puppet {
 
 impl Puppet {
     pub(super) fn new(number: u8) -> Self {
-        let mut dice = Dice::new(u64::from(number) + 77);
+        let mut dice = SimRng::new(u64::from(number) + 77);
         Self {
             identity: IdentitySecret::from_seed(dice.bytes()),
             intro: MailboxSecret::from_seed(dice.bytes()),

@@ -15,23 +15,23 @@ use tortalk_model::{
 use tortalk_seal::{
     Body, BodyType, ReceiptEntry, ReceiptKind, Recipient, ResendRequest, SignedMessage, seal,
 };
-use tortalk_sim::dice::Dice;
+use tortalk_sim::rng::SimRng;
 use tortalk_wire::{
     Ack, AckResult, Bye, ByeReason, Entries, EnvelopeBytes, FeatureBytes, Frame, FrameType, Hello,
     Msg, Push, RefusalReason, StampBytes,
 };
 
 use super::puppet::{card_frame, relay, relay_secret};
-use super::stage::{DAY, PUPPETS, START, Stage, keyring};
-use super::{RelaySaying, Saying, Telling, Wish};
+use super::stage::{DAY, Harness, PUPPETS, START, keyring};
+use super::{PeerFrame, PeerMessage, RelayEvent, UserCommand};
 use crate::wire;
 
-impl Stage {
+impl Harness {
     /// Builds a peer's frame; `role` is the peer's.
-    pub(super) fn frame(&mut self, who: usize, role: Role, what: Saying) -> Option<Frame> {
+    pub(super) fn frame(&mut self, who: usize, role: Role, what: PeerFrame) -> Option<Frame> {
         Some(match what {
-            Saying::Proofs { own } => self.puppets[who].proofs(role, own),
-            Saying::Hello { half_hours, unacked, seen_seq, own_seq, store } => {
+            PeerFrame::Proofs { own } => self.puppets[who].proofs(role, own),
+            PeerFrame::Hello { half_hours, unacked, seen_seq, own_seq, store } => {
                 Frame::Hello(Hello {
                     features: FeatureBytes::default(),
                     store_id: StoreId::from_bytes([store; 16]),
@@ -41,44 +41,44 @@ impl Stage {
                     unacked_max: unacked.max(1).try_into().ok()?,
                 })
             }
-            Saying::Card { seq, contact, of, relays } => {
+            PeerFrame::Card { seq, contact, of, relays } => {
                 card_frame(&self.puppet(of).card(seq, contact, relays))
             }
-            Saying::Pull => Frame::Pull,
-            Saying::Push { count } => Frame::Push(Push { count }),
-            Saying::End => Frame::End,
-            Saying::Bye { reason } => Frame::Bye(Bye {
+            PeerFrame::Pull => Frame::Pull,
+            PeerFrame::Push { count } => Frame::Push(Push { count }),
+            PeerFrame::End => Frame::End,
+            PeerFrame::Bye { reason } => Frame::Bye(Bye {
                 reason: match reason % 3 {
                     0 => ByeReason::Duplicate,
                     1 => ByeReason::Shutdown,
                     _ => ByeReason::Policy,
                 },
             }),
-            Saying::Message { body, from, intro, ttl, days, spoilt } => {
+            PeerFrame::Message { body, from, intro, ttl, days, spoilt } => {
                 let envelope = self.sealed(body, from, intro, days, spoilt)?;
                 self.msg(envelope, ttl)
             }
-            Saying::Again { nth, ttl } => {
+            PeerFrame::Again { nth, ttl } => {
                 let at = usize::from(nth).checked_rem(self.said.len())?;
                 Frame::Msg(Msg { ttl, ..self.said[at].clone() })
             }
-            Saying::Carried { to, ttl, days, salt } => {
+            PeerFrame::Carried { to, ttl, days, salt } => {
                 let envelope = self.foreign(to, days, salt)?;
                 self.msg(envelope, ttl)
             }
-            Saying::Ack { nth, result, retry_s, half_hours } => Frame::Ack(Ack {
+            PeerFrame::Ack { nth, result, retry_s, half_hours } => Frame::Ack(Ack {
                 id: self.handed_id(nth),
                 result: ack_result(result),
                 retry_after_s: retry_s.into(),
                 now: self.shifted(half_hours),
             }),
-            Saying::Have { nths } => Frame::Have(Entries::new(self.ids(nths)).ok()?),
-            Saying::Want { nths } => Frame::Want(Entries::new(self.ids(nths)).ok()?),
-            Saying::Purge { nths } => {
+            PeerFrame::Have { nths } => Frame::Have(Entries::new(self.ids(nths)).ok()?),
+            PeerFrame::Want { nths } => Frame::Want(Entries::new(self.ids(nths)).ok()?),
+            PeerFrame::Purge { nths } => {
                 let keys = nths.map(|salt| PurgeKey::from_bytes([salt % 8; 32])).to_vec();
                 Frame::Purge(Entries::new(keys).ok()?)
             }
-            Saying::Raw { kind, body } => {
+            PeerFrame::Raw { kind, body } => {
                 let (kind, _) = FrameType::ALL[usize::from(kind) % FrameType::ALL.len()];
                 let length = u32::try_from(body.len() + 2).ok()?.to_be_bytes();
                 let bytes = [&length[..], &kind.0.to_be_bytes(), &body].concat();
@@ -90,42 +90,42 @@ impl Stage {
     }
 
     /// Executes a user command that concerns one of the puppets.
-    pub(super) fn wish(&mut self, who: usize, what: Wish) {
+    pub(super) fn wish(&mut self, who: usize, what: UserCommand) {
         let identity = self.puppets[who].key();
         let name = || format!("p{who}");
         let command = match what {
-            Wish::Write { len } => {
+            UserCommand::Write { len } => {
                 let text = format!("{} {}", self.requests, ".".repeat(usize::from(len)));
                 Command::SendText { to: identity, text }
             }
-            Wish::Add { invite, len } => {
+            UserCommand::Add { invite, len } => {
                 let invite = invite.then(|| self.puppets[who].invite());
                 let text = "?".repeat(usize::from(len) * 5);
                 Command::AddContact { identity, name: name(), invite, text }
             }
-            Wish::Accept => Command::AcceptRequest { identity, name: name() },
-            Wish::Decline => Command::DeclineRequest { identity },
-            Wish::Import { seq } => {
+            UserCommand::Accept => Command::AcceptRequest { identity, name: name() },
+            UserCommand::Decline => Command::DeclineRequest { identity },
+            UserCommand::Import { seq } => {
                 let card = self.puppets[who].card(seq, true, seq % 2 == 1).into_bytes();
                 Command::ImportCard { card, name: name() }
             }
-            Wish::Rename { name } => Command::Rename { identity, name },
-            Wish::Block { blocked } => Command::SetBlocked { identity, blocked },
-            Wish::Verify { verified } => Command::SetVerified { identity, verified },
-            Wish::Remove => return self.remove(who),
-            Wish::OwnName { name } => Command::SetOwnName { name },
-            Wish::Visibility { nth } => Command::SetVisibility(match nth % 3 {
+            UserCommand::Rename { name } => Command::Rename { identity, name },
+            UserCommand::Block { blocked } => Command::SetBlocked { identity, blocked },
+            UserCommand::Verify { verified } => Command::SetVerified { identity, verified },
+            UserCommand::Remove => return self.remove(who),
+            UserCommand::OwnName { name } => Command::SetOwnName { name },
+            UserCommand::Visibility { nth } => Command::SetVisibility(match nth % 3 {
                 0 => Visibility::Everyone,
                 1 => Visibility::Contacts,
                 _ => Visibility::Nobody,
             }),
-            Wish::Read { nth } => {
+            UserCommand::Read { nth } => {
                 let at = usize::from(nth).checked_rem(self.received.len());
                 let known = at.map(|at| self.received[at]);
                 let message_id = known.unwrap_or_else(|| MessageId::from_bytes([nth; 32]));
                 Command::MarkRead { message_id }
             }
-            Wish::Cancel { nth } => Command::Cancel { message_id: self.written_id(nth) },
+            UserCommand::Cancel { nth } => Command::Cancel { message_id: self.written_id(nth) },
         };
         let request = self.next_request();
         self.feed(vec![Input::Command(request, command)]);
@@ -146,7 +146,7 @@ impl Stage {
         RequestId(self.requests)
     }
 
-    pub(super) fn relay_input(&mut self, what: RelaySaying) -> Option<RelayInput> {
+    pub(super) fn relay_input(&mut self, what: RelayEvent) -> Option<RelayInput> {
         if !self.relay_wanted {
             return None;
         }
@@ -154,36 +154,36 @@ impl Stage {
         let mailboxes = [&self.keyring.contact_mailbox, &self.keyring.intro_mailbox];
         let own = |own: bool| mailboxes[usize::from(own)].public();
         Some(match what {
-            RelaySaying::Up { half_hours, epoch } => {
+            RelayEvent::Up { half_hours, epoch } => {
                 let (now, through_tor) = (self.shifted(half_hours), epoch & 2 != 0);
                 let epoch = Epoch::from_bytes([epoch % 2; 16]);
                 RelayInput::Up { relay, now, epoch, through_tor }
             }
-            RelaySaying::Down { why } => {
+            RelayEvent::Down { why } => {
                 let why = [RelayDown::Unreachable, RelayDown::OtherKey][usize::from(why % 2)];
                 RelayInput::Down { relay, why }
             }
-            RelaySaying::Challenged { own: intro } => {
+            RelayEvent::Challenged { own: intro } => {
                 let authority = super::puppet::relay().authority();
                 let (mailbox, challenge) = (own(intro), [7; 32]);
                 RelayInput::Challenged { relay, mailbox, challenge, authority }
             }
-            RelaySaying::Opened { own: intro, days } => {
+            RelayEvent::Opened { own: intro, days } => {
                 let registered_until = UnixMillis(self.now.wall.0 + u64::from(days) * DAY);
                 RelayInput::PullOpened { relay, mailbox: own(intro), registered_until }
             }
-            RelaySaying::Pulled { seq, nth } => {
+            RelayEvent::Pulled { seq, nth } => {
                 let at = usize::from(nth).checked_rem(self.said.len())?;
                 let envelope = self.said[at].envelope.to_vec();
                 let mailbox = own(seq % 2 == 1);
                 RelayInput::Pulled { relay, mailbox, seq: seq.into(), envelope }
             }
-            RelaySaying::Ended { why } => {
+            RelayEvent::Ended { why } => {
                 let reasons = [PullEnd::Superseded, PullEnd::NoPlace, PullEnd::Again];
                 let why = reasons[usize::from(why) % 3];
                 RelayInput::PullEnded { relay, mailbox: own(false), why }
             }
-            RelaySaying::Stored { nth, genuine, days } => {
+            RelayEvent::Stored { nth, genuine, days } => {
                 let ids = vec![self.handed_id(nth)];
                 let store_until = UnixMillis(self.now.wall.0 + u64::from(days) * DAY);
                 let time = self.now.wall;
@@ -197,7 +197,7 @@ impl Stage {
                 let receipt = StorageReceipt { time, store_until, ids, signature };
                 RelayInput::Stored { relay, receipt }
             }
-            RelaySaying::Refused { nth, reason, retry_s, half_hours } => RelayInput::Refused {
+            RelayEvent::Refused { nth, reason, retry_s, half_hours } => RelayInput::Refused {
                 relay,
                 envelope_id: self.handed_id(nth),
                 reason: match reason % 5 {
@@ -210,7 +210,7 @@ impl Stage {
                 retry_after_s: retry_s,
                 now: self.shifted(half_hours),
             },
-            RelaySaying::CardPut { result, seq } => RelayInput::CardPut {
+            RelayEvent::CardPut { result, seq } => RelayInput::CardPut {
                 relay,
                 mailbox: own(seq % 2 == 1),
                 result: match result % 3 {
@@ -219,7 +219,7 @@ impl Stage {
                     _ => CardPutResult::Unregistered,
                 },
             },
-            RelaySaying::CardFound { of, seq, genuine } => {
+            RelayEvent::CardFound { of, seq, genuine } => {
                 let puppet = self.puppet(of);
                 let card = puppet.card(seq, seq % 2 == 1, false);
                 let read_key = [if seq % 2 == 1 { 2 } else { 3 }; 32];
@@ -229,7 +229,7 @@ impl Stage {
                     &card,
                     &mailbox,
                     &read_key,
-                    &mut Dice::new(seq.into()),
+                    &mut SimRng::new(seq.into()),
                 );
                 let mut signature = *card_drop::sign(secret, card.seq(), &blob).as_bytes();
                 signature[0] ^= u8::from(!genuine);
@@ -242,7 +242,7 @@ impl Stage {
     /// Returns an envelope for us with a puppet's message.
     fn sealed(
         &mut self,
-        body: Telling,
+        body: PeerMessage,
         from: u8,
         intro: bool,
         days: u8,
@@ -253,7 +253,7 @@ impl Stage {
         let mailbox = mailboxes[usize::from(intro)].public();
         let recipient = Recipient { mailbox, key: self.keyring.sealing[0].secret.public() };
         let expires_at = UnixMillis(START.0 + u64::from(days) * DAY / 8);
-        let mut dice = Dice::new(u64::from(days) << 8 | u64::from(from));
+        let mut dice = SimRng::new(u64::from(days) << 8 | u64::from(from));
         let envelope = seal(&message, &recipient, expires_at, &mut dice).ok()?.envelope;
         if !spoilt {
             return Some(envelope);
@@ -263,35 +263,37 @@ impl Stage {
         Envelope::parse(bytes).ok()
     }
 
-    fn message(&mut self, body: Telling, from: u8) -> Option<SignedMessage> {
+    fn message(&mut self, body: PeerMessage, from: u8) -> Option<SignedMessage> {
         let me = self.keyring.identity.public();
         let card = |of: u8, seq| self.puppet(of).card(seq, true, false).into_bytes();
         let (body, name) = match body {
-            Telling::Text { counter, chain, salt } => {
+            PeerMessage::Text { counter, chain, salt } => {
                 (Body::Text(format!("{counter} {salt}")), (chain, counter, salt))
             }
-            Telling::Receipt { nth, read, right } => {
+            PeerMessage::Receipt { nth, read, right } => {
                 let kind = if read { ReceiptKind::Read } else { ReceiptKind::Delivered };
                 (self.receipt(nth, kind, right, from)?, (0, 0, nth ^ 0x80))
             }
-            Telling::Request { len, seq } => {
+            PeerMessage::Request { len, seq } => {
                 let text = "!".repeat(usize::from(len % 1025));
                 (Body::ContactRequest { card: card(from, seq), text }, (0, 0, seq))
             }
-            Telling::Accept { seq, of } => {
+            PeerMessage::Accept { seq, of } => {
                 let request =
                     self.requested(from).unwrap_or_else(|| MessageId::from_bytes([seq; 32]));
                 (Body::ContactAccept { request, card: card(of, seq) }, (0, 0, seq ^ 0x40))
             }
-            Telling::Card { seq, of } => (Body::Card { card: card(of, seq) }, (0, 0, seq ^ 0x20)),
-            Telling::Resend { from, to, own } => {
+            PeerMessage::Card { seq, of } => {
+                (Body::Card { card: card(of, seq) }, (0, 0, seq ^ 0x20))
+            }
+            PeerMessage::Resend { from, to, own } => {
                 let (from, to) = (from.min(to), from.max(to));
                 let contacts = self.store.contacts().expect("a store that works");
                 let chain = contacts.first().filter(|_| own).map(|contact| contact.chain_id);
                 let chain_id = chain.unwrap_or(ChainId::from_bytes([1; 8]));
                 (Body::ResendRequest(ResendRequest { chain_id, from, to }), (0, 0, to as u8))
             }
-            Telling::Unknown { kind, bytes } => {
+            PeerMessage::Unknown { kind, bytes } => {
                 let body_type = BodyType(kind);
                 (Body::Unknown { body_type, bytes }, (0, kind as u8, kind as u8))
             }

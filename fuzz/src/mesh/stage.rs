@@ -21,22 +21,22 @@ use tortalk_model::{
 };
 use tortalk_seal::SealingSecret;
 use tortalk_sim::checks::step_holds;
-use tortalk_sim::dice::Dice;
+use tortalk_sim::rng::SimRng;
 use tortalk_store::Store;
 use tortalk_store::vault::ProfileKey;
 use tortalk_wire::{Frame, Msg};
 
 use super::puppet::{HASH, Puppet, relay};
-use super::{Happening, Saying, Time};
+use super::{FuzzEvent, PeerFrame, Time};
 
 /// True time at the start of a run.
 pub(super) const START: UnixMillis = UnixMillis(1_800_000_000_000);
 pub(super) const DAY: u64 = 24 * 3_600_000;
 pub(super) const PUPPETS: usize = 4;
 /// Maximum number of envelopes kept for replay.
-const SAID_MAX: usize = 64;
+const REPLAYABLE_MAX: usize = 64;
 
-pub(super) struct Stage {
+pub(super) struct Harness {
     pub(super) mesh: Mesh,
     pub(super) store: Store,
     pub(super) keyring: Arc<Keyring>,
@@ -65,7 +65,7 @@ pub(super) struct Stage {
     _dir: tempfile::TempDir,
 }
 
-impl Stage {
+impl Harness {
     pub(super) fn new() -> Self {
         let puppets = puppets();
         let owners = puppets
@@ -106,10 +106,10 @@ impl Stage {
         stage
     }
 
-    pub(super) fn happen(&mut self, happening: Happening) {
+    pub(super) fn happen(&mut self, happening: FuzzEvent) {
         match happening {
-            Happening::Link { who, dialled, introduced } => self.link(who, dialled, introduced),
-            Happening::Unlink { link } => {
+            FuzzEvent::Link { who, dialled, introduced } => self.link(who, dialled, introduced),
+            FuzzEvent::Unlink { link } => {
                 // In half of the cases the peer sent an invalid frame, which the driver reports
                 // first.
                 let faulty = link >= 128;
@@ -122,29 +122,29 @@ impl Stage {
                     self.peers.remove(&link);
                 }
             }
-            Happening::Say { link, what } => {
+            FuzzEvent::Say { link, what } => {
                 let Some((link, who, role)) = self.nth_link(link) else { return };
                 if let Some(frame) = self.frame(who, role, what) {
                     self.feed(vec![Input::Frame { link, frame }]);
                 }
             }
-            Happening::Wish { who, what } => self.wish(usize::from(who) % PUPPETS, what),
-            Happening::Wait { ms } => self.wait(ms.duration()),
-            Happening::Clock { half_hours } => {
+            FuzzEvent::UserCommand { who, what } => self.wish(usize::from(who) % PUPPETS, what),
+            FuzzEvent::Wait { ms } => self.wait(ms.duration()),
+            FuzzEvent::Clock { half_hours } => {
                 self.now.wall = self.shifted(half_hours);
                 self.feed(vec![Input::Tick]);
             }
-            Happening::Heard { who } => {
+            FuzzEvent::Heard { who } => {
                 let instance_id = self.puppet(who).auth().instance_id;
                 self.feed(vec![Input::Heard { address: address(who), instance_id }]);
             }
-            Happening::Dialled { who, reached } => {
+            FuzzEvent::Dialled { who, reached } => {
                 self.feed(vec![Input::Dialled { address: address(who), reached }]);
             }
-            Happening::AddressUp => self.feed(vec![Input::AddressUp]),
-            Happening::Restart => self.restart(),
-            Happening::DiskFull => self.disk_full = true,
-            Happening::Relay { what } => {
+            FuzzEvent::AddressUp => self.feed(vec![Input::AddressUp]),
+            FuzzEvent::Restart => self.restart(),
+            FuzzEvent::DiskFull => self.disk_full = true,
+            FuzzEvent::Relay { what } => {
                 if let Some(input) = self.relay_input(what) {
                     self.feed(vec![Input::Relay(input)]);
                 }
@@ -189,7 +189,7 @@ impl Stage {
 
     fn absorb(&mut self, all: &mut Ready, ready: Ready) {
         self.store.apply(&ready.writes).expect("a store that works");
-        let held = step_holds(&ready, &self.store, &self.owners, &self.peers);
+        let held = check_step(&ready, &self.store, &self.owners, &self.peers);
         held.unwrap_or_else(|(invariant, seen)| panic!("{invariant}: {seen}"));
         all.merge(ready);
     }
@@ -308,10 +308,10 @@ impl Stage {
             return;
         }
         let hello =
-            Saying::Hello { half_hours: 0, unacked: 256, seen_seq: 0, own_seq: 0, store: 0 };
+            PeerFrame::Hello { half_hours: 0, unacked: 256, seen_seq: 0, own_seq: 0, store: 0 };
         let of = who;
-        let card = Saying::Card { seq: 0, contact: true, of, relays: false };
-        for what in [Saying::Proofs { own: true }, hello, card, Saying::Pull] {
+        let card = PeerFrame::Card { seq: 0, contact: true, of, relays: false };
+        for what in [PeerFrame::Proofs { own: true }, hello, card, PeerFrame::Pull] {
             let frame = self.frame(number, theirs, what).expect("an honest frame");
             if self.links.contains_key(&link) {
                 self.feed(vec![Input::Frame { link, frame }]);
@@ -335,7 +335,7 @@ impl Stage {
     }
 
     pub(super) fn say_again_later(&mut self, msg: Msg) {
-        if self.said.len() < SAID_MAX {
+        if self.said.len() < REPLAYABLE_MAX {
             self.said.push(msg);
         }
     }
@@ -379,10 +379,10 @@ fn machine(keyring: &Arc<Keyring>, store: &Store, starts: u16) -> Mesh {
         request_receipts: false,
         carry: true,
         awaits_relays: false,
-        instance_id: InstanceId::from_bytes(Dice::new(starts.into()).bytes()),
+        instance_id: InstanceId::from_bytes(SimRng::new(starts.into()).bytes()),
         relays: vec![relay()],
     };
-    let entropy = Box::new(Dice::new(u64::from(starts) + 1_000_000));
+    let entropy = Box::new(SimRng::new(u64::from(starts) + 1_000_000));
     Mesh::new(Arc::clone(keyring), config, entropy, store).expect("a store that works")
 }
 
@@ -437,7 +437,7 @@ fn scratch() -> tempfile::TempDir {
 fn open(dir: &std::path::Path) -> Store {
     let make = |at: &std::path::Path| {
         let path = at.join("store.sqlite");
-        let entropy = Box::new(Dice::new(1));
+        let entropy = Box::new(SimRng::new(1));
         drop(Store::create(&path, profile_key(), entropy).expect("a new store"));
         std::fs::read(path).expect("a file")
     };
@@ -449,7 +449,7 @@ fn open(dir: &std::path::Path) -> Store {
         let bytes = empty.get_or_init(|| make(scratch().path()));
         std::fs::write(&path, bytes).expect("written");
     });
-    Store::open(&path, profile_key(), Box::new(Dice::new(2))).expect("a store")
+    Store::open(&path, profile_key(), Box::new(SimRng::new(2))).expect("a store")
 }
 
 fn profile_key() -> ProfileKey {

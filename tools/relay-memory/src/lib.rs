@@ -13,21 +13,21 @@ use tortalk_relay::store::{
     Writer,
 };
 use tortalk_rpc::EnvelopeBytes;
-use tortalk_sqlite::StoreFault;
+use tortalk_sqlite::SqliteError;
 
 /// A store that lives until its last handle is dropped.
 #[derive(Debug, Clone)]
 pub struct MemoryBackend {
     state: Arc<Mutex<State>>,
     /// Write lock, held by the open group.
-    turn: Arc<Mutex<()>>,
+    write_lock: Arc<Mutex<()>>,
 }
 
 impl MemoryBackend {
     /// Creates an empty store.
     pub fn new(epoch: Epoch) -> Self {
         let state = State::new(epoch);
-        Self { state: Arc::new(Mutex::new(state)), turn: Arc::default() }
+        Self { state: Arc::new(Mutex::new(state)), write_lock: Arc::default() }
     }
 }
 
@@ -46,7 +46,7 @@ impl Backend for MemoryBackend {
 
 impl Writer for MemoryBackend {
     fn group(&mut self) -> Result<Box<dyn Group + '_>, StoreError> {
-        let turn = self.turn.lock().unwrap_or_else(PoisonError::into_inner);
+        let turn = self.write_lock.lock().unwrap_or_else(PoisonError::into_inner);
         let staged = lock(&self.state).clone();
         Ok(Box::new(MemoryGroup { state: &self.state, staged, _turn: turn }))
     }
@@ -59,12 +59,12 @@ struct State {
     next_id: i64,
     keys: BTreeMap<MailboxKey, MailboxId>,
     mailboxes: BTreeMap<MailboxId, (Mailbox, u64)>,
-    envelopes: BTreeMap<(MailboxId, u64), Kept>,
+    envelopes: BTreeMap<(MailboxId, u64), EnvelopeRow>,
     cards: BTreeMap<MailboxId, StoredCard>,
 }
 
 #[derive(Debug, Clone)]
-struct Kept {
+struct EnvelopeRow {
     class: Option<Class>,
     cost: u64,
     id: EnvelopeId,
@@ -74,7 +74,7 @@ struct Kept {
     bytes: Option<Arc<Vec<u8>>>,
 }
 
-impl Kept {
+impl EnvelopeRow {
     const fn row(&self, mailbox: MailboxId, seq: u64) -> Row {
         Row { mailbox, seq, class: self.class, cost: self.cost }
     }
@@ -94,7 +94,7 @@ impl State {
     }
 
     fn mailbox_mut(&mut self, id: MailboxId) -> Result<&mut (Mailbox, u64), StoreError> {
-        Ok(self.mailboxes.get_mut(&id).ok_or(StoreFault::Damaged)?)
+        Ok(self.mailboxes.get_mut(&id).ok_or(SqliteError::Damaged)?)
     }
 }
 
@@ -162,7 +162,7 @@ impl Group for MemoryGroup<'_> {
         envelope: &Envelope,
     ) -> Result<(), StoreError> {
         let header = envelope.header();
-        let kept = Kept {
+        let kept = EnvelopeRow {
             class: Some(class),
             cost,
             id: envelope.id(),
@@ -171,7 +171,7 @@ impl Group for MemoryGroup<'_> {
             bytes: Some(Arc::new(envelope.as_bytes().to_vec())),
         };
         if self.staged.envelopes.insert((mailbox, seq), kept).is_some() {
-            return Err(StoreFault::Internal.into());
+            return Err(SqliteError::Internal.into());
         }
         Ok(())
     }
@@ -304,7 +304,7 @@ impl Reader for MemoryBackend {
             }
             left -= envelope.len();
             let envelope = EnvelopeBytes::try_from(&envelope[..])
-                .map_err(|_| StoreError::from(StoreFault::Damaged))?;
+                .map_err(|_| StoreError::from(SqliteError::Damaged))?;
             found.push(Queued { seq: *seq, envelope });
         }
         Ok(found)

@@ -8,7 +8,7 @@ use tokio::io::{AsyncBufReadExt as _, AsyncReadExt as _, AsyncWriteExt as _, Buf
 use tokio::net::UnixStream;
 
 use crate::Failure;
-use crate::ask::{self, Answer, Ask, Refusal};
+use crate::protocol::{self, ControlError, ControlRequest, ControlResult};
 
 /// Maximum length of a request line; real requests are far shorter.
 const LINE_BYTES_MAX: u64 = 1024 * 1024;
@@ -16,7 +16,7 @@ const LINE_BYTES_MAX: u64 = 1024 * 1024;
 /// A handler for control requests.
 pub(crate) trait Target {
     /// Executes a request.
-    async fn answer(&mut self, ask: Ask) -> Answer;
+    async fn handle_request(&mut self, ask: ControlRequest) -> ControlResult;
 }
 
 /// Listens at `path`, replacing any stale socket. A target calls this before it accepts network
@@ -46,11 +46,11 @@ pub(crate) async fn serve(listener: UnixListener, target: &mut impl Target) -> R
     loop {
         let (client, _) = listener.accept().await?;
         // If a client disconnects, serve the next one.
-        let _gone = converse(client, target).await;
+        let _gone = serve_client(client, target).await;
     }
 }
 
-async fn converse(client: UnixStream, target: &mut impl Target) -> std::io::Result<()> {
+async fn serve_client(client: UnixStream, target: &mut impl Target) -> std::io::Result<()> {
     let (read, mut write) = client.into_split();
     let mut read = BufReader::new(read);
     loop {
@@ -60,14 +60,14 @@ async fn converse(client: UnixStream, target: &mut impl Target) -> std::io::Resu
             return Ok(());
         }
         if line.last() != Some(&b'\n') {
-            let refused = Err(Refusal::Refused("the line is not terminated".to_owned()));
-            return write.write_all(&ask::line(&Value::Null, &refused)).await;
+            let refused = Err(ControlError::Refused("the line is not terminated".to_owned()));
+            return write.write_all(&protocol::response_line(&Value::Null, &refused)).await;
         }
-        let answered = match ask::read(&line) {
-            Ok((id, Ask::Unknown)) => (json!(id), Err(Refusal::Unsupported)),
-            Ok((id, ask)) => (json!(id), target.answer(ask).await),
+        let answered = match protocol::parse_request(&line) {
+            Ok((id, ControlRequest::Unknown)) => (json!(id), Err(ControlError::Unsupported)),
+            Ok((id, ask)) => (json!(id), target.handle_request(ask).await),
             Err((id, refusal)) => (id, Err(refusal)),
         };
-        write.write_all(&ask::line(&answered.0, &answered.1)).await?;
+        write.write_all(&protocol::response_line(&answered.0, &answered.1)).await?;
     }
 }

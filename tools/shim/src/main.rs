@@ -3,9 +3,9 @@
 //! conformance test target and never meant for end users.
 #![forbid(unsafe_code)]
 
-mod ask;
 mod channel;
 mod node;
+mod protocol;
 mod relay;
 
 use std::error::Error;

@@ -15,11 +15,11 @@ use tortalk_node::profile::{self, Argon2Cost, NewProfile, PersonSeeds, Profile};
 use tortalk_node::{Clock, Control, Handle, Network, Node, NodeOptions, SETTINGS_FILE, UnixMillis};
 
 use crate::Failure;
-use crate::ask::{Answer, Ask, Hex32, Refusal};
 use crate::channel::{self, Target};
+use crate::protocol::{ControlError, ControlRequest, ControlResult, Hex32};
 
 /// Name for a contact that was added without one.
-const NAMELESS: &str = "Added";
+const DEFAULT_CONTACT_NAME: &str = "Added";
 
 /// Runs a node until it receives a termination signal.
 ///
@@ -31,14 +31,14 @@ pub(crate) async fn run(profile: &Path, cards: &Path, control: &Path) -> Result<
     let mut interrupt = signal(SignalKind::interrupt())?;
     // The socket must exist before the node accepts its first connection.
     let listener = channel::listen(control)?;
-    let places = Places { profile: profile.to_owned(), cards: cards.to_owned() };
+    let places = NodePaths { profile: profile.to_owned(), cards: cards.to_owned() };
     let fresh = !profile::exists(profile);
     if fresh {
-        places.make(None).await?;
+        places.create_profile(None).await?;
     }
     let clock = Clock::system();
     let node = places.start(&clock).await?;
-    let mut person = Person { places, clock, node, fresh };
+    let mut person = NodeTarget { places, clock, node, fresh };
     tokio::select! {
         served = channel::serve(listener, &mut person) => served?,
         _ = terminate.recv() => {}
@@ -48,28 +48,28 @@ pub(crate) async fn run(profile: &Path, cards: &Path, control: &Path) -> Result<
 }
 
 /// The profile and card directories.
-struct Places {
+struct NodePaths {
     profile: PathBuf,
     cards: PathBuf,
 }
 
-impl Places {
+impl NodePaths {
     /// Creates a profile with its accepted and blocked contacts.
-    async fn make(&self, person: Option<&PersonSeeds>) -> Result<(), Failure> {
+    async fn create_profile(&self, person: Option<&PersonSeeds>) -> Result<(), Failure> {
         let cost = Argon2Cost::DEFAULT;
         let new = NewProfile { dir: &self.profile, name: "Target", passphrase: None, cost, person };
         let profile = profile::create(&new, now(), &mut OsEntropy)?;
         let options =
             NodeOptions { network: Network::Off, control: Control::Off, ..NodeOptions::default() };
         let node = Node::start(profile, options).await?;
-        let met = self.meet(&node.handle()).await;
+        let met = self.import_contacts(&node.handle()).await;
         node.stop().await?;
         met
     }
 
     /// Adds the contacts, blocked ones first, because blocking obliges a node to send a new card to
     /// every contact.
-    async fn meet(&self, handle: &Handle) -> Result<(), Failure> {
+    async fn import_contacts(&self, handle: &Handle) -> Result<(), Failure> {
         let blocked = fs::read_to_string(self.cards.join("blocked.txt"))?;
         let mut cards = Vec::new();
         for entry in fs::read_dir(&self.cards)? {
@@ -121,130 +121,138 @@ fn now() -> UnixMillis {
 }
 
 /// A node together with its simulated user.
-struct Person {
-    places: Places,
+struct NodeTarget {
+    places: NodePaths,
     clock: Clock,
     node: Node,
     /// True if the profile was created at this start and is still unused.
     fresh: bool,
 }
 
-impl Target for Person {
-    async fn answer(&mut self, ask: Ask) -> Answer {
+impl Target for NodeTarget {
+    async fn handle_request(&mut self, ask: ControlRequest) -> ControlResult {
         match ask {
-            Ask::Hello => {
+            ControlRequest::Hello => {
                 let status = self.status().await?;
                 let (name, role) = ("tortalk", "node");
                 return Ok(json!({"name": name, "version": status.version, "role": role,
                     "identity": status.identity}));
             }
-            Ask::IdentityImport { seed, intro, contact, sealing } => {
-                return self.become_another(&[seed, intro, contact, sealing]).await;
+            ControlRequest::IdentityImport { seed, intro, contact, sealing } => {
+                return self.replace_identity(&[seed, intro, contact, sealing]).await;
             }
             _ => self.fresh = false,
         }
         match ask {
-            Ask::ClockSet { unix_ms } => {
+            ControlRequest::ClockSet { unix_ms } => {
                 self.clock.set_wall(UnixMillis(unix_ms));
                 self.caught_up().await
             }
-            Ask::ClockAdvance { ms } => {
+            ControlRequest::ClockAdvance { ms } => {
                 self.clock.advance(ms);
                 self.caught_up().await
             }
-            Ask::CardExport => match self.ask(Request::OwnCard).await? {
+            ControlRequest::CardExport => match self.request(Request::OwnCard).await? {
                 Response::OwnCard(own) => Ok(json!({"card": hex(&own.card)?})),
-                _ => Err(Refusal::Unsupported),
+                _ => Err(ControlError::Unsupported),
             },
-            Ask::ContactsAdd { invite, text } => {
-                let name = NAMELESS.to_owned();
-                self.done(Request::Add { address: invite, name, text }).await
+            ControlRequest::ContactsAdd { invite, text } => {
+                let name = DEFAULT_CONTACT_NAME.to_owned();
+                self.execute(Request::Add { address: invite, name, text }).await
             }
-            Ask::ContactsImport { card } => {
+            ControlRequest::ContactsImport { card } => {
                 let bytes = HEXLOWER.decode(card.as_bytes());
-                let bytes = bytes.map_err(|error| Refusal::Refused(error.to_string()))?;
+                let bytes = bytes.map_err(|error| ControlError::Refused(error.to_string()))?;
                 let card = BASE64.encode(&bytes);
-                self.done(Request::Import { card, name: String::new() }).await
+                self.execute(Request::Import { card, name: String::new() }).await
             }
-            Ask::ContactsRemove { identity } => self.done(Request::Remove { who: identity }).await,
-            Ask::ContactsBlock { identity } => self.done(Request::Block { who: identity }).await,
-            Ask::ContactsUnblock { identity } => {
-                self.done(Request::Unblock { who: identity }).await
+            ControlRequest::ContactsRemove { identity } => {
+                self.execute(Request::Remove { who: identity }).await
             }
-            Ask::RequestsList => self.requests().await,
-            Ask::RequestsAccept { identity } => {
-                self.done(Request::Accept { who: identity, name: String::new() }).await
+            ControlRequest::ContactsBlock { identity } => {
+                self.execute(Request::Block { who: identity }).await
             }
-            Ask::RequestsDecline { identity } => {
-                self.done(Request::Decline { who: identity }).await
+            ControlRequest::ContactsUnblock { identity } => {
+                self.execute(Request::Unblock { who: identity }).await
             }
-            Ask::Send { identity, text } => {
-                match self.ask(Request::Send { to: identity, text }).await? {
+            ControlRequest::RequestsList => self.requests().await,
+            ControlRequest::RequestsAccept { identity } => {
+                self.execute(Request::Accept { who: identity, name: String::new() }).await
+            }
+            ControlRequest::RequestsDecline { identity } => {
+                self.execute(Request::Decline { who: identity }).await
+            }
+            ControlRequest::Send { identity, text } => {
+                match self.request(Request::Send { to: identity, text }).await? {
                     Response::Queued(queued) => Ok(json!({"message_id": queued.message_id})),
-                    _ => Err(Refusal::Unsupported),
+                    _ => Err(ControlError::Unsupported),
                 }
             }
-            Ask::State { message_id } => self.state(message_id).await,
-            Ask::Cancel { message_id } => self.done(Request::Cancel { id: message_id }).await,
-            Ask::Inbox { identity } => self.inbox(identity).await,
-            Ask::Missing { identity } => {
-                match self.ask(Request::Contact { who: identity }).await? {
+            ControlRequest::State { message_id } => self.state(message_id).await,
+            ControlRequest::Cancel { message_id } => {
+                self.execute(Request::Cancel { id: message_id }).await
+            }
+            ControlRequest::Inbox { identity } => self.inbox(identity).await,
+            ControlRequest::Missing { identity } => {
+                match self.request(Request::Contact { who: identity }).await? {
                     Response::Contact { contact } => Ok(json!({"count": contact.missing})),
-                    _ => Err(Refusal::Unsupported),
+                    _ => Err(ControlError::Unsupported),
                 }
             }
-            Ask::Counters => self.counters().await,
-            Ask::Hello | Ask::IdentityImport { .. } | Ask::Unknown => Err(Refusal::Unsupported),
+            ControlRequest::Counters => self.counters().await,
+            ControlRequest::Hello
+            | ControlRequest::IdentityImport { .. }
+            | ControlRequest::Unknown => Err(ControlError::Unsupported),
         }
     }
 }
 
-impl Person {
+impl NodeTarget {
     /// Replaces the profile with a new identity, keeping nothing of the old one.
-    async fn become_another(&mut self, seeds: &[Hex32; 4]) -> Answer {
+    async fn replace_identity(&mut self, seeds: &[Hex32; 4]) -> ControlResult {
         if !self.fresh {
-            return Err(Refusal::Refused(
+            return Err(ControlError::Refused(
                 "the node already has an identity that has been used".into(),
             ));
         }
-        let failed = |error: Failure| Refusal::Refused(error.to_string());
+        let failed = |error: Failure| ControlError::Refused(error.to_string());
         let [identity, intro, contact, sealing] = seeds.each_ref().map(|seed| seed.0);
         let seeds = PersonSeeds { identity, intro, contact, sealing };
         self.node.handle().stop();
         self.node.wait().await.map_err(|error| failed(error.into()))?;
         self.places.clear().map_err(|error| failed(error.into()))?;
-        self.places.make(Some(&seeds)).await.map_err(failed)?;
+        self.places.create_profile(Some(&seeds)).await.map_err(failed)?;
         self.node = self.places.start(&self.clock).await.map_err(failed)?;
         self.fresh = false;
         Ok(json!({"identity": self.status().await?.identity}))
     }
 
-    async fn ask(&self, request: Request) -> Result<Response, Refusal> {
+    async fn request(&self, request: Request) -> Result<Response, ControlError> {
         self.node.handle().request(request).await.map_err(refusal)
     }
 
-    async fn done(&self, request: Request) -> Answer {
-        self.ask(request).await.map(|_| json!({}))
+    async fn execute(&self, request: Request) -> ControlResult {
+        self.request(request).await.map(|_| json!({}))
     }
 
-    async fn status(&self) -> Result<Box<Status>, Refusal> {
-        match self.ask(Request::Status).await? {
+    async fn status(&self) -> Result<Box<Status>, ControlError> {
+        match self.request(Request::Status).await? {
             Response::Status(status) => Ok(status),
-            _ => Err(Refusal::Unsupported),
+            _ => Err(ControlError::Unsupported),
         }
     }
 
     /// Returns once all due work is done. Each request first brings the node up to the current
     /// time, and the node checks its keys after the first one.
-    async fn caught_up(&self) -> Answer {
+    async fn caught_up(&self) -> ControlResult {
         self.status().await?;
         self.status().await?;
         Ok(json!({}))
     }
 
-    async fn requests(&self) -> Answer {
-        let Response::Requests { requests } = self.ask(Request::Requests).await? else {
-            return Err(Refusal::Unsupported);
+    async fn requests(&self) -> ControlResult {
+        let Response::Requests { requests } = self.request(Request::Requests).await? else {
+            return Err(ControlError::Unsupported);
         };
         let line = |line: &RequestedLine| {
             let RequestedLine { identity, own_name, text, .. } = line;
@@ -253,17 +261,18 @@ impl Person {
         Ok(json!({"requests": requests.iter().map(line).collect::<Vec<Value>>()}))
     }
 
-    async fn state(&self, message_id: String) -> Answer {
-        let Response::Message { message } = self.ask(Request::Message { id: message_id }).await?
+    async fn state(&self, message_id: String) -> ControlResult {
+        let Response::Message { message } =
+            self.request(Request::Message { id: message_id }).await?
         else {
-            return Err(Refusal::Unsupported);
+            return Err(ControlError::Unsupported);
         };
         // Incoming messages have no delivery state.
-        let state = message.state.ok_or(Refusal::Unknown)?;
+        let state = message.state.ok_or(ControlError::Unknown)?;
         Ok(json!({"state": state, "handed": message.peers.unwrap_or(0)}))
     }
 
-    async fn inbox(&self, identity: String) -> Answer {
+    async fn inbox(&self, identity: String) -> ControlResult {
         let with = Some(identity);
         let history = Request::History {
             with,
@@ -273,8 +282,8 @@ impl Person {
             limit: Some(500),
             search: None,
         };
-        let Response::History { messages } = self.ask(history).await? else {
-            return Err(Refusal::Unsupported);
+        let Response::History { messages } = self.request(history).await? else {
+            return Err(ControlError::Unsupported);
         };
         let came = messages.iter().rev().filter(|message| message.direction == "in");
         let line =
@@ -282,10 +291,10 @@ impl Person {
         Ok(json!({"messages": came.map(line).collect::<Vec<Value>>()}))
     }
 
-    async fn counters(&self) -> Answer {
+    async fn counters(&self) -> ControlResult {
         let status = self.status().await?;
-        let Response::Requests { requests } = self.ask(Request::Requests).await? else {
-            return Err(Refusal::Unsupported);
+        let Response::Requests { requests } = self.request(Request::Requests).await? else {
+            return Err(ControlError::Unsupported);
         };
         Ok(json!({
             "links": status.contacts_linked + status.strangers_linked,
@@ -297,18 +306,18 @@ impl Person {
 }
 
 /// Converts base64 to hex.
-fn hex(base64: &str) -> Result<String, Refusal> {
+fn hex(base64: &str) -> Result<String, ControlError> {
     let bytes = BASE64.decode(base64.as_bytes());
-    let bytes = bytes.map_err(|error| Refusal::Refused(error.to_string()))?;
+    let bytes = bytes.map_err(|error| ControlError::Refused(error.to_string()))?;
     Ok(HEXLOWER.encode(&bytes))
 }
 
-fn refusal(error: RequestError) -> Refusal {
+fn refusal(error: RequestError) -> ControlError {
     match error.kind {
         ErrorKind::UnknownWho
         | ErrorKind::NotAContact
         | ErrorKind::NoSuchMessage
-        | ErrorKind::NoSuchRequest => Refusal::Unknown,
-        _ => Refusal::Refused(error.message),
+        | ErrorKind::NoSuchRequest => ControlError::Unknown,
+        _ => ControlError::Refused(error.message),
     }
 }

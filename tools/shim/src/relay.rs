@@ -10,20 +10,20 @@ use tortalk_relay::program::{self, Run};
 use tortalk_relay::service::Relay;
 
 use crate::Failure;
-use crate::ask::{Answer, Ask, Refusal};
 use crate::channel::{self, Target};
+use crate::protocol::{ControlError, ControlRequest, ControlResult};
 
 /// Offsets of the relay's clocks from the system's, in ms.
 #[derive(Debug, Clone, Copy, Default)]
-struct Shift {
+struct ClockOffset {
     wall: i64,
     mono: u64,
 }
 
-struct Served {
+struct RelayTarget {
     relay: Relay,
     key: String,
-    shift: Arc<Mutex<Shift>>,
+    shift: Arc<Mutex<ClockOffset>>,
 }
 
 /// Serves until it receives a termination signal.
@@ -32,7 +32,7 @@ struct Served {
 ///
 /// Any fatal error, with a one-line message.
 pub(crate) fn run(options: &Run, control: &Path) -> Result<(), Failure> {
-    let shift = Arc::new(Mutex::new(Shift::default()));
+    let shift = Arc::new(Mutex::new(ClockOffset::default()));
     let (system, moved) = (Clock::system(), Arc::clone(&shift));
     let clock = Clock::new(move || {
         let shift = *moved.lock().unwrap_or_else(PoisonError::into_inner);
@@ -44,7 +44,7 @@ pub(crate) fn run(options: &Run, control: &Path) -> Result<(), Failure> {
     let key = key_file::read(&options.folder.data)?.public().to_string();
     let listener = channel::listen(control)?;
     let runs = program::run(options, clock, |relay| {
-        let mut served = Served { relay: relay.clone(), key, shift };
+        let mut served = RelayTarget { relay: relay.clone(), key, shift };
         tokio::spawn(async move {
             if let Err(error) = channel::serve(listener, &mut served).await {
                 eprintln!("tortalk-shim: the control channel has ended: {error}");
@@ -55,39 +55,39 @@ pub(crate) fn run(options: &Run, control: &Path) -> Result<(), Failure> {
     runs.map_err(|error| error.to_string().into())
 }
 
-impl Target for Served {
-    async fn answer(&mut self, ask: Ask) -> Answer {
+impl Target for RelayTarget {
+    async fn handle_request(&mut self, ask: ControlRequest) -> ControlResult {
         match ask {
-            Ask::Hello => Ok(json!({
+            ControlRequest::Hello => Ok(json!({
                 "name": "tortalk-relay",
                 "version": env!("CARGO_PKG_VERSION"),
                 "role": "relay",
                 "relay_key": self.key,
             })),
-            Ask::ClockSet { unix_ms } => {
+            ControlRequest::ClockSet { unix_ms } => {
                 let clock = self.relay.clock().now().wall.0;
                 let by = i64::try_from(i128::from(unix_ms) - i128::from(clock));
-                let by = by.map_err(|_| Refusal::Refused("invalid time".to_owned()))?;
-                self.shifted(|shift| shift.wall = shift.wall.saturating_add(by)).await
+                let by = by.map_err(|_| ControlError::Refused("invalid time".to_owned()))?;
+                self.adjust_clock(|shift| shift.wall = shift.wall.saturating_add(by)).await
             }
-            Ask::ClockAdvance { ms } => {
-                let moved = |shift: &mut Shift| {
+            ControlRequest::ClockAdvance { ms } => {
+                let moved = |shift: &mut ClockOffset| {
                     shift.wall = shift.wall.saturating_add_unsigned(ms);
                     shift.mono = shift.mono.saturating_add(ms);
                 };
-                self.shifted(moved).await
+                self.adjust_clock(moved).await
             }
-            Ask::Counters => {
+            ControlRequest::Counters => {
                 let metrics = self.relay.metrics();
                 Ok(json!({"bytes": metrics.held_bytes(), "mailboxes": metrics.mailboxes()}))
             }
-            _ => Err(Refusal::Unsupported),
+            _ => Err(ControlError::Unsupported),
         }
     }
 }
 
-impl Served {
-    async fn shifted(&self, change: impl FnOnce(&mut Shift)) -> Answer {
+impl RelayTarget {
+    async fn adjust_clock(&self, change: impl FnOnce(&mut ClockOffset)) -> ControlResult {
         change(&mut self.shift.lock().unwrap_or_else(PoisonError::into_inner));
         self.relay.sweep().await;
         Ok(json!({}))

@@ -17,7 +17,7 @@ use tortalk_relay::key_file;
 use tortalk_relay::store::sqlite::SqliteBackend;
 
 /// Far longer than delivery takes on a busy host, and far shorter than the stalls.
-const PATIENCE: Duration = Duration::from_secs(60);
+const TEST_TIMEOUT: Duration = Duration::from_secs(60);
 const DAY_MS: u64 = 24 * 3600 * 1000;
 
 /// A running node or relay with its control channel.
@@ -31,11 +31,11 @@ impl Target {
         let mut command = Command::new(env!("CARGO_BIN_EXE_tortalk-shim"));
         command.arg(kind).arg("--control").arg(control).args(options);
         let child = command.stdin(Stdio::null()).stdout(Stdio::null()).spawn().unwrap();
-        let stream = until("its control channel", || UnixStream::connect(control).ok());
+        let stream = wait_for("its control channel", || UnixStream::connect(control).ok());
         Self { child, control: BufReader::new(stream) }
     }
 
-    fn ask(&mut self, what: &str, with: Value) -> Value {
+    fn request(&mut self, what: &str, with: Value) -> Value {
         let mut ask = with;
         (ask["id"], ask["do"]) = (1.into(), what.into());
         writeln!(self.control.get_mut(), "{ask}").unwrap();
@@ -47,7 +47,7 @@ impl Target {
     }
 
     fn texts_of(&mut self, identity: &str) -> Vec<String> {
-        let inbox = self.ask("inbox", json!({"identity": identity}));
+        let inbox = self.request("inbox", json!({"identity": identity}));
         let texts = inbox["messages"].as_array().unwrap().iter();
         texts.map(|message| message["text"].as_str().unwrap().to_owned()).collect()
     }
@@ -70,24 +70,24 @@ impl Drop for Target {
 
 /// Polls until the closure returns a value.
 #[track_caller]
-fn until<T>(what: &str, mut look: impl FnMut() -> Option<T>) -> T {
-    let deadline = Instant::now() + PATIENCE;
+fn wait_for<T>(what: &str, mut look: impl FnMut() -> Option<T>) -> T {
+    let deadline = Instant::now() + TEST_TIMEOUT;
     loop {
         if let Some(found) = look() {
             return found;
         }
-        assert!(Instant::now() < deadline, "{what} did not come in {PATIENCE:?}");
+        assert!(Instant::now() < deadline, "{what} did not come in {TEST_TIMEOUT:?}");
         std::thread::sleep(Duration::from_millis(20));
     }
 }
 
 /// A directory with a relay and two users who can reach each other only through it.
-struct Place {
+struct Fixture {
     dir: TempDir,
     port: u16,
 }
 
-impl Place {
+impl Fixture {
     fn new() -> Self {
         let dir = tempfile::tempdir().unwrap();
         key_file::create(&dir.path().join("relay"), &mut OsEntropy).unwrap();
@@ -127,46 +127,47 @@ impl Place {
     fn people(&self) -> [(Target, String); 2] {
         let mut people = ["alice", "bob"].map(|name| {
             let mut person = self.person(name);
-            let identity = person.ask("hello", json!({}))["identity"].as_str().unwrap().to_owned();
+            let identity =
+                person.request("hello", json!({}))["identity"].as_str().unwrap().to_owned();
             (person, identity)
         });
         let host = "127.0.0.1".bytes().map(|byte| format!("{byte:02x}")).collect::<String>();
         let cards = people.each_mut().map(|(person, _)| {
-            until("a card that names the relay", || {
-                let card = person.ask("card.export", json!({}))["card"].as_str()?.to_owned();
+            wait_for("a card that names the relay", || {
+                let card = person.request("card.export", json!({}))["card"].as_str()?.to_owned();
                 card.contains(&host).then_some(card)
             })
         });
-        people[0].0.ask("contacts.import", json!({"card": cards[1]}));
-        people[1].0.ask("contacts.import", json!({"card": cards[0]}));
+        people[0].0.request("contacts.import", json!({"card": cards[1]}));
+        people[1].0.request("contacts.import", json!({"card": cards[0]}));
         people
     }
 }
 
 fn send(from: &mut Target, to: &str, text: &str) -> String {
-    let sent = from.ask("send", json!({"identity": to, "text": text}));
+    let sent = from.request("send", json!({"identity": to, "text": text}));
     sent["message_id"].as_str().unwrap().to_owned()
 }
 
 #[track_caller]
-fn comes(to: &mut Target, from: &str, texts: &[&str]) {
-    until("what was written", || (to.texts_of(from) == texts).then_some(()));
+fn wait_for_texts(to: &mut Target, from: &str, texts: &[&str]) {
+    wait_for("what was written", || (to.texts_of(from) == texts).then_some(()));
 }
 
 #[track_caller]
-fn is(person: &mut Target, message_id: &str, state: &str) {
+fn wait_for_state(person: &mut Target, message_id: &str, state: &str) {
     let ask = json!({"message_id": message_id});
-    until(state, || (person.ask("state", ask.clone())["state"] == state).then_some(()));
+    wait_for(state, || (person.request("state", ask.clone())["state"] == state).then_some(()));
 }
 
 // req: RLC-29
 #[test]
-fn a_relay_goes_on_with_an_older_database() {
-    let place = Place::new();
+fn relay_restored_from_an_older_database() {
+    let place = Fixture::new();
     let relay = place.relay();
     let [(mut alice, me), (mut bob, them)] = place.people();
     send(&mut alice, &them, "before");
-    comes(&mut bob, &me, &["before"]);
+    wait_for_texts(&mut bob, &me, &["before"]);
     bob.stop();
     relay.stop();
     let (folder, copy) = (place.folder(), place.dir.path().join("copy"));
@@ -174,7 +175,7 @@ fn a_relay_goes_on_with_an_older_database() {
 
     let relay = place.relay();
     let lost = send(&mut alice, &them, "since");
-    is(&mut alice, &lost, "at relay");
+    wait_for_state(&mut alice, &lost, "at relay");
     relay.stop();
     fs::remove_dir_all(&folder).unwrap();
     copy_files(&copy, &folder);
@@ -185,7 +186,7 @@ fn a_relay_goes_on_with_an_older_database() {
 
     let _relay = place.relay();
     let mut bob = place.person("bob");
-    comes(&mut bob, &me, &["before", "since"]);
+    wait_for_texts(&mut bob, &me, &["before", "since"]);
 }
 
 fn copy_files(from: &Path, to: &Path) {
@@ -199,36 +200,36 @@ fn copy_files(from: &Path, to: &Path) {
 
 // req: REQ-34
 #[test]
-fn somebody_is_back_after_forty_days() {
-    let place = Place::new();
+fn user_returns_after_forty_days() {
+    let place = Fixture::new();
     let mut relay = place.relay();
     let [(mut alice, me), (bob, them)] = place.people();
     bob.stop();
     send(&mut alice, &them, "on the first day");
     for (days, text) in [(30, Some("on day 30")), (10, None)] {
         for target in [&mut relay, &mut alice] {
-            target.ask("clock.advance", json!({"ms": days * DAY_MS}));
+            target.request("clock.advance", json!({"ms": days * DAY_MS}));
         }
         if let Some(text) = text {
             send(&mut alice, &them, text);
         }
     }
     let mut bob = place.person("bob");
-    bob.ask("clock.advance", json!({"ms": 40 * DAY_MS}));
-    comes(&mut bob, &me, &["on the first day", "on day 30"]);
+    bob.request("clock.advance", json!({"ms": 40 * DAY_MS}));
+    wait_for_texts(&mut bob, &me, &["on the first day", "on day 30"]);
 }
 
 // req: RLY-71
 #[test]
 fn a_relay_that_began_in_1970_gets_the_right_time() {
-    let place = Place::new();
+    let place = Fixture::new();
     let mut relay = place.relay();
     let now = std::time::SystemTime::now().duration_since(std::time::UNIX_EPOCH).unwrap();
     let now = u64::try_from(now.as_millis()).unwrap();
-    relay.ask("clock.set", json!({"unix_ms": 1000}));
+    relay.request("clock.set", json!({"unix_ms": 1000}));
     let [(mut alice, me), (mut bob, them)] = place.people();
     send(&mut alice, &them, "in 1970");
-    relay.ask("clock.set", json!({"unix_ms": now}));
+    relay.request("clock.set", json!({"unix_ms": now}));
     send(&mut alice, &them, "today");
-    comes(&mut bob, &me, &["in 1970", "today"]);
+    wait_for_texts(&mut bob, &me, &["in 1970", "today"]);
 }

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use tortalk_mesh::read::Carried;
+use tortalk_mesh::store_read::Carried;
 use tortalk_mesh::{DeliveryState, Event, LinkAction, LinkId, Outcome, Read as _, Ready};
 use tortalk_model::MailboxKey;
 use tortalk_model::envelope::Envelope;
@@ -11,8 +11,8 @@ use tortalk_model::limits::{CARRY_BYTES_MAX, CARRY_ENVELOPES_MAX, CARRY_GIVERS};
 use tortalk_store::Store;
 use tortalk_wire::{AckResult, Frame};
 
-use crate::device::{Owners, works};
-use crate::violation::{Broken, Holds, Invariant};
+use crate::device::{Owners, internal_error};
+use crate::violation::{CheckFailure, CheckResult, Invariant};
 
 /// Checks one state machine step against its store, for any driver: output is backed by the store,
 /// gossip is permitted, and carried envelopes are within quota. `owners` maps mailboxes to devices,
@@ -21,42 +21,42 @@ use crate::violation::{Broken, Holds, Invariant};
 /// # Errors
 ///
 /// The violated invariant and a description.
-pub fn step_holds(
+pub fn check_step(
     ready: &Ready,
     store: &Store,
     owners: &BTreeMap<MailboxKey, usize>,
     peers: &BTreeMap<LinkId, usize>,
 ) -> Result<(), (Invariant, String)> {
-    borne_out(ready, store)
-        .and_then(|()| spread_holds(ready, store, owners, peers))
-        .and_then(|()| carried_is_bounded(store))
+    check_output_is_stored(ready, store)
+        .and_then(|()| check_gossip_ttl(ready, store, owners, peers))
+        .and_then(|()| check_carry_quotas(store))
         .map_err(|broken| (broken.invariant, broken.seen))
 }
 
 /// Checks that all frames, responses and events are backed by the store.
-pub(crate) fn borne_out(ready: &Ready, store: &Store) -> Holds {
+pub(crate) fn check_output_is_stored(ready: &Ready, store: &Store) -> CheckResult {
     for action in &ready.links {
         if let LinkAction::Send(_, frame) = action {
-            frame_holds(frame, store)?;
+            check_frame(frame, store)?;
         }
     }
     for answer in &ready.answers {
         if let Ok(outcome) = &answer.outcome {
-            outcome_holds(outcome, store)?;
+            check_outcome(outcome, store)?;
         }
     }
-    ready.events.iter().try_for_each(|event| event_holds(event, ready, store))
+    ready.events.iter().try_for_each(|event| check_event(event, ready, store))
 }
 
 /// Checks envelopes forwarded to a peer other than the recipient: the stored TTL is not 0, and the
 /// sent TTL is one lower.
 // req: CAR-03, CAR-04
-pub(crate) fn spread_holds(
+pub(crate) fn check_gossip_ttl(
     ready: &Ready,
     store: &Store,
     owners: &Owners,
     peers: &BTreeMap<LinkId, usize>,
-) -> Holds {
+) -> CheckResult {
     for action in &ready.links {
         let LinkAction::Send(link, Frame::Msg(msg)) = action else { continue };
         let Ok(envelope) = Envelope::parse(msg.envelope.as_slice().to_vec()) else { continue };
@@ -65,11 +65,11 @@ pub(crate) fn spread_holds(
         if owners.get(&envelope.header().mailbox) == Some(peer) {
             continue;
         }
-        let held = store.envelope(&envelope.id()).map_err(|e| works(&e))?;
+        let held = store.envelope(&envelope.id()).map_err(|e| internal_error(&e))?;
         let ttl = held.map_or(0, |held| held.ttl);
         if ttl == 0 || msg.ttl != ttl - 1 {
             let seen = format!("spread with ttl {}, but stored with {ttl}", msg.ttl);
-            return Err(Broken::new(Invariant::NoSpreadAtZero, seen));
+            return Err(CheckFailure::new(Invariant::NoSpreadAtZero, seen));
         }
     }
     Ok(())
@@ -77,8 +77,8 @@ pub(crate) fn spread_holds(
 
 /// Checks that carried envelopes are within their quotas.
 // req: CAR-22
-pub(crate) fn carried_is_bounded(store: &Store) -> Holds {
-    let carried = store.carried().map_err(|e| works(&e))?;
+pub(crate) fn check_carry_quotas(store: &Store) -> CheckResult {
+    let carried = store.carried().map_err(|e| internal_error(&e))?;
     let envelopes: u64 = carried.iter().map(|one| one.envelopes).sum();
     let bytes: u64 = carried.iter().map(|one| one.bytes).sum();
     let over = |one: &Carried| {
@@ -87,54 +87,54 @@ pub(crate) fn carried_is_bounded(store: &Store) -> Holds {
     };
     if envelopes > CARRY_ENVELOPES_MAX || bytes > CARRY_BYTES_MAX || carried.iter().any(over) {
         let seen = format!("{envelopes} envelopes with {bytes} bytes are carried");
-        return Err(Broken::new(Invariant::Bounded, seen));
+        return Err(CheckFailure::new(Invariant::Bounded, seen));
     }
     Ok(())
 }
 
-fn frame_holds(frame: &Frame, store: &Store) -> Holds {
+fn check_frame(frame: &Frame, store: &Store) -> CheckResult {
     match frame {
         Frame::Ack(ack) if ack.result == AckResult::Stored => {
-            let seen = store.seen(&ack.id).map_err(|e| works(&e))?;
-            let held = store.envelope(&ack.id).map_err(|e| works(&e))?.is_some();
-            that(seen || held, "acknowledged but not stored")
+            let seen = store.seen(&ack.id).map_err(|e| internal_error(&e))?;
+            let held = store.envelope(&ack.id).map_err(|e| internal_error(&e))?.is_some();
+            ensure(seen || held, "acknowledged but not stored")
         }
         Frame::Msg(msg) => {
             let id = Envelope::id_of(msg.envelope.as_slice());
-            let held = store.envelope(&id).map_err(|e| works(&e))?.is_some();
-            that(held, "handed over but not held")
+            let held = store.envelope(&id).map_err(|e| internal_error(&e))?.is_some();
+            ensure(held, "handed over but not held")
         }
         Frame::Card(card) => {
-            let cards = store.own_cards().map_err(|e| works(&e))?;
+            let cards = store.own_cards().map_err(|e| internal_error(&e))?;
             let shown = card.card.as_slice();
             let known = cards.is_some_and(|(intro, contact)| intro == shown || contact == shown);
-            that(known, "a card was shown that is not stored")
+            ensure(known, "a card was shown that is not stored")
         }
         _ => Ok(()),
     }
 }
 
-fn outcome_holds(outcome: &Outcome, store: &Store) -> Holds {
+fn check_outcome(outcome: &Outcome, store: &Store) -> CheckResult {
     match outcome {
         Outcome::Queued { message_id, state } => {
-            let message = store.outgoing(message_id).map_err(|e| works(&e))?;
+            let message = store.outgoing(message_id).map_err(|e| internal_error(&e))?;
             let stored = message.as_ref().map(DeliveryState::of);
-            that(stored == Some(*state), "a text was accepted but not stored")
+            ensure(stored == Some(*state), "a text was accepted but not stored")
         }
         Outcome::Contact(identity) | Outcome::ContactOfOtherName { identity, .. } => {
-            let contacts = store.contacts().map_err(|e| works(&e))?;
+            let contacts = store.contacts().map_err(|e| internal_error(&e))?;
             let known = contacts.iter().any(|contact| contact.identity == *identity);
-            that(known, "a contact was added but not stored")
+            ensure(known, "a contact was added but not stored")
         }
         _ => Ok(()),
     }
 }
 
-fn event_holds(event: &Event, ready: &Ready, store: &Store) -> Holds {
+fn check_event(event: &Event, ready: &Ready, store: &Store) -> CheckResult {
     match event {
         Event::Received(message) => {
-            let stored = store.incoming(&message.message_id).map_err(|e| works(&e))?;
-            that(stored.as_ref() == Some(&**message), "a message was shown but not stored")
+            let stored = store.incoming(&message.message_id).map_err(|e| internal_error(&e))?;
+            ensure(stored.as_ref() == Some(&**message), "a message was shown but not stored")
         }
         Event::StateChanged { message_id, .. } => {
             // If the state changes several times in one step, only the last is stored.
@@ -144,18 +144,18 @@ fn event_holds(event: &Event, ready: &Ready, store: &Store) -> Holds {
                 }
                 _ => None,
             });
-            let message = store.outgoing(message_id).map_err(|e| works(&e))?;
+            let message = store.outgoing(message_id).map_err(|e| internal_error(&e))?;
             let stored = message.as_ref().map(DeliveryState::of);
             if stored == last {
                 return Ok(());
             }
             let seen = format!("shown as {last:?}, but the evidence says {stored:?}");
-            Err(Broken::new(Invariant::Evidence, seen))
+            Err(CheckFailure::new(Invariant::Evidence, seen))
         }
         _ => Ok(()),
     }
 }
 
-fn that(holds: bool, otherwise: &str) -> Holds {
-    if holds { Ok(()) } else { Err(Broken::new(Invariant::DiskBeforeWord, otherwise)) }
+fn ensure(holds: bool, otherwise: &str) -> CheckResult {
+    if holds { Ok(()) } else { Err(CheckFailure::new(Invariant::PersistBeforeSend, otherwise)) }
 }

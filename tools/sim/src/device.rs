@@ -1,6 +1,6 @@
 //! One device: the real engine with its store, keys and clock.
 
-mod copy;
+mod backup;
 mod driver;
 pub(crate) mod onions;
 mod outbox;
@@ -12,7 +12,7 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 use tortalk_api::protocol::Request;
-use tortalk_engine::{Asker, Core, Engine, EngineInput};
+use tortalk_engine::{ClientId, Core, Engine, EngineInput};
 use tortalk_keys::relay::RelayAddress;
 use tortalk_link::LinkSelf;
 use tortalk_mesh::{
@@ -24,13 +24,13 @@ use tortalk_profile::{Argon2Cost, KeySet, MemoryKeyStore};
 use tortalk_store::Store;
 use tortalk_store::vault::ProfileKey;
 
-use crate::dice::Dice;
-use crate::lies::Liar;
+use crate::byzantine::ByzantineCarrier;
 use crate::plan::{CrashPoint, Person};
+use crate::rng::SimRng;
 use crate::time::{Clock, Moment};
-use crate::violation::{Broken, Invariant};
-pub(crate) use driver::is_missed;
-use driver::{DISK_FULL, Judge, SimDriver};
+use crate::violation::{CheckFailure, Invariant};
+pub(crate) use driver::is_significant;
+use driver::{CheckContext, DISK_FULL, SimDriver};
 pub(crate) use outbox::Round;
 use outbox::SimResponder;
 
@@ -58,11 +58,11 @@ pub(crate) struct Device {
     /// Number of times its address has changed.
     pub(crate) lease: u8,
     pub(crate) disk: Disk,
-    pub(crate) liar: Option<Liar>,
+    pub(crate) liar: Option<ByzantineCarrier>,
     /// True while the device is suspended.
     pub(crate) asleep: bool,
     /// True if envelopes received on links are silently dropped.
-    pub(crate) swallows: bool,
+    pub(crate) drops_envelopes: bool,
     /// True if inbox processing is already scheduled.
     pub(crate) woken: bool,
     /// The earliest deadline in the event queue.
@@ -73,7 +73,7 @@ pub(crate) struct Device {
     pub(crate) linked: BTreeMap<InstanceId, u32>,
     /// The remote device of each established link.
     pub(crate) peers: BTreeMap<LinkId, usize>,
-    pub(crate) dice: Dice,
+    pub(crate) dice: SimRng,
     key_files: Arc<MemoryKeyStore>,
     /// The keyring that the engine had last.
     keyring: Arc<Keyring>,
@@ -92,7 +92,7 @@ pub(crate) struct Device {
 
 /// The part of a user command that is needed to handle its response.
 #[derive(Debug, Clone)]
-pub(crate) enum Asked {
+pub(crate) enum PendingCommand {
     /// A text message.
     Text { to: usize, text: String },
     /// Any other command.
@@ -107,18 +107,18 @@ impl Device {
         person: &Person,
         relays: Vec<RelayAddress>,
         dir: &Path,
-    ) -> Result<Self, Broken> {
-        let mut dice = Dice::branch(seed, 1_000 + index as u64);
+    ) -> Result<Self, CheckFailure> {
+        let mut dice = SimRng::branch(seed, 1_000 + index as u64);
         let mut clock = Clock::default();
         clock.set(Moment(0), person.clock_offset_ms);
         clock.drift(Moment(0), person.drift);
         let path = dir.join(format!("n{index}.sqlite"));
         let key = ProfileKey::from_bytes(dice.bytes());
-        let store = Store::create(&path, key.clone(), Box::new(Dice::new(dice.next())));
-        let store_id = store.map_err(|e| works(&e))?.store_id();
+        let store = Store::create(&path, key.clone(), Box::new(SimRng::new(dice.next())));
+        let store_id = store.map_err(|e| internal_error(&e))?.store_id();
         let (key_files, wall) = (Arc::new(MemoryKeyStore::default()), clock.now(Moment(0)).wall);
         let keys = KeySet::create(key_files.clone(), None, Argon2Cost::MIN, wall, &mut dice);
-        let keyring = Arc::new(keys.map_err(|e| works(&e))?.keyring(store_id));
+        let keyring = Arc::new(keys.map_err(|e| internal_error(&e))?.keyring(store_id));
         Ok(Self {
             index,
             running: None,
@@ -126,9 +126,9 @@ impl Device {
             place: person.place,
             lease: 0,
             disk: Disk::Works,
-            liar: person.lie.map(|lie| Liar::new(lie, Dice::new(dice.next()))),
+            liar: person.lie.map(|lie| ByzantineCarrier::new(lie, SimRng::new(dice.next()))),
             asleep: false,
-            swallows: false,
+            drops_envelopes: false,
             peers: BTreeMap::new(),
             woken: false,
             deadline: Moment(u64::MAX),
@@ -197,9 +197,9 @@ impl Device {
     }
 
     /// Starts the process, loading the store and the state machine from disk.
-    pub(crate) fn start(&mut self, at: Moment) -> Result<(), Broken> {
+    pub(crate) fn start(&mut self, at: Moment) -> Result<(), CheckFailure> {
         let store = self.open_store()?;
-        let keys = KeySet::open(self.key_files.clone(), None).map_err(|e| works(&e))?;
+        let keys = KeySet::open(self.key_files.clone(), None).map_err(|e| internal_error(&e))?;
         let config = MeshConfig {
             name: format!("n{}", self.index),
             visibility: Visibility::Everyone,
@@ -212,7 +212,7 @@ impl Device {
         };
         let driver = SimDriver {
             now: self.now(at),
-            dice: Dice::new(self.dice.next()),
+            dice: SimRng::new(self.dice.next()),
             keys,
             restores: self.restores,
             inbox: VecDeque::new(),
@@ -220,11 +220,11 @@ impl Device {
             disk: self.disk,
             crash_point: None,
             has_crashed: false,
-            judge: Judge::default(),
+            judge: CheckContext::default(),
         };
-        self.running = Some(Engine::new(store, config, driver).map_err(|e| works(&e))?);
+        self.running = Some(Engine::new(store, config, driver).map_err(|e| internal_error(&e))?);
         if self.place.is_some() {
-            for input in [Input::AddressUp].into_iter().chain(self.tor_is_back()) {
+            for input in [Input::AddressUp].into_iter().chain(self.tor_reconnect_inputs()) {
                 self.push(input);
             }
         }
@@ -232,9 +232,9 @@ impl Device {
     }
 
     /// Opens the store on disk. The process must be stopped.
-    pub(crate) fn open_store(&mut self) -> Result<Store, Broken> {
-        let entropy = Box::new(Dice::new(self.dice.next()));
-        Store::open(&self.path, self.key.clone(), entropy).map_err(|e| works(&e))
+    pub(crate) fn open_store(&mut self) -> Result<Store, CheckFailure> {
+        let entropy = Box::new(SimRng::new(self.dice.next()));
+        Store::open(&self.path, self.key.clone(), entropy).map_err(|e| internal_error(&e))
     }
 
     /// Stops the process, losing uncommitted writes and pending input.
@@ -247,7 +247,7 @@ impl Device {
     }
 
     /// Returns the inputs for the state machine when this device regains a network.
-    pub(crate) fn tor_is_back(&self) -> Vec<Input> {
+    pub(crate) fn tor_reconnect_inputs(&self) -> Vec<Input> {
         let own = Input::OnionUp(onions::service_of(self.index));
         if self.tor { vec![own, Input::Tor { works: true }] } else { Vec::new() }
     }
@@ -277,10 +277,14 @@ impl Device {
     }
 
     /// Queues a request of the user, if the process runs.
-    pub(crate) fn ask(&mut self, request: Request, asked: Asked) {
+    pub(crate) fn submit(&mut self, request: Request, asked: PendingCommand) {
         let Some(driver) = self.running.as_mut().map(Engine::driver_mut) else { return };
         let responder = SimResponder { asked, outbox: Rc::clone(&driver.outbox) };
-        driver.inbox.push_back(EngineInput::Request(Asker::new(0), Box::new(request), responder));
+        driver.inbox.push_back(EngineInput::Request(
+            ClientId::new(0),
+            Box::new(request),
+            responder,
+        ));
     }
 
     /// Runs the engine until its inbox is empty or it crashes. Returns `None` if it is off.
@@ -288,7 +292,7 @@ impl Device {
         &mut self,
         at: Moment,
         owners: &mut Owners,
-    ) -> Result<Option<Activity>, Broken> {
+    ) -> Result<Option<Activity>, CheckFailure> {
         let now = self.now(at);
         let Some(engine) = &mut self.running else { return Ok(None) };
         let driver = engine.driver_mut();
@@ -296,7 +300,7 @@ impl Device {
         driver.crash_point = self.crash.map(|(point, _)| point);
         // The driver borrows these for the duration of the run.
         let (peers, liar) = (core::mem::take(&mut self.peers), self.liar.take());
-        driver.judge = Judge { owners: core::mem::take(owners), peers, liar };
+        driver.judge = CheckContext { owners: core::mem::take(owners), peers, liar };
         let result = drain(engine);
         let driver = engine.driver_mut();
         let judge = core::mem::take(&mut driver.judge);
@@ -320,7 +324,7 @@ impl Device {
     /// The link actions that the device really performs: a liar alters them.
     pub(crate) fn apply_lies(&mut self, actions: Vec<LinkAction>) -> Vec<LinkAction> {
         match (&mut self.liar, &self.running) {
-            (Some(liar), Some(engine)) => liar.twist(actions, engine.core().store()),
+            (Some(liar), Some(engine)) => liar.tamper(actions, engine.core().store()),
             _ => actions,
         }
     }
@@ -333,13 +337,13 @@ impl Device {
 }
 
 /// The driver's loop. A store failure that was not injected is a violation.
-fn drain(engine: &mut Engine<SimDriver>) -> Result<(), Broken> {
+fn drain(engine: &mut Engine<SimDriver>) -> Result<(), CheckFailure> {
     loop {
         for step in [Engine::run_batch, Engine::maintain] {
-            step(engine).map_err(|e| works(&e))?;
+            step(engine).map_err(|e| internal_error(&e))?;
             let error = engine.core().store_error();
             if let Some(error) = error.filter(|error| *error != DISK_FULL.to_string()) {
-                return Err(Broken::new(Invariant::Works, error));
+                return Err(CheckFailure::new(Invariant::NoInternalError, error));
             }
             if engine.driver().has_crashed {
                 return Ok(());
@@ -354,8 +358,8 @@ fn drain(engine: &mut Engine<SimDriver>) -> Result<(), Broken> {
 /// Map from mailbox to owning device.
 pub(crate) type Owners = BTreeMap<MailboxKey, usize>;
 
-pub(crate) fn works(error: &(impl core::error::Error + ?Sized)) -> Broken {
-    Broken::new(Invariant::Works, error.to_string())
+pub(crate) fn internal_error(error: &(impl core::error::Error + ?Sized)) -> CheckFailure {
+    CheckFailure::new(Invariant::NoInternalError, error.to_string())
 }
 
 /// Returns an address that is unique to the device, network and lease.
@@ -366,7 +370,7 @@ fn address_of(device: usize, place: usize, lease: u8) -> SocketAddr {
 }
 
 /// Returns the device that has or had this address.
-pub(crate) fn who_is_at(address: SocketAddr) -> Option<usize> {
+pub(crate) fn device_at(address: SocketAddr) -> Option<usize> {
     match address {
         SocketAddr::V4(address) => {
             let [_, _, high, low] = address.ip().octets();

@@ -7,28 +7,28 @@ use tortalk_model::limits::TTL_MAX;
 use tortalk_model::{EnvelopeId, MessageId, UnixMillis};
 use tortalk_seal::BodyType;
 
+use crate::stalls::StallTracker;
 use crate::time::Moment;
-use crate::violation::{Broken, Holds, Invariant};
-use crate::waits::Still;
+use crate::violation::{CheckFailure, CheckResult, Invariant};
 
 /// Record of everything that was written, sealed, forwarded and displayed.
 #[derive(Debug, Default)]
 pub(crate) struct Ledger {
-    pub(crate) messages: BTreeMap<MessageId, MessageFate>,
+    pub(crate) messages: BTreeMap<MessageId, MessageRecord>,
     /// Message ids, in the order written.
     pub(crate) order: Vec<MessageId>,
-    pub(crate) envelopes: BTreeMap<EnvelopeId, EnvelopeFate>,
+    pub(crate) envelopes: BTreeMap<EnvelopeId, EnvelopeRecord>,
     /// The highest TTL with which each device received an envelope addressed to another.
     granted: BTreeMap<(EnvelopeId, usize), u8>,
     /// The device that sealed each envelope.
     origins: BTreeMap<EnvelopeId, usize>,
     /// Displayed messages other than texts, with the device that displayed them.
-    shown_besides: BTreeSet<(usize, MessageId)>,
+    shown_non_texts: BTreeSet<(usize, MessageId)>,
 }
 
 /// The history of one user message.
 #[derive(Debug)]
-pub(crate) struct MessageFate {
+pub(crate) struct MessageRecord {
     pub(crate) number: usize,
     pub(crate) from: usize,
     pub(crate) to: usize,
@@ -43,7 +43,7 @@ pub(crate) struct MessageFate {
     /// Envelopes the sender has sealed it in.
     pub(crate) sealed: BTreeSet<EnvelopeId>,
     /// Tracks how long it stalled.
-    pub(crate) still: Still,
+    pub(crate) stalls: StallTracker,
     /// Number of times it was displayed to the recipient.
     pub(crate) shown: u32,
     /// Its latest state at the sender.
@@ -58,7 +58,7 @@ pub(crate) struct MessageFate {
 
 /// The history of one envelope.
 #[derive(Debug)]
-pub(crate) struct EnvelopeFate {
+pub(crate) struct EnvelopeRecord {
     pub(crate) number: usize,
     /// The message it contains, if any.
     pub(crate) message: Option<MessageId>,
@@ -80,7 +80,7 @@ impl Ledger {
     }
 
     /// Records writes that a device committed.
-    pub(crate) fn committed(
+    pub(crate) fn record_commit(
         &mut self,
         device: usize,
         at: Moment,
@@ -90,7 +90,7 @@ impl Ledger {
         for write in writes {
             match write {
                 Write::PutOutgoing(message) => {
-                    self.written(device, whose(message), at, message);
+                    self.record_written(device, whose(message), at, message);
                 }
                 Write::PutEnvelope(held) => {
                     let message = match held.purpose {
@@ -114,7 +114,7 @@ impl Ledger {
                         && fate.to == device
                     {
                         fate.stored.get_or_insert(at);
-                        fate.still.moved(at);
+                        fate.stalls.moved(at);
                     }
                 }
                 _ => {}
@@ -122,11 +122,11 @@ impl Ledger {
         }
     }
 
-    fn written(&mut self, from: usize, to: usize, at: Moment, message: &OutgoingMessage) {
+    fn record_written(&mut self, from: usize, to: usize, at: Moment, message: &OutgoingMessage) {
         if message.body_type != BodyType::TEXT {
             return;
         }
-        let fate = MessageFate {
+        let fate = MessageRecord {
             number: self.order.len(),
             from,
             to,
@@ -136,7 +136,7 @@ impl Ledger {
             stored: None,
             lost: false,
             sealed: BTreeSet::new(),
-            still: Still::default(),
+            stalls: StallTracker::default(),
             shown: 0,
             state: DeliveryState::of(message),
             holders: BTreeSet::new(),
@@ -156,7 +156,7 @@ impl Ledger {
         expires_at: UnixMillis,
     ) {
         let number = self.envelopes.len();
-        let fate = self.envelopes.entry(id).or_insert_with(|| EnvelopeFate {
+        let fate = self.envelopes.entry(id).or_insert_with(|| EnvelopeRecord {
             number,
             message,
             expires_at,
@@ -172,55 +172,64 @@ impl Ledger {
     }
 
     /// Records that a message was displayed to its recipient.
-    pub(crate) fn shown(&mut self, device: usize, id: MessageId, text: Option<&str>) -> Holds {
+    pub(crate) fn record_shown(
+        &mut self,
+        device: usize,
+        id: MessageId,
+        text: Option<&str>,
+    ) -> CheckResult {
         // The text attached to a request is not part of a conversation.
         let Some(text) = text else {
-            let first = self.shown_besides.insert((device, id));
-            let twice = Broken::new(Invariant::OnceOnly, "a request was shown twice");
+            let first = self.shown_non_texts.insert((device, id));
+            let twice = CheckFailure::new(Invariant::OnceOnly, "a request was shown twice");
             return if first { Ok(()) } else { Err(twice) };
         };
         let Some(fate) = self.messages.get_mut(&id) else {
-            return Err(Broken::new(
+            return Err(CheckFailure::new(
                 Invariant::Authentic,
                 "a message was shown that was never sent",
             ));
         };
         if fate.to != device || text != fate.text {
             let seen = "a message was shown with the wrong sender, recipient or text";
-            return Err(Broken::new(Invariant::Authentic, seen));
+            return Err(CheckFailure::new(Invariant::Authentic, seen));
         }
         fate.shown += 1;
         if fate.shown > 1 {
-            return Err(Broken::new(Invariant::OnceOnly, "a message was shown twice"));
+            return Err(CheckFailure::new(Invariant::OnceOnly, "a message was shown twice"));
         }
         Ok(())
     }
 
     /// Records that a message's state was displayed to its sender.
-    pub(crate) fn state_shown(&mut self, id: &MessageId, state: DeliveryState) -> Holds {
+    pub(crate) fn record_state_shown(
+        &mut self,
+        id: &MessageId,
+        state: DeliveryState,
+    ) -> CheckResult {
         let Some(fate) = self.messages.get_mut(id) else { return Ok(()) };
         fate.state = state;
         let confirmed = matches!(state, DeliveryState::Delivered | DeliveryState::Read);
         if confirmed && fate.stored.is_none() && !fate.lost {
             let seen = "a message is shown as delivered, but its recipient does not have it";
-            return Err(Broken::new(Invariant::Evidence, seen));
+            return Err(CheckFailure::new(Invariant::Evidence, seen));
         }
         Ok(())
     }
 
     /// Records that a device restored an older store. Messages received since the backup are lost,
     /// and count as new if they arrive again.
-    pub(crate) fn put_back(&mut self, device: usize, has: impl Fn(&MessageId) -> bool) {
+    pub(crate) fn record_restore(&mut self, device: usize, has: impl Fn(&MessageId) -> bool) {
         for (id, fate) in &mut self.messages {
             if fate.to == device && fate.stored.is_some() && !has(id) {
                 (fate.stored, fate.shown, fate.lost) = (None, 0, true);
             }
         }
-        self.shown_besides.retain(|(shown_to, _)| *shown_to != device);
+        self.shown_non_texts.retain(|(shown_to, _)| *shown_to != device);
     }
 
     /// Checks a device's record that a peer has stored an envelope.
-    pub(crate) fn handed(&self, peer: usize, id: &EnvelopeId) -> Holds {
+    pub(crate) fn check_peer_stored(&self, peer: usize, id: &EnvelopeId) -> CheckResult {
         let committed = self.envelopes.get(id).is_some_and(|fate| fate.committed.contains(&peer));
         if committed {
             return Ok(());
@@ -229,13 +238,19 @@ impl Ledger {
             "n{peer} is recorded as having {}, but does not have it",
             self.envelope_name(id)
         );
-        Err(Broken::new(Invariant::Evidence, seen))
+        Err(CheckFailure::new(Invariant::Evidence, seen))
     }
 
     /// Checks an envelope forwarded to a peer other than its recipient: it must be sent with a
     /// lower TTL than it was received with.
     // req: CAR-03, CAR-04
-    pub(crate) fn spread(&mut self, from: Giver, to: usize, id: &EnvelopeId, ttl: u8) -> Holds {
+    pub(crate) fn check_forward(
+        &mut self,
+        from: Forwarder,
+        to: usize,
+        id: &EnvelopeId,
+        ttl: u8,
+    ) -> CheckResult {
         let granted = self.granted.get(&(*id, from.device)).copied();
         let known = self.granted.entry((*id, to)).or_default();
         *known = (*known).max(ttl.min(TTL_MAX));
@@ -245,14 +260,14 @@ impl Ledger {
             Some(granted) if from.honest && ttl >= granted => {
                 let name = self.envelope_name(id);
                 let seen = format!("{name} arrived with ttl {granted} but is spread with {ttl}");
-                Err(Broken::new(Invariant::NoSpreadAtZero, seen))
+                Err(CheckFailure::new(Invariant::NoSpreadAtZero, seen))
             }
             _ => Ok(()),
         }
     }
 
     /// Records that an envelope of `bytes` bytes was sent on a link.
-    pub(crate) fn sent(&mut self, id: &EnvelopeId, bytes: usize) {
+    pub(crate) fn record_sent(&mut self, id: &EnvelopeId, bytes: usize) {
         let message = self.envelopes.get(id).and_then(|fate| fate.message);
         if let Some(fate) = message.and_then(|id| self.messages.get_mut(&id)) {
             fate.copies += 1;
@@ -270,7 +285,7 @@ impl Ledger {
     }
 
     /// Returns the messages that are neither delivered nor given up.
-    pub(crate) fn undelivered(&self) -> impl Iterator<Item = (&MessageId, &MessageFate)> {
+    pub(crate) fn undelivered(&self) -> impl Iterator<Item = (&MessageId, &MessageRecord)> {
         self.order.iter().filter_map(|id| Some((id, self.messages.get(id)?))).filter(|(_, fate)| {
             !(fate.state.is_final() && (fate.stored.is_some() || fate.is_given_up()))
         })
@@ -279,12 +294,12 @@ impl Ledger {
 
 /// A device that forwards an envelope.
 #[derive(Debug, Clone, Copy)]
-pub(crate) struct Giver {
+pub(crate) struct Forwarder {
     pub(crate) device: usize,
     pub(crate) honest: bool,
 }
 
-impl MessageFate {
+impl MessageRecord {
     /// Returns true if the sender knows that it may not have arrived.
     pub(crate) const fn is_given_up(&self) -> bool {
         matches!(self.state, DeliveryState::Cancelled | DeliveryState::NotConfirmed)

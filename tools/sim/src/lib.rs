@@ -16,7 +16,7 @@
 //!
 //! - [`swarm`]: plans with a mix of faults drawn from the seed
 //! - [`measured`]: plans for figures
-//! - [`stories`]: plans in which messages have to go on as soon as a way is open
+//! - [`scenarios`]: plans in which messages have to go on as soon as a way is open
 //! - [`shrink`]: smaller plans that fail likewise
 //!
 //! This crate is for checks. It never ends up in a program that people run, and
@@ -24,28 +24,28 @@
 #![forbid(unsafe_code)]
 #![deny(missing_docs)]
 
+mod byzantine;
 pub mod checks;
 mod device;
-pub mod dice;
 mod ledger;
-mod lies;
 pub mod measured;
 pub mod outcome;
 pub mod plan;
 mod queue;
 mod relay;
+pub mod rng;
+pub mod scenarios;
 pub mod shrink;
-pub mod stories;
+pub mod stalls;
 pub mod swarm;
 pub mod time;
 mod trace;
 mod violation;
-pub mod waits;
 mod world;
 
-pub use outcome::{Figures, Outcome, Written};
+pub use outcome::{MessageResult, Metrics, Outcome};
 pub use plan::Plan;
-pub use trace::Keep;
+pub use stalls::StallTimes;
+pub use trace::TraceRetention;
 pub use violation::{Invariant, Violation};
-pub use waits::Waited;
 pub use world::run;

@@ -4,8 +4,8 @@
 //! Exit codes: 0 no violation, 1 violation, 2 usage error.
 #![forbid(unsafe_code)]
 
+mod stall_report;
 mod table;
-mod told;
 
 use std::io::Write as _;
 use std::process::ExitCode;
@@ -14,8 +14,8 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Instant;
 
 use clap::Parser;
-use tortalk_sim::stories::Story;
-use tortalk_sim::{Keep, Outcome, Plan, measured, shrink, swarm};
+use tortalk_sim::scenarios::Scenario;
+use tortalk_sim::{Outcome, Plan, TraceRetention, measured, shrink, swarm};
 
 #[derive(Parser)]
 #[command(
@@ -46,7 +46,7 @@ struct Arguments {
     /// Measure how long messages stall although a path is available, in one scenario or all:
     /// long absences, wrong clocks, restored relays and network changes
     #[arg(long, value_enum, value_name = "STORY", conflicts_with = "table")]
-    waits: Option<Option<Story>>,
+    waits: Option<Option<Scenario>>,
     /// Number of parallel simulations; one per core by default
     #[arg(long, value_name = "N")]
     jobs: Option<usize>,
@@ -55,28 +55,28 @@ struct Arguments {
 fn main() -> ExitCode {
     let arguments = Arguments::parse();
     let held = match arguments.seed {
-        _ if arguments.table => figures(arguments.seed.unwrap_or(1)),
-        None if arguments.waits.is_some() => told::many(&arguments),
-        Some(seed) => one(seed, &arguments),
-        None => many(&arguments),
+        _ if arguments.table => print_metrics(arguments.seed.unwrap_or(1)),
+        None if arguments.waits.is_some() => stall_report::run_scenarios(&arguments),
+        Some(seed) => run_one_seed(seed, &arguments),
+        None => run_many_seeds(&arguments),
     };
     if held { ExitCode::SUCCESS } else { ExitCode::FAILURE }
 }
 
 /// Runs one seed, printing its trace if requested. Returns true if no invariant was violated.
-fn one(seed: u64, arguments: &Arguments) -> bool {
+fn run_one_seed(seed: u64, arguments: &Arguments) -> bool {
     let plan = match arguments.waits {
-        Some(story) => told::story(seed, story).plan(seed),
+        Some(story) => stall_report::scenario_for(seed, story).plan(seed),
         None => swarm::plan(seed),
     };
-    let keep = if arguments.trace { Keep::Whole } else { Keep::Last };
+    let keep = if arguments.trace { TraceRetention::Whole } else { TraceRetention::Last };
     let outcome = tortalk_sim::run(&plan, keep);
     if let Some(trace) = &outcome.trace {
         // The reader may have closed the pipe.
         let _closed = std::io::stdout().write_all(trace.as_bytes());
     }
     if arguments.waits.is_some() {
-        told::print_late(&outcome);
+        stall_report::print_late(&outcome);
     }
     let Some(violation) = &outcome.violation else {
         let Outcome { trace_hash, lines, ended, happenings, .. } = &outcome;
@@ -86,7 +86,7 @@ fn one(seed: u64, arguments: &Arguments) -> bool {
         );
         return true;
     };
-    report(&outcome, &again(seed, arguments));
+    report(&outcome, &repro_options(seed, arguments));
     if arguments.shrink {
         let small = shrink::smallest(&plan, violation.invariant);
         print_plan(&small);
@@ -95,11 +95,11 @@ fn one(seed: u64, arguments: &Arguments) -> bool {
 }
 
 /// Prints the metrics of the measured scenarios. Returns true if no invariant was violated.
-fn figures(seed: u64) -> bool {
-    println!("seed {seed}\n{}", table::head());
+fn print_metrics(seed: u64) -> bool {
+    println!("seed {seed}\n{}", table::header());
     for (name, plan) in measured::scenarios(seed) {
         let started = Instant::now();
-        let outcome = tortalk_sim::run(&plan, Keep::Last);
+        let outcome = tortalk_sim::run(&plan, TraceRetention::Last);
         if outcome.violation.is_some() {
             report(&outcome, "");
             return false;
@@ -112,12 +112,12 @@ fn figures(seed: u64) -> bool {
 }
 
 /// Runs many seeds in parallel. Returns true if no invariant was violated.
-fn many(arguments: &Arguments) -> bool {
+fn run_many_seeds(arguments: &Arguments) -> bool {
     let started = Instant::now();
     let totals = Mutex::new(Totals::default());
-    each_seed(arguments, |seed| {
+    for_each_seed(arguments, |seed| {
         let one = Instant::now();
-        let outcome = tortalk_sim::run(&swarm::plan(seed), Keep::Last);
+        let outcome = tortalk_sim::run(&swarm::plan(seed), TraceRetention::Last);
         let held = outcome.violation.is_none();
         lock(&totals).add(outcome, one.elapsed().as_millis());
         held
@@ -126,7 +126,7 @@ fn many(arguments: &Arguments) -> bool {
     let Totals { seeds, written, delivered, happenings, commits, slowest, failed } = &*totals;
     let seconds = started.elapsed().as_secs();
     if let Some(outcome) = failed {
-        report(outcome, &again(outcome.seed, arguments));
+        report(outcome, &repro_options(outcome.seed, arguments));
         println!("an invariant was violated in one of {seeds} seeds, after {seconds} s");
         return false;
     }
@@ -139,7 +139,7 @@ fn many(arguments: &Arguments) -> bool {
 }
 
 /// Calls `holds` for each seed in parallel, until it returns false.
-fn each_seed(arguments: &Arguments, holds: impl Fn(u64) -> bool + Sync) {
+fn for_each_seed(arguments: &Arguments, holds: impl Fn(u64) -> bool + Sync) {
     let last = arguments.from.saturating_add(arguments.seeds);
     let next = AtomicU64::new(arguments.from);
     let jobs = arguments.jobs.unwrap_or_else(|| {
@@ -196,8 +196,8 @@ impl Totals {
 }
 
 /// Returns the options that reproduce a seed's failure.
-fn again(seed: u64, arguments: &Arguments) -> String {
-    let waits = |asked| format!(" --waits {}", told::story(seed, asked).word());
+fn repro_options(seed: u64, arguments: &Arguments) -> String {
+    let waits = |asked| format!(" --waits {}", stall_report::scenario_for(seed, asked).name());
     arguments.waits.map(waits).unwrap_or_default()
 }
 
@@ -230,7 +230,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn of_an_option_that_is_given_twice_the_last_counts() {
+    fn last_of_a_repeated_option_wins() {
         let given = ["tortalk-sim", "--seeds", "3000", "--seeds", "30"];
         assert_eq!(Arguments::parse_from(given).seeds, 30);
     }

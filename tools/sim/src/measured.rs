@@ -1,7 +1,7 @@
 //! Plans without random failures, for measuring delivery rate, latency and cost.
 
-use crate::dice::Dice;
-use crate::plan::{Cards, Friends, Incident, Person, Plan, Then, Waits, WireKind};
+use crate::plan::{Cards, FinalPhase, Friends, Incident, Person, Plan, StallPolicy, WireKind};
+use crate::rng::SimRng;
 use crate::time::{DAY, HOUR, MINUTE, Moment};
 
 /// The village's public places: a market, a school and two wells.
@@ -15,16 +15,16 @@ pub fn scenarios(seed: u64) -> Vec<(&'static str, Plan)> {
         ("LAN of 10, 1 h", lan(seed, 10)),
         ("LAN of 50, 1 h", lan(seed, 50)),
         ("village of 200, 7 days", village(seed)),
-        ("relay, 3 days", apart(seed, &[])),
-        ("relay down for a day", apart(seed, &[(DAY, false), (2 * DAY, true)])),
+        ("relay, 3 days", relay_only(seed, &[])),
+        ("relay down for a day", relay_only(seed, &[(DAY, false), (2 * DAY, true)])),
     ]
 }
 
 /// Returns a plan with users on one LAN for an hour, each with up to ten contacts there.
 pub fn lan(seed: u64, count: usize) -> Plan {
-    let mut dice = Dice::branch(seed, 3);
+    let mut dice = SimRng::branch(seed, 3);
     let people = vec![Person { place: Some(0), ..Person::default() }; count];
-    let friends = circle(&mut dice, count, 10.min(count - 1));
+    let friends = contact_graph(&mut dice, count, 10.min(count - 1));
     let mut plan = Plan { people, ..quiet(seed, friends, HOUR + 10 * MINUTE) };
     texts(&mut plan, &mut dice, count * 20, (5 * MINUTE, HOUR));
     plan
@@ -36,8 +36,8 @@ pub fn lan(seed: u64, count: usize) -> Plan {
 pub fn village(seed: u64) -> Plan {
     const COUNT: usize = 200;
     const DAYS: u64 = 7;
-    let mut dice = Dice::branch(seed, 4);
-    let friends = circle(&mut dice, COUNT, 12);
+    let mut dice = SimRng::branch(seed, 4);
+    let friends = contact_graph(&mut dice, COUNT, 12);
     let people = vec![Person::default(); COUNT];
     let mut plan = Plan { people, ..quiet(seed, friends, DAYS * DAY) };
     for day in 0..DAYS {
@@ -66,10 +66,10 @@ pub fn village(seed: u64) -> Plan {
 
 /// Returns a plan with users who never share a network and have one relay. `relay` lists when it
 /// goes down or comes up.
-pub fn apart(seed: u64, relay: &[(u64, bool)]) -> Plan {
+pub fn relay_only(seed: u64, relay: &[(u64, bool)]) -> Plan {
     const COUNT: usize = 10;
-    let mut dice = Dice::branch(seed, 5);
-    let friends = circle(&mut dice, COUNT, 6);
+    let mut dice = SimRng::branch(seed, 5);
+    let friends = contact_graph(&mut dice, COUNT, 6);
     let person = |place| Person { place: Some(place), relays: vec![0], ..Person::default() };
     let people = (0..COUNT).map(person).collect();
     let mut plan = Plan { people, relays: 1, ..quiet(seed, friends, 3 * DAY) };
@@ -94,14 +94,14 @@ pub fn quiet(seed: u64, friends: Vec<Friends>, end: u64) -> Plan {
         incidents: Vec::new(),
         heal_at: Moment(end),
         converged_by: Moment(end),
-        then: Then::Measure,
-        waits: Waits::Ignored,
+        then: FinalPhase::Measure,
+        waits: StallPolicy::Ignored,
     }
 }
 
 /// Generates a small-world contact graph: neighbours on a ring plus random pairs, `each` or a few
 /// more contacts per user.
-fn circle(dice: &mut Dice, count: usize, each: usize) -> Vec<Friends> {
+fn contact_graph(dice: &mut SimRng, count: usize, each: usize) -> Vec<Friends> {
     let mut pairs = std::collections::BTreeSet::new();
     let near = each.div_ceil(4);
     for a in 0..count {
@@ -118,7 +118,7 @@ fn circle(dice: &mut Dice, count: usize, each: usize) -> Vec<Friends> {
     friends.map(|(a, b)| Friends { a, b, cards: Cards::Exchanged }).collect()
 }
 
-fn texts(plan: &mut Plan, dice: &mut Dice, count: usize, between: (u64, u64)) {
+fn texts(plan: &mut Plan, dice: &mut SimRng, count: usize, between: (u64, u64)) {
     for _ in 0..count {
         let pair = *dice.pick(&plan.friends);
         let (from, to) = if dice.chance(500) { (pair.a, pair.b) } else { (pair.b, pair.a) };

@@ -4,9 +4,9 @@ use tortalk_mesh::DeliveryState;
 
 use crate::ledger::Ledger;
 use crate::plan::Plan;
+use crate::stalls::StallTimes;
 use crate::time::Moment;
 use crate::violation::Violation;
-use crate::waits::Waited;
 
 /// The result of a simulation.
 #[derive(Debug)]
@@ -24,9 +24,9 @@ pub struct Outcome {
     /// The full trace, if it was kept.
     pub trace: Option<String>,
     /// The result for each message, in the order written.
-    pub messages: Vec<Written>,
+    pub messages: Vec<MessageResult>,
     /// Delivery metrics.
-    pub figures: Figures,
+    pub figures: Metrics,
     /// Number of events processed.
     pub happenings: u64,
     /// Number of non-empty transactions.
@@ -36,7 +36,7 @@ pub struct Outcome {
 }
 
 impl Outcome {
-    pub(crate) fn unborn(plan: &Plan, violation: Violation) -> Self {
+    pub(crate) fn setup_failed(plan: &Plan, violation: Violation) -> Self {
         Self {
             seed: plan.seed,
             violation: Some(violation),
@@ -45,7 +45,7 @@ impl Outcome {
             last: Vec::new(),
             trace: None,
             messages: Vec::new(),
-            figures: Figures::default(),
+            figures: Metrics::default(),
             happenings: 0,
             commits: 0,
             ended: Moment(0),
@@ -55,7 +55,7 @@ impl Outcome {
 
 /// The final result for one message.
 #[derive(Debug, Clone)]
-pub struct Written {
+pub struct MessageResult {
     /// The sender.
     pub from: usize,
     /// The recipient.
@@ -70,12 +70,12 @@ pub struct Written {
     /// True if a relay holds it for the recipient.
     pub at_relay: bool,
     /// Its longest stalls, if the plan measures them.
-    pub waited: Waited,
+    pub waited: StallTimes,
 }
 
 /// Delivery metrics.
 #[derive(Debug, Clone, Default)]
-pub struct Figures {
+pub struct Metrics {
     /// Number of messages written.
     pub written: usize,
     /// Number of messages stored by their recipients.
@@ -92,7 +92,7 @@ pub struct Figures {
     pub bytes: u64,
 }
 
-impl Figures {
+impl Metrics {
     pub(crate) fn of(ledger: &Ledger, bytes: u64) -> Self {
         let mut figures = Self { bytes, ..Self::default() };
         for fate in ledger.messages.values() {

@@ -30,14 +30,14 @@ pub struct Plan {
     /// everything delivered.
     pub converged_by: Moment,
     /// The phase that follows the failures.
-    pub then: Then,
+    pub then: FinalPhase,
     /// Handling of message stalls.
-    pub waits: Waits,
+    pub waits: StallPolicy,
 }
 
 /// The phase that follows the injected failures.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Then {
+pub enum FinalPhase {
     /// None: the simulation stops when the failures would end. Used for measurements.
     Measure,
     /// Everything must be delivered. Then all devices stay off until every envelope has expired,
@@ -47,13 +47,13 @@ pub enum Then {
 
 /// Handling of stalls: time in which a message does not move although a route is available.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Waits {
+pub enum StallPolicy {
     /// Not measured, because measuring is slow.
     Ignored,
     /// Measured.
     Measured,
     /// Measured, and exceeding the limit is a violation.
-    Held,
+    Enforced,
 }
 
 /// One user with one device.
@@ -66,7 +66,7 @@ pub struct Person {
     /// Clock drift, in parts per million.
     pub drift: i64,
     /// The device's Byzantine behaviour as a carrier, if any.
-    pub lie: Option<Lie>,
+    pub lie: Option<Misbehaviour>,
     /// True if read receipts are enabled.
     pub read_receipts: bool,
     /// Indices of the configured relays.
@@ -77,11 +77,11 @@ pub struct Person {
 
 /// Byzantine behaviour of a carrier.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Lie {
+pub enum Misbehaviour {
     /// Replies `STORED` but discards the envelope.
     Forgets,
     /// Never forwards what it carries.
-    Keeps,
+    Withholds,
     /// Corrupts one byte of what it forwards.
     Corrupts,
     /// Replays what it has forwarded.
@@ -169,7 +169,7 @@ pub enum Incident {
         drift: i64,
     },
     /// A one-way network partition starts or ends.
-    Wall {
+    Partition {
         /// The sending device.
         from: usize,
         /// The receiving device. The reverse direction is unaffected.
@@ -240,19 +240,19 @@ pub enum Incident {
     },
     /// A device starts or stops silently dropping envelopes received on links. It handles all other
     /// frames, so its links stay up.
-    Swallow {
+    DropEnvelopes {
         /// The device.
         device: usize,
         /// True if it drops envelopes from now on.
         swallows: bool,
     },
     /// A profile is backed up. Its process stops for a second.
-    Copy {
+    Backup {
         /// The device.
         device: usize,
     },
     /// A profile is restored from its backup. Its process stops for a second.
-    PutBack {
+    Restore {
         /// The device.
         device: usize,
     },
@@ -289,9 +289,9 @@ pub enum CrashPoint {
     /// Before its next significant commit, which is lost.
     BeforeCommit,
     /// After such a commit, before any of its output is sent.
-    BeforeWord,
+    BeforeOutput,
     /// After half of such a commit's output is sent.
-    HalfSaid,
+    MidOutput,
     /// Immediately, with nothing in flight.
     Idle,
 }

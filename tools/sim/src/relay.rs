@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use tortalk_keys::RelaySecret;
 use tortalk_keys::relay::{Authority, RelayAddress, RelayHost};
-use tortalk_mesh::relay::{
+use tortalk_mesh::relay_io::{
     CardDrop, CardPutResult, DepositRefusal as Refusal, PullEnd, PullProof, StorageReceipt,
 };
 use tortalk_mesh::{RelayAction, RelayInput};
@@ -23,10 +23,10 @@ use tortalk_relay_memory::MemoryBackend;
 use tortalk_rpc::{DepositRefusal, PullAck, PutCard, PutCardResult};
 use tortalk_wire::{EnvelopeBytes, StampBytes};
 
-use crate::device::works;
-use crate::dice::Dice;
-use crate::violation::Broken;
-use losses::Past;
+use crate::device::internal_error;
+use crate::rng::SimRng;
+use crate::violation::CheckFailure;
+use losses::OpLog;
 
 /// Maximum sweep passes per run; each covers many rows.
 const SWEEPS_MAX: usize = 64;
@@ -52,15 +52,15 @@ pub(crate) struct Relay {
     backend: MemoryBackend,
     epoch: Epoch,
     quotas: Quotas,
-    calls: BTreeMap<CallId, BTreeMap<MailboxKey, Pulling>>,
-    past: Past,
+    calls: BTreeMap<CallId, BTreeMap<MailboxKey, PullState>>,
+    past: OpLog,
     /// Expiry of each mailbox's registration, by the relay's clock.
     registered: BTreeMap<MailboxKey, UnixMillis>,
-    dice: Dice,
+    dice: SimRng,
 }
 
 /// An owner's pull stream.
-struct Pulling {
+struct PullState {
     challenge: [u8; 32],
     /// Set once the owner has proved ownership of the mailbox.
     window: Option<SendWindow>,
@@ -68,7 +68,7 @@ struct Pulling {
 
 /// An operation on the store.
 #[derive(Clone)]
-enum Deed {
+enum StoreOp {
     Deposit(Box<Incoming>),
     Register(Proved),
     Acknowledge(MailboxKey, u64),
@@ -78,7 +78,7 @@ enum Deed {
 }
 
 /// The result of a store operation.
-enum Done {
+enum StoreOpResult {
     Deposited(Outcome),
     Registered(Registered),
     Card(CardPutResult),
@@ -89,7 +89,7 @@ enum Done {
 pub(crate) type Answers = Vec<(CallId, RelayInput)>;
 
 impl Relay {
-    pub(crate) fn new(number: usize, mut dice: Dice) -> Option<Self> {
+    pub(crate) fn new(number: usize, mut dice: SimRng) -> Option<Self> {
         let secret = RelaySecret::from_seed(dice.bytes());
         let host = RelayHost::Name(format!("relay{number}.example"));
         let address = RelayAddress::new(host, 443, secret.public()).ok()?;
@@ -107,7 +107,7 @@ impl Relay {
             epoch,
             quotas: Quotas::default(),
             calls: BTreeMap::new(),
-            past: Past::default(),
+            past: OpLog::default(),
             registered: BTreeMap::new(),
             dice,
         })
@@ -129,7 +129,7 @@ impl Relay {
         RelayInput::Up { relay: self.key(), now, epoch: self.epoch, through_tor: false }
     }
 
-    pub(crate) fn hang_up(&mut self, call: CallId) {
+    pub(crate) fn disconnect(&mut self, call: CallId) {
         self.calls.remove(&call);
     }
 
@@ -140,8 +140,8 @@ impl Relay {
     }
 
     /// Returns the quota cost of all stored envelopes, in bytes.
-    pub(crate) fn held_bytes(&mut self) -> Result<u64, Broken> {
-        self.backend.totals().map(|totals| totals.bytes).map_err(|e| works(&e))
+    pub(crate) fn held_bytes(&mut self) -> Result<u64, CheckFailure> {
+        self.backend.totals().map(|totals| totals.bytes).map_err(|e| internal_error(&e))
     }
 
     /// Returns true if one of these envelopes is queued for the mailbox.
@@ -159,17 +159,17 @@ impl Relay {
     }
 
     /// Deletes expired data.
-    pub(crate) fn sweep(&mut self, now: UnixMillis) -> Result<(), Broken> {
-        self.apply(now, Deed::Sweep).map(|_| ())
+    pub(crate) fn sweep(&mut self, now: UnixMillis) -> Result<(), CheckFailure> {
+        self.apply(now, StoreOp::Sweep).map(|_| ())
     }
 
     /// Handles a request from a connected client.
-    pub(crate) fn asked(
+    pub(crate) fn handle_request(
         &mut self,
         call: CallId,
         action: RelayAction,
         now: UnixMillis,
-    ) -> Result<Answers, Broken> {
+    ) -> Result<Answers, CheckFailure> {
         if !self.calls.contains_key(&call) {
             return Ok(Vec::new());
         }
@@ -180,7 +180,7 @@ impl Relay {
             }
             RelayAction::Pull { mailbox, .. } => {
                 let challenge = self.dice.bytes();
-                let pulling = Pulling { challenge, window: None };
+                let pulling = PullState { challenge, window: None };
                 if let Some(call) = self.calls.get_mut(&call) {
                     call.insert(mailbox, pulling);
                 }
@@ -202,7 +202,7 @@ impl Relay {
                 Ok(put.map(|put| (call, put)).into_iter().collect())
             }
             RelayAction::GetCard { mailbox, .. } => {
-                let stored = self.backend.card(&mailbox).map_err(|e| works(&e))?;
+                let stored = self.backend.card(&mailbox).map_err(|e| internal_error(&e))?;
                 let drop = stored.map(|stored| CardDrop {
                     seq: stored.card.seq,
                     blob: stored.card.blob.as_slice().to_vec(),
@@ -212,7 +212,7 @@ impl Relay {
             }
             RelayAction::Purge { keys, .. } => {
                 let keys = keys.into_iter().map(|(_, key)| key).collect();
-                self.apply(now, Deed::Purge(keys))?;
+                self.apply(now, StoreOp::Purge(keys))?;
                 Ok(Vec::new())
             }
             RelayAction::Connect { .. } | RelayAction::Disconnect(_) => Ok(Vec::new()),
@@ -225,7 +225,7 @@ impl Relay {
         envelope: &Envelope,
         stamp: Vec<u8>,
         now: UnixMillis,
-    ) -> Result<Answers, Broken> {
+    ) -> Result<Answers, CheckFailure> {
         let id = envelope.id();
         let clock = self.clock(now);
         let stamp = StampBytes::try_from(stamp).unwrap_or_default();
@@ -235,8 +235,8 @@ impl Relay {
                 drop(incoming);
                 Outcome::Stored
             }
-            Ok(Ok(incoming)) => match self.apply(now, Deed::Deposit(Box::new(incoming)))? {
-                Done::Deposited(outcome) => outcome,
+            Ok(Ok(incoming)) => match self.apply(now, StoreOp::Deposit(Box::new(incoming)))? {
+                StoreOpResult::Deposited(outcome) => outcome,
                 _ => Outcome::Refused(DepositRefusal::Busy),
             },
             Ok(Err(refusal)) => Outcome::Refused(refusal.reason),
@@ -273,7 +273,7 @@ impl Relay {
         call: CallId,
         proof: PullProof,
         now: UnixMillis,
-    ) -> Result<Answers, Broken> {
+    ) -> Result<Answers, CheckFailure> {
         let (relay, mailbox) = (self.key(), proof.mailbox);
         let pulling = self.calls.get(&call).and_then(|call| call.get(&mailbox));
         let Some(challenge) = pulling.map(|pulling| pulling.challenge) else {
@@ -291,8 +291,10 @@ impl Relay {
         let Ok(proved) = check_proof(&proof, &challenge, relay, &self.authorities) else {
             return Ok(vec![(call, end(PullEnd::Again))]);
         };
-        let registered = self.apply(now, Deed::Register(proved))?;
-        let Done::Registered(Registered::New(until) | Registered::Again(until)) = registered else {
+        let registered = self.apply(now, StoreOp::Register(proved))?;
+        let StoreOpResult::Registered(Registered::New(until) | Registered::Again(until)) =
+            registered
+        else {
             return Ok(vec![(call, end(PullEnd::NoPlace))]);
         };
         let mut answers = Vec::new();
@@ -304,7 +306,7 @@ impl Relay {
         }
         let window = Some(SendWindow::new(self.epoch));
         if let Some(call) = self.calls.get_mut(&call) {
-            call.insert(mailbox, Pulling { challenge, window });
+            call.insert(mailbox, PullState { challenge, window });
         }
         let registered_until = until;
         answers.push((call, RelayInput::PullOpened { relay, mailbox, registered_until }));
@@ -318,7 +320,7 @@ impl Relay {
         mailbox: MailboxKey,
         up_to: u64,
         now: UnixMillis,
-    ) -> Result<Answers, Broken> {
+    ) -> Result<Answers, CheckFailure> {
         let relay = self.key();
         let pulls = self.calls.get_mut(&call).and_then(|call| call.get_mut(&mailbox));
         let Some(window) = pulls.and_then(|pulling| pulling.window.as_mut()) else {
@@ -326,7 +328,7 @@ impl Relay {
         };
         match window.ack(&PullAck { epoch: self.epoch, up_to }) {
             Ok(Some(up_to)) => {
-                self.apply(now, Deed::Acknowledge(mailbox, up_to))?;
+                self.apply(now, StoreOp::Acknowledge(mailbox, up_to))?;
                 self.push(mailbox)
             }
             Ok(None) => Ok(Vec::new()),
@@ -345,21 +347,21 @@ impl Relay {
         mailbox: MailboxKey,
         drop: CardDrop,
         now: UnixMillis,
-    ) -> Result<Option<CardPutResult>, Broken> {
+    ) -> Result<Option<CardPutResult>, CheckFailure> {
         let Ok(blob) = drop.blob.try_into() else { return Ok(None) };
         let card = tortalk_rpc::CardDrop { seq: drop.seq, blob, signature: drop.signature };
         let put = PutCard { mailbox, card };
         if check_card(&put).is_err() {
             return Ok(None);
         }
-        match self.apply(now, Deed::PutCard(put))? {
-            Done::Card(result) => Ok(Some(result)),
+        match self.apply(now, StoreOp::PutCard(put))? {
+            StoreOpResult::Card(result) => Ok(Some(result)),
             _ => Ok(None),
         }
     }
 
     /// Sends queued envelopes to the mailbox's owner, as far as the send window allows.
-    fn push(&mut self, mailbox: MailboxKey) -> Result<Answers, Broken> {
+    fn push(&mut self, mailbox: MailboxKey) -> Result<Answers, CheckFailure> {
         let relay = self.address.key();
         let mut answers = Vec::new();
         for (call, pulls) in &mut self.calls {
@@ -369,7 +371,7 @@ impl Relay {
             };
             let (count, bytes) = window.room();
             let queued = self.backend.queued(&mailbox, window.last_sent(), count, bytes);
-            for one in queued.map_err(|e| works(&e))? {
+            for one in queued.map_err(|e| internal_error(&e))? {
                 window.sent(one.seq, one.envelope.len());
                 let (seq, envelope) = (one.seq, one.envelope.to_vec());
                 answers.push((*call, RelayInput::Pulled { relay, mailbox, seq, envelope }));
@@ -379,47 +381,47 @@ impl Relay {
     }
 
     /// Commits an operation and appends it to the log.
-    fn apply(&mut self, now: UnixMillis, deed: Deed) -> Result<Done, Broken> {
+    fn apply(&mut self, now: UnixMillis, deed: StoreOp) -> Result<StoreOpResult, CheckFailure> {
         let clock = self.clock(now);
-        let done = self.carry_out(clock, &deed).map_err(|e| works(&e))?;
+        let done = self.execute(clock, &deed).map_err(|e| internal_error(&e))?;
         self.past.push(now, clock, deed);
         Ok(done)
     }
 
-    fn carry_out(&mut self, clock: UnixMillis, deed: &Deed) -> Result<Done, StoreError> {
-        let mut batch = Batch::begin(self.backend.group()?, clock, self.quotas)?;
+    fn execute(&mut self, clock: UnixMillis, deed: &StoreOp) -> Result<StoreOpResult, StoreError> {
+        let mut batch = Batch::new(self.backend.group()?, clock, self.quotas)?;
         let done = match deed {
-            Deed::Deposit(incoming) => Done::Deposited(batch.deposit(incoming)?),
-            Deed::Register(proved) => {
+            StoreOp::Deposit(incoming) => StoreOpResult::Deposited(batch.deposit(incoming)?),
+            StoreOp::Register(proved) => {
                 let done = batch.register(&proved.mailbox, proved.deposit_key.clone())?;
                 if let Registered::New(until) | Registered::Again(until) = done {
                     self.registered.insert(proved.mailbox, until);
                 }
-                Done::Registered(done)
+                StoreOpResult::Registered(done)
             }
-            Deed::Acknowledge(mailbox, up_to) => {
+            StoreOp::Acknowledge(mailbox, up_to) => {
                 batch.acknowledge(mailbox, *up_to)?;
-                Done::Nothing
+                StoreOpResult::Nothing
             }
-            Deed::Purge(keys) => {
+            StoreOp::Purge(keys) => {
                 batch.purge(keys)?;
-                Done::Nothing
+                StoreOpResult::Nothing
             }
-            Deed::PutCard(put) => {
+            StoreOp::PutCard(put) => {
                 let answer = batch.put_card(put)?;
-                Done::Card(match answer.result {
+                StoreOpResult::Card(match answer.result {
                     PutCardResult::Stored => CardPutResult::Stored,
                     PutCardResult::Old => CardPutResult::Old { seq: answer.seq },
                     PutCardResult::Unregistered => CardPutResult::Unregistered,
                 })
             }
-            Deed::Sweep => {
+            StoreOp::Sweep => {
                 for _ in 0..SWEEPS_MAX {
                     if batch.sweep()? == Sweep::Done {
                         break;
                     }
                 }
-                Done::Nothing
+                StoreOpResult::Nothing
             }
         };
         batch.commit()?;
@@ -437,6 +439,6 @@ const fn refusal_of(reason: DepositRefusal) -> Refusal {
     }
 }
 
-fn authority_bytes(authority: &Authority) -> Result<tortalk_rpc::AuthorityBytes, Broken> {
-    authority.to_bytes().try_into().map_err(|e: tortalk_wire::LengthError| works(&e))
+fn authority_bytes(authority: &Authority) -> Result<tortalk_rpc::AuthorityBytes, CheckFailure> {
+    authority.to_bytes().try_into().map_err(|e: tortalk_wire::LengthError| internal_error(&e))
 }

@@ -1,7 +1,7 @@
 //! Shrinking of failing plans.
 
 use crate::plan::Plan;
-use crate::trace::Keep;
+use crate::trace::TraceRetention;
 use crate::violation::Invariant;
 
 /// Maximum number of runs spent on shrinking.
@@ -18,7 +18,7 @@ pub fn smallest(plan: &Plan, invariant: Invariant) -> Plan {
             let mut smaller = search.best.clone();
             let to = (from + size).min(smaller.incidents.len());
             smaller.incidents.drain(from..to);
-            if !search.takes(smaller) {
+            if !search.try_plan(smaller) {
                 from += size;
             }
         }
@@ -28,7 +28,7 @@ pub fn smallest(plan: &Plan, invariant: Invariant) -> Plan {
     while at < search.best.friends.len() {
         let mut smaller = search.best.clone();
         smaller.friends.remove(at);
-        if !search.takes(smaller) {
+        if !search.try_plan(smaller) {
             at += 1;
         }
     }
@@ -43,12 +43,12 @@ struct Search {
 
 impl Search {
     /// Runs a plan. If it violates the same invariant, keeps it as the best and returns true.
-    fn takes(&mut self, plan: Plan) -> bool {
+    fn try_plan(&mut self, plan: Plan) -> bool {
         self.runs += 1;
         if self.runs > RUNS_MAX {
             return false;
         }
-        let violation = crate::run(&plan, Keep::Last).violation;
+        let violation = crate::run(&plan, TraceRetention::Last).violation;
         let same = violation.is_some_and(|violation| violation.invariant == self.invariant);
         if same {
             self.best = plan;

@@ -3,30 +3,31 @@
 //! Each kind of failure is enabled in about half of the plans, so some plans have a single kind and
 //! some nearly all.
 
-use crate::dice::Dice;
 use crate::plan::{
-    Cards, CrashPoint, Friends, Incident, Lie, Person, Plan, RelayLoss, Then, Waits, WireKind,
+    Cards, CrashPoint, FinalPhase, Friends, Incident, Misbehaviour, Person, Plan, RelayLoss,
+    StallPolicy, WireKind,
 };
+use crate::rng::SimRng;
 use crate::time::{DAY, HOUR, MINUTE, Moment, SECOND};
 
 /// Generates the plan for a seed.
 pub fn plan(seed: u64) -> Plan {
-    let mut dice = Dice::branch(seed, 2);
+    let mut dice = SimRng::branch(seed, 2);
     let count = usize::try_from(dice.between(2..=9)).unwrap_or(2);
     let places = dice.between(1..=3);
     let most = *dice.pick(&[6 * HOUR, 2 * DAY, 2 * DAY, 5 * DAY]);
     let heal_at = dice.between(HOUR..=most);
     let relays = if dice.chance(500) { dice.index(2) + 1 } else { 0 };
-    let mut drawn = Drawn { dice, count, places, relays, heal_at, incidents: Vec::new() };
+    let mut drawn = SwarmBuilder { dice, count, places, relays, heal_at, incidents: Vec::new() };
     let mut people = drawn.people();
     let friends = drawn.friends();
     drawn.texts(&friends);
     drawn.faults(&friends);
-    let Drawn { mut dice, mut incidents, .. } = drawn;
+    let SwarmBuilder { mut dice, mut incidents, .. } = drawn;
     incidents.extend(storage_key_changes(seed, count, heal_at));
     incidents.sort_by_key(|(at, _)| *at);
     // Sampled from a separate stream, so that the rest of a seed's plan stays the same.
-    if Dice::branch(seed, 7).chance(250) {
+    if SimRng::branch(seed, 7).chance(250) {
         people.iter_mut().for_each(|person| person.tor = true);
     }
     let wire = if dice.chance(150) { WireKind::Bytes } else { WireKind::Frames };
@@ -43,14 +44,14 @@ pub fn plan(seed: u64) -> Plan {
         incidents,
         heal_at: Moment(heal_at),
         converged_by: Moment(heal_at + 4 * DAY),
-        then: Then::Expire,
-        waits: Waits::Ignored,
+        then: FinalPhase::Expire,
+        waits: StallPolicy::Ignored,
     }
 }
 
 /// Sampled from a stream of their own, so that the rest of a seed's plan stays the same.
 fn storage_key_changes(seed: u64, devices: usize, heal_at: u64) -> Vec<(Moment, Incident)> {
-    let mut dice = Dice::branch(seed, 8);
+    let mut dice = SimRng::branch(seed, 8);
     let count = if dice.chance(500) { dice.between(1..=4) } else { 0 };
     let change = |_| {
         let device = dice.index(devices);
@@ -59,8 +60,8 @@ fn storage_key_changes(seed: u64, devices: usize, heal_at: u64) -> Vec<(Moment, 
     (0..count).map(change).collect()
 }
 
-struct Drawn {
-    dice: Dice,
+struct SwarmBuilder {
+    dice: SimRng,
     count: usize,
     places: u64,
     relays: usize,
@@ -68,7 +69,7 @@ struct Drawn {
     incidents: Vec<(Moment, Incident)>,
 }
 
-impl Drawn {
+impl SwarmBuilder {
     fn people(&mut self) -> Vec<Person> {
         let wrong = self.dice.chance(300);
         let liars = self.dice.chance(400);
@@ -85,8 +86,14 @@ impl Drawn {
     }
 
     /// Samples a user's behaviour in a plan that has Byzantine devices.
-    fn lie(&mut self) -> Option<Lie> {
-        let lies = [Lie::Forgets, Lie::Keeps, Lie::Corrupts, Lie::Replays, Lie::Junk];
+    fn lie(&mut self) -> Option<Misbehaviour> {
+        let lies = [
+            Misbehaviour::Forgets,
+            Misbehaviour::Withholds,
+            Misbehaviour::Corrupts,
+            Misbehaviour::Replays,
+            Misbehaviour::Junk,
+        ];
         let lie = *self.dice.pick(&lies);
         self.dice.chance(400).then_some(lie)
     }
@@ -136,12 +143,12 @@ impl Drawn {
             Self::crashes,
             Self::full_disks,
             Self::clocks,
-            Self::walls,
+            Self::partitions,
             Self::cuts,
             Self::blocks,
             Self::cancels,
             Self::reads,
-            Self::away,
+            Self::long_absences,
             Self::relays_down,
             Self::relays_lose,
             Self::relays_lie,
@@ -154,7 +161,7 @@ impl Drawn {
     }
 
     fn moves(&mut self, _: &[Friends]) {
-        for _ in 0..self.many(30) {
+        for _ in 0..self.random_count(30) {
             let (device, place) = (self.device(), self.place());
             let at = self.moment();
             self.incidents.push((at, Incident::Move { device, place }));
@@ -162,18 +169,18 @@ impl Drawn {
     }
 
     fn crashes(&mut self, _: &[Friends]) {
-        use CrashPoint::{BeforeCommit, BeforeWord, HalfSaid, Idle};
-        for _ in 0..self.many(25) {
+        use CrashPoint::{BeforeCommit, BeforeOutput, Idle, MidOutput};
+        for _ in 0..self.random_count(25) {
             let (device, at) = (self.device(), self.moment());
-            let point = *self.dice.pick(&[BeforeCommit, BeforeWord, HalfSaid, Idle]);
-            let gone_ms = self.short();
+            let point = *self.dice.pick(&[BeforeCommit, BeforeOutput, MidOutput, Idle]);
+            let gone_ms = self.short_duration();
             self.incidents.push((at, Incident::Crash { device, point, gone_ms }));
         }
     }
 
     /// Adds long offline periods.
-    fn away(&mut self, _: &[Friends]) {
-        for _ in 0..self.many(4) {
+    fn long_absences(&mut self, _: &[Friends]) {
+        for _ in 0..self.random_count(4) {
             let (device, at) = (self.device(), self.moment());
             let gone_ms = self.dice.between(HOUR..=2 * DAY);
             let point = CrashPoint::Idle;
@@ -182,16 +189,16 @@ impl Drawn {
     }
 
     fn full_disks(&mut self, _: &[Friends]) {
-        for _ in 0..self.many(8) {
+        for _ in 0..self.random_count(8) {
             let (device, at) = (self.device(), self.moment());
             self.incidents.push((at, Incident::Disk { device, full: true }));
-            let back = at + self.short();
+            let back = at + self.short_duration();
             self.incidents.push((back, Incident::Disk { device, full: false }));
         }
     }
 
     fn clocks(&mut self, _: &[Friends]) {
-        for _ in 0..self.many(6) {
+        for _ in 0..self.random_count(6) {
             let (device, at) = (self.device(), self.moment());
             if self.dice.chance(300) {
                 let drift = i64::try_from(self.dice.below(400)).unwrap_or(0) - 200;
@@ -201,28 +208,29 @@ impl Drawn {
             let offset_ms = self.offset_ms();
             self.incidents.push((at, Incident::Clock { device, offset_ms }));
             if self.dice.chance(500) {
-                let back = at + self.short();
+                let back = at + self.short_duration();
                 self.incidents.push((back, Incident::Clock { device, offset_ms: 0 }));
             }
         }
     }
 
-    fn walls(&mut self, _: &[Friends]) {
-        for _ in 0..self.many(12) {
+    fn partitions(&mut self, _: &[Friends]) {
+        for _ in 0..self.random_count(12) {
             let (from, to, at) = (self.device(), self.device(), self.moment());
             let long = self.dice.chance(300);
-            let back = at + if long { self.dice.between(HOUR..=DAY) } else { self.short() };
+            let back =
+                at + if long { self.dice.between(HOUR..=DAY) } else { self.short_duration() };
             let one_way = self.dice.chance(500);
             for (from, to) in [(from, to), (to, from)].into_iter().take(if one_way { 1 } else { 2 })
             {
-                self.incidents.push((at, Incident::Wall { from, to, stands: true }));
-                self.incidents.push((back, Incident::Wall { from, to, stands: false }));
+                self.incidents.push((at, Incident::Partition { from, to, stands: true }));
+                self.incidents.push((back, Incident::Partition { from, to, stands: false }));
             }
         }
     }
 
     fn cuts(&mut self, _: &[Friends]) {
-        for _ in 0..self.many(60) {
+        for _ in 0..self.random_count(60) {
             let (nth, at) = (self.dice.next(), self.moment());
             let after = u32::try_from(self.dice.below(12)).unwrap_or(0);
             self.incidents.push((at, Incident::Cut { nth, after }));
@@ -230,44 +238,44 @@ impl Drawn {
     }
 
     fn blocks(&mut self, friends: &[Friends]) {
-        for _ in 0..self.many(5) {
+        for _ in 0..self.random_count(5) {
             let pair = *self.dice.pick(friends);
             let (who, whom) =
                 if self.dice.chance(500) { (pair.a, pair.b) } else { (pair.b, pair.a) };
             let at = self.moment();
             self.incidents.push((at, Incident::Block { who, whom, blocked: true }));
-            let back = at + self.short();
+            let back = at + self.short_duration();
             self.incidents.push((back, Incident::Block { who, whom, blocked: false }));
         }
     }
 
     fn cancels(&mut self, _: &[Friends]) {
-        for _ in 0..self.many(4) {
+        for _ in 0..self.random_count(4) {
             let (device, at) = (self.device(), self.moment());
             self.incidents.push((at, Incident::Cancel { device }));
         }
     }
 
     fn reads(&mut self, _: &[Friends]) {
-        for _ in 0..self.many(20) {
+        for _ in 0..self.random_count(20) {
             let (device, at) = (self.device(), self.moment());
             self.incidents.push((at, Incident::Read { device }));
         }
     }
 
     fn relays_down(&mut self, _: &[Friends]) {
-        for _ in 0..self.many(4) {
+        for _ in 0..self.random_count(4) {
             let Some(relay) = self.relay() else { return };
             let at = self.moment();
             self.incidents.push((at, Incident::Relay { relay, is_up: false }));
             let long = self.dice.chance(300);
-            let back = at + if long { DAY } else { self.short() };
+            let back = at + if long { DAY } else { self.short_duration() };
             self.incidents.push((back, Incident::Relay { relay, is_up: true }));
         }
     }
 
     fn relays_lose(&mut self, _: &[Friends]) {
-        for _ in 0..self.many(3) {
+        for _ in 0..self.random_count(3) {
             let Some(relay) = self.relay() else { return };
             let at = self.moment();
             let last = self.dice.index(30) + 1;
@@ -281,7 +289,7 @@ impl Drawn {
         let Some(relay) = self.relay() else { return };
         let at = self.moment();
         self.incidents.push((at, Incident::RelayLies { relay, lies: true }));
-        let back = at + self.short();
+        let back = at + self.short_duration();
         self.incidents.push((back, Incident::RelayLies { relay, lies: false }));
     }
 
@@ -289,7 +297,7 @@ impl Drawn {
         (self.relays > 0).then(|| self.dice.index(self.relays))
     }
 
-    fn many(&mut self, most: u64) -> u64 {
+    fn random_count(&mut self, most: u64) -> u64 {
         self.dice.between(1..=most)
     }
 
@@ -307,7 +315,7 @@ impl Drawn {
         Moment(self.dice.below(self.heal_at))
     }
 
-    fn short(&mut self) -> u64 {
+    fn short_duration(&mut self) -> u64 {
         match self.dice.below(3) {
             0 => self.dice.between(1..=2 * SECOND),
             1 => self.dice.between(SECOND..=2 * MINUTE),

@@ -3,10 +3,10 @@
 use core::fmt::Write as _;
 
 use tortalk_sim::time::{DAY, HOUR, MINUTE, SECOND};
-use tortalk_sim::{Figures, Waited};
+use tortalk_sim::{Metrics, StallTimes};
 
-/// Returns the header for [`still`].
-pub(crate) fn still_head() -> String {
+/// Returns the header for [`stall_row`].
+pub(crate) fn stall_header() -> String {
     let mut line = format!("{:<12}{:>8}{:>8}", "story", "texts", "late");
     for way in ["any path", "a link"] {
         for name in ["p50", "p99", "longest"] {
@@ -16,11 +16,11 @@ pub(crate) fn still_head() -> String {
     line
 }
 
-/// Returns the row of stall statistics for a scenario, given one [`Waited`] per message.
-pub(crate) fn still(name: &str, waited: &[Waited]) -> String {
+/// Returns the row of stall statistics for a scenario, given one [`StallTimes`] per message.
+pub(crate) fn stall_row(name: &str, waited: &[StallTimes]) -> String {
     let late = waited.iter().filter(|waited| !waited.is_in_time()).count();
     let mut line = format!("{name:<12}{:>8}{late:>8}", waited.len());
-    for by in [|waited: &Waited| waited.by_any, |waited: &Waited| waited.by_link] {
+    for by in [|waited: &StallTimes| waited.by_any, |waited: &StallTimes| waited.by_link] {
         let mut times: Vec<u64> = waited.iter().filter_map(by).collect();
         times.sort_unstable();
         for percent in [50, 99, 100] {
@@ -32,13 +32,13 @@ pub(crate) fn still(name: &str, waited: &[Waited]) -> String {
     line
 }
 
-/// Legend for the columns of [`still`].
-pub(crate) const STILL_LEGEND: &str = "\
+/// Legend for the columns of [`stall_row`].
+pub(crate) const STALL_LEGEND: &str = "\
 The longest stall of each message while it could have made progress: over any path,
 and with a link to its recipient. late: longer than 10 s, or 2 s with a link.";
 
 /// Returns the header row.
-pub(crate) fn head() -> String {
+pub(crate) fn header() -> String {
     let (first, rest) = ("scenario", ["people", "written", "arrived", "p50", "p95", "p99"]);
     let mut line = format!("{first:<24}");
     for name in rest {
@@ -58,8 +58,8 @@ copies: transfers of such an envelope over a link or to a relay; bytes: the size
 all bytes: all link and relay traffic (receipts, offers, cards, Hello frames).";
 
 /// Returns the row for one scenario.
-pub(crate) fn row(name: &str, people: usize, figures: &Figures) -> String {
-    let Figures { written, delivered, holders, copies, message_bytes, bytes, .. } = figures;
+pub(crate) fn row(name: &str, people: usize, figures: &Metrics) -> String {
+    let Metrics { written, delivered, holders, copies, message_bytes, bytes, .. } = figures;
     let ratio = 100.0 * part(*delivered as u64, *written as u64);
     let each = |total: u64| part(total, *delivered as u64);
     let mut line = format!("{name:<24}{people:>9}{written:>9}{ratio:>8.1}%");

@@ -87,24 +87,24 @@ pub struct Clock {
     drift: i64,
     since: Moment,
     /// Milliseconds of suspend that the monotonic clock did not count.
-    left_out: u64,
+    skipped_ms: u64,
 }
 
 impl Clock {
     /// Returns the readings of both clocks.
     pub fn now(&self, at: Moment) -> Now {
         let wall = UnixMillis(at.wall().0.saturating_add_signed(self.offset_at(at)));
-        Now { wall, mono: MonoMillis(at.mono().0.saturating_sub(self.left_out)) }
+        Now { wall, mono: MonoMillis(at.mono().0.saturating_sub(self.skipped_ms)) }
     }
 
     /// Returns the moment at which the monotonic clock reaches `mono`, assuming no further pauses.
     pub const fn moment_of(&self, mono: MonoMillis) -> Moment {
-        Moment::of_mono(MonoMillis(mono.0.saturating_add(self.left_out)))
+        Moment::of_mono(MonoMillis(mono.0.saturating_add(self.skipped_ms)))
     }
 
     /// Pauses the monotonic clock for `ms`, as some systems do during a suspend.
-    pub const fn leave_out(&mut self, ms: u64) {
-        self.left_out = self.left_out.saturating_add(ms);
+    pub const fn skip(&mut self, ms: u64) {
+        self.skipped_ms = self.skipped_ms.saturating_add(ms);
     }
 
     /// Sets the wall clock's offset from true time.
@@ -143,9 +143,9 @@ mod tests {
     }
 
     #[test]
-    fn sleep_may_stand_outside_of_the_monotonic_clock() {
+    fn monotonic_clock_may_skip_a_suspend() {
         let mut clock = Clock::default();
-        clock.leave_out(HOUR);
+        clock.skip(HOUR);
         let now = clock.now(Moment(3 * HOUR));
         assert_eq!(now.mono, Moment(2 * HOUR).mono());
         assert_eq!(now.wall, Moment(3 * HOUR).wall());

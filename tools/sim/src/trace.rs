@@ -24,15 +24,15 @@ pub(crate) struct Trace {
 }
 
 impl Trace {
-    pub(crate) fn new(keep: Keep) -> Self {
+    pub(crate) fn new(keep: TraceRetention) -> Self {
         let whole = match keep {
-            Keep::Last => None,
-            Keep::Whole => Some(String::new()),
+            TraceRetention::Last => None,
+            TraceRetention::Whole => Some(String::new()),
         };
         Self { whole, ..Self::default() }
     }
 
-    pub(crate) fn note(&mut self, at: Moment, line: fmt::Arguments<'_>) {
+    pub(crate) fn record(&mut self, at: Moment, line: fmt::Arguments<'_>) {
         let mut text = if self.last.len() >= LAST {
             self.last.pop_front().unwrap_or_default()
         } else {
@@ -69,7 +69,7 @@ impl Trace {
 
 /// The amount of a trace to retain.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub enum Keep {
+pub enum TraceRetention {
     /// Its hash and its last lines.
     #[default]
     Last,

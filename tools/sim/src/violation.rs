@@ -9,7 +9,7 @@ use crate::time::Moment;
 #[non_exhaustive]
 pub enum Invariant {
     /// Everything sent to a peer or shown to a user is already in the store (GSP-01).
-    DiskBeforeWord,
+    PersistBeforeSend,
     /// A displayed state is true: `delivered` means that the recipient's store has the message,
     /// `handed` that the peer committed the envelope, and `at relay` that the relay has it (DLV-01,
     /// DLV-02, DLV-05).
@@ -22,8 +22,8 @@ pub enum Invariant {
     /// A message accepted from the user is delivered once failures end, or the user is told
     /// otherwise (GSP-02, GSP-19, GSP-21).
     NothingLost,
-    /// A message moves as soon as a route is available ([`crate::waits`]).
-    GoesOn,
+    /// A message moves as soon as a route is available ([`crate::stalls`]).
+    Progress,
     /// An envelope with TTL 0 goes only to its recipient or a relay (CAR-03), and a forwarded one
     /// has a lower TTL than the stored copy (CAR-04).
     NoSpreadAtZero,
@@ -33,30 +33,30 @@ pub enum Invariant {
     /// GSP-20).
     PurgedInTheEnd,
     /// The store and the state machine neither fail internally nor livelock.
-    Works,
+    NoInternalError,
 }
 
 impl Invariant {
     /// Returns its short name, for reports and selection.
-    pub const fn word(self) -> &'static str {
+    pub const fn name(self) -> &'static str {
         match self {
-            Self::DiskBeforeWord => "disk-before-word",
+            Self::PersistBeforeSend => "disk-before-word",
             Self::Evidence => "evidence",
             Self::OnceOnly => "once-only",
             Self::Authentic => "authentic",
             Self::NothingLost => "nothing-lost",
-            Self::GoesOn => "goes-on",
+            Self::Progress => "goes-on",
             Self::NoSpreadAtZero => "no-spread-at-zero",
             Self::Bounded => "bounded",
             Self::PurgedInTheEnd => "purged-in-the-end",
-            Self::Works => "works",
+            Self::NoInternalError => "works",
         }
     }
 }
 
 impl fmt::Display for Invariant {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(self.word())
+        f.write_str(self.name())
     }
 }
 
@@ -85,20 +85,20 @@ impl fmt::Display for Violation {
 
 /// A [`Violation`] without time and device, which the caller adds.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct Broken {
+pub(crate) struct CheckFailure {
     pub(crate) invariant: Invariant,
     pub(crate) seen: String,
 }
 
-impl Broken {
+impl CheckFailure {
     pub(crate) fn new(invariant: Invariant, seen: impl Into<String>) -> Self {
         Self { invariant, seen: seen.into() }
     }
 
-    pub(crate) fn by(self, at: Moment, device: Option<usize>) -> Violation {
+    pub(crate) fn into_violation(self, at: Moment, device: Option<usize>) -> Violation {
         Violation { at, device, invariant: self.invariant, seen: self.seen }
     }
 }
 
 /// The result of a check.
-pub(crate) type Holds = Result<(), Broken>;
+pub(crate) type CheckResult = Result<(), CheckFailure>;

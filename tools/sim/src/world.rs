@@ -1,11 +1,11 @@
 //! The simulated world: devices, the network between them, and a shared virtual clock.
 
-mod cables;
 mod effects;
 mod incidents;
+mod links;
 mod profiles;
 mod relays;
-mod ways;
+mod routes;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -19,52 +19,52 @@ use tortalk_model::limits::EXPIRY_TOLERANCE;
 use tortalk_model::{IdentityKey, InstanceId, MessageId, RelayKey, UnixMillis};
 
 use crate::checks;
-use crate::device::{Asked, Device, Owners, is_missed, works};
-use crate::dice::Dice;
+use crate::device::{Device, Owners, PendingCommand, internal_error, is_significant};
 use crate::ledger::Ledger;
-use crate::outcome::{Figures, Outcome, Written};
-use crate::plan::{Cards, Plan, Then, Waits};
+use crate::outcome::{MessageResult, Metrics, Outcome};
+use crate::plan::{Cards, FinalPhase, Plan, StallPolicy};
 use crate::queue::Queue;
 use crate::relay::{CallId, Relay};
+use crate::rng::SimRng;
 use crate::time::{DAY, HOUR, Moment};
-use crate::trace::{Keep, Trace};
-use crate::violation::{Broken, Holds, Invariant, Violation};
-use cables::{Cable, Loss};
+use crate::trace::{Trace, TraceRetention};
+use crate::violation::{CheckFailure, CheckResult, Invariant, Violation};
+use links::{Loss, SimLink};
 use relays::Calls;
 
 /// Maximum number of events at one instant before it counts as a livelock.
-const RUSH_MAX: u64 = 2_000_000;
+const EVENTS_PER_INSTANT_MAX: u64 = 2_000_000;
 /// Minimum delay until a state machine's next deadline.
-const REST_MS: u64 = 2;
+const DEADLINE_DELAY_MIN_MS: u64 = 2;
 /// Time for devices to settle before users add each other.
-const FIRST_STEPS_MS: u64 = 20_000;
+const WARM_UP_MS: u64 = 20_000;
 /// Interval between checks that everything has been delivered.
-const LOOK_EVERY: u64 = 6 * HOUR;
+const CONVERGENCE_CHECK_INTERVAL: u64 = 6 * HOUR;
 /// Interval between audits of table sizes.
 const AUDIT_EVERY: u64 = 3 * HOUR;
 /// Longer than any envelope's lifetime, including tolerance and rounding to the hour.
 const ALL_EXPIRED_AFTER: u64 = 16 * DAY;
 
 /// A scheduled event.
-enum Happening {
+enum SimEvent {
     /// A device processes its inbox.
     Wake(usize),
     /// A state machine's deadline expires.
     Deadline(usize),
     /// An input for a device's state machine.
-    Tell(usize, Box<Input>),
+    Input(usize, Box<Input>),
     /// The next packet in one direction of a connection arrives.
     Arrive { cable: u64, from: usize },
     /// A connection's timeouts are checked.
-    Look(u64),
+    CheckTimeouts(u64),
     /// A device tries to connect to a relay.
     CallRelay { device: usize, key: RelayKey, tries: u64 },
     /// An attempt to connect to a relay fails.
-    NoRelay { device: usize, key: RelayKey, tries: u64 },
+    RelayUnreachable { device: usize, key: RelayKey, tries: u64 },
     /// A request arrives at a relay.
-    AskRelay(CallId, Box<RelayAction>),
+    RelayRequest(CallId, Box<RelayAction>),
     /// A relay's response arrives at a device.
-    RelaySays(CallId, Box<RelayInput>),
+    RelayResponse(CallId, Box<RelayInput>),
     /// A crashed process restarts.
     Start(usize),
     /// A device resumes after a suspend of `ms` milliseconds.
@@ -79,24 +79,24 @@ enum Happening {
 pub(crate) struct World {
     plan: Plan,
     now: Moment,
-    queue: Queue<Happening>,
+    queue: Queue<SimEvent>,
     trace: Trace,
     devices: Vec<Device>,
     relays: Vec<Relay>,
     calls: Calls,
     people: BTreeMap<IdentityKey, usize>,
     owners: Owners,
-    cables: BTreeMap<u64, Cable>,
+    cables: BTreeMap<u64, SimLink>,
     next_cable: u64,
     /// One-way partitions, as (sender, receiver).
-    walls: BTreeSet<(usize, usize)>,
+    partitions: BTreeSet<(usize, usize)>,
     /// True while all devices must stay off.
     all_off: bool,
     /// Randomness for packets and beacons.
-    net: Dice,
+    net: SimRng,
     pub(crate) ledger: Ledger,
     /// True if an event may have changed the available routes.
-    ways_touched: bool,
+    routes_dirty: bool,
     /// Expiry of the newest key that each device has published.
     shown_keys: BTreeMap<usize, UnixMillis>,
     /// Total bytes sent on links.
@@ -107,19 +107,19 @@ pub(crate) struct World {
 }
 
 /// Runs a plan to completion.
-pub fn run(plan: &Plan, keep: Keep) -> Outcome {
+pub fn run(plan: &Plan, keep: TraceRetention) -> Outcome {
     let mut world = match World::new(plan, keep) {
         Ok(world) => world,
-        Err(broken) => return Outcome::unborn(plan, broken.by(Moment(0), None)),
+        Err(broken) => return Outcome::setup_failed(plan, broken.into_violation(Moment(0), None)),
     };
     let violation = world.run().err();
     world.outcome(violation)
 }
 
 impl World {
-    fn new(plan: &Plan, keep: Keep) -> Result<Self, Broken> {
-        let dir = scratch().map_err(|e| works(&e))?;
-        let relay = |number| Relay::new(number, Dice::branch(plan.seed, 500 + number as u64));
+    fn new(plan: &Plan, keep: TraceRetention) -> Result<Self, CheckFailure> {
+        let dir = scratch().map_err(|e| internal_error(&e))?;
+        let relay = |number| Relay::new(number, SimRng::branch(plan.seed, 500 + number as u64));
         let relays: Vec<Relay> = (0..plan.relays).filter_map(relay).collect();
         let mut devices = Vec::new();
         for (index, person) in plan.people.iter().enumerate() {
@@ -145,11 +145,11 @@ impl World {
             owners,
             cables: BTreeMap::new(),
             next_cable: 1,
-            walls: BTreeSet::new(),
+            partitions: BTreeSet::new(),
             all_off: false,
-            net: Dice::branch(plan.seed, 1),
+            net: SimRng::branch(plan.seed, 1),
             ledger: Ledger::default(),
-            ways_touched: false,
+            routes_dirty: false,
             shown_keys: BTreeMap::new(),
             bytes: 0,
             happenings: 0,
@@ -163,17 +163,19 @@ impl World {
             self.start(device)?;
         }
         // Let devices register with their relays first, so that their cards list them.
-        self.run_until(Moment(FIRST_STEPS_MS))?;
+        self.run_until(Moment(WARM_UP_MS))?;
         self.befriend()?;
         for (number, (at, _)) in self.plan.incidents.iter().enumerate() {
-            self.queue.add(*at, Happening::Incident(number));
+            self.queue.add(*at, SimEvent::Incident(number));
         }
-        self.queue.add(self.now + AUDIT_EVERY, Happening::Audit);
+        self.queue.add(self.now + AUDIT_EVERY, SimEvent::Audit);
         self.run_until(self.plan.heal_at)?;
         match self.plan.then {
-            Then::Measure if self.plan.waits == Waits::Held => self.all_went_on(),
-            Then::Measure => Ok(()),
-            Then::Expire => {
+            FinalPhase::Measure if self.plan.waits == StallPolicy::Enforced => {
+                self.check_no_stalls()
+            }
+            FinalPhase::Measure => Ok(()),
+            FinalPhase::Expire => {
                 self.heal()?;
                 self.converge()?;
                 self.expire()
@@ -194,7 +196,7 @@ impl World {
                     }
                     _ => Request::Add { address: identity.to_string(), name, text: String::new() },
                 };
-                self.devices[me].ask(request, Asked::Other);
+                self.devices[me].submit(request, PendingCommand::Other);
             }
         }
         for device in 0..self.devices.len() {
@@ -209,26 +211,29 @@ impl World {
             rush = if at > self.now { 0 } else { rush + 1 };
             self.now = self.now.max(at);
             self.happenings += 1;
-            if rush > RUSH_MAX {
-                let broken = Broken::new(Invariant::Works, "the simulation does not terminate");
-                return Err(broken.by(self.now, None));
+            if rush > EVENTS_PER_INSTANT_MAX {
+                let broken = CheckFailure::new(
+                    Invariant::NoInternalError,
+                    "the simulation does not terminate",
+                );
+                return Err(broken.into_violation(self.now, None));
             }
-            self.happen(happening)?;
-            if core::mem::take(&mut self.ways_touched) && self.plan.waits != Waits::Ignored {
-                self.look_at_ways();
+            self.handle_event(happening)?;
+            if core::mem::take(&mut self.routes_dirty) && self.plan.waits != StallPolicy::Ignored {
+                self.update_open_routes();
             }
         }
         self.now = until;
         Ok(())
     }
 
-    fn happen(&mut self, happening: Happening) -> Result<(), Violation> {
+    fn handle_event(&mut self, happening: SimEvent) -> Result<(), Violation> {
         match happening {
-            Happening::Wake(device) => {
+            SimEvent::Wake(device) => {
                 self.devices[device].woken = false;
                 self.wake(device)
             }
-            Happening::Deadline(device) => {
+            SimEvent::Deadline(device) => {
                 let due = self.devices[device].deadline <= self.now;
                 if due {
                     self.devices[device].deadline = Moment(u64::MAX);
@@ -236,41 +241,41 @@ impl World {
                 }
                 Ok(())
             }
-            Happening::Tell(device, input) => {
-                self.tell(device, *input);
+            SimEvent::Input(device, input) => {
+                self.enqueue_input(device, *input);
                 Ok(())
             }
-            Happening::Arrive { cable, from } => self.arrive(cable, from),
-            Happening::Look(cable) => {
-                self.look(cable);
+            SimEvent::Arrive { cable, from } => self.arrive(cable, from),
+            SimEvent::CheckTimeouts(cable) => {
+                self.check_timeouts(cable);
                 Ok(())
             }
-            Happening::Start(device) => {
+            SimEvent::Start(device) => {
                 // It may be running already, or be meant to stay off.
                 let starts = !self.devices[device].is_on() && !self.all_off;
                 if starts { self.start(device) } else { Ok(()) }
             }
-            Happening::WakeUp { device, ms, counted } => {
+            SimEvent::WakeUp { device, ms, counted } => {
                 self.wake_up(device, ms, counted);
                 Ok(())
             }
-            Happening::CallRelay { device, key, tries } => {
+            SimEvent::CallRelay { device, key, tries } => {
                 self.call_relay(device, key, tries);
                 Ok(())
             }
-            Happening::NoRelay { device, key, tries } => {
-                self.no_relay(device, key, tries);
+            SimEvent::RelayUnreachable { device, key, tries } => {
+                self.on_relay_unreachable(device, key, tries);
                 Ok(())
             }
-            Happening::AskRelay(call, action) => self.ask_relay(call, *action),
-            Happening::RelaySays(call, input) => {
-                self.relay_says(call, *input);
+            SimEvent::RelayRequest(call, action) => self.deliver_relay_request(call, *action),
+            SimEvent::RelayResponse(call, input) => {
+                self.deliver_relay_response(call, *input);
                 Ok(())
             }
-            Happening::Audit => self.audit(),
-            Happening::Incident(number) => {
+            SimEvent::Audit => self.audit(),
+            SimEvent::Incident(number) => {
                 let incident = self.plan.incidents[number].1.clone();
-                self.note(format_args!("{incident:?}"));
+                self.record_trace(format_args!("{incident:?}"));
                 self.incident(incident)
             }
         }
@@ -278,15 +283,15 @@ impl World {
 
     /// Checks that tables stay bounded, regardless of who fills them.
     fn audit(&mut self) -> Result<(), Violation> {
-        self.queue.add(self.now + AUDIT_EVERY, Happening::Audit);
-        self.ways_touched = true;
+        self.queue.add(self.now + AUDIT_EVERY, SimEvent::Audit);
+        self.routes_dirty = true;
         for relay in &mut self.relays {
-            relay.sweep(self.now.wall()).map_err(|broken| broken.by(self.now, None))?;
+            relay.sweep(self.now.wall()).map_err(|broken| broken.into_violation(self.now, None))?;
         }
         for device in &self.devices {
             if let Some(core) = device.core() {
-                checks::carried_is_bounded(core.store())
-                    .map_err(|broken| broken.by(self.now, Some(device.index)))?;
+                checks::check_carry_quotas(core.store())
+                    .map_err(|broken| broken.into_violation(self.now, Some(device.index)))?;
             }
         }
         Ok(())
@@ -294,7 +299,7 @@ impl World {
 
     /// Queues an input for a device. It is processed shortly, batched with any that arrive
     /// meanwhile.
-    fn tell(&mut self, device: usize, input: Input) {
+    fn enqueue_input(&mut self, device: usize, input: Input) {
         if self.devices[device].is_on() {
             self.devices[device].push(input);
             self.wake_soon(device);
@@ -305,7 +310,7 @@ impl World {
         let (least, most) = self.plan.commit_ms;
         if !core::mem::replace(&mut self.devices[device].woken, true) {
             let at = self.now + self.net.between(least..=most);
-            self.queue.add(at, Happening::Wake(device));
+            self.queue.add(at, SimEvent::Wake(device));
         }
     }
 
@@ -315,12 +320,12 @@ impl World {
             return Ok(());
         }
         let at = self.now;
-        let by = |broken: Broken| broken.by(at, Some(device));
+        let by = |broken: CheckFailure| broken.into_violation(at, Some(device));
         let activity = self.devices[device].run(at, &mut self.owners).map_err(by)?;
         let Some(activity) = activity else { return Ok(()) };
         if activity.has_new_keys {
-            self.note(format_args!("n{device} new keyring"));
-            self.ways_touched = true;
+            self.record_trace(format_args!("n{device} new keyring"));
+            self.routes_dirty = true;
         }
         for round in activity.rounds {
             self.committed(device, &round.writes).map_err(by)?;
@@ -328,27 +333,27 @@ impl World {
         }
         match activity.crashed_for_ms {
             Some(gone_ms) => self.crash(device, gone_ms),
-            None => self.note_deadline(device),
+            None => self.schedule_deadline(device),
         }
         Ok(())
     }
 
-    fn note_deadline(&mut self, device: usize) {
-        let next = self.devices[device].next_deadline().max(self.now + REST_MS);
+    fn schedule_deadline(&mut self, device: usize) {
+        let next = self.devices[device].next_deadline().max(self.now + DEADLINE_DELAY_MIN_MS);
         if next < self.devices[device].deadline {
             self.devices[device].deadline = next;
-            self.queue.add(next, Happening::Deadline(device));
+            self.queue.add(next, SimEvent::Deadline(device));
         }
     }
 
-    fn committed(&mut self, device: usize, writes: &[Write]) -> Holds {
+    fn committed(&mut self, device: usize, writes: &[Write]) -> CheckResult {
         if writes.is_empty() {
             return Ok(());
         }
         self.commits += 1;
-        self.ways_touched |= writes.iter().any(is_missed);
+        self.routes_dirty |= writes.iter().any(is_significant);
         let people = &self.people;
-        self.ledger.committed(device, self.now, writes, |message| {
+        self.ledger.record_commit(device, self.now, writes, |message| {
             people.get(&message.contact).copied().unwrap_or(usize::MAX)
         });
         for write in writes {
@@ -357,25 +362,33 @@ impl World {
                 evidence: Evidence::AtRelay { relay, proof, .. },
             } = write
             {
-                self.at_relay(message_id, relay, proof)?;
+                self.check_relay_evidence(message_id, relay, proof)?;
             }
             if let Write::HandedOver { peer, envelope_id } = write
                 && let Some(&peer) = self.people.get(peer)
                 && self.devices[peer].liar.is_none()
             {
-                self.ledger.handed(peer, envelope_id)?;
+                self.ledger.check_peer_stored(peer, envelope_id)?;
             }
         }
         Ok(())
     }
 
     /// Checks that an honest relay has committed what it signed for.
-    fn at_relay(&mut self, id: &MessageId, key: &RelayKey, proof: &[u8]) -> Holds {
+    fn check_relay_evidence(
+        &mut self,
+        id: &MessageId,
+        key: &RelayKey,
+        proof: &[u8],
+    ) -> CheckResult {
         let Some(number) = self.relays.iter().position(|relay| relay.key() == *key) else {
-            return Err(Broken::new(Invariant::Evidence, "the evidence names an unknown relay"));
+            return Err(CheckFailure::new(
+                Invariant::Evidence,
+                "the evidence names an unknown relay",
+            ));
         };
         let relay = &self.relays[number];
-        let proof = StorageProof::parse(proof).ok().filter(|proof| proof.holds_for(key));
+        let proof = StorageProof::parse(proof).ok().filter(|proof| proof.is_signed_by(key));
         let has = proof.as_ref().is_some_and(|p| relay.committed.contains(&p.envelope_id));
         if let (Some(fate), Some(proof)) = (self.ledger.messages.get_mut(id), proof) {
             // It may have been sealed only for this relay's clock.
@@ -386,7 +399,7 @@ impl World {
         }
         let name = self.ledger.message_name(id);
         let seen = format!("{name} is recorded as stored at r{number}, but never was");
-        Err(Broken::new(Invariant::Evidence, seen))
+        Err(CheckFailure::new(Invariant::Evidence, seen))
     }
 
     /// Delivers a beacon to all devices in the same network, except those linked with the sender,
@@ -399,7 +412,7 @@ impl World {
             return;
         };
         for hearer in 0..self.devices.len() {
-            if hearer == device || !self.hears(hearer, device, instance_id) {
+            if hearer == device || !self.receives_beacon(hearer, device, instance_id) {
                 continue;
             }
             if self.net.chance(self.plan.beacons_lost) {
@@ -407,11 +420,11 @@ impl World {
             }
             let at = self.now + self.latency();
             let heard = Input::Heard { address, instance_id };
-            self.queue.add(at, Happening::Tell(hearer, Box::new(heard)));
+            self.queue.add(at, SimEvent::Input(hearer, Box::new(heard)));
         }
     }
 
-    fn hears(&self, hearer: usize, sender: usize, instance_id: InstanceId) -> bool {
+    fn receives_beacon(&self, hearer: usize, sender: usize, instance_id: InstanceId) -> bool {
         let other = &self.devices[hearer];
         other.is_on()
             && !other.linked.contains_key(&instance_id)
@@ -421,7 +434,7 @@ impl World {
     /// Returns true if no packets get from one device to the other.
     fn is_blocked(&self, from: usize, to: usize) -> bool {
         let (a, b) = (self.devices[from].network(), self.devices[to].network());
-        a.is_none() || a != b || self.walls.contains(&(from, to))
+        a.is_none() || a != b || self.partitions.contains(&(from, to))
     }
 
     fn latency(&mut self) -> u64 {
@@ -431,33 +444,33 @@ impl World {
 
     fn start(&mut self, device: usize) -> Result<(), Violation> {
         let at = self.now;
-        self.devices[device].start(at).map_err(|broken| broken.by(at, Some(device)))?;
-        self.ways_touched = true;
+        self.devices[device].start(at).map_err(|broken| broken.into_violation(at, Some(device)))?;
+        self.routes_dirty = true;
         self.wake(device)
     }
 
     fn crash(&mut self, device: usize, gone_ms: u64) {
-        self.note(format_args!("n{device} crashes"));
-        self.ways_touched = true;
-        let how = if self.net.chance(500) { Loss::Heard } else { Loss::Silent };
+        self.record_trace(format_args!("n{device} crashes"));
+        self.routes_dirty = true;
+        let how = if self.net.chance(500) { Loss::Notified } else { Loss::Silent };
         self.devices[device].stop();
         self.lose_links(device, how);
         self.end_calls(device);
-        self.queue.add(self.now + gone_ms, Happening::Start(device));
+        self.queue.add(self.now + gone_ms, SimEvent::Start(device));
     }
 
-    fn note(&mut self, line: core::fmt::Arguments<'_>) {
-        self.trace.note(self.now, line);
+    fn record_trace(&mut self, line: core::fmt::Arguments<'_>) {
+        self.trace.record(self.now, line);
     }
 
     /// Runs until everything is delivered or the deadline passes.
     fn converge(&mut self) -> Result<(), Violation> {
         loop {
-            self.run_until((self.now + LOOK_EVERY).min(self.plan.converged_by))?;
+            self.run_until((self.now + CONVERGENCE_CHECK_INTERVAL).min(self.plan.converged_by))?;
             self.read_states()?;
             let left = self.ledger.undelivered().next();
             let Some((id, fate)) = left else {
-                self.note(format_args!("all delivered"));
+                self.record_trace(format_args!("all delivered"));
                 return Ok(());
             };
             if self.now >= self.plan.converged_by {
@@ -468,7 +481,8 @@ impl World {
                     "{name} of {} from n{from} to n{to} {there} there; its sender sees: {state}",
                     fate.written
                 );
-                return Err(Broken::new(Invariant::NothingLost, seen).by(self.now, Some(from)));
+                return Err(CheckFailure::new(Invariant::NothingLost, seen)
+                    .into_violation(self.now, Some(from)));
             }
         }
     }
@@ -480,10 +494,10 @@ impl World {
             self.ledger.undelivered().map(|(id, fate)| (*id, fate.from)).collect();
         for (id, from) in open {
             let Some(core) = self.devices[from].core() else { continue };
-            let by = |broken: Broken| broken.by(self.now, Some(from));
-            let message = core.store().outgoing(&id).map_err(|e| by(works(&e)))?;
+            let by = |broken: CheckFailure| broken.into_violation(self.now, Some(from));
+            let message = core.store().outgoing(&id).map_err(|e| by(internal_error(&e)))?;
             if let Some(message) = message {
-                self.ledger.state_shown(&id, DeliveryState::of(&message)).map_err(by)?;
+                self.ledger.record_state_shown(&id, DeliveryState::of(&message)).map_err(by)?;
             }
         }
         Ok(())
@@ -494,7 +508,7 @@ impl World {
         self.all_off = true;
         for device in 0..self.devices.len() {
             self.devices[device].stop();
-            self.lose_links(device, Loss::Heard);
+            self.lose_links(device, Loss::Notified);
             self.end_calls(device);
         }
         self.run_until(self.now + ALL_EXPIRED_AFTER)?;
@@ -505,11 +519,11 @@ impl World {
         }
         self.run_until(self.now + 4 * HOUR)?;
         for (number, relay) in self.relays.iter_mut().enumerate() {
-            let by = |broken: Broken| broken.by(self.now, None);
+            let by = |broken: CheckFailure| broken.into_violation(self.now, None);
             let bytes = relay.held_bytes().map_err(by)?;
             if bytes > 0 {
                 let seen = format!("r{number} still holds {bytes} bytes");
-                return Err(by(Broken::new(Invariant::PurgedInTheEnd, seen)));
+                return Err(by(CheckFailure::new(Invariant::PurgedInTheEnd, seen)));
             }
         }
         for device in &self.devices {
@@ -524,28 +538,28 @@ impl World {
                     Ok(None) => continue,
                     Ok(Some(_)) => {
                         let seen = format!("e{} is still held", fate.number);
-                        Broken::new(Invariant::PurgedInTheEnd, seen)
+                        CheckFailure::new(Invariant::PurgedInTheEnd, seen)
                     }
-                    Err(error) => works(&error),
+                    Err(error) => internal_error(&error),
                 };
-                return Err(broken.by(self.now, Some(device.index)));
+                return Err(broken.into_violation(self.now, Some(device.index)));
             }
         }
         Ok(())
     }
 
     /// Returns the result for each message.
-    fn written(&self) -> Vec<Written> {
+    fn message_results(&self) -> Vec<MessageResult> {
         let mut written = Vec::new();
         for fate in self.ledger.order.iter().filter_map(|id| self.ledger.messages.get(id)) {
-            written.push(Written {
+            written.push(MessageResult {
                 from: fate.from,
                 to: fate.to,
                 written: fate.written,
                 arrived: fate.stored,
                 state: fate.state,
                 at_relay: self.relay_with(fate).is_some(),
-                waited: fate.still.waited(self.now),
+                waited: fate.stalls.waited(self.now),
             });
         }
         written
@@ -553,14 +567,14 @@ impl World {
 
     fn outcome(mut self, violation: Option<Violation>) -> Outcome {
         Outcome {
-            messages: self.written(),
+            messages: self.message_results(),
             seed: self.plan.seed,
             violation,
             trace_hash: self.trace.hash(),
             lines: self.trace.lines(),
             last: self.trace.last(),
             trace: self.trace.take_whole(),
-            figures: Figures::of(&self.ledger, self.bytes),
+            figures: Metrics::of(&self.ledger, self.bytes),
             happenings: self.happenings,
             commits: self.commits,
             ended: self.now,

@@ -8,7 +8,7 @@ use tortalk_mesh::DeliveryState;
 use tortalk_sim::measured::quiet;
 use tortalk_sim::plan::{Cards, CrashPoint, Friends, Incident, Person, RelayLoss};
 use tortalk_sim::time::{DAY, HOUR, MINUTE, Moment, SECOND, START};
-use tortalk_sim::{Keep, Outcome, Plan};
+use tortalk_sim::{Outcome, Plan, TraceRetention};
 
 const ALICE: usize = 0;
 const BOB: usize = 1;
@@ -19,16 +19,16 @@ const OVER_RELAY: u64 = 10 * SECOND;
 /// Timeout for a link whose peer does not respond.
 const SILENT_LINK: u64 = 60 * SECOND;
 /// Time to rediscover a relay or a nearby peer that has come back.
-const FOUND: u64 = 3 * SECOND;
+const REDISCOVERY: u64 = 3 * SECOND;
 /// Time for which a case waits for a message that should arrive immediately.
-const WATCHED: u64 = 20 * MINUTE;
+const OBSERVATION_TIME: u64 = 20 * MINUTE;
 
 /// Wrong relay clocks.
-const WRONG: [(&str, i64); 2] =
+const WRONG_CLOCKS: [(&str, i64); 2] =
     [("in 1970", -(START.0 as i64)), ("a year behind", -365 * DAY as i64)];
 
 /// Returns a plan with Alice, Bob, their relay and the given incidents.
-fn story(places: [usize; 2], mut incidents: Vec<(u64, Incident)>) -> Plan {
+fn scenario(places: [usize; 2], mut incidents: Vec<(u64, Incident)>) -> Plan {
     let person = |place| Person { place: Some(place), relays: vec![0], ..Person::default() };
     let friends = vec![Friends { a: ALICE, b: BOB, cards: Cards::Exchanged }];
     incidents.sort_by_key(|(at, _)| *at);
@@ -40,8 +40,8 @@ fn story(places: [usize; 2], mut incidents: Vec<(u64, Incident)>) -> Plan {
     }
 }
 
-fn apart(incidents: Vec<(u64, Incident)>) -> Plan {
-    story([0, 1], incidents)
+fn separate_networks(incidents: Vec<(u64, Incident)>) -> Plan {
+    scenario([0, 1], incidents)
 }
 
 fn alice_writes(at: u64) -> (u64, Incident) {
@@ -56,17 +56,17 @@ fn bob_is_away(from: u64, until: u64) -> (u64, Incident) {
 
 fn run_until(mut plan: Plan, end: u64) -> Outcome {
     plan.heal_at = Moment(end);
-    let outcome = tortalk_sim::run(&plan, Keep::Last);
+    let outcome = tortalk_sim::run(&plan, TraceRetention::Last);
     assert_eq!(outcome.violation, None, "{:#?}", outcome.last);
     outcome
 }
 
 /// Checks that every message arrives within `bound` of `open`, the moment a route became available.
 /// Returns a description of the failure, if any.
-fn late(case: &str, plan: Plan, open: u64, bound: u64) -> Option<String> {
+fn check_deadline(case: &str, plan: Plan, open: u64, bound: u64) -> Option<String> {
     let writes = plan.incidents.iter().filter(|(_, what)| matches!(what, Incident::Write { .. }));
     let count = writes.count();
-    let outcome = run_until(plan, open + WATCHED);
+    let outcome = run_until(plan, open + OBSERVATION_TIME);
     assert_eq!(outcome.messages.len(), count, "{case}: all texts are written");
     let mut late = Vec::new();
     for (number, message) in outcome.messages.iter().enumerate() {
@@ -77,7 +77,7 @@ fn late(case: &str, plan: Plan, open: u64, bound: u64) -> Option<String> {
                 late.push(format!("text {number} came after {}", Moment(at.0 - since)));
             }
             None => {
-                let (state, waited) = (message.state.word(), WATCHED / MINUTE);
+                let (state, waited) = (message.state.word(), OBSERVATION_TIME / MINUTE);
                 late.push(format!("text {number} had not come after {waited} min, {state:?}"));
             }
         }
@@ -87,20 +87,20 @@ fn late(case: &str, plan: Plan, open: u64, bound: u64) -> Option<String> {
 }
 
 /// Asserts that no case was late.
-fn in_time(cases: impl IntoIterator<Item = Option<String>>) {
+fn assert_in_time(cases: impl IntoIterator<Item = Option<String>>) {
     let late: Vec<String> = cases.into_iter().flatten().collect();
     assert!(late.is_empty(), "\n{}", late.join("\n"));
 }
 
 #[test]
-fn somebody_is_back_after_forty_days() {
+fn recipient_returns_after_forty_days() {
     let back = 40 * DAY;
     let case = |name, away: u64, texts: &[u64]| {
         let mut incidents = vec![bob_is_away(away, back)];
         incidents.extend(texts.iter().map(|at| alice_writes(*at)));
-        late(name, apart(incidents), back, OVER_RELAY)
+        check_deadline(name, separate_networks(incidents), back, OVER_RELAY)
     };
-    in_time([
+    assert_in_time([
         case("texts of days 0 and 30", HOUR, &[2 * HOUR, 30 * DAY]),
         case("a text of day 39", HOUR, &[39 * DAY]),
     ]);
@@ -118,9 +118,9 @@ fn a_senders_clock_was_sixty_days_ahead() {
             alice_writes(2 * HOUR + MINUTE),
             clock(right_at, 0),
         ];
-        late(name, apart(incidents), back, OVER_RELAY)
+        check_deadline(name, separate_networks(incidents), back, OVER_RELAY)
     };
-    in_time([
+    assert_in_time([
         case("put right at once", 2 * HOUR + 2 * MINUTE),
         case("put right after an hour", 3 * HOUR),
     ]);
@@ -130,7 +130,7 @@ fn a_senders_clock_was_sixty_days_ahead() {
 fn a_relay_gets_the_right_time() {
     let (wrong, right) = (HOUR, 2 * HOUR);
     let mut cases = Vec::new();
-    for (clock, offset_ms) in WRONG {
+    for (clock, offset_ms) in WRONG_CLOCKS {
         for is_new in [true, false] {
             for restarts in [true, false] {
                 let relay = 0;
@@ -154,19 +154,19 @@ fn a_relay_gets_the_right_time() {
                 let age = if is_new { "a new relay" } else { "a relay" };
                 let how = if restarts { "with a restart" } else { "as it runs" };
                 let name = format!("{age} {clock}, put right {how}");
-                let open = right + if restarts { SECOND + FOUND } else { 0 };
-                cases.push(late(&name, apart(incidents), open, OVER_RELAY));
+                let open = right + if restarts { SECOND + REDISCOVERY } else { 0 };
+                cases.push(check_deadline(&name, separate_networks(incidents), open, OVER_RELAY));
             }
         }
     }
-    in_time(cases);
+    assert_in_time(cases);
 }
 
 /// Returns a plan in which the relay is restored from an older database while messages wait there
 /// for Bob.
 fn relay_restored(back: u64, what: RelayLoss) -> Plan {
     let restored = 3 * HOUR;
-    apart(vec![
+    separate_networks(vec![
         bob_is_away(HOUR, back),
         alice_writes(HOUR + MINUTE),
         alice_writes(2 * HOUR + 20 * MINUTE),
@@ -179,14 +179,17 @@ const RESTORED: [(&str, RelayLoss); 2] =
     [("an older database", RelayLoss::Since(HOUR)), ("an empty database", RelayLoss::All)];
 
 #[test]
-fn what_a_restored_relay_lost_comes_all_the_same() {
+fn messages_lost_by_a_restored_relay_still_arrive() {
     let back = 3 * HOUR + MINUTE;
-    in_time(RESTORED.map(|(name, what)| late(name, relay_restored(back, what), back, OVER_RELAY)));
+    assert_in_time(
+        RESTORED
+            .map(|(name, what)| check_deadline(name, relay_restored(back, what), back, OVER_RELAY)),
+    );
 }
 
 #[test]
-fn nothing_is_said_to_be_at_a_relay_that_lost_it() {
-    let looked = 3 * HOUR + FOUND + OVER_RELAY;
+fn lost_messages_are_not_reported_as_at_relay() {
+    let looked = 3 * HOUR + REDISCOVERY + OVER_RELAY;
     let untrue = RESTORED.map(|(name, what)| {
         let outcome = run_until(relay_restored(looked + HOUR, what), looked);
         let untrue =
@@ -197,26 +200,26 @@ fn nothing_is_said_to_be_at_a_relay_that_lost_it() {
         let seen = format!("{name}: texts {untrue:?} are said to be at the relay, and are not");
         (!untrue.is_empty()).then_some(seen)
     });
-    in_time(untrue);
+    assert_in_time(untrue);
 }
 
 #[test]
-fn an_older_copy_of_a_profile_is_put_back() {
+fn profile_is_restored_from_a_backup() {
     let put_back = 3 * HOUR;
     let case = |name, places, goes_on, bound| {
         let mut incidents = vec![
             alice_writes(HOUR),
-            (HOUR + MINUTE, Incident::Copy { device: BOB }),
+            (HOUR + MINUTE, Incident::Backup { device: BOB }),
             alice_writes(2 * HOUR),
             alice_writes(2 * HOUR + MINUTE),
-            (put_back, Incident::PutBack { device: BOB }),
+            (put_back, Incident::Restore { device: BOB }),
         ];
         if goes_on {
-            incidents.push(alice_writes(put_back + FOUND));
+            incidents.push(alice_writes(put_back + REDISCOVERY));
         }
-        late(name, story(places, incidents), put_back + FOUND, bound)
+        check_deadline(name, scenario(places, incidents), put_back + REDISCOVERY, bound)
     };
-    in_time([
+    assert_in_time([
         case("over a relay, Alice writes on", [0, 1], true, OVER_RELAY),
         case("over a relay, nothing is written", [0, 1], false, OVER_RELAY),
         case("over a link, Alice writes on", [0, 0], true, OVER_LINK),
@@ -225,7 +228,7 @@ fn an_older_copy_of_a_profile_is_put_back() {
 }
 
 #[test]
-fn a_key_was_renewed_while_somebody_slept() {
+fn key_rotates_during_a_suspend() {
     // Keys are rotated after seven days.
     let (asleep, ms) = (7 * DAY - 3 * HOUR, 9 * HOUR);
     let awake = asleep + ms;
@@ -237,9 +240,9 @@ fn a_key_was_renewed_while_somebody_slept() {
             incidents.push((asleep + HOUR, Incident::Move { device: BOB, place: Some(1) }));
         }
         let bound = if bob_goes { OVER_RELAY } else { OVER_LINK };
-        late(name, story([0, 0], incidents), awake + MINUTE, bound)
+        check_deadline(name, scenario([0, 0], incidents), awake + MINUTE, bound)
     };
-    in_time([true, false].into_iter().flat_map(|counted| {
+    assert_in_time([true, false].into_iter().flat_map(|counted| {
         let named =
             |what: &str| format!("{what}, sleep {}counted", if counted { "" } else { "not " });
         [
@@ -253,23 +256,23 @@ fn a_key_was_renewed_while_somebody_slept() {
 
 #[test]
 fn a_link_takes_an_envelope_and_never_answers() {
-    let swallow = |at, swallows| (at, Incident::Swallow { device: BOB, swallows });
+    let swallow = |at, swallows| (at, Incident::DropEnvelopes { device: BOB, swallows });
     let written = HOUR + MINUTE;
-    let by_relay = story([0, 0], vec![swallow(HOUR, true), alice_writes(written)]);
+    let by_relay = scenario([0, 0], vec![swallow(HOUR, true), alice_writes(written)]);
     // The dropped envelope is lost, but one sent on another link is not.
     let incidents =
         vec![swallow(HOUR, true), alice_writes(written), swallow(written + SECOND, false)];
-    let mut by_link = story([0, 0], incidents);
+    let mut by_link = scenario([0, 0], incidents);
     by_link.people.iter_mut().for_each(|person| person.relays.clear());
-    in_time([
-        late("by the relay", by_relay, written, SILENT_LINK + OVER_RELAY),
-        late("by another link", by_link, written, SILENT_LINK + FOUND + OVER_LINK),
+    assert_in_time([
+        check_deadline("by the relay", by_relay, written, SILENT_LINK + OVER_RELAY),
+        check_deadline("by another link", by_link, written, SILENT_LINK + REDISCOVERY + OVER_LINK),
     ]);
 }
 
 /// Returns the same plan with onion services instead of a relay.
 fn over_tor(incidents: Vec<(u64, Incident)>) -> Plan {
-    let mut plan = apart(incidents);
+    let mut plan = separate_networks(incidents);
     for person in &mut plan.people {
         (person.tor, person.relays) = (true, Vec::new());
     }
@@ -295,15 +298,15 @@ fn people_in_different_networks_link_over_tor() {
     let again_and_again = (0..40).map(|n| cut(HOUR + n * 20 * SECOND));
     let breaks = over_tor(again_and_again.chain([alice_writes(HOUR)]).collect());
     let away = |until| over_tor(vec![bob_is_away(HOUR, until), alice_writes(2 * HOUR)]);
-    in_time([
-        late("linked", over_tor(vec![alice_writes(HOUR)]), HOUR, OVER_LINK),
-        late("Bob was away", away(back), back, FOUND),
-        late("Bob was away for a month", away(30 * DAY), 30 * DAY, FOUND),
-        late("Bob had no network", no_network(BOB), back, FOUND),
-        late("Alice had no network", no_network(ALICE), back, FOUND),
-        late("both slept", slept, woken, FOUND),
-        late("their link broke", broke, HOUR, FOUND),
-        late("their link breaks again and again", breaks, HOUR, 2 * MINUTE),
+    assert_in_time([
+        check_deadline("linked", over_tor(vec![alice_writes(HOUR)]), HOUR, OVER_LINK),
+        check_deadline("Bob was away", away(back), back, REDISCOVERY),
+        check_deadline("Bob was away for a month", away(30 * DAY), 30 * DAY, REDISCOVERY),
+        check_deadline("Bob had no network", no_network(BOB), back, REDISCOVERY),
+        check_deadline("Alice had no network", no_network(ALICE), back, REDISCOVERY),
+        check_deadline("both slept", slept, woken, REDISCOVERY),
+        check_deadline("their link broke", broke, HOUR, REDISCOVERY),
+        check_deadline("their link breaks again and again", breaks, HOUR, 2 * MINUTE),
     ]);
 }
 
@@ -311,13 +314,18 @@ fn people_in_different_networks_link_over_tor() {
 fn a_message_waits_through_storage_key_changes_and_a_restore() {
     let back = 3 * HOUR;
     let incidents = vec![
-        (MINUTE, Incident::Copy { device: BOB }),
+        (MINUTE, Incident::Backup { device: BOB }),
         (2 * MINUTE, Incident::ChangeStorageKey { device: BOB }),
         bob_is_away(HOUR, back),
         alice_writes(HOUR + MINUTE),
         (2 * HOUR, Incident::ChangeStorageKey { device: ALICE }),
         // The backup has the earlier key.
-        (2 * HOUR + MINUTE, Incident::PutBack { device: BOB }),
+        (2 * HOUR + MINUTE, Incident::Restore { device: BOB }),
     ];
-    in_time([late("over a relay", apart(incidents), back + FOUND, OVER_RELAY)]);
+    assert_in_time([check_deadline(
+        "over a relay",
+        separate_networks(incidents),
+        back + REDISCOVERY,
+        OVER_RELAY,
+    )]);
 }

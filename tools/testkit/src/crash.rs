@@ -42,11 +42,11 @@ pub trait Subject: Sync {
     /// # Errors
     ///
     /// If a store operation fails.
-    fn work(folder: &Path, diary: &mut Diary) -> Result<(), Problem>;
+    fn work(folder: &Path, diary: &mut CommitJournal) -> Result<(), Problem>;
 
     /// Opens the crashed directory and returns the store's content: the text given to
-    /// [`Diary::commit`], or [`NOTHING`]. Then verifies that a new commit survives closing and
-    /// reopening the store.
+    /// [`CommitJournal::commit`], or [`NOTHING`]. Then verifies that a new commit survives closing
+    /// and reopening the store.
     ///
     /// # Errors
     ///
@@ -56,11 +56,11 @@ pub trait Subject: Sync {
 
 /// Writes commit markers between the workload's system calls.
 #[derive(Debug)]
-pub struct Diary {
+pub struct CommitJournal {
     commits: u64,
 }
 
-impl Diary {
+impl CommitJournal {
     /// Runs and commits one transaction, then marks it as durable. `content` reads the store's
     /// resulting content.
     ///
@@ -75,15 +75,15 @@ impl Diary {
     ) -> Result<(), Problem> {
         self.commits += 1;
         let number = self.commits;
-        say(&format!("begin {number}"))?;
+        write_marker(&format!("begin {number}"))?;
         transaction(store)?;
-        say(&format!("promise {number}"))?;
-        say(&format!("content {number} {}", content(store)?))
+        write_marker(&format!("promise {number}"))?;
+        write_marker(&format!("content {number} {}", content(store)?))
     }
 }
 
 /// Writes a line with a single system call, so that it is ordered among the others.
-fn say(line: &str) -> Result<(), Problem> {
+fn write_marker(line: &str) -> Result<(), Problem> {
     let mut out = std::io::stdout().lock();
     let written = out.write_all(format!("{line}\n").as_bytes()).and_then(|()| out.flush());
     written.map_err(|error| format!("the diary: {error}"))
@@ -94,11 +94,11 @@ fn say(line: &str) -> Result<(), Problem> {
 /// not be carried out.
 pub fn main<S: Subject>() -> ExitCode {
     let outcome = Options::parse(std::env::args().skip(1)).and_then(|mode| match mode {
-        Mode::Work(folder) => S::work(&folder, &mut Diary { commits: 0 }).map(|()| true),
+        Mode::Work(folder) => S::work(&folder, &mut CommitJournal { commits: 0 }).map(|()| true),
         Mode::Sweep(options) => record().and_then(|log| {
             let summary = sweep::run::<S>(&log, &options)?;
             println!("{summary}");
-            Ok(summary.holds())
+            Ok(summary.passed())
         }),
     });
     match outcome {

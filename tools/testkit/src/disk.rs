@@ -4,11 +4,11 @@
 use std::io::{BufRead as _, BufReader};
 use std::process::{Child, Command, Stdio};
 
-use crate::programs::started;
+use crate::programs::skip_if_missing;
 
 /// The kind of disk failure.
 #[derive(Debug, Clone, Copy)]
-pub enum Fault {
+pub enum DiskFailure {
     /// Database writes fail with `ENOSPC`.
     Full,
     /// Database writes fail with `EIO`.
@@ -19,20 +19,20 @@ pub enum Fault {
 
 /// Makes the disk fail for the creating thread until dropped.
 #[derive(Debug)]
-pub struct Failing(Child);
+pub struct FailureGuard(Child);
 
-/// Injects a disk failure. Returns `None` if `strace` is missing, as [`started`] does.
+/// Injects a disk failure. Returns `None` if `strace` is missing, as [`skip_if_missing`] does.
 ///
 /// # Panics
 ///
 /// If this process cannot be traced.
 #[track_caller]
 #[must_use]
-pub fn failing(fault: Fault) -> Option<Failing> {
+pub fn inject_failure(fault: DiskFailure) -> Option<FailureGuard> {
     let (call, how) = match fault {
-        Fault::Full => ("pwrite64", "ENOSPC".to_owned()),
-        Fault::Broken => ("pwrite64", "EIO".to_owned()),
-        Fault::SyncsLeft(left) => ("fsync", format!("EIO:when={}+", left + 1)),
+        DiskFailure::Full => ("pwrite64", "ENOSPC".to_owned()),
+        DiskFailure::Broken => ("pwrite64", "EIO".to_owned()),
+        DiskFailure::SyncsLeft(left) => ("fsync", format!("EIO:when={}+", left + 1)),
     };
     let strace = traceable_thread().and_then(|thread| {
         Command::new("strace")
@@ -41,7 +41,7 @@ pub fn failing(fault: Fault) -> Option<Failing> {
             .stderr(Stdio::piped())
             .spawn()
     });
-    let mut failing = Failing(started("strace", strace)?);
+    let mut failing = FailureGuard(skip_if_missing("strace", strace)?);
     let mut said = String::new();
     let stderr = failing.0.stderr.as_mut().expect("it was asked for");
     BufReader::new(stderr).read_line(&mut said).expect("strace speaks");
@@ -49,7 +49,7 @@ pub fn failing(fault: Fault) -> Option<Failing> {
     Some(failing)
 }
 
-impl Drop for Failing {
+impl Drop for FailureGuard {
     fn drop(&mut self) {
         let _ended = self.0.kill();
         let _reaped = self.0.wait();

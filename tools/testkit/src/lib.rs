@@ -11,8 +11,8 @@
 //! - [`namespace`]: runs a test in a network namespace of its own
 //! - [`tor_network`]: a private Tor network of real Tor processes
 //! - [`folder_in_memory`]: files whose syncs cost nothing
-//! - [`started`]: programs that not every machine has; [`resident_bytes`]: what one takes
-//! - [`holds`]: whether some bytes are anywhere in others
+//! - [`skip_if_missing`]: programs that not every machine has; [`resident_bytes`]: what one takes
+//! - [`contains_bytes`]: whether some bytes are anywhere in others
 //! - [`secret_search`]: finds a secret in a directory, in any common encoding
 //! - [`hex`]: bytes as lower-case hexadecimal text and back
 #![forbid(unsafe_code)]
@@ -32,6 +32,6 @@ pub mod tor_network;
 pub mod vectors;
 
 pub use memory::folder_in_memory;
-pub use programs::{resident_bytes, started};
-pub use search::holds;
+pub use programs::{resident_bytes, skip_if_missing};
+pub use search::contains_bytes;
 pub use seeded::Seeded;

@@ -10,10 +10,10 @@ use std::{env, fs, thread};
 ///
 /// If the program exists but fails to start, or is missing while `CI=true`.
 #[track_caller]
-pub fn started<T>(program: &str, outcome: io::Result<T>) -> Option<T> {
+pub fn skip_if_missing<T>(program: &str, outcome: io::Result<T>) -> Option<T> {
     match outcome {
         Err(error) if error.kind() == ErrorKind::NotFound => {
-            pass_over(&format!("{program} is missing: install it"));
+            skip_test(&format!("{program} is missing: install it"));
             None
         }
         outcome => Some(outcome.unwrap_or_else(|error| panic!("{program}: {error}"))),
@@ -29,7 +29,7 @@ pub fn resident_bytes(process: u32) -> Option<u64> {
 
 /// Reports the current test as skipped, with the reason.
 #[track_caller]
-pub(crate) fn pass_over(why: &str) {
+pub(crate) fn skip_test(why: &str) {
     assert_ne!(env::var("CI").as_deref(), Ok("true"), "{why}");
     let test = thread::current().name().unwrap_or("a test").to_owned();
     // The test harness would capture the output of the print macros.

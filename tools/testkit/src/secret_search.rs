@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 
 use data_encoding::{BASE32, BASE32HEX, BASE64, BASE64URL, Encoding, HEXLOWER, HEXUPPER};
 
-use crate::holds;
+use crate::contains_bytes;
 
 /// Returns the files that contain a secret, with its encoding. First verifies the search with a
 /// canary.
@@ -61,7 +61,7 @@ fn find(dir: &Path, secret: &[u8]) -> Vec<(PathBuf, &'static str)> {
         let name = path.as_os_str().as_encoded_bytes();
         for (how, alphabet) in ENCODINGS {
             let patterns = alphabet.map_or_else(|| vec![secret.to_vec()], |it| forms(&it, secret));
-            let is_in = |all: &[u8]| patterns.iter().any(|pattern| holds(all, pattern));
+            let is_in = |all: &[u8]| patterns.iter().any(|pattern| contains_bytes(all, pattern));
             if is_in(&bytes) || is_in(name) {
                 found.push((path.clone(), how));
             }

@@ -17,7 +17,7 @@ use std::sync::OnceLock;
 use std::time::Duration;
 use std::{env, thread};
 
-use crate::programs::pass_over;
+use crate::programs::skip_test;
 pub use control::Control;
 
 /// Port range to allocate from, below the systems' ephemeral ports.
@@ -43,7 +43,7 @@ pub struct TorNetwork {
 #[derive(Debug)]
 enum NoNetwork {
     /// Tor is not installed.
-    Lacking(String),
+    TorMissing(String),
     /// The network failed to start.
     Failed(String),
 }
@@ -64,8 +64,8 @@ impl TorNetwork {
         match SHARED.get_or_init(Self::start) {
             Ok(network) => Some(network),
             Err(NoNetwork::Failed(why)) => panic!("no Tor network: {why}"),
-            Err(NoNetwork::Lacking(what)) => {
-                pass_over(what);
+            Err(NoNetwork::TorMissing(what)) => {
+                skip_test(what);
                 None
             }
         }
@@ -101,7 +101,7 @@ impl TorNetwork {
             .output()
         {
             Err(error) if error.kind() == ErrorKind::NotFound => {
-                return Err(NoNetwork::Lacking("bash is missing: install it".to_owned()));
+                return Err(NoNetwork::TorMissing("bash is missing: install it".to_owned()));
             }
             started => started.map_err(failed)?,
         };
@@ -113,7 +113,7 @@ impl TorNetwork {
                 if matches!(code, Some(4 | 5)) && chosen.is_empty() {
                     fs::remove_dir_all(&folder).map_err(failed)?;
                 }
-                let why = if code == Some(5) { NoNetwork::Lacking } else { NoNetwork::Failed };
+                let why = if code == Some(5) { NoNetwork::TorMissing } else { NoNetwork::Failed };
                 return Err(why(said));
             }
         }
@@ -122,7 +122,7 @@ impl TorNetwork {
         }
         let onion = fs::read_to_string(folder.join("nodes/onion/hs/hostname")).map_err(failed)?;
         let network = Self { folder, first_port, onion: onion.trim().to_owned() };
-        answer_at(network.echo());
+        spawn_echo_server(network.echo());
         Ok(network)
     }
 
@@ -130,11 +130,11 @@ impl TorNetwork {
     /// also reach this host's addresses through the exit.
     pub fn torrc(&self) -> String {
         // Microdescriptors omit that an exit allows private addresses.
-        format!("%include {}\nUseMicrodescriptors 0\n", self.join().display())
+        format!("%include {}\nUseMicrodescriptors 0\n", self.join_file().display())
     }
 
     /// Returns the file that the first line of [`TorNetwork::torrc`] includes.
-    pub fn join(&self) -> PathBuf {
+    pub fn join_file(&self) -> PathBuf {
         self.folder.join("join.inc")
     }
 
@@ -169,7 +169,7 @@ impl TorNetwork {
     /// # Panics
     ///
     /// If authentication fails.
-    pub fn speak(&self) -> Control {
+    pub fn open_control(&self) -> Control {
         Control::open(self.control(), &self.cookie())
     }
 
@@ -221,7 +221,7 @@ fn free_ports() -> Result<(u16, TcpListener), NoNetwork> {
 }
 
 /// Runs an echo server. If another test binary holds the port, waits for it to exit.
-fn answer_at(address: SocketAddr) {
+fn spawn_echo_server(address: SocketAddr) {
     let listen = move || TcpListener::bind(address).ok();
     let mut listener = listen();
     thread::spawn(move || {

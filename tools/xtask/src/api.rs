@@ -46,7 +46,7 @@ pub(crate) fn run(options: &Options) -> Outcome {
     report.note(format!("{} probes of the API of {}", probes.all.len(), options.against));
     for (Probe { library, item, .. }, error) in breaks {
         let text = format!("{item}: {error}; keep the released form, and add a new item beside it");
-        report.fault(&format!("crates/{library}/src/lib.rs"), 0, text);
+        report.error(&format!("crates/{library}/src/lib.rs"), 0, text);
     }
     Ok(report.finish("api"))
 }

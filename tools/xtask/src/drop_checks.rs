@@ -47,14 +47,14 @@ pub(crate) fn run(options: &Options) -> Outcome {
     let candidates = candidates(&tree);
     if options.list {
         for (id, candidate) in &candidates {
-            println!("{id}: {} | {}", places(&candidate.sites), names(&candidate.tests));
+            println!("{id}: {} | {}", format_sites(&candidate.sites), names(&candidate.tests));
         }
         println!("{} requirements have a check and a test", candidates.len());
         return Ok(ExitCode::SUCCESS);
     }
     let drawn = choose(&candidates, options)?;
     let scratch = Scratch::prepare(&root)?;
-    let before = before(&scratch, &drawn)?;
+    let before = baseline_failures(&scratch, &drawn)?;
     println!("| id | check | test | verdict |");
     println!("|----|-------|------|---------|");
     let mut survivors = 0;
@@ -66,7 +66,7 @@ pub(crate) fn run(options: &Options) -> Outcome {
         };
         let (noticed, test, text) = verdict.describe(&candidate.tests);
         survivors += usize::from(!noticed);
-        println!("| {id} | {} | {test} | {text} |", places(&candidate.sites));
+        println!("| {id} | {} | {test} | {text} |", format_sites(&candidate.sites));
     }
     println!("{} checks removed, {} detected", drawn.len(), drawn.len() - survivors);
     Ok(if survivors == 0 { ExitCode::SUCCESS } else { ExitCode::FAILURE })
@@ -78,7 +78,7 @@ enum Verdict {
     Fails(String),
     Passes,
     DoesNotBuild,
-    DoesNotEnd,
+    TimesOut,
     /// A test fails, hangs or is missing even with the check in place.
     FailsAlready,
 }
@@ -90,7 +90,7 @@ impl Verdict {
             Self::Fails(test) => (true, test, "fails without the check"),
             Self::Passes => (false, names(tests), "PASSES WITHOUT IT"),
             Self::DoesNotBuild => (false, names(tests), "does not compile without the check"),
-            Self::DoesNotEnd => (false, names(tests), "times out without the check"),
+            Self::TimesOut => (false, names(tests), "times out without the check"),
             Self::FailsAlready => (false, names(tests), "fails even with the check"),
         }
     }
@@ -103,7 +103,7 @@ fn candidates(tree: &Tree) -> BTreeMap<Id, Candidate> {
     for (id, links) in trace.links() {
         let marks = links.code.iter();
         let sites: BTreeSet<Site> =
-            marks.filter_map(|(path, line)| sites::below(tree, path, *line)).collect();
+            marks.filter_map(|(path, line)| sites::check_below_tag(tree, path, *line)).collect();
         let runners = links.vectors.values().flat_map(|vectors| &vectors.runners);
         let tests: BTreeSet<Test> = links.tests.iter().chain(runners).cloned().collect();
         if !sites.is_empty() && !tests.is_empty() {
@@ -153,7 +153,10 @@ pub(crate) fn shuffle<T>(items: &mut [T], seed: u64) {
 }
 
 /// Returns the tests that do not pass with all checks in place.
-fn before(scratch: &Scratch, drawn: &[(&Id, &Candidate)]) -> Outcome<BTreeMap<Test, &'static str>> {
+fn baseline_failures(
+    scratch: &Scratch,
+    drawn: &[(&Id, &Candidate)],
+) -> Outcome<BTreeMap<Test, &'static str>> {
     let tests: BTreeSet<Test> = drawn.iter().flat_map(|(_, c)| c.tests.iter().cloned()).collect();
     let mut broken = BTreeMap::new();
     for (target, names) in by_target(&tests) {
@@ -165,7 +168,7 @@ fn before(scratch: &Scratch, drawn: &[(&Id, &Candidate)]) -> Outcome<BTreeMap<Te
                 TestRun::Passes => continue,
                 TestRun::Fails(_) => "fails",
                 TestRun::DoesNotBuild(_) => "does not compile",
-                TestRun::DoesNotEnd => "times out",
+                TestRun::TimesOut => "times out",
                 TestRun::Missing => "does not exist",
             };
             eprintln!("{test} {why} with every check in place");
@@ -183,16 +186,16 @@ fn without_check(scratch: &Scratch, tree: &Tree, candidate: &Candidate) -> Outco
     }
     for (path, sites) in &paths {
         let text = tree.text(path).expect("sites lie in files of the tree");
-        scratch.write(path, &sites::without(text, sites))?;
+        scratch.write(path, &sites::disable_checks(text, sites))?;
     }
-    let verdict = run_until_noticed(scratch, &candidate.tests);
+    let verdict = run_until_detected(scratch, &candidate.tests);
     for path in paths.keys() {
         scratch.write(path, tree.text(path).expect("sites lie in files of the tree"))?;
     }
     verdict
 }
 
-fn run_until_noticed(scratch: &Scratch, tests: &BTreeSet<Test>) -> Outcome<Verdict> {
+fn run_until_detected(scratch: &Scratch, tests: &BTreeSet<Test>) -> Outcome<Verdict> {
     let mut verdict = Verdict::Passes;
     for ((package, target), names) in by_target(tests) {
         // Without a name, run all tests of the target.
@@ -206,7 +209,7 @@ fn run_until_noticed(scratch: &Scratch, tests: &BTreeSet<Test>) -> Outcome<Verdi
                 eprintln!("{why}");
                 verdict = Verdict::DoesNotBuild;
             }
-            TestRun::DoesNotEnd => verdict = Verdict::DoesNotEnd,
+            TestRun::TimesOut => verdict = Verdict::TimesOut,
             TestRun::Passes | TestRun::Missing => {}
         }
     }
@@ -222,7 +225,7 @@ fn by_target(tests: &BTreeSet<Test>) -> BTreeMap<(String, Target), Vec<Option<St
     grouped
 }
 
-fn places(sites: &BTreeSet<Site>) -> String {
+fn format_sites(sites: &BTreeSet<Site>) -> String {
     sites.iter().map(Site::to_string).collect::<Vec<_>>().join(", ")
 }
 

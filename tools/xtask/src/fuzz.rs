@@ -22,7 +22,7 @@ use table::Table;
 /// The cargo-fuzz version known to work.
 const CARGO_FUZZ: &str = "0.13.1";
 /// The document that holds the statistics.
-const FIGURES: &str = "docs/fuzzing.md";
+const STATISTICS_FILE: &str = "docs/fuzzing.md";
 
 #[derive(Args)]
 pub(crate) struct Options {
@@ -63,7 +63,7 @@ pub(crate) fn run(options: &Options) -> Outcome {
         return Err(format!("unknown target {unknown}; available: {}", known.join(", ")));
     }
     if !options.no_build {
-        look_for_tools()?;
+        check_tools()?;
         build(&root, &chosen)?;
     }
     let programs = Programs::find(&root)?;
@@ -76,12 +76,12 @@ pub(crate) fn run(options: &Options) -> Outcome {
             let run = Session::new(&root, &programs, &name).run(duration)?;
             crashed += usize::from(run.crashed);
             let _one_at_a_time = figures.lock();
-            let path = root.join(FIGURES);
-            let text = fs::read_to_string(&path).map_err(|e| format!("{FIGURES}: {e}"))?;
+            let path = root.join(STATISTICS_FILE);
+            let text = fs::read_to_string(&path).map_err(|e| format!("{STATISTICS_FILE}: {e}"))?;
             let mut table = Table::parse(&text)?;
             table.add(&name, &run);
             let written = fs::write(&path, table.to_text(&known));
-            written.map_err(|e| format!("{FIGURES}: {e}"))?;
+            written.map_err(|e| format!("{STATISTICS_FILE}: {e}"))?;
         }
         Ok(crashed)
     };
@@ -113,7 +113,7 @@ fn targets(root: &Path) -> Outcome<Vec<String>> {
     Ok(names)
 }
 
-fn look_for_tools() -> Result<(), String> {
+fn check_tools() -> Result<(), String> {
     let starts = |program: &str, argument: &str| {
         Command::new(program).args(argument.split(' ')).output().is_ok_and(|o| o.status.success())
     };

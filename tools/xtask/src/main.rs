@@ -5,17 +5,17 @@
 #![forbid(unsafe_code)]
 
 mod api;
+mod benchmarks;
 mod drop_checks;
 mod fuzz;
+mod long_checks;
 mod mutants;
 mod numbers;
 mod package;
-mod proof;
 mod repo;
 mod report;
 mod rust;
-mod shots;
-mod show;
+mod screenshots;
 mod sim;
 mod tidy;
 mod tour;
@@ -53,14 +53,14 @@ enum Command {
     /// Check or run the mutants that the conformance suite must detect
     Mutants(mutants::Options),
     /// Regenerate the screenshots in the docs and check screen reader access
-    Shots(shots::Options),
+    Shots(screenshots::Options),
     /// Build a .deb for each program and an archive of all, with stripped binaries
     Package(package::Options),
     /// Run the long-running checks and write a one-page summary
-    Proof(proof::Options),
+    Proof(long_checks::Options),
     /// Run a benchmark or demonstration of one of torTalk's claims
     #[command(subcommand)]
-    Show(show::Show),
+    Show(benchmarks::Show),
 }
 
 fn main() -> ExitCode {
@@ -74,10 +74,10 @@ fn main() -> ExitCode {
         Command::Tour(options) => tour::run(&options),
         Command::Fuzz(options) => fuzz::run(&options),
         Command::Mutants(options) => mutants::run(&options),
-        Command::Shots(options) => shots::run(&options),
+        Command::Shots(options) => screenshots::run(&options),
         Command::Package(options) => package::run(&options),
-        Command::Proof(options) => proof::run(&options),
-        Command::Show(show) => show::run(&show),
+        Command::Proof(options) => long_checks::run(&options),
+        Command::Show(show) => benchmarks::run(&show),
     };
     match outcome {
         Ok(code) => code,

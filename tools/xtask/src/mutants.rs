@@ -7,14 +7,14 @@
 
 mod declared;
 mod edits;
-mod faulty;
+mod mutated;
 mod run;
 
 use crate::repo::{self, Tree};
 use crate::report::{Outcome, Report};
 
 /// Environment variable that selects a program's mutant.
-const VARIABLE: &str = "TORTALK_FAULT";
+const MUTANT_ENV_VAR: &str = "TORTALK_FAULT";
 
 #[derive(clap::Args)]
 pub(crate) struct Options {
@@ -22,7 +22,7 @@ pub(crate) struct Options {
     #[arg(long)]
     run: bool,
     #[command(flatten)]
-    how: run::How,
+    how: run::RunOptions,
 }
 
 pub(crate) fn run(options: &Options) -> Outcome {
@@ -30,7 +30,7 @@ pub(crate) fn run(options: &Options) -> Outcome {
     let tree = Tree::load(&root)?;
     let mut report = Report::default();
     let declared = declared::read(&tree, &mut report);
-    let texts = faulty::texts(&tree, &declared, &mut report);
+    let texts = mutated::texts(&tree, &declared, &mut report);
     if options.run && report.is_clean() {
         return run::run(&root, &declared.mutants, &texts, &options.how);
     }
@@ -39,6 +39,6 @@ pub(crate) fn run(options: &Options) -> Outcome {
 }
 
 /// Returns true if child processes run with a mutant, so that timeouts can be short.
-pub(crate) fn is_chosen() -> bool {
-    std::env::var_os(VARIABLE).is_some()
+pub(crate) fn is_mutant_active() -> bool {
+    std::env::var_os(MUTANT_ENV_VAR).is_some()
 }

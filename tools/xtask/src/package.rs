@@ -94,7 +94,7 @@ impl Release {
             let format = format!("--format={format}");
             let mut git = Command::new("git");
             git.current_dir(&root).args(["-c", "safe.directory=*", "log", "-1", &format]);
-            said(&mut git)
+            command_output(&mut git)
         };
         let epoch = match env::var("SOURCE_DATE_EPOCH") {
             Ok(seconds) => seconds,
@@ -103,7 +103,7 @@ impl Release {
         Ok(Self {
             out,
             version,
-            architecture: said(Command::new("dpkg").arg("--print-architecture"))?,
+            architecture: command_output(Command::new("dpkg").arg("--print-architecture"))?,
             epoch,
             maintainer: git("%an <%ae>")?,
             commit: git("%H")?,
@@ -116,12 +116,12 @@ impl Release {
     fn date(&self, form: &str) -> Outcome<String> {
         let mut date = Command::new("date");
         date.env("LC_ALL", "C").args(["-u", "-d", &format!("@{}", self.epoch)]);
-        said(date.arg(format!("+{form}")))
+        command_output(date.arg(format!("+{form}")))
     }
 }
 
 /// Runs a command and returns its standard output without the trailing newline.
-fn said(command: &mut Command) -> Outcome<String> {
+fn command_output(command: &mut Command) -> Outcome<String> {
     let name = command.get_program().to_string_lossy().into_owned();
     let output = command.output().map_err(|error| format!("cannot start {name}: {error}"))?;
     if !output.status.success() {

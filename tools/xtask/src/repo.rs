@@ -153,7 +153,7 @@ pub(crate) fn built(root: &Path, name: &str) -> PathBuf {
 
 /// Splits a command line into arguments. A leading `xtask` resolves to this program, and `find`
 /// resolves our other programs.
-pub(crate) fn words(line: &str, find: impl Fn(&str) -> Option<PathBuf>) -> Vec<String> {
+pub(crate) fn resolve_command(line: &str, find: impl Fn(&str) -> Option<PathBuf>) -> Vec<String> {
     let own = || env::current_exe().unwrap_or_else(|_| "xtask".into());
     let path = |(at, word): (usize, &str)| match word {
         "xtask" if at == 0 => own().display().to_string(),

@@ -32,7 +32,7 @@ pub(crate) struct Report {
 
 impl Report {
     /// Records an error, which makes the run fail.
-    pub(crate) fn fault(&mut self, path: &str, line: usize, text: impl Into<String>) {
+    pub(crate) fn error(&mut self, path: &str, line: usize, text: impl Into<String>) {
         let finding = Finding { path: path.to_owned(), line, text: text.into() };
         if !self.findings.contains(&finding) {
             self.findings.push(finding);

@@ -4,8 +4,9 @@
 //! declared as data at the top of its file, so that a rule change is a table change that reviewers
 //! can see.
 
-mod arrows;
-mod blind;
+mod crate_graph;
+mod egress;
+mod forbidden_dependencies;
 mod frames;
 mod fuzzing;
 mod layers;
@@ -14,7 +15,6 @@ mod product;
 mod roots;
 mod sans_io;
 mod sizes;
-mod ways_out;
 mod words;
 
 use std::collections::BTreeMap;
@@ -34,15 +34,15 @@ pub(crate) fn run(_options: &Options) -> Outcome {
 }
 
 fn check(tree: &Tree, report: &mut Report) {
-    arrows::check(tree, report);
-    blind::check(tree, report);
+    crate_graph::check(tree, report);
+    forbidden_dependencies::check(tree, report);
     sans_io::check(tree, report);
     frames::check(tree, report);
     fuzzing::check(tree, report);
     layers::check(tree, report);
     product::check(tree, report);
     sizes::check(tree, report);
-    ways_out::check(tree, report);
+    egress::check(tree, report);
     words::check(tree, report);
     roots::check(tree, report);
     lock::check(tree, report);

@@ -11,9 +11,9 @@
 mod coverage;
 mod exceptions;
 mod lock;
-mod marks;
 mod references;
 mod spec;
+mod tags;
 mod vectors;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -24,11 +24,11 @@ use crate::repo::{self, Tree};
 use crate::report::{Outcome, Report};
 use exceptions::Exceptions;
 use lock::Lock;
-#[cfg(test)]
-use marks::locate;
-pub(crate) use marks::{Target, Test};
 pub(crate) use spec::Id;
 use spec::Spec;
+#[cfg(test)]
+use tags::locate;
+pub(crate) use tags::{Target, Test};
 
 #[derive(clap::Args)]
 pub(crate) struct Options {
@@ -113,12 +113,12 @@ impl Trace {
         let mut links: BTreeMap<Id, Links> = BTreeMap::new();
         let mut known = |id: &Id, path: &str, line: usize| {
             if spec.withdrawn.contains_key(id) {
-                report.fault(path, line, format!("{id} is withdrawn; remove the `req:` tag"));
+                report.error(path, line, format!("{id} is withdrawn; remove the `req:` tag"));
             } else if !spec.requirements.contains_key(id) {
-                report.fault(path, line, format!("{id} is not in the spec; add it or fix the id"));
+                report.error(path, line, format!("{id} is not in the spec; add it or fix the id"));
             }
         };
-        let marks = marks::collect(tree);
+        let marks = tags::collect(tree);
         for mark in marks.found {
             known(&mark.id, &mark.path, mark.line);
             let links = links.entry(mark.id).or_default();
@@ -139,8 +139,8 @@ impl Trace {
                 }
             }
         }
-        for (path, line, text) in marks.faults.into_iter().chain(vectors.faults) {
-            report.fault(&path, line, text);
+        for (path, line, text) in marks.errors.into_iter().chain(vectors.errors) {
+            report.error(&path, line, text);
         }
         Self { spec, exceptions, links }
     }
@@ -161,7 +161,7 @@ impl Trace {
                 && !self.is_tested(id)
                 && !self.exceptions.entries.contains_key(id)
             {
-                report.fault(
+                report.error(
                     &requirement.path,
                     requirement.line,
                     format!(
@@ -180,12 +180,12 @@ impl Trace {
                 }
                 Some(_) => continue,
             };
-            report.fault(exceptions::PATH, exception.line, problem);
+            report.error(exceptions::PATH, exception.line, problem);
         }
         let musts = self.spec.requirements.values().filter(|r| r.keyword.is_must()).count();
         let unobservable = self.exceptions.unobservable();
         if unobservable * 20 > musts {
-            report.fault(
+            report.error(
                 exceptions::PATH,
                 0,
                 format!(

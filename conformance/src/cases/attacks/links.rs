@@ -7,52 +7,58 @@ use serde_json::json;
 use tokio::io::AsyncWriteExt;
 use tokio::time::sleep;
 
-use crate::attack::{ADDRESSES, Attack, Attacker, Honest, Plan, attack, under};
+use crate::attack::{ADDRESSES, Attack, AttackPlan, Attacker, HonestPeer, attack, run_attack};
 use crate::cases::{Script, script};
 use crate::ctx::Ctx;
-use crate::peer::{Link, Log, Plan as Dial, Reached, dial_over};
+use crate::peer::{InitiatorProgress, Link, LinkPlan as Dial, Log, dial_over};
 use crate::people::Person;
-use crate::session::{Letter, Session, expect_card, introduce};
+use crate::session::{MessageDraft, Session, expect_card, introduce};
 use crate::stack::crypto::Rng;
 use crate::stack::frame::{Frame, raw};
 use crate::stack::link::with_length;
 use crate::stack::noise::{Handshake, version_list};
 use crate::stack::v1::{self, AckResult};
-use crate::verdict::{Judged, Verdict, check};
+use crate::verdict::{CaseResult, Verdict, check};
 
 /// Time for which an attacker holds a silent connection open.
-const PATIENCE: Duration = Duration::from_secs(1);
+const HOLD_TIME: Duration = Duration::from_secs(1);
 /// Number of frames a stranger sends before reconnecting.
 const FRAMES: u32 = 512;
 
 /// An honest contact who sends messages and periodically reconnects.
-struct Talker {
+struct HonestContact {
     session: Session,
     served: usize,
 }
 
-impl Honest for Talker {
-    async fn serve(&mut self, ctx: &mut Ctx) -> Judged {
+impl HonestPeer for HonestContact {
+    async fn serve(&mut self, ctx: &mut Ctx) -> CaseResult {
         self.served += 1;
         if self.served.is_multiple_of(5) {
             self.session = Session::open(ctx, Person::contact(self.served)).await?;
         }
-        let letter = self.session.letter(ctx.now(), &mut ctx.fresh)?;
+        let letter = self.session.draft(ctx.now(), &mut ctx.fresh)?;
         let bytes = letter.seal(|_| {}).map_err(|r| Verdict::Fail(r.to_string()))?;
         let ack = self.session.hand_over(&bytes).await;
         let ack = ack.map_err(|ended| Verdict::Fail(format!("a message has no Ack: {ended}")))?;
         check(ack.result == AckResult::Stored as i32, || "a message is not stored".to_owned())?;
-        self.session.link.passed_over.clear();
+        self.session.link.skipped_frames.clear();
         Ok(())
     }
 }
 
-async fn attacked(ctx: &mut Ctx, attack: Attack, connections: usize, effort_min: u64) -> Judged {
+async fn attacked(
+    ctx: &mut Ctx,
+    attack: Attack,
+    connections: usize,
+    effort_min: u64,
+) -> CaseResult {
     let target = ctx.own_target(&json!({})).await?;
     let session = Session::open(ctx, Person::contact(0)).await?;
-    let mut honest = Talker { session, served: 0 };
+    let mut honest = HonestContact { session, served: 0 };
     let addresses = ADDRESSES;
-    under(ctx, &target, &mut honest, Plan { attack, addresses, connections, effort_min }).await
+    run_attack(ctx, &target, &mut honest, AttackPlan { attack, addresses, connections, effort_min })
+        .await
 }
 
 fn now() -> u64 {
@@ -61,7 +67,7 @@ fn now() -> u64 {
 }
 
 /// Returns a random generator unique to this attacker.
-fn fresh(attacker: &Attacker) -> Rng {
+fn attacker_rng(attacker: &Attacker) -> Rng {
     let nanos = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default().as_nanos();
     Rng::new(&nanos.to_be_bytes(), &format!("{} {}", attacker.from, attacker.number))
 }
@@ -69,7 +75,7 @@ fn fresh(attacker: &Attacker) -> Rng {
 async fn half_open(attacker: Attacker) -> io::Result<()> {
     let stream = attacker.connect().await?;
     attacker.count(1);
-    sleep(PATIENCE).await;
+    sleep(HOLD_TIME).await;
     drop(stream);
     Ok(())
 }
@@ -80,7 +86,7 @@ async fn slow(attacker: Attacker) -> io::Result<()> {
     for byte in &first {
         stream.write_all(&[*byte]).await?;
         attacker.count(1);
-        sleep(PATIENCE / 10).await;
+        sleep(HOLD_TIME / 10).await;
     }
     Ok(())
 }
@@ -88,7 +94,7 @@ async fn slow(attacker: Attacker) -> io::Result<()> {
 /// Makes the target compute its half of a handshake, then disconnects.
 async fn handshakes(attacker: Attacker) -> io::Result<()> {
     let mut stream = attacker.connect().await?;
-    let secret = fresh(&attacker).array();
+    let secret = attacker_rng(&attacker).array();
     let first = with_length(&Handshake::new(secret).write_first(&version_list(&[1])));
     stream.write_all(&first).await?;
     stream.readable().await?;
@@ -98,7 +104,7 @@ async fn handshakes(attacker: Attacker) -> io::Result<()> {
 
 async fn rubbish(attacker: Attacker) -> io::Result<()> {
     let mut stream = attacker.connect().await?;
-    let bytes: [u8; 2_048] = fresh(&attacker).array();
+    let bytes: [u8; 2_048] = attacker_rng(&attacker).array();
     attacker.count(1);
     stream.write_all(&bytes).await
 }
@@ -106,7 +112,7 @@ async fn rubbish(attacker: Attacker) -> io::Result<()> {
 /// Establishes a link as a stranger.
 async fn stranger(attacker: &Attacker) -> io::Result<(Person, Box<Link>)> {
     let stream = attacker.connect().await?;
-    let mut rng = fresh(attacker);
+    let mut rng = attacker_rng(attacker);
     let person = Person::stranger(&mut rng);
     let plan = Dial {
         person: &person,
@@ -117,7 +123,7 @@ async fn stranger(attacker: &Attacker) -> io::Result<(Person, Box<Link>)> {
     };
     let deadline = Duration::from_secs(2);
     match dial_over(stream, &plan, &mut rng, deadline, &Log::default()).await {
-        Reached::Up(link) => Ok((person, link)),
+        InitiatorProgress::Up(link) => Ok((person, link)),
         _ => Err(io::ErrorKind::ConnectionRefused.into()),
     }
 }
@@ -128,7 +134,7 @@ async fn frames(attacker: Attacker, frame: &[u8]) -> io::Result<()> {
     for _ in 0..FRAMES {
         for chunk in frame.chunks(16_384) {
             let record = link.record(chunk);
-            link.write_now(&record).await?;
+            link.write_unlogged(&record).await?;
         }
         attacker.count(1);
     }
@@ -164,7 +170,7 @@ async fn cards(attacker: Attacker) -> io::Result<()> {
     for at in 0..u64::from(FRAMES) {
         let card = person.card_bytes(0, now() + at);
         let record = link.record(&Frame::Card(v1::Card { card }).bytes());
-        link.write_now(&record).await?;
+        link.write_unlogged(&record).await?;
         attacker.count(1);
     }
     Ok(())
@@ -173,18 +179,18 @@ async fn cards(attacker: Attacker) -> io::Result<()> {
 /// Sends envelopes for the intro mailbox that decrypt but have no valid content (LIM-09).
 async fn openings(attacker: Attacker) -> io::Result<()> {
     let (person, mut link) = stranger(&attacker).await?;
-    let mut rng = fresh(&attacker);
+    let mut rng = attacker_rng(&attacker);
     introduce(&mut link, &person, 0, now()).await;
     let gone = |_| io::Error::from(io::ErrorKind::ConnectionReset);
     let card = expect_card(&mut link, 0).await.map_err(gone)?;
     for _ in 0..FRAMES {
-        let letter = Letter::new(&person, &card, now(), &mut rng);
+        let letter = MessageDraft::new(&person, &card, now(), &mut rng);
         let letter = letter.ok_or(io::ErrorKind::InvalidData)?;
         let envelope =
             letter.seal(|_| {}).map_err(|refused| io::Error::other(refused.to_string()))?;
         let msg = v1::Msg { ttl: 0, stamp: Vec::new(), envelope };
         let record = link.record(&Frame::Msg(msg).bytes());
-        link.write_now(&record).await?;
+        link.write_unlogged(&record).await?;
         attacker.count(1);
     }
     Ok(())
@@ -195,35 +201,35 @@ async fn openings(attacker: Attacker) -> io::Result<()> {
 pub const SCRIPTS: &[Script] = &[
     script!("attack.half-open", "LIM-04",
         "96 idle connections from eight addresses. A contact is served.",
-        attacked, attack!(half_open), 12, 64).managed().slow().calm(),
+        attacked, attack!(half_open), 12, 64).managed().slow().serial(),
     script!("attack.slow", "LIM-04",
         "96 connections that trickle a handshake byte by byte. A contact is served.",
-        attacked, attack!(slow), 12, 100).managed().slow().calm(),
+        attacked, attack!(slow), 12, 100).managed().slow().serial(),
     script!("attack.handshakes", "LIM-04",
         "A flood of first handshake messages. A contact is served.",
-        attacked, attack!(handshakes), 2, 100).managed().slow().calm(),
+        attacked, attack!(handshakes), 2, 100).managed().slow().serial(),
     script!("attack.rubbish", "LIM-04",
         "A flood of garbage. A contact is served.",
-        attacked, attack!(rubbish), 4, 100).managed().slow().calm(),
+        attacked, attack!(rubbish), 4, 100).managed().slow().serial(),
     script!("attack.oversize", "LIM-11",
         "Strangers send 131,000-byte frames. A contact is served, and memory stays bounded.",
-        attacked, attack!(oversize), 2, 50).managed().slow().calm(),
+        attacked, attack!(oversize), 2, 50).managed().slow().serial(),
     script!("attack.pings", "LIM-11",
         "Strangers send pings and never read the replies. A contact is served.",
-        attacked, attack!(pings), 2, 100).managed().slow().calm(),
+        attacked, attack!(pings), 2, 100).managed().slow().serial(),
     script!("attack.haves", "LIM-11",
         "Strangers send Have frames with 256 ids. A contact is served, and memory stays bounded.",
-        attacked, attack!(haves), 2, 50).managed().slow().calm(),
+        attacked, attack!(haves), 2, 50).managed().slow().serial(),
     script!("attack.wants", "LIM-11",
         "Strangers send Want frames with 256 ids. A contact is served.",
-        attacked, attack!(wants), 2, 50).managed().slow().calm(),
+        attacked, attack!(wants), 2, 50).managed().slow().serial(),
     script!("attack.purges", "LIM-11",
         "Strangers send Purge frames with 256 keys. A contact is served.",
-        attacked, attack!(purges), 2, 50).managed().slow().calm(),
+        attacked, attack!(purges), 2, 50).managed().slow().serial(),
     script!("attack.cards", "LIM-11",
         "Strangers send ever newer cards. A contact is served.",
-        attacked, attack!(cards), 2, 50).managed().slow().calm(),
+        attacked, attack!(cards), 2, 50).managed().slow().serial(),
     script!("attack.openings", "LIM-11",
         "Strangers send envelopes that must be opened. A contact is served.",
-        attacked, attack!(openings), 1, 50).managed().slow().calm(),
+        attacked, attack!(openings), 1, 50).managed().slow().serial(),
 ];

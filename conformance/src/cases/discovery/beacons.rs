@@ -7,17 +7,20 @@ use prost::Message;
 use serde_json::json;
 use tokio::time::{Instant, sleep};
 
-use super::{NEXT_BEACON, SOON, ear, inconclusive, lacking, marker, own, provoked};
+use super::{
+    DIAL_WAIT, NEXT_BEACON, inconclusive, marker, no_local_network, open_beacon_listener, own,
+    trigger_beacon,
+};
 use crate::cases::dialled::host;
 use crate::cases::{Script, script};
-use crate::ctx::{Ctx, unserved};
-use crate::nearby::{self, Ear, Heard, Host, Mouth, next_ttl};
+use crate::ctx::{Ctx, unserved_verdict};
+use crate::nearby::{self, BeaconListener, BeaconSender, Host, ReceivedDatagram, next_ttl};
 use crate::people::Person;
-use crate::verdict::{Judged, Verdict, check};
+use crate::verdict::{CaseResult, Verdict, check};
 
 /// There are 4 s between the initial quick beacons and the next one.
-async fn unprovoked(ctx: &mut Ctx) -> Judged {
-    let ear = ear(ctx)?;
+async fn unprovoked(ctx: &mut Ctx) -> CaseResult {
+    let ear = open_beacon_listener(ctx)?;
     let usual = ctx.target.port();
     let _target = ctx.own_target(&json!({})).await?;
     let own = ctx.target.port();
@@ -28,13 +31,15 @@ async fn unprovoked(ctx: &mut Ctx) -> Judged {
     let host = host(ctx).await?;
     let mut taken = Vec::new();
     while last.at.elapsed() < Duration::from_secs(3) {
-        host.say(&host.beacon().encode_to_vec(), "a beacon");
+        host.send_datagram(&host.beacon().encode_to_vec(), "a beacon");
         // Keep dials open, because a failed dial is a reason to send a beacon.
-        taken.extend(host.dialled(Instant::now() + SOON).await);
+        taken.extend(host.dialled(Instant::now() + DIAL_WAIT).await);
     }
-    let more = ear.all(|heard| heard.at > last.at && heard.at < last.at + Duration::from_secs(3));
+    let more =
+        ear.matching(|heard| heard.at > last.at && heard.at < last.at + Duration::from_secs(3));
     let of = |port: u16| {
-        let named = |heard: &&Heard| heard.beacon().is_some_and(|b| b.port == u32::from(port));
+        let named =
+            |heard: &&ReceivedDatagram| heard.beacon().is_some_and(|b| b.port == u32::from(port));
         more.iter().filter(named).count()
     };
     if taken.is_empty() {
@@ -46,9 +51,9 @@ async fn unprovoked(ctx: &mut Ctx) -> Judged {
     check(of(own) == 0, || "beacons are answered with beacons".to_owned())
 }
 
-async fn content(ctx: &mut Ctx) -> Judged {
-    let ear = ear(ctx)?;
-    let heard = provoked(ctx, &ear).await?;
+async fn content(ctx: &mut Ctx) -> CaseResult {
+    let ear = open_beacon_listener(ctx)?;
+    let heard = trigger_beacon(ctx, &ear).await?;
     ctx.log.add(crate::peer::Direction::Received, "a beacon", &heard.bytes);
     let beacon = heard.beacon();
     let beacon =
@@ -65,17 +70,18 @@ async fn content(ctx: &mut Ctx) -> Judged {
 
 /// Returns a beacon of the target. Receiving none is a failure if the suite is on the same host and
 /// receives its own beacon.
-async fn due(ctx: &mut Ctx, ear: &Ear) -> Result<Heard, Verdict> {
+async fn expect_beacon(ctx: &mut Ctx, ear: &BeaconListener) -> Result<ReceivedDatagram, Verdict> {
     let own = own(ctx)?;
     for _ in 0..2 {
-        match provoked(ctx, ear).await {
+        match trigger_beacon(ctx, ear).await {
             Err(Verdict::Inconclusive(_)) if ctx.target.ip() == own => {}
             heard => return heard,
         }
     }
     let at = SocketAddrV4::new(own, 0);
-    let host = Host::open_at(at, ctx.target, &mut ctx.fresh, &ctx.log).await.map_err(lacking)?;
-    host.say(&host.beacon().encode_to_vec(), "a beacon");
+    let host =
+        Host::open_at(at, ctx.target, &mut ctx.fresh, &ctx.log).await.map_err(no_local_network)?;
+    host.send_datagram(&host.beacon().encode_to_vec(), "a beacon");
     let heard = ear.wait(host.address.port(), 1, ctx.deadline).await;
     check(heard.is_empty(), || {
         "no beacon comes from the address that the target listens on".to_owned()
@@ -83,14 +89,14 @@ async fn due(ctx: &mut Ctx, ear: &Ear) -> Result<Heard, Verdict> {
     Err(inconclusive("no beacon is received on this host"))
 }
 
-async fn from_address(ctx: &mut Ctx) -> Judged {
-    let ear = ear(ctx)?;
-    let heard = due(ctx, &ear).await?;
+async fn from_address(ctx: &mut Ctx) -> CaseResult {
+    let ear = open_beacon_listener(ctx)?;
+    let heard = expect_beacon(ctx, &ear).await?;
     let fine = heard.source.ip() == ctx.target.ip();
     check(fine, || format!("the target's beacon comes from {}", heard.source.ip()))
 }
 
-async fn time_to_live(ctx: &mut Ctx) -> Judged {
+async fn time_to_live(ctx: &mut Ctx) -> CaseResult {
     let own = own(ctx)?;
     let person = Person::stranger(&mut ctx.fresh);
     let link = ctx.link(&person).await?;
@@ -101,24 +107,30 @@ async fn time_to_live(ctx: &mut Ctx) -> Judged {
     check(ttl == 1, || format!("the TTL is {ttl}"))
 }
 
-async fn shared_port(ctx: &mut Ctx) -> Judged {
-    if ear(ctx).is_err() {
+async fn shared_port(ctx: &mut Ctx) -> CaseResult {
+    if open_beacon_listener(ctx).is_err() {
         let kept = nearby::has_beacon_port(ctx.target) == Some(true);
         check(!kept, || "the target binds the UDP port exclusively".to_owned())?;
     }
-    let (first, second) = (ear(ctx)?, ear(ctx)?);
-    let heard = due(ctx, &first).await?;
-    let also = second.after(ctx.target.port(), heard.at - SOON, ctx.deadline).await;
+    let (first, second) = (open_beacon_listener(ctx)?, open_beacon_listener(ctx)?);
+    let heard = expect_beacon(ctx, &first).await?;
+    let also = second.after(ctx.target.port(), heard.at - DIAL_WAIT, ctx.deadline).await;
     check(also.is_some(), || "only one process receives the target's beacon".to_owned())?;
     marker(ctx).await
 }
 
 /// Downgrades a failure to inconclusive if other nodes on the network may have changed the target's
 /// schedule.
-fn undisturbed(ctx: &Ctx, ear: &Ear, began: Instant, judged: Judged) -> Judged {
+fn excuse_other_nodes(
+    ctx: &Ctx,
+    ear: &BeaconListener,
+    began: Instant,
+    judged: CaseResult,
+) -> CaseResult {
     let own = u32::from(ctx.target.port());
-    let others = ear
-        .all(|heard| heard.at > began && heard.beacon().is_some_and(|beacon| beacon.port != own));
+    let others = ear.matching(|heard| {
+        heard.at > began && heard.beacon().is_some_and(|beacon| beacon.port != own)
+    });
     match judged {
         Err(Verdict::Fail(text)) if !others.is_empty() => {
             Err(inconclusive(&format!("{text}; there are other nodes on this network")))
@@ -127,8 +139,8 @@ fn undisturbed(ctx: &Ctx, ear: &Ear, began: Instant, judged: Judged) -> Judged {
     }
 }
 
-async fn quick(ctx: &mut Ctx) -> Judged {
-    let ear = ear(ctx)?;
+async fn quick(ctx: &mut Ctx) -> CaseResult {
+    let ear = open_beacon_listener(ctx)?;
     let began = Instant::now();
     let _target = ctx.own_target(&json!({})).await?;
     let heard = ear.wait(ctx.target.port(), 3, Duration::from_secs(3)).await;
@@ -137,11 +149,11 @@ async fn quick(ctx: &mut Ctx) -> Judged {
     let judged = check((150..=450).contains(&gap(0)) && (550..=950).contains(&gap(1)), || {
         format!("{} ms and {} ms apart instead of 250 and 750", gap(0), gap(1))
     });
-    undisturbed(ctx, &ear, began, judged)
+    excuse_other_nodes(ctx, &ear, began, judged)
 }
 
-async fn schedule(ctx: &mut Ctx) -> Judged {
-    let ear = ear(ctx)?;
+async fn schedule(ctx: &mut Ctx) -> CaseResult {
+    let ear = open_beacon_listener(ctx)?;
     let began = Instant::now();
     let _target = ctx.own_target(&json!({})).await?;
     let heard = ear.wait(ctx.target.port(), 5, Duration::from_secs(20)).await;
@@ -151,13 +163,13 @@ async fn schedule(ctx: &mut Ctx) -> Judged {
         check((3_800..=6_300).contains(&gap(2)) && (5_800..=9_400).contains(&gap(3)), || {
             format!("the first intervals are {} ms and {} ms", gap(2), gap(3))
         });
-    undisturbed(ctx, &ear, began, judged)
+    excuse_other_nodes(ctx, &ear, began, judged)
 }
 
 /// A peer appears after several minutes without any.
-async fn begins_again(ctx: &mut Ctx) -> Judged {
-    let ear = ear(ctx)?;
-    let mut user = ctx.own_user(&json!({})).await?;
+async fn schedule_restarts(ctx: &mut Ctx) -> CaseResult {
+    let ear = open_beacon_listener(ctx)?;
+    let mut user = ctx.own_controlled_target(&json!({})).await?;
     let port = ctx.target.port();
     ear.wait(port, 3, ctx.deadline).await;
     // Each step exceeds the longest interval, so the next beacon is 24 s away at the end.
@@ -172,29 +184,29 @@ async fn begins_again(ctx: &mut Ctx) -> Judged {
     let mut link = ctx.link(&person).await?;
     user.control.advance(ctx, 6_500).await?;
     let heard = ear.after(port, moment, ctx.deadline).await;
-    link.ping().await.map_err(|ended| unserved("the new peer", &ended))?;
+    link.ping().await.map_err(|ended| unserved_verdict("the new peer", &ended))?;
     check(heard.is_some(), || "no beacon within 6.5 s after a link came up".to_owned())
 }
 
 /// Sends a beacon for a closed port.
-async fn closed_port(ctx: &mut Ctx) -> Judged {
+async fn closed_port(ctx: &mut Ctx) -> CaseResult {
     let host = host(ctx).await?;
     let (from, beacon) = (*host.address.ip(), host.beacon());
     drop(host);
-    let mouth = Mouth::open(from).map_err(lacking)?;
-    mouth.say(&beacon.encode_to_vec()).map_err(lacking)
+    let mouth = BeaconSender::open(from).map_err(no_local_network)?;
+    mouth.send(&beacon.encode_to_vec()).map_err(no_local_network)
 }
 
-async fn failed_dial(ctx: &mut Ctx) -> Judged {
-    let ear = ear(ctx)?;
+async fn failed_dial(ctx: &mut Ctx) -> CaseResult {
+    let ear = open_beacon_listener(ctx)?;
     let moment = Instant::now();
     closed_port(ctx).await?;
     let heard = ear.after(ctx.target.port(), moment, Duration::from_millis(2_500)).await;
     check(heard.is_some(), || "no beacon within 2.5 s".to_owned())
 }
 
-async fn apart(ctx: &mut Ctx) -> Judged {
-    let ear = ear(ctx)?;
+async fn beacon_spacing(ctx: &mut Ctx) -> CaseResult {
+    let ear = open_beacon_listener(ctx)?;
     let until = Instant::now() + Duration::from_secs(3);
     while Instant::now() < until {
         closed_port(ctx).await?;
@@ -211,15 +223,15 @@ async fn apart(ctx: &mut Ctx) -> Judged {
     check(short <= 1, || format!("unscheduled beacons, ms apart: {gaps:?}"))
 }
 
-async fn peer_gone(ctx: &mut Ctx) -> Judged {
-    let ear = ear(ctx)?;
+async fn peer_gone(ctx: &mut Ctx) -> CaseResult {
+    let ear = open_beacon_listener(ctx)?;
     let moment = Instant::now();
-    let heard = provoked(ctx, &ear).await?;
+    let heard = trigger_beacon(ctx, &ear).await?;
     let after = heard.at.duration_since(moment);
     check(after < Duration::from_millis(2_500), || format!("the beacon arrives after {after:?}"))
 }
 
-async fn no_v6_on_loopback(ctx: &mut Ctx) -> Judged {
+async fn no_v6_on_loopback(ctx: &mut Ctx) -> CaseResult {
     if !own(ctx)?.is_loopback() {
         return Err(Verdict::NotTested("the target is not on loopback".to_owned()));
     }
@@ -228,9 +240,9 @@ async fn no_v6_on_loopback(ctx: &mut Ctx) -> Judged {
     let index = index.ok_or_else(|| {
         Verdict::NotTested("cannot find the index of the loopback interface".to_owned())
     })?;
-    let v6 = Ear::open_v6(index).map_err(lacking)?;
-    let v4 = ear(ctx)?;
-    provoked(ctx, &v4).await?;
+    let v6 = BeaconListener::open_v6(index).map_err(no_local_network)?;
+    let v4 = open_beacon_listener(ctx)?;
+    trigger_beacon(ctx, &v4).await?;
     let wrong = v6.of_port(ctx.target.port());
     check(wrong.is_empty(), || "an IPv6 beacon arrived on loopback".to_owned())
 }
@@ -240,7 +252,7 @@ async fn no_v6_on_loopback(ctx: &mut Ctx) -> Judged {
 pub const SCRIPTS: &[Script] = &[
     script!("discovery.unprovoked", "DSC-26",
         "Beacons arrive just after the target's initial ones. It sends none for 3 s.",
-        unprovoked).managed().calm(),
+        unprovoked).managed().serial(),
     script!("discovery.content", "DSC-01",
         "The target's beacon has three fields and nothing else.", content).shared(),
     script!("discovery.from-address", "DSC-09",
@@ -256,19 +268,19 @@ pub const SCRIPTS: &[Script] = &[
         shared_port).shared(),
     script!("discovery.quick", "DSC-05",
         "At startup the target sends three beacons, 250 ms and 750 ms apart.",
-        quick).managed().calm(),
+        quick).managed().serial(),
     script!("discovery.schedule", "DSC-06",
         "After the initial beacons the intervals are 5 s and 7.5 s, within 20 %.",
-        schedule).managed().slow().calm(),
+        schedule).managed().slow().serial(),
     script!("discovery.begins-again", "DSC-06",
         "A peer links after minutes of silence. The next beacon is sent within 6 s.",
-        begins_again).shim().calm(),
+        schedule_restarts).shim().serial(),
     script!("discovery.apart", "DSC-07",
         "Ten failing dials per second. The target's beacons are a second apart.",
-        apart).shared(),
+        beacon_spacing).shared(),
     script!("discovery.failed-dial", "DSC-29",
         "A beacon that leads to a closed port. The target sends one of its own.",
-        failed_dial).alone(),
+        failed_dial).exclusive_target(),
     script!("discovery.peer-gone", "DSC-36",
-        "A link ends. The target sends a beacon a second later.", peer_gone).alone(),
+        "A link ends. The target sends a beacon a second later.", peer_gone).exclusive_target(),
 ];

@@ -4,71 +4,84 @@
 use serde_json::json;
 
 use crate::cases::{Script, script};
-use crate::control::{Operated, hex};
+use crate::control::{ControlledTarget, hex};
 use crate::ctx::Ctx;
-use crate::peer::{Link, Seen};
+use crate::peer::{Link, LinkState};
 use crate::people::Person;
+use crate::received::{
+    ReceivedMessage, confirm, copies_received, decline, receive_and_ack, wait_for_message,
+    wait_for_message_with_key,
+};
 use crate::stack::card::Card;
 use crate::stack::crypto::public;
 use crate::stack::envelope::{Envelope, HOUR_MS, envelope_id};
 use crate::stack::frame::Frame;
 use crate::stack::v1::{self, AckResult, RefusalReason};
-use crate::stage::{Parcel, Start, answer, arrive, came, meet, settle, stored, text};
-use crate::verdict::{Judged, Verdict, check};
-use crate::written::{Written, came_so_far, comes, comes_to, confirm, decline, taken};
+use crate::stage::{
+    LinkOptions, Parcel, answer, connect_contact, connect_contact_with_card, on_link_end,
+    send_expect_stored, settle, text,
+};
+use crate::verdict::{CaseResult, Verdict, check};
 
 const DAY_MS: u64 = 24 * HOUR_MS;
 const MINUTE_MS: u64 = 60 * 1000;
 
 /// Returns a target whose user has written to Ada, after she presented a current card.
-async fn writes(ctx: &mut Ctx) -> Result<(Operated, Person, [u8; 32]), Verdict> {
-    let mut user = ctx.own_user(&json!({})).await?;
+async fn target_with_message(
+    ctx: &mut Ctx,
+) -> Result<(ControlledTarget, Person, [u8; 32]), Verdict> {
+    let mut user = ctx.own_controlled_target(&json!({})).await?;
     let ada = Person::contact(0);
-    drop(arrive(ctx, &ada, &Start::quiet()).await?);
+    drop(connect_contact(ctx, &ada, &LinkOptions::quiet()).await?);
     let id = user.control.send(&ada, "over the weeks").await?;
     Ok((user, ada, id))
 }
 
 /// Reconnects Ada and checks whether the message is sent, as `comes` expects.
-async fn visit(ctx: &mut Ctx, ada: &Person, id: &[u8; 32], comes: bool) -> Judged {
-    let mut link = arrive(ctx, ada, &Start::default()).await?;
+async fn reconnect_and_check(
+    ctx: &mut Ctx,
+    ada: &Person,
+    id: &[u8; 32],
+    comes: bool,
+) -> CaseResult {
+    let mut link = connect_contact(ctx, ada, &LinkOptions::default()).await?;
     if comes {
-        return taken(&mut link, ada, id).await.map(drop);
+        return receive_and_ack(&mut link, ada, id).await.map(drop);
     }
     settle(&mut link).await?;
     // Anything due is sent in response to `Pull`, which is earlier than a text's receipt.
-    let card = meet(ctx, &Person::contact(1), &Start::default()).await?;
+    let card = connect_contact_with_card(ctx, &Person::contact(1), &LinkOptions::default()).await?;
     drop(card);
     settle(&mut link).await?;
-    check(came_so_far(&link, ada, id) == 0, || {
+    check(copies_received(&link, ada, id) == 0, || {
         "an acknowledged message is handed over again too early".to_owned()
     })
 }
 
-async fn timed_tries(ctx: &mut Ctx) -> Judged {
-    let (mut user, ada, id) = writes(ctx).await?;
-    visit(ctx, &ada, &id, true).await?;
-    visit(ctx, &ada, &id, false).await?;
+async fn timed_tries(ctx: &mut Ctx) -> CaseResult {
+    let (mut user, ada, id) = target_with_message(ctx).await?;
+    reconnect_and_check(ctx, &ada, &id, true).await?;
+    reconnect_and_check(ctx, &ada, &id, false).await?;
     for wait in [HOUR_MS, 6 * HOUR_MS, DAY_MS, DAY_MS] {
         user.control.advance(ctx, wait - 5 * MINUTE_MS).await?;
-        visit(ctx, &ada, &id, false).await?;
+        reconnect_and_check(ctx, &ada, &id, false).await?;
         user.control.advance(ctx, 6 * MINUTE_MS).await?;
-        visit(ctx, &ada, &id, true).await?;
+        reconnect_and_check(ctx, &ada, &id, true).await?;
     }
     Ok(())
 }
 
 /// Advances the clock by days, in steps too small to be taken for a clock jump.
-async fn pass(ctx: &mut Ctx, user: &mut Operated, days: u64) -> Judged {
+async fn advance_days(ctx: &mut Ctx, user: &mut ControlledTarget, days: u64) -> CaseResult {
     for _ in 0..days {
         user.control.advance(ctx, DAY_MS).await?;
     }
     Ok(())
 }
 
-async fn clock_leaps(ctx: &mut Ctx) -> Judged {
-    let (mut user, ada, id) = writes(ctx).await?;
-    visit(ctx, &ada, &id, true).await?;
+async fn clock_leaps(ctx: &mut Ctx) -> CaseResult {
+    let (mut user, ada, id) = target_with_message(ctx).await?;
+    reconnect_and_check(ctx, &ada, &id, true).await?;
     user.control.set_clock(ctx, 100 * DAY_MS as i64).await?;
     user.control.advance(ctx, 50 * MINUTE_MS).await?;
     let (state, _) = user.control.state(&id).await?;
@@ -79,29 +92,29 @@ async fn clock_leaps(ctx: &mut Ctx) -> Judged {
     })?;
     // The jump was an error, so correct it.
     user.control.set_clock(ctx, 0).await?;
-    let mut link = arrive(ctx, &ada, &Start::default()).await?;
+    let mut link = connect_contact(ctx, &ada, &LinkOptions::default()).await?;
     settle(&mut link).await?;
-    user.control.shows(&id, "handed").await
+    user.control.wait_for_state(&id, "handed").await
 }
 
-async fn clock_back(ctx: &mut Ctx) -> Judged {
-    let (mut user, ada, id) = writes(ctx).await?;
-    visit(ctx, &ada, &id, true).await?;
+async fn clock_back(ctx: &mut Ctx) -> CaseResult {
+    let (mut user, ada, id) = target_with_message(ctx).await?;
+    reconnect_and_check(ctx, &ada, &id, true).await?;
     user.control.set_clock(ctx, -30 * DAY_MS as i64).await?;
     // Trigger some activity, so that it notices.
-    settle(&mut *arrive(ctx, &Person::contact(1), &Start::quiet()).await?).await?;
+    settle(&mut *connect_contact(ctx, &Person::contact(1), &LinkOptions::quiet()).await?).await?;
     // By its own clock, the next retry would be in 30 days.
     user.control.advance(ctx, DAY_MS + 5 * MINUTE_MS).await?;
-    visit(ctx, &ada, &id, true).await
+    reconnect_and_check(ctx, &ada, &id, true).await
 }
 
-async fn linked_clock(ctx: &mut Ctx) -> Judged {
-    let mut user = ctx.own_user(&json!({})).await?;
+async fn linked_clock(ctx: &mut Ctx) -> CaseResult {
+    let mut user = ctx.own_controlled_target(&json!({})).await?;
     let ada = Person::contact(0);
-    let mut link = arrive(ctx, &ada, &Start::default()).await?;
+    let mut link = connect_contact(ctx, &ada, &LinkOptions::default()).await?;
     user.control.set_clock(ctx, 60 * DAY_MS as i64).await?;
     let id = user.control.send(&ada, "by your clock").await?;
-    let written = taken(&mut link, &ada, &id).await?;
+    let written = receive_and_ack(&mut link, &ada, &id).await?;
     let (now, expires_at) = (ctx.now(), written.envelope.expires_at);
     let latest = now + 14 * DAY_MS + 2 * HOUR_MS;
     check((now..=latest).contains(&expires_at), || {
@@ -118,19 +131,21 @@ fn with_new_key(ctx: &mut Ctx, ada: &Person) -> Person {
 
 /// Ada refuses a message for an unknown key, then presents a card with a new one. Returns the
 /// original and the resealed envelope.
-async fn sealed_again(ctx: &mut Ctx) -> Result<[Written; 2], Verdict> {
-    let (_user, ada, id) = writes(ctx).await?;
-    let mut link = arrive(ctx, &ada, &Start::default()).await?;
-    let first = comes(&mut link, &ada, &id).await?;
+async fn sealed_again(ctx: &mut Ctx) -> Result<[ReceivedMessage; 2], Verdict> {
+    let (_user, ada, id) = target_with_message(ctx).await?;
+    let mut link = connect_contact(ctx, &ada, &LinkOptions::default()).await?;
+    let first = wait_for_message(&mut link, &ada, &id).await?;
     decline(&mut link, &first, RefusalReason::UnknownKey).await;
     settle(&mut link).await?;
     let changed = with_new_key(ctx, &ada);
-    let mut link = arrive(ctx, &changed, &Start::default()).await?;
+    let mut link = connect_contact(ctx, &changed, &LinkOptions::default()).await?;
     let (me, key) = (changed.identity(), changed.sealing_key());
     loop {
         let found = link.expect(|frame| match frame {
             Frame::Msg(msg) if msg.envelope == first.msg.envelope => Some(None),
-            Frame::Msg(msg) => Written::read(msg, &key, &me).filter(|w| w.id() == id).map(Some),
+            Frame::Msg(msg) => {
+                ReceivedMessage::read(msg, &key, &me).filter(|w| w.id() == id).map(Some)
+            }
             _ => None,
         });
         match found.await {
@@ -147,29 +162,29 @@ async fn sealed_again(ctx: &mut Ctx) -> Result<[Written; 2], Verdict> {
     }
 }
 
-async fn key_refused(ctx: &mut Ctx) -> Judged {
+async fn key_refused(ctx: &mut Ctx) -> CaseResult {
     let [first, again] = sealed_again(ctx).await?;
     check(again.opened.signed_bytes == first.opened.signed_bytes, || {
         "the message is resealed with different signed bytes".to_owned()
     })
 }
 
-async fn same_signature(ctx: &mut Ctx) -> Judged {
+async fn same_signature(ctx: &mut Ctx) -> CaseResult {
     let [first, again] = sealed_again(ctx).await?;
     check(again.opened.signature == first.opened.signature, || {
         "the resealed message has a new signature".to_owned()
     })
 }
 
-async fn little_life(ctx: &mut Ctx) -> Judged {
-    let (mut user, ada, id) = writes(ctx).await?;
-    let mut link = arrive(ctx, &ada, &Start::default()).await?;
-    let first = taken(&mut link, &ada, &id).await?;
+async fn near_expiry(ctx: &mut Ctx) -> CaseResult {
+    let (mut user, ada, id) = target_with_message(ctx).await?;
+    let mut link = connect_contact(ctx, &ada, &LinkOptions::default()).await?;
+    let first = receive_and_ack(&mut link, &ada, &id).await?;
     drop(link);
     let left = first.envelope.expires_at.saturating_sub(ctx.now());
     user.control.advance(ctx, left - 23 * HOUR_MS).await?;
-    let mut link = arrive(ctx, &ada, &Start::default()).await?;
-    let again = taken(&mut link, &ada, &id).await?;
+    let mut link = connect_contact(ctx, &ada, &LinkOptions::default()).await?;
+    let again = receive_and_ack(&mut link, &ada, &id).await?;
     check(again.parcel().id != first.parcel().id, || {
         "23 h before expiry the same envelope arrives".to_owned()
     })?;
@@ -179,62 +194,63 @@ async fn little_life(ctx: &mut Ctx) -> Judged {
 }
 
 /// Ada has a new contact mailbox, and proves only that one.
-async fn other_mailbox(ctx: &mut Ctx) -> Judged {
-    let (_user, ada, id) = writes(ctx).await?;
+async fn other_mailbox(ctx: &mut Ctx) -> CaseResult {
+    let (_user, ada, id) = target_with_message(ctx).await?;
     let mut changed = ada.clone();
     changed.contact_seed = ctx.fresh.array();
-    let mut link = arrive(ctx, &changed, &Start::default()).await?;
-    let written = comes(&mut link, &changed, &id).await?;
+    let mut link = connect_contact(ctx, &changed, &LinkOptions::default()).await?;
+    let written = wait_for_message(&mut link, &changed, &id).await?;
     check(written.envelope.mailbox == public(&changed.contact_seed), || {
         "the message is not for the mailbox in her card".to_owned()
     })
 }
 
-async fn key_ended(ctx: &mut Ctx) -> Judged {
-    let mut user = ctx.own_user(&json!({})).await?;
+async fn key_expired(ctx: &mut Ctx) -> CaseResult {
+    let mut user = ctx.own_controlled_target(&json!({})).await?;
     let (ada, ben) = (Person::contact(0), Person::contact(1));
-    drop(arrive(ctx, &ada, &Start::quiet()).await?);
+    drop(connect_contact(ctx, &ada, &LinkOptions::quiet()).await?);
     let last = ada.card(1, ctx.now()).sealing[0].not_after;
-    pass(ctx, &mut user, (last - ctx.now()) / DAY_MS + 1).await?;
+    advance_days(ctx, &mut user, (last - ctx.now()) / DAY_MS + 1).await?;
     let id = user.control.send(&ada, "too late for that key").await?;
-    user.control.shows(&id, "waiting for key").await?;
+    user.control.wait_for_state(&id, "waiting for key").await?;
     // It is not offered to anyone.
-    let mut to_ben = arrive(ctx, &ben, &Start::default()).await?;
+    let mut to_ben = connect_contact(ctx, &ben, &LinkOptions::default()).await?;
     settle(&mut to_ben).await?;
-    check(!to_ben.passed_over.iter().any(|frame| matches!(frame, Frame::Have(_))), || {
+    check(!to_ben.skipped_frames.iter().any(|frame| matches!(frame, Frame::Have(_))), || {
         "a message is offered although it could only be sealed to an expired key".to_owned()
     })?;
     // After a new card it is sent, sealed to the new key.
     let changed = with_new_key(ctx, &ada);
-    let mut link = arrive(ctx, &changed, &Start::default()).await?;
-    comes_to(&mut link, &changed, &changed.sealing_key(), &id).await.map(drop)
+    let mut link = connect_contact(ctx, &changed, &LinkOptions::default()).await?;
+    wait_for_message_with_key(&mut link, &changed, &changed.sealing_key(), &id).await.map(drop)
 }
 
-async fn life_bound(ctx: &mut Ctx) -> Judged {
-    let mut user = ctx.own_user(&json!({})).await?;
+async fn lifetime_bound(ctx: &mut Ctx) -> CaseResult {
+    let mut user = ctx.own_controlled_target(&json!({})).await?;
     let ada = Person::contact(0);
     let mut card = ada.card(1, ctx.now());
     let not_after = ctx.now() + 20 * MINUTE_MS;
     card.sealing[0].not_after = not_after;
-    let start = Start { card: Some(card.signed(&ada.identity_seed)), ..Start::quiet() };
-    drop(arrive(ctx, &ada, &start).await?);
+    let start = LinkOptions { card: Some(card.signed(&ada.identity_seed)), ..LinkOptions::quiet() };
+    drop(connect_contact(ctx, &ada, &start).await?);
     user.control.send(&ada, "a short key").await?;
     let latest = (not_after + 14 * DAY_MS).div_ceil(HOUR_MS) * HOUR_MS;
     // For the second carrier it is resealed, using the first carrier's clock.
     for number in [1, 2] {
-        let mut link = arrive(ctx, &Person::contact(number), &Start::default()).await?;
+        let mut link =
+            connect_contact(ctx, &Person::contact(number), &LinkOptions::default()).await?;
         let msg = offered_to(&mut link, public(&ada.contact_seed)).await?;
         let expires_at = Envelope::read(&msg.envelope).map_or(0, |envelope| envelope.expires_at);
         check(expires_at <= latest, || {
             format!("the envelope expires at {expires_at}, later than {latest}")
         })?;
-        says_expired(ctx, &mut link, &msg).await?;
+        refuse_as_expired(ctx, &mut link, &msg).await?;
     }
     Ok(())
 }
 
 /// Refuses an envelope as expired, reporting a clock 20 days ahead. Returns its id.
-async fn says_expired(ctx: &Ctx, link: &mut Link, msg: &v1::Msg) -> Result<[u8; 32], Verdict> {
+async fn refuse_as_expired(ctx: &Ctx, link: &mut Link, msg: &v1::Msg) -> Result<[u8; 32], Verdict> {
     let id = envelope_id(&msg.envelope);
     let ack = v1::Ack {
         id: id.to_vec(),
@@ -248,11 +264,11 @@ async fn says_expired(ctx: &Ctx, link: &mut Link, msg: &v1::Msg) -> Result<[u8; 
     Ok(id)
 }
 
-async fn weekly(ctx: &mut Ctx) -> Judged {
-    let mut user = ctx.own_user(&json!({})).await?;
+async fn weekly(ctx: &mut Ctx) -> CaseResult {
+    let mut user = ctx.own_controlled_target(&json!({})).await?;
     let first = user.control.card().await?;
     let newest = |card: &Card| card.sealing.iter().max_by_key(|entry| entry.not_before).cloned();
-    pass(ctx, &mut user, 8).await?;
+    advance_days(ctx, &mut user, 8).await?;
     let second = user.control.card().await?;
     let (before, after) = (newest(&first), newest(&second));
     check(before.is_some() && before != after, || {
@@ -261,23 +277,23 @@ async fn weekly(ctx: &mut Ctx) -> Judged {
     check(second.seq > first.seq, || "the card with the new key is not newer".to_owned())
 }
 
-async fn seed_kept(ctx: &mut Ctx) -> Judged {
-    let mut user = ctx.own_user(&json!({})).await?;
+async fn seed_kept(ctx: &mut Ctx) -> CaseResult {
+    let mut user = ctx.own_controlled_target(&json!({})).await?;
     let ada = Person::contact(0);
-    let (_link, card) = meet(ctx, &ada, &Start::default()).await?;
+    let (_link, card) = connect_contact_with_card(ctx, &ada, &LinkOptions::default()).await?;
     // Written now, and in transit for the maximum time allowed.
     let old = text(ctx, &ada, &card)?;
     let key = card.sealing_at(ctx.now()).map(|key| key.not_after);
     let last = key.ok_or_else(|| Verdict::Fail("no currently valid sealing key".to_owned()))?;
     let days = (last + 16 * DAY_MS - ctx.now()) / DAY_MS;
-    pass(ctx, &mut user, days - 4).await?;
+    advance_days(ctx, &mut user, days - 4).await?;
     // Advance two days in small steps, as a continuously running program sees them.
     for _ in 0..2 * DAY_MS / (5 * MINUTE_MS) {
         user.control.advance(ctx, 5 * MINUTE_MS).await?;
     }
-    pass(ctx, &mut user, 1).await?;
-    let mut link = arrive(ctx, &ada, &Start::default()).await?;
-    stored(&mut link, &old.parcel, 0).await
+    advance_days(ctx, &mut user, 1).await?;
+    let mut link = connect_contact(ctx, &ada, &LinkOptions::default()).await?;
+    send_expect_stored(&mut link, &old.parcel, 0).await
 }
 
 /// Requests what the target offers on this link, and returns its message for an offline recipient's
@@ -287,7 +303,7 @@ async fn offered_to(link: &mut Link, mailbox: [u8; 32]) -> Result<v1::Msg, Verdi
         Frame::Have(have) => Some(have.ids.clone()),
         _ => None,
     });
-    let ids = have.await.map_err(came("nothing is offered"))?;
+    let ids = have.await.map_err(on_link_end("nothing is offered"))?;
     link.send(&Frame::Want(v1::Want { ids })).await;
     let found = link.expect(|frame| match frame {
         Frame::Msg(msg) => Envelope::read(&msg.envelope)
@@ -295,17 +311,17 @@ async fn offered_to(link: &mut Link, mailbox: [u8; 32]) -> Result<v1::Msg, Verdi
             .then(|| msg.clone()),
         _ => None,
     });
-    found.await.map_err(came("the offered envelope does not arrive"))
+    found.await.map_err(on_link_end("the offered envelope does not arrive"))
 }
 
-async fn spread_again(ctx: &mut Ctx) -> Judged {
+async fn spread_again(ctx: &mut Ctx) -> CaseResult {
     const CARRIERS: usize = 3;
-    let (mut user, ada, _id) = writes(ctx).await?;
+    let (mut user, ada, _id) = target_with_message(ctx).await?;
     let mailbox = public(&ada.contact_seed);
     // The initial TTL is 2 or 3, so it is used up after three carriers.
     for number in 0..CARRIERS {
         let carrier = befriend(ctx, &mut user).await?;
-        let mut link = arrive(ctx, &carrier, &Start::default()).await?;
+        let mut link = connect_contact(ctx, &carrier, &LinkOptions::default()).await?;
         match offered_to(&mut link, mailbox).await {
             Ok(msg) => {
                 let parcel = Parcel::of(msg.envelope, [0; 32]);
@@ -317,14 +333,14 @@ async fn spread_again(ctx: &mut Ctx) -> Judged {
         settle(&mut link).await?;
     }
     let last = befriend(ctx, &mut user).await?;
-    let mut link = arrive(ctx, &last, &Start::default()).await?;
+    let mut link = connect_contact(ctx, &last, &LinkOptions::default()).await?;
     settle(&mut link).await?;
-    check(!link.passed_over.iter().any(|frame| matches!(frame, Frame::Have(_))), || {
+    check(!link.skipped_frames.iter().any(|frame| matches!(frame, Frame::Have(_))), || {
         "the envelope is immediately offered to a fourth carrier".to_owned()
     })?;
     drop(link);
     user.control.advance(ctx, HOUR_MS + 5 * MINUTE_MS).await?;
-    let mut link = arrive(ctx, &last, &Start::default()).await?;
+    let mut link = connect_contact(ctx, &last, &LinkOptions::default()).await?;
     let msg = offered_to(&mut link, mailbox).await.map_err(|verdict| {
         Verdict::Fail(format!(
             "on a scheduled retry the envelope is offered to no one: {}",
@@ -337,29 +353,29 @@ async fn spread_again(ctx: &mut Ctx) -> Judged {
 }
 
 /// Adds a new contact to the target.
-async fn befriend(ctx: &mut Ctx, user: &mut Operated) -> Result<Person, Verdict> {
+async fn befriend(ctx: &mut Ctx, user: &mut ControlledTarget) -> Result<Person, Verdict> {
     let person = Person::stranger(&mut ctx.fresh);
     let card = hex(&person.card_bytes(1, ctx.now()));
-    user.control.have("contacts.import", json!({"card": card})).await?;
+    user.control.execute("contacts.import", json!({"card": card})).await?;
     Ok(person)
 }
 
-async fn expired_at_carriers(ctx: &mut Ctx) -> Judged {
-    let (mut user, ada, _id) = writes(ctx).await?;
+async fn expired_at_carriers(ctx: &mut Ctx) -> CaseResult {
+    let (mut user, ada, _id) = target_with_message(ctx).await?;
     let mailbox = public(&ada.contact_seed);
     let mut ids = Vec::new();
     for number in [1, 2] {
         let person = Person::contact(number);
-        let mut link = arrive(ctx, &person, &Start::default()).await?;
+        let mut link = connect_contact(ctx, &person, &LinkOptions::default()).await?;
         let msg = offered_to(&mut link, mailbox).await?;
-        ids.push(says_expired(ctx, &mut link, &msg).await?);
+        ids.push(refuse_as_expired(ctx, &mut link, &msg).await?);
     }
     ids.sort_unstable();
     ids.dedup();
     check(ids.len() <= 2, || "the message is resealed more than once".to_owned())?;
     // Anything offered within the hour must be one of these two.
     user.control.advance(ctx, 20 * MINUTE_MS).await?;
-    let mut link = arrive(ctx, &Person::contact(1), &Start::default()).await?;
+    let mut link = connect_contact(ctx, &Person::contact(1), &LinkOptions::default()).await?;
     if let Ok(msg) = offered_to(&mut link, mailbox).await {
         let id = envelope_id(&msg.envelope);
         if !ids.contains(&id) {
@@ -369,44 +385,44 @@ async fn expired_at_carriers(ctx: &mut Ctx) -> Judged {
     check(ids.len() <= 2, || format!("{} envelopes within half an hour", ids.len()))
 }
 
-async fn purge_key_shown(ctx: &mut Ctx) -> Judged {
-    let (mut user, ada, id) = writes(ctx).await?;
-    let mut link = arrive(ctx, &ada, &Start::default()).await?;
-    let written = taken(&mut link, &ada, &id).await?;
-    let mut to_ben = arrive(ctx, &Person::contact(1), &Start::default()).await?;
+async fn purge_key_shown(ctx: &mut Ctx) -> CaseResult {
+    let (mut user, ada, id) = target_with_message(ctx).await?;
+    let mut link = connect_contact(ctx, &ada, &LinkOptions::default()).await?;
+    let written = receive_and_ack(&mut link, &ada, &id).await?;
+    let mut to_ben = connect_contact(ctx, &Person::contact(1), &LinkOptions::default()).await?;
     let keys = vec![written.opened.purge_key.to_vec()];
     to_ben.send(&Frame::Purge(v1::Purge { keys })).await;
     settle(&mut to_ben).await?;
     drop(link);
     user.control.advance(ctx, HOUR_MS + 5 * MINUTE_MS).await?;
-    visit(ctx, &ada, &id, true).await
+    reconnect_and_check(ctx, &ada, &id, true).await
 }
 
-async fn user_ends(ctx: &mut Ctx) -> Judged {
-    let (mut user, ada, id) = writes(ctx).await?;
-    let mut link = arrive(ctx, &ada, &Start::default()).await?;
-    let written = taken(&mut link, &ada, &id).await?;
+async fn user_ends(ctx: &mut Ctx) -> CaseResult {
+    let (mut user, ada, id) = target_with_message(ctx).await?;
+    let mut link = connect_contact(ctx, &ada, &LinkOptions::default()).await?;
+    let written = receive_and_ack(&mut link, &ada, &id).await?;
     drop(link);
-    pass(ctx, &mut user, 80).await?;
-    visit(ctx, &ada, &id, true).await?;
-    let (mut link, card) = meet(ctx, &ada, &Start::default()).await?;
+    advance_days(ctx, &mut user, 80).await?;
+    reconnect_and_check(ctx, &ada, &id, true).await?;
+    let (mut link, card) = connect_contact_with_card(ctx, &ada, &LinkOptions::default()).await?;
     confirm(ctx, &mut link, &ada, &card, &[written.confirmation()]).await?;
-    user.control.shows(&id, "delivered").await?;
-    pass(ctx, &mut user, 2).await?;
-    visit(ctx, &ada, &id, false).await
+    user.control.wait_for_state(&id, "delivered").await?;
+    advance_days(ctx, &mut user, 2).await?;
+    reconnect_and_check(ctx, &ada, &id, false).await
 }
 
-async fn aged(ctx: &mut Ctx) -> Judged {
+async fn aged(ctx: &mut Ctx) -> CaseResult {
     const STEP_MS: u64 = 40 * 1000;
-    let mut user = ctx.own_user(&json!({})).await?;
+    let mut user = ctx.own_controlled_target(&json!({})).await?;
     let ada = Person::contact(0);
-    let mut link = arrive(ctx, &ada, &Start::default()).await?;
+    let mut link = connect_contact(ctx, &ada, &LinkOptions::default()).await?;
     for step in 0..DAY_MS / STEP_MS + 2 {
         let aged = (step + 1) * STEP_MS >= DAY_MS;
         user.control.advance(ctx, STEP_MS).await?;
         match link.probe().await {
-            Seen::Alive => {}
-            Seen::Closed(Some(reason)) if aged => {
+            LinkState::Alive => {}
+            LinkState::Closed(Some(reason)) if aged => {
                 let age = v1::ByeReason::Age as i32;
                 return check(reason == age, || format!("the link ends with Bye reason {reason}"));
             }
@@ -448,17 +464,17 @@ pub const SCRIPTS: &[Script] = &[
         same_signature).shim(),
     script!("origin.little-life", "GSP-32",
         "23 h before its envelope expires, the message arrives in a new one that expires later.",
-        little_life).shim(),
+        near_expiry).shim(),
     script!("origin.other-mailbox", "GSP-39",
         "Ada has a new contact mailbox and proves only that. The message arrives for it.",
         other_mailbox).shim(),
     script!("origin.key-ended", "SEA-40",
         "Ada's key has expired. A message waits for her next key and is sealed to that.",
-        key_ended).shim(),
+        key_expired).shim(),
     script!("origin.life-bound", "SEA-41",
         "A key that expires in 20 min, and a carrier whose clock is 20 days ahead. The envelopes \
          expire in 14 days.",
-        life_bound).shim(),
+        lifetime_bound).shim(),
     script!("origin.weekly", "SEA-38",
         "After eight days the target's card has a new sealing key.", weekly).shim(),
     script!("origin.seed-kept", "SEA-42",

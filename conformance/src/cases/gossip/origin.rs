@@ -7,23 +7,25 @@ use crate::cases::{Script, script};
 use crate::ctx::Ctx;
 use crate::peer::Link;
 use crate::people::Person;
-use crate::session::{expect_card, hello, words};
+use crate::session::{describe_ack, expect_card, hello};
 use crate::stack::card::Card;
 use crate::stack::crypto::public;
 use crate::stack::envelope::{Envelope, HOUR_MS, envelope_id};
 use crate::stack::frame::Frame;
 use crate::stack::v1::{self, AckResult, RefusalReason};
 use crate::stage::{
-    Start, acknowledged, answer, arrive, begin, came, cleared, confirmed, drain, for_nobody, meet,
-    offered, offers_of, prove, receipt_with, receipts, refused, settle, stored, text, text_changed,
+    LinkOptions, answer, connect_contact, connect_contact_with_card, drain, offers_of, on_link_end,
+    parcel_for_unknown_mailbox, prove, purge_and_settle, receipts, send_expect_refused,
+    send_expect_stored, send_initial_frames, settle, text, text_changed, wait_and_ack_receipt,
+    wait_for_ack, wait_for_offer, wait_for_receipt,
 };
-use crate::verdict::{Judged, Verdict, check};
+use crate::verdict::{CaseResult, Verdict, check};
 
 const DAY_MS: i64 = 24 * HOUR_MS as i64;
 
-async fn card_once(ctx: &mut Ctx) -> Judged {
+async fn card_once(ctx: &mut Ctx) -> CaseResult {
     let ada = Person::contact(0);
-    let (mut link, card) = meet(ctx, &ada, &Start::default()).await?;
+    let (mut link, card) = connect_contact_with_card(ctx, &ada, &LinkOptions::default()).await?;
     for _ in 0..3 {
         link.send(&Frame::Hello(hello(&ada, ctx.now()))).await;
     }
@@ -32,7 +34,7 @@ async fn card_once(ctx: &mut Ctx) -> Judged {
         Frame::Card(other) => Card::read(&other.card).is_ok_and(|other| other.seq == card.seq),
         _ => false,
     };
-    let count = link.passed_over.iter().filter(|frame| same(frame)).count();
+    let count = link.skipped_frames.iter().filter(|frame| same(frame)).count();
     check(count == 0, || format!("the same card arrived {} times on one link", count + 1))
 }
 
@@ -50,7 +52,7 @@ async fn next_spread(
                 _ => None,
             })
             .await
-            .map_err(came("the receipt is offered to no one"))?;
+            .map_err(on_link_end("the receipt is offered to no one"))?;
         match frame {
             Frame::Have(have) => link.send(&Frame::Want(v1::Want { ids: have.ids })).await,
             Frame::Msg(msg) => {
@@ -81,25 +83,30 @@ async fn next_spread(
 }
 
 /// Ada accepts no receipts on her link, so they are offered to Ben.
-async fn first_ttl(ctx: &mut Ctx) -> Judged {
+async fn first_ttl(ctx: &mut Ctx) -> CaseResult {
     const TEXTS: usize = 24;
     let ada = Person::contact(0);
     let mailbox = public(&ada.contact_seed);
     // First drain what earlier cases left for Ada.
-    let mut link = arrive(ctx, &ada, &Start::default()).await?;
+    let mut link = connect_contact(ctx, &ada, &LinkOptions::default()).await?;
     drain(&mut link).await?;
     drop(link);
-    let (mut link, card) = meet(ctx, &ada, &Start { pull: false, ..Start::default() }).await?;
-    let mut ben = arrive(ctx, &Person::contact(1), &Start::default()).await?;
+    let (mut link, card) = connect_contact_with_card(
+        ctx,
+        &ada,
+        &LinkOptions { pull: false, ..LinkOptions::default() },
+    )
+    .await?;
+    let mut ben = connect_contact(ctx, &Person::contact(1), &LinkOptions::default()).await?;
     let mut known = Vec::new();
     let mut ttls = Vec::new();
     for _ in 0..TEXTS {
         let text = text(ctx, &ada, &card)?;
-        stored(&mut link, &text.parcel, 0).await?;
+        send_expect_stored(&mut link, &text.parcel, 0).await?;
         let msg = next_spread(&mut ben, &mailbox, &mut known).await?;
         ttls.push(msg.ttl + 1);
     }
-    let mut link = arrive(ctx, &ada, &Start::default()).await?;
+    let mut link = connect_contact(ctx, &ada, &LinkOptions::default()).await?;
     drain(&mut link).await?;
     check(ttls.iter().all(|ttl| (2..=3).contains(ttl)), || {
         format!("the receipt starts with ttl {ttls:?}")
@@ -110,26 +117,26 @@ async fn first_ttl(ctx: &mut Ctx) -> Judged {
 }
 
 /// Ada pulls without proving a mailbox, so her receipt must be held back.
-async fn receipt_needs_proof(ctx: &mut Ctx) -> Judged {
+async fn receipt_needs_proof(ctx: &mut Ctx) -> CaseResult {
     let (ada, ben) = (Person::contact(0), Person::contact(1));
-    let (mut to_ben, bens) = meet(ctx, &ben, &Start::default()).await?;
-    let (mut link, card) = meet(ctx, &ada, &Start::unproved()).await?;
+    let (mut to_ben, bens) = connect_contact_with_card(ctx, &ben, &LinkOptions::default()).await?;
+    let (mut link, card) = connect_contact_with_card(ctx, &ada, &LinkOptions::unproved()).await?;
     let first = text(ctx, &ada, &card)?;
-    stored(&mut link, &first.parcel, 0).await?;
+    send_expect_stored(&mut link, &first.parcel, 0).await?;
     let marker = text(ctx, &ben, &bens)?;
-    stored(&mut to_ben, &marker.parcel, 0).await?;
-    confirmed(&mut to_ben, &ben, &marker).await?;
+    send_expect_stored(&mut to_ben, &marker.parcel, 0).await?;
+    wait_and_ack_receipt(&mut to_ben, &ben, &marker).await?;
     settle(&mut link).await?;
     let early = receipts(&link, &ada, &ada.sealing_key());
-    check(!early.iter().any(|receipt| receipt.names(&first.message_id)), || {
+    check(!early.iter().any(|receipt| receipt.confirms(&first.message_id)), || {
         "a receipt is handed to a peer that has not proved its mailbox".to_owned()
     })?;
     prove(&mut link, &ada).await;
-    confirmed(&mut link, &ada, &first).await.map(drop)
+    wait_and_ack_receipt(&mut link, &ada, &first).await.map(drop)
 }
 
 /// A contact's clock is days off, and her key is valid only by that clock.
-async fn their_clock(ctx: &mut Ctx, ahead: i64, before: i64, after: i64) -> Judged {
+async fn their_clock(ctx: &mut Ctx, ahead: i64, before: i64, after: i64) -> CaseResult {
     let ada = Person::contact(0);
     let now = ctx.now();
     let theirs = now.saturating_add_signed(ahead);
@@ -137,18 +144,18 @@ async fn their_clock(ctx: &mut Ctx, ahead: i64, before: i64, after: i64) -> Judg
     card.sealing[0].not_before = theirs.saturating_add_signed(before);
     card.sealing[0].not_after = theirs.saturating_add_signed(after);
     let card = card.signed(&ada.identity_seed);
-    let start = Start { ahead, card: Some(card), ..Start::default() };
-    let (mut link, card) = meet(ctx, &ada, &start).await?;
+    let start = LinkOptions { ahead, card: Some(card), ..LinkOptions::default() };
+    let (mut link, card) = connect_contact_with_card(ctx, &ada, &start).await?;
     let text = text(ctx, &ada, &card)?;
-    stored(&mut link, &text.parcel, 0).await?;
-    let receipt = confirmed(&mut link, &ada, &text).await?;
+    send_expect_stored(&mut link, &text.parcel, 0).await?;
+    let receipt = wait_and_ack_receipt(&mut link, &ada, &text).await?;
     let expires_at = receipt.envelope.expires_at;
     drop(link);
     // Restore her clock and her card.
-    let (mut link, card) = meet(ctx, &ada, &Start::default()).await?;
+    let (mut link, card) = connect_contact_with_card(ctx, &ada, &LinkOptions::default()).await?;
     let text = crate::stage::text(ctx, &ada, &card)?;
-    stored(&mut link, &text.parcel, 0).await?;
-    confirmed(&mut link, &ada, &text).await?;
+    send_expect_stored(&mut link, &text.parcel, 0).await?;
+    wait_and_ack_receipt(&mut link, &ada, &text).await?;
     let latest = theirs + 14 * 24 * HOUR_MS + 2 * HOUR_MS;
     check((theirs..=latest).contains(&expires_at), || {
         let days = (expires_at as i64 - theirs as i64) / DAY_MS;
@@ -157,15 +164,15 @@ async fn their_clock(ctx: &mut Ctx, ahead: i64, before: i64, after: i64) -> Judg
 }
 
 /// A stranger replays an envelope that was already processed; new ones must still be opened.
-async fn not_opened_again(ctx: &mut Ctx) -> Judged {
+async fn not_opened_again(ctx: &mut Ctx) -> CaseResult {
     let eve = Person::stranger(&mut ctx.fresh);
     let mut link = ctx.link(&eve).await?;
-    begin(ctx, &mut link, &eve, &Start::default()).await;
-    let card = expect_card(&mut link, 0).await.map_err(came("no intro card"))?;
+    send_initial_frames(ctx, &mut link, &eve, &LinkOptions::default()).await;
+    let card = expect_card(&mut link, 0).await.map_err(on_link_end("no intro card"))?;
     // Its author is an accepted contact, so it is stored.
     let ada = Person::contact(0);
     let first = text_changed(ctx, &ada, &card, |_| {})?;
-    stored(&mut link, &first.parcel, 0).await?;
+    send_expect_stored(&mut link, &first.parcel, 0).await?;
     for _ in 0..30 {
         link.send(&first.parcel.frame(0)).await;
     }
@@ -173,59 +180,59 @@ async fn not_opened_again(ctx: &mut Ctx) -> Judged {
     let frame = next.parcel.frame(0);
     link.send(&frame).await;
     for _ in 0..30 {
-        let ack = acknowledged(&mut link, &first.parcel).await?;
+        let ack = wait_for_ack(&mut link, &first.parcel).await?;
         check(ack.result == AckResult::Duplicate as i32, || {
-            format!("a repeated envelope: {}", words(&ack))
+            format!("a repeated envelope: {}", describe_ack(&ack))
         })?;
     }
-    let ack = acknowledged(&mut link, &next.parcel).await?;
+    let ack = wait_for_ack(&mut link, &next.parcel).await?;
     check(ack.reason == RefusalReason::NotForMe as i32, || {
-        format!("behind 30 duplicates: {}", words(&ack))
+        format!("behind 30 duplicates: {}", describe_ack(&ack))
     })?;
-    let mut to_ada = arrive(ctx, &ada, &Start::default()).await?;
-    confirmed(&mut to_ada, &ada, &first).await.map(drop)
+    let mut to_ada = connect_contact(ctx, &ada, &LinkOptions::default()).await?;
+    wait_and_ack_receipt(&mut to_ada, &ada, &first).await.map(drop)
 }
 
 /// Ada is linked and accepts envelopes, but does not acknowledge her receipt.
-async fn direct_first(ctx: &mut Ctx) -> Judged {
+async fn direct_first(ctx: &mut Ctx) -> CaseResult {
     let ada = Person::contact(0);
-    let (mut link, card) = meet(ctx, &ada, &Start::default()).await?;
-    let mut ben = arrive(ctx, &Person::contact(1), &Start::default()).await?;
+    let (mut link, card) = connect_contact_with_card(ctx, &ada, &LinkOptions::default()).await?;
+    let mut ben = connect_contact(ctx, &Person::contact(1), &LinkOptions::default()).await?;
     drain(&mut link).await?;
     let text = text(ctx, &ada, &card)?;
-    stored(&mut link, &text.parcel, 0).await?;
+    send_expect_stored(&mut link, &text.parcel, 0).await?;
     let key = ada.sealing_key();
-    let receipt = receipt_with(&mut link, &ada, &key, &text.message_id).await?.parcel();
+    let receipt = wait_for_receipt(&mut link, &ada, &key, &text.message_id).await?.parcel();
     let came_at = Instant::now();
     // Meanwhile a marker is gossiped, in the same offer batches.
-    let marker = for_nobody(ctx);
-    stored(&mut link, &marker, 2).await?;
-    offered(&mut ben, &marker).await?;
+    let marker = parcel_for_unknown_mailbox(ctx);
+    send_expect_stored(&mut link, &marker, 2).await?;
+    wait_for_offer(&mut ben, &marker).await?;
     check(offers_of(&ben, &receipt) == 0, || {
         "the envelope is offered to others while its recipient is linked".to_owned()
     })?;
     // The target may gossip it later, but not within 2 s.
     ben.deadline = Duration::from_millis(2_600);
-    let late = offered(&mut ben, &receipt).await;
+    let late = wait_for_offer(&mut ben, &receipt).await;
     let after = came_at.elapsed();
     check(late.is_err() || after >= Duration::from_millis(1_900), || {
         format!("the envelope is offered to others after {after:?}")
     })?;
     answer(&mut link, &receipt, AckResult::Stored).await;
-    cleared(&mut link, &[&marker]).await
+    purge_and_settle(&mut link, &[&marker]).await
 }
 
-async fn seen_by_stranger(ctx: &mut Ctx) -> Judged {
+async fn seen_by_stranger(ctx: &mut Ctx) -> CaseResult {
     let ada = Person::contact(0);
-    let (mut link, card) = meet(ctx, &ada, &Start::default()).await?;
+    let (mut link, card) = connect_contact_with_card(ctx, &ada, &LinkOptions::default()).await?;
     let text = text(ctx, &ada, &card)?;
-    stored(&mut link, &text.parcel, 6).await?;
-    confirmed(&mut link, &ada, &text).await?;
+    send_expect_stored(&mut link, &text.parcel, 6).await?;
+    wait_and_ack_receipt(&mut link, &ada, &text).await?;
     let eve = Person::stranger(&mut ctx.fresh);
     let mut to_eve = ctx.link(&eve).await?;
-    begin(ctx, &mut to_eve, &eve, &Start::default()).await;
+    send_initial_frames(ctx, &mut to_eve, &eve, &LinkOptions::default()).await;
     // A stranger must not learn which envelopes were processed.
-    refused(&mut to_eve, &text.parcel, RefusalReason::NotForMe).await
+    send_expect_refused(&mut to_eve, &text.parcel, RefusalReason::NotForMe).await
 }
 
 /// The cases of this module.
@@ -249,7 +256,7 @@ pub const SCRIPTS: &[Script] = &[
         their_clock, -40 * DAY_MS, -DAY_MS, 20 * DAY_MS),
     script!("gossip.not-opened-again", "GSP-36",
         "A stranger repeats an envelope 30 times. All are duplicates, and a new one is opened.",
-        not_opened_again).alone(),
+        not_opened_again).exclusive_target(),
     script!("gossip.seen-by-stranger", "GSP-24",
         "A stranger replays a stored text from Ada. NOT_FOR_ME, as if it were new.",
         seen_by_stranger),

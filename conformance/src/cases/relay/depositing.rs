@@ -8,10 +8,13 @@ use tokio::time::timeout;
 use tokio_stream::wrappers::ReceiverStream;
 use tonic::Code;
 
-use super::{Judged, check, expect_code, fate, good_deposit, plain, registered, saw, stamped};
+use super::{
+    CaseResult, check, expect_code, expect_deposit, good_deposit, on_status, plain, registered,
+    stamped,
+};
 use crate::cases::{Script, script};
 use crate::ctx::Ctx;
-use crate::relay_client::{Client, Fate, Owner, ProofFault, verified_ids};
+use crate::relay_client::{Client, DepositResult, Owner, ProofDefect, verified_ids};
 use crate::stack::envelope::{Envelope, HOUR_MS, envelope_id};
 use crate::stack::v1::{self, DepositRefusal};
 use crate::verdict::Verdict;
@@ -36,11 +39,11 @@ async fn answer(
     patience: Duration,
 ) -> Result<v1::SyncResponse, Verdict> {
     let answers = client.calls.sync(tokio_stream::iter([request])).await;
-    let mut answers = answers.map_err(saw("Sync"))?.into_inner();
+    let mut answers = answers.map_err(on_status("Sync"))?.into_inner();
     let silent = |_| Verdict::Inconclusive("no answer before the deadline".to_owned());
     let answer = timeout(patience, answers.message()).await.map_err(silent)?;
     let none = || Verdict::Fail("the stream ended without an answer".to_owned());
-    answer.map_err(saw("an answer"))?.ok_or_else(none)
+    answer.map_err(on_status("an answer"))?.ok_or_else(none)
 }
 
 /// Deposits large envelopes until one is refused. Returns the bytes stored and the refusal reason.
@@ -57,10 +60,10 @@ pub(super) async fn fill(
         let length = request.envelope.len() + OVERHEAD;
         let id = envelope_id(&request.envelope).to_vec();
         let (fates, ended) = client.deposit(vec![request]).await;
-        ended.map_err(saw("a deposit"))?;
+        ended.map_err(on_status("a deposit"))?;
         match fates.get(&id) {
-            Some(Fate::Stored) => held += length,
-            Some(Fate::Refused(reason)) => return Ok((held, *reason)),
+            Some(DepositResult::Stored) => held += length,
+            Some(DepositResult::Refused(reason)) => return Ok((held, *reason)),
             other => return Err(Verdict::Fail(format!("{other:?} for a new envelope"))),
         }
     }
@@ -68,7 +71,7 @@ pub(super) async fn fill(
 }
 
 /// Fills both parts of a small quota, and checks that they are independent.
-async fn quota(ctx: &mut Ctx) -> Judged {
+async fn quota(ctx: &mut Ctx) -> CaseResult {
     let _target = ctx.own_target(&json!({ "mailbox_bytes": QUOTA })).await?;
     let (mut client, owner) = registered(ctx).await?;
     let (stamped_bytes, reason) = fill(ctx, &mut client, &owner, true).await?;
@@ -88,7 +91,7 @@ async fn quota(ctx: &mut Ctx) -> Judged {
 }
 
 /// A relay that is full overall reports this for known and unknown mailboxes alike.
-async fn busy(ctx: &mut Ctx) -> Judged {
+async fn busy(ctx: &mut Ctx) -> CaseResult {
     let settings = json!({ "mailbox_bytes": 4 * QUOTA, "total_bytes": QUOTA });
     let _target = ctx.own_target(&settings).await?;
     let (mut client, owner) = registered(ctx).await?;
@@ -97,36 +100,45 @@ async fn busy(ctx: &mut Ctx) -> Judged {
     check(held > 0 && held <= QUOTA, || format!("{held} bytes are held of {QUOTA}"))?;
     let nobody = Owner::new(&mut ctx.fresh);
     let envelope = large(ctx, &nobody);
-    fate(&mut client, plain(&envelope), Fate::Refused(DepositRefusal::Busy as i32)).await
+    expect_deposit(
+        &mut client,
+        plain(&envelope),
+        DepositResult::Refused(DepositRefusal::Busy as i32),
+    )
+    .await
 }
 
 /// Stamps are verified against the most recently registered deposit key.
-async fn stamps(ctx: &mut Ctx) -> Judged {
+async fn stamps(ctx: &mut Ctx) -> CaseResult {
     let (mut client, mut owner) = registered(ctx).await?;
     let mut requests = Vec::new();
     for _ in 0..64 {
         requests.push(plain(&owner.envelope(ctx.now(), &mut ctx.fresh).0));
     }
-    client.deposit(requests).await.1.map_err(saw("64 unstamped envelopes"))?;
+    client.deposit(requests).await.1.map_err(on_status("64 unstamped envelopes"))?;
     good_deposit(ctx, &mut client, &owner).await?;
     let old = owner.clone();
     owner.deposit_key = ctx.fresh.array();
-    let pulling = client.pull(&owner, ProofFault::None, &mut ctx.fresh).await;
-    pulling.map_err(saw("a valid proof"))?.close().await.map_err(saw("closing a Pull"))?;
+    let pulling = client.pull(&owner, ProofDefect::None, &mut ctx.fresh).await;
+    pulling
+        .map_err(on_status("a valid proof"))?
+        .close()
+        .await
+        .map_err(on_status("closing a Pull"))?;
     let (envelope, _) = owner.envelope(ctx.now(), &mut ctx.fresh);
-    let no_room = Fate::Refused(DepositRefusal::NoRoom as i32);
-    fate(&mut client, stamped(&old, &envelope), no_room).await?;
+    let no_room = DepositResult::Refused(DepositRefusal::NoRoom as i32);
+    expect_deposit(&mut client, stamped(&old, &envelope), no_room).await?;
     good_deposit(ctx, &mut client, &owner).await
 }
 
 /// An unknown mailbox and a full quota for strangers get the same response.
-async fn ambiguous(ctx: &mut Ctx) -> Judged {
+async fn unknown_and_full_look_alike(ctx: &mut Ctx) -> CaseResult {
     let (mut client, owner) = registered(ctx).await?;
     let mut requests = Vec::new();
     for _ in 0..64 {
         requests.push(plain(&owner.envelope(ctx.now(), &mut ctx.fresh).0));
     }
-    client.deposit(requests).await.1.map_err(saw("64 unstamped envelopes"))?;
+    client.deposit(requests).await.1.map_err(on_status("64 unstamped envelopes"))?;
     let nobody = Owner::new(&mut ctx.fresh);
     let mut answers = Vec::new();
     for who in [&owner, &nobody] {
@@ -141,7 +153,7 @@ async fn ambiguous(ctx: &mut Ctx) -> Judged {
     good_deposit(ctx, &mut client, &owner).await
 }
 
-async fn refusal_clock(ctx: &mut Ctx) -> Judged {
+async fn refusal_clock(ctx: &mut Ctx) -> CaseResult {
     let (mut client, _) = registered(ctx).await?;
     let nobody = Owner::new(&mut ctx.fresh);
     let (unknown, _) = nobody.envelope(ctx.now(), &mut ctx.fresh);
@@ -160,7 +172,7 @@ async fn refusal_clock(ctx: &mut Ctx) -> Judged {
 }
 
 /// Sends 300 envelopes, with junk among them, on one stream.
-async fn all_answered(ctx: &mut Ctx) -> Judged {
+async fn all_answered(ctx: &mut Ctx) -> CaseResult {
     let (mut client, owner) = registered(ctx).await?;
     let (mut requests, mut ids) = (Vec::new(), BTreeSet::new());
     for at in 0..300_u32 {
@@ -173,12 +185,12 @@ async fn all_answered(ctx: &mut Ctx) -> Judged {
         requests.push(request);
     }
     let answers = client.calls.sync(tokio_stream::iter(requests)).await;
-    let mut answers = answers.map_err(saw("Sync"))?.into_inner();
+    let mut answers = answers.map_err(on_status("Sync"))?.into_inner();
     let mut said = BTreeSet::new();
     while let Some(got) = timeout(ctx.deadline, answers.message())
         .await
         .map_err(|_| Verdict::Inconclusive(format!("{} of 300 were answered", said.len())))?
-        .map_err(saw("an answer"))?
+        .map_err(on_status("an answer"))?
     {
         let receipted = verified_ids(&client.relay_key, &got).map_err(Verdict::Fail)?;
         check(receipted.len() <= 256, || format!("{} ids in one receipt", receipted.len()))?;
@@ -190,45 +202,45 @@ async fn all_answered(ctx: &mut Ctx) -> Judged {
 }
 
 /// An envelope that was fetched and acknowledged, or purged, still counts as a duplicate.
-async fn remembered(ctx: &mut Ctx, purged: bool) -> Judged {
+async fn remembered(ctx: &mut Ctx, purged: bool) -> CaseResult {
     let (mut client, owner) = registered(ctx).await?;
     let (envelope, key) = owner.envelope(ctx.now(), &mut ctx.fresh);
-    fate(&mut client, stamped(&owner, &envelope), Fate::Stored).await?;
+    expect_deposit(&mut client, stamped(&owner, &envelope), DepositResult::Stored).await?;
     if purged {
         crate::relay_client::pace(&client).await;
         let keys = vec![key.to_vec()];
-        client.calls.purge(v1::PurgeRequest { keys }).await.map_err(saw("Purge"))?;
+        client.calls.purge(v1::PurgeRequest { keys }).await.map_err(on_status("Purge"))?;
     } else {
-        let pulling = client.pull(&owner, ProofFault::None, &mut ctx.fresh).await;
-        let mut pulling = pulling.map_err(saw("a valid proof"))?;
-        let got = pulling.envelope().await.map_err(saw("an envelope"))?;
+        let pulling = client.pull(&owner, ProofDefect::None, &mut ctx.fresh).await;
+        let mut pulling = pulling.map_err(on_status("a valid proof"))?;
+        let got = pulling.envelope().await.map_err(on_status("an envelope"))?;
         pulling.ack(&pulling.epoch.clone(), got.seq).await;
-        pulling.close().await.map_err(saw("closing"))?;
+        pulling.close().await.map_err(on_status("closing"))?;
     }
-    fate(&mut client, stamped(&owner, &envelope), Fate::Duplicate).await?;
+    expect_deposit(&mut client, stamped(&owner, &envelope), DepositResult::Duplicate).await?;
     good_deposit(ctx, &mut client, &owner).await
 }
 
 /// Cancels a stream midway; everything with a receipt must be stored.
-async fn cancelled(ctx: &mut Ctx) -> Judged {
+async fn cancelled(ctx: &mut Ctx) -> CaseResult {
     let (mut client, owner) = registered(ctx).await?;
     let (send, receive) = tokio::sync::mpsc::channel(16);
     let answers = client.calls.sync(ReceiverStream::new(receive)).await;
-    let mut answers = answers.map_err(saw("Sync"))?.into_inner();
+    let mut answers = answers.map_err(on_status("Sync"))?.into_inner();
     let (first, _) = owner.envelope(ctx.now(), &mut ctx.fresh);
     let _sent = send.send(stamped(&owner, &first)).await;
     let got = timeout(ctx.deadline, answers.message()).await;
     let silent = |_| Verdict::Inconclusive("no answer while the stream is open".to_owned());
-    let got = got.map_err(silent)?.map_err(saw("an answer"))?;
+    let got = got.map_err(silent)?.map_err(on_status("an answer"))?;
     check(got.is_some(), || "the stream ended".to_owned())?;
     // Abandon the request stream, which resets it.
     std::mem::drop((send, answers));
-    fate(&mut client, stamped(&owner, &first), Fate::Duplicate).await?;
+    expect_deposit(&mut client, stamped(&owner, &first), DepositResult::Duplicate).await?;
     good_deposit(ctx, &mut client, &owner).await
 }
 
 /// Exceeds the per-address rate limit for calls.
-async fn rate(ctx: &mut Ctx) -> Judged {
+async fn rate(ctx: &mut Ctx) -> CaseResult {
     let _target = ctx.own_target(&json!({})).await?;
     let (mut client, owner) = registered(ctx).await?;
     let authority = client.authority.clone();
@@ -262,7 +274,7 @@ pub const SCRIPTS: &[Script] = &[
         "A new deposit key is registered. Stamps from the old one no longer count.", stamps),
     script!("relay-sync.ambiguous", "RLY-19",
         "An unknown mailbox, and one full of strangers' envelopes. Both get the same answer.",
-        ambiguous),
+        unknown_and_full_look_alike),
     script!("relay-sync.refusal-clock", "RLY-20",
         "An unknown mailbox, an expired envelope. Both refusals have the relay's clock.",
         refusal_clock),

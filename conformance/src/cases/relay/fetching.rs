@@ -5,24 +5,27 @@ use std::time::Duration;
 use serde_json::json;
 use tonic::Code;
 
-use super::{Judged, check, expect_code, fate, good_deposit, registered, saw, stamped, three};
+use super::{
+    CaseResult, check, deposit_three, expect_code, expect_deposit, good_deposit, on_status,
+    registered, stamped,
+};
 use crate::cases::{Script, script};
 use crate::ctx::Ctx;
-use crate::relay_client::{Client, Fate, Owner, ProofFault, pace};
+use crate::relay_client::{Client, DepositResult, Owner, ProofDefect, pace};
 use crate::stack::envelope::HOUR_MS;
 use crate::stack::v1::pull_response::Step;
 use crate::stack::v1::{self, PullEndReason};
 use crate::verdict::Verdict;
 
 /// Two streams get different challenges and the same epoch.
-async fn challenges(ctx: &mut Ctx) -> Judged {
+async fn challenges(ctx: &mut Ctx) -> CaseResult {
     let mut client = Client::connect(ctx).await?;
     let mut seen: Vec<v1::PullChallenge> = Vec::new();
     for _ in 0..2 {
         pace(&client).await;
         let requests = tokio_stream::pending::<v1::PullRequest>();
-        let answers = client.calls.pull(requests).await.map_err(saw("Pull"))?;
-        let first = answers.into_inner().message().await.map_err(saw("a challenge"))?;
+        let answers = client.calls.pull(requests).await.map_err(on_status("Pull"))?;
+        let first = answers.into_inner().message().await.map_err(on_status("a challenge"))?;
         let Some(Step::Challenge(challenge)) = first.and_then(|first| first.step) else {
             return Err(Verdict::Fail("the stream does not begin with a challenge".to_owned()));
         };
@@ -37,13 +40,13 @@ async fn challenges(ctx: &mut Ctx) -> Judged {
 }
 
 /// Opens a stream and sends no proof.
-async fn no_proof(ctx: &mut Ctx) -> Judged {
+async fn no_proof(ctx: &mut Ctx) -> CaseResult {
     ctx.deadline = Duration::from_secs(40);
     let mut client = Client::connect(ctx).await?;
     pace(&client).await;
     let requests = tokio_stream::pending::<v1::PullRequest>();
-    let mut answers = client.calls.pull(requests).await.map_err(saw("Pull"))?.into_inner();
-    answers.message().await.map_err(saw("a challenge"))?;
+    let mut answers = client.calls.pull(requests).await.map_err(on_status("Pull"))?.into_inner();
+    answers.message().await.map_err(on_status("a challenge"))?;
     let end = tokio::time::timeout(ctx.deadline, answers.message()).await;
     let silent = |_| Verdict::Fail("the stream is open after 40 s".to_owned());
     expect_code(end.map_err(silent)?, Code::DeadlineExceeded)?;
@@ -51,30 +54,30 @@ async fn no_proof(ctx: &mut Ctx) -> Judged {
 }
 
 /// Tests a relay that is limited to two mailboxes.
-async fn mailboxes(ctx: &mut Ctx) -> Judged {
+async fn mailboxes(ctx: &mut Ctx) -> CaseResult {
     let _target = ctx.own_target(&json!({ "mailboxes": 2 })).await?;
     let (mut client, first) = registered(ctx).await?;
     registered(ctx).await?;
     let third = Owner::new(&mut ctx.fresh);
-    let refused = client.pull(&third, ProofFault::None, &mut ctx.fresh).await;
+    let refused = client.pull(&third, ProofDefect::None, &mut ctx.fresh).await;
     expect_code(refused, Code::ResourceExhausted)?;
-    let known = client.pull(&first, ProofFault::None, &mut ctx.fresh).await;
-    known.map_err(saw("a mailbox that is registered"))?;
+    let known = client.pull(&first, ProofDefect::None, &mut ctx.fresh).await;
+    known.map_err(on_status("a mailbox that is registered"))?;
     good_deposit(ctx, &mut client, &first).await
 }
 
 /// Exceeds the hourly limit of new mailboxes per address.
-async fn new_mailboxes(ctx: &mut Ctx) -> Judged {
+async fn new_mailboxes(ctx: &mut Ctx) -> CaseResult {
     let _target = ctx.own_target(&json!({})).await?;
     let (mut client, first) = registered(ctx).await?;
     for _ in 0..128 {
         let owner = Owner::new(&mut ctx.fresh);
-        match client.pull(&owner, ProofFault::None, &mut ctx.fresh).await {
+        match client.pull(&owner, ProofDefect::None, &mut ctx.fresh).await {
             Ok(_) => {}
             Err(status) => {
                 expect_code(Err::<(), _>(status), Code::ResourceExhausted)?;
-                let known = client.pull(&first, ProofFault::None, &mut ctx.fresh).await;
-                return known.map(drop).map_err(saw("a mailbox that is registered"));
+                let known = client.pull(&first, ProofDefect::None, &mut ctx.fresh).await;
+                return known.map(drop).map_err(on_status("a mailbox that is registered"));
             }
         }
     }
@@ -82,12 +85,12 @@ async fn new_mailboxes(ctx: &mut Ctx) -> Judged {
 }
 
 /// Several clients deposit concurrently while the owner is pulling.
-async fn concurrent(ctx: &mut Ctx) -> Judged {
+async fn concurrent(ctx: &mut Ctx) -> CaseResult {
     const STREAMS: usize = 4;
     const EACH: usize = 16;
     let (mut client, owner) = registered(ctx).await?;
-    let pulling = client.pull(&owner, ProofFault::None, &mut ctx.fresh).await;
-    let mut pulling = pulling.map_err(saw("a valid proof"))?;
+    let pulling = client.pull(&owner, ProofDefect::None, &mut ctx.fresh).await;
+    let mut pulling = pulling.map_err(on_status("a valid proof"))?;
     let mut expected = std::collections::BTreeSet::new();
     let mut depositing = tokio::task::JoinSet::new();
     for _ in 0..STREAMS {
@@ -108,36 +111,36 @@ async fn concurrent(ctx: &mut Ctx) -> Judged {
     }
     let mut last = 0;
     for _ in 0..STREAMS * EACH {
-        let got = pulling.envelope().await.map_err(saw("a live envelope"))?;
+        let got = pulling.envelope().await.map_err(on_status("a live envelope"))?;
         check(got.seq > last, || format!("sequence {} after {last}", got.seq))?;
         check(expected.remove(&got.envelope), || "duplicated, or never deposited".to_owned())?;
         last = got.seq;
     }
     while let Some(deposited) = depositing.join_next().await {
-        deposited.map_err(|e| Verdict::Error(e.to_string()))?.map_err(saw("a deposit"))?;
+        deposited.map_err(|e| Verdict::Error(e.to_string()))?.map_err(on_status("a deposit"))?;
     }
     Ok(())
 }
 
 /// Sequence numbers are never reused, even after the mailbox was empty.
-async fn sequences(ctx: &mut Ctx) -> Judged {
+async fn sequences(ctx: &mut Ctx) -> CaseResult {
     let (mut client, owner) = registered(ctx).await?;
     let mut last = 0;
     for _ in 0..3 {
         good_deposit(ctx, &mut client, &owner).await?;
-        let pulling = client.pull(&owner, ProofFault::None, &mut ctx.fresh).await;
-        let mut pulling = pulling.map_err(saw("a valid proof"))?;
-        let got = pulling.envelope().await.map_err(saw("an envelope"))?;
+        let pulling = client.pull(&owner, ProofDefect::None, &mut ctx.fresh).await;
+        let mut pulling = pulling.map_err(on_status("a valid proof"))?;
+        let got = pulling.envelope().await.map_err(on_status("an envelope"))?;
         check(got.seq > last, || format!("sequence {} after {last}", got.seq))?;
         last = got.seq;
         pulling.ack(&pulling.epoch.clone(), last).await;
-        pulling.close().await.map_err(saw("closing"))?;
+        pulling.close().await.map_err(on_status("closing"))?;
     }
     Ok(())
 }
 
 /// Queues 260 envelopes, of which 256 may be in flight.
-async fn window(ctx: &mut Ctx) -> Judged {
+async fn window(ctx: &mut Ctx) -> CaseResult {
     const ALL: usize = 260;
     const WINDOW: usize = 256;
     let (mut client, owner) = registered(ctx).await?;
@@ -145,66 +148,66 @@ async fn window(ctx: &mut Ctx) -> Judged {
     for _ in 0..ALL {
         requests.push(stamped(&owner, &owner.envelope(ctx.now(), &mut ctx.fresh).0));
     }
-    client.deposit(requests).await.1.map_err(saw("deposits"))?;
-    let pulling = client.pull(&owner, ProofFault::None, &mut ctx.fresh).await;
-    let mut pulling = pulling.map_err(saw("a valid proof"))?;
+    client.deposit(requests).await.1.map_err(on_status("deposits"))?;
+    let pulling = client.pull(&owner, ProofDefect::None, &mut ctx.fresh).await;
+    let mut pulling = pulling.map_err(on_status("a valid proof"))?;
     let mut last = 0;
     for _ in 0..WINDOW {
-        last = pulling.envelope().await.map_err(saw("an envelope of the window"))?.seq;
+        last = pulling.envelope().await.map_err(on_status("an envelope of the window"))?.seq;
     }
     // A deposit wakes the stream, and a call is answered after that. A relay that exceeds the
     // window would do so now.
     good_deposit(ctx, &mut client, &owner).await?;
     let authority = client.authority.clone();
-    client.info(&[7; 32], &authority).await.map_err(saw("GetInfo"))?;
+    client.info(&[7; 32], &authority).await.map_err(on_status("GetInfo"))?;
     let more = tokio::time::timeout(Duration::from_millis(300), pulling.next()).await;
     check(more.is_err(), || "more than 256 are unacknowledged".to_owned())?;
     pulling.ack(&pulling.epoch.clone(), last).await;
     for _ in WINDOW..=ALL {
-        pulling.envelope().await.map_err(saw("an envelope after the acknowledgement"))?;
+        pulling.envelope().await.map_err(on_status("an envelope after the acknowledgement"))?;
     }
     Ok(())
 }
 
 /// A new mailbox and an emptied one are indistinguishable.
-async fn empty(ctx: &mut Ctx) -> Judged {
-    let (mut client, emptied, _) = three(ctx).await?;
-    let pulling = client.pull(&emptied, ProofFault::None, &mut ctx.fresh).await;
-    let mut pulling = pulling.map_err(saw("a valid proof"))?;
+async fn empty(ctx: &mut Ctx) -> CaseResult {
+    let (mut client, emptied, _) = deposit_three(ctx).await?;
+    let pulling = client.pull(&emptied, ProofDefect::None, &mut ctx.fresh).await;
+    let mut pulling = pulling.map_err(on_status("a valid proof"))?;
     for _ in 0..3 {
-        let got = pulling.envelope().await.map_err(saw("an envelope"))?;
+        let got = pulling.envelope().await.map_err(on_status("an envelope"))?;
         pulling.ack(&pulling.epoch.clone(), got.seq).await;
     }
-    pulling.close().await.map_err(saw("closing"))?;
+    pulling.close().await.map_err(on_status("closing"))?;
     let unknown = Owner::new(&mut ctx.fresh);
     let mut until = Vec::new();
     for who in [&emptied, &unknown] {
-        let pulling = client.pull(who, ProofFault::None, &mut ctx.fresh).await;
-        let mut pulling = pulling.map_err(saw("a valid proof"))?;
+        let pulling = client.pull(who, ProofDefect::None, &mut ctx.fresh).await;
+        let mut pulling = pulling.map_err(on_status("a valid proof"))?;
         until.push(pulling.registered_until);
         // Nothing may precede the first live envelope.
         let (live, _) = who.envelope(ctx.now(), &mut ctx.fresh);
-        fate(&mut client, stamped(who, &live), Fate::Stored).await?;
-        let got = pulling.envelope().await.map_err(saw("a live envelope"))?;
+        expect_deposit(&mut client, stamped(who, &live), DepositResult::Stored).await?;
+        let got = pulling.envelope().await.map_err(on_status("a live envelope"))?;
         check(got.envelope == live.bytes(), || "something arrived before it".to_owned())?;
-        let end = pulling.close().await.map_err(saw("closing"))?;
+        let end = pulling.close().await.map_err(on_status("closing"))?;
         check(end == Some(PullEndReason::Closed as i32), || format!("ended with {end:?}"))?;
     }
     check(until[0].abs_diff(until[1]) < HOUR_MS, || format!("registered until {until:?}"))
 }
 
 /// A client that reads none of its queued envelopes.
-async fn takes_nothing(ctx: &mut Ctx) -> Judged {
+async fn takes_nothing(ctx: &mut Ctx) -> CaseResult {
     const COUNT: usize = 64;
     let (mut client, owner) = registered(ctx).await?;
     // 4 MiB: the limit for unacknowledged data, and more than the flow-control windows hold.
     for _ in 0..COUNT {
         let (mut envelope, _) = owner.envelope(ctx.now(), &mut ctx.fresh);
         envelope.sealed.resize(1_136 + 65_536, 7);
-        fate(&mut client, stamped(&owner, &envelope), Fate::Stored).await?;
+        expect_deposit(&mut client, stamped(&owner, &envelope), DepositResult::Stored).await?;
     }
-    let pulling = client.pull(&owner, ProofFault::None, &mut ctx.fresh).await;
-    let mut pulling = pulling.map_err(saw("a valid proof"))?;
+    let pulling = client.pull(&owner, ProofDefect::None, &mut ctx.fresh).await;
+    let mut pulling = pulling.map_err(on_status("a valid proof"))?;
     tokio::time::sleep(Duration::from_secs(65)).await;
     for _ in 0..=COUNT {
         match pulling.next().await {

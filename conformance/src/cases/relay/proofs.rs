@@ -2,10 +2,13 @@
 
 use tonic::Code;
 
-use super::{Judged, check, expect_code, fate, plain, registered, saw, stamped, three};
+use super::{
+    CaseResult, check, deposit_three, expect_code, expect_deposit, on_status, plain, registered,
+    stamped,
+};
 use crate::cases::{Script, script};
 use crate::ctx::Ctx;
-use crate::relay_client::{Client, Fate, Owner, ProofFault};
+use crate::relay_client::{Client, DepositResult, Owner, ProofDefect};
 use crate::stack::relay::Authority;
 use crate::stack::v1::pull_request::Step;
 use crate::stack::v1::pull_response::Step as Answer;
@@ -25,18 +28,18 @@ fn proof(proof: v1::PullProof) -> v1::PullRequest {
     v1::PullRequest { step: Some(Step::Proof(proof)) }
 }
 
-async fn offered(
+async fn submit_proof(
     ctx: &mut Ctx,
     client: &mut Client,
     owner: &Owner,
     signed: Signed,
     change: fn(&mut v1::PullProof),
-) -> Result<crate::relay_client::Pulling, tonic::Status> {
+) -> Result<crate::relay_client::PullStream, tonic::Status> {
     let rng = &mut ctx.fresh;
     client
         .pull_first(|client, challenge| {
             let challenge = &challenge.challenge;
-            let mut made = client.proof(owner, ProofFault::None, challenge, rng);
+            let mut made = client.proof(owner, ProofDefect::None, challenge, rng);
             change(&mut made);
             if signed == Signed::After {
                 made.signature = client.sign(owner, challenge, &made);
@@ -52,32 +55,32 @@ async fn refused(
     signed: Signed,
     change: fn(&mut v1::PullProof),
     code: Code,
-) -> Judged {
+) -> CaseResult {
     let (mut client, owner) = registered(ctx).await?;
-    expect_code(offered(ctx, &mut client, &owner, signed, change).await, code)?;
+    expect_code(submit_proof(ctx, &mut client, &owner, signed, change).await, code)?;
     Client::connect(ctx).await.map(drop)
 }
 
 /// Sends a validly signed proof with a non-zero consumer.
-async fn consumer(ctx: &mut Ctx) -> Judged {
+async fn consumer(ctx: &mut Ctx) -> CaseResult {
     let mut client = Client::connect(ctx).await?;
     let owner = Owner::new(&mut ctx.fresh);
     let other = |proof: &mut v1::PullProof| proof.consumer = vec![7; 8];
-    let opened = offered(ctx, &mut client, &owner, Signed::After, other).await;
-    opened.map(drop).map_err(saw("a proof with a consumer"))
+    let opened = submit_proof(ctx, &mut client, &owner, Signed::After, other).await;
+    opened.map(drop).map_err(on_status("a proof with a consumer"))
 }
 
 /// Replays a proof from another stream.
-async fn replayed(ctx: &mut Ctx) -> Judged {
+async fn replayed(ctx: &mut Ctx) -> CaseResult {
     let mut client = Client::connect(ctx).await?;
     let owner = Owner::new(&mut ctx.fresh);
     let rng = &mut ctx.fresh;
     let mut kept = None;
     let first = client.pull_first(|client, challenge| {
-        let made = client.proof(&owner, ProofFault::None, &challenge.challenge, rng);
+        let made = client.proof(&owner, ProofDefect::None, &challenge.challenge, rng);
         proof(kept.insert(made).clone())
     });
-    first.await.map_err(saw("a valid proof"))?;
+    first.await.map_err(on_status("a valid proof"))?;
     let kept = kept.ok_or_else(|| Verdict::Error("no proof was made".to_owned()))?;
     let again = client.pull_first(|_, _| proof(kept)).await;
     expect_code(again, Code::Unauthenticated)?;
@@ -85,70 +88,70 @@ async fn replayed(ctx: &mut Ctx) -> Judged {
 }
 
 /// Sends a second proof on an open stream.
-async fn second_proof(ctx: &mut Ctx) -> Judged {
+async fn second_proof(ctx: &mut Ctx) -> CaseResult {
     let (mut client, owner) = registered(ctx).await?;
     let rng = &mut ctx.fresh;
     let mut kept = None;
     let first = client.pull_first(|client, challenge| {
-        let made = client.proof(&owner, ProofFault::None, &challenge.challenge, rng);
+        let made = client.proof(&owner, ProofDefect::None, &challenge.challenge, rng);
         proof(kept.insert(made).clone())
     });
-    let mut pulling = first.await.map_err(saw("a valid proof"))?;
+    let mut pulling = first.await.map_err(on_status("a valid proof"))?;
     pulling.send(v1::PullRequest { step: kept.map(Step::Proof) }).await;
     expect_code(pulling.next().await, Code::InvalidArgument)?;
     Client::connect(ctx).await.map(drop)
 }
 
 /// A proof without a deposit key keeps the registered one.
-async fn key_kept(ctx: &mut Ctx) -> Judged {
+async fn key_kept(ctx: &mut Ctx) -> CaseResult {
     let (mut client, owner) = registered(ctx).await?;
     let mut requests = Vec::new();
     for _ in 0..64 {
         requests.push(plain(&owner.envelope(ctx.now(), &mut ctx.fresh).0));
     }
-    client.deposit(requests).await.1.map_err(saw("64 unstamped envelopes"))?;
+    client.deposit(requests).await.1.map_err(on_status("64 unstamped envelopes"))?;
     let without = |proof: &mut v1::PullProof| proof.deposit_key.clear();
-    let opened = offered(ctx, &mut client, &owner, Signed::After, without).await;
-    opened.map_err(saw("a proof without a deposit key"))?;
+    let opened = submit_proof(ctx, &mut client, &owner, Signed::After, without).await;
+    opened.map_err(on_status("a proof without a deposit key"))?;
     let (envelope, _) = owner.envelope(ctx.now(), &mut ctx.fresh);
-    let no_room = Fate::Refused(DepositRefusal::NoRoom as i32);
-    fate(&mut client, plain(&envelope), no_room).await?;
-    fate(&mut client, stamped(&owner, &envelope), Fate::Stored).await
+    let no_room = DepositResult::Refused(DepositRefusal::NoRoom as i32);
+    expect_deposit(&mut client, plain(&envelope), no_room).await?;
+    expect_deposit(&mut client, stamped(&owner, &envelope), DepositResult::Stored).await
 }
 
 /// A failed proof does not end the owner's existing stream.
-async fn not_superseded(ctx: &mut Ctx) -> Judged {
+async fn not_superseded(ctx: &mut Ctx) -> CaseResult {
     let (mut client, owner) = registered(ctx).await?;
-    let pulling = client.pull(&owner, ProofFault::None, &mut ctx.fresh).await;
-    let mut pulling = pulling.map_err(saw("a valid proof"))?;
-    let other = client.pull(&owner, ProofFault::Signature, &mut ctx.fresh).await;
+    let pulling = client.pull(&owner, ProofDefect::None, &mut ctx.fresh).await;
+    let mut pulling = pulling.map_err(on_status("a valid proof"))?;
+    let other = client.pull(&owner, ProofDefect::Signature, &mut ctx.fresh).await;
     expect_code(other, Code::Unauthenticated)?;
     let (envelope, _) = owner.envelope(ctx.now(), &mut ctx.fresh);
-    fate(&mut client, stamped(&owner, &envelope), Fate::Stored).await?;
-    let got = pulling.envelope().await.map_err(saw("a live envelope"))?;
+    expect_deposit(&mut client, stamped(&owner, &envelope), DepositResult::Stored).await?;
+    let got = pulling.envelope().await.map_err(on_status("a live envelope"))?;
     check(got.envelope == envelope.bytes(), || "another envelope".to_owned())
 }
 
 /// Two owners pull concurrently.
-async fn two_owners(ctx: &mut Ctx) -> Judged {
+async fn two_owners(ctx: &mut Ctx) -> CaseResult {
     let mut client = Client::connect(ctx).await?;
     let owners = [Owner::new(&mut ctx.fresh), Owner::new(&mut ctx.fresh)];
     let mut streams = Vec::new();
     for owner in &owners {
-        let pulling = client.pull(owner, ProofFault::None, &mut ctx.fresh).await;
-        streams.push(pulling.map_err(saw("a valid proof"))?);
+        let pulling = client.pull(owner, ProofDefect::None, &mut ctx.fresh).await;
+        streams.push(pulling.map_err(on_status("a valid proof"))?);
     }
     let mut expected = [Vec::new(), Vec::new()];
     for _ in 0..4 {
         for (owner, expected) in owners.iter().zip(&mut expected) {
             let (envelope, _) = owner.envelope(ctx.now(), &mut ctx.fresh);
-            fate(&mut client, stamped(owner, &envelope), Fate::Stored).await?;
+            expect_deposit(&mut client, stamped(owner, &envelope), DepositResult::Stored).await?;
             expected.push(envelope.bytes());
         }
     }
     for (pulling, expected) in streams.iter_mut().zip(&expected) {
         for bytes in expected {
-            let got = pulling.envelope().await.map_err(saw("a live envelope"))?;
+            let got = pulling.envelope().await.map_err(on_status("a live envelope"))?;
             check(&got.envelope == bytes, || {
                 "another mailbox's envelope, or a different order".to_owned()
             })?;
@@ -158,7 +161,7 @@ async fn two_owners(ctx: &mut Ctx) -> Judged {
 }
 
 /// Queues 70 envelopes of the largest class, of which 62 fit into 4 MiB.
-async fn window_bytes(ctx: &mut Ctx) -> Judged {
+async fn window_bytes(ctx: &mut Ctx) -> CaseResult {
     const ALL: usize = 70;
     const WINDOW_BYTES: usize = 4 << 20;
     let (mut client, owner) = registered(ctx).await?;
@@ -169,9 +172,9 @@ async fn window_bytes(ctx: &mut Ctx) -> Judged {
         length = envelope.bytes().len();
         requests.push(stamped(&owner, &envelope));
     }
-    client.deposit(requests).await.1.map_err(saw("deposits"))?;
-    let pulling = client.pull(&owner, ProofFault::None, &mut ctx.fresh).await;
-    let mut pulling = pulling.map_err(saw("a valid proof"))?;
+    client.deposit(requests).await.1.map_err(on_status("deposits"))?;
+    let pulling = client.pull(&owner, ProofDefect::None, &mut ctx.fresh).await;
+    let mut pulling = pulling.map_err(on_status("a valid proof"))?;
     let fits = WINDOW_BYTES / length;
     let (mut came, mut last) = (0, 0);
     // Envelopes arrive back to back, so the first timeout reveals the window. A relay may stop
@@ -180,7 +183,7 @@ async fn window_bytes(ctx: &mut Ctx) -> Judged {
     loop {
         let patience = if came + 1 < fits { ctx.deadline } else { soon };
         match tokio::time::timeout(patience, pulling.envelope()).await {
-            Ok(got) => last = got.map_err(saw("an envelope of the window"))?.seq,
+            Ok(got) => last = got.map_err(on_status("an envelope of the window"))?.seq,
             Err(_) => break,
         }
         came += 1;
@@ -189,57 +192,61 @@ async fn window_bytes(ctx: &mut Ctx) -> Judged {
     check(came + 1 >= fits, || format!("only {came} of {fits} envelopes arrived"))?;
     pulling.ack(&pulling.epoch.clone(), last).await;
     for _ in came..ALL {
-        pulling.envelope().await.map_err(saw("an envelope after the acknowledgement"))?;
+        pulling.envelope().await.map_err(on_status("an envelope after the acknowledgement"))?;
     }
     Ok(())
 }
 
 /// Sends an acknowledgement that is lower than the previous one.
-async fn ack_less(ctx: &mut Ctx) -> Judged {
-    let (mut client, owner, sent) = three(ctx).await?;
-    let pulling = client.pull(&owner, ProofFault::None, &mut ctx.fresh).await;
-    let mut pulling = pulling.map_err(saw("a valid proof"))?;
+async fn ack_less(ctx: &mut Ctx) -> CaseResult {
+    let (mut client, owner, sent) = deposit_three(ctx).await?;
+    let pulling = client.pull(&owner, ProofDefect::None, &mut ctx.fresh).await;
+    let mut pulling = pulling.map_err(on_status("a valid proof"))?;
     let mut seqs = Vec::new();
     for _ in 0..3 {
-        seqs.push(pulling.envelope().await.map_err(saw("an envelope"))?.seq);
+        seqs.push(pulling.envelope().await.map_err(on_status("an envelope"))?.seq);
     }
     let epoch = pulling.epoch.clone();
     for up_to in [seqs[1], seqs[0], 0] {
         pulling.ack(&epoch, up_to).await;
     }
-    let end = pulling.close().await.map_err(saw("a smaller acknowledgement"))?;
+    let end = pulling.close().await.map_err(on_status("a smaller acknowledgement"))?;
     check(end == Some(PullEndReason::Closed as i32), || format!("ended with {end:?}"))?;
-    let pulling = client.pull(&owner, ProofFault::None, &mut ctx.fresh).await;
-    let got = pulling.map_err(saw("a valid proof"))?.envelope().await.map_err(saw("the third"))?;
+    let pulling = client.pull(&owner, ProofDefect::None, &mut ctx.fresh).await;
+    let got = pulling
+        .map_err(on_status("a valid proof"))?
+        .envelope()
+        .await
+        .map_err(on_status("the third"))?;
     check(got.envelope == sent[2], || "an acknowledged envelope arrived again".to_owned())
 }
 
 /// An envelope that was sent only on another stream cannot be acknowledged on this one.
-async fn ack_not_sent_here(ctx: &mut Ctx) -> Judged {
-    let (mut client, owner, _) = three(ctx).await?;
-    let pulling = client.pull(&owner, ProofFault::None, &mut ctx.fresh).await;
-    let mut pulling = pulling.map_err(saw("a valid proof"))?;
+async fn ack_not_sent_here(ctx: &mut Ctx) -> CaseResult {
+    let (mut client, owner, _) = deposit_three(ctx).await?;
+    let pulling = client.pull(&owner, ProofDefect::None, &mut ctx.fresh).await;
+    let mut pulling = pulling.map_err(on_status("a valid proof"))?;
     let mut last = 0;
     for _ in 0..3 {
-        last = pulling.envelope().await.map_err(saw("an envelope"))?.seq;
+        last = pulling.envelope().await.map_err(on_status("an envelope"))?.seq;
     }
     pulling.ack(&pulling.epoch.clone(), last).await;
-    pulling.close().await.map_err(saw("closing"))?;
+    pulling.close().await.map_err(on_status("closing"))?;
     // The mailbox is empty and nothing is sent, so even the previously valid acknowledgement is too
     // high.
-    let pulling = client.pull(&owner, ProofFault::None, &mut ctx.fresh).await;
-    let mut pulling = pulling.map_err(saw("a valid proof"))?;
+    let pulling = client.pull(&owner, ProofDefect::None, &mut ctx.fresh).await;
+    let mut pulling = pulling.map_err(on_status("a valid proof"))?;
     pulling.ack(&pulling.epoch.clone(), last).await;
     expect_code(pulling.next().await, Code::InvalidArgument)?;
     Client::connect(ctx).await.map(drop)
 }
 
 /// Sends an acknowledgement whose epoch has the wrong length.
-async fn ack_short_epoch(ctx: &mut Ctx) -> Judged {
-    let (mut client, owner, _) = three(ctx).await?;
-    let pulling = client.pull(&owner, ProofFault::None, &mut ctx.fresh).await;
-    let mut pulling = pulling.map_err(saw("a valid proof"))?;
-    let seq = pulling.envelope().await.map_err(saw("an envelope"))?.seq;
+async fn ack_short_epoch(ctx: &mut Ctx) -> CaseResult {
+    let (mut client, owner, _) = deposit_three(ctx).await?;
+    let pulling = client.pull(&owner, ProofDefect::None, &mut ctx.fresh).await;
+    let mut pulling = pulling.map_err(on_status("a valid proof"))?;
+    let seq = pulling.envelope().await.map_err(on_status("an envelope"))?.seq;
     pulling.ack(&pulling.epoch[..15], seq).await;
     loop {
         match pulling.next().await {
@@ -253,12 +260,12 @@ async fn ack_short_epoch(ctx: &mut Ctx) -> Judged {
 }
 
 /// Resetting a stream acknowledges nothing.
-async fn reset(ctx: &mut Ctx) -> Judged {
-    let (mut client, owner, sent) = three(ctx).await?;
+async fn reset(ctx: &mut Ctx) -> CaseResult {
+    let (mut client, owner, sent) = deposit_three(ctx).await?;
     for _ in 0..2 {
-        let pulling = client.pull(&owner, ProofFault::None, &mut ctx.fresh).await;
-        let mut pulling = pulling.map_err(saw("a valid proof"))?;
-        let got = pulling.envelope().await.map_err(saw("an envelope"))?;
+        let pulling = client.pull(&owner, ProofDefect::None, &mut ctx.fresh).await;
+        let mut pulling = pulling.map_err(on_status("a valid proof"))?;
+        let got = pulling.envelope().await.map_err(on_status("an envelope"))?;
         check(got.envelope == sent[0], || "an unacknowledged envelope is gone".into())?;
     }
     Ok(())

@@ -5,10 +5,12 @@ use tonic::Code;
 
 use super::depositing::fill;
 use super::kills::{pull, restart};
-use super::{Judged, check, expect_code, fate, good_deposit, plain, registered, saw};
+use super::{
+    CaseResult, check, expect_code, expect_deposit, good_deposit, on_status, plain, registered,
+};
 use crate::cases::{Script, script};
 use crate::ctx::Ctx;
-use crate::relay_client::{Client, Fate, Owner, ProofFault};
+use crate::relay_client::{Client, DepositResult, Owner, ProofDefect};
 use crate::stack::envelope::HOUR_MS;
 use crate::stack::v1::DepositRefusal;
 
@@ -16,15 +18,22 @@ const MIB: usize = 1 << 20;
 const FULL: i32 = DepositRefusal::Full as i32;
 
 /// Registers another owner from the same address.
-async fn another(ctx: &mut Ctx, client: &mut Client) -> Result<Owner, crate::verdict::Verdict> {
+async fn register_another(
+    ctx: &mut Ctx,
+    client: &mut Client,
+) -> Result<Owner, crate::verdict::Verdict> {
     let owner = Owner::new(&mut ctx.fresh);
-    let pulling = client.pull(&owner, ProofFault::None, &mut ctx.fresh).await;
-    pulling.map_err(saw("a valid proof"))?.close().await.map_err(saw("closing a Pull"))?;
+    let pulling = client.pull(&owner, ProofDefect::None, &mut ctx.fresh).await;
+    pulling
+        .map_err(on_status("a valid proof"))?
+        .close()
+        .await
+        .map_err(on_status("closing a Pull"))?;
     Ok(owner)
 }
 
 /// Fills a mailbox on its first day.
-async fn young(ctx: &mut Ctx) -> Judged {
+async fn young(ctx: &mut Ctx) -> CaseResult {
     let _target = ctx.own_target(&json!({ "mailbox_bytes": 64 * MIB })).await?;
     let (mut client, owner) = registered(ctx).await?;
     let (held, reason) = fill(ctx, &mut client, &owner, true).await?;
@@ -34,26 +43,26 @@ async fn young(ctx: &mut Ctx) -> Judged {
 }
 
 /// Fills two mailboxes of one address, then deposits to one of another address.
-async fn one_address(ctx: &mut Ctx) -> Judged {
+async fn one_address(ctx: &mut Ctx) -> CaseResult {
     let settings = json!({ "mailbox_bytes": MIB, "total_bytes": 8 * MIB });
     let _target = ctx.own_target(&settings).await?;
     let (mut client, first) = registered(ctx).await?;
-    let second = another(ctx, &mut client).await?;
+    let second = register_another(ctx, &mut client).await?;
     let (held, _) = fill(ctx, &mut client, &first, true).await?;
     let (more, reason) = fill(ctx, &mut client, &second, true).await?;
     check(reason == FULL, || format!("reason {reason}, not FULL"))?;
     check(held + more <= MIB, || format!("{held} and {more} bytes are held for one address"))?;
     // A depositor without a stamp must not learn the reason (RLY-19).
-    let no_room = Fate::Refused(DepositRefusal::NoRoom as i32);
+    let no_room = DepositResult::Refused(DepositRefusal::NoRoom as i32);
     let mut envelope = second.envelope(ctx.now(), &mut ctx.fresh).0;
     envelope.sealed.resize(1_136 + 65_536, 7);
-    fate(&mut client, plain(&envelope), no_room).await?;
+    expect_deposit(&mut client, plain(&envelope), no_room).await?;
     let (mut other, owner) = registered(ctx).await?;
     good_deposit(ctx, &mut other, &owner).await
 }
 
 /// After a restart, no owner has connected yet.
-async fn unknown_owners(ctx: &mut Ctx) -> Judged {
+async fn unknown_owners(ctx: &mut Ctx) -> CaseResult {
     let settings = json!({ "mailbox_bytes": 4 * MIB, "total_bytes": 4 * MIB });
     let mut target = ctx.own_target(&settings).await?;
     let (_, owner) = registered(ctx).await?;
@@ -69,15 +78,15 @@ async fn unknown_owners(ctx: &mut Ctx) -> Judged {
 }
 
 /// Over two hours, one address registers its total allowance of mailboxes.
-async fn mailboxes(ctx: &mut Ctx) -> Judged {
-    let mut operator = ctx.own_user(&json!({ "mailboxes": 512 })).await?;
+async fn mailboxes(ctx: &mut Ctx) -> CaseResult {
+    let mut operator = ctx.own_controlled_target(&json!({ "mailboxes": 512 })).await?;
     let (mut client, _) = registered(ctx).await?;
     for _ in 1..64 {
-        another(ctx, &mut client).await?;
+        register_another(ctx, &mut client).await?;
     }
     operator.control.advance(ctx, 2 * HOUR_MS).await?;
     let owner = Owner::new(&mut ctx.fresh);
-    let refused = client.pull(&owner, ProofFault::None, &mut ctx.fresh).await;
+    let refused = client.pull(&owner, ProofDefect::None, &mut ctx.fresh).await;
     expect_code(refused, Code::ResourceExhausted)?;
     registered(ctx).await.map(drop)
 }

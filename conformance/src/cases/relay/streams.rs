@@ -6,7 +6,7 @@ use std::time::Duration;
 use serde_json::json;
 use tokio::time::{Instant, sleep, timeout};
 
-use super::{Judged, check, good_deposit, registered};
+use super::{CaseResult, check, good_deposit, registered};
 use crate::attack::Attacker;
 use crate::attack::http2::{ACK, Connection, END_HEADERS, END_STREAM, call, frame, kind};
 use crate::cases::{Script, script};
@@ -18,12 +18,12 @@ const FIRST: u8 = 30;
 /// Calls per connection.
 const CALLS: usize = 16;
 /// Stream limits per address and in total.
-const OF_ONE: usize = 64;
-const OF_ALL: usize = 1_024;
+const STREAMS_PER_ADDRESS: usize = 64;
+const STREAMS_TOTAL: usize = 1_024;
 /// Time that a busy host may need to open or close a thousand streams.
-const PATIENCE: Duration = Duration::from_secs(20);
+const SETTLE_TIMEOUT: Duration = Duration::from_secs(20);
 
-fn lost(error: std::io::Error) -> Verdict {
+fn connection_lost(error: std::io::Error) -> Verdict {
     Verdict::Inconclusive(format!("a connection: {error}"))
 }
 
@@ -36,12 +36,12 @@ struct Idle {
 impl Idle {
     async fn open(ctx: &Ctx, last: u8, number: usize) -> Result<Self, Verdict> {
         let attacker = Attacker::new(last, number, ctx.target);
-        let mut connection = Connection::open(&attacker, 65_535).await.map_err(lost)?;
+        let mut connection = Connection::open(&attacker, 65_535).await.map_err(connection_lost)?;
         let mut open = BTreeSet::new();
         for _ in 0..CALLS {
-            let stream = connection.stream();
+            let stream = connection.next_stream_id();
             let headers = frame(kind::HEADERS, END_HEADERS, stream, &call("Sync"));
-            connection.write_deaf(&headers).await.map_err(lost)?;
+            connection.write_without_reading(&headers).await.map_err(connection_lost)?;
             open.insert(stream);
         }
         Ok(Self { connection, open })
@@ -50,11 +50,12 @@ impl Idle {
     /// Returns the number of streams that the target has not ended.
     async fn count(&mut self) -> Result<usize, Verdict> {
         let ping = frame(kind::PING, 0, 0, &[7; 8]);
-        self.connection.write_deaf(&ping).await.map_err(lost)?;
+        self.connection.write_without_reading(&ping).await.map_err(connection_lost)?;
         loop {
             let silent = |_| Verdict::Inconclusive("no answer to a PING".to_owned());
-            let head = timeout(PATIENCE, self.connection.read_head()).await.map_err(silent)?;
-            let (kind, flags, stream) = head.map_err(lost)?;
+            let head =
+                timeout(SETTLE_TIMEOUT, self.connection.read_head()).await.map_err(silent)?;
+            let (kind, flags, stream) = head.map_err(connection_lost)?;
             match kind {
                 kind::PING if flags & ACK != 0 => return Ok(self.open.len()),
                 kind::RST_STREAM => self.open.remove(&stream),
@@ -66,8 +67,8 @@ impl Idle {
 }
 
 /// Waits until at most `most` streams are open.
-async fn at_most(idle: &mut [Idle], most: usize) -> Judged {
-    let until = Instant::now() + PATIENCE;
+async fn at_most(idle: &mut [Idle], most: usize) -> CaseResult {
+    let until = Instant::now() + SETTLE_TIMEOUT;
     loop {
         let mut open = 0;
         for idle in &mut *idle {
@@ -77,38 +78,38 @@ async fn at_most(idle: &mut [Idle], most: usize) -> Judged {
             return Ok(());
         }
         check(Instant::now() < until, || format!("{open} streams are open of {most}"))?;
-        sleep(PATIENCE / 100).await;
+        sleep(SETTLE_TIMEOUT / 100).await;
     }
 }
 
 /// One address exceeds its stream limit.
-async fn of_one(ctx: &mut Ctx) -> Judged {
+async fn per_address_limit(ctx: &mut Ctx) -> CaseResult {
     let _target = ctx.own_target(&json!({})).await?;
     let (mut client, owner) = registered(ctx).await?;
     let mut idle = Vec::new();
-    for number in 0..OF_ONE / CALLS + 1 {
+    for number in 0..STREAMS_PER_ADDRESS / CALLS + 1 {
         idle.push(Idle::open(ctx, FIRST, number).await?);
     }
-    at_most(&mut idle, OF_ONE).await?;
+    at_most(&mut idle, STREAMS_PER_ADDRESS).await?;
     good_deposit(ctx, &mut client, &owner).await
 }
 
 /// Eighteen addresses each open their maximum, which exceeds the total limit.
-async fn of_all(ctx: &mut Ctx) -> Judged {
+async fn total_limit(ctx: &mut Ctx) -> CaseResult {
     let _target = ctx.own_target(&json!({})).await?;
     let (mut client, owner) = registered(ctx).await?;
     let mut idle = Vec::new();
-    for last in FIRST..FIRST + (OF_ALL / OF_ONE) as u8 + 2 {
-        for number in 0..OF_ONE / CALLS {
+    for last in FIRST..FIRST + (STREAMS_TOTAL / STREAMS_PER_ADDRESS) as u8 + 2 {
+        for number in 0..STREAMS_PER_ADDRESS / CALLS {
             idle.push(Idle::open(ctx, last, number).await?);
         }
     }
     // A client with something to deposit always gets a slot.
     for _ in 0..20 {
         good_deposit(ctx, &mut client, &owner).await?;
-        sleep(PATIENCE / 400).await;
+        sleep(SETTLE_TIMEOUT / 400).await;
     }
-    at_most(&mut idle, OF_ALL).await?;
+    at_most(&mut idle, STREAMS_TOTAL).await?;
     std::mem::drop(idle);
     good_deposit(ctx, &mut client, &owner).await
 }
@@ -118,10 +119,10 @@ async fn of_all(ctx: &mut Ctx) -> Judged {
 pub const SCRIPTS: &[Script] = &[
     script!("relay-limits.streams", "RLY-64",
         "Eighteen addresses open 64 streams each. No more than 1,024 are open.",
-        of_all).managed(),
+        total_limit).managed(),
     script!("relay-limits.streams-of-one", "RLY-82",
-        "One address opens 80 streams. No more than 64 are open.", of_one).managed(),
+        "One address opens 80 streams. No more than 64 are open.", per_address_limit).managed(),
     script!("relay-limits.idle-streams", "RLY-83",
         "Idle clients occupy all deposit streams. Another client's envelopes are still stored.",
-        of_all).managed(),
+        total_limit).managed(),
 ];

@@ -3,12 +3,12 @@
 use serde_json::{Value, json};
 
 use super::hex;
-use crate::stack::Taken;
+use crate::stack::StackResult;
 use crate::stack::frame::{Frame, Frames};
 use crate::stack::v1::{AckResult, ByeReason, Mailboxes, RefusalReason};
 
 /// Parses a whole stream, ignoring a trailing incomplete frame.
-pub(super) fn answer(stream: &[u8]) -> Taken<Value> {
+pub(super) fn answer(stream: &[u8]) -> StackResult<Value> {
     let mut frames = Frames::default();
     frames.put(stream);
     let mut list = Vec::new();

@@ -5,12 +5,12 @@ use serde_json::{Value, json};
 use super::{Input, hex};
 use crate::stack::envelope::{Envelope, envelope_id, key_id, purge_hash};
 use crate::stack::seal::{self, Encapsulation, SealingKey, Signed};
-use crate::stack::{Taken, body, crypto};
+use crate::stack::{StackResult, body, crypto};
 
 /// The output fields of `seal-long`.
 const LONG_OUTPUT: [&str; 4] = ["enc", "message_id", "signed_hash", "envelope_id"];
 
-pub(super) fn answer(input: &Input<'_>) -> Taken<Value> {
+pub(super) fn answer(input: &Input<'_>) -> StackResult<Value> {
     let key = || SealingKey::new(&input.array("recipient_seed"));
     let info = input.bytes("info");
     match input.text("op") {
@@ -49,7 +49,7 @@ pub(super) fn answer(input: &Input<'_>) -> Taken<Value> {
     }
 }
 
-fn seal_draft(input: &Input<'_>, key: &SealingKey) -> Taken<Value> {
+fn seal_draft(input: &Input<'_>, key: &SealingKey) -> StackResult<Value> {
     let public = key.public.as_slice();
     const HOUR: u64 = crate::stack::envelope::HOUR_MS;
     let seed = input.array("sender_seed");

@@ -59,19 +59,19 @@ pub struct RelaySetting {
 
 /// Deserialises a setting's value, rejecting floats. No setting is a float, and floats may not
 /// survive a round trip.
-pub(super) fn without_fractions<'de, D: Deserializer<'de>>(
+pub(super) fn deserialize_without_floats<'de, D: Deserializer<'de>>(
     deserializer: D,
 ) -> Result<Value, D::Error> {
-    fn has_one(value: &Value) -> bool {
+    fn contains_float(value: &Value) -> bool {
         match value {
             Value::Number(number) => number.is_f64(),
-            Value::Array(values) => values.iter().any(has_one),
-            Value::Object(fields) => fields.values().any(has_one),
+            Value::Array(values) => values.iter().any(contains_float),
+            Value::Object(fields) => fields.values().any(contains_float),
             Value::Null | Value::Bool(_) | Value::String(_) => false,
         }
     }
     let value = Value::deserialize(deserializer)?;
-    if has_one(&value) {
+    if contains_float(&value) {
         Err(D::Error::custom("settings do not accept fractional numbers"))
     } else {
         Ok(value)

@@ -5,7 +5,7 @@ fn parse(line: &str) -> Result<RequestLine, (Option<u64>, RequestError)> {
 }
 
 #[test]
-fn a_request_survives_the_line() {
+fn a_request_round_trips() {
     for request in [
         Request::Status,
         Request::Add { address: "mesh:abc".into(), name: "Bob".into(), text: "hi".into() },
@@ -54,7 +54,7 @@ fn a_request_survives_the_line() {
 }
 
 #[test]
-fn what_may_be_left_out_may_be_left_out() {
+fn optional_fields_may_be_omitted() {
     assert_eq!(
         parse(r#"{"id":1,"do":"history"}"#).map(|line| line.request),
         Ok(Request::History {
@@ -73,7 +73,7 @@ fn what_may_be_left_out_may_be_left_out() {
 }
 
 #[test]
-fn a_bad_line_is_told_what_is_wrong_with_it() {
+fn a_bad_line_gets_a_specific_error() {
     for (line, id, part) in [
         ("", None, "not a JSON object"),
         ("[1]", None, "not a JSON object"),
@@ -101,7 +101,7 @@ fn a_bad_line_is_told_what_is_wrong_with_it() {
 }
 
 #[test]
-fn an_answer_is_read_as_what_its_request_is_answered_with() {
+fn a_response_is_parsed_according_to_its_request() {
     let queued = Queued { message_id: "ab".into(), state: "queued".into() };
     let answer = AnswerLine { id: Some(3), outcome: Ok(Response::Queued(queued.clone())) };
     let line = answer.to_line();
@@ -116,7 +116,7 @@ fn an_answer_is_read_as_what_its_request_is_answered_with() {
 }
 
 #[test]
-fn answers_to_programs_survive_the_line() {
+fn responses_round_trip() {
     let settings = SettingsLine {
         tcp_port: None,
         interfaces: Some(vec!["lo".into()]),
@@ -166,7 +166,7 @@ fn answers_to_programs_survive_the_line() {
 }
 
 #[test]
-fn what_a_newer_node_says_of_safety_is_read_as_far_as_it_is_known() {
+fn safety_from_a_newer_node_is_parsed_leniently() {
     let line = r#"{"on":true,"tor":{"state":"melted","held_up":"glacier","x":1},"new":[],
         "ways":[{"what":"satellite","name":"a","way":"laser","up":true}]}"#;
     let safety: Safety = serde_json::from_str(line).unwrap();
@@ -183,7 +183,7 @@ fn a_kind_of_a_newer_node_is_other() {
 }
 
 #[test]
-fn what_is_quoted_of_a_bad_line_breaks_no_line_and_has_an_end() {
+fn quoted_input_is_sanitised_and_truncated() {
     let long = "x".repeat(100_000);
     for word in ["s\\nnd", "\\u001b[2J", "\\u0085", &long] {
         let line = format!("{{\"id\":4,\"do\":\"{word}\"}}");

@@ -10,7 +10,7 @@ const LINE_BYTES_MAX: usize = 64 * 1024;
 /// Maximum number of bytes kept of an escape sequence.
 const SEQUENCE_BYTES_MAX: usize = 16;
 /// Maximum number of history lines. History is kept only in memory.
-const EARLIER_MAX: usize = 100;
+const HISTORY_MAX: usize = 100;
 
 /// The result of a key press.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -31,7 +31,7 @@ pub(super) enum Action {
 #[derive(Debug, Default)]
 pub(super) struct Editor {
     line: Input,
-    earlier: Earlier,
+    history: LineHistory,
     character: Vec<u8>,
     escape: Escape,
     paste: Option<Paste>,
@@ -59,12 +59,12 @@ struct Paste {
 impl Editor {
     /// Returns the text before and after the cursor.
     pub(super) fn text(&self) -> (&str, &str) {
-        self.line.value().split_at(self.at())
+        self.line.value().split_at(self.cursor_offset())
     }
 
     /// Restores an entered line. If the line is no longer empty, the text stays only in the
     /// history.
-    pub(super) fn put_back(&mut self, text: String) {
+    pub(super) fn restore(&mut self, text: String) {
         if self.line.value().is_empty() {
             self.line = take(&mut self.line).with_value(text);
         }
@@ -98,7 +98,7 @@ impl Editor {
     }
 
     /// Returns the cursor position in bytes.
-    fn at(&self) -> usize {
+    fn cursor_offset(&self) -> usize {
         let text = self.line.value();
         text.char_indices().nth(self.line.cursor()).map_or(text.len(), |(at, _)| at)
     }
@@ -118,7 +118,7 @@ impl Editor {
                 0x08 | 0x7f => self.edit(InputRequest::DeletePrevWord),
                 _ => {}
             },
-            Escape::OneMore => self.moved(byte, false),
+            Escape::OneMore => self.on_cursor_key(byte, false),
             Escape::Sequence(mut sequence) => match byte {
                 0x40..=0x7e => return self.sequence(&sequence, byte),
                 0x20..=0x3f => {
@@ -142,21 +142,21 @@ impl Editor {
         let by_word = held.is_some_and(|held: u8| held.wrapping_sub(1) & 0b110 != 0);
         match (key, last) {
             (b"200", b'~') => self.paste = Some(Paste::default()),
-            (b"201", b'~') => return self.pasted(),
+            (b"201", b'~') => return self.finish_paste(),
             (b"1" | b"7", b'~') => self.edit(InputRequest::GoToStart),
             (b"4" | b"8", b'~') => self.edit(InputRequest::GoToEnd),
             (b"3", b'~') if by_word => self.edit(InputRequest::DeleteNextWord),
             (b"3", b'~') => self.edit(InputRequest::DeleteNextChar),
-            _ => self.moved(last, by_word),
+            _ => self.on_cursor_key(last, by_word),
         }
         None
     }
 
     /// Handles an arrow key, Home or End.
-    fn moved(&mut self, key: u8, by_word: bool) {
+    fn on_cursor_key(&mut self, key: u8, by_word: bool) {
         match key {
-            b'A' => self.fetch(Earlier::before),
-            b'B' => self.fetch(Earlier::after),
+            b'A' => self.recall(LineHistory::older),
+            b'B' => self.recall(LineHistory::newer),
             b'C' if by_word => self.edit(InputRequest::GoToNextWord),
             b'D' if by_word => self.edit(InputRequest::GoToPrevWord),
             b'C' => self.edit(InputRequest::GoToNextChar),
@@ -179,10 +179,10 @@ impl Editor {
             0x20..0x7f => return self.push(char::from(byte)),
             // Other control keys are ignored inside a paste.
             _ if self.paste.is_some() => {}
-            b'\r' | b'\n' => return Some(Action::Enter(self.finished())),
+            b'\r' | b'\n' => return Some(Action::Enter(self.take_line())),
             0x03 if self.line.value().is_empty() => return Some(Action::Quit),
             0x03 => {
-                self.finished();
+                self.take_line();
                 return Some(Action::Dropped);
             }
             0x04 if self.line.value().is_empty() => return Some(Action::Quit),
@@ -194,8 +194,8 @@ impl Editor {
             0x06 => self.edit(InputRequest::GoToNextChar),
             0x08 | 0x7f => self.edit(InputRequest::DeletePrevChar),
             0x0b => self.edit(InputRequest::DeleteTillEnd),
-            0x0e => self.fetch(Earlier::after),
-            0x10 => self.fetch(Earlier::before),
+            0x0e => self.recall(LineHistory::newer),
+            0x10 => self.recall(LineHistory::older),
             0x15 => self.edit(InputRequest::DeleteFromStart),
             0x17 => self.edit(InputRequest::DeletePrevWord),
             0x19 => self.edit(InputRequest::Yank),
@@ -243,7 +243,7 @@ impl Editor {
     }
 
     /// Inserts the completed paste, entirely or not at all.
-    fn pasted(&mut self) -> Option<Action> {
+    fn finish_paste(&mut self) -> Option<Action> {
         let paste = self.paste.take()?;
         if self.line.value().len() + paste.bytes > LINE_BYTES_MAX {
             return Some(Action::TooLong(paste.bytes));
@@ -256,16 +256,16 @@ impl Editor {
     }
 
     /// Takes the current line and adds it to the history.
-    fn finished(&mut self) -> String {
+    fn take_line(&mut self) -> String {
         let text = self.line.value().to_owned();
         self.line = take(&mut self.line).with_value(String::new());
-        self.earlier.keep(&text);
+        self.history.push(&text);
         text
     }
 
     /// Replaces the current line with one from the history.
-    fn fetch(&mut self, which: impl FnOnce(&mut Earlier, &str) -> Option<String>) {
-        if let Some(text) = which(&mut self.earlier, self.line.value()) {
+    fn recall(&mut self, which: impl FnOnce(&mut LineHistory, &str) -> Option<String>) {
+        if let Some(text) = which(&mut self.history, self.line.value()) {
             self.line = take(&mut self.line).with_value(text);
         }
     }
@@ -273,32 +273,32 @@ impl Editor {
 
 /// The history of entered lines, oldest first.
 #[derive(Debug, Default)]
-struct Earlier {
+struct LineHistory {
     lines: Vec<String>,
     /// The index of the recalled line, and the text typed before recalling it.
     shown: Option<(usize, String)>,
 }
 
-impl Earlier {
-    fn keep(&mut self, line: &str) {
+impl LineHistory {
+    fn push(&mut self, line: &str) {
         self.shown = None;
         if line.trim().is_empty() || self.lines.last().is_some_and(|last| last == line) {
             return;
         }
         self.lines.push(line.to_owned());
-        if self.lines.len() > EARLIER_MAX {
+        if self.lines.len() > HISTORY_MAX {
             self.lines.remove(0);
         }
     }
 
-    fn before(&mut self, typed: &str) -> Option<String> {
+    fn older(&mut self, typed: &str) -> Option<String> {
         let at = self.shown.as_ref().map_or(self.lines.len(), |(at, _)| *at).checked_sub(1)?;
         let typed = self.shown.take().map_or_else(|| typed.to_owned(), |(_, typed)| typed);
         self.shown = Some((at, typed));
         self.lines.get(at).cloned()
     }
 
-    fn after(&mut self, _typed: &str) -> Option<String> {
+    fn newer(&mut self, _typed: &str) -> Option<String> {
         let (at, typed) = self.shown.take()?;
         let Some(line) = self.lines.get(at + 1) else { return Some(typed) };
         self.shown = Some((at + 1, typed));
@@ -395,12 +395,12 @@ mod tests {
     }
 
     #[test]
-    fn what_does_not_fit_is_not_cut_without_a_word() {
+    fn overlong_input_is_not_truncated_silently() {
         let long = "x".repeat(LINE_BYTES_MAX + 1);
         let (text, actions) = typed(format!("a\x1b[200~{long}\x1b[201~b").as_bytes());
         assert_eq!((&*text, actions), ("ab", vec![Action::TooLong(long.len())]));
         let mut full = Editor::default();
-        full.put_back("x".repeat(LINE_BYTES_MAX));
+        full.restore("x".repeat(LINE_BYTES_MAX));
         assert_eq!(full.feed(b"y"), [Action::Full]);
     }
 }

@@ -5,9 +5,9 @@ use tokio::io::BufReader;
 use tortalk_node::TEXT_BYTES_MAX;
 use tortalk_node::control::lines::{Line, LineReader};
 
-use super::{Chat, HELD, LAST_LINES_FOR, Meant, Taken, unless_gone};
+use super::{Chat, DELIVERY_TIMEOUT, InputLine, SendOutcome, UNSENT_ERROR, ignore_disconnect};
 use crate::exit::{Exit, Failure};
-use crate::lines::goes_on;
+use crate::lines::retry_hint;
 use crate::system::stop_signal;
 
 /// Maximum bytes kept of a line. It exceeds the message limit, so that the node reports the error.
@@ -17,7 +17,7 @@ const NAMED_MAX: usize = 10;
 
 /// The number of lines read, and those that were not sent.
 #[derive(Debug, Default)]
-pub(super) struct Lines {
+pub(super) struct LineReport {
     pub(super) read: u64,
     unsent: Vec<u64>,
     more_unsent: u64,
@@ -26,22 +26,22 @@ pub(super) struct Lines {
 }
 
 /// The reason that reading stopped.
-enum Ended {
+enum InputEnd {
     /// The input has ended.
-    Here,
+    Eof,
     /// A stop signal arrived.
     Stopped,
 }
 
 impl Chat<'_, '_> {
     /// Runs the chat on piped input. Each line is either sent or reported with its error.
-    pub(super) async fn by_line(&mut self) -> Result<(), Failure> {
+    pub(super) async fn run_piped(&mut self) -> Result<(), Failure> {
         let delivered = match self.read_lines().await? {
-            Ended::Here => self.last_lines().await,
-            Ended::Stopped => Ok(()),
+            InputEnd::Eof => self.wait_for_delivery().await,
+            InputEnd::Stopped => Ok(()),
         };
         for held in std::mem::take(&mut self.held) {
-            self.lines.add(held.line, Failure::world(HELD));
+            self.lines.add(held.line, Failure::environment(UNSENT_ERROR));
         }
         match (self.lines.failure(), delivered) {
             (None, delivered) => delivered,
@@ -52,22 +52,22 @@ impl Chat<'_, '_> {
         }
     }
 
-    async fn read_lines(&mut self) -> Result<Ended, Failure> {
+    async fn read_lines(&mut self) -> Result<InputEnd, Failure> {
         let mut reader = LineReader::new(BufReader::new(tokio::io::stdin()), LINE_BYTES_MAX);
         let stop = stop_signal()?;
         tokio::pin!(stop);
-        unless_gone(self.greet().await)?;
+        ignore_disconnect(self.greet().await)?;
         loop {
             let done = tokio::select! {
                 line = reader.next() => match line {
                     Ok(Some(line)) => {
                         self.lines.read += 1;
-                        match self.line(line).await {
-                            Ok(true) => return Ok(Ended::Here),
+                        match self.handle_piped_line(line).await {
+                            Ok(true) => return Ok(InputEnd::Eof),
                             done => done.map_err(|failure| (self.lines.read, failure)),
                         }
                     }
-                    Ok(None) => return Ok(Ended::Here),
+                    Ok(None) => return Ok(InputEnd::Eof),
                     Err(error) => {
                         let line = format!("cannot read standard input ({error}): provide text \
                                             input");
@@ -76,12 +76,12 @@ impl Chat<'_, '_> {
                 },
                 news = self.link.next() => {
                     let happened = match news {
-                        Ok(news) => self.happened(news).await,
+                        Ok(news) => self.on_link_event(news).await,
                         Err(failure) => Err(failure),
                     };
                     happened.map(|()| false).map_err(|failure| (self.lines.read + 1, failure))
                 }
-                () = &mut stop => return Ok(Ended::Stopped),
+                () = &mut stop => return Ok(InputEnd::Stopped),
             };
             if let Err((from, failure)) = done {
                 // Queued texts were read earlier and are unsent too.
@@ -92,7 +92,7 @@ impl Chat<'_, '_> {
     }
 
     /// Sends a line. Returns `true` if it is the quit command.
-    async fn line(&mut self, line: Line) -> Result<bool, Failure> {
+    async fn handle_piped_line(&mut self, line: Line) -> Result<bool, Failure> {
         let no_text =
             || Failure::new(Exit::Data, "the input is not valid UTF-8: convert it to UTF-8");
         let text = match line {
@@ -106,52 +106,55 @@ impl Chat<'_, '_> {
             }
             Line::Whole(bytes) => String::from_utf8(bytes).map_err(|_| no_text()),
         };
-        let taken = match text.map(|text| Meant::of(text.strip_suffix('\r').unwrap_or(&text))) {
-            Err(refused) => Taken::No(refused),
-            Ok(Meant::Quit) => return Ok(true),
-            Ok(Meant::Help) => {
-                self.help()?;
-                Taken::Yes
-            }
-            // There is no user to confirm an unknown command, and files do contain such lines.
-            Ok(Meant::Text(text) | Meant::Unknown(text)) => self.say(text).await?,
-        };
-        if let Taken::No(refused) = taken {
-            self.refused(self.lines.read, refused)?;
+        let taken =
+            match text.map(|text| InputLine::parse(text.strip_suffix('\r').unwrap_or(&text))) {
+                Err(refused) => SendOutcome::Rejected(refused),
+                Ok(InputLine::Quit) => return Ok(true),
+                Ok(InputLine::Help) => {
+                    self.help()?;
+                    SendOutcome::Accepted
+                }
+                // There is no user to confirm an unknown command, and files do contain such lines.
+                Ok(InputLine::Text(text) | InputLine::Unknown(text)) => {
+                    self.send_or_queue(text).await?
+                }
+            };
+        if let SendOutcome::Rejected(refused) = taken {
+            self.report_unsent(self.lines.read, refused)?;
         }
         Ok(false)
     }
 
     /// Reports an unsent line and its error.
-    pub(super) fn refused(&mut self, number: u64, refused: Failure) -> Result<(), Failure> {
-        if self.paper.is_for_programs() {
+    pub(super) fn report_unsent(&mut self, number: u64, refused: Failure) -> Result<(), Failure> {
+        if self.sink.is_json() {
             let error = json!({ "kind": refused.kind, "message": refused.line });
-            self.paper.object(&json!({ "line": number, "error": error }))?;
+            self.sink.object(&json!({ "line": number, "error": error }))?;
         } else {
-            self.paper.notice(&format!("Line {number} was not sent: {}", refused.line))?;
+            self.sink.notice(&format!("Line {number} was not sent: {}", refused.line))?;
         }
         self.lines.add(number, refused);
         Ok(())
     }
 
     /// Waits until all sent messages are delivered.
-    async fn last_lines(&mut self) -> Result<(), Failure> {
-        let all_there = |chat: &Self| chat.own.is_empty() && chat.held.is_empty();
+    async fn wait_for_delivery(&mut self) -> Result<(), Failure> {
+        let all_there = |chat: &Self| chat.pending_outgoing.is_empty() && chat.held.is_empty();
         // Queued texts were never accepted, which is the worse error and is reported instead.
-        if self.wait_until(LAST_LINES_FOR, all_there).await? || !self.held.is_empty() {
+        if self.wait_until(DELIVERY_TIMEOUT, all_there).await? || !self.held.is_empty() {
             return Ok(());
         }
         let line = format!(
             "{} not delivered within {} s: {}",
-            self.own.len(),
-            LAST_LINES_FOR.as_secs(),
-            goes_on(self.link.is_running())
+            self.pending_outgoing.len(),
+            DELIVERY_TIMEOUT.as_secs(),
+            retry_hint(self.link.is_running())
         );
         Err(Failure::new(Exit::NotDelivered, line))
     }
 }
 
-impl Lines {
+impl LineReport {
     /// Records an unsent line.
     fn add(&mut self, line: u64, why: Failure) {
         if self.unsent.len() < NAMED_MAX {
@@ -204,7 +207,7 @@ mod tests {
     #[test]
     fn lines_that_were_not_sent_are_named() {
         let said = |unsent: &[u64]| {
-            let mut lines = Lines::default();
+            let mut lines = LineReport::default();
             unsent.iter().for_each(|line| lines.add(*line, Failure::new(Exit::Data, "why")));
             lines.failure().map(|failure| failure.line)
         };

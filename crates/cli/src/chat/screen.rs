@@ -12,8 +12,8 @@ use crate::text;
 const ENTRIES_MAX: usize = 200;
 const PROMPT: &str = "> ";
 /// Escape sequences that save and restore the cursor position.
-const HERE: &str = "\x1b7";
-const BACK: &str = "\x1b8";
+const SAVE_CURSOR: &str = "\x1b7";
+const RESTORE_CURSOR: &str = "\x1b8";
 
 /// A model of the terminal's contents.
 #[derive(Debug)]
@@ -105,7 +105,11 @@ impl Screen {
         let left = room - after.chars().map(width).sum::<usize>();
         let before = &before[before.len() - fitting(before.chars().rev(), left)..];
         let typed = format!("{}{PROMPT}{before}", self.mark);
-        if after.is_empty() { typed } else { format!("{typed}{HERE}{after}{BACK}") }
+        if after.is_empty() {
+            typed
+        } else {
+            format!("{typed}{SAVE_CURSOR}{after}{RESTORE_CURSOR}")
+        }
     }
 }
 
@@ -162,7 +166,7 @@ mod tests {
     use super::*;
 
     /// A minimal terminal emulator, covering what the screen uses.
-    struct Paper {
+    struct FakeTerminal {
         columns: usize,
         rows: Vec<String>,
         row: usize,
@@ -170,12 +174,12 @@ mod tests {
         noted: (usize, usize),
     }
 
-    impl Paper {
+    impl FakeTerminal {
         fn new(columns: usize) -> Self {
             Self { columns, rows: vec![String::new()], row: 0, column: 0, noted: (0, 0) }
         }
 
-        fn take(&mut self, drawn: &str) {
+        fn feed(&mut self, drawn: &str) {
             let mut rest = drawn;
             while let Some(c) = rest.chars().next() {
                 if let Some(after) = rest.strip_prefix("\x1b[J") {
@@ -183,10 +187,10 @@ mod tests {
                     let kept: String = self.rows[self.row].chars().take(self.column).collect();
                     self.rows[self.row] = kept;
                     rest = after;
-                } else if let Some(after) = rest.strip_prefix(HERE) {
+                } else if let Some(after) = rest.strip_prefix(SAVE_CURSOR) {
                     self.noted = (self.row, self.column);
                     rest = after;
-                } else if let Some(after) = rest.strip_prefix(BACK) {
+                } else if let Some(after) = rest.strip_prefix(RESTORE_CURSOR) {
                     (self.row, self.column) = self.noted;
                     rest = after;
                 } else if let Some(after) = rest.strip_prefix("\x1b[") {
@@ -225,27 +229,27 @@ mod tests {
 
     #[test]
     fn a_changed_state_is_drawn_in_its_place_also_when_rows_change() {
-        let (mut screen, mut paper) = (Screen::new(10, 24), Paper::new(10));
-        paper.take(&screen.print(Some("a"), lines("0123456 [q]")));
-        paper.take(&screen.print(None, lines("other")));
-        paper.take(&screen.prompt(("hel", "")));
+        let (mut screen, mut paper) = (Screen::new(10, 24), FakeTerminal::new(10));
+        paper.feed(&screen.print(Some("a"), lines("0123456 [q]")));
+        paper.feed(&screen.print(None, lines("other")));
+        paper.feed(&screen.prompt(("hel", "")));
         assert_eq!(paper.rows, ["0123456 [q", "]", "other", "> hel"]);
-        paper.take(&screen.replace("a", lines("0123456 []"), "+".into()));
+        paper.feed(&screen.replace("a", lines("0123456 []"), "+".into()));
         assert_eq!(paper.rows, ["0123456 []", "other", "> hel"]);
-        paper.take(&screen.replace("a", lines("0123456 [delivered]"), "+".into()));
+        paper.feed(&screen.replace("a", lines("0123456 [delivered]"), "+".into()));
         assert_eq!(paper.rows, ["0123456 [d", "elivered]", "other", "> hel"]);
-        paper.take(&screen.leave());
+        paper.feed(&screen.leave());
         assert_eq!(paper.rows, ["0123456 [d", "elivered]", "other", ""]);
     }
 
     #[test]
-    fn what_has_no_known_place_is_appended() {
-        let (mut screen, mut paper) = (Screen::new(20, 3), Paper::new(20));
-        paper.take(&screen.print(Some("a"), lines("first [q]")));
-        paper.take(&screen.print(None, lines("second")));
-        paper.take(&screen.print(None, lines("third")));
+    fn an_entry_with_unknown_position_is_appended() {
+        let (mut screen, mut paper) = (Screen::new(20, 3), FakeTerminal::new(20));
+        paper.feed(&screen.print(Some("a"), lines("first [q]")));
+        paper.feed(&screen.print(None, lines("second")));
+        paper.feed(&screen.print(None, lines("third")));
         // Its row has scrolled off the screen.
-        paper.take(&screen.replace("a", lines("first [d]"), "+ first".into()));
+        paper.feed(&screen.replace("a", lines("first [d]"), "+ first".into()));
         assert_eq!(paper.rows, ["first [q]", "second", "third", "+ first", "> "]);
         assert!(screen.replace("b", lines("x"), "+ b".into()).contains("+ b"));
         screen.print(Some("c"), lines("e\u{301} [q]"));
@@ -257,8 +261,8 @@ mod tests {
 
     #[test]
     fn what_is_typed_takes_one_row() {
-        let (mut screen, mut paper) = (Screen::new(12, 24), Paper::new(12));
-        paper.take(&screen.prompt(("0123456789abc\ndef\x1b", "")));
+        let (mut screen, mut paper) = (Screen::new(12, 24), FakeTerminal::new(12));
+        paper.feed(&screen.prompt(("0123456789abc\ndef\x1b", "")));
         assert_eq!(paper.rows, ["> c⏎def\u{fffd}"]);
     }
 
@@ -273,11 +277,11 @@ mod tests {
             ("01", "23456789", "> 012345", 4),
             ("", "0123456789", "> 012345", 2),
         ] {
-            let (mut screen, mut paper) = (Screen::new(12, 24), Paper::new(12));
-            paper.take(&screen.prompt((before, after)));
+            let (mut screen, mut paper) = (Screen::new(12, 24), FakeTerminal::new(12));
+            paper.feed(&screen.prompt((before, after)));
             assert_eq!((&*paper.rows[0], paper.column), (row, column), "{before}|{after}");
             // New output appears above the input line.
-            paper.take(&screen.print(None, lines("other")));
+            paper.feed(&screen.print(None, lines("other")));
             assert_eq!(
                 (&paper.rows[..], paper.column),
                 (&["other", row].map(str::to_owned)[..], column)
@@ -287,13 +291,13 @@ mod tests {
 
     #[test]
     fn a_mark_stays_in_front_of_what_is_typed() {
-        let (mut screen, mut paper) = (Screen::new(20, 24), Paper::new(20));
-        paper.take(&screen.prompt(("hello", "")));
-        paper.take(&screen.mark("[alone] "));
-        paper.take(&screen.print(None, lines("other")));
-        paper.take(&screen.prompt(("hello there", "")));
+        let (mut screen, mut paper) = (Screen::new(20, 24), FakeTerminal::new(20));
+        paper.feed(&screen.prompt(("hello", "")));
+        paper.feed(&screen.mark("[alone] "));
+        paper.feed(&screen.print(None, lines("other")));
+        paper.feed(&screen.prompt(("hello there", "")));
         assert_eq!(paper.rows, ["other", "[alone] >  there"]);
-        paper.take(&screen.mark(""));
+        paper.feed(&screen.mark(""));
         assert_eq!(paper.rows, ["other", "> hello there"]);
     }
 

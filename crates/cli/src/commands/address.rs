@@ -6,22 +6,22 @@ use std::time::Duration;
 
 use tokio::time::{Instant, sleep};
 use tortalk_client::session::{Reach, Session};
-use tortalk_client::words;
-use tortalk_client::words::safety::{Stand, stand};
+use tortalk_client::strings;
+use tortalk_client::strings::safety::{SafetySummary, summary};
 use tortalk_node::control::protocol::{Address, RelayLine, RelayState, Request, Response};
 
 use crate::args;
-use crate::context::{Context, Found};
+use crate::context::{Attempt, Context};
 use crate::exit::{Exit, Failure};
 use crate::output::{Output, Style, warn};
 use crate::qr;
 
 /// Time to wait for the relays that the invite should name.
-const RELAYS_WITHIN: Duration = Duration::from_secs(10);
+const RELAY_TIMEOUT: Duration = Duration::from_secs(10);
 /// The same timeout when Tor has to start first.
-const RELAYS_WITHIN_TOR: Duration = Duration::from_secs(90);
+const RELAY_TIMEOUT_TOR: Duration = Duration::from_secs(90);
 /// Polling interval for the relays' status.
-const LOOK_EVERY: Duration = Duration::from_millis(50);
+const POLL_INTERVAL: Duration = Duration::from_millis(50);
 
 pub(crate) async fn address(context: &Context, args: &args::Address) -> Result<(), Failure> {
     let renews = Cell::new(args.new);
@@ -31,11 +31,11 @@ pub(crate) async fn address(context: &Context, args: &args::Address) -> Result<(
             session.request(Request::RenewAddress).await?;
         }
         let own = match args.bare {
-            true => now(session).await?,
-            false => own(session, reach, Duration::ZERO).await?,
+            true => current_invite(session).await?,
+            false => wait_for_invite(session, reach, Duration::ZERO).await?,
         };
         let is_whole = args.bare || own.address.lacks.is_empty();
-        Ok(if is_whole { Found::Enough(own) } else { Found::Little(own) })
+        Ok(if is_whole { Attempt::Complete(own) } else { Attempt::Partial(own) })
     });
     let own = asked.await?;
     let (out, address) = (context.out, &own.address);
@@ -62,17 +62,17 @@ pub(crate) async fn address(context: &Context, args: &args::Address) -> Result<(
     }
     out.line(text)?;
     // In a pipe, print only the invite.
-    if io::stdout().is_terminal() { own.say_how_far(out) } else { Ok(()) }
+    if io::stdout().is_terminal() { own.show_reach(out) } else { Ok(()) }
 }
 
 /// The user's invite and the relays that it does not name yet.
-pub(super) struct Own {
+pub(super) struct OwnInvite {
     pub(super) address: Address,
     /// The configured relays that the invite lacks.
     missing: Vec<RelayLine>,
 }
 
-impl Own {
+impl OwnInvite {
     /// Warns about each omitted relay, with the reason.
     pub(super) fn warn(&self) {
         for RelayLine { url, state, reason, .. } in &self.missing {
@@ -81,12 +81,12 @@ impl Own {
             } else {
                 "until then this invite does not include that relay"
             };
-            warn(&format!("relay {url} {}; {means}", words::relay(*state, *reason)));
+            warn(&format!("relay {url} {}; {means}", strings::relay(*state, *reason)));
         }
     }
 
     /// Explains that the invite only works on the local network, if no relay is configured.
-    pub(super) fn say_how_far(&self, out: Output) -> Result<(), Failure> {
+    pub(super) fn show_reach(&self, out: Output) -> Result<(), Failure> {
         if !self.address.relays.is_empty() || !self.missing.is_empty() {
             return Ok(());
         }
@@ -98,16 +98,21 @@ impl Own {
 
 /// Returns the user's invite once it names the configured relays, or once the obstacle is known.
 /// Without network access it is returned as is. An unreachable relay is retried for `again`.
-pub(super) async fn own(session: &Session, reach: Reach, again: Duration) -> Result<Own, Failure> {
+pub(super) async fn wait_for_invite(
+    session: &Session,
+    reach: Reach,
+    again: Duration,
+) -> Result<OwnInvite, Failure> {
     let began = Instant::now();
     loop {
-        let own = now(session).await?;
+        let own = current_invite(session).await?;
         if own.address.lacks.is_empty() || reach == Reach::Profile {
             return Ok(own);
         }
-        let stand = session.safety().await?.map(|safety| stand(&safety));
-        let starts_tor = matches!(stand, Some(Stand::GettingReady { .. } | Stand::TurningOn));
-        let within = if starts_tor { RELAYS_WITHIN_TOR } else { RELAYS_WITHIN };
+        let stand = session.safety().await?.map(|safety| summary(&safety));
+        let starts_tor =
+            matches!(stand, Some(SafetySummary::GettingReady { .. } | SafetySummary::TurningOn));
+        let within = if starts_tor { RELAY_TIMEOUT_TOR } else { RELAY_TIMEOUT };
         // A relay that is up has yet to register our mailbox.
         let is_coming = |relay: &RelayLine| match relay.state {
             RelayState::Connecting | RelayState::Up => true,
@@ -117,21 +122,21 @@ pub(super) async fn own(session: &Session, reach: Reach, again: Duration) -> Res
         if began.elapsed() >= within || !own.missing.iter().any(is_coming) {
             return Ok(own);
         }
-        sleep(LOOK_EVERY).await;
+        sleep(POLL_INTERVAL).await;
     }
 }
 
-async fn now(session: &Session) -> Result<Own, Failure> {
+async fn current_invite(session: &Session) -> Result<OwnInvite, Failure> {
     let Response::Address(address) = session.request(Request::Address).await? else {
-        return Err(Failure::strange_answer());
+        return Err(Failure::unexpected_response());
     };
     if address.lacks.is_empty() {
-        return Ok(Own { address, missing: Vec::new() });
+        return Ok(OwnInvite { address, missing: Vec::new() });
     }
     let Response::Status(status) = session.request(Request::Status).await? else {
-        return Err(Failure::strange_answer());
+        return Err(Failure::unexpected_response());
     };
     let is_missing = |relay: &RelayLine| !relay.adopted && address.lacks.contains(&relay.url);
     let missing = status.relays.into_iter().filter(is_missing).collect();
-    Ok(Own { address, missing })
+    Ok(OwnInvite { address, missing })
 }

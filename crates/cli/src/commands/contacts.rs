@@ -10,7 +10,7 @@ use tortalk_client::session::Reach;
 use tortalk_node::control::protocol::{ContactLine, Request, Response};
 use tortalk_node::textnorm;
 
-use super::meeting::{self, Asked};
+use super::contact_request::{self, RequestStatus};
 use super::{read_text, yes_or_no};
 use crate::args::{Add, Contacts};
 use crate::context::Context;
@@ -27,7 +27,7 @@ pub(crate) async fn contacts(context: &Context, command: Option<Contacts>) -> Re
         Contacts::List => return list(context).await,
         Contacts::ExportCard { file } => return export_card(context, file.as_deref()).await,
         Contacts::Verify { who, yes, undo } => return verify(context, who, yes, undo).await,
-        Contacts::Add(add) => return ask(context, &add).await,
+        Contacts::Add(add) => return add_contact(context, &add).await,
         Contacts::Import { file, name } => Request::Import { card: read_text(&file)?, name },
         Contacts::Rename { who, name } => Request::Rename { who, name },
         Contacts::Remove { who } => Request::Remove { who },
@@ -41,7 +41,7 @@ pub(crate) async fn contacts(context: &Context, command: Option<Contacts>) -> Re
         Request::Block { .. } => "is blocked",
         _ => "is no longer blocked",
     };
-    let answer = context.ask(request).await?;
+    let answer = context.request(request).await?;
     let out = context.out;
     let contact = match answer {
         Response::Contact { contact } => contact,
@@ -52,40 +52,40 @@ pub(crate) async fn contacts(context: &Context, command: Option<Contacts>) -> Re
         }
         // An unblocked non-contact becomes a stranger again.
         Response::Done {} => return out.line("Unblocked"),
-        _ => return Err(Failure::strange_answer()),
+        _ => return Err(Failure::unexpected_response()),
     };
     if out.is_json() {
         return out.object(&contact);
     }
     let name = out.paint(Style::Strong, &text::one_line(&contact.name));
     out.line(&format!("{name} {said}"))?;
-    other_name(out, &contact)
+    show_name_conflict(out, &contact)
 }
 
 /// Adds a contact and explains what must happen before the two can talk.
-async fn ask(context: &Context, add: &Add) -> Result<(), Failure> {
-    let (contact, asked) = meeting::add(context, add).await?;
+async fn add_contact(context: &Context, add: &Add) -> Result<(), Failure> {
+    let (contact, asked) = contact_request::add(context, add).await?;
     let out = context.out;
     if out.is_json() {
         return out.object(&contact);
     }
     let name = text::one_line(&contact.name);
     out.line(&format!("{} is a contact", out.paint(Style::Strong, &name)))?;
-    other_name(out, &contact)?;
+    show_name_conflict(out, &contact)?;
     let line = match asked {
         _ if contact.has_card => {
             format!("{name} has accepted you too. Start a chat with `tortalk chat`.")
         }
-        Asked::Done => "Contact request sent. They still need to accept it.".to_owned(),
-        Asked::AtRelay => {
+        RequestStatus::Done => "Contact request sent. They still need to accept it.".to_owned(),
+        RequestStatus::AtRelay => {
             "The contact request is stored at their relay. They still need to accept it.".to_owned()
         }
-        Asked::Soon => {
+        RequestStatus::Soon => {
             "The contact request will be sent as soon as they are reachable. They still need to \
              accept it."
                 .to_owned()
         }
-        Asked::Later => {
+        RequestStatus::Later => {
             "The contact request will be sent when you start `tortalk run` or `tortalk chat`. They \
              still need to accept it."
                 .to_owned()
@@ -95,7 +95,7 @@ async fn ask(context: &Context, add: &Add) -> Result<(), Failure> {
 }
 
 /// Explains why a contact got a different name than requested.
-pub(super) fn other_name(out: Output, contact: &ContactLine) -> Result<(), Failure> {
+pub(super) fn show_name_conflict(out: Output, contact: &ContactLine) -> Result<(), Failure> {
     let Some(wanted) = &contact.wanted_name else { return Ok(()) };
     out.line(&out.paint(Style::Waiting, &name_taken(wanted, &contact.name)))
 }
@@ -107,8 +107,8 @@ pub(super) fn name_taken(wanted: &str, name: &str) -> String {
 }
 
 async fn list(context: &Context) -> Result<(), Failure> {
-    let Response::Contacts { contacts } = context.ask(Request::Contacts).await? else {
-        return Err(Failure::strange_answer());
+    let Response::Contacts { contacts } = context.request(Request::Contacts).await? else {
+        return Err(Failure::unexpected_response());
     };
     let out = context.out;
     if out.is_json() {
@@ -122,7 +122,7 @@ async fn list(context: &Context) -> Result<(), Failure> {
     for (contact, name) in contacts.iter().zip(&names) {
         out.line(&contact_line(out, contact, name, widest))?;
     }
-    let twins = twins(&contacts);
+    let twins = duplicate_names(&contacts);
     if twins.is_empty() {
         return Ok(());
     }
@@ -134,7 +134,7 @@ async fn list(context: &Context) -> Result<(), Failure> {
 }
 
 /// Returns each name that several contacts share, once.
-fn twins(contacts: &[ContactLine]) -> Vec<String> {
+fn duplicate_names(contacts: &[ContactLine]) -> Vec<String> {
     let mut named: BTreeMap<String, (&str, usize)> = BTreeMap::new();
     for contact in contacts {
         let normalised = textnorm::name(&contact.name);
@@ -177,8 +177,8 @@ fn contact_line(out: Output, contact: &ContactLine, name: &str, widest: usize) -
 }
 
 async fn export_card(context: &Context, file: Option<&Path>) -> Result<(), Failure> {
-    let Response::OwnCard(card) = context.ask(Request::OwnCard).await? else {
-        return Err(Failure::strange_answer());
+    let Response::OwnCard(card) = context.request(Request::OwnCard).await? else {
+        return Err(Failure::unexpected_response());
     };
     let out = context.out;
     let mut lines = String::new();
@@ -203,7 +203,7 @@ async fn export_card(context: &Context, file: Option<&Path>) -> Result<(), Failu
             Exit::Data,
             format!("{path}: the file already exists: choose another name"),
         ),
-        _ => Failure::world(format!(
+        _ => Failure::environment(format!(
             "{path}: cannot write the file ({error}): choose another location"
         )),
     })?;
@@ -221,7 +221,7 @@ async fn verify(context: &Context, who: String, yes: bool, undo: bool) -> Result
             let out = context.out;
             let answer = session.request(Request::SafetyNumber { who: who.clone() }).await?;
             let Response::SafetyNumber(number) = answer else {
-                return Err(Failure::strange_answer());
+                return Err(Failure::unexpected_response());
             };
             if !yes && !undo && !out.is_json() {
                 out.line(&out.paint(Style::Strong, &number.number))?;
@@ -237,7 +237,7 @@ async fn verify(context: &Context, who: String, yes: bool, undo: bool) -> Result
                     let who = number.identity.clone();
                     let answer = session.request(Request::Verify { who, yes }).await?;
                     let Response::Contact { contact } = answer else {
-                        return Err(Failure::strange_answer());
+                        return Err(Failure::unexpected_response());
                     };
                     contact.verified
                 }
@@ -267,7 +267,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_name_that_several_have_since_an_earlier_build_is_said_once() {
+    fn a_duplicate_name_from_an_older_build_is_listed_once() {
         let contact = |name: &str| {
             let line = json!({
                 "identity": "ab", "name": name, "standing": "accepted", "verified": false,
@@ -276,7 +276,7 @@ mod tests {
             serde_json::from_value::<ContactLine>(line).expect("a contact of an earlier build")
         };
         let contacts = ["Bob ", "Carol", "BOB", "Ju\u{308}rgen", "bob", "Jürgen"].map(contact);
-        assert_eq!(twins(&contacts), ["Bob", "Ju\u{308}rgen"]);
-        assert!(twins(&contacts[..2]).is_empty());
+        assert_eq!(duplicate_names(&contacts), ["Bob", "Ju\u{308}rgen"]);
+        assert!(duplicate_names(&contacts[..2]).is_empty());
     }
 }

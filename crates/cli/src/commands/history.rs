@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use tortalk_client::session::{Reach, Session};
-use tortalk_client::{when, words};
+use tortalk_client::{strings, time_format};
 use tortalk_node::control::protocol::{MessageLine, Request, Response};
 
 use crate::args;
@@ -32,7 +32,7 @@ pub(crate) async fn history(context: &Context, args: args::History) -> Result<()
                     search: args.search.clone(),
                 };
                 let Response::History { messages: page } = session.request(request).await? else {
-                    return Err(Failure::strange_answer());
+                    return Err(Failure::unexpected_response());
                 };
                 if page.is_empty() {
                     break;
@@ -61,8 +61,8 @@ pub(crate) async fn history(context: &Context, args: args::History) -> Result<()
             out.object(message)?;
             continue;
         }
-        let day = out.paint(Style::Faint, &when::day_and_time(message.sent_at));
-        for line in message_lines(out, &day, when::day_and_time(0).len(), message) {
+        let day = out.paint(Style::Faint, &time_format::day_and_time(message.sent_at));
+        for line in message_lines(out, &day, time_format::day_and_time(0).len(), message) {
             out.line(&line)?;
         }
         if args.steps && message.state.is_some() {
@@ -77,7 +77,7 @@ pub(crate) async fn history(context: &Context, args: args::History) -> Result<()
 /// Returns the identities that have accepted us.
 async fn accepted(session: &Session) -> Result<BTreeSet<String>, Failure> {
     let Response::Contacts { contacts } = session.request(Request::Contacts).await? else {
-        return Err(Failure::strange_answer());
+        return Err(Failure::unexpected_response());
     };
     let accepted = contacts.into_iter().filter(|contact| contact.has_card);
     Ok(accepted.map(|contact| contact.identity).collect())
@@ -85,9 +85,9 @@ async fn accepted(session: &Session) -> Result<BTreeSet<String>, Failure> {
 
 /// Formats a message's delivery steps with their times, followed by the next step.
 fn step_lines(out: Output, message: &MessageLine, accepted: bool) -> Vec<String> {
-    let steps = words::steps(message, &message.name, accepted);
-    let line = |step: &words::Step<'_>| {
-        let time = step.at.map(when::day_and_time).unwrap_or_default();
+    let steps = strings::steps(message, &message.name, accepted);
+    let line = |step: &strings::Step<'_>| {
+        let time = step.at.map(time_format::day_and_time).unwrap_or_default();
         let line = format!("{:18}{time:<16}  {}", "", step.said);
         out.paint(Style::Faint, &line)
     };

@@ -26,7 +26,7 @@ pub(crate) async fn init(context: &Context, args: &Init) -> Result<(), Failure> 
         None => None,
     };
     // Validate the invite and code before creating anything.
-    let lost = args.lost.as_deref().map(recovery::lost).transpose()?;
+    let lost = args.lost.as_deref().map(recovery::read_lost_identity).transpose()?;
     let mut profile = profiles::create(&context.dir, &args.name, passphrase.as_ref())?;
     let code = profile.make_recovery(&mut OsEntropy)?;
     let out = context.out;
@@ -41,17 +41,18 @@ pub(crate) async fn init(context: &Context, args: &Init) -> Result<(), Failure> 
             ))?;
         }
         // Print the sheet before anything else can fail: it is shown only once.
-        recovery::sheet(out, &code, &profile.bare_address())?;
+        recovery::print_sheet(out, &code, &profile.bare_address())?;
     }
     if let Some((earlier, of_earlier)) = lost {
-        profile.come_after(earlier.identity(), &of_earlier, &mut OsEntropy)?;
+        profile.claim_succession(earlier.identity(), &of_earlier, &mut OsEntropy)?;
     }
     // Existing settings may list relays, which the invite should name.
     let has_relays = !profile.settings().all_relays().is_empty();
     let reach = if has_relays { Reach::Network } else { Reach::Profile };
     let session = Session::start(profile, reach).await?;
-    let own =
-        session.with(async |session| address::own(session, reach, Duration::ZERO).await).await?;
+    let own = session
+        .with(async |session| address::wait_for_invite(session, reach, Duration::ZERO).await)
+        .await?;
     own.warn();
     let address = &own.address;
     if out.is_json() {
@@ -65,7 +66,7 @@ pub(crate) async fn init(context: &Context, args: &Init) -> Result<(), Failure> 
     }
     out.line("This is your invite. Share it with people who want to reach you:")?;
     out.line(&out.paint(Style::Strong, &address.address))?;
-    own.say_how_far(out)?;
+    own.show_reach(out)?;
     if args.lost.is_some() {
         out.line(recovery::RECOGNISED)?;
     }

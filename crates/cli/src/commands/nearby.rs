@@ -18,7 +18,9 @@ pub(crate) async fn nearby(context: &Context, args: &args::Nearby) -> Result<(),
         }
         Ok(session.request(Request::Nearby).await?)
     });
-    let Response::Nearby { people } = answer.await? else { return Err(Failure::strange_answer()) };
+    let Response::Nearby { people } = answer.await? else {
+        return Err(Failure::unexpected_response());
+    };
     let out = context.out;
     if out.is_json() {
         return people.iter().try_for_each(|person| out.object(person));

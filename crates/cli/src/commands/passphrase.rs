@@ -16,7 +16,7 @@ pub(crate) async fn passphrase(context: &Context, command: Passphrase) -> Result
         return Err(Failure::new(Exit::Profile, line));
     }
     let mut had_one = false;
-    let mut ask = context.asking();
+    let mut ask = context.passphrase_source();
     let profile = profiles::open(&context.dir, |asked| {
         had_one = true;
         ask(asked)

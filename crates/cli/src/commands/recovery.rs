@@ -29,7 +29,7 @@ pub(crate) async fn recovery(context: &Context, command: Option<Recovery>) -> Re
         return Err(Failure::new(Exit::Profile, line));
     }
     let out = context.out;
-    let mut profile = profiles::open(&context.dir, context.asking())?;
+    let mut profile = profiles::open(&context.dir, context.passphrase_source())?;
     match command.unwrap_or(Recovery::Status) {
         Recovery::Status if out.is_json() => {
             out.object(&json!({ "recovery": profile.has_recovery() }))
@@ -54,11 +54,11 @@ pub(crate) async fn recovery(context: &Context, command: Option<Recovery>) -> Re
             if out.is_json() {
                 return out.object(&json!({ "recovery_code": *code.to_text() }));
             }
-            sheet(out, &code, &profile.bare_address())?;
+            print_sheet(out, &code, &profile.bare_address())?;
             out.line("Your contacts will be updated the next time torTalk runs.")
         }
         Recovery::Check => {
-            let is_right = profile.is_own_code(&ask()?);
+            let is_right = profile.is_own_code(&read_code()?);
             if out.is_json() {
                 return out.object(&json!({ "right": is_right }));
             }
@@ -70,24 +70,24 @@ pub(crate) async fn recovery(context: &Context, command: Option<Recovery>) -> Re
             Err(Failure::new(Exit::Data, line))
         }
         Recovery::Lost { address } => {
-            let (earlier, code) = lost(&address)?;
-            let own = profile.come_after(earlier.identity(), &code, &mut OsEntropy)?;
+            let (earlier, code) = read_lost_identity(&address)?;
+            let own = profile.claim_succession(earlier.identity(), &code, &mut OsEntropy)?;
             if out.is_json() {
                 let own = own.map(|code| code.to_text().to_string());
                 return out.object(&json!({ "recovery_code": own }));
             }
             if let Some(own) = own {
-                sheet(out, &own, &profile.bare_address())?;
+                print_sheet(out, &own, &profile.bare_address())?;
             }
             out.line(RECOGNISED)
         }
-        Recovery::Stolen { text } => stolen(out, profile, &text),
+        Recovery::Stolen { text } => replace_stolen_key(out, profile, &text),
     }
 }
 
 /// Replaces a stolen key. The new sheet is printed before anything changes, so that an interruption
 /// cannot leave the user without one.
-fn stolen(out: Output, profile: Profile, text: &str) -> Result<(), Failure> {
+fn replace_stolen_key(out: Output, profile: Profile, text: &str) -> Result<(), Failure> {
     if !profile.has_recovery() {
         return Err(RecoveryError::None.into());
     }
@@ -98,7 +98,7 @@ fn stolen(out: Output, profile: Profile, text: &str) -> Result<(), Failure> {
         )?;
         out.line("enter the code from your recovery sheet. Press Ctrl-C to cancel.")?;
     }
-    let next = profile.next_person(&ask()?, text, &mut OsEntropy)?;
+    let next = profile.prepare_successor(&read_code()?, text, &mut OsEntropy)?;
     let address = next.bare_address();
     if out.is_json() {
         out.object(&json!({
@@ -109,7 +109,7 @@ fn stolen(out: Output, profile: Profile, text: &str) -> Result<(), Failure> {
     } else {
         out.line("")?;
         out.line("This is the recovery sheet for your new key.")?;
-        sheet(out, next.code(), &address)?;
+        print_sheet(out, next.code(), &address)?;
     }
     progress::show_key_change(out, |report| {
         profiles::rotate_identity(profile, next, report).map_err(Failure::from)
@@ -126,7 +126,7 @@ fn stolen(out: Output, profile: Profile, text: &str) -> Result<(), Failure> {
 }
 
 /// Prints the recovery sheet.
-pub(crate) fn sheet(out: Output, code: &Code, address: &str) -> Result<(), Failure> {
+pub(crate) fn print_sheet(out: Output, code: &Code, address: &str) -> Result<(), Failure> {
     out.line("")?;
     out.line(&out.paint(Style::Strong, "Write this down or print it, and keep it safe:"))?;
     out.line(&format!("  recovery code  {}", *code.to_text()))?;
@@ -145,21 +145,21 @@ pub(crate) fn sheet(out: Output, code: &Code, address: &str) -> Result<(), Failu
 }
 
 /// Parses the invite given to `--lost` and prompts for its recovery code.
-pub(crate) fn lost(address: &str) -> Result<(Invite, Code), Failure> {
+pub(crate) fn read_lost_identity(address: &str) -> Result<(Invite, Code), Failure> {
     let lost =
         Invite::find(address).map_err(|error| Failure::new(Exit::Data, error.to_string()))?;
-    Ok((lost, ask()?))
+    Ok((lost, read_code()?))
 }
 
 /// Reads the recovery code from the terminal or a pipe.
-fn ask() -> Result<Code, Failure> {
+fn read_code() -> Result<Code, Failure> {
     if io::stdin().is_terminal() {
         // The code can still be typed if the prompt cannot be shown.
         let _shown = write!(io::stderr(), "Recovery code: ");
     }
     let mut line = String::with_capacity(LINE_BYTES_MAX as usize);
     io::stdin().lock().take(LINE_BYTES_MAX).read_line(&mut line).map_err(|error| {
-        Failure::world(format!("cannot read the recovery code ({error}): enter it again"))
+        Failure::environment(format!("cannot read the recovery code ({error}): enter it again"))
     })?;
     if line.trim().is_empty() {
         let line = "no recovery code given: type the code from your recovery sheet, or pipe it to \

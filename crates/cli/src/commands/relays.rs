@@ -5,26 +5,26 @@ use std::time::Duration;
 
 use serde_json::json;
 use tortalk_client::session::Reach;
-use tortalk_client::words;
+use tortalk_client::strings;
 use tortalk_node::control::protocol::{RelayLine, RelayState, Request, Response};
 use tortalk_node::{RelayUrl, Scheme};
 
 use super::address;
 use crate::args::Relays;
-use crate::context::{Context, Found};
+use crate::context::{Attempt, Context};
 use crate::exit::Failure;
 use crate::output::{Output, Style};
 use crate::text;
 
 /// Time to retry an unreachable relay, which may have only just been started.
-const STARTS_WITHIN: Duration = Duration::from_secs(3);
+const STARTUP_GRACE: Duration = Duration::from_secs(3);
 
 pub(crate) async fn relays(context: &Context, command: Option<Relays>) -> Result<(), Failure> {
     match command.unwrap_or(Relays::List) {
         Relays::List => list(context).await,
         Relays::Add { url, insecure } => add(context, url, insecure).await,
         Relays::Remove { url } => {
-            context.ask(Request::RemoveRelay { url }).await?;
+            context.request(Request::RemoveRelay { url }).await?;
             let out = context.out;
             if out.is_json() {
                 return out.object(&json!({}));
@@ -40,7 +40,7 @@ async fn list(context: &Context) -> Result<(), Failure> {
         Ok((session.request(Request::Status).await?, session.is_running()))
     });
     let (Response::Status(status), running) = asked.await? else {
-        return Err(Failure::strange_answer());
+        return Err(Failure::unexpected_response());
     };
     let out = context.out;
     if out.is_json() {
@@ -52,7 +52,7 @@ async fn list(context: &Context) -> Result<(), Failure> {
     }
     for relay in &status.relays {
         let url = text::one_line(&relay.url);
-        out.line(&if running { format!("{url} {}", stands(out, relay)) } else { url })?;
+        out.line(&if running { format!("{url} {}", relay_status(out, relay)) } else { url })?;
     }
     if running {
         return Ok(());
@@ -62,13 +62,13 @@ async fn list(context: &Context) -> Result<(), Failure> {
 }
 
 /// Formats a relay's status, for display after its URL.
-pub(super) fn stands(out: Output, relay: &RelayLine) -> String {
+pub(super) fn relay_status(out: Output, relay: &RelayLine) -> String {
     let style = match relay.state {
         RelayState::Up => Style::Good,
         RelayState::Connecting => Style::Waiting,
         _ => Style::Bad,
     };
-    let words = words::relay(relay.state, relay.reason);
+    let words = strings::relay(relay.state, relay.reason);
     let whose = if relay.adopted { "(from an invite you added) " } else { "" };
     out.paint(style, &format!("{whose}{words}"))
 }
@@ -81,11 +81,16 @@ async fn add(context: &Context, url: String, insecure: bool) -> Result<(), Failu
             let request = Request::AddRelay { url: url.clone(), insecure };
             session.request(request).await?;
         }
-        let own = address::own(session, reach, STARTS_WITHIN).await?;
-        Ok(if own.address.lacks.is_empty() { Found::Enough(own) } else { Found::Little(own) })
+        let own = address::wait_for_invite(session, reach, STARTUP_GRACE).await?;
+        Ok(if own.address.lacks.is_empty() {
+            Attempt::Complete(own)
+        } else {
+            Attempt::Partial(own)
+        })
     });
-    let is_plain =
-        url.parse::<RelayUrl>().is_ok_and(|url| url.scheme == Scheme::Http && !url.is_inside());
+    let is_plain = url
+        .parse::<RelayUrl>()
+        .is_ok_and(|url| url.scheme == Scheme::Http && !url.is_loopback_or_onion());
     let own = asked.await.map_err(|failure| {
         if failure.kind != "bad_setting" || !is_plain || insecure {
             return failure;

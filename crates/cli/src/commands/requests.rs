@@ -2,10 +2,10 @@
 
 use serde_json::json;
 use tortalk_client::session::Reach;
-use tortalk_client::when;
+use tortalk_client::time_format;
 use tortalk_node::control::protocol::{Request, RequestedLine, Response};
 
-use super::contacts::other_name;
+use super::contacts::show_name_conflict;
 use crate::args::Requests;
 use crate::context::Context;
 use crate::exit::Failure;
@@ -35,11 +35,11 @@ pub(crate) async fn requests(context: &Context, command: Option<Requests>) -> Re
             } else {
                 format!("{told} when torTalk runs: `tortalk run`")
             })?;
-            other_name(out, &contact)
+            show_name_conflict(out, &contact)
         }
         Response::Done {} if out.is_json() => out.object(&json!({})),
         Response::Done {} => out.line("Request declined. The sender is not notified."),
-        _ => Err(Failure::strange_answer()),
+        _ => Err(Failure::unexpected_response()),
     }
 }
 
@@ -69,7 +69,7 @@ fn lines(out: Output, request: &RequestedLine) -> Vec<String> {
             Style::Faint,
             &format!(
                 "{}, from {}",
-                when::day_and_time(request.stored_at),
+                time_format::day_and_time(request.stored_at),
                 text::one_line(&request.from)
             )
         ),

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use tokio::io::BufReader;
 use tortalk_client::session::{Found, find};
-use tortalk_client::{when, words};
+use tortalk_client::{strings, time_format};
 use tortalk_node::control::event::{EventLine, NodeEvent};
 use tortalk_node::control::lines::{self, AtEnd, EventsFrom};
 use tortalk_node::control::protocol::{ContactLine, EvidenceLine, Request, Response, Safety};
@@ -15,13 +15,13 @@ use super::safety::style as style_of;
 use crate::args::Run;
 use crate::context::Context;
 use crate::exit::Failure;
-use crate::lines::asks;
+use crate::lines::contact_request_line;
 use crate::output::{Output, Style};
 use crate::system::{reader_gone, stop_signal};
 use crate::text;
 
 pub(crate) async fn run(context: &Context, args: &Run) -> Result<(), Failure> {
-    let profile = match find(&context.dir, context.asking()).await? {
+    let profile = match find(&context.dir, context.passphrase_source()).await? {
         Found::Profile(profile) => *profile,
         // Another node holds the profile. Opening it fails with an error that names the process.
         Found::Node(_) => context.open_profile()?,
@@ -57,7 +57,7 @@ async fn serve(handle: Handle, events: Events, until_eof: bool) -> Result<(), Fa
     let serving = lines::serve(handle, reader, tokio::io::stdout(), from, at_end);
     tokio::select! {
         served = serving => served
-            .map_err(|error| Failure::world(format!("cannot read standard input ({error})"))),
+            .map_err(|error| Failure::environment(format!("cannot read standard input ({error})"))),
         () = reader_gone() => Ok(()),
     }
 }
@@ -67,7 +67,7 @@ async fn show(out: Output, handle: &Handle, mut events: Events) -> Result<(), Fa
     let mut stand = BTreeMap::new();
     if let Ok(Response::Contacts { contacts }) = handle.request(Request::Contacts).await {
         let now = |contact: ContactLine| {
-            let stands = stands(&contact);
+            let stands = contact_status(&contact);
             (contact.identity, (contact.name, stands))
         };
         stand.extend(contacts.into_iter().map(now));
@@ -81,7 +81,7 @@ async fn show(out: Output, handle: &Handle, mut events: Events) -> Result<(), Fa
         let carriers = carriers(handle, &event.event).await;
         let is_new = match &event.event {
             NodeEvent::Contact { contact } => {
-                let now = (contact.name.clone(), stands(contact));
+                let now = (contact.name.clone(), contact_status(contact));
                 stand.insert(contact.identity.clone(), now.clone()) != Some(now)
             }
             NodeEvent::ContactRemoved { identity } => {
@@ -101,7 +101,10 @@ async fn show(out: Output, handle: &Handle, mut events: Events) -> Result<(), Fa
             _ => true,
         };
         if let Some(line) = event_line(out, &event, &carriers).filter(|_| is_new) {
-            out.line(&format!("{}  {line}", out.paint(Style::Faint, &when::time(event.at))))?;
+            out.line(&format!(
+                "{}  {line}",
+                out.paint(Style::Faint, &time_format::time(event.at))
+            ))?;
         }
         match event.event {
             NodeEvent::Stopped => break,
@@ -113,7 +116,7 @@ async fn show(out: Output, handle: &Handle, mut events: Events) -> Result<(), Fa
                     safety = safety_line(&now);
                     out.line(&format!(
                         "{}  {safety}",
-                        out.paint(Style::Faint, &when::time(event.at))
+                        out.paint(Style::Faint, &time_format::time(event.at))
                     ))?;
                 }
             }
@@ -126,7 +129,7 @@ async fn show(out: Output, handle: &Handle, mut events: Events) -> Result<(), Fa
 /// Fetches a message's carriers if the event says that it has some.
 async fn carriers(handle: &Handle, event: &NodeEvent) -> Vec<EvidenceLine> {
     let NodeEvent::State { message_id, state, peers, .. } = event else { return Vec::new() };
-    if !words::asks_for_carriers(state, *peers, &[]) {
+    if !strings::asks_for_carriers(state, *peers, &[]) {
         return Vec::new();
     }
     // If the request fails, the event is shown without names.
@@ -151,9 +154,9 @@ fn event_line(out: Output, line: &EventLine, carriers: &[EvidenceLine]) -> Optio
         }
         NodeEvent::Received { message } => format!("message from {}", name(&message.name)),
         NodeEvent::State { identity, name: to, state, peers, .. } => {
-            let said = words::state(state, *peers, carriers, to, identity);
+            let said = strings::state(state, *peers, carriers, to, identity);
             // The recipient's device will report shortly whether it could open the message.
-            if matches!(said, words::Sentence::Reached(_)) {
+            if matches!(said, strings::Sentence::Reached(_)) {
                 return None;
             }
             format!("message to {}: {said}", name(to))
@@ -166,7 +169,7 @@ fn event_line(out: Output, line: &EventLine, carriers: &[EvidenceLine]) -> Optio
         }
         NodeEvent::PeerNamed { own_name, .. } if own_name.is_empty() => return None,
         NodeEvent::PeerNamed { identity, own_name } => {
-            format!("{} {}", short(identity), calls(own_name))
+            format!("{} {}", short(identity), describe_own_name(own_name))
         }
         NodeEvent::NameTaken { name, wanted, .. } => name_taken(wanted, name),
         NodeEvent::ContactMoved { name: of, .. } => out.paint(
@@ -198,10 +201,12 @@ fn event_line(out: Output, line: &EventLine, carriers: &[EvidenceLine]) -> Optio
             format!(
                 "stranger {} has added you as a contact and {}",
                 short(identity),
-                calls(own_name)
+                describe_own_name(own_name)
             )
         }
-        NodeEvent::ContactRequest { request } => out.paint(Style::Waiting, &asks(request)),
+        NodeEvent::ContactRequest { request } => {
+            out.paint(Style::Waiting, &contact_request_line(request))
+        }
         NodeEvent::Gap { name: of, missing: 0, .. } => {
             format!("all missing messages from {} have arrived", name(of))
         }
@@ -210,15 +215,17 @@ fn event_line(out: Output, line: &EventLine, carriers: &[EvidenceLine]) -> Optio
             out.paint(Style::Waiting, &line)
         }
         NodeEvent::SentAgain { name: of, count, .. } => {
-            out.paint(Style::Waiting, &words::sent_again(&name(of), *count))
+            out.paint(Style::Waiting, &strings::sent_again(&name(of), *count))
         }
         NodeEvent::TooMuch { name: of, .. } => {
-            out.paint(Style::Waiting, &words::too_much(&name(of)))
+            out.paint(Style::Waiting, &strings::too_much(&name(of)))
         }
         NodeEvent::ContactRemoved { identity } => {
             format!("{} is no longer a contact", short(identity))
         }
-        NodeEvent::Contact { contact } => format!("{} {}", name(&contact.name), stands(contact)),
+        NodeEvent::Contact { contact } => {
+            format!("{} {}", name(&contact.name), contact_status(contact))
+        }
         NodeEvent::ClockDiffers { name: of, offset_ms, .. } => {
             clock_line(out, &text::one_line(of), *offset_ms)
         }
@@ -226,7 +233,7 @@ fn event_line(out: Output, line: &EventLine, carriers: &[EvidenceLine]) -> Optio
             out.paint(Style::Good, &format!("relay {} is up", text::one_line(url)))
         }
         NodeEvent::RelayDown { url, state, reason } => {
-            let line = format!("relay {} {}", text::one_line(url), words::relay(*state, *reason));
+            let line = format!("relay {} {}", text::one_line(url), strings::relay(*state, *reason));
             out.paint(Style::Waiting, &line)
         }
         NodeEvent::RelayAdopted { relay } => format!(
@@ -242,7 +249,7 @@ fn event_line(out: Output, line: &EventLine, carriers: &[EvidenceLine]) -> Optio
             clock_line(out, &whose, *offset_ms)
         }
         NodeEvent::ProfileElsewhere { how: Some(how) } => {
-            out.paint(Style::Bad, words::elsewhere(*how))
+            out.paint(Style::Bad, strings::elsewhere(*how))
         }
         NodeEvent::ProfileElsewhere { how: None } => {
             "this profile no longer appears to be in use elsewhere".to_owned()
@@ -261,12 +268,12 @@ fn event_line(out: Output, line: &EventLine, carriers: &[EvidenceLine]) -> Optio
 /// Formats the Safety status. The line does not change with Tor's progress.
 fn safety_line(safety: &Safety) -> String {
     // req: TOR-53
-    words::safety::warning(safety)
-        .unwrap_or_else(|| format!("Safety is {}", words::safety::headline(safety)))
+    strings::safety::warning(safety)
+        .unwrap_or_else(|| format!("Safety is {}", strings::safety::headline(safety)))
 }
 
 /// Describes a contact's status. Our accepting them does not imply that they have accepted us.
-fn stands(contact: &ContactLine) -> &'static str {
+fn contact_status(contact: &ContactLine) -> &'static str {
     match contact.standing.as_str() {
         "blocked" => "is blocked",
         _ if contact.has_card => "is a contact and has accepted you",
@@ -275,7 +282,7 @@ fn stands(contact: &ContactLine) -> &'static str {
 }
 
 /// Describes a stranger's self-chosen name.
-fn calls(own_name: &str) -> String {
+fn describe_own_name(own_name: &str) -> String {
     if own_name.is_empty() {
         return "has not set a name".to_owned();
     }
@@ -283,7 +290,7 @@ fn calls(own_name: &str) -> String {
 }
 
 fn clock_line(out: Output, whose: &str, offset_ms: i64) -> String {
-    let span = when::span(offset_ms.unsigned_abs());
+    let span = time_format::span(offset_ms.unsigned_abs());
     let way = if offset_ms > 0 { "ahead of" } else { "behind" };
     let line =
         format!("the clock of {whose} is {span} {way} this computer's: check your system clock");
@@ -308,7 +315,7 @@ mod tests {
     }
 
     #[test]
-    fn who_gives_no_name_has_none() {
+    fn an_empty_peer_name_is_not_shown() {
         let out = Output::new(Format::Human, ColorChoice::Never);
         let line = |event| event_line(out, &EventLine { at: 0, event }, &[]);
         let (identity, own_name) = ("ab".to_owned(), String::new());
@@ -322,7 +329,7 @@ mod tests {
     }
 
     #[test]
-    fn nobody_has_accepted_before_they_have() {
+    fn a_contact_is_shown_as_accepting_only_with_a_card() {
         let out = Output::new(Format::Human, ColorChoice::Never);
         let stands = |standing: &str, has_card| {
             let contact = ContactLine {

@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 use tokio::time::{Instant, timeout_at};
 use tortalk_client::doctor;
 use tortalk_client::session::{EventStream, Reach, Session};
-use tortalk_client::words::safety::{self as words, Stand, stand};
+use tortalk_client::strings::safety::{self as words, SafetySummary, summary};
 use tortalk_node::control::event::NodeEvent;
 use tortalk_node::control::protocol::{ErrorKind, Request, Response, Safety, WayTo};
 
@@ -14,15 +14,15 @@ use super::setting_issues::SettingIssues;
 use crate::args;
 use crate::context::Context;
 use crate::exit::{Exit, Failure};
-use crate::output::{Live, Output, Style};
+use crate::output::{Output, ProgressLine, Style};
 use crate::system::stop_signal;
 use crate::text;
 
 /// Timeout for turning Safety off. Closing the connections takes longer only if something is wrong.
-const OFF_WITHIN: Duration = Duration::from_secs(10);
+const TURN_OFF_TIMEOUT: Duration = Duration::from_secs(10);
 /// Time to wait for a new Tor status. Requesting Safety makes the node check again, because the
 /// obstacle may have been fixed. No change within this time means that it has not.
-const LOOKS_WITHIN: Duration = Duration::from_secs(3);
+const RECHECK_TIMEOUT: Duration = Duration::from_secs(3);
 
 pub(crate) async fn safety(
     context: &Context,
@@ -32,16 +32,16 @@ pub(crate) async fn safety(
     let request = match command.unwrap_or(args::Safety::Status) {
         args::Safety::Status => Request::Safety,
         args::Safety::On { wait } => {
-            return turn(context, true, Duration::from_secs(wait)).await;
+            return set_safety(context, true, Duration::from_secs(wait)).await;
         }
-        args::Safety::Off => return turn(context, false, OFF_WITHIN).await,
+        args::Safety::Off => return set_safety(context, false, TURN_OFF_TIMEOUT).await,
         args::Safety::NewCircuits => Request::NewCircuits,
         args::Safety::Trust { interface } => Request::Trust { interface, yes: true },
         args::Safety::Distrust { interface } => Request::Trust { interface, yes: false },
     };
     let (safety, running) = context
         .with_node(Reach::Profile, async |session| {
-            Ok((ask(session, request.clone()).await?, session.is_running()))
+            Ok((request_safety(session, request.clone()).await?, session.is_running()))
         })
         .await?;
     let issues = SettingIssues::find(context, Some(&safety));
@@ -51,7 +51,7 @@ pub(crate) async fn safety(
         return out.object(&line);
     }
     match request {
-        Request::NewCircuits if stand(&safety) == Stand::On => {
+        Request::NewCircuits if summary(&safety) == SafetySummary::On => {
             out.line("Connections will use new Tor circuits from now on")
         }
         Request::NewCircuits => out.line("Tor is not in use, so there are no circuits to replace"),
@@ -76,12 +76,14 @@ fn trusted(interface: &str, yes: bool) -> String {
 }
 
 /// Sends a request that returns the Safety status.
-async fn ask(session: &Session, request: Request) -> Result<Safety, Failure> {
+async fn request_safety(session: &Session, request: Request) -> Result<Safety, Failure> {
     match session.request(request).await {
         Ok(Response::Safety(safety)) => Ok(*safety),
         // The node predates Safety.
-        Err(error) if error.kind() == Some(ErrorKind::BadRequest) => Err(Failure::strange_answer()),
-        Ok(_) => Err(Failure::strange_answer()),
+        Err(error) if error.kind() == Some(ErrorKind::BadRequest) => {
+            Err(Failure::unexpected_response())
+        }
+        Ok(_) => Err(Failure::unexpected_response()),
         Err(error) => Err(error.into()),
     }
 }
@@ -93,15 +95,15 @@ fn object(safety: &Safety, running: bool) -> Value {
 }
 
 /// Switches Safety on or off and waits for the change to complete.
-async fn turn(context: &Context, on: bool, within: Duration) -> Result<(), Failure> {
+async fn set_safety(context: &Context, on: bool, within: Duration) -> Result<(), Failure> {
     let out = context.out;
     let work = async |session: &Session| {
         // Subscribe first, so that no step is missed.
         let events = session.events().await?;
-        let safety = ask(session, Request::SetSafety { on }).await?;
+        let safety = request_safety(session, Request::SetSafety { on }).await?;
         if session.is_running() && !within.is_zero() {
-            let mut steps = Steps { out, live: Live::new(out), last: None };
-            let turned = follow(session, events, safety, on, within, &mut steps).await;
+            let mut steps = ProgressDisplay { out, live: ProgressLine::new(out), last: None };
+            let turned = wait_for_change(session, events, safety, on, within, &mut steps).await;
             return steps.live.end().and(turned);
         }
         if out.is_json() {
@@ -118,13 +120,13 @@ async fn turn(context: &Context, on: bool, within: Duration) -> Result<(), Failu
 }
 
 /// Shows progress until the change completes or the obstacle is known.
-async fn follow(
+async fn wait_for_change(
     session: &Session,
     mut events: EventStream,
     mut safety: Safety,
     on: bool,
     within: Duration,
-    steps: &mut Steps,
+    steps: &mut ProgressDisplay,
 ) -> Result<(), Failure> {
     let began = Instant::now();
     let until = began + within;
@@ -132,41 +134,44 @@ async fn follow(
     let stop = stop_signal()?;
     tokio::pin!(stop);
     loop {
-        let stand = stand(&safety);
+        let stand = summary(&safety);
         before = before.filter(|before| *before == safety.tor);
-        let is_stuck =
-            on && matches!(stand, Stand::CutOff(_)) && doctor::tor_trouble(&safety.tor).is_some();
+        let is_stuck = on
+            && matches!(stand, SafetySummary::CutOff(_))
+            && doctor::tor_trouble(&safety.tor).is_some();
         let may_be_over = is_stuck && before.is_some();
         if is_stuck && !may_be_over {
-            steps.for_programs(&safety)?;
+            steps.print_json(&safety)?;
             let line = format!("Safety is {}", words::headline(&safety));
             return Err(Failure::new(Exit::NoTor, line));
         }
         if !may_be_over {
             steps.show(&safety)?;
         }
-        if stand == if on { Stand::On } else { Stand::Off } {
+        if stand == if on { SafetySummary::On } else { SafetySummary::Off } {
             return Ok(());
         }
-        let wait = if may_be_over { until.min(began + LOOKS_WITHIN) } else { until };
+        let wait = if may_be_over { until.min(began + RECHECK_TIMEOUT) } else { until };
         let event = tokio::select! {
             event = timeout_at(wait, events.next()) => event,
-            () = &mut stop => return Err(goes_on(on, "waiting was interrupted")),
+            () = &mut stop => return Err(still_in_progress(on, "waiting was interrupted")),
         };
         let Ok(event) = event else {
             if may_be_over {
                 before = None;
                 continue;
             }
-            return Err(goes_on(on, &format!("timed out after {} s", within.as_secs())));
+            return Err(still_in_progress(on, &format!("timed out after {} s", within.as_secs())));
         };
         match event.map(|line| line.event) {
             Some(NodeEvent::Safety(now)) => safety = *now,
-            Some(NodeEvent::Missed { .. }) => safety = ask(session, Request::Safety).await?,
+            Some(NodeEvent::Missed { .. }) => {
+                safety = request_safety(session, Request::Safety).await?
+            }
             Some(NodeEvent::Stopped) | None => {
                 let line =
                     "torTalk has stopped; your choice applies when it next starts: `tortalk run`";
-                return Err(Failure::world(line));
+                return Err(Failure::environment(line));
             }
             Some(_) => {}
         }
@@ -174,32 +179,32 @@ async fn follow(
 }
 
 /// Returns the error for a wait that ended while the change continues in the node.
-fn goes_on(on: bool, why: &str) -> Failure {
+fn still_in_progress(on: bool, why: &str) -> Failure {
     let (exit, stays) = if on {
         (Exit::NoTor, "Safety remains on")
     } else {
-        (Exit::World, "Safety is still turning off")
+        (Exit::Environment, "Safety is still turning off")
     };
     Failure::new(exit, format!("{stays}, {why}: check the progress with `tortalk safety`"))
 }
 
 /// The progress display while waiting.
-struct Steps {
+struct ProgressDisplay {
     out: Output,
-    live: Live,
+    live: ProgressLine,
     last: Option<Safety>,
 }
 
-impl Steps {
+impl ProgressDisplay {
     fn show(&mut self, safety: &Safety) -> Result<(), Failure> {
         if self.out.is_json() {
-            return self.for_programs(safety);
+            return self.print_json(safety);
         }
         self.live.show(&format!("Safety is {}", words::headline(safety)), style(safety))
     }
 
     /// In JSON mode, prints one object per change.
-    fn for_programs(&mut self, safety: &Safety) -> Result<(), Failure> {
+    fn print_json(&mut self, safety: &Safety) -> Result<(), Failure> {
         if !self.out.is_json() || self.last.as_ref() == Some(safety) {
             return Ok(());
         }
@@ -210,10 +215,10 @@ impl Steps {
 
 /// Returns the output style for a Safety status.
 pub(crate) fn style(safety: &Safety) -> Style {
-    match stand(safety) {
-        Stand::On => Style::Good,
-        Stand::Off => Style::Strong,
-        Stand::CutOff(_) => Style::Bad,
+    match summary(safety) {
+        SafetySummary::On => Style::Good,
+        SafetySummary::Off => Style::Strong,
+        SafetySummary::CutOff(_) => Style::Bad,
         _ => Style::Waiting,
     }
 }
@@ -225,9 +230,9 @@ fn show(out: Output, safety: &Safety, running: bool) -> Result<(), Failure> {
         return row("Safety", &format!("{word} at the next start; torTalk is not running"));
     }
     row("Safety", &out.paint(style(safety), &words::headline(safety)))?;
-    match (doctor::tor_trouble(&safety.tor), stand(safety)) {
+    match (doctor::tor_trouble(&safety.tor), summary(safety)) {
         // The Safety row above already shows the error.
-        (Some(_), Stand::CutOff(_)) => {}
+        (Some(_), SafetySummary::CutOff(_)) => {}
         // One of the user's relays may need Tor even with Safety off.
         (Some(trouble), _) => row("Tor", &out.paint(Style::Bad, &trouble.line))?,
         (None, _) => row("Tor", &words::tor(&safety.tor))?,

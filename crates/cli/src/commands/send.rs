@@ -6,7 +6,7 @@ use std::time::Duration;
 use serde_json::json;
 use tokio::time::{Instant, timeout_at};
 use tortalk_client::session::{EventStream, Reach, Session, SessionError};
-use tortalk_client::words;
+use tortalk_client::strings;
 use tortalk_node::control::event::NodeEvent;
 use tortalk_node::control::protocol::{DeliveryState, MessageLine, Queued, Request, Response};
 
@@ -14,7 +14,7 @@ use super::read_text;
 use crate::args::Send;
 use crate::context::Context;
 use crate::exit::{Exit, Failure};
-use crate::lines::{goes_on, style_of};
+use crate::lines::{retry_hint, style_of};
 
 pub(crate) async fn send(context: &Context, args: Send) -> Result<(), Failure> {
     let text = match &args.text[..] {
@@ -37,17 +37,18 @@ pub(crate) async fn send(context: &Context, args: Send) -> Result<(), Failure> {
             let request = Request::Send { to: args.who.clone(), text };
             let Response::Queued(Queued { message_id, state }) = session.request(request).await?
             else {
-                return Err(Failure::strange_answer());
+                return Err(Failure::unexpected_response());
             };
             let mut sent = Sent { message_id, state, peers: None };
             if args.wait > 0 {
                 let until = Instant::now() + Duration::from_secs(args.wait);
-                follow(session, &mut events, &mut sent, until).await?;
+                wait_for_final_state(session, &mut events, &mut sent, until).await?;
             }
             // JSON output uses the node's state name.
-            let said = if out.is_json() { sent.state.clone() } else { sent.said(session).await? };
+            let said =
+                if out.is_json() { sent.state.clone() } else { sent.describe(session).await? };
             let kept = if args.wait > 0 && !sent.delivery_state().is_delivered() {
-                session.safety().await?.and_then(|safety| words::safety::warning(&safety))
+                session.safety().await?.and_then(|safety| strings::safety::warning(&safety))
             } else {
                 None
             };
@@ -73,7 +74,7 @@ pub(crate) async fn send(context: &Context, args: Send) -> Result<(), Failure> {
     } else {
         // req: TOR-53
         let kept = kept.map(|kept| format!("; {kept}")).unwrap_or_default();
-        format!("not delivered within {} s ({said}): {}{kept}", args.wait, goes_on(running))
+        format!("not delivered within {} s ({said}): {}{kept}", args.wait, retry_hint(running))
     };
     let mut failure = Failure::new(Exit::NotDelivered, line);
     if out.is_json() {
@@ -96,11 +97,11 @@ impl Sent {
     }
 
     /// Refreshes the state from the node.
-    async fn look(&mut self, session: &Session) -> Result<MessageLine, Failure> {
+    async fn refresh(&mut self, session: &Session) -> Result<MessageLine, Failure> {
         let request = Request::Message { id: self.message_id.clone() };
         let message = match session.request(request).await {
             Ok(Response::Message { message }) => *message,
-            Ok(_) => return Err(Failure::strange_answer()),
+            Ok(_) => return Err(Failure::unexpected_response()),
             Err(SessionError::Client(_)) => return Err(has_ended()),
             Err(error) => return Err(error.into()),
         };
@@ -110,16 +111,16 @@ impl Sent {
     }
 
     /// Describes the delivery state for humans, including the carriers' names.
-    async fn said(&mut self, session: &Session) -> Result<String, Failure> {
-        let message = self.look(session).await?;
+    async fn describe(&mut self, session: &Session) -> Result<String, Failure> {
+        let message = self.refresh(session).await?;
         let name = &message.name;
-        let said = words::state_of(&message, name).to_string();
+        let said = strings::state_of(&message, name).to_string();
         if self.delivery_state() != DeliveryState::WaitingForKey {
             return Ok(said);
         }
         let request = Request::Contact { who: message.identity.clone() };
         let Response::Contact { contact } = session.request(request).await? else {
-            return Err(Failure::strange_answer());
+            return Err(Failure::unexpected_response());
         };
         let why = if contact.has_card { "" } else { ", who has not accepted you yet" };
         Ok(format!("{said}{why}"))
@@ -127,7 +128,7 @@ impl Sent {
 }
 
 /// Waits until a message is delivered or reaches another final state.
-async fn follow(
+async fn wait_for_final_state(
     session: &Session,
     events: &mut EventStream,
     sent: &mut Sent,
@@ -140,7 +141,7 @@ async fn follow(
                 (sent.state, sent.peers) = (state, peers);
             }
             NodeEvent::Missed { .. } => {
-                sent.look(session).await?;
+                sent.refresh(session).await?;
             }
             _ => {}
         }

@@ -2,10 +2,10 @@
 
 use serde_json::json;
 use tortalk_client::session::Reach;
-use tortalk_client::{when, words};
+use tortalk_client::{strings, time_format};
 use tortalk_node::control::protocol::{Request, Response};
 
-use super::relays::stands;
+use super::relays::relay_status;
 use super::safety::style as style_of;
 use super::setting_issues::SettingIssues;
 use crate::context::Context;
@@ -20,7 +20,7 @@ pub(crate) async fn status(context: &Context) -> Result<(), Failure> {
             Ok((status, session.safety().await?, session.is_running()))
         })
         .await?;
-    let Response::Status(status) = status else { return Err(Failure::strange_answer()) };
+    let Response::Status(status) = status else { return Err(Failure::unexpected_response()) };
     let out = context.out;
     let issues = SettingIssues::find(context, safety.as_ref());
     if out.is_json() {
@@ -39,7 +39,7 @@ pub(crate) async fn status(context: &Context) -> Result<(), Failure> {
         return out.object(&line);
     }
     let node = if running {
-        let span = when::span(status.now.saturating_sub(status.started_at));
+        let span = time_format::span(status.now.saturating_sub(status.started_at));
         let (pid, port) = (status.pid, status.port);
         out.paint(Style::Good, &format!("running for {span}, process {pid}, port {port}"))
     } else {
@@ -52,13 +52,13 @@ pub(crate) async fn status(context: &Context) -> Result<(), Failure> {
         ("profile", text::one_line(&status.profile)),
         ("name", name),
         ("number", status.identity.clone()),
-        ("visible to", words::visible_to(status.visibility).to_owned()),
+        ("visible to", strings::visible_to(status.visibility).to_owned()),
         ("contacts", status.contacts.to_string()),
         ("unread", status.unread.to_string()),
-        ("carrying", words::carried(status.carried.envelopes)),
+        ("carrying", strings::carried(status.carried.envelopes)),
     ];
     if status.waiting > 0 {
-        lines.push(("waiting", words::waiting(status.waiting)));
+        lines.push(("waiting", strings::waiting(status.waiting)));
     }
     if running {
         let (contacts, strangers) = (status.contacts_linked, status.strangers_linked);
@@ -67,7 +67,7 @@ pub(crate) async fn status(context: &Context) -> Result<(), Failure> {
     }
     if let Some(safety) = safety {
         let line = if running {
-            out.paint(style_of(&safety), &words::safety::headline(&safety))
+            out.paint(style_of(&safety), &strings::safety::headline(&safety))
         } else {
             if safety.on { "on" } else { "off" }.to_owned()
         };
@@ -75,11 +75,14 @@ pub(crate) async fn status(context: &Context) -> Result<(), Failure> {
     }
     if running {
         for relay in &status.relays {
-            lines.push(("relay", format!("{} {}", text::one_line(&relay.url), stands(out, relay))));
+            lines.push((
+                "relay",
+                format!("{} {}", text::one_line(&relay.url), relay_status(out, relay)),
+            ));
         }
     }
     if let Some(how) = status.elsewhere {
-        lines.insert(0, ("copies", out.paint(Style::Bad, words::elsewhere(how))));
+        lines.insert(0, ("copies", out.paint(Style::Bad, strings::elsewhere(how))));
     }
     if let Some(failed) = &status.store_failed {
         lines.insert(0, ("disk", out.paint(Style::Bad, &text::one_line(failed))));

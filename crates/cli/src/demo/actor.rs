@@ -15,7 +15,7 @@ use tortalk_node::control::protocol::{
 use tortalk_node::discovery::interfaces::{self, InterfaceKind};
 
 /// Timeout for every step of the demo.
-pub(super) const PATIENCE: Duration = Duration::from_secs(20);
+pub(super) const STEP_TIMEOUT: Duration = Duration::from_secs(20);
 
 /// Returns settings that keep all traffic on this host. The loopback interface may be called `lo`,
 /// `lo0` or something longer.
@@ -79,7 +79,7 @@ impl Actor {
         run.stdin(Stdio::null()).stdout(Stdio::null()).kill_on_drop(true);
         let process =
             run.spawn().map_err(|error| format!("cannot start {}: {error}", self.name))?;
-        let deadline = started + PATIENCE;
+        let deadline = started + STEP_TIMEOUT;
         let client = loop {
             match Client::connect(&self.dir).await {
                 Ok(client) => break client,
@@ -100,7 +100,7 @@ impl Actor {
         let mut running = self.running.take().ok_or("the process is not running")?;
         running.process.kill().await.map_err(|error| format!("{}: {error}", self.name))?;
         while let Some(line) = running.events.recv().await {
-            self.note(&line);
+            self.record_event(&line);
         }
         Ok(())
     }
@@ -108,7 +108,7 @@ impl Actor {
     pub(crate) async fn stop(&mut self) -> Result<(), Problem> {
         self.request(Request::Stop).await?;
         let mut running = self.running.take().ok_or("the process is not running")?;
-        let ended = tokio::time::timeout(PATIENCE, running.process.wait()).await;
+        let ended = tokio::time::timeout(STEP_TIMEOUT, running.process.wait()).await;
         match ended {
             Ok(Ok(status)) if status.success() => Ok(()),
             Ok(_) => Err(format!("{}'s torTalk exited with an error", self.name)),
@@ -136,7 +136,7 @@ impl Actor {
         what: &str,
         fits: impl Fn(&NodeEvent) -> bool,
     ) -> Result<NodeEvent, Problem> {
-        let deadline = tokio::time::Instant::now() + PATIENCE;
+        let deadline = tokio::time::Instant::now() + STEP_TIMEOUT;
         loop {
             let running = self.running.as_mut().ok_or("the process is not running")?;
             let line = match timeout_at(deadline, running.events.recv()).await {
@@ -144,7 +144,7 @@ impl Actor {
                 Ok(None) => return Err(format!("{}'s torTalk exited", self.name)),
                 Err(_) => return Err(format!("{} timed out waiting for {what}", self.name)),
             };
-            self.note(&line);
+            self.record_event(&line);
             if fits(&line.event) {
                 return Ok(line.event);
             }
@@ -160,7 +160,7 @@ impl Actor {
     ) -> Result<(), Problem> {
         let what = format!("{} messages to be {wanted}", ids.len());
         let mut waiting: Vec<&String> = ids.iter().collect();
-        let deadline = Instant::now() + PATIENCE;
+        let deadline = Instant::now() + STEP_TIMEOUT;
         loop {
             let Some(id) = waiting.last() else { return Ok(()) };
             let request = Request::Message { id: (*id).clone() };
@@ -182,7 +182,7 @@ impl Actor {
         count: usize,
         fits: impl Fn(&str) -> bool,
     ) -> Result<(), Problem> {
-        let deadline = Instant::now() + PATIENCE;
+        let deadline = Instant::now() + STEP_TIMEOUT;
         loop {
             let there = self.history(from).await?;
             let texts = there.iter().filter_map(|message| message.text.as_deref());
@@ -213,7 +213,7 @@ impl Actor {
         what: &str,
         fits: impl Fn(&ContactLine) -> bool,
     ) -> Result<(), Problem> {
-        let deadline = Instant::now() + PATIENCE;
+        let deadline = Instant::now() + STEP_TIMEOUT;
         loop {
             let request = Request::Contact { who: who.to_owned() };
             let Response::Contact { contact } = self.request(request).await? else {
@@ -248,7 +248,7 @@ impl Actor {
         &mut self,
         missing: impl Fn(&Status) -> Option<String>,
     ) -> Result<(), Problem> {
-        let deadline = Instant::now() + PATIENCE;
+        let deadline = Instant::now() + STEP_TIMEOUT;
         loop {
             let Response::Status(status) = self.request(Request::Status).await? else {
                 return Err(format!("{}: no status", self.name));
@@ -303,11 +303,11 @@ impl Actor {
             lines.push(line);
         }
         for line in &lines {
-            self.note(line);
+            self.record_event(line);
         }
     }
 
-    fn note(&mut self, line: &EventLine) {
+    fn record_event(&mut self, line: &EventLine) {
         if let NodeEvent::Received { message } = &line.event
             && let Some(text) = &message.text
         {

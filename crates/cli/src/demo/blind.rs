@@ -5,13 +5,13 @@ use std::path::Path;
 
 use super::actor::{Actor, Problem};
 use super::relay_process::Relay;
-use super::search::{Found, Needle, files_under, search};
-use super::stage::{Sent, Stage, address};
+use super::search::{Needle, NeedleMatch, files_under, search};
+use super::stage::{Narrator, Sent, address};
 
 /// Searches the directory of a killed relay, including its log file, for every text, name and
 /// identity. Then verifies that the search finds planted data.
 pub(super) async fn play(
-    stage: Stage,
+    stage: Narrator,
     people: &mut [&mut Actor],
     relay: &mut Relay,
     sent: &[Sent],
@@ -32,14 +32,14 @@ pub(super) async fn play(
     // Killing it preserves the write-ahead log and the freed pages.
     relay.kill().await?;
     let found = search(&relay.dir, &needles)?;
-    if let Some(Found { what, form, file, offset }) = found.first() {
+    if let Some(NeedleMatch { what, form, file, offset }) = found.first() {
         let name = file.file_name().unwrap_or_default().to_string_lossy();
         return Err(format!("the relay stored {what} ({form}, in {name} at byte {offset})"));
     }
     let files = files_under(&relay.dir)?;
     let bytes: u64 = files.iter().filter_map(|file| file.metadata().ok()).map(|m| m.len()).sum();
     let forms: usize = needles.iter().map(Needle::forms).sum();
-    stage.say(&format!(
+    stage.step(&format!(
         "{} files, {bytes} bytes: found none of {} messages, names and identities, in {forms} \
          encodings",
         files.len(),
@@ -54,7 +54,7 @@ pub(super) async fn play(
             "the search failed to find the mailbox keys that the relay does store".to_owned()
         );
     }
-    stage.say(&format!(
+    stage.step(&format!(
         "control: the mailbox keys, which the relay does store, were found {} times",
         found.len()
     ))?;
@@ -62,7 +62,7 @@ pub(super) async fn play(
 }
 
 /// Plants each form of the needles in every file in turn, and checks that it is found.
-fn find_canaries(stage: Stage, folder: &Path, needles: &[Needle]) -> Result<(), Problem> {
+fn find_canaries(stage: Narrator, folder: &Path, needles: &[Needle]) -> Result<(), Problem> {
     let mut planted = 0;
     for file in files_under(folder)? {
         let problem = |error: std::io::Error| format!("{}: {error}", file.display());
@@ -82,7 +82,7 @@ fn find_canaries(stage: Stage, folder: &Path, needles: &[Needle]) -> Result<(), 
         }
         fs::write(&file, content).map_err(problem)?;
     }
-    stage.say(&format!("control: planted {planted} canaries and found them all"))
+    stage.step(&format!("control: planted {planted} canaries and found them all"))
 }
 
 /// Extracts the intro mailbox from the text of a full invite (spec/identity.md, 5.1).

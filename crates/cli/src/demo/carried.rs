@@ -3,14 +3,14 @@
 use tortalk_node::control::protocol::DeliveryState;
 
 use super::actor::{Actor, Problem};
-use super::stage::{Sent, Stage, arrived_once, compare, send};
+use super::stage::{Narrator, Sent, arrived_once, compare, send};
 
 /// Number of messages that the carrier takes.
 const CARRIED: usize = 12;
 
 /// Alice and Bob are never online at the same time; Carol meets both.
 pub(super) async fn play(
-    stage: Stage,
+    stage: Narrator,
     alice: &mut Actor,
     bob: &mut Actor,
     carol: &mut Actor,
@@ -35,12 +35,12 @@ pub(super) async fn play(
     }
     let ours: Vec<String> = sent[first..].iter().map(|sent| sent.message_id.clone()).collect();
     alice.wait_for_states(&ours, DeliveryState::Handed).await?;
-    stage.say(&format!("alice: carol is carrying {CARRIED} messages"))?;
+    stage.step(&format!("alice: carol is carrying {CARRIED} messages"))?;
     carol.kill().await?;
-    stage.say("carol: kill -9")?;
+    stage.step("carol: kill -9")?;
     carol.start().await?;
     alice.kill().await?;
-    stage.say("alice: kill -9")?;
+    stage.step("alice: kill -9")?;
 
     stage.scene("Bob comes back online and connects only to Carol")?;
     bob.start().await?;
@@ -49,14 +49,14 @@ pub(super) async fn play(
     for sent in &sent[first..] {
         arrived_once(bob, &there, &sent.text)?;
     }
-    stage.say(&format!("bob: received {CARRIED} messages from alice, who is offline"))?;
+    stage.step(&format!("bob: received {CARRIED} messages from alice, who is offline"))?;
 
     stage.scene("Bob goes offline; Alice comes back and gets his receipts from Carol")?;
     bob.wait_until_nothing_waits().await?;
     bob.stop().await?;
     alice.start().await?;
     alice.wait_for_states(&ours, DeliveryState::Delivered).await?;
-    stage.say(&format!("alice: receipts confirm {CARRIED} messages on bob's device"))?;
+    stage.step(&format!("alice: receipts confirm {CARRIED} messages on bob's device"))?;
     bob.start().await?;
     compare(stage, alice, bob, sent).await
 }

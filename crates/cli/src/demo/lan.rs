@@ -5,7 +5,7 @@ use tortalk_node::control::protocol::DeliveryState;
 use std::time::Instant;
 
 use super::actor::{Actor, Problem};
-use super::stage::{Sent, Stage, address, compare, ms, send, shows};
+use super::stage::{Narrator, Sent, address, compare, ms, send, shows};
 
 /// The conversation before any failure.
 const TALK: [(&str, &str); 4] = [
@@ -18,7 +18,7 @@ const TALK: [(&str, &str); 4] = [
 const UNDER_WAY: usize = 25;
 
 pub(super) async fn play(
-    stage: Stage,
+    stage: Narrator,
     alice: &mut Actor,
     bob: &mut Actor,
     sent: &mut Vec<Sent>,
@@ -40,26 +40,30 @@ pub(super) async fn play(
     compare(stage, alice, bob, sent).await
 }
 
-async fn find_each_other(stage: Stage, alice: &mut Actor, bob: &mut Actor) -> Result<(), Problem> {
+async fn find_each_other(
+    stage: Narrator,
+    alice: &mut Actor,
+    bob: &mut Actor,
+) -> Result<(), Problem> {
     let started = alice.start().await?;
-    stage.say(&format!("alice is ready after {}", ms(started)))?;
+    stage.step(&format!("alice is ready after {}", ms(started)))?;
     let started = bob.start().await?;
-    stage.say(&format!("bob is ready after {}", ms(started)))?;
+    stage.step(&format!("bob is ready after {}", ms(started)))?;
     let linked = Instant::now();
     bob.wait_until_linked("alice").await?;
     alice.wait_until_linked("bob").await?;
-    stage.say(&format!("they authenticated each other {} later", ms(linked.elapsed())))
+    stage.step(&format!("they authenticated each other {} later", ms(linked.elapsed())))
 }
 
-async fn show_invites(stage: Stage, alice: &mut Actor, bob: &mut Actor) -> Result<(), Problem> {
+async fn show_invites(stage: Narrator, alice: &mut Actor, bob: &mut Actor) -> Result<(), Problem> {
     let (of_alice, of_bob) = (address(alice).await?, address(bob).await?);
     let start = |address: &str| address.chars().take(48).collect::<String>();
-    stage.say(&format!("alice: {}…", start(&of_alice.address)))?;
-    stage.say(&format!("bob:   {}…", start(&of_bob.address)))
+    stage.step(&format!("alice: {}…", start(&of_alice.address)))?;
+    stage.step(&format!("bob:   {}…", start(&of_bob.address)))
 }
 
 async fn talk(
-    stage: Stage,
+    stage: Narrator,
     a: &mut Actor,
     b: &mut Actor,
     sent: &mut Vec<Sent>,
@@ -74,16 +78,17 @@ async fn talk(
         if !reader.shown.iter().any(|shown| shown == text) {
             reader.wait_for("a message", |event| shows(event, text)).await?;
         }
-        stage.say(&format!("{from}: {text}"))?;
+        stage.step(&format!("{from}: {text}"))?;
         let (kept, there, to) = (ms(kept), ms(delivered), reader.name);
-        stage.say(&format!("    on {from}'s disk after {kept}, on {to}'s device after {there}"))?;
+        stage
+            .step(&format!("    on {from}'s disk after {kept}, on {to}'s device after {there}"))?;
     }
     Ok(())
 }
 
 /// A receipt means that the message is on the recipient's disk, so it must survive a kill.
 async fn kill_after_a_receipt(
-    stage: Stage,
+    stage: Narrator,
     alice: &mut Actor,
     bob: &mut Actor,
     sent: &mut Vec<Sent>,
@@ -92,19 +97,19 @@ async fn kill_after_a_receipt(
     let id = send(alice, bob.name, text.to_owned(), sent).await?;
     alice.wait_for_state(&id, DeliveryState::Delivered).await?;
     bob.kill().await?;
-    stage.say("bob: kill -9")?;
+    stage.step("bob: kill -9")?;
     let started = bob.start().await?;
-    stage.say(&format!("bob is back after {}", ms(started)))?;
+    stage.step(&format!("bob is back after {}", ms(started)))?;
     let there = bob.history(alice.name).await?;
     if !there.iter().any(|message| message.text.as_deref() == Some(text)) {
         return Err("a message with a receipt is missing from the recipient's history".to_owned());
     }
-    stage.say("the acknowledged message survived")?;
+    stage.step("the acknowledged message survived")?;
     Ok(())
 }
 
 async fn kill_recipient(
-    stage: Stage,
+    stage: Narrator,
     alice: &mut Actor,
     bob: &mut Actor,
     sent: &mut Vec<Sent>,
@@ -115,19 +120,19 @@ async fn kill_recipient(
         last = send(alice, bob.name, text, sent).await?;
         if number == UNDER_WAY / 2 {
             bob.kill().await?;
-            stage.say(&format!("bob: kill -9 after {number} of {UNDER_WAY}"))?;
+            stage.step(&format!("bob: kill -9 after {number} of {UNDER_WAY}"))?;
         }
     }
     let started = bob.start().await?;
-    stage.say(&format!("bob is back after {}", ms(started)))?;
+    stage.step(&format!("bob is back after {}", ms(started)))?;
     alice.wait_for_state(&last, DeliveryState::Delivered).await?;
-    stage.say("every message has a receipt")?;
+    stage.step("every message has a receipt")?;
     Ok(())
 }
 
 /// A text that the node has accepted is on the sender's disk.
 async fn kill_sender(
-    stage: Stage,
+    stage: Narrator,
     alice: &mut Actor,
     bob: &mut Actor,
     sent: &mut Vec<Sent>,
@@ -135,9 +140,9 @@ async fn kill_sender(
     let text = "A queued message survives a crash too.";
     let id = send(alice, bob.name, text.to_owned(), sent).await?;
     alice.kill().await?;
-    stage.say("alice: kill -9")?;
+    stage.step("alice: kill -9")?;
     let started = alice.start().await?;
-    stage.say(&format!("alice is back after {}", ms(started)))?;
+    stage.step(&format!("alice is back after {}", ms(started)))?;
     let kept = alice.history(bob.name).await?;
     let Some(message) = kept.iter().find(|message| message.message_id == id) else {
         return Err("a queued message is missing from the sender's history".to_owned());
@@ -145,6 +150,6 @@ async fn kill_sender(
     if message.delivery_state() != Some(DeliveryState::Delivered) {
         alice.wait_for_state(&id, DeliveryState::Delivered).await?;
     }
-    stage.say("the message was sent and acknowledged")?;
+    stage.step("the message was sent and acknowledged")?;
     Ok(())
 }

@@ -8,7 +8,7 @@ use tokio::io::{AsyncBufReadExt as _, BufReader};
 use tokio::process::{Child, Command};
 use tokio::time::timeout;
 
-use super::actor::{PATIENCE, Problem};
+use super::actor::{Problem, STEP_TIMEOUT};
 
 pub(super) struct Relay {
     program: PathBuf,
@@ -67,7 +67,7 @@ impl Relay {
             }
             false
         };
-        if !timeout(PATIENCE, listening).await.unwrap_or(false) {
+        if !timeout(STEP_TIMEOUT, listening).await.unwrap_or(false) {
             return Err("the relay did not start listening".to_owned());
         }
         self.running = Some(process);

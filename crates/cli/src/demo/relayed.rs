@@ -4,14 +4,14 @@ use tortalk_node::control::protocol::DeliveryState;
 
 use super::actor::{Actor, Problem};
 use super::relay_process::Relay;
-use super::stage::{Sent, Stage, arrived_once, compare, send};
+use super::stage::{Narrator, Sent, arrived_once, compare, send};
 
 /// Number of messages deposited at the relay.
-const LEFT: usize = 24;
+const DEPOSITED: usize = 24;
 
 /// Alice and Bob are never online at the same time, and no mutual contact is online.
 pub(super) async fn play(
-    stage: Stage,
+    stage: Narrator,
     alice: &mut Actor,
     bob: &mut Actor,
     relay: &mut Relay,
@@ -32,48 +32,49 @@ pub(super) async fn play(
     for person in [&mut *alice, &mut *bob] {
         person.wait_until_nothing_waits().await?;
     }
-    stage.say("both have registered at the relay and told each other")?;
+    stage.step("both have registered at the relay and told each other")?;
 
     stage.scene(
         "Bob goes offline; Alice sends messages; the relay is killed midway; Alice goes offline",
     )?;
     bob.stop().await?;
     let first = sent.len();
-    for number in 0..LEFT {
-        let text = format!("At the blind relay, number {number} of {LEFT}");
+    for number in 0..DEPOSITED {
+        let text = format!("At the blind relay, number {number} of {DEPOSITED}");
         send(alice, bob.name, text, sent).await?;
-        if number == LEFT / 2 {
+        if number == DEPOSITED / 2 {
             relay.kill().await?;
-            stage.say(&format!("relay: kill -9 after {number} of {LEFT}"))?;
+            stage.step(&format!("relay: kill -9 after {number} of {DEPOSITED}"))?;
             relay.start().await?;
         }
     }
     let ours: Vec<String> = sent[first..].iter().map(|sent| sent.message_id.clone()).collect();
     alice.wait_for_states(&ours, DeliveryState::AtRelay).await?;
-    stage.say(&format!("alice: signed relay receipts confirm {LEFT} messages at the relay"))?;
+    stage
+        .step(&format!("alice: signed relay receipts confirm {DEPOSITED} messages at the relay"))?;
     alice.kill().await?;
-    stage.say("alice: kill -9")?;
+    stage.step("alice: kill -9")?;
 
     stage.scene("Bob comes back, is killed while fetching, and restarts")?;
     bob.start().await?;
     let left = |text: &str| text.starts_with("At the blind relay");
     bob.wait_for_stored(alice.name, 1, left).await?;
     bob.kill().await?;
-    stage.say("bob: kill -9 after the first message")?;
+    stage.step("bob: kill -9 after the first message")?;
     bob.start().await?;
-    bob.wait_for_stored(alice.name, LEFT, left).await?;
+    bob.wait_for_stored(alice.name, DEPOSITED, left).await?;
     let there = bob.history(alice.name).await?;
     for sent in &sent[first..] {
         arrived_once(bob, &there, &sent.text)?;
     }
-    stage.say(&format!("bob: received {LEFT} messages from alice, who is offline"))?;
+    stage.step(&format!("bob: received {DEPOSITED} messages from alice, who is offline"))?;
     bob.wait_until_nothing_waits().await?;
     bob.stop().await?;
 
     stage.scene("Alice comes back and fetches Bob's receipts")?;
     alice.start().await?;
     alice.wait_for_states(&ours, DeliveryState::Delivered).await?;
-    stage.say(&format!("alice: {LEFT} messages on bob's device"))?;
+    stage.step(&format!("alice: {DEPOSITED} messages on bob's device"))?;
     bob.start().await?;
     compare(stage, alice, bob, sent).await
 }

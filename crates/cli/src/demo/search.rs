@@ -24,7 +24,7 @@ pub(super) struct Needle {
 
 /// A search match.
 #[derive(Debug, PartialEq, Eq)]
-pub(super) struct Found {
+pub(super) struct NeedleMatch {
     pub(super) what: String,
     pub(super) form: &'static str,
     pub(super) file: PathBuf,
@@ -75,7 +75,7 @@ fn encoded_after(before: usize, bytes: &[u8], encoding: &Encoding, bits: usize) 
 
 /// Searches every file under a directory for every needle. A directory without files is an error,
 /// because nothing would be searched.
-pub(super) fn search(folder: &Path, needles: &[Needle]) -> Result<Vec<Found>, String> {
+pub(super) fn search(folder: &Path, needles: &[Needle]) -> Result<Vec<NeedleMatch>, String> {
     let files = files_under(folder)?;
     if files.is_empty() {
         return Err(format!("nothing to search in {}", folder.display()));
@@ -87,7 +87,7 @@ pub(super) fn search(folder: &Path, needles: &[Needle]) -> Result<Vec<Found>, St
             for (form, text) in &needle.forms {
                 if let Some(offset) = memmem::find(&content, text) {
                     let what = needle.what.clone();
-                    found.push(Found { what, form, file: file.clone(), offset });
+                    found.push(NeedleMatch { what, form, file: file.clone(), offset });
                 }
             }
         }
@@ -137,7 +137,7 @@ mod tests {
             }
             fs::write(dir.path().join("log"), &text).expect("a file");
             let found = search(dir.path(), &needles).expect("a folder with a file");
-            let [Found { form: "raw", offset, .. }] = &found[..] else { panic!("{found:?}") };
+            let [NeedleMatch { form: "raw", offset, .. }] = &found[..] else { panic!("{found:?}") };
             assert_eq!(*offset, before);
         }
     }

@@ -17,16 +17,16 @@ pub(super) struct Sent {
 }
 
 #[derive(Clone, Copy)]
-pub(super) struct Stage {
+pub(super) struct Narrator {
     pub(super) out: Output,
 }
 
-impl Stage {
+impl Narrator {
     pub(super) fn scene(self, title: &str) -> Result<(), Problem> {
         self.print(&format!("\n{}", self.out.paint(Style::Strong, title)))
     }
 
-    pub(super) fn say(self, line: &str) -> Result<(), Problem> {
+    pub(super) fn step(self, line: &str) -> Result<(), Problem> {
         self.print(&format!("  {line}"))
     }
 
@@ -41,7 +41,7 @@ impl Stage {
         name: &str,
     ) -> Result<(), Problem> {
         who.request(Request::Add { address, name: name.to_owned(), text: String::new() }).await?;
-        self.say(&format!("{} adds {name}", who.name))
+        self.step(&format!("{} adds {name}", who.name))
     }
 
     /// Gives each of the two the other's invite.
@@ -74,7 +74,7 @@ pub(super) async fn send(
 
 /// Checks both histories against the accepted texts, and the received events against both.
 pub(super) async fn compare(
-    stage: Stage,
+    stage: Narrator,
     a: &mut Actor,
     b: &mut Actor,
     sent: &[Sent],
@@ -84,7 +84,7 @@ pub(super) async fn compare(
     let between = sent.iter().filter(|sent| {
         (sent.from, sent.to) == (a.name, b.name) || (sent.from, sent.to) == (b.name, a.name)
     });
-    stage.say(&format!(
+    stage.step(&format!(
         "{} and {}: {} messages, each stored once, shown at most once and acknowledged",
         a.name,
         b.name,

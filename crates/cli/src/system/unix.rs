@@ -53,7 +53,9 @@ pub(crate) struct RawTerminal {
 impl RawTerminal {
     pub(crate) fn enter() -> Result<Self, Failure> {
         let failed = |error: rustix::io::Errno| {
-            Failure::world(format!("cannot set up the terminal ({error}): use `tortalk send`"))
+            Failure::environment(format!(
+                "cannot set up the terminal ({error}): use `tortalk send`"
+            ))
         };
         let before = tcgetattr(io::stdin()).map_err(failed)?;
         let mut raw = before.clone();

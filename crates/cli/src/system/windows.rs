@@ -14,7 +14,7 @@ const KEYS: u32 = 0x0200;
 /// `ENABLE_VIRTUAL_TERMINAL_PROCESSING`).
 const SEQUENCES: u32 = 0x0001 | 0x0002 | 0x0004;
 /// Polling interval for the console size.
-const LOOK_EVERY: Duration = Duration::from_millis(250);
+const POLL_INTERVAL: Duration = Duration::from_millis(250);
 
 /// Never completes: a closed pipe is only detected on the next write.
 pub(crate) async fn reader_gone() {
@@ -32,7 +32,7 @@ impl Resized {
 
     pub(crate) async fn next(&mut self) {
         while size() == self.0 {
-            tokio::time::sleep(LOOK_EVERY).await;
+            tokio::time::sleep(POLL_INTERVAL).await;
         }
         self.0 = size();
     }
@@ -66,7 +66,7 @@ impl RawTerminal {
             io::Result::Ok(Self { before: before.map(|(mode, console)| (console, mode)) })
         };
         let terminal = changed().map_err(|error| {
-            Failure::world(format!("cannot set up the console ({error}): use `tortalk send`"))
+            Failure::environment(format!("cannot set up the console ({error}): use `tortalk send`"))
         })?;
         tell("\x1b[?2004h");
         Ok(terminal)

@@ -7,9 +7,9 @@ use std::time::Duration;
 
 use rustix::process::Signal;
 use serde_json::{Value, json};
-use tortalk_testkit::holds;
+use tortalk_testkit::contains_bytes;
 
-use crate::common::{Home, PATIENCE, ends, linked, strangers, two};
+use crate::common::{Home, TIMEOUT, linked, strangers, two_contacts, wait_for_exit};
 
 /// A piped chat process whose output is read concurrently.
 struct Chat {
@@ -39,7 +39,7 @@ impl Chat {
 
     #[track_caller]
     fn shows(&self, text: &str) {
-        while !self.lines.recv_timeout(PATIENCE).expect(text).contains(text) {}
+        while !self.lines.recv_timeout(TIMEOUT).expect(text).contains(text) {}
     }
 
     /// Closes its stdin and returns the exit code.
@@ -47,16 +47,16 @@ impl Chat {
     fn ends(self) -> Option<i32> {
         let Self { mut child, typed, lines } = self;
         drop(typed);
-        let code = ends(&mut child);
+        let code = wait_for_exit(&mut child);
         drop(lines);
         code
     }
 }
 
 #[test]
-fn one_goes_on_when_the_one_that_it_leant_on_ends() {
+fn a_chat_continues_when_its_shared_node_exits() {
     let home = Home::new();
-    let (alice, _bob, mut of_bob) = two(&home);
+    let (alice, _bob, mut of_bob) = two_contacts(&home);
     let mut first = Chat::start(alice.command(&["chat", "Bob"]));
     let mut second = Chat::start(alice.command(&["chat", "Bob"]));
     second.types("one");
@@ -101,7 +101,7 @@ fn two_who_have_sent_each_other_their_addresses_need_nothing_else() {
 #[test]
 fn one_that_cannot_start_a_node_says_so_and_keeps_what_is_typed() {
     let home = Home::new();
-    let (alice, _bob, mut of_bob) = two(&home);
+    let (alice, _bob, mut of_bob) = two_contacts(&home);
     std::fs::write(home.path().join("secret"), "correct horse\n").unwrap();
     alice.set_cheap_passphrase("correct horse");
     let run = ["run", "--json", "--passphrase-file", "secret"];
@@ -120,7 +120,7 @@ fn one_that_cannot_start_a_node_says_so_and_keeps_what_is_typed() {
 #[test]
 fn one_that_starts_a_node_reads_the_passphrase_as_any_command_does() {
     let home = Home::new();
-    let (alice, _bob, mut of_bob) = two(&home);
+    let (alice, _bob, mut of_bob) = two_contacts(&home);
     // A passphrase in which an editor's byte-order mark was treated as a character.
     let marked = "\u{feff}correct horse\n";
     std::fs::write(home.path().join("secret"), marked).unwrap();
@@ -141,7 +141,7 @@ fn one_that_starts_a_node_reads_the_passphrase_as_any_command_does() {
 #[test]
 fn it_delivers_lines_before_it_ends() {
     let home = Home::new();
-    let (alice, bob, mut node) = two(&home);
+    let (alice, bob, mut node) = two_contacts(&home);
     bob.run(&["send", "Alice", "before", "--wait", "0"]).ok();
     let said = alice.run_with_input(&["chat", "Bob"], b"one\n\n//two\n/help\n").ok().stdout;
     for part in [
@@ -164,7 +164,7 @@ fn it_delivers_lines_before_it_ends() {
 #[test]
 fn every_line_of_a_file_is_sent_or_named() {
     let home = Home::new();
-    let (alice, _bob, mut node) = two(&home);
+    let (alice, _bob, mut node) = two_contacts(&home);
     let input = [
         "\u{feff}one\r\n/etc/hosts\n".as_bytes(),
         &[b'x'; 70_000],
@@ -210,7 +210,7 @@ fn every_line_of_a_file_is_sent_or_named() {
     chat.shows("Line 1 was not sent");
     let pid = rustix::process::Pid::from_child(&chat.child);
     rustix::process::kill_process(pid, Signal::TERM).unwrap();
-    assert_eq!(ends(&mut chat.child), Some(65));
+    assert_eq!(wait_for_exit(&mut chat.child), Some(65));
     assert_eq!(node.stop(), Some(0));
 }
 
@@ -233,7 +233,7 @@ fn it_shows_each_of_many_texts_that_come_at_once() {
     writeln!(typed, "second").unwrap();
     let texts: Vec<String> = (0..TEXTS).map(|number| format!("text {number}.")).collect();
     for text in &texts {
-        of_bob.ask(json!({"do": "send", "to": "Alice", "text": text}));
+        of_bob.request(json!({"do": "send", "to": "Alice", "text": text}));
     }
     let mut left = TEXTS;
     of_alice.line("all texts", |line| {
@@ -246,14 +246,14 @@ fn it_shows_each_of_many_texts_that_come_at_once() {
     std::thread::spawn(move || shown.map_while(Result::ok).try_for_each(|line| sender.send(line)));
     let mut said = Vec::new();
     while said.len() < TEXTS {
-        let line = lines.recv_timeout(PATIENCE).expect("all texts are shown");
+        let line = lines.recv_timeout(TIMEOUT).expect("all texts are shown");
         let line: Value = serde_json::from_str(&line).unwrap();
         if line["direction"] == "in" {
             said.push(line["text"].as_str().unwrap().to_owned());
         }
     }
     writeln!(typed, "/quit").unwrap();
-    assert_eq!(ends(&mut chat), Some(0));
+    assert_eq!(wait_for_exit(&mut chat), Some(0));
     said.extend(lines.iter().filter(|line| line.contains("\"in\"")));
     said.sort_unstable();
     let mut texts = texts;
@@ -276,7 +276,7 @@ fn it_draws_states_in_their_place() {
     alice.run(&["send", "Bob", "from elsewhere"]).ok();
     terminal.shows("from elsewhere  [");
     terminal.types(b"/quit\r");
-    assert_eq!(ends(&mut child), Some(0));
+    assert_eq!(wait_for_exit(&mut child), Some(0));
     // The state was redrawn in place: the cursor moved back up to its row.
     assert!(terminal.seen.contains("\x1b[1A\x1b[J"), "{:?}", terminal.seen);
     assert_eq!(node.event("received")["message"]["text"], "hello wörld");
@@ -294,7 +294,7 @@ fn a_line_is_edited_while_messages_come_and_nothing_of_it_is_lost() {
 
     terminal.types("wörd\x1b[D".as_bytes());
     terminal.shows("> wör\x1b7d\x1b8");
-    node.ask(json!({"do": "send", "to": "Alice", "text": "meanwhile"}));
+    node.request(json!({"do": "send", "to": "Alice", "text": "meanwhile"}));
     // The terminal adds another carriage return to the line ending.
     terminal.shows("meanwhile\r\r\n> wör\x1b7d\x1b8");
     terminal.types(b"l\x01hello \r");
@@ -316,18 +316,18 @@ fn a_line_is_edited_while_messages_come_and_nothing_of_it_is_lost() {
     terminal.types(b"\x1b[A");
     terminal.shows("> never sent");
     terminal.types(b"\x15\x03");
-    assert_eq!(ends(&mut child), Some(0));
+    assert_eq!(wait_for_exit(&mut child), Some(0));
     assert_eq!((of_alice.stop(), node.stop()), (Some(0), Some(0)));
     // It was never written to disk.
     for (file, bytes) in alice.files() {
-        assert!(!holds(&bytes, b"never sent"), "{}", file.display());
+        assert!(!contains_bytes(&bytes, b"never sent"), "{}", file.display());
     }
 }
 
 #[test]
-fn whoever_quits_ends_no_node_that_another_window_cannot_replace() {
+fn quitting_keeps_a_node_that_other_clients_cannot_replace() {
     let home = Home::new();
-    let (alice, _bob, mut of_bob) = two(&home);
+    let (alice, _bob, mut of_bob) = two_contacts(&home);
     std::fs::write(home.path().join("secret"), "correct horse\n").unwrap();
     alice.set_cheap_passphrase("correct horse");
     let (mut first, mut child) =
@@ -339,7 +339,7 @@ fn whoever_quits_ends_no_node_that_another_window_cannot_replace() {
     second.types("still here");
     second.shows("[On Bob's device] still here");
     assert_eq!(of_bob.event("received")["message"]["text"], "still here");
-    assert_eq!((second.ends(), ends(&mut child)), (Some(0), Some(0)));
+    assert_eq!((second.ends(), wait_for_exit(&mut child)), (Some(0), Some(0)));
     assert_eq!(of_bob.stop(), Some(0));
 }
 
@@ -377,7 +377,7 @@ impl Terminal {
 
     fn shows(&mut self, text: &str) {
         use rustix::event::{PollFd, PollFlags, Timespec, poll};
-        let until = std::time::Instant::now() + PATIENCE;
+        let until = std::time::Instant::now() + TIMEOUT;
         while !self.seen.contains(text) {
             assert!(std::time::Instant::now() < until, "no {text:?} in {:?}", self.seen);
             let second = Timespec::try_from(Duration::from_secs(1)).unwrap();

@@ -31,7 +31,7 @@ fn init_makes_a_profile_for_its_owner_alone() {
 }
 
 #[test]
-fn a_profile_by_name_lies_in_the_platforms_folder() {
+fn a_named_profile_is_in_the_platform_directory() {
     let home = Home::new();
     let made = home.run(&["--profile", "second", "init"]).ok();
     assert!(home.path().join("data/torTalk/second/identity.bin").exists(), "{}", made.stdout);
@@ -178,7 +178,7 @@ fn a_card_travels_as_a_file() {
 }
 
 #[test]
-fn what_is_sent_while_nobody_is_there_is_queued() {
+fn a_message_to_an_offline_contact_is_queued() {
     let home = Home::new();
     let (alice, bob) = (home.profile("alice"), home.profile("bob"));
     alice.add(&bob, "Bob");
@@ -252,7 +252,7 @@ fn the_passphrase_comes_from_a_file_and_a_running_node_needs_none() {
 }
 
 #[test]
-fn a_passphrase_of_which_a_byte_order_mark_is_a_letter_still_opens_by_its_file() {
+fn a_passphrase_that_includes_a_bom_still_opens_from_its_file() {
     let home = Home::new();
     let profile = home.profile("p");
     let marked = "\u{feff}\u{feff}first one".as_bytes();
@@ -404,7 +404,7 @@ fn an_error_is_an_object_too_for_programs() {
 }
 
 #[test]
-fn a_reader_that_has_had_enough_is_no_error() {
+fn a_closed_stdout_is_not_an_error() {
     let home = Home::new();
     let profile = home.profile("p");
     for arguments in [&["status"][..], &["completions", "zsh"], &["--help"], &["doctor"]] {

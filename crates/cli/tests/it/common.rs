@@ -1,7 +1,7 @@
 //! Helpers that run the real binary on temporary profiles.
 
 pub(crate) mod disk;
-pub(crate) mod liar;
+pub(crate) mod fake_clock;
 pub(crate) mod skip;
 
 use std::collections::BTreeMap;
@@ -17,10 +17,11 @@ use tortalk_node::entropy::OsEntropy;
 use tortalk_node::profile::{self, Argon2Cost, Passphrase};
 
 /// Timeout for waits; long enough for a busy host.
-pub(crate) const PATIENCE: Duration = Duration::from_secs(30);
+pub(crate) const TIMEOUT: Duration = Duration::from_secs(30);
 
 /// Settings that restrict a node to loopback and disable discovery.
-pub(crate) const ALONE: &str = "[network]\ninterfaces = [\"lo\"]\nbeacons = false\nmdns = false\n";
+pub(crate) const ISOLATED_SETTINGS: &str =
+    "[network]\ninterfaces = [\"lo\"]\nbeacons = false\nmdns = false\n";
 
 /// A temporary home directory.
 pub(crate) struct Home(tempfile::TempDir);
@@ -53,7 +54,7 @@ impl Home {
     pub(crate) fn folder(&self, name: &str) -> Profile<'_> {
         let dir = self.path().join(name);
         fs::create_dir_all(&dir).unwrap();
-        fs::write(dir.join("settings.toml"), ALONE).unwrap();
+        fs::write(dir.join("settings.toml"), ISOLATED_SETTINGS).unwrap();
         Profile { home: self, dir }
     }
 
@@ -136,7 +137,7 @@ impl Profile<'_> {
         let mut child = command.spawn().unwrap();
         // A process that reads nothing closes its end.
         let _unread = child.stdin.take().unwrap().write_all(input);
-        Outcome::at_end_of(child)
+        Outcome::wait_for(child)
     }
 
     /// Runs a command and returns its JSON objects, one per line.
@@ -161,21 +162,21 @@ impl Profile<'_> {
 
     /// Rewrites the settings: the isolated defaults plus `more`.
     pub(crate) fn settings(&self, more: &str) {
-        fs::write(self.dir.join("settings.toml"), format!("{ALONE}{more}")).unwrap();
+        fs::write(self.dir.join("settings.toml"), format!("{ISOLATED_SETTINGS}{more}")).unwrap();
     }
 
     /// Rewrites the settings so that the profile dials only this node.
-    pub(crate) fn dials(&self, node: &Running) {
+    pub(crate) fn dials(&self, node: &RunningNode) {
         self.settings(&format!("peers = [\"127.0.0.1:{}\"]\n", node.port));
     }
 
     /// Starts a node on the profile.
-    pub(crate) fn start(&self) -> Running {
+    pub(crate) fn start(&self) -> RunningNode {
         self.start_with(&["run", "--json"])
     }
 
-    pub(crate) fn start_with(&self, arguments: &[&str]) -> Running {
-        Running::start(self.command(arguments))
+    pub(crate) fn start_with(&self, arguments: &[&str]) -> RunningNode {
+        RunningNode::start(self.command(arguments))
     }
 
     /// Returns the contents of every file, except those that belong to a running process.
@@ -207,16 +208,16 @@ impl Outcome {
     #[track_caller]
     pub(crate) fn of(mut command: Command) -> Self {
         command.stdout(Stdio::piped()).stderr(Stdio::piped());
-        Self::at_end_of(command.spawn().unwrap())
+        Self::wait_for(command.spawn().unwrap())
     }
 
     /// Waits for a process, with a timeout.
     #[track_caller]
-    pub(crate) fn at_end_of(child: Child) -> Self {
+    pub(crate) fn wait_for(child: Child) -> Self {
         let pid = rustix::process::Pid::from_child(&child);
         let (sender, output) = channel();
         std::thread::spawn(move || sender.send(child.wait_with_output()));
-        let Ok(output) = output.recv_timeout(PATIENCE) else {
+        let Ok(output) = output.recv_timeout(TIMEOUT) else {
             // It has not been reaped, so the process id is still its own.
             let _ended = rustix::process::kill_process(pid, rustix::process::Signal::KILL);
             panic!("the program does not end");
@@ -244,7 +245,7 @@ impl Outcome {
 }
 
 /// Returns two mutual contacts. Bob's node is running, and Alice's settings name its port.
-pub(crate) fn two(home: &Home) -> (Profile<'_>, Profile<'_>, Running) {
+pub(crate) fn two_contacts(home: &Home) -> (Profile<'_>, Profile<'_>, RunningNode) {
     let (alice, bob) = (home.profile("alice"), home.profile("bob"));
     alice.add(&bob, "Bob");
     bob.add(&alice, "Alice");
@@ -253,16 +254,16 @@ pub(crate) fn two(home: &Home) -> (Profile<'_>, Profile<'_>, Running) {
     (alice, bob, node)
 }
 
-/// Like [`two`], with Alice's node also running and linked. Bob's node is the last value.
-pub(crate) fn linked(home: &Home) -> (Profile<'_>, Profile<'_>, Running, Running) {
-    let (alice, bob, of_bob) = two(home);
+/// Like [`two_contacts`], with Alice's node also running and linked. Bob's node is the last value.
+pub(crate) fn linked(home: &Home) -> (Profile<'_>, Profile<'_>, RunningNode, RunningNode) {
+    let (alice, bob, of_bob) = two_contacts(home);
     let of_alice = alice.start();
     of_alice.event("peer_up");
     (alice, bob, of_alice, of_bob)
 }
 
-/// Like [`two`], but the two do not know each other.
-pub(crate) fn strangers(home: &Home) -> (Profile<'_>, Profile<'_>, Running) {
+/// Like [`two_contacts`], but the two do not know each other.
+pub(crate) fn strangers(home: &Home) -> (Profile<'_>, Profile<'_>, RunningNode) {
     let (alice, bob) = (home.profile("alice"), home.profile("bob"));
     let node = bob.start();
     alice.dials(&node);
@@ -271,8 +272,8 @@ pub(crate) fn strangers(home: &Home) -> (Profile<'_>, Profile<'_>, Running) {
 
 /// Returns the exit code of a process that is about to exit.
 #[track_caller]
-pub(crate) fn ends(child: &mut Child) -> Option<i32> {
-    let until = Instant::now() + PATIENCE;
+pub(crate) fn wait_for_exit(child: &mut Child) -> Option<i32> {
+    let until = Instant::now() + TIMEOUT;
     loop {
         if let Some(status) = child.try_wait().unwrap() {
             return status.code();
@@ -283,7 +284,7 @@ pub(crate) fn ends(child: &mut Child) -> Option<i32> {
 }
 
 /// `tortalk run --json`; killed when dropped.
-pub(crate) struct Running {
+pub(crate) struct RunningNode {
     child: Child,
     pub(crate) stdin: Option<ChildStdin>,
     lines: Receiver<Value>,
@@ -292,7 +293,7 @@ pub(crate) struct Running {
     last_id: u64,
 }
 
-impl Running {
+impl RunningNode {
     pub(crate) fn start(mut command: Command) -> Self {
         command.stdin(Stdio::piped()).stdout(Stdio::piped());
         let mut child = command.spawn().unwrap();
@@ -321,7 +322,7 @@ impl Running {
     /// Returns the next matching line, discarding earlier ones.
     #[track_caller]
     pub(crate) fn line(&self, what: &str, mut wanted: impl FnMut(&Value) -> bool) -> Value {
-        let until = Instant::now() + PATIENCE;
+        let until = Instant::now() + TIMEOUT;
         loop {
             let left = until.saturating_duration_since(Instant::now());
             match self.lines.recv_timeout(left) {
@@ -345,7 +346,7 @@ impl Running {
 
     /// Sends a request and returns the response, `ok` or `error`.
     #[track_caller]
-    pub(crate) fn ask(&mut self, mut request: Value) -> Value {
+    pub(crate) fn request(&mut self, mut request: Value) -> Value {
         self.last_id += 1;
         request["id"] = json!(self.last_id);
         writeln!(self.stdin.as_mut().unwrap(), "{request}").unwrap();
@@ -364,7 +365,7 @@ impl Running {
     }
 
     pub(crate) fn wait(&mut self) -> Option<i32> {
-        ends(&mut self.child)
+        wait_for_exit(&mut self.child)
     }
 
     pub(crate) fn has_ended(&mut self) -> bool {
@@ -372,7 +373,7 @@ impl Running {
     }
 }
 
-impl Drop for Running {
+impl Drop for RunningNode {
     fn drop(&mut self) {
         // It may already have exited.
         let _ended = self.child.kill();

@@ -5,14 +5,14 @@
 //! that way once the failure is removed with nothing else changed. This shows that the failure
 //! causes the line.
 
-mod asking;
 mod certificates;
 mod copies;
 mod firewalls;
-mod here;
 pub(crate) mod lan;
+mod local_host;
 mod networks;
 mod people;
+mod profile_access;
 mod relays;
 mod table;
 mod tor;

@@ -7,10 +7,10 @@ use std::process::{Command, Stdio};
 
 use serde_json::{Value, json};
 use tortalk_node::profile;
-use tortalk_testkit::started;
+use tortalk_testkit::skip_if_missing;
 
 use crate::common::disk::Disk;
-use crate::common::{ALONE, Home, Outcome, Profile};
+use crate::common::{Home, ISOLATED_SETTINGS, Outcome, Profile};
 
 const OLD: [&str; 2] = ["--passphrase-file", "old"];
 
@@ -19,8 +19,8 @@ fn fill(home: &Home, profile: &Profile<'_>) -> String {
     let made = profile.json(&["init", "--name", "Alice"]);
     profile.add(&home.profile("bob"), "Bob");
     let mut node = profile.start();
-    node.ask(json!({"do": "send", "to": "Bob", "text": "earlier"}));
-    node.ask(json!({"do": "keep", "key": "draft", "text": "half a thought"}));
+    node.request(json!({"do": "send", "to": "Bob", "text": "earlier"}));
+    node.request(json!({"do": "keep", "key": "draft", "text": "half a thought"}));
     assert_eq!(node.stop(), Some(0));
     made[0]["recovery_code"].as_str().unwrap().to_owned()
 }
@@ -135,10 +135,10 @@ fn run_killed(
         .stdin(Stdio::piped())
         .stdout(Stdio::piped())
         .stderr(Stdio::piped());
-    let mut child = started("strace", strace.spawn())?;
+    let mut child = skip_if_missing("strace", strace.spawn())?;
     // A process that is killed early closes its end.
     let _unread = child.stdin.take().unwrap().write_all(input.as_bytes());
-    Some(Outcome::at_end_of(child))
+    Some(Outcome::wait_for(child))
 }
 
 /// Kills `arguments` before each sync, rename and unlink in turn. `has_changed` tells from the
@@ -225,12 +225,12 @@ fn progress_is_shown_for_a_large_history() {
     let home = Home::new();
     let dir = tortalk_testkit::folder_in_memory();
     let alice = Profile::of(&home, dir.path().to_owned());
-    fs::write(alice.dir.join("settings.toml"), ALONE).unwrap();
+    fs::write(alice.dir.join("settings.toml"), ISOLATED_SETTINGS).unwrap();
     fill(&home, &alice);
     assert!(!alice.run(&["passphrase", "remove"]).ok().stdout.contains('%'));
     let mut node = alice.start();
     for _ in 0..MESSAGES {
-        let answer = node.ask(json!({"do": "send", "to": "Bob", "text": "more"}));
+        let answer = node.request(json!({"do": "send", "to": "Bob", "text": "more"}));
         assert!(answer.get("ok").is_some(), "{answer}");
     }
     assert_eq!(node.stop(), Some(0));

@@ -43,7 +43,7 @@ fn texts(profile: &Profile<'_>) -> Vec<Value> {
 }
 
 #[test]
-fn a_backup_is_put_back_and_a_profile_moves_with_the_commands_of_the_page() {
+fn the_documented_commands_restore_and_move_a_profile() {
     let (old, new, elsewhere) = (Home::new(), Home::new(), Home::new());
     let (alice, bob) = (usual(&old), elsewhere.profile("bob"));
     fs::create_dir_all(&alice.dir).unwrap();

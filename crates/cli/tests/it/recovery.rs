@@ -4,16 +4,16 @@ use std::fs;
 
 use serde_json::Value;
 
-use crate::common::{Home, Profile, Running};
+use crate::common::{Home, Profile, RunningNode};
 
 /// Creates a profile and returns its recovery code.
-fn made(profile: &Profile<'_>, name: &str) -> String {
+fn create_profile(profile: &Profile<'_>, name: &str) -> String {
     let made = profile.json(&["init", "--name", name]);
     made[0]["recovery_code"].as_str().unwrap().to_owned()
 }
 
 /// Starts both nodes, with the first dialling the second. The second's node is the last value.
-fn together(alice: &Profile<'_>, bob: &Profile<'_>) -> (Running, Running) {
+fn together(alice: &Profile<'_>, bob: &Profile<'_>) -> (RunningNode, RunningNode) {
     let of_bob = bob.start();
     alice.dials(&of_bob);
     let of_alice = alice.start();
@@ -31,7 +31,7 @@ fn texts(profile: &Profile<'_>, with: &str) -> Vec<String> {
 fn a_stolen_key_is_left_behind_and_contacts_follow() {
     let home = Home::new();
     let [alice, bob] = ["alice", "bob"].map(|name| home.folder(name));
-    let (code, _) = (made(&alice, "Alice"), made(&bob, "Bob"));
+    let (code, _) = (create_profile(&alice, "Alice"), create_profile(&bob, "Bob"));
     alice.add(&bob, "Bob");
     bob.add(&alice, "Alice");
     let (mut of_alice, mut of_bob) = together(&alice, &bob);
@@ -46,7 +46,7 @@ fn a_stolen_key_is_left_behind_and_contacts_follow() {
     let line = "a recovery code has 32 characters in 8 groups of 4, but this one has 4: enter the \
                 whole code";
     stolen("ABCD\n").fails(65, line);
-    let others = made(&home.folder("other"), "Other");
+    let others = create_profile(&home.folder("other"), "Other");
     let line = "this recovery code does not belong to this profile: check that you have the right \
                 recovery sheet";
     stolen(&others).fails(65, line);
@@ -84,7 +84,7 @@ fn a_stolen_key_is_left_behind_and_contacts_follow() {
 fn a_lost_device_is_replaced_with_the_sheet_alone() {
     let home = Home::new();
     let [alice, bob, anew] = ["alice", "bob", "anew"].map(|name| home.folder(name));
-    let (code, _) = (made(&alice, "Alice"), made(&bob, "Bob"));
+    let (code, _) = (create_profile(&alice, "Alice"), create_profile(&bob, "Bob"));
     alice.add(&bob, "Bob");
     bob.add(&alice, "Alice");
     let (mut of_alice, mut of_bob) = together(&alice, &bob);

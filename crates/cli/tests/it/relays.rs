@@ -16,18 +16,18 @@ use tortalk_relay::server::{bind, serve};
 use tortalk_relay::service::{Environment, Relay};
 use tortalk_relay::store::sqlite::SqliteBackend;
 
-use crate::common::{ALONE, Home, PATIENCE, Profile};
+use crate::common::{Home, ISOLATED_SETTINGS, Profile, TIMEOUT};
 
 const SECRET: [u8; 32] = [0x77; 32];
 
 /// A relay on loopback, stopped on drop.
-struct Serving {
+struct TestRelay {
     runtime: Option<Runtime>,
     address: SocketAddr,
     _folder: TempDir,
 }
 
-impl Serving {
+impl TestRelay {
     fn start() -> Self {
         let folder = tempfile::tempdir().unwrap();
         let runtime = Runtime::new().unwrap();
@@ -51,14 +51,14 @@ impl Serving {
     }
 }
 
-impl Drop for Serving {
+impl Drop for TestRelay {
     fn drop(&mut self) {
         self.runtime.take().unwrap().shutdown_background();
     }
 }
 
 /// Starts a server that answers but is not a relay.
-fn something_else() -> String {
+fn non_relay_server() -> String {
     let listener = TcpListener::bind("127.0.0.1:0").unwrap();
     let url = format!("http://{}", listener.local_addr().unwrap());
     std::thread::spawn(move || {
@@ -75,7 +75,7 @@ fn something_else() -> String {
     url
 }
 
-fn nobody() -> String {
+fn closed_port_url() -> String {
     let listener = TcpListener::bind("127.0.0.1:0").unwrap();
     format!("http://{}", listener.local_addr().unwrap())
 }
@@ -83,7 +83,7 @@ fn nobody() -> String {
 /// Returns the relays' status once it is known for all of them.
 #[track_caller]
 fn settled(profile: &Profile<'_>) -> Vec<Value> {
-    let until = Instant::now() + PATIENCE;
+    let until = Instant::now() + TIMEOUT;
     loop {
         let relays = profile.json(&["status"])[0]["relays"].as_array().unwrap().clone();
         if relays.iter().all(|relay| relay["state"] != "connecting") {
@@ -105,13 +105,13 @@ fn relay_lines(profile: &Profile<'_>, code: i32) -> Vec<String> {
 }
 
 #[test]
-fn doctor_and_status_say_how_it_stands_with_each_relay() {
+fn doctor_and_status_report_each_relay() {
     let home = Home::new();
     let profile = home.profile("p");
-    let relay = Serving::start();
-    let (url, nobody, something_else) = (relay.url(), nobody(), something_else());
+    let relay = TestRelay::start();
+    let (url, nobody, something_else) = (relay.url(), closed_port_url(), non_relay_server());
     let other = RelaySecret::from_seed([1; 32]).public();
-    let replaced = Serving::start();
+    let replaced = TestRelay::start();
     let other_key = replaced.url();
     profile.settings(&format!(
         "[[relays]]\nurl = \"{url}\"\n[[relays]]\nurl = \"{other_key}\"\nkey = \"{other}\"\n\
@@ -161,7 +161,7 @@ fn doctor_and_status_say_how_it_stands_with_each_relay() {
 #[test]
 fn an_address_names_a_relay_or_says_what_keeps_it_out() {
     let home = Home::new();
-    let relay = Serving::start();
+    let relay = TestRelay::start();
     // Settings that predate the profile, such as ones distributed by an administrator.
     let folder = home.folder("p");
     folder.settings(&format!("[[relays]]\nurl = \"{}\"\n", relay.url()));
@@ -174,7 +174,7 @@ fn an_address_names_a_relay_or_says_what_keeps_it_out() {
     drop(relay);
     assert_eq!(folder.run(&["address"]).ok().stdout, address, "it has a place there");
 
-    let (other, gone) = (home.profile("other"), nobody());
+    let (other, gone) = (home.profile("other"), closed_port_url());
     other.settings(&format!("[[relays]]\nurl = \"{gone}\"\n"));
     let alone = other.run(&["address"]);
     let line = format!(
@@ -190,7 +190,7 @@ fn an_address_names_a_relay_or_says_what_keeps_it_out() {
 #[test]
 fn a_relay_is_added_and_left_without_a_file_being_edited() {
     let home = Home::new();
-    let relay = Serving::start();
+    let relay = TestRelay::start();
     let (alice, bob) = (home.profile("alice"), home.profile("bob"));
     let mut node = alice.start();
     for profile in [&alice, &bob] {
@@ -219,10 +219,10 @@ fn a_relay_is_added_and_left_without_a_file_being_edited() {
 }
 
 #[test]
-fn a_relay_that_is_not_private_or_goes_by_another_name_is_said_to_be_so() {
+fn an_insecure_or_misnamed_relay_is_reported() {
     let home = Home::new();
     let profile = home.profile("p");
-    let relay = Serving::start();
+    let relay = TestRelay::start();
     let secured = relay.url().replace("http:", "https:");
     let named = format!("http://localhost:{}", relay.address.port());
     profile.settings(&format!("[[relays]]\nurl = \"{secured}\"\n[[relays]]\nurl = \"{named}\"\n"));
@@ -255,7 +255,7 @@ fn a_relay_that_is_not_private_or_goes_by_another_name_is_said_to_be_so() {
 fn events_say_when_a_relay_comes_and_goes() {
     let home = Home::new();
     let profile = home.profile("p");
-    let relay = Serving::start();
+    let relay = TestRelay::start();
     let url = relay.url();
     profile.settings(&format!("\n[[relays]]  # mine\nurl = \"{url}\"  # here\n\n# the end\n"));
     let mut node = profile.start();
@@ -264,7 +264,7 @@ fn events_say_when_a_relay_comes_and_goes() {
     let key = RelaySecret::from_seed(SECRET).public();
     let now = fs::read_to_string(profile.dir.join("settings.toml")).unwrap();
     let pinned = format!("[[relays]]  # mine\nurl = \"{url}\"  # here\nkey = \"{key}\"\n");
-    assert_eq!(now, format!("{}\n{pinned}\n# the end\n", ALONE));
+    assert_eq!(now, format!("{}\n{pinned}\n# the end\n", ISOLATED_SETTINGS));
     drop(relay);
     let down = node.event("relay_down");
     assert_eq!((&down["url"], &down["state"]), (&url.into(), &"unreachable".into()));

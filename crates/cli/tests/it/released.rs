@@ -30,7 +30,7 @@ fn unpack(commit: &str) -> Home {
 
 /// Asserts that the output still contains everything that the released build printed.
 #[track_caller]
-fn says_the_same(profile: &Profile<'_>, arguments: &[&str], released: &Path) {
+fn assert_same_output(profile: &Profile<'_>, arguments: &[&str], released: &Path) {
     let now = profile.json(arguments);
     let then = fs::read_to_string(released).unwrap();
     let then: Vec<Value> = then.lines().map(|line| serde_json::from_str(line).unwrap()).collect();
@@ -47,9 +47,9 @@ fn profiles_have_the_same_texts_states_and_people() {
     let home = unpacked();
     let dir = |name: &str| home.path().join(name);
     let alice = Profile::of(&home, dir("alice"));
-    says_the_same(&alice, &["history"], &dir("alice.history"));
-    says_the_same(&alice, &["contacts", "list"], &dir("alice.contacts"));
-    says_the_same(&alice, &["requests", "list"], &dir("alice.requests"));
+    assert_same_output(&alice, &["history"], &dir("alice.history"));
+    assert_same_output(&alice, &["contacts", "list"], &dir("alice.contacts"));
+    assert_same_output(&alice, &["requests", "list"], &dir("alice.requests"));
     // Messages stored by another build are searchable under the current rules.
     for word in ["grüße", "GRU\u{308}SSE"] {
         assert_eq!(alice.json(&["history", "--search", word]).len(), 5, "{word}");
@@ -57,9 +57,9 @@ fn profiles_have_the_same_texts_states_and_people() {
     let bob = Profile::of(&home, dir("bob"));
     let passphrase = dir("passphrase.txt");
     let unlocked = ["history", "--passphrase-file", passphrase.to_str().unwrap()];
-    says_the_same(&bob, &unlocked, &dir("bob.history"));
+    assert_same_output(&bob, &unlocked, &dir("bob.history"));
     // Again, now that the store has been migrated.
-    says_the_same(&alice, &["history"], &dir("alice.history"));
+    assert_same_output(&alice, &["history"], &dir("alice.history"));
     let carol = Profile::of(&home, dir("carol"));
     assert!(!carol.json(&["contacts", "list"]).is_empty());
 }
@@ -74,11 +74,11 @@ fn profiles_survive_a_change_of_the_storage_key() {
         alice
             .run_with_input(&["passphrase", "remove", "--passphrase-file=-"], b"for a moment")
             .ok();
-        says_the_same(&alice, &["history"], &dir("alice.history"));
-        says_the_same(&alice, &["contacts", "list"], &dir("alice.contacts"));
-        says_the_same(&alice, &["requests", "list"], &dir("alice.requests"));
+        assert_same_output(&alice, &["history"], &dir("alice.history"));
+        assert_same_output(&alice, &["contacts", "list"], &dir("alice.contacts"));
+        assert_same_output(&alice, &["requests", "list"], &dir("alice.requests"));
         bob.run(&["passphrase", "remove", "--passphrase-file", "passphrase.txt"]).ok();
-        says_the_same(&bob, &["history"], &dir("bob.history"));
+        assert_same_output(&bob, &["history"], &dir("bob.history"));
     }
 }
 

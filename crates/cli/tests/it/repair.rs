@@ -25,20 +25,20 @@ fn texts(profile: &Profile<'_>, direction: &str) -> Vec<String> {
 }
 
 #[test]
-fn what_was_lost_comes_back_from_those_who_wrote_it() {
+fn lost_messages_are_resent_by_their_senders() {
     const TEXTS: usize = 150;
     let home = Home::new();
     let (alice, _bob, mut of_alice, mut of_bob) = linked(&home);
     for number in 0..TEXTS {
         let text = format!("{number:03} {}", "and so on ".repeat(30));
-        of_bob.ask(json!({"do": "send", "to": "Alice", "text": text}));
+        of_bob.request(json!({"do": "send", "to": "Alice", "text": text}));
     }
     let mut left = TEXTS;
     of_alice.line("all texts", |line| {
         left -= usize::from(line["event"] == "received");
         left == 0
     });
-    of_alice.ask(json!({"do": "send", "to": "Bob", "text": "mine"}));
+    of_alice.request(json!({"do": "send", "to": "Bob", "text": "mine"}));
     of_alice.line("delivery", |line| line["event"] == "state" && line["state"] == "delivered");
     assert_eq!(of_alice.stop(), Some(0));
     let (sound, identity) = (texts(&alice, "in"), alice.identity());

@@ -13,8 +13,8 @@ use std::process::Stdio;
 use rustix::process::Signal;
 use serde_json::{Value, json};
 
-use self::node::{Node, off, on, turning};
-use crate::common::{Home, Outcome, Profile, ends};
+use self::node::{MockNode, off, on, turning};
+use crate::common::{Home, Outcome, Profile, wait_for_exit};
 
 fn setting(profile: &Profile<'_>) -> bool {
     let text = fs::read_to_string(profile.dir.join("settings.toml")).unwrap();
@@ -22,7 +22,7 @@ fn setting(profile: &Profile<'_>) -> bool {
 }
 
 #[test]
-fn without_a_node_it_is_a_setting_and_says_when_it_holds() {
+fn without_a_node_it_changes_the_setting_for_the_next_start() {
     let home = Home::new();
     let profile = home.profile("p");
     let said = |arguments: &[&str]| profile.run(arguments).ok().stdout;
@@ -72,7 +72,7 @@ fn switching_on_shows_each_step_until_tor_works() {
         on(json!({"state": "starting", "percent": 90})),
         on(json!({"state": "working", "which": "private"})),
     ];
-    let node = Node::on(&profile, &steps);
+    let node = MockNode::on(&profile, &steps);
     let said = profile.run(&["safety", "on"]).ok().stdout;
     let lines: Vec<&str> = said.lines().collect();
     assert_eq!(
@@ -93,7 +93,7 @@ fn switching_on_shows_each_step_until_tor_works() {
 }
 
 #[test]
-fn switching_on_says_what_keeps_tor_and_what_to_do() {
+fn switching_on_reports_what_blocks_tor_and_the_remedy() {
     let home = Home::new();
     let profile = home.profile("p");
     let blocked = json!({"state": "starting", "percent": 5, "held_up": "blocked"});
@@ -115,12 +115,12 @@ fn switching_on_says_what_keeps_tor_and_what_to_do() {
              there, or remove `tor_socks` and restart torTalk",
         ),
     ] {
-        let _node = Node::on(&profile, &[turning(), on(tor)]);
+        let _node = MockNode::on(&profile, &[turning(), on(tor)]);
         let line = format!("Safety is on, and nothing leaves this computer: {line}");
         profile.run(&["safety", "on"]).fails(7, &line);
     }
     // JSON output has the state and the error.
-    let _node = Node::on(&profile, &[on(blocked)]);
+    let _node = MockNode::on(&profile, &[on(blocked)]);
     let outcome = profile.run(&["safety", "on", "--json"]);
     let lines: Vec<Value> =
         outcome.stdout.lines().map(|line| serde_json::from_str(line).unwrap()).collect();
@@ -129,7 +129,7 @@ fn switching_on_says_what_keeps_tor_and_what_to_do() {
 }
 
 #[test]
-fn what_kept_tor_may_be_mended_when_somebody_asks_again() {
+fn switching_on_again_rechecks_tor() {
     let home = Home::new();
     let profile = home.profile("p");
     let missing = on(json!({"state": "missing", "missing": "folder_in_use"}));
@@ -137,7 +137,7 @@ fn what_kept_tor_may_be_mended_when_somebody_asks_again() {
     let mut other = missing.clone();
     other["last_error"] = json!("it failed");
     let starting = on(json!({"state": "starting", "percent": 5}));
-    let node = Node::on(&profile, &[missing.clone(), other, starting, working]);
+    let node = MockNode::on(&profile, &[missing.clone(), other, starting, working]);
     let said = profile.run(&["safety", "on"]).ok().stdout;
     assert_eq!(
         said,
@@ -146,24 +146,24 @@ fn what_kept_tor_may_be_mended_when_somebody_asks_again() {
     );
     drop(node);
     // This time it has not been fixed.
-    let _node = Node::on(&profile, &[missing]);
+    let _node = MockNode::on(&profile, &[missing]);
     let line = "Safety is on, and nothing leaves this computer: another program is using this \
                 profile's Tor: stop it";
     profile.run(&["safety", "on"]).fails(7, line);
 }
 
 #[test]
-fn whoever_does_not_wait_leaves_it_switched_on() {
+fn not_waiting_leaves_it_switched_on() {
     let home = Home::new();
     let profile = home.profile("p");
-    let node = Node::on(&profile, &[on(json!({"state": "starting", "percent": 14}))]);
+    let node = MockNode::on(&profile, &[on(json!({"state": "starting", "percent": 14}))]);
     let stays = "Safety remains on, ";
     let later = ": check the progress with `tortalk safety`";
     let child = {
         let mut command = profile.command(&["safety", "on"]);
         command.stdout(Stdio::piped()).stderr(Stdio::piped());
         let child = command.spawn().unwrap();
-        node.was_asked_to("set_safety");
+        node.wait_for_request("set_safety");
         // It handles signals from its first line of output on.
         let mut child = child;
         let mut first = [0];
@@ -172,7 +172,7 @@ fn whoever_does_not_wait_leaves_it_switched_on() {
         rustix::process::kill_process(pid, Signal::INT).unwrap();
         child
     };
-    Outcome::at_end_of(child).fails(7, &format!("{stays}waiting was interrupted{later}"));
+    Outcome::wait_for(child).fails(7, &format!("{stays}waiting was interrupted{later}"));
     let waited = profile.run(&["safety", "on", "--wait", "1"]);
     waited.fails(7, &format!("{stays}timed out after 1 s{later}"));
     let said = profile.run(&["safety", "on", "--wait", "0"]).ok().stdout;
@@ -182,14 +182,14 @@ fn whoever_does_not_wait_leaves_it_switched_on() {
 }
 
 #[test]
-fn a_node_that_ends_or_is_older_is_said() {
+fn an_exiting_or_older_node_is_reported() {
     let home = Home::new();
     let profile = home.profile("p");
-    let node = Node::on(&profile, &[turning(), Value::Null]);
+    let node = MockNode::on(&profile, &[turning(), Value::Null]);
     let line = "torTalk has stopped; your choice applies when it next starts: `tortalk run`";
     profile.run(&["safety", "on"]).fails(1, line);
     drop(node);
-    let _node = Node::on(&profile, &[]);
+    let _node = MockNode::on(&profile, &[]);
     let line = "the running torTalk is a different version: update the older of the two";
     for arguments in [&["safety"][..], &["safety", "on"], &["safety", "trust", "lo"]] {
         profile.run(arguments).fails(1, line);
@@ -214,7 +214,7 @@ fn everything_that_is_known_is_shown_and_moves_no_cursor() {
         {"interface": "usb0", "identity": "", "trusted": false},
     ]);
     safety["last_error"] = json!("it\nfailed");
-    let node = Node::on(&profile, &[safety]);
+    let node = MockNode::on(&profile, &[safety]);
     let said = profile.run(&["safety"]).ok().stdout;
     assert_eq!(
         said,
@@ -252,18 +252,18 @@ fn everything_that_is_known_is_shown_and_moves_no_cursor() {
 }
 
 #[test]
-fn what_is_wrong_with_tor_is_said_once_with_safety_off_too() {
+fn a_tor_error_is_shown_once_even_with_safety_off() {
     let home = Home::new();
     let profile = home.profile("p");
     let missing = json!({"state": "missing", "missing": "folder_in_use"});
     let line = "another program is using this profile's Tor: stop it\n";
     let mut safety = off();
     safety["tor"] = missing.clone();
-    let node = Node::on(&profile, &[safety]);
+    let node = MockNode::on(&profile, &[safety]);
     let said = profile.run(&["safety"]).ok().stdout;
     assert_eq!(said, format!("Safety      off: relays see your IP address\nTor         {line}"));
     drop(node);
-    let _node = Node::on(&profile, &[on(missing)]);
+    let _node = MockNode::on(&profile, &[on(missing)]);
     let said = profile.run(&["safety"]).ok().stdout;
     assert_eq!(said, format!("Safety      on, and nothing leaves this computer: {line}"));
 }
@@ -274,7 +274,7 @@ fn switching_off_waits_until_it_is_off() {
     let profile = home.profile("p");
     let mut still = on(json!({"state": "working"}));
     still["switching"] = json!(true);
-    let _node = Node::on(&profile, &[still, off()]);
+    let _node = MockNode::on(&profile, &[still, off()]);
     let said = profile.run(&["safety", "off"]).ok().stdout;
     assert_eq!(
         said,
@@ -300,12 +300,12 @@ fn on_a_terminal_one_line_changes_in_its_place() {
     let home = Home::new();
     let profile = home.profile("p");
     let steps = [on(json!({"state": "starting", "percent": 14})), on(json!({"state": "working"}))];
-    let _node = Node::on(&profile, &steps);
+    let _node = MockNode::on(&profile, &steps);
     let (mut outer, inner) = terminal();
     let mut command = profile.command(&["safety", "on", "--color", "never"]);
     command.env("TERM", "xterm").stdout(inner.as_fd().try_clone_to_owned().unwrap());
     let mut child = command.spawn().unwrap();
-    assert_eq!(ends(&mut child), Some(0));
+    assert_eq!(wait_for_exit(&mut child), Some(0));
     // The output stays readable as long as one end is open.
     let mut bytes = vec![0; 4096];
     let read = outer.read(&mut bytes).unwrap();
@@ -320,7 +320,7 @@ fn on_a_terminal_one_line_changes_in_its_place() {
 
 // req: TOR-53
 #[test]
-fn whoever_writes_sees_that_nothing_leaves() {
+fn a_sender_is_warned_that_nothing_leaves() {
     let home = Home::new();
     let (alice, bob) = (home.profile("alice"), home.profile("bob"));
     alice.add(&bob, "Bob");

@@ -6,12 +6,12 @@ use std::process::{Command, Stdio};
 use rustix::process::Signal;
 use serde_json::{Value, json};
 
-use crate::common::{Home, Outcome, Profile, Running, linked, strangers, two};
+use crate::common::{Home, Outcome, Profile, RunningNode, linked, strangers, two_contacts};
 
 #[test]
 fn a_command_alone_delivers_and_says_so() {
     let home = Home::new();
-    let (alice, bob, mut node) = two(&home);
+    let (alice, bob, mut node) = two_contacts(&home);
     assert_eq!(alice.run(&["send", "Bob", "hello"]).ok().stdout, "On Bob's device\n");
     let received = node.event("received");
     assert_eq!(received["message"]["text"], "hello");
@@ -32,7 +32,7 @@ fn a_command_alone_delivers_and_says_so() {
 #[test]
 fn what_was_queued_is_delivered_by_a_node_that_runs_later() {
     let home = Home::new();
-    let (alice, _bob, node) = two(&home);
+    let (alice, _bob, node) = two_contacts(&home);
     alice.run(&["send", "Bob", "later", "--wait", "0"]).ok();
     let mut of_alice = alice.start();
     assert_eq!(node.event("received")["message"]["text"], "later");
@@ -61,7 +61,7 @@ fn commands_beside_a_running_node_use_it() {
 
 #[test]
 #[ignore = "slow: it looks for somebody until the time is up"]
-fn whoever_nearby_shows_is_added_by_what_it_shows() {
+fn a_nearby_peer_is_added_by_the_digits_shown() {
     let home = Home::new();
     let (alice, bob, mut of_bob) = strangers(&home);
     // No node runs on this profile, so each of the two commands does its own discovery.
@@ -79,7 +79,7 @@ fn whoever_nearby_shows_is_added_by_what_it_shows() {
 }
 
 #[test]
-fn who_does_not_know_us_is_asked_and_decides() {
+fn a_stranger_gets_a_request_and_decides() {
     let home = Home::new();
     let (alice, bob, mut of_bob) = strangers(&home);
     let mut of_alice = alice.start();
@@ -136,15 +136,16 @@ fn who_does_not_know_us_is_asked_and_decides() {
 #[test]
 fn a_program_drives_a_node_through_its_lines() {
     let home = Home::new();
-    let (alice, bob, mut of_bob) = two(&home);
+    let (alice, bob, mut of_bob) = two_contacts(&home);
     alice.settings("");
     let mut of_alice = alice.start();
-    let dialled = of_alice.ask(json!({"do":"dial","address":format!("127.0.0.1:{}", of_bob.port)}));
+    let dialled =
+        of_alice.request(json!({"do":"dial","address":format!("127.0.0.1:{}", of_bob.port)}));
     assert_eq!(dialled["ok"]["identity"], bob.identity());
-    let sent = of_alice.ask(json!({"do":"send","to":"bob","text":"hi"}));
+    let sent = of_alice.request(json!({"do":"send","to":"bob","text":"hi"}));
     let id = sent["ok"]["message_id"].as_str().unwrap().to_owned();
     of_alice.line("delivery", |line| line["message_id"] == *id && line["state"] == "delivered");
-    let message = of_alice.ask(json!({"do":"message","message_id":id}));
+    let message = of_alice.request(json!({"do":"message","message_id":id}));
     let kinds: Vec<&Value> = message["ok"]["message"]["evidence"]
         .as_array()
         .unwrap()
@@ -153,11 +154,11 @@ fn a_program_drives_a_node_through_its_lines() {
         .collect();
     assert_eq!(kinds, ["handed", "delivered"]);
     of_bob.event("received");
-    assert_eq!(of_bob.ask(json!({"do":"status"}))["ok"]["unread"], 1);
-    assert_eq!(of_bob.ask(json!({"do":"mark_read","message_id":id}))["ok"], json!({}));
-    assert_eq!(of_bob.ask(json!({"do":"status"}))["ok"]["unread"], 0);
-    assert_eq!(of_bob.ask(json!({"do":"fly"}))["error"]["kind"], "bad_request");
-    of_bob.ask(json!({"do":"stop"}));
+    assert_eq!(of_bob.request(json!({"do":"status"}))["ok"]["unread"], 1);
+    assert_eq!(of_bob.request(json!({"do":"mark_read","message_id":id}))["ok"], json!({}));
+    assert_eq!(of_bob.request(json!({"do":"status"}))["ok"]["unread"], 0);
+    assert_eq!(of_bob.request(json!({"do":"fly"}))["error"]["kind"], "bad_request");
+    of_bob.request(json!({"do":"stop"}));
     assert_eq!(of_bob.wait(), Some(0));
     // End of input stops the node only if that was requested.
     drop(of_alice.stdin.take());
@@ -194,10 +195,10 @@ fn a_node_ends_with_its_terminal_unless_it_was_told_to_live_on() {
             None => ignoring.env_remove(name),
         };
     }
-    let mut node = Running::start(ignoring);
+    let mut node = RunningNode::start(ignoring);
     node.signal(Signal::HUP);
     std::thread::sleep(std::time::Duration::from_millis(300));
-    assert!(node.ask(json!({"do": "status"}))["ok"].is_object());
+    assert!(node.request(json!({"do": "status"}))["ok"].is_object());
     assert_eq!(node.stop(), Some(0));
 }
 
@@ -214,7 +215,7 @@ fn a_node_ends_with_the_program_that_reads_its_events() {
     assert!(ready.contains("\"ready\""), "{ready}");
     // No further write can fail: both pipes just close.
     drop((child.stdin.take(), stdout));
-    Outcome::at_end_of(child).ok();
+    Outcome::wait_for(child).ok();
 }
 
 #[test]
@@ -230,14 +231,14 @@ fn a_node_ends_also_where_nobody_reads_its_answers() {
     let questions = "{\"id\":1,\"do\":\"status\"}\n".repeat(1000);
     child.stdin.take().unwrap().write_all(questions.as_bytes()).unwrap();
     rustix::process::kill_process(rustix::process::Pid::from_child(&child), Signal::TERM).unwrap();
-    Outcome::at_end_of(child).ok();
+    Outcome::wait_for(child).ok();
     drop(stdout);
 }
 
 #[test]
 fn a_log_of_a_headless_node_has_no_text_in_it() {
     let home = Home::new();
-    let (alice, bob, mut node) = two(&home);
+    let (alice, bob, mut node) = two_contacts(&home);
     assert_eq!(node.stop(), Some(0));
     let mut command = bob.command(&["run"]);
     command.stdout(Stdio::piped()).stderr(Stdio::piped());
@@ -250,7 +251,7 @@ fn a_log_of_a_headless_node_has_no_text_in_it() {
     alice.run(&["send", "Bob", "very", "secret"]).ok();
     bob.run(&["send", "Alice", "secret", "too", "--wait", "0"]).ok();
     rustix::process::kill_process(rustix::process::Pid::from_child(&child), Signal::TERM).unwrap();
-    let log = Outcome::at_end_of(child).ok().stdout;
+    let log = Outcome::wait_for(child).ok().stdout;
     assert!(log.contains("message from Alice") && log.contains("ready on port"), "{log}");
     assert!(!log.contains("secret"), "{log}");
 }
@@ -258,7 +259,7 @@ fn a_log_of_a_headless_node_has_no_text_in_it() {
 #[test]
 fn texts_of_others_do_nothing_to_a_terminal() {
     let home = Home::new();
-    let (alice, bob, mut node) = two(&home);
+    let (alice, bob, mut node) = two_contacts(&home);
     let text = "a\x1b[2J\u{9b}1m\u{202e}b\nc\r\x07d";
     alice.run(&["send", "Bob", text]).ok();
     assert_eq!(node.event("received")["message"]["text"], text);
@@ -273,7 +274,7 @@ fn texts_of_others_do_nothing_to_a_terminal() {
 }
 
 #[test]
-fn a_message_that_somebody_took_along_says_who() {
+fn a_carried_message_names_its_carrier() {
     let home = Home::new();
     let [alice, bob, carol] = ["alice", "bob", "carol"].map(|name| home.profile(name));
     let card = |of: &Profile<'_>| of.run(&["contacts", "export-card"]).ok().stdout;

@@ -7,19 +7,19 @@ use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
 use tortalk_node::control::protocol::{ClockLine, Unreached};
 
-use super::node::Running;
-use super::{Check, Findings, Said, Value, says};
-use crate::when;
+use super::node::NodeSnapshot;
+use super::{Check, FindingText, Findings, Value, says};
+use crate::time_format;
 
 /// Smaller differences are not reported.
 const TOLERANCE_MS: u64 = 5 * 60 * 1000;
 /// 2026-01-01, before which this program did not exist.
 const EARLIEST_MS: u64 = 1_767_225_600_000;
 
-pub(super) fn look(
+pub(super) fn check(
     dir: &Path,
     latest_message: Option<u64>,
-    node: Option<&Running>,
+    node: Option<&NodeSnapshot>,
     found: &mut Findings,
 ) {
     let now = unix_ms(SystemTime::now());
@@ -28,17 +28,19 @@ pub(super) fn look(
     // A single peer cannot show whose clock is wrong, but an invalid certificate can.
     let relays = node.map_or(&[][..], |node| &node.status.relays);
     let judged = relays.iter().find(|relay| relay.reason == Some(Unreached::Clock));
-    match beside_others(clocks) {
-        Others::AgainstUs(_) if clocks.len() == 1 && judged.is_some() => {}
-        Others::AgainstUs(said) => return found.wrong(Check::Clock, said),
-        Others::OneIsOff(all) => all.into_iter().for_each(|said| found.note(Check::Clock, said)),
-        Others::WithUs | Others::Nobody => {}
+    match compare_clocks(clocks) {
+        ClockComparison::LocalOff(_) if clocks.len() == 1 && judged.is_some() => {}
+        ClockComparison::LocalOff(said) => return found.wrong(Check::Clock, said),
+        ClockComparison::PeersOff(all) => {
+            all.into_iter().for_each(|said| found.note(Check::Clock, said))
+        }
+        ClockComparison::InSync | ClockComparison::NoPeers => {}
     }
     if now < EARLIEST_MS {
         let said = says!(
             "clock-long-ago",
             "the system clock is far in the past ({time}): correct it",
-            time = when::day_and_time(now),
+            time = time_format::day_and_time(now),
         );
         return found.wrong(Check::Clock, said);
     }
@@ -47,7 +49,7 @@ pub(super) fn look(
             "clock-certificate",
             "the certificate of relay {url} is not valid according to the system clock: correct \
              the clock",
-            time = when::day_and_time(now),
+            time = time_format::day_and_time(now),
             url = &*relay.url,
         );
         return found.wrong(Check::Clock, said);
@@ -68,28 +70,28 @@ pub(super) fn look(
         count => format!("; compared with {count} other clocks"),
     };
     let others = clocks.len();
-    let time = when::day_and_time(now);
+    let time = time_format::day_and_time(now);
     found.good(Check::Clock, says!("clock-right", "{time}{beside}", time = time, others = others));
 }
 
 /// The result of comparing our clock with others.
 #[derive(Debug, PartialEq, Eq)]
-enum Others {
-    Nobody,
-    WithUs,
+enum ClockComparison {
+    NoPeers,
+    InSync,
     /// Their clocks are wrong, since most agree with ours.
-    OneIsOff(Vec<Said>),
+    PeersOff(Vec<FindingText>),
     /// Ours is wrong, or one of only two is.
-    AgainstUs(Said),
+    LocalOff(FindingText),
 }
 
 /// Compares our clock with others. One differing clock does not show which is right, but a majority
 /// that differs in the same direction does.
-fn beside_others(clocks: &[ClockLine]) -> Others {
+fn compare_clocks(clocks: &[ClockLine]) -> ClockComparison {
     let is_off = |clock: &&ClockLine| clock.offset_ms.unsigned_abs() > TOLERANCE_MS;
     let off: Vec<&ClockLine> = clocks.iter().filter(is_off).collect();
     let Some(first) = off.first() else {
-        return if clocks.is_empty() { Others::Nobody } else { Others::WithUs };
+        return if clocks.is_empty() { ClockComparison::NoPeers } else { ClockComparison::InSync };
     };
     let (behind, ahead): (Vec<&ClockLine>, _) = off.iter().partition(|clock| clock.offset_ms > 0);
     let is_behind = behind.len() > ahead.len();
@@ -98,7 +100,7 @@ fn beside_others(clocks: &[ClockLine]) -> Others {
         let mut offsets: Vec<u64> = most.iter().map(|c| c.offset_ms.unsigned_abs()).collect();
         offsets.sort_unstable();
         let off = Value::Span(offsets[offsets.len() / 2]);
-        return Others::AgainstUs(if is_behind {
+        return ClockComparison::LocalOff(if is_behind {
             says!(
                 "clock-behind",
                 "the system clock is {off_ms} behind {count} other clocks: correct it",
@@ -116,7 +118,7 @@ fn beside_others(clocks: &[ClockLine]) -> Others {
     }
     if clocks.len() == 1 {
         let (off, named) = (Value::Span(first.offset_ms.unsigned_abs()), named(first));
-        return Others::AgainstUs(if is_behind {
+        return ClockComparison::LocalOff(if is_behind {
             says!(
                 "clock-behind-one",
                 "the system clock is {off_ms} behind the clock of {named}: correct whichever is \
@@ -134,10 +136,10 @@ fn beside_others(clocks: &[ClockLine]) -> Others {
             )
         });
     }
-    Others::OneIsOff(off.into_iter().map(one_is_off).collect())
+    ClockComparison::PeersOff(off.into_iter().map(peer_clock_finding).collect())
 }
 
-fn one_is_off(clock: &ClockLine) -> Said {
+fn peer_clock_finding(clock: &ClockLine) -> FindingText {
     let (off, named) = (Value::Span(clock.offset_ms.unsigned_abs()), named(clock));
     if clock.offset_ms > 0 {
         says!(
@@ -188,8 +190,8 @@ mod tests {
     }
 
     fn against(clocks: &[ClockLine]) -> String {
-        match beside_others(clocks) {
-            Others::AgainstUs(said) => said.line,
+        match compare_clocks(clocks) {
+            ClockComparison::LocalOff(said) => said.line,
             other => panic!("{other:?}"),
         }
     }
@@ -218,14 +220,17 @@ mod tests {
             &[clock("Bob", -3 * DAY), clock("Eve", 9 * DAY)],
             &[clock("Bob", DAY), clock("Eve", DAY), clock("Al", 0), clock("Jo", 1)],
         ] {
-            assert!(matches!(beside_others(clocks), Others::OneIsOff(_)), "{clocks:?}");
+            assert!(matches!(compare_clocks(clocks), ClockComparison::PeersOff(_)), "{clocks:?}");
         }
     }
 
     #[test]
     fn minutes_are_nothing() {
-        assert_eq!(beside_others(&[clock("Bob", 300_000), clock("Eve", -300_000)]), Others::WithUs);
-        assert_eq!(beside_others(&[]), Others::Nobody);
-        assert!(matches!(beside_others(&[clock("Bob", i64::MIN)]), Others::AgainstUs(_)));
+        assert_eq!(
+            compare_clocks(&[clock("Bob", 300_000), clock("Eve", -300_000)]),
+            ClockComparison::InSync
+        );
+        assert_eq!(compare_clocks(&[]), ClockComparison::NoPeers);
+        assert!(matches!(compare_clocks(&[clock("Bob", i64::MIN)]), ClockComparison::LocalOff(_)));
     }
 }

@@ -8,8 +8,8 @@ use tortalk_node::Settings;
 use tortalk_node::control::client::ClientError;
 use tortalk_node::control::protocol::{Request, Response};
 
-use super::{Check, Findings, Said, says};
-use crate::profiles::{self, Asked, NoPassphrase, OpenProfileError, Passphrase};
+use super::{Check, FindingText, Findings, says};
+use crate::profiles::{self, NoPassphrase, OpenProfileError, Passphrase, PassphraseAttempt};
 use crate::session::{Reach, Session, SessionError};
 use crate::system;
 
@@ -18,7 +18,7 @@ const MIB: u64 = 1024 * 1024;
 const DISK_BYTES_MIN: u64 = 50 * MIB;
 
 /// Checks that this user can access the directory. A missing directory passes.
-pub(super) fn can_look_into(dir: &Path) -> Result<(), Said> {
+pub(super) fn check_access(dir: &Path) -> Result<(), FindingText> {
     let shown = || dir.display().to_string();
     let metadata = match fs::metadata(dir) {
         Ok(metadata) => metadata,
@@ -59,9 +59,9 @@ pub(super) fn can_look_into(dir: &Path) -> Result<(), Said> {
 }
 
 /// Opens the profile as a node would and returns the time of the latest message.
-pub(super) async fn look_at_profile(
+pub(super) async fn check_profile(
     dir: &Path,
-    ask: impl FnMut(Asked) -> Result<Passphrase, NoPassphrase>,
+    ask: impl FnMut(PassphraseAttempt) -> Result<Passphrase, NoPassphrase>,
     found: &mut Findings,
 ) -> Option<u64> {
     let profile = match profiles::open(dir, ask) {
@@ -83,12 +83,12 @@ pub(super) async fn look_at_profile(
         let session = Session::start(profile, Reach::Profile).await?;
         session.with(latest_message).await
     };
-    tell_of_messages(latest.await, found)
+    report_messages(latest.await, found)
 }
 
 /// Returns the time of the latest message through a running node.
-pub(super) async fn look_at_messages(session: &Session, found: &mut Findings) -> Option<u64> {
-    tell_of_messages(latest_message(session).await, found)
+pub(super) async fn check_messages(session: &Session, found: &mut Findings) -> Option<u64> {
+    report_messages(latest_message(session).await, found)
 }
 
 async fn latest_message(session: &Session) -> Result<Option<u64>, SessionError> {
@@ -106,10 +106,7 @@ async fn latest_message(session: &Session) -> Result<Option<u64>, SessionError> 
     }
 }
 
-fn tell_of_messages(
-    latest: Result<Option<u64>, SessionError>,
-    found: &mut Findings,
-) -> Option<u64> {
+fn report_messages(latest: Result<Option<u64>, SessionError>, found: &mut Findings) -> Option<u64> {
     match latest {
         Ok(latest) => {
             found.good(Check::Messages, says!("messages-readable", "readable"));
@@ -123,7 +120,7 @@ fn tell_of_messages(
     }
 }
 
-pub(super) fn look_at_folder(dir: &Path, settings: Option<&Settings>, found: &mut Findings) {
+pub(super) fn check_folder(dir: &Path, settings: Option<&Settings>, found: &mut Findings) {
     let Ok(metadata) = fs::metadata(dir) else { return };
     if system::is_closed_to_others(&metadata) {
         found.good(Check::Rights, says!("folder-closed", "only you can access the profile folder"));

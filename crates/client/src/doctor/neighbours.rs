@@ -10,13 +10,13 @@ use tortalk_node::Settings;
 use tortalk_node::control::protocol::{Diagnosis, DialOutcome, LinkLine, NeighbourLine, Visible};
 use tortalk_node::discovery::interfaces::{Interface, InterfaceKind, is_on_link};
 
-use super::node::Running;
-use super::reach::{Reach, reach};
+use super::node::NodeSnapshot;
+use super::reach::{Reachability, reach};
 use super::{Check, Findings, says};
 
 /// A peer seen within this time is present. It is a little over two beacon intervals of at most 36
 /// s.
-const HEARD_OF_LATE_MS: u64 = 80_000;
+const RECENTLY_SEEN_MS: u64 = 80_000;
 /// A peer that has been linked this long must have sent a beacon.
 const BEACON_BY_NOW_MS: u64 = 40_000;
 /// Maximum neighbours to probe.
@@ -24,9 +24,9 @@ const TRIED_MAX: usize = 8;
 /// Maximum addresses per message.
 const SHOWN_MAX: usize = 3;
 
-pub(super) async fn look(
+pub(super) async fn check(
     settings: &Settings,
-    node: &Running,
+    node: &NodeSnapshot,
     chosen: &[Interface],
     found: &mut Findings,
 ) {
@@ -34,7 +34,7 @@ pub(super) async fn look(
     if node.status.visibility == Visible::Nobody {
         return;
     }
-    let around = Around { diagnosis, chosen };
+    let around = NeighbourCheck { diagnosis, chosen };
     let unreached = around.unreached();
     let trying: Vec<_> = unreached
         .iter()
@@ -45,51 +45,51 @@ pub(super) async fn look(
     for trying in trying {
         tried.extend(trying.await);
     }
-    let said = around.tell_of_unreached(tried, found);
-    let said = settings.network.beacons && around.tell_of_unheard(found) || said;
+    let said = around.report_unreachable(tried, found);
+    let said = settings.network.beacons && around.report_missing_beacons(found) || said;
     // An earlier finding already explains why no peer is present.
     let is_explained = found.has_wrong(Check::Multicast)
         || found.has_wrong(Check::Interfaces)
         || found.has(Check::Safety);
     if !said && !is_explained {
-        around.tell_of_all(settings, found);
+        around.report_summary(settings, found);
     }
 }
 
 /// A peer that is discovered but not linked.
-struct Unreached {
+struct UnlinkedPeer {
     /// Its announced addresses, IPv4 first.
     addresses: Vec<SocketAddr>,
 }
 
 /// The result of probing such a peer.
-struct Tried {
+struct ProbeResult {
     address: SocketAddr,
-    reach: Reach,
+    reach: Reachability,
 }
 
 /// Probes all addresses and returns the best result.
-async fn try_all(addresses: Vec<SocketAddr>) -> Option<Tried> {
+async fn try_all(addresses: Vec<SocketAddr>) -> Option<ProbeResult> {
     let trying: Vec<_> =
         addresses.into_iter().map(|address| (address, tokio::spawn(reach(address)))).collect();
-    let mut best: Option<Tried> = None;
+    let mut best: Option<ProbeResult> = None;
     for (address, trying) in trying {
         let Ok(reach) = trying.await else { continue };
         if best.as_ref().is_none_or(|best| best.reach < reach) {
-            best = Some(Tried { address, reach });
+            best = Some(ProbeResult { address, reach });
         }
     }
     best
 }
 
-struct Around<'a> {
+struct NeighbourCheck<'a> {
     diagnosis: &'a Diagnosis,
     chosen: &'a [Interface],
 }
 
-impl Around<'_> {
+impl NeighbourCheck<'_> {
     /// Returns the recently seen peers whose dials all failed.
-    fn unreached(&self) -> Vec<Unreached> {
+    fn unreached(&self) -> Vec<UnlinkedPeer> {
         let outcomes: BTreeMap<&str, DialOutcome> =
             self.diagnosis.dials.iter().map(|dial| (&*dial.address, dial.outcome)).collect();
         let is_unreached = |neighbour: &&NeighbourLine| {
@@ -100,7 +100,7 @@ impl Around<'_> {
                 .collect();
             let answered = |outcome| matches!(outcome, DialOutcome::Linked | DialOutcome::Answered);
             !neighbour.linked
-                && neighbour.heard_ms_ago <= HEARD_OF_LATE_MS
+                && neighbour.heard_ms_ago <= RECENTLY_SEEN_MS
                 && !outcomes.is_empty()
                 && !outcomes.into_iter().any(answered)
         };
@@ -111,21 +111,21 @@ impl Around<'_> {
             // Probe unauthenticated peers only at on-link addresses.
             addresses.retain(|address| is_on_link(address, self.chosen));
             addresses.sort();
-            Unreached { addresses }
+            UnlinkedPeer { addresses }
         });
         addresses.filter(|unreached| !unreached.addresses.is_empty()).collect()
     }
 
     /// Reports the unreachable peers. Returns true if there was anything to report.
-    fn tell_of_unreached(&self, tried: Vec<Option<Tried>>, found: &mut Findings) -> bool {
-        let tried: Vec<Tried> = tried.into_iter().flatten().collect();
+    fn report_unreachable(&self, tried: Vec<Option<ProbeResult>>, found: &mut Findings) -> bool {
+        let tried: Vec<ProbeResult> = tried.into_iter().flatten().collect();
         let mut silent: BTreeMap<String, Vec<SocketAddr>> = BTreeMap::new();
-        for Tried { address, reach } in &tried {
+        for ProbeResult { address, reach } in &tried {
             let (ip, port) = (address.ip().to_string(), address.port());
             let interface = self.interface_of(address);
             match reach {
-                Reach::Connected => {}
-                Reach::Refused => {
+                Reachability::Connected => {}
+                Reachability::Refused => {
                     let said = says!(
                         "neighbour-refuses",
                         "{address} sends beacons, but nothing is listening on its port {port}",
@@ -134,7 +134,7 @@ impl Around<'_> {
                     );
                     found.note(Check::Neighbours, said);
                 }
-                Reach::Forbidden => {
+                Reachability::Forbidden => {
                     let said = says!(
                         "firewall-keeps-in",
                         "this computer's firewall blocks connections to {address}: allow outgoing \
@@ -143,7 +143,7 @@ impl Around<'_> {
                     );
                     found.wrong(Check::Firewall, said);
                 }
-                Reach::Elsewhere => {
+                Reachability::PortFiltered => {
                     let said = says!(
                         "neighbour-blocked",
                         "{address} responds, but not on TCP port {port}: a firewall on either side \
@@ -159,13 +159,14 @@ impl Around<'_> {
                         found.wrong(Check::Neighbours, said);
                     }
                 }
-                Reach::Silent => silent.entry(interface).or_default().push(*address),
+                Reachability::Silent => silent.entry(interface).or_default().push(*address),
             }
         }
         for (interface, addresses) in silent {
-            let shown = shown(&addresses);
-            let other = |tried: &Tried| {
-                tried.reach > Reach::Forbidden && self.interface_of(&tried.address) == interface
+            let shown = format_addresses(&addresses);
+            let other = |tried: &ProbeResult| {
+                tried.reach > Reachability::Forbidden
+                    && self.interface_of(&tried.address) == interface
             };
             if self.has_link(&interface) || tried.iter().any(other) {
                 let said = says!(
@@ -187,12 +188,12 @@ impl Around<'_> {
                 found.wrong(Check::Neighbours, said);
             }
         }
-        tried.iter().any(|tried| tried.reach != Reach::Connected)
+        tried.iter().any(|tried| tried.reach != Reachability::Connected)
     }
 
     /// Reports links on interfaces that have received no beacon at all. Returns true if there are
     /// any.
-    fn tell_of_unheard(&self, found: &mut Findings) -> bool {
+    fn report_missing_beacons(&self, found: &mut Findings) -> bool {
         let mut said = false;
         for link in &self.diagnosis.links {
             let Some(interface) = self.lan_of(link) else { continue };
@@ -217,8 +218,8 @@ impl Around<'_> {
         said
     }
 
-    fn tell_of_all(&self, settings: &Settings, found: &mut Findings) {
-        let heard = |n: &&NeighbourLine| n.heard_ms_ago <= HEARD_OF_LATE_MS;
+    fn report_summary(&self, settings: &Settings, found: &mut Findings) {
+        let heard = |n: &&NeighbourLine| n.heard_ms_ago <= RECENTLY_SEEN_MS;
         let heard = self.diagnosis.neighbours.iter().filter(heard).count();
         let links = self.diagnosis.links.len();
         let dialled = self.diagnosis.links.iter().filter(|link| link.dialled).count();
@@ -280,7 +281,7 @@ impl Around<'_> {
     }
 }
 
-fn shown(addresses: &[SocketAddr]) -> String {
+fn format_addresses(addresses: &[SocketAddr]) -> String {
     let ips: Vec<String> = addresses.iter().map(|address| address.ip().to_string()).collect();
     let (first, rest) = ips.split_at(ips.len().min(SHOWN_MAX));
     let first = first.join(", ");

@@ -11,15 +11,15 @@ use tortalk_node::discovery::beacon::probe::{Outcome, Probed, probe};
 use tortalk_node::discovery::interfaces::{self, Interface, InterfaceChoice, InterfaceKind};
 use tortalk_node::{DEFAULT_PORT, Settings, Visibility};
 
-use super::node::Running;
+use super::node::NodeSnapshot;
 use super::reach::connect;
-use super::{Check, Findings, Said, filter, holder, says};
+use super::{Check, FindingText, Findings, firewall, holder, says};
 
 /// Runs the network checks and returns the interfaces that a node with these settings uses for
 /// discovery.
-pub(super) async fn look(
+pub(super) async fn check(
     settings: &Settings,
-    node: Option<&Running>,
+    node: Option<&NodeSnapshot>,
     found: &mut Findings,
 ) -> Vec<Interface> {
     let choice = match &settings.network.interfaces {
@@ -28,25 +28,25 @@ pub(super) async fn look(
     };
     let safety = node.and_then(|node| node.safety.as_ref());
     // The node accepts no connections on other interfaces either.
-    let chosen = open_to_looks(look_at_interfaces(&choice, found), settings, safety);
+    let chosen = probeable_interfaces(check_interfaces(&choice, found), settings, safety);
     let status = node.map(|node| &node.status);
     match status {
         Some(status) => {
             let said = says!("port-open", "{port} is in use by torTalk", port = status.port);
             found.good(Check::Port, said);
-            look_at_firewall(status.port, &chosen, node, found).await;
+            check_firewall(status.port, &chosen, node, found).await;
         }
         None => {
-            if let Some((listeners, port)) = look_at_port(settings, found) {
+            if let Some((listeners, port)) = check_port(settings, found) {
                 // Keep listening during the probe.
-                look_at_firewall(port, &chosen, None, found).await;
+                check_firewall(port, &chosen, None, found).await;
                 drop(listeners);
             }
         }
     }
-    look_at_visibility(settings, status, found);
+    check_visibility(settings, status, found);
     if settings.network.beacons && !chosen.is_empty() {
-        look_at_multicast(&chosen, found).await;
+        check_multicast(&chosen, found).await;
     }
     chosen
 }
@@ -54,7 +54,7 @@ pub(super) async fn look(
 /// Returns the interfaces that Safety allows probing, since probes and group memberships are
 /// visible on the network.
 // req: TOR-10
-fn open_to_looks(
+fn probeable_interfaces(
     mut chosen: Vec<Interface>,
     settings: &Settings,
     safety: Option<&Safety>,
@@ -73,7 +73,7 @@ fn open_to_looks(
 }
 
 /// Binds the port as a node would. Returns the listeners and their port on success.
-fn look_at_port(settings: &Settings, found: &mut Findings) -> Option<(Vec<TcpListener>, u16)> {
+fn check_port(settings: &Settings, found: &mut Findings) -> Option<(Vec<TcpListener>, u16)> {
     let set = settings.network.tcp_port;
     let port = set.unwrap_or(DEFAULT_PORT);
     match (listen(port), set) {
@@ -128,7 +128,7 @@ fn listen(port: u16) -> io::Result<(Vec<TcpListener>, u16)> {
     }
 }
 
-fn look_at_interfaces(choice: &InterfaceChoice, found: &mut Findings) -> Vec<Interface> {
+fn check_interfaces(choice: &InterfaceChoice, found: &mut Findings) -> Vec<Interface> {
     let all = match interfaces::all() {
         Ok(all) => all,
         Err(error) => {
@@ -192,10 +192,10 @@ fn look_at_interfaces(choice: &InterfaceChoice, found: &mut Findings) -> Vec<Int
 /// Connects to the port at each local address. The connection never leaves the host, so a failure
 /// is due to the local firewall. A firewall that allows all local traffic can be detected only from
 /// its configuration.
-async fn look_at_firewall(
+async fn check_firewall(
     port: u16,
     chosen: &[Interface],
-    node: Option<&Running>,
+    node: Option<&NodeSnapshot>,
     found: &mut Findings,
 ) {
     let trying: Vec<_> = chosen
@@ -220,7 +220,7 @@ async fn look_at_firewall(
     }
     let diagnosis = node.and_then(|node| node.diagnosis.as_ref());
     match failed {
-        None => match filter::look(Path::new("/"), port, chosen, diagnosis) {
+        None => match firewall::check(Path::new("/"), port, chosen, diagnosis) {
             Some(said) => found.note(Check::Firewall, said),
             None => {
                 let said = says!("firewall-lets", "this computer can connect to its own port");
@@ -251,7 +251,7 @@ fn address_of(interface: &Interface, port: u16) -> SocketAddr {
     }
 }
 
-fn look_at_visibility(settings: &Settings, status: Option<&Status>, found: &mut Findings) {
+fn check_visibility(settings: &Settings, status: Option<&Status>, found: &mut Findings) {
     let network = &settings.network;
     let nobody = match status {
         Some(status) => status.visibility == Visible::Nobody,
@@ -271,7 +271,7 @@ fn look_at_visibility(settings: &Settings, status: Option<&Status>, found: &mut 
     }
 }
 
-async fn look_at_multicast(chosen: &[Interface], found: &mut Findings) {
+async fn check_multicast(chosen: &[Interface], found: &mut Findings) {
     let probed = probe(chosen.to_vec(), Groups::PROTOCOL).await;
     let names: BTreeSet<&str> = probed.iter().map(|probed| &*probed.interface).collect();
     let mut back = true;
@@ -296,7 +296,7 @@ async fn look_at_multicast(chosen: &[Interface], found: &mut Findings) {
 }
 
 /// Describes a failed probe. `place` starts the message.
-fn lost(place: &str, probed: &Probed) -> Said {
+fn lost(place: &str, probed: &Probed) -> FindingText {
     let (port, interface) = (Groups::PROTOCOL.port, &*probed.interface);
     let came = match probed.outcome {
         Outcome::Refused(ErrorKind::PermissionDenied) => {
@@ -339,7 +339,7 @@ mod tests {
 
     // req: TOR-10
     #[test]
-    fn with_safety_on_a_look_leaves_networks_alone_that_are_not_trusted() {
+    fn with_safety_on_untrusted_networks_are_not_probed() {
         let interface = |name: &str, kind| Interface {
             ip: IpAddr::V4(Ipv4Addr::LOCALHOST),
             name: name.to_owned(),
@@ -355,7 +355,7 @@ mod tests {
         let looked_at = |on, safety: Option<&Safety>| {
             let text = format!("[server]\nsafety_mode = {on}\n");
             let settings = Settings::parse(&text).expect("a setting");
-            let open = open_to_looks(all.clone(), &settings, safety);
+            let open = probeable_interfaces(all.clone(), &settings, safety);
             open.into_iter().map(|interface| interface.name).collect::<Vec<_>>()
         };
         assert_eq!(looked_at(false, None), ["lo", "home", "cafe"]);

@@ -13,18 +13,18 @@ use tortalk_node::profile::{self, OpenError};
 
 use super::{Check, Findings, holder, says};
 use crate::session::{Session, SessionError};
-use crate::words;
+use crate::strings;
 
 /// The response timeout, which allows for a node that is busy with disk I/O.
 const ANSWER_MAX: Duration = Duration::from_secs(5);
 /// A starting node or a short command may hold the profile this long without responding.
 const IN_USE_FOR: Duration = Duration::from_secs(3);
-const LOOK_EVERY: Duration = Duration::from_millis(50);
+const POLL_INTERVAL: Duration = Duration::from_millis(50);
 
 /// The process found on the profile.
-pub(super) enum Found {
+pub(super) enum NodePresence {
     /// A node that responds.
-    Running(Box<(Session, Running)>),
+    Running(Box<(Session, NodeSnapshot)>),
     /// A process that holds the profile but does not respond.
     Silent,
     /// No process.
@@ -32,7 +32,7 @@ pub(super) enum Found {
 }
 
 /// A running node's reported state.
-pub(super) struct Running {
+pub(super) struct NodeSnapshot {
     pub(super) status: Status,
     /// `None` from a node of an older version.
     pub(super) diagnosis: Option<Diagnosis>,
@@ -42,35 +42,35 @@ pub(super) struct Running {
     pub(super) needs_restart: bool,
 }
 
-pub(super) async fn look(dir: &Path, found: &mut Findings) -> Found {
+pub(super) async fn check(dir: &Path, found: &mut Findings) -> NodePresence {
     let began = Instant::now();
     loop {
         let asking = async {
             let session = Session::Running(Client::connect(dir).await?);
-            let running = ask(&session).await?;
+            let running = query_node(&session).await?;
             Ok((session, running))
         };
         match timeout(ANSWER_MAX, asking).await {
             Ok(Ok(running)) => {
-                tell_of(&running.1, found);
-                return Found::Running(Box::new(running));
+                report_node(&running.1, found);
+                return NodePresence::Running(Box::new(running));
             }
             Ok(Err(SessionError::Client(ClientError::NotRunning))) => {}
             Ok(Err(error)) => {
                 let said = says!("node-fails", "{error}", error = error.to_string());
                 found.wrong(Check::Node, said);
-                return Found::None;
+                return NodePresence::None;
             }
             Err(_) => {
-                silent(holder_of(dir).flatten(), found);
-                return Found::Silent;
+                report_unresponsive(holder_of(dir).flatten(), found);
+                return NodePresence::Silent;
             }
         }
         match holder_of(dir) {
-            Some(_) if began.elapsed() < IN_USE_FOR => tokio::time::sleep(LOOK_EVERY).await,
+            Some(_) if began.elapsed() < IN_USE_FOR => tokio::time::sleep(POLL_INTERVAL).await,
             Some(pid) => {
-                silent(pid, found);
-                return Found::Silent;
+                report_unresponsive(pid, found);
+                return NodePresence::Silent;
             }
             None => {
                 let said = says!(
@@ -78,17 +78,17 @@ pub(super) async fn look(dir: &Path, found: &mut Findings) -> Found {
                     "torTalk is not running, so no messages can arrive: start it with `tortalk run`"
                 );
                 found.note(Check::Node, said);
-                return Found::None;
+                return NodePresence::None;
             }
         }
     }
 }
 
 /// Returns the state of a session's node, if it responds.
-pub(super) async fn look_at(session: &Session, found: &mut Findings) -> Option<Running> {
-    match timeout(ANSWER_MAX, ask(session)).await {
+pub(super) async fn check_session(session: &Session, found: &mut Findings) -> Option<NodeSnapshot> {
+    match timeout(ANSWER_MAX, query_node(session)).await {
         Ok(Ok(running)) => {
-            tell_of(&running, found);
+            report_node(&running, found);
             return Some(running);
         }
         Ok(Err(error)) => {
@@ -106,7 +106,7 @@ pub(super) async fn look_at(session: &Session, found: &mut Findings) -> Option<R
     None
 }
 
-async fn ask(session: &Session) -> Result<Running, SessionError> {
+async fn query_node(session: &Session) -> Result<NodeSnapshot, SessionError> {
     let Response::Status(status) = session.request(Request::Status).await? else {
         return Err(ClientError::Answer.into());
     };
@@ -120,10 +120,10 @@ async fn ask(session: &Session) -> Result<Running, SessionError> {
     // A file with an error is reported separately, and older nodes do not know the request.
     let settings = session.request(Request::Settings).await;
     let needs_restart = matches!(settings, Ok(Response::Settings(line)) if line.restart);
-    Ok(Running { status: *status, diagnosis, safety, needs_restart })
+    Ok(NodeSnapshot { status: *status, diagnosis, safety, needs_restart })
 }
 
-fn tell_of(running: &Running, found: &mut Findings) {
+fn report_node(running: &NodeSnapshot, found: &mut Findings) {
     let status = &running.status;
     let pid = u64::from(status.pid);
     found.good(Check::Node, says!("node-runs", "running as process {pid}", pid = pid));
@@ -135,7 +135,7 @@ fn tell_of(running: &Running, found: &mut Findings) {
         found.note(Check::Node, said);
     }
     if let Some(how) = status.elsewhere {
-        let line = words::elsewhere(how);
+        let line = strings::elsewhere(how);
         let said = match how {
             Elsewhere::Card => says!("copies-before", "{line}"),
             _ => says!("copies", "{line}"),
@@ -158,7 +158,7 @@ fn holder_of(dir: &Path) -> Option<Option<u32>> {
     }
 }
 
-fn silent(pid: Option<u32>, found: &mut Findings) {
+fn report_unresponsive(pid: Option<u32>, found: &mut Findings) {
     let who = pid.map_or_else(|| "another process".to_owned(), holder::process);
     let said = says!(
         "profile-in-use",

@@ -18,13 +18,13 @@ const TRIES: usize = 3;
 
 /// The reachability of an address. Later variants are more informative.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Reach {
+pub(super) enum Reachability {
     /// No response at all.
     Silent,
     /// This host blocks the outgoing packets.
     Forbidden,
     /// The host responds, but not on this TCP port.
-    Elsewhere,
+    PortFiltered,
     /// Nothing listens on this TCP port.
     Refused,
     /// The connection succeeded.
@@ -32,14 +32,14 @@ pub(super) enum Reach {
 }
 
 /// Probes `address`. Takes a few seconds if it is silent.
-pub(super) async fn reach(address: SocketAddr) -> Reach {
+pub(super) async fn reach(address: SocketAddr) -> Reachability {
     match connect(address).await {
-        Ok(()) => Reach::Connected,
-        Err(ErrorKind::ConnectionRefused) => Reach::Refused,
-        Err(ErrorKind::PermissionDenied) => Reach::Forbidden,
+        Ok(()) => Reachability::Connected,
+        Err(ErrorKind::ConnectionRefused) => Reachability::Refused,
+        Err(ErrorKind::PermissionDenied) => Reachability::Forbidden,
         Err(_) => {
-            let asking = tokio::task::spawn_blocking(move || answers(address));
-            asking.await.unwrap_or(Reach::Silent)
+            let asking = tokio::task::spawn_blocking(move || probe_host(address));
+            asking.await.unwrap_or(Reachability::Silent)
         }
     }
 }
@@ -55,7 +55,7 @@ pub(super) async fn connect(address: SocketAddr) -> Result<(), ErrorKind> {
 
 /// Checks if the host responds at all, with "port unreachable" to a datagram or with a reply to a
 /// ping.
-fn answers(address: SocketAddr) -> Reach {
+fn probe_host(address: SocketAddr) -> Reachability {
     let outcomes = [datagram(address), ping(address.ip(), address)];
     let heard = |outcome: &io::Result<()>| {
         outcome
@@ -66,12 +66,12 @@ fn answers(address: SocketAddr) -> Reach {
         outcome.as_ref().is_err_and(|error| error.kind() == ErrorKind::PermissionDenied)
     };
     if outcomes.iter().any(heard) {
-        Reach::Elsewhere
+        Reachability::PortFiltered
     } else if forbidden(&outcomes[0]) {
         // For a ping, this error would only mean that the user may not send pings.
-        Reach::Forbidden
+        Reachability::Forbidden
     } else {
-        Reach::Silent
+        Reachability::Silent
     }
 }
 
@@ -83,7 +83,7 @@ fn datagram(address: SocketAddr) -> io::Result<()> {
     };
     let socket = UdpSocket::bind((any, 0))?;
     socket.connect(address)?;
-    ask(&socket, &[0])
+    send_probe(&socket, &[0])
 }
 
 /// Sends pings, if the OS allows unprivileged ICMP.
@@ -98,10 +98,10 @@ fn ping(ip: IpAddr, address: SocketAddr) -> io::Result<()> {
     address.set_port(0);
     socket.connect(address)?;
     // The kernel fills in the checksum and identifier.
-    ask(&socket, &[echo, 0, 0, 0, 0, 0, 0, 1])
+    send_probe(&socket, &[echo, 0, 0, 0, 0, 0, 0, 1])
 }
 
-fn ask(socket: &UdpSocket, question: &[u8]) -> io::Result<()> {
+fn send_probe(socket: &UdpSocket, question: &[u8]) -> io::Result<()> {
     socket.set_read_timeout(Some(ANSWER_MAX))?;
     let mut last = io::Error::from(ErrorKind::TimedOut);
     for _ in 0..TRIES {
@@ -125,10 +125,10 @@ mod tests {
     async fn this_machine_is_reached_or_refuses() {
         let listener = TcpListener::bind("127.0.0.1:0").expect("a port");
         let address = listener.local_addr().expect("its address");
-        assert_eq!(reach(address).await, Reach::Connected);
+        assert_eq!(reach(address).await, Reachability::Connected);
         drop(listener);
-        assert_eq!(reach(address).await, Reach::Refused);
+        assert_eq!(reach(address).await, Reachability::Refused);
         // Its closed UDP port responds with "port unreachable".
-        assert_eq!(answers(address), Reach::Elsewhere);
+        assert_eq!(probe_host(address), Reachability::PortFiltered);
     }
 }

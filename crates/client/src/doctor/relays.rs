@@ -3,11 +3,11 @@
 use tortalk_node::Settings;
 use tortalk_node::control::protocol::{RelayLine, RelayState, Unreached};
 
-use super::node::Running;
-use super::{Check, Findings, Said, Value, Verdict, says};
-use crate::words;
+use super::node::NodeSnapshot;
+use super::{Check, FindingText, Findings, Value, Verdict, says};
+use crate::strings;
 
-pub(super) fn look(settings: &Settings, node: Option<&Running>, found: &mut Findings) {
+pub(super) fn check(settings: &Settings, node: Option<&NodeSnapshot>, found: &mut Findings) {
     let Some(node) = node else {
         if !settings.all_relays().is_empty() {
             let said = says!(
@@ -33,9 +33,9 @@ pub(super) fn look(settings: &Settings, node: Option<&Running>, found: &mut Find
             | RelayState::Full => Verdict::Wrong,
             _ => Verdict::Note,
         };
-        let said = Said {
+        let said = FindingText {
             id: id(*state, *reason),
-            line: format!("relay {shown} {}", words::relay(*state, *reason)),
+            line: format!("relay {shown} {}", strings::relay(*state, *reason)),
             values: [("url", Value::from(&**url))].into(),
         };
         found.add(Check::Relay, verdict, said);
@@ -44,7 +44,9 @@ pub(super) fn look(settings: &Settings, node: Option<&Running>, found: &mut Find
 
 const fn id(state: RelayState, reason: Option<Unreached>) -> &'static str {
     match (state, reason) {
-        (RelayState::NotPrivate | RelayState::Safety, Some(reason)) => private(state, reason),
+        (RelayState::NotPrivate | RelayState::Safety, Some(reason)) => {
+            tls_finding_id(state, reason)
+        }
         (RelayState::Up, _) => "relay-up",
         (RelayState::Connecting, _) => "relay-connecting",
         (RelayState::OtherKey, _) => "relay-other-key",
@@ -63,7 +65,7 @@ const fn id(state: RelayState, reason: Option<Unreached>) -> &'static str {
 }
 
 /// Returns the finding id for a relay that was rejected for lack of valid TLS.
-const fn private(state: RelayState, reason: Unreached) -> &'static str {
+const fn tls_finding_id(state: RelayState, reason: Unreached) -> &'static str {
     match reason {
         Unreached::Clock => "relay-clock",
         Unreached::Expired => "relay-expired",

@@ -6,10 +6,15 @@ use tortalk_node::Settings;
 use tortalk_node::audit::{self, Issue, Severity};
 use tortalk_node::control::protocol::{Safety, TorState};
 
-use super::node::Running;
+use super::node::NodeSnapshot;
 use super::{Check, Findings, Verdict, says};
 
-pub(super) fn look(settings: &Settings, dir: &Path, node: Option<&Running>, found: &mut Findings) {
+pub(super) fn check(
+    settings: &Settings,
+    dir: &Path,
+    node: Option<&NodeSnapshot>,
+    found: &mut Findings,
+) {
     let safety = node.and_then(|node| node.safety.as_ref());
     for Issue { severity, message, .. } in audit::check(settings, dir, safety.map(|now| &now.tor)) {
         // The node reports the same line as the reason Tor does not work.

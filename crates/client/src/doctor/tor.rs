@@ -7,7 +7,7 @@ use tortalk_node::control::protocol::{
 };
 use tortalk_node::{RelayUrl, install};
 
-use super::{Check, Finding, Findings, Said, Value, holder, says};
+use super::{Check, Finding, FindingText, Findings, Value, holder, says};
 
 /// The page from which to get bridges.
 pub const BRIDGES: &str = "https://bridges.torproject.org";
@@ -22,8 +22,8 @@ pub fn trouble(tor: &TorLine) -> Option<Finding> {
 fn trouble_by(tor: &TorLine, by: Option<String>) -> Option<Finding> {
     let (check, said) = match (tor.state, tor.held_up, tor.missing) {
         (TorState::Starting, Some(HeldUp::Clock), _) => (Check::Clock, clock(tor.clock_ahead_s)),
-        (TorState::Starting, Some(held_up), _) => (Check::Tor, held(tor, held_up)),
-        (TorState::Missing, _, Some(missing)) => (Check::Tor, missed(tor, missing, by)),
+        (TorState::Starting, Some(held_up), _) => (Check::Tor, stall_finding(tor, held_up)),
+        (TorState::Missing, _, Some(missing)) => (Check::Tor, missing_finding(tor, missing, by)),
         (TorState::Missing, _, None) => (Check::Tor, unknown(tor)),
         _ => return None,
     };
@@ -32,7 +32,7 @@ fn trouble_by(tor: &TorLine, by: Option<String>) -> Option<Finding> {
     found.0.pop()
 }
 
-fn clock(ahead_s: Option<i64>) -> Said {
+fn clock(ahead_s: Option<i64>) -> FindingText {
     let off = Value::Span(ahead_s.unwrap_or(0).unsigned_abs().saturating_mul(1000));
     match ahead_s.map(i64::signum) {
         Some(1) => says!(
@@ -52,7 +52,7 @@ fn clock(ahead_s: Option<i64>) -> Said {
     }
 }
 
-fn held(tor: &TorLine, held_up: HeldUp) -> Said {
+fn stall_finding(tor: &TorLine, held_up: HeldUp) -> FindingText {
     let name = tor.transport.clone().unwrap_or_default();
     match held_up {
         HeldUp::NoNetwork => {
@@ -94,7 +94,7 @@ fn held(tor: &TorLine, held_up: HeldUp) -> Said {
     }
 }
 
-fn missed(tor: &TorLine, missing: MissingTor, by: Option<String>) -> Said {
+fn missing_finding(tor: &TorLine, missing: MissingTor, by: Option<String>) -> FindingText {
     let socks = tor.socks.clone().unwrap_or_default();
     let error = tor.said.clone().unwrap_or_default();
     match missing {
@@ -132,7 +132,7 @@ fn missed(tor: &TorLine, missing: MissingTor, by: Option<String>) -> Said {
     }
 }
 
-fn unknown(tor: &TorLine) -> Said {
+fn unknown(tor: &TorLine) -> FindingText {
     match &tor.said {
         Some(said) => {
             says!("tor-fails", "Tor is not making progress; it reports: {error}", error = &**said)
@@ -147,9 +147,9 @@ fn unknown(tor: &TorLine) -> Said {
 }
 
 /// Reports Safety if it is on, and Tor if it is in use.
-pub(super) fn look(safety: &Safety, found: &mut Findings) {
+pub(super) fn check(safety: &Safety, found: &mut Findings) {
     let tor = &safety.tor;
-    if let Some(trouble) = trouble_by(tor, in_place_of_tor(tor)) {
+    if let Some(trouble) = trouble_by(tor, socks_port_holder(tor)) {
         // The clock check may have reported this already.
         if trouble.check != Check::Clock || !found.has_wrong(Check::Clock) {
             found.push(trouble);
@@ -202,7 +202,7 @@ pub(super) fn look(safety: &Safety, found: &mut Findings) {
 }
 
 /// Returns the local process that occupies Tor's port.
-fn in_place_of_tor(tor: &TorLine) -> Option<String> {
+fn socks_port_holder(tor: &TorLine) -> Option<String> {
     if tor.missing != Some(MissingTor::NotTor) {
         return None;
     }
@@ -215,10 +215,10 @@ fn in_place_of_tor(tor: &TorLine) -> Option<String> {
 /// network.
 fn is_behind_a_router(way: &WayLine) -> bool {
     let is_tried = way.what == WayTo::Relay && way.way == Way::Tor && !way.up;
-    is_tried && way.name.parse::<RelayUrl>().is_ok_and(|url| is_inside(&url.at.host))
+    is_tried && way.name.parse::<RelayUrl>().is_ok_and(|url| is_private_host(&url.at.host))
 }
 
-fn is_inside(host: &str) -> bool {
+fn is_private_host(host: &str) -> bool {
     match host.parse::<IpAddr>() {
         Ok(IpAddr::V4(ip)) => ip.is_private() || ip.is_link_local(),
         Ok(IpAddr::V6(ip)) => ip.is_unique_local() || ip.is_unicast_link_local(),
@@ -250,7 +250,7 @@ mod tests {
     }
 
     #[test]
-    fn what_keeps_tor_is_said_with_what_to_do() {
+    fn tor_problems_are_reported_with_a_remedy() {
         let clock = |seconds| line(&TorLine { clock_ahead_s: seconds, ..starting(HeldUp::Clock) });
         assert_eq!(
             clock(Some(7200)),
@@ -270,14 +270,14 @@ mod tests {
 
     #[cfg(target_os = "linux")]
     #[test]
-    fn what_stands_where_tor_should_is_named_on_this_machine_alone() {
+    fn the_socks_port_holder_is_named_only_on_loopback() {
         let listener = std::net::TcpListener::bind("127.0.0.1:0").expect("a free port");
         let port = listener.local_addr().expect("it is bound").port();
         let said = |host: &str| {
             let socks = Some(format!("{host}:{port}"));
             let mut found = Findings::default();
             let tor = TorLine { socks, ..missing(MissingTor::NotTor) };
-            look(&Safety { tor, ..Safety::default() }, &mut found);
+            check(&Safety { tor, ..Safety::default() }, &mut found);
             found.0.remove(0).line
         };
         assert!(said("127.0.0.1").contains(&format!("process {}", std::process::id())));
@@ -285,14 +285,14 @@ mod tests {
     }
 
     #[test]
-    fn a_tor_that_gets_on_is_no_trouble() {
+    fn a_progressing_tor_is_not_a_problem() {
         for state in [TorState::Off, TorState::Looking, TorState::Starting, TorState::Working] {
             assert_eq!(trouble(&TorLine { state, ..TorLine::default() }), None);
         }
     }
 
     #[test]
-    fn who_trusts_no_network_is_told_why_nobody_is_found() {
+    fn an_untrusted_network_is_reported_with_safety_on() {
         let network = |trusted| NetworkLine {
             interface: "wlan0".to_owned(),
             identity: "00:11:22:33:44:55".to_owned(),
@@ -302,7 +302,7 @@ mod tests {
             let mut found = Findings::default();
             let networks = vec![network(trusted)];
             let tor = TorLine { state: TorState::Working, ..TorLine::default() };
-            look(&Safety { on, networks, tor, ..Safety::default() }, &mut found);
+            check(&Safety { on, networks, tor, ..Safety::default() }, &mut found);
             let found = found.0.into_iter().filter(|finding| finding.check == Check::Safety);
             found.map(|finding| finding.line).collect::<Vec<_>>()
         };
@@ -315,7 +315,7 @@ mod tests {
         let found = |name: &str, way, up| {
             let way = WayLine { what: WayTo::Relay, name: name.to_owned(), way, up };
             let mut found = Findings::default();
-            look(&Safety { on: true, ways: vec![way], ..Safety::default() }, &mut found);
+            check(&Safety { on: true, ways: vec![way], ..Safety::default() }, &mut found);
             found.0.iter().any(|f| f.id == "local-relay" && f.verdict == Verdict::Wrong)
         };
         for inside in ["https://192.168.1.7", "https://[fd00::7]:8443", "https://box.local"] {

@@ -59,7 +59,7 @@ fn profiles_are_found_untouched_also_while_one_is_in_use() {
     fs::write(dir("window.lock"), "").expect("a file");
     let in_use = open(&dir("home"), given(None)).expect("it opens");
     let before = (files(&dir("home")), files(&dir("work")));
-    let known = |name: &str, own_name: &str, needs_passphrase| Known {
+    let known = |name: &str, own_name: &str, needs_passphrase| ProfileInfo {
         name: name.to_owned(),
         dir: dir(name),
         own_name: own_name.to_owned(),
@@ -90,7 +90,7 @@ fn a_passphrase_is_asked_for_until_it_is_right_or_there_is_none() {
     let again = open(&dir, |_| panic!("nobody is asked while it is in use")).map(drop);
     assert!(matches!(again, Err(OpenProfileError::Open(OpenError::Lock(LockError::InUse { .. })))));
     drop(opened.expect("it opens"));
-    assert_eq!(asked, [Asked::First, Asked::Again]);
+    assert_eq!(asked, [PassphraseAttempt::First, PassphraseAttempt::Again]);
 
     let broken = open(&dir, |_| Err(NoPassphrase::Failed("no terminal".to_owned()))).map(drop);
     assert_eq!(broken, Err(OpenProfileError::NotAsked("no terminal".to_owned())));

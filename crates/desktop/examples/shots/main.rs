@@ -14,36 +14,37 @@ use eframe::egui::{
     Color32, ColorImage, Context, Event, Modifiers, PointerButton, RawInput, ThemePreference, Ui,
     ViewportBuilder, ViewportCommand, pos2,
 };
-use tortalk_desktop::look::{Side, theme};
-use tortalk_desktop::window::{self, Memory};
-use tortalk_desktop::words::Words;
+use tortalk_desktop::design::{LayoutDirection, theme};
+use tortalk_desktop::i18n::Translator;
+use tortalk_desktop::window::{self, ViewState};
 
 use scenes::{SIZE, Scene};
 
 /// Frames to wait for fonts, sizes and the effects of a click to settle.
-const SETTLED: u32 = 12;
+const SETTLE_FRAMES: u32 = 12;
 /// A screenshot with fewer colours counts as blank.
 const COLOURS_MIN: usize = 24;
 
 struct Shots {
     todo: VecDeque<Scene>,
-    memory: Memory,
+    view_state: ViewState,
     folder: PathBuf,
     /// Frames since the scene started.
     frames: u32,
     taken: Arc<Mutex<Option<Arc<ColorImage>>>>,
-    faults: Arc<Mutex<Vec<String>>>,
+    errors: Arc<Mutex<Vec<String>>>,
 }
 
 impl Shots {
-    fn begin(&mut self, ctx: &Context) {
-        self.memory = Memory::default();
+    fn start_scene(&mut self, ctx: &Context) {
+        self.view_state = ViewState::default();
         self.frames = 0;
         let Some(scene) = self.todo.front() else {
             return ctx.send_viewport_cmd(ViewportCommand::Close);
         };
-        let words = Words::of(scene.language);
-        let side = if words.language.right_to_left { Side::Rtl } else { Side::Ltr };
+        let words = Translator::for_language(scene.language);
+        let side =
+            if words.language.right_to_left { LayoutDirection::Rtl } else { LayoutDirection::Ltr };
         side.set(ctx);
         ctx.set_theme(if scene.dark { ThemePreference::Dark } else { ThemePreference::Light });
         ctx.set_zoom_factor(scene.scale);
@@ -51,10 +52,10 @@ impl Shots {
         ctx.send_viewport_cmd(ViewportCommand::InnerSize(size / scene.scale));
     }
 
-    fn keep(&self, scene: &Scene, image: &ColorImage) {
+    fn save_screenshot(&self, scene: &Scene, image: &ColorImage) {
         let fault = save(&self.folder, scene.name, image);
         if let Err(fault) = fault {
-            let mut faults = self.faults.lock().unwrap_or_else(PoisonError::into_inner);
+            let mut faults = self.errors.lock().unwrap_or_else(PoisonError::into_inner);
             faults.push(format!("{}: {fault}", scene.name));
         }
     }
@@ -84,18 +85,18 @@ impl eframe::App for Shots {
         if let Some(image) = taken
             && let Some(scene) = self.todo.pop_front()
         {
-            self.keep(&scene, &image);
-            self.begin(&ctx);
+            self.save_screenshot(&scene, &image);
+            self.start_scene(&ctx);
         }
         let Some(scene) = self.todo.front_mut() else { return };
-        let words = Words::of(scene.language);
+        let words = Translator::for_language(scene.language);
         let mut out = Vec::new();
-        window::show(ui, &scene.state, &words, people::NOW, &mut self.memory, &mut out);
+        window::show(ui, &scene.state, &words, people::NOW, &mut self.view_state, &mut out);
         for action in out {
             scene.act(action);
         }
         self.frames += 1;
-        if self.frames == SETTLED {
+        if self.frames == SETTLE_FRAMES {
             let taken = Arc::clone(&self.taken);
             ctx.request_screenshot(move |image| {
                 *taken.lock().unwrap_or_else(PoisonError::into_inner) = Some(image);
@@ -135,16 +136,16 @@ fn main() -> ExitCode {
         options,
         Box::new(move |cc| {
             theme::install(&cc.egui_ctx);
-            theme::set_motion(&cc.egui_ctx, theme::Motion::None);
+            theme::set_motion(&cc.egui_ctx, theme::Motion::Disabled);
             let mut shots = Shots {
                 todo: scenes::all().into(),
-                memory: Memory::default(),
+                view_state: ViewState::default(),
                 folder,
                 frames: 0,
                 taken: Arc::default(),
-                faults: told,
+                errors: told,
             };
-            shots.begin(&cc.egui_ctx);
+            shots.start_scene(&cc.egui_ctx);
             Ok(Box::new(shots))
         }),
     );

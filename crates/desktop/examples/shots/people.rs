@@ -36,13 +36,18 @@ pub(crate) fn contact(identity: &str, name: &str, linked: bool) -> ContactLine {
     }
 }
 
-pub(crate) fn near(identity: &str, name: &str) -> NearbyLine {
+pub(crate) fn nearby_line(identity: &str, name: &str) -> NearbyLine {
     let own_name = Some(name.into());
     NearbyLine { identity: identity.into(), own_name, contact: None, wants_contact: false }
 }
 
 /// Builds a message. `state` is the delivery state of an outgoing one.
-pub(crate) fn said(who: &str, text: &str, minutes_ago: u64, state: Option<&str>) -> MessageLine {
+pub(crate) fn message_line(
+    who: &str,
+    text: &str,
+    minutes_ago: u64,
+    state: Option<&str>,
+) -> MessageLine {
     let at = NOW - minutes_ago * MINUTE;
     MessageLine {
         row: 0,
@@ -73,9 +78,9 @@ fn evidence(kind: &str, name: Option<&str>, minutes_ago: u64) -> EvidenceLine {
 }
 
 /// Returns the conversation between Alice and Bob, which covers every delivery state.
-pub(crate) fn talk() -> Vec<MessageLine> {
+pub(crate) fn conversation() -> Vec<MessageLine> {
     const DAY: u64 = 24 * 60;
-    let mut bridge = said(
+    let mut bridge = message_line(
         BOB,
         "The footbridge is open again, so I'm taking the short way. Can you bring the spare radio?",
         119,
@@ -86,28 +91,28 @@ pub(crate) fn talk() -> Vec<MessageLine> {
         evidence("at_relay", None, 117),
         evidence("delivered", Some("Bob"), 110),
     ];
-    let mut carol = said(BOB, "Carol is on her way to you anyway", 82, Some("handed"));
+    let mut carol = message_line(BOB, "Carol is on her way to you anyway", 82, Some("handed"));
     carol.peers = Some(1);
     carol.evidence = vec![evidence("handed", Some("Carol"), 81)];
-    let mut late = said(BOB, "Sorry, no signal on the train.", 9, None);
+    let mut late = message_line(BOB, "Sorry, no signal on the train.", 9, None);
     (late.stored_at, late.late) = (NOW - MINUTE, true);
-    let mut last = said(BOB, "I'm at the north entrance now.", 1, None);
+    let mut last = message_line(BOB, "I'm at the north entrance now.", 1, None);
     (late.read, last.read) = (Some(false), Some(false));
     vec![
-        said(BOB, "Did the others get home?", DAY - 50, None),
-        said(BOB, "All of them. Mira went with the little ones.", DAY - 58, Some("read")),
-        said(BOB, "Good. Then about tomorrow:", DAY - 71, None),
-        said(
+        message_line(BOB, "Did the others get home?", DAY - 50, None),
+        message_line(BOB, "All of them. Mira went with the little ones.", DAY - 58, Some("read")),
+        message_line(BOB, "Good. Then about tomorrow:", DAY - 71, None),
+        message_line(
             BOB,
             "The library closes at six on Sundays. Shall we meet there before?",
             DAY - 72,
             None,
         ),
-        said(BOB, "Yes. I'll bring the maps.", DAY - 75, Some("read")),
+        message_line(BOB, "Yes. I'll bring the maps.", DAY - 75, Some("read")),
         bridge,
-        said(BOB, "And the long cable, if you still have it", 100, Some("at relay")),
+        message_line(BOB, "And the long cable, if you still have it", 100, Some("at relay")),
         carol,
-        said(BOB, "I'm there at four", 20, Some("queued")),
+        message_line(BOB, "I'm there at four", 20, Some("queued")),
         late,
         last,
     ]
@@ -127,15 +132,15 @@ pub(crate) fn scripts() -> Vec<MessageLine> {
         ("Family 👨‍👩‍👧‍👦, flags 🏳️‍🌈 and a heart ❤️ arrive whole", mine),
     ];
     let line = |(at, (text, state)): (usize, (&str, Option<&str>))| {
-        said(BOB, text, 30 - 3 * at as u64, state)
+        message_line(BOB, text, 30 - 3 * at as u64, state)
     };
     lines.into_iter().enumerate().map(line).collect()
 }
 
 /// Returns the other conversations in the chat list.
-pub(crate) fn others() -> Vec<(ContactLine, ChatLine)> {
+pub(crate) fn other_chats() -> Vec<(ContactLine, ChatLine)> {
     let line = |identity: &str, name: &str, here, text: &str, ago, state: Option<&str>| {
-        let last = said(identity, text, ago, state);
+        let last = message_line(identity, text, ago, state);
         (contact(identity, name, here), ChatLine { identity: identity.into(), last })
     };
     let mut all = vec![

@@ -1,7 +1,8 @@
 //! The scene for each screenshot.
 
 use tortalk_desktop::state::{
-    Action, Dialog, Finding, News, Order, Page, PersonId, Stage, State, Unsent, Verdict, Why,
+    Action, BackendEvent, Dialog, Effect, Finding, Page, PersonId, ProfileStage, RequestTag, State,
+    Unsent, Verdict,
 };
 use tortalk_node::control::event::{EventLine, NodeEvent};
 use tortalk_node::control::protocol::{
@@ -25,7 +26,7 @@ pub(crate) struct Scene {
     pub(crate) size: Option<eframe::egui::Vec2>,
     /// Position to click before the screenshot is taken.
     pub(crate) click: Option<[f32; 2]>,
-    talk: Vec<MessageLine>,
+    messages: Vec<MessageLine>,
     safety: Box<Safety>,
 }
 
@@ -39,10 +40,10 @@ impl Scene {
             scale: 1.0,
             size: None,
             click: None,
-            talk: people::talk(),
+            messages: people::conversation(),
             safety: Box::default(),
         };
-        for (at, message) in scene.talk.iter_mut().enumerate() {
+        for (at, message) in scene.messages.iter_mut().enumerate() {
             (message.row, message.message_id) = (at as u64 + 1, format!("m{at}"));
         }
         scene.open();
@@ -52,23 +53,23 @@ impl Scene {
 
     /// Opens the profile and loads all fixture contacts.
     fn open(&mut self) {
-        self.hear(News::Opened { shared: false });
+        self.handle_event(BackendEvent::Opened { shared: false });
         let mut contacts = vec![people::contact(people::BOB, "Bob", false)];
         contacts[0].unread = 2;
-        let (others, mut chats): (Vec<_>, Vec<_>) = people::others().into_iter().unzip();
+        let (others, mut chats): (Vec<_>, Vec<_>) = people::other_chats().into_iter().unzip();
         contacts.extend(others);
-        self.answer(Why::Contacts, Response::Contacts { contacts });
-        if let Some(last) = self.talk.last().cloned() {
+        self.answer(RequestTag::Contacts, Response::Contacts { contacts });
+        if let Some(last) = self.messages.last().cloned() {
             let identity = people::BOB.to_owned();
             chats.push(tortalk_node::control::protocol::ChatLine { identity, last });
         }
-        self.answer(Why::Chats, Response::Chats { chats });
+        self.answer(RequestTag::Chats, Response::Chats { chats });
         let nearby = [("0da10da10da10da1", "Dana"), ("70a5470a5470a547", "Tomás")];
-        let nearby = nearby.map(|(identity, name)| people::near(identity, name)).into();
-        self.answer(Why::Nearby, Response::Nearby { people: nearby });
+        let nearby = nearby.map(|(identity, name)| people::nearby_line(identity, name)).into();
+        self.answer(RequestTag::Nearby, Response::Nearby { people: nearby });
         let (address, identity) = (people::INVITE.to_owned(), people::ALICE.to_owned());
         self.answer(
-            Why::Address,
+            RequestTag::Address,
             Response::Address(Address {
                 bare: address.clone(),
                 address,
@@ -79,34 +80,34 @@ impl Scene {
         );
         self.state.me.name = "Alice".into();
         self.state.me.id = PersonId::new(people::ALICE);
-        self.state.looking = true;
+        self.state.is_attended = true;
     }
 
     /// Applies a user action and answers the resulting requests.
     pub(crate) fn act(&mut self, action: Action) {
-        let orders = self.state.act(action);
-        self.carry_out(orders);
+        let orders = self.state.handle_action(action);
+        self.execute(orders);
     }
 
-    fn hear(&mut self, news: News) {
-        let orders = self.state.hear(news);
-        self.carry_out(orders);
+    fn handle_event(&mut self, news: BackendEvent) {
+        let orders = self.state.handle_event(news);
+        self.execute(orders);
     }
 
-    fn answer(&mut self, why: Why, response: Response) {
-        self.hear(News::Answer(why, Ok(response)));
+    fn answer(&mut self, why: RequestTag, response: Response) {
+        self.handle_event(BackendEvent::Response(why, Ok(response)));
     }
 
-    fn carry_out(&mut self, orders: Vec<Order>) {
+    fn execute(&mut self, orders: Vec<Effect>) {
         for order in orders {
-            let Order::Ask(request, why) = order else { continue };
+            let Effect::Request(request, why) = order else { continue };
             let response = match request {
                 Request::History { before: None, after: None, search: None, .. } => {
-                    Response::History { messages: self.talk.iter().rev().cloned().collect() }
+                    Response::History { messages: self.messages.iter().rev().cloned().collect() }
                 }
                 Request::History { .. } => Response::History { messages: Vec::new() },
                 Request::Message { id } => {
-                    let found = self.talk.iter().find(|message| message.message_id == id);
+                    let found = self.messages.iter().find(|message| message.message_id == id);
                     let message = Box::new(found.expect("it was shown").clone());
                     Response::Message { message }
                 }
@@ -131,7 +132,7 @@ impl Scene {
     }
 
     /// Turns Safety on with the given Tor status.
-    fn safe(&mut self, tor: TorLine) {
+    fn enable_safety(&mut self, tor: TorLine) {
         let way = |what, name: &str, way| WayLine { what, name: name.into(), way, up: true };
         let network = |interface: &str, identity: &str, trusted| NetworkLine {
             interface: interface.into(),
@@ -151,11 +152,11 @@ impl Scene {
             ..Safety::default()
         };
         let event = NodeEvent::Safety(self.safety.clone());
-        self.hear(News::Event(EventLine { at: people::NOW, event }));
+        self.handle_event(BackendEvent::Node(EventLine { at: people::NOW, event }));
     }
 
-    fn talk_with_bob(&mut self) {
-        self.act(Action::Go(Page::Chat(PersonId::new(people::BOB))));
+    fn open_chat_with_bob(&mut self) {
+        self.act(Action::Navigate(Page::Chat(PersonId::new(people::BOB))));
     }
 }
 
@@ -221,7 +222,7 @@ pub(crate) fn all() -> Vec<Scene> {
         why: "2,114 bytes over the limit".into(),
         kind: Some(tortalk_node::control::protocol::ErrorKind::TextTooLong),
     };
-    let talk = |scene: &mut Scene| scene.talk_with_bob();
+    let talk = |scene: &mut Scene| scene.open_chat_with_bob();
     let found = |verdict, id, values: &[(&'static str, &str)]| Finding {
         verdict,
         check: String::new(),
@@ -232,49 +233,52 @@ pub(crate) fn all() -> Vec<Scene> {
     vec![
         Scene::new("start", |scene| {
             scene.state = State::default();
-            scene.hear(News::Stage(Stage::Welcome { busy: false, trouble: None }));
+            scene.handle_event(BackendEvent::Stage(ProfileStage::Welcome {
+                busy: false,
+                trouble: None,
+            }));
         }),
         Scene::new("talk-light", |scene| {
             scene.state.notes.unsent.push(unsent);
-            scene.talk_with_bob();
+            scene.open_chat_with_bob();
         }),
         Scene::new("talk-dark", |scene| {
             scene.dark = true;
-            scene.talk_with_bob();
+            scene.open_chat_with_bob();
         }),
         Scene::new("where-dark", |scene| {
             scene.dark = true;
-            scene.talk_with_bob();
+            scene.open_chat_with_bob();
             scene.click = Some([1160.0, 527.0]);
         }),
         Scene::new("add", |scene| {
-            scene.hear(News::HasCamera(true));
-            scene.act(Action::Ask(Dialog::Add));
+            scene.handle_event(BackendEvent::HasCamera(true));
+            scene.act(Action::OpenDialog(Dialog::Add));
         }),
         Scene::new("request", |scene| {
             let request = people::request();
             let event = NodeEvent::ContactRequest { request };
-            scene.hear(News::Event(EventLine { at: people::NOW, event }));
-            scene.act(Action::Go(Page::Request(PersonId::new(people::OTHER_BOB))));
+            scene.handle_event(BackendEvent::Node(EventLine { at: people::NOW, event }));
+            scene.act(Action::Navigate(Page::Request(PersonId::new(people::OTHER_BOB))));
         }),
         Scene::new("verify", |scene| {
-            scene.talk_with_bob();
-            scene.act(Action::Ask(Dialog::Verify(PersonId::new(people::BOB))));
+            scene.open_chat_with_bob();
+            scene.act(Action::OpenDialog(Dialog::Verify(PersonId::new(people::BOB))));
         }),
         Scene::new("contact", |scene| {
-            scene.act(Action::Go(Page::Contact(PersonId::new(people::BOB))));
+            scene.act(Action::Navigate(Page::Contact(PersonId::new(people::BOB))));
         }),
         Scene::new("emoji", |scene| {
-            scene.talk_with_bob();
+            scene.open_chat_with_bob();
             scene.click = Some([1120.0, 822.0]);
         }),
         Scene::new("settings-dark", |scene| {
             scene.dark = true;
-            scene.act(Action::Go(Page::Settings));
+            scene.act(Action::Navigate(Page::Settings));
         }),
         Scene::new("network", |scene| {
-            scene.act(Action::Go(Page::Network));
-            scene.hear(News::Examined(vec![
+            scene.act(Action::Navigate(Page::Network));
+            scene.handle_event(BackendEvent::DoctorFindings(vec![
                 found(Verdict::Wrong, "neighbours-apart", &[("addresses", "192.0.2.17")]),
                 found(Verdict::Good, "interfaces-used", &[("names", "wlan0")]),
                 found(Verdict::Good, "port-open", &[("port", "45454")]),
@@ -285,26 +289,26 @@ pub(crate) fn all() -> Vec<Scene> {
         }),
         Scene::new("safety", |scene| {
             let which = Some(WhichTor::Private);
-            scene.safe(TorLine { state: TorState::Working, which, ..TorLine::default() });
-            scene.act(Action::Go(Page::Safety));
+            scene.enable_safety(TorLine { state: TorState::Working, which, ..TorLine::default() });
+            scene.act(Action::Navigate(Page::Safety));
         }),
         Scene::new("no-tor-dark", |scene| {
             scene.dark = true;
-            scene.talk_with_bob();
+            scene.open_chat_with_bob();
             let (state, held_up) = (TorState::Starting, Some(HeldUp::Blocked));
-            scene.safe(TorLine { state, held_up, percent: Some(5), ..TorLine::default() });
+            scene.enable_safety(TorLine { state, held_up, percent: Some(5), ..TorLine::default() });
         }),
         Scene::new("scripts", |scene| {
-            scene.talk = people::scripts();
+            scene.messages = people::scripts();
             // Row numbers above any in the chat list.
-            for (at, message) in scene.talk.iter_mut().enumerate() {
+            for (at, message) in scene.messages.iter_mut().enumerate() {
                 (message.row, message.message_id) = (at as u64 + 1_000, format!("m{at}"));
             }
-            scene.talk_with_bob();
+            scene.open_chat_with_bob();
         }),
         Scene::new("persian", |scene| {
             scene.language = "fa";
-            scene.talk_with_bob();
+            scene.open_chat_with_bob();
         }),
         Scene::new("narrow", |scene| {
             scene.size = Some(eframe::egui::vec2(420.0, 860.0));

@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 use tortalk_node::control::event::NodeEvent;
 use tortalk_node::control::protocol::{MessageLine, RequestedLine, Response};
 
-use crate::state::{News, Order, PersonId, State, Why};
+use crate::state::{BackendEvent, Effect, PersonId, RequestTag, State};
 
 /// Messages and contact requests that have not been notified yet.
 #[derive(Default)]
@@ -31,15 +31,17 @@ impl Backlog {
     }
 
     /// Inspects `news` before `state` handles it.
-    pub(super) fn observe(&mut self, news: &News, state: &State) {
+    pub(super) fn observe(&mut self, news: &BackendEvent, state: &State) {
         match news {
-            News::Opened { .. } => self.knows_muted = false,
-            News::Answer(Why::Notes, _) => self.knows_muted = true,
-            News::Answer(_, Ok(Response::Chats { chats })) => {
+            BackendEvent::Opened { .. } => self.knows_muted = false,
+            BackendEvent::Response(RequestTag::LoadNotes, _) => self.knows_muted = true,
+            BackendEvent::Response(_, Ok(Response::Chats { chats })) => {
                 chats.iter().for_each(|chat| self.add_message(&chat.last));
             }
-            News::Answer(_, Ok(Response::Requests { requests })) => self.add_requests(requests),
-            News::Event(line) => match &line.event {
+            BackendEvent::Response(_, Ok(Response::Requests { requests })) => {
+                self.add_requests(requests)
+            }
+            BackendEvent::Node(line) => match &line.event {
                 NodeEvent::Received { message } => {
                     self.add_message(message);
                     // The state notifies of messages from contacts that it knows.
@@ -58,18 +60,18 @@ impl Backlog {
     }
 
     /// Removes and returns the notifications that can be shown now.
-    pub(super) fn take_ready(&mut self, state: &State) -> Vec<Order> {
-        let unnamed = |who| Order::Notify { who, name: String::new(), text: String::new() };
-        let mut orders: Vec<Order> = self.requests.drain(..).map(unnamed).collect();
+    pub(super) fn take_ready(&mut self, state: &State) -> Vec<Effect> {
+        let unnamed = |who| Effect::Notify { who, name: String::new(), text: String::new() };
+        let mut orders: Vec<Effect> = self.requests.drain(..).map(unnamed).collect();
         if !self.knows_muted {
             return orders;
         }
         self.messages.retain(|who, text| {
             let Some(person) = state.people.get(who) else { return true };
-            let is_in_view = state.looking && state.open_chat() == Some(who);
+            let is_in_view = state.is_attended && state.open_chat() == Some(who);
             if !is_in_view && !state.notes.is_muted(who) {
                 let (who, name, text) = (who.clone(), person.name.clone(), std::mem::take(text));
-                orders.push(Order::Notify { who, name, text });
+                orders.push(Effect::Notify { who, name, text });
             }
             false
         });
@@ -105,15 +107,15 @@ mod tests {
     const STARTED_AT: u64 = 1000;
 
     /// Feeds answers to a fresh state and returns the identities that were notified.
-    fn notified(answers: Vec<(Why, Response)>) -> Vec<String> {
+    fn notified(answers: Vec<(RequestTag, Response)>) -> Vec<String> {
         let (mut backlog, mut state) = (Backlog::new(STARTED_AT), State::default());
         let mut all = Vec::new();
         for (why, response) in answers {
-            let news = News::Answer(why, Ok(response));
+            let news = BackendEvent::Response(why, Ok(response));
             backlog.observe(&news, &state);
-            state.hear(news);
+            state.handle_event(news);
             for order in backlog.take_ready(&state) {
-                let Order::Notify { who, .. } = order else { panic!("not a notification") };
+                let Effect::Notify { who, .. } = order else { panic!("not a notification") };
                 all.push(who.as_str().to_owned());
             }
         }
@@ -137,14 +139,15 @@ mod tests {
     #[test]
     fn a_message_without_an_event_is_notified_once_unless_it_is_old_or_muted() {
         let chats = json!([chat("new", 1001), chat("old", 999), chat("muted", 1002)]);
-        let chats = (Why::Chats, Response::Chats { chats: from_value(chats).expect("chats") });
+        let chats =
+            (RequestTag::Chats, Response::Chats { chats: from_value(chats).expect("chats") });
         let contacts = from_value(json!(["new", "old", "muted"].map(contact))).expect("contacts");
         let mut notes = crate::state::Notes::default();
         notes.muted.insert("muted".to_owned());
         let answers = vec![
             chats.clone(),
-            (Why::Contacts, Response::Contacts { contacts }),
-            (Why::Notes, Response::Kept { text: Some(notes.to_text()) }),
+            (RequestTag::Contacts, Response::Contacts { contacts }),
+            (RequestTag::LoadNotes, Response::Kept { text: Some(notes.to_text()) }),
             chats,
         ];
         assert_eq!(notified(answers), ["new"]);
@@ -159,7 +162,8 @@ mod tests {
             })
         };
         let requests = from_value(json!([("new", 1001), ("old", 999)].map(request)));
-        let answer = (Why::Requests, Response::Requests { requests: requests.expect("requests") });
+        let answer =
+            (RequestTag::Requests, Response::Requests { requests: requests.expect("requests") });
         assert_eq!(notified(vec![answer.clone(), answer]), ["new"]);
     }
 }

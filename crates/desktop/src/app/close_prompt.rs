@@ -2,34 +2,34 @@
 
 use eframe::egui::Ui;
 
-use crate::look::theme::{self, Type};
-use crate::look::widgets::{Kind, button, dialog, label};
-use crate::words::Words;
+use crate::design::theme::{self, Typography};
+use crate::design::widgets::{ButtonKind, button, dialog, label};
+use crate::i18n::Translator;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Answer {
+pub(super) enum CloseChoice {
     KeepRunning,
     Quit,
     Cancel,
 }
 
-pub(super) fn show(ui: &Ui, words: &Words) -> Option<Answer> {
+pub(super) fn show(ui: &Ui, words: &Translator) -> Option<CloseChoice> {
     let title = words.say("system-close-title");
     let mut answer = None;
     let dismissed = dialog(ui, &title, 420.0, |ui| {
         let colors = theme::of(ui);
-        label(ui, Type::Heading, colors.text, &title);
+        label(ui, Typography::Heading, colors.text, &title);
         ui.add_space(8.0);
-        label(ui, Type::Body, colors.soft, &words.say("system-close-text"));
+        label(ui, Typography::Body, colors.soft, &words.say("system-close-text"));
         ui.add_space(12.0);
         for (kind, text, meaning) in [
-            (Kind::Main, words.say("system-close-keep"), Answer::KeepRunning),
-            (Kind::Quiet, words.say("tray-quit"), Answer::Quit),
-            (Kind::Quiet, words.say("cancel"), Answer::Cancel),
+            (ButtonKind::Primary, words.say("system-close-keep"), CloseChoice::KeepRunning),
+            (ButtonKind::Secondary, words.say("tray-quit"), CloseChoice::Quit),
+            (ButtonKind::Secondary, words.say("cancel"), CloseChoice::Cancel),
         ] {
             ui.add_space(8.0);
             let response = button(ui, kind, None, &text, Some(ui.available_width()));
-            if kind == Kind::Main && ui.memory(|memory| memory.focused().is_none()) {
+            if kind == ButtonKind::Primary && ui.memory(|memory| memory.focused().is_none()) {
                 response.request_focus();
             }
             if response.clicked() {
@@ -37,5 +37,5 @@ pub(super) fn show(ui: &Ui, words: &Words) -> Option<Answer> {
             }
         }
     });
-    answer.or_else(|| dismissed.then_some(Answer::Cancel))
+    answer.or_else(|| dismissed.then_some(CloseChoice::Cancel))
 }

@@ -9,7 +9,7 @@ const TRAY_GRACE: Duration = Duration::from_secs(5);
 
 /// Strategy for bringing an existing window to the front.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Raising {
+pub(crate) enum RaiseStrategy {
     /// By a request to the window manager.
     InPlace,
     /// By replacing the window: on Wayland winit can activate only a new one.
@@ -25,15 +25,15 @@ pub(crate) struct WindowRequest {
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Window {
-    Open(Raising),
+enum WindowState {
+    Open(RaiseStrategy),
     Closing,
     Absent,
 }
 
 /// Window state that outlives any single window.
 pub(super) struct Visibility {
-    window: Window,
+    window: WindowState,
     request: Option<WindowRequest>,
     /// The app was hidden on the assumption that a tray icon shows it is running.
     relies_on_tray: bool,
@@ -46,7 +46,7 @@ pub(super) struct Visibility {
 impl Visibility {
     pub(super) fn new(hidden: bool) -> Self {
         Self {
-            window: Window::Absent,
+            window: WindowState::Absent,
             request: (!hidden).then(WindowRequest::default),
             relies_on_tray: hidden,
             tray_missing_since: None,
@@ -55,23 +55,23 @@ impl Visibility {
         }
     }
 
-    pub(super) fn opened(&mut self, raising: Raising) {
-        self.window = Window::Open(raising);
+    pub(super) fn opened(&mut self, raising: RaiseStrategy) {
+        self.window = WindowState::Open(raising);
         self.request = None;
         self.relies_on_tray = false;
     }
 
     pub(super) const fn closed(&mut self) {
-        self.window = Window::Absent;
+        self.window = WindowState::Absent;
     }
 
     pub(super) const fn is_open(&self) -> bool {
-        matches!(self.window, Window::Open(_))
+        matches!(self.window, WindowState::Open(_))
     }
 
     /// True if there is no window and none is about to open.
     pub(super) fn is_hidden(&self) -> bool {
-        self.window == Window::Absent && self.request.is_none()
+        self.window == WindowState::Absent && self.request.is_none()
     }
 
     pub(super) const fn take_request(&mut self) -> Option<WindowRequest> {
@@ -81,11 +81,11 @@ impl Visibility {
     /// Shows the window and gives it the focus.
     pub(super) fn raise(&mut self, ctx: &Context, activation_token: Option<String>) {
         match self.window {
-            Window::Open(Raising::InPlace) => {
+            WindowState::Open(RaiseStrategy::InPlace) => {
                 ctx.send_viewport_cmd(ViewportCommand::Minimized(false));
                 ctx.send_viewport_cmd(ViewportCommand::Focus);
             }
-            Window::Open(Raising::ByReopening) if has_focus(ctx) => {}
+            WindowState::Open(RaiseStrategy::ByReopening) if has_focus(ctx) => {}
             _ => {
                 self.request = Some(WindowRequest { activation_token, minimized: false });
                 self.close(ctx);
@@ -96,7 +96,7 @@ impl Visibility {
     /// Closes the window and keeps running.
     pub(super) fn close(&mut self, ctx: &Context) {
         if self.is_open() {
-            self.window = Window::Closing;
+            self.window = WindowState::Closing;
             ctx.send_viewport_cmd(ViewportCommand::Close);
         }
     }
@@ -115,7 +115,7 @@ impl Visibility {
                 // It may have been closed from the taskbar while minimised.
                 self.raise(ctx, None);
             } else {
-                self.window = Window::Closing;
+                self.window = WindowState::Closing;
                 self.is_quitting = !keep_running;
                 self.relies_on_tray = true;
             }

@@ -5,17 +5,17 @@ use tortalk_node::control::protocol::{Request, Response};
 use tortalk_node::invite::Invite;
 use tortalk_node::profile::PassphraseError;
 
-use super::recover::Pending;
-use super::{Desk, Tell, to_passphrase};
+use super::recover::PendingRecovery;
+use super::{BackendLoop, EventSender, to_passphrase};
 use crate::notice_text::NoticeText;
-use crate::state::{About, News, Recover, Secret};
+use crate::state::{BackendEvent, NoticeScope, RecoveryOp, Secret};
 
-impl Desk {
+impl BackendLoop {
     pub(super) async fn change_passphrase(&mut self, old: Option<Secret>, new: Option<Secret>) {
         let (dir, old) = (self.dir.clone(), old.as_ref().and_then(to_passphrase));
         let now = new.as_ref().and_then(to_passphrase);
-        let progress = key_change_progress(self.tell.clone());
-        let changed = self.alone(move || {
+        let progress = key_change_progress(self.sender.clone());
+        let changed = self.with_node_closed(move || {
             let profile = profiles::open(&dir, profiles::given(old))?;
             match profiles::change_passphrase(profile, now.as_ref(), progress) {
                 Ok(()) => Ok(Ok(())),
@@ -28,17 +28,18 @@ impl Desk {
         if changed.is_ok() {
             self.passphrase = new;
         }
-        self.go_on(changed.flatten()).await;
+        self.reopen_and_report(changed.flatten()).await;
     }
 
-    pub(super) async fn recover(&mut self, what: Recover) {
+    pub(super) async fn recover(&mut self, what: RecoveryOp) {
         let prepared = match (&what, self.bare_address().await) {
             // Closing the node would needlessly drop every link and restart Tor.
-            (Recover::Make, Some(address)) => Ok(Pending::new_code(address)),
+            (RecoveryOp::Make, Some(address)) => Ok(PendingRecovery::new_code(address)),
             _ => {
                 let dir = self.dir.clone();
                 let passphrase = self.passphrase.as_ref().and_then(to_passphrase);
-                self.alone(move || Pending::prepare(&dir, passphrase, &what)).await
+                self.with_node_closed(move || PendingRecovery::prepare(&dir, passphrase, &what))
+                    .await
             }
         };
         match prepared {
@@ -47,27 +48,27 @@ impl Desk {
                 if self.open.is_none() {
                     self.open().await;
                 }
-                self.tell.news(News::Sheet(sheet));
+                self.sender.send(BackendEvent::Sheet(sheet));
             }
             Ok((pending, None)) => self.commit(pending).await,
-            Err(line) => self.go_on(Err(line)).await,
+            Err(line) => self.reopen_and_report(Err(line)).await,
         }
     }
 
     /// Commits the operation whose sheet is on screen, or discards it.
-    pub(super) async fn settle_sheet(&mut self, confirmed: bool) {
+    pub(super) async fn finish_recovery(&mut self, confirmed: bool) {
         match self.pending.take().filter(|_| confirmed) {
             Some(pending) => self.commit(pending).await,
-            None => self.go_on(Ok(())).await,
+            None => self.reopen_and_report(Ok(())).await,
         }
     }
 
-    async fn commit(&mut self, pending: Pending) {
+    async fn commit(&mut self, pending: PendingRecovery) {
         let dir = self.dir.clone();
         let passphrase = self.passphrase.as_ref().and_then(to_passphrase);
-        let progress = key_change_progress(self.tell.clone());
-        let done = self.alone(move || pending.commit(&dir, passphrase, progress)).await;
-        self.go_on(done).await;
+        let progress = key_change_progress(self.sender.clone());
+        let done = self.with_node_closed(move || pending.commit(&dir, passphrase, progress)).await;
+        self.reopen_and_report(done).await;
     }
 
     /// Returns the open profile's invite without mailbox and relays, as a recovery sheet shows it.
@@ -79,7 +80,7 @@ impl Desk {
     }
 
     /// Closes the node and runs `work`, which needs exclusive access to the profile.
-    async fn alone<T: Send + 'static>(
+    async fn with_node_closed<T: Send + 'static>(
         &mut self,
         work: impl FnOnce() -> Result<T, NoticeText> + Send + 'static,
     ) -> Result<T, NoticeText> {
@@ -90,24 +91,24 @@ impl Desk {
         tokio::task::spawn_blocking(work).await.unwrap_or_else(|error| Err(error.into()))
     }
 
-    /// Reopens the profile after [`Self::alone`] and reports the result.
-    async fn go_on(&mut self, done: Result<(), NoticeText>) {
+    /// Reopens the profile after [`Self::with_node_closed`] and reports the result.
+    async fn reopen_and_report(&mut self, done: Result<(), NoticeText>) {
         if self.open.is_none() {
             self.open().await;
         }
-        self.tell.news(match done {
-            Ok(()) => News::Done(About::Page),
-            Err(line) => News::Told(About::Page, line),
+        self.sender.send(match done {
+            Ok(()) => BackendEvent::Done(NoticeScope::Page),
+            Err(line) => BackendEvent::Failed(NoticeScope::Page, line),
         });
     }
 }
 
 /// Reports each new percentage of a key change.
-fn key_change_progress(tell: Tell) -> impl FnMut(KeyChangeProgress) {
+fn key_change_progress(tell: EventSender) -> impl FnMut(KeyChangeProgress) {
     let mut last = None;
     move |progress| {
         if last.replace(progress.percent()) != Some(progress.percent()) {
-            tell.news(News::KeyChange(progress.percent()));
+            tell.send(BackendEvent::KeyChange(progress.percent()));
         }
     }
 }

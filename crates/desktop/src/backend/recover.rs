@@ -5,18 +5,18 @@ use std::path::Path;
 use tortalk_client::profiles::{self, KeyChangeProgress, Passphrase};
 use tortalk_node::entropy::OsEntropy;
 use tortalk_node::invite::Invite;
-use tortalk_node::profile::{self, NextPerson};
+use tortalk_node::profile::{self, PreparedSuccessor};
 use tortalk_node::recovery::Code;
 
 use crate::notice_text::NoticeText;
-use crate::state::{Recover, Secret, Sheet};
+use crate::state::{RecoveryOp, RecoverySheet, Secret};
 
 /// A recovery operation that has not changed the profile yet.
-pub(super) enum Pending {
+pub(super) enum PendingRecovery {
     /// Store a new recovery code.
     NewCode(Code),
     /// Replace the stolen identity.
-    Stolen(Box<NextPerson>),
+    Stolen(Box<PreparedSuccessor>),
     /// Succeed the identity of a lost device.
     Lost {
         earlier: Invite,
@@ -26,23 +26,23 @@ pub(super) enum Pending {
     },
 }
 
-impl Pending {
+impl PendingRecovery {
     /// Checks the request against the profile, which no node may have open.
     pub(super) fn prepare(
         dir: &Path,
         passphrase: Option<Passphrase>,
-        what: &Recover,
-    ) -> Result<(Self, Option<Sheet>), NoticeText> {
+        what: &RecoveryOp,
+    ) -> Result<(Self, Option<RecoverySheet>), NoticeText> {
         let profile = profiles::open(dir, profiles::given(passphrase))?;
         Ok(match what {
-            Recover::Make => Self::new_code(profile.bare_address()),
-            Recover::Stolen { code, greeting } => {
+            RecoveryOp::Make => Self::new_code(profile.bare_address()),
+            RecoveryOp::Stolen { code, greeting } => {
                 let code = parse_code(code)?;
-                let next = profile.next_person(&code, greeting, &mut OsEntropy)?;
+                let next = profile.prepare_successor(&code, greeting, &mut OsEntropy)?;
                 let sheet = sheet(next.code(), next.bare_address());
                 (Self::Stolen(Box::new(next)), Some(sheet))
             }
-            Recover::Lost { address, code } => {
+            RecoveryOp::Lost { address, code } => {
                 let earlier =
                     Invite::find(address).map_err(|_| NoticeText::Message("people-invite-none"))?;
                 let code = parse_code(code)?;
@@ -54,7 +54,7 @@ impl Pending {
     }
 
     /// Prepares a new code for the identity at `address`. This needs no access to the profile.
-    pub(super) fn new_code(address: String) -> (Self, Option<Sheet>) {
+    pub(super) fn new_code(address: String) -> (Self, Option<RecoverySheet>) {
         let code = profile::generate_code(&mut OsEntropy);
         let sheet = sheet(&code, address);
         (Self::NewCode(code), Some(sheet))
@@ -77,15 +77,15 @@ impl Pending {
                 if let Some(own) = own {
                     profile.set_recovery(&own, &mut OsEntropy)?;
                 }
-                let done = profile.come_after(earlier.identity(), &code, &mut OsEntropy);
+                let done = profile.claim_succession(earlier.identity(), &code, &mut OsEntropy);
                 done.map(drop).map_err(Into::into)
             }
         }
     }
 }
 
-fn sheet(code: &Code, address: String) -> Sheet {
-    Sheet { code: Secret::new(code.to_text().to_string()), address }
+fn sheet(code: &Code, address: String) -> RecoverySheet {
+    RecoverySheet { code: Secret::new(code.to_text().to_string()), address }
 }
 
 fn parse_code(code: &Secret) -> Result<Code, NoticeText> {

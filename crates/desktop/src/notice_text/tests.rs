@@ -4,10 +4,10 @@ use std::path::{Path, PathBuf};
 use tortalk_client::profiles;
 
 use super::*;
-use crate::words::LANGUAGES;
+use crate::i18n::LANGUAGES;
 
 fn shown(language: &str, text: impl Into<NoticeText>) -> String {
-    text.into().localize(&Words::of(language)).replace(['\u{2068}', '\u{2069}'], "")
+    text.into().localize(&Translator::for_language(language)).replace(['\u{2068}', '\u{2069}'], "")
 }
 
 fn open_error(dir: &Path) -> OpenProfileError {
@@ -46,8 +46,8 @@ fn errors_of_a_real_profile_are_translated_and_name_the_file() {
 
 #[test]
 fn a_full_disk_is_recognised_inside_other_errors() {
-    let file = FileError::Unwritable { path: PathBuf::from("keys"), fault: StoreFault::Full };
-    let store = || StoreError::Fault(StoreFault::Full);
+    let file = FileError::Unwritable { path: PathBuf::from("keys"), fault: SqliteError::Full };
+    let store = || StoreError::Fault(SqliteError::Full);
     let texts: [NoticeText; 4] = [
         PassphraseError::Write(file.clone()).into(),
         RecoveryError::Open(OpenError::File(file)).into(),
@@ -73,9 +73,9 @@ fn no_language_shows_an_error_in_english() {
     let ids = errors.lines().filter_map(|line| Some(line.split_once(" = ")?.0));
     let ids: Vec<_> = ids.filter(|id| *id != "error-with-detail").collect();
     assert!(ids.contains(&"error-disk-full"));
-    let english = Words::of("en");
+    let english = Translator::for_language("en");
     for language in LANGUAGES.iter().filter(|language| language.code != "en") {
-        let words = Words::of(language.code);
+        let words = Translator::for_language(language.code);
         for id in &ids {
             assert_ne!(words.say(id), english.say(id), "{}", language.name);
         }

@@ -45,7 +45,7 @@ pub struct Person {
     /// Number of relays through which the contact is reachable.
     pub relays: usize,
     /// True if currently linked.
-    pub here: bool,
+    pub linked: bool,
     /// Number of unread messages.
     pub unread: u64,
     /// Number of messages still missing although later ones have arrived.
@@ -67,7 +67,7 @@ impl Person {
             moved: line.identity_before.is_some(),
             has_card: line.has_card,
             relays: line.relays,
-            here: line.linked,
+            linked: line.linked,
             unread: line.unread,
             missing: line.missing,
             added_at: line.added_at,
@@ -82,18 +82,18 @@ impl Person {
 
     /// True if the contact is linked and has accepted us, so that a message arrives immediately.
     pub const fn is_online(&self) -> bool {
-        self.here && self.has_card
+        self.linked && self.has_card
     }
 
     /// Returns the sort key for the chat list.
-    pub(super) fn order(&self) -> u64 {
+    pub(super) fn sort_key(&self) -> u64 {
         self.last.as_ref().map_or(self.added_at, |last| last.stored_at)
     }
 }
 
 /// A linked peer that is not a contact.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Near {
+pub struct NearbyPeer {
     /// The contact's identity.
     pub id: PersonId,
     /// The peer's self-chosen name; empty until it is known.
@@ -102,7 +102,7 @@ pub struct Near {
     pub wants_contact: bool,
 }
 
-impl Near {
+impl NearbyPeer {
     /// Converts the node's nearby line.
     pub fn from_line(line: &NearbyLine) -> Self {
         Self {

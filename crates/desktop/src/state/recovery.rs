@@ -1,6 +1,6 @@
 //! The recovery sheet for a lost or stolen device.
 
-use super::{About, Dialog, Machine, Order, Secret, State};
+use super::{Dialog, Effect, NoticeScope, PlatformCommand, Secret, State};
 
 /// State of the recovery UI.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -8,9 +8,9 @@ pub struct Recovery {
     /// True while an operation is in progress.
     pub busy: bool,
     /// The new sheet, until the user confirms or cancels it.
-    pub sheet: Option<Sheet>,
+    pub sheet: Option<RecoverySheet>,
     /// The result to report, until the user dismisses it.
-    pub outcome: Option<Outcome>,
+    pub outcome: Option<RecoveryOutcome>,
     /// The sheet on screen was printed, saved or copied.
     pub(super) is_exported: bool,
     /// The operation under way replaces a stolen key.
@@ -19,7 +19,7 @@ pub struct Recovery {
 
 /// A result of a recovery operation that the user has to act on.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Outcome {
+pub enum RecoveryOutcome {
     /// The stolen key was replaced.
     KeyReplaced,
     /// A sheet was cancelled after copies of it were made.
@@ -28,7 +28,7 @@ pub enum Outcome {
 
 /// A sheet that is shown once.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Sheet {
+pub struct RecoverySheet {
     /// The recovery code.
     pub code: Secret,
     /// The `mesh:…` address of the sheet's owner.
@@ -37,7 +37,7 @@ pub struct Sheet {
 
 /// A recovery operation. The profile's node is closed while it runs.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Recover {
+pub enum RecoveryOp {
     /// Generate a recovery code.
     Make,
     /// Replace a stolen key.
@@ -60,34 +60,34 @@ impl Recovery {
     /// The state after locking, which cancels an open sheet and so voids any copies of it.
     pub(super) fn after_lock(&self) -> Self {
         let is_void = self.sheet.is_some() && self.is_exported;
-        Self { outcome: is_void.then_some(Outcome::SheetVoid), ..Self::default() }
+        Self { outcome: is_void.then_some(RecoveryOutcome::SheetVoid), ..Self::default() }
     }
 }
 
 impl State {
-    pub(super) fn recover(&mut self, what: Recover) -> Vec<Order> {
-        self.drop_notice(&About::Page);
-        let replaces_key = matches!(what, Recover::Stolen { .. });
+    pub(super) fn recover(&mut self, what: RecoveryOp) -> Vec<Effect> {
+        self.drop_notice(&NoticeScope::Page);
+        let replaces_key = matches!(what, RecoveryOp::Stolen { .. });
         self.recovery = Recovery { busy: true, replaces_key, ..Recovery::default() };
-        self.after_saving_notes(Order::Recover(what))
+        self.after_saving_notes(Effect::Recover(what))
     }
 
-    pub(super) fn show_sheet(&mut self, sheet: Sheet) {
-        self.drop_notice(&About::Dialog);
+    pub(super) fn show_sheet(&mut self, sheet: RecoverySheet) {
+        self.drop_notice(&NoticeScope::Dialog);
         self.recovery.sheet = Some(sheet);
         self.dialog = Some(Dialog::Sheet);
     }
 
     /// Closes the sheet and commits or discards its operation.
-    pub(super) fn settle_sheet(&mut self, confirmed: bool) -> Vec<Order> {
-        self.drop_notice(&About::Dialog);
+    pub(super) fn finish_recovery(&mut self, confirmed: bool) -> Vec<Effect> {
+        self.drop_notice(&NoticeScope::Dialog);
         (self.recovery.sheet, self.dialog) = (None, None);
         if !confirmed {
             self.recovery.replaces_key = false;
-            self.recovery.outcome = self.recovery.is_exported.then_some(Outcome::SheetVoid);
+            self.recovery.outcome = self.recovery.is_exported.then_some(RecoveryOutcome::SheetVoid);
         }
-        let mut orders = self.after_saving_notes(Order::SettleSheet { confirmed });
-        orders.push(Order::Machine(Machine::DiscardSheet));
+        let mut orders = self.after_saving_notes(Effect::FinishRecovery { confirmed });
+        orders.push(Effect::Platform(PlatformCommand::DiscardSheet));
         orders
     }
 }

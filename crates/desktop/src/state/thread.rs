@@ -6,25 +6,25 @@ use tortalk_node::TEXT_BYTES_MAX;
 use tortalk_node::control::protocol::{HISTORY_BYTES_MAX, MessageLine};
 
 /// Messages per page.
-pub(super) const PAGE: usize = 100;
+pub(super) const PAGE_SIZE: usize = 100;
 /// Maximum number of loaded messages. Those farthest from the reading position are evicted.
-const KEPT_MAX: usize = 1_000;
+const LOADED_MAX: usize = 1_000;
 
 /// Load state of one end of the loaded range.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-pub enum End {
+pub enum LoadState {
     /// More messages may exist.
     #[default]
-    Open,
+    MayHaveMore,
     /// A page request is in flight.
-    Asked,
+    Loading,
     /// The start of the conversation, or its newest message, is loaded.
-    Reached,
+    Complete,
 }
 
 /// The direction in which to extend the loaded range.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Toward {
+pub enum PageDirection {
     /// Upwards.
     Older,
     /// Downwards.
@@ -39,26 +39,26 @@ pub struct Thread {
     /// The messages in display order.
     pub messages: VecDeque<MessageLine>,
     /// Load state of the older end.
-    pub older: End,
+    pub older: LoadState,
     /// Load state of the newer end.
-    pub newer: End,
+    pub newer: LoadState,
     /// Generation of this range. Pages requested for another generation are discarded.
-    pub part: u32,
+    pub generation: u32,
     /// The highest generation issued so far.
-    pub(super) parts: u32,
+    pub(super) last_generation: u32,
     /// The previous range, kept until the first page of this one arrives.
-    pub(super) before: Option<Box<Self>>,
+    pub(super) previous: Option<Box<Self>>,
     /// Row of the first message that was unread when the conversation was opened. The unread
     /// divider is shown above it.
     pub first_unread: Option<u64>,
     /// Messages stored after this row are not loaded yet. `None` until a page arrives.
-    pub(super) known_to: Option<u64>,
-    /// State of the catch-up request: `Asked` while it is in flight.
-    pub(super) since: End,
+    pub(super) loaded_up_to: Option<u64>,
+    /// State of the catch-up request: `Loading` while it is in flight.
+    pub(super) since: LoadState,
     /// True if a message arrived at the end while a request for newer messages was in flight.
-    again: bool,
+    newer_is_stale: bool,
     /// True if a message arrived while the catch-up request was in flight.
-    since_again: bool,
+    since_is_stale: bool,
     /// True if the last response had an unread message that sorts further up.
     pub(super) came_late: bool,
 }
@@ -66,7 +66,7 @@ pub struct Thread {
 impl Thread {
     /// Starts a range at `message`. `last` is the conversation's most recently stored row.
     pub(super) fn around(message: MessageLine, last: u64) -> Self {
-        Self { messages: [message].into(), known_to: Some(last), ..Self::default() }
+        Self { messages: [message].into(), loaded_up_to: Some(last), ..Self::default() }
     }
 
     /// Returns the row of the newest loaded message.
@@ -81,120 +81,125 @@ impl Thread {
 
     /// True if another page fits without evicting messages.
     pub(super) fn has_room(&self) -> bool {
-        self.messages.len() + PAGE <= KEPT_MAX
+        self.messages.len() + PAGE_SIZE <= LOADED_MAX
     }
 
     /// Marks a page request as in flight. Returns false if one already is, or if no page is left.
-    pub(super) fn ask(&mut self, toward: Toward) -> bool {
+    pub(super) fn start_request(&mut self, toward: PageDirection) -> bool {
         let end = match toward {
-            Toward::Older => &mut self.older,
-            Toward::Newer => &mut self.newer,
-            Toward::Since => &mut self.since,
+            PageDirection::Older => &mut self.older,
+            PageDirection::Newer => &mut self.newer,
+            PageDirection::Since => &mut self.since,
         };
         match end {
-            End::Asked => {
-                self.again |= toward == Toward::Newer;
-                self.since_again |= toward == Toward::Since;
+            LoadState::Loading => {
+                self.newer_is_stale |= toward == PageDirection::Newer;
+                self.since_is_stale |= toward == PageDirection::Since;
                 false
             }
-            End::Reached if toward == Toward::Older => false,
+            LoadState::Complete if toward == PageDirection::Older => false,
             _ => {
-                *end = End::Asked;
+                *end = LoadState::Loading;
                 true
             }
         }
     }
 
     /// Clears the in-flight state after a failed page request.
-    pub(super) fn was_refused(&mut self, toward: Toward) {
+    pub(super) fn on_request_failed(&mut self, toward: PageDirection) {
         match toward {
-            Toward::Older => self.older = End::Open,
-            Toward::Newer => self.newer = End::Open,
-            Toward::Since => self.since = End::Open,
+            PageDirection::Older => self.older = LoadState::MayHaveMore,
+            PageDirection::Newer => self.newer = LoadState::MayHaveMore,
+            PageDirection::Since => self.since = LoadState::MayHaveMore,
         }
     }
 
     /// Merges a page, which the node orders newest first. Returns true if another request is
     /// needed.
-    pub(super) fn take(&mut self, page: Vec<MessageLine>, toward: Toward, asked: usize) -> bool {
+    pub(super) fn merge_page(
+        &mut self,
+        page: Vec<MessageLine>,
+        toward: PageDirection,
+        asked: usize,
+    ) -> bool {
         // The node cuts a page short if its texts are long.
         let bytes: usize =
             page.iter().filter_map(|message| message.text.as_ref()).map(String::len).sum();
         let whole = page.len() < asked && bytes + TEXT_BYTES_MAX <= HISTORY_BYTES_MAX;
-        let end = if whole { End::Reached } else { End::Open };
+        let end = if whole { LoadState::Complete } else { LoadState::MayHaveMore };
         let latest = page.iter().map(|message| message.row).max().unwrap_or(0);
         match toward {
             // The newest page: anything missing is older.
-            Toward::Newer if self.messages.is_empty() => {
+            PageDirection::Newer if self.messages.is_empty() => {
                 self.messages = page.into_iter().rev().collect();
-                (self.older, self.newer) = (end, End::Reached);
-                self.known_to = Some(latest);
+                (self.older, self.newer) = (end, LoadState::Complete);
+                self.loaded_up_to = Some(latest);
             }
-            Toward::Older => {
+            PageDirection::Older => {
                 for message in page {
                     if !self.has(message.row) {
                         self.messages.push_front(message);
                     }
                 }
                 self.older = end;
-                if self.messages.len() > KEPT_MAX {
-                    self.messages.truncate(KEPT_MAX);
-                    self.newer = End::Open;
+                if self.messages.len() > LOADED_MAX {
+                    self.messages.truncate(LOADED_MAX);
+                    self.newer = LoadState::MayHaveMore;
                 }
             }
-            Toward::Newer => {
+            PageDirection::Newer => {
                 for message in page.into_iter().rev() {
                     if !self.has(message.row) {
                         self.messages.push_back(message);
                     }
                 }
                 self.newer = end;
-                self.forget_oldest();
+                self.evict_oldest();
             }
-            Toward::Since => {
+            PageDirection::Since => {
                 self.came_late = false;
                 for message in page.into_iter().rev() {
-                    self.put(message);
+                    self.insert_message(message);
                 }
-                self.known_to = self.known_to.max(Some(latest));
+                self.loaded_up_to = self.loaded_up_to.max(Some(latest));
                 self.since = end;
-                self.forget_oldest();
+                self.evict_oldest();
             }
         }
         match toward {
-            Toward::Older => false,
-            Toward::Newer => std::mem::take(&mut self.again),
-            Toward::Since => std::mem::take(&mut self.since_again) || !whole,
+            PageDirection::Older => false,
+            PageDirection::Newer => std::mem::take(&mut self.newer_is_stale),
+            PageDirection::Since => std::mem::take(&mut self.since_is_stale) || !whole,
         }
     }
 
     /// Inserts a message at its position, if that is within the loaded range.
-    fn put(&mut self, message: MessageLine) {
+    fn insert_message(&mut self, message: MessageLine) {
         if self.has(message.row) {
             return;
         }
         let place = match message.under {
             // Older nodes only know storage order.
             None => Some(self.messages.len()),
-            Some(0) => Some(0).filter(|_| self.older == End::Reached),
+            Some(0) => Some(0).filter(|_| self.older == LoadState::Complete),
             Some(row) => self.messages.iter().rposition(|m| m.row == row).map(|above| above + 1),
         };
         let Some(place) = place else { return };
         if place < self.messages.len() {
             self.came_late |= message.read == Some(false);
-        } else if self.newer != End::Reached {
+        } else if self.newer != LoadState::Complete {
             // The next page will include it.
-            self.again |= self.newer == End::Asked;
+            self.newer_is_stale |= self.newer == LoadState::Loading;
             return;
         }
         self.messages.insert(place, message);
     }
 
-    fn forget_oldest(&mut self) {
-        let over = self.messages.len().saturating_sub(KEPT_MAX);
+    fn evict_oldest(&mut self) {
+        let over = self.messages.len().saturating_sub(LOADED_MAX);
         if over > 0 {
             self.messages.drain(..over);
-            self.older = End::Open;
+            self.older = LoadState::MayHaveMore;
         }
     }
 
@@ -203,7 +208,7 @@ impl Thread {
     }
 
     /// Moves the unread divider above the first unread message.
-    pub(super) fn note_unread(&mut self) {
+    pub(super) fn update_unread_divider(&mut self) {
         let unread = self.messages.iter().find(|message| message.read == Some(false));
         self.first_unread = unread.map(|message| message.row);
     }

@@ -7,7 +7,7 @@ use std::fs;
 use std::io;
 use std::path::{Path, PathBuf};
 
-use super::{APP_ID, APP_NAME, NotHere};
+use super::{APP_ID, APP_NAME, Unsupported};
 
 /// The flag passed at login so that no window opens.
 pub const HIDDEN: &str = "--hidden";
@@ -27,25 +27,25 @@ impl Autostart {
     /// # Errors
     ///
     /// If the system has no autostart directory, or the executable's path is unknown.
-    pub fn here(arguments: &[OsString]) -> Result<Self, NotHere> {
+    pub fn for_current_exe(arguments: &[OsString]) -> Result<Self, Unsupported> {
         if cfg!(not(target_os = "linux")) {
-            return Err(NotHere);
+            return Err(Unsupported);
         }
-        let folder = config_folder().ok_or(NotHere)?.join("autostart");
+        let folder = config_folder().ok_or(Unsupported)?.join("autostart");
         // An AppImage runs from a mount point that disappears when it exits.
         let program = match std::env::var_os("APPIMAGE") {
             Some(file) => PathBuf::from(file),
-            None => std::env::current_exe().map_err(|_| NotHere)?,
+            None => std::env::current_exe().map_err(|_| Unsupported)?,
         };
         Self::new(&folder, &program, arguments)
     }
 
-    fn new(folder: &Path, program: &Path, arguments: &[OsString]) -> Result<Self, NotHere> {
+    fn new(folder: &Path, program: &Path, arguments: &[OsString]) -> Result<Self, Unsupported> {
         let command = [program.as_os_str(), OsStr::new(HIDDEN)].into_iter();
         let command: Option<Vec<String>> =
             command.chain(arguments.iter().map(OsString::as_os_str)).map(quote).collect();
         // Desktop files are text, so they cannot hold a path that is not.
-        let command = command.ok_or(NotHere)?.join(" ");
+        let command = command.ok_or(Unsupported)?.join(" ");
         let arguments = profile_arguments(&command).to_owned();
         let entry = format!(
             "[Desktop Entry]\nType=Application\nName={APP_NAME}\nIcon={APP_ID}\nExec={command}\n\
@@ -85,7 +85,7 @@ impl Autostart {
     /// # Errors
     ///
     /// If the file cannot be written.
-    pub fn follow(&self) -> io::Result<()> {
+    pub fn repair_if_moved(&self) -> io::Result<()> {
         for (file, entry) in self.own_entries() {
             // A second copy of the binary must not take over the entry of one that still exists.
             if is_enabled(&entry) && program(&entry).is_some_and(|program| !program.exists()) {

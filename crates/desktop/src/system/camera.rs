@@ -8,16 +8,16 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::mpsc::{self, RecvTimeoutError};
 use std::time::Duration;
 
-use tortalk_qr::{Gray, at_a_glance};
+use tortalk_qr::{Gray, scan_frame};
 
-use super::{Picture, aside};
+use super::{Picture, spawn_named};
 
 #[cfg(target_os = "linux")]
 mod linux;
 mod pixels;
 
 /// Polling interval for newly connected cameras.
-const LOOK_EVERY: Duration = Duration::from_secs(1);
+const POLL_INTERVAL: Duration = Duration::from_secs(1);
 
 /// A connected camera.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -36,13 +36,13 @@ pub enum Event {
     /// The texts of the QR codes in view.
     Codes(Vec<String>),
     /// Capture has ended.
-    Ended(Fault),
+    Ended(CameraError),
 }
 
 /// A camera error.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
-pub enum Fault {
+pub enum CameraError {
     /// The camera was unplugged or never existed.
     #[error("the camera was disconnected")]
     Gone,
@@ -59,29 +59,29 @@ pub enum Fault {
 
 /// Lists the cameras. `then` is called on another thread, with an empty list if there are none.
 pub fn list(then: impl FnOnce(Vec<Device>) + Send + 'static) {
-    aside("cameras", move || then(devices()));
+    spawn_named("cameras", move || then(devices()));
 }
 
 /// Monitors camera availability until dropped.
-pub struct Watch {
+pub struct CameraWatch {
     _until: mpsc::Sender<()>,
 }
 
-impl Watch {
+impl CameraWatch {
     /// Starts monitoring. `then` is called on another thread, immediately and whenever availability
     /// may have changed.
     pub fn start(then: impl Fn(bool) + Send + 'static) -> Self {
-        Self::of(plugged, || !devices().is_empty(), then)
+        Self::start_with(plugged, || !devices().is_empty(), then)
     }
 
     /// Polls only the cheap `plugged` check, because identifying a camera requires opening it.
-    fn of<Plugged: PartialEq>(
+    fn start_with<Plugged: PartialEq>(
         plugged: impl Fn() -> Plugged + Send + 'static,
         is_there: impl Fn() -> bool + Send + 'static,
         then: impl Fn(bool) + Send + 'static,
     ) -> Self {
         let (until, over) = mpsc::channel::<()>();
-        aside("cameras", move || {
+        spawn_named("cameras", move || {
             let mut known = None;
             loop {
                 let now = Some(plugged());
@@ -89,7 +89,7 @@ impl Watch {
                     then(is_there());
                     known = now;
                 }
-                if over.recv_timeout(LOOK_EVERY) != Err(RecvTimeoutError::Timeout) {
+                if over.recv_timeout(POLL_INTERVAL) != Err(RecvTimeoutError::Timeout) {
                     return;
                 }
             }
@@ -108,14 +108,14 @@ impl Camera {
     pub fn start(device: Device, on_event: impl Fn(Event) + Send + 'static) -> Self {
         let stopped = Arc::new(AtomicBool::new(false));
         let stop = Arc::clone(&stopped);
-        aside("camera", move || {
+        spawn_named("camera", move || {
             let mut scanner = Scanner::default();
             let fault = capture(&device, |frame| {
                 if stop.load(Ordering::Acquire) {
-                    return Next::Stop;
+                    return CaptureControl::Stop;
                 }
-                scanner.take(frame, &on_event);
-                Next::Frame
+                scanner.scan(frame, &on_event);
+                CaptureControl::Frame
             });
             if let Err(fault) = fault
                 && !stop.load(Ordering::Acquire)
@@ -135,7 +135,7 @@ impl Drop for Camera {
 
 /// Tells the capture loop to continue or stop.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Next {
+enum CaptureControl {
     Frame,
     Stop,
 }
@@ -175,8 +175,11 @@ fn devices() -> Vec<Device> {
 const fn plugged() {}
 
 #[cfg(not(target_os = "linux"))]
-fn capture(_device: &Device, _take: impl FnMut(&Frame<'_>) -> Next) -> Result<(), Fault> {
-    Err(Fault::Gone)
+fn capture(
+    _device: &Device,
+    _take: impl FnMut(&Frame<'_>) -> CaptureControl,
+) -> Result<(), CameraError> {
+    Err(CameraError::Gone)
 }
 
 /// Scans successive frames for QR codes.
@@ -186,10 +189,10 @@ struct Scanner {
 }
 
 impl Scanner {
-    fn take(&mut self, frame: &Frame<'_>, on_event: impl Fn(Event)) {
+    fn scan(&mut self, frame: &Frame<'_>, on_event: impl Fn(Event)) {
         // Cameras occasionally deliver truncated frames.
         let Some(picture) = pixels::picture(frame) else { return };
-        let codes = at_a_glance(&Gray::of_rgba(picture.size, &picture.rgba), self.frames);
+        let codes = scan_frame(&Gray::of_rgba(picture.size, &picture.rgba), self.frames);
         self.frames = self.frames.wrapping_add(1);
         on_event(Event::Frame(pixels::preview(&picture)));
         if !codes.is_empty() {

@@ -7,7 +7,7 @@ use std::process::{Command, Stdio};
 /// Dialog options: title, file filters, initial directory and name, and parent window.
 pub use rfd::FileDialog as Dialog;
 
-use super::{aside, portal, print};
+use super::{portal, print, spawn_named};
 
 /// The result of a file dialog.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -15,9 +15,9 @@ pub enum Picked {
     /// The user chose this file.
     File(PathBuf),
     /// The user cancelled the dialog.
-    Nothing,
+    Cancelled,
     /// This desktop has no file dialog. A text field for a path can replace it.
-    NotHere,
+    Unsupported,
 }
 
 /// Asks the user for an existing file. `then` is called on another thread.
@@ -34,8 +34,8 @@ pub fn save(dialog: Dialog, then: impl FnOnce(Picked) + Send + 'static) {
 /// Opens a directory, file or URL in its default application. `then` is called on another thread,
 /// with true if there is one.
 pub fn show(target: OsString, then: impl FnOnce(bool) + Send + 'static) {
-    aside("show", move || {
-        then(matches!(print::open(target.as_ref(), print::OPENER), print::Printed::Opened(_)));
+    spawn_named("show", move || {
+        then(matches!(print::open(target.as_ref(), print::OPENER), print::PrintOutcome::Opened(_)));
     });
 }
 
@@ -43,20 +43,23 @@ fn pick(
     ask: impl FnOnce() -> Option<PathBuf> + Send + 'static,
     then: impl FnOnce(Picked) + Send + 'static,
 ) {
-    aside("files", move || {
-        let picked =
-            if is_here() { ask().map_or(Picked::Nothing, Picked::File) } else { Picked::NotHere };
+    spawn_named("files", move || {
+        let picked = if is_available() {
+            ask().map_or(Picked::Cancelled, Picked::File)
+        } else {
+            Picked::Unsupported
+        };
         then(picked);
     });
 }
 
 /// True if a file dialog is available. This is checked first, because a missing dialog gives the
 /// same result as a cancelled one.
-fn is_here() -> bool {
+fn is_available() -> bool {
     if cfg!(not(target_os = "linux")) {
         return true;
     }
-    if zbus::block_on(portal::has("org.freedesktop.portal.FileChooser")) {
+    if zbus::block_on(portal::has_interface("org.freedesktop.portal.FileChooser")) {
         return true;
     }
     // `rfd` falls back to zenity if there is no portal.
@@ -78,12 +81,12 @@ mod tests {
     use super::*;
     use crate::system::test;
 
-    struct Chooser;
+    struct MockFileChooser;
 
-    type Given = HashMap<String, OwnedValue>;
+    type PortalOptions = HashMap<String, OwnedValue>;
 
     #[zbus::interface(name = "org.freedesktop.portal.FileChooser")]
-    impl Chooser {
+    impl MockFileChooser {
         #[zbus(property, name = "version")]
         fn version(&self) -> u32 {
             4
@@ -95,7 +98,7 @@ mod tests {
             #[zbus(header)] header: Header<'_>,
             _window: String,
             title: String,
-            options: Given,
+            options: PortalOptions,
         ) -> OwnedObjectPath {
             let files = HashMap::from([("uris", Value::from(vec!["file:///tmp/a%20b.png"]))]);
             let answer = (u32::from(title == "no"), files);
@@ -116,9 +119,9 @@ mod tests {
         if !test::has_bus(concat!(module_path!(), "::a_closed_dialog_is_not_a_missing_one")) {
             return;
         }
-        assert_eq!(picked("Open"), Picked::NotHere);
-        let _bus = portal::tests::serve(Chooser);
+        assert_eq!(picked("Open"), Picked::Unsupported);
+        let _bus = portal::tests::serve(MockFileChooser);
         assert_eq!(picked("Open"), Picked::File("/tmp/a b.png".into()));
-        assert_eq!(picked("no"), Picked::Nothing);
+        assert_eq!(picked("no"), Picked::Cancelled);
     }
 }

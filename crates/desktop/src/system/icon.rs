@@ -4,7 +4,7 @@ use super::Picture;
 
 /// The icon's badge.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Mark {
+pub enum Badge {
     /// No badge.
     Plain,
     /// Unread messages: a dot in the upper corner.
@@ -18,35 +18,35 @@ const SHARED: [u8; 3] = [0x5B, 0x4C, 0xC9];
 const RING: [u8; 3] = [0xFF, 0xFF, 0xFF];
 
 /// Supersampling factor along each axis.
-const FINE: usize = 4;
+const SUPERSAMPLING: usize = 4;
 
 /// Renders the icon as a square of `side` pixels.
-pub fn icon(side: usize, mark: Mark) -> Picture {
+pub fn icon(side: usize, mark: Badge) -> Picture {
     let mut rgba = Vec::with_capacity(side * side * 4);
-    let step = 1.0 / (side * FINE) as f32;
+    let step = 1.0 / (side * SUPERSAMPLING) as f32;
     for dot in 0..side * side {
-        let (left, top) = (dot % side * FINE, dot / side * FINE);
+        let (left, top) = (dot % side * SUPERSAMPLING, dot / side * SUPERSAMPLING);
         let mut sum = [0_u32; 3];
         let mut seen = 0;
-        for fine in 0..FINE * FINE {
-            let x = (left + fine % FINE) as f32 + 0.5;
-            let y = (top + fine / FINE) as f32 + 0.5;
+        for fine in 0..SUPERSAMPLING * SUPERSAMPLING {
+            let x = (left + fine % SUPERSAMPLING) as f32 + 0.5;
+            let y = (top + fine / SUPERSAMPLING) as f32 + 0.5;
             if let Some(colour) = colour(x * step, y * step, mark) {
                 seen += 1;
                 sum.iter_mut().zip(colour).for_each(|(sum, part)| *sum += u32::from(part));
             }
         }
         rgba.extend(sum.map(|part| u8::try_from(part / seen.max(1)).unwrap_or(u8::MAX)));
-        let opacity = seen * 255 / (FINE * FINE) as u32;
+        let opacity = seen * 255 / (SUPERSAMPLING * SUPERSAMPLING) as u32;
         rgba.push(u8::try_from(opacity).unwrap_or(u8::MAX));
     }
     Picture { size: [side, side], rgba }
 }
 
 /// Returns the colour at a point of the unit square, if the icon covers it.
-fn colour(x: f32, y: f32, mark: Mark) -> Option<[u8; 3]> {
+fn colour(x: f32, y: f32, mark: Badge) -> Option<[u8; 3]> {
     let within = |cx: f32, cy: f32, radius: f32| (x - cx).hypot(y - cy) <= radius;
-    if mark == Mark::Unread && within(0.77, 0.23, 0.23) {
+    if mark == Badge::Unread && within(0.77, 0.23, 0.23) {
         return Some(if within(0.77, 0.23, 0.17) { SHARED } else { RING });
     }
     match (within(0.33, 0.5, 0.31), within(0.67, 0.5, 0.31)) {
@@ -64,7 +64,7 @@ mod tests {
     const SIDES: [usize; 8] = [16, 24, 32, 48, 64, 128, 256, 512];
 
     fn png(side: usize) -> Vec<u8> {
-        let icon = icon(side, Mark::Plain);
+        let icon = icon(side, Badge::Plain);
         let side = side as u32;
         let picture = image::RgbaImage::from_raw(side, side, icon.rgba).expect("four bytes a dot");
         let mut png = std::io::Cursor::new(Vec::new());
@@ -74,7 +74,7 @@ mod tests {
 
     /// `UPDATE_ICONS=1 cargo test -p tortalk-desktop icon` regenerates the files.
     #[test]
-    fn the_files_are_what_is_painted() {
+    fn icon_files_match_the_rendered_icon() {
         let folder = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("assets/icons");
         for side in SIDES {
             let file = folder.join(format!("{side}.png"));
@@ -83,14 +83,14 @@ mod tests {
                 std::fs::write(&file, png(side)).expect("the tree can be written");
             }
             let found = image::open(&file).expect("an icon").into_rgba8();
-            assert_eq!(found.into_raw(), icon(side, Mark::Plain).rgba, "{side}");
+            assert_eq!(found.into_raw(), icon(side, Badge::Plain).rgba, "{side}");
         }
     }
 
     #[test]
     fn an_unread_message_shows_in_the_smallest_size() {
         let corner = |mark| icon(16, mark).rgba[(3 * 16 + 12) * 4..][..4].to_vec();
-        assert_eq!(corner(Mark::Unread), [0x5B, 0x4C, 0xC9, 0xFF]);
-        assert_ne!(corner(Mark::Plain), corner(Mark::Unread));
+        assert_eq!(corner(Badge::Unread), [0x5B, 0x4C, 0xC9, 0xFF]);
+        assert_ne!(corner(Badge::Plain), corner(Badge::Unread));
     }
 }

@@ -6,7 +6,7 @@ use futures_lite::StreamExt as _;
 use zbus::zvariant::{OwnedValue, Value};
 use zbus::{Connection, MatchRule, MessageStream, block_on, message};
 
-use super::{aside, portal};
+use super::{portal, spawn_named};
 
 const SETTINGS: &str = "org.freedesktop.portal.Settings";
 /// The standard settings namespace, and GNOME's older one.
@@ -15,8 +15,8 @@ const GNOME: &str = "org.gnome.desktop.interface";
 
 /// Calls `then` on another thread with true if motion should be reduced, initially and after each
 /// change. It is not called if the desktop does not report the setting.
-pub fn follow(then: impl Fn(bool) + Send + 'static) {
-    aside("motion", move || {
+pub fn watch_reduced_motion(then: impl Fn(bool) + Send + 'static) {
+    spawn_named("motion", move || {
         if let Err(error) = block_on(listen(then)) {
             tracing::debug!(%error, "could not read the reduced-motion setting");
         }
@@ -37,18 +37,18 @@ async fn listen(then: impl Fn(bool)) -> zbus::Result<()> {
     let service = Some(portal::SERVICE);
     let all = bus.call_method(service, portal::PATH, Some(SETTINGS), "ReadAll", &(spaces,)).await?;
     let all: BTreeMap<String, BTreeMap<String, OwnedValue>> = all.body().deserialize()?;
-    let mut wish = Wish::default();
+    let mut wish = MotionSettings::default();
     for (space, settings) in &all {
-        settings.iter().for_each(|(key, value)| wish.note(space, key, value));
+        settings.iter().for_each(|(key, value)| wish.update(space, key, value));
     }
-    then(wish.is_less());
+    then(wish.is_reduced());
     while let Some(change) = changes.next().await {
         let change = change?;
         let (space, key, value): (String, String, OwnedValue) = change.body().deserialize()?;
         let before = wish;
-        wish.note(&space, &key, &value);
+        wish.update(&space, &key, &value);
         if wish != before {
-            then(wish.is_less());
+            then(wish.is_reduced());
         }
     }
     Ok(())
@@ -56,14 +56,14 @@ async fn listen(then: impl Fn(bool)) -> zbus::Result<()> {
 
 /// The desktop's motion settings.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-struct Wish {
+struct MotionSettings {
     reduced: bool,
     /// True if GNOME's animations switch is off.
     off: bool,
 }
 
-impl Wish {
-    fn note(&mut self, space: &str, key: &str, value: &Value<'_>) {
+impl MotionSettings {
+    fn update(&mut self, space: &str, key: &str, value: &Value<'_>) {
         match (space, key, value) {
             (APPEARANCE, "reduced-motion", Value::U32(wish)) => self.reduced = *wish == 1,
             (GNOME, "enable-animations", Value::Bool(on)) => self.off = !on,
@@ -71,7 +71,7 @@ impl Wish {
         }
     }
 
-    const fn is_less(self) -> bool {
+    const fn is_reduced(self) -> bool {
         self.reduced || self.off
     }
 }
@@ -85,10 +85,10 @@ mod tests {
     use super::*;
     use crate::system::test;
 
-    struct Desktop;
+    struct MockSettings;
 
     #[zbus::interface(name = "org.freedesktop.portal.Settings")]
-    impl Desktop {
+    impl MockSettings {
         fn read_all(
             &self,
             spaces: Vec<String>,
@@ -105,9 +105,9 @@ mod tests {
         {
             return;
         }
-        let bus = portal::tests::serve(Desktop);
+        let bus = portal::tests::serve(MockSettings);
         let (told, heard) = mpsc::channel();
-        follow(move |less| told.send(less).expect("the test listens"));
+        watch_reduced_motion(move |less| told.send(less).expect("the test listens"));
         let next = || heard.recv_timeout(Duration::from_secs(10)).expect("it comes");
         assert!(next());
         let change = |space: &str, key: &str, value: Value<'_>| {

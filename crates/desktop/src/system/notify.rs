@@ -11,13 +11,13 @@ use futures_lite::StreamExt as _;
 use zbus::zvariant::Value;
 use zbus::{Connection, MatchRule, Message, MessageStream, block_on, connection, message};
 
-use super::{APP_ID, APP_NAME, aside};
+use super::{APP_ID, APP_NAME, spawn_named};
 
 const SERVICE: &str = "org.freedesktop.Notifications";
 const PATH: &str = "/org/freedesktop/Notifications";
 
 /// Timeout for calls to the service.
-const ANSWER_MAX: Duration = Duration::from_secs(5);
+const CALL_TIMEOUT: Duration = Duration::from_secs(5);
 /// Maximum length of the message preview. Services become slow with much longer texts.
 const TEXT_CHARS_MAX: usize = 240;
 /// The sound for a new chat message in the freedesktop.org sound naming specification.
@@ -30,7 +30,7 @@ const EXPIRED: u32 = 1;
 
 /// The content of a notification.
 #[derive(Clone, PartialEq, Eq)]
-pub struct Note {
+pub struct Notification {
     /// The first line, usually a name.
     pub title: String,
     /// The body text; truncated if long.
@@ -52,7 +52,7 @@ pub struct Click {
 
 /// Shows this app's notifications, and withdraws them when dropped.
 pub struct Notifier {
-    orders: Sender<Order>,
+    commands: Sender<NotifierCommand>,
 }
 
 impl Notifier {
@@ -60,36 +60,36 @@ impl Notifier {
     pub fn start(on_click: impl Fn(Click) + Send + 'static) -> Self {
         let (orders, received) = mpsc::channel();
         let worker = Worker::new(orders.clone(), on_click);
-        aside("notifications", move || worker.run(received));
-        Self { orders }
+        spawn_named("notifications", move || worker.run(received));
+        Self { commands: orders }
     }
 
     /// Shows `note`, replacing the notification for `chat`.
-    pub fn show(&self, chat: &str, note: Note) {
-        self.order(Order::Show { chat: chat.to_owned(), note });
+    pub fn show(&self, chat: &str, note: Notification) {
+        self.send(NotifierCommand::Show { chat: chat.to_owned(), note });
     }
 
     /// Withdraws the notification for `chat` once it has been read.
     pub fn withdraw(&self, chat: &str) {
-        self.order(Order::Withdraw { chat: chat.to_owned() });
+        self.send(NotifierCommand::Withdraw { chat: chat.to_owned() });
     }
 
-    fn order(&self, order: Order) {
+    fn send(&self, order: NotifierCommand) {
         // If the worker has exited, nothing can be shown anyway.
-        let _ended = self.orders.send(order);
+        let _ended = self.commands.send(order);
     }
 }
 
 impl Drop for Notifier {
     fn drop(&mut self) {
-        self.order(Order::End);
+        self.send(NotifierCommand::End);
     }
 }
 
 /// Shows an error that stays after the process has exited. Blocks until the service answers.
 pub fn show_error(text: &str) {
     let show = async {
-        let service = connection::Builder::session()?.method_timeout(ANSWER_MAX).build().await?;
+        let service = connection::Builder::session()?.method_timeout(CALL_TIMEOUT).build().await?;
         let hints = HashMap::from([("desktop-entry", Value::from(APP_ID))]);
         let actions: &[&str] = &[];
         let whole = (APP_NAME, 0_u32, APP_ID, APP_NAME, text, actions, hints, -1_i32);
@@ -100,54 +100,61 @@ pub fn show_error(text: &str) {
     }
 }
 
-enum Order {
-    Show { chat: String, note: Note },
+enum NotifierCommand {
+    Show { chat: String, note: Notification },
     Withdraw { chat: String },
     Token { id: u32, token: String },
     Clicked { id: u32, action: String },
-    Gone { id: u32 },
-    Lost,
+    Closed { id: u32 },
+    Disconnected,
     End,
 }
 
 struct Worker<F> {
-    orders: Sender<Order>,
+    orders: Sender<NotifierCommand>,
     service: Option<Connection>,
     /// The service's id for each chat's notification.
     shown: BTreeMap<String, u32>,
     /// The activation token that the service sends just before it reports a click.
     token: Option<(u32, String)>,
     /// True if the missing service has already been logged.
-    told: bool,
+    error_logged: bool,
     on_click: F,
 }
 
 impl<F: Fn(Click)> Worker<F> {
-    const fn new(orders: Sender<Order>, on_click: F) -> Self {
-        Self { orders, service: None, shown: BTreeMap::new(), token: None, told: false, on_click }
+    const fn new(orders: Sender<NotifierCommand>, on_click: F) -> Self {
+        Self {
+            orders,
+            service: None,
+            shown: BTreeMap::new(),
+            token: None,
+            error_logged: false,
+            on_click,
+        }
     }
 
-    fn run(mut self, orders: impl IntoIterator<Item = Order>) {
+    fn run(mut self, orders: impl IntoIterator<Item = NotifierCommand>) {
         for order in orders {
             match order {
-                Order::Show { chat, note } => match block_on(self.show(&chat, &note)) {
+                NotifierCommand::Show { chat, note } => match block_on(self.show(&chat, &note)) {
                     Ok(id) => {
                         self.shown.insert(chat, id);
-                        self.told = false;
+                        self.error_logged = false;
                     }
-                    Err(error) if !self.told => {
+                    Err(error) if !self.error_logged => {
                         tracing::info!(%error, "notifications are not available");
-                        self.told = true;
+                        self.error_logged = true;
                     }
                     Err(_) => {}
                 },
-                Order::Withdraw { chat } => {
+                NotifierCommand::Withdraw { chat } => {
                     if let Some(id) = self.shown.remove(&chat) {
                         self.close(id);
                     }
                 }
-                Order::Token { id, token } => self.token = Some((id, token)),
-                Order::Clicked { id, action } => {
+                NotifierCommand::Token { id, token } => self.token = Some((id, token)),
+                NotifierCommand::Clicked { id, action } => {
                     let token = self.token.take().filter(|(token_id, _)| *token_id == id);
                     let activation_token = token.map(|(_, token)| token);
                     if let Some(chat) = self.chat(id) {
@@ -155,13 +162,13 @@ impl<F: Fn(Click)> Worker<F> {
                         (self.on_click)(Click { chat, action, activation_token });
                     }
                 }
-                Order::Gone { id } => {
+                NotifierCommand::Closed { id } => {
                     if let Some(chat) = self.chat(id) {
                         self.shown.remove(&chat);
                     }
                 }
-                Order::Lost => self.service = None,
-                Order::End => break,
+                NotifierCommand::Disconnected => self.service = None,
+                NotifierCommand::End => break,
             }
         }
         std::mem::take(&mut self.shown).into_values().for_each(|id| self.close(id));
@@ -175,7 +182,7 @@ impl<F: Fn(Click)> Worker<F> {
         self.shown.iter().find(|(_, shown)| **shown == id).map(|(chat, _)| chat.clone())
     }
 
-    async fn show(&mut self, chat: &str, note: &Note) -> zbus::Result<u32> {
+    async fn show(&mut self, chat: &str, note: &Notification) -> zbus::Result<u32> {
         let service = match &self.service {
             Some(service) => service,
             None => self.service.insert(connect(self.orders.clone()).await?),
@@ -219,8 +226,8 @@ where
 }
 
 /// Connects to the service and forwards its signals from then on.
-async fn connect(orders: Sender<Order>) -> zbus::Result<Connection> {
-    let service = connection::Builder::session()?.method_timeout(ANSWER_MAX).build().await?;
+async fn connect(orders: Sender<NotifierCommand>) -> zbus::Result<Connection> {
+    let service = connection::Builder::session()?.method_timeout(CALL_TIMEOUT).build().await?;
     let rule = MatchRule::builder()
         .msg_type(message::Type::Signal)
         .sender(SERVICE)?
@@ -230,32 +237,32 @@ async fn connect(orders: Sender<Order>) -> zbus::Result<Connection> {
     let mut signals = MessageStream::for_match_rule(rule, &service, None).await?;
     let listen = async move {
         while let Some(Ok(signal)) = signals.next().await {
-            if let Some(order) = understand(&signal)
+            if let Some(order) = parse_signal(&signal)
                 && orders.send(order).is_err()
             {
                 return;
             }
         }
-        let _ended = orders.send(Order::Lost);
+        let _ended = orders.send(NotifierCommand::Disconnected);
     };
     service.executor().spawn(listen, "notifications").detach();
     Ok(service)
 }
 
-fn understand(signal: &Message) -> Option<Order> {
+fn parse_signal(signal: &Message) -> Option<NotifierCommand> {
     let header = signal.header();
     match header.member()?.as_str() {
         "ActivationToken" => {
             let (id, token) = signal.body().deserialize().ok()?;
-            Some(Order::Token { id, token })
+            Some(NotifierCommand::Token { id, token })
         }
         "ActionInvoked" => {
             let (id, action) = signal.body().deserialize().ok()?;
-            Some(Order::Clicked { id, action })
+            Some(NotifierCommand::Clicked { id, action })
         }
         "NotificationClosed" => {
             let (id, why): (u32, u32) = signal.body().deserialize().ok()?;
-            (why != EXPIRED).then_some(Order::Gone { id })
+            (why != EXPIRED).then_some(NotifierCommand::Closed { id })
         }
         _ => None,
     }
@@ -263,19 +270,19 @@ fn understand(signal: &Message) -> Option<Order> {
 
 /// Collapses a text to one truncated line.
 fn line(text: &str) -> String {
-    cut(&text.split_whitespace().collect::<Vec<_>>().join(" "))
+    truncate(&text.split_whitespace().collect::<Vec<_>>().join(" "))
 }
 
 /// Truncates a text and escapes it so that the service shows it literally.
 fn body(text: &str, markup: bool) -> String {
-    let text = cut(text);
+    let text = truncate(text);
     if !markup {
         return text;
     }
     text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;")
 }
 
-fn cut(text: &str) -> String {
+fn truncate(text: &str) -> String {
     match text.char_indices().nth(TEXT_CHARS_MAX) {
         Some((end, _)) => format!("{}…", text[..end].trim_end()),
         None => text.to_owned(),

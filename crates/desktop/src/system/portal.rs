@@ -14,15 +14,15 @@ const REQUEST: &str = "org.freedesktop.portal.Request";
 pub(super) type Options = HashMap<&'static str, Value<'static>>;
 
 /// The response to a portal request.
-pub(super) enum Answer {
+pub(super) enum PortalResponse {
     /// The user responded, with these results.
-    Given(HashMap<String, OwnedValue>),
+    Accepted(HashMap<String, OwnedValue>),
     /// The user cancelled the dialog.
-    Closed,
+    Cancelled,
 }
 
 /// True if the portal implements the interface `kind`.
-pub(super) async fn has(kind: &str) -> bool {
+pub(super) async fn has_interface(kind: &str) -> bool {
     let version = async {
         let bus = Connection::session().await?;
         let properties = Some("org.freedesktop.DBus.Properties");
@@ -33,12 +33,12 @@ pub(super) async fn has(kind: &str) -> bool {
 
 /// Makes a portal request and waits for the user. `body` builds the call's arguments from the
 /// options that it must include.
-pub(super) async fn ask<B>(
+pub(super) async fn request<B>(
     bus: &Connection,
     kind: &str,
     question: &str,
     body: impl FnOnce(Options) -> B,
-) -> zbus::Result<Answer>
+) -> zbus::Result<PortalResponse>
 where
     B: serde::Serialize + DynamicType,
 {
@@ -60,8 +60,8 @@ where
     let _place: OwnedObjectPath = asked.body().deserialize()?;
     let answer = answers.next().await.ok_or(zbus::Error::InvalidReply)??;
     match answer.body().deserialize()? {
-        (0_u32, given) => Ok(Answer::Given(given)),
-        (1, _) => Ok(Answer::Closed),
+        (0_u32, given) => Ok(PortalResponse::Accepted(given)),
+        (1, _) => Ok(PortalResponse::Cancelled),
         _ => Err(zbus::Error::Failure("the portal request failed".into())),
     }
 }

@@ -13,7 +13,7 @@ use std::process::{Command, Stdio};
 use zbus::zvariant::{Fd, OwnedValue, Value};
 use zbus::{Connection, block_on};
 
-use super::{aside, portal};
+use super::{portal, spawn_named};
 
 const PRINT: &str = "org.freedesktop.portal.Print";
 /// The command that opens a file in its default application.
@@ -21,7 +21,7 @@ pub(super) const OPENER: &str = "xdg-open";
 
 /// The outcome of printing.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Printed {
+pub enum PrintOutcome {
     /// The page was sent to the printer.
     Sent,
     /// The user cancelled the dialog.
@@ -40,17 +40,17 @@ pub fn print(
     pdf: Vec<u8>,
     title: String,
     file: PathBuf,
-    then: impl FnOnce(io::Result<Printed>) + Send + 'static,
+    then: impl FnOnce(io::Result<PrintOutcome>) + Send + 'static,
 ) {
-    aside("print", move || then(print_now(&pdf, &title, &file, OPENER)));
+    spawn_named("print", move || then(print_now(&pdf, &title, &file, OPENER)));
 }
 
-fn print_now(pdf: &[u8], title: &str, file: &Path, opener: &str) -> io::Result<Printed> {
+fn print_now(pdf: &[u8], title: &str, file: &Path, opener: &str) -> io::Result<PrintOutcome> {
     let mut options = OpenOptions::new();
     options.write(true).create(true).truncate(true).mode(0o600).open(file)?.write_all(pdf)?;
-    let done = match block_on(ask(title, File::open(file)?)) {
-        Ok(portal::Answer::Given(_)) => Printed::Sent,
-        Ok(portal::Answer::Closed) => Printed::Cancelled,
+    let done = match block_on(print_via_portal(title, File::open(file)?)) {
+        Ok(portal::PortalResponse::Accepted(_)) => PrintOutcome::Sent,
+        Ok(portal::PortalResponse::Cancelled) => PrintOutcome::Cancelled,
         Err(error) => {
             tracing::debug!(%error, "printing through the portal failed");
             return Ok(open(file, opener));
@@ -61,31 +61,31 @@ fn print_now(pdf: &[u8], title: &str, file: &Path, opener: &str) -> io::Result<P
     Ok(done)
 }
 
-async fn ask(title: &str, page: File) -> zbus::Result<portal::Answer> {
+async fn print_via_portal(title: &str, page: File) -> zbus::Result<portal::PortalResponse> {
     let bus = Connection::session().await?;
     // No parent window is given.
     let window = "";
     let nothing = HashMap::<&str, Value<'_>>::new;
-    let settings = portal::ask(&bus, PRINT, "PreparePrint", |options| {
+    let settings = portal::request(&bus, PRINT, "PreparePrint", |options| {
         (window, title, nothing(), nothing(), options)
     });
-    let portal::Answer::Given(settings) = settings.await? else {
-        return Ok(portal::Answer::Closed);
+    let portal::PortalResponse::Accepted(settings) = settings.await? else {
+        return Ok(portal::PortalResponse::Cancelled);
     };
     let token = settings.get("token").map(OwnedValue::try_clone).transpose()?;
-    portal::ask(&bus, PRINT, "Print", |mut options| {
+    portal::request(&bus, PRINT, "Print", |mut options| {
         options.extend(token.map(|token| ("token", Value::from(token))));
         (window, title, Fd::from(std::os::fd::OwnedFd::from(page)), options)
     })
     .await
 }
 
-pub(super) fn open(file: &Path, opener: &str) -> Printed {
+pub(super) fn open(file: &Path, opener: &str) -> PrintOutcome {
     let mut command = Command::new(opener);
     command.arg(file).stdin(Stdio::null()).stdout(Stdio::null()).stderr(Stdio::null());
     match command.status() {
-        Ok(status) if status.success() => Printed::Opened(file.into()),
-        _ => Printed::Saved(file.into()),
+        Ok(status) if status.success() => PrintOutcome::Opened(file.into()),
+        _ => PrintOutcome::Saved(file.into()),
     }
 }
 

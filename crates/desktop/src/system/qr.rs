@@ -7,18 +7,18 @@ use image::{ImageError, ImageReader, Limits};
 use qrcode::{Color, EcLevel, QrCode};
 use tortalk_qr::{Gray, find};
 
-use super::{Picture, aside};
+use super::{Picture, spawn_named};
 
 mod clipboard;
 mod page;
 
 /// Maximum pixel count of a scanned image. Phone cameras produce at most 200 million.
-const DOTS_MAX: u64 = 210_000_000;
+const PIXELS_MAX: u64 = 210_000_000;
 /// Memory limit for decoding one image.
-const UNPACKED_BYTES_MAX: u64 = 4 * DOTS_MAX;
+const UNPACKED_BYTES_MAX: u64 = 4 * PIXELS_MAX;
 
 /// Width of the quiet zone that scanners rely on, in modules.
-const QUIET: usize = 4;
+const QUIET_ZONE: usize = 4;
 
 /// The source of an image.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -51,7 +51,7 @@ pub enum ReadError {
 ///
 /// `then` is called on another thread, after some seconds for a large photo.
 pub fn read(source: Source, then: impl FnOnce(Result<Vec<String>, ReadError>) + Send + 'static) {
-    aside("read a code", move || {
+    spawn_named("read a code", move || {
         then(match source {
             Source::File(path) => read_file(&path),
             Source::Clipboard => clipboard::read(),
@@ -66,27 +66,27 @@ pub fn read_all(
     paths: Vec<PathBuf>,
     mut then: impl FnMut(&Path, Result<Vec<String>, ReadError>) + Send + 'static,
 ) {
-    aside("read codes", move || paths.iter().for_each(|path| then(path, read_file(path))));
+    spawn_named("read codes", move || paths.iter().for_each(|path| then(path, read_file(path))));
 }
 
 fn read_file(path: &Path) -> Result<Vec<String>, ReadError> {
     let unreadable = |error: io::Error| ReadError::Unreadable(error.kind());
     let open = || ImageReader::open(path).and_then(ImageReader::with_guessed_format);
     // Check the dimensions in the header before decoding.
-    let (width, height) = open().map_err(unreadable)?.into_dimensions().map_err(refused)?;
-    if u64::from(width) * u64::from(height) > DOTS_MAX {
+    let (width, height) = open().map_err(unreadable)?.into_dimensions().map_err(to_read_error)?;
+    if u64::from(width) * u64::from(height) > PIXELS_MAX {
         return Err(ReadError::TooLarge);
     }
     let mut reader = open().map_err(unreadable)?;
     let mut limits = Limits::default();
     limits.max_alloc = Some(UNPACKED_BYTES_MAX);
     reader.limits(limits);
-    let light = reader.decode().map_err(refused)?.into_luma8();
+    let light = reader.decode().map_err(to_read_error)?.into_luma8();
     let size = [light.width() as usize, light.height() as usize];
     Ok(find(Gray { size, light: light.into_raw() }))
 }
 
-fn refused(error: ImageError) -> ReadError {
+fn to_read_error(error: ImageError) -> ReadError {
     match error {
         ImageError::Limits(_) => ReadError::TooLarge,
         ImageError::IoError(error) if error.kind() != io::ErrorKind::UnexpectedEof => {
@@ -104,7 +104,7 @@ pub struct Code {
 }
 
 impl Code {
-    /// Encodes `text`. Returns `None` if it is too long for a QR code.
+    /// Encodes `text`. Returns `Disabled` if it is too long for a QR code.
     ///
     /// An invite is converted to upper case, which is equivalent and needs a third less space.
     pub fn new(text: &str) -> Option<Self> {
@@ -121,7 +121,7 @@ impl Code {
 
     /// Returns the side length in modules, including the quiet zone.
     pub fn modules(&self) -> usize {
-        self.side + 2 * QUIET
+        self.side + 2 * QUIET_ZONE
     }
 
     /// Renders the code in black on white, with `scale` pixels per module.
@@ -138,7 +138,7 @@ impl Code {
 
     /// True if a module is dark. The coordinates include the quiet zone.
     fn is_dark(&self, x: usize, y: usize) -> bool {
-        let inside = |at: usize| at.checked_sub(QUIET).filter(|&at| at < self.side);
+        let inside = |at: usize| at.checked_sub(QUIET_ZONE).filter(|&at| at < self.side);
         inside(x).zip(inside(y)).is_some_and(|(x, y)| self.dark[y * self.side + x])
     }
 
@@ -150,7 +150,7 @@ impl Code {
 
 /// Saves an image as a PNG file. `then` is called on another thread.
 pub fn save(picture: Picture, path: PathBuf, then: impl FnOnce(io::Result<()>) + Send + 'static) {
-    aside("save a code", move || then(save_now(picture, &path)));
+    spawn_named("save a code", move || then(save_now(picture, &path)));
 }
 
 fn save_now(picture: Picture, path: &Path) -> io::Result<()> {
@@ -169,8 +169,8 @@ fn save_now(picture: Picture, path: &Path) -> io::Result<()> {
 }
 
 /// Copies an image to the clipboard. `then` is called on another thread with the result.
-pub fn copy(picture: Picture, then: impl FnOnce(Result<(), super::NotHere>) + Send + 'static) {
-    aside("copy a code", move || then(clipboard::copy(picture)));
+pub fn copy(picture: Picture, then: impl FnOnce(Result<(), super::Unsupported>) + Send + 'static) {
+    spawn_named("copy a code", move || then(clipboard::copy(picture)));
 }
 
 #[cfg(test)]

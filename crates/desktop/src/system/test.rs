@@ -10,7 +10,7 @@ const INSIDE: &str = "TORTALK_TEST_INSIDE";
 /// Unwraps the result of starting `program`. Returns `None` if it is not installed, so the test
 /// must be skipped. With `CI=true` every test must run, so that is a failure instead.
 #[track_caller]
-pub(crate) fn started<T>(program: &str, outcome: io::Result<T>) -> Option<T> {
+pub(crate) fn unwrap_or_skip<T>(program: &str, outcome: io::Result<T>) -> Option<T> {
     match outcome {
         Err(error) if error.kind() == ErrorKind::NotFound => {
             let is_ci = std::env::var("CI").as_deref() == Ok("true");
@@ -45,7 +45,7 @@ pub(crate) fn has_display(name: &str) -> bool {
     let mut server = Command::new("Xvfb");
     server.args(["-displayfd", "1", "-nolisten", "tcp"]);
     server.stdout(Stdio::piped()).stderr(Stdio::null());
-    let Some(mut server) = started("Xvfb", server.spawn()).map(Server) else { return false };
+    let Some(mut server) = unwrap_or_skip("Xvfb", server.spawn()).map(Server) else { return false };
     let told = server.0.stdout.take().expect("piped");
     let mut number = String::new();
     BufReader::new(told).read_line(&mut number).expect("it tells its number");
@@ -71,14 +71,14 @@ fn run_again(program: &mut Command, name: &str) {
     let name = name.split_once("::").expect("with its crate").1;
     let output = program.args(["--exact", name, "--nocapture"]).env(INSIDE, "1").output();
     let called = program.get_program().to_string_lossy().into_owned();
-    let Some(output) = started(&called, output) else { return };
+    let Some(output) = unwrap_or_skip(&called, output) else { return };
     let said = String::from_utf8_lossy(&output.stdout);
     let complaints = String::from_utf8_lossy(&output.stderr);
     assert!(output.status.success() && said.contains("1 passed"), "{said}\n{complaints}");
 }
 
 #[test]
-fn a_missing_program_is_a_fault_only_where_every_test_has_to_run() {
+fn a_missing_tool_fails_tests_only_in_ci() {
     for (program, test) in [
         ("Xvfb", "system::qr::clipboard::tests::pictures_and_files_can_be_copied"),
         ("dbus-run-session", "system::files::tests::a_closed_dialog_is_not_a_missing_one"),

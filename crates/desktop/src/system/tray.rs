@@ -14,23 +14,23 @@ use ksni::menu::{CheckmarkItem, StandardItem};
 use ksni::{Category, MenuItem, OfflineReason, Status};
 use zbus::block_on;
 
-use super::icon::{Mark, icon};
-use super::{APP_ID, APP_NAME, aside};
+use super::icon::{Badge, icon};
+use super::{APP_ID, APP_NAME, spawn_named};
 
 /// Bus name of the tray's watcher service.
-const KEEPER: &str = "org.kde.StatusNotifierWatcher";
+const WATCHER_NAME: &str = "org.kde.StatusNotifierWatcher";
 
 /// Time within which the bus announces a new service to all clients.
-const NEWS_MAX: Duration = Duration::from_secs(1);
+const ANNOUNCE_DELAY: Duration = Duration::from_secs(1);
 
 /// Panel icon sizes, at normal and double pixel density.
 const SIDES: [usize; 4] = [16, 24, 32, 48];
 
 /// The appearance of the icon and its menu.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Look {
+pub struct TrayAppearance {
     /// The unread badge.
-    pub mark: Mark,
+    pub badge: Badge,
     /// True if notifications are paused, shown as a tick in the menu.
     pub paused: bool,
     /// The menu label for [`Event::Open`].
@@ -56,19 +56,19 @@ pub enum Event {
 
 /// The tray icon, removed when dropped.
 pub struct Tray {
-    looks: Sender<Look>,
+    looks: Sender<TrayAppearance>,
 }
 
 impl Tray {
     /// Starts the tray thread. `on_event` is called on another thread.
-    pub fn start(look: Look, on_event: impl Fn(Event) + Send + Sync + 'static) -> Self {
+    pub fn start(look: TrayAppearance, on_event: impl Fn(Event) + Send + Sync + 'static) -> Self {
         let (looks, changes) = mpsc::channel();
-        aside("tray", move || run(look, &changes, Arc::new(on_event)));
+        spawn_named("tray", move || run(look, &changes, Arc::new(on_event)));
         Self { looks }
     }
 
     /// Updates the icon's appearance.
-    pub fn show(&self, look: Look) {
+    pub fn show(&self, look: TrayAppearance) {
         // If the thread has exited, there is no tray to update.
         let _ended = self.looks.send(look);
     }
@@ -76,7 +76,7 @@ impl Tray {
 
 type OnEvent = Arc<dyn Fn(Event) + Send + Sync>;
 
-fn run(mut look: Look, changes: &Receiver<Look>, on_event: OnEvent) {
+fn run(mut look: TrayAppearance, changes: &Receiver<TrayAppearance>, on_event: OnEvent) {
     let handle = loop {
         let item = Item { look, shown: Cell::new(None), on_event: Arc::clone(&on_event) };
         let handle = match item.assume_sni_available(true).spawn() {
@@ -91,10 +91,10 @@ fn run(mut look: Look, changes: &Receiver<Look>, on_event: OnEvent) {
         // appears in between. It learns of any other tray promptly.
         let is_missed = || {
             handle.update(|item| item.shown.get()) == Some(Some(false))
-                && block_on(is_there()).unwrap_or(false)
+                && block_on(has_watcher()).unwrap_or(false)
         };
         let still_missed = || {
-            thread::sleep(NEWS_MAX);
+            thread::sleep(ANNOUNCE_DELAY);
             is_missed()
         };
         if !(is_missed() && still_missed()) {
@@ -109,7 +109,7 @@ fn run(mut look: Look, changes: &Receiver<Look>, on_event: OnEvent) {
     // The watcher was not reported offline, so the icon is visible.
     handle.update(|item| {
         if item.shown.get().is_none() {
-            item.tell(true);
+            item.report_visibility(true);
         }
     });
     while let Ok(look) = changes.recv() {
@@ -119,22 +119,23 @@ fn run(mut look: Look, changes: &Receiver<Look>, on_event: OnEvent) {
 }
 
 /// True if a tray watcher is currently running.
-async fn is_there() -> zbus::Result<bool> {
+async fn has_watcher() -> zbus::Result<bool> {
     let bus = zbus::Connection::session().await?;
     let (name, path) = ("org.freedesktop.DBus", "/org/freedesktop/DBus");
-    let answer = bus.call_method(Some(name), path, Some(name), "NameHasOwner", &KEEPER).await?;
+    let answer =
+        bus.call_method(Some(name), path, Some(name), "NameHasOwner", &WATCHER_NAME).await?;
     answer.body().deserialize()
 }
 
 struct Item {
-    look: Look,
+    look: TrayAppearance,
     /// The visibility that was last reported.
     shown: Cell<Option<bool>>,
     on_event: OnEvent,
 }
 
 impl Item {
-    fn tell(&self, shown: bool) {
+    fn report_visibility(&self, shown: bool) {
         if self.shown.replace(Some(shown)) != Some(shown) {
             (self.on_event)(Event::Shown(shown));
         }
@@ -155,18 +156,18 @@ impl ksni::Tray for Item {
     }
 
     fn status(&self) -> Status {
-        match self.look.mark {
-            Mark::Plain => Status::Active,
-            Mark::Unread => Status::NeedsAttention,
+        match self.look.badge {
+            Badge::Plain => Status::Active,
+            Badge::Unread => Status::NeedsAttention,
         }
     }
 
     fn icon_pixmap(&self) -> Vec<ksni::Icon> {
-        pixmaps(self.look.mark)
+        pixmaps(self.look.badge)
     }
 
     fn attention_icon_pixmap(&self) -> Vec<ksni::Icon> {
-        pixmaps(Mark::Unread)
+        pixmaps(Badge::Unread)
     }
 
     fn activate(&mut self, _x: i32, _y: i32) {
@@ -193,11 +194,11 @@ impl ksni::Tray for Item {
     }
 
     fn watcher_online(&self) {
-        self.tell(true);
+        self.report_visibility(true);
     }
 
     fn watcher_offline(&self, _why: OfflineReason) -> bool {
-        self.tell(false);
+        self.report_visibility(false);
         // The tray may come back.
         true
     }
@@ -213,16 +214,16 @@ fn label(words: &str) -> String {
     words.replace('_', "__")
 }
 
-fn pixmaps(mark: Mark) -> Vec<ksni::Icon> {
-    static PLAIN: LazyLock<Vec<ksni::Icon>> = LazyLock::new(|| paint(Mark::Plain));
-    static UNREAD: LazyLock<Vec<ksni::Icon>> = LazyLock::new(|| paint(Mark::Unread));
+fn pixmaps(mark: Badge) -> Vec<ksni::Icon> {
+    static PLAIN: LazyLock<Vec<ksni::Icon>> = LazyLock::new(|| paint(Badge::Plain));
+    static UNREAD: LazyLock<Vec<ksni::Icon>> = LazyLock::new(|| paint(Badge::Unread));
     match mark {
-        Mark::Plain => PLAIN.clone(),
-        Mark::Unread => UNREAD.clone(),
+        Badge::Plain => PLAIN.clone(),
+        Badge::Unread => UNREAD.clone(),
     }
 }
 
-fn paint(mark: Mark) -> Vec<ksni::Icon> {
+fn paint(mark: Badge) -> Vec<ksni::Icon> {
     let paint = |&side: &usize| {
         let mut data = icon(side, mark).rgba;
         // Trays expect ARGB order.

@@ -3,15 +3,20 @@
 use eframe::egui::{Rect, Ui, vec2};
 use tortalk_node::control::protocol::Elsewhere;
 
-use crate::look::Side;
-use crate::look::icons::{Icon, icon};
-use crate::look::theme::{self, Type};
-use crate::look::widgets;
-use crate::state::{About, Action, Outcome};
-use crate::window::Scene;
+use crate::design::LayoutDirection;
+use crate::design::icons::{Icon, icon};
+use crate::design::theme::{self, Typography};
+use crate::design::widgets;
+use crate::state::{Action, NoticeScope, RecoveryOutcome};
+use crate::window::ViewContext;
 
 /// Renders the active bars and returns the rest of `all`.
-pub(super) fn notices(ui: &mut Ui, all: Rect, scene: Scene<'_>, out: &mut Vec<Action>) -> Rect {
+pub(super) fn notices(
+    ui: &mut Ui,
+    all: Rect,
+    scene: ViewContext<'_>,
+    out: &mut Vec<Action>,
+) -> Rect {
     let elsewhere = scene.state.status.as_ref().and_then(|status| status.elsewhere);
     let all = match elsewhere {
         None => all,
@@ -36,8 +41,8 @@ pub(super) fn notices(ui: &mut Ui, all: Rect, scene: Scene<'_>, out: &mut Vec<Ac
     });
     let all = scene.state.recovery.outcome.map_or(all, |outcome| {
         let line = scene.words.say(match outcome {
-            Outcome::KeyReplaced => "side-key-replaced",
-            Outcome::SheetVoid => "side-sheet-void",
+            RecoveryOutcome::KeyReplaced => "side-key-replaced",
+            RecoveryOutcome::SheetVoid => "side-sheet-void",
         });
         let bar = |ui: &mut Ui| closable_bar(ui, all, &line, scene, Action::DismissOutcome, out);
         ui.push_id("outcome", bar).inner
@@ -46,9 +51,9 @@ pub(super) fn notices(ui: &mut Ui, all: Rect, scene: Scene<'_>, out: &mut Vec<Ac
         .state
         .notice
         .as_ref()
-        .filter(|notice| matches!(notice.about, About::Store | About::App));
+        .filter(|notice| matches!(notice.scope, NoticeScope::Store | NoticeScope::App));
     let Some(notice) = notice else { return all };
-    closable_bar(ui, all, &notice.line.localize(scene.words), scene, Action::Understood, out)
+    closable_bar(ui, all, &notice.line.localize(scene.words), scene, Action::DismissNotice, out)
 }
 
 /// Paints a bar whose close button triggers `on_close`, and returns the rest of `all`.
@@ -56,12 +61,12 @@ fn closable_bar(
     ui: &mut Ui,
     all: Rect,
     line: &str,
-    scene: Scene<'_>,
+    scene: ViewContext<'_>,
     on_close: Action,
     out: &mut Vec<Action>,
 ) -> Rect {
     let (bar, rest) = warning_bar(ui, all, line);
-    let close = Side::of(ui).at_end(bar, 28.0, 22.0);
+    let close = LayoutDirection::of(ui).at_end(bar, 28.0, 22.0);
     if widgets::icon_button(ui, close, Icon::X, &scene.words.say("close")).clicked() {
         out.push(on_close);
     }
@@ -71,13 +76,13 @@ fn closable_bar(
 /// Renders a warning bar. Returns its rectangle and the area below it.
 pub(super) fn warning_bar(ui: &mut Ui, all: Rect, line: &str) -> (Rect, Rect) {
     let t = theme::of(ui);
-    let side = Side::of(ui);
+    let side = LayoutDirection::of(ui);
     let room = all.width() - 44.0 - 52.0;
-    let height = widgets::galley(ui, Type::Body, t.text, line, room, usize::MAX).size().y;
+    let height = widgets::galley(ui, Typography::Body, t.text, line, room, usize::MAX).size().y;
     let bar = all.with_max_y(all.top() + height + 24.0);
     ui.painter().rect_filled(bar, 0, widgets::mix(t.page, t.warn, 0.15));
     icon(ui, side.at(bar, 24.0, 22.0), 20.0, Icon::TriangleAlert, t.warn);
     let place = side.between(bar, 44.0, 44.0 + room).shrink2(vec2(0.0, 12.0));
-    widgets::flow(ui, place, Type::Body, t.text, line);
+    widgets::wrapped_label(ui, place, Typography::Body, t.text, line);
     (bar, all.with_min_y(bar.bottom()))
 }

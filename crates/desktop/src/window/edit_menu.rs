@@ -2,18 +2,18 @@
 
 use eframe::egui::{Event, Key, Modifiers, Rect, Ui};
 
-use crate::look::icons::Icon;
-use crate::look::text::registry::{self, Command, Popup};
-use crate::look::theme::{self, Type};
-use crate::look::widgets::{self, Lead, menu_row};
+use crate::design::icons::Icon;
+use crate::design::text::registry::{self, EditCommand, Popup};
+use crate::design::theme::{self, Typography};
+use crate::design::widgets::{self, MenuIcon, menu_row};
+use crate::i18n::Translator;
 use crate::say;
-use crate::words::Words;
 
-const ENTRIES: [(Command, Icon, &str, &str); 4] = [
-    (Command::Cut, Icon::Scissors, "edit-cut", "Ctrl X"),
-    (Command::Copy, Icon::Copy, "edit-copy", "Ctrl C"),
-    (Command::Paste, Icon::ClipboardPaste, "edit-paste", "Ctrl V"),
-    (Command::SelectAll, Icon::Type, "edit-select-all", "Ctrl A"),
+const ENTRIES: [(EditCommand, Icon, &str, &str); 4] = [
+    (EditCommand::Cut, Icon::Scissors, "edit-cut", "Ctrl X"),
+    (EditCommand::Copy, Icon::Copy, "edit-copy", "Ctrl C"),
+    (EditCommand::Paste, Icon::ClipboardPaste, "edit-paste", "Ctrl V"),
+    (EditCommand::SelectAll, Icon::Type, "edit-select-all", "Ctrl A"),
 ];
 
 /// Closes the popup on any key. Runs before the views, so that Esc does not also close a dialog.
@@ -24,23 +24,24 @@ pub(super) fn close_on_key(ui: &Ui) {
     let is_key =
         |event: &Event| matches!(event, Event::Key { pressed: true, .. } | Event::Paste(_));
     if ui.input_mut(|input| input.consume_key(Modifiers::NONE, Key::Escape)) {
-        registry::close_popup(ui.ctx(), Some(Command::Dismiss));
+        registry::close_popup(ui.ctx(), Some(EditCommand::Dismiss));
     } else if ui.input(|input| input.events.iter().any(is_key)) {
         registry::close_popup(ui.ctx(), None);
     }
 }
 
 /// Paints the popup, if a field has requested one.
-pub(super) fn show(ui: &Ui, words: &Words) {
+pub(super) fn show(ui: &Ui, words: &Translator) {
     let mut chosen = None;
     let close = match registry::popup(ui.ctx()) {
         None => return,
         Some(Popup::Menu { at, can_copy, .. }) => {
             widgets::menu(ui, "edit menu", Rect::from_min_max(at, at), |ui| {
                 for (command, icon, label, keys) in ENTRIES {
-                    let enabled = can_copy || !matches!(command, Command::Cut | Command::Copy);
+                    let enabled =
+                        can_copy || !matches!(command, EditCommand::Cut | EditCommand::Copy);
                     let label = words.say(label);
-                    let row = |ui: &mut Ui| menu_row(ui, Lead::Icon(icon), &label, keys, false);
+                    let row = |ui: &mut Ui| menu_row(ui, MenuIcon::Icon(icon), &label, keys, false);
                     if ui.add_enabled_ui(enabled, row).inner.clicked() {
                         chosen = Some(command);
                     }
@@ -50,7 +51,7 @@ pub(super) fn show(ui: &Ui, words: &Words) {
         Some(Popup::TooLong { field, limit }) => {
             let text = say!(words, "edit-too-long", limit = limit / 1024);
             widgets::popup(ui, "edit refused", field, 336.0, |ui| {
-                widgets::label(ui, Type::Body, theme::of(ui).bad, &text);
+                widgets::label(ui, Typography::Body, theme::of(ui).bad, &text);
             })
         }
     };

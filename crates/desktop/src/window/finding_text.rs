@@ -2,16 +2,16 @@
 
 use tortalk_client::doctor::Value;
 
+use crate::i18n::{self, Translator, sentence};
 use crate::say;
 use crate::state::Finding;
-use crate::words::{self, Words, sentence};
 
 const MINUTE: u64 = 60_000;
 const TWO_HOURS: u64 = 2 * 60 * MINUTE;
 const TWO_DAYS: u64 = 48 * 60 * MINUTE;
 
 /// Returns a finding's description and its remedy, if any.
-pub(super) fn answer(words: &Words, finding: &Finding) -> (String, String) {
+pub(super) fn answer(words: &Translator, finding: &Finding) -> (String, String) {
     translated(words, finding).unwrap_or_else(|| {
         // `doctor` separates the two with a colon.
         let (is, to_do) = finding.line.split_once(": ").unwrap_or((&finding.line, ""));
@@ -20,23 +20,26 @@ pub(super) fn answer(words: &Words, finding: &Finding) -> (String, String) {
 }
 
 /// Returns the two lines of a finding's translation. Without one, callers fall back to English.
-pub(super) fn translated(words: &Words, finding: &Finding) -> Option<(String, String)> {
+pub(super) fn translated(words: &Translator, finding: &Finding) -> Option<(String, String)> {
     if finding.id.starts_with("relay-")
         && let Some(Value::Text(url)) = finding.values.get("url")
     {
         // Relay states share their strings with the settings page.
         return Some((url.clone(), words.find(&format!("settings-{}", finding.id), &[])?));
     }
-    let texts: Vec<(&'static str, String)> =
-        finding.values.iter().map(|(name, value)| (*name, in_words(words, name, value))).collect();
-    let with: Vec<(&'static str, words::Value<'_>)> =
+    let texts: Vec<(&'static str, String)> = finding
+        .values
+        .iter()
+        .map(|(name, value)| (*name, format_value(words, name, value)))
+        .collect();
+    let with: Vec<(&'static str, i18n::MessageArg<'_>)> =
         texts.iter().map(|(name, text)| (*name, text.into())).collect();
     let text = words.find(&format!("doctor-{}", finding.id), &with)?;
     let (is, to_do) = text.split_once('\n').unwrap_or((&text, ""));
     Some((is.to_owned(), to_do.to_owned()))
 }
 
-fn in_words(words: &Words, name: &str, value: &Value) -> String {
+fn format_value(words: &Translator, name: &str, value: &Value) -> String {
     let ms = match (name, value) {
         (_, Value::Span(ms)) => ms,
         ("whose", Value::Text(whose)) if whose.is_empty() => {

@@ -4,21 +4,21 @@ use std::path::PathBuf;
 
 use eframe::egui::{Area, Id, Order, Rect, Ui};
 
-use super::Scene;
-use crate::look::{
-    theme::{self, Type},
-    widgets::{Anchor, words},
+use super::ViewContext;
+use crate::design::{
+    theme::{self, Typography},
+    widgets::{Anchor, line_label},
 };
-use crate::state::{Action, Dialog, Machine, PersonId};
+use crate::state::{Action, Dialog, PersonId, PlatformCommand};
 
 mod add;
-mod before;
-mod code;
 mod contact;
 mod dropped;
 mod parts;
 mod paste;
+mod qr_view;
 mod recovery_sheet;
+mod startup;
 mod stranger;
 
 #[cfg(test)]
@@ -28,16 +28,16 @@ pub(super) use parts::digits;
 
 /// State of these views that persists between frames.
 #[derive(Default)]
-pub struct Memory {
-    before: before::Memory,
-    hello: stranger::Memory,
+pub struct PeopleViewState {
+    startup: startup::StartupState,
+    hello: stranger::HelloState,
     /// The dialog that the next two fields belong to. Opening another dialog resets them.
     dialog: Option<Dialog>,
-    add: add::Memory,
-    contact: contact::Memory,
+    add: add::AddDialogState,
+    contact: contact::ContactDialogState,
 }
 
-impl Memory {
+impl PeopleViewState {
     /// Records that the hello page is not open.
     pub const fn leave(&mut self) {
         self.hello.leave();
@@ -46,12 +46,12 @@ impl Memory {
     /// Keeps only what the start and lock screens need.
     #[must_use]
     pub fn locked(self) -> Self {
-        Self { before: self.before, ..Self::default() }
+        Self { startup: self.startup, ..Self::default() }
     }
 
     /// Wipes what was typed on the start and lock screens.
     pub fn opened(&mut self) {
-        self.before = before::Memory::default();
+        self.startup = startup::StartupState::default();
     }
 
     /// Discards the input of the last dialog once none is open.
@@ -63,14 +63,14 @@ impl Memory {
 }
 
 /// Renders the screens shown until a profile is open.
-pub fn before(
+pub fn show_startup(
     ui: &mut Ui,
     rect: Rect,
-    scene: Scene<'_>,
-    memory: &mut Memory,
+    scene: ViewContext<'_>,
+    memory: &mut PeopleViewState,
     out: &mut Vec<Action>,
 ) {
-    before::show(ui, rect, scene, &mut memory.before, out);
+    startup::show(ui, rect, scene, &mut memory.startup, out);
 }
 
 /// Renders an incoming contact request.
@@ -78,8 +78,8 @@ pub fn request(
     ui: &mut Ui,
     rect: Rect,
     who: &PersonId,
-    scene: Scene<'_>,
-    _memory: &mut Memory,
+    scene: ViewContext<'_>,
+    _memory: &mut PeopleViewState,
     out: &mut Vec<Action>,
 ) {
     stranger::request(ui, rect, who, scene, out);
@@ -90,8 +90,8 @@ pub fn hello(
     ui: &mut Ui,
     rect: Rect,
     who: &PersonId,
-    scene: Scene<'_>,
-    memory: &mut Memory,
+    scene: ViewContext<'_>,
+    memory: &mut PeopleViewState,
     out: &mut Vec<Action>,
 ) {
     stranger::hello(ui, rect, who, scene, &mut memory.hello, out);
@@ -101,8 +101,8 @@ pub fn hello(
 pub fn dialog(
     ui: &mut Ui,
     dialog: &Dialog,
-    scene: Scene<'_>,
-    memory: &mut Memory,
+    scene: ViewContext<'_>,
+    memory: &mut PeopleViewState,
     out: &mut Vec<Action>,
 ) {
     if memory.dialog.as_ref() != Some(dialog) {
@@ -115,17 +115,17 @@ pub fn dialog(
         Dialog::Rename(who) => contact::rename(ui, who, scene, &mut memory.contact, out),
         Dialog::Remove(who) => contact::remove(ui, who, scene, out),
         Dialog::Block(who) => contact::block(ui, who, scene, out),
-        Dialog::Palette | Dialog::Keys | Dialog::Link(_) | Dialog::Sheet => {}
+        Dialog::Palette | Dialog::Shortcuts | Dialog::Link(_) | Dialog::Sheet => {}
     }
 }
 
 /// Paints the dialog with a recovery sheet that is not confirmed yet.
-pub fn recovery_sheet(ui: &Ui, scene: Scene<'_>, out: &mut Vec<Action>) {
+pub fn recovery_sheet(ui: &Ui, scene: ViewContext<'_>, out: &mut Vec<Action>) {
     recovery_sheet::show(ui, scene, out);
 }
 
 /// Accepts images dropped anywhere on the window, to scan them for invites.
-pub fn dropped(ui: &Ui, scene: Scene<'_>, out: &mut Vec<Action>) {
+pub fn handle_dropped_files(ui: &Ui, scene: ViewContext<'_>, out: &mut Vec<Action>) {
     let (held, files) = ui.input(|input| {
         let files = input.raw.dropped_files.iter().map(|file| file.path().to_owned());
         (!input.raw.hovered_files.is_empty(), files.collect::<Vec<PathBuf>>())
@@ -137,13 +137,13 @@ pub fn dropped(ui: &Ui, scene: Scene<'_>, out: &mut Vec<Action>) {
         over.fixed_pos(all.min).show(ui.ctx(), |ui| {
             ui.painter().rect_filled(all, 0, t.page.gamma_multiply(0.92));
             let room = all.width() - 32.0;
-            words(ui, all.center(), Anchor::Middle, Type::Title, t.text, &says, room);
+            line_label(ui, all.center(), Anchor::Middle, Typography::Title, t.text, &says, room);
         });
     }
     if !files.is_empty() {
         if scene.state.dialog != Some(Dialog::Add) {
-            out.push(Action::Ask(Dialog::Add));
+            out.push(Action::OpenDialog(Dialog::Add));
         }
-        out.push(Action::Machine(Machine::ReadPictures(files)));
+        out.push(Action::Platform(PlatformCommand::ReadPictures(files)));
     }
 }

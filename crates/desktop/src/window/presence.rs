@@ -1,16 +1,16 @@
 //! A contact's presence, and what happens to messages while the contact is offline.
 
 use eframe::egui::Color32;
-use tortalk_client::words::safety::Stand;
+use tortalk_client::strings::safety::SafetySummary;
 use tortalk_node::control::protocol::{ContactRelay, RelayState, Unreached};
 
-use super::{Scene, relay_status};
-use crate::look::theme::Tokens;
+use super::{ViewContext, relay_status};
+use crate::design::theme::Tokens;
 use crate::say;
 use crate::state::Person;
 
 /// Returns the message id and colour of the status line under a contact's name.
-pub(super) fn line(t: &Tokens, scene: Scene<'_>, person: &Person) -> (&'static str, Color32) {
+pub(super) fn line(t: &Tokens, scene: ViewContext<'_>, person: &Person) -> (&'static str, Color32) {
     let relays = scene.state.relays_of(&person.id);
     if person.is_blocked() {
         ("talk-blocked", t.bad)
@@ -20,7 +20,7 @@ pub(super) fn line(t: &Tokens, scene: Scene<'_>, person: &Person) -> (&'static s
         ("talk-moved", t.warn)
     } else if !person.has_card {
         ("talk-not-accepted", t.soft)
-    } else if person.here {
+    } else if person.linked {
         ("talk-here", t.good)
     } else if is_waiting_for_tor(scene) {
         // req: TOR-53
@@ -37,8 +37,8 @@ pub(super) fn line(t: &Tokens, scene: Scene<'_>, person: &Person) -> (&'static s
 }
 
 /// Explains why none of an offline contact's relays takes messages, and what would help.
-pub(super) fn why_waiting(scene: Scene<'_>, person: &Person) -> Option<String> {
-    if person.here || person.is_blocked() || is_waiting_for_tor(scene) {
+pub(super) fn explain_delay(scene: ViewContext<'_>, person: &Person) -> Option<String> {
+    if person.linked || person.is_blocked() || is_waiting_for_tor(scene) {
         return None;
     }
     let relay = failed_relay(scene.state.relays_of(&person.id))?;
@@ -61,7 +61,7 @@ pub(super) fn why_waiting(scene: Scene<'_>, person: &Person) -> Option<String> {
 }
 
 /// Describes the state of one of a contact's relays.
-pub(super) fn describe(scene: Scene<'_>, relay: &ContactRelay) -> String {
+pub(super) fn describe(scene: ViewContext<'_>, relay: &ContactRelay) -> String {
     match relay.state {
         Some(state) => {
             // The advice for this reason is about an address that the user has typed.
@@ -72,8 +72,11 @@ pub(super) fn describe(scene: Scene<'_>, relay: &ContactRelay) -> String {
     }
 }
 
-fn is_waiting_for_tor(scene: Scene<'_>) -> bool {
-    matches!(scene.state.stand(), Stand::GettingReady { .. } | Stand::CutOff(_))
+fn is_waiting_for_tor(scene: ViewContext<'_>) -> bool {
+    matches!(
+        scene.state.safety_status(),
+        SafetySummary::GettingReady { .. } | SafetySummary::CutOff(_)
+    )
 }
 
 /// Returns the first relay, if the last attempt failed for all of them.

@@ -2,23 +2,28 @@
 
 use eframe::egui::Ui;
 
-use super::Scene;
+use super::ViewContext;
 use crate::state::{Action, Dialog};
 
-mod keys;
+mod items;
 mod palette;
-mod things;
+mod shortcuts;
 
 /// State that persists between frames.
 #[derive(Default)]
-pub struct Memory {
-    palette: palette::Memory,
+pub struct QuickViewState {
+    palette: palette::PaletteState,
 }
 
 /// Renders whichever of the two is open.
-pub fn show(ui: &mut Ui, scene: Scene<'_>, memory: &mut Memory, out: &mut Vec<Action>) {
+pub fn show(
+    ui: &mut Ui,
+    scene: ViewContext<'_>,
+    memory: &mut QuickViewState,
+    out: &mut Vec<Action>,
+) {
     match scene.state.dialog {
         Some(Dialog::Palette) => palette::show(ui, scene, &mut memory.palette, out),
-        _ => keys::show(ui, scene, out),
+        _ => shortcuts::show(ui, scene, out),
     }
 }

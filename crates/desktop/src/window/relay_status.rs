@@ -2,12 +2,12 @@
 
 use tortalk_node::control::protocol::{RelayState, Unreached};
 
-use super::Scene;
-use crate::look::icons::Icon;
+use super::ViewContext;
+use crate::design::icons::Icon;
 
 /// Describes a relay's state and the reason for it. `None` is a relay that is not known yet.
 pub(super) fn describe(
-    scene: Scene<'_>,
+    scene: ViewContext<'_>,
     status: Option<(RelayState, Option<Unreached>)>,
 ) -> (String, Icon) {
     let safety = scene.state.safety.on;

@@ -2,45 +2,47 @@
 
 use eframe::egui::Color32;
 use tortalk_client::doctor;
-use tortalk_client::words::safety::{Reach, Stand};
+use tortalk_client::strings::safety::{Reach, SafetySummary};
 use tortalk_node::control::protocol::NetworkLine;
 
-use super::Scene;
+use super::ViewContext;
 use super::finding_text::answer;
-use crate::look::icons::Icon;
-use crate::look::theme::Tokens;
+use crate::design::icons::Icon;
+use crate::design::theme::Tokens;
 use crate::say;
 use crate::state::{Action, Page};
 
 /// The Safety status as presented to the user.
-pub(super) struct Shown {
+pub(super) struct SafetyIndicator {
     pub(super) glyph: Icon,
     pub(super) ink: Color32,
     id: &'static str,
 }
 
-impl Shown {
-    pub(super) fn of(t: &Tokens, scene: Scene<'_>) -> Self {
-        let (id, glyph, ink) = match scene.state.stand() {
+impl SafetyIndicator {
+    pub(super) fn of(t: &Tokens, scene: ViewContext<'_>) -> Self {
+        let (id, glyph, ink) = match scene.state.safety_status() {
             // The other process must be restarted before this applies.
-            Stand::TurningOn if scene.state.node_is_older => ("later", Icon::ShieldAlert, t.warn),
-            Stand::Off if scene.state.uses_relays() => ("off", Icon::Shield, t.soft),
-            Stand::Off => ("idle", Icon::Shield, t.soft),
-            Stand::TurningOn => ("turning-on", Icon::Shield, t.accent),
-            Stand::TurningOff => ("turning-off", Icon::Shield, t.accent),
+            SafetySummary::TurningOn if scene.state.node_predates_safety => {
+                ("later", Icon::ShieldAlert, t.warn)
+            }
+            SafetySummary::Off if scene.state.uses_relays() => ("off", Icon::Shield, t.soft),
+            SafetySummary::Off => ("idle", Icon::Shield, t.soft),
+            SafetySummary::TurningOn => ("turning-on", Icon::Shield, t.accent),
+            SafetySummary::TurningOff => ("turning-off", Icon::Shield, t.accent),
             // req: TOR-53
-            Stand::GettingReady { .. } => ("starting", Icon::Shield, t.accent),
-            Stand::On => ("on", Icon::ShieldCheck, t.good),
-            Stand::CutOff(Reach::Network) => ("local", Icon::ShieldAlert, t.warn),
-            Stand::CutOff(Reach::Nobody) => ("failed", Icon::ShieldAlert, t.warn),
+            SafetySummary::GettingReady { .. } => ("starting", Icon::Shield, t.accent),
+            SafetySummary::On => ("on", Icon::ShieldCheck, t.good),
+            SafetySummary::CutOff(Reach::Network) => ("local", Icon::ShieldAlert, t.warn),
+            SafetySummary::CutOff(Reach::Nobody) => ("failed", Icon::ShieldAlert, t.warn),
         };
         Self { glyph, ink, id }
     }
 
     /// Returns the short form for the sidebar footer.
-    pub(super) fn line(&self, scene: Scene<'_>) -> String {
-        match scene.state.stand() {
-            Stand::GettingReady { percent, .. } => {
+    pub(super) fn line(&self, scene: ViewContext<'_>) -> String {
+        match scene.state.safety_status() {
+            SafetySummary::GettingReady { percent, .. } => {
                 say!(scene.words, "side-safety-starting", percent = u64::from(percent))
             }
             _ => scene.words.say(&format!("side-safety-{}", self.id)).into_owned(),
@@ -48,14 +50,14 @@ impl Shown {
     }
 
     /// Returns the status as a full sentence.
-    pub(super) fn sentence(&self, scene: Scene<'_>) -> String {
+    pub(super) fn sentence(&self, scene: ViewContext<'_>) -> String {
         let id = if self.id == "later" { "turning-on" } else { self.id };
         scene.words.say(&format!("talk-safety-{id}")).into_owned()
     }
 
     /// Returns an explanation of the status, with cause and remedy if Tor is not working.
-    pub(super) fn means(&self, scene: Scene<'_>) -> String {
-        if matches!(scene.state.stand(), Stand::CutOff(_)) {
+    pub(super) fn explanation(&self, scene: ViewContext<'_>) -> String {
+        if matches!(scene.state.safety_status(), SafetySummary::CutOff(_)) {
             return match doctor::tor_trouble(&scene.state.safety.tor) {
                 Some(trouble) => {
                     let (is, to_do) = answer(scene.words, &trouble.into());
@@ -71,10 +73,10 @@ impl Shown {
 
 /// Returns the action that enables discovery on the current network. With several networks, it
 /// opens the page for choosing.
-pub(super) fn trust(untrusted: &[&NetworkLine]) -> Option<Action> {
+pub(super) fn trust_action(untrusted: &[&NetworkLine]) -> Option<Action> {
     match untrusted {
         [] => None,
         [network] => Some(Action::Trust(network.interface.clone(), true)),
-        _ => Some(Action::Go(Page::Safety)),
+        _ => Some(Action::Navigate(Page::Safety)),
     }
 }

@@ -2,150 +2,161 @@
 
 use eframe::egui::{Align, Context, Event, Id, InputState, Rect, Stroke, StrokeKind, Ui};
 
-use super::Scene;
-use crate::look::theme;
-use crate::state::{About, Action, PersonId};
+use super::ViewContext;
+use crate::design::theme;
+use crate::state::{Action, NoticeScope, PersonId};
 
+mod advanced;
 mod computer;
 mod contact;
 mod controls;
 mod credits;
 mod finding;
-mod further;
-mod more;
 mod network;
 mod page;
-mod part;
 mod passphrase;
 mod people;
 mod recovery;
+mod relays;
 mod safety;
+mod setting_id;
 mod strength;
 
-pub use part::Part;
+pub use setting_id::SettingId;
 
 /// State of these pages that persists between frames.
 #[derive(Default)]
-pub struct Memory {
+pub struct SettingsViewState {
     /// The setting changed last. Any error is shown there.
-    changed: Option<Part>,
+    changed: Option<SettingId>,
     /// Message id of a local validation error, for a change that was not sent to the node.
-    mistake: Option<(Part, &'static str)>,
+    validation_error: Option<(SettingId, &'static str)>,
     /// The setting that the user searched for, highlighted until the next input.
-    marked: Option<Part>,
+    highlighted: Option<SettingId>,
     /// The setting whose drop-down is open.
-    choosing: Option<Part>,
+    open_dropdown: Option<SettingId>,
     /// The expanded sections.
-    unfolded: Vec<Part>,
+    expanded: Vec<SettingId>,
     /// Text typed into a field, while it differs from the stored value.
-    typed: Option<(Part, String)>,
-    passphrase: Option<passphrase::Form>,
-    recovery: Option<(Part, recovery::Form)>,
-    relay: further::Form,
-    network: network::Memory,
+    typed: Option<(SettingId, String)>,
+    passphrase: Option<passphrase::PassphraseForm>,
+    recovery: Option<(SettingId, recovery::RecoveryForm)>,
+    relay: relays::RelayForm,
+    network: network::NetworkPageState,
 }
 
 /// Scrolls to a setting the next time the page is rendered.
-pub fn open_at(ctx: &Context, part: Part) {
-    ctx.data_mut(|data| data.insert_temp(looked_for(), part));
+pub fn open_at(ctx: &Context, part: SettingId) {
+    ctx.data_mut(|data| data.insert_temp(scroll_target_id(), part));
 }
 
-fn looked_for() -> Id {
+fn scroll_target_id() -> Id {
     Id::unique("tortalk setting")
 }
 
 /// The context passed to each section of a page.
-struct Desk<'a, 'b> {
-    scene: Scene<'a>,
-    memory: &'b mut Memory,
+struct SettingsContext<'a, 'b> {
+    scene: ViewContext<'a>,
+    memory: &'b mut SettingsViewState,
     out: &'b mut Vec<Action>,
 }
 
-impl Desk<'_, '_> {
+impl SettingsContext<'_, '_> {
     /// Emits a change. Any resulting error is shown at `part`.
-    fn change(&mut self, part: Part, action: Action) {
+    fn change(&mut self, part: SettingId, action: Action) {
         self.memory.changed = Some(part);
-        self.memory.mistake = None;
+        self.memory.validation_error = None;
         self.out.push(action);
     }
 
     /// Returns the error of the last change, if it was to `part`.
-    fn wrong(&self, part: Part) -> Option<String> {
-        if let Some((_, id)) = self.memory.mistake.filter(|(of, _)| *of == part) {
+    fn error_for(&self, part: SettingId) -> Option<String> {
+        if let Some((_, id)) = self.memory.validation_error.filter(|(of, _)| *of == part) {
             return Some(self.scene.words.say(id).into_owned());
         }
         let notice = self.scene.state.notice.as_ref()?;
-        let here = notice.about == About::Page && self.memory.changed == Some(part);
+        let here = notice.scope == NoticeScope::Page && self.memory.changed == Some(part);
         here.then(|| notice.line.localize(self.scene.words))
     }
 
     /// Renders a setting, with its error below it.
-    fn part(&mut self, ui: &mut Ui, part: Part, content: impl FnOnce(&mut Ui, &mut Self)) {
+    fn show_setting(
+        &mut self,
+        ui: &mut Ui,
+        part: SettingId,
+        content: impl FnOnce(&mut Ui, &mut Self),
+    ) {
         let top = ui.cursor().top();
         content(ui, self);
-        if let Some(wrong) = self.wrong(part)
-            && part.says_what_is_wrong()
+        if let Some(wrong) = self.error_for(part)
+            && part.shows_error_below()
         {
-            controls::fault(ui, &wrong);
+            controls::error_line(ui, &wrong);
         }
         let place = Rect::from_x_y_ranges(ui.max_rect().x_range(), top..=ui.cursor().top());
         let asked = ui.data_mut(|data| {
-            let asked = data.get_temp::<Part>(looked_for()) == Some(part);
+            let asked = data.get_temp::<SettingId>(scroll_target_id()) == Some(part);
             if asked {
-                data.remove::<Part>(looked_for());
+                data.remove::<SettingId>(scroll_target_id());
             }
             asked
         });
         if asked {
             ui.scroll_to_rect(place.expand(24.0), Some(Align::Center));
-            self.memory.marked = Some(part);
+            self.memory.highlighted = Some(part);
         }
-        if self.memory.marked == Some(part) {
+        if self.memory.highlighted == Some(part) {
             let edge = Stroke::new(2.0, theme::of(ui).accent);
             ui.painter().rect_stroke(place, 12, edge, StrokeKind::Inside);
         }
     }
 
     /// Takes the text typed into the field of `part`, if any.
-    fn typed(&mut self, part: Part) -> Option<String> {
+    fn take_typed(&mut self, part: SettingId) -> Option<String> {
         self.memory.typed.take_if(|(of, _)| *of == part).map(|(_, text)| text)
     }
 
-    fn is_unfolded(&self, part: Part) -> bool {
-        self.memory.unfolded.contains(&part)
+    fn is_expanded(&self, part: SettingId) -> bool {
+        self.memory.expanded.contains(&part)
     }
 
-    fn fold(&mut self, part: Part) {
-        if self.is_unfolded(part) {
-            self.memory.unfolded.retain(|other| *other != part);
+    fn toggle_expanded(&mut self, part: SettingId) {
+        if self.is_expanded(part) {
+            self.memory.expanded.retain(|other| *other != part);
         } else {
-            self.memory.unfolded.push(part);
+            self.memory.expanded.push(part);
         }
     }
 }
 
 /// Renders the settings page.
-pub fn show(ui: &mut Ui, rect: Rect, scene: Scene<'_>, memory: &mut Memory, out: &mut Vec<Action>) {
-    if let Some(part) = ui.data(|data| data.get_temp::<Part>(looked_for())) {
-        memory.unfolded.extend(part.within());
-    } else if ui.input(is_used) {
-        memory.marked = None;
+pub fn show(
+    ui: &mut Ui,
+    rect: Rect,
+    scene: ViewContext<'_>,
+    memory: &mut SettingsViewState,
+    out: &mut Vec<Action>,
+) {
+    if let Some(part) = ui.data(|data| data.get_temp::<SettingId>(scroll_target_id())) {
+        memory.expanded.extend(part.parent_section());
+    } else if ui.input(any_press) {
+        memory.highlighted = None;
     }
-    let mut desk = Desk { scene, memory, out };
+    let mut desk = SettingsContext { scene, memory, out };
     let title = scene.words.say("settings");
-    let rect = page::restart(ui, rect, &mut desk);
+    let rect = page::restart_bar(ui, rect, &mut desk);
     page::show(ui, rect, &title, &mut desk, |ui, desk| {
         page::notice(ui, desk);
         people::show(ui, desk);
         computer::show(ui, desk);
         recovery::show(ui, desk);
-        further::show(ui, desk);
-        more::show(ui, desk);
+        relays::show(ui, desk);
+        advanced::show(ui, desk);
     });
 }
 
 /// True if a key or pointer button was pressed.
-fn is_used(input: &InputState) -> bool {
+fn any_press(input: &InputState) -> bool {
     let pressed = |event: &Event| matches!(event, Event::Key { pressed: true, repeat: false, .. });
     input.pointer.any_pressed() || input.events.iter().any(pressed)
 }
@@ -154,13 +165,13 @@ fn is_used(input: &InputState) -> bool {
 pub fn network(
     ui: &mut Ui,
     rect: Rect,
-    scene: Scene<'_>,
-    memory: &mut Memory,
+    scene: ViewContext<'_>,
+    memory: &mut SettingsViewState,
     out: &mut Vec<Action>,
 ) {
-    let mut desk = Desk { scene, memory, out };
+    let mut desk = SettingsContext { scene, memory, out };
     let title = scene.words.say("settings-network");
-    network::look_again(&mut desk);
+    network::recheck_if_changed(&mut desk);
     page::show(ui, rect, &title, &mut desk, network::show);
 }
 
@@ -168,39 +179,45 @@ pub fn network(
 pub fn safety(
     ui: &mut Ui,
     rect: Rect,
-    scene: Scene<'_>,
-    memory: &mut Memory,
+    scene: ViewContext<'_>,
+    memory: &mut SettingsViewState,
     out: &mut Vec<Action>,
 ) {
-    let mut desk = Desk { scene, memory, out };
+    let mut desk = SettingsContext { scene, memory, out };
     let title = scene.words.say("side-safety");
-    let rect = page::restart(ui, rect, &mut desk);
+    let rect = page::restart_bar(ui, rect, &mut desk);
     page::show(ui, rect, &title, &mut desk, safety::show);
 }
 
 /// Renders a contact's details page.
-pub fn contact(ui: &mut Ui, rect: Rect, who: &PersonId, scene: Scene<'_>, out: &mut Vec<Action>) {
+pub fn contact(
+    ui: &mut Ui,
+    rect: Rect,
+    who: &PersonId,
+    scene: ViewContext<'_>,
+    out: &mut Vec<Action>,
+) {
     let Some(person) = scene.state.people.get(who) else { return };
-    let mut memory = Memory::default();
-    let mut desk = Desk { scene, memory: &mut memory, out };
+    let mut memory = SettingsViewState::default();
+    let mut desk = SettingsContext { scene, memory: &mut memory, out };
     let title = scene.words.say("contact-title");
     page::show(ui, rect, &title, &mut desk, |ui, desk| contact::show(ui, desk, person));
 }
 
 /// Renders the third-party works and their licences.
-pub fn credits(ui: &mut Ui, rect: Rect, scene: Scene<'_>, out: &mut Vec<Action>) {
-    let mut memory = Memory::default();
-    let mut desk = Desk { scene, memory: &mut memory, out };
+pub fn credits(ui: &mut Ui, rect: Rect, scene: ViewContext<'_>, out: &mut Vec<Action>) {
+    let mut memory = SettingsViewState::default();
+    let mut desk = SettingsContext { scene, memory: &mut memory, out };
     let title = scene.words.say("settings-credits");
     page::show(ui, rect, &title, &mut desk, credits::show);
 }
 
-impl Memory {
+impl SettingsViewState {
     /// Discards typed passphrases and codes when the settings page is not open.
     pub fn leave(&mut self) {
         self.passphrase = None;
         self.recovery = None;
         // Bridges are typed on another page.
-        self.typed.take_if(|(part, _)| *part != Part::Bridges);
+        self.typed.take_if(|(part, _)| *part != SettingId::Bridges);
     }
 }

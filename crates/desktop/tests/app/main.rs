@@ -2,7 +2,7 @@
 //! the accessibility tree.
 #![forbid(unsafe_code)]
 
-mod likes;
+mod failures;
+mod prefs;
 mod support;
 mod talking;
-mod trouble;

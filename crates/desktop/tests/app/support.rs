@@ -12,27 +12,27 @@ use egui_kittest::{Harness, Node as Seen};
 use tortalk_client::profiles;
 use tortalk_client::session::{Reach, Session};
 use tortalk_desktop::app::{App, Options};
-use tortalk_desktop::backend::Tell;
-use tortalk_desktop::state::{Action, News, Unsent};
+use tortalk_desktop::backend::EventSender;
+use tortalk_desktop::state::{Action, BackendEvent, Unsent};
 use tortalk_node::control::protocol::{Request, Response};
 
 /// Timeout for waits; long enough for a busy host.
-const PATIENCE: Duration = Duration::from_secs(30);
+const TIMEOUT: Duration = Duration::from_secs(30);
 /// Polling interval.
-const LOOK_EVERY: Duration = Duration::from_millis(10);
+const POLL_INTERVAL: Duration = Duration::from_millis(10);
 
 /// Settings that restrict a node to loopback and to explicitly named peers.
-const ALONE: &str = "[network]\ninterfaces = [\"lo\"]\nbeacons = false\nmdns = false\n";
+const ISOLATED_SETTINGS: &str = "[network]\ninterfaces = [\"lo\"]\nbeacons = false\nmdns = false\n";
 
 /// Writes the settings of a profile, which need not exist yet, so that it dials `peer`.
 pub(crate) fn settings(dir: &Path, peer: Option<u16>) {
     fs::create_dir_all(dir).expect("a folder");
     let peers = peer.map(|port| format!("peers = [\"127.0.0.1:{port}\"]\n")).unwrap_or_default();
-    fs::write(dir.join("settings.toml"), format!("{ALONE}{peers}")).expect("a file");
+    fs::write(dir.join("settings.toml"), format!("{ISOLATED_SETTINGS}{peers}")).expect("a file");
 }
 
 /// A test window. Its node stops with it.
-pub(crate) struct Window(Harness<'static, Option<App>>, Tell);
+pub(crate) struct Window(Harness<'static, Option<App>>, EventSender);
 
 impl Window {
     /// Opens a window on a profile, which need not exist.
@@ -44,7 +44,7 @@ impl Window {
         };
         // The tests expect English, whatever the host's locale.
         fs::write(home.join("window.toml"), "language = \"en\"\n").expect("a file");
-        let told = Tell::new();
+        let told = EventSender::new();
         let tell = told.0.clone();
         let mut start = Some((options, told));
         let frame = move |ui: &mut eframe::egui::Ui, app: &mut Option<App>| {
@@ -54,7 +54,7 @@ impl Window {
                 let (options, told) = start.take().expect("there is one app");
                 App::new(&ctx, options, told)
             });
-            app.take_in(&ctx);
+            app.process_events(&ctx);
             app.paint(ui);
         };
         let builder = Harness::builder().with_size(Vec2::new(1280.0, 860.0));
@@ -70,15 +70,15 @@ impl Window {
             if holds(self) {
                 return;
             }
-            assert!(began.elapsed() < PATIENCE, "no {what}; there is: {:#?}", self.labels());
-            thread::sleep(LOOK_EVERY);
+            assert!(began.elapsed() < TIMEOUT, "no {what}; there is: {:#?}", self.labels());
+            thread::sleep(POLL_INTERVAL);
         }
     }
 
     /// Returns all accessible names.
     fn labels(&self) -> Vec<String> {
         let all = self.0.root().children_recursive();
-        all.map(|node| said(&node)).filter(|label| !label.is_empty()).collect()
+        all.map(|node| accessible_name(&node)).filter(|label| !label.is_empty()).collect()
     }
 
     /// True if a text is visible, alone or within a longer one.
@@ -125,25 +125,25 @@ impl Window {
     }
 
     /// Retries an unsent message.
-    pub(crate) fn again(&mut self, unsent: Unsent) {
+    pub(crate) fn retry_unsent(&mut self, unsent: Unsent) {
         let text = unsent.text.clone();
-        self.act(Action::Again(unsent, text));
+        self.act(Action::RetryUnsent(unsent, text));
     }
 
     /// Dispatches an action directly, without its button.
     pub(crate) fn act(&mut self, action: Action) {
         let ctx = self.0.ctx.clone();
-        self.0.state_mut().as_mut().expect("it is open").act(&ctx, action);
+        self.0.state_mut().as_mut().expect("it is open").dispatch(&ctx, action);
     }
 
     /// Injects a backend event.
-    pub(crate) fn hear(&mut self, news: News) {
-        self.1.news(news);
+    pub(crate) fn inject_event(&mut self, news: BackendEvent) {
+        self.1.send(news);
         self.0.step();
     }
 
     /// True if animations are enabled.
-    pub(crate) fn moves(&self) -> bool {
+    pub(crate) fn animates(&self) -> bool {
         self.0.ctx.global_style().animation_time > 0.0
     }
 
@@ -156,26 +156,26 @@ impl Window {
     fn named(&self, name: &str) -> Option<Seen<'_>> {
         let all = || self.0.root().children_recursive();
         all()
-            .find(|node| said(node) == name)
-            .or_else(|| all().find(|node| said(node).contains(name)))
+            .find(|node| accessible_name(node) == name)
+            .or_else(|| all().find(|node| accessible_name(node).contains(name)))
     }
 }
 
 /// Returns a widget's accessible name without bidi isolation marks.
-fn said(node: &Seen<'_>) -> String {
+fn accessible_name(node: &Seen<'_>) -> String {
     let node = node.accesskit_node();
     let text = node.label().or_else(|| node.value()).unwrap_or_default();
     text.replace(['\u{2068}', '\u{2069}'], "")
 }
 
 /// A peer with a node and no window.
-pub(crate) struct Friend {
+pub(crate) struct TestPeer {
     runtime: tokio::runtime::Runtime,
     session: Option<Session>,
     heard: mpsc::Receiver<String>,
 }
 
-impl Friend {
+impl TestPeer {
     /// Starts the peer's node, which dials `peer`.
     pub(crate) fn start(home: &Path, name: &str, peer: Option<u16>) -> Self {
         let dir = home.join(name);
@@ -201,21 +201,21 @@ impl Friend {
 
     /// Sends a request to the peer's node.
     #[track_caller]
-    pub(crate) fn ask(&self, request: Request) -> Response {
+    pub(crate) fn request(&self, request: Request) -> Response {
         let session = self.session.as_ref().expect("it runs");
         self.runtime.block_on(session.request(request)).expect("their node does it")
     }
 
     /// Returns the port that the peer's node listens on.
     pub(crate) fn port(&self) -> u16 {
-        let Response::Status(status) = self.ask(Request::Status) else { panic!("no status") };
+        let Response::Status(status) = self.request(Request::Status) else { panic!("no status") };
         status.port
     }
 
     /// Waits for an event from the peer's node that contains all of these strings.
     #[track_caller]
-    pub(crate) fn hears(&self, parts: &[&str]) -> String {
-        let until = Instant::now() + PATIENCE;
+    pub(crate) fn wait_for_event(&self, parts: &[&str]) -> String {
+        let until = Instant::now() + TIMEOUT;
         loop {
             let left = until.saturating_duration_since(Instant::now());
             let line = self.heard.recv_timeout(left);
@@ -227,7 +227,7 @@ impl Friend {
     }
 }
 
-impl Drop for Friend {
+impl Drop for TestPeer {
     fn drop(&mut self) {
         if let Some(session) = self.session.take() {
             // The test has already ended, so an error is irrelevant.

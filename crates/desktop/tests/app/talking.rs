@@ -3,12 +3,12 @@
 use eframe::egui::{Key, Modifiers};
 use tortalk_node::control::protocol::Request;
 
-use crate::support::{Friend, Window, settings};
+use crate::support::{TestPeer, Window, settings};
 
 #[test]
 fn two_people_meet_and_talk_and_everything_is_there_after_a_restart() {
     let home = tempfile::tempdir().expect("a folder");
-    let bob = Friend::start(home.path(), "Bob", None);
+    let bob = TestPeer::start(home.path(), "Bob", None);
     settings(&home.path().join("alice"), Some(bob.port()));
 
     let mut alice = Window::open(home.path(), "alice");
@@ -17,16 +17,16 @@ fn two_people_meet_and_talk_and_everything_is_there_after_a_restart() {
     alice.wait_for("Bob");
     alice.click("Bob, connected");
     alice.click("Say hello");
-    let asked = bob.hears(&["contact_request", "Alice"]);
+    let asked = bob.wait_for_event(&["contact_request", "Alice"]);
     let identity = asked.split("\"identity\":\"").nth(1).and_then(|rest| rest.split('"').next());
     let who = identity.expect("an identity").to_owned();
-    bob.ask(Request::Accept { who: who.clone(), name: String::new() });
+    bob.request(Request::Accept { who: who.clone(), name: String::new() });
 
     alice.write("Message Bob", "Is the bridge open?");
     alice.press(Modifiers::NONE, Key::Enter);
-    bob.hears(&["received", "Is the bridge open?"]);
+    bob.wait_for_event(&["received", "Is the bridge open?"]);
     alice.wait_for("On Bob's device");
-    bob.ask(Request::Send { to: who, text: "Since noon".into() });
+    bob.request(Request::Send { to: who, text: "Since noon".into() });
     alice.wait_for("Since noon");
     alice.write("Message Bob", "half a thought");
     alice.close();

@@ -1,17 +1,19 @@
 use eframe::egui::{Key, vec2};
 use egui_kittest::kittest::{NodeT as _, Queryable as _};
 use tortalk_desktop::notice_text::NoticeText;
-use tortalk_desktop::state::{About, Action, Dialog, Notice, Order, Page, State, Tone, Why};
+use tortalk_desktop::state::{
+    Action, Dialog, Effect, Notice, NoticeKind, NoticeScope, Page, RequestTag, State,
+};
 use tortalk_node::control::protocol::{ContactLine, Elsewhere, Request, Status};
 
-use crate::filled::{
-    self, BOB, CAROL, LONG, LONG_NAME, contact, filled, id, near, put_contacts, put_near,
+use crate::fixtures::{
+    self, BOB, CAROL, LONG, LONG_NAME, contact, id, near, populated_state, put_contacts, put_near,
 };
-use crate::view::{click, names, open, says, sized, type_into};
+use crate::view::{click, names, open, shows_text, sized, type_into};
 
 #[test]
-fn conversations_stand_with_what_was_said_last() {
-    let window = open(filled());
+fn conversations_show_their_last_message() {
+    let window = open(populated_state());
     let carol = names(&window, "Carol,");
     assert_eq!(
         carol,
@@ -20,114 +22,118 @@ fn conversations_stand_with_what_was_said_last() {
     );
     let top = |name: &str| window.get_by_label_contains(name).rect().top();
     assert!(top("I'm at the north entrance") < top("Carol, I have"), "the newest stands first");
-    assert!(says(&window, "Tomás, Request pending"));
+    assert!(shows_text(&window, "Tomás, Request pending"));
 }
 
 #[test]
 fn a_click_opens_a_conversation_and_a_draft_is_shown_as_one() {
-    let mut window = open(filled());
+    let mut window = open(populated_state());
     window.get_by_label_contains("Carol, I have").click();
     window.run();
     assert_eq!(window.state().state.page, Page::Chat(id(CAROL)));
-    window.state_mut().state.act(Action::Draft(id(BOB), "half a\nsentence".into()));
+    window.state_mut().state.handle_action(Action::Draft(id(BOB), "half a\nsentence".into()));
     window.run();
-    assert!(says(&window, "Bob, Draft: half a sentence"));
+    assert!(shows_text(&window, "Bob, Draft: half a sentence"));
 }
 
 #[test]
-fn a_profile_that_is_in_use_elsewhere_is_told_of_above_everything() {
-    assert!(!says(&open(filled()), "another computer"));
+fn a_profile_in_use_elsewhere_shows_a_warning_bar() {
+    assert!(!shows_text(&open(populated_state()), "another computer"));
     for (how, line) in [
         (Elsewhere::Link, "This profile is also in use on another computer."),
         (Elsewhere::Card, "restored from an older copy."),
     ] {
-        let mut state = filled();
-        filled::put_status(&mut state, Status { elsewhere: Some(how), ..filled::status() });
-        assert!(says(&open(state), line));
+        let mut state = populated_state();
+        fixtures::put_status(&mut state, Status { elsewhere: Some(how), ..fixtures::status() });
+        assert!(shows_text(&open(state), line));
     }
 }
 
 #[test]
-fn people_of_one_name_are_told_apart_by_digits_that_differ() {
-    let mut state = filled();
+fn namesakes_are_distinguished_by_differing_digits() {
+    let mut state = populated_state();
     // These two share a prefix, as crafted keys can.
     let people = vec![contact("abcd1111", "Bob"), contact("abcd2222", " BÖB")];
     put_contacts(&mut state, people);
     state.requests.clear();
-    let mut people = tortalk_desktop::window::side::Names::default();
-    people.follow(&state);
+    let mut people = tortalk_desktop::window::sidebar::NameIndex::default();
+    people.update(&state);
     assert_eq!(people.digits("Bob", id("abcd1111").as_str()), Some("1111"));
     assert_eq!(people.digits("BÖB", id("abcd2222").as_str()), Some("2222"));
     assert_eq!(people.digits("Dana", id("40de1f6b").as_str()), None);
 
     put_contacts(&mut state, vec![contact("abcd1111", "Bob"), contact("abcd2222", "Rob")]);
-    people.follow(&state);
+    people.update(&state);
     assert_eq!(people.digits("Bob", id("abcd1111").as_str()), None, "the other was renamed");
 }
 
 #[test]
-fn who_asks_and_who_is_near_lead_to_their_pages() {
-    let mut window = open(filled());
+fn requests_and_nearby_peers_open_their_pages() {
+    let mut window = open(populated_state());
     click(&mut window, "Bob, contact request");
     assert_eq!(window.state().state.page, Page::Request(id("39f17105")));
     click(&mut window, "Dana, connected, Add contact");
     assert_eq!(window.state().state.page, Page::Hello(id("40de1f6b")));
-    assert!(says(&window, "Unknown person, connected, Say hello"), "a name may not be known yet");
+    assert!(
+        shows_text(&window, "Unknown person, connected, Say hello"),
+        "a name may not be known yet"
+    );
 }
 
 #[test]
-fn a_crowd_that_asks_does_not_hide_friends() {
-    let mut state = filled();
+fn many_requests_do_not_hide_contacts() {
+    let mut state = populated_state();
     for number in 0..30 {
-        state.requests.push(filled::requested(&format!("e{number:07}"), "Eve"));
+        state.requests.push(fixtures::requested(&format!("e{number:07}"), "Eve"));
     }
     let mut window = open(state);
     assert_eq!(names(&window, ", contact request").len(), 2);
-    assert!(says(&window, "Carol, I have"));
+    assert!(shows_text(&window, "Carol, I have"));
     click(&mut window, "29 more requests");
     assert!(names(&window, ", contact request").len() > 10);
 }
 
 #[test]
 fn a_search_finds_people_without_accents_and_asks_for_messages() {
-    let mut window = open(filled());
+    let mut window = open(populated_state());
     type_into(&mut window, "Search", "tomas");
     assert_eq!(names(&window, "Tomás,").len(), 2, "a contact and somebody nearby");
-    assert!(!says(&window, "Carol,"));
-    let asked = window.state().orders.last().cloned();
-    let Some(Order::Ask(Request::History { with: None, search: Some(words), .. }, why)) = asked
+    assert!(!shows_text(&window, "Carol,"));
+    let asked = window.state().effects.last().cloned();
+    let Some(Effect::Request(Request::History { with: None, search: Some(words), .. }, why)) =
+        asked
     else {
         panic!("{asked:?}")
     };
-    assert_eq!((words.as_str(), why), ("tomas", Why::Found("tomas".into())));
+    assert_eq!((words.as_str(), why), ("tomas", RequestTag::Search("tomas".into())));
 
-    let mut hit = filled::message(BOB, 12, "Ask Tomás about the key", 90, None);
+    let mut hit = fixtures::message(BOB, 12, "Ask Tomás about the key", 90, None);
     hit.name = "Bob".into();
     window.state_mut().state.search.hits = Some(vec![hit]);
     window.run();
     click(&mut window, "Bob, Ask Tomás about the key, 14:29");
-    assert!(window.state().did.contains(&Action::Jump(id(BOB), 12)));
+    assert!(window.state().actions.contains(&Action::Jump(id(BOB), 12)));
     window.key_press(Key::Escape);
 }
 
 #[test]
 fn enter_opens_the_first_that_was_found() {
-    let mut window = open(filled());
+    let mut window = open(populated_state());
     type_into(&mut window, "Search", "car");
     window.key_press(Key::Enter);
     window.run();
     assert_eq!(window.state().state.page, Page::Chat(id(CAROL)));
-    assert!(says(&window, "Jonas,"), "the search is over");
+    assert!(shows_text(&window, "Jonas,"), "the search is over");
 }
 
 #[test]
 fn the_menu_of_a_conversation_opens_by_mouse_and_by_key() {
-    let mut window = open(filled());
+    let mut window = open(populated_state());
     window.get_by_label_contains("Jonas,").click_secondary();
     window.run();
     click(&mut window, "Mute");
     assert!(window.state().state.notes.is_muted(&id("0d3371ee")));
-    assert!(says(&window, "Tue, muted"));
+    assert!(shows_text(&window, "Tue, muted"));
 
     window.get_by_label_contains("Carol, I have").focus();
     window.run();
@@ -141,18 +147,18 @@ fn the_menu_of_a_conversation_opens_by_mouse_and_by_key() {
 
 #[test]
 fn an_empty_list_says_what_to_do() {
-    let mut window = open(filled::empty());
-    assert!(says(&window, "People who open torTalk appear here"));
+    let mut window = open(fixtures::empty());
+    assert!(shows_text(&window, "People who open torTalk appear here"));
     window.get_all_by_label("Network diagnostics").next().expect("it leads on").click();
     window.run();
     assert_eq!(window.state().state.page, Page::Network);
 }
 
 #[test]
-fn a_full_disk_is_said_above_everything() {
-    let mut state = filled();
+fn a_full_disk_shows_a_warning_bar() {
+    let mut state = populated_state();
     let line = NoticeText::Message("error-disk-full");
-    state.notice = Some(Notice { about: About::Store, line, tone: Tone::Problem });
+    state.notice = Some(Notice { scope: NoticeScope::Store, line, tone: NoticeKind::Problem });
     let mut window = sized(state, vec2(360.0, 480.0));
     let notice = window.get_by_label("The disk is full. Free up some space and try again.").rect();
     assert!(notice.bottom() < window.get_by_label("Search").rect().top());
@@ -162,7 +168,7 @@ fn a_full_disk_is_said_above_everything() {
 
 /// Returns a profile with thousands of contacts.
 fn thousands() -> State {
-    let mut state = filled();
+    let mut state = populated_state();
     let many = |number: u32| ContactLine {
         identity_before: None,
         added_at: u64::from(number),
@@ -174,14 +180,14 @@ fn thousands() -> State {
 }
 
 #[test]
-fn of_thousands_only_those_in_view_are_laid_out() {
+fn only_visible_rows_are_laid_out() {
     let mut window = open(thousands());
     let rows = names(&window, "Person ").len();
     assert!((10..=16).contains(&rows), "{rows}");
     // Nearby peers are at the far end, one click away.
     window.get_by_label("\u{2068}1\u{2069} new person nearby").click();
     window.run_steps(30);
-    assert!(says(&window, "Dana, connected"));
+    assert!(shows_text(&window, "Dana, connected"));
 }
 
 #[test]
@@ -197,8 +203,8 @@ fn the_keyboard_gets_to_what_is_not_in_view_yet() {
 }
 
 #[test]
-fn a_long_name_is_cut_and_whole_for_who_asks() {
-    let mut window = open(filled());
+fn a_long_name_is_truncated_but_available_in_full() {
+    let mut window = open(populated_state());
     let row = window.get_by_label_contains("Aleksandra");
     assert!(row.accesskit_node().label().expect("it has one").starts_with(LONG_NAME));
     row.hover();

@@ -1,7 +1,7 @@
 //! UI tests of the sidebar, Safety, the palette and the settings, driven through the accessibility
 //! tree, clicks and keys.
 
-mod filled;
+mod fixtures;
 mod list;
 mod network;
 mod palette;

@@ -1,14 +1,14 @@
 use tortalk_client::doctor::Value;
-use tortalk_desktop::state::{Action, Finding, News, Order, Page, State, Verdict};
+use tortalk_desktop::state::{Action, BackendEvent, Effect, Finding, Page, State, Verdict};
 use tortalk_node::control::protocol::{RelayState, SettingsLine, Status, Visible};
 
-use crate::filled::{filled, finding, put_settings, put_status, settings, status};
-use crate::view::{click, open, open_in, says};
+use crate::fixtures::{finding, populated_state, put_settings, put_status, settings, status};
+use crate::view::{click, open, open_in, shows_text};
 
 fn examined() -> State {
-    let mut state = filled();
-    state.act(Action::Go(Page::Network));
-    state.hear(News::Examined(vec![
+    let mut state = populated_state();
+    state.handle_action(Action::Navigate(Page::Network));
+    state.handle_event(BackendEvent::DoctorFindings(vec![
         finding(Verdict::Wrong, "neighbours", "this Wi-Fi keeps devices apart: open a hotspot"),
         finding(Verdict::Good, "port", "links come in on port 45454"),
     ]));
@@ -16,7 +16,7 @@ fn examined() -> State {
 }
 
 #[test]
-fn the_answer_stands_first_and_what_to_do_below_it() {
+fn the_main_finding_comes_first_with_its_remedy() {
     let mut window = open(examined());
     let top = |name: &str| {
         use egui_kittest::kittest::Queryable as _;
@@ -25,21 +25,21 @@ fn the_answer_stands_first_and_what_to_do_below_it() {
     let answer = top("This Wi-Fi keeps devices apart");
     assert!(answer < top("Open a hotspot"));
     assert!(top("Open a hotspot") < top("Links come in on port 45454"));
-    assert!(says(&window, "You are carrying 12 messages for others"));
+    assert!(shows_text(&window, "You are carrying 12 messages for others"));
     click(&mut window, "Check again");
-    assert_eq!(window.state().orders.last(), Some(&Order::Examine));
-    assert!(says(&window, "Checking…"));
+    assert_eq!(window.state().effects.last(), Some(&Effect::RunDoctor));
+    assert!(shows_text(&window, "Checking…"));
 }
 
 #[test]
-fn what_was_found_is_said_in_the_language_of_the_window() {
+fn findings_are_localised() {
     let found = |verdict, id, values: Vec<(&'static str, Value)>| {
         let values = values.into_iter().collect();
         Finding { id, values, ..finding(verdict, "check", "a line in English") }
     };
-    let mut state = filled();
-    state.act(Action::Go(Page::Network));
-    state.hear(News::Examined(vec![
+    let mut state = populated_state();
+    state.handle_action(Action::Navigate(Page::Network));
+    state.handle_event(BackendEvent::DoctorFindings(vec![
         found(Verdict::Wrong, "disk-full", vec![("free_mib", 3_u64.into())]),
         found(Verdict::Wrong, "relay-refused", vec![("url", "https://a.example:1".into())]),
         found(
@@ -58,15 +58,15 @@ fn what_was_found_is_said_in_the_language_of_the_window() {
         "Unter dieser Adresse läuft kein Relay",
         "A line in English",
     ] {
-        assert!(says(&window, words), "{words}");
+        assert!(shows_text(&window, words), "{words}");
     }
 }
 
 #[test]
-fn it_looks_again_once_when_something_changes() {
+fn checks_rerun_once_per_change() {
     let mut window = open(examined());
     let looks = |window: &crate::view::Window| {
-        window.state().orders.iter().filter(|order| **order == Order::Examine).count()
+        window.state().effects.iter().filter(|order| **order == Effect::RunDoctor).count()
     };
     window.run();
     assert_eq!(looks(&window), 0);
@@ -79,15 +79,19 @@ fn it_looks_again_once_when_something_changes() {
 }
 
 #[test]
-fn who_has_hidden_is_told_so_and_led_to_the_setting() {
-    let mut state = filled();
+fn a_hidden_user_is_led_to_the_visibility_setting() {
+    let mut state = populated_state();
     let hidden = SettingsLine { visibility: Visible::Nobody, ..settings() };
     put_settings(&mut state, hidden);
-    state.act(Action::Go(Page::Network));
-    state.hear(News::Examined(vec![finding(Verdict::Good, "disk", "10 GiB are free")]));
+    state.handle_action(Action::Navigate(Page::Network));
+    state.handle_event(BackendEvent::DoctorFindings(vec![finding(
+        Verdict::Good,
+        "disk",
+        "10 GiB are free",
+    )]));
     let mut window = open(state);
-    assert!(says(&window, "Nobody on this network can find you"));
-    assert!(says(&window, "Disk") && says(&window, "10 GiB are free"));
+    assert!(shows_text(&window, "Nobody on this network can find you"));
+    assert!(shows_text(&window, "Disk") && shows_text(&window, "10 GiB are free"));
     click(&mut window, "Change visibility");
     assert_eq!(window.state().state.page, Page::Settings);
 }

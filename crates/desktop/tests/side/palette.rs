@@ -2,10 +2,10 @@ use eframe::egui::{Key, Modifiers};
 use egui_kittest::kittest::Queryable as _;
 use tortalk_desktop::state::{Action, Dialog, Page};
 
-use crate::filled::{BOB, CAROL, filled, id};
-use crate::view::{Window, names, open, says};
+use crate::fixtures::{BOB, CAROL, id, populated_state};
+use crate::view::{Window, names, open, shows_text};
 
-fn summon(window: &mut Window) {
+fn open_palette(window: &mut Window) {
     window.key_press_modifiers(Modifiers::COMMAND, Key::K);
     window.run();
     assert_eq!(window.state().state.dialog, Some(Dialog::Palette));
@@ -23,8 +23,8 @@ fn press(window: &mut Window, key: Key) {
 
 #[test]
 fn somebody_is_found_by_a_few_letters() {
-    let mut window = open(filled());
-    summon(&mut window);
+    let mut window = open(populated_state());
+    open_palette(&mut window);
     // All in one frame, as from a fast typist.
     window.get_by_label("Search people, commands and settings").type_text("caro");
     press(&mut window, Key::Enter);
@@ -33,16 +33,16 @@ fn somebody_is_found_by_a_few_letters() {
 }
 
 #[test]
-fn arrows_choose_and_what_was_used_most_stands_first() {
-    let mut window = open(filled());
-    summon(&mut window);
+fn arrows_select_and_the_most_used_item_comes_first() {
+    let mut window = open(populated_state());
+    open_palette(&mut window);
     press(&mut window, Key::ArrowDown);
     press(&mut window, Key::Enter);
     assert_eq!(window.state().state.page, Page::Chat(id(CAROL)), "the second of the list");
-    summon(&mut window);
+    open_palette(&mut window);
     press(&mut window, Key::Enter);
     assert_eq!(window.state().state.page, Page::Chat(id(CAROL)), "now she is the first");
-    summon(&mut window);
+    open_palette(&mut window);
     press(&mut window, Key::ArrowUp);
     press(&mut window, Key::ArrowDown);
     press(&mut window, Key::ArrowDown);
@@ -52,26 +52,26 @@ fn arrows_choose_and_what_was_used_most_stands_first() {
 
 #[test]
 fn a_setting_is_found_by_another_word_and_shown() {
-    let mut window = open(filled());
-    summon(&mut window);
+    let mut window = open(populated_state());
+    open_palette(&mut window);
     write(&mut window, "password");
     assert_eq!(names(&window, "Passphrase"), ["Passphrase"]);
     press(&mut window, Key::Enter);
     assert_eq!(window.state().state.page, Page::Settings);
-    assert!(says(&window, "Not set: anyone with this computer"));
+    assert!(shows_text(&window, "Not set: anyone with this computer"));
 }
 
 #[test]
 fn escape_closes_it_and_another_dialog_takes_its_place() {
-    let mut window = open(filled());
-    summon(&mut window);
+    let mut window = open(populated_state());
+    open_palette(&mut window);
     press(&mut window, Key::Escape);
     assert_eq!(window.state().state.dialog, None);
-    summon(&mut window);
+    open_palette(&mut window);
     write(&mut window, "keyb");
     press(&mut window, Key::Enter);
-    assert_eq!(window.state().state.dialog, Some(Dialog::Keys));
-    assert!(says(&window, "Go to chat 1 to 9"));
+    assert_eq!(window.state().state.dialog, Some(Dialog::Shortcuts));
+    assert!(shows_text(&window, "Go to chat 1 to 9"));
     press(&mut window, Key::Escape);
-    assert_eq!(window.state().did.last(), Some(&Action::Close));
+    assert_eq!(window.state().actions.last(), Some(&Action::CloseDialog));
 }

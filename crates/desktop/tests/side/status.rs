@@ -2,18 +2,23 @@
 
 use eframe::egui::{Key, Modifiers};
 use serde_json::json;
-use tortalk_desktop::state::{About, Action, News, Page, Recover, Secret, Sheet, Why};
+use tortalk_desktop::state::{
+    Action, BackendEvent, NoticeScope, Page, RecoveryOp, RecoverySheet, RequestTag, Secret,
+};
 use tortalk_node::control::protocol::{ContactLine, Response, Status};
 
-use crate::filled::{self, BOB, contact, filled, id, put_contacts, put_status};
-use crate::view::{Window, click, open, says};
+use crate::fixtures::{self, BOB, contact, id, populated_state, put_contacts, put_status};
+use crate::view::{Window, click, open, shows_text};
 
 fn chat_with_relay(relay: serde_json::Value) -> Window {
-    let mut state = filled();
+    let mut state = populated_state();
     put_contacts(&mut state, vec![ContactLine { relays: 1, ..contact(BOB, "Bob") }]);
-    state.act(Action::Go(Page::Chat(id(BOB))));
+    state.handle_action(Action::Navigate(Page::Chat(id(BOB))));
     let relays = vec![serde_json::from_value(relay).expect("a relay line")];
-    state.hear(News::Answer(Why::ContactRelays(id(BOB)), Ok(Response::ContactRelays { relays })));
+    state.handle_event(BackendEvent::Response(
+        RequestTag::ContactRelays(id(BOB)),
+        Ok(Response::ContactRelays { relays }),
+    ));
     open(state)
 }
 
@@ -21,67 +26,69 @@ fn chat_with_relay(relay: serde_json::Value) -> Window {
 fn a_relay_is_said_to_keep_messages_only_after_it_was_reached() {
     const KEEPS: &str = "messages go to their relay";
     let address = "relay.example:8443";
-    assert!(says(&chat_with_relay(json!({ "address": address, "state": "up" })), KEEPS));
-    assert!(!says(&chat_with_relay(json!({ "address": address })), KEEPS));
+    assert!(shows_text(&chat_with_relay(json!({ "address": address, "state": "up" })), KEEPS));
+    assert!(!shows_text(&chat_with_relay(json!({ "address": address })), KEEPS));
 
     let plain = json!({ "address": address, "state": "not_private", "reason": "no_tls" });
     let window = chat_with_relay(plain);
-    assert!(!says(&window, KEEPS) && says(&window, "is not encrypted, so it is not used"));
-    assert!(says(&window, "add http://relay.example:8443 under Relays"));
+    assert!(
+        !shows_text(&window, KEEPS) && shows_text(&window, "is not encrypted, so it is not used")
+    );
+    assert!(shows_text(&window, "add http://relay.example:8443 under Relays"));
 
     let down = json!({ "address": address, "state": "unreachable", "reason": "timed_out" });
-    assert!(says(&chat_with_relay(down), "cannot be used. Not responding."));
+    assert!(shows_text(&chat_with_relay(down), "cannot be used. Not responding."));
 }
 
 #[test]
 fn safety_off_mentions_relays_only_when_one_is_used() {
-    assert!(says(&open(filled()), "Off · relays see your IP address"));
-    let mut state = filled();
+    assert!(shows_text(&open(populated_state()), "Off · relays see your IP address"));
+    let mut state = populated_state();
     put_contacts(&mut state, Vec::new());
-    put_status(&mut state, Status { relays: Vec::new(), ..filled::status() });
+    put_status(&mut state, Status { relays: Vec::new(), ..fixtures::status() });
     let mut window = open(state);
     click(&mut window, "Safety: Off · Tor is not used");
-    assert!(says(&window, "through Tor, which hides your IP address"));
+    assert!(shows_text(&window, "through Tor, which hides your IP address"));
 }
 
 #[test]
 fn the_end_of_a_recovery_operation_says_what_is_left_to_do() {
-    let sheet = Sheet { code: Secret::new("AAAA".into()), address: "mesh:abc".into() };
-    let stolen = Recover::Stolen { code: Secret::new("BBBB".into()), greeting: String::new() };
+    let sheet = RecoverySheet { code: Secret::new("AAAA".into()), address: "mesh:abc".into() };
+    let stolen = RecoveryOp::Stolen { code: Secret::new("BBBB".into()), greeting: String::new() };
     for (button, shown, hidden) in [
         ("I have stored it safely", "You have a new key", "is not valid"),
         ("Cancel", "is not valid", "You have a new key"),
     ] {
-        let mut state = filled();
-        state.act(Action::Recover(stolen.clone()));
-        state.hear(News::Sheet(sheet.clone()));
+        let mut state = populated_state();
+        state.handle_action(Action::Recover(stolen.clone()));
+        state.handle_event(BackendEvent::Sheet(sheet.clone()));
         let mut window = open(state);
         click(&mut window, "Save");
         click(&mut window, button);
-        window.state_mut().state.hear(News::Done(About::Page));
+        window.state_mut().state.handle_event(BackendEvent::Done(NoticeScope::Page));
         window.run();
-        assert!(says(&window, shown) && !says(&window, hidden), "{button}");
+        assert!(shows_text(&window, shown) && !shows_text(&window, hidden), "{button}");
     }
 }
 
 #[test]
 fn the_lock_shortcut_explains_why_it_cannot_lock() {
-    let mut state = filled();
+    let mut state = populated_state();
     (state.passphrase.is_set, state.node_is_shared) = (true, true);
-    state.act(Action::Go(Page::Chat(id(BOB))));
+    state.handle_action(Action::Navigate(Page::Chat(id(BOB))));
     let mut window = open(state);
     window.key_press_modifiers(Modifiers::COMMAND, Key::L);
     window.run();
-    assert!(says(&window, "Quit it to change the passphrase or to lock torTalk"));
+    assert!(shows_text(&window, "Quit it to change the passphrase or to lock torTalk"));
 }
 
 #[test]
 fn a_key_change_shows_its_progress_until_it_is_done() {
-    let mut window = open(filled());
-    window.state_mut().state.hear(News::KeyChange(40));
+    let mut window = open(populated_state());
+    window.state_mut().state.handle_event(BackendEvent::KeyChange(40));
     window.run();
-    assert!(says(&window, "with a new key: 40 %"));
-    window.state_mut().state.hear(News::Done(About::Page));
+    assert!(shows_text(&window, "with a new key: 40 %"));
+    window.state_mut().state.handle_event(BackendEvent::Done(NoticeScope::Page));
     window.run();
-    assert!(!says(&window, "with a new key"));
+    assert!(!shows_text(&window, "with a new key"));
 }

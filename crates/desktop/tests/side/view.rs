@@ -4,22 +4,22 @@ use eframe::egui::accesskit::Role;
 use eframe::egui::{Context, Event, Ui, Vec2, vec2};
 use egui_kittest::Harness;
 use egui_kittest::kittest::{AccessKitNode, By, NodeT as _, Queryable as _};
-use tortalk_desktop::look::theme;
-use tortalk_desktop::state::{Action, Order, State};
-use tortalk_desktop::window::{self, Memory};
-use tortalk_desktop::words::Words;
+use tortalk_desktop::design::theme;
+use tortalk_desktop::i18n::Translator;
+use tortalk_desktop::state::{Action, Effect, State};
+use tortalk_desktop::window::{self, ViewState};
 
-use crate::filled::NOW;
+use crate::fixtures::NOW;
 
 /// The state that a test inspects.
 pub(crate) struct View {
     pub(crate) state: State,
     /// The user's actions.
-    pub(crate) did: Vec<Action>,
+    pub(crate) actions: Vec<Action>,
     /// The resulting effects.
-    pub(crate) orders: Vec<Order>,
-    words: Words,
-    memory: Memory,
+    pub(crate) effects: Vec<Effect>,
+    words: Translator,
+    memory: ViewState,
 }
 
 impl View {
@@ -27,8 +27,8 @@ impl View {
         let mut out = Vec::new();
         window::show(ui, &self.state, &self.words, NOW, &mut self.memory, &mut out);
         for action in out {
-            self.did.push(action.clone());
-            self.orders.extend(self.state.act(action));
+            self.actions.push(action.clone());
+            self.effects.extend(self.state.handle_action(action));
             ui.ctx().request_repaint();
         }
     }
@@ -53,10 +53,10 @@ pub(crate) fn sized(state: State, size: Vec2) -> Window {
 fn show(state: State, size: Vec2, language: &str) -> Window {
     let view = View {
         state,
-        did: Vec::new(),
-        orders: Vec::new(),
-        words: Words::of(language),
-        memory: Memory::default(),
+        actions: Vec::new(),
+        effects: Vec::new(),
+        words: Translator::for_language(language),
+        memory: ViewState::default(),
     };
     let setup = |ctx: &Context| theme::install(ctx);
     let builder = Harness::builder().with_size(size).allow_missing_glyphs();
@@ -68,7 +68,7 @@ fn show(state: State, size: Vec2, language: &str) -> Window {
 
 /// Clicks the widget with exactly this name.
 pub(crate) fn click(window: &mut Window, name: &str) {
-    let exactly = By::new().predicate(|node| said(node).as_deref() == Some(name));
+    let exactly = By::new().predicate(|node| accessible_name(node).as_deref() == Some(name));
     let all: Vec<_> = window.get_all(exactly).collect();
     // Prefer a control to a label with the same text.
     let pressed = all.iter().find(|node| node.accesskit_node().role() != Role::Label);
@@ -80,7 +80,7 @@ pub(crate) fn click(window: &mut Window, name: &str) {
 pub(crate) fn type_into(window: &mut Window, name: &str, text: &str) {
     let fields = [Role::TextInput, Role::PasswordInput];
     let field = |node: &AccessKitNode<'_>| {
-        fields.contains(&node.role()) && said(node).as_deref() == Some(name)
+        fields.contains(&node.role()) && accessible_name(node).as_deref() == Some(name)
     };
     window.get(By::new().predicate(field)).focus();
     window.run();
@@ -91,18 +91,18 @@ pub(crate) fn type_into(window: &mut Window, name: &str, text: &str) {
 /// Returns all accessible names that contain `part`.
 pub(crate) fn names(window: &Window, part: &str) -> Vec<String> {
     let root = window.root();
-    let all = root.children_recursive().filter_map(|node| said(&node.accesskit_node()));
+    let all = root.children_recursive().filter_map(|node| accessible_name(&node.accesskit_node()));
     all.filter(|name| name.contains(part)).collect()
 }
 
 /// Returns a widget's accessible name without bidi isolation marks.
-fn said(node: &AccessKitNode<'_>) -> Option<String> {
+fn accessible_name(node: &AccessKitNode<'_>) -> Option<String> {
     // A label's text is its value.
     let said = node.label().or_else(|| node.value())?;
     Some(said.replace(['\u{2068}', '\u{2069}'], ""))
 }
 
 /// True if an accessible name contains `part`.
-pub(crate) fn says(window: &Window, part: &str) -> bool {
+pub(crate) fn shows_text(window: &Window, part: &str) -> bool {
     !names(window, part).is_empty()
 }

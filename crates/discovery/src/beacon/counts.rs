@@ -39,22 +39,22 @@ struct Count {
 }
 
 impl Counts {
-    pub(super) fn sent(&self, key: &SocketKey) {
+    pub(super) fn record_sent(&self, key: &SocketKey) {
         self.change(key, |count| count.sent += 1);
     }
 
-    pub(super) fn failed(&self, key: &SocketKey) {
+    pub(super) fn record_failed(&self, key: &SocketKey) {
         self.change(key, |count| count.failed += 1);
     }
 
-    pub(super) fn heard(&self, key: &SocketKey) {
+    pub(super) fn record_received(&self, key: &SocketKey) {
         self.change(key, |count| {
             count.heard += 1;
             count.last_heard = Some(Instant::now());
         });
     }
 
-    pub(super) fn of(&self, key: &SocketKey) -> BeaconCount {
+    pub(super) fn snapshot(&self, key: &SocketKey) -> BeaconCount {
         let count = self.lock().get(key).copied().unwrap_or_default();
         BeaconCount {
             interface: key.interface().to_owned(),

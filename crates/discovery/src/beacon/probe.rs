@@ -14,11 +14,11 @@ use crate::interfaces::Interface;
 use crate::random;
 
 /// The probe timeout. Loopback delivery takes microseconds.
-const PATIENCE: Duration = Duration::from_secs(1);
+const PROBE_TIMEOUT: Duration = Duration::from_secs(1);
 /// The retransmission interval, since the OS may drop a datagram.
-const AGAIN_AFTER: Duration = Duration::from_millis(100);
+const RESEND_INTERVAL: Duration = Duration::from_millis(100);
 /// No protobuf message starts with this byte, so a probe is never a valid beacon.
-const NO_BEACON: u8 = 0;
+const PROBE_MARKER: u8 = 0;
 
 /// One socket's outcome.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -50,7 +50,7 @@ pub async fn probe(interfaces: Vec<Interface>, groups: Groups) -> Vec<Probed> {
     for interface in interfaces {
         if let Some(key) = SocketKey::of(&interface) {
             probing.push(tokio::task::spawn_blocking(move || {
-                let outcome = one(&key, &groups);
+                let outcome = probe_socket(&key, &groups);
                 Probed { interface: interface.name, ip: interface.ip, outcome }
             }));
         }
@@ -62,19 +62,19 @@ pub async fn probe(interfaces: Vec<Interface>, groups: Groups) -> Vec<Probed> {
     probed
 }
 
-fn one(key: &SocketKey, groups: &Groups) -> Outcome {
+fn probe_socket(key: &SocketKey, groups: &Groups) -> Outcome {
     let socket = match open(key, groups) {
         Ok(socket) => socket,
         Err(error) => return Outcome::NoSocket(error.kind()),
     };
-    let mut datagram = [NO_BEACON; 33];
+    let mut datagram = [PROBE_MARKER; 33];
     datagram[1..].copy_from_slice(&random::bytes::<32>());
-    let until = Instant::now() + PATIENCE;
+    let until = Instant::now() + PROBE_TIMEOUT;
     while Instant::now() < until {
         if let Err(error) = socket.send_to(&datagram, key.group(groups)) {
             return Outcome::Refused(error.kind());
         }
-        let next = Instant::now() + AGAIN_AFTER;
+        let next = Instant::now() + RESEND_INTERVAL;
         while Instant::now() < next {
             let mut buffer = [0; 64];
             let received: io::Result<(usize, SocketAddr)> = socket.recv_from(&mut buffer);
@@ -94,6 +94,6 @@ fn open(key: &SocketKey, groups: &Groups) -> io::Result<UdpSocket> {
         SocketKey::V6 { .. } => options.set_multicast_hops_v6(0)?,
     }
     socket.set_nonblocking(false)?;
-    socket.set_read_timeout(Some(AGAIN_AFTER))?;
+    socket.set_read_timeout(Some(RESEND_INTERVAL))?;
     Ok(socket)
 }

@@ -4,8 +4,8 @@ use std::time::Duration;
 
 use tortalk_testkit::namespace;
 
-use super::super::follow::InterfaceWatch;
 use super::super::interfaces::{Interface, InterfaceChoice, InterfaceKind, is_link_local_v6};
+use super::super::monitor::InterfaceWatch;
 use super::super::tests::groups;
 use super::*;
 
@@ -83,7 +83,7 @@ fn the_packets_source_is_what_is_reported() {
     let key = lan_key();
     let from = address("192.168.1.7:999");
     assert_eq!(
-        heard(&datagram(4000, 9), from, &key, is_own, |_| true),
+        validate_beacon(&datagram(4000, 9), from, &key, is_own, |_| true),
         Some(DiscoveryEvent::Heard {
             address: address("192.168.1.7:4000"),
             instance_id: instance(9)
@@ -91,7 +91,7 @@ fn the_packets_source_is_what_is_reported() {
     );
     let key = SocketKey::V6 { index: 3, name: lan().name };
     assert_eq!(
-        heard(&datagram(4000, 9), address("[fe80::7%3]:999"), &key, is_own, |_| true),
+        validate_beacon(&datagram(4000, 9), address("[fe80::7%3]:999"), &key, is_own, |_| true),
         Some(DiscoveryEvent::Heard {
             address: address("[fe80::7%3]:4000"),
             instance_id: instance(9)
@@ -104,7 +104,7 @@ fn the_packets_source_is_what_is_reported() {
 fn an_own_beacon_is_dropped() {
     let key = lan_key();
     let from = address("192.168.1.7:999");
-    assert_eq!(heard(&datagram(4000, 1), from, &key, is_own, |_| true), None);
+    assert_eq!(validate_beacon(&datagram(4000, 1), from, &key, is_own, |_| true), None);
 }
 
 // req: DSC-18
@@ -112,29 +112,29 @@ fn an_own_beacon_is_dropped() {
 fn a_source_that_is_not_on_this_link_is_dropped() {
     let key = lan_key();
     for from in ["192.168.2.7:999", "127.0.0.1:999", "10.0.0.1:999", "[fe80::7%3]:999"] {
-        let heard = heard(&datagram(4000, 9), address(from), &key, is_own, |_| {
+        let heard = validate_beacon(&datagram(4000, 9), address(from), &key, is_own, |_| {
             unreachable!("it must not even be counted")
         });
         assert_eq!(heard, None, "{from}");
     }
     let key = SocketKey::V6 { index: 3, name: lan().name };
     for from in ["[fe80::7%4]:999", "[2001:db8::7]:999", "192.168.1.7:999"] {
-        let heard = heard(&datagram(4000, 9), address(from), &key, is_own, |_| true);
+        let heard = validate_beacon(&datagram(4000, 9), address(from), &key, is_own, |_| true);
         assert_eq!(heard, None, "{from}");
     }
 }
 
 // req: DSC-21
 #[test]
-fn a_source_over_its_budget_is_dropped() {
+fn a_source_over_its_rate_limit_is_dropped() {
     let key = lan_key();
     let from = address("192.168.1.7:999");
-    assert_eq!(heard(&datagram(4000, 9), from, &key, is_own, |_| false), None);
+    assert_eq!(validate_beacon(&datagram(4000, 9), from, &key, is_own, |_| false), None);
 }
 
 // req: DSC-02
 #[test]
-fn what_is_no_beacon_is_dropped() {
+fn a_non_beacon_is_dropped() {
     let key = lan_key();
     let from = address("192.168.1.7:999");
     let mut long = datagram(4000, 9);
@@ -142,7 +142,7 @@ fn what_is_no_beacon_is_dropped() {
     let whole = datagram(4000, 9);
     let rubbish = [&b""[..], &[0xff; 64], &long, &whole[..whole.len() - 1]];
     for bytes in rubbish {
-        assert_eq!(heard(bytes, from, &key, is_own, |_| true), None, "{bytes:?}");
+        assert_eq!(validate_beacon(bytes, from, &key, is_own, |_| true), None, "{bytes:?}");
     }
 }
 
@@ -213,7 +213,7 @@ async fn nodes_on_one_machine_hear_each_other_and_not_themselves() {
 
 // req: DSC-17, DSC-40
 #[tokio::test]
-async fn who_is_called_otherwise_says_so_and_knows_their_former_name() {
+async fn a_new_instance_id_is_announced_and_the_old_one_recognised() {
     let groups = groups(54_609);
     let mut parties = Vec::new();
     // The third sender uses the first id, simulating a late looped-back beacon.

@@ -16,7 +16,7 @@ use super::Interface;
 ///
 /// If the OS does not support it, or not for unprivileged users, as on Linux before 5.7.
 #[cfg(any(target_os = "linux", target_os = "android"))]
-pub fn tie(socket: &SockRef<'_>, interface: &Interface) -> io::Result<()> {
+pub fn bind_to_interface(socket: &SockRef<'_>, interface: &Interface) -> io::Result<()> {
     socket.bind_device(Some(interface.name.as_bytes()))
 }
 
@@ -26,7 +26,7 @@ pub fn tie(socket: &SockRef<'_>, interface: &Interface) -> io::Result<()> {
 ///
 /// Any OS error.
 #[cfg(target_vendor = "apple")]
-pub fn tie(socket: &SockRef<'_>, interface: &Interface) -> io::Result<()> {
+pub fn bind_to_interface(socket: &SockRef<'_>, interface: &Interface) -> io::Result<()> {
     let index = std::num::NonZeroU32::new(interface.index);
     if interface.ip.is_ipv4() {
         socket.bind_device_by_index_v4(index)
@@ -41,6 +41,6 @@ pub fn tie(socket: &SockRef<'_>, interface: &Interface) -> io::Result<()> {
 ///
 /// Always.
 #[cfg(not(any(target_os = "linux", target_os = "android", target_vendor = "apple")))]
-pub fn tie(_socket: &SockRef<'_>, _interface: &Interface) -> io::Result<()> {
+pub fn bind_to_interface(_socket: &SockRef<'_>, _interface: &Interface) -> io::Result<()> {
     Err(io::ErrorKind::Unsupported.into())
 }

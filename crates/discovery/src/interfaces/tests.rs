@@ -21,7 +21,7 @@ fn a_link_local_address_is_meant_on_its_interface_or_on_every_network() {
     let wlan = interface("wlan0", "fe80::9", 64, InterfaceKind::Network);
     here.push(Interface { index: 8, ..wlan });
     let meant = |host| {
-        let all = meant_by(host, 1, &here)?;
+        let all = expand_ip_literal(host, 1, &here)?;
         Some(all.iter().map(SocketAddr::to_string).collect::<Vec<_>>())
     };
     let list = |all: &[&str]| Some(all.iter().map(|one| (*one).to_owned()).collect::<Vec<_>>());

@@ -15,7 +15,7 @@ const SERVICE: &str = "_p2p._udp.local.";
 const ANSWERS_MAX: usize = 8;
 const ADDRESSES_MAX: usize = 16;
 /// The prefix of an address in a TXT record.
-const ADDRESS: &str = "dnsaddr=";
+const ADDRESS_PREFIX: &str = "dnsaddr=";
 /// The multihash prefix of a PeerId: identity hash, 32 bytes.
 const PEER_ID_HEAD: [u8; 2] = [0, 32];
 /// The longest TTL in a legacy unicast reply, in seconds (RFC 6762, section 6.7).
@@ -30,7 +30,7 @@ pub(super) fn generate_peer_id() -> String {
 
 /// The records of this node on one socket. Each socket has its own instance name, so no two
 /// sockets send the same record.
-pub(super) struct Speaker {
+pub(super) struct MdnsCodec {
     /// The query id, used to recognise our own looped-back queries.
     id: u16,
     service: Name,
@@ -41,11 +41,11 @@ pub(super) struct Speaker {
 
 /// A received message.
 #[derive(Debug, PartialEq, Eq)]
-pub(super) enum Heard {
+pub(super) enum MdnsMessage {
     /// A query for peers.
-    Question(Question),
+    Query(Question),
     /// A response with peer addresses.
-    Answer(Vec<Named>),
+    Response(Vec<AnnouncedAddress>),
 }
 
 /// A query that this node has to answer.
@@ -57,14 +57,14 @@ pub(super) struct Question {
 
 /// A TCP address announced by a peer.
 #[derive(Debug, PartialEq, Eq)]
-pub(super) struct Named {
+pub(super) struct AnnouncedAddress {
     pub(super) peer: String,
     pub(super) address: SocketAddr,
     /// The announcement's TTL. Zero withdraws it.
     pub(super) ttl: Duration,
 }
 
-impl Speaker {
+impl MdnsCodec {
     pub(super) fn new(peer: String, ttl: Duration) -> Self {
         let label: [u8; 16] = random::bytes();
         let label = data_encoding::HEXLOWER.encode(&label);
@@ -78,7 +78,7 @@ impl Speaker {
     }
 
     /// Encodes a query for peers.
-    pub(super) fn question(&self) -> Vec<u8> {
+    pub(super) fn encode_query(&self) -> Vec<u8> {
         let mut message = Message::new();
         message.set_id(self.id);
         message.add_query(Query::query(self.service.clone(), RecordType::PTR));
@@ -86,7 +86,7 @@ impl Speaker {
     }
 
     /// Encodes a response with this node's addresses.
-    pub(super) fn answer(&self, addresses: &[SocketAddr]) -> Vec<u8> {
+    pub(super) fn encode_response(&self, addresses: &[SocketAddr]) -> Vec<u8> {
         self.response(Message::new(), addresses, self.ttl)
     }
 
@@ -111,7 +111,7 @@ impl Speaker {
         for address in addresses {
             let family = if address.is_ipv4() { "ip4" } else { "ip6" };
             let (ip, port, peer) = (address.ip(), address.port(), &self.peer);
-            let text = format!("{ADDRESS}/{family}/{ip}/tcp/{port}/p2p/{peer}");
+            let text = format!("{ADDRESS_PREFIX}/{family}/{ip}/tcp/{port}/p2p/{peer}");
             let text = RData::TXT(TXT::new(vec![text]));
             message.add_additional(Record::from_rdata(self.name.clone(), ttl, text));
         }
@@ -119,14 +119,14 @@ impl Speaker {
     }
 
     /// Decodes a message. Returns `None` if it is malformed, for another service, or our own.
-    pub(super) fn hear(&self, bytes: &[u8]) -> Option<Heard> {
+    pub(super) fn decode(&self, bytes: &[u8]) -> Option<MdnsMessage> {
         let message = Message::from_vec(bytes).ok()?;
         // RFC 6762, sections 18.3 and 18.11.
         if message.op_code() != OpCode::Query || message.response_code() != ResponseCode::NoError {
             return None;
         }
         if message.message_type() == MessageType::Query {
-            return self.question_in(&message).map(Heard::Question);
+            return self.question_in(&message).map(MdnsMessage::Query);
         }
         let mut named = Vec::new();
         let answers = message.answers().iter().filter(|answer| *answer.name() == self.service);
@@ -142,11 +142,11 @@ impl Speaker {
                 texts.flatten().filter_map(|text| parse(text)).take(ADDRESSES_MAX)
             {
                 if peer != self.peer {
-                    named.push(Named { peer: peer.to_owned(), address, ttl });
+                    named.push(AnnouncedAddress { peer: peer.to_owned(), address, ttl });
                 }
             }
         }
-        (!named.is_empty()).then_some(Heard::Answer(named))
+        (!named.is_empty()).then_some(MdnsMessage::Response(named))
     }
 
     /// The question to answer in a query, if there is one.
@@ -177,7 +177,7 @@ fn name(text: &str) -> Name {
 
 /// Parses `dnsaddr=/ip4/…/tcp/…/p2p/…`, or the same with `ip6`.
 fn parse(text: &[u8]) -> Option<(&str, SocketAddr)> {
-    let address = str::from_utf8(text).ok()?.strip_prefix(ADDRESS)?;
+    let address = str::from_utf8(text).ok()?.strip_prefix(ADDRESS_PREFIX)?;
     let mut parts = address.split('/');
     let ip: IpAddr = match (parts.next()?, parts.next()?, parts.next()?) {
         ("", "ip4", ip) => ip.parse::<Ipv4Addr>().ok()?.into(),
@@ -196,17 +196,17 @@ fn parse(text: &[u8]) -> Option<(&str, SocketAddr)> {
 mod tests {
     use super::*;
 
-    fn speaker() -> Speaker {
-        Speaker::new(generate_peer_id(), Duration::from_secs(120))
+    fn speaker() -> MdnsCodec {
+        MdnsCodec::new(generate_peer_id(), Duration::from_secs(120))
     }
 
     /// The question that `speaker` finds in a PTR query after `change` is applied to it.
-    fn question(speaker: &Speaker, change: impl FnOnce(&mut Message)) -> Option<Question> {
-        let mut message = Message::from_vec(&speaker.question()).expect("a query");
+    fn question(speaker: &MdnsCodec, change: impl FnOnce(&mut Message)) -> Option<Question> {
+        let mut message = Message::from_vec(&speaker.encode_query()).expect("a query");
         change(message.set_id(!speaker.id));
-        match speaker.hear(&message.to_vec().expect("a short message"))? {
-            Heard::Question(question) => Some(question),
-            Heard::Answer(_) => panic!("a query is not an answer"),
+        match speaker.decode(&message.to_vec().expect("a short message"))? {
+            MdnsMessage::Query(question) => Some(question),
+            MdnsMessage::Response(_) => panic!("a query is not an answer"),
         }
     }
 
@@ -218,10 +218,10 @@ mod tests {
     /// The messages are those of libp2p-mdns 0.48, which the first releases use.
     #[test]
     fn nodes_that_use_libp2p_are_understood() {
-        let speaker = Speaker { id: 1, ..speaker() };
+        let speaker = MdnsCodec { id: 1, ..speaker() };
         let service = "04 5f703270 04 5f756470 05 6c6f63616c 00";
         let question = bytes(&format!("f8f8 0000 0001 0000 0000 0000 {service} 000c 0001"));
-        assert!(matches!(speaker.hear(&question), Some(Heard::Question(_))));
+        assert!(matches!(speaker.decode(&question), Some(MdnsMessage::Query(_))));
 
         let name = format!("08 736f6d65626f6479 {}", &service);
         let name_bytes = bytes(&name).len();
@@ -236,22 +236,24 @@ mod tests {
         ));
         let address = "192.168.1.7:45454".parse().expect("an address");
         let (peer, ttl) = (peer.to_owned(), Duration::from_secs(120));
-        let named = Named { peer, address, ttl };
-        assert_eq!(speaker.hear(&answer), Some(Heard::Answer(vec![named])));
+        let named = AnnouncedAddress { peer, address, ttl };
+        assert_eq!(speaker.decode(&answer), Some(MdnsMessage::Response(vec![named])));
     }
 
     // req: DSC-33
     #[test]
-    fn a_node_is_understood_by_others_and_takes_nothing_from_itself() {
-        let [one, other] = [1, 2].map(|id| Speaker { id, ..speaker() });
+    fn messages_round_trip_and_own_messages_are_ignored() {
+        let [one, other] = [1, 2].map(|id| MdnsCodec { id, ..speaker() });
         assert_ne!(one.peer, other.peer);
-        assert!(matches!(other.hear(&one.question()), Some(Heard::Question(_))));
-        assert_eq!(one.hear(&one.question()), None);
+        assert!(matches!(other.decode(&one.encode_query()), Some(MdnsMessage::Query(_))));
+        assert_eq!(one.decode(&one.encode_query()), None);
         let at = ["10.0.0.1:45454", "[fe80::1]:45454"].map(|at| at.parse().expect("an address"));
-        let Some(Heard::Answer(named)) = other.hear(&one.answer(&at)) else { panic!("no answer") };
+        let Some(MdnsMessage::Response(named)) = other.decode(&one.encode_response(&at)) else {
+            panic!("no answer")
+        };
         assert_eq!(named.iter().map(|named| named.address).collect::<Vec<_>>(), at);
         assert!(named.iter().all(|named| named.peer == one.peer));
-        assert_eq!(one.hear(&one.answer(&at)), None);
+        assert_eq!(one.decode(&one.encode_response(&at)), None);
     }
 
     // req: DSC-43

@@ -18,9 +18,9 @@ fn lan() -> Vec<Interface> {
     ]
 }
 
-fn named(address: &str, peer: &str) -> Named {
+fn named(address: &str, peer: &str) -> AnnouncedAddress {
     let address = address.parse().expect("an address");
-    Named { peer: peer.to_owned(), address, ttl: Duration::from_secs(120) }
+    AnnouncedAddress { peer: peer.to_owned(), address, ttl: Duration::from_secs(120) }
 }
 
 // req: DSC-34
@@ -28,7 +28,7 @@ fn named(address: &str, peer: &str) -> Named {
 fn only_what_can_be_dialled_on_the_lan_is_reported() {
     let read = |from: &str, text: &str| {
         let source = from.parse().expect("an address");
-        address(&named(text, "x"), source, &lan()).map(|address| address.to_string())
+        dial_address(&named(text, "x"), source, &lan()).map(|address| address.to_string())
     };
     let v4 = |text| read("192.168.1.7:5353", text);
     assert_eq!(v4("192.168.1.7:4000").as_deref(), Some("192.168.1.7:4000"));
@@ -42,19 +42,19 @@ fn only_what_can_be_dialled_on_the_lan_is_reported() {
 
 // req: DSC-35
 #[test]
-fn what_strangers_announce_is_bounded() {
+fn announcements_are_bounded() {
     let (mut neighbours, start) = (Neighbours::default(), Instant::now());
     let at = |port: usize| SocketAddr::from(([10, 0, 0, 1], port as u16));
     let one = named("10.0.0.1:1", "one");
     for port in 0..2 * RECORDS_MAX {
-        assert!(neighbours.note(at(port), &one, start));
+        assert!(neighbours.record(at(port), &one, start));
     }
-    assert!(!neighbours.note(at(1), &one, start));
-    assert!(neighbours.note(at(1), &named("10.0.0.1:1", "another start"), start));
+    assert!(!neighbours.record(at(1), &one, start));
+    assert!(neighbours.record(at(1), &named("10.0.0.1:1", "another start"), start));
     assert_eq!(neighbours.all(start).len(), RECORDS_MAX);
     assert_eq!(neighbours.all(start + RECORD_TTL), []);
 
-    let mut reports = Reports::default();
+    let mut reports = ReportRateLimiter::default();
     assert_eq!((0..1000).filter(|_| reports.admit(start)).count(), REPORTS_MAX);
     assert!(!reports.admit(start + Duration::from_secs(9)));
     assert!(reports.admit(start + Duration::from_secs(10)));
@@ -63,12 +63,12 @@ fn what_strangers_announce_is_bounded() {
 #[test]
 fn a_goodbye_removes_only_the_announcement_of_its_own_peer_id() {
     let (mut neighbours, now) = (Neighbours::default(), Instant::now());
-    let goodbye = |peer| Named { ttl: Duration::ZERO, ..named("10.0.0.1:4000", peer) };
+    let goodbye = |peer| AnnouncedAddress { ttl: Duration::ZERO, ..named("10.0.0.1:4000", peer) };
     let announced = named("10.0.0.1:4000", "new");
-    neighbours.note(announced.address, &announced, now);
-    assert!(!neighbours.note(announced.address, &goodbye("old"), now));
+    neighbours.record(announced.address, &announced, now);
+    assert!(!neighbours.record(announced.address, &goodbye("old"), now));
     assert_eq!(neighbours.all(now), [announced.address]);
-    assert!(!neighbours.note(announced.address, &goodbye("new"), now));
+    assert!(!neighbours.record(announced.address, &goodbye("new"), now));
     assert_eq!(neighbours.all(now), []);
 }
 
@@ -161,7 +161,7 @@ async fn nodes_find_each_other_and_stop_at_once() {
     let (_alice, _alice_events) = start(4001);
     let started = Instant::now();
     assert_eq!(port(next(&mut carol_events).await), 4001);
-    assert!(started.elapsed() < REPORT_AGAIN / 2, "it was not a report of what was known");
+    assert!(started.elapsed() < REPORT_INTERVAL / 2, "it was not a report of what was known");
     while let Ok(event) = carol_events.try_recv() {
         assert_ne!(port(event), 4002, "who has stopped is not found");
     }

@@ -7,10 +7,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::io;
 use std::sync::Once;
 
-use super::Attached;
+use super::NetworkInfo;
 
 /// Returns the network state of these interfaces.
-pub(crate) fn look(indices: &BTreeSet<u32>) -> io::Result<BTreeMap<u32, Attached>> {
+pub(crate) fn query_networks(indices: &BTreeSet<u32>) -> io::Result<BTreeMap<u32, NetworkInfo>> {
     static SAID: Once = Once::new();
     SAID.call_once(|| {
         tracing::info!(
@@ -18,7 +18,7 @@ pub(crate) fn look(indices: &BTreeSet<u32>) -> io::Result<BTreeMap<u32, Attached
              trusted once its interface goes down"
         );
     });
-    Ok(indices.iter().map(|&index| (index, Attached::default())).collect())
+    Ok(indices.iter().map(|&index| (index, NetworkInfo::default())).collect())
 }
 
 /// This platform has no change notifications.

@@ -18,10 +18,10 @@ use rustix::net::{
 use tokio::io::unix::AsyncFd;
 use tortalk_settings::LinkAddress;
 
-use super::{Attached, Gateway};
+use super::{Gateway, NetworkInfo};
 
 /// The kernel replies immediately or not at all.
-const PATIENCE: Duration = Duration::from_secs(1);
+const RECV_TIMEOUT: Duration = Duration::from_secs(1);
 /// Maximum attempts at a dump that is interrupted by concurrent changes.
 const TRIES: usize = 5;
 /// Larger than any netlink datagram.
@@ -29,18 +29,18 @@ const DATAGRAM_BYTES: usize = 64 * 1024;
 
 /// A kernel table that can be dumped.
 #[derive(Debug, Clone, Copy)]
-struct List {
+struct NetlinkTable {
     /// The message type of the request.
-    question: u16,
+    request_type: u16,
     /// The message type of each entry.
-    answer: u16,
+    entry_type: u16,
     /// The size of an entry's fixed header, before its attributes.
     fixed: usize,
 }
 
-const LINKS: List = List { question: 18, answer: 16, fixed: 16 };
-const ROUTES: List = List { question: 26, answer: 24, fixed: 12 };
-const NEIGHBOURS: List = List { question: 30, answer: 28, fixed: 12 };
+const LINKS: NetlinkTable = NetlinkTable { request_type: 18, entry_type: 16, fixed: 16 };
+const ROUTES: NetlinkTable = NetlinkTable { request_type: 26, entry_type: 24, fixed: 12 };
+const NEIGHBOURS: NetlinkTable = NetlinkTable { request_type: 30, entry_type: 28, fixed: 12 };
 
 // Control message types.
 const ERROR: u16 = 2;
@@ -48,7 +48,7 @@ const DONE: u16 = 3;
 // Message flags.
 const REQUEST: u16 = 0x1;
 const INTERRUPTED: u16 = 0x10;
-const ALL: u16 = 0x300;
+const DUMP: u16 = 0x300;
 /// The size of the netlink message header.
 const HEADER_BYTES: usize = 16;
 
@@ -58,14 +58,14 @@ mod attribute {
     pub(super) const ROUTE_INTERFACE: u16 = 4;
     pub(super) const ROUTE_GATEWAY: u16 = 5;
     pub(super) const ROUTE_METRIC: u16 = 6;
-    pub(super) const ROUTE_SEVERAL: u16 = 9;
+    pub(super) const ROUTE_MULTIPATH: u16 = 9;
     pub(super) const ROUTE_VIA: u16 = 18;
     pub(super) const NEIGHBOUR_IP: u16 = 1;
     pub(super) const NEIGHBOUR_ADDRESS: u16 = 2;
 }
 
 /// A flag of interfaces without link-layer addresses (`IFF_NOARP`).
-const WITHOUT_ADDRESSES: u32 = 0x80;
+const IFF_NOARP: u32 = 0x80;
 const FAMILY_V4: u8 = 2;
 const FAMILY_V6: u8 = 10;
 /// The routing table of local addresses.
@@ -74,24 +74,24 @@ const TABLE_LOCAL: u8 = 255;
 const UNICAST: u8 = 1;
 
 /// Bitmask of subscribed groups: links, neighbours, and addresses and routes of both families.
-const TOLD_OF: u32 = 0b101_0101_0101;
+const SUBSCRIBED_GROUPS: u32 = 0b101_0101_0101;
 /// Maximum notifications drained before the kernel is queried.
-const TOLD_MAX: usize = 1024;
+const NOTIFICATIONS_MAX: usize = 1024;
 
 /// Returns the kernel's network state for these interfaces.
-pub(crate) fn look(indices: &BTreeSet<u32>) -> io::Result<BTreeMap<u32, Attached>> {
+pub(crate) fn query_networks(indices: &BTreeSet<u32>) -> io::Result<BTreeMap<u32, NetworkInfo>> {
     let mut attached = BTreeMap::new();
     let mut with_addresses = BTreeSet::new();
-    for (index, flags, downs) in all(LINKS, link)? {
+    for (index, flags, downs) in dump(LINKS, link)? {
         if indices.contains(&index) {
-            attached.insert(index, Attached { gateway: Gateway::None, downs });
-            if flags & WITHOUT_ADDRESSES == 0 {
+            attached.insert(index, NetworkInfo { gateway: Gateway::None, downs });
+            if flags & IFF_NOARP == 0 {
                 with_addresses.insert(index);
             }
         }
     }
     let mut gateways: BTreeMap<u32, Route> = BTreeMap::new();
-    for (index, route) in all(ROUTES, default_routes)? {
+    for (index, route) in dump(ROUTES, default_routes)? {
         if with_addresses.contains(&index) {
             let best = gateways.entry(index).or_insert(route);
             *best = route.min(*best);
@@ -102,7 +102,7 @@ pub(crate) fn look(indices: &BTreeSet<u32>) -> io::Result<BTreeMap<u32, Attached
     }
     let is_gateway = |index: u32, ip| gateways.get(&index).is_some_and(|best| best.gateway == ip);
     let known =
-        all(NEIGHBOURS, |entry| neighbour(entry).filter(|&(index, ip, _)| is_gateway(index, ip)))?;
+        dump(NEIGHBOURS, |entry| neighbour(entry).filter(|&(index, ip, _)| is_gateway(index, ip)))?;
     for (index, attached) in &mut attached {
         if gateways.contains_key(index) {
             let address = known.iter().find(|(on, ..)| on == index).map(|(.., address)| address);
@@ -115,7 +115,11 @@ pub(crate) fn look(indices: &BTreeSet<u32>) -> io::Result<BTreeMap<u32, Attached
 /// Parses an interface's index, flags and carrier-down count.
 fn link(entry: &[u8]) -> Option<(u32, u32, Option<u32>)> {
     let downs = attributes(entry, LINKS.fixed).find(|(kind, _)| *kind == attribute::LINK_DOWNS);
-    Some((number(entry, 4)?, number(entry, 8)?, downs.and_then(|(_, value)| number(value, 0))))
+    Some((
+        read_u32(entry, 4)?,
+        read_u32(entry, 8)?,
+        downs.and_then(|(_, value)| read_u32(value, 0)),
+    ))
 }
 
 /// Parses a neighbour with a known link-layer address. The kernel omits unknown addresses.
@@ -128,7 +132,7 @@ fn neighbour(entry: &[u8]) -> Option<(u32, IpAddr, LinkAddress)> {
             _ => {}
         }
     }
-    Some((number(entry, 4)?, ip?, address?))
+    Some((read_u32(entry, 4)?, ip?, address?))
 }
 
 /// A default route. The smallest is preferred: IPv4 before IPv6, then by metric.
@@ -151,10 +155,10 @@ fn default_routes(entry: &[u8]) -> Vec<(u32, Route)> {
     let mut one = Hop::default();
     for (kind, value) in attributes(entry, ROUTES.fixed) {
         match kind {
-            attribute::ROUTE_INTERFACE => one.index = number(value, 0),
-            attribute::ROUTE_METRIC => metric = number(value, 0).unwrap_or(0),
-            attribute::ROUTE_SEVERAL => hops.extend(several(value)),
-            _ => one.take(kind, value),
+            attribute::ROUTE_INTERFACE => one.index = read_u32(value, 0),
+            attribute::ROUTE_METRIC => metric = read_u32(value, 0).unwrap_or(0),
+            attribute::ROUTE_MULTIPATH => hops.extend(multipath_hops(value)),
+            _ => one.apply_attribute(kind, value),
         }
     }
     hops.push(one);
@@ -169,7 +173,7 @@ struct Hop {
 }
 
 impl Hop {
-    fn take(&mut self, kind: u16, value: &[u8]) {
+    fn apply_attribute(&mut self, kind: u16, value: &[u8]) {
         match kind {
             attribute::ROUTE_GATEWAY => self.gateway = ip_of(value),
             // The address family precedes the address.
@@ -180,12 +184,12 @@ impl Hop {
 }
 
 /// Parses the next hops of a multipath route.
-fn several(mut rest: &[u8]) -> Vec<Hop> {
+fn multipath_hops(mut rest: &[u8]) -> Vec<Hop> {
     const BYTES: usize = 8;
     let mut hops = Vec::new();
-    while let Some((hop, behind)) = split(rest, BYTES, |hop| short(hop, 0).map(usize::from)) {
-        let mut found = Hop { index: number(hop, 4), gateway: None };
-        attributes(hop, BYTES).for_each(|(kind, value)| found.take(kind, value));
+    while let Some((hop, behind)) = split(rest, BYTES, |hop| read_u16(hop, 0).map(usize::from)) {
+        let mut found = Hop { index: read_u32(hop, 4), gateway: None };
+        attributes(hop, BYTES).for_each(|(kind, value)| found.apply_attribute(kind, value));
         hops.push(found);
         rest = behind;
     }
@@ -199,9 +203,9 @@ fn attributes(content: &[u8], from: usize) -> impl Iterator<Item = (u16, &[u8])>
     const KIND: u16 = 0x3fff;
     let mut rest = content.get(from..).unwrap_or_default();
     std::iter::from_fn(move || {
-        let (found, behind) = split(rest, BYTES, |found| short(found, 0).map(usize::from))?;
+        let (found, behind) = split(rest, BYTES, |found| read_u16(found, 0).map(usize::from))?;
         rest = behind;
-        Some((short(found, 2)? & KIND, &found[BYTES..]))
+        Some((read_u16(found, 2)? & KIND, &found[BYTES..]))
     })
 }
 
@@ -217,11 +221,11 @@ fn split(
     Some((piece, bytes.get(length.next_multiple_of(4)..).unwrap_or_default()))
 }
 
-fn short(bytes: &[u8], at: usize) -> Option<u16> {
+fn read_u16(bytes: &[u8], at: usize) -> Option<u16> {
     Some(u16::from_ne_bytes(*bytes.get(at..)?.first_chunk()?))
 }
 
-fn number(bytes: &[u8], at: usize) -> Option<u32> {
+fn read_u32(bytes: &[u8], at: usize) -> Option<u32> {
     Some(u32::from_ne_bytes(*bytes.get(at..)?.first_chunk()?))
 }
 
@@ -233,12 +237,12 @@ fn ip_of(bytes: &[u8]) -> Option<IpAddr> {
 }
 
 /// Dumps a table, retrying if it changes during the dump.
-fn all<T, Read: IntoIterator<Item = T>>(
-    list: List,
+fn dump<T, Read: IntoIterator<Item = T>>(
+    list: NetlinkTable,
     read: impl Fn(&[u8]) -> Read,
 ) -> io::Result<Vec<T>> {
     for _ in 0..TRIES {
-        match once(list, &read) {
+        match dump_once(list, &read) {
             Err(error) if error.kind() == io::ErrorKind::Interrupted => {}
             done => return done,
         }
@@ -246,33 +250,36 @@ fn all<T, Read: IntoIterator<Item = T>>(
     Err(io::ErrorKind::Interrupted.into())
 }
 
-fn once<T, Read: IntoIterator<Item = T>>(
-    list: List,
+fn dump_once<T, Read: IntoIterator<Item = T>>(
+    list: NetlinkTable,
     read: impl Fn(&[u8]) -> Read,
 ) -> io::Result<Vec<T>> {
     // A zeroed entry means all families and no filter.
     let mut request = vec![0; HEADER_BYTES + list.fixed];
     let length = u32::try_from(request.len()).map_err(io::Error::other)?;
     request[..4].copy_from_slice(&length.to_ne_bytes());
-    request[4..6].copy_from_slice(&list.question.to_ne_bytes());
-    request[6..8].copy_from_slice(&(REQUEST | ALL).to_ne_bytes());
+    request[4..6].copy_from_slice(&list.request_type.to_ne_bytes());
+    request[6..8].copy_from_slice(&(REQUEST | DUMP).to_ne_bytes());
     let kernel = open(SocketFlags::CLOEXEC)?;
-    set_socket_timeout(&kernel, Timeout::Recv, Some(PATIENCE))?;
+    set_socket_timeout(&kernel, Timeout::Recv, Some(RECV_TIMEOUT))?;
     send(&kernel, &request, SendFlags::empty())?;
     let mut datagram = vec![0; DATAGRAM_BYTES];
     let (mut entries, mut interrupted) = (Vec::new(), false);
     loop {
         let (length, _) = recv(&kernel, &mut datagram[..], RecvFlags::empty())?;
         let mut rest = datagram.get(..length).ok_or(io::ErrorKind::InvalidData)?;
-        let size = |message: &[u8]| number(message, 0).and_then(|size| usize::try_from(size).ok());
+        let size =
+            |message: &[u8]| read_u32(message, 0).and_then(|size| usize::try_from(size).ok());
         while let Some((message, behind)) = split(rest, HEADER_BYTES, size) {
             rest = behind;
-            interrupted |= short(message, 6).is_some_and(|flags| flags & INTERRUPTED != 0);
-            match short(message, 4) {
+            interrupted |= read_u16(message, 6).is_some_and(|flags| flags & INTERRUPTED != 0);
+            match read_u16(message, 4) {
                 Some(DONE) if interrupted => return Err(io::ErrorKind::Interrupted.into()),
                 Some(DONE) => return Ok(entries),
                 Some(ERROR) => return Err(io::ErrorKind::Unsupported.into()),
-                Some(kind) if kind == list.answer => entries.extend(read(&message[HEADER_BYTES..])),
+                Some(kind) if kind == list.entry_type => {
+                    entries.extend(read(&message[HEADER_BYTES..]))
+                }
                 _ => {}
             }
         }
@@ -294,14 +301,14 @@ impl Changes {
     #[expect(deprecated, reason = "sound for what owns its descriptor; what follows it is unsafe")]
     pub(crate) fn start() -> io::Result<Self> {
         let kernel = open(SocketFlags::CLOEXEC | SocketFlags::NONBLOCK)?;
-        bind(&kernel, &SocketAddrNetlink::new(0, TOLD_OF))?;
+        bind(&kernel, &SocketAddrNetlink::new(0, SUBSCRIBED_GROUPS))?;
         Ok(Self(AsyncFd::new(kernel)?))
     }
 
     /// Waits for any change.
     pub(crate) async fn next(&mut self) -> io::Result<()> {
         let mut ready = self.0.readable().await?;
-        for _ in 0..TOLD_MAX {
+        for _ in 0..NOTIFICATIONS_MAX {
             // Truncate the message. The state is queried separately.
             let told = ready.try_io(|kernel| {
                 let (_, _length) = recv(kernel, &mut [0; HEADER_BYTES][..], RecvFlags::empty())?;

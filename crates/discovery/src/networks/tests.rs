@@ -26,8 +26,8 @@ fn router(last: u8) -> Gateway {
     Gateway::At(LinkAddress::new(&[2, 0, 0, 0, 0, last]).expect("an address"))
 }
 
-fn attached(wlan0: Gateway, eth0: Gateway) -> Option<BTreeMap<u32, Attached>> {
-    let attached = |gateway| Attached { gateway, downs: Some(7) };
+fn attached(wlan0: Gateway, eth0: Gateway) -> Option<BTreeMap<u32, NetworkInfo>> {
+    let attached = |gateway| NetworkInfo { gateway, downs: Some(7) };
     Some([(WLAN0, attached(wlan0)), (ETH0, attached(eth0))].into())
 }
 
@@ -50,26 +50,26 @@ fn used(networks: &Networks) -> Vec<String> {
 #[test]
 fn a_network_is_trusted_by_its_interface_and_its_gateway_alone() {
     let networks = networks(&["wlan0 02:00:00:00:00:01"]);
-    networks.see(Some(chosen()), attached(router(1), router(1)));
+    networks.update(Some(chosen()), attached(router(1), router(1)));
     assert_eq!(used(&networks), ["wlan0"], "the cable leads there too, and is not trusted");
     for (other, why) in [
         (router(2), "another network with the same addresses"),
         (Gateway::Unknown, "it is not known yet who the gateway is"),
         (Gateway::None, "a network without a gateway"),
     ] {
-        networks.see(Some(chosen()), attached(other, router(1)));
+        networks.update(Some(chosen()), attached(other, router(1)));
         assert_eq!(used(&networks), [""; 0], "{why}");
-        networks.see(None, attached(router(1), router(1)));
+        networks.update(None, attached(router(1), router(1)));
         assert_eq!(used(&networks), ["wlan0"]);
     }
-    networks.see(None, None);
+    networks.update(None, None);
     assert_eq!(used(&networks), [""; 0], "the system does not tell");
 }
 
 #[test]
 fn trust_holds_when_it_is_given_and_ends_when_it_is_taken() {
     let networks = networks(&[]);
-    networks.see(Some(chosen()), attached(router(1), router(1)));
+    networks.update(Some(chosen()), attached(router(1), router(1)));
     assert_eq!(used(&networks), [""; 0]);
     let kept = networks.trust("eth0", true).expect("it is known").expect("it has a gateway");
     assert_eq!(kept.to_string(), "eth0 02:00:00:00:00:01");
@@ -94,7 +94,7 @@ fn a_network_without_a_gateway_is_trusted_until_its_interface_goes_down() {
     let networks = networks(&[]);
     let quiet = || attached(Gateway::None, router(1));
     let trust = || {
-        networks.see(Some(chosen()), quiet());
+        networks.update(Some(chosen()), quiet());
         assert_eq!(networks.trust("wlan0", true), Ok(None), "nothing for the settings");
         assert_eq!(used(&networks), ["wlan0"]);
     };
@@ -102,37 +102,37 @@ fn a_network_without_a_gateway_is_trusted_until_its_interface_goes_down() {
     let identity = networks.list().borrow()[0].identity.as_ref().map(ToString::to_string);
     assert_eq!(identity.as_deref(), Some("192.168.1.0/24, fe80::/64"));
     // One failed OS query does not revoke the trust.
-    networks.see(None, None);
-    networks.see(None, quiet());
+    networks.update(None, None);
+    networks.update(None, quiet());
     assert_eq!(used(&networks), ["wlan0"]);
 
     let without = chosen().into_iter().filter(|found| found.name != "wlan0").collect();
-    networks.see(Some(without), quiet());
-    networks.see(Some(chosen()), quiet());
+    networks.update(Some(without), quiet());
+    networks.update(Some(chosen()), quiet());
     assert_eq!(used(&networks), [""; 0], "it was down");
 
     trust();
     let mut again = quiet();
     again.as_mut().and_then(|all| all.get_mut(&WLAN0)).expect("it is there").downs = Some(8);
-    networks.see(None, again);
+    networks.update(None, again);
     assert_eq!(used(&networks), [""; 0], "it was down for less than it takes to look");
 
     trust();
     let mut moved = chosen();
     moved[1].ip = "192.168.2.20".parse().expect("an address");
-    networks.see(Some(moved), quiet());
+    networks.update(Some(moved), quiet());
     assert_eq!(used(&networks), [""; 0], "it has other addresses");
 }
 
 #[test]
-fn what_cannot_be_trusted_says_why() {
+fn trust_errors_give_the_reason() {
     let networks = networks(&[]);
-    networks.see(Some(chosen()), attached(Gateway::Unknown, router(1)));
+    networks.update(Some(chosen()), attached(Gateway::Unknown, router(1)));
     let says = |name: &str| networks.trust(name, true).expect_err("it cannot").to_string();
     assert_eq!(says("lo"), "`lo` is not connected to a network: choose one of wlan0, eth0");
     assert_eq!(says("wlan1"), "`wlan1` is not connected to a network: choose one of wlan0, eth0");
     assert!(says("wlan0").starts_with("cannot identify the network on `wlan0` yet"));
-    networks.see(Some(Vec::new()), attached(router(1), router(1)));
+    networks.update(Some(Vec::new()), attached(router(1), router(1)));
     assert_eq!(says("wlan0"), "`wlan0` is not connected to a network: connect it to one");
 }
 
@@ -140,7 +140,7 @@ fn what_cannot_be_trusted_says_why() {
 fn no_more_networks_are_trusted_than_the_settings_hold() {
     let many: Vec<String> = (1..=64).map(|i| format!("wlan0 02:00:00:00:00:{i:02x}")).collect();
     let networks = networks(&many.iter().map(String::as_str).collect::<Vec<_>>());
-    networks.see(Some(chosen()), attached(router(64), router(1)));
+    networks.update(Some(chosen()), attached(router(64), router(1)));
     assert!(networks.trust("wlan0", true).is_ok(), "it is one of them");
     assert_eq!(networks.trust("eth0", true), Err(TrustError::TooMany));
     networks.trust("wlan0", false).expect("it is known");
@@ -148,15 +148,15 @@ fn no_more_networks_are_trusted_than_the_settings_hold() {
 }
 
 #[test]
-fn who_switches_safety_on_learns_when_nobody_acts_on_the_old_list() {
+fn switching_safety_on_waits_until_the_old_list_is_released() {
     let networks = Networks::new(false, &[]);
-    networks.see(Some(chosen()), attached(router(1), router(1)));
+    networks.update(Some(chosen()), attached(router(1), router(1)));
     let mut usable = networks.usable();
     let sockets = usable.borrow_and_update().clone();
-    networks.be_safe(true);
+    networks.set_safety(true);
     let strict = usable.borrow_and_update().clone();
     assert!(!sockets.is_strict() && strict.is_strict());
-    let mut gone = std::pin::pin!(strict.others_gone());
+    let mut gone = std::pin::pin!(strict.previous_lists_released());
     let mut context = Context::from_waker(Waker::noop());
     assert!(gone.as_mut().poll(&mut context).is_pending());
     drop(sockets);

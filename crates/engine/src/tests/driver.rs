@@ -41,7 +41,7 @@ impl TestDriver {
 impl Host for TestDriver {
     type SettingsChange = Infallible;
 
-    fn conclude_change(
+    fn finish_settings_change(
         &mut self,
         _: &mut Core,
         change: Infallible,
@@ -66,7 +66,7 @@ impl Driver for TestDriver {
     }
 
     fn location(&self) -> Option<Vec<u8>> {
-        self.profile.place()
+        self.profile.location()
     }
 
     fn next_input(&mut self, _: &Core) -> Option<EngineInput<TestResponder>> {

@@ -91,7 +91,7 @@ fn came_late(counter: u64, text: &str, hours: u64) -> Write {
 }
 
 #[test]
-fn what_came_late_stands_further_up_and_is_found_by_who_asks_what_is_new() {
+fn a_late_message_is_placed_earlier_and_returned_by_after() {
     let mut bench = Bench::new();
     bench.add(7);
     for write in [came_late(3, "three", 0), came_late(1, "one", 2), came_late(2, "two", 1)] {
@@ -121,7 +121,7 @@ fn what_came_late_stands_further_up_and_is_found_by_who_asks_what_is_new() {
 }
 
 #[test]
-fn long_texts_make_shorter_pages_and_none_is_passed_over() {
+fn long_texts_make_shorter_pages_and_none_is_skipped() {
     const MESSAGES: usize = 80;
     let mut bench = Bench::new();
     bench.add(7);

@@ -4,7 +4,7 @@ use std::path::Path;
 use std::sync::Weak;
 
 use tortalk_keys::card::{Card, CardDraft, Items, MailboxKind, MailboxSigner, SealingKeyEntry};
-use tortalk_keys::recovery::{Code, Heir, Statement, hash_of};
+use tortalk_keys::recovery::{Code, Statement, Successor, hash_of};
 use tortalk_keys::{IdentitySecret, MailboxSecret};
 use tortalk_model::entropy::Entropy as _;
 use tortalk_model::limits::{
@@ -60,7 +60,7 @@ impl Bench {
         let msg = Msg { ttl: 0, stamp: StampBytes::default(), envelope };
         let frames =
             EngineInput::Frames { link: LinkId(link), frames: vec![Frame::Msg(msg)], weight: 1 };
-        self.engine.batch(Some(frames)).unwrap();
+        self.engine.run_batch_with(Some(frames)).unwrap();
         let mut frames = sent(orders).into_iter();
         let ack = frames.find_map(|frame| match frame {
             Frame::Ack(ack) => Some(ack.result),
@@ -70,7 +70,7 @@ impl Bench {
     }
 
     /// Presents an intro card with these items from the peer with this seed.
-    fn shows(&mut self, link: u64, seed: u8, items: &Items) {
+    fn present_card(&mut self, link: u64, seed: u8, items: &Items) {
         let device_id = DeviceId::from_bytes([2; 8]);
         let wall = START.0;
         let key = SealingKeyEntry {
@@ -97,31 +97,31 @@ impl Bench {
             frames: vec![Frame::Card(tortalk_wire::Card { card })],
             weight: 1,
         };
-        self.engine.batch(Some(frames)).unwrap();
+        self.engine.run_batch_with(Some(frames)).unwrap();
     }
 
     /// Advances the uptime to one millisecond before the oldest seed is erased.
     fn run_out_the_time(&mut self) {
         let wall = START;
         let until = SEALING_SEED_DUE - Duration::from_millis(1);
-        self.look(Now { wall, mono: MonoMillis(0) });
+        self.check_keys(Now { wall, mono: MonoMillis(0) });
         let mut ran = Duration::ZERO;
         while ran < until {
             ran = (ran + Duration::from_secs(300)).min(until);
-            self.look(Now { wall, mono: MonoMillis(0) + ran });
+            self.check_keys(Now { wall, mono: MonoMillis(0) + ran });
         }
-        self.look(Now { wall, mono: MonoMillis(0) });
+        self.check_keys(Now { wall, mono: MonoMillis(0) });
     }
 
-    fn look(&mut self, now: Now) {
+    fn check_keys(&mut self, now: Now) {
         let erased = self.engine.driver.profile.erase_if_due(now, &mut OsEntropy);
         assert!(erased.is_nothing() && erased.trouble.is_none(), "{erased:?}");
     }
 
     /// Runs the engine's periodic key check.
     fn minute(&mut self) {
-        self.engine.key_looks.next = self.engine.driver.now.mono;
-        self.engine.look_after_keys().unwrap();
+        self.engine.key_schedule.next = self.engine.driver.now.mono;
+        self.engine.maintain_keys().unwrap();
     }
 }
 
@@ -186,7 +186,7 @@ fn a_new_key_closes_no_link_and_is_shown_on_it() {
     let peer = bench.add(7);
     let orders = bench.link_up(1, peer);
     while orders.try_recv().is_ok() {}
-    bench.told();
+    bench.drain_events();
     bench.minute();
     assert!(orders.try_recv().is_err(), "nothing is due");
 
@@ -202,20 +202,20 @@ fn a_new_key_closes_no_link_and_is_shown_on_it() {
         other => panic!("a card alone, not {other:?}"),
     });
     assert_eq!(shown.collect::<Vec<_>>(), [newest]);
-    assert!(bench.told().is_empty(), "nobody has gone");
+    assert!(bench.drain_events().is_empty(), "nobody has gone");
 }
 
 #[test]
-fn a_machine_that_is_built_anew_has_the_keys_that_changed_meanwhile() {
+fn a_rebuilt_state_machine_has_the_current_keys() {
     let mut bench = Bench::new();
     bench.add(7);
-    let Some(disk) = failing(Fault::Full) else { return };
+    let Some(disk) = inject_failure(DiskFailure::Full) else { return };
     bench.ask(send("x")).unwrap_err();
     bench.engine.driver.profile.renew_contact_secrets(START, &mut OsEntropy).unwrap();
     bench.engine.change_keyring().unwrap();
     drop(disk);
-    bench.wait_out_the_pause();
-    bench.engine.batch(None).unwrap();
+    bench.skip_backoff();
+    bench.engine.run_batch_with(None).unwrap();
     let card = bench.engine.core.mesh.own_contact_card().expect("a card");
     assert_eq!(card.contact_mailbox(), Some(bench.engine.core.keyring.contact_mailbox.public()));
 }
@@ -231,18 +231,18 @@ fn contacts_get_other_secrets_when_one_of_them_has_another_identity() {
         let before = bench.add(contact);
         let _orders = bench.link_up(contact.into(), before);
         let hash = hash_of(&paper(contact).public());
-        bench.shows(contact.into(), contact, &Items::default().recovery(&hash));
-        bench.engine.look_after_keys().unwrap();
+        bench.present_card(contact.into(), contact, &Items::default().recovery(&hash));
+        bench.engine.maintain_keys().unwrap();
         let known = mailbox(&bench);
 
         let identity = IdentitySecret::from_seed([heir; 32]).public();
-        let moved = Heir { identity, recovery: hash_of(&paper(heir).public()) };
+        let moved = Successor { identity, recovery: hash_of(&paper(heir).public()) };
         let moved = Statement::sign(&paper(contact), before, Some(moved));
         let _orders = bench.link_up(heir.into(), identity);
-        bench.shows(heir.into(), heir, &Items::default().earlier(&[moved]));
-        let told = bench.told();
+        bench.present_card(heir.into(), heir, &Items::default().earlier(&[moved]));
+        let told = bench.drain_events();
         assert!(told.iter().any(|event| matches!(event, NodeEvent::ContactMoved { .. })));
-        bench.engine.look_after_keys().unwrap();
+        bench.engine.maintain_keys().unwrap();
         // Renewal happens at most once a day.
         assert_eq!(mailbox(&bench) != known, contact == 7);
     }

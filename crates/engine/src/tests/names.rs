@@ -23,13 +23,13 @@ fn a_taken_name_gets_a_number_and_the_answer_and_an_event_say_so() {
     let mut bench = Bench::new();
     let bob = bench.add(7).to_string();
     let other = bench.add(8).to_string();
-    bench.told();
+    bench.drain_events();
     let rename = Request::Rename { who: "P8 ".into(), name: " P7".into() };
     let contact = bench.contact(rename).unwrap();
     assert_eq!((contact.name.as_str(), contact.wanted_name.as_deref()), ("P7 (2)", Some("P7")));
     let (name, wanted) = ("P7 (2)".to_owned(), "P7".to_owned());
     let said = NodeEvent::NameTaken { identity: other.clone(), name, wanted };
-    assert!(bench.told().contains(&said));
+    assert!(bench.drain_events().contains(&said));
     // The collision is reported once, and both names resolve.
     let contact = bench.contact(of("p7 (2)")).unwrap();
     assert_eq!((contact.identity, contact.wanted_name), (other, None));

@@ -18,7 +18,7 @@ pub struct Items(BTreeMap<u16, Vec<u8>>);
 impl Items {
     /// Parses the items in `ext`, stopping at the first malformed one.
     pub fn of(ext: &[u8]) -> Self {
-        Self(each(ext).map(|(kind, value)| (kind, value.to_vec())).collect())
+        Self(iter_items(ext).map(|(kind, value)| (kind, value.to_vec())).collect())
     }
 
     /// Adds the hash of the identity's recovery key.
@@ -64,14 +64,14 @@ impl Items {
 
 /// Returns the value of the first item of type `wanted`.
 pub(super) fn find(ext: &[u8], wanted: u16) -> Option<&[u8]> {
-    each(ext).find(|(kind, _)| *kind == wanted).map(|(_, value)| value)
+    iter_items(ext).find(|(kind, _)| *kind == wanted).map(|(_, value)| value)
 }
 
 pub(super) fn recovery(ext: &[u8]) -> Option<RecoveryHash> {
     RecoveryHash::try_from(find(ext, CARD_EXT_RECOVERY)?).ok()
 }
 
-pub(super) fn end(ext: &[u8]) -> Option<Statement> {
+pub(super) fn retirement_statement(ext: &[u8]) -> Option<Statement> {
     let one = |kind, moves| {
         let statement = Statement::parse(find(ext, kind)?).ok()?;
         Some(statement).filter(|statement| statement.heir.is_some() == moves)
@@ -82,7 +82,7 @@ pub(super) fn end(ext: &[u8]) -> Option<Statement> {
 /// Returns the chain of succession statements that leads to `identity`, or an empty list if the
 /// chain is broken.
 // req: IDN-59
-pub(super) fn earlier(ext: &[u8], identity: &IdentityKey) -> Vec<Statement> {
+pub(super) fn predecessors(ext: &[u8], identity: &IdentityKey) -> Vec<Statement> {
     let Some(value) = find(ext, CARD_EXT_EARLIER) else { return Vec::new() };
     if value.len() > EARLIER_MAX * STATEMENT_BYTES {
         return Vec::new();
@@ -101,7 +101,7 @@ pub(super) fn earlier(ext: &[u8], identity: &IdentityKey) -> Vec<Statement> {
 }
 
 /// Iterates over `(type, value)` pairs, stopping at the first malformed item.
-pub(super) fn each(ext: &[u8]) -> impl Iterator<Item = (u16, &[u8])> {
+pub(super) fn iter_items(ext: &[u8]) -> impl Iterator<Item = (u16, &[u8])> {
     let mut items = Reader::new(ext);
     core::iter::from_fn(move || {
         let kind = items.u16("type").ok()?;

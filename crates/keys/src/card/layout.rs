@@ -40,7 +40,7 @@ impl Fields {
 
     /// Builds the fields from a draft, with the mailbox ownership signatures but without the
     /// identity signature.
-    pub(super) fn of_draft(
+    pub(super) fn from_draft(
         draft: CardDraft,
         identity: &IdentitySecret,
         mailboxes: &[MailboxSigner<'_>],
@@ -76,8 +76,9 @@ pub(super) fn write(fields: &Fields) -> Result<Vec<u8>, CardError> {
     if fields.name.len() > NAME_BYTES_MAX {
         return Err(NameError::TooLong(fields.name.len()).into());
     }
-    let sealing_count = within("sealing_count", fields.sealing_keys.len(), CARD_SEALING_KEYS_MAX)?;
-    let mailbox_count = within("mailbox_count", fields.mailboxes.len(), CARD_MAILBOXES_MAX)?;
+    let sealing_count =
+        checked_count("sealing_count", fields.sealing_keys.len(), CARD_SEALING_KEYS_MAX)?;
+    let mailbox_count = checked_count("mailbox_count", fields.mailboxes.len(), CARD_MAILBOXES_MAX)?;
     let writer = Writer::with_capacity(CARD_BYTES_MAX)
         .u8(LAYOUT)
         .u8(fields.kind().to_byte())
@@ -104,8 +105,8 @@ pub(super) fn write(fields: &Fields) -> Result<Vec<u8>, CardError> {
         Some(contact) => write_contact(writer, contact)?,
         None => writer,
     };
-    within("features", fields.features.len(), FEATURES_BYTES_MAX)?;
-    within("ext", fields.ext.len(), CARD_EXT_BYTES_MAX)?;
+    checked_count("features", fields.features.len(), FEATURES_BYTES_MAX)?;
+    checked_count("ext", fields.ext.len(), CARD_EXT_BYTES_MAX)?;
     Ok(writer.bytes16(&fields.features).bytes16(&fields.ext).into_vec())
 }
 
@@ -211,7 +212,7 @@ fn read_contact(reader: &mut Reader<'_>) -> Result<ContactPart, CardError> {
 }
 
 fn write_contact(writer: Writer, contact: &ContactPart) -> Result<Writer, CardError> {
-    let relay_count = within("relay_count", contact.relays.len(), CARD_RELAYS_MAX)?;
+    let relay_count = checked_count("relay_count", contact.relays.len(), CARD_RELAYS_MAX)?;
     let writer = writer.raw(&contact.deposit_key).raw(&contact.read_key).u8(relay_count);
     let writer = contact.relays.iter().fold(writer, |writer, relay| relay.write(writer));
     Ok(match &contact.onion {
@@ -221,7 +222,7 @@ fn write_contact(writer: Writer, contact: &ContactPart) -> Result<Writer, CardEr
 }
 
 /// Checks `found` against `limit` and returns it as a byte. No count has a limit above 255.
-fn within(field: &'static str, found: usize, limit: usize) -> Result<u8, LayoutError> {
+fn checked_count(field: &'static str, found: usize, limit: usize) -> Result<u8, LayoutError> {
     if found > limit {
         return Err(LayoutError::TooLong { field, found, limit });
     }

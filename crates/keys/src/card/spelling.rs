@@ -9,7 +9,7 @@ use crate::name;
 /// Returns a card's `name` and `ext` for the display name `called`. Invisible characters that
 /// [`name::check`] rejects, because they do not affect rendering, are dropped.
 pub fn spell(called: &str) -> (String, Vec<u8>) {
-    let field = name::field_of(called);
+    let field = name::strip_invisible(called);
     if field == called || name::check(called).is_err() {
         return (field, Vec::new());
     }
@@ -20,6 +20,6 @@ pub fn spell(called: &str) -> (String, Vec<u8>) {
 pub(super) fn read<'a>(field: &str, ext: &'a [u8]) -> Option<&'a str> {
     let called = core::str::from_utf8(items::find(ext, CARD_EXT_SPELLING)?).ok()?;
     // req: IDN-49
-    let is_same = name::check(called).is_ok() && name::field_of(called) == field;
+    let is_same = name::check(called).is_ok() && name::strip_invisible(called) == field;
     Some(called).filter(|_| is_same)
 }

@@ -91,7 +91,7 @@ fn error_of(bytes: &[u8]) -> CardError {
 
 // req: CNV-01, CNV-02, CNV-03
 #[test]
-fn every_field_stands_where_it_is_drawn() {
+fn field_offsets_match_the_spec() {
     let card = intro_of(CardDraft {
         seq: 0x0102_0304_0506_0708,
         features: vec![7, 7],
@@ -122,7 +122,7 @@ fn every_field_stands_where_it_is_drawn() {
 }
 
 #[test]
-fn a_card_gives_back_what_it_says() {
+fn accessors_return_the_signed_fields() {
     let card = contact();
     assert_eq!(card.kind(), CardKind::Contact);
     assert_eq!(card.contact(), Some(&contact_part()));
@@ -153,7 +153,7 @@ fn a_card_cut_short_anywhere_is_refused() {
 
 // req: CNV-05, IDN-27
 #[test]
-fn a_card_with_more_behind_it_is_refused_and_a_long_one_unread() {
+fn trailing_bytes_and_oversized_cards_are_rejected() {
     let mut bytes = intro().into_bytes();
     bytes.push(0);
     assert_eq!(error_of(&bytes), LayoutError::Trailing(1).into());
@@ -215,7 +215,7 @@ fn counts_and_lengths_over_their_limits_are_refused_when_read_and_when_made() {
 
 // req: IDN-01
 #[test]
-fn keys_that_are_none_are_refused() {
+fn invalid_keys_are_rejected() {
     let identity = resigned(&intro(), |bytes| bytes[2..34].fill(0));
     let fault = KeyError::SmallOrder;
     assert_eq!(error_of(&identity), CardError::Key { field: "identity", fault });
@@ -239,7 +239,7 @@ fn an_onion_has_a_port() {
 
 // req: IDN-36
 #[test]
-fn a_name_that_is_not_shown_as_it_is_refuses_the_card() {
+fn name_with_invisible_characters_is_rejected() {
     let error = intro_of(CardDraft { name: "A\u{202e}da".to_owned(), ..draft() });
     assert_eq!(error, Err(NameError::Forbidden('\u{202e}').into()));
     assert!(intro_of(CardDraft { name: String::new(), ..draft() }).is_ok());
@@ -254,7 +254,7 @@ fn a_name_is_shown_as_it_is_written() {
     for called in ["علی\u{200c}رضا", "👨\u{200d}👩\u{200d}👧", "Ada", ""] {
         let (name, ext) = spell(called);
         assert!(!name.contains(['\u{200c}', '\u{200d}']));
-        assert_eq!(named(&name, ext).called(), called);
+        assert_eq!(named(&name, ext).display_name(), called);
     }
     assert_eq!(spell("Bo\u{200d}b"), ("Bob".to_owned(), Vec::new()));
     let item = |kind: u16, value: &str| {
@@ -265,7 +265,7 @@ fn a_name_is_shown_as_it_is_written() {
     };
     let (name, written) = ("علیرضا", "علی\u{200c}رضا");
     let behind_others = [item(1, "x"), item(3, written), item(9, "")].concat();
-    assert_eq!(named(name, behind_others).called(), written);
+    assert_eq!(named(name, behind_others).display_name(), written);
     // A different name, hiding characters or malformed items: the `name` field is used.
     let long = format!("{name}{}", "\u{200c}".repeat(30));
     for ext in [
@@ -276,7 +276,7 @@ fn a_name_is_shown_as_it_is_written() {
         item(3, written)[..9].to_vec(),
         vec![0, 3],
     ] {
-        assert_eq!(named(name, ext).called(), name);
+        assert_eq!(named(name, ext).display_name(), name);
     }
 }
 
@@ -320,7 +320,7 @@ fn a_card_has_the_mailboxes_of_its_kind() {
 
 // req: IDN-02, IDN-06
 #[test]
-fn nobody_names_a_mailbox_as_theirs_that_is_not() {
+fn another_users_mailbox_cannot_be_claimed() {
     let theirs = Card::sign(
         draft(),
         &IdentitySecret::from_seed([77; 32]),
@@ -361,7 +361,7 @@ fn every_byte_is_signed() {
 
 // req: CNV-01, IDN-43, VER-01
 #[test]
-fn features_and_extensions_that_mean_nothing_are_kept() {
+fn unknown_features_and_extensions_are_preserved() {
     let card = intro_of(CardDraft { features: vec![0xff; 256], ext: vec![0xee; 1024], ..draft() });
     let card = card.expect("a good card");
     let parsed = Card::parse(card.as_bytes()).expect("its own bytes");
@@ -408,7 +408,7 @@ fn a_card_from_the_future_is_known_as_one() {
 
 // req: IDN-48
 #[test]
-fn the_newest_key_whose_window_holds_is_used() {
+fn newest_valid_key_is_used() {
     let sealing_keys =
         vec![sealing_key(10, 40), sealing_key(20, 30), sealing_key(20, 35), sealing_key(38, 50)];
     let card = intro_of(CardDraft { sealing_keys: sealing_keys.clone(), ..draft() });
@@ -478,7 +478,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(48))]
 
     #[test]
-    fn a_card_survives_its_bytes(draft in any_draft(), seeds in any::<(u8, u8)>()) {
+    fn card_round_trips(draft in any_draft(), seeds in any::<(u8, u8)>()) {
         let (intro, contact) = (mailbox(seeds.0), mailbox(!seeds.0));
         let identity = IdentitySecret::from_seed([seeds.1; 32]);
         let mut signers = vec![signer(MailboxKind::Intro, &intro)];
@@ -524,56 +524,62 @@ fn recovery_hash(seed: u8) -> RecoveryHash {
 
 /// Returns a statement that identity `to` succeeds identity `from`, signed by the latter's recovery
 /// key.
-fn moves(from: u8, to: u8) -> Statement {
+fn succession(from: u8, to: u8) -> Statement {
     let identity = |seed| IdentitySecret::from_seed([seed; 32]).public();
-    let heir = crate::recovery::Heir { identity: identity(to), recovery: recovery_hash(to) };
+    let heir = crate::recovery::Successor { identity: identity(to), recovery: recovery_hash(to) };
     Statement::sign(&recovery_key(from), identity(from), Some(heir))
 }
 
 // req: VER-01
 #[test]
-fn items_stand_in_order_and_those_of_later_versions_stay() {
+fn items_are_ordered_and_unknown_ones_preserved() {
     let (_, spelled) = spell("علی\u{200c}رضا");
     let later = [&spelled[..], &[0x01, 0, 0, 1, 7]].concat();
-    let items = Items::of(&later).earlier(&[moves(4, 1)]).recovery(&recovery_hash(1));
-    let ext = items.end(&moves(1, 2)).to_ext();
-    let kinds: Vec<u16> = items::each(&ext).map(|(kind, _)| kind).collect();
+    let items = Items::of(&later).earlier(&[succession(4, 1)]).recovery(&recovery_hash(1));
+    let ext = items.end(&succession(1, 2)).to_ext();
+    let kinds: Vec<u16> = items::iter_items(&ext).map(|(kind, _)| kind).collect();
     assert_eq!(kinds, [1, 3, 4, 5, 0x0100]);
     let card = intro_of(CardDraft { name: "علیرضا".to_owned(), ext, ..draft() });
     let card = card.expect("a good card");
-    assert_eq!(card.called(), "علی\u{200c}رضا");
+    assert_eq!(card.display_name(), "علی\u{200c}رضا");
     assert_eq!(card.recovery(), Some(recovery_hash(1)));
-    assert_eq!(card.end(), Some(moves(1, 2)));
-    assert_eq!(card.earlier(), [moves(4, 1)]);
+    assert_eq!(card.retirement_statement(), Some(succession(1, 2)));
+    assert_eq!(card.predecessors(), [succession(4, 1)]);
     let bare = intro_of(draft()).expect("a good card");
-    assert_eq!((bare.recovery(), bare.end(), bare.earlier()), (None, None, vec![]));
+    assert_eq!(
+        (bare.recovery(), bare.retirement_statement(), bare.predecessors()),
+        (None, None, vec![])
+    );
 }
 
 // req: IDN-59
 #[test]
-fn a_card_takes_a_place_by_statements_that_lead_to_its_identity() {
+fn succession_requires_a_statement_chain_to_the_identity() {
     let identity = |seed| IdentitySecret::from_seed([seed; 32]).public();
     let with = |statements: &[Statement]| {
         let ext = Items::default().earlier(statements).to_ext();
         intro_of(CardDraft { ext, ..draft() }).expect("a good card")
     };
-    let card = with(&[moves(4, 3), moves(3, 1)]);
+    let card = with(&[succession(4, 3), succession(3, 1)]);
     for earlier in [4, 3] {
-        let found = card.takes_place_of(&identity(earlier), &recovery_hash(earlier));
+        let found = card.verify_succession(&identity(earlier), &recovery_hash(earlier));
         assert_eq!(found, Some(recovery_hash(1)));
-        assert_eq!(card.takes_place_of(&identity(earlier), &recovery_hash(9)), None);
+        assert_eq!(card.verify_succession(&identity(earlier), &recovery_hash(9)), None);
     }
-    assert_eq!(card.takes_place_of(&identity(5), &recovery_hash(5)), None);
+    assert_eq!(card.verify_succession(&identity(5), &recovery_hash(5)), None);
     // A chain link that is not signed by the predecessor's recovery key.
-    let heir = crate::recovery::Heir { identity: identity(1), recovery: recovery_hash(1) };
+    let heir = crate::recovery::Successor { identity: identity(1), recovery: recovery_hash(1) };
     let forged = Statement::sign(&recovery_key(9), identity(3), Some(heir));
-    let card = with(&[moves(4, 3), forged]);
-    assert_eq!(card.takes_place_of(&identity(4), &recovery_hash(4)), None);
+    let card = with(&[succession(4, 3), forged]);
+    assert_eq!(card.verify_succession(&identity(4), &recovery_hash(4)), None);
     // Chains that lead to another identity or are broken.
-    for statements in [vec![moves(4, 3)], vec![moves(4, 2), moves(3, 1)]] {
-        assert_eq!(with(&statements).earlier(), []);
+    for statements in [vec![succession(4, 3)], vec![succession(4, 2), succession(3, 1)]] {
+        assert_eq!(with(&statements).predecessors(), []);
     }
     // A statement about another identity does not retire this one.
-    let ext = Items::default().end(&moves(4, 3)).to_ext();
-    assert_eq!(intro_of(CardDraft { ext, ..draft() }).expect("a good card").end(), None);
+    let ext = Items::default().end(&succession(4, 3)).to_ext();
+    assert_eq!(
+        intro_of(CardDraft { ext, ..draft() }).expect("a good card").retirement_statement(),
+        None
+    );
 }

@@ -8,9 +8,9 @@ use super::text::SCHEME;
 use super::{Invite, InviteError};
 
 /// Maximum input that is scanned. Enough for a long email around an invite.
-const LOOKED_AT_BYTES: usize = 64 * 1024;
+const SCAN_BYTES_MAX: usize = 64 * 1024;
 /// Maximum depth of percent-encoding, for nested URLs.
-const ENCODED_MAX: usize = 3;
+const PERCENT_DECODE_DEPTH_MAX: usize = 3;
 /// Length in base32 characters of the shortest invite (bare, 37 bytes).
 const LETTERS_MIN: usize = 60;
 /// Length in base32 characters of the longest invite.
@@ -20,18 +20,18 @@ const PIECES_MAX: usize = 100;
 /// A piece shorter than this is more likely a word than part of an invite.
 const PART_LETTERS_MIN: usize = 12;
 /// Minimum run of base32 characters that counts as the start of an invite without its scheme.
-const BEGIN_LETTERS_MIN: usize = 20;
+const SCHEMELESS_LETTERS_MIN: usize = 20;
 
 pub(super) fn find(text: &str) -> Result<Invite, InviteError> {
     let as_it_is = match super::text::parse(text) {
         Ok(invite) => return Ok(invite),
         Err(error) => error,
     };
-    let mut end = text.len().min(LOOKED_AT_BYTES);
+    let mut end = text.len().min(SCAN_BYTES_MAX);
     while !text.is_char_boundary(end) {
         end -= 1;
     }
-    let plain = plain(&text[..end]);
+    let plain = normalise(&text[..end]);
     let mut found = Vec::new();
     let mut wrong = None;
     let mut parts = plain.split(SCHEME);
@@ -47,7 +47,7 @@ pub(super) fn find(text: &str) -> Result<Invite, InviteError> {
     if !has_scheme {
         found.extend(without_scheme(before));
     }
-    only(found).unwrap_or_else(|| {
+    single_invite(found).unwrap_or_else(|| {
         Err(match wrong {
             Some(error) => error,
             None if end < text.len() => InviteError::TextTooLong,
@@ -60,7 +60,7 @@ pub(super) fn find(text: &str) -> Result<Invite, InviteError> {
 
 /// Returns the single distinct invite in `found`, if any. A bare invite is ignored if there is a
 /// full one for the same user.
-fn only(mut found: Vec<Invite>) -> Option<Result<Invite, InviteError>> {
+fn single_invite(mut found: Vec<Invite>) -> Option<Result<Invite, InviteError>> {
     let full: Vec<_> =
         found.iter().filter(|invite| invite.is_full()).map(Invite::identity).collect();
     found.retain(|invite| invite.is_full() || !full.contains(&invite.identity()));
@@ -71,9 +71,9 @@ fn only(mut found: Vec<Invite>) -> Option<Result<Invite, InviteError>> {
 
 /// Percent-decodes and lowercases `text` and removes invisible characters, which messengers insert
 /// to allow line breaks.
-fn plain(text: &str) -> String {
+fn normalise(text: &str) -> String {
     let mut text = text.to_owned();
-    for _ in 0..ENCODED_MAX {
+    for _ in 0..PERCENT_DECODE_DEPTH_MAX {
         if !text.contains('%') {
             break;
         }
@@ -97,7 +97,7 @@ fn read(text: &str) -> Result<Invite, InviteError> {
     for piece in text.split_whitespace().take(PIECES_MAX) {
         // Strip email quote prefixes, and the `//` added by apps that take the invite for a URL.
         let piece = piece.trim_start_matches(|c: char| !c.is_alphanumeric());
-        let end = piece.find(|c| !is_letter(c)).unwrap_or(piece.len());
+        let end = piece.find(|c| !is_base32(c)).unwrap_or(piece.len());
         let is_word = letters.len() > SCHEME.len() && piece.len() < PART_LETTERS_MIN;
         letters.push_str(&piece[..end]);
         match super::text::parse(&letters) {
@@ -140,8 +140,8 @@ fn without_scheme(text: &str) -> impl Iterator<Item = Invite> {
         *at += word.len() + behind;
         Some((begin, word))
     });
-    let long =
-        begins.filter(|(_, word)| word.len() >= BEGIN_LETTERS_MIN && word.chars().all(is_letter));
+    let long = begins
+        .filter(|(_, word)| word.len() >= SCHEMELESS_LETTERS_MIN && word.chars().all(is_base32));
     long.take(INVITE_TEXT_BYTES_MAX / LETTERS_MIN).filter_map(move |(begin, _)| {
         let rest = &text[begin..];
         // Only the colon may be missing.
@@ -149,7 +149,7 @@ fn without_scheme(text: &str) -> impl Iterator<Item = Invite> {
     })
 }
 
-const fn is_letter(c: char) -> bool {
+const fn is_base32(c: char) -> bool {
     matches!(c, 'a'..='z' | '2'..='7')
 }
 

@@ -28,7 +28,7 @@ fn sample() -> Invite {
 }
 
 /// Appends the matching checksum.
-fn summed(body: &[u8]) -> Vec<u8> {
+fn with_checksum(body: &[u8]) -> Vec<u8> {
     [body, &checksum_of(body)].concat()
 }
 
@@ -37,7 +37,7 @@ fn changed(change: impl FnOnce(&mut Vec<u8>)) -> Vec<u8> {
     let mut body = sample().to_bytes();
     body.truncate(body.len() - CHECKSUM_BYTES);
     change(&mut body);
-    summed(&body)
+    with_checksum(&body)
 }
 
 fn error_of(text: &str) -> InviteError {
@@ -61,7 +61,7 @@ fn text_is_lower_case_a_qr_code_upper_case_and_either_is_read() {
 
 // req: IDN-14
 #[test]
-fn white_space_around_and_inside_is_no_matter() {
+fn whitespace_is_ignored() {
     let text = sample().to_text();
     let wrapped: String = text
         .char_indices()
@@ -72,7 +72,7 @@ fn white_space_around_and_inside_is_no_matter() {
 
 // req: IDN-16
 #[test]
-fn other_text_is_told_from_a_damaged_address() {
+fn unrelated_text_is_distinguished_from_a_damaged_invite() {
     for text in ["", "hello", "https://example.org/", "mesh", "meshed", "mes:aaaa", "mail:mesh:"] {
         let error = error_of(text);
         if "mesh:".starts_with(text) && !text.is_empty() {
@@ -146,7 +146,7 @@ fn bits_behind_the_last_byte_are_zero() {
 
 // req: CNV-05
 #[test]
-fn text_behind_a_whole_address_is_named_as_that() {
+fn trailing_text_is_reported() {
     let text = sample().to_text();
     for behind in [".", ", see you", "aaaaaaaa", "a", "mesh:", &text] {
         assert_eq!(error_of(&format!("{text}{behind}")), InviteError::Trailing, "{behind}");
@@ -155,7 +155,7 @@ fn text_behind_a_whole_address_is_named_as_that() {
 
 // req: IDN-19
 #[test]
-fn a_newer_layout_is_told_from_a_typing_error() {
+fn newer_layout_is_distinguished_from_a_typo() {
     let newer = changed(|body| body[0] = 2);
     assert_eq!(Invite::parse(&newer), Err(InviteError::NewerLayout(2)));
     let mut damaged = newer;
@@ -177,7 +177,7 @@ fn at_most_250_bytes() {
     let with_hosts = |a: usize, b: usize| {
         let mut body = full(vec![]).to_bytes();
         body.truncate(body.len() - CHECKSUM_BYTES - 1);
-        summed(&[&body[..], &[2], &address(a), &address(b)].concat())
+        with_checksum(&[&body[..], &[2], &address(a), &address(b)].concat())
     };
     assert!(Invite::parse(&with_hosts(38, 38)).is_ok());
     assert_eq!(Invite::parse(&with_hosts(38, 39)), Err(InviteError::TooLong(251)));
@@ -199,7 +199,7 @@ fn relays_that_do_not_fit_are_left_out_from_the_end() {
 
 // req: IDN-01, IDN-21, IDN-22, IDN-23, IDN-24, IDN-25, CNV-05
 #[test]
-fn what_a_broken_program_made_is_told_from_typing_errors() {
+fn malformed_invite_is_distinguished_from_a_typo() {
     let kind = 1 + 3 * 32 + 1;
     let host = kind + 2;
     let port = host + "relay.example".len();
@@ -260,7 +260,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(64))]
 
     #[test]
-    fn an_invite_survives_bytes_and_text(invite in any_invite()) {
+    fn invite_round_trips_as_bytes_and_text(invite in any_invite()) {
         let bytes = invite.to_bytes();
         prop_assert!(bytes.len() <= INVITE_BYTES_MAX);
         let parsed = Invite::parse(&bytes);
@@ -274,7 +274,7 @@ proptest! {
     fn whatever_parses_writes_the_same_bytes(
         body in proptest::collection::vec(any::<u8>(), 0..300),
     ) {
-        let bytes = summed(&body);
+        let bytes = with_checksum(&body);
         if let Ok(invite) = Invite::parse(&bytes) {
             prop_assert_eq!(invite.to_bytes(), bytes);
         }

@@ -24,14 +24,14 @@ pub(super) fn parse(text: &str) -> Result<Invite, InviteError> {
     let end = digits.find(|c| !matches!(c, 'a'..='z' | '2'..='7')).unwrap_or(digits.len());
     // req: IDN-17
     if end < digits.len() {
-        return Err(foreign(&digits[..end], &digits[end..]));
+        return Err(classify_invalid_char(&digits[..end], &digits[end..]));
     }
     decode(digits)
 }
 
 /// Classifies a character outside the alphabet as either trailing text after a complete invite or a
 /// typo inside one.
-fn foreign(before: &str, rest: &str) -> InviteError {
+fn classify_invalid_char(before: &str, rest: &str) -> InviteError {
     match (decode(before), rest.chars().next()) {
         (Ok(_) | Err(InviteError::Trailing), _) | (_, None) => InviteError::Trailing,
         (Err(_), Some(character)) => InviteError::Character(character),

@@ -14,7 +14,7 @@ const LETTERS: usize = 32;
 /// Number of characters per group.
 const GROUP: usize = 4;
 /// Size of the checksum that follows the code.
-const SUM_BYTES: usize = 4;
+const CHECKSUM_BYTES: usize = 4;
 const ALPHABET: &[u8; 32] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
 
 /// The sixteen random bytes from which a recovery key is derived. Stored only on the recovery
@@ -89,7 +89,7 @@ impl Code {
         if count != LETTERS {
             return Err(CodeError::Length(count));
         }
-        decode(&typed).ok_or_else(|| typing_error(&mut typed))
+        decode(&typed).ok_or_else(|| locate_typo(&mut typed))
     }
 
     /// Like [`Self::parse`], but also zeroises `text`.
@@ -104,7 +104,7 @@ impl Code {
     /// Formats the code for the recovery sheet: eight dash-separated groups of four upper-case
     /// characters.
     pub fn to_text(&self) -> Zeroizing<String> {
-        let bytes = Zeroizing::new([&self.0[..], &sum(&self.0)].concat());
+        let bytes = Zeroizing::new([&self.0[..], &checksum(&self.0)].concat());
         let letters = Zeroizing::new(BASE32_NOPAD.encode(&bytes));
         let mut text = Zeroizing::new(String::with_capacity(LETTERS + LETTERS / GROUP));
         for (at, letter) in letters.chars().enumerate() {
@@ -137,17 +137,17 @@ const fn is_dash(character: char) -> bool {
     matches!(character, '-' | '\u{2010}'..='\u{2015}' | '\u{2212}')
 }
 
-fn sum(code: &[u8; RECOVERY_CODE_BYTES]) -> [u8; SUM_BYTES] {
+fn checksum(code: &[u8; RECOVERY_CODE_BYTES]) -> [u8; CHECKSUM_BYTES] {
     let hash = hash::labelled(label::RECOVERY_SUM, &[code]);
     *hash.first_chunk().expect("a hash is longer")
 }
 
 fn decode(letters: &[u8]) -> Option<Code> {
-    let mut bytes = Zeroizing::new([0; RECOVERY_CODE_BYTES + SUM_BYTES]);
+    let mut bytes = Zeroizing::new([0; RECOVERY_CODE_BYTES + CHECKSUM_BYTES]);
     BASE32_NOPAD.decode_mut(letters, &mut bytes[..]).ok()?;
     let (code, found) = bytes.split_first_chunk::<RECOVERY_CODE_BYTES>()?;
     // req: IDN-55
-    if sum(code) != *found {
+    if checksum(code) != *found {
         return None;
     }
     Some(Code::from_bytes(*code))
@@ -155,7 +155,7 @@ fn decode(letters: &[u8]) -> Option<Code> {
 
 /// Locates a single substitution or adjacent transposition that explains the checksum mismatch. The
 /// error is reported instead of corrected, so that the user checks that they have the right sheet.
-fn typing_error(letters: &mut [u8]) -> CodeError {
+fn locate_typo(letters: &mut [u8]) -> CodeError {
     for at in 0..letters.len() {
         let typed = letters[at];
         let group = at / GROUP + 1;

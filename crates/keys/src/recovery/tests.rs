@@ -7,9 +7,9 @@ fn identity(seed: u8) -> IdentityKey {
     IdentitySecret::from_seed([seed; 32]).public()
 }
 
-fn heir(seed: u8) -> Option<Heir> {
+fn heir(seed: u8) -> Option<Successor> {
     let recovery = hash_of(&Code::from_bytes([seed; 16]).secret().public());
-    Some(Heir { identity: identity(seed), recovery })
+    Some(Successor { identity: identity(seed), recovery })
 }
 
 // req: IDN-54, IDN-55
@@ -42,7 +42,7 @@ fn a_code_is_read_however_it_is_typed_and_errors_are_named() {
 }
 
 #[test]
-fn two_letters_that_changed_places_are_found() {
+fn transposed_letters_are_located() {
     let text = Code::from_bytes([0x5a; 16]).to_text().replace('-', "");
     let at = (8..32).find(|at| text[*at..*at + 1] != text[*at + 1..*at + 2]).expect("two letters");
     let mut typed = text.into_bytes();
@@ -53,7 +53,7 @@ fn two_letters_that_changed_places_are_found() {
 
 // req: IDN-57
 #[test]
-fn a_statement_comes_back_as_it_was_made() {
+fn statement_round_trips() {
     let secret = Code::from_bytes([1; 16]).secret();
     for heir in [None, heir(2)] {
         let statement = Statement::sign(&secret, identity(1), heir);
@@ -70,15 +70,15 @@ fn a_statement_comes_back_as_it_was_made() {
 
 // req: IDN-58
 #[test]
-fn only_the_key_of_the_hash_says_what_becomes_of_an_identity() {
+fn statement_verifies_only_against_its_recovery_hash() {
     let (right, wrong) = (Code::from_bytes([1; 16]).secret(), Code::from_bytes([9; 16]).secret());
     let recovery = hash_of(&right.public());
     let statement = Statement::sign(&right, identity(1), heir(2));
-    assert!(statement.holds(&recovery));
-    assert!(!Statement::sign(&wrong, identity(1), heir(2)).holds(&recovery));
+    assert!(statement.is_signed_by(&recovery));
+    assert!(!Statement::sign(&wrong, identity(1), heir(2)).is_signed_by(&recovery));
     // The right key, but contents that it never signed.
     let changed = Statement { heir: heir(3), ..statement };
-    assert!(!changed.holds(&recovery));
+    assert!(!changed.is_signed_by(&recovery));
     let changed = Statement { identity: identity(3), ..statement };
-    assert!(!changed.holds(&recovery));
+    assert!(!changed.is_signed_by(&recovery));
 }

@@ -79,7 +79,7 @@ impl Authority {
         write_host(&self.host, writer).u16(self.port)
     }
 
-    pub(super) fn of_address(address: &RelayAddress) -> Self {
+    pub(super) fn from_address(address: &RelayAddress) -> Self {
         Self { host: address.host.clone(), port: address.port }
     }
 }

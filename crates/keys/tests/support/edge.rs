@@ -11,7 +11,7 @@ use sha2::{Digest, Sha512};
 use tortalk_model::hash::label::SIGN_MESSAGE;
 
 /// An edge case.
-pub(crate) struct Edge {
+pub(crate) struct EdgeCase {
     pub(crate) id: String,
     pub(crate) req: &'static [&'static str],
     pub(crate) comment: String,
@@ -23,7 +23,7 @@ pub(crate) struct Edge {
 pub(crate) const SIGNED: &[u8] = b"edge";
 
 /// Returns signatures that pass the strict rules despite a small-order component.
-pub(crate) fn accepted() -> Vec<Edge> {
+pub(crate) fn accepted() -> Vec<EdgeCase> {
     let torsion = EIGHT_TORSION[1];
     let a = secret(1);
     let key = (EdwardsPoint::mul_base(&a) + torsion).compress().0;
@@ -38,7 +38,7 @@ pub(crate) fn accepted() -> Vec<Edge> {
         let cancels = (torsion * k + EIGHT_TORSION[3]).is_identity();
         cancels.then(|| join(point.compress().0, r + k * a))
     });
-    let edge = |id: &str, comment: &str, signature| Edge {
+    let edge = |id: &str, comment: &str, signature| EdgeCase {
         id: id.to_owned(),
         req: &["CNV-15", "CNV-16"],
         comment: comment.to_owned(),
@@ -56,7 +56,7 @@ pub(crate) fn accepted() -> Vec<Edge> {
 }
 
 /// Returns signatures that some verifiers accept but the strict rules reject.
-pub(crate) fn refused() -> Vec<Edge> {
+pub(crate) fn refused() -> Vec<EdgeCase> {
     let mut edges = small_order_keys();
     edges.extend(non_canonical_keys());
     edges.extend(small_order_rs());
@@ -68,7 +68,7 @@ pub(crate) fn refused() -> Vec<Edge> {
 
 /// Checks 8·S·B = 8·R + 8·k·A with the most lenient decoding of any verifier. If it holds, only a
 /// strict rule can reject the signature.
-pub(crate) fn holds_loosely(edge: &Edge) -> bool {
+pub(crate) fn verifies_leniently(edge: &EdgeCase) -> bool {
     let (r, scalar) = edge.signature.split_at(32);
     let r: [u8; 32] = r.try_into().expect("32 bytes");
     let scalar = Scalar::from_bytes_mod_order(scalar.try_into().expect("32 bytes"));
@@ -121,14 +121,14 @@ pub(crate) fn mixed_order_key() -> [u8; 32] {
     (EdwardsPoint::mul_base(&secret(1)) + EIGHT_TORSION[1]).compress().0
 }
 
-fn small_order_keys() -> Vec<Edge> {
+fn small_order_keys() -> Vec<EdgeCase> {
     let keys = EIGHT_TORSION.iter().enumerate().map(|(i, point)| {
         (format!("small-order-key-{i}"), "A has small order".to_owned(), point.compress().0)
     });
     keys.map(|(id, comment, key)| forged_for(id, &["CNV-11"], comment, key)).collect()
 }
 
-fn non_canonical_keys() -> Vec<Edge> {
+fn non_canonical_keys() -> Vec<EdgeCase> {
     let keys = non_canonical_small_order().into_iter().enumerate();
     keys.map(|(i, (what, key))| {
         let comment = format!("A is not canonical: {what}");
@@ -138,20 +138,25 @@ fn non_canonical_keys() -> Vec<Edge> {
 }
 
 /// Forges a signature for a small-order key, which needs no secret.
-fn forged_for(id: String, req: &'static [&'static str], comment: String, key: [u8; 32]) -> Edge {
+fn forged_for(
+    id: String,
+    req: &'static [&'static str],
+    comment: String,
+    key: [u8; 32],
+) -> EdgeCase {
     let point = CompressedEdwardsY(key).decompress().expect("a point");
     let signature = search(|r| {
         let bytes = EdwardsPoint::mul_base(&r).compress().0;
         (point * challenge(&bytes, &key)).is_identity().then(|| join(bytes, r))
     });
-    Edge { id, req, comment, key, signature }
+    EdgeCase { id, req, comment, key, signature }
 }
 
-fn small_order_rs() -> Vec<Edge> {
+fn small_order_rs() -> Vec<EdgeCase> {
     let a = secret(2);
     let key = EdwardsPoint::mul_base(&a).compress().0;
     let identity = EdwardsPoint::identity().compress().0;
-    let mut edges = vec![Edge {
+    let mut edges = vec![EdgeCase {
         id: "identity-r".to_owned(),
         req: &["CNV-14"],
         comment: "R is the identity and the equation holds".to_owned(),
@@ -166,7 +171,7 @@ fn small_order_rs() -> Vec<Edge> {
             let k = challenge(&bytes, &key);
             (*point - *point * k).is_identity().then(|| (key, join(bytes, k * a)))
         });
-        edges.push(Edge {
+        edges.push(EdgeCase {
             id: format!("small-order-r-{i}"),
             req: &["CNV-14"],
             comment: "R has small order, A a part that cancels it, the equation holds".to_owned(),
@@ -177,7 +182,7 @@ fn small_order_rs() -> Vec<Edge> {
     edges
 }
 
-fn non_canonical_rs() -> Vec<Edge> {
+fn non_canonical_rs() -> Vec<EdgeCase> {
     let a = secret(3);
     let key = EdwardsPoint::mul_base(&a).compress().0;
     let identities = [
@@ -190,7 +195,7 @@ fn non_canonical_rs() -> Vec<Edge> {
     ];
     let identities = identities.into_iter().enumerate();
     identities
-        .map(|(i, (what, bytes))| Edge {
+        .map(|(i, (what, bytes))| EdgeCase {
             id: format!("non-canonical-r-{i}"),
             req: &["CNV-13"],
             comment: format!("R is the identity in another encoding: {what}"),
@@ -200,7 +205,7 @@ fn non_canonical_rs() -> Vec<Edge> {
         .collect()
 }
 
-fn cofactored_only() -> Vec<Edge> {
+fn cofactored_only() -> Vec<EdgeCase> {
     let torsion = EIGHT_TORSION[1];
     let a = secret(4);
     let plain = EdwardsPoint::mul_base(&a).compress().0;
@@ -212,7 +217,7 @@ fn cofactored_only() -> Vec<Edge> {
     });
     let r = secret(5);
     let mixed_r = (EdwardsPoint::mul_base(&r) + torsion).compress().0;
-    let edge = |id: &str, comment: &str, key, signature| Edge {
+    let edge = |id: &str, comment: &str, key, signature| EdgeCase {
         id: id.to_owned(),
         req: &["CNV-15"],
         comment: comment.to_owned(),
@@ -236,14 +241,14 @@ fn cofactored_only() -> Vec<Edge> {
 }
 
 /// Returns malleated signatures, with multiples of the group order added to S.
-fn large_scalars() -> Vec<Edge> {
+fn large_scalars() -> Vec<EdgeCase> {
     let (a, r) = (secret(6), secret(7));
     let key = EdwardsPoint::mul_base(&a).compress().0;
     let bytes = EdwardsPoint::mul_base(&r).compress().0;
     let scalar = (r + challenge(&bytes, &key) * a).to_bytes();
     let edge = |times: u32| {
         let scalar = (0..times).fold(scalar, |scalar, _| add_order(scalar));
-        Edge {
+        EdgeCase {
             id: format!("s-plus-{times}-l"),
             req: &["CNV-12"],
             comment: format!("S + {times}·L: the equation holds, S is not below L"),

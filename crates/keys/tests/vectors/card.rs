@@ -87,7 +87,7 @@ fn describe(card: &Card) -> Outcome {
 
 fn vectors() -> Vec<Vector> {
     let mut vectors = positive();
-    vectors.extend(not_the_layout());
+    vectors.extend(malformed_layouts());
     vectors.extend(broken_rules());
     vectors.extend(forbidden_characters());
     vectors.extend(wrong_signatures());
@@ -208,7 +208,7 @@ fn forbidden_characters() -> Vec<Vector> {
     vectors
 }
 
-fn not_the_layout() -> Vec<Vector> {
+fn malformed_layouts() -> Vec<Vector> {
     let refused = |id, req: &[&str], comment, bytes: Vec<u8>| {
         Vector::refused(id, req, comment, Verdict::Decode).hex("card", bytes)
     };

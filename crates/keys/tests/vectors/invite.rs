@@ -60,7 +60,7 @@ fn describe_relay(relay: &RelayAddress) -> Value {
     json!({ kind: host, "port": relay.port(), "key": hex::encode(relay.key().as_bytes()) })
 }
 
-fn summed(body: &[u8]) -> Vec<u8> {
+fn with_checksum(body: &[u8]) -> Vec<u8> {
     let sum = hash::labelled(label::INVITE_SUM, &[body]);
     [body, &sum[..4]].concat()
 }
@@ -83,7 +83,7 @@ fn sample() -> Vec<u8> {
 }
 
 fn text_of(body: &[u8]) -> String {
-    Invite::parse(&summed(body)).expect("a good invite").to_text()
+    Invite::parse(&with_checksum(body)).expect("a good invite").to_text()
 }
 
 fn vectors() -> Vec<Vector> {
@@ -96,7 +96,7 @@ fn vectors() -> Vec<Vector> {
 
 fn positive() -> Vec<Vector> {
     let of_bytes = |id, req: &[&str], comment, body: &[u8]| {
-        with_output(Vector::ok(id, req, comment).hex("bytes", summed(body)))
+        with_output(Vector::ok(id, req, comment).hex("bytes", with_checksum(body)))
     };
     let of_text = |id, req: &[&str], comment, text: &str| {
         with_output(Vector::ok(id, req, comment).text("text", text))
@@ -257,7 +257,7 @@ fn damaged_bytes() -> Vec<Vector> {
         Vector::refused(id, req, comment, Verdict::Decode).hex("bytes", bytes)
     };
     let layout_2 = [&[2], &sample()[1..]].concat();
-    let mut wrong_sum = summed(&sample());
+    let mut wrong_sum = with_checksum(&sample());
     *wrong_sum.last_mut().expect("not empty") ^= 1;
     let unlabelled = hash::unlabelled(&[&sample()]);
     let with_count = |count: u8| {
@@ -270,7 +270,7 @@ fn damaged_bytes() -> Vec<Vector> {
     let over = full_body(&[relay(1, &[b'h'; 38], 443), relay(1, &[b'i'; 39], 443)]);
     vec![
         refused("invite-empty", &["CNV-04"], "no bytes", vec![]),
-        refused("invite-sum-only", &["CNV-04"], "a checksum over nothing", summed(&[])),
+        refused("invite-sum-only", &["CNV-04"], "a checksum over nothing", with_checksum(&[])),
         refused("invite-sum", &["IDN-18"], "the checksum's last bit", wrong_sum),
         refused(
             "invite-sum-unlabelled",
@@ -278,36 +278,41 @@ fn damaged_bytes() -> Vec<Vector> {
             "the checksum is made without its label",
             [&sample()[..], &unlabelled[..4]].concat(),
         ),
-        refused("invite-layout-2", &["IDN-19"], "a newer layout", summed(&layout_2)),
+        refused("invite-layout-2", &["IDN-19"], "a newer layout", with_checksum(&layout_2)),
         refused(
             "invite-bare-layout-2",
             &["IDN-19"],
             "a bare identity whose layout is newer",
-            summed(&[&[2], &bare_body()[1..]].concat()),
+            with_checksum(&[&[2], &bare_body()[1..]].concat()),
         ),
-        refused("invite-251-bytes", &["IDN-20"], "one byte over the largest size", summed(&over)),
-        refused("invite-three-relays", &["CNV-05"], "three relays", summed(&three)),
-        refused("invite-count-high", &["CNV-04"], "a relay less", summed(&with_count(2))),
-        refused("invite-count-low", &["CNV-05"], "a relay more", summed(&with_count(0))),
+        refused(
+            "invite-251-bytes",
+            &["IDN-20"],
+            "one byte over the largest size",
+            with_checksum(&over),
+        ),
+        refused("invite-three-relays", &["CNV-05"], "three relays", with_checksum(&three)),
+        refused("invite-count-high", &["CNV-04"], "a relay less", with_checksum(&with_count(2))),
+        refused("invite-count-low", &["CNV-05"], "a relay more", with_checksum(&with_count(0))),
         refused(
             "invite-trailing",
             &["CNV-05"],
             "a byte more",
-            summed(&[sample(), vec![0]].concat()),
+            with_checksum(&[sample(), vec![0]].concat()),
         ),
-        refused("invite-host-65", &["CNV-05"], "a host of 65 bytes", summed(&long_host)),
+        refused("invite-host-65", &["CNV-05"], "a host of 65 bytes", with_checksum(&long_host)),
         refused(
             "invite-bare-trailing",
             &["CNV-05"],
             "a bare invite with a byte more",
-            summed(&[bare_body(), vec![0]].concat()),
+            with_checksum(&[bare_body(), vec![0]].concat()),
         ),
     ]
 }
 
 fn broken_rules() -> Vec<Vector> {
     let refused = |id, req: &[&str], comment, body: Vec<u8>| {
-        Vector::refused(id, req, comment, Verdict::Rule).hex("bytes", summed(&body))
+        Vector::refused(id, req, comment, Verdict::Rule).hex("bytes", with_checksum(&body))
     };
     let with_relay = |relay: Vec<u8>| full_body(&[relay]);
     let with_key = |at: usize, key: [u8; 32]| {

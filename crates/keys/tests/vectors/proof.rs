@@ -13,7 +13,7 @@ use tortalk_model::hash;
 use tortalk_model::{DeviceId, EnvelopeId, IdentityKey, InstanceId, MailboxKey};
 use tortalk_testkit::vectors::{Outcome, Vector, Verdict, check};
 
-use crate::edge::{self, Edge};
+use crate::edge::{self, EdgeCase};
 
 const ABOUT: &str = "input.proof says what is checked: key (32 bytes are a public key), hash \
     (BLAKE2b-256 of label and data, keyed when there is a key), message, link-auth, mailbox-proof \
@@ -28,7 +28,7 @@ fn proof_vectors() {
 #[test]
 fn only_the_strict_rules_refuse_the_edges() {
     for edge in edge::accepted().iter().chain(&edge::refused()) {
-        assert!(edge::holds_loosely(edge), "{}", edge.id);
+        assert!(edge::verifies_leniently(edge), "{}", edge.id);
     }
 }
 
@@ -272,7 +272,7 @@ fn messages() -> Vec<Vector> {
         refused("message-other-label", &["IDN-02"], "signed as a card")
             .hex("signature", with_label),
     ];
-    let of_edge = |edge: Edge, verdict| {
+    let of_edge = |edge: EdgeCase, verdict| {
         let id = format!("message-{}", edge.id);
         Vector::refused(&id, edge.req, &edge.comment, verdict)
             .text("proof", "message")

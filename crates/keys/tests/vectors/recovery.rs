@@ -33,7 +33,7 @@ fn run(vector: &Vector) -> Outcome {
             Err(_) => Verdict::Decode.into(),
         },
         "statement" => match Statement::parse(&vector.bytes("statement")) {
-            Ok(statement) if statement.holds(&recovery()) => {
+            Ok(statement) if statement.is_signed_by(&recovery()) => {
                 let heir = statement.heir.map(|heir| heir.identity.to_string());
                 Outcome::ok()
                     .hex("identity", statement.identity.as_bytes())
@@ -48,7 +48,7 @@ fn run(vector: &Vector) -> Outcome {
         "place" => {
             let card = Card::parse(&vector.bytes("card")).expect("a card without a fault");
             let identity = IdentityKey::from_bytes(vector.array("identity"));
-            match card.takes_place_of(&identity, &recovery()) {
+            match card.verify_succession(&identity, &recovery()) {
                 Some(recovery) => Outcome::ok().hex("recovery", recovery.as_bytes()),
                 None => Verdict::Signature.into(),
             }
@@ -80,7 +80,7 @@ struct RawStatement {
 
 impl RawStatement {
     /// Creates a statement that the identity of seed `to` succeeds that of seed `from`.
-    fn moves(from: u8, to: u8) -> Self {
+    fn succession(from: u8, to: u8) -> Self {
         Self {
             layout: 1,
             identity: public(from),
@@ -115,7 +115,7 @@ fn card(statements: &[RawStatement]) -> Vec<u8> {
 fn vectors() -> Vec<Vector> {
     let mut vectors = codes();
     vectors.extend(statements());
-    vectors.extend(places());
+    vectors.extend(successions());
     for vector in vectors.iter_mut().filter(|vector| vector.expect == Verdict::Ok) {
         let outcome = run(vector);
         assert_eq!(outcome.verdict, Verdict::Ok, "{}", vector.id);
@@ -155,7 +155,7 @@ fn statements() -> Vec<Vector> {
     let with = |vector: Vector, bytes: Vec<u8>, recovery: [u8; 32]| {
         vector.text("op", "statement").hex("statement", bytes).hex("recovery", recovery)
     };
-    let moves = || RawStatement::moves(4, 1);
+    let moves = || RawStatement::succession(4, 1);
     let ok = |id, comment, statement: RawStatement| {
         with(Vector::ok(id, &["IDN-58"], comment), statement.bytes(), recovery_hash(4))
     };
@@ -232,7 +232,7 @@ fn statements() -> Vec<Vector> {
     ]
 }
 
-fn places() -> Vec<Vector> {
+fn successions() -> Vec<Vector> {
     let with = |vector: Vector, statements: &[RawStatement], from: u8| {
         vector
             .text("op", "place")
@@ -246,7 +246,7 @@ fn places() -> Vec<Vector> {
     let refused = |id, req: &str, comment, statements: &[RawStatement], from| {
         with(Vector::refused(id, &[req], comment, Verdict::Signature), statements, from)
     };
-    let moves = RawStatement::moves;
+    let moves = RawStatement::succession;
     let forged = moves(5, 1).change(|s| s.signer = recovery_key(9));
     vec![
         ok("place-one", "one move", &[moves(4, 1)], 4),

@@ -10,7 +10,7 @@ use tortalk_wire::{Auth, Frame};
 use x25519_dalek::{PublicKey, StaticSecret};
 
 /// A link peer that enforces no rules.
-pub struct Raw {
+pub struct RawPeer {
     pub role: Role,
     secret: StaticSecret,
     their_share: [u8; 32],
@@ -28,7 +28,7 @@ pub struct Direction {
     pub counter: u64,
 }
 
-impl Raw {
+impl RawPeer {
     pub fn new(role: Role, ephemeral: [u8; 32]) -> Self {
         Self::with_name(role, ephemeral, "Noise_NN_25519_ChaChaPoly_BLAKE2b", b"tortalk/v1/link\0")
     }

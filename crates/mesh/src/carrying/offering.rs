@@ -8,28 +8,23 @@ use tortalk_wire::{EnvelopeIds, Frame, PurgeKeys};
 use super::{BUNDLE_INTERVAL, Carrying, Offer};
 use crate::input::LinkId;
 use crate::links::Link;
-use crate::links::handover::Handing;
+use crate::links::handover::HandoverKind;
 use crate::mesh::Mesh;
-use crate::read::Read;
 use crate::ready::LinkAction;
 use crate::step::Step;
-use crate::write::{HeldEnvelope, Purpose};
+use crate::store_read::Read;
+use crate::store_write::{HeldEnvelope, Purpose};
 
 /// Page size for reading the ids of held envelopes.
 const PAGE: usize = 512;
 /// Maximum stalled envelopes retried each time capacity becomes available.
-const UNSTALLED: usize = 16;
+const STALLED_RETRIES_MAX: usize = 16;
 
 impl Carrying {
     /// Handles the peer's request for offered envelopes.
-    pub(crate) fn wanted_by_peer<R: Read>(
-        &mut self,
-        step: &Step<'_, R>,
-        id: LinkId,
-        ids: &EnvelopeIds,
-    ) {
-        let Some(spread) = self.on.get_mut(&id) else { return };
-        let in_budget = spread.budget.take(step.now.mono);
+    pub(crate) fn on_want<R: Read>(&mut self, step: &Step<'_, R>, id: LinkId, ids: &EnvelopeIds) {
+        let Some(spread) = self.per_link.get_mut(&id) else { return };
+        let in_budget = spread.rate_limit.take(step.now.mono);
         // req: CAR-33
         if !in_budget {
             return;
@@ -44,18 +39,18 @@ impl Carrying {
     }
 
     /// Completes a spread, so that the next requester can get a copy.
-    pub(crate) fn spread_answered(&mut self, id: EnvelopeId, acknowledged_on: Option<LinkId>) {
+    pub(crate) fn on_spread_answered(&mut self, id: EnvelopeId, acknowledged_on: Option<LinkId>) {
         self.spreading.remove(&id);
         self.to_serve.insert(id);
         // From now on the store records that the peer has it.
-        if let Some(spread) = acknowledged_on.and_then(|link| self.on.get_mut(&link)) {
+        if let Some(spread) = acknowledged_on.and_then(|link| self.per_link.get_mut(&link)) {
             spread.offered.remove(&id);
         }
     }
 
     /// Defers a spread because the peer accepts nothing to carry until `at`.
-    pub(crate) fn spread_later(&mut self, link: LinkId, id: EnvelopeId, at: MonoMillis) {
-        if let Some(spread) = self.on.get_mut(&link) {
+    pub(crate) fn defer_spread(&mut self, link: LinkId, id: EnvelopeId, at: MonoMillis) {
+        if let Some(spread) = self.per_link.get_mut(&link) {
             spread.retry_at = Some(at);
             spread.offered.insert(id, Offer::Wanted);
             spread.stalled.insert(id);
@@ -64,33 +59,33 @@ impl Carrying {
 
     /// Requeues stalled envelopes when a link has capacity again.
     pub(crate) fn serve_stalled(&mut self, link: LinkId) {
-        let Some(spread) = self.on.get_mut(&link) else { return };
+        let Some(spread) = self.per_link.get_mut(&link) else { return };
         if spread.retry_at.is_some() {
             return;
         }
-        for _ in 0..UNSTALLED {
+        for _ in 0..STALLED_RETRIES_MAX {
             let Some(id) = spread.stalled.pop_first() else { return };
             self.to_serve.insert(id);
         }
     }
 
     /// Reoffers an envelope whose copy allowance has increased.
-    pub(crate) fn may_be_copied_again(&mut self, id: EnvelopeId) {
+    pub(crate) fn reoffer(&mut self, id: EnvelopeId) {
         self.to_serve.insert(id);
-        self.on.values_mut().for_each(|spread| spread.backlog = true);
+        self.per_link.values_mut().for_each(|spread| spread.backlog = true);
     }
 }
 
 impl Mesh {
     /// Offers a new envelope to every eligible carrier.
-    pub(crate) fn offer_round(&mut self, held: &HeldEnvelope, now: MonoMillis) {
+    pub(crate) fn offer_to_carriers(&mut self, held: &HeldEnvelope, now: MonoMillis) {
         let id = held.envelope.id();
         for link_id in self.link_ids() {
             let may = self.may_spread(held, link_id, now) && self.takes_envelopes(link_id);
-            if let Some(spread) = self.carrying.on.get_mut(&link_id).filter(|_| may)
+            if let Some(spread) = self.carrying.per_link.get_mut(&link_id).filter(|_| may)
                 && !spread.is_known(&id)
             {
-                if spread.has_place() {
+                if spread.has_capacity() {
                     spread.queue.insert(id);
                 } else {
                     spread.backlog = true;
@@ -101,7 +96,7 @@ impl Mesh {
 
     /// Returns true if `peer` is eligible as a carrier.
     fn may_carry(&self, peer: &IdentityKey) -> bool {
-        self.people.is_accepted(peer)
+        self.contact_book.is_accepted(peer)
     }
 
     /// Returns true if the peer of `link` may be given this envelope to carry.
@@ -122,16 +117,17 @@ impl Mesh {
             return false;
         }
         let mailbox = held.envelope.header().mailbox;
-        let card = self.people.get(&peer).and_then(|known| known.card.as_ref());
+        let card = self.contact_book.get(&peer).and_then(|known| known.card.as_ref());
         let is_recipient = link.proved.contains(&mailbox)
             || card.is_some_and(|card| card.contact_mailbox() == Some(mailbox));
         // Never spread our own envelopes to a blocked recipient.
-        let welcome = held.purpose == Purpose::Carried || self.people.is_accepted(&held.contact);
+        let welcome =
+            held.purpose == Purpose::Carried || self.contact_book.is_accepted(&held.contact);
         if is_recipient || !welcome {
             return false;
         }
         // req: CAR-15
-        if !self.links.may_go_round(held, now) {
+        if !self.links.may_send_indirectly(held, now) {
             return false;
         }
         true
@@ -147,9 +143,9 @@ impl Mesh {
                 continue;
             };
             let peer = link.peer.identity;
-            let Some(spread) = self.carrying.on.get_mut(&id) else { continue };
+            let Some(spread) = self.carrying.per_link.get_mut(&id) else { continue };
             // Skip the scan if the offer table is full.
-            if !core::mem::take(&mut spread.backlog) || !spread.has_place() {
+            if !core::mem::take(&mut spread.backlog) || !spread.has_capacity() {
                 continue;
             }
             // req: CAR-02
@@ -176,16 +172,16 @@ impl Mesh {
         page: &[EnvelopeId],
     ) -> Result<bool, R::Error> {
         for envelope_id in page {
-            let Some(spread) = self.carrying.on.get(&id) else { return Ok(false) };
+            let Some(spread) = self.carrying.per_link.get(&id) else { return Ok(false) };
             if spread.is_known(envelope_id) {
                 continue;
             }
-            if !spread.has_place() {
+            if !spread.has_capacity() {
                 return Ok(false);
             }
             let Some(held) = step.envelope(envelope_id)? else { continue };
             if self.may_spread(&held, id, step.now.mono)
-                && let Some(spread) = self.carrying.on.get_mut(&id)
+                && let Some(spread) = self.carrying.per_link.get_mut(&id)
             {
                 spread.queue.insert(*envelope_id);
             }
@@ -203,7 +199,9 @@ impl Mesh {
                 continue;
             }
             let takes = link.takes_envelopes();
-            let Some(spread) = self.carrying.on.get_mut(&id).filter(|_| takes) else { continue };
+            let Some(spread) = self.carrying.per_link.get_mut(&id).filter(|_| takes) else {
+                continue;
+            };
             if now < spread.bundle_at {
                 continue;
             }
@@ -245,7 +243,8 @@ impl Mesh {
             if on_its_way {
                 continue;
             }
-            let wanting = self.carrying.on.iter().filter(|(_, spread)| spread.wants(&envelope_id));
+            let wanting =
+                self.carrying.per_link.iter().filter(|(_, spread)| spread.wants(&envelope_id));
             let mut links: Vec<LinkId> = wanting.map(|(link, _)| *link).collect();
             if links.is_empty() {
                 continue;
@@ -261,14 +260,14 @@ impl Mesh {
                 else {
                     continue;
                 };
-                let Some(spread) = self.carrying.on.get_mut(&id) else { continue };
+                let Some(spread) = self.carrying.per_link.get_mut(&id) else { continue };
                 if spread.retry_at.is_some() || !link.has_room(&held) {
                     spread.stalled.insert(envelope_id);
                     continue;
                 }
                 // req: CAR-04
                 let ttl = held.ttl - 1;
-                link.hand_over(step, &held, Handing::Spread { ttl });
+                link.hand_over(step, &held, HandoverKind::Spread { ttl });
                 spread.offered.insert(envelope_id, Offer::Done);
                 self.carrying.spreading.insert(envelope_id, id);
                 break;

@@ -11,17 +11,17 @@ use crate::delivery::remember_until;
 use crate::input::LinkId;
 use crate::links::Link;
 use crate::mesh::Mesh;
-use crate::read::Read;
 use crate::step::Step;
-use crate::write::{HeldEnvelope, Purpose, Write};
+use crate::store_read::Read;
+use crate::store_write::{HeldEnvelope, Purpose, Write};
 
 impl Mesh {
     /// Queues a purge key for the link's next batch. A peer that misses it wastes storage until the
     /// envelope expires.
-    pub(crate) fn tell_purge(&mut self, link: LinkId, id: EnvelopeId, key: PurgeKey) {
+    pub(crate) fn queue_purge(&mut self, link: LinkId, id: EnvelopeId, key: PurgeKey) {
         let accepted =
-            self.links.get(&link).is_some_and(|l| self.people.is_accepted(&l.peer.identity));
-        if let Some(spread) = self.carrying.on.get_mut(&link).filter(|_| accepted)
+            self.links.get(&link).is_some_and(|l| self.contact_book.is_accepted(&l.peer.identity));
+        if let Some(spread) = self.carrying.per_link.get_mut(&link).filter(|_| accepted)
             && spread.purges.len() < OFFERS_MAX
         {
             spread.purges.insert(id, key);
@@ -29,7 +29,7 @@ impl Mesh {
     }
 
     /// Handles purge keys from a peer by deleting the matching envelopes.
-    pub(crate) fn purged_by_peer<R: Read>(
+    pub(crate) fn on_purge<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
         id: LinkId,
@@ -37,13 +37,13 @@ impl Mesh {
     ) -> Result<(), R::Error> {
         let Some(link) = self.links.get(&id) else { return Ok(()) };
         let peer = link.peer.identity;
-        let spread = self.carrying.on.get_mut(&id);
-        let in_budget = spread.is_some_and(|spread| spread.budget.take(step.now.mono));
+        let spread = self.carrying.per_link.get_mut(&id);
+        let in_budget = spread.is_some_and(|spread| spread.rate_limit.take(step.now.mono));
         // req: CAR-33
         if !in_budget {
             return Ok(());
         }
-        let accepted = self.people.is_accepted(&peer);
+        let accepted = self.contact_book.is_accepted(&peer);
         // req: CAR-32
         if !accepted {
             return Ok(());
@@ -91,13 +91,13 @@ impl Mesh {
             let is_open = |link: &&Link| link.peer.identity == peer && link.exchanges_offers();
             let open = self.links.values().find(is_open).map(|link| link.id);
             match open {
-                Some(link) => self.tell_purge(link, envelope_id, key.clone()),
+                Some(link) => self.queue_purge(link, envelope_id, key.clone()),
                 // req: CAR-35
                 None => step.write(Write::OwePurge { peer, envelope_id }),
             }
         }
         if held.purpose == Purpose::Carried {
-            self.carrying.room.take(&held.contact, held.envelope.as_bytes().len());
+            self.carrying.usage.remove(&held.contact, held.envelope.as_bytes().len());
         }
         self.drop_envelope(step, envelope_id);
         Ok(())
@@ -111,14 +111,16 @@ impl Mesh {
         for id in self.link_ids() {
             let Some(link) = self.links.get(&id) else { continue };
             let peer = link.peer.identity;
-            let ready = link.takes_envelopes() && self.people.is_accepted(&peer);
-            let Some(spread) = self.carrying.on.get_mut(&id).filter(|_| ready) else { continue };
-            if !core::mem::take(&mut spread.owes) {
+            let ready = link.takes_envelopes() && self.contact_book.is_accepted(&peer);
+            let Some(spread) = self.carrying.per_link.get_mut(&id).filter(|_| ready) else {
+                continue;
+            };
+            if !core::mem::take(&mut spread.owes_purges) {
                 continue;
             }
             let owed = step.store.owed_purges(&peer, OFFERS_MAX)?;
             for (envelope_id, key) in owed {
-                self.tell_purge(id, envelope_id, key);
+                self.queue_purge(id, envelope_id, key);
                 step.write(Write::PurgeTold { peer, envelope_id });
             }
         }

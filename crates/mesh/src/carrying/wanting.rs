@@ -10,9 +10,9 @@ use super::Carrying;
 use crate::input::LinkId;
 use crate::links::Link;
 use crate::mesh::Mesh;
-use crate::read::Read;
 use crate::ready::LinkAction;
 use crate::step::Step;
+use crate::store_read::Read;
 
 /// Number of stale queue entries tolerated before compaction.
 const QUEUE_SLACK: usize = 1024;
@@ -38,7 +38,7 @@ impl Wants {
         self.open.contains_key(id)
     }
 
-    fn of_link(&self, link: LinkId) -> usize {
+    fn count_for_link(&self, link: LinkId) -> usize {
         self.by_link.get(&link).copied().unwrap_or(0)
     }
 
@@ -82,7 +82,7 @@ impl Wants {
         ids
     }
 
-    fn end_all_of(&mut self, gone: LinkId) -> Vec<EnvelopeId> {
+    fn end_all_for_link(&mut self, gone: LinkId) -> Vec<EnvelopeId> {
         let ids: Vec<_> =
             self.open.iter().filter(|(_, want)| want.link == gone).map(|(id, _)| *id).collect();
         for id in &ids {
@@ -94,14 +94,14 @@ impl Wants {
 
 impl Carrying {
     /// Ends the request for an envelope that has arrived from any source.
-    pub(crate) fn has_come(&mut self, id: &EnvelopeId) {
+    pub(crate) fn on_envelope_arrived(&mut self, id: &EnvelopeId) {
         self.wants.end(id);
     }
 }
 
 impl Mesh {
     /// Handles the peer's offer of envelopes to carry.
-    pub(crate) fn offered_by_peer<R: Read>(
+    pub(crate) fn on_have<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
         id: LinkId,
@@ -109,24 +109,24 @@ impl Mesh {
     ) -> Result<(), R::Error> {
         let Some(link) = self.links.get(&id) else { return Ok(()) };
         let peer = link.peer.identity;
-        let spread = self.carrying.on.get_mut(&id);
-        let in_budget = spread.is_some_and(|spread| spread.budget.take(step.now.mono));
+        let spread = self.carrying.per_link.get_mut(&id);
+        let in_budget = spread.is_some_and(|spread| spread.rate_limit.take(step.now.mono));
         // req: CAR-33
         if !in_budget {
             return Ok(());
         }
         // If this is a duplicate link, the surviving one repeats the offer.
-        if !self.people.is_accepted(&peer)
+        if !self.contact_book.is_accepted(&peer)
             || self.links.get(&id).is_none_or(|l| !l.exchanges_offers())
         {
             return Ok(());
         }
-        let room = self.carrying.room.fits(&peer, 0);
+        let room = self.carrying.usage.fits(&peer, 0);
         let mut wanted = Vec::new();
         for envelope_id in ids.as_slice() {
             // req: CAR-26
             if let Some(key) = step.store.purge_key(envelope_id)? {
-                self.tell_purge(id, *envelope_id, key);
+                self.queue_purge(id, *envelope_id, key);
                 continue;
             }
             let known = step.seen(envelope_id)? || step.holds(envelope_id)?;
@@ -134,8 +134,8 @@ impl Mesh {
             if known {
                 continue;
             }
-            let Some(spread) = self.carrying.on.get_mut(&id) else { break };
-            let remembered = spread.offers.len() + self.carrying.wants.of_link(id);
+            let Some(spread) = self.carrying.per_link.get_mut(&id) else { break };
+            let remembered = spread.peer_offers.len() + self.carrying.wants.count_for_link(id);
             // req: CAR-34
             if remembered >= OFFERS_MAX {
                 break;
@@ -149,7 +149,7 @@ impl Mesh {
             }
             // req: CAR-13
             if self.carrying.wants.is_open(envelope_id) {
-                spread.offers.insert(*envelope_id);
+                spread.peer_offers.insert(*envelope_id);
                 continue;
             }
             self.carrying.wants.start(*envelope_id, id, step.now.mono);
@@ -160,20 +160,20 @@ impl Mesh {
     }
 
     /// Moves a closed link's open requests to other links.
-    pub(super) fn want_elsewhere<R: Read>(&mut self, step: &mut Step<'_, R>, gone: LinkId) {
-        let ids = self.carrying.wants.end_all_of(gone);
-        self.want_of_others(step, &ids);
+    pub(super) fn reassign_link_wants<R: Read>(&mut self, step: &mut Step<'_, R>, gone: LinkId) {
+        let ids = self.carrying.wants.end_all_for_link(gone);
+        self.request_from_other_links(step, &ids);
     }
 
     /// Moves timed-out requests to other links.
-    pub(super) fn give_up_wants<R: Read>(&mut self, step: &mut Step<'_, R>) {
+    pub(super) fn reassign_expired_wants<R: Read>(&mut self, step: &mut Step<'_, R>) {
         let ids = self.carrying.wants.expired(step.now.mono);
-        self.want_of_others(step, &ids);
+        self.request_from_other_links(step, &ids);
     }
 
     /// Requests envelopes from other links that also offered them.
     // req: CAR-14
-    fn want_of_others<R: Read>(&mut self, step: &mut Step<'_, R>, ids: &[EnvelopeId]) {
+    fn request_from_other_links<R: Read>(&mut self, step: &mut Step<'_, R>, ids: &[EnvelopeId]) {
         // req: CAR-37
         if !self.config.carry {
             return;
@@ -182,9 +182,9 @@ impl Mesh {
         for id in ids {
             let exchanges =
                 |link: &LinkId| self.links.get(link).is_some_and(Link::exchanges_offers);
-            let spreads = self.carrying.on.iter_mut().filter(|(link, _)| exchanges(link));
+            let spreads = self.carrying.per_link.iter_mut().filter(|(link, _)| exchanges(link));
             // An offer is used once.
-            let offered = spreads.map(|(link, spread)| (*link, spread.offers.remove(id)));
+            let offered = spreads.map(|(link, spread)| (*link, spread.peer_offers.remove(id)));
             if let Some((link, _)) = offered.into_iter().find(|(_, offered)| *offered) {
                 self.carrying.wants.start(*id, link, step.now.mono);
                 wanted.entry(link).or_default().push(*id);

@@ -5,36 +5,36 @@ use tortalk_model::MonoMillis;
 use tortalk_wire::{ByeReason, Frame, Hello};
 
 use crate::clocks::offset_ms;
-use crate::delivery::Cause;
+use crate::contact_book::CardSource;
+use crate::delivery::RetryCause;
 use crate::input::LinkId;
 use crate::links::Link;
 use crate::mesh::Mesh;
-use crate::people::CardSource;
-use crate::read::Read;
 use crate::ready::Event;
 use crate::step::Step;
+use crate::store_read::Read;
 
 /// Clock skew above which the user is notified.
 const CLOCK_DIFFERENCE_SHOWN_MS: u64 = 3_600_000;
 
 impl Mesh {
-    pub(crate) fn link_up<R: Read>(&mut self, step: &mut Step<'_, R>, link: Link) {
+    pub(crate) fn on_link_up<R: Read>(&mut self, step: &mut Step<'_, R>, link: Link) {
         let id = link.id;
-        self.look_for_ourselves(step, link.peer);
+        self.check_peer_is_clone(step, link.peer);
         if self.admit(step, link) {
-            self.carrying.begin_carrying_on(id);
+            self.carrying.add_link(id);
         }
     }
 
-    pub(crate) fn link_down<R: Read>(&mut self, step: &mut Step<'_, R>, id: LinkId) {
-        let Some(peer) = self.forget_link(step, id) else { return };
-        self.end_carrying_on(step, id);
+    pub(crate) fn on_link_down<R: Read>(&mut self, step: &mut Step<'_, R>, id: LinkId) {
+        let Some(peer) = self.remove_link(step, id) else { return };
+        self.remove_carrying_link(step, id);
         // Envelopes reserved for this peer may now take indirect routes.
-        self.carrying.look_for_offers_again();
-        self.relays.came_or_went(&peer);
+        self.carrying.rescan_offers();
+        self.relays.on_link_readiness_changed(&peer);
     }
 
-    pub(crate) fn frame<R: Read>(
+    pub(crate) fn on_frame<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
         link: LinkId,
@@ -48,22 +48,22 @@ impl Mesh {
             return Ok(());
         }
         let identity = open.peer.identity;
-        self.note_peer_clock(&identity, step.now);
+        self.record_peer_clock(&identity, step.now);
         match frame {
-            Frame::Mailboxes(proofs) => self.mailboxes(step, link, &proofs),
-            Frame::Hello(hello) => self.hello(step, link, &hello),
-            Frame::Card(card) => self.peer_card(step, link, &card)?,
-            Frame::Pull => self.pull(link, step.now.mono),
-            Frame::Push(push) => self.push(step, link, push.count),
+            Frame::Mailboxes(proofs) => self.on_mailboxes(step, link, &proofs),
+            Frame::Hello(hello) => self.on_hello(step, link, &hello),
+            Frame::Card(card) => self.on_card_frame(step, link, &card)?,
+            Frame::Pull => self.on_pull(link, step.now.mono),
+            Frame::Push(push) => self.on_push(step, link, push.count),
             Frame::Msg(msg) => self.receive(step, link, msg)?,
-            Frame::End => self.end(step, link),
-            Frame::Ack(ack) => self.acked(step, link, &ack)?,
-            Frame::Have(ids) => self.offered_by_peer(step, link, &ids)?,
-            Frame::Want(ids) => self.carrying.wanted_by_peer(step, link, &ids),
-            Frame::Purge(keys) => self.purged_by_peer(step, link, &keys)?,
+            Frame::End => self.on_end(step, link),
+            Frame::Ack(ack) => self.on_ack(step, link, &ack)?,
+            Frame::Have(ids) => self.on_have(step, link, &ids)?,
+            Frame::Want(ids) => self.carrying.on_want(step, link, &ids),
+            Frame::Purge(keys) => self.on_purge(step, link, &keys)?,
             // The link closes itself; `LinkDown` follows.
             Frame::Bye(bye) if bye.reason == ByeReason::Protocol => {
-                self.note_fault(link, step.now.mono);
+                self.record_protocol_error(link, step.now.mono);
             }
             Frame::Bye(_) => {}
             Frame::Auth(_) | Frame::Ping(_) | Frame::Pong(_) => {} // Handled by link.
@@ -71,30 +71,30 @@ impl Mesh {
         Ok(())
     }
 
-    fn hello<R: Read>(&mut self, step: &mut Step<'_, R>, id: LinkId, hello: &Hello) {
+    fn on_hello<R: Read>(&mut self, step: &mut Step<'_, R>, id: LinkId, hello: &Hello) {
         let Some(link) = self.links.get_mut(&id) else { return };
         let identity = link.peer.identity;
-        let first = link.take_hello(hello, step.now.mono);
+        let first = link.record_hello(hello, step.now.mono);
         let offset_ms = offset_ms(hello.now, step.now.wall);
         self.send_own_card(step, id, hello.your_card_seq);
-        if !self.people.is_accepted(&identity) {
+        if !self.contact_book.is_accepted(&identity) {
             return;
         }
         // Only once per link, or a malicious peer could make us sign cards endlessly.
         if first {
-            self.own_card_seen(step, CardKind::Contact, hello.your_card_seq);
+            self.on_own_card_reported(step, CardKind::Contact, hello.your_card_seq);
         }
-        self.note_peer_clock(&identity, step.now);
+        self.record_peer_clock(&identity, step.now);
         if offset_ms.unsigned_abs() > CLOCK_DIFFERENCE_SHOWN_MS {
             step.ready.events.push(Event::ClockDiffers { contact: identity, offset_ms });
         }
-        self.note_store(step, &identity, hello.store_id);
+        self.record_peer_store(step, &identity, hello.store_id);
         // The contact's clock may show that a key we considered invalid is usable.
-        self.messages.consider(&identity, Cause::Change);
+        self.messages.queue_review(&identity, RetryCause::Change);
     }
 
     /// Handles a `Card` frame.
-    fn peer_card<R: Read>(
+    fn on_card_frame<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
         id: LinkId,
@@ -103,31 +103,31 @@ impl Mesh {
         let Some(link) = self.links.get_mut(&id) else { return Ok(()) };
         let identity = link.peer.identity;
         // req: LIM-07
-        if !link.cards.take(step.now.mono) {
+        if !link.card_limit.take(step.now.mono) {
             return Ok(());
         }
         let card = Card::parse(frame.card.as_slice()).ok();
         let Some(card) = card.filter(|card| card.identity() == identity) else {
             // req: GSP-11
-            self.protocol_fault(step, id);
+            self.close_for_protocol_error(step, id);
             return Ok(());
         };
-        self.follow(step, &card)?;
+        self.apply_card_statements(step, &card)?;
         let Some(link) = self.links.get_mut(&id).filter(|link| !link.is_closing()) else {
             return Ok(());
         };
         let for_contacts = card.contact().is_some();
-        let name = card.called().to_owned();
+        let name = card.display_name().to_owned();
         // An intro card must not mask that the peer has accepted us.
         if link.card.as_ref().is_none_or(|held| card.supersedes(held)) {
             link.card = Some(card.clone());
         }
         step.ready.events.push(Event::PeerNamed { identity, name: name.clone() });
-        if self.people.is_accepted(&identity) {
+        if self.contact_book.is_accepted(&identity) {
             if for_contacts {
-                self.take_contact_card(step, &identity, card, CardSource::Owner);
+                self.handle_contact_card(step, &identity, card, CardSource::Owner);
             } else {
-                self.take_intro_card(step, &identity, card, CardSource::Owner);
+                self.handle_intro_card(step, &identity, card, CardSource::Owner);
             }
         } else if for_contacts {
             step.ready.events.push(Event::WantsContact { identity, name });
@@ -136,9 +136,9 @@ impl Mesh {
     }
 
     /// Handles a `Pull` frame: the peer is ready to receive envelopes.
-    fn pull(&mut self, id: LinkId, now: MonoMillis) {
-        let Some(peer) = self.links.take_pull(id, now) else { return };
-        self.carrying.look_for_offers_on(id);
-        self.relays.came_or_went(&peer);
+    fn on_pull(&mut self, id: LinkId, now: MonoMillis) {
+        let Some(peer) = self.links.record_pull(id, now) else { return };
+        self.carrying.rescan_offers_on(id);
+        self.relays.on_link_readiness_changed(&peer);
     }
 }

@@ -7,27 +7,27 @@ use tortalk_model::{EnvelopeId, IdentityKey};
 use tortalk_seal::{Body, OpenError, OpenedMessage, open};
 use tortalk_wire::{Ack, AckResult, Frame, Msg, RefusalReason};
 
-use super::requests::Bringer;
-use crate::carrying::Beside;
+use super::requests::EnvelopeSource;
+use crate::carrying::ForwardingMeta;
+use crate::contact_book::CardSource;
 use crate::delivery::remember_until;
 use crate::input::LinkId;
 use crate::links::Link;
 use crate::mesh::Mesh;
-use crate::people::CardSource;
-use crate::read::Read;
 use crate::ready::{Event, LinkAction};
 use crate::step::Step;
+use crate::store_read::Read;
+use crate::store_write::{IncomingMessage, Write};
 use crate::verdict::Verdict;
-use crate::write::{IncomingMessage, Write};
 
 /// Malformed envelopes allowed on a link before it is closed.
 const MALFORMED_MAX: u32 = 8;
 /// Retry delay for a peer that has hit the rate limit for opening envelopes.
 const BUSY_RETRY_AFTER_S: u32 = 1;
 /// Retry delay for a contact that has exceeded its storage quota.
-const TOO_MUCH_RETRY_AFTER_S: u32 = 3600;
+const OVER_QUOTA_RETRY_AFTER_S: u32 = 3600;
 /// Storage overhead charged per message.
-const STORED_BESIDE_BYTES: usize = 512;
+const STORAGE_OVERHEAD_BYTES: usize = 512;
 
 impl Mesh {
     /// Handles an envelope received on a link. The acknowledgement is queued in the same step as
@@ -38,14 +38,14 @@ impl Mesh {
         id: LinkId,
         msg: Msg,
     ) -> Result<(), R::Error> {
-        let beside = Beside::of(&msg);
+        let beside = ForwardingMeta::of(&msg);
         let bytes = msg.envelope.into_vec();
         let envelope_id = Envelope::id_of(&bytes);
-        self.carrying.has_come(&envelope_id);
+        self.carrying.on_envelope_arrived(&envelope_id);
         let verdict = match Envelope::parse(bytes) {
-            Ok(envelope) => self.take_in(step, id, &envelope, &beside)?,
+            Ok(envelope) => self.process_envelope(step, id, &envelope, &beside)?,
             // req: GSP-23
-            Err(_) => self.malformed(step, id),
+            Err(_) => self.reject_malformed(step, id),
         };
         if self.links.get(&id).is_none_or(Link::is_closing) {
             return Ok(()); // No replies after a Bye.
@@ -60,30 +60,30 @@ impl Mesh {
         Ok(())
     }
 
-    fn malformed<R: Read>(&mut self, step: &mut Step<'_, R>, id: LinkId) -> Verdict {
+    fn reject_malformed<R: Read>(&mut self, step: &mut Step<'_, R>, id: LinkId) -> Verdict {
         if let Some(link) = self.links.get_mut(&id) {
             link.malformed += 1;
             // req: LIM-08
             if link.malformed > MALFORMED_MAX {
-                self.protocol_fault(step, id);
+                self.close_for_protocol_error(step, id);
             }
         }
         Verdict::refused(RefusalReason::Malformed)
     }
 
-    fn take_in<R: Read>(
+    fn process_envelope<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
         id: LinkId,
         envelope: &Envelope,
-        beside: &Beside,
+        beside: &ForwardingMeta,
     ) -> Result<Verdict, R::Error> {
         let Some((peer, address)) =
-            self.links.get(&id).map(|link| (link.peer.identity, link.way.ip()))
+            self.links.get(&id).map(|link| (link.peer.identity, link.transport.ip()))
         else {
             return Ok(Verdict::refused(RefusalReason::Busy));
         };
-        let accepted = self.people.is_accepted(&peer);
+        let accepted = self.contact_book.is_accepted(&peer);
         let mailbox = envelope.header().mailbox;
         let proved = mailbox == self.keyring.intro_mailbox.public()
             || (accepted && self.contact_mailboxes(step.now).any(|ours| ours.public() == mailbox));
@@ -105,10 +105,10 @@ impl Mesh {
         if seen {
             // The sender may be retrying because it lacks the receipt.
             if let Ok(opened) = self.open(envelope)
-                && self.people.is_accepted(&opened.sender())
+                && self.contact_book.is_accepted(&opened.sender())
             {
                 self.deliver(step, &opened)?;
-                self.purge_backwards(id, envelope.id(), &opened);
+                self.send_purge_to_carrier(id, envelope.id(), &opened);
             }
             return Ok(Verdict::DUPLICATE);
         }
@@ -126,25 +126,25 @@ impl Mesh {
             // honest carrier's link over an attacker's envelope.
             // req: LIM-08
             Err(_) if accepted => return Ok(Verdict::refused(RefusalReason::Malformed)),
-            Err(_) => return Ok(self.malformed(step, id)),
+            Err(_) => return Ok(self.reject_malformed(step, id)),
         };
         // The message's sender, not the peer that delivered it, must be a contact. Strangers and
         // blocked users get the same response as for an unknown mailbox, except that strangers may
         // send a contact request.
         // req: GSP-26
-        if !self.people.is_accepted(&opened.sender()) {
-            let bringer = Bringer::Peer { identity: peer, address };
-            return self.take_request(step, bringer, envelope, &opened);
+        if !self.contact_book.is_accepted(&opened.sender()) {
+            let bringer = EnvelopeSource::Peer { identity: peer, address };
+            return self.handle_contact_request(step, bringer, envelope, &opened);
         }
-        let verdict = self.deliver_from(step, envelope, &opened)?;
+        let verdict = self.deliver_and_mark_seen(step, envelope, &opened)?;
         if !matches!(verdict.result, AckResult::Refused(_)) {
-            self.purge_backwards(id, envelope.id(), &opened);
+            self.send_purge_to_carrier(id, envelope.id(), &opened);
         }
         Ok(verdict)
     }
 
     /// Delivers an opened message and, unless it is rejected, records its envelope as seen.
-    pub(super) fn deliver_from<R: Read>(
+    pub(super) fn deliver_and_mark_seen<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
         envelope: &Envelope,
@@ -162,10 +162,15 @@ impl Mesh {
     /// Sends the purge key to the peer if it carried the envelope. The sender gets a receipt
     /// instead.
     // req: CAR-25, CAR-26
-    fn purge_backwards(&mut self, id: LinkId, envelope_id: EnvelopeId, opened: &OpenedMessage) {
+    fn send_purge_to_carrier(
+        &mut self,
+        id: LinkId,
+        envelope_id: EnvelopeId,
+        opened: &OpenedMessage,
+    ) {
         let peer = self.links.get(&id).map(|link| link.peer.identity);
         if peer.is_some_and(|peer| peer != opened.sender()) {
-            self.tell_purge(id, envelope_id, opened.purge_key().clone());
+            self.queue_purge(id, envelope_id, opened.purge_key().clone());
         }
     }
 
@@ -176,7 +181,7 @@ impl Mesh {
 
     fn may_open_for<R: Read>(&mut self, id: LinkId, step: &Step<'_, R>) -> bool {
         let now = step.now.mono;
-        let link_allows = self.links.get_mut(&id).is_some_and(|link| link.opens.take(now));
+        let link_allows = self.links.get_mut(&id).is_some_and(|link| link.open_limit.take(now));
         link_allows && self.strangers_opens.take(now)
     }
 
@@ -185,9 +190,9 @@ impl Mesh {
         step: &mut Step<'_, R>,
         opened: &OpenedMessage,
     ) -> Result<Verdict, R::Error> {
-        self.relays.is_heard_of(&opened.sender(), step.now.mono);
+        self.relays.on_contact_active(&opened.sender(), step.now.mono);
         if let Body::Receipt(entries) = opened.body() {
-            self.take_receipts(step, opened, entries)?;
+            self.handle_receipts(step, opened, entries)?;
             return Ok(Verdict::STORED);
         }
         // req: GSP-27
@@ -196,29 +201,29 @@ impl Mesh {
                 step.now.wall >= at.saturating_add(RECEIPT_AGAIN_AFTER) || step.now.wall < at
             });
             let same = known.signed_hash == opened.signed_hash();
-            self.note_chain(step, opened)?;
+            self.record_in_chain(step, opened)?;
             // req: DLV-09
             if waited && same {
-                self.messages.confirm(opened);
+                self.messages.queue_receipt(opened);
             }
             return Ok(Verdict::DUPLICATE);
         }
         // req: GSP-52
-        if !self.may_be_stored(step, opened) {
-            return Ok(Verdict::refused_for(RefusalReason::Quota, TOO_MUCH_RETRY_AFTER_S));
+        if !self.charge_storage_quota(step, opened) {
+            return Ok(Verdict::refused_for(RefusalReason::Quota, OVER_QUOTA_RETRY_AFTER_S));
         }
         if let Body::ContactAccept { request, .. } = opened.body() {
-            self.take_accept(step, opened, request)?;
+            self.handle_contact_accept(step, opened, request)?;
         }
         if let Body::Card { card }
         | Body::ContactAccept { card, .. }
         | Body::ContactRequest { card, .. } = opened.body()
         {
-            self.take_sealed_card(step, &opened.sender(), card)?;
+            self.handle_sealed_card(step, &opened.sender(), card)?;
         }
         self.store_message(step, opened);
-        self.note_chain(step, opened)?;
-        self.messages.confirm(opened);
+        self.record_in_chain(step, opened)?;
+        self.messages.queue_receipt(opened);
         // A requester lacks our card, even if they had it before.
         // req: REQ-24
         if matches!(opened.body(), Body::ContactRequest { .. }) {
@@ -232,15 +237,19 @@ impl Mesh {
 
     /// Charges the message to its sender's storage quota and returns true if it fits. The sender's
     /// device retries rejected messages.
-    fn may_be_stored<R: Read>(&mut self, step: &mut Step<'_, R>, opened: &OpenedMessage) -> bool {
+    fn charge_storage_quota<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        opened: &OpenedMessage,
+    ) -> bool {
         let contact = opened.sender();
-        let Some(known) = self.people.get_mut(&contact) else { return true };
-        let bytes = (opened.bytes().len() + STORED_BESIDE_BYTES) as u64;
-        let is_allowed = known.allowance.take_many(bytes, step.now.mono);
-        if !is_allowed && !known.too_much_shown {
+        let Some(known) = self.contact_book.get_mut(&contact) else { return true };
+        let bytes = (opened.bytes().len() + STORAGE_OVERHEAD_BYTES) as u64;
+        let is_allowed = known.storage_quota.take_many(bytes, step.now.mono);
+        if !is_allowed && !known.over_quota_reported {
             step.ready.events.push(Event::TooMuch { contact });
         }
-        known.too_much_shown = !is_allowed;
+        known.over_quota_reported = !is_allowed;
         is_allowed
     }
 
@@ -266,7 +275,7 @@ impl Mesh {
     /// Accepts the card in a contact's message if it is valid. The message itself is accepted
     /// either way.
     // req: GSP-51
-    fn take_sealed_card<R: Read>(
+    fn handle_sealed_card<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
         sender: &IdentityKey,
@@ -274,8 +283,8 @@ impl Mesh {
     ) -> Result<(), R::Error> {
         let card = Card::parse(card).ok().filter(|card| card.identity() == *sender);
         if let Some(card) = card.filter(|card| card.contact().is_some()) {
-            self.follow(step, &card)?;
-            self.take_contact_card(step, sender, card, CardSource::Owner);
+            self.apply_card_statements(step, &card)?;
+            self.handle_contact_card(step, sender, card, CardSource::Owner);
         }
         Ok(())
     }

@@ -15,16 +15,16 @@ use tortalk_wire::RefusalReason;
 use crate::clocks::has_passed;
 use crate::delivery::remember_until;
 use crate::mesh::Mesh;
-use crate::read::Read;
 use crate::ready::Event;
 use crate::records::{ContactRequest, RequestSource};
 use crate::step::Step;
+use crate::store_read::Read;
+use crate::store_write::Write;
 use crate::verdict::Verdict;
-use crate::write::Write;
 
 /// The source from which an envelope was received.
 #[derive(Debug, Clone, Copy)]
-pub(super) enum Bringer {
+pub(super) enum EnvelopeSource {
     /// The peer of a link.
     Peer { identity: IdentityKey, address: IpAddr },
     /// A relay's queue.
@@ -34,16 +34,16 @@ pub(super) enum Bringer {
 impl Mesh {
     /// Handles a message from a sender who is not an accepted contact. Only contact requests are
     /// accepted.
-    pub(super) fn take_request<R: Read>(
+    pub(super) fn handle_contact_request<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
-        bringer: Bringer,
+        bringer: EnvelopeSource,
         envelope: &Envelope,
         opened: &OpenedMessage,
     ) -> Result<Verdict, R::Error> {
         let sender = opened.sender();
         // req: REQ-09
-        if self.people.is_blocked(&sender) {
+        if self.contact_book.is_blocked(&sender) {
             return Ok(Verdict::refused(RefusalReason::NotForMe));
         }
         // req: REQ-10
@@ -55,14 +55,14 @@ impl Mesh {
             return Ok(Verdict::refused(RefusalReason::NotForMe));
         };
         let source = match bringer {
-            Bringer::Peer { identity, address } => {
+            EnvelopeSource::Peer { identity, address } => {
                 // req: REQ-12
                 if identity != sender {
                     return Ok(Verdict::refused(RefusalReason::NotForMe));
                 }
                 RequestSource::Address(address.to_canonical())
             }
-            Bringer::Relay(relay) => RequestSource::Relay(relay),
+            EnvelopeSource::Relay(relay) => RequestSource::Relay(relay),
         };
         let card = Card::parse(card).ok().filter(|card| card.identity() == sender);
         // req: REQ-13
@@ -71,11 +71,11 @@ impl Mesh {
         };
         // The sender may be an existing contact with a new identity, who needs no request.
         // req: REQ-40
-        self.follow(step, &card)?;
-        if self.people.is_accepted(&sender) {
-            return self.deliver_from(step, envelope, opened);
+        self.apply_card_statements(step, &card)?;
+        if self.contact_book.is_accepted(&sender) {
+            return self.deliver_and_mark_seen(step, envelope, opened);
         }
-        if self.people.is_blocked(&sender) {
+        if self.contact_book.is_blocked(&sender) {
             return Ok(Verdict::refused(RefusalReason::NotForMe));
         }
         let message_id = opened.message_id();
@@ -84,7 +84,7 @@ impl Mesh {
         if known || step.store.declined(&message_id)? {
             return Ok(Verdict::DUPLICATE);
         }
-        let before = self.people.request_of(&sender);
+        let before = self.contact_book.request_of(&sender);
         // req: REQ-15
         if before.is_some_and(|before| opened.sent_at() <= before.sent_at) {
             return Ok(Verdict::DUPLICATE);
@@ -98,15 +98,17 @@ impl Mesh {
             let seconds = u32::try_from(REQUEST_AGAIN_AFTER.as_secs()).unwrap_or(u32::MAX);
             return Ok(Verdict::refused_for(RefusalReason::Quota, seconds));
         }
-        let from_there = self.people.requests().filter(|request| request.source == source).count();
-        let full = self.people.requests().len() >= REQUESTS_MAX || from_there >= source.limit();
+        let from_there =
+            self.contact_book.requests().filter(|request| request.source == source).count();
+        let full =
+            self.contact_book.requests().len() >= REQUESTS_MAX || from_there >= source.limit();
         // req: REQ-16, REQ-17, REQ-18
         if full && before.is_none() {
             return Ok(Verdict::refused_for(RefusalReason::Quota, REQUEST_RETRY_AFTER_S));
         }
         let request = ContactRequest {
             identity: sender,
-            name: card.called().to_owned(),
+            name: card.display_name().to_owned(),
             card: card.as_bytes().to_vec(),
             text: text.clone(),
             message_id,
@@ -130,7 +132,7 @@ impl Mesh {
             let signed_hash = opened.signed_hash();
             self.confirm_request(step, &card, ReceiptEntry { message_id, signed_hash, kind });
         }
-        self.people.put_request(request);
+        self.contact_book.put_request(request);
         Ok(Verdict::STORED)
     }
 }

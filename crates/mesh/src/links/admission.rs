@@ -9,18 +9,18 @@ use tortalk_model::limits::{
 };
 use tortalk_wire::ByeReason;
 
-use super::{Duty, Link, Links};
-use crate::input::{LinkId, Visibility, Way};
+use super::{Link, LinkState, Links};
+use crate::input::{LinkId, Transport, Visibility};
 use crate::mesh::Mesh;
-use crate::read::Read;
 use crate::ready::LinkAction;
 use crate::step::Step;
+use crate::store_read::Read;
 
 /// Time allowed for a duplicate link to drain its unacknowledged envelopes.
 pub(crate) const RETIRE_MAX: Duration = Duration::from_secs(5);
 
 /// Timeout for a peer that acknowledges none of its outstanding envelopes.
-pub(crate) const ACK_PATIENCE: Duration = Duration::from_secs(60);
+pub(crate) const ACK_TIMEOUT: Duration = Duration::from_secs(60);
 
 impl Links {
     /// Retires one of two links to the same device of the same user.
@@ -39,7 +39,7 @@ impl Links {
         // A simultaneous dial is possible only between the same two processes. A restarted peer has
         // only the newer link.
         let at_once = other.peer.instance_id == newest.peer.instance_id
-            && other.own == newest.own
+            && other.own_instance == newest.own_instance
             && now.since(other.up_at) < young;
         // Both sides compute the same ranking, whichever link came up first.
         let rank = |link: &Link| (link.initiator(), link.handshake_hash);
@@ -52,14 +52,14 @@ impl Links {
         // req: GSP-34
         let loser = if keep_other { new } else { other.id };
         if let Some(link) = self.get_mut(&loser) {
-            link.duty = Duty::Retiring { since: now };
+            link.state = LinkState::Retiring { since: now };
         }
     }
 
     pub(crate) fn close_retired_links<R: Read>(&mut self, step: &mut Step<'_, R>) {
         let now = step.now.mono;
         for link in self.values_mut() {
-            let Duty::Retiring { since } = link.duty else { continue };
+            let LinkState::Retiring { since } = link.state else { continue };
             if link.unacked.is_empty() || now >= since + RETIRE_MAX {
                 link.close(step, ByeReason::Duplicate);
             }
@@ -71,7 +71,8 @@ impl Links {
     // req: GSP-45
     pub(crate) fn close_silent_links<R: Read>(&mut self, step: &mut Step<'_, R>) {
         let now = step.now.mono;
-        let silent = |link: &&mut Link| link.owes_since.is_some_and(|at| now >= at + ACK_PATIENCE);
+        let silent =
+            |link: &&mut Link| link.awaiting_ack_since.is_some_and(|at| now >= at + ACK_TIMEOUT);
         for link in self.values_mut().filter(silent) {
             link.close(step, ByeReason::Unspecified);
         }
@@ -87,9 +88,9 @@ impl Links {
 
 impl Mesh {
     /// Returns the action that closes `link` if policy rejects it.
-    pub(super) fn refuses(&self, link: &Link) -> Option<LinkAction> {
+    pub(super) fn admission_refusal(&self, link: &Link) -> Option<LinkAction> {
         let identity = link.peer.identity;
-        let contact = self.people.is_accepted(&identity);
+        let contact = self.contact_book.is_accepted(&identity);
         let by_policy = match link.role {
             // A peer rejected here learns nothing, not even our identity.
             Role::Responder => LinkAction::Drop(link.id),
@@ -100,7 +101,7 @@ impl Mesh {
             return Some(by_policy);
         }
         // req: GSP-04
-        if self.people.is_blocked(&identity) {
+        if self.contact_book.is_blocked(&identity) {
             return Some(by_policy);
         }
         // req: TOR-42
@@ -119,7 +120,7 @@ impl Mesh {
         let strangers = self
             .links
             .values()
-            .filter(|link| !self.people.is_accepted(&link.peer.identity))
+            .filter(|link| !self.contact_book.is_accepted(&link.peer.identity))
             .count();
         // req: LIM-05, LIM-11
         if !contact && strangers >= STRANGER_LINKS_MAX {
@@ -139,21 +140,21 @@ impl Mesh {
     }
 
     /// Closes a link because its peer violated the protocol.
-    pub(crate) fn protocol_fault<R: Read>(&mut self, step: &mut Step<'_, R>, id: LinkId) {
-        self.note_fault(id, step.now.mono);
+    pub(crate) fn close_for_protocol_error<R: Read>(&mut self, step: &mut Step<'_, R>, id: LinkId) {
+        self.record_protocol_error(id, step.now.mono);
         self.links.close(step, id, ByeReason::Protocol);
     }
 
     /// Records a protocol error detected by either side and backs off, since a redial would
     /// probably fail the same way.
-    pub(crate) fn note_fault(&mut self, id: LinkId, now: MonoMillis) {
+    pub(crate) fn record_protocol_error(&mut self, id: LinkId, now: MonoMillis) {
         let Some(link) = self.links.get_mut(&id).filter(|link| !link.is_closing()) else { return };
-        link.at_fault = true;
+        link.protocol_error = true;
         if link.role == Role::Initiator {
             let (contact, up_at) = (link.peer.identity, link.up_at);
-            match link.way {
-                Way::Address(address) => self.links.dials.fault(address, up_at, now),
-                Way::Onion => self.onion_at_fault(&contact, now),
+            match link.transport {
+                Transport::Address(address) => self.links.dials.back_off(address, up_at, now),
+                Transport::Onion => self.back_off_onion(&contact, now),
             }
         }
     }
@@ -164,11 +165,12 @@ impl Mesh {
         visibility: Visibility,
     ) {
         self.config.visibility = visibility;
-        self.links.look_at_access();
-        self.links.look_at_acquaintances();
+        self.links.invalidate_onion_access();
+        self.links.invalidate_acquaintances();
         if visibility != Visibility::Everyone {
             let links = self.links.values();
-            let strangers = links.filter(|link| !self.people.is_accepted(&link.peer.identity));
+            let strangers =
+                links.filter(|link| !self.contact_book.is_accepted(&link.peer.identity));
             for id in strangers.map(|link| link.id).collect::<Vec<_>>() {
                 self.links.close(step, id, ByeReason::Policy);
             }
@@ -182,7 +184,7 @@ impl Mesh {
 impl Link {
     fn close<R: Read>(&mut self, step: &mut Step<'_, R>, reason: ByeReason) {
         if !self.is_closing() {
-            self.duty = Duty::Closing;
+            self.state = LinkState::Closing;
             step.ready.links.push(LinkAction::Close(self.id, reason));
         }
     }

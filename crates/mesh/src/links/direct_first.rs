@@ -6,7 +6,7 @@ use tortalk_model::limits::DIRECT_FIRST;
 use tortalk_model::{EnvelopeId, IdentityKey, MonoMillis};
 
 use super::Links;
-use crate::write::{HeldEnvelope, Purpose};
+use crate::store_write::{HeldEnvelope, Purpose};
 
 /// Start times of the direct-first periods of our envelopes.
 #[derive(Default)]
@@ -45,7 +45,7 @@ impl DirectFirst {
 
 impl Links {
     /// Returns true if a held envelope may be sent indirectly, through carriers or relays (CAR-15).
-    pub(crate) fn may_go_round(&self, held: &HeldEnvelope, now: MonoMillis) -> bool {
+    pub(crate) fn may_send_indirectly(&self, held: &HeldEnvelope, now: MonoMillis) -> bool {
         held.purpose == Purpose::Carried
             || self.goes_direct_until(&held.envelope.id(), &held.contact, now).is_none()
     }
@@ -70,13 +70,13 @@ impl Links {
     pub(crate) fn direct_first(&mut self, held: &HeldEnvelope, now: MonoMillis) {
         let is_here = self.values().any(|link| link.peer.identity == held.contact);
         if is_here && held.purpose != Purpose::Carried {
-            self.direct_first_for(held.envelope.id(), now);
+            self.start_direct_first(held.envelope.id(), now);
         }
     }
 
     /// Starts the direct-first period of one of our envelopes whose recipient is known to be
     /// linked.
-    pub(crate) fn direct_first_for(&mut self, id: EnvelopeId, now: MonoMillis) {
+    pub(crate) fn start_direct_first(&mut self, id: EnvelopeId, now: MonoMillis) {
         self.direct_first.start(id, now);
     }
 
@@ -89,8 +89,8 @@ impl Links {
     pub(crate) fn wake_direct_first(&mut self, now: MonoMillis) -> bool {
         let mut over = self.direct_first.wake(now);
         for link in self.values_mut() {
-            if !link.direct_over && link.ready_at.is_some_and(|at| now >= at + DIRECT_FIRST) {
-                link.direct_over = true;
+            if !link.direct_first_over && link.ready_at.is_some_and(|at| now >= at + DIRECT_FIRST) {
+                link.direct_first_over = true;
                 over = true;
             }
         }
@@ -98,7 +98,7 @@ impl Links {
     }
 
     pub(crate) fn direct_first_deadline(&self) -> Option<MonoMillis> {
-        let links = self.values().filter(|link| !link.direct_over);
+        let links = self.values().filter(|link| !link.direct_first_over);
         let links = links.filter_map(|link| link.ready_at);
         let envelope = self.direct_first.queue.front().map(|(since, _)| *since);
         links.chain(envelope).min().map(|since| since + DIRECT_FIRST)

@@ -20,7 +20,7 @@ mod instances;
 pub use instances::Instances;
 
 /// Offsets of the beacon burst after an address becomes usable.
-const QUICK: [Duration; 3] =
+const BURST_OFFSETS: [Duration; 3] =
     [Duration::ZERO, Duration::from_millis(250), Duration::from_millis(1000)];
 /// Beacon interval right after the set of neighbours has changed.
 const INTERVAL_MIN: Duration = Duration::from_secs(5);
@@ -31,17 +31,17 @@ const EXTRA_INTERVAL: Duration = Duration::from_secs(1);
 /// Capacity of the per-address dial tables.
 const REMEMBERED_MAX: usize = 1024;
 /// How long the peer of a lost link may still consider it up.
-const LOST_FOR: Duration = Duration::from_secs(60);
+const LOST_PEER_RETENTION: Duration = Duration::from_secs(60);
 
 /// Minimum interval between extra beacons triggered by one unrecognised address. Strangers dial us
 /// for each beacon, and we dial them.
-const HEARD_AGAIN_AFTER: Duration = Duration::from_secs(60);
+const UNRECOGNISED_BEACON_INTERVAL: Duration = Duration::from_secs(60);
 
 /// The schedule of our own beacons.
 #[derive(Debug)]
 pub(crate) struct Beacons {
-    quick_from: Option<MonoMillis>,
-    quick_sent: usize,
+    burst_start: Option<MonoMillis>,
+    burst_sent: usize,
     interval: Duration,
     next: MonoMillis,
     last: Option<MonoMillis>,
@@ -50,8 +50,8 @@ pub(crate) struct Beacons {
 impl Default for Beacons {
     fn default() -> Self {
         Self {
-            quick_from: None,
-            quick_sent: 0,
+            burst_start: None,
+            burst_sent: 0,
             interval: INTERVAL_MIN,
             next: MonoMillis(u64::MAX),
             last: None,
@@ -62,8 +62,8 @@ impl Default for Beacons {
 impl Beacons {
     /// Starts a burst of three beacons because a local address became usable.
     pub(crate) fn address_up(&mut self, now: MonoMillis) {
-        self.quick_from = Some(now);
-        self.quick_sent = 0;
+        self.burst_start = Some(now);
+        self.burst_sent = 0;
         self.interval = INTERVAL_MIN;
         self.next = now;
     }
@@ -78,16 +78,16 @@ impl Beacons {
     /// it receives the beacon before we may redial it (DSC-36).
     pub(super) fn peer_gone(&mut self, now: MonoMillis) {
         self.neighbourhood_changed(now);
-        self.extra(now + EXTRA_INTERVAL);
+        self.request_extra(now + EXTRA_INTERVAL);
     }
 
     /// Returns true if a local address became usable in the last few seconds.
     pub(super) fn is_address_new(&self, now: MonoMillis) -> bool {
-        self.quick_from.is_some_and(|from| now < from + INTERVAL_MIN)
+        self.burst_start.is_some_and(|from| now < from + INTERVAL_MIN)
     }
 
     /// Requests an unscheduled beacon, at most one per second.
-    pub(super) fn extra(&mut self, now: MonoMillis) {
+    pub(super) fn request_extra(&mut self, now: MonoMillis) {
         let earliest = self.last.map_or(now, |last| last + EXTRA_INTERVAL);
         self.next = self.next.min(earliest.max(now));
     }
@@ -103,10 +103,10 @@ impl Beacons {
             return false;
         }
         self.last = Some(now);
-        self.next = match self.quick_from {
-            Some(from) if self.quick_sent + 1 < QUICK.len() => {
-                self.quick_sent += 1;
-                from + QUICK[self.quick_sent]
+        self.next = match self.burst_start {
+            Some(from) if self.burst_sent + 1 < BURST_OFFSETS.len() => {
+                self.burst_sent += 1;
+                from + BURST_OFFSETS[self.burst_sent]
             }
             _ => {
                 let wait = jittered(self.interval, entropy);
@@ -131,17 +131,17 @@ pub(crate) struct Dials {
     in_flight: BTreeSet<SocketAddr>,
     answered: BTreeMap<SocketAddr, InstanceId>,
     /// Known listening addresses of linked peers.
-    homes: BTreeMap<InstanceId, SocketAddr>,
+    peer_addresses: BTreeMap<InstanceId, SocketAddr>,
     /// Recently lost peers, with their address and the time of loss.
     lost: Vec<(InstanceId, SocketAddr, MonoMillis)>,
-    faults: BTreeMap<SocketAddr, Fault>,
+    backoffs: BTreeMap<SocketAddr, DialBackoff>,
     /// Addresses whose responder was unrecognised, and when that last triggered a beacon.
     unrecognised: BTreeMap<SocketAddr, MonoMillis>,
 }
 
 /// Backoff state of an address whose last link closed with a protocol error.
 #[derive(Debug)]
-struct Fault {
+struct DialBackoff {
     at: MonoMillis,
     /// Delay before the address may be redialled.
     wait: Duration,
@@ -165,7 +165,7 @@ impl Dials {
         if self.in_flight.contains(&address) || tried_lately {
             return None;
         }
-        let at_fault = self.faults.get(&address).is_some_and(|last| now < last.at + last.wait);
+        let at_fault = self.backoffs.get(&address).is_some_and(|last| now < last.at + last.wait);
         // req: DSC-37
         if at_fault {
             return None;
@@ -197,20 +197,22 @@ impl Dials {
             self.answered.clear();
         }
         self.answered.insert(address, instance_id);
-        self.lives_at(instance_id, address);
+        self.record_peer_address(instance_id, address);
     }
 
     /// Records the listening address of a linked peer.
-    pub(super) fn lives_at(&mut self, instance_id: InstanceId, address: SocketAddr) {
-        if self.homes.len() < REMEMBERED_MAX || self.homes.contains_key(&instance_id) {
-            self.homes.insert(instance_id, address);
+    pub(super) fn record_peer_address(&mut self, instance_id: InstanceId, address: SocketAddr) {
+        if self.peer_addresses.len() < REMEMBERED_MAX
+            || self.peer_addresses.contains_key(&instance_id)
+        {
+            self.peer_addresses.insert(instance_id, address);
         }
     }
 
     /// Records that the last link to this instance has closed.
     pub(crate) fn lost(&mut self, instance_id: InstanceId, now: MonoMillis) {
-        self.lost.retain(|&(_, _, at)| now < at + LOST_FOR);
-        if let Some(address) = self.homes.remove(&instance_id) {
+        self.lost.retain(|&(_, _, at)| now < at + LOST_PEER_RETENTION);
+        if let Some(address) = self.peer_addresses.remove(&instance_id) {
             self.lost.push((instance_id, address, now));
         }
     }
@@ -219,29 +221,29 @@ impl Dials {
     /// changed or came back.
     pub(super) fn take_lost(&mut self, now: MonoMillis) -> Vec<(InstanceId, SocketAddr)> {
         let lost = core::mem::take(&mut self.lost).into_iter();
-        lost.filter(|&(_, _, at)| now < at + LOST_FOR)
+        lost.filter(|&(_, _, at)| now < at + LOST_PEER_RETENTION)
             .map(|(who, address, _)| (who, address))
             .collect()
     }
 
     /// Backs off from `address` after its link, up since `up_at`, closed with a protocol error.
-    pub(super) fn fault(&mut self, address: SocketAddr, up_at: MonoMillis, now: MonoMillis) {
+    pub(super) fn back_off(&mut self, address: SocketAddr, up_at: MonoMillis, now: MonoMillis) {
         // A link that stayed up long enough resets the backoff.
         let lasted = now >= up_at + FAULT_FORGIVEN_AFTER;
-        let before = self.faults.get(&address).filter(|_| !lasted);
+        let before = self.backoffs.get(&address).filter(|_| !lasted);
         let wait = Backoff::new(FAULT_WAIT, FAULT_WAIT_MAX).after(before.map(|last| last.wait));
-        if self.faults.len() >= REMEMBERED_MAX {
-            self.faults.retain(|_, last| now < last.at + last.wait);
+        if self.backoffs.len() >= REMEMBERED_MAX {
+            self.backoffs.retain(|_, last| now < last.at + last.wait);
         }
-        if self.faults.len() < REMEMBERED_MAX || self.faults.contains_key(&address) {
-            self.faults.insert(address, Fault { at: now, wait });
+        if self.backoffs.len() < REMEMBERED_MAX || self.backoffs.contains_key(&address) {
+            self.backoffs.insert(address, DialBackoff { at: now, wait });
         }
     }
 
     /// Records that the responder at `address` was unrecognised. Returns true if we should send a
     /// beacon, since the peer may know us and dial.
     pub(crate) fn unrecognised(&mut self, address: SocketAddr, now: MonoMillis) -> bool {
-        self.unrecognised.retain(|_, &mut at| now < at + HEARD_AGAIN_AFTER);
+        self.unrecognised.retain(|_, &mut at| now < at + UNRECOGNISED_BEACON_INTERVAL);
         if self.unrecognised.len() >= REMEMBERED_MAX || self.unrecognised.contains_key(&address) {
             return false;
         }
@@ -250,7 +252,7 @@ impl Dials {
     }
 
     /// Returns the instance that last answered at `address`.
-    pub(super) fn who_answered(&self, address: &SocketAddr) -> Option<InstanceId> {
+    pub(super) fn last_responder(&self, address: &SocketAddr) -> Option<InstanceId> {
         self.answered.get(address).copied()
     }
 }

@@ -9,17 +9,17 @@ use tortalk_wire::{EnvelopeBytes, Frame, Msg, Push, StampBytes};
 use super::{Link, Links};
 use crate::input::LinkId;
 use crate::mesh::Mesh;
-use crate::read::Read;
 use crate::ready::LinkAction;
 use crate::step::Step;
-use crate::write::{HeldEnvelope, Purpose};
+use crate::store_read::Read;
+use crate::store_write::{HeldEnvelope, Purpose};
 
 /// Page size for reading the ids of held envelopes.
 const PAGE: usize = 512;
 
 /// The kind of an envelope handover.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Handing {
+pub(crate) enum HandoverKind {
     /// To its recipient.
     Direct,
     /// To a carrier, with this `ttl`.
@@ -34,12 +34,12 @@ pub(crate) enum Handing {
 pub(crate) struct Unacked {
     pub(crate) purpose: Purpose,
     len: usize,
-    pub(crate) handing: Handing,
+    pub(crate) kind: HandoverKind,
 }
 
 /// The result of one backlog scan for a link.
 #[derive(Default)]
-struct Batch {
+struct BacklogBatch {
     /// Envelopes to hand over.
     ready: Vec<HeldEnvelope>,
     /// Envelopes for mailboxes that the peer has not proved. There may be many.
@@ -55,16 +55,19 @@ impl Links {
             .filter(|link| link.peer.identity == held.contact && link.takes_envelopes())
             .collect();
         let ready = links.iter_mut().find(|link| {
-            !link.backlog && link.retry_at.is_none() && link.may_take(held) && link.has_room(held)
+            !link.backlog
+                && link.retry_at.is_none()
+                && link.has_proved_mailbox_of(held)
+                && link.has_room(held)
         });
         match ready {
-            Some(link) => link.hand_over(step, held, Handing::Direct),
+            Some(link) => link.hand_over(step, held, HandoverKind::Direct),
             None => links.iter_mut().for_each(|link| link.backlog = true),
         }
     }
 
     /// Marks the peer as ready to receive envelopes and returns its identity.
-    pub(crate) fn take_pull(&mut self, id: LinkId, now: MonoMillis) -> Option<IdentityKey> {
+    pub(crate) fn record_pull(&mut self, id: LinkId, now: MonoMillis) -> Option<IdentityKey> {
         let link = self.get_mut(&id)?;
         link.pulled = true;
         link.pull_unanswered = true;
@@ -74,16 +77,16 @@ impl Links {
     }
 
     /// Clears the backoff that a peer requested before it accepted us.
-    pub(crate) fn let_links_take_again(&mut self, identity: &IdentityKey) {
+    pub(crate) fn clear_backoff_for(&mut self, identity: &IdentityKey) {
         for link in self.values_mut().filter(|link| link.peer.identity == *identity) {
             link.retry_at = None;
         }
     }
 
     /// Schedules a rescan of all envelopes held for this contact, including skipped ones.
-    pub(crate) fn look_again_for(&mut self, identity: &IdentityKey) {
+    pub(crate) fn rescan_backlog_for(&mut self, identity: &IdentityKey) {
         for link in self.values_mut().filter(|link| link.peer.identity == *identity) {
-            link.look_again();
+            link.rescan_backlog();
         }
     }
 }
@@ -91,22 +94,22 @@ impl Links {
 impl Mesh {
     /// Handles the `Push` that starts the response to our pull. `count` is only an upper bound;
     /// `End` terminates the response.
-    pub(crate) fn push<R: Read>(&mut self, step: &mut Step<'_, R>, id: LinkId, count: u32) {
+    pub(crate) fn on_push<R: Read>(&mut self, step: &mut Step<'_, R>, id: LinkId, count: u32) {
         let Some(link) = self.links.get_mut(&id) else { return };
         let already_open = link.push_open.replace(count).is_some();
         // req: GSP-13
         if already_open {
-            self.protocol_fault(step, id);
+            self.close_for_protocol_error(step, id);
         }
     }
 
     /// Handles the `End` that terminates the response to our pull.
-    pub(crate) fn end<R: Read>(&mut self, step: &mut Step<'_, R>, id: LinkId) {
+    pub(crate) fn on_end<R: Read>(&mut self, step: &mut Step<'_, R>, id: LinkId) {
         let Some(link) = self.links.get_mut(&id) else { return };
         let was_open = link.push_open.take().is_some();
         // req: GSP-14
         if !was_open {
-            self.protocol_fault(step, id);
+            self.close_for_protocol_error(step, id);
         }
     }
 
@@ -122,10 +125,11 @@ impl Mesh {
         };
         // A requester may receive the receipt for their contact request.
         let peer = link.peer.identity;
-        let accepted = self.people.is_accepted(&peer) || self.people.request_of(&peer).is_some();
+        let accepted =
+            self.contact_book.is_accepted(&peer) || self.contact_book.request_of(&peer).is_some();
         let looks = accepted && link.backlog && link.retry_at.is_none();
-        let Batch { ready, unproved } =
-            if looks { self.take_from_backlog(step, id)? } else { Batch::default() };
+        let BacklogBatch { ready, unproved } =
+            if looks { self.read_backlog(step, id)? } else { BacklogBatch::default() };
         let Some(link) = self.links.get_mut(&id) else { return Ok(unproved) };
         let answer = core::mem::take(&mut link.pull_unanswered);
         if answer {
@@ -133,7 +137,7 @@ impl Mesh {
             step.ready.links.push(LinkAction::Send(id, Frame::Push(Push { count })));
         }
         for held in &ready {
-            link.hand_over(step, held, Handing::Direct);
+            link.hand_over(step, held, HandoverKind::Direct);
         }
         if answer {
             step.ready.links.push(LinkAction::Send(id, Frame::End));
@@ -146,12 +150,12 @@ impl Mesh {
 
     /// Reads the peer's pending envelopes in store order until the window is full. Clears the
     /// link's backlog flag if none remain.
-    fn take_from_backlog<R: Read>(
+    fn read_backlog<R: Read>(
         &mut self,
         step: &Step<'_, R>,
         id: LinkId,
-    ) -> Result<Batch, R::Error> {
-        let mut batch = Batch::default();
+    ) -> Result<BacklogBatch, R::Error> {
+        let mut batch = BacklogBatch::default();
         let Some(identity) = self.links.get(&id).map(|link| link.peer.identity) else {
             return Ok(batch);
         };
@@ -159,7 +163,7 @@ impl Mesh {
         let links = self.links.values().filter(|link| link.peer.identity == identity);
         let on_its_way: BTreeSet<EnvelopeId> =
             links.flat_map(|link| link.unacked.keys().copied()).collect();
-        let accepted = self.people.is_accepted(&identity);
+        let accepted = self.contact_book.is_accepted(&identity);
         let Some(link) = self.links.get_mut(&id) else { return Ok(batch) };
         let mut bytes = 0;
         let mut after = None;
@@ -178,13 +182,13 @@ impl Mesh {
                 Some(mailbox) => step.store.carried_for(mailbox, &identity, after, PAGE)?,
             };
             for envelope_id in &page {
-                if on_its_way.contains(envelope_id) || link.aside.contains(envelope_id) {
+                if on_its_way.contains(envelope_id) || link.skipped.contains(envelope_id) {
                     continue;
                 }
                 let Some(held) = step.envelope(envelope_id)? else { continue };
                 // req: GSP-35
-                if !link.may_take(&held) {
-                    link.aside.insert(*envelope_id);
+                if !link.has_proved_mailbox_of(&held) {
+                    link.skipped.insert(*envelope_id);
                     batch.unproved.push(*envelope_id);
                     continue;
                 }
@@ -208,7 +212,7 @@ impl Mesh {
 
 impl Link {
     /// Returns true if the peer has proved the envelope's mailbox.
-    fn may_take(&self, held: &HeldEnvelope) -> bool {
+    fn has_proved_mailbox_of(&self, held: &HeldEnvelope) -> bool {
         self.proved.contains(&held.envelope.header().mailbox)
     }
 
@@ -228,16 +232,16 @@ impl Link {
         &mut self,
         step: &mut Step<'_, R>,
         held: &HeldEnvelope,
-        handing: Handing,
+        handing: HandoverKind,
     ) {
         let (purpose, len) = (held.purpose, held.envelope.as_bytes().len());
-        self.unacked.insert(held.envelope.id(), Unacked { purpose, len, handing });
+        self.unacked.insert(held.envelope.id(), Unacked { purpose, len, kind: handing });
         self.unacked_bytes += len;
-        self.owes_since.get_or_insert(step.now.mono);
+        self.awaiting_ack_since.get_or_insert(step.now.mono);
         let (ttl, stamp) = match handing {
             // The recipient forwards nothing, so it needs neither (GSP-18).
-            Handing::Direct => (0, StampBytes::default()),
-            Handing::Spread { ttl } => {
+            HandoverKind::Direct => (0, StampBytes::default()),
+            HandoverKind::Spread { ttl } => {
                 (ttl, StampBytes::try_from(&held.stamp[..]).unwrap_or_default())
             }
         };
@@ -246,10 +250,10 @@ impl Link {
     }
 
     /// Removes an answered envelope from the window, if it was outstanding.
-    pub(crate) fn answered(&mut self, id: &EnvelopeId, now: MonoMillis) -> Option<Unacked> {
+    pub(crate) fn remove_unacked(&mut self, id: &EnvelopeId, now: MonoMillis) -> Option<Unacked> {
         let unacked = self.unacked.remove(id)?;
         self.unacked_bytes -= unacked.len;
-        self.owes_since = (!self.unacked.is_empty()).then_some(now);
+        self.awaiting_ack_since = (!self.unacked.is_empty()).then_some(now);
         Some(unacked)
     }
 }

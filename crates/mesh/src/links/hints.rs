@@ -7,32 +7,32 @@ use tortalk_model::InstanceId;
 use super::{Link, Links};
 use crate::input::Visibility;
 use crate::mesh::Mesh;
-use crate::read::Read;
 use crate::ready::{Audience, Dial};
 use crate::step::Step;
+use crate::store_read::Read;
 
-mod known;
+mod acquaintances;
 
-pub(crate) use known::Acquainted;
+pub(crate) use acquaintances::AcquaintanceCache;
 
 /// The source of an address to dial.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum By {
+pub(crate) enum AddressSource {
     /// An unauthenticated hint from the network.
     Hint,
     /// Entered by the user.
-    Hand,
+    User,
 }
 
 impl Links {
     /// Returns the non-Tor link to this instance. A Tor link is no reason to skip a faster local
     /// one.
-    fn near(&self, instance_id: InstanceId) -> Option<&Link> {
+    fn local_link(&self, instance_id: InstanceId) -> Option<&Link> {
         let mut links = self.values().filter(|link| !link.is_over_tor());
         links.find(|link| link.peer.instance_id == instance_id)
     }
 
-    pub(crate) fn dialled<R: Read>(
+    pub(crate) fn on_dial_finished<R: Read>(
         &mut self,
         step: &Step<'_, R>,
         address: SocketAddr,
@@ -41,22 +41,22 @@ impl Links {
         self.dials.ended(address);
         if !reached {
             // The peer may be able to reach us even if we cannot reach it, so send a beacon.
-            self.beacons.extra(step.now.mono);
+            self.beacons.request_extra(step.now.mono);
         }
     }
 
     /// Handles a dial whose responder was not recognised as a contact. Sends a beacon, so that a
     /// contact without tag support, or whose tags omitted us this time, can dial us.
-    pub(crate) fn unrecognised<R: Read>(&mut self, step: &Step<'_, R>, address: SocketAddr) {
+    pub(crate) fn on_unrecognised<R: Read>(&mut self, step: &Step<'_, R>, address: SocketAddr) {
         self.dials.ended(address);
         if self.dials.unrecognised(address, step.now.mono) {
-            self.beacons.extra(step.now.mono);
+            self.beacons.request_extra(step.now.mono);
         }
     }
 }
 
 impl Mesh {
-    pub(crate) fn heard<R: Read>(
+    pub(crate) fn on_beacon<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
         address: SocketAddr,
@@ -66,32 +66,32 @@ impl Mesh {
         if self.config.visibility == Visibility::Nobody {
             return;
         }
-        let is_linked = self.links.near(instance_id).is_some();
+        let is_linked = self.links.local_link(instance_id).is_some();
         if is_linked {
-            self.links.dials.lives_at(instance_id, address);
+            self.links.dials.record_peer_address(instance_id, address);
         }
         if self.links.instances.is_own(instance_id) || is_linked {
             return;
         }
-        self.dial(step, address, By::Hint);
+        self.dial(step, address, AddressSource::Hint);
     }
 
-    fn dial<R: Read>(&mut self, step: &mut Step<'_, R>, address: SocketAddr, by: By) {
+    fn dial<R: Read>(&mut self, step: &mut Step<'_, R>, address: SocketAddr, by: AddressSource) {
         let over_tor = self.links.onions.dials_in_flight();
         let dial = self.links.dials.request(address, over_tor, step.now.mono);
         // req: DSC-39
         let audience = match (by, self.config.visibility) {
-            (By::Hint, Visibility::Contacts) => Audience::Contacts,
+            (AddressSource::Hint, Visibility::Contacts) => Audience::Contacts,
             _ => Audience::Anyone,
         };
         step.ready.dials.extend(dial.map(|dial| Dial { audience, ..dial }));
     }
 
-    pub(crate) fn neighbour<R: Read>(
+    pub(crate) fn on_peer_address<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
         address: SocketAddr,
-        by: By,
+        by: AddressSource,
     ) {
         if self.config.visibility == Visibility::Nobody {
             return;
@@ -101,8 +101,8 @@ impl Mesh {
         let linked = self
             .links
             .dials
-            .who_answered(&address)
-            .is_some_and(|who| self.links.near(who).is_some());
+            .last_responder(&address)
+            .is_some_and(|who| self.links.local_link(who).is_some());
         if !linked {
             self.dial(step, address, by);
         }
@@ -111,20 +111,20 @@ impl Mesh {
     /// Handles a local address becoming usable, or the host resuming from suspend.
     pub(crate) fn address_up<R: Read>(&mut self, step: &mut Step<'_, R>) {
         self.links.beacons.address_up(step.now.mono);
-        self.look_for_the_lost(step);
+        self.redial_lost_peers(step);
     }
 
     /// Redials recently lost peers at their last address. They may still consider the old link up
     /// and so ignore our beacons.
     // req: DSC-38
-    pub(super) fn look_for_the_lost<R: Read>(&mut self, step: &mut Step<'_, R>) {
+    pub(super) fn redial_lost_peers<R: Read>(&mut self, step: &mut Step<'_, R>) {
         let now = step.now.mono;
         if self.config.visibility == Visibility::Nobody || !self.links.beacons.is_address_new(now) {
             return;
         }
         for (who, address) in self.links.dials.take_lost(now) {
-            if self.links.near(who).is_none() {
-                self.dial(step, address, By::Hint);
+            if self.links.local_link(who).is_none() {
+                self.dial(step, address, AddressSource::Hint);
             }
         }
     }

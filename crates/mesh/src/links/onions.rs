@@ -1,12 +1,12 @@
 //! Onion services: client authorisation for ours, and dial scheduling for those of contacts
 //! (spec/tor.md, section 7).
 //!
-//! Changes are detected by observing the state machine's writes (`follow_for_onions`), so code that
-//! writes envelopes or changes contacts need not report them. Once before each commit,
+//! Changes are detected by observing the state machine's writes (`track_onion_writes`), so code
+//! that writes envelopes or changes contacts need not report them. Once before each commit,
 //! `serve_onions` emits the authorised clients, if they changed, and the dials to make.
 
+mod dial_queue;
 mod dials;
-mod wanted;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -19,16 +19,16 @@ use tortalk_model::{IdentityKey, MonoMillis, Now};
 use super::{Link, Links};
 use crate::input::Visibility;
 use crate::mesh::Mesh;
-use crate::read::Read;
 use crate::ready::{Access, OnionDial};
 use crate::step::Step;
-use crate::write::{Purpose, Write};
+use crate::store_read::Read;
+use crate::store_write::{Purpose, Write};
 
+use dial_queue::DialQueue;
 use dials::{OnionDials, Service};
-use wanted::Wanted;
 
 /// Dial attempts for a contact with nothing pending. Their service may still be starting.
-const TRIES_FOR_A_LINK: u8 = 4;
+const IDLE_DIAL_ATTEMPTS: u8 = 4;
 
 /// In-memory onion service state.
 pub(crate) struct Onions {
@@ -41,7 +41,7 @@ pub(crate) struct Onions {
     services: BTreeMap<IdentityKey, Service>,
     /// Client keys of accepted contacts, each with the sequence of the card it came from.
     clients: BTreeMap<IdentityKey, Client>,
-    wanted: Wanted,
+    dial_queue: DialQueue,
     /// The access list last sent to the driver.
     access: Option<Access>,
     access_changed: bool,
@@ -61,7 +61,7 @@ impl Onions {
             dials: OnionDials::default(),
             services: BTreeMap::new(),
             clients: BTreeMap::new(),
-            wanted: Wanted::default(),
+            dial_queue: DialQueue::default(),
             access: None,
             access_changed: true,
         }
@@ -75,16 +75,16 @@ impl Onions {
 
 impl Links {
     /// Records that a contact is linked and need not be dialled.
-    pub(super) fn linked_with(&mut self, contact: &IdentityKey) {
-        self.onions.wanted.look_at(contact);
+    pub(super) fn on_contact_linked(&mut self, contact: &IdentityKey) {
+        self.onions.dial_queue.mark_changed(contact);
     }
 
     /// Re-evaluates every contact that lists this service, because it may be dialable sooner than
     /// scheduled.
-    fn look_at_service(&mut self, public: &Service) {
-        let Onions { services, wanted, .. } = &mut self.onions;
+    fn reschedule_service(&mut self, public: &Service) {
+        let Onions { services, dial_queue: wanted, .. } = &mut self.onions;
         let theirs = services.iter().filter(|(_, service)| *service == public);
-        theirs.for_each(|(contact, _)| wanted.look_at(contact));
+        theirs.for_each(|(contact, _)| wanted.mark_changed(contact));
     }
 
     /// Records that Tor has published our service's descriptor, so contacts can find it.
@@ -93,11 +93,11 @@ impl Links {
     }
 
     /// Marks the access list as possibly changed.
-    pub(super) const fn look_at_access(&mut self) {
+    pub(super) const fn invalidate_onion_access(&mut self) {
         self.onions.access_changed = true;
     }
 
-    fn has_no_room_for_dials(&self) -> bool {
+    fn is_at_dial_limit(&self) -> bool {
         let all = self.dials.in_flight() + self.onions.dials_in_flight();
         self.onions.dials.is_full() || all >= DIALS_IN_FLIGHT_MAX
     }
@@ -110,104 +110,105 @@ impl Links {
 impl Mesh {
     /// Schedules a dial to an accepted contact as soon as allowed, with `tries` attempts even if
     /// nothing is pending. Strangers are not tracked, since their number is unbounded.
-    fn want_link(&mut self, contact: IdentityKey, tries: u8) {
-        if self.people.is_accepted(&contact) {
-            self.links.onions.wanted.add(contact, tries);
+    fn queue_onion_dial(&mut self, contact: IdentityKey, tries: u8) {
+        if self.contact_book.is_accepted(&contact) {
+            self.links.onions.dial_queue.add(contact, tries);
         }
     }
 
     /// Records whether contacts can be dialled over Tor. Called again after an outage.
-    pub(crate) fn tor_works(&mut self, works: bool) {
+    pub(crate) fn on_tor_status(&mut self, works: bool) {
         self.links.onions.tor_works = works;
         if works {
-            self.links.onions.dials.begin_anew();
+            self.links.onions.dials.reset_all_backoffs();
             self.links.onions.services.clear();
-            for contact in self.people.ids().collect::<Vec<_>>() {
-                self.look_for_service_of(contact);
+            for contact in self.contact_book.ids().collect::<Vec<_>>() {
+                self.update_contact_service(contact);
             }
         }
     }
 
     /// Handles the end of an onion dial. A resulting link has already been reported.
-    pub(crate) fn onion_dialled<R: Read>(&mut self, step: &Step<'_, R>, dial: &OnionDial) {
+    pub(crate) fn on_onion_dialled<R: Read>(&mut self, step: &Step<'_, R>, dial: &OnionDial) {
         self.links.onions.dials.ended(&dial.public);
         // An answer from any other identity counts as a failure.
         if !self.links.is_linked(&dial.contact) {
             self.links.onions.dials.failed(&dial.public, step.now.mono, &mut *self.entropy);
         }
-        self.links.look_at_service(&dial.public);
+        self.links.reschedule_service(&dial.public);
     }
 
     /// Backs off after a link that we dialled over Tor closed with a protocol error.
-    pub(super) fn onion_at_fault(&mut self, contact: &IdentityKey, now: MonoMillis) {
+    pub(super) fn back_off_onion(&mut self, contact: &IdentityKey, now: MonoMillis) {
         if let Some(OnionAddress { public, .. }) = self.onion_of(contact) {
             self.links.onions.dials.failed(&public, now, &mut *self.entropy);
         }
     }
 
     /// Handles the closing of the last link to a peer.
-    pub(super) fn unlinked_from(&mut self, gone: &Link) {
+    pub(super) fn on_last_link_closed(&mut self, gone: &Link) {
         let contact = gone.peer.identity;
-        if !gone.at_fault
+        if !gone.protocol_error
             && let Some(OnionAddress { public, .. }) = self.onion_of(&contact)
         {
-            self.links.onions.dials.was_good(&public);
-            self.links.look_at_service(&public);
+            self.links.onions.dials.reset_backoff(&public);
+            self.links.reschedule_service(&public);
         }
         // There are no beacons over Tor, so the initiator redials.
         let again = gone.is_over_tor() && gone.role == Role::Initiator;
-        self.want_link(contact, if again { TRIES_FOR_A_LINK } else { 0 });
+        self.queue_onion_dial(contact, if again { IDLE_DIAL_ATTEMPTS } else { 0 });
     }
 
     /// Scans this step's writes for contacts that have changed or have something pending.
-    pub(crate) fn follow_for_onions<R: Read>(&mut self, step: &Step<'_, R>) {
+    pub(crate) fn track_onion_writes<R: Read>(&mut self, step: &Step<'_, R>) {
         for write in &step.ready.writes {
             let contact = match write {
                 Write::PutEnvelope(held) if held.purpose != Purpose::Carried => held.contact,
                 Write::PutOutgoing(message) => message.contact,
                 Write::HandOverAgain { peer, .. } => *peer,
                 Write::PutContact(contact) => {
-                    self.note_client(contact.identity);
-                    self.look_for_service_of(contact.identity);
-                    self.want_link(contact.identity, 0);
+                    self.update_onion_client(contact.identity);
+                    self.update_contact_service(contact.identity);
+                    self.queue_onion_dial(contact.identity, 0);
                     // Stop dialling a contact that is now blocked.
-                    self.links.onions.wanted.look_at(&contact.identity);
+                    self.links.onions.dial_queue.mark_changed(&contact.identity);
                     continue;
                 }
                 Write::DropContact(identity) => {
-                    self.note_client(*identity);
-                    self.links.onions.wanted.forget(identity);
+                    self.update_onion_client(*identity);
+                    self.links.onions.dial_queue.forget(identity);
                     self.links.onions.services.remove(identity);
                     continue;
                 }
                 _ => continue,
             };
-            self.want_link(contact, 0);
-            self.links.onions.wanted.note_unstored(contact);
+            self.queue_onion_dial(contact, 0);
+            self.links.onions.dial_queue.mark_unstored(contact);
         }
     }
 
     /// Schedules a dial if the contact's service is new.
-    fn look_for_service_of(&mut self, contact: IdentityKey) {
+    fn update_contact_service(&mut self, contact: IdentityKey) {
         let Some(OnionAddress { public, .. }) = self.onion_of(&contact) else {
             self.links.onions.services.remove(&contact);
             return;
         };
         if self.links.onions.services.insert(contact, public) != Some(public) {
-            self.want_link(contact, TRIES_FOR_A_LINK);
+            self.queue_onion_dial(contact, IDLE_DIAL_ATTEMPTS);
         }
     }
 
     /// Loads the client keys of all contacts.
-    pub(crate) fn note_clients(&mut self) {
-        for contact in self.people.ids().collect::<Vec<_>>() {
-            self.note_client(contact);
+    pub(crate) fn load_onion_clients(&mut self) {
+        for contact in self.contact_book.ids().collect::<Vec<_>>() {
+            self.update_onion_client(contact);
         }
     }
 
     /// Updates a contact's client key, which may have changed or lost its authorisation.
-    fn note_client(&mut self, contact: IdentityKey) {
-        let known = self.people.get(&contact).filter(|_| self.people.is_accepted(&contact));
+    fn update_onion_client(&mut self, contact: IdentityKey) {
+        let known =
+            self.contact_book.get(&contact).filter(|_| self.contact_book.is_accepted(&contact));
         let client = known.and_then(|known| {
             let card = known.card.as_ref()?;
             Some((card.seq(), card.contact()?.onion.as_ref()?.client_auth))
@@ -226,7 +227,7 @@ impl Mesh {
         can_seal: CanSeal,
     ) -> Result<(), R::Error> {
         if core::mem::take(&mut self.links.onions.access_changed) {
-            let access = self.access();
+            let access = self.onion_access();
             // req: TOR-44
             if self.links.onions.access.as_ref() != Some(&access) {
                 self.links.onions.access = Some(access.clone());
@@ -234,25 +235,25 @@ impl Mesh {
             }
         }
         if self.dials_over_tor() {
-            for contact in self.links.onions.wanted.take_changed() {
-                self.look_when_to_dial(&contact);
+            for contact in self.links.onions.dial_queue.take_changed() {
+                self.schedule_onion_dial(&contact);
             }
-            while !self.links.has_no_room_for_dials()
-                && let Some(contact) = self.links.onions.wanted.next(step.now.mono)
+            while !self.links.is_at_dial_limit()
+                && let Some(contact) = self.links.onions.dial_queue.next(step.now.mono)
             {
                 self.dial_over_tor(step, contact, can_seal)?;
             }
         }
-        self.links.onions.wanted.all_is_stored();
+        self.links.onions.dial_queue.clear_unstored();
         Ok(())
     }
 
     /// Returns when the next onion dial is due.
     pub(crate) fn onions_deadline(&self) -> Option<MonoMillis> {
-        if !self.dials_over_tor() || self.links.has_no_room_for_dials() {
+        if !self.dials_over_tor() || self.links.is_at_dial_limit() {
             return None;
         }
-        self.links.onions.wanted.deadline()
+        self.links.onions.dial_queue.deadline()
     }
 
     fn dials_over_tor(&self) -> bool {
@@ -260,16 +261,16 @@ impl Mesh {
     }
 
     /// Schedules the contact's next dial, or drops it if none is needed.
-    fn look_when_to_dial(&mut self, contact: &IdentityKey) {
+    fn schedule_onion_dial(&mut self, contact: &IdentityKey) {
         // req: TOR-47
         let onion = self.onion_of(contact);
         // req: TOR-48
         match onion.filter(|_| !self.links.is_linked(contact)) {
             Some(OnionAddress { public, .. }) => {
                 let from = self.links.onions.dials.next(&public);
-                self.links.onions.wanted.put_off(contact, from);
+                self.links.onions.dial_queue.schedule(contact, from);
             }
-            None => self.links.onions.wanted.forget(contact),
+            None => self.links.onions.dial_queue.forget(contact),
         }
     }
 
@@ -281,22 +282,22 @@ impl Mesh {
         can_seal: CanSeal,
     ) -> Result<(), R::Error> {
         let Some(OnionAddress { public, port, .. }) = self.onion_of(&contact) else {
-            self.links.onions.wanted.forget(&contact);
+            self.links.onions.dial_queue.forget(&contact);
             return Ok(());
         };
         // Another contact that lists this service may have been dialled in the meantime.
         let from = self.links.onions.dials.next(&public);
         if from.is_none_or(|from| step.now.mono < from) {
-            self.links.onions.wanted.put_off(&contact, from);
+            self.links.onions.dial_queue.schedule(&contact, from);
             return Ok(());
         }
-        if !self.links.onions.wanted.is_certain(&contact)
-            && !self.waits_for(step, &contact, can_seal)?
+        if !self.links.onions.dial_queue.must_dial(&contact)
+            && !self.has_pending_for(step, &contact, can_seal)?
         {
-            self.links.onions.wanted.forget(&contact);
+            self.links.onions.dial_queue.forget(&contact);
             return Ok(());
         }
-        self.links.onions.wanted.dialled(&contact);
+        self.links.onions.dial_queue.dialled(&contact);
         if self.links.onions.dials.request(public, step.now.mono) {
             step.ready.onion_dials.push(OnionDial { contact, public, port });
         }
@@ -305,7 +306,7 @@ impl Mesh {
 
     /// Returns true if we hold an envelope that the contact lacks, or a message that cannot be
     /// sealed until they present a new key.
-    fn waits_for<R: Read>(
+    fn has_pending_for<R: Read>(
         &self,
         step: &Step<'_, R>,
         contact: &IdentityKey,
@@ -319,11 +320,12 @@ impl Mesh {
 
     /// Returns the onion service in an accepted contact's newest card.
     fn onion_of(&self, contact: &IdentityKey) -> Option<OnionAddress> {
-        let known = self.people.get(contact).filter(|_| self.people.is_accepted(contact))?;
+        let known =
+            self.contact_book.get(contact).filter(|_| self.contact_book.is_accepted(contact))?;
         known.card.as_ref()?.contact()?.onion.clone()
     }
 
-    fn access(&self) -> Access {
+    fn onion_access(&self) -> Access {
         if self.config.visibility == Visibility::Nobody {
             return Access::Nobody;
         }

@@ -11,13 +11,13 @@ use tortalk_seal::{Body, OpenedMessage, ResendRequest, SignedMessage};
 
 use super::Messages;
 use crate::clocks::has_passed;
-use crate::delivery::{Cause, DeliveryState};
+use crate::delivery::{DeliveryState, RetryCause};
 use crate::mesh::Mesh;
-use crate::read::Read;
 use crate::ready::Event;
 use crate::records::PeerChain;
 use crate::step::Step;
-use crate::write::{Evidence, OutgoingMessage, Purpose, Write};
+use crate::store_read::Read;
+use crate::store_write::{Evidence, OutgoingMessage, Purpose, Write};
 
 /// Returns when the message's first receipt arrived.
 fn first_receipt(message: &OutgoingMessage) -> Option<UnixMillis> {
@@ -29,7 +29,7 @@ fn first_receipt(message: &OutgoingMessage) -> Option<UnixMillis> {
 
 /// Returns true if a message is recent enough to be resent on request. Without this limit, anyone
 /// with the contact's key could extract old conversations from our device.
-fn may_go_again(now: Now, message: &OutgoingMessage) -> bool {
+fn may_resend(now: Now, message: &OutgoingMessage) -> bool {
     let until = match first_receipt(message) {
         Some(at) => at.saturating_add(RESEND_CONFIRMED_FOR),
         None => message.written_at.saturating_add(RESEAL_FOR),
@@ -40,7 +40,7 @@ fn may_go_again(now: Now, message: &OutgoingMessage) -> bool {
 impl Messages {
     /// Binary-searches from `from` for the first counter that may still be resent. Counters
     /// increase with time.
-    fn first_of_late<R: Read>(
+    fn first_resendable<R: Read>(
         &self,
         step: &Step<'_, R>,
         contact: &IdentityKey,
@@ -53,7 +53,7 @@ impl Messages {
             let mut is_late = false;
             for id in step.store.written(contact, middle, middle)? {
                 let message = step.outgoing(&id)?;
-                is_late |= message.is_some_and(|message| may_go_again(step.now, &message));
+                is_late |= message.is_some_and(|message| may_resend(step.now, &message));
             }
             if is_late { high = middle } else { low = middle + 1 }
         }
@@ -63,7 +63,7 @@ impl Messages {
 
 impl Mesh {
     /// Records the arrival of a message, new or duplicate, in its sender's chain.
-    pub(crate) fn note_chain<R: Read>(
+    pub(crate) fn record_in_chain<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
         opened: &OpenedMessage,
@@ -73,7 +73,7 @@ impl Mesh {
         if !opened.body().is_user_visible() || counter == 0 {
             return Ok(());
         }
-        let Some(known) = self.people.get_mut(&opened.sender()) else { return Ok(()) };
+        let Some(known) = self.contact_book.get_mut(&opened.sender()) else { return Ok(()) };
         let now = step.now.wall;
         let before = known.contact.their_chain.clone();
         // req: DLV-23
@@ -82,16 +82,16 @@ impl Mesh {
         }
         let chain = match before.clone() {
             Some(mut chain) if chain.chain_id == chain_id => {
-                chain.note(counter, now);
+                chain.record(counter, now);
                 chain
             }
             other => {
-                let earlier = other.map(PeerChain::replaced).unwrap_or_default();
-                let mut chain = PeerChain::begin(chain_id, earlier, counter, now);
+                let earlier = other.map(PeerChain::into_history).unwrap_or_default();
+                let mut chain = PeerChain::new(chain_id, earlier, counter, now);
                 // A re-added contact's earlier messages are still in the store.
                 if !chain.missing.is_empty() {
                     let heard = step.store.heard(&opened.sender(), &chain_id)?;
-                    heard.into_iter().for_each(|counter| chain.note(counter, now));
+                    heard.into_iter().for_each(|counter| chain.record(counter, now));
                 }
                 chain
             }
@@ -106,14 +106,14 @@ impl Mesh {
         known.contact.their_chain = Some(chain);
         step.write(Write::PutContact(Box::new(known.contact.clone())));
         if known.gap_shown > 0 {
-            self.show_gap(step, &sender);
+            self.emit_gap(step, &sender);
         }
         Ok(())
     }
 
     /// Emits the number of messages missing from a contact's chain, if it has changed.
-    fn show_gap<R: Read>(&mut self, step: &mut Step<'_, R>, contact: &IdentityKey) {
-        let Some(known) = self.people.get_mut(contact) else { return };
+    fn emit_gap<R: Read>(&mut self, step: &mut Step<'_, R>, contact: &IdentityKey) {
+        let Some(known) = self.contact_book.get_mut(contact) else { return };
         let chain = known.contact.their_chain.as_ref();
         // req: DLV-21
         let missing =
@@ -125,37 +125,35 @@ impl Mesh {
     }
 
     /// Reports gaps that are old enough and requests the missing messages.
-    pub(crate) fn look_at_chains<R: Read>(
-        &mut self,
-        step: &mut Step<'_, R>,
-    ) -> Result<(), R::Error> {
-        let contacts = &self.people;
+    pub(crate) fn check_chains<R: Read>(&mut self, step: &mut Step<'_, R>) -> Result<(), R::Error> {
+        let contacts = &self.contact_book;
         self.messages.with_gaps.retain(|contact| {
             let chain = contacts.get(contact).and_then(|known| known.contact.their_chain.as_ref());
             chain.is_some_and(|chain| !chain.missing.is_empty())
         });
         for contact in self.messages.with_gaps.iter().copied().collect::<Vec<_>>() {
-            self.show_gap(step, &contact);
-            self.ask_again_for(step, &contact)?;
+            self.emit_gap(step, &contact);
+            self.request_resend(step, &contact)?;
         }
         Ok(())
     }
 
-    fn ask_again_for<R: Read>(
+    fn request_resend<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
         contact: &IdentityKey,
     ) -> Result<(), R::Error> {
         let now = step.now.wall;
-        let chain = self.people.get(contact).and_then(|known| known.contact.their_chain.clone());
+        let chain =
+            self.contact_book.get(contact).and_then(|known| known.contact.their_chain.clone());
         let Some(mut chain) = chain else { return Ok(()) };
-        let Some(request) = chain.to_ask(now) else { return Ok(()) };
+        let Some(request) = chain.due_resend_request(now) else { return Ok(()) };
         let waits = |at| !has_passed(at, RESEND_ASKED_AGAIN_AFTER, now);
         // req: DLV-22
         if chain.asked_at.is_some_and(waits) {
             return Ok(());
         }
-        if !self.people.is_accepted(contact) || !self.can_seal(contact, step.now) {
+        if !self.contact_book.is_accepted(contact) || !self.can_seal(contact, step.now) {
             return Ok(());
         }
         // A request that is still in flight already covers the gap.
@@ -169,7 +167,7 @@ impl Mesh {
             return Ok(());
         };
         (chain.asked, chain.asked_at) = (Some(asked), Some(now));
-        if let Some(known) = self.people.get_mut(contact) {
+        if let Some(known) = self.contact_book.get_mut(contact) {
             known.contact.their_chain = Some(chain);
             step.write(Write::PutContact(Box::new(known.contact.clone())));
         }
@@ -185,7 +183,7 @@ impl Mesh {
     ) -> Result<(), R::Error> {
         let now = step.now.mono;
         let ResendRequest { chain_id, from, to } = request;
-        let Some(known) = self.people.get_mut(contact) else { return Ok(()) };
+        let Some(known) = self.contact_book.get_mut(contact) else { return Ok(()) };
         // An open-ended request follows a restore from backup, and the first backup tried may have
         // been the wrong one.
         let (answered, most) = match to {
@@ -212,7 +210,7 @@ impl Mesh {
         let from = match next {
             // Skip expired messages, which would otherwise fill the response.
             Some(next) if to == u64::MAX => {
-                self.messages.first_of_late(step, contact, from, next)?
+                self.messages.first_resendable(step, contact, from, next)?
             }
             _ => from,
         };
@@ -229,12 +227,12 @@ impl Mesh {
                 continue;
             };
             // req: DLV-33
-            if !may_go_again(step.now, &message) {
+            if !may_resend(step.now, &message) {
                 continue;
             }
             sent += 1;
             had_come += u64::from(first_receipt(&message).is_some());
-            self.send_once_more(step, message, &signed)?;
+            self.resend_message(step, message, &signed)?;
         }
         // req: DLV-34
         if had_come > 0 {
@@ -244,14 +242,14 @@ impl Mesh {
         Ok(())
     }
 
-    fn send_once_more<R: Read>(
+    fn resend_message<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
         message: OutgoingMessage,
         signed: &SignedMessage,
     ) -> Result<(), R::Error> {
         if !DeliveryState::of(&message).is_final() {
-            return self.take_next_step(step, message, Cause::Time);
+            return self.advance_message(step, message, RetryCause::Time);
         }
         // req: DLV-17
         if message.evidence.iter().any(|e| matches!(e, Evidence::Cancelled { .. })) {
@@ -260,10 +258,10 @@ impl Mesh {
         // The message already has a receipt, so no new one would end its retries. Send it like a
         // receipt: until it is taken or expires.
         if let Some(held) = self.seal_to_contact(step, &message.contact, signed, Purpose::Receipt) {
-            if let Some(known) = self.people.get_mut(&message.contact) {
+            if let Some(known) = self.contact_book.get_mut(&message.contact) {
                 known.resent.push(held.envelope.id());
             }
-            self.hold(step, held);
+            self.hold_and_dispatch(step, held);
         }
         Ok(())
     }

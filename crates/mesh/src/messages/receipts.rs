@@ -14,17 +14,17 @@ use tortalk_seal::{Body, Draft, OpenedMessage, ReceiptEntry, ReceiptKind, Signed
 use super::Messages;
 use crate::delivery::{DeliveryState, proof_of};
 use crate::mesh::{CommandResult, Mesh};
-use crate::read::Read;
 use crate::ready::{CommandError, Outcome};
 use crate::step::Step;
-use crate::write::{Evidence, Purpose, Write};
+use crate::store_read::Read;
+use crate::store_write::{Evidence, Purpose, Write};
 
 /// Maximum receipts queued while waiting for a contact's key. Dropped ones are regenerated when a
 /// duplicate arrives.
 const WAITING_MAX: usize = 4096;
 /// Polling interval for key validity. Keys become valid by their owner's clock, which no event
 /// signals.
-const KEYS_AGAIN_AFTER: Duration = Duration::from_secs(10);
+const KEY_POLL_INTERVAL: Duration = Duration::from_secs(10);
 
 /// Pending receipts by recipient.
 #[derive(Default)]
@@ -33,7 +33,7 @@ pub(crate) struct Receipts {
     /// Recipients whose receipts may now be sealable. The others are waiting for a key.
     changed: BTreeSet<IdentityKey>,
     /// Time of the next check of all recipients.
-    all_at: MonoMillis,
+    next_full_check: MonoMillis,
 }
 
 impl Receipts {
@@ -43,20 +43,20 @@ impl Receipts {
     }
 
     /// Schedules a recheck of a recipient whose key or clock may have changed.
-    pub(crate) fn look_at(&mut self, to: &IdentityKey) {
+    pub(crate) fn mark_changed(&mut self, to: &IdentityKey) {
         if self.due.contains_key(to) {
             self.changed.insert(*to);
         }
     }
 
     /// Schedules a recheck of all recipients.
-    pub(super) const fn look_at_all(&mut self) {
-        self.all_at = MonoMillis(0);
+    pub(super) const fn mark_all_changed(&mut self) {
+        self.next_full_check = MonoMillis(0);
     }
 
     fn take_changed(&mut self, now: MonoMillis) -> BTreeSet<IdentityKey> {
-        if now >= self.all_at {
-            self.all_at = now + KEYS_AGAIN_AFTER;
+        if now >= self.next_full_check {
+            self.next_full_check = now + KEY_POLL_INTERVAL;
             self.changed.extend(self.due.keys());
         }
         core::mem::take(&mut self.changed)
@@ -74,9 +74,9 @@ impl Receipts {
 impl Messages {
     /// Queues a receipt for the sender if the body requires one. Receipts are created at the end of
     /// the batch.
-    pub(crate) fn confirm(&mut self, opened: &OpenedMessage) {
+    pub(crate) fn queue_receipt(&mut self, opened: &OpenedMessage) {
         // req: DLV-11, SEA-37
-        if !is_confirmed(opened.body()) {
+        if !needs_receipt(opened.body()) {
             return;
         }
         let entry = ReceiptEntry {
@@ -93,7 +93,7 @@ impl Mesh {
     pub(crate) fn make_receipts<R: Read>(&mut self, step: &mut Step<'_, R>) {
         for contact in self.messages.receipts.take_changed(step.now.mono) {
             // req: DLV-07
-            if !self.people.is_accepted(&contact) {
+            if !self.contact_book.is_accepted(&contact) {
                 self.messages.receipts.forget(&contact);
                 continue;
             }
@@ -117,7 +117,7 @@ impl Mesh {
     ) {
         let Some(signed) = self.sign_receipt(step, &card.identity(), &[entry]) else { return };
         if let Some(held) = self.seal_to_stranger(step, card, &signed, Purpose::Receipt) {
-            self.hold(step, held);
+            self.hold_and_dispatch(step, held);
         }
     }
 
@@ -136,7 +136,7 @@ impl Mesh {
         for &ReceiptEntry { message_id, kind, .. } in entries {
             step.write(Write::ReceiptMade { message_id, kind, at });
         }
-        self.hold(step, held);
+        self.hold_and_dispatch(step, held);
     }
 
     fn sign_receipt<R: Read>(
@@ -158,7 +158,7 @@ impl Mesh {
         SignedMessage::sign(&self.keyring.identity, draft).ok()
     }
 
-    pub(crate) fn take_receipts<R: Read>(
+    pub(crate) fn handle_receipts<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
         opened: &OpenedMessage,
@@ -197,7 +197,7 @@ impl Mesh {
             message.evidence.push(evidence.clone());
             let message_id = entry.message_id;
             step.write(Write::AddEvidence { message_id, evidence });
-            self.relays.note_purges(step, &message_id)?;
+            self.relays.queue_relay_purges(step, &message_id)?;
         }
         for (message_id, (before, message)) in messages {
             let state = DeliveryState::of(&message);
@@ -222,7 +222,7 @@ impl Mesh {
         }
         step.write(Write::MarkRead(message_id));
         // req: DLV-10
-        if self.config.read_receipts && is_confirmed(&message.body) {
+        if self.config.read_receipts && needs_receipt(&message.body) {
             let kind = ReceiptKind::Read;
             let signed_hash = message.signed_hash;
             self.messages
@@ -235,6 +235,6 @@ impl Mesh {
 
 /// Returns true if a contact gets a receipt for this body. That includes a request from an existing
 /// contact, for which no acceptance acts as the receipt.
-fn is_confirmed(body: &Body) -> bool {
+fn needs_receipt(body: &Body) -> bool {
     body.wants_receipt() || matches!(body, Body::ContactRequest { .. })
 }

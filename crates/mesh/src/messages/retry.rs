@@ -7,26 +7,26 @@ use tortalk_model::{MessageId, Now, UnixMillis};
 
 use super::Messages;
 use crate::clocks::STEADY_FOR;
-use crate::delivery::{Cause, DeliveryState, is_acknowledged};
+use crate::delivery::{DeliveryState, RetryCause, is_acknowledged};
 use crate::mesh::{CommandResult, Mesh};
-use crate::messages::next::{Next, is_over};
-use crate::read::Read;
+use crate::messages::scheduler::{NextAction, is_past_delivery_deadline};
 use crate::ready::{CommandError, Outcome};
 use crate::step::Step;
-use crate::write::{Evidence, HeldEnvelope, OutgoingMessage, Write};
+use crate::store_read::Read;
+use crate::store_write::{Evidence, HeldEnvelope, OutgoingMessage, Write};
 
 /// Maximum messages retried per step.
 const TRIES_PER_STEP: usize = 256;
 /// Delay before polling the store again for due retries, and the minimum delay between checks of a
 /// message.
-const NEXT_LOOK_AFTER: Duration = Duration::from_secs(60);
+const RETRY_POLL_INTERVAL: Duration = Duration::from_secs(60);
 /// An envelope is replaced when its remaining lifetime falls below this.
 const LIFE_LEFT_MIN: Duration = Duration::from_secs(24 * 3600);
 /// Maximum interval between retries, and the polling interval for a waiting message.
 const DAILY: Duration = Duration::from_secs(24 * 3600);
 
 /// Returns the backoff after an attempt that brought no receipt (GSP-19).
-const fn wait_after(attempts: u32) -> Duration {
+const fn retry_backoff(attempts: u32) -> Duration {
     const HOUR: u64 = 3600;
     match attempts {
         0 => Duration::from_secs(HOUR),
@@ -48,7 +48,7 @@ impl Messages {
     }
 
     /// Starts the retry schedule once a peer has stored the message.
-    pub(super) fn try_after_ack<R: Read>(
+    pub(super) fn schedule_retry_after_ack<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
         message: &OutgoingMessage,
@@ -56,93 +56,98 @@ impl Messages {
         let (message_id, attempts) = (message.message_id, message.attempts);
         // A later acknowledgement, for example from a carrier, does not postpone the retry.
         // req: GSP-19
-        let at = step.now.wall.saturating_add(wait_after(attempts));
+        let at = step.now.wall.saturating_add(retry_backoff(attempts));
         let at = message.next_try.map_or(at, |before| at.min(before));
-        self.note_due(Some(at));
+        self.record_due(Some(at));
         step.write(Write::NextTry { message_id, attempts, at: Some(at) });
     }
 
-    pub(super) fn note_due(&mut self, at: Option<UnixMillis>) {
+    pub(super) fn record_due(&mut self, at: Option<UnixMillis>) {
         self.next_due = [self.next_due, at].into_iter().flatten().min();
     }
 }
 
 impl Mesh {
     /// Retries the messages that are due because no receipt has arrived (GSP-19).
-    pub(super) fn try_again<R: Read>(&mut self, step: &mut Step<'_, R>) -> Result<(), R::Error> {
+    pub(super) fn run_due_retries<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+    ) -> Result<(), R::Error> {
         let now = step.now.wall;
         if self.messages.next_due.is_none_or(|due| now < due) {
             return Ok(());
         }
         let due = step.store.due(now, TRIES_PER_STEP)?;
         for message_id in &due {
-            self.consider_one(step, message_id, Cause::Time)?;
+            self.review_message(step, message_id, RetryCause::Time)?;
         }
         self.messages.next_due = if due.len() == TRIES_PER_STEP {
             Some(now)
         } else {
             // Times written in this step are picked up by the next poll.
             let next = step.store.next_due()?.filter(|due| *due > now);
-            next.or_else(|| Some(now.saturating_add(NEXT_LOOK_AFTER)))
+            next.or_else(|| Some(now.saturating_add(RETRY_POLL_INTERVAL)))
         };
         Ok(())
     }
 
     /// Performs a due retry and schedules the following one.
-    pub(super) fn spend_try<R: Read>(
+    pub(super) fn run_retry<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
         mut message: OutgoingMessage,
         held: Option<HeldEnvelope>,
-        next: Next,
+        next: NextAction,
     ) -> Result<(), R::Error> {
         let now = step.now.wall;
         let (message_id, contact) = (message.message_id, message.contact);
-        let acknowledged = next != Next::Wait && is_acknowledged(&message);
-        let over = is_over(step.now, &message);
+        let acknowledged = next != NextAction::Wait && is_acknowledged(&message);
+        let over = is_past_delivery_deadline(step.now, &message);
         message.attempts = message.attempts.saturating_add(u32::from(acknowledged));
         let attempts = message.attempts;
         let held = match (next, held) {
-            (Next::Seal, _) => self.seal_again(step, message),
-            (Next::GoRound, Some(held)) => {
+            (NextAction::Seal, _) => self.reseal(step, message),
+            (NextAction::Resend, Some(held)) => {
                 let envelope_id = held.envelope.id();
                 step.write(Write::HandOverAgain { peer: contact, envelope_id });
-                self.links.look_again_for(&contact);
+                self.links.rescan_backlog_for(&contact);
                 self.spread_again(step, &held);
-                self.leave_at_all_relays(&held, step.now.mono);
+                self.deposit_at_all_relays(&held, step.now.mono);
                 Some(held)
             }
             _ => None,
         };
         let mut at = if acknowledged {
-            now.saturating_add(wait_after(attempts))
+            now.saturating_add(retry_backoff(attempts))
         } else {
-            self.next_look(step.now, held.as_ref())
+            self.next_check_at(step.now, held.as_ref())
         };
         if over {
             at = at.min(now.saturating_add(STEADY_FOR));
         }
-        self.messages.note_due(Some(at));
+        self.messages.record_due(Some(at));
         step.write(Write::NextTry { message_id, attempts, at: Some(at) });
         Ok(())
     }
 
     /// Gives up on a message after 90 days of attempts.
-    pub(super) fn not_confirmed<R: Read>(
+    pub(super) fn mark_not_confirmed<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
         message: &OutgoingMessage,
     ) -> Result<(), R::Error> {
         let evidence = Evidence::GaveUp { at: step.now.wall };
-        self.end_with(step, message, evidence, DeliveryState::NotConfirmed)
+        self.end_delivery(step, message, evidence, DeliveryState::NotConfirmed)
     }
 
     /// Returns when, by our clock, to check an unacknowledged message: when its envelope is due for
     /// replacement, or daily if it has none.
-    pub(crate) fn next_look(&self, now: Now, held: Option<&HeldEnvelope>) -> UnixMillis {
+    pub(crate) fn next_check_at(&self, now: Now, held: Option<&HeldEnvelope>) -> UnixMillis {
         let daily = now.wall.saturating_add(DAILY);
         match held {
-            Some(held) => self.replace_at(now, held).max(now.wall.saturating_add(NEXT_LOOK_AFTER)),
+            Some(held) => {
+                self.replace_at(now, held).max(now.wall.saturating_add(RETRY_POLL_INTERVAL))
+            }
             None => daily,
         }
     }
@@ -150,16 +155,16 @@ impl Mesh {
     /// Returns the retry time for a resealed message. If it was acknowledged, the retry is no later
     /// than previously scheduled.
     // req: GSP-19
-    pub(super) fn try_after_sealing(
+    pub(super) fn retry_at_after_reseal(
         &self,
         now: Now,
         message: &OutgoingMessage,
         held: &HeldEnvelope,
     ) -> UnixMillis {
         if !is_acknowledged(message) {
-            return self.next_look(now, Some(held));
+            return self.next_check_at(now, Some(held));
         }
-        let at = now.wall.saturating_add(wait_after(message.attempts));
+        let at = now.wall.saturating_add(retry_backoff(message.attempts));
         message.next_try.map_or(at, |before| at.min(before))
     }
 
@@ -174,21 +179,24 @@ impl Mesh {
 
     /// At startup, reschedules retries that are further away than an envelope's lifetime. Those
     /// were recorded with a wrong clock.
-    pub(crate) fn check_tries<R: Read>(&mut self, step: &mut Step<'_, R>) -> Result<(), R::Error> {
-        self.bring_forward(step, ENVELOPE_LIFE_MAX)
-    }
-
-    /// Reschedules retries after our clock jumped back, which would otherwise delay them.
-    pub(crate) fn bring_tries_forward<R: Read>(
+    pub(crate) fn clamp_retries_at_start<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
     ) -> Result<(), R::Error> {
-        self.bring_forward(step, DAILY)
+        self.clamp_retries(step, ENVELOPE_LIFE_MAX)
+    }
+
+    /// Reschedules retries after our clock jumped back, which would otherwise delay them.
+    pub(crate) fn clamp_retries_after_clock_jump<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+    ) -> Result<(), R::Error> {
+        self.clamp_retries(step, DAILY)
     }
 
     /// Reschedules every retry that is due more than `longest` from now.
     // req: GSP-41
-    fn bring_forward<R: Read>(
+    fn clamp_retries<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
         longest: Duration,
@@ -200,13 +208,13 @@ impl Mesh {
             let Some(message) = step.outgoing(message_id)? else { continue };
             let held = self.messages.held_for(step, &message)?;
             let at = if is_acknowledged(&message) {
-                now.saturating_add(wait_after(message.attempts))
+                now.saturating_add(retry_backoff(message.attempts))
             } else {
-                self.next_look(step.now, held.as_ref())
+                self.next_check_at(step.now, held.as_ref())
             };
             let (message_id, attempts) = (message.message_id, message.attempts);
             step.write(Write::NextTry { message_id, attempts, at: Some(at) });
-            self.messages.note_due(Some(at));
+            self.messages.record_due(Some(at));
         }
         Ok(())
     }
@@ -222,22 +230,22 @@ impl Mesh {
         if DeliveryState::of(&message).is_final() {
             return Ok(Ok(Outcome::Done));
         }
-        self.give_up(step, &message)?;
+        self.cancel_delivery(step, &message)?;
         Ok(Ok(Outcome::Done))
     }
 
     /// Stops delivery of a message at the user's request.
-    pub(crate) fn give_up<R: Read>(
+    pub(crate) fn cancel_delivery<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
         message: &OutgoingMessage,
     ) -> Result<(), R::Error> {
         let evidence = Evidence::Cancelled { at: step.now.wall };
-        self.end_with(step, message, evidence, DeliveryState::Cancelled)
+        self.end_delivery(step, message, evidence, DeliveryState::Cancelled)
     }
 
     /// Records why delivery of a message ends, and stops it.
-    fn end_with<R: Read>(
+    fn end_delivery<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
         message: &OutgoingMessage,
@@ -276,6 +284,6 @@ impl Mesh {
         if held.ttl < TTL_AGAIN {
             step.write(Write::SetTtl { envelope_id, ttl: TTL_AGAIN });
         }
-        self.carrying.may_be_copied_again(envelope_id);
+        self.carrying.reoffer(envelope_id);
     }
 }

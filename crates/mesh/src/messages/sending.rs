@@ -12,14 +12,14 @@ use tortalk_model::{
 };
 use tortalk_seal::{Body, Draft, SignedMessage, seal_with};
 
+use crate::contact_book::ContactState;
 use crate::delivery::DeliveryState;
 use crate::mesh::{CommandResult, Mesh};
-use crate::messages::ahead::Ahead;
-use crate::people::Known;
-use crate::read::Read;
+use crate::messages::precompute::Precomputed;
 use crate::ready::{CommandError, Outcome};
 use crate::step::Step;
-use crate::write::{HeldEnvelope, OutgoingMessage, Purpose, Standing, Write};
+use crate::store_read::Read;
+use crate::store_write::{ContactStatus, HeldEnvelope, OutgoingMessage, Purpose, Write};
 
 impl Mesh {
     pub(crate) fn send_text<R: Read>(
@@ -34,13 +34,13 @@ impl Mesh {
         if text.len() > BODY_BYTES_MAX {
             return Err(CommandError::TextTooLong { len: text.len(), limit: BODY_BYTES_MAX });
         }
-        match self.people.get(&to).map(|known| known.contact.standing) {
-            Some(Standing::Accepted) => {}
-            Some(Standing::Blocked) if self.people.ended(&to).is_some() => {
+        match self.contact_book.get(&to).map(|known| known.contact.standing) {
+            Some(ContactStatus::Accepted) => {}
+            Some(ContactStatus::Blocked) if self.contact_book.retirement(&to).is_some() => {
                 return Err(CommandError::GivenUp);
             }
-            Some(Standing::Blocked) => return Err(CommandError::Blocked),
-            Some(Standing::Unwanted) | None => return Err(CommandError::NotAContact),
+            Some(ContactStatus::Blocked) => return Err(CommandError::Blocked),
+            Some(ContactStatus::Unwanted) | None => return Err(CommandError::NotAContact),
         }
         let len = text.len();
         let (message_id, state) = self
@@ -58,7 +58,7 @@ impl Mesh {
         body: Body,
     ) -> Option<(MessageId, DeliveryState)> {
         let to = *to;
-        let known = self.people.get_mut(&to)?;
+        let known = self.contact_book.get_mut(&to)?;
         let (body_type, visible) = (body.body_type(), body.is_user_visible());
         let text = match &body {
             Body::Text(text) | Body::ContactRequest { text, .. } => text.clone(),
@@ -102,15 +102,15 @@ impl Mesh {
         };
         let held = self.seal_to_contact(step, &to, &signed, Purpose::Message(message_id));
         message.envelope_id = held.as_ref().map(|held| held.envelope.id());
-        message.next_try = Some(self.next_look(step.now, held.as_ref()));
-        self.messages.note_due(message.next_try);
+        message.next_try = Some(self.next_check_at(step.now, held.as_ref()));
+        self.messages.record_due(message.next_try);
         let state = DeliveryState::of(&message);
         step.write(Write::PutOutgoing(Box::new(message)));
         step.state_changed(message_id, to, state);
         match held {
-            Some(held) => self.hold(step, held),
+            Some(held) => self.hold_and_dispatch(step, held),
             // Their card drop may hold a newer card.
-            None => self.relays.read_drop_soon(to),
+            None => self.relays.fetch_card_soon(to),
         }
         Some((message_id, state))
     }
@@ -123,12 +123,12 @@ impl Mesh {
         signed: &SignedMessage,
         purpose: Purpose,
     ) -> Option<HeldEnvelope> {
-        self.seal_by(step, to, signed, purpose, None)
+        self.seal_with_clock(step, to, signed, purpose, None)
     }
 
     /// Seals to a contact's newest valid key. If `clock` is given, the expiry is based on that
     /// third party's time.
-    pub(super) fn seal_by<R: Read>(
+    pub(super) fn seal_with_clock<R: Read>(
         &mut self,
         step: &Step<'_, R>,
         to: &IdentityKey,
@@ -137,7 +137,7 @@ impl Mesh {
         clock: Option<UnixMillis>,
     ) -> Option<HeldEnvelope> {
         let their_now = self.their_now(to, step.now);
-        let known = self.people.get(to)?;
+        let known = self.contact_book.get(to)?;
         // req: REQ-03
         let asks = matches!(signed.fields().body, Body::ContactRequest { .. });
         // A message addressed to the contact's former identity would not open for the new one.
@@ -155,12 +155,12 @@ impl Mesh {
             (their_now, clock),
             signed,
             purpose,
-            &mut self.messages.ahead,
+            &mut self.messages.precomputed,
             &mut *self.entropy,
         );
         // They may by now have a key that is erased sooner than the one we had left.
         if has_ended {
-            self.relays.look_for_newer_key(*to);
+            self.relays.fetch_card_when_due(*to);
         }
         held
     }
@@ -180,34 +180,38 @@ impl Mesh {
             (their_now, None),
             signed,
             purpose,
-            &mut self.messages.ahead,
+            &mut self.messages.precomputed,
             &mut *self.entropy,
         )
     }
 
     /// Stores an envelope and starts its delivery, handing it over at once if the recipient is
     /// linked.
-    pub(super) fn hold<R: Read>(&mut self, step: &mut Step<'_, R>, held: HeldEnvelope) {
+    pub(super) fn hold_and_dispatch<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        held: HeldEnvelope,
+    ) {
         step.write(Write::PutEnvelope(Box::new(held.clone())));
         self.links.direct_first(&held, step.now.mono);
         self.links.offer(step, &held);
-        self.offer_round(&held, step.now.mono);
-        self.leave_at_relays(&held, step.now.mono);
+        self.offer_to_carriers(&held, step.now.mono);
+        self.deposit_at_relays(&held, step.now.mono);
     }
 
     /// Seals a message into a new envelope, replacing any old one, and returns it. Does nothing if
     /// there is no valid key.
-    pub(super) fn seal_again<R: Read>(
+    pub(super) fn reseal<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
         message: OutgoingMessage,
     ) -> Option<HeldEnvelope> {
-        self.seal_again_by(step, message, None)
+        self.reseal_with_clock(step, message, None)
     }
 
     /// Reseals a message with an expiry based on the clock of a carrier that rejected its
     /// envelope's expiry.
-    pub(super) fn seal_for_clock<R: Read>(
+    pub(super) fn reseal_for_carrier_clock<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
         message_id: &MessageId,
@@ -223,14 +227,14 @@ impl Mesh {
         }
         let Some(message) = step.outgoing(message_id)? else { return Ok(()) };
         if message.envelope_id == Some(*refused)
-            && self.seal_again_by(step, message, Some(clock)).is_some()
+            && self.reseal_with_clock(step, message, Some(clock)).is_some()
         {
             self.messages.sealed_for_clock.insert(*message_id, now);
         }
         Ok(())
     }
 
-    fn seal_again_by<R: Read>(
+    fn reseal_with_clock<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
         mut message: OutgoingMessage,
@@ -244,7 +248,7 @@ impl Mesh {
         // On failure the store's integrity checks report the damage; nothing can be sealed.
         let signed = SignedMessage::from_stored(message.signed.clone(), signature).ok()?;
         let (id, to) = (message.message_id, message.contact);
-        let held = self.seal_by(step, &to, &signed, Purpose::Message(id), clock)?;
+        let held = self.seal_with_clock(step, &to, &signed, Purpose::Message(id), clock)?;
         if let Some(old) = message.envelope_id {
             self.drop_envelope(step, old);
             // A carrier may still hold the old envelope. Do not accept it back.
@@ -253,10 +257,10 @@ impl Mesh {
         }
         let envelope_id = held.envelope.id();
         step.write(Write::SealedIn { message_id: id, envelope_id });
-        let at = Some(self.try_after_sealing(step.now, &message, &held));
-        self.messages.note_due(at);
+        let at = Some(self.retry_at_after_reseal(step.now, &message, &held));
+        self.messages.record_due(at);
         step.write(Write::NextTry { message_id: id, attempts: message.attempts, at });
-        self.hold(step, held.clone());
+        self.hold_and_dispatch(step, held.clone());
         if message.envelope_id.is_none() {
             message.envelope_id = Some(envelope_id);
             step.state_changed(id, to, DeliveryState::of(&message));
@@ -267,8 +271,8 @@ impl Mesh {
     /// Returns true if the recipient now has a newer key or a different mailbox than the envelope
     /// uses.
     pub(super) fn is_outdated(&self, now: Now, held: &HeldEnvelope) -> bool {
-        let known = self.people.get(&held.contact);
-        let Some(card) = known.and_then(Known::any_card) else { return false };
+        let known = self.contact_book.get(&held.contact);
+        let Some(card) = known.and_then(ContactState::any_card) else { return false };
         let kind = match known.and_then(|known| known.card.as_ref()) {
             Some(_) => MailboxKind::Contact,
             None => MailboxKind::Intro,
@@ -286,14 +290,14 @@ impl Mesh {
 
     /// Returns true if we know a currently valid sealing key for this contact.
     pub(crate) fn can_seal(&self, contact: &IdentityKey, now: Now) -> bool {
-        let card = self.people.get(contact).and_then(|known| known.card.as_ref());
+        let card = self.contact_book.get(contact).and_then(|known| known.card.as_ref());
         let their_now = self.their_now(contact, now);
         card.is_some_and(|card| card.newest_sealing_key(their_now).is_some())
     }
 
     /// Returns true if we know a currently valid key for sealing a contact request to this contact.
-    pub(super) fn can_ask(&self, contact: &IdentityKey, now: Now) -> bool {
-        let card = self.people.get(contact).and_then(Known::any_card);
+    pub(super) fn can_seal_request(&self, contact: &IdentityKey, now: Now) -> bool {
+        let card = self.contact_book.get(contact).and_then(ContactState::any_card);
         card.is_some_and(|card| card.newest_sealing_key(self.their_now(contact, now)).is_some())
     }
 }
@@ -312,7 +316,7 @@ fn seal_to_card(
     (their_now, clock): (UnixMillis, Option<UnixMillis>),
     signed: &SignedMessage,
     purpose: Purpose,
-    ahead: &mut Ahead,
+    ahead: &mut Precomputed,
     entropy: &mut dyn Entropy,
 ) -> Option<HeldEnvelope> {
     // req: GSP-22, SEA-40

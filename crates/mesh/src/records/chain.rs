@@ -40,7 +40,7 @@ pub struct MissingRange {
 
 impl PeerChain {
     /// Creates a chain that follows `earlier` and whose first received message is `counter`.
-    pub(crate) fn begin(
+    pub(crate) fn new(
         chain_id: ChainId,
         earlier: Vec<ChainId>,
         counter: u64,
@@ -53,11 +53,11 @@ impl PeerChain {
         if counter > RESEND_MESSAGES_MAX as u64 {
             chain.next = counter;
         }
-        chain.note(counter, now);
+        chain.record(counter, now);
         chain
     }
 
-    pub(crate) fn note(&mut self, counter: u64, now: UnixMillis) {
+    pub(crate) fn record(&mut self, counter: u64, now: UnixMillis) {
         if counter >= self.next {
             if counter > self.next {
                 let (from, to) = (self.next, counter - 1);
@@ -80,7 +80,7 @@ impl PeerChain {
     }
 
     /// Returns this chain and its predecessors, as the history of its replacement.
-    pub(crate) fn replaced(mut self) -> Vec<ChainId> {
+    pub(crate) fn into_history(mut self) -> Vec<ChainId> {
         self.earlier.push(self.chain_id);
         if self.earlier.len() > CHAINS_EARLIER_MAX {
             self.earlier.remove(0);
@@ -91,10 +91,10 @@ impl PeerChain {
     /// Returns the number of messages that have been missing for at least `age`.
     pub fn missing_for(&self, age: Duration, now: UnixMillis) -> u64 {
         // req: DLV-21
-        self.old(age, now).map(|range| (range.to - range.from).saturating_add(1)).sum()
+        self.gaps_older_than(age, now).map(|range| (range.to - range.from).saturating_add(1)).sum()
     }
 
-    pub(crate) fn old(
+    pub(crate) fn gaps_older_than(
         &self,
         age: Duration,
         now: UnixMillis,
@@ -103,8 +103,8 @@ impl PeerChain {
     }
 
     /// Returns the resend request that is due, limited to what fits in one response.
-    pub(crate) fn to_ask(&self, now: UnixMillis) -> Option<ResendRequest> {
-        let mut old = self.old(RESEND_ASKED_AFTER, now);
+    pub(crate) fn due_resend_request(&self, now: UnixMillis) -> Option<ResendRequest> {
+        let mut old = self.gaps_older_than(RESEND_ASKED_AFTER, now);
         let first = old.next()?;
         let most = first.from.saturating_add(RESEND_MESSAGES_MAX as u64 - 1);
         let last = old.filter(|range| range.from <= most).last().unwrap_or(first);
@@ -123,9 +123,9 @@ mod tests {
 
     fn chain(counters: &[u64]) -> PeerChain {
         let id = ChainId::from_bytes([1; 8]);
-        let mut chain = PeerChain::begin(id, Vec::new(), counters[0], UnixMillis(0));
+        let mut chain = PeerChain::new(id, Vec::new(), counters[0], UnixMillis(0));
         for &counter in &counters[1..] {
-            chain.note(counter, UnixMillis(0));
+            chain.record(counter, UnixMillis(0));
         }
         chain
     }
@@ -135,7 +135,7 @@ mod tests {
     }
 
     #[test]
-    fn numbers_in_any_order_leave_what_is_missing() {
+    fn gaps_are_tracked_in_any_arrival_order() {
         assert_eq!(ranges(&chain(&[1, 2, 3])), []);
         assert_eq!(ranges(&chain(&[3])), [(1, 2)]);
         assert_eq!(ranges(&chain(&[3, 1])), [(2, 2)]);
@@ -153,9 +153,9 @@ mod tests {
     }
 
     #[test]
-    fn what_is_asked_for_fits_in_one_answer() {
+    fn resend_request_fits_one_response() {
         let asked = |counters: &[u64]| {
-            let request = chain(counters).to_ask(UnixMillis(10 * MINUTE))?;
+            let request = chain(counters).due_resend_request(UnixMillis(10 * MINUTE))?;
             Some((request.from, request.to))
         };
         assert_eq!(asked(&[1, 2]), None);
@@ -163,7 +163,7 @@ mod tests {
         assert_eq!(asked(&[1, 4, 9]), Some((2, 8)));
         assert_eq!(asked(&[1, 4, 600]), Some((2, 257)));
         assert_eq!(asked(&[1, 400, 900]), Some((2, 257)));
-        assert_eq!(chain(&[1, 4]).to_ask(UnixMillis(10 * MINUTE - 1)), None);
+        assert_eq!(chain(&[1, 4]).due_resend_request(UnixMillis(10 * MINUTE - 1)), None);
         assert_eq!(chain(&[1, 4]).missing_for(CHAIN_GAP_SHOWN_AFTER, UnixMillis(MINUTE)), 2);
         assert_eq!(chain(&[1, 4]).missing_for(CHAIN_GAP_SHOWN_AFTER, UnixMillis(MINUTE - 1)), 0);
     }

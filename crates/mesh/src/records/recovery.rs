@@ -12,7 +12,7 @@ pub struct Recovery {
     /// The hash of their recovery key, pinned on first use.
     pub hash: Option<RecoveryHash>,
     /// The retirement of their identity, if that key has declared one.
-    pub ended: Option<Ended>,
+    pub ended: Option<Retirement>,
     /// The identity that theirs succeeded.
     pub before: Option<IdentityKey>,
     /// Their contact card from when they knew us by an earlier identity. Used to send them a
@@ -33,7 +33,7 @@ impl fmt::Debug for Recovery {
 
 /// The reason an identity was retired.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Ended {
+pub enum Retirement {
     /// It was succeeded by this identity.
     Moved(IdentityKey),
     /// It was revoked.

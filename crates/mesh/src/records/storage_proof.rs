@@ -6,7 +6,7 @@ use tortalk_model::bytes::{LayoutError, Reader, Writer};
 use tortalk_model::limits::relay::RECEIPT_IDS_MAX;
 use tortalk_model::{EnvelopeId, RelayKey, UnixMillis};
 
-use crate::relay::StorageReceipt;
+use crate::relay_io::StorageReceipt;
 
 /// The proof in [`crate::Evidence::AtRelay`]: the complete signed receipt and the id of the
 /// envelope that held the message.
@@ -58,7 +58,7 @@ impl StorageProof {
     }
 
     /// Returns true if `relay` signed that it stored the envelope.
-    pub fn holds_for(&self, relay: &RelayKey) -> bool {
+    pub fn is_signed_by(&self, relay: &RelayKey) -> bool {
         let StorageReceipt { time, store_until, ids, signature } = &self.receipt;
         let claim = ReceiptClaim { time: *time, store_until: *store_until, ids };
         ids.contains(&self.envelope_id)

@@ -29,7 +29,8 @@ impl Mesh {
                 *latest = clock;
             }
         }
-        let contacts = linked.into_iter().filter(|(identity, _)| self.people.is_accepted(identity));
+        let contacts =
+            linked.into_iter().filter(|(identity, _)| self.contact_book.is_accepted(identity));
         let contacts = contacts.map(|(identity, clock)| (ClockOwner::Contact(identity), clock));
         let relays = self.relays.known.iter();
         let relays = relays.filter_map(|(key, relay)| Some((ClockOwner::Relay(*key), relay.up?)));
@@ -56,7 +57,7 @@ impl Mesh {
         if let Some(clock) = self.links.clock_shown_by(contact) {
             return clock.now(now);
         }
-        let offset = self.people.get(contact).and_then(|known| known.clock_offset_ms);
+        let offset = self.contact_book.get(contact).and_then(|known| known.clock_offset_ms);
         let offset = offset.unwrap_or_else(|| self.median_offset_ms(now));
         UnixMillis(now.wall.0.saturating_add_signed(offset))
     }

@@ -6,13 +6,13 @@ use std::collections::BTreeSet;
 use tortalk_model::limits::relay::{OTHER_RELAYS_MAX, RELAY_IDLE_AFTER};
 use tortalk_model::{MonoMillis, RelayKey};
 
-use super::{Relay, Relays};
-use crate::read::Read;
-use crate::relay::RelayAction;
+use super::{RelayState, Relays};
+use crate::relay_io::RelayAction;
 use crate::step::Step;
+use crate::store_read::Read;
 
 /// How long an unreachable address is tried before switching to another.
-const ELSEWHERE_AFTER: Duration = Duration::from_secs(10);
+const NEXT_ADDRESS_AFTER: Duration = Duration::from_secs(10);
 
 impl Relays {
     /// Connects to our own relays and to as many `wanted` ones as the limit allows. Disconnects
@@ -28,18 +28,18 @@ impl Relays {
         let mut wake = MonoMillis(u64::MAX);
         for (key, relay) in &mut self.known {
             if relay.own {
-                if relay.asked.is_none() {
+                if relay.connect_requested_at.is_none() {
                     relay.connect(step);
                 }
                 continue;
             }
             if wanted.contains(key) || !relay.unanswered.is_empty() {
                 relay.needed_at = now;
-                if relay.asked.is_none() {
+                if relay.connect_requested_at.is_none() {
                     waiting.push(*key);
                 }
             }
-            if relay.asked.is_none() {
+            if relay.connect_requested_at.is_none() {
                 continue;
             }
             let until = relay.needed_at + RELAY_IDLE_AFTER;
@@ -53,26 +53,29 @@ impl Relays {
         // req: RLC-21
         if waiting.len() > places {
             let missing = waiting.len() - places;
-            places += self.make_room(step, missing, &mut wake);
+            places += self.free_slots(step, missing, &mut wake);
         }
         // Serve the longest-waiting relay first.
-        waiting.sort_by_key(|key| self.known.get(key).map(|relay| relay.had_place_at));
+        waiting.sort_by_key(|key| self.known.get(key).map(|relay| relay.got_slot_at));
         for key in waiting.iter().take(places) {
             if let Some(relay) = self.known.get_mut(key) {
                 relay.connect(step);
                 wake = wake.min(now + RELAY_IDLE_AFTER);
             }
         }
-        let leaving = &self.leaving;
+        let leaving = &self.deposits;
         self.known.retain(|key, relay| {
-            relay.own || relay.asked.is_some() || wanted.contains(key) || leaving.names(key)
+            relay.own
+                || relay.connect_requested_at.is_some()
+                || wanted.contains(key)
+                || leaving.targets_relay(key)
         });
         self.wake(wake);
     }
 
     /// Frees connection slots held by relays that are idle or have been down for a while. Returns
     /// the number freed.
-    fn make_room<R: Read>(
+    fn free_slots<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
         missing: usize,
@@ -81,7 +84,8 @@ impl Relays {
         let now = step.now.mono;
         let mut room = 0;
         for (key, relay) in &mut self.known {
-            let Some(asked) = relay.asked.filter(|_| !relay.own && room < missing) else {
+            let Some(asked) = relay.connect_requested_at.filter(|_| !relay.own && room < missing)
+            else {
                 continue;
             };
             let idle = relay.up.is_some() && relay.needed_at < now;
@@ -97,10 +101,10 @@ impl Relays {
     }
 }
 
-impl Relay {
+impl RelayState {
     fn connect<R: Read>(&mut self, step: &mut Step<'_, R>) {
-        self.asked = Some(step.now.mono);
-        self.had_place_at = step.now.mono;
+        self.connect_requested_at = Some(step.now.mono);
+        self.got_slot_at = step.now.mono;
         self.failed = false;
         let (address, own) = (self.address.clone(), self.own);
         step.ready.relays.push(RelayAction::Connect { address, own });
@@ -108,17 +112,20 @@ impl Relay {
 
     /// Periodically rotates to the next address that contacts list. One contact might list a wrong
     /// address to cut us off from another's relay.
-    pub(super) fn try_elsewhere<R: Read>(&mut self, step: &mut Step<'_, R>, key: RelayKey) {
-        let tried_for_long =
-            self.asked.is_some_and(|asked| step.now.mono >= asked + ELSEWHERE_AFTER);
-        let Some(next) = self.elsewhere.pop_front_if(|_| tried_for_long) else { return };
-        self.elsewhere.push_back(core::mem::replace(&mut self.address, next));
+    pub(super) fn try_next_address<R: Read>(&mut self, step: &mut Step<'_, R>, key: RelayKey) {
+        let tried_for_long = self
+            .connect_requested_at
+            .is_some_and(|asked| step.now.mono >= asked + NEXT_ADDRESS_AFTER);
+        let Some(next) = self.alternative_addresses.pop_front_if(|_| tried_for_long) else {
+            return;
+        };
+        self.alternative_addresses.push_back(core::mem::replace(&mut self.address, next));
         self.disconnect(step, key);
     }
 
     pub(super) fn disconnect<R: Read>(&mut self, step: &mut Step<'_, R>, key: RelayKey) {
-        self.asked = None;
-        self.lose();
+        self.connect_requested_at = None;
+        self.reset_connection_state();
         step.ready.relays.push(RelayAction::Disconnect(key));
     }
 }

@@ -11,14 +11,14 @@ use tortalk_model::{MailboxKey, MonoMillis, Now, RelayKey, entropy};
 use tortalk_seal::card_drop;
 
 use super::Relays;
-use super::fetching::Stream;
-use super::reading::patience;
+use super::card_fetch::relay_timeout;
+use super::pull::StreamState;
 use crate::mesh::{Mesh, MeshConfig};
-use crate::read::Read;
 use crate::ready::Event;
-use crate::relay::{CardDrop, PullProof, RelayAction};
+use crate::relay_io::{CardDrop, PullProof, RelayAction};
 use crate::step::Step;
-use crate::write::{RegisteredMailbox, Write};
+use crate::store_read::Read;
+use crate::store_write::{RegisteredMailbox, Write};
 
 /// The outcome of registering a mailbox at one of our relays.
 #[derive(Default)]
@@ -26,7 +26,7 @@ pub(crate) struct Registration {
     /// True if the mailbox was not registered there before.
     pub(crate) is_first: bool,
     /// True if it is the contact mailbox and the relay had lost it.
-    pub(crate) is_back: bool,
+    pub(crate) is_restored: bool,
 }
 
 impl MeshConfig {
@@ -59,7 +59,7 @@ impl Relays {
             let relays = registered.filter_map(|relay| self.known.get(relay));
             relays.map(|relay| relay.address.clone()).collect::<Vec<_>>()
         };
-        let (set, adopted) = self.own.split_at(self.set);
+        let (set, adopted) = self.own.split_at(self.configured_count);
         // req: REQ-31
         match named(set) {
             set if !set.is_empty() => set,
@@ -77,15 +77,15 @@ impl Relays {
         now: MonoMillis,
     ) -> bool {
         let Some(known) = self.up(&relay) else { return false };
-        let shown = known.fetching.get(&mailbox).and_then(|fetching| fetching.shown);
+        let shown = known.pulls.get(&mailbox).and_then(|fetching| fetching.uploaded_card_seq);
         let Some(shown) = shown else { return false };
         // Rate limited, or a relay that always claims this would make us sign and send cards
         // endlessly.
         // req: RLC-30
-        if seq <= shown || now < known.old_again_from {
+        if seq <= shown || now < known.next_newer_card_check {
             return false;
         }
-        known.old_again_from = now + OLD_AGAIN_AFTER;
+        known.next_newer_card_check = now + OLD_AGAIN_AFTER;
         true
     }
 }
@@ -122,7 +122,7 @@ impl Mesh {
         }
         self.relays.adopted.clone_from(relays);
         step.write(Write::PutAdoptedRelays(relays.clone()));
-        self.relays.look_again();
+        self.relays.mark_changed();
     }
 
     /// Returns true if we expect to have a relay but none has registered our mailbox yet, so a peer
@@ -134,14 +134,14 @@ impl Mesh {
 
     /// Returns the deadline, counted from `since`, for our relays to register the contact mailbox,
     /// or `None` if there is nothing to wait for.
-    pub(crate) fn registered_by(&self, since: MonoMillis) -> Option<MonoMillis> {
+    pub(crate) fn registration_deadline(&self, since: MonoMillis) -> Option<MonoMillis> {
         let mailbox = self.keyring.contact_mailbox.public();
         let missing = self.relays.own.iter().filter(|relay| {
             !self.relays.registered.contains(&RegisteredMailbox { relay: **relay, mailbox })
         });
         let missing = missing.filter_map(|relay| self.relays.known.get(relay));
         let awaited = missing.filter(|relay| !relay.failed && !relay.full);
-        awaited.map(|relay| since + patience(relay)).max()
+        awaited.map(|relay| since + relay_timeout(relay)).max()
     }
 
     /// Returns true if a relay that the user removed from the settings knows our current contact
@@ -184,11 +184,11 @@ impl Mesh {
         let client_nonce = entropy::array(&mut *self.entropy);
         let Some(known) = self.relays.up(&relay) else { return };
         // Sign only challenges that we requested.
-        let Some(fetching) = known.fetching.get_mut(&mailbox) else { return };
-        if !matches!(fetching.stream, Stream::Asked) {
+        let Some(fetching) = known.pulls.get_mut(&mailbox) else { return };
+        if !matches!(fetching.stream, StreamState::Requested) {
             return;
         }
-        fetching.stream = Stream::Proved;
+        fetching.stream = StreamState::Proved;
         // req: RLC-04
         let deposit_key =
             (mailbox == self.keyring.contact_mailbox.public()).then_some(self.keyring.deposit_key);
@@ -218,16 +218,16 @@ impl Mesh {
         mailbox: MailboxKey,
     ) -> Registration {
         let Some(known) = self.relays.up(&relay) else { return Registration::default() };
-        let Some(fetching) = known.fetching.get_mut(&mailbox) else {
+        let Some(fetching) = known.pulls.get_mut(&mailbox) else {
             return Registration::default();
         };
-        if !matches!(fetching.stream, Stream::Proved) {
+        if !matches!(fetching.stream, StreamState::Proved) {
             return Registration::default();
         }
-        fetching.stream = Stream::Open { since: step.now.mono };
-        fetching.shown = None;
+        fetching.stream = StreamState::Open { since: step.now.mono };
+        fetching.uploaded_card_seq = None;
         let is_for_contacts = mailbox == self.keyring.contact_mailbox.public();
-        let is_back = is_for_contacts && core::mem::take(&mut known.begins_anew);
+        let is_back = is_for_contacts && core::mem::take(&mut known.epoch_changed);
         if is_for_contacts && core::mem::take(&mut known.full) {
             step.ready.events.push(Event::RelayUp { relay });
         }
@@ -237,7 +237,7 @@ impl Mesh {
             let registered = self.relays.registered.iter().copied().collect();
             step.write(Write::PutOwnRelays(registered));
         }
-        Registration { is_first, is_back }
+        Registration { is_first, is_restored: is_back }
     }
 
     /// Drops the registrations of former mailboxes and of relays no longer in the settings, which
@@ -252,8 +252,10 @@ impl Mesh {
 
     /// Uploads our newest cards to the drops that are out of date.
     pub(super) fn put_own_cards<R: Read>(&mut self, step: &mut Step<'_, R>) {
-        let cards =
-            (self.people.own_card(CardKind::Intro), self.people.own_card(CardKind::Contact));
+        let cards = (
+            self.contact_book.own_card(CardKind::Intro),
+            self.contact_book.own_card(CardKind::Contact),
+        );
         let (Some(intro), Some(contact)) = cards else { return };
         let keys = &self.keyring;
         // Retired mailboxes get no drop, because the removed contact knows their read key.
@@ -270,12 +272,12 @@ impl Mesh {
             }
             for key in &self.relays.own {
                 let Some(relay) = self.relays.known.get_mut(key) else { continue };
-                let Some(fetching) = relay.fetching.get_mut(&mailbox) else { continue };
-                let open = matches!(fetching.stream, Stream::Open { .. });
-                if !open || fetching.shown == Some(card.seq()) {
+                let Some(fetching) = relay.pulls.get_mut(&mailbox) else { continue };
+                let open = matches!(fetching.stream, StreamState::Open { .. });
+                if !open || fetching.uploaded_card_seq == Some(card.seq()) {
                     continue;
                 }
-                fetching.shown = Some(card.seq());
+                fetching.uploaded_card_seq = Some(card.seq());
                 let blob = card_drop::seal(card, &mailbox, read_key, &mut *self.entropy);
                 let signature = relay_proof::card_drop::sign(secret, card.seq(), &blob);
                 let drop = CardDrop { seq: card.seq(), blob, signature: *signature.as_bytes() };

@@ -6,10 +6,10 @@ use tortalk_model::limits::relay::PURGE_KEYS_MAX;
 use tortalk_model::{MessageId, MonoMillis};
 
 use super::Relays;
-use crate::read::Read;
-use crate::relay::RelayAction;
+use crate::relay_io::RelayAction;
 use crate::step::Step;
-use crate::write::Evidence;
+use crate::store_read::Read;
+use crate::store_write::Evidence;
 
 /// Batching interval for purges. Each call costs the relay a search, and its per-address rate limit
 /// is shared with other clients and our own streams.
@@ -18,7 +18,7 @@ const PURGE_EVERY: Duration = Duration::from_secs(2);
 impl Relays {
     /// Queues a purge of a confirmed message's envelope at each relay that holds it and is up. A
     /// lost purge only wastes relay storage until expiry.
-    pub(crate) fn note_purges<R: Read>(
+    pub(crate) fn queue_relay_purges<R: Read>(
         &mut self,
         step: &Step<'_, R>,
         message_id: &MessageId,

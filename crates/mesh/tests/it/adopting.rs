@@ -7,12 +7,12 @@ use tortalk_keys::invite::Invite;
 use tortalk_keys::relay::RelayAddress;
 use tortalk_mesh::{Command, DeliveryState, Event, Read};
 
-use crate::relay_net::Net;
+use crate::relay_net::RelayNet;
 
 const HOUR: Duration = Duration::from_secs(3600);
 
 /// Alice, who has no relay, adds Bob by his invite with `text`.
-fn add_bob(net: &mut Net, text: &str) {
+fn add_bob(net: &mut RelayNet, text: &str) {
     let bob = &net.world.people[1];
     let invite = Invite::Full {
         identity: bob.identity(),
@@ -25,23 +25,23 @@ fn add_bob(net: &mut Net, text: &str) {
     net.world.command(0, add).expect("a new contact");
 }
 
-fn named(net: &Net, person: usize) -> Vec<RelayAddress> {
+fn named(net: &RelayNet, person: usize) -> Vec<RelayAddress> {
     let card = net.world.people[person].mesh.own_contact_card().expect("a card");
     card.contact().expect("for contacts").relays.clone()
 }
 
-fn waits(net: &Net) -> bool {
+fn waits(net: &RelayNet) -> bool {
     let contacts = net.world.people[0].store.contacts().expect("readable");
     contacts[0].asking.is_some() && contacts[0].requested.is_none()
 }
 
 // req: REQ-29, REQ-30, REQ-07
 #[test]
-fn who_has_no_relay_takes_that_of_the_invite_and_asks_once_it_is_registered() {
+fn user_without_relay_adopts_the_invites_and_requests_once_registered() {
     for text in ["we met on the ferry", ""] {
-        let mut net = Net::new(&[("alice", &[]), ("bob", &[0])], 1);
+        let mut net = RelayNet::new(&[("alice", &[]), ("bob", &[0])], 1);
         let relay = net.relays[0].address.clone();
-        net.relays[0].manners.unreachable = true;
+        net.relays[0].behaviour.unreachable = true;
         add_bob(&mut net, text);
         net.run();
         let adopted = Event::RelayAdopted { relay: relay.clone() };
@@ -50,7 +50,7 @@ fn who_has_no_relay_takes_that_of_the_invite_and_asks_once_it_is_registered() {
         net.restart(0);
         assert_eq!(net.world.people[0].mesh.adopted_relays(), std::slice::from_ref(&relay));
         assert!(named(&net, 0).is_empty());
-        net.relays[0].manners.unreachable = false;
+        net.relays[0].behaviour.unreachable = false;
         net.advance(HOUR);
         net.connect_again();
         net.advance(HOUR);
@@ -75,9 +75,9 @@ fn who_has_no_relay_takes_that_of_the_invite_and_asks_once_it_is_registered() {
 
 // req: REQ-30
 #[test]
-fn who_is_linked_is_asked_at_once() {
-    let mut net = Net::new(&[("alice", &[]), ("bob", &[0])], 1);
-    net.relays[0].manners.unreachable = true;
+fn linked_peer_is_requested_immediately() {
+    let mut net = RelayNet::new(&[("alice", &[]), ("bob", &[0])], 1);
+    net.relays[0].behaviour.unreachable = true;
     add_bob(&mut net, "across the lake");
     net.run();
     assert!(waits(&net));
@@ -90,12 +90,12 @@ fn who_is_linked_is_asked_at_once() {
 
 // req: REQ-30
 #[test]
-fn words_that_wait_are_a_text_when_the_card_for_contacts_comes() {
-    let mut net = Net::new(&[("alice", &[]), ("bob", &[0])], 1);
-    net.relays[0].manners.unreachable = true;
+fn deferred_request_becomes_a_text_when_the_contact_card_arrives() {
+    let mut net = RelayNet::new(&[("alice", &[]), ("bob", &[0])], 1);
+    net.relays[0].behaviour.unreachable = true;
     add_bob(&mut net, "with your card");
     net.introduce(0, 1);
-    net.relays[0].manners.unreachable = false;
+    net.relays[0].behaviour.unreachable = false;
     net.connect_again();
     net.advance(HOUR);
     assert_eq!(net.world.people[1].received(), ["with your card"]);
@@ -104,8 +104,8 @@ fn words_that_wait_are_a_text_when_the_card_for_contacts_comes() {
 
 // req: REQ-29, REQ-30
 #[test]
-fn who_has_set_a_relay_whose_key_is_not_known_waits_for_that_one() {
-    let mut net = Net::new(&[("alice", &[]), ("bob", &[0])], 2);
+fn configured_relay_with_unknown_key_prevents_adoption() {
+    let mut net = RelayNet::new(&[("alice", &[]), ("bob", &[0])], 2);
     net.world.people[0].config.awaits_relays = true;
     net.restart(0);
     add_bob(&mut net, "soon");
@@ -122,17 +122,17 @@ fn who_has_set_a_relay_whose_key_is_not_known_waits_for_that_one() {
 
 // req: REQ-31
 #[test]
-fn a_relay_of_the_settings_goes_before_one_that_was_taken() {
-    let mut net = Net::new(&[("alice", &[]), ("bob", &[0])], 2);
+fn configured_relay_takes_precedence_over_adopted() {
+    let mut net = RelayNet::new(&[("alice", &[]), ("bob", &[0])], 2);
     add_bob(&mut net, "");
     net.run();
     assert_eq!(named(&net, 0), [net.relays[0].address.clone()]);
     let own = net.relays[1].address.clone();
-    net.relays[1].manners.unreachable = true;
+    net.relays[1].behaviour.unreachable = true;
     net.world.people[0].set_relays(vec![own.clone()]);
     net.restart(0);
     assert_eq!(named(&net, 0), [net.relays[0].address.clone()], "it is not registered there");
-    net.relays[1].manners.unreachable = false;
+    net.relays[1].behaviour.unreachable = false;
     net.connect_again();
     net.run();
     assert_eq!(named(&net, 0), std::slice::from_ref(&own));
@@ -143,8 +143,8 @@ fn a_relay_of_the_settings_goes_before_one_that_was_taken() {
 
 // req: REQ-31
 #[test]
-fn a_relay_that_was_taken_and_then_set_is_named_beside_the_others() {
-    let mut net = Net::new(&[("alice", &[]), ("bob", &[0])], 2);
+fn adopted_relay_that_is_then_configured_is_listed() {
+    let mut net = RelayNet::new(&[("alice", &[]), ("bob", &[0])], 2);
     add_bob(&mut net, "");
     net.run();
     let both = vec![net.relays[0].address.clone(), net.relays[1].address.clone()];

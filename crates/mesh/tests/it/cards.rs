@@ -12,8 +12,8 @@ use tortalk_seal::{Body, SealingSecret};
 use tortalk_testkit::Seeded;
 use tortalk_wire::{AckResult, ByeReason, Frame, Msg};
 
-use crate::person::START_MS;
-use crate::puppet::{Puppet, Stage, as_frame, closed, frames, handed, msg};
+use crate::puppet::{Harness, Puppet, as_frame, closed, frames, handed, msg};
+use crate::test_node::START_MS;
 
 fn cards(actions: &[LinkAction]) -> Vec<Card> {
     let cards = frames(actions).filter_map(|frame| match frame {
@@ -27,7 +27,7 @@ fn cards(actions: &[LinkAction]) -> Vec<Card> {
 #[test]
 fn strangers_get_the_intro_card_and_contacts_the_contact_card() {
     let puppet = Puppet::new(1);
-    let mut stage = Stage::new();
+    let mut stage = Harness::new();
     let (link, _) = stage.link(&puppet, Role::Responder);
     let shown = cards(&stage.frame(link, puppet.hello()));
     assert!(shown.len() == 1 && shown[0].contact().is_none());
@@ -40,7 +40,7 @@ fn strangers_get_the_intro_card_and_contacts_the_contact_card() {
 #[test]
 fn a_card_that_the_contact_holds_is_not_sent_again() {
     let puppet = Puppet::new(1);
-    let mut stage = Stage::new();
+    let mut stage = Harness::new();
     stage.add(&puppet);
     let (link, _) = stage.link(&puppet, Role::Responder);
     let Frame::Hello(mut hello) = puppet.hello() else { panic!("a hello") };
@@ -54,10 +54,10 @@ fn a_card_that_the_contact_holds_is_not_sent_again() {
 fn a_card_of_somebody_else_or_a_broken_one_closes_the_link() {
     let puppet = Puppet::new(1);
     let other = Puppet::new(2);
-    let (mut stage, link) = Stage::with_contact(&puppet);
+    let (mut stage, link) = Harness::with_contact(&puppet);
     let actions = stage.frame(link, other.card_frame(START_MS + 1));
     assert_eq!(closed(&actions, link), Some(ByeReason::Protocol));
-    let (mut stage, link) = Stage::with_contact(&puppet);
+    let (mut stage, link) = Harness::with_contact(&puppet);
     let mut bytes = puppet.card(START_MS + 1, true).into_bytes();
     *bytes.last_mut().expect("not empty") ^= 1;
     let card = tortalk_wire::CardBytes::try_from(bytes.as_slice()).expect("within the limit");
@@ -67,9 +67,9 @@ fn a_card_of_somebody_else_or_a_broken_one_closes_the_link() {
 
 // req: LIM-07
 #[test]
-fn cards_beyond_two_a_second_are_not_looked_at() {
+fn cards_are_rate_limited_to_two_per_second() {
     let puppet = Puppet::new(1);
-    let mut stage = Stage::new();
+    let mut stage = Harness::new();
     let (link, _) = stage.link(&puppet, Role::Responder);
     stage.frame(link, as_frame(&puppet.card(1, false)));
     stage.frame(link, as_frame(&puppet.card(2, false)));
@@ -84,15 +84,15 @@ fn cards_beyond_two_a_second_are_not_looked_at() {
 
 // req: IDN-45, IDN-46
 #[test]
-fn a_card_from_far_ahead_replaces_only_if_its_owner_means_it() {
+fn future_card_replaces_only_if_sent_by_its_owner() {
     const HOUR_MS: u64 = 3_600_000;
     let mut puppet = Puppet::new(1);
-    let (mut stage, link) = Stage::with_contact(&puppet);
-    let held = |stage: &Stage, puppet: &Puppet| {
+    let (mut stage, link) = Harness::with_contact(&puppet);
+    let held = |stage: &Harness, puppet: &Puppet| {
         let contact = stage.person.mesh.contact(&puppet.identity.public()).expect("a contact");
         Card::parse(contact.card.as_deref().expect("a card")).expect("valid").seq()
     };
-    let passed = |stage: &mut Stage, puppet: &mut Puppet, seq: u64| {
+    let passed = |stage: &mut Harness, puppet: &mut Puppet, seq: u64| {
         let card = puppet.card(seq, true).into_bytes();
         let message = puppet.message(stage.person.identity(), Body::Card { card });
         let envelope = puppet.seal(&stage.person, &message);
@@ -118,9 +118,9 @@ fn a_card_from_far_ahead_replaces_only_if_its_owner_means_it() {
 
 // req: IDN-46
 #[test]
-fn a_card_without_a_key_left_gives_place_to_one_from_far_ahead() {
+fn expired_card_is_replaced_by_a_future_one() {
     let mut puppet = Puppet::new(1);
-    let (mut stage, _) = Stage::with_contact(&puppet);
+    let (mut stage, _) = Harness::with_contact(&puppet);
     stage.wait(Duration::from_secs(29 * 24 * 3600));
     puppet.not_before = stage.now.wall;
     let card = puppet.card(stage.now.wall.0 * 2, true).into_bytes();
@@ -132,7 +132,7 @@ fn a_card_without_a_key_left_gives_place_to_one_from_far_ahead() {
 #[test]
 fn a_new_name_makes_new_cards_with_a_higher_sequence_even_if_the_clock_went_back() {
     let puppet = Puppet::new(1);
-    let (mut stage, _) = Stage::with_contact(&puppet);
+    let (mut stage, _) = Harness::with_contact(&puppet);
     let before = stage.person.mesh.own_contact_card().expect("cards").seq();
     stage.person.clock_offset_ms = -1_000_000_000;
     let (outcome, actions) =
@@ -149,9 +149,9 @@ fn a_new_name_makes_new_cards_with_a_higher_sequence_even_if_the_clock_went_back
 
 // req: IDN-44
 #[test]
-fn whatever_a_card_says_a_new_one_is_made_when_that_has_changed() {
-    let mut stage = Stage::new();
-    let seq = |stage: &Stage| stage.person.mesh.own_contact_card().expect("cards").seq();
+fn card_is_resigned_when_any_field_changes() {
+    let mut stage = Harness::new();
+    let seq = |stage: &Harness| stage.person.mesh.own_contact_card().expect("cards").seq();
     assert_eq!(seq(&stage), START_MS);
     stage.person.restart();
     stage.feed(Input::Started);
@@ -173,7 +173,7 @@ fn whatever_a_card_says_a_new_one_is_made_when_that_has_changed() {
 #[test]
 fn a_card_from_a_file_makes_a_contact_that_can_be_written_to() {
     let puppet = Puppet::new(1);
-    let mut stage = Stage::new();
+    let mut stage = Harness::new();
     let card = puppet.card(START_MS, true).into_bytes();
     let import = |card: Vec<u8>| Command::ImportCard { card, name: String::new() };
     let (outcome, _) = stage.person.command(import(card), stage.now);
@@ -196,7 +196,7 @@ fn a_card_from_a_file_makes_a_contact_that_can_be_written_to() {
 #[test]
 fn a_message_waits_visibly_until_a_card_comes() {
     let puppet = Puppet::new(1);
-    let mut stage = Stage::new();
+    let mut stage = Harness::new();
     stage.add(&puppet);
     assert!(handed(&stage.send_text(&puppet, "no key yet")).is_empty());
     let (link, _) = stage.link(&puppet, Role::Responder);
@@ -209,10 +209,10 @@ fn a_message_waits_visibly_until_a_card_comes() {
 #[test]
 fn a_contacts_message_is_taken_whatever_is_wrong_with_the_card_in_it() {
     let mut puppet = Puppet::new(1);
-    let (mut stage, link) = Stage::with_contact(&puppet);
+    let (mut stage, link) = Harness::with_contact(&puppet);
     let me = stage.person.identity();
     let identity = puppet.identity.public();
-    let held = |stage: &Stage| {
+    let held = |stage: &Harness| {
         let contact = stage.person.mesh.contact(&identity).expect("a contact");
         contact.card.clone()
     };
@@ -244,10 +244,10 @@ fn a_contacts_message_is_taken_whatever_is_wrong_with_the_card_in_it() {
 
 // req: IDN-50
 #[test]
-fn a_clock_that_has_jumped_ahead_dates_no_card_before_it_is_believed() {
+fn jumped_clock_dates_no_card_until_trusted() {
     const HOUR: Duration = Duration::from_secs(3600);
-    let mut stage = Stage::new();
-    let renamed = |stage: &mut Stage, name: &str| {
+    let mut stage = Harness::new();
+    let renamed = |stage: &mut Harness, name: &str| {
         let (outcome, _) =
             stage.person.command(Command::SetOwnName { name: name.into() }, stage.now);
         outcome.expect("a good name");
@@ -273,7 +273,7 @@ fn a_clock_that_has_jumped_ahead_dates_no_card_before_it_is_believed() {
 #[test]
 fn strangers_see_no_sequence_of_the_card_for_contacts() {
     let puppet = Puppet::new(1);
-    let mut stage = Stage::new();
+    let mut stage = Harness::new();
     let said = |actions: &[LinkAction]| {
         frames(actions).find_map(|frame| match frame {
             Frame::Hello(hello) => Some(hello.my_card_seq),

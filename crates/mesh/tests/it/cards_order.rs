@@ -7,18 +7,18 @@ use tortalk_keys::card::Card;
 use tortalk_mesh::{Command, Input};
 use tortalk_seal::Body;
 
-use crate::person::START_MS;
-use crate::puppet::{Puppet, Stage, as_frame};
+use crate::puppet::{Harness, Puppet, as_frame};
+use crate::test_node::START_MS;
 
 const HOUR_MS: u64 = 3_600_000;
 
 /// The channel by which a card arrives.
 #[derive(Debug, Clone, Copy)]
-enum Way {
+enum Channel {
     /// From its owner on the link.
-    Shown,
+    Link,
     /// In a message from its owner.
-    Passed,
+    Message,
     /// As a file.
     File,
 }
@@ -26,15 +26,15 @@ enum Way {
 /// A card identified by the hour of its sequence. It may be older or newer than the initial card,
 /// but not far enough ahead to be deferred (IDN-46).
 #[derive(Debug, Clone, Copy)]
-struct Came {
+struct CardArrival {
     hour: u64,
     contact: bool,
-    way: Way,
+    way: Channel,
 }
 
-fn came() -> impl Strategy<Value = Came> {
-    let way = prop::sample::select(vec![Way::Shown, Way::Passed, Way::File]);
-    (0..60_u64, prop::bool::weighted(0.7), way).prop_map(|(hour, contact, way)| Came {
+fn any_arrival() -> impl Strategy<Value = CardArrival> {
+    let way = prop::sample::select(vec![Channel::Link, Channel::Message, Channel::File]);
+    (0..60_u64, prop::bool::weighted(0.7), way).prop_map(|(hour, contact, way)| CardArrival {
         hour,
         contact,
         way,
@@ -42,8 +42,8 @@ fn came() -> impl Strategy<Value = Came> {
 }
 
 /// Generates a list of cards and a shuffled copy with some duplicates.
-fn orders() -> impl Strategy<Value = (Vec<Came>, Vec<Came>)> {
-    prop::collection::vec(came(), 1..8).prop_flat_map(|cards| {
+fn orders() -> impl Strategy<Value = (Vec<CardArrival>, Vec<CardArrival>)> {
+    prop::collection::vec(any_arrival(), 1..8).prop_flat_map(|cards| {
         let twice = prop::collection::vec(prop::sample::select(cards.clone()), 0..4);
         let shuffled = twice.prop_flat_map({
             let cards = cards.clone();
@@ -58,29 +58,29 @@ const fn seq(hour: u64) -> u64 {
 }
 
 /// Returns the puppet's stored card after all of `cards` arrived, and again after a restart.
-fn held(cards: &[Came]) -> [Vec<u8>; 2] {
+fn held(cards: &[CardArrival]) -> [Vec<u8>; 2] {
     let mut puppet = Puppet::new(1);
-    let (mut stage, link) = Stage::with_contact(&puppet);
+    let (mut stage, link) = Harness::with_contact(&puppet);
     for came in cards {
         let card = puppet.card(seq(came.hour), came.contact);
         match came.way {
-            Way::Passed if came.contact => {
+            Channel::Message if came.contact => {
                 let body = Body::Card { card: card.into_bytes() };
                 let message = puppet.message(stage.person.identity(), body);
                 let envelope = puppet.seal(&stage.person, &message);
                 stage.hand_over(link, envelope.as_bytes());
             }
-            Way::File => {
+            Channel::File => {
                 let import = Command::ImportCard { card: card.into_bytes(), name: String::new() };
                 // Older cards and intro cards are rejected with an error.
                 drop(stage.person.command(import, stage.now).0);
             }
-            Way::Shown | Way::Passed => drop(stage.frame(link, as_frame(&card))),
+            Channel::Link | Channel::Message => drop(stage.frame(link, as_frame(&card))),
         }
         // Stay within the limit of two cards per second and link.
         stage.wait(Duration::from_secs(1));
     }
-    let of = |stage: &Stage| {
+    let of = |stage: &Harness| {
         let contact = stage.person.mesh.contact(&puppet.identity.public()).expect("a contact");
         contact.card.clone().expect("the first card at least")
     };

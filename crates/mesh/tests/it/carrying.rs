@@ -15,8 +15,8 @@ use tortalk_wire::{
     Ack, AckResult, EnvelopeBytes, EnvelopeIds, Frame, Msg, RefusalReason, StampBytes,
 };
 
-use crate::person::{START_MS, WEEK_MS};
-use crate::puppet::{Puppet, Stage, ack, handed, refused};
+use crate::puppet::{Harness, Puppet, ack, handed, refused};
+use crate::test_node::{START_MS, WEEK_MS};
 use crate::world::World;
 
 const SECOND: Duration = Duration::from_secs(1);
@@ -96,13 +96,13 @@ pub(crate) fn with_ttl(envelope: &Envelope, ttl: u8) -> Frame {
     Frame::Msg(Msg { ttl, stamp: StampBytes::from([9; 16]), envelope })
 }
 
-pub(crate) fn held_ttl(stage: &Stage, id: &EnvelopeId) -> Option<u8> {
+pub(crate) fn held_ttl(stage: &Harness, id: &EnvelopeId) -> Option<u8> {
     stage.person.store.envelope(id).expect("readable").map(|held| held.ttl)
 }
 
 /// Sets up Bob as an offline contact and the carriers as linked contacts.
-fn with_carriers(bob: &Puppet, carriers: &[Puppet]) -> (Stage, Vec<LinkId>) {
-    let (mut stage, link) = Stage::with_contact(bob);
+fn with_carriers(bob: &Puppet, carriers: &[Puppet]) -> (Harness, Vec<LinkId>) {
+    let (mut stage, link) = Harness::with_contact(bob);
     stage.feed(Input::LinkDown { link });
     let links = carriers.iter().map(|carrier| {
         stage.add(carrier);
@@ -166,7 +166,7 @@ fn what_is_carried_for_a_mailbox_that_was_replaced_still_arrives() {
 
 // req: CAR-24
 #[test]
-fn a_carrier_that_starts_anew_in_between_still_has_it() {
+fn carried_envelope_survives_a_carrier_restart() {
     let mut world = three();
     let id = world.send(0, 2, "kept");
     meet(&mut world, 0, 1);
@@ -342,7 +342,7 @@ fn what_is_not_held_any_more_is_not_offered() {
 
 // req: CAR-15
 #[test]
-fn a_recipient_who_is_here_comes_first() {
+fn linked_recipient_is_served_first() {
     let bob = Puppet::new(1);
     let (mut stage, links) = with_carriers(&bob, &[Puppet::new(2)]);
     let to_bob = stage.introduce(&bob);
@@ -407,7 +407,7 @@ fn two_people_who_are_linked_trouble_nobody_else() {
 
 // req: CAR-17, CAR-06
 #[test]
-fn a_timed_try_goes_round_again_to_contacts_who_do_not_have_it() {
+fn timed_retry_reoffers_to_contacts_without_a_copy() {
     let bob = Puppet::new(1);
     let carriers: Vec<_> = (2..9).map(Puppet::new).collect();
     let (mut stage, links) = with_carriers(&bob, &carriers[..5]);
@@ -456,7 +456,8 @@ fn at_most_eight_hold_a_message_before_the_first_timed_try() {
     for id in &ids {
         let message = world.people[0].store.outgoing(id).expect("readable").expect("ours");
         let envelope = message.envelope_id.expect("sealed");
-        let holds = |person: &&crate::person::Person| person.store.holds(&envelope).expect("ok");
+        let holds =
+            |person: &&crate::test_node::TestNode| person.store.holds(&envelope).expect("ok");
         let holders = world.people.iter().filter(holds).count();
         assert!((4..=8).contains(&holders), "{holders} hold it");
         most = most.max(holders);
@@ -502,7 +503,7 @@ fn a_carrier_with_another_clock_makes_the_origin_seal_once_for_it() {
 
 // req: CAR-22
 #[test]
-fn a_full_carrier_is_asked_again_when_it_says() {
+fn full_carrier_is_retried_after_its_hint() {
     let bob = Puppet::new(1);
     let (mut stage, links) = with_carriers(&bob, &[Puppet::new(2)]);
     let id = offered(&stage.send_text(&bob, "later"), links[0])[0];

@@ -8,12 +8,12 @@ use tortalk_seal::{Body, Draft, ResendRequest, SignedMessage};
 use tortalk_store::Rows;
 use tortalk_wire::AckResult;
 
-use crate::person::START_MS;
-use crate::puppet::{Puppet, Stage, ack, handed, msg};
+use crate::puppet::{Harness, Puppet, ack, handed, msg};
+use crate::test_node::START_MS;
 
 const MINUTE: Duration = Duration::from_secs(60);
 
-fn numbered(puppet: &Puppet, stage: &Stage, chain: u8, counter: u64) -> SignedMessage {
+fn numbered(puppet: &Puppet, stage: &Harness, chain: u8, counter: u64) -> SignedMessage {
     let nonce = 16 * chain + u8::try_from(counter).expect("small");
     let draft = Draft {
         audience: stage.person.identity(),
@@ -27,12 +27,12 @@ fn numbered(puppet: &Puppet, stage: &Stage, chain: u8, counter: u64) -> SignedMe
     SignedMessage::sign(&puppet.identity, draft).expect("a text")
 }
 
-fn bring(stage: &mut Stage, link: LinkId, puppet: &mut Puppet, counter: u64) -> Vec<Body> {
+fn bring(stage: &mut Harness, link: LinkId, puppet: &mut Puppet, counter: u64) -> Vec<Body> {
     bring_in(stage, link, puppet, 3, counter)
 }
 
 fn bring_in(
-    stage: &mut Stage,
+    stage: &mut Harness,
     link: LinkId,
     puppet: &mut Puppet,
     chain: u8,
@@ -46,7 +46,7 @@ fn bring_in(
 
 /// The puppet acknowledges the envelopes it was handed and returns their bodies.
 fn take(
-    stage: &mut Stage,
+    stage: &mut Harness,
     link: LinkId,
     puppet: &Puppet,
     sent: &[(tortalk_wire::Msg, tortalk_model::EnvelopeId)],
@@ -59,12 +59,12 @@ fn take(
     bodies
 }
 
-fn wait(stage: &mut Stage, link: LinkId, puppet: &Puppet, time: Duration) -> Vec<Body> {
+fn wait(stage: &mut Harness, link: LinkId, puppet: &Puppet, time: Duration) -> Vec<Body> {
     let sent = handed(&stage.wait(time));
     take(stage, link, puppet, &sent)
 }
 
-fn told(stage: &Stage) -> Vec<u64> {
+fn reported_gaps(stage: &Harness) -> Vec<u64> {
     let gaps = stage.person.events.iter().filter_map(|event| match event {
         Event::Gap { missing, .. } => Some(*missing),
         _ => None,
@@ -73,7 +73,7 @@ fn told(stage: &Stage) -> Vec<u64> {
 }
 
 /// Sends a text and returns its chain id and counter.
-fn place(stage: &mut Stage, to: &Puppet, text: &str) -> (ChainId, u64) {
+fn chain_position(stage: &mut Harness, to: &Puppet, text: &str) -> (ChainId, u64) {
     let sent = handed(&stage.send_text(to, text));
     let envelope = Envelope::parse(sent[0].0.envelope.to_vec()).expect("ours");
     let opened = tortalk_seal::open(&envelope, &to.sealing, &to.identity.public());
@@ -85,16 +85,16 @@ fn place(stage: &mut Stage, to: &Puppet, text: &str) -> (ChainId, u64) {
 #[test]
 fn texts_are_numbered_in_a_chain_for_each_contact() {
     let (mut bob, carol) = (Puppet::new(1), Puppet::new(2));
-    let (mut stage, link) = Stage::with_contact(&bob);
-    let (chain, first) = place(&mut stage, &bob, "one");
+    let (mut stage, link) = Harness::with_contact(&bob);
+    let (chain, first) = chain_position(&mut stage, &bob, "one");
     // A receipt does not consume a counter.
     assert_eq!(bring(&mut stage, link, &mut bob, 1).len(), 1);
     stage.add(&carol);
     stage.introduce(&carol);
-    let (other, number) = place(&mut stage, &carol, "to somebody else");
+    let (other, number) = chain_position(&mut stage, &carol, "to somebody else");
     assert_eq!((first, number), (1, 1));
-    assert_eq!(place(&mut stage, &bob, "two"), (chain, 2));
-    assert_eq!(place(&mut stage, &carol, "again"), (other, 2));
+    assert_eq!(chain_position(&mut stage, &bob, "two"), (chain, 2));
+    assert_eq!(chain_position(&mut stage, &carol, "again"), (other, 2));
     assert_ne!(chain, other);
 }
 
@@ -102,36 +102,36 @@ fn texts_are_numbered_in_a_chain_for_each_contact() {
 #[test]
 fn a_gap_is_shown_after_a_minute_with_its_exact_size_until_it_closes() {
     let mut puppet = Puppet::new(1);
-    let (mut stage, link) = Stage::with_contact(&puppet);
+    let (mut stage, link) = Harness::with_contact(&puppet);
     for counter in [1, 2, 6, 9] {
         bring(&mut stage, link, &mut puppet, counter);
     }
     stage.wait(MINUTE - Duration::from_millis(1));
-    assert_eq!(told(&stage), [] as [u64; 0]);
+    assert_eq!(reported_gaps(&stage), [] as [u64; 0]);
     stage.wait(Duration::from_millis(1));
-    assert_eq!(told(&stage), [5]);
+    assert_eq!(reported_gaps(&stage), [5]);
     // The gap survives a restart and is reported again.
     stage.person.restart();
     stage.feed(tortalk_mesh::Input::Started);
     stage.wait(MINUTE);
-    assert_eq!(told(&stage), [5, 5]);
+    assert_eq!(reported_gaps(&stage), [5, 5]);
     let link = stage.introduce(&puppet);
     for counter in [4, 3, 5, 7, 8] {
         bring(&mut stage, link, &mut puppet, counter);
     }
-    assert_eq!(told(&stage), [5, 5, 4, 3, 2, 1, 0]);
+    assert_eq!(reported_gaps(&stage), [5, 5, 4, 3, 2, 1, 0]);
     // A message that arrives in time causes no gap.
     bring(&mut stage, link, &mut puppet, 11);
     bring(&mut stage, link, &mut puppet, 10);
     stage.wait(10 * MINUTE);
-    assert_eq!(told(&stage).len(), 7);
+    assert_eq!(reported_gaps(&stage).len(), 7);
 }
 
 // req: DLV-23
 #[test]
-fn what_comes_late_of_an_earlier_chain_opens_no_gap() {
+fn late_message_of_an_earlier_chain_opens_no_gap() {
     let mut puppet = Puppet::new(1);
-    let (mut stage, link) = Stage::with_contact(&puppet);
+    let (mut stage, link) = Harness::with_contact(&puppet);
     // The sender starts a new chain and its messages are reordered. Counter 0 is in no chain.
     for (chain, counter) in [(3, 1), (3, 2), (4, 1), (3, 4), (9, 0), (4, 2), (3, 3), (4, 3)] {
         bring_in(&mut stage, link, &mut puppet, chain, counter);
@@ -141,14 +141,14 @@ fn what_comes_late_of_an_earlier_chain_opens_no_gap() {
     let link = stage.introduce(&puppet);
     bring_in(&mut stage, link, &mut puppet, 3, 5);
     stage.wait(MINUTE);
-    assert_eq!(told(&stage), [] as [u64; 0]);
+    assert_eq!(reported_gaps(&stage), [] as [u64; 0]);
     // A gap in the newest chain is reported.
     bring_in(&mut stage, link, &mut puppet, 4, 6);
     stage.wait(MINUTE);
-    assert_eq!(told(&stage), [2]);
+    assert_eq!(reported_gaps(&stage), [2]);
 }
 
-fn asks(bodies: &[Body]) -> Vec<(u64, u64)> {
+fn resend_requests(bodies: &[Body]) -> Vec<(u64, u64)> {
     let requests = bodies.iter().filter_map(|body| match body {
         Body::ResendRequest(request) => Some((request.from, request.to)),
         _ => None,
@@ -158,30 +158,30 @@ fn asks(bodies: &[Body]) -> Vec<(u64, u64)> {
 
 // req: DLV-22
 #[test]
-fn what_is_missing_for_long_is_asked_for_once_an_hour() {
+fn old_gap_is_requested_once_an_hour() {
     let mut puppet = Puppet::new(1);
-    let (mut stage, link) = Stage::with_contact(&puppet);
+    let (mut stage, link) = Harness::with_contact(&puppet);
     for counter in [1, 4, 6] {
         bring(&mut stage, link, &mut puppet, counter);
     }
     let sent = wait(&mut stage, link, &puppet, 10 * MINUTE - Duration::from_millis(1));
-    assert_eq!(asks(&sent), []);
+    assert_eq!(resend_requests(&sent), []);
     let sent = handed(&stage.wait(Duration::from_millis(1)));
-    assert_eq!(asks(&take(&mut stage, link, &puppet, &sent)), [(2, 5)]);
+    assert_eq!(resend_requests(&take(&mut stage, link, &puppet, &sent)), [(2, 5)]);
     // Without a receipt the request stays open: it is retried, not recreated.
     for _ in 0..12 {
-        for (from, to) in asks(&wait(&mut stage, link, &puppet, 10 * MINUTE)) {
+        for (from, to) in resend_requests(&wait(&mut stage, link, &puppet, 10 * MINUTE)) {
             assert_eq!((from, to), (2, 5), "the same message again");
         }
     }
     // After its receipt, the next request follows.
-    confirm_question(&mut stage, link, &mut puppet);
+    confirm_resend_request(&mut stage, link, &mut puppet);
     let sent = wait(&mut stage, link, &puppet, 60 * MINUTE);
-    assert_eq!(asks(&sent), [(2, 5)]);
+    assert_eq!(resend_requests(&sent), [(2, 5)]);
 }
 
 /// The puppet confirms the resend request that is held for it.
-fn confirm_question(stage: &mut Stage, link: LinkId, puppet: &mut Puppet) {
+fn confirm_resend_request(stage: &mut Harness, link: LinkId, puppet: &mut Puppet) {
     use tortalk_mesh::Read as _;
     let chain = stage.person.mesh.contact(&puppet.identity.public()).expect("a contact");
     let asked = chain.their_chain.as_ref().expect("a chain").asked.expect("asked");
@@ -198,12 +198,12 @@ fn confirm_question(stage: &mut Stage, link: LinkId, puppet: &mut Puppet) {
     stage.frame(link, msg(&envelope));
 }
 
-fn chain_of(stage: &Stage, puppet: &Puppet) -> ChainId {
+fn chain_of(stage: &Harness, puppet: &Puppet) -> ChainId {
     stage.person.mesh.contact(&puppet.identity.public()).expect("a contact").chain_id
 }
 
 fn ask(
-    stage: &mut Stage,
+    stage: &mut Harness,
     link: LinkId,
     puppet: &mut Puppet,
     chain_id: ChainId,
@@ -223,9 +223,9 @@ fn ask(
 
 // req: DLV-17, DLV-19
 #[test]
-fn who_asks_gets_what_was_written_to_them_delivered_or_not() {
+fn resend_includes_delivered_and_undelivered_messages() {
     let mut puppet = Puppet::new(1);
-    let (mut stage, link) = Stage::with_contact(&puppet);
+    let (mut stage, link) = Harness::with_contact(&puppet);
     let mut ids = Vec::new();
     for i in 1..=300 {
         let sent = handed(&stage.send_text(&puppet, &format!("{i}")));
@@ -264,9 +264,9 @@ fn who_asks_gets_what_was_written_to_them_delivered_or_not() {
 
 // req: DLV-19, DLV-32
 #[test]
-fn who_lost_all_that_came_later_may_ask_four_times_and_need_not_know_the_chain() {
+fn open_ended_resend_is_allowed_four_times_without_chain_id() {
     let mut puppet = Puppet::new(1);
-    let (mut stage, link) = Stage::with_contact(&puppet);
+    let (mut stage, link) = Harness::with_contact(&puppet);
     for text in ["one", "two"] {
         for (sent, id) in handed(&stage.send_text(&puppet, text)) {
             stage.frame(link, ack(id, AckResult::Stored));
@@ -284,7 +284,7 @@ fn who_lost_all_that_came_later_may_ask_four_times_and_need_not_know_the_chain()
     assert_eq!(ask(&mut stage, link, &mut puppet, known, (2, u64::MAX)), ["two"]);
 }
 
-fn confirm(stage: &mut Stage, link: LinkId, puppet: &mut Puppet, sent: &tortalk_wire::Msg) {
+fn confirm(stage: &mut Harness, link: LinkId, puppet: &mut Puppet, sent: &tortalk_wire::Msg) {
     let envelope = tortalk_model::Envelope::parse(sent.envelope.to_vec()).expect("ours");
     let opened = tortalk_seal::open(&envelope, &puppet.sealing, &puppet.identity.public());
     let opened = opened.expect("for the puppet");
@@ -300,11 +300,11 @@ fn confirm(stage: &mut Stage, link: LinkId, puppet: &mut Puppet, sent: &tortalk_
 
 // req: DLV-33, DLV-34
 #[test]
-fn what_had_come_long_ago_is_not_drawn_out_by_asking_and_the_user_hears_of_the_rest() {
+fn old_messages_are_not_resent_and_resends_are_reported() {
     const DAY: Duration = Duration::from_secs(24 * 3600);
     let mut puppet = Puppet::new(1);
-    let (mut stage, link) = Stage::with_contact(&puppet);
-    let say = |stage: &mut Stage, puppet: &mut Puppet, text: &str| {
+    let (mut stage, link) = Harness::with_contact(&puppet);
+    let say = |stage: &mut Harness, puppet: &mut Puppet, text: &str| {
         for (sent, id) in handed(&stage.send_text(puppet, text)) {
             stage.frame(link, ack(id, AckResult::Stored));
             confirm(stage, link, puppet, &sent);
@@ -329,20 +329,20 @@ fn what_had_come_long_ago_is_not_drawn_out_by_asking_and_the_user_hears_of_the_r
 #[test]
 fn of_many_gaps_sixty_four_are_known() {
     let mut puppet = Puppet::new(1);
-    let (mut stage, link) = Stage::with_contact(&puppet);
+    let (mut stage, link) = Harness::with_contact(&puppet);
     for counter in (1..=150).step_by(2) {
         bring(&mut stage, link, &mut puppet, counter);
     }
     stage.wait(MINUTE);
-    assert_eq!(told(&stage), [64]);
+    assert_eq!(reported_gaps(&stage), [64]);
 }
 
 // req: DLV-20
 #[test]
-fn a_message_tried_in_vain_is_sealed_to_the_next_key_at_once() {
+fn unconfirmed_message_is_resealed_to_a_new_key_at_once() {
     for tried in [false, true] {
         let mut puppet = Puppet::new(1);
-        let (mut stage, link) = Stage::with_contact(&puppet);
+        let (mut stage, link) = Harness::with_contact(&puppet);
         let sent = handed(&stage.send_text(&puppet, "where are you?"));
         stage.frame(link, ack(sent[0].1, AckResult::Stored));
         stage.feed(tortalk_mesh::Input::LinkDown { link });
@@ -359,7 +359,7 @@ fn a_message_tried_in_vain_is_sealed_to_the_next_key_at_once() {
     }
 }
 
-fn held_key(stage: &Stage, puppet: &Puppet) -> tortalk_model::KeyId {
+fn held_key(stage: &Harness, puppet: &Puppet) -> tortalk_model::KeyId {
     use tortalk_mesh::Read as _;
     let identity = puppet.identity.public();
     let history = stage.person.store.history(Some(&identity), Rows::ALL, 9).expect("readable");

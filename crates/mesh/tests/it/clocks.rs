@@ -7,8 +7,8 @@ use tortalk_mesh::{Command, DeliveryState, Input, Outcome};
 use tortalk_model::{MessageId, UnixMillis};
 use tortalk_wire::{AckResult, Frame};
 
-use crate::person::{Person, START_MS, WEEK_MS};
-use crate::puppet::{Puppet, Stage, ack, handed};
+use crate::puppet::{Harness, Puppet, ack, handed};
+use crate::test_node::{START_MS, TestNode, WEEK_MS};
 use crate::world::World;
 
 const YEAR_MS: i64 = 365 * 24 * 3_600_000;
@@ -17,7 +17,8 @@ const YEAR_MS: i64 = 365 * 24 * 3_600_000;
 #[test]
 fn two_people_talk_whatever_their_clocks_say() {
     for (alice, bob) in [(0, YEAR_MS), (0, -YEAR_MS), (YEAR_MS, -YEAR_MS), (-10 * YEAR_MS, 0)] {
-        let people = vec![Person::with_clock("alice", 1, alice), Person::with_clock("bob", 2, bob)];
+        let people =
+            vec![TestNode::with_clock("alice", 1, alice), TestNode::with_clock("bob", 2, bob)];
         let mut world = World::of(people);
         world.befriend(0, 1);
         world.connect(0, 1);
@@ -55,7 +56,7 @@ fn a_contact_whose_clock_is_behind_is_not_sent_everything_twice() {
     for offset in [-YEAR_MS, YEAR_MS] {
         let mut puppet = Puppet::new(1);
         puppet.not_before = UnixMillis(START_MS.saturating_add_signed(offset) - 1000);
-        let mut stage = Stage::new();
+        let mut stage = Harness::new();
         stage.add(&puppet);
         let (link, _) = stage.link(&puppet, Role::Responder);
         let now = UnixMillis(START_MS.saturating_add_signed(offset));
@@ -67,7 +68,7 @@ fn a_contact_whose_clock_is_behind_is_not_sent_everything_twice() {
         assert!(handed(&stage.wait(Duration::from_secs(60))).is_empty(), "{offset}");
         stage.feed(Input::LinkDown { link });
         // It is resealed when it nears expiry by the contact's clock.
-        let pending = |stage: &Stage| {
+        let pending = |stage: &Harness| {
             use tortalk_mesh::Read;
             let pending = stage.person.store.pending_for(&puppet.identity.public(), None, 9);
             pending.expect("readable")
@@ -82,10 +83,10 @@ fn a_contact_whose_clock_is_behind_is_not_sent_everything_twice() {
 
 // req: GSP-41
 #[test]
-fn a_clock_that_went_back_does_not_put_off_the_next_try() {
+fn backward_clock_jump_does_not_delay_the_next_retry() {
     let puppet = Puppet::new(1);
     for restart in [false, true] {
-        let mut stage = Stage::new();
+        let mut stage = Harness::new();
         stage.person.clock_offset_ms = YEAR_MS;
         stage.add(&puppet);
         let link = stage.introduce(&puppet);
@@ -109,7 +110,7 @@ fn a_clock_that_went_back_does_not_put_off_the_next_try() {
     }
 }
 
-fn sent(stage: &mut Stage, puppet: &Puppet) -> MessageId {
+fn sent(stage: &mut Harness, puppet: &Puppet) -> MessageId {
     let command = Command::SendText { to: puppet.identity.public(), text: "hello?".into() };
     match stage.person.command(command, stage.now).0 {
         Ok(Outcome::Queued { message_id, .. }) => message_id,
@@ -122,10 +123,10 @@ fn sent(stage: &mut Stage, puppet: &Puppet) -> MessageId {
 fn a_clock_that_is_wrong_for_a_moment_gives_nothing_up() {
     use tortalk_mesh::Read;
     let puppet = Puppet::new(1);
-    let (mut stage, link) = Stage::with_contact(&puppet);
+    let (mut stage, link) = Harness::with_contact(&puppet);
     stage.feed(Input::LinkDown { link });
     let id = sent(&mut stage, &puppet);
-    let state = |stage: &Stage| {
+    let state = |stage: &Harness| {
         let message = stage.person.store.outgoing(&id).expect("readable").expect("ours");
         DeliveryState::of(&message)
     };

@@ -32,7 +32,7 @@ enum Step {
     Cut(usize),
     Silence(usize),
     /// Texts are sent into dead links before a new link exists.
-    IntoNothing {
+    SendIntoDeadLink {
         from: usize,
         texts: usize,
     },
@@ -73,7 +73,7 @@ fn step() -> impl Strategy<Value = Step> {
         2 => Just(Step::BothDial),
         3 => any::<usize>().prop_map(Step::Cut),
         1 => any::<usize>().prop_map(Step::Silence),
-        3 => (person(), 1..4usize).prop_map(|(from, texts)| Step::IntoNothing { from, texts }),
+        3 => (person(), 1..4usize).prop_map(|(from, texts)| Step::SendIntoDeadLink { from, texts }),
         2 => anybody().prop_map(Step::Restart),
         2 => anybody().prop_map(Step::DiskFails),
         2 => person().prop_map(Step::ChangeKey),
@@ -105,30 +105,33 @@ proptest! {
         last in 0..2usize,
     ) {
         let is_set = |step: &Step| matches!(step, Step::SetClock { .. });
-        tell(steps.iter().filter(|step| clocks_are_set || !is_set(step)), last)?;
+        run_scenario(steps.iter().filter(|step| clocks_are_set || !is_set(step)), last)?;
     }
 }
 
 /// An envelope resealed for a carrier whose clock is 20 days ahead expires by that clock.
 #[test]
-fn a_carrier_forgets_what_it_took_while_its_clock_was_ahead() {
+fn carrier_expires_envelopes_taken_while_its_clock_was_ahead() {
     let steps = [
         Step::Part,
         Step::SetClock { who: CARRIER, offset_ms: 20 * DAY_MS },
         Step::Send { from: 0, texts: 1 },
-        Step::IntoNothing { from: 1, texts: 2 },
+        Step::SendIntoDeadLink { from: 1, texts: 2 },
         Step::Meet { who: 1 },
         Step::Rounds(8),
         Step::Wait(6),
         Step::ChangeKey(0),
     ];
-    tell(steps.iter(), 0).expect("it ends as every story");
+    run_scenario(steps.iter(), 0).expect("it ends as every story");
 }
 
-fn tell<'a>(steps: impl Iterator<Item = &'a Step>, last: usize) -> Result<(), TestCaseError> {
-    let mut story = Story::new();
-    steps.for_each(|step| story.take(step));
-    story.calm();
+fn run_scenario<'a>(
+    steps: impl Iterator<Item = &'a Step>,
+    last: usize,
+) -> Result<(), TestCaseError> {
+    let mut story = Scenario::new();
+    steps.for_each(|step| story.apply(step));
+    story.clear_failures();
     story.check_links()?;
     story.lose_the_link_of(last);
     story.check_links()?;
@@ -140,7 +143,7 @@ fn tell<'a>(steps: impl Iterator<Item = &'a Step>, last: usize) -> Result<(), Te
 /// The third user, who only carries.
 const CARRIER: usize = 2;
 
-struct Story {
+struct Scenario {
     world: World,
     /// Texts and their message ids, per sender.
     sent: [Vec<(String, MessageId)>; 2],
@@ -151,7 +154,7 @@ struct Story {
     ahead_ms: i64,
 }
 
-impl Story {
+impl Scenario {
     fn new() -> Self {
         let mut world = World::new(&["alice", "bob", "carol"]);
         world.pace = Duration::from_secs(600);
@@ -166,7 +169,7 @@ impl Story {
         Self { world, sent, blocked: [false; 2], clocks_set: false, ahead_ms: 0 }
     }
 
-    fn take(&mut self, step: &Step) {
+    fn apply(&mut self, step: &Step) {
         match *step {
             Step::Send { from, texts } => self.send(from, texts),
             Step::Connect { from } => {
@@ -176,7 +179,7 @@ impl Story {
                 self.world.connect(who, CARRIER);
             }
             Step::Part => {
-                for id in self.world.cables_between(0, 1) {
+                for id in self.world.connections_between(0, 1) {
                     self.world.cut(id);
                 }
             }
@@ -194,8 +197,8 @@ impl Story {
                     self.world.silence(id);
                 }
             }
-            Step::IntoNothing { from, texts } => {
-                for id in self.world.cables_between(0, 1) {
+            Step::SendIntoDeadLink { from, texts } => {
+                for id in self.world.connections_between(0, 1) {
                     self.world.silence(id);
                 }
                 self.send(from, texts);
@@ -217,7 +220,7 @@ impl Story {
     }
 
     fn cable(&self, n: usize) -> Option<u64> {
-        let ids = self.world.cable_ids();
+        let ids = self.world.connection_ids();
         ids.get(n.checked_rem(ids.len())?).copied()
     }
 
@@ -251,7 +254,7 @@ impl Story {
     }
 
     /// Removes all injected failures.
-    fn calm(&mut self) {
+    fn clear_failures(&mut self) {
         for who in 0..3 {
             self.world.people[who].fails_next = false;
             self.world.people[who].clock_offset_ms = 0;
@@ -270,7 +273,7 @@ impl Story {
         self.world.connect(from, 1 - from);
         self.world.run();
         self.world.advance(Duration::from_secs(6));
-        self.take(&Step::IntoNothing { from, texts: 2 });
+        self.apply(&Step::SendIntoDeadLink { from, texts: 2 });
         self.world.run();
         self.world.connect(1 - from, from);
         self.world.run();
@@ -279,7 +282,7 @@ impl Story {
 
     /// Checks that nothing is pending while a link is up.
     fn check_links(&self) -> Result<(), TestCaseError> {
-        let links = self.world.cables_between(0, 1).len();
+        let links = self.world.connections_between(0, 1).len();
         if self.clocks_set || links == 0 {
             return Ok(());
         }

@@ -9,7 +9,7 @@ use crate::world::World;
 
 // req: GSP-28, DLV-11, DLV-12
 #[test]
-fn two_people_talk_and_both_see_what_became_of_it() {
+fn two_users_talk_and_see_delivery_states() {
     let mut world = World::pair();
     let hello = world.send(0, 1, "hello Bob");
     assert_eq!(world.state(0, &hello), DeliveryState::Queued, "nothing has moved yet");
@@ -39,7 +39,7 @@ fn what_is_written_while_the_other_is_away_arrives_once_and_in_order() {
 
 // req: GSP-27
 #[test]
-fn a_link_that_breaks_at_every_possible_moment_neither_loses_nor_doubles() {
+fn link_failure_at_any_point_neither_loses_nor_duplicates() {
     for bytes in (0..40_000).step_by(997) {
         let mut world = World::pair();
         let before = world.bytes;

@@ -10,12 +10,12 @@ use tortalk_model::{ChainId, EnvelopeId, MessageId, SignedHash};
 use tortalk_seal::{Body, BodyType, OpenedMessage, ReceiptEntry, ReceiptKind, ResendRequest, open};
 use tortalk_wire::{AckResult, Frame, Msg, RefusalReason};
 
-use crate::person::{Person, START_MS};
-use crate::puppet::{Puppet, Stage, ack, handed, msg, refused};
+use crate::puppet::{Harness, Puppet, ack, handed, msg, refused};
+use crate::test_node::{START_MS, TestNode};
 use crate::world::World;
 
 /// Sends a text to the puppet and returns the opened message and its envelope id.
-fn sent(stage: &mut Stage, puppet: &Puppet, text: &str) -> (OpenedMessage, EnvelopeId) {
+fn sent(stage: &mut Harness, puppet: &Puppet, text: &str) -> (OpenedMessage, EnvelopeId) {
     let actions = stage.send_text(puppet, text);
     let (msg, id) = handed(&actions).pop().expect("handed over at once");
     (opened(&msg, puppet), id)
@@ -26,7 +26,7 @@ fn opened(msg: &Msg, puppet: &Puppet) -> OpenedMessage {
     open(&envelope, &puppet.sealing, &puppet.identity.public()).expect("for the puppet")
 }
 
-fn state(person: &Person, id: &MessageId) -> DeliveryState {
+fn state(person: &TestNode, id: &MessageId) -> DeliveryState {
     let message = person.store.outgoing(id).expect("readable").expect("ours");
     DeliveryState::of(&message)
 }
@@ -37,7 +37,12 @@ fn entry(message: &OpenedMessage, kind: ReceiptKind) -> ReceiptEntry {
 }
 
 /// Hands over a receipt from `puppet` and returns the acknowledgement's result.
-fn receipt(stage: &mut Stage, link: LinkId, puppet: &mut Puppet, entry: ReceiptEntry) -> AckResult {
+fn receipt(
+    stage: &mut Harness,
+    link: LinkId,
+    puppet: &mut Puppet,
+    entry: ReceiptEntry,
+) -> AckResult {
     let receipt = puppet.message(stage.person.identity(), Body::Receipt(vec![entry]));
     let envelope = puppet.seal(&stage.person, &receipt);
     stage.hand_over(link, envelope.as_bytes()).result
@@ -47,7 +52,7 @@ fn receipt(stage: &mut Stage, link: LinkId, puppet: &mut Puppet, entry: ReceiptE
 #[test]
 fn each_state_has_its_evidence_and_survives_a_restart() {
     let mut puppet = Puppet::new(1);
-    let (mut stage, link) = Stage::with_contact(&puppet);
+    let (mut stage, link) = Harness::with_contact(&puppet);
     let (message, envelope_id) = sent(&mut stage, &puppet, "hello");
     let id = message.message_id();
     assert_eq!(state(&stage.person, &id), DeliveryState::Queued, "sent is not handed");
@@ -71,7 +76,7 @@ fn each_state_has_its_evidence_and_survives_a_restart() {
 #[test]
 fn a_refusal_is_no_evidence() {
     let puppet = Puppet::new(1);
-    let (mut stage, link) = Stage::with_contact(&puppet);
+    let (mut stage, link) = Harness::with_contact(&puppet);
     let (message, envelope_id) = sent(&mut stage, &puppet, "hello");
     stage.frame(link, ack(envelope_id, refused(RefusalReason::NotForMe)));
     assert_eq!(state(&stage.person, &message.message_id()), DeliveryState::Queued);
@@ -81,7 +86,7 @@ fn a_refusal_is_no_evidence() {
 #[test]
 fn a_receipt_of_somebody_else_is_ignored() {
     let puppet = Puppet::new(1);
-    let (mut stage, _) = Stage::with_contact(&puppet);
+    let (mut stage, _) = Harness::with_contact(&puppet);
     let (message, _) = sent(&mut stage, &puppet, "hello");
     let mut other = Puppet::new(2);
     stage.add(&other);
@@ -92,9 +97,9 @@ fn a_receipt_of_somebody_else_is_ignored() {
 
 // req: DLV-06
 #[test]
-fn a_receipt_for_other_words_is_ignored() {
+fn receipt_for_different_content_is_ignored() {
     let mut puppet = Puppet::new(1);
-    let (mut stage, link) = Stage::with_contact(&puppet);
+    let (mut stage, link) = Harness::with_contact(&puppet);
     let (message, _) = sent(&mut stage, &puppet, "hello");
     let wrong = ReceiptEntry {
         signed_hash: SignedHash::from_bytes([0; 32]),
@@ -108,9 +113,9 @@ fn a_receipt_for_other_words_is_ignored() {
 
 // req: DLV-07
 #[test]
-fn who_is_no_contact_any_more_gets_no_receipt() {
+fn former_contact_gets_no_receipt() {
     let mut puppet = Puppet::new(1);
-    let (mut stage, link) = Stage::with_contact(&puppet);
+    let (mut stage, link) = Harness::with_contact(&puppet);
     let message = puppet.text(&stage.person, "hello");
     let envelope = puppet.seal(&stage.person, &message);
     let identity = puppet.identity.public();
@@ -132,7 +137,7 @@ fn who_is_no_contact_any_more_gets_no_receipt() {
 #[test]
 fn a_receipt_is_neither_answered_nor_sealed_again() {
     let mut puppet = Puppet::new(1);
-    let (mut stage, link) = Stage::with_contact(&puppet);
+    let (mut stage, link) = Harness::with_contact(&puppet);
     let (message, _) = sent(&mut stage, &puppet, "hello");
     let body = Body::Receipt(vec![entry(&message, ReceiptKind::Delivered)]);
     let answer = puppet.message(stage.person.identity(), body);
@@ -163,9 +168,9 @@ fn a_receipt_is_neither_answered_nor_sealed_again() {
 #[test]
 fn a_duplicate_brings_its_receipt_back_every_ten_minutes() {
     let mut puppet = Puppet::new(1);
-    let (mut stage, link) = Stage::with_contact(&puppet);
+    let (mut stage, link) = Harness::with_contact(&puppet);
     let message = puppet.text(&stage.person, "hello");
-    let hand = |stage: &mut Stage, puppet: &mut Puppet| {
+    let hand = |stage: &mut Harness, puppet: &mut Puppet| {
         let envelope = puppet.seal(&stage.person, &message);
         let msg = Msg {
             ttl: 0,
@@ -188,7 +193,7 @@ fn a_duplicate_brings_its_receipt_back_every_ten_minutes() {
 
 // req: DLV-10
 #[test]
-fn reading_is_told_only_when_switched_on() {
+fn read_receipts_are_sent_only_if_enabled() {
     for on in [false, true] {
         let mut world = World::pair();
         world.people[1].set_read_receipts(on);
@@ -209,7 +214,7 @@ fn reading_is_told_only_when_switched_on() {
 fn a_body_of_a_later_version_is_stored_and_confirmed_unless_it_is_critical() {
     for (number, confirmed) in [(0x0700, true), (0x8700, false)] {
         let mut puppet = Puppet::new(1);
-        let (mut stage, link) = Stage::with_contact(&puppet);
+        let (mut stage, link) = Harness::with_contact(&puppet);
         let body = Body::Unknown { body_type: BodyType(number), bytes: vec![1, 2, 3] };
         let message = puppet.message(stage.person.identity(), body.clone());
         let envelope = puppet.seal(&stage.person, &message);
@@ -259,7 +264,7 @@ fn a_cancelled_message_is_not_sent_and_says_so() {
 #[test]
 fn after_ninety_days_without_a_receipt_it_is_not_confirmed() {
     let puppet = Puppet::new(1);
-    let (mut stage, link) = Stage::with_contact(&puppet);
+    let (mut stage, link) = Harness::with_contact(&puppet);
     let (message, _) = sent(&mut stage, &puppet, "hello?");
     stage.feed(Input::LinkDown { link });
     let id = message.message_id();
@@ -276,7 +281,7 @@ fn after_ninety_days_without_a_receipt_it_is_not_confirmed() {
 }
 
 /// Sends `body` from the puppet and returns the number of envelopes handed over in response.
-fn answers(stage: &mut Stage, link: LinkId, puppet: &mut Puppet, body: Body) -> usize {
+fn answers(stage: &mut Harness, link: LinkId, puppet: &mut Puppet, body: Body) -> usize {
     let message = puppet.message(stage.person.identity(), body);
     let envelope = puppet.seal(&stage.person, &message);
     handed(&stage.frame(link, msg(&envelope))).len()
@@ -286,7 +291,7 @@ fn answers(stage: &mut Stage, link: LinkId, puppet: &mut Puppet, body: Body) -> 
 #[test]
 fn an_unknown_critical_body_is_never_confirmed() {
     let mut puppet = Puppet::new(1);
-    let (mut stage, link) = Stage::with_contact(&puppet);
+    let (mut stage, link) = Harness::with_contact(&puppet);
     stage.person.set_read_receipts(true);
     stage.feed(Input::Started);
     let link = {
@@ -311,7 +316,7 @@ fn an_unknown_critical_body_is_never_confirmed() {
 #[test]
 fn cards_and_acceptances_are_confirmed_and_not_shown() {
     let mut puppet = Puppet::new(1);
-    let (mut stage, link) = Stage::with_contact(&puppet);
+    let (mut stage, link) = Harness::with_contact(&puppet);
     let card = puppet.card(START_MS + 7, true).into_bytes();
     let range = ResendRequest { chain_id: ChainId::from_bytes([3; 8]), from: 1, to: 2 };
     for body in [
@@ -336,7 +341,7 @@ fn cards_and_acceptances_are_confirmed_and_not_shown() {
 #[test]
 fn a_request_from_a_contact_is_shown_and_confirmed_once() {
     let mut puppet = Puppet::new(1);
-    let (mut stage, link) = Stage::with_contact(&puppet);
+    let (mut stage, link) = Harness::with_contact(&puppet);
     let card = puppet.card(START_MS + 7, true).into_bytes();
     let body = Body::ContactRequest { card, text: "hello?".into() };
     let request = puppet.message(stage.person.identity(), body);
@@ -356,9 +361,9 @@ fn a_request_from_a_contact_is_shown_and_confirmed_once() {
 
 // req: DLV-02, DLV-13
 #[test]
-fn a_receipt_that_says_read_before_delivered_takes_nothing_back() {
+fn delivery_receipt_after_read_receipt_does_not_downgrade() {
     let mut puppet = Puppet::new(1);
-    let (mut stage, link) = Stage::with_contact(&puppet);
+    let (mut stage, link) = Harness::with_contact(&puppet);
     let (message, _) = sent(&mut stage, &puppet, "hello");
     let id = message.message_id();
     let read = entry(&message, ReceiptKind::Read);

@@ -8,18 +8,18 @@ use tortalk_mesh::{Command, Input, LinkId, Visibility};
 use tortalk_model::InstanceId;
 use tortalk_wire::{Bye, ByeReason, Frame};
 
-use crate::person::Person;
-use crate::puppet::{Puppet, Stage};
+use crate::puppet::{Harness, Puppet};
+use crate::test_node::TestNode;
 
-fn heard(port: u16, instance: u8) -> Input {
+fn beacon(port: u16, instance: u8) -> Input {
     let address = SocketAddr::from(([192, 0, 2, 9], port));
     Input::Heard { address, instance_id: InstanceId::from_bytes([instance; 16]) }
 }
 
 #[test]
 fn a_new_instance_is_dialled_and_a_linked_one_is_not() {
-    let mut stage = Stage::new();
-    stage.feed(heard(2000, 1));
+    let mut stage = Harness::new();
+    stage.feed(beacon(2000, 1));
     assert_eq!(stage.person.dials.len(), 1);
     let puppet = Puppet::new(1);
     stage.link(&puppet, Role::Responder);
@@ -31,8 +31,8 @@ fn a_new_instance_is_dialled_and_a_linked_one_is_not() {
 }
 
 #[test]
-fn a_neighbour_is_dialled_once_while_whoever_answered_there_is_linked() {
-    let mut stage = Stage::new();
+fn neighbour_is_not_redialled_while_linked() {
+    let mut stage = Harness::new();
     let puppet = Puppet::new(1);
     let address = SocketAddr::from(([192, 0, 2, 7], 45454));
     stage.feed(Input::Neighbour { address });
@@ -49,30 +49,30 @@ fn a_neighbour_is_dialled_once_while_whoever_answered_there_is_linked() {
 
 // req: DSC-22
 #[test]
-fn nobody_neither_beacons_nor_dials_what_it_hears() {
-    let mut stage = Stage::of(Person::with_visibility("alice", 1, Visibility::Nobody));
+fn visibility_nobody_neither_beacons_nor_dials() {
+    let mut stage = Harness::of(TestNode::with_visibility("alice", 1, Visibility::Nobody));
     stage.feed(Input::AddressUp);
     for port in 2000..2010 {
-        stage.feed(heard(port, 1));
+        stage.feed(beacon(port, 1));
         stage.wait(Duration::from_secs(30));
     }
     assert_eq!((stage.person.dials.len(), stage.person.beacons), (0, 0));
     let (outcome, _) =
         stage.person.command(Command::SetVisibility(Visibility::Everyone), stage.now);
     outcome.expect("always possible");
-    stage.feed(heard(2000, 1));
+    stage.feed(beacon(2000, 1));
     assert!(stage.person.beacons > 0 && stage.person.dials.len() == 1);
 }
 
 #[test]
 fn a_dial_that_fails_asks_for_a_beacon_so_that_they_can_dial_us() {
-    let mut stage = Stage::new();
+    let mut stage = Harness::new();
     stage.feed(Input::AddressUp);
     for _ in 0..30 {
         stage.wait(Duration::from_secs(10));
     }
     let before = stage.person.beacons;
-    stage.feed(heard(2000, 1));
+    stage.feed(beacon(2000, 1));
     let address = stage.person.dials[0].address;
     assert_eq!(stage.person.beacons, before);
     stage.feed(Input::Dialled { address, reached: false });
@@ -82,8 +82,8 @@ fn a_dial_that_fails_asks_for_a_beacon_so_that_they_can_dial_us() {
 
 // req: DSC-37
 #[test]
-fn whoever_broke_the_protocol_is_dialled_less_and_less_often() {
-    let mut stage = Stage::new();
+fn protocol_violator_is_dialled_with_backoff() {
+    let mut stage = Harness::new();
     let puppet = Puppet::new(1);
     let address = SocketAddr::from(([192, 0, 2, 7], 45454));
     let bye = Frame::Bye(Bye { reason: ByeReason::Protocol });
@@ -112,18 +112,18 @@ fn whoever_broke_the_protocol_is_dialled_less_and_less_often() {
 
 // req: DSC-38
 #[test]
-fn whoever_was_linked_is_looked_for_after_a_new_address_or_a_sleep() {
-    let mut stage = Stage::new();
+fn lost_peers_are_redialled_after_address_change_or_suspend() {
+    let mut stage = Harness::new();
     let puppet = Puppet::new(1);
     let home = SocketAddr::from(([192, 0, 2, 9], 3000));
-    let found = |stage: &mut Stage| {
+    let found = |stage: &mut Harness| {
         let (link, _) = stage.link(&puppet, Role::Responder);
         stage.feed(Input::Heard { address: home, instance_id: puppet.instance_id });
         stage.wait(Duration::from_secs(60));
         assert!(stage.person.dials.is_empty(), "linked");
         link
     };
-    let looked_for = |stage: &mut Stage| {
+    let looked_for = |stage: &mut Harness| {
         let dials = core::mem::take(&mut stage.person.dials);
         assert_eq!(dials.iter().map(|dial| dial.address).collect::<Vec<_>>(), [home]);
         stage.feed(Input::Dialled { address: home, reached: true });

@@ -8,8 +8,8 @@ use tortalk_keys::invite::Invite;
 use tortalk_mesh::{Command, DeliveryState, Event, Read};
 use tortalk_model::{EnvelopeId, MessageId, UnixMillis};
 
-use crate::person::START_MS;
-use crate::relay_net::Net;
+use crate::relay_net::RelayNet;
+use crate::test_node::START_MS;
 
 const MINUTE: Duration = Duration::from_secs(60);
 const HOUR: Duration = Duration::from_secs(3600);
@@ -21,20 +21,20 @@ const NAMES: [&str; 2] = ["Alice", "Bob"];
 const HOURS: [u64; 2] = [8, 20];
 
 /// A scenario that prints its timeline.
-struct Story {
-    net: Net,
+struct Scenario {
+    net: RelayNet,
     title: &'static str,
     /// Each hour of the scenario in which a user was online.
     online: Vec<(u64, usize)>,
 }
 
-impl Story {
+impl Scenario {
     /// Starts with Alice, who has no relay, and Bob, who has one. Both are offline.
-    fn begin(title: &'static str) -> Self {
-        let mut net = Net::new(&[("alice", &[]), ("bob", &[0])], 1);
-        net.keys_are_tended = true;
-        net.leave(ALICE);
-        net.leave(BOB);
+    fn new(title: &'static str) -> Self {
+        let mut net = RelayNet::new(&[("alice", &[]), ("bob", &[0])], 1);
+        net.rotates_keys = true;
+        net.go_offline(ALICE);
+        net.go_offline(BOB);
         Self { net, title, online: Vec::new() }
     }
 
@@ -42,7 +42,7 @@ impl Story {
         (self.net.world.now.wall.0 - START_MS) / 3_600_000
     }
 
-    fn say(&self, who: &str, what: &str) {
+    fn log(&self, who: &str, what: &str) {
         let minutes = (self.net.world.now.wall.0 - START_MS) / 60_000;
         let (day, hour, minute) = (minutes / 1440, minutes / 60 % 24, minutes % 60);
         println!("@\t{}\t{day}\t{hour:02}:{minute:02}\t{who}\t{what}", self.title);
@@ -52,24 +52,24 @@ impl Story {
     fn online(&mut self, day: u64, who: usize, act: impl FnOnce(&mut Self)) {
         let starts = UnixMillis(START_MS + (24 * day + HOURS[who]) * 3_600_000);
         let wait = starts.0.checked_sub(self.net.world.now.wall.0).expect("days go forward");
-        assert!(self.net.world.people.iter().all(|person| person.away), "an hour of their own");
+        assert!(self.net.world.people.iter().all(|person| person.offline), "an hour of their own");
         self.net.world.pace = HOUR;
         self.net.advance(Duration::from_millis(wait));
         self.online.push((self.hour(), who));
         self.net.world.pace = MINUTE;
-        self.net.come_back(who);
+        self.net.go_online(who);
         self.net.advance(20 * MINUTE);
         act(self);
         self.net.run();
         self.net.advance(39 * MINUTE);
-        self.net.leave(who);
+        self.net.go_offline(who);
     }
 
     fn write(&mut self, from: usize, text: &str) -> MessageId {
         let id = self.net.world.send(from, 1 - from, text);
         self.net.run();
         let state = self.state(from, &id).word();
-        self.say(NAMES[from], &format!("writes “{text}”: {state}"));
+        self.log(NAMES[from], &format!("writes “{text}”: {state}"));
         id
     }
 
@@ -82,14 +82,14 @@ impl Story {
         assert_eq!(self.net.world.people[person].received(), expected);
         self.net.world.people[person].events.clear();
         for text in expected {
-            self.say(NAMES[person], &format!("reads “{text}”"));
+            self.log(NAMES[person], &format!("reads “{text}”"));
         }
     }
 
     fn sees(&self, person: usize, text: &str, id: &MessageId, expected: DeliveryState) {
         let state = self.state(person, id);
         assert_eq!(state, expected, "“{text}”");
-        self.say(NAMES[person], &format!("sees “{text}”: {}", state.word()));
+        self.log(NAMES[person], &format!("sees “{text}”: {}", state.word()));
     }
 
     fn envelope(&self, id: &MessageId) -> Option<EnvelopeId> {
@@ -99,7 +99,7 @@ impl Story {
 
     /// Brings Alice online on each of `days` and logs when her message is resealed. Returns the
     /// number of reseals.
-    fn alice_goes_on(
+    fn run_alice_daily(
         &mut self,
         days: core::ops::RangeInclusive<u64>,
         ids: &[(&str, MessageId)],
@@ -112,7 +112,7 @@ impl Story {
                 if self.envelope(id) != before {
                     again += 1;
                     let state = self.state(ALICE, id).word();
-                    self.say(NAMES[ALICE], &format!("“{text}” is sealed again: {state}"));
+                    self.log(NAMES[ALICE], &format!("“{text}” is sealed again: {state}"));
                 }
             }
         }
@@ -133,7 +133,7 @@ impl Story {
             };
             text = invite.to_text();
             let len = text.len();
-            story.say(NAMES[BOB], &format!("writes his invite on paper: {len} characters"));
+            story.log(NAMES[BOB], &format!("writes his invite on paper: {len} characters"));
         });
         self.online(1, ALICE, |story| {
             let invite = Invite::parse_text(&text).expect("copied well");
@@ -144,7 +144,7 @@ impl Story {
             story.net.run();
             let events = &story.net.world.people[ALICE].events;
             assert!(events.iter().any(|event| matches!(event, Event::RelayAdopted { .. })));
-            story.say(NAMES[ALICE], "has no relay: answers come to that of the invite");
+            story.log(NAMES[ALICE], "has no relay: answers come to that of the invite");
             story.sees(ALICE, "from the ferry", &story.request(), DeliveryState::AtRelay);
         });
         self.online(1, BOB, |story| {
@@ -155,7 +155,7 @@ impl Story {
             let (identity, name) = (asked.identity, NAMES[ALICE].to_owned());
             let accept = Command::AcceptRequest { identity, name };
             story.net.world.command(BOB, accept).expect("a request");
-            story.say(NAMES[BOB], &text);
+            story.log(NAMES[BOB], &text);
         });
         let request = self.request();
         let mut first = None;
@@ -192,29 +192,29 @@ impl Story {
             self.online.iter().any(|(other, person)| hour == other && who != person)
         };
         assert!(!self.online.iter().any(shared), "never an hour online together");
-        assert_eq!(self.net.world.cables_made(), 0, "never a link");
+        assert_eq!(self.net.world.connections_made(), 0, "never a link");
         let hours = self.online.len();
-        self.say("", &format!("no link, no hour shared of {hours}, one relay"));
+        self.log("", &format!("no link, no hour shared of {hours}, one relay"));
     }
 }
 
 /// Bob is offline from day 3; Alice is online daily.
 #[test]
 fn after_twenty_days_away_messages_are_there() {
-    let mut story = Story::begin("twenty days");
+    let mut story = Scenario::new("twenty days");
     story.meet();
     let mut ids = Vec::new();
     story.online(4, ALICE, |story| ids.push(("early", story.write(ALICE, "early"))));
-    let mut again = story.alice_goes_on(5..=9, &ids);
+    let mut again = story.run_alice_daily(5..=9, &ids);
     story.online(10, ALICE, |story| ids.push(("late", story.write(ALICE, "late"))));
     assert_eq!(again, 0, "for two weeks the relay has them");
-    again += story.alice_goes_on(11..=23, &ids);
+    again += story.run_alice_daily(11..=23, &ids);
     assert!((1..=3).contains(&again), "sealed again {again} times: before they expire only");
     story.online(23, BOB, |story| {
         let mut read = story.net.world.people[BOB].received();
         read.sort();
         assert_eq!(read, ["early", "late"]);
-        story.say(NAMES[BOB], "is back after twenty days and reads both");
+        story.log(NAMES[BOB], "is back after twenty days and reads both");
     });
     story.online(24, ALICE, |story| {
         for (text, id) in &ids {
@@ -228,29 +228,29 @@ fn after_twenty_days_away_messages_are_there() {
 /// Bob is offline from day 3; his published key expires on day 28.
 #[test]
 fn after_forty_days_away_a_new_key_is_read_and_messages_arrive() {
-    let mut story = Story::begin("forty days");
+    let mut story = Scenario::new("forty days");
     story.meet();
     let mut ids = Vec::new();
     story.online(4, ALICE, |story| ids.push(("early", story.write(ALICE, "early"))));
-    story.alice_goes_on(5..=29, &ids);
+    story.run_alice_daily(5..=29, &ids);
     story.online(30, ALICE, |story| {
         let id = story.write(ALICE, "no key");
         assert_eq!(story.state(ALICE, &id), DeliveryState::WaitingForKey);
         ids.push(("no key", id));
     });
-    story.alice_goes_on(31..=43, &ids);
+    story.run_alice_daily(31..=43, &ids);
     assert_eq!(story.state(ALICE, &ids[1].1), DeliveryState::WaitingForKey);
     story.online(43, BOB, |story| {
         assert!(story.net.world.people[BOB].received().iter().all(|text| text == "it is"));
-        story.say(NAMES[BOB], "is back after forty days, with a new key in his drop");
+        story.log(NAMES[BOB], "is back after forty days, with a new key in his drop");
     });
-    let sealed = story.alice_goes_on(44..=44, &ids);
+    let sealed = story.run_alice_daily(44..=44, &ids);
     assert_eq!(sealed, 2, "both, with the key that she has read");
     story.online(44, BOB, |story| {
         let mut read = story.net.world.people[BOB].received();
         read.sort();
         assert_eq!(read, ["early", "no key"]);
-        story.say(NAMES[BOB], "reads both");
+        story.log(NAMES[BOB], "reads both");
     });
     story.online(45, ALICE, |story| {
         for (text, id) in &ids {
@@ -263,31 +263,31 @@ fn after_forty_days_away_a_new_key_is_read_and_messages_arrive() {
 /// Bob's computer breaks on day 4; he has a backup from day 3, without seeds.
 #[test]
 fn after_a_reinstall_from_a_backup_without_seeds_messages_arrive() {
-    let mut story = Story::begin("reinstall");
+    let mut story = Scenario::new("reinstall");
     story.meet();
     let backup = story.net.world.people[BOB].store.contacts().expect("readable");
     let mut ids = Vec::new();
     story.online(4, ALICE, |story| ids.push(("lost key", story.write(ALICE, "lost key"))));
-    story.alice_goes_on(5..=5, &ids);
+    story.run_alice_daily(5..=5, &ids);
     story.online(6, ALICE, |story| ids.push(("meanwhile", story.write(ALICE, "meanwhile"))));
     let now = story.net.world.now;
     let before = story.net.world.people[BOB].keyring.store_id;
     story.net.world.people[BOB].reinstall(&backup, now);
     story.net.world.people[BOB].events.clear();
     assert_ne!(story.net.world.people[BOB].keyring.store_id, before);
-    story.say(NAMES[BOB], "has a new computer and the backup of day 3");
+    story.log(NAMES[BOB], "has a new computer and the backup of day 3");
     story.online(6, BOB, |story| {
         assert!(story.net.world.people[BOB].received().is_empty(), "no key for them is left");
         let kept = story.net.world.people[BOB].store.unopened().expect("readable").len();
-        story.say(NAMES[BOB], &format!("has {kept} envelopes that nothing here opens"));
+        story.log(NAMES[BOB], &format!("has {kept} envelopes that nothing here opens"));
         assert_eq!(kept, 2);
     });
-    story.alice_goes_on(7..=7, &ids);
+    story.run_alice_daily(7..=7, &ids);
     story.online(7, BOB, |story| {
         let mut read = story.net.world.people[BOB].received();
         read.sort();
         assert_eq!(read, ["lost key", "meanwhile"]);
-        story.say(NAMES[BOB], "reads both");
+        story.log(NAMES[BOB], "reads both");
     });
     story.online(8, ALICE, |story| {
         for (text, id) in &ids {
@@ -297,7 +297,7 @@ fn after_a_reinstall_from_a_backup_without_seeds_messages_arrive() {
     });
     story.online(8, BOB, |story| {
         assert!(story.net.world.people[BOB].received().contains(&"and on".to_owned()));
-        story.say(NAMES[BOB], "reads “and on”");
+        story.log(NAMES[BOB], "reads “and on”");
     });
     story.end();
 }

@@ -10,13 +10,13 @@ use tortalk_model::{DeviceId, InstanceId, StoreId, UnixMillis};
 use tortalk_seal::{Body, OpenError, SealingSecret, open};
 use tortalk_wire::{AckResult, ByeReason, Frame, MailboxProof, Mailboxes, Push, RefusalReason};
 
-use crate::person::{START_MS, WEEK_MS};
-use crate::puppet::{HASH, Puppet, Stage, ack, closed, dropped, frames, handed, msg, refused};
+use crate::puppet::{HASH, Harness, Puppet, ack, closed, dropped, frames, handed, msg, refused};
+use crate::test_node::{START_MS, WEEK_MS};
 
 // req: GSP-03
 #[test]
 fn a_link_with_oneself_ends() {
-    let mut stage = Stage::new();
+    let mut stage = Harness::new();
     let mut puppet = Puppet::new(1);
     puppet.identity = IdentitySecret::from_seed(*stage.person.keyring.identity.seed());
     let (link, actions) = stage.link(&puppet, Role::Responder);
@@ -28,7 +28,7 @@ fn a_link_with_oneself_ends() {
 // req: GSP-04
 #[test]
 fn whoever_is_blocked_is_not_let_in() {
-    let mut stage = Stage::new();
+    let mut stage = Harness::new();
     let puppet = Puppet::new(1);
     stage.add(&puppet);
     let (link, _) = stage.link(&puppet, Role::Responder);
@@ -43,14 +43,14 @@ fn whoever_is_blocked_is_not_let_in() {
 
 // req: GSP-05, GSP-34
 #[test]
-fn of_two_young_links_the_lower_initiator_stays_and_of_others_the_newer() {
+fn duplicate_links_keep_lower_initiator_if_young_else_newer() {
     for (theirs, first_role, first_stays) in [
         ([0x00; 16], Role::Responder, true),
         ([0x00; 16], Role::Initiator, false),
         ([0xff; 16], Role::Responder, false),
         ([0xff; 16], Role::Initiator, true),
     ] {
-        let mut stage = Stage::new();
+        let mut stage = Harness::new();
         let mut puppet = Puppet::new(1);
         puppet.instance_id = InstanceId::from_bytes(theirs);
         let other_role =
@@ -64,7 +64,7 @@ fn of_two_young_links_the_lower_initiator_stays_and_of_others_the_newer() {
             "{theirs:?} {first_role:?}"
         );
     }
-    let mut stage = Stage::new();
+    let mut stage = Harness::new();
     let mut puppet = Puppet::new(1);
     puppet.instance_id = InstanceId::from_bytes([0; 16]);
     let (first, _) = stage.link(&puppet, Role::Responder);
@@ -92,11 +92,11 @@ fn a_proof_of_another_handshake_role_or_key_closes_the_link() {
     let proofs = |proof: &MailboxProof| {
         Frame::Mailboxes(Mailboxes::new(vec![proof.clone()]).expect("one proof"))
     };
-    let mut stage = Stage::new();
+    let mut stage = Harness::new();
     let (link, _) = stage.link(&puppet, Role::Responder);
     assert_eq!(closed(&stage.frame(link, proofs(&good)), link), None);
     for bad in &bad {
-        let mut stage = Stage::new();
+        let mut stage = Harness::new();
         let (link, _) = stage.link(&puppet, Role::Responder);
         assert_eq!(closed(&stage.frame(link, proofs(bad)), link), Some(ByeReason::Protocol));
     }
@@ -106,7 +106,7 @@ fn a_proof_of_another_handshake_role_or_key_closes_the_link() {
 #[test]
 fn only_contacts_see_the_contact_mailbox() {
     let puppet = Puppet::new(1);
-    let mut stage = Stage::new();
+    let mut stage = Harness::new();
     let contact_mailbox = stage.person.keyring.contact_mailbox.public();
     let shown = |actions: &[LinkAction]| {
         let mut proofs = Vec::new();
@@ -129,7 +129,7 @@ fn only_contacts_see_the_contact_mailbox() {
 #[test]
 fn a_contact_with_a_new_store_gets_everything_again() {
     let mut puppet = Puppet::new(1);
-    let (mut stage, link) = Stage::with_contact(&puppet);
+    let (mut stage, link) = Harness::with_contact(&puppet);
     let sent = handed(&stage.send_text(&puppet, "once"));
     stage.frame(link, ack(sent[0].1, AckResult::Stored));
     stage.feed(Input::LinkDown { link });
@@ -149,7 +149,7 @@ fn a_contact_with_a_new_store_gets_everything_again() {
 #[test]
 fn nothing_is_handed_over_without_a_pull_and_a_proof() {
     let puppet = Puppet::new(1);
-    let (mut stage, link) = Stage::with_contact(&puppet);
+    let (mut stage, link) = Harness::with_contact(&puppet);
     stage.feed(Input::LinkDown { link });
     assert!(handed(&stage.send_text(&puppet, "waits")).is_empty());
     let (link, actions) = stage.link(&puppet, Role::Responder);
@@ -157,7 +157,7 @@ fn nothing_is_handed_over_without_a_pull_and_a_proof() {
     assert!(handed(&stage.frame(link, puppet.proofs(Role::Initiator))).is_empty(), "no pull yet");
     assert_eq!(handed(&stage.frame(link, Frame::Pull)).len(), 1);
 
-    let (mut stage, link) = Stage::with_contact(&puppet);
+    let (mut stage, link) = Harness::with_contact(&puppet);
     stage.feed(Input::LinkDown { link });
     let (link, _) = stage.link(&puppet, Role::Responder);
     assert!(handed(&stage.frame(link, Frame::Pull)).is_empty());
@@ -168,7 +168,7 @@ fn nothing_is_handed_over_without_a_pull_and_a_proof() {
 #[test]
 fn a_pull_is_answered_by_push_messages_and_end() {
     let puppet = Puppet::new(1);
-    let (mut stage, link) = Stage::with_contact(&puppet);
+    let (mut stage, link) = Harness::with_contact(&puppet);
     stage.feed(Input::LinkDown { link });
     stage.send_text(&puppet, "one");
     stage.send_text(&puppet, "two");
@@ -190,20 +190,20 @@ fn a_pull_is_answered_by_push_messages_and_end() {
 fn push_and_end_come_in_pairs() {
     let puppet = Puppet::new(1);
     let push = || Frame::Push(Push { count: 0 });
-    let (mut stage, link) = Stage::with_contact(&puppet);
+    let (mut stage, link) = Harness::with_contact(&puppet);
     assert_eq!(closed(&stage.frame(link, push()), link), None);
     assert_eq!(closed(&stage.frame(link, Frame::End), link), None);
     assert_eq!(closed(&stage.frame(link, push()), link), None);
     assert_eq!(closed(&stage.frame(link, push()), link), Some(ByeReason::Protocol));
-    let (mut stage, link) = Stage::with_contact(&puppet);
+    let (mut stage, link) = Harness::with_contact(&puppet);
     assert_eq!(closed(&stage.frame(link, Frame::End), link), Some(ByeReason::Protocol));
 }
 
 // req: GSP-44
 #[test]
-fn a_fault_stops_what_came_behind_it_and_nothing_before_it() {
+fn protocol_error_drops_only_later_frames() {
     let mut puppet = Puppet::new(1);
-    let (mut stage, link) = Stage::with_contact(&puppet);
+    let (mut stage, link) = Harness::with_contact(&puppet);
     let [before, behind] = ["before", "behind"].map(|text| {
         let message = puppet.text(&stage.person, text);
         msg(&puppet.seal(&stage.person, &message))
@@ -221,7 +221,7 @@ fn a_fault_stops_what_came_behind_it_and_nothing_before_it() {
 #[test]
 fn an_ack_for_what_was_not_handed_over_is_no_evidence() {
     let puppet = Puppet::new(1);
-    let (mut stage, link) = Stage::with_contact(&puppet);
+    let (mut stage, link) = Harness::with_contact(&puppet);
     stage.feed(Input::LinkDown { link });
     stage.send_text(&puppet, "still here");
     let pending = stage.person.store.pending_for(&puppet.identity.public(), None, 9);
@@ -237,7 +237,7 @@ fn an_ack_for_what_was_not_handed_over_is_no_evidence() {
 #[test]
 fn the_window_of_the_taker_holds_and_moves_with_its_acks() {
     let puppet = Puppet::new(1);
-    let mut stage = Stage::new();
+    let mut stage = Harness::new();
     stage.add(&puppet);
     let (link, _) = stage.link(&puppet, Role::Responder);
     stage.frame(link, puppet.proofs(Role::Initiator));
@@ -263,7 +263,7 @@ fn the_window_of_the_taker_holds_and_moves_with_its_acks() {
 #[test]
 fn an_origin_keeps_two_or_three_copies_and_gives_the_recipient_none() {
     let puppet = Puppet::new(1);
-    let (mut stage, _) = Stage::with_contact(&puppet);
+    let (mut stage, _) = Harness::with_contact(&puppet);
     let mut ttls = Vec::new();
     for i in 0..40 {
         let sent = handed(&stage.send_text(&puppet, &format!("{i}")));
@@ -280,7 +280,7 @@ fn an_origin_keeps_two_or_three_copies_and_gives_the_recipient_none() {
 fn nobody_is_handed_one_envelope_twice() {
     let puppet = Puppet::new(1);
     for result in [AckResult::Stored, AckResult::Duplicate] {
-        let (mut stage, link) = Stage::with_contact(&puppet);
+        let (mut stage, link) = Harness::with_contact(&puppet);
         let sent = handed(&stage.send_text(&puppet, "once"));
         stage.frame(link, ack(sent[0].1, result));
         stage.feed(Input::LinkDown { link });
@@ -293,10 +293,10 @@ fn nobody_is_handed_one_envelope_twice() {
 #[test]
 fn an_ack_does_not_stop_the_origin() {
     let puppet = Puppet::new(1);
-    let (mut stage, link) = Stage::with_contact(&puppet);
+    let (mut stage, link) = Harness::with_contact(&puppet);
     let sent = handed(&stage.send_text(&puppet, "did it arrive?"));
     stage.frame(link, ack(sent[0].1, AckResult::Stored));
-    let hours = |stage: &mut Stage, hours: u64| {
+    let hours = |stage: &mut Harness, hours: u64| {
         let mut sent = Vec::new();
         for _ in 0..hours * 60 {
             sent.extend(handed(&stage.wait(Duration::from_secs(60))));
@@ -318,7 +318,7 @@ fn an_ack_does_not_stop_the_origin() {
 #[test]
 fn a_contacts_key_is_judged_by_the_contacts_clock() {
     let puppet = Puppet::new(1);
-    let mut stage = Stage::new();
+    let mut stage = Harness::new();
     // Our clock is a year ahead, so by it the puppet's key has long expired.
     stage.person.clock_offset_ms = 52 * i64::try_from(WEEK_MS).expect("small");
     stage.add(&puppet);
@@ -338,7 +338,7 @@ fn a_contacts_key_is_judged_by_the_contacts_clock() {
 #[test]
 fn an_unknown_key_leads_to_sealing_again_for_the_newest() {
     let mut puppet = Puppet::new(1);
-    let (mut stage, link) = Stage::with_contact(&puppet);
+    let (mut stage, link) = Harness::with_contact(&puppet);
     let first = handed(&stage.send_text(&puppet, "for the old key"));
     puppet.sealing = SealingSecret::from_seed([0x77; 32]);
     stage.frame(link, puppet.card_frame(START_MS + 1));
@@ -354,9 +354,9 @@ fn an_unknown_key_leads_to_sealing_again_for_the_newest() {
 
 // req: GSP-32
 #[test]
-fn an_envelope_near_its_end_is_replaced_by_a_new_one_of_the_same_message() {
+fn envelope_near_expiry_is_resealed() {
     let puppet = Puppet::new(1);
-    let (mut stage, link) = Stage::with_contact(&puppet);
+    let (mut stage, link) = Harness::with_contact(&puppet);
     let first = handed(&stage.send_text(&puppet, "nobody answers"));
     stage.feed(Input::LinkDown { link });
     stage.wait(Duration::from_secs(13 * 24 * 3600 + 3600));
@@ -385,7 +385,7 @@ fn links_over_tor_are_young_for_thirty_seconds_and_give_way_to_others() {
             let mut puppet = Puppet::new(1);
             puppet.instance_id = InstanceId::from_bytes([0xff; 16]);
             // Both over Tor: our instance id is lower, so our link wins while it is young.
-            let mut stage = Stage::new();
+            let mut stage = Harness::new();
             stage.add(&puppet);
             let (first, _) = stage.link_over_tor(&puppet, role);
             stage.wait(Duration::from_secs(waited));
@@ -394,14 +394,14 @@ fn links_over_tor_are_young_for_thirty_seconds_and_give_way_to_others() {
             let loser = if first_stays { second } else { first };
             assert_eq!(closed(&actions, loser), Some(ByeReason::Duplicate), "{role:?} {waited}");
             // A local link wins over a Tor link, whichever came first.
-            let mut stage = Stage::new();
+            let mut stage = Harness::new();
             stage.add(&puppet);
             let (near, _) = stage.link(&puppet, role);
             stage.wait(Duration::from_secs(waited));
             let (far, actions) = stage.link_over_tor(&puppet, other(role));
             let loser = if is_young { far } else { near };
             assert_eq!(closed(&actions, loser), Some(ByeReason::Duplicate), "{role:?} {waited}");
-            let mut stage = Stage::new();
+            let mut stage = Harness::new();
             stage.add(&puppet);
             let (far, _) = stage.link_over_tor(&puppet, role);
             stage.wait(Duration::from_secs(waited));

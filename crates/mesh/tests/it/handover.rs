@@ -10,8 +10,8 @@ use tortalk_model::{DeviceId, StoreId, UnixMillis};
 use tortalk_seal::{Body, SealingSecret, open};
 use tortalk_wire::{AckResult, Frame, RefusalReason};
 
-use crate::person::{START_MS, WEEK_MS};
-use crate::puppet::{Puppet, Stage, ack, handed, msg, proofs_of, refused};
+use crate::puppet::{Harness, Puppet, ack, handed, msg, proofs_of, refused};
+use crate::test_node::{START_MS, WEEK_MS};
 use crate::world::World;
 
 const DAY: Duration = Duration::from_secs(24 * 3600);
@@ -20,7 +20,7 @@ const DAY: Duration = Duration::from_secs(24 * 3600);
 #[test]
 fn a_new_store_is_noticed_whenever_the_hello_comes() {
     let mut puppet = Puppet::new(1);
-    let (mut stage, link) = Stage::with_contact(&puppet);
+    let (mut stage, link) = Harness::with_contact(&puppet);
     let sent = handed(&stage.send_text(&puppet, "once"));
     stage.frame(link, ack(sent[0].1, AckResult::Stored));
     stage.feed(Input::LinkDown { link });
@@ -35,7 +35,7 @@ fn a_new_store_is_noticed_whenever_the_hello_comes() {
 #[test]
 fn the_store_that_somebody_showed_before_they_were_a_contact_counts() {
     let mut puppet = Puppet::new(1);
-    let mut stage = Stage::new();
+    let mut stage = Harness::new();
     let link = stage.introduce(&puppet);
     stage.add(&puppet);
     let sent = handed(&stage.send_text(&puppet, "for the first store"));
@@ -52,7 +52,7 @@ fn the_store_that_somebody_showed_before_they_were_a_contact_counts() {
 #[test]
 fn a_card_that_comes_after_the_refusal_leads_to_sealing_again() {
     let mut puppet = Puppet::new(1);
-    let (mut stage, link) = Stage::with_contact(&puppet);
+    let (mut stage, link) = Harness::with_contact(&puppet);
     let first = handed(&stage.send_text(&puppet, "for the old key"));
     puppet.sealing = SealingSecret::from_seed([0x77; 32]);
     let unknown = refused(RefusalReason::UnknownKey);
@@ -71,7 +71,7 @@ fn a_card_that_comes_after_the_refusal_leads_to_sealing_again() {
 #[test]
 fn a_contact_with_a_new_mailbox_gets_what_was_sealed_for_the_old_one() {
     let mut puppet = Puppet::new(1);
-    let (mut stage, link) = Stage::with_contact(&puppet);
+    let (mut stage, link) = Harness::with_contact(&puppet);
     let waited = handed(&stage.send_text(&puppet, "acknowledged"));
     stage.frame(link, ack(waited[0].1, AckResult::Stored));
     stage.feed(Input::LinkDown { link });
@@ -106,7 +106,7 @@ fn a_contact_with_a_new_mailbox_gets_what_was_sealed_for_the_old_one() {
 #[test]
 fn a_mailbox_that_is_not_proved_holds_nothing_else_up() {
     let mut puppet = Puppet::new(1);
-    let (mut stage, link) = Stage::with_contact(&puppet);
+    let (mut stage, link) = Harness::with_contact(&puppet);
     stage.feed(Input::LinkDown { link });
     // No key is valid when the card with the new mailbox arrives, so everything stays sealed for
     // the old one.
@@ -131,7 +131,7 @@ fn a_mailbox_that_is_not_proved_holds_nothing_else_up() {
 #[test]
 fn what_was_refused_does_not_come_again_on_the_same_link() {
     let mut puppet = Puppet::new(1);
-    let (mut stage, link) = Stage::with_contact(&puppet);
+    let (mut stage, link) = Harness::with_contact(&puppet);
     let sent = handed(&stage.send_text(&puppet, "refused"));
     stage.frame(link, ack(sent[0].1, refused(RefusalReason::NotForMe)));
     let text = puppet.text(&stage.person, "hi");
@@ -148,9 +148,9 @@ fn what_was_refused_does_not_come_again_on_the_same_link() {
 
 // req: GSP-16
 #[test]
-fn a_message_that_is_given_up_still_fills_the_window_until_its_ack() {
+fn cancelled_message_occupies_the_window_until_acked() {
     let puppet = Puppet::new(1);
-    let mut stage = Stage::new();
+    let mut stage = Harness::new();
     stage.add(&puppet);
     let (link, _) = stage.link(&puppet, Role::Responder);
     stage.frame(link, puppet.proofs(Role::Initiator));
@@ -172,7 +172,7 @@ fn a_message_that_is_given_up_still_fills_the_window_until_its_ack() {
 #[test]
 fn the_window_counts_bytes_too() {
     let puppet = Puppet::new(1);
-    let (mut stage, link) = Stage::with_contact(&puppet);
+    let (mut stage, link) = Harness::with_contact(&puppet);
     let long = "x".repeat(60_000);
     let mut sent = Vec::new();
     for _ in 0..80 {
@@ -194,7 +194,7 @@ fn of_two_devices_the_one_that_is_ready_gets_it() {
     let puppet = Puppet::new(1);
     let mut second = Puppet::new(1);
     second.device_id = DeviceId::from_bytes([9; 8]);
-    let mut stage = Stage::new();
+    let mut stage = Harness::new();
     stage.add(&puppet);
     let (first_link, _) = stage.link(&puppet, Role::Responder);
     stage.frame(first_link, puppet.hello());
@@ -209,7 +209,7 @@ fn of_two_devices_the_one_that_is_ready_gets_it() {
 #[test]
 fn the_hour_counts_from_the_first_acknowledgement_however_late_that_is() {
     let puppet = Puppet::new(1);
-    let (mut stage, link) = Stage::with_contact(&puppet);
+    let (mut stage, link) = Harness::with_contact(&puppet);
     stage.feed(Input::LinkDown { link });
     stage.send_text(&puppet, "nobody is there");
     for _ in 0..14 {
@@ -228,7 +228,7 @@ fn the_hour_counts_from_the_first_acknowledgement_however_late_that_is() {
 #[test]
 fn a_cancelled_message_is_not_sealed_when_a_key_comes() {
     let puppet = Puppet::new(1);
-    let mut stage = Stage::new();
+    let mut stage = Harness::new();
     stage.add(&puppet);
     let to = puppet.identity.public();
     let send = Command::SendText { to, text: "never mind".into() };
@@ -251,7 +251,7 @@ fn what_is_not_confirmed_is_not_handed_over_any_more() {
     let puppet = Puppet::new(1);
     let to = puppet.identity.public();
     for has_key in [true, false] {
-        let mut stage = Stage::new();
+        let mut stage = Harness::new();
         stage.add(&puppet);
         if has_key {
             let link = stage.introduce(&puppet);
@@ -279,9 +279,9 @@ fn what_is_not_confirmed_is_not_handed_over_any_more() {
 }
 
 #[test]
-fn what_was_on_its_way_on_a_dead_link_goes_over_the_one_that_is_up() {
+fn in_flight_envelopes_move_from_a_dead_link_to_a_live_one() {
     let mut world = World::pair();
-    let dead = world.cable_ids()[0];
+    let dead = world.connection_ids()[0];
     world.advance(Duration::from_secs(60));
     world.silence(dead);
     let id = world.send(0, 1, "into nothing");

@@ -10,9 +10,9 @@ use tortalk_model::limits::{SUITE_1_ENC_BYTES, SUITE_1_TAG_BYTES};
 use tortalk_wire::{AckResult, Frame, RefusalReason};
 
 use crate::carrying::{acks, foreign, handed_on, have, held_ttl, offered, want, wanted, with_ttl};
-use crate::person::{START_MS, WEEK_MS};
-use crate::puppet::{Puppet, Stage, ack, handed, msg, refused};
+use crate::puppet::{Harness, Puppet, ack, handed, msg, refused};
 use crate::purging::purge;
+use crate::test_node::{START_MS, WEEK_MS};
 
 const SECOND: Duration = Duration::from_secs(1);
 const HOUR: Duration = Duration::from_secs(3600);
@@ -20,7 +20,7 @@ const HOUR: Duration = Duration::from_secs(3600);
 // req: CAR-01
 #[test]
 fn nothing_is_carried_for_strangers() {
-    let mut stage = Stage::new();
+    let mut stage = Harness::new();
     let (link, _) = stage.link(&Puppet::new(1), Role::Responder);
     let (envelope, _) = foreign(1, START_MS + WEEK_MS);
     let actions = stage.frame(link, with_ttl(&envelope, 2));
@@ -31,9 +31,9 @@ fn nothing_is_carried_for_strangers() {
 
 // req: CAR-37, CAR-24
 #[test]
-fn who_carries_for_nobody_keeps_what_is_held_and_takes_nothing_more() {
+fn disabling_carry_keeps_held_envelopes_and_accepts_no_more() {
     let mut bob = Puppet::new(1);
-    let (mut stage, link) = Stage::with_contact(&bob);
+    let (mut stage, link) = Harness::with_contact(&bob);
     let [held, open, new] = [1, 2, 3].map(|n| foreign(n, START_MS + WEEK_MS).0);
     stage.frame(link, with_ttl(&held, 2));
     assert_eq!(wanted(&stage.frame(link, have(&[open.id()])), link), [open.id()]);
@@ -68,7 +68,7 @@ fn who_carries_for_nobody_keeps_what_is_held_and_takes_nothing_more() {
 // req: CAR-12, CAR-19, CAR-23
 #[test]
 fn a_carrier_stores_once_raises_its_ttl_and_never_lowers_it() {
-    let (mut stage, link) = Stage::with_contact(&Puppet::new(1));
+    let (mut stage, link) = Harness::with_contact(&Puppet::new(1));
     let (envelope, _) = foreign(1, START_MS + WEEK_MS);
     let id = envelope.id();
     assert_eq!(wanted(&stage.frame(link, have(&[id])), link), [id]);
@@ -94,7 +94,7 @@ fn a_carrier_stores_once_raises_its_ttl_and_never_lowers_it() {
 #[test]
 fn nothing_goes_back_to_whoever_gave_it() {
     let givers = [Puppet::new(1), Puppet::new(2)];
-    let (mut stage, link) = Stage::with_contact(&givers[0]);
+    let (mut stage, link) = Harness::with_contact(&givers[0]);
     stage.add(&givers[1]);
     let other = stage.introduce(&givers[1]);
     stage.wait(SECOND);
@@ -109,7 +109,7 @@ fn nothing_goes_back_to_whoever_gave_it() {
 // req: CAR-20, CAR-21, CAR-24
 #[test]
 fn carriers_judge_the_expiry_by_their_clock() {
-    let (mut stage, link) = Stage::with_contact(&Puppet::new(1));
+    let (mut stage, link) = Harness::with_contact(&Puppet::new(1));
     let day = 24 * 3_600_000;
     for (n, expires_at, result) in [
         (1, START_MS - day - 3_600_000, refused(RefusalReason::Expired)),
@@ -135,9 +135,9 @@ fn carriers_judge_the_expiry_by_their_clock() {
 
 // req: CAR-22
 #[test]
-fn a_giver_has_an_eighth_and_nobody_is_pushed_out() {
+fn giver_quota_is_an_eighth_and_nothing_is_evicted() {
     let givers: Vec<_> = (1..=9).map(Puppet::new).collect();
-    let (mut stage, _) = Stage::with_contact(&givers[0]);
+    let (mut stage, _) = Harness::with_contact(&givers[0]);
     for (giver, puppet) in (0..).zip(&givers) {
         stage.add(puppet);
         let link = stage.introduce(puppet);
@@ -174,7 +174,7 @@ fn a_giver_has_an_eighth_and_nobody_is_pushed_out() {
 // req: CAR-22
 #[test]
 fn the_quota_counts_bytes_too() {
-    let (mut stage, link) = Stage::with_contact(&Puppet::new(1));
+    let (mut stage, link) = Harness::with_contact(&Puppet::new(1));
     let large = |n: u16| {
         let (small, _) = foreign(n, START_MS + WEEK_MS);
         let sealed = vec![0; SUITE_1_ENC_BYTES + 65_536 + SUITE_1_TAG_BYTES];
@@ -188,9 +188,9 @@ fn the_quota_counts_bytes_too() {
 
 // req: CAR-13, CAR-14
 #[test]
-fn an_envelope_is_wanted_of_one_at_a_time() {
+fn envelope_is_requested_from_one_peer_at_a_time() {
     let givers: Vec<_> = (1..=3).map(Puppet::new).collect();
-    let (mut stage, _) = Stage::with_contact(&givers[0]);
+    let (mut stage, _) = Harness::with_contact(&givers[0]);
     let mut links = Vec::new();
     for giver in &givers {
         stage.add(giver);
@@ -221,7 +221,7 @@ fn an_envelope_is_wanted_of_one_at_a_time() {
 #[test]
 fn offers_that_never_come_cost_bounded_memory_and_block_nobody() {
     let givers = [Puppet::new(1), Puppet::new(2)];
-    let (mut stage, liar) = Stage::with_contact(&givers[0]);
+    let (mut stage, liar) = Harness::with_contact(&givers[0]);
     stage.add(&givers[1]);
     let honest = stage.introduce(&givers[1]);
     let (envelope, _) = foreign(1, START_MS + WEEK_MS);
@@ -242,7 +242,7 @@ fn offers_that_never_come_cost_bounded_memory_and_block_nobody() {
 // req: CAR-33
 #[test]
 fn a_flood_of_offers_is_not_read() {
-    let (mut stage, link) = Stage::with_contact(&Puppet::new(1));
+    let (mut stage, link) = Harness::with_contact(&Puppet::new(1));
     let mut answered = 0;
     for n in 0..200u16 {
         let id = foreign(n, START_MS + WEEK_MS).0.id();
@@ -275,7 +275,7 @@ fn a_flood_of_offers_is_not_read() {
 #[test]
 fn a_recipient_who_comes_is_handed_what_is_carried_whatever_its_ttl() {
     let (giver, mut bob) = (Puppet::new(1), Puppet::new(2));
-    let (mut stage, link) = Stage::with_contact(&giver);
+    let (mut stage, link) = Harness::with_contact(&giver);
     stage.add(&bob);
     let (small, _) = foreign(1, START_MS + WEEK_MS);
     let header = EnvelopeHeader { mailbox: bob.contact.public(), ..small.header().clone() };

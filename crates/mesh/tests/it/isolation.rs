@@ -10,14 +10,14 @@ use tortalk_model::{KeyId, UnixMillis};
 use tortalk_seal::SealingSecret;
 use tortalk_testkit::Seeded;
 
-use crate::person::{START_MS, WEEK_MS};
-use crate::relay_net::Net;
+use crate::relay_net::RelayNet;
+use crate::test_node::{START_MS, WEEK_MS};
 
 const PEOPLE: usize = 20;
 const HOUR: Duration = Duration::from_secs(3600);
 
 /// Installs separate keys for strangers and for contacts, as a real profile has.
-fn apart(keys: &mut Keyring, random: &mut Seeded) {
+fn use_separate_keys(keys: &mut Keyring, random: &mut Seeded) {
     keys.sealing = [Published::ToStrangers, Published::ToContacts]
         .map(|published| SealingKey {
             secret: SealingSecret::from_seed(random.bytes()),
@@ -29,13 +29,13 @@ fn apart(keys: &mut Keyring, random: &mut Seeded) {
 }
 
 /// A neighbour's view of a user's intro card.
-struct Shown {
+struct NeighbourView {
     seq: u64,
     keys: Vec<KeyId>,
 }
 
 /// A relay's view of a contact mailbox.
-struct Seen {
+struct RelayView {
     owner: usize,
     seq: u64,
     keys: Vec<KeyId>,
@@ -43,12 +43,12 @@ struct Seen {
 
 // req: SEA-54, IDN-51
 #[test]
-fn a_relay_and_a_neighbour_together_do_not_find_whose_a_mailbox_for_contacts_is() {
+fn colluding_relay_and_neighbour_cannot_link_a_contact_mailbox() {
     let names: Vec<String> = (0..PEOPLE).map(|n| format!("person {n}")).collect();
     let people: Vec<(&str, &[usize])> = names.iter().map(|name| (&name[..], &[0][..])).collect();
-    let mut net = Net::new(&people, 1);
+    let mut net = RelayNet::new(&people, 1);
     for person in 0..PEOPLE {
-        let keyring = net.world.people[person].rotated(apart);
+        let keyring = net.world.people[person].rotated(use_separate_keys);
         net.world.feed(person, vec![keyring]);
     }
     net.run();
@@ -62,16 +62,16 @@ fn a_relay_and_a_neighbour_together_do_not_find_whose_a_mailbox_for_contacts_is(
     }
     for person in (0..PEOPLE).step_by(2) {
         net.introduce(person, person + 1);
-        net.leave(person + 1);
+        net.go_offline(person + 1);
         net.world.send(person, person + 1, "a text");
         net.run();
-        net.come_back(person + 1);
-        net.leave(person);
+        net.go_online(person + 1);
+        net.go_offline(person);
         net.world.send(person + 1, person, "another");
         net.run();
     }
 
-    let shown: Vec<Shown> = net
+    let shown: Vec<NeighbourView> = net
         .world
         .people
         .iter()
@@ -79,18 +79,19 @@ fn a_relay_and_a_neighbour_together_do_not_find_whose_a_mailbox_for_contacts_is(
             let (intro, _) = person.store.own_cards().expect("readable").expect("cards");
             let card = Card::parse(&intro).expect("a card");
             let keys = card.sealing_keys().iter().map(|key| key_id(&key.public[..])).collect();
-            Shown { seq: card.seq(), keys }
+            NeighbourView { seq: card.seq(), keys }
         })
         .collect();
-    let seen: Vec<Seen> = (0..PEOPLE)
+    let seen: Vec<RelayView> = (0..PEOPLE)
         .map(|owner| {
             let mailbox = net.world.people[owner].keyring.contact_mailbox.public();
             let relay = &net.relays[0];
-            let named = relay.named.iter().filter(|(of, _)| *of == mailbox).map(|(_, key)| *key);
+            let named =
+                relay.deposit_headers.iter().filter(|(of, _)| *of == mailbox).map(|(_, key)| *key);
             let keys: Vec<KeyId> = named.collect();
             assert!(!keys.is_empty(), "somebody has written");
             let card = relay.mailboxes[&mailbox].card.as_ref().expect("a card");
-            Seen { owner, seq: card.seq, keys }
+            RelayView { owner, seq: card.seq, keys }
         })
         .collect();
 
@@ -101,7 +102,8 @@ fn a_relay_and_a_neighbour_together_do_not_find_whose_a_mailbox_for_contacts_is(
     // Match by the nearest signing time, for every possible fixed offset.
     let most = (0..12).map(|hours| {
         let right = seen.iter().filter(|mailbox| {
-            let apart = |card: &Shown| (card.seq.abs_diff(mailbox.seq)).abs_diff(hours * 3_600_000);
+            let apart =
+                |card: &NeighbourView| (card.seq.abs_diff(mailbox.seq)).abs_diff(hours * 3_600_000);
             let nearest = (0..PEOPLE).min_by_key(|person| apart(&shown[*person]));
             nearest == Some(mailbox.owner)
         });

@@ -12,10 +12,10 @@ use tortalk_model::{Epoch, MailboxKey};
 use tortalk_seal::Body;
 use tortalk_wire::Frame;
 
-use crate::person::START_MS;
-use crate::puppet::{Puppet, Stage, handed};
-use crate::relay_net::Net;
+use crate::puppet::{Harness, Puppet, handed};
+use crate::relay_net::RelayNet;
 use crate::removal::renew;
+use crate::test_node::START_MS;
 
 const SECOND: Duration = Duration::from_secs(1);
 const DAY: Duration = Duration::from_secs(24 * 3600);
@@ -27,8 +27,8 @@ fn relay() -> RelayAddress {
 }
 
 /// Returns a node with offline contacts whose mailboxes are all at one relay.
-fn with_contacts() -> (Stage, Vec<Puppet>) {
-    let mut stage = Stage::new();
+fn with_contacts() -> (Harness, Vec<Puppet>) {
+    let mut stage = Harness::new();
     let puppets: Vec<Puppet> = (1..=CONTACTS).map(Puppet::new).collect();
     for puppet in &puppets {
         let card = puppet.card_with_relays(START_MS, vec![relay()]).into_bytes();
@@ -39,7 +39,7 @@ fn with_contacts() -> (Stage, Vec<Puppet>) {
 }
 
 /// Returns the number of envelopes held for `puppet`.
-fn held_for(stage: &Stage, puppet: &Puppet) -> usize {
+fn held_for(stage: &Harness, puppet: &Puppet) -> usize {
     let identity = puppet.identity.public();
     stage.person.store.pending_for(&identity, None, 99).expect("readable").len()
 }
@@ -78,13 +78,13 @@ fn the_drops_of_all_contacts_are_read_in_turn() {
 
 // req: REQ-27
 #[test]
-fn a_new_card_goes_to_one_after_the_other_and_a_start_does_not_stop_that() {
+fn card_broadcast_is_incremental_and_survives_a_restart() {
     let (mut stage, mut puppets) = with_contacts();
     let removed = puppets.pop().expect("one of them").identity.public();
     let keyring = stage.person.rotated(renew);
     stage.person.command(Command::RemoveContact { identity: removed }, stage.now).0.expect("gone");
     stage.feed(keyring);
-    let told = |stage: &Stage| puppets.iter().filter(|one| held_for(stage, one) == 1).count();
+    let told = |stage: &Harness| puppets.iter().filter(|one| held_for(stage, one) == 1).count();
     let mut before = told(&stage);
     assert!(before <= 1, "{before} at once");
     for turn in 0..2 * puppets.len() {
@@ -116,18 +116,18 @@ fn a_new_card_goes_to_one_after_the_other_and_a_start_does_not_stop_that() {
 // req: REQ-27, RLC-02
 #[test]
 fn one_card_is_sent_when_the_relays_have_the_new_mailbox() {
-    let mut net = Net::pair([&[0], &[0, 1]], 2);
+    let mut net = RelayNet::pair([&[0], &[0, 1]], 2);
     let bob = net.world.identity(1);
     // The number of Bob's deposits for Alice, and of relays in her copy of his card.
-    let told = |net: &Net| {
-        let left = net.relays[0].left.iter().filter(|(from, ..)| *from == 1).count();
+    let told = |net: &RelayNet| {
+        let left = net.relays[0].deposits.iter().filter(|(from, ..)| *from == 1).count();
         let contact = net.world.people[0].mesh.contact(&bob).expect("a contact");
         let card = Card::parse(contact.card.as_deref().expect("a card")).expect("a good one");
         (left, card.contact().expect("for contacts").relays.len())
     };
     let (before, _) = told(&net);
     // The RNG is deterministic, so repeat the rotation to get fresh keys.
-    let renewed = |net: &mut Net, time: usize| {
+    let renewed = |net: &mut RelayNet, time: usize| {
         let keyring =
             net.world.people[1].rotated(|keys, random| (0..time).for_each(|_| renew(keys, random)));
         net.world.feed(1, vec![keyring]);
@@ -137,7 +137,7 @@ fn one_card_is_sent_when_the_relays_have_the_new_mailbox() {
     renewed(&mut net, 1);
     assert_eq!(told(&net), (before + 1, 2));
     // An unreachable relay does not block the broadcast.
-    net.relays[1].manners.unreachable = true;
+    net.relays[1].behaviour.unreachable = true;
     net.break_connections(1);
     renewed(&mut net, 2);
     assert_eq!(told(&net), (before + 2, 1));

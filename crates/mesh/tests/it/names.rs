@@ -33,7 +33,7 @@ fn link_all(world: &mut World) {
 }
 
 #[test]
-fn who_was_added_without_a_name_is_called_as_they_call_themselves() {
+fn unnamed_contact_takes_the_name_on_their_card() {
     let mut world = World::new(&["alice", " Bob", "", "Carol"]);
     for (person, given) in [(1, ""), (2, " "), (3, "Caro ")] {
         let identity = world.identity(person);
@@ -53,7 +53,7 @@ fn who_was_added_without_a_name_is_called_as_they_call_themselves() {
 }
 
 #[test]
-fn who_kept_their_digits_in_an_earlier_build_gets_their_name() {
+fn placeholder_name_from_an_earlier_build_is_replaced() {
     let mut world = World::pair();
     let was = Contact { name: digits(&world, 1), ..contact(&world, 0, 1) };
     assert!(was.card.is_some());
@@ -107,7 +107,7 @@ fn a_long_name_has_room_for_its_number() {
 
 // req: IDN-49
 #[test]
-fn joiners_come_over_and_make_no_other_name() {
+fn joiners_are_preserved_but_ignored_in_comparison() {
     let (family, persian) = ("👨\u{200d}👩\u{200d}👧", "علی\u{200c}رضا");
     let mut world = World::new(&["alice", family, persian, "علیرضا"]);
     link_all(&mut world);

@@ -10,8 +10,8 @@ use tortalk_model::IdentityKey;
 use tortalk_seal::Body;
 use tortalk_wire::{Bye, ByeReason, Frame};
 
-use crate::person::{Person, START_MS};
-use crate::puppet::{Puppet, Stage, closed};
+use crate::puppet::{Harness, Puppet, closed};
+use crate::test_node::{START_MS, TestNode};
 
 const MINUTE: Duration = Duration::from_secs(60);
 const HOUR: Duration = Duration::from_secs(3600);
@@ -22,24 +22,24 @@ fn onion(number: u8) -> OnionAddress {
 }
 
 /// Imports a card with an onion service, which makes its owner a contact.
-fn import(stage: &mut Stage, puppet: &Puppet, seq: u64, onion: OnionAddress) {
+fn import(stage: &mut Harness, puppet: &Puppet, seq: u64, onion: OnionAddress) {
     let card = puppet.card_with_onion(seq, onion).into_bytes();
     let import = Command::ImportCard { card, name: "puppet".into() };
     stage.person.command(import, stage.now).0.expect("a good card");
 }
 
-fn set_blocked(stage: &mut Stage, puppet: &Puppet, blocked: bool) {
+fn set_blocked(stage: &mut Harness, puppet: &Puppet, blocked: bool) {
     let identity = puppet.identity.public();
     stage.person.command(Command::SetBlocked { identity, blocked }, stage.now).0.expect("known");
 }
 
 /// Returns the contacts dialled over Tor since the last call.
-fn dialled(stage: &mut Stage) -> Vec<IdentityKey> {
+fn dialled(stage: &mut Harness) -> Vec<IdentityKey> {
     core::mem::take(&mut stage.person.onion_dials).iter().map(|dial| dial.contact).collect()
 }
 
 /// Ends the dial to the service in the puppet's newest card. If it succeeded, a link is already up.
-fn ended(stage: &mut Stage, puppet: &Puppet) {
+fn end_dial(stage: &mut Harness, puppet: &Puppet) {
     let contact = puppet.identity.public();
     let all = stage.person.store.contacts().expect("readable");
     let known = all.into_iter().find(|known| known.identity == contact).expect("a contact");
@@ -49,7 +49,7 @@ fn ended(stage: &mut Stage, puppet: &Puppet) {
 }
 
 /// Advances time like a driver, ticking at each requested deadline.
-fn pass(stage: &mut Stage, duration: Duration) {
+fn pass(stage: &mut Harness, duration: Duration) {
     let until = stage.now.mono + duration;
     while stage.now.mono < until {
         let next = stage.person.mesh.next_deadline(stage.now).clamp(stage.now.mono, until);
@@ -59,13 +59,13 @@ fn pass(stage: &mut Stage, duration: Duration) {
 }
 
 /// Returns an idle node with working Tor and one contact that has an onion service.
-fn at_rest(puppet: &Puppet) -> Stage {
-    let mut stage = Stage::new();
+fn idle_stage(puppet: &Puppet) -> Harness {
+    let mut stage = Harness::new();
     import(&mut stage, puppet, START_MS, onion(1));
     stage.feed(Input::Tor { works: true });
     for _ in 0..4 {
         assert_eq!(dialled(&mut stage), [puppet.identity.public()]);
-        ended(&mut stage, puppet);
+        end_dial(&mut stage, puppet);
         pass(&mut stage, HOUR);
     }
     assert!(dialled(&mut stage).is_empty());
@@ -74,15 +74,15 @@ fn at_rest(puppet: &Puppet) -> Stage {
 
 // req: TOR-43, REQ-27
 #[test]
-fn cards_name_our_onion_service_from_when_it_was_up() {
+fn cards_list_our_onion_service_once_published() {
     let puppet = Puppet::new(1);
-    let mut stage = Stage::new();
+    let mut stage = Harness::new();
     import(&mut stage, &puppet, START_MS, onion(1));
-    let named = |stage: &Stage| {
+    let named = |stage: &Harness| {
         let card = stage.person.mesh.own_contact_card().expect("a card");
         (card.seq(), card.contact().expect("for contacts").onion.clone())
     };
-    let waits = |stage: &Stage| {
+    let waits = |stage: &Harness| {
         stage.person.store.pending_for(&puppet.identity.public(), None, 99).expect("readable").len()
     };
     assert_eq!(named(&stage).1, None);
@@ -117,7 +117,7 @@ fn cards_name_our_onion_service_from_when_it_was_up() {
 #[test]
 fn accepted_contacts_alone_may_open_our_onion_service() {
     let (alice, bob, stranger) = (Puppet::new(1), Puppet::new(2), Puppet::new(3));
-    let mut stage = Stage::new();
+    let mut stage = Harness::new();
     let keys = |numbers: &[u8]| {
         Some(Access::Contacts(numbers.iter().map(|number| [100 + number; 32]).collect()))
     };
@@ -155,7 +155,7 @@ fn accepted_contacts_alone_may_open_our_onion_service() {
 // req: TOR-40
 #[test]
 fn of_very_many_contacts_those_with_the_newest_cards_have_access() {
-    let mut stage = Stage::new();
+    let mut stage = Harness::new();
     for number in 0..302_u16 {
         let mut client_auth = [1; 32];
         client_auth[..2].copy_from_slice(&number.to_be_bytes());
@@ -171,7 +171,7 @@ fn of_very_many_contacts_those_with_the_newest_cards_have_access() {
 #[test]
 fn contacts_are_dialled_by_their_newest_card_while_they_are_not_linked() {
     let (alice, bob) = (Puppet::new(1), Puppet::new(2));
-    let mut stage = Stage::new();
+    let mut stage = Harness::new();
     import(&mut stage, &alice, START_MS, onion(1));
     import(&mut stage, &alice, START_MS + 1, onion(3));
     import(&mut stage, &bob, START_MS, onion(2));
@@ -184,7 +184,7 @@ fn contacts_are_dialled_by_their_newest_card_while_they_are_not_linked() {
     let dial = OnionDial { contact, public: [3; 32], port: 45_454 };
     assert_eq!(core::mem::take(&mut stage.person.onion_dials), [dial], "nobody who is blocked");
     let (link, _) = stage.link_over_tor(&alice, Role::Initiator);
-    ended(&mut stage, &alice);
+    end_dial(&mut stage, &alice);
     pass(&mut stage, HOUR);
     stage.send_text(&alice, "over the link");
     pass(&mut stage, HOUR);
@@ -198,24 +198,24 @@ fn contacts_are_dialled_by_their_newest_card_while_they_are_not_linked() {
 fn a_message_that_waits_has_its_recipient_dialled() {
     let puppet = Puppet::new(1);
     let contact = puppet.identity.public();
-    let mut stage = at_rest(&puppet);
+    let mut stage = idle_stage(&puppet);
     stage.send_text(&puppet, "are you there?");
     assert_eq!(dialled(&mut stage), [contact], "at once");
     // Dials repeat at most an hour apart for as long as the message is pending.
     for _ in 0..20 {
-        ended(&mut stage, &puppet);
+        end_dial(&mut stage, &puppet);
         pass(&mut stage, HOUR);
         assert_eq!(dialled(&mut stage).len(), 1);
     }
     // While Tor is down, no onion service is reachable.
-    ended(&mut stage, &puppet);
+    end_dial(&mut stage, &puppet);
     stage.feed(Input::Tor { works: false });
     pass(&mut stage, 2 * HOUR);
     assert!(dialled(&mut stage).is_empty());
     stage.feed(Input::Tor { works: true });
     assert_eq!(dialled(&mut stage), [contact]);
     let link = stage.introduce(&puppet);
-    ended(&mut stage, &puppet);
+    end_dial(&mut stage, &puppet);
     let pending = stage.person.store.pending_for(&contact, None, 99).expect("readable");
     for id in pending {
         stage.frame(link, crate::puppet::ack(id, tortalk_wire::AckResult::Stored));
@@ -228,7 +228,7 @@ fn a_message_that_waits_has_its_recipient_dialled() {
 #[test]
 fn a_contact_with_a_new_service_is_dialled_at_once() {
     let (alice, bob) = (Puppet::new(1), Puppet::new(2));
-    let mut stage = at_rest(&alice);
+    let mut stage = idle_stage(&alice);
     import(&mut stage, &bob, START_MS, onion(2));
     assert_eq!(dialled(&mut stage), [bob.identity.public()]);
     import(&mut stage, &alice, START_MS + 1, onion(1));
@@ -236,7 +236,7 @@ fn a_contact_with_a_new_service_is_dialled_at_once() {
     import(&mut stage, &alice, START_MS + 2, onion(3));
     assert_eq!(dialled(&mut stage), [alice.identity.public()]);
     set_blocked(&mut stage, &bob, true);
-    ended(&mut stage, &bob);
+    end_dial(&mut stage, &bob);
     pass(&mut stage, HOUR);
     assert!(dialled(&mut stage).is_empty());
     set_blocked(&mut stage, &bob, false);
@@ -247,7 +247,7 @@ fn a_contact_with_a_new_service_is_dialled_at_once() {
 fn a_message_without_a_key_has_its_recipient_dialled_for_one() {
     let puppet = Puppet::new(1);
     let contact = puppet.identity.public();
-    let mut stage = at_rest(&puppet);
+    let mut stage = idle_stage(&puppet);
     // Their sealing key has expired.
     for _ in 0..29 {
         pass(&mut stage, 24 * HOUR);
@@ -257,16 +257,16 @@ fn a_message_without_a_key_has_its_recipient_dialled_for_one() {
     assert!(stage.person.store.pending_for(&contact, None, 9).expect("readable").is_empty());
     for _ in 0..5 {
         assert_eq!(dialled(&mut stage), [contact]);
-        ended(&mut stage, &puppet);
+        end_dial(&mut stage, &puppet);
         pass(&mut stage, HOUR);
     }
 }
 
 // req: TOR-49
 #[test]
-fn who_breaks_the_protocol_over_tor_is_dialled_less_and_less_often() {
+fn protocol_violator_over_tor_is_dialled_with_backoff() {
     let puppet = Puppet::new(1);
-    let mut stage = Stage::new();
+    let mut stage = Harness::new();
     import(&mut stage, &puppet, START_MS, onion(1));
     stage.feed(Input::Tor { works: true });
     stage.send_text(&puppet, "never taken");
@@ -278,7 +278,7 @@ fn who_breaks_the_protocol_over_tor_is_dialled_less_and_less_often() {
     for _ in 0..4 {
         assert_eq!(dialled(&mut stage).len(), 1);
         let (link, _) = stage.link_over_tor(&puppet, Role::Initiator);
-        ended(&mut stage, &puppet);
+        end_dial(&mut stage, &puppet);
         stage.feed(bye(link));
         stage.feed(Input::LinkDown { link });
         let from = stage.now.mono;
@@ -291,9 +291,9 @@ fn who_breaks_the_protocol_over_tor_is_dialled_less_and_less_often() {
 }
 
 #[test]
-fn who_wants_to_be_seen_by_nobody_dials_nobody_over_tor() {
+fn visibility_nobody_makes_no_onion_dials() {
     let puppet = Puppet::new(1);
-    let mut stage = Stage::of(Person::with_visibility("alice", 1, Visibility::Nobody));
+    let mut stage = Harness::of(TestNode::with_visibility("alice", 1, Visibility::Nobody));
     import(&mut stage, &puppet, START_MS, onion(1));
     stage.feed(Input::Tor { works: true });
     stage.send_text(&puppet, "later");
@@ -308,7 +308,7 @@ fn who_wants_to_be_seen_by_nobody_dials_nobody_over_tor() {
 #[test]
 fn a_link_over_tor_keeps_nobody_from_linking_on_the_network() {
     let puppet = Puppet::new(1);
-    let mut stage = Stage::new();
+    let mut stage = Harness::new();
     import(&mut stage, &puppet, START_MS, onion(1));
     let (far, _) = stage.link_over_tor(&puppet, Role::Initiator);
     let address = core::net::SocketAddr::from(([192, 0, 2, 9], 3000));
@@ -326,9 +326,9 @@ fn a_link_over_tor_keeps_nobody_from_linking_on_the_network() {
 
 // req: TOR-60
 #[test]
-fn new_cards_during_dials_leave_places_for_others() {
+fn new_cards_during_dials_leave_dial_slots_free() {
     let puppets: Vec<Puppet> = (1..=20).map(Puppet::new).collect();
-    let mut stage = Stage::new();
+    let mut stage = Harness::new();
     stage.feed(Input::Tor { works: true });
     for (seq, service) in (START_MS..).zip(1..=8) {
         import(&mut stage, &puppets[0], seq, onion(service));

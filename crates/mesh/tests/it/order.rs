@@ -8,12 +8,12 @@ use tortalk_mesh::{
 use tortalk_seal::{Body, ReceiptEntry, ReceiptKind};
 use tortalk_wire::{AckResult, Frame};
 
-use crate::person::START_MS;
-use crate::puppet::{Puppet, Stage, ack, frames, handed, msg};
+use crate::puppet::{Harness, Puppet, ack, frames, handed, msg};
+use crate::test_node::START_MS;
 
 /// Handles one input and applies its writes without performing any other output. The driver's
 /// commit would follow.
-fn ready_of(stage: &mut Stage, input: Input) -> Ready {
+fn ready_of(stage: &mut Harness, input: Input) -> Ready {
     stage.person.store.begin().expect("a transaction");
     let ready = stage.person.mesh.handle(input, stage.now, &stage.person.store).expect("readable");
     stage.person.store.apply(&ready.writes).expect("writable");
@@ -21,7 +21,7 @@ fn ready_of(stage: &mut Stage, input: Input) -> Ready {
     ready
 }
 
-fn settled(stage: &mut Stage) -> Ready {
+fn settled(stage: &mut Harness) -> Ready {
     stage.person.store.begin().expect("a transaction");
     let ready = stage.person.mesh.settle(stage.now, &stage.person.store).expect("readable");
     stage.person.store.apply(&ready.writes).expect("writable");
@@ -31,9 +31,9 @@ fn settled(stage: &mut Stage) -> Ready {
 
 // req: GSP-01
 #[test]
-fn what_goes_out_comes_together_with_what_it_stands_on() {
+fn outputs_come_with_the_writes_they_depend_on() {
     let mut puppet = Puppet::new(1);
-    let (mut stage, link) = Stage::with_contact(&puppet);
+    let (mut stage, link) = Harness::with_contact(&puppet);
 
     // A text: the answer, state and first handover come with the message and envelope writes.
     let send = Command::SendText { to: puppet.identity.public(), text: "hello".into() };
@@ -88,7 +88,7 @@ fn what_goes_out_comes_together_with_what_it_stands_on() {
 
 /// Handles a batch and then simulates a disk failure: no output is performed, the transaction is
 /// rolled back and the state machine is rebuilt.
-fn fail(stage: &mut Stage, inputs: Vec<Input>) -> Ready {
+fn fail(stage: &mut Harness, inputs: Vec<Input>) -> Ready {
     stage.person.store.begin().expect("a transaction");
     let mut all = Ready::default();
     for input in inputs {
@@ -110,7 +110,7 @@ fn fail(stage: &mut Stage, inputs: Vec<Input>) -> Ready {
 #[test]
 fn after_a_failed_commit_everything_goes_on_from_the_store() {
     let mut puppet = Puppet::new(1);
-    let (mut stage, link) = Stage::with_contact(&puppet);
+    let (mut stage, link) = Harness::with_contact(&puppet);
     let first = handed(&stage.send_text(&puppet, "before"));
     let theirs = puppet.text(&stage.person, "theirs");
     let envelope = puppet.seal(&stage.person, &theirs);
@@ -166,10 +166,10 @@ fn after_a_failed_commit_everything_goes_on_from_the_store() {
 
 // req: GSP-02
 #[test]
-fn a_failure_at_any_input_loses_and_doubles_nothing() {
+fn commit_failure_at_any_input_neither_loses_nor_duplicates() {
     let mut puppet = Puppet::new(1);
     for failing in 0..6 {
-        let (mut stage, mut link) = Stage::with_contact(&puppet);
+        let (mut stage, mut link) = Harness::with_contact(&puppet);
         let texts: Vec<_> = (0..3).map(|i| puppet.text(&stage.person, &format!("{i}"))).collect();
         let sealed: Vec<_> = texts.iter().map(|text| puppet.seal(&stage.person, text)).collect();
         for (i, envelope) in sealed.iter().chain(&sealed).enumerate() {
@@ -186,9 +186,9 @@ fn a_failure_at_any_input_loses_and_doubles_nothing() {
 }
 
 #[test]
-fn a_machine_of_the_same_store_is_the_same_machine() {
+fn rebuilt_state_machine_is_equivalent() {
     let puppet = Puppet::new(1);
-    let (mut stage, _) = Stage::with_contact(&puppet);
+    let (mut stage, _) = Harness::with_contact(&puppet);
     stage.send_text(&puppet, "hello");
     let config = stage.person.config.clone();
     let entropy = Box::new(tortalk_testkit::Seeded::new(9));

@@ -10,7 +10,7 @@ use tortalk_keys::card::{
 use tortalk_keys::link_auth::Role;
 use tortalk_keys::relay::{OnionAddress, RelayAddress};
 use tortalk_keys::{IdentitySecret, MailboxSecret, mailbox_proof};
-use tortalk_mesh::{Command, Input, LinkAction, LinkId, PeerAuth, Way};
+use tortalk_mesh::{Command, Input, LinkAction, LinkId, PeerAuth, Transport};
 use tortalk_model::entropy::Entropy;
 use tortalk_model::envelope::Envelope;
 use tortalk_model::{
@@ -26,11 +26,11 @@ use tortalk_wire::{
     Mailboxes, Msg, RefusalReason, StampBytes,
 };
 
-use crate::person::{Person, START_MS, WEEK_MS};
+use crate::test_node::{START_MS, TestNode, WEEK_MS};
 
 /// The node under test, driven against puppet peers.
-pub(crate) struct Stage {
-    pub(crate) person: Person,
+pub(crate) struct Harness {
+    pub(crate) person: TestNode,
     pub(crate) now: Now,
     pub(crate) next_link: u64,
 }
@@ -51,12 +51,12 @@ pub(crate) struct Puppet {
 
 pub(crate) const HASH: [u8; 64] = [0x5a; 64];
 
-impl Stage {
+impl Harness {
     pub(crate) fn new() -> Self {
-        Self::of(Person::new("alice", 1))
+        Self::of(TestNode::new("alice", 1))
     }
 
-    pub(crate) fn of(person: Person) -> Self {
+    pub(crate) fn of(person: TestNode) -> Self {
         let now = Now { wall: UnixMillis(START_MS), mono: MonoMillis(1000) };
         let mut stage = Self { person, now, next_link: 1 };
         stage.feed(Input::Started);
@@ -85,12 +85,12 @@ impl Stage {
         handshake_hash: [u8; 64],
     ) -> (LinkId, Vec<LinkAction>) {
         let address = SocketAddr::from(([192, 0, 2, 7], 45454));
-        self.link_by(puppet, role, handshake_hash, Way::Address(address))
+        self.link_by(puppet, role, handshake_hash, Transport::Address(address))
     }
 
     /// Links a puppet from this address.
     pub(crate) fn link_from(&mut self, puppet: &Puppet, address: IpAddr) -> LinkId {
-        let way = Way::Address(SocketAddr::new(address, 45454));
+        let way = Transport::Address(SocketAddr::new(address, 45454));
         self.link_by(puppet, Role::Responder, HASH, way).0
     }
 
@@ -100,7 +100,7 @@ impl Stage {
         puppet: &Puppet,
         role: Role,
     ) -> (LinkId, Vec<LinkAction>) {
-        self.link_by(puppet, role, HASH, Way::Onion)
+        self.link_by(puppet, role, HASH, Transport::Onion)
     }
 
     fn link_by(
@@ -108,7 +108,7 @@ impl Stage {
         puppet: &Puppet,
         role: Role,
         handshake_hash: [u8; 64],
-        way: Way,
+        way: Transport,
     ) -> (LinkId, Vec<LinkAction>) {
         let link = LinkId(self.next_link);
         self.next_link += 1;
@@ -265,7 +265,7 @@ impl Puppet {
     }
 
     /// Returns a signed text from this puppet to the node under test.
-    pub(crate) fn text(&mut self, to: &Person, text: &str) -> SignedMessage {
+    pub(crate) fn text(&mut self, to: &TestNode, text: &str) -> SignedMessage {
         self.message(to.identity(), Body::Text(text.to_owned()))
     }
 
@@ -292,14 +292,14 @@ impl Puppet {
         SignedMessage::sign(&self.identity, draft).expect("a message that fits")
     }
 
-    pub(crate) fn seal(&mut self, to: &Person, message: &SignedMessage) -> Envelope {
+    pub(crate) fn seal(&mut self, to: &TestNode, message: &SignedMessage) -> Envelope {
         let key = to.keyring.sealing[0].secret.public();
         self.seal_to(to, message, key, UnixMillis(START_MS + WEEK_MS))
     }
 
     pub(crate) fn seal_to(
         &mut self,
-        to: &Person,
+        to: &TestNode,
         message: &SignedMessage,
         key: &SealingPublic,
         expires_at: UnixMillis,
@@ -316,14 +316,14 @@ impl Puppet {
     }
 
     /// Returns a contact request with the puppet's contact card.
-    pub(crate) fn request(&mut self, to: &Person, text: &str, sent_at: u64) -> SignedMessage {
+    pub(crate) fn request(&mut self, to: &TestNode, text: &str, sent_at: u64) -> SignedMessage {
         let card = self.card(START_MS, true).into_bytes();
         let body = Body::ContactRequest { card, text: text.to_owned() };
         self.message_at(to.identity(), body, UnixMillis(sent_at))
     }
 
     /// Seals a message for the intro mailbox.
-    pub(crate) fn seal_for_intro(&mut self, to: &Person, message: &SignedMessage) -> Envelope {
+    pub(crate) fn seal_for_intro(&mut self, to: &TestNode, message: &SignedMessage) -> Envelope {
         let mailbox = to.keyring.intro_mailbox.public();
         let recipient = Recipient { mailbox, key: to.keyring.sealing[0].secret.public() };
         let expires_at = UnixMillis(START_MS + WEEK_MS);

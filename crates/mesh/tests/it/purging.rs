@@ -8,8 +8,8 @@ use tortalk_model::PurgeKey;
 use tortalk_wire::{AckResult, Frame, PurgeKeys};
 
 use crate::carrying::{carried, foreign, have, meet, offered, want};
-use crate::person::{START_MS, WEEK_MS};
-use crate::puppet::{Puppet, Stage, ack, handed, msg};
+use crate::puppet::{Harness, Puppet, ack, handed, msg};
+use crate::test_node::{START_MS, WEEK_MS};
 use crate::world::World;
 
 const SECOND: Duration = Duration::from_secs(1);
@@ -58,7 +58,7 @@ fn a_purge_goes_back_over_the_carriers() {
 
 // req: CAR-35
 #[test]
-fn who_was_away_is_told_on_the_next_link() {
+fn offline_carrier_gets_the_purge_on_the_next_link() {
     let mut world = World::new(&["alice", "carol", "bob"]);
     world.pace = SECOND;
     world.befriend(0, 1);
@@ -80,7 +80,7 @@ fn who_was_away_is_told_on_the_next_link() {
 #[test]
 fn only_the_right_key_of_a_contact_purges() {
     let (giver, other) = (Puppet::new(1), Puppet::new(2));
-    let (mut stage, link) = Stage::with_contact(&giver);
+    let (mut stage, link) = Harness::with_contact(&giver);
     stage.add(&other);
     let second = stage.introduce(&other);
     let stranger = stage.introduce(&Puppet::new(3));
@@ -101,9 +101,9 @@ fn only_the_right_key_of_a_contact_purges() {
 
 // req: CAR-26
 #[test]
-fn whoever_offers_or_brings_what_is_purged_is_told() {
+fn offering_a_purged_envelope_returns_its_key() {
     let (giver, late) = (Puppet::new(1), Puppet::new(2));
-    let (mut stage, link) = Stage::with_contact(&giver);
+    let (mut stage, link) = Harness::with_contact(&giver);
     let (envelope, key) = foreign(1, START_MS + WEEK_MS);
     stage.frame(link, msg(&envelope));
     stage.frame(link, purge(core::slice::from_ref(&key)));
@@ -123,9 +123,9 @@ fn whoever_offers_or_brings_what_is_purged_is_told() {
 
 // req: CAR-25, CAR-26
 #[test]
-fn a_recipient_tells_carriers_and_not_the_sender() {
+fn recipient_sends_purges_to_carriers_only() {
     let (mut alice, carol) = (Puppet::new(1), Puppet::new(2));
-    let (mut stage, from_alice) = Stage::with_contact(&alice);
+    let (mut stage, from_alice) = Harness::with_contact(&alice);
     stage.add(&carol);
     let from_carol = stage.introduce(&carol);
     stage.wait(SECOND);
@@ -147,7 +147,7 @@ fn a_recipient_tells_carriers_and_not_the_sender() {
 #[test]
 fn a_purge_key_is_no_receipt() {
     let (bob, carol) = (Puppet::new(1), Puppet::new(2));
-    let (mut stage, link) = Stage::with_contact(&bob);
+    let (mut stage, link) = Harness::with_contact(&bob);
     stage.feed(Input::LinkDown { link });
     stage.add(&carol);
     let link = stage.introduce(&carol);
@@ -165,7 +165,7 @@ fn a_purge_key_is_no_receipt() {
 
 // req: CAR-27
 #[test]
-fn an_origin_with_a_receipt_tells_who_carries() {
+fn origin_purges_carriers_after_a_receipt() {
     let mut world = World::new(&["alice", "carol", "bob"]);
     world.befriend(0, 1);
     world.befriend(1, 2);

@@ -9,7 +9,7 @@ use tortalk_keys::relay::{Authority, RelayAddress, RelayHost};
 use tortalk_keys::relay_proof::pull::{self, PullClaim};
 use tortalk_keys::relay_proof::receipt::{self, ReceiptClaim};
 use tortalk_keys::{RelaySecret, Signature, relay_proof, stamp};
-use tortalk_mesh::relay::{
+use tortalk_mesh::relay_io::{
     CardDrop, CardPutResult, DepositRefusal, PullEnd, PullProof, RelayDown, StorageReceipt,
 };
 use tortalk_mesh::{Command, Input, Read, RelayAction, RelayInput};
@@ -18,14 +18,14 @@ use tortalk_model::limits::EXPIRY_TOLERANCE;
 use tortalk_model::limits::relay::EXPIRY_AHEAD_MAX;
 use tortalk_model::{EnvelopeId, Epoch, KeyId, MailboxKey, Now, PurgeKey, RelayKey, UnixMillis};
 
-use crate::person::Person;
+use crate::test_node::TestNode;
 use crate::world::World;
 
 /// Exceeding this many rounds indicates a livelock in the state machine.
 const ROUNDS_MAX: usize = 2_000;
 
 /// The world with relays.
-pub(crate) struct Net {
+pub(crate) struct RelayNet {
     pub(crate) world: World,
     pub(crate) relays: Vec<FakeRelay>,
     /// Connections by user and relay, with their open streams.
@@ -33,14 +33,14 @@ pub(crate) struct Net {
     /// Envelopes that an owner may acknowledge without storing them.
     pub(crate) junk: BTreeSet<EnvelopeId>,
     /// True to rotate and erase keys as a real profile does.
-    pub(crate) keys_are_tended: bool,
+    pub(crate) rotates_keys: bool,
 }
 
 #[derive(Default)]
 struct Connection {
     up: bool,
     /// True if it goes to a wrong address for the relay.
-    misled: bool,
+    wrong_address: bool,
     streams: BTreeMap<MailboxKey, Stream>,
 }
 
@@ -53,7 +53,7 @@ struct Stream {
 
 /// Failures and misbehaviour to inject into a relay.
 #[derive(Default)]
-pub(crate) struct Manners {
+pub(crate) struct RelayBehaviour {
     /// The relay does not answer.
     pub(crate) unreachable: bool,
     /// The server has a different key.
@@ -67,9 +67,9 @@ pub(crate) struct Manners {
     /// Each envelope is sent twice, the second time with a lower sequence.
     pub(crate) repeats: bool,
     /// Acknowledgements are lost.
-    pub(crate) deaf: bool,
+    pub(crate) drops_acks: bool,
     /// `PutCard` is answered as outdated, with this sequence.
-    pub(crate) says_old: Option<u64>,
+    pub(crate) reports_newer_card: Option<u64>,
     /// All clients connect over Tor.
     pub(crate) through_tor: bool,
     /// Clients dial this instead of the relay's address.
@@ -81,18 +81,18 @@ pub(crate) struct FakeRelay {
     pub(crate) address: RelayAddress,
     pub(crate) clock_offset_ms: i64,
     /// Number of times the database was reset.
-    pub(crate) life: u8,
-    pub(crate) manners: Manners,
+    pub(crate) epoch_number: u8,
+    pub(crate) behaviour: RelayBehaviour,
     pub(crate) mailboxes: BTreeMap<MailboxKey, Mailbox>,
     /// All deposits so far: depositor, envelope and whether it was stamped.
-    pub(crate) left: Vec<(usize, EnvelopeId, bool)>,
+    pub(crate) deposits: Vec<(usize, EnvelopeId, bool)>,
     /// The mailbox and key id of each deposit.
-    pub(crate) named: Vec<(MailboxKey, KeyId)>,
+    pub(crate) deposit_headers: Vec<(MailboxKey, KeyId)>,
     pub(crate) proofs: Vec<PullProof>,
     pub(crate) purged: Vec<PurgeKey>,
     /// Number of purge calls.
     pub(crate) purges: usize,
-    pub(crate) cards_asked: Vec<MailboxKey>,
+    pub(crate) card_fetches: Vec<MailboxKey>,
     pub(crate) acks: Vec<u64>,
 }
 
@@ -115,15 +115,15 @@ impl FakeRelay {
             secret,
             address,
             clock_offset_ms: 0,
-            life: 0,
-            manners: Manners::default(),
+            epoch_number: 0,
+            behaviour: RelayBehaviour::default(),
             mailboxes: BTreeMap::new(),
-            left: Vec::new(),
-            named: Vec::new(),
+            deposits: Vec::new(),
+            deposit_headers: Vec::new(),
             proofs: Vec::new(),
             purged: Vec::new(),
             purges: 0,
-            cards_asked: Vec::new(),
+            card_fetches: Vec::new(),
             acks: Vec::new(),
         }
     }
@@ -133,7 +133,7 @@ impl FakeRelay {
     }
 
     fn authority(&self) -> Authority {
-        self.manners.dialled.clone().unwrap_or_else(|| self.address.authority())
+        self.behaviour.dialled.clone().unwrap_or_else(|| self.address.authority())
     }
 
     fn now(&self, world: Now) -> UnixMillis {
@@ -144,7 +144,7 @@ impl FakeRelay {
         let store_until = time.saturating_add(Duration::from_secs(30 * 24 * 3600));
         let claim = ReceiptClaim { time, store_until, ids: &ids };
         let forger = RelaySecret::from_seed([1; 32]);
-        let signer = if self.manners.forges { &forger } else { &self.secret };
+        let signer = if self.behaviour.forges { &forger } else { &self.secret };
         let signature = *receipt::sign(signer, &claim).as_bytes();
         StorageReceipt { time, store_until, ids, signature }
     }
@@ -156,9 +156,9 @@ impl FakeRelay {
         let known = self.mailboxes.get(&header.mailbox);
         let deposit_key = known.and_then(|mailbox| mailbox.deposit_key);
         let stamped = deposit_key.is_some_and(|key| stamp(&key, &id)[..] == *found);
-        self.left.push((from, id, stamped));
-        self.named.push((header.mailbox, header.key_id));
-        if let Some((reason, retry_after_s)) = self.manners.refuses {
+        self.deposits.push((from, id, stamped));
+        self.deposit_headers.push((header.mailbox, header.key_id));
+        if let Some((reason, retry_after_s)) = self.behaviour.refuses {
             return Answer::Refused(reason, retry_after_s);
         }
         let expires = header.expires_at;
@@ -197,12 +197,12 @@ enum Answer {
     Refused(DepositRefusal, u32),
 }
 
-impl Net {
+impl RelayNet {
     /// Creates users with the given relay indices in their settings and no contacts.
     pub(crate) fn new(people: &[(&str, &[usize])], relays: u8) -> Self {
         let relays: Vec<FakeRelay> = (0..relays).map(FakeRelay::new).collect();
         let made = people.iter().zip(1..).map(|((name, own), seed)| {
-            let mut person = Person::new(name, seed);
+            let mut person = TestNode::new(name, seed);
             person.set_relays(own.iter().map(|&n| relays[n].address.clone()).collect());
             person
         });
@@ -210,7 +210,7 @@ impl Net {
         world.pace = Duration::from_secs(1);
         let junk = BTreeSet::new();
         let mut net =
-            Self { world, relays, connections: BTreeMap::new(), junk, keys_are_tended: false };
+            Self { world, relays, connections: BTreeMap::new(), junk, rotates_keys: false };
         net.run();
         net
     }
@@ -245,7 +245,7 @@ impl Net {
             for person in 0..self.world.people.len() {
                 let now = self.world.now;
                 let someone = &mut self.world.people[person];
-                if someone.away {
+                if someone.offline {
                     continue;
                 }
                 let wall = UnixMillis(now.wall.0.saturating_add_signed(someone.clock_offset_ms));
@@ -257,7 +257,7 @@ impl Net {
                 moved |= !actions.is_empty();
                 let inputs = self.act(person, actions);
                 self.feed(person, inputs);
-                let live = self.live(person);
+                let live = self.stream_inputs(person);
                 moved |= !live.is_empty();
                 self.feed(person, live);
             }
@@ -275,7 +275,7 @@ impl Net {
             let step = until.since(self.world.now.mono).min(self.world.pace);
             self.world.advance(step);
             self.expire();
-            self.tend_keys();
+            self.maintain_keys();
             self.run();
         }
     }
@@ -302,28 +302,28 @@ impl Net {
     }
 
     /// Stops a user's process and restores the profile from a copy.
-    pub(crate) fn put_back(&mut self, person: usize, copy: TempDir) {
+    pub(crate) fn restore(&mut self, person: usize, copy: TempDir) {
         self.connections.retain(|(who, _), _| *who != person);
         self.world.people[person].relay_actions.clear();
-        self.world.put_back(person, copy);
+        self.world.restore(person, copy);
         self.run();
     }
 
     /// Switches a user's host off.
-    pub(crate) fn leave(&mut self, person: usize) {
+    pub(crate) fn go_offline(&mut self, person: usize) {
         self.run();
         self.connections.retain(|(who, _), _| *who != person);
         self.world.people[person].relay_actions.clear();
-        self.world.people[person].away = true;
+        self.world.people[person].offline = true;
     }
 
     /// Switches a user's host on again.
-    pub(crate) fn come_back(&mut self, person: usize) {
+    pub(crate) fn go_online(&mut self, person: usize) {
         let now = self.world.now;
         let someone = &mut self.world.people[person];
-        someone.away = false;
+        someone.offline = false;
         if someone.keys_are_due(now) {
-            someone.rekey(Person::tend_keys(now));
+            someone.rekey(TestNode::maintain_keys(now));
         }
         self.restart(person);
     }
@@ -342,12 +342,12 @@ impl Net {
     }
 
     /// Rotates keys weekly, if enabled.
-    fn tend_keys(&mut self) {
+    fn maintain_keys(&mut self) {
         let now = self.world.now;
         for person in 0..self.world.people.len() {
             let someone = &mut self.world.people[person];
-            if self.keys_are_tended && !someone.away && someone.keys_are_due(now) {
-                let changed = someone.rotated(Person::tend_keys(now));
+            if self.rotates_keys && !someone.offline && someone.keys_are_due(now) {
+                let changed = someone.rotated(TestNode::maintain_keys(now));
                 self.world.feed(person, vec![changed]);
             }
         }
@@ -387,13 +387,14 @@ impl Net {
     fn connect(&mut self, person: usize, key: RelayKey) -> Vec<RelayInput> {
         let now = self.world.now;
         let connection = self.connections.entry((person, key)).or_default();
-        let relay = self.relays.iter().find(|relay| relay.key() == key && !connection.misled);
-        let why = match relay.map(|relay| &relay.manners) {
+        let relay =
+            self.relays.iter().find(|relay| relay.key() == key && !connection.wrong_address);
+        let why = match relay.map(|relay| &relay.behaviour) {
             Some(manners) if manners.other_key => RelayDown::OtherKey,
             Some(manners) if !manners.unreachable => {
                 connection.up = true;
                 let now = relay.map_or(now.wall, |relay| relay.now(now));
-                let epoch = Epoch::from_bytes([relay.map_or(0, |relay| relay.life); 16]);
+                let epoch = Epoch::from_bytes([relay.map_or(0, |relay| relay.epoch_number); 16]);
                 let through_tor = manners.through_tor;
                 return vec![RelayInput::Up { relay: key, now, epoch, through_tor }];
             }
@@ -410,7 +411,7 @@ impl Net {
                 RelayAction::Connect { address, .. } => {
                     let right = self.relays.iter().any(|relay| relay.address == address);
                     let connection = self.connections.entry((person, address.key()));
-                    connection.or_default().misled = !right;
+                    connection.or_default().wrong_address = !right;
                     inputs.extend(self.connect(person, address.key()));
                 }
                 RelayAction::Disconnect(key) => {
@@ -425,7 +426,7 @@ impl Net {
                     let answer = relay.deposit(person, &envelope, &stamp, now);
                     let envelope_id = envelope.id();
                     match answer {
-                        _ if relay.manners.silent => {}
+                        _ if relay.behaviour.silent => {}
                         Answer::Stored => stored.entry(key).or_default().push(envelope_id),
                         Answer::Refused(reason, retry_after_s) => {
                             let now = relay.now(now);
@@ -481,7 +482,7 @@ impl Net {
                 relay_proof::card_drop::verify(&mailbox, drop.seq, &drop.blob, &signature)
                     .expect("owners sign what they put");
                 let relay = self.relay_of(key)?;
-                let says_old = relay.manners.says_old;
+                let says_old = relay.behaviour.reports_newer_card;
                 let Some(known) = relay.mailboxes.get_mut(&mailbox) else {
                     let result = CardPutResult::Unregistered;
                     return Some(RelayInput::CardPut { relay: key, mailbox, result });
@@ -499,7 +500,7 @@ impl Net {
             }
             RelayAction::GetCard { relay: key, mailbox } => {
                 let relay = self.relay_of(key)?;
-                relay.cards_asked.push(mailbox);
+                relay.card_fetches.push(mailbox);
                 let drop = relay.mailboxes.get(&mailbox).and_then(|known| known.card.clone());
                 Some(RelayInput::CardFound { relay: key, mailbox, drop })
             }
@@ -554,7 +555,7 @@ impl Net {
         let store = &self.world.people[person].store;
         let junk = &self.junk;
         let relay = self.relays.iter_mut().find(|relay| relay.key() == key).expect("a relay");
-        if relay.manners.deaf {
+        if relay.behaviour.drops_acks {
             return;
         }
         relay.acks.push(up_to);
@@ -569,7 +570,7 @@ impl Net {
     }
 
     /// Returns the envelopes to send on a user's open streams.
-    fn live(&mut self, person: usize) -> Vec<RelayInput> {
+    fn stream_inputs(&mut self, person: usize) -> Vec<RelayInput> {
         let mut inputs = Vec::new();
         for ((who, key), connection) in &mut self.connections {
             if *who != person {
@@ -590,7 +591,7 @@ impl Net {
                         envelope: envelope.clone(),
                     };
                     inputs.push(pulled(seq));
-                    if relay.manners.repeats {
+                    if relay.behaviour.repeats {
                         inputs.push(pulled(seq.saturating_sub(1)));
                     }
                 }
@@ -600,9 +601,9 @@ impl Net {
     }
 
     /// Resets a relay's database.
-    pub(crate) fn empty(&mut self, relay: usize) {
+    pub(crate) fn reset_relay(&mut self, relay: usize) {
         self.relays[relay].mailboxes.clear();
-        self.relays[relay].life += 1;
+        self.relays[relay].epoch_number += 1;
         self.break_connections(relay);
     }
 

@@ -3,21 +3,21 @@
 use core::time::Duration;
 
 use tortalk_mesh::StorageProof;
-use tortalk_mesh::relay::{DepositRefusal, PullEnd, RelayInput};
+use tortalk_mesh::relay_io::{DepositRefusal, PullEnd, RelayInput};
 use tortalk_mesh::{Command, DeliveryState, Event, Evidence, Read};
 use tortalk_model::{EnvelopeId, MessageId};
 
-use crate::relay_net::Net;
+use crate::relay_net::RelayNet;
 
 const SECOND: Duration = Duration::from_secs(1);
 const HOUR: Duration = Duration::from_secs(3600);
 
-fn evidence(net: &Net, person: usize, id: &MessageId) -> Vec<Evidence> {
+fn evidence(net: &RelayNet, person: usize, id: &MessageId) -> Vec<Evidence> {
     let message = net.world.people[person].store.outgoing(id).expect("readable");
     message.expect("a message of ours").evidence
 }
 
-fn envelope_of(net: &Net, person: usize, id: &MessageId) -> EnvelopeId {
+fn envelope_of(net: &RelayNet, person: usize, id: &MessageId) -> EnvelopeId {
     let message = net.world.people[person].store.outgoing(id).expect("readable");
     message.expect("ours").envelope_id.expect("sealed")
 }
@@ -25,7 +25,7 @@ fn envelope_of(net: &Net, person: usize, id: &MessageId) -> EnvelopeId {
 // req: RLC-01, RLC-02, RLC-04, RLC-12, RLY-26, RLY-40, DLV-15, DLV-16
 #[test]
 fn people_who_are_never_linked_talk_through_one_relay() {
-    let mut net = Net::pair([&[0], &[0]], 1);
+    let mut net = RelayNet::pair([&[0], &[0]], 1);
     let bob_keys = net.world.people[1].keyring.clone();
     let named = net.world.people[1].mesh.own_contact_card().expect("a card");
     let named = named.contact().expect("a contact card").relays.clone();
@@ -39,28 +39,28 @@ fn people_who_are_never_linked_talk_through_one_relay() {
     }
     // Bob is offline.
     let relay = net.relays[0].key();
-    net.relays[0].manners.deaf = true;
+    net.relays[0].behaviour.drops_acks = true;
     net.restart(1);
-    net.relays[0].manners.unreachable = true;
+    net.relays[0].behaviour.unreachable = true;
     net.restart(1);
-    net.relays[0].manners.unreachable = false;
+    net.relays[0].behaviour.unreachable = false;
     let id = net.world.send(0, 1, "over the relay");
     net.run();
     assert_eq!(net.world.state(0, &id), DeliveryState::AtRelay);
-    assert_eq!(net.relays[0].left.last().map(|left| left.2), Some(true), "with its stamp");
+    assert_eq!(net.relays[0].deposits.last().map(|left| left.2), Some(true), "with its stamp");
     let [Evidence::AtRelay { relay: at, proof, .. }] = &evidence(&net, 0, &id)[..] else {
         panic!("one piece of evidence");
     };
     assert_eq!(*at, relay);
     let proof = StorageProof::parse(proof).expect("the layout");
     assert_eq!(proof.envelope_id, envelope_of(&net, 0, &id));
-    assert!(proof.holds_for(&relay));
-    assert!(!proof.holds_for(&tortalk_keys::RelaySecret::from_seed([9; 32]).public()));
+    assert!(proof.is_signed_by(&relay));
+    assert!(!proof.is_signed_by(&tortalk_keys::RelaySecret::from_seed([9; 32]).public()));
     net.world.restart(0);
     assert_eq!(net.world.state(0, &id), DeliveryState::AtRelay, "it is stored");
     net.restart(0);
     // Bob is back.
-    net.relays[0].manners.deaf = false;
+    net.relays[0].behaviour.drops_acks = false;
     net.connect_again();
     net.run();
     assert_eq!(net.world.people[1].received(), ["over the relay"]);
@@ -77,13 +77,13 @@ fn people_who_are_never_linked_talk_through_one_relay() {
 #[test]
 fn an_owner_who_dies_before_acknowledging_gets_it_again_and_shows_it_once() {
     // Alice has no relay, so she gets no receipt and purges nothing.
-    let mut net = Net::pair([&[], &[0]], 1);
-    net.relays[0].manners.deaf = true;
+    let mut net = RelayNet::pair([&[], &[0]], 1);
+    net.relays[0].behaviour.drops_acks = true;
     net.world.send(0, 1, "once");
     net.run();
     assert_eq!(net.world.people[1].received(), ["once"]);
     assert_eq!(net.relays[0].held(), 1);
-    net.relays[0].manners.deaf = false;
+    net.relays[0].behaviour.drops_acks = false;
     net.restart(1);
     assert_eq!(net.world.people[1].received(), ["once"]);
     assert_eq!(net.relays[0].held(), 0);
@@ -91,11 +91,11 @@ fn an_owner_who_dies_before_acknowledging_gets_it_again_and_shows_it_once() {
 
 // req: RLY-40
 #[test]
-fn what_the_disk_did_not_take_is_not_acknowledged() {
-    let mut net = Net::pair([&[0], &[0]], 1);
-    net.relays[0].manners.unreachable = true;
+fn uncommitted_envelope_is_not_acknowledged() {
+    let mut net = RelayNet::pair([&[0], &[0]], 1);
+    net.relays[0].behaviour.unreachable = true;
     net.restart(1);
-    net.relays[0].manners.unreachable = false;
+    net.relays[0].behaviour.unreachable = false;
     net.world.send(0, 1, "not lost");
     net.run();
     let acks = net.relays[0].acks.len();
@@ -115,66 +115,66 @@ fn what_the_disk_did_not_take_is_not_acknowledged() {
 
 // req: RLC-14
 #[test]
-fn nothing_is_left_at_a_relay_while_the_recipient_is_linked_and_answers() {
-    let mut net = Net::pair([&[0], &[0]], 1);
+fn no_deposit_while_the_recipient_is_linked_and_answers() {
+    let mut net = RelayNet::pair([&[0], &[0]], 1);
     let cable = net.world.connect(0, 1);
     net.run();
     let id = net.world.send(0, 1, "directly");
     net.run();
     assert_eq!(net.world.state(0, &id), DeliveryState::Delivered);
     net.advance(120 * SECOND);
-    assert!(net.relays[0].left.is_empty(), "neither the text nor its receipt");
+    assert!(net.relays[0].deposits.is_empty(), "neither the text nor its receipt");
     // The link dies silently.
     net.world.silence(cable);
     let id = net.world.send(0, 1, "into the void");
     net.run();
     net.advance(SECOND);
-    assert!(net.relays[0].left.is_empty(), "the link has its time");
+    assert!(net.relays[0].deposits.is_empty(), "the link has its time");
     net.advance(SECOND);
-    assert_eq!(net.relays[0].left.len(), 1);
+    assert_eq!(net.relays[0].deposits.len(), 1);
     assert_eq!(net.world.state(0, &id), DeliveryState::AtRelay);
     net.advance(2 * SECOND);
-    assert_eq!(net.relays[0].left.len(), 2, "Bob's receipt, which tried the link as well");
+    assert_eq!(net.relays[0].deposits.len(), 2, "Bob's receipt, which tried the link as well");
     assert_eq!(net.world.state(0, &id), DeliveryState::Delivered);
 }
 
 // req: RLC-15
 #[test]
 fn the_second_relay_has_its_turn_after_a_minute() {
-    let mut net = Net::pair([&[], &[0, 1]], 2);
-    net.relays[0].manners.unreachable = true;
-    net.relays[0].manners.silent = true;
+    let mut net = RelayNet::pair([&[], &[0, 1]], 2);
+    net.relays[0].behaviour.unreachable = true;
+    net.relays[0].behaviour.silent = true;
     net.break_connections(0);
     let id = net.world.send(0, 1, "one of the two");
     net.run();
     net.advance(59 * SECOND);
-    assert!(net.relays[1].left.is_empty());
+    assert!(net.relays[1].deposits.is_empty());
     assert_eq!(net.world.state(0, &id), DeliveryState::Queued);
     net.advance(SECOND);
-    assert_eq!(net.relays[1].left.len(), 1);
+    assert_eq!(net.relays[1].deposits.len(), 1);
     assert_eq!(net.world.people[1].received(), ["one of the two"]);
     // Bob's receipt cannot arrive, because Alice has no relay.
     assert_eq!(net.world.state(0, &id), DeliveryState::AtRelay);
     // An hour later it is retried at both relays.
-    net.relays[0].manners.unreachable = false;
-    net.relays[0].manners.silent = false;
+    net.relays[0].behaviour.unreachable = false;
+    net.relays[0].behaviour.silent = false;
     net.connect_again();
     net.advance(HOUR + 120 * SECOND);
-    assert_eq!(net.relays[0].left.len(), 1);
-    assert_eq!(net.relays[1].left.len(), 2);
+    assert_eq!(net.relays[0].deposits.len(), 1);
+    assert_eq!(net.relays[1].deposits.len(), 2);
     assert_eq!(net.world.people[1].received(), ["one of the two"]);
 }
 
 // req: RLC-28, RLC-16
 #[test]
 fn a_relay_that_does_not_answer_has_not_taken_it() {
-    let mut net = Net::pair([&[], &[0]], 1);
-    net.relays[0].manners.silent = true;
+    let mut net = RelayNet::pair([&[], &[0]], 1);
+    net.relays[0].behaviour.silent = true;
     let id = net.world.send(0, 1, "anybody there?");
     net.run();
-    let (left, key) = (net.relays[0].left.len(), net.relays[0].key());
+    let (left, key) = (net.relays[0].deposits.len(), net.relays[0].key());
     net.world.people[0].events.clear();
-    let down = |net: &Net| {
+    let down = |net: &RelayNet| {
         let events = net.world.people[0].events.iter();
         events.filter(|e| matches!(e, Event::RelayDown { relay, .. } if *relay == key)).count()
     };
@@ -185,22 +185,22 @@ fn a_relay_that_does_not_answer_has_not_taken_it() {
     assert_eq!(down(&net), 1);
     assert!(!net.is_connected(0, 0));
     assert_eq!(net.world.state(0, &id), DeliveryState::Queued);
-    net.relays[0].manners.silent = false;
+    net.relays[0].behaviour.silent = false;
     net.advance(59 * SECOND);
-    assert_eq!(net.relays[0].left.len(), left, "not at once");
+    assert_eq!(net.relays[0].deposits.len(), left, "not at once");
     net.advance(2 * SECOND);
-    assert_eq!(net.relays[0].left.len(), left + 1);
+    assert_eq!(net.relays[0].deposits.len(), left + 1);
     assert_eq!(net.world.state(0, &id), DeliveryState::AtRelay);
 }
 
 // req: RLC-28
 #[test]
 fn a_relay_that_answers_all_but_one_does_not_keep_that_one() {
-    let mut net = Net::pair([&[], &[0]], 1);
-    net.relays[0].manners.silent = true;
+    let mut net = RelayNet::pair([&[], &[0]], 1);
+    net.relays[0].behaviour.silent = true;
     let first = net.world.send(0, 1, "one");
     net.run();
-    net.relays[0].manners.silent = false;
+    net.relays[0].behaviour.silent = false;
     for n in 0..13 {
         net.advance(5 * SECOND);
         net.world.send(0, 1, &format!("and {n}"));
@@ -214,11 +214,11 @@ fn a_relay_that_answers_all_but_one_does_not_keep_that_one() {
 // req: RLC-28
 #[test]
 fn a_slow_line_is_not_a_silent_relay() {
-    let mut net = Net::pair([&[], &[0]], 1);
-    net.relays[0].manners.silent = true;
+    let mut net = RelayNet::pair([&[], &[0]], 1);
+    net.relays[0].behaviour.silent = true;
     let ids = ["one", "two", "three"].map(|text| net.world.send(0, 1, text));
     net.run();
-    let stored: Vec<_> = net.relays[0].left.iter().map(|(_, id, _)| *id).collect();
+    let stored: Vec<_> = net.relays[0].deposits.iter().map(|(_, id, _)| *id).collect();
     let stored = &stored[stored.len() - 3..];
     for (envelope, id) in stored.iter().zip(&ids) {
         net.advance(50 * SECOND);
@@ -233,22 +233,22 @@ fn a_slow_line_is_not_a_silent_relay() {
 #[test]
 fn a_relay_that_has_no_room_is_asked_again_later_and_the_next_one_at_once() {
     for reason in [DepositRefusal::Full, DepositRefusal::NoRoom, DepositRefusal::Busy] {
-        let mut net = Net::pair([&[], &[0, 1]], 2);
-        net.relays[0].manners.refuses = Some((reason, 300));
-        net.relays[1].manners.refuses = Some((reason, 0));
+        let mut net = RelayNet::pair([&[], &[0, 1]], 2);
+        net.relays[0].behaviour.refuses = Some((reason, 300));
+        net.relays[1].behaviour.refuses = Some((reason, 0));
         let id = net.world.send(0, 1, "where there is room");
         net.run();
-        assert_eq!((net.relays[0].left.len(), net.relays[1].left.len()), (1, 1), "at once");
+        assert_eq!((net.relays[0].deposits.len(), net.relays[1].deposits.len()), (1, 1), "at once");
         net.advance(59 * SECOND);
-        assert_eq!(net.relays[1].left.len(), 1);
+        assert_eq!(net.relays[1].deposits.len(), 1);
         net.advance(SECOND);
-        assert_eq!(net.relays[1].left.len(), 2, "no hint is a minute");
+        assert_eq!(net.relays[1].deposits.len(), 2, "no hint is a minute");
         net.advance(239 * SECOND);
-        assert_eq!(net.relays[0].left.len(), 1);
+        assert_eq!(net.relays[0].deposits.len(), 1);
         assert_eq!(net.world.state(0, &id), DeliveryState::Queued, "a refusal is no evidence");
-        net.relays[0].manners.refuses = None;
+        net.relays[0].behaviour.refuses = None;
         net.advance(SECOND);
-        assert_eq!(net.relays[0].left.len(), 2);
+        assert_eq!(net.relays[0].deposits.len(), 2);
         assert_eq!(net.world.state(0, &id), DeliveryState::AtRelay);
     }
 }
@@ -263,12 +263,12 @@ fn a_refusal_for_expiry_seals_again_by_the_relays_clock_and_for_it_alone() {
 }
 
 fn refused_for_expiry(offset: i64) {
-    let mut net = Net::pair([&[], &[0]], 1);
+    let mut net = RelayNet::pair([&[], &[0]], 1);
     net.relays[0].clock_offset_ms = offset;
     let id = net.world.send(0, 1, "another time");
     let before = envelope_of(&net, 0, &id);
     net.run();
-    assert_eq!(net.relays[0].left.len(), 2);
+    assert_eq!(net.relays[0].deposits.len(), 2);
     assert_eq!(net.world.state(0, &id), DeliveryState::AtRelay);
     assert_eq!(envelope_of(&net, 0, &id), before, "the other ways are not touched");
     let [Evidence::AtRelay { proof, .. }] = &evidence(&net, 0, &id)[..] else {
@@ -276,7 +276,7 @@ fn refused_for_expiry(offset: i64) {
     };
     let proof = StorageProof::parse(proof).expect("the layout");
     assert_ne!(proof.envelope_id, before);
-    assert!(proof.holds_for(&net.relays[0].key()));
+    assert!(proof.is_signed_by(&net.relays[0].key()));
     let told = |event: &Event| match event {
         Event::RelayClockDiffers { offset_ms, .. } => *offset_ms == offset,
         _ => false,
@@ -285,29 +285,29 @@ fn refused_for_expiry(offset: i64) {
     assert_eq!(net.world.people[1].received(), ["another time"]);
     // A relay that rejects everything gets no third envelope.
     let refuses = Some((DepositRefusal::Expiry, 0));
-    net.relays[0].manners.refuses = refuses;
-    net.relays[0].left.clear();
+    net.relays[0].behaviour.refuses = refuses;
+    net.relays[0].deposits.clear();
     net.world.send(0, 1, "never");
     net.run();
     net.advance(120 * SECOND);
-    assert_eq!(net.relays[0].left.len(), 2);
+    assert_eq!(net.relays[0].deposits.len(), 2);
 }
 
 // req: RLC-03
 #[test]
 fn own_relays_stay_in_the_card_over_restarts_until_they_leave_the_settings() {
-    let mut net = Net::new(&[("alice", &[1, 0, 2, 3, 4])], 5);
-    let card = |net: &Net| {
+    let mut net = RelayNet::new(&[("alice", &[1, 0, 2, 3, 4])], 5);
+    let card = |net: &RelayNet| {
         let card = net.world.people[0].mesh.own_contact_card().expect("a card");
         card.contact().expect("a contact card").relays.clone()
     };
-    let address = |net: &Net, n: usize| net.relays[n].address.clone();
+    let address = |net: &RelayNet, n: usize| net.relays[n].address.clone();
     let first_four = [1, 0, 2, 3].map(|n| address(&net, n));
     assert_eq!(card(&net), first_four, "in the order of the settings, at most four");
     assert_eq!(net.world.people[0].relays_for_invite(), first_four[..2]);
     // None of them answers any more.
     for relay in &mut net.relays {
-        relay.manners.unreachable = true;
+        relay.behaviour.unreachable = true;
     }
     let seq = net.world.people[0].mesh.own_contact_card().expect("a card").seq();
     net.restart(0);
@@ -321,8 +321,8 @@ fn own_relays_stay_in_the_card_over_restarts_until_they_leave_the_settings() {
 
 // req: RLC-11
 #[test]
-fn streams_are_opened_again_with_waits() {
-    let mut net = Net::pair([&[], &[0]], 1);
+fn streams_are_reopened_with_backoff() {
+    let mut net = RelayNet::pair([&[], &[0]], 1);
     let mailbox = net.world.people[1].keyring.contact_mailbox.public();
     net.advance(120 * SECOND);
     net.end_stream(1, 0, mailbox, PullEnd::Again);
@@ -343,32 +343,32 @@ fn streams_are_opened_again_with_waits() {
 
 // req: RLC-21
 #[test]
-fn relays_of_others_are_let_go_of_and_are_not_too_many_at_a_time() {
+fn other_relays_are_limited_and_disconnected_when_idle() {
     let people: Vec<(String, Vec<usize>)> =
         (0..20).map(|n| (format!("friend {n}"), vec![n])).collect();
     let mut all: Vec<(&str, &[usize])> = vec![("alice", &[])];
     all.extend(people.iter().map(|(name, own)| (name.as_str(), &own[..])));
-    let mut net = Net::new(&all, 20);
+    let mut net = RelayNet::new(&all, 20);
     for n in 1..=20 {
         net.introduce(0, n);
     }
     assert_eq!(net.connections_of(0), 0, "nothing is wanted anywhere");
     // No relay answers, so every connection stays in use.
     for relay in &mut net.relays {
-        relay.manners.unreachable = true;
+        relay.behaviour.unreachable = true;
     }
     let ids: Vec<_> = (1..=20).map(|n| net.world.send(0, n, "hello")).collect();
     net.run();
     assert_eq!(net.connections_of(0), 16);
     // The relays that have no slot yet would answer.
     for n in 0..20 {
-        net.relays[n].manners.unreachable = net.is_connected(0, n);
+        net.relays[n].behaviour.unreachable = net.is_connected(0, n);
     }
     net.advance(70 * SECOND);
-    let left = net.relays.iter().filter(|relay| !relay.left.is_empty()).count();
+    let left = net.relays.iter().filter(|relay| !relay.deposits.is_empty()).count();
     assert_eq!(left, 4, "they get the places of those that do not");
     for relay in &mut net.relays {
-        relay.manners.unreachable = false;
+        relay.behaviour.unreachable = false;
     }
     for _ in 0..3 {
         net.advance(61 * SECOND);
@@ -388,11 +388,11 @@ fn relays_of_others_are_let_go_of_and_are_not_too_many_at_a_time() {
 
 // req: RLC-20
 #[test]
-fn a_receipt_that_came_another_way_has_the_relay_forget() {
-    let mut net = Net::pair([&[], &[0]], 1);
-    net.relays[0].manners.unreachable = true;
+fn receipt_by_another_route_purges_the_relay() {
+    let mut net = RelayNet::pair([&[], &[0]], 1);
+    net.relays[0].behaviour.unreachable = true;
     net.restart(1);
-    net.relays[0].manners.unreachable = false;
+    net.relays[0].behaviour.unreachable = false;
     let id = net.world.send(0, 1, "twice on its way");
     net.run();
     assert_eq!((net.world.state(0, &id), net.relays[0].held()), (DeliveryState::AtRelay, 1));
@@ -405,11 +405,11 @@ fn a_receipt_that_came_another_way_has_the_relay_forget() {
 
 // req: RLC-26
 #[test]
-fn what_a_relay_may_forget_is_gathered() {
-    let mut net = Net::pair([&[], &[0]], 1);
-    net.relays[0].manners.unreachable = true;
+fn relay_purges_are_batched() {
+    let mut net = RelayNet::pair([&[], &[0]], 1);
+    net.relays[0].behaviour.unreachable = true;
     net.restart(1);
-    net.relays[0].manners.unreachable = false;
+    net.relays[0].behaviour.unreachable = false;
     for _ in 0..5 {
         let id = net.world.send(0, 1, "twice on its way");
         net.run();
@@ -427,18 +427,18 @@ fn what_a_relay_may_forget_is_gathered() {
 }
 
 #[test]
-fn a_relay_says_when_it_comes_and_goes() {
-    let mut net = Net::new(&[("alice", &[0])], 1);
+fn relay_up_and_down_are_reported() {
+    let mut net = RelayNet::new(&[("alice", &[0])], 1);
     let relay = net.relays[0].key();
     let up = |event: &Event| *event == Event::RelayUp { relay };
     assert!(net.world.people[0].events.iter().any(up));
-    net.relays[0].manners.other_key = true;
+    net.relays[0].behaviour.other_key = true;
     net.break_connections(0);
-    let why = tortalk_mesh::relay::RelayDown::OtherKey;
+    let why = tortalk_mesh::relay_io::RelayDown::OtherKey;
     let down = |event: &Event| *event == Event::RelayDown { relay, why };
     assert!(net.world.people[0].events.iter().any(down));
     // A stream is proved only once, however often the relay challenges.
-    net.relays[0].manners.other_key = false;
+    net.relays[0].behaviour.other_key = false;
     net.connect_again();
     net.run();
     let mailbox = net.world.people[0].keyring.intro_mailbox.public();
@@ -450,7 +450,7 @@ fn a_relay_says_when_it_comes_and_goes() {
     };
     net.feed(0, vec![challenged(relay, mailbox)]);
     assert!(net.world.people[0].relay_actions.is_empty());
-    net.relays[0].manners.other_key = true;
+    net.relays[0].behaviour.other_key = true;
     net.break_connections(0);
     // Input from a disconnected or unknown relay is ignored.
     let stranger = tortalk_keys::RelaySecret::from_seed([9; 32]).public();
@@ -472,15 +472,15 @@ fn a_relay_says_when_it_comes_and_goes() {
 fn two_relays_that_agree_correct_a_clock_and_one_does_not() {
     const DAY_MS: i64 = 24 * 3_600_000;
     for (wrong, corrected) in [(vec![0], false), (vec![0, 1], true)] {
-        let mut net = Net::pair([&[0, 1, 2], &[3]], 4);
+        let mut net = RelayNet::pair([&[0, 1, 2], &[3]], 4);
         // By Alice's clock Bob's key expires in three days; the relays are ten days ahead.
         net.world.pace = HOUR;
         net.advance(HOUR * 24 * 25);
         for n in wrong {
             net.relays[n].clock_offset_ms = 10 * DAY_MS;
         }
-        net.relays[2].manners.unreachable = true;
-        net.relays[3].manners.unreachable = true;
+        net.relays[2].behaviour.unreachable = true;
+        net.relays[3].behaviour.unreachable = true;
         net.restart(0);
         let id = net.world.send(0, 1, "whose clock?");
         let waits = net.world.state(0, &id) == DeliveryState::WaitingForKey;
@@ -490,33 +490,33 @@ fn two_relays_that_agree_correct_a_clock_and_one_does_not() {
 
 // req: RLC-13
 #[test]
-fn envelopes_are_left_where_the_newest_card_says_and_nowhere_else() {
-    let mut net = Net::pair([&[], &[0]], 2);
+fn deposits_go_only_to_the_newest_cards_relays() {
+    let mut net = RelayNet::pair([&[], &[0]], 2);
     let moved = vec![net.relays[1].address.clone()];
     net.world.people[1].config.relays = moved;
     net.restart(1);
     let id = net.world.send(0, 1, "to the old relay");
     net.run();
     assert_eq!(net.world.state(0, &id), DeliveryState::AtRelay);
-    assert_eq!((net.relays[0].left.len(), net.relays[1].left.len()), (1, 0));
+    assert_eq!((net.relays[0].deposits.len(), net.relays[1].deposits.len()), (1, 0));
     net.introduce(0, 1);
     net.world.send(0, 1, "to the new one");
     net.run();
     net.advance(120 * SECOND);
-    assert_eq!((net.relays[0].left.len(), net.relays[1].left.len()), (1, 1));
+    assert_eq!((net.relays[0].deposits.len(), net.relays[1].deposits.len()), (1, 1));
     assert_eq!(net.world.people[1].received(), ["to the new one"]);
     // An hour later the first message also reaches Bob's new relay.
     net.advance(HOUR);
-    assert_eq!(net.relays[0].left.len(), 1);
+    assert_eq!(net.relays[0].deposits.len(), 1);
     assert_eq!(net.world.people[1].received(), ["to the new one", "to the old relay"]);
 }
 
 // req: RLC-23
 #[test]
-fn who_carries_something_leaves_it_at_the_relays_of_a_contact_after_a_minute() {
-    let mut net = Net::new(&[("alice", &[]), ("bob", &[0]), ("carol", &[])], 1);
+fn carrier_deposits_at_a_contacts_relays_after_a_minute() {
+    let mut net = RelayNet::new(&[("alice", &[]), ("bob", &[0]), ("carol", &[])], 1);
     // Alice's card of Bob predates his relay.
-    let mut without = Net::new(&[("alice", &[]), ("bob", &[])], 0);
+    let mut without = RelayNet::new(&[("alice", &[]), ("bob", &[])], 0);
     let old = without.world.people[1].mesh.own_contact_card().expect("a card").as_bytes().to_vec();
     without.run();
     let import = Command::ImportCard { card: old, name: "bob".into() };
@@ -533,9 +533,9 @@ fn who_carries_something_leaves_it_at_the_relays_of_a_contact_after_a_minute() {
     net.advance(2 * SECOND);
     assert_eq!(net.world.state(0, &id), DeliveryState::Handed { peers: 1 });
     net.advance(50 * SECOND);
-    assert!(net.relays[0].left.is_empty());
+    assert!(net.relays[0].deposits.is_empty());
     net.advance(10 * SECOND);
-    assert_eq!(net.relays[0].left.len(), 1);
-    assert!(net.relays[0].left[0].2, "with its stamp");
+    assert_eq!(net.relays[0].deposits.len(), 1);
+    assert!(net.relays[0].deposits[0].2, "with its stamp");
     assert_eq!(net.world.people[1].received(), ["by Carol's hand"]);
 }

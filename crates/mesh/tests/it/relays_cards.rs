@@ -4,7 +4,7 @@ use core::time::Duration;
 
 use tortalk_keys::card::{Card, CardKind};
 use tortalk_keys::{MailboxSecret, relay_proof};
-use tortalk_mesh::relay::CardDrop;
+use tortalk_mesh::relay_io::CardDrop;
 use tortalk_mesh::{Command, DeliveryState, Keyring, SealingKey};
 use tortalk_model::entropy::Entropy as _;
 use tortalk_model::{IdentityKey, UnixMillis};
@@ -12,18 +12,18 @@ use tortalk_seal::SealingSecret;
 use tortalk_seal::card_drop::{self, Expected};
 use tortalk_testkit::Seeded;
 
-use crate::person::{START_MS, WEEK_MS};
-use crate::relay_net::Net;
+use crate::relay_net::RelayNet;
+use crate::test_node::{START_MS, WEEK_MS};
 
 const SECOND: Duration = Duration::from_secs(1);
 const DAY: Duration = Duration::from_secs(24 * 3600);
 
-fn held_card(net: &Net, person: usize, of: IdentityKey) -> Card {
+fn held_card(net: &RelayNet, person: usize, of: IdentityKey) -> Card {
     let contact = net.world.people[person].mesh.contact(&of).expect("a contact");
     Card::parse(contact.card.as_deref().expect("a card")).expect("checked before")
 }
 
-fn own_seq(net: &Net, person: usize) -> u64 {
+fn own_seq(net: &RelayNet, person: usize) -> u64 {
     net.world.people[person].mesh.own_contact_card().expect("a card").seq()
 }
 
@@ -41,8 +41,8 @@ fn key_from(day: u64) -> impl Fn(&mut Keyring, &mut Seeded) {
 }
 
 /// Returns the world on day 22. Bob has had a new key since day 20, and Alice does not know it.
-fn after_three_weeks() -> Net {
-    let mut net = Net::pair([&[], &[0]], 1);
+fn after_three_weeks() -> RelayNet {
+    let mut net = RelayNet::pair([&[], &[0]], 1);
     net.world.pace = Duration::from_secs(3600);
     net.advance(20 * DAY);
     let rotated = net.world.people[1].rotated(key_from(20));
@@ -54,8 +54,8 @@ fn after_three_weeks() -> Net {
 // req: RLC-05
 #[test]
 fn each_mailbox_has_its_card_in_its_drop_sealed_under_its_read_key() {
-    let mut net = Net::pair([&[], &[0]], 1);
-    let check = |net: &Net| {
+    let mut net = RelayNet::pair([&[], &[0]], 1);
+    let check = |net: &RelayNet| {
         let keys = &net.world.people[1].keyring;
         for (secret, read_key, other_key, kind) in [
             (&keys.intro_mailbox, keys.intro_read_key, keys.contact_read_key, CardKind::Intro),
@@ -103,16 +103,16 @@ fn each_mailbox_has_its_card_in_its_drop_sealed_under_its_read_key() {
 // req: RLC-06
 #[test]
 fn a_relay_that_has_a_newer_card_makes_us_sign_a_newer_one_unless_it_is_absurd() {
-    let mut net = Net::new(&[("alice", &[0])], 1);
+    let mut net = RelayNet::new(&[("alice", &[0])], 1);
     let before = own_seq(&net, 0);
     let newer = START_MS + 3_600_000;
-    net.relays[0].manners.says_old = Some(newer);
+    net.relays[0].behaviour.reports_newer_card = Some(newer);
     net.world.command(0, Command::SetOwnName { name: "Alice".into() }).expect("a name");
     net.run();
     assert!(own_seq(&net, 0) > newer && newer > before);
     let card = net.world.people[0].keyring.contact_mailbox.public();
     assert_eq!(net.relays[0].mailboxes[&card].card.as_ref().expect("put").seq, own_seq(&net, 0));
-    net.relays[0].manners.says_old = Some(u64::MAX);
+    net.relays[0].behaviour.reports_newer_card = Some(u64::MAX);
     let before = own_seq(&net, 0);
     net.world.command(0, Command::SetOwnName { name: "Alicia".into() }).expect("a name");
     net.run();
@@ -122,7 +122,7 @@ fn a_relay_that_has_a_newer_card_makes_us_sign_a_newer_one_unless_it_is_absurd()
 // req: RLC-07
 #[test]
 fn cards_are_signed_again_before_drops_forget_them() {
-    let mut net = Net::new(&[("alice", &[0]), ("bob", &[])], 1);
+    let mut net = RelayNet::new(&[("alice", &[0]), ("bob", &[])], 1);
     net.world.pace = Duration::from_secs(3600);
     let before = [own_seq(&net, 0), own_seq(&net, 1)];
     net.advance(29 * DAY);
@@ -142,11 +142,11 @@ fn cards_are_signed_again_before_drops_forget_them() {
 fn a_contacts_card_is_read_when_its_key_is_about_to_end() {
     let mut net = after_three_weeks();
     let bob = net.world.identity(1);
-    assert!(net.relays[0].cards_asked.is_empty(), "eight days are left");
+    assert!(net.relays[0].card_fetches.is_empty(), "eight days are left");
     assert!(held_card(&net, 0, bob).seq() < own_seq(&net, 1));
     net.advance(DAY + DAY);
     assert_eq!(held_card(&net, 0, bob).seq(), own_seq(&net, 1));
-    assert_eq!(net.relays[0].cards_asked.len(), 1, "once is enough");
+    assert_eq!(net.relays[0].card_fetches.len(), 1, "once is enough");
     net.advance(8 * DAY);
     let id = net.world.send(0, 1, "the first key is over");
     net.run();
@@ -157,18 +157,18 @@ fn a_contacts_card_is_read_when_its_key_is_about_to_end() {
 // req: RLC-18
 #[test]
 fn a_message_that_waits_for_a_key_has_the_drop_read_at_once_and_then_hourly() {
-    let mut net = Net::pair([&[], &[0]], 1);
+    let mut net = RelayNet::pair([&[], &[0]], 1);
     net.world.pace = Duration::from_secs(3600);
     net.advance(20 * DAY);
     // Bob has no newer key, so the fetches find nothing new.
     net.advance(9 * DAY);
-    let reads = net.relays[0].cards_asked.len();
+    let reads = net.relays[0].card_fetches.len();
     assert!((24 * 4..24 * 12).contains(&reads), "{reads} reads in eight days");
     net.world.pace = SECOND;
     let id = net.world.send(0, 1, "waiting");
     assert_eq!(net.world.state(0, &id), DeliveryState::WaitingForKey);
     net.run();
-    assert_eq!(net.relays[0].cards_asked.len(), reads + 1, "at once");
+    assert_eq!(net.relays[0].card_fetches.len(), reads + 1, "at once");
     let rotated = net.world.people[1].rotated(key_from(29));
     net.world.feed(1, vec![rotated]);
     net.run();
@@ -180,7 +180,7 @@ fn a_message_that_waits_for_a_key_has_the_drop_read_at_once_and_then_hourly() {
 // req: RLY-52, RLC-19
 #[test]
 fn a_drop_that_is_not_the_contacts_own_is_refused() {
-    let refused = |spoil: fn(&Net, CardDrop) -> CardDrop| {
+    let refused = |spoil: fn(&RelayNet, CardDrop) -> CardDrop| {
         let mut net = after_three_weeks();
         let bob = net.world.identity(1);
         let mailbox = net.world.people[1].keyring.contact_mailbox.public();
@@ -190,7 +190,7 @@ fn a_drop_that_is_not_the_contacts_own_is_refused() {
         let before = held_card(&net, 0, bob).seq();
         net.advance(2 * DAY);
         let refused = held_card(&net, 0, bob).seq() == before;
-        assert_eq!(net.relays[0].cards_asked.len() > 10, refused, "asked again and again");
+        assert_eq!(net.relays[0].card_fetches.len() > 10, refused, "asked again and again");
         refused
     };
     assert!(!refused(|_, drop| drop));
@@ -213,7 +213,7 @@ fn a_drop_that_is_not_the_contacts_own_is_refused() {
 }
 
 /// Returns a drop signed by Bob's mailbox key.
-fn signed(net: &Net, seq: u64, blob: Vec<u8>) -> CardDrop {
+fn signed(net: &RelayNet, seq: u64, blob: Vec<u8>) -> CardDrop {
     let secret = &net.world.people[1].keyring.contact_mailbox;
     let signature = *relay_proof::card_drop::sign(secret, seq, &blob).as_bytes();
     CardDrop { seq, blob, signature }
@@ -222,7 +222,7 @@ fn signed(net: &Net, seq: u64, blob: Vec<u8>) -> CardDrop {
 // req: RLC-19
 #[test]
 fn when_one_relay_has_a_wrong_card_the_next_is_asked_at_once() {
-    let mut net = Net::pair([&[], &[0, 1]], 2);
+    let mut net = RelayNet::pair([&[], &[0, 1]], 2);
     net.world.pace = Duration::from_secs(3600);
     net.advance(20 * DAY);
     let rotated = net.world.people[1].rotated(key_from(20));
@@ -247,20 +247,20 @@ fn when_one_relay_has_a_wrong_card_the_next_is_asked_at_once() {
     let wrong = signed(&net, intro.seq(), blob);
     net.relays[0].mailboxes.get_mut(&mailbox).expect("known").card = Some(wrong);
     let bob = net.world.identity(1);
-    while net.relays[0].cards_asked.is_empty() {
+    while net.relays[0].card_fetches.is_empty() {
         net.advance(Duration::from_secs(3600));
     }
     assert_eq!(held_card(&net, 0, bob).seq(), own_seq(&net, 1));
-    assert_eq!((net.relays[0].cards_asked.len(), net.relays[1].cards_asked.len()), (1, 1));
+    assert_eq!((net.relays[0].card_fetches.len(), net.relays[1].card_fetches.len()), (1, 1));
 }
 
 // req: RLC-30
 #[test]
 fn a_relay_that_always_has_a_newer_card_is_followed_once_an_hour() {
-    let mut net = Net::new(&[("alice", &[0])], 1);
-    let renamed = |net: &mut Net, name: &str| {
+    let mut net = RelayNet::new(&[("alice", &[0])], 1);
+    let renamed = |net: &mut RelayNet, name: &str| {
         let says = own_seq(net, 0) + 3_600_000;
-        net.relays[0].manners.says_old = Some(says);
+        net.relays[0].behaviour.reports_newer_card = Some(says);
         net.world.command(0, Command::SetOwnName { name: name.into() }).expect("a name");
         net.run();
         own_seq(net, 0) > says
@@ -272,7 +272,7 @@ fn a_relay_that_always_has_a_newer_card_is_followed_once_an_hour() {
 }
 
 /// Returns the number of relays in Alice's card, and whether it lists her current mailbox.
-fn way(net: &Net) -> (usize, bool) {
+fn card_route(net: &RelayNet) -> (usize, bool) {
     let card = net.world.people[0].mesh.own_contact_card().expect("a card");
     let mailbox = net.world.people[0].keyring.contact_mailbox.public();
     (card.contact().expect("for contacts").relays.len(), card.contact_mailbox() == Some(mailbox))
@@ -280,29 +280,29 @@ fn way(net: &Net) -> (usize, bool) {
 
 // req: RLC-31
 #[test]
-fn the_last_card_goes_on_until_a_relay_has_the_new_mailbox_or_is_not_reached() {
-    let mut net = Net::new(&[("alice", &[0])], 1);
-    assert_eq!(way(&net), (1, true));
+fn old_card_is_kept_until_a_relay_registers_the_mailbox_or_fails() {
+    let mut net = RelayNet::new(&[("alice", &[0])], 1);
+    assert_eq!(card_route(&net), (1, true));
     let keyring = net.world.people[0].rotated(crate::removal::renew);
     net.world.feed(0, vec![keyring]);
-    assert_eq!(way(&net), (1, false), "a new one would lead nowhere");
+    assert_eq!(card_route(&net), (1, false), "a new one would lead nowhere");
     net.run();
-    assert_eq!(way(&net), (1, true));
-    net.relays[0].manners.unreachable = true;
+    assert_eq!(card_route(&net), (1, true));
+    net.relays[0].behaviour.unreachable = true;
     net.break_connections(0);
     let keyring = net.world.people[0].rotated(|keys, random| {
         (0..2).for_each(|_| crate::removal::renew(keys, random));
     });
     net.world.feed(0, vec![keyring]);
     net.advance(31 * SECOND);
-    assert_eq!(way(&net), (0, true), "who was removed knows the old one");
+    assert_eq!(card_route(&net), (0, true), "who was removed knows the old one");
 }
 
 // req: RLC-32
 #[test]
-fn a_relay_that_left_the_settings_is_told_of_as_long_as_it_knows_our_mailbox() {
-    let mut net = Net::new(&[("alice", &[0, 1])], 2);
-    let known = |net: &Net| net.world.people[0].mesh.is_known_to_former_relay();
+fn removed_relay_is_reported_while_it_knows_our_mailbox() {
+    let mut net = RelayNet::new(&[("alice", &[0, 1])], 2);
+    let known = |net: &RelayNet| net.world.people[0].mesh.is_known_to_former_relay();
     assert!(!known(&net));
     let kept = net.relays[1].address.clone();
     net.world.people[0].set_relays(vec![kept]);
@@ -314,8 +314,8 @@ fn a_relay_that_left_the_settings_is_told_of_as_long_as_it_knows_our_mailbox() {
 
 // req: RLC-33
 #[test]
-fn a_key_for_days_that_has_ended_has_the_drop_read_when_something_is_written() {
-    let mut net = Net::new(&[("alice", &[]), ("bob", &[0])], 1);
+fn expired_day_key_triggers_a_card_fetch_on_send() {
+    let mut net = RelayNet::new(&[("alice", &[]), ("bob", &[0])], 1);
     let for_days = |day: u64| {
         move |keys: &mut Keyring, random: &mut Seeded| {
             let not_before = START_MS + day * DAY.as_millis() as u64;
@@ -336,14 +336,15 @@ fn a_key_for_days_that_has_ended_has_the_drop_read_when_something_is_written() {
     let keyring = net.world.people[1].rotated(for_days(3));
     net.world.feed(1, vec![keyring]);
     net.run();
-    assert!(net.relays[0].cards_asked.is_empty(), "nobody writes");
+    assert!(net.relays[0].card_fetches.is_empty(), "nobody writes");
     let newest = net.world.people[1].keyring.sealing.last().expect("a key").secret.key_id();
     for text in ["one", "two"] {
         net.world.send(0, 1, text);
         net.run();
     }
-    assert_eq!(net.relays[0].cards_asked.len(), 1);
-    let keys: Vec<_> = net.relays[0].named.iter().map(|(_, key)| *key == newest).collect();
+    assert_eq!(net.relays[0].card_fetches.len(), 1);
+    let keys: Vec<_> =
+        net.relays[0].deposit_headers.iter().map(|(_, key)| *key == newest).collect();
     assert_eq!(keys, [false, true], "the key that ends sooner is used again");
     assert_eq!(net.world.people[1].received(), ["one", "two"]);
 }

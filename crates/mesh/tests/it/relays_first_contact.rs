@@ -6,11 +6,11 @@ use tortalk_keys::invite::Invite;
 use tortalk_mesh::{Command, DeliveryState, Event, Read};
 
 use crate::puppet::Puppet;
-use crate::relay_net::Net;
+use crate::relay_net::RelayNet;
 
 const HOUR: Duration = Duration::from_secs(3600);
 
-fn invite_of(net: &Net, person: usize) -> Vec<u8> {
+fn invite_of(net: &RelayNet, person: usize) -> Vec<u8> {
     let someone = &net.world.people[person];
     let invite = Invite::Full {
         identity: someone.identity(),
@@ -21,7 +21,7 @@ fn invite_of(net: &Net, person: usize) -> Vec<u8> {
     invite.to_bytes()
 }
 
-pub(crate) fn ask(net: &mut Net, from: usize, to: usize, text: &str) {
+pub(crate) fn send_request(net: &mut RelayNet, from: usize, to: usize, text: &str) {
     let identity = net.world.identity(to);
     let (invite, text) = (Some(invite_of(net, to)), text.to_owned());
     let add = Command::AddContact { identity, name: "far away".into(), invite, text };
@@ -31,13 +31,13 @@ pub(crate) fn ask(net: &mut Net, from: usize, to: usize, text: &str) {
 // req: RLC-13, RLC-18
 #[test]
 fn an_invite_a_request_and_an_accept_go_through_relays_alone() {
-    let mut net = Net::new(&[("alice", &[0]), ("bob", &[1])], 2);
+    let mut net = RelayNet::new(&[("alice", &[0]), ("bob", &[1])], 2);
     // Bob is offline when Alice uses his invite.
-    net.relays[1].manners.unreachable = true;
-    ask(&mut net, 0, 1, "we met at the lake");
+    net.relays[1].behaviour.unreachable = true;
+    send_request(&mut net, 0, 1, "we met at the lake");
     net.run();
     assert!(net.world.people[1].events.iter().all(|e| !matches!(e, Event::ContactRequest(_))));
-    net.relays[1].manners.unreachable = false;
+    net.relays[1].behaviour.unreachable = false;
     net.advance(HOUR);
     net.connect_again();
     net.run();
@@ -46,7 +46,7 @@ fn an_invite_a_request_and_an_accept_go_through_relays_alone() {
         (asked.identity, asked.text.as_str()),
         (net.world.identity(0), "we met at the lake")
     );
-    assert!(!net.relays[1].left[0].2, "strangers have no stamp");
+    assert!(!net.relays[1].deposits[0].2, "strangers have no stamp");
     // Bob accepts, and they can write to each other.
     let identity = net.world.identity(0);
     let accept = Command::AcceptRequest { identity, name: "Alice".into() };
@@ -64,11 +64,11 @@ fn an_invite_a_request_and_an_accept_go_through_relays_alone() {
 
 // req: REQ-10
 #[test]
-fn a_stranger_who_knows_the_mailbox_for_contacts_asks_there_in_vain() {
-    let mut net = Net::new(&[("bob", &[0])], 1);
+fn request_to_the_contact_mailbox_is_ignored() {
+    let mut net = RelayNet::new(&[("bob", &[0])], 1);
     let bob = &net.world.people[0];
     let mut stranger = Puppet::new(100);
-    let message = stranger.request(bob, "let me in", crate::person::START_MS);
+    let message = stranger.request(bob, "let me in", crate::test_node::START_MS);
     let envelope = stranger.seal(bob, &message);
     let mailbox = bob.keyring.contact_mailbox.public();
     net.junk.insert(envelope.id());
@@ -86,13 +86,13 @@ fn a_stranger_who_knows_the_mailbox_for_contacts_asks_there_in_vain() {
 
 // req: RLC-10, REQ-18
 #[test]
-fn requests_beyond_the_places_of_a_relay_are_kept_for_later() {
-    let mut net = Net::new(&[("bob", &[0])], 1);
+fn requests_over_the_relay_limit_are_kept_for_later() {
+    let mut net = RelayNet::new(&[("bob", &[0])], 1);
     let intro = net.world.people[0].keyring.intro_mailbox.public();
     for n in 0..20 {
         let mut stranger = Puppet::new(100 + n);
         let bob = &net.world.people[0];
-        let card = stranger.card(crate::person::START_MS, true).into_bytes();
+        let card = stranger.card(crate::test_node::START_MS, true).into_bytes();
         let body = tortalk_seal::Body::ContactRequest { card, text: format!("{n}") };
         let message = stranger.message(bob.identity(), body);
         let envelope = stranger.seal_for_intro(bob, &message);

@@ -3,20 +3,20 @@
 use core::time::Duration;
 
 use tortalk_keys::relay::{Authority, RelayHost};
-use tortalk_mesh::relay::RelayInput;
+use tortalk_mesh::relay_io::RelayInput;
 use tortalk_mesh::{DeliveryState, Event, Read};
 use tortalk_model::Epoch;
 use tortalk_model::limits::relay::WINDOW_MAX;
 
-use crate::relay_net::Net;
+use crate::relay_net::RelayNet;
 
 const SECOND: Duration = Duration::from_secs(1);
 
 /// Returns Alice and other users whose own relay is 0, all connecting over Tor.
-fn through_tor(people: &[(&str, &[usize])], relays: u8) -> Net {
-    let mut net = Net::new(people, relays);
+fn through_tor(people: &[(&str, &[usize])], relays: u8) -> RelayNet {
+    let mut net = RelayNet::new(people, relays);
     for relay in 0..usize::from(relays) {
-        net.relays[relay].manners.through_tor = true;
+        net.relays[relay].behaviour.through_tor = true;
         net.break_connections(relay);
     }
     for other in 1..people.len() {
@@ -27,9 +27,9 @@ fn through_tor(people: &[(&str, &[usize])], relays: u8) -> Net {
 }
 
 /// Returns the time until a relay has received `more` further deposits.
-fn until_left(net: &mut Net, relay: usize, more: usize) -> Duration {
-    let (before, began) = (net.relays[relay].left.len(), net.world.now.mono);
-    while net.relays[relay].left.len() < before + more {
+fn time_until_deposits(net: &mut RelayNet, relay: usize, more: usize) -> Duration {
+    let (before, began) = (net.relays[relay].deposits.len(), net.world.now.mono);
+    while net.relays[relay].deposits.len() < before + more {
         net.advance(Duration::from_millis(100));
         assert!(net.world.now.mono.since(began) < 20 * SECOND, "nothing was left");
     }
@@ -47,7 +47,7 @@ fn receipts_wait_for_a_while_before_they_go_through_tor() {
         net.run();
         assert_eq!(net.world.people[1].received().len(), n, "what is no receipt does not wait");
         assert_eq!(net.world.state(0, &id), DeliveryState::AtRelay);
-        waits.push(until_left(&mut net, 0, 1));
+        waits.push(time_until_deposits(&mut net, 0, 1));
         assert_eq!(net.world.state(0, &id), DeliveryState::Delivered);
     }
     assert!(
@@ -72,10 +72,10 @@ fn receipts_that_gather_meanwhile_go_together() {
             net.run();
             net.advance(Duration::from_millis(300));
         }
-        until_left(&mut net, 0, 1);
-        let left = net.relays[0].left.len();
+        time_until_deposits(&mut net, 0, 1);
+        let left = net.relays[0].deposits.len();
         net.advance(11 * SECOND);
-        assert_eq!(net.relays[0].left.len(), left, "none had a wait of its own");
+        assert_eq!(net.relays[0].deposits.len(), left, "none had a wait of its own");
     }
 }
 
@@ -87,45 +87,45 @@ fn no_relay_sees_a_connection_before_the_receipt_is_due() {
     net.run();
     assert_eq!(net.world.people[1].received().len(), 1);
     assert!(!net.is_connected(1, 0));
-    let waited = until_left(&mut net, 0, 1);
+    let waited = time_until_deposits(&mut net, 0, 1);
     assert!(waited >= SECOND, "{waited:?}");
 }
 
 #[test]
 fn what_waits_for_one_contact_holds_up_nothing_for_another() {
     let mut net = through_tor(&[("alice", &[]), ("bob", &[0]), ("carol", &[0])], 1);
-    net.relays[0].manners.silent = true;
-    net.relays[0].left.clear();
+    net.relays[0].behaviour.silent = true;
+    net.relays[0].deposits.clear();
     let texts: Vec<String> = (0..WINDOW_MAX + 20).map(|n| n.to_string()).collect();
     net.world.send_all(0, 1, &texts);
     net.run();
-    assert_eq!(net.relays[0].left.len(), WINDOW_MAX);
+    assert_eq!(net.relays[0].deposits.len(), WINDOW_MAX);
     net.world.send(0, 2, "to Carol");
     net.run();
-    assert_eq!(net.relays[0].left.len(), WINDOW_MAX + 1);
+    assert_eq!(net.relays[0].deposits.len(), WINDOW_MAX + 1);
     assert_eq!(net.world.people[2].received(), ["to Carol"]);
 }
 
 // req: RLC-28, TOR-56
 #[test]
-fn a_silent_mailbox_ends_no_connection_and_the_driver_says_when_it_was_silent() {
+fn deposit_timeout_comes_from_the_driver_and_closes_no_connection() {
     let mut net = through_tor(&[("alice", &[]), ("bob", &[0, 1])], 2);
-    net.relays[0].manners.silent = true;
-    net.relays[1].manners.silent = true;
+    net.relays[0].behaviour.silent = true;
+    net.relays[1].behaviour.silent = true;
     let id = net.world.send(0, 1, "anybody there?");
     net.run();
     net.world.people[0].events.clear();
     net.advance(50 * SECOND);
-    assert!(net.relays[1].left.is_empty());
-    let (relay, (_, envelope_id, _)) = (net.relays[0].key(), net.relays[0].left[0]);
+    assert!(net.relays[1].deposits.is_empty());
+    let (relay, (_, envelope_id, _)) = (net.relays[0].key(), net.relays[0].deposits[0]);
     net.feed(0, vec![RelayInput::Unanswered { relay, envelope_id }]);
     net.run();
-    assert_eq!(net.relays[1].left.len(), 1, "the next one at once");
-    net.relays[0].manners.silent = false;
+    assert_eq!(net.relays[1].deposits.len(), 1, "the next one at once");
+    net.relays[0].behaviour.silent = false;
     net.advance(59 * SECOND);
-    assert_eq!(net.relays[0].left.len(), 1, "not at once");
+    assert_eq!(net.relays[0].deposits.len(), 1, "not at once");
     net.advance(2 * SECOND);
-    assert_eq!(net.relays[0].left.len(), 2);
+    assert_eq!(net.relays[0].deposits.len(), 2);
     assert_eq!(net.world.state(0, &id), DeliveryState::AtRelay);
     // A repeated report is ignored.
     net.feed(0, vec![RelayInput::Unanswered { relay, envelope_id }]);
@@ -137,27 +137,34 @@ fn a_silent_mailbox_ends_no_connection_and_the_driver_says_when_it_was_silent() 
 
 // req: RLC-29
 #[test]
-fn a_relay_that_begins_anew_while_it_is_up_gets_everything_again() {
+fn epoch_change_while_up_redeposits_everything() {
     let mut net = through_tor(&[("alice", &[]), ("bob", &[0])], 1);
     let id = net.world.send(0, 1, "still there?");
     // Bob's side is not under test: he pulls the message, and his receipt has no route.
     net.run();
     assert_eq!(net.world.state(0, &id), DeliveryState::AtRelay);
-    net.relays[0].left.clear();
+    net.relays[0].deposits.clear();
     let (relay, now) = (net.relays[0].key(), net.world.now.wall);
     let anew = |life| RelayInput::Anew { relay, now, epoch: Epoch::from_bytes([life; 16]) };
-    let same = anew(net.relays[0].life);
+    let same = anew(net.relays[0].epoch_number);
     net.feed(0, vec![same]);
     net.run();
-    assert_eq!((net.relays[0].left.len(), net.world.state(0, &id)), (0, DeliveryState::AtRelay));
+    assert_eq!(
+        (net.relays[0].deposits.len(), net.world.state(0, &id)),
+        (0, DeliveryState::AtRelay)
+    );
     net.feed(0, vec![anew(9)]);
     assert_eq!(net.world.state(0, &id), DeliveryState::Queued);
     net.run();
-    assert_eq!((net.relays[0].left.len(), net.world.state(0, &id)), (1, DeliveryState::AtRelay));
+    assert_eq!(
+        (net.relays[0].deposits.len(), net.world.state(0, &id)),
+        (1, DeliveryState::AtRelay)
+    );
     // Users with mailboxes there notify their contacts, who may have found none.
     let alice = net.world.identity(0);
-    let unfinished =
-        |net: &Net| net.world.people[1].store.unfinished(Some(&alice)).expect("readable").len();
+    let unfinished = |net: &RelayNet| {
+        net.world.people[1].store.unfinished(Some(&alice)).expect("readable").len()
+    };
     assert_eq!(unfinished(&net), 0);
     net.feed(1, vec![anew(9)]);
     assert_eq!(unfinished(&net), 1);
@@ -169,8 +176,8 @@ fn a_relay_that_begins_anew_while_it_is_up_gets_everything_again() {
 #[test]
 fn a_proof_names_what_was_dialled() {
     let onion = Authority::new(RelayHost::Onion([7; 32]), 80).expect("an authority");
-    let mut net = Net::pair([&[], &[0]], 1);
-    net.relays[0].manners.dialled = Some(onion);
+    let mut net = RelayNet::pair([&[], &[0]], 1);
+    net.relays[0].behaviour.dialled = Some(onion);
     // The fake relay checks every proof against it.
     net.break_connections(0);
     let mailbox = net.world.people[1].keyring.contact_mailbox.public();

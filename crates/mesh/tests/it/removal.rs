@@ -12,8 +12,8 @@ use tortalk_store::Rows;
 use tortalk_testkit::Seeded;
 use tortalk_wire::{AckResult, Frame, RefusalReason};
 
-use crate::person::START_MS;
-use crate::puppet::{Puppet, Stage, frames, handed, refused};
+use crate::puppet::{Harness, Puppet, frames, handed, refused};
+use crate::test_node::START_MS;
 use crate::world::World;
 
 const DAY: Duration = Duration::from_secs(24 * 3600);
@@ -45,7 +45,7 @@ fn mailbox_held(world: &World, person: usize, of: usize) -> Option<MailboxKey> {
 
 // req: REQ-25, REQ-26
 #[test]
-fn who_is_removed_is_a_stranger_and_knows_nothing_of_use() {
+fn removed_contact_is_a_stranger_with_no_valid_secrets() {
     let mut world = World::new(&["alice", "bob", "carol"]);
     world.befriend(0, 1);
     world.befriend(0, 2);
@@ -90,7 +90,7 @@ fn who_is_removed_is_a_stranger_and_knows_nothing_of_use() {
 
 // req: DLV-21
 #[test]
-fn who_is_a_contact_again_lacks_nothing_that_came_before() {
+fn readded_contact_has_no_gap() {
     let mut world = World::pair();
     for text in ["one", "two", "three"] {
         world.send(1, 0, text);
@@ -118,9 +118,9 @@ fn who_is_a_contact_again_lacks_nothing_that_came_before() {
 
 // req: REQ-27
 #[test]
-fn those_who_are_away_get_the_new_card_sealed() {
+fn offline_contacts_get_the_new_card_sealed() {
     let (away, removed) = (Puppet::new(1), Puppet::new(2));
-    let mut stage = Stage::new();
+    let mut stage = Harness::new();
     for puppet in [&away, &removed] {
         stage.add(puppet);
         let link = stage.introduce(puppet);
@@ -161,7 +161,7 @@ fn those_who_are_away_get_the_new_card_sealed() {
 #[test]
 fn what_was_sealed_for_the_old_mailbox_comes_in_for_forty_four_days() {
     let mut puppet = Puppet::new(1);
-    let mut stage = Stage::new();
+    let mut stage = Harness::new();
     stage.add(&puppet);
     let text = puppet.text(&stage.person, "by the old card");
     let early = puppet.seal(&stage.person, &text);
@@ -190,7 +190,7 @@ fn what_was_sealed_for_the_old_mailbox_comes_in_for_forty_four_days() {
 }
 
 /// Returns the number of messages in flight to `to`.
-fn under_way(world: &World, person: usize, to: usize) -> usize {
+fn in_flight_count(world: &World, person: usize, to: usize) -> usize {
     use tortalk_mesh::Read as _;
     let to = world.identity(to);
     world.people[person].store.unfinished(Some(&to)).expect("readable").len()
@@ -198,7 +198,7 @@ fn under_way(world: &World, person: usize, to: usize) -> usize {
 
 // req: REQ-35
 #[test]
-fn who_is_unblocked_gets_the_card_that_was_made_when_they_were_blocked() {
+fn unblocked_contact_gets_the_current_card() {
     let mut world = World::pair();
     world.cut_all();
     let (identity, old) = (world.identity(1), mailbox_held(&world, 1, 0));
@@ -206,18 +206,18 @@ fn who_is_unblocked_gets_the_card_that_was_made_when_they_were_blocked() {
     let keyring = world.people[0].rotated(renew);
     world.feed(0, vec![Input::Command(RequestId(7), block(true)), keyring]);
     world.run();
-    assert_eq!(under_way(&world, 0, 1), 0);
+    assert_eq!(in_flight_count(&world, 0, 1), 0);
     world.command(0, block(false)).expect("a contact");
-    assert_eq!(under_way(&world, 0, 1), 1);
+    assert_eq!(in_flight_count(&world, 0, 1), 1);
     world.connect(1, 0);
     world.run();
     assert_ne!(mailbox_held(&world, 1, 0), old);
-    assert_eq!(under_way(&world, 0, 1), 0);
+    assert_eq!(in_flight_count(&world, 0, 1), 0);
 }
 
 // req: REQ-36
 #[test]
-fn a_new_card_waits_for_whoever_is_away_for_longer_than_any_message() {
+fn card_update_outlives_the_message_deadline() {
     let mut world = World::new(&["alice", "bob", "carol"]);
     world.introduce(0, 1);
     world.introduce(0, 2);
@@ -226,5 +226,5 @@ fn a_new_card_waits_for_whoever_is_away_for_longer_than_any_message() {
     world.pace = Duration::from_secs(12 * 3600);
     world.advance(100 * DAY);
     assert_eq!(world.state(0, &text), DeliveryState::NotConfirmed);
-    assert_eq!(under_way(&world, 0, 1), 1, "the card");
+    assert_eq!(in_flight_count(&world, 0, 1), 1, "the card");
 }

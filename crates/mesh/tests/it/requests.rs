@@ -7,8 +7,8 @@ use tortalk_keys::Signature;
 use tortalk_keys::card::Card;
 use tortalk_keys::link_auth::Role;
 use tortalk_mesh::{
-    Command, CommandError, ContactRequest, DeliveryState, Event, Evidence, LinkId, Read as _,
-    RequestSource, Standing,
+    Command, CommandError, ContactRequest, ContactStatus, DeliveryState, Event, Evidence, LinkId,
+    Read as _, RequestSource,
 };
 use tortalk_model::envelope::Envelope;
 use tortalk_model::{IdentityKey, MessageId};
@@ -16,8 +16,8 @@ use tortalk_seal::{Body, ReceiptKind, SignedMessage};
 use tortalk_store::Rows;
 use tortalk_wire::{Ack, AckResult, Frame, RefusalReason};
 
-use crate::person::{Person, START_MS};
-use crate::puppet::{Puppet, Stage, handed, refused};
+use crate::puppet::{Harness, Puppet, handed, refused};
+use crate::test_node::{START_MS, TestNode};
 use crate::world::World;
 
 const DAY: Duration = Duration::from_secs(24 * 3600);
@@ -34,7 +34,7 @@ fn strangers() -> World {
     world
 }
 
-fn asked(person: &Person) -> Vec<ContactRequest> {
+fn pending_requests(person: &TestNode) -> Vec<ContactRequest> {
     person.store.requests().expect("readable")
 }
 
@@ -60,7 +60,7 @@ fn texts_pass(world: &mut World) {
 
 // req: REQ-01, REQ-07, REQ-19, REQ-20, REQ-33, DLV-07
 #[test]
-fn who_is_added_is_asked_and_the_acceptance_is_the_receipt() {
+fn adding_sends_a_request_and_the_acceptance_is_its_receipt() {
     for text in ["we met on the ferry", ""] {
         let mut world = strangers();
         let bob = world.identity(1);
@@ -70,7 +70,7 @@ fn who_is_added_is_asked_and_the_acceptance_is_the_receipt() {
         assert_eq!(world.state(0, &id), DeliveryState::Handed { peers: 1 }, "{text}");
         // The request survives a restart.
         world.restart(1);
-        let open = asked(&world.people[1]);
+        let open = pending_requests(&world.people[1]);
         assert_eq!(open.len(), 1);
         assert_eq!((open[0].name.as_str(), open[0].text.as_str()), ("alice", text));
         assert_eq!(Card::parse(&open[0].card).expect("checked").identity(), world.identity(0));
@@ -80,7 +80,7 @@ fn who_is_added_is_asked_and_the_acceptance_is_the_receipt() {
         assert_eq!(world.state(0, &id), DeliveryState::Handed { peers: 1 }, "no receipt by itself");
         accept(&mut world, 1, 0);
         assert_eq!(world.state(0, &id), DeliveryState::Delivered);
-        assert!(asked(&world.people[1]).is_empty());
+        assert!(pending_requests(&world.people[1]).is_empty());
         proves_acceptance(&world, &id);
         texts_pass(&mut world);
         let first = world.people[1].store.incoming(&id).expect("readable").expect("kept");
@@ -101,7 +101,7 @@ fn a_card_that_came_first_serves_who_is_added_an_hour_later() {
     world.run();
     let id = request_of(&world, 0, 1);
     assert_eq!(world.state(0, &id), DeliveryState::Handed { peers: 1 });
-    assert_eq!(asked(&world.people[1]).len(), 1);
+    assert_eq!(pending_requests(&world.people[1]).len(), 1);
 }
 
 /// Checks that the evidence is the other user's signed acceptance.
@@ -130,7 +130,7 @@ fn held(world: &World, person: usize) -> Vec<Envelope> {
 
 // req: REQ-03, REQ-04, REQ-05, REQ-06, REQ-08
 #[test]
-fn a_request_is_strangers_mail_until_there_is_another_way() {
+fn request_uses_the_intro_mailbox_until_a_contact_card_arrives() {
     let mut world = strangers();
     world.cut_all();
     let (bob, bobs_intro) = (world.identity(1), world.people[1].keyring.intro_mailbox.public());
@@ -195,7 +195,7 @@ fn a_request_goes_to_its_addressee_alone_however_often_it_is_tried() {
 
 // req: REQ-02
 #[test]
-fn one_request_is_open_and_a_new_text_takes_the_place_of_the_old() {
+fn new_request_replaces_the_open_one() {
     let mut world = strangers();
     let bob = world.identity(1);
     world.command(0, add(bob, "")).expect("a new contact");
@@ -209,7 +209,7 @@ fn one_request_is_open_and_a_new_text_takes_the_place_of_the_old() {
     world.run();
     let second = request_of(&world, 0, 1);
     assert_eq!(world.state(0, &first), DeliveryState::Cancelled);
-    let open = asked(&world.people[1]);
+    let open = pending_requests(&world.people[1]);
     assert_eq!((open.len(), open[0].text.as_str()), (1, "it is me"));
     accept(&mut world, 1, 0);
     assert_eq!(world.state(0, &second), DeliveryState::Delivered);
@@ -226,7 +226,7 @@ fn two_who_ask_each_other_both_accept() {
     for (from, to) in [(0, 1), (1, 0)] {
         let contact = world.people[from].mesh.contact(&world.identity(to)).expect("a contact");
         assert!(contact.card.is_some());
-        assert!(asked(&world.people[from]).is_empty());
+        assert!(pending_requests(&world.people[from]).is_empty());
     }
     texts_pass(&mut world);
 }
@@ -235,7 +235,7 @@ fn two_who_ask_each_other_both_accept() {
 #[test]
 fn a_contact_that_lost_everything_gets_our_card_for_asking() {
     let mut puppet = Puppet::new(1);
-    let (mut stage, _) = Stage::with_contact(&puppet);
+    let (mut stage, _) = Harness::with_contact(&puppet);
     // After a reinstall it has no contacts, so it proves no contact mailbox to us.
     let (link, _) = stage.link(&puppet, Role::Responder);
     stage.frame(link, puppet.proofs(Role::Initiator));
@@ -250,7 +250,7 @@ fn a_contact_that_lost_everything_gets_our_card_for_asking() {
 }
 
 /// Hands over a message for the intro mailbox.
-fn bring(stage: &mut Stage, link: LinkId, puppet: &mut Puppet, message: &SignedMessage) -> Ack {
+fn bring(stage: &mut Harness, link: LinkId, puppet: &mut Puppet, message: &SignedMessage) -> Ack {
     let envelope = puppet.seal_for_intro(&stage.person, message);
     stage.hand_over(link, envelope.as_bytes())
 }
@@ -259,7 +259,7 @@ fn bring(stage: &mut Stage, link: LinkId, puppet: &mut Puppet, message: &SignedM
 #[test]
 fn a_stranger_can_ask_and_nothing_else() {
     let (mut puppet, mut other) = (Puppet::new(1), Puppet::new(2));
-    let mut stage = Stage::new();
+    let mut stage = Harness::new();
     let (link, _) = stage.link(&puppet, Role::Responder);
     let me = stage.person.identity();
     let card = puppet.card(START_MS, true).into_bytes();
@@ -297,18 +297,18 @@ fn a_stranger_can_ask_and_nothing_else() {
     let message = other.request(&stage.person, "hello", START_MS);
     let envelope = other.seal(&stage.person, &message);
     assert_eq!(stage.hand_over(contacts_link, envelope.as_bytes()).result, not_for_me);
-    assert!(asked(&stage.person).is_empty());
+    assert!(pending_requests(&stage.person).is_empty());
     // A valid request is still accepted afterwards.
     let message = puppet.request(&stage.person, "hello", START_MS);
     assert_eq!(bring(&mut stage, link, &mut puppet, &message).result, AckResult::Stored);
-    assert_eq!(asked(&stage.person).len(), 1);
+    assert_eq!(pending_requests(&stage.person).len(), 1);
 }
 
 // req: REQ-13, LIM-08
 #[test]
 fn requests_with_broken_cards_are_no_malformed_envelopes() {
     let mut puppet = Puppet::new(1);
-    let mut stage = Stage::new();
+    let mut stage = Harness::new();
     let (link, _) = stage.link(&puppet, Role::Responder);
     let me = stage.person.identity();
     for _ in 0..20 {
@@ -326,20 +326,20 @@ fn requests_with_broken_cards_are_no_malformed_envelopes() {
 #[test]
 fn a_newer_request_replaces_and_an_older_one_changes_nothing() {
     let mut puppet = Puppet::new(1);
-    let mut stage = Stage::new();
+    let mut stage = Harness::new();
     let (link, _) = stage.link(&puppet, Role::Responder);
-    let say = |puppet: &mut Puppet, stage: &mut Stage, text, at| {
+    let say = |puppet: &mut Puppet, stage: &mut Harness, text, at| {
         let message = puppet.request(&stage.person, text, at);
         bring(stage, link, puppet, &message).result
     };
     assert_eq!(say(&mut puppet, &mut stage, "second", START_MS + 2), AckResult::Stored);
     assert_eq!(say(&mut puppet, &mut stage, "first", START_MS + 1), AckResult::Duplicate);
-    assert_eq!(asked(&stage.person)[0].text, "second");
+    assert_eq!(pending_requests(&stage.person)[0].text, "second");
     let quota = refused(RefusalReason::Quota);
     assert_eq!(say(&mut puppet, &mut stage, "third", START_MS + 3), quota, "too soon");
     stage.wait(Duration::from_secs(60));
     assert_eq!(say(&mut puppet, &mut stage, "third", START_MS + 3), AckResult::Stored);
-    let open = asked(&stage.person);
+    let open = pending_requests(&stage.person);
     assert_eq!((open.len(), open[0].text.as_str()), (1, "third"));
     // The same message in another envelope is the same request.
     stage.wait(Duration::from_secs(60));
@@ -350,7 +350,7 @@ fn a_newer_request_replaces_and_an_older_one_changes_nothing() {
     assert_eq!(told.count(), 3);
 }
 
-fn stranger_asks(stage: &mut Stage, seed: u64, address: IpAddr) -> AckResult {
+fn stranger_asks(stage: &mut Harness, seed: u64, address: IpAddr) -> AckResult {
     let mut puppet = Puppet::new(seed);
     let link = stage.link_from(&puppet, address);
     let message = puppet.request(&stage.person, "hello", START_MS);
@@ -365,8 +365,8 @@ fn stranger_asks(stage: &mut Stage, seed: u64, address: IpAddr) -> AckResult {
 
 // req: REQ-16, REQ-17
 #[test]
-fn strangers_have_thirty_two_places_and_an_address_two_of_them() {
-    let mut stage = Stage::new();
+fn requests_are_limited_to_thirty_two_and_two_per_address() {
+    let mut stage = Harness::new();
     let quota = refused(RefusalReason::Quota);
     let address = |n: u8| IpAddr::from(Ipv4Addr::new(192, 0, 2, n));
     assert_eq!(stranger_asks(&mut stage, 1, address(1)), AckResult::Stored);
@@ -380,7 +380,7 @@ fn strangers_have_thirty_two_places_and_an_address_two_of_them() {
         assert_eq!(stranger_asks(&mut stage, seed, address(n)), AckResult::Stored);
         assert_eq!(stranger_asks(&mut stage, seed + 1, address(n)), AckResult::Stored);
     }
-    assert_eq!(asked(&stage.person).len(), 32);
+    assert_eq!(pending_requests(&stage.person).len(), 32);
     assert_eq!(stranger_asks(&mut stage, 999, address(99)), quota);
     // A requester keeps their slot for a newer request, even across a rebuild.
     stage.wait(Duration::from_secs(60));
@@ -395,7 +395,7 @@ fn strangers_have_thirty_two_places_and_an_address_two_of_them() {
     let decline = Command::DeclineRequest { identity: first.identity.public() };
     stage.person.command(decline, stage.now).0.expect("an open request");
     assert_eq!(stranger_asks(&mut stage, 999, address(99)), AckResult::Stored);
-    let sources = asked(&stage.person);
+    let sources = pending_requests(&stage.person);
     assert_eq!(sources.last().expect("the newest").source, RequestSource::Address(address(99)));
 }
 
@@ -403,13 +403,13 @@ fn strangers_have_thirty_two_places_and_an_address_two_of_them() {
 #[test]
 fn a_declined_request_is_forgotten_and_does_not_come_back() {
     let mut puppet = Puppet::new(1);
-    let mut stage = Stage::new();
+    let mut stage = Harness::new();
     let (link, _) = stage.link(&puppet, Role::Responder);
     let message = puppet.request(&stage.person, "hello", START_MS);
     assert_eq!(bring(&mut stage, link, &mut puppet, &message).result, AckResult::Stored);
     let identity = puppet.identity.public();
     stage.person.command(Command::DeclineRequest { identity }, stage.now).0.expect("one is open");
-    assert!(asked(&stage.person).is_empty());
+    assert!(pending_requests(&stage.person).is_empty());
     assert!(stage.person.store.contacts().expect("readable").is_empty());
     // The requester, unaware of the decision, reseals it now and much later.
     assert_eq!(bring(&mut stage, link, &mut puppet, &message).result, AckResult::Duplicate);
@@ -434,34 +434,34 @@ fn a_declined_request_is_forgotten_and_does_not_come_back() {
 
 // req: REQ-23
 #[test]
-fn a_question_that_nobody_answers_is_forgotten_after_ninety_days() {
+fn undecided_request_expires_after_ninety_days() {
     let mut puppet = Puppet::new(1);
-    let mut stage = Stage::new();
+    let mut stage = Harness::new();
     let (link, _) = stage.link(&puppet, Role::Responder);
     let message = puppet.request(&stage.person, "hello", START_MS);
     bring(&mut stage, link, &mut puppet, &message);
     for _ in 0..90 {
         stage.wait(DAY);
-        assert_eq!(asked(&stage.person).len(), 1);
+        assert_eq!(pending_requests(&stage.person).len(), 1);
     }
     stage.wait(DAY);
-    assert!(asked(&stage.person).is_empty());
+    assert!(pending_requests(&stage.person).is_empty());
 }
 
 // req: REQ-09
 #[test]
-fn who_is_blocked_cannot_ask_contact_or_not() {
+fn blocked_user_cannot_send_requests() {
     let mut puppet = Puppet::new(1);
-    let mut stage = Stage::new();
+    let mut stage = Harness::new();
     let (link, _) = stage.link(&puppet, Role::Responder);
     let message = puppet.request(&stage.person, "hello", START_MS);
     bring(&mut stage, link, &mut puppet, &message);
     let identity = puppet.identity.public();
     let block = |blocked| Command::SetBlocked { identity, blocked };
     stage.person.command(block(true), stage.now).0.expect("anybody can be blocked");
-    assert!(asked(&stage.person).is_empty());
+    assert!(pending_requests(&stage.person).is_empty());
     let contact = stage.person.mesh.contact(&identity).expect("known as blocked");
-    assert_eq!(contact.standing, Standing::Unwanted);
+    assert_eq!(contact.standing, ContactStatus::Unwanted);
     assert!(identity.to_string().starts_with(&contact.name), "not by a name of their choice");
     // No link is established, and nothing is accepted on a link whose peer gets blocked.
     stage.person.rebuild();
@@ -485,7 +485,7 @@ fn who_is_blocked_cannot_ask_contact_or_not() {
 fn a_blocked_persons_request_in_somebody_elses_hands_is_refused() {
     // Blocked users cannot link, so they can only use another identity's link.
     let (mut blocked, friend) = (Puppet::new(1), Puppet::new(2));
-    let mut stage = Stage::new();
+    let mut stage = Harness::new();
     stage.add(&friend);
     let link = stage.introduce(&friend);
     let identity = blocked.identity.public();
@@ -509,13 +509,13 @@ fn a_receipt_before_the_decision_is_for_those_who_switched_it_on() {
     world.run();
     let id = request_of(&world, 0, 1);
     assert_eq!(world.state(0, &id), DeliveryState::Delivered);
-    assert_eq!(asked(&world.people[1]).len(), 1, "and it waits for its answer");
+    assert_eq!(pending_requests(&world.people[1]).len(), 1, "and it waits for its answer");
     accept(&mut world, 1, 0);
     texts_pass(&mut world);
 }
 
 #[test]
-fn adding_somebody_who_asks_is_accepting_and_the_words_go_along() {
+fn adding_a_requester_accepts_and_sends_the_text() {
     let mut world = strangers();
     let (alice, bob) = (world.identity(0), world.identity(1));
     world.command(0, add(bob, "hello")).expect("a new contact");

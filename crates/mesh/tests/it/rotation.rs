@@ -11,8 +11,8 @@ use tortalk_seal::SealingSecret;
 use tortalk_testkit::Seeded;
 use tortalk_wire::{AckResult, Frame, RefusalReason};
 
-use crate::person::{START_MS, WEEK_MS};
-use crate::puppet::{Puppet, Stage, closed, frames, refused};
+use crate::puppet::{Harness, Puppet, closed, frames, refused};
+use crate::test_node::{START_MS, WEEK_MS};
 use crate::world::World;
 
 /// Adds a sealing key that is valid from the world's start time.
@@ -88,9 +88,9 @@ fn a_new_mailbox_for_contacts_is_proved_and_used_on_the_link_that_is_there() {
 
 // req: GSP-07
 #[test]
-fn a_stranger_is_proved_no_new_mailbox_for_contacts() {
+fn new_contact_mailbox_is_not_proved_to_strangers() {
     let puppet = Puppet::new(1);
-    let mut stage = Stage::new();
+    let mut stage = Harness::new();
     let (link, _) = stage.link(&puppet, Role::Responder);
     stage.frame(link, puppet.hello());
     let renewed = stage
@@ -110,7 +110,7 @@ fn a_stranger_is_proved_no_new_mailbox_for_contacts() {
 #[test]
 fn a_new_card_leaves_only_when_it_is_stored() {
     let puppet = Puppet::new(1);
-    let (mut stage, _) = Stage::with_contact(&puppet);
+    let (mut stage, _) = Harness::with_contact(&puppet);
     stage.person.fails_next = true;
     let rotated = stage.person.rotated(add_key);
     assert!(stage.feed(rotated).is_empty(), "the disk did not take it");
@@ -125,7 +125,7 @@ fn a_new_card_leaves_only_when_it_is_stored() {
 #[test]
 fn a_key_that_is_kept_opens_and_one_that_is_erased_is_unknown() {
     let mut puppet = Puppet::new(1);
-    let (mut stage, link) = Stage::with_contact(&puppet);
+    let (mut stage, link) = Harness::with_contact(&puppet);
     let [kept, late] = ["to a key that is kept", "to a key that is erased"].map(|text| {
         let text = puppet.text(&stage.person, text);
         puppet.seal(&stage.person, &text)

@@ -10,8 +10,8 @@ use tortalk_model::{MessageId, UnixMillis};
 use tortalk_seal::{Body, OpenedMessage, SealingSecret, open};
 use tortalk_wire::{AckResult, Frame, Msg};
 
-use crate::person::{START_MS, WEEK_MS};
-use crate::puppet::{Puppet, Stage, ack, handed};
+use crate::puppet::{Harness, Puppet, ack, handed};
+use crate::test_node::{START_MS, WEEK_MS};
 
 const HOUR_MS: u64 = 3_600_000;
 const DAY_MS: u64 = 24 * HOUR_MS;
@@ -25,9 +25,9 @@ fn opened(msg: &Msg, puppet: &Puppet) -> OpenedMessage {
 }
 
 /// Returns a node with a contact whose clock differs from ours by `offset_ms`.
-fn contact_with_clock(puppet: &mut Puppet, offset_ms: i64) -> (Stage, LinkId) {
+fn contact_with_clock(puppet: &mut Puppet, offset_ms: i64) -> (Harness, LinkId) {
     puppet.not_before = UnixMillis(START_MS.saturating_add_signed(offset_ms) - 1000);
-    let mut stage = Stage::new();
+    let mut stage = Harness::new();
     stage.add(puppet);
     let (link, _) = stage.link(puppet, Role::Responder);
     stage.frame(link, puppet.proofs(Role::Initiator));
@@ -62,7 +62,7 @@ fn an_envelope_lives_at_most_fourteen_days_in_the_contacts_clock() {
 
 // req: SEA-40, SEA-41
 #[test]
-fn nothing_is_sealed_after_the_keys_end_or_to_live_long_past_it() {
+fn sealing_and_expiry_are_bounded_by_key_expiry() {
     for offset in [0, 40 * i64::try_from(WEEK_MS).expect("small")] {
         let mut puppet = Puppet::new(1);
         let (mut stage, _) = contact_with_clock(&mut puppet, offset);
@@ -104,7 +104,7 @@ fn a_message_is_not_sealed_again_to_a_key_that_has_ended() {
 
 // req: SEA-03
 #[test]
-fn what_is_made_ahead_seals_one_message_and_to_one_key() {
+fn precomputed_encapsulation_is_single_use_and_key_specific() {
     let mut puppet = Puppet::new(1);
     let (mut stage, link) = contact_with_clock(&mut puppet, 0);
     let mut encapsulations = BTreeSet::new();

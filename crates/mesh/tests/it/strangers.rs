@@ -9,14 +9,14 @@ use tortalk_model::envelope::{Envelope, EnvelopeHeader};
 use tortalk_model::{DeviceId, InstanceId, KeyId};
 use tortalk_wire::{AckResult, ByeReason, Frame, MailboxProof, Mailboxes, RefusalReason};
 
-use crate::person::START_MS;
-use crate::puppet::{HASH, Puppet, Stage, as_frame, closed, dropped, frames, refused};
+use crate::puppet::{HASH, Harness, Puppet, as_frame, closed, dropped, frames, refused};
+use crate::test_node::START_MS;
 
 // req: GSP-24
 #[test]
-fn nobody_can_find_out_whose_contact_mailbox_it_is() {
+fn contact_mailbox_owner_cannot_be_probed() {
     let mut friend = Puppet::new(1);
-    let (mut stage, friends_link) = Stage::with_contact(&friend);
+    let (mut stage, friends_link) = Harness::with_contact(&friend);
     let message = friend.text(&stage.person, "for Alice");
     let seen = friend.seal(&stage.person, &message);
     assert_eq!(stage.hand_over(friends_link, seen.as_bytes()).result, AckResult::Stored);
@@ -39,9 +39,9 @@ fn nobody_can_find_out_whose_contact_mailbox_it_is() {
 
 // req: GSP-06, GSP-43
 #[test]
-fn one_bad_proof_is_the_last_that_is_looked_at() {
+fn first_bad_proof_closes_the_link() {
     let puppet = Puppet::new(1);
-    let mut stage = Stage::new();
+    let mut stage = Harness::new();
     stage.add(&puppet);
     let (link, _) = stage.link(&puppet, Role::Responder);
     let mailbox = puppet.contact.public();
@@ -61,7 +61,7 @@ fn one_bad_proof_is_the_last_that_is_looked_at() {
 #[test]
 fn the_seventeenth_mailbox_is_not_verified() {
     let puppet = Puppet::new(1);
-    let mut stage = Stage::new();
+    let mut stage = Harness::new();
     let (link, _) = stage.link(&puppet, Role::Responder);
     let proof = |i: u8| {
         let secret = MailboxSecret::from_seed([i; 32]);
@@ -80,7 +80,7 @@ fn the_seventeenth_mailbox_is_not_verified() {
 fn the_same_card_is_shown_once_on_a_link() {
     for contact in [false, true] {
         let puppet = Puppet::new(1);
-        let mut stage = Stage::new();
+        let mut stage = Harness::new();
         if contact {
             stage.add(&puppet);
         }
@@ -99,9 +99,9 @@ fn the_same_card_is_shown_once_on_a_link() {
 
 // req: GSP-29
 #[test]
-fn a_suite_of_a_later_version_is_no_fault() {
+fn unknown_suite_is_not_a_protocol_error() {
     let mut puppet = Puppet::new(1);
-    let (mut stage, link) = Stage::with_contact(&puppet);
+    let (mut stage, link) = Harness::with_contact(&puppet);
     for i in 0..12 {
         let message = puppet.text(&stage.person, &format!("{i}"));
         let good = puppet.seal(&stage.person, &message);
@@ -117,10 +117,10 @@ fn a_suite_of_a_later_version_is_no_fault() {
 
 // req: GSP-25
 #[test]
-fn what_was_dealt_with_is_a_duplicate_whatever_has_changed_since() {
+fn seen_envelope_is_always_a_duplicate() {
     let mut puppet = Puppet::new(1);
     let carrier = Puppet::new(2);
-    let (mut stage, link) = Stage::with_contact(&puppet);
+    let (mut stage, link) = Harness::with_contact(&puppet);
     stage.add(&carrier);
     let message = puppet.text(&stage.person, "hello");
     let envelope = puppet.seal(&stage.person, &message);
@@ -140,9 +140,9 @@ fn what_was_dealt_with_is_a_duplicate_whatever_has_changed_since() {
 
 // req: GSP-05
 #[test]
-fn a_peer_that_started_anew_is_not_kept_out_by_its_dead_link() {
+fn restarted_peer_is_not_blocked_by_its_dead_link() {
     let mut puppet = Puppet::new(1);
-    let mut stage = Stage::new();
+    let mut stage = Harness::new();
     stage.add(&puppet);
     // By initiator id alone, the first link would win.
     puppet.instance_id = InstanceId::from_bytes([0; 16]);
@@ -160,7 +160,7 @@ fn of_two_young_links_that_one_side_dialled_both_ends_keep_the_same() {
     // The two sides see the links come up in different orders.
     let survivor = |order: [u8; 2]| {
         let puppet = Puppet::new(1);
-        let mut stage = Stage::new();
+        let mut stage = Harness::new();
         let mut links = Vec::new();
         let mut lost = None;
         for hash in order {
@@ -180,7 +180,7 @@ fn of_two_young_links_that_one_side_dialled_both_ends_keep_the_same() {
 fn one_person_has_eight_links_at_most() {
     for contact in [false, true] {
         let mut puppet = Puppet::new(1);
-        let mut stage = Stage::new();
+        let mut stage = Harness::new();
         if contact {
             stage.add(&puppet);
         }
@@ -200,7 +200,7 @@ fn one_person_has_eight_links_at_most() {
 #[test]
 fn an_acceptance_is_not_forgotten_for_a_later_card() {
     let puppet = Puppet::new(1);
-    let mut stage = Stage::new();
+    let mut stage = Harness::new();
     let (link, _) = stage.link(&puppet, Role::Responder);
     stage.frame(link, puppet.card_frame(START_MS + 5));
     stage.frame(link, as_frame(&puppet.card(START_MS + 9, false)));

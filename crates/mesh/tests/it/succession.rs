@@ -3,11 +3,11 @@
 use core::time::Duration;
 use std::sync::Arc;
 
-use tortalk_keys::recovery::{Code, Heir, Statement, hash_of};
+use tortalk_keys::recovery::{Code, Statement, Successor, hash_of};
 use tortalk_keys::{IdentitySecret, MailboxSecret};
 use tortalk_mesh::{
-    Command, CommandError, Contact, DeliveryState, Event, Input, Keyring, OwnRecovery, Published,
-    SealingKey, Standing,
+    Command, CommandError, Contact, ContactStatus, DeliveryState, Event, Input, Keyring,
+    OwnRecovery, Published, SealingKey,
 };
 use tortalk_model::entropy::Entropy as _;
 use tortalk_model::limits::IDENTITY_CHANGES_BURST;
@@ -16,31 +16,34 @@ use tortalk_seal::{Body, SealingSecret};
 use tortalk_store::Rows;
 use tortalk_testkit::Seeded;
 
-use crate::person::{Person, START_MS, WEEK_MS};
-use crate::relay_net::Net;
-use crate::relays_first_contact::ask;
+use crate::relay_net::RelayNet;
+use crate::relays_first_contact::send_request;
+use crate::test_node::{START_MS, TestNode, WEEK_MS};
 use crate::world::World;
 
 const HOUR: Duration = Duration::from_secs(3600);
 const GREETING: &str = "It is me: my old key was stolen.";
 
-fn paper(seed: u8) -> Code {
+fn recovery_code(seed: u8) -> Code {
     Code::from_bytes([seed; 16])
 }
 
-fn own(seed: u8) -> OwnRecovery {
-    OwnRecovery { hash: Some(hash_of(&paper(seed).secret().public())), ..OwnRecovery::default() }
+fn own_recovery(seed: u8) -> OwnRecovery {
+    OwnRecovery {
+        hash: Some(hash_of(&recovery_code(seed).secret().public())),
+        ..OwnRecovery::default()
+    }
 }
 
 /// Signs a statement with a recovery code that `heir` succeeds `from`.
-fn moves(paper_of: u8, from: IdentityKey, heir: &Keyring) -> Statement {
+fn succession_statement(paper_of: u8, from: IdentityKey, heir: &Keyring) -> Statement {
     let recovery = heir.recovery.hash.expect("they have a paper, too");
-    let heir = Heir { identity: heir.identity.public(), recovery };
-    Statement::sign(&paper(paper_of).secret(), from, Some(heir))
+    let heir = Successor { identity: heir.identity.public(), recovery };
+    Statement::sign(&recovery_code(paper_of).secret(), from, Some(heir))
 }
 
 /// Replaces the identity and all associated keys in an existing profile.
-fn begin_anew(keys: &mut Keyring, random: &mut Seeded, paper_of: u8) {
+fn replace_identity(keys: &mut Keyring, random: &mut Seeded, paper_of: u8) {
     let from = keys.identity.public();
     keys.identity = Arc::new(IdentitySecret::from_seed(random.bytes()));
     keys.intro_mailbox = MailboxSecret::from_seed(random.bytes());
@@ -54,33 +57,34 @@ fn begin_anew(keys: &mut Keyring, random: &mut Seeded, paper_of: u8) {
     (keys.deposit_key, keys.intro_read_key) = (random.bytes(), random.bytes());
     keys.contact_read_key = random.bytes();
     let earlier = core::mem::take(&mut keys.recovery.earlier);
-    keys.recovery = OwnRecovery { earlier, greeting: GREETING.into(), ..own(paper_of + 1) };
-    let statement = moves(paper_of, from, keys);
+    keys.recovery =
+        OwnRecovery { earlier, greeting: GREETING.into(), ..own_recovery(paper_of + 1) };
+    let statement = succession_statement(paper_of, from, keys);
     keys.recovery.earlier.push(statement);
 }
 
 /// Rotates the identity using the recovery code, while the node is stopped.
-fn move_on(world: &mut World, person: usize, paper_of: u8) {
+fn rotate_identity(world: &mut World, person: usize, paper_of: u8) {
     world.cut_all();
-    world.people[person].rekey(|keys, random| begin_anew(keys, random, paper_of));
+    world.people[person].rekey(|keys, random| replace_identity(keys, random, paper_of));
     world.feed(person, vec![Input::Started, Input::AddressUp]);
 }
 
 /// Returns a node that has the victim's keys and none of their other data.
-fn thief_of(victim: &Person) -> Person {
-    let mut thief = Person::new("alice", 66);
+fn thief_of(victim: &TestNode) -> TestNode {
+    let mut thief = TestNode::new("alice", 66);
     thief.rekey(|keys, _| {
         keys.identity = Arc::clone(&victim.keyring.identity);
-        keys.recovery = own(66);
+        keys.recovery = own_recovery(66);
     });
     thief
 }
 
 /// Returns Alice, who has a recovery code, and Bob as contacts who have exchanged messages.
 fn friends() -> World {
-    let mut alice = Person::new("alice", 1);
-    alice.rekey(|keys, _| keys.recovery = own(1));
-    let mut world = World::of(vec![alice, Person::new("bob", 2)]);
+    let mut alice = TestNode::new("alice", 1);
+    alice.rekey(|keys, _| keys.recovery = own_recovery(1));
+    let mut world = World::of(vec![alice, TestNode::new("bob", 2)]);
     world.befriend(0, 1);
     world.connect(0, 1);
     world.run();
@@ -104,7 +108,7 @@ fn texts(world: &World, person: usize, with: &IdentityKey) -> Vec<String> {
     texts.collect()
 }
 
-fn told(world: &World, person: usize, wanted: impl Fn(&Event) -> bool) -> usize {
+fn count_events(world: &World, person: usize, wanted: impl Fn(&Event) -> bool) -> usize {
     world.people[person].events.iter().filter(|event| wanted(event)).count()
 }
 
@@ -118,7 +122,7 @@ fn a_key_is_stolen_and_contacts_follow_its_owner() {
     let thief = thief_of(&world.people[0]);
     world.cut_all();
     world.send(1, 0, "on its way");
-    move_on(&mut world, 0, 1);
+    rotate_identity(&mut world, 0, 1);
     let now = world.identity(0);
     assert_ne!(now, before);
     world.connect(0, 1);
@@ -127,10 +131,10 @@ fn a_key_is_stolen_and_contacts_follow_its_owner() {
     // Bob is not prompted. Name and conversation are kept, and the safety number must be compared
     // again.
     let alice = contact(&world, 1, &now);
-    assert_eq!((alice.name.as_str(), alice.standing), ("Ally", Standing::Accepted));
+    assert_eq!((alice.name.as_str(), alice.standing), ("Ally", ContactStatus::Accepted));
     assert!(!alice.verified);
     let moved = Event::ContactMoved { identity: now, name: "Ally".into(), before };
-    assert_eq!(told(&world, 1, |event| *event == moved), 1);
+    assert_eq!(count_events(&world, 1, |event| *event == moved), 1);
     assert_eq!(world.people[1].mesh.requests().count(), 0);
     assert_eq!(texts(&world, 1, &now), ["from alice", "from bob", "on its way", "on its way"]);
     assert_eq!(texts(&world, 0, &bob), ["from alice", "from bob", "on its way"]);
@@ -154,10 +158,10 @@ fn a_key_is_stolen_and_contacts_follow_its_owner() {
         world.connect(2, 1);
         world.connect(1, 2);
         world.run();
-        assert!(world.cables_between(1, 2).is_empty());
+        assert!(world.connections_between(1, 2).is_empty());
         world.restart(1);
     }
-    assert_eq!(contact(&world, 1, &before).standing, Standing::Unwanted);
+    assert_eq!(contact(&world, 1, &before).standing, ContactStatus::Unwanted);
     assert_eq!(world.people[1].mesh.requests().count(), 0);
     assert!(!texts(&world, 1, &now).contains(&"let us talk".to_owned()));
     for command in [
@@ -175,17 +179,17 @@ fn a_key_is_stolen_and_contacts_follow_its_owner() {
 
 // req: REQ-40, REQ-45
 #[test]
-fn contacts_who_are_far_away_follow_by_what_they_are_asked() {
-    let mut net = Net::new(&[("alice", &[0]), ("bob", &[1])], 2);
-    net.world.people[0].rekey(|keys, _| keys.recovery = own(1));
+fn remote_contacts_follow_through_the_contact_request() {
+    let mut net = RelayNet::new(&[("alice", &[0]), ("bob", &[1])], 2);
+    net.world.people[0].rekey(|keys, _| keys.recovery = own_recovery(1));
     net.restart(0);
-    ask(&mut net, 0, 1, "hello");
+    send_request(&mut net, 0, 1, "hello");
     net.run();
     let identity = net.world.identity(0);
     let accept = Command::AcceptRequest { identity, name: "Ally".into() };
     net.world.command(1, accept).expect("a request");
     net.run();
-    net.world.people[0].rekey(|keys, random| begin_anew(keys, random, 1));
+    net.world.people[0].rekey(|keys, random| replace_identity(keys, random, 1));
     net.restart(0);
     net.run();
     net.advance(HOUR);
@@ -204,9 +208,9 @@ fn contacts_who_are_far_away_follow_by_what_they_are_asked() {
 /// Behaves like the released clients, which have no recovery support.
 // req: REQ-45
 #[test]
-fn whoever_never_saw_a_paper_is_asked_like_by_a_stranger() {
+fn contact_without_recovery_hash_gets_an_ordinary_request() {
     let mut world = World::pair();
-    move_on(&mut world, 0, 1);
+    rotate_identity(&mut world, 0, 1);
     world.connect(0, 1);
     world.run();
     let request = world.people[1].mesh.requests().next().cloned().expect("a request");
@@ -222,15 +226,15 @@ fn whoever_never_saw_a_paper_is_asked_like_by_a_stranger() {
 
 // req: REQ-40
 #[test]
-fn who_has_lost_all_but_the_paper_is_recognised() {
+fn user_with_only_the_recovery_code_is_recognised() {
     let mut world = friends();
     let before = world.identity(0);
     world.cut_all();
     world.send(1, 0, "where are you?");
-    let mut anew = Person::new("alice", 3);
+    let mut anew = TestNode::new("alice", 3);
     anew.rekey(|keys, _| {
-        keys.recovery = own(3);
-        keys.recovery.earlier = vec![moves(1, before, keys)];
+        keys.recovery = own_recovery(3);
+        keys.recovery.earlier = vec![succession_statement(1, before, keys)];
     });
     world.people.push(anew);
     world.feed(2, vec![Input::Started, Input::AddressUp]);
@@ -252,12 +256,12 @@ fn who_has_lost_all_but_the_paper_is_recognised() {
     world.command(2, accept).expect("a request");
     world.run();
     assert_eq!(world.people[2].received(), ["where are you?", "new phone?"]);
-    assert_eq!(contact(&world, 1, &before).standing, Standing::Unwanted);
+    assert_eq!(contact(&world, 1, &before).standing, ContactStatus::Unwanted);
 }
 
 // req: IDN-60, REQ-43
 #[test]
-fn neither_a_later_card_nor_a_second_paper_changes_who_is_followed() {
+fn later_card_or_second_claim_does_not_change_the_successor() {
     let mut world = friends();
     let before = world.identity(0);
     // The thief presents their own recovery key and statements signed with it.
@@ -277,23 +281,23 @@ fn neither_a_later_card_nor_a_second_paper_changes_who_is_followed() {
     let known = contact(&world, 1, &before);
     let shown = world.people[2].mesh.own_contact_card().map(|card| card.as_bytes().to_vec());
     assert_eq!(known.card, shown, "the thief is her for everybody");
-    assert_eq!(known.recovery.hash, own(1).hash);
-    world.people[2].rekey(|keys, random| begin_anew(keys, random, 66));
+    assert_eq!(known.recovery.hash, own_recovery(1).hash);
+    world.people[2].rekey(|keys, random| replace_identity(keys, random, 66));
     world.feed(2, vec![Input::Started, Input::AddressUp]);
     world.connect(2, 1);
     world.run();
-    assert_eq!(contact(&world, 1, &before).standing, Standing::Accepted);
+    assert_eq!(contact(&world, 1, &before).standing, ContactStatus::Accepted);
     assert_eq!(world.people[1].mesh.requests().count(), 1, "a stranger like any other");
     // The owner rotates, and then someone who found the recovery sheet does too.
-    move_on(&mut world, 0, 1);
+    rotate_identity(&mut world, 0, 1);
     world.connect(0, 1);
     world.run();
     let now = world.identity(0);
     assert_eq!(contact(&world, 1, &now).name, "person 0");
-    let mut finder = Person::new("alice", 4);
+    let mut finder = TestNode::new("alice", 4);
     finder.rekey(|keys, _| {
-        keys.recovery = own(4);
-        keys.recovery.earlier = vec![moves(1, before, keys)];
+        keys.recovery = own_recovery(4);
+        keys.recovery.earlier = vec![succession_statement(1, before, keys)];
     });
     let by = finder.identity();
     world.people.push(finder);
@@ -304,26 +308,26 @@ fn neither_a_later_card_nor_a_second_paper_changes_who_is_followed() {
         world.cut_all();
     }
     let claimed = Event::PlaceClaimed { identity: now, by };
-    assert_eq!(told(&world, 1, |event| *event == claimed), 1);
-    assert_eq!(contact(&world, 1, &now).standing, Standing::Accepted);
+    assert_eq!(count_events(&world, 1, |event| *event == claimed), 1);
+    assert_eq!(contact(&world, 1, &now).standing, ContactStatus::Accepted);
     assert!(world.people[1].mesh.contact(&by).is_none());
 }
 
 // req: REQ-44
 #[test]
-fn an_identity_that_is_given_up_is_refused() {
+fn revoked_identity_is_rejected() {
     let mut world = friends();
     let identity = world.identity(0);
     let keyring = world.people[0].rotated(|keys, _| {
-        let end = Statement::sign(&paper(1).secret(), keys.identity.public(), None);
+        let end = Statement::sign(&recovery_code(1).secret(), keys.identity.public(), None);
         keys.recovery.end = Some(end);
     });
     world.feed(0, vec![keyring]);
     world.run();
     let revoked = Event::ContactRevoked { identity, name: "person 0".into() };
-    assert_eq!(told(&world, 1, |event| *event == revoked), 1);
-    assert_eq!(contact(&world, 1, &identity).standing, Standing::Blocked);
-    assert!(world.cables_between(0, 1).is_empty());
+    assert_eq!(count_events(&world, 1, |event| *event == revoked), 1);
+    assert_eq!(contact(&world, 1, &identity).standing, ContactStatus::Blocked);
+    assert!(world.connections_between(0, 1).is_empty());
     assert_eq!(texts(&world, 1, &identity), ["from alice", "from bob"]);
     let unblock = Command::SetBlocked { identity, blocked: false };
     assert_eq!(world.command(1, unblock), Err(CommandError::GivenUp));
@@ -332,25 +336,25 @@ fn an_identity_that_is_given_up_is_refused() {
     world.restart(1);
     world.connect(0, 1);
     world.run();
-    assert!(world.cables_between(0, 1).is_empty());
+    assert!(world.connections_between(0, 1).is_empty());
 }
 
 // req: IDN-59
 #[test]
-fn who_was_away_for_two_moves_follows_both() {
+fn offline_contact_follows_two_successions() {
     let mut world = friends();
-    move_on(&mut world, 0, 1);
-    move_on(&mut world, 0, 2);
+    rotate_identity(&mut world, 0, 1);
+    rotate_identity(&mut world, 0, 2);
     world.connect(0, 1);
     world.run();
     let now = world.identity(0);
     assert_eq!(contact(&world, 1, &now).name, "person 0");
-    assert_eq!(contact(&world, 1, &now).recovery.hash, own(3).hash);
+    assert_eq!(contact(&world, 1, &now).recovery.hash, own_recovery(3).hash);
     world.cut_all();
     world.restart(1);
     world.connect(0, 1);
     world.run();
-    assert_eq!(told(&world, 1, |event| matches!(event, Event::PlaceClaimed { .. })), 0);
+    assert_eq!(count_events(&world, 1, |event| matches!(event, Event::PlaceClaimed { .. })), 0);
 }
 
 /// Alice changes her identity as often as the rate limit allows, and then once more.
@@ -358,7 +362,7 @@ fn friends_past_the_rate_limit() -> World {
     let mut world = friends();
     let burst = u8::try_from(IDENTITY_CHANGES_BURST).expect("a small number");
     for paper_of in 1..=burst + 1 {
-        move_on(&mut world, 0, paper_of);
+        rotate_identity(&mut world, 0, paper_of);
         world.connect(0, 1);
         world.run();
         let followed = world.people[1].mesh.contact(&world.identity(0)).is_some();

@@ -7,22 +7,22 @@ use std::collections::BTreeMap;
 use tempfile::TempDir;
 use tortalk_link::{Link, LinkEvent, LinkSelf};
 use tortalk_mesh::{
-    Command, CommandError, DeliveryState, Input, LinkAction, LinkId, Outcome, PeerAuth, Way,
+    Command, CommandError, DeliveryState, Input, LinkAction, LinkId, Outcome, PeerAuth, Transport,
 };
 use tortalk_model::limits::{AUTH_TIMEOUT, LINK_DEAD_AFTER};
 use tortalk_model::{IdentityKey, MessageId, MonoMillis, Now, UnixMillis};
 use tortalk_testkit::Seeded;
 use tortalk_wire::{Bye, Frame};
 
-use crate::person::{Person, START_MS};
+use crate::test_node::{START_MS, TestNode};
 
 /// Exceeding this many rounds indicates a livelock in the protocol.
 const ROUNDS_MAX: usize = 10_000;
 
 pub(crate) struct World {
-    pub(crate) people: Vec<Person>,
+    pub(crate) people: Vec<TestNode>,
     pub(crate) now: Now,
-    cables: BTreeMap<u64, Cable>,
+    cables: BTreeMap<u64, SimConnection>,
     next_cable: u64,
     /// Total bytes sent over all connections.
     pub(crate) bytes: u64,
@@ -31,7 +31,7 @@ pub(crate) struct World {
 }
 
 /// A simulated TCP connection. Its number is the link id at both ends.
-struct Cable {
+struct SimConnection {
     ends: [End; 2],
     cut: bool,
     /// Since when it has silently dropped all data.
@@ -48,11 +48,11 @@ struct End {
 impl World {
     /// Creates and starts nodes with these names and no contacts.
     pub(crate) fn new(names: &[&str]) -> Self {
-        let people = names.iter().zip(1..).map(|(name, seed)| Person::new(name, seed)).collect();
+        let people = names.iter().zip(1..).map(|(name, seed)| TestNode::new(name, seed)).collect();
         Self::of(people)
     }
 
-    pub(crate) fn of(people: Vec<Person>) -> Self {
+    pub(crate) fn of(people: Vec<TestNode>) -> Self {
         let now = Now { wall: UnixMillis(START_MS), mono: MonoMillis(1000) };
         let pace = Duration::from_secs(60);
         let cables = BTreeMap::new();
@@ -105,7 +105,7 @@ impl World {
         let responder = Link::responder(myself(&self.people[to]), AUTH_TIMEOUT, now, &mut random);
         let end = |person, link| End { person, link, up: false, closing: false };
         let ends = [end(from, initiator), end(to, responder)];
-        self.cables.insert(id, Cable { ends, cut: false, silent: None });
+        self.cables.insert(id, SimConnection { ends, cut: false, silent: None });
         id
     }
 
@@ -131,7 +131,7 @@ impl World {
     }
 
     /// Returns the number of connections ever opened.
-    pub(crate) const fn cables_made(&self) -> u64 {
+    pub(crate) const fn connections_made(&self) -> u64 {
         self.next_cable - 1
     }
 
@@ -140,15 +140,15 @@ impl World {
     }
 
     /// Returns the connections between two nodes.
-    pub(crate) fn cables_between(&self, a: usize, b: usize) -> Vec<u64> {
-        let between = |cable: &Cable| {
+    pub(crate) fn connections_between(&self, a: usize, b: usize) -> Vec<u64> {
+        let between = |cable: &SimConnection| {
             let [first, second] = [cable.ends[0].person, cable.ends[1].person];
             (first, second) == (a, b) || (first, second) == (b, a)
         };
         self.cables.iter().filter(|(_, cable)| between(cable)).map(|(id, _)| *id).collect()
     }
 
-    pub(crate) fn cable_ids(&self) -> Vec<u64> {
+    pub(crate) fn connection_ids(&self) -> Vec<u64> {
         self.cables.keys().copied().collect()
     }
 
@@ -188,7 +188,7 @@ impl World {
                 cable.cut |= self.now.mono.since(since) >= LINK_DEAD_AFTER;
             }
             for person in 0..self.people.len() {
-                if !self.people[person].away {
+                if !self.people[person].offline {
                     self.feed(person, vec![Input::Tick]);
                 }
             }
@@ -237,28 +237,28 @@ impl World {
     }
 
     pub(crate) fn restart(&mut self, person: usize) {
-        self.lose_process(person);
+        self.drop_connections_of(person);
         self.people[person].restart();
         self.feed(person, vec![Input::Started, Input::AddressUp]);
     }
 
     /// Stops a process and restores its profile from a copy.
-    pub(crate) fn put_back(&mut self, person: usize, copy: TempDir) {
-        self.lose_process(person);
-        let copied = self.people[person].put_back(copy, self.now);
+    pub(crate) fn restore(&mut self, person: usize, copy: TempDir) {
+        self.drop_connections_of(person);
+        let copied = self.people[person].restore(copy, self.now);
         self.people[person].events.clear();
         self.feed(person, vec![Input::Started, copied, Input::AddressUp]);
     }
 
     /// Restarts a process with a new sealing key. Envelopes sealed to the old one no longer open.
     pub(crate) fn change_key(&mut self, person: usize) {
-        self.lose_process(person);
+        self.drop_connections_of(person);
         self.people[person].forget_sealing_keys();
         self.feed(person, vec![Input::Started, Input::AddressUp]);
     }
 
     /// Drops all of a process's connections without notifying it.
-    fn lose_process(&mut self, person: usize) {
+    fn drop_connections_of(&mut self, person: usize) {
         let ids = self.cables.iter();
         let touched: Vec<u64> = ids
             .filter(|(_, cable)| cable.ends.iter().any(|end| end.person == person))
@@ -282,7 +282,7 @@ impl World {
         let (actions, _) = self.people[person].step(inputs, self.now);
         if fails {
             // The driver closes all links and rebuilds the state machine.
-            self.lose_process(person);
+            self.drop_connections_of(person);
             self.feed(person, vec![Input::Started, Input::AddressUp]);
             return;
         }
@@ -366,7 +366,7 @@ impl World {
     }
 }
 
-fn myself(person: &Person) -> LinkSelf {
+fn myself(person: &TestNode) -> LinkSelf {
     LinkSelf {
         identity: person.keyring.identity.clone(),
         device_id: person.keyring.device_id,
@@ -389,7 +389,7 @@ fn input(id: u64, end: &mut End, event: LinkEvent) -> Input {
                     instance_id: peer.instance_id,
                 },
                 handshake_hash: *hash,
-                way: Way::Address(SocketAddr::from((
+                way: Transport::Address(SocketAddr::from((
                     [192, 0, 2, 1],
                     4000 + u16::try_from(id).unwrap_or(0),
                 ))),

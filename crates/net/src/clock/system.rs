@@ -1,7 +1,7 @@
 //! Platform clock facilities that `std` lacks.
 
 #[cfg(any(target_os = "linux", target_os = "android"))]
-mod here {
+mod imp {
     use std::io;
     use std::os::fd::OwnedFd;
     use std::time::Duration;
@@ -16,7 +16,7 @@ mod here {
     const FAR_S: i64 = 1 << 40;
 
     /// Returns the time since boot, including suspend.
-    pub(in super::super) fn awake_or_asleep() -> Duration {
+    pub(in super::super) fn uptime() -> Duration {
         let now = clock_gettime(ClockId::Boottime);
         let seconds = u64::try_from(now.tv_sec).unwrap_or(0);
         Duration::new(seconds, u32::try_from(now.tv_nsec).unwrap_or(0))
@@ -24,8 +24,8 @@ mod here {
 
     /// Calls `jumped` whenever the wall clock is set or the host resumes from suspend.
     #[expect(deprecated, reason = "sound for what owns its descriptor; what follows it is unsafe")]
-    pub(in super::super) async fn each_jump(jumped: impl Fn()) {
-        while let Ok(timer) = until_set().and_then(AsyncFd::new) {
+    pub(in super::super) async fn watch_jumps(jumped: impl Fn()) {
+        while let Ok(timer) = cancel_on_set_timer().and_then(AsyncFd::new) {
             // The timer never expires, so it becomes readable only on a jump.
             if timer.readable().await.is_err() {
                 break;
@@ -36,7 +36,7 @@ mod here {
     }
 
     /// Creates a timer that the kernel cancels when the wall clock jumps, including on resume.
-    fn until_set() -> io::Result<OwnedFd> {
+    fn cancel_on_set_timer() -> io::Result<OwnedFd> {
         let flags = TimerfdFlags::CLOEXEC | TimerfdFlags::NONBLOCK;
         let timer = timerfd_create(TimerfdClockId::Realtime, flags)?;
         let when = TimerfdTimerFlags::ABSTIME | TimerfdTimerFlags::CANCEL_ON_SET;
@@ -48,21 +48,21 @@ mod here {
 }
 
 #[cfg(not(any(target_os = "linux", target_os = "android")))]
-mod here {
+mod imp {
     use std::sync::OnceLock;
     use std::time::{Duration, Instant};
 
     /// Returns the time since the first call. It may or may not include suspend, depending on the
     /// OS.
-    pub(in super::super) fn awake_or_asleep() -> Duration {
+    pub(in super::super) fn uptime() -> Duration {
         static FIRST: OnceLock<Instant> = OnceLock::new();
         FIRST.get_or_init(Instant::now).elapsed()
     }
 
     /// This platform has no notification. Jumps are detected by the next poll, within a minute.
-    pub(in super::super) async fn each_jump(_jumped: impl Fn()) {
+    pub(in super::super) async fn watch_jumps(_jumped: impl Fn()) {
         std::future::pending().await
     }
 }
 
-pub(super) use here::{awake_or_asleep, each_jump};
+pub(super) use imp::{uptime, watch_jumps};

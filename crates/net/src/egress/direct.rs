@@ -10,17 +10,17 @@ use std::time::Duration;
 
 use socket2::SockRef;
 use tokio::net::{TcpSocket, TcpStream};
-use tortalk_discovery::interfaces::{Usable, tie};
+use tortalk_discovery::interfaces::{Usable, bind_to_interface};
 
 use super::Lease;
-use super::guarded::{Guard, Guarded};
+use super::guarded::{Guarded, StreamGuard};
 
 pub(super) fn socket(address: &SocketAddr) -> io::Result<TcpSocket> {
     if address.is_ipv4() { TcpSocket::new_v4() } else { TcpSocket::new_v6() }
 }
 
 /// Binds a socket to the interface on which its destination is on-link.
-pub(super) fn bind_to_interface(
+pub(super) fn bind_on_link(
     socket: &TcpSocket,
     address: &SocketAddr,
     usable: &Usable,
@@ -30,12 +30,12 @@ pub(super) fn bind_to_interface(
         return Ok(());
     }
     let interface = usable.interface_to(address).ok_or(io::ErrorKind::Unsupported)?;
-    tie(&SockRef::from(socket), interface)
+    bind_to_interface(&SockRef::from(socket), interface)
 }
 
 /// Makes the close send only a reset. Otherwise the kernel would transmit buffered data after
 /// Safety is on.
-pub(crate) fn cut(stream: &SockRef<'_>) {
+pub(crate) fn set_abortive_close(stream: &SockRef<'_>) {
     if let Err(error) = stream.set_linger(Some(Duration::ZERO)) {
         tracing::debug!(%error, "cannot set SO_LINGER to reset a connection");
     }
@@ -44,16 +44,16 @@ pub(crate) fn cut(stream: &SockRef<'_>) {
 type Revoked = Pin<Box<dyn Future<Output = ()> + Send>>;
 
 /// A direct connection that aborts itself when the rules no longer allow it.
-pub(crate) type Direct = Guarded<TcpStream, Rules>;
+pub(crate) type DirectStream = Guarded<TcpStream, LeaseGuard>;
 
 /// The guard of a direct connection. Holds its lease and watches for revocation.
-pub(crate) struct Rules {
+pub(crate) struct LeaseGuard {
     revoked: Revoked,
     is_cut: bool,
     _lease: Arc<Lease>,
 }
 
-impl Rules {
+impl LeaseGuard {
     pub(super) fn new(lease: Lease) -> Self {
         let lease = Arc::new(lease);
         let watched = Arc::clone(&lease);
@@ -62,19 +62,19 @@ impl Rules {
     }
 }
 
-impl Guard<TcpStream> for Rules {
-    fn look(&mut self, stream: &TcpStream, cx: &mut Context<'_>) -> io::Result<()> {
+impl StreamGuard<TcpStream> for LeaseGuard {
+    fn poll_allowed(&mut self, stream: &TcpStream, cx: &mut Context<'_>) -> io::Result<()> {
         if !self.is_cut {
             if self.revoked.as_mut().poll(cx).is_pending() {
                 return Ok(());
             }
             self.is_cut = true;
-            cut(&SockRef::from(stream));
+            set_abortive_close(&SockRef::from(stream));
         }
         Err(io::ErrorKind::ConnectionAborted.into())
     }
 
-    fn has_forbidden(&self) -> bool {
+    fn is_revoked(&self) -> bool {
         self.is_cut
     }
 }

@@ -7,18 +7,18 @@ use std::task::{Context, Poll};
 use tokio::io::{AsyncRead, AsyncWrite, ReadBuf};
 
 /// A guard that lives as long as its stream and may revoke it earlier.
-pub(crate) trait Guard<S>: Unpin {
+pub(crate) trait StreamGuard<S>: Unpin {
     /// Called before each read. Wakes the reader when the result changes.
     ///
     /// # Errors
     ///
     /// Once the stream is revoked.
-    fn look(&mut self, _stream: &S, _cx: &mut Context<'_>) -> io::Result<()> {
+    fn poll_allowed(&mut self, _stream: &S, _cx: &mut Context<'_>) -> io::Result<()> {
         Ok(())
     }
 
-    /// Returns true if [`Guard::look`] has revoked the stream.
-    fn has_forbidden(&self) -> bool {
+    /// Returns true if [`StreamGuard::poll_allowed`] has revoked the stream.
+    fn is_revoked(&self) -> bool {
         false
     }
 }
@@ -36,25 +36,25 @@ impl<S, G> Guarded<S, G> {
     }
 }
 
-impl<S: AsyncRead + Unpin, G: Guard<S>> AsyncRead for Guarded<S, G> {
+impl<S: AsyncRead + Unpin, G: StreamGuard<S>> AsyncRead for Guarded<S, G> {
     fn poll_read(
         self: Pin<&mut Self>,
         cx: &mut Context<'_>,
         buf: &mut ReadBuf<'_>,
     ) -> Poll<io::Result<()>> {
         let Self { stream, guard } = self.get_mut();
-        guard.look(stream, cx)?;
+        guard.poll_allowed(stream, cx)?;
         Pin::new(stream).poll_read(cx, buf)
     }
 }
 
-impl<S: AsyncWrite + Unpin, G: Guard<S>> AsyncWrite for Guarded<S, G> {
+impl<S: AsyncWrite + Unpin, G: StreamGuard<S>> AsyncWrite for Guarded<S, G> {
     fn poll_write(
         mut self: Pin<&mut Self>,
         cx: &mut Context<'_>,
         bytes: &[u8],
     ) -> Poll<io::Result<usize>> {
-        if self.guard.has_forbidden() {
+        if self.guard.is_revoked() {
             return Poll::Ready(Err(io::ErrorKind::ConnectionAborted.into()));
         }
         Pin::new(&mut self.stream).poll_write(cx, bytes)
@@ -65,7 +65,7 @@ impl<S: AsyncWrite + Unpin, G: Guard<S>> AsyncWrite for Guarded<S, G> {
         cx: &mut Context<'_>,
         slices: &[io::IoSlice<'_>],
     ) -> Poll<io::Result<usize>> {
-        if self.guard.has_forbidden() {
+        if self.guard.is_revoked() {
             return Poll::Ready(Err(io::ErrorKind::ConnectionAborted.into()));
         }
         Pin::new(&mut self.stream).poll_write_vectored(cx, slices)
@@ -80,7 +80,7 @@ impl<S: AsyncWrite + Unpin, G: Guard<S>> AsyncWrite for Guarded<S, G> {
     }
 
     fn poll_shutdown(mut self: Pin<&mut Self>, cx: &mut Context<'_>) -> Poll<io::Result<()>> {
-        if self.guard.has_forbidden() {
+        if self.guard.is_revoked() {
             return Poll::Ready(Ok(()));
         }
         Pin::new(&mut self.stream).poll_shutdown(cx)

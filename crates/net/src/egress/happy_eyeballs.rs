@@ -8,10 +8,10 @@ use std::task::Poll;
 use std::time::Duration;
 
 /// The delay before the next address is tried in parallel.
-const HEAD_START: Duration = Duration::from_millis(250);
+const ATTEMPT_DELAY: Duration = Duration::from_millis(250);
 
 /// Interleaves the address families, preserving the resolver's order within each.
-pub(super) fn in_turn(addresses: &[SocketAddr]) -> Vec<SocketAddr> {
+pub(super) fn interleave_families(addresses: &[SocketAddr]) -> Vec<SocketAddr> {
     let first = addresses.first().is_some_and(SocketAddr::is_ipv4);
     let (firsts, others): (Vec<&SocketAddr>, Vec<&SocketAddr>) =
         addresses.iter().partition(|address| address.is_ipv4() == first);
@@ -24,7 +24,7 @@ pub(super) fn in_turn(addresses: &[SocketAddr]) -> Vec<SocketAddr> {
 /// # Errors
 ///
 /// The most informative error if all fail; `NotFound` without an address.
-pub(super) async fn first_of<T, F: Future<Output = io::Result<T>>>(
+pub(super) async fn race_connect<T, F: Future<Output = io::Result<T>>>(
     addresses: Vec<SocketAddr>,
     connect: impl Fn(SocketAddr) -> F,
 ) -> io::Result<T> {
@@ -49,16 +49,16 @@ pub(super) async fn first_of<T, F: Future<Output = io::Result<T>>>(
             biased;
             outcome = outcome => match outcome {
                 Ok(connected) => return Ok(connected),
-                Err(error) if failed.as_ref().is_none_or(is_without_way) => failed = Some(error),
+                Err(error) if failed.as_ref().is_none_or(is_no_route) => failed = Some(error),
                 Err(_) => {}
             },
-            () = tokio::time::sleep(HEAD_START), if waiting.len() > 0 => {}
+            () = tokio::time::sleep(ATTEMPT_DELAY), if waiting.len() > 0 => {}
         }
     }
 }
 
 /// Returns true if the error only means that this host has no such network, as is common for IPv6.
-fn is_without_way(error: &io::Error) -> bool {
+fn is_no_route(error: &io::Error) -> bool {
     matches!(
         error.kind(),
         io::ErrorKind::NetworkUnreachable
@@ -78,11 +78,11 @@ mod tests {
     }
 
     #[test]
-    fn both_families_have_their_turn() {
-        let turns = |text: &str| in_turn(&addresses(text));
+    fn address_families_are_interleaved() {
+        let turns = |text: &str| interleave_families(&addresses(text));
         assert_eq!(turns("::1 ::2 ::3 10.0.0.1"), addresses("::1 10.0.0.1 ::2 ::3"));
         assert_eq!(turns("10.0.0.1 10.0.0.2 ::1 ::2"), addresses("10.0.0.1 ::1 10.0.0.2 ::2"));
-        assert_eq!(in_turn(&[]), []);
+        assert_eq!(interleave_families(&[]), []);
     }
 
     /// The last octet selects the behaviour: hang, fail, or connect after that many hundred
@@ -101,7 +101,7 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn the_next_begins_beside_one_that_says_nothing_and_at_once_after_one_that_refuses() {
+    async fn the_next_attempt_starts_after_the_delay_or_immediately_on_failure() {
         for (all, answers, after) in [
             ("10.0.0.0 10.0.0.0 10.0.0.5", "10.0.0.5", 1_000),
             ("10.0.0.1 10.0.0.2 10.0.0.5", "10.0.0.5", 500),
@@ -110,23 +110,23 @@ mod tests {
             ("10.0.0.9 10.0.0.5", "10.0.0.5", 750),
         ] {
             let began = Instant::now();
-            let connected = first_of(addresses(all), connect).await.expect("one answers");
+            let connected = race_connect(addresses(all), connect).await.expect("one answers");
             assert_eq!(connected, addresses(answers)[0], "{all}");
             assert_eq!(began.elapsed().as_millis(), after, "{all}");
         }
     }
 
     #[tokio::test(start_paused = true)]
-    async fn what_says_most_is_told_where_none_answers() {
+    async fn the_most_informative_error_is_returned() {
         for (all, why) in [
             ("10.0.0.1 10.0.0.2", io::ErrorKind::ConnectionRefused),
             ("10.0.0.2 10.0.0.1", io::ErrorKind::ConnectionRefused),
             ("10.0.0.2", io::ErrorKind::NetworkUnreachable),
         ] {
-            let failed = first_of(addresses(all), connect).await.expect_err("none answers");
+            let failed = race_connect(addresses(all), connect).await.expect_err("none answers");
             assert_eq!(failed.kind(), why, "{all}");
         }
-        let none = first_of(Vec::new(), connect).await.expect_err("there is none");
+        let none = race_connect(Vec::new(), connect).await.expect_err("there is none");
         assert_eq!(none.kind(), io::ErrorKind::NotFound);
     }
 }

@@ -6,11 +6,11 @@ use std::sync::Arc;
 
 use tokio::sync::watch;
 
-use super::Outlet;
+use super::Egress;
 
 /// The endpoints of a direct connection.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) enum Ends {
+pub(crate) enum Endpoints {
     /// A query to the system resolver.
     Resolver,
     /// A wildcard listener.
@@ -29,7 +29,7 @@ pub(super) struct Leases(watch::Sender<Entries>);
 #[derive(Debug, Default)]
 struct Entries {
     last: u64,
-    open: BTreeMap<u64, Ends>,
+    open: BTreeMap<u64, Endpoints>,
 }
 
 impl Default for Leases {
@@ -40,7 +40,7 @@ impl Default for Leases {
 
 impl Leases {
     /// Waits until no lease matches the predicate.
-    pub(super) async fn wait_until_none(&self, is_meant: impl Fn(&Ends) -> bool) {
+    pub(super) async fn wait_until_none(&self, is_meant: impl Fn(&Endpoints) -> bool) {
         let mut entries = self.0.subscribe();
         let none = |entries: &Entries| !entries.open.values().any(&is_meant);
         let _sender_is_ours = entries.wait_for(none).await;
@@ -50,33 +50,33 @@ impl Leases {
 /// The registration of a direct connection, released on drop. The holder must close the socket
 /// first.
 pub(crate) struct Lease {
-    outlet: Arc<Outlet>,
+    egress: Arc<Egress>,
     number: u64,
-    ends: Ends,
+    ends: Endpoints,
 }
 
 impl Lease {
-    pub(super) fn new(outlet: Arc<Outlet>, ends: Ends) -> Self {
+    pub(super) fn new(outlet: Arc<Egress>, ends: Endpoints) -> Self {
         let mut number = 0;
         outlet.leases.0.send_modify(|entries| {
             entries.last += 1;
             number = entries.last;
             entries.open.insert(number, ends.clone());
         });
-        Self { outlet, number, ends }
+        Self { egress: outlet, number, ends }
     }
 
-    pub(super) const fn ends(&self) -> &Ends {
+    pub(super) const fn ends(&self) -> &Endpoints {
         &self.ends
     }
 
     /// Records the source address chosen by the OS.
-    pub(super) fn is_from(&mut self, ip: IpAddr) {
-        if let Ends::Addresses { local, .. } = &mut self.ends {
+    pub(super) fn set_local_ip(&mut self, ip: IpAddr) {
+        if let Endpoints::Addresses { local, .. } = &mut self.ends {
             *local = Some(ip);
         }
         let (number, ends) = (self.number, self.ends.clone());
-        self.outlet.leases.0.send_modify(|entries| {
+        self.egress.leases.0.send_modify(|entries| {
             entries.open.insert(number, ends);
         });
     }
@@ -84,12 +84,12 @@ impl Lease {
     /// Waits until the rules no longer allow the connection.
     // req: TOR-12
     pub(crate) async fn revoked(&self) {
-        let mut strict = self.outlet.strict.subscribe();
-        let Some(mut usable) = self.outlet.usable() else {
-            let _outlet_is_ours = strict.wait_for(|_| !self.outlet.allows(&self.ends)).await;
+        let mut strict = self.egress.strict.subscribe();
+        let Some(mut usable) = self.egress.usable() else {
+            let _outlet_is_ours = strict.wait_for(|_| !self.egress.allows(&self.ends)).await;
             return;
         };
-        while self.outlet.allows(&self.ends) {
+        while self.egress.allows(&self.ends) {
             tokio::select! {
                 _ = strict.changed() => {}
                 changed = usable.changed() => {
@@ -106,7 +106,7 @@ impl Lease {
 impl Drop for Lease {
     fn drop(&mut self) {
         let number = self.number;
-        self.outlet.leases.0.send_modify(|entries| {
+        self.egress.leases.0.send_modify(|entries| {
             entries.open.remove(&number);
         });
     }

@@ -16,13 +16,13 @@ use tortalk_tor::PortAddress;
 use tortalk_tor::state::State;
 
 use super::*;
-use crate::safety::Switch;
+use crate::safety::SafetySwitch;
 
 /// A generous timeout, even for a busy host.
 const DEADLINE: Duration = Duration::from_secs(30);
 
-fn outlet(safety: bool) -> Arc<Outlet> {
-    Outlet::new(safety, Options::default())
+fn egress(safety: bool) -> Arc<Egress> {
+    Egress::new(safety, Options::default())
 }
 
 fn relay(name: &str) -> Authority {
@@ -30,13 +30,13 @@ fn relay(name: &str) -> Authority {
 }
 
 /// Creates an egress that uses the test namespace's interfaces.
-fn in_namespace(safety: bool) -> (Arc<Outlet>, watch::Sender<Usable>) {
-    let outlet = outlet(safety);
+fn in_namespace(safety: bool) -> (Arc<Egress>, watch::Sender<Usable>) {
+    let outlet = egress(safety);
     namespace::wait_until_up();
     let all = tortalk_discovery::interfaces::all().expect("interfaces");
     let usable = if safety { Usable::with_safety(all, |_| true) } else { all.into() };
     let (usable, followed) = watch::channel(usable);
-    outlet.follow(followed);
+    outlet.set_interfaces(followed);
     (outlet, usable)
 }
 
@@ -46,9 +46,9 @@ fn run(test: impl Future<Output = ()>) {
 }
 
 #[tokio::test]
-async fn with_safety_on_all_that_is_far_goes_through_tor() {
-    let outlet = outlet(true);
-    let routes = |outlet: &Outlet| {
+async fn with_safety_on_remote_destinations_go_through_tor() {
+    let outlet = egress(true);
+    let routes = |outlet: &Egress| {
         ["relay.test", "198.51.100.1", "localhost", "127.0.0.1", "::1"]
             .map(|name| outlet.route(&relay(name)))
     };
@@ -59,7 +59,7 @@ async fn with_safety_on_all_that_is_far_goes_through_tor() {
 }
 
 /// Binds one port twice: a black hole on `127.0.0.1` and a working listener on `::1`.
-fn silent_and_awake() -> (socket2::Socket, std::net::TcpStream, std::net::TcpListener) {
+fn black_hole_and_listener() -> (socket2::Socket, std::net::TcpStream, std::net::TcpListener) {
     loop {
         let silent = socket2::Socket::new(socket2::Domain::IPV4, socket2::Type::STREAM, None);
         let silent = silent.expect("a socket");
@@ -79,10 +79,10 @@ fn silent_and_awake() -> (socket2::Socket, std::net::TcpStream, std::net::TcpLis
 
 #[tokio::test]
 async fn an_address_that_swallows_packets_does_not_keep_the_next_one_from_being_reached() {
-    let (_silent, only, awake) = silent_and_awake();
+    let (_silent, only, awake) = black_hole_and_listener();
     let port = only.peer_addr().expect("it is connected").port();
     let localhost = Authority::new(RelayHost::Name(LOCALHOST.into()), port).expect("an authority");
-    let (outlet, credentials) = (outlet(false), Credentials::draw());
+    let (outlet, credentials) = (egress(false), Credentials::generate());
     let dialling = outlet.connect(&localhost, &credentials);
     let mut stream = timeout(Duration::from_secs(9), dialling)
         .await
@@ -96,10 +96,10 @@ async fn an_address_that_swallows_packets_does_not_keep_the_next_one_from_being_
 // req: TOR-04
 // req: TOR-01
 #[tokio::test]
-async fn without_tor_nothing_far_is_dialled_in_another_way() {
-    let outlet = outlet(true);
+async fn without_tor_there_is_no_direct_fallback() {
+    let outlet = egress(true);
     // A real attempt would take seconds to time out.
-    let (far, credentials) = (relay("198.51.100.1"), Credentials::draw());
+    let (far, credentials) = (relay("198.51.100.1"), Credentials::generate());
     let dialling = outlet.connect(&far, &credentials);
     let refused = timeout(Duration::from_secs(1), dialling).await.expect("at once").err();
     assert_eq!(refused.map(|error| error.kind()), Some(io::ErrorKind::Unsupported));
@@ -109,89 +109,89 @@ async fn without_tor_nothing_far_is_dialled_in_another_way() {
 
 // req: TOR-02
 #[tokio::test]
-async fn with_safety_on_no_name_is_asked_for() {
-    let outlet = outlet(true);
-    let refused = outlet.look_up("localhost".to_owned(), 1).await.unwrap_err();
+async fn with_safety_on_no_name_is_resolved() {
+    let outlet = egress(true);
+    let refused = outlet.resolve_name("localhost".to_owned(), 1).await.unwrap_err();
     assert_eq!(refused.kind(), io::ErrorKind::Unsupported);
     outlet.switch(false).await;
-    assert!(!outlet.look_up("localhost".to_owned(), 1).await.unwrap().is_empty());
+    assert!(!outlet.resolve_name("localhost".to_owned(), 1).await.unwrap().is_empty());
 }
 
 // req: TOR-06
 #[tokio::test]
 async fn an_onion_name_is_never_resolved() {
-    let refused = outlet(false).look_up("peer.onion".to_owned(), 1).await.unwrap_err();
+    let refused = egress(false).resolve_name("peer.onion".to_owned(), 1).await.unwrap_err();
     assert_eq!(refused.kind(), io::ErrorKind::Unsupported);
 }
 
 // req: TOR-06
 #[tokio::test]
-async fn an_onion_service_is_no_way_out_while_tor_is_not_wanted() {
-    let outlet = outlet(false);
+async fn an_onion_service_is_unreachable_while_tor_is_unused() {
+    let outlet = egress(false);
     let onion = Authority::new(RelayHost::Onion([1; 32]), 80).expect("an authority");
     assert_eq!(outlet.route(&onion), Route::Nowhere);
-    outlet.has_onion_relay(true);
+    outlet.set_has_onion_relay(true);
     assert_eq!(outlet.route(&onion), Route::Tor);
 }
 
 // req: TOR-54
 #[tokio::test]
 async fn tor_is_used_only_where_it_is_wanted() {
-    let outlet = outlet(false);
+    let outlet = egress(false);
     let (usable, followed) = watch::channel(Usable::default());
-    outlet.follow(followed);
-    outlet.look_after_tor();
-    assert!(outlet.tor_now().is_none(), "who sees the network would learn of it");
-    outlet.has_onion_relay(true);
-    assert!(outlet.tor_now().is_some());
-    outlet.has_onion_relay(false);
-    assert!(outlet.tor_now().is_none());
+    outlet.set_interfaces(followed);
+    outlet.maintain_tor();
+    assert!(outlet.current_tor().is_none(), "who sees the network would learn of it");
+    outlet.set_has_onion_relay(true);
+    assert!(outlet.current_tor().is_some());
+    outlet.set_has_onion_relay(false);
+    assert!(outlet.current_tor().is_none());
     usable.send_replace(Usable::with_safety(Vec::new(), |_| false));
     timeout(DEADLINE, outlet.switch(true)).await.unwrap();
-    assert!(outlet.tor_now().is_some());
+    assert!(outlet.current_tor().is_some());
     timeout(DEADLINE, outlet.switch(false)).await.unwrap();
-    assert!(outlet.tor_now().is_none());
+    assert!(outlet.current_tor().is_none());
 }
 
 #[tokio::test]
-async fn who_wants_safety_again_has_tor_looked_for_at_once() {
+async fn requesting_safety_again_retries_tor_immediately() {
     let not_tor = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let socks = Some(PortAddress::Tcp(not_tor.local_addr().unwrap()));
-    let outlet = Outlet::new(true, Options { socks, ..Options::default() });
+    let outlet = Egress::new(true, Options { socks, ..Options::default() });
     let (_usable, followed) = watch::channel(Usable::with_safety(Vec::new(), |_| false));
-    outlet.follow(followed);
-    outlet.look_after_tor();
+    outlet.set_interfaces(followed);
+    outlet.maintain_tor();
     let settings = Settings::parse("[server]\nsafety_mode = true").unwrap();
-    let (switch, wanted, show) = Switch::new(&settings);
+    let (switch, wanted, show) = SafetySwitch::new(&settings);
     tokio::spawn(Arc::clone(&outlet).serve(wanted, show));
     // With exponential backoff alone this would take over four minutes.
     let looks = async {
         for _ in 0..9 {
             drop(not_tor.accept().await.unwrap());
-            switch.want(|wanted| wanted.on = true);
+            switch.update_desired(|wanted| wanted.on = true);
         }
     };
     timeout(DEADLINE, looks).await.expect("it is looked for when somebody wants it");
 }
 
 #[tokio::test]
-async fn whoever_tells_how_tor_is_rests_until_that_changes() {
-    struct Woken(AtomicBool);
-    impl Wake for Woken {
+async fn the_tor_status_task_does_not_busy_loop() {
+    struct WakeReason(AtomicBool);
+    impl Wake for WakeReason {
         fn wake(self: Arc<Self>) {
             self.0.store(true, Ordering::Relaxed);
         }
     }
-    let outlet = Outlet::new(true, Options::default());
+    let outlet = Egress::new(true, Options::default());
     let (_usable, followed) = watch::channel(Usable::with_safety(Vec::new(), |_| false));
-    outlet.follow(followed);
-    outlet.look_after_tor();
+    outlet.set_interfaces(followed);
+    outlet.maintain_tor();
     let mut tor = outlet.tor();
     tor.wait_for(Option::is_some).await.unwrap();
-    let mut state = outlet.tor_now().unwrap().state();
+    let mut state = outlet.current_tor().unwrap().state();
     timeout(DEADLINE, state.wait_for(|state| *state != State::Looking)).await.unwrap().unwrap();
-    let mut telling = pin!(Arc::clone(&outlet).tell_tor_state());
-    let woken = Arc::new(Woken(AtomicBool::new(false)));
+    let mut telling = pin!(Arc::clone(&outlet).publish_tor_status());
+    let woken = Arc::new(WakeReason(AtomicBool::new(false)));
     let waker = Waker::from(Arc::clone(&woken));
     assert!(telling.as_mut().poll(&mut Context::from_waker(&waker)).is_pending());
     // A task that has used up its budget is woken only after a yield.
@@ -202,19 +202,19 @@ async fn whoever_tells_how_tor_is_rests_until_that_changes() {
 // req: TOR-08
 #[tokio::test]
 async fn safety_is_on_only_when_the_resolver_has_ended() {
-    let outlet = outlet(false);
+    let outlet = egress(false);
     let mut safety = outlet.safety();
-    let asking = outlet.lease(Ends::Resolver).expect("allowed with Safety off");
+    let asking = outlet.lease(Endpoints::Resolver).expect("allowed with Safety off");
     let switching = tokio::spawn({
         let outlet = Arc::clone(&outlet);
         async move { outlet.switch(true).await }
     });
-    safety.wait_for(|&safety| safety == Safety::Closing).await.unwrap();
+    safety.wait_for(|&safety| safety == SafetyPhase::Closing).await.unwrap();
     tokio::task::yield_now().await;
-    assert_eq!(*safety.borrow(), Safety::Closing);
+    assert_eq!(*safety.borrow(), SafetyPhase::Closing);
     drop(asking);
     timeout(DEADLINE, switching).await.unwrap().unwrap();
-    assert_eq!(*safety.borrow(), Safety::On);
+    assert_eq!(*safety.borrow(), SafetyPhase::On);
 }
 
 // req: TOR-08
@@ -229,7 +229,7 @@ fn what_is_open_is_cut_before_safety_is_on() {
         let listener = TcpListener::bind("10.77.0.1:0").await.unwrap();
         let there = listener.local_addr().unwrap();
         let authority = Authority::new(RelayHost::Name("10.77.0.1".into()), there.port()).unwrap();
-        let mut relay = outlet.connect(&authority, &Credentials::draw()).await.unwrap();
+        let mut relay = outlet.connect(&authority, &Credentials::generate()).await.unwrap();
         let (mut other_end, _) = listener.accept().await.unwrap();
         relay.write_all(b"before").await.unwrap();
         other_end.read_exact(&mut [0; 6]).await.unwrap();
@@ -246,7 +246,7 @@ fn what_is_open_is_cut_before_safety_is_on() {
         // Expect a reset. A graceful close would send packets later.
         let end = other_end.read(&mut [0; 1]).await.unwrap_err();
         assert_eq!(end.kind(), io::ErrorKind::ConnectionReset);
-        let again = outlet.connect(&authority, &Credentials::draw()).await.err();
+        let again = outlet.connect(&authority, &Credentials::generate()).await.err();
         assert!(again.is_some(), "it is far now");
     });
 }

@@ -13,15 +13,15 @@ use tokio::sync::{mpsc, oneshot};
 use tokio::time::sleep_until;
 use tortalk_engine::connection::{CloseReason, Connection};
 use tortalk_link::{Link, LinkError, PeerAuth};
-use tortalk_mesh::{Audience, LinkId, Way};
+use tortalk_mesh::{Audience, LinkId, Transport};
 use tortalk_model::InstanceId;
 use tortalk_model::limits::{AUTH_TIMEOUT, AUTH_TIMEOUT_OVER_TOR};
 use tortalk_profile::entropy::OsEntropy;
 use tortalk_tor::socks::Stream;
 
-use super::guard::Ticket;
-use super::{DialError, LinkOrder, Links, Orders, WAITING_BYTES_MAX};
-use crate::egress::{Connected, Lease, cut};
+use super::handshake_limiter::HandshakeSlot;
+use super::{DialError, LinkCommand, LinkCommandSender, Links, WAITING_BYTES_MAX};
+use crate::egress::{Connected, Lease, set_abortive_close};
 use crate::event::NetEvent;
 
 /// The read buffer size before the peer is authenticated.
@@ -32,8 +32,13 @@ const READ_BYTES: usize = 64 * 1024;
 const FLUSH_MAX: Duration = Duration::from_secs(2);
 
 /// Starts an inbound connection.
-pub(super) fn accept(links: &Arc<Links>, connected: Connected, way: Way, ticket: Ticket) {
-    let (me, within) = (links.me(), auth_within(&connected));
+pub(super) fn accept(
+    links: &Arc<Links>,
+    connected: Connected,
+    way: Transport,
+    ticket: HandshakeSlot,
+) {
+    let (me, within) = (links.me(), auth_timeout(&connected));
     let own = me.instance_id;
     let link = Link::responder(me, within, links.clock.mono(), &mut OsEntropy)
         .known_to(&links.acquaintances(), &mut OsEntropy);
@@ -44,11 +49,11 @@ pub(super) fn accept(links: &Arc<Links>, connected: Connected, way: Way, ticket:
 pub(super) fn initiate(
     links: &Arc<Links>,
     connected: Connected,
-    way: Way,
+    way: Transport,
     audience: Audience,
     up: oneshot::Sender<Result<PeerAuth, DialError>>,
 ) {
-    let (me, within) = (links.me(), auth_within(&connected));
+    let (me, within) = (links.me(), auth_timeout(&connected));
     let own = me.instance_id;
     let mut link = Link::initiator(me, within, links.clock.mono(), &mut OsEntropy);
     if audience == Audience::Contacts {
@@ -58,7 +63,7 @@ pub(super) fn initiate(
 }
 
 /// Returns the handshake timeout, which is longer over Tor because circuits are slow.
-pub(super) const fn auth_within(connected: &Connected) -> Duration {
+pub(super) const fn auth_timeout(connected: &Connected) -> Duration {
     // req: TOR-51
     if connected.lease.is_none() {
         return AUTH_TIMEOUT_OVER_TOR;
@@ -69,9 +74,9 @@ pub(super) const fn auth_within(connected: &Connected) -> Duration {
 fn start(
     links: &Arc<Links>,
     connected: Connected,
-    way: Way,
+    way: Transport,
     (own, link): (InstanceId, Link),
-    ticket: Option<Ticket>,
+    ticket: Option<HandshakeSlot>,
     up: Option<oneshot::Sender<Result<PeerAuth, DialError>>>,
 ) {
     let Some(token) = links.token() else { return };
@@ -94,7 +99,7 @@ fn start(
     });
 }
 
-type Handing = Pin<Box<dyn Future<Output = ()> + Send>>;
+type PendingDelivery = Pin<Box<dyn Future<Output = ()> + Send>>;
 
 /// Moves bytes between a socket and its [`Connection`].
 struct Driver {
@@ -104,25 +109,30 @@ struct Driver {
     /// Our instance id on this link.
     own: InstanceId,
     connection: Connection,
-    way: Way,
+    way: Transport,
     /// A pending delivery to the engine. Reading pauses until it completes.
-    handing: Option<Handing>,
+    handing: Option<PendingDelivery>,
     /// The peer sent a malformed frame.
     faulty: bool,
 }
 
 /// The way a connection closes.
-enum End {
+enum CloseMode {
     /// After flushing the output.
     Flush,
     /// Immediately.
     Now,
     /// Immediately, without sending another packet.
-    Cut,
+    Silent,
 }
 
 /// Notifies the engine that a link has closed.
-async fn tell_end(links: &Links, link: LinkId, handing: Option<Handing>, faulty: bool) {
+async fn report_link_down(
+    links: &Links,
+    link: LinkId,
+    handing: Option<PendingDelivery>,
+    faulty: bool,
+) {
     // Deliver the frames received before the close first.
     if let Some(handing) = handing {
         handing.await;
@@ -138,7 +148,7 @@ async fn tell_end(links: &Links, link: LinkId, handing: Option<Handing>, faulty:
 impl Driver {
     async fn run(
         mut self,
-        mut ticket: Option<Ticket>,
+        mut ticket: Option<HandshakeSlot>,
         up: Option<oneshot::Sender<Result<PeerAuth, DialError>>>,
         lease: Option<&Lease>,
     ) {
@@ -146,7 +156,7 @@ impl Driver {
             authenticated = self.authenticate() => authenticated,
             () = evicted(&mut ticket) => Err(DialError::TurnedAway),
             () = revoked(lease) => {
-                cut(&SockRef::from(&self.stream));
+                set_abortive_close(&SockRef::from(&self.stream));
                 Err(DialError::Stopping)
             }
         };
@@ -160,22 +170,22 @@ impl Driver {
         };
         drop(ticket);
         let (orders, mut from_engine) = mpsc::unbounded_channel();
-        self.hand_over_up(peer, orders).await;
+        self.report_link_up(peer, orders).await;
         up.map(|up| up.send(Ok(peer)));
         let end = tokio::select! {
             biased;
-            () = revoked(lease) => End::Cut,
+            () = revoked(lease) => CloseMode::Silent,
             end = self.converse(&mut from_engine) => end,
         };
-        if let End::Cut = end {
+        if let CloseMode::Silent = end {
             tracing::info!(link = self.id.0, "closing a link that is no longer permitted");
-            cut(&SockRef::from(&self.stream));
+            set_abortive_close(&SockRef::from(&self.stream));
             let Self { links, id, stream, handing, .. } = self;
             drop(stream);
-            return tell_end(&links, id, handing, false).await;
+            return report_link_down(&links, id, handing, false).await;
         }
-        tell_end(&self.links, self.id, self.handing.take(), self.faulty).await;
-        if let End::Flush = end {
+        report_link_down(&self.links, self.id, self.handing.take(), self.faulty).await;
+        if let CloseMode::Flush = end {
             let _slow = tokio::time::timeout(FLUSH_MAX, self.flush()).await;
         }
     }
@@ -183,7 +193,7 @@ impl Driver {
     /// Runs the handshake, bounded by the link state machine's timeout.
     async fn authenticate(&mut self) -> Result<PeerAuth, DialError> {
         let mut buffer = vec![0; FIRST_READ_BYTES];
-        let mut moves = self.links.clock.moves();
+        let mut moves = self.links.clock.subscribe_jumps();
         loop {
             let deadline = self.connection.poll(self.links.clock.mono()).map_err(dial_error)?;
             let deadline = self.links.clock.instant(deadline);
@@ -223,7 +233,7 @@ impl Driver {
         }
     }
 
-    async fn hand_over_up(&mut self, peer: PeerAuth, orders: Orders) {
+    async fn report_link_up(&mut self, peer: PeerAuth, orders: LinkCommandSender) {
         let handshake_hash = *self.connection.link().handshake_hash().expect("it is through");
         let up = NetEvent::LinkUp {
             link: self.id,
@@ -243,14 +253,14 @@ impl Driver {
     }
 
     /// Runs an established link until it closes.
-    async fn converse(&mut self, orders: &mut mpsc::UnboundedReceiver<LinkOrder>) -> End {
+    async fn converse(&mut self, orders: &mut mpsc::UnboundedReceiver<LinkCommand>) -> CloseMode {
         let mut buffer = vec![0; READ_BYTES];
-        let mut moves = self.links.clock.moves();
-        self.hand_over_frames();
+        let mut moves = self.links.clock.subscribe_jumps();
+        self.deliver_frames();
         let (links, own) = (Arc::clone(&self.links), self.stream.local_ip());
         let cut_off = async {
             match own {
-                Some(own) => links.gone(own).await,
+                Some(own) => links.address_removed(own).await,
                 None => std::future::pending().await,
             }
         };
@@ -271,27 +281,27 @@ impl Driver {
                 }
                 ready = self.stream.writable(), if writing => {
                     if ready.and_then(|()| self.write()).is_err() {
-                        return End::Now;
+                        return CloseMode::Now;
                     }
                 }
-                () = handed(&mut self.handing) => {
+                () = delivery_done(&mut self.handing) => {
                     self.handing = None;
                 }
                 Ok(()) = moves.changed() => {}
                 () = &mut cut_off => {
                     tracing::info!(link = self.id.0, "the link's address no longer exists");
-                    return End::Now;
+                    return CloseMode::Now;
                 }
                 ready = self.stream.readable(), if reading => {
                     match ready.and_then(|()| self.stream.try_read(&mut buffer)) {
-                        Ok(0) => return End::Flush,
+                        Ok(0) => return CloseMode::Flush,
                         Ok(read) => {
                             if let Some(end) = self.received(&buffer[..read]) {
                                 return end;
                             }
                         }
                         Err(error) if error.kind() == io::ErrorKind::WouldBlock => {}
-                        Err(_) => return End::Now,
+                        Err(_) => return CloseMode::Now,
                     }
                 }
                 () = sleep_until(deadline.into()) => {
@@ -306,27 +316,27 @@ impl Driver {
     /// Executes all queued commands from the engine.
     fn obey(
         &mut self,
-        first: Option<LinkOrder>,
-        orders: &mut mpsc::UnboundedReceiver<LinkOrder>,
-    ) -> Option<End> {
+        first: Option<LinkCommand>,
+        orders: &mut mpsc::UnboundedReceiver<LinkCommand>,
+    ) -> Option<CloseMode> {
         let mut order = first;
         loop {
             match order {
-                Some(LinkOrder::Admit) => {
+                Some(LinkCommand::Admit) => {
                     if let Err(reason) = self.admit() {
                         return Some(self.on_close(reason));
                     }
                 }
-                Some(LinkOrder::Send(frames)) => {
+                Some(LinkCommand::Send(frames)) => {
                     frames.iter().for_each(|frame| self.connection.send(frame));
                 }
-                Some(LinkOrder::Drop) => return Some(End::Now),
-                Some(LinkOrder::Close(reason)) => {
+                Some(LinkCommand::Drop) => return Some(CloseMode::Now),
+                Some(LinkCommand::Close(reason)) => {
                     self.connection.close(reason);
-                    return Some(End::Flush);
+                    return Some(CloseMode::Flush);
                 }
                 // The engine has dropped this link.
-                None => return Some(End::Flush),
+                None => return Some(CloseMode::Flush),
             }
             match orders.try_recv() {
                 Ok(next) => order = Some(next),
@@ -346,30 +356,30 @@ impl Driver {
         self.connection.admit(unread, self.links.clock.mono())
     }
 
-    fn received(&mut self, bytes: &[u8]) -> Option<End> {
+    fn received(&mut self, bytes: &[u8]) -> Option<CloseMode> {
         let result = self.connection.receive(bytes, self.links.clock.mono());
-        self.hand_over_frames();
+        self.deliver_frames();
         result.err().map(|reason| self.on_close(reason))
     }
 
-    fn on_close(&mut self, reason: CloseReason) -> End {
+    fn on_close(&mut self, reason: CloseReason) -> CloseMode {
         match reason {
             CloseReason::Aged | CloseReason::Ended => {}
             CloseReason::Stalled => tracing::info!(link = self.id.0, "{reason}"),
             error => tracing::info!(link = self.id.0, %error, "link closed"),
         }
         self.faulty = reason.is_peer_fault();
-        if reason.allows_flush() { End::Flush } else { End::Now }
+        if reason.allows_flush() { CloseMode::Flush } else { CloseMode::Now }
     }
 
     /// Starts delivering the decoded frames to the engine.
-    fn hand_over_frames(&mut self) {
+    fn deliver_frames(&mut self) {
         let Some(received) = self.connection.take_frames() else { return };
         let (frames, weight) = (received.frames, received.bytes.clamp(1, WAITING_BYTES_MAX));
         let (links, link) = (Arc::clone(&self.links), self.id);
         self.handing = Some(Box::pin(async move {
             let permits = u32::try_from(weight).expect("less than the room there is");
-            let room = Arc::clone(&links.room).acquire_many_owned(permits).await;
+            let room = Arc::clone(&links.queue_permits).acquire_many_owned(permits).await;
             let room = room.expect("the semaphore is never closed");
             // If the engine has stopped, the closed command channel reports it.
             let _stopped =
@@ -408,7 +418,7 @@ impl Driver {
 }
 
 /// Waits for eviction. Stays pending without a ticket.
-async fn evicted(ticket: &mut Option<Ticket>) {
+async fn evicted(ticket: &mut Option<HandshakeSlot>) {
     match ticket {
         Some(ticket) => ticket.evicted().await,
         None => core::future::pending().await,
@@ -424,7 +434,7 @@ async fn revoked(lease: Option<&Lease>) {
 }
 
 /// Waits for the pending delivery. Stays pending if there is none.
-async fn handed(handing: &mut Option<Handing>) {
+async fn delivery_done(handing: &mut Option<PendingDelivery>) {
     match handing {
         Some(handing) => handing.await,
         None => core::future::pending().await,

@@ -14,11 +14,11 @@ use socket2::{Domain, Protocol, SockRef, Socket, Type};
 use tokio::net::{TcpListener, TcpStream};
 use tokio::sync::watch;
 use tokio::task::JoinHandle;
-use tortalk_discovery::interfaces::{Interface, InterfaceKind, Usable, tie};
-use tortalk_mesh::Way;
+use tortalk_discovery::interfaces::{Interface, InterfaceKind, Usable, bind_to_interface};
+use tortalk_mesh::Transport;
 use tortalk_tor::socks::Stream;
 
-use super::guard::Guard;
+use super::handshake_limiter::HandshakeLimiter;
 use super::{Links, connection};
 use crate::egress::{Connected, Lease};
 
@@ -29,7 +29,7 @@ const BACKLOG: i32 = 128;
 /// Attempts to find a port that is free in both IPv4 and IPv6.
 const TRIES: usize = 16;
 /// The retry delay after a failed bind. A new IPv6 address is not ready immediately.
-const AGAIN: Duration = Duration::from_secs(2);
+const REBIND_DELAY: Duration = Duration::from_secs(2);
 
 /// The TCP port for inbound links.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
@@ -75,7 +75,7 @@ pub struct Listeners {
 
 /// The addresses to bind at startup.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum First {
+pub enum InitialBind {
     /// On all interfaces.
     Everywhere,
     /// On loopback only, until the usable interfaces are known.
@@ -84,14 +84,14 @@ pub enum First {
 
 /// The interfaces to listen on with Safety off.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Reach {
+pub enum ListenScope {
     /// On all interfaces.
     Everywhere,
     /// Only on the interfaces that the user has named.
     Named,
 }
 
-impl First {
+impl InitialBind {
     fn ips(self) -> [IpAddr; 2] {
         match self {
             Self::Everywhere => [Ipv4Addr::UNSPECIFIED.into(), Ipv6Addr::UNSPECIFIED.into()],
@@ -105,7 +105,7 @@ impl Listeners {
     ///
     /// # Errors
     /// The port cannot be bound.
-    pub fn bind(port: Port, first: First) -> Result<Self, ListenError> {
+    pub fn bind(port: Port, first: InitialBind) -> Result<Self, ListenError> {
         match port {
             Port::Exactly(0) => Self::bind_any(first),
             Port::Exactly(port) => {
@@ -124,7 +124,7 @@ impl Listeners {
         self.port
     }
 
-    fn bind_any(first: First) -> Result<Self, ListenError> {
+    fn bind_any(first: InitialBind) -> Result<Self, ListenError> {
         let mut tries = (0..TRIES).map(|_| Self::bind_both(0, first));
         let last = loop {
             match tries.next() {
@@ -137,7 +137,7 @@ impl Listeners {
         Err(ListenError::Io(last))
     }
 
-    fn bind_both(port: u16, first: First) -> io::Result<Self> {
+    fn bind_both(port: u16, first: InitialBind) -> io::Result<Self> {
         let (mut sockets, mut port) = (Vec::new(), port);
         for ip in first.ips() {
             match bind_one(&SocketAddr::new(ip, port).into()) {
@@ -145,7 +145,7 @@ impl Listeners {
                     port = socket.local_addr()?.port();
                     sockets.push(socket);
                 }
-                Err(error) if is_without(&error) => {}
+                Err(error) if is_family_unavailable(&error) => {}
                 Err(error) => return Err(error),
             }
         }
@@ -157,68 +157,69 @@ impl Listeners {
 
     /// Accepts connections until shutdown. Connections on an interface that was not chosen are
     /// closed without sending anything.
-    pub fn start(self, links: &Arc<Links>, reach: Reach) -> io::Result<JoinHandle<()>> {
+    pub fn start(self, links: &Arc<Links>, reach: ListenScope) -> io::Result<JoinHandle<()>> {
         let (links, tasks) = (Arc::clone(links), BTreeMap::new());
         let guard = links.guard.clone();
-        let mut open = Open { links, port: self.port, reach, guard, tasks };
+        let mut open = ListenerSet { links, port: self.port, reach, guard, tasks };
         for socket in self.sockets {
             open.accept_at(socket.local_addr()?.into(), TcpListener::from_std(socket)?);
         }
-        Ok(tokio::spawn(open.follow()))
+        Ok(tokio::spawn(open.run()))
     }
 }
 
 /// The binding of one listening socket.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
-struct Place {
+struct ListenBinding {
     address: SocketAddr,
     /// The interface the socket is bound to. Packets on other interfaces are ignored, even for this
     /// address.
     interface: Option<Interface>,
 }
 
-impl From<SocketAddr> for Place {
+impl From<SocketAddr> for ListenBinding {
     fn from(address: SocketAddr) -> Self {
         Self { address, interface: None }
     }
 }
 
 /// The open listening sockets and their accept tasks.
-struct Open {
+struct ListenerSet {
     links: Arc<Links>,
     port: u16,
-    reach: Reach,
-    guard: Guard,
-    tasks: BTreeMap<Place, JoinHandle<()>>,
+    reach: ListenScope,
+    guard: HandshakeLimiter,
+    tasks: BTreeMap<ListenBinding, JoinHandle<()>>,
 }
 
-impl Open {
+impl ListenerSet {
     /// Keeps exactly the allowed sockets open until shutdown.
-    async fn follow(mut self) {
+    async fn run(mut self) {
         let links = Arc::clone(&self.links);
-        let mut strict = links.outlet().strict();
-        let mut usable = links.outlet().usable();
+        let mut strict = links.egress().strict();
+        let mut usable = links.egress().usable();
         loop {
             let now = usable.as_mut().map(|usable| usable.borrow_and_update().clone());
             let now = now.unwrap_or_default();
             let wanted = match (*strict.borrow_and_update(), self.reach) {
                 (true, _) => self.own_addresses(&now),
-                (false, Reach::Named) => {
+                (false, ListenScope::Named) => {
                     now.iter().map(|interface| self.address(interface).into()).collect()
                 }
-                (false, Reach::Everywhere) => {
-                    First::Everywhere.ips().map(|ip| SocketAddr::new(ip, self.port).into()).into()
-                }
+                (false, ListenScope::Everywhere) => InitialBind::Everywhere
+                    .ips()
+                    .map(|ip| SocketAddr::new(ip, self.port).into())
+                    .into(),
             };
-            let all_open = self.open_exactly(&wanted).await;
+            let all_open = self.reconcile(&wanted).await;
             tokio::select! {
                 () = links.stopping() => break,
                 _ = strict.changed() => {}
                 () = changed(usable.as_mut()) => {}
-                () = tokio::time::sleep(AGAIN), if !all_open => {}
+                () = tokio::time::sleep(REBIND_DELAY), if !all_open => {}
             }
         }
-        self.open_exactly(&BTreeSet::new()).await;
+        self.reconcile(&BTreeSet::new()).await;
     }
 
     fn address(&self, interface: &Interface) -> SocketAddr {
@@ -232,7 +233,7 @@ impl Open {
 
     /// Returns the bindings to use when only these interfaces are allowed.
     // req: TOR-11
-    fn own_addresses(&self, usable: &[Interface]) -> BTreeSet<Place> {
+    fn own_addresses(&self, usable: &[Interface]) -> BTreeSet<ListenBinding> {
         let loopback = usable.iter().find(|found| found.kind == InterfaceKind::Loopback);
         let mut places = BTreeSet::new();
         for interface in usable {
@@ -243,14 +244,14 @@ impl Open {
             }
             // Connections from this host arrive on loopback.
             for by in [Some(interface), loopback].into_iter().flatten() {
-                places.insert(Place { address, interface: Some(by.clone()) });
+                places.insert(ListenBinding { address, interface: Some(by.clone()) });
             }
         }
         places
     }
 
     /// Closes and opens sockets to match `wanted`. Returns true if all are open.
-    async fn open_exactly(&mut self, wanted: &BTreeSet<Place>) -> bool {
+    async fn reconcile(&mut self, wanted: &BTreeSet<ListenBinding>) -> bool {
         let others = self.tasks.extract_if(.., |place, _| !wanted.contains(place));
         for (_, task) in others.collect::<Vec<_>>() {
             task.abort();
@@ -263,7 +264,8 @@ impl Open {
             }
             match bind_one(place).and_then(TcpListener::from_std) {
                 Ok(listener) => self.accept_at(place.clone(), listener),
-                Err(error) if is_without(&error) && place.address.ip().is_unspecified() => {}
+                Err(error)
+                    if is_family_unavailable(&error) && place.address.ip().is_unspecified() => {}
                 Err(error) => {
                     tracing::debug!(%error, "cannot listen on an address yet");
                     return false;
@@ -273,11 +275,11 @@ impl Open {
         true
     }
 
-    fn accept_at(&mut self, place: Place, listener: TcpListener) {
+    fn accept_at(&mut self, place: ListenBinding, listener: TcpListener) {
         // A socket without an interface could accept connections from another network with the same
         // addresses.
         let is_open = place.interface.is_none() && !place.address.ip().is_loopback();
-        let lease = if is_open { self.links.outlet().listen() } else { None };
+        let lease = if is_open { self.links.egress().listen() } else { None };
         if is_open && lease.is_none() {
             return; // Safety was just switched on; the next pass rebinds.
         }
@@ -296,7 +298,7 @@ async fn changed(usable: Option<&mut watch::Receiver<Usable>>) {
     std::future::pending().await
 }
 
-fn bind_one(Place { address, interface }: &Place) -> io::Result<StdListener> {
+fn bind_one(ListenBinding { address, interface }: &ListenBinding) -> io::Result<StdListener> {
     let address = *address;
     let socket = Socket::new(Domain::for_address(address), Type::STREAM, Some(Protocol::TCP))?;
     // Otherwise old connections would block the port after a crash.
@@ -305,7 +307,7 @@ fn bind_one(Place { address, interface }: &Place) -> io::Result<StdListener> {
         socket.set_only_v6(true)?;
     }
     if let Some(interface) = interface {
-        tie(&SockRef::from(&socket), interface)?;
+        bind_to_interface(&SockRef::from(&socket), interface)?;
     }
     socket.bind(&address.into())?;
     socket.listen(BACKLOG)?;
@@ -314,16 +316,21 @@ fn bind_one(Place { address, interface }: &Place) -> io::Result<StdListener> {
 }
 
 /// Returns true if the error means that the address family is unavailable.
-fn is_without(error: &io::Error) -> bool {
+fn is_family_unavailable(error: &io::Error) -> bool {
     let family = rustix::io::Errno::AFNOSUPPORT.raw_os_error();
     error.raw_os_error() == Some(family) || error.kind() == io::ErrorKind::AddrNotAvailable
 }
 
-async fn accept(listener: TcpListener, links: Arc<Links>, guard: Guard, lease: Option<Lease>) {
+async fn accept(
+    listener: TcpListener,
+    links: Arc<Links>,
+    guard: HandshakeLimiter,
+    lease: Option<Lease>,
+) {
     // Drop order: the lease is released after the port.
     let (_lease, listener) = (lease, listener);
     // Earlier connections wait in the backlog.
-    links.answering().await;
+    links.wait_until_accepting().await;
     loop {
         match listener.accept().await {
             Ok((stream, from)) => admit(&links, &guard, stream, from),
@@ -336,21 +343,21 @@ async fn accept(listener: TcpListener, links: Arc<Links>, guard: Guard, lease: O
     }
 }
 
-fn admit(links: &Arc<Links>, guard: &Guard, stream: TcpStream, from: SocketAddr) {
-    let Some(usable) = links.outlet().usable() else { return };
+fn admit(links: &Arc<Links>, guard: &HandshakeLimiter, stream: TcpStream, from: SocketAddr) {
+    let Some(usable) = links.egress().usable() else { return };
     if !is_chosen(&stream, &usable.borrow()) {
         return;
     }
-    let Some(lease) = links.outlet().admit(&stream, from) else { return };
+    let Some(lease) = links.egress().admit(&stream, from) else { return };
     if !is_own(from.ip().to_canonical(), &usable.borrow()) {
-        links.observed().accepted();
+        links.net_stats().record_accept();
     }
     // Disable Nagle's algorithm, since a message is one small write.
     if let Err(error) = stream.set_nodelay(true) {
         tracing::debug!(%error, "cannot configure the socket");
     }
     let connected = Connected { stream: Stream::Tcp(stream), lease: Some(lease) };
-    connection::accept(links, connected, Way::Address(from), guard.admit(from.ip()));
+    connection::accept(links, connected, Transport::Address(from), guard.admit(from.ip()));
 }
 
 /// Returns true if the connection's local address belongs to a chosen interface.
@@ -373,21 +380,21 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_taken_port_is_an_error_when_it_was_chosen_and_passed_over_when_not() {
-        let first = Listeners::bind(Port::Exactly(0), First::Everywhere).unwrap();
+    fn a_taken_port_is_an_error_only_if_it_was_chosen() {
+        let first = Listeners::bind(Port::Exactly(0), InitialBind::Everywhere).unwrap();
         let taken = first.port();
         assert!(matches!(
-            Listeners::bind(Port::Exactly(taken), First::Everywhere),
+            Listeners::bind(Port::Exactly(taken), InitialBind::Everywhere),
             Err(ListenError::InUse { port }) if port == taken
         ));
-        let usual = Listeners::bind(Port::Usual, First::Everywhere).unwrap();
-        let other = Listeners::bind(Port::Usual, First::Everywhere).unwrap();
+        let usual = Listeners::bind(Port::Usual, InitialBind::Everywhere).unwrap();
+        let other = Listeners::bind(Port::Usual, InitialBind::Everywhere).unwrap();
         assert_ne!(usual.port(), other.port());
     }
 
     #[test]
     fn one_port_serves_both_families() {
-        let listeners = Listeners::bind(Port::Exactly(0), First::Everywhere).unwrap();
+        let listeners = Listeners::bind(Port::Exactly(0), InitialBind::Everywhere).unwrap();
         for socket in &listeners.sockets {
             assert_eq!(socket.local_addr().unwrap().port(), listeners.port());
         }

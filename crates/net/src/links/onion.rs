@@ -13,7 +13,7 @@ use tokio::net::UnixListener;
 use tokio::sync::oneshot;
 use tokio::task::JoinHandle;
 use tortalk_link::{Link, PeerAuth};
-use tortalk_mesh::{Audience, Way};
+use tortalk_mesh::{Audience, Transport};
 use tortalk_model::limits::AUTH_TIMEOUT_OVER_TOR;
 use tortalk_profile::entropy::OsEntropy;
 use tortalk_tor::PortAddress;
@@ -52,21 +52,21 @@ impl Links {
         onion: Onion,
         client_key: &Zeroizing<[u8; 32]>,
     ) -> Result<PeerAuth, DialError> {
-        let stream = self.reach(onion, client_key).await?;
+        let stream = self.open_onion_stream(onion, client_key).await?;
         let (up, answered) = oneshot::channel();
         let connected = Connected { stream, lease: None };
-        connection::initiate(self, connected, Way::Onion, Audience::Anyone, up);
+        connection::initiate(self, connected, Transport::Onion, Audience::Anyone, up);
         answered.await.unwrap_or(Err(DialError::Stopping))
     }
 
     /// Returns true if a node responds at an onion service. Sends only the first handshake message,
     /// which reveals nothing about the sender.
-    pub(crate) async fn is_answered(
+    pub(crate) async fn probe_onion(
         self: &Arc<Self>,
         onion: Onion,
         client_key: &Zeroizing<[u8; 32]>,
     ) -> bool {
-        match self.reach(onion, client_key).await {
+        match self.open_onion_stream(onion, client_key).await {
             Ok(stream) => self.is_node(stream).await,
             Err(_) => false,
         }
@@ -92,12 +92,12 @@ impl Links {
         matches!(tokio::time::timeout(AUTH_TIMEOUT_OVER_TOR, answered).await, Ok(Ok(true)))
     }
 
-    async fn reach(
+    async fn open_onion_stream(
         &self,
         onion: Onion,
         client_key: &Zeroizing<[u8; 32]>,
     ) -> Result<Stream, DialError> {
-        let connecting = self.outlet.connect_onion(&onion.public, onion.port, client_key);
+        let connecting = self.egress.connect_onion(&onion.public, onion.port, client_key);
         let connected = tokio::select! {
             connected = connecting => connected,
             () = self.stopping() => return Err(DialError::Stopping),
@@ -115,12 +115,12 @@ impl Links {
 
 /// The local listener to which Tor forwards our onion service's connections. Closed on drop.
 // req: TOR-41
-pub(crate) struct Door {
+pub(crate) struct OnionListener {
     pub(crate) address: PortAddress,
     task: JoinHandle<()>,
 }
 
-impl Door {
+impl OnionListener {
     /// Listens for a private Tor, on a Unix socket in its directory that other users cannot open.
     /// Falls back to a loopback port.
     pub(crate) async fn in_folder(links: &Arc<Links>, folder: &Path) -> io::Result<Self> {
@@ -130,15 +130,15 @@ impl Door {
             // Tor accepts only paths of printable ASCII without spaces.
             let is_plain = path.as_os_str().as_encoded_bytes().iter().all(u8::is_ascii_graphic);
             if is_plain && path.as_os_str().len() <= SOCKET_PATH_MAX {
-                return Self::at_path(links, &path);
+                return Self::bind_unix(links, &path);
             }
         }
         let _ = folder;
-        Self::at(links, SocketAddr::new(Ipv4Addr::LOCALHOST.into(), 0)).await
+        Self::bind_tcp(links, SocketAddr::new(Ipv4Addr::LOCALHOST.into(), 0)).await
     }
 
     #[cfg(unix)]
-    fn at_path(links: &Arc<Links>, path: &Path) -> io::Result<Self> {
+    fn bind_unix(links: &Arc<Links>, path: &Path) -> io::Result<Self> {
         // Remove a socket left by a crash.
         match std::fs::remove_file(path) {
             Err(error) if error.kind() != io::ErrorKind::NotFound => return Err(error),
@@ -149,14 +149,14 @@ impl Door {
         let task = tokio::spawn(async move {
             loop {
                 let accepted = listener.accept().await;
-                take(&links, accepted.map(|(stream, _)| Stream::Unix(stream))).await;
+                handle_accept(&links, accepted.map(|(stream, _)| Stream::Unix(stream))).await;
             }
         });
         Ok(Self { address: PortAddress::Unix(path.to_owned()), task })
     }
 
     /// Listens for an external Tor, on an address that it can reach, usually on this host.
-    pub(crate) async fn at(links: &Arc<Links>, address: SocketAddr) -> io::Result<Self> {
+    pub(crate) async fn bind_tcp(links: &Arc<Links>, address: SocketAddr) -> io::Result<Self> {
         let listener = TcpListener::bind(address).await?;
         let address = PortAddress::Tcp(listener.local_addr()?);
         let links = Arc::clone(links);
@@ -167,14 +167,14 @@ impl Door {
                     stream.set_nodelay(true)?;
                     Ok(Stream::Tcp(stream))
                 });
-                take(&links, accepted).await;
+                handle_accept(&links, accepted).await;
             }
         });
         Ok(Self { address, task })
     }
 }
 
-impl Drop for Door {
+impl Drop for OnionListener {
     fn drop(&mut self) {
         self.task.abort();
         if let PortAddress::Unix(path) = &self.address {
@@ -184,11 +184,11 @@ impl Drop for Door {
     }
 }
 
-async fn take(links: &Arc<Links>, accepted: io::Result<Stream>) {
+async fn handle_accept(links: &Arc<Links>, accepted: io::Result<Stream>) {
     match accepted {
         Ok(stream) => {
             let ticket = links.guard.admit(OVER_TOR);
-            connection::accept(links, Connected { stream, lease: None }, Way::Onion, ticket);
+            connection::accept(links, Connected { stream, lease: None }, Transport::Onion, ticket);
         }
         Err(error) => {
             tracing::warn!(%error, "cannot accept a connection on the onion service");
@@ -206,12 +206,12 @@ mod tests {
     use tokio::net::UnixStream;
     use tortalk_keys::link_auth::Role;
 
-    use super::super::LinkOrder;
+    use super::super::LinkCommand;
     use super::super::tests::Side;
     use super::*;
     use crate::event::NetEvent;
 
-    async fn connect(door: &Door) -> Stream {
+    async fn connect(door: &OnionListener) -> Stream {
         match &door.address {
             PortAddress::Tcp(address) => {
                 assert!(address.ip().is_loopback());
@@ -226,27 +226,27 @@ mod tests {
 
     // req: TOR-41
     #[tokio::test]
-    async fn whoever_comes_by_the_door_comes_over_tor() {
+    async fn onion_listener_connections_use_the_onion_transport() {
         let folder = TempDir::new().unwrap();
         let deep = folder.path().join("with a blank");
         let loopback = SocketAddr::new(Ipv4Addr::LOCALHOST.into(), 0);
         let (a, mut b) = (Side::new(1), Side::new(2));
         let doors = [
-            Door::in_folder(&b.links, folder.path()).await.unwrap(),
-            Door::in_folder(&b.links, &deep).await.unwrap(),
-            Door::at(&b.links, loopback).await.unwrap(),
+            OnionListener::in_folder(&b.links, folder.path()).await.unwrap(),
+            OnionListener::in_folder(&b.links, &deep).await.unwrap(),
+            OnionListener::bind_tcp(&b.links, loopback).await.unwrap(),
         ];
         assert_eq!(matches!(doors[0].address, PortAddress::Unix(_)), cfg!(unix));
         for door in &doors {
             let stream = connect(door).await;
             let (up, _answered) = oneshot::channel();
             let connected = Connected { stream, lease: None };
-            connection::initiate(&a.links, connected, Way::Onion, Audience::Anyone, up);
+            connection::initiate(&a.links, connected, Transport::Onion, Audience::Anyone, up);
             let NetEvent::LinkUp { role, way, orders, .. } = b.next().await else {
                 panic!("not LinkUp")
             };
-            assert_eq!((role, way), (Role::Responder, Way::Onion));
-            orders.send(LinkOrder::Drop).unwrap();
+            assert_eq!((role, way), (Role::Responder, Transport::Onion));
+            orders.send(LinkCommand::Drop).unwrap();
             b.is_down().await;
         }
         let address = doors[2].address.clone();
@@ -260,10 +260,10 @@ mod tests {
 
     // req: TOR-52
     #[tokio::test]
-    async fn a_node_is_told_from_anything_else_that_answers() {
+    async fn the_probe_distinguishes_a_node_from_other_servers() {
         let side = Side::new(1);
         let loopback = SocketAddr::new(Ipv4Addr::LOCALHOST.into(), 0);
-        let door = Door::at(&side.links, loopback).await.unwrap();
+        let door = OnionListener::bind_tcp(&side.links, loopback).await.unwrap();
         assert!(side.links.is_node(connect(&door).await).await, "our own");
         let echo = TcpListener::bind(loopback).await.unwrap();
         let stream = TcpStream::connect(echo.local_addr().unwrap()).await.unwrap();

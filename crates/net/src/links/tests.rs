@@ -3,7 +3,7 @@ use tokio::net::{TcpListener, TcpStream};
 use tortalk_keys::IdentitySecret;
 use tortalk_keys::link_auth::Role;
 use tortalk_link::{Acquaintance, Acquaintances, Link};
-use tortalk_mesh::Way;
+use tortalk_mesh::Transport;
 use tortalk_model::limits::{AUTH_TIMEOUT, AUTH_TIMEOUT_OVER_TOR};
 use tortalk_model::{DeviceId, InstanceId, MonoMillis};
 use tortalk_profile::entropy::OsEntropy;
@@ -35,10 +35,10 @@ impl Side {
         // A small queue, so that an idle engine causes backpressure immediately.
         let (to_engine, inputs) = mpsc::channel(1);
         let (sender, phase) = watch::channel(Phase::Running);
-        let outlet = Outlet::new(false, tortalk_tor::Options::default());
+        let outlet = Egress::new(false, tortalk_tor::Options::default());
         let (mut links, gone) = Links::new(me, Clock::system(), to_engine.into(), phase, outlet);
         Arc::get_mut(&mut links).expect("nobody has them yet").stall_max = Duration::from_secs(3);
-        links.begin_to_answer();
+        links.start_accepting();
         Self { links, inputs, gone, phase: sender }
     }
 
@@ -47,7 +47,7 @@ impl Side {
         next.expect("an input in time").expect("the links are there")
     }
 
-    async fn up(&mut self) -> Orders {
+    async fn up(&mut self) -> LinkCommandSender {
         match self.next().await {
             NetEvent::LinkUp { orders, .. } => orders,
             _ => panic!("not LinkUp"),
@@ -77,23 +77,23 @@ async fn listen(side: &Side) -> SocketAddr {
     let address = listener.local_addr().unwrap();
     let links = Arc::clone(&side.links);
     tokio::spawn(async move {
-        let guard = guard::Guard::default();
+        let guard = handshake_limiter::HandshakeLimiter::default();
         while let Ok((stream, from)) = listener.accept().await {
-            let lease = links.outlet().admit(&stream, from);
+            let lease = links.egress().admit(&stream, from);
             let connected = Connected { stream: Stream::Tcp(stream), lease };
-            connection::accept(&links, connected, Way::Address(from), guard.admit(from.ip()));
+            connection::accept(&links, connected, Transport::Address(from), guard.admit(from.ip()));
         }
     });
     address
 }
 
 /// Dials `b` from `a`, and has `b` admit the link.
-async fn linked(a: &mut Side, b: &mut Side) -> (Orders, Orders) {
+async fn linked(a: &mut Side, b: &mut Side) -> (LinkCommandSender, LinkCommandSender) {
     let address = listen(b).await;
     let links = Arc::clone(&a.links);
     let dialling = tokio::spawn(async move { links.dial(address).await });
     let b_orders = b.up().await;
-    b_orders.send(LinkOrder::Admit).unwrap();
+    b_orders.send(LinkCommand::Admit).unwrap();
     let a_orders = a.up().await;
     let peer = dialling.await.unwrap().unwrap();
     assert_eq!(peer.identity, b.links.me().identity.public());
@@ -140,7 +140,7 @@ impl Puppet {
     }
 }
 
-async fn is_told_of_a_fault(side: &mut Side) {
+async fn expect_peer_fault(side: &mut Side) {
     let next = side.next().await;
     assert!(matches!(next, NetEvent::Mesh(tortalk_mesh::Input::PeerFault { .. })));
     side.is_down().await;
@@ -152,39 +152,39 @@ async fn the_engine_is_told_when_a_peer_broke_the_protocol() {
     let mut side = Side::new(2);
     let mut puppet = Puppet::dial(listen(&side).await).await;
     let orders = side.up().await;
-    orders.send(LinkOrder::Admit).unwrap();
+    orders.send(LinkCommand::Admit).unwrap();
     puppet.stream.peek(&mut [0]).await.unwrap();
     // The link is admitted. Now send an empty record.
     puppet.stream.write_all(&[0, 0]).await.unwrap();
-    is_told_of_a_fault(&mut side).await;
+    expect_peer_fault(&mut side).await;
     assert!(puppet.read_to_end().await > 0, "an Auth at least");
 
     // Simply disconnecting is not a protocol violation.
     let puppet = Puppet::dial(listen(&side).await).await;
     let orders = side.up().await;
-    orders.send(LinkOrder::Admit).unwrap();
+    orders.send(LinkCommand::Admit).unwrap();
     drop(puppet);
     side.is_down().await;
 }
 
 // req: LNK-32
 #[tokio::test]
-async fn a_byte_that_waits_when_somebody_is_let_in_came_too_early() {
+async fn a_byte_pending_at_admission_is_a_violation() {
     let mut side = Side::new(2);
     let mut puppet = Puppet::dial(listen(&side).await).await;
     let orders = side.up().await;
     // No await between the two, so the connection sees both at once.
     puppet.stream.try_write(&[0]).unwrap();
-    orders.send(LinkOrder::Admit).unwrap();
-    is_told_of_a_fault(&mut side).await;
+    orders.send(LinkCommand::Admit).unwrap();
+    expect_peer_fault(&mut side).await;
     assert_eq!(puppet.read_to_end().await, 0, "no Auth was sent");
 }
 
-fn numbered(number: u32) -> LinkOrder {
+fn numbered(number: u32) -> LinkCommand {
     let mut bytes = vec![7; 8_000];
     bytes[..4].copy_from_slice(&number.to_be_bytes());
     let card = CardBytes::try_from(&bytes[..]).unwrap();
-    LinkOrder::Send(vec![Frame::Card(Card { card })])
+    LinkCommand::Send(vec![Frame::Card(Card { card })])
 }
 
 #[tokio::test]
@@ -193,7 +193,7 @@ async fn a_link_is_up_once_and_down_once_on_both_sides() {
     let (a_orders, _b_orders) = linked(&mut a, &mut b).await;
     a_orders.send(numbered(1)).unwrap();
     assert!(matches!(b.frame().await, Frame::Card(_)));
-    a_orders.send(LinkOrder::Close(ByeReason::Duplicate)).unwrap();
+    a_orders.send(LinkCommand::Close(ByeReason::Duplicate)).unwrap();
     let bye = Frame::Bye(Bye { reason: ByeReason::Duplicate });
     assert_eq!(b.frame().await, bye);
     a.is_down().await;
@@ -207,11 +207,11 @@ async fn a_link_is_up_once_and_down_once_on_both_sides() {
 
 // req: DSC-38
 #[tokio::test]
-async fn a_link_ends_with_the_address_that_it_rests_on() {
+async fn a_link_closes_when_its_local_address_is_removed() {
     let (mut a, mut b) = (Side::new(1), Side::new(2));
     let loopback = tortalk_discovery::interfaces::all().unwrap();
     let (interfaces, watched) = watch::channel(Usable::from(loopback.clone()));
-    a.links.outlet().follow(watched);
+    a.links.egress().set_interfaces(watched);
     let (a_orders, _b_orders) = linked(&mut a, &mut b).await;
     // Remove an unrelated address.
     let rest = loopback.into_iter().filter(|interface| interface.ip.is_loopback());
@@ -223,12 +223,12 @@ async fn a_link_ends_with_the_address_that_it_rests_on() {
 }
 
 #[tokio::test]
-async fn whoever_is_dropped_learns_nothing() {
+async fn a_dropped_peer_learns_nothing() {
     let (a, mut b) = (Side::new(1), Side::new(2));
     let address = listen(&b).await;
     let links = Arc::clone(&a.links);
     let dialling = tokio::spawn(async move { links.dial(address).await });
-    b.up().await.send(LinkOrder::Drop).unwrap();
+    b.up().await.send(LinkCommand::Drop).unwrap();
     assert_eq!(dialling.await.unwrap(), Err(DialError::TurnedAway));
     b.is_down().await;
     let mut a = a;
@@ -244,12 +244,12 @@ fn acquaint(side: &Side, others: &[u8]) {
     };
     let all: Acquaintances = others.iter().map(with).collect();
     all.prepare();
-    side.links.get_acquainted(Arc::new(all));
+    side.links.set_acquaintances(Arc::new(all));
 }
 
 // req: DSC-39
 #[tokio::test]
-async fn who_is_seen_by_contacts_alone_shows_itself_by_a_hint_to_none_but_them() {
+async fn a_contacts_only_dial_reveals_the_identity_only_to_contacts() {
     let (mut a, mut b) = (Side::new(1), Side::new(2));
     let address = listen(&b).await;
     acquaint(&a, &[2]);
@@ -266,13 +266,13 @@ async fn who_is_seen_by_contacts_alone_shows_itself_by_a_hint_to_none_but_them()
     acquaint(&b, &[1, 3]);
     let links = Arc::clone(&a.links);
     let dialling = tokio::spawn(async move { links.dial_for(address, Audience::Contacts).await });
-    b.up().await.send(LinkOrder::Admit).unwrap();
+    b.up().await.send(LinkCommand::Admit).unwrap();
     let _orders = a.up().await;
     assert!(dialling.await.unwrap().is_ok());
 }
 
 #[tokio::test]
-async fn dials_that_come_to_nothing_say_why() {
+async fn failed_dials_report_the_reason() {
     let a = Side::new(1);
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let address = listener.local_addr().unwrap();
@@ -319,7 +319,7 @@ async fn a_peer_that_does_not_read_is_closed() {
 }
 
 #[tokio::test]
-async fn too_much_for_a_peer_is_not_kept() {
+async fn output_buffered_for_a_peer_is_bounded() {
     const FRAMES: u32 = 4_000;
     let (mut a, mut b) = (Side::new(1), Side::new(2));
     let (_a_orders, b_orders) = linked(&mut a, &mut b).await;
@@ -342,14 +342,14 @@ async fn too_much_for_a_peer_is_not_kept() {
 async fn a_link_that_the_engine_forgets_is_closed() {
     let (mut a, mut b) = (Side::new(1), Side::new(2));
     let (a_orders, b_orders) = linked(&mut a, &mut b).await;
-    a_orders.send(LinkOrder::Send(vec![Frame::Ping(Ping { nonce: 1 })])).unwrap();
+    a_orders.send(LinkCommand::Send(vec![Frame::Ping(Ping { nonce: 1 })])).unwrap();
     drop(b_orders);
     b.is_down().await;
     a.is_down().await;
 }
 
 #[tokio::test]
-async fn a_role_is_told_with_the_link() {
+async fn link_up_reports_the_role() {
     let (mut a, mut b) = (Side::new(1), Side::new(2));
     let address = listen(&b).await;
     let links = Arc::clone(&a.links);
@@ -358,11 +358,11 @@ async fn a_role_is_told_with_the_link() {
         panic!("not LinkUp")
     };
     assert_eq!(role, Role::Responder);
-    orders.send(LinkOrder::Admit).unwrap();
+    orders.send(LinkCommand::Admit).unwrap();
     let NetEvent::LinkUp { role, handshake_hash: same, way, .. } = a.next().await else {
         panic!("not LinkUp")
     };
-    assert_eq!((role, same, way), (Role::Initiator, handshake_hash, Way::Address(address)));
+    assert_eq!((role, same, way), (Role::Initiator, handshake_hash, Transport::Address(address)));
 }
 
 // req: TOR-11
@@ -371,7 +371,7 @@ async fn a_role_is_told_with_the_link() {
 fn who_comes_by_an_untrusted_network_is_not_heard_at_a_trusted_address() {
     use tortalk_testkit::namespace::{self, Router};
 
-    use crate::links::listener::{First, Listeners, Port, Reach};
+    use crate::links::listener::{InitialBind, ListenScope, Listeners, Port};
     const NAME: &str =
         "links::tests::who_comes_by_an_untrusted_network_is_not_heard_at_a_trusted_address";
     if !namespace::is_inside() {
@@ -388,11 +388,11 @@ fn who_comes_by_an_untrusted_network_is_not_heard_at_a_trusted_address() {
         let all = tortalk_discovery::interfaces::all().unwrap();
         let usable = Usable::with_safety(all, |interface| interface.name == "ta0");
         let (_usable, followed) = watch::channel(usable);
-        side.links.outlet().follow(followed);
-        side.links.outlet().switch(true).await;
-        let listeners = Listeners::bind(Port::Exactly(0), First::Here).unwrap();
+        side.links.egress().set_interfaces(followed);
+        side.links.egress().switch(true).await;
+        let listeners = Listeners::bind(Port::Exactly(0), InitialBind::Here).unwrap();
         let port = listeners.port();
-        listeners.start(&side.links, Reach::Everywhere).unwrap();
+        listeners.start(&side.links, ListenScope::Everywhere).unwrap();
         let connects = || {
             let script = format!("timeout 5 bash -c 'echo > /dev/tcp/10.77.0.1/{port}'");
             router.command(&script).stderr(std::process::Stdio::null()).status().unwrap().success()
@@ -414,7 +414,7 @@ fn who_comes_by_an_untrusted_network_is_not_heard_at_a_trusted_address() {
 fn who_names_interfaces_is_listened_for_on_those_alone() {
     use tortalk_testkit::namespace;
 
-    use crate::links::listener::{First, Listeners, Port, Reach};
+    use crate::links::listener::{InitialBind, ListenScope, Listeners, Port};
     const NAME: &str = "links::tests::who_names_interfaces_is_listened_for_on_those_alone";
     if !namespace::is_inside() {
         return namespace::run(NAME);
@@ -428,10 +428,10 @@ fn who_names_interfaces_is_listened_for_on_those_alone() {
             all.iter().filter(|one| one.name == name).cloned().collect::<Vec<_>>().into()
         };
         let (usable, followed) = watch::channel(named("lo"));
-        side.links.outlet().follow(followed);
-        let listeners = Listeners::bind(Port::Exactly(0), First::Here).unwrap();
+        side.links.egress().set_interfaces(followed);
+        let listeners = Listeners::bind(Port::Exactly(0), InitialBind::Here).unwrap();
         let port = listeners.port();
-        listeners.start(&side.links, Reach::Named).unwrap();
+        listeners.start(&side.links, ListenScope::Named).unwrap();
         TcpStream::connect(("127.0.0.1", port)).await.unwrap();
         let refused = TcpStream::connect(("10.77.0.1", port)).await.unwrap_err();
         assert_eq!(refused.kind(), std::io::ErrorKind::ConnectionRefused);
@@ -448,11 +448,11 @@ fn who_names_interfaces_is_listened_for_on_those_alone() {
 
 // req: TOR-51
 #[tokio::test]
-async fn who_is_linked_with_over_tor_has_longer_to_say_who_they_are() {
+async fn the_handshake_timeout_is_longer_over_tor() {
     let links = Side::new(1).links;
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
-    let near = links.outlet().connect_link(listener.local_addr().unwrap()).await.unwrap();
-    assert_eq!(connection::auth_within(&near), AUTH_TIMEOUT);
+    let near = links.egress().connect_link(listener.local_addr().unwrap()).await.unwrap();
+    assert_eq!(connection::auth_timeout(&near), AUTH_TIMEOUT);
     let over_tor = Connected { lease: None, ..near };
-    assert_eq!(connection::auth_within(&over_tor), AUTH_TIMEOUT_OVER_TOR);
+    assert_eq!(connection::auth_timeout(&over_tor), AUTH_TIMEOUT_OVER_TOR);
 }

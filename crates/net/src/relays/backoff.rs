@@ -6,34 +6,34 @@ use tortalk_model::Backoff;
 use tortalk_model::entropy::Entropy as _;
 use tortalk_profile::entropy::OsEntropy;
 
-use super::Times;
+use super::Timeouts;
 
 /// Exponential backoff with jitter. The delay doubles on each attempt and is scaled by a random
 /// 50–100 %, so that clients do not all reconnect at once.
 #[derive(Debug)]
-pub(super) struct Waits {
+pub(super) struct ReconnectBackoff {
     backoff: Backoff,
-    steady: Duration,
+    stable_after: Duration,
     previous: Option<Duration>,
 }
 
-impl Waits {
-    pub(super) const fn new(times: &Times) -> Self {
-        let backoff = Backoff::new(times.wait_min, times.wait_max);
-        Self { backoff, steady: times.steady, previous: None }
+impl ReconnectBackoff {
+    pub(super) const fn new(times: &Timeouts) -> Self {
+        let backoff = Backoff::new(times.backoff_min, times.backoff_max);
+        Self { backoff, stable_after: times.stable_after, previous: None }
     }
 
     /// Returns the delay after a connection that was up for `up`. A stable connection resets the
     /// backoff.
-    pub(super) fn after(&mut self, up: Duration) -> Duration {
-        if up >= self.steady {
+    pub(super) fn delay_after(&mut self, up: Duration) -> Duration {
+        if up >= self.stable_after {
             self.previous = None;
         }
-        self.draw()
+        self.next_delay()
     }
 
     /// Returns the next delay.
-    pub(super) fn draw(&mut self) -> Duration {
+    pub(super) fn next_delay(&mut self) -> Duration {
         let wait = self.backoff.after(self.previous);
         self.previous = Some(wait);
         let random = f64::from(u32::from_be_bytes(OsEntropy.bytes())) / f64::from(u32::MAX);
@@ -46,20 +46,21 @@ mod tests {
     use super::*;
 
     #[test]
-    fn waits_double_up_to_the_longest_and_begin_anew_after_a_steady_time() {
-        let mut waits = Waits::new(&Times::USUAL);
+    fn delay_doubles_up_to_the_maximum_and_resets_after_a_stable_connection() {
+        let mut waits = ReconnectBackoff::new(&Timeouts::DIRECT);
         for seconds in [1, 2, 4, 8, 16, 32, 60, 60] {
-            let wait = waits.after(Duration::from_millis(4_999));
+            let wait = waits.delay_after(Duration::from_millis(4_999));
             let whole = Duration::from_secs(seconds);
             assert!(whole / 2 <= wait && wait <= whole, "{wait:?} of {whole:?}");
         }
-        assert!(waits.after(Duration::from_secs(5)) <= Duration::from_secs(1));
+        assert!(waits.delay_after(Duration::from_secs(5)) <= Duration::from_secs(1));
     }
 
     #[test]
-    fn waits_differ() {
-        let times = Times { wait_min: Times::USUAL.wait_max, ..Times::USUAL };
-        let drawn: Vec<Duration> = (0..8).map(|_| Waits::new(&times).draw()).collect();
+    fn delays_are_jittered() {
+        let times = Timeouts { backoff_min: Timeouts::DIRECT.backoff_max, ..Timeouts::DIRECT };
+        let drawn: Vec<Duration> =
+            (0..8).map(|_| ReconnectBackoff::new(&times).next_delay()).collect();
         assert!(drawn.iter().any(|wait| *wait != drawn[0]));
     }
 }

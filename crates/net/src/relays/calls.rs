@@ -5,14 +5,14 @@ use std::sync::Arc;
 use tokio::sync::Semaphore;
 use tokio::time::{sleep, timeout};
 use tonic::{Code, Status};
-use tortalk_mesh::relay::{CardDrop, CardPutResult, RelayDown, RelayInput};
+use tortalk_mesh::relay_io::{CardDrop, CardPutResult, RelayDown, RelayInput};
 use tortalk_model::{MailboxKey, PurgeKey};
 use tortalk_rpc::{CardBlob, PurgeKeys, PutCard, PutCardAnswer, PutCardResult, v1};
 
-use super::backoff::Waits;
-use super::error::{Fault, malformed, of_status};
+use super::backoff::ReconnectBackoff;
+use super::error::{RelayTaskError, classify_status, malformed};
 use super::open::Client;
-use super::{Reporter, Times};
+use super::{Reporter, Timeouts};
 
 /// Maximum attempts at a call that the relay rate-limits.
 const TRIES: u32 = 5;
@@ -28,14 +28,14 @@ pub(super) struct Calls {
     pub(super) client: Client,
     pub(super) reporter: Reporter,
     /// Limits the number of concurrent calls.
-    pub(super) turns: Arc<Semaphore>,
-    pub(super) times: Times,
+    pub(super) permits: Arc<Semaphore>,
+    pub(super) timeouts: Timeouts,
 }
 
 impl Calls {
     /// Waits for a permit, makes the call and reports the result.
-    pub(super) async fn run(self, call: Call) -> Result<(), Fault> {
-        let turns = Arc::clone(&self.turns);
+    pub(super) async fn run(self, call: Call) -> Result<(), RelayTaskError> {
+        let turns = Arc::clone(&self.permits);
         let Ok(_turn) = turns.acquire().await else { return Ok(()) };
         match call {
             Call::PutCard(mailbox, drop) => self.put_card(mailbox, drop).await,
@@ -44,18 +44,18 @@ impl Calls {
         }
     }
 
-    async fn put_card(&self, mailbox: MailboxKey, drop: CardDrop) -> Result<(), Fault> {
+    async fn put_card(&self, mailbox: MailboxKey, drop: CardDrop) -> Result<(), RelayTaskError> {
         let Ok(blob) = CardBlob::try_from(drop.blob) else { return Ok(()) };
         let CardDrop { seq, signature, .. } = drop;
         let put = PutCard { mailbox, card: tortalk_rpc::CardDrop { seq, blob, signature } };
         let request = v1::PutCardRequest::from(put);
         let answer = self
-            .make(|mut client| {
+            .call_with_retry(|mut client| {
                 let request = request.clone();
                 async move { client.put_card(request).await }
             })
             .await?
-            .map_err(|status| of_status(&status))?;
+            .map_err(|status| classify_status(&status))?;
         let answer = PutCardAnswer::try_from(answer).map_err(malformed)?;
         let result = match answer.result {
             PutCardResult::Stored => CardPutResult::Stored,
@@ -63,13 +63,13 @@ impl Calls {
             PutCardResult::Unregistered => CardPutResult::Unregistered,
         };
         let relay = self.reporter.relay;
-        Ok(self.reporter.tell(RelayInput::CardPut { relay, mailbox, result }).await?)
+        Ok(self.reporter.send(RelayInput::CardPut { relay, mailbox, result }).await?)
     }
 
-    async fn get_card(&self, mailbox: MailboxKey) -> Result<(), Fault> {
+    async fn get_card(&self, mailbox: MailboxKey) -> Result<(), RelayTaskError> {
         let request = v1::GetCardRequest { mailbox: mailbox.as_bytes().to_vec() };
         let answer = self
-            .make(|mut client| {
+            .call_with_retry(|mut client| {
                 let request = request.clone();
                 async move { client.get_card(request).await }
             })
@@ -81,47 +81,53 @@ impl Calls {
                 Some(CardDrop { seq, blob: blob.into_vec(), signature })
             }
             Err(status) if status.code() == Code::NotFound => None,
-            Err(status) => return Err(of_status(&status).into()),
+            Err(status) => return Err(classify_status(&status).into()),
         };
         let relay = self.reporter.relay;
-        Ok(self.reporter.tell(RelayInput::CardFound { relay, mailbox, drop }).await?)
+        Ok(self.reporter.send(RelayInput::CardFound { relay, mailbox, drop }).await?)
     }
 
-    async fn purge(&self, purged: Vec<(MailboxKey, PurgeKey)>) -> Result<(), Fault> {
+    async fn purge(&self, purged: Vec<(MailboxKey, PurgeKey)>) -> Result<(), RelayTaskError> {
         let keys = purged.iter().map(|(_, key)| key.clone()).collect();
         let Ok(keys) = PurgeKeys::new(keys) else { return Ok(()) };
         let request = v1::PurgeRequest::from(keys);
-        self.make(|mut client| {
+        self.call_with_retry(|mut client| {
             let request = request.clone();
             async move { client.purge(request).await }
         })
         .await?
-        .map_err(|status| of_status(&status))?;
+        .map_err(|status| classify_status(&status))?;
         self.reporter.purged(&purged);
         Ok(())
     }
 
     /// Makes a call, retrying with backoff while the relay rate-limits it.
-    async fn make<T, F>(&self, call: impl Fn(Client) -> F) -> Result<Result<T, Status>, Fault>
+    async fn call_with_retry<T, F>(
+        &self,
+        call: impl Fn(Client) -> F,
+    ) -> Result<Result<T, Status>, RelayTaskError>
     where
         F: Future<Output = Result<tonic::Response<T>, Status>>,
     {
-        let mut waits = Waits::new(&self.times);
+        let mut waits = ReconnectBackoff::new(&self.timeouts);
         for _ in 1..TRIES {
-            match self.make_once(&call).await? {
+            match self.call_once(&call).await? {
                 Err(status) if status.code() == Code::ResourceExhausted => {}
                 answer => return Ok(answer),
             }
-            sleep(waits.draw()).await;
+            sleep(waits.next_delay()).await;
         }
-        self.make_once(&call).await
+        self.call_once(&call).await
     }
 
-    async fn make_once<T, F>(&self, call: impl Fn(Client) -> F) -> Result<Result<T, Status>, Fault>
+    async fn call_once<T, F>(
+        &self,
+        call: impl Fn(Client) -> F,
+    ) -> Result<Result<T, Status>, RelayTaskError>
     where
         F: Future<Output = Result<tonic::Response<T>, Status>>,
     {
-        let answer = timeout(self.times.call, call(self.client.clone())).await;
+        let answer = timeout(self.timeouts.call, call(self.client.clone())).await;
         let answer = answer.map_err(|_| RelayDown::Unreachable)?;
         Ok(answer.map(tonic::Response::into_inner))
     }

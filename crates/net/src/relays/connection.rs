@@ -9,18 +9,18 @@ use tokio::task::{JoinError, JoinSet};
 use tokio::time::timeout;
 use tortalk_keys::relay::Authority;
 use tortalk_mesh::RelayAction;
-use tortalk_mesh::relay::{PullEnd, RelayDown, RelayInput};
+use tortalk_mesh::relay_io::{PullEnd, RelayDown, RelayInput};
 use tortalk_model::MailboxKey;
 use tortalk_model::limits::relay::{CALLS_PER_CONNECTION_MAX, WINDOW_MAX};
 use tortalk_rpc::{Deposit, EnvelopeBytes, StampBytes};
 
-use super::backoff::Waits;
+use super::backoff::ReconnectBackoff;
 use super::calls::{Call, Calls};
-use super::error::Fault;
-use super::open::{Client, Opened};
+use super::error::RelayTaskError;
+use super::open::{Client, RelayChannel};
 use super::pull::{PullHandle, PullTask};
 use super::sync::SyncTask;
-use super::{EngineGone, Reporter, Times};
+use super::{EngineGone, Reporter, Timeouts};
 
 /// Maximum concurrent unary calls. The relay allows 16 calls of all kinds.
 const CALLS_MAX: usize = 3;
@@ -30,25 +30,25 @@ const PULLS_MAX: usize = CALLS_PER_CONNECTION_MAX as usize - CALLS_MAX - 1;
 const CALLS_WAITING_MAX: usize = 1_024;
 
 pub(super) struct Connection {
-    times: Times,
+    timeouts: Timeouts,
     authority: Authority,
     reporter: Reporter,
     client: Client,
     gone: oneshot::Receiver<()>,
-    tasks: JoinSet<Result<(), Fault>>,
+    tasks: JoinSet<Result<(), RelayTaskError>>,
     sync: Option<mpsc::Sender<Deposit>>,
     pulls: BTreeMap<MailboxKey, PullHandle>,
     /// The backoff for each mailbox's next stream, which prevents a busy loop if the relay ends
     /// every stream immediately.
-    pull_waits: BTreeMap<MailboxKey, (Waits, Instant)>,
+    pull_backoffs: BTreeMap<MailboxKey, (ReconnectBackoff, Instant)>,
     calls: Arc<Semaphore>,
 }
 
 impl Connection {
-    pub(super) fn new(times: &Times, reporter: &Reporter, opened: Opened) -> Self {
-        let Opened { client, info: _, authority, gone } = opened;
+    pub(super) fn new(times: &Timeouts, reporter: &Reporter, opened: RelayChannel) -> Self {
+        let RelayChannel { client, info: _, authority, gone } = opened;
         Self {
-            times: *times,
+            timeouts: *times,
             authority,
             reporter: reporter.clone(),
             client,
@@ -56,7 +56,7 @@ impl Connection {
             tasks: JoinSet::new(),
             sync: None,
             pulls: BTreeMap::new(),
-            pull_waits: BTreeMap::new(),
+            pull_backoffs: BTreeMap::new(),
             calls: Arc::new(Semaphore::new(CALLS_MAX)),
         }
     }
@@ -78,18 +78,18 @@ impl Connection {
     }
 
     /// Executes an action of the state machine. Returns the reason if the connection must close.
-    pub(super) async fn obey(
+    pub(super) async fn execute(
         &mut self,
         action: RelayAction,
     ) -> Result<Option<RelayDown>, EngineGone> {
-        match self.act(action).await {
+        match self.dispatch(action).await {
             Ok(()) => Ok(None),
-            Err(Fault::Down(why)) => Ok(Some(why)),
-            Err(Fault::EngineGone) => Err(EngineGone),
+            Err(RelayTaskError::Down(why)) => Ok(Some(why)),
+            Err(RelayTaskError::EngineGone) => Err(EngineGone),
         }
     }
 
-    async fn act(&mut self, action: RelayAction) -> Result<(), Fault> {
+    async fn dispatch(&mut self, action: RelayAction) -> Result<(), RelayTaskError> {
         match action {
             // These are handled before they reach a connection.
             RelayAction::Connect { .. } | RelayAction::Disconnect(_) => Ok(()),
@@ -122,7 +122,7 @@ impl Connection {
         }
     }
 
-    fn deposit(&mut self, deposit: Deposit) -> Result<(), Fault> {
+    fn deposit(&mut self, deposit: Deposit) -> Result<(), RelayTaskError> {
         let sync = self.sync.get_or_insert_with(|| {
             let (sender, deposits) = mpsc::channel(WINDOW_MAX);
             let (client, reporter) = (self.client.clone(), self.reporter.clone());
@@ -131,18 +131,18 @@ impl Connection {
             sender
         });
         // Full means two unanswered windows. The state machine keeps to one, so this never happens.
-        sync.try_send(deposit).map_err(|_| Fault::Down(RelayDown::Unreachable))
+        sync.try_send(deposit).map_err(|_| RelayTaskError::Down(RelayDown::Unreachable))
     }
 
-    async fn pull(&mut self, mailbox: MailboxKey) -> Result<(), Fault> {
+    async fn pull(&mut self, mailbox: MailboxKey) -> Result<(), RelayTaskError> {
         // Dropping the handle ends the existing stream.
         self.pulls.remove(&mailbox);
         self.pulls.retain(|_, pull| !pull.has_ended());
         if self.pulls.len() >= PULLS_MAX {
-            tracing::info!(task = self.reporter.life, "too many mailboxes for one connection");
+            tracing::info!(task = self.reporter.task_id, "too many mailboxes for one connection");
             let why = PullEnd::NoPlace;
             let relay = self.reporter.relay;
-            return Ok(self.reporter.tell(RelayInput::PullEnded { relay, mailbox, why }).await?);
+            return Ok(self.reporter.send(RelayInput::PullEnded { relay, mailbox, why }).await?);
         }
         let wait = self.pull_wait(mailbox);
         let (handle, orders) = PullHandle::new();
@@ -151,8 +151,8 @@ impl Connection {
             reporter: self.reporter.clone(),
             authority: self.authority.clone(),
             mailbox,
-            orders,
-            times: self.times,
+            commands: orders,
+            timeouts: self.timeouts,
         };
         self.tasks.spawn(task.run(wait));
         self.pulls.insert(mailbox, handle);
@@ -163,24 +163,24 @@ impl Connection {
     /// connection.
     fn pull_wait(&mut self, mailbox: MailboxKey) -> Duration {
         let now = Instant::now();
-        let Some((waits, began)) = self.pull_waits.get_mut(&mailbox) else {
-            self.pull_waits.insert(mailbox, (Waits::new(&self.times), now));
+        let Some((waits, began)) = self.pull_backoffs.get_mut(&mailbox) else {
+            self.pull_backoffs.insert(mailbox, (ReconnectBackoff::new(&self.timeouts), now));
             return Duration::ZERO;
         };
-        let wait = waits.after(began.elapsed());
+        let wait = waits.delay_after(began.elapsed());
         *began = now + wait;
         wait
     }
 
-    fn call(&mut self, call: Call) -> Result<(), Fault> {
+    fn call(&mut self, call: Call) -> Result<(), RelayTaskError> {
         if self.tasks.len() >= CALLS_WAITING_MAX {
-            return Err(Fault::Down(RelayDown::Unreachable));
+            return Err(RelayTaskError::Down(RelayDown::Unreachable));
         }
         let calls = Calls {
             client: self.client.clone(),
             reporter: self.reporter.clone(),
-            turns: Arc::clone(&self.calls),
-            times: self.times,
+            permits: Arc::clone(&self.calls),
+            timeouts: self.timeouts,
         };
         self.tasks.spawn(calls.run(call));
         Ok(())
@@ -188,28 +188,30 @@ impl Connection {
 
     /// Half-closes all streams and waits for the relay to close them, so that acknowledgements take
     /// effect. No reports follow.
-    pub(super) async fn say_goodbye(mut self) {
+    pub(super) async fn close_gracefully(mut self) {
         self.sync = None;
         self.pulls.clear();
         let streams = async { while self.tasks.join_next().await.is_some() {} };
-        if timeout(self.times.goodbye, streams).await.is_err() {
-            tracing::debug!(task = self.reporter.life, "a relay did not close its streams");
+        if timeout(self.timeouts.close, streams).await.is_err() {
+            tracing::debug!(task = self.reporter.task_id, "a relay did not close its streams");
         }
-        self.end().await;
+        self.abort().await;
     }
 
     /// Closes immediately. No reports follow.
-    pub(super) async fn end(mut self) {
+    pub(super) async fn abort(mut self) {
         self.tasks.shutdown().await;
     }
 }
 
 /// Maps a finished task's result to the reason the connection must close, if any.
-fn outcome(done: Result<Result<(), Fault>, JoinError>) -> Result<Option<RelayDown>, EngineGone> {
+fn outcome(
+    done: Result<Result<(), RelayTaskError>, JoinError>,
+) -> Result<Option<RelayDown>, EngineGone> {
     match done {
         Ok(Ok(())) => Ok(None),
-        Ok(Err(Fault::Down(why))) => Ok(Some(why)),
-        Ok(Err(Fault::EngineGone)) => Err(EngineGone),
+        Ok(Err(RelayTaskError::Down(why))) => Ok(Some(why)),
+        Ok(Err(RelayTaskError::EngineGone)) => Err(EngineGone),
         Err(_) => {
             tracing::error!("a relay connection panicked: please report it");
             Ok(Some(RelayDown::Protocol))

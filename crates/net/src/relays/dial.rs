@@ -9,9 +9,9 @@ use tokio::sync::{oneshot, watch};
 use tortalk_keys::relay::Authority;
 use tortalk_tor::socks::Credentials;
 
-use super::slots::Place;
+use super::slots::TorSlot;
 pub(crate) use crate::egress::Stream;
-use crate::egress::{Guard, Guarded, Outlet, Route};
+use crate::egress::{Egress, Guarded, Route, StreamGuard};
 
 pub(crate) type Dialling<'a> = Pin<Box<dyn Future<Output = io::Result<Stream>> + Send + 'a>>;
 
@@ -34,10 +34,10 @@ pub(crate) trait Dialler: Send + Sync {
     fn circuits(&self) -> watch::Receiver<u64>;
 
     /// Waits until Tor starts working, so that blocked connections can be retried.
-    fn tor_returns(&self) -> Waiting<'_>;
+    fn tor_recovered(&self) -> Waiting<'_>;
 }
 
-impl Dialler for Arc<Outlet> {
+impl Dialler for Arc<Egress> {
     fn is_through_tor(&self, authority: &Authority) -> bool {
         self.route(authority) == Route::Tor
     }
@@ -47,29 +47,32 @@ impl Dialler for Arc<Outlet> {
         authority: &'a Authority,
         credentials: &'a Credentials,
     ) -> Dialling<'a> {
-        Box::pin(Outlet::connect(self, authority, credentials))
+        Box::pin(Egress::connect(self, authority, credentials))
     }
 
     fn circuits(&self) -> watch::Receiver<u64> {
-        Outlet::circuits(self)
+        Egress::circuits(self)
     }
 
-    fn tor_returns(&self) -> Waiting<'_> {
-        Box::pin(Outlet::tor_returns(self))
+    fn tor_recovered(&self) -> Waiting<'_> {
+        Box::pin(Egress::tor_recovered(self))
     }
 }
 
 /// A stream that signals when it is dropped.
-pub(super) type Watched = Guarded<Stream, Gone>;
+pub(super) type DropNotifyingStream = Guarded<Stream, DropSignal>;
 
 /// A guard that signals on drop, and holds the stream's slot until then.
 #[expect(dead_code, reason = "dropping it tells, and frees the place")]
-pub(super) struct Gone(oneshot::Sender<()>, Option<Place>);
+pub(super) struct DropSignal(oneshot::Sender<()>, Option<TorSlot>);
 
-impl Guard<Stream> for Gone {}
+impl StreamGuard<Stream> for DropSignal {}
 
 /// Wraps a stream and returns a receiver that fails when the stream is dropped.
-pub(super) fn watch_end(stream: Stream, place: Option<Place>) -> (Watched, oneshot::Receiver<()>) {
+pub(super) fn watch_end(
+    stream: Stream,
+    place: Option<TorSlot>,
+) -> (DropNotifyingStream, oneshot::Receiver<()>) {
     let (sender, gone) = oneshot::channel();
-    (Watched::new(stream, Gone(sender, place)), gone)
+    (DropNotifyingStream::new(stream, DropSignal(sender, place)), gone)
 }

@@ -18,12 +18,12 @@ const AGAIN_AFTER: Duration = Duration::from_secs(3_600);
 
 /// The names of one relay.
 #[derive(Debug)]
-pub(super) struct Names {
+pub(super) struct RelayNames {
     /// The address in cards and settings.
     own: Authority,
     onion: Option<Onion>,
     /// The onion address last advertised to each stream key.
-    told: BTreeMap<StreamKey, Authority>,
+    advertised: BTreeMap<StreamKey, Authority>,
 }
 
 /// An onion service that was adopted.
@@ -36,20 +36,20 @@ struct Onion {
 
 /// One stream key's attempts at the onion service. Other stream keys' results do not affect it.
 #[derive(Debug, Clone, Copy, Default)]
-pub(super) struct Tries {
+pub(super) struct OnionAttempts {
     failures: u32,
     last: Option<Instant>,
 }
 
-impl Names {
+impl RelayNames {
     /// `onion` is the address adopted in an earlier run.
     pub(super) fn new(own: Authority, onion: Option<Authority>) -> Self {
         let onion = onion.map(|authority| Onion { authority, now: UnixMillis(0) });
-        Self { own, onion, told: BTreeMap::new() }
+        Self { own, onion, advertised: BTreeMap::new() }
     }
 
     /// Returns the address to dial next.
-    pub(super) fn next(&self, tries: &Tries) -> Authority {
+    pub(super) fn next(&self, tries: &OnionAttempts) -> Authority {
         let Some(onion) = &self.onion else { return self.own.clone() };
         let rests = tries.last.is_some_and(|last| last.elapsed() < AGAIN_AFTER);
         // req: TOR-38
@@ -61,16 +61,16 @@ impl Names {
 
     /// Records the info that `key`'s connection received under the pinned key. Returns the onion
     /// address if it is newly adopted.
-    pub(super) fn told(&mut self, key: StreamKey, info: &Info) -> Option<Authority> {
+    pub(super) fn advertised(&mut self, key: StreamKey, info: &Info) -> Option<Authority> {
         // A relay named by its onion address needs no other name.
         let RelayHost::Name(_) = self.own.host() else { return None };
         let (public, port) = info.onion?;
         let authority = Authority::new(RelayHost::Onion(public), port).ok()?;
         // Require agreement, because a relay could track clients by giving each its own onion
         // service.
-        let others = self.told.iter().filter(|(other, _)| **other != key);
+        let others = self.advertised.iter().filter(|(other, _)| **other != key);
         let agree = others.map(|(_, told)| told).any(|told| *told == authority);
-        self.told.insert(key, authority.clone());
+        self.advertised.insert(key, authority.clone());
         // req: TOR-62
         if !agree {
             return None;
@@ -89,9 +89,9 @@ impl Names {
     }
 }
 
-impl Tries {
+impl OnionAttempts {
     /// Records the result of a dial.
-    pub(super) fn note(&mut self, dialled: &Authority, reached: bool) {
+    pub(super) fn record(&mut self, dialled: &Authority, reached: bool) {
         if let RelayHost::Onion(_) = dialled.host() {
             self.failures = if reached { 0 } else { self.failures + 1 };
             self.last = Some(Instant::now());
@@ -133,48 +133,52 @@ mod tests {
 
     // req: TOR-62
     #[test]
-    fn an_onion_service_is_adopted_that_two_were_told_of() {
-        let mut names = Names::new(own(), None);
+    fn an_onion_service_advertised_to_two_lanes_is_adopted() {
+        let mut names = RelayNames::new(own(), None);
         for now in 1..=3 {
-            assert_eq!(names.told(key(1), &info(Some(7), now)), None, "one alone, however often");
+            assert_eq!(
+                names.advertised(key(1), &info(Some(7), now)),
+                None,
+                "one alone, however often"
+            );
         }
-        assert_eq!(names.told(key(2), &info(Some(8), 4)), None, "another one for each");
-        assert_eq!(names.next(&Tries::default()), own());
-        assert_eq!(names.told(key(3), &info(Some(7), 5)), Some(onion(7)));
-        assert_eq!(names.next(&Tries::default()), onion(7));
+        assert_eq!(names.advertised(key(2), &info(Some(8), 4)), None, "another one for each");
+        assert_eq!(names.next(&OnionAttempts::default()), own());
+        assert_eq!(names.advertised(key(3), &info(Some(7), 5)), Some(onion(7)));
+        assert_eq!(names.next(&OnionAttempts::default()), onion(7));
     }
 
     // req: TOR-37
     #[test]
-    fn only_what_is_said_later_replaces_an_onion_service() {
-        let mut names = Names::new(own(), Some(onion(6)));
-        assert_eq!(names.next(&Tries::default()), onion(6));
-        names.told(key(1), &info(Some(7), 10));
-        assert_eq!(names.told(key(2), &info(Some(7), 10)), Some(onion(7)));
-        names.told(key(1), &info(Some(8), 9));
-        assert_eq!(names.told(key(2), &info(Some(8), 10)), None);
-        assert_eq!(names.next(&Tries::default()), onion(7));
-        assert_eq!(names.told(key(1), &info(None, 11)), None, "none is no other one");
-        assert_eq!(names.next(&Tries::default()), onion(7));
-        assert_eq!(names.told(key(3), &info(Some(8), 11)), Some(onion(8)));
+    fn only_a_later_advertisement_replaces_an_onion_service() {
+        let mut names = RelayNames::new(own(), Some(onion(6)));
+        assert_eq!(names.next(&OnionAttempts::default()), onion(6));
+        names.advertised(key(1), &info(Some(7), 10));
+        assert_eq!(names.advertised(key(2), &info(Some(7), 10)), Some(onion(7)));
+        names.advertised(key(1), &info(Some(8), 9));
+        assert_eq!(names.advertised(key(2), &info(Some(8), 10)), None);
+        assert_eq!(names.next(&OnionAttempts::default()), onion(7));
+        assert_eq!(names.advertised(key(1), &info(None, 11)), None, "none is no other one");
+        assert_eq!(names.next(&OnionAttempts::default()), onion(7));
+        assert_eq!(names.advertised(key(3), &info(Some(8), 11)), Some(onion(8)));
     }
 
     // req: TOR-38
     #[tokio::test(start_paused = true)]
-    async fn the_other_name_has_its_turn_after_three_failures_and_for_an_hour() {
-        let names = Names::new(own(), Some(onion(7)));
-        let mut tries = Tries::default();
+    async fn falls_back_to_the_host_name_for_an_hour_after_three_failures() {
+        let names = RelayNames::new(own(), Some(onion(7)));
+        let mut tries = OnionAttempts::default();
         for _ in 0..3 {
             assert_eq!(names.next(&tries), onion(7));
-            tries.note(&onion(7), false);
+            tries.record(&onion(7), false);
         }
         assert_eq!(names.next(&tries), own());
-        tries.note(&own(), true);
+        tries.record(&own(), true);
         assert_eq!(names.next(&tries), own());
         tokio::time::advance(AGAIN_AFTER).await;
         assert_eq!(names.next(&tries), onion(7));
-        tries.note(&onion(7), true);
-        tries.note(&onion(7), false);
+        tries.record(&onion(7), true);
+        tries.record(&onion(7), false);
         assert_eq!(names.next(&tries), onion(7));
     }
 }

@@ -13,7 +13,7 @@ use tortalk_api::protocol::Unreached;
 use tortalk_keys::Signature;
 use tortalk_keys::relay::{Authority, RelayHost};
 use tortalk_keys::relay_proof::info::{self, InfoClaim};
-use tortalk_mesh::relay::RelayDown;
+use tortalk_mesh::relay_io::RelayDown;
 use tortalk_model::RelayKey;
 use tortalk_model::entropy::Entropy as _;
 use tortalk_model::limits::relay::NONCE_BYTES;
@@ -22,12 +22,12 @@ use tortalk_rpc::v1::relay_service_client::RelayServiceClient;
 use tortalk_rpc::{AuthorityBytes, Info, InfoQuestion, v1};
 use tortalk_tor::socks::Credentials;
 
-use super::dial::{Stream, Watched, watch_end};
-use super::error::of_first_status;
+use super::dial::{DropNotifyingStream, Stream, watch_end};
+use super::error::classify_unauthenticated_status;
 use super::reasons;
-use super::slots::Place;
-use super::tls_policy::Way;
-use super::{Common, Times};
+use super::slots::TorSlot;
+use super::tls_policy::TlsMode;
+use super::{RelayContext, Timeouts};
 
 /// The supported version of the relay service.
 const VERSION: u16 = 1;
@@ -40,12 +40,12 @@ const CONNECTION_WINDOW_BYTES: u32 = 16 * STREAM_WINDOW_BYTES;
 /// The maximum size of a response's headers.
 const HEADER_BYTES_MAX: u32 = 8 * 1024;
 /// The maximum backoff while Tor is unavailable, since such attempts never leave this host.
-const WAIT_WITHOUT_TOR_MAX: Duration = Duration::from_secs(60);
+const BACKOFF_WITHOUT_TOR_MAX: Duration = Duration::from_secs(60);
 
 pub(super) type Client = RelayServiceClient<Channel>;
 
 /// An authenticated connection, ready for calls other than `GetInfo`.
-pub(super) struct Opened {
+pub(super) struct RelayChannel {
     pub(super) client: Client,
     /// The relay's verified info.
     pub(super) info: Info,
@@ -56,7 +56,7 @@ pub(super) struct Opened {
 }
 
 /// The parameters of a connection attempt.
-pub(super) struct To<'a> {
+pub(super) struct DialParams<'a> {
     /// The relay's address in cards and settings.
     pub(super) named: &'a Authority,
     /// The address to dial: the same, or its onion service.
@@ -69,25 +69,25 @@ pub(super) struct To<'a> {
 
 /// The reason a connection attempt failed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum NotOpened {
+pub(super) enum RelayOpenError {
     Down(RelayDown),
     /// The route changed between direct and Tor during the attempt.
-    Moved,
+    RouteChanged,
 }
 
-impl From<RelayDown> for NotOpened {
+impl From<RelayDown> for RelayOpenError {
     fn from(why: RelayDown) -> Self {
         Self::Down(why)
     }
 }
 
-impl NotOpened {
+impl RelayOpenError {
     /// Caps a sampled backoff according to the failure.
-    pub(super) fn shorten(self, wait: Duration) -> Duration {
+    pub(super) fn cap_backoff(self, wait: Duration) -> Duration {
         match self {
-            Self::Down(RelayDown::NoTor) => wait.min(WAIT_WITHOUT_TOR_MAX),
+            Self::Down(RelayDown::NoTor) => wait.min(BACKOFF_WITHOUT_TOR_MAX),
             Self::Down(_) => wait,
-            Self::Moved => Duration::ZERO,
+            Self::RouteChanged => Duration::ZERO,
         }
     }
 }
@@ -95,17 +95,17 @@ impl NotOpened {
 /// Connects and has the relay prove its key. The slot, if any, is held until the stream is closed,
 /// which is later than its last use.
 pub(super) async fn open(
-    common: &Common,
-    to: &To<'_>,
-    place: Option<Place>,
-) -> Result<Opened, NotOpened> {
-    let times = common.times_of(to.through_tor);
-    let way = common.ways.to(to.dialled, to.through_tor).inspect_err(|_| {
-        common.unreached.note(to.named, Unreached::InTheClear);
+    common: &RelayContext,
+    to: &DialParams<'_>,
+    place: Option<TorSlot>,
+) -> Result<RelayChannel, RelayOpenError> {
+    let times = common.timeouts_for(to.through_tor);
+    let way = common.tls_policies.mode_for(to.dialled, to.through_tor).inspect_err(|_| {
+        common.failure_reasons.record(to.named, Unreached::InTheClear);
     })?;
     let connecting = timeout(times.connect, connect(common, to, way));
     let stream = connecting.await.map_err(|_| {
-        common.unreached.note(to.named, Unreached::TimedOut);
+        common.failure_reasons.record(to.named, Unreached::TimedOut);
         RelayDown::Unreachable
     })??;
     let (stream, gone) = watch_end(stream, place);
@@ -113,25 +113,29 @@ pub(super) async fn open(
     let info = timeout(times.proof, prove(&mut client, to.dialled, to.pinned))
         .await
         .map_err(|_| RelayDown::Unreachable)??;
-    Ok(Opened { client, info, authority: to.dialled.clone(), gone })
+    Ok(RelayChannel { client, info, authority: to.dialled.clone(), gone })
 }
 
-async fn connect(common: &Common, to: &To<'_>, way: Way) -> Result<Stream, NotOpened> {
+async fn connect(
+    common: &RelayContext,
+    to: &DialParams<'_>,
+    way: TlsMode,
+) -> Result<Stream, RelayOpenError> {
     let is_as_before = || common.dialler.is_through_tor(to.named) == to.through_tor;
     if !is_as_before() {
-        return Err(NotOpened::Moved);
+        return Err(RelayOpenError::RouteChanged);
     }
     let authority = to.dialled;
     let dialled = common.dialler.connect(authority, to.credentials).await;
     let stream = dialled.map_err(|error| {
         tracing::debug!(kind = %error.kind(), "a relay is unreachable");
-        common.unreached.note(to.named, reasons::of_dialling(&error));
+        common.failure_reasons.record(to.named, reasons::from_dial_error(&error));
         reasons::down(&error)
     })?;
-    common.unreached.forget(to.named);
+    common.failure_reasons.forget(to.named);
     // Check again before sending anything, because the route determines what may be revealed.
     if !is_as_before() {
-        return Err(NotOpened::Moved);
+        return Err(RelayOpenError::RouteChanged);
     }
     let host = match authority.host() {
         RelayHost::Name(name) => name.as_str(),
@@ -139,15 +143,17 @@ async fn connect(common: &Common, to: &To<'_>, way: Way) -> Result<Stream, NotOp
         RelayHost::Onion(_) => return Ok(stream),
     };
     let secured = match way {
-        Way::Plain => return Ok(stream),
-        Way::Verified | Way::Insisted => common.tls.verified(host, stream).await,
-        Way::Unverified => common.tls.unverified(host, stream).await,
+        TlsMode::Plain => return Ok(stream),
+        TlsMode::Verified | TlsMode::Enforced => common.tls.verified(host, stream).await,
+        TlsMode::Unverified => common.tls.unverified(host, stream).await,
     };
     secured.map_err(|error| {
-        let Some(cause) = reasons::of_tls(&error) else { return RelayDown::Unreachable.into() };
+        let Some(cause) = reasons::from_tls_error(&error) else {
+            return RelayDown::Unreachable.into();
+        };
         tracing::info!("a relay has no TLS, or no valid certificate for its name");
-        common.unreached.note(to.named, cause);
-        if way == Way::Insisted { RelayDown::Safety } else { RelayDown::NotPrivate }.into()
+        common.failure_reasons.record(to.named, cause);
+        if way == TlsMode::Enforced { RelayDown::Safety } else { RelayDown::NotPrivate }.into()
     })
 }
 
@@ -155,12 +161,12 @@ async fn connect(common: &Common, to: &To<'_>, way: Way) -> Result<Stream, NotOp
 /// nothing is ever sent to a relay that has not proved its key.
 // req: RLY-08
 async fn client(
-    times: &Times,
+    times: &Timeouts,
     authority: &Authority,
-    way: Way,
-    stream: Watched,
+    way: TlsMode,
+    stream: DropNotifyingStream,
 ) -> Result<Client, RelayDown> {
-    let is_secured = way != Way::Plain && matches!(authority.host(), RelayHost::Name(_));
+    let is_secured = way != TlsMode::Plain && matches!(authority.host(), RelayHost::Name(_));
     // The endpoint uses `http`, because tonic would add its own TLS for `https`.
     let endpoint = Endpoint::from(uri("http", authority)?)
         .origin(uri(if is_secured { "https" } else { "http" }, authority)?)
@@ -208,7 +214,7 @@ async fn prove(
     let answer = client
         .get_info(v1::GetInfoRequest::from(question))
         .await
-        .map_err(|status| of_first_status(&status))?;
+        .map_err(|status| classify_unauthenticated_status(&status))?;
     let info = Info::try_from(answer.into_inner()).map_err(|_| RelayDown::Protocol)?;
     let pinned = *pinned.unwrap_or(&info.relay_key);
     // req: RLY-08, TOR-35, TOR-39

@@ -6,13 +6,13 @@ use std::sync::Arc;
 use tokio::task::AbortHandle;
 use tortalk_api::protocol::RelayState;
 use tortalk_keys::relay::{Authority, RelayAddress, RelayHost};
-use tortalk_mesh::relay::RelayDown;
+use tortalk_mesh::relay_io::RelayDown;
 use tortalk_model::RelayKey;
 use tortalk_settings::{HostPort, RelayUrl, Settings};
 use tortalk_tor::onion_name;
 
-use super::backoff::Waits;
-use super::{Common, Relays, Told, Ways, pin};
+use super::backoff::ReconnectBackoff;
+use super::{RelayContext, RelayTlsPolicy, Relays, TlsPolicies, pin};
 use crate::event::{EventSender, NetEvent};
 
 /// A configured relay.
@@ -58,14 +58,19 @@ pub fn has_onion(relays: &[OwnRelay]) -> bool {
 }
 
 /// Returns the relays' TLS policies from the settings.
-pub(crate) fn ways(settings: &Settings) -> Ways {
+pub(crate) fn tls_policies(settings: &Settings) -> TlsPolicies {
     let relays = settings.all_relays().into_iter();
     let told = relays.filter_map(|relay| {
         let onion = relay.onion.as_ref().and_then(authority);
         let authority = authority(&relay.url.at)?;
-        Some(Told { authority, scheme: relay.url.scheme, insecure: relay.insecure, onion })
+        Some(RelayTlsPolicy {
+            authority,
+            scheme: relay.url.scheme,
+            insecure: relay.insecure,
+            onion,
+        })
     });
-    Ways::new(told.collect())
+    TlsPolicies::new(told.collect())
 }
 
 /// A task that fetches a relay's key. Aborted on drop.
@@ -99,15 +104,16 @@ impl Relays {
     }
 
     /// Applies changed TLS policies for the user's relays.
-    pub fn change_ways(&self, settings: &Settings) {
-        self.common.ways.replace(ways(settings));
+    pub fn update_tls_policies(&self, settings: &Settings) {
+        self.common.tls_policies.replace(tls_policies(settings));
     }
 }
 
-impl Common {
+impl RelayContext {
     /// Saves the onion address of one of the user's relays in the settings.
-    pub(super) fn keep_onion(&self, relay: &Authority, onion: &Authority) {
-        let (Some(url), RelayHost::Onion(public)) = (self.ways.url_of(relay), onion.host()) else {
+    pub(super) fn save_onion(&self, relay: &Authority, onion: &Authority) {
+        let (Some(url), RelayHost::Onion(public)) = (self.tls_policies.url_of(relay), onion.host())
+        else {
             return;
         };
         let at = HostPort { host: onion_name::of_key(public), port: onion.port() };
@@ -123,16 +129,16 @@ impl Common {
 /// Retries until the relay has presented its key, then saves the key in the settings and notifies
 /// the engine.
 async fn pin_own(
-    common: Arc<Common>,
+    common: Arc<RelayContext>,
     own: OwnRelay,
     settings_file: PathBuf,
     to_engine: EventSender,
 ) {
     let OwnRelay { url, authority, .. } = own;
-    let mut waits = Waits::new(&common.times);
+    let mut waits = ReconnectBackoff::new(&common.timeouts);
     let mut told = None;
     loop {
-        let learned = pin::learn(&common, &authority).await;
+        let learned = pin::fetch_key(&common, &authority).await;
         let outcome = learned.as_ref().map(|_| ()).map_err(|why| *why);
         if let Ok(address) = &learned {
             let (url, key) = (url.clone(), *address.key().as_bytes());
@@ -154,7 +160,7 @@ async fn pin_own(
         if outcome.is_ok() {
             return;
         }
-        tokio::time::sleep(waits.draw()).await;
+        tokio::time::sleep(waits.next_delay()).await;
     }
 }
 

@@ -8,15 +8,15 @@ use tokio::time::{timeout, timeout_at};
 use tokio_stream::wrappers::ReceiverStream;
 use tonic::{Code, Status, Streaming};
 use tortalk_keys::relay::Authority;
-use tortalk_mesh::relay::{PullEnd, PullProof, RelayDown, RelayInput};
+use tortalk_mesh::relay_io::{PullEnd, PullProof, RelayDown, RelayInput};
 use tortalk_model::limits::relay::{WINDOW_BYTES_MAX, WINDOW_MAX};
 use tortalk_model::{Epoch, MailboxKey};
 use tortalk_rpc::{AuthorityBytes, PullAck, PullAnswer, PullEndReason, PullStep, v1};
 
-use super::backoff::Waits;
-use super::error::{Fault, malformed, of_status};
+use super::backoff::ReconnectBackoff;
+use super::error::{RelayTaskError, classify_status, malformed};
 use super::open::Client;
-use super::{Reporter, Times};
+use super::{Reporter, Timeouts};
 
 /// The connection's handle to a stream. Dropping it ends the stream without further reports.
 pub(super) struct PullHandle {
@@ -25,16 +25,16 @@ pub(super) struct PullHandle {
 }
 
 /// The stream task's end of the handle.
-pub(super) struct PullOrders {
+pub(super) struct PullCommands {
     proof: mpsc::Receiver<PullProof>,
     acks: watch::Receiver<u64>,
 }
 
 impl PullHandle {
-    pub(super) fn new() -> (Self, PullOrders) {
+    pub(super) fn new() -> (Self, PullCommands) {
         let (proof, proof_receiver) = mpsc::channel(1);
         let (acks, acks_receiver) = watch::channel(0);
-        (Self { proof, acks }, PullOrders { proof: proof_receiver, acks: acks_receiver })
+        (Self { proof, acks }, PullCommands { proof: proof_receiver, acks: acks_receiver })
     }
 
     pub(super) fn prove(&self, proof: PullProof) {
@@ -60,12 +60,12 @@ pub(super) struct PullTask {
     pub(super) reporter: Reporter,
     pub(super) authority: Authority,
     pub(super) mailbox: MailboxKey,
-    pub(super) orders: PullOrders,
-    pub(super) times: Times,
+    pub(super) commands: PullCommands,
+    pub(super) timeouts: Timeouts,
 }
 
 /// The reason a stream ended.
-enum End {
+enum StreamEnd {
     /// Closed locally.
     Ours,
     Theirs(PullEnd),
@@ -73,17 +73,17 @@ enum End {
     Busy,
 }
 
-struct Open {
+struct PullStream {
     requests: mpsc::Sender<v1::PullRequest>,
     answers: Streaming<v1::PullResponse>,
 }
 
 impl PullTask {
     /// Opens the stream after `wait` and runs it to its end.
-    pub(super) async fn run(mut self, mut wait: Duration) -> Result<(), Fault> {
-        let mut waits = Waits::new(&self.times);
+    pub(super) async fn run(mut self, mut wait: Duration) -> Result<(), RelayTaskError> {
+        let mut waits = ReconnectBackoff::new(&self.timeouts);
         let end = loop {
-            let unwanted = self.orders.acks.wait_for(|_| false);
+            let unwanted = self.commands.acks.wait_for(|_| false);
             if timeout(wait, unwanted).await.is_ok() {
                 return Ok(());
             }
@@ -92,18 +92,18 @@ impl PullTask {
                 // Mail may be waiting, so retry here. A rejected open does not count as a
                 // short-lived stream.
                 // req: RLC-27
-                Err(End::Busy) => wait = waits.draw(),
+                Err(StreamEnd::Busy) => wait = waits.next_delay(),
                 Err(end) => break end,
             }
         };
         match end {
-            End::Ours | End::Busy => Ok(()),
-            End::Theirs(why) => {
+            StreamEnd::Ours | StreamEnd::Busy => Ok(()),
+            StreamEnd::Theirs(why) => {
                 let (relay, mailbox) = (self.reporter.relay, self.mailbox);
                 let ended = RelayInput::PullEnded { relay, mailbox, why };
                 // Do not report a stream that is no longer wanted.
-                if self.orders.acks.has_changed().is_ok() {
-                    self.reporter.tell(ended).await?;
+                if self.commands.acks.has_changed().is_ok() {
+                    self.reporter.send(ended).await?;
                 }
                 Ok(())
             }
@@ -111,41 +111,41 @@ impl PullTask {
     }
 
     /// Runs the challenge, the proof and the relay's verdict.
-    async fn open(&mut self) -> Result<Result<(Open, Epoch), End>, Fault> {
+    async fn open(&mut self) -> Result<Result<(PullStream, Epoch), StreamEnd>, RelayTaskError> {
         let (relay, mailbox) = (self.reporter.relay, self.mailbox);
         let (requests, outgoing) = mpsc::channel(2);
-        let opening = timeout(self.times.call, self.client.pull(ReceiverStream::new(outgoing)));
+        let opening = timeout(self.timeouts.call, self.client.pull(ReceiverStream::new(outgoing)));
         let answers = match opening.await.map_err(|_| RelayDown::Unreachable)? {
             Ok(answers) => answers.into_inner(),
             Err(status) if status.code() == Code::ResourceExhausted => {
-                return Ok(Err(End::Busy));
+                return Ok(Err(StreamEnd::Busy));
             }
-            Err(status) => return Err(of_status(&status).into()),
+            Err(status) => return Err(classify_status(&status).into()),
         };
-        let mut open = Open { requests, answers };
-        let (challenge, epoch) = match self.answer(&mut open).await? {
+        let mut open = PullStream { requests, answers };
+        let (challenge, epoch) = match self.next_response(&mut open).await? {
             Ok(PullAnswer::Challenge { challenge, epoch, .. }) => (challenge, epoch),
             Ok(_) => return Err(RelayDown::Protocol.into()),
-            Err(status) => return Ok(Err(End::Theirs(end_of(&status)?))),
+            Err(status) => return Ok(Err(StreamEnd::Theirs(end_of(&status)?))),
         };
         let authority = self.authority.clone();
         let challenged = RelayInput::Challenged { relay, mailbox, challenge, authority };
-        self.reporter.tell(challenged).await?;
-        let Some(proof) = self.orders.proof.recv().await else { return Ok(Err(End::Ours)) };
+        self.reporter.send(challenged).await?;
+        let Some(proof) = self.commands.proof.recv().await else { return Ok(Err(StreamEnd::Ours)) };
         // A closed stream reports its error on the response side.
         let _ended = open.requests.send(self.proof(proof)).await;
-        match self.answer(&mut open).await? {
+        match self.next_response(&mut open).await? {
             Ok(PullAnswer::Opened { registered_until }) => {
                 let opened = RelayInput::PullOpened { relay, mailbox, registered_until };
-                self.reporter.tell(opened).await?;
+                self.reporter.send(opened).await?;
                 Ok(Ok((open, epoch)))
             }
-            Ok(PullAnswer::End(reason)) => Ok(Err(End::Theirs(end_for(reason)?))),
+            Ok(PullAnswer::End(reason)) => Ok(Err(StreamEnd::Theirs(end_for(reason)?))),
             Ok(_) => Err(RelayDown::Protocol.into()),
             Err(status) if status.code() == Code::ResourceExhausted => {
-                Ok(Err(End::Theirs(PullEnd::NoPlace)))
+                Ok(Err(StreamEnd::Theirs(PullEnd::NoPlace)))
             }
-            Err(status) => Ok(Err(End::Theirs(end_of(&status)?))),
+            Err(status) => Ok(Err(StreamEnd::Theirs(end_of(&status)?))),
         }
     }
 
@@ -163,8 +163,11 @@ impl PullTask {
     }
 
     /// Reads a response within the call timeout.
-    async fn answer(&self, open: &mut Open) -> Result<Result<PullAnswer, Status>, Fault> {
-        let message = timeout(self.times.call, open.answers.message()).await;
+    async fn next_response(
+        &self,
+        open: &mut PullStream,
+    ) -> Result<Result<PullAnswer, Status>, RelayTaskError> {
+        let message = timeout(self.timeouts.call, open.answers.message()).await;
         match message.map_err(|_| RelayDown::Unreachable)? {
             Ok(Some(message)) => Ok(Ok(PullAnswer::try_from(message).map_err(malformed)?)),
             Ok(None) => Ok(Ok(PullAnswer::End(PullEndReason::Unspecified))),
@@ -174,12 +177,12 @@ impl PullTask {
 
     /// Receives envelopes and sends acknowledgements. Reading pauses while the engine's queue is
     /// full.
-    async fn read(&mut self, open: Open, epoch: Epoch) -> Result<End, Fault> {
-        let Open { requests, mut answers } = open;
+    async fn read(&mut self, open: PullStream, epoch: Epoch) -> Result<StreamEnd, RelayTaskError> {
+        let PullStream { requests, mut answers } = open;
         let mut window = Window::default();
         let mut acked = 0;
         loop {
-            let ack = (*self.orders.acks.borrow_and_update()).min(window.last);
+            let ack = (*self.commands.acks.borrow_and_update()).min(window.last);
             window.acked(ack);
             tokio::select! {
                 biased;
@@ -191,7 +194,7 @@ impl PullTask {
                     }
                     acked = ack;
                 }
-                changed = self.orders.acks.changed() => {
+                changed = self.commands.acks.changed() => {
                     if changed.is_err() {
                         break;
                     }
@@ -200,23 +203,23 @@ impl PullTask {
                     Ok(Some(message)) => match PullAnswer::try_from(message).map_err(malformed)? {
                         PullAnswer::Envelope { seq, envelope } => {
                             let envelope = envelope.into_vec();
-                            window.came(seq, envelope.len())?;
+                            window.record_received(seq, envelope.len())?;
                             let (relay, mailbox) = (self.reporter.relay, self.mailbox);
                             let pulled = RelayInput::Pulled { relay, mailbox, seq, envelope };
-                            self.reporter.tell(pulled).await?;
+                            self.reporter.send(pulled).await?;
                         }
-                        PullAnswer::End(reason) => return Ok(End::Theirs(end_for(reason)?)),
+                        PullAnswer::End(reason) => return Ok(StreamEnd::Theirs(end_for(reason)?)),
                         _ => return Err(RelayDown::Protocol.into()),
                     },
-                    Ok(None) => return Ok(End::Theirs(PullEnd::Again)),
-                    Err(status) => return Ok(End::Theirs(end_of(&status)?)),
+                    Ok(None) => return Ok(StreamEnd::Theirs(PullEnd::Again)),
+                    Err(status) => return Ok(StreamEnd::Theirs(end_of(&status)?)),
                 },
             }
         }
-        let last = (*self.orders.acks.borrow()).min(window.last);
+        let last = (*self.commands.acks.borrow()).min(window.last);
         let ack = (last > acked).then_some(PullAck { epoch, up_to: last });
         self.close(requests, answers, ack).await;
-        Ok(End::Ours)
+        Ok(StreamEnd::Ours)
     }
 
     /// Half-closes the stream and waits for the relay to close it, so that acknowledgements take
@@ -227,7 +230,7 @@ impl PullTask {
         mut answers: Streaming<v1::PullResponse>,
         ack: Option<PullAck>,
     ) {
-        let until = tokio::time::Instant::now() + self.times.goodbye;
+        let until = tokio::time::Instant::now() + self.timeouts.close;
         if let Some(ack) = ack {
             let _ended = timeout_at(until, requests.send(PullStep::Ack(ack).into())).await;
         }
@@ -237,7 +240,7 @@ impl PullTask {
 }
 
 /// Maps the relay's end reason to the state machine's.
-fn end_for(reason: PullEndReason) -> Result<PullEnd, Fault> {
+fn end_for(reason: PullEndReason) -> Result<PullEnd, RelayTaskError> {
     match reason {
         PullEndReason::Superseded => Ok(PullEnd::Superseded),
         // The relay is shutting down, which ends the whole connection.
@@ -249,14 +252,14 @@ fn end_for(reason: PullEndReason) -> Result<PullEnd, Fault> {
 }
 
 /// Classifies an error status as affecting only the stream or the whole connection.
-fn end_of(status: &Status) -> Result<PullEnd, Fault> {
+fn end_of(status: &Status) -> Result<PullEnd, RelayTaskError> {
     match status.code() {
         // We were too slow, or the proof was for another stream's challenge.
         Code::DeadlineExceeded
         | Code::ResourceExhausted
         | Code::Unauthenticated
         | Code::InvalidArgument => Ok(PullEnd::Again),
-        _ => Err(of_status(status).into()),
+        _ => Err(classify_status(status).into()),
     }
 }
 
@@ -270,7 +273,7 @@ struct Window {
 
 impl Window {
     /// Records an envelope. Fails unless sequence numbers ascend and the window is respected.
-    fn came(&mut self, seq: u64, len: usize) -> Result<(), Fault> {
+    fn record_received(&mut self, seq: u64, len: usize) -> Result<(), RelayTaskError> {
         self.unacked.push_back((seq, len));
         self.bytes += len;
         let overfull = self.unacked.len() > WINDOW_MAX || self.bytes > WINDOW_BYTES_MAX;

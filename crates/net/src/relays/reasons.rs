@@ -8,18 +8,18 @@ use tokio_rustls::rustls::pki_types::UnixTime;
 use tokio_rustls::rustls::{AlertDescription, CertificateError, Error as TlsError};
 use tortalk_api::protocol::Unreached;
 use tortalk_keys::relay::Authority;
-use tortalk_mesh::relay::RelayDown;
+use tortalk_mesh::relay_io::RelayDown;
 use tortalk_model::UnixMillis;
 use tortalk_tor::socks::ConnectError;
 
 use super::tls::NoAuthorities;
 
 /// Maximum relays whose reason is recorded. A user has far fewer.
-const KEPT_MAX: usize = 64;
+const REASONS_MAX: usize = 64;
 
 /// The last failure reason of each unreachable or unused relay.
 #[derive(Debug, Default)]
-pub(crate) struct Reasons(Mutex<BTreeMap<Authority, Cause>>);
+pub(crate) struct FailureReasons(Mutex<BTreeMap<Authority, Cause>>);
 
 /// A failure reason, before it is known whose clock is right.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -52,22 +52,22 @@ impl Cause {
     }
 }
 
-impl Reasons {
+impl FailureReasons {
     /// Clears the reason after a successful connection.
     pub(super) fn forget(&self, authority: &Authority) {
         self.lock().remove(authority);
     }
 
     /// Records a failure reason.
-    pub(super) fn note(&self, authority: &Authority, cause: impl Into<Cause>) {
+    pub(super) fn record(&self, authority: &Authority, cause: impl Into<Cause>) {
         let mut reasons = self.lock();
-        if reasons.len() < KEPT_MAX || reasons.contains_key(authority) {
+        if reasons.len() < REASONS_MAX || reasons.contains_key(authority) {
             reasons.insert(authority.clone(), cause.into());
         }
     }
 
     /// Returns the reason, judged by the peers' time if available.
-    pub(super) fn of(&self, authority: &Authority, time: Option<UnixMillis>) -> Option<Unreached> {
+    pub(super) fn get(&self, authority: &Authority, time: Option<UnixMillis>) -> Option<Unreached> {
         self.lock().get(authority).map(|cause| cause.judge(time))
     }
 
@@ -78,14 +78,14 @@ impl Reasons {
 
 /// Maps a dial error to the state machine's reason.
 pub(super) fn down(error: &io::Error) -> RelayDown {
-    match of_dialling(error) {
+    match from_dial_error(error) {
         Unreached::NoTor => RelayDown::NoTor,
         _ => RelayDown::Unreachable,
     }
 }
 
 /// Classifies a dial error.
-pub(super) fn of_dialling(error: &io::Error) -> Unreached {
+pub(super) fn from_dial_error(error: &io::Error) -> Unreached {
     let inner = error.get_ref().and_then(|inner| inner.downcast_ref::<ConnectError>());
     if let Some(ConnectError::NoTor | ConnectError::Broken(_)) = inner {
         return Unreached::NoTor;
@@ -101,7 +101,7 @@ pub(super) fn of_dialling(error: &io::Error) -> Unreached {
 }
 
 /// Classifies a TLS error. Returns `None` if the underlying connection failed.
-pub(super) fn of_tls(error: &io::Error) -> Option<Cause> {
+pub(super) fn from_tls_error(error: &io::Error) -> Option<Cause> {
     if error.get_ref().is_some_and(|inner| inner.is::<NoAuthorities>()) {
         return Some(Unreached::NoAuthorities.into());
     }
@@ -112,7 +112,7 @@ pub(super) fn of_tls(error: &io::Error) -> Option<Cause> {
         return is_about_tls.then_some(Unreached::OtherTls.into());
     };
     Some(match inner {
-        TlsError::InvalidCertificate(why) => of_certificate(why),
+        TlsError::InvalidCertificate(why) => from_certificate_error(why),
         // This is not a TLS record, so the server speaks another protocol.
         TlsError::InvalidMessage(_) => Unreached::NoTls.into(),
         TlsError::AlertReceived(AlertDescription::UnrecognisedName) => Unreached::OtherName.into(),
@@ -120,7 +120,7 @@ pub(super) fn of_tls(error: &io::Error) -> Option<Cause> {
     })
 }
 
-fn of_certificate(why: &CertificateError) -> Cause {
+fn from_certificate_error(why: &CertificateError) -> Cause {
     let ms = |time: &UnixTime| UnixMillis(time.as_secs().saturating_mul(1_000));
     match why {
         CertificateError::ExpiredContext { not_after, .. } => Cause::GoodUntil(ms(not_after)),
@@ -141,7 +141,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn whose_clock_is_wrong_is_told_by_those_of_others() {
+    fn peer_time_decides_whose_clock_is_wrong() {
         let (end, begin) = (Cause::GoodUntil(UnixMillis(10)), Cause::GoodFrom(UnixMillis(10)));
         assert_eq!(end.judge(None), Unreached::Expired);
         assert_eq!(end.judge(Some(UnixMillis(11))), Unreached::Expired);

@@ -8,36 +8,36 @@ use tokio::time::timeout;
 use tortalk_model::limits::relay::TOR_CONNECTIONS_MAX;
 
 /// The interval at which idle connections are asked to release their slot.
-const ASK_EVERY: Duration = Duration::from_secs(1);
+const RECLAIM_INTERVAL: Duration = Duration::from_secs(1);
 
 /// A connection slot, released on drop.
 #[derive(Debug)]
-pub(super) struct Place(#[expect(dead_code, reason = "held, not read")] OwnedSemaphorePermit);
+pub(super) struct TorSlot(#[expect(dead_code, reason = "held, not read")] OwnedSemaphorePermit);
 
 /// A node's connection slots.
 #[derive(Debug)]
-pub(crate) struct Places {
+pub(crate) struct TorSlots {
     free: Arc<Semaphore>,
     wanted: Notify,
 }
 
-impl Default for Places {
+impl Default for TorSlots {
     fn default() -> Self {
         Self { free: Arc::new(Semaphore::new(TOR_CONNECTIONS_MAX)), wanted: Notify::new() }
     }
 }
 
-impl Places {
+impl TorSlots {
     /// Waits for a slot, asking an idle connection to release its own.
-    pub(super) async fn take(&self) -> Place {
+    pub(super) async fn acquire(&self) -> TorSlot {
         loop {
             // req: TOR-19
-            let taking = timeout(ASK_EVERY, Arc::clone(&self.free).acquire_owned());
+            let taking = timeout(RECLAIM_INTERVAL, Arc::clone(&self.free).acquire_owned());
             if self.free.available_permits() == 0 {
                 self.wanted.notify_one();
             }
             if let Ok(Ok(place)) = taking.await {
-                return Place(place);
+                return TorSlot(place);
             }
         }
     }

@@ -4,52 +4,53 @@ use std::sync::{Arc, Mutex};
 use std::time::{Duration, Instant};
 
 use tokio::sync::{Notify, mpsc};
-use tortalk_mesh::relay::{RelayDown, RelayInput};
+use tortalk_mesh::relay_io::{RelayDown, RelayInput};
 
-use super::backoff::Waits;
+use super::backoff::ReconnectBackoff;
 use super::connection::Connection;
-use super::isolation::{Apart, Kept, Streams};
-use super::names::Tries;
-use super::open::{NotOpened, Opened};
-use super::target::Target;
-use super::{Common, EngineGone, Order, Reporter};
+use super::isolation::{IsolatedRelay, LaneState, Streams};
+use super::names::OnionAttempts;
+use super::open::{RelayChannel, RelayOpenError};
+use super::target::RelayTarget;
+use super::{EngineGone, RelayCommand, RelayContext, Reporter};
 
-pub(super) struct Keeper {
-    pub(super) common: Arc<Common>,
-    pub(super) target: Arc<Target>,
-    pub(super) orders: mpsc::Receiver<Order>,
+pub(super) struct RelaySupervisor {
+    pub(super) common: Arc<RelayContext>,
+    pub(super) target: Arc<RelayTarget>,
+    pub(super) commands: mpsc::Receiver<RelayCommand>,
     /// Notified to force a reconnect.
-    pub(super) again: Arc<Notify>,
+    pub(super) reconnect: Arc<Notify>,
     pub(super) reporter: Reporter,
 }
 
 /// The reason a relay session ended.
-pub(super) enum Ended {
+pub(super) enum SessionEnd {
     /// The relay is no longer wanted.
-    Ordered,
+    Unwanted,
     Broken(RelayDown),
     /// The route has changed between direct and Tor.
-    Moved,
+    RouteChanged,
 }
 
-impl Keeper {
+impl RelaySupervisor {
     pub(super) async fn run(mut self) {
         // If the engine has stopped, the relay is no longer needed.
-        let _engine_gone = self.keep().await;
+        let _engine_gone = self.supervise().await;
     }
 
-    async fn keep(&mut self) -> Result<(), EngineGone> {
-        let mut waits = [false, true].map(|tor| Waits::new(self.common.times_of(tor)));
-        let (mut tries, mut streams) = (Tries::default(), Streams::new());
+    async fn supervise(&mut self) -> Result<(), EngineGone> {
+        let mut waits =
+            [false, true].map(|tor| ReconnectBackoff::new(self.common.timeouts_for(tor)));
+        let (mut tries, mut streams) = (OnionAttempts::default(), Streams::new());
         let mut told = None;
         loop {
             self.reporter.connection += 1;
             let authority = self.target.address.authority();
             let through_tor = self.common.dialler.is_through_tor(&authority);
-            let first = Mutex::new(Kept::new(&self.common.tor_times, tries));
+            let first = Mutex::new(LaneState::new(&self.common.tor_timeouts, tries));
             let opened = tokio::select! {
                 opened = open(&self.common, &self.target, through_tor, &first) => opened,
-                () = unwanted(&mut self.orders) => return Ok(()),
+                () = unwanted(&mut self.commands) => return Ok(()),
             };
             let first = first.into_inner().unwrap_or_else(|poisoned| poisoned.into_inner());
             tries = first.tries;
@@ -59,74 +60,79 @@ impl Keeper {
                 Ok(opened) => {
                     told = None;
                     up_since = Some(Instant::now());
-                    self.is_up(&opened, through_tor).await?;
+                    self.report_up(&opened, through_tor).await?;
                     if through_tor {
                         let (common, target) = (Arc::clone(&self.common), Arc::clone(&self.target));
                         let reporter = self.reporter.clone();
-                        let apart =
-                            Apart::new(common, target, reporter, &mut streams, (opened, first));
-                        apart.run(&mut self.orders, &self.again).await?
+                        let apart = IsolatedRelay::new(
+                            common,
+                            target,
+                            reporter,
+                            &mut streams,
+                            (opened, first),
+                        );
+                        apart.run(&mut self.commands, &self.reconnect).await?
                     } else {
-                        self.converse(opened).await?
+                        self.run_direct(opened).await?
                     }
                 }
-                Err(NotOpened::Down(why)) => Ended::Broken(why),
-                Err(NotOpened::Moved) => Ended::Moved,
+                Err(RelayOpenError::Down(why)) => SessionEnd::Broken(why),
+                Err(RelayOpenError::RouteChanged) => SessionEnd::RouteChanged,
             };
             let why = match ended {
-                Ended::Ordered => return Ok(()),
-                Ended::Moved => continue,
-                Ended::Broken(why) => why,
+                SessionEnd::Unwanted => return Ok(()),
+                SessionEnd::RouteChanged => continue,
+                SessionEnd::Broken(why) => why,
             };
             // Do not report the same failure twice.
             if told.replace(why) != Some(why) {
-                self.lost(why).await?;
+                self.report_down(why).await?;
             }
             let waits = &mut waits[usize::from(through_tor)];
-            let wait = waits.after(up_since.map_or(Duration::ZERO, |since| since.elapsed()));
+            let wait = waits.delay_after(up_since.map_or(Duration::ZERO, |since| since.elapsed()));
             tokio::select! {
-                () = tokio::time::sleep(NotOpened::Down(why).shorten(wait)) => {}
-                () = self.common.way_out_returns(), if through_tor => {}
-                () = unwanted(&mut self.orders) => return Ok(()),
+                () = tokio::time::sleep(RelayOpenError::Down(why).cap_backoff(wait)) => {}
+                () = self.common.connectivity_recovered(), if through_tor => {}
+                () = unwanted(&mut self.commands) => return Ok(()),
             }
         }
     }
 
-    async fn is_up(&self, opened: &Opened, through_tor: bool) -> Result<(), EngineGone> {
+    async fn report_up(&self, opened: &RelayChannel, through_tor: bool) -> Result<(), EngineGone> {
         let (now, epoch) = (opened.info.now, opened.info.epoch);
         let relay = self.reporter.relay;
-        self.reporter.tell(RelayInput::Up { relay, now, epoch, through_tor }).await
+        self.reporter.send(RelayInput::Up { relay, now, epoch, through_tor }).await
     }
 
     /// Serves a direct connection until either side ends it. No reports follow afterwards.
-    async fn converse(&mut self, opened: Opened) -> Result<Ended, EngineGone> {
-        let mut connection = Connection::new(&self.common.times, &self.reporter, opened);
+    async fn run_direct(&mut self, opened: RelayChannel) -> Result<SessionEnd, EngineGone> {
+        let mut connection = Connection::new(&self.common.timeouts, &self.reporter, opened);
         let ended = loop {
             tokio::select! {
                 biased;
-                why = connection.ended() => break Ended::Broken(why?),
-                () = self.again.notified() => break Ended::Broken(RelayDown::Unreachable),
-                order = self.orders.recv() => match order {
-                    None => break Ended::Ordered,
+                why = connection.ended() => break SessionEnd::Broken(why?),
+                () = self.reconnect.notified() => break SessionEnd::Broken(RelayDown::Unreachable),
+                order = self.commands.recv() => match order {
+                    None => break SessionEnd::Unwanted,
                     // Stale: the command was issued for an earlier connection.
                     Some(order) if order.connection != self.reporter.connection => {}
                     Some(order) => {
-                        if let Some(why) = connection.obey(order.action).await? {
-                            break Ended::Broken(why);
+                        if let Some(why) = connection.execute(order.action).await? {
+                            break SessionEnd::Broken(why);
                         }
                     }
                 },
             }
         };
         match ended {
-            Ended::Ordered => connection.say_goodbye().await,
-            _ => connection.end().await,
+            SessionEnd::Unwanted => connection.close_gracefully().await,
+            _ => connection.abort().await,
         }
         Ok(ended)
     }
 
-    async fn lost(&self, why: RelayDown) -> Result<(), EngineGone> {
-        let task = self.reporter.life;
+    async fn report_down(&self, why: RelayDown) -> Result<(), EngineGone> {
+        let task = self.reporter.task_id;
         match why {
             RelayDown::OtherKey => tracing::warn!(
                 task,
@@ -144,16 +150,16 @@ impl Keeper {
             ),
             why => tracing::info!(task, ?why, "a relay is unavailable"),
         }
-        self.reporter.tell(RelayInput::Down { relay: self.reporter.relay, why }).await
+        self.reporter.send(RelayInput::Down { relay: self.reporter.relay, why }).await
     }
 }
 
 async fn open(
-    common: &Common,
-    target: &Target,
+    common: &RelayContext,
+    target: &RelayTarget,
     through_tor: bool,
-    first: &Mutex<Kept>,
-) -> Result<Opened, NotOpened> {
+    first: &Mutex<LaneState>,
+) -> Result<RelayChannel, RelayOpenError> {
     if through_tor {
         target.open_through_tor(common, first).await
     } else {
@@ -162,6 +168,6 @@ async fn open(
 }
 
 /// Waits until the relay is no longer wanted, discarding commands for closed connections.
-async fn unwanted(orders: &mut mpsc::Receiver<Order>) {
+async fn unwanted(orders: &mut mpsc::Receiver<RelayCommand>) {
     while orders.recv().await.is_some() {}
 }

@@ -8,13 +8,13 @@ use std::pin::Pin;
 use tokio::sync::mpsc;
 use tokio_stream::wrappers::ReceiverStream;
 use tonic::{Status, Streaming};
-use tortalk_mesh::relay::{DepositRefusal, RelayDown, RelayInput, StorageReceipt};
+use tortalk_mesh::relay_io::{DepositRefusal, RelayDown, RelayInput, StorageReceipt};
 use tortalk_model::limits::relay::{WINDOW_BYTES_MAX, WINDOW_MAX};
 use tortalk_model::{Envelope, EnvelopeId};
 use tortalk_rpc::{Deposit, SyncAnswer, v1};
 
 use super::Reporter;
-use super::error::{Fault, malformed, of_status};
+use super::error::{RelayTaskError, classify_status, malformed};
 use super::open::Client;
 
 pub(super) struct SyncTask {
@@ -27,7 +27,7 @@ impl SyncTask {
     /// Runs until the sender of `deposits` is dropped and all deposits are answered. Any other end
     /// of the stream ends the connection, unless the relay closes it with nothing in flight. The
     /// state machine owns the deposit timeout (RLC-28).
-    pub(super) async fn run(mut self) -> Result<(), Fault> {
+    pub(super) async fn run(mut self) -> Result<(), RelayTaskError> {
         let (mut requests, mut answers) = self.open();
         let mut window = Window::default();
         let mut is_wanted = true;
@@ -42,11 +42,11 @@ impl SyncTask {
                         Ok(Some(answer)) => SyncAnswer::try_from(answer).map_err(malformed)?,
                         // req: RLY-84
                         Ok(None) if window.count == 0 => {
-                            answers = Answers::Ended;
+                            answers = SyncResponses::Ended;
                             continue;
                         }
                         Ok(None) => return Err(RelayDown::Unreachable.into()),
-                        Err(status) => return Err(of_status(&status).into()),
+                        Err(status) => return Err(classify_status(&status).into()),
                     };
                     window.answered(&answer);
                     self.report(answer).await?;
@@ -57,7 +57,7 @@ impl SyncTask {
                         requests = None;
                         continue;
                     };
-                    if matches!(answers, Answers::Ended) {
+                    if matches!(answers, SyncResponses::Ended) {
                         (requests, answers) = self.open();
                     }
                     window.sent(&deposit);
@@ -72,12 +72,12 @@ impl SyncTask {
     }
 
     /// Opens a new stream. Dropping the sender half-closes it.
-    fn open(&self) -> (Option<mpsc::Sender<v1::SyncRequest>>, Answers) {
+    fn open(&self) -> (Option<mpsc::Sender<v1::SyncRequest>>, SyncResponses) {
         let (requests, outgoing) = mpsc::channel(WINDOW_MAX);
-        (Some(requests), Answers::open(self.client.clone(), outgoing))
+        (Some(requests), SyncResponses::open(self.client.clone(), outgoing))
     }
 
-    async fn report(&self, answer: SyncAnswer) -> Result<(), Fault> {
+    async fn report(&self, answer: SyncAnswer) -> Result<(), RelayTaskError> {
         let relay = self.reporter.relay;
         if let Some(receipt) = answer.receipt {
             let receipt = StorageReceipt {
@@ -86,7 +86,7 @@ impl SyncTask {
                 ids: receipt.ids(),
                 signature: receipt.signature,
             };
-            self.reporter.tell(RelayInput::Stored { relay, receipt }).await?;
+            self.reporter.send(RelayInput::Stored { relay, receipt }).await?;
         }
         for refusal in answer.refusals {
             let refused = RelayInput::Refused {
@@ -96,15 +96,15 @@ impl SyncTask {
                 retry_after_s: refusal.retry_after_s,
                 now: answer.now,
             };
-            self.reporter.tell(refused).await?;
+            self.reporter.send(refused).await?;
         }
         Ok(())
     }
 }
 
-const fn reason(reason: tortalk_rpc::DepositRefusal) -> DepositRefusal {
+const fn reason(relay_failure_reason: tortalk_rpc::DepositRefusal) -> DepositRefusal {
     use tortalk_rpc::DepositRefusal as R;
-    match reason {
+    match relay_failure_reason {
         R::Malformed => DepositRefusal::Malformed,
         R::Expiry => DepositRefusal::Expiry,
         R::Busy => DepositRefusal::Busy,
@@ -117,14 +117,14 @@ type Opening = Pin<Box<dyn Future<Output = Result<Streaming<v1::SyncResponse>, S
 
 /// The relay's response stream. The relay may delay its headers until the first response, so
 /// deposits do not wait for them.
-enum Answers {
+enum SyncResponses {
     Opening(Opening),
     Open(Box<Streaming<v1::SyncResponse>>),
     /// The relay closed the stream with nothing in flight.
     Ended,
 }
 
-impl Answers {
+impl SyncResponses {
     fn open(mut client: Client, outgoing: mpsc::Receiver<v1::SyncRequest>) -> Self {
         Self::Opening(Box::pin(async move {
             Ok(client.sync(ReceiverStream::new(outgoing)).await?.into_inner())

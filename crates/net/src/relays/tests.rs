@@ -1,7 +1,7 @@
 //! Tests the driver against real relays and against servers that are not relays.
 #![allow(clippy::unwrap_used, reason = "a failed unwrap is a failed test")]
 
-mod faults;
+mod failures;
 mod hostile;
 mod isolation;
 mod nginx;

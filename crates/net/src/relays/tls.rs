@@ -28,7 +28,7 @@ pub(crate) struct Tls {
 
 impl Tls {
     /// Creates a connector that uses this host's root certificates.
-    pub(crate) const fn of_this_machine() -> Self {
+    pub(crate) const fn with_native_roots() -> Self {
         Self { roots: OnceCell::const_new() }
     }
 

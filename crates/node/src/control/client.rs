@@ -16,7 +16,7 @@ use super::protocol::{ErrorKind, Request, RequestError, RequestLine, Response};
 use super::socket::{self, Reader, Writer};
 
 /// The maximum length of a response line. History responses can be large.
-const ANSWER_BYTES_MAX: usize = 64 * 1024 * 1024;
+const RESPONSE_BYTES_MAX: usize = 64 * 1024 * 1024;
 /// Capacity of the event queue. Further events are counted and dropped. Backpressure could
 /// deadlock, because the consumer may be waiting for a response that is queued behind the events.
 const EVENTS_WAITING_MAX: usize = 256;
@@ -53,7 +53,7 @@ impl From<io::Error> for ClientError {
 pub struct Client {
     writer: tokio::sync::Mutex<Writer>,
     routes: Arc<Mutex<Routes>>,
-    reading: JoinHandle<()>,
+    reader_task: JoinHandle<()>,
 }
 
 /// Routing table for responses and events.
@@ -61,7 +61,7 @@ pub struct Client {
 struct Routes {
     last_id: u64,
     waiting: BTreeMap<u64, oneshot::Sender<Value>>,
-    listener: Option<Listener>,
+    listener: Option<EventSubscriber>,
     closed: bool,
     /// The node's reason for rejecting this connection.
     refused: Option<RequestError>,
@@ -69,7 +69,7 @@ struct Routes {
 
 /// The event subscriber and its pending notifications.
 #[derive(Debug)]
-struct Listener {
+struct EventSubscriber {
     events: mpsc::Sender<EventLine>,
     /// Events dropped since the last one that was queued.
     missed: u64,
@@ -97,7 +97,7 @@ impl Client {
         let (read, write) = socket::split(stream);
         let routes = Arc::new(Mutex::new(Routes::default()));
         let reading = tokio::spawn(read_lines(read, Arc::clone(&routes)));
-        Ok(Self { writer: tokio::sync::Mutex::new(write), routes, reading })
+        Ok(Self { writer: tokio::sync::Mutex::new(write), routes, reader_task: reading })
     }
 
     /// Sends a request and waits for its response. Several requests may be in flight.
@@ -110,7 +110,7 @@ impl Client {
         let id = {
             let mut routes = lock(&self.routes);
             if routes.closed {
-                return Err(routes.why_closed(io::ErrorKind::ConnectionReset));
+                return Err(routes.close_error(io::ErrorKind::ConnectionReset));
             }
             routes.last_id += 1;
             let id = routes.last_id;
@@ -121,7 +121,7 @@ impl Client {
         let written = self.writer.lock().await.write_all(&line.to_line()).await;
         // The node may have sent a reason before closing. The reader task sees it before EOF.
         let why = written.err().map_or(io::ErrorKind::UnexpectedEof, |error| error.kind());
-        let mut answer = answered.await.map_err(|_| lock(&self.routes).why_closed(why))?;
+        let mut answer = answered.await.map_err(|_| lock(&self.routes).close_error(why))?;
         if let Some(error) = answer.get_mut("error") {
             let error: RequestError =
                 serde_json::from_value(error.take()).map_err(|_| ClientError::Answer)?;
@@ -141,7 +141,7 @@ impl Client {
     /// As [`Client::request`].
     pub async fn events(&self) -> Result<mpsc::Receiver<EventLine>, ClientError> {
         let (sender, receiver) = mpsc::channel(EVENTS_WAITING_MAX);
-        lock(&self.routes).listener = Some(Listener::new(sender));
+        lock(&self.routes).listener = Some(EventSubscriber::new(sender));
         self.request(Request::Events).await?;
         Ok(receiver)
     }
@@ -149,23 +149,23 @@ impl Client {
 
 impl Drop for Client {
     fn drop(&mut self) {
-        self.reading.abort();
+        self.reader_task.abort();
     }
 }
 
 async fn read_lines(read: Reader, routes: Arc<Mutex<Routes>>) {
-    let mut lines = LineReader::new(BufReader::new(read), ANSWER_BYTES_MAX);
+    let mut lines = LineReader::new(BufReader::new(read), RESPONSE_BYTES_MAX);
     loop {
         let line = tokio::select! {
             line = lines.next() => line,
-            () = room_for_missed(&routes) => continue,
+            () = report_missed_when_ready(&routes) => continue,
         };
         let Ok(Some(Line::Whole(line))) = line else { break };
         let Ok(mut value) = serde_json::from_slice::<Value>(&line) else { break };
         if value.get("event").is_some() {
             let Ok(event) = serde_json::from_value(value) else { continue };
             if let Some(listener) = &mut lock(&routes).listener {
-                listener.tell(event);
+                listener.emit(event);
             }
         } else if let Some(id) = value.get("id").and_then(Value::as_u64) {
             let waiting = lock(&routes).waiting.remove(&id);
@@ -193,43 +193,43 @@ async fn read_lines(read: Reader, routes: Arc<Mutex<Routes>>) {
 
 /// Reports dropped events as soon as the queue has room, even if no further event arrives. Stays
 /// pending if none were dropped.
-async fn room_for_missed(routes: &Mutex<Routes>) {
-    let behind = lock(routes).listener.as_ref().and_then(Listener::behind);
+async fn report_missed_when_ready(routes: &Mutex<Routes>) {
+    let behind = lock(routes).listener.as_ref().and_then(EventSubscriber::sender_if_lagging);
     let Some(events) = behind else { return std::future::pending().await };
     let room = events.reserve().await.is_ok();
     let mut routes = lock(routes);
     match &mut routes.listener {
-        Some(listener) if room => listener.catch_up(),
+        Some(listener) if room => listener.try_report_missed(),
         // The receiver is gone.
         listener => *listener = None,
     }
 }
 
 impl Routes {
-    fn why_closed(&self, otherwise: io::ErrorKind) -> ClientError {
+    fn close_error(&self, otherwise: io::ErrorKind) -> ClientError {
         let refused = self.refused.clone().map(ClientError::Refused);
         refused.unwrap_or(ClientError::Broken(otherwise))
     }
 }
 
-impl Listener {
+impl EventSubscriber {
     const fn new(events: mpsc::Sender<EventLine>) -> Self {
         Self { events, missed: 0, missed_at: 0, stopped: None }
     }
 
     /// Queues an event, or counts it as missed.
-    fn tell(&mut self, event: EventLine) {
-        self.catch_up();
+    fn emit(&mut self, event: EventLine) {
+        self.try_report_missed();
         if self.missed > 0 {
-            return self.miss(event);
+            return self.record_missed(event);
         }
         // A closed receiver needs no count.
         if let Err(mpsc::error::TrySendError::Full(event)) = self.events.try_send(event) {
-            self.miss(event);
+            self.record_missed(event);
         }
     }
 
-    fn miss(&mut self, event: EventLine) {
+    fn record_missed(&mut self, event: EventLine) {
         self.missed_at = event.at;
         match event.event {
             NodeEvent::Stopped => self.stopped = Some(event),
@@ -240,7 +240,7 @@ impl Listener {
     }
 
     /// Queues the count of missed events if there is room.
-    fn catch_up(&mut self) {
+    fn try_report_missed(&mut self) {
         if self.missed > 0
             && let Ok(room) = self.events.clone().try_reserve_owned()
             && let Some(missed) = self.take_missed()
@@ -256,7 +256,7 @@ impl Listener {
     }
 
     /// Returns the channel to wait on if missed events are still to be reported.
-    fn behind(&self) -> Option<mpsc::Sender<EventLine>> {
+    fn sender_if_lagging(&self) -> Option<mpsc::Sender<EventLine>> {
         (self.missed > 0).then(|| self.events.clone())
     }
 }

@@ -18,7 +18,7 @@ const IN_FLIGHT_MAX: usize = 64;
 /// Maximum lines queued for a slow client.
 const LINES_WAITING_MAX: usize = 64;
 /// Grace period for a client to read the remaining lines after the node has stopped.
-const LAST_LINES: Duration = Duration::from_secs(5);
+const DRAIN_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// Behaviour when the reader reaches EOF.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -70,7 +70,7 @@ where
         events: None,
     };
     if let EventsFrom::Start(events) = from {
-        session.listen(events);
+        session.subscribe(events);
     }
     let result = tokio::select! {
         result = session.read(LineReader::new(reader, LINE_BYTES_MAX)) => result,
@@ -79,16 +79,16 @@ where
     };
     let nobody_reads = async {
         handle.stopped().await;
-        tokio::time::sleep(LAST_LINES).await;
+        tokio::time::sleep(DRAIN_TIMEOUT).await;
     };
     tokio::select! {
-        () = write_the_rest(session, writing, &handle, at_end) => {}
+        () = drain_session(session, writing, &handle, at_end) => {}
         () = nobody_reads => {}
     }
     result
 }
 
-async fn write_the_rest(
+async fn drain_session(
     mut session: Session,
     mut writing: JoinSet<()>,
     handle: &Handle,
@@ -124,22 +124,22 @@ impl Session {
                 Line::TooLong(_) => Err((None, too_long())),
             };
             match parsed {
-                Ok(RequestLine { id, request }) => self.take(id, request).await,
-                Err((id, error)) => self.answer(id, Err(error)).await,
+                Ok(RequestLine { id, request }) => self.handle_request(id, request).await,
+                Err((id, error)) => self.respond(id, Err(error)).await,
             }
         }
         Ok(())
     }
 
-    async fn take(&mut self, id: u64, request: Request) {
+    async fn handle_request(&mut self, id: u64, request: Request) {
         let permit = Arc::clone(&self.in_flight).acquire_owned().await;
         let permit = permit.expect("the semaphore is never closed");
         let events = matches!(request, Request::Events);
         // Submit before spawning the task, so that requests take effect in line order.
         let pending = self.handle.submit(request).await;
         if events {
-            self.answer(Some(id), pending.outcome().await).await;
-            self.listen(self.handle.events());
+            self.respond(Some(id), pending.outcome().await).await;
+            self.subscribe(self.handle.events());
             return;
         }
         let lines = self.lines.clone();
@@ -150,11 +150,11 @@ impl Session {
         });
     }
 
-    async fn answer(&self, id: Option<u64>, outcome: Result<Response, RequestError>) {
+    async fn respond(&self, id: Option<u64>, outcome: Result<Response, RequestError>) {
         let _client_gone = self.lines.send(AnswerLine { id, outcome }.to_line()).await;
     }
 
-    fn listen(&mut self, events: Events) {
+    fn subscribe(&mut self, events: Events) {
         if self.events.is_none() {
             let lines = self.lines.clone();
             self.events = Some(tokio::spawn(forward_events(events, lines)));

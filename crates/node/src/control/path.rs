@@ -10,32 +10,32 @@ use tortalk_model::entropy::Entropy as _;
 use crate::entropy::OsEntropy;
 
 /// True if the OS exposes descriptors as paths (`/proc/self/fd`).
-const NAMES_DESCRIPTORS: bool = cfg!(any(target_os = "linux", target_os = "android"));
+const HAS_PROC_FD: bool = cfg!(any(target_os = "linux", target_os = "android"));
 /// The maximum length of a Unix socket path. The address holds 108 bytes on Linux and 104 on macOS
 /// and others, including the terminating NUL.
-const PATH_BYTES_MAX: usize = if NAMES_DESCRIPTORS { 107 } else { 103 };
+const PATH_BYTES_MAX: usize = if HAS_PROC_FD { 107 } else { 103 };
 
 /// A short path to a socket in a directory of any depth. Valid until dropped.
 #[derive(Debug)]
 pub struct SocketPath {
     path: PathBuf,
-    _way: Way,
+    _alias: DirAlias,
 }
 
 /// The alias through which a directory with an overlong path is reached.
 #[derive(Debug)]
-enum Way {
-    Straight,
+enum DirAlias {
+    Direct,
     /// An open descriptor of the directory.
     Descriptor(#[expect(dead_code, reason = "it has to stay open")] File),
     /// A symlink in the temporary directory.
-    Link(#[expect(dead_code, reason = "it goes with this")] Link),
+    Symlink(#[expect(dead_code, reason = "it goes with this")] TempSymlink),
 }
 
 #[derive(Debug)]
-struct Link(PathBuf);
+struct TempSymlink(PathBuf);
 
-impl Drop for Link {
+impl Drop for TempSymlink {
     fn drop(&mut self) {
         if let Err(error) = fs::remove_file(&self.0) {
             tracing::debug!(%error, "cannot remove the symlink to the profile folder");
@@ -52,9 +52,9 @@ impl SocketPath {
     pub fn in_folder(dir: &Path, name: &str) -> io::Result<Self> {
         let path = dir.join(name);
         if path.as_os_str().len() <= PATH_BYTES_MAX {
-            return Ok(Self { path, _way: Way::Straight });
+            return Ok(Self { path, _alias: DirAlias::Direct });
         }
-        if NAMES_DESCRIPTORS { Self::by_descriptor(dir, name) } else { Self::by_link(dir, name) }
+        if HAS_PROC_FD { Self::by_descriptor(dir, name) } else { Self::by_symlink(dir, name) }
     }
 
     /// Returns the path to pass to the OS.
@@ -65,17 +65,17 @@ impl SocketPath {
     fn by_descriptor(dir: &Path, name: &str) -> io::Result<Self> {
         let folder = File::open(dir)?;
         let path = PathBuf::from(format!("/proc/self/fd/{}/{name}", folder.as_raw_fd()));
-        Ok(Self { path, _way: Way::Descriptor(folder) })
+        Ok(Self { path, _alias: DirAlias::Descriptor(folder) })
     }
 
-    fn by_link(dir: &Path, name: &str) -> io::Result<Self> {
+    fn by_symlink(dir: &Path, name: &str) -> io::Result<Self> {
         // The name is unpredictable, so no other user can have created it, and in a shared
         // directory no other user can replace it.
         let random: [u8; 8] = OsEntropy.bytes();
         let link = format!("tt-{}", data_encoding::HEXLOWER.encode(&random));
         let link = std::env::temp_dir().join(link);
         std::os::unix::fs::symlink(std::path::absolute(dir)?, &link)?;
-        Ok(Self { path: link.join(name), _way: Way::Link(Link(link)) })
+        Ok(Self { path: link.join(name), _alias: DirAlias::Symlink(TempSymlink(link)) })
     }
 }
 
@@ -90,7 +90,7 @@ mod tests {
         let folder = tempfile::tempdir().expect("a folder");
         let deep = folder.path().join("d".repeat(120));
         fs::create_dir(&deep).expect("a deep one");
-        for way in [SocketPath::by_descriptor, SocketPath::by_link] {
+        for way in [SocketPath::by_descriptor, SocketPath::by_symlink] {
             let (here, there) = (way(&deep, "s").expect("a name"), way(&deep, "s").expect("one"));
             assert!(here.path().as_os_str().len() <= PATH_BYTES_MAX);
             let _listener = UnixListener::bind(here.path()).expect("it is short enough");

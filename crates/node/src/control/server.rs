@@ -18,7 +18,7 @@ use crate::handle::Handle;
 /// Maximum concurrent clients.
 const CLIENTS_MAX: usize = 64;
 /// A client that has not read for this long can be evicted to make room for a new one.
-const STUCK_FOR: Duration = Duration::from_secs(1);
+const STALL_TIMEOUT: Duration = Duration::from_secs(1);
 /// Maximum time a client that does not read can delay shutdown.
 const FLUSH_MAX: Duration = Duration::from_secs(1);
 
@@ -58,7 +58,7 @@ impl ControlSocket {
     /// Serves clients until the node stops, then flushes their pending output.
     pub(crate) async fn serve(mut self, handle: Handle) {
         let mut clients = JoinSet::new();
-        let mut places: Vec<Place> = Vec::new();
+        let mut places: Vec<ClientSlot> = Vec::new();
         loop {
             let accepted = tokio::select! {
                 accepted = self.accept() => accepted,
@@ -70,13 +70,13 @@ impl ControlSocket {
             }
             while clients.try_join_next().is_some() {}
             places.retain(|place| !place.client.is_finished());
-            if places.len() >= CLIENTS_MAX && !free_one(&mut places) {
-                turn_away(&accepted);
+            if places.len() >= CLIENTS_MAX && !evict_stalled_client(&mut places) {
+                reject_busy(&accepted);
                 continue;
             }
             let (read, write) = socket::split(accepted);
-            let stuck = Stuck::default();
-            let write = Watched { writer: write, stuck: Arc::clone(&stuck) };
+            let stuck = StalledSince::default();
+            let write = StallTrackingWriter { writer: write, stuck: Arc::clone(&stuck) };
             let (read, from) = (BufReader::new(read), EventsFrom::Request);
             let served = lines::serve(handle.clone(), read, write, from, AtEnd::Close);
             let client = clients.spawn(async move {
@@ -84,7 +84,7 @@ impl ControlSocket {
                     tracing::debug!(%error, "a control client disconnected");
                 }
             });
-            places.push(Place { client, stuck });
+            places.push(ClientSlot { client, stuck });
         }
         let flushed = async { while clients.join_next().await.is_some() {} };
         let _slow_client = tokio::time::timeout(FLUSH_MAX, flushed).await;
@@ -105,21 +105,21 @@ impl ControlSocket {
 }
 
 /// A connected client.
-struct Place {
+struct ClientSlot {
     client: AbortHandle,
-    stuck: Stuck,
+    stuck: StalledSince,
 }
 
 /// The time since which writes to a client have been blocked, if they are.
-type Stuck = Arc<Mutex<Option<Instant>>>;
+type StalledSince = Arc<Mutex<Option<Instant>>>;
 
 /// Evicts the client that has been stalled longest, if for long enough. A client that was merely
 /// suspended can reconnect and query what it missed.
-fn free_one(places: &mut Vec<Place>) -> bool {
-    let since = |place: &Place| *place.stuck.lock().unwrap_or_else(PoisonError::into_inner);
+fn evict_stalled_client(places: &mut Vec<ClientSlot>) -> bool {
+    let since = |place: &ClientSlot| *place.stuck.lock().unwrap_or_else(PoisonError::into_inner);
     let stuck = places.iter().enumerate().filter_map(|(at, place)| Some((since(place)?, at)));
     let Some((since, at)) = stuck.min() else { return false };
-    if since.elapsed() < STUCK_FOR {
+    if since.elapsed() < STALL_TIMEOUT {
         return false;
     }
     tracing::info!("disconnected a control client that was not reading, to make room for another");
@@ -128,26 +128,26 @@ fn free_one(places: &mut Vec<Place>) -> bool {
 }
 
 /// Rejects a connection with a busy error. The send buffer is still empty, so this cannot block.
-fn turn_away(stream: &Stream) {
+fn reject_busy(stream: &Stream) {
     let message = format!(
         "too many clients are connected to torTalk on this profile (limit {CLIENTS_MAX}): close \
          one and try again"
     );
     let outcome = Err(RequestError::new(ErrorKind::Busy, message));
     let line = AnswerLine::<Response> { id: None, outcome }.to_line();
-    if let Err(error) = socket::say_at_once(stream, &line) {
+    if let Err(error) = socket::send_nonblocking(stream, &line) {
         tracing::debug!(%error, "cannot tell a control client why it was rejected");
     }
 }
 
 /// A writer that records since when it has been blocked.
-struct Watched<W> {
+struct StallTrackingWriter<W> {
     writer: W,
-    stuck: Stuck,
+    stuck: StalledSince,
 }
 
-impl<W: AsyncWrite + Unpin> Watched<W> {
-    fn note<T>(&self, poll: Poll<T>) -> Poll<T> {
+impl<W: AsyncWrite + Unpin> StallTrackingWriter<W> {
+    fn record_poll<T>(&self, poll: Poll<T>) -> Poll<T> {
         let mut stuck = self.stuck.lock().unwrap_or_else(PoisonError::into_inner);
         match poll {
             Poll::Ready(_) => *stuck = None,
@@ -160,19 +160,19 @@ impl<W: AsyncWrite + Unpin> Watched<W> {
     }
 }
 
-impl<W: AsyncWrite + Unpin> AsyncWrite for Watched<W> {
+impl<W: AsyncWrite + Unpin> AsyncWrite for StallTrackingWriter<W> {
     fn poll_write(
         mut self: Pin<&mut Self>,
         context: &mut Context<'_>,
         bytes: &[u8],
     ) -> Poll<io::Result<usize>> {
         let poll = Pin::new(&mut self.writer).poll_write(context, bytes);
-        self.note(poll)
+        self.record_poll(poll)
     }
 
     fn poll_flush(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<io::Result<()>> {
         let poll = Pin::new(&mut self.writer).poll_flush(context);
-        self.note(poll)
+        self.record_poll(poll)
     }
 
     fn poll_shutdown(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<io::Result<()>> {

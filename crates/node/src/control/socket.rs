@@ -8,6 +8,10 @@ mod unix;
 mod windows;
 
 #[cfg(unix)]
-pub(super) use unix::{Listener, Reader, Stream, Writer, connect, is_owner, say_at_once, split};
+pub(super) use unix::{
+    Listener, Reader, Stream, Writer, connect, is_owner, send_nonblocking, split,
+};
 #[cfg(windows)]
-pub(super) use windows::{Listener, Reader, Stream, Writer, connect, is_owner, say_at_once, split};
+pub(super) use windows::{
+    Listener, Reader, Stream, Writer, connect, is_owner, send_nonblocking, split,
+};

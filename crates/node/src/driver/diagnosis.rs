@@ -5,7 +5,7 @@ use std::time::{Duration, Instant};
 
 use tortalk_engine::Core;
 use tortalk_keys::link_auth::Role;
-use tortalk_mesh::{ClockOwner, Way};
+use tortalk_mesh::{ClockOwner, Transport};
 use tortalk_model::InstanceId;
 use tortalk_store::StoreError;
 
@@ -24,8 +24,8 @@ impl NodeDriver {
         let linked: BTreeSet<InstanceId> = core.links().map(|to| to.instance_id).collect();
         let links = core.links().map(|to| LinkLine {
             address: match to.way {
-                Way::Address(address) => address.to_string(),
-                Way::Onion => OVER_TOR.to_owned(),
+                Transport::Address(address) => address.to_string(),
+                Transport::Onion => OVER_TOR.to_owned(),
             },
             instance: to.instance_id.to_string(),
             dialled: to.role == Role::Initiator,
@@ -37,7 +37,7 @@ impl NodeDriver {
         let Some(links) = &self.context.links else {
             return Ok(Response::Diagnosis(Box::new(diagnosis)));
         };
-        let seen = links.observed().seen();
+        let seen = links.net_stats().snapshot();
         diagnosis.crowded = seen.crowded;
         diagnosis.accepted = seen.accepted;
         let beacons = seen.beacons.into_iter().map(|count| BeaconLine {

@@ -47,7 +47,7 @@ impl Driver for NodeDriver {
     }
 
     fn location(&self) -> Option<Vec<u8>> {
-        self.profile.place()
+        self.profile.location()
     }
 
     fn next_input(&mut self, core: &Core) -> Option<EngineInput<ChannelResponder>> {
@@ -103,15 +103,15 @@ impl Driver for NodeDriver {
 
     fn set_acquaintances(&mut self, acquaintances: Arc<Acquaintances>) {
         let Some(links) = self.context.links.clone() else { return };
-        links.get_acquainted(Arc::clone(&acquaintances));
+        links.set_acquaintances(Arc::clone(&acquaintances));
         self.context.runtime.spawn_blocking(move || {
             acquaintances.prepare();
-            links.begin_to_answer();
+            links.start_accepting();
         });
     }
 
     fn set_onion_access(&mut self, access: Access) {
-        self.context.onions.let_in(access);
+        self.context.onions.set_access(access);
     }
 
     fn send_beacon(&mut self) {
@@ -163,14 +163,15 @@ impl NodeDriver {
             }
             DriverEvent::Moved(instance_id) => {
                 if let Some(links) = &self.context.links {
-                    links.rename(instance_id);
+                    links.set_instance_id(instance_id);
                 }
                 EngineInput::Moved(instance_id)
             }
             DriverEvent::Net(NetEvent::Relay(report)) => {
                 let weight = report.weight();
                 // Reports from a connection that was closed meanwhile are dropped.
-                let input = self.context.relays.as_mut().and_then(|relays| relays.take(report));
+                let input =
+                    self.context.relays.as_mut().and_then(|relays| relays.accept_report(report));
                 input.map_or(EngineInput::Handled { weight }, |input| EngineInput::Relay {
                     input,
                     weight,
@@ -190,7 +191,7 @@ impl NodeDriver {
     /// Supplies the onion keys once a Tor usable for links is available.
     fn give_onion_keys(&mut self) {
         match self.profile.onion_keys(&mut OsEntropy) {
-            Ok(keys) => self.context.onions.have_keys(keys.clone()),
+            Ok(keys) => self.context.onions.set_keys(keys.clone()),
             Err(error) => tracing::error!("links over Tor are unavailable: {error}"),
         }
     }

@@ -8,7 +8,7 @@ use tortalk_settings::{Change, Settings};
 use tortalk_store::StoreError;
 
 use super::NodeDriver;
-use super::settings::word;
+use super::settings::visibility_str;
 use crate::control::event::NodeEvent;
 use crate::control::protocol::{
     ContactRelay, ErrorKind, RelayState, Request, RequestError, Response, Status,
@@ -27,7 +27,7 @@ impl Host for NodeDriver {
         self.validate_change(request)
     }
 
-    fn conclude_change(
+    fn finish_settings_change(
         &mut self,
         core: &mut Core,
         change: Self::SettingsChange,
@@ -37,12 +37,12 @@ impl Host for NodeDriver {
 
     fn save_name(&mut self, name: String) -> Result<(), RequestError> {
         self.in_force.user.username = Some(name.clone());
-        self.keep_setting("user", "username", name)
+        self.persist_setting("user", "username", name)
     }
 
     fn save_visibility(&mut self, visibility: Visibility) -> Result<(), RequestError> {
         self.show_to(visibility);
-        self.keep_setting("network", "visibility", word(visibility).to_owned())
+        self.persist_setting("network", "visibility", visibility_str(visibility).to_owned())
     }
 
     fn handle_request(
@@ -63,7 +63,7 @@ impl Host for NodeDriver {
             Request::Set { .. } | Request::AddRelay { .. } | Request::RemoveRelay { .. } => {
                 self.change_settings(core, request)
             }
-            Request::Safety => Ok(self.safety_answer(core)),
+            Request::Safety => Ok(self.safety_response(core)),
             Request::SetSafety { on } => self.set_safety(core, *on),
             Request::NewCircuits => self.new_circuits(core),
             Request::Trust { interface, yes } => self.trust(core, interface, *yes),
@@ -99,7 +99,7 @@ impl Host for NodeDriver {
     }
 
     fn relays_missing_from_invite(&self, named: &[RelayAddress]) -> Vec<String> {
-        self.relays_left_out(named)
+        self.relays_omitted_from_invite(named)
     }
 }
 

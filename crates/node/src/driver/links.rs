@@ -3,15 +3,15 @@
 use std::collections::BTreeMap;
 
 use tortalk_mesh::{LinkAction, LinkId};
-use tortalk_net::links::{LinkOrder, Orders};
+use tortalk_net::links::{LinkCommand, LinkCommandSender};
 use tortalk_wire::Frame;
 
 /// Every link between its `LinkUp` and its `LinkDown`.
 #[derive(Debug, Default)]
-pub(super) struct LinkTable(BTreeMap<LinkId, Orders>);
+pub(super) struct LinkTable(BTreeMap<LinkId, LinkCommandSender>);
 
 impl LinkTable {
-    pub(super) fn insert(&mut self, link: LinkId, orders: Orders) {
+    pub(super) fn insert(&mut self, link: LinkId, orders: LinkCommandSender) {
         self.0.insert(link, orders);
     }
 
@@ -29,21 +29,21 @@ impl LinkTable {
                     together.entry(link).or_default().push(frame);
                     continue;
                 }
-                LinkAction::Admit(link) => (link, LinkOrder::Admit),
-                LinkAction::Close(link, reason) => (link, LinkOrder::Close(reason)),
-                LinkAction::Drop(link) => (link, LinkOrder::Drop),
+                LinkAction::Admit(link) => (link, LinkCommand::Admit),
+                LinkAction::Close(link, reason) => (link, LinkCommand::Close(reason)),
+                LinkAction::Drop(link) => (link, LinkCommand::Drop),
             };
             if let Some(frames) = together.remove(&link) {
-                self.order(link, LinkOrder::Send(frames));
+                self.order(link, LinkCommand::Send(frames));
             }
             self.order(link, order);
         }
         for (link, frames) in together {
-            self.order(link, LinkOrder::Send(frames));
+            self.order(link, LinkCommand::Send(frames));
         }
     }
 
-    fn order(&self, link: LinkId, order: LinkOrder) {
+    fn order(&self, link: LinkId, order: LinkCommand) {
         if let Some(orders) = self.0.get(&link) {
             // The link may have just closed. Its LinkDown follows.
             let _ended = orders.send(order);

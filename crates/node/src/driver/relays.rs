@@ -1,12 +1,12 @@
 //! Connects the state machine to relay connections and to the configured relays.
 
-use tortalk_engine::{Core, relay_state, where_is};
+use tortalk_engine::{Core, format_relay_address, relay_state};
 use tortalk_keys::relay::{Authority, RelayAddress};
 use tortalk_mesh::Read as _;
-use tortalk_mesh::relay::RelayDown;
+use tortalk_mesh::relay_io::RelayDown;
 use tortalk_model::limits::INVITE_RELAYS_MAX;
 use tortalk_model::{RelayKey, UnixMillis};
-use tortalk_net::relays::{Condition, OwnRelay, has_onion, own_relays};
+use tortalk_net::relays::{OwnRelay, RelayConnState, has_onion, own_relays};
 use tortalk_settings::{SETTINGS_FILE, Settings};
 use tortalk_store::StoreError;
 
@@ -26,7 +26,7 @@ impl NodeDriver {
         let own = self.context.own_relays.iter_mut();
         let up = own.filter(|own| own.told == Some(RelayState::Up));
         let news: Vec<_> =
-            up.filter_map(|own| news_of(own, RelayState::Connecting, None)).collect();
+            up.filter_map(|own| state_change_event(own, RelayState::Connecting, None)).collect();
         news.into_iter().for_each(|event| self.tell(event));
     }
 
@@ -47,7 +47,7 @@ impl NodeDriver {
             return changed.then_some(NodeEvent::ContactRelay {});
         };
         let reason = self.reason(core, &self.context.own_relays[index].authority);
-        news_of(&mut self.context.own_relays[index], state, reason)
+        state_change_event(&mut self.context.own_relays[index], state, reason)
     }
 
     /// One of a contact's relays, with the result of the last attempt to connect to it.
@@ -55,7 +55,7 @@ impl NodeDriver {
         let state = self.context.relay_states.get(&relay.key()).copied();
         let failed = state.is_some_and(|state| state != RelayState::Up);
         let reason = self.reason(core, &relay.authority()).filter(|_| failed);
-        ContactRelay::new(where_is(relay), state, reason)
+        ContactRelay::new(format_relay_address(relay), state, reason)
     }
 
     /// Returns a configured relay's URL as written in the settings.
@@ -75,16 +75,16 @@ impl NodeDriver {
         self.context.own_relays = own_relays(settings).into_iter().map(known).collect();
         if let Some(links) = &self.context.links {
             let _runtime = self.context.runtime.enter();
-            links.outlet().has_onion_relay(has_onion(&self.context.own_relays));
+            links.egress().set_has_onion_relay(has_onion(&self.context.own_relays));
         }
         if let Some(relays) = &mut self.context.relays {
-            relays.change_ways(settings);
+            relays.update_tls_policies(settings);
             relays.pin(&self.context.own_relays, &self.profile.dir().join(SETTINGS_FILE));
         }
     }
 
     /// Returns the configured relays that would fit in an invite besides `named` but are not in it.
-    pub(super) fn relays_left_out(&self, named: &[RelayAddress]) -> Vec<String> {
+    pub(super) fn relays_omitted_from_invite(&self, named: &[RelayAddress]) -> Vec<String> {
         let is_named = |own: &&OwnRelay| named.iter().any(|relay| Some(relay.key()) == own.key);
         let own = &self.context.own_relays;
         let room = INVITE_RELAYS_MAX.saturating_sub(own.iter().filter(is_named).count());
@@ -106,7 +106,9 @@ impl NodeDriver {
             Ok(address) => (own.key, own.trouble) = (Some(address.key()), None),
             Err(why) => {
                 own.trouble = Some(why);
-                if let Some(event) = news_of(own, state_of(Condition::Down(why)), reason) {
+                if let Some(event) =
+                    state_change_event(own, state_of(RelayConnState::Down(why)), reason)
+                {
                     self.tell(event);
                 }
             }
@@ -115,11 +117,11 @@ impl NodeDriver {
 
     /// Returns the reason a relay is unreachable or unused, if known.
     fn reason(&self, core: &Core, relay: &Authority) -> Option<Unreached> {
-        self.context.relays.as_ref()?.reason(relay, self.time_of_others(core))
+        self.context.relays.as_ref()?.reason(relay, self.median_peer_time(core))
     }
 
     /// Returns the median time of connected peers and relays, or `None` if there are none.
-    fn time_of_others(&self, core: &Core) -> Option<UnixMillis> {
+    fn median_peer_time(&self, core: &Core) -> Option<UnixMillis> {
         let now = self.context.clock.now();
         let mut offsets: Vec<i64> = core.clock_offsets(now).into_iter().map(|(_, ms)| ms).collect();
         offsets.sort_unstable();
@@ -132,7 +134,7 @@ impl NodeDriver {
         let relays = self.context.relays.as_ref();
         let state = |key: Option<RelayKey>, trouble: Option<RelayDown>| {
             let known = key.and_then(|key| relays?.condition(&key));
-            let unknown = trouble.map_or(Condition::Connecting, Condition::Down);
+            let unknown = trouble.map_or(RelayConnState::Connecting, RelayConnState::Down);
             match state_of(known.unwrap_or(unknown)) {
                 RelayState::Up if key.is_some_and(|key| core.mesh().is_full(&key)) => {
                     RelayState::Full
@@ -148,7 +150,7 @@ impl NodeDriver {
         });
         let adopted = core.store().adopted_relays()?;
         let adopted = adopted.iter().map(|relay| RelayLine {
-            url: where_is(relay),
+            url: format_relay_address(relay),
             state: state(Some(relay.key()), None),
             reason: self.reason(core, &relay.authority()),
             adopted: true,
@@ -158,7 +160,11 @@ impl NodeDriver {
 }
 
 /// Returns the event for one of our relays, or `None` if this state was already reported.
-fn news_of(own: &mut OwnRelay, state: RelayState, reason: Option<Unreached>) -> Option<NodeEvent> {
+fn state_change_event(
+    own: &mut OwnRelay,
+    state: RelayState,
+    reason: Option<Unreached>,
+) -> Option<NodeEvent> {
     if own.told.replace(state) == Some(state) {
         return None;
     }
@@ -169,10 +175,10 @@ fn news_of(own: &mut OwnRelay, state: RelayState, reason: Option<Unreached>) -> 
     })
 }
 
-const fn state_of(condition: Condition) -> RelayState {
+const fn state_of(condition: RelayConnState) -> RelayState {
     match condition {
-        Condition::Connecting => RelayState::Connecting,
-        Condition::Up => RelayState::Up,
-        Condition::Down(why) => relay_state(why),
+        RelayConnState::Connecting => RelayState::Connecting,
+        RelayConnState::Up => RelayState::Up,
+        RelayConnState::Down(why) => relay_state(why),
     }
 }

@@ -2,17 +2,17 @@
 
 use std::collections::BTreeMap;
 
-use tortalk_engine::{Core, LinkedTo, QueryError, stranger};
-use tortalk_mesh::{Read as _, Way as LinkWay};
-use tortalk_net::safety::Shown;
+use tortalk_engine::{Core, LinkPeer, QueryError, stranger_name};
+use tortalk_mesh::{Read as _, Transport as LinkWay};
+use tortalk_net::safety::SafetyStatus;
 use tortalk_settings::{Change, Settings, Value};
 use tortalk_store::StoreError;
 use tortalk_tor::PortAddress;
 use tortalk_tor::service::ServiceState;
-use tortalk_tor::state::{self, Missing, State, Which};
+use tortalk_tor::state::{self, Missing, State, TorInstance};
 
 use super::NodeDriver;
-use super::settings::{not_kept, refused};
+use super::settings::{not_persisted, refused};
 use crate::control::event::NodeEvent;
 use crate::control::protocol::{
     ErrorKind, HeldUp, MissingTor, OnionServiceState, RelayState, RequestError, Response, Safety,
@@ -24,11 +24,11 @@ impl NodeDriver {
     /// Returns the state of Safety. If the store fails, the routes are omitted: that error is
     /// reported separately, and Safety must stay visible.
     pub(super) fn safety(&self, core: &mut Core) -> Safety {
-        let shown = self.context.safety.shown();
+        let shown = self.context.safety.status();
         Safety {
             // req: TOR-08
             on: shown.on,
-            switching: self.context.safety.wanted().on != shown.on,
+            switching: self.context.safety.desired().on != shown.on,
             tor: tor_line(&shown.tor),
             ways: self.ways(core, &shown).unwrap_or_default(),
             networks: shown.networks,
@@ -54,24 +54,24 @@ impl NodeDriver {
             value: Value::Flag(on),
         };
         match change.write(&self.settings_file()) {
-            Ok(_) => self.want_safety(core, on),
+            Ok(_) => self.request_safety(core, on),
             // Switching on takes effect even if the write fails.
             Err(error) if on => {
-                self.want_safety(core, on);
-                return Err(QueryError::Refused(not_kept(&error)));
+                self.request_safety(core, on);
+                return Err(QueryError::Refused(not_persisted(&error)));
             }
             Err(error) => return Err(QueryError::Refused(refused(&error))),
         }
-        Ok(self.safety_answer(core))
+        Ok(self.safety_response(core))
     }
 
     /// Passes the user's choice to the components that open connections. Only a request leads here.
     // req: TOR-09
-    pub(super) fn want_safety(&mut self, core: &mut Core, on: bool) {
-        if self.context.safety.want(|wanted| wanted.on = on) {
+    pub(super) fn request_safety(&mut self, core: &mut Core, on: bool) {
+        if self.context.safety.update_desired(|wanted| wanted.on = on) {
             self.in_force.server.safety_mode = on;
         }
-        self.tell_safety(core);
+        self.emit_safety(core);
     }
 
     /// Trusts or distrusts an interface's current network, immediately and persistently.
@@ -103,41 +103,41 @@ impl NodeDriver {
                 Change::Distrust(network)
             };
             let written = change.write(&self.settings_file());
-            written.map_err(|error| QueryError::Refused(not_kept(&error)))?;
+            written.map_err(|error| QueryError::Refused(not_persisted(&error)))?;
         }
         Ok(Response::Safety(Box::new(Safety { networks: now, ..self.safety(core) })))
     }
 
     pub(super) fn new_circuits(&mut self, core: &mut Core) -> Result<Response, QueryError> {
-        if self.context.safety.is_alone() {
+        if self.context.safety.is_offline() {
             return Err(offline());
         }
-        self.context.safety.want(|wanted| wanted.circuits += 1);
-        Ok(self.safety_answer(core))
+        self.context.safety.update_desired(|wanted| wanted.circuits += 1);
+        Ok(self.safety_response(core))
     }
 
-    pub(super) fn safety_answer(&self, core: &mut Core) -> Response {
+    pub(super) fn safety_response(&self, core: &mut Core) -> Response {
         Response::Safety(Box::new(self.safety(core)))
     }
 
     /// Emits a Safety event if the state has changed.
-    pub(super) fn look_after_safety(&mut self, core: &mut Core) {
-        if self.context.safety.has_moved() {
-            self.tell_safety(core);
+    pub(super) fn poll_safety(&mut self, core: &mut Core) {
+        if self.context.safety.take_changed() {
+            self.emit_safety(core);
         }
     }
 
-    fn tell_safety(&mut self, core: &mut Core) {
+    fn emit_safety(&mut self, core: &mut Core) {
         let safety = self.safety(core);
         self.tell(NodeEvent::Safety(Box::new(safety)));
     }
 
     /// Lists the routes to our relays, then to linked peers. Each peer appears once, with its most
     /// recent link.
-    fn ways(&self, core: &mut Core, shown: &Shown) -> Result<Vec<WayLine>, StoreError> {
-        let set = self.context.own_relays.iter().map(|own| shown.way_to(&own.authority));
+    fn ways(&self, core: &mut Core, shown: &SafetyStatus) -> Result<Vec<WayLine>, StoreError> {
+        let set = self.context.own_relays.iter().map(|own| shown.route_to(&own.authority));
         let adopted = core.store().adopted_relays()?;
-        let adopted = adopted.iter().map(|relay| shown.way_to(&relay.authority()));
+        let adopted = adopted.iter().map(|relay| shown.route_to(&relay.authority()));
         let ways: Vec<Way> = set.chain(adopted).collect();
         let relays = self.own_relays(core)?.into_iter().zip(ways);
         let mut lines: Vec<WayLine> = relays
@@ -149,25 +149,25 @@ impl NodeDriver {
             })
             .collect();
         let linked: BTreeMap<_, _> =
-            core.links().map(|to| (to.identity, self.way_of(to))).collect();
+            core.links().map(|to| (to.identity, self.link_route(to))).collect();
         for (identity, way) in linked {
             let (what, name) = match core.contact_name(&identity)? {
                 Some(name) => (WayTo::Contact, name),
-                None => (WayTo::Neighbour, stranger(&identity)),
+                None => (WayTo::Neighbour, stranger_name(&identity)),
             };
             lines.push(WayLine { what, name, way, up: true });
         }
         Ok(lines)
     }
 
-    fn way_of(&self, link: &LinkedTo) -> Way {
-        let outlet = self.context.links.as_ref().map(|links| links.outlet());
+    fn link_route(&self, link: &LinkPeer) -> Way {
+        let outlet = self.context.links.as_ref().map(|links| links.egress());
         match link.way {
             LinkWay::Onion => Way::Onion,
-            LinkWay::Address(at) if outlet.is_some_and(|outlet| outlet.is_near(&at)) => {
+            LinkWay::Address(at) if outlet.is_some_and(|outlet| outlet.is_local_address(&at)) => {
                 Way::Network
             }
-            LinkWay::Address(at) if outlet.is_some_and(|outlet| outlet.is_far(&at)) => Way::Tor,
+            LinkWay::Address(at) if outlet.is_some_and(|outlet| outlet.needs_tor(&at)) => Way::Tor,
             LinkWay::Address(_) => Way::Direct,
         }
     }
@@ -191,10 +191,10 @@ fn tor_line(tor: &State) -> TorLine {
             }
         }
         // req: TOR-26
-        State::Working { which: Which::Private } => {
+        State::Working { which: TorInstance::Private } => {
             TorLine { which: Some(WhichTor::Private), ..line(TorState::Working) }
         }
-        State::Working { which: Which::Running { socks, control } } => TorLine {
+        State::Working { which: TorInstance::Running { socks, control } } => TorLine {
             which: Some(WhichTor::Running),
             socks: Some(port(socks)),
             control: Some(*control),
@@ -205,21 +205,21 @@ fn tor_line(tor: &State) -> TorLine {
     }
 }
 
-fn with_held_up(line: TorLine, held_up: &state::HeldUp) -> TorLine {
+fn with_held_up(line: TorLine, held_up: &state::StallReason) -> TorLine {
     let held = |held_up, line| TorLine { held_up: Some(held_up), ..line };
     match held_up {
-        state::HeldUp::Clock { seconds_ahead } => {
+        state::StallReason::Clock { seconds_ahead } => {
             held(HeldUp::Clock, TorLine { clock_ahead_s: *seconds_ahead, ..line })
         }
-        state::HeldUp::NoNetwork => held(HeldUp::NoNetwork, line),
-        state::HeldUp::Blocked => held(HeldUp::Blocked, line),
-        state::HeldUp::Transport { name } => {
+        state::StallReason::NoNetwork => held(HeldUp::NoNetwork, line),
+        state::StallReason::Blocked => held(HeldUp::Blocked, line),
+        state::StallReason::Transport { name } => {
             held(HeldUp::Transport, TorLine { transport: Some(name.clone()), ..line })
         }
-        state::HeldUp::Unproved { socks } => {
+        state::StallReason::Unproved { socks } => {
             held(HeldUp::Unproved, TorLine { socks: Some(port(socks)), ..line })
         }
-        state::HeldUp::Stalled { said } => {
+        state::StallReason::Stalled { said } => {
             held(HeldUp::Stalled, TorLine { said: Some(said.clone()), ..line })
         }
         _ => held(HeldUp::Other, line),

@@ -24,7 +24,7 @@ use crate::profile::check_onions;
 
 /// The category of a settings change.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Matter {
+enum ChangeKind {
     Name,
     Visibility,
     Receipts,
@@ -32,15 +32,15 @@ enum Matter {
     Relays,
     Safety,
     /// A setting that takes effect after a restart.
-    Start,
+    NeedsRestart,
 }
 
-impl Matter {
+impl ChangeKind {
     fn of(change: &Change) -> Self {
         let (section, key) = match change {
             Change::Set { section, key, .. } | Change::Reset { section, key } => (section, key),
             Change::AddRelay { .. } | Change::RemoveRelay { .. } => return Self::Relays,
-            Change::Trust(_) | Change::Distrust(_) => return Self::Start,
+            Change::Trust(_) | Change::Distrust(_) => return Self::NeedsRestart,
         };
         match (section.as_str(), key.as_str()) {
             ("user", "username") => Self::Name,
@@ -49,7 +49,7 @@ impl Matter {
             ("messages", _) => Self::Receipts,
             ("server", "url") => Self::Relays,
             ("server", "safety_mode") => Self::Safety,
-            _ => Self::Start,
+            _ => Self::NeedsRestart,
         }
     }
 }
@@ -79,17 +79,19 @@ impl NodeDriver {
         for bridge in settings.tor.bridges.iter().filter(|bridge| !known.contains(bridge)) {
             check_bridge(bridge).map_err(|error| bad(&error))?;
         }
-        let command = match Matter::of(&change) {
-            Matter::Name => {
+        let command = match ChangeKind::of(&change) {
+            ChangeKind::Name => {
                 Command::SetOwnName { name: settings.user.username.clone().unwrap_or_default() }
             }
-            Matter::Visibility => Command::SetVisibility(seen_by(settings.network.visibility)),
-            Matter::Carrying => Command::SetCarry(settings.network.carry),
-            Matter::Receipts => Command::SetReceipts {
+            ChangeKind::Visibility => {
+                Command::SetVisibility(mesh_visibility(settings.network.visibility))
+            }
+            ChangeKind::Carrying => Command::SetCarry(settings.network.carry),
+            ChangeKind::Receipts => Command::SetReceipts {
                 read: settings.messages.read_receipts,
                 requests: settings.messages.request_receipts,
             },
-            Matter::Relays | Matter::Safety | Matter::Start => return Ok(None),
+            ChangeKind::Relays | ChangeKind::Safety | ChangeKind::NeedsRestart => return Ok(None),
         };
         Ok(Some((command, Box::new((change, settings)))))
     }
@@ -101,28 +103,28 @@ impl NodeDriver {
         config: &mut MeshConfig,
         (change, settings): (Change, Settings),
     ) -> Result<Response, RequestError> {
-        match Matter::of(&change) {
-            Matter::Name => {
+        match ChangeKind::of(&change) {
+            ChangeKind::Name => {
                 config.name = settings.user.username.clone().unwrap_or_default();
                 self.in_force.user = settings.user;
             }
-            Matter::Visibility => {
-                config.visibility = seen_by(settings.network.visibility);
+            ChangeKind::Visibility => {
+                config.visibility = mesh_visibility(settings.network.visibility);
                 self.show_to(config.visibility);
             }
-            Matter::Carrying => {
+            ChangeKind::Carrying => {
                 config.carry = settings.network.carry;
                 self.in_force.network.carry = settings.network.carry;
             }
-            Matter::Receipts => {
+            ChangeKind::Receipts => {
                 config.read_receipts = settings.messages.read_receipts;
                 config.request_receipts = settings.messages.request_receipts;
                 self.in_force.messages = settings.messages;
             }
-            Matter::Relays | Matter::Safety | Matter::Start => {}
+            ChangeKind::Relays | ChangeKind::Safety | ChangeKind::NeedsRestart => {}
         }
         let written = change.write(&self.settings_file());
-        written.map(|settings| self.settings_line(&settings)).map_err(|error| not_kept(&error))
+        written.map(|settings| self.settings_line(&settings)).map_err(|error| not_persisted(&error))
     }
 
     /// Applies a change that does not involve the state machine.
@@ -135,13 +137,13 @@ impl NodeDriver {
         let settings = change.write(&self.settings_file());
         let settings = settings.map_err(|error| QueryError::Refused(refused(&error)))?;
         self.apply_tor_settings(&settings);
-        match Matter::of(&change) {
-            Matter::Relays => {
+        match ChangeKind::of(&change) {
+            ChangeKind::Relays => {
                 self.change_own_relays(&settings);
                 self.in_force.relays.clone_from(&settings.relays);
                 self.in_force.server.url.clone_from(&settings.server.url);
             }
-            Matter::Safety => self.want_safety(core, settings.server.safety_mode),
+            ChangeKind::Safety => self.request_safety(core, settings.server.safety_mode),
             _ => {}
         }
         Ok(self.settings_line(&settings))
@@ -161,7 +163,7 @@ impl NodeDriver {
             return;
         }
         let _runtime = self.context.runtime.enter();
-        let applied = links.outlet().configure_tor(tor_options(settings, self.profile.dir()));
+        let applied = links.egress().configure_tor(tor_options(settings, self.profile.dir()));
         self.tor_change_pending = is_changed && !applied;
         if applied {
             self.in_force.tor = tor;
@@ -180,7 +182,7 @@ impl NodeDriver {
     }
 
     /// Persists a setting that is already in effect.
-    pub(super) fn keep_setting(
+    pub(super) fn persist_setting(
         &self,
         section: &str,
         key: &str,
@@ -188,7 +190,7 @@ impl NodeDriver {
     ) -> Result<(), RequestError> {
         let written =
             tortalk_settings::set(&self.settings_file(), section, key, &Value::Text(value));
-        written.map(drop).map_err(|error| not_kept(&error))
+        written.map(drop).map_err(|error| not_persisted(&error))
     }
 
     pub(super) fn settings_file(&self) -> PathBuf {
@@ -205,7 +207,7 @@ impl NodeDriver {
         Response::Settings(Box::new(SettingsLine {
             tcp_port: network.tcp_port,
             interfaces: network.interfaces.clone(),
-            interfaces_here: interfaces_here(),
+            interfaces_here: local_interface_names(),
             beacons: network.beacons,
             mdns: network.mdns,
             peers: network.peers.iter().map(ToString::to_string).collect(),
@@ -289,7 +291,7 @@ fn value_of(json: &Json) -> Option<Option<Value>> {
 }
 
 /// Converts the configured visibility to the state machine's type.
-pub(crate) const fn seen_by(visibility: tortalk_settings::Visibility) -> Visibility {
+pub(crate) const fn mesh_visibility(visibility: tortalk_settings::Visibility) -> Visibility {
     match visibility {
         tortalk_settings::Visibility::Everyone => Visibility::Everyone,
         tortalk_settings::Visibility::Contacts => Visibility::Contacts,
@@ -298,7 +300,7 @@ pub(crate) const fn seen_by(visibility: tortalk_settings::Visibility) -> Visibil
 }
 
 /// Returns the visibility's string in the settings file.
-pub(super) const fn word(value: Visibility) -> &'static str {
+pub(super) const fn visibility_str(value: Visibility) -> &'static str {
     match value {
         Visibility::Everyone => "everyone",
         Visibility::Contacts => "contacts",
@@ -319,13 +321,13 @@ pub(super) fn refused(error: &SetError) -> RequestError {
 }
 
 /// Builds the error for a change that is in effect but could not be persisted.
-pub(super) fn not_kept(error: &SetError) -> RequestError {
+pub(super) fn not_persisted(error: &SetError) -> RequestError {
     let message = format!("the change applies only until torTalk stops: {error}");
     RequestError::new(ErrorKind::SettingsFailed, message)
 }
 
 /// Returns the names of the interfaces that are up, or none if the OS query fails.
-fn interfaces_here() -> Vec<String> {
+fn local_interface_names() -> Vec<String> {
     let mut names: Vec<String> =
         interfaces::all().unwrap_or_default().into_iter().map(|found| found.name).collect();
     names.dedup();

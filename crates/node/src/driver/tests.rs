@@ -1,4 +1,4 @@
-mod programs;
+mod clients;
 mod safety;
 
 use std::time::Duration;
@@ -6,9 +6,9 @@ use std::time::Duration;
 use tempfile::TempDir;
 use tokio::sync::Notify;
 use tortalk_keys::link_auth::Role;
-use tortalk_mesh::{LinkId, PeerAuth, Visibility, Way, Write};
+use tortalk_mesh::{LinkId, PeerAuth, Transport, Visibility, Write};
 use tortalk_model::{DeviceId, IdentityKey, InstanceId, UnixMillis};
-use tortalk_net::links::LinkOrder;
+use tortalk_net::links::LinkCommand;
 
 use super::*;
 use crate::control::event::NodeEvent;
@@ -67,10 +67,10 @@ impl Bench {
             relay_states: Default::default(),
             beacon: Arc::new(Notify::new()),
             visibility: watch::channel(Visibility::Everyone).0,
-            safety: Switch::alone(&Settings::default()),
+            safety: SafetySwitch::offline(&Settings::default()),
             networks: None,
             onions: Arc::default(),
-            about: About { dir: path, port: 0, started_at: unix_now() },
+            about: NodeInfo { dir: path, port: 0, started_at: unix_now() },
         };
         let node = EventLoop::new(store, profile, config, context).unwrap();
         let mut bench = Self { node, events, inputs: to_engine, _runtime: runtime, _dir: dir };
@@ -101,7 +101,7 @@ impl Bench {
         &mut self,
         number: u64,
         identity: IdentityKey,
-    ) -> mpsc::UnboundedReceiver<LinkOrder> {
+    ) -> mpsc::UnboundedReceiver<LinkCommand> {
         let (orders, given) = mpsc::unbounded_channel();
         let up = DriverEvent::Net(NetEvent::LinkUp {
             link: LinkId(number),
@@ -114,7 +114,7 @@ impl Bench {
                 instance_id: InstanceId::from_bytes([2; 16]),
             },
             handshake_hash: [0; 64],
-            way: Way::Address(([192, 0, 2, 1], 45_454).into()),
+            way: Transport::Address(([192, 0, 2, 1], 45_454).into()),
         });
         assert!(self.inputs.try_send(up).is_ok(), "there is room");
         self.node.engine.run_batch().unwrap();
@@ -147,7 +147,7 @@ type Answered = oneshot::Receiver<Result<Response, RequestError>>;
 /// Builds a request from the client with this id.
 fn asked(asker: u64, request: Request) -> (DriverEvent, Answered) {
     let (answer, answered) = oneshot::channel();
-    (DriverEvent::Request(Asker::new(asker), Box::new(request), answer), answered)
+    (DriverEvent::Request(ClientId::new(asker), Box::new(request), answer), answered)
 }
 
 #[test]
@@ -155,9 +155,9 @@ fn the_loop_does_not_rest_while_queries_wait() {
     let mut bench = Bench::new();
     let (question, mut status) = asked(1, Request::Status);
     assert!(bench.inputs.try_send(question).is_ok(), "there is room");
-    assert!(matches!(bench.node.wait(), Woken::Input));
+    assert!(matches!(bench.node.wait(), WakeReason::Input));
     bench.node.engine.run_batch().unwrap();
-    assert!(matches!(bench.node.wait(), Woken::Question | Woken::Deadline));
+    assert!(matches!(bench.node.wait(), WakeReason::Query | WakeReason::Deadline));
     bench.node.answer(Duration::ZERO).unwrap();
     assert!(matches!(status.try_recv(), Ok(Ok(Response::Status(_)))));
 }

@@ -19,7 +19,7 @@ use crate::driver::{DriverEvent, EngineContext};
 use crate::entropy::OsEntropy;
 
 /// The retry interval for configured peers.
-const PEERS_EVERY: Duration = Duration::from_secs(30);
+const PEER_RETRY_INTERVAL: Duration = Duration::from_secs(30);
 /// Capacity of the discovery hint queue. Excess hints are dropped and will recur.
 const HINTS_WAITING_MAX: usize = 256;
 
@@ -90,10 +90,10 @@ impl Neighbourhood {
     async fn serve(&mut self, links: &Links) {
         let (mut networks, mut moves) = (self.networks().list(), self.networks().moves());
         let sender = self.discovery.sender();
-        links.observed().follow(sender.clone());
+        links.net_stats().set_beacon_source(sender.clone());
         self.apply_visibility();
         loop {
-            links.outlet().note_networks(&networks.borrow_and_update());
+            links.egress().record_networks(&networks.borrow_and_update());
             tokio::select! {
                 biased;
                 () = links.stopping() => return,
@@ -102,7 +102,7 @@ impl Neighbourhood {
                     // req: DSC-40
                     let instance_id = InstanceId::from_bytes(entropy::array(&mut OsEntropy));
                     sender.rename(instance_id);
-                    self.discovery.begin_anew();
+                    self.discovery.rotate_mdns_peer_id();
                     if self.to_engine.send(DriverEvent::Moved(instance_id)).await.is_err() {
                         return;
                     }
@@ -120,7 +120,7 @@ impl Neighbourhood {
                 Some(hint) = self.hints.recv() => {
                     let input = match hint {
                         DiscoveryEvent::Heard { address, instance_id } => {
-                            links.observed().heard(address, instance_id);
+                            links.net_stats().record_beacon(address, instance_id);
                             Input::Heard { address, instance_id }
                         }
                         DiscoveryEvent::Neighbour { address } => Input::Neighbour { address },
@@ -146,7 +146,7 @@ impl Neighbourhood {
 /// Periodically reports the configured peers to the state machine, which dials those that are not
 /// linked. With Safety on, names are not resolved, because the DNS query would leave the network in
 /// cleartext.
-pub(super) async fn name_peers(
+pub(super) async fn report_static_peers(
     peers: Vec<HostPort>,
     to_engine: mpsc::Sender<DriverEvent>,
     links: Arc<Links>,
@@ -173,17 +173,17 @@ pub(super) async fn name_peers(
             }
         }
         tokio::select! {
-            () = tokio::time::sleep(PEERS_EVERY) => {}
+            () = tokio::time::sleep(PEER_RETRY_INTERVAL) => {}
             () = links.stopping() => return,
         }
     }
 }
 
 async fn addresses_of(peer: &HostPort, links: &Links) -> Vec<SocketAddr> {
-    if let Some(addresses) = links.outlet().meant_by(&peer.host, peer.port) {
+    if let Some(addresses) = links.egress().expand_ip_literal(&peer.host, peer.port) {
         return addresses;
     }
-    match links.outlet().look_up(peer.host.clone(), peer.port).await {
+    match links.egress().resolve_name(peer.host.clone(), peer.port).await {
         Ok(addresses) => addresses,
         Err(error) => {
             tracing::debug!(%error, "cannot resolve an entry in `peers`");

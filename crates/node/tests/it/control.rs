@@ -63,7 +63,7 @@ async fn another_process_asks_listens_and_ends_the_node() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn lines_take_effect_in_order_and_bad_ones_are_told() {
+async fn lines_take_effect_in_order_and_bad_ones_get_an_error() {
     let alice = Person::new("alice");
     let a = alice.start_quiet().await;
     let path = alice.dir.join(SOCKET_FILE);
@@ -154,7 +154,7 @@ async fn a_profile_in_use_is_refused_until_its_node_has_ended() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn an_answer_behind_many_events_comes_to_who_does_not_take_them() {
+async fn unconsumed_events_do_not_block_a_response() {
     const EVENTS: u64 = 1000;
     let alice = Person::new("alice");
     let socket = UnixListener::bind(alice.dir.join(SOCKET_FILE)).unwrap();
@@ -211,7 +211,7 @@ async fn an_answer_behind_many_events_comes_to_who_does_not_take_them() {
 }
 
 /// The maximum number of concurrent clients.
-const PLACES: usize = 64;
+const CLIENTS_MAX: usize = 64;
 
 async fn status(dir: &std::path::Path) -> Result<Response, ClientError> {
     let asking = async { Client::connect(dir).await?.request(Request::Status).await };
@@ -219,11 +219,11 @@ async fn status(dir: &std::path::Path) -> Result<Response, ClientError> {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn one_program_too_many_is_told_so() {
+async fn a_client_over_the_limit_gets_a_busy_error() {
     let alice = Person::new("alice");
     let a = alice.start_quiet().await;
     let mut clients = Vec::new();
-    for _ in 0..PLACES {
+    for _ in 0..CLIENTS_MAX {
         let client = Client::connect(&alice.dir).await.unwrap();
         assert!(client.request(Request::Nearby).await.is_ok());
         clients.push(client);
@@ -243,7 +243,7 @@ async fn one_program_too_many_is_told_so() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn programs_that_do_not_read_keep_nobody_out() {
+async fn stalled_clients_do_not_block_new_ones() {
     let (alice, bob) = (Person::new("alice"), Person::new("bob"));
     let (a, b) = (alice.start_quiet().await, bob.start_quiet().await);
     a.add(&b).await;
@@ -252,7 +252,7 @@ async fn programs_that_do_not_read_keep_nobody_out() {
         a.send("bob", &"x".repeat(60_000)).await;
     }
     let mut deaf = Vec::new();
-    for _ in 0..PLACES {
+    for _ in 0..CLIENTS_MAX {
         let mut stream = UnixStream::connect(alice.dir.join(SOCKET_FILE)).await.unwrap();
         stream.write_all(b"{\"id\":1,\"do\":\"history\"}\n").await.unwrap();
         deaf.push(stream);

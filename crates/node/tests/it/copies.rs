@@ -48,7 +48,7 @@ async fn two_nodes_of_one_profile_notice_each_other_and_one_does_not_notice_itse
 /// Only the database files are overwritten, which the location fingerprint does not detect, as when
 /// a disk image is restored.
 #[tokio::test(flavor = "multi_thread")]
-async fn who_does_not_notice_that_the_store_is_older_is_told_by_a_contact() {
+async fn a_contact_reveals_an_undetected_restore() {
     let (alice, bob) = (Person::new("alice"), Person::new("bob"));
     let (mut a, mut b) = (alice.start_quiet().await, bob.start_quiet().await);
     a.add(&b).await;

@@ -10,7 +10,7 @@ use tortalk_node::control::event::NodeEvent;
 use tortalk_node::control::protocol::{OnionServiceState, Request, Response, Way};
 use tortalk_node::entropy::OsEntropy;
 use tortalk_node::profile;
-use tortalk_testkit::holds;
+use tortalk_testkit::contains_bytes;
 use tortalk_testkit::tor_network::TorNetwork;
 use tortalk_tor::socks::{ConnectError, Credentials, Destination};
 use tortalk_tor::{Options, PortAddress, Tor, onion_name};
@@ -18,7 +18,7 @@ use tortalk_tor::{Options, PortAddress, Tor, onion_name};
 use crate::support::{DEADLINE, Person, Room, Running};
 
 /// The polling interval for conditions that have no event.
-const LOOK_EVERY: Duration = Duration::from_millis(50);
+const POLL_INTERVAL: Duration = Duration::from_millis(50);
 
 /// Creates a user whose private Tor joins only the test network.
 fn person(name: &'static str, network: &TorNetwork) -> Person {
@@ -59,7 +59,7 @@ impl Running {
                 if let Some(onion) = card.contact().unwrap().onion.clone() {
                     return onion;
                 }
-                tokio::time::sleep(LOOK_EVERY).await;
+                tokio::time::sleep(POLL_INTERVAL).await;
             }
         };
         tokio::time::timeout(DEADLINE, named).await.expect("a card that names it")
@@ -93,7 +93,7 @@ impl Running {
     }
 
     /// Returns the route to each linked contact.
-    async fn ways(&self) -> Vec<(String, Way)> {
+    async fn routes(&self) -> Vec<(String, Way)> {
         match self.ask(Request::Safety).await {
             Ok(Response::Safety(safety)) => {
                 safety.ways.into_iter().map(|way| (way.name, way.way)).collect()
@@ -126,8 +126,8 @@ async fn contacts_write_over_tor_without_a_relay() {
     let id = alice.send("bob", "through any router").await;
     bob.until_received("through any router").await;
     alice.until_delivered(&id).await;
-    assert_eq!(alice.ways().await, [("bob".to_owned(), Way::Onion)]);
-    assert_eq!(bob.ways().await, [("alice".to_owned(), Way::Onion)]);
+    assert_eq!(alice.routes().await, [("bob".to_owned(), Way::Onion)]);
+    assert_eq!(bob.routes().await, [("alice".to_owned(), Way::Onion)]);
     alice.stop().await;
     // Tor has no copy of the key on disk, neither as its own file nor inside another.
     let keys =
@@ -142,7 +142,7 @@ async fn contacts_write_over_tor_without_a_relay() {
             assert!(!entry.file_name().to_string_lossy().contains("secret_key_hs"));
             let bytes = fs::read(entry.path()).unwrap_or_default();
             for key in [&keys.service, &keys.client] {
-                assert!(!holds(&bytes, key.as_slice()));
+                assert!(!contains_bytes(&bytes, key.as_slice()));
             }
         }
     }
@@ -152,7 +152,7 @@ async fn contacts_write_over_tor_without_a_relay() {
 // req: TOR-40, TOR-44
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "slow: a Tor network"]
-async fn who_is_removed_is_shut_out_and_the_others_stay_linked() {
+async fn a_removed_contact_is_shut_out_and_the_others_stay_linked() {
     let Some(network) = TorNetwork::shared() else { return };
     let people = ["alice", "bob", "carol"].map(|name| person(name, network));
     let mut alice = start(&people[0]).await;
@@ -167,7 +167,7 @@ async fn who_is_removed_is_shut_out_and_the_others_stay_linked() {
     bob.until("end", |event| matches!(event, NodeEvent::PeerDown { .. })).await;
     alice.until_onion_up().await;
     // Carol is unaffected.
-    assert_eq!(alice.ways().await, [("carol".to_owned(), Way::Onion)]);
+    assert_eq!(alice.routes().await, [("carol".to_owned(), Way::Onion)]);
     let id = carol.send("alice", "still here").await;
     carol.until_delivered(&id).await;
     bob.stop().await;
@@ -186,7 +186,7 @@ async fn who_is_removed_is_shut_out_and_the_others_stay_linked() {
         // A circuit can time out on a busy host, which says nothing about authorisation.
         let mut result = Err(ConnectError::TimedOut);
         for _ in 0..3 {
-            result = tor.connect_as(&to, &Credentials::draw(), &keys.client).await.map(drop);
+            result = tor.connect_as(&to, &Credentials::generate(), &keys.client).await.map(drop);
             if result != Err(ConnectError::TimedOut) {
                 break;
             }

@@ -173,7 +173,7 @@ async fn relays_that_are_added_and_removed_while_the_node_runs_are_used_and_left
 
 // req: REQ-29
 #[tokio::test(flavor = "multi_thread")]
-async fn who_has_no_relay_meets_somebody_over_that_of_their_invite() {
+async fn a_user_without_a_relay_adopts_the_one_in_an_invite() {
     let (address, _folder) = relay().await;
     let (alice, bob) = (Person::new("alice"), Person::new("bob"));
     let settings = format!("[[relays]]\nurl = \"http://{address}\"\n");

@@ -156,7 +156,7 @@ async fn rubbish_at_every_stage_leaves_the_node_serving() {
 // req: LIM-02, LIM-04
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "slow: it waits out the time for a handshake"]
-async fn a_thousand_open_sockets_keep_nobody_out() {
+async fn a_thousand_idle_sockets_do_not_block_peers() {
     let alice = Person::new("alice");
     let a = alice.start_quiet().await;
     let port = a.node.port();
@@ -183,7 +183,7 @@ async fn a_thousand_open_sockets_keep_nobody_out() {
 
 // req: LIM-05
 #[tokio::test(flavor = "multi_thread")]
-async fn strangers_who_prove_themselves_are_bounded_too() {
+async fn authenticated_strangers_are_bounded_too() {
     let alice = Person::new("alice");
     let a = alice.start_quiet().await;
     let port = a.node.port();

@@ -59,7 +59,7 @@ async fn a_dial_by_hand_is_enough_and_says_who_answered() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_message_to_somebody_who_is_away_arrives_when_they_come_back() {
+async fn a_message_to_an_offline_recipient_arrives_when_they_return() {
     let (alice, bob) = (Person::new("alice"), Person::new("bob"));
     let (mut a, mut b) = (alice.start_quiet().await, bob.start_quiet().await);
     a.add(&b).await;
@@ -98,7 +98,7 @@ async fn a_message_to_somebody_who_is_away_arrives_when_they_come_back() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn whoever_is_visible_to_contacts_only_does_not_answer_strangers() {
+async fn a_contacts_only_node_does_not_answer_strangers() {
     let (alice, bob) = (Person::new("alice"), Person::new("bob"));
     let (a, b) = (alice.start_quiet().await, bob.start_quiet().await);
     let set = Request::Visibility { value: Visible::Contacts };
@@ -117,7 +117,7 @@ async fn whoever_is_visible_to_contacts_only_does_not_answer_strangers() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn people_are_meant_by_name_address_or_digits_and_errors_say_why() {
+async fn contacts_resolve_by_name_address_or_digits_with_specific_errors() {
     let (alice, bob) = (Person::new("alice"), Person::new("bob"));
     let (a, b) = (alice.start_quiet().await, bob.start_quiet().await);
     a.add(&b).await;
@@ -180,7 +180,7 @@ async fn a_card_from_a_file_is_enough_to_write_to_somebody() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn who_asks_late_for_a_nodes_events_misses_nobody_who_came_before() {
+async fn a_late_first_subscriber_gets_all_events_since_startup() {
     let (alice, bob) = (Person::new("alice"), Person::new("bob"));
     let (node, b) = (alice.node(Room::new(), |_| {}).await, bob.start_quiet().await);
     let handle = node.handle();

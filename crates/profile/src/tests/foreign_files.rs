@@ -19,7 +19,7 @@ const FOREIGN: [&str; 9] = [
 fn replace_identity(dir: &Path) {
     let mut profile = open(dir, None).expect("it opens");
     let code = profile.make_recovery(&mut OsEntropy).expect("a disk");
-    let next = profile.next_person(&code, "", &mut OsEntropy).expect("the right code");
+    let next = profile.prepare_successor(&code, "", &mut OsEntropy).expect("the right code");
     let address = next.bare_address();
     profile.go_on_as(next, &mut OsEntropy).expect("a disk");
     drop(profile);

@@ -5,7 +5,7 @@ use std::os::unix::fs::symlink;
 
 use data_encoding::HEXLOWER;
 use tortalk_store::StoreError;
-use tortalk_testkit::disk::{Fault, failing};
+use tortalk_testkit::disk::{DiskFailure, inject_failure};
 
 use super::*;
 
@@ -54,7 +54,7 @@ fn assert_nothing_opens(dir: &Path, old: &ProfileKey) {
     let store = Store::open(&dir.join(STORE_FILE), old.clone(), Box::new(OsEntropy));
     assert!(matches!(store, Err(StoreError::WrongKey { .. })));
     for (path, bytes) in contents(dir) {
-        assert!(!holds(&bytes, old.as_bytes()), "{}", path.display());
+        assert!(!contains_bytes(&bytes, old.as_bytes()), "{}", path.display());
     }
 }
 
@@ -85,7 +85,7 @@ fn a_failed_sync_at_any_step_leaves_the_old_passphrase_or_the_new_one() {
         let (_parent, dir) = place();
         let profile = filled(&dir, Some(&old));
         let (expected, files, old_key) = (state(&profile), names(&dir), profile.key().clone());
-        let Some(disk) = failing(Fault::SyncsLeft(syncs)) else { return };
+        let Some(disk) = inject_failure(DiskFailure::SyncsLeft(syncs)) else { return };
         let outcome = change(profile, Some(&new));
         drop(disk);
         let applies = match &outcome {
@@ -161,15 +161,15 @@ fn a_passphrase_change_neither_fakes_nor_hides_a_restore() {
     for was_restored in [false, true] {
         let (_parent, dir) = place();
         let profile = filled(&dir, None);
-        let recorded = if was_restored { vec![1] } else { profile.place().expect("a place") };
+        let recorded = if was_restored { vec![1] } else { profile.location().expect("a place") };
         let mut store = store_of(&profile);
-        store.begin().and_then(|()| store.put_place(&recorded)).expect("a write");
+        store.begin().and_then(|()| store.put_location(&recorded)).expect("a write");
         store.commit().expect("a commit");
         drop(store);
         change(profile, None).expect("a disk");
         let profile = open(&dir, None).expect("it opens");
-        let recorded = store_of(&profile).place().expect("a row");
-        assert_eq!(recorded != profile.place(), was_restored);
+        let recorded = store_of(&profile).location().expect("a row");
+        assert_eq!(recorded != profile.location(), was_restored);
     }
 }
 

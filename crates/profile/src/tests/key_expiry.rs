@@ -2,7 +2,7 @@
 
 use tortalk_model::limits::SEALING_SEED_KEPT;
 use tortalk_model::{MonoMillis, Now};
-use tortalk_testkit::disk::{Fault, failing};
+use tortalk_testkit::disk::{DiskFailure, inject_failure};
 
 use tortalk_testkit::secret_search::search;
 
@@ -27,12 +27,12 @@ impl Running {
     fn start(dir: &Path, wall: UnixMillis) -> Self {
         let profile = open(dir, None).expect("it opens");
         let mut running = Self { profile, now: Now { wall, mono: MonoMillis(5000) }, step: MINUTE };
-        assert!(running.look().is_empty(), "nothing has been said for any time");
+        assert!(running.check().is_empty(), "nothing has been said for any time");
         running
     }
 
     /// Runs one check and returns the erased keys.
-    fn look(&mut self) -> Vec<KeyId> {
+    fn check(&mut self) -> Vec<KeyId> {
         let erased = self.profile.erase_if_due(self.now, &mut OsEntropy);
         assert_eq!(erased.trouble, None);
         erased.keys
@@ -45,7 +45,7 @@ impl Running {
         while self.now.mono < end {
             self.now.mono = self.now.mono + self.step;
             self.now.wall = self.now.wall.saturating_add(self.step);
-            erased.extend(self.look());
+            erased.extend(self.check());
         }
         erased
     }
@@ -128,14 +128,14 @@ fn a_crash_takes_an_hour_of_running_time_at_most_and_adds_none() {
 
 // req: SEA-47
 #[test]
-fn who_turns_the_clock_back_once_a_day_keeps_no_seed() {
+fn setting_the_clock_back_daily_does_not_preserve_a_seed() {
     let (_parent, dir) = place();
     let key = one_key(&dir);
     let mut running = Running::start(&dir, due());
     assert!(running.run(23 * HOUR).is_empty());
     let was = running.now.wall;
     running.set(NOW);
-    assert!(running.look().is_empty());
+    assert!(running.check().is_empty());
     running.set(was);
     assert!(running.run(2 * HOUR - MINUTE).is_empty(), "an hour is taken off");
     assert_eq!(running.run(MINUTE), [key]);
@@ -158,7 +158,7 @@ fn a_clock_a_year_ahead_for_less_than_a_day_erases_nothing() {
                 running.stop();
                 running = Running::start(&dir, NOW);
             } else {
-                assert!(running.look().is_empty());
+                assert!(running.check().is_empty());
                 // The decrease is persisted, so a crash does not restore the counter.
                 drop(running);
                 running = Running::start(&dir, ahead);
@@ -173,7 +173,7 @@ fn a_clock_a_year_ahead_for_less_than_a_day_erases_nothing() {
 
 // req: SEA-48
 #[test]
-fn a_machine_that_sleeps_does_not_run() {
+fn suspend_does_not_count_as_uptime() {
     let (_parent, dir) = place();
     one_key(&dir);
     let mut running = Running::start(&dir, due());
@@ -183,7 +183,7 @@ fn a_machine_that_sleeps_does_not_run() {
 
 // req: SEA-49
 #[test]
-fn damaged_counts_begin_anew() {
+fn damaged_counters_are_reset() {
     let (_parent, dir) = place();
     let key = one_key(&dir);
     almost(&dir, MINUTE).stop();
@@ -224,7 +224,7 @@ fn a_crash_between_any_two_steps_is_finished_by_the_next_start() {
         let path = dir.join("keys").join(format!("sealing-{key}.seed"));
         let marked = dir.join("keys").join(format!("sealing-{key}.seed.erasing"));
         let sealed = fs::read(&path).expect("a seed");
-        let Some(disk) = failing(Fault::SyncsLeft(steps)) else { return };
+        let Some(disk) = inject_failure(DiskFailure::SyncsLeft(steps)) else { return };
         running.now.mono = running.now.mono + MINUTE;
         let erased = running.profile.erase_if_due(running.now, &mut OsEntropy);
         drop(disk);
@@ -264,18 +264,18 @@ fn running_seed(dir: &Path) -> zeroize::Zeroizing<[u8; 32]> {
 
 // req: SEA-51
 #[test]
-fn what_an_error_ends_is_done_at_the_next_look() {
+fn a_failed_erasure_is_retried_at_the_next_check() {
     let (_parent, dir) = place();
     let key = one_key(&dir);
     let mut running = almost(&dir, MINUTE);
     running.now.mono = running.now.mono + MINUTE;
     // Two syncs for the counters, one for marking the file.
-    let Some(disk) = failing(Fault::SyncsLeft(3)) else { return };
+    let Some(disk) = inject_failure(DiskFailure::SyncsLeft(3)) else { return };
     let erased = running.profile.erase_if_due(running.now, &mut OsEntropy);
     drop(disk);
     assert_eq!(erased.keys, [key], "in memory it is gone from the first step on");
     assert!(erased.trouble.is_some_and(|error| !error.to_string().contains('\n')));
-    assert!(running.look().is_empty());
+    assert!(running.check().is_empty());
     assert!(!dir.join("keys").join(format!("sealing-{key}.seed.erasing")).exists());
 }
 

@@ -4,8 +4,8 @@ use std::time::Instant;
 
 use super::*;
 
-fn place_of(dir: &Path) -> Vec<u8> {
-    open(dir, None).expect("it opens").place().expect("this system tells")
+fn location_of(dir: &Path) -> Vec<u8> {
+    open(dir, None).expect("it opens").location().expect("this system tells")
 }
 
 /// Calls `make` for each file and the path of the same name under `to`.
@@ -27,30 +27,30 @@ fn copy(from: &Path, to: &Path) {
 }
 
 #[test]
-fn every_way_of_copying_makes_another_place_and_moving_does_not() {
+fn copying_changes_the_location_and_moving_does_not() {
     let (parent, dir) = place();
     made(&dir, None);
     let at = |name: &str| parent.path().join(name);
-    let before = place_of(&dir);
-    assert_eq!(place_of(&dir), before, "another start");
+    let before = location_of(&dir);
+    assert_eq!(location_of(&dir), before, "another start");
     fs::rename(&dir, at("moved")).expect("moved");
-    assert_eq!(place_of(&at("moved")), before, "moved on one disk");
+    assert_eq!(location_of(&at("moved")), before, "moved on one disk");
     fs::rename(at("moved"), &dir).expect("moved back");
     each(&dir, &at("copy"), copy);
-    assert_ne!(place_of(&at("copy")), before);
-    assert_eq!(place_of(&dir), before, "the original");
+    assert_ne!(location_of(&at("copy")), before);
+    assert_eq!(location_of(&dir), before, "the original");
 
     // Some tools replace only the database, since nothing else has changed.
     each(&dir, &at("linked"), |from, to| fs::hard_link(from, to).expect("linked"));
-    let before = place_of(&dir);
-    assert_eq!(place_of(&at("linked")), before, "the same files");
+    let before = location_of(&dir);
+    assert_eq!(location_of(&at("linked")), before, "the same files");
     copy(&dir.join(STORE_FILE), &at("new"));
     fs::rename(at("new"), at("linked").join(STORE_FILE)).expect("replaced");
-    assert_ne!(place_of(&at("linked")), before, "another database");
+    assert_ne!(location_of(&at("linked")), before, "another database");
 
     // Copy into the existing files. File timestamps have a granularity of several milliseconds.
-    let (before, until) = (place_of(&dir), Instant::now() + Duration::from_secs(10));
-    while place_of(&dir) == before {
+    let (before, until) = (location_of(&dir), Instant::now() + Duration::from_secs(10));
+    while location_of(&dir) == before {
         assert!(Instant::now() < until, "it looks the same");
         each(&at("copy"), &dir, copy);
     }

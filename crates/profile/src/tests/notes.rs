@@ -50,7 +50,7 @@ fn neither_a_note_nor_its_name_can_be_read_without_the_key() {
 }
 
 #[test]
-fn a_damaged_note_is_said_to_be_one_and_can_be_replaced() {
+fn a_damaged_note_is_reported_and_can_be_replaced() {
     let (_parent, dir) = place();
     let profile = make(&dir, None).expect("a new profile");
     keep(&profile, "a", "first").expect("a note");

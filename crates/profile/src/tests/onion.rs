@@ -21,7 +21,7 @@ fn keys_for_onion_services_are_made_once_and_sealed() {
     drop(profile);
     let bytes = fs::read(&file).expect("a file");
     for key in &first {
-        assert!(!holds(&bytes, key), "not in clear");
+        assert!(!contains_bytes(&bytes, key), "not in clear");
     }
     let mut profile = open(&dir, None).expect("it opens");
     assert_eq!(keys_of(&mut profile), first, "removing a contact changes neither");

@@ -2,7 +2,7 @@
 
 use tortalk_keys::recovery::{Code, hash_of};
 use tortalk_model::IdentityKey;
-use tortalk_testkit::disk::{Fault, failing};
+use tortalk_testkit::disk::{DiskFailure, inject_failure};
 
 use super::*;
 
@@ -19,8 +19,8 @@ fn hash(code: &Code) -> Option<tortalk_model::RecoveryHash> {
 }
 
 /// Rotates the identity and returns the new recovery code.
-fn move_on(profile: &mut Profile, code: &Code, greeting: &str) -> Result<Code, RecoveryError> {
-    let next = profile.next_person(code, greeting, &mut OsEntropy)?;
+fn rotate(profile: &mut Profile, code: &Code, greeting: &str) -> Result<Code, RecoveryError> {
+    let next = profile.prepare_successor(code, greeting, &mut OsEntropy)?;
     let own = next.code().clone();
     profile.go_on_as(next, &mut OsEntropy).map(|()| own)
 }
@@ -42,30 +42,30 @@ fn the_code_is_in_no_file_and_its_hash_in_every_card() {
         // Also search the plaintext, which anyone with the directory can decrypt.
         let opened = key_files::open(&bytes, &name, &key).unwrap_or_default();
         for secret in [&code.as_bytes()[..], &seed] {
-            assert!(!holds(&bytes, secret) && !holds(&opened, secret), "{name}");
+            assert!(!contains_bytes(&bytes, secret) && !contains_bytes(&opened, secret), "{name}");
         }
     }
 }
 
 #[test]
-fn a_profile_goes_on_with_another_identity_and_nothing_of_the_old_one() {
+fn identity_rotation_leaves_nothing_of_the_old_identity() {
     let (_parent, dir) = place();
     let secret = passphrase("horse");
     let mut profile = make(&dir, Some(&secret)).expect("a new profile");
     let (first, wrong) = (keyring(&profile), Code::from_bytes([1; 16]));
-    let none = move_on(&mut profile, &wrong, "").map(drop);
+    let none = rotate(&mut profile, &wrong, "").map(drop);
     assert_eq!(none, Err(RecoveryError::None));
     let paper = profile.make_recovery(&mut OsEntropy).expect("a disk");
     profile.renew_contact_secrets(NOW, &mut OsEntropy).expect("a disk");
     profile.onion_keys(&mut OsEntropy).expect("a disk");
     let before = contents(&dir);
-    let other = move_on(&mut profile, &wrong, "").map(drop);
+    let other = rotate(&mut profile, &wrong, "").map(drop);
     assert_eq!(other, Err(RecoveryError::OtherCode));
-    let long = move_on(&mut profile, &paper, &"x".repeat(1025)).map(drop);
+    let long = rotate(&mut profile, &paper, &"x".repeat(1025)).map(drop);
     assert_eq!(long, Err(RecoveryError::LongGreeting(1025)));
     assert_eq!(contents(&dir), before);
 
-    let next = move_on(&mut profile, &paper, "It is me").expect("a disk");
+    let next = rotate(&mut profile, &paper, "It is me").expect("a disk");
     let now = keyring(&profile);
     drop(profile);
     let mut profile = open(&dir, Some(&secret)).expect("it opens with the same passphrase");
@@ -82,7 +82,7 @@ fn a_profile_goes_on_with_another_identity_and_nothing_of_the_old_one() {
     assert_eq!((again.recovery.hash, again.recovery.greeting.as_str()), (hash(&next), "It is me"));
     let [statement] = again.recovery.earlier[..] else { panic!("one move") };
     assert_eq!(statement.identity, first.identity.public());
-    assert!(statement.holds(&hash(&paper).expect("a hash")));
+    assert!(statement.is_signed_by(&hash(&paper).expect("a hash")));
     assert!(matches!(profile.rotate_if_due(NOW, &mut OsEntropy), Ok(Rotation::Rotated(_))));
     let mut names: Vec<_> = contents(&dir.join("keys")).into_keys().collect();
     names.retain(|name| name.extension().is_none_or(|end| end != "seed"));
@@ -97,10 +97,10 @@ fn a_failed_sync_while_moving_leaves_the_old_identity_or_the_new_one() {
         let mut profile = make(&dir, None).expect("a new profile");
         let paper = profile.make_recovery(&mut OsEntropy).expect("a disk");
         let (old, old_key) = (who(&profile), profile.key().clone());
-        let Some(disk) = failing(Fault::SyncsLeft(syncs)) else { return };
-        let moved = move_on(&mut profile, &paper, "");
+        let Some(disk) = inject_failure(DiskFailure::SyncsLeft(syncs)) else { return };
+        let moved = rotate(&mut profile, &paper, "");
         drop((disk, profile));
-        assert!(!KeyFiles::in_profile(&dir).opens(key_files::MOVING, &old_key));
+        assert!(!KeyFiles::in_profile(&dir).opens(key_files::ROTATION, &old_key));
         let found = open(&dir, None).expect("it opens");
         let (now, keys) = (who(&found), keyring(&found));
         if matches!(moved, Err(RecoveryError::Unchanged(_))) {
@@ -135,7 +135,11 @@ fn a_move_that_a_released_version_left_unfinished_is_completed_with_a_new_key() 
     let old_key = profile.key().clone();
     // Layout, the new secrets and recovery hash, no earlier identity and no greeting.
     let moving = [&[1][..], &[9; 232], &[0; 3]].concat();
-    profile.keys.files.write(key_files::MOVING, &moving, &old_key, &mut OsEntropy).expect("a disk");
+    profile
+        .keys
+        .files
+        .write(key_files::ROTATION, &moving, &old_key, &mut OsEntropy)
+        .expect("a disk");
     fs::create_dir(dir.join("keys/mine.erasing")).expect("a subfolder");
     drop(profile);
     let profile = open(&dir, None).expect("it opens");
@@ -144,24 +148,24 @@ fn a_move_that_a_released_version_left_unfinished_is_completed_with_a_new_key() 
 }
 
 #[test]
-fn who_has_only_the_paper_comes_after_who_they_were() {
+fn the_recovery_sheet_suffices_to_claim_succession() {
     let (_parent, dir) = place();
     let mut profile = make(&dir, None).expect("a new profile");
     let lost = |seed| IdentitySecret::from_seed([seed; 32]).public();
     let paper = Code::from_bytes([7; 16]);
-    let itself = profile.come_after(who(&profile), &paper, &mut OsEntropy);
+    let itself = profile.claim_succession(who(&profile), &paper, &mut OsEntropy);
     assert_eq!(itself, Err(RecoveryError::Itself));
     assert!(!profile.has_recovery(), "nobody was shown a code");
     let wrong = Code::from_bytes([8; 16]);
-    let own = profile.come_after(lost(7), &wrong, &mut OsEntropy).expect("a disk");
+    let own = profile.claim_succession(lost(7), &wrong, &mut OsEntropy).expect("a disk");
     let own = own.expect("there was none");
     // The user has found the right recovery sheet.
-    assert_eq!(profile.come_after(lost(7), &paper, &mut OsEntropy), Ok(None));
-    let another = profile.come_after(lost(8), &paper, &mut OsEntropy);
+    assert_eq!(profile.claim_succession(lost(7), &paper, &mut OsEntropy), Ok(None));
+    let another = profile.claim_succession(lost(8), &paper, &mut OsEntropy);
     assert_eq!(another, Err(RecoveryError::ComesAfterAnother));
     drop(profile);
     let known = keyring(&open(&dir, None).expect("it opens")).recovery;
     assert_eq!((known.hash, known.earlier.len()), (hash(&own), 1));
     assert_eq!(known.earlier[0].identity, lost(7));
-    assert!(known.earlier[0].holds(&hash(&paper).expect("a hash")));
+    assert!(known.earlier[0].is_signed_by(&hash(&paper).expect("a hash")));
 }

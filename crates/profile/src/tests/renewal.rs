@@ -133,14 +133,14 @@ fn a_new_address_is_another_mailbox_and_read_key_and_nothing_else() {
         let keys = keyring(profile);
         (keys.intro_mailbox.public(), keys.intro_read_key)
     };
-    let (first, contacts, place) = (of(&profile), contact_secrets(&profile), profile.place());
+    let (first, contacts, place) = (of(&profile), contact_secrets(&profile), profile.location());
     profile.renew_address(&mut OsEntropy).expect("a disk");
     let second = of(&profile);
     assert!(second.0 != first.0 && second.1 != first.1);
     drop(profile);
     let mut profile = open(&dir, None).expect("it opens");
     assert_eq!(of(&profile), second);
-    assert_eq!((contact_secrets(&profile), profile.place()), (contacts, place), "as before");
+    assert_eq!((contact_secrets(&profile), profile.location()), (contacts, place), "as before");
     profile.renew_address(&mut OsEntropy).expect("a disk");
     assert_ne!(of(&profile), second);
 }

@@ -7,7 +7,7 @@
 use std::collections::BTreeMap;
 
 use crate::rules::config::Quotas;
-use crate::rules::origin::{Origin, onion_part};
+use crate::rules::origin::{Origin, onion_share};
 use crate::store::MailboxId;
 
 /// The bytes and number of mailboxes per origin.
@@ -15,8 +15,8 @@ use crate::store::MailboxId;
 /// There is at most one entry per mailbox, and one per origin that has a mailbox.
 #[derive(Debug, Default)]
 pub struct Shares {
-    mailboxes: BTreeMap<MailboxId, Counted>,
-    origins: BTreeMap<Origin, Sum>,
+    mailboxes: BTreeMap<MailboxId, MailboxUsage>,
+    origins: BTreeMap<Origin, OriginUsage>,
     /// Total bytes in all tracked mailboxes.
     bytes: u64,
     /// Bytes in mailboxes whose owners connected over the relay's onion service.
@@ -25,13 +25,13 @@ pub struct Shares {
 
 /// A mailbox's origin and size.
 #[derive(Debug, Clone, Copy)]
-struct Counted {
+struct MailboxUsage {
     origin: Origin,
     bytes: u64,
 }
 
 #[derive(Debug, Clone, Copy, Default)]
-struct Sum {
+struct OriginUsage {
     mailboxes: u64,
     bytes: u64,
 }
@@ -43,7 +43,7 @@ impl Shares {
         let Some(counted) = self.mailboxes.get(&mailbox) else {
             let unknown = held.saturating_sub(self.bytes);
             // req: RLY-80
-            if unknown + cost > onion_part(quotas.total_bytes) {
+            if unknown + cost > onion_share(quotas.total_bytes) {
                 return false;
             }
             return true;
@@ -58,19 +58,19 @@ impl Shares {
         }
         let is_onion = matches!(origin, Origin::Circuit(_));
         // req: RLY-73
-        if is_onion && self.onion_bytes + cost > onion_part(quotas.total_bytes) {
+        if is_onion && self.onion_bytes + cost > onion_share(quotas.total_bytes) {
             return false;
         }
         // req: RLY-79
-        if self.of(origin).bytes + cost > quotas.source_bytes() {
+        if self.usage(origin).bytes + cost > quotas.source_bytes() {
             return false;
         }
         true
     }
 
     /// True if this origin may have one more mailbox.
-    fn has_place(&self, origin: Origin, quotas: &Quotas) -> bool {
-        let has_part = self.of(origin).mailboxes >= quotas.source_mailboxes();
+    fn has_slot(&self, origin: Origin, quotas: &Quotas) -> bool {
+        let has_part = self.usage(origin).mailboxes >= quotas.source_mailboxes();
         // req: RLY-81
         if has_part && origin != Origin::Shared {
             return false;
@@ -78,17 +78,17 @@ impl Shares {
         true
     }
 
-    fn of(&self, origin: Origin) -> Sum {
+    fn usage(&self, origin: Origin) -> OriginUsage {
         self.origins.get(&origin).copied().unwrap_or_default()
     }
 
     /// Sets a mailbox's entry and returns the previous one.
-    fn set(&mut self, mailbox: MailboxId, counted: Option<Counted>) -> Option<Counted> {
+    fn set(&mut self, mailbox: MailboxId, counted: Option<MailboxUsage>) -> Option<MailboxUsage> {
         let before = match counted {
             Some(counted) => self.mailboxes.insert(mailbox, counted),
             None => self.mailboxes.remove(&mailbox),
         };
-        if let Some(Counted { origin, bytes }) = before {
+        if let Some(MailboxUsage { origin, bytes }) = before {
             self.bytes -= bytes;
             if matches!(origin, Origin::Circuit(_)) {
                 self.onion_bytes -= bytes;
@@ -100,7 +100,7 @@ impl Shares {
                 self.origins.remove(&origin);
             }
         }
-        if let Some(Counted { origin, bytes }) = counted {
+        if let Some(MailboxUsage { origin, bytes }) = counted {
             self.bytes += bytes;
             if matches!(origin, Origin::Circuit(_)) {
                 self.onion_bytes += bytes;
@@ -116,12 +116,12 @@ impl Shares {
 /// A transaction's changes to the shares, rolled back on drop unless committed.
 pub(super) struct Ledger<'s> {
     shares: &'s mut Shares,
-    before: Vec<(MailboxId, Option<Counted>)>,
+    undo_log: Vec<(MailboxId, Option<MailboxUsage>)>,
 }
 
 impl<'s> Ledger<'s> {
     pub(super) const fn new(shares: &'s mut Shares) -> Self {
-        Self { shares, before: Vec::new() }
+        Self { shares, undo_log: Vec::new() }
     }
 
     /// As [`Shares::has_room`].
@@ -129,15 +129,15 @@ impl<'s> Ledger<'s> {
         self.shares.has_room(id, cost, held, quotas)
     }
 
-    /// As [`Shares::has_place`].
-    pub(super) fn has_place(&self, origin: Origin, quotas: &Quotas) -> bool {
-        self.shares.has_place(origin, quotas)
+    /// As [`Shares::has_slot`].
+    pub(super) fn has_slot(&self, origin: Origin, quotas: &Quotas) -> bool {
+        self.shares.has_slot(origin, quotas)
     }
 
     /// Moves a mailbox to the origin from which its owner has authenticated. If that share has no
     /// room, the mailbox stays where it is. Otherwise a client that filled one share could empty it
     /// into another.
-    pub(super) fn came_from(
+    pub(super) fn record_origin(
         &mut self,
         mailbox: MailboxId,
         origin: Origin,
@@ -148,15 +148,15 @@ impl<'s> Ledger<'s> {
         if known.is_some_and(|counted| counted.origin == origin) {
             return;
         }
-        if self.shares.fits(origin, bytes, quotas) && self.shares.has_place(origin, quotas) {
-            self.set(mailbox, Some(Counted { origin, bytes }));
+        if self.shares.fits(origin, bytes, quotas) && self.shares.has_slot(origin, quotas) {
+            self.set(mailbox, Some(MailboxUsage { origin, bytes }));
         }
     }
 
     /// Updates a mailbox's size.
-    pub(super) fn holds(&mut self, mailbox: MailboxId, bytes: u64) {
-        if let Some(&Counted { origin, .. }) = self.shares.mailboxes.get(&mailbox) {
-            self.set(mailbox, Some(Counted { origin, bytes }));
+    pub(super) fn set_bytes(&mut self, mailbox: MailboxId, bytes: u64) {
+        if let Some(&MailboxUsage { origin, .. }) = self.shares.mailboxes.get(&mailbox) {
+            self.set(mailbox, Some(MailboxUsage { origin, bytes }));
         }
     }
 
@@ -166,19 +166,19 @@ impl<'s> Ledger<'s> {
     }
 
     /// Keeps the changes, once the transaction is durable.
-    pub(super) fn keep(mut self) {
-        self.before.clear();
+    pub(super) fn commit(mut self) {
+        self.undo_log.clear();
     }
 
-    fn set(&mut self, mailbox: MailboxId, counted: Option<Counted>) {
+    fn set(&mut self, mailbox: MailboxId, counted: Option<MailboxUsage>) {
         let before = self.shares.set(mailbox, counted);
-        self.before.push((mailbox, before));
+        self.undo_log.push((mailbox, before));
     }
 }
 
 impl Drop for Ledger<'_> {
     fn drop(&mut self) {
-        while let Some((mailbox, before)) = self.before.pop() {
+        while let Some((mailbox, before)) = self.undo_log.pop() {
             self.shares.set(mailbox, before);
         }
     }

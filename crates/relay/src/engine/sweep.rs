@@ -23,7 +23,7 @@ impl Batch<'_> {
     ///
     /// # Errors
     ///
-    /// As [`Batch::begin`].
+    /// As [`Batch::new`].
     pub fn sweep(&mut self) -> Result<Sweep, StoreError> {
         self.flush()?;
         let mut done = self.group.sweep_acknowledged(ACKNOWLEDGED_REMEMBERED, SWEPT_MAX)?;
@@ -43,7 +43,7 @@ impl Batch<'_> {
             let held = mailbox.held_mut(class);
             held.count = held.count.saturating_sub(1);
             held.bytes = held.bytes.saturating_sub(row.cost);
-            self.count_share(row.mailbox);
+            self.update_share(row.mailbox);
             self.waiting -= 1;
             self.release(row.cost);
         }

@@ -9,16 +9,16 @@ use tokio::time::sleep;
 use crate::server::{Tls, TlsFiles};
 
 /// Polling interval for the files.
-const LOOK_EVERY: Duration = Duration::from_secs(5);
+const POLL_INTERVAL: Duration = Duration::from_secs(5);
 
 /// Paths of the certificate and its key.
 #[derive(Debug, Clone)]
-pub(super) struct Place {
+pub(super) struct CertificatePaths {
     pub(super) certificate: PathBuf,
     pub(super) key: PathBuf,
 }
 
-impl Place {
+impl CertificatePaths {
     /// Reads both files.
     ///
     /// # Errors
@@ -35,11 +35,16 @@ fn read_text(path: &Path) -> Result<String, String> {
 
 /// Reloads the certificate when its files change, or immediately on SIGHUP. `first` is the current
 /// one. Never returns.
-pub(super) async fn keep_fresh(tls: Tls, place: Place, first: TlsFiles, mut hangup: Hangup) {
+pub(super) async fn reload_on_change(
+    tls: Tls,
+    place: CertificatePaths,
+    first: TlsFiles,
+    mut hangup: Hangup,
+) {
     let (mut seen, mut decided) = (Ok(first.clone()), Ok(first));
     loop {
         let is_asked = tokio::select! {
-            () = sleep(LOOK_EVERY) => false,
+            () = sleep(POLL_INTERVAL) => false,
             () = hangup.come() => true,
         };
         let found = place.read();

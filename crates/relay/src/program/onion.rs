@@ -6,10 +6,10 @@ use tokio::sync::watch;
 use tortalk_keys::relay::{Authority, RelayHost};
 use tortalk_model::RelayKey;
 use tortalk_tor::service::ServiceState;
-use tortalk_tor::state::{HeldUp, Missing, State, Which};
-use tortalk_tor::{Kept, Tor, install, onion_name};
+use tortalk_tor::state::{Missing, StallReason, State, TorInstance};
+use tortalk_tor::{PersistentService, Tor, install, onion_name};
 
-use super::{Failure, say};
+use super::{Failure, print_line};
 use crate::server::OnionListener;
 use crate::service::Relay;
 
@@ -29,29 +29,33 @@ pub(super) async fn start(folder: &Path) -> Result<(Tor, OnionListener), Failure
     let bound = OnionListener::bind(&folder).await;
     let (listener, target) =
         bound.map_err(|error| format!("cannot listen in {}: {error}", folder.display()))?;
-    let kept = Some(Kept { port: PORT, target });
+    let kept = Some(PersistentService { port: PORT, target });
     let tor = Tor::start(tortalk_tor::Options { folder, kept, ..Default::default() });
     let mut state = tor.state();
     let known = state.wait_for(|state| !matches!(state, State::Looking)).await?.clone();
     if let State::Missing(missing) = known {
-        return Err(format!("onion service unavailable: {}", of_missing(&missing)).into());
+        return Err(format!("onion service unavailable: {}", describe_missing(&missing)).into());
     }
     Ok((tor, listener))
 }
 
 /// Announces the service to clients and on stdout as soon as it is reachable.
-pub(super) async fn name(mut service: watch::Receiver<ServiceState>, relay: Relay, key: RelayKey) {
+pub(super) async fn announce(
+    mut service: watch::Receiver<ServiceState>,
+    relay: Relay,
+    key: RelayKey,
+) {
     let up = service.wait_for(|service| matches!(service, ServiceState::Up { .. })).await;
     let Ok(&ServiceState::Up { public }) = up.as_deref() else { return };
     let own = Authority::new(RelayHost::Onion(public), PORT).expect("any key, and a port");
     relay.add_authority(own);
     // req: RLY-76
-    relay.name_onion(public, PORT);
+    relay.advertise_onion(public, PORT);
     let name = onion_name::of_key(&public);
     let lines = format!(
         "listening {name}:{PORT}\n\n[[relays]]\nurl = \"http://{name}:{PORT}\"\nkey = \"{key}\"\n"
     );
-    if let Err(error) = say(&lines) {
+    if let Err(error) = print_line(&lines) {
         tracing::warn!(%error, "cannot print the onion service's address");
     }
 }
@@ -60,7 +64,7 @@ pub(super) async fn name(mut service: watch::Receiver<ServiceState>, relay: Rela
 pub(super) async fn log(mut state: watch::Receiver<State>) {
     let mut said = String::new();
     loop {
-        let words = of_state(&state.borrow_and_update());
+        let words = describe_state(&state.borrow_and_update());
         if words != said {
             tracing::info!("{words}");
             said = words;
@@ -71,48 +75,48 @@ pub(super) async fn log(mut state: watch::Receiver<State>) {
     }
 }
 
-fn of_state(state: &State) -> String {
+fn describe_state(state: &State) -> String {
     match state {
         State::Starting { held_up: Some(held_up), .. } => {
-            format!("Tor is not making progress: {}", of_held_up(held_up))
+            format!("Tor is not making progress: {}", describe_obstacle(held_up))
         }
         // On systems where only the system's Tor has network access, such as Whonix.
-        State::Working { which: Which::Running { .. } } => {
+        State::Working { which: TorInstance::Running { .. } } => {
             "the system's Tor is running, but this relay cannot create an onion service with it: \
              add one to its torrc, and pass the address with --authority"
                 .into()
         }
         State::Working { .. } => "Tor is ready".into(),
-        State::Missing(missing) => format!("Tor is unavailable: {}", of_missing(missing)),
+        State::Missing(missing) => format!("Tor is unavailable: {}", describe_missing(missing)),
         State::Off => "Tor has exited".into(),
         _ => "Tor is starting".into(),
     }
 }
 
-fn of_held_up(held_up: &HeldUp) -> String {
+fn describe_obstacle(held_up: &StallReason) -> String {
     match held_up {
-        HeldUp::Clock { seconds_ahead: Some(seconds) } => {
+        StallReason::Clock { seconds_ahead: Some(seconds) } => {
             let way = if *seconds < 0 { "behind" } else { "ahead" };
             format!("the system clock is {} s {way}", seconds.unsigned_abs())
         }
-        HeldUp::Clock { .. } => "the system clock is wrong".into(),
-        HeldUp::NoNetwork => "this host has no network connection".into(),
-        HeldUp::Blocked => {
+        StallReason::Clock { .. } => "the system clock is wrong".into(),
+        StallReason::NoNetwork => "this host has no network connection".into(),
+        StallReason::Blocked => {
             "no Tor relay is reachable; if the network blocks Tor, add bridges to tor/torrc.more"
                 .into()
         }
-        HeldUp::Transport { name } => match install::transport(name) {
+        StallReason::Transport { name } => match install::transport(name) {
             Some(command) => {
                 format!("the {name} transport program is missing or failing: {command}")
             }
             None => format!("the {name} transport program is missing or failing"),
         },
-        HeldUp::Stalled { said } => format!("its last message was {said:?}"),
+        StallReason::Stalled { said } => format!("its last message was {said:?}"),
         _ => "it gave no reason".into(),
     }
 }
 
-fn of_missing(missing: &Missing) -> String {
+fn describe_missing(missing: &Missing) -> String {
     match missing {
         Missing::NotInstalled => match install::tor() {
             Some(command) => format!("Tor is not installed: {command}"),
@@ -161,7 +165,7 @@ mod tests {
             answer.into_inner().onion
         };
         let (service, now) = watch::channel(ServiceState::Announcing);
-        let mut naming = tokio::spawn(name(now, relay.clone(), key));
+        let mut naming = tokio::spawn(announce(now, relay.clone(), key));
         let early = timeout(Duration::from_secs(3600), &mut naming).await;
         assert!(early.is_err() && named().await.is_empty());
         service.send_replace(ServiceState::Up { public: [8; 32] });
@@ -170,24 +174,24 @@ mod tests {
     }
 
     #[test]
-    fn what_is_said_is_one_line_each() {
-        let stalled = HeldUp::Stalled { said: "x".into() };
-        let clock = |seconds_ahead| HeldUp::Clock { seconds_ahead };
+    fn every_status_is_one_line() {
+        let stalled = StallReason::Stalled { said: "x".into() };
+        let clock = |seconds_ahead| StallReason::Clock { seconds_ahead };
         let held_up = [
             clock(Some(-7200)),
             clock(None),
-            HeldUp::NoNetwork,
-            HeldUp::Blocked,
-            HeldUp::Transport { name: "obfs4".into() },
+            StallReason::NoNetwork,
+            StallReason::Blocked,
+            StallReason::Transport { name: "obfs4".into() },
             stalled,
         ];
         for held_up in held_up {
-            let line = of_state(&State::Starting { percent: 5, held_up: Some(held_up) });
+            let line = describe_state(&State::Starting { percent: 5, held_up: Some(held_up) });
             assert!(
                 line.starts_with("Tor is not making progress: ") && !line.contains('\n'),
                 "{line}"
             );
         }
-        assert_eq!(of_held_up(&clock(Some(-7200))), "the system clock is 7200 s behind");
+        assert_eq!(describe_obstacle(&clock(Some(-7200))), "the system clock is 7200 s behind");
     }
 }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::origin::{Origin, Source, onion_part};
+use super::origin::{Origin, Source, onion_share};
 
 /// Counts connections, in total and per source (RLY-58).
 #[derive(Debug)]
@@ -37,11 +37,11 @@ impl Connections {
         }
         let is_onion = matches!(origin, Origin::Circuit(_));
         // req: RLY-73
-        if is_onion && self.onion as u64 >= onion_part(self.max as u64) {
+        if is_onion && self.onion as u64 >= onion_share(self.max as u64) {
             return false;
         }
         let max_per_source = self.max_per_source;
-        if let Some((sources, source)) = self.of(origin) {
+        if let Some((sources, source)) = self.table_for(origin) {
             let count = sources.get(&source).copied().unwrap_or(0);
             // req: RLY-58
             if count >= max_per_source {
@@ -60,7 +60,7 @@ impl Connections {
         if matches!(origin, Origin::Circuit(_)) {
             self.onion = self.onion.saturating_sub(1);
         }
-        if let Some((sources, source)) = self.of(origin)
+        if let Some((sources, source)) = self.table_for(origin)
             && let Some(count) = sources.get_mut(&source)
         {
             *count -= 1;
@@ -71,7 +71,10 @@ impl Connections {
     }
 
     /// Returns the table and key under which an origin is counted. A shared source has none.
-    const fn of(&mut self, origin: Origin) -> Option<(&mut BTreeMap<Source, usize>, Source)> {
+    const fn table_for(
+        &mut self,
+        origin: Origin,
+    ) -> Option<(&mut BTreeMap<Source, usize>, Source)> {
         match origin {
             Origin::Shared => None,
             Origin::Address(source) => Some((&mut self.addresses, source)),
@@ -94,7 +97,7 @@ mod tests {
 
     // req: RLY-58
     #[test]
-    fn both_limits_hold_and_an_end_makes_room() {
+    fn both_limits_apply_and_closing_frees_a_slot() {
         let source = |last: u8| Origin::Address(IpAddr::from([192, 0, 2, last]).into());
         let mut connections = Connections::new(3, 2);
         assert!(connections.open(source(1)));

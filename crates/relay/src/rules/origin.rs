@@ -4,6 +4,9 @@ use std::net::{IpAddr, Ipv6Addr};
 
 use tortalk_model::limits::relay::ONION_LEAVES;
 
+#[allow(deprecated, reason = "the re-export of a deprecated alias")]
+pub use crate::compat::onion_part;
+
 /// The unit to which per-client limits apply.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Origin {
@@ -81,7 +84,7 @@ fn is_port(text: &str) -> bool {
 
 /// Returns the part of a global limit that all clients of the onion service may use together.
 // req: RLY-73
-pub const fn onion_part(all: u64) -> u64 {
+pub const fn onion_share(all: u64) -> u64 {
     all - all / ONION_LEAVES as u64
 }
 
@@ -108,7 +111,7 @@ mod tests {
 
     // req: RLY-74
     #[test]
-    fn only_a_line_of_tor_names_a_circuit() {
+    fn only_a_valid_proxy_header_names_a_circuit() {
         let good = "PROXY TCP6 fc00:dead:beef:4dad::0:17 ::1 23 8443\r\n";
         assert!(matches!(Origin::from_line(good.as_bytes()), Ok(Origin::Circuit(_))));
         for bad in [
@@ -135,7 +138,7 @@ mod tests {
     proptest! {
         // req: RLY-72
         #[test]
-        fn two_circuits_are_two_whatever_their_ports(
+        fn circuits_are_distinguished_by_id_and_not_by_port(
             a in any::<u32>(), b in any::<u32>(), port in any::<u16>()
         ) {
             let of = |id, port| Origin::from_line(line(id, port).as_bytes()).expect("Tor's line");

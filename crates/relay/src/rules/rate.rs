@@ -7,7 +7,10 @@ use tortalk_model::MonoMillis;
 use super::config::Rate;
 // Released versions exported `Source` from this module.
 pub use super::origin::Source;
-use super::origin::{Origin, onion_part};
+use super::origin::{Origin, onion_share};
+
+#[allow(deprecated, reason = "the re-export of a deprecated alias")]
+pub use crate::compat::Meter;
 
 /// Maximum number of sources tracked individually.
 const SOURCES_MAX: usize = 4_096;
@@ -16,27 +19,27 @@ const UNIT: u64 = 1_000;
 
 /// A rate limiter with a global bucket and one per source.
 #[derive(Debug)]
-pub struct Meter {
-    all: Bucket,
+pub struct RateLimiter {
+    all: TokenBucket,
     /// The bucket shared by all clients of the relay's onion service.
-    onion: Bucket,
-    addresses: Table,
-    circuits: Table,
+    onion: TokenBucket,
+    addresses: SourceBuckets,
+    circuits: SourceBuckets,
 }
 
-impl Meter {
+impl RateLimiter {
     /// Creates a limiter with full buckets.
     pub const fn new(each: Rate, all: Rate, now: MonoMillis) -> Self {
         let onion = Rate {
-            burst: onion_part(all.burst as u64) as u32,
-            refill: onion_part(all.refill as u64) as u32,
+            burst: onion_share(all.burst as u64) as u32,
+            refill: onion_share(all.refill as u64) as u32,
             per: all.per,
         };
         Self {
-            all: Bucket::full(all, now),
-            onion: Bucket::full(onion, now),
-            addresses: Table::new(each, now),
-            circuits: Table::new(each, now),
+            all: TokenBucket::full(all, now),
+            onion: TokenBucket::full(onion, now),
+            addresses: SourceBuckets::new(each, now),
+            circuits: SourceBuckets::new(each, now),
         }
     }
 
@@ -90,44 +93,44 @@ impl Meter {
 
 /// The per-source buckets.
 #[derive(Debug)]
-struct Table {
+struct SourceBuckets {
     each: Rate,
-    sources: BTreeMap<Source, Bucket>,
-    others: Bucket,
+    sources: BTreeMap<Source, TokenBucket>,
+    others: TokenBucket,
 }
 
-impl Table {
+impl SourceBuckets {
     const fn new(each: Rate, now: MonoMillis) -> Self {
-        Self { each, sources: BTreeMap::new(), others: Bucket::full(each, now) }
+        Self { each, sources: BTreeMap::new(), others: TokenBucket::full(each, now) }
     }
 
     /// Returns the source's bucket. Sources that do not fit in the table share one.
-    fn bucket(&mut self, source: Source, now: MonoMillis) -> &mut Bucket {
+    fn bucket(&mut self, source: Source, now: MonoMillis) -> &mut TokenBucket {
         if !self.sources.contains_key(&source) && self.sources.len() >= SOURCES_MAX {
-            self.sources.retain(|_, bucket| bucket.refilled(now) < bucket.most());
+            self.sources.retain(|_, bucket| bucket.refilled(now) < bucket.capacity());
             if self.sources.len() >= SOURCES_MAX {
                 return &mut self.others;
             }
         }
         let each = self.each;
-        self.sources.entry(source).or_insert_with(|| Bucket::full(each, now))
+        self.sources.entry(source).or_insert_with(|| TokenBucket::full(each, now))
     }
 }
 
 #[derive(Debug, Clone, Copy)]
-struct Bucket {
+struct TokenBucket {
     rate: Rate,
     tokens: u64,
     at: MonoMillis,
 }
 
-impl Bucket {
+impl TokenBucket {
     const fn full(rate: Rate, now: MonoMillis) -> Self {
         Self { rate, tokens: rate.burst as u64 * UNIT, at: now }
     }
 
     /// Returns the capacity.
-    fn most(&self) -> u64 {
+    fn capacity(&self) -> u64 {
         u64::from(self.rate.burst) * UNIT
     }
 
@@ -137,7 +140,7 @@ impl Bucket {
         let elapsed = now.0.saturating_sub(self.at.0);
         let gained = elapsed.saturating_mul(u64::from(self.rate.refill) * UNIT) / per;
         if gained > 0 {
-            self.tokens = self.tokens.saturating_add(gained).min(self.most());
+            self.tokens = self.tokens.saturating_add(gained).min(self.capacity());
             self.at = now;
         }
         self.tokens
@@ -165,7 +168,7 @@ mod tests {
     // req: RLY-61
     #[test]
     fn a_burst_and_then_the_rate() {
-        let mut meter = Meter::new(SECOND, MANY, MonoMillis(0));
+        let mut meter = RateLimiter::new(SECOND, MANY, MonoMillis(0));
         let taken = (0..9).filter(|_| meter.take(source(1), 1, MonoMillis(0))).count();
         assert_eq!(taken, 4);
         assert!(meter.take(source(2), 4, MonoMillis(0)), "another source has its own");
@@ -179,15 +182,15 @@ mod tests {
     // req: RLY-61
     #[test]
     fn all_sources_together_have_a_limit() {
-        let mut meter = Meter::new(SECOND, SECOND, MonoMillis(0));
+        let mut meter = RateLimiter::new(SECOND, SECOND, MonoMillis(0));
         assert!((0..4).all(|i| meter.take(source(i), 1, MonoMillis(0))));
         assert!(!meter.take(source(9), 1, MonoMillis(0)));
         assert!(!meter.take(Origin::Shared, 1, MonoMillis(0)), "a shared source counts there too");
     }
 
     #[test]
-    fn what_is_given_back_can_be_taken_again() {
-        let mut meter = Meter::new(SECOND, SECOND, MonoMillis(0));
+    fn refunded_tokens_can_be_taken_again() {
+        let mut meter = RateLimiter::new(SECOND, SECOND, MonoMillis(0));
         assert!(meter.take(source(1), 4, MonoMillis(0)));
         meter.give_back(source(1), 4);
         assert!(meter.take(source(1), 4, MonoMillis(0)));
@@ -195,7 +198,7 @@ mod tests {
 
     #[test]
     fn the_table_is_bounded_and_those_beyond_it_share() {
-        let mut meter = Meter::new(SECOND, MANY, MonoMillis(0));
+        let mut meter = RateLimiter::new(SECOND, MANY, MonoMillis(0));
         let wide = |i: u32| Origin::Address(IpAddr::from(i.to_be_bytes()).into());
         for i in 0..5_000 {
             meter.take(wide(i), 1, MonoMillis(0));
@@ -207,8 +210,8 @@ mod tests {
 
     // req: RLY-72
     #[test]
-    fn each_circuit_has_what_an_address_has() {
-        let mut meter = Meter::new(SECOND, MANY, MonoMillis(0));
+    fn each_circuit_has_the_same_limit_as_an_address() {
+        let mut meter = RateLimiter::new(SECOND, MANY, MonoMillis(0));
         for id in 1..9 {
             let taken = (0..9).filter(|_| meter.take(circuit(id), 1, MonoMillis(0))).count();
             assert_eq!(taken, 4, "circuit {id}");
@@ -221,7 +224,7 @@ mod tests {
     #[test]
     fn circuits_leave_a_quarter_to_addresses() {
         let all = Rate { burst: 40, ..SECOND };
-        let mut meter = Meter::new(SECOND, all, MonoMillis(0));
+        let mut meter = RateLimiter::new(SECOND, all, MonoMillis(0));
         let taken = (0..99).filter(|id| meter.take(circuit(*id), 1, MonoMillis(0))).count();
         assert_eq!(taken, 30);
         let taken = (0..99).filter(|last| meter.take(source(*last), 1, MonoMillis(0))).count();

@@ -21,7 +21,7 @@ use crate::env::Clock;
 use crate::metrics::{Metrics, add};
 use crate::rules::connections::Connections;
 use crate::rules::origin::Origin;
-use crate::server::onion::{Named, OnionListener, read_circuit};
+use crate::server::onion::{OnionListener, ProxiedStream, read_circuit};
 use crate::server::tls::Tls;
 use crate::service::Relay;
 use crate::service::peer::{Calls, Peer};
@@ -30,7 +30,7 @@ use crate::service::peer::{Calls, Peer};
 const RETRY: Duration = Duration::from_millis(100);
 
 /// Maximum number of onion connections that have not yet sent their PROXY header.
-const UNNAMED_MAX: usize = 64;
+const AWAITING_HEADER_MAX: usize = 64;
 
 /// Accepts connections until the returned stream is dropped.
 pub(super) fn listen(
@@ -91,9 +91,9 @@ pub(super) fn encrypt(
 pub(super) fn listen_onion(
     listener: OnionListener,
     gate: Gate,
-) -> impl Stream<Item = io::Result<Connection<Named>>> {
+) -> impl Stream<Item = io::Result<Connection<ProxiedStream>>> {
     let (sender, receiver) = mpsc::channel(16);
-    let unnamed = Arc::new(Semaphore::new(UNNAMED_MAX));
+    let unnamed = Arc::new(Semaphore::new(AWAITING_HEADER_MAX));
     tokio::spawn(async move {
         loop {
             let accepted = async {
@@ -155,7 +155,7 @@ impl Gate {
             return None;
         }
         add(&self.metrics.connections, 1);
-        let place = Place {
+        let place = ConnectionSlot {
             counted: Arc::clone(&self.counted),
             origin,
             metrics: Arc::clone(&self.metrics),
@@ -163,24 +163,24 @@ impl Gate {
         let peer = Peer::new(origin, &self.clock);
         Some(Connection {
             stream,
-            watch: Box::pin(sleep(FIRST_BYTES_TIMEOUT)),
+            timeout: Box::pin(sleep(FIRST_BYTES_TIMEOUT)),
             calls: peer.calls(),
             clock: self.clock.clone(),
             received: 0,
             peer,
-            _place: place,
+            _slot: place,
         })
     }
 }
 
 /// A connection slot, released on drop.
-struct Place {
+struct ConnectionSlot {
     counted: Arc<Mutex<Connections>>,
     origin: Origin,
     metrics: Arc<Metrics>,
 }
 
-impl Drop for Place {
+impl Drop for ConnectionSlot {
     fn drop(&mut self) {
         lock(&self.counted).close(self.origin);
         self.metrics.connections.fetch_sub(1, Ordering::Relaxed);
@@ -191,18 +191,18 @@ impl Drop for Place {
 /// long.
 pub(super) struct Connection<S> {
     stream: S,
-    watch: Pin<Box<Sleep>>,
+    timeout: Pin<Box<Sleep>>,
     calls: Arc<Calls>,
     clock: Clock,
     received: u64,
     peer: Peer,
-    _place: Place,
+    _slot: ConnectionSlot,
 }
 
 impl<S> Connection<S> {
     /// Fails if a timeout has expired.
     fn check(&mut self, context: &mut Context<'_>) -> io::Result<()> {
-        while self.watch.as_mut().poll(context).is_ready() {
+        while self.timeout.as_mut().poll(context).is_ready() {
             let silent = self.received < FIRST_BYTES;
             // req: RLY-59
             if silent {
@@ -217,7 +217,7 @@ impl<S> Connection<S> {
                 return Err(io::ErrorKind::TimedOut.into());
             }
             let left = IDLE_TIMEOUT.saturating_sub(idle).max(Duration::from_secs(1));
-            self.watch.as_mut().reset(Instant::now() + left);
+            self.timeout.as_mut().reset(Instant::now() + left);
         }
         Ok(())
     }

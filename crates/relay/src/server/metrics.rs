@@ -10,18 +10,18 @@ use tokio::time::timeout;
 use crate::metrics::Metrics;
 
 /// Timeout for serving one metrics request.
-const PATIENCE: Duration = Duration::from_secs(5);
+const REQUEST_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// Answers every request with the metrics, one connection at a time. Never returns. The port is for
 /// the operator and must not be exposed publicly.
 pub async fn serve_metrics(listener: TcpListener, metrics: Arc<Metrics>) {
     loop {
         let Ok((stream, _)) = listener.accept().await else {
-            tokio::time::sleep(PATIENCE).await;
+            tokio::time::sleep(REQUEST_TIMEOUT).await;
             continue;
         };
         // A client that misses the response will ask again.
-        drop(timeout(PATIENCE, answer(stream, &metrics)).await);
+        drop(timeout(REQUEST_TIMEOUT, answer(stream, &metrics)).await);
     }
 }
 

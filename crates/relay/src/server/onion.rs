@@ -73,10 +73,10 @@ impl OnionListener {
 }
 
 /// A connection whose PROXY header has been consumed.
-pub(super) type Named = BufReader<Stream>;
+pub(super) type ProxiedStream = BufReader<Stream>;
 
 /// Reads the PROXY header. Returns `None` on timeout or if it is invalid.
-pub(super) async fn read_circuit(stream: Stream) -> Option<(Named, Origin)> {
+pub(super) async fn read_circuit(stream: Stream) -> Option<(ProxiedStream, Origin)> {
     let mut stream = BufReader::with_capacity(CIRCUIT_LINE_BYTES_MAX, stream);
     let mut line = Vec::with_capacity(CIRCUIT_LINE_BYTES_MAX);
     // A longer line is cut off without its terminator, and so fails to parse.

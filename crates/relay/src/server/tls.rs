@@ -48,11 +48,11 @@ pub enum TlsError {
 #[derive(Clone)]
 pub struct Tls {
     config: Arc<ServerConfig>,
-    shown: Arc<Shown>,
+    resolver: Arc<CertResolver>,
 }
 
 /// The certificate presented to new connections.
-struct Shown(RwLock<Arc<CertifiedKey>>);
+struct CertResolver(RwLock<Arc<CertifiedKey>>);
 
 impl Tls {
     /// Creates an acceptor with this certificate.
@@ -61,14 +61,14 @@ impl Tls {
     ///
     /// [`TlsError`] if it is unusable.
     pub fn new(files: &TlsFiles) -> Result<Self, TlsError> {
-        let shown = Arc::new(Shown(RwLock::new(parse(files)?)));
+        let shown = Arc::new(CertResolver(RwLock::new(parse(files)?)));
         let mut config = ServerConfig::builder_with_provider(Arc::new(ring::default_provider()))
             .with_safe_default_protocol_versions()
             .map_err(|error| TlsError::Unusable(error.to_string()))?
             .with_no_client_auth()
             .with_cert_resolver(Arc::clone(&shown) as _);
         config.alpn_protocols = vec![HTTP2.to_vec()];
-        Ok(Self { config: Arc::new(config), shown })
+        Ok(Self { config: Arc::new(config), resolver: shown })
     }
 
     /// Replaces the certificate for new connections. Open ones are unaffected.
@@ -78,7 +78,7 @@ impl Tls {
     /// [`TlsError`] if it is unusable. The previous certificate then stays.
     pub fn replace(&self, files: &TlsFiles) -> Result<(), TlsError> {
         let new = parse(files)?;
-        *self.shown.0.write().unwrap_or_else(PoisonError::into_inner) = new;
+        *self.resolver.0.write().unwrap_or_else(PoisonError::into_inner) = new;
         Ok(())
     }
 
@@ -92,13 +92,13 @@ impl Tls {
     }
 }
 
-impl ResolvesServerCert for Shown {
+impl ResolvesServerCert for CertResolver {
     fn resolve(&self, _: ClientHello<'_>) -> Option<Arc<CertifiedKey>> {
         Some(Arc::clone(&self.0.read().unwrap_or_else(PoisonError::into_inner)))
     }
 }
 
-impl fmt::Debug for Shown {
+impl fmt::Debug for CertResolver {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str("Shown")
     }

@@ -17,13 +17,13 @@ const WAITING_MAX: usize = 16;
 
 /// The client has disconnected or stopped reading (RLY-63).
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) struct Gone;
+pub(crate) struct ClientGone;
 
 /// The client's end: a stream of messages, followed by a status if the stream failed.
 pub struct Outbox<T> {
     state: Arc<Mutex<State<T>>>,
     /// The slots that the stream holds until the client drops it.
-    _places: Box<dyn Send>,
+    _slots: Box<dyn Send>,
 }
 
 /// A message and the permit that it holds until it is sent.
@@ -45,7 +45,7 @@ pub(crate) fn outbox<T>(places: impl Send + 'static) -> (Sender<T>, Outbox<T>) {
     let (channel, receiver) = mpsc::channel(WAITING_MAX);
     let state = Arc::new(Mutex::new(State { waiting: Some(receiver), end: None }));
     let places = Box::new(places);
-    (Sender { channel, state: Arc::clone(&state) }, Outbox { state, _places: places })
+    (Sender { channel, state: Arc::clone(&state) }, Outbox { state, _slots: places })
 }
 
 impl<T> Sender<T> {
@@ -53,14 +53,14 @@ impl<T> Sender<T> {
     ///
     /// # Errors
     ///
-    /// [`Gone`] if the client has disconnected or has read nothing for 60 s. The task should then
-    /// end.
+    /// [`ClientGone`] if the client has disconnected or has read nothing for 60 s. The task should
+    /// then end.
     pub(crate) async fn send(
         &self,
         message: T,
         room: Option<OwnedSemaphorePermit>,
-    ) -> Result<(), Gone> {
-        self.in_time(self.channel.send((message, room))).await
+    ) -> Result<(), ClientGone> {
+        self.with_stall_timeout(self.channel.send((message, room))).await
     }
 
     /// Waits until the client has read all queued messages.
@@ -68,19 +68,22 @@ impl<T> Sender<T> {
     /// # Errors
     ///
     /// As [`Sender::send`].
-    pub(crate) async fn all_taken(&self) -> Result<(), Gone> {
-        self.in_time(self.channel.reserve_many(WAITING_MAX)).await.map(drop)
+    pub(crate) async fn flush(&self) -> Result<(), ClientGone> {
+        self.with_stall_timeout(self.channel.reserve_many(WAITING_MAX)).await.map(drop)
     }
 
-    async fn in_time<R, E>(&self, done: impl Future<Output = Result<R, E>>) -> Result<R, Gone> {
+    async fn with_stall_timeout<R, E>(
+        &self,
+        done: impl Future<Output = Result<R, E>>,
+    ) -> Result<R, ClientGone> {
         if let Ok(done) = tokio::time::timeout(STALL_TIMEOUT, done).await {
-            return done.map_err(|_| Gone);
+            return done.map_err(|_| ClientGone);
         }
         // req: RLY-63
         let mut state = lock(&self.state);
         state.waiting = None;
         state.end = Some(Status::deadline_exceeded("the client is not reading the stream"));
-        Err(Gone)
+        Err(ClientGone)
     }
 
     /// Ends the stream with a status, after the queued messages.

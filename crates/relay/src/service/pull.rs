@@ -13,7 +13,7 @@ use tortalk_model::limits::relay::{PROOF_TIMEOUT, STREAM_LIFE_MAX};
 use tortalk_model::{MailboxKey, UnixMillis};
 use tortalk_rpc::{PullAnswer, PullEndReason, PullStep, v1};
 
-use super::outbox::{Gone, Sender};
+use super::outbox::{ClientGone, Sender};
 use super::{Shared, malformed, unavailable};
 use crate::engine::Registered;
 use crate::hub::Subscription;
@@ -27,7 +27,7 @@ use crate::writer::Job;
 const CHUNK_BYTES: usize = 256 * 1024;
 
 /// The reason that a stream ends.
-enum End {
+enum PullEnd {
     /// A graceful end.
     Ended(PullEndReason),
     /// An error.
@@ -36,13 +36,13 @@ enum End {
     Gone,
 }
 
-impl From<Gone> for End {
-    fn from(_: Gone) -> Self {
+impl From<ClientGone> for PullEnd {
+    fn from(_: ClientGone) -> Self {
         Self::Gone
     }
 }
 
-impl From<Status> for End {
+impl From<Status> for PullEnd {
     fn from(status: Status) -> Self {
         Self::Failed(status)
     }
@@ -55,38 +55,38 @@ pub(super) async fn run(
     inbound: Streaming<v1::PullRequest>,
     outbox: Sender<v1::PullResponse>,
 ) {
-    let inbound = Inbound { messages: inbound, fault: None, closed: false };
-    let mut stream = Serving { shared, origin, inbound, outbox };
+    let inbound = Inbound { messages: inbound, error: None, closed: false };
+    let mut stream = PullTask { shared, origin, inbound, outbox };
     match stream.serve().await {
-        End::Ended(reason) => {
+        PullEnd::Ended(reason) => {
             // If the client does not read the end message, it has already left.
             let _gone = stream.outbox.send(PullAnswer::End(reason).into(), None).await;
         }
-        End::Failed(status) => stream.outbox.fail(status),
-        End::Gone => {}
+        PullEnd::Failed(status) => stream.outbox.fail(status),
+        PullEnd::Gone => {}
     }
 }
 
-struct Serving {
+struct PullTask {
     shared: Arc<Shared>,
     origin: Origin,
     inbound: Inbound,
     outbox: Sender<v1::PullResponse>,
 }
 
-impl Serving {
-    async fn serve(&mut self) -> End {
+impl PullTask {
+    async fn serve(&mut self) -> PullEnd {
         match self.try_serve().await {
-            Ok(reason) => End::Ended(reason),
+            Ok(reason) => PullEnd::Ended(reason),
             Err(end) => end,
         }
     }
 
-    async fn try_serve(&mut self) -> Result<PullEndReason, End> {
-        let mut end = self.shared.ends.subscribe();
+    async fn try_serve(&mut self) -> Result<PullEndReason, PullEnd> {
+        let mut end = self.shared.shutdown.subscribe();
         let proved = tokio::select! {
             biased;
-            () = end.come() => return Ok(PullEndReason::Drain),
+            () = end.wait() => return Ok(PullEndReason::Drain),
             proved = self.prove() => proved?,
         };
         let mailbox = proved.mailbox;
@@ -107,7 +107,7 @@ impl Serving {
             let sending = Arc::clone(&self.shared.sending);
             tokio::select! {
                 biased;
-                () = end.come() => return Ok(PullEndReason::Drain),
+                () = end.wait() => return Ok(PullEndReason::Drain),
                 () = &mut age => return Ok(PullEndReason::Age),
                 changed = changed(&mut subscription) => match changed {
                     Changed::More => more = true,
@@ -116,9 +116,9 @@ impl Serving {
                 message = self.inbound.message() => match message {
                     Ok(Some(request)) => self.acknowledge(mailbox, &mut window, request).await?,
                     Ok(None) => return Ok(PullEndReason::Closed),
-                    Err(status) => return Err(of_transport(status)),
+                    Err(status) => return Err(end_from_transport_error(status)),
                 },
-                () = self.outbox.closed() => return Err(End::Gone),
+                () = self.outbox.closed() => return Err(PullEnd::Gone),
                 permit = sending.acquire_many_owned(CHUNK_BYTES as u32), if sendable => {
                     let Ok(permit) = permit else { return Ok(PullEndReason::Drain) };
                     more = self.send_queued(mailbox, &mut window, permit).await?;
@@ -128,7 +128,7 @@ impl Serving {
     }
 
     /// Sends a challenge and verifies one proof for it.
-    async fn prove(&mut self) -> Result<Proved, End> {
+    async fn prove(&mut self) -> Result<Proved, PullEnd> {
         let now = self.shared.environment.clock.now().wall;
         // req: RLY-27
         let challenge = self.shared.environment.entropy.array();
@@ -139,7 +139,9 @@ impl Serving {
         let Ok(message) = message else {
             return Err(Status::deadline_exceeded("no proof was received").into());
         };
-        let Some(request) = message.map_err(of_transport)? else { return Err(End::Gone) };
+        let Some(request) = message.map_err(end_from_transport_error)? else {
+            return Err(PullEnd::Gone);
+        };
         // req: RLY-29
         let PullStep::Proof(proof) = PullStep::try_from(request).map_err(malformed)? else {
             return Err(Status::invalid_argument("the first message is not a proof").into());
@@ -149,7 +151,7 @@ impl Serving {
         check_proof(&proof, &challenge, relay, &config.authorities).map_err(|error| {
             add(&self.shared.metrics.proofs_refused, 1);
             let text = error.to_string();
-            End::Failed(match error {
+            PullEnd::Failed(match error {
                 ProofError::MalformedAuthority => Status::invalid_argument(text),
                 ProofError::OtherAuthority => Status::failed_precondition(text),
                 ProofError::Invalid => Status::unauthenticated(text),
@@ -158,7 +160,7 @@ impl Serving {
     }
 
     /// Makes the registration durable.
-    async fn register(&self, proved: Proved) -> Result<UnixMillis, End> {
+    async fn register(&self, proved: Proved) -> Result<UnixMillis, PullEnd> {
         let Proved { mailbox, deposit_key } = proved;
         let shared = &self.shared;
         // Take the token before knowing whether the mailbox is new. Checking first would let many
@@ -166,10 +168,10 @@ impl Serving {
         let admitted = shared.admit_mailbox(self.origin);
         let origin = self.origin;
         let registered = if admitted {
-            shared.jobs.ask(|reply| Job::Register(mailbox, deposit_key, origin, reply)).await
+            shared.jobs.submit(|reply| Job::Register(mailbox, deposit_key, origin, reply)).await
         } else {
             // Existing mailboxes are served regardless of the rate limit for new ones.
-            shared.jobs.ask(|reply| Job::Renew(mailbox, deposit_key, origin, reply)).await
+            shared.jobs.submit(|reply| Job::Renew(mailbox, deposit_key, origin, reply)).await
         };
         let registered = registered.map_err(unavailable)?;
         if admitted && !matches!(registered, Registered::New(_)) {
@@ -188,17 +190,17 @@ impl Serving {
         mailbox: MailboxKey,
         window: &mut SendWindow,
         request: v1::PullRequest,
-    ) -> Result<(), End> {
+    ) -> Result<(), PullEnd> {
         let mut largest = None;
-        let mut taken = take_ack(window, request, &mut largest);
+        let mut taken = handle_ack(window, request, &mut largest);
         while taken.is_ok()
-            && let Some(request) = self.inbound.arrived().await
+            && let Some(request) = self.inbound.try_next().await
         {
-            taken = take_ack(window, request, &mut largest);
+            taken = handle_ack(window, request, &mut largest);
         }
         if let Some(up_to) = largest {
             let job = |reply| Job::Acknowledge(mailbox, up_to, reply);
-            self.shared.jobs.ask(job).await.map_err(unavailable)?;
+            self.shared.jobs.submit(job).await.map_err(unavailable)?;
         }
         // Acknowledgements before an invalid one still count.
         Ok(taken?)
@@ -210,7 +212,7 @@ impl Serving {
         mailbox: MailboxKey,
         window: &mut SendWindow,
         mut permit: OwnedSemaphorePermit,
-    ) -> Result<bool, End> {
+    ) -> Result<bool, PullEnd> {
         let (count, bytes) = window.room();
         let (after, bytes) = (window.last_sent(), bytes.min(CHUNK_BYTES));
         let read = self
@@ -229,7 +231,7 @@ impl Serving {
         Ok(more)
     }
 
-    async fn send(&self, answer: PullAnswer) -> Result<(), End> {
+    async fn send(&self, answer: PullAnswer) -> Result<(), PullEnd> {
         Ok(self.outbox.send(answer.into(), None).await?)
     }
 }
@@ -238,19 +240,19 @@ impl Serving {
 struct Inbound {
     messages: Streaming<v1::PullRequest>,
     /// A stream error that was found while polling for further acknowledgements.
-    fault: Option<Status>,
+    error: Option<Status>,
     closed: bool,
 }
 
 impl Inbound {
     /// Returns the next message if it has already arrived. The end of the stream is recorded and
     /// reported later.
-    async fn arrived(&mut self) -> Option<v1::PullRequest> {
+    async fn try_next(&mut self) -> Option<v1::PullRequest> {
         std::future::poll_fn(|context| {
             Poll::Ready(match Pin::new(&mut self.messages).poll_next(context) {
                 Poll::Ready(Some(Ok(request))) => Some(request),
                 Poll::Ready(Some(Err(status))) => {
-                    self.fault = Some(status);
+                    self.error = Some(status);
                     None
                 }
                 Poll::Ready(None) => {
@@ -265,7 +267,7 @@ impl Inbound {
 
     /// Waits for the next message.
     async fn message(&mut self) -> Result<Option<v1::PullRequest>, Status> {
-        match self.fault.take() {
+        match self.error.take() {
             Some(status) => Err(status),
             None if self.closed => Ok(None),
             None => self.messages.message().await,
@@ -273,7 +275,7 @@ impl Inbound {
     }
 }
 
-fn take_ack(
+fn handle_ack(
     window: &mut SendWindow,
     request: v1::PullRequest,
     largest: &mut Option<u64>,
@@ -299,11 +301,11 @@ async fn changed(subscription: &mut Subscription) -> Changed {
 }
 
 /// Maps an error reading the client's messages to the end of the stream.
-fn of_transport(status: Status) -> End {
+fn end_from_transport_error(status: Status) -> PullEnd {
     match status.code() {
         tonic::Code::OutOfRange | tonic::Code::Internal | tonic::Code::InvalidArgument => {
-            End::Failed(Status::invalid_argument("malformed message"))
+            PullEnd::Failed(Status::invalid_argument("malformed message"))
         }
-        _ => End::Gone,
+        _ => PullEnd::Gone,
     }
 }

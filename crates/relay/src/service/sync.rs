@@ -11,7 +11,7 @@ use tortalk_model::limits::relay::WINDOW_MAX;
 use tortalk_rpc::{Deposit, Refusal, SyncAnswer, v1};
 
 use super::outbox::Sender;
-use super::turns::Turn;
+use super::sync_slots::SyncHandle;
 use super::{Shared, malformed};
 use crate::metrics::add;
 use crate::rules::sync::{Incoming, TooManyMalformed, Window, answer};
@@ -21,14 +21,14 @@ use crate::writer::{Committed, Deposits, Job};
 pub(super) async fn run(
     shared: Arc<Shared>,
     inbound: Streaming<v1::SyncRequest>,
-    turn: Arc<Turn>,
+    turn: Arc<SyncHandle>,
     outbox: Sender<v1::SyncResponse>,
 ) {
-    let mut end = shared.ends.subscribe();
+    let mut end = shared.shutdown.subscribe();
     let (reply, mut committed) = mpsc::unbounded_channel();
     let number = shared.next_stream();
     let mut stream =
-        Serving { shared, inbound, window: Window::default(), number, reply, end: None };
+        SyncTask { shared, inbound, window: Window::default(), number, reply, end: None };
     loop {
         if stream.end.is_some() && stream.window.is_empty() {
             break;
@@ -38,17 +38,17 @@ pub(super) async fn run(
             biased;
             Some(committed) = committed.recv() => stream.answer(&outbox, committed).await,
             () = outbox.closed() => break,
-            () = end.come(), if stream.end.is_none() => {
-                stream.end = Some(End::Drained);
+            () = end.wait(), if stream.end.is_none() => {
+                stream.end = Some(SyncEnd::Drained);
                 Ok(())
             }
-            () = turn.is_over(), if stream.end.is_none() => {
-                stream.end = Some(End::GivesWay);
+            () = turn.evicted(), if stream.end.is_none() => {
+                stream.end = Some(SyncEnd::Evicted);
                 Ok(())
             }
             batch = stream.next_batch(), if taking => {
-                turn.is_used(stream.shared.environment.clock.now().mono);
-                stream.hand_over(&outbox, batch).await
+                turn.touch(stream.shared.environment.clock.now().mono);
+                stream.submit(&outbox, batch).await
             }
         };
         if sent.is_err() {
@@ -56,34 +56,34 @@ pub(super) async fn run(
         }
     }
     match stream.end {
-        Some(End::Failed(status)) => outbox.fail(status),
-        Some(End::Drained) => {
+        Some(SyncEnd::Failed(status)) => outbox.fail(status),
+        Some(SyncEnd::Drained) => {
             outbox.fail(Status::unavailable("the relay is shutting down, or its clock was changed"))
         }
         // The stream no longer counts against any limit, so its queued responses need a deadline.
-        Some(End::GivesWay) => {
-            let _gone = outbox.all_taken().await;
+        Some(SyncEnd::Evicted) => {
+            let _gone = outbox.flush().await;
         }
-        Some(End::Closed) | None => {}
+        Some(SyncEnd::Closed) | None => {}
     }
 }
 
 /// The reason for no longer reading from a stream.
-enum End {
+enum SyncEnd {
     Closed,
     Drained,
     /// The stream was evicted for another one.
-    GivesWay,
+    Evicted,
     Failed(Status),
 }
 
-struct Serving {
+struct SyncTask {
     shared: Arc<Shared>,
     inbound: Streaming<v1::SyncRequest>,
     window: Window,
     number: u64,
     reply: mpsc::UnboundedSender<Committed>,
-    end: Option<End>,
+    end: Option<SyncEnd>,
 }
 
 /// The messages read from a stream in one batch.
@@ -93,7 +93,7 @@ struct Arrived {
     refusals: Vec<Refusal>,
 }
 
-impl Serving {
+impl SyncTask {
     /// Reads everything that has arrived, waiting for at least one message or the end.
     async fn next_batch(&mut self) -> Arrived {
         let mut arrived = Arrived::default();
@@ -106,18 +106,20 @@ impl Serving {
             {
                 match Pin::new(&mut self.inbound).poll_next(context) {
                     Poll::Pending => break,
-                    Poll::Ready(None) => self.end = Some(End::Closed),
-                    Poll::Ready(Some(Err(status))) => self.end = Some(of_transport(status)),
+                    Poll::Ready(None) => self.end = Some(SyncEnd::Closed),
+                    Poll::Ready(Some(Err(status))) => {
+                        self.end = Some(end_from_transport_error(status))
+                    }
                     Poll::Ready(Some(Ok(request))) => match Deposit::try_from(request) {
                         Ok(deposit) => match self.window.take(deposit, now) {
                             Ok(Ok(incoming)) => arrived.incoming.push(incoming),
                             Ok(Err(refusal)) => arrived.refusals.push(refusal),
                             Err(TooManyMalformed) => {
                                 let status = Status::invalid_argument(TooManyMalformed.to_string());
-                                self.end = Some(End::Failed(status));
+                                self.end = Some(SyncEnd::Failed(status));
                             }
                         },
-                        Err(error) => self.end = Some(End::Failed(malformed(error))),
+                        Err(error) => self.end = Some(SyncEnd::Failed(malformed(error))),
                     },
                 }
             }
@@ -129,11 +131,11 @@ impl Serving {
     }
 
     /// Sends the immediate refusals and submits the rest to the writer.
-    async fn hand_over(
+    async fn submit(
         &mut self,
         outbox: &Sender<v1::SyncResponse>,
         arrived: Arrived,
-    ) -> Result<(), super::outbox::Gone> {
+    ) -> Result<(), super::outbox::ClientGone> {
         if !arrived.refusals.is_empty() {
             for refusal in &arrived.refusals {
                 add(self.shared.metrics.refused(refusal.reason), 1);
@@ -157,7 +159,7 @@ impl Serving {
             reply: self.reply.clone(),
         };
         if self.shared.jobs.send(Job::Deposits(deposits)).await.is_err() {
-            self.end = Some(End::Drained);
+            self.end = Some(SyncEnd::Drained);
             self.window = Window::default();
         }
         Ok(())
@@ -167,7 +169,7 @@ impl Serving {
         &mut self,
         outbox: &Sender<v1::SyncResponse>,
         committed: Committed,
-    ) -> Result<(), super::outbox::Gone> {
+    ) -> Result<(), super::outbox::ClientGone> {
         self.window.answered(committed.outcomes.len(), committed.bytes);
         let answer = answer(&self.shared.secret, committed.now, &committed.outcomes);
         outbox.send(answer.into(), None).await
@@ -175,12 +177,12 @@ impl Serving {
 }
 
 /// Maps an error reading the client's messages to the end of the stream.
-fn of_transport(status: Status) -> End {
+fn end_from_transport_error(status: Status) -> SyncEnd {
     match status.code() {
         // A message that is too long, or not protobuf.
         tonic::Code::OutOfRange | tonic::Code::Internal | tonic::Code::InvalidArgument => {
-            End::Failed(Status::invalid_argument("malformed message"))
+            SyncEnd::Failed(Status::invalid_argument("malformed message"))
         }
-        _ => End::Closed,
+        _ => SyncEnd::Closed,
     }
 }

@@ -9,7 +9,7 @@ use std::time::Duration;
 use rusqlite::{Connection, OptionalExtension as _, TransactionBehavior, params};
 use tortalk_model::entropy::{self, Entropy};
 use tortalk_model::{Epoch, UnixMillis};
-use tortalk_sqlite::{Erasure, Migration, Schema, StoreFault};
+use tortalk_sqlite::{Erasure, Migration, Schema, SqliteError};
 
 use super::{Backend, Group, StoreError, Writer};
 
@@ -35,9 +35,9 @@ const LOG_BYTES_MAX: u64 = 64 * 1024 * 1024;
 const LOG_BYTES_KEPT: u64 = 16 * 1024 * 1024;
 /// Time that the writer waits for readers of an older snapshot before continuing with the WAL as it
 /// is.
-const LOG_PATIENCE: Duration = Duration::from_millis(50);
+const CHECKPOINT_TIMEOUT: Duration = Duration::from_millis(50);
 /// WAL growth before a blocked checkpoint is retried.
-const LOG_BYTES_AGAIN: u64 = 4 * 1024 * 1024;
+const CHECKPOINT_RETRY_BYTES: u64 = 4 * 1024 * 1024;
 /// The writer's page cache in KiB, enough for the indexes of a few hundred thousand envelopes.
 const CACHE_KIB: i64 = 16 * 1024;
 
@@ -75,7 +75,7 @@ impl SqliteBackend {
                  VALUES (1, ?1, 0, 0, 1, 1)",
                 [&epoch[..]],
             )
-            .map_err(StoreFault::from)?;
+            .map_err(SqliteError::from)?;
         Ok(backend)
     }
 
@@ -95,7 +95,7 @@ impl SqliteBackend {
         let epoch = Epoch::from_bytes(entropy::array(entropy));
         self.connect()?
             .execute("UPDATE relay SET epoch = ?1", [&epoch.as_bytes()[..]])
-            .map_err(StoreFault::from)?;
+            .map_err(SqliteError::from)?;
         Ok(epoch)
     }
 
@@ -113,8 +113,8 @@ impl Backend for SqliteBackend {
         let tune = |pragma, value: i64| {
             connection.pragma_update_and_check(None, pragma, value, |_| Ok(()))
         };
-        tune("wal_autocheckpoint", CHECKPOINT_PAGES).map_err(StoreFault::from)?;
-        connection.pragma_update(None, "cache_size", -CACHE_KIB).map_err(StoreFault::from)?;
+        tune("wal_autocheckpoint", CHECKPOINT_PAGES).map_err(SqliteError::from)?;
+        connection.pragma_update(None, "cache_size", -CACHE_KIB).map_err(SqliteError::from)?;
         Ok(SqliteWriter { connection, path: self.path.clone(), log_tried: 0 })
     }
 
@@ -143,11 +143,11 @@ impl SqliteWriter {
             self.log_tried = 0;
             return;
         }
-        if self.log_tried > 0 && bytes < self.log_tried + LOG_BYTES_AGAIN {
+        if self.log_tried > 0 && bytes < self.log_tried + CHECKPOINT_RETRY_BYTES {
             return;
         }
         let way = if bytes > LOG_BYTES_KEPT { "TRUNCATE" } else { "RESTART" };
-        let busy = self.connection.busy_timeout(LOG_PATIENCE).and_then(|()| {
+        let busy = self.connection.busy_timeout(CHECKPOINT_TIMEOUT).and_then(|()| {
             let sql = format!("PRAGMA wal_checkpoint({way})");
             self.connection.query_row(&sql, [], |row| row.get::<_, i64>(0))
         });
@@ -164,7 +164,7 @@ impl Writer for SqliteWriter {
         let transaction = self
             .connection
             .transaction_with_behavior(TransactionBehavior::Immediate)
-            .map_err(StoreFault::from)?;
+            .map_err(SqliteError::from)?;
         Ok(Box::new(group::SqliteGroup::new(transaction, disk)))
     }
 }
@@ -175,7 +175,7 @@ fn time(value: UnixMillis) -> i64 {
 }
 
 /// Returns the first row of a query, if any.
-fn one<T>(
+fn query_one<T>(
     connection: &Connection,
     sql: &str,
     params: impl rusqlite::Params,
@@ -184,11 +184,11 @@ fn one<T>(
     let row = connection
         .prepare_cached(sql)
         .and_then(|mut statement| statement.query_row(params, read).optional());
-    Ok(row.map_err(StoreFault::from)?)
+    Ok(row.map_err(SqliteError::from)?)
 }
 
 /// Returns all rows of a query.
-fn all<T>(
+fn query_all<T>(
     connection: &Connection,
     sql: &str,
     params: impl rusqlite::Params,
@@ -197,27 +197,28 @@ fn all<T>(
     let rows = connection
         .prepare_cached(sql)
         .and_then(|mut statement| statement.query_map(params, read)?.collect());
-    Ok(rows.map_err(StoreFault::from)?)
+    Ok(rows.map_err(SqliteError::from)?)
 }
 
 /// Executes a statement and returns the number of changed rows.
-fn run(
+fn execute(
     connection: &Connection,
     sql: &str,
     params: impl rusqlite::Params,
 ) -> Result<usize, StoreError> {
     let changed =
         connection.prepare_cached(sql).and_then(|mut statement| statement.execute(params));
-    Ok(changed.map_err(|error| StoreFault::on(connection, &error))?)
+    Ok(changed.map_err(|error| SqliteError::on(connection, &error))?)
 }
 
 fn totals(connection: &Connection) -> Result<super::Totals, StoreError> {
-    let row = one(connection, "SELECT bytes, mailboxes, first_seq FROM relay", params![], |row| {
-        Ok(super::Totals {
-            bytes: values::number(row, 0)?,
-            mailboxes: values::number(row, 1)?,
-            first_seq: values::number(row, 2)?,
-        })
-    })?;
-    Ok(row.ok_or(StoreFault::Damaged)?)
+    let row =
+        query_one(connection, "SELECT bytes, mailboxes, first_seq FROM relay", params![], |row| {
+            Ok(super::Totals {
+                bytes: values::number(row, 0)?,
+                mailboxes: values::number(row, 1)?,
+                first_seq: values::number(row, 2)?,
+            })
+        })?;
+    Ok(row.ok_or(SqliteError::Damaged)?)
 }

@@ -10,8 +10,8 @@ use tortalk_rpc::{
     PutCardResult, v1,
 };
 
-use crate::support::client::{Said, deposit, fetch, register};
-use crate::support::{Client, DAY, HOUR, Maker, Owner, START, TestRelay};
+use crate::support::client::{DepositReply, deposit, fetch, register};
+use crate::support::{Client, DAY, EnvelopeFactory, HOUR, Owner, START, TestRelay};
 
 // req: RLY-01, RLY-06, RLY-07
 #[tokio::test]
@@ -52,9 +52,9 @@ async fn a_relay_proves_its_key_for_the_address_that_was_dialled() {
 
 // req: RLY-43, RLY-44, RLY-45
 #[tokio::test]
-async fn purging_forgets_and_says_nothing() {
+async fn purging_deletes_and_reveals_nothing() {
     let test = TestRelay::start().await;
-    let (owner, mut maker) = (Owner::new(1), Maker::new(1));
+    let (owner, mut maker) = (Owner::new(1), EnvelopeFactory::new(1));
     register(&test, &owner).await;
     let (first, key) = maker.with_purge_key(owner.mailbox());
     let second = maker.envelope(owner.mailbox());
@@ -73,7 +73,7 @@ async fn purging_forgets_and_says_nothing() {
         assert_eq!(code, Code::InvalidArgument);
     }
     let copy = deposit(&test, &items[..1]).await;
-    assert_eq!(copy[0].1, Said::Duplicate, "its id is remembered");
+    assert_eq!(copy[0].1, DepositReply::Duplicate, "its id is remembered");
     let found = fetch(&test, &owner, 1).await;
     assert_eq!(found[0].1, second.id());
     test.stop().await;
@@ -162,7 +162,7 @@ async fn no_drop_and_no_mailbox_look_alike_and_a_drop_ends_after_sixty_days() {
 #[tokio::test]
 async fn a_running_relay_forgets_what_has_expired() {
     let test = TestRelay::start().await;
-    let (owner, mut maker) = (Owner::new(1), Maker::new(1));
+    let (owner, mut maker) = (Owner::new(1), EnvelopeFactory::new(1));
     register(&test, &owner).await;
     let envelope = maker.envelope(owner.mailbox());
     deposit(&test, &[(envelope.clone(), owner.stamp(&envelope))]).await;

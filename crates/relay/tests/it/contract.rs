@@ -17,17 +17,17 @@ use tortalk_relay::store::{Backend, Reader, Totals, Writer};
 use tortalk_relay_memory::MemoryBackend;
 use tortalk_testkit::Seeded;
 
-use crate::support::{DAY, HOUR, Maker, Owner, START};
+use crate::support::{DAY, EnvelopeFactory, HOUR, Owner, START};
 
 /// A type-erased store.
-pub(crate) trait World: Sync {
+pub(crate) trait AnyBackend: Sync {
     fn writer(&self) -> Box<dyn Writer>;
     fn reader(&self) -> Box<dyn Reader>;
 }
 
-pub(crate) struct Of<B>(pub(crate) B);
+pub(crate) struct Erased<B>(pub(crate) B);
 
-impl<B: Backend> World for Of<B> {
+impl<B: Backend> AnyBackend for Erased<B> {
     fn writer(&self) -> Box<dyn Writer> {
         Box::new(self.0.writer().expect("a store"))
     }
@@ -42,11 +42,11 @@ pub(crate) fn sqlite(folder: &TempDir) -> SqliteBackend {
 }
 
 /// Runs a test on an empty store of each kind.
-pub(crate) fn on_each(test: impl Fn(&dyn World)) {
+pub(crate) fn on_each(test: impl Fn(&dyn AnyBackend)) {
     let folder = tortalk_testkit::folder_in_memory();
     for (name, world) in [
-        ("sqlite", &Of(sqlite(&folder)) as &dyn World),
-        ("memory", &Of(MemoryBackend::new(Epoch::from_bytes([1; 16])))),
+        ("sqlite", &Erased(sqlite(&folder)) as &dyn AnyBackend),
+        ("memory", &Erased(MemoryBackend::new(Epoch::from_bytes([1; 16])))),
     ] {
         println!("{name}");
         test(world);
@@ -60,7 +60,7 @@ pub(crate) fn at<T>(
     act: impl FnOnce(&mut Batch<'_>) -> T,
 ) -> T {
     let group = writer.group().expect("a group");
-    let mut batch = Batch::begin(group, now, Quotas::default()).expect("a batch");
+    let mut batch = Batch::new(group, now, Quotas::default()).expect("a batch");
     let done = act(&mut batch);
     batch.commit().expect("a commit");
     done
@@ -113,7 +113,7 @@ fn of_two_interleaved_writers_the_smaller_sequence_is_never_committed_later() {
                 .map(|seed| {
                     let owners = &owners;
                     scope.spawn(move || {
-                        let (mut writer, mut maker) = (world.writer(), Maker::new(seed));
+                        let (mut writer, mut maker) = (world.writer(), EnvelopeFactory::new(seed));
                         for i in 0..GROUPS {
                             at(&mut *writer, START, |batch| {
                                 for j in 0..SIZE {
@@ -145,10 +145,10 @@ fn of_two_interleaved_writers_the_smaller_sequence_is_never_committed_later() {
 
 // req: RLY-35
 #[test]
-fn a_group_owns_the_mailboxes_that_it_looked_at() {
+fn a_group_locks_the_mailboxes_that_it_reads() {
     on_each(|world| {
         let owner = Owner::new(1);
-        let (mut first, mut maker) = (world.writer(), Maker::new(1));
+        let (mut first, mut maker) = (world.writer(), EnvelopeFactory::new(1));
         register(&mut *first, &owner, START);
         let mut group = first.group().expect("a group");
         let (id, mailbox) = group.find(&owner.mailbox()).expect("no fault").expect("registered");
@@ -180,13 +180,14 @@ fn a_group_owns_the_mailboxes_that_it_looked_at() {
 fn a_group_that_is_dropped_never_happened() {
     on_each(|world| {
         let owner = Owner::new(1);
-        let (mut writer, mut reader, mut maker) = (world.writer(), world.reader(), Maker::new(1));
+        let (mut writer, mut reader, mut maker) =
+            (world.writer(), world.reader(), EnvelopeFactory::new(1));
         register(&mut *writer, &owner, START);
         let incoming = maker.stamped(&owner);
         let before = reader.totals();
         {
             let group = writer.group().expect("a group");
-            let mut batch = Batch::begin(group, START, Quotas::default()).expect("a batch");
+            let mut batch = Batch::new(group, START, Quotas::default()).expect("a batch");
             assert_eq!(batch.deposit(&incoming), Ok(Outcome::Stored));
             batch.register(&Owner::new(2).mailbox(), None).expect("no fault");
         }
@@ -199,10 +200,10 @@ fn a_group_that_is_dropped_never_happened() {
 
 // req: RLY-15
 #[test]
-fn what_is_held_or_remembered_is_known() {
+fn stored_envelopes_and_tombstones_are_known() {
     on_each(|world| {
         let owner = Owner::new(1);
-        let (mut writer, mut maker) = (world.writer(), Maker::new(1));
+        let (mut writer, mut maker) = (world.writer(), EnvelopeFactory::new(1));
         let writer = &mut *writer;
         register(writer, &owner, START);
         let (envelope, key) = maker.with_purge_key(owner.mailbox());
@@ -237,7 +238,8 @@ fn what_is_held_or_remembered_is_known() {
 fn a_reader_keeps_to_order_and_bounds() {
     on_each(|world| {
         let owner = Owner::new(1);
-        let (mut writer, mut reader, mut maker) = (world.writer(), world.reader(), Maker::new(1));
+        let (mut writer, mut reader, mut maker) =
+            (world.writer(), world.reader(), EnvelopeFactory::new(1));
         register(&mut *writer, &owner, START);
         at(&mut *writer, START, |batch| {
             for _ in 0..5 {
@@ -273,7 +275,7 @@ enum Step {
     Later(Duration),
 }
 
-fn draw(seeded: &mut Seeded) -> Step {
+fn random_step(seeded: &mut Seeded) -> Step {
     let [kind, which, amount, _] = entropy::array::<4>(seeded as &mut dyn Entropy);
     let which = usize::from(which);
     match kind % 16 {
@@ -289,23 +291,23 @@ fn draw(seeded: &mut Seeded) -> Step {
 
 /// The observable state of a store.
 #[derive(Debug, PartialEq)]
-struct Seen {
+struct Observed {
     outcomes: Vec<Outcome>,
     queues: BTreeMap<usize, Vec<u64>>,
     totals: Totals,
 }
 
-fn play(world: &dyn World, seed: u64) -> Vec<Seen> {
+fn play(world: &dyn AnyBackend, seed: u64) -> Vec<Observed> {
     let owners: Vec<Owner> = (1..=4).map(Owner::new).collect();
     let (mut writer, mut reader) = (world.writer(), world.reader());
-    let (mut seeded, mut maker) = (Seeded::new(seed), Maker::new(seed));
+    let (mut seeded, mut maker) = (Seeded::new(seed), EnvelopeFactory::new(seed));
     let (mut now, mut seen) = (START, Vec::new());
     let mut sent: Vec<(Incoming, PurgeKey)> = Vec::new();
     for _ in 0..40 {
         let mut outcomes = Vec::new();
         at(&mut *writer, now, |batch| {
             for _ in 0..6 {
-                match draw(&mut seeded) {
+                match random_step(&mut seeded) {
                     Step::Register(i) => {
                         let owner = &owners[i % owners.len()];
                         let key = DepositKey::from_bytes(owner.deposit_key);
@@ -345,7 +347,7 @@ fn play(world: &dyn World, seed: u64) -> Vec<Seen> {
             .enumerate()
             .map(|(i, owner)| (i, queued(&mut *reader, &owner.mailbox(), 0)))
             .collect();
-        seen.push(Seen { outcomes, queues, totals: reader.totals().expect("no fault") });
+        seen.push(Observed { outcomes, queues, totals: reader.totals().expect("no fault") });
     }
     seen
 }
@@ -355,8 +357,8 @@ fn all_stores_do_the_same_and_count_what_they_hold() {
     for seed in 0..30 {
         let folder = tortalk_testkit::folder_in_memory();
         let backend = sqlite(&folder);
-        let ours = play(&Of(backend.clone()), seed);
-        let memory = play(&Of(MemoryBackend::new(Epoch::from_bytes([1; 16]))), seed);
+        let ours = play(&Erased(backend.clone()), seed);
+        let memory = play(&Erased(MemoryBackend::new(Epoch::from_bytes([1; 16]))), seed);
         for (i, (ours, memory)) in ours.iter().zip(&memory).enumerate() {
             assert_eq!(ours, memory, "seed {seed}, group {i}");
             let held: usize = ours.queues.values().map(Vec::len).sum();
@@ -376,7 +378,7 @@ fn sqlite_keeps_what_was_committed_and_its_epoch() {
         let backend = sqlite(&folder);
         let mut writer = backend.writer().expect("a store");
         register(&mut writer, &owner, START);
-        let incoming = Maker::new(1).stamped(&owner);
+        let incoming = EnvelopeFactory::new(1).stamped(&owner);
         at(&mut writer, START, |batch| batch.deposit(&incoming).expect("no fault"));
         backend.reader().expect("a store").epoch().expect("no fault")
     };

@@ -15,7 +15,7 @@ use tortalk_relay::store::{Backend, Reader, Writer};
 use tortalk_testkit::Seeded;
 
 use crate::contract::{at, register};
-use crate::support::{Maker, Owner, START};
+use crate::support::{EnvelopeFactory, Owner, START};
 
 /// Size of a WAL frame: a header and a page.
 const FRAME: usize = 24 + 4_096;
@@ -47,7 +47,7 @@ fn record(folder: &Path) -> Recorded {
     // Kept open, so that no checkpoint runs at the end.
     let mut writer = backend.writer().expect("a store");
     let owner = Owner::new(1);
-    let (mut maker, mut seeded) = (Maker::new(1), Seeded::new(2));
+    let (mut maker, mut seeded) = (EnvelopeFactory::new(1), Seeded::new(2));
     register(&mut writer, &owner, START);
     let mut promised = Promised { log: log_of(folder).len(), ..Promised::default() };
     let mut promises = vec![promised.clone()];
@@ -115,7 +115,7 @@ fn check(database: &[u8], log: &[u8], least: &Promised, most: &Promised, what: &
         assert!(must(least, &found), "{what}: {found:?} was forgotten and is there");
     }
     let mut writer = backend.writer().expect("a store");
-    let mut maker = Maker::new(99);
+    let mut maker = EnvelopeFactory::new(99);
     let incoming = maker.stamped(&owner);
     let outcome = at(&mut writer, START, |batch| batch.deposit(&incoming).expect("no fault"));
     assert_eq!(outcome, Outcome::Stored, "{what}");
@@ -178,7 +178,7 @@ fn writes_that_were_not_synced_may_be_missing_torn_or_out_of_order() {
 
 // req: RLY-22
 #[test]
-fn a_copy_of_the_log_into_the_file_may_end_anywhere() {
+fn a_checkpoint_may_be_interrupted_anywhere() {
     let folder = tortalk_testkit::folder_in_memory();
     let Recorded { database, log, promises } = record(folder.path());
     let last = promises.last().expect("some");

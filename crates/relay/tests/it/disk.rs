@@ -18,9 +18,11 @@ use tortalk_rpc::DepositRefusal;
 
 use crate::contract::{at, register, sqlite};
 use crate::process::{Process, init, now, run, text};
-use crate::support::client::{PullStream, Said, SyncStream, deposit, fetch, register as prove};
+use crate::support::client::{
+    DepositReply, PullStream, SyncStream, deposit, fetch, register as prove,
+};
 use crate::support::disk::Disk;
-use crate::support::{DAY, Maker, Options, Owner, START, TestRelay};
+use crate::support::{DAY, EnvelopeFactory, Options, Owner, START, TestRelay};
 
 const MIB: u64 = 1024 * 1024;
 /// A plaintext size of 4 KiB.
@@ -31,7 +33,7 @@ fn size(folder: &Path, suffix: &str) -> u64 {
 }
 
 /// Deposits `count` envelopes and acknowledges them in one transaction.
-fn pass_through(writer: &mut dyn Writer, owner: &Owner, maker: &mut Maker, count: usize) {
+fn pass_through(writer: &mut dyn Writer, owner: &Owner, maker: &mut EnvelopeFactory, count: usize) {
     at(writer, START, |batch| {
         for _ in 0..count {
             let envelope = maker.of_bucket(owner.mailbox(), BUCKET);
@@ -45,10 +47,10 @@ fn pass_through(writer: &mut dyn Writer, owner: &Owner, maker: &mut Maker, count
 
 // req: RLY-65
 #[test]
-fn what_comes_in_takes_the_place_of_what_was_acknowledged() {
+fn new_envelopes_reuse_acknowledged_space() {
     let folder = tempfile::tempdir().expect("a folder");
     let backend = sqlite(&folder);
-    let (owner, mut maker) = (Owner::new(1), Maker::new(1));
+    let (owner, mut maker) = (Owner::new(1), EnvelopeFactory::new(1));
     let mut writer = backend.writer().expect("a store");
     register(&mut writer, &owner, START);
     for _ in 0..40 {
@@ -62,10 +64,10 @@ fn what_comes_in_takes_the_place_of_what_was_acknowledged() {
 
 // req: RLY-65
 #[test]
-fn the_log_has_an_end_although_somebody_is_always_reading() {
+fn the_wal_is_bounded_despite_continuous_readers() {
     let folder = tempfile::tempdir().expect("a folder");
     let backend = sqlite(&folder);
-    let (owner, mut maker) = (Owner::new(1), Maker::new(1));
+    let (owner, mut maker) = (Owner::new(1), EnvelopeFactory::new(1));
     let mut writer = backend.writer().expect("a store");
     register(&mut writer, &owner, START);
     let path = folder.path().join(STORE_FILE);
@@ -98,7 +100,7 @@ fn the_log_has_an_end_although_somebody_is_always_reading() {
 }
 
 /// Deposits envelopes until one is refused, and returns the number stored.
-async fn leave_until_full(test: &TestRelay, owner: &Owner, maker: &mut Maker) -> usize {
+async fn deposit_until_full(test: &TestRelay, owner: &Owner, maker: &mut EnvelopeFactory) -> usize {
     let mut client = test.client().await;
     let mut stream = SyncStream::open(&mut client, test.key).await;
     let mut stored = 0;
@@ -111,8 +113,8 @@ async fn leave_until_full(test: &TestRelay, owner: &Owner, maker: &mut Maker) ->
         for (_, said) in stream.outcomes(50).await {
             match said {
                 // An envelope after a refused one may fit again.
-                Said::Stored => stored += 1,
-                Said::Refused(DepositRefusal::Busy) => is_full = true,
+                DepositReply::Stored => stored += 1,
+                DepositReply::Refused(DepositRefusal::Busy) => is_full = true,
                 other => panic!("{other:?}"),
             }
         }
@@ -123,7 +125,7 @@ async fn leave_until_full(test: &TestRelay, owner: &Owner, maker: &mut Maker) ->
 }
 
 /// Fetches and acknowledges `count` envelopes.
-async fn take(test: &TestRelay, owner: &Owner, count: usize) {
+async fn fetch_and_acknowledge(test: &TestRelay, owner: &Owner, count: usize) {
     let mut client = test.client().await;
     let mut stream = PullStream::open(test, &mut client, owner).await;
     let mut left = count;
@@ -147,22 +149,22 @@ async fn a_relay_that_has_filled_its_disk_frees_itself() {
     };
     let options = |folder| Options { folder: Some(folder), edit: Some(edit), ..Options::default() };
     let test = TestRelay::with(options(folder)).await;
-    let (owner, mut maker) = (Owner::new(1), Maker::new(1));
+    let (owner, mut maker) = (Owner::new(1), EnvelopeFactory::new(1));
     prove(&test, &owner).await;
-    let first = leave_until_full(&test, &owner, &mut maker).await;
+    let first = deposit_until_full(&test, &owner, &mut maker).await;
     assert!(first > 2_000, "only {first} fit in");
 
-    take(&test, &owner, first * 9 / 10).await;
+    fetch_and_acknowledge(&test, &owner, first * 9 / 10).await;
     test.relay().sweep().await;
-    let second = leave_until_full(&test, &owner, &mut maker).await;
+    let second = deposit_until_full(&test, &owner, &mut maker).await;
     assert!(second > first / 2, "{second} after {first}");
 
     // A restart changes none of this.
     let test = TestRelay::with(options(test.stop().await)).await;
     let held = first - first * 9 / 10 + second;
-    take(&test, &owner, held / 2).await;
+    fetch_and_acknowledge(&test, &owner, held / 2).await;
     test.relay().sweep().await;
-    let third = leave_until_full(&test, &owner, &mut maker).await;
+    let third = deposit_until_full(&test, &owner, &mut maker).await;
     assert!(third > held / 4, "{third} after {held}");
     fetch(&test, &owner, held - held / 2 + third).await;
     drop(test.stop().await);
@@ -174,7 +176,7 @@ async fn where_others_fill_the_disk_owners_are_served_and_nothing_new_is_taken()
     let Some(disk) = Disk::new("a disk that others fill", "size=32m") else { return };
     let folder = Arc::new(tempfile::tempdir_in(disk.path()).expect("a folder"));
     let test = TestRelay::with(Options { folder: Some(folder), ..Options::default() }).await;
-    let (owner, mut maker) = (Owner::new(1), Maker::new(1));
+    let (owner, mut maker) = (Owner::new(1), EnvelopeFactory::new(1));
     prove(&test, &owner).await;
     let stamped = |envelope: Envelope| {
         let stamp = owner.stamp(&envelope);
@@ -182,17 +184,17 @@ async fn where_others_fill_the_disk_owners_are_served_and_nothing_new_is_taken()
     };
     let some: Vec<_> =
         (0..500).map(|_| stamped(maker.of_bucket(owner.mailbox(), BUCKET))).collect();
-    assert!(deposit(&test, &some).await.iter().all(|(_, said)| *said == Said::Stored));
+    assert!(deposit(&test, &some).await.iter().all(|(_, said)| *said == DepositReply::Stored));
     // The relay notices the disk filling up and checkpoints while there is still room.
     disk.fill(3 * MIB);
     test.relay().sweep().await;
     let ballast = disk.fill(0);
     let one = [stamped(maker.envelope(owner.mailbox()))];
-    let busy = Said::Refused(DepositRefusal::Busy);
+    let busy = DepositReply::Refused(DepositRefusal::Busy);
     assert_eq!(deposit(&test, &one).await[0].1, busy);
-    take(&test, &owner, 250).await;
+    fetch_and_acknowledge(&test, &owner, 250).await;
     fs::remove_file(ballast).expect("our own file");
-    assert_eq!(deposit(&test, &one).await[0].1, Said::Stored);
+    assert_eq!(deposit(&test, &one).await[0].1, DepositReply::Stored);
     fetch(&test, &owner, 251).await;
     drop(test.stop().await);
 }
@@ -202,14 +204,14 @@ async fn where_others_fill_the_disk_owners_are_served_and_nothing_new_is_taken()
 fn a_file_that_is_as_large_as_it_may_be_takes_nothing_in() {
     let folder = tempfile::tempdir().expect("a folder");
     let backend = sqlite(&folder);
-    let (owner, mut maker) = (Owner::new(1), Maker::new(1));
+    let (owner, mut maker) = (Owner::new(1), EnvelopeFactory::new(1));
     let mut writer = backend.writer().expect("a store");
     register(&mut writer, &owner, START);
     let quotas = Quotas { total_bytes: MIB, ..Quotas::default() };
     let mut left = |total_bytes| {
         let group = writer.group().expect("a group");
         let quotas = Quotas { total_bytes, ..quotas };
-        let batch = Batch::begin(group, START, quotas).expect("a batch");
+        let batch = Batch::new(group, START, quotas).expect("a batch");
         batch.room().allowed
     };
     let (before, more) = (left(MIB), left(2 * MIB));
@@ -222,12 +224,12 @@ fn a_file_that_is_as_large_as_it_may_be_takes_nothing_in() {
     let mut reader = backend.reader().expect("a store");
     assert_eq!(reader.waiting(), Ok(500));
     let group = writer.group().expect("a group");
-    let mut batch = Batch::begin(group, START, quotas).expect("a batch");
+    let mut batch = Batch::new(group, START, quotas).expect("a batch");
     let after = batch.room().allowed;
     assert!(after < before - 500 * 1_481, "{after} of {before}");
     assert_eq!(batch.deposit(&maker.stamped(&owner)), Ok(Outcome::Stored));
     // As if no capacity were left.
-    batch.take_nothing();
+    batch.refuse_new_data();
     let busy = Ok(Outcome::Refused(DepositRefusal::Busy));
     assert_eq!(batch.deposit(&maker.stamped(&owner)), busy);
 }
@@ -242,14 +244,14 @@ async fn a_full_disk_is_one_line_in_the_log() {
     let owner = Owner::new(1);
     let pull = process.pull(&owner).await.expect("opened");
     disk.fill(0);
-    let mut maker = Maker::new(1);
+    let mut maker = EnvelopeFactory::new(1);
     maker.expires_at = now().saturating_add(DAY).ceil_to_hour();
     let mut client = process.client().await;
     let mut stream = SyncStream::open(&mut client, process.key).await;
     for _ in 0..50 {
         let envelope = maker.of_bucket(owner.mailbox(), BUCKET);
         stream.send(&envelope, &owner.stamp(&envelope)).await;
-        let busy = Said::Refused(DepositRefusal::Busy);
+        let busy = DepositReply::Refused(DepositRefusal::Busy);
         assert_eq!(stream.outcomes(1).await, [(envelope.id(), busy)]);
     }
     drop((pull, client, stream));

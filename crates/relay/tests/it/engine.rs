@@ -11,7 +11,7 @@ use tortalk_relay::store::{Totals, Writer};
 use tortalk_rpc::{CardBlob, CardDrop, DepositRefusal, PutCard, PutCardResult};
 
 use crate::contract::{at, on_each, queued, register};
-use crate::support::{DAY, HOUR, Maker, Owner, START};
+use crate::support::{DAY, EnvelopeFactory, HOUR, Owner, START};
 
 const REFUSED: fn(DepositRefusal) -> Outcome = Outcome::Refused;
 
@@ -27,7 +27,7 @@ fn sweep_all(writer: &mut dyn Writer, now: UnixMillis) {
 #[test]
 fn an_unknown_mailbox_and_a_full_one_are_refused_alike() {
     on_each(|world| {
-        let (owner, mut maker) = (Owner::new(1), Maker::new(1));
+        let (owner, mut maker) = (Owner::new(1), EnvelopeFactory::new(1));
         let mut writer = world.writer();
         let unknown = deposit(&mut *writer, START, &maker.unstamped(&owner));
         let unknown_stamped = deposit(&mut *writer, START, &maker.stamped(&owner));
@@ -47,7 +47,7 @@ fn an_unknown_mailbox_and_a_full_one_are_refused_alike() {
 #[test]
 fn a_registration_ends_after_sixty_days_and_what_is_held_stays() {
     on_each(|world| {
-        let (owner, mut maker) = (Owner::new(1), Maker::new(1));
+        let (owner, mut maker) = (Owner::new(1), EnvelopeFactory::new(1));
         let (mut writer, mut reader) = (world.writer(), world.reader());
         let registered = register(&mut *writer, &owner, START);
         let end = START.saturating_add(REGISTRATION_LIFE);
@@ -69,12 +69,12 @@ fn a_registration_ends_after_sixty_days_and_what_is_held_stays() {
 #[test]
 fn a_relay_that_is_full_says_so_before_it_looks_at_the_mailbox() {
     on_each(|world| {
-        let (owner, mut maker) = (Owner::new(1), Maker::new(1));
+        let (owner, mut maker) = (Owner::new(1), EnvelopeFactory::new(1));
         let mut writer = world.writer();
         register(&mut *writer, &owner, START);
         let quotas = Quotas { total_bytes: 2 * (1481 + 256), ..Quotas::default() };
         let group = writer.group().expect("a group");
-        let mut batch = Batch::begin(group, START, quotas).expect("a batch");
+        let mut batch = Batch::new(group, START, quotas).expect("a batch");
         let mut said = |incoming: &Incoming| batch.deposit(incoming).expect("no fault");
         assert_eq!(said(&maker.stamped(&owner)), Outcome::Stored);
         assert_eq!(said(&maker.stamped(&owner)), Outcome::Stored);
@@ -86,13 +86,13 @@ fn a_relay_that_is_full_says_so_before_it_looks_at_the_mailbox() {
 
 // req: RLY-32, RLY-62
 #[test]
-fn when_all_places_are_taken_those_that_have_one_keep_it() {
+fn existing_mailboxes_keep_their_slots_when_all_are_taken() {
     on_each(|world| {
         let mut writer = world.writer();
         let quotas = Quotas { mailboxes: 2, ..Quotas::default() };
         let mut try_register = |i: u8| {
             let group = writer.group().expect("a group");
-            let mut batch = Batch::begin(group, START, quotas).expect("a batch");
+            let mut batch = Batch::new(group, START, quotas).expect("a batch");
             let registered = batch.register(&Owner::new(i).mailbox(), None).expect("no fault");
             batch.commit().expect("a commit");
             registered
@@ -108,7 +108,7 @@ fn when_all_places_are_taken_those_that_have_one_keep_it() {
 #[test]
 fn what_is_acknowledged_is_gone_for_good_and_its_room_is_free() {
     on_each(|world| {
-        let (owner, mut maker) = (Owner::new(1), Maker::new(1));
+        let (owner, mut maker) = (Owner::new(1), EnvelopeFactory::new(1));
         let (mut writer, mut reader) = (world.writer(), world.reader());
         register(&mut *writer, &owner, START);
         for i in 0..64 {
@@ -140,7 +140,7 @@ fn what_is_acknowledged_is_gone_for_good_and_its_room_is_free() {
 #[test]
 fn a_purge_key_forgets_what_it_opens_and_nothing_else() {
     on_each(|world| {
-        let (owner, mut maker) = (Owner::new(1), Maker::new(1));
+        let (owner, mut maker) = (Owner::new(1), EnvelopeFactory::new(1));
         let (mut writer, mut reader) = (world.writer(), world.reader());
         register(&mut *writer, &owner, START);
         let keys: Vec<PurgeKey> = (0..3)
@@ -173,9 +173,9 @@ fn a_purge_key_forgets_what_it_opens_and_nothing_else() {
 
 // req: RLY-24
 #[test]
-fn what_is_remembered_of_one_envelope_takes_no_other_with_it() {
+fn deleting_a_tombstone_deletes_no_other_envelope() {
     on_each(|world| {
-        let (owner, mut maker) = (Owner::new(1), Maker::new(1));
+        let (owner, mut maker) = (Owner::new(1), EnvelopeFactory::new(1));
         let (mut writer, mut reader) = (world.writer(), world.reader());
         register(&mut *writer, &owner, START);
         let mut leave = |expires_at| {
@@ -206,7 +206,7 @@ fn what_is_remembered_of_one_envelope_takes_no_other_with_it() {
 #[test]
 fn one_key_purges_sixty_four_envelopes() {
     on_each(|world| {
-        let (owner, mut maker) = (Owner::new(1), Maker::new(1));
+        let (owner, mut maker) = (Owner::new(1), EnvelopeFactory::new(1));
         let (mut writer, mut reader) = (world.writer(), world.reader());
         register(&mut *writer, &owner, START);
         let key = PurgeKey::from_bytes([4; 32]);
@@ -224,7 +224,7 @@ fn one_key_purges_sixty_four_envelopes() {
 #[test]
 fn the_content_of_an_envelope_is_gone_a_day_after_its_expiry() {
     on_each(|world| {
-        let (owner, mut maker) = (Owner::new(1), Maker::new(1));
+        let (owner, mut maker) = (Owner::new(1), EnvelopeFactory::new(1));
         let (mut writer, mut reader) = (world.writer(), world.reader());
         register(&mut *writer, &owner, START);
         assert_eq!(deposit(&mut *writer, START, &maker.stamped(&owner)), Outcome::Stored);
@@ -241,7 +241,7 @@ fn the_content_of_an_envelope_is_gone_a_day_after_its_expiry() {
 #[test]
 fn a_mailbox_that_was_forgotten_gives_no_sequence_twice() {
     on_each(|world| {
-        let (owner, mut maker) = (Owner::new(1), Maker::new(1));
+        let (owner, mut maker) = (Owner::new(1), EnvelopeFactory::new(1));
         let (mut writer, mut reader) = (world.writer(), world.reader());
         register(&mut *writer, &owner, START);
         for _ in 0..5 {
@@ -265,9 +265,9 @@ fn a_mailbox_that_was_forgotten_gives_no_sequence_twice() {
 
 // req: RLY-66
 #[test]
-fn what_is_remembered_is_bounded() {
+fn tombstones_are_bounded() {
     on_each(|world| {
-        let (owner, mut maker) = (Owner::new(1), Maker::new(1));
+        let (owner, mut maker) = (Owner::new(1), EnvelopeFactory::new(1));
         let mut writer = world.writer();
         register(&mut *writer, &owner, START);
         // Purged envelopes: the owner never connects, so the cursor does not move.
@@ -295,7 +295,7 @@ fn what_is_remembered_is_bounded() {
 fn of_acknowledged_ones_the_newest_are_remembered() {
     const COUNT: u64 = 8_000;
     on_each(|world| {
-        let (owner, mut maker) = (Owner::new(1), Maker::new(1));
+        let (owner, mut maker) = (Owner::new(1), EnvelopeFactory::new(1));
         let mut writer = world.writer();
         register(&mut *writer, &owner, START);
         let (mut first, mut last) = (Vec::new(), Vec::new());

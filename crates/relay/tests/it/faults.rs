@@ -23,7 +23,7 @@ use tortalk_rpc::v1;
 use tortalk_rpc::v1::relay_service_client::RelayServiceClient;
 use tortalk_testkit::Seeded;
 
-use crate::support::{Client, PATIENCE};
+use crate::support::{Client, TEST_TIMEOUT};
 
 /// A store that panics a given number of times.
 #[derive(Clone)]
@@ -110,12 +110,16 @@ fn faulty() -> Faulty {
 
 async fn read(client: &mut Client) -> Code {
     let asked = client.get_card(v1::GetCardRequest { mailbox: vec![1; 32] });
-    timeout(PATIENCE, asked).await.expect("an answer in time").expect_err("there is none").code()
+    timeout(TEST_TIMEOUT, asked)
+        .await
+        .expect("an answer in time")
+        .expect_err("there is none")
+        .code()
 }
 
 async fn write(client: &mut Client) -> Result<(), Code> {
     let asked = client.purge(v1::PurgeRequest { keys: vec![vec![1; 32]] });
-    let answer = timeout(PATIENCE, asked).await.expect("an answer in time");
+    let answer = timeout(TEST_TIMEOUT, asked).await.expect("an answer in time");
     answer.map(|_| ()).map_err(|status| status.code())
 }
 
@@ -151,7 +155,7 @@ async fn a_relay_that_cannot_write_any_more_ends() {
     let (_client, served) = start(&store).await;
     store.writing.store(usize::MAX, Ordering::SeqCst);
     // A sweep runs every second.
-    let ended = timeout(PATIENCE, served).await.expect("it ends by itself").expect("no panic");
+    let ended = timeout(TEST_TIMEOUT, served).await.expect("it ends by itself").expect("no panic");
     let line = ended.expect_err("it failed").to_string();
     assert!(
         line.starts_with("an internal error has stopped storage") && !line.contains('\n'),

@@ -11,8 +11,10 @@ use tonic::transport::Endpoint;
 use tortalk_relay::rules::config::{Config, Rate};
 use tortalk_rpc::{PullStep, v1};
 
-use crate::support::client::{PullStream, Said, SyncStream, deposit, proof, register};
-use crate::support::{Client, Maker, Options, Owner, PATIENCE, TestRelay, Way};
+use crate::support::client::{DepositReply, PullStream, SyncStream, deposit, proof, register};
+use crate::support::{
+    Client, ClientRoute, EnvelopeFactory, Options, Owner, TEST_TIMEOUT, TestRelay,
+};
 
 /// The HTTP/2 client connection preface.
 const PREFACE: &[u8] = b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\x04\0\0\0\0\0";
@@ -26,14 +28,14 @@ async fn is_served(stream: &mut TcpStream) -> bool {
     // The write may fail too, if the connection is already closed.
     let _closed = stream.write_all(PREFACE).await;
     let mut byte = [0];
-    let read = timeout(PATIENCE, stream.read(&mut byte)).await.expect("an answer in time");
+    let read = timeout(TEST_TIMEOUT, stream.read(&mut byte)).await.expect("an answer in time");
     matches!(read, Ok(1))
 }
 
 // req: RLY-58
 #[tokio::test]
 async fn connections_beyond_the_limits_are_closed_and_an_end_makes_room() {
-    for way in Way::ALL {
+    for way in ClientRoute::ALL {
         let options = Options {
             edit: Some(|config| {
                 config.bounds.connections = 3;
@@ -50,7 +52,7 @@ async fn connections_beyond_the_limits_are_closed_and_an_end_makes_room() {
         drop(first);
         let started = Instant::now();
         while !is_served(&mut connect(test.address).await).await {
-            assert!(started.elapsed() < PATIENCE, "the end of the first made no room");
+            assert!(started.elapsed() < TEST_TIMEOUT, "the end of the first made no room");
         }
         drop(second);
         test.stop().await;
@@ -60,7 +62,7 @@ async fn connections_beyond_the_limits_are_closed_and_an_end_makes_room() {
 // req: RLY-70
 #[tokio::test]
 async fn an_address_that_uses_up_its_connections_leaves_others_served() {
-    for way in Way::ALL {
+    for way in ClientRoute::ALL {
         let options = Options {
             edit: Some(|config| config.bounds.connections_per_source = 2),
             way,
@@ -85,7 +87,7 @@ async fn an_address_that_uses_up_its_connections_leaves_others_served() {
 
 // req: RLY-58
 #[tokio::test]
-async fn an_address_of_many_people_has_the_limit_for_all_alone() {
+async fn a_shared_address_has_only_the_global_limit() {
     let options = Options {
         edit: Some(|config| {
             config.bounds.connections = 3;
@@ -109,7 +111,7 @@ async fn an_address_of_many_people_has_the_limit_for_all_alone() {
 // req: RLY-59
 #[tokio::test(start_paused = true)]
 async fn a_connection_that_says_nothing_is_closed() {
-    for way in Way::ALL {
+    for way in ClientRoute::ALL {
         let test = TestRelay::with(Options { way, ..Options::default() }).await;
         for said in [&b""[..], &PREFACE[..23]] {
             let mut stream = connect(test.address).await;
@@ -129,7 +131,7 @@ async fn a_connection_that_says_nothing_is_closed() {
 // req: RLY-59
 #[tokio::test(start_paused = true)]
 async fn a_connection_without_a_call_is_closed_after_five_minutes() {
-    for way in Way::ALL {
+    for way in ClientRoute::ALL {
         let test = TestRelay::with(Options { way, ..Options::default() }).await;
         let mut stream = connect(test.address).await;
         stream.write_all(PREFACE).await.expect("it is open");
@@ -170,7 +172,7 @@ fn take_frame(bytes: &mut Vec<u8>) -> Option<Vec<u8>> {
 // req: RLY-60
 #[tokio::test]
 async fn a_seventeenth_call_on_a_connection_waits() {
-    for way in Way::ALL {
+    for way in ClientRoute::ALL {
         let test = TestRelay::with(Options { way, ..Options::default() }).await;
         let mut client = test.client().await;
         let mut open = Vec::new();
@@ -183,7 +185,7 @@ async fn a_seventeenth_call_on_a_connection_waits() {
         let early = timeout(Duration::from_millis(300), &mut more).await;
         assert!(early.is_err(), "the seventeenth was taken");
         open.pop();
-        timeout(PATIENCE, more).await.expect("an end makes room").expect("a call is taken");
+        timeout(TEST_TIMEOUT, more).await.expect("an end makes room").expect("a call is taken");
         drop(open);
         test.stop().await;
     }
@@ -207,7 +209,7 @@ async fn calls_until_refused(client: &mut Client) -> usize {
 // req: RLY-61
 #[tokio::test]
 async fn calls_of_one_address_have_a_rate() {
-    for way in Way::ALL {
+    for way in ClientRoute::ALL {
         let options = Options {
             edit: Some(|config| config.bounds.calls_per_source = NEVER),
             way,
@@ -223,9 +225,9 @@ async fn calls_of_one_address_have_a_rate() {
         let refused = PullStream::challenge(&mut client).await.map(|_| ()).expect_err("the rate");
         assert_eq!(refused.code(), Code::ResourceExhausted);
         // Deposits are limited by other means.
-        let envelope = Maker::new(1).envelope(owner.mailbox());
+        let envelope = EnvelopeFactory::new(1).envelope(owner.mailbox());
         let said = deposit(&test, &[(envelope.clone(), owner.stamp(&envelope))]).await;
-        assert_eq!(said, [(envelope.id(), Said::Stored)]);
+        assert_eq!(said, [(envelope.id(), DepositReply::Stored)]);
         drop(client);
         test.stop().await;
     }
@@ -234,7 +236,7 @@ async fn calls_of_one_address_have_a_rate() {
 // req: RLY-61
 #[tokio::test]
 async fn calls_of_all_have_a_rate_and_a_purge_counts_as_four() {
-    for way in Way::ALL {
+    for way in ClientRoute::ALL {
         let options =
             Options { edit: Some(|config| config.bounds.calls = NEVER), way, ..Options::default() };
         let test = TestRelay::with(options).await;
@@ -243,7 +245,7 @@ async fn calls_of_all_have_a_rate_and_a_purge_counts_as_four() {
         let refused = client.purge(v1::PurgeRequest::default()).await.expect_err("one is left");
         assert_eq!(refused.code(), Code::ResourceExhausted);
         // Clients of the onion service get four of the five.
-        let left = usize::from(way == Way::Port);
+        let left = usize::from(way == ClientRoute::Port);
         assert_eq!(calls_until_refused(&mut client).await, left);
         drop(client);
         test.stop().await;
@@ -253,7 +255,7 @@ async fn calls_of_all_have_a_rate_and_a_purge_counts_as_four() {
 // req: RLY-62
 #[tokio::test]
 async fn new_mailboxes_of_one_address_have_a_rate_and_known_ones_do_not() {
-    for way in Way::ALL {
+    for way in ClientRoute::ALL {
         let options = Options {
             edit: Some(|config| {
                 config.bounds.mailboxes_per_source = Rate { burst: 2, ..NEVER };
@@ -281,7 +283,7 @@ async fn new_mailboxes_of_one_address_have_a_rate_and_known_ones_do_not() {
 // req: RLY-64
 #[tokio::test]
 async fn streams_have_limits() {
-    for way in Way::ALL {
+    for way in ClientRoute::ALL {
         let options = Options {
             edit: Some(|config| {
                 config.bounds.sync_streams = 1;
@@ -301,7 +303,7 @@ async fn streams_have_limits() {
         drop((sync, other, pull));
         let started = Instant::now();
         while PullStream::challenge(&mut client).await.is_err() {
-            assert!(started.elapsed() < PATIENCE, "an end made no room");
+            assert!(started.elapsed() < TEST_TIMEOUT, "an end made no room");
         }
         drop(client);
         test.stop().await;
@@ -311,7 +313,7 @@ async fn streams_have_limits() {
 // req: RLY-70, RLY-83
 #[tokio::test]
 async fn two_addresses_that_hold_all_streams_leave_one_to_a_third() {
-    for way in Way::ALL {
+    for way in ClientRoute::ALL {
         let options = Options {
             edit: Some(|config| config.bounds.sync_streams = 32),
             way,
@@ -328,9 +330,9 @@ async fn two_addresses_that_hold_all_streams_leave_one_to_a_third() {
                 held.push(SyncStream::open(&mut client, test.key).await);
             }
         }
-        let envelope = Maker::new(1).envelope(owner.mailbox());
+        let envelope = EnvelopeFactory::new(1).envelope(owner.mailbox());
         let said = deposit(&test, &[(envelope.clone(), owner.stamp(&envelope))]).await;
-        assert_eq!(said, [(envelope.id(), Said::Stored)]);
+        assert_eq!(said, [(envelope.id(), DepositReply::Stored)]);
         drop(held);
         test.stop().await;
     }
@@ -338,15 +340,15 @@ async fn two_addresses_that_hold_all_streams_leave_one_to_a_third() {
 
 // req: RLY-82, RLY-83
 #[tokio::test]
-async fn a_stream_that_gives_way_has_its_answers_and_ends_in_order() {
-    for way in Way::ALL {
+async fn an_evicted_stream_gets_its_responses_and_ends_gracefully() {
+    for way in ClientRoute::ALL {
         let options = Options {
             edit: Some(|config| config.bounds.sync_streams_per_source = 3),
             way,
             ..Options::default()
         };
         let test = TestRelay::with(options).await;
-        let (owner, mut maker) = (Owner::new(1), Maker::new(1));
+        let (owner, mut maker) = (Owner::new(1), EnvelopeFactory::new(1));
         register(&test, &owner).await;
         let mut client = test.client().await;
         let mut streams = Vec::new();
@@ -354,20 +356,20 @@ async fn a_stream_that_gives_way_has_its_answers_and_ends_in_order() {
             let mut stream = SyncStream::open(&mut client, test.key).await;
             let envelope = maker.envelope(owner.mailbox());
             stream.send(&envelope, &owner.stamp(&envelope)).await;
-            assert_eq!(stream.outcomes(1).await, [(envelope.id(), Said::Stored)]);
+            assert_eq!(stream.outcomes(1).await, [(envelope.id(), DepositReply::Stored)]);
             test.clock.advance(Duration::from_secs(1));
             streams.push(stream);
         }
         // Use the first again, so that the second has been idle longest.
         let envelope = maker.envelope(owner.mailbox());
         streams[0].send(&envelope, &owner.stamp(&envelope)).await;
-        assert_eq!(streams[0].outcomes(1).await, [(envelope.id(), Said::Stored)]);
+        assert_eq!(streams[0].outcomes(1).await, [(envelope.id(), DepositReply::Stored)]);
         streams.push(SyncStream::open(&mut client, test.key).await);
         assert_eq!(streams[1].status().await, Code::Ok);
         for open in [0, 2, 3] {
             let envelope = maker.envelope(owner.mailbox());
             streams[open].send(&envelope, &owner.stamp(&envelope)).await;
-            assert_eq!(streams[open].outcomes(1).await, [(envelope.id(), Said::Stored)]);
+            assert_eq!(streams[open].outcomes(1).await, [(envelope.id(), DepositReply::Stored)]);
         }
         drop(streams);
         test.stop().await;
@@ -376,7 +378,7 @@ async fn a_stream_that_gives_way_has_its_answers_and_ends_in_order() {
 
 // req: RLY-83
 #[tokio::test]
-async fn who_takes_no_end_keeps_no_place() {
+async fn a_stalled_stream_keeps_no_slot() {
     let edit: fn(&mut Config) = |config| config.bounds.sync_streams = 4;
     let test = TestRelay::with(Options { edit: Some(edit), ..Options::default() }).await;
     let owner = Owner::new(1);
@@ -395,9 +397,9 @@ async fn who_takes_no_end_keeps_no_place() {
         deaf.push(stream);
     }
     for i in 0..8 {
-        let envelope = Maker::new(i).envelope(owner.mailbox());
+        let envelope = EnvelopeFactory::new(i).envelope(owner.mailbox());
         let said = deposit(&test, &[(envelope.clone(), owner.stamp(&envelope))]).await;
-        assert_eq!(said, [(envelope.id(), Said::Stored)]);
+        assert_eq!(said, [(envelope.id(), DepositReply::Stored)]);
     }
     drop((deaf, client));
     test.stop().await;

@@ -12,9 +12,9 @@ use tortalk_relay::server::OnionListener;
 use tortalk_rpc::{AuthorityBytes, InfoQuestion, PullStep, v1};
 use tortalk_tor::PortAddress;
 
-use crate::support::circuits::{connect, line};
+use crate::support::circuits::{connect, proxy_header};
 use crate::support::client::{PullStream, proof};
-use crate::support::{Options, Owner, TestRelay, Way};
+use crate::support::{ClientRoute, Options, Owner, TestRelay};
 
 fn socket(test: &TestRelay) -> PortAddress {
     PortAddress::Unix(test.folder.path().join("tor/clients"))
@@ -41,7 +41,7 @@ async fn nobody_else_reaches_the_listener() {
 // req: RLY-74
 #[tokio::test(start_paused = true)]
 async fn a_connection_that_names_no_circuit_is_closed() {
-    let test = TestRelay::with(Options { way: Way::Onion, ..Options::default() }).await;
+    let test = TestRelay::with(Options { way: ClientRoute::Onion, ..Options::default() }).await;
     let target = socket(&test);
     let preface = b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\x04\0\0\0\0\0";
     let served = async |start: &[u8]| {
@@ -54,16 +54,16 @@ async fn a_connection_that_names_no_circuit_is_closed() {
         let said = matches!(stream.read(&mut byte).await, Ok(1));
         (said, begun.elapsed())
     };
-    assert!(served(line(7).as_bytes()).await.0);
+    assert!(served(proxy_header(7).as_bytes()).await.0);
     // Valid except for its length.
     let widest = "ffff:ffff:ffff:ffff:ffff:ffff:255.255.255.255";
     let long = format!("PROXY TCP6 {widest} {widest} 65535 65535\r\n");
-    for wrong in ["", "PROXY UNKNOWN\r\n", &line(7)[1..], &long] {
+    for wrong in ["", "PROXY UNKNOWN\r\n", &proxy_header(7)[1..], &long] {
         let (said, waited) = served(wrong.as_bytes()).await;
         assert!(!said && waited < Duration::from_secs(1), "{wrong:?} after {waited:?}");
     }
     let mut silent = connect(&target).await;
-    silent.write_all(&line(7).as_bytes()[..20]).await.expect("it is open");
+    silent.write_all(&proxy_header(7).as_bytes()[..20]).await.expect("it is open");
     let begun = Instant::now();
     assert!(matches!(silent.read(&mut [0]).await, Ok(0) | Err(_)));
     assert!(begun.elapsed() < Duration::from_secs(12), "{:?}", begun.elapsed());
@@ -82,10 +82,10 @@ async fn is_served(last: u8, to: SocketAddr) -> (bool, TcpStream) {
 
 // req: RLY-70, RLY-73
 #[tokio::test]
-async fn who_uses_up_the_onion_service_leaves_a_quarter_of_the_connections() {
+async fn onion_clients_leave_a_quarter_of_the_connections() {
     let options = Options {
         edit: Some(|config| config.bounds.connections = 8),
-        way: Way::Onion,
+        way: ClientRoute::Onion,
         ..Options::default()
     };
     let test = TestRelay::with(options).await;
@@ -106,10 +106,10 @@ async fn who_uses_up_the_onion_service_leaves_a_quarter_of_the_connections() {
 
 // req: RLY-73
 #[tokio::test]
-async fn who_uses_up_the_onion_service_leaves_a_quarter_of_the_mailboxes() {
+async fn onion_clients_leave_a_quarter_of_the_mailboxes() {
     let options = Options {
         edit: Some(|config| config.quotas.mailboxes = 4),
-        way: Way::Onion,
+        way: ClientRoute::Onion,
         ..Options::default()
     };
     let test = TestRelay::with(options).await;
@@ -136,7 +136,7 @@ async fn who_uses_up_the_onion_service_leaves_a_quarter_of_the_mailboxes() {
 // req: RLY-06
 #[tokio::test]
 async fn a_relay_answers_for_a_name_that_it_learns_while_it_runs() {
-    let test = TestRelay::with(Options { way: Way::Onion, ..Options::default() }).await;
+    let test = TestRelay::with(Options { way: ClientRoute::Onion, ..Options::default() }).await;
     let mut client = test.client().await;
     let own = Authority::new(RelayHost::Onion([8; 32]), 8443).expect("valid");
     let mut ask = async |authority: &Authority| {
@@ -147,7 +147,7 @@ async fn a_relay_answers_for_a_name_that_it_learns_while_it_runs() {
     assert_eq!(ask(&own).await.expect_err("not yet").code(), tonic::Code::FailedPrecondition);
     test.relay().add_authority(own.clone());
     assert_eq!(ask(&own).await.expect("its own"), Vec::<u8>::new(), "nobody can find it yet");
-    test.relay().name_onion([8; 32], 8443);
+    test.relay().advertise_onion([8; 32], 8443);
     for authority in [&own, &test.authority] {
         assert_eq!(ask(authority).await.expect("its own"), [8; 32]);
     }

@@ -19,7 +19,7 @@ use tortalk_relay_memory::MemoryBackend;
 use tortalk_rpc::{CardDrop, DepositRefusal, PutCard, PutCardResult};
 use tortalk_testkit::Seeded;
 
-use crate::support::{DAY, HOUR, Maker, Owner, START};
+use crate::support::{DAY, EnvelopeFactory, HOUR, Owner, START};
 
 const OWNERS: u8 = 4;
 const ENVELOPES: u8 = 40;
@@ -34,7 +34,7 @@ const QUOTAS: Quotas =
 
 /// One operation in a group.
 #[derive(Debug, Clone)]
-enum Wish {
+enum Operation {
     Register(u8),
     Deposit { n: u8, stamped: bool },
     Acknowledge { owner: u8, up_to: u64 },
@@ -46,9 +46,9 @@ enum Wish {
 #[derive(Debug, Clone)]
 enum Step {
     /// A group that is committed.
-    Commit(Vec<Wish>),
+    Commit(Vec<Operation>),
     /// A group that is dropped.
-    Drop(Vec<Wish>),
+    Drop(Vec<Operation>),
     Reopen,
     Later(Duration),
 }
@@ -62,7 +62,7 @@ enum Answer {
 }
 
 #[derive(Debug, Clone)]
-struct Letter {
+struct StoredEnvelope {
     n: u8,
     stamped: bool,
     cost: u64,
@@ -76,12 +76,12 @@ struct Mailbox {
     next_seq: u64,
     /// The owner has acknowledged everything up to here.
     cursor: u64,
-    letters: BTreeMap<u64, Letter>,
+    letters: BTreeMap<u64, StoredEnvelope>,
     card: Option<(u64, u8, UnixMillis)>,
 }
 
 impl Mailbox {
-    fn held(&self) -> impl Iterator<Item = (u64, &Letter)> {
+    fn held(&self) -> impl Iterator<Item = (u64, &StoredEnvelope)> {
         let held = self.letters.range(self.cursor + 1..).filter(|(_, letter)| !letter.purged);
         held.map(|(seq, letter)| (*seq, letter))
     }
@@ -111,17 +111,17 @@ impl Relay {
         held.map(|(_, letter)| letter.cost).sum()
     }
 
-    fn grant(&mut self, wish: &Wish, now: UnixMillis) -> Answer {
+    fn apply(&mut self, wish: &Operation, now: UnixMillis) -> Answer {
         match *wish {
-            Wish::Register(owner) => Answer::Registered(self.register(owner, now)),
-            Wish::Deposit { n, stamped } => Answer::Deposited(self.deposit(n, stamped, now)),
-            Wish::Acknowledge { owner, up_to } => {
+            Operation::Register(owner) => Answer::Registered(self.register(owner, now)),
+            Operation::Deposit { n, stamped } => Answer::Deposited(self.deposit(n, stamped, now)),
+            Operation::Acknowledge { owner, up_to } => {
                 if let Some(mailbox) = self.mailboxes.get_mut(&owner) {
                     mailbox.cursor = mailbox.cursor.max(up_to.min(mailbox.next_seq - 1));
                 }
                 Answer::Nothing
             }
-            Wish::Purge(key) => {
+            Operation::Purge(key) => {
                 for mailbox in self.mailboxes.values_mut() {
                     let held = mailbox.letters.range_mut(mailbox.cursor + 1..);
                     held.filter(|(_, letter)| letter.n % PURGE_KEYS == key)
@@ -129,8 +129,8 @@ impl Relay {
                 }
                 Answer::Nothing
             }
-            Wish::PutCard { owner, seq, blob } => self.put_card(owner, (seq, blob, now)),
-            Wish::Sweep => {
+            Operation::PutCard { owner, seq, blob } => self.put_card(owner, (seq, blob, now)),
+            Operation::Sweep => {
                 self.sweep(now);
                 Answer::Nothing
             }
@@ -170,7 +170,7 @@ impl Relay {
         if !stamped && mailbox.bytes(false) + cost > strangers {
             return Outcome::Refused(DepositRefusal::NoRoom);
         }
-        let letter = Letter { n, stamped, cost, purged: false };
+        let letter = StoredEnvelope { n, stamped, cost, purged: false };
         mailbox.letters.insert(mailbox.next_seq, letter);
         mailbox.next_seq += 1;
         Outcome::Stored
@@ -221,7 +221,7 @@ impl ReferenceStateMachine for Groups {
 
     fn transitions(expected: &Expected) -> BoxedStrategy<Step> {
         let highest = expected.relay.mailboxes.values().map(|m| m.next_seq).max().unwrap_or(1);
-        let wishes = || prop::collection::vec(wish(highest), 1..8);
+        let wishes = || prop::collection::vec(operation(highest), 1..8);
         prop_oneof![
             12 => wishes().prop_map(Step::Commit),
             2 => wishes().prop_map(Step::Drop),
@@ -237,11 +237,11 @@ impl ReferenceStateMachine for Groups {
         match step {
             Step::Commit(wishes) => {
                 let relay = &mut expected.relay;
-                expected.answers = wishes.iter().map(|wish| relay.grant(wish, now)).collect();
+                expected.answers = wishes.iter().map(|wish| relay.apply(wish, now)).collect();
             }
             Step::Drop(wishes) => {
                 let mut relay = expected.relay.clone();
-                expected.answers = wishes.iter().map(|wish| relay.grant(wish, now)).collect();
+                expected.answers = wishes.iter().map(|wish| relay.apply(wish, now)).collect();
             }
             Step::Reopen => {}
             Step::Later(by) => expected.now = now.saturating_add(*by),
@@ -251,18 +251,18 @@ impl ReferenceStateMachine for Groups {
 }
 
 /// Generates an operation. `highest` exceeds every issued sequence number.
-fn wish(highest: u64) -> impl Strategy<Value = Wish> {
+fn operation(highest: u64) -> impl Strategy<Value = Operation> {
     let owner = || 0..OWNERS;
     prop_oneof![
-        2 => owner().prop_map(Wish::Register),
+        2 => owner().prop_map(Operation::Register),
         8 => (0..ENVELOPES, prop::bool::weighted(0.7))
-            .prop_map(|(n, stamped)| Wish::Deposit { n, stamped }),
+            .prop_map(|(n, stamped)| Operation::Deposit { n, stamped }),
         2 => (owner(), 0..highest + 2)
-            .prop_map(|(owner, up_to)| Wish::Acknowledge { owner, up_to }),
-        2 => (0..PURGE_KEYS).prop_map(Wish::Purge),
+            .prop_map(|(owner, up_to)| Operation::Acknowledge { owner, up_to }),
+        2 => (0..PURGE_KEYS).prop_map(Operation::Purge),
         2 => (owner(), 1..5u64, 0..2u8)
-            .prop_map(|(owner, seq, blob)| Wish::PutCard { owner, seq, blob }),
-        1 => Just(Wish::Sweep),
+            .prop_map(|(owner, seq, blob)| Operation::PutCard { owner, seq, blob }),
+        1 => Just(Operation::Sweep),
     ]
 }
 
@@ -288,12 +288,12 @@ impl StateMachineTest for Groups {
     fn apply(stores: Stores, expected: &Expected, step: Step) -> Stores {
         match step {
             Step::Commit(wishes) => {
-                for answers in stores.grant(&wishes, expected.now, End::Commit) {
+                for answers in stores.apply_all(&wishes, expected.now, End::Commit) {
                     assert_eq!(answers, expected.answers);
                 }
             }
             Step::Drop(wishes) => {
-                for answers in stores.grant(&wishes, expected.now, End::Drop) {
+                for answers in stores.apply_all(&wishes, expected.now, End::Drop) {
                     assert_eq!(answers, expected.answers);
                 }
             }
@@ -322,15 +322,15 @@ enum End {
 
 impl Stores {
     /// Applies operations to both stores and returns each one's results.
-    fn grant(&self, wishes: &[Wish], now: UnixMillis, end: End) -> [Vec<Answer>; 2] {
+    fn apply_all(&self, wishes: &[Operation], now: UnixMillis, end: End) -> [Vec<Answer>; 2] {
         let mut writers: [Box<dyn Writer>; 2] = [
             Box::new(self.sqlite.writer().expect("a store")),
             Box::new(self.memory.writer().expect("a store")),
         ];
         writers.each_mut().map(|writer| {
             let group = writer.group().expect("a group");
-            let mut batch = Batch::begin(group, now, QUOTAS).expect("a batch");
-            let answers = wishes.iter().map(|wish| granted(&mut batch, wish)).collect();
+            let mut batch = Batch::new(group, now, QUOTAS).expect("a batch");
+            let answers = wishes.iter().map(|wish| apply_to_batch(&mut batch, wish)).collect();
             match end {
                 End::Commit => drop(batch.commit().expect("a commit")),
                 End::Drop => drop(batch),
@@ -340,32 +340,32 @@ impl Stores {
     }
 }
 
-fn granted(batch: &mut Batch<'_>, wish: &Wish) -> Answer {
+fn apply_to_batch(batch: &mut Batch<'_>, wish: &Operation) -> Answer {
     match *wish {
-        Wish::Register(i) => {
+        Operation::Register(i) => {
             let owner = owner(i);
             let key = DepositKey::from_bytes(owner.deposit_key);
             Answer::Registered(batch.register(&owner.mailbox(), Some(key)).expect("no fault"))
         }
-        Wish::Deposit { n, stamped } => {
+        Operation::Deposit { n, stamped } => {
             let envelope = envelope(n);
             let stamp = if stamped { owner(n % OWNERS).stamp(&envelope) } else { vec![9; 16] };
             Answer::Deposited(batch.deposit(&Incoming { envelope, stamp }).expect("no fault"))
         }
-        Wish::Acknowledge { owner: i, up_to } => {
+        Operation::Acknowledge { owner: i, up_to } => {
             batch.acknowledge(&owner(i).mailbox(), up_to).expect("no fault");
             Answer::Nothing
         }
-        Wish::Purge(key) => {
+        Operation::Purge(key) => {
             batch.purge(&[purge_key(key)]).expect("no fault");
             Answer::Nothing
         }
-        Wish::PutCard { owner: i, seq, blob } => {
+        Operation::PutCard { owner: i, seq, blob } => {
             let put = PutCard { mailbox: owner(i).mailbox(), card: card(seq, blob) };
             let answer = batch.put_card(&put).expect("no fault");
             Answer::Put(answer.result, answer.seq)
         }
-        Wish::Sweep => {
+        Operation::Sweep => {
             batch.sweep().expect("no fault");
             Answer::Nothing
         }
@@ -434,7 +434,7 @@ fn expires_at(n: u8) -> UnixMillis {
 
 /// Generates an envelope deterministically from its number. Every fourth is larger.
 fn envelope(n: u8) -> Envelope {
-    let mut maker = Maker::new(u64::from(n));
+    let mut maker = EnvelopeFactory::new(u64::from(n));
     maker.expires_at = expires_at(n);
     let bucket = if n % 4 == 3 { 1024 } else { 256 };
     maker.purged_by(owner(n % OWNERS).mailbox(), &purge_key(n % PURGE_KEYS), bucket)

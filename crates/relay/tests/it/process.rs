@@ -17,8 +17,8 @@ use tortalk_rpc::v1::relay_service_client::RelayServiceClient;
 use tortalk_rpc::{PullAck, PullAnswer, PullEndReason, PullStep, v1};
 use tortalk_testkit::{Seeded, hex};
 
-use crate::support::client::{PullStream, Said, SyncStream, proof};
-use crate::support::{Client, DAY, Maker, Owner, PATIENCE};
+use crate::support::client::{DepositReply, PullStream, SyncStream, proof};
+use crate::support::{Client, DAY, EnvelopeFactory, Owner, TEST_TIMEOUT};
 
 pub(crate) fn program() -> Command {
     let mut command = Command::new(env!("CARGO_BIN_EXE_tortalk-relay"));
@@ -130,7 +130,7 @@ pub(crate) fn now() -> UnixMillis {
 }
 
 #[tokio::test]
-async fn an_operator_sees_how_much_waits_while_the_relay_runs() {
+async fn operator_can_see_the_backlog_while_the_relay_runs() {
     let folder = tempfile::tempdir().expect("a folder");
     let status = || {
         let output = run(&["status", "--data", folder.path().to_str().expect("UTF-8")]);
@@ -142,7 +142,7 @@ async fn an_operator_sees_how_much_waits_while_the_relay_runs() {
     let process = Process::start(folder.path(), &["--metrics", "127.0.0.1:0"]);
     let owner = Owner::new(1);
     drop(process.pull(&owner).await.expect("opened"));
-    let mut maker = Maker::new(1);
+    let mut maker = EnvelopeFactory::new(1);
     maker.expires_at = now().saturating_add(DAY).ceil_to_hour();
     let mut client = process.client().await;
     let mut stream = SyncStream::open(&mut client, process.key).await;
@@ -173,7 +173,7 @@ async fn an_operator_sees_how_much_waits_while_the_relay_runs() {
 }
 
 #[test]
-fn mistakes_of_the_operator_are_one_line_each() {
+fn operator_errors_are_one_line_each() {
     let folder = tempfile::tempdir().expect("a folder");
     let data = folder.path().to_str().expect("UTF-8");
     let fails = |arguments: &[&str], code: i32, says: &str| {
@@ -216,12 +216,12 @@ fn mistakes_of_the_operator_are_one_line_each() {
 
 // req: RLY-67
 #[tokio::test]
-async fn sigterm_ends_calls_in_order_and_neither_log_nor_counters_name_anybody() {
+async fn sigterm_ends_calls_gracefully_and_log_and_counters_identify_no_one() {
     let folder = tempfile::tempdir().expect("a folder");
     init(folder.path());
     let mut process = Process::start(folder.path(), &["--verbose", "--metrics", "127.0.0.1:0"]);
     let (owner, stranger) = (Owner::new(1), Owner::new(2));
-    let mut maker = Maker::new(1);
+    let mut maker = EnvelopeFactory::new(1);
     maker.expires_at = now().saturating_add(DAY).ceil_to_hour();
     let mut pull = process.pull(&owner).await.expect("opened");
     let mut client = process.client().await;
@@ -262,7 +262,7 @@ async fn sigterm_ends_calls_in_order_and_neither_log_nor_counters_name_anybody()
 
 /// State that the depositor and the owner have confirmed across all rounds.
 #[derive(Default)]
-struct Known {
+struct Confirmed {
     /// Envelopes covered by a verified receipt.
     promised: BTreeSet<EnvelopeId>,
     /// Fetched envelopes, by sequence number.
@@ -271,8 +271,8 @@ struct Known {
     settled: u64,
 }
 
-impl Known {
-    fn note(&mut self, seq: u64, id: EnvelopeId) {
+impl Confirmed {
+    fn record_fetched(&mut self, seq: u64, id: EnvelopeId) {
         assert!(seq > self.settled, "{seq} came again, {} was settled", self.settled);
         let before = self.fetched.insert(seq, id);
         assert!(before.is_none_or(|before| before == id), "sequence {seq} was given twice");
@@ -287,7 +287,7 @@ async fn deposit_until_gone(
     expires_at: UnixMillis,
     told: mpsc::UnboundedSender<EnvelopeId>,
 ) {
-    let (owner, mut maker) = (Owner::new(1), Maker::new(seed));
+    let (owner, mut maker) = (Owner::new(1), EnvelopeFactory::new(seed));
     maker.expires_at = expires_at;
     let Ok(mut stream) = SyncStream::try_open(&mut client, key).await else { return };
     loop {
@@ -299,8 +299,8 @@ async fn deposit_until_gone(
         }
         while open > 0 {
             let Ok(Some(answer)) = stream.answer().await else { return };
-            for (id, said) in crate::support::client::said_in(&answer) {
-                assert_eq!(said, Said::Stored);
+            for (id, said) in crate::support::client::replies_in(&answer) {
+                assert_eq!(said, DepositReply::Stored);
                 told.send(id).expect("the test listens");
                 open -= 1;
             }
@@ -331,7 +331,7 @@ async fn after_kill_9_everything_promised_is_there_and_nothing_settled_comes_aga
     init(folder.path());
     let owner = Owner::new(1);
     let expires_at = now().saturating_add(DAY).ceil_to_hour();
-    let (mut known, mut seeded) = (Known::default(), Seeded::new(9));
+    let (mut known, mut seeded) = (Confirmed::default(), Seeded::new(9));
     for round in 0..rounds {
         let process = Process::start(folder.path(), &[]);
         let stream = process.pull(&owner).await.expect("opened");
@@ -354,13 +354,13 @@ async fn after_kill_9_everything_promised_is_there_and_nothing_settled_comes_aga
         tokio::time::sleep(Duration::from_millis(20 + u64::from(a) + u64::from(b))).await;
         process.kill();
         for task in tasks {
-            tokio::time::timeout(PATIENCE, task).await.expect("it ends").expect("no panic");
+            tokio::time::timeout(TEST_TIMEOUT, task).await.expect("it ends").expect("no panic");
         }
         while let Some(id) = promises.recv().await {
             known.promised.insert(id);
         }
         while let Some((seq, id)) = comes.recv().await {
-            known.note(seq, id);
+            known.record_fetched(seq, id);
         }
         settle(Process::start(folder.path(), &[]), &owner, &mut known).await;
         let fetched: BTreeSet<EnvelopeId> = known.fetched.values().copied().collect();
@@ -372,19 +372,19 @@ async fn after_kill_9_everything_promised_is_there_and_nothing_settled_comes_aga
 }
 
 /// Fetches everything, then closes the stream so that the acknowledgements are committed.
-async fn settle(mut process: Process, owner: &Owner, known: &mut Known) {
+async fn settle(mut process: Process, owner: &Owner, known: &mut Confirmed) {
     let mut stream = process.pull(owner).await.expect("opened");
     // Envelopes arrive in storage order, so this one comes last.
-    let mut maker = Maker::new(known.promised.len() as u64 + 1_000_000);
+    let mut maker = EnvelopeFactory::new(known.promised.len() as u64 + 1_000_000);
     maker.expires_at = now().saturating_add(DAY).ceil_to_hour();
     let marker = maker.envelope(owner.mailbox());
     let mut client = process.client().await;
     let mut leaving = SyncStream::open(&mut client, process.key).await;
     leaving.send(&marker, &owner.stamp(&marker)).await;
-    assert_eq!(leaving.outcomes(1).await, [(marker.id(), Said::Stored)]);
+    assert_eq!(leaving.outcomes(1).await, [(marker.id(), DepositReply::Stored)]);
     let last = loop {
         let (seq, id) = stream.envelopes(1).await[0];
-        known.note(seq, id);
+        known.record_fetched(seq, id);
         stream.ack(seq).await;
         if id == marker.id() {
             break seq;

@@ -7,14 +7,21 @@ use tortalk_model::limits::relay::REGISTRATION_LIFE;
 use tortalk_model::{Envelope, Epoch};
 use tortalk_rpc::{AuthorityBytes, PullAck, PullAnswer, PullEndReason, PullStep, v1};
 
-use crate::support::client::{PullStream, Said, SyncStream, deposit, fetch, proof, register};
-use crate::support::{DAY, Maker, Options, Owner, START, TestRelay, ids};
+use crate::support::client::{
+    DepositReply, PullStream, SyncStream, deposit, fetch, proof, register,
+};
+use crate::support::{DAY, EnvelopeFactory, Options, Owner, START, TestRelay, ids};
 
-async fn leave(test: &TestRelay, owner: &Owner, maker: &mut Maker, count: usize) -> Vec<Envelope> {
+async fn deposit_many(
+    test: &TestRelay,
+    owner: &Owner,
+    maker: &mut EnvelopeFactory,
+    count: usize,
+) -> Vec<Envelope> {
     let envelopes: Vec<Envelope> = (0..count).map(|_| maker.envelope(owner.mailbox())).collect();
     let items: Vec<_> = envelopes.iter().map(|e| (e.clone(), owner.stamp(e))).collect();
     let said = deposit(test, &items).await;
-    assert!(said.iter().all(|(_, said)| *said == Said::Stored));
+    assert!(said.iter().all(|(_, said)| *said == DepositReply::Stored));
     envelopes
 }
 
@@ -115,14 +122,14 @@ async fn a_proof_of_wrong_lengths_is_refused() {
 #[tokio::test]
 async fn queued_envelopes_come_first_and_live_ones_after_them_each_once() {
     let test = TestRelay::start().await;
-    let (owner, mut maker) = (Owner::new(1), Maker::new(1));
+    let (owner, mut maker) = (Owner::new(1), EnvelopeFactory::new(1));
     register(&test, &owner).await;
-    let mut all = leave(&test, &owner, &mut maker, 10).await;
+    let mut all = deposit_many(&test, &owner, &mut maker, 10).await;
     let mut client = test.client().await;
     let mut stream = PullStream::open(&test, &mut client, &owner).await;
     let mut found = stream.envelopes(10).await;
     for _ in 0..5 {
-        all.extend(leave(&test, &owner, &mut maker, 3).await);
+        all.extend(deposit_many(&test, &owner, &mut maker, 3).await);
         found.extend(stream.envelopes(3).await);
         stream.ack(found.last().expect("some").0).await;
     }
@@ -138,11 +145,11 @@ async fn nothing_is_missed_that_is_stored_while_a_stream_opens() {
     let test = TestRelay::start().await;
     let owner = Owner::new(1);
     register(&test, &owner).await;
-    let mut maker = Maker::new(1);
+    let mut maker = EnvelopeFactory::new(1);
     for _ in 0..15 {
         let mut client = test.client().await;
         let (envelopes, mut stream) = tokio::join!(
-            leave(&test, &owner, &mut maker, 3),
+            deposit_many(&test, &owner, &mut maker, 3),
             PullStream::open(&test, &mut client, &owner)
         );
         let found = stream.envelopes(3).await;
@@ -157,9 +164,9 @@ async fn nothing_is_missed_that_is_stored_while_a_stream_opens() {
 #[tokio::test]
 async fn at_most_256_envelopes_are_unacknowledged() {
     let test = TestRelay::start().await;
-    let (owner, mut maker) = (Owner::new(1), Maker::new(1));
+    let (owner, mut maker) = (Owner::new(1), EnvelopeFactory::new(1));
     register(&test, &owner).await;
-    leave(&test, &owner, &mut maker, 300).await;
+    deposit_many(&test, &owner, &mut maker, 300).await;
     let mut client = test.client().await;
     let mut stream = PullStream::open(&test, &mut client, &owner).await;
     let found = stream.envelopes(256).await;
@@ -178,7 +185,7 @@ async fn at_most_256_envelopes_are_unacknowledged() {
 #[tokio::test]
 async fn at_most_4_mib_are_unacknowledged() {
     let test = TestRelay::start().await;
-    let (owner, mut maker) = (Owner::new(1), Maker::new(1));
+    let (owner, mut maker) = (Owner::new(1), EnvelopeFactory::new(1));
     register(&test, &owner).await;
     let items: Vec<_> = (0..80)
         .map(|_| maker.of_bucket(owner.mailbox(), 65_536))
@@ -202,9 +209,9 @@ async fn at_most_4_mib_are_unacknowledged() {
 #[tokio::test]
 async fn an_acknowledgement_of_what_was_not_sent_or_of_another_epoch_ends_the_stream() {
     let test = TestRelay::start().await;
-    let (owner, mut maker) = (Owner::new(1), Maker::new(1));
+    let (owner, mut maker) = (Owner::new(1), EnvelopeFactory::new(1));
     register(&test, &owner).await;
-    leave(&test, &owner, &mut maker, 2).await;
+    deposit_many(&test, &owner, &mut maker, 2).await;
     for wrong in 0..2 {
         let mut client = test.client().await;
         let mut stream = PullStream::open(&test, &mut client, &owner).await;
@@ -225,9 +232,9 @@ async fn an_acknowledgement_of_what_was_not_sent_or_of_another_epoch_ends_the_st
 #[tokio::test]
 async fn what_is_acknowledged_never_comes_again_and_the_rest_does() {
     let test = TestRelay::start().await;
-    let (owner, mut maker) = (Owner::new(1), Maker::new(1));
+    let (owner, mut maker) = (Owner::new(1), EnvelopeFactory::new(1));
     register(&test, &owner).await;
-    let envelopes = leave(&test, &owner, &mut maker, 9).await;
+    let envelopes = deposit_many(&test, &owner, &mut maker, 9).await;
     let mut client = test.client().await;
     let mut stream = PullStream::open(&test, &mut client, &owner).await;
     let found = stream.envelopes(9).await;
@@ -246,13 +253,13 @@ async fn what_is_acknowledged_never_comes_again_and_the_rest_does() {
 #[tokio::test]
 async fn a_newer_stream_of_the_mailbox_ends_the_older_one() {
     let test = TestRelay::start().await;
-    let (owner, mut maker) = (Owner::new(1), Maker::new(1));
+    let (owner, mut maker) = (Owner::new(1), EnvelopeFactory::new(1));
     let (mut first, mut second) = (test.client().await, test.client().await);
     let mut older = PullStream::open(&test, &mut first, &owner).await;
     let mut newer = PullStream::open(&test, &mut second, &owner).await;
     let (_, reason) = older.end().await.expect("an end in order");
     assert_eq!(reason, PullEndReason::Superseded);
-    let envelopes = leave(&test, &owner, &mut maker, 1).await;
+    let envelopes = deposit_many(&test, &owner, &mut maker, 1).await;
     assert_eq!(newer.envelopes(1).await[0].1, envelopes[0].id());
     test.stop().await;
 }
@@ -280,13 +287,13 @@ async fn an_unknown_mailbox_looks_like_an_empty_one() {
     // The registration was durable: deposits are accepted without a new one.
     let folder = test.stop().await;
     let test = TestRelay::with(Options { folder: Some(folder), ..Options::default() }).await;
-    leave(&test, &unknown, &mut Maker::new(1), 1).await;
+    deposit_many(&test, &unknown, &mut EnvelopeFactory::new(1), 1).await;
     test.stop().await;
 }
 
 // req: RLY-32
 #[tokio::test]
-async fn a_relay_without_places_serves_those_that_have_one() {
+async fn relay_at_mailbox_limit_serves_registered_mailboxes() {
     let options =
         Options { edit: Some(|config| config.quotas.mailboxes = 1), ..Options::default() };
     let test = TestRelay::with(options).await;
@@ -314,9 +321,9 @@ async fn streams_end_once_when_the_clock_was_set() {
 
     let mut newer = PullStream::open(&test, &mut client, &owner).await;
     test.relay().sweep().await;
-    let mut maker = Maker::new(1);
+    let mut maker = EnvelopeFactory::new(1);
     maker.expires_at = START.saturating_add(DAY * 370).ceil_to_hour();
-    let envelopes = leave(&test, &owner, &mut maker, 1).await;
+    let envelopes = deposit_many(&test, &owner, &mut maker, 1).await;
     assert_eq!(newer.envelopes(1).await[0].1, envelopes[0].id());
     test.stop().await;
 }

@@ -16,7 +16,7 @@ use tortalk_rpc::{
 };
 
 use crate::support::client::proof;
-use crate::support::{DAY, HOUR, Maker, Owner, START};
+use crate::support::{DAY, EnvelopeFactory, HOUR, Owner, START};
 
 const QUOTAS: Quotas = Quotas { mailbox_bytes: 80_000, total_bytes: 1_000_000, mailboxes: 10 };
 const COST: u64 = 1_000;
@@ -24,7 +24,7 @@ const COST: u64 = 1_000;
 // req: RLY-12
 #[test]
 fn an_expiry_is_neither_long_past_nor_far_ahead() {
-    let mut maker = Maker::new(1);
+    let mut maker = EnvelopeFactory::new(1);
     let mut check = |expires_at: UnixMillis, now| {
         maker.expires_at = expires_at;
         check_expiry(&maker.envelope(Owner::new(1).mailbox()), now)
@@ -46,7 +46,7 @@ fn an_expiry_is_neither_long_past_nor_far_ahead() {
 #[test]
 fn only_the_stamp_of_the_registered_key_counts() {
     let (owner, other) = (Owner::new(1), Owner::new(2));
-    let envelope = Maker::new(1).envelope(owner.mailbox());
+    let envelope = EnvelopeFactory::new(1).envelope(owner.mailbox());
     let mut mailbox = Mailbox::new(1);
     let stamp = owner.stamp(&envelope);
     assert_eq!(mailbox.class_of(&envelope, &stamp), Class::Stranger, "no key is registered");
@@ -55,7 +55,7 @@ fn only_the_stamp_of_the_registered_key_counts() {
     for stamp in [&[][..], &stamp[..15], &other.stamp(&envelope), &[0; 16]] {
         assert_eq!(mailbox.class_of(&envelope, stamp), Class::Stranger);
     }
-    let another = Maker::new(2).envelope(owner.mailbox());
+    let another = EnvelopeFactory::new(2).envelope(owner.mailbox());
     assert_eq!(mailbox.class_of(&another, &stamp), Class::Stranger);
     mailbox.register(START, None);
     assert_eq!(mailbox.class_of(&envelope, &stamp), Class::Stamped, "the key stays");
@@ -65,7 +65,7 @@ fn only_the_stamp_of_the_registered_key_counts() {
 
 // req: RLY-17, RLY-18
 #[test]
-fn the_parts_of_a_quota_are_apart() {
+fn quota_classes_are_independent() {
     let mut mailbox = Mailbox::new(1);
     let mut seq = 0;
     while let Ok(taken) = mailbox.take(Class::Stranger, COST, &QUOTAS) {
@@ -111,7 +111,7 @@ fn deposit_of(bytes: &[u8]) -> Deposit {
 
 // req: RLY-11, RLY-21
 #[test]
-fn the_ninth_that_is_no_envelope_ends_the_stream() {
+fn ninth_malformed_envelope_ends_the_stream() {
     let mut window = Window::default();
     for i in 0..8 {
         let refusal = window.take(deposit_of(&[i]), START).expect("not yet").expect_err("refused");
@@ -125,7 +125,7 @@ fn the_ninth_that_is_no_envelope_ends_the_stream() {
 // req: RLY-25
 #[test]
 fn a_window_takes_256_envelopes_or_4_mib() {
-    let (owner, mut maker) = (Owner::new(1), Maker::new(1));
+    let (owner, mut maker) = (Owner::new(1), EnvelopeFactory::new(1));
     let mut window = Window::default();
     let mut taken = 0;
     while window.has_room() {
@@ -149,7 +149,7 @@ fn a_window_takes_256_envelopes_or_4_mib() {
 
 // req: RLY-20, RLY-23, RLY-24
 #[test]
-fn one_receipt_covers_all_that_is_durable_and_promises_each_its_life() {
+fn one_receipt_covers_all_durable_envelopes_until_their_expiry() {
     let secret = RelaySecret::from_seed([1; 32]);
     let id = |i: u8| EnvelopeId::from_bytes([i; 32]);
     let refused = Outcome::Refused(DepositRefusal::Full);
@@ -186,7 +186,7 @@ fn bytes_of(authority: &Authority) -> AuthorityBytes {
 
 // req: RLY-06, RLY-07
 #[test]
-fn a_relay_says_who_it_is_under_its_own_name_only() {
+fn relay_identifies_itself_only_under_its_own_authority() {
     let secret = RelaySecret::from_seed([1; 32]);
     let onion = Authority::new(RelayHost::Onion([8; 32]), 80).expect("valid");
     let config = Config::new(vec![authority(1), authority(2), onion.clone()]);

@@ -13,7 +13,7 @@ use tonic_reflection::pb::v1::server_reflection_response::MessageResponse;
 use crate::support::TestRelay;
 
 #[tokio::test]
-async fn a_relay_says_that_it_serves_and_what() {
+async fn relay_reports_health_and_services() {
     let test = TestRelay::start().await;
     let endpoint = Endpoint::from_shared(format!("http://{}", test.address)).expect("a URI");
     let channel = endpoint.connect().await.expect("a relay that listens");

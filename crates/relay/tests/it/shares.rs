@@ -11,11 +11,11 @@ use tortalk_relay::rules::sync::{Incoming, Outcome};
 use tortalk_relay::store::Writer;
 use tortalk_relay::store::sqlite::STORE_FILE;
 use tortalk_rpc::DepositRefusal;
-use tortalk_testkit::holds;
+use tortalk_testkit::contains_bytes;
 
-use crate::contract::{World, at, on_each, register, sqlite};
-use crate::support::client::{PullStream, Said, SyncStream, deposit};
-use crate::support::{Client, DAY, Maker, Options, Owner, START, TestRelay, Way};
+use crate::contract::{AnyBackend, at, on_each, register, sqlite};
+use crate::support::client::{DepositReply, PullStream, SyncStream, deposit};
+use crate::support::{Client, ClientRoute, DAY, EnvelopeFactory, Options, Owner, START, TestRelay};
 
 /// Quota cost of the smallest envelope, including overhead.
 const COST: u64 = 1481 + 256;
@@ -34,22 +34,22 @@ fn circuit(id: u8) -> Origin {
 }
 
 /// A store with its per-origin usage.
-struct Shared {
+struct SharedStore {
     writer: Box<dyn Writer>,
     shares: Shares,
     quotas: Quotas,
-    maker: Maker,
+    maker: EnvelopeFactory,
 }
 
-impl Shared {
-    fn new(world: &dyn World, quotas: Quotas) -> Self {
-        let (shares, maker) = (Shares::default(), Maker::new(1));
+impl SharedStore {
+    fn new(world: &dyn AnyBackend, quotas: Quotas) -> Self {
+        let (shares, maker) = (Shares::default(), EnvelopeFactory::new(1));
         Self { writer: world.writer(), shares, quotas, maker }
     }
 
-    fn at<T>(&mut self, act: impl FnOnce(&mut Batch<'_>, &mut Maker) -> T) -> T {
+    fn at<T>(&mut self, act: impl FnOnce(&mut Batch<'_>, &mut EnvelopeFactory) -> T) -> T {
         let group = self.writer.group().expect("a group");
-        let batch = Batch::begin(group, START, self.quotas).expect("a batch");
+        let batch = Batch::new(group, START, self.quotas).expect("a batch");
         let mut batch = batch.with_shares(&mut self.shares);
         let done = act(&mut batch, &mut self.maker);
         batch.commit().expect("a commit");
@@ -57,13 +57,13 @@ impl Shared {
     }
 
     /// Proves mailbox ownership from the given origin. Returns true if the mailbox is registered.
-    fn come(&mut self, owner: u8, from: Origin) -> bool {
+    fn prove_from(&mut self, owner: u8, from: Origin) -> bool {
         self.at(|batch, _| {
-            let (owner, has_place) = (Owner::new(owner), batch.has_place_for(from));
+            let (owner, has_place) = (Owner::new(owner), batch.has_slot_for(from));
             let (mailbox, key) = (owner.mailbox(), Some(DepositKey::from_bytes(owner.deposit_key)));
             let registered =
                 if has_place { batch.register(&mailbox, key) } else { batch.renew(&mailbox, key) };
-            batch.came_from(&mailbox, from).expect("no fault");
+            batch.record_origin(&mailbox, from).expect("no fault");
             registered.expect("no fault") != Registered::NoPlace
         })
     }
@@ -79,7 +79,7 @@ impl Shared {
     }
 }
 
-fn fill(batch: &mut Batch<'_>, maker: &mut Maker, owner: u8) -> usize {
+fn fill(batch: &mut Batch<'_>, maker: &mut EnvelopeFactory, owner: u8) -> usize {
     let owner = Owner::new(owner);
     for taken in 0..1_000 {
         match batch.deposit(&maker.stamped(&owner)).expect("no fault") {
@@ -96,9 +96,9 @@ fn fill(batch: &mut Batch<'_>, maker: &mut Maker, owner: u8) -> usize {
 fn the_mailboxes_of_one_address_share_an_eighth() {
     on_each(|world| {
         for (number, from) in [address(1), circuit(1)].into_iter().enumerate() {
-            let mut relay = Shared::new(world, QUOTAS);
+            let mut relay = SharedStore::new(world, QUOTAS);
             let first = 10 * (1 + u8::try_from(number).expect("two"));
-            assert!((first..first + 5).all(|owner| relay.come(owner, from)));
+            assert!((first..first + 5).all(|owner| relay.prove_from(owner, from)));
             let taken: Vec<usize> = (first..first + 5).map(|owner| relay.fill(owner)).collect();
             assert_eq!(taken, [7, 7, 2, 0, 0]);
             // Strangers cannot distinguish it from a nonexistent mailbox.
@@ -108,11 +108,11 @@ fn the_mailboxes_of_one_address_share_an_eighth() {
                 (said, batch.deposit(&maker.stamped(&Owner::new(first + 4))).expect("no fault"))
             });
             assert_eq!(said, ([NO_ROOM, NO_ROOM], FULL));
-            assert!(relay.come(first + 5, address(2)));
+            assert!(relay.prove_from(first + 5, address(2)));
             assert_eq!(relay.fill(first + 5), 7, "others have their own");
             relay.fetch(first);
             assert_eq!(relay.fill(first + 4), 7, "what is fetched makes room");
-            assert!((first + 6..first + 9).all(|owner| relay.come(owner, Origin::Shared)));
+            assert!((first + 6..first + 9).all(|owner| relay.prove_from(owner, Origin::Shared)));
             let taken: Vec<usize> = (first + 6..first + 9).map(|owner| relay.fill(owner)).collect();
             assert_eq!(taken, [7, 7, 7], "behind a shared address are many people");
         }
@@ -121,35 +121,35 @@ fn the_mailboxes_of_one_address_share_an_eighth() {
 
 // req: RLY-79
 #[test]
-fn nobody_empties_their_part_into_a_full_one() {
+fn usage_cannot_move_into_a_full_share() {
     on_each(|world| {
-        let mut relay = Shared::new(world, QUOTAS);
+        let mut relay = SharedStore::new(world, QUOTAS);
         for owner in 1..8 {
-            assert!(relay.come(owner, address(1 + owner / 4)));
+            assert!(relay.prove_from(owner, address(1 + owner / 4)));
         }
         let taken: Vec<usize> = (1..8).map(|owner| relay.fill(owner)).collect();
         assert_eq!(taken, [7, 7, 2, 7, 7, 2, 0]);
-        assert!(relay.come(1, address(2)));
+        assert!(relay.prove_from(1, address(2)));
         assert_eq!(relay.fill(3), 0, "it counts as before");
-        assert!(relay.come(1, address(3)));
+        assert!(relay.prove_from(1, address(3)));
         assert_eq!(relay.fill(3), 5, "its owner has moved");
     });
 }
 
 #[test]
-fn what_is_not_committed_counts_for_nobody() {
+fn uncommitted_deposits_are_not_counted() {
     on_each(|world| {
-        let mut relay = Shared::new(world, QUOTAS);
-        assert!((1..4).all(|owner| relay.come(owner, address(1))));
+        let mut relay = SharedStore::new(world, QUOTAS);
+        assert!((1..4).all(|owner| relay.prove_from(owner, address(1))));
         assert_eq!(relay.fill(1), 7);
         for _ in 0..3 {
             let group = relay.writer.group().expect("a group");
-            let batch = Batch::begin(group, START, relay.quotas).expect("a batch");
+            let batch = Batch::new(group, START, relay.quotas).expect("a batch");
             let mut batch = batch.with_shares(&mut relay.shares);
             assert_eq!(fill(&mut batch, &mut relay.maker, 2), 7);
             assert_eq!(fill(&mut batch, &mut relay.maker, 3), 2);
             batch.acknowledge(&Owner::new(1).mailbox(), u64::MAX).expect("no fault");
-            batch.came_from(&Owner::new(2).mailbox(), address(2)).expect("no fault");
+            batch.record_origin(&Owner::new(2).mailbox(), address(2)).expect("no fault");
         }
         assert_eq!([relay.fill(2), relay.fill(3)], [7, 2]);
     });
@@ -160,46 +160,46 @@ fn what_is_not_committed_counts_for_nobody() {
 fn all_circuits_together_leave_a_quarter() {
     on_each(|world| {
         let quotas = Quotas { total_bytes: 32 * COST, ..QUOTAS };
-        let mut relay = Shared::new(world, quotas);
-        assert!((1..6).all(|owner| relay.come(owner, circuit(owner))));
+        let mut relay = SharedStore::new(world, quotas);
+        assert!((1..6).all(|owner| relay.prove_from(owner, circuit(owner))));
         let taken: Vec<usize> = (1..6).map(|owner| relay.fill(owner)).collect();
         assert_eq!(taken, [7, 7, 7, 3, 0]);
-        assert!(relay.come(6, address(1)));
+        assert!(relay.prove_from(6, address(1)));
         assert_eq!(relay.fill(6), 7);
     });
 }
 
 // req: RLY-80
 #[test]
-fn those_of_whom_nothing_is_known_leave_a_quarter() {
+fn unknown_origins_leave_a_quarter_free() {
     on_each(|world| {
         let quotas = Quotas { total_bytes: 16 * COST, ..QUOTAS };
-        let mut relay = Shared::new(world, quotas);
-        assert!((1..4).all(|owner| relay.come(owner, address(owner))));
+        let mut relay = SharedStore::new(world, quotas);
+        assert!((1..4).all(|owner| relay.prove_from(owner, address(owner))));
         assert_eq!(relay.fill(1), 7);
         // Simulate a restart.
         relay.shares = Shares::default();
         assert_eq!(relay.fill(2), 5);
-        assert!(relay.come(3, address(3)));
+        assert!(relay.prove_from(3, address(3)));
         assert_eq!(relay.fill(3), 4, "whose owner has come has what is left");
     });
 }
 
 // req: RLY-81
 #[test]
-fn one_address_does_not_take_all_places_for_mailboxes() {
+fn one_address_cannot_take_all_mailbox_slots() {
     on_each(|world| {
-        let mut relay = Shared::new(world, QUOTAS);
-        assert!((1..65).all(|owner| relay.come(owner, address(1))));
-        assert!(!relay.come(65, address(1)), "an eighth of 512");
-        assert!(relay.come(65, address(2)));
-        assert!(relay.come(1, address(1)), "who is known stays so");
-        assert!(relay.come(66, Origin::Shared));
+        let mut relay = SharedStore::new(world, QUOTAS);
+        assert!((1..65).all(|owner| relay.prove_from(owner, address(1))));
+        assert!(!relay.prove_from(65, address(1)), "an eighth of 512");
+        assert!(relay.prove_from(65, address(2)));
+        assert!(relay.prove_from(1, address(1)), "who is known stays so");
+        assert!(relay.prove_from(66, Origin::Shared));
     });
 }
 
 /// Fills a mailbox with large stamped envelopes and returns how many were accepted.
-fn fill_with_large(writer: &mut dyn Writer, maker: &mut Maker, now: UnixMillis) -> usize {
+fn fill_with_large(writer: &mut dyn Writer, maker: &mut EnvelopeFactory, now: UnixMillis) -> usize {
     let owner = Owner::new(1);
     at(writer, now, |batch| {
         let mut taken = 0;
@@ -226,7 +226,7 @@ fn a_quota_grows_by_an_eighth_a_day() {
     assert_eq!(small.after_days(0), small, "two windows have room from the beginning");
 
     on_each(|world| {
-        let (mut writer, mut maker) = (world.writer(), Maker::new(1));
+        let (mut writer, mut maker) = (world.writer(), EnvelopeFactory::new(1));
         register(&mut *writer, &Owner::new(1), START);
         // Seven eighths of 8 and 12 MiB, in envelopes of 67 kB.
         assert_eq!(fill_with_large(&mut *writer, &mut maker, START), 109);
@@ -240,7 +240,7 @@ fn a_quota_grows_by_an_eighth_a_day() {
 #[test]
 fn a_clock_that_was_ahead_keeps_no_mailbox_young() {
     on_each(|world| {
-        let (mut writer, mut maker) = (world.writer(), Maker::new(1));
+        let (mut writer, mut maker) = (world.writer(), EnvelopeFactory::new(1));
         register(&mut *writer, &Owner::new(1), START.saturating_add(DAY * 400));
         register(&mut *writer, &Owner::new(1), START);
         let later = START.saturating_add(DAY * 2);
@@ -250,22 +250,26 @@ fn a_clock_that_was_ahead_keeps_no_mailbox_young() {
 
 // req: RLY-78
 #[test]
-fn mailboxes_from_before_ages_were_written_down_have_their_whole_quota() {
+fn mailboxes_without_a_recorded_age_have_the_full_quota() {
     let folder = tempfile::tempdir().expect("a folder");
-    register(&mut *World::writer(&crate::contract::Of(sqlite(&folder))), &Owner::new(1), START);
+    register(
+        &mut *AnyBackend::writer(&crate::contract::Erased(sqlite(&folder))),
+        &Owner::new(1),
+        START,
+    );
     let file = rusqlite::Connection::open(folder.path().join(STORE_FILE)).expect("the store");
     file.execute_batch("ALTER TABLE mailbox DROP COLUMN first_day; PRAGMA user_version = 1;")
         .expect("as it was");
     drop(file);
-    let (world, mut maker) = (crate::contract::Of(sqlite(&folder)), Maker::new(1));
+    let (world, mut maker) = (crate::contract::Erased(sqlite(&folder)), EnvelopeFactory::new(1));
     // Seven eighths of 32 MiB.
     assert_eq!(fill_with_large(&mut *world.writer(), &mut maker, START), 438);
 }
 
 /// Registers mailboxes and deposits more large envelopes than there is room for.
-async fn leave_all(test: &TestRelay, client: &mut Client, owners: std::ops::Range<u8>) {
+async fn overfill_mailboxes(test: &TestRelay, client: &mut Client, owners: std::ops::Range<u8>) {
     const EACH: usize = 14;
-    let mut maker = Maker::new(owners.start.into());
+    let mut maker = EnvelopeFactory::new(owners.start.into());
     for owner in owners.map(Owner::new) {
         PullStream::open(test, client, &owner).await.close().await;
         let mut stream = SyncStream::open(client, test.key).await;
@@ -281,7 +285,7 @@ async fn leave_all(test: &TestRelay, client: &mut Client, owners: std::ops::Rang
 #[tokio::test]
 async fn an_address_that_fills_as_much_as_it_can_leaves_room_for_others() {
     const MIB: u64 = 1024 * 1024;
-    for way in Way::ALL {
+    for way in ClientRoute::ALL {
         let options = Options {
             edit: Some(|config| {
                 config.quotas.mailbox_bytes = MIB;
@@ -292,14 +296,14 @@ async fn an_address_that_fills_as_much_as_it_can_leaves_room_for_others() {
         };
         let test = TestRelay::with(options).await;
         let mut greedy = test.client_from(2).await;
-        leave_all(&test, &mut greedy, 10..22).await;
+        overfill_mailboxes(&test, &mut greedy, 10..22).await;
         let held = test.relay().metrics().held_bytes();
         assert!(held <= MIB && held > MIB * 9 / 10, "{held} bytes");
-        let (owner, mut maker) = (Owner::new(1), Maker::new(1));
+        let (owner, mut maker) = (Owner::new(1), EnvelopeFactory::new(1));
         crate::support::client::register(&test, &owner).await;
         let envelope = maker.of_bucket(owner.mailbox(), 65_536);
         let said = deposit(&test, &[(envelope.clone(), owner.stamp(&envelope))]).await;
-        assert_eq!(said, [(envelope.id(), Said::Stored)]);
+        assert_eq!(said, [(envelope.id(), DepositReply::Stored)]);
         drop(greedy);
         test.stop().await;
     }
@@ -307,11 +311,11 @@ async fn an_address_that_fills_as_much_as_it_can_leaves_room_for_others() {
 
 // req: RLY-67
 #[tokio::test]
-async fn from_where_somebody_came_is_in_no_file() {
+async fn client_addresses_are_not_written_to_disk() {
     let test = TestRelay::start().await;
     let from = [127, 77, 66, 55];
     let mut client = test.client_at_from(test.port, from.into()).await;
-    leave_all(&test, &mut client, 1..3).await;
+    overfill_mailboxes(&test, &mut client, 1..3).await;
     drop(client);
     let folder = test.stop().await;
     let mut files = 0;
@@ -326,5 +330,5 @@ async fn from_where_somebody_came_is_in_no_file() {
 }
 
 fn has(file: &Path, bytes: &[u8]) -> bool {
-    holds(&std::fs::read(file).expect("a file of ours"), bytes)
+    contains_bytes(&std::fs::read(file).expect("a file of ours"), bytes)
 }

@@ -22,7 +22,7 @@ use tortalk_relay::authority_text::authority_of;
 use tortalk_relay::env::{Clock, SharedEntropy};
 use tortalk_relay::rules::config::Config;
 use tortalk_relay::rules::sync::Incoming;
-use tortalk_relay::server::{Doors, OnionListener, Tls, bind, serve_doors};
+use tortalk_relay::server::{Listeners, OnionListener, Tls, bind, serve_listeners};
 use tortalk_relay::service::{Environment, Relay, WriterThread};
 use tortalk_relay::store::sqlite::SqliteBackend;
 use tortalk_rpc::v1::relay_service_client::RelayServiceClient;
@@ -39,7 +39,7 @@ pub(crate) const START: UnixMillis = UnixMillis(1_800_000_000_000);
 pub(crate) const HOUR: Duration = Duration::from_secs(3600);
 pub(crate) const DAY: Duration = Duration::from_secs(24 * 3600);
 /// Test timeout, long enough for a slow host.
-pub(crate) const PATIENCE: Duration = Duration::from_secs(60);
+pub(crate) const TEST_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// A mailbox owner.
 pub(crate) struct Owner {
@@ -62,12 +62,12 @@ impl Owner {
 }
 
 /// Generator of distinct, minimum-size envelopes.
-pub(crate) struct Maker {
+pub(crate) struct EnvelopeFactory {
     seeded: Seeded,
     pub(crate) expires_at: UnixMillis,
 }
 
-impl Maker {
+impl EnvelopeFactory {
     pub(crate) fn new(seed: u64) -> Self {
         Self {
             seeded: Seeded::new(seed),
@@ -180,19 +180,19 @@ pub(crate) struct Options {
     pub(crate) clock: TestClock,
     pub(crate) tls: Option<Tls>,
     pub(crate) edit: Option<fn(&mut Config)>,
-    pub(crate) way: Way,
+    pub(crate) way: ClientRoute,
 }
 
 /// The route by which clients reach a [`TestRelay`].
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-pub(crate) enum Way {
+pub(crate) enum ClientRoute {
     #[default]
     Port,
     /// Through its onion service, with one circuit per loopback address.
     Onion,
 }
 
-impl Way {
+impl ClientRoute {
     /// All routes. The rules for strangers apply on each.
     pub(crate) const ALL: [Self; 2] = [Self::Port, Self::Onion];
 }
@@ -207,14 +207,14 @@ impl TestRelay {
             options.folder.unwrap_or_else(|| Arc::new(tortalk_testkit::folder_in_memory()));
         let listener = bind("127.0.0.1:0".parse().expect("an address")).await.expect("a port");
         let port = listener.local_addr().expect("bound");
-        let mut doors = Doors { port: Some((listener, options.tls)), ..Doors::default() };
+        let mut doors = Listeners { port: Some((listener, options.tls)), ..Listeners::default() };
         let address = match options.way {
-            Way::Port => port,
-            Way::Onion => {
+            ClientRoute::Port => port,
+            ClientRoute::Onion => {
                 let bound = OnionListener::bind(&folder.path().join("tor")).await;
                 let (listener, target) = bound.expect("a socket");
                 doors.onion = Some(listener);
-                circuits::hand_over(target).await
+                circuits::spawn_proxy(target).await
             }
         };
         let authority = authority_of(address).expect("a port");
@@ -246,7 +246,7 @@ impl TestRelay {
             let stop = async {
                 let _dropped = stopped.await;
             };
-            let served = serve_doors(served, doors, Duration::from_secs(5), stop);
+            let served = serve_listeners(served, doors, Duration::from_secs(5), stop);
             served.await.expect("the server runs");
         });
         let clock = options.clock;

@@ -10,16 +10,18 @@ use tortalk_model::{Envelope, EnvelopeId};
 use tortalk_relay::rules::config::Config;
 use tortalk_rpc::{DepositRefusal, v1};
 
-use crate::support::client::{PullStream, Said, SyncStream, deposit, fetch, register, said_in};
-use crate::support::{DAY, HOUR, Maker, Options, Owner, START, TestRelay, ids};
+use crate::support::client::{
+    DepositReply, PullStream, SyncStream, deposit, fetch, register, replies_in,
+};
+use crate::support::{DAY, EnvelopeFactory, HOUR, Options, Owner, START, TestRelay, ids};
 
-const NO_ROOM: Said = Said::Refused(DepositRefusal::NoRoom);
+const NO_ROOM: DepositReply = DepositReply::Refused(DepositRefusal::NoRoom);
 
 // req: RLY-02, RLY-21, RLY-23
 #[tokio::test]
 async fn each_envelope_is_answered_under_its_own_id_with_a_receipt() {
     let test = TestRelay::start().await;
-    let (owner, mut maker) = (Owner::new(1), Maker::new(1));
+    let (owner, mut maker) = (Owner::new(1), EnvelopeFactory::new(1));
     register(&test, &owner).await;
     let mut client = test.client().await;
     let mut stream = SyncStream::open(&mut client, test.key).await;
@@ -32,17 +34,17 @@ async fn each_envelope_is_answered_under_its_own_id_with_a_receipt() {
     // `answer` verifies each receipt against the relay's key.
     while let Some(answer) = stream.answer().await.expect("no error") {
         receipts += usize::from(answer.receipt.is_some());
-        for (id, outcome) in said_in(&answer) {
+        for (id, outcome) in replies_in(&answer) {
             assert_eq!(said.insert(id, outcome), None, "answered twice");
         }
     }
-    let expected: BTreeMap<EnvelopeId, Said> =
-        envelopes.iter().map(|envelope| (envelope.id(), Said::Stored)).collect();
+    let expected: BTreeMap<EnvelopeId, DepositReply> =
+        envelopes.iter().map(|envelope| (envelope.id(), DepositReply::Stored)).collect();
     assert_eq!(said, expected);
     assert!(receipts < 200, "a receipt covers what one commit did");
     let again: Vec<_> = envelopes.iter().map(|e| (e.clone(), owner.stamp(e))).collect();
     let again = deposit(&test, &again).await;
-    assert!(again.iter().all(|(_, said)| *said == Said::Duplicate));
+    assert!(again.iter().all(|(_, said)| *said == DepositReply::Duplicate));
     let found = fetch(&test, &owner, 200).await;
     assert_eq!(found.iter().map(|(_, id)| *id).collect::<Vec<_>>(), ids(&envelopes));
     test.stop().await;
@@ -52,30 +54,30 @@ async fn each_envelope_is_answered_under_its_own_id_with_a_receipt() {
 #[tokio::test]
 async fn a_copy_on_another_stream_is_a_duplicate_even_when_it_was_fetched() {
     let test = TestRelay::start().await;
-    let (owner, mut maker) = (Owner::new(1), Maker::new(1));
+    let (owner, mut maker) = (Owner::new(1), EnvelopeFactory::new(1));
     register(&test, &owner).await;
     let envelope = maker.envelope(owner.mailbox());
     let item = [(envelope.clone(), owner.stamp(&envelope))];
     let id = envelope.id();
-    assert_eq!(deposit(&test, &item).await, [(id, Said::Stored)]);
-    assert_eq!(deposit(&test, &item).await, [(id, Said::Duplicate)]);
+    assert_eq!(deposit(&test, &item).await, [(id, DepositReply::Stored)]);
+    assert_eq!(deposit(&test, &item).await, [(id, DepositReply::Duplicate)]);
     fetch(&test, &owner, 1).await;
-    assert_eq!(deposit(&test, &item).await, [(id, Said::Duplicate)]);
+    assert_eq!(deposit(&test, &item).await, [(id, DepositReply::Duplicate)]);
     assert_eq!(fetch(&test, &owner, 0).await, []);
     test.stop().await;
 }
 
 // req: RLY-14, RLY-18, RLY-19, RLY-20
 #[tokio::test]
-async fn nothing_in_an_answer_tells_an_unknown_mailbox_from_a_full_one() {
+async fn responses_do_not_distinguish_unknown_from_full_mailboxes() {
     let test = TestRelay::start().await;
-    let (owner, unknown, mut maker) = (Owner::new(1), Owner::new(2), Maker::new(1));
+    let (owner, unknown, mut maker) = (Owner::new(1), Owner::new(2), EnvelopeFactory::new(1));
     register(&test, &owner).await;
     let mut items = Vec::new();
     for _ in 0..64 {
         items.push((maker.envelope(owner.mailbox()), Vec::new()));
     }
-    assert!(deposit(&test, &items).await.iter().all(|(_, said)| *said == Said::Stored));
+    assert!(deposit(&test, &items).await.iter().all(|(_, said)| *said == DepositReply::Stored));
     let mut client = test.client().await;
     let mut stream = SyncStream::open(&mut client, test.key).await;
     let mut answers = Vec::new();
@@ -97,7 +99,7 @@ async fn nothing_in_an_answer_tells_an_unknown_mailbox_from_a_full_one() {
 #[tokio::test]
 async fn an_expiry_that_is_past_or_too_far_is_refused_with_the_time() {
     let test = TestRelay::start().await;
-    let (owner, mut maker) = (Owner::new(1), Maker::new(1));
+    let (owner, mut maker) = (Owner::new(1), EnvelopeFactory::new(1));
     register(&test, &owner).await;
     let mut client = test.client().await;
     let mut stream = SyncStream::open(&mut client, test.key).await;
@@ -108,8 +110,8 @@ async fn an_expiry_that_is_past_or_too_far_is_refused_with_the_time() {
         let envelope = maker.envelope(owner.mailbox());
         stream.send(&envelope, &owner.stamp(&envelope)).await;
         let answer = stream.answer().await.expect("no error").expect("an answer");
-        let expected = [(envelope.id(), Said::Refused(DepositRefusal::Expiry))];
-        assert_eq!(said_in(&answer), expected);
+        let expected = [(envelope.id(), DepositReply::Refused(DepositRefusal::Expiry))];
+        assert_eq!(replies_in(&answer), expected);
         assert!(answer.now >= START);
     }
     test.stop().await;
@@ -125,7 +127,7 @@ async fn eight_mistakes_are_answered_and_the_ninth_ends_the_stream() {
         stream.send_raw(&[i; 100], &[]).await;
         let said = stream.outcomes(1).await;
         let id = Envelope::id_of(&[i; 100]);
-        assert_eq!(said, [(id, Said::Refused(DepositRefusal::Malformed))]);
+        assert_eq!(said, [(id, DepositReply::Refused(DepositRefusal::Malformed))]);
     }
     stream.send_raw(&[9; 100], &[]).await;
     assert_eq!(stream.status().await, Code::InvalidArgument);
@@ -136,7 +138,7 @@ async fn eight_mistakes_are_answered_and_the_ninth_ends_the_stream() {
 #[tokio::test]
 async fn a_request_of_wrong_lengths_ends_the_stream_after_the_answers_that_are_due() {
     let test = TestRelay::start().await;
-    let (owner, mut maker) = (Owner::new(1), Maker::new(1));
+    let (owner, mut maker) = (Owner::new(1), EnvelopeFactory::new(1));
     register(&test, &owner).await;
     for (stamp, envelope) in [
         (Vec::new(), Vec::new()),
@@ -149,7 +151,7 @@ async fn a_request_of_wrong_lengths_ends_the_stream_after_the_answers_that_are_d
         let good = maker.envelope(owner.mailbox());
         stream.send(&good, &owner.stamp(&good)).await;
         stream.send_message(v1::SyncRequest { stamp, envelope }).await;
-        assert_eq!(stream.outcomes(1).await, [(good.id(), Said::Stored)]);
+        assert_eq!(stream.outcomes(1).await, [(good.id(), DepositReply::Stored)]);
         assert_eq!(stream.status().await, Code::InvalidArgument);
     }
     test.stop().await;
@@ -163,7 +165,7 @@ async fn contacts_have_room_that_strangers_cannot_take() {
         ..Options::default()
     };
     let test = TestRelay::with(options).await;
-    let (owner, other, mut maker) = (Owner::new(1), Owner::new(2), Maker::new(1));
+    let (owner, other, mut maker) = (Owner::new(1), Owner::new(2), EnvelopeFactory::new(1));
     register(&test, &owner).await;
     let mut items = Vec::new();
     for _ in 0..3 {
@@ -172,24 +174,24 @@ async fn contacts_have_room_that_strangers_cannot_take() {
         items.push((envelope, stamp));
     }
     let strangers = deposit(&test, &items).await;
-    let said: Vec<Said> = strangers.into_iter().map(|(_, said)| said).collect();
-    assert_eq!(said, [Said::Stored, Said::Stored, NO_ROOM], "an eighth of sixteen");
+    let said: Vec<DepositReply> = strangers.into_iter().map(|(_, said)| said).collect();
+    assert_eq!(said, [DepositReply::Stored, DepositReply::Stored, NO_ROOM], "an eighth of sixteen");
     let items: Vec<_> = (0..15)
         .map(|_| maker.envelope(owner.mailbox()))
         .map(|envelope| (envelope.clone(), owner.stamp(&envelope)))
         .collect();
     let contacts = deposit(&test, &items).await;
-    let said: Vec<Said> = contacts.into_iter().map(|(_, said)| said).collect();
-    assert_eq!(said[..14], [Said::Stored; 14]);
-    assert_eq!(said[14], Said::Refused(DepositRefusal::Full));
+    let said: Vec<DepositReply> = contacts.into_iter().map(|(_, said)| said).collect();
+    assert_eq!(said[..14], [DepositReply::Stored; 14]);
+    assert_eq!(said[14], DepositReply::Refused(DepositRefusal::Full));
     test.stop().await;
 }
 
 // req: RLY-22
 #[tokio::test]
-async fn what_was_answered_is_in_the_file() {
+async fn acknowledged_deposits_are_on_disk() {
     let test = TestRelay::start().await;
-    let (owner, mut maker) = (Owner::new(1), Maker::new(1));
+    let (owner, mut maker) = (Owner::new(1), EnvelopeFactory::new(1));
     register(&test, &owner).await;
     let mut client = test.client().await;
     let mut stream = SyncStream::open(&mut client, test.key).await;
@@ -197,7 +199,7 @@ async fn what_was_answered_is_in_the_file() {
     for _ in 0..20 {
         let envelope = maker.envelope(owner.mailbox());
         stream.send(&envelope, &owner.stamp(&envelope)).await;
-        assert_eq!(stream.outcomes(1).await, [(envelope.id(), Said::Stored)]);
+        assert_eq!(stream.outcomes(1).await, [(envelope.id(), DepositReply::Stored)]);
         let reader = rusqlite::Connection::open(&file).expect("the relay's file");
         let sql = "SELECT count(*) FROM content WHERE bytes = ?1";
         let held: i64 = reader
@@ -221,7 +223,7 @@ async fn many_streams_at_once_get_all_their_answers() {
         let mut client = test.client().await;
         let (key, done) = (test.key, done.clone());
         tokio::spawn(async move {
-            let (owner, mut maker) = (Owner::new(1), Maker::new(100 + i));
+            let (owner, mut maker) = (Owner::new(1), EnvelopeFactory::new(100 + i));
             let mut stream = SyncStream::open(&mut client, key).await;
             let envelopes: Vec<Envelope> =
                 (0..700).map(|_| maker.envelope(owner.mailbox())).collect();
@@ -230,7 +232,7 @@ async fn many_streams_at_once_get_all_their_answers() {
                 stream.send(envelope, &owner.stamp(envelope)).await;
             }
             let said = stream.outcomes(700).await;
-            assert!(said.iter().all(|(_, said)| *said == Said::Stored));
+            assert!(said.iter().all(|(_, said)| *said == DepositReply::Stored));
             done.send(ids(&envelopes)).await.expect("the test waits");
         });
     }
@@ -248,15 +250,15 @@ async fn many_streams_at_once_get_all_their_answers() {
 }
 
 #[tokio::test]
-async fn a_relay_that_stops_answers_what_it_took() {
+async fn stopping_relay_answers_accepted_deposits() {
     let test = TestRelay::start().await;
-    let (owner, mut maker) = (Owner::new(1), Maker::new(1));
+    let (owner, mut maker) = (Owner::new(1), EnvelopeFactory::new(1));
     register(&test, &owner).await;
     let mut client = test.client().await;
     let mut stream = SyncStream::open(&mut client, test.key).await;
     let envelope = maker.envelope(owner.mailbox());
     stream.send(&envelope, &owner.stamp(&envelope)).await;
-    assert_eq!(stream.outcomes(1).await, [(envelope.id(), Said::Stored)]);
+    assert_eq!(stream.outcomes(1).await, [(envelope.id(), DepositReply::Stored)]);
     let mut pulling = test.client().await;
     let mut pull = PullStream::open(&test, &mut pulling, &owner).await;
     let folder = test.stop().await;

@@ -13,29 +13,32 @@ use tortalk_rpc::v1::relay_service_client::RelayServiceClient;
 use tortalk_rpc::{AuthorityBytes, InfoQuestion, v1};
 
 use crate::process::{Process, init};
-use crate::support::client::{PullStream, Said, SyncStream};
-use crate::support::{Client, Maker, Options, Owner, PATIENCE, TestRelay};
+use crate::support::client::{DepositReply, PullStream, SyncStream};
+use crate::support::{Client, EnvelopeFactory, Options, Owner, TEST_TIMEOUT, TestRelay};
 
 /// A certificate with its key and issuing CA.
-struct Issued {
+struct TestCertificate {
     files: TlsFiles,
     authority: &'static str,
 }
 
-fn first() -> Issued {
+fn first() -> TestCertificate {
     let certificate = include_str!("tls/relay.pem").to_owned();
     let key = include_str!("tls/relay-key.pem").to_owned();
-    Issued { files: TlsFiles { certificate, key }, authority: include_str!("tls/ca.pem") }
+    TestCertificate { files: TlsFiles { certificate, key }, authority: include_str!("tls/ca.pem") }
 }
 
-fn renewed() -> Issued {
+fn renewed() -> TestCertificate {
     let certificate = include_str!("tls/renewed.pem").to_owned();
     let key = include_str!("tls/renewed-key.pem").to_owned();
-    Issued { files: TlsFiles { certificate, key }, authority: include_str!("tls/renewed-ca.pem") }
+    TestCertificate {
+        files: TlsFiles { certificate, key },
+        authority: include_str!("tls/renewed-ca.pem"),
+    }
 }
 
 /// Connects, trusting a single CA. Returns `None` if the relay presents a certificate from another.
-async fn connect(address: SocketAddr, issued: &Issued) -> Option<Client> {
+async fn connect(address: SocketAddr, issued: &TestCertificate) -> Option<Client> {
     let tls = ClientTlsConfig::new()
         .ca_certificate(Certificate::from_pem(issued.authority))
         .domain_name("relay.test");
@@ -52,10 +55,10 @@ async fn a_relay_serves_over_tls_and_not_without() {
     let mut client = connect(test.address, &first()).await.expect("a handshake");
     let owner = Owner::new(1);
     let pull = PullStream::open(&test, &mut client, &owner).await;
-    let envelope = Maker::new(1).envelope(owner.mailbox());
+    let envelope = EnvelopeFactory::new(1).envelope(owner.mailbox());
     let mut stream = SyncStream::open(&mut client, test.key).await;
     stream.send(&envelope, &owner.stamp(&envelope)).await;
-    assert_eq!(stream.outcomes(1).await, [(envelope.id(), Said::Stored)]);
+    assert_eq!(stream.outcomes(1).await, [(envelope.id(), DepositReply::Stored)]);
     drop(pull);
 
     let authority = AuthorityBytes::try_from(test.authority.to_bytes()).expect("a short one");
@@ -74,7 +77,7 @@ async fn a_relay_serves_over_tls_and_not_without() {
 }
 
 #[test]
-fn what_is_no_certificate_is_told_apart() {
+fn invalid_certificate_files_give_distinct_errors() {
     let (first, renewed) = (first().files, renewed().files);
     let with = |certificate: &str, key: &str| {
         let files = TlsFiles { certificate: certificate.to_owned(), key: key.to_owned() };
@@ -108,7 +111,7 @@ async fn a_renewed_certificate_is_shown_to_new_clients_and_open_connections_go_o
     let (line, lines) = mpsc::channel();
     std::thread::spawn(move || log.lines().map_while(Result::ok).try_for_each(|it| line.send(it)));
     let says = |words: &str| {
-        while !lines.recv_timeout(PATIENCE).expect(words).contains(words) {}
+        while !lines.recv_timeout(TEST_TIMEOUT).expect(words).contains(words) {}
     };
     let mut before = connect(process.address, &first).await.expect("a handshake");
     let owner = Owner::new(1);
@@ -131,12 +134,12 @@ async fn a_renewed_certificate_is_shown_to_new_clients_and_open_connections_go_o
     assert!(connect(process.address, &first).await.is_some());
 
     // A connection that stayed open throughout is unaffected.
-    let mut maker = Maker::new(1);
+    let mut maker = EnvelopeFactory::new(1);
     maker.expires_at = crate::process::now().saturating_add(crate::support::DAY).ceil_to_hour();
     let envelope = maker.envelope(owner.mailbox());
     let mut stream = SyncStream::open(&mut after, process.key).await;
     stream.send(&envelope, &owner.stamp(&envelope)).await;
-    assert_eq!(stream.outcomes(1).await, [(envelope.id(), Said::Stored)]);
+    assert_eq!(stream.outcomes(1).await, [(envelope.id(), DepositReply::Stored)]);
     assert_eq!(pull.envelopes(1).await[0].1, envelope.id());
     drop((before, after, stream, pull));
     process.kill();

@@ -20,22 +20,22 @@ use tortalk_relay::authority_text::parse_authority;
 use tortalk_rpc::v1::relay_service_client::RelayServiceClient;
 use tortalk_rpc::{AuthorityBytes, Info, InfoQuestion, PullStep, v1};
 use tortalk_testkit::tor_network::TorNetwork;
-use tortalk_testkit::{hex, holds};
+use tortalk_testkit::{contains_bytes, hex};
 use tortalk_tor::socks::{Credentials, Destination};
 use tortalk_tor::{Options, PortAddress, Tor};
 
 use crate::process::{init, now, program, run, text};
-use crate::support::client::{PullStream, Said, SyncStream, proof};
-use crate::support::{Client, DAY, Maker, Owner};
+use crate::support::client::{DepositReply, PullStream, SyncStream, proof};
+use crate::support::{Client, DAY, EnvelopeFactory, Owner};
 
 /// Test timeout. In a new network, Tor takes seconds between retries.
-const PATIENCE: Duration = Duration::from_secs(180);
+const TOR_TIMEOUT: Duration = Duration::from_secs(180);
 
 /// A child process that is killed on drop. One that outlived its directory would start a Tor
 /// outside the test network.
-struct Ours(Child);
+struct ChildGuard(Child);
 
-impl Drop for Ours {
+impl Drop for ChildGuard {
     fn drop(&mut self) {
         // It may have exited already.
         let _ended = self.0.kill();
@@ -43,7 +43,7 @@ impl Drop for Ours {
     }
 }
 
-impl Ours {
+impl ChildGuard {
     fn pid(&self) -> Pid {
         Pid::from_child(&self.0)
     }
@@ -57,8 +57,8 @@ impl Ours {
 }
 
 /// A relay that is reachable only through its onion service.
-struct Running {
-    process: Ours,
+struct OnionRelay {
+    process: ChildGuard,
     /// Its remaining standard output.
     lines: BufReader<ChildStdout>,
     /// `….onion:8443`.
@@ -68,12 +68,12 @@ struct Running {
     started: Instant,
 }
 
-impl Running {
+impl OnionRelay {
     fn start(folder: &Path, more: &[&str]) -> Self {
         let mut command = program();
         command.args(["run", "--onion", "--data"]).arg(folder).args(more);
         let started = Instant::now();
-        let mut process = Ours(command.spawn().expect("the program starts"));
+        let mut process = ChildGuard(command.spawn().expect("the program starts"));
         let mut lines = BufReader::new(process.0.stdout.take().expect("piped"));
         let mut said = String::new();
         while !said.contains("key = ") {
@@ -146,13 +146,13 @@ fn ports_of(pid: Pid) -> Vec<String> {
 }
 
 /// A route through Tor to one destination, as a node would use.
-struct Way {
+struct TorRoute {
     tor: Tor,
     to: Destination,
 }
 
-impl Way {
-    fn new(network: &TorNetwork, to: &Running) -> Self {
+impl TorRoute {
+    fn new(network: &TorNetwork, to: &OnionRelay) -> Self {
         let socks = Some(PortAddress::Tcp(network.socks()));
         let (host, port) = to.name.rsplit_once(':').expect("host and port");
         let to = Destination { host: host.to_owned(), port: port.parse().expect("a port") };
@@ -161,13 +161,13 @@ impl Way {
 
     /// Returns a client connected on its own circuit.
     async fn client(&self) -> Client {
-        let credentials = Credentials::draw();
+        let credentials = Credentials::generate();
         let started = Instant::now();
         // About one in 200 new circuits fails in such a small network.
         let mut stream = loop {
             match self.tor.connect(&self.to, &credentials).await {
                 Ok(stream) => break stream,
-                Err(error) => assert!(started.elapsed() < PATIENCE, "{error}"),
+                Err(error) => assert!(started.elapsed() < TOR_TIMEOUT, "{error}"),
             }
             tokio::time::sleep(Duration::from_millis(100)).await;
         };
@@ -196,12 +196,12 @@ async fn info_of(client: &mut Client, authority: &Authority) -> Info {
 async fn a_relay_with_nothing_but_an_onion_service_keeps_messages_and_no_trace_of_who_came() {
     let Some(network) = TorNetwork::shared() else { return };
     let folder = folder(network);
-    let relay = Running::start(folder.path(), &["--verbose", "--connections-per-source", "1"]);
+    let relay = OnionRelay::start(folder.path(), &["--verbose", "--connections-per-source", "1"]);
     for pid in children_of(relay.process.pid()).into_iter().chain([relay.process.pid()]) {
         assert_eq!(ports_of(pid), Vec::<String>::new(), "nobody told it to listen elsewhere");
     }
 
-    let way = Way::new(network, &relay);
+    let way = TorRoute::new(network, &relay);
     let mut fetching = way.client().await;
     let told = info_of(&mut fetching, &relay.authority).await;
     println!("the first client has an answer after {:.1?}", relay.started.elapsed());
@@ -225,11 +225,11 @@ async fn a_relay_with_nothing_but_an_onion_service_keeps_messages_and_no_trace_o
     // Each address is limited to one connection here; Tor clients must not count as one address.
     let mut leaving = way.client().await;
     let mut sync = SyncStream::open(&mut leaving, relay.key).await;
-    let mut maker = Maker::new(1);
+    let mut maker = EnvelopeFactory::new(1);
     maker.expires_at = now().saturating_add(DAY).ceil_to_hour();
     let envelope = maker.envelope(owner.mailbox());
     sync.send(&envelope, &owner.stamp(&envelope)).await;
-    assert_eq!(sync.outcomes(1).await, [(envelope.id(), Said::Stored)]);
+    assert_eq!(sync.outcomes(1).await, [(envelope.id(), DepositReply::Stored)]);
     assert_eq!(pull.envelopes(1).await[0].1, envelope.id());
     drop((pull, sync, fetching, leaving));
     let of_tor = children_of(relay.process.pid()).into_iter();
@@ -243,19 +243,19 @@ async fn a_relay_with_nothing_but_an_onion_service_keeps_messages_and_no_trace_o
     let kept = kept.filter(|path| path.is_file()).map(|path| fs::read(path).expect("our own"));
     for bytes in kept.chain([log.into_bytes()]) {
         // The prefix of Tor's circuit addresses, as text and as bytes.
-        assert!(!holds(&bytes, b"fc00:dead") && !holds(&bytes, b"127.0.0.1"));
-        assert!(!holds(&bytes, &[0xfc, 0, 0xde, 0xad, 0xbe, 0xef]));
+        assert!(!contains_bytes(&bytes, b"fc00:dead") && !contains_bytes(&bytes, b"127.0.0.1"));
+        assert!(!contains_bytes(&bytes, &[0xfc, 0, 0xde, 0xad, 0xbe, 0xef]));
     }
 }
 
 // req: TOR-31, TOR-32
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "slow: a Tor network"]
-async fn the_address_stays_whoever_is_killed_and_no_tor_is_left_behind() {
+async fn address_survives_kills_and_no_tor_is_orphaned() {
     let Some(network) = TorNetwork::shared() else { return };
     let folder = folder(network);
-    let relay = Running::start(folder.path(), &[]);
-    let way = Way::new(network, &relay);
+    let relay = OnionRelay::start(folder.path(), &[]);
+    let way = TorRoute::new(network, &relay);
     let (name, key) = (relay.name.clone(), relay.key);
     let tor = children_of(relay.process.pid());
     assert_eq!(tor.len(), 1, "{tor:?}");
@@ -269,7 +269,7 @@ async fn the_address_stays_whoever_is_killed_and_no_tor_is_left_behind() {
     drop(relay);
     wait_for("Tor's end", || tor.iter().all(|pid| parent_of(*pid).is_none())).await;
 
-    let again = Running::start(folder.path(), &[]);
+    let again = OnionRelay::start(folder.path(), &[]);
     assert_eq!((&again.name, again.key), (&name, key));
     assert_eq!(info_of(&mut way.client().await, &again.authority).await.relay_key, key);
     println!("who knew it from before has an answer after {:.1?}", again.started.elapsed());
@@ -281,7 +281,7 @@ async fn the_address_stays_whoever_is_killed_and_no_tor_is_left_behind() {
 async fn wait_for(what: &str, is_so: impl Fn() -> bool) {
     let started = Instant::now();
     while !is_so() {
-        assert!(started.elapsed() < PATIENCE, "{what} takes too long");
+        assert!(started.elapsed() < TOR_TIMEOUT, "{what} takes too long");
         tokio::time::sleep(Duration::from_millis(20)).await;
     }
 }

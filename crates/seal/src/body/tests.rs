@@ -14,7 +14,7 @@ fn range(from: u64, to: u64) -> ResendRequest {
     ResendRequest { chain_id: ChainId::from_bytes([3; 8]), from, to }
 }
 
-fn comes_back(body: &Body) {
+fn assert_round_trips(body: &Body) {
     let bytes = body.to_bytes().expect("a good body");
     assert_eq!(Body::parse(body.body_type(), &bytes).as_ref(), Ok(body));
 }
@@ -49,14 +49,14 @@ fn any_body() -> impl Strategy<Value = Body> {
 
 proptest! {
     #[test]
-    fn what_can_be_written_is_read_as_the_same(body in any_body()) {
+    fn body_round_trips(body in any_body()) {
         if let Ok(bytes) = body.to_bytes() {
             prop_assert_eq!(Body::parse(body.body_type(), &bytes), Ok(body));
         }
     }
 
     #[test]
-    fn what_can_be_read_has_one_form(number in 0_u16..10, bytes: Vec<u8>) {
+    fn body_encoding_is_canonical(number in 0_u16..10, bytes: Vec<u8>) {
         if let Ok(body) = Body::parse(BodyType(number), &bytes) {
             prop_assert_eq!(body.to_bytes(), Ok(bytes));
             prop_assert_eq!(body.body_type(), BodyType(number));
@@ -68,7 +68,7 @@ proptest! {
 #[test]
 fn text_is_any_utf8_and_nothing_else() {
     for text in ["", "hello", "žluťoučký kůň", "\0\u{202e}"] {
-        comes_back(&Body::Text(text.to_owned()));
+        assert_round_trips(&Body::Text(text.to_owned()));
     }
     for bytes in [&b"\xff"[..], b"ab\xc3", b"\xed\xa0\x80", b"\xc0\x80"] {
         assert_eq!(Body::parse(BodyType::TEXT, bytes), Err(BodyError::NotUtf8));
@@ -78,8 +78,11 @@ fn text_is_any_utf8_and_nothing_else() {
 // req: SEA-31, SEA-32, DLV-06
 #[test]
 fn a_receipt_has_one_to_256_entries_of_known_kinds() {
-    comes_back(&Body::Receipt(vec![entry(ReceiptKind::Delivered), entry(ReceiptKind::Read)]));
-    comes_back(&Body::Receipt(vec![entry(ReceiptKind::Read); 256]));
+    assert_round_trips(&Body::Receipt(vec![
+        entry(ReceiptKind::Delivered),
+        entry(ReceiptKind::Read),
+    ]));
+    assert_round_trips(&Body::Receipt(vec![entry(ReceiptKind::Read); 256]));
     let parse = |bytes: &[u8]| Body::parse(BodyType::RECEIPT, bytes);
 
     let too_many = LayoutError::TooLong { field: "count", found: 257, limit: 256 };
@@ -125,8 +128,8 @@ fn a_request_is_a_short_text_and_a_card() {
         card: card.to_vec(),
         text: text.to_owned(),
     };
-    comes_back(&request("", b"card"));
-    comes_back(&request(&"x".repeat(1024), &[5; 8128]));
+    assert_round_trips(&request("", b"card"));
+    assert_round_trips(&request(&"x".repeat(1024), &[5; 8128]));
     let bytes = request("hi", b"card").to_bytes().expect("a good body");
     assert_eq!(bytes, b"\0\x02hicard");
 
@@ -143,8 +146,8 @@ fn a_request_is_a_short_text_and_a_card() {
 // req: SEA-34
 #[test]
 fn a_card_is_there_and_within_its_limit() {
-    comes_back(&accept([7; 32], vec![1]));
-    comes_back(&Body::Card { card: vec![1; 8128] });
+    assert_round_trips(&accept([7; 32], vec![1]));
+    assert_round_trips(&Body::Card { card: vec![1; 8128] });
     let too_long = LayoutError::TooLong { field: "card", found: 8129, limit: 8128 };
     for (body_type, before) in [(BodyType::CONTACT_ACCEPT, 32_usize), (BodyType::CARD, 0)] {
         let parse = |card_len| Body::parse(body_type, &vec![1; before + card_len]);
@@ -169,7 +172,7 @@ fn an_acceptance_begins_with_the_id_of_the_request() {
 #[test]
 fn a_resend_range_goes_forward() {
     for (from, to) in [(0, 0), (1, 1), (4, 9), (0, u64::MAX)] {
-        comes_back(&Body::ResendRequest(range(from, to)));
+        assert_round_trips(&Body::ResendRequest(range(from, to)));
     }
     let backwards = Body::ResendRequest(range(9, 8));
     assert_eq!(backwards.to_bytes(), Err(BodyError::Range));
@@ -187,14 +190,14 @@ fn unknown_bodies_are_kept_and_only_critical_ones_are_not_confirmed() {
         assert!(body.is_user_visible());
         assert_eq!(body_type.is_critical(), number >= 0x8000);
         assert_eq!(body.wants_receipt(), number < 0x8000);
-        comes_back(&body);
+        assert_round_trips(&body);
     }
     let disguised = Body::Unknown { body_type: BodyType::TEXT, bytes: vec![0xff] };
     assert_eq!(disguised.to_bytes(), Err(BodyError::KnownType(BodyType::TEXT)));
 }
 
 #[test]
-fn what_is_shown_and_what_is_confirmed() {
+fn visibility_and_receipts_per_body_type() {
     let card = || vec![1];
     let cases = [
         (Body::Text(String::new()), true, true),

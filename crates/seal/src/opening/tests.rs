@@ -38,7 +38,7 @@ fn to_bob(key: &SealingSecret) -> Recipient<'_> {
     Recipient { mailbox: MailboxKey::from_bytes([6; 32]), key: key.public() }
 }
 
-fn written(body: Body) -> SignedMessage {
+fn signed_message(body: Body) -> SignedMessage {
     let visible = body.is_user_visible();
     let draft = Draft {
         audience: bob(),
@@ -53,7 +53,7 @@ fn written(body: Body) -> SignedMessage {
 }
 
 fn text(len: usize) -> SignedMessage {
-    written(Body::Text("x".repeat(len)))
+    signed_message(Body::Text("x".repeat(len)))
 }
 
 /// All inputs that a malicious sender controls. They are sealed correctly, so only the check under
@@ -128,7 +128,7 @@ fn with_field(at: usize, value: &[u8]) -> Vec<u8> {
 
 // req: SEA-01, SEA-02, SEA-06
 #[test]
-fn a_message_survives_at_both_sides_of_every_bucket_boundary() {
+fn message_round_trips_at_every_bucket_boundary() {
     let key = bobs_key();
     let overhead = SEALED_OVERHEAD_BYTES + SIGNED_HEADER_BYTES;
     for (i, bucket) in BUCKETS.into_iter().enumerate() {
@@ -149,7 +149,7 @@ fn a_message_survives_at_both_sides_of_every_bucket_boundary() {
 }
 
 #[test]
-fn an_opened_message_says_what_was_written() {
+fn opened_message_has_the_original_fields() {
     let message = text(5);
     let opened = Forge::of(&message).opened().expect("nothing forged");
     assert_eq!(opened.message_id(), message.message_id());
@@ -166,7 +166,7 @@ fn an_opened_message_says_what_was_written() {
 
 // req: ENV-04, ENV-05, ENV-06, ENV-10
 #[test]
-fn the_envelope_names_what_it_should() {
+fn envelope_header_has_the_expected_fields() {
     let key = bobs_key();
     let expires_at = UnixMillis(DAY.0 - 1);
     let sealed = seal(&text(5), &to_bob(&key), expires_at, &mut Seeded::new(1)).expect("good");
@@ -181,7 +181,7 @@ fn the_envelope_names_what_it_should() {
 
 // req: SEA-03, SEA-13
 #[test]
-fn sealing_again_keeps_the_message_and_changes_all_that_is_seen() {
+fn resealing_keeps_the_message_and_changes_all_visible_bytes() {
     let key = bobs_key();
     let message = text(5);
     let mut entropy = Seeded::new(1);
@@ -243,7 +243,7 @@ fn another_suite_is_not_opened_even_if_it_could_be() {
 
 // req: SEA-16
 #[test]
-fn a_key_that_is_not_named_is_not_tried() {
+fn key_with_another_id_is_not_tried() {
     let mut forge = Forge::of(&text(5));
     forge.header.key_id = KeyId::from_bytes([0; 8]);
     assert_eq!(forge.opened(), Err(OpenError::OtherKey));
@@ -253,7 +253,7 @@ fn a_key_that_is_not_named_is_not_tried() {
 
 // req: SEA-17
 #[test]
-fn time_plays_no_part() {
+fn expired_envelope_still_opens() {
     for expires_at in [0, 3_600_000, u64::MAX - u64::MAX % 3_600_000] {
         let mut forge = Forge::of(&text(5));
         forge.header.expires_at = UnixMillis(expires_at);
@@ -368,13 +368,13 @@ fn signed_bytes_of_another_layout_are_refused() {
 
 // req: SEA-24
 #[test]
-fn an_audience_that_is_no_person_is_refused() {
+fn unknown_audience_kind_is_rejected() {
     assert_eq!(Forge::signing(with_field(1, &[1])).opened(), Err(OpenError::AudienceKind(1)));
 }
 
 // req: SEA-25
 #[test]
-fn words_for_bob_sealed_again_to_carol_are_refused() {
+fn message_for_bob_resealed_to_carol_is_rejected() {
     let key = carols_key();
     let to = Recipient { mailbox: MailboxKey::from_bytes([6; 32]), key: key.public() };
     let sealed = seal(&text(5), &to, DAY, &mut Seeded::new(1)).expect("good");
@@ -384,7 +384,7 @@ fn words_for_bob_sealed_again_to_carol_are_refused() {
 
 // req: SEA-26
 #[test]
-fn a_sender_that_is_no_key_is_refused() {
+fn invalid_sender_key_is_rejected() {
     // Not on the curve, and the two smallest points of small order.
     let mut one = [0; 32];
     one[0] = 1;
@@ -398,7 +398,7 @@ fn a_sender_that_is_no_key_is_refused() {
 
 // req: SEA-27
 #[test]
-fn nobody_speaks_in_another_name() {
+fn sender_cannot_be_impersonated() {
     // Signed by Alice, with Carol as the sender.
     let forged = Forge::signing(with_field(34, carol().as_bytes()));
     assert_eq!(forged.opened(), Err(OpenError::Signature));
@@ -428,7 +428,7 @@ fn nobody_speaks_in_another_name() {
 fn a_signed_body_that_breaks_its_layout_is_refused() {
     let signed = with_field(116, &[0xff]);
     assert_eq!(Forge::signing(signed).opened(), Err(OpenError::Body(BodyError::NotUtf8)));
-    let receipt = written(Body::Receipt(vec![ReceiptEntry {
+    let receipt = signed_message(Body::Receipt(vec![ReceiptEntry {
         message_id: MessageId::from_bytes([1; 32]),
         signed_hash: SignedHash::from_bytes([2; 32]),
         kind: ReceiptKind::Delivered,
@@ -441,8 +441,8 @@ fn a_signed_body_that_breaks_its_layout_is_refused() {
 
 // req: SEA-29
 #[test]
-fn an_unseen_body_with_a_place_in_a_chain_is_refused() {
-    let card = written(Body::Card { card: vec![1] });
+fn invisible_body_with_a_chain_position_is_rejected() {
+    let card = signed_message(Body::Card { card: vec![1] });
     assert!(Forge::of(&card).opened().is_ok());
     for at in [98, 113] {
         let mut signed = card.bytes().to_vec();

@@ -25,7 +25,7 @@ fn text(text: &str) -> Body {
 
 // req: SEA-07, SEA-08
 #[test]
-fn the_signed_bytes_are_as_drawn() {
+fn signed_bytes_match_the_spec() {
     let message = SignedMessage::sign(&secret(), draft(text("hi"))).expect("a good draft");
     let audience = IdentitySecret::from_seed([2; 32]).public();
     let drawn = [
@@ -59,15 +59,15 @@ fn the_signature_is_over_the_label_and_the_signed_bytes() {
 
 // req: SEA-11, SEA-12
 #[test]
-fn the_names_are_those_of_the_formulas() {
+fn message_id_and_signed_hash_match_their_formulas() {
     let message = SignedMessage::sign(&secret(), draft(text("hi"))).expect("a good draft");
     let fields = message.fields();
     let id = message_id(&fields.sender, &fields.audience, &fields.nonce);
     assert_eq!(message.message_id(), id);
     let hash = hash::unlabelled(&[b"tortalk/v1/signed-hash\0", message.bytes()]);
     assert_eq!(message.signed_hash(), SignedHash::from_bytes(hash));
-    assert!(message.is_named(&id, &message.signed_hash()));
-    assert!(!message.is_named(&id, &SignedHash::from_bytes([0; 32])));
+    assert!(message.matches_receipt(&id, &message.signed_hash()));
+    assert!(!message.matches_receipt(&id, &SignedHash::from_bytes([0; 32])));
 
     // Same nonce, different text: the id stays the same but the hash changes.
     let other = SignedMessage::sign(&secret(), draft(text("ho"))).expect("a good draft");
@@ -77,7 +77,7 @@ fn the_names_are_those_of_the_formulas() {
 
 // req: SEA-14
 #[test]
-fn only_what_is_seen_has_a_place_in_a_chain() {
+fn only_visible_bodies_have_a_chain_position() {
     let card = || Body::Card { card: vec![1] };
     let sign = |draft| SignedMessage::sign(&secret(), draft);
     assert_eq!(sign(draft(card())), Err(DraftError::Chained));
@@ -105,7 +105,7 @@ fn the_longest_body_fits_the_largest_bucket_and_no_longer_one() {
 }
 
 #[test]
-fn a_stored_message_comes_back_and_a_damaged_one_does_not() {
+fn stored_message_loads_unless_damaged() {
     let message = SignedMessage::sign(&secret(), draft(text("hi"))).expect("a good draft");
     let (bytes, signature) = (message.bytes().to_vec(), *message.signature());
     assert_eq!(SignedMessage::from_stored(bytes.clone(), signature), Ok(message));
@@ -133,7 +133,7 @@ fn a_message_shows_no_content() {
 
 proptest! {
     #[test]
-    fn any_draft_comes_back_from_its_bytes(
+    fn any_draft_round_trips(
         audience: [u8; 32], device: [u8; 8], nonce: [u8; 16], sent_at: u64, chain: [u8; 8],
         counter: u64, words: String,
     ) {
@@ -159,7 +159,7 @@ proptest! {
     }
 
     #[test]
-    fn bytes_from_outside_are_cut_exactly_or_refused(bytes: Vec<u8>) {
+    fn untrusted_bytes_parse_exactly_or_are_rejected(bytes: Vec<u8>) {
         match SignedParts::parse(&bytes) {
             Ok(parts) => prop_assert_eq!(parts.body.len() + SIGNED_HEADER_BYTES, bytes.len()),
             Err(error) => {

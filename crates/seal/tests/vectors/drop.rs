@@ -30,7 +30,7 @@ fn drop() {
 #[test]
 fn sealing_is_what_the_vectors_say() {
     for entries in 1..=4 {
-        let card = card(Drafted { entries, ..DRAFTED });
+        let card = card(CardParams { entries, ..DEFAULT_CARD });
         let blob = card_drop::seal(&card, &mailbox().public(), &READ_KEY, &mut Seeded::new(1));
         let nonce = blob[1..25].try_into().expect("24 bytes");
         assert_eq!(blob, Blob { nonce, ..Blob::of(&card) }.bytes());
@@ -71,7 +71,7 @@ fn mailbox() -> MailboxSecret {
 
 /// Parameters of a test card.
 #[derive(Clone, Copy)]
-struct Drafted {
+struct CardParams {
     signer: [u8; 32],
     kind: CardKind,
     seq: u64,
@@ -82,10 +82,10 @@ struct Drafted {
 }
 
 /// Alice's contact card.
-const DRAFTED: Drafted =
-    Drafted { signer: ALICE, kind: CardKind::Contact, seq: SEQ, entries: 1, ext: 0 };
+const DEFAULT_CARD: CardParams =
+    CardParams { signer: ALICE, kind: CardKind::Contact, seq: SEQ, entries: 1, ext: 0 };
 
-fn card(drafted: Drafted) -> Card {
+fn card(drafted: CardParams) -> Card {
     let device_id = DeviceId::from_bytes([0x23; 8]);
     let entry = |n: u8| SealingKeyEntry {
         device_id,
@@ -177,7 +177,7 @@ fn bad(id: &str, req: &[&str], comment: &str, verdict: Verdict, blob: &[u8]) -> 
 
 fn vectors() -> Vec<Vector> {
     let (decode, rule, seal) = (Verdict::Decode, Verdict::Rule, Verdict::Seal);
-    let one = card(DRAFTED);
+    let one = card(DEFAULT_CARD);
     let blob = Blob::of(&one);
     let good_bytes = blob.bytes();
     let changed = |change: fn(&mut Blob)| {
@@ -194,18 +194,18 @@ fn vectors() -> Vec<Vector> {
     vec![
         good("one-key", &["RLY-53"], "2,048 bytes hold a card with one key", &one, &blob),
         {
-            let card = card(Drafted { entries: 2, ..DRAFTED });
+            let card = card(CardParams { entries: 2, ..DEFAULT_CARD });
             let blob = Blob::of(&card);
             good("two-keys", &["RLY-53"], "two keys need 4,096 bytes", &card, &blob)
         },
         {
-            let card = card(Drafted { entries: 4, ..DRAFTED });
+            let card = card(CardParams { entries: 4, ..DEFAULT_CARD });
             let blob = Blob::of(&card);
             assert_eq!(blob.bytes().len(), 6144);
             good("four-keys", &["RLY-53", "RLY-54"], "four keys need 6,144 bytes", &card, &blob)
         },
         {
-            let card = card(Drafted { entries: 4, ext: 1024, ..DRAFTED });
+            let card = card(CardParams { entries: 4, ext: 1024, ..DEFAULT_CARD });
             let blob = Blob::of(&card);
             assert_eq!(blob.bytes().len(), 8192);
             let comment = "four keys and the longest extension need 8,192 bytes";
@@ -250,16 +250,18 @@ fn vectors() -> Vec<Vector> {
             changed(|blob| blob.plain[2] = 9)
         }),
         bad("older-card", &["RLC-19"], "an older card under a newer sequence", rule, &{
-            Blob { seq: SEQ, ..Blob::of(&card(Drafted { seq: SEQ - 1, ..DRAFTED })) }.bytes()
+            Blob { seq: SEQ, ..Blob::of(&card(CardParams { seq: SEQ - 1, ..DEFAULT_CARD })) }
+                .bytes()
         }),
         bad("newer-card", &["RLC-19"], "a newer card under an older sequence", rule, &{
-            Blob { seq: SEQ, ..Blob::of(&card(Drafted { seq: SEQ + 1, ..DRAFTED })) }.bytes()
+            Blob { seq: SEQ, ..Blob::of(&card(CardParams { seq: SEQ + 1, ..DEFAULT_CARD })) }
+                .bytes()
         }),
         bad("other-identity", &["RLC-19"], "somebody else's card", rule, &{
-            Blob::of(&card(Drafted { signer: CAROL, ..DRAFTED })).bytes()
+            Blob::of(&card(CardParams { signer: CAROL, ..DEFAULT_CARD })).bytes()
         }),
         bad("other-kind", &["RLC-19"], "the intro card in the contact mailbox's drop", rule, &{
-            Blob::of(&card(Drafted { kind: CardKind::Intro, ..DRAFTED })).bytes()
+            Blob::of(&card(CardParams { kind: CardKind::Intro, ..DEFAULT_CARD })).bytes()
         }),
     ]
 }

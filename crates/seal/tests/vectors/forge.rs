@@ -47,7 +47,7 @@ pub(crate) fn hpke_seal(
 }
 
 /// The signed bytes of a message from Alice to Bob, with every field settable.
-pub(crate) struct Signed {
+pub(crate) struct RawSigned {
     pub(crate) layout: u8,
     pub(crate) audience_kind: u8,
     pub(crate) audience: [u8; 32],
@@ -58,7 +58,7 @@ pub(crate) struct Signed {
     pub(crate) body: Vec<u8>,
 }
 
-impl Signed {
+impl RawSigned {
     pub(crate) fn text() -> Self {
         Self {
             layout: 1,

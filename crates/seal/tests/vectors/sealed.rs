@@ -21,7 +21,7 @@ use crate::draft::{
     DRAFT_AAD, DRAFT_CIPHERTEXT, DRAFT_ENC, DRAFT_INFO, DRAFT_PLAINTEXT, DRAFT_SEED,
 };
 use crate::forge::{
-    ALICE, BOB, BOBS_KEY, CAROL, CAROLS_KEY, ESEED, Forge, Hpke, Signed, WEEK_1, hpke_seal,
+    ALICE, BOB, BOBS_KEY, CAROL, CAROLS_KEY, ESEED, Forge, Hpke, RawSigned, WEEK_1, hpke_seal,
     identity, info, pair,
 };
 
@@ -96,9 +96,9 @@ fn run_hpke_open(vector: &Vector) -> Outcome {
 }
 
 /// Entropy source that returns fixed bytes.
-struct Given(Vec<u8>);
+struct FixedEntropy(Vec<u8>);
 
-impl Entropy for Given {
+impl Entropy for FixedEntropy {
     fn fill(&mut self, out: &mut [u8]) {
         out.copy_from_slice(&self.0[..out.len()]);
         self.0.drain(..out.len());
@@ -126,7 +126,7 @@ fn run_seal(vector: &Vector) -> Outcome {
         &message,
         &Recipient { mailbox, key: key.public() },
         UnixMillis(vector.u64("expires_at")),
-        &mut Given([vector.bytes("purge_key"), vector.bytes("eseed")].concat()),
+        &mut FixedEntropy([vector.bytes("purge_key"), vector.bytes("eseed")].concat()),
     )
     .expect("a good key");
     let me = IdentityKey::from_bytes(vector.array("audience"));
@@ -230,7 +230,7 @@ fn hpke_vectors() -> Vec<Vector> {
     .text("op", "hpke-seal")
     .hex("recipient_seed", BOBS_KEY)
     .hex("eseed", core::array::from_fn::<u8, 64, _>(|i| i as u8))
-    .hex("info", info(&Signed::text().sealed().header.to_bytes()))
+    .hex("info", info(&RawSigned::text().sealed().header.to_bytes()))
     .hex("plaintext", [0; 256]);
     let outcome = run_hpke_seal(&ours);
     vec![
@@ -297,7 +297,7 @@ fn key_vectors() -> Vec<Vector> {
     ]
 }
 
-fn draft_input(vector: Vector, signed: &Signed) -> Vector {
+fn draft_input(vector: Vector, signed: &RawSigned) -> Vector {
     vector
         .hex("sender_seed", ALICE)
         .hex("audience", signed.audience)
@@ -321,7 +321,7 @@ fn long_vectors() -> Vec<Vector> {
         let id = format!("seal-bucket-{bucket}");
         let vector =
             Vector::ok(&id, &["SEA-06", "SEA-22", "ENV-08"], "A text that fills a bucket.");
-        let vector = draft_input(vector, &Signed::text())
+        let vector = draft_input(vector, &RawSigned::text())
             .text("op", "seal-long")
             .number("zeros", bucket - 100 - 116 - 5);
         let outcome = run_sealed(&vector);
@@ -331,19 +331,19 @@ fn long_vectors() -> Vec<Vector> {
 }
 
 fn seal_vectors() -> Vec<Vector> {
-    let vector = |id: &str, req: &[&str], comment: &str, signed: &Signed| {
+    let vector = |id: &str, req: &[&str], comment: &str, signed: &RawSigned| {
         let vector = draft_input(Vector::ok(id, req, comment), signed).text("op", "seal");
         let outcome = run_seal(&vector);
         with_output(vector, outcome)
     };
-    let full = Signed { body: vec![b'x'; 256 - 100 - 116], ..Signed::text() };
-    let over = Signed { body: vec![b'x'; 256 - 100 - 116 + 1], ..Signed::text() };
+    let full = RawSigned { body: vec![b'x'; 256 - 100 - 116], ..RawSigned::text() };
+    let over = RawSigned { body: vec![b'x'; 256 - 100 - 116 + 1], ..RawSigned::text() };
     vec![
         vector(
             "seal-text",
             &["SEA-02", "SEA-06", "SEA-07", "SEA-08", "SEA-10", "SEA-11", "SEA-12", "ENV-04"],
             "Five letters. The expiry is rounded up to the hour.",
-            &Signed::text(),
+            &RawSigned::text(),
         ),
         vector(
             "seal-bucket-full",
@@ -356,20 +356,20 @@ fn seal_vectors() -> Vec<Vector> {
             "seal-not-visible",
             &["SEA-14"],
             "A card has no place in a chain.",
-            &Signed::hidden(5, b"card".to_vec()),
+            &RawSigned::hidden(5, b"card".to_vec()),
         ),
     ]
 }
 
 fn opened_vectors() -> Vec<Vector> {
-    let mut old = Signed::text().sealed();
+    let mut old = RawSigned::text().sealed();
     old.header.expires_at = UnixMillis(0);
-    let mut extended = Signed::text().sealed();
+    let mut extended = RawSigned::text().sealed();
     extended.header.ext = vec![5; 256];
-    let later = |body_type| Signed { body_type, ..Signed::text() }.sealed();
+    let later = |body_type| RawSigned { body_type, ..RawSigned::text() }.sealed();
     let of_bucket = |bucket: u64| {
         let body = vec![b'x'; bucket as usize / 2 - 100 - 116 + 1];
-        Signed { body, ..Signed::text() }.sealed().opens(
+        RawSigned { body, ..RawSigned::text() }.sealed().opens(
             &format!("open-bucket-{bucket}"),
             &["SEA-22", "ENV-08"],
             "The shortest text that needs this bucket.",
@@ -378,10 +378,14 @@ fn opened_vectors() -> Vec<Vector> {
     // The larger buckets would be too long here; `seal-long` covers them.
     let mut vectors: Vec<Vector> = BUCKETS.into_iter().take(3).map(of_bucket).collect();
     vectors.extend([
-        Signed::text().sealed().opens("open-text", &["SEA-18"], "Five letters from Alice to Bob."),
+        RawSigned::text().sealed().opens(
+            "open-text",
+            &["SEA-18"],
+            "Five letters from Alice to Bob.",
+        ),
         old.opens("open-expired", &["SEA-17"], "The recipient opens it however late it is."),
         extended.opens("open-ext", &["ENV-03", "SEA-02"], "A later version's extension is bound."),
-        Signed::hidden(2, [&[0, 1][..], &[1; 64], &[1]].concat()).sealed().opens(
+        RawSigned::hidden(2, [&[0, 1][..], &[1; 64], &[1]].concat()).sealed().opens(
             "open-receipt",
             &["SEA-18", "DLV-06"],
             "A receipt for one message.",
@@ -397,7 +401,7 @@ fn opened_vectors() -> Vec<Vector> {
 }
 
 fn unopened_vectors() -> Vec<Vector> {
-    let good = Signed::text().sealed();
+    let good = RawSigned::text().sealed();
     let sealed = good.envelope().sealed().to_vec();
     let refused = |id: &str, req: &[&str], comment: &str, header: &EnvelopeHeader, bytes: &[u8]| {
         let envelope = Envelope::build(header, bytes).expect("well-formed");
@@ -406,7 +410,7 @@ fn unopened_vectors() -> Vec<Vector> {
     let header = || good.header.clone();
     let mut vectors = Vec::new();
 
-    let mut suite = Signed::text().sealed();
+    let mut suite = RawSigned::text().sealed();
     suite.header.suite = 2;
     vectors.push(suite.refused(
         "open-suite-2",
@@ -414,7 +418,7 @@ fn unopened_vectors() -> Vec<Vector> {
         "Another suite is not opened, although suite 1's recipe would open this one.",
         Verdict::Seal,
     ));
-    let mut unnamed = Signed::text().sealed();
+    let mut unnamed = RawSigned::text().sealed();
     unnamed.header.key_id = KeyId::from_bytes([0; 8]);
     vectors.push(unnamed.refused(
         "open-key-id-of-no-key",
@@ -422,7 +426,7 @@ fn unopened_vectors() -> Vec<Vector> {
         "A key that is not named is not tried, although it would open this one.",
         Verdict::Seal,
     ));
-    let mut other = Signed::text().sealed();
+    let mut other = RawSigned::text().sealed();
     other.to = CAROLS_KEY;
     vectors.push(other.refused(
         "open-key-id-lies",
@@ -479,7 +483,7 @@ fn unopened_vectors() -> Vec<Vector> {
             &bytes,
         ));
     }
-    let swapped = Forge { purge_key: [14; 32], ..Signed::text().sealed() }.envelope();
+    let swapped = Forge { purge_key: [14; 32], ..RawSigned::text().sealed() }.envelope();
     vectors.push(refused(
         "open-swapped",
         &["SEA-02", "SEA-18"],
@@ -498,7 +502,7 @@ fn unopened_vectors() -> Vec<Vector> {
 }
 
 fn plaintext_vectors() -> Vec<Vector> {
-    let of = || Signed::text().sealed();
+    let of = || RawSigned::text().sealed();
     let padding = of().padding.len();
     let mut first = vec![0; padding];
     first[0] = 1;
@@ -553,17 +557,18 @@ fn plaintext_vectors() -> Vec<Vector> {
 }
 
 fn signed_vectors() -> Vec<Vector> {
-    let mut carols = Signed::text().sealed();
+    let mut carols = RawSigned::text().sealed();
     carols.signature =
-        *message::sign(&IdentitySecret::from_seed(CAROL), &Signed::text().bytes()).as_bytes();
-    let mut other_words = Signed::text().sealed();
-    other_words.signature = Signed { body: b"hallo".to_vec(), ..Signed::text() }.sealed().signature;
-    let mut malleable = Signed::text().sealed();
+        *message::sign(&IdentitySecret::from_seed(CAROL), &RawSigned::text().bytes()).as_bytes();
+    let mut other_words = RawSigned::text().sealed();
+    other_words.signature =
+        RawSigned { body: b"hallo".to_vec(), ..RawSigned::text() }.sealed().signature;
+    let mut malleable = RawSigned::text().sealed();
     malleable.signature = with_order_added(malleable.signature);
-    let mut short = Forge::of(Signed::text().bytes()[..115].to_vec());
+    let mut short = Forge::of(RawSigned::text().bytes()[..115].to_vec());
     short.padding = vec![0; 256 - 100 - 115];
-    let with = |change: fn(&mut Signed)| {
-        let mut signed = Signed::text();
+    let with = |change: fn(&mut RawSigned)| {
+        let mut signed = RawSigned::text();
         change(&mut signed);
         signed.sealed()
     };
@@ -635,7 +640,7 @@ fn signed_vectors() -> Vec<Vector> {
             "SEA-27",
             "64 zeros for a signature.",
             Verdict::Signature,
-            Forge { signature: [0; 64], ..Signed::text().sealed() },
+            Forge { signature: [0; 64], ..RawSigned::text().sealed() },
         ),
         (
             "open-signature-s-too-large",
@@ -656,21 +661,21 @@ fn signed_vectors() -> Vec<Vector> {
             "SEA-28",
             "A signed receipt of an unknown kind.",
             Verdict::Rule,
-            Signed::hidden(2, receipt(3)).sealed(),
+            RawSigned::hidden(2, receipt(3)).sealed(),
         ),
         (
             "open-receipt-with-counter",
             "SEA-29",
             "A receipt with a place in a chain.",
             Verdict::Rule,
-            Signed { counter: 1, ..Signed::hidden(2, receipt(1)) }.sealed(),
+            RawSigned { counter: 1, ..RawSigned::hidden(2, receipt(1)) }.sealed(),
         ),
         (
             "open-receipt-with-chain",
             "SEA-29",
             "A receipt with a chain.",
             Verdict::Rule,
-            Signed { chain_id: [1; 8], ..Signed::hidden(2, receipt(1)) }.sealed(),
+            RawSigned { chain_id: [1; 8], ..RawSigned::hidden(2, receipt(1)) }.sealed(),
         ),
     ];
     cases

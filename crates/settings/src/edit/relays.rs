@@ -1,23 +1,25 @@
 //! Edits the relay entries.
 
 use super::{SetError, Value, line_end, line_ending, line_start, without_value, write_value};
-use crate::document::{array, entry, shown, table};
+use crate::document::{array, entry, excerpt, table};
 use crate::relays::{LIST, SECTION, key_text};
 use crate::{HostPort, Relay, RelayUrl, Settings, SettingsError};
 
 /// Returns the text with a relay's key added.
 pub(super) fn with_key(old: &str, url: &RelayUrl, key: &[u8; 32]) -> Result<String, SetError> {
-    with_own(old, url, "key", &key_text(key), |relay| relay.key = Some(*key))
+    with_learned_value(old, url, "key", &key_text(key), |relay| relay.key = Some(*key))
 }
 
 /// Returns the text with a relay's onion address added or changed.
 pub(super) fn with_onion(old: &str, url: &RelayUrl, onion: &HostPort) -> Result<String, SetError> {
-    with_own(old, url, "onion", &onion.to_string(), |relay| relay.onion = Some(onion.clone()))
+    with_learned_value(old, url, "onion", &onion.to_string(), |relay| {
+        relay.onion = Some(onion.clone())
+    })
 }
 
 /// Returns the text with a learned value stored in a relay's entry. `note` applies the same change
 /// to the expected settings.
-fn with_own(
+fn with_learned_value(
     old: &str,
     url: &RelayUrl,
     name: &str,
@@ -58,7 +60,7 @@ fn with_own(
             }
         }
     };
-    exactly(new, &wanted, name)
+    verify_edit(new, &wanted, name)
 }
 
 /// Returns the text with a relay appended.
@@ -71,11 +73,11 @@ pub(super) fn with_relay(old: &str, url: &str, insecure: bool) -> Result<String,
     let new = with_section(old, &lines);
     // An invalid address is the caller's error and is reported as such.
     let found = Settings::parse(&new).map_err(|error| match error {
-        SettingsError::Syntax { .. } => form("url"),
+        SettingsError::Syntax { .. } => form_error("url"),
         other => SetError::Settings(other),
     })?;
     wanted.relays.extend(found.relays.last().cloned());
-    if found == wanted { Ok(new) } else { Err(form("url")) }
+    if found == wanted { Ok(new) } else { Err(form_error("url")) }
 }
 
 /// Returns the text with a relay removed from both the list and `[server]`.
@@ -96,7 +98,7 @@ pub(super) fn without_relay(old: &str, url: &str) -> Result<String, SetError> {
         wanted.server.url = None;
         new = without_value(&new, "server", "url")?;
     }
-    exactly(new, &wanted, "url")
+    verify_edit(new, &wanted, "url")
 }
 
 /// Returns the text without one relay's lines, from its header to its last value, and without its
@@ -104,7 +106,7 @@ pub(super) fn without_relay(old: &str, url: &str) -> Result<String, SetError> {
 fn without_entry(old: &str, index: usize) -> Result<String, SetError> {
     let table = table(old)?;
     let header = array(&table, LIST).and_then(|entries| entries.get(index));
-    let header = header.ok_or_else(|| form("url"))?.span();
+    let header = header.ok_or_else(|| form_error("url"))?.span();
     let values = entry(&table, index).into_iter().flat_map(|keys| keys.values());
     let last = values.map(|value| value.span().end).max().unwrap_or(header.end);
     let (mut start, end) = (line_start(old, header.start), line_end(old, last));
@@ -133,8 +135,12 @@ fn with_section(old: &str, lines: &[String]) -> String {
 }
 
 /// Returns the new text if it parses to exactly the expected settings.
-fn exactly(new: String, wanted: &Settings, key: &str) -> Result<String, SetError> {
-    if Settings::parse(&new).is_ok_and(|found| found == *wanted) { Ok(new) } else { Err(form(key)) }
+fn verify_edit(new: String, wanted: &Settings, key: &str) -> Result<String, SetError> {
+    if Settings::parse(&new).is_ok_and(|found| found == *wanted) {
+        Ok(new)
+    } else {
+        Err(form_error(key))
+    }
 }
 
 fn server_url(settings: &Settings) -> Option<RelayUrl> {
@@ -142,9 +148,9 @@ fn server_url(settings: &Settings) -> Option<RelayUrl> {
 }
 
 fn no_such(url: &str) -> SetError {
-    SetError::NoSuchRelay { url: shown(url) }
+    SetError::NoSuchRelay { url: excerpt(url) }
 }
 
-fn form(key: &str) -> SetError {
+fn form_error(key: &str) -> SetError {
     SetError::Form { section: SECTION.to_owned(), key: key.to_owned() }
 }

@@ -33,7 +33,7 @@ pub(super) fn with_network(
         return without_value(old, SECTION, KEY);
     }
     let list = Value::List(networks.iter().map(ToString::to_string).collect());
-    let new = match edited.filter(|new| means(old, new, &list)) {
+    let new = match edited.filter(|new| only_list_changed(old, new, &list)) {
         Some(new) => new,
         None => with_value(old, SECTION, KEY, &list)?,
     };
@@ -46,7 +46,7 @@ fn written(network: &TrustedNetwork) -> String {
 }
 
 /// Returns true if the only change is that the list now has this value.
-fn means(old: &str, new: &str, list: &Value) -> bool {
+fn only_list_changed(old: &str, new: &str, list: &Value) -> bool {
     let (Ok(before), Ok(after)) = (table(old), table(new)) else { return false };
     Settings::parse(new).is_ok()
         && only_change(&before, &after, SECTION, KEY, Some(&write_value(list)))

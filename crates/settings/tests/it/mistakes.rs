@@ -246,7 +246,7 @@ const TABLE: &[(&str, &str)] = &[
 ];
 
 #[test]
-fn each_mistake_has_its_line() {
+fn each_error_has_its_message() {
     for (text, line) in TABLE {
         let error = Settings::parse(text).expect_err(text);
         assert_eq!(error.to_string(), *line, "{text}");

@@ -3,7 +3,7 @@
 use proptest::prelude::*;
 use tortalk_settings::{HostPort, Settings, TEMPLATE, Value, set};
 
-fn judge(text: &str) -> Result<(), TestCaseError> {
+fn assert_parses_or_fails_in_one_line(text: &str) -> Result<(), TestCaseError> {
     if let Err(error) = Settings::parse(text) {
         let line = error.to_string();
         prop_assert!(!line.is_empty() && !line.contains(['\n', '\r']), "{line:?}");
@@ -64,12 +64,12 @@ proptest! {
 
     #[test]
     fn any_text(text in any::<String>()) {
-        judge(&text)?;
+        assert_parses_or_fails_in_one_line(&text)?;
     }
 
     #[test]
     fn any_order_of_words(text in shuffled()) {
-        judge(&text)?;
+        assert_parses_or_fails_in_one_line(&text)?;
     }
 
     #[test]
@@ -82,11 +82,12 @@ proptest! {
         let mut end = (start + cut).min(TEMPLATE.len());
         while !TEMPLATE.is_char_boundary(start) { start -= 1; }
         while !TEMPLATE.is_char_boundary(end) { end += 1; }
-        judge(&format!("{}{put}{}", &TEMPLATE[..start], &TEMPLATE[end..]))?;
+        let text = format!("{}{put}{}", &TEMPLATE[..start], &TEMPLATE[end..]);
+        assert_parses_or_fails_in_one_line(&text)?;
     }
 
     #[test]
-    fn a_name_that_is_taken_comes_back(name in any::<String>(), before in shuffled()) {
+    fn an_accepted_name_round_trips(name in any::<String>(), before in shuffled()) {
         let dir = tempfile::tempdir().unwrap();
         let file = dir.path().join("settings.toml");
         let text = format!("[server]\nsafety_mode = true\n{before}");
@@ -101,7 +102,7 @@ proptest! {
     }
 
     #[test]
-    fn a_host_that_is_taken_is_taken_again(text in "[a-z0-9.:\\[\\]-]{1,30}") {
+    fn an_accepted_host_round_trips(text in "[a-z0-9.:\\[\\]-]{1,30}") {
         if let Ok(host) = text.parse::<HostPort>() {
             prop_assert_eq!(host.to_string().parse::<HostPort>(), Ok(host));
         }

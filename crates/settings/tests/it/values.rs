@@ -51,7 +51,7 @@ fn every_line_of_the_template_can_be_switched_on() {
 }
 
 #[test]
-fn all_that_can_be_said() {
+fn every_setting_is_parsed() {
     let text = r#"
 [identity]
 path = "/keys/identity.bin"
@@ -109,7 +109,7 @@ fn other_ways_to_write_the_same() {
 }
 
 #[test]
-fn what_everybody_understands_is_taken_as_meant() {
+fn unambiguous_spellings_are_accepted() {
     for (meant, written) in [
         (
             "[network]\nvisibility = \"contacts\"",

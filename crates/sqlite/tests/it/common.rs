@@ -6,12 +6,12 @@ use rusqlite::Connection;
 use tortalk_sqlite::{Erasure, Migration, Schema};
 
 /// The application id of the test schema.
-pub(crate) const MARK: u32 = 0x7465_7374;
+pub(crate) const APPLICATION_ID: u32 = 0x7465_7374;
 
 /// A schema with two note tables, in two migrations.
 pub(crate) const SCHEMA: Schema = Schema::new(
     "profile",
-    MARK,
+    APPLICATION_ID,
     Erasure::Pages,
     &[
         Migration {
@@ -28,7 +28,7 @@ pub(crate) const SCHEMA: Schema = Schema::new(
 /// Only the first migration, as known to an older version.
 pub(crate) const OLD: Schema = Schema::new(
     "profile",
-    MARK,
+    APPLICATION_ID,
     Erasure::Pages,
     &[Migration {
         number: 1,

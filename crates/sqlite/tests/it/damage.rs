@@ -3,7 +3,7 @@
 use crate::common::{SCHEMA, insert};
 use proptest::prelude::*;
 use rusqlite::Connection;
-use tortalk_sqlite::{OpenError, StoreFault, check, open};
+use tortalk_sqlite::{OpenError, SqliteError, check, open};
 
 const PAGE: usize = 4096;
 
@@ -34,17 +34,17 @@ fn work(connection: &Connection) -> rusqlite::Result<()> {
 }
 
 /// Opens and uses a database with these bytes. Returns `None` if no error was detected.
-fn outcome(bytes: &[u8]) -> Option<StoreFault> {
+fn outcome(bytes: &[u8]) -> Option<SqliteError> {
     let dir = tortalk_testkit::folder_in_memory();
     let path = dir.path().join("a.sqlite");
     std::fs::write(&path, bytes).unwrap();
     match open(&path, &SCHEMA) {
-        Ok(connection) => work(&connection).err().map(StoreFault::from),
+        Ok(connection) => work(&connection).err().map(SqliteError::from),
         Err(OpenError::Fault { fault, .. }) => Some(fault),
         // A flip in the header can make the file look foreign or newer.
-        Err(OpenError::Foreign { .. } | OpenError::Newer { .. }) => Some(StoreFault::Damaged),
+        Err(OpenError::Foreign { .. } | OpenError::Newer { .. }) => Some(SqliteError::Damaged),
         // A flip in the schema text can make a migration fail.
-        Err(OpenError::Migration { .. }) => Some(StoreFault::Damaged),
+        Err(OpenError::Migration { .. }) => Some(SqliteError::Damaged),
         Err(other) => panic!("{other:?}"),
     }
 }
@@ -55,9 +55,9 @@ fn a_sound_file_passes() {
 }
 
 #[test]
-fn what_is_no_database_is_damaged() {
+fn non_database_file_is_damaged() {
     for bytes in [&b"identity = 1\n"[..], &[0u8; 5000], &[0xffu8; 100]] {
-        assert_eq!(outcome(bytes), Some(StoreFault::Damaged));
+        assert_eq!(outcome(bytes), Some(SqliteError::Damaged));
     }
 }
 
@@ -65,7 +65,7 @@ fn what_is_no_database_is_damaged() {
 fn a_file_that_ends_early_is_damaged() {
     let whole = sample();
     for length in [1, 16, 99, 100, 512, PAGE - 1, PAGE, PAGE + 1, 10 * PAGE, whole.len() - PAGE] {
-        assert_eq!(outcome(&whole[..length]), Some(StoreFault::Damaged), "{length} bytes");
+        assert_eq!(outcome(&whole[..length]), Some(SqliteError::Damaged), "{length} bytes");
     }
 }
 
@@ -79,7 +79,7 @@ fn a_page_of_zeros_or_noise_is_damaged() {
             let mut bytes = whole.clone();
             bytes[page * PAGE..(page + 1) * PAGE].fill(fill);
             match outcome(&bytes) {
-                Some(StoreFault::Damaged) => noticed += 1,
+                Some(SqliteError::Damaged) => noticed += 1,
                 None => {} // an unused page, or the middle of a long value
                 other => panic!("page {page}: {other:?}"),
             }
@@ -106,16 +106,16 @@ fn the_whole_check_finds_what_the_statements_do_not_touch() {
     std::fs::write(&path, bytes).unwrap();
     // Bypass the check on open, as for a file above its size limit.
     let connection = Connection::open(&path).unwrap();
-    assert_eq!(check(&connection), Err(StoreFault::Damaged));
+    assert_eq!(check(&connection), Err(SqliteError::Damaged));
     drop(connection);
     assert_eq!(
         open(&path, &SCHEMA).unwrap_err(),
-        OpenError::Fault { path, fault: StoreFault::Damaged }
+        OpenError::Fault { path, fault: SqliteError::Damaged }
     );
 }
 
 #[test]
-fn a_file_over_the_bound_of_the_whole_check_opens_and_is_looked_at() {
+fn large_file_opens_with_a_partial_check() {
     let dir = tortalk_testkit::folder_in_memory();
     let path = dir.path().join("a.sqlite");
     let connection = open(&path, &SCHEMA).unwrap();
@@ -135,7 +135,7 @@ fn a_file_over_the_bound_of_the_whole_check_opens_and_is_looked_at() {
     std::fs::write(&path, bytes).unwrap();
     assert_eq!(
         open(&path, &SCHEMA).unwrap_err(),
-        OpenError::Fault { path, fault: StoreFault::Damaged }
+        OpenError::Fault { path, fault: SqliteError::Damaged }
     );
 }
 
@@ -161,6 +161,6 @@ proptest! {
             bytes.truncate(cut.index(bytes.len()));
         }
         let fault = outcome(&bytes);
-        prop_assert!(matches!(fault, None | Some(StoreFault::Damaged)), "{:?}", fault);
+        prop_assert!(matches!(fault, None | Some(SqliteError::Damaged)), "{:?}", fault);
     }
 }

@@ -6,7 +6,7 @@ use std::process::{Command, Stdio};
 use std::time::{Duration, Instant};
 
 use crate::common::{SCHEMA, count, insert};
-use tortalk_sqlite::{DirLock, LockError, OpenError, Schema, StoreFault, open};
+use tortalk_sqlite::{DirLock, LockError, OpenError, Schema, SqliteError, open};
 
 /// A small file system that is unmounted on drop.
 struct Mount(tempfile::TempDir);
@@ -78,11 +78,11 @@ fn a_full_disk_is_reported_and_loses_nothing() {
     let fault = loop {
         match insert(&connection, 10_000) {
             Ok(()) => stored += 1,
-            Err(error) => break StoreFault::of(&error),
+            Err(error) => break SqliteError::of(&error),
         }
         assert!(stored < 1_000, "the disk never became full");
     };
-    assert_eq!(fault, StoreFault::Full);
+    assert_eq!(fault, SqliteError::Full);
     assert!(stored > 0);
     assert_eq!(count(&connection), stored);
 
@@ -120,19 +120,19 @@ fn with_quota(test: &str) -> Option<(Mount, PathBuf)> {
 
 #[test]
 fn a_used_up_quota_is_a_full_disk() {
-    const ALONE: Schema = SCHEMA.for_one_connection();
+    const SINGLE_CONNECTION: Schema = SCHEMA.for_one_connection();
     let Some((_disk, folder)) = with_quota("quota") else { return };
     let path = folder.join("a.sqlite");
-    let connection = open(&path, &ALONE).unwrap();
+    let connection = open(&path, &SINGLE_CONNECTION).unwrap();
     let fault = (0..1_000).find_map(|_| {
         let error = insert(&connection, 10_000).err()?;
-        Some(StoreFault::on(&connection, &error))
+        Some(SqliteError::on(&connection, &error))
     });
-    assert_eq!(fault, Some(StoreFault::Full));
+    assert_eq!(fault, Some(SqliteError::Full));
     let other = folder.join("b.sqlite");
     assert_eq!(
-        open(&other, &ALONE).unwrap_err(),
-        OpenError::Fault { path: other, fault: StoreFault::Full }
+        open(&other, &SINGLE_CONNECTION).unwrap_err(),
+        OpenError::Fault { path: other, fault: SqliteError::Full }
     );
     assert!(!folder.join("a.sqlite.room").exists());
 }
@@ -143,13 +143,13 @@ fn nothing_is_made_on_a_full_disk() {
     fill(&disk.path().join("ballast"));
     let path = disk.path().join("a.sqlite");
     let error = open(&path, &SCHEMA).unwrap_err();
-    assert_eq!(error, OpenError::Fault { path, fault: StoreFault::Full });
+    assert_eq!(error, OpenError::Fault { path, fault: SqliteError::Full });
     // The lock needs no space, so a profile on a full disk can still be read.
     drop(DirLock::acquire(disk.path()).unwrap());
 }
 
 #[test]
-fn a_sound_profile_on_a_full_disk_says_full_and_stays() {
+fn intact_profile_on_a_full_disk_reports_full_and_is_unchanged() {
     let Some(disk) = Mount::new("full disk at opening", "size=1m") else { return };
     let path = disk.path().join("a.sqlite");
     // Create it elsewhere, since its WAL's space might be freed only after the disk was filled (see
@@ -164,11 +164,11 @@ fn a_sound_profile_on_a_full_disk_says_full_and_stays() {
     match open(&path, &SCHEMA) {
         Ok(connection) => {
             let error = insert(&connection, 10_000).unwrap_err();
-            assert_eq!(StoreFault::of(&error), StoreFault::Full);
+            assert_eq!(SqliteError::of(&error), SqliteError::Full);
         }
         Err(error) => {
             let path = path.clone();
-            assert_eq!(error, OpenError::Fault { path, fault: StoreFault::Full });
+            assert_eq!(error, OpenError::Fault { path, fault: SqliteError::Full });
         }
     }
     assert!(before == std::fs::read(&path).unwrap());
@@ -193,12 +193,12 @@ fn a_read_only_disk_is_reported() {
     let missing = disk.path().join("b.sqlite");
     assert_eq!(
         open(&missing, &SCHEMA).unwrap_err(),
-        OpenError::Fault { path: missing, fault: StoreFault::ReadOnly }
+        OpenError::Fault { path: missing, fault: SqliteError::ReadOnly }
     );
     let dir = disk.path().to_owned();
     assert_eq!(
         DirLock::acquire(&dir).unwrap_err(),
-        LockError::Fault { dir, fault: StoreFault::ReadOnly }
+        LockError::Fault { dir, fault: SqliteError::ReadOnly }
     );
 }
 
@@ -218,7 +218,7 @@ fn a_disk_that_becomes_read_only_is_reported() {
     let seen = view.path().join("a.sqlite");
     assert_eq!(
         open(&seen, &SCHEMA).unwrap_err(),
-        OpenError::Fault { path: seen, fault: StoreFault::ReadOnly }
+        OpenError::Fault { path: seen, fault: SqliteError::ReadOnly }
     );
     // The existing connection keeps working.
     insert(&connection, 100).unwrap();

@@ -7,4 +7,4 @@ mod damage;
 mod disk;
 mod lock;
 mod open;
-mod wreck;
+mod salvage;

@@ -1,8 +1,8 @@
 //! Creating, opening, rejecting and migrating databases.
 
-use crate::common::{MARK, OLD, SCHEMA, count, insert, snapshot};
+use crate::common::{APPLICATION_ID, OLD, SCHEMA, count, insert, snapshot};
 use rusqlite::Connection;
-use tortalk_sqlite::{Erasure, Migration, OpenError, Schema, StoreFault, check, open};
+use tortalk_sqlite::{Erasure, Migration, OpenError, Schema, SqliteError, check, open};
 
 fn pragma(connection: &Connection, name: &str) -> String {
     connection
@@ -17,7 +17,7 @@ fn pragma(connection: &Connection, name: &str) -> String {
 }
 
 #[test]
-fn a_connection_keeps_its_promises() {
+fn connection_has_the_required_settings() {
     let dir = tempfile::tempdir().unwrap();
     let connection = open(&dir.path().join("a.sqlite"), &SCHEMA).unwrap();
     for (name, value) in [
@@ -33,7 +33,7 @@ fn a_connection_keeps_its_promises() {
         ("temp_store", "2"),
         ("busy_timeout", "5000"),
         ("wal_autocheckpoint", "1000"),
-        ("application_id", &MARK.to_string()),
+        ("application_id", &APPLICATION_ID.to_string()),
         ("user_version", "2"),
     ] {
         assert_eq!(pragma(&connection, name), value, "{name}");
@@ -45,7 +45,7 @@ fn a_connection_keeps_its_promises() {
 }
 
 #[test]
-fn cells_alone_are_erased_where_that_is_chosen() {
+fn cell_erasure_is_used_when_configured() {
     const RELAY: Schema = Schema::new(
         "relay store",
         7,
@@ -154,7 +154,7 @@ fn a_foreign_file_is_refused_and_left_alone() {
 }
 
 #[test]
-fn an_empty_file_is_a_start_that_was_interrupted() {
+fn empty_file_is_treated_as_an_interrupted_creation() {
     let dir = tempfile::tempdir().unwrap();
     let path = dir.path().join("a.sqlite");
     std::fs::write(&path, b"").unwrap();
@@ -177,14 +177,14 @@ fn a_migration_that_fails_half_way_leaves_the_version_before_it() {
     ];
     for sql in BAD {
         let migrations: &'static [Migration] = vec![STEP_1, Migration { number: 2, sql }].leak();
-        let bad = Schema::new("profile", MARK, Erasure::Pages, migrations);
+        let bad = Schema::new("profile", APPLICATION_ID, Erasure::Pages, migrations);
         let dir = tempfile::tempdir().unwrap();
         let path = dir.path().join("a.sqlite");
         let error = open(&path, &bad).unwrap_err();
         assert!(matches!(error, OpenError::Migration { number: 2, .. }), "{error:?}");
         assert!(!error.to_string().contains('\n'), "{error}");
 
-        let good = Schema::new("profile", MARK, Erasure::Pages, &[STEP_1]);
+        let good = Schema::new("profile", APPLICATION_ID, Erasure::Pages, &[STEP_1]);
         let connection = open(&path, &good).unwrap();
         assert_eq!(pragma(&connection, "user_version"), "1");
         assert!(connection.prepare("SELECT * FROM more").is_err(), "half a migration stayed");
@@ -208,7 +208,7 @@ fn rebuilding_a_table_does_not_cascade() {
         },
     ];
     let dir = tempfile::tempdir().unwrap();
-    let schema = Schema::new("profile", MARK, Erasure::Pages, STEPS);
+    let schema = Schema::new("profile", APPLICATION_ID, Erasure::Pages, STEPS);
     let connection = open(&dir.path().join("a.sqlite"), &schema).unwrap();
     assert_eq!(pragma(&connection, "foreign_keys"), "1");
     let left: i64 = connection.query_row("SELECT count(*) FROM b", [], |row| row.get(0)).unwrap();
@@ -224,7 +224,7 @@ fn a_lock_that_does_not_end_is_reported_as_busy() {
     second.busy_timeout(std::time::Duration::ZERO).unwrap();
     first.execute_batch("BEGIN IMMEDIATE").unwrap();
     let error = insert(&second, 1).unwrap_err();
-    assert_eq!(StoreFault::of(&error), StoreFault::Busy);
+    assert_eq!(SqliteError::of(&error), SqliteError::Busy);
 }
 
 #[test]
@@ -232,7 +232,7 @@ fn a_missing_folder_is_reported() {
     let dir = tempfile::tempdir().unwrap();
     let path = dir.path().join("none").join("a.sqlite");
     let error = open(&path, &SCHEMA).unwrap_err();
-    assert_eq!(error, OpenError::Fault { path, fault: StoreFault::Io });
+    assert_eq!(error, OpenError::Fault { path, fault: SqliteError::Io });
 }
 
 const CHILD_FILE: &str = "TORTALK_TEST_OPEN_FILE";

@@ -41,14 +41,14 @@ fn receipt() -> Evidence {
 }
 
 /// Creates a store in which each message has the whole receipt inline, as in earlier versions.
-fn before(path: &Path) {
+fn create_legacy_store(path: &Path) {
     let mut store = Store::create(path, key(), Box::new(Seeded::new(1))).expect("a store");
     store.begin().expect("a transaction");
     store.apply(&(0..MESSAGES).map(text).collect::<Vec<_>>()).expect("messages");
     for n in 0..MESSAGES {
         let message = i64::from(n) + 1;
         let tag = store.db.evidence_tag(&id(n), &receipt());
-        let place = evidence_place(message, message, &tag, None);
+        let place = evidence_aad(message, message, &tag, None);
         let sealed = place.seal(&store.db.key, &mut *store.entropy, &rows::evidence(&receipt()));
         let insert = "INSERT INTO evidence (id, message, tag, sealed) VALUES (?1, ?1, ?2, ?3)";
         store.db.execute(insert, (message, tag, sealed)).expect("a row");
@@ -56,17 +56,17 @@ fn before(path: &Path) {
     store.commit().expect("a commit");
 }
 
-fn whole(store: &Store) -> usize {
+fn count_inline_proofs(store: &Store) -> usize {
     let count = "SELECT count(*) FROM evidence WHERE proof IS NULL";
     let count: Option<i64> = store.db.row(count, [], |row| row.get(0)).expect("readable");
     usize::try_from(count.expect("a number")).expect("a few")
 }
 
 #[test]
-fn receipts_of_versions_before_are_put_together_wherever_that_is_cut_off() {
+fn legacy_proofs_are_deduplicated_despite_interruptions() {
     let dir = tempfile::tempdir().expect("a folder");
     let path = dir.path().join("store.sqlite");
-    before(&path);
+    create_legacy_store(&path);
     let mut left = usize::from(MESSAGES);
     // Each process does one batch and exits, losing its in-memory state.
     loop {
@@ -75,12 +75,12 @@ fn receipts_of_versions_before_are_put_together_wherever_that_is_cut_off() {
             let message = store.outgoing(&id(n)).expect("readable").expect("a message");
             assert_eq!(message.evidence, [receipt()]);
         }
-        assert_eq!(whole(&store), left);
+        assert_eq!(count_inline_proofs(&store), left);
         if left == 0 {
             break;
         }
         store.work().expect("a part of it");
-        let now = whole(&store);
+        let now = count_inline_proofs(&store);
         assert!(now < left && left - now < usize::from(MESSAGES), "{left} were left, then {now}");
         left = now;
     }
@@ -91,7 +91,7 @@ fn receipts_of_versions_before_are_put_together_wherever_that_is_cut_off() {
 
 // req: DLV-35
 #[test]
-fn proofs_go_after_their_time_and_what_they_showed_stays() {
+fn old_proofs_are_deleted_and_their_evidence_kept() {
     let dir = tempfile::tempdir().expect("a folder");
     let path = dir.path().join("store.sqlite");
     let mut store = Store::create(&path, key(), Box::new(Seeded::new(1))).expect("a store");

@@ -15,32 +15,36 @@ const BEGIN: i64 = 1_790_000_000_000;
 /// A conversation as seen by one of its two users.
 #[derive(Default)]
 struct View {
-    said: Vec<Said>,
-    receipts: BTreeMap<i64, Receipt>,
+    messages: Vec<OrderedMessage>,
+    receipts: BTreeMap<i64, ReceiptTimes>,
 }
 
 impl View {
     fn write(&mut self, row: i64, at: UnixMillis) {
-        self.said.push(Said { row, by: By::Us(at) });
+        self.messages.push(OrderedMessage { row, by: Author::Us(at) });
     }
 
-    fn take(&mut self, row: i64, theirs: Theirs) {
-        let place = |said: &[Said], is_whole| {
+    fn receive(&mut self, row: i64, theirs: IncomingOrder) {
+        let place = |said: &[OrderedMessage], is_whole| {
             let receipt_for = |row| Ok::<_, Infallible>(self.receipts.get(&row).copied());
-            let Ok(at) = place(&theirs, End { said, is_whole }, receipt_for);
+            let Ok(at) = insertion_index(
+                &theirs,
+                ConversationTail { messages: said, is_whole },
+                receipt_for,
+            );
             at
         };
-        let at = place(&self.said, true).expect("there is nothing else to know");
+        let at = place(&self.messages, true).expect("there is nothing else to know");
         // Any tail of the conversation gives the same position, or reports that it is insufficient.
-        for above in 0..=self.said.len() {
-            let from_end = place(&self.said[above..], false);
+        for above in 0..=self.messages.len() {
+            let from_end = place(&self.messages[above..], false);
             assert!(from_end.is_none_or(|place| place > 0 && above + place == at), "{above}");
         }
-        self.said.insert(at, Said { row, by: By::Them(theirs) });
+        self.messages.insert(at, OrderedMessage { row, by: Author::Them(theirs) });
     }
 
     fn rows(&self) -> Vec<i64> {
-        self.said.iter().map(|one| one.row).collect()
+        self.messages.iter().map(|one| one.row).collect()
     }
 }
 
@@ -48,33 +52,33 @@ fn at(ms: i64) -> UnixMillis {
     UnixMillis((BEGIN + ms).cast_unsigned())
 }
 
-fn theirs(counter: u64, sent_at: i64, received_at: i64) -> Theirs {
+fn theirs(counter: u64, sent_at: i64, received_at: i64) -> IncomingOrder {
     let chain_id = ChainId::from_bytes([1; 8]);
-    Theirs { chain_id, counter, sent_at: at(sent_at), received_at: at(received_at) }
+    IncomingOrder { chain_id, counter, sent_at: at(sent_at), received_at: at(received_at) }
 }
 
 /// Returns a receipt from a clock that is off by `offset`, with one second of latency each way.
-fn receipt(written: i64, offset: i64) -> Receipt {
-    Receipt { made_at: at(written + 1_000 + offset), came_at: at(written + 2_000) }
+fn receipt(written: i64, offset: i64) -> ReceiptTimes {
+    ReceiptTimes { made_at: at(written + 1_000 + offset), received_at: at(written + 2_000) }
 }
 
 // req: DLV-26
 #[test]
-fn what_comes_late_stands_by_its_number() {
+fn late_message_is_placed_by_its_counter() {
     let mut view = View::default();
-    view.take(1, theirs(1, 0, 0));
-    view.take(3, theirs(3, 3, 3));
-    view.take(4, theirs(4, 4, 4));
+    view.receive(1, theirs(1, 0, 0));
+    view.receive(3, theirs(3, 3, 3));
+    view.receive(4, theirs(4, 4, 4));
     // Regardless of its timestamp.
     for (row, counter, sent_at) in [(2, 2, YEAR), (5, 5, -YEAR)] {
-        view.take(row, theirs(counter, sent_at, 9));
+        view.receive(row, theirs(counter, sent_at, 9));
     }
     assert_eq!(view.rows(), [1, 2, 3, 4, 5]);
 }
 
 // req: DLV-27
 #[test]
-fn an_answer_stands_below_what_it_answers_whatever_the_clock_says() {
+fn reply_follows_its_cause_regardless_of_clocks() {
     for offset in [-YEAR, -3 * MINUTE, 0, 3 * MINUTE, YEAR] {
         let mut view = View::default();
         for (row, written) in [(1, 0), (2, DAY), (3, 2 * DAY)] {
@@ -82,24 +86,24 @@ fn an_answer_stands_below_what_it_answers_whatever_the_clock_says() {
             view.receipts.insert(row, receipt(written, offset));
         }
         // Written an hour after the second message arrived, and a week in transit.
-        view.take(9, theirs(1, DAY + 60 * MINUTE + offset, 8 * DAY));
+        view.receive(9, theirs(1, DAY + 60 * MINUTE + offset, 8 * DAY));
         assert_eq!(view.rows(), [1, 2, 9, 3], "{offset}");
     }
 }
 
 // req: DLV-27
 #[test]
-fn an_answer_stands_below_what_was_written_by_a_clock_that_was_set_since() {
+fn reply_follows_its_cause_after_a_clock_jump() {
     let mut view = View::default();
     view.write(1, at(YEAR));
     view.receipts.insert(1, receipt(0, 0));
-    view.take(2, theirs(1, MINUTE, MINUTE + 1_000));
+    view.receive(2, theirs(1, MINUTE, MINUTE + 1_000));
     assert_eq!(view.rows(), [1, 2]);
 }
 
 // req: DLV-28
 #[test]
-fn messages_that_cross_stand_by_the_time_of_writing() {
+fn crossing_messages_are_ordered_by_time_of_writing() {
     for offset in [-YEAR, -120 * MINUTE, 0, 120 * MINUTE, YEAR] {
         let mut view = View::default();
         view.write(1, at(0));
@@ -108,7 +112,7 @@ fn messages_that_cross_stand_by_the_time_of_writing() {
         (1..=4).for_each(|hour| view.write(10 * hour, at(hour * 60 * MINUTE)));
         for hour in 1..=4_u8 {
             let sent_at = (i64::from(hour) * 60 + 30) * MINUTE + offset;
-            view.take(i64::from(hour) * 10 + 5, theirs(hour.into(), sent_at, DAY));
+            view.receive(i64::from(hour) * 10 + 5, theirs(hour.into(), sent_at, DAY));
         }
         assert_eq!(view.rows(), [1, 10, 15, 20, 25, 30, 35, 40, 45], "{offset}");
     }
@@ -122,7 +126,7 @@ fn one_wrong_time_of_ours_moves_nothing_far() {
         for (row, written) in [(1, 0), (2, DAY), (3, 2 * DAY + wrong), (4, 3 * DAY), (5, 4 * DAY)] {
             view.write(row, at(written));
         }
-        view.take(9, theirs(1, DAY + 60 * MINUTE, 5 * DAY));
+        view.receive(9, theirs(1, DAY + 60 * MINUTE, 5 * DAY));
         let rows = view.rows();
         let place = rows.iter().position(|row| *row == 9);
         assert!(matches!(place, Some(2 | 3)), "{wrong}: {rows:?}");
@@ -131,14 +135,14 @@ fn one_wrong_time_of_ours_moves_nothing_far() {
 
 // req: DLV-28
 #[test]
-fn a_clock_that_says_nothing_leaves_a_message_where_it_came() {
+fn implausible_clock_falls_back_to_arrival_order() {
     let mut view = View::default();
     view.write(1, at(0));
     view.write(2, at(MINUTE));
     // Their clock is a year behind, and no receipt has revealed the offset.
-    view.take(3, theirs(1, -YEAR, 2 * MINUTE));
+    view.receive(3, theirs(1, -YEAR, 2 * MINUTE));
     view.write(4, at(3 * MINUTE));
-    view.take(5, theirs(2, -YEAR + 2 * MINUTE, 4 * MINUTE));
+    view.receive(5, theirs(2, -YEAR + 2 * MINUTE, 4 * MINUTE));
     assert_eq!(view.rows(), [1, 2, 3, 4, 5]);
 }
 
@@ -147,7 +151,7 @@ type Letter = (bool, i64, i64);
 
 /// Replays a scenario's writes and deliveries in order, as seen by one of the two users. `offsets`
 /// are their clock errors.
-fn live(letters: &[Letter], me: bool, offsets: [i64; 2]) -> View {
+fn replay(letters: &[Letter], me: bool, offsets: [i64; 2]) -> View {
     let clock = |who: bool| offsets[usize::from(who)];
     let mut happens = Vec::new();
     let mut written = 0;
@@ -168,11 +172,16 @@ fn live(letters: &[Letter], me: bool, offsets: [i64; 2]) -> View {
         let there = at(then + clock(!me));
         match what {
             0 => view.write(row, here),
-            1 => drop(view.receipts.insert(row, Receipt { made_at: there, came_at: here })),
+            1 => {
+                view.receipts.insert(row, ReceiptTimes { made_at: there, received_at: here });
+            }
             _ => {
                 let counter = row.cast_unsigned();
                 let chain_id = ChainId::from_bytes([2; 8]);
-                view.take(row, Theirs { chain_id, counter, sent_at: there, received_at: here });
+                view.receive(
+                    row,
+                    IncomingOrder { chain_id, counter, sent_at: there, received_at: here },
+                );
             }
         }
     }
@@ -197,7 +206,7 @@ fn with_right_clocks_both_read_in_the_order_of_writing_after_any_delay() {
     check(&letters(), |letters| {
         let order: Vec<i64> = (1..).take(letters.len()).collect();
         for me in [false, true] {
-            prop_assert_eq!(&live(&letters, me, [0, 0]).rows(), &order);
+            prop_assert_eq!(&replay(&letters, me, [0, 0]).rows(), &order);
         }
         Ok(())
     });
@@ -205,7 +214,7 @@ fn with_right_clocks_both_read_in_the_order_of_writing_after_any_delay() {
 
 // req: DLV-25, DLV-26, DLV-27
 #[test]
-fn with_any_clocks_nothing_stands_above_what_its_writer_had_seen() {
+fn order_is_causal_with_any_clocks() {
     let clock = || prop::sample::select(vec![-YEAR, -DAY, -3 * MINUTE, 0, 60 * MINUTE, 60 * DAY]);
     check(&(letters(), clock(), clock()), |(letters, one, other)| {
         let mut when = 0;
@@ -215,7 +224,7 @@ fn with_any_clocks_nothing_stands_above_what_its_writer_had_seen() {
             times.push((*who, when, when + delay));
         }
         for me in [false, true] {
-            let view = live(&letters, me, [one, other]);
+            let view = replay(&letters, me, [one, other]);
             let rows = view.rows();
             let place = |row: usize| rows.iter().position(|at| *at == row as i64 + 1);
             for (above, (who, _, came)) in times.iter().enumerate() {

@@ -26,5 +26,5 @@ fn a_contact_that_was_stored_before_recovery_keys_is_read() {
     let after = contact(&bob);
     assert!(after.starts_with(&before));
     assert_eq!(read_contact(THEM, &after), Ok(bob));
-    assert_eq!(read_contact(THEM, &after[..after.len() - 1]), Err(NotARow));
+    assert_eq!(read_contact(THEM, &after[..after.len() - 1]), Err(MalformedRow));
 }

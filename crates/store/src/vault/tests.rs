@@ -5,7 +5,7 @@ fn key(byte: u8) -> ProfileKey {
 }
 
 #[test]
-fn what_was_sealed_opens_in_its_place_only() {
+fn sealed_value_opens_only_in_its_context() {
     let sealed = key(1).seal("a", b"row 1", b"secret", [7; 24]);
     assert_eq!(sealed.len(), b"secret".len() + SEALED_OVERHEAD);
     assert_eq!(key(1).open("a", b"row 1", &sealed).as_deref(), Ok(&b"secret"[..]));
@@ -37,7 +37,7 @@ fn every_byte_counts_and_short_ones_are_refused() {
 }
 
 #[test]
-fn nothing_can_be_sealed_too() {
+fn empty_plaintext_can_be_sealed() {
     let sealed = key(1).seal("a", b"", b"", [0; 24]);
     assert_eq!(key(1).open("a", b"", &sealed).as_deref(), Ok(&b""[..]));
 }

@@ -12,7 +12,7 @@ use tortalk_model::{Envelope, EnvelopeHeader, UnixMillis};
 use tortalk_seal::{Body, ReceiptKind};
 use tortalk_store::vault::ProfileKey;
 use tortalk_store::{Store, StoreError};
-use tortalk_testkit::holds;
+use tortalk_testkit::contains_bytes;
 
 use crate::world::{
     HOUR, carried, contact, entropy, envelope, incoming, key, message_id, outgoing, person,
@@ -168,7 +168,10 @@ fn a_key_change_replaces_every_keyed_value_and_nothing_else() {
         if matches!(kind, Kind::Sealed | Kind::KeyedHash) {
             for value in &before[&name] {
                 let Value::Blob(bytes) = value else { panic!("{name:?} is not a blob") };
-                assert!(!holds(&file, &bytes[..16]), "an old value of {name:?} is in the copy");
+                assert!(
+                    !contains_bytes(&file, &bytes[..16]),
+                    "an old value of {name:?} is in the copy"
+                );
             }
         }
     }

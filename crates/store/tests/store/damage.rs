@@ -121,7 +121,7 @@ fn changed_bytes_are_damage_of_that_table() {
 }
 
 #[test]
-fn values_that_changed_places_are_damage() {
+fn swapped_values_are_damage() {
     for (table, row) in SEALED {
         let id = row.split_once(' ').expect("a column and its value").0;
         let swap = format!(
@@ -165,7 +165,7 @@ fn columns_in_clear_are_bound_to_what_is_sealed() {
 }
 
 #[test]
-fn rows_that_must_be_there_are_missed() {
+fn missing_required_rows_are_damage() {
     let gone = "DELETE FROM evidence; DELETE FROM outgoing WHERE message = 3";
     assert_damaged("outgoing", after(gone));
     assert_damaged("incoming", after("DELETE FROM incoming WHERE message = 4"));
@@ -229,7 +229,7 @@ fn a_repair_leaves_out_what_does_not_open_and_nothing_else() {
         };
         assert_eq!(found, expected, "{table}");
         read_all(&world.store).expect(table);
-        assert!(world.store.place().expect("a read").is_some(), "it is known as a copy");
+        assert!(world.store.location().expect("a read").is_some(), "it is known as a copy");
     }
 }
 
@@ -260,7 +260,7 @@ fn contacts_are_asked_for_what_they_wrote_and_was_lost() {
 }
 
 #[test]
-fn a_repair_leaves_out_damaged_proofs_and_counts_anew_what_is_unread() {
+fn repair_drops_damaged_proofs_and_recounts_unread() {
     let mut world = filled();
     let (kind, at) = (ReceiptKind::Delivered, UnixMillis(1));
     let evidence = Evidence::Receipt { kind, at, proof: [7; 2_000].into() };

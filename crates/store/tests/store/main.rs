@@ -2,9 +2,9 @@
 
 mod columns;
 mod damage;
-mod handing;
+mod envelopes;
 mod history;
-mod life;
+mod lifecycle;
 mod oracle;
 mod order;
 mod random;

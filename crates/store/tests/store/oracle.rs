@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use tortalk_keys::relay::RelayAddress;
 use tortalk_mesh::{
     CardOwed, Carried, Contact, ContactRequest, DeliveryState, Evidence, HeldEnvelope,
-    IncomingMessage, OutgoingMessage, Purpose, Read as _, RegisteredMailbox, RelayLife, Write,
+    IncomingMessage, OutgoingMessage, Purpose, Read as _, RegisteredMailbox, RelayEpoch, Write,
 };
 use tortalk_model::envelope::purge_hash;
 use tortalk_model::{ChainId, Envelope, EnvelopeId, IdentityKey, MessageId, PurgeKey, UnixMillis};
@@ -30,7 +30,7 @@ pub(crate) struct Oracle {
     adopted_relays: Vec<RelayAddress>,
     unopened: Vec<(Envelope, UnixMillis)>,
     owed: BTreeSet<(IdentityKey, EnvelopeId)>,
-    relay_lives: Vec<RelayLife>,
+    relay_lives: Vec<RelayEpoch>,
     key_known_until: Option<UnixMillis>,
     card_owed: Option<CardOwed>,
 }
@@ -51,7 +51,7 @@ impl Oracle {
                 }
             }
             Write::DropContact(identity) => self.contacts.retain(|c| c.identity != *identity),
-            Write::TakePlace { heir, of } => self.take_place(*heir, *of),
+            Write::TakePlace { heir, of } => self.swap_identities(*heir, *of),
             Write::PutRequest(request) => {
                 match self.requests.iter_mut().find(|r| r.identity == request.identity) {
                     Some(known) => *known = (**request).clone(),
@@ -183,7 +183,7 @@ impl Oracle {
         }
     }
 
-    fn take_place(&mut self, heir: IdentityKey, of: IdentityKey) {
+    fn swap_identities(&mut self, heir: IdentityKey, of: IdentityKey) {
         let now = |who: &mut IdentityKey| {
             *who = match *who {
                 before if before == of => heir,
@@ -329,11 +329,11 @@ impl Oracle {
 
     /// Compares every query result of the store with the oracle's.
     pub(crate) fn check(&self, store: &Store) {
-        self.check_machine_side(store);
-        self.check_person_side(store);
+        self.check_mesh_queries(store);
+        self.check_user_queries(store);
     }
 
-    fn check_machine_side(&self, store: &Store) {
+    fn check_mesh_queries(&self, store: &Store) {
         assert_eq!(store.contacts().expect("contacts"), self.contacts);
         assert_eq!(store.requests().expect("requests"), self.requests);
         assert_eq!(store.own_cards().expect("cards"), self.own_cards);
@@ -347,7 +347,7 @@ impl Oracle {
             assert_eq!(store.outgoing(&id).expect("outgoing"), known.outgoing(&id).cloned());
             assert_eq!(store.incoming(&id).expect("incoming"), known.incoming(&id).cloned());
             assert_eq!(store.declined(&id).expect("declined"), self.declined.contains_key(&id));
-            let shown = known.outgoing(&id).is_some_and(|message| is_seen(message.body_type));
+            let shown = known.outgoing(&id).is_some_and(|message| is_visible(message.body_type));
             assert_eq!(store.is_shown(&id).expect("shown"), shown);
         }
         for id in (0..ENVELOPES).map(|n| envelope(n).id()) {
@@ -453,12 +453,13 @@ impl Oracle {
         }
         for word in WORDS {
             let start = word.split_at(3).0;
-            let found: Vec<_> = all.iter().filter(|e| says(&e.body, start)).cloned().collect();
+            let found: Vec<_> =
+                all.iter().filter(|e| has_word_prefix(&e.body, start)).cloned().collect();
             assert_eq!(store.search(start, Some(with), Rows::ALL, 100).expect("search"), found);
         }
     }
 
-    fn check_person_side(&self, store: &Store) {
+    fn check_user_queries(&self, store: &Store) {
         let history = self.history();
         assert_eq!(store.history(None, Rows::ALL, 100).expect("history"), history);
         for n in 0..PEOPLE {
@@ -479,7 +480,8 @@ impl Oracle {
         assert_eq!(store.newest().expect("the newest"), newest);
         for word in WORDS {
             let start = word.split_at(3).0;
-            let found: Vec<_> = history.iter().filter(|e| says(&e.body, start)).cloned().collect();
+            let found: Vec<_> =
+                history.iter().filter(|e| has_word_prefix(&e.body, start)).cloned().collect();
             assert_eq!(store.search(start, None, Rows::ALL, 100).expect("search"), found);
         }
         for id in (0..MESSAGES).map(message_id) {
@@ -518,7 +520,7 @@ fn assert_ordered(conversation: &[HistoryEntry], numbers: &BTreeMap<u64, (ChainI
 
 fn entry(row: u64, message: &Message) -> Option<HistoryEntry> {
     match message {
-        Message::To(message) => is_seen(message.body_type).then(|| entry_to(row, message)),
+        Message::To(message) => is_visible(message.body_type).then(|| entry_to(row, message)),
         Message::From(message) => match message.body {
             Body::Text(_) | Body::ContactRequest { .. } | Body::Unknown { .. } => {
                 Some(entry_from(row, message))
@@ -556,7 +558,7 @@ fn without_proof(evidence: &Evidence) -> Evidence {
     evidence
 }
 
-fn is_seen(body_type: BodyType) -> bool {
+fn is_visible(body_type: BodyType) -> bool {
     ![BodyType::RECEIPT, BodyType::CONTACT_ACCEPT, BodyType::CARD, BodyType::RESEND_REQUEST]
         .contains(&body_type)
 }
@@ -577,7 +579,7 @@ fn entry_from(row: u64, message: &IncomingMessage) -> HistoryEntry {
     }
 }
 
-fn says(body: &Body, start: &str) -> bool {
+fn has_word_prefix(body: &Body, start: &str) -> bool {
     let (Body::Text(text) | Body::ContactRequest { text, .. }) = body else { return false };
     text.split(|c: char| !c.is_alphanumeric()).any(|word| word.to_lowercase().starts_with(start))
 }

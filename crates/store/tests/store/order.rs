@@ -52,7 +52,7 @@ fn read(store: &Store, rows: Rows) -> Vec<String> {
 
 // req: DLV-24
 #[test]
-fn what_comes_late_stands_where_it_was_written_for_ever() {
+fn late_message_keeps_its_position_permanently() {
     let mut world = World::new();
     world.write(&[theirs(1, 1, 1), ours(100, 2), theirs(4, 6, 6), ours(101, 7)]);
     let order = ["1", "100", "2", "3", "4", "101"];
@@ -67,8 +67,11 @@ fn what_comes_late_stands_where_it_was_written_for_ever() {
     assert_eq!(read(&world.store, Rows::below(5)), ["4", "101"]);
     assert_eq!(read(&world.store, Rows::after(4)), ["3", "2"], "as they came");
     let came = store_after(&world.store, 0);
-    let under: Vec<_> =
-        came.iter().rev().map(|entry| world.store.stands_under(entry).expect("readable")).collect();
+    let under: Vec<_> = came
+        .iter()
+        .rev()
+        .map(|entry| world.store.predecessor_of(entry).expect("readable"))
+        .collect();
     assert_eq!(under, [None, Some(1), Some(2), Some(3), Some(2), Some(2)]);
     assert_eq!(came.iter().rev().map(|entry| entry.late).collect::<Vec<_>>(), {
         [false, false, false, false, true, true]
@@ -135,7 +138,7 @@ fn there_is_always_room_between_two_messages() {
 }
 
 #[test]
-fn what_was_taken_back_has_no_place() {
+fn rolled_back_message_has_no_position() {
     let mut world = World::new();
     world.write(&[theirs(1, 1, 1)]);
     world.store.begin().expect("a transaction");
@@ -169,7 +172,7 @@ fn conversations_of_the_first_schema_keep_their_order() {
 }
 
 #[test]
-fn a_process_that_ends_while_places_are_given_has_changed_nothing() {
+fn crash_during_position_migration_changes_nothing() {
     const MESSAGES: u64 = 600;
     let mut world = World::new();
     world.write(&(1..=MESSAGES).map(|n| theirs(n, n, n)).collect::<Vec<_>>());
@@ -196,7 +199,7 @@ fn a_process_that_ends_while_places_are_given_has_changed_nothing() {
 }
 
 #[test]
-fn a_message_without_a_place_is_damage() {
+fn message_without_a_position_is_damage() {
     let mut world = World::new();
     world.write(&[theirs(1, 1, 1)]);
     let (path, _dir) = (world.path(), world.dir);

@@ -39,14 +39,14 @@ pub(crate) struct Expected {
 }
 
 /// A source of steps.
-pub(crate) trait Draw: 'static {
+pub(crate) trait StepSource: 'static {
     fn step() -> BoxedStrategy<Step>;
 }
 
 /// Writes of all kinds.
 pub(crate) struct AllWrites;
 
-impl Draw for AllWrites {
+impl StepSource for AllWrites {
     fn step() -> BoxedStrategy<Step> {
         step().boxed()
     }
@@ -55,16 +55,16 @@ impl Draw for AllWrites {
 /// Writes over few envelopes and users, so that each sees every operation.
 pub(crate) struct EnvelopeWrites;
 
-impl Draw for EnvelopeWrites {
+impl StepSource for EnvelopeWrites {
     fn step() -> BoxedStrategy<Step> {
         envelope_step().boxed()
     }
 }
 
 /// State machine test that runs the oracle next to a file-backed store with an open transaction.
-pub(crate) struct Agrees<D>(PhantomData<D>);
+pub(crate) struct OracleTest<D>(PhantomData<D>);
 
-impl<D: Draw> ReferenceStateMachine for Agrees<D> {
+impl<D: StepSource> ReferenceStateMachine for OracleTest<D> {
     type State = Expected;
     type Transition = Step;
 
@@ -87,7 +87,7 @@ impl<D: Draw> ReferenceStateMachine for Agrees<D> {
     }
 }
 
-impl<D: Draw> StateMachineTest for Agrees<D> {
+impl<D: StepSource> StateMachineTest for OracleTest<D> {
     type SystemUnderTest = World;
     type Reference = Self;
 
@@ -145,8 +145,8 @@ prop_state_machine! {
     #![proptest_config(Config { cases: 32, failure_persistence: None, ..Config::default() })]
 
     #[test]
-    fn every_answer_is_the_oracles(sequential 1..60 => Agrees<AllWrites>);
+    fn every_answer_is_the_oracles(sequential 1..60 => OracleTest<AllWrites>);
 
     #[test]
-    fn envelopes_in_every_order(sequential 1..60 => Agrees<EnvelopeWrites>);
+    fn envelopes_in_every_order(sequential 1..60 => OracleTest<EnvelopeWrites>);
 }

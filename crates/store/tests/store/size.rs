@@ -77,7 +77,7 @@ fn a_receipt_is_stored_once_however_many_messages_it_names() {
 }
 
 #[test]
-fn a_relays_word_goes_with_the_last_message_that_it_is_evidence_for() {
+fn storage_receipt_is_deleted_with_its_last_evidence() {
     let mut world = World::new();
     world.write(&[text(1, 0), text(2, 0), text(3, 0)]);
     let word = vec![8; 3_000];
@@ -171,7 +171,7 @@ pub(crate) fn to_schema_2(connection: &Connection) {
 }
 
 #[test]
-fn what_is_counted_is_counted_for_messages_of_the_schema_before() {
+fn migration_backfills_the_counts() {
     let mut world = World::new();
     let from = |n, who| Write::PutIncoming(Box::new(incoming(n, who, Body::Text("text".into()))));
     world.write(&[text(1, 0), text(2, 1), from(3, 0), from(4, 0), from(5, 1), from(6, 2)]);

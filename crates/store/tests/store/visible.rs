@@ -9,16 +9,16 @@ use tortalk_mesh::{
 use tortalk_model::{MailboxKey, RelayKey, UnixMillis};
 use tortalk_seal::{Body, ReceiptKind};
 use tortalk_store::Rows;
-use tortalk_testkit::holds;
+use tortalk_testkit::contains_bytes;
 
 use crate::world::{
     KEY, World, address, bytes32, contact, envelope, held, incoming, outgoing, person, purge_key,
 };
 
 const NAME: &str = "Bartholomew Quillfeather";
-const SAID: &str = "the lighthouse keeper sleeps at noon";
-const HEARD: &str = "seventeen boxes of oranges arrived";
-const ASKED: &str = "we met beside the carousel";
+const SENT_TEXT: &str = "the lighthouse keeper sleeps at noon";
+const RECEIVED_TEXT: &str = "seventeen boxes of oranges arrived";
+const REQUEST_TEXT: &str = "we met beside the carousel";
 const MEANT: &str = "shall we talk about the ferry";
 
 /// The encodings in which secrets are searched for.
@@ -61,7 +61,7 @@ fn found(dir: &Path, needle: &[u8]) -> Vec<&'static str> {
         .into_iter()
         .filter(|form| {
             let sought = in_form(needle, form);
-            files.iter().any(|file| holds(file, &sought))
+            files.iter().any(|file| contains_bytes(file, &sought))
         })
         .collect()
 }
@@ -69,9 +69,9 @@ fn found(dir: &Path, needle: &[u8]) -> Vec<&'static str> {
 fn secrets() -> Vec<(&'static str, Vec<u8>)> {
     vec![
         ("the contact's name", NAME.into()),
-        ("a message's text", SAID.into()),
-        ("a received text", HEARD.into()),
-        ("a request's text", ASKED.into()),
+        ("a message's text", SENT_TEXT.into()),
+        ("a received text", RECEIVED_TEXT.into()),
+        ("a request's text", REQUEST_TEXT.into()),
         ("a waiting request's text", MEANT.into()),
         ("a contact's identity", person(1).as_bytes().to_vec()),
         ("a stranger's identity", person(2).as_bytes().to_vec()),
@@ -93,10 +93,10 @@ fn secrets() -> Vec<(&'static str, Vec<u8>)> {
 fn filled() -> World {
     let mut world = World::new();
     let card = Some(bytes32("card", 1).to_vec());
-    let message = OutgoingMessage { next_try: Some(UnixMillis(9)), ..outgoing(1, 1, SAID) };
+    let message = OutgoingMessage { next_try: Some(UnixMillis(9)), ..outgoing(1, 1, SENT_TEXT) };
     let message_id = message.message_id;
     let proof = bytes32("proof", 1).into();
-    let request = Body::ContactRequest { card: vec![1], text: ASKED.into() };
+    let request = Body::ContactRequest { card: vec![1], text: REQUEST_TEXT.into() };
     world.write(&[
         Write::PutContact(Box::new(Contact {
             card,
@@ -106,7 +106,7 @@ fn filled() -> World {
         Write::PutOwnCards(OwnCardBytes { intro: vec![0], contact: bytes32("card", 2).to_vec() }),
         Write::PutOutgoing(Box::new(message)),
         Write::PutEnvelope(Box::new(held(1, 1, Purpose::Message(message_id)))),
-        Write::PutIncoming(Box::new(incoming(2, 1, Body::Text(HEARD.into())))),
+        Write::PutIncoming(Box::new(incoming(2, 1, Body::Text(RECEIVED_TEXT.into())))),
         Write::PutIncoming(Box::new(incoming(3, 2, request))),
     ]);
     let peer = person(3);

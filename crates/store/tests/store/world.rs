@@ -8,8 +8,8 @@ use tempfile::TempDir;
 use tortalk_keys::RelaySecret;
 use tortalk_keys::relay::{RelayAddress, RelayHost};
 use tortalk_mesh::{
-    Contact, ContactRequest, HeldEnvelope, IncomingMessage, OutgoingMessage, Purpose,
-    RequestSource, Standing, Write,
+    Contact, ContactRequest, ContactStatus, HeldEnvelope, IncomingMessage, OutgoingMessage,
+    Purpose, RequestSource, Write,
 };
 use tortalk_model::envelope::purge_hash;
 use tortalk_model::limits::{SUITE_1, SUITE_1_ENC_BYTES, SUITE_1_TAG_BYTES};
@@ -92,7 +92,7 @@ pub(crate) fn contact(n: u8, name: &str) -> Contact {
     Contact {
         identity: person(n),
         name: name.to_owned(),
-        standing: Standing::Accepted,
+        standing: ContactStatus::Accepted,
         verified: false,
         card: None,
         invite: None,

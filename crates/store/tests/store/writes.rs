@@ -4,9 +4,9 @@ use std::sync::Arc;
 
 use proptest::prelude::*;
 use tortalk_mesh::{
-    CardOwed, Contact, ContactRequest, Ended, Evidence, HeldEnvelope, IncomingMessage,
+    CardOwed, Contact, ContactRequest, ContactStatus, Evidence, HeldEnvelope, IncomingMessage,
     MissingRange, OutgoingMessage, OwnCardBytes, PeerChain, Purpose, Recovery, RegisteredMailbox,
-    RelayLife, RequestSource, Standing, Write,
+    RelayEpoch, RequestSource, Retirement, Write,
 };
 use tortalk_model::{
     ChainId, EnvelopeId, Epoch, MailboxKey, MessageId, RecoveryHash, RelayKey, SignedHash, StoreId,
@@ -82,7 +82,7 @@ fn write() -> impl Strategy<Value = Write> {
         1 => (0..PEOPLE).prop_map(|n| Write::LeaveAgain { contact: person(n) }),
         1 => (id(), 0..3u8)
             .prop_map(|(message_id, n)| Write::NotAtRelay { message_id, relay: relay(n) }),
-        1 => prop::collection::vec(life(), 0..3).prop_map(Write::PutRelayLives),
+        1 => prop::collection::vec(relay_epoch(), 0..3).prop_map(Write::PutRelayLives),
         1 => time().prop_map(Write::KeyKnownUntil),
         1 => prop::option::of(prop::option::of((0..PEOPLE).prop_map(person)))
             .prop_map(|owed| Write::CardOwed(owed.map(|after| CardOwed { after }))),
@@ -167,8 +167,10 @@ fn contact() -> impl Strategy<Value = Contact> {
 }
 
 fn recovery() -> impl Strategy<Value = Recovery> {
-    let ended =
-        prop_oneof![Just(Ended::Revoked), (0..PEOPLE).prop_map(|n| Ended::Moved(person(n)))];
+    let ended = prop_oneof![
+        Just(Retirement::Revoked),
+        (0..PEOPLE).prop_map(|n| Retirement::Moved(person(n)))
+    ];
     let hash = any::<[u8; 32]>().prop_map(RecoveryHash::from_bytes);
     let before = prop::option::of((0..PEOPLE).prop_map(person));
     (prop::option::of(hash), prop::option::of(ended), before, prop::option::of(some_bytes()))
@@ -194,7 +196,8 @@ fn chain() -> impl Strategy<Value = PeerChain> {
         })
 }
 
-const STANDINGS: [Standing; 3] = [Standing::Accepted, Standing::Blocked, Standing::Unwanted];
+const STANDINGS: [ContactStatus; 3] =
+    [ContactStatus::Accepted, ContactStatus::Blocked, ContactStatus::Unwanted];
 
 fn request() -> impl Strategy<Value = ContactRequest> {
     let source = prop_oneof![
@@ -313,8 +316,8 @@ fn registered() -> impl Strategy<Value = RegisteredMailbox> {
     })
 }
 
-fn life() -> impl Strategy<Value = RelayLife> {
-    (0..3u8, any::<[u8; 16]>(), any::<i64>()).prop_map(|(n, epoch, offset_ms)| RelayLife {
+fn relay_epoch() -> impl Strategy<Value = RelayEpoch> {
+    (0..3u8, any::<[u8; 16]>(), any::<i64>()).prop_map(|(n, epoch, offset_ms)| RelayEpoch {
         relay: relay(n),
         epoch: Epoch::from_bytes(epoch),
         offset_ms,

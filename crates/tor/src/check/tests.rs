@@ -42,7 +42,7 @@ async fn tor_is_tor_on_each_of_its_ports() {
 }
 
 #[tokio::test]
-async fn a_port_without_anybody_is_named_so() {
+async fn a_closed_port_is_reported_as_closed() {
     let unused = TcpListener::bind((LOCALHOST, 0)).await.expect("a port");
     let address = unused.local_addr().expect("it is bound");
     drop(unused);
@@ -53,7 +53,7 @@ async fn a_port_without_anybody_is_named_so() {
 
 // req: TOR-25
 #[tokio::test]
-async fn what_says_nothing_is_not_tor() {
+async fn a_silent_server_is_not_tor() {
     let silent = serve(|mut client| async move {
         while client.read(&mut [0; 99]).await? > 0 {}
         Ok(())
@@ -97,7 +97,9 @@ async fn a_proxy_without_passwords_is_not_tor() {
     let mut microsocks = Command::new("microsocks");
     microsocks.args(["-i", "127.0.0.1", "-p", &address.port().to_string()]);
     microsocks.stdout(Stdio::null()).stderr(Stdio::null());
-    let Some(started) = tortalk_testkit::started("microsocks", microsocks.spawn()) else { return };
+    let Some(started) = tortalk_testkit::skip_if_missing("microsocks", microsocks.spawn()) else {
+        return;
+    };
     let _running = Program(started);
     while TcpStream::connect(address).await.is_err() {
         tokio::time::sleep(Duration::from_millis(5)).await;
@@ -144,7 +146,8 @@ async fn a_proxy_that_connects_is_not_tor_by_that() {
     for knows_others in [false, true] {
         let address = serve(move |client| proxy(client, knows_others)).await;
         let socks = PortAddress::Tcp(address);
-        let mut stream = socks::connect(&socks, &to, &Credentials::draw()).await.expect("a proxy");
+        let mut stream =
+            socks::connect(&socks, &to, &Credentials::generate()).await.expect("a proxy");
         let mut heard = String::new();
         stream.read_to_string(&mut heard).await.expect("it is passed on");
         assert_eq!(heard, "hello");

@@ -29,12 +29,12 @@ impl Proof {
     }
 
     /// Returns true if the server's hash proves that it knows the cookie.
-    pub(super) fn is_of_tor(&self, hash: &[u8]) -> bool {
+    pub(super) fn verify_server_hash(&self, hash: &[u8]) -> bool {
         self.hash(SERVER).ct_eq(hash).into()
     }
 
     /// Returns the hash that proves that we know the cookie.
-    pub(super) fn of_ours(&self) -> [u8; 32] {
+    pub(super) fn client_hash(&self) -> [u8; 32] {
         self.hash(CONTROLLER)
     }
 

@@ -23,7 +23,7 @@ impl Message {
     }
 
     /// Returns true for a success reply.
-    pub(crate) fn is_done(&self) -> bool {
+    pub(crate) fn is_success(&self) -> bool {
         (250..260).contains(&self.code)
     }
 
@@ -89,7 +89,7 @@ impl Reader {
                 self.is_data = false;
             } else {
                 let text = String::from_utf8_lossy(line.strip_prefix(b".").unwrap_or(line));
-                let fits = self.take(text.len());
+                let fits = self.try_reserve(text.len());
                 if let Some(last) = self.lines.last_mut().filter(|_| fits) {
                     last.push('\n');
                     last.push_str(&text);
@@ -104,7 +104,7 @@ impl Reader {
         }
         let code = code.iter().fold(0, |code, digit| code * 10 + u16::from(digit - b'0'));
         let text = String::from_utf8_lossy(text);
-        if self.take(text.len()) {
+        if self.try_reserve(text.len()) {
             self.lines.push(text.into_owned());
         }
         match kind {
@@ -122,7 +122,7 @@ impl Reader {
     }
 
     /// Reserves room for a line of this length. Returns false if it does not fit.
-    fn take(&mut self, length: usize) -> bool {
+    fn try_reserve(&mut self, length: usize) -> bool {
         let held = self.held + length + size_of::<String>();
         let fits = held <= TEXT_BYTES_MAX;
         if fits {
@@ -152,7 +152,7 @@ mod tests {
     }
 
     #[test]
-    fn answers_and_events_are_told_apart() {
+    fn replies_and_events_are_distinguished() {
         let said = b"250-version=0.4.9.11\r\n250-status/circuit-established=1\r\n250 OK\r\n\
             650 NETWORK_LIVENESS UP\r\n\
             250+orconn-status=\r\n$AB~a CONNECTED\r\n..dot\r\n.\r\n250 OK\r\n\
@@ -168,18 +168,18 @@ mod tests {
         }
         assert_eq!(expected[0].value("version"), Some("0.4.9.11"));
         assert_eq!(expected[0].value("vers"), None);
-        assert!(expected[1].is_event() && !expected[1].is_done() && expected[0].is_done());
+        assert!(expected[1].is_event() && !expected[1].is_success() && expected[0].is_success());
     }
 
     #[test]
-    fn what_is_no_control_port_is_noticed() {
+    fn other_protocols_are_rejected() {
         for said in ["SSH-2.0-x\r\n", "\r\n", "25\n", "250\n", "250=a\n", "2x0 a\n"] {
             assert_eq!(read(said.as_bytes(), 3), Err(Garbled), "{said:?}");
         }
     }
 
     #[test]
-    fn a_message_without_end_takes_no_room_without_end() {
+    fn an_endless_message_uses_bounded_memory() {
         let mut reader = Reader::default();
         let mut found = 0;
         for (begin, piece) in [("250-", "x"), ("\n", "250-a\n"), ("", "250+b\nc\n.\n")] {
@@ -197,7 +197,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn cuts_change_nothing(
+        fn chunking_does_not_affect_the_result(
             bytes in proptest::collection::vec(
                 prop_oneof![Just(b'2'), Just(b'5'), Just(b'0'), Just(b' '), Just(b'-'), Just(b'+'),
                     Just(b'.'), Just(b'\r'), Just(b'\n'), any::<u8>()], 0..200),

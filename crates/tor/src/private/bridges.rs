@@ -74,11 +74,11 @@ pub(crate) struct Transport {
     /// A name such as `obfs4`, or several separated by commas.
     pub(crate) names: String,
     /// The binary that Tor starts, or an existing listener.
-    pub(crate) way: Way,
+    pub(crate) provider: TransportProvider,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) enum Way {
+pub(crate) enum TransportProvider {
     /// A binary and its arguments.
     Program(PathBuf, String),
     /// An already running proxy, such as `socks5 127.0.0.1:1234`.
@@ -105,18 +105,18 @@ impl Bridges {
         for (at, line) in bridges.iter().enumerate() {
             let wanted = bridge(line).map_err(|why| BridgeError::Bridge { number: at + 1, why })?;
             // Users often paste the line with its `Bridge` keyword.
-            found.lines.push(bare(line).to_owned());
-            if let Some(name) = wanted.filter(|name| !found.can(name)) {
+            found.lines.push(strip_keyword(line).to_owned());
+            if let Some(name) = wanted.filter(|name| !found.has_transport(name)) {
                 let program = programs
                     .transport(name)
                     .ok_or_else(|| BridgeError::NoProgram { name: name.to_owned() })?;
-                let way = Way::Program(program, String::new());
-                found.transports.push(Transport { names: name.to_owned(), way });
+                let way = TransportProvider::Program(program, String::new());
+                found.transports.push(Transport { names: name.to_owned(), provider: way });
             }
         }
-        let gone = found.transports.iter().find(|transport| match &transport.way {
-            Way::Program(path, _) => !is_program(path),
-            Way::Port(_) => false,
+        let gone = found.transports.iter().find(|transport| match &transport.provider {
+            TransportProvider::Program(path, _) => !is_program(path),
+            TransportProvider::Port(_) => false,
         });
         match gone {
             Some(gone) => Err(BridgeError::NoProgram { name: gone.names.clone() }),
@@ -126,19 +126,19 @@ impl Bridges {
 
     /// Returns the transport whose binary is named in a warning from Tor.
     pub(crate) fn named_in(&self, warning: &str) -> Option<&str> {
-        let named = self.transports.iter().find(|transport| match &transport.way {
-            Way::Program(path, _) => warning.contains(&*path.to_string_lossy()),
-            Way::Port(_) => false,
+        let named = self.transports.iter().find(|transport| match &transport.provider {
+            TransportProvider::Program(path, _) => warning.contains(&*path.to_string_lossy()),
+            TransportProvider::Port(_) => false,
         });
         named.map(|transport| transport.names.as_str())
     }
 
-    fn can(&self, name: &str) -> bool {
+    fn has_transport(&self, name: &str) -> bool {
         self.transports.iter().any(|known| known.names.split(',').any(|known| known == name))
     }
 }
 
-fn bare(line: &str) -> &str {
+fn strip_keyword(line: &str) -> &str {
     let line = line.trim();
     match line.split_once(' ') {
         Some((word, rest)) if word.eq_ignore_ascii_case("bridge") => rest.trim_start(),
@@ -148,7 +148,7 @@ fn bare(line: &str) -> &str {
 
 /// Parses a bridge line and returns the transport it needs, if any.
 fn bridge(line: &str) -> Result<Option<&str>, String> {
-    let line = whole(bare(line))?;
+    let line = check_single_line(strip_keyword(line))?;
     let mut words = line.split_ascii_whitespace().peekable();
     let name = words.next_if(|word| is_name(word));
     let address = words.next().ok_or("it has no address; copy the whole line")?;
@@ -195,7 +195,7 @@ fn bridge(line: &str) -> Result<Option<&str>, String> {
 }
 
 fn transport(line: &str) -> Result<Transport, String> {
-    let line = whole(line.trim())?;
+    let line = check_single_line(line.trim())?;
     let mut words = line.splitn(3, ' ');
     let (names, kind, rest) = (words.next(), words.next(), words.next());
     let names = names.filter(|names| names.split(',').all(is_name));
@@ -207,18 +207,18 @@ fn transport(line: &str) -> Result<Transport, String> {
             if !Path::new(program).is_absolute() {
                 return Err(format!("{program:?} is not an absolute path to a program"));
             }
-            Way::Program(program.into(), arguments.trim().to_owned())
+            TransportProvider::Program(program.into(), arguments.trim().to_owned())
         }
         Some("socks4" | "socks5") if rest.parse::<SocketAddr>().is_ok() => {
-            Way::Port(format!("{} {rest}", kind.unwrap_or_default()))
+            TransportProvider::Port(format!("{} {rest}", kind.unwrap_or_default()))
         }
         _ => return Err(format!("{names} must be followed by \"exec\" and a program")),
     };
-    Ok(Transport { names, way })
+    Ok(Transport { names, provider: way })
 }
 
 /// Checks that Tor will read the text as a single line.
-fn whole(line: &str) -> Result<&str, String> {
+fn check_single_line(line: &str) -> Result<&str, String> {
     if line.len() > LINE_BYTES_MAX {
         return Err(format!("it is too long ({} characters); copy a single line", line.len()));
     }
@@ -270,7 +270,10 @@ mod tests {
         assert_eq!(found.named_in(&warning), Some("obfs4,snowflake"));
         assert_eq!(found.named_in("Managed proxy \"/other\" terminated"), None);
         let port = read(&[&obfs4], &["obfs4 socks5 127.0.0.1:1080"]).expect("it runs already");
-        assert_eq!(port.transports[0].way, Way::Port("socks5 127.0.0.1:1080".into()));
+        assert_eq!(
+            port.transports[0].provider,
+            TransportProvider::Port("socks5 127.0.0.1:1080".into())
+        );
     }
 
     #[test]

@@ -21,7 +21,7 @@ const CONTROL: &str = "control";
 const CONTROL_PORT: &str = "control-port";
 const COOKIE: &str = "control_auth_cookie";
 /// The file for additional configuration by expert users.
-pub(crate) const MORE: &str = "torrc.more";
+pub(crate) const EXTRA_TORRC: &str = "torrc.more";
 
 /// The kind of Tor's ports.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -59,7 +59,7 @@ pub(crate) struct Folder {
 
 impl Folder {
     /// Locks the directory and removes stale files of an earlier Tor.
-    pub(crate) fn take(root: &Path, ports: Ports) -> Result<Self, FolderError> {
+    pub(crate) fn acquire(root: &Path, ports: Ports) -> Result<Self, FolderError> {
         let at = |path: &Path| {
             let path = path.to_owned();
             move |error| FolderError::Io { path, error }
@@ -86,7 +86,7 @@ impl Folder {
             Ports::Loopback => None,
         };
         let folder = Self { root, sockets, _lock: lock };
-        for path in folder.of_a_run() {
+        for path in folder.runtime_files() {
             // req: TOR-30
             if path.symlink_metadata().is_ok() {
                 fs::remove_file(&path).map_err(at(&path))?;
@@ -108,8 +108,8 @@ impl Folder {
     }
 
     /// Returns the additional configuration file, if it exists.
-    pub(crate) fn more(&self) -> Option<PathBuf> {
-        Some(self.root.join(MORE)).filter(|path| path.is_file())
+    pub(crate) fn extra_torrc(&self) -> Option<PathBuf> {
+        Some(self.root.join(EXTRA_TORRC)).filter(|path| path.is_file())
     }
 
     /// Returns the SOCKS socket's path, or `None` if Tor chooses a port.
@@ -137,7 +137,7 @@ impl Folder {
     }
 
     /// Returns the files that describe a running Tor, which are stale after it exits.
-    fn of_a_run(&self) -> Vec<PathBuf> {
+    fn runtime_files(&self) -> Vec<PathBuf> {
         let sockets = [self.socks(), self.control()].into_iter().flatten();
         sockets.chain([self.cookie(), self.control_port_file()]).collect()
     }

@@ -3,8 +3,8 @@
 use std::fmt::Write as _;
 use std::path::Path;
 
-use super::Kept;
-use super::bridges::{Bridges, Way};
+use super::PersistentService;
+use super::bridges::{Bridges, TransportProvider};
 use super::folder::Folder;
 use crate::PortAddress;
 use crate::control::text::quote;
@@ -13,12 +13,16 @@ use crate::control::text::quote;
 ///
 /// Paths are quoted, because `#` would start a comment. A path within a multi-part value is quoted
 /// again inside the quoted value.
-pub(super) fn torrc(folder: &Folder, bridges: &Bridges, kept: Option<&Kept>) -> String {
+pub(super) fn torrc(
+    folder: &Folder,
+    bridges: &Bridges,
+    kept: Option<&PersistentService>,
+) -> String {
     let mut text = String::new();
     let mut line = |name: &str, value: &str| {
         writeln!(text, "{name} {value}").expect("a String takes everything");
     };
-    line("DataDirectory", &of_path(&folder.data()));
+    line("DataDirectory", &quote_path(&folder.data()));
     match (folder.socks(), folder.control()) {
         (Some(socks), Some(control)) => {
             // req: TOR-28
@@ -28,11 +32,11 @@ pub(super) fn torrc(folder: &Folder, bridges: &Bridges, kept: Option<&Kept>) -> 
         _ => {
             line("SocksPort", "auto ExtendedErrors");
             line("ControlPort", "auto");
-            line("ControlPortWriteToFile", &of_path(&folder.control_port_file()));
+            line("ControlPortWriteToFile", &quote_path(&folder.control_port_file()));
         }
     }
     line("CookieAuthentication", "1");
-    line("CookieAuthFile", &of_path(&folder.cookie()));
+    line("CookieAuthFile", &quote_path(&folder.cookie()));
     line("ClientOnly", "1");
     line("AvoidDiskWrites", "1");
     // Otherwise a Tor that exited while dormant would stay at 0 %.
@@ -49,16 +53,16 @@ pub(super) fn torrc(folder: &Folder, bridges: &Bridges, kept: Option<&Kept>) -> 
     }
     for transport in &bridges.transports {
         let names = &transport.names;
-        let value = match &transport.way {
-            Way::Program(program, arguments) => {
+        let value = match &transport.provider {
+            TransportProvider::Program(program, arguments) => {
                 format!("{names} exec {} {arguments}", program.display())
             }
-            Way::Port(port) => format!("{names} {port}"),
+            TransportProvider::Port(port) => format!("{names} {port}"),
         };
         line("ClientTransportPlugin", &quote(value.trim_end().as_bytes()));
     }
     if let Some(kept) = kept {
-        line("HiddenServiceDir", &of_path(&kept.folder(folder)));
+        line("HiddenServiceDir", &quote_path(&kept.folder(folder)));
         let target = match &kept.target {
             PortAddress::Tcp(address) => address.to_string(),
             PortAddress::Unix(path) => unix(path),
@@ -68,16 +72,16 @@ pub(super) fn torrc(folder: &Folder, bridges: &Bridges, kept: Option<&Kept>) -> 
         line("HiddenServiceExportCircuitID", "haproxy");
     }
     // Included last, so that the user's settings take precedence.
-    if let Some(more) = folder.more() {
-        line("%include", &of_path(&more));
+    if let Some(more) = folder.extra_torrc() {
+        line("%include", &quote_path(&more));
     }
     text
 }
 
-fn of_path(path: &Path) -> String {
+fn quote_path(path: &Path) -> String {
     quote(path.as_os_str().as_encoded_bytes())
 }
 
 fn unix(path: &Path) -> String {
-    format!("unix:{}", of_path(path))
+    format!("unix:{}", quote_path(path))
 }

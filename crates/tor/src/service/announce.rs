@@ -15,34 +15,34 @@ use crate::onion_name;
 /// The length of the expanded secret key that Tor expects.
 const EXPANDED_BYTES: usize = 64;
 /// An upper bound on the directories to which Tor uploads a service's two descriptors.
-const PLACES_MAX: usize = 64;
+const HSDIRS_MAX: usize = 64;
 
 /// The service currently registered with Tor, if any.
 #[derive(Debug, Default)]
-pub(crate) struct Announced {
+pub(crate) struct PublishedService {
     /// The onion address without `.onion`.
     name: Option<String>,
     /// The directories to which the current descriptor was sent; `None` if any upload counts. Tor
     /// keeps reporting uploads of the previous descriptor, under the same name, for a while.
     sent_to: Option<Vec<String>>,
     is_stored: bool,
-    search: Search,
+    search: DescriptorLookup,
 }
 
 /// A lookup of our own descriptor, as a client would perform it.
 #[derive(Debug, Default, Clone, Copy, PartialEq, Eq)]
-enum Search {
+enum DescriptorLookup {
     #[default]
     None,
     /// The fetch was requested.
-    Begun,
+    Started,
     /// The number of directories queried that have not yet answered.
-    Asked(u32),
+    Pending(u32),
 }
 
-impl Announced {
+impl PublishedService {
     /// Tracks a persistent service that Tor manages itself.
-    pub(crate) fn kept(name: &str) -> Self {
+    pub(crate) fn persistent(name: &str) -> Self {
         Self { name: Some(name.trim_end_matches(".onion").to_owned()), ..Self::default() }
     }
 
@@ -54,7 +54,7 @@ impl Announced {
     ) -> Result<(), ControlError> {
         let before = self.name.take();
         if let Some(name) = &before {
-            match control.ask(format!("DEL_ONION {name}")).await {
+            match control.command(format!("DEL_ONION {name}")).await {
                 // It is already gone.
                 Ok(_) | Err(ControlError::Refused { code: 552, .. }) => {}
                 Err(error) => return Err(error),
@@ -67,7 +67,7 @@ impl Announced {
         if clients.is_empty() {
             return Ok(());
         }
-        let answer = control.ask(command(service, &clients)?).await?;
+        let answer = control.command(command(service, &clients)?).await?;
         self.name = answer.value("ServiceID").map(str::to_owned);
         Ok(())
     }
@@ -76,8 +76,8 @@ impl Announced {
     /// nothing to find.
     pub(crate) async fn find(&mut self, control: &Control) -> Result<bool, ControlError> {
         let Some(name) = &self.name else { return Ok(false) };
-        self.search = Search::Begun;
-        match control.ask(format!("HSFETCH {name}")).await {
+        self.search = DescriptorLookup::Started;
+        match control.command(format!("HSFETCH {name}")).await {
             Err(ControlError::Refused { .. }) => Ok(false),
             other => other.map(|_| true),
         }
@@ -85,7 +85,7 @@ impl Announced {
 
     /// Handles a descriptor event such as `HS_DESC UPLOADED NAME …`. Returns true if the pending
     /// lookup succeeded.
-    pub(crate) fn heard(&mut self, event: &Message) -> bool {
+    pub(crate) fn on_event(&mut self, event: &Message) -> bool {
         let mut words = event.last().split(' ');
         let (Some("HS_DESC"), Some(what), Some(name)) = (words.next(), words.next(), words.next())
         else {
@@ -99,7 +99,7 @@ impl Announced {
         match (what, self.search) {
             ("UPLOAD", _) => {
                 if let Some(places) = &mut self.sent_to
-                    && places.len() < PLACES_MAX
+                    && places.len() < HSDIRS_MAX
                 {
                     places.push(place.to_owned());
                 }
@@ -108,13 +108,15 @@ impl Announced {
                 let counts = |places: &Vec<String>| places.iter().any(|sent| sent == place);
                 self.is_stored |= self.sent_to.as_ref().is_none_or(counts);
             }
-            ("REQUESTED", Search::Begun) => self.search = Search::Asked(1),
-            ("REQUESTED", Search::Asked(asked)) => self.search = Search::Asked(asked + 1),
-            ("FAILED", Search::Asked(asked)) => {
-                self.search = Search::Asked(asked.saturating_sub(1));
+            ("REQUESTED", DescriptorLookup::Started) => self.search = DescriptorLookup::Pending(1),
+            ("REQUESTED", DescriptorLookup::Pending(asked)) => {
+                self.search = DescriptorLookup::Pending(asked + 1)
             }
-            ("RECEIVED", Search::Begun | Search::Asked(_)) => {
-                self.search = Search::None;
+            ("FAILED", DescriptorLookup::Pending(asked)) => {
+                self.search = DescriptorLookup::Pending(asked.saturating_sub(1));
+            }
+            ("RECEIVED", DescriptorLookup::Started | DescriptorLookup::Pending(_)) => {
+                self.search = DescriptorLookup::None;
                 return true;
             }
             _ => {}
@@ -125,9 +127,9 @@ impl Announced {
     /// Returns true if all queried directories have failed. Poll this periodically rather than per
     /// event, because Tor queries the next one immediately.
     pub(crate) fn is_given_up(&mut self) -> bool {
-        let is_over = self.search == Search::Asked(0);
+        let is_over = self.search == DescriptorLookup::Pending(0);
         if is_over {
-            self.search = Search::None;
+            self.search = DescriptorLookup::None;
         }
         is_over
     }
@@ -204,23 +206,23 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_said_of_the_descriptor_before_does_not_count() {
+    fn events_for_the_previous_descriptor_are_ignored() {
         let name = "a".repeat(56);
-        let heard = |announced: &mut Announced, what: &str, place: &str| {
+        let heard = |announced: &mut PublishedService, what: &str, place: &str| {
             let line = format!("HS_DESC {what} {name} UNKNOWN ${place} id");
-            announced.heard(&Message { code: 650, lines: vec![line] });
+            announced.on_event(&Message { code: 650, lines: vec![line] });
             announced.is_stored
         };
-        let mut renewed = Announced {
+        let mut renewed = PublishedService {
             name: Some(name.clone()),
             sent_to: Some(Vec::new()),
-            ..Announced::default()
+            ..PublishedService::default()
         };
         assert!(!heard(&mut renewed, "UPLOADED", "A"));
         assert!(!heard(&mut renewed, "UPLOAD", "B"));
         assert!(!heard(&mut renewed, "UPLOADED", "A"));
         assert!(heard(&mut renewed, "UPLOADED", "B"));
         // The upload began before we subscribed to events.
-        assert!(heard(&mut Announced::kept(&name), "UPLOADED", "A"));
+        assert!(heard(&mut PublishedService::persistent(&name), "UPLOADED", "A"));
     }
 }

@@ -7,8 +7,8 @@ use tortalk_testkit::tor_network::TorNetwork;
 
 use super::*;
 
-const SHORT: Patience =
-    Patience { answer: Duration::from_millis(100), connection: Duration::from_millis(200) };
+const SHORT: SocksTimeouts =
+    SocksTimeouts { answer: Duration::from_millis(100), connection: Duration::from_millis(200) };
 
 fn to(host: impl ToString, port: u16) -> Destination {
     Destination { host: host.to_string(), port }
@@ -23,7 +23,7 @@ fn onion(network: &TorNetwork) -> Destination {
 async fn reach(socks: &PortAddress, destination: &Destination) -> Stream {
     let mut last = None;
     for _ in 0..2 {
-        match connect(socks, destination, &Credentials::draw()).await {
+        match connect(socks, destination, &Credentials::generate()).await {
             Ok(stream) => return stream,
             Err(error) => last = Some(error),
         }
@@ -32,7 +32,7 @@ async fn reach(socks: &PortAddress, destination: &Destination) -> Stream {
 }
 
 async fn fails(socks: SocketAddr, destination: &Destination) -> ConnectError {
-    let connected = connect(&PortAddress::Tcp(socks), destination, &Credentials::draw()).await;
+    let connected = connect(&PortAddress::Tcp(socks), destination, &Credentials::generate()).await;
     connected.expect_err("there is nothing to be reached")
 }
 
@@ -68,13 +68,13 @@ async fn tap(port: SocketAddr) -> (PortAddress, Arc<Mutex<Vec<u8>>>) {
         let (mut says, mut hears) = client.into_split();
         let tor = TcpStream::connect(port).await.expect("Tor listens");
         let (mut answers, mut asked) = tor.into_split();
-        tokio::spawn(async move { pass_on(&mut answers, &mut hears, None).await });
-        pass_on(&mut says, &mut asked, Some(&notes)).await;
+        tokio::spawn(async move { forward(&mut answers, &mut hears, None).await });
+        forward(&mut says, &mut asked, Some(&notes)).await;
     });
     (PortAddress::Tcp(address), heard)
 }
 
-async fn pass_on(
+async fn forward(
     from: &mut (impl AsyncRead + Unpin),
     to: &mut (impl AsyncWrite + Unpin),
     notes: Option<&Mutex<Vec<u8>>>,
@@ -97,7 +97,7 @@ async fn tor_selects_the_password_method_and_is_given_only_names() {
     let Some(network) = TorNetwork::shared() else { return };
     let (tapped, heard) = tap(network.socks()).await;
     let echo = network.echo();
-    let credentials = Credentials::draw();
+    let credentials = Credentials::generate();
     let destination = to(echo.ip(), echo.port());
     echoes(connect(&tapped, &destination, &credentials).await.expect("the exit leads there")).await;
 
@@ -133,13 +133,13 @@ async fn streams_with_other_credentials_are_on_other_circuits() {
     let Some(network) = TorNetwork::shared() else { return };
     let (socks, echo) = (PortAddress::Tcp(network.socks()), network.echo());
     let destination = to(echo.ip(), echo.port());
-    let (one, other) = (Credentials::draw(), Credentials::draw());
+    let (one, other) = (Credentials::generate(), Credentials::generate());
     let mut streams = Vec::new();
     for credentials in [&one, &one, &other] {
         streams.push(connect(&socks, &destination, credentials).await.expect("an exit"));
     }
     let circuits = |credentials: &Credentials| {
-        let lines = network.speak().ask("GETINFO circuit-status");
+        let lines = network.open_control().command("GETINFO circuit-status");
         lines.iter().filter(|line| line.contains(&credentials.password)).count()
     };
     assert_eq!((circuits(&one), circuits(&other)), (1, 1));
@@ -148,7 +148,7 @@ async fn streams_with_other_credentials_are_on_other_circuits() {
 
 #[tokio::test]
 #[ignore = "slow: a Tor network"]
-async fn what_went_wrong_is_told_apart() {
+async fn errors_are_distinguished() {
     let Some(network) = TorNetwork::shared() else { return };
     let (socks, plain) = (network.socks(), network.socks_plain());
     let service = onion(network);
@@ -169,7 +169,7 @@ async fn what_went_wrong_is_told_apart() {
     let unused = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).await.expect("a port");
     let target = unused.local_addr().expect("it is bound");
     drop(unused);
-    let mut control = network.speak();
+    let mut control = network.open_control();
     let closed = to(control.add_onion(&format!("NEW:ED25519-V3 Port=80,{target}")), 80);
     assert_eq!(refuses(socks, &closed).await, ConnectError::Refused);
     assert_eq!(fails(plain, &closed).await, ConnectError::NotReached);
@@ -181,7 +181,7 @@ async fn what_went_wrong_is_told_apart() {
     assert_eq!(refuses(socks, &locked).await, ConnectError::NotAllowed);
     let (name, _) = locked.host.split_once('.').expect("a service");
     let key = data_encoding::BASE64.encode(&[7; 32]);
-    control.ask(&format!("ONION_CLIENT_AUTH_ADD {name} x25519:{key}"));
+    control.command(&format!("ONION_CLIENT_AUTH_ADD {name} x25519:{key}"));
     assert_eq!(refuses(socks, &locked).await, ConnectError::NotAllowed);
 }
 
@@ -196,12 +196,12 @@ fn every_code_has_its_meaning() {
         (&[0xf6, 0xf1], ConnectError::BadName),
         (&[0x05, 0x01], ConnectError::Refused),
     ] {
-        assert!(codes.iter().all(|code| meaning(*code) == error), "{codes:?}");
+        assert!(codes.iter().all(|code| error_for_code(*code) == error), "{codes:?}");
     }
 }
 
 #[tokio::test]
-async fn where_nobody_listens_there_is_no_tor() {
+async fn a_closed_port_means_no_tor() {
     let unused = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).await.expect("a port");
     let socks = unused.local_addr().expect("it is bound");
     drop(unused);
@@ -211,7 +211,7 @@ async fn where_nobody_listens_there_is_no_tor() {
 // req: TOR-21
 #[tokio::test]
 async fn a_connection_is_given_up_after_its_time() {
-    assert_eq!(Patience::USUAL.connection, Duration::from_secs(120));
+    assert_eq!(SocksTimeouts::DEFAULT.connection, Duration::from_secs(120));
     // A server that sends the given bytes and then stays silent.
     let half_way = |answers: &'static [u8]| async move {
         let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).await.expect("a port");
@@ -223,7 +223,7 @@ async fn a_connection_is_given_up_after_its_time() {
             while client.read(&mut [0; 99]).await.is_ok_and(|read| read > 0) {}
         });
         let to = to("relay.example", 443);
-        connect_within(SHORT, &socks, &to, &Credentials::draw()).await.expect_err("no stream")
+        connect_within(SHORT, &socks, &to, &Credentials::generate()).await.expect_err("no stream")
     };
     assert_eq!(half_way(&[]).await, ConnectError::TimedOut);
     assert_eq!(half_way(&[5, 2, 1, 0]).await, ConnectError::NotReached);
@@ -235,8 +235,8 @@ async fn a_connection_is_given_up_after_its_time() {
 }
 
 #[test]
-fn credentials_are_drawn_and_not_shown() {
-    let (one, other) = (Credentials::draw(), Credentials::draw());
+fn credentials_are_random_and_not_printed() {
+    let (one, other) = (Credentials::generate(), Credentials::generate());
     assert_ne!(one, other);
     assert!(!format!("{one:?}").contains(&one.password));
 }

@@ -3,7 +3,7 @@
 mod private;
 mod running;
 mod services;
-mod trouble;
+mod stalls;
 
 use std::fs;
 use std::os::unix::fs::PermissionsExt as _;
@@ -15,10 +15,10 @@ use tortalk_testkit::executable;
 use tortalk_testkit::tor_network::TorNetwork;
 
 use super::*;
-use crate::control::Whose;
+use crate::control::TorOwnership;
 use crate::private::folder::Ports;
 use crate::private::program::Programs;
-use crate::state::Which;
+use crate::state::TorInstance;
 
 /// A generous timeout.
 const LONG: Duration = Duration::from_secs(60);
@@ -35,9 +35,9 @@ fn system() -> System {
 }
 
 /// A private Tor's directory, with a path that needs quoting.
-struct Place(TempDir);
+struct TorDir(TempDir);
 
-impl Place {
+impl TorDir {
     /// Creates a directory whose Tor joins the test network.
     fn new(network: &TorNetwork) -> Self {
         Self::with(&network.torrc())
@@ -64,10 +64,10 @@ impl Place {
     }
 
     fn start(&self) -> Tor {
-        self.start_with(system(), Times::USUAL)
+        self.start_with(system(), Timeouts::DEFAULT)
     }
 
-    fn start_with(&self, system: System, times: Times) -> Tor {
+    fn start_with(&self, system: System, times: Timeouts) -> Tor {
         Tor::start_with(self.options(), system, times)
     }
 
@@ -75,7 +75,7 @@ impl Place {
     async fn control(&self) -> Control {
         let port = PortAddress::Unix(self.folder().join("control"));
         let (control, _events) =
-            Control::open(&port, Whose::Own, None, LONG).await.expect("Tor lets us in");
+            Control::open(&port, TorOwnership::Own, None, LONG).await.expect("Tor lets us in");
         control
     }
 
@@ -124,7 +124,7 @@ async fn until(tor: &Tor, is: impl FnMut(&State) -> bool) -> State {
 }
 
 async fn until_working(tor: &Tor) {
-    until(tor, |state| *state == State::Working { which: Which::Private }).await;
+    until(tor, |state| *state == State::Working { which: TorInstance::Private }).await;
 }
 
 /// Returns a fake `tor` binary that runs this shell script.
@@ -147,6 +147,6 @@ async fn echoes(mut stream: Stream) {
 }
 
 async fn reaches_echo(tor: &Tor, network: &TorNetwork) {
-    let stream = tor.connect(&tcp(network.echo()), &Credentials::draw()).await;
+    let stream = tor.connect(&tcp(network.echo()), &Credentials::generate()).await;
     echoes(stream.expect("the exit leads here")).await;
 }

@@ -70,7 +70,7 @@ pub(crate) fn one_of_each() -> Vec<Frame> {
 }
 
 #[test]
-fn every_type_survives_its_own_bytes_and_is_in_the_registry() {
+fn every_type_round_trips_and_is_registered() {
     let frames = one_of_each();
     for frame in &frames {
         let bytes = frame.encode();
@@ -94,7 +94,7 @@ fn the_registry_is_the_one_of_the_proto_file() {
 }
 
 #[test]
-fn every_enum_value_survives() {
+fn every_enum_value_round_trips() {
     use RefusalReason as R;
     let reasons =
         [R::Unspecified, R::Expired, R::NotForMe, R::Quota, R::Malformed, R::Busy, R::UnknownKey];
@@ -120,7 +120,7 @@ fn every_enum_value_survives() {
 #[test]
 fn a_wrong_length_names_message_and_field() {
     let fault =
-        |field, found| BodyError { message: "Auth", field, fault: FieldFault::Length(found) };
+        |field, found| BodyError { message: "Auth", field, fault: FieldError::Length(found) };
     let broken = |change: fn(&mut proto::Auth)| {
         let mut auth = auth();
         change(&mut auth);
@@ -132,7 +132,7 @@ fn a_wrong_length_names_message_and_field() {
     assert_eq!(broken(|a| a.signature.truncate(63)), fault("signature", 63));
     assert_eq!(
         broken(|a| a.version = 65_536),
-        BodyError { message: "Auth", field: "version", fault: FieldFault::Range(65_536) }
+        BodyError { message: "Auth", field: "version", fault: FieldError::Range(65_536) }
     );
     assert_eq!(
         error(FrameType::ACK, &proto::Ack { id: vec![0; 31], result: 1, ..Default::default() })
@@ -157,23 +157,23 @@ fn lengths_and_counts_outside_their_range_are_refused() {
         }
         .encode_to_vec()
     };
-    assert_eq!(length(FrameType::HELLO, &|| hello(257, 1)), FieldFault::Length(257));
-    assert_eq!(length(FrameType::HELLO, &|| hello(0, 0)), FieldFault::Range(0));
-    assert_eq!(length(FrameType::HELLO, &|| hello(0, 65_536)), FieldFault::Range(65_536));
+    assert_eq!(length(FrameType::HELLO, &|| hello(257, 1)), FieldError::Length(257));
+    assert_eq!(length(FrameType::HELLO, &|| hello(0, 0)), FieldError::Range(0));
+    assert_eq!(length(FrameType::HELLO, &|| hello(0, 65_536)), FieldError::Range(65_536));
     let msg = |ttl, stamp: usize, envelope: usize| {
         proto::Msg { ttl, stamp: vec![0; stamp], envelope: vec![0; envelope] }.encode_to_vec()
     };
-    assert_eq!(length(FrameType::MSG, &|| msg(256, 0, 1)), FieldFault::Range(256));
-    assert_eq!(length(FrameType::MSG, &|| msg(1, 65, 1)), FieldFault::Length(65));
-    assert_eq!(length(FrameType::MSG, &|| msg(1, 0, 0)), FieldFault::Length(0));
-    assert_eq!(length(FrameType::MSG, &|| msg(1, 0, 67_018)), FieldFault::Length(67_018));
+    assert_eq!(length(FrameType::MSG, &|| msg(256, 0, 1)), FieldError::Range(256));
+    assert_eq!(length(FrameType::MSG, &|| msg(1, 65, 1)), FieldError::Length(65));
+    assert_eq!(length(FrameType::MSG, &|| msg(1, 0, 0)), FieldError::Length(0));
+    assert_eq!(length(FrameType::MSG, &|| msg(1, 0, 67_018)), FieldError::Length(67_018));
     let card = |card: usize| proto::Card { card: vec![0; card] }.encode_to_vec();
-    assert_eq!(length(FrameType::CARD, &|| card(0)), FieldFault::Length(0));
-    assert_eq!(length(FrameType::CARD, &|| card(8129)), FieldFault::Length(8129));
+    assert_eq!(length(FrameType::CARD, &|| card(0)), FieldError::Length(0));
+    assert_eq!(length(FrameType::CARD, &|| card(8129)), FieldError::Length(8129));
     let proof = proto::MailboxProof { mailbox: vec![0; 32], signature: vec![0; 64] };
     let proofs = |n| proto::Mailboxes { proofs: vec![proof.clone(); n] }.encode_to_vec();
-    assert_eq!(length(FrameType::MAILBOXES, &|| proofs(0)), FieldFault::Length(0));
-    assert_eq!(length(FrameType::MAILBOXES, &|| proofs(17)), FieldFault::Length(17));
+    assert_eq!(length(FrameType::MAILBOXES, &|| proofs(0)), FieldError::Length(0));
+    assert_eq!(length(FrameType::MAILBOXES, &|| proofs(17)), FieldError::Length(17));
 }
 
 // req: LNK-38
@@ -183,7 +183,7 @@ fn a_body_that_is_not_protobuf_is_refused() {
         let refused = decode_body(kind, &[0xff; 11]).expect("a known type").expect_err("junk");
         assert_eq!(
             refused,
-            BodyError { message: name, field: "*", fault: FieldFault::NotProtobuf }
+            BodyError { message: name, field: "*", fault: FieldError::NotProtobuf }
         );
     }
     // Field 1 of a ping is a number, but is encoded here as bytes.
@@ -223,10 +223,10 @@ fn an_ack_without_a_clear_outcome_is_refused() {
         let ack = proto::Ack { id: vec![0; 32], result, reason, ..Default::default() };
         error(FrameType::ACK, &ack)
     };
-    assert_eq!(ack(0, 0).fault, FieldFault::Value(0));
-    assert_eq!(ack(77, 0).fault, FieldFault::Value(77));
-    assert_eq!((ack(1, 2).field, ack(1, 2).fault), ("reason", FieldFault::Value(2)));
-    assert_eq!(ack(2, 77).fault, FieldFault::Value(77));
+    assert_eq!(ack(0, 0).fault, FieldError::Value(0));
+    assert_eq!(ack(77, 0).fault, FieldError::Value(77));
+    assert_eq!((ack(1, 2).field, ack(1, 2).fault), ("reason", FieldError::Value(2)));
+    assert_eq!(ack(2, 77).fault, FieldError::Value(77));
 }
 
 // req: CNV-20
@@ -236,5 +236,5 @@ fn a_number_of_more_than_64_bits_does_not_parse() {
     let read = |body: &[u8]| decode_body(FrameType::PING, body).expect("a known type");
     assert_eq!(read(&nonce(1)), Ok(Frame::Ping(Ping { nonce: 1 << 63 })));
     let refused = read(&nonce(2)).expect_err("65 bits");
-    assert_eq!(refused, fault("Ping", "*", FieldFault::NotProtobuf));
+    assert_eq!(refused, body_error("Ping", "*", FieldError::NotProtobuf));
 }

@@ -133,7 +133,7 @@ fn unknown_frames_have_a_budget_that_counts_whole_frames() {
 }
 
 #[test]
-fn an_error_stays() {
+fn errors_are_sticky() {
     let mut decoder = FrameDecoder::new();
     assert_eq!(decoder.next(&mut &[0; 4][..]), Err(FrameError::TooShort(0)));
     let good = Frame::Pull.encode();

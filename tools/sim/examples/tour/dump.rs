@@ -5,7 +5,7 @@ use std::fmt::Write as _;
 /// Bytes per line.
 const PER_LINE: usize = 16;
 /// Longer fields are truncated to their first line.
-const WHOLE_MAX: usize = 64;
+const UNTRUNCATED_MAX: usize = 64;
 
 /// A hex dump, built field by field.
 pub(crate) struct Dump<'a> {
@@ -23,7 +23,7 @@ impl<'a> Dump<'a> {
     /// Appends the next `len` bytes as a field.
     pub(crate) fn field(mut self, len: usize, name: &str) -> Self {
         let field = &self.bytes[self.at..self.at + len];
-        let shown = if len > WHOLE_MAX { PER_LINE } else { len };
+        let shown = if len > UNTRUNCATED_MAX { PER_LINE } else { len };
         for (line, bytes) in field[..shown].chunks(PER_LINE).enumerate() {
             let digits: Vec<String> = bytes.iter().map(|byte| format!("{byte:02x}")).collect();
             let name = if line == 0 { name } else { "" };
@@ -38,7 +38,7 @@ impl<'a> Dump<'a> {
     }
 
     /// Appends the next field, asserting that it equals `bytes`.
-    pub(crate) fn is(self, bytes: &[u8], name: &str) -> Self {
+    pub(crate) fn expect_field(self, bytes: &[u8], name: &str) -> Self {
         let found = &self.bytes[self.at..self.at + bytes.len()];
         assert_eq!(found, bytes, "{name} stands at offset {}", self.at);
         self.field(bytes.len(), name)

@@ -2,16 +2,16 @@
 //! bytes that the crates produce from fixed seeds. With `--check` it only compares.
 #![forbid(unsafe_code)]
 
-mod cast;
+mod document;
 mod dump;
-mod story;
+mod exchange;
 
 use std::path::Path;
 use std::process::ExitCode;
 
 fn main() -> ExitCode {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../docs/protocol-tour.md");
-    let text = story::tell();
+    let text = document::render();
     let only_compare = std::env::args().any(|argument| argument == "--check");
     let written = std::fs::read_to_string(&path).unwrap_or_default();
     if written == text {

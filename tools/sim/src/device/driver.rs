@@ -14,23 +14,23 @@ use tortalk_mesh::{Access, Dial, LinkAction, LinkId, OnionDial, Ready, RelayActi
 use tortalk_model::Now;
 use tortalk_model::entropy::Entropy;
 use tortalk_profile::KeySet;
-use tortalk_sqlite::StoreFault;
+use tortalk_sqlite::SqliteError;
 use tortalk_store::{Store, StoreError};
 
 use super::outbox::{Outbox, Round, SimResponder};
 use super::{Disk, Owners};
+use crate::byzantine::ByzantineCarrier;
 use crate::checks;
-use crate::dice::Dice;
-use crate::lies::Liar;
 use crate::plan::CrashPoint;
+use crate::rng::SimRng;
 
 /// The error of an injected commit failure.
-pub(super) const DISK_FULL: StoreError = StoreError::Fault(StoreFault::Full);
+pub(super) const DISK_FULL: StoreError = StoreError::Fault(SqliteError::Full);
 
 /// The host of one simulated process.
 pub(crate) struct SimDriver {
     pub(super) now: Now,
-    pub(super) dice: Dice,
+    pub(super) dice: SimRng,
     pub(super) keys: KeySet,
     /// How often the profile was restored from its copy.
     pub(super) restores: u64,
@@ -41,21 +41,21 @@ pub(crate) struct SimDriver {
     pub(super) crash_point: Option<CrashPoint>,
     /// The crash point was reached, so nothing more is committed.
     pub(super) has_crashed: bool,
-    pub(super) judge: Judge,
+    pub(super) judge: CheckContext,
 }
 
 /// Context for checking a device's output.
 #[derive(Default)]
-pub(super) struct Judge {
+pub(super) struct CheckContext {
     pub(super) owners: Owners,
     pub(super) peers: BTreeMap<LinkId, usize>,
-    pub(super) liar: Option<Liar>,
+    pub(super) liar: Option<ByzantineCarrier>,
 }
 
 impl Host for SimDriver {
     type SettingsChange = Infallible;
 
-    fn conclude_change(
+    fn finish_settings_change(
         &mut self,
         _: &mut Core,
         change: Infallible,
@@ -72,7 +72,7 @@ impl Driver for SimDriver {
     }
 
     fn entropy(&mut self) -> Box<dyn Entropy + Send> {
-        Box::new(Dice::new(self.dice.next()))
+        Box::new(SimRng::new(self.dice.next()))
     }
 
     fn keys(&mut self) -> &mut KeySet {
@@ -89,7 +89,7 @@ impl Driver for SimDriver {
 
     /// Checks each step's output against the store, with its writes applied and no later ones.
     fn apply(&mut self, store: &mut Store, step: &mut Ready) -> Result<(), StoreError> {
-        let Judge { owners, peers, liar } = &self.judge;
+        let CheckContext { owners, peers, liar } = &self.judge;
         step.writes.retain(|write| !liar.as_ref().is_some_and(|liar| liar.drops(write)));
         if !step.writes.is_empty() {
             store.apply(&step.writes)?;
@@ -98,8 +98,8 @@ impl Driver for SimDriver {
         outbox.uncommitted.extend(step.writes.iter().cloned());
         // Nobody believes a liar.
         if liar.is_none() && outbox.broken.is_none() {
-            outbox.broken = checks::borne_out(step, store)
-                .and_then(|()| checks::spread_holds(step, store, owners, peers))
+            outbox.broken = checks::check_output_is_stored(step, store)
+                .and_then(|()| checks::check_gossip_ttl(step, store, owners, peers))
                 .err();
         }
         Ok(())
@@ -108,7 +108,7 @@ impl Driver for SimDriver {
     fn commit(&mut self, store: &mut Store) -> Result<(), StoreError> {
         let mut outbox = self.outbox.borrow_mut();
         let writes = core::mem::take(&mut outbox.uncommitted);
-        let crash = self.crash_point.take_if(|_| writes.iter().any(is_missed));
+        let crash = self.crash_point.take_if(|_| writes.iter().any(is_significant));
         if self.has_crashed || crash == Some(CrashPoint::BeforeCommit) {
             (self.has_crashed, outbox.is_dead) = (true, true);
             return Err(DISK_FULL);
@@ -118,10 +118,10 @@ impl Driver for SimDriver {
             return Err(DISK_FULL);
         }
         store.commit()?;
-        let is_cut_short = crash == Some(CrashPoint::HalfSaid);
+        let is_cut_short = crash == Some(CrashPoint::MidOutput);
         outbox.rounds.push(Round { writes, is_cut_short, ..Round::default() });
         self.has_crashed = crash.is_some();
-        outbox.is_dead = crash == Some(CrashPoint::BeforeWord);
+        outbox.is_dead = crash == Some(CrashPoint::BeforeOutput);
         Ok(())
     }
 
@@ -171,7 +171,7 @@ impl Driver for SimDriver {
 }
 
 /// Returns true if losing this write would be noticeable.
-pub(crate) const fn is_missed(write: &Write) -> bool {
+pub(crate) const fn is_significant(write: &Write) -> bool {
     matches!(
         write,
         Write::PutIncoming(_)

@@ -13,7 +13,7 @@ pub(crate) fn service_of(device: usize) -> OnionAddress {
 }
 
 /// Returns the device whose service has this public key.
-pub(crate) fn whose(public: &[u8; 32]) -> Option<usize> {
+pub(crate) fn device_of(public: &[u8; 32]) -> Option<usize> {
     let [_, _, _, _, number @ ..] = public.first_chunk::<8>()?;
     usize::try_from(u32::from_be_bytes(*number)).ok()
 }
@@ -26,7 +26,7 @@ fn key(kind: u8, device: usize) -> [u8; 32] {
 
 impl Device {
     /// Returns true if its service authorises the other device.
-    pub(crate) fn lets_in(&self, other: usize) -> bool {
+    pub(crate) fn authorises(&self, other: usize) -> bool {
         let key = service_of(other).client_auth;
         self.tor && matches!(&self.access, Access::Contacts(keys) if keys.contains(&key))
     }

@@ -8,14 +8,14 @@ use tortalk_api::protocol::{RequestError, Response};
 use tortalk_engine::Responder;
 use tortalk_mesh::{Access, Dial, LinkAction, OnionDial, RelayAction, Write};
 
-use super::Asked;
-use crate::violation::{Broken, Invariant};
+use super::PendingCommand;
+use crate::violation::{CheckFailure, Invariant};
 
 /// One commit and the effects that the engine dispatched before the next one.
 #[derive(Default)]
 pub(crate) struct Round {
     pub(crate) writes: Vec<Write>,
-    pub(crate) answers: Vec<(Asked, Result<Response, RequestError>)>,
+    pub(crate) answers: Vec<(PendingCommand, Result<Response, RequestError>)>,
     pub(crate) events: Vec<NodeEvent>,
     pub(crate) links: Vec<LinkAction>,
     /// All relay connections end before `relays` applies.
@@ -40,7 +40,7 @@ pub(crate) struct Outbox {
     /// The process has crashed: its further effects are lost.
     pub(crate) is_dead: bool,
     /// The first violated invariant.
-    pub(crate) broken: Option<Broken>,
+    pub(crate) broken: Option<CheckFailure>,
 }
 
 impl Outbox {
@@ -48,7 +48,8 @@ impl Outbox {
     pub(crate) fn record(&mut self, effect: impl FnOnce(&mut Round)) {
         if !self.uncommitted.is_empty() {
             let seen = "an effect was dispatched before its batch was committed";
-            self.broken.get_or_insert_with(|| Broken::new(Invariant::DiskBeforeWord, seen));
+            self.broken
+                .get_or_insert_with(|| CheckFailure::new(Invariant::PersistBeforeSend, seen));
         }
         self.record_unchecked(effect);
     }
@@ -65,7 +66,7 @@ impl Outbox {
 
 /// Puts the result of a user's request into the outbox.
 pub(crate) struct SimResponder {
-    pub(super) asked: Asked,
+    pub(super) asked: PendingCommand,
     pub(super) outbox: Rc<RefCell<Outbox>>,
 }
 

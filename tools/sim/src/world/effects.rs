@@ -7,14 +7,14 @@ use tortalk_mesh::DeliveryState;
 use tortalk_model::MessageId;
 
 use super::World;
-use crate::device::{Asked, Round};
-use crate::violation::{Broken, Holds, Invariant};
+use crate::device::{PendingCommand, Round};
+use crate::violation::{CheckFailure, CheckResult, Invariant};
 
 impl World {
     /// Executes the effects that followed one commit.
-    pub(super) fn execute(&mut self, device: usize, round: Round) -> Holds {
+    pub(super) fn execute(&mut self, device: usize, round: Round) -> CheckResult {
         if round.disk_was_full {
-            self.note(format_args!("n{device} disk full"));
+            self.record_trace(format_args!("n{device} disk full"));
         }
         for (asked, result) in round.answers {
             self.answered(device, asked, result)?;
@@ -27,7 +27,7 @@ impl World {
             links.truncate(links.len() / 2);
         }
         let links = self.devices[device].apply_lies(links);
-        self.act(device, links)?;
+        self.apply_link_actions(device, links)?;
         if round.disconnects_relays {
             self.end_calls(device);
         }
@@ -52,54 +52,56 @@ impl World {
     fn answered(
         &mut self,
         device: usize,
-        asked: Asked,
+        asked: PendingCommand,
         result: Result<Response, RequestError>,
-    ) -> Holds {
+    ) -> CheckResult {
         match (result, asked) {
-            (Ok(Response::Queued(queued)), Asked::Text { to, text }) => {
+            (Ok(Response::Queued(queued)), PendingCommand::Text { to, text }) => {
                 let id = message_id(&queued.message_id)?;
                 let (name, len) = (self.ledger.message_name(&id), text.len());
-                self.note(format_args!("n{device} writes {name} to n{to}, {len} bytes"));
+                self.record_trace(format_args!("n{device} writes {name} to n{to}, {len} bytes"));
                 if let Some(fate) = self.ledger.messages.get_mut(&id) {
                     fate.accepted = true;
                 }
             }
-            (Err(error), _) => self.note(format_args!("n{device} may not: {error}")),
+            (Err(error), _) => self.record_trace(format_args!("n{device} may not: {error}")),
             _ => {}
         }
         Ok(())
     }
 
-    fn show(&mut self, device: usize, event: &NodeEvent) -> Holds {
+    fn show(&mut self, device: usize, event: &NodeEvent) -> CheckResult {
         match event {
             NodeEvent::Received { message } => {
                 let id = message_id(&message.message_id)?;
                 let name = self.ledger.message_name(&id);
-                self.note(format_args!("n{device} gets {name}"));
+                self.record_trace(format_args!("n{device} gets {name}"));
                 let text = message.text.as_deref().filter(|_| !message.request);
-                self.ledger.shown(device, id, text)
+                self.ledger.record_shown(device, id, text)
             }
             NodeEvent::State { message_id: id, state, peers, .. } => {
                 let id = message_id(id)?;
                 let name = self.ledger.message_name(&id);
-                self.note(format_args!("n{device} sees {name} {state}"));
-                self.ledger.state_shown(&id, delivery_state(state, *peers)?)
+                self.record_trace(format_args!("n{device} sees {name} {state}"));
+                self.ledger.record_state_shown(&id, delivery_state(state, *peers)?)
             }
-            NodeEvent::Missed { .. } => {
-                Err(Broken::new(Invariant::Works, "a committed event could not be rendered"))
-            }
+            NodeEvent::Missed { .. } => Err(CheckFailure::new(
+                Invariant::NoInternalError,
+                "a committed event could not be rendered",
+            )),
             _ => Ok(()),
         }
     }
 }
 
-fn message_id(digits: &str) -> Result<MessageId, Broken> {
+fn message_id(digits: &str) -> Result<MessageId, CheckFailure> {
     let bytes = HEXLOWER.decode(digits.as_bytes()).ok().and_then(|bytes| bytes.try_into().ok());
-    let malformed = || Broken::new(Invariant::Works, format!("`{digits}` is not a message id"));
+    let malformed =
+        || CheckFailure::new(Invariant::NoInternalError, format!("`{digits}` is not a message id"));
     bytes.map(MessageId::from_bytes).ok_or_else(malformed)
 }
 
-fn delivery_state(state: &str, peers: Option<u32>) -> Result<DeliveryState, Broken> {
+fn delivery_state(state: &str, peers: Option<u32>) -> Result<DeliveryState, CheckFailure> {
     use protocol::DeliveryState as Shown;
     Ok(match (Shown::parse(state), peers) {
         (Shown::Queued, None) => DeliveryState::Queued,
@@ -112,7 +114,7 @@ fn delivery_state(state: &str, peers: Option<u32>) -> Result<DeliveryState, Brok
         (Shown::Cancelled, None) => DeliveryState::Cancelled,
         _ => {
             let seen = format!("`{state}` with {peers:?} peers is not a delivery state");
-            return Err(Broken::new(Invariant::Works, seen));
+            return Err(CheckFailure::new(Invariant::NoInternalError, seen));
         }
     })
 }

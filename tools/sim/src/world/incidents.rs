@@ -1,11 +1,11 @@
 //! Execution of a plan's incidents, and the healing phase that ends them.
 
 use tortalk_api::protocol::Request;
-use tortalk_mesh::{Input, Read as _, Standing};
+use tortalk_mesh::{ContactStatus, Input, Read as _};
 use tortalk_model::{IdentityKey, MessageId};
 
 use super::{Loss, World};
-use crate::device::{Asked, Device, Disk};
+use crate::device::{Device, Disk, PendingCommand};
 use crate::plan::{CrashPoint, Incident, RelayLoss};
 use crate::time::{HOUR, Moment};
 use crate::violation::Violation;
@@ -15,10 +15,10 @@ const MEETING_PLACE: usize = 0;
 
 impl World {
     pub(super) fn incident(&mut self, incident: Incident) -> Result<(), Violation> {
-        self.ways_touched = true;
+        self.routes_dirty = true;
         match incident {
             Incident::Write { from, to, len } => self.write(from, to, len),
-            Incident::Move { device, place } => self.go(device, place),
+            Incident::Move { device, place } => self.move_device(device, place),
             Incident::Crash { device, point, gone_ms } => {
                 if !self.devices[device].is_on() {
                     return Ok(());
@@ -40,13 +40,13 @@ impl World {
                 let now = self.now;
                 self.devices[device].clock.drift(now, drift);
             }
-            Incident::Wall { from, to, stands } => {
+            Incident::Partition { from, to, stands } => {
                 if stands {
-                    self.walls.insert((from, to));
+                    self.partitions.insert((from, to));
                 } else {
-                    self.walls.remove(&(from, to));
+                    self.partitions.remove(&(from, to));
                 }
-                self.ways_changed();
+                self.on_topology_change();
             }
             Incident::Relay { relay, is_up } => self.switch_relay(relay, is_up),
             Incident::RelayLoses { relay, what } => self.relay_loses(relay, what)?,
@@ -58,18 +58,20 @@ impl World {
             Incident::Block { who, whom, blocked } => self.block(who, whom, blocked),
             Incident::Cancel { device } => self.cancel(device),
             Incident::Read { device } => self.read(device),
-            Incident::NewAddress { device } => self.renumber(device),
+            Incident::NewAddress { device } => self.change_address(device),
             Incident::Sleep { device, ms, counted } => self.sleep(device, ms, counted),
-            Incident::Swallow { device, swallows } => self.devices[device].swallows = swallows,
-            Incident::Copy { device } => self.copy(device)?,
-            Incident::PutBack { device } => self.put_back(device)?,
+            Incident::DropEnvelopes { device, swallows } => {
+                self.devices[device].drops_envelopes = swallows
+            }
+            Incident::Backup { device } => self.back_up_profile(device)?,
+            Incident::Restore { device } => self.restore_profile(device)?,
             Incident::ChangeStorageKey { device } => self.change_storage_key(device)?,
             Incident::RelayClock { relay, offset_ms } => {
                 // As required by RLY-71.
                 let before = self.relays[relay].clock_offset_ms;
                 self.relays[relay].clock_offset_ms = offset_ms;
                 if before.abs_diff(offset_ms) > HOUR {
-                    self.lose_callers(relay);
+                    self.drop_relay_clients(relay);
                 }
             }
         }
@@ -85,30 +87,30 @@ impl World {
         text.extend(core::iter::repeat_n('.', len.saturating_sub(text.len())));
         let request =
             Request::Send { to: self.devices[to].identity().to_string(), text: text.clone() };
-        self.ask(from, request, Asked::Text { to, text });
+        self.submit_command(from, request, PendingCommand::Text { to, text });
     }
 
-    fn ask(&mut self, device: usize, request: Request, asked: Asked) {
+    fn submit_command(&mut self, device: usize, request: Request, asked: PendingCommand) {
         if self.devices[device].is_on() {
-            self.devices[device].ask(request, asked);
+            self.devices[device].submit(request, asked);
             self.wake_soon(device);
         }
     }
 
-    fn go(&mut self, device: usize, place: Option<usize>) {
+    fn move_device(&mut self, device: usize, place: Option<usize>) {
         if self.devices[device].place == place {
             return;
         }
         self.devices[device].place = place;
         // Links die with the address they are bound to.
         self.lose_links(device, Loss::Silent);
-        self.ways_changed();
+        self.on_topology_change();
         self.lose_calls(device);
         self.address_up(device);
     }
 
     /// Gives a device a new address. Its connections die without the peers being notified.
-    fn renumber(&mut self, device: usize) {
+    fn change_address(&mut self, device: usize) {
         let lease = &mut self.devices[device].lease;
         *lease = lease.wrapping_add(1);
         self.lose_links(device, Loss::Silent);
@@ -119,11 +121,11 @@ impl World {
     /// Notifies the state machine and the driver that a network is available again.
     pub(super) fn address_up(&mut self, device: usize) {
         if self.devices[device].network().is_some() {
-            self.tell(device, Input::AddressUp);
-            for input in self.devices[device].tor_is_back() {
-                self.tell(device, input);
+            self.enqueue_input(device, Input::AddressUp);
+            for input in self.devices[device].tor_reconnect_inputs() {
+                self.enqueue_input(device, input);
             }
-            self.call_again(device);
+            self.retry_relays_now(device);
         }
     }
 
@@ -132,20 +134,22 @@ impl World {
             self.relays[relay].is_up = true;
         } else {
             self.relays[relay].stop();
-            self.lose_callers(relay);
+            self.drop_relay_clients(relay);
         }
     }
 
     fn relay_loses(&mut self, relay: usize, what: RelayLoss) -> Result<(), Violation> {
         let now = self.now;
-        self.relays[relay].lose(what, now.wall()).map_err(|broken| broken.by(now, None))?;
-        self.lose_callers(relay);
+        self.relays[relay]
+            .lose(what, now.wall())
+            .map_err(|broken| broken.into_violation(now, None))?;
+        self.drop_relay_clients(relay);
         Ok(())
     }
 
     fn block(&mut self, who: usize, whom: usize, blocked: bool) {
         let identity = self.devices[whom].identity();
-        self.ask(who, blocking(identity, blocked), Asked::Other);
+        self.submit_command(who, blocking(identity, blocked), PendingCommand::Other);
     }
 
     fn cancel(&mut self, device: usize) {
@@ -156,7 +160,11 @@ impl World {
                 .is_some_and(|fate| fate.from == device && fate.accepted && !fate.state.is_final())
         });
         if let Some(&message_id) = newest {
-            self.ask(device, Request::Cancel { id: message_id.to_string() }, Asked::Other);
+            self.submit_command(
+                device,
+                Request::Cancel { id: message_id.to_string() },
+                PendingCommand::Other,
+            );
         }
     }
 
@@ -166,14 +174,18 @@ impl World {
             fate.is_some_and(|fate| fate.to == device && fate.shown > 0)
         });
         if let Some(message_id) = newest {
-            self.ask(device, Request::MarkRead { id: message_id.to_string() }, Asked::Other);
+            self.submit_command(
+                device,
+                Request::MarkRead { id: message_id.to_string() },
+                PendingCommand::Other,
+            );
         }
     }
 
     /// Ends all failures and moves all devices into one network.
     pub(super) fn heal(&mut self) -> Result<(), Violation> {
-        self.note(format_args!("healed"));
-        self.walls.clear();
+        self.record_trace(format_args!("healed"));
+        self.partitions.clear();
         for relay in &mut self.relays {
             relay.is_up = true;
             relay.lies = false;
@@ -189,11 +201,11 @@ impl World {
             if !self.devices[device].is_on() {
                 self.start(device)?;
             }
-            self.go(device, Some(MEETING_PLACE));
+            self.move_device(device, Some(MEETING_PLACE));
         }
-        self.ways_changed();
+        self.on_topology_change();
         for (who, identity) in self.blocked() {
-            self.ask(who, blocking(identity, false), Asked::Other);
+            self.submit_command(who, blocking(identity, false), PendingCommand::Other);
         }
         Ok(())
     }
@@ -203,7 +215,7 @@ impl World {
     fn blocked(&self) -> Vec<(usize, IdentityKey)> {
         let blocked = |device: &Device| {
             let contacts = device.core()?.store().contacts().ok()?;
-            let blocked = contacts.into_iter().filter(|c| c.standing == Standing::Blocked);
+            let blocked = contacts.into_iter().filter(|c| c.standing == ContactStatus::Blocked);
             Some(blocked.map(|c| (device.index, c.identity)).collect::<Vec<_>>())
         };
         self.devices.iter().filter_map(blocked).flatten().collect()

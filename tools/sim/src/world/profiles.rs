@@ -2,7 +2,7 @@
 
 use tortalk_mesh::Read as _;
 
-use super::{Happening, World};
+use super::{SimEvent, World};
 use crate::time::{Moment, SECOND};
 use crate::violation::Violation;
 
@@ -17,52 +17,54 @@ impl World {
             return;
         }
         self.devices[device].asleep = true;
-        self.ways_changed();
+        self.on_topology_change();
         self.lose_calls(device);
-        self.queue.add(self.now + ms, Happening::WakeUp { device, ms, counted });
+        self.queue.add(self.now + ms, SimEvent::WakeUp { device, ms, counted });
     }
 
     pub(super) fn wake_up(&mut self, device: usize, ms: u64, counted: bool) {
         let one = &mut self.devices[device];
         if !counted {
-            one.clock.leave_out(ms);
+            one.clock.skip(ms);
         }
         // It may have been restarted meanwhile.
         if !core::mem::take(&mut one.asleep) {
             return;
         }
         one.deadline = Moment(u64::MAX);
-        self.ways_touched = true;
-        self.note(format_args!("n{device} wakes up"));
-        self.ways_changed();
-        self.look_at_all(device);
+        self.routes_dirty = true;
+        self.record_trace(format_args!("n{device} wakes up"));
+        self.on_topology_change();
+        self.check_all_timeouts(device);
         self.address_up(device);
         self.wake_soon(device);
     }
 
-    pub(super) fn copy(&mut self, device: usize) -> Result<(), Violation> {
+    pub(super) fn back_up_profile(&mut self, device: usize) -> Result<(), Violation> {
         self.switch_off(device);
         let at = self.now;
-        self.devices[device].copy().map_err(|broken| broken.by(at, Some(device)))
+        self.devices[device].back_up().map_err(|broken| broken.into_violation(at, Some(device)))
     }
 
     /// Restores a backup, and records in the ledger that later data is lost.
-    pub(super) fn put_back(&mut self, device: usize) -> Result<(), Violation> {
+    pub(super) fn restore_profile(&mut self, device: usize) -> Result<(), Violation> {
         self.switch_off(device);
         let at = self.now;
-        let by = |broken: crate::violation::Broken| broken.by(at, Some(device));
-        if !self.devices[device].put_back().map_err(by)? {
+        let by = |broken: crate::violation::CheckFailure| broken.into_violation(at, Some(device));
+        if !self.devices[device].restore_backup().map_err(by)? {
             return Ok(());
         }
         let store = self.devices[device].open_store().map_err(by)?;
-        self.ledger.put_back(device, |id| matches!(store.incoming(id), Ok(Some(_))));
+        self.ledger.record_restore(device, |id| matches!(store.incoming(id), Ok(Some(_))));
         Ok(())
     }
 
     pub(super) fn change_storage_key(&mut self, device: usize) -> Result<(), Violation> {
         self.switch_off(device);
         let at = self.now;
-        self.devices[device].change_storage_key().map_err(|broken| broken.by(at, Some(device)))
+        self.devices[device]
+            .change_storage_key()
+            .map_err(|broken| broken.into_violation(at, Some(device)))
     }
 
     fn switch_off(&mut self, device: usize) {

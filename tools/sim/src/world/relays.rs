@@ -2,18 +2,18 @@
 
 use std::collections::BTreeMap;
 
-use tortalk_mesh::relay::RelayDown;
+use tortalk_mesh::relay_io::RelayDown;
 use tortalk_mesh::{Input, RelayAction, RelayInput};
 use tortalk_model::{Envelope, RelayKey};
 
-use super::{Happening, World};
+use super::{SimEvent, World};
 use crate::relay::{Answers, CallId};
 use crate::time::{MINUTE, Moment, SECOND};
 use crate::violation::Violation;
 
 /// Initial backoff for an unreachable relay; it doubles on each attempt.
-const AGAIN_FIRST_MS: u64 = SECOND;
-const AGAIN_LAST_MS: u64 = MINUTE;
+const BACKOFF_INITIAL_MS: u64 = SECOND;
+const BACKOFF_MAX_MS: u64 = MINUTE;
 /// Duration of a failed connection attempt.
 const DIAL_MS: u64 = 2 * SECOND;
 
@@ -21,18 +21,18 @@ const DIAL_MS: u64 = 2 * SECOND;
 #[derive(Default)]
 pub(super) struct Calls {
     /// Requested connections, by device and relay.
-    wanted: BTreeMap<(usize, RelayKey), Wanted>,
+    wanted: BTreeMap<(usize, RelayKey), ConnectRequest>,
     /// Established connections.
     up: BTreeMap<CallId, Call>,
     next: u64,
 }
 
-struct Wanted {
+struct ConnectRequest {
     relay: usize,
     call: Option<CallId>,
     wait: u64,
     /// End of the driver's backoff.
-    rests_until: Moment,
+    backoff_until: Moment,
     /// Generation number; attempts with an earlier one are ignored.
     tries: u64,
 }
@@ -50,7 +50,7 @@ impl World {
         for action in actions {
             let key = key_of(&action);
             match action {
-                RelayAction::Connect { .. } => self.want(device, key),
+                RelayAction::Connect { .. } => self.request_relay_connection(device, key),
                 RelayAction::Disconnect(_) => {
                     if let Some(wanted) = self.calls.wanted.remove(&(device, key)) {
                         self.forget_call(wanted.call);
@@ -62,23 +62,29 @@ impl World {
                     let delay = self.latency() + self.latency();
                     let Some(call) = self.calls.up.get_mut(&id) else { continue };
                     call.last[0] = (self.now + delay).max(call.last[0]);
-                    self.queue.add(call.last[0], Happening::AskRelay(id, Box::new(other)));
+                    self.queue.add(call.last[0], SimEvent::RelayRequest(id, Box::new(other)));
                 }
             }
         }
     }
 
-    fn want(&mut self, device: usize, key: RelayKey) {
+    fn request_relay_connection(&mut self, device: usize, key: RelayKey) {
         let Some(relay) = self.relays.iter().position(|relay| relay.key() == key) else { return };
         let tries = self.calls.next;
         self.calls.next += 1;
         let rests_until = Moment(0);
-        let wanted = Wanted { relay, call: None, wait: AGAIN_FIRST_MS, rests_until, tries };
+        let wanted = ConnectRequest {
+            relay,
+            call: None,
+            wait: BACKOFF_INITIAL_MS,
+            backoff_until: rests_until,
+            tries,
+        };
         if let Some(before) = self.calls.wanted.insert((device, key), wanted) {
             self.forget_call(before.call);
         }
         let at = self.now + self.latency();
-        self.queue.add(at, Happening::CallRelay { device, key, tries });
+        self.queue.add(at, SimEvent::CallRelay { device, key, tries });
     }
 
     /// Attempts to connect a device to a relay.
@@ -91,89 +97,93 @@ impl World {
         let number = wanted.relay;
         if !reachable || !self.relays[number].is_up {
             let again = self.now + DIAL_MS + wanted.wait;
-            wanted.wait = (wanted.wait * 2).min(AGAIN_LAST_MS);
-            wanted.rests_until = again;
-            self.queue.add(again, Happening::CallRelay { device, key, tries });
-            self.queue.add(self.now + DIAL_MS, Happening::NoRelay { device, key, tries });
+            wanted.wait = (wanted.wait * 2).min(BACKOFF_MAX_MS);
+            wanted.backoff_until = again;
+            self.queue.add(again, SimEvent::CallRelay { device, key, tries });
+            self.queue.add(self.now + DIAL_MS, SimEvent::RelayUnreachable { device, key, tries });
             return;
         }
         let id = CallId(self.calls.next);
         self.calls.next += 1;
         wanted.call = Some(id);
-        wanted.wait = AGAIN_FIRST_MS;
-        self.ways_touched = true;
+        wanted.wait = BACKOFF_INITIAL_MS;
+        self.routes_dirty = true;
         let last = [self.now; 2];
         self.calls.up.insert(id, Call { device, relay: number, last });
-        self.note(format_args!("n{device} r{number} up"));
+        self.record_trace(format_args!("n{device} r{number} up"));
         let wall = self.now.wall();
         let up = self.relays[number].connect(id, wall);
-        self.tell_callers(vec![(id, up)]);
+        self.send_relay_responses(vec![(id, up)]);
     }
 
     /// Reports a failed attempt, unless a newer one has superseded it.
-    pub(super) fn no_relay(&mut self, device: usize, key: RelayKey, tries: u64) {
+    pub(super) fn on_relay_unreachable(&mut self, device: usize, key: RelayKey, tries: u64) {
         let wanted = self.calls.wanted.get(&(device, key));
         if wanted.is_some_and(|wanted| wanted.tries == tries && wanted.call.is_none()) {
             let why = RelayDown::Unreachable;
-            self.tell(device, Input::Relay(RelayInput::Down { relay: key, why }));
+            self.enqueue_input(device, Input::Relay(RelayInput::Down { relay: key, why }));
         }
     }
 
     /// Returns true if the device's driver is backing off from this relay.
-    pub(super) fn waits_to_call(&self, device: usize, key: RelayKey) -> bool {
+    pub(super) fn is_in_relay_backoff(&self, device: usize, key: RelayKey) -> bool {
         let wanted = self.calls.wanted.get(&(device, key));
-        wanted.is_some_and(|wanted| wanted.call.is_none() && self.now < wanted.rests_until)
+        wanted.is_some_and(|wanted| wanted.call.is_none() && self.now < wanted.backoff_until)
     }
 
     /// Delivers a device's request to the relay.
-    pub(super) fn ask_relay(&mut self, id: CallId, action: RelayAction) -> Result<(), Violation> {
+    pub(super) fn deliver_relay_request(
+        &mut self,
+        id: CallId,
+        action: RelayAction,
+    ) -> Result<(), Violation> {
         let Some(call) = self.calls.up.get(&id) else { return Ok(()) };
         let (device, number) = (call.device, call.relay);
-        self.ways_touched = true;
+        self.routes_dirty = true;
         if let RelayAction::Deposit { envelope, .. } = &action {
             let name = self.ledger.envelope_name(&envelope.id());
-            self.note(format_args!("n{device} r{number} deposit {name}"));
-            self.ledger.sent(&envelope.id(), envelope.as_bytes().len());
+            self.record_trace(format_args!("n{device} r{number} deposit {name}"));
+            self.ledger.record_sent(&envelope.id(), envelope.as_bytes().len());
             self.bytes += envelope.as_bytes().len() as u64;
         }
         let now = self.now;
-        let answers = self.relays[number].asked(id, action, now.wall());
-        let answers = answers.map_err(|broken| broken.by(now, Some(device)))?;
-        self.tell_callers(answers);
+        let answers = self.relays[number].handle_request(id, action, now.wall());
+        let answers = answers.map_err(|broken| broken.into_violation(now, Some(device)))?;
+        self.send_relay_responses(answers);
         Ok(())
     }
 
-    fn tell_callers(&mut self, answers: Answers) {
+    fn send_relay_responses(&mut self, answers: Answers) {
         for (id, input) in answers {
             let delay = self.latency();
             let Some(call) = self.calls.up.get_mut(&id) else { continue };
             call.last[1] = (self.now + delay).max(call.last[1]);
-            self.queue.add(call.last[1], Happening::RelaySays(id, Box::new(input)));
+            self.queue.add(call.last[1], SimEvent::RelayResponse(id, Box::new(input)));
         }
     }
 
     /// Delivers a relay's response to the device.
-    pub(super) fn relay_says(&mut self, id: CallId, input: RelayInput) {
+    pub(super) fn deliver_relay_response(&mut self, id: CallId, input: RelayInput) {
         let Some(call) = self.calls.up.get(&id) else { return };
         let device = call.device;
         match &input {
             RelayInput::Pulled { envelope, seq, .. } => {
                 self.bytes += envelope.len() as u64;
                 let name = self.ledger.envelope_name(&Envelope::id_of(envelope));
-                self.note(format_args!("n{device} pulls {name}, sequence {seq}"));
+                self.record_trace(format_args!("n{device} pulls {name}, sequence {seq}"));
             }
             RelayInput::Stored { receipt, .. } => {
                 let names = receipt.ids.iter().map(|id| self.ledger.envelope_name(id));
                 let names = names.collect::<Vec<_>>().join(" ");
-                self.note(format_args!("n{device} has the receipt for {names}"));
+                self.record_trace(format_args!("n{device} has the receipt for {names}"));
             }
             RelayInput::Refused { envelope_id, reason, .. } => {
                 let name = self.ledger.envelope_name(envelope_id);
-                self.note(format_args!("n{device} may not leave {name}: {reason:?}"));
+                self.record_trace(format_args!("n{device} may not leave {name}: {reason:?}"));
             }
             _ => {}
         }
-        self.tell(device, Input::Relay(input));
+        self.enqueue_input(device, Input::Relay(input));
     }
 
     /// Drops the relay connections of a device that lost its network. The device then retries.
@@ -202,7 +212,7 @@ impl World {
     }
 
     /// Drops all connections to a relay.
-    pub(super) fn lose_callers(&mut self, relay: usize) {
+    pub(super) fn drop_relay_clients(&mut self, relay: usize) {
         let lost: Vec<CallId> = self
             .calls
             .up
@@ -216,14 +226,14 @@ impl World {
     }
 
     /// Retries a device's relays immediately, because it has a network again.
-    pub(super) fn call_again(&mut self, device: usize) {
+    pub(super) fn retry_relays_now(&mut self, device: usize) {
         let mut calls = Vec::new();
         for ((of, key), wanted) in &mut self.calls.wanted {
             if *of == device && wanted.call.is_none() {
-                (wanted.tries, wanted.wait) = (self.calls.next, AGAIN_FIRST_MS);
-                wanted.rests_until = self.now;
+                (wanted.tries, wanted.wait) = (self.calls.next, BACKOFF_INITIAL_MS);
+                wanted.backoff_until = self.now;
                 self.calls.next += 1;
-                calls.push(Happening::CallRelay { device, key: *key, tries: wanted.tries });
+                calls.push(SimEvent::CallRelay { device, key: *key, tries: wanted.tries });
             }
         }
         let at = self.now + self.latency();
@@ -233,26 +243,26 @@ impl World {
     /// Breaks a connection at both ends and schedules a retry.
     fn drop_call(&mut self, id: CallId) {
         let Some(call) = self.calls.up.remove(&id) else { return };
-        self.relays[call.relay].hang_up(id);
+        self.relays[call.relay].disconnect(id);
         let (device, key) = (call.device, self.relays[call.relay].key());
         if let Some(wanted) = self.calls.wanted.get_mut(&(device, key)) {
             wanted.call = None;
             let (wait, tries) = (wanted.wait, wanted.tries);
             let at = self.now + wait;
-            wanted.rests_until = at;
-            self.queue.add(at, Happening::CallRelay { device, key, tries });
+            wanted.backoff_until = at;
+            self.queue.add(at, SimEvent::CallRelay { device, key, tries });
         }
-        self.ways_touched = true;
-        self.note(format_args!("n{device} r{} down", call.relay));
+        self.routes_dirty = true;
+        self.record_trace(format_args!("n{device} r{} down", call.relay));
         let why = RelayDown::Unreachable;
-        self.tell(device, Input::Relay(RelayInput::Down { relay: key, why }));
+        self.enqueue_input(device, Input::Relay(RelayInput::Down { relay: key, why }));
     }
 
     fn forget_call(&mut self, id: Option<CallId>) {
         if let Some(call) = id.and_then(|id| self.calls.up.remove(&id))
             && let Some(id) = id
         {
-            self.relays[call.relay].hang_up(id);
+            self.relays[call.relay].disconnect(id);
         }
     }
 }

@@ -5,7 +5,7 @@ use core::str::FromStr;
 
 use tortalk_model::entropy::Entropy;
 
-use super::disk::{Fate, borders, is_of_folder};
+use super::disk::{OpOutcome, is_directory_op, sector_boundaries};
 use super::log::Op;
 use crate::Seeded;
 
@@ -13,7 +13,7 @@ use crate::Seeded;
 ///
 /// Its text form is its command-line name, such as `without-3`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Choice {
+pub(crate) enum CrashVariant {
     /// All survive: the log is simply cut.
     All,
     /// None survive.
@@ -47,7 +47,7 @@ pub(crate) enum Kind {
     Reordered,
 }
 
-impl Choice {
+impl CrashVariant {
     /// Returns all variants for these operations, including `subsets` random ones.
     pub(crate) fn all(pending: &[&Op], subsets: u64) -> Vec<Self> {
         let mut choices = vec![Self::All, Self::Nothing];
@@ -55,7 +55,7 @@ impl Choice {
             return choices;
         }
         choices.push(Self::Grown);
-        for border in pending.last().into_iter().flat_map(|last| borders(last)) {
+        for border in pending.last().into_iter().flat_map(|last| sector_boundaries(last)) {
             choices.extend([Self::Head(border), Self::HeadGrown(border), Self::Tail(border)]);
         }
         for (number, op) in pending.iter().enumerate() {
@@ -63,7 +63,7 @@ impl Choice {
             if matches!(op, Op::Write { .. }) {
                 choices.push(Self::Hole(number));
             }
-            if !is_of_folder(op) {
+            if !is_directory_op(op) {
                 choices.push(Self::Only(number));
             }
         }
@@ -74,7 +74,7 @@ impl Choice {
     /// Returns the few variants that are checked at every cut.
     pub(crate) fn few(pending: &[&Op]) -> Vec<Self> {
         let mut choices = vec![Self::All, Self::Nothing];
-        let borders = pending.last().map(|last| borders(last)).unwrap_or_default();
+        let borders = pending.last().map(|last| sector_boundaries(last)).unwrap_or_default();
         if let Some(middle) = borders.get(borders.len() / 2) {
             choices.push(Self::HeadGrown(*middle));
         }
@@ -83,26 +83,27 @@ impl Choice {
 
     /// Returns the outcome of each operation, in the order they take effect. `seed` and `cut` seed
     /// the random variants.
-    pub(crate) fn fates(self, pending: &[&Op], seed: u64, cut: usize) -> Vec<(usize, Fate)> {
+    pub(crate) fn fates(self, pending: &[&Op], seed: u64, cut: usize) -> Vec<(usize, OpOutcome)> {
         let last = pending.len().wrapping_sub(1);
-        let each = |fate: &dyn Fn(usize) -> Fate| {
+        let each = |fate: &dyn Fn(usize) -> OpOutcome| {
             pending.iter().enumerate().map(|(number, _)| (number, fate(number))).collect()
         };
-        let instead =
-            |at: usize, fate: Fate| each(&|number| if number == at { fate } else { Fate::Whole });
+        let instead = |at: usize, fate: OpOutcome| {
+            each(&|number| if number == at { fate } else { OpOutcome::Whole })
+        };
         match self {
-            Self::All => each(&|_| Fate::Whole),
+            Self::All => each(&|_| OpOutcome::Whole),
             Self::Nothing => Vec::new(),
-            Self::Grown => each(&|_| Fate::Grown),
-            Self::Without(at) => instead(at, Fate::Lost),
-            Self::Hole(at) => instead(at, Fate::Grown),
+            Self::Grown => each(&|_| OpOutcome::Grown),
+            Self::Without(at) => instead(at, OpOutcome::Lost),
+            Self::Hole(at) => instead(at, OpOutcome::Grown),
             Self::Only(at) => each(&|number| {
-                let there = number == at || is_of_folder(pending[number]);
-                if there { Fate::Whole } else { Fate::Lost }
+                let there = number == at || is_directory_op(pending[number]);
+                if there { OpOutcome::Whole } else { OpOutcome::Lost }
             }),
-            Self::Head(count) => instead(last, Fate::Head(count)),
-            Self::HeadGrown(count) => instead(last, Fate::HeadGrown(count)),
-            Self::Tail(count) => instead(last, Fate::Tail(count)),
+            Self::Head(count) => instead(last, OpOutcome::Head(count)),
+            Self::HeadGrown(count) => instead(last, OpOutcome::HeadGrown(count)),
+            Self::Tail(count) => instead(last, OpOutcome::Tail(count)),
             Self::Random(number) => random(pending, seed, cut, number),
         }
     }
@@ -119,31 +120,32 @@ impl Choice {
 
 /// Samples a subset of the operations. Only directory operations keep their order, as on real file
 /// systems.
-fn random(pending: &[&Op], seed: u64, cut: usize, number: u64) -> Vec<(usize, Fate)> {
+fn random(pending: &[&Op], seed: u64, cut: usize, number: u64) -> Vec<(usize, OpOutcome)> {
     let mut seeded = Seeded::from_bytes(format!("{seed}/{cut}/{number}").as_bytes());
     let mut below = |limit: usize| {
         let drawn: [u8; 8] = seeded.bytes();
         usize::try_from(u64::from_be_bytes(drawn) % limit as u64).unwrap_or(0)
     };
-    let mut fates: Vec<(usize, Fate)> = Vec::with_capacity(pending.len());
+    let mut fates: Vec<(usize, OpOutcome)> = Vec::with_capacity(pending.len());
     for (at, op) in pending.iter().enumerate() {
-        let borders = borders(op);
+        let borders = sector_boundaries(op);
         let fate = match below(8) {
-            0..4 => Fate::Whole,
-            4 => Fate::Grown,
+            0..4 => OpOutcome::Whole,
+            4 => OpOutcome::Grown,
             5 if !borders.is_empty() => {
                 let count = borders[below(borders.len())];
-                [Fate::Head(count), Fate::HeadGrown(count), Fate::Tail(count)][below(3)]
+                [OpOutcome::Head(count), OpOutcome::HeadGrown(count), OpOutcome::Tail(count)]
+                    [below(3)]
             }
-            _ => Fate::Lost,
+            _ => OpOutcome::Lost,
         };
         // Directory operations have no length.
-        let named = if fate == Fate::Grown { Fate::Whole } else { fate };
-        fates.push((at, if is_of_folder(op) { named } else { fate }));
+        let named = if fate == OpOutcome::Grown { OpOutcome::Whole } else { fate };
+        fates.push((at, if is_directory_op(op) { named } else { fate }));
     }
     if number % 2 == 1 {
         let writes: Vec<usize> =
-            (0..pending.len()).filter(|at| !is_of_folder(pending[*at])).collect();
+            (0..pending.len()).filter(|at| !is_directory_op(pending[*at])).collect();
         for i in (1..writes.len()).rev() {
             fates.swap(writes[i], writes[below(i + 1)]);
         }
@@ -153,7 +155,7 @@ fn random(pending: &[&Op], seed: u64, cut: usize, number: u64) -> Vec<(usize, Fa
 
 const WORDS: [&str; 7] = ["without", "hole", "only", "head", "head-grown", "tail", "random"];
 
-impl fmt::Display for Choice {
+impl fmt::Display for CrashVariant {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::All => f.write_str("all"),
@@ -170,7 +172,7 @@ impl fmt::Display for Choice {
     }
 }
 
-impl FromStr for Choice {
+impl FromStr for CrashVariant {
     type Err = String;
 
     fn from_str(text: &str) -> Result<Self, String> {

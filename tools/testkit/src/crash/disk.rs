@@ -23,7 +23,7 @@ pub(crate) struct Disk<'l> {
 
 /// The outcome of an unsynced operation.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Fate {
+pub(crate) enum OpOutcome {
     /// It survived.
     Whole,
     /// It was lost.
@@ -45,7 +45,7 @@ impl<'l> Disk<'l> {
             (Op::Sync { file }, Op::Write { file: of, .. } | Op::Truncate { file: of, .. }) => {
                 file == of
             }
-            (Op::SyncFolder, pending) => is_of_folder(pending),
+            (Op::SyncFolder, pending) => is_directory_op(pending),
             _ => false,
         };
         if !matches!(op, Op::Sync { .. } | Op::SyncFolder) {
@@ -56,7 +56,7 @@ impl<'l> Disk<'l> {
         self.pending = pending;
         let durable: Vec<&Op> = durable;
         for op in durable {
-            apply(&mut self.names, &mut self.files, op, Fate::Whole);
+            apply(&mut self.names, &mut self.files, op, OpOutcome::Whole);
         }
     }
 
@@ -67,7 +67,7 @@ impl<'l> Disk<'l> {
 
     /// Returns the directory after a power loss: the durable state, plus the listed pending
     /// operations, applied in order with their outcomes.
-    pub(crate) fn image(&self, fates: &[(usize, Fate)]) -> Image {
+    pub(crate) fn image(&self, fates: &[(usize, OpOutcome)]) -> Image {
         let mut names = self.names.clone();
         let mut files = self.files.clone();
         for (number, fate) in fates {
@@ -81,12 +81,12 @@ impl<'l> Disk<'l> {
 }
 
 /// Returns true if an operation changes directory entries rather than file data.
-pub(crate) fn is_of_folder(op: &Op) -> bool {
+pub(crate) fn is_directory_op(op: &Op) -> bool {
     matches!(op, Op::Create { .. } | Op::Unlink { .. } | Op::Rename { .. })
 }
 
 /// Returns the offsets within a write at which it can tear: its sector boundaries.
-pub(crate) fn borders(op: &Op) -> Vec<usize> {
+pub(crate) fn sector_boundaries(op: &Op) -> Vec<usize> {
     let Op::Write { offset, bytes, .. } = op else { return Vec::new() };
     let first = SECTOR - offset % SECTOR;
     (first..bytes.len()).step_by(SECTOR).collect()
@@ -96,9 +96,9 @@ fn apply(
     names: &mut BTreeMap<String, FileId>,
     files: &mut BTreeMap<FileId, Vec<u8>>,
     op: &Op,
-    fate: Fate,
+    fate: OpOutcome,
 ) {
-    if fate == Fate::Lost {
+    if fate == OpOutcome::Lost {
         return;
     }
     match op {
@@ -117,12 +117,12 @@ fn apply(
             let content = files.entry(*file).or_default();
             let all = bytes.len();
             let (from, to, grown) = match fate {
-                Fate::Whole => (0, all, false),
-                Fate::Lost => return,
-                Fate::Grown => (0, 0, true),
-                Fate::Head(count) => (0, count.min(all), false),
-                Fate::HeadGrown(count) => (0, count.min(all), true),
-                Fate::Tail(count) => (count.min(all), all, false),
+                OpOutcome::Whole => (0, all, false),
+                OpOutcome::Lost => return,
+                OpOutcome::Grown => (0, 0, true),
+                OpOutcome::Head(count) => (0, count.min(all), false),
+                OpOutcome::HeadGrown(count) => (0, count.min(all), true),
+                OpOutcome::Tail(count) => (count.min(all), all, false),
             };
             let end = offset + if grown { all } else { to };
             if content.len() < end && (grown || from < to) {

@@ -98,7 +98,7 @@ pub(crate) fn parse(trace: &str, folder: &Path) -> Result<Log, Problem> {
             let start: String = line.chars().take(160).collect();
             format!("line {} of the trace: {problem}: {start}", number + 1)
         };
-        let Some(call) = Call::of(line).map_err(at)? else { continue };
+        let Some(call) = Syscall::parse(line).map_err(at)? else { continue };
         reader.read(&call).map_err(at)?;
     }
     Ok(Log { entries: reader.entries })
@@ -126,7 +126,7 @@ struct Reader<'a> {
 }
 
 impl Reader<'_> {
-    fn read(&mut self, call: &Call<'_>) -> Result<(), Problem> {
+    fn read(&mut self, call: &Syscall<'_>) -> Result<(), Problem> {
         match call.name {
             // A commit marker.
             "write" if call.descriptor(0) == Some(1) => {
@@ -150,8 +150,8 @@ impl Reader<'_> {
             return if call.name.contains("sync") { Err("it failed".into()) } else { Ok(()) };
         }
         match call.name {
-            "openat" => self.opened(call),
-            "pwrite64" => self.written(call),
+            "openat" => self.on_open(call),
+            "pwrite64" => self.on_write(call),
             "ftruncate" => match self.target(call)? {
                 Target::File(file) => self.push(Op::Truncate { file, len: call.number(1)? }),
                 _ => Ok(()),
@@ -163,10 +163,10 @@ impl Reader<'_> {
                 Target::Folder => self.push(Op::SyncFolder),
                 Target::Shared => Ok(()),
             },
-            "unlink" => self.unlinked(call.string(0)?),
-            "unlinkat" => self.unlinked(call.string(1)?),
-            "rename" => self.renamed(call.string(0)?, call.string(1)?),
-            "renameat" | "renameat2" => self.renamed(call.string(1)?, call.string(3)?),
+            "unlink" => self.on_unlink(call.string(0)?),
+            "unlinkat" => self.on_unlink(call.string(1)?),
+            "rename" => self.on_rename(call.string(0)?, call.string(1)?),
+            "renameat" | "renameat2" => self.on_rename(call.string(1)?, call.string(3)?),
             // All data that must survive is written with system calls, never through a mapping.
             "mmap" if call.of_shared_memory() || !call.text.contains("PROT_WRITE") => Ok(()),
             "mmap" if call.text.contains("MAP_PRIVATE") => Ok(()),
@@ -190,7 +190,7 @@ impl Reader<'_> {
         Ok(Some(name.to_owned()))
     }
 
-    fn opened(&mut self, call: &Call<'_>) -> Result<(), Problem> {
+    fn on_open(&mut self, call: &Syscall<'_>) -> Result<(), Problem> {
         let Some(name) = self.name(call.string(1)?)? else { return Ok(()) };
         let flags = call.argument(2)?;
         let target = if name.is_empty() {
@@ -218,12 +218,12 @@ impl Reader<'_> {
         Ok(())
     }
 
-    fn target(&self, call: &Call<'_>) -> Result<Target, Problem> {
+    fn target(&self, call: &Syscall<'_>) -> Result<Target, Problem> {
         let found = call.descriptor(0).and_then(|descriptor| self.open.get(&descriptor));
         found.copied().ok_or_else(|| "a descriptor that was never opened".into())
     }
 
-    fn written(&mut self, call: &Call<'_>) -> Result<(), Problem> {
+    fn on_write(&mut self, call: &Syscall<'_>) -> Result<(), Problem> {
         let Target::File(file) = self.target(call)? else { return Ok(()) };
         let mut bytes = call.string(1)?;
         // The write may have been short.
@@ -231,14 +231,14 @@ impl Reader<'_> {
         self.push(Op::Write { file, offset: call.number(3)?, bytes })
     }
 
-    fn unlinked(&mut self, path: Vec<u8>) -> Result<(), Problem> {
+    fn on_unlink(&mut self, path: Vec<u8>) -> Result<(), Problem> {
         match self.name(path)? {
             Some(name) if self.names.remove(&name).is_some() => self.push(Op::Unlink { name }),
             _ => Ok(()),
         }
     }
 
-    fn renamed(&mut self, from: Vec<u8>, to: Vec<u8>) -> Result<(), Problem> {
+    fn on_rename(&mut self, from: Vec<u8>, to: Vec<u8>) -> Result<(), Problem> {
         let (Some(from), Some(to)) = (self.name(from)?, self.name(to)?) else {
             return Err("a file that comes or goes".into());
         };
@@ -251,7 +251,7 @@ impl Reader<'_> {
 
 /// One system call in the trace.
 #[derive(Debug)]
-struct Call<'a> {
+struct Syscall<'a> {
     text: &'a str,
     name: &'a str,
     arguments: Vec<&'a str>,
@@ -259,9 +259,9 @@ struct Call<'a> {
     injected: bool,
 }
 
-impl<'a> Call<'a> {
+impl<'a> Syscall<'a> {
     /// Parses `PID name(arguments) = result`. Returns `None` if the line is not a call.
-    fn of(line: &'a str) -> Result<Option<Self>, Problem> {
+    fn parse(line: &'a str) -> Result<Option<Self>, Problem> {
         let text = line.trim_start_matches(|c: char| c.is_ascii_digit()).trim_start();
         if text.is_empty() || text.starts_with("+++") {
             return Ok(None);

@@ -3,7 +3,7 @@
 use std::path::PathBuf;
 
 use super::Problem;
-use super::choice::Choice;
+use super::choice::CrashVariant;
 
 pub(crate) enum Mode {
     Work(PathBuf),
@@ -21,7 +21,7 @@ pub(crate) struct Options {
     /// Seed for the random variants.
     pub(crate) seed: u64,
     /// Check only this cut and variant.
-    pub(crate) only: Option<(usize, Choice)>,
+    pub(crate) only: Option<(usize, CrashVariant)>,
     /// Directory in which to keep that image, as the crash left it.
     pub(crate) keep: Option<PathBuf>,
 }

@@ -8,7 +8,7 @@ use std::path::Path;
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
-use super::choice::{Choice, Kind};
+use super::choice::{CrashVariant, Kind};
 use super::disk::{Disk, Image};
 use super::log::{Entry, Log, Op};
 use super::options::Options;
@@ -18,7 +18,7 @@ use crate::folder_in_memory;
 /// Each thread holds one image in memory; a larger one indicates a bug in the workload.
 const IMAGE_BYTES_MAX: usize = 64 * 1024 * 1024;
 /// Number of failures reported individually.
-const TOLD_MAX: usize = 5;
+const REPORTED_MAX: usize = 5;
 /// The sweep stops after this many failures, since the store is clearly broken.
 const FAILURES_MAX: usize = 100;
 /// Fewer operations or commits would mean that the log did not capture the workload.
@@ -45,13 +45,13 @@ pub(crate) struct Summary {
 #[derive(Debug)]
 struct Failure {
     cut: usize,
-    choice: Choice,
+    choice: CrashVariant,
     what: String,
 }
 
 impl Summary {
     /// Returns true if there were no failures.
-    pub(crate) const fn holds(&self) -> bool {
+    pub(crate) const fn passed(&self) -> bool {
         self.failures.is_empty()
     }
 
@@ -81,12 +81,12 @@ impl fmt::Display for Summary {
         columns.iter().try_for_each(|(name, _)| write!(f, " {name:>10}"))?;
         write!(f, "\n{:<6}", self.name)?;
         columns.iter().try_for_each(|(_, count)| write!(f, " {count:>10}"))?;
-        for Failure { cut, choice, what } in self.failures.iter().take(TOLD_MAX) {
+        for Failure { cut, choice, what } in self.failures.iter().take(REPORTED_MAX) {
             write!(f, "\n  --store {} --seed {}", self.name, self.seed)?;
             write!(f, " --only {cut}/{choice}: {what}")?;
         }
-        if self.failures.len() > TOLD_MAX {
-            write!(f, "\n  and {} more", self.failures.len() - TOLD_MAX)?;
+        if self.failures.len() > REPORTED_MAX {
+            write!(f, "\n  and {} more", self.failures.len() - REPORTED_MAX)?;
         }
         Ok(())
     }
@@ -150,7 +150,7 @@ impl<'l> Run<'l> {
     }
 
     /// Returns a description of the failure if this content is not acceptable within `bounds`.
-    fn judge(&self, found: &Result<String, Problem>, bounds: Bounds) -> Option<String> {
+    fn check_content(&self, found: &Result<String, Problem>, bounds: Bounds) -> Option<String> {
         let found = match found {
             Ok(found) => found,
             Err(problem) => return Some(problem.clone()),
@@ -194,13 +194,13 @@ pub(crate) fn run<S: Subject>(log: &Log, options: &Options) -> Result<Summary, P
         ..Summary::default()
     };
     if let Some((cut, choice)) = options.only {
-        one::<S>(&run, options, cut, choice, &mut summary)?;
+        run_single::<S>(&run, options, cut, choice, &mut summary)?;
         return Ok(summary);
     }
     let threads = std::thread::available_parallelism().map_or(1, usize::from);
     let shared = Shared::default();
     let parts: Vec<_> = std::thread::scope(|scope| {
-        let work = || part::<S>(&run, options, &shared);
+        let work = || sweep_worker::<S>(&run, options, &shared);
         let started: Vec<_> = (0..threads).map(|_| scope.spawn(work)).collect();
         started.into_iter().map(|part| part.join().expect("a check that does not panic")).collect()
     });
@@ -213,7 +213,11 @@ pub(crate) fn run<S: Subject>(log: &Log, options: &Options) -> Result<Summary, P
 }
 
 /// Processes cuts until none remain.
-fn part<S: Subject>(run: &Run<'_>, options: &Options, shared: &Shared) -> Result<Summary, Problem> {
+fn sweep_worker<S: Subject>(
+    run: &Run<'_>,
+    options: &Options,
+    shared: &Shared,
+) -> Result<Summary, Problem> {
     let scratch = folder_in_memory();
     let (mut disk, mut done, mut summary) = (Disk::default(), 0, Summary::default());
     loop {
@@ -229,9 +233,9 @@ fn part<S: Subject>(run: &Run<'_>, options: &Options, shared: &Shared) -> Result
         summary.cuts += 1;
         let pending = disk.pending();
         let choices = if cut.is_multiple_of(options.every) {
-            Choice::all(pending, options.subsets)
+            CrashVariant::all(pending, options.subsets)
         } else {
-            Choice::few(pending)
+            CrashVariant::few(pending)
         };
         for choice in choices {
             summary.images += 1;
@@ -253,7 +257,7 @@ fn part<S: Subject>(run: &Run<'_>, options: &Options, shared: &Shared) -> Result
                     found
                 }
             };
-            if let Some(what) = run.judge(&found, *bounds) {
+            if let Some(what) = run.check_content(&found, *bounds) {
                 shared.failures.fetch_add(1, Ordering::Relaxed);
                 summary.failures.push(Failure { cut, choice, what });
             }
@@ -262,11 +266,11 @@ fn part<S: Subject>(run: &Run<'_>, options: &Options, shared: &Shared) -> Result
 }
 
 /// Checks one cut and variant, with a detailed report.
-fn one<S: Subject>(
+fn run_single<S: Subject>(
     run: &Run<'_>,
     options: &Options,
     cut: usize,
-    choice: Choice,
+    choice: CrashVariant,
     summary: &mut Summary,
 ) -> Result<(), Problem> {
     let bounds = *run.bounds.get(cut).ok_or_else(|| format!("there is no cut {cut}"))?;
@@ -276,23 +280,23 @@ fn one<S: Subject>(
     }
     let fates = choice.fates(disk.pending(), options.seed, cut);
     for (number, fate) in &fates {
-        println!("  {}: {fate:?}", shown(disk.pending()[*number]));
+        println!("  {}: {fate:?}", describe_op(disk.pending()[*number]));
     }
     let image = disk.image(&fates);
     if let Some(folder) = &options.keep {
-        lay(&image, folder)?;
+        write_image(&image, folder)?;
     }
     let found = open::<S>(&image, &folder_in_memory().path().join("store"))?;
     summary.cuts = 1;
     summary.images = 1;
     summary.opened = 1;
-    if let Some(what) = run.judge(&found, bounds) {
+    if let Some(what) = run.check_content(&found, bounds) {
         summary.failures.push(Failure { cut, choice, what });
     }
     Ok(())
 }
 
-fn shown(op: &Op) -> String {
+fn describe_op(op: &Op) -> String {
     match op {
         Op::Write { file, offset, bytes } => {
             format!("write of {} bytes to file {} from {offset}", bytes.len(), file.0)
@@ -309,11 +313,11 @@ fn hash(image: &Image) -> u64 {
 
 /// Writes an image to disk and checks it.
 fn open<S: Subject>(image: &Image, folder: &Path) -> Result<Result<String, Problem>, Problem> {
-    lay(image, folder)?;
+    write_image(image, folder)?;
     Ok(S::check(folder))
 }
 
-fn lay(image: &Image, folder: &Path) -> Result<(), Problem> {
+fn write_image(image: &Image, folder: &Path) -> Result<(), Problem> {
     let bytes: usize = image.values().map(Vec::len).sum();
     if bytes > IMAGE_BYTES_MAX {
         return Err(format!("an image of {bytes} bytes, more than {IMAGE_BYTES_MAX}"));

@@ -24,7 +24,7 @@ impl Control {
         stream.set_read_timeout(Some(Duration::from_secs(30))).expect("a timeout");
         let cookie = hex::encode(fs::read(cookie).expect("Tor's cookie"));
         let mut control = Self(BufReader::new(stream));
-        control.ask(&format!("AUTHENTICATE {cookie}"));
+        control.command(&format!("AUTHENTICATE {cookie}"));
         control
     }
 
@@ -33,7 +33,7 @@ impl Control {
     /// # Panics
     ///
     /// If Tor rejects the command or is silent for 30 s.
-    pub fn ask(&mut self, command: &str) -> Vec<String> {
+    pub fn command(&mut self, command: &str) -> Vec<String> {
         write!(self.0.get_mut(), "{command}\r\n").expect("Tor listens");
         let mut lines = Vec::new();
         loop {
@@ -61,8 +61,8 @@ impl Control {
     ///
     /// As [`Control::ask`].
     pub fn add_onion(&mut self, what: &str) -> String {
-        self.ask("SETEVENTS HS_DESC");
-        let answer = self.ask(&format!("ADD_ONION {what}"));
+        self.command("SETEVENTS HS_DESC");
+        let answer = self.command(&format!("ADD_ONION {what}"));
         let name = answer[0].strip_prefix("ServiceID=").expect("its name").to_owned();
         // A client may query any of the directories, so all must have the descriptor.
         let (mut begun, mut stored) = (0, 0);
@@ -72,7 +72,7 @@ impl Control {
             begun += usize::from(is("UPLOAD"));
             stored += usize::from(is("UPLOADED"));
         }
-        self.ask("SETEVENTS");
+        self.command("SETEVENTS");
         name + ".onion"
     }
 

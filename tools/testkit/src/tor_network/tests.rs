@@ -9,7 +9,7 @@ use super::*;
 const INSIDE: &str = "TORTALK_TEST_INSIDE";
 
 /// Reruns a test in a subprocess, and returns whether it passed and its output.
-fn again(test: &str, settings: &[(&str, &str)]) -> (bool, String) {
+fn rerun_in_subprocess(test: &str, settings: &[(&str, &str)]) -> (bool, String) {
     let mut program = Command::new(env::current_exe().expect("this test program"));
     program.args(["--exact", &format!("tor_network::tests::{test}"), "--nocapture"]);
     program.arg("--include-ignored");
@@ -36,13 +36,14 @@ fn all_that_one_cargo_runs_have_one_network_and_it_ends_with_cargo() {
         // Act as a test binary.
         Ok("test") => {
             let Some(network) = TorNetwork::shared() else { return };
-            let begun = fs::metadata(network.join()).expect("a file").modified().expect("a time");
+            let begun =
+                fs::metadata(network.join_file()).expect("a file").modified().expect("a time");
             println!("{FOUND}{}\nsince {begun:?}", network.folder().display());
-            works(network);
+            assert_network_works(network);
         }
         // Act as cargo, running two test binaries.
         Ok(_) => {
-            let run = || again(NAME, &[(INSIDE, "test"), ("CARGO", "cargo")]);
+            let run = || rerun_in_subprocess(NAME, &[(INSIDE, "test"), ("CARGO", "cargo")]);
             let [(passed, first), (passed_too, second)] = [run(), run()];
             assert!(passed && passed_too, "{first}{second}");
             let found = |said: &str| {
@@ -53,7 +54,7 @@ fn all_that_one_cargo_runs_have_one_network_and_it_ends_with_cargo() {
             println!("{first}");
         }
         Err(_) => {
-            let (passed, said) = again(NAME, &[]);
+            let (passed, said) = rerun_in_subprocess(NAME, &[]);
             assert!(passed, "{said}");
             let Some((_, folder)) = said.split_once(FOUND) else { return };
             let folder = folder.lines().next().expect("a path");
@@ -66,11 +67,11 @@ fn all_that_one_cargo_runs_have_one_network_and_it_ends_with_cargo() {
     }
 }
 
-fn works(network: &TorNetwork) {
+fn assert_network_works(network: &TorNetwork) {
     assert!(is_in_use(&network.folder().display().to_string()));
-    let established = network.speak().ask("GETINFO status/circuit-established");
+    let established = network.open_control().command("GETINFO status/circuit-established");
     assert_eq!(established, ["status/circuit-established=1", "OK"]);
-    assert!(fs::read_to_string(network.join()).expect("a file").contains("DirAuthority "));
+    assert!(fs::read_to_string(network.join_file()).expect("a file").contains("DirAuthority "));
     let mut echo = TcpStream::connect(network.echo()).expect("it listens");
     echo.write_all(b"torTalk").expect("it reads");
     let mut answer = [0; 7];
@@ -95,8 +96,8 @@ fn a_missing_tor_is_a_fault_only_where_every_test_has_to_run() {
         return;
     }
     let missing = ("TORNET_TOR", "no-such-tor");
-    let (passed, said) = again(NAME, &[missing, ("CI", "true")]);
+    let (passed, said) = rerun_in_subprocess(NAME, &[missing, ("CI", "true")]);
     assert!(!passed && said.contains("no-such-tor is missing: install it"), "{said}");
-    let (passed, said) = again(NAME, &[missing, ("CI", "")]);
+    let (passed, said) = rerun_in_subprocess(NAME, &[missing, ("CI", "")]);
     assert!(passed && said.contains(&format!("skipped tor_network::tests::{NAME}")), "{said}");
 }

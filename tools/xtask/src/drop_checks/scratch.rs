@@ -30,7 +30,7 @@ pub(super) enum TestRun {
     Fails(String),
     /// The compiler's error output.
     DoesNotBuild(String),
-    DoesNotEnd,
+    TimesOut,
     /// No test has the given name.
     Missing,
 }
@@ -65,7 +65,7 @@ impl Scratch {
         let mut ran = 0;
         for program in programs {
             let Some(status) = self.run_program(package, &program, names)? else {
-                return Ok(TestRun::DoesNotEnd);
+                return Ok(TestRun::TimesOut);
             };
             let log = fs::read(&self.log).map_err(|e| format!("cannot read the log: {e}"))?;
             let log = String::from_utf8_lossy(&log);
@@ -190,7 +190,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_harness_is_understood() {
+    fn harness_output_is_parsed() {
         let log = "\nrunning 2 tests\ntest a::b ... ok\ntest a::c ... FAILED\n\nfailures:\n";
         assert_eq!(tests_started(log), 2);
         assert_eq!(first_failed(log).as_deref(), Some("a::c"));

@@ -34,7 +34,7 @@ impl Site {
 }
 
 /// Returns the check below the tag on `line`, if there is one.
-pub(crate) fn below(tree: &Tree, path: &str, line: usize) -> Option<Site> {
+pub(crate) fn check_below_tag(tree: &Tree, path: &str, line: usize) -> Option<Site> {
     let text = tree.text(path)?;
     let source = Source::new(text);
     let from: usize = text.split_inclusive('\n').take(line).map(str::len).sum();
@@ -52,7 +52,7 @@ pub(crate) fn below(tree: &Tree, path: &str, line: usize) -> Option<Site> {
 }
 
 /// Returns the file's text with these conditions forced to false.
-pub(super) fn without(text: &str, sites: &[&Site]) -> String {
+pub(super) fn disable_checks(text: &str, sites: &[&Site]) -> String {
     let mut result = text.to_owned();
     let mut sites: Vec<_> = sites.to_vec();
     sites.sort_by_key(|site| std::cmp::Reverse(site.start));

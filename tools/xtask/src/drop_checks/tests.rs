@@ -35,19 +35,20 @@ fn tree() -> Tree {
 }
 
 #[test]
-fn only_ifs_below_their_mark_are_checks() {
+fn only_ifs_below_their_tag_are_checks() {
     let found = candidates(&tree());
-    let places: Vec<_> = found.iter().map(|(id, c)| format!("{id} {}", places(&c.sites))).collect();
+    let places: Vec<_> =
+        found.iter().map(|(id, c)| format!("{id} {}", format_sites(&c.sites))).collect();
     assert_eq!(places, ["ENV-01 a/src/lib.rs:2, a/src/lib.rs:15", "ENV-02 a/src/lib.rs:6"]);
     assert_eq!(names(&found.values().next().expect("two").tests), "a: tests::all");
 }
 
 #[test]
-fn every_place_of_a_check_is_switched_off() {
+fn every_site_of_a_check_is_disabled() {
     let found = candidates(&tree());
     let without = |id: &str| {
         let candidate = &found[&id.parse::<Id>().expect("an id")];
-        sites::without(CODE, &candidate.sites.iter().collect::<Vec<_>>())
+        sites::disable_checks(CODE, &candidate.sites.iter().collect::<Vec<_>>())
     };
     let first = without("ENV-01");
     assert!(first.contains("if false && (a == 1 || (b && f(|x| { x }))) {"), "{first}");
@@ -59,7 +60,7 @@ fn every_place_of_a_check_is_switched_off() {
 }
 
 #[test]
-fn a_seed_draws_the_same_again_and_another_draws_otherwise() {
+fn sampling_depends_only_on_the_seed() {
     let drawn = |seed| {
         let mut items: Vec<u32> = (0..50).collect();
         shuffle(&mut items, seed);
@@ -110,7 +111,7 @@ mod tests {
 ";
 
 #[test]
-fn a_test_that_looks_elsewhere_is_found_out() {
+fn test_that_misses_its_check_is_reported() {
     let folder = tempfile::tempdir().expect("a temporary folder");
     let manifest = "[package]\nname = \"tortalk-a\"\nversion = \"0.1.0\"\nedition = \"2024\"\n";
     let lock = "version = 4\n\n[[package]]\nname = \"tortalk-a\"\nversion = \"0.1.0\"\n";
@@ -128,7 +129,7 @@ fn a_test_that_looks_elsewhere_is_found_out() {
     let found = candidates(&tree);
     let drawn: Vec<_> = found.iter().collect();
     let scratch = Scratch::prepare(folder.path()).expect("copied");
-    assert!(before(&scratch, &drawn).expect("cargo runs").is_empty());
+    assert!(baseline_failures(&scratch, &drawn).expect("cargo runs").is_empty());
     let verdicts: Vec<_> = drawn
         .iter()
         .map(|(_, candidate)| {

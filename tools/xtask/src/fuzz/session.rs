@@ -92,12 +92,12 @@ impl Session {
         let began = Instant::now();
         let seen = self.fuzz(duration)?;
         let minutes = began.elapsed().as_secs_f64() / 60.0;
-        let said = Said::read(&seen.text);
+        let said = FuzzerStats::read(&seen.text);
         if said.edges == 0 {
             let last = seen.text.lines().last().unwrap_or("no output");
             return Err(format!("{}: did not run: {last}", self.name));
         }
-        self.keep()?;
+        self.minimise_corpus()?;
         let (inputs, bytes) = count(&self.corpus);
         let run = Run {
             executions: said.executions,
@@ -117,7 +117,7 @@ impl Session {
         Ok(run)
     }
 
-    fn fuzz(&self, duration: Duration) -> Result<Seen, String> {
+    fn fuzz(&self, duration: Duration) -> Result<ProcessOutput, String> {
         let mut command = self.command();
         command.arg(format!("-max_total_time={}", duration.as_secs().max(1)));
         command.arg(format!("-timeout={TIMEOUT_S}")).arg(format!("-rss_limit_mb={MEMORY_MB}"));
@@ -139,7 +139,7 @@ impl Session {
     }
 
     /// Replaces the corpus in git with the smallest inputs that give the same coverage.
-    fn keep(&self) -> Result<(), String> {
+    fn minimise_corpus(&self) -> Result<(), String> {
         let fresh = self.work.with_extension("kept");
         let _none_left = fs::remove_dir_all(&fresh);
         fs::create_dir_all(&fresh).map_err(|e| e.to_string())?;
@@ -182,28 +182,28 @@ impl Session {
 }
 
 /// The output and exit status of a process.
-struct Seen {
+struct ProcessOutput {
     text: String,
     success: bool,
 }
 
-fn run_to_end(command: &mut Command) -> Result<Seen, String> {
+fn run_to_end(command: &mut Command) -> Result<ProcessOutput, String> {
     let output = command
         .stdin(Stdio::null())
         .output()
         .map_err(|e| format!("cannot start the target: {e}; run without --no-build"))?;
     let text = String::from_utf8_lossy(&output.stderr).into_owned();
-    Ok(Seen { text, success: output.status.success() })
+    Ok(ProcessOutput { text, success: output.status.success() })
 }
 
 /// Statistics parsed from libFuzzer's output.
 #[derive(Debug, Default, PartialEq, Eq)]
-struct Said {
+struct FuzzerStats {
     executions: u64,
     edges: u64,
 }
 
-impl Said {
+impl FuzzerStats {
     fn read(text: &str) -> Self {
         let mut said = Self::default();
         for line in text.lines() {
@@ -250,13 +250,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_last_figures_count() {
+    fn last_statistics_line_wins() {
         let text = "INFO: Seed: 1\n#2\tINITED cov: 12 ft: 13 corp: 1/1b exec/s: 0 rss: 30Mb\n\
              #4096\tpulse  cov: 99 ft: 200 corp: 7/60b lim: 4 exec/s: 2048 rss: 40Mb\n\
              #5000\tDONE   cov: 101 ft: 210 corp: 8/61b lim: 4 exec/s: 2048 rss: 40Mb\n";
-        assert_eq!(Said::read(text), Said { executions: 5000, edges: 101 });
+        assert_eq!(FuzzerStats::read(text), FuzzerStats { executions: 5000, edges: 101 });
         let more = format!("{text}stat::number_of_executed_units: 5123\n");
-        assert_eq!(Said::read(&more), Said { executions: 5123, edges: 101 });
-        assert_eq!(Said::read("nothing"), Said::default());
+        assert_eq!(FuzzerStats::read(&more), FuzzerStats { executions: 5123, edges: 101 });
+        assert_eq!(FuzzerStats::read("nothing"), FuzzerStats::default());
     }
 }

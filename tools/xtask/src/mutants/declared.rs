@@ -35,7 +35,7 @@ pub(super) enum Target {
 }
 
 impl Target {
-    pub(super) fn word(self) -> &'static str {
+    pub(super) fn name(self) -> &'static str {
         match self {
             Self::Node => "node",
             Self::Relay => "relay",
@@ -47,7 +47,7 @@ impl Target {
 /// The entry for one requirement: the failing cases, by mutant name.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Broken {
+struct RequirementMutants {
     #[serde(default)]
     node: BTreeMap<String, Vec<String>>,
     #[serde(default)]
@@ -79,24 +79,24 @@ pub(super) fn read(tree: &Tree, report: &mut Report) -> Declared {
                 }
                 let line = line_of(text, &format!("[{name}]"));
                 if declared.edits.insert(name.clone(), (edit, path.to_owned(), line)).is_some() {
-                    report.fault(path, line, format!("{name} is also defined in another file"));
+                    report.error(path, line, format!("{name} is also defined in another file"));
                 }
             }
             continue;
         }
-        for (req, broken) in parsed::<Broken>(path, text, report) {
+        for (req, broken) in parsed::<RequirementMutants>(path, text, report) {
             for (target, faults) in [(Target::Node, broken.node), (Target::Relay, broken.relay)] {
                 for (name, kills) in faults {
                     let line = line_of(text, &name);
                     if kills.is_empty() {
-                        report.fault(path, line, format!("{name} lists no case that detects it"));
+                        report.error(path, line, format!("{name} lists no case that detects it"));
                     }
                     if declared
                         .mutants
                         .iter()
                         .any(|m| m.name == name && m.target != Target::Program)
                     {
-                        report.fault(
+                        report.error(
                             path,
                             line,
                             format!("{name} is listed under two requirements"),
@@ -117,7 +117,7 @@ fn parsed<T: for<'a> Deserialize<'a>>(
 ) -> BTreeMap<String, T> {
     toml::from_str(text).unwrap_or_else(|error| {
         let at = error.span().map_or(0, |span| text[..span.start].lines().count());
-        report.fault(path, at, error.message().to_owned());
+        report.error(path, at, error.message().to_owned());
         BTreeMap::new()
     })
 }

@@ -8,12 +8,12 @@ use std::ops::Range;
 
 use serde::Deserialize;
 
-use super::VARIABLE;
+use super::MUTANT_ENV_VAR;
 use crate::drop_checks::sites::Site;
 use crate::repo;
 
 /// Placeholder in a mutant's text for the condition that it is selected.
-const ASKED: &str = "FAULT";
+const PLACEHOLDER: &str = "FAULT";
 
 /// The declaration of one mutant's edit.
 #[derive(Debug, Clone, Deserialize)]
@@ -49,9 +49,9 @@ impl Edit {
 
     /// Returns the changes that this edit makes to its file's text.
     pub(super) fn changes(&self, name: &str, text: &str) -> Result<Vec<Change>, String> {
-        let (there, code, fault) = (words(text), words(&self.code), words(&self.fault));
-        if code.is_empty() || !fault.iter().any(|word| &self.fault[word.clone()] == ASKED) {
-            return Err(format!("{name}: `code` is empty, or `fault` does not use {ASKED}"));
+        let (there, code, fault) = (tokenize(text), tokenize(&self.code), tokenize(&self.fault));
+        if code.is_empty() || !fault.iter().any(|word| &self.fault[word.clone()] == PLACEHOLDER) {
+            return Err(format!("{name}: `code` is empty, or `fault` does not use {PLACEHOLDER}"));
         }
         let is_same = |at: usize| {
             let words = there[at..].iter().zip(&code);
@@ -77,7 +77,7 @@ impl Edit {
                 false => &self.fault[fault[new.start].start..fault[new.end - 1].end],
             };
             // Use separate lines: a comment may precede the text or end it.
-            let text = format!("\n{}\n", text.replace(ASKED, &asks(name)));
+            let text = format!("\n{}\n", text.replace(PLACEHOLDER, &selection_expr(name)));
             Change { at, end, is_guard: false, name: name.to_owned(), text }
         };
         Ok(differences.into_iter().map(change).collect())
@@ -86,7 +86,7 @@ impl Edit {
 
 /// Returns the changes that disable the check below a `req:` tag.
 pub(super) fn skip(name: &str, site: &Site) -> Vec<Change> {
-    let guards = site.guards(&format!("!{}", asks(name))).into_iter();
+    let guards = site.guards(&format!("!{}", selection_expr(name))).into_iter();
     let change = |(at, text)| Change { at, end: at, is_guard: true, name: name.to_owned(), text };
     guards.map(change).collect()
 }
@@ -108,15 +108,15 @@ pub(super) fn apply(text: &str, mut changes: Vec<Change>) -> Result<String, Stri
 }
 
 /// Returns a self-contained expression that is true if the mutant is selected.
-fn asks(name: &str) -> String {
+fn selection_expr(name: &str) -> String {
     format!(
         "({{ static CHOSEN: std::sync::LazyLock<bool> = std::sync::LazyLock::new(|| \
-         std::env::var_os({VARIABLE:?}).is_some_and(|name| name == {name:?})); *CHOSEN }})"
+         std::env::var_os({MUTANT_ENV_VAR:?}).is_some_and(|name| name == {name:?})); *CHOSEN }})"
     )
 }
 
 /// Splits text into tokens: identifiers, numbers and single punctuation characters.
-fn words(text: &str) -> Vec<Range<usize>> {
+fn tokenize(text: &str) -> Vec<Range<usize>> {
     let mut words: Vec<Range<usize>> = Vec::new();
     let mut in_name = false;
     for (at, sign) in text.char_indices() {
@@ -199,13 +199,13 @@ mod tests {
         }
         let mut changed = apply(text, all)?;
         for (name, _) in edits {
-            changed = changed.replace(&asks(name), name);
+            changed = changed.replace(&selection_expr(name), name);
         }
         Ok(changed.split_whitespace().collect())
     }
 
     #[test]
-    fn faults_of_one_line_stand_beside_each_other() {
+    fn mutants_on_one_line_coexist() {
         let text = "if a >\n    b {\n    let ttl = x.min(3);\n}";
         let faults = [
             ("one", edit("if a > b {", "if a > b && !FAULT {")),
@@ -220,7 +220,7 @@ mod tests {
     }
 
     #[test]
-    fn what_does_not_fit_is_said() {
+    fn inapplicable_edit_is_reported() {
         let said = |code, fault| with("a(b); a(c);", &[("one", edit(code, fault))]).unwrap_err();
         assert!(said("a(d)", "FAULT").contains("does not occur in crates/a/src/b.rs"));
         assert!(said("a(", "FAULT").contains("more than once"));

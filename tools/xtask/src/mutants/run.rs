@@ -8,15 +8,15 @@ use std::sync::Mutex;
 
 use serde::Deserialize;
 
-use super::VARIABLE;
+use super::MUTANT_ENV_VAR;
 use super::declared::{Mutant, Target};
-use super::faulty;
+use super::mutated;
 use crate::drop_checks::shuffle;
 use crate::repo;
 use crate::report::Outcome;
 
 #[derive(clap::Args)]
-pub(crate) struct How {
+pub(crate) struct RunOptions {
     /// Run only the mutants for this target; may be repeated
     #[arg(long)]
     target: Vec<Target>,
@@ -58,16 +58,16 @@ struct Row<'a> {
 
 impl Row<'_> {
     /// Returns the cases that should kill it and have not failed.
-    fn open(&self) -> Vec<String> {
+    fn surviving_cases(&self) -> Vec<String> {
         self.mutant.kills.iter().filter(|case| !self.failed.contains(*case)).cloned().collect()
     }
 
     /// Runs those cases against it.
-    fn ask(&mut self, suite: &Suite) -> Outcome<()> {
-        let (open, Mutant { name, target, .. }) = (self.open(), self.mutant);
+    fn run_remaining(&mut self, suite: &Suite) -> Outcome<()> {
+        let (open, Mutant { name, target, .. }) = (self.surviving_cases(), self.mutant);
         if *target == Target::Program {
             for command in open {
-                if suite.notices(name, &command)? {
+                if suite.command_detects(name, &command)? {
                     self.failed.insert(command);
                 }
             }
@@ -77,9 +77,9 @@ impl Row<'_> {
         Ok(())
     }
 
-    fn say(&self) {
+    fn print(&self) {
         let Mutant { name, req, kills, .. } = self.mutant;
-        match self.open().as_slice() {
+        match self.surviving_cases().as_slice() {
             [] => println!("{name} [{req}] killed by {}", kills.join(", ")),
             open => println!("{name} [{req}] SURVIVED {}", open.join(", ")),
         }
@@ -95,17 +95,17 @@ pub(super) fn run(
     root: &Path,
     mutants: &[Mutant],
     texts: &BTreeMap<String, String>,
-    how: &How,
+    how: &RunOptions,
 ) -> Outcome {
     let chosen = choose(mutants, how);
     if chosen.is_empty() {
         return Err("no mutant selected".to_owned());
     }
     let all = chosen.iter().any(|mutant| mutant.target.needs_all());
-    let suite = Suite { root: root.to_owned(), programs: faulty::build(root, texts, all)? };
+    let suite = Suite { root: root.to_owned(), programs: mutated::build(root, texts, all)? };
     suite.build()?;
     for target in [Target::Node, Target::Relay] {
-        healthy(&suite, target, &chosen)?;
+        check_baseline(&suite, target, &chosen)?;
     }
     // Commands load the whole host and are timing-sensitive, so each runs alone.
     let (commands, cases): (Vec<&Mutant>, Vec<&Mutant>) =
@@ -119,9 +119,9 @@ pub(super) fn run(
             if how.matrix {
                 row.failed = suite.failing(mutant.target, Some(&mutant.name), &[])?;
             }
-            row.ask(&suite)?;
-            if row.open().is_empty() {
-                row.say();
+            row.run_remaining(&suite)?;
+            if row.surviving_cases().is_empty() {
+                row.print();
             }
             rows.push(row);
         }
@@ -140,25 +140,25 @@ pub(super) fn run(
     // mutant, so rerun survivors in isolation.
     for row in &mut rows {
         for _ in 0..2 {
-            if row.open().is_empty() {
+            if row.surviving_cases().is_empty() {
                 break;
             }
-            row.ask(&suite)?;
-            if row.open().is_empty() {
-                row.say();
+            row.run_remaining(&suite)?;
+            if row.surviving_cases().is_empty() {
+                row.print();
             }
         }
-        if !row.open().is_empty() {
-            row.say();
+        if !row.surviving_cases().is_empty() {
+            row.print();
         }
     }
-    let count = rows.iter().filter(|row| row.open().is_empty()).count();
+    let count = rows.iter().filter(|row| row.surviving_cases().is_empty()).count();
     println!("{} mutants, {count} killed by all their listed cases", rows.len());
     Ok(if count == rows.len() { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }
 
 /// Returns the selected mutants.
-fn choose<'a>(mutants: &'a [Mutant], how: &How) -> Vec<&'a Mutant> {
+fn choose<'a>(mutants: &'a [Mutant], how: &RunOptions) -> Vec<&'a Mutant> {
     let mut chosen: Vec<&Mutant> = mutants
         .iter()
         .filter(|mutant| how.target.is_empty() || how.target.contains(&mutant.target))
@@ -172,7 +172,7 @@ fn choose<'a>(mutants: &'a [Mutant], how: &How) -> Vec<&'a Mutant> {
 }
 
 /// Checks that every named case passes without a mutant; otherwise a kill would mean nothing.
-fn healthy(suite: &Suite, target: Target, chosen: &[&Mutant]) -> Outcome<()> {
+fn check_baseline(suite: &Suite, target: Target, chosen: &[&Mutant]) -> Outcome<()> {
     let named: BTreeSet<&String> =
         chosen.iter().filter(|m| m.target == target).flat_map(|m| &m.kills).collect();
     if named.is_empty() {
@@ -184,7 +184,7 @@ fn healthy(suite: &Suite, target: Target, chosen: &[&Mutant]) -> Outcome<()> {
         println!(
             "without a mutant, all {} listed cases of the {} pass",
             cases.len(),
-            target.word()
+            target.name()
         );
         return Ok(());
     }
@@ -228,7 +228,7 @@ impl Suite {
             }
         };
         let mut command = Command::new(repo::built(&self.root, "conformance"));
-        command.current_dir(&self.root).args(["--role", target.word(), "--spawn", template]);
+        command.current_dir(&self.root).args(["--role", target.name(), "--spawn", template]);
         command.arg("--report").arg(format!("json={}", report.path().display()));
         command.args(if cases.is_empty() { &["--profile", "wire"][..] } else { &["--slow"] });
         for case in cases {
@@ -237,11 +237,11 @@ impl Suite {
         command
             .env("SHIM", self.programs.join("tortalk-shim"))
             .env("RELAY", self.programs.join("tortalk-relay"))
-            .env_remove(VARIABLE)
+            .env_remove(MUTANT_ENV_VAR)
             .stdout(Stdio::null())
             .stderr(Stdio::null());
         match fault {
-            Some(name) => command.env(VARIABLE, name),
+            Some(name) => command.env(MUTANT_ENV_VAR, name),
             // This runs all named cases together, and some of them wait for minutes.
             None => command.args(["--jobs", "3"]),
         };
@@ -265,11 +265,11 @@ impl Suite {
 
     /// Returns true if the command exits with 1, which means that it detected the mutant. Any other
     /// failure code is an error in the check itself.
-    fn notices(&self, fault: &str, line: &str) -> Outcome<bool> {
-        let words = repo::words(line, |name| faulty::find(name, &self.programs));
+    fn command_detects(&self, fault: &str, line: &str) -> Outcome<bool> {
+        let words = repo::resolve_command(line, |name| mutated::find(name, &self.programs));
         let (program, arguments) = words.split_first().ok_or("empty command")?;
         let mut command = Command::new(program);
-        command.current_dir(&self.root).args(arguments).env(VARIABLE, fault);
+        command.current_dir(&self.root).args(arguments).env(MUTANT_ENV_VAR, fault);
         let output = command.stdin(Stdio::null()).output();
         let output = output.map_err(|error| format!("{program}: {error}"))?;
         match output.status.code() {
@@ -288,7 +288,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_mutant_is_drawn_in_time_and_the_same_for_the_same_seed() {
+    fn sampling_is_deterministic_and_covers_every_mutant() {
         let declared: Vec<Mutant> = (0..40)
             .map(|number| Mutant {
                 name: format!("mutant_{number}"),
@@ -299,7 +299,7 @@ mod tests {
             .collect();
         let draw = |seed| {
             let (target, name) = (Vec::new(), Vec::new());
-            let how = How { target, name, count: Some(5), seed, jobs: 1, matrix: false };
+            let how = RunOptions { target, name, count: Some(5), seed, jobs: 1, matrix: false };
             let drawn = choose(&declared, &how).into_iter().map(|mutant| mutant.name.clone());
             drawn.collect::<BTreeSet<String>>()
         };

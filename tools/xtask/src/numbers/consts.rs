@@ -34,7 +34,7 @@ pub(super) struct Constant {
     pub(super) file: String,
     pub(super) line: usize,
     /// True if it must have a row in the registry.
-    pub(super) owed: bool,
+    pub(super) needs_row: bool,
     expression: String,
 }
 
@@ -44,7 +44,7 @@ pub(super) struct Constant {
 pub(super) struct Constants {
     by_path: BTreeMap<String, Constant>,
     /// Cache of evaluated values.
-    known: RefCell<BTreeMap<String, Result<Value, String>>>,
+    cache: RefCell<BTreeMap<String, Result<Value, String>>>,
 }
 
 impl Constants {
@@ -76,23 +76,23 @@ impl Constants {
 
     /// Evaluates a constant, or returns the reason it cannot be evaluated.
     pub(super) fn value(&self, path: &str) -> Result<Value, String> {
-        if let Some(known) = self.known.borrow().get(path) {
+        if let Some(known) = self.cache.borrow().get(path) {
             return known.clone();
         }
         let constant = self.by_path.get(path).ok_or_else(|| format!("unknown constant {path}"))?;
         // Placeholder that stops infinite recursion on a cycle.
         let circle = Err(format!("{path} is defined in terms of itself"));
-        self.known.borrow_mut().insert(path.to_owned(), circle);
+        self.cache.borrow_mut().insert(path.to_owned(), circle);
         let value = match label_of(&constant.expression) {
             Some(label) => Ok(Value::Bytes(label)),
-            None => evaluate(&constant.expression, &|name| self.seen_from(path, name)),
+            None => evaluate(&constant.expression, &|name| self.resolve_from(path, name)),
         };
-        self.known.borrow_mut().insert(path.to_owned(), value.clone());
+        self.cache.borrow_mut().insert(path.to_owned(), value.clone());
         value
     }
 
     /// Resolves `name` in the scope of the constant at `path`, and returns its value.
-    fn seen_from(&self, path: &str, name: &str) -> Option<Value> {
+    fn resolve_from(&self, path: &str, name: &str) -> Option<Value> {
         let last = name.rsplit("::").next().unwrap_or(name);
         let around = path.rsplit_once("::").map_or("", |(around, _)| around);
         let mut places: Vec<String> = vec![name.to_owned()];
@@ -140,7 +140,7 @@ impl Constants {
             };
             let expression = text[from..to].trim().to_owned();
             let line = source.line(offset);
-            self.add(path, Constant { file: file.to_owned(), line, owed, expression });
+            self.add(path, Constant { file: file.to_owned(), line, needs_row: owed, expression });
         }
         for (kind, name, body) in &blocks {
             if *kind == "enum" {
@@ -168,7 +168,7 @@ impl Constants {
                     let file = file.to_owned();
                     self.add(
                         format!("{path}::{name}"),
-                        Constant { file, line, owed: false, expression },
+                        Constant { file, line, needs_row: false, expression },
                     );
                 }
             }

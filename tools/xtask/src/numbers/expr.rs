@@ -39,7 +39,7 @@ impl fmt::Display for Value {
 pub(super) fn evaluate(text: &str, named: &dyn Fn(&str) -> Option<Value>) -> Result<Value, String> {
     let mut parser = Parser { rest: text.trim(), named };
     let value = parser.sum()?;
-    if parser.rest.is_empty() { Ok(value) } else { Err(parser.stuck()) }
+    if parser.rest.is_empty() { Ok(value) } else { Err(parser.syntax_error()) }
 }
 
 struct Parser<'a> {
@@ -51,9 +51,9 @@ impl<'a> Parser<'a> {
     fn sum(&mut self) -> Result<Value, String> {
         let mut left = self.product()?;
         loop {
-            if self.takes("+") {
+            if self.eat("+") {
                 left = join(left, self.product()?, i128::checked_add)?;
-            } else if self.takes("-") {
+            } else if self.eat("-") {
                 left = join(left, self.product()?, i128::checked_sub)?;
             } else {
                 return Ok(left);
@@ -62,12 +62,12 @@ impl<'a> Parser<'a> {
     }
 
     fn product(&mut self) -> Result<Value, String> {
-        let mut left = self.single()?;
+        let mut left = self.primary()?;
         loop {
-            if self.takes("*") {
-                left = join(left, self.single()?, i128::checked_mul)?;
-            } else if self.takes("/") {
-                left = join(left, self.single()?, i128::checked_div)?;
+            if self.eat("*") {
+                left = join(left, self.primary()?, i128::checked_mul)?;
+            } else if self.eat("/") {
+                left = join(left, self.primary()?, i128::checked_div)?;
             } else if let Some(rest) = self.rest.strip_prefix("as ") {
                 self.rest = rest;
                 self.word();
@@ -77,41 +77,41 @@ impl<'a> Parser<'a> {
         }
     }
 
-    fn single(&mut self) -> Result<Value, String> {
-        if self.takes("&") {
-            return self.single();
+    fn primary(&mut self) -> Result<Value, String> {
+        if self.eat("&") {
+            return self.primary();
         }
-        if self.takes("(") {
+        if self.eat("(") {
             let value = self.sum()?;
             return self.expect(")").map(|()| value);
         }
-        if self.takes("[") {
+        if self.eat("[") {
             return self.list();
         }
         let word = self.word();
         match word.bytes().next() {
-            None => Err(self.stuck()),
+            None => Err(self.syntax_error()),
             Some(b'0'..=b'9') => number(word).map(Value::Number),
-            Some(_) if self.takes("(") => {
+            Some(_) if self.eat("(") => {
                 let inner = self.sum()?;
                 self.expect(")")?;
                 call(word, inner)
             }
             Some(_) => {
                 let value = (self.named)(word).ok_or_else(|| format!("unknown name {word}"))?;
-                if self.takes("[") { self.element(&value) } else { Ok(value) }
+                if self.eat("[") { self.element(&value) } else { Ok(value) }
             }
         }
     }
 
     fn list(&mut self) -> Result<Value, String> {
         let mut numbers = Vec::new();
-        while !self.takes("]") {
+        while !self.eat("]") {
             match self.sum()? {
                 Value::Number(number) => numbers.push(number),
                 other => return Err(format!("unexpected {other} in a list of numbers")),
             }
-            if !self.takes(",") {
+            if !self.eat(",") {
                 self.expect("]")?;
                 break;
             }
@@ -144,7 +144,7 @@ impl<'a> Parser<'a> {
         word
     }
 
-    fn takes(&mut self, sign: &str) -> bool {
+    fn eat(&mut self, sign: &str) -> bool {
         match self.rest.strip_prefix(sign) {
             Some(rest) => {
                 self.rest = rest.trim_start();
@@ -155,10 +155,10 @@ impl<'a> Parser<'a> {
     }
 
     fn expect(&mut self, sign: &str) -> Result<(), String> {
-        if self.takes(sign) { Ok(()) } else { Err(self.stuck()) }
+        if self.eat(sign) { Ok(()) } else { Err(self.syntax_error()) }
     }
 
-    fn stuck(&self) -> String {
+    fn syntax_error(&self) -> String {
         match self.rest.lines().next() {
             Some(rest) => format!("cannot parse `{rest}`"),
             None => "unexpected end of expression".to_owned(),

@@ -11,7 +11,7 @@ use crate::rust::words;
 
 /// External names: gRPC statuses, Tor commands and an event, a Whonix variable, and a socket
 /// option.
-const OF_OTHERS: &[&str] = &[
+const EXTERNAL_NAMES: &[&str] = &[
     "ADD_ONION",
     "ALREADY_EXISTS",
     "CLOCK_SKEW",
@@ -34,7 +34,7 @@ const BRACKETS: &[(&str, char, &str)] =
     &[("REFUSED(", ')', "REFUSAL_REASON_"), ("Bye{", '}', "BYE_REASON_")];
 
 pub(super) fn check(tree: &Tree, constants: &Constants, protos: &Protos, report: &mut Report) {
-    let mut known: BTreeSet<&str> = OF_OTHERS.iter().copied().collect();
+    let mut known: BTreeSet<&str> = EXTERNAL_NAMES.iter().copied().collect();
     for (path, _) in constants.iter() {
         known.insert(path.rsplit("::").next().unwrap_or(path));
     }
@@ -53,7 +53,7 @@ pub(super) fn check(tree: &Tree, constants: &Constants, protos: &Protos, report:
             }
             for (_, word) in words(line) {
                 if is_name(word) && !known.contains(word) {
-                    report.fault(
+                    report.error(
                         path,
                         index + 1,
                         format!("{word} is not a label, code or constant; fix the name"),
@@ -65,7 +65,7 @@ pub(super) fn check(tree: &Tree, constants: &Constants, protos: &Protos, report:
                     let inside = &line[at + start.len()..];
                     let inside = &inside[..inside.find(*end).unwrap_or(inside.len())];
                     if !protos.values.contains_key(&format!("{prefix}{inside}")) {
-                        report.fault(
+                        report.error(
                             path,
                             index + 1,
                             format!("{start}{inside}{end} is not defined in proto/; fix the name"),

@@ -6,21 +6,21 @@ use super::expr::number;
 use crate::repo::Tree;
 
 /// A file and line.
-pub(super) type Place = (String, usize);
+pub(super) type SourceLocation = (String, usize);
 
 /// Enum values, fields and methods of all files.
 #[derive(Debug, Default)]
 pub(super) struct Protos {
     /// Enum values by name, with their number. Zero values are omitted.
-    pub(super) values: BTreeMap<String, (i128, Place)>,
+    pub(super) values: BTreeMap<String, (i128, SourceLocation)>,
     /// The prefix of each enum's values: `FRAME_TYPE_`.
     pub(super) prefixes: Vec<String>,
     /// Fields by message and number.
-    pub(super) fields: BTreeMap<(String, i128), (String, Place)>,
+    pub(super) fields: BTreeMap<(String, i128), (String, SourceLocation)>,
     /// All messages, including those without fields.
-    pub(super) messages: BTreeMap<String, Place>,
+    pub(super) messages: BTreeMap<String, SourceLocation>,
     /// Methods by service and name, with their streaming kind.
-    pub(super) methods: BTreeMap<(String, String), (&'static str, Place)>,
+    pub(super) methods: BTreeMap<(String, String), (&'static str, SourceLocation)>,
 }
 
 impl Protos {
@@ -73,7 +73,7 @@ impl Protos {
         }
     }
 
-    fn add_value(&mut self, words: &[&str], place: Place) {
+    fn add_value(&mut self, words: &[&str], place: SourceLocation) {
         if let [name, digits] = words
             && let Ok(value) = number(digits)
             && value != 0
@@ -82,7 +82,7 @@ impl Protos {
         }
     }
 
-    fn add_field(&mut self, message: &str, statement: &str, place: Place) {
+    fn add_field(&mut self, message: &str, statement: &str, place: SourceLocation) {
         let Some((left, right)) = statement.split_once('=') else { return };
         let name = left.split_whitespace().last().unwrap_or("");
         let digits: String = right.trim().chars().take_while(char::is_ascii_digit).collect();
@@ -91,7 +91,13 @@ impl Protos {
         }
     }
 
-    fn add_method(&mut self, service: &str, statement: &str, words: &[&str], place: Place) {
+    fn add_method(
+        &mut self,
+        service: &str,
+        statement: &str,
+        words: &[&str],
+        place: SourceLocation,
+    ) {
         let Some(("rpc", name)) = words.first().copied().zip(words.get(1)) else { return };
         let (request, response) = statement.split_once("returns").unwrap_or((statement, ""));
         let kind = match (request.contains("stream "), response.contains("stream ")) {

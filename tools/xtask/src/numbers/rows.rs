@@ -12,7 +12,7 @@ use crate::repo::Tree;
 use crate::report::Report;
 
 pub(super) fn check(tree: &Tree, constants: &Constants, protos: &Protos, report: &mut Report) {
-    let mut seen = Seen { constants, protos, named: BTreeMap::new(), report };
+    let mut seen = RowChecker { constants, protos, named: BTreeMap::new(), report };
     let mut shapes = Shapes::new(protos);
     for (path, text) in documents(tree) {
         for table in Table::all(text) {
@@ -27,11 +27,11 @@ pub(super) fn check(tree: &Tree, constants: &Constants, protos: &Protos, report:
             }
         }
     }
-    seen.check_rest();
-    shapes.check_rest(seen.report);
+    seen.check_unlisted();
+    shapes.check_unlisted(seen.report);
 }
 
-struct Seen<'a> {
+struct RowChecker<'a> {
     constants: &'a Constants,
     protos: &'a Protos,
     /// Constants that have a row, with its location.
@@ -39,7 +39,7 @@ struct Seen<'a> {
     report: &'a mut Report,
 }
 
-impl Seen<'_> {
+impl RowChecker<'_> {
     fn check_constants(&mut self, path: &str, table: &Table<'_>) {
         let mut taken: BTreeSet<String> = BTreeSet::new();
         let mut free = Vec::new();
@@ -51,13 +51,13 @@ impl Seen<'_> {
                 continue;
             }
             if let Err(text) = self.check_row(path, table, row, bare(constant)) {
-                self.report.fault(path, row.line, text);
+                self.report.error(path, row.line, text);
             }
             taken.insert(value.to_owned());
         }
         for (line, value) in free {
             if !is_none(&value) && table.heading.contains('`') && taken.contains(&value) {
-                self.report.fault(
+                self.report.error(
                     path,
                     line,
                     format!("{value} is both reserved and assigned; choose one"),
@@ -79,7 +79,7 @@ impl Seen<'_> {
         }
         let name = bare(table.cell(row, "name").unwrap_or(""));
         if let Some((number, (file, line))) = self.protos.values.get(constant) {
-            named_alike(name, constant)?;
+            check_name_matches(name, constant)?;
             let said = tables::value(table.cell(row, "value").unwrap_or(""), "")?;
             return same(&said, &Value::Number(*number), constant, file, *line);
         }
@@ -93,7 +93,7 @@ impl Seen<'_> {
             .value(constant)
             .map_err(|why| format!("{constant} ({}:{}): {why}", found.file, found.line))?;
         let said = if constant.starts_with("label::") {
-            named_alike(name, constant)?;
+            check_name_matches(name, constant)?;
             Value::Bytes(format!("tortalk/v1/{name}\0"))
         } else {
             let unit = table.cell(row, "unit").filter(|cell| !is_none(cell)).unwrap_or("");
@@ -112,17 +112,17 @@ impl Seen<'_> {
     }
 
     /// Reports items that need a row and have none.
-    fn check_rest(&mut self) {
-        for (path, constant) in self.constants.iter().filter(|(_, constant)| constant.owed) {
+    fn check_unlisted(&mut self) {
+        for (path, constant) in self.constants.iter().filter(|(_, constant)| constant.needs_row) {
             if !self.named.contains_key(path) {
                 let text = format!("{path} has no row in {REGISTRY}; add one");
-                self.report.fault(&constant.file, constant.line, text);
+                self.report.error(&constant.file, constant.line, text);
             }
         }
         for (name, (_, (file, line))) in &self.protos.values {
             if !self.named.contains_key(name) {
                 let text = format!("{name} has no row in {REGISTRY}; add one");
-                self.report.fault(file, *line, text);
+                self.report.error(file, *line, text);
             }
         }
     }
@@ -137,7 +137,7 @@ fn same(said: &Value, held: &Value, name: &str, file: &str, line: usize) -> Resu
 
 /// Checks that a name matches its constant: `sign/card` matches `label::SIGN_CARD`, and `Auth`
 /// matches `FRAME_TYPE_AUTH`.
-fn named_alike(name: &str, constant: &str) -> Result<(), String> {
+fn check_name_matches(name: &str, constant: &str) -> Result<(), String> {
     let letters = |text: &str| -> String {
         text.chars().filter(char::is_ascii_alphanumeric).collect::<String>().to_ascii_uppercase()
     };

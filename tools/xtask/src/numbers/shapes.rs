@@ -44,10 +44,10 @@ impl<'a> Shapes<'a> {
                 },
             };
             if let Some(text) = text {
-                report.fault(REGISTRY, row.line, text);
+                report.error(REGISTRY, row.line, text);
             }
             if !self.messages.insert(message.to_owned()) {
-                report.fault(REGISTRY, row.line, format!("{message} is listed twice; remove one"));
+                report.error(REGISTRY, row.line, format!("{message} is listed twice; remove one"));
             }
         }
     }
@@ -99,7 +99,7 @@ impl<'a> Shapes<'a> {
                     let text = format!(
                         "{code} is {value}, which is in a reserved range; change one of them"
                     );
-                    report.fault(REGISTRY, row.line, text);
+                    report.error(REGISTRY, row.line, text);
                 }
             }
         }
@@ -120,24 +120,24 @@ impl<'a> Shapes<'a> {
                 None => Some(format!("`{service}` has no {method}; fix the row")),
             };
             if let Some(text) = text {
-                report.fault(REGISTRY, row.line, text);
+                report.error(REGISTRY, row.line, text);
             }
             self.methods.insert(key);
         }
     }
 
     /// Reports proto items that have no row.
-    pub(super) fn check_rest(&self, report: &mut Report) {
+    pub(super) fn check_unlisted(&self, report: &mut Report) {
         for (message, (file, line)) in &self.protos.messages {
             if !self.messages.contains(message) {
                 let text = format!("{message} has no row in {REGISTRY}; add one");
-                report.fault(file, *line, text);
+                report.error(file, *line, text);
             }
         }
         for (key, (_, (file, line))) in &self.protos.methods {
             if !self.methods.contains(key) {
                 let text = format!("{}.{} has no row in {REGISTRY}; add one", key.0, key.1);
-                report.fault(file, *line, text);
+                report.error(file, *line, text);
             }
         }
     }

@@ -154,7 +154,7 @@ const FILES: [(&str, &str); 8] = [
 ];
 
 /// Returns the errors in the small tree after one change.
-fn faults(path: &str, from: &str, to: &str) -> Vec<String> {
+fn errors_after(path: &str, from: &str, to: &str) -> Vec<String> {
     let mut files = FILES.map(|(path, text)| (path, text.to_owned()));
     let file = files.iter_mut().find(|file| file.0 == path).expect("one of the files");
     assert!(file.1.contains(from), "{path} has no {from}");
@@ -167,62 +167,77 @@ fn faults(path: &str, from: &str, to: &str) -> Vec<String> {
 
 /// Asserts that a change causes exactly one error, which contains `says`.
 #[track_caller]
-fn one_fault(path: &str, from: &str, to: &str, says: &str) {
-    let found = faults(path, from, to);
+fn assert_one_error(path: &str, from: &str, to: &str, says: &str) {
+    let found = errors_after(path, from, to);
     assert!(found.len() == 1 && found[0].contains(says), "{from} -> {to}: {found:#?}");
 }
 
 #[test]
-fn nothing_is_wrong_with_what_agrees() {
-    assert_eq!(faults(REGISTRY, "", ""), Vec::<String>::new());
+fn consistent_tree_has_no_errors() {
+    assert_eq!(errors_after(REGISTRY, "", ""), Vec::<String>::new());
     // The alternative notations for a value.
     for (from, to) in [("| 64 KiB | |", "| 65,536 | bytes |"), ("| 14 | d |", "| 336 | h |")] {
-        assert_eq!(faults(REGISTRY, from, to), Vec::<String>::new());
+        assert_eq!(errors_after(REGISTRY, from, to), Vec::<String>::new());
     }
 }
 
 #[test]
 fn a_changed_value_is_found_on_either_side() {
-    one_fault(REGISTRY, "| 1,284 |", "| 1,285 |", "says 1285, but ENVELOPE_BYTES_MAX is 1284");
-    one_fault(REGISTRY, "256, 512, 1,024", "256, 512, 1,025", "says [256, 512, 1025]");
-    one_fault(REGISTRY, "| 14 | d |", "| 15 | d |", "LIFE_MAX is 1209600 s");
-    one_fault(REGISTRY, "| 14 | d |", "| 14 | h |", "LIFE_MAX");
-    one_fault(REGISTRY, "| 3,600 | s |", "| 3,601 | s |", "AGAIN_AFTER_S is 3600");
-    one_fault(REGISTRY, "| 64 KiB |", "| 64 MiB |", "WINDOW_BYTES_MAX is 65536");
-    one_fault(REGISTRY, "| 0x8001 |", "| 0x8002 |", "FRAME_TYPE_AUTH");
-    one_fault(
+    assert_one_error(
+        REGISTRY,
+        "| 1,284 |",
+        "| 1,285 |",
+        "says 1285, but ENVELOPE_BYTES_MAX is 1284",
+    );
+    assert_one_error(REGISTRY, "256, 512, 1,024", "256, 512, 1,025", "says [256, 512, 1025]");
+    assert_one_error(REGISTRY, "| 14 | d |", "| 15 | d |", "LIFE_MAX is 1209600 s");
+    assert_one_error(REGISTRY, "| 14 | d |", "| 14 | h |", "LIFE_MAX");
+    assert_one_error(REGISTRY, "| 3,600 | s |", "| 3,601 | s |", "AGAIN_AFTER_S is 3600");
+    assert_one_error(REGISTRY, "| 64 KiB |", "| 64 MiB |", "WINDOW_BYTES_MAX is 65536");
+    assert_one_error(REGISTRY, "| 0x8001 |", "| 0x8002 |", "FRAME_TYPE_AUTH");
+    assert_one_error(
         REGISTRY,
         "| AGE | 4 |".replace("AGE", "`AGE`").as_str(),
         "| `AGE` | 5 |",
         "BYE_REASON_AGE is 4",
     );
-    one_fault(REGISTRY, "| text | 1 |", "| text | 2 |", "seal::BodyType::TEXT is 1");
-    one_fault(REGISTRY, "| read | 2 |", "| read | 1 |", "seal::ReceiptKind::Read is 2");
-    one_fault(REGISTRY, "| versions | 1 |", "| versions | 1, 2 |", "SUPPORTED_VERSIONS is [1]");
-    one_fault(REGISTRY, "2 version", "2 number", "has the fields 1 identity · 2 version;");
-    one_fault(REGISTRY, "2 version", "3 version", "has the fields 1 identity · 2 version;");
-    one_fault(REGISTRY, "version | 3 |", "version | 2 |", "its last field is 2");
-    one_fault(
+    assert_one_error(REGISTRY, "| text | 1 |", "| text | 2 |", "seal::BodyType::TEXT is 1");
+    assert_one_error(REGISTRY, "| read | 2 |", "| read | 1 |", "seal::ReceiptKind::Read is 2");
+    assert_one_error(
+        REGISTRY,
+        "| versions | 1 |",
+        "| versions | 1, 2 |",
+        "SUPPORTED_VERSIONS is [1]",
+    );
+    assert_one_error(REGISTRY, "2 version", "2 number", "has the fields 1 identity · 2 version;");
+    assert_one_error(REGISTRY, "2 version", "3 version", "has the fields 1 identity · 2 version;");
+    assert_one_error(REGISTRY, "version | 3 |", "version | 2 |", "its last field is 2");
+    assert_one_error(
         REGISTRY,
         "| 0x8010 |",
         "| 0x8000 |",
         "FRAME_TYPE_AUTH is 32769, which is in a reserved",
     );
-    one_fault(
+    assert_one_error(
         REGISTRY,
         "| 2 | 9 |",
         "| 1 | 9 |",
         "seal::BodyType::TEXT is 1, which is in a reserved",
     );
-    one_fault(REGISTRY, "both ways", "unary", "Sync is both ways");
-    one_fault("crates/model/src/limits/relay.rs", "7 * ", "8 * ", "relay::KEPT is 1900800 s");
-    one_fault("crates/model/src/hash.rs", "v1/seal", "v1/seals", "label::SEAL");
-    one_fault("proto/tortalk/v1/link.proto", "AGE = 4", "AGE = 5", "BYE_REASON_AGE is 5");
+    assert_one_error(REGISTRY, "both ways", "unary", "Sync is both ways");
+    assert_one_error(
+        "crates/model/src/limits/relay.rs",
+        "7 * ",
+        "8 * ",
+        "relay::KEPT is 1900800 s",
+    );
+    assert_one_error("crates/model/src/hash.rs", "v1/seal", "v1/seals", "label::SEAL");
+    assert_one_error("proto/tortalk/v1/link.proto", "AGE = 4", "AGE = 5", "BYE_REASON_AGE is 5");
 }
 
 #[test]
 fn a_missing_row_is_found() {
-    let no_row = |row: &str, says: &str| one_fault(REGISTRY, row, "", says);
+    let no_row = |row: &str, says: &str| assert_one_error(REGISTRY, row, "", says);
     no_row(
         "| ext | 256 | bytes | `EXT_BYTES_MAX` | ENV-01 |\n",
         "limits.rs:2: EXT_BYTES_MAX has no",
@@ -233,14 +248,14 @@ fn a_missing_row_is_found() {
     no_row("| text | 1 | `seal::BodyType::TEXT` |\n", "seal::BodyType::TEXT has no row");
     no_row("| Auth | 1 identity · 2 version | 3 |\n", "link.proto:10: Auth has no row");
     no_row("| Empty | – | 1 |\n", "Empty has no row");
-    one_fault(REGISTRY, "1 proof", "–", "Step has the fields 1 proof");
+    assert_one_error(REGISTRY, "1 proof", "–", "Step has the fields 1 proof");
     no_row("| `Sync` | both ways |\n", "RelayService.Sync has no row");
 }
 
 #[test]
 fn a_row_too_many_is_found() {
     let after = |row: &str, more: &str, says: &str| {
-        one_fault(REGISTRY, row, &format!("{row}{more}"), says);
+        assert_one_error(REGISTRY, row, &format!("{row}{more}"), says);
     };
     let ext = "| ext | 256 | bytes | `EXT_BYTES_MAX` | ENV-01 |\n";
     after(ext, "| tail | 1 | bytes | `TAIL_MAX` | |\n", "TAIL_MAX is not a constant in the code");
@@ -261,25 +276,35 @@ fn a_row_too_many_is_found() {
 
 #[test]
 fn a_name_and_its_constant_go_together() {
-    one_fault(
+    assert_one_error(
         REGISTRY,
         "| `Auth` |",
         "| `Hello` |",
         "`Hello` and FRAME_TYPE_AUTH are different names",
     );
-    one_fault(REGISTRY, "| `AGE` |", "| `DATE` |", "are different names");
+    assert_one_error(REGISTRY, "| `AGE` |", "| `DATE` |", "are different names");
 }
 
 #[test]
-fn what_the_text_names_is_known() {
+fn names_in_the_text_must_be_known() {
     let gossip = "spec/gossip.md";
-    one_fault(gossip, "`SIGN_CARD`", "`SIGN_CARDS`", "gossip.md:1: SIGN_CARDS is not a label");
-    one_fault(gossip, "Bye{AGE}", "Bye{DATE}", "Bye{DATE} is not defined in proto/");
+    assert_one_error(
+        gossip,
+        "`SIGN_CARD`",
+        "`SIGN_CARDS`",
+        "gossip.md:1: SIGN_CARDS is not a label",
+    );
+    assert_one_error(gossip, "Bye{AGE}", "Bye{DATE}", "Bye{DATE} is not defined in proto/");
 }
 
 #[test]
-fn what_cannot_be_read_is_said() {
-    one_fault(REGISTRY, "| 14 | d |", "| 14 | moons |", "unknown unit `moons`");
-    one_fault(REGISTRY, "| 1,284 |", "| 12,84 |", "`12,84` is not a number");
-    one_fault("crates/model/src/limits.rs", "3_600", "hours(1)", "unsupported call hours(1)");
+fn unparsable_values_are_reported() {
+    assert_one_error(REGISTRY, "| 14 | d |", "| 14 | moons |", "unknown unit `moons`");
+    assert_one_error(REGISTRY, "| 1,284 |", "| 12,84 |", "`12,84` is not a number");
+    assert_one_error(
+        "crates/model/src/limits.rs",
+        "3_600",
+        "hours(1)",
+        "unsupported call hours(1)",
+    );
 }

@@ -6,7 +6,7 @@ use std::process::Command;
 use super::licences::Libraries;
 use super::programs::{NAMES, Programs};
 use super::staging::{Kind, Staging};
-use super::{Release, manual, said};
+use super::{Release, command_output, manual};
 use crate::report::Outcome;
 
 /// Builds `tortalk-VERSION-ARCHITECTURE.tar.gz`.
@@ -44,6 +44,6 @@ pub(super) fn make(
         &format!("--mtime=@{}", release.epoch),
         &format!("--use-compress-program=gzip -{} -n", release.level),
     ]);
-    said(tar.arg("--file").arg(&file).arg(&folder))?;
+    command_output(tar.arg("--file").arg(&file).arg(&folder))?;
     Ok(file)
 }

@@ -4,19 +4,19 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use super::{Release, at, said};
+use super::{Release, at, command_output};
 use crate::report::Outcome;
 
 /// Runs `packaging/check/NAME` for each name, with its files. Returns true if all pass.
 pub(super) fn run(checks: &[(&str, Vec<PathBuf>)], release: &Release) -> Outcome<bool> {
-    if said(Command::new("id").arg("-u"))? != "0" {
+    if command_output(Command::new("id").arg("-u"))? != "0" {
         return Err("--check needs root, because it mounts a clean system".to_owned());
     }
     let clean = clean_system(&release.out)?;
     let mut all_work = true;
     for (name, files) in checks {
         println!("\n{name}");
-        let works = lint(files)? && works(name, files, &clean, release)?;
+        let works = lint(files)? && check_package(name, files, &clean, release)?;
         println!("{name}: {}", if works { "works" } else { "FAILED" });
         all_work &= works;
     }
@@ -35,7 +35,7 @@ fn lint(files: &[PathBuf]) -> Outcome<bool> {
     succeeds(lintian.args(packages))
 }
 
-fn works(name: &str, files: &[PathBuf], clean: &Path, release: &Release) -> Outcome<bool> {
+fn check_package(name: &str, files: &[PathBuf], clean: &Path, release: &Release) -> Outcome<bool> {
     let scratch = tempfile::Builder::new().prefix("check-").tempdir_in(&release.out);
     let scratch = scratch.map_err(|error| at(&release.out, &error))?;
     let scripts = release.root.join("packaging/check");
@@ -63,7 +63,7 @@ fn clean_system(out: &Path) -> Outcome<PathBuf> {
     if begun.exists() {
         fs::remove_dir_all(&begun).map_err(|error| at(&begun, &error))?;
     }
-    said(Command::new("debootstrap").args(["--variant=minbase", version]).arg(&begun))?;
+    command_output(Command::new("debootstrap").args(["--variant=minbase", version]).arg(&begun))?;
     fs::rename(&begun, &clean).map_err(|error| at(&clean, &error))?;
     Ok(clean)
 }

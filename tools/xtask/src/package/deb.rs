@@ -7,7 +7,7 @@ use std::process::Command;
 use super::licences::{self, Libraries};
 use super::programs::Programs;
 use super::staging::{Kind, Staging, files};
-use super::{Release, at, manual, said};
+use super::{Release, at, command_output, manual};
 use crate::report::Outcome;
 
 /// A package. The files in `packaging/NAME/` are included unchanged, at the same paths.
@@ -72,7 +72,7 @@ pub(super) fn make(
     let text = text.replace("{libraries}", &licences::as_field(&notices));
     staging.write(&format!("{documents}/copyright"), text.as_bytes(), Kind::Data)?;
     staging.write_gz(&format!("{documents}/changelog.gz"), &changelog(name, release)?)?;
-    describe(&staging, package, programs, release)?;
+    write_control_files(&staging, package, programs, release)?;
 
     let file = format!("{name}_{}_{}.deb", release.version, release.architecture);
     let file = release.out.join(file);
@@ -81,7 +81,7 @@ pub(super) fn make(
     // Use xz: not every target system can unpack the default format of other distributions.
     build.args(["-Zxz", &format!("-z{}", release.level), "--root-owner-group", "--build"]);
     build.arg(staging.path()).arg(&file);
-    said(&mut build)?;
+    command_output(&mut build)?;
     Ok(file)
 }
 
@@ -105,7 +105,8 @@ fn desktop_files(staging: &Staging, root: &Path) -> Outcome<()> {
 
 fn completions(staging: &Staging, programs: &Programs) -> Outcome<()> {
     for (shell, path) in SHELLS {
-        let text = said(Command::new(programs.path("tortalk")).args(["completions", shell]))?;
+        let text =
+            command_output(Command::new(programs.path("tortalk")).args(["completions", shell]))?;
         staging.write(path, (text + "\n").as_bytes(), Kind::Data)?;
     }
     Ok(())
@@ -121,7 +122,7 @@ fn changelog(name: &str, release: &Release) -> Outcome<String> {
 }
 
 /// Writes the dpkg control files for everything staged so far.
-fn describe(
+fn write_control_files(
     staging: &Staging,
     package: &Package,
     programs: &Programs,
@@ -157,6 +158,6 @@ fn describe(
     if !settings.is_empty() {
         staging.write("DEBIAN/conffiles", settings.as_bytes(), Kind::Data)?;
     }
-    let sums = said(Command::new("md5sum").current_dir(staging.path()).args(&paths))?;
+    let sums = command_output(Command::new("md5sum").current_dir(staging.path()).args(&paths))?;
     staging.write("DEBIAN/md5sums", (sums + "\n").as_bytes(), Kind::Data)
 }

@@ -52,7 +52,7 @@ impl Libraries {
     ///
     /// If a library's licence requires a text that cannot be found.
     pub(super) fn notices(&self, packages: &[&str]) -> Outcome<String> {
-        let libraries = self.tree.below(packages)?.into_iter().map(texts::library);
+        let libraries = self.tree.dependencies_of(packages)?.into_iter().map(texts::library);
         let libraries = libraries.collect::<Outcome<Vec<_>>>()?;
         let has_window = packages.contains(&"tortalk-desktop");
         let fonts = self.fonts.iter().filter(|_| has_window);
@@ -114,7 +114,7 @@ mod tests {
     }
 
     #[test]
-    fn the_same_text_stands_once() {
+    fn identical_texts_are_merged() {
         let (b, a) = (library("b 1", "be kind\n to all"), library("a 2", "be kind to all"));
         let all = join(&[&b, &a]);
         assert_eq!(all.matches("kind").count(), 1);

@@ -5,18 +5,18 @@ use std::path::Path;
 use std::process::Command;
 
 use super::programs::NAMES;
-use super::{Release, at, said};
+use super::{Release, at, command_output};
 use crate::report::Outcome;
 
 /// Wide enough to keep each paragraph on one line; `man` wraps them for the reader.
 const COLUMNS: &str = "1000";
 
 /// Boilerplate in each command's help: a heading, and the only option of many commands.
-const EVERY: &str = "Global options";
+const GLOBAL_OPTIONS_HEADING: &str = "Global options";
 const HELP: &str = "-h, --help  Print help";
 
 /// Indentation from which a line continues the description of a term.
-const DEEP: usize = 8;
+const CONTINUATION_INDENT: usize = 8;
 
 /// A help section: its heading and text. The first section has no heading.
 type Part<'a> = (&'a str, String);
@@ -43,7 +43,7 @@ pub(super) fn page(program: &Path, name: &str, release: &Release) -> Outcome<Str
 /// Returns the help text, unaffected by the builder's colours or environment.
 fn help(program: &Path, command: &[&str]) -> Outcome<String> {
     let mut program = Command::new(program);
-    said(program.env_clear().env("COLUMNS", COLUMNS).args(command).arg("--help"))
+    command_output(program.env_clear().env("COLUMNS", COLUMNS).args(command).arg("--help"))
 }
 
 fn parts(help: &str) -> Vec<Part<'_>> {
@@ -81,7 +81,7 @@ fn head(name: &str, parts: &[Part<'_>]) -> String {
             "Exit codes" => "EXIT STATUS".to_owned(),
             other => other.to_uppercase(),
         };
-        page += &format!(".SH {title}\n{}", set(heading, text));
+        page += &format!(".SH {title}\n{}", to_roff(heading, text));
     }
     page
 }
@@ -92,13 +92,13 @@ fn command(page: &mut String, program: &Path, path: &[&str]) -> Outcome<()> {
     let parts = parts(&help);
     *page += &format!(".SH {}\n", escape(&path.join(" ").to_uppercase()));
     for (heading, text) in &parts {
-        if *heading == EVERY || text.trim() == HELP {
+        if *heading == GLOBAL_OPTIONS_HEADING || text.trim() == HELP {
             continue;
         }
         if !heading.is_empty() {
             *page += &format!(".SS {heading}\n");
         }
-        *page += &set(heading, text);
+        *page += &to_roff(heading, text);
     }
     for name in commands(&parts) {
         command(page, program, &[path, &[name]].concat())?;
@@ -115,7 +115,7 @@ fn commands<'a>(parts: &'a [Part<'_>]) -> impl Iterator<Item = &'a str> {
 }
 
 /// Converts help text to roff paragraphs and tagged paragraphs.
-fn set(heading: &str, text: &str) -> String {
+fn to_roff(heading: &str, text: &str) -> String {
     if heading == "Examples" {
         let lines: String = text.lines().map(|line| escape(line) + "\n").collect();
         return format!(".nf\n{lines}.fi\n");
@@ -130,7 +130,7 @@ fn set(heading: &str, text: &str) -> String {
             _ if words.is_empty() => String::new(),
             0 if is_apart => format!(".PP\n{}\n", escape(words)),
             0 => format!("{}\n", escape(words)),
-            DEEP.. => format!(".br\n{}\n", escape(words)),
+            CONTINUATION_INDENT.. => format!(".br\n{}\n", escape(words)),
             _ if means.is_empty() => format!(".TP\n.B {}\n", escape(term)),
             _ => format!(".TP\n.B {}\n{}\n", escape(term), escape(means.trim_start())),
         };
@@ -193,11 +193,11 @@ mod tests {
 
     #[test]
     fn examples_keep_their_lines() {
-        assert_eq!(set("Examples", "  a    b\n  c"), ".nf\n  a    b\n  c\n.fi\n");
+        assert_eq!(to_roff("Examples", "  a    b\n  c"), ".nf\n  a    b\n  c\n.fi\n");
     }
 
     #[test]
-    fn text_gives_no_orders() {
+    fn roff_requests_are_escaped() {
         assert_eq!(escape(".SH a\\b"), "\\&.SH a\\eb");
         assert_eq!(escape("'  --wait `~`"), "\\(aq  \\-\\-wait \\(ga\\(ti\\(ga");
     }

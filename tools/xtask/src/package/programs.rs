@@ -4,7 +4,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use super::{Release, at, megabytes, said, staging};
+use super::{Release, at, command_output, megabytes, staging};
 use crate::repo;
 use crate::report::Outcome;
 
@@ -54,13 +54,13 @@ pub(super) fn split(built: &Path, release: &Release) -> Outcome<Programs> {
 
 fn split_one(program: &Path, debug: &Path) -> Outcome<()> {
     let mut keep = Command::new("objcopy");
-    said(keep.arg("--only-keep-debug").arg(program).arg(debug))?;
+    command_output(keep.arg("--only-keep-debug").arg(program).arg(debug))?;
     // The debug file is data, although it was copied from an executable.
     staging::set_mode(debug, 0o644)?;
-    said(Command::new("strip").arg("--strip-all").arg(program))?;
+    command_output(Command::new("strip").arg("--strip-all").arg(program))?;
     // A debugger finds the file by this name and verifies it by checksum.
     let link = format!("--add-gnu-debuglink={}", debug.display());
-    said(Command::new("objcopy").arg(link).arg(program))?;
+    command_output(Command::new("objcopy").arg(link).arg(program))?;
     Ok(())
 }
 
@@ -73,7 +73,7 @@ impl Programs {
     pub(super) fn c_library(&self, names: &[&str]) -> Outcome<String> {
         let mut newest = (0, 0);
         for name in names {
-            let headers = said(Command::new("objdump").arg("-p").arg(self.path(name)))?;
+            let headers = command_output(Command::new("objdump").arg("-p").arg(self.path(name)))?;
             newest = newest.max(newest_glibc(&headers));
         }
         match newest {
@@ -111,7 +111,8 @@ mod tests {
         let (source, program) = (folder.path().join("a.rs"), folder.path().join("a"));
         fs::write(&source, "fn main() { println!(\"runs\") }").expect("written");
         let mut rustc = Command::new("rustc");
-        said(rustc.arg("-Cdebuginfo=2").arg(&source).arg("-o").arg(&program)).expect("it builds");
+        command_output(rustc.arg("-Cdebuginfo=2").arg(&source).arg("-o").arg(&program))
+            .expect("it builds");
         let before = fs::metadata(&program).expect("is there").len();
         let debug = folder.path().join("a.debug");
 
@@ -119,9 +120,9 @@ mod tests {
 
         let after = fs::metadata(&program).expect("is there").len();
         assert!(after * 3 < before, "{after} of {before} bytes are left");
-        assert_eq!(said(&mut Command::new(&program)).as_deref(), Ok("runs"));
+        assert_eq!(command_output(&mut Command::new(&program)).as_deref(), Ok("runs"));
         let sections = |path: &Path| {
-            said(Command::new("objdump").arg("-h").arg(path)).expect("objdump reads it")
+            command_output(Command::new("objdump").arg("-h").arg(path)).expect("objdump reads it")
         };
         assert!(sections(&debug).contains(".debug_line"));
         assert!(!sections(&program).contains(".debug_line"));

@@ -35,7 +35,7 @@ impl Staging {
     }
 
     pub(super) fn write(&self, path: &str, bytes: &[u8], kind: Kind) -> Outcome<()> {
-        let target = self.make_way(path)?;
+        let target = self.create_parents(path)?;
         fs::write(&target, bytes).map_err(|error| at(&target, &error))?;
         set_mode(&target, if kind == Kind::Program { 0o755 } else { 0o644 })
     }
@@ -77,7 +77,7 @@ impl Staging {
     }
 
     /// Creates a staged file's parent directories and returns its path.
-    fn make_way(&self, path: &str) -> Outcome<PathBuf> {
+    fn create_parents(&self, path: &str) -> Outcome<PathBuf> {
         let target = self.path().join(path);
         let mut folder = self.path().to_owned();
         for part in Path::new(path).parent().into_iter().flat_map(Path::components) {

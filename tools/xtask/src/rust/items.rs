@@ -135,14 +135,14 @@ pub(super) fn imports(code: &str) -> Vec<(usize, String)> {
         .filter_map(|(offset, _)| {
             let start = offset + "use".len();
             let end = start + code[start..].find(';')?;
-            Some((offset, write_out(&code[start..end])))
+            Some((offset, expand_import(&code[start..end])))
         })
         .flat_map(|(offset, paths)| paths.into_iter().map(move |path| (offset, path)))
         .collect()
 }
 
 /// Expands the groups of one import.
-fn write_out(tree: &str) -> Vec<String> {
+fn expand_import(tree: &str) -> Vec<String> {
     let tree = tree.trim();
     let Some(open) = tree.find('{') else {
         let path = tree.split(" as ").next().unwrap_or(tree);
@@ -168,7 +168,7 @@ fn write_out(tree: &str) -> Vec<String> {
     parts
         .into_iter()
         .filter(|part| part.bytes().any(is_word))
-        .flat_map(write_out)
+        .flat_map(expand_import)
         .map(|path| format!("{prefix}{path}"))
         .collect()
 }

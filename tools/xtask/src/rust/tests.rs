@@ -62,7 +62,7 @@ fn tests_are_told_from_other_functions() {
 }
 
 #[test]
-fn imports_are_written_out() {
+fn import_groups_are_expanded() {
     let source = Source::new(
         "use std::{fs, io::{self, Read as R}, time::Instant,};\nuse a::b as c; // use d;\n",
     );
@@ -71,7 +71,7 @@ fn imports_are_written_out() {
 }
 
 #[test]
-fn test_files_are_known_by_their_place() {
+fn test_files_are_recognised_by_path() {
     assert!(is_test_path("crates/mesh/tests/scenario.rs"));
     assert!(is_test_path("crates/mesh/src/node/tests.rs"));
     assert!(is_test_path("crates/mesh/src/node/tests/a.rs"));

@@ -26,7 +26,7 @@ pub(super) fn check(tree: &Tree, report: &mut Report) {
             for (offset, _) in source.code.match_indices("Frame::") {
                 let in_tests = tests.iter().any(|region| region.contains(&offset));
                 if !in_tests && is_pattern(&source.code, offset) {
-                    report.fault(
+                    report.error(
                         path,
                         source.line(offset),
                         "matches on a frame type; let link or mesh do it and return an event",

@@ -27,10 +27,10 @@ pub(super) fn check(tree: &Tree, report: &mut Report) {
     for (path, text) in tree.crate_files(".rs").filter(|(_, text)| text.contains("fuzzing")) {
         let source = Source::new(text);
         for (offset, _) in source.words().filter(|(_, word)| *word == "fuzzing") {
-            if asks(&source, offset) && !FILES.contains(&path) {
+            if is_in_cfg(&source, offset) && !FILES.contains(&path) {
                 let text =
                     "`cfg(fuzzing)` is not allowed in this file; see FILES in tidy/fuzzing.rs";
-                report.fault(path, source.line(offset), text);
+                report.error(path, source.line(offset), text);
             }
         }
     }
@@ -41,7 +41,7 @@ pub(super) fn check(tree: &Tree, report: &mut Report) {
                 && text.matches("mod fuzzing;").count() == 1
         });
         if !behind || !FILES.contains(&library.as_str()) {
-            report.fault(
+            report.error(
                 path,
                 1,
                 "this module is in every build; put #[cfg(fuzzing)] before its `mod`",
@@ -52,13 +52,13 @@ pub(super) fn check(tree: &Tree, report: &mut Report) {
         let lines = text.lines().count();
         if lines > TARGET_LINES {
             let text = format!("{lines} lines, more than {TARGET_LINES}; move it to fuzz/src");
-            report.fault(path, 0, text);
+            report.error(path, 0, text);
         }
     }
 }
 
 /// Returns true if a word is inside `cfg(…)`, `cfg!(…)` or `cfg_attr(…)`.
-fn asks(source: &Source<'_>, offset: usize) -> bool {
+fn is_in_cfg(source: &Source<'_>, offset: usize) -> bool {
     let line_start = source.code[..offset].rfind('\n').map_or(0, |at| at + 1);
     source.code[line_start..offset].contains("cfg")
 }

@@ -22,7 +22,15 @@ struct Layers {
 const CRATES: &[Layers] = &[
     Layers {
         folder: "crates/mesh/src/",
-        parts: &["people", "links", "relays", "carrying", "messages", "relations", "incoming"],
+        parts: &[
+            "contact_book",
+            "links",
+            "relays",
+            "carrying",
+            "messages",
+            "contact_flow",
+            "incoming",
+        ],
         joining: &["lib", "mesh", "compat"],
         shared: Some("Mesh"),
     },
@@ -34,14 +42,14 @@ const CRATES: &[Layers] = &[
     },
     Layers {
         folder: "crates/desktop/src/",
-        parts: &["state", "backend", "window", "machine", "app", "shell", "start"],
+        parts: &["state", "backend", "window", "platform", "app", "shell", "start"],
         joining: &["lib", "main"],
         shared: None,
     },
     Layers {
         folder: "crates/desktop/src/window/",
-        parts: &["people", "settings", "talk", "side", "quick"],
-        joining: &["access"],
+        parts: &["people", "settings", "chat", "sidebar", "quick"],
+        joining: &["accessibility"],
         shared: None,
     },
     Layers {
@@ -82,12 +90,12 @@ impl Layers {
         let inner = self.folder.split_once("/src/").map_or("", |(_, inner)| inner);
         let root = format!("crate::{}", inner.replace('/', "::"));
         for File { path, module, source } in files {
-            for (line, part) in named_from_the_root(source, &root, module.len()) {
+            for (line, part) in root_items_used(source, &root, module.len()) {
                 // The shared type is imported from the module that combines the layers.
                 if self.parts.contains(&&*part) && self.height(&part) > self.height(module[0]) {
                     let why =
                         format!("{part} is in a higher layer; move the shared code below both");
-                    report.fault(path, line, why);
+                    report.error(path, line, why);
                 }
             }
         }
@@ -112,7 +120,7 @@ impl Layers {
                         "{member} belongs to {part}, which is in a higher layer; return the data \
                          that it needs"
                     );
-                    report.fault(path, source.line(at), why);
+                    report.error(path, source.line(at), why);
                 }
             }
         }
@@ -150,7 +158,7 @@ fn members_used<'a>(source: &'a Source<'_>, name: &str) -> Vec<(usize, &'a str)>
 
 /// Returns the crate-root items that a file uses outside its tests, with their lines. The file is
 /// `depth` modules below the root.
-fn named_from_the_root(source: &Source<'_>, root: &str, depth: usize) -> BTreeSet<(usize, String)> {
+fn root_items_used(source: &Source<'_>, root: &str, depth: usize) -> BTreeSet<(usize, String)> {
     let (imports, tests) = (source.imports(), source.test_regions());
     let roots = [root.to_owned(), "super::".repeat(depth)];
     let imported = imports.iter().map(|(at, path)| (*at, path.as_str()));

@@ -5,7 +5,7 @@ use crate::repo::Tree;
 use crate::report::Report;
 
 /// Pre-approved libraries that need no stated reason.
-const AGREED: &[&str] = &[
+const PRE_APPROVED: &[&str] = &[
     "tokio",
     "prost",
     "prost-build",
@@ -28,7 +28,7 @@ pub(super) fn check(tree: &Tree, report: &mut Report) {
     for (path, text) in tree.matching("", "Cargo.lock") {
         for (index, line) in text.lines().enumerate() {
             if line.starts_with("source = ") && line != LOCK_SOURCE {
-                report.fault(
+                report.error(
                     path,
                     index + 1,
                     "this package is not from the default registry; use a published one",
@@ -54,10 +54,10 @@ fn check_reasons(path: &str, section: &str, tree: &Tree, report: &mut Report) {
         }
         // Versions and features contain no '#', so the first one starts a comment.
         let reason = rest.split_once('#').map_or("", |(_, reason)| reason.trim());
-        if !AGREED.contains(&name) && reason.len() < 8 {
+        if !PRE_APPROVED.contains(&name) && reason.len() < 8 {
             let text =
                 format!("{name} has no reason; add a comment on its line that says what it is for");
-            report.fault(path, index + 1, text);
+            report.error(path, index + 1, text);
         }
     }
 }

@@ -20,7 +20,7 @@ pub(super) fn check(tree: &Tree, report: &mut Report) {
                 } else {
                     continue;
                 };
-                report.fault(path, source.line(at), why);
+                report.error(path, source.line(at), why);
             }
         }
     }

@@ -18,7 +18,7 @@ pub(super) fn check(tree: &Tree, report: &mut Report) {
             let source = Source::new(text);
             let code: String = source.code.split_whitespace().collect();
             if !code.contains("#![forbid(unsafe_code)]") {
-                report.fault(&path, 1, "no #![forbid(unsafe_code)]; add it to the crate's root");
+                report.error(&path, 1, "no #![forbid(unsafe_code)]; add it to the crate's root");
             }
             if path == library {
                 check_library(&path, &source, &code, report);
@@ -31,7 +31,7 @@ pub(super) fn check(tree: &Tree, report: &mut Report) {
 
 fn check_library(path: &str, source: &Source<'_>, code: &str, report: &mut Report) {
     if !code.contains("#![deny(missing_docs)]") {
-        report.fault(path, 1, "no #![deny(missing_docs)]; add it to the library's root");
+        report.error(path, 1, "no #![deny(missing_docs)]; add it to the library's root");
     }
     let doc: String = source
         .comments
@@ -40,7 +40,7 @@ fn check_library(path: &str, source: &Source<'_>, code: &str, report: &mut Repor
         .map(|line| format!("{} ", line.trim_start_matches("//!")))
         .collect();
     if !doc.split(|c: char| !c.is_alphanumeric()).any(|word| word == "never") {
-        report.fault(
+        report.error(
             path,
             1,
             "the crate's doc comment does not say what it never does; add that sentence",
@@ -55,7 +55,7 @@ fn check_lints(tree: &Tree, name: &str, folder: &str, report: &mut Report) {
     let inherits = text.contains("[lints]\nworkspace = true");
     if !inherits {
         let kind = if SANS_IO.contains(&name) { "sans-IO crate" } else { "crate" };
-        report.fault(&path, 0, format!("{kind} without [lints] workspace = true; add it"));
+        report.error(&path, 0, format!("{kind} without [lints] workspace = true; add it"));
     }
 }
 
@@ -77,7 +77,7 @@ fn check_examples(tree: &Tree, folder: &str, report: &mut Report) {
         for (number, _) in fences.step_by(2).filter(|(_, language)| *language != "text") {
             let why =
                 format!("this example is never run; remove `doctest = false` from {manifest}");
-            report.fault(path, number, why);
+            report.error(path, number, why);
         }
     }
 }

@@ -57,11 +57,11 @@ pub(super) fn check(tree: &Tree, report: &mut Report) {
         let path = format!("crates/{name}/clippy.toml");
         let text = tree.text(&path).unwrap_or("");
         for entry in CLIPPY_ENTRIES.iter().filter(|entry| !text.contains(*entry)) {
-            report.fault(&path, 0, format!("does not list {entry}; sans-IO crates must forbid it"));
+            report.error(&path, 0, format!("does not list {entry}; sans-IO crates must forbid it"));
         }
         if Some(text) != first {
             let first = SANS_IO[0];
-            report.fault(&path, 0, format!("differs from crates/{first}/clippy.toml; copy it"));
+            report.error(&path, 0, format!("differs from crates/{first}/clippy.toml; copy it"));
         }
     }
 }
@@ -71,7 +71,7 @@ fn scan(path: &str, source: &Source<'_>, report: &mut Report) {
     let mut fault = |offset: usize, what: &str, remedy: &str| {
         if !tests.iter().any(|region| region.contains(&offset)) {
             let text = format!("`{what}` in a sans-IO crate; {remedy}");
-            report.fault(path, source.line(offset), text);
+            report.error(path, source.line(offset), text);
         }
     };
     for (offset, word) in source.words() {

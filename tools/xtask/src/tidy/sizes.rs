@@ -16,7 +16,7 @@ pub(super) fn check(tree: &Tree, report: &mut Report) {
         let lines = text.lines().count();
         if lines > RUST_LINES.1 {
             let text = format!("{lines} lines, more than {}; split the file", RUST_LINES.1);
-            report.fault(path, 0, text);
+            report.error(path, 0, text);
         } else if lines > RUST_LINES.0 {
             long.push(format!("{path} ({lines})"));
         }
@@ -24,7 +24,7 @@ pub(super) fn check(tree: &Tree, report: &mut Report) {
             let columns = line.chars().count();
             if columns > RUST_COLUMNS {
                 let text = format!("{columns} columns, more than {RUST_COLUMNS}; break the line");
-                report.fault(path, index + 1, text);
+                report.error(path, index + 1, text);
             }
         }
     }
@@ -34,7 +34,7 @@ pub(super) fn check(tree: &Tree, report: &mut Report) {
     for (path, bytes) in tree.sizes() {
         if bytes > FILE_BYTES_MAX {
             let text = format!("{bytes} bytes, more than {FILE_BYTES_MAX}; keep it out of git");
-            report.fault(path, 0, text);
+            report.error(path, 0, text);
         }
     }
 }

@@ -4,77 +4,80 @@ use super::*;
 
 type Rule = fn(&Tree, &mut Report);
 
-fn faults(rule: Rule, files: &[(&str, &str)]) -> Vec<String> {
+fn errors_of(rule: Rule, files: &[(&str, &str)]) -> Vec<String> {
     let mut report = Report::default();
     rule(&Tree::of(files), &mut report);
     report.lines()
 }
 
-fn clean(rule: Rule, files: &[(&str, &str)]) {
-    assert_eq!(faults(rule, files), [] as [String; 0]);
+fn assert_clean(rule: Rule, files: &[(&str, &str)]) {
+    assert_eq!(errors_of(rule, files), [] as [String; 0]);
 }
 
 /// Asserts exactly one error, at `place` and mentioning `names`.
-fn one(rule: Rule, files: &[(&str, &str)], place: &str, names: &str) {
-    let found = faults(rule, files);
+fn assert_one_error(rule: Rule, files: &[(&str, &str)], place: &str, names: &str) {
+    let found = errors_of(rule, files);
     assert_eq!(found.len(), 1, "{found:#?}");
     assert!(found[0].starts_with(place) && found[0].contains(names), "{found:#?}");
     assert!(found[0].contains("; "), "says what to do: {found:#?}");
 }
 
 #[test]
-fn arrows_follow_the_table() {
+fn crate_dependencies_follow_the_table() {
     let at = "crates/keys/Cargo.toml";
-    clean(arrows::check, &[(at, "[dependencies]\ntortalk-model.workspace = true\n")]);
-    clean(arrows::check, &[(at, "[dev-dependencies]\ntortalk-testkit.workspace = true\n")]);
-    clean(
-        arrows::check,
+    assert_clean(crate_graph::check, &[(at, "[dependencies]\ntortalk-model.workspace = true\n")]);
+    assert_clean(
+        crate_graph::check,
+        &[(at, "[dev-dependencies]\ntortalk-testkit.workspace = true\n")],
+    );
+    assert_clean(
+        crate_graph::check,
         &[("crates/mesh/Cargo.toml", "[dev-dependencies]\ntortalk-store.workspace = true\n")],
     );
-    one(
-        arrows::check,
+    assert_one_error(
+        crate_graph::check,
         &[(at, "[dependencies]\ntortalk-model.workspace = true\ntortalk-seal.workspace = true\n")],
         "crates/keys/Cargo.toml:3: ",
         "keys may not depend on seal",
     );
-    one(
-        arrows::check,
+    assert_one_error(
+        crate_graph::check,
         &[("crates/mesh/Cargo.toml", "[dependencies]\ntortalk-store.workspace = true\n")],
         "crates/mesh/Cargo.toml:2: ",
         "mesh may not depend on store",
     );
-    one(
-        arrows::check,
+    assert_one_error(
+        crate_graph::check,
         &[(at, "[dependencies]\nalias = { package = \"tortalk-node\", path = \"../node\" }\n")],
         "crates/keys/Cargo.toml:2: ",
         "keys may not depend on node",
     );
-    one(
-        arrows::check,
+    assert_one_error(
+        crate_graph::check,
         &[(at, "[target.'cfg(unix)'.dependencies]\ntortalk-wire = { workspace = true }\n")],
         "crates/keys/Cargo.toml:2: ",
         "keys may not depend on wire",
     );
-    one(
-        arrows::check,
+    assert_one_error(
+        crate_graph::check,
         &[("crates/cli/Cargo.toml", "[dev-dependencies]\ntortalk-mesh.workspace = true\n")],
         "crates/cli/Cargo.toml:2: ",
         "cli may not depend on mesh",
     );
-    one(
-        arrows::check,
+    assert_one_error(
+        crate_graph::check,
         &[("crates/new/Cargo.toml", "")],
         "crates/new/Cargo.toml:1: ",
         "no list of allowed dependencies",
     );
-    one(
-        arrows::check,
+    assert_one_error(
+        crate_graph::check,
         &[(at, "[dependencies\n")],
         "crates/keys/Cargo.toml:1: ",
         "fix the manifest",
     );
-    one(
-        arrows::check,
+    assert_one_error(
+        crate_graph::check,
         &[("conformance/Cargo.toml", "[dependencies]\ntortalk-model = { path = \"..\" }\n")],
         "conformance/Cargo.toml:2: ",
         "must not use any crate",
@@ -84,22 +87,22 @@ fn arrows_follow_the_table() {
 #[test]
 fn libraries_follow_their_tables() {
     let mesh = "crates/mesh/Cargo.toml";
-    clean(arrows::check, &[(mesh, "[dependencies]\nthiserror.workspace = true\n")]);
-    clean(arrows::check, &[(mesh, "[dev-dependencies]\ntokio.workspace = true\n")]);
-    one(
-        arrows::check,
+    assert_clean(crate_graph::check, &[(mesh, "[dependencies]\nthiserror.workspace = true\n")]);
+    assert_clean(crate_graph::check, &[(mesh, "[dev-dependencies]\ntokio.workspace = true\n")]);
+    assert_one_error(
+        crate_graph::check,
         &[(mesh, "[dependencies]\nserde.workspace = true\n")],
         "crates/mesh/Cargo.toml:2: ",
         "sans-IO crate mesh may not depend on serde",
     );
-    one(
-        arrows::check,
+    assert_one_error(
+        crate_graph::check,
         &[("crates/store/Cargo.toml", "[dependencies]\ntokio.workspace = true\n")],
         "crates/store/Cargo.toml:2: ",
         "tokio may be used only by",
     );
-    one(
-        arrows::check,
+    assert_one_error(
+        crate_graph::check,
         &[("crates/relay/Cargo.toml", "[dependencies]\norion = \"0.18\"\n")],
         "crates/relay/Cargo.toml:2: ",
         "orion may be used only by seal",
@@ -119,8 +122,8 @@ fn sans_io_tree<'a>(clippy: &'a str, lib: &'a str) -> [(&'a str, &'a str); 5] {
 const CLIPPY: &str = include_str!("../../../../crates/model/clippy.toml");
 
 #[test]
-fn sans_io_crates_reach_for_nothing() {
-    clean(
+fn sans_io_crates_do_no_io() {
+    assert_clean(
         sans_io::check,
         &sans_io_tree(
             CLIPPY,
@@ -141,27 +144,27 @@ fn sans_io_crates_reach_for_nothing() {
         ("fn f() { std::net::TcpStream::connect(a); }", "std::net::Tcp"),
         ("#[cfg(test)]\nmod tests {}\nuse std::fs;", "std::fs"),
     ] {
-        let found = faults(sans_io::check, &sans_io_tree(CLIPPY, code));
+        let found = errors_of(sans_io::check, &sans_io_tree(CLIPPY, code));
         assert!(found.iter().any(|f| f.contains(names)), "{code}: {found:#?}");
         assert!(found.iter().all(|f| f.starts_with("crates/model/src/lib.rs:")), "{found:#?}");
     }
 }
 
 #[test]
-fn files_that_only_tests_compile_are_free() {
+fn test_only_files_are_exempt() {
     let mut files = sans_io_tree(CLIPPY, "#[cfg(test)]\nmod aid;\nmod aide;\n").to_vec();
     files.push(("crates/model/src/aid.rs", "use std::fs;"));
     files.push(("crates/model/src/aid/deep.rs", "use std::fs;"));
     files.push(("crates/model/tests/all.rs", "use std::fs;"));
-    clean(sans_io::check, &files);
+    assert_clean(sans_io::check, &files);
     files.push(("crates/model/src/aide.rs", "use std::fs;"));
-    one(sans_io::check, &files, "crates/model/src/aide.rs:1: ", "std::fs");
+    assert_one_error(sans_io::check, &files, "crates/model/src/aide.rs:1: ", "std::fs");
 }
 
 #[test]
-fn the_clippy_configuration_is_held_too() {
+fn clippy_configuration_is_checked() {
     let weak = CLIPPY.replace("std::time::Instant::now", "std::time::Instant::elapsed");
-    one(
+    assert_one_error(
         sans_io::check,
         &sans_io_tree(&weak, ""),
         "crates/model/clippy.toml:1: ",
@@ -170,7 +173,7 @@ fn the_clippy_configuration_is_held_too() {
     let longer = format!("{CLIPPY}# different\n");
     let mut files = sans_io_tree(CLIPPY, "").to_vec();
     files.extend([("crates/mesh/Cargo.toml", ""), ("crates/mesh/clippy.toml", longer.as_str())]);
-    one(sans_io::check, &files, "crates/mesh/clippy.toml:1: ", "differs");
+    assert_one_error(sans_io::check, &files, "crates/mesh/clippy.toml:1: ", "differs");
 }
 
 #[test]
@@ -190,17 +193,17 @@ fn frames_are_matched_in_three_crates_only() {
         "fn f() { if let Frame::Ping(p) = x { } }",
         "fn f() -> bool { matches!(x, Frame::Ping(_)) }",
     ] {
-        assert!(!faults(frames::check, &tree("node", code)).is_empty(), "{code}");
-        clean(frames::check, &tree("mesh", code));
+        assert!(!errors_of(frames::check, &tree("node", code)).is_empty(), "{code}");
+        assert_clean(frames::check, &tree("mesh", code));
     }
-    clean(frames::check, &tree("node", "fn f() { send(Frame::Ping(p)); Frame::Pull == x }"));
-    clean(frames::check, &tree("node", "fn f() { matches!(a, B); send(Frame::Ping(p)) }"));
-    clean(
+    assert_clean(frames::check, &tree("node", "fn f() { send(Frame::Ping(p)); Frame::Pull == x }"));
+    assert_clean(frames::check, &tree("node", "fn f() { matches!(a, B); send(Frame::Ping(p)) }"));
+    assert_clean(
         frames::check,
         &tree("node", "#[cfg(test)] mod t { fn f() { if let Frame::Ping(p) = x {} } }"),
     );
     let desktop = "fn f() { if let egui::Frame::Group(p) = x {} }";
-    clean(
+    assert_clean(
         frames::check,
         &[("crates/desktop/Cargo.toml", ""), ("crates/desktop/src/lib.rs", desktop)],
     );
@@ -209,13 +212,13 @@ fn frames_are_matched_in_three_crates_only() {
 #[test]
 fn files_stay_small() {
     let lines = |n: usize| "x\n".repeat(n);
-    clean(sizes::check, &[("crates/a/src/lib.rs", &lines(800)), ("README.md", &lines(900))]);
-    one(sizes::check, &[("a.rs", &lines(801))], "a.rs:1: ", "801 lines");
+    assert_clean(sizes::check, &[("crates/a/src/lib.rs", &lines(800)), ("README.md", &lines(900))]);
+    assert_one_error(sizes::check, &[("a.rs", &lines(801))], "a.rs:1: ", "801 lines");
     let wide = format!("\n{}", "é".repeat(101));
-    one(sizes::check, &[("a.rs", &wide)], "a.rs:2: ", "101 columns");
-    clean(sizes::check, &[("a.rs", &"é".repeat(100))]);
+    assert_one_error(sizes::check, &[("a.rs", &wide)], "a.rs:2: ", "101 columns");
+    assert_clean(sizes::check, &[("a.rs", &"é".repeat(100))]);
     let heavy = "0".repeat(1024 * 1024 + 1);
-    one(sizes::check, &[("a.bin", &heavy)], "a.bin:1: ", "1048577 bytes");
+    assert_one_error(sizes::check, &[("a.bin", &heavy)], "a.bin:1: ", "1048577 bytes");
     let mut report = Report::default();
     sizes::check(&Tree::of(&[("a.rs", &lines(401))]), &mut report);
     assert_eq!(report.notes(), ["longer than 400 lines: a.rs (401)"]);
@@ -237,7 +240,7 @@ fn unfinished_and_foreign_words_are_found() {
         concat!("https://docs", ".rs/x"),
     ] {
         let text = format!("fine\n{bad}\n");
-        let found = faults(words::check, &[("notes.txt", &text)]);
+        let found = errors_of(words::check, &[("notes.txt", &text)]);
         assert_eq!(found.len(), 1, "{bad}: {found:#?}");
         assert!(found[0].starts_with("notes.txt:2: "), "{found:#?}");
     }
@@ -247,11 +250,11 @@ fn unfinished_and_foreign_words_are_found() {
         concat!("masto", "don MASTO", "DON xX", "XXx"),
         concat!("a/ho", "me/b ~/wo", "rk/c target/wo", "rk/d"),
     ] {
-        clean(words::check, &[("a.txt", good)]);
+        assert_clean(words::check, &[("a.txt", good)]);
     }
     let lock = format!("{}\n", words::LOCK_SOURCE);
-    clean(words::check, &[("Cargo.lock", &lock)]);
-    assert_eq!(faults(words::check, &[("Cargo.toml", &lock)]).len(), 1);
+    assert_clean(words::check, &[("Cargo.lock", &lock)]);
+    assert_eq!(errors_of(words::check, &[("Cargo.toml", &lock)]).len(), 1);
 }
 
 #[test]
@@ -259,15 +262,15 @@ fn roots_state_what_they_forbid() {
     let manifest = ("crates/a/Cargo.toml", "[lints]\nworkspace = true\n");
     let good =
         "//! A thing.\n//! It never sleeps.\n#![forbid(unsafe_code)]\n#![deny(missing_docs)]";
-    clean(roots::check, &[manifest, ("crates/a/src/lib.rs", good)]);
-    clean(roots::check, &[manifest, ("crates/a/src/main.rs", "#![forbid(unsafe_code)]")]);
+    assert_clean(roots::check, &[manifest, ("crates/a/src/lib.rs", good)]);
+    assert_clean(roots::check, &[manifest, ("crates/a/src/main.rs", "#![forbid(unsafe_code)]")]);
     for (from, to, names) in [
         ("#![forbid(unsafe_code)]", "// #![forbid(unsafe_code)]", "forbid(unsafe_code)"),
         ("#![deny(missing_docs)]", "#![warn(missing_docs)]", "deny(missing_docs)"),
         ("never", "nevermore", "never does"),
     ] {
         let bad = good.replace(from, to);
-        one(
+        assert_one_error(
             roots::check,
             &[manifest, ("crates/a/src/lib.rs", &bad)],
             "crates/a/src/lib.rs:1: ",
@@ -275,21 +278,36 @@ fn roots_state_what_they_forbid() {
         );
     }
     for path in ["crates/a/src/main.rs", "crates/a/src/bin/b.rs"] {
-        one(roots::check, &[manifest, (path, "fn main() {}")], path, "forbid(unsafe_code)");
+        assert_one_error(
+            roots::check,
+            &[manifest, (path, "fn main() {}")],
+            path,
+            "forbid(unsafe_code)",
+        );
     }
-    one(roots::check, &[("crates/a/Cargo.toml", "")], "crates/a/Cargo.toml:1: ", "[lints]");
+    assert_one_error(
+        roots::check,
+        &[("crates/a/Cargo.toml", "")],
+        "crates/a/Cargo.toml:1: ",
+        "[lints]",
+    );
 }
 
 #[test]
-fn an_example_stands_only_where_it_is_run() {
+fn examples_require_doctests() {
     let at = "crates/a/src/b.rs";
     let run = ("crates/a/Cargo.toml", "[lints]\nworkspace = true");
     let not_run = ("crates/a/Cargo.toml", "[lib]\ndoctest = false\n[lints]\nworkspace = true");
     let drawing = "//! ```text\n//! a -> b\n//! ```\n";
     let example = format!("{drawing}    /// ```\n    /// a();\n    /// ```\n");
-    clean(roots::check, &[not_run, (at, drawing)]);
-    clean(roots::check, &[run, (at, &example)]);
-    one(roots::check, &[not_run, (at, &example)], "crates/a/src/b.rs:4: ", "never run");
+    assert_clean(roots::check, &[not_run, (at, drawing)]);
+    assert_clean(roots::check, &[run, (at, &example)]);
+    assert_one_error(
+        roots::check,
+        &[not_run, (at, &example)],
+        "crates/a/src/b.rs:4: ",
+        "never run",
+    );
 }
 
 #[test]
@@ -297,23 +315,33 @@ fn dependencies_have_reasons_and_one_origin() {
     let manifest = "[workspace]\nodd = 1\n[workspace.dependencies]\n# Heading.\n\
                     tortalk-model = { path = \"crates/model\" }\ntokio = \"1\"\n\
                     snow = \"0.10\" # the Noise state machine\n";
-    clean(lock::check, &[("Cargo.toml", manifest)]);
+    assert_clean(lock::check, &[("Cargo.toml", manifest)]);
     let bad = format!("{manifest}odd = \"1\"\n");
-    one(lock::check, &[("Cargo.toml", &bad)], "Cargo.toml:8: ", "odd has no reason");
+    assert_one_error(lock::check, &[("Cargo.toml", &bad)], "Cargo.toml:8: ", "odd has no reason");
     let bad = format!("{manifest}# Some reason above.\nodd = \"1\" # short\n");
-    one(lock::check, &[("Cargo.toml", &bad)], "Cargo.toml:9: ", "odd has no reason");
+    assert_one_error(lock::check, &[("Cargo.toml", &bad)], "Cargo.toml:9: ", "odd has no reason");
     let lock = format!("{}\nsource = \"git+https://example.org/x\"\n", words::LOCK_SOURCE);
-    one(lock::check, &[("Cargo.lock", &lock)], "Cargo.lock:2: ", "default registry");
+    assert_one_error(lock::check, &[("Cargo.lock", &lock)], "Cargo.lock:2: ", "default registry");
 }
 
 #[test]
-fn a_relay_has_nothing_below_it_that_opens() {
+fn relay_has_no_dependency_that_can_decrypt() {
     let relay = "[[package]]\nname = \"tortalk-relay\"\ndependencies = [\"a 1.0.0\"]\n";
     let a = |on: &str| format!("{relay}[[package]]\nname = \"a\"\ndependencies = [{on:?}]\n");
     let node = "[[package]]\nname = \"tortalk-node\"\ndependencies = [\"orion\"]\n";
-    clean(blind::check, &[("Cargo.lock", &(a("b") + node))]);
-    one(blind::check, &[("Cargo.lock", &a("orion"))], "Cargo.lock:1: ", "orion");
-    one(blind::check, &[("Cargo.lock", &a("tortalk-seal"))], "Cargo.lock:1: ", "tortalk-seal");
+    assert_clean(forbidden_dependencies::check, &[("Cargo.lock", &(a("b") + node))]);
+    assert_one_error(
+        forbidden_dependencies::check,
+        &[("Cargo.lock", &a("orion"))],
+        "Cargo.lock:1: ",
+        "orion",
+    );
+    assert_one_error(
+        forbidden_dependencies::check,
+        &[("Cargo.lock", &a("tortalk-seal"))],
+        "Cargo.lock:1: ",
+        "tortalk-seal",
+    );
 }
 
 #[test]
@@ -321,83 +349,108 @@ fn nothing_is_switched_off_outside_the_fuzzer() {
     let library = "crates/keys/src/lib.rs";
     let module = ("crates/keys/src/fuzzing.rs", "//! Hashes.\n");
     let behind = "#[cfg(fuzzing)]\npub mod fuzzing;\n";
-    clean(fuzzing::check, &[(library, behind), module]);
-    clean(fuzzing::check, &[("crates/mesh/src/a.rs", "// cfg(fuzzing)\nfn fuzzing() {}\n")]);
-    one(fuzzing::check, &[(library, "pub mod fuzzing;\n"), module], module.0, "every build");
+    assert_clean(fuzzing::check, &[(library, behind), module]);
+    assert_clean(fuzzing::check, &[("crates/mesh/src/a.rs", "// cfg(fuzzing)\nfn fuzzing() {}\n")]);
+    assert_one_error(
+        fuzzing::check,
+        &[(library, "pub mod fuzzing;\n"), module],
+        module.0,
+        "every build",
+    );
     for asks in ["#[cfg(fuzzing)]", "#[cfg(not(fuzzing))]", "if cfg!(fuzzing) {}"] {
         let at = "crates/mesh/src/a.rs";
-        one(fuzzing::check, &[(at, asks)], "crates/mesh/src/a.rs:1: ", "cfg(fuzzing)");
+        assert_one_error(fuzzing::check, &[(at, asks)], "crates/mesh/src/a.rs:1: ", "cfg(fuzzing)");
     }
     let long = "\n".repeat(21);
-    one(fuzzing::check, &[("fuzz/fuzz_targets/a.rs", &long)], "fuzz/fuzz_targets/a.rs", "20");
-    clean(words::check, &[("fuzz/corpus/a/b", concat!("/ro", "ot/x"))]);
+    assert_one_error(
+        fuzzing::check,
+        &[("fuzz/fuzz_targets/a.rs", &long)],
+        "fuzz/fuzz_targets/a.rs",
+        "20",
+    );
+    assert_clean(words::check, &[("fuzz/corpus/a/b", concat!("/ro", "ot/x"))]);
 }
 
 #[test]
-fn connections_leave_from_one_place() {
+fn sockets_are_opened_in_one_module() {
     let dials = "fn f() { let s = TcpStream::connect(a); }\n";
-    clean(ways_out::check, &[("crates/net/src/egress.rs", dials)]);
-    clean(ways_out::check, &[("crates/relay/src/lib.rs", dials)]);
-    clean(ways_out::check, &[("crates/net/src/links.rs", "fn f(s: TcpStream) {}\n")]);
+    assert_clean(egress::check, &[("crates/net/src/egress.rs", dials)]);
+    assert_clean(egress::check, &[("crates/relay/src/lib.rs", dials)]);
+    assert_clean(egress::check, &[("crates/net/src/links.rs", "fn f(s: TcpStream) {}\n")]);
     let tests = "#[cfg(test)]\nmod tests {\n    fn f() { TcpStream::connect(a); }\n}\n";
-    clean(ways_out::check, &[("crates/net/src/links.rs", tests)]);
+    assert_clean(egress::check, &[("crates/net/src/links.rs", tests)]);
     let links = "crates/net/src/links.rs";
-    one(ways_out::check, &[(links, dials)], "crates/net/src/links.rs:1: ", "TcpStream::connect");
+    assert_one_error(
+        egress::check,
+        &[(links, dials)],
+        "crates/net/src/links.rs:1: ",
+        "TcpStream::connect",
+    );
     let within = "fn f() { TcpStream::connect_timeout(a, b); }\n";
-    one(ways_out::check, &[(links, within)], "crates/net/src/links.rs:1: ", "TcpStream::connect");
+    assert_one_error(
+        egress::check,
+        &[(links, within)],
+        "crates/net/src/links.rs:1: ",
+        "TcpStream::connect",
+    );
     let asks = "use a::b;\nfn f() { lookup_host((n, p)); }\n";
-    one(ways_out::check, &[(links, asks)], "crates/net/src/links.rs:2: ", "lookup_host");
+    assert_one_error(egress::check, &[(links, asks)], "crates/net/src/links.rs:2: ", "lookup_host");
 }
 
 #[test]
-fn a_part_imports_none_that_is_built_on_it() {
-    clean(
+fn layer_imports_no_higher_layer() {
+    assert_clean(
         layers::check,
         &[
-            ("crates/mesh/src/links.rs", "use crate::people::People; // crate::relays"),
+            ("crates/mesh/src/links.rs", "use crate::contact_book::ContactBook; // crate::relays"),
             ("crates/mesh/src/messages/next.rs", "use crate::{mesh::Mesh, relays::Relays};"),
             ("crates/mesh/src/mesh.rs", "use crate::relays::Relays;"),
         ],
     );
     let up = "fn a() {}\nfn b(_: &crate::relays::Relays) {}";
-    one(
+    assert_one_error(
         layers::check,
         &[("crates/mesh/src/links/a.rs", up)],
         "crates/mesh/src/links/a.rs:2: ",
         "relays",
     );
-    one(layers::check, &[("crates/mesh/src/step.rs", up)], "crates/mesh/src/step.rs:2: ", "relays");
+    assert_one_error(
+        layers::check,
+        &[("crates/mesh/src/step.rs", up)],
+        "crates/mesh/src/step.rs:2: ",
+        "relays",
+    );
     for (at, up, part) in [
         ("crates/mesh/src/links.rs", "use crate::{people, relays::Relays};", "relays"),
         ("crates/mesh/src/links.rs", "use super::relays::Relays;", "relays"),
         ("crates/mesh/src/links/a.rs", "use super::super::relays;", "relays"),
         ("crates/cli/src/chat.rs", "use crate::commands::run;", "commands"),
-        ("crates/desktop/src/machine.rs", "use crate::app::Options;", "app"),
+        ("crates/desktop/src/platform.rs", "use crate::app::Options;", "app"),
         ("crates/desktop/src/window/safety.rs", "use super::settings::answer;", "settings"),
-        ("crates/desktop/src/window/settings/a.rs", "use crate::window::side::flow;", "side"),
+        ("crates/desktop/src/window/settings/a.rs", "use crate::window::sidebar::flow;", "sidebar"),
         ("conformance/src/stage.rs", "use crate::cases::letters;", "cases"),
     ] {
-        one(layers::check, &[(at, up)], at, part);
+        assert_one_error(layers::check, &[(at, up)], at, part);
     }
-    clean(layers::check, &[("crates/mesh/src/links/a.rs", "use super::relays;")]);
+    assert_clean(layers::check, &[("crates/mesh/src/links/a.rs", "use super::relays;")]);
 }
 
 #[test]
-fn a_part_calls_none_that_is_built_on_it() {
+fn layer_calls_no_higher_layer() {
     let at = "crates/mesh/src/links/a.rs";
     let with = |text| {
         [
-            ("crates/mesh/src/people.rs", "impl Mesh { fn knows(&self) {} }"),
+            ("crates/mesh/src/contact_book.rs", "impl Mesh { fn knows(&self) {} }"),
             ("crates/mesh/src/messages/a.rs", "impl Mesh { pub(crate) fn seal(&self) {} }"),
             ("crates/mesh/src/mesh.rs", "impl Mesh { fn tick(&self) { self.seal(); } }"),
             (at, text),
         ]
     };
     for level in [
-        "impl Mesh { fn a(&self) { self.knows(); self.people.seal(); self.links.relays; } }",
+        "impl Mesh { fn a(&self) { self.knows(); self.contact_book.seal(); self.links.relays; } }",
         "impl Link { fn a(&self) { self.seal(); self.relays; } }",
     ] {
-        clean(layers::check, &with(level));
+        assert_clean(layers::check, &with(level));
     }
     for (up, what) in [
         ("impl Mesh { fn a(&self) { self.seal(); } }", "seal belongs to messages"),
@@ -407,17 +460,20 @@ fn a_part_calls_none_that_is_built_on_it() {
         ("fn a(mesh: &Mesh) { mesh.seal(); }", "seal belongs to messages"),
         ("fn a(all: &Mesh) { Mesh::seal(all); }", "seal belongs to messages"),
     ] {
-        one(layers::check, &with(up), at, what);
+        assert_one_error(layers::check, &with(up), at, what);
     }
 }
 
 #[test]
-fn programs_have_nothing_for_tests_alone() {
+fn shipped_code_has_no_test_hooks() {
     let at = "crates/mesh/src/a.rs";
     let of = |text: &'static str| [("crates/mesh/Cargo.toml", ""), (at, text)];
-    clean(product::check, &of("#[cfg(test)]\nmod tests;\nfn a() {}"));
+    assert_clean(product::check, &of("#[cfg(test)]\nmod tests;\nfn a() {}"));
     let place = "crates/mesh/src/a.rs:1: ";
-    clean(product::check, &of("#[cfg(all(test, unix))]\npub(crate) mod tests { fn a() {} }"));
+    assert_clean(
+        product::check,
+        &of("#[cfg(all(test, unix))]\npub(crate) mod tests { fn a() {} }"),
+    );
     for hook in [
         "#[cfg(test)] fn a() {}",
         "#[cfg(test)] #[inline] fn a() {}",
@@ -426,16 +482,31 @@ fn programs_have_nothing_for_tests_alone() {
         "#[cfg_attr(test, derive(Debug))] struct A;",
         "const A: u8 = if cfg!(test) { 3 } else { 30 };",
     ] {
-        one(product::check, &of(hook), place, "test-only code");
+        assert_one_error(product::check, &of(hook), place, "test-only code");
     }
-    one(product::check, &of("#[cfg(feature = \"x\")] fn a() {}"), place, "every build");
+    assert_one_error(
+        product::check,
+        &of("#[cfg(feature = \"x\")] fn a() {}"),
+        place,
+        "every build",
+    );
 }
 
 #[test]
 fn development_crates_are_checked_and_belong_in_tools() {
     let at = "tools/xtask/Cargo.toml";
     let manifest = "[dependencies]\ntortalk-node.workspace = true\n";
-    one(arrows::check, &[(at, manifest)], "tools/xtask/Cargo.toml:2: ", "node");
-    one(arrows::check, &[("crates/sim/Cargo.toml", "")], "tools/sim/Cargo.toml:1: ", "belongs");
-    one(arrows::check, &[("tools/node/Cargo.toml", "")], "crates/node/Cargo.toml:1: ", "belongs");
+    assert_one_error(crate_graph::check, &[(at, manifest)], "tools/xtask/Cargo.toml:2: ", "node");
+    assert_one_error(
+        crate_graph::check,
+        &[("crates/sim/Cargo.toml", "")],
+        "tools/sim/Cargo.toml:1: ",
+        "belongs",
+    );
+    assert_one_error(
+        crate_graph::check,
+        &[("tools/node/Cargo.toml", "")],
+        "crates/node/Cargo.toml:1: ",
+        "belongs",
+    );
 }

@@ -15,8 +15,7 @@ const UNFINISHED: &[&str] = &[
 ];
 
 /// Prefixes of host-specific paths.
-const MACHINE_PATHS: &[&str] =
-    &[concat!("/ho", "me/"), concat!("/ro", "ot/"), concat!("/wo", "rk/")];
+const HOST_PATHS: &[&str] = &[concat!("/ho", "me/"), concat!("/ro", "ot/"), concat!("/wo", "rk/")];
 
 /// Package registry hosts. The tree names packages and leaves their location to cargo.
 const HOSTS: &[&str] = &[
@@ -41,10 +40,10 @@ pub(super) fn check(tree: &Tree, report: &mut Report) {
         let is_lock = path == "Cargo.lock" || path.ends_with("/Cargo.lock");
         for (index, line) in text.lines().enumerate() {
             for word in UNFINISHED.iter().filter(|word| has_word(line, word)) {
-                report.fault(path, index + 1, format!("`{word}`; finish it or open an issue"));
+                report.error(path, index + 1, format!("`{word}`; finish it or open an issue"));
             }
-            for start in MACHINE_PATHS.iter().filter(|start| has_path(line, start)) {
-                report.fault(
+            for start in HOST_PATHS.iter().filter(|start| has_path(line, start)) {
+                report.error(
                     path,
                     index + 1,
                     format!("`{start}` is a path on one host; make it relative"),
@@ -52,7 +51,7 @@ pub(super) fn check(tree: &Tree, report: &mut Report) {
             }
             let standard = is_lock && line == LOCK_SOURCE;
             for host in HOSTS.iter().filter(|host| !standard && line.contains(*host)) {
-                report.fault(
+                report.error(
                     path,
                     index + 1,
                     format!("mentions the host {host}; leave that to the tool's configuration"),

@@ -55,7 +55,7 @@ impl Exceptions {
         let file: File = match toml::from_str(text) {
             Ok(file) => file,
             Err(error) => {
-                report.fault(PATH, 0, format!("{}; fix the file", error.message()));
+                report.error(PATH, 0, format!("{}; fix the file", error.message()));
                 return exceptions;
             }
         };
@@ -67,10 +67,10 @@ impl Exceptions {
                     let exception = Exception { kind, line };
                     if exceptions.entries.insert(id, exception).is_some() {
                         let text = format!("{} has two exceptions; remove one", row.id);
-                        report.fault(PATH, line, text);
+                        report.error(PATH, line, text);
                     }
                 }
-                Err(problem) => report.fault(PATH, line, problem),
+                Err(problem) => report.error(PATH, line, problem),
             }
         }
         exceptions

@@ -36,7 +36,7 @@ impl Lock {
                 Some((id, hash)) => {
                     lock.entries.insert(id, (hash, index + 1));
                 }
-                None => report.fault(
+                None => report.error(
                     PATH,
                     index + 1,
                     "expected `ID hash`; run --bless for the requirement again",
@@ -88,7 +88,7 @@ impl Lock {
                         "{id} was changed; review its tests, then run `cargo xtask trace --bless \
                          {id}`"
                     );
-                    report.fault(&requirement.path, line, text);
+                    report.error(&requirement.path, line, text);
                 }
                 Some(_) => {}
             }
@@ -97,14 +97,14 @@ impl Lock {
             let ids = ids.join(" ");
             let text =
                 format!("new: {ids}; review their tests, then run `cargo xtask trace --bless …`");
-            report.fault(path, line, text);
+            report.error(path, line, text);
         }
         for (id, (_, line)) in &self.entries {
             if !spec.requirements.contains_key(id) {
                 let text = format!(
                     "{id} was removed from the spec; list it there as withdrawn: ~~[{id}]~~"
                 );
-                report.fault(PATH, *line, text);
+                report.error(PATH, *line, text);
             }
         }
     }

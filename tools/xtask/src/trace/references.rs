@@ -20,13 +20,13 @@ pub(super) fn check(trace: &Trace, tree: &Tree, report: &mut Report) {
             let named = ids(line);
             for id in &named {
                 if let Some(problem) = trace.problem(id, path, spec) {
-                    report.fault(path, index + 1, problem);
+                    report.error(path, index + 1, problem);
                 }
             }
             in_cannot = line.starts_with(CANNOT) || in_cannot && line.starts_with('|');
             let row = in_cannot && !line.starts_with(CANNOT) && !line.starts_with("|--");
             if path == THREATS && row && named.is_empty() {
-                report.fault(
+                report.error(
                     path,
                     index + 1,
                     "a \"cannot\" without an id; cite the requirement that enforces it",

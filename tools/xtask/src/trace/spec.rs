@@ -106,22 +106,22 @@ impl Spec {
         if let Some((id, sentence)) = split_id(&block.text, "**[", "]**") {
             match id.parse() {
                 Ok(id) => self.add_requirement(id, path, line, sentence, report),
-                Err(problem) => report.fault(path, line, problem),
+                Err(problem) => report.error(path, line, problem),
             }
         } else if let Some((id, _)) = split_id(&block.text, "~~[", "]~~") {
             match id.parse() {
                 Ok(id) => self.add_withdrawn(id, path, line, report),
-                Err(problem) => report.fault(path, line, problem),
+                Err(problem) => report.error(path, line, problem),
             }
         } else {
             if block.text.contains("**[") && block.text.contains("]**") {
                 let text = "an id inside a paragraph; start a paragraph or list item with it";
-                report.fault(path, line, text);
+                report.error(path, line, text);
             }
             if let Some(word) = keywords(&block.text).first() {
                 let text =
                     format!("{word} without an id; give the requirement an id or use lower case");
-                report.fault(path, line, text);
+                report.error(path, line, text);
             }
         }
     }
@@ -149,12 +149,12 @@ impl Spec {
                     words.join(" and ")
                 ),
             };
-            report.fault(path, line, text);
+            report.error(path, line, text);
             // Keep it, so that its tags are not also reported as unknown.
             Keyword::Must
         };
         if self.requirements.contains_key(&id) || self.withdrawn.contains_key(&id) {
-            report.fault(path, line, format!("{id} is already used; take the next free number"));
+            report.error(path, line, format!("{id} is already used; take the next free number"));
             return;
         }
         let sentence = sentence.split_whitespace().collect::<Vec<_>>().join(" ");
@@ -164,7 +164,7 @@ impl Spec {
 
     fn add_withdrawn(&mut self, id: Id, path: &str, line: usize, report: &mut Report) {
         if self.requirements.contains_key(&id) {
-            report.fault(path, line, format!("{id} is both in use and withdrawn; choose one"));
+            report.error(path, line, format!("{id} is both in use and withdrawn; choose one"));
         }
         self.withdrawn.insert(id, (path.to_owned(), line));
     }

@@ -73,7 +73,7 @@ fn lock_of(tree: &Tree) -> String {
     lock.to_text()
 }
 
-fn faults(tree: &Tree) -> Vec<String> {
+fn errors_of(tree: &Tree) -> Vec<String> {
     let mut report = Report::default();
     let trace = Trace::collect(tree, &mut report);
     Lock::read(tree, &mut report).check(&trace.spec, &mut report);
@@ -83,9 +83,9 @@ fn faults(tree: &Tree) -> Vec<String> {
 }
 
 #[test]
-fn a_whole_trace_has_no_fault_and_a_table() {
+fn complete_trace_has_no_errors_and_renders_a_table() {
     let tree = tree_with("extra", "", "");
-    assert_eq!(faults(&tree), [] as [String; 0]);
+    assert_eq!(errors_of(&tree), [] as [String; 0]);
     let trace = Trace::collect(&tree, &mut Report::default());
     let table = coverage::render(&trace);
     for row in [
@@ -141,26 +141,26 @@ fn each_break_of_the_trace_is_found() {
         ),
         ("spec/new.md", "", "**[NEW-01]** It MAY sing.", "spec/new.md:1: new: NEW-01; review"),
     ] {
-        let found = faults(&tree_with(path, from, to));
+        let found = errors_of(&tree_with(path, from, to));
         assert!(found.iter().any(|line| line.contains(fault)), "{fault} in {found:#?}");
     }
 }
 
 #[test]
-fn wrapping_and_moving_a_sentence_is_no_change() {
+fn rewrapping_or_moving_a_requirement_keeps_its_hash() {
     let tree = tree_with("spec/envelope.md", "an envelope\nthat is", "an\n  envelope that\nis");
-    assert_eq!(faults(&tree), [] as [String; 0]);
+    assert_eq!(errors_of(&tree), [] as [String; 0]);
 }
 
 #[test]
-fn exceptions_are_held_to_their_reasons() {
+fn exceptions_need_valid_reasons() {
     // Remove ENV-02's vector, so that an exception for it is valid.
     let check = |exceptions: &str| {
         let mut files: Vec<(&str, &str)> = FILES[..4].to_vec();
         files.push((exceptions::PATH, exceptions));
         let lock = lock_of(&Tree::of(&files));
         files.push((lock::PATH, &lock));
-        faults(&Tree::of(&files))
+        errors_of(&Tree::of(&files))
     };
     let row = |rest: &str| format!("[[exception]]\nid = \"ENV-02\"\n{rest}\n");
     assert_eq!(check(&row("kind = \"planned\"\narea = \"relay\"")), [] as [String; 0]);
@@ -189,13 +189,13 @@ fn exceptions_are_held_to_their_reasons() {
     }
     let should = "**[ABC-01]** A node SHOULD sing.";
     let exception = "[[exception]]\nid = \"ABC-01\"\nkind = \"planned\"\narea = \"x\"";
-    let found = faults(&Tree::of(&[("spec/a.md", should), (exceptions::PATH, exception)]));
+    let found = errors_of(&Tree::of(&[("spec/a.md", should), (exceptions::PATH, exception)]));
     assert!(found.iter().any(|line| line.contains("ABC-01 is not a MUST")), "{found:#?}");
 }
 
 #[test]
-fn documents_name_only_what_is_held() {
-    let check = |path: &str, text: &str| faults(&tree_with(path, "", text));
+fn documents_cite_only_enforced_requirements() {
+    let check = |path: &str, text: &str| errors_of(&tree_with(path, "", text));
     let row = |cell: &str| format!("| cannot | because |\n|---|---|\n| fly | {cell} |\n");
     let threats = "spec/threats.md";
     assert_eq!(check(threats, &row("ENV-01, ENV-02")), [] as [String; 0]);
@@ -212,12 +212,12 @@ fn documents_name_only_what_is_held() {
     }
     // Without its vector, ENV-02 is untested.
     let files = [("spec/envelope.md", SPEC), (threats, &row("ENV-02"))];
-    let found = faults(&Tree::of(&files));
+    let found = errors_of(&Tree::of(&files));
     assert!(found.iter().any(|l| l.contains("ENV-02 is neither tested nor planned")), "{found:#?}");
 }
 
 #[test]
-fn blessing_takes_over_exactly_what_was_read() {
+fn bless_approves_only_the_given_ids() {
     let tree = tree_with("spec/envelope.md", "refuse an envelope", "drop an envelope");
     let mut report = Report::default();
     let spec = Spec::read(&tree, &mut report);

@@ -4,8 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde::Deserialize;
 
-use super::marks::{Test, locate};
 use super::spec::Id;
+use super::tags::{Test, locate};
 use crate::repo::Tree;
 use crate::rust::{Source, is_test_path};
 
@@ -22,7 +22,7 @@ pub(super) struct VectorFile {
 #[derive(Debug, Default)]
 pub(super) struct Vectors {
     pub(super) files: BTreeMap<String, VectorFile>,
-    pub(super) faults: Vec<(String, usize, String)>,
+    pub(super) errors: Vec<(String, usize, String)>,
 }
 
 #[derive(Deserialize)]
@@ -39,7 +39,7 @@ struct Row {
 pub(super) fn collect(tree: &Tree) -> Vectors {
     let mut vectors = Vectors::default();
     for (path, text) in tree.matching("spec/vectors/", ".json") {
-        let mut fault = |text: String| vectors.faults.push((path.to_owned(), 0, text));
+        let mut fault = |text: String| vectors.errors.push((path.to_owned(), 0, text));
         let file: File = match serde_json::from_str(text) {
             Ok(file) => file,
             Err(error) => {

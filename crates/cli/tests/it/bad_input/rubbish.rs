@@ -5,7 +5,7 @@ use std::io::{Read as _, Write as _};
 use std::net::{Ipv4Addr, TcpStream};
 use std::time::Duration;
 
-use crate::common::{Home, PATIENCE, two};
+use crate::common::{Home, TIMEOUT, two_contacts};
 
 /// Returns deterministic pseudo-random bytes.
 fn noise(len: usize) -> Vec<u8> {
@@ -33,7 +33,7 @@ fn first(share: &[u8], payload: &[u8]) -> Vec<u8> {
 #[test]
 fn at_every_stage_a_node_goes_on() {
     let home = Home::new();
-    let (alice, bob, mut node) = two(&home);
+    let (alice, bob, mut node) = two_contacts(&home);
     let before = bob.files();
 
     let (share, versions) = (noise(32), [1, 0, 1]);
@@ -85,12 +85,12 @@ fn at_every_stage_a_node_goes_on() {
 }
 
 #[test]
-fn who_says_nothing_is_sent_away() {
+fn a_silent_peer_is_disconnected() {
     let home = Home::new();
     let bob = home.profile("bob");
     let mut node = bob.start();
     let mut stream = TcpStream::connect((Ipv4Addr::LOCALHOST, node.port)).unwrap();
-    stream.set_read_timeout(Some(PATIENCE)).unwrap();
+    stream.set_read_timeout(Some(TIMEOUT)).unwrap();
     let began = std::time::Instant::now();
     // Not `read`, which the exit of another test's process can interrupt.
     let mut said = Vec::new();
@@ -102,7 +102,7 @@ fn who_says_nothing_is_sent_away() {
 }
 
 #[test]
-fn lines_of_rubbish_on_standard_input_are_answered_and_passed_over() {
+fn invalid_lines_on_stdin_are_answered_and_ignored() {
     let home = Home::new();
     let bob = home.profile("bob");
     let mut input = b"\n{}\nnot json\n{\"id\":7,\"do\":\"fly\"}\n\xff\xfe\n[]\n".to_vec();

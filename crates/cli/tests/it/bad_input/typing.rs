@@ -293,7 +293,7 @@ fn people_texts_and_files_that_are_not_usable() {
 }
 
 #[test]
-fn a_port_of_somebody_else() {
+fn a_port_in_use() {
     let home = Home::new();
     let profile = settled(&home);
     let taken = TcpListener::bind((Ipv4Addr::UNSPECIFIED, 0)).unwrap();
@@ -309,7 +309,7 @@ fn a_port_of_somebody_else() {
 
 /// Runs on its own host, because other tests' nodes take and release that port here.
 #[test]
-fn without_a_set_port_it_does_not_matter_who_has_the_usual_one() {
+fn a_taken_default_port_is_harmless_unless_configured() {
     let Some(lan) = Lan::new("the usual port is taken") else { return };
     let (home, host) = (Home::new(), lan.host(1));
     let [mut first, mut second] = ["a", "b"].map(|name| host.start(&home.profile(name)));

@@ -7,7 +7,7 @@ use std::process::{Command, Stdio};
 use std::time::Instant;
 
 use super::skip::skipped;
-use super::{ALONE, Home, Profile};
+use super::{Home, ISOLATED_SETTINGS, Profile};
 
 /// A small file system, unmounted on drop.
 pub(crate) struct Disk(tempfile::TempDir);
@@ -25,14 +25,14 @@ impl Disk {
     pub(crate) fn profile<'h>(&self, home: &'h Home) -> Profile<'h> {
         let profile = Profile::of(home, self.0.path().join("p"));
         fs::create_dir(&profile.dir).unwrap();
-        fs::write(profile.dir.join("settings.toml"), ALONE).unwrap();
+        fs::write(profile.dir.join("settings.toml"), ISOLATED_SETTINGS).unwrap();
         profile
     }
 
     /// Remounts with retries, because this fails while any file is open for writing, even in a
     /// process that another test is spawning.
     pub(crate) fn remount(&self, options: &str) {
-        let until = Instant::now() + super::PATIENCE;
+        let until = Instant::now() + super::TIMEOUT;
         while !mount(&["-o", &format!("remount,{options}")], self.0.path()) {
             assert!(Instant::now() < until, "{options}");
         }

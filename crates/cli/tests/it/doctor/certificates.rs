@@ -7,11 +7,11 @@ use std::time::{Duration, SystemTime};
 use rcgen::{BasicConstraints, CertificateParams, CertifiedIssuer, IsCa, KeyPair, KeyUsagePurpose};
 
 use super::lan::Lan;
-use super::people::{HEALTHY, Person, says};
-use super::relays::{ADDRESS, Serving};
+use super::people::{HEALTHY, Person, assert_first_line};
+use super::relays::{ADDRESS, RelayProcess};
 use super::table::first_line;
-use crate::common::liar::{liar, lied_to};
-use crate::common::{Home, Outcome, Running};
+use crate::common::fake_clock::{build_fake_clock, with_fake_clock};
+use crate::common::{Home, Outcome, RunningNode};
 
 const DAY: Duration = Duration::from_secs(24 * 3600);
 const DAY_S: i64 = 24 * 3600;
@@ -79,23 +79,23 @@ fn each_fault_of_a_certificate_and_a_wrong_clock() {
         ("no TLS", None, "no_tls"),
     ];
     for (fault, tls, reason) in &faults {
-        let _relay = Serving::start_with(&alice.host, 1, tls.as_deref());
-        let mut node = Running::start(command(&["run", "--json"]));
+        let _relay = RelayProcess::start_with(&alice.host, 1, tls.as_deref());
+        let mut node = RunningNode::start(command(&["run", "--json"]));
         let down = node.event("relay_down");
         assert_eq!((&down["state"], &down["reason"]), (&"not_private".into(), &(*reason).into()));
-        alice.comes_to_say(&first_line(fault, &[("url", &url)]));
+        alice.wait_for_finding(&first_line(fault, &[("url", &url)]));
         assert_eq!(node.stop(), Some(0));
     }
-    let _relay = Serving::start_with(&alice.host, 1, Some(&good));
-    if let Some(liar) = liar(home.path()) {
-        let lied = |arguments: &[&str]| lied_to(command(arguments), &liar, -100 * DAY_S);
-        let mut node = Running::start(lied(&["run", "--json"]));
+    let _relay = RelayProcess::start_with(&alice.host, 1, Some(&good));
+    if let Some(liar) = build_fake_clock(home.path()) {
+        let lied = |arguments: &[&str]| with_fake_clock(command(arguments), &liar, -100 * DAY_S);
+        let mut node = RunningNode::start(lied(&["run", "--json"]));
         assert_eq!(node.event("relay_down")["reason"], "clock");
         let line = first_line("clock wrong according to a certificate", &[("url", &url)]);
-        says(&Outcome::of(lied(&["doctor"])), &line);
+        assert_first_line(&Outcome::of(lied(&["doctor"])), &line);
         assert_eq!(node.stop(), Some(0));
     }
-    let node = Running::start(command(&["run", "--json"]));
+    let node = RunningNode::start(command(&["run", "--json"]));
     node.event("relay_up");
-    alice.comes_to_say(HEALTHY);
+    alice.wait_for_finding(HEALTHY);
 }

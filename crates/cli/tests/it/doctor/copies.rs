@@ -40,8 +40,8 @@ fn profile_in_use_in_two_places() {
     let mut of_other = other.start();
     assert_eq!(node.event("profile_elsewhere")["how"], "link");
     let line = first_line("profile in use in two places", &[]);
-    alice.comes_to_say(&line);
-    other.comes_to_say(&line);
+    alice.wait_for_finding(&line);
+    other.wait_for_finding(&line);
     let status = alice.host.run(&alice.profile, &["status"]).ok().stdout;
     assert!(status.starts_with(&format!("copies      {line}\n")), "{status}");
 

@@ -7,25 +7,25 @@ use std::io::{BufRead as _, BufReader};
 use std::process::{Child, Command, Stdio};
 
 use crate::common::skip::skipped;
-use crate::common::{Outcome, Profile, Running};
+use crate::common::{Outcome, Profile, RunningNode};
 
 /// The multicast groups of beacons and mDNS.
 const MULTICAST: &str = "{ 239.1.2.3, 224.0.0.251 }";
 const MULTICAST_V6: &str = "{ ff12::7474:5441, ff02::fb }";
 
 /// A process that keeps a namespace alive.
-struct Keeper(Child);
+struct NamespaceHolder(Child);
 
 /// The LAN's switch.
-pub(crate) struct Lan(Keeper);
+pub(crate) struct Lan(NamespaceHolder);
 
 /// A host on the LAN.
 pub(crate) struct Host {
-    keeper: Keeper,
+    keeper: NamespaceHolder,
     number: u8,
 }
 
-impl Keeper {
+impl NamespaceHolder {
     /// Returns `None` if no namespace can be created.
     fn start(mut unshare: Command) -> Option<Self> {
         // `cat` exits when its stdin closes, so also when this process is killed.
@@ -69,7 +69,7 @@ impl Keeper {
     }
 }
 
-impl Drop for Keeper {
+impl Drop for NamespaceHolder {
     fn drop(&mut self) {
         // It may already have exited.
         let _ended = self.0.kill();
@@ -94,7 +94,7 @@ impl Lan {
         let mut unshare = Command::new("unshare");
         // An unprivileged user also needs a user namespace.
         unshare.arg(if is_root() { "-n" } else { "-rn" });
-        let Some(keeper) = Keeper::start(unshare) else {
+        let Some(keeper) = NamespaceHolder::start(unshare) else {
             skipped(what, "no network namespace can be made here");
             return None;
         };
@@ -106,7 +106,8 @@ impl Lan {
     pub(crate) fn host(&self, number: u8) -> Host {
         let mut unshare = Command::new("unshare");
         unshare.arg("-n");
-        let host = Host { keeper: Keeper::start(self.0.command(&unshare)).unwrap(), number };
+        let host =
+            Host { keeper: NamespaceHolder::start(self.0.command(&unshare)).unwrap(), number };
         let target = host.keeper.0.id();
         self.0.shell(&format!(
             "ip link add p{number} type veth peer name lan0 netns {target}; \
@@ -199,7 +200,7 @@ impl Host {
     }
 
     #[track_caller]
-    pub(crate) fn start(&self, profile: &Profile<'_>) -> Running {
-        Running::start(self.command(&profile.command(&["run", "--json"])))
+    pub(crate) fn start(&self, profile: &Profile<'_>) -> RunningNode {
+        RunningNode::start(self.command(&profile.command(&["run", "--json"])))
     }
 }

@@ -1,7 +1,7 @@
 //! Network failures.
 
 use super::lan::Lan;
-use super::people::{Person, alice_and_bob, has_clocks, meet, met_in_health};
+use super::people::{Person, alice_and_bob, meet, meet_and_check_healthy, wait_for_clocks};
 use super::table::first_line;
 use crate::common::Home;
 
@@ -10,13 +10,13 @@ fn multicast_dropped_on_this_machine() {
     let Some(lan) = Lan::new("multicast dropped here") else { return };
     let home = Home::new();
     let (alice, bob) = alice_and_bob(&home, &lan);
-    met_in_health(&alice, &bob);
+    meet_and_check_healthy(&alice, &bob);
     alice.host.filter("input", "iifname lan0 udp dport 54545 drop");
     let line = first_line("multicast dropped, on this machine", &[("interface", "lan0")]);
     // The same with and without a running node.
-    alice.comes_to_say(&line);
+    alice.wait_for_finding(&line);
     let _node = alice.start();
-    alice.comes_to_say(&line);
+    alice.wait_for_finding(&line);
     alice.host.let_through();
     alice.recovers();
 }
@@ -27,19 +27,19 @@ fn multicast_dropped_on_the_network() {
     let Some(lan) = Lan::new("multicast dropped on the network") else { return };
     let home = Home::new();
     let (alice, bob) = alice_and_bob(&home, &lan);
-    met_in_health(&alice, &bob);
+    meet_and_check_healthy(&alice, &bob);
     lan.drop_multicast();
     bob.settings("[network]\ntcp_port = 45454\n");
     alice.settings(&format!("[network]\npeers = [\"{}:45454\"]\n", bob.host.ip()));
     // Alice dials once at startup, and then not for half a minute.
     let mut of_bob = bob.start();
     let mut of_alice = alice.start();
-    has_clocks(&mut of_alice, 1);
+    wait_for_clocks(&mut of_alice, 1);
     let line = |ip: String| {
         let values = [("address", &*ip), ("interface", "lan0")];
         first_line("multicast dropped, on the network", &values)
     };
-    alice.comes_to_say_one_of(&bob.host.ips().map(line));
+    alice.wait_for_any_finding(&bob.host.ips().map(line));
     lan.let_through();
     // A starting node sends beacons immediately; a running one may not for half a minute.
     assert_eq!(of_bob.stop(), Some(0));
@@ -56,9 +56,9 @@ fn no_interface() {
     alice.is_healthy();
     alice.host.unplug();
     let line = first_line("no interface", &[]);
-    alice.comes_to_say(&line);
+    alice.wait_for_finding(&line);
     let node = alice.start();
-    alice.comes_to_say(&line);
+    alice.wait_for_finding(&line);
     alice.host.plug_in();
     alice.recovers();
     drop(node);
@@ -68,7 +68,7 @@ fn no_interface() {
         "ip link add wg0 type veth peer name veth9; ip addr add 10.78.0.1/24 dev wg0; \
          ip link set wg0 up; ip link set veth9 up",
     );
-    alice.comes_to_say(&first_line("only tunnel interfaces", &[("interfaces", "veth9, wg0")]));
+    alice.wait_for_finding(&first_line("only tunnel interfaces", &[("interfaces", "veth9, wg0")]));
     alice.host.plug_in();
     alice.recovers();
 }
@@ -78,12 +78,12 @@ fn client_isolation() {
     let Some(lan) = Lan::new("client isolation") else { return };
     let home = Home::new();
     let (alice, bob) = alice_and_bob(&home, &lan);
-    met_in_health(&alice, &bob);
+    meet_and_check_healthy(&alice, &bob);
     lan.isolate();
     let _nodes = (alice.start(), bob.start());
     let line =
         |ip: String| first_line("client isolation", &[("addresses", &*ip), ("interface", "lan0")]);
-    alice.comes_to_say_one_of(&bob.host.ips().map(line));
+    alice.wait_for_any_finding(&bob.host.ips().map(line));
     lan.let_through();
     alice.recovers();
 }
@@ -98,12 +98,12 @@ fn nobody_is_there() {
     alice.is_healthy();
     // Nor is having one neighbour that left silently.
     let mut of_bob = bob.start();
-    has_clocks(&mut of_bob, 1);
+    wait_for_clocks(&mut of_bob, 1);
     of_bob.signal(rustix::process::Signal::KILL);
     of_bob.wait();
     alice.is_healthy();
     let mut of_bob = bob.start();
-    has_clocks(&mut of_bob, 1);
+    wait_for_clocks(&mut of_bob, 1);
     alice.is_healthy();
 }
 

@@ -6,10 +6,10 @@ use std::time::{Duration, Instant};
 use serde_json::json;
 
 use super::lan::{Host, Lan};
-use crate::common::{Home, Outcome, PATIENCE, Profile, Running};
+use crate::common::{Home, Outcome, Profile, RunningNode, TIMEOUT};
 
 /// Time for failed dials, silent neighbours and their retries to add up to a finding.
-const CONVINCED: Duration = Duration::from_secs(90);
+const FINDING_TIMEOUT: Duration = Duration::from_secs(90);
 
 pub(crate) const HEALTHY: &str = "no problems found";
 
@@ -32,7 +32,7 @@ impl<'h> Person<'h> {
         fs::write(self.profile.dir.join("settings.toml"), text).unwrap();
     }
 
-    pub(crate) fn start(&self) -> Running {
+    pub(crate) fn start(&self) -> RunningNode {
         self.host.start(&self.profile)
     }
 
@@ -43,30 +43,30 @@ impl<'h> Person<'h> {
 
     #[track_caller]
     pub(crate) fn is_healthy(&self) {
-        says(&self.doctor(), HEALTHY);
+        assert_first_line(&self.doctor(), HEALTHY);
     }
 
     /// Waits until doctor reports this line with the matching exit code.
     #[track_caller]
-    pub(crate) fn comes_to_say(&self, line: &str) {
-        self.comes_to_say_one_of(&[line.to_owned()]);
+    pub(crate) fn wait_for_finding(&self, line: &str) {
+        self.wait_for_any_finding(&[line.to_owned()]);
     }
 
     /// Waits until doctor reports no problem again, in the same setup.
     #[track_caller]
     pub(crate) fn recovers(&self) {
-        self.comes_to_say(HEALTHY);
+        self.wait_for_finding(HEALTHY);
     }
 
     /// Waits until doctor reports one of these lines.
     #[track_caller]
-    pub(crate) fn comes_to_say_one_of(&self, lines: &[String]) {
-        let until = Instant::now() + CONVINCED;
+    pub(crate) fn wait_for_any_finding(&self, lines: &[String]) {
+        let until = Instant::now() + FINDING_TIMEOUT;
         loop {
             let looks = self.doctor();
             let first = looks.stdout.lines().next();
             if let Some(line) = lines.iter().find(|line| first == Some(line)) {
-                return says(&looks, line);
+                return assert_first_line(&looks, line);
             }
             assert!(Instant::now() < until, "{lines:?} is not said: {}", looks.stdout);
             // Leave CPU time for the other processes.
@@ -77,7 +77,7 @@ impl<'h> Person<'h> {
 
 /// Asserts the first line, and that the exit code and the other output match it.
 #[track_caller]
-pub(crate) fn says(looks: &Outcome, line: &str) {
+pub(crate) fn assert_first_line(looks: &Outcome, line: &str) {
     assert_eq!(looks.stdout.lines().next(), Some(line), "{}", looks.stdout);
     let code = if line == HEALTHY { 0 } else { 1 };
     assert_eq!((looks.code, &*looks.stderr), (Some(code), ""), "{}", looks.stdout);
@@ -95,20 +95,20 @@ pub(crate) fn alice_and_bob<'h>(home: &'h Home, lan: &Lan) -> (Person<'h>, Perso
 
 /// Starts both and waits until they are linked.
 #[track_caller]
-pub(crate) fn meet(alice: &Person<'_>, bob: &Person<'_>) -> (Running, Running) {
+pub(crate) fn meet(alice: &Person<'_>, bob: &Person<'_>) -> (RunningNode, RunningNode) {
     let (mut of_alice, mut of_bob) = (alice.start(), bob.start());
-    has_clocks(&mut of_alice, 1);
-    has_clocks(&mut of_bob, 1);
+    wait_for_clocks(&mut of_alice, 1);
+    wait_for_clocks(&mut of_bob, 1);
     (of_alice, of_bob)
 }
 
 /// Waits until `count` contacts are linked and have reported their time. It polls, so events before
 /// the subscription are not missed.
 #[track_caller]
-pub(crate) fn has_clocks(node: &mut Running, count: usize) {
-    let until = Instant::now() + PATIENCE;
+pub(crate) fn wait_for_clocks(node: &mut RunningNode, count: usize) {
+    let until = Instant::now() + TIMEOUT;
     loop {
-        let seen = node.ask(json!({"do": "diagnose"}));
+        let seen = node.request(json!({"do": "diagnose"}));
         if seen["ok"]["clocks"].as_array().unwrap().len() == count {
             return;
         }
@@ -119,7 +119,7 @@ pub(crate) fn has_clocks(node: &mut Running, count: usize) {
 
 /// Links the two, checks that all is well and stops both.
 #[track_caller]
-pub(crate) fn met_in_health(alice: &Person<'_>, bob: &Person<'_>) {
+pub(crate) fn meet_and_check_healthy(alice: &Person<'_>, bob: &Person<'_>) {
     let (mut of_alice, mut of_bob) = meet(alice, bob);
     alice.is_healthy();
     assert_eq!((of_alice.stop(), of_bob.stop()), (Some(0), Some(0)));

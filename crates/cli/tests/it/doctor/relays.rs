@@ -28,7 +28,7 @@ const RELAY: &str = "TORTALK_TEST_IS_RELAY";
 /// Environment variable with the directory of its certificate and key, if any.
 const TLS: &str = "TORTALK_TEST_RELAY_TLS";
 
-/// Not a real test: the entry point that [`Serving`] starts.
+/// Not a real test: the entry point that [`RelayProcess`] starts.
 #[test]
 fn serves() {
     let Some(number) = env::var(RELAY).ok().and_then(|number| number.parse().ok()) else { return };
@@ -53,9 +53,9 @@ fn serves() {
 }
 
 /// A relay process, stopped on drop.
-pub(crate) struct Serving(Child);
+pub(crate) struct RelayProcess(Child);
 
-impl Serving {
+impl RelayProcess {
     fn start(host: &Host, number: u8) -> Self {
         Self::start_with(host, number, None)
     }
@@ -77,7 +77,7 @@ impl Serving {
     }
 }
 
-impl Drop for Serving {
+impl Drop for RelayProcess {
     fn drop(&mut self) {
         let _ended = self.0.kill();
         let _ended = self.0.wait();
@@ -90,22 +90,22 @@ fn relay_down_and_relay_key_changed() {
     let home = Home::new();
     let alice = Person::new(&home, &lan, "alice", 1);
     alice.settings(&format!("[[relays]]\nurl = \"{URL}\"\n"));
-    let relay = Serving::start(&alice.host, 1);
+    let relay = RelayProcess::start(&alice.host, 1);
     let node = alice.start();
     node.event("relay_up");
     alice.is_healthy();
 
     drop(relay);
     node.event("relay_down");
-    alice.comes_to_say(&first_line("relay down", &[("url", URL)]));
+    alice.wait_for_finding(&first_line("relay down", &[("url", URL)]));
 
     // At the same address, with another key.
-    let relay = Serving::start(&alice.host, 2);
+    let relay = RelayProcess::start(&alice.host, 2);
     node.line("another key", |line| line["state"] == "other_key");
-    alice.comes_to_say(&first_line("relay key changed", &[("url", URL)]));
+    alice.wait_for_finding(&first_line("relay key changed", &[("url", URL)]));
 
     drop(relay);
-    let _relay = Serving::start(&alice.host, 1);
+    let _relay = RelayProcess::start(&alice.host, 1);
     node.event("relay_up");
     alice.is_healthy();
 }

@@ -5,7 +5,7 @@ use std::fs;
 use super::lan::Lan;
 use super::people::Person;
 use super::table::first_line;
-use crate::common::{Home, Running};
+use crate::common::{Home, RunningNode};
 
 /// Configuration of a Tor network in which nothing answers and from which nothing escapes.
 const NOBODY: &str = "TestingTorNetwork 1\nUseDefaultFallbackDirs 0\n\
@@ -16,10 +16,10 @@ const NOBODY: &str = "TestingTorNetwork 1\nUseDefaultFallbackDirs 0\n\
 
 impl Person<'_> {
     /// Starts the node with this binary as Tor, or without one.
-    fn start_with_tor(&self, tor: &str) -> Running {
+    fn start_with_tor(&self, tor: &str) -> RunningNode {
         let mut command = self.profile.command(&["run", "--json"]);
         command.env("TOR_BINARY", tor);
-        Running::start(self.host.command(&command))
+        RunningNode::start(self.host.command(&command))
     }
 }
 
@@ -30,7 +30,7 @@ fn no_tor_and_another_program_in_its_place() {
     let alice = Person::new(&home, &lan, "alice", 1);
     let mut node = alice.start_with_tor("/nowhere/tor");
     alice.is_healthy();
-    node.ask(serde_json::json!({"do": "set_safety", "on": true}));
+    node.request(serde_json::json!({"do": "set_safety", "on": true}));
     let command = tortalk_node::install::tor();
     let line = match command {
         Some(command) => first_line("no Tor", &[("command", command)]),
@@ -38,8 +38,8 @@ fn no_tor_and_another_program_in_its_place() {
             format!("Tor is not installed: download it from {}", tortalk_node::install::TOR_PAGE)
         }
     };
-    alice.comes_to_say(&line);
-    node.ask(serde_json::json!({"do": "set_safety", "on": false}));
+    alice.wait_for_finding(&line);
+    node.request(serde_json::json!({"do": "set_safety", "on": false}));
     alice.recovers();
     assert_eq!(node.stop(), Some(0));
 
@@ -50,7 +50,7 @@ fn no_tor_and_another_program_in_its_place() {
     let mut node = alice.start_with_tor("/nowhere/tor");
     let process = format!("process {} (tortalk)", taken.pid());
     let values = [("address", "127.0.0.1:9050"), ("process", &*process)];
-    alice.comes_to_say(&first_line("another program on Tor's port", &values));
+    alice.wait_for_finding(&first_line("another program on Tor's port", &values));
     assert_eq!((node.stop(), taken.stop()), (Some(0), Some(0)));
 }
 
@@ -68,7 +68,7 @@ fn tor_blocked() {
     fs::write(alice.profile.dir.join("tor/torrc.more"), NOBODY).unwrap();
     let mut node = alice.start_with_tor(tor);
     alice.is_healthy();
-    node.ask(serde_json::json!({"do": "set_safety", "on": true}));
-    alice.comes_to_say(&first_line("Tor blocked", &[]));
+    node.request(serde_json::json!({"do": "set_safety", "on": true}));
+    alice.wait_for_finding(&first_line("Tor blocked", &[]));
     assert_eq!(node.stop(), Some(0));
 }

@@ -9,9 +9,9 @@ use std::sync::mpsc::{Receiver, Sender, channel};
 
 use serde_json::{Value, json};
 
-use crate::common::{PATIENCE, Profile};
+use crate::common::{Profile, TIMEOUT};
 
-pub(crate) struct Node {
+pub(crate) struct MockNode {
     socket: PathBuf,
     requests: Receiver<Value>,
 }
@@ -31,7 +31,7 @@ pub(crate) fn on(tor: Value) -> Value {
     json!({"on": true, "switching": false, "tor": tor})
 }
 
-impl Node {
+impl MockNode {
     /// Responds with the first of `steps` and sends the rest as events; null closes the connection.
     /// Without steps it acts as a node that predates Safety.
     pub(crate) fn on(profile: &Profile<'_>, steps: &[Value]) -> Self {
@@ -51,8 +51,8 @@ impl Node {
     }
 
     /// Waits for a request of this kind.
-    pub(crate) fn was_asked_to(&self, what: &str) {
-        while self.requests.recv_timeout(PATIENCE).expect(what)["do"] != what {}
+    pub(crate) fn wait_for_request(&self, what: &str) {
+        while self.requests.recv_timeout(TIMEOUT).expect(what)["do"] != what {}
     }
 
     pub(crate) fn asked(&self) -> Vec<Value> {
@@ -60,7 +60,7 @@ impl Node {
     }
 }
 
-impl Drop for Node {
+impl Drop for MockNode {
     fn drop(&mut self) {
         // The next node may already own the path.
         let _none = fs::remove_file(&self.socket);

@@ -7,7 +7,7 @@ use std::{fs, io};
 
 use serde_json::json;
 
-use crate::common::{Home, Outcome, Profile, Running};
+use crate::common::{Home, Outcome, Profile, RunningNode};
 
 const BRIDGES: &str = "[tor]\nbridges = [\"127.0.0.1:1\"]\n";
 const CONFLICT: &str = "`bridges` in settings.toml cannot be applied to the Tor that `tor_socks` \
@@ -90,7 +90,7 @@ fn bridges_added_after_the_start_apply_when_safety_is_switched_on() {
         let mut node = profile.start();
         if through_the_node {
             let set = json!({"do": "set", "key": "tor.bridges", "value": ["127.0.0.1:1"]});
-            assert_eq!(node.ask(set)["ok"]["restart"], false);
+            assert_eq!(node.request(set)["ok"]["restart"], false);
         } else {
             profile.settings(&format!("{}{BRIDGES}", socks.setting()));
         }
@@ -112,7 +112,7 @@ fn a_host_name_as_control_port_is_reported_at_start_and_by_doctor() -> io::Resul
     let log = home.path().join("log");
     let mut command = profile.command(&["run", "--json"]);
     command.stderr(Stdio::from(fs::File::create(&log)?));
-    assert_eq!(Running::start(command).stop(), Some(0));
+    assert_eq!(RunningNode::start(command).stop(), Some(0));
     let log = fs::read_to_string(log)?;
     assert!(log.contains(line) && log.contains("while Safety is off"), "{log}");
     Ok(())

@@ -4,7 +4,7 @@ use std::fs;
 
 use serde_json::json;
 
-use crate::common::{Home, Running};
+use crate::common::{Home, RunningNode};
 use crate::doctor::lan::{Host, Lan};
 
 /// Runs `before` and then `safety on` beside a node on `host`, twice, and expects Safety to be on
@@ -15,13 +15,13 @@ fn turns_on(host: &Host, before: &[&str]) {
     fs::write(profile.dir.join("settings.toml"), "").unwrap();
     let mut command = profile.command(&["run", "--json"]);
     command.env("TOR_BINARY", home.path().join("no tor"));
-    let mut node = Running::start(host.command(&command));
+    let mut node = RunningNode::start(host.command(&command));
     for _ in 0..2 {
         host.run(&profile, before).ok();
         let outcome = host.run(&profile, &["safety", "on", "--wait", "20"]);
         let expected = "tortalk: Safety is on, and nothing leaves this";
         assert!(outcome.stderr.starts_with(expected), "{outcome:?}");
-        let safety = node.ask(json!({"do": "safety"}));
+        let safety = node.request(json!({"do": "safety"}));
         assert_eq!([&safety["ok"]["on"], &safety["ok"]["switching"]], [true, false]);
         host.run(&profile, &["safety", "off"]).ok();
     }

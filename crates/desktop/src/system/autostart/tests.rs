@@ -27,7 +27,7 @@ fn it_is_on_after_it_was_turned_on() {
         r#"Exec="/opt/tor talk/tortalk-desktop" "--hidden" "--profile" "a b%%\\$\\"\\\\""#;
     assert!(text.lines().any(|line| line == command), "{text}");
     let validated = Command::new("desktop-file-validate").arg(file(&folder)).output();
-    if let Some(output) = test::started("desktop-file-validate", validated) {
+    if let Some(output) = test::unwrap_or_skip("desktop-file-validate", validated) {
         assert!(output.status.success() && output.stdout.is_empty(), "{output:?}");
     }
 
@@ -42,7 +42,7 @@ fn a_program_that_still_exists_keeps_its_entry() {
     fs::write(&installed, "").expect("our own folder");
     let old = entry(dir.path(), installed.to_str().expect("text"));
     old.turn_on().expect("our own folder");
-    entry(dir.path(), "/second/copy").follow().expect("nothing to do");
+    entry(dir.path(), "/second/copy").repair_if_moved().expect("nothing to do");
     assert_eq!(fs::read_to_string(file(dir.path())).expect("there"), old.entry);
 }
 
@@ -50,16 +50,16 @@ fn a_program_that_still_exists_keeps_its_entry() {
 fn a_program_that_has_moved_is_followed() {
     let dir = tempfile::tempdir().expect("a folder");
     let (old, new) = (entry(dir.path(), "/old/place"), entry(dir.path(), "/new/place"));
-    new.follow().expect("nothing to do");
+    new.repair_if_moved().expect("nothing to do");
     assert!(!new.is_on());
     old.turn_on().expect("our own folder");
-    new.follow().expect("our own folder");
+    new.repair_if_moved().expect("our own folder");
     assert!(fs::read_to_string(file(dir.path())).expect("there").contains("\"/new/place\""));
 
     // An entry that the user disabled in the desktop's settings stays disabled.
     let off = new.entry.clone() + "Hidden=true\n";
     fs::write(file(dir.path()), &off).expect("our own file");
-    old.follow().expect("nothing to do");
+    old.repair_if_moved().expect("nothing to do");
     assert!(!old.is_on());
     assert_eq!(fs::read_to_string(file(dir.path())).expect("there"), off);
 }

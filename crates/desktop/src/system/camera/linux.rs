@@ -7,7 +7,7 @@ use std::path::Path;
 
 use rscam::{Config, IntervalInfo, ResolutionInfo};
 
-use super::{Device, Fault, Format, Frame, Next};
+use super::{CameraError, CaptureControl, Device, Format, Frame};
 
 const DEVICES: &str = "/dev";
 const NAMES: &str = "/sys/class/video4linux";
@@ -57,24 +57,24 @@ fn in_folders(devices: &Path, names: &Path) -> Vec<Device> {
 /// Passes frames to `take` until it asks to stop.
 pub(super) fn capture(
     device: &Device,
-    mut take: impl FnMut(&Frame<'_>) -> Next,
-) -> Result<(), Fault> {
-    let mut camera = rscam::new(&device.path).map_err(|error| fault(&error))?;
-    let (format, resolution) = best(&modes(&camera)).ok_or(Fault::Unknown)?;
+    mut take: impl FnMut(&Frame<'_>) -> CaptureControl,
+) -> Result<(), CameraError> {
+    let mut camera = rscam::new(&device.path).map_err(|error| camera_error(&error))?;
+    let (format, resolution) = best_mode(&modes(&camera)).ok_or(CameraError::Unknown)?;
     let code = FORMATS.iter().find(|(known, _)| *known == format).map_or(b"YUYV", |(_, code)| code);
     let interval = match camera.intervals(code, resolution) {
-        Ok(IntervalInfo::Discretes(intervals)) => slowest_that_is_enough(&intervals),
+        Ok(IntervalInfo::Discretes(intervals)) => slowest_sufficient_interval(&intervals),
         _ => (1, RATE),
     };
     let config = Config { interval, resolution, format: code, ..Config::default() };
     camera.start(&config).map_err(|error| match error {
-        rscam::Error::Io(error) => fault(&error),
-        _ => Fault::Unknown,
+        rscam::Error::Io(error) => camera_error(&error),
+        _ => CameraError::Unknown,
     })?;
     let size = [resolution.0 as usize, resolution.1 as usize];
     loop {
-        let bytes = camera.capture().map_err(|error| fault(&error))?;
-        if take(&Frame { format, size, bytes: &bytes }) == Next::Stop {
+        let bytes = camera.capture().map_err(|error| camera_error(&error))?;
+        if take(&Frame { format, size, bytes: &bytes }) == CaptureControl::Stop {
             return Ok(());
         }
     }
@@ -97,7 +97,7 @@ fn modes(camera: &rscam::Camera) -> Vec<(Format, (u32, u32))> {
 
 /// Returns the mode closest to the preferred resolution. On a tie the first format wins, which
 /// needs less bandwidth and so delivers more frames.
-fn best(modes: &[(Format, (u32, u32))]) -> Option<(Format, (u32, u32))> {
+fn best_mode(modes: &[(Format, (u32, u32))]) -> Option<(Format, (u32, u32))> {
     let far = |(_, (width, height)): &&(Format, (u32, u32))| {
         width.abs_diff(SIZE.0).saturating_add(height.abs_diff(SIZE.1))
     };
@@ -106,18 +106,18 @@ fn best(modes: &[(Format, (u32, u32))]) -> Option<(Format, (u32, u32))> {
 
 /// Returns the slowest sufficient frame interval. Intervals are fractions of a second, as numerator
 /// and denominator.
-fn slowest_that_is_enough(intervals: &[(u32, u32)]) -> (u32, u32) {
+fn slowest_sufficient_interval(intervals: &[(u32, u32)]) -> (u32, u32) {
     let rate = |&&(parts, whole): &&(u32, u32)| whole / parts.max(1);
     let enough = intervals.iter().filter(|interval| rate(interval) >= RATE).min_by_key(rate);
     enough.or_else(|| intervals.iter().max_by_key(rate)).copied().unwrap_or((1, RATE))
 }
 
-fn fault(error: &io::Error) -> Fault {
+fn camera_error(error: &io::Error) -> CameraError {
     match error.kind() {
-        io::ErrorKind::PermissionDenied => Fault::Denied,
-        io::ErrorKind::ResourceBusy => Fault::Busy,
-        io::ErrorKind::InvalidInput => Fault::Unknown,
-        _ => Fault::Gone,
+        io::ErrorKind::PermissionDenied => CameraError::Denied,
+        io::ErrorKind::ResourceBusy => CameraError::Busy,
+        io::ErrorKind::InvalidInput => CameraError::Unknown,
+        _ => CameraError::Gone,
     }
 }
 
@@ -148,21 +148,21 @@ mod tests {
         let (jpeg, yuyv) = (Format::Jpeg, Format::Yuyv);
         let modes =
             [(jpeg, (640, 480)), (jpeg, (1280, 720)), (jpeg, (1920, 1080)), (yuyv, (1280, 720))];
-        assert_eq!(best(&modes), Some((jpeg, (1280, 720))));
-        assert_eq!(best(&[(yuyv, (320, 240)), (yuyv, (640, 480))]), Some((yuyv, (640, 480))));
-        assert_eq!(best(&[]), None);
-        assert_eq!(slowest_that_is_enough(&[(1, 60), (1, 30), (1, 15)]), (1, 30));
-        assert_eq!(slowest_that_is_enough(&[(1, 5), (1, 10)]), (1, 10));
+        assert_eq!(best_mode(&modes), Some((jpeg, (1280, 720))));
+        assert_eq!(best_mode(&[(yuyv, (320, 240)), (yuyv, (640, 480))]), Some((yuyv, (640, 480))));
+        assert_eq!(best_mode(&[]), None);
+        assert_eq!(slowest_sufficient_interval(&[(1, 60), (1, 30), (1, 15)]), (1, 30));
+        assert_eq!(slowest_sufficient_interval(&[(1, 5), (1, 10)]), (1, 10));
     }
 
     #[test]
-    fn what_is_no_camera_is_refused() {
+    fn a_file_that_is_not_a_camera_is_refused() {
         let file = tempfile::NamedTempFile::new().expect("a file");
         let path = file.path().to_str().expect("plain letters").to_owned();
         let device = Device { name: "none".into(), path };
         let taken = capture(&device, |_| panic!("it has no frames"));
         assert!(taken.is_err(), "a file gives no pictures");
         let gone = Device { path: "/dev/video-none".into(), ..device };
-        assert_eq!(capture(&gone, |_| Next::Stop), Err(Fault::Gone));
+        assert_eq!(capture(&gone, |_| CaptureControl::Stop), Err(CameraError::Gone));
     }
 }

@@ -12,7 +12,7 @@ const PREVIEW_WIDTH_MAX: usize = 640;
 /// Real frames are never larger, but a JPEG header may claim to be.
 const SIDE_MAX: u32 = 4096;
 
-/// Decodes a frame. Returns `None` if it is corrupt.
+/// Decodes a frame. Returns `Disabled` if it is corrupt.
 pub(super) fn picture(frame: &Frame<'_>) -> Option<Picture> {
     match frame.format {
         Format::Jpeg => jpeg(frame.bytes),
@@ -37,10 +37,10 @@ fn jpeg(bytes: &[u8]) -> Option<Picture> {
 /// default tables if the frame is marked as Motion JPEG.
 fn with_tables(jpeg: &[u8]) -> Cow<'_, [u8]> {
     const TABLES: [u8; 2] = [0xFF, 0xC4];
-    const OF_A_FILM: &[u8] = b"\xFF\xE0\x00\x07AVI1\x00";
+    const MJPEG_MARKER: &[u8] = b"\xFF\xE0\x00\x07AVI1\x00";
     match jpeg.split_at_checked(2) {
         Some((start, rest)) if !jpeg.windows(2).any(|mark| mark == TABLES) => {
-            [start, OF_A_FILM, rest].concat().into()
+            [start, MJPEG_MARKER, rest].concat().into()
         }
         _ => jpeg.into(),
     }

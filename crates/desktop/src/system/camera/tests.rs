@@ -51,11 +51,11 @@ fn yuyv(picture: &Picture) -> Vec<u8> {
 }
 
 /// Returns the events after scanning the same frame several times.
-fn told(format: Format, bytes: &[u8]) -> (Vec<Picture>, Vec<String>) {
+fn scan_events(format: Format, bytes: &[u8]) -> (Vec<Picture>, Vec<String>) {
     let told = RefCell::new((Vec::new(), Vec::new()));
     let mut scanner = Scanner::default();
     for _ in 0..8 {
-        scanner.take(&Frame { format, size: SIZE, bytes }, |event| match event {
+        scanner.scan(&Frame { format, size: SIZE, bytes }, |event| match event {
             Event::Frame(picture) => told.borrow_mut().0.push(picture),
             Event::Codes(texts) => told.borrow_mut().1.extend(texts),
             Event::Ended(fault) => panic!("{fault}"),
@@ -74,7 +74,7 @@ fn codes_are_read_from_each_format() {
     for (format, bytes) in
         [(Format::Jpeg, file), (Format::Jpeg, short), (Format::Yuyv, yuyv(&scene))]
     {
-        let (pictures, codes) = told(format, &bytes);
+        let (pictures, codes) = scan_events(format, &bytes);
         assert_eq!(pictures.len(), 8);
         assert!(pictures.iter().all(|picture| picture.size == SIZE));
         assert!(codes.iter().any(|code| code == text), "{format:?}");
@@ -101,7 +101,7 @@ fn colours_are_those_of_the_standard() {
 }
 
 #[test]
-fn broken_frames_are_passed_over() {
+fn corrupt_frames_are_ignored() {
     let scene = scene("a");
     let (file, dots) = (jpeg(&scene), yuyv(&scene));
     for (format, bytes) in [
@@ -110,7 +110,7 @@ fn broken_frames_are_passed_over() {
         (Format::Jpeg, &dots),
         (Format::Yuyv, &dots[..dots.len() - 1]),
     ] {
-        assert!(told(format, bytes).0.is_empty(), "{format:?} of {}", bytes.len());
+        assert!(scan_events(format, bytes).0.is_empty(), "{format:?} of {}", bytes.len());
     }
 }
 
@@ -123,7 +123,7 @@ fn a_preview_is_small() {
 }
 
 #[test]
-fn a_machine_without_a_camera_says_so() {
+fn a_missing_camera_is_reported() {
     let (found, received) = std::sync::mpsc::channel();
     list(move |devices| found.send(devices).expect("the test listens"));
     received.recv().expect("the thread answers");
@@ -132,7 +132,7 @@ fn a_machine_without_a_camera_says_so() {
     let gone = Device { name: "none".into(), path: "/dev/video-none".into() };
     let _camera = Camera::start(gone, move |event| events.send(event).expect("the test listens"));
     let event = received.recv().expect("the thread answers");
-    assert!(matches!(event, Event::Ended(Fault::Gone)), "{event:?}");
+    assert!(matches!(event, Event::Ended(CameraError::Gone)), "{event:?}");
 }
 
 #[test]
@@ -140,7 +140,7 @@ fn a_camera_that_is_plugged_in_is_noticed() {
     let here = Arc::new(AtomicBool::new(false));
     let (plugged, is_there) = (Arc::clone(&here), Arc::clone(&here));
     let (told, heard) = mpsc::channel();
-    let watch = Watch::of(
+    let watch = CameraWatch::start_with(
         move || plugged.load(Ordering::Acquire),
         move || is_there.load(Ordering::Acquire),
         move |is_there| told.send(is_there).expect("the test listens"),

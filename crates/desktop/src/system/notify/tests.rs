@@ -9,13 +9,13 @@ use crate::system::test;
 
 /// A call received by the mock service.
 #[derive(Debug, PartialEq, Eq)]
-enum Asked {
+enum ServiceCall {
     Show { replaces: u32, title: String, text: String, actions: Vec<String>, app: String },
     Close(u32),
 }
 
 struct Service {
-    asked: Sender<Asked>,
+    asked: Sender<ServiceCall>,
     able: Vec<String>,
     last: u32,
 }
@@ -39,22 +39,22 @@ impl Service {
         _stands: i32,
     ) -> u32 {
         let app = hints["desktop-entry"].downcast_ref().expect("a text");
-        self.tell(Asked::Show { replaces, title, text, actions, app });
+        self.record(ServiceCall::Show { replaces, title, text, actions, app });
         self.last += u32::from(replaces == 0);
         if replaces == 0 { self.last } else { replaces }
     }
 
     fn close_notification(&self, id: u32) {
-        self.tell(Asked::Close(id));
+        self.record(ServiceCall::Close(id));
     }
 }
 
 impl Service {
-    fn tell(&self, asked: Asked) {
+    fn record(&self, asked: ServiceCall) {
         self.asked.send(asked).expect("the test listens");
     }
 
-    fn start(able: &[&str]) -> (Connection, Receiver<Asked>) {
+    fn start(able: &[&str]) -> (Connection, Receiver<ServiceCall>) {
         let (asked, received) = mpsc::channel();
         let able = able.iter().map(ToString::to_string).collect();
         let service = Self { asked, able, last: 0 };
@@ -69,13 +69,23 @@ fn next<T>(received: &Receiver<T>) -> T {
     received.recv_timeout(Duration::from_secs(10)).expect("it comes")
 }
 
-fn note(title: &str, text: &str) -> Note {
-    Note { title: title.into(), text: text.into(), actions: vec![("mute".into(), "Mute".into())] }
+fn note(title: &str, text: &str) -> Notification {
+    Notification {
+        title: title.into(),
+        text: text.into(),
+        actions: vec![("mute".into(), "Mute".into())],
+    }
 }
 
-fn shown(replaces: u32, title: &str, text: &str) -> Asked {
+fn shown(replaces: u32, title: &str, text: &str) -> ServiceCall {
     let actions = ["default", "", "mute", "Mute"].map(String::from).into();
-    Asked::Show { replaces, title: title.into(), text: text.into(), actions, app: APP_ID.into() }
+    ServiceCall::Show {
+        replaces,
+        title: title.into(),
+        text: text.into(),
+        actions,
+        app: APP_ID.into(),
+    }
 }
 
 #[test]
@@ -111,7 +121,7 @@ fn each_chat_has_one_and_a_click_tells_which() {
 
     notifier.withdraw("dave");
     notifier.withdraw("bob");
-    assert_eq!(next(&asked), Asked::Close(1));
+    assert_eq!(next(&asked), ServiceCall::Close(1));
     notifier.show("bob", note("Bob", "again"));
     assert_eq!(next(&asked), shown(0, "Bob", "again"));
 
@@ -122,7 +132,7 @@ fn each_chat_has_one_and_a_click_tells_which() {
     signal("ActionInvoked", 2, "default");
     next(&clicked);
     drop(notifier);
-    assert_eq!(next(&asked), Asked::Close(2));
+    assert_eq!(next(&asked), ServiceCall::Close(2));
     assert!(asked.recv_timeout(Duration::from_millis(100)).is_err(), "the closed one stays closed");
 }
 
@@ -131,7 +141,7 @@ fn a_service_that_comes_later_is_found() {
     if !test::has_bus(concat!(module_path!(), "::a_service_that_comes_later_is_found")) {
         return;
     }
-    let show = |text| Order::Show { chat: "bob".to_owned(), note: note("Bob", text) };
+    let show = |text| NotifierCommand::Show { chat: "bob".to_owned(), note: note("Bob", text) };
     let mut service = None;
     // Evaluated only after the previous command has been attempted.
     let later = std::iter::once_with(|| {
@@ -140,7 +150,7 @@ fn a_service_that_comes_later_is_found() {
     });
     Worker::new(mpsc::channel().0, |_| {}).run([show("lost")].into_iter().chain(later));
     let (_service, asked) = service.expect("both orders were taken");
-    let Asked::Show { text, actions, .. } = next(&asked) else { panic!("nothing to close") };
+    let ServiceCall::Show { text, actions, .. } = next(&asked) else { panic!("nothing to close") };
     assert!(text == "1 < 2" && actions.is_empty());
 }
 

@@ -7,7 +7,7 @@ use zbus::zvariant::{OwnedFd, OwnedObjectPath};
 use super::*;
 use crate::system::test;
 
-type Given = HashMap<String, OwnedValue>;
+type PortalOptions = HashMap<String, OwnedValue>;
 
 /// A mock print portal that accepts every job except one titled "no".
 struct Printer(Sender<(u32, String)>);
@@ -21,9 +21,9 @@ impl Printer {
         #[zbus(header)] header: Header<'_>,
         _window: String,
         title: String,
-        _settings: Given,
-        _page: Given,
-        options: Given,
+        _settings: PortalOptions,
+        _page: PortalOptions,
+        options: PortalOptions,
     ) -> OwnedObjectPath {
         let answer = (u32::from(title == "no"), HashMap::from([("token", Value::from(41_u32))]));
         portal::tests::answer(bus, &header, &options, answer).await
@@ -36,7 +36,7 @@ impl Printer {
         _window: String,
         _title: String,
         page: OwnedFd,
-        options: Given,
+        options: PortalOptions,
     ) -> OwnedObjectPath {
         let mut text = String::new();
         let mut page = File::from(std::os::fd::OwnedFd::from(page));
@@ -57,9 +57,9 @@ fn the_portal_gets_the_page() {
     let (pages, printed) = mpsc::channel();
     let _bus = portal::tests::serve(Printer(pages));
     let print = |title: &str| print_now(b"a page", title, &file, "/nothing/here").expect("written");
-    assert_eq!(print("Invite"), Printed::Sent);
+    assert_eq!(print("Invite"), PrintOutcome::Sent);
     assert_eq!(printed.try_recv(), Ok((41, "a page".into())));
-    assert_eq!(print("no"), Printed::Cancelled);
+    assert_eq!(print("no"), PrintOutcome::Cancelled);
     assert!(printed.try_recv().is_err() && !file.exists());
 }
 
@@ -72,8 +72,8 @@ fn without_a_portal_another_program_shows_the_page() {
     let dir = tempfile::tempdir().expect("a folder");
     let file = dir.path().join("invite.pdf");
     let print = |opener| print_now(b"a page", "Invite", &file, opener).expect("written");
-    assert_eq!(print("true"), Printed::Opened(file.clone()));
-    assert_eq!(print("false"), Printed::Saved(file.clone()));
-    assert_eq!(print("/nothing/here"), Printed::Saved(file.clone()));
+    assert_eq!(print("true"), PrintOutcome::Opened(file.clone()));
+    assert_eq!(print("false"), PrintOutcome::Saved(file.clone()));
+    assert_eq!(print("/nothing/here"), PrintOutcome::Saved(file.clone()));
     assert_eq!(fs::read(&file).expect("it stays"), b"a page");
 }

@@ -7,7 +7,7 @@ use arboard::{Clipboard, ImageData};
 use tortalk_qr::{Gray, find};
 
 use super::{ReadError, read_file};
-use crate::system::{NotHere, Picture};
+use crate::system::{Picture, Unsupported};
 
 /// Kept alive because on most desktops clipboard content lives only as long as its owner.
 static CLIPBOARD: Mutex<Option<Clipboard>> = Mutex::new(None);
@@ -23,12 +23,12 @@ fn with_clipboard<T>(
     work(clipboard)
 }
 
-pub(super) fn copy(picture: Picture) -> Result<(), NotHere> {
+pub(super) fn copy(picture: Picture) -> Result<(), Unsupported> {
     let [width, height] = picture.size;
     let data = ImageData { width, height, bytes: picture.rgba.into() };
     with_clipboard(|clipboard| clipboard.set_image(data)).map_err(|error| {
         tracing::debug!(%error, "could not copy the image to the clipboard");
-        NotHere
+        Unsupported
     })
 }
 
@@ -48,14 +48,14 @@ pub(super) fn read() -> Result<Vec<String>, ReadError> {
 fn file_of(text: &str) -> Option<PathBuf> {
     let line = text.lines().next()?.trim();
     let path = match line.strip_prefix("file://") {
-        Some(address) => unescape(&address[address.find('/')?..])?,
+        Some(address) => percent_decode(&address[address.find('/')?..])?,
         None => line.to_owned(),
     };
     Some(path.into()).filter(|path: &PathBuf| Path::is_absolute(path))
 }
 
 /// Percent-decodes a URL path.
-fn unescape(address: &str) -> Option<String> {
+fn percent_decode(address: &str) -> Option<String> {
     let mut bytes = Vec::with_capacity(address.len());
     let mut parts = address.split('%');
     bytes.extend(parts.next()?.bytes());
@@ -112,7 +112,7 @@ mod tests {
         let mut other = Command::new("xclip");
         other.args(["-selection", "clipboard", "-t", "image/png", "-i"]).arg(&file);
         let copied = other.stdout(Stdio::null()).stderr(Stdio::null()).status();
-        let Some(copied) = test::started("xclip", copied) else { return };
+        let Some(copied) = test::unwrap_or_skip("xclip", copied) else { return };
         assert!(copied.success());
         // xclip continues in the background, and the clipboard is empty until it responds.
         let deadline = Instant::now() + Duration::from_secs(30);

@@ -27,7 +27,7 @@ fn files_are_read_whatever_their_name() {
 }
 
 #[test]
-fn what_cannot_be_read_is_said_at_once() {
+fn unreadable_images_fail_fast() {
     let dir = tempfile::tempdir().expect("a folder");
     let file = dir.path().join("a.png");
     assert_eq!(read_file(&file), Err(ReadError::Unreadable(io::ErrorKind::NotFound)));
@@ -56,7 +56,7 @@ fn a_printed_page_can_be_read() {
     fs::write(&page, Code::new(ADDRESS).expect("it fits").page()).expect("our own folder");
     let mut paper = Command::new("pdftoppm");
     paper.args(["-r", "100", "-png", "-singlefile"]).arg(&page).arg(&picture);
-    let Some(output) = test::started("pdftoppm", paper.output()) else { return };
+    let Some(output) = test::unwrap_or_skip("pdftoppm", paper.output()) else { return };
     assert!(output.status.success() && output.stderr.is_empty(), "{output:?}");
     let text = read_file(&picture.with_extension("png"));
     assert_eq!(text, Ok(vec![ADDRESS.to_ascii_uppercase()]));
@@ -66,7 +66,7 @@ fn a_printed_page_can_be_read() {
 }
 
 #[test]
-fn what_is_too_long_has_no_code() {
+fn overlong_text_has_no_code() {
     assert!(Code::new(&"a".repeat(2953)).is_some());
     assert!(Code::new(&"a".repeat(2954)).is_none());
 }

@@ -24,7 +24,11 @@ fn watcher() -> (Connection, Receiver<String>) {
     let (items, received) = mpsc::channel();
     let build = async {
         let path = "/StatusNotifierWatcher";
-        connection::Builder::session()?.serve_at(path, Watcher(items))?.name(KEEPER)?.build().await
+        connection::Builder::session()?
+            .serve_at(path, Watcher(items))?
+            .name(WATCHER_NAME)?
+            .build()
+            .await
     };
     (block_on(build).expect("the bus is ours"), received)
 }
@@ -33,9 +37,15 @@ fn next<T>(received: &Receiver<T>) -> T {
     received.recv_timeout(Duration::from_secs(10)).expect("it comes")
 }
 
-fn look(mark: Mark) -> Look {
+fn appearance(mark: Badge) -> TrayAppearance {
     let words = |text: &str| text.to_owned();
-    Look { mark, paused: false, open: words("Open"), pause: words("Pause"), quit: words("Quit") }
+    TrayAppearance {
+        badge: mark,
+        paused: false,
+        open: words("Open"),
+        pause: words("Pause"),
+        quit: words("Quit"),
+    }
 }
 
 fn status(bus: &Connection, item: &str) -> String {
@@ -53,7 +63,7 @@ fn the_icon_comes_with_the_tray() {
         return;
     }
     let (events, happened) = mpsc::channel();
-    let tray = Tray::start(look(Mark::Plain), move |event| {
+    let tray = Tray::start(appearance(Badge::Plain), move |event| {
         let _test_over = events.send(event);
     });
     assert_eq!(next(&happened), Event::Shown(false));
@@ -67,7 +77,7 @@ fn the_icon_comes_with_the_tray() {
     block_on(click).expect("the item is there");
     assert_eq!(next(&happened), Event::Open(None));
 
-    tray.show(look(Mark::Unread));
+    tray.show(appearance(Badge::Unread));
     let waited = std::time::Instant::now();
     while status(&bus, &item) != "NeedsAttention" {
         assert!(waited.elapsed() < Duration::from_secs(10), "the unread message does not show");

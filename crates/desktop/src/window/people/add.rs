@@ -2,22 +2,24 @@
 
 use eframe::egui::{Align, Event, Layout, Rect, Sense, Stroke, Ui, UiBuilder, pos2, vec2};
 
-use super::code::{Code, Preview};
 use super::dropped;
-use super::parts::{buttons, name_fault, says, told};
-use super::paste::{self, Found, Pasted, Whose};
-use crate::look::{
-    Side,
+use super::parts::{buttons, inline_notice, name_error_id, paragraph};
+use super::paste::{self, InviteOwner, ParsedInvite, Pasted};
+use super::qr_view::{CameraPreview, QrView};
+use crate::design::{
+    LayoutDirection,
     icons::Icon,
-    theme::{self, Type},
-    widgets::{Field, Kind, button, choice, close_button, dialog, entered, label},
+    theme::{self, Typography},
+    widgets::{
+        ButtonKind, Field, button, close_button, dialog, enter_pressed, label, segmented_control,
+    },
 };
 use crate::say;
-use crate::state::{About, Action, Camera, Machine, Page, Tone};
-use crate::window::Scene;
+use crate::state::{Action, CameraState, NoticeKind, NoticeScope, Page, PlatformCommand};
+use crate::window::ViewContext;
 
 /// Maximum size of the greeting in a contact request.
-const WORDS_BYTES_MAX: usize = 1_024;
+const GREETING_BYTES_MAX: usize = 1_024;
 /// Height of everything above and below the QR code, including dialog and window margins.
 const AROUND_CODE: f32 = 290.0;
 /// Minimum side of the QR code. Smaller ones are hard for phones to scan.
@@ -27,28 +29,28 @@ const COPIED_S: f64 = 2.0;
 
 /// The dialog's input and what was parsed from it.
 #[derive(Default)]
-pub(super) struct Memory {
+pub(super) struct AddDialogState {
     invite: String,
     name: String,
-    words: String,
+    greeting: String,
     /// The value of `invite` from which `pasted` was parsed.
-    read: String,
+    parsed_from: String,
     pasted: Option<Pasted>,
     /// The last invite taken from an image, the camera or a link.
     scanned: Option<String>,
     /// True if a scan was active in the last frame.
-    scans: bool,
+    was_scanning: bool,
     /// The visible half, in a window too small for both.
     half: Half,
     /// The half that the user last interacted with.
-    used: Half,
-    asked: bool,
+    last_used: Half,
+    submitted: bool,
     copied_at: Option<f64>,
-    code: Code,
+    code: QrView,
     /// True if the QR code fills the window, for scanning from a distance.
     large: bool,
-    preview: Preview,
-    begun: bool,
+    preview: CameraPreview,
+    has_focused: bool,
 }
 
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
@@ -58,41 +60,46 @@ enum Half {
     Theirs,
 }
 
-impl Memory {
+impl AddDialogState {
     /// Starts over with another invite, discarding the name and greeting typed for the previous
     /// one.
-    fn take(&mut self, invite: String) {
+    fn set_invite(&mut self, invite: String) {
         self.invite = invite;
         self.name.clear();
-        self.words.clear();
-        self.asked = false;
+        self.greeting.clear();
+        self.submitted = false;
         self.half = Half::Theirs;
     }
 
-    fn take_scanned(&mut self, scene: Scene<'_>) {
+    fn sync_scan(&mut self, scene: ViewContext<'_>) {
         let scan = &scene.state.scan;
         if scan.invite != self.scanned {
             self.scanned.clone_from(&scan.invite);
-            scan.invite.clone().into_iter().for_each(|invite| self.take(invite));
+            scan.invite.clone().into_iter().for_each(|invite| self.set_invite(invite));
         }
-        let scans = scan.busy || scan.nothing || scan.camera != Camera::Off;
-        if scans && !self.scans {
-            (self.half, self.used) = (Half::Theirs, Half::Theirs);
+        let scans = scan.busy || scan.found_nothing || scan.camera != CameraState::Off;
+        if scans && !self.was_scanning {
+            (self.half, self.last_used) = (Half::Theirs, Half::Theirs);
         }
-        self.scans = scans;
+        self.was_scanning = scans;
         if scene.state.notice.is_some() {
-            self.asked = false;
+            self.submitted = false;
         }
-        if self.pasted.is_none() || self.read != self.invite {
-            self.read.clone_from(&self.invite);
+        if self.pasted.is_none() || self.parsed_from != self.invite {
+            self.parsed_from.clone_from(&self.invite);
             self.pasted = Some(paste::find(&self.invite));
         }
     }
 }
 
 /// Renders the dialog.
-pub(super) fn show(ui: &Ui, scene: Scene<'_>, memory: &mut Memory, out: &mut Vec<Action>) {
-    memory.take_scanned(scene);
+pub(super) fn show(
+    ui: &Ui,
+    scene: ViewContext<'_>,
+    memory: &mut AddDialogState,
+    out: &mut Vec<Action>,
+) {
+    memory.sync_scan(scene);
     if memory.large {
         large(ui, scene, memory);
         return;
@@ -100,26 +107,26 @@ pub(super) fn show(ui: &Ui, scene: Scene<'_>, memory: &mut Memory, out: &mut Vec
     let title = scene.words.say("people-add-title");
     let two = ui.ctx().content_rect().width() >= 720.0;
     let close = dialog(ui, &title, if two { 720.0 } else { 400.0 }, |ui| {
-        says(ui, Type::Title, false, &title, 20.0);
+        paragraph(ui, Typography::Title, false, &title, 20.0);
         if two {
             halves(ui, scene, memory, out);
         } else {
             tabs(ui, scene, memory);
             match memory.half {
-                Half::Mine => mine(ui, scene, memory, out),
-                Half::Theirs => theirs(ui, scene, memory, out),
+                Half::Mine => own_invite_pane(ui, scene, memory, out),
+                Half::Theirs => enter_invite_pane(ui, scene, memory, out),
             }
         }
         if close_button(ui, &scene.words.say("close")) {
-            out.push(Action::Close);
+            out.push(Action::CloseDialog);
         }
     });
     if close {
-        out.push(Action::Close);
+        out.push(Action::CloseDialog);
     }
 }
 
-fn large(ui: &Ui, scene: Scene<'_>, memory: &mut Memory) {
+fn large(ui: &Ui, scene: ViewContext<'_>, memory: &mut AddDialogState) {
     let name = scene.words.say("people-code-name");
     let side = ui.ctx().content_rect().size().min_elem() - 80.0;
     let invite = &scene.state.me.invite;
@@ -127,8 +134,8 @@ fn large(ui: &Ui, scene: Scene<'_>, memory: &mut Memory) {
     memory.large = !close;
 }
 
-fn halves(ui: &mut Ui, scene: Scene<'_>, memory: &mut Memory, out: &mut Vec<Action>) {
-    let side = Side::of(ui);
+fn halves(ui: &mut Ui, scene: ViewContext<'_>, memory: &mut AddDialogState, out: &mut Vec<Action>) {
+    let side = LayoutDirection::of(ui);
     let all = Rect::from_min_size(
         pos2(ui.max_rect().left(), ui.cursor().top()),
         vec2(ui.available_width(), 0.0),
@@ -144,29 +151,29 @@ fn halves(ui: &mut Ui, scene: Scene<'_>, memory: &mut Memory, out: &mut Vec<Acti
         shown.response.rect.bottom()
     };
     let heading = |ui: &mut Ui, id, text| {
-        says(ui, Type::Heading, false, &scene.words.say(id), 0.0);
-        says(ui, Type::Body, true, &scene.words.say(text), 16.0);
+        paragraph(ui, Typography::Heading, false, &scene.words.say(id), 0.0);
+        paragraph(ui, Typography::Body, true, &scene.words.say(text), 16.0);
     };
     let one = part(ui, 0.0, &mut |ui| {
-        let near = scene.state.me.invite_is_near;
+        let near = scene.state.me.invite_is_lan_only;
         let text = if near { "people-add-mine-near" } else { "people-add-mine-text" };
         heading(ui, "people-add-mine", text);
-        mine(ui, scene, memory, out);
+        own_invite_pane(ui, scene, memory, out);
     });
     let other = part(ui, half + 48.0, &mut |ui| {
         heading(ui, "people-add-theirs", "people-add-theirs-text");
-        theirs(ui, scene, memory, out);
+        enter_invite_pane(ui, scene, memory, out);
     });
     let middle = side.start(all, half + 24.0).x;
     let line = Stroke::new(1.0, theme::of(ui).line);
     ui.painter().vline(middle, all.top()..=one.max(other), line);
 }
 
-fn tabs(ui: &mut Ui, scene: Scene<'_>, memory: &mut Memory) {
+fn tabs(ui: &mut Ui, scene: ViewContext<'_>, memory: &mut AddDialogState) {
     let (mine, theirs) = (scene.words.say("people-add-mine"), scene.words.say("people-add-theirs"));
     let (rect, _) = ui.allocate_exact_size(vec2(ui.available_width(), 32.0), Sense::hover());
     let chosen = usize::from(memory.half == Half::Theirs);
-    match choice(ui, Side::of(ui).end(rect, 0.0), &[&mine, &theirs], chosen) {
+    match segmented_control(ui, LayoutDirection::of(ui).end(rect, 0.0), &[&mine, &theirs], chosen) {
         Some(0) => memory.half = Half::Mine,
         Some(_) => memory.half = Half::Theirs,
         None => {}
@@ -175,7 +182,12 @@ fn tabs(ui: &mut Ui, scene: Scene<'_>, memory: &mut Memory) {
 }
 
 /// Renders the user's invite as a QR code, with copy and export buttons.
-fn mine(ui: &mut Ui, scene: Scene<'_>, memory: &mut Memory, out: &mut Vec<Action>) {
+fn own_invite_pane(
+    ui: &mut Ui,
+    scene: ViewContext<'_>,
+    memory: &mut AddDialogState,
+    out: &mut Vec<Action>,
+) {
     let say = |id| scene.words.say(id);
     let invite = scene.state.me.invite.as_str();
     let before = out.len();
@@ -196,189 +208,197 @@ fn mine(ui: &mut Ui, scene: Scene<'_>, memory: &mut Memory, out: &mut Vec<Action
         ui.ctx().request_repaint_after(left);
     }
     let found = matches!(memory.pasted, Some(Pasted::Invite(_)));
-    let kind = if found { Kind::Quiet } else { Kind::Main };
+    let kind = if found { ButtonKind::Secondary } else { ButtonKind::Primary };
     let glyph = if copied { Icon::Check } else { Icon::Copy };
     let copy = say(if copied { "people-code-copied" } else { "people-code-copy" });
     let (picture, save, print) =
         (say("people-code-copy-picture"), say("people-code-save"), say("people-code-print"));
     ui.add_enabled_ui(!invite.is_empty(), |ui| {
         let text = || invite.to_owned();
-        match buttons(ui, &[(kind, Some(glyph), &copy), (Kind::Quiet, None, &picture)]) {
+        match buttons(ui, &[(kind, Some(glyph), &copy), (ButtonKind::Secondary, None, &picture)]) {
             Some(0) => {
                 memory.copied_at = Some(now);
-                out.push(Action::Machine(Machine::Copy(text())));
+                out.push(Action::Platform(PlatformCommand::Copy(text())));
             }
-            Some(_) => out.push(Action::Machine(Machine::CopyCode(text()))),
+            Some(_) => out.push(Action::Platform(PlatformCommand::CopyCode(text()))),
             None => {}
         }
         ui.add_space(8.0);
-        match buttons(ui, &[(Kind::Quiet, None, &save), (Kind::Quiet, None, &print)]) {
-            Some(0) => out.push(Action::Machine(Machine::SaveCode(text()))),
-            Some(_) => out.push(Action::Machine(Machine::PrintCode(text()))),
+        match buttons(
+            ui,
+            &[(ButtonKind::Secondary, None, &save), (ButtonKind::Secondary, None, &print)],
+        ) {
+            Some(0) => out.push(Action::Platform(PlatformCommand::SaveCode(text()))),
+            Some(_) => out.push(Action::Platform(PlatformCommand::PrintCode(text()))),
             None => {}
         }
     });
     if out.len() > before {
-        memory.used = Half::Mine;
+        memory.last_used = Half::Mine;
     }
     notice(ui, Half::Mine, scene, memory);
 }
 
 /// Renders the half for another user's invite, pasted or scanned.
-fn theirs(ui: &mut Ui, scene: Scene<'_>, memory: &mut Memory, out: &mut Vec<Action>) {
+fn enter_invite_pane(
+    ui: &mut Ui,
+    scene: ViewContext<'_>,
+    memory: &mut AddDialogState,
+    out: &mut Vec<Action>,
+) {
     let say = |id| scene.words.say(id);
     let before = out.len();
     let fault = match memory.pasted {
         // An invite typed by hand is incomplete until the end.
-        Some(Pasted::Wrong(id)) if memory.invite.trim().len() > 5 => Some(say(id)),
+        Some(Pasted::Invalid(id)) if memory.invite.trim().len() > 5 => Some(say(id)),
         _ => None,
     };
     let name = say("people-add-invite");
     let field = Field::new(&mut memory.invite, &name)
         .hint("mesh:…")
         .rows(3, 4)
-        .sends()
+        .enter_submits()
         .error(fault.as_deref())
         .show(ui);
-    if !memory.begun {
+    if !memory.has_focused {
         field.request_focus();
-        memory.begun = true;
+        memory.has_focused = true;
     }
     let is_picture = |event: &Event| matches!(event, Event::PasteImage(_));
     if ui.input(|input| input.events.iter().any(is_picture)) {
-        out.push(Action::Machine(Machine::ReadClipboard));
+        out.push(Action::Platform(PlatformCommand::ReadClipboard));
     }
     notice(ui, Half::Theirs, scene, memory);
     if let Some(invite) = dropped::show(ui, scene, &memory.invite) {
-        memory.take(invite);
+        memory.set_invite(invite);
     }
     if let Some(Pasted::Invite(found)) = memory.pasted.clone() {
         ui.add_space(8.0);
-        let enter = entered(ui, &field);
+        let enter = enter_pressed(ui, &field);
         // Undo must not bring back what was written to another person.
-        ui.push_id(&found.who, |ui| take(ui, &found, enter, scene, memory, out));
+        ui.push_id(&found.who, |ui| invite_form(ui, &found, enter, scene, memory, out));
     } else {
         ui.add_space(12.0);
         scan(ui, scene, memory, out);
     }
     if out.len() > before {
-        memory.used = Half::Theirs;
+        memory.last_used = Half::Theirs;
     }
 }
 
 /// Shows the result of the last action, in the half where it was taken.
-fn notice(ui: &mut Ui, half: Half, scene: Scene<'_>, memory: &Memory) {
-    let notice = scene.state.notice.as_ref().filter(|notice| notice.about == About::Dialog);
-    if let Some(notice) = notice.filter(|_| memory.used == half) {
+fn notice(ui: &mut Ui, half: Half, scene: ViewContext<'_>, memory: &AddDialogState) {
+    let notice = scene.state.notice.as_ref().filter(|notice| notice.scope == NoticeScope::Dialog);
+    if let Some(notice) = notice.filter(|_| memory.last_used == half) {
         ui.add_space(12.0);
-        told(ui, notice.tone, &notice.line.localize(scene.words));
+        inline_notice(ui, notice.tone, &notice.line.localize(scene.words));
     }
 }
 
 /// Renders the alternatives to pasting text.
-fn scan(ui: &mut Ui, scene: Scene<'_>, memory: &mut Memory, out: &mut Vec<Action>) {
+fn scan(ui: &mut Ui, scene: ViewContext<'_>, memory: &mut AddDialogState, out: &mut Vec<Action>) {
     let t = theme::of(ui);
     let say = |id| scene.words.say(id);
     let scan = &scene.state.scan;
-    let machine = |out: &mut Vec<Action>, machine| out.push(Action::Machine(machine));
-    if let Camera::On(seen) = &scan.camera {
+    let machine = |out: &mut Vec<Action>, machine| out.push(Action::Platform(machine));
+    if let CameraState::On(seen) = &scan.camera {
         let (name, wait) = (say("people-add-camera-name"), say("people-add-camera-wait"));
         memory.preview.show(ui, seen.as_ref(), &name, &wait);
         ui.add_space(8.0);
-        says(ui, Type::Small, true, &say("people-add-camera-text"), 8.0);
-        if wide(ui, Icon::Camera, &say("people-add-camera-stop")) {
-            machine(out, Machine::Camera(false));
+        paragraph(ui, Typography::Small, true, &say("people-add-camera-text"), 8.0);
+        if wide_button(ui, Icon::Camera, &say("people-add-camera-stop")) {
+            machine(out, PlatformCommand::Camera(false));
         }
         return;
     }
     if scene.state.has_camera {
-        if wide(ui, Icon::Camera, &say("people-add-camera")) {
-            machine(out, Machine::Camera(true));
+        if wide_button(ui, Icon::Camera, &say("people-add-camera")) {
+            machine(out, PlatformCommand::Camera(true));
         }
         ui.add_space(8.0);
     }
-    if wide(ui, Icon::Image, &say("people-add-picture")) {
-        machine(out, Machine::OpenPicture);
+    if wide_button(ui, Icon::Image, &say("people-add-picture")) {
+        machine(out, PlatformCommand::OpenPicture);
     }
     ui.add_space(8.0);
-    if wide(ui, Icon::ClipboardPaste, &say("people-add-clipboard")) {
-        machine(out, Machine::ReadClipboard);
+    if wide_button(ui, Icon::ClipboardPaste, &say("people-add-clipboard")) {
+        machine(out, PlatformCommand::ReadClipboard);
     }
     ui.add_space(12.0);
     if scan.busy {
-        label(ui, Type::Small, t.soft, &say("people-add-reading"));
-    } else if scan.nothing {
-        told(ui, Tone::Problem, &say("people-add-nothing"));
+        label(ui, Typography::Small, t.soft, &say("people-add-reading"));
+    } else if scan.found_nothing {
+        inline_notice(ui, NoticeKind::Problem, &say("people-add-nothing"));
     } else {
-        label(ui, Type::Small, t.soft, &say("people-add-drop-hint"));
+        label(ui, Typography::Small, t.soft, &say("people-add-drop-hint"));
         if !scene.state.nearby.is_empty() {
             ui.add_space(4.0);
-            label(ui, Type::Small, t.soft, &say("people-near-text"));
+            label(ui, Typography::Small, t.soft, &say("people-near-text"));
         }
     }
 }
 
-fn wide(ui: &mut Ui, glyph: Icon, words: &str) -> bool {
+fn wide_button(ui: &mut Ui, glyph: Icon, words: &str) -> bool {
     let width = ui.available_width();
-    button(ui, Kind::Quiet, Some(glyph), words, Some(width)).clicked()
+    button(ui, ButtonKind::Secondary, Some(glyph), words, Some(width)).clicked()
 }
 
 /// Renders the form for a recognised invite.
-fn take(
+fn invite_form(
     ui: &mut Ui,
-    found: &Found,
+    found: &ParsedInvite,
     entered_above: bool,
-    scene: Scene<'_>,
-    memory: &mut Memory,
+    scene: ViewContext<'_>,
+    memory: &mut AddDialogState,
     out: &mut Vec<Action>,
 ) {
     let t = theme::of(ui);
     let say = |id| scene.words.say(id);
-    let whose = found.whose(scene.state);
+    let whose = found.owner(scene.state);
     let is = match whose {
-        Whose::Mine => say("people-add-found-mine").into_owned(),
-        Whose::Friends(name) => say!(scene.words, "people-add-found-friend", name = name),
-        Whose::Blocked => say("people-add-found-blocked").into_owned(),
-        Whose::Strangers if found.near_only => say("people-add-found-near").into_owned(),
-        Whose::Strangers => say("people-add-found").into_owned(),
+        InviteOwner::Me => say("people-add-found-mine").into_owned(),
+        InviteOwner::Contact(name) => say!(scene.words, "people-add-found-friend", name = name),
+        InviteOwner::Blocked => say("people-add-found-blocked").into_owned(),
+        InviteOwner::Stranger if found.near_only => say("people-add-found-near").into_owned(),
+        InviteOwner::Stranger => say("people-add-found").into_owned(),
     };
-    let color = if whose == Whose::Mine { t.warn } else { t.text };
-    label(ui, Type::Body, color, &is);
+    let color = if whose == InviteOwner::Me { t.warn } else { t.text };
+    label(ui, Typography::Body, color, &is);
     ui.add_space(12.0);
-    if let Whose::Friends(name) = whose {
+    if let InviteOwner::Contact(name) = whose {
         let write = say!(scene.words, "people-add-open", name = name);
-        if buttons(ui, &[(Kind::Main, None, &write)]).is_some() || entered_above {
-            out.extend([Action::Close, Action::Go(Page::Chat(found.who.clone()))]);
+        if buttons(ui, &[(ButtonKind::Primary, None, &write)]).is_some() || entered_above {
+            out.extend([Action::CloseDialog, Action::Navigate(Page::Chat(found.who.clone()))]);
         }
         return;
     }
-    if whose == Whose::Mine {
+    if whose == InviteOwner::Me {
         return;
     }
-    let name_fault = name_fault(&memory.name).map(say);
+    let name_fault = name_error_id(&memory.name).map(say);
     let (name, hint) = (say("people-add-name"), say("people-add-name-hint"));
     let field = Field::new(&mut memory.name, &name).hint(&hint).error(name_fault.as_deref());
     let name_field = field.show(ui);
     ui.add_space(8.0);
-    let long = memory.words.trim().len() > WORDS_BYTES_MAX;
+    let long = memory.greeting.trim().len() > GREETING_BYTES_MAX;
     let words_fault = long.then(|| say("people-add-words-long"));
     let (name, hint) = (say("people-add-words"), say("people-add-words-hint"));
-    let field = Field::new(&mut memory.words, &name).hint(&hint).rows(2, 5).sends();
+    let field = Field::new(&mut memory.greeting, &name).hint(&hint).rows(2, 5).enter_submits();
     let words_field = field.error(words_fault.as_deref()).show(ui);
     ui.add_space(12.0);
-    let can = name_fault.is_none() && !long && !memory.asked;
+    let can = name_fault.is_none() && !long && !memory.submitted;
     let pressed = ui.add_enabled_ui(can, |ui| {
-        buttons(ui, &[(Kind::Main, Some(Icon::Hand), &say("people-add-go"))]).is_some()
+        buttons(ui, &[(ButtonKind::Primary, Some(Icon::Hand), &say("people-add-go"))]).is_some()
     });
     ui.add_space(8.0);
-    label(ui, Type::Small, t.soft, &say("people-add-learn"));
-    let enter = entered_above || entered(ui, &name_field) || entered(ui, &words_field);
+    label(ui, Typography::Small, t.soft, &say("people-add-learn"));
+    let enter = entered_above || enter_pressed(ui, &name_field) || enter_pressed(ui, &words_field);
     if can && (pressed.inner || enter) {
-        memory.asked = true;
+        memory.submitted = true;
         out.push(Action::Add {
             invite: found.text.clone(),
             name: memory.name.trim().to_owned(),
-            text: memory.words.trim().to_owned(),
+            text: memory.greeting.trim().to_owned(),
         });
     }
 }

@@ -3,24 +3,25 @@
 use eframe::egui::{Align, Layout, Rect, Role, Sense, Ui, WidgetInfo, pos2, vec2};
 use tortalk_node::textnorm;
 
-use super::parts::{buttons, name_fault, points, says, told};
-use crate::look::{
+use super::parts::{buttons, icon_list, inline_notice, name_error_id, paragraph};
+use crate::design::{
     icons::Icon,
-    theme::{self, Type},
+    theme::{self, Typography},
     widgets::{
-        Anchor, Face, Field, Kind, avatar, close_button, dialog, entered, label, line, select_all,
+        Anchor, AvatarSeed, ButtonKind, Field, avatar, close_button, dialog, enter_pressed, label,
+        line, select_all,
     },
 };
 use crate::say;
-use crate::state::{About, Action, PersonId};
-use crate::window::Scene;
+use crate::state::{Action, NoticeScope, PersonId};
+use crate::window::ViewContext;
 
 /// Width of a group of five digits with its padding.
 const GROUP: f32 = 84.0;
 
 /// State of these dialogs.
 #[derive(Default)]
-pub(super) struct Memory {
+pub(super) struct ContactDialogState {
     /// True if the user reported that the numbers differ.
     differ: bool,
     /// The edited name, initialised from the current one.
@@ -33,8 +34,8 @@ pub(super) struct Memory {
 pub(super) fn verify(
     ui: &Ui,
     who: &PersonId,
-    scene: Scene<'_>,
-    memory: &mut Memory,
+    scene: ViewContext<'_>,
+    memory: &mut ContactDialogState,
     out: &mut Vec<Action>,
 ) {
     let name = scene.state.name_of(who);
@@ -42,13 +43,13 @@ pub(super) fn verify(
     let close = dialog(ui, &title, 464.0, |ui| {
         centred(ui, |ui| {
             if memory.differ {
-                differ(ui, who, name, scene, memory, out);
+                mismatch_advice(ui, who, name, scene, memory, out);
                 return;
             }
-            faces(ui, who, name, scene);
-            says(ui, Type::Title, false, &title, 4.0);
-            says(ui, Type::Body, true, &scene.words.say("people-verify-text"), 20.0);
-            let number = scene.state.number.as_ref().filter(|(of, _)| of == who);
+            avatar_pair(ui, who, name, scene);
+            paragraph(ui, Typography::Title, false, &title, 4.0);
+            paragraph(ui, Typography::Body, true, &scene.words.say("people-verify-text"), 20.0);
+            let number = scene.state.safety_number.as_ref().filter(|(of, _)| of == who);
             numbers(ui, number.map(|(_, number)| number.as_str()), scene);
             ui.add_space(20.0);
             notice(ui, scene);
@@ -57,8 +58,8 @@ pub(super) fn verify(
             let (same, other) =
                 (scene.words.say("people-verify-same"), scene.words.say("people-verify-differ"));
             let pressed = ui.add_enabled_ui(number.is_some(), |ui| {
-                let same = (Kind::Main, Some(Icon::BadgeCheck), &*same);
-                buttons(ui, &[same, (Kind::Grave, None, &other)])
+                let same = (ButtonKind::Primary, Some(Icon::BadgeCheck), &*same);
+                buttons(ui, &[same, (ButtonKind::Danger, None, &other)])
             });
             match pressed.inner {
                 Some(0) => out.push(Action::Verify(who.clone(), true)),
@@ -76,18 +77,18 @@ pub(super) fn verify(
             } else {
                 say!(scene.words, "people-verify-why", name = name)
             };
-            says(ui, Type::Small, true, &why, 0.0);
+            paragraph(ui, Typography::Small, true, &why, 0.0);
         });
         if close_button(ui, &scene.words.say("close")) {
-            out.push(Action::Close);
+            out.push(Action::CloseDialog);
         }
     });
     if close {
-        out.push(Action::Close);
+        out.push(Action::CloseDialog);
     }
 }
 
-fn faces(ui: &mut Ui, who: &PersonId, name: &str, scene: Scene<'_>) {
+fn avatar_pair(ui: &mut Ui, who: &PersonId, name: &str, scene: ViewContext<'_>) {
     // In a short window, the numbers and their explanation take priority.
     if ui.ctx().content_rect().height() < 560.0 {
         return;
@@ -95,16 +96,16 @@ fn faces(ui: &mut Ui, who: &PersonId, name: &str, scene: Scene<'_>) {
     let t = theme::of(ui);
     let (rect, _) = ui.allocate_exact_size(vec2(ui.available_width(), 56.0), Sense::hover());
     let (me, aside) = (&scene.state.me, vec2(22.0, 0.0));
-    let mine = Face { key: me.id.as_str().as_bytes(), name: &me.name };
+    let mine = AvatarSeed { key: me.id.as_str().as_bytes(), name: &me.name };
     avatar(ui, rect.center() - aside, 56.0, &mine);
     ui.painter().circle_filled(rect.center() + aside, 31.0, t.raised);
-    avatar(ui, rect.center() + aside, 56.0, &Face { key: who.as_str().as_bytes(), name });
+    avatar(ui, rect.center() + aside, 56.0, &AvatarSeed { key: who.as_str().as_bytes(), name });
     ui.add_space(16.0);
 }
 
 /// Renders the digit groups left to right in every language, because the two users may use
 /// different languages.
-fn numbers(ui: &mut Ui, number: Option<&str>, scene: Scene<'_>) {
+fn numbers(ui: &mut Ui, number: Option<&str>, scene: ViewContext<'_>) {
     let t = theme::of(ui);
     let groups: Vec<&str> = number.unwrap_or_default().split_whitespace().collect();
     let width = ui.available_width();
@@ -117,36 +118,39 @@ fn numbers(ui: &mut Ui, number: Option<&str>, scene: Scene<'_>) {
     response.widget_info(|| WidgetInfo::labeled(Role::Label, true, said));
     ui.painter().rect_filled(rect, 12, t.field);
     if groups.is_empty() {
-        line(ui, rect.center(), Anchor::Middle, Type::Body, t.soft, said, width - 32.0);
+        line(ui, rect.center(), Anchor::Middle, Typography::Body, t.soft, said, width - 32.0);
     }
     let each = (width - 32.0) / columns as f32;
     for (at, group) in groups.iter().enumerate() {
         let (column, row) = (at % columns, at / columns);
         let x = rect.left() + 16.0 + each * (column as f32 + 0.5);
         let at = pos2(x, rect.top() + 30.0 + 36.0 * row as f32);
-        line(ui, at, Anchor::Middle, Type::Digits, t.text, group, each);
+        line(ui, at, Anchor::Middle, Typography::Digits, t.text, group, each);
     }
 }
 
 /// Renders the advice for mismatched numbers.
-fn differ(
+fn mismatch_advice(
     ui: &mut Ui,
     who: &PersonId,
     name: &str,
-    scene: Scene<'_>,
-    memory: &mut Memory,
+    scene: ViewContext<'_>,
+    memory: &mut ContactDialogState,
     out: &mut Vec<Action>,
 ) {
-    says(ui, Type::Title, false, &scene.words.say("people-differ-title"), 4.0);
-    says(ui, Type::Body, true, &scene.words.say("people-differ-text"), 16.0);
+    paragraph(ui, Typography::Title, false, &scene.words.say("people-differ-title"), 4.0);
+    paragraph(ui, Typography::Body, true, &scene.words.say("people-differ-text"), 16.0);
     let then = say!(scene.words, "people-differ-then", name = name);
     let do_this = scene.words.say("people-differ-do").into_owned();
-    points(ui, &[(Icon::TriangleAlert, then), (Icon::UserRoundPlus, do_this)]);
+    icon_list(ui, &[(Icon::TriangleAlert, then), (Icon::UserRoundPlus, do_this)]);
     ui.add_space(20.0);
     notice(ui, scene);
     let (again, block) =
         (scene.words.say("people-differ-again"), scene.words.say("people-differ-block"));
-    match buttons(ui, &[(Kind::Quiet, None, &again), (Kind::Grave, Some(Icon::Ban), &block)]) {
+    match buttons(
+        ui,
+        &[(ButtonKind::Secondary, None, &again), (ButtonKind::Danger, Some(Icon::Ban), &block)],
+    ) {
         Some(0) => memory.differ = false,
         Some(_) => out.push(Action::Block(who.clone())),
         None => {}
@@ -157,21 +161,21 @@ fn differ(
 pub(super) fn rename(
     ui: &Ui,
     who: &PersonId,
-    scene: Scene<'_>,
-    memory: &mut Memory,
+    scene: ViewContext<'_>,
+    memory: &mut ContactDialogState,
     out: &mut Vec<Action>,
 ) {
     let say = |id| scene.words.say(id);
     let old = scene.state.name_of(who);
     let title = say!(scene.words, "people-rename-title", name = old);
     let close = dialog(ui, &title, 400.0, |ui| {
-        says(ui, Type::Title, false, &title, 4.0);
-        says(ui, Type::Body, true, &say("people-rename-text"), 16.0);
+        paragraph(ui, Typography::Title, false, &title, 4.0);
+        paragraph(ui, Typography::Body, true, &say("people-rename-text"), 16.0);
         // A dialog is measured invisibly first, and cannot take the focus then.
         let begins = ui.is_visible() && !std::mem::replace(&mut memory.has_focused, true);
         let name = memory.name.get_or_insert_with(|| old.to_owned());
         let fault =
-            if name.trim().is_empty() { Some("people-rename-empty") } else { name_fault(name) };
+            if name.trim().is_empty() { Some("people-rename-empty") } else { name_error_id(name) };
         let (error, label_of) = (fault.map(say), say("people-rename-field"));
         let field = Field::new(name, &label_of).error(error.as_deref()).show(ui);
         if begins {
@@ -182,28 +186,31 @@ pub(super) fn rename(
         let mut others = scene.state.people.values().filter(|person| person.id != *who);
         if others.any(|person| textnorm::name(&person.name) == alike) {
             ui.add_space(4.0);
-            label(ui, Type::Small, theme::of(ui).warn, &say("people-rename-twice"));
+            label(ui, Typography::Small, theme::of(ui).warn, &say("people-rename-twice"));
         }
         ui.add_space(16.0);
         notice(ui, scene);
         let (cancel, go) = (say("cancel"), say("people-rename-go"));
-        let pressed = buttons(ui, &[(Kind::Quiet, None, &cancel), (Kind::Main, None, &go)]);
-        let is_valid = !name.is_empty() && name_fault(name).is_none();
+        let pressed = buttons(
+            ui,
+            &[(ButtonKind::Secondary, None, &cancel), (ButtonKind::Primary, None, &go)],
+        );
+        let is_valid = !name.is_empty() && name_error_id(name).is_none();
         if pressed == Some(0) {
-            out.push(Action::Close);
-        } else if is_valid && (pressed.is_some() || entered(ui, &field)) {
+            out.push(Action::CloseDialog);
+        } else if is_valid && (pressed.is_some() || enter_pressed(ui, &field)) {
             let same = name == old;
             let rename = Action::Rename(who.clone(), name.to_owned());
-            out.push(if same { Action::Close } else { rename });
+            out.push(if same { Action::CloseDialog } else { rename });
         }
     });
     if close {
-        out.push(Action::Close);
+        out.push(Action::CloseDialog);
     }
 }
 
 /// Renders the confirmation for removing a contact.
-pub(super) fn remove(ui: &Ui, who: &PersonId, scene: Scene<'_>, out: &mut Vec<Action>) {
+pub(super) fn remove(ui: &Ui, who: &PersonId, scene: ViewContext<'_>, out: &mut Vec<Action>) {
     let name = scene.state.name_of(who);
     let words = scene.words;
     let says = [
@@ -214,13 +221,13 @@ pub(super) fn remove(ui: &Ui, who: &PersonId, scene: Scene<'_>, out: &mut Vec<Ac
     ];
     let title = say!(words, "people-remove-title", name = name);
     let go = say!(words, "people-remove-go", name = name);
-    if sure(ui, &title, &says, (Icon::UserRoundMinus, &go), scene, out) {
+    if confirm_dialog(ui, &title, &says, (Icon::UserRoundMinus, &go), scene, out) {
         out.push(Action::Remove(who.clone()));
     }
 }
 
 /// Renders the confirmation for blocking a contact.
-pub(super) fn block(ui: &Ui, who: &PersonId, scene: Scene<'_>, out: &mut Vec<Action>) {
+pub(super) fn block(ui: &Ui, who: &PersonId, scene: ViewContext<'_>, out: &mut Vec<Action>) {
     let name = scene.state.name_of(who);
     let words = scene.words;
     let says = [
@@ -230,39 +237,42 @@ pub(super) fn block(ui: &Ui, who: &PersonId, scene: Scene<'_>, out: &mut Vec<Act
     ];
     let title = say!(words, "people-block-title", name = name);
     let go = say!(words, "people-block-go", name = name);
-    if sure(ui, &title, &says, (Icon::Ban, &go), scene, out) {
+    if confirm_dialog(ui, &title, &says, (Icon::Ban, &go), scene, out) {
         out.push(Action::Block(who.clone()));
     }
 }
 
 /// Renders a confirmation dialog that lists the consequences. Keyboard focus starts on Cancel.
-fn sure(
+fn confirm_dialog(
     ui: &Ui,
     title: &str,
     follows: &[(Icon, String)],
     (glyph, go): (Icon, &str),
-    scene: Scene<'_>,
+    scene: ViewContext<'_>,
     out: &mut Vec<Action>,
 ) -> bool {
     let mut pressed = None;
     let close = dialog(ui, title, 464.0, |ui| {
-        says(ui, Type::Title, false, title, 12.0);
-        points(ui, follows);
+        paragraph(ui, Typography::Title, false, title, 12.0);
+        icon_list(ui, follows);
         ui.add_space(20.0);
         notice(ui, scene);
         let cancel = scene.words.say("cancel");
-        pressed = buttons(ui, &[(Kind::Quiet, None, &cancel), (Kind::Grave, Some(glyph), go)]);
+        pressed = buttons(
+            ui,
+            &[(ButtonKind::Secondary, None, &cancel), (ButtonKind::Danger, Some(glyph), go)],
+        );
     });
     if close || pressed == Some(0) {
-        out.push(Action::Close);
+        out.push(Action::CloseDialog);
     }
     pressed == Some(1)
 }
 
 /// Shows the dialog's notice, if any.
-pub(super) fn notice(ui: &mut Ui, scene: Scene<'_>) {
-    if let Some(notice) = scene.state.notice.as_ref().filter(|n| n.about == About::Dialog) {
-        told(ui, notice.tone, &notice.line.localize(scene.words));
+pub(super) fn notice(ui: &mut Ui, scene: ViewContext<'_>) {
+    if let Some(notice) = scene.state.notice.as_ref().filter(|n| n.scope == NoticeScope::Dialog) {
+        inline_notice(ui, notice.tone, &notice.line.localize(scene.words));
         ui.add_space(12.0);
     }
 }

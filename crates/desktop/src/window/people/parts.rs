@@ -5,14 +5,14 @@ use eframe::egui::{
     WidgetInfo, epaint::RectShape, pos2, vec2,
 };
 
-use crate::look::{
-    Side,
+use crate::design::{
+    LayoutDirection,
     icons::{Icon, icon},
-    theme::{self, Type},
-    widgets::{Anchor, Kind, button, galley, icon_button, label, mix, paint, words},
+    theme::{self, Typography},
+    widgets::{Anchor, ButtonKind, button, galley, icon_button, label, line_label, mix, paint},
 };
-use crate::state::{Action, Page, PersonId, Tone};
-use crate::window::Scene;
+use crate::state::{Action, NoticeKind, Page, PersonId};
+use crate::window::ViewContext;
 
 /// Height of a page header.
 const HEADER: f32 = 64.0;
@@ -43,11 +43,11 @@ pub(super) fn header(
     ui: &mut Ui,
     rect: Rect,
     title: &str,
-    scene: Scene<'_>,
+    scene: ViewContext<'_>,
     out: &mut Vec<Action>,
 ) -> Rect {
     let t = theme::of(ui);
-    let side = Side::of(ui);
+    let side = LayoutDirection::of(ui);
     let (head, below) = rect.split_top_bottom_at_y(rect.top() + HEADER);
     ui.painter().hline(rect.x_range(), head.bottom() - 0.5, Stroke::new(1.0, t.line));
     let mut from = 24.0;
@@ -55,23 +55,23 @@ pub(super) fn header(
         let back =
             icon_button(ui, side.start(head, 28.0), Icon::ArrowBack, &scene.words.say("back"));
         if back.clicked() {
-            out.push(Action::Go(Page::Nobody));
+            out.push(Action::Navigate(Page::Empty));
         }
         from = 56.0;
     }
     let room = (rect.width() - from - 16.0).max(0.0);
-    words(ui, side.start(head, from), Anchor::Start, Type::Heading, t.text, title, room);
+    line_label(ui, side.start(head, from), Anchor::Start, Typography::Heading, t.text, title, room);
     below
 }
 
 /// Renders buttons side by side if all labels fit, otherwise stacked. Returns the index of the
 /// pressed one.
-pub(super) fn buttons(ui: &mut Ui, all: &[(Kind, Option<Icon>, &str)]) -> Option<usize> {
+pub(super) fn buttons(ui: &mut Ui, all: &[(ButtonKind, Option<Icon>, &str)]) -> Option<usize> {
     let width = ui.available_width();
     let color = theme::of(ui).text;
-    let needs = |&(_, glyph, words): &(Kind, Option<Icon>, &str)| {
+    let needs = |&(_, glyph, words): &(ButtonKind, Option<Icon>, &str)| {
         let lead = if glyph.is_some() { 24.0 } else { 0.0 };
-        galley(ui, Type::Strong, color, words, f32::INFINITY, 1).size().x + lead + 24.0
+        galley(ui, Typography::Strong, color, words, f32::INFINITY, 1).size().x + lead + 24.0
     };
     let widest = all.iter().map(needs).fold(0.0, f32::max);
     let each = (width - GAP * (all.len() - 1) as f32) / all.len() as f32;
@@ -83,7 +83,7 @@ pub(super) fn buttons(ui: &mut Ui, all: &[(Kind, Option<Icon>, &str)]) -> Option
         }
     };
     if widest <= each {
-        ui.allocate_ui_with_layout(vec2(width, 36.0), Side::of(ui).row(), |ui| {
+        ui.allocate_ui_with_layout(vec2(width, 36.0), LayoutDirection::of(ui).row(), |ui| {
             for at in 0..all.len() {
                 if at > 0 {
                     ui.add_space(GAP);
@@ -103,15 +103,15 @@ pub(super) fn buttons(ui: &mut Ui, all: &[(Kind, Option<Icon>, &str)]) -> Option
 }
 
 /// Renders a list of statements, each with an icon.
-pub(super) fn points(ui: &mut Ui, all: &[(Icon, String)]) {
+pub(super) fn icon_list(ui: &mut Ui, all: &[(Icon, String)]) {
     let t = theme::of(ui);
     let width = ui.available_width();
     for (glyph, text) in all {
-        let said = galley(ui, Type::Body, t.text, text, width - 32.0, usize::MAX);
+        let said = galley(ui, Typography::Body, t.text, text, width - 32.0, usize::MAX);
         let size = vec2(width, said.size().y + 12.0);
         let (rect, response) = ui.allocate_exact_size(size, Sense::hover());
         response.widget_info(|| WidgetInfo::labeled(Role::Label, true, text));
-        let side = Side::of(ui);
+        let side = LayoutDirection::of(ui);
         icon(ui, side.at(rect, 8.0, 16.0), 16.0, *glyph, t.soft);
         let x = side.start(rect, 32.0).x - if side.is_rtl() { said.size().x } else { 0.0 };
         paint(ui, pos2(x, rect.top() + 6.0), said);
@@ -131,8 +131,8 @@ pub(super) fn warning(
     let tone = if grave { t.bad } else { t.warn };
     let (width, before) = (ui.available_width(), 64.0);
     let room = (width - before - 16.0).max(0.0);
-    let title_said = galley(ui, Type::Strong, t.text, title, room, usize::MAX);
-    let said = galley(ui, Type::Body, t.text, text, room, usize::MAX);
+    let title_said = galley(ui, Typography::Strong, t.text, title, room, usize::MAX);
+    let said = galley(ui, Typography::Body, t.text, text, room, usize::MAX);
     let height = (title_said.size().y + 4.0 + said.size().y + 28.0).max(64.0);
     let (rect, response) = ui.allocate_exact_size(vec2(width, height), Sense::hover());
     response.widget_info(|| WidgetInfo::labeled(Role::Alert, true, format!("{title}. {text}")));
@@ -140,7 +140,7 @@ pub(super) fn warning(
     let fill = mix(t.page, tone, 0.08);
     let corner = CornerRadius::same(12);
     ui.painter().add(RectShape::new(rect, corner, fill, edge, StrokeKind::Inside));
-    let side = Side::of(ui);
+    let side = LayoutDirection::of(ui);
     face(ui, side.at(rect, 34.0, 34.0));
     let mut top = rect.top() + 14.0;
     for said in [title_said, said] {
@@ -150,26 +150,26 @@ pub(super) fn warning(
 }
 
 /// Renders an inline success or error message.
-pub(super) fn told(ui: &mut Ui, tone: Tone, text: &str) {
+pub(super) fn inline_notice(ui: &mut Ui, tone: NoticeKind, text: &str) {
     let t = theme::of(ui);
     let (ink, glyph, role) = match tone {
-        Tone::Problem => (t.warn, Icon::Info, Role::Alert),
-        Tone::Success => (t.good, Icon::CircleCheck, Role::Status),
+        NoticeKind::Problem => (t.warn, Icon::Info, Role::Alert),
+        NoticeKind::Success => (t.good, Icon::CircleCheck, Role::Status),
     };
     let width = ui.available_width();
-    let said = galley(ui, Type::Body, t.text, text, width - 48.0, usize::MAX);
+    let said = galley(ui, Typography::Body, t.text, text, width - 48.0, usize::MAX);
     let size = vec2(width, said.size().y + 20.0);
     let (rect, response) = ui.allocate_exact_size(size, Sense::hover());
     response.widget_info(|| WidgetInfo::labeled(role, true, text));
     ui.painter().rect_filled(rect, theme::R_CONTROL, mix(t.page, ink, 0.1));
-    let side = Side::of(ui);
+    let side = LayoutDirection::of(ui);
     icon(ui, side.at(rect, 20.0, 20.0), 16.0, glyph, ink);
     let x = side.start(rect, 36.0).x - if side.is_rtl() { said.size().x } else { 0.0 };
     paint(ui, pos2(x, rect.top() + 10.0), said);
 }
 
 /// Renders wrapped text with space below it.
-pub(super) fn says(ui: &mut Ui, ty: Type, soft: bool, text: &str, below: f32) {
+pub(super) fn paragraph(ui: &mut Ui, ty: Typography, soft: bool, text: &str, below: f32) {
     let t = theme::of(ui);
     label(ui, ty, if soft { t.soft } else { t.text }, text);
     ui.add_space(below);
@@ -183,7 +183,7 @@ pub(in crate::window) fn digits(who: &PersonId) -> String {
 }
 
 /// Validates a name. Returns the message id of the error, if any.
-pub(super) fn name_fault(name: &str) -> Option<&'static str> {
+pub(super) fn name_error_id(name: &str) -> Option<&'static str> {
     use tortalk_node::name::{NameError, check};
     match check(name.trim()) {
         Ok(()) => None,

@@ -10,14 +10,14 @@ pub(super) enum Pasted {
     /// The text is blank.
     Nothing,
     /// An invite.
-    Invite(Found),
+    Invite(ParsedInvite),
     /// A malformed invite, with the message id of the advice.
-    Wrong(&'static str),
+    Invalid(&'static str),
 }
 
 /// An invite that was found.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) struct Found {
+pub(super) struct ParsedInvite {
     /// Only the `mesh:…` text.
     pub(super) text: String,
     /// The owner's identity.
@@ -28,25 +28,25 @@ pub(super) struct Found {
 
 /// The relation of an invite's owner to the user, which determines the available actions.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Whose<'a> {
+pub(super) enum InviteOwner<'a> {
     /// Not a contact.
-    Strangers,
+    Stranger,
     /// The user.
-    Mine,
+    Me,
     /// A contact, with this name.
-    Friends(&'a str),
+    Contact(&'a str),
     /// A blocked contact.
     Blocked,
 }
 
-impl Found {
+impl ParsedInvite {
     /// Classifies the invite's owner.
-    pub(super) fn whose<'a>(&self, state: &'a State) -> Whose<'a> {
+    pub(super) fn owner<'a>(&self, state: &'a State) -> InviteOwner<'a> {
         match state.people.get(&self.who) {
-            _ if self.who == state.me.id => Whose::Mine,
-            Some(person) if person.is_blocked() => Whose::Blocked,
-            Some(person) => Whose::Friends(&person.name),
-            None => Whose::Strangers,
+            _ if self.who == state.me.id => InviteOwner::Me,
+            Some(person) if person.is_blocked() => InviteOwner::Blocked,
+            Some(person) => InviteOwner::Contact(&person.name),
+            None => InviteOwner::Stranger,
         }
     }
 }
@@ -59,12 +59,12 @@ pub(super) fn find(text: &str) -> Pasted {
         return Pasted::Nothing;
     }
     match Invite::find(text) {
-        Ok(invite) => Pasted::Invite(Found {
+        Ok(invite) => Pasted::Invite(ParsedInvite {
             text: invite.to_text(),
             who: PersonId::new(&invite.identity().to_string()),
             near_only: matches!(invite, Invite::Bare { .. }),
         }),
-        Err(error) => Pasted::Wrong(advice(error)),
+        Err(error) => Pasted::Invalid(advice(error)),
     }
 }
 
@@ -105,18 +105,18 @@ mod tests {
     }
 
     #[test]
-    fn it_is_known_whose_it_is_and_whether_they_have_to_be_near() {
+    fn owner_and_reach_of_an_invite_are_recognised() {
         let who = PersonId::new(WHO);
-        let near = Found { text: BARE.into(), who: who.clone(), near_only: true };
+        let near = ParsedInvite { text: BARE.into(), who: who.clone(), near_only: true };
         assert_eq!(find(BARE), Pasted::Invite(near.clone()));
         let mut state = State::default();
-        assert_eq!(near.whose(&state), Whose::Strangers);
+        assert_eq!(near.owner(&state), InviteOwner::Stranger);
         state.me.id = who;
-        assert_eq!(near.whose(&state), Whose::Mine);
+        assert_eq!(near.owner(&state), InviteOwner::Me);
     }
 
     #[test]
-    fn what_is_wrong_is_told_apart() {
+    fn each_parse_error_gets_its_own_advice() {
         let typo = FULL.replacen("agfiry", "agfirz", 1);
         let foreign = FULL.replacen("agfiry", "agfir1", 1);
         let cases = [
@@ -131,7 +131,7 @@ mod tests {
             (format!("{FULL} {OTHER}"), "people-invite-several"),
         ];
         for (text, advice) in cases {
-            assert_eq!(find(&text), Pasted::Wrong(advice), "{text}");
+            assert_eq!(find(&text), Pasted::Invalid(advice), "{text}");
         }
         assert_eq!(find(" \n\u{200b}"), Pasted::Nothing);
     }

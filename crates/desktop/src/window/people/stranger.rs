@@ -4,35 +4,37 @@
 use eframe::egui::{Rect, Role, Sense, Ui, WidgetInfo, vec2};
 use tortalk_node::control::protocol::RequestedLine;
 
-use super::parts::{buttons, column, digits, header, says, told, warning};
-use crate::look::{
-    Side,
+use super::parts::{buttons, column, digits, header, inline_notice, paragraph, warning};
+use crate::design::{
+    LayoutDirection,
     icons::{Icon, icon},
-    theme::{self, R_CARD, Type},
-    widgets::{Face, Field, Kind, avatar, entered, galley, here_dot, label, paint},
+    theme::{self, R_CARD, Typography},
+    widgets::{
+        AvatarSeed, ButtonKind, Field, avatar, enter_pressed, galley, label, online_dot, paint,
+    },
 };
+use crate::i18n::time_format;
 use crate::say;
-use crate::state::{About, Action, PersonId};
-use crate::window::Scene;
-use crate::words::when;
+use crate::state::{Action, NoticeScope, PersonId};
+use crate::window::ViewContext;
 
 const WIDTH: f32 = 420.0;
 /// Maximum size of the greeting in a contact request.
-pub(super) const WORDS_BYTES_MAX: usize = 1_024;
+pub(super) const GREETING_BYTES_MAX: usize = 1_024;
 
 /// The greeting being written to a nearby user.
 #[derive(Default)]
-pub(super) struct Memory {
+pub(super) struct HelloState {
     to: Option<PersonId>,
-    words: String,
+    greeting: String,
     /// True if the field has had the focus since the page was opened.
-    begun: bool,
+    has_focused: bool,
 }
 
-impl Memory {
+impl HelloState {
     /// Records that another page is open.
     pub(super) const fn leave(&mut self) {
-        self.begun = false;
+        self.has_focused = false;
     }
 }
 
@@ -41,7 +43,7 @@ pub(super) fn request(
     ui: &mut Ui,
     rect: Rect,
     who: &PersonId,
-    scene: Scene<'_>,
+    scene: ViewContext<'_>,
     out: &mut Vec<Action>,
 ) {
     // No name in the header: a stranger must never look like a contact.
@@ -49,16 +51,28 @@ pub(super) fn request(
     let asks = scene.state.requests.iter().find(|asks| asks.identity == who.as_str());
     let blocked = scene.state.people.get(who).is_some_and(|person| person.is_blocked());
     column(ui, below, WIDTH, top(below), |ui| match asks {
-        Some(asks) => asking(ui, who, asks, scene, out),
+        Some(asks) => request_details(ui, who, asks, scene, out),
         None if blocked => {
             let unblock = scene.words.say("people-request-unblock");
-            says(ui, Type::Title, false, &scene.words.say("people-request-blocked"), 8.0);
-            says(ui, Type::Body, true, &scene.words.say("people-request-blocked-text"), 20.0);
-            if buttons(ui, &[(Kind::Quiet, None, &unblock)]).is_some() {
+            paragraph(
+                ui,
+                Typography::Title,
+                false,
+                &scene.words.say("people-request-blocked"),
+                8.0,
+            );
+            paragraph(
+                ui,
+                Typography::Body,
+                true,
+                &scene.words.say("people-request-blocked-text"),
+                20.0,
+            );
+            if buttons(ui, &[(ButtonKind::Secondary, None, &unblock)]).is_some() {
                 out.push(Action::Unblock(who.clone()));
             }
         }
-        None => gone(ui, "people-request-gone", "people-request-gone-text", scene),
+        None => unavailable(ui, "people-request-gone", "people-request-gone-text", scene),
     });
 }
 
@@ -67,30 +81,30 @@ pub(super) fn hello(
     ui: &mut Ui,
     rect: Rect,
     who: &PersonId,
-    scene: Scene<'_>,
-    memory: &mut Memory,
+    scene: ViewContext<'_>,
+    memory: &mut HelloState,
     out: &mut Vec<Action>,
 ) {
     if memory.to.as_ref() != Some(who) {
-        *memory = Memory { to: Some(who.clone()), ..Memory::default() };
+        *memory = HelloState { to: Some(who.clone()), ..HelloState::default() };
     }
     let below = header(ui, rect, &scene.words.say("people-request-head"), scene, out);
     column(ui, below, WIDTH, top(below), |ui| {
         let Some(near) = scene.state.nearby.get(who) else {
-            gone(ui, "people-hello-gone", "people-hello-gone-text", scene);
+            unavailable(ui, "people-hello-gone", "people-hello-gone-text", scene);
             return;
         };
         let name = near.name.trim();
-        face(ui, who, name, true);
+        stranger_avatar(ui, who, name, true);
         let title = match (near.wants_contact, name.is_empty()) {
             (false, false) => say!(scene.words, "people-hello-title", name = name),
             (false, true) => scene.words.say("people-hello-title-nameless").into_owned(),
             (true, false) => say!(scene.words, "people-hello-wants", name = name),
             (true, true) => scene.words.say("people-hello-wants-nameless").into_owned(),
         };
-        says(ui, Type::Title, false, &title, 4.0);
+        paragraph(ui, Typography::Title, false, &title, 4.0);
         number(ui, who, scene);
-        let careful = namesake(ui, who, scene);
+        let careful = namesake_warning(ui, who, scene);
         if near.wants_contact {
             accept(ui, who, careful, scene, out);
         } else {
@@ -99,36 +113,45 @@ pub(super) fn hello(
     });
 }
 
-fn asking(
+fn request_details(
     ui: &mut Ui,
     who: &PersonId,
     asks: &RequestedLine,
-    scene: Scene<'_>,
+    scene: ViewContext<'_>,
     out: &mut Vec<Action>,
 ) {
     let say = |id| scene.words.say(id);
     let name = asks.own_name.trim();
-    face(ui, who, name, scene.state.nearby.contains_key(who));
+    stranger_avatar(ui, who, name, scene.state.nearby.contains_key(who));
     let title = if name.is_empty() {
         say("people-request-title-nameless").into_owned()
     } else {
         say!(scene.words, "people-request-title", name = name)
     };
-    says(ui, Type::Title, false, &title, 4.0);
+    paragraph(ui, Typography::Title, false, &title, 4.0);
     number(ui, who, scene);
     if asks.text.trim().is_empty() {
-        says(ui, Type::Body, true, &say("people-request-wordless"), 4.0);
+        paragraph(ui, Typography::Body, true, &say("people-request-wordless"), 4.0);
     } else {
         bubble(ui, asks.text.trim());
     }
-    says(ui, Type::Small, true, &when::full(scene.words, asks.stored_at, scene.now), 16.0);
-    let careful = namesake(ui, who, scene);
+    paragraph(
+        ui,
+        Typography::Small,
+        true,
+        &time_format::full(scene.words, asks.stored_at, scene.now),
+        16.0,
+    );
+    let careful = namesake_warning(ui, who, scene);
     problem(ui, scene);
     let (accept, ignore, block) =
         (say("people-request-accept"), say("people-request-ignore"), say("people-request-block"));
-    let first = if careful { Kind::Quiet } else { Kind::Main };
-    let all =
-        [(first, None, &*accept), (Kind::Quiet, None, &*ignore), (Kind::Grave, None, &*block)];
+    let first = if careful { ButtonKind::Secondary } else { ButtonKind::Primary };
+    let all = [
+        (first, None, &*accept),
+        (ButtonKind::Secondary, None, &*ignore),
+        (ButtonKind::Danger, None, &*block),
+    ];
     match buttons(ui, &all) {
         Some(0) => out.push(Action::Accept(who.clone())),
         Some(1) => out.push(Action::Ignore(who.clone())),
@@ -136,57 +159,63 @@ fn asking(
         None => {}
     }
     ui.add_space(16.0);
-    says(ui, Type::Small, true, &say("people-request-learn"), 0.0);
+    paragraph(ui, Typography::Small, true, &say("people-request-learn"), 0.0);
 }
 
 /// Renders the buttons for a peer who has already accepted us, which needs no greeting.
-fn accept(ui: &mut Ui, who: &PersonId, careful: bool, scene: Scene<'_>, out: &mut Vec<Action>) {
+fn accept(
+    ui: &mut Ui,
+    who: &PersonId,
+    careful: bool,
+    scene: ViewContext<'_>,
+    out: &mut Vec<Action>,
+) {
     problem(ui, scene);
-    let kind = if careful { Kind::Quiet } else { Kind::Main };
+    let kind = if careful { ButtonKind::Secondary } else { ButtonKind::Primary };
     let (accept, block) =
         (scene.words.say("people-request-accept"), scene.words.say("people-request-block"));
-    match buttons(ui, &[(kind, None, &accept), (Kind::Grave, None, &block)]) {
+    match buttons(ui, &[(kind, None, &accept), (ButtonKind::Danger, None, &block)]) {
         Some(0) => out.push(add(who, "")),
         Some(_) => out.push(Action::Block(who.clone())),
         None => {}
     }
     ui.add_space(16.0);
-    says(ui, Type::Small, true, &scene.words.say("people-hello-accept-learn"), 0.0);
+    paragraph(ui, Typography::Small, true, &scene.words.say("people-hello-accept-learn"), 0.0);
 }
 
 fn greet(
     ui: &mut Ui,
     who: &PersonId,
     careful: bool,
-    scene: Scene<'_>,
-    memory: &mut Memory,
+    scene: ViewContext<'_>,
+    memory: &mut HelloState,
     out: &mut Vec<Action>,
 ) {
     let say = |id| scene.words.say(id);
-    let long = memory.words.trim().len() > WORDS_BYTES_MAX;
+    let long = memory.greeting.trim().len() > GREETING_BYTES_MAX;
     let fault = long.then(|| say("people-add-words-long"));
     let (name, hint) = (say("people-add-words"), say("people-add-words-hint"));
-    let column = Side::of(ui).column();
+    let column = LayoutDirection::of(ui).column();
     let width = ui.available_width();
     let field = ui.allocate_ui_with_layout(vec2(width, 0.0), column, |ui| {
-        let field = Field::new(&mut memory.words, &name).hint(&hint).rows(2, 6).sends();
+        let field = Field::new(&mut memory.greeting, &name).hint(&hint).rows(2, 6).enter_submits();
         field.error(fault.as_deref()).show(ui)
     });
     let field = field.inner;
-    if !memory.begun {
+    if !memory.has_focused {
         field.request_focus();
-        memory.begun = true;
+        memory.has_focused = true;
     }
     ui.add_space(12.0);
     problem(ui, scene);
-    let kind = if careful { Kind::Quiet } else { Kind::Main };
+    let kind = if careful { ButtonKind::Secondary } else { ButtonKind::Primary };
     let go = say("people-add-go");
     let pressed = ui.add_enabled_ui(!long, |ui| buttons(ui, &[(kind, Some(Icon::Hand), &go)]));
-    if !long && (pressed.inner.is_some() || entered(ui, &field)) {
-        out.push(add(who, memory.words.trim()));
+    if !long && (pressed.inner.is_some() || enter_pressed(ui, &field)) {
+        out.push(add(who, memory.greeting.trim()));
     }
     ui.add_space(16.0);
-    says(ui, Type::Small, true, &say("people-hello-learn"), 0.0);
+    paragraph(ui, Typography::Small, true, &say("people-hello-learn"), 0.0);
 }
 
 /// A linked peer is added by the digits of its identity.
@@ -194,35 +223,41 @@ fn add(who: &PersonId, text: &str) -> Action {
     Action::Add { invite: who.as_str().to_owned(), name: String::new(), text: text.to_owned() }
 }
 
-fn face(ui: &mut Ui, who: &PersonId, name: &str, here: bool) {
+fn stranger_avatar(ui: &mut Ui, who: &PersonId, name: &str, here: bool) {
     let low = ui.ctx().content_rect().height() < 560.0;
     let size = if low { 48.0 } else { 80.0 };
     let (rect, _) = ui.allocate_exact_size(vec2(size + 8.0, size + 8.0), Sense::hover());
-    avatar(ui, rect.center(), size, &Face { key: who.as_str().as_bytes(), name });
+    avatar(ui, rect.center(), size, &AvatarSeed { key: who.as_str().as_bytes(), name });
     if here {
-        here_dot(ui, rect.center(), size, theme::of(ui).page);
+        online_dot(ui, rect.center(), size, theme::of(ui).page);
     }
     ui.add_space(if low { 8.0 } else { 16.0 });
 }
 
-fn number(ui: &mut Ui, who: &PersonId, scene: Scene<'_>) {
+fn number(ui: &mut Ui, who: &PersonId, scene: ViewContext<'_>) {
     let digits = digits(who);
-    says(ui, Type::Small, true, &say!(scene.words, "people-digits", digits = &digits), 20.0);
+    paragraph(
+        ui,
+        Typography::Small,
+        true,
+        &say!(scene.words, "people-digits", digits = &digits),
+        20.0,
+    );
 }
 
 fn bubble(ui: &mut Ui, text: &str) {
     let t = theme::of(ui);
-    let said = galley(ui, Type::Body, t.text, text, ui.available_width() - 32.0, usize::MAX);
+    let said = galley(ui, Typography::Body, t.text, text, ui.available_width() - 32.0, usize::MAX);
     let (rect, response) = ui.allocate_exact_size(said.size() + vec2(32.0, 24.0), Sense::hover());
     response.widget_info(|| WidgetInfo::labeled(Role::Label, true, text));
-    ui.painter().rect_filled(rect, R_CARD, t.theirs);
+    ui.painter().rect_filled(rect, R_CARD, t.incoming);
     paint(ui, rect.min + vec2(16.0, 12.0), said);
     ui.add_space(8.0);
 }
 
 /// Warns explicitly if the stranger uses a contact's name. An identity is its key, so a contact who
 /// lost their device also comes back looking like this.
-fn namesake(ui: &mut Ui, who: &PersonId, scene: Scene<'_>) -> bool {
+fn namesake_warning(ui: &mut Ui, who: &PersonId, scene: ViewContext<'_>) -> bool {
     let Some(known) = scene.state.namesake(who) else { return false };
     let title = say!(scene.words, "people-namesake", name = &known.name);
     let text = if known.verified {
@@ -231,23 +266,23 @@ fn namesake(ui: &mut Ui, who: &PersonId, scene: Scene<'_>) -> bool {
         say!(scene.words, "people-namesake-text", name = &known.name)
     };
     warning(ui, known.verified, &title, &text, |ui, at| {
-        avatar(ui, at, 36.0, &Face { key: known.id.as_str().as_bytes(), name: &known.name });
+        avatar(ui, at, 36.0, &AvatarSeed { key: known.id.as_str().as_bytes(), name: &known.name });
     });
     ui.add_space(24.0);
     true
 }
 
-fn gone(ui: &mut Ui, title: &str, text: &str, scene: Scene<'_>) {
+fn unavailable(ui: &mut Ui, title: &str, text: &str, scene: ViewContext<'_>) {
     let (rect, _) = ui.allocate_exact_size(vec2(48.0, 48.0), Sense::hover());
     icon(ui, rect.center(), 32.0, Icon::UserRound, theme::of(ui).soft);
     ui.add_space(12.0);
-    says(ui, Type::Title, false, &scene.words.say(title), 8.0);
-    label(ui, Type::Body, theme::of(ui).soft, &scene.words.say(text));
+    paragraph(ui, Typography::Title, false, &scene.words.say(title), 8.0);
+    label(ui, Typography::Body, theme::of(ui).soft, &scene.words.say(text));
 }
 
-fn problem(ui: &mut Ui, scene: Scene<'_>) {
-    if let Some(notice) = scene.state.notice.as_ref().filter(|n| n.about == About::Page) {
-        told(ui, notice.tone, &notice.line.localize(scene.words));
+fn problem(ui: &mut Ui, scene: ViewContext<'_>) {
+    if let Some(notice) = scene.state.notice.as_ref().filter(|n| n.scope == NoticeScope::Page) {
+        inline_notice(ui, notice.tone, &notice.line.localize(scene.words));
         ui.add_space(12.0);
     }
 }

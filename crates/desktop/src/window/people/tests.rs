@@ -12,9 +12,10 @@ use tortalk_node::profile::{Count, Salvaged};
 
 use crate::say;
 use crate::state::{
-    About, Action, Dialog, Machine, News, Notice, Page, PersonId, Secret, Stage, State, Why,
+    Action, BackendEvent, Dialog, Notice, NoticeScope, Page, PersonId, PlatformCommand,
+    ProfileStage, RequestTag, Secret, State,
 };
-use crate::window::access::*;
+use crate::window::accessibility::*;
 
 const USUAL: [f32; 2] = [1280.0, 860.0];
 /// The smallest window.
@@ -34,47 +35,47 @@ fn stranger() -> PersonId {
     PersonId::new(STRANGER)
 }
 
-fn at(stage: Stage) -> State {
+fn at(stage: ProfileStage) -> State {
     let mut state = State::default();
-    state.hear(News::Stage(stage));
+    state.handle_event(BackendEvent::Stage(stage));
     state
 }
 
 fn with(dialog: Dialog) -> State {
-    let mut state = filled();
-    state.act(Action::Ask(dialog));
+    let mut state = populated_state();
+    state.handle_action(Action::OpenDialog(dialog));
     state
 }
 
 fn on(page: Page) -> State {
-    let mut state = filled();
-    state.act(Action::Go(page));
+    let mut state = populated_state();
+    state.handle_action(Action::Navigate(page));
     state
 }
 
-fn write(window: &mut Harness<'_, Shown>, text: &str) {
+fn write(window: &mut Harness<'_, TestWindow>, text: &str) {
     window.event(Event::Text(text.to_owned()));
     window.run();
 }
 
-fn press(window: &mut Harness<'_, Shown>, key: Key) {
+fn press(window: &mut Harness<'_, TestWindow>, key: Key) {
     window.key_press(key);
     window.run();
 }
 
-fn click(window: &mut Harness<'_, Shown>, label: &str) {
+fn click(window: &mut Harness<'_, TestWindow>, label: &str) {
     window.get_by_label(label).scroll_to_me();
     window.run();
     window.get_by_label(label).click();
     window.run();
 }
 
-fn says(window: &Harness<'_, Shown>, text: &str) -> bool {
+fn shows_text(window: &Harness<'_, TestWindow>, text: &str) -> bool {
     window.query_all_by_label_contains(text).next().is_some()
 }
 
 /// Presses Tab until the widget with this name has the focus.
-fn tab_to(window: &mut Harness<'_, Shown>, label: &str) {
+fn tab_to(window: &mut Harness<'_, TestWindow>, label: &str) {
     for _ in 0..40 {
         let focused = window.query_all_by_label(label).any(|node| node.is_focused());
         if focused {
@@ -87,109 +88,118 @@ fn tab_to(window: &mut Harness<'_, Shown>, label: &str) {
 
 #[test]
 fn a_success_is_not_presented_as_a_warning() {
-    let mut state = filled();
-    state.act(Action::Ask(Dialog::Add));
-    state.hear(News::Succeeded(About::Dialog, "Saved to here".into()));
+    let mut state = populated_state();
+    state.handle_action(Action::OpenDialog(Dialog::Add));
+    state.handle_event(BackendEvent::Succeeded(NoticeScope::Dialog, "Saved to here".into()));
     let window = window(state, "en", [1280.0, 860.0]);
     assert_eq!(window.get_by_label("Saved to here").accesskit_node().role(), Role::Status);
 }
 
 #[test]
 fn the_first_start_takes_a_name_and_enter() {
-    let mut window = window(at(Stage::Welcome { busy: false, trouble: None }), "en", USUAL);
+    let mut window = window(at(ProfileStage::Welcome { busy: false, trouble: None }), "en", USUAL);
     window.run();
     press(&mut window, Key::Enter);
-    assert!(window.state().done.is_empty());
-    assert!(says(&window, "Enter a name"));
+    assert!(window.state().actions.is_empty());
+    assert!(shows_text(&window, "Enter a name"));
     write(&mut window, " Ada ");
-    assert!(!says(&window, "Enter a name"));
+    assert!(!shows_text(&window, "Enter a name"));
     press(&mut window, Key::Enter);
-    assert_eq!(window.state().done, [Action::Begin("Ada".into())]);
+    assert_eq!(window.state().actions, [Action::CreateProfile("Ada".into())]);
     // A second Enter does not create a second profile.
     press(&mut window, Key::Enter);
-    assert_eq!(window.state().done.len(), 1);
+    assert_eq!(window.state().actions.len(), 1);
 }
 
 #[test]
-fn what_is_wrong_with_a_name_stands_at_the_field() {
-    let mut window = window(at(Stage::Welcome { busy: false, trouble: None }), "en", USUAL);
+fn a_name_error_is_shown_at_the_field() {
+    let mut window = window(at(ProfileStage::Welcome { busy: false, trouble: None }), "en", USUAL);
     window.run();
     write(&mut window, &"ß".repeat(33));
-    assert!(says(&window, "too long"));
+    assert!(shows_text(&window, "too long"));
     press(&mut window, Key::Enter);
-    assert!(window.state().done.is_empty());
+    assert!(window.state().actions.is_empty());
     let trouble = Some("The disk is full: make room on it.".into());
-    window.state_mut().state.stage = Stage::Welcome { busy: false, trouble };
+    window.state_mut().state.stage = ProfileStage::Welcome { busy: false, trouble };
     window.key_press_modifiers(Modifiers::COMMAND, Key::A);
     write(&mut window, "Ada");
-    assert!(says(&window, "The disk is full"));
+    assert!(shows_text(&window, "The disk is full"));
 }
 
 #[test]
 fn a_passphrase_is_hidden_until_asked_and_gone_when_it_was_tried() {
-    let mut window = window(at(Stage::Locked { busy: false, wrong: false }), "en", USUAL);
+    let mut window = window(at(ProfileStage::Locked { busy: false, wrong: false }), "en", USUAL);
     window.run();
     write(&mut window, "correct horse");
     // Wait long enough for an undo point to be recorded.
     window.run_steps(10);
-    let heard = |window: &Harness<'_, Shown>| format!("{:?}", window.kittest_state().root());
+    let heard = |window: &Harness<'_, TestWindow>| format!("{:?}", window.kittest_state().root());
     assert!(!heard(&window).contains("horse"));
     press(&mut window, Key::Enter);
-    assert_eq!(window.state().done, [Action::Unlock(Secret::new("correct horse".into()))]);
-    window.state_mut().state.stage = Stage::Locked { busy: false, wrong: true };
+    assert_eq!(window.state().actions, [Action::Unlock(Secret::new("correct horse".into()))]);
+    window.state_mut().state.stage = ProfileStage::Locked { busy: false, wrong: true };
     window.run();
-    assert!(says(&window, "Wrong passphrase"));
+    assert!(shows_text(&window, "Wrong passphrase"));
     // Undo does not restore the earlier input.
     window.key_press_modifiers(Modifiers::COMMAND, Key::Z);
     press(&mut window, Key::Enter);
-    assert_eq!(window.state().done.len(), 1);
+    assert_eq!(window.state().actions.len(), 1);
     write(&mut window, "x");
-    assert!(!says(&window, "Wrong passphrase"));
+    assert!(!shows_text(&window, "Wrong passphrase"));
 }
 
 #[test]
-fn what_is_broken_can_be_tried_again_and_copied() {
-    let mut state = at(Stage::Broken("Another torTalk uses this profile.".into()));
-    state.hear(News::Opens("/profiles/alice".into()));
+fn a_broken_profile_offers_retry_and_copy() {
+    let mut state = at(ProfileStage::Broken("Another torTalk uses this profile.".into()));
+    state.handle_event(BackendEvent::Opening("/profiles/alice".into()));
     let mut window = window(state, "en", SMALL);
     window.run();
-    assert!(says(&window, "Another torTalk"));
+    assert!(shows_text(&window, "Another torTalk"));
     click(&mut window, "Copy error details");
     click(&mut window, "Open profile folder");
     click(&mut window, "Try again");
     let folder = PathBuf::from("/profiles/alice");
-    let copied = Machine::Copy("Another torTalk uses this profile.".into());
+    let copied = PlatformCommand::Copy("Another torTalk uses this profile.".into());
     let done = [
-        Action::Machine(copied),
-        Action::Machine(Machine::Show(folder.clone())),
-        Action::Choose(folder),
+        Action::Platform(copied),
+        Action::Platform(PlatformCommand::Show(folder.clone())),
+        Action::ChooseProfile(folder),
     ];
-    assert_eq!(window.state().done, done);
+    assert_eq!(window.state().actions, done);
 }
 
 #[test]
-fn what_is_saved_and_lost_is_said_before_anything_is_done() {
+fn salvage_counts_are_shown_before_the_repair() {
     let contacts = Count { saved: 12, lost: Some(1) };
     let found = Salvaged { contacts, messages: Count { saved: 3402, lost: None }, is_sound: false };
-    let mut state = at(Stage::Damaged { busy: false, found });
-    state.hear(News::Opens("/profiles/alice".into()));
+    let mut state = at(ProfileStage::Damaged { busy: false, found });
+    state.handle_event(BackendEvent::Opening("/profiles/alice".into()));
     let mut window = window(state, "en", USUAL);
     window.run();
     // Interpolated values are bidi-isolated.
-    assert!(says(&window, "Contacts: \u{2068}12\u{2069} recoverable, \u{2068}1\u{2069} lost"));
-    assert!(says(&window, "Messages: \u{2068}3402\u{2069} recoverable, \u{2068}?\u{2069} lost"));
+    assert!(shows_text(
+        &window,
+        "Contacts: \u{2068}12\u{2069} recoverable, \u{2068}1\u{2069} lost"
+    ));
+    assert!(shows_text(
+        &window,
+        "Messages: \u{2068}3402\u{2069} recoverable, \u{2068}?\u{2069} lost"
+    ));
     click(&mut window, "Open profile folder");
     click(&mut window, "Repair and continue");
     click(&mut window, "Try again");
     let folder = PathBuf::from("/profiles/alice");
-    let done =
-        [Action::Machine(Machine::Show(folder.clone())), Action::Repair, Action::Choose(folder)];
-    assert_eq!(window.state().done, done);
+    let done = [
+        Action::Platform(PlatformCommand::Show(folder.clone())),
+        Action::Repair,
+        Action::ChooseProfile(folder),
+    ];
+    assert_eq!(window.state().actions, done);
 }
 
 #[test]
 fn somebody_is_added_by_the_keyboard_alone() {
-    let mut window = window(filled(), "en", USUAL);
+    let mut window = window(populated_state(), "en", USUAL);
     window.run();
     window.key_press_modifiers(Modifiers::COMMAND, Key::N);
     window.run();
@@ -202,18 +212,18 @@ fn somebody_is_added_by_the_keyboard_alone() {
     write(&mut window, "Hi");
     press(&mut window, Key::Enter);
     let add = Action::Add { invite: INVITE.into(), name: "Eve".into(), text: "Hi".into() };
-    assert_eq!(window.state().done.last(), Some(&add));
+    assert_eq!(window.state().actions.last(), Some(&add));
     // A second Enter sends no duplicate request; after an error the user can retry.
     press(&mut window, Key::Enter);
-    let adds = |window: &Harness<'_, Shown>| {
-        window.state().done.iter().filter(|done| matches!(done, Action::Add { .. })).count()
+    let adds = |window: &Harness<'_, TestWindow>| {
+        window.state().actions.iter().filter(|done| matches!(done, Action::Add { .. })).count()
     };
     assert_eq!(adds(&window), 1);
     let line = "The store is full: make room.".into();
     window.state_mut().state.notice =
-        Some(Notice { about: About::Dialog, line, tone: crate::state::Tone::Problem });
+        Some(Notice { scope: NoticeScope::Dialog, line, tone: crate::state::NoticeKind::Problem });
     window.run();
-    assert!(says(&window, "The store is full"));
+    assert!(shows_text(&window, "The store is full"));
     tab_to(&mut window, "Say hello");
     press(&mut window, Key::Enter);
     assert_eq!(adds(&window), 2);
@@ -221,27 +231,27 @@ fn somebody_is_added_by_the_keyboard_alone() {
     assert_eq!(window.state().state.dialog, None);
     window.key_press_modifiers(Modifiers::COMMAND, Key::N);
     window.run();
-    assert!(!says(&window, "Nickname"), "what was typed is over");
+    assert!(!shows_text(&window, "Nickname"), "what was typed is over");
 }
 
 #[test]
-fn a_broken_invite_is_said_before_anything_is_sent() {
+fn an_invalid_invite_is_reported_before_sending() {
     let mut window = window(with(Dialog::Add), "en", USUAL);
     window.run();
     window.event(Event::Paste(INVITE[..90].to_owned()));
     window.run();
-    assert!(says(&window, "This invite is incomplete"));
+    assert!(shows_text(&window, "This invite is incomplete"));
     press(&mut window, Key::Enter);
-    assert_eq!(window.state().done, []);
+    assert_eq!(window.state().actions, []);
 }
 
 #[test]
 fn an_invite_of_somebody_known_leads_to_the_conversation() {
-    let mut state = filled();
+    let mut state = populated_state();
     let mut friend = state.people[&bob()].clone();
     friend.id = PersonId::new(INVITED);
     state.people.insert(friend.id.clone(), friend);
-    state.hear(News::Invite(INVITE.into()));
+    state.handle_event(BackendEvent::Invite(INVITE.into()));
     let mut window = window(state, "en", USUAL);
     window.run();
     let write = say!(window.state().words, "people-add-open", name = "Bob");
@@ -262,41 +272,52 @@ fn a_dropped_picture_is_read_wherever_it_falls() {
             Err("it is not read here".into())
         }
     }
-    let mut window = window(filled(), "en", SMALL);
+    let mut window = window(populated_state(), "en", SMALL);
     window.run();
     let file = PathBuf::from("/pictures/code.png");
     window.input_mut().dropped_files.push(Arc::new(File(file.clone())));
     window.run();
-    let done = [Action::Ask(Dialog::Add), Action::Machine(Machine::ReadPictures(vec![file]))];
-    assert_eq!(window.state().done, done);
-    window.state_mut().state.hear(News::Scanned(vec!["https://example.org".into()]));
+    let done = [
+        Action::OpenDialog(Dialog::Add),
+        Action::Platform(PlatformCommand::ReadPictures(vec![file])),
+    ];
+    assert_eq!(window.state().actions, done);
+    window
+        .state_mut()
+        .state
+        .handle_event(BackendEvent::Scanned(vec!["https://example.org".into()]));
     window.run();
-    assert!(says(&window, "No invite found in this image"));
-    window.state_mut().state.hear(News::Scanned(vec![INVITE.to_uppercase()]));
+    assert!(shows_text(&window, "No invite found in this image"));
+    window.state_mut().state.handle_event(BackendEvent::Scanned(vec![INVITE.to_uppercase()]));
     window.run();
-    assert!(says(&window, "This invite is valid"));
+    assert!(shows_text(&window, "This invite is valid"));
 }
 
 #[test]
-fn of_several_pictures_each_is_named_and_one_after_the_other_taken() {
+fn dropped_images_are_listed_and_added_in_turn() {
     let mut window = window(with(Dialog::Add), "en", USUAL);
     let dropped = |name: &str, found: &[&str]| {
-        News::Dropped(name.into(), Ok(found.iter().map(ToString::to_string).collect()))
+        BackendEvent::Dropped(name.into(), Ok(found.iter().map(ToString::to_string).collect()))
     };
     let shown = window.state_mut();
-    shown.state.act(Action::Machine(Machine::ReadPictures(vec!["a".into(), "b".into()])));
-    shown.state.hear(dropped("cat.png", &["https://example.org"]));
-    shown.state.hear(News::Dropped("note.txt".into(), Err("This is no picture.".into())));
-    shown.state.hear(dropped("eve.png", &[&INVITE.to_uppercase()]));
-    shown.state.hear(dropped("finn.png", &[OTHER_INVITE]));
-    shown.state.hear(News::ScanOver);
+    shown.state.handle_action(Action::Platform(PlatformCommand::ReadPictures(vec![
+        "a".into(),
+        "b".into(),
+    ])));
+    shown.state.handle_event(dropped("cat.png", &["https://example.org"]));
+    shown
+        .state
+        .handle_event(BackendEvent::Dropped("note.txt".into(), Err("This is no picture.".into())));
+    shown.state.handle_event(dropped("eve.png", &[&INVITE.to_uppercase()]));
+    shown.state.handle_event(dropped("finn.png", &[OTHER_INVITE]));
+    shown.state.handle_event(BackendEvent::ScanFinished);
     window.run();
     for says in ["cat.png. No invite", "note.txt. This is no picture", "eve.png. Invite found"] {
-        assert!(self::says(&window, says), "{says}");
+        assert!(self::shows_text(&window, says), "{says}");
     }
     click(&mut window, "Say hello");
-    let adds = |window: &Harness<'_, Shown>| {
-        let invites = window.state().done.iter().filter_map(|done| match done {
+    let adds = |window: &Harness<'_, TestWindow>| {
+        let invites = window.state().actions.iter().filter_map(|done| match done {
             Action::Add { invite, .. } => Some(invite.clone()),
             _ => None,
         });
@@ -305,14 +326,14 @@ fn of_several_pictures_each_is_named_and_one_after_the_other_taken() {
     assert_eq!(adds(&window), [INVITE]);
     let added = |identity: &str| {
         let contact = contact(identity, "Eve");
-        News::Answer(Why::Added, Ok(Response::Contact { contact }))
+        BackendEvent::Response(RequestTag::Added, Ok(Response::Contact { contact }))
     };
-    window.state_mut().state.hear(added(INVITED));
+    window.state_mut().state.handle_event(added(INVITED));
     window.run();
-    assert!(says(&window, "already a contact"));
+    assert!(shows_text(&window, "already a contact"));
     click(&mut window, "Say hello");
     assert_eq!(adds(&window), [INVITE, OTHER_INVITE]);
-    window.state_mut().state.hear(added(OTHER_INVITED));
+    window.state_mut().state.handle_event(added(OTHER_INVITED));
     let state = &window.state().state;
     assert_eq!((&state.dialog, &state.page), (&None, &Page::Chat(PersonId::new(OTHER_INVITED))));
 }
@@ -321,22 +342,24 @@ fn of_several_pictures_each_is_named_and_one_after_the_other_taken() {
 fn the_camera_is_offered_where_there_is_one() {
     let mut window = window(with(Dialog::Add), "en", USUAL);
     window.run();
-    assert!(!says(&window, "Scan QR code"));
-    window.state_mut().state.hear(News::HasCamera(true));
+    assert!(!shows_text(&window, "Scan QR code"));
+    window.state_mut().state.handle_event(BackendEvent::HasCamera(true));
     window.run();
     click(&mut window, "Scan QR code");
-    assert_eq!(window.state().done, [Action::Machine(Machine::Camera(true))]);
+    assert_eq!(window.state().actions, [Action::Platform(PlatformCommand::Camera(true))]);
 }
 
 #[test]
-fn what_came_of_something_stands_where_it_was_done() {
+fn a_result_is_shown_where_the_action_was_taken() {
     for (label, half) in [("Save image", "Your invite"), ("Open image", "Enter an invite")] {
         let mut window = window(with(Dialog::Add), "en", USUAL);
         window.run();
         click(&mut window, label);
         let shown = window.state_mut();
-        shown.state.hear(News::ScanOver);
-        shown.state.hear(News::Told(About::Dialog, "It lies on the desk.".into()));
+        shown.state.handle_event(BackendEvent::ScanFinished);
+        shown
+            .state
+            .handle_event(BackendEvent::Failed(NoticeScope::Dialog, "It lies on the desk.".into()));
         window.run();
         let told = window.get_by_label("It lies on the desk.").rect();
         let half = window.get_by_label(half).rect();
@@ -345,37 +368,37 @@ fn what_came_of_something_stands_where_it_was_done() {
 }
 
 #[test]
-fn numbers_that_differ_take_the_mark_away_and_say_what_to_do() {
+fn mismatched_numbers_clear_verification_and_show_advice() {
     let mut state = with(Dialog::Verify(bob()));
     let number = "40718 25936 81204 63577 19042 77385 50261 94813 36670 08159 72498 61530";
-    state.number = Some((bob(), number.into()));
+    state.safety_number = Some((bob(), number.into()));
     state.people.get_mut(&bob()).expect("a contact").verified = true;
     let mut window = window(state, "en", SMALL);
     window.run();
-    assert!(says(&window, number));
+    assert!(shows_text(&window, number));
     click(&mut window, "They do not match");
-    assert_eq!(window.state().done, [Action::Verify(bob(), false)]);
-    assert!(says(&window, "Check the numbers again"));
+    assert_eq!(window.state().actions, [Action::Verify(bob(), false)]);
+    assert!(shows_text(&window, "Check the numbers again"));
     click(&mut window, "Block this contact");
-    assert_eq!(window.state().done.last(), Some(&Action::Block(bob())));
+    assert_eq!(window.state().actions.last(), Some(&Action::Block(bob())));
 }
 
 #[test]
-fn a_stranger_is_in_quotes_and_a_namesake_is_said() {
+fn a_stranger_is_quoted_and_a_namesake_is_flagged() {
     let mut window = window(on(Page::Request(stranger())), "en", USUAL);
     window.run();
-    assert!(says(&window, "5742 a9e5"));
+    assert!(shows_text(&window, "5742 a9e5"));
     let title = say!(window.state().words, "people-namesake", name = "Bob");
-    assert!(says(&window, &title));
+    assert!(shows_text(&window, &title));
     click(&mut window, "Ignore");
-    assert_eq!(window.state().done, [Action::Ignore(stranger())]);
-    window.state_mut().state.requests = vec![asking("Eve")];
+    assert_eq!(window.state().actions, [Action::Ignore(stranger())]);
+    window.state_mut().state.requests = vec![request_from("Eve")];
     window.run();
-    assert!(!says(&window, &title));
+    assert!(!shows_text(&window, &title));
 }
 
 #[test]
-fn somebody_nearby_hears_a_few_words() {
+fn a_nearby_peer_is_sent_a_greeting() {
     let dana = PersonId::new(DANA);
     let mut window = window(on(Page::Hello(dana.clone())), "en", SMALL);
     window.run();
@@ -383,14 +406,14 @@ fn somebody_nearby_hears_a_few_words() {
     write(&mut window, "Hi");
     press(&mut window, Key::Enter);
     let add = Action::Add { invite: DANA.into(), name: String::new(), text: "Hi".into() };
-    assert_eq!(window.state().done, [add]);
+    assert_eq!(window.state().actions, [add]);
     window.state_mut().state.nearby.clear();
     window.run();
-    assert!(says(&window, "They are no longer nearby"));
+    assert!(shows_text(&window, "They are no longer nearby"));
 }
 
 #[test]
-fn who_has_accepted_us_is_accepted_without_words() {
+fn a_peer_who_accepted_us_is_added_without_a_greeting() {
     let dana = PersonId::new(DANA);
     let mut state = on(Page::Hello(dana.clone()));
     state.nearby.get_mut(&dana).expect("nearby").wants_contact = true;
@@ -398,7 +421,7 @@ fn who_has_accepted_us_is_accepted_without_words() {
     window.run();
     click(&mut window, "Accept");
     let add = Action::Add { invite: DANA.into(), name: String::new(), text: String::new() };
-    assert_eq!(window.state().done, [add]);
+    assert_eq!(window.state().actions, [add]);
 }
 
 /// Returns a name of maximum length in this script.
@@ -414,7 +437,7 @@ fn long(letters: &str) -> String {
 }
 
 /// Asserts that every control is within the window's width.
-fn fits(window: &Harness<'_, Shown>, what: &str) {
+fn fits(window: &Harness<'_, TestWindow>, what: &str) {
     let width = window.ctx.content_rect().width();
     let modal = window.state().state.dialog.is_some();
     for node in window.root().children_recursive() {
@@ -455,12 +478,12 @@ fn names_of_every_script_fit_into_every_window() {
         || with(Dialog::Block(bob())),
     ];
     for size in [SMALL, DOUBLE] {
-        let mut window = window(filled(), "en", size);
+        let mut window = window(populated_state(), "en", size);
         for name in scripts.map(long) {
             for (number, scene) in scenes.iter().enumerate() {
                 let mut state = scene();
                 state.people.get_mut(&bob()).expect("a contact").name.clone_from(&name);
-                state.requests = vec![asking(&name)];
+                state.requests = vec![request_from(&name)];
                 let near = state.nearby.get_mut(&PersonId::new(DANA)).expect("nearby");
                 near.name.clone_from(&name);
                 window.state_mut().state = state;
@@ -474,17 +497,17 @@ fn names_of_every_script_fit_into_every_window() {
 #[test]
 fn every_scene_fits_into_small_windows() {
     let before = [
-        Stage::Welcome { busy: false, trouble: Some("x".repeat(400).into()) },
-        Stage::Locked { busy: false, wrong: true },
-        Stage::Damaged { busy: false, found: Salvaged::default() },
-        Stage::Broken("x ".repeat(400).into()),
+        ProfileStage::Welcome { busy: false, trouble: Some("x".repeat(400).into()) },
+        ProfileStage::Locked { busy: false, wrong: true },
+        ProfileStage::Damaged { busy: false, found: Salvaged::default() },
+        ProfileStage::Broken("x ".repeat(400).into()),
     ];
     let mut states: Vec<State> = before.map(at).into();
     states.push(with(Dialog::Add));
-    let mut scanned = filled();
-    scanned.hear(News::Invite(INVITE.into()));
+    let mut scanned = populated_state();
+    scanned.handle_event(BackendEvent::Invite(INVITE.into()));
     states.push(scanned);
-    let mut window = window(filled(), "en", SMALL);
+    let mut window = window(populated_state(), "en", SMALL);
     for (number, state) in states.into_iter().enumerate() {
         window.state_mut().state = state;
         window.run_steps(2);
@@ -493,11 +516,11 @@ fn every_scene_fits_into_small_windows() {
 }
 
 #[test]
-fn who_was_blocked_can_be_let_in_again() {
+fn a_blocked_peer_can_be_unblocked() {
     let mut window = window(on(Page::Request(stranger())), "en", USUAL);
     window.run();
     click(&mut window, "Block");
-    assert_eq!(window.state().done, [Action::Block(stranger())]);
+    assert_eq!(window.state().actions, [Action::Block(stranger())]);
     let shown = window.state_mut();
     let mut contact = shown.state.people[&bob()].clone();
     (contact.id, contact.blocked) = (stranger(), true);
@@ -505,5 +528,5 @@ fn who_was_blocked_can_be_let_in_again() {
     shown.state.requests.clear();
     window.run();
     click(&mut window, "Unblock");
-    assert_eq!(window.state().done.last(), Some(&Action::Unblock(stranger())));
+    assert_eq!(window.state().actions.last(), Some(&Action::Unblock(stranger())));
 }

@@ -2,28 +2,33 @@
 
 use eframe::egui::{Align, Align2, Key, Modal, Modifiers, ScrollArea, Sense, Ui, UiBuilder, vec2};
 
-use super::things::{Does, Thing, found};
-use crate::look::Side;
-use crate::look::icons::Icon;
-use crate::look::theme::{self, Type};
-use crate::look::widgets::{self, Anchor, Field, menu_row};
+use super::items::{PaletteCommand, PaletteItem, matching_items};
+use crate::design::LayoutDirection;
+use crate::design::icons::Icon;
+use crate::design::theme::{self, Typography};
+use crate::design::widgets::{self, Anchor, Field, menu_row};
 use crate::state::{Action, Page};
-use crate::window::side::Names;
-use crate::window::{Scene, settings};
+use crate::window::sidebar::NameIndex;
+use crate::window::{ViewContext, settings};
 
 /// The palette's state while it is open.
 #[derive(Default)]
-pub(super) struct Memory {
+pub(super) struct PaletteState {
     typed: String,
     picked: usize,
-    names: Names,
+    names: NameIndex,
     /// True if it was shown in the last frame.
     open: bool,
 }
 
-pub(super) fn show(ui: &mut Ui, scene: Scene<'_>, memory: &mut Memory, out: &mut Vec<Action>) {
+pub(super) fn show(
+    ui: &mut Ui,
+    scene: ViewContext<'_>,
+    memory: &mut PaletteState,
+    out: &mut Vec<Action>,
+) {
     let fresh = !std::mem::replace(&mut memory.open, true);
-    memory.names.follow(scene.state);
+    memory.names.update(scene.state);
     let pressed = |key| ui.input_mut(|input| input.consume_key(Modifiers::NONE, key));
     let step = isize::from(pressed(Key::ArrowDown)) - isize::from(pressed(Key::ArrowUp));
     let enter = pressed(Key::Enter);
@@ -34,14 +39,14 @@ pub(super) fn show(ui: &mut Ui, scene: Scene<'_>, memory: &mut Memory, out: &mut
     let id = eframe::egui::Id::unique("palette");
     let area = Modal::default_area(id).anchor(Align2::CENTER_TOP, vec2(0.0, top));
     let frame = widgets::card(ui).inner_margin(8);
-    let modal = Modal::new(id).area(area).frame(frame).backdrop_color(theme::of(ui).veil);
+    let modal = Modal::new(id).area(area).frame(frame).backdrop_color(theme::of(ui).backdrop);
     let modal = modal.show(ui.ctx(), |ui| {
         ui.set_width(width - 16.0);
         if field(ui, scene, memory, fresh) {
             memory.picked = 0;
         }
         // After the field, because a last letter and Enter may arrive in one frame.
-        let mut things = found(scene, &memory.names, &memory.typed);
+        let mut things = matching_items(scene, &memory.names, &memory.typed);
         let count = things.len().max(1);
         let picked = memory.picked.min(count - 1) + count;
         memory.picked = picked.saturating_add_signed(step) % count;
@@ -53,27 +58,27 @@ pub(super) fn show(ui: &mut Ui, scene: Scene<'_>, memory: &mut Memory, out: &mut
         done.map(|at| things.swap_remove(at))
     });
     if let Some(thing) = modal.inner {
-        *memory = Memory::default();
-        carry_out(ui, thing, out);
+        *memory = PaletteState::default();
+        execute(ui, thing, out);
     } else if modal.should_close() {
-        *memory = Memory::default();
-        out.push(Action::Close);
+        *memory = PaletteState::default();
+        out.push(Action::CloseDialog);
     }
 }
 
 /// Renders the results and returns the clicked one.
 fn rows(
     ui: &mut Ui,
-    scene: Scene<'_>,
-    things: &[Thing<'_>],
+    scene: ViewContext<'_>,
+    things: &[PaletteItem<'_>],
     picked: usize,
     moved: bool,
 ) -> Option<usize> {
     let mut clicked = None;
     let width = ui.available_width();
-    ui.with_layout(Side::of(ui).column(), |ui| {
+    ui.with_layout(LayoutDirection::of(ui).column(), |ui| {
         for (at, thing) in things.iter().enumerate() {
-            let row = menu_row(ui, thing.lead, &thing.words, thing.keys, at == picked);
+            let row = menu_row(ui, thing.lead, &thing.label, thing.shortcut, at == picked);
             if at == picked && moved {
                 row.scroll_to_me(None::<Align>);
             }
@@ -83,22 +88,30 @@ fn rows(
         }
         if things.is_empty() {
             let (rect, _) = ui.allocate_exact_size(vec2(width, 36.0), Sense::hover());
-            let (at, soft) = (Side::of(ui).start(rect, 44.0), theme::of(ui).soft);
+            let (at, soft) = (LayoutDirection::of(ui).start(rect, 44.0), theme::of(ui).soft);
             let words = scene.words.say("side-palette-nothing");
-            widgets::words(ui, at, Anchor::Start, Type::Body, soft, &words, width - 60.0);
+            widgets::line_label(
+                ui,
+                at,
+                Anchor::Start,
+                Typography::Body,
+                soft,
+                &words,
+                width - 60.0,
+            );
         }
     });
     clicked
 }
 
 /// Renders the query field. Returns true if the query changed.
-fn field(ui: &mut Ui, scene: Scene<'_>, memory: &mut Memory, fresh: bool) -> bool {
+fn field(ui: &mut Ui, scene: ViewContext<'_>, memory: &mut PaletteState, fresh: bool) -> bool {
     let (rect, _) = ui.allocate_exact_size(vec2(ui.available_width(), 40.0), Sense::hover());
     let before = memory.typed.clone();
     let hint = scene.words.say("side-palette");
     let mut inner = ui.new_child(UiBuilder::new().max_rect(rect));
     let field = Field::new(&mut memory.typed, &hint).icon(Icon::Search);
-    let response = field.place(&mut inner, rect);
+    let response = field.show_in(&mut inner, rect);
     if fresh {
         response.request_focus();
     }
@@ -106,15 +119,15 @@ fn field(ui: &mut Ui, scene: Scene<'_>, memory: &mut Memory, fresh: bool) -> boo
     memory.typed != before
 }
 
-fn carry_out(ui: &Ui, thing: Thing<'_>, out: &mut Vec<Action>) {
-    out.push(Action::Used(thing.key));
-    match thing.does {
+fn execute(ui: &Ui, thing: PaletteItem<'_>, out: &mut Vec<Action>) {
+    out.push(Action::RecordUse(thing.key));
+    match thing.command {
         // Another dialog replaces this one.
-        Does::Act(action @ Action::Ask(_)) => out.push(action),
-        Does::Act(action) => out.extend([Action::Close, action]),
-        Does::Set(part) => {
+        PaletteCommand::Action(action @ Action::OpenDialog(_)) => out.push(action),
+        PaletteCommand::Action(action) => out.extend([Action::CloseDialog, action]),
+        PaletteCommand::OpenSetting(part) => {
             settings::open_at(ui.ctx(), part);
-            out.extend([Action::Close, Action::Go(Page::Settings)]);
+            out.extend([Action::CloseDialog, Action::Navigate(Page::Settings)]);
         }
     }
 }

@@ -2,12 +2,12 @@
 
 use eframe::egui::Ui;
 
-use super::controls::{few, list};
-use super::{Desk, Part, passphrase};
-use crate::look::widgets::{group, on_off};
+use super::controls::{choice_row, dropdown_row};
+use super::{SettingId, SettingsContext, passphrase};
+use crate::design::widgets::{group, switch_row};
+use crate::i18n::LANGUAGES;
 use crate::prefs::{Animations, Clock, Notifications, Prefs, SCALES, Theme};
-use crate::state::{Action, Machine};
-use crate::words::LANGUAGES;
+use crate::state::{Action, PlatformCommand};
 
 const THEMES: [Theme; 3] = [Theme::System, Theme::Light, Theme::Dark];
 const ANIMATIONS: [Animations; 3] = [Animations::System, Animations::On, Animations::Off];
@@ -15,54 +15,60 @@ const CLOCKS: [Clock; 3] = [Clock::System, Clock::Hours12, Clock::Hours24];
 const NOTIFICATIONS: [Notifications; 4] =
     [Notifications::All, Notifications::Names, Notifications::Hidden, Notifications::Off];
 
-pub(super) fn show(ui: &mut Ui, desk: &mut Desk<'_, '_>) {
+pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
     let title = desk.scene.words.say("settings-computer");
     group(ui, &title, |ui| {
-        desk.part(ui, Part::Theme, theme);
-        desk.part(ui, Part::Animations, animations);
-        desk.part(ui, Part::Size, size);
-        desk.part(ui, Part::Language, language);
-        desk.part(ui, Part::Clock, clock);
-        desk.part(ui, Part::Notifications, notifications);
-        desk.part(ui, Part::Autostart, autostart);
-        desk.part(ui, Part::Background, background);
-        desk.part(ui, Part::Passphrase, passphrase::show);
+        desk.show_setting(ui, SettingId::Theme, theme);
+        desk.show_setting(ui, SettingId::Animations, animations);
+        desk.show_setting(ui, SettingId::Size, size);
+        desk.show_setting(ui, SettingId::Language, language);
+        desk.show_setting(ui, SettingId::Clock, clock);
+        desk.show_setting(ui, SettingId::Notifications, notifications);
+        desk.show_setting(ui, SettingId::Autostart, autostart);
+        desk.show_setting(ui, SettingId::Background, background);
+        desk.show_setting(ui, SettingId::Passphrase, passphrase::show);
         passphrase::lock(ui, desk);
     });
 }
 
 /// Applies a change to the UI preferences.
-fn like(desk: &mut Desk<'_, '_>, part: Part, change: impl FnOnce(&mut Prefs)) {
+fn change_prefs(
+    desk: &mut SettingsContext<'_, '_>,
+    part: SettingId,
+    change: impl FnOnce(&mut Prefs),
+) {
     let mut prefs = desk.scene.state.prefs.clone();
     change(&mut prefs);
-    desk.change(part, Action::Machine(Machine::Prefs(Box::new(prefs))));
+    desk.change(part, Action::Platform(PlatformCommand::Prefs(Box::new(prefs))));
 }
 
-fn says<const N: usize>(desk: &Desk<'_, '_>, ids: [&str; N]) -> [String; N] {
+fn translate_all<const N: usize>(desk: &SettingsContext<'_, '_>, ids: [&str; N]) -> [String; N] {
     ids.map(|id| desk.scene.words.say(id).into_owned())
 }
 
-fn theme(ui: &mut Ui, desk: &mut Desk<'_, '_>) {
-    let options =
-        says(desk, ["settings-theme-system", "settings-theme-light", "settings-theme-dark"]);
+fn theme(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
+    let options = translate_all(
+        desk,
+        ["settings-theme-system", "settings-theme-light", "settings-theme-dark"],
+    );
     let now = desk.scene.state.prefs.theme;
     let chosen = THEMES.iter().position(|theme| *theme == now).unwrap_or(0);
-    if let Some(at) = few(ui, desk, Part::Theme, "", &options, chosen) {
-        like(desk, Part::Theme, |prefs| prefs.theme = THEMES[at]);
+    if let Some(at) = choice_row(ui, desk, SettingId::Theme, "", &options, chosen) {
+        change_prefs(desk, SettingId::Theme, |prefs| prefs.theme = THEMES[at]);
     }
 }
 
-fn animations(ui: &mut Ui, desk: &mut Desk<'_, '_>) {
+fn animations(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
     let ids = ["settings-animations-system", "settings-animations-on", "settings-animations-off"];
-    let options = says(desk, ids);
+    let options = translate_all(desk, ids);
     let now = desk.scene.state.prefs.animations;
     let chosen = ANIMATIONS.iter().position(|animations| *animations == now).unwrap_or(0);
-    if let Some(at) = few(ui, desk, Part::Animations, "", &options, chosen) {
-        like(desk, Part::Animations, |prefs| prefs.animations = ANIMATIONS[at]);
+    if let Some(at) = choice_row(ui, desk, SettingId::Animations, "", &options, chosen) {
+        change_prefs(desk, SettingId::Animations, |prefs| prefs.animations = ANIMATIONS[at]);
     }
 }
 
-fn size(ui: &mut Ui, desk: &mut Desk<'_, '_>) {
+fn size(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
     let now = desk.scene.state.prefs.scale;
     let same = |scale: &f32| (scale - now).abs() < 0.01;
     let mut scales = SCALES.to_vec();
@@ -75,35 +81,36 @@ fn size(ui: &mut Ui, desk: &mut Desk<'_, '_>) {
         scales.iter().map(|scale| format!("{:.0} %", scale * 100.0)).collect();
     let chosen = scales.iter().position(same).unwrap_or(0);
     let keys = desk.scene.words.say("settings-size-means");
-    if let Some(at) = list(ui, desk, Part::Size, &keys, &options, chosen) {
-        like(desk, Part::Size, |prefs| prefs.scale = scales[at]);
+    if let Some(at) = dropdown_row(ui, desk, SettingId::Size, &keys, &options, chosen) {
+        change_prefs(desk, SettingId::Size, |prefs| prefs.scale = scales[at]);
     }
 }
 
-fn language(ui: &mut Ui, desk: &mut Desk<'_, '_>) {
+fn language(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
     let system = desk.scene.words.say("settings-language-system").into_owned();
     let names = LANGUAGES.iter().map(|language| language.name.to_owned());
     let options: Vec<String> = std::iter::once(system).chain(names).collect();
     let now = &desk.scene.state.prefs.language;
     let known = LANGUAGES.iter().position(|language| language.code == now);
     let chosen = known.map_or(0, |at| at + 1);
-    if let Some(at) = list(ui, desk, Part::Language, "", &options, chosen) {
+    if let Some(at) = dropdown_row(ui, desk, SettingId::Language, "", &options, chosen) {
         let code = at.checked_sub(1).map_or("", |at| LANGUAGES[at].code);
-        like(desk, Part::Language, |prefs| code.clone_into(&mut prefs.language));
+        change_prefs(desk, SettingId::Language, |prefs| code.clone_into(&mut prefs.language));
     }
 }
 
-fn clock(ui: &mut Ui, desk: &mut Desk<'_, '_>) {
-    let options = says(desk, ["settings-clock-system", "settings-clock-12", "settings-clock-24"]);
+fn clock(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
+    let options =
+        translate_all(desk, ["settings-clock-system", "settings-clock-12", "settings-clock-24"]);
     let now = desk.scene.state.prefs.clock;
     let chosen = CLOCKS.iter().position(|clock| *clock == now).unwrap_or(0);
-    if let Some(at) = few(ui, desk, Part::Clock, "", &options, chosen) {
-        like(desk, Part::Clock, |prefs| prefs.clock = CLOCKS[at]);
+    if let Some(at) = choice_row(ui, desk, SettingId::Clock, "", &options, chosen) {
+        change_prefs(desk, SettingId::Clock, |prefs| prefs.clock = CLOCKS[at]);
     }
 }
 
-fn notifications(ui: &mut Ui, desk: &mut Desk<'_, '_>) {
-    let options = says(
+fn notifications(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
+    let options = translate_all(
         desk,
         [
             "settings-notifications-all",
@@ -115,27 +122,29 @@ fn notifications(ui: &mut Ui, desk: &mut Desk<'_, '_>) {
     let now = desk.scene.state.prefs.notifications;
     let chosen = NOTIFICATIONS.iter().position(|what| *what == now).unwrap_or(0);
     let means = desk.scene.words.say("settings-notifications-means");
-    if let Some(at) = list(ui, desk, Part::Notifications, &means, &options, chosen) {
-        like(desk, Part::Notifications, |prefs| prefs.notifications = NOTIFICATIONS[at]);
+    if let Some(at) = dropdown_row(ui, desk, SettingId::Notifications, &means, &options, chosen) {
+        change_prefs(desk, SettingId::Notifications, |prefs| {
+            prefs.notifications = NOTIFICATIONS[at]
+        });
     }
 }
 
-fn autostart(ui: &mut Ui, desk: &mut Desk<'_, '_>) {
+fn autostart(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
     // Some systems do not support autostart.
     let Some(mut on) = desk.scene.state.autostart else { return };
-    if on_off(ui, &desk.scene.words.say(Part::Autostart.title()), "", &mut on) {
-        desk.change(Part::Autostart, Action::Machine(Machine::Autostart(on)));
+    if switch_row(ui, &desk.scene.words.say(SettingId::Autostart.title()), "", &mut on) {
+        desk.change(SettingId::Autostart, Action::Platform(PlatformCommand::Autostart(on)));
     }
 }
 
-fn background(ui: &mut Ui, desk: &mut Desk<'_, '_>) {
+fn background(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
     let mut on = desk.scene.state.prefs.background;
     let means = desk.scene.words.say(match (on, desk.scene.state.tray_missing) {
         (false, _) => "system-background-off",
         (true, true) => "system-background-no-tray",
         (true, false) => "settings-background-means",
     });
-    if on_off(ui, &desk.scene.words.say(Part::Background.title()), &means, &mut on) {
-        like(desk, Part::Background, |prefs| prefs.background = on);
+    if switch_row(ui, &desk.scene.words.say(SettingId::Background.title()), &means, &mut on) {
+        change_prefs(desk, SettingId::Background, |prefs| prefs.background = on);
     }
 }

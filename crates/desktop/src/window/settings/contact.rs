@@ -2,16 +2,16 @@
 
 use eframe::egui::{Sense, Ui, vec2};
 
-use super::{Desk, page};
-use crate::look::Side;
-use crate::look::theme::{self, Type};
-use crate::look::widgets::{self, Anchor, Face, group, on_off, row, row_button};
+use super::{SettingsContext, page};
+use crate::design::LayoutDirection;
+use crate::design::theme::{self, Typography};
+use crate::design::widgets::{self, Anchor, AvatarSeed, group, row, row_button, switch_row};
+use crate::i18n::time_format;
 use crate::say;
-use crate::state::{Action, Dialog, Page, Person, Remark};
-use crate::window::{Scene, people, presence};
-use crate::words::when;
+use crate::state::{Action, ContactNotice, Dialog, Page, Person};
+use crate::window::{ViewContext, people, presence};
 
-pub(super) fn show(ui: &mut Ui, desk: &mut Desk<'_, '_>, person: &Person) {
+pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, person: &Person) {
     let scene = desk.scene;
     let say = |id| scene.words.say(id);
     let who = || person.id.clone();
@@ -21,24 +21,29 @@ pub(super) fn show(ui: &mut Ui, desk: &mut Desk<'_, '_>, person: &Person) {
     };
     group(ui, "", |ui| {
         heading(ui, scene, person);
-        button(ui, &say("contact-open-chat"), "", Action::Go(Page::Chat(who())));
+        button(ui, &say("contact-open-chat"), "", Action::Navigate(Page::Chat(who())));
         button(
             ui,
             &say("talk-rename"),
             &say("people-rename-text"),
-            Action::Ask(Dialog::Rename(who())),
+            Action::OpenDialog(Dialog::Rename(who())),
         );
         let verified = say(if person.verified { "contact-verified" } else { "contact-unverified" });
-        button(ui, &say("contact-safety-number"), &verified, Action::Ask(Dialog::Verify(who())));
+        button(
+            ui,
+            &say("contact-safety-number"),
+            &verified,
+            Action::OpenDialog(Dialog::Verify(who())),
+        );
     });
-    if let Some(Remark::OtherName(wanted)) = scene.state.remarks.get(&person.id) {
+    if let Some(ContactNotice::NameTaken(wanted)) = scene.state.contact_notices.get(&person.id) {
         let text = say!(scene.words, "talk-other-name", wanted = wanted, name = &person.name);
-        widgets::label(ui, Type::Body, theme::of(ui).soft, &text);
+        widgets::label(ui, Typography::Body, theme::of(ui).soft, &text);
         ui.add_space(24.0);
     }
     let mut muted = scene.state.notes.is_muted(&person.id);
     let mut toggled = false;
-    group(ui, "", |ui| toggled = on_off(ui, &say("contact-mute"), "", &mut muted));
+    group(ui, "", |ui| toggled = switch_row(ui, &say("contact-mute"), "", &mut muted));
     let relays = scene.state.relays_of(&person.id);
     // Older nodes report only the number of relays.
     if relays.len() == person.relays {
@@ -53,14 +58,14 @@ pub(super) fn show(ui: &mut Ui, desk: &mut Desk<'_, '_>, person: &Person) {
     }
     group(ui, "", |ui| {
         let digits = say!(scene.words, "people-digits", digits = &people::digits(&person.id));
-        let date = when::day(scene.words, person.added_at, scene.now);
+        let date = time_format::day(scene.words, person.added_at, scene.now);
         row(ui, &digits, &say!(scene.words, "contact-added", date = &date), 0.0);
         if person.is_blocked() {
             button(ui, &say("talk-unblock"), "", Action::Unblock(who()));
         } else {
-            button(ui, &say("side-block"), "", Action::Ask(Dialog::Block(who())));
+            button(ui, &say("side-block"), "", Action::OpenDialog(Dialog::Block(who())));
         }
-        button(ui, &say("talk-remove"), "", Action::Ask(Dialog::Remove(who())));
+        button(ui, &say("talk-remove"), "", Action::OpenDialog(Dialog::Remove(who())));
     });
     if toggled {
         desk.out.push(Action::Mute(who(), muted));
@@ -68,17 +73,17 @@ pub(super) fn show(ui: &mut Ui, desk: &mut Desk<'_, '_>, person: &Person) {
 }
 
 /// Renders the avatar, the name and the presence line.
-fn heading(ui: &mut Ui, scene: Scene<'_>, person: &Person) {
-    let (t, side) = (theme::of(ui), Side::of(ui));
+fn heading(ui: &mut Ui, scene: ViewContext<'_>, person: &Person) {
+    let (t, side) = (theme::of(ui), LayoutDirection::of(ui));
     let (rect, _) = ui.allocate_exact_size(vec2(ui.available_width(), 96.0), Sense::hover());
-    let face = Face { key: person.id.as_str().as_bytes(), name: &person.name };
+    let face = AvatarSeed { key: person.id.as_str().as_bytes(), name: &person.name };
     widgets::avatar(ui, side.start(rect, 48.0), 64.0, &face);
     let (status, ink) = presence::line(t, scene, person);
     let status = scene.words.say(status);
     for (y, ty, ink, text) in
-        [(36.0, Type::Title, t.text, &*person.name), (62.0, Type::Small, ink, &*status)]
+        [(36.0, Typography::Title, t.text, &*person.name), (62.0, Typography::Small, ink, &*status)]
     {
         let room = rect.width() - 112.0;
-        widgets::words(ui, side.at(rect, 96.0, y), Anchor::Start, ty, ink, text, room);
+        widgets::line_label(ui, side.at(rect, 96.0, y), Anchor::Start, ty, ink, text, room);
     }
 }

@@ -2,70 +2,71 @@
 
 use eframe::egui::{Rect, Sense, Ui, UiBuilder, vec2};
 
-use super::{Desk, Part};
-use crate::look::Side;
-use crate::look::icons::{Icon, icon};
-use crate::look::theme::{self, Type};
-use crate::look::widgets::{self, Field, Kind, Lead, entered, menu_row, row};
+use super::{SettingId, SettingsContext};
+use crate::design::LayoutDirection;
+use crate::design::icons::{Icon, icon};
+use crate::design::theme::{self, Typography};
+use crate::design::widgets::{self, ButtonKind, Field, MenuIcon, enter_pressed, menu_row, row};
 
 /// Minimum width of the label next to a control.
-const WORDS_MIN: f32 = 160.0;
+const LABEL_WIDTH_MIN: f32 = 160.0;
 /// Width of a drop-down button.
-const LIST: f32 = 176.0;
+const DROPDOWN_WIDTH: f32 = 176.0;
 /// Below this width a drop-down goes under its label.
 const BESIDE_MIN: f32 = 400.0;
 
 /// Renders an error inside a group.
-pub(super) fn fault(ui: &mut Ui, line: &str) {
-    inside(ui, |ui| {
-        widgets::label(ui, Type::Small, theme::of(ui).bad, line);
+pub(super) fn error_line(ui: &mut Ui, line: &str) {
+    group_content(ui, |ui| {
+        widgets::label(ui, Typography::Small, theme::of(ui).bad, line);
     });
 }
 
 /// Renders non-row content inside a group, with margins.
-pub(super) fn inside(ui: &mut Ui, content: impl FnOnce(&mut Ui)) {
+pub(super) fn group_content(ui: &mut Ui, content: impl FnOnce(&mut Ui)) {
     let all = ui.available_rect_before_wrap();
     let place = Rect::from_min_max(all.min + vec2(16.0, 0.0), all.max - vec2(16.0, 0.0));
-    let column = UiBuilder::new().max_rect(place).layout(Side::of(ui).column());
+    let column = UiBuilder::new().max_rect(place).layout(LayoutDirection::of(ui).column());
     ui.scope_builder(column, content);
     ui.add_space(12.0);
 }
 
 /// Renders a segmented control if there is room, otherwise a drop-down. Returns the new choice.
-pub(super) fn few(
+pub(super) fn choice_row(
     ui: &mut Ui,
-    desk: &mut Desk<'_, '_>,
-    part: Part,
+    desk: &mut SettingsContext<'_, '_>,
+    part: SettingId,
     means: &str,
     options: &[String],
     chosen: usize,
 ) -> Option<usize> {
     let ink = theme::of(ui).text;
-    let width =
-        |words: &String| widgets::galley(ui, Type::Label, ink, words, 200.0, 1).size().x + 24.0;
+    let width = |words: &String| {
+        widgets::galley(ui, Typography::Label, ink, words, 200.0, 1).size().x + 24.0
+    };
     let all = options.iter().map(width).sum::<f32>() + 16.0;
-    if ui.available_width() - 32.0 - all < WORDS_MIN {
-        return list(ui, desk, part, means, options, chosen);
+    if ui.available_width() - 32.0 - all < LABEL_WIDTH_MIN {
+        return dropdown_row(ui, desk, part, means, options, chosen);
     }
     let title = desk.scene.words.say(part.title());
     let place = row(ui, &title, means, all);
     let options: Vec<&str> = options.iter().map(String::as_str).collect();
-    widgets::choice(ui, Side::of(ui).end(place, 12.0), &options, chosen)
+    widgets::segmented_control(ui, LayoutDirection::of(ui).end(place, 12.0), &options, chosen)
         .filter(|now| *now != chosen)
 }
 
 /// Renders a drop-down. Returns the new choice.
-pub(super) fn list(
+pub(super) fn dropdown_row(
     ui: &mut Ui,
-    desk: &mut Desk<'_, '_>,
-    part: Part,
+    desk: &mut SettingsContext<'_, '_>,
+    part: SettingId,
     means: &str,
     options: &[String],
     chosen: usize,
 ) -> Option<usize> {
     let title = desk.scene.words.say(part.title());
     let below = ui.available_width() < BESIDE_MIN;
-    let wide = if below { ui.available_width() - 32.0 } else { LIST };
+    let wide = if below { ui.available_width() - 32.0 } else { DROPDOWN_WIDTH };
     let mut place = row(ui, &title, means, if below { 0.0 } else { wide + 8.0 });
     if below {
         let size = vec2(ui.available_width(), 48.0);
@@ -75,29 +76,29 @@ pub(super) fn list(
     }
     let now = options.get(chosen).map_or("", String::as_str);
     let button = at_end(ui, place, wide, |ui| {
-        let button = widgets::button(ui, Kind::Quiet, None, now, Some(wide));
+        let button = widgets::button(ui, ButtonKind::Secondary, None, now, Some(wide));
         let soft = theme::of(ui).soft;
-        icon(ui, Side::of(ui).end(button.rect, 16.0), 14.0, Icon::ChevronDown, soft);
+        icon(ui, LayoutDirection::of(ui).end(button.rect, 16.0), 14.0, Icon::ChevronDown, soft);
         (button.rect, button.clicked())
     });
     if button.1 {
-        let open = desk.memory.choosing == Some(part);
-        desk.memory.choosing = (!open).then_some(part);
+        let open = desk.memory.open_dropdown == Some(part);
+        desk.memory.open_dropdown = (!open).then_some(part);
     }
-    if desk.memory.choosing != Some(part) {
+    if desk.memory.open_dropdown != Some(part) {
         return None;
     }
     let mut picked = None;
     let close = widgets::popup(ui, &title, button.0, 272.0, |ui| {
         for (at, words) in options.iter().enumerate() {
-            let lead = Lead::Icon(if at == chosen { Icon::Check } else { Icon::Minus });
+            let lead = MenuIcon::Icon(if at == chosen { Icon::Check } else { Icon::Minus });
             if menu_row(ui, lead, words, "", at == chosen).clicked() {
                 picked = Some(at);
             }
         }
     });
     if close || picked.is_some() {
-        desk.memory.choosing = None;
+        desk.memory.open_dropdown = None;
     }
     picked.filter(|now| *now != chosen)
 }
@@ -109,28 +110,30 @@ pub(super) fn at_end<R>(
     width: f32,
     content: impl FnOnce(&mut Ui) -> R,
 ) -> R {
-    let middle = Side::of(ui).end(row, 12.0 + width / 2.0);
+    let middle = LayoutDirection::of(ui).end(row, 12.0 + width / 2.0);
     let place = Rect::from_center_size(middle, vec2(width, 36.0));
-    let place = UiBuilder::new().max_rect(place).layout(Side::of(ui).column());
+    let place = UiBuilder::new().max_rect(place).layout(LayoutDirection::of(ui).column());
     content(&mut ui.new_child(place))
 }
 
 /// Renders a row with a button. Returns true if it was clicked.
 pub(super) fn button_row(ui: &mut Ui, name: &str, means: &str, does: &str) -> bool {
     let ink = theme::of(ui).text;
-    let wide = widgets::galley(ui, Type::Strong, ink, does, 200.0, 1).size().x + 32.0;
+    let wide = widgets::galley(ui, Typography::Strong, ink, does, 200.0, 1).size().x + 32.0;
     let place = row(ui, name, means, wide + 8.0);
-    at_end(ui, place, wide, |ui| widgets::button(ui, Kind::Quiet, None, does, Some(wide)).clicked())
+    at_end(ui, place, wide, |ui| {
+        widgets::button(ui, ButtonKind::Secondary, None, does, Some(wide)).clicked()
+    })
 }
 
 /// The labels of a field with a button.
-pub(super) struct Says<'a> {
+pub(super) struct FieldLabels<'a> {
     /// The field's accessible name.
     pub(super) name: &'a str,
     /// The placeholder.
     pub(super) hint: &'a str,
     /// The button's label.
-    pub(super) does: &'a str,
+    pub(super) button: &'a str,
     /// True if the field has just opened and should take the focus.
     pub(super) fresh: bool,
 }
@@ -140,34 +143,35 @@ pub(super) struct Says<'a> {
 pub(super) fn field(
     ui: &mut Ui,
     text: &mut String,
-    says: &Says<'_>,
+    says: &FieldLabels<'_>,
     wrong: Option<&str>,
     ready: impl Fn(&str) -> bool,
 ) -> bool {
-    let Says { name, hint, does, fresh } = says;
+    let FieldLabels { name, hint, button: does, fresh } = says;
     let ink = theme::of(ui).text;
-    let wide = widgets::galley(ui, Type::Strong, ink, does, 200.0, 1).size().x + 32.0;
+    let wide = widgets::galley(ui, Typography::Strong, ink, does, 200.0, 1).size().x + 32.0;
     let (place, _) = ui.allocate_exact_size(vec2(ui.available_width(), 40.0), Sense::hover());
-    let side = Side::of(ui);
+    let side = LayoutDirection::of(ui);
     let (left, right) = side.split(place, place.width() - wide - 8.0);
     let mut inner = ui.new_child(UiBuilder::new().max_rect(left));
-    let response = Field::new(text, name).hint(hint).error(wrong).place(&mut inner, left);
+    let response = Field::new(text, name).hint(hint).error(wrong).show_in(&mut inner, left);
     if *fresh {
         widgets::select_all(ui, &response, text);
     }
     let ready = ready(text);
     let at = Rect::from_center_size(side.end(right, wide / 2.0), vec2(wide, 36.0));
     let mut inner = ui.new_child(UiBuilder::new().max_rect(at));
-    let button = |ui: &mut Ui| widgets::button(ui, Kind::Quiet, None, does, Some(wide)).clicked();
+    let button =
+        |ui: &mut Ui| widgets::button(ui, ButtonKind::Secondary, None, does, Some(wide)).clicked();
     let clicked = inner.add_enabled_ui(ready, button).inner;
     if let Some(wrong) = wrong {
         ui.add_space(4.0);
-        widgets::label(ui, Type::Small, theme::of(ui).bad, wrong);
+        widgets::label(ui, Typography::Small, theme::of(ui).bad, wrong);
     }
-    clicked || (ready && entered(ui, &response))
+    clicked || (ready && enter_pressed(ui, &response))
 }
 
 /// True if the text is not blank.
-pub(super) fn is_there(text: &str) -> bool {
+pub(super) fn is_not_blank(text: &str) -> bool {
     !text.trim().is_empty()
 }

@@ -5,12 +5,12 @@ use std::sync::LazyLock;
 
 use eframe::egui::{Id, Ui};
 
-use super::controls::{button_row, inside};
-use super::{Desk, page};
-use crate::look::credits;
-use crate::look::theme::{self, Type};
-use crate::look::widgets::{self, group, row_button};
-use crate::state::{Action, Machine};
+use super::controls::{button_row, group_content};
+use super::{SettingsContext, page};
+use crate::design::credits;
+use crate::design::theme::{self, Typography};
+use crate::design::widgets::{self, group, row_button};
+use crate::state::{Action, PlatformCommand};
 
 /// torTalk's own licences, either of which the user may choose.
 const OWN: [(&str, &str); 2] = [
@@ -27,19 +27,19 @@ const LIBRARIES: [&str; 2] = ["LICENSES-OF-LIBRARIES", "../share/doc/tortalk/cop
 static NOTICES: LazyLock<Option<PathBuf>> =
     LazyLock::new(|| std::env::current_exe().ok().and_then(|program| libraries(&program)));
 
-pub(super) fn show(ui: &mut Ui, desk: &mut Desk<'_, '_>) {
+pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
     let words = desk.scene.words;
     page::notice(ui, desk);
     group(ui, "torTalk", |ui| {
         for (licence, text) in OWN {
-            one(ui, licence, &words.say("settings-credits-own"), text);
+            licence_row(ui, licence, &words.say("settings-credits-own"), text);
         }
     });
     let title = words.say("settings-credits-others");
     group(ui, &title, |ui| {
         for credit in credits() {
-            let means = format!("{} · {}", credit.by, credit.licence);
-            one(ui, credit.what, &means, credit.text);
+            let means = format!("{} · {}", credit.author, credit.licence);
+            licence_row(ui, credit.name, &means, credit.text);
         }
     });
     if let Some(file) = &*NOTICES {
@@ -47,7 +47,7 @@ pub(super) fn show(ui: &mut Ui, desk: &mut Desk<'_, '_>) {
             let (title, does) =
                 (words.say("settings-credits-parts"), words.say("settings-folder-show"));
             if button_row(ui, &title, &file.to_string_lossy(), &does) {
-                desk.out.push(Action::Machine(Machine::Show(file.clone())));
+                desk.out.push(Action::Platform(PlatformCommand::Show(file.clone())));
             }
         });
     }
@@ -59,7 +59,7 @@ fn libraries(program: &Path) -> Option<PathBuf> {
 }
 
 /// Renders a work as a row that expands to its licence.
-fn one(ui: &mut Ui, what: &str, means: &str, text: &str) {
+fn licence_row(ui: &mut Ui, what: &str, means: &str, text: &str) {
     let open = Id::unique(("tortalk licence", what));
     let mut is_open = ui.data(|data| data.get_temp(open).unwrap_or(false));
     if row_button(ui, what, means).clicked() {
@@ -68,8 +68,8 @@ fn one(ui: &mut Ui, what: &str, means: &str, text: &str) {
     }
     if is_open {
         let soft = theme::of(ui).soft;
-        inside(ui, |ui| {
-            widgets::label(ui, Type::Small, soft, text);
+        group_content(ui, |ui| {
+            widgets::label(ui, Typography::Small, soft, text);
         });
     }
 }

@@ -3,36 +3,36 @@
 use eframe::egui::{Ui, vec2};
 use tortalk_node::control::protocol::{RelayState, Visible};
 
-use super::{Desk, Part, finding, open_at, page};
-use crate::look::icons::Icon;
-use crate::look::theme;
-use crate::look::widgets::{self, Kind, group, row};
+use super::{SettingId, SettingsContext, finding, open_at, page};
+use crate::design::icons::Icon;
+use crate::design::theme;
+use crate::design::widgets::{self, ButtonKind, group, row};
 use crate::say;
 use crate::state::{Action, Dialog, Finding, Page, State, Verdict};
 use crate::window::finding_text;
-use crate::window::safety::trust;
+use crate::window::safety::trust_action;
 
 /// The page's state between frames.
 #[derive(Default)]
-pub(super) struct Memory {
+pub(super) struct NetworkPageState {
     /// The network state at the last check.
-    seen: Option<Seen>,
+    seen: Option<NetworkSnapshot>,
 }
 
 /// The parts of the state whose change triggers a new check.
 #[derive(Debug, Clone, PartialEq, Eq)]
-struct Seen {
-    here: usize,
+struct NetworkSnapshot {
+    linked: usize,
     relays: Vec<RelayState>,
     visible: Option<Visible>,
     port: u16,
     untrusted: usize,
 }
 
-impl Seen {
+impl NetworkSnapshot {
     fn of(state: &State) -> Self {
         Self {
-            here: here(state),
+            linked: linked_count(state),
             relays: state.relays().iter().map(|relay| relay.state).collect(),
             visible: state.settings.as_ref().map(|settings| settings.visibility),
             port: state.status.as_ref().map_or(0, |status| status.port),
@@ -42,28 +42,28 @@ impl Seen {
 }
 
 /// Returns the number of linked peers.
-fn here(state: &State) -> usize {
-    state.people.values().filter(|person| person.here).count() + state.nearby.len()
+fn linked_count(state: &State) -> usize {
+    state.people.values().filter(|person| person.linked).count() + state.nearby.len()
 }
 
 /// Reruns the checks if the network state has changed since the last run.
-pub(super) fn look_again(desk: &mut Desk<'_, '_>) {
+pub(super) fn recheck_if_changed(desk: &mut SettingsContext<'_, '_>) {
     let state = desk.scene.state;
-    let now = Seen::of(state);
+    let now = NetworkSnapshot::of(state);
     let changed = desk.memory.network.seen.as_ref().is_some_and(|seen| *seen != now);
     if state.findings.busy {
         return;
     }
     if changed {
-        desk.out.push(Action::Examine);
+        desk.out.push(Action::RunDoctor);
     }
     desk.memory.network.seen = Some(now);
 }
 
-pub(super) fn show(ui: &mut Ui, desk: &mut Desk<'_, '_>) {
+pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
     let all = &desk.scene.state.findings.all;
     let first = all.first().filter(|finding| finding.verdict == Verdict::Wrong);
-    answer(ui, desk, first);
+    main_finding(ui, desk, first);
     let rest = &all[usize::from(first.is_some())..];
     if !rest.is_empty() {
         let title = desk.scene.words.say("settings-network-looked");
@@ -71,16 +71,16 @@ pub(super) fn show(ui: &mut Ui, desk: &mut Desk<'_, '_>) {
             rest.iter().for_each(|finding| finding::row(ui, desk.scene.words, finding));
         });
     }
-    around(ui, desk);
+    current_status(ui, desk);
 }
 
 /// Renders the most important finding and its remedy.
-fn answer(ui: &mut Ui, desk: &mut Desk<'_, '_>, first: Option<&Finding>) {
+fn main_finding(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, first: Option<&Finding>) {
     let t = theme::of(ui);
     let state = desk.scene.state;
     let words = desk.scene.words;
     let busy = state.findings.busy;
-    let people = here(state);
+    let people = linked_count(state);
     let settings = state.settings.as_ref();
     let untrusted = state.untrusted();
     let hidden = settings.is_some_and(|settings| settings.visibility == Visible::Nobody);
@@ -110,44 +110,46 @@ fn answer(ui: &mut Ui, desk: &mut Desk<'_, '_>, first: Option<&Finding>) {
             (t.good, Icon::Wifi, title, words.say("settings-network-alone").into_owned())
         }
     };
-    page::answer(ui, ink, glyph, &title, &more);
+    page::summary(ui, ink, glyph, &title, &more);
     ui.horizontal_wrapped(|ui| {
         ui.spacing_mut().item_spacing = vec2(8.0, 8.0);
         ui.add_enabled_ui(!busy, |ui| {
             let id = if busy { "settings-network-looking" } else { "settings-network-again" };
             let again = words.say(id);
             let glyph = Some(Icon::RefreshCw);
-            if widgets::button(ui, Kind::Main, glyph, &again, None).clicked() {
-                desk.out.push(Action::Examine);
+            if widgets::button(ui, ButtonKind::Primary, glyph, &again, None).clicked() {
+                desk.out.push(Action::RunDoctor);
             }
         });
         if hidden
-            && widgets::button(ui, Kind::Quiet, None, &words.say("side-change"), None).clicked()
+            && widgets::button(ui, ButtonKind::Secondary, None, &words.say("side-change"), None)
+                .clicked()
         {
-            open_at(ui.ctx(), Part::Visible);
-            desk.out.push(Action::Go(Page::Settings));
+            open_at(ui.ctx(), SettingId::Visible);
+            desk.out.push(Action::Navigate(Page::Settings));
         }
-        if let Some(trust) = trust(&untrusted)
-            && widgets::button(ui, Kind::Quiet, None, &words.say("side-trust"), None).clicked()
+        if let Some(trust) = trust_action(&untrusted)
+            && widgets::button(ui, ButtonKind::Secondary, None, &words.say("side-trust"), None)
+                .clicked()
         {
             desk.out.push(trust);
         }
         let add = words.say("settings-network-add");
-        if widgets::button(ui, Kind::Quiet, None, &add, None).clicked() {
-            desk.out.push(Action::Ask(Dialog::Add));
+        if widgets::button(ui, ButtonKind::Secondary, None, &add, None).clicked() {
+            desk.out.push(Action::OpenDialog(Dialog::Add));
         }
     });
     ui.add_space(32.0);
 }
 
 /// Renders the linked peers, the relay status and the carried messages.
-fn around(ui: &mut Ui, desk: &Desk<'_, '_>) {
+fn current_status(ui: &mut Ui, desk: &SettingsContext<'_, '_>) {
     let state = desk.scene.state;
     let words = desk.scene.words;
     let Some(status) = &state.status else { return };
     let title = words.say("settings-network-now");
     group(ui, &title, |ui| {
-        let friends = state.people.values().filter(|person| person.here);
+        let friends = state.people.values().filter(|person| person.linked);
         let names: Vec<&str> = friends.map(|person| person.name.as_str()).take(12).collect();
         let means = if names.is_empty() {
             words.say("settings-network-no-friend").into_owned()

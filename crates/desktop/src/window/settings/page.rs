@@ -2,12 +2,12 @@
 
 use eframe::egui::{Color32, Rect, ScrollArea, Sense, Stroke, Ui, UiBuilder, pos2, vec2};
 
-use super::Desk;
-use crate::look::Side;
-use crate::look::icons::{Icon, icon};
-use crate::look::theme::{self, Type};
-use crate::look::widgets::{self, Anchor, Kind};
-use crate::state::{About, Action};
+use super::SettingsContext;
+use crate::design::LayoutDirection;
+use crate::design::icons::{Icon, icon};
+use crate::design::theme::{self, Typography};
+use crate::design::widgets::{self, Anchor, ButtonKind};
+use crate::state::{Action, NoticeScope};
 
 /// Maximum width of the column.
 const COLUMN: f32 = 560.0;
@@ -20,11 +20,11 @@ pub(super) fn show(
     ui: &mut Ui,
     rect: Rect,
     title: &str,
-    desk: &mut Desk<'_, '_>,
-    content: impl FnOnce(&mut Ui, &mut Desk<'_, '_>),
+    desk: &mut SettingsContext<'_, '_>,
+    content: impl FnOnce(&mut Ui, &mut SettingsContext<'_, '_>),
 ) {
     let t = theme::of(ui);
-    let side = Side::of(ui);
+    let side = LayoutDirection::of(ui);
     let head = rect.with_max_y(rect.top() + HEAD);
     ui.painter().hline(rect.x_range(), head.bottom() - 0.5, Stroke::new(1.0, t.line));
     let margin = if desk.scene.narrow { 26.0 } else { 36.0 };
@@ -34,7 +34,7 @@ pub(super) fn show(
     }
     let room = rect.width() - margin - 44.0;
     let at = side.start(head, margin + 28.0);
-    widgets::words(ui, at, Anchor::Start, Type::Heading, t.text, title, room);
+    widgets::line_label(ui, at, Anchor::Start, Typography::Heading, t.text, title, room);
 
     let body = rect.with_min_y(head.bottom());
     let width = COLUMN.min(rect.width() - 32.0);
@@ -58,35 +58,36 @@ pub(super) fn show(
 }
 
 /// Renders a page's summary and advice.
-pub(super) fn answer(ui: &mut Ui, ink: Color32, glyph: Icon, title: &str, more: &str) {
+pub(super) fn summary(ui: &mut Ui, ink: Color32, glyph: Icon, title: &str, more: &str) {
     let t = theme::of(ui);
     let (place, _) = ui.allocate_exact_size(vec2(ui.available_width(), 40.0), Sense::hover());
-    let at = Side::of(ui).start(place, 20.0);
+    let at = LayoutDirection::of(ui).start(place, 20.0);
     ui.painter().circle_filled(at, 20.0, widgets::mix(t.page, ink, 0.15));
     icon(ui, at, 20.0, glyph, ink);
     ui.add_space(12.0);
-    let step = if title.chars().count() > TITLE_MAX { Type::Heading } else { Type::Title };
+    let step =
+        if title.chars().count() > TITLE_MAX { Typography::Heading } else { Typography::Title };
     widgets::label(ui, step, t.text, title);
     if !more.is_empty() {
         ui.add_space(4.0);
-        widgets::label(ui, Type::Body, t.soft, more);
+        widgets::label(ui, Typography::Body, t.soft, more);
     }
     ui.add_space(16.0);
 }
 
 /// Renders a bar with a restart button if a change needs a restart. Returns the remaining area.
-pub(super) fn restart(ui: &mut Ui, rect: Rect, desk: &mut Desk<'_, '_>) -> Rect {
+pub(super) fn restart_bar(ui: &mut Ui, rect: Rect, desk: &mut SettingsContext<'_, '_>) -> Rect {
     let state = desk.scene.state;
     if !state.settings.as_ref().is_some_and(|settings| settings.restart) {
         return rect;
     }
     let t = theme::of(ui);
-    let side = Side::of(ui);
+    let side = LayoutDirection::of(ui);
     let shared = state.node_is_shared;
     let id = if shared { "settings-restart-other" } else { "settings-restart" };
     let words = desk.scene.words.say(id);
     let room = rect.width() - 56.0 - 24.0;
-    let high = widgets::galley(ui, Type::Body, t.text, &words, room, 5).size().y;
+    let high = widgets::galley(ui, Typography::Body, t.text, &words, room, 5).size().y;
     let button = if shared { 0.0 } else { 44.0 };
     let bar = rect.with_max_y(rect.top() + high + 24.0 + button);
     ui.painter().rect_filled(bar, 0, widgets::mix(t.page, t.accent, 0.1));
@@ -94,11 +95,11 @@ pub(super) fn restart(ui: &mut Ui, rect: Rect, desk: &mut Desk<'_, '_>) -> Rect 
     let place = side.between(bar, 56.0, 56.0 + room);
     let inside = UiBuilder::new().max_rect(place.shrink2(vec2(0.0, 12.0))).layout(side.column());
     ui.scope_builder(inside, |ui| {
-        widgets::label(ui, Type::Body, t.text, &words);
+        widgets::label(ui, Typography::Body, t.text, &words);
         if !shared {
             ui.add_space(8.0);
             let again = desk.scene.words.say("settings-restart-now");
-            if widgets::button(ui, Kind::Main, None, &again, None).clicked() {
+            if widgets::button(ui, ButtonKind::Primary, None, &again, None).clicked() {
                 desk.out.push(Action::Restart);
             }
         }
@@ -107,11 +108,17 @@ pub(super) fn restart(ui: &mut Ui, rect: Rect, desk: &mut Desk<'_, '_>) -> Rect 
 }
 
 /// Renders a page error that belongs to no particular setting.
-pub(super) fn notice(ui: &mut Ui, desk: &Desk<'_, '_>) {
+pub(super) fn notice(ui: &mut Ui, desk: &SettingsContext<'_, '_>) {
     let notice = desk.scene.state.notice.as_ref();
-    let lost = notice.filter(|notice| notice.about == About::Page && desk.memory.changed.is_none());
+    let lost =
+        notice.filter(|notice| notice.scope == NoticeScope::Page && desk.memory.changed.is_none());
     if let Some(notice) = lost {
-        widgets::label(ui, Type::Body, theme::of(ui).bad, &notice.line.localize(desk.scene.words));
+        widgets::label(
+            ui,
+            Typography::Body,
+            theme::of(ui).bad,
+            &notice.line.localize(desk.scene.words),
+        );
         ui.add_space(16.0);
     }
 }

@@ -3,18 +3,18 @@
 use eframe::egui::{Align, Sense, Ui, vec2};
 use zeroize::Zeroizing;
 
-use super::controls::{button_row, inside};
+use super::controls::{button_row, group_content};
 use super::strength::{self, Strength};
-use super::{Desk, Part};
-use crate::look::Side;
-use crate::look::icons::Icon;
-use crate::look::theme::{self, Type};
-use crate::look::widgets::{self, Field, Kind, entered, row};
+use super::{SettingId, SettingsContext};
+use crate::design::LayoutDirection;
+use crate::design::icons::Icon;
+use crate::design::theme::{self, Typography};
+use crate::design::widgets::{self, ButtonKind, Field, enter_pressed, row};
 use crate::state::{Action, Secret};
 
 /// The form while it is open.
 #[derive(Default)]
-pub(super) struct Form {
+pub(super) struct PassphraseForm {
     old: Zeroizing<String>,
     new: Zeroizing<String>,
     again: Zeroizing<String>,
@@ -23,15 +23,15 @@ pub(super) struct Form {
     /// True if the form removes the passphrase.
     removes: bool,
     /// True once the first field has had the focus.
-    begun: bool,
+    has_focused: bool,
     /// True once the form was submitted.
-    sent: bool,
+    submitted: bool,
 }
 
-pub(super) fn show(ui: &mut Ui, desk: &mut Desk<'_, '_>) {
+pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
     let state = desk.scene.state;
     let say = |id| desk.scene.words.say(id);
-    let title = say(Part::Passphrase.title());
+    let title = say(SettingId::Passphrase.title());
     if state.node_is_shared {
         row(ui, &title, &say("settings-passphrase-other"), 0.0);
         return;
@@ -44,31 +44,33 @@ pub(super) fn show(ui: &mut Ui, desk: &mut Desk<'_, '_>) {
     };
     if button_row(ui, &title, &say(means), &say(does)) {
         let open = desk.memory.passphrase.take();
-        desk.memory.passphrase = open.is_none().then(Form::default);
+        desk.memory.passphrase = open.is_none().then(PassphraseForm::default);
     }
     let Some(mut form) = desk.memory.passphrase.take() else { return };
     let busy = state.passphrase.is_changing;
-    let wrong = desk.wrong(Part::Passphrase);
-    if form.sent && !busy && wrong.is_none() {
+    let wrong = desk.error_for(SettingId::Passphrase);
+    if form.submitted && !busy && wrong.is_none() {
         // The change succeeded: close the form.
         return;
     }
     let mut done = false;
-    inside(ui, |ui| {
-        ui.add_enabled_ui(!busy, |ui| done = fill_in(ui, desk, &mut form, set, wrong.as_deref()));
+    group_content(ui, |ui| {
+        ui.add_enabled_ui(!busy, |ui| {
+            done = form_fields(ui, desk, &mut form, set, wrong.as_deref())
+        });
     });
     if done {
         let secret = |text: &String| Some(Secret::new(String::clone(text)));
         let old = if set { secret(&form.old) } else { None };
         let new = if form.removes { None } else { secret(&form.new) };
-        form.sent = true;
-        desk.change(Part::Passphrase, Action::ChangePassphrase { old, new });
+        form.submitted = true;
+        desk.change(SettingId::Passphrase, Action::ChangePassphrase { old, new });
     }
     desk.memory.passphrase = Some(form);
 }
 
 /// Renders the row that locks the app, if locking is possible.
-pub(super) fn lock(ui: &mut Ui, desk: &mut Desk<'_, '_>) {
+pub(super) fn lock(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
     let say = |id| desk.scene.words.say(id);
     if desk.scene.state.can_lock()
         && button_row(
@@ -83,10 +85,10 @@ pub(super) fn lock(ui: &mut Ui, desk: &mut Desk<'_, '_>) {
 }
 
 /// Renders the fields. Returns true if the form was submitted.
-fn fill_in(
+fn form_fields(
     ui: &mut Ui,
-    desk: &Desk<'_, '_>,
-    form: &mut Form,
+    desk: &SettingsContext<'_, '_>,
+    form: &mut PassphraseForm,
     set: bool,
     wrong: Option<&str>,
 ) -> bool {
@@ -94,11 +96,11 @@ fn fill_in(
     let say = |id| desk.scene.words.say(id);
     let mut enter = false;
     let shown = form.shown;
-    let mut fresh = !std::mem::replace(&mut form.begun, true);
+    let mut fresh = !std::mem::replace(&mut form.has_focused, true);
     let mut field = |ui: &mut Ui, text: &mut String, name: &str, wrong: Option<&str>| {
         let field = Field::new(text, name).error(wrong);
         let response = if shown { field.secret() } else { field.password() }.show(ui);
-        enter |= entered(ui, &response);
+        enter |= enter_pressed(ui, &response);
         if std::mem::take(&mut fresh) {
             response.request_focus();
             response.scroll_to_me(Some(Align::Center));
@@ -116,7 +118,7 @@ fn fill_in(
         let differs = differs.then(|| say("settings-passphrase-differs"));
         field(ui, &mut form.again, &say("settings-passphrase-again"), differs.as_deref());
         ready = !form.new.is_empty() && form.new == form.again;
-        hint = (!form.new.is_empty()).then(|| strength::of(&form.new));
+        hint = (!form.new.is_empty()).then(|| strength::estimate(&form.new));
     }
     if let Some(hint) = hint {
         let (id, ink, share) = match hint {
@@ -125,26 +127,32 @@ fn fill_in(
             Strength::Strong => ("settings-passphrase-strong", t.good, 1.0),
         };
         let (bar, _) = ui.allocate_exact_size(vec2(ui.available_width(), 4.0), Sense::hover());
-        let bar = Side::of(ui).between(bar, 0.0, bar.width().min(240.0));
+        let bar = LayoutDirection::of(ui).between(bar, 0.0, bar.width().min(240.0));
         widgets::progress(ui, bar, share, &say(id));
         ui.add_space(4.0);
-        widgets::label(ui, Type::Small, ink, &say(id));
+        widgets::label(ui, Typography::Small, ink, &say(id));
         ui.add_space(8.0);
     }
     let risk =
         if form.removes { "settings-passphrase-removing" } else { "settings-passphrase-lost" };
-    widgets::label(ui, Type::Small, t.soft, &say(risk));
+    widgets::label(ui, Typography::Small, t.soft, &say(risk));
     ui.add_space(12.0);
     let clicked = buttons(ui, desk, form, set, ready);
     clicked || (enter && ready)
 }
 
-fn buttons(ui: &mut Ui, desk: &Desk<'_, '_>, form: &mut Form, set: bool, ready: bool) -> bool {
+fn buttons(
+    ui: &mut Ui,
+    desk: &SettingsContext<'_, '_>,
+    form: &mut PassphraseForm,
+    set: bool,
+    ready: bool,
+) -> bool {
     let say = |id| desk.scene.words.say(id);
     let (kind, does) = match (form.removes, set) {
-        (true, _) => (Kind::Grave, "settings-passphrase-remove"),
-        (false, true) => (Kind::Main, "settings-passphrase-change-now"),
-        (false, false) => (Kind::Main, "settings-passphrase-set-now"),
+        (true, _) => (ButtonKind::Danger, "settings-passphrase-remove"),
+        (false, true) => (ButtonKind::Primary, "settings-passphrase-change-now"),
+        (false, false) => (ButtonKind::Primary, "settings-passphrase-set-now"),
     };
     let mut clicked = false;
     ui.horizontal_wrapped(|ui| {
@@ -157,13 +165,13 @@ fn buttons(ui: &mut Ui, desk: &Desk<'_, '_>, form: &mut Form, set: bool, ready: 
         } else {
             (Icon::Eye, "settings-passphrase-show")
         };
-        if widgets::button(ui, Kind::Quiet, Some(glyph), &say(id), None).clicked() {
+        if widgets::button(ui, ButtonKind::Secondary, Some(glyph), &say(id), None).clicked() {
             form.shown = !form.shown;
         }
         if set {
             let id = if form.removes { "cancel" } else { "settings-passphrase-remove-it" };
-            if widgets::button(ui, Kind::Quiet, None, &say(id), None).clicked() {
-                (form.removes, form.begun) = (!form.removes, false);
+            if widgets::button(ui, ButtonKind::Secondary, None, &say(id), None).clicked() {
+                (form.removes, form.has_focused) = (!form.removes, false);
             }
         }
     });

@@ -5,130 +5,131 @@ use tortalk_node::invite::Invite;
 use tortalk_node::recovery::{Code, CodeError};
 use zeroize::Zeroizing;
 
-use super::controls::{button_row, inside};
-use super::{Desk, Part};
-use crate::look::theme::{self, Type};
-use crate::look::widgets::{self, Field, Kind, entered, group, row};
+use super::controls::{button_row, group_content};
+use super::{SettingId, SettingsContext};
+use crate::design::theme::{self, Typography};
+use crate::design::widgets::{self, ButtonKind, Field, enter_pressed, group, row};
+use crate::i18n::Translator;
 use crate::say;
-use crate::state::{Action, Recover, Secret};
-use crate::words::Words;
+use crate::state::{Action, RecoveryOp, Secret};
 
 /// Input copied from a recovery sheet, while the form is open.
 #[derive(Default)]
-pub(super) struct Form {
+pub(super) struct RecoveryForm {
     address: String,
     code: Zeroizing<String>,
     /// True once the first field has had the focus.
-    begun: bool,
+    has_focused: bool,
     /// True once the form was submitted.
-    sent: bool,
+    submitted: bool,
 }
 
-pub(super) fn show(ui: &mut Ui, desk: &mut Desk<'_, '_>) {
+pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
     let state = desk.scene.state;
     // Older nodes do not report this.
     let Some(has_one) = state.status.as_ref().and_then(|status| status.recovery) else { return };
     let words = desk.scene.words;
     group(ui, &words.say("settings-recovery-title"), |ui| {
         if state.node_is_shared {
-            let title = words.say(Part::Recovery.title());
+            let title = words.say(SettingId::Recovery.title());
             row(ui, &title, &words.say("settings-recovery-other"), 0.0);
             return;
         }
-        desk.part(ui, Part::Recovery, |ui, desk| own(ui, desk, has_one));
-        desk.part(ui, Part::Stolen, |ui, desk| {
+        desk.show_setting(ui, SettingId::Recovery, |ui, desk| recovery_code_row(ui, desk, has_one));
+        desk.show_setting(ui, SettingId::Stolen, |ui, desk| {
             if has_one {
-                form(ui, desk, Part::Stolen);
+                form(ui, desk, SettingId::Stolen);
             } else {
-                let title = words.say(Part::Stolen.title());
+                let title = words.say(SettingId::Stolen.title());
                 row(ui, &title, &words.say("settings-stolen-none"), 0.0);
             }
         });
-        desk.part(ui, Part::Lost, |ui, desk| form(ui, desk, Part::Lost));
+        desk.show_setting(ui, SettingId::Lost, |ui, desk| form(ui, desk, SettingId::Lost));
     });
 }
 
 /// Renders the row that shows whether a recovery code exists and creates one.
-fn own(ui: &mut Ui, desk: &mut Desk<'_, '_>, has_one: bool) {
+fn recovery_code_row(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, has_one: bool) {
     let (state, words) = (desk.scene.state, desk.scene.words);
     let (means, does) = if has_one {
         ("settings-recovery-there", "settings-recovery-another")
     } else {
         ("settings-recovery-none", "settings-recovery-make")
     };
-    let title = words.say(Part::Recovery.title());
+    let title = words.say(SettingId::Recovery.title());
     let mut make = false;
     if button_row(ui, &title, &words.say(means), &words.say(does)) {
         if has_one {
-            desk.fold(Part::Recovery);
+            desk.toggle_expanded(SettingId::Recovery);
         } else {
             make = true;
         }
     }
-    if has_one && desk.is_unfolded(Part::Recovery) {
-        inside(ui, |ui| {
+    if has_one && desk.is_expanded(SettingId::Recovery) {
+        group_content(ui, |ui| {
             let means = words.say("settings-recovery-another-means");
-            widgets::label(ui, Type::Small, theme::of(ui).warn, &means);
+            widgets::label(ui, Typography::Small, theme::of(ui).warn, &means);
             ui.add_space(8.0);
             let does = words.say("settings-recovery-another-now");
-            make = widgets::button(ui, Kind::Grave, None, &does, None).clicked();
+            make = widgets::button(ui, ButtonKind::Danger, None, &does, None).clicked();
         });
         if make {
-            desk.fold(Part::Recovery);
+            desk.toggle_expanded(SettingId::Recovery);
         }
     }
     if make && !state.recovery.busy {
-        desk.change(Part::Recovery, Action::Recover(Recover::Make));
+        desk.change(SettingId::Recovery, Action::Recover(RecoveryOp::Make));
     }
 }
 
 /// Renders a row that expands to a form for the data on a recovery sheet.
-fn form(ui: &mut Ui, desk: &mut Desk<'_, '_>, part: Part) {
+fn form(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, part: SettingId) {
     let (state, words) = (desk.scene.state, desk.scene.words);
-    let means = if part == Part::Lost { "settings-lost-means" } else { "settings-stolen-means" };
+    let means =
+        if part == SettingId::Lost { "settings-lost-means" } else { "settings-stolen-means" };
     let (title, does) = (words.say(part.title()), words.say("settings-recovery-begin"));
     if button_row(ui, &title, &words.say(means), &does) {
         let open = desk.memory.recovery.take().filter(|(of, _)| *of == part);
-        desk.memory.recovery = open.is_none().then(|| (part, Form::default()));
+        desk.memory.recovery = open.is_none().then(|| (part, RecoveryForm::default()));
     }
     let Some((_, mut form)) = desk.memory.recovery.take_if(|(of, _)| *of == part) else { return };
     let busy = state.recovery.busy;
-    if form.sent && !busy && desk.wrong(part).is_none() {
+    if form.submitted && !busy && desk.error_for(part).is_none() {
         // The operation succeeded: close the form.
         return;
     }
     let mut done = false;
-    inside(ui, |ui| {
-        ui.add_enabled_ui(!busy, |ui| done = fill_in(ui, words, part, &mut form));
+    group_content(ui, |ui| {
+        ui.add_enabled_ui(!busy, |ui| done = form_fields(ui, words, part, &mut form));
     });
     if done {
         let code = Secret::new(String::clone(&form.code));
-        let what = if part == Part::Lost {
-            Recover::Lost { address: form.address.clone(), code }
+        let what = if part == SettingId::Lost {
+            RecoveryOp::Lost { address: form.address.clone(), code }
         } else {
             let greeting = words.say("settings-stolen-greeting").into_owned();
-            Recover::Stolen { code, greeting }
+            RecoveryOp::Stolen { code, greeting }
         };
-        form.sent = true;
+        form.submitted = true;
         desk.change(part, Action::Recover(what));
     }
     desk.memory.recovery = Some((part, form));
 }
 
 /// Renders the fields. Returns true if the form was submitted.
-fn fill_in(ui: &mut Ui, words: &Words, part: Part, form: &mut Form) -> bool {
+fn form_fields(ui: &mut Ui, words: &Translator, part: SettingId, form: &mut RecoveryForm) -> bool {
     let t = theme::of(ui);
     let (text, does) = match part {
-        Part::Lost => ("settings-lost-text", "settings-lost-now"),
+        SettingId::Lost => ("settings-lost-text", "settings-lost-now"),
         _ => ("settings-stolen-text", "settings-stolen-now"),
     };
-    widgets::label(ui, Type::Body, t.text, &words.say(text));
+    widgets::label(ui, Typography::Body, t.text, &words.say(text));
     ui.add_space(12.0);
     let mut enter = false;
-    let mut fresh = !std::mem::replace(&mut form.begun, true);
+    let mut fresh = !std::mem::replace(&mut form.has_focused, true);
     let mut field = |ui: &mut Ui, field: Field<'_>| {
         let response = field.show(ui);
-        enter |= entered(ui, &response);
+        enter |= enter_pressed(ui, &response);
         if std::mem::take(&mut fresh) {
             response.request_focus();
             response.scroll_to_me(Some(Align::Center));
@@ -136,23 +137,24 @@ fn fill_in(ui: &mut Ui, words: &Words, part: Part, form: &mut Form) -> bool {
         ui.add_space(8.0);
     };
     let mut ready = true;
-    if part == Part::Lost {
+    if part == SettingId::Lost {
         field(ui, Field::new(&mut form.address, &words.say("settings-lost-address")));
         ready = Invite::find(&form.address).is_ok();
     }
     let read = Code::parse(&form.code);
-    let wrong = read.as_ref().err().and_then(|error| wrong(words, error));
+    let wrong = read.as_ref().err().and_then(|error| code_error_text(words, error));
     let name = words.say("settings-recovery-code");
     field(ui, Field::new(&mut form.code, &name).secret().error(wrong.as_deref()));
     // A last letter and Enter may arrive in one frame.
     ready &= Code::parse(&form.code).is_ok();
-    let button = |ui: &mut Ui| widgets::button(ui, Kind::Main, None, &words.say(does), None);
+    let button =
+        |ui: &mut Ui| widgets::button(ui, ButtonKind::Primary, None, &words.say(does), None);
     let clicked = ui.add_enabled_ui(ready, button).inner.clicked();
     clicked || (enter && ready)
 }
 
 /// Returns the error text for a code, once it has its full length.
-fn wrong(words: &Words, error: &CodeError) -> Option<String> {
+fn code_error_text(words: &Translator, error: &CodeError) -> Option<String> {
     match error {
         CodeError::Length(_) => None,
         CodeError::Character { group, .. } | CodeError::Typing { group } => {

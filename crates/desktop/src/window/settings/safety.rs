@@ -6,24 +6,24 @@ use std::net::SocketAddr;
 use eframe::egui::{Ui, vec2};
 use serde_json::Value;
 use tortalk_client::doctor;
-use tortalk_client::words::safety::Stand;
+use tortalk_client::strings::safety::SafetySummary;
 use tortalk_node::control::protocol::{OnionServiceState, TorState, Way, WayLine, WhichTor};
 
-use super::controls::{Says, field, inside, is_there};
-use super::{Desk, Part, page};
-use crate::look::Side;
-use crate::look::icons::Icon;
-use crate::look::theme::{self, Type};
-use crate::look::widgets::{self, Kind, group, on_off, row};
+use super::controls::{FieldLabels, field, group_content, is_not_blank};
+use super::{SettingId, SettingsContext, page};
+use crate::design::LayoutDirection;
+use crate::design::icons::Icon;
+use crate::design::theme::{self, Typography};
+use crate::design::widgets::{self, ButtonKind, group, row, switch_row};
 use crate::say;
 use crate::state::Action;
 use crate::window::finding_text::answer;
-use crate::window::safety::Shown;
+use crate::window::safety::SafetyIndicator;
 
-pub(super) fn show(ui: &mut Ui, desk: &mut Desk<'_, '_>) {
-    let shown = Shown::of(theme::of(ui), desk.scene);
-    let (title, more) = (shown.sentence(desk.scene), shown.means(desk.scene));
-    page::answer(ui, shown.ink, shown.glyph, &title, &more);
+pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
+    let shown = SafetyIndicator::of(theme::of(ui), desk.scene);
+    let (title, more) = (shown.sentence(desk.scene), shown.explanation(desk.scene));
+    page::summary(ui, shown.ink, shown.glyph, &title, &more);
     page::notice(ui, desk);
     buttons(ui, desk);
     ui.add_space(32.0);
@@ -33,43 +33,45 @@ pub(super) fn show(ui: &mut Ui, desk: &mut Desk<'_, '_>) {
         group(ui, &title, |ui| {
             let ways = &desk.scene.state.safety.ways;
             for line in ways {
-                row(ui, &line.name, &way(desk, line), 0.0);
+                row(ui, &line.name, &describe_route(desk, line), 0.0);
             }
         });
     }
     networks(ui, desk);
-    desk.part(ui, Part::Bridges, bridges);
+    desk.show_setting(ui, SettingId::Bridges, bridges);
 }
 
-fn buttons(ui: &mut Ui, desk: &mut Desk<'_, '_>) {
+fn buttons(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
     let words = desk.scene.words;
-    let stand = desk.scene.state.stand();
-    let off = matches!(stand, Stand::Off | Stand::TurningOff);
+    let stand = desk.scene.state.safety_status();
+    let off = matches!(stand, SafetySummary::Off | SafetySummary::TurningOff);
     ui.horizontal_wrapped(|ui| {
         ui.spacing_mut().item_spacing = vec2(8.0, 8.0);
         let (kind, id) = if off {
-            (Kind::Main, "side-safety-turn-on")
+            (ButtonKind::Primary, "side-safety-turn-on")
         } else {
-            (Kind::Quiet, "side-safety-turn-off")
+            (ButtonKind::Secondary, "side-safety-turn-off")
         };
         if widgets::button(ui, kind, None, &words.say(id), None).clicked() {
             desk.out.push(Action::Safety(off));
         }
         let other = words.say("settings-other-ways");
-        if stand == Stand::On && widgets::button(ui, Kind::Quiet, None, &other, None).clicked() {
-            desk.out.push(Action::NewWays);
+        if stand == SafetySummary::On
+            && widgets::button(ui, ButtonKind::Secondary, None, &other, None).clicked()
+        {
+            desk.out.push(Action::NewCircuits);
         }
     });
 }
 
 /// Renders Tor's status or the reason for its failure, and the last error.
-fn tor(ui: &mut Ui, desk: &Desk<'_, '_>) {
+fn tor(ui: &mut Ui, desk: &SettingsContext<'_, '_>) {
     let words = desk.scene.words;
     let safety = &desk.scene.state.safety;
     let percent = u64::from(safety.tor.percent.unwrap_or(0));
     // With Safety on, the heading shows the failure. With it off, one of the user's relays may
     // still need Tor.
-    let is_above = matches!(desk.scene.state.stand(), Stand::CutOff(_));
+    let is_above = matches!(desk.scene.state.safety_status(), SafetySummary::CutOff(_));
     let trouble = doctor::tor_trouble(&safety.tor).filter(|_| !is_above);
     let does = match (trouble, safety.tor.state, safety.tor.which) {
         (Some(trouble), ..) => {
@@ -105,7 +107,7 @@ fn tor(ui: &mut Ui, desk: &Desk<'_, '_>) {
     }
 }
 
-fn way(desk: &Desk<'_, '_>, line: &WayLine) -> String {
+fn describe_route(desk: &SettingsContext<'_, '_>, line: &WayLine) -> String {
     let way = desk.scene.words.say(match line.way {
         Way::Onion => "settings-way-onion",
         Way::Tor => "settings-way-tor",
@@ -121,7 +123,7 @@ fn way(desk: &Desk<'_, '_>, line: &WayLine) -> String {
 }
 
 /// Renders a trust switch for each network.
-fn networks(ui: &mut Ui, desk: &mut Desk<'_, '_>) {
+fn networks(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
     let words = desk.scene.words;
     let networks = &desk.scene.state.safety.networks;
     if networks.is_empty() {
@@ -131,60 +133,60 @@ fn networks(ui: &mut Ui, desk: &mut Desk<'_, '_>) {
         for network in networks {
             let mut trusted = network.trusted;
             let name = say!(words, "settings-trust", name = &network.interface);
-            if on_off(ui, &name, &network.identity, &mut trusted) {
+            if switch_row(ui, &name, &network.identity, &mut trusted) {
                 desk.out.push(Action::Trust(network.interface.clone(), trusted));
             }
         }
-        inside(ui, |ui| {
+        group_content(ui, |ui| {
             let means = words.say("settings-networks-means");
-            widgets::label(ui, Type::Small, theme::of(ui).soft, &means);
+            widgets::label(ui, Typography::Small, theme::of(ui).soft, &means);
         });
     });
 }
 
 /// Renders the bridges, for networks that block Tor.
-fn bridges(ui: &mut Ui, desk: &mut Desk<'_, '_>) {
+fn bridges(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
     const KEY: &str = "tor.bridges";
     let words = desk.scene.words;
     let Some(settings) = &desk.scene.state.settings else { return };
     let known = &settings.bridges;
-    let mut typed = desk.typed(Part::Bridges).unwrap_or_default();
-    let title = words.say(Part::Bridges.title());
+    let mut typed = desk.take_typed(SettingId::Bridges).unwrap_or_default();
+    let title = words.say(SettingId::Bridges.title());
     group(ui, &title, |ui| {
         for bridge in known {
             let place = row(ui, bridge, "", 48.0);
             let remove = say!(words, "settings-relay-remove", url = bridge);
-            let at = Side::of(ui).end(place, 28.0);
+            let at = LayoutDirection::of(ui).end(place, 28.0);
             if widgets::icon_button(ui, at, Icon::Trash, &remove).clicked() {
                 let rest = known.iter().filter(|other| *other != bridge).cloned().collect();
-                desk.change(Part::Bridges, Action::Set(KEY, value(rest)));
+                desk.change(SettingId::Bridges, Action::Set(KEY, value(rest)));
             }
         }
         let means = say!(words, "settings-bridges-means", page = doctor::BRIDGES);
         let (hint, does) = ("obfs4 192.0.2.7:443 …", words.say("settings-relay-add"));
-        let wrong = desk.wrong(Part::Bridges);
-        let says = Says { name: &title, hint, does: &does, fresh: false };
+        let wrong = desk.error_for(SettingId::Bridges);
+        let says = FieldLabels { name: &title, hint, button: &does, fresh: false };
         let mut done = false;
-        inside(ui, |ui| {
+        group_content(ui, |ui| {
             ui.add_space(12.0);
-            widgets::label(ui, Type::Small, theme::of(ui).soft, &means);
+            widgets::label(ui, Typography::Small, theme::of(ui).soft, &means);
             ui.add_space(8.0);
-            done = field(ui, &mut typed, &says, wrong.as_deref(), is_there);
+            done = field(ui, &mut typed, &says, wrong.as_deref(), is_not_blank);
         });
         if done {
-            let new = lines(&typed);
+            let new = parse_bridge_lines(&typed);
             if new.is_empty() {
-                desk.memory.mistake = Some((Part::Bridges, "settings-bridge-wrong"));
+                desk.memory.validation_error = Some((SettingId::Bridges, "settings-bridge-wrong"));
             } else {
                 let mut all = known.clone();
                 all.extend(new.into_iter().filter(|line| !known.contains(line)));
-                desk.change(Part::Bridges, Action::Set(KEY, value(all)));
+                desk.change(SettingId::Bridges, Action::Set(KEY, value(all)));
                 typed.clear();
             }
         }
     });
     if !typed.is_empty() {
-        desk.memory.typed = Some((Part::Bridges, typed));
+        desk.memory.typed = Some((SettingId::Bridges, typed));
     }
 }
 
@@ -195,7 +197,7 @@ fn value(list: Vec<String>) -> Value {
 
 /// Splits pasted text into bridge lines, even if several were joined into one line. Each has an
 /// address, optionally preceded by its transport name.
-fn lines(text: &str) -> Vec<String> {
+fn parse_bridge_lines(text: &str) -> Vec<String> {
     let parts: Vec<&str> =
         text.split_whitespace().filter(|part| !part.eq_ignore_ascii_case("bridge")).collect();
     let speaks = |part: &str| part.chars().all(|c| c.is_ascii_lowercase() || c.is_ascii_digit());
@@ -209,7 +211,7 @@ fn lines(text: &str) -> Vec<String> {
 
 #[cfg(test)]
 mod tests {
-    use super::lines;
+    use super::parse_bridge_lines;
 
     #[test]
     fn bridges_are_found_in_what_was_pasted() {
@@ -218,10 +220,13 @@ mod tests {
         let two =
             "webtunnel [2001:db8::7]:443 A5A1B2C3D4E5F60718293A4B5C6D7E8F90A1B2C3 url=https://a/b";
         let plain = "192.0.2.9:9001 B5A1B2C3D4E5F60718293A4B5C6D7E8F90A1B2C3";
-        assert_eq!(lines(one), [one]);
-        assert_eq!(lines(&format!(" Bridge {one} \n {two} bridge {plain}")), [one, two, plain]);
+        assert_eq!(parse_bridge_lines(one), [one]);
+        assert_eq!(
+            parse_bridge_lines(&format!(" Bridge {one} \n {two} bridge {plain}")),
+            [one, two, plain]
+        );
         for none in ["", "obfs4", "https://bridges.torproject.org", "192.0.2.7"] {
-            assert!(lines(none).is_empty(), "{none}");
+            assert!(parse_bridge_lines(none).is_empty(), "{none}");
         }
     }
 }

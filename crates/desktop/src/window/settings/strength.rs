@@ -17,7 +17,7 @@ const BITS: [f32; 4] = [2.6, 2.6, 4.0, 5.0];
 
 /// Rates a passphrase by length and variety. This is only a heuristic: a sentence from a book also
 /// rates as strong.
-pub(super) fn of(passphrase: &str) -> Strength {
+pub(super) fn estimate(passphrase: &str) -> Strength {
     let letters: Vec<char> = passphrase.chars().collect();
     let step = |pair: &[char]| i64::from(u32::from(pair[1])) - i64::from(u32::from(pair[0]));
     let steps: Vec<i64> = letters.windows(2).map(step).collect();
@@ -48,7 +48,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn words_in_a_row_are_strong_and_tricks_are_not() {
+    fn long_phrases_are_strong_and_patterns_are_weak() {
         for (passphrase, expected) in [
             ("", Strength::Weak),
             ("password", Strength::Weak),
@@ -61,7 +61,7 @@ mod tests {
             ("vK7#qu!Zp2Lw4", Strength::Strong),
             ("пять котов играют на рояле", Strength::Strong),
         ] {
-            assert_eq!(of(passphrase), expected, "{passphrase}");
+            assert_eq!(estimate(passphrase), expected, "{passphrase}");
         }
     }
 }

@@ -8,7 +8,7 @@ use tortalk_testkit::namespace;
 
 use super::super::*;
 use crate::interfaces::{self, InterfaceChoice};
-use crate::networks::{Attached, Gateway};
+use crate::networks::{Gateway, NetworkInfo};
 use crate::{Discovery, DiscoveryOptions, Use};
 
 const DEADLINE: Duration = Duration::from_secs(20);
@@ -217,12 +217,12 @@ fn the_old_peer_id_gets_no_goodbye_on_a_new_network() {
         let attach = |discovery: &Discovery, last: u8| {
             let address = tortalk_settings::LinkAddress::new(&[2, 0, 0, 0, 0, last]);
             let gateway = Gateway::At(address.expect("a link-layer address"));
-            let attached = [(interface().index, Attached { gateway, downs: None })].into();
-            discovery.networks().see(None, Some(attached));
+            let attached = [(interface().index, NetworkInfo { gateway, downs: None })].into();
+            discovery.networks().update(None, Some(attached));
         };
         let mut discovery = start_discovery();
         observer.answer().await;
-        discovery.begin_anew();
+        discovery.rotate_mdns_peer_id();
         assert_eq!(observer.goodbyes().await, 0);
 
         // The host moves, and the node stops before it has changed its PeerId.

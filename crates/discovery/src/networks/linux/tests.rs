@@ -4,13 +4,13 @@ use super::*;
 use crate::interfaces;
 
 #[test]
-fn whatever_a_message_says_is_read_without_a_fault() {
+fn arbitrary_messages_parse_without_panicking() {
     // A default route with a gateway, and every truncation and mutation of it.
     let mut entry = vec![FAMILY_V4, 0, 0, 0, 254, 0, 0, UNICAST, 0, 0, 0, 0];
     for (kind, value) in [
         (attribute::ROUTE_INTERFACE, vec![3, 0, 0, 0]),
         (attribute::ROUTE_GATEWAY, vec![10, 0, 0, 1]),
-        (attribute::ROUTE_SEVERAL, vec![8, 0, 0, 0, 4, 0, 0, 0]),
+        (attribute::ROUTE_MULTIPATH, vec![8, 0, 0, 0, 4, 0, 0, 0]),
         (attribute::ROUTE_VIA, vec![FAMILY_V4, 0, 10, 0, 0, 2]),
         (attribute::NEIGHBOUR_ADDRESS, vec![1; 6]),
     ] {
@@ -34,10 +34,10 @@ fn whatever_a_message_says_is_read_without_a_fault() {
 }
 
 /// Returns the network state of `ta0`.
-fn ta0() -> Attached {
+fn ta0() -> NetworkInfo {
     let all = interfaces::all().expect("interfaces");
     let ta0 = all.iter().find(|found| found.name == "ta0").expect("it is up").index;
-    look(&[ta0].into()).expect("the kernel answers").remove(&ta0).expect("it is there")
+    query_networks(&[ta0].into()).expect("the kernel answers").remove(&ta0).expect("it is there")
 }
 
 fn ip(command: &str) {

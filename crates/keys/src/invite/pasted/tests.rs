@@ -94,7 +94,7 @@ fn an_invite_is_found_wherever_people_paste_it_from() {
 }
 
 #[test]
-fn two_that_differ_are_not_chosen_from() {
+fn two_different_invites_are_ambiguous() {
     let other = other();
     for text in [
         format!("{FULL} {other}"),
@@ -111,7 +111,7 @@ fn two_that_differ_are_not_chosen_from() {
 }
 
 #[test]
-fn what_is_wrong_is_told_apart() {
+fn errors_are_distinguished() {
     let typo = FULL.replacen("agfiry", "agfirz", 1);
     let foreign = FULL.replacen("agfiry", "agfir1", 1);
     let cut = &FULL[..100];
@@ -142,7 +142,7 @@ fn what_is_wrong_is_told_apart() {
 }
 
 #[test]
-fn a_long_text_is_no_burden() {
+fn long_text_is_handled_cheaply() {
     assert_eq!(Invite::find(&"mesh:a ".repeat(20_000)), Err(InviteError::Truncated));
     assert_eq!(Invite::find(&"é".repeat(40_000)), Err(InviteError::TextTooLong));
     let long = format!("{} {FULL}", "agfiry65oqe7dfp5klns2pf2 ".repeat(50));
@@ -151,7 +151,7 @@ fn a_long_text_is_no_burden() {
 
 proptest::proptest! {
     #[test]
-    fn any_text_is_answered(text in "(mesh:|[a-z2-7]{1,30}|%3A|> |\n|\\PC){0,40}") {
+    fn arbitrary_text_does_not_panic(text in "(mesh:|[a-z2-7]{1,30}|%3A|> |\n|\\PC){0,40}") {
         let _answered = Invite::find(&text);
     }
 }

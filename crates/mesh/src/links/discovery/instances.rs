@@ -20,7 +20,7 @@ pub struct Instances {
 
 impl Instances {
     /// Creates the state for a newly started node.
-    pub const fn begin(now: InstanceId) -> Self {
+    pub const fn new(now: InstanceId) -> Self {
         Self { now, former: VecDeque::new() }
     }
 
@@ -50,9 +50,9 @@ mod tests {
 
     // req: DSC-17
     #[test]
-    fn a_node_knows_itself_by_what_it_was_called_of_late() {
+    fn node_recognises_its_recent_instance_ids() {
         let id = |number| InstanceId::from_bytes([number; 16]);
-        let mut instances = Instances::begin(id(0));
+        let mut instances = Instances::new(id(0));
         for number in 1..100 {
             assert!(!instances.is_own(id(number)));
             instances.renew(id(number));

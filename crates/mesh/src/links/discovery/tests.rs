@@ -1,15 +1,15 @@
 use super::*;
 
-struct Middle;
+struct MidpointEntropy;
 
-impl Entropy for Middle {
+impl Entropy for MidpointEntropy {
     fn fill(&mut self, out: &mut [u8]) {
         out.fill(127);
     }
 }
 
 fn sent_until(beacons: &mut Beacons, from: u64, until: u64) -> Vec<u64> {
-    (from..until).filter(|&ms| beacons.due(MonoMillis(ms), &mut Middle)).collect()
+    (from..until).filter(|&ms| beacons.due(MonoMillis(ms), &mut MidpointEntropy)).collect()
 }
 
 // req: DSC-05, DSC-06
@@ -39,7 +39,7 @@ fn a_change_brings_the_short_interval_back() {
 
 // req: DSC-36
 #[test]
-fn a_peer_that_starts_again_hears_of_us_within_a_second() {
+fn restarted_peer_gets_a_beacon_within_a_second() {
     let mut beacons = Beacons::default();
     beacons.address_up(MonoMillis(0));
     sent_until(&mut beacons, 0, 200_000);
@@ -56,8 +56,8 @@ fn extra_beacons_are_a_second_apart() {
     sent_until(&mut beacons, 0, 60_000);
     let mut sent = Vec::new();
     for ms in 60_000..65_000 {
-        beacons.extra(MonoMillis(ms));
-        if beacons.due(MonoMillis(ms), &mut Middle) {
+        beacons.request_extra(MonoMillis(ms));
+        if beacons.due(MonoMillis(ms), &mut MidpointEntropy) {
             sent.push(ms);
         }
     }
@@ -90,18 +90,18 @@ fn dialled_again(dials: &mut Dials, from: u64) -> u64 {
 
 // req: DSC-37
 #[test]
-fn an_address_of_links_that_end_for_faults_is_dialled_ever_more_rarely() {
+fn protocol_errors_back_off_exponentially() {
     let mut dials = Dials::default();
     let mut now = dialled_again(&mut dials, 0);
     for seconds in [5, 10, 20, 40, 80, 160, 320, 600, 600] {
-        dials.fault(address(2000), MonoMillis(now), MonoMillis(now + 500));
+        dials.back_off(address(2000), MonoMillis(now), MonoMillis(now + 500));
         let again = dialled_again(&mut dials, now + 500);
         assert_eq!(again - (now + 500), seconds * 1000);
         now = again;
     }
     assert!(dials.request(address(2001), 0, MonoMillis(now)).is_some(), "another address");
     // A link that stays up for a minute before its protocol error.
-    dials.fault(address(2000), MonoMillis(now), MonoMillis(now + 60_000));
+    dials.back_off(address(2000), MonoMillis(now), MonoMillis(now + 60_000));
     assert_eq!(dialled_again(&mut dials, now + 60_000), now + 65_000);
 }
 
@@ -123,8 +123,8 @@ fn the_memory_of_dials_is_bounded() {
         dials.ended(address(1024 + i));
     }
     for i in 0..5000 {
-        dials.fault(address(1024 + i), MonoMillis(0), MonoMillis(0));
+        dials.back_off(address(1024 + i), MonoMillis(0), MonoMillis(0));
     }
-    assert!(dials.last.len() <= REMEMBERED_MAX && dials.faults.len() <= REMEMBERED_MAX);
+    assert!(dials.last.len() <= REMEMBERED_MAX && dials.backoffs.len() <= REMEMBERED_MAX);
     assert!(dials.request(address(9000), 0, MonoMillis(5_000)).is_some());
 }

@@ -19,12 +19,12 @@ pub(crate) type Service = [u8; 32];
 /// Dial history per service.
 #[derive(Debug, Default)]
 pub(crate) struct OnionDials {
-    known: BTreeMap<Service, Tries>,
+    backoffs: BTreeMap<Service, OnionBackoff>,
     in_flight: BTreeSet<Service>,
 }
 
 #[derive(Debug)]
-struct Tries {
+struct OnionBackoff {
     dialled: MonoMillis,
     /// The current backoff, before jitter.
     wait: Duration,
@@ -42,13 +42,13 @@ impl OnionDials {
         if self.is_full() {
             return false;
         }
-        if self.known.len() >= REMEMBERED_MAX {
+        if self.backoffs.len() >= REMEMBERED_MAX {
             let in_flight = &self.in_flight;
-            self.known.retain(|service, tries| in_flight.contains(service) || now < tries.next);
+            self.backoffs.retain(|service, tries| in_flight.contains(service) || now < tries.next);
         }
-        let wait = self.known.get(&service).map_or(ONION_DIAL_INTERVAL, |tries| tries.wait);
+        let wait = self.backoffs.get(&service).map_or(ONION_DIAL_INTERVAL, |tries| tries.wait);
         let next = now + ONION_DIAL_INTERVAL;
-        self.known.insert(service, Tries { dialled: now, wait, next });
+        self.backoffs.insert(service, OnionBackoff { dialled: now, wait, next });
         self.in_flight.insert(service);
         true
     }
@@ -58,7 +58,7 @@ impl OnionDials {
         if self.in_flight.contains(service) {
             return None;
         }
-        Some(self.known.get(service).map_or(MonoMillis(0), |tries| tries.next))
+        Some(self.backoffs.get(service).map_or(MonoMillis(0), |tries| tries.next))
     }
 
     /// Returns the number of dials in flight.
@@ -78,7 +78,7 @@ impl OnionDials {
 
     /// Doubles the backoff after an unanswered dial or a protocol error.
     pub(crate) fn failed(&mut self, service: &Service, now: MonoMillis, entropy: &mut dyn Entropy) {
-        let Some(tries) = self.known.get_mut(service) else { return };
+        let Some(tries) = self.backoffs.get_mut(service) else { return };
         tries.wait = Backoff::new(ONION_DIAL_INTERVAL, ONION_DIAL_WAIT_MAX).after(Some(tries.wait));
         let [random] = entropy::array::<1>(entropy);
         let less = tries.wait * u32::from(random) / (4 * 255);
@@ -86,20 +86,20 @@ impl OnionDials {
     }
 
     /// Resets the backoff after a link that closed without an error.
-    pub(in crate::links) fn was_good(&mut self, service: &Service) {
-        if let Some(tries) = self.known.get_mut(service) {
-            tries.begin_anew();
+    pub(in crate::links) fn reset_backoff(&mut self, service: &Service) {
+        if let Some(tries) = self.backoffs.get_mut(service) {
+            tries.reset();
         }
     }
 
     /// Resets all backoffs after a Tor outage, which may have caused the failures.
-    pub(in crate::links) fn begin_anew(&mut self) {
-        self.known.values_mut().for_each(Tries::begin_anew);
+    pub(in crate::links) fn reset_all_backoffs(&mut self) {
+        self.backoffs.values_mut().for_each(OnionBackoff::reset);
     }
 }
 
-impl Tries {
-    fn begin_anew(&mut self) {
+impl OnionBackoff {
+    fn reset(&mut self) {
         self.wait = ONION_DIAL_INTERVAL;
         self.next = self.dialled + ONION_DIAL_INTERVAL;
     }
@@ -110,9 +110,9 @@ mod tests {
     use super::*;
 
     /// Entropy source that repeats one byte.
-    struct Same(u8);
+    struct ConstantEntropy(u8);
 
-    impl Entropy for Same {
+    impl Entropy for ConstantEntropy {
         fn fill(&mut self, out: &mut [u8]) {
             out.fill(self.0);
         }
@@ -128,7 +128,7 @@ mod tests {
     fn fails(dials: &mut OnionDials, now: &mut u64, random: u8) -> u64 {
         assert!(dials.request(ALICE, at(*now)));
         dials.ended(&ALICE);
-        dials.failed(&ALICE, at(*now), &mut Same(random));
+        dials.failed(&ALICE, at(*now), &mut ConstantEntropy(random));
         let waited = (0..).find(|waited| dials.next(&ALICE) <= Some(at(*now + waited)));
         let waited = waited.expect("some time");
         assert!(!dials.request(ALICE, MonoMillis(at(*now + waited).0 - 1000)));
@@ -151,10 +151,10 @@ mod tests {
             waited
         });
         assert_eq!(fails(&mut dials, &mut now, 255), waits[9] * 3 / 4, "up to a quarter less");
-        dials.was_good(&ALICE);
+        dials.reset_backoff(&ALICE);
         assert_eq!(fails(&mut dials, &mut now, 255), 15);
         fails(&mut dials, &mut now, 0);
-        dials.begin_anew();
+        dials.reset_all_backoffs();
         assert_eq!(fails(&mut dials, &mut now, 0), 20);
     }
 
@@ -169,7 +169,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_remembered_has_a_bound() {
+    fn service_table_is_bounded() {
         let mut dials = OnionDials::default();
         for number in 0..5000_u32 {
             let mut service = [0; 32];
@@ -177,6 +177,6 @@ mod tests {
             assert!(dials.request(service, at(u64::from(number) * 60)));
             dials.ended(&service);
         }
-        assert!(dials.known.len() <= REMEMBERED_MAX);
+        assert!(dials.backoffs.len() <= REMEMBERED_MAX);
     }
 }

@@ -13,10 +13,10 @@ use tortalk_discovery::beacon::{BeaconSender, Groups};
 use tortalk_discovery::interfaces::{InterfaceChoice, InterfaceKind, Usable};
 use tortalk_discovery::{Discovery, DiscoveryOptions, Use, networks};
 use tortalk_model::InstanceId;
-use tortalk_testkit::holds;
+use tortalk_testkit::contains_bytes;
 use tortalk_testkit::namespace::{self, Router};
 
-use crate::egress::Outlet;
+use crate::egress::Egress;
 
 const DEADLINE: Duration = Duration::from_secs(30);
 /// The link-layer address assigned to `ta0`.
@@ -48,7 +48,7 @@ impl Capture {
     }
 
     /// Returns the frames sent since the last call.
-    async fn left(&self) -> Vec<Sent> {
+    async fn drain(&self) -> Vec<Sent> {
         const MARK_PORT: u16 = 9;
         // Frames are ordered, so this marker arrives after all earlier ones.
         let mark = UdpSocket::bind("10.77.0.1:0").await.expect("an own address");
@@ -56,7 +56,7 @@ impl Capture {
         let (mut left, mut frame) = (Vec::new(), [0; 2048]);
         loop {
             let (length, _) = recv(&self.0, &mut frame[..], RecvFlags::empty()).expect("a frame");
-            match judge(&frame[..length]) {
+            match classify_frame(&frame[..length]) {
                 Some(Sent::Datagram(MARK_PORT)) => return left,
                 sent => left.extend(sent),
             }
@@ -66,7 +66,7 @@ impl Capture {
 
 /// Classifies a frame. Returns `None` for other hosts' frames and for the kernel's own ARP and IPv6
 /// neighbour and router discovery.
-fn judge(frame: &[u8]) -> Option<Sent> {
+fn classify_frame(frame: &[u8]) -> Option<Sent> {
     let (head, packet) = frame.split_at_checked(14)?;
     if head[6..12] != OWN {
         return None;
@@ -81,7 +81,7 @@ fn judge(frame: &[u8]) -> Option<Sent> {
                 Groups::PROTOCOL.v6.octets(),
                 [0xff, 2, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0xfb],
             ];
-            let names = |group: &[u8; 16]| holds(packet, group);
+            let names = |group: &[u8; 16]| contains_bytes(packet, group);
             ours.iter().any(names).then_some(Sent::Membership)
         }
         ([0x08, 0x06], _) => None,
@@ -90,7 +90,7 @@ fn judge(frame: &[u8]) -> Option<Sent> {
 }
 
 /// Returns options with every discovery mechanism enabled.
-fn loud(safety: watch::Receiver<bool>) -> DiscoveryOptions {
+fn all_mechanisms(safety: watch::Receiver<bool>) -> DiscoveryOptions {
     DiscoveryOptions {
         interfaces: InterfaceChoice::Usual,
         safety,
@@ -119,14 +119,14 @@ fn with_router(test: &str, body: impl AsyncFnOnce(Router)) {
 
 /// Sends beacons until every kind of frame that reveals a node has been seen. Returns the time
 /// taken.
-async fn speaks(capture: &Capture, beacons: &BeaconSender) -> Duration {
+async fn send_until_all_seen(capture: &Capture, beacons: &BeaconSender) -> Duration {
     let started = Instant::now();
     let mut missing =
         vec![Sent::Datagram(Groups::PROTOCOL.port), Sent::Datagram(MDNS_PORT), Sent::Membership];
     while !missing.is_empty() {
         assert!(started.elapsed() < DEADLINE, "never seen: {missing:?}");
         beacons.send();
-        let left = capture.left().await;
+        let left = capture.drain().await;
         missing.retain(|kind| !left.contains(kind));
     }
     started.elapsed()
@@ -139,23 +139,24 @@ fn with_safety_on_nothing_leaves_for_an_untrusted_network() {
         let capture = Capture::start();
         let (safety, followed) = watch::channel(false);
         let (sender, _events) = mpsc::channel(64);
-        let mut discovery = Discovery::start(loud(followed.clone()), sender.clone());
+        let mut discovery = Discovery::start(all_mechanisms(followed.clone()), sender.clone());
         discovery.show();
-        let patience = speaks(&capture, &discovery.sender()).await.max(Duration::from_secs(1));
+        let patience =
+            send_until_all_seen(&capture, &discovery.sender()).await.max(Duration::from_secs(1));
 
         // Switch Safety on while the node is sending.
         safety.send_replace(true);
         let mut usable = discovery.interfaces();
         let strict = usable.wait_for(Usable::is_strict).await.expect("it runs").clone();
-        timeout(DEADLINE, strict.others_gone()).await.expect("all is closed");
-        capture.left().await;
+        timeout(DEADLINE, strict.previous_lists_released()).await.expect("all is closed");
+        capture.drain().await;
         assert_eq!(discovery.sender().send(), 1, "loopback is left");
         tokio::time::sleep(2 * patience).await;
-        assert_eq!(capture.left().await, []);
+        assert_eq!(capture.drain().await, []);
         drop(discovery);
 
         // On from the start.
-        let mut discovery = Discovery::start(loud(followed), sender);
+        let mut discovery = Discovery::start(all_mechanisms(followed), sender);
         discovery.show();
         let until = Instant::now() + 2 * patience;
         while Instant::now() < until {
@@ -163,7 +164,7 @@ fn with_safety_on_nothing_leaves_for_an_untrusted_network() {
             tokio::time::sleep(patience / 10).await;
         }
         drop(discovery);
-        assert_eq!(capture.left().await, []);
+        assert_eq!(capture.drain().await, []);
 
         // And off again.
         safety.send_replace(false);
@@ -178,10 +179,10 @@ fn another_gateway_with_the_same_address_ends_all_that_its_network_was_trusted_f
     with_router(NAME, async |router| {
         let capture = Capture::start();
         let (sender, _events) = mpsc::channel(64);
-        let mut discovery = Discovery::start(loud(watch::channel(true).1), sender);
+        let mut discovery = Discovery::start(all_mechanisms(watch::channel(true).1), sender);
         discovery.show();
-        let outlet = Outlet::new(true, tortalk_tor::Options::default());
-        outlet.follow(discovery.interfaces());
+        let outlet = Egress::new(true, tortalk_tor::Options::default());
+        outlet.set_interfaces(discovery.interfaces());
         let mut networks = discovery.networks().list();
         let is_known = |all: &Vec<networks::Network>| all.iter().all(|one| one.identity.is_some());
         timeout(DEADLINE, networks.wait_for(is_known)).await.expect("in time").expect("it runs");
@@ -190,7 +191,7 @@ fn another_gateway_with_the_same_address_ends_all_that_its_network_was_trusted_f
         assert_eq!(kept.expect("it has a gateway").to_string(), "ta0 02:00:00:00:00:01");
         let beacon = Sent::Datagram(Groups::PROTOCOL.port);
         let started = Instant::now();
-        while !capture.left().await.contains(&beacon) {
+        while !capture.drain().await.contains(&beacon) {
             assert!(started.elapsed() < DEADLINE, "no beacon on a trusted network");
             discovery.sender().send();
         }
@@ -207,10 +208,10 @@ fn another_gateway_with_the_same_address_ends_all_that_its_network_was_trusted_f
         let mut usable = discovery.interfaces();
         let now = usable.borrow_and_update().clone();
         assert!(now.iter().all(|found| found.kind == InterfaceKind::Loopback));
-        timeout(DEADLINE, now.others_gone()).await.expect("all is closed");
-        capture.left().await;
+        timeout(DEADLINE, now.previous_lists_released()).await.expect("all is closed");
+        capture.drain().await;
         assert_eq!(discovery.sender().send(), 1, "loopback is left");
-        assert_eq!(capture.left().await, []);
+        assert_eq!(capture.drain().await, []);
         assert!(outlet.admit(&stream, from).is_none());
         drop(stream);
         peer.wait().expect("it ends with the connection");

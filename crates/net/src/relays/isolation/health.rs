@@ -12,7 +12,7 @@ const FAILURES_MAX: u32 = 3;
 
 /// The state of each stream key's connection.
 #[derive(Debug, Default)]
-pub(super) struct Standing {
+pub(super) struct RelayHealth {
     /// The connected lanes and the epoch reported to each.
     up: BTreeMap<StreamKey, Epoch>,
     trying: BTreeSet<StreamKey>,
@@ -20,19 +20,19 @@ pub(super) struct Standing {
     failures: u32,
 }
 
-impl Standing {
-    pub(super) fn tries(&mut self, key: StreamKey) {
+impl RelayHealth {
+    pub(super) fn on_connecting(&mut self, key: StreamKey) {
         self.trying.insert(key);
     }
 
-    pub(super) fn is_up(&mut self, key: StreamKey, epoch: Epoch) {
+    pub(super) fn on_up(&mut self, key: StreamKey, epoch: Epoch) {
         self.trying.remove(&key);
         self.up.insert(key, epoch);
     }
 
     /// Records a lost connection. Returns true if the relay is down, which a single loss does not
     /// prove.
-    pub(super) fn lost(&mut self, key: StreamKey, did_well: bool) -> bool {
+    pub(super) fn on_lost(&mut self, key: StreamKey, did_well: bool) -> bool {
         self.up.remove(&key);
         self.failures = if did_well { 0 } else { self.failures + 1 };
         self.up.is_empty() && self.failures >= FAILURES_MAX
@@ -41,20 +41,20 @@ impl Standing {
     /// Records a failed attempt. Returns true if the relay is down: no lane is connected or about
     /// to be.
     // req: TOR-56
-    pub(super) fn failed(&mut self, key: StreamKey) -> bool {
+    pub(super) fn on_failed(&mut self, key: StreamKey) -> bool {
         self.trying.remove(&key);
         self.failures += 1;
         self.up.is_empty() && (self.trying.is_empty() || self.failures >= FAILURES_MAX)
     }
 
     /// Records that a lane is idle.
-    pub(super) fn rests(&mut self, key: StreamKey) {
+    pub(super) fn on_idle(&mut self, key: StreamKey) {
         self.trying.remove(&key);
         self.up.remove(&key);
     }
 
     /// Returns a new epoch if it was reported to all connected lanes.
-    pub(super) fn another_life(&self, known: Epoch) -> Option<Epoch> {
+    pub(super) fn new_epoch(&self, known: Epoch) -> Option<Epoch> {
         let mut told = self.up.values().copied();
         let first = told.next().filter(|epoch| *epoch != known)?;
         told.all(|epoch| epoch == first).then_some(first)
@@ -78,49 +78,49 @@ mod tests {
 
     // req: TOR-56
     #[test]
-    fn a_relay_is_away_when_nobody_is_connected_and_nobody_can_be() {
-        let mut standing = Standing::default();
-        standing.is_up(key(1), epoch(1));
-        standing.is_up(key(2), epoch(1));
+    fn a_relay_is_down_when_no_lane_is_connected_or_connecting() {
+        let mut standing = RelayHealth::default();
+        standing.on_up(key(1), epoch(1));
+        standing.on_up(key(2), epoch(1));
         for _ in 0..9 {
-            assert!(!standing.lost(key(1), false), "the other one is there");
-            standing.tries(key(1));
-            assert!(!standing.failed(key(1)));
+            assert!(!standing.on_lost(key(1), false), "the other one is there");
+            standing.on_connecting(key(1));
+            assert!(!standing.on_failed(key(1)));
         }
-        assert!(!standing.lost(key(2), true), "a loss alone says nothing");
-        standing.tries(key(1));
-        standing.tries(key(2));
-        assert!(!standing.failed(key(1)), "the other one may still come about");
-        assert!(standing.failed(key(2)));
+        assert!(!standing.on_lost(key(2), true), "a loss alone says nothing");
+        standing.on_connecting(key(1));
+        standing.on_connecting(key(2));
+        assert!(!standing.on_failed(key(1)), "the other one may still come about");
+        assert!(standing.on_failed(key(2)));
     }
 
     #[test]
-    fn it_is_away_too_when_all_are_lost_at_once_again_and_again() {
-        let mut standing = Standing::default();
+    fn repeated_immediate_losses_mark_the_relay_down() {
+        let mut standing = RelayHealth::default();
         for round in 1..=3 {
-            standing.is_up(key(1), epoch(1));
-            assert_eq!(standing.lost(key(1), false), round == 3);
+            standing.on_up(key(1), epoch(1));
+            assert_eq!(standing.on_lost(key(1), false), round == 3);
         }
         // A lane that keeps trying does not mask the failures.
-        let mut standing = Standing::default();
-        standing.tries(key(9));
+        let mut standing = RelayHealth::default();
+        standing.on_connecting(key(9));
         for round in 1..=3 {
-            standing.tries(key(1));
-            assert_eq!(standing.failed(key(1)), round == 3);
+            standing.on_connecting(key(1));
+            assert_eq!(standing.on_failed(key(1)), round == 3);
         }
     }
 
     #[test]
-    fn another_life_is_one_that_all_are_told_of() {
-        let mut standing = Standing::default();
-        assert_eq!(standing.another_life(epoch(1)), None);
-        standing.is_up(key(1), epoch(1));
-        standing.is_up(key(2), epoch(2));
-        assert_eq!(standing.another_life(epoch(1)), None);
-        standing.lost(key(1), true);
-        assert_eq!(standing.another_life(epoch(1)), Some(epoch(2)));
-        assert_eq!(standing.another_life(epoch(2)), None);
-        standing.is_up(key(1), epoch(3));
-        assert_eq!(standing.another_life(epoch(1)), None);
+    fn a_new_epoch_must_be_reported_to_all_lanes() {
+        let mut standing = RelayHealth::default();
+        assert_eq!(standing.new_epoch(epoch(1)), None);
+        standing.on_up(key(1), epoch(1));
+        standing.on_up(key(2), epoch(2));
+        assert_eq!(standing.new_epoch(epoch(1)), None);
+        standing.on_lost(key(1), true);
+        assert_eq!(standing.new_epoch(epoch(1)), Some(epoch(2)));
+        assert_eq!(standing.new_epoch(epoch(2)), None);
+        standing.on_up(key(1), epoch(3));
+        assert_eq!(standing.new_epoch(epoch(1)), None);
     }
 }

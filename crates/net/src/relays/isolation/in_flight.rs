@@ -7,7 +7,7 @@ use std::time::Duration;
 use tokio::sync::Notify;
 use tokio::time::Instant;
 use tortalk_mesh::RelayAction;
-use tortalk_mesh::relay::RelayInput;
+use tortalk_mesh::relay_io::RelayInput;
 use tortalk_model::{EnvelopeId, MailboxKey, PurgeKey, RelayKey};
 
 /// Maximum purges kept for resending. Dropping one only makes the relay keep the envelopes longer.
@@ -15,26 +15,26 @@ const PURGES_MAX: usize = 16;
 
 /// The in-flight requests, shared with the tasks that report responses to the engine.
 #[derive(Debug, Clone)]
-pub(in crate::relays) struct Asked {
-    questions: Arc<Mutex<Questions>>,
+pub(in crate::relays) struct InFlight {
+    requests: Arc<Mutex<RequestTable>>,
     /// Notified when the last request is answered.
-    rests: Arc<Notify>,
+    drained: Arc<Notify>,
 }
 
 #[derive(Debug)]
-struct Questions {
+struct RequestTable {
     /// In arrival order.
-    all: BTreeMap<u64, Question>,
+    all: BTreeMap<u64, PendingRequest>,
     next: u64,
     /// The time of the last request or response.
-    touched: Instant,
+    last_activity: Instant,
     /// True if the relay has done useful work on this connection.
     served: bool,
 }
 
 #[derive(Debug)]
-struct Question {
-    about: About,
+struct PendingRequest {
+    subject: Subject,
     action: RelayAction,
     /// The time it was sent or, if later, the time an earlier request was answered. `None` while
     /// disconnected.
@@ -43,14 +43,14 @@ struct Question {
 
 /// The subject of a request. A later request replaces one with the same subject.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum About {
+enum Subject {
     Pull,
     Card,
     Purge,
     Envelope(EnvelopeId),
 }
 
-impl About {
+impl Subject {
     fn of(action: &RelayAction) -> Option<Self> {
         match action {
             RelayAction::Pull { .. } => Some(Self::Pull),
@@ -65,43 +65,43 @@ impl About {
 
 /// The effect of a relay input on the in-flight requests.
 #[derive(Debug)]
-pub(in crate::relays) struct Answer {
+pub(in crate::relays) struct MatchedResponse {
     /// The requests it answers.
-    questions: Vec<u64>,
+    requests: Vec<u64>,
     serves: bool,
 }
 
-impl Asked {
+impl InFlight {
     pub(super) fn new() -> Self {
         let (all, touched) = (BTreeMap::new(), Instant::now());
-        let questions = Questions { all, next: 0, touched, served: false };
-        Self { questions: Arc::new(Mutex::new(questions)), rests: Arc::default() }
+        let questions = RequestTable { all, next: 0, last_activity: touched, served: false };
+        Self { requests: Arc::new(Mutex::new(questions)), drained: Arc::default() }
     }
 
-    fn lock(&self) -> MutexGuard<'_, Questions> {
-        self.questions.lock().unwrap_or_else(PoisonError::into_inner)
+    fn lock(&self) -> MutexGuard<'_, RequestTable> {
+        self.requests.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     /// Records a request. `connected` is true if it is being sent now.
-    pub(super) fn note(&self, action: &RelayAction, connected: bool) {
+    pub(super) fn record(&self, action: &RelayAction, connected: bool) {
         let mut asked = self.lock();
-        asked.touched = Instant::now();
+        asked.last_activity = Instant::now();
         if let RelayAction::StopPull { .. } = action {
-            return asked.all.retain(|_, question| question.about != About::Pull);
+            return asked.all.retain(|_, question| question.subject != Subject::Pull);
         }
-        let Some(about) = About::of(action) else { return };
-        if about == About::Purge {
+        let Some(about) = Subject::of(action) else { return };
+        if about == Subject::Purge {
             asked.forget_old_purges();
         } else {
-            asked.all.retain(|_, question| question.about != about);
+            asked.all.retain(|_, question| question.subject != about);
         }
-        let (number, since) = (asked.next, connected.then_some(asked.touched));
+        let (number, since) = (asked.next, connected.then_some(asked.last_activity));
         asked.next += 1;
-        asked.all.insert(number, Question { about, action: action.clone(), since });
+        asked.all.insert(number, PendingRequest { subject: about, action: action.clone(), since });
     }
 
     /// Returns all requests for resending on a new connection.
-    pub(super) fn again(&self) -> Vec<RelayAction> {
+    pub(super) fn resend_all(&self) -> Vec<RelayAction> {
         let (mut asked, now) = (self.lock(), Instant::now());
         asked.served = false;
         let all = asked.all.values_mut().map(|question| {
@@ -112,20 +112,20 @@ impl Asked {
     }
 
     /// Matches an input to the requests it answers, before it is sent to the engine.
-    pub(in crate::relays) fn answer(&self, input: &RelayInput) -> Answer {
-        let is_answered = |about: &About| match (input, about) {
-            (RelayInput::PullEnded { .. }, About::Pull)
-            | (RelayInput::CardFound { .. }, About::Card) => true,
-            (RelayInput::Stored { receipt, .. }, About::Envelope(id)) => receipt.ids.contains(id),
+    pub(in crate::relays) fn match_response(&self, input: &RelayInput) -> MatchedResponse {
+        let is_answered = |about: &Subject| match (input, about) {
+            (RelayInput::PullEnded { .. }, Subject::Pull)
+            | (RelayInput::CardFound { .. }, Subject::Card) => true,
+            (RelayInput::Stored { receipt, .. }, Subject::Envelope(id)) => receipt.ids.contains(id),
             (
                 RelayInput::Refused { envelope_id, .. }
                 | RelayInput::Unanswered { envelope_id, .. },
-                About::Envelope(id),
+                Subject::Envelope(id),
             ) => envelope_id == id,
             _ => false,
         };
         let asked = self.lock();
-        let answered = asked.all.iter().filter(|(_, question)| is_answered(&question.about));
+        let answered = asked.all.iter().filter(|(_, question)| is_answered(&question.subject));
         let questions = answered.map(|(number, _)| *number).collect();
         let serves = matches!(
             input,
@@ -136,36 +136,36 @@ impl Asked {
                 | RelayInput::CardPut { .. }
                 | RelayInput::CardFound { .. }
         );
-        Answer { questions, serves }
+        MatchedResponse { requests: questions, serves }
     }
 
     /// Removes the matched requests once the input is sent to the engine. Requests made since are
     /// unaffected.
-    pub(in crate::relays) fn answered(&self, answer: &Answer) {
+    pub(in crate::relays) fn complete(&self, answer: &MatchedResponse) {
         let mut asked = self.lock();
-        asked.touched = Instant::now();
+        asked.last_activity = Instant::now();
         asked.served |= answer.serves;
-        answer.questions.iter().for_each(|number| asked.take_off(*number));
+        answer.requests.iter().for_each(|number| asked.remove(*number));
         if asked.all.is_empty() {
-            self.rests.notify_one();
+            self.drained.notify_one();
         }
     }
 
     /// Waits until all requests are answered. May wake spuriously.
-    pub(super) async fn come_to_rest(&self) {
-        self.rests.notified().await;
+    pub(super) async fn wait_drained(&self) {
+        self.drained.notified().await;
     }
 
     /// Records that the relay has purged these keys' envelopes.
     pub(in crate::relays) fn purged(&self, done: &[(MailboxKey, PurgeKey)]) {
         let mut asked = self.lock();
-        asked.touched = Instant::now();
+        asked.last_activity = Instant::now();
         asked.all.retain(|_, question| match &question.action {
             RelayAction::Purge { keys, .. } => keys != done,
             _ => true,
         });
         if asked.all.is_empty() {
-            self.rests.notify_one();
+            self.drained.notify_one();
         }
     }
 
@@ -180,8 +180,8 @@ impl Asked {
     }
 
     /// Returns the time of the last request or response.
-    pub(super) fn touched(&self) -> Instant {
-        self.lock().touched
+    pub(super) fn last_activity(&self) -> Instant {
+        self.lock().last_activity
     }
 
     /// Returns the mailbox whose pull stream was open or requested.
@@ -193,7 +193,7 @@ impl Asked {
     }
 
     /// Returns the earliest deadline of an unanswered envelope.
-    pub(super) fn patience_ends(&self, patience: Duration) -> Option<Instant> {
+    pub(super) fn next_deadline(&self, patience: Duration) -> Option<Instant> {
         let asked = self.lock();
         let since = asked.all.values().filter(|question| question.envelope().is_some());
         since.filter_map(|question| question.since).min().map(|since| since + patience)
@@ -202,42 +202,43 @@ impl Asked {
     /// Returns the envelopes whose response is overdue.
     pub(super) fn overdue(&self, patience: Duration) -> Vec<EnvelopeId> {
         let (asked, now) = (self.lock(), Instant::now());
-        let late =
-            |question: &&Question| question.since.is_some_and(|since| now >= since + patience);
-        asked.all.values().filter(late).filter_map(Question::envelope).collect()
+        let late = |question: &&PendingRequest| {
+            question.since.is_some_and(|since| now >= since + patience)
+        };
+        asked.all.values().filter(late).filter_map(PendingRequest::envelope).collect()
     }
 
     /// Drops card and purge requests after repeated connection failures, so that cards are fetched
     /// elsewhere. Returns the envelopes that were to be deposited.
     pub(super) fn give_up(&self) -> Vec<EnvelopeId> {
         let mut asked = self.lock();
-        asked.all.retain(|_, question| !matches!(question.about, About::Card | About::Purge));
-        asked.all.values().filter_map(Question::envelope).collect()
+        asked.all.retain(|_, question| !matches!(question.subject, Subject::Card | Subject::Purge));
+        asked.all.values().filter_map(PendingRequest::envelope).collect()
     }
 }
 
-impl Question {
+impl PendingRequest {
     const fn envelope(&self) -> Option<EnvelopeId> {
-        match self.about {
-            About::Envelope(id) => Some(id),
+        match self.subject {
+            Subject::Envelope(id) => Some(id),
             _ => None,
         }
     }
 }
 
-impl Questions {
+impl RequestTable {
     /// Removes a request. An answered envelope restarts the timeouts of later requests, so that a
     /// slow link is not mistaken for a silent relay.
-    fn take_off(&mut self, number: u64) {
+    fn remove(&mut self, number: u64) {
         let Some(question) = self.all.remove(&number) else { return };
         if question.envelope().is_some() {
             let later = self.all.range_mut(number..).filter_map(|(_, later)| later.since.as_mut());
-            later.for_each(|since| *since = self.touched);
+            later.for_each(|since| *since = self.last_activity);
         }
     }
 
     fn forget_old_purges(&mut self) {
-        let purges = self.all.iter().filter(|(_, question)| question.about == About::Purge);
+        let purges = self.all.iter().filter(|(_, question)| question.subject == Subject::Purge);
         let numbers: Vec<u64> = purges.map(|(number, _)| *number).collect();
         if numbers.len() >= PURGES_MAX {
             self.all.remove(&numbers[0]);
@@ -247,7 +248,7 @@ impl Questions {
 
 #[cfg(test)]
 mod tests {
-    use tortalk_mesh::relay::{DepositRefusal, PullEnd};
+    use tortalk_mesh::relay_io::{DepositRefusal, PullEnd};
     use tortalk_model::{Envelope, UnixMillis};
 
     use super::super::super::tests::support::Owner;
@@ -256,25 +257,25 @@ mod tests {
     const RELAY: RelayKey = RelayKey::from_bytes([1; 32]);
     const MINUTE: Duration = Duration::from_secs(60);
 
-    fn deposit(asked: &Asked) -> Envelope {
+    fn deposit(asked: &InFlight) -> Envelope {
         let envelope = Owner::new(1).envelope().0;
         let action =
             RelayAction::Deposit { relay: RELAY, envelope: envelope.clone(), stamp: Vec::new() };
-        asked.note(&action, true);
+        asked.record(&action, true);
         envelope
     }
 
-    fn answer(asked: &Asked, envelope: &Envelope) {
+    fn answer(asked: &InFlight, envelope: &Envelope) {
         let (reason, now) = (DepositRefusal::Busy, UnixMillis(0));
         let (envelope_id, retry_after_s) = (envelope.id(), 0);
         let input = RelayInput::Refused { relay: RELAY, envelope_id, reason, retry_after_s, now };
-        asked.answered(&asked.answer(&input));
+        asked.complete(&asked.match_response(&input));
     }
 
     // req: RLC-28
     #[tokio::test(start_paused = true)]
     async fn a_slow_line_is_not_a_silent_relay() {
-        let asked = Asked::new();
+        let asked = InFlight::new();
         let envelopes = [(); 3].map(|()| deposit(&asked));
         for envelope in &envelopes {
             tokio::time::advance(MINUTE - Duration::from_secs(1)).await;
@@ -293,18 +294,18 @@ mod tests {
     }
 
     #[test]
-    fn an_answer_is_none_to_what_was_asked_since() {
-        let asked = Asked::new();
+    fn a_response_does_not_complete_a_later_request() {
+        let asked = InFlight::new();
         let mailbox = Owner::new(1).mailbox();
         let pull = RelayAction::Pull { relay: RELAY, mailbox };
-        asked.note(&pull, true);
+        asked.record(&pull, true);
         let ended = RelayInput::PullEnded { relay: RELAY, mailbox, why: PullEnd::Again };
-        let answer = asked.answer(&ended);
+        let answer = asked.match_response(&ended);
         // The engine issues a new request before the reporter marks the old one as answered.
-        asked.note(&pull, true);
-        asked.answered(&answer);
+        asked.record(&pull, true);
+        asked.complete(&answer);
         assert_eq!(asked.pulled(), Some((RELAY, mailbox)));
-        asked.answered(&asked.answer(&ended));
+        asked.complete(&asked.match_response(&ended));
         assert!(asked.is_empty());
     }
 }

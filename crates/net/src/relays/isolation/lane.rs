@@ -6,34 +6,34 @@ use std::time::Duration;
 use tokio::sync::mpsc;
 use tokio::time::{Instant, sleep_until};
 use tortalk_mesh::RelayAction;
-use tortalk_mesh::relay::{PullEnd, RelayDown, RelayInput};
+use tortalk_mesh::relay_io::{PullEnd, RelayDown, RelayInput};
 use tortalk_model::{EnvelopeId, Epoch};
 
-use super::in_flight::Asked;
-use super::stream::{Kept, StreamKey, drawn};
+use super::in_flight::InFlight;
+use super::stream::{LaneState, StreamKey, sample_between};
 use crate::relays::connection::Connection;
-use crate::relays::open::{NotOpened, Opened};
-use crate::relays::target::Target;
-use crate::relays::{Common, EngineGone, Reporter};
+use crate::relays::open::{RelayChannel, RelayOpenError};
+use crate::relays::target::RelayTarget;
+use crate::relays::{EngineGone, RelayContext, Reporter};
 
 /// After this many consecutive failures, pending requests are handed back for other routes.
 const TRIES: u32 = 3;
 
 pub(super) struct Lane {
-    pub(super) common: Arc<Common>,
-    pub(super) target: Arc<Target>,
+    pub(super) common: Arc<RelayContext>,
+    pub(super) target: Arc<RelayTarget>,
     pub(super) key: StreamKey,
-    pub(super) kept: Arc<Mutex<Kept>>,
-    pub(super) asked: Asked,
+    pub(super) state: Arc<Mutex<LaneState>>,
+    pub(super) in_flight: InFlight,
     pub(super) reporter: Reporter,
-    pub(super) orders: mpsc::Receiver<RelayAction>,
-    pub(super) news: mpsc::Sender<(StreamKey, News)>,
+    pub(super) actions: mpsc::Receiver<RelayAction>,
+    pub(super) events: mpsc::Sender<(StreamKey, LaneEvent)>,
 }
 
 /// A lane's status event, used to judge if the relay is available.
 #[derive(Debug)]
-pub(super) enum News {
-    Tries,
+pub(super) enum LaneEvent {
+    Connecting,
     Up(Epoch),
     /// The connection was lost. `did_well` is true if it had been healthy.
     Lost {
@@ -41,20 +41,20 @@ pub(super) enum News {
         why: RelayDown,
     },
     /// A connection attempt failed.
-    Failed(NotOpened),
+    Failed(RelayOpenError),
     /// The lane is idle, without a connection.
-    Rests,
+    Idle,
 }
 
-enum Next {
-    Connected(Box<Opened>),
+enum ConnectOutcome {
+    Connected(Box<RelayChannel>),
     /// No request is in flight any more.
-    Rest,
+    Idle,
     End,
 }
 
 /// The reason a connection ended.
-enum Ended {
+enum LaneCloseReason {
     /// The relay is no longer wanted.
     Unwanted,
     /// Closed locally because it was idle or its password expired.
@@ -64,175 +64,181 @@ enum Ended {
 
 impl Lane {
     /// Runs until the relay is no longer wanted. `given` is an unused connection.
-    pub(super) async fn run(mut self, mut given: Option<Box<Opened>>) -> Result<(), EngineGone> {
+    pub(super) async fn run(
+        mut self,
+        mut given: Option<Box<RelayChannel>>,
+    ) -> Result<(), EngineGone> {
         loop {
-            while self.asked.is_empty() {
-                let Some(action) = self.orders.recv().await else { return Ok(()) };
-                self.asked.note(&action, false);
+            while self.in_flight.is_empty() {
+                let Some(action) = self.actions.recv().await else { return Ok(()) };
+                self.in_flight.record(&action, false);
             }
             let next = match given.take() {
-                Some(opened) => Next::Connected(opened),
+                Some(opened) => ConnectOutcome::Connected(opened),
                 None => self.connect().await?,
             };
             match next {
-                Next::Connected(opened) => {
-                    if !self.converse(*opened).await? {
+                ConnectOutcome::Connected(opened) => {
+                    if !self.run_connection(*opened).await? {
                         return Ok(());
                     }
                 }
-                Next::Rest => self.tell(News::Rests).await,
-                Next::End => return Ok(()),
+                ConnectOutcome::Idle => self.emit(LaneEvent::Idle).await,
+                ConnectOutcome::End => return Ok(()),
             }
         }
     }
 
-    fn kept(&self) -> MutexGuard<'_, Kept> {
-        self.kept.lock().unwrap_or_else(PoisonError::into_inner)
+    fn state(&self) -> MutexGuard<'_, LaneState> {
+        self.state.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    async fn tell(&self, news: News) {
+    async fn emit(&self, news: LaneEvent) {
         // The receiver is closed once the relay is no longer wanted.
-        let _nobody = self.news.send((self.key, news)).await;
+        let _nobody = self.events.send((self.key, news)).await;
     }
 
     /// Retries until a connection is open or no request remains.
-    async fn connect(&mut self) -> Result<Next, EngineGone> {
+    async fn connect(&mut self) -> Result<ConnectOutcome, EngineGone> {
         loop {
             let opening = self.open_when_due();
             tokio::pin!(opening);
             let opened = loop {
                 tokio::select! {
                     biased;
-                    order = self.orders.recv() => {
-                        let Some(action) = order else { return Ok(Next::End) };
-                        self.asked.note(&action, false);
-                        if self.asked.is_empty() {
-                            return Ok(Next::Rest);
+                    order = self.actions.recv() => {
+                        let Some(action) = order else { return Ok(ConnectOutcome::End) };
+                        self.in_flight.record(&action, false);
+                        if self.in_flight.is_empty() {
+                            return Ok(ConnectOutcome::Idle);
                         }
                     }
                     opened = &mut opening => break opened,
                 }
             };
             let failed = match opened {
-                Ok(opened) => return Ok(Next::Connected(Box::new(opened))),
+                Ok(opened) => return Ok(ConnectOutcome::Connected(Box::new(opened))),
                 Err(failed) => failed,
             };
             let failures = {
-                let mut kept = self.kept();
+                let mut kept = self.state();
                 kept.failed(failed);
                 kept.failures
             };
-            self.tell(News::Failed(failed)).await;
+            self.emit(LaneEvent::Failed(failed)).await;
             if failures >= TRIES {
-                self.hand_back(self.asked.give_up()).await?;
-                if self.asked.is_empty() {
-                    return Ok(Next::Rest);
+                self.report_unanswered(self.in_flight.give_up()).await?;
+                if self.in_flight.is_empty() {
+                    return Ok(ConnectOutcome::Idle);
                 }
             }
         }
     }
 
     /// Makes one connection attempt after the current backoff.
-    fn open_when_due(&self) -> impl Future<Output = Result<Opened, NotOpened>> + use<> {
+    fn open_when_due(&self) -> impl Future<Output = Result<RelayChannel, RelayOpenError>> + use<> {
         let (common, target) = (Arc::clone(&self.common), Arc::clone(&self.target));
-        let (key, kept, news) = (self.key, Arc::clone(&self.kept), self.news.clone());
-        let due = self.kept().not_before;
+        let (key, kept, news) = (self.key, Arc::clone(&self.state), self.events.clone());
+        let due = self.state().not_before;
         async move {
             sleep_until(due).await;
-            let _nobody = news.send((key, News::Tries)).await;
+            let _nobody = news.send((key, LaneEvent::Connecting)).await;
             target.open_through_tor(&common, &kept).await
         }
     }
 
     /// Serves a connection until it ends. Returns true if another may be needed.
-    async fn converse(&mut self, opened: Opened) -> Result<bool, EngineGone> {
+    async fn run_connection(&mut self, opened: RelayChannel) -> Result<bool, EngineGone> {
         let began = Instant::now();
-        self.target.is_told(&self.common, self.key, &opened.info);
-        self.tell(News::Up(opened.info.epoch)).await;
-        let times = self.common.tor_times;
+        self.target.on_info(&self.common, self.key, &opened.info);
+        self.emit(LaneEvent::Up(opened.info.epoch)).await;
+        let times = self.common.tor_timeouts;
         let mut connection = Connection::new(&times, &self.reporter, opened);
-        match self.work(&mut connection).await? {
-            Ended::Unwanted => {
-                connection.say_goodbye().await;
+        match self.serve_requests(&mut connection).await? {
+            LaneCloseReason::Unwanted => {
+                connection.close_gracefully().await;
                 return Ok(false);
             }
-            Ended::Finished => {
-                connection.say_goodbye().await;
-                self.tell(News::Rests).await;
+            LaneCloseReason::Finished => {
+                connection.close_gracefully().await;
+                self.emit(LaneEvent::Idle).await;
             }
-            Ended::Lost(why) => {
-                connection.end().await;
+            LaneCloseReason::Lost(why) => {
+                connection.abort().await;
                 let lived = began.elapsed();
-                self.kept().lost(lived);
-                let did_well = lived >= times.steady || self.asked.is_served();
-                self.tell(News::Lost { did_well, why }).await;
+                self.state().lost(lived);
+                let did_well = lived >= times.stable_after || self.in_flight.is_served();
+                self.emit(LaneEvent::Lost { did_well, why }).await;
             }
         }
         // The state machine decides when to reopen the pull stream.
-        if let Some((relay, mailbox)) = self.asked.pulled() {
+        if let Some((relay, mailbox)) = self.in_flight.pulled() {
             let why = PullEnd::Again;
-            self.reporter.tell(RelayInput::PullEnded { relay, mailbox, why }).await?;
+            self.reporter.send(RelayInput::PullEnded { relay, mailbox, why }).await?;
         }
         Ok(true)
     }
 
-    async fn work(&mut self, connection: &mut Connection) -> Result<Ended, EngineGone> {
-        let times = self.common.tor_times;
+    async fn serve_requests(
+        &mut self,
+        connection: &mut Connection,
+    ) -> Result<LaneCloseReason, EngineGone> {
+        let times = self.common.tor_timeouts;
         let (mut ends, made_with) = {
-            let kept = self.kept();
-            (kept.ends(), kept.circuits())
+            let kept = self.state();
+            (kept.expires_at(), kept.circuits())
         };
         let mut circuits = self.common.dialler.circuits();
         if *circuits.borrow_and_update() != made_with {
-            ends = ends.min(soon(&times));
+            ends = ends.min(renewal_deadline(&times));
         }
         // Resend the previous connection's requests in order.
-        for action in self.asked.again() {
-            if let Some(why) = connection.obey(action).await? {
-                return Ok(Ended::Lost(why));
+        for action in self.in_flight.resend_all() {
+            if let Some(why) = connection.execute(action).await? {
+                return Ok(LaneCloseReason::Lost(why));
             }
         }
-        let idle = self.target.idle(&times);
+        let idle = self.target.idle_timeout(&times);
         loop {
-            let (now, rests) = (Instant::now(), self.asked.is_empty());
-            let overdue = self.asked.patience_ends(times.answer);
+            let (now, rests) = (Instant::now(), self.in_flight.is_empty());
+            let overdue = self.in_flight.next_deadline(times.answer);
             tokio::select! {
                 biased;
-                why = connection.ended() => return Ok(Ended::Lost(why?)),
-                order = self.orders.recv() => {
-                    let Some(action) = order else { return Ok(Ended::Unwanted) };
-                    self.asked.note(&action, true);
-                    if let Some(why) = connection.obey(action).await? {
-                        return Ok(Ended::Lost(why));
+                why = connection.ended() => return Ok(LaneCloseReason::Lost(why?)),
+                order = self.actions.recv() => {
+                    let Some(action) = order else { return Ok(LaneCloseReason::Unwanted) };
+                    self.in_flight.record(&action, true);
+                    if let Some(why) = connection.execute(action).await? {
+                        return Ok(LaneCloseReason::Lost(why));
                     }
                 }
                 // req: TOR-17
-                () = sleep_until(ends) => return Ok(Ended::Finished),
-                Ok(()) = circuits.changed() => ends = ends.min(soon(&times)),
+                () = sleep_until(ends) => return Ok(LaneCloseReason::Finished),
+                Ok(()) = circuits.changed() => ends = ends.min(renewal_deadline(&times)),
                 () = sleep_until(overdue.unwrap_or(now)), if overdue.is_some() => {
-                    let late = self.asked.overdue(times.answer);
+                    let late = self.in_flight.overdue(times.answer);
                     // req: RLC-28
                     if !late.is_empty() {
-                        self.hand_back(late).await?;
-                        return Ok(Ended::Lost(RelayDown::Unreachable));
+                        self.report_unanswered(late).await?;
+                        return Ok(LaneCloseReason::Lost(RelayDown::Unreachable));
                     }
                 }
-                () = sleep_until(self.asked.touched() + idle), if rests => {
-                    return Ok(Ended::Finished);
+                () = sleep_until(self.in_flight.last_activity() + idle), if rests => {
+                    return Ok(LaneCloseReason::Finished);
                 }
-                () = self.common.places.wanted(), if rests && !self.target.own => {
-                    return Ok(Ended::Finished);
+                () = self.common.slots.wanted(), if rests && !self.target.own => {
+                    return Ok(LaneCloseReason::Finished);
                 }
-                () = self.asked.come_to_rest(), if !rests => {}
+                () = self.in_flight.wait_drained(), if !rests => {}
             }
         }
     }
 
     /// Reports envelopes as unanswered, so that they are rerouted or retried later.
-    async fn hand_back(&self, ids: Vec<EnvelopeId>) -> Result<(), EngineGone> {
+    async fn report_unanswered(&self, ids: Vec<EnvelopeId>) -> Result<(), EngineGone> {
         let relay = self.target.address.key();
         for envelope_id in ids {
-            self.reporter.tell(RelayInput::Unanswered { relay, envelope_id }).await?;
+            self.reporter.send(RelayInput::Unanswered { relay, envelope_id }).await?;
         }
         Ok(())
     }
@@ -240,6 +246,6 @@ impl Lane {
 
 /// Returns a random deadline for replacing a connection at the user's request. Closing all at once
 /// would show the relay that they belong to one node.
-fn soon(times: &crate::relays::Times) -> Instant {
-    Instant::now() + drawn(Duration::ZERO, times.renewal)
+fn renewal_deadline(times: &crate::relays::Timeouts) -> Instant {
+    Instant::now() + sample_between(Duration::ZERO, times.renewal)
 }

@@ -10,10 +10,10 @@ use tortalk_model::entropy::Entropy as _;
 use tortalk_profile::entropy::OsEntropy;
 use tortalk_tor::socks::Credentials;
 
-use crate::relays::Times;
-use crate::relays::backoff::Waits;
-use crate::relays::names::Tries;
-use crate::relays::open::NotOpened;
+use crate::relays::Timeouts;
+use crate::relays::backoff::ReconnectBackoff;
+use crate::relays::names::OnionAttempts;
+use crate::relays::open::RelayOpenError;
 
 /// The purpose of a connection's calls.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -21,7 +21,7 @@ pub(in crate::relays) enum Purpose {
     /// Pulling one of our mailboxes and publishing the card in its drop.
     Own,
     /// Depositing envelopes in another user's mailbox, and purging them.
-    Leave,
+    Deposit,
     /// Reading the card in another user's drop.
     Read,
 }
@@ -42,14 +42,14 @@ impl StreamKey {
             | RelayAction::StopPull { mailbox, .. }
             | RelayAction::PutCard { mailbox, .. } => (Purpose::Own, *mailbox),
             RelayAction::Prove { proof, .. } => (Purpose::Own, proof.mailbox),
-            RelayAction::Deposit { envelope, .. } => (Purpose::Leave, envelope.header().mailbox),
+            RelayAction::Deposit { envelope, .. } => (Purpose::Deposit, envelope.header().mailbox),
             RelayAction::GetCard { mailbox, .. } => (Purpose::Read, *mailbox),
             RelayAction::Purge { keys, .. } => {
                 let (mailbox, _) = keys.first()?;
                 if keys.iter().any(|(other, _)| other != mailbox) {
                     return None;
                 }
-                (Purpose::Leave, *mailbox)
+                (Purpose::Deposit, *mailbox)
             }
             RelayAction::Connect { .. } | RelayAction::Disconnect(_) => return None,
         };
@@ -59,49 +59,53 @@ impl StreamKey {
 
 /// A stream key's state, kept across connections.
 #[derive(Debug)]
-pub(in crate::relays) struct Kept {
+pub(in crate::relays) struct LaneState {
     password: Option<Password>,
-    waits: Waits,
+    backoff: ReconnectBackoff,
     /// The earliest time for the next attempt.
     pub(super) not_before: Instant,
     /// Failed attempts since the last connection.
     pub(super) failures: u32,
-    pub(in crate::relays) tries: Tries,
+    pub(in crate::relays) tries: OnionAttempts,
 }
 
 #[derive(Debug, Clone)]
 struct Password {
     credentials: Credentials,
-    ends: Instant,
+    expires_at: Instant,
     /// The circuit renewal counter when the password was generated.
     circuits: u64,
 }
 
-impl Kept {
-    pub(in crate::relays) fn new(times: &Times, tries: Tries) -> Self {
-        let (waits, not_before) = (Waits::new(times), Instant::now());
-        Self { password: None, waits, not_before, failures: 0, tries }
+impl LaneState {
+    pub(in crate::relays) fn new(times: &Timeouts, tries: OnionAttempts) -> Self {
+        let (waits, not_before) = (ReconnectBackoff::new(times), Instant::now());
+        Self { password: None, backoff: waits, not_before, failures: 0, tries }
     }
 
     /// Returns the credentials for the next connection, reusing the previous ones while they are
     /// valid.
     // req: TOR-17, TOR-58
-    pub(in crate::relays) fn credentials(&mut self, times: &Times, circuits: u64) -> Credentials {
+    pub(in crate::relays) fn credentials(
+        &mut self,
+        times: &Timeouts,
+        circuits: u64,
+    ) -> Credentials {
         let now = Instant::now();
-        let holds = |known: &Password| now < known.ends && known.circuits == circuits;
+        let holds = |known: &Password| now < known.expires_at && known.circuits == circuits;
         if !self.password.as_ref().is_some_and(holds) {
             // Jitter the lifetime, or all connections would keep ending together.
-            let ends = now + drawn(times.password * 3 / 4, times.password);
-            let credentials = Credentials::draw();
-            self.password = Some(Password { credentials, ends, circuits });
+            let ends = now + sample_between(times.password * 3 / 4, times.password);
+            let credentials = Credentials::generate();
+            self.password = Some(Password { credentials, expires_at: ends, circuits });
         }
         let password = self.password.as_ref().expect("it was put there just now");
         password.credentials.clone()
     }
 
     /// Returns the time at which connections with this password must close.
-    pub(super) fn ends(&self) -> Instant {
-        self.password.as_ref().map_or_else(Instant::now, |password| password.ends)
+    pub(super) fn expires_at(&self) -> Instant {
+        self.password.as_ref().map_or_else(Instant::now, |password| password.expires_at)
     }
 
     /// Returns the circuit renewal counter of the current password.
@@ -111,13 +115,13 @@ impl Kept {
 
     /// Records a connection lost after `lived` and schedules the backoff.
     pub(super) fn lost(&mut self, lived: Duration) {
-        self.not_before = Instant::now() + self.waits.after(lived);
+        self.not_before = Instant::now() + self.backoff.delay_after(lived);
         self.failures = 0;
     }
 
     /// Records a failed attempt and schedules the backoff.
-    pub(super) fn failed(&mut self, why: NotOpened) {
-        self.not_before = Instant::now() + why.shorten(self.waits.draw());
+    pub(super) fn failed(&mut self, why: RelayOpenError) {
+        self.not_before = Instant::now() + why.cap_backoff(self.backoff.next_delay());
         self.failures += 1;
     }
 
@@ -128,7 +132,7 @@ impl Kept {
 }
 
 /// Samples a duration uniformly between `from` and `to`.
-pub(in crate::relays) fn drawn(from: Duration, to: Duration) -> Duration {
+pub(in crate::relays) fn sample_between(from: Duration, to: Duration) -> Duration {
     let random = f64::from(u32::from_be_bytes(OsEntropy.bytes())) / f64::from(u32::MAX);
     from + to.saturating_sub(from).mul_f64(random)
 }

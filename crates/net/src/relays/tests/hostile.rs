@@ -14,18 +14,18 @@ use tortalk_keys::RelaySecret;
 use tortalk_keys::relay::{Authority, RelayAddress};
 use tortalk_keys::relay_proof::info::{self, InfoClaim};
 use tortalk_mesh::RelayAction;
-use tortalk_mesh::relay::{PullEnd, RelayDown, RelayInput};
+use tortalk_mesh::relay_io::{PullEnd, RelayDown, RelayInput};
 use tortalk_model::{EnvelopeId, Epoch, UnixMillis};
 use tortalk_relay::authority_text::authority_of;
 use tortalk_rpc::v1::relay_service_server::{RelayService, RelayServiceServer};
 use tortalk_rpc::{InfoQuestion, v1};
 
 use super::support::{Bench, Owner, QUICK, SECRET, address, common};
-use crate::relays::Times;
+use crate::relays::Timeouts;
 
 /// The misbehaviour of a fake relay.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Trick {
+pub(super) enum Misbehaviour {
     None,
     OtherSecret,
     OtherNonce,
@@ -44,20 +44,20 @@ pub(super) enum Trick {
     TooMuch,
     BusyOnce,
     /// A man in the middle has inserted an onion service into the info.
-    OnionPutIn,
+    InjectedOnion,
     /// Only the second connection is told a different epoch.
-    OneOtherLife,
+    NewEpochForOne,
     /// Every connection but the first is told a different epoch.
-    OtherLife,
+    NewEpochForAll,
 }
 
 #[derive(Clone)]
-struct Fake {
-    trick: Trick,
+struct FakeRelay {
+    trick: Misbehaviour,
     /// Calls other than GetInfo.
     calls: Arc<AtomicUsize>,
     /// Calls of GetInfo.
-    asked: Arc<AtomicUsize>,
+    info_calls: Arc<AtomicUsize>,
 }
 
 type Answers<T> = Pin<Box<dyn Stream<Item = Result<T, Status>> + Send>>;
@@ -71,7 +71,7 @@ fn pulled(seq: u64, envelope: Vec<u8>) -> Result<v1::PullResponse, Status> {
 }
 
 #[tonic::async_trait]
-impl RelayService for Fake {
+impl RelayService for FakeRelay {
     async fn get_info(
         &self,
         request: Request<v1::GetInfoRequest>,
@@ -82,18 +82,18 @@ impl RelayService for Fake {
         let mut seed = SECRET;
         let mut versions = vec![1, 2];
         match self.trick {
-            Trick::OtherSecret => seed = [1; 32],
-            Trick::OtherNonce => nonce[0] ^= 1,
-            Trick::OtherAuthority => {
+            Misbehaviour::OtherSecret => seed = [1; 32],
+            Misbehaviour::OtherNonce => nonce[0] ^= 1,
+            Misbehaviour::OtherAuthority => {
                 authority = Authority::new(authority.host().clone(), 1).unwrap();
             }
-            Trick::NoVersion => versions = vec![2],
+            Misbehaviour::NoVersion => versions = vec![2],
             _ => {}
         }
-        let before = self.asked.fetch_add(1, Ordering::SeqCst);
+        let before = self.info_calls.fetch_add(1, Ordering::SeqCst);
         let life = match self.trick {
-            Trick::OneOtherLife if before == 1 => 7,
-            Trick::OtherLife if before >= 1 => 7,
+            Misbehaviour::NewEpochForOne if before == 1 => 7,
+            Misbehaviour::NewEpochForAll if before >= 1 => 7,
             _ => 6,
         };
         let secret = RelaySecret::from_seed(seed);
@@ -105,7 +105,7 @@ impl RelayService for Fake {
             versions: &versions,
             onion: None,
         };
-        let epoch = if self.trick == Trick::ShortEpoch { 15 } else { 16 };
+        let epoch = if self.trick == Misbehaviour::ShortEpoch { 15 } else { 16 };
         Ok(Response::new(v1::GetInfoResponse {
             relay_key: secret.public().as_bytes().to_vec(),
             now: 5,
@@ -113,8 +113,8 @@ impl RelayService for Fake {
             signature: info::sign(&secret, &claim).as_bytes().to_vec(),
             versions: versions.into_iter().map(u32::from).collect(),
             limits: Some(v1::RelayLimits::default()),
-            onion: if self.trick == Trick::OnionPutIn { vec![9; 32] } else { Vec::new() },
-            onion_port: u32::from(self.trick == Trick::OnionPutIn) * 80,
+            onion: if self.trick == Misbehaviour::InjectedOnion { vec![9; 32] } else { Vec::new() },
+            onion_port: u32::from(self.trick == Misbehaviour::InjectedOnion) * 80,
             ..v1::GetInfoResponse::default()
         }))
     }
@@ -130,7 +130,7 @@ impl RelayService for Fake {
         let answers = request.into_inner().filter_map(move |request| {
             let _deposit = request.ok()?;
             let list = v1::ReceiptList {
-                stored: vec![1; if trick == Trick::ReceiptOfBadLength { 33 } else { 32 }],
+                stored: vec![1; if trick == Misbehaviour::ReceiptOfBadLength { 33 } else { 32 }],
                 signature: vec![0; 64],
                 ..v1::ReceiptList::default()
             };
@@ -139,8 +139,8 @@ impl RelayService for Fake {
             Some(Ok(v1::SyncResponse { now: 5, receipt, refusals: Vec::new() }))
         });
         Ok(Response::new(match trick {
-            Trick::NeverAnswers => Box::pin(tokio_stream::pending()),
-            Trick::EndsSync => Box::pin(tokio_stream::empty()),
+            Misbehaviour::NeverAnswers => Box::pin(tokio_stream::pending()),
+            Misbehaviour::EndsSync => Box::pin(tokio_stream::empty()),
             _ => Box::pin(answers),
         }))
     }
@@ -154,14 +154,14 @@ impl RelayService for Fake {
         use v1::pull_response::Step;
         let call = self.calls.fetch_add(1, Ordering::SeqCst);
         let trick = self.trick;
-        if trick == Trick::BusyOnce && call == 0 {
+        if trick == Misbehaviour::BusyOnce && call == 0 {
             return Err(Status::resource_exhausted("too often"));
         }
         let mut requests = request.into_inner();
         let (sender, answers) = tokio::sync::mpsc::channel(4);
         tokio::spawn(async move {
             let opened = pull_answer(Step::Opened(v1::PullOpened { registered_until: u64::MAX }));
-            if trick == Trick::NoChallenge {
+            if trick == Misbehaviour::NoChallenge {
                 return sender.send(opened).await;
             }
             let challenge =
@@ -173,14 +173,14 @@ impl RelayService for Fake {
                 pull_answer(Step::End(v1::PullEnd { reason: reason.into() }))
             };
             match trick {
-                Trick::TwiceTheSame => {
+                Misbehaviour::TwiceTheSame => {
                     sender.send(pulled(7, vec![1; 9])).await?;
                     sender.send(pulled(7, vec![1; 9])).await?;
                 }
-                Trick::EndsPull => sender.send(end(v1::PullEndReason::Age)).await?,
-                Trick::Drains => sender.send(end(v1::PullEndReason::Drain)).await?,
-                Trick::PullOfBadLength => sender.send(pulled(7, vec![1; 70_000])).await?,
-                Trick::TooMuch => {
+                Misbehaviour::EndsPull => sender.send(end(v1::PullEndReason::Age)).await?,
+                Misbehaviour::Drains => sender.send(end(v1::PullEndReason::Drain)).await?,
+                Misbehaviour::PullOfBadLength => sender.send(pulled(7, vec![1; 70_000])).await?,
+                Misbehaviour::TooMuch => {
                     for seq in 1..=257 {
                         sender.send(pulled(seq, vec![1; 9])).await?;
                     }
@@ -216,21 +216,24 @@ impl RelayService for Fake {
     ) -> Result<Response<v1::GetCardResponse>, Status> {
         let call = self.calls.fetch_add(1, Ordering::SeqCst);
         match self.trick {
-            Trick::BusyOnce if call == 0 => Err(Status::resource_exhausted("too often")),
-            Trick::BusyOnce => Err(Status::not_found("none")),
-            Trick::NeverAnswers => std::future::pending().await,
+            Misbehaviour::BusyOnce if call == 0 => Err(Status::resource_exhausted("too often")),
+            Misbehaviour::BusyOnce => Err(Status::not_found("none")),
+            Misbehaviour::NeverAnswers => std::future::pending().await,
             _ => Ok(Response::new(v1::GetCardResponse::default())),
         }
     }
 }
 
 /// Starts a fake relay.
-pub(super) async fn fake(trick: Trick) -> (RelayAddress, Arc<AtomicUsize>) {
+pub(super) async fn fake(trick: Misbehaviour) -> (RelayAddress, Arc<AtomicUsize>) {
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let authority = authority_of(listener.local_addr().unwrap()).unwrap();
     let calls = Arc::<AtomicUsize>::default();
-    let service =
-        RelayServiceServer::new(Fake { trick, calls: Arc::clone(&calls), asked: Arc::default() });
+    let service = RelayServiceServer::new(FakeRelay {
+        trick,
+        calls: Arc::clone(&calls),
+        info_calls: Arc::default(),
+    });
     let incoming = TcpListenerStream::new(listener);
     tokio::spawn(Server::builder().add_service(service).serve_with_incoming(incoming));
     (address(&authority, RelaySecret::from_seed(SECRET).public()), calls)
@@ -238,13 +241,13 @@ pub(super) async fn fake(trick: Trick) -> (RelayAddress, Arc<AtomicUsize>) {
 
 // req: RLY-01, RLY-08, VER-02
 #[tokio::test]
-async fn nothing_is_said_to_who_does_not_prove_the_pinned_key() {
+async fn nothing_is_sent_before_the_pinned_key_is_proved() {
     for (trick, why) in [
-        (Trick::OtherSecret, RelayDown::OtherKey),
-        (Trick::OtherNonce, RelayDown::OtherKey),
-        (Trick::OtherAuthority, RelayDown::OtherKey),
-        (Trick::NoVersion, RelayDown::Protocol),
-        (Trick::ShortEpoch, RelayDown::Protocol),
+        (Misbehaviour::OtherSecret, RelayDown::OtherKey),
+        (Misbehaviour::OtherNonce, RelayDown::OtherKey),
+        (Misbehaviour::OtherAuthority, RelayDown::OtherKey),
+        (Misbehaviour::NoVersion, RelayDown::Protocol),
+        (Misbehaviour::ShortEpoch, RelayDown::Protocol),
     ] {
         let (address, calls) = fake(trick).await;
         let (relay, owner) = (address.key(), Owner::new(1));
@@ -256,7 +259,7 @@ async fn nothing_is_said_to_who_does_not_prove_the_pinned_key() {
         assert_eq!(bench.down().await, why, "{trick:?}");
         bench.relays.apply(RelayAction::GetCard { relay, mailbox });
         // Further attempts fail the same way and are not reported.
-        assert!(bench.is_quiet(QUICK.wait_max * 4).await);
+        assert!(bench.is_quiet(QUICK.backoff_max * 4).await);
         assert_eq!(calls.load(Ordering::SeqCst), 0, "{trick:?}");
     }
 }
@@ -264,8 +267,8 @@ async fn nothing_is_said_to_who_does_not_prove_the_pinned_key() {
 #[tokio::test]
 async fn answers_that_break_the_protocol_end_the_connection() {
     for (trick, why) in [
-        (Trick::ReceiptOfBadLength, RelayDown::Protocol),
-        (Trick::EndsSync, RelayDown::Unreachable),
+        (Misbehaviour::ReceiptOfBadLength, RelayDown::Protocol),
+        (Misbehaviour::EndsSync, RelayDown::Unreachable),
     ] {
         let (address, _) = fake(trick).await;
         let mut bench = Bench::up(common(QUICK), &address).await;
@@ -278,8 +281,8 @@ async fn answers_that_break_the_protocol_end_the_connection() {
 
 // req: RLY-26
 #[tokio::test]
-async fn a_receipt_for_what_was_not_left_there_changes_nothing() {
-    let (address, calls) = fake(Trick::ReceiptForNothing).await;
+async fn a_receipt_for_an_unknown_deposit_is_ignored() {
+    let (address, calls) = fake(Misbehaviour::ReceiptForNothing).await;
     let mut bench = Bench::up(common(QUICK), &address).await;
     let of_nothing = EnvelopeId::from_bytes([1; 32]);
     for number in 1..=3 {
@@ -290,20 +293,21 @@ async fn a_receipt_for_what_was_not_left_there_changes_nothing() {
 }
 
 #[tokio::test]
-async fn cards_that_are_none_and_calls_without_answer_end_the_connection() {
-    let times = Times { call: Duration::from_millis(500), ..QUICK };
+async fn malformed_cards_and_unanswered_calls_end_the_connection() {
+    let times = Timeouts { call: Duration::from_millis(500), ..QUICK };
     let mailbox = Owner::new(1).mailbox();
-    for (trick, why) in
-        [(Trick::None, RelayDown::Protocol), (Trick::NeverAnswers, RelayDown::Unreachable)]
-    {
+    for (trick, why) in [
+        (Misbehaviour::None, RelayDown::Protocol),
+        (Misbehaviour::NeverAnswers, RelayDown::Unreachable),
+    ] {
         let (address, _) = fake(trick).await;
         let mut bench = Bench::up(common(times), &address).await;
         bench.relays.apply(RelayAction::GetCard { relay: address.key(), mailbox });
         assert_eq!(bench.down().await, why, "{trick:?}");
     }
-    let (address, _) = fake(Trick::None).await;
+    let (address, _) = fake(Misbehaviour::None).await;
     let mut bench = Bench::up(common(times), &address).await;
-    let drop = tortalk_mesh::relay::CardDrop { seq: 1, blob: vec![1], signature: [0; 64] };
+    let drop = tortalk_mesh::relay_io::CardDrop { seq: 1, blob: vec![1], signature: [0; 64] };
     bench.relays.apply(RelayAction::PutCard { relay: address.key(), mailbox, drop });
     assert_eq!(bench.down().await, RelayDown::Unreachable);
 }
@@ -311,10 +315,10 @@ async fn cards_that_are_none_and_calls_without_answer_end_the_connection() {
 #[tokio::test]
 async fn streams_that_break_the_protocol_end_the_connection() {
     for (trick, envelopes, why) in [
-        (Trick::TwiceTheSame, 1, RelayDown::Protocol),
-        (Trick::PullOfBadLength, 0, RelayDown::Protocol),
-        (Trick::TooMuch, 256, RelayDown::Protocol),
-        (Trick::Drains, 0, RelayDown::Unreachable),
+        (Misbehaviour::TwiceTheSame, 1, RelayDown::Protocol),
+        (Misbehaviour::PullOfBadLength, 0, RelayDown::Protocol),
+        (Misbehaviour::TooMuch, 256, RelayDown::Protocol),
+        (Misbehaviour::Drains, 0, RelayDown::Unreachable),
     ] {
         let (address, _) = fake(trick).await;
         let mut bench = Bench::up(common(QUICK), &address).await;
@@ -324,7 +328,7 @@ async fn streams_that_break_the_protocol_end_the_connection() {
         }
         assert_eq!(bench.down().await, why, "{trick:?}");
     }
-    let (address, _) = fake(Trick::NoChallenge).await;
+    let (address, _) = fake(Misbehaviour::NoChallenge).await;
     let mut bench = Bench::up(common(QUICK), &address).await;
     let mailbox = Owner::new(1).mailbox();
     bench.relays.apply(RelayAction::Pull { relay: address.key(), mailbox });
@@ -333,9 +337,9 @@ async fn streams_that_break_the_protocol_end_the_connection() {
 
 #[tokio::test]
 async fn a_stream_that_ends_each_time_is_opened_more_and_more_slowly() {
-    let (address, calls) = fake(Trick::EndsPull).await;
-    let times = Times { wait_min: Duration::from_millis(100), ..QUICK };
-    let times = Times { wait_max: Duration::from_secs(60), ..times };
+    let (address, calls) = fake(Misbehaviour::EndsPull).await;
+    let times = Timeouts { backoff_min: Duration::from_millis(100), ..QUICK };
+    let times = Timeouts { backoff_max: Duration::from_secs(60), ..times };
     let mut bench = Bench::up(common(times), &address).await;
     let began = std::time::Instant::now();
     for _ in 0..5 {
@@ -353,21 +357,21 @@ async fn a_stream_that_ends_each_time_is_opened_more_and_more_slowly() {
 // req: RLC-27
 #[tokio::test]
 async fn a_relay_that_is_busy_is_asked_again() {
-    let (address, calls) = fake(Trick::BusyOnce).await;
+    let (address, calls) = fake(Misbehaviour::BusyOnce).await;
     let mut bench = Bench::up(common(QUICK), &address).await;
     let (relay, mailbox) = (address.key(), Owner::new(1).mailbox());
     bench.relays.apply(RelayAction::GetCard { relay, mailbox });
     assert!(matches!(bench.next().await, RelayInput::CardFound { drop: None, .. }));
     assert_eq!(calls.load(Ordering::SeqCst), 2);
-    let (address, _) = fake(Trick::BusyOnce).await;
+    let (address, _) = fake(Misbehaviour::BusyOnce).await;
     let mut bench = Bench::up(common(QUICK), &address).await;
     // The driver retries without telling the state machine, which would back off for longer.
     bench.pull(&address, &Owner::new(1)).await;
 }
 
 #[tokio::test]
-async fn a_connection_that_is_not_wanted_any_more_says_nothing() {
-    let (address, calls) = fake(Trick::None).await;
+async fn a_disconnected_relay_reports_nothing() {
+    let (address, calls) = fake(Misbehaviour::None).await;
     let relay = address.key();
     let mut bench = Bench::up(common(QUICK), &address).await;
     bench.relays.apply(RelayAction::Disconnect(relay));

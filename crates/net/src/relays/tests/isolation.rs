@@ -9,23 +9,23 @@ use tokio::time::{sleep, timeout};
 use tokio_rustls::rustls::RootCertStore;
 use tortalk_keys::relay::{RelayAddress, RelayHost};
 use tortalk_mesh::RelayAction;
-use tortalk_mesh::relay::{PullEnd, RelayDown, RelayInput};
+use tortalk_mesh::relay_io::{PullEnd, RelayDown, RelayInput};
 use tortalk_model::limits::relay::{TOR_CONNECTIONS_MAX, WINDOW_MAX};
 use tortalk_model::{EnvelopeId, Epoch, MailboxKey};
 use tortalk_settings::Scheme;
 
-use super::faults::{by_name, called, test_roots};
-use super::hostile::{Trick, fake};
-use super::support::{Bench, Owner, PATIENCE, QUICK, TestRelay, common, onion};
-use super::tor::{FakeTor, Manners, TorStream};
-use crate::relays::{Common, Times};
+use super::failures::{by_name, called, test_roots};
+use super::hostile::{Misbehaviour, fake};
+use super::support::{Bench, DEADLINE, Owner, QUICK, TestRelay, common, onion};
+use super::tor::{FakeTor, TorBehaviour, TorStream};
+use crate::relays::{RelayContext, Timeouts};
 
-fn through(tor: &FakeTor, times: Times) -> Common {
-    Common { dialler: Box::new(tor.clone()), ..common(times) }
+fn through(tor: &FakeTor, times: Timeouts) -> RelayContext {
+    RelayContext { dialler: Box::new(tor.clone()), ..common(times) }
 }
 
 /// Starts one of our relays and connects to it through Tor.
-async fn up(times: Times) -> (TestRelay, FakeTor, Bench) {
+async fn up(times: Timeouts) -> (TestRelay, FakeTor, Bench) {
     let relay = TestRelay::start().await;
     let tor = FakeTor::new(relay.socket);
     let bench = Bench::up(through(&tor, times), &relay.address).await;
@@ -42,7 +42,7 @@ fn socket_of(address: &RelayAddress) -> SocketAddr {
 async fn until(what: &str, mut is_so: impl FnMut() -> bool) {
     let began = Instant::now();
     while !is_so() {
-        assert!(began.elapsed() < PATIENCE, "never: {what}");
+        assert!(began.elapsed() < DEADLINE, "never: {what}");
         sleep(Duration::from_millis(5)).await;
     }
 }
@@ -85,7 +85,8 @@ async fn no_two_mailboxes_and_no_two_purposes_share_a_connection() {
     sleep(Duration::from_millis(200)).await;
     let streams = tor.streams();
     for stream in &streams {
-        let about: Vec<_> = owners.iter().filter(|owner| stream.names(&owner.mailbox())).collect();
+        let about: Vec<_> =
+            owners.iter().filter(|owner| stream.mentions(&owner.mailbox())).collect();
         assert_eq!(about.len(), 1, "each is about one");
     }
     for (n, stream) in streams.iter().enumerate() {
@@ -129,7 +130,7 @@ async fn the_loss_of_one_connection_is_nothing_to_the_others() {
 
 // req: TOR-56
 #[tokio::test]
-async fn a_thousand_envelopes_are_left_once_each_whatever_is_cut() {
+async fn a_thousand_envelopes_are_deposited_once_each_despite_cuts() {
     const COUNT: usize = 1_000;
     let (relay, tor, mut bench) = up(QUICK).await;
     let (key, owner) = (relay.address.key(), Owner::new(1));
@@ -196,7 +197,7 @@ async fn a_relay_that_is_gone_is_down_and_comes_back() {
     // No reconnect has been attempted yet. Now the state machine requests a stream again.
     bench.relays.apply(RelayAction::Pull { relay: address.key(), mailbox: owner.mailbox() });
     assert_eq!(bench.down().await, RelayDown::Unreachable);
-    assert!(bench.is_quiet(QUICK.wait_max * 3).await);
+    assert!(bench.is_quiet(QUICK.backoff_max * 3).await);
     let _relay = TestRelay::start_at(folder, socket, None).await;
     assert!(matches!(bench.next().await, RelayInput::Up { through_tor: true, .. }));
     bench.pull(&address, &owner).await;
@@ -207,7 +208,7 @@ async fn a_relay_that_is_gone_is_down_and_comes_back() {
 #[tokio::test]
 async fn a_password_grows_old_and_its_connection_with_it() {
     let password = Duration::from_secs(2);
-    let (relay, tor, mut bench) = up(Times { password, ..QUICK }).await;
+    let (relay, tor, mut bench) = up(Timeouts { password, ..QUICK }).await;
     let owner = Owner::new(1);
     let began = Instant::now();
     bench.pull(&relay.address, &owner).await;
@@ -223,7 +224,7 @@ async fn a_password_grows_old_and_its_connection_with_it() {
 #[tokio::test]
 async fn new_circuits_come_one_after_the_other() {
     let renewal = Duration::from_secs(2);
-    let (relay, tor, mut bench) = up(Times { renewal, ..QUICK }).await;
+    let (relay, tor, mut bench) = up(Timeouts { renewal, ..QUICK }).await;
     let owners: Vec<Owner> = (1..=5).map(Owner::new).collect();
     for owner in &owners {
         bench.pull(&relay.address, owner).await;
@@ -266,47 +267,47 @@ async fn there_are_at_most_64_connections_with_relays_of_others() {
 }
 
 #[tokio::test]
-async fn without_tor_people_hear_that_and_with_it_all_goes_on_at_once() {
+async fn missing_tor_is_reported_and_its_return_skips_the_backoff() {
     let relay = TestRelay::start().await;
     let tor = FakeTor::new(relay.socket);
-    tor.behave(Manners::Lacks);
+    tor.behave(TorBehaviour::Unavailable);
     // The backoff would outlast the test.
-    let times = Times { wait_min: Duration::from_secs(300), ..Times::THROUGH_TOR };
+    let times = Timeouts { backoff_min: Duration::from_secs(300), ..Timeouts::THROUGH_TOR };
     let mut bench = Bench::new(through(&tor, times));
     let connect = RelayAction::Connect { address: relay.address.clone(), own: true };
     bench.relays.apply(connect);
     assert_eq!(bench.down().await, RelayDown::NoTor);
     let reason = bench.relays.reason(&relay.address.authority(), None);
     assert_eq!(reason, Some(tortalk_api::protocol::Unreached::NoTor));
-    tor.behave(Manners::Connects);
+    tor.behave(TorBehaviour::Connects);
     assert!(matches!(bench.next().await, RelayInput::Up { .. }));
     assert_eq!(bench.relays.reason(&relay.address.authority(), None), None);
 }
 
 // req: RLC-28
 #[tokio::test]
-async fn what_cannot_be_left_is_handed_back_and_the_relay_stays_up() {
+async fn a_failed_deposit_is_reported_and_the_relay_stays_up() {
     let (relay, tor, mut bench) = up(QUICK).await;
     let (one, two) = (Owner::new(1), Owner::new(2));
     bench.pull(&relay.address, &one).await;
-    tor.behave(Manners::Refuses);
+    tor.behave(TorBehaviour::Refuses);
     let (envelope, _) = two.envelope();
     bench.deposit(relay.address.key(), &envelope, &[]);
     match bench.next().await {
         RelayInput::Unanswered { envelope_id, .. } => assert_eq!(envelope_id, envelope.id()),
         other => panic!("{other:?}"),
     }
-    tor.behave(Manners::Connects);
+    tor.behave(TorBehaviour::Connects);
     bench.deposit(relay.address.key(), &envelope, &[]);
     assert!(matches!(bench.next().await, RelayInput::Refused { .. }));
 }
 
 #[tokio::test]
-async fn what_does_nothing_ends_and_is_made_again_when_it_is_needed() {
+async fn an_idle_connection_closes_and_reopens_on_demand() {
     let idle = Duration::from_millis(100);
     let relay = TestRelay::start().await;
     let (tor, key) = (FakeTor::new(relay.socket), relay.address.key());
-    let mut bench = Bench::new(through(&tor, Times { idle, ..QUICK }));
+    let mut bench = Bench::new(through(&tor, Timeouts { idle, ..QUICK }));
     bench.relays.apply(RelayAction::Connect { address: relay.address.clone(), own: false });
     assert!(matches!(bench.next().await, RelayInput::Up { .. }));
     for _ in 0..3 {
@@ -320,8 +321,8 @@ async fn what_does_nothing_ends_and_is_made_again_when_it_is_needed() {
 
 // req: TOR-63
 #[tokio::test]
-async fn another_life_that_one_alone_is_told_of_is_none() {
-    let (address, _) = fake(Trick::OneOtherLife).await;
+async fn an_epoch_reported_to_one_lane_is_ignored() {
+    let (address, _) = fake(Misbehaviour::NewEpochForOne).await;
     let tor = FakeTor::new(socket_of(&address));
     let mut bench = Bench::up(through(&tor, QUICK), &address).await;
     let owner = Owner::new(1);
@@ -336,8 +337,8 @@ async fn another_life_that_one_alone_is_told_of_is_none() {
 
 // req: TOR-63
 #[tokio::test]
-async fn another_life_that_everybody_is_told_of_counts_when_nobody_has_the_old_one() {
-    let (address, _) = fake(Trick::OtherLife).await;
+async fn an_epoch_reported_to_all_lanes_is_accepted() {
+    let (address, _) = fake(Misbehaviour::NewEpochForAll).await;
     let tor = FakeTor::new(socket_of(&address));
     let mut bench = Bench::up(through(&tor, QUICK), &address).await;
     let (one, two) = (Owner::new(1), Owner::new(2));
@@ -362,9 +363,9 @@ async fn another_life_that_everybody_is_told_of_counts_when_nobody_has_the_old_o
 // req: RLC-28
 #[tokio::test]
 async fn a_mailbox_about_which_a_relay_says_nothing_loses_its_connection_alone() {
-    let (address, _) = fake(Trick::NeverAnswers).await;
+    let (address, _) = fake(Misbehaviour::NeverAnswers).await;
     let tor = FakeTor::new(socket_of(&address));
-    let times = Times { answer: Duration::from_millis(300), ..QUICK };
+    let times = Timeouts { answer: Duration::from_millis(300), ..QUICK };
     let mut bench = Bench::up(through(&tor, times), &address).await;
     bench.pull(&address, &Owner::new(1)).await;
     let (envelope, _) = Owner::new(2).envelope();
@@ -382,27 +383,27 @@ async fn a_mailbox_about_which_a_relay_says_nothing_loses_its_connection_alone()
 
 // req: TOR-05
 #[tokio::test]
-async fn through_tor_nothing_insecure_is_spoken_to_whatever_the_user_allowed() {
+async fn insecure_relays_are_refused_through_tor() {
     let relay = TestRelay::start_with_tls().await;
     let address = called("relay.test", &relay);
     for (scheme, dialled) in [(Scheme::Http, 0), (Scheme::Https, 1)] {
         let tor = FakeTor::new(relay.socket);
         // No trusted CA has signed its certificate.
         let (direct, _) = by_name(&relay, vec![(scheme, true)], RootCertStore::empty());
-        let mut bench = Bench::new(Common { dialler: Box::new(tor.clone()), ..direct });
+        let mut bench = Bench::new(RelayContext { dialler: Box::new(tor.clone()), ..direct });
         bench.relays.apply(RelayAction::Connect { address: address.clone(), own: true });
         assert_eq!(bench.down().await, RelayDown::Safety, "{scheme:?}");
         assert_eq!(tor.streams().len().min(1), dialled);
-        assert!(tor.streams().iter().all(|stream| !stream.names(&Owner::new(1).mailbox())));
+        assert!(tor.streams().iter().all(|stream| !stream.mentions(&Owner::new(1).mailbox())));
     }
     let tor = FakeTor::new(relay.socket);
     let (direct, _) = by_name(&relay, vec![(Scheme::Https, true)], test_roots());
-    Bench::up(Common { dialler: Box::new(tor.clone()), ..direct }, &address).await;
+    Bench::up(RelayContext { dialler: Box::new(tor.clone()), ..direct }, &address).await;
 }
 
 // req: TOR-39, TOR-38
 #[tokio::test]
-async fn a_relays_onion_service_is_dialled_once_two_have_heard_of_it() {
+async fn an_onion_service_is_dialled_once_advertised_to_two_lanes() {
     let (relay, tor, mut bench) = up(QUICK).await;
     let owners: Vec<Owner> = (1..=3).map(Owner::new).collect();
     for owner in &owners {
@@ -419,7 +420,7 @@ async fn a_relays_onion_service_is_dialled_once_two_have_heard_of_it() {
     bench.pull(&relay.address, &owners[0]).await;
     assert_eq!(tor.streams()[3].dialled, onion());
     // The onion service is gone, but the host name still works.
-    tor.behave(Manners::RefusesOnions);
+    tor.behave(TorBehaviour::RefusesOnions);
     tor.streams()[3].cut();
     assert!(matches!(bench.next().await, RelayInput::PullEnded { .. }));
     bench.pull(&relay.address, &owners[0]).await;
@@ -428,9 +429,9 @@ async fn a_relays_onion_service_is_dialled_once_two_have_heard_of_it() {
 
 // req: TOR-39
 #[tokio::test]
-async fn whoever_is_behind_the_onion_service_has_to_have_the_relays_key() {
+async fn the_onion_service_must_prove_the_relays_key() {
     let (relay, tor, mut bench) = up(QUICK).await;
-    let (false_relay, calls) = fake(Trick::OtherSecret).await;
+    let (false_relay, calls) = fake(Misbehaviour::OtherSecret).await;
     tor.lead_onions_to(socket_of(&false_relay));
     for owner in [Owner::new(1), Owner::new(2), Owner::new(3)] {
         bench.pull(&relay.address, &owner).await;
@@ -442,8 +443,8 @@ async fn whoever_is_behind_the_onion_service_has_to_have_the_relays_key() {
 
 // req: TOR-35
 #[tokio::test]
-async fn an_onion_service_that_the_relay_did_not_sign_for_is_none() {
-    let (address, _) = fake(Trick::OnionPutIn).await;
+async fn an_unsigned_onion_service_is_ignored() {
+    let (address, _) = fake(Misbehaviour::InjectedOnion).await;
     let tor = FakeTor::new(socket_of(&address));
     let mut bench = Bench::new(through(&tor, QUICK));
     bench.relays.apply(RelayAction::Connect { address: address.clone(), own: true });
@@ -462,8 +463,8 @@ async fn the_onion_service_of_an_own_relay_is_dialled_from_the_start_on_next_tim
     std::fs::write(&file, format!("[[relays]]\nurl = \"{url}\"\n")).unwrap();
     let common = |tor: &FakeTor| {
         let settings = tortalk_settings::Settings::load(&file).unwrap();
-        let (ways, settings_file) = (crate::relays::own::ways(&settings), file.clone());
-        Common { ways, settings_file, ..through(tor, QUICK) }
+        let (ways, settings_file) = (crate::relays::own::tls_policies(&settings), file.clone());
+        RelayContext { tls_policies: ways, settings_file, ..through(tor, QUICK) }
     };
     let tor = FakeTor::new(relay.socket);
     let mut bench = Bench::up(common(&tor), &relay.address).await;
@@ -477,7 +478,7 @@ async fn the_onion_service_of_an_own_relay_is_dialled_from_the_start_on_next_tim
 }
 
 #[tokio::test]
-async fn what_was_acknowledged_last_counts_when_the_node_ends() {
+async fn the_last_acknowledgement_is_flushed_at_shutdown() {
     let (relay, tor, mut bench) = up(QUICK).await;
     let (key, owner) = (relay.address.key(), Owner::new(1));
     bench.pull(&relay.address, &owner).await;
@@ -492,7 +493,7 @@ async fn what_was_acknowledged_last_counts_when_the_node_ends() {
     bench.relays.apply(ack);
     let Bench { relays, inputs, mut gone } = bench;
     drop((relays, inputs));
-    timeout(PATIENCE, gone.recv()).await.unwrap();
+    timeout(DEADLINE, gone.recv()).await.unwrap();
     until("all are closed", || tor.open().is_empty()).await;
     let mut bench = Bench::up(common(QUICK), &relay.address).await;
     bench.pull(&relay.address, &owner).await;

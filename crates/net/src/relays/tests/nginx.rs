@@ -7,11 +7,11 @@ use std::process::{Child, Command, Stdio};
 use std::time::{Duration, Instant};
 
 use tempfile::TempDir;
-use tortalk_mesh::relay::RelayInput;
+use tortalk_mesh::relay_io::RelayInput;
 
-use super::faults::{called, test_roots, trusting};
-use super::support::{Always, Bench, Owner, PATIENCE, QUICK, TestRelay, common};
-use crate::relays::Common;
+use super::failures::{called, test_roots, trusting};
+use super::support::{Bench, DEADLINE, FixedDialler, Owner, QUICK, TestRelay, common};
+use crate::relays::RelayContext;
 
 /// The surrounding configuration. It is minimal, because the documented part must suffice.
 const AROUND: &str = "
@@ -67,7 +67,7 @@ impl Nginx {
         let began = Instant::now();
         while std::net::TcpStream::connect(socket).is_err() {
             assert!(nginx.process.try_wait().unwrap().is_none(), "nginx refuses its configuration");
-            assert!(began.elapsed() < PATIENCE, "nginx does not listen");
+            assert!(began.elapsed() < DEADLINE, "nginx does not listen");
             std::thread::sleep(Duration::from_millis(10));
         }
         nginx
@@ -91,8 +91,8 @@ async fn streams_stay_open_behind_nginx_however_long_and_large_they_are() {
     let relay = TestRelay::start().await;
     let nginx = Nginx::start(&relay);
     let (address, owner) = (called("relay.test", &relay), Owner::new(1));
-    let dialler = Box::new(Always::new(nginx.socket));
-    let common = Common { dialler, tls: trusting(test_roots()), ..common(QUICK) };
+    let dialler = Box::new(FixedDialler::new(nginx.socket));
+    let common = RelayContext { dialler, tls: trusting(test_roots()), ..common(QUICK) };
     let mut bench = Bench::up(common, &address).await;
     bench.pull(&address, &owner).await;
     let mut sent = 0;

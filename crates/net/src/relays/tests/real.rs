@@ -6,12 +6,12 @@ use tokio::time::timeout;
 use tonic::transport::Endpoint;
 use tortalk_keys::relay_proof::card_drop;
 use tortalk_mesh::RelayAction;
-use tortalk_mesh::relay::{CardDrop, CardPutResult, PullEnd, RelayDown, RelayInput};
+use tortalk_mesh::relay_io::{CardDrop, CardPutResult, PullEnd, RelayDown, RelayInput};
 use tortalk_model::limits::relay::WINDOW_MAX;
 use tortalk_rpc::v1::relay_service_client::RelayServiceClient;
 
-use super::support::{Always, Bench, Owner, PATIENCE, QUICK, TestRelay, common};
-use crate::relays::{Common, pin};
+use super::support::{Bench, DEADLINE, FixedDialler, Owner, QUICK, TestRelay, common};
+use crate::relays::{RelayContext, pin};
 
 #[tokio::test]
 async fn an_envelope_goes_in_with_a_receipt_and_comes_out_once() {
@@ -57,7 +57,7 @@ async fn an_envelope_goes_in_with_a_receipt_and_comes_out_once() {
 }
 
 #[tokio::test]
-async fn an_envelope_for_nobody_there_is_refused_with_the_clock_of_the_relay() {
+async fn a_deposit_to_an_unknown_mailbox_is_refused_with_the_relays_time() {
     let relay = TestRelay::start().await;
     let mut bench = Bench::up(common(QUICK), &relay.address).await;
     let (envelope, _) = Owner::new(1).envelope();
@@ -65,7 +65,7 @@ async fn an_envelope_for_nobody_there_is_refused_with_the_clock_of_the_relay() {
     match bench.next().await {
         RelayInput::Refused { envelope_id, reason, now, .. } => {
             assert_eq!(envelope_id, envelope.id());
-            assert_eq!(reason, tortalk_mesh::relay::DepositRefusal::NoRoom);
+            assert_eq!(reason, tortalk_mesh::relay_io::DepositRefusal::NoRoom);
             assert!(now.0.abs_diff(crate::clock::unix_now()) < 60_000);
         }
         other => panic!("{other:?}"),
@@ -74,12 +74,13 @@ async fn an_envelope_for_nobody_there_is_refused_with_the_clock_of_the_relay() {
 
 // req: RLY-84
 #[tokio::test]
-async fn a_stream_that_gives_way_to_others_is_no_loss_of_the_relay() {
+async fn an_evicted_idle_stream_keeps_the_relay_up() {
     /// The relay's limit per address.
     const STREAMS: usize = 64;
     let relay = TestRelay::start().await;
-    let (key, owner, dialler) = (relay.address.key(), Owner::new(1), Always::new(relay.socket));
-    let common = Common { dialler: Box::new(dialler.clone()), ..common(QUICK) };
+    let (key, owner, dialler) =
+        (relay.address.key(), Owner::new(1), FixedDialler::new(relay.socket));
+    let common = RelayContext { dialler: Box::new(dialler.clone()), ..common(QUICK) };
     let mut bench = Bench::up(common, &relay.address).await;
     let mut others = Vec::new();
     for _ in 0..2 {
@@ -141,7 +142,7 @@ async fn cards_are_put_and_read_and_envelopes_purged() {
     assert_eq!(bench.stored(key, 1).await, [kept.id()]);
     let began = Instant::now();
     loop {
-        assert!(began.elapsed() < PATIENCE, "it was not purged");
+        assert!(began.elapsed() < DEADLINE, "it was not purged");
         bench.pull(&relay.address, &owner).await;
         let first = bench.pulled().await.1;
         bench.relays.apply(RelayAction::StopPull { relay: key, mailbox });
@@ -164,7 +165,7 @@ async fn a_relay_that_was_killed_is_connected_with_again() {
     // A command issued while disconnected is not carried over.
     bench.relays.apply(RelayAction::GetCard { relay: address.key(), mailbox: owner.mailbox() });
     // Repeated failures are not reported again.
-    assert!(bench.is_quiet(QUICK.wait_max * 3).await);
+    assert!(bench.is_quiet(QUICK.backoff_max * 3).await);
     let relay = TestRelay::start_at(folder, socket, None).await;
     assert!(matches!(bench.next().await, RelayInput::Up { .. }));
     bench.pull(&address, &owner).await;
@@ -177,7 +178,7 @@ async fn a_relay_that_was_killed_is_connected_with_again() {
 }
 
 #[tokio::test]
-async fn the_newer_stream_of_a_mailbox_takes_its_place() {
+async fn a_newer_pull_stream_supersedes_the_older() {
     let relay = TestRelay::start().await;
     let owner = Owner::new(1);
     let mut first = Bench::up(common(QUICK), &relay.address).await;
@@ -232,7 +233,7 @@ async fn more_than_a_window_goes_both_ways_a_window_at_a_time() {
 }
 
 #[tokio::test]
-async fn what_was_acknowledged_last_counts_when_the_node_ends() {
+async fn the_last_acknowledgement_is_flushed_at_shutdown() {
     let relay = TestRelay::start().await;
     let (key, owner) = (relay.address.key(), Owner::new(1));
     let mut bench = Bench::up(common(QUICK), &relay.address).await;
@@ -255,7 +256,7 @@ async fn what_was_acknowledged_last_counts_when_the_node_ends() {
     let Bench { relays, inputs, mut gone } = bench;
     let began = Instant::now();
     drop((relays, inputs));
-    timeout(PATIENCE, gone.recv()).await.unwrap();
+    timeout(DEADLINE, gone.recv()).await.unwrap();
     assert!(began.elapsed() < Duration::from_secs(2), "{:?}", began.elapsed());
 
     let mut bench = Bench::up(common(QUICK), &relay.address).await;
@@ -266,6 +267,6 @@ async fn what_was_acknowledged_last_counts_when_the_node_ends() {
 #[tokio::test]
 async fn a_relay_without_a_pinned_key_shows_its_own() {
     let relay = TestRelay::start().await;
-    let learned = pin::learn(&common(QUICK), &relay.address.authority()).await;
+    let learned = pin::fetch_key(&common(QUICK), &relay.address.authority()).await;
     assert_eq!(learned, Ok(relay.address.clone()));
 }

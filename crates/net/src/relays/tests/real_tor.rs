@@ -8,14 +8,14 @@ use std::time::{Duration, Instant};
 use tokio::sync::watch;
 use tortalk_keys::relay::{Authority, RelayHost};
 use tortalk_mesh::RelayAction;
-use tortalk_mesh::relay::{PullEnd, RelayInput};
+use tortalk_mesh::relay_io::{PullEnd, RelayInput};
 use tortalk_testkit::tor_network::{Control, TorNetwork};
 use tortalk_tor::socks::{self, Credentials, Destination};
 use tortalk_tor::{PortAddress, onion_name};
 
 use super::support::{Bench, Owner, TestRelay, common};
 use crate::relays::dial::{Dialling, Waiting};
-use crate::relays::{Common, Dialler, Times};
+use crate::relays::{Dialler, RelayContext, Timeouts};
 
 /// Dials everything through a running Tor.
 struct RealTor(PortAddress);
@@ -45,14 +45,14 @@ impl Dialler for RealTor {
         watch::channel(0).1
     }
 
-    fn tor_returns(&self) -> Waiting<'_> {
+    fn tor_recovered(&self) -> Waiting<'_> {
         Box::pin(std::future::pending())
     }
 }
 
 /// Returns the id, circuit and target of each stream to a relay, as reported by Tor.
 fn streams(control: &mut Control, targets: &[String]) -> Vec<(String, String, String)> {
-    let lines = control.ask("GETINFO stream-status");
+    let lines = control.command("GETINFO stream-status");
     let lines = lines.iter().map(|line| line.trim_start_matches("stream-status="));
     let streams = lines.filter_map(|line| {
         let words: Vec<&str> = line.split(' ').collect();
@@ -73,7 +73,7 @@ async fn each_mailbox_has_a_circuit_of_its_own_and_loses_it_alone() {
     let socket: SocketAddr = free.local_addr().unwrap();
     drop(free);
     let announcing = tokio::task::spawn_blocking(move || {
-        let mut control = network.speak();
+        let mut control = network.open_control();
         let name = control.add_onion(&format!("NEW:ED25519-V3 Flags=DiscardPK Port=80,{socket}"));
         (control, name)
     });
@@ -84,10 +84,11 @@ async fn each_mailbox_has_a_circuit_of_its_own_and_loses_it_alone() {
     let targets = [format!(":{}", socket.port()), format!("{name}:80")];
 
     let dialler = Box::new(RealTor(PortAddress::Tcp(network.socks())));
-    let times = Times::THROUGH_TOR;
+    let times = Timeouts::THROUGH_TOR;
     let began = Instant::now();
     let mut bench =
-        Bench::up(Common { dialler, tor_times: times, ..common(times) }, &relay.address).await;
+        Bench::up(RelayContext { dialler, tor_timeouts: times, ..common(times) }, &relay.address)
+            .await;
     eprintln!("up after {:?}", began.elapsed());
     let owners: Vec<Owner> = (1..=4).map(Owner::new).collect();
     for owner in &owners {
@@ -102,7 +103,7 @@ async fn each_mailbox_has_a_circuit_of_its_own_and_loses_it_alone() {
     assert_eq!(onions.count(), 2, "{before:?}");
 
     // Cutting one connection has no visible effect on the others.
-    control.ask(&format!("CLOSESTREAM {} 1", before[0].0));
+    control.command(&format!("CLOSESTREAM {} 1", before[0].0));
     let mailbox = match bench.next().await {
         RelayInput::PullEnded { mailbox, why: PullEnd::Again, .. } => mailbox,
         other => panic!("{other:?}"),

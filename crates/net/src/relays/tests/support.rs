@@ -17,7 +17,7 @@ use tortalk_keys::relay_proof::pull::{self, PullClaim};
 use tortalk_keys::relay_proof::receipt::{self, ReceiptClaim};
 use tortalk_keys::{MailboxSecret, RelaySecret, Signature, stamp};
 use tortalk_mesh::RelayAction;
-use tortalk_mesh::relay::{PullProof, RelayDown, RelayInput, StorageReceipt};
+use tortalk_mesh::relay_io::{PullProof, RelayDown, RelayInput, StorageReceipt};
 use tortalk_model::entropy::Entropy as _;
 use tortalk_model::envelope::purge_hash;
 use tortalk_model::limits::{SUITE_1, SUITE_1_ENC_BYTES, SUITE_1_TAG_BYTES};
@@ -34,18 +34,18 @@ use tortalk_relay::store::sqlite::SqliteBackend;
 use tortalk_tor::socks::Credentials;
 
 use crate::clock::unix_now;
-use crate::egress::Outlet;
+use crate::egress::Egress;
 use crate::event::NetEvent;
 use crate::relays::dial::{Dialling, Waiting};
-use crate::relays::{Common, Dialler, Places, Relays, Times, Tls, Ways};
+use crate::relays::{Dialler, RelayContext, Relays, Timeouts, Tls, TlsPolicies, TorSlots};
 
 /// A generous timeout, even for a slow host.
-pub(in crate::relays) const PATIENCE: Duration = Duration::from_secs(60);
+pub(in crate::relays) const DEADLINE: Duration = Duration::from_secs(60);
 /// Short timeouts, so that failures occur quickly.
-pub(in crate::relays) const QUICK: Times = Times {
-    wait_min: Duration::from_millis(20),
-    wait_max: Duration::from_millis(100),
-    ..Times::USUAL
+pub(in crate::relays) const QUICK: Timeouts = Timeouts {
+    backoff_min: Duration::from_millis(20),
+    backoff_max: Duration::from_millis(100),
+    ..Timeouts::DIRECT
 };
 /// The secret key of the relay in most tests.
 pub(in crate::relays) const SECRET: [u8; 32] = [0x77; 32];
@@ -127,7 +127,7 @@ impl TestRelay {
     pub(in crate::relays) async fn kill(mut self) -> (Arc<TempDir>, SocketAddr) {
         let (runtime, thread) = (self.runtime.take().unwrap(), self.thread.take().unwrap());
         let ending = tokio::task::spawn_blocking(move || {
-            runtime.shutdown_timeout(PATIENCE);
+            runtime.shutdown_timeout(DEADLINE);
             thread.join();
         });
         ending.await.unwrap();
@@ -158,12 +158,12 @@ pub(in crate::relays) fn address(authority: &Authority, key: RelayKey) -> RelayA
 
 /// A dialler that always connects to one socket and counts the dials.
 #[derive(Clone)]
-pub(in crate::relays) struct Always {
+pub(in crate::relays) struct FixedDialler {
     pub(in crate::relays) socket: SocketAddr,
     pub(in crate::relays) dials: Arc<AtomicUsize>,
 }
 
-impl Always {
+impl FixedDialler {
     pub(in crate::relays) fn new(socket: SocketAddr) -> Self {
         Self { socket, dials: Arc::default() }
     }
@@ -173,7 +173,7 @@ impl Always {
     }
 }
 
-impl Dialler for Always {
+impl Dialler for FixedDialler {
     fn is_through_tor(&self, _: &Authority) -> bool {
         false
     }
@@ -182,7 +182,7 @@ impl Dialler for Always {
         watch::channel(0).1
     }
 
-    fn tor_returns(&self) -> Waiting<'_> {
+    fn tor_recovered(&self) -> Waiting<'_> {
         Box::pin(std::future::pending())
     }
 
@@ -196,16 +196,16 @@ impl Dialler for Always {
     }
 }
 
-pub(in crate::relays) fn common(times: Times) -> Common {
-    Common {
-        unreached: crate::relays::Reasons::default(),
-        dialler: Box::new(Outlet::new(false, tortalk_tor::Options::default())),
-        ways: Ways::default(),
-        tls: Tls::of_this_machine(),
-        times,
-        tor_times: times,
-        places: Places::default(),
-        network_returns: Notify::new(),
+pub(in crate::relays) fn common(times: Timeouts) -> RelayContext {
+    RelayContext {
+        failure_reasons: crate::relays::FailureReasons::default(),
+        dialler: Box::new(Egress::new(false, tortalk_tor::Options::default())),
+        tls_policies: TlsPolicies::default(),
+        tls: Tls::with_native_roots(),
+        timeouts: times,
+        tor_timeouts: times,
+        slots: TorSlots::default(),
+        network_recovered: Notify::new(),
         settings_file: PathBuf::new(),
     }
 }
@@ -218,7 +218,7 @@ pub(in crate::relays) struct Bench {
 }
 
 impl Bench {
-    pub(in crate::relays) fn new(common: Common) -> Self {
+    pub(in crate::relays) fn new(common: RelayContext) -> Self {
         let (to_engine, inputs) = mpsc::channel(1_024);
         let runtime = tokio::runtime::Handle::current();
         let (relays, gone) = Relays::new(Arc::new(common), to_engine.into(), runtime);
@@ -226,7 +226,7 @@ impl Bench {
     }
 
     /// Creates a bench that is connected to a relay.
-    pub(in crate::relays) async fn up(common: Common, address: &RelayAddress) -> Self {
+    pub(in crate::relays) async fn up(common: RelayContext, address: &RelayAddress) -> Self {
         let mut bench = Self::new(common);
         bench.connect(address).await;
         bench
@@ -241,9 +241,9 @@ impl Bench {
     /// Returns the next input for the state machine.
     pub(in crate::relays) async fn next(&mut self) -> RelayInput {
         loop {
-            let input = timeout(PATIENCE, self.inputs.recv()).await.expect("something to happen");
+            let input = timeout(DEADLINE, self.inputs.recv()).await.expect("something to happen");
             let Some(NetEvent::Relay(report)) = input else { panic!("no report") };
-            if let Some(input) = self.relays.take(report) {
+            if let Some(input) = self.relays.accept_report(report) {
                 return input;
             }
         }

@@ -9,10 +9,10 @@ use tokio::net::TcpStream;
 use tokio::sync::{Notify, watch};
 use tortalk_keys::relay::{Authority, RelayHost};
 use tortalk_model::MailboxKey;
-use tortalk_testkit::holds;
+use tortalk_testkit::contains_bytes;
 use tortalk_tor::socks::{ConnectError, Credentials};
 
-use crate::egress::{Guard, Guarded};
+use crate::egress::{Guarded, StreamGuard};
 use crate::relays::Dialler;
 use crate::relays::dial::{Dialling, Waiting};
 
@@ -25,18 +25,18 @@ struct Inner {
     onions: Mutex<Option<SocketAddr>>,
     streams: Mutex<Vec<Arc<TorStream>>>,
     /// The behaviour for new connections.
-    manners: Mutex<Manners>,
+    behaviour: Mutex<TorBehaviour>,
     circuits: watch::Sender<u64>,
     works: watch::Sender<bool>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Manners {
+pub(super) enum TorBehaviour {
     Connects,
     Refuses,
     RefusesOnions,
     /// Tor is unavailable.
-    Lacks,
+    Unavailable,
 }
 
 /// One connection.
@@ -44,15 +44,15 @@ pub(super) struct TorStream {
     pub(super) dialled: Authority,
     pub(super) credentials: Credentials,
     /// The bytes the node has sent.
-    said: Mutex<Vec<u8>>,
+    sent: Mutex<Vec<u8>>,
     cut: Notify,
     open: watch::Sender<bool>,
 }
 
 impl TorStream {
     /// Returns true if the node mentioned this mailbox.
-    pub(super) fn names(&self, mailbox: &MailboxKey) -> bool {
-        holds(&self.said.lock().unwrap(), mailbox.as_bytes())
+    pub(super) fn mentions(&self, mailbox: &MailboxKey) -> bool {
+        contains_bytes(&self.sent.lock().unwrap(), mailbox.as_bytes())
     }
 
     pub(super) fn is_open(&self) -> bool {
@@ -72,7 +72,7 @@ impl TorStream {
 /// A guard that signals as soon as the node closes its end.
 struct NodesEnd(Arc<TorStream>);
 
-impl Guard<DuplexStream> for NodesEnd {}
+impl StreamGuard<DuplexStream> for NodesEnd {}
 
 impl Drop for NodesEnd {
     fn drop(&mut self) {
@@ -86,7 +86,7 @@ impl FakeTor {
             relay,
             onions: Mutex::default(),
             streams: Mutex::default(),
-            manners: Mutex::new(Manners::Connects),
+            behaviour: Mutex::new(TorBehaviour::Connects),
             circuits: watch::channel(0).0,
             works: watch::channel(true).0,
         }))
@@ -103,12 +103,12 @@ impl FakeTor {
 
     /// Returns the connections that mentioned this mailbox.
     pub(super) fn about(&self, mailbox: &MailboxKey) -> Vec<Arc<TorStream>> {
-        self.streams().into_iter().filter(|stream| stream.names(mailbox)).collect()
+        self.streams().into_iter().filter(|stream| stream.mentions(mailbox)).collect()
     }
 
-    pub(super) fn behave(&self, manners: Manners) {
-        *self.0.manners.lock().unwrap() = manners;
-        self.0.works.send_replace(manners != Manners::Lacks);
+    pub(super) fn behave(&self, manners: TorBehaviour) {
+        *self.0.behaviour.lock().unwrap() = manners;
+        self.0.works.send_replace(manners != TorBehaviour::Unavailable);
     }
 
     /// Redirects onion services to another server.
@@ -132,13 +132,13 @@ impl Dialler for FakeTor {
         credentials: &'a Credentials,
     ) -> Dialling<'a> {
         Box::pin(async move {
-            match *self.0.manners.lock().unwrap() {
-                Manners::RefusesOnions if matches!(authority.host(), RelayHost::Onion(_)) => {
+            match *self.0.behaviour.lock().unwrap() {
+                TorBehaviour::RefusesOnions if matches!(authority.host(), RelayHost::Onion(_)) => {
                     return Err(io::ErrorKind::HostUnreachable.into());
                 }
-                Manners::Connects | Manners::RefusesOnions => {}
-                Manners::Refuses => return Err(io::ErrorKind::HostUnreachable.into()),
-                Manners::Lacks => return Err(io::Error::other(ConnectError::NoTor)),
+                TorBehaviour::Connects | TorBehaviour::RefusesOnions => {}
+                TorBehaviour::Refuses => return Err(io::ErrorKind::HostUnreachable.into()),
+                TorBehaviour::Unavailable => return Err(io::Error::other(ConnectError::NoTor)),
             }
             let is_onion = matches!(authority.host(), RelayHost::Onion(_));
             let other = self.0.onions.lock().unwrap().filter(|_| is_onion);
@@ -147,7 +147,7 @@ impl Dialler for FakeTor {
             let stream = Arc::new(TorStream {
                 dialled: authority.clone(),
                 credentials: credentials.clone(),
-                said: Mutex::default(),
+                sent: Mutex::default(),
                 cut: Notify::new(),
                 open: watch::channel(true).0,
             });
@@ -156,7 +156,7 @@ impl Dialler for FakeTor {
             let ours = Guarded::new(ours, NodesEnd(Arc::clone(&stream)));
             tokio::spawn(async move {
                 tokio::select! {
-                    _ = pass_on(theirs, relay, &stream.said) => {}
+                    _ = forward(theirs, relay, &stream.sent) => {}
                     () = stream.cut.notified() => {}
                 }
                 stream.open.send_replace(false);
@@ -169,7 +169,7 @@ impl Dialler for FakeTor {
         self.0.circuits.subscribe()
     }
 
-    fn tor_returns(&self) -> Waiting<'_> {
+    fn tor_recovered(&self) -> Waiting<'_> {
         Box::pin(async {
             let mut works = self.0.works.subscribe();
             works.wait_for(|works| !works).await.map(drop).unwrap();
@@ -179,7 +179,7 @@ impl Dialler for FakeTor {
 }
 
 /// Forwards both directions until one ends, recording what the node sends.
-async fn pass_on(node: DuplexStream, relay: TcpStream, said: &Mutex<Vec<u8>>) -> io::Result<()> {
+async fn forward(node: DuplexStream, relay: TcpStream, said: &Mutex<Vec<u8>>) -> io::Result<()> {
     let (mut from_node, mut to_node) = tokio::io::split(node);
     let (mut from_relay, mut to_relay) = relay.into_split();
     let there = async {

@@ -73,7 +73,7 @@ pub(in super::super) fn is_owner(stream: &Stream) -> bool {
 }
 
 /// Sends a line to a rejected client without blocking. The send buffer is still empty.
-pub(in super::super) fn say_at_once(stream: &Stream, line: &[u8]) -> io::Result<()> {
+pub(in super::super) fn send_nonblocking(stream: &Stream, line: &[u8]) -> io::Result<()> {
     rustix::net::send(stream, line, SendFlags::DONTWAIT)?;
     Ok(())
 }

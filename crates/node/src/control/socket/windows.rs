@@ -93,6 +93,6 @@ pub(in super::super) const fn is_owner<S>(_: &S) -> bool {
 }
 
 /// Sends a line to a rejected client without blocking. The send buffer is still empty.
-pub(in super::super) fn say_at_once(stream: &Stream, line: &[u8]) -> io::Result<()> {
+pub(in super::super) fn send_nonblocking(stream: &Stream, line: &[u8]) -> io::Result<()> {
     stream.try_write(line).map(drop)
 }

@@ -5,31 +5,31 @@ use std::fs;
 use serde_json::json;
 use tokio::sync::watch;
 use tortalk_net::relays::own_relays;
-use tortalk_net::safety::{Shown, Wanted};
+use tortalk_net::safety::{DesiredSafety, SafetyStatus};
 use tortalk_settings::SETTINGS_FILE;
-use tortalk_testkit::disk::{Fault, failing};
+use tortalk_testkit::disk::{DiskFailure, inject_failure};
 use tortalk_tor::PortAddress;
 use tortalk_tor::service::ServiceState;
-use tortalk_tor::state::{HeldUp, Missing, State, Which};
+use tortalk_tor::state::{Missing, StallReason, State, TorInstance};
 
 use super::*;
 use crate::control::protocol::{self, Safety, TorLine, TorState, Way, WayTo, WhichTor};
 use crate::discovery::interfaces::{Interface, InterfaceKind};
-use crate::discovery::networks::{Attached, Gateway, Networks};
+use crate::discovery::networks::{Gateway, NetworkInfo, Networks};
 
 /// The test's stand-in for the egress.
-struct Outlet {
-    wanted: watch::Receiver<Wanted>,
-    shown: watch::Sender<Shown>,
+struct FakeEgress {
+    wanted: watch::Receiver<DesiredSafety>,
+    shown: watch::Sender<SafetyStatus>,
 }
 
 impl Bench {
-    fn followed(on: bool) -> (Self, Outlet) {
+    fn with_egress(on: bool) -> (Self, FakeEgress) {
         let mut bench = Self::new();
         bench.driver().in_force.server.safety_mode = on;
-        let (switch, wanted, shown) = Switch::new(&bench.driver().in_force);
+        let (switch, wanted, shown) = SafetySwitch::new(&bench.driver().in_force);
         bench.driver().context.safety = switch;
-        (bench, Outlet { wanted, shown })
+        (bench, FakeEgress { wanted, shown })
     }
 
     fn safety(&mut self, request: Request) -> Safety {
@@ -39,15 +39,15 @@ impl Bench {
         }
     }
 
-    fn says_in_the_file(&self) -> bool {
+    fn safety_in_file(&self) -> bool {
         let file = self.node.engine.driver().profile.dir().join(SETTINGS_FILE);
         Settings::load(&file).unwrap().server.safety_mode
     }
 
     /// Returns the Safety events emitted to subscribers.
-    fn heard(&mut self) -> Vec<Safety> {
+    fn safety_events(&mut self) -> Vec<Safety> {
         let (driver, core) = self.node.engine.parts_mut();
-        driver.look_after_safety(core);
+        driver.poll_safety(core);
         let told = self.told().into_iter();
         told.filter_map(|event| match event {
             NodeEvent::Safety(safety) => Some(*safety),
@@ -60,49 +60,49 @@ impl Bench {
 // req: TOR-08
 #[test]
 fn safety_is_on_when_every_connection_is_closed_and_not_when_it_is_wanted() {
-    let (mut bench, outlet) = Bench::followed(false);
+    let (mut bench, outlet) = Bench::with_egress(false);
     let safety = bench.safety(Request::Safety);
     assert_eq!((safety.on, safety.switching), (false, false));
 
     let safety = bench.safety(Request::SetSafety { on: true });
     assert_eq!((safety.on, safety.switching), (false, true));
-    assert!(outlet.wanted.borrow().on && bench.says_in_the_file());
-    assert_eq!(bench.heard(), [safety]);
+    assert!(outlet.wanted.borrow().on && bench.safety_in_file());
+    assert_eq!(bench.safety_events(), [safety]);
 
     outlet.shown.send_modify(|shown| shown.on = true);
-    let heard = bench.heard();
+    let heard = bench.safety_events();
     assert_eq!(heard.iter().map(|s| (s.on, s.switching)).collect::<Vec<_>>(), [(true, false)]);
-    assert_eq!(bench.heard(), [], "it is said once");
+    assert_eq!(bench.safety_events(), [], "it is said once");
     assert_eq!(bench.safety(Request::Safety), heard[0]);
 
     let safety = bench.safety(Request::SetSafety { on: false });
     assert_eq!((safety.on, safety.switching), (true, true));
-    assert!(!outlet.wanted.borrow().on && !bench.says_in_the_file());
+    assert!(!outlet.wanted.borrow().on && !bench.safety_in_file());
 }
 
 // req: TOR-09
 #[test]
 fn nothing_that_fails_switches_safety_off() {
-    let (mut bench, outlet) = Bench::followed(false);
+    let (mut bench, outlet) = Bench::with_egress(false);
     bench.safety(Request::SetSafety { on: true });
-    bench.heard();
+    bench.safety_events();
     let socks = PortAddress::Tcp(([127, 0, 0, 1], 9050).into());
     for tor in [
         State::Missing(Missing::NotInstalled),
         State::Missing(Missing::NotTor { socks }),
-        State::Starting { percent: 5, held_up: Some(HeldUp::Blocked) },
+        State::Starting { percent: 5, held_up: Some(StallReason::Blocked) },
         State::Off,
     ] {
         outlet.shown.send_modify(|shown| {
             (shown.on, shown.tor) = (true, tor);
             shown.last_error = Some("it failed".to_owned());
         });
-        assert!(bench.heard().iter().all(|safety| safety.on && !safety.switching));
-        let Some(disk) = failing(Fault::Full) else { return };
+        assert!(bench.safety_events().iter().all(|safety| safety.on && !safety.switching));
+        let Some(disk) = inject_failure(DiskFailure::Full) else { return };
         bench.ask(Request::Send { to: "p7".to_owned(), text: "x".to_owned() }).unwrap_err();
         drop(disk);
         assert!(bench.safety(Request::Safety).on);
-        assert!(outlet.wanted.borrow().on && bench.says_in_the_file());
+        assert!(outlet.wanted.borrow().on && bench.safety_in_file());
     }
     assert!(bench.safety(Request::Safety).last_error.is_some());
     outlet.shown.send_modify(|shown| shown.on = false);
@@ -112,7 +112,7 @@ fn nothing_that_fails_switches_safety_off() {
 // req: TOR-26
 #[test]
 fn tor_is_working_when_it_says_so_and_nothing_before_that_is() {
-    let (mut bench, outlet) = Bench::followed(true);
+    let (mut bench, outlet) = Bench::with_egress(true);
     let mut line = |tor: State| {
         outlet.shown.send_modify(|shown| shown.tor = tor);
         bench.safety(Request::Safety).tor
@@ -127,7 +127,7 @@ fn tor_is_working_when_it_says_so_and_nothing_before_that_is() {
         assert_ne!(line(tor.clone()).state, TorState::Working, "{tor:?}");
     }
     let socks = PortAddress::Unix("/run/tor/socks".into());
-    let which = Which::Running { socks, control: false };
+    let which = TorInstance::Running { socks, control: false };
     let working = TorLine {
         state: TorState::Working,
         which: Some(WhichTor::Running),
@@ -138,7 +138,7 @@ fn tor_is_working_when_it_says_so_and_nothing_before_that_is() {
     assert_eq!(line(State::Working { which }), working);
     // Tor does not report its status, and no connection has proved it.
     let socks = PortAddress::Unix("/run/tor/socks".into());
-    let unproved = State::Starting { percent: 0, held_up: Some(HeldUp::Unproved { socks }) };
+    let unproved = State::Starting { percent: 0, held_up: Some(StallReason::Unproved { socks }) };
     let starting = TorLine {
         state: TorState::Starting,
         percent: Some(0),
@@ -147,7 +147,7 @@ fn tor_is_working_when_it_says_so_and_nothing_before_that_is() {
         ..TorLine::default()
     };
     assert_eq!(line(unproved), starting);
-    let clock = HeldUp::Clock { seconds_ahead: Some(-7200) };
+    let clock = StallReason::Clock { seconds_ahead: Some(-7200) };
     let starting = TorLine {
         state: TorState::Starting,
         percent: Some(14),
@@ -159,8 +159,8 @@ fn tor_is_working_when_it_says_so_and_nothing_before_that_is() {
 }
 
 #[test]
-fn each_connection_says_which_way_it_goes() {
-    let (mut bench, outlet) = Bench::followed(false);
+fn each_connection_reports_its_route() {
+    let (mut bench, outlet) = Bench::with_egress(false);
     let bob = bench.add(7);
     let stranger = tortalk_keys::IdentitySecret::from_seed([8; 32]).public();
     let _orders = [bench.link_up(1, bob), bench.link_up(2, stranger), bench.link_up(3, bob)];
@@ -194,17 +194,17 @@ fn each_connection_says_which_way_it_goes() {
 
 #[test]
 fn new_circuits_are_asked_for_each_time() {
-    let (mut bench, outlet) = Bench::followed(true);
+    let (mut bench, outlet) = Bench::with_egress(true);
     bench.safety(Request::NewCircuits);
     bench.safety(Request::NewCircuits);
-    assert_eq!(*outlet.wanted.borrow(), Wanted { on: true, circuits: 2 });
+    assert_eq!(*outlet.wanted.borrow(), DesiredSafety { on: true, circuits: 2 });
     let refused = Bench::new().ask(Request::NewCircuits).unwrap_err();
     assert_eq!(refused.kind, ErrorKind::Offline);
 }
 
 #[test]
 fn the_older_way_to_switch_is_the_same_and_needs_no_new_start() {
-    let (mut bench, outlet) = Bench::followed(false);
+    let (mut bench, outlet) = Bench::with_egress(false);
     let mut set =
         |value| match bench.ask(Request::Set { key: "server.safety_mode".to_owned(), value }) {
             Ok(Response::Settings(line)) => (line.safety_mode, line.restart),
@@ -220,16 +220,16 @@ fn the_older_way_to_switch_is_the_same_and_needs_no_new_start() {
 }
 
 #[test]
-fn without_a_network_what_is_wanted_is_so() {
+fn without_a_network_the_desired_state_applies_immediately() {
     let mut bench = Bench::new();
     let safety = bench.safety(Request::SetSafety { on: true });
     assert_eq!((safety.on, safety.switching, safety.tor.state), (true, false, TorState::Off));
-    assert!(bench.says_in_the_file());
+    assert!(bench.safety_in_file());
 }
 
 #[test]
-fn who_wants_safety_has_it_though_it_cannot_be_written_down() {
-    let (mut bench, outlet) = Bench::followed(false);
+fn safety_switches_on_even_if_it_cannot_be_persisted() {
+    let (mut bench, outlet) = Bench::with_egress(false);
     let file = bench.driver().profile.dir().join(SETTINGS_FILE);
     fs::write(&file, "[server]\nsafety_mod = true\n").unwrap();
     let refused = bench.ask(Request::SetSafety { on: true }).unwrap_err();
@@ -246,8 +246,8 @@ fn who_wants_safety_has_it_though_it_cannot_be_written_down() {
 }
 
 #[test]
-fn networks_and_the_own_service_are_said_as_they_are() {
-    let (mut bench, outlet) = Bench::followed(true);
+fn networks_and_the_onion_service_are_reported() {
+    let (mut bench, outlet) = Bench::with_egress(true);
     let network = protocol::NetworkLine {
         interface: "wlan0".to_owned(),
         identity: "00:11:22:33:44:55".to_owned(),
@@ -266,13 +266,13 @@ fn networks_and_the_own_service_are_said_as_they_are() {
 fn one_network(has_gateway: bool) -> Networks {
     let (name, ip) = ("wlan0".to_owned(), [192, 168, 1, 20].into());
     let wlan0 = Interface { name, index: 3, ip, prefix_len: 24, kind: InterfaceKind::Network };
-    let mut attached = Attached::default();
+    let mut attached = NetworkInfo::default();
     if has_gateway {
         let address = tortalk_settings::LinkAddress::new(&[2, 0, 0, 0, 0, 1]).unwrap();
         attached.gateway = Gateway::At(address);
     }
     let networks = Networks::new(true, &[]);
-    networks.see(Some(vec![wlan0]), Some([(3, attached)].into()));
+    networks.update(Some(vec![wlan0]), Some([(3, attached)].into()));
     networks
 }
 

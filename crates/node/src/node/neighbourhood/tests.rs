@@ -34,7 +34,7 @@ async fn instance(node: &Node) -> String {
 }
 
 /// Returns the instance id of the next beacon received at the other end of the veth pair.
-async fn heard(events: &mut mpsc::Receiver<DiscoveryEvent>) -> String {
+async fn next_beacon_instance(events: &mut mpsc::Receiver<DiscoveryEvent>) -> String {
     let hearing = async {
         loop {
             match events.recv().await.expect("somebody listens") {
@@ -67,7 +67,7 @@ fn nobody_knows_a_node_again_by_its_beacons_on_another_network() {
         let dir = TempDir::new().unwrap();
         let node = start(&dir).await;
         let at_home = instance(&node).await;
-        assert_eq!(heard(&mut events).await, at_home);
+        assert_eq!(next_beacon_instance(&mut events).await, at_home);
         namespace::ip(&["addr", "flush", "dev", "ta0"]);
         let leaving = async {
             while instance(&node).await == at_home {
@@ -78,7 +78,7 @@ fn nobody_knows_a_node_again_by_its_beacons_on_another_network() {
         while events.try_recv().is_ok() {}
         namespace::ip(&["addr", "add", "10.78.0.1/24", "dev", "ta0"]);
         namespace::ip(&["-6", "addr", "add", "fe80::7801/64", "dev", "ta0", "nodad"]);
-        let elsewhere = heard(&mut events).await;
+        let elsewhere = next_beacon_instance(&mut events).await;
         assert_ne!(elsewhere, at_home);
         assert_eq!(elsewhere, instance(&node).await);
         node.stop().await.unwrap();

@@ -7,13 +7,13 @@ use tokio_stream::StreamExt as _;
 use tonic::Code;
 
 use super::super::peer::Peer;
-use super::super::places::Places;
+use super::super::slots::StreamSlots;
 use super::*;
 use crate::env::Clock;
 use crate::rules::origin::Origin;
 
-fn both() -> (Sender<u8>, Outbox<u8>, Places) {
-    let places = Places::new(1);
+fn both() -> (Sender<u8>, Outbox<u8>, StreamSlots) {
+    let places = StreamSlots::new(1);
     let place = places.take(Origin::Shared).expect("one is free");
     let peer = Peer::new(Origin::Shared, &Clock::system());
     let (sender, outbox) = outbox((place, peer.call()));
@@ -22,7 +22,7 @@ fn both() -> (Sender<u8>, Outbox<u8>, Places) {
 
 // req: RLY-63
 #[tokio::test(start_paused = true)]
-async fn a_client_that_takes_nothing_for_a_minute_is_let_go_with_what_waits() {
+async fn a_client_that_stalls_for_a_minute_is_dropped_with_its_queue() {
     let (sender, mut outbox, _places) = both();
     let room = Arc::new(Semaphore::new(WAITING_MAX + 1));
     let started = Instant::now();
@@ -55,7 +55,7 @@ async fn messages_come_before_the_status_and_a_good_end_has_none() {
 }
 
 #[tokio::test]
-async fn a_place_is_free_when_the_client_has_let_go() {
+async fn a_slot_is_freed_when_the_client_drops_the_stream() {
     let (sender, outbox, places) = both();
     drop(sender);
     assert!(places.take(Origin::Shared).is_none(), "what was sent may still wait");

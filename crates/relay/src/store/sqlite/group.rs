@@ -2,18 +2,18 @@
 
 use rusqlite::{Transaction, params};
 use tortalk_model::{Envelope, EnvelopeId, MailboxKey, PurgeHash, UnixMillis};
-use tortalk_sqlite::StoreFault;
+use tortalk_sqlite::SqliteError;
 
 use super::disk::Disk;
 use super::values::{PURGED, array, card, class, class_number, number, prefix, signed};
-use super::{all, one, run, time, totals};
+use super::{execute, query_all, query_one, time, totals};
 use crate::rules::quota::{Class, DepositKey, Held, Mailbox};
 use crate::store::{Group, MailboxId, Room, Row, StoreError, StoredCard, Sums, Totals};
 
 /// One-based offset of the purge hash in an envelope's bytes.
 const PURGE_HASH_AT: i64 = 52;
 /// File size allowed beyond the total quota, for drops, tombstones and partly filled pages.
-const FILE_BYTES_MORE: u64 = 64 * 1024 * 1024;
+const FILE_OVERHEAD_BYTES: u64 = 64 * 1024 * 1024;
 
 pub(super) struct SqliteGroup<'c> {
     transaction: Transaction<'c>,
@@ -28,11 +28,13 @@ impl<'c> SqliteGroup<'c> {
     }
 
     /// Allocates a content row id that has never been used.
-    fn take_row(&mut self) -> Result<i64, StoreError> {
+    fn allocate_row(&mut self) -> Result<i64, StoreError> {
         let row = match self.next_row {
             Some(row) => row,
-            None => one(&self.transaction, "SELECT next_row FROM relay", [], |row| row.get(0))?
-                .ok_or(StoreFault::Damaged)?,
+            None => {
+                query_one(&self.transaction, "SELECT next_row FROM relay", [], |row| row.get(0))?
+                    .ok_or(SqliteError::Damaged)?
+            }
         };
         self.next_row = Some(row + 1);
         Ok(row)
@@ -41,7 +43,7 @@ impl<'c> SqliteGroup<'c> {
     /// Deletes the content of a mailbox's envelopes from `after` (exclusive) to `up_to`
     /// (inclusive).
     fn delete_content(&self, id: i64, after: i64, up_to: i64) -> Result<usize, StoreError> {
-        run(
+        execute(
             &self.transaction,
             "DELETE FROM content WHERE row IN (
                  SELECT row FROM envelope
@@ -53,7 +55,7 @@ impl<'c> SqliteGroup<'c> {
 
 impl Group for SqliteGroup<'_> {
     fn find(&mut self, key: &MailboxKey) -> Result<Option<(MailboxId, Mailbox)>, StoreError> {
-        one(
+        query_one(
             &self.transaction,
             "SELECT registered_until, deposit_key, next_seq, cursor, stamped_count,
                  stamped_bytes, stranger_count, stranger_bytes, purged, first_day, id
@@ -64,7 +66,7 @@ impl Group for SqliteGroup<'_> {
     }
 
     fn load(&mut self, id: MailboxId) -> Result<Mailbox, StoreError> {
-        let row = one(
+        let row = query_one(
             &self.transaction,
             "SELECT registered_until, deposit_key, next_seq, cursor, stamped_count,
                  stamped_bytes, stranger_count, stranger_bytes, purged, first_day
@@ -72,11 +74,11 @@ impl Group for SqliteGroup<'_> {
             [id.0],
             mailbox,
         )?;
-        Ok(row.ok_or(StoreFault::Damaged)?)
+        Ok(row.ok_or(SqliteError::Damaged)?)
     }
 
     fn create(&mut self, key: &MailboxKey, mailbox: &Mailbox) -> Result<MailboxId, StoreError> {
-        run(
+        execute(
             &self.transaction,
             "INSERT INTO mailbox (key, registered_until, next_seq, cursor, swept, stamped_count,
                  stamped_bytes, stranger_count, stranger_bytes, purged)
@@ -89,7 +91,7 @@ impl Group for SqliteGroup<'_> {
     }
 
     fn save(&mut self, id: MailboxId, mailbox: &Mailbox) -> Result<(), StoreError> {
-        run(
+        execute(
             &self.transaction,
             "UPDATE mailbox SET registered_until = ?2, deposit_key = ?3, next_seq = ?4,
                  cursor = ?5, stamped_count = ?6, stamped_bytes = ?7, stranger_count = ?8,
@@ -119,7 +121,7 @@ impl Group for SqliteGroup<'_> {
             "DELETE FROM card WHERE mailbox = ?1",
             "DELETE FROM mailbox WHERE id = ?1",
         ] {
-            run(&self.transaction, sql, [id.0])?;
+            execute(&self.transaction, sql, [id.0])?;
         }
         Ok(())
     }
@@ -129,7 +131,7 @@ impl Group for SqliteGroup<'_> {
     }
 
     fn save_totals(&mut self, totals: &Totals) -> Result<(), StoreError> {
-        run(
+        execute(
             &self.transaction,
             "UPDATE relay SET bytes = ?1, mailboxes = ?2, first_seq = ?3",
             [signed(totals.bytes), signed(totals.mailboxes), signed(totals.first_seq)],
@@ -138,11 +140,11 @@ impl Group for SqliteGroup<'_> {
     }
 
     fn room(&mut self, total: u64) -> Result<Room, StoreError> {
-        let ask = |pragma| one(&self.transaction, pragma, [], |row| number(row, 0));
+        let ask = |pragma| query_one(&self.transaction, pragma, [], |row| number(row, 0));
         let page = ask("PRAGMA page_size")?.unwrap_or(0);
         let free = ask("PRAGMA freelist_count")?.unwrap_or(0).saturating_mul(page);
         let file = ask("PRAGMA page_count")?.unwrap_or(0).saturating_mul(page);
-        let allowed = total.saturating_add(FILE_BYTES_MORE);
+        let allowed = total.saturating_add(FILE_OVERHEAD_BYTES);
         Ok(Room {
             allowed: allowed.saturating_sub(file.saturating_sub(free)),
             on_disk: self.disk.above_reserve(free),
@@ -150,7 +152,7 @@ impl Group for SqliteGroup<'_> {
     }
 
     fn knows(&mut self, id: &EnvelopeId, purge: &PurgeHash) -> Result<bool, StoreError> {
-        let found = one(
+        let found = query_one(
             &self.transaction,
             "SELECT 1 FROM envelope WHERE purge = ?1 AND tag = ?2 AND id = ?3",
             params![prefix(purge.as_bytes()), prefix(id.as_bytes()), &id.as_bytes()[..]],
@@ -167,14 +169,14 @@ impl Group for SqliteGroup<'_> {
         cost: u64,
         envelope: &Envelope,
     ) -> Result<(), StoreError> {
-        let row = self.take_row()?;
-        run(
+        let row = self.allocate_row()?;
+        execute(
             &self.transaction,
             "INSERT INTO content (row, bytes) VALUES (?1, ?2)",
             params![row, envelope.as_bytes()],
         )?;
         let (id, header) = (envelope.id(), envelope.header());
-        run(
+        execute(
             &self.transaction,
             "INSERT INTO envelope (mailbox, seq, row, class, cost, expires_at, purge, tag, id)
              VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9)",
@@ -194,7 +196,7 @@ impl Group for SqliteGroup<'_> {
     }
 
     fn sums(&mut self, mailbox: MailboxId, after: u64, up_to: u64) -> Result<Sums, StoreError> {
-        let rows = all(
+        let rows = query_all(
             &self.transaction,
             "SELECT class, count(*), sum(cost) FROM envelope
              WHERE mailbox = ?1 AND seq > ?2 AND seq <= ?3 GROUP BY class",
@@ -217,7 +219,7 @@ impl Group for SqliteGroup<'_> {
 
     fn with_purge_hash(&mut self, hash: &PurgeHash, limit: usize) -> Result<Vec<Row>, StoreError> {
         let limit = i64::try_from(limit).unwrap_or(i64::MAX);
-        all(
+        query_all(
             &self.transaction,
             "SELECT envelope.mailbox, envelope.seq, envelope.class, envelope.cost
              FROM envelope JOIN content ON content.row = envelope.row
@@ -231,7 +233,7 @@ impl Group for SqliteGroup<'_> {
 
     fn forget_content(&mut self, mailbox: MailboxId, seq: u64) -> Result<(), StoreError> {
         self.delete_content(mailbox.0, signed(seq) - 1, signed(seq))?;
-        run(
+        execute(
             &self.transaction,
             "UPDATE envelope SET class = ?3 WHERE mailbox = ?1 AND seq = ?2",
             [mailbox.0, signed(seq), PURGED],
@@ -241,7 +243,7 @@ impl Group for SqliteGroup<'_> {
 
     fn forget(&mut self, mailbox: MailboxId, seq: u64) -> Result<(), StoreError> {
         self.delete_content(mailbox.0, signed(seq) - 1, signed(seq))?;
-        run(
+        execute(
             &self.transaction,
             "DELETE FROM envelope WHERE mailbox = ?1 AND seq = ?2",
             [mailbox.0, signed(seq)],
@@ -252,7 +254,7 @@ impl Group for SqliteGroup<'_> {
     fn sweep_acknowledged(&mut self, remembered: u64, limit: usize) -> Result<usize, StoreError> {
         let mut done = 0;
         while done < limit {
-            let next = one(
+            let next = query_one(
                 &self.transaction,
                 "SELECT id, swept, cursor FROM mailbox WHERE swept < cursor LIMIT 1",
                 [],
@@ -262,12 +264,12 @@ impl Group for SqliteGroup<'_> {
             let left = i64::try_from(limit - done).unwrap_or(i64::MAX);
             let up_to = cursor.min(swept.saturating_add(left));
             self.delete_content(id, swept, up_to)?;
-            run(
+            execute(
                 &self.transaction,
                 "DELETE FROM envelope WHERE mailbox = ?1 AND seq <= ?2",
                 [id, up_to.saturating_sub(signed(remembered))],
             )?;
-            run(&self.transaction, "UPDATE mailbox SET swept = ?2 WHERE id = ?1", [id, up_to])?;
+            execute(&self.transaction, "UPDATE mailbox SET swept = ?2 WHERE id = ?1", [id, up_to])?;
             done += usize::try_from(up_to - swept).unwrap_or(usize::MAX).max(1);
         }
         Ok(done)
@@ -275,7 +277,7 @@ impl Group for SqliteGroup<'_> {
 
     fn take_expired(&mut self, before: UnixMillis, limit: usize) -> Result<Vec<Row>, StoreError> {
         let limit = i64::try_from(limit).unwrap_or(i64::MAX);
-        let rows = all(
+        let rows = query_all(
             &self.transaction,
             "SELECT mailbox, seq, class, cost FROM envelope WHERE expires_at < ?1
              ORDER BY expires_at LIMIT ?2",
@@ -290,7 +292,7 @@ impl Group for SqliteGroup<'_> {
 
     fn lapsed(&mut self, now: UnixMillis, limit: usize) -> Result<Vec<MailboxId>, StoreError> {
         let limit = i64::try_from(limit).unwrap_or(i64::MAX);
-        all(
+        query_all(
             &self.transaction,
             "SELECT id FROM mailbox
              WHERE stamped_count = 0 AND stranger_count = 0 AND registered_until <= ?1
@@ -301,7 +303,7 @@ impl Group for SqliteGroup<'_> {
     }
 
     fn card(&mut self, mailbox: MailboxId) -> Result<Option<StoredCard>, StoreError> {
-        one(
+        query_one(
             &self.transaction,
             "SELECT seq, blob, signature, put_at FROM card WHERE mailbox = ?1",
             [mailbox.0],
@@ -310,7 +312,7 @@ impl Group for SqliteGroup<'_> {
     }
 
     fn put_card(&mut self, mailbox: MailboxId, stored: &StoredCard) -> Result<(), StoreError> {
-        run(
+        execute(
             &self.transaction,
             "INSERT OR REPLACE INTO card (mailbox, seq, blob, signature, put_at)
              VALUES (?1, ?2, ?3, ?4, ?5)",
@@ -327,7 +329,7 @@ impl Group for SqliteGroup<'_> {
 
     fn sweep_cards(&mut self, before: UnixMillis, limit: usize) -> Result<usize, StoreError> {
         let limit = i64::try_from(limit).unwrap_or(i64::MAX);
-        run(
+        execute(
             &self.transaction,
             "DELETE FROM card WHERE mailbox IN (
                  SELECT mailbox FROM card WHERE put_at < ?1 LIMIT ?2)",
@@ -337,10 +339,10 @@ impl Group for SqliteGroup<'_> {
 
     fn commit(self: Box<Self>) -> Result<(), StoreError> {
         if let Some(next) = self.next_row {
-            run(&self.transaction, "UPDATE relay SET next_row = ?1", [next])?;
+            execute(&self.transaction, "UPDATE relay SET next_row = ?1", [next])?;
         }
         // If this fails, dropping the transaction rolls it back.
-        run(&self.transaction, "COMMIT", []).map(drop)
+        execute(&self.transaction, "COMMIT", []).map(drop)
     }
 }
 

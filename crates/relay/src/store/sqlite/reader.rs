@@ -3,10 +3,10 @@
 use rusqlite::{Connection, params};
 use tortalk_model::{Epoch, MailboxKey};
 use tortalk_rpc::EnvelopeBytes;
-use tortalk_sqlite::StoreFault;
+use tortalk_sqlite::SqliteError;
 
-use super::values::{array, card, number, signed, wrong};
-use super::{one, totals};
+use super::values::{array, card, conversion_error, number, signed};
+use super::{query_one, totals};
 use crate::store::{Queued, Reader, StoreError, StoredCard, Totals};
 
 /// Reads the database. Each call sees the data committed when it starts.
@@ -23,8 +23,9 @@ impl SqliteReader {
 
 impl Reader for SqliteReader {
     fn epoch(&mut self) -> Result<Epoch, StoreError> {
-        let epoch = one(&self.connection, "SELECT epoch FROM relay", [], |row| array(row, 0))?;
-        Ok(Epoch::from_bytes(epoch.ok_or(StoreFault::Damaged)?))
+        let epoch =
+            query_one(&self.connection, "SELECT epoch FROM relay", [], |row| array(row, 0))?;
+        Ok(Epoch::from_bytes(epoch.ok_or(SqliteError::Damaged)?))
     }
 
     fn queued(
@@ -55,17 +56,18 @@ impl Reader for SqliteReader {
                     break;
                 }
                 left -= envelope.len();
-                let envelope = EnvelopeBytes::try_from(envelope).map_err(|e| wrong(1, e))?;
+                let envelope =
+                    EnvelopeBytes::try_from(envelope).map_err(|e| conversion_error(1, e))?;
                 found.push(Queued { seq: number(row, 0)?, envelope });
             }
             Ok(())
         };
-        read().map_err(StoreFault::from)?;
+        read().map_err(SqliteError::from)?;
         Ok(found)
     }
 
     fn card(&mut self, mailbox: &MailboxKey) -> Result<Option<StoredCard>, StoreError> {
-        one(
+        query_one(
             &self.connection,
             "SELECT card.seq, card.blob, card.signature, card.put_at
              FROM mailbox JOIN card ON card.mailbox = mailbox.id
@@ -81,6 +83,6 @@ impl Reader for SqliteReader {
 
     fn waiting(&mut self) -> Result<u64, StoreError> {
         let sql = "SELECT coalesce(sum(stamped_count + stranger_count), 0) FROM mailbox";
-        Ok(one(&self.connection, sql, [], |row| number(row, 0))?.unwrap_or(0))
+        Ok(query_one(&self.connection, sql, [], |row| number(row, 0))?.unwrap_or(0))
     }
 }

@@ -17,7 +17,7 @@ pub(super) fn number(row: &Row<'_>, column: usize) -> rusqlite::Result<u64> {
 /// Reads a fixed-length byte array.
 pub(super) fn array<const N: usize>(row: &Row<'_>, column: usize) -> rusqlite::Result<[u8; N]> {
     let bytes = row.get_ref(column)?.as_blob()?;
-    bytes.try_into().map_err(|error| wrong(column, error))
+    bytes.try_into().map_err(|error| conversion_error(column, error))
 }
 
 /// Converts a sequence number or cost to its column value.
@@ -51,13 +51,16 @@ pub(super) fn prefix(hash: &[u8; 32]) -> i64 {
 /// Decodes a card from `seq, blob, signature, put_at`.
 pub(super) fn card(row: &Row<'_>) -> rusqlite::Result<StoredCard> {
     let blob: Vec<u8> = row.get(1)?;
-    let blob = CardBlob::try_from(blob).map_err(|error| wrong(1, error))?;
+    let blob = CardBlob::try_from(blob).map_err(|error| conversion_error(1, error))?;
     // An owner may use all 64 bits, so they are reinterpreted unchanged.
     let seq = row.get::<_, i64>(0)?.cast_unsigned();
     let card = CardDrop { seq, blob, signature: array(row, 2)? };
     Ok(StoredCard { card, put_at: UnixMillis(number(row, 3)?) })
 }
 
-pub(super) fn wrong(column: usize, error: impl std::error::Error + Send + Sync + 'static) -> Error {
+pub(super) fn conversion_error(
+    column: usize,
+    error: impl std::error::Error + Send + Sync + 'static,
+) -> Error {
     Error::FromSqlConversionFailure(column, Type::Blob, Box::new(error))
 }

@@ -8,7 +8,7 @@ use tortalk_tor::PortAddress;
 
 /// Accepts connections and forwards them with a PROXY header. The circuit id is the last byte of
 /// the source address.
-pub(crate) async fn hand_over(to: PortAddress) -> SocketAddr {
+pub(crate) async fn spawn_proxy(to: PortAddress) -> SocketAddr {
     let listener = TcpListener::bind("127.0.0.1:0").await.expect("a port");
     let address = listener.local_addr().expect("bound");
     tokio::spawn(async move {
@@ -18,7 +18,7 @@ pub(crate) async fn hand_over(to: PortAddress) -> SocketAddr {
             tokio::spawn(async move {
                 let _nodelay = client.set_nodelay(true);
                 // Either side may have disconnected.
-                let _gone = relay.write_all(line(from.octets()[3].into()).as_bytes()).await;
+                let _gone = relay.write_all(proxy_header(from.octets()[3].into()).as_bytes()).await;
                 let _gone = copy_bidirectional(&mut client, &mut relay).await;
             });
         }
@@ -33,7 +33,7 @@ pub(crate) async fn connect(to: &PortAddress) -> UnixStream {
 }
 
 /// Returns the PROXY header in Tor's format.
-pub(crate) fn line(circuit: u32) -> String {
+pub(crate) fn proxy_header(circuit: u32) -> String {
     let (high, low) = (circuit >> 16, circuit & 0xffff);
     format!("PROXY TCP6 fc00:dead:beef:4dad::{high:x}:{low:x} ::1 {low} 8443\r\n")
 }

@@ -14,7 +14,7 @@ use tortalk_rpc::{
     PullProof, PullStep, StampBytes, SyncAnswer, v1,
 };
 
-use super::{Client, Owner, PATIENCE, TestRelay};
+use super::{Client, Owner, TEST_TIMEOUT, TestRelay};
 
 /// An open deposit stream.
 pub(crate) struct SyncStream {
@@ -58,7 +58,7 @@ impl SyncStream {
     /// Returns the next response, after verifying its receipt.
     pub(crate) async fn answer(&mut self) -> Result<Option<SyncAnswer>, tonic::Status> {
         let message =
-            timeout(PATIENCE, self.answers.message()).await.expect("an answer in time")?;
+            timeout(TEST_TIMEOUT, self.answers.message()).await.expect("an answer in time")?;
         let Some(message) = message else { return Ok(None) };
         let answer = SyncAnswer::try_from(message).expect("a well-formed answer");
         if let Some(receipt) = &answer.receipt {
@@ -74,11 +74,11 @@ impl SyncStream {
     }
 
     /// Reads responses until `count` envelopes have an outcome.
-    pub(crate) async fn outcomes(&mut self, count: usize) -> Vec<(EnvelopeId, Said)> {
+    pub(crate) async fn outcomes(&mut self, count: usize) -> Vec<(EnvelopeId, DepositReply)> {
         let mut said = Vec::new();
         while said.len() < count {
             let answer = self.answer().await.expect("no error").expect("not the end");
-            said.extend(said_in(&answer));
+            said.extend(replies_in(&answer));
         }
         assert_eq!(said.len(), count);
         said
@@ -103,17 +103,17 @@ impl SyncStream {
 
 /// The relay's response to one deposited envelope.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Said {
+pub(crate) enum DepositReply {
     Stored,
     Duplicate,
     Refused(DepositRefusal),
 }
 
-pub(crate) fn said_in(answer: &SyncAnswer) -> Vec<(EnvelopeId, Said)> {
+pub(crate) fn replies_in(answer: &SyncAnswer) -> Vec<(EnvelopeId, DepositReply)> {
     let receipt = answer.receipt.iter();
-    let stored = receipt.clone().flat_map(|r| &r.stored).map(|id| (*id, Said::Stored));
-    let duplicates = receipt.flat_map(|r| &r.duplicates).map(|id| (*id, Said::Duplicate));
-    let refused = answer.refusals.iter().map(|r| (r.id, Said::Refused(r.reason)));
+    let stored = receipt.clone().flat_map(|r| &r.stored).map(|id| (*id, DepositReply::Stored));
+    let duplicates = receipt.flat_map(|r| &r.duplicates).map(|id| (*id, DepositReply::Duplicate));
+    let refused = answer.refusals.iter().map(|r| (r.id, DepositReply::Refused(r.reason)));
     stored.chain(duplicates).chain(refused).collect()
 }
 
@@ -121,7 +121,7 @@ pub(crate) fn said_in(answer: &SyncAnswer) -> Vec<(EnvelopeId, Said)> {
 pub(crate) async fn deposit(
     test: &TestRelay,
     items: &[(Envelope, Vec<u8>)],
-) -> Vec<(EnvelopeId, Said)> {
+) -> Vec<(EnvelopeId, DepositReply)> {
     let mut client = test.client().await;
     let mut stream = SyncStream::open(&mut client, test.key).await;
     let mut said = Vec::new();
@@ -183,7 +183,7 @@ impl PullStream {
     /// Returns the next message.
     pub(crate) async fn next(&mut self) -> Result<PullAnswer, tonic::Status> {
         let message =
-            timeout(PATIENCE, self.answers.message()).await.expect("a message in time")?;
+            timeout(TEST_TIMEOUT, self.answers.message()).await.expect("a message in time")?;
         let message = message.ok_or_else(|| tonic::Status::ok("the end"))?;
         Ok(PullAnswer::try_from(message).expect("a well-formed message"))
     }

@@ -19,7 +19,8 @@ fn destination() -> Destination {
 /// Runs a handshake with a proxy that sends `script` and closes. Returns the outcome, the bytes
 /// sent to the proxy, and the part of `script` that was not read.
 fn run(mut script: &[u8]) -> (Outcome, Vec<u8>, &[u8]) {
-    let (handshake, credentials, to) = (Handshake::default(), Credentials::draw(), destination());
+    let (handshake, credentials, to) =
+        (Handshake::default(), Credentials::generate(), destination());
     let mut sent = Vec::new();
     let stream = tokio::io::join(&mut script, &mut sent);
     let polled = Box::pin(handshake.run(stream, &credentials, Command::Connect, &to))
@@ -75,7 +76,7 @@ fn of_a_failure_only_the_code_counts() {
 }
 
 #[test]
-fn what_is_no_reply_is_refused() {
+fn a_malformed_reply_is_rejected() {
     for bytes in [&b"HTTP/1.1 400"[..], &[4, 0], &[5, 0, 0, 0], &[5, 0, 0, 2, 1, 1, 1, 1, 1]] {
         let malformed = RequestError::Broken(io::ErrorKind::InvalidData);
         assert_eq!(outcome_of_reply(bytes), Err(malformed), "{bytes:?}");
@@ -97,7 +98,7 @@ fn a_proxy_that_selects_another_method_is_sent_nothing_but_the_greeting() {
 fn a_proxy_that_rejects_the_credentials_is_sent_no_name() {
     let (outcome, sent, _) = run(&[5, 2, 1, 1, 5, 0, 0, 1, 0, 0, 0, 0, 0, 0]);
     assert_eq!(outcome, Err(RequestError::OtherMethod));
-    assert!(!tortalk_testkit::holds(&sent, HOST.as_bytes()));
+    assert!(!tortalk_testkit::contains_bytes(&sent, HOST.as_bytes()));
 }
 
 // req: TOR-03, TOR-16
@@ -105,7 +106,7 @@ fn a_proxy_that_rejects_the_credentials_is_sent_no_name() {
 async fn each_command_is_sent_with_credentials_even_one_byte_at_a_time() {
     for (command, byte) in [(Command::Connect, 1), (Command::Resolve, 0xf0)] {
         let (client, mut proxy) = tokio::io::duplex(1);
-        let (handshake, credentials) = (Handshake::default(), Credentials::draw());
+        let (handshake, credentials) = (Handshake::default(), Credentials::generate());
         let to = Destination { host: "192.0.2.7".to_owned(), port: 443 };
         let login = [&[1, 7][..], b"tortalk", &[32], credentials.password.as_bytes()].concat();
         let request = [&[5, byte, 0, 3, 9][..], b"192.0.2.7", &[1, 187]].concat();

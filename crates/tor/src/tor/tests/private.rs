@@ -5,7 +5,7 @@ use std::net::TcpListener;
 use std::process::{Child, Command, Stdio};
 
 use super::*;
-use crate::private::Private;
+use crate::private::PrivateTor;
 use crate::private::bridges::Bridges;
 use crate::private::folder::Folder;
 use crate::state::Missing;
@@ -22,7 +22,7 @@ fn mode(path: &Path) -> u32 {
 #[ignore = "slow: a Tor network"]
 async fn it_works_behind_ports_that_nobody_else_can_open() {
     let Some(network) = TorNetwork::shared() else { return };
-    let place = Place::new(network);
+    let place = TorDir::new(network);
     fs::set_permissions(place.folder(), fs::Permissions::from_mode(0o755)).expect("it is ours");
     let tor = place.start();
     until_working(&tor).await;
@@ -40,7 +40,7 @@ async fn it_works_behind_ports_that_nobody_else_can_open() {
     tor.stop().await;
     assert!(!pid.is_there());
     assert_eq!(*tor.state().borrow(), State::Off);
-    let refused = tor.connect(&tcp(network.echo()), &Credentials::draw()).await;
+    let refused = tor.connect(&tcp(network.echo()), &Credentials::generate()).await;
     assert_eq!(refused.expect_err("Tor is gone"), ConnectError::NoTor);
 }
 
@@ -49,14 +49,16 @@ async fn it_works_behind_ports_that_nobody_else_can_open() {
 #[ignore = "slow: a Tor network"]
 async fn a_folder_too_deep_for_sockets_gets_a_short_one() {
     let Some(network) = TorNetwork::shared() else { return };
-    let place = Place::new(network);
+    let place = TorDir::new(network);
     let deep = place.folder().join("deep".repeat(30));
     fs::create_dir(&deep).expect("the folder above is there");
     fs::write(deep.join("torrc.more"), network.torrc()).expect("the folder is there");
     let options = Options { folder: deep.clone(), ..Options::default() };
-    let tor = Tor::start_with(options, system(), Times::USUAL);
+    let tor = Tor::start_with(options, system(), Timeouts::DEFAULT);
     reaches_echo(&tor, network).await;
-    let Way::Here { socks: PortAddress::Unix(socks), .. } = tor.0.way.borrow().clone() else {
+    let TorEndpoints::Available { socks: PortAddress::Unix(socks), .. } =
+        tor.0.endpoints.borrow().clone()
+    else {
         panic!("it has a socket");
     };
     let short = socks.parent().expect("it is in a folder").to_owned();
@@ -71,7 +73,7 @@ async fn a_folder_too_deep_for_sockets_gets_a_short_one() {
 #[ignore = "slow: a Tor network"]
 async fn two_never_start_tor_in_one_folder() {
     let Some(network) = TorNetwork::shared() else { return };
-    let place = Place::new(network);
+    let place = TorDir::new(network);
     let first = place.start();
     until_working(&first).await;
     let pid = place.pid().await;
@@ -88,16 +90,16 @@ async fn two_never_start_tor_in_one_folder() {
 // req: TOR-30
 #[tokio::test]
 #[ignore = "slow: a Tor network"]
-async fn what_an_earlier_tor_left_is_not_taken_for_this_one() {
+async fn stale_files_of_an_earlier_tor_are_ignored() {
     let Some(network) = TorNetwork::shared() else { return };
-    let place = Place::new(network);
+    let place = TorDir::new(network);
     let stranger = TcpListener::bind("127.0.0.1:0").expect("a free port");
     stranger.set_nonblocking(true).expect("it is ours");
     let port = format!("PORT={}\n", stranger.local_addr().expect("it is bound"));
     fs::write(place.folder().join("control-port"), port).expect("the folder is there");
     fs::create_dir(place.folder().join("data")).expect("the folder is there");
     fs::write(place.folder().join("data/control_auth_cookie"), [7; 32]).expect("as above");
-    let tor = place.start_with(System { ports: Ports::Loopback, ..system() }, Times::USUAL);
+    let tor = place.start_with(System { ports: Ports::Loopback, ..system() }, Timeouts::DEFAULT);
     until_working(&tor).await;
     assert!(stranger.accept().is_err(), "somebody else was taken for Tor");
 }
@@ -108,19 +110,22 @@ async fn what_an_earlier_tor_left_is_not_taken_for_this_one() {
 #[ignore = "slow: a Tor network"]
 async fn a_port_that_moves_is_found_again() {
     let Some(network) = TorNetwork::shared() else { return };
-    let place = Place::new(network);
-    let tor = place.start_with(System { ports: Ports::Loopback, ..system() }, Times::USUAL);
+    let place = TorDir::new(network);
+    let tor = place.start_with(System { ports: Ports::Loopback, ..system() }, Timeouts::DEFAULT);
     reaches_echo(&tor, network).await;
-    let Way::Here { socks: before, control: Some(control) } = tor.0.way.borrow().clone() else {
+    let TorEndpoints::Available { socks: before, control: Some(control) } =
+        tor.0.endpoints.borrow().clone()
+    else {
         panic!("it has ports");
     };
     // Occupy the old port, so that Tor picks another.
-    control.ask("SETCONF DisableNetwork=1".to_owned()).await.expect("a private Tor does so");
+    control.command("SETCONF DisableNetwork=1".to_owned()).await.expect("a private Tor does so");
     let PortAddress::Tcp(address) = &before else { panic!("on loopback") };
     let _taken = TcpListener::bind(address).expect("Tor has left it");
-    control.ask("SETCONF DisableNetwork=0".to_owned()).await.expect("a private Tor does so");
-    let mut way = tor.0.way.clone();
-    let moved = way.wait_for(|way| matches!(way, Way::Here { socks, .. } if *socks != before));
+    control.command("SETCONF DisableNetwork=0".to_owned()).await.expect("a private Tor does so");
+    let mut way = tor.0.endpoints.clone();
+    let moved = way
+        .wait_for(|way| matches!(way, TorEndpoints::Available { socks, .. } if *socks != before));
     drop(time::timeout(LONG, moved).await.expect("it is asked again").expect("it lives"));
     reaches_echo(&tor, network).await;
 }
@@ -130,7 +135,7 @@ async fn a_port_that_moves_is_found_again() {
 #[ignore = "slow: a Tor network"]
 async fn it_ends_with_the_last_handle() {
     let Some(network) = TorNetwork::shared() else { return };
-    let place = Place::new(network);
+    let place = TorDir::new(network);
     let tor = place.start();
     until_working(&tor).await;
     let pid = place.pid().await;
@@ -148,13 +153,13 @@ async fn victim() {
     let is_early = folder.join("early").exists();
     let _tor = if is_early {
         let programs = Programs::of_system();
-        let folder = Folder::take(&folder, Ports::Unix).expect("nobody else has it");
+        let folder = Folder::acquire(&folder, Ports::Unix).expect("nobody else has it");
         let program = programs.tor().expect("the network has one");
-        let started = Private::start(&program, folder, &mut Bridges::default(), None);
+        let started = PrivateTor::start(&program, folder, &mut Bridges::default(), None);
         (Some(started.expect("it starts")), None)
     } else {
         let options = Options { folder, ..Options::default() };
-        let times = Times { answer: Duration::from_secs(2), ..Times::USUAL };
+        let times = Timeouts { reply: Duration::from_secs(2), ..Timeouts::DEFAULT };
         let tor = Tor::start_with(options, system(), times);
         until_working(&tor).await;
         (None, Some(tor))
@@ -163,7 +168,7 @@ async fn victim() {
     std::future::pending::<()>().await;
 }
 
-fn victim_of(place: &Place) -> Child {
+fn victim_of(place: &TorDir) -> Child {
     let program = std::env::current_exe().expect("tests are a program");
     let name = concat!(module_path!(), "::victim").split_once("::").expect("with its crate").1;
     let mut child = Command::new(program)
@@ -183,7 +188,7 @@ fn victim_of(place: &Place) -> Child {
 #[ignore = "slow: a Tor network"]
 async fn it_ends_when_this_program_is_killed() {
     let Some(network) = TorNetwork::shared() else { return };
-    let place = Place::new(network);
+    let place = TorDir::new(network);
     let mut child = victim_of(&place);
     let pid = place.pid().await;
     child.kill().expect("it is ours");
@@ -197,7 +202,7 @@ async fn it_ends_when_this_program_is_killed() {
 #[ignore = "slow: a Tor network"]
 async fn it_ends_when_this_program_is_killed_at_its_start() {
     let Some(network) = TorNetwork::shared() else { return };
-    let place = Place::new(network);
+    let place = TorDir::new(network);
     fs::write(place.folder().join("early"), "").expect("the folder is there");
     let mut child = victim_of(&place);
     eventually(LONG, "Tor listens", async || place.folder().join("control").exists()).await;
@@ -213,7 +218,7 @@ async fn it_ends_when_this_program_is_killed_at_its_start() {
 #[ignore = "slow: a Tor network"]
 async fn one_that_is_ending_is_waited_for() {
     let Some(network) = TorNetwork::shared() else { return };
-    let place = Place::new(network);
+    let place = TorDir::new(network);
     let tor = place.start();
     until_working(&tor).await;
     let pid = place.pid().await;
@@ -239,7 +244,7 @@ async fn one_that_is_ending_is_waited_for() {
 #[ignore = "slow: a Tor network"]
 async fn one_that_died_is_started_again() {
     let Some(network) = TorNetwork::shared() else { return };
-    let place = Place::new(network);
+    let place = TorDir::new(network);
     let tor = place.start();
     until_working(&tor).await;
     let pid = place.pid().await;
@@ -256,9 +261,9 @@ async fn one_that_died_is_started_again() {
 #[ignore = "slow: a Tor network"]
 async fn one_that_hangs_is_ended_and_started_again() {
     let Some(network) = TorNetwork::shared() else { return };
-    let place = Place::new(network);
+    let place = TorDir::new(network);
     // Long enough even for a busy host.
-    let times = Times { answer: Duration::from_secs(4), ..Times::USUAL };
+    let times = Timeouts { reply: Duration::from_secs(4), ..Timeouts::DEFAULT };
     let tor = place.start_with(system(), times);
     until_working(&tor).await;
     let pid = place.pid().await;
@@ -270,11 +275,11 @@ async fn one_that_hangs_is_ended_and_started_again() {
 
 // req: TOR-32
 #[tokio::test]
-async fn one_that_does_not_start_is_tried_after_longer_and_longer_waits() {
-    let place = Place::with("");
+async fn a_failing_start_is_retried_with_backoff() {
+    let place = TorDir::with("");
     let programs = script(&place.folder(), "date +%s%N >> starts; echo '[warn] no luck'; exit 1");
     let [first, longest] = [100, 400].map(Duration::from_millis);
-    let times = Times { again: [first, longest], ..Times::USUAL };
+    let times = Timeouts { backoff: [first, longest], ..Timeouts::DEFAULT };
     let tor = place.start_with(System { programs, ..system() }, times);
     let starts = || -> Vec<u64> {
         let text = fs::read_to_string(place.folder().join("starts")).unwrap_or_default();
@@ -288,7 +293,7 @@ async fn one_that_does_not_start_is_tried_after_longer_and_longer_waits() {
     let said = "no luck".to_owned();
     let why = State::Missing(Missing::DoesNotStart { said });
     until(&tor, |state| *state == why).await;
-    assert_eq!(Times::USUAL.again, [1, 60].map(Duration::from_secs));
+    assert_eq!(Timeouts::DEFAULT.backoff, [1, 60].map(Duration::from_secs));
 }
 
 /// Simulates a two-minute suspend: Tor and this process are stopped for longer than the reply
@@ -297,7 +302,7 @@ async fn one_that_does_not_start_is_tried_after_longer_and_longer_waits() {
 #[ignore = "slow: a Tor network"]
 async fn a_machine_that_slept_goes_on_with_the_same_tor() {
     let Some(network) = TorNetwork::shared() else { return };
-    let place = Place::new(network);
+    let place = TorDir::new(network);
     let mut child = victim_of(&place);
     let program = Pid(child.id().to_string());
     let pid = place.pid().await;

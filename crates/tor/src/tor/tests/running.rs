@@ -7,7 +7,7 @@ use tokio::net::TcpListener;
 
 use super::*;
 use crate::control::ControlError;
-use crate::state::{HeldUp, Missing};
+use crate::state::{Missing, StallReason};
 
 /// Returns a system with these ports and no `tor` binary.
 fn machine(socks: &[SocketAddr], control: &[SocketAddr]) -> System {
@@ -17,8 +17,8 @@ fn machine(socks: &[SocketAddr], control: &[SocketAddr]) -> System {
 }
 
 fn with(system: System) -> Tor {
-    let place = Place::with("");
-    Tor::start_with(place.options(), system, Times::USUAL)
+    let place = TorDir::with("");
+    Tor::start_with(place.options(), system, Timeouts::DEFAULT)
 }
 
 /// Starts a server that is not Tor.
@@ -41,14 +41,14 @@ async fn one_that_runs_is_used_where_none_can_be_started() {
     let other = stranger().await;
     let tor = with(machine(&[other, network.socks()], &[other, network.control()]));
     let socks = PortAddress::Tcp(network.socks());
-    let which = Which::Running { socks: socks.clone(), control: true };
+    let which = TorInstance::Running { socks: socks.clone(), control: true };
     until(&tor, |state| *state == State::Working { which: which.clone() }).await;
     reaches_echo(&tor, network).await;
     tor.stop().await;
     // We must not have stopped it.
     let again = with(machine(&[network.socks()], &[]));
     let has_control = |state: &State| match state {
-        State::Working { which: Which::Running { control, .. } } => Some(*control),
+        State::Working { which: TorInstance::Running { control, .. } } => Some(*control),
         _ => None,
     };
     until(&again, |state| matches!(state, State::Starting { .. })).await;
@@ -63,12 +63,12 @@ async fn one_that_runs_is_used_where_none_can_be_started() {
 // req: TOR-26
 #[tokio::test]
 #[ignore = "slow: a Tor network"]
-async fn one_that_nobody_knows_anything_of_is_said_to_be_so() {
+async fn a_tor_without_status_is_reported_as_unproved() {
     let Some(network) = TorNetwork::shared() else { return };
-    let place = Place::with("");
-    let times = Times { stalled: Duration::from_millis(50), ..Times::USUAL };
+    let place = TorDir::with("");
+    let times = Timeouts { stalled: Duration::from_millis(50), ..Timeouts::DEFAULT };
     let tor = Tor::start_with(place.options(), machine(&[network.socks()], &[]), times);
-    let unproved = HeldUp::Unproved { socks: PortAddress::Tcp(network.socks()) };
+    let unproved = StallReason::Unproved { socks: PortAddress::Tcp(network.socks()) };
     let unproved = State::Starting { percent: 0, held_up: Some(unproved) };
     until(&tor, |state| *state == unproved).await;
     reaches_echo(&tor, network).await;
@@ -91,7 +91,7 @@ async fn filter(network: &'static TorNetwork) -> SocketAddr {
                     }
                     "AUTHENTICATE" => "250 OK".to_owned(),
                     "GETINFO status/circuit-established" => {
-                        format!("250-{}\r\n250 OK", network.speak().ask(&line)[0])
+                        format!("250-{}\r\n250 OK", network.open_control().command(&line)[0])
                     }
                     _ => "510 Command filtered".to_owned(),
                 };
@@ -107,15 +107,15 @@ async fn filter(network: &'static TorNetwork) -> SocketAddr {
 async fn a_filter_before_the_control_port_is_lived_with() {
     let Some(network) = TorNetwork::shared() else { return };
     let control = filter(network).await;
-    let place = Place::with("");
+    let place = TorDir::with("");
     // The filter does not reveal its SOCKS port, so the control port must be configured.
     for (named, has_control) in [(Some(PortAddress::Tcp(control)), true), (None, false)] {
         let options = Options { control: named, ..place.options() };
         let machine = machine(&[network.socks()], &[control]);
-        let tor = Tor::start_with(options, machine, Times::USUAL);
+        let tor = Tor::start_with(options, machine, Timeouts::DEFAULT);
         reaches_echo(&tor, network).await;
         let socks = PortAddress::Tcp(network.socks());
-        let which = Which::Running { socks, control: has_control };
+        let which = TorInstance::Running { socks, control: has_control };
         until(&tor, |state| *state == State::Working { which: which.clone() }).await;
     }
 }
@@ -123,13 +123,13 @@ async fn a_filter_before_the_control_port_is_lived_with() {
 // req: TOR-57
 #[tokio::test]
 #[ignore = "slow: a Tor network"]
-async fn it_hears_nothing_that_would_disturb_others() {
+async fn a_shared_tor_gets_no_disruptive_commands() {
     let Some(network) = TorNetwork::shared() else { return };
     let port = PortAddress::Tcp(network.control());
-    let opened = Control::open(&port, Whose::Others, None, LONG).await;
+    let opened = Control::open(&port, TorOwnership::Shared, None, LONG).await;
     let (control, _events) = opened.expect("the cookie can be read");
     for command in ["SIGNAL NEWNYM", "SETCONF ClientOnly=1", "TAKEOWNERSHIP", "signal NEWNYM"] {
-        let refused = control.ask(command.to_owned()).await;
+        let refused = control.command(command.to_owned()).await;
         assert_eq!(refused, Err(ControlError::NotAllowed), "{command}");
     }
     assert!(control.info("version").await.expect("it may be asked").starts_with("0."));
@@ -137,18 +137,18 @@ async fn it_hears_nothing_that_would_disturb_others() {
 
 #[tokio::test]
 #[ignore = "slow: a Tor network"]
-async fn what_the_settings_name_is_tor_or_nothing_is() {
+async fn a_configured_port_has_no_fallback() {
     let Some(network) = TorNetwork::shared() else { return };
-    let place = Place::new(network);
+    let place = TorDir::new(network);
     let named = |socks| {
         let options = Options { socks: Some(PortAddress::Tcp(socks)), ..place.options() };
-        Tor::start_with(options, system(), Times::USUAL)
+        Tor::start_with(options, system(), Timeouts::DEFAULT)
     };
     let other = stranger().await;
     let socks = PortAddress::Tcp(other);
     let tor = named(other);
     until(&tor, |state| *state == State::Missing(Missing::NotTor { socks: socks.clone() })).await;
-    let refused = tor.connect(&tcp(network.echo()), &Credentials::draw()).await;
+    let refused = tor.connect(&tcp(network.echo()), &Credentials::generate()).await;
     assert_eq!(refused.expect_err("nothing of it is used"), ConnectError::NoTor);
     let free = TcpListener::bind("127.0.0.1:0").await.expect("a free port").local_addr();
     let free = free.expect("it was bound");
@@ -162,12 +162,12 @@ async fn what_the_settings_name_is_tor_or_nothing_is() {
 /// Nothing is sent to a port on an untrusted network.
 // req: TOR-23
 #[tokio::test]
-async fn what_the_settings_name_is_on_this_machine_or_trusted() {
+async fn a_configured_port_must_be_local_or_trusted() {
     let mut socks = stranger().await;
     // The OS treats the unspecified address as this host.
     socks.set_ip(std::net::Ipv4Addr::UNSPECIFIED.into());
     let named = |near| Options { socks: Some(PortAddress::Tcp(socks)), near, ..Options::default() };
-    let tor = Tor::start_with(named(Near::default()), system(), Times::USUAL);
+    let tor = Tor::start_with(named(Near::default()), system(), Timeouts::DEFAULT);
     let said = |state: &State| match state {
         State::Missing(Missing::Settings { said }) => Some(said.clone()),
         _ => None,
@@ -176,10 +176,10 @@ async fn what_the_settings_name_is_on_this_machine_or_trusted() {
     assert!(why.is_some_and(|why| why.contains("`tortalk safety trust INTERFACE`")));
     let mistake = Some("it has a name".to_owned());
     let wrong = Options { mistake: mistake.clone(), ..named(Near::new(|_| true)) };
-    let tor = Tor::start_with(wrong, system(), Times::USUAL);
+    let tor = Tor::start_with(wrong, system(), Timeouts::DEFAULT);
     until(&tor, |state| said(state) == mistake).await;
     let near = Near::new(|ip| ip.is_unspecified());
-    let tor = Tor::start_with(named(near), system(), Times::USUAL);
+    let tor = Tor::start_with(named(near), system(), Timeouts::DEFAULT);
     until(&tor, |state| matches!(state, State::Missing(Missing::NotTor { .. }))).await;
 }
 
@@ -195,7 +195,7 @@ async fn no_running_tor_is_used_in_place_of_one_with_bridges_or_a_proxy() {
         (Vec::new(), "UseBridges 1\nBridge 127.0.0.1:1\n", "`UseBridges`"),
         (Vec::new(), "socks5proxy 127.0.0.1:1\n", "`socks5proxy`"),
     ] {
-        let place = Place::with(torrc);
+        let place = TorDir::with(torrc);
         for (socks, may_start, cause) in [
             (named.clone(), true, Some("`tor_socks`")),
             (None, false, Some("TOR_SKIP_LAUNCH")),
@@ -203,7 +203,7 @@ async fn no_running_tor_is_used_in_place_of_one_with_bridges_or_a_proxy() {
         ] {
             let options = Options { socks, bridges: bridges.clone(), ..place.options() };
             let system = System { may_start, ..machine(&[address], &[]) };
-            let tor = Tor::start_with(options, system, Times::USUAL);
+            let tor = Tor::start_with(options, system, Timeouts::DEFAULT);
             match (until(&tor, |state| *state != State::Looking).await, cause) {
                 (State::Missing(Missing::Settings { said }), Some(cause)) => {
                     assert!(said.starts_with(setting) && said.contains(cause), "{said}");
@@ -220,7 +220,7 @@ async fn no_running_tor_is_used_in_place_of_one_with_bridges_or_a_proxy() {
 // req: TOR-27
 #[tokio::test]
 #[ignore = "slow: a Tor network"]
-async fn a_port_that_closed_is_looked_at_again() {
+async fn a_closed_port_is_checked_again() {
     let Some(network) = TorNetwork::shared() else { return };
     let door = TcpListener::bind("127.0.0.1:0").await.expect("a free port");
     let address = door.local_addr().expect("it is bound");
@@ -236,7 +236,7 @@ async fn a_port_that_closed_is_looked_at_again() {
     until(&tor, |state| matches!(state, State::Working { .. })).await;
     open.abort();
     assert!(open.await.expect_err("it was ended").is_cancelled());
-    let refused = tor.connect(&tcp(network.echo()), &Credentials::draw()).await;
+    let refused = tor.connect(&tcp(network.echo()), &Credentials::generate()).await;
     assert_eq!(refused.expect_err("the door is shut"), ConnectError::NoTor);
     until(&tor, |state| *state == State::Missing(Missing::NotInstalled)).await;
 }

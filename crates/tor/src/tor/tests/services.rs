@@ -3,7 +3,7 @@
 use std::net::SocketAddr;
 
 use tokio::net::{TcpListener, TcpStream};
-use tortalk_testkit::holds;
+use tortalk_testkit::contains_bytes;
 use x25519_dalek::{PublicKey, StaticSecret};
 
 use super::*;
@@ -45,7 +45,7 @@ fn onion(public: &[u8; 32]) -> Destination {
 
 /// Connects as this user. Retries once, because about one new circuit in two hundred fails.
 async fn dial(tor: &Tor, to: &Destination, person: &Person) -> Result<Stream, ConnectError> {
-    let credentials = Credentials::draw();
+    let credentials = Credentials::generate();
     match tor.connect_as(to, &credentials, &person.0).await {
         Err(ConnectError::NotReached) => tor.connect_as(to, &credentials, &person.0).await,
         other => other,
@@ -59,9 +59,9 @@ fn people() -> [Person; 3] {
 // req: TOR-43, TOR-44, TOR-50
 #[tokio::test]
 #[ignore = "slow: a Tor network"]
-async fn whom_the_service_knows_can_change_while_others_go_on() {
+async fn authorised_clients_can_change_without_disrupting_others() {
     let Some(network) = TorNetwork::shared() else { return };
-    let (place, away) = (Place::new(network), Place::new(network));
+    let (place, away) = (TorDir::new(network), TorDir::new(network));
     let (tor, others) = (place.start(), away.start());
     let [ann, bob, eve] = people();
     assert_eq!(*tor.service().borrow(), ServiceState::None);
@@ -79,7 +79,7 @@ async fn whom_the_service_knows_can_change_while_others_go_on() {
     until_announced(&tor).await;
     assert_eq!(is_up(&tor).await, public);
     // Clear the client's cached state of the service, along with its keys.
-    away.control().await.ask("SIGNAL NEWNYM".to_owned()).await.expect("a private Tor does so");
+    away.control().await.command("SIGNAL NEWNYM".to_owned()).await.expect("a private Tor does so");
     let removed = dial(&others, &to, &bob).await;
     assert_eq!(removed.expect_err("he was taken out"), ConnectError::NotAllowed);
     echoes(dial(&others, &to, &eve).await.expect("she is let in now")).await;
@@ -97,9 +97,9 @@ async fn whom_the_service_knows_can_change_while_others_go_on() {
 /// Other users of a shared Tor can inspect its state.
 #[tokio::test]
 #[ignore = "slow: a Tor network"]
-async fn a_tor_of_others_keeps_no_client_key() {
+async fn a_shared_tor_keeps_no_client_key() {
     let Some(network) = TorNetwork::shared() else { return };
-    let place = Place::new(network);
+    let place = TorDir::new(network);
     let tor = place.start();
     let [ann, ..] = people();
     tor.offer(Some(service(5, network.echo(), &[&ann])));
@@ -111,9 +111,9 @@ async fn a_tor_of_others_keeps_no_client_key() {
         control: vec![control],
         ..system()
     };
-    let others = Place::with("").start_with(machine, Times::USUAL);
+    let others = TorDir::with("").start_with(machine, Timeouts::DEFAULT);
     let mut stream = dial(&others, &to, &ann).await.expect("she is let in");
-    let known = network.speak().ask("ONION_CLIENT_AUTH_VIEW").join("\n");
+    let known = network.open_control().command("ONION_CLIENT_AUTH_VIEW").join("\n");
     assert!(!known.contains(&to.host[..56]), "{known}");
     stream.write_all(b"still").await.expect("it stays open");
     let mut back = [0; 5];
@@ -125,7 +125,7 @@ async fn a_tor_of_others_keeps_no_client_key() {
 #[ignore = "slow: a Tor network"]
 async fn a_client_key_that_would_end_tor_is_left_out() {
     let Some(network) = TorNetwork::shared() else { return };
-    let place = Place::new(network);
+    let place = TorDir::new(network);
     let tor = place.start();
     until_working(&tor).await;
     let pid = place.pid().await;
@@ -148,7 +148,7 @@ async fn until_announced(tor: &Tor) {
 #[ignore = "slow: a Tor network"]
 async fn a_service_is_there_again_when_tor_is() {
     let Some(network) = TorNetwork::shared() else { return };
-    let (place, away) = (Place::new(network), Place::new(network));
+    let (place, away) = (TorDir::new(network), TorDir::new(network));
     let (tor, others) = (place.start(), away.start());
     let [ann, ..] = people();
     tor.offer(Some(service(2, network.echo(), &[&ann])));
@@ -166,7 +166,7 @@ async fn a_service_is_there_again_when_tor_is() {
 #[ignore = "slow: a Tor network"]
 async fn the_key_of_a_service_is_nowhere_on_the_disk() {
     let Some(network) = TorNetwork::shared() else { return };
-    let place = Place::new(network);
+    let place = TorDir::new(network);
     let tor = place.start();
     let [ann, ..] = people();
     tor.offer(Some(service(3, network.echo(), &[&ann])));
@@ -180,7 +180,7 @@ async fn the_key_of_a_service_is_nowhere_on_the_disk() {
         let secrets = [&seed[..], &key[..32], &key[32..], &*ann.0];
         for secret in secrets {
             let encoded = BASE64.encode(secret);
-            let has = holds(&bytes, secret)
+            let has = contains_bytes(&bytes, secret)
                 // The last characters depend on the following bytes.
                 || text.contains(&encoded[..40]);
             assert!(!has, "{} has a secret", path.display());
@@ -206,15 +206,15 @@ fn files(folder: &Path) -> Vec<(PathBuf, Vec<u8>)> {
 /// A relay's setup: no client authorisation, and a distinct source address per circuit.
 #[tokio::test]
 #[ignore = "slow: a Tor network"]
-async fn a_kept_service_has_its_name_over_restarts_and_tells_circuits_apart() {
+async fn a_persistent_service_keeps_its_address_and_distinguishes_circuits() {
     let Some(network) = TorNetwork::shared() else { return };
-    let (place, away) = (Place::new(network), Place::new(network));
+    let (place, away) = (TorDir::new(network), TorDir::new(network));
     let listener = TcpListener::bind("127.0.0.1:0").await.expect("a free port");
     let target = PortAddress::Tcp(listener.local_addr().expect("it is bound"));
-    let kept = Some(Kept { port: 443, target });
+    let kept = Some(PersistentService { port: 443, target });
     let start = || {
         let options = Options { kept: kept.clone(), ..place.options() };
-        Tor::start_with(options, system(), Times::USUAL)
+        Tor::start_with(options, system(), Timeouts::DEFAULT)
     };
     let tor = start();
     let public = is_up(&tor).await;
@@ -223,7 +223,7 @@ async fn a_kept_service_has_its_name_over_restarts_and_tells_circuits_apart() {
     let to = Destination { host: onion_name::of_key(&public), port: 443 };
     let mut lines = Vec::new();
     for _ in 0..2 {
-        let credentials = Credentials::draw();
+        let credentials = Credentials::generate();
         let (out, into) = tokio::join!(others.connect(&to, &credentials), listener.accept());
         let (_out, (mut into, _)) = (out.expect("everybody may"), into.expect("it listens"));
         lines.push(line(&mut into).await);

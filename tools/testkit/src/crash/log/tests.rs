@@ -47,13 +47,13 @@ fn a_name_that_is_made_again_is_another_file() {
 }
 
 #[test]
-fn a_sync_that_does_nothing_is_none() {
+fn injected_sync_is_ignored() {
     let lie = "7  fdatasync(3</f/a>) = 0 (INJECTED)\n";
     assert_eq!(read(&[OPEN, lie].concat()).expect("a good trace").entries.len(), 1);
 }
 
 #[test]
-fn what_the_model_does_not_know_is_an_error() {
+fn unmodelled_syscall_is_an_error() {
     for (bad, why) in [
         ("7  writev(3</f/a>, [], 0) = 0\n", "does not know this call"),
         ("7  fallocate(3</f/a>, 0, 0, 4096) = 0\n", "does not know this call"),

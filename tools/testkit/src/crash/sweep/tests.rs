@@ -7,7 +7,7 @@ struct Lines;
 impl Subject for Lines {
     const NAME: &'static str = "lines";
 
-    fn work(_: &Path, _: &mut crate::crash::Diary) -> Result<(), Problem> {
+    fn work(_: &Path, _: &mut crate::crash::CommitJournal) -> Result<(), Problem> {
         Ok(())
     }
 
@@ -48,19 +48,19 @@ fn log(syncs: &Syncs) -> Log {
 }
 
 #[test]
-fn a_store_that_syncs_before_it_promises_holds() {
+fn store_that_syncs_before_acknowledging_passes() {
     let summary = run::<Lines>(&log(&Syncs::Before), &Options { every: 1, ..Options::default() });
     let summary = summary.expect("a sweep");
-    assert!(summary.holds(), "{summary}");
+    assert!(summary.passed(), "{summary}");
     assert_eq!((summary.commits, summary.cuts, summary.syncs), (60, 123, 61));
     assert!(summary.opened < summary.images, "equal images are opened once");
 }
 
 #[test]
-fn a_store_that_promises_before_it_syncs_is_found_and_named() {
+fn store_that_acknowledges_before_syncing_is_reported() {
     let log = log(&Syncs::After);
     let summary = run::<Lines>(&log, &Options::default()).expect("a sweep");
-    assert!(!summary.holds());
+    assert!(!summary.passed());
     let Failure { cut, choice, what } = &summary.failures[0];
     assert_eq!(what, "holds commit 0, but 1 was promised");
     let only = Options { only: Some((*cut, *choice)), ..Options::default() };
@@ -69,7 +69,7 @@ fn a_store_that_promises_before_it_syncs_is_found_and_named() {
 }
 
 #[test]
-fn a_log_that_shows_too_little_is_no_proof() {
+fn too_short_log_is_rejected() {
     for (from, what) in [(0, "too little"), (2, "cannot"), (3, "without content")] {
         let mut log = log(&Syncs::Before);
         match from {

@@ -10,7 +10,7 @@ const NAMED: &str = "The terms and conditions are in /usr/share/common-licenses/
 
 /// Formats notices as the continuation lines of a field.
 pub(in crate::package) fn as_field(notices: &str) -> String {
-    let notices = name_terms(notices);
+    let notices = reference_apache_terms(notices);
     let lines = notices.lines().map(|line| match line.trim_end() {
         "" => " .".to_owned(),
         line => format!(" {line}"),
@@ -18,7 +18,7 @@ pub(in crate::package) fn as_field(notices: &str) -> String {
     lines.collect::<Vec<_>>().join("\n")
 }
 
-fn name_terms(notices: &str) -> String {
+fn reference_apache_terms(notices: &str) -> String {
     let standard = expression::standard("Apache-2.0").unwrap_or_default();
     let (standard, _) = standard.split_once(END).unwrap_or_default();
     let (_, standard) = standard.split_once(BEGIN).unwrap_or_default();
@@ -53,7 +53,7 @@ mod tests {
     }
 
     #[test]
-    fn the_apache_licence_is_named_and_what_others_made_of_it_stays() {
+    fn apache_terms_are_referenced_and_modified_ones_kept() {
         let apache = expression::standard("Apache-2.0").expect("it is here");
         let notices = format!("Copyright Alice\n{apache}\nCopyright Bob\n{BEGIN}\nPay me.\n{END}");
         let field = as_field(&notices);

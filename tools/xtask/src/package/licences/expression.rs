@@ -86,7 +86,7 @@ pub(super) fn choose(expression: &str, is_there: impl Fn(&Licence) -> bool) -> O
 
 impl Choice<'_> {
     /// Returns true if, by its name, a licence file belongs to an alternative that was not chosen.
-    pub(super) fn leaves(&self, file: &str) -> bool {
+    pub(super) fn excludes_file(&self, file: &str) -> bool {
         let file = file.to_uppercase();
         let is_named = |id: &str| {
             let family = id.split('-').next().unwrap_or(id).to_uppercase();
@@ -108,7 +108,7 @@ mod tests {
     }
 
     #[test]
-    fn one_of_several_is_taken_and_all_that_are_asked_for() {
+    fn or_picks_one_licence_and_and_requires_all() {
         assert_eq!(taken("Apache-2.0 OR MIT", &["MIT", "Apache-2.0"]), Some(vec!["MIT"]));
         assert_eq!(taken("MIT/Apache-2.0", &["Apache-2.0"]), Some(vec!["Apache-2.0"]));
         assert_eq!(
@@ -118,14 +118,14 @@ mod tests {
     }
 
     #[test]
-    fn without_its_text_a_licence_of_many_forms_is_not_taken() {
+    fn licence_without_standard_text_needs_its_file() {
         assert_eq!(taken("BSD-3-Clause", &[]), None);
         assert_eq!(taken("MIT AND BSD-3-Clause", &["MIT"]), None);
         assert_eq!(taken("", &[]), None);
     }
 
     #[test]
-    fn files_of_other_choices_are_left() {
+    fn files_of_unchosen_licences_are_excluded() {
         let choice = choose("(Apache-2.0 OR MIT OR GPL-2.0-only) AND Unicode-3.0", |_| true);
         let choice = choice.expect("both are known");
         for (file, leaves) in [
@@ -136,12 +136,12 @@ mod tests {
             ("LICENSE-THIRD-PARTY", false),
             ("NOTICE", false),
         ] {
-            assert_eq!(choice.leaves(file), leaves, "{file}");
+            assert_eq!(choice.excludes_file(file), leaves, "{file}");
         }
     }
 
     #[test]
-    fn standard_texts_are_known_again_and_name_nobody() {
+    fn standard_texts_are_recognised_and_have_no_copyright_line() {
         for licence in LICENCES {
             if let Some(text) = licence.standard() {
                 assert_eq!(of(text), licence.id);

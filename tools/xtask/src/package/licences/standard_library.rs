@@ -6,13 +6,13 @@ use std::fs;
 use std::path::Path;
 use std::process::Command;
 
-use super::super::{at, said};
+use super::super::{at, command_output};
 use super::Library;
 use super::expression;
 use crate::report::Outcome;
 
 pub(super) fn read() -> Outcome<Library> {
-    let rustc = |question: &[&str]| said(Command::new("rustc").args(question));
+    let rustc = |question: &[&str]| command_output(Command::new("rustc").args(question));
     let folder = Path::new(&rustc(&["--print", "sysroot"])?).join("share/doc/rust");
     let read = |name: &str| {
         let path = folder.join(name);
@@ -35,21 +35,22 @@ pub(super) fn read() -> Outcome<Library> {
 fn notices(page: &str) -> Option<Vec<String>> {
     let (own, others) = page.split_once("<h3>")?;
     let makers: BTreeSet<_> = between(own, "<b>Copyright:</b>", "</p>").collect();
-    let makers: String = makers.iter().map(|name| format!("Copyright {}\n", plain(name))).collect();
+    let makers: String =
+        makers.iter().map(|name| format!("Copyright {}\n", unescape_html(name))).collect();
     let mut texts = vec![format!("{makers}\n{}", expression::standard("MIT")?)];
     for library in others.split("<h3>") {
         let licence = between(library, "<b>License:</b>", "</p>").next()?;
         let files = between(library, "<summary><code>", "</pre>");
         let files = files.filter_map(|file| {
             let (name, text) = file.split_once("</code>")?;
-            Some((name, plain(text.split_once("<pre>")?.1)))
+            Some((name, unescape_html(text.split_once("<pre>")?.1)))
         });
         let files: Vec<_> = files.collect();
         // Entries without a text are for other platforms.
         let choice = expression::choose(licence.trim(), |licence| {
             files.iter().any(|(_, text)| licence.is_in(text))
         });
-        let leaves = |name: &str| choice.as_ref().is_some_and(|choice| choice.leaves(name));
+        let leaves = |name: &str| choice.as_ref().is_some_and(|choice| choice.excludes_file(name));
         texts.extend(files.into_iter().filter(|(name, _)| !leaves(name)).map(|(_, text)| text));
     }
     Some(texts)
@@ -61,7 +62,7 @@ fn between<'a>(page: &'a str, begin: &'a str, end: &'a str) -> impl Iterator<Ite
 }
 
 /// Decodes HTML entities.
-fn plain(text: &str) -> String {
+fn unescape_html(text: &str) -> String {
     let signs = [("&#34;", "\""), ("&#39;", "'"), ("&#60;", "<"), ("&#62;", ">"), ("&#38;", "&")];
     let text = signs.iter().fold(text.to_owned(), |text, (code, sign)| text.replace(code, sign));
     text.trim_matches('\n').trim_end().to_owned()

@@ -42,10 +42,10 @@ pub(super) fn library(manifest: &Value) -> Outcome<Library> {
         .ok_or_else(|| format!("{name}: no text found for its licence, {licence:?}"))?;
     let missing = choice.taken.iter().filter(|licence| !is_there(licence));
     let missing: Vec<_> = missing.filter_map(Licence::standard).collect();
-    files.retain(|(path, _)| path.contains('/') || !choice.leaves(path));
+    files.retain(|(path, _)| path.contains('/') || !choice.excludes_file(path));
     let mut texts: Vec<_> = files.into_iter().map(|(_, text)| text).collect();
     if !missing.is_empty() {
-        let makers = makers(manifest, folder, &paths)?;
+        let makers = copyright_lines(manifest, folder, &paths)?;
         texts.extend(missing.into_iter().map(|text| format!("{makers}\n{text}")));
     }
     let (licence, source) = (licence.to_owned(), field("repository").to_owned());
@@ -67,7 +67,7 @@ fn read(path: &Path) -> Outcome<String> {
 }
 
 /// Returns one copyright line per holder, from the sources or else from the manifest.
-fn makers(manifest: &Value, folder: &Path, paths: &[String]) -> Outcome<String> {
+fn copyright_lines(manifest: &Value, folder: &Path, paths: &[String]) -> Outcome<String> {
     let mut lines = BTreeSet::new();
     for path in paths.iter().filter(|path| path.ends_with(".rs")) {
         let text = read(&folder.join(path))?;
@@ -116,7 +116,7 @@ mod tests {
         "Copyright Eve\n\nIt is granted to any person obtaining a copy of this software.";
 
     #[test]
-    fn a_library_shows_its_notices_wherever_they_lie() {
+    fn notices_are_found_in_any_directory() {
         let files = [
             ("LICENSE-MIT", GRANT),
             ("LICENSE-APACHE", "not taken"),
@@ -130,7 +130,7 @@ mod tests {
     }
 
     #[test]
-    fn without_a_text_the_standard_one_names_the_makers() {
+    fn standard_text_fallback_names_the_authors() {
         let below = [("src/other/LICENSE", GRANT)];
         let found = texts("MIT", &below).expect("its text is known");
         assert!(found[1].starts_with("Copyright Ada\n\nPermission is hereby granted"), "{found:?}");
@@ -141,7 +141,7 @@ mod tests {
     }
 
     #[test]
-    fn a_gap_names_the_library() {
+    fn missing_text_error_names_the_library() {
         let problem =
             texts("MIT AND BSD-3-Clause", &[("LICENSE", GRANT)]).expect_err("half is missing");
         assert!(problem.starts_with("thing 1.0.0: no text"), "{problem}");

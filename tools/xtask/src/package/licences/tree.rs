@@ -6,22 +6,22 @@ use std::process::Command;
 
 use serde_json::Value;
 
-use super::super::said;
+use super::super::command_output;
 use crate::repo;
 use crate::report::Outcome;
 
 /// Each package's runtime dependencies, with names as cargo prints them.
-type Needs = BTreeMap<String, BTreeSet<String>>;
+type DependencyMap = BTreeMap<String, BTreeSet<String>>;
 
 pub(super) struct Tree {
-    needs: Needs,
+    needs: DependencyMap,
     /// Package manifests, by `NAME vVERSION`.
     manifests: BTreeMap<String, Value>,
 }
 
 impl Tree {
     pub(super) fn read(root: &Path) -> Outcome<Self> {
-        let host = said(Command::new("rustc").args(["--print", "host-tuple"]))?;
+        let host = command_output(Command::new("rustc").args(["--print", "host-tuple"]))?;
         // `cargo metadata` is not specific to a build: it includes dependencies of other platforms
         // and of tests.
         let mut tree = repo::cargo();
@@ -29,7 +29,7 @@ impl Tree {
         tree.args(["--target", &host, "--prefix", "depth", "--format", " {p} {f}"]);
         let mut metadata = repo::cargo();
         metadata.current_dir(root).args(["metadata", "--locked", "--format-version", "1"]);
-        let metadata = said(metadata.args(["--filter-platform", &host]))?;
+        let metadata = command_output(metadata.args(["--filter-platform", &host]))?;
         let mut metadata: Value =
             serde_json::from_str(&metadata).map_err(|error| format!("cargo metadata: {error}"))?;
         let Value::Array(packages) = metadata["packages"].take() else {
@@ -39,13 +39,13 @@ impl Tree {
             let text = |field: &str| package[field].as_str().unwrap_or_default();
             (format!("{} v{}", text("name"), text("version")), package)
         });
-        Ok(Self { needs: needs(&said(&mut tree)?), manifests: manifests.collect() })
+        Ok(Self { needs: parse_tree(&command_output(&mut tree)?), manifests: manifests.collect() })
     }
 
     /// Returns the third-party dependencies of these packages, ordered by name.
-    pub(super) fn below(&self, packages: &[&str]) -> Outcome<Vec<&Value>> {
+    pub(super) fn dependencies_of(&self, packages: &[&str]) -> Outcome<Vec<&Value>> {
         let mut found = Vec::new();
-        for name in below(&self.needs, packages) {
+        for name in transitive_closure(&self.needs, packages) {
             let manifest = self.manifests.get(&name);
             let manifest = manifest.ok_or_else(|| format!("cargo metadata has no {name}"))?;
             // Workspace packages have no source.
@@ -58,8 +58,8 @@ impl Tree {
 }
 
 /// Parses `cargo tree` output, in which each line has a depth and a package.
-fn needs(printed: &str) -> Needs {
-    let mut needs = Needs::new();
+fn parse_tree(printed: &str) -> DependencyMap {
+    let mut needs = DependencyMap::new();
     let mut above: Vec<&str> = Vec::new();
     for line in printed.lines() {
         let Some((depth, package)) = line.split_once(' ') else { continue };
@@ -75,7 +75,7 @@ fn needs(printed: &str) -> Needs {
 }
 
 /// Returns `NAME vVERSION` of these packages and their transitive dependencies.
-fn below(needs: &Needs, packages: &[&str]) -> BTreeSet<String> {
+fn transitive_closure(needs: &DependencyMap, packages: &[&str]) -> BTreeSet<String> {
     let named =
         |package: &&String| packages.iter().any(|name| package.split(' ').next() == Some(*name));
     let mut open: Vec<_> = needs.keys().filter(named).collect();
@@ -95,10 +95,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_program_has_what_stands_below_it() {
+    fn program_includes_transitive_dependencies() {
         let printed = "0 other v1 (path) \n1 deep v1 a,b\n2 deeper v3 \n1 others v1 \n\n\
                        0 program v1 (path) \n1 ours v1 (path) \n2 deep v1 a,b (*)\n1 last v2 \n";
-        let found = below(&needs(printed), &["program"]);
+        let found = transitive_closure(&parse_tree(printed), &["program"]);
         let found: Vec<_> = found.iter().map(String::as_str).collect();
         assert_eq!(found, ["deep v1", "deeper v3", "last v2", "ours v1", "program v1"]);
     }

@@ -1,0 +1,122 @@
+//! Sends a contact request to a user who may not have been discovered yet.
+
+use std::time::Duration;
+
+use tokio::time::{Instant, timeout_at};
+use tortalk_client::session::{EventStream, Reach, Session, SessionError};
+use tortalk_node::control::client::ClientError;
+use tortalk_node::control::event::NodeEvent;
+use tortalk_node::control::protocol::{ContactLine, DeliveryState, ErrorKind, Request, Response};
+
+use crate::args::Add;
+use crate::context::{Attempt, Context};
+use crate::exit::Failure;
+use crate::near::{DISCOVERY_TIMEOUT, is_number, retry_until_discovered};
+
+/// Time to wait for the request's delivery before a node started for it exits.
+const DELIVERY_TIMEOUT: Duration = Duration::from_secs(3);
+
+/// The delivery status of a contact request.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum RequestStatus {
+    /// The recipient has it, or has already accepted us.
+    Done,
+    /// It is stored at a relay.
+    AtRelay,
+    /// A running node will deliver it.
+    Soon,
+    /// It waits until a node runs.
+    Later,
+}
+
+/// Adds a contact. One given by digits must be nearby, and is searched for.
+pub(super) async fn add(
+    context: &Context,
+    add: &Add,
+) -> Result<(ContactLine, RequestStatus), Failure> {
+    let added = context.with_network_if_needed(async |session, reach| {
+        // Subscribe first, so that no event is missed.
+        let mut events = session.events().await?;
+        let within = if reach == Reach::Network { DISCOVERY_TIMEOUT } else { Duration::ZERO };
+        let asking =
+            retry_until_discovered(&add.address, within, is_unknown, || send_add(session, add));
+        let contact = match asking.await {
+            Err(error) if is_number(&add.address) && is_unknown(&error) => {
+                return Ok(Attempt::Partial(Err(error.into())));
+            }
+            contact => contact?,
+        };
+        let asked = if contact.has_card {
+            RequestStatus::Done
+        } else if session.is_running() {
+            RequestStatus::Soon
+        } else if reach == Reach::Network {
+            wait_for_delivery(&mut events, &contact).await
+        } else {
+            RequestStatus::Later
+        };
+        Ok(Attempt::Complete(Ok((contact, asked))))
+    });
+    added.await?
+}
+
+fn is_unknown(error: &SessionError) -> bool {
+    error.kind() == Some(ErrorKind::UnknownWho)
+}
+
+async fn send_add(session: &Session, add: &Add) -> Result<ContactLine, SessionError> {
+    let Add { address, name, text } = add.clone();
+    match session.request(Request::Add { address, name, text }).await? {
+        Response::Contact { contact } => Ok(contact),
+        _ => Err(ClientError::Answer.into()),
+    }
+}
+
+/// Waits briefly for the contact request to be delivered.
+async fn wait_for_delivery(events: &mut EventStream, contact: &ContactLine) -> RequestStatus {
+    let until = Instant::now() + DELIVERY_TIMEOUT;
+    let mut asked = RequestStatus::Later;
+    while asked != RequestStatus::Done {
+        let Ok(Some(line)) = timeout_at(until, events.next()).await else { break };
+        asked = status_from_event(&line.event, &contact.identity).unwrap_or(asked);
+    }
+    asked
+}
+
+/// Returns the request status that an event implies, if any.
+fn status_from_event(event: &NodeEvent, to: &str) -> Option<RequestStatus> {
+    match event {
+        NodeEvent::State { identity, state, .. } if identity == to => {
+            match DeliveryState::parse(state) {
+                DeliveryState::Queued | DeliveryState::WaitingForKey => None,
+                DeliveryState::AtRelay => Some(RequestStatus::AtRelay),
+                _ => Some(RequestStatus::Done),
+            }
+        }
+        NodeEvent::Contact { contact } if contact.identity == to && contact.has_card => {
+            Some(RequestStatus::Done)
+        }
+        _ => None,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_request_at_a_relay_is_not_yet_delivered() {
+        for (state, expected) in [
+            ("queued", None),
+            ("at relay", Some(RequestStatus::AtRelay)),
+            ("handed", Some(RequestStatus::Done)),
+            ("delivered", Some(RequestStatus::Done)),
+        ] {
+            let [message_id, identity, name] = ["1", "b0b", "Bob"].map(str::to_owned);
+            let event =
+                NodeEvent::State { message_id, identity, name, state: state.into(), peers: None };
+            assert_eq!(status_from_event(&event, "b0b"), expected, "{state}");
+            assert_eq!(status_from_event(&event, "ca401"), None);
+        }
+    }
+}

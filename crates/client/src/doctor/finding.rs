@@ -1,0 +1,82 @@
+//! The text of a finding: an English line, and the same as data for clients with their own
+//! translations.
+
+use std::collections::BTreeMap;
+use std::fmt;
+
+/// A value interpolated into a finding.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Value {
+    /// A name, an address or a path.
+    Text(String),
+    /// A count or a port.
+    Number(u64),
+    /// A duration in milliseconds, displayed in words.
+    Span(u64),
+}
+
+impl fmt::Display for Value {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Text(text) => f.write_str(text),
+            Self::Number(number) => number.fmt(f),
+            // Round to the nearest minute, since the compared times include network latency.
+            Self::Span(ms) => f.write_str(&crate::time_format::span(ms.saturating_add(30_000))),
+        }
+    }
+}
+
+impl From<String> for Value {
+    fn from(text: String) -> Self {
+        Self::Text(text)
+    }
+}
+
+impl From<&str> for Value {
+    fn from(text: &str) -> Self {
+        Self::Text(text.to_owned())
+    }
+}
+
+impl From<u64> for Value {
+    fn from(number: u64) -> Self {
+        Self::Number(number)
+    }
+}
+
+impl From<u16> for Value {
+    fn from(number: u16) -> Self {
+        Self::Number(number.into())
+    }
+}
+
+impl From<usize> for Value {
+    fn from(number: usize) -> Self {
+        Self::Number(number as u64)
+    }
+}
+
+/// A finding's text, before its check and verdict are assigned.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(super) struct FindingText {
+    pub(super) id: &'static str,
+    pub(super) line: String,
+    pub(super) values: BTreeMap<&'static str, Value>,
+}
+
+/// Builds a finding's text from a stable id, a format string and its values: `says!("disk-free",
+/// "{free_mib} MiB are free", free_mib = free / MIB)`. Values that clients do not need can be
+/// captured from the surrounding scope.
+macro_rules! says {
+    ($id:literal, $line:literal $(, $name:ident = $value:expr)* $(,)?) => {{
+        $(let $name = $crate::doctor::Value::from($value);)*
+        $crate::doctor::finding::FindingText {
+            id: $id,
+            line: format!($line),
+            values: [$((stringify!($name), $name)),*].into(),
+        }
+    }};
+}
+
+pub(super) use says;

@@ -1,0 +1,410 @@
+//! User-facing strings for a node's states and events.
+
+use core::fmt;
+
+use tortalk_node::control::protocol::{
+    DeliveryState, Elsewhere, EvidenceLine, MessageLine, RelayState, Unreached, Visible,
+};
+
+use crate::text;
+use steps::carriers;
+
+pub mod safety;
+mod steps;
+
+pub use steps::{Step, steps};
+
+/// The phrases for an outgoing message's delivery: first the status labels, then the steps of
+/// "Where is my message?", then the pending steps.
+///
+/// This is the only such list. The CLI displays it in English and the desktop app in each of its
+/// languages, where a test checks the English texts against these. In a phrase about a carrier the
+/// first name is the carrier's. Every other name is the recipient's.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Sentence<'a> {
+    /// Only this computer has it.
+    Waiting(&'a str),
+    /// One contact is carrying it.
+    With(&'a str),
+    /// So are this many others.
+    WithOthers(&'a str, usize),
+    /// This many unnamed peers are carrying it.
+    WithPeople(usize),
+    /// A relay stores it.
+    AtRelay,
+    /// The recipient's device has it. Also a step.
+    OnDevice(&'a str),
+    /// The recipient has read it. Also a step.
+    Read(&'a str),
+    /// Delivery was abandoned after too long without a response.
+    NoWord(&'a str),
+    /// The user cancelled it.
+    Stopped,
+
+    /// The first step.
+    Wrote,
+    /// A contact took it for forwarding.
+    Took(&'a str),
+    /// An unnamed peer took it for forwarding.
+    SomebodyTook,
+    /// This many more peers took it.
+    OthersTook(usize),
+    /// The recipient's device stored it but has not yet confirmed opening it.
+    Reached(&'a str),
+    /// A relay signed a storage receipt.
+    RelayHas,
+    /// Another relay did too.
+    AnotherRelayHas,
+    /// A relay has no room for the recipient.
+    NoRoom(&'a str),
+    /// The user cancelled it.
+    YouStopped,
+    /// There was no response for too long.
+    GaveUp(&'a str),
+
+    /// Only this computer has it.
+    NobodyYet,
+    /// The recipient's known keys have expired.
+    NeedsDevice(&'a str),
+    /// The recipient has not accepted us yet.
+    NeedsYes(&'a str),
+    /// The carrier has not met the recipient.
+    NotMet(&'a str, &'a str),
+    /// None of several carriers has met the recipient.
+    NoneMet(&'a str),
+    /// The recipient's device took it and has not confirmed it.
+    NotConfirmed(&'a str),
+    /// It is still at the relay.
+    NotPickedUp(&'a str),
+    /// There is no read receipt.
+    NotRead(&'a str),
+}
+
+impl fmt::Display for Sentence<'_> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let safe = text::one_line;
+        match *self {
+            Self::Waiting(name) => write!(f, "Waiting for {}", safe(name)),
+            Self::With(carrier) => write!(f, "With {}", safe(carrier)),
+            Self::WithOthers(carrier, 1) => write!(f, "With {} and 1 other", safe(carrier)),
+            Self::WithOthers(carrier, n) => write!(f, "With {} and {n} others", safe(carrier)),
+            Self::WithPeople(1) => f.write_str("With somebody on the way"),
+            Self::WithPeople(n) => write!(f, "With {n} people on the way"),
+            Self::AtRelay => f.write_str("At the relay"),
+            Self::OnDevice(name) => write!(f, "On {}'s device", safe(name)),
+            Self::Read(name) => write!(f, "{} has read it", safe(name)),
+            Self::NoWord(name) => write!(f, "No word from {}", safe(name)),
+            Self::Stopped => f.write_str("Stopped"),
+
+            Self::Wrote => f.write_str("You wrote it"),
+            Self::Took(carrier) => write!(f, "Handed to {} for delivery", safe(carrier)),
+            Self::SomebodyTook => f.write_str("Handed to someone nearby for delivery"),
+            Self::OthersTook(n) => write!(f, "Handed to {n} others for delivery"),
+            Self::Reached(name) => write!(f, "{}'s device took it", safe(name)),
+            Self::RelayHas => f.write_str("Stored at the relay (signed confirmation)"),
+            Self::AnotherRelayHas => f.write_str("Stored at another relay (signed confirmation)"),
+            Self::NoRoom(name) => {
+                write!(f, "The relay has no room for messages to {} now", safe(name))
+            }
+            Self::YouStopped => f.write_str("Sending was stopped"),
+            Self::GaveUp(name) => write!(f, "No word from {} in 90 days", safe(name)),
+
+            Self::NobodyYet => f.write_str("Not handed to anyone yet"),
+            Self::NeedsDevice(name) => {
+                write!(f, "Will be sent when {}'s device is reachable again", safe(name))
+            }
+            Self::NeedsYes(name) => {
+                write!(f, "Will be sent when {} accepts your request", safe(name))
+            }
+            Self::NotMet(carrier, name) => {
+                write!(f, "{} has not met {} yet", safe(carrier), safe(name))
+            }
+            Self::NoneMet(name) => write!(f, "None of them has met {} yet", safe(name)),
+            Self::NotConfirmed(name) => {
+                write!(f, "{}'s device has not confirmed it yet", safe(name))
+            }
+            Self::NotPickedUp(name) => write!(f, "{} has not picked it up yet", safe(name)),
+            Self::NotRead(name) => write!(f, "No read receipt from {} yet", safe(name)),
+        }
+    }
+}
+
+/// Returns the label for an outgoing message in state `word`. `peers` and `evidence` come from its
+/// line, `name` is the recipient's display name, and `identity` is their identity.
+pub fn state<'a>(
+    word: &str,
+    peers: Option<u32>,
+    evidence: &'a [EvidenceLine],
+    name: &'a str,
+    identity: &str,
+) -> Sentence<'a> {
+    match DeliveryState::parse(word) {
+        DeliveryState::Handed => {
+            let carriers = carriers(evidence);
+            // The recipient is not a carrier.
+            if carriers.iter().any(|carrier| carrier.peer.as_deref() == Some(identity)) {
+                return Sentence::Reached(name);
+            }
+            let count = carriers.len().max(peers.unwrap_or(1) as usize);
+            match carriers.iter().find_map(|carrier| carrier.name.as_deref()) {
+                Some(carrier) if count == 1 => Sentence::With(carrier),
+                Some(carrier) => Sentence::WithOthers(carrier, count - 1),
+                None => Sentence::WithPeople(count),
+            }
+        }
+        DeliveryState::AtRelay => Sentence::AtRelay,
+        DeliveryState::Delivered => Sentence::OnDevice(name),
+        DeliveryState::Read => Sentence::Read(name),
+        DeliveryState::NotConfirmed => Sentence::NoWord(name),
+        DeliveryState::Cancelled => Sentence::Stopped,
+        _ => Sentence::Waiting(name),
+    }
+}
+
+/// Returns the label for an outgoing message. `name` is the recipient's display name.
+pub fn state_of<'a>(message: &'a MessageLine, name: &'a str) -> Sentence<'a> {
+    let word = message.state.as_deref().unwrap_or_default();
+    state(word, message.peers, &message.evidence, name, &message.identity)
+}
+
+/// Returns true if a message has more carriers than its line lists. Only the response to a request
+/// for that one message lists them all.
+pub fn asks_for_carriers(word: &str, peers: Option<u32>, evidence: &[EvidenceLine]) -> bool {
+    DeliveryState::parse(word) == DeliveryState::Handed
+        && carriers(evidence).len() < peers.unwrap_or(0) as usize
+}
+
+/// Returns the first word of a name.
+pub fn first_name(name: &str) -> &str {
+    name.split_whitespace().next().unwrap_or(name)
+}
+
+/// Returns true if a message in this state has been delivered.
+pub fn is_delivered(state: &str) -> bool {
+    DeliveryState::parse(state).is_delivered()
+}
+
+/// Returns true if no more delivery attempts are made in this state. A read receipt may still
+/// follow.
+pub fn is_final(state: &str) -> bool {
+    DeliveryState::parse(state).is_final()
+}
+
+/// Describes the number of sealed outgoing messages that only this computer has. Omit it for zero,
+/// because messages that cannot be sealed yet are not counted.
+pub fn waiting(count: u64) -> String {
+    match count {
+        1 => "One of your messages has not left this computer yet.".to_owned(),
+        n => format!("{n} of your messages have not left this computer yet."),
+    }
+}
+
+/// Describes the number of messages this computer carries for others.
+pub fn carried(count: u64) -> String {
+    match count {
+        0 => "You are not carrying any messages for others".to_owned(),
+        1 => "You are carrying one message for others".to_owned(),
+        n => format!("You are carrying {n} messages for others"),
+    }
+}
+
+/// Describes a node's visibility.
+pub const fn visible_to(visible: Visible) -> &'static str {
+    match visible {
+        Visible::Everyone => "everyone on the network",
+        Visible::Contacts => "contacts",
+        Visible::Nobody => "nobody",
+    }
+}
+
+/// Describes a relay's state, with the remedy for a problem. The text follows the relay's address.
+pub fn relay(state: RelayState, reason: Option<Unreached>) -> String {
+    let words = match state {
+        RelayState::Up => "is up",
+        RelayState::Connecting => "is connecting",
+        RelayState::Unreachable if reason == Some(Unreached::NotDialled) => {
+            "is reachable only through Tor, which is used only with Safety on or for your own \
+             relays"
+        }
+        RelayState::Unreachable => {
+            let reason = reason.map(unreached).filter(|reason| !reason.is_empty());
+            let reason = reason.map(|reason| format!(" ({reason})")).unwrap_or_default();
+            return format!(
+                "is unreachable{reason}: check that it is running and that its address is correct"
+            );
+        }
+        RelayState::OtherKey => {
+            "has a different key from the one in settings.toml: ask its operator, and update the \
+             key there if it has changed"
+        }
+        RelayState::NotARelay => {
+            "is not a compatible relay, or does not serve this host name: check its address, and \
+             check for updates"
+        }
+        RelayState::Full => {
+            "is not accepting new users, so it cannot store messages for you: use another relay, \
+             or ask its operator"
+        }
+        RelayState::NoTor => "needs Tor, which is not working: nothing was sent",
+        RelayState::Safety | RelayState::NotPrivate => not_private(reason),
+        _ => "is in a state that this version does not recognise",
+    };
+    words.to_owned()
+}
+
+/// Describes why a relay's TLS was rejected, with the remedy. The text follows the relay's address
+/// and never suggests `insecure`.
+const fn not_private(reason: Option<Unreached>) -> &'static str {
+    match reason {
+        Some(Unreached::Clock) => {
+            "has a certificate that appears invalid because the system clock is wrong: correct the \
+             clock"
+        }
+        Some(Unreached::Expired) => {
+            "has an expired certificate: check the system clock; if it is correct, ask the \
+             operator to renew the certificate"
+        }
+        Some(Unreached::NotYetValid) => {
+            "has a certificate that is not valid yet: ask the operator to check the relay's clock"
+        }
+        Some(Unreached::OtherName) => {
+            "has a certificate for a different host name: enter its address exactly as the \
+             operator gave it"
+        }
+        Some(Unreached::UnknownIssuer) => {
+            "has a certificate from an authority that this computer does not trust: ask the \
+             operator for a publicly trusted certificate or an onion address"
+        }
+        Some(Unreached::NoTls) => {
+            "does not use TLS, so the connection could be intercepted: check the port, and ask the \
+             operator for a certificate or an onion address"
+        }
+        Some(Unreached::OtherTls) => {
+            "does not support HTTP/2 over TLS 1.3: ask the operator to enable it in the relay's \
+             front end"
+        }
+        Some(Unreached::InTheClear) => {
+            "has an http:// address, so the connection could be intercepted: use https:// if it \
+             has a certificate, or ask its operator for an onion address"
+        }
+        Some(Unreached::NoAuthorities) => {
+            "cannot be verified because this computer trusts no certificate authority: install the \
+             CA certificates, usually the ca-certificates package"
+        }
+        _ => "has no valid TLS certificate: nothing was sent; ask the operator",
+    }
+}
+
+/// Returns the warning for messages resent to a contact who had already confirmed them.
+pub fn sent_again(name: &str, count: u64) -> String {
+    format!(
+        "{name} requested {count} already delivered messages again, and they were resent: this is \
+         normal for a new or restored device; if {name} has neither, their key may be stolen, so \
+         ask them through another channel"
+    )
+}
+
+/// Returns the warning for a contact who exceeds the daily storage limit.
+pub fn too_much(name: &str) -> String {
+    format!(
+        "{name} is sending so much that the rest is delayed to keep your disk from filling up; \
+         block {name} to stop it"
+    )
+}
+
+/// Returns the warning for a profile in use in two places, with the remedy.
+pub const fn elsewhere(how: Elsewhere) -> &'static str {
+    match how {
+        Elsewhere::Card => {
+            "others have seen a newer state of this profile: it was used elsewhere, or restored \
+             from an older copy; use it in one place only"
+        }
+        _ => {
+            "this profile is also in use on another computer or from a copy of its folder, and \
+             each message reaches only one of the two: stop one of them"
+        }
+    }
+}
+
+/// Describes why a relay is unreachable. Empty if there is no specific reason.
+pub const fn unreached(reason: Unreached) -> &'static str {
+    match reason {
+        Unreached::Refused => "connection refused",
+        Unreached::TimedOut => "timed out",
+        Unreached::NoRoute => "no route to host",
+        Unreached::NoAddress => "host name not found",
+        Unreached::NoTor => "Tor is not working",
+        _ => "",
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_reason_is_given_where_there_is_one() {
+        let down = |reason| relay(RelayState::Unreachable, reason);
+        let rest = ": check that it is running and that its address is correct";
+        assert_eq!(down(None), format!("is unreachable{rest}"));
+        assert_eq!(down(Some(Unreached::Other)), format!("is unreachable{rest}"));
+        assert_eq!(down(Some(Unreached::TimedOut)), format!("is unreachable (timed out){rest}"));
+        // It was not dialled, so it is unknown if it runs.
+        assert!(!down(Some(Unreached::NotDialled)).contains("check that it is running"));
+    }
+
+    #[test]
+    fn each_tls_error_has_its_own_text_and_none_suggests_insecure() {
+        let reasons = [
+            Unreached::Clock,
+            Unreached::Expired,
+            Unreached::NotYetValid,
+            Unreached::OtherName,
+            Unreached::UnknownIssuer,
+            Unreached::NoTls,
+            Unreached::OtherTls,
+            Unreached::InTheClear,
+            Unreached::NoAuthorities,
+            Unreached::Other,
+        ];
+        let said = reasons.map(|reason| relay(RelayState::NotPrivate, Some(reason)));
+        let all: std::collections::BTreeSet<&String> = said.iter().collect();
+        assert_eq!(all.len(), reasons.len());
+        assert!(said.iter().all(|line| line.contains(": ") && !line.contains("insecure")));
+        assert_eq!(reasons.map(|reason| relay(RelayState::Safety, Some(reason))), said);
+    }
+
+    #[test]
+    fn an_unknown_state_promises_nothing() {
+        assert_eq!(state("odd", Some(2), &[], "Bob", "b"), Sentence::Waiting("Bob"));
+        assert!(!is_final("odd") && !is_final("handed") && is_final("read"));
+    }
+
+    #[test]
+    fn names_of_others_stay_on_their_line() {
+        assert_eq!(Sentence::With("a\x1b[1A\nb").to_string(), "With a\u{fffd}[1A\u{fffd}b");
+    }
+
+    #[test]
+    fn carriers_are_named_where_they_are_known() {
+        let took = |peer: &str, name: Option<&str>| EvidenceLine {
+            kind: "handed".into(),
+            at: 0,
+            peer: Some(peer.into()),
+            name: name.map(str::to_owned),
+        };
+        let said = |peers, evidence: &[EvidenceLine]| {
+            state("handed", Some(peers), evidence, "Bob", "b").to_string()
+        };
+        assert_eq!(said(1, &[]), "With somebody on the way");
+        assert_eq!(said(2, &[]), "With 2 people on the way");
+        assert_eq!(said(1, &[took("c", Some("Carol"))]), "With Carol");
+        let both = [took("x", None), took("c", Some("Carol"))];
+        assert_eq!(said(2, &both), "With Carol and 1 other");
+        let himself = [took("c", Some("Carol")), took("b", Some("Bob"))];
+        assert_eq!(said(2, &himself), "Bob's device took it");
+        assert!(asks_for_carriers("handed", Some(2), &both[..1]));
+        assert!(!asks_for_carriers("handed", Some(2), &both));
+        assert!(!asks_for_carriers("delivered", None, &[]));
+    }
+}

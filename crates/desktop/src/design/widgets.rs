@@ -1,0 +1,62 @@
+//! The widgets that views are built from. Each reports its role and name to screen readers, shows
+//! hover and keyboard focus, and mirrors in right-to-left layouts.
+
+mod avatar;
+mod button;
+mod field;
+mod labels;
+mod rows;
+mod surface;
+
+pub use avatar::{AvatarSeed, avatar, online_dot};
+pub use button::{ButtonKind, button, icon_button, switch};
+pub use field::{Field, enter_pressed, select_all};
+pub use labels::{Anchor, galley, label, line, line_label, paint, tooltip, wrapped_label};
+pub use rows::{
+    MenuIcon, badge, group, list_row, menu_row, progress, row, row_button, segmented_control,
+    switch_row,
+};
+pub use surface::{card, close_button, dialog, menu, popup};
+
+use eframe::egui::{
+    Color32, CornerRadius, Rect, Response, Role, Sense, Stroke, StrokeKind, Ui, WidgetInfo,
+};
+
+use super::theme;
+
+/// Adds a clickable area that the caller paints. `id` distinguishes it from its siblings in `ui`.
+pub fn click_area(
+    ui: &Ui,
+    rect: Rect,
+    id: impl std::hash::Hash + std::fmt::Debug,
+    name: &str,
+) -> Response {
+    let response = ui.interact(rect, ui.scope_id().with(id), Sense::click());
+    response.widget_info(|| WidgetInfo::labeled(Role::Button, ui.is_enabled(), name));
+    response
+}
+
+/// Paints a 2 px accent ring if the widget has keyboard focus.
+pub fn focus_ring(ui: &Ui, response: &Response, rect: Rect, radius: u8) {
+    if response.has_focus() {
+        ui.painter().rect_stroke(
+            rect,
+            CornerRadius::same(radius),
+            Stroke::new(2.0, theme::of(ui).accent),
+            StrokeKind::Inside,
+        );
+    }
+}
+
+/// Returns the hover animation's progress, from 0 to 1.
+pub fn hover(ui: &Ui, response: &Response) -> f32 {
+    theme::animate(ui, response.id.with("hover"), response.hovered(), 0.1)
+}
+
+/// Interpolates between two colours.
+pub fn mix(a: Color32, b: Color32, share: f32) -> Color32 {
+    a.lerp_to_gamma(b, share)
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,124 @@
+//! Surfaces that float above the page.
+
+use eframe::egui::{
+    Align2, Area, Frame, Id, Key, Modal, Modifiers, Order, Rect, Role, ScrollArea, Shadow, Stroke,
+    Ui, vec2,
+};
+
+use super::icon_button;
+use crate::design::{
+    direction::LayoutDirection,
+    icons::Icon,
+    theme::{self, R_CARD},
+};
+
+/// Returns the frame for a small popup card.
+pub fn card(ui: &Ui) -> Frame {
+    let t = theme::of(ui);
+    Frame::new()
+        .fill(t.raised)
+        .stroke(Stroke::new(1.0, t.line))
+        .corner_radius(R_CARD)
+        .inner_margin(16)
+        .shadow(Shadow { offset: [0, 8], blur: 28, spread: 0, color: t.shadow })
+}
+
+/// Shows a centred modal dialog, `width` wide if there is room. Returns true if Esc or a click
+/// outside should close it.
+#[must_use]
+pub fn dialog<R>(ui: &Ui, name: &str, width: f32, content: impl FnOnce(&mut Ui) -> R) -> bool {
+    let t = theme::of(ui);
+    let window = ui.ctx().content_rect();
+    let width = width.min(window.width() - 32.0);
+    let frame = Frame::new().fill(t.raised).corner_radius(R_CARD).inner_margin(24).shadow(Shadow {
+        offset: [0, 12],
+        blur: 40,
+        spread: 0,
+        color: t.shadow,
+    });
+    let column = LayoutDirection::of(ui).column();
+    let modal = Modal::new(Id::unique(name)).frame(frame).backdrop_color(t.backdrop);
+    let modal = modal.show(ui.ctx(), |ui| {
+        ui.ctx().accesskit_node_builder(ui.scope_id(), |node| {
+            node.set_role(Role::Dialog);
+            node.set_label(name);
+        });
+        ui.set_width(width - 48.0);
+        let most = window.height() - 32.0 - 48.0;
+        ScrollArea::vertical()
+            .max_height(most)
+            .min_scrolled_height(most)
+            .show(ui, |ui| ui.with_layout(column, content))
+    });
+    modal.should_close()
+}
+
+/// Shows the close button in the top corner of a [`dialog`] that has no Cancel. Returns true if it
+/// was clicked.
+pub fn close_button(ui: &Ui, name: &str) -> bool {
+    icon_button(ui, LayoutDirection::of(ui).at_end(ui.max_rect(), 18.0, 18.0), Icon::X, name)
+        .clicked()
+}
+
+/// Shows a card of `width` below or above `from`, the widget that opened it. Returns true if Esc,
+/// or a press outside both the card and `from`, should close it.
+#[must_use]
+pub fn popup<R>(
+    ui: &Ui,
+    name: &str,
+    from: Rect,
+    width: f32,
+    content: impl FnOnce(&mut Ui) -> R,
+) -> bool {
+    floating(ui, name, from, width, 16, content)
+}
+
+/// Shows a [`popup`] of [`super::menu_row`]s.
+#[must_use]
+pub fn menu<R>(ui: &Ui, name: &str, from: Rect, content: impl FnOnce(&mut Ui) -> R) -> bool {
+    floating(ui, name, from, 256.0, 8, content)
+}
+
+fn floating<R>(
+    ui: &Ui,
+    name: &str,
+    from: Rect,
+    width: f32,
+    margin: i8,
+    content: impl FnOnce(&mut Ui) -> R,
+) -> bool {
+    let window = ui.ctx().content_rect().shrink(8.0);
+    let side = LayoutDirection::of(ui);
+    // Open towards the side with more room, and upwards if the anchor is in the bottom 40 %.
+    let right = from.center().x > window.center().x;
+    let above = from.center().y > window.top() + window.height() * 0.6;
+    let (pivot, at) = match (above, right) {
+        (false, false) => (Align2::LEFT_TOP, from.left_bottom() + vec2(0.0, 8.0)),
+        (false, true) => (Align2::RIGHT_TOP, from.right_bottom() + vec2(0.0, 8.0)),
+        (true, false) => (Align2::LEFT_BOTTOM, from.left_top() - vec2(0.0, 8.0)),
+        (true, true) => (Align2::RIGHT_BOTTOM, from.right_top() - vec2(0.0, 8.0)),
+    };
+    let id = Id::unique(name);
+    let shown = Area::new(id)
+        .order(Order::Foreground)
+        .pivot(pivot)
+        .fixed_pos(at)
+        .constrain_to(window)
+        .show(ui.ctx(), |ui| {
+            card(ui).inner_margin(margin).show(ui, |ui| {
+                ui.set_width(width.min(window.width()) - 2.0 * f32::from(margin));
+                ui.with_layout(side.column(), content)
+            })
+        });
+    let card = shown.response.rect;
+    // A press and its release can arrive in one frame, so `from` must be excluded here.
+    let beside = ui.input(|i| {
+        i.pointer.any_pressed()
+            && i.pointer
+                .interact_pos()
+                .is_some_and(|at| !card.contains(at) && !from.expand(4.0).contains(at))
+    });
+    // Esc belongs to the dialog above, if there is one.
+    let top = ui.memory(|m| m.top_modal_layer()).is_none_or(|dialog| dialog == ui.layer_id());
+    beside || (top && ui.input_mut(|i| i.consume_key(Modifiers::NONE, Key::Escape)))
+}

@@ -1,0 +1,155 @@
+//! Times and dates in the user's locale: `15:57` or `3:57 PM`, then Yesterday, Thu, 12 Mar.
+
+use std::env;
+
+use icu_datetime::fieldsets::{E, MD, MDE, T, YMD, YMDE};
+use icu_datetime::input::{Date as IcuDate, Time};
+use icu_datetime::preferences::HourCycle;
+use icu_datetime::{DateTimeFormatter, DateTimeFormatterPreferences, NoCalendarFormatter};
+use icu_locale_core::Locale;
+use jiff::civil::Date;
+use jiff::tz::TimeZone;
+use jiff::{Timestamp, ToSpan as _, Zoned};
+
+use super::Translator;
+use crate::prefs::Clock;
+
+/// The CLDR formatters of one locale.
+pub(super) struct Formats {
+    time: NoCalendarFormatter<T>,
+    weekday: DateTimeFormatter<E>,
+    date: DateTimeFormatter<MD>,
+    date_with_year: DateTimeFormatter<YMD>,
+    day: DateTimeFormatter<MDE>,
+    day_with_year: DateTimeFormatter<YMDE>,
+}
+
+impl Formats {
+    /// Names are in the app's `language`. The order of fields and the hour cycle follow `system`,
+    /// a POSIX or BCP 47 locale name.
+    pub(super) fn new(language: &str, system: &str, clock: Clock) -> Self {
+        const HAS_DATA: &str = "the compiled data has a fallback for every locale";
+        // The C locale has a 24-hour clock.
+        let system = parse(system).or_else(|| parse("en-GB")).unwrap_or(Locale::UNKNOWN);
+        let mut locale = parse(language).unwrap_or(Locale::UNKNOWN);
+        locale.id.region = system.id.region;
+        let mut prefs = DateTimeFormatterPreferences::from(&locale);
+        prefs.hour_cycle = Some(match clock {
+            Clock::Hours12 => HourCycle::H12,
+            Clock::System if has_12_hours(&system) => HourCycle::H12,
+            Clock::System | Clock::Hours24 => HourCycle::H23,
+        });
+        Self {
+            time: NoCalendarFormatter::try_new(prefs, T::hm()).expect(HAS_DATA),
+            weekday: DateTimeFormatter::try_new(prefs, E::medium()).expect(HAS_DATA),
+            date: DateTimeFormatter::try_new(prefs, MD::medium()).expect(HAS_DATA),
+            date_with_year: DateTimeFormatter::try_new(prefs, YMD::medium()).expect(HAS_DATA),
+            day: DateTimeFormatter::try_new(prefs, MDE::medium()).expect(HAS_DATA),
+            day_with_year: DateTimeFormatter::try_new(prefs, YMDE::medium()).expect(HAS_DATA),
+        }
+    }
+}
+
+/// Returns the name of the locale that the system uses for times.
+pub fn system_locale() -> String {
+    let variable = |name: &str| env::var(name).ok().filter(|value| !value.is_empty());
+    let posix = ["LC_ALL", "LC_TIME", "LANG"].into_iter().find_map(variable);
+    posix.or_else(sys_locale::get_locale).unwrap_or_default()
+}
+
+/// Formats the time of day.
+pub fn time(words: &Translator, unix_ms: u64) -> String {
+    let time = local(unix_ms).and_then(|at| {
+        Time::try_new(at.hour().unsigned_abs(), at.minute().unsigned_abs(), 0, 0).ok()
+    });
+    time.map_or_else(|| "–".to_owned(), |time| words.formats.time.format(&time).to_string())
+}
+
+/// Formats a timestamp for a list: the time if today, the weekday within a week, otherwise the
+/// date.
+pub fn short(words: &Translator, unix_ms: u64, now: u64) -> String {
+    let Some((day, today)) = days(unix_ms, now) else { return time(words, unix_ms) };
+    if day == today {
+        return time(words, unix_ms);
+    }
+    if is_yesterday(day, today) {
+        return words.say("yesterday").into_owned();
+    }
+    let (Some(date), formats) = (to_icu(day), &words.formats) else { return String::new() };
+    if today.checked_sub(6.days()).is_ok_and(|first| day >= first && day < today) {
+        formats.weekday.format(&date).to_string()
+    } else if day.year() == today.year() {
+        formats.date.format(&date).to_string()
+    } else {
+        formats.date_with_year.format(&date).to_string()
+    }
+}
+
+/// Formats a date divider: Today, Yesterday, `Thu 12 Mar`.
+pub fn day(words: &Translator, unix_ms: u64, now: u64) -> String {
+    let Some((day, today)) = days(unix_ms, now) else { return String::new() };
+    if day == today {
+        return words.say("today").into_owned();
+    }
+    if is_yesterday(day, today) {
+        return words.say("yesterday").into_owned();
+    }
+    let (Some(date), formats) = (to_icu(day), &words.formats) else { return String::new() };
+    if day.year() == today.year() {
+        formats.day.format(&date).to_string()
+    } else {
+        formats.day_with_year.format(&date).to_string()
+    }
+}
+
+/// Formats the time if today, otherwise the day and the time.
+pub fn full(words: &Translator, unix_ms: u64, now: u64) -> String {
+    let time = time(words, unix_ms);
+    match days(unix_ms, now) {
+        Some((day, today)) if day != today => {
+            let day = short(words, unix_ms, now);
+            words.tell("day-and-time", &[("day", (&day).into()), ("time", (&time).into())])
+        }
+        _ => time,
+    }
+}
+
+/// True if two timestamps are on the same local day.
+pub fn same_day(one: u64, other: u64) -> bool {
+    days(one, other).is_some_and(|(one, other)| one == other)
+}
+
+/// Parses `de_AT.UTF-8@euro` or `de-AT`. `C` and `POSIX` are not languages.
+fn parse(name: &str) -> Option<Locale> {
+    name.split(['.', '@']).next().filter(|name| *name != "POSIX")?.replace('_', "-").parse().ok()
+}
+
+/// True if a locale's default clock has 12 hours. ICU4X does not expose that, so it is inferred
+/// from a formatted time.
+fn has_12_hours(locale: &Locale) -> bool {
+    let afternoon = |hour_cycle| {
+        let mut prefs = DateTimeFormatterPreferences::from(locale);
+        prefs.hour_cycle = hour_cycle;
+        let formatter = NoCalendarFormatter::try_new(prefs, T::hm()).ok()?;
+        Some(formatter.format(&Time::try_new(15, 0, 0, 0).ok()?).to_string())
+    };
+    afternoon(None) != afternoon(Some(HourCycle::H23))
+}
+
+fn to_icu(day: Date) -> Option<IcuDate<icu_calendar::Iso>> {
+    IcuDate::try_new_iso(day.year().into(), day.month().unsigned_abs(), day.day().unsigned_abs())
+        .ok()
+}
+
+fn is_yesterday(day: Date, today: Date) -> bool {
+    today.yesterday().is_ok_and(|yesterday| yesterday == day)
+}
+
+fn days(unix_ms: u64, now: u64) -> Option<(Date, Date)> {
+    Some((local(unix_ms)?.date(), local(now)?.date()))
+}
+
+fn local(unix_ms: u64) -> Option<Zoned> {
+    let at = Timestamp::from_millisecond(i64::try_from(unix_ms).ok()?).ok()?;
+    Some(at.to_zoned(TimeZone::system()))
+}

@@ -1,0 +1,449 @@
+//! Platform integration: executes each [`crate::delivery_icon::PlatformCommand`] using
+//! [`crate::system`].
+
+use std::ffi::{OsStr, OsString};
+use std::io::ErrorKind;
+use std::path::{Path, PathBuf};
+use std::sync::{Arc, Mutex, PoisonError};
+
+use eframe::egui::{Context, IconData, ViewportCommand};
+
+use crate::backend::{EventSender, profiles_dir};
+use crate::i18n::Translator;
+use crate::notice_text::NoticeText;
+use crate::options::Options;
+use crate::prefs::{self, Notifications, Prefs};
+use crate::say;
+use crate::state::{BackendEvent, Export, GreyFrame, NoticeScope, PersonId, PlatformCommand};
+use crate::system::APP_NAME;
+use crate::system::autostart::Autostart;
+use crate::system::camera::{self, Camera, CameraError, CameraWatch};
+use crate::system::files::{self, Dialog, Picked};
+use crate::system::icon::{self, Badge};
+use crate::system::motion;
+use crate::system::notify::{Notification, Notifier};
+use crate::system::print::{self, PrintOutcome};
+use crate::system::qr::{self, Code, ReadError, Source};
+use crate::system::tray::{self, Tray};
+
+mod sheet;
+
+/// Pixels per module of a saved or copied QR code.
+const CODE_SCALE: usize = 12;
+/// File extensions of images that can be scanned for QR codes.
+const IMAGE_EXTENSIONS: &[&str] = &["png", "jpg", "jpeg", "webp"];
+
+/// Key of the notification that no profile is open. All other keys are identities.
+const NOT_RECEIVING: &str = "not-receiving";
+
+/// Platform services: notifications, tray, clipboard, camera and files.
+pub struct PlatformServices {
+    sender: EventSender,
+    prefs_file: Option<PathBuf>,
+    notifier: Notifier,
+    tray: Tray,
+    /// True if the tray icon is visible.
+    tray_shown: bool,
+    paused: bool,
+    autostart: Option<Autostart>,
+    camera: Arc<Mutex<Option<Camera>>>,
+    /// Watches for cameras while the user may need one.
+    camera_watch: Option<CameraWatch>,
+    /// Holds the printable recovery sheet until its dialog closes.
+    sheet_folder: Option<tempfile::TempDir>,
+    /// The state last shown in the title and icons, so that they are only updated on change.
+    shown: Option<(u64, bool, &'static str)>,
+}
+
+impl PlatformServices {
+    /// Starts the services available on this host.
+    pub fn new(options: &Options, tell: EventSender) -> Self {
+        let profile = options.profile.as_ref().map(|dir| dir.clone().into_os_string());
+        let arguments: Vec<OsString> =
+            profile.map(|dir| vec!["--profile".into(), dir]).unwrap_or_default();
+        let autostart = Autostart::for_current_exe(&arguments).ok();
+        if let Some(Err(error)) = autostart.as_ref().map(Autostart::repair_if_moved) {
+            tracing::warn!(%error, "could not update the autostart file");
+        }
+        tell.send(BackendEvent::Autostart(autostart.as_ref().map(Autostart::is_on)));
+        let clicked = tell.clone();
+        let notifier = Notifier::start(move |click| {
+            if click.chat != NOT_RECEIVING {
+                clicked.send(BackendEvent::ShowChat(PersonId::new(&click.chat)));
+            }
+            clicked.send(BackendEvent::Raise(click.activation_token));
+        });
+        let asked = tell.clone();
+        motion::watch_reduced_motion(move |less| asked.send(BackendEvent::ReducedMotion(less)));
+        let happened = tell.clone();
+        let tray = Tray::start(
+            tray_appearance(&Translator::for_system_language(), 0, false),
+            move |event| {
+                happened.send(BackendEvent::Tray(event));
+            },
+        );
+        Self {
+            prefs_file: prefs_file(options.folder.as_deref()),
+            sender: tell,
+            notifier,
+            tray,
+            tray_shown: false,
+            paused: false,
+            autostart,
+            camera: Arc::default(),
+            camera_watch: None,
+            sheet_folder: None,
+            shown: None,
+        }
+    }
+
+    /// Loads the preferences.
+    pub fn prefs(&self) -> Prefs {
+        self.prefs_file.as_deref().map_or_else(Prefs::default, Prefs::load)
+    }
+
+    /// Saves the preferences.
+    pub fn save(&self, prefs: &Prefs) {
+        let Some(file) = &self.prefs_file else { return };
+        if let Err(error) = prefs.save(file) {
+            let line =
+                NoticeText::detailed("error-settings-save", format!("{}: {error}", file.display()));
+            self.sender.send(BackendEvent::Failed(NoticeScope::Page, line));
+        }
+    }
+
+    /// Handles a tray event. Returns true if the app should quit.
+    pub fn on_tray_event(&mut self, event: tray::Event) -> bool {
+        match event {
+            tray::Event::Shown(shown) => self.tray_shown = shown,
+            tray::Event::Open(token) => self.sender.send(BackendEvent::Raise(token)),
+            tray::Event::Pause => self.paused = !self.paused,
+            tray::Event::Quit => return true,
+        }
+        false
+    }
+
+    /// Shows a notification for a message, or for a contact request if `name` is empty.
+    pub fn notify(
+        &self,
+        words: &Translator,
+        how: Notifications,
+        who: &PersonId,
+        name: &str,
+        text: &str,
+    ) {
+        if self.paused || how == Notifications::Off {
+            return;
+        }
+        let somebody = || "torTalk".to_owned();
+        let (title, text) = match how {
+            // A stranger's text is only shown where it is labelled as coming from a stranger.
+            _ if name.is_empty() => (somebody(), say!(words, "notify-hello").into_owned()),
+            Notifications::All => (name.to_owned(), text.to_owned()),
+            Notifications::Names => (name.to_owned(), say!(words, "notify-new").into_owned()),
+            _ => (somebody(), say!(words, "notify-somebody").into_owned()),
+        };
+        self.notifier.show(who.as_str(), Notification { title, text, actions: Vec::new() });
+    }
+
+    /// Reports that a hidden start got no further than a passphrase prompt or an error.
+    pub fn notify_not_receiving(&self, words: &Translator) {
+        let text = say!(words, "system-not-receiving").into_owned();
+        let note = Notification { title: APP_NAME.to_owned(), text, actions: Vec::new() };
+        self.notifier.show(NOT_RECEIVING, note);
+    }
+
+    /// Prepares for a new window, whose title and icon do not show the unread count yet.
+    pub fn window_opened(&mut self) {
+        self.shown = None;
+        self.notifier.withdraw(NOT_RECEIVING);
+    }
+
+    /// Withdraws the notification about `who`.
+    pub fn withdraw(&self, who: &PersonId) {
+        self.notifier.withdraw(who.as_str());
+    }
+
+    /// True if a tray icon can restore the window after it is closed.
+    pub const fn has_tray(&self) -> bool {
+        self.tray_shown
+    }
+
+    /// Starts or stops watching for cameras.
+    pub fn watch_cameras(&mut self, wanted: bool) {
+        if !wanted {
+            self.camera_watch = None;
+        } else if self.camera_watch.is_none() {
+            let tell = self.sender.clone();
+            self.camera_watch =
+                Some(CameraWatch::start(move |is| tell.send(BackendEvent::HasCamera(is))));
+        }
+    }
+
+    /// Shows the unread count in the title and icons.
+    pub fn show_unread(&mut self, ctx: &Context, words: &Translator, unread: u64) {
+        let now = (unread, self.paused, words.language.code);
+        let before = self.shown.replace(now);
+        if before == Some(now) {
+            return;
+        }
+        self.tray.show(tray_appearance(words, unread, self.paused));
+        let title = match unread {
+            0 => "torTalk".to_owned(),
+            count => say!(words, "title-unread", count = count),
+        };
+        ctx.send_viewport_cmd(ViewportCommand::Title(title));
+        if before.is_none_or(|(before, ..)| (before == 0) != (unread == 0)) {
+            ctx.send_viewport_cmd(ViewportCommand::Icon(Some(Arc::new(window_icon(unread)))));
+        }
+    }
+
+    /// Executes the commands that the app does not handle itself.
+    pub fn execute(&mut self, words: &Arc<Translator>, machine: PlatformCommand) {
+        match machine {
+            PlatformCommand::CopyCode(invite) => self.copy_code(words, &invite),
+            PlatformCommand::SaveCode(invite) => self.save_code(words, &invite),
+            PlatformCommand::PrintCode(invite) => self.print_code(words, &invite),
+            PlatformCommand::OpenPicture => self.open_picture(words),
+            PlatformCommand::ReadPictures(paths) => scan_dropped_images(paths, words, &self.sender),
+            PlatformCommand::ReadClipboard => scan_image(Source::Clipboard, words, &self.sender),
+            PlatformCommand::Camera(on) => self.set_camera(words, on),
+            PlatformCommand::Autostart(on) => self.set_autostart(on),
+            PlatformCommand::Show(folder) => {
+                let (tell, line) = (
+                    self.sender.clone(),
+                    NoticeText::detailed("error-open-folder", folder.display()),
+                );
+                files::show(folder.into(), move |shown| {
+                    if !shown {
+                        tell.send(BackendEvent::Failed(NoticeScope::Page, line));
+                    }
+                });
+            }
+            PlatformCommand::Browse(url) => {
+                let (tell, line) =
+                    (self.sender.clone(), say!(words, "machine-no-browser").into_owned());
+                files::show(url.into(), move |shown| {
+                    if !shown {
+                        tell.send(BackendEvent::Failed(NoticeScope::App, line.into()));
+                    }
+                });
+            }
+            PlatformCommand::ExportSheet(Export::Print, sheet) => {
+                self.sheet_folder = sheet::print(&sheet, words, &self.sender);
+            }
+            PlatformCommand::ExportSheet(Export::Save, sheet) => {
+                sheet::save(&sheet, words, &self.sender)
+            }
+            PlatformCommand::DiscardSheet => self.sheet_folder = None,
+            PlatformCommand::Copy(_)
+            | PlatformCommand::ExportSheet(Export::Copy, _)
+            | PlatformCommand::Prefs(_)
+            | PlatformCommand::Quit => {}
+        }
+    }
+
+    fn set_autostart(&self, on: bool) {
+        let Some(autostart) = &self.autostart else { return };
+        let changed = if on { autostart.turn_on() } else { autostart.turn_off() };
+        if let Err(error) = changed {
+            self.sender.send(BackendEvent::Failed(
+                NoticeScope::Page,
+                NoticeText::detailed("error-autostart", error),
+            ));
+        }
+        self.sender.send(BackendEvent::Autostart(Some(autostart.is_on())));
+    }
+
+    fn copy_code(&self, words: &Translator, invite: &str) {
+        let Some(code) = Code::new(invite) else { return };
+        let (tell, failed) = (self.sender.clone(), say!(words, "machine-not-copied").into_owned());
+        qr::copy(code.picture(CODE_SCALE), move |copied| {
+            if copied.is_err() {
+                tell.send(BackendEvent::Failed(NoticeScope::Dialog, failed.into()));
+            }
+        });
+    }
+
+    fn save_code(&self, words: &Arc<Translator>, invite: &str) {
+        let Some(code) = Code::new(invite) else { return };
+        let name = say!(words, "machine-invite-file").into_owned();
+        let (tell, words) = (self.sender.clone(), Arc::clone(words));
+        let dialog = Dialog::new().set_file_name(format!("{name}.png")).add_filter("PNG", &["png"]);
+        files::save(dialog, move |picked| {
+            let path = match picked {
+                Picked::Cancelled => return,
+                Picked::File(path) => path,
+                Picked::Unsupported => home().join(format!("{name}.png")),
+            };
+            let saved = say!(words, "machine-saved", file = &path.display().to_string());
+            qr::save(code.picture(CODE_SCALE), path, move |done| {
+                tell.send(match done {
+                    Ok(()) => BackendEvent::Succeeded(NoticeScope::Dialog, saved),
+                    Err(error) => BackendEvent::Failed(
+                        NoticeScope::Dialog,
+                        NoticeText::detailed("error-save-file", error),
+                    ),
+                });
+            });
+        });
+    }
+
+    fn print_code(&self, words: &Translator, invite: &str) {
+        let Some(code) = Code::new(invite) else { return };
+        let name = say!(words, "machine-invite-file").into_owned();
+        let file = home().join(format!("{name}.pdf"));
+        let saved = say!(words, "machine-saved", file = &file.display().to_string());
+        let tell = self.sender.clone();
+        print::print(code.page(), name, file, move |printed| {
+            tell.send(match printed {
+                Ok(PrintOutcome::Sent | PrintOutcome::Cancelled | PrintOutcome::Opened(_)) => {
+                    return;
+                }
+                Ok(PrintOutcome::Saved(_)) => BackendEvent::Succeeded(NoticeScope::Dialog, saved),
+                Err(error) => BackendEvent::Failed(
+                    NoticeScope::Dialog,
+                    NoticeText::detailed("error-print", error),
+                ),
+            });
+        });
+    }
+
+    fn open_picture(&self, words: &Arc<Translator>) {
+        let (tell, words) = (self.sender.clone(), Arc::clone(words));
+        files::open(Dialog::new().add_filter("PNG, JPEG, WebP", IMAGE_EXTENSIONS), move |picked| {
+            match picked {
+                Picked::File(path) => scan_image(Source::File(path), &words, &tell),
+                Picked::Cancelled => tell.send(BackendEvent::ScanFinished),
+                Picked::Unsupported => {
+                    tell.send(BackendEvent::ScanFinished);
+                    let line = say!(words, "machine-no-dialog").into_owned();
+                    tell.send(BackendEvent::Failed(NoticeScope::Dialog, line.into()));
+                }
+            }
+        });
+    }
+
+    fn set_camera(&self, words: &Arc<Translator>, on: bool) {
+        let slot = Arc::clone(&self.camera);
+        *slot.lock().unwrap_or_else(PoisonError::into_inner) = None;
+        if !on {
+            return;
+        }
+        let (tell, words) = (self.sender.clone(), Arc::clone(words));
+        camera::list(move |devices| {
+            let Some(device) = devices.into_iter().next() else {
+                tell.send(BackendEvent::CameraOff);
+                let line = say!(words, "machine-no-camera").into_owned();
+                return tell.send(BackendEvent::Failed(NoticeScope::Dialog, line.into()));
+            };
+            let seen = tell.clone();
+            let camera = Camera::start(device, move |event| match event {
+                camera::Event::Frame(picture) => {
+                    seen.send(BackendEvent::CameraFrame(to_greyscale(&picture)))
+                }
+                camera::Event::Codes(codes) if codes.is_empty() => {}
+                camera::Event::Codes(codes) => seen.send(BackendEvent::Scanned(codes)),
+                camera::Event::Ended(fault) => {
+                    seen.send(BackendEvent::CameraOff);
+                    let line = words.say(camera_error_message_id(fault)).into_owned();
+                    seen.send(BackendEvent::Failed(NoticeScope::Dialog, line.into()));
+                }
+            });
+            *slot.lock().unwrap_or_else(PoisonError::into_inner) = Some(camera);
+        });
+    }
+}
+
+fn scan_image(source: Source, words: &Arc<Translator>, tell: &EventSender) {
+    let (words, tell) = (Arc::clone(words), tell.clone());
+    qr::read(source, move |found| match found {
+        Ok(codes) => tell.send(BackendEvent::Scanned(codes)),
+        Err(error) => {
+            tell.send(BackendEvent::ScanFinished);
+            tell.send(BackendEvent::Failed(
+                NoticeScope::Dialog,
+                words.say(read_error_message_id(error)).into_owned().into(),
+            ));
+        }
+    });
+}
+
+/// Scans dropped images. If there are several, each is reported separately.
+fn scan_dropped_images(paths: Vec<PathBuf>, words: &Arc<Translator>, tell: &EventSender) {
+    if let [path] = &paths[..] {
+        return scan_image(Source::File(path.clone()), words, tell);
+    }
+    let (words, tell, mut left) = (Arc::clone(words), tell.clone(), paths.len());
+    qr::read_all(paths, move |path, found| {
+        let file = path.file_name().map(OsStr::to_string_lossy).unwrap_or_default().into_owned();
+        let found = found.map_err(|error| words.say(read_error_message_id(error)).into_owned());
+        tell.send(BackendEvent::Dropped(file, found));
+        left -= 1;
+        if left == 0 {
+            tell.send(BackendEvent::ScanFinished);
+        }
+    });
+}
+
+/// Returns the message id that explains why an image could not be scanned.
+const fn read_error_message_id(error: ReadError) -> &'static str {
+    match error {
+        ReadError::Unreadable(ErrorKind::NotFound) => "machine-file-gone",
+        ReadError::Unreadable(ErrorKind::PermissionDenied) => "machine-file-denied",
+        ReadError::Unreadable(_) => "machine-file-unread",
+        ReadError::NotAPicture => "machine-file-no-picture",
+        ReadError::TooLarge => "machine-file-large",
+        ReadError::NothingCopied => "machine-nothing-copied",
+    }
+}
+
+/// Returns the message id that explains a camera error.
+const fn camera_error_message_id(fault: CameraError) -> &'static str {
+    match fault {
+        CameraError::Gone => "machine-camera-gone",
+        CameraError::Busy => "machine-camera-busy",
+        CameraError::Denied => "machine-camera-denied",
+        CameraError::Unknown => "machine-camera-unknown",
+    }
+}
+
+fn tray_appearance(words: &Translator, unread: u64, paused: bool) -> tray::TrayAppearance {
+    tray::TrayAppearance {
+        badge: if unread == 0 { Badge::Plain } else { Badge::Unread },
+        paused,
+        open: say!(words, "tray-open").into_owned(),
+        pause: say!(words, "tray-pause").into_owned(),
+        quit: say!(words, "tray-quit").into_owned(),
+    }
+}
+
+fn to_greyscale(picture: &crate::system::Picture) -> GreyFrame {
+    let [width, height] = picture.size;
+    let light = |dot: &[u8]| {
+        let sum: u16 = dot[..3].iter().map(|&part| u16::from(part)).sum();
+        u8::try_from(sum / 3).unwrap_or(u8::MAX)
+    };
+    GreyFrame { width, height, grey: picture.rgba.chunks_exact(4).map(light).collect() }
+}
+
+/// Returns the default directory for saved files.
+fn home() -> PathBuf {
+    std::env::home_dir().unwrap_or_else(std::env::temp_dir)
+}
+
+/// Returns the path of the preferences file.
+pub fn prefs_file(folder: Option<&Path>) -> Option<PathBuf> {
+    Some(profiles_dir(folder)?.join(prefs::FILE))
+}
+
+/// Returns the window icon.
+pub fn window_icon(unread: u64) -> IconData {
+    let mark = if unread == 0 { Badge::Plain } else { Badge::Unread };
+    let picture = icon::icon(64, mark);
+    let [width, height] = picture.size.map(|side| u32::try_from(side).unwrap_or(0));
+    IconData { rgba: picture.rgba, width, height }
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,67 @@
+//! Printing and saving the recovery sheet.
+
+use std::sync::Arc;
+
+use tempfile::TempDir;
+
+use super::home;
+use crate::backend::EventSender;
+use crate::i18n::Translator;
+use crate::notice_text::NoticeText;
+use crate::say;
+use crate::state::{BackendEvent, NoticeScope, RecoverySheet};
+use crate::system::files::{self, Dialog, Picked};
+use crate::system::print::{self, PrintOutcome};
+use crate::system::sheet;
+
+/// Prints the sheet. The returned folder holds the page for a viewer; dropping it deletes the page.
+pub(super) fn print(
+    sheet: &RecoverySheet,
+    words: &Translator,
+    tell: &EventSender,
+) -> Option<TempDir> {
+    let folder = sheet::print_folder();
+    let folder = folder.map_err(|error| NoticeText::detailed("error-print", error));
+    let folder =
+        folder.map_err(|text| tell.send(BackendEvent::Failed(NoticeScope::Dialog, text))).ok()?;
+    let name = say!(words, "machine-sheet-file").into_owned();
+    let file = folder.path().join(format!("{name}.pdf"));
+    let (tell, no_printer) = (tell.clone(), say!(words, "machine-no-printer").into_owned());
+    print::print(sheet::pdf(sheet.code.as_str(), &sheet.address), name, file, move |printed| {
+        let problem = match printed {
+            Ok(PrintOutcome::Sent | PrintOutcome::Cancelled | PrintOutcome::Opened(_)) => return,
+            Ok(PrintOutcome::Saved(_)) => no_printer.into(),
+            Err(error) => NoticeText::detailed("error-print", error),
+        };
+        tell.send(BackendEvent::Failed(NoticeScope::Dialog, problem));
+    });
+    Some(folder)
+}
+
+/// Saves the sheet as a text file: where the user chooses, or in the home folder if the desktop has
+/// no file dialog.
+pub(super) fn save(sheet: &RecoverySheet, words: &Arc<Translator>, tell: &EventSender) {
+    let text = sheet::text(sheet.code.as_str(), &sheet.address);
+    let (words, tell) = (Arc::clone(words), tell.clone());
+    let name = say!(words, "machine-sheet-file").into_owned();
+    files::save(Dialog::new().set_file_name(format!("{name}.txt")), move |picked| {
+        let saved = match picked {
+            Picked::Cancelled => return,
+            Picked::File(path) => sheet::save(&text, &path).map(|()| path),
+            Picked::Unsupported => sheet::save_new(&text, &home(), &name),
+        };
+        tell.send(match saved {
+            Ok(path) => {
+                let file = path.display().to_string();
+                BackendEvent::Succeeded(
+                    NoticeScope::Dialog,
+                    say!(words, "machine-sheet-saved", file = &file),
+                )
+            }
+            Err(error) => BackendEvent::Failed(
+                NoticeScope::Dialog,
+                NoticeText::detailed("error-save-file", error),
+            ),
+        });
+    });
+}

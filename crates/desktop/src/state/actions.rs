@@ -1,0 +1,570 @@
+//! User actions and their handling.
+
+use std::path::PathBuf;
+
+use serde_json::Value;
+use tortalk_node::control::protocol::{Request, Safety, Visible};
+
+use super::thread::PageDirection;
+use super::{
+    Dialog, Effect, Findings, LoadState, Notice, NoticeKind, NoticeScope, Page, PersonId,
+    PlatformCommand, ProfileStage, RecoveryOp, RequestTag, Search, Secret, State, Unsent,
+};
+use crate::notice_text::NoticeText;
+
+/// Maximum number of search results.
+const SEARCH_RESULTS_MAX: usize = 100;
+
+/// A user action, as returned by views.
+#[derive(Debug, Clone, PartialEq)]
+pub enum Action {
+    /// Choose one of several profiles.
+    ChooseProfile(PathBuf),
+    /// Create the first profile, with this display name.
+    CreateProfile(String),
+    /// Open the profile with this passphrase.
+    Unlock(Secret),
+    /// Continue with what can be salvaged from a damaged profile.
+    Repair,
+    /// Navigate to a page.
+    Navigate(Page),
+    /// Return from settings or a similar page to the previous one.
+    Back,
+    /// Open a dialog.
+    OpenDialog(Dialog),
+    /// Close the dialog.
+    CloseDialog,
+    /// Dismiss the notice.
+    DismissNotice,
+    /// Send a text message.
+    Send(PersonId, String),
+    /// Update the draft for a contact.
+    Draft(PersonId, String),
+    /// Retry a message that the node rejected, with its current text.
+    RetryUnsent(Unsent, String),
+    /// Discard a rejected message.
+    DiscardUnsent(Unsent),
+    /// Stop trying to deliver a message.
+    Cancel(String),
+    /// Send a message's text again, as a new message.
+    Resend(PersonId, String),
+    /// Load another page of a conversation.
+    LoadPage(PersonId, PageDirection),
+    /// Jump to the newest message of a conversation, which is not loaded.
+    JumpToLatest(PersonId),
+    /// Mark this message as read, along with the unread ones directly above it.
+    MarkRead(PersonId, u64),
+    /// Fetch the carriers of a message.
+    FetchCarriers(String),
+    /// Show the delivery details of a message.
+    ShowDeliveryDetails(String),
+    /// Close the delivery details.
+    CloseDeliveryDetails,
+    /// Open an invite found in a text.
+    Invite(String),
+    /// Add a contact by invite, with an optional name.
+    Add {
+        /// `mesh:…`
+        invite: String,
+        /// The local name for the contact; may be empty.
+        name: String,
+        /// The greeting to send; may be empty.
+        text: String,
+    },
+    /// Accept a contact request.
+    Accept(PersonId),
+    /// Discard a contact request without notifying the sender.
+    Ignore(PersonId),
+    /// Rename a contact.
+    Rename(PersonId, String),
+    /// Record the result of comparing safety numbers.
+    Verify(PersonId, bool),
+    /// Block a contact.
+    Block(PersonId),
+    /// Unblock a contact.
+    Unblock(PersonId),
+    /// Remove a contact.
+    Remove(PersonId),
+    /// Mute or unmute a contact.
+    Mute(PersonId, bool),
+    /// Record that a contact or command was chosen by typing.
+    RecordUse(String),
+    /// Search. An empty query ends the search.
+    Search(String, Option<PersonId>),
+    /// Show a search result in its conversation.
+    Jump(PersonId, u64),
+    /// Record that the conversation has scrolled to the result.
+    Jumped,
+    /// Turn Safety on or off.
+    Safety(bool),
+    /// Trust or distrust the network that an interface is on.
+    Trust(String, bool),
+    /// Switch to new Tor circuits.
+    NewCircuits,
+    /// Set the user's display name.
+    SetName(String),
+    /// Set who can see the user.
+    SetVisible(Visible),
+    /// Change a setting in `settings.toml`; `null` restores its default.
+    Set(&'static str, Value),
+    /// Add a relay.
+    AddRelay {
+        /// The relay's URL.
+        url: String,
+        /// Allows a connection without TLS to a remote host.
+        insecure: bool,
+    },
+    /// Remove a relay.
+    RemoveRelay(String),
+    /// Restart the node to apply changed settings.
+    Restart,
+    /// Change the passphrase.
+    ChangePassphrase {
+        /// The current passphrase.
+        old: Option<Secret>,
+        /// The new one; `None` removes it.
+        new: Option<Secret>,
+    },
+    /// Start a recovery operation.
+    Recover(RecoveryOp),
+    /// Confirm that the new recovery sheet is stored safely.
+    ConfirmSheet,
+    /// Dismiss the result of a recovery operation.
+    DismissOutcome,
+    /// Close the profile until the passphrase is entered again.
+    Lock,
+    /// An emoji was picked.
+    UseEmoji(&'static str),
+    /// Choose the skin tone for emoji.
+    SetSkinTone(usize),
+    /// Run the `doctor` checks.
+    RunDoctor,
+    /// Record whether the user is looking at the window.
+    SetAttended(bool),
+    /// Execute a platform command.
+    Platform(PlatformCommand),
+}
+
+impl State {
+    /// Handles a user action and returns the resulting effects.
+    pub fn handle_action(&mut self, action: Action) -> Vec<Effect> {
+        match action {
+            Action::ChooseProfile(dir) => {
+                self.stage = ProfileStage::Opening;
+                vec![Effect::Open(dir, None)]
+            }
+            Action::CreateProfile(name) => {
+                self.stage = ProfileStage::Welcome { busy: true, trouble: None };
+                vec![Effect::Create { name: name.trim().to_owned() }]
+            }
+            Action::Unlock(passphrase) => {
+                self.stage = ProfileStage::Locked { busy: true, wrong: false };
+                vec![Effect::Open(PathBuf::new(), Some(passphrase))]
+            }
+            Action::Repair => {
+                if let ProfileStage::Damaged { busy, .. } = &mut self.stage {
+                    *busy = true;
+                }
+                vec![Effect::Repair]
+            }
+            Action::Navigate(page) => self.navigate(page),
+            Action::Back => {
+                let page = self.back_stack.pop().unwrap_or_default();
+                let trail = std::mem::take(&mut self.back_stack);
+                let orders = self.navigate(page);
+                self.back_stack = trail;
+                orders
+            }
+            Action::OpenDialog(dialog) => self.open_dialog(dialog),
+            Action::CloseDialog if self.dialog == Some(Dialog::Sheet) => {
+                self.finish_recovery(false)
+            }
+            Action::CloseDialog => {
+                self.dialog = None;
+                self.safety_number = None;
+                self.drop_notice(&NoticeScope::Dialog);
+                self.reset_scan()
+            }
+            Action::DismissOutcome => {
+                self.recovery.outcome = None;
+                Vec::new()
+            }
+            Action::DismissNotice => {
+                self.notice = None;
+                self.dismiss_contact_notice();
+                Vec::new()
+            }
+            Action::SetAttended(looking) => {
+                self.is_attended = looking;
+                let open = self.open_chat().cloned();
+                if !looking
+                    && let Some(thread) = open.as_ref().and_then(|who| self.threads.get_mut(who))
+                {
+                    // Messages that arrive from now on are new to the user on return.
+                    thread.first_unread = None;
+                }
+                open.filter(|_| looking).map(Effect::WithdrawNotification).into_iter().collect()
+            }
+            Action::RunDoctor => {
+                self.findings.busy = true;
+                vec![Effect::RunDoctor]
+            }
+            Action::Restart => self.after_saving_notes(Effect::Restart),
+            Action::Lock => self.lock(),
+            Action::Platform(machine) => self.handle_platform_command(machine),
+            Action::ChangePassphrase { old, new } => {
+                self.drop_notice(&NoticeScope::Page);
+                self.passphrase.is_changing = true;
+                self.after_saving_notes(Effect::ChangePassphrase { old, new })
+            }
+            Action::Recover(what) => self.recover(what),
+            Action::ConfirmSheet => self.finish_recovery(true),
+            other => self.handle_chat_action(other),
+        }
+    }
+
+    fn handle_chat_action(&mut self, action: Action) -> Vec<Effect> {
+        match action {
+            Action::Resend(to, text) => vec![send(to, text)],
+            Action::Send(to, text) => {
+                self.notes.drafts.remove(to.as_str());
+                self.notes.changed = true;
+                vec![send(to, text)]
+            }
+            Action::Draft(to, text) => {
+                self.set_draft(&to, text);
+                Vec::new()
+            }
+            Action::RetryUnsent(unsent, text) => {
+                self.discard_unsent(&unsent);
+                vec![send(PersonId::new(&unsent.to), text)]
+            }
+            Action::DiscardUnsent(unsent) => {
+                self.discard_unsent(&unsent);
+                Vec::new()
+            }
+            Action::Cancel(id) => {
+                vec![Effect::Request(Request::Cancel { id: id.clone() }, RequestTag::Evidence(id))]
+            }
+            Action::LoadPage(who, toward) => self.request_page(&who, toward),
+            Action::JumpToLatest(who) => self.load_latest(&who),
+            Action::MarkRead(who, row) => self.mark_read(&who, row),
+            Action::FetchCarriers(id) => {
+                vec![Effect::Request(Request::Message { id }, RequestTag::Carriers)]
+            }
+            Action::ShowDeliveryDetails(id) => {
+                self.evidence = None;
+                vec![Effect::Request(Request::Message { id: id.clone() }, RequestTag::Evidence(id))]
+            }
+            Action::CloseDeliveryDetails => {
+                self.evidence = None;
+                Vec::new()
+            }
+            Action::Invite(invite) => {
+                self.scan.invite = Some(invite);
+                self.open_dialog(Dialog::Add)
+            }
+            Action::Add { invite, name, text } => {
+                let request = Request::Add { address: invite, name, text };
+                vec![Effect::Request(request, RequestTag::Added)]
+            }
+            Action::Accept(who) => {
+                let request = Request::Accept { who: who.as_str().to_owned(), name: String::new() };
+                vec![Effect::Request(request, RequestTag::Added)]
+            }
+            Action::Ignore(who) => {
+                let request = Request::Decline { who: who.as_str().to_owned() };
+                vec![Effect::Request(request, RequestTag::Ignored(who))]
+            }
+            Action::Mute(who, muted) => {
+                if muted {
+                    self.notes.muted.insert(who.as_str().to_owned());
+                } else {
+                    self.notes.muted.remove(who.as_str());
+                }
+                self.notes.changed = true;
+                Vec::new()
+            }
+            Action::RecordUse(key) => {
+                self.notes.count_use(key);
+                Vec::new()
+            }
+            Action::UseEmoji(emoji) => {
+                self.notes.use_emoji(emoji);
+                Vec::new()
+            }
+            Action::SetSkinTone(tone) => {
+                (self.notes.skin_tone, self.notes.changed) = (tone, true);
+                Vec::new()
+            }
+            Action::Rename(..)
+            | Action::Verify(..)
+            | Action::Block(_)
+            | Action::Unblock(_)
+            | Action::Remove(_) => contact_change_effects(action),
+            other => self.handle_other_action(other),
+        }
+    }
+
+    fn handle_other_action(&mut self, action: Action) -> Vec<Effect> {
+        match action {
+            Action::Search(words, with) => self.start_search(words, with),
+            Action::Jump(who, row) => self.jump(who, row),
+            Action::Jumped => {
+                self.search.jump = None;
+                Vec::new()
+            }
+            Action::Safety(on) => {
+                self.drop_notice(&NoticeScope::Page);
+                vec![Effect::Request(Request::SetSafety { on }, RequestTag::SafetyToggled(on))]
+            }
+            Action::Trust(interface, yes) => {
+                vec![Effect::Request(Request::Trust { interface, yes }, RequestTag::RoutesChanged)]
+            }
+            Action::NewCircuits => {
+                vec![Effect::Request(Request::NewCircuits, RequestTag::RoutesChanged)]
+            }
+            Action::SetName(name) => {
+                vec![Effect::Request(Request::SetName { name }, RequestTag::Settings)]
+            }
+            Action::SetVisible(value) => {
+                vec![Effect::Request(Request::Visibility { value }, RequestTag::Settings)]
+            }
+            Action::Set(key, value) => set_setting(key, value, RequestTag::Settings),
+            Action::AddRelay { url, insecure } => {
+                vec![Effect::Request(Request::AddRelay { url, insecure }, RequestTag::Settings)]
+            }
+            Action::RemoveRelay(url) => {
+                vec![Effect::Request(Request::RemoveRelay { url }, RequestTag::Settings)]
+            }
+            _ => Vec::new(),
+        }
+    }
+
+    /// Dismisses the notice above the open conversation.
+    fn dismiss_contact_notice(&mut self) {
+        if let Page::Chat(who) = &self.page {
+            self.contact_notices.remove(who);
+        }
+    }
+
+    fn navigate(&mut self, page: Page) -> Vec<Effect> {
+        self.drop_notice(&NoticeScope::Page);
+        if self.page != page {
+            self.dismiss_contact_notice();
+        }
+        self.update_back_stack(&page);
+        self.evidence = None;
+        let mut orders = Vec::new();
+        match &page {
+            Page::Chat(who) => {
+                // The unread divider stays until the user reopens the conversation.
+                if self.page != page
+                    && let Some(thread) = self.threads.get_mut(who)
+                {
+                    thread.first_unread = None;
+                    thread.update_unread_divider();
+                }
+                // Discard a range from the middle of the history that a search jumped to.
+                if self.threads.get(who).is_none_or(|thread| thread.newer == LoadState::MayHaveMore)
+                {
+                    orders.extend(self.load_latest(who));
+                }
+                orders.push(Effect::WithdrawNotification(who.clone()));
+            }
+            Page::Settings => orders.extend([
+                Effect::Request(Request::Settings, RequestTag::Settings),
+                Effect::Request(Request::Status, RequestTag::Status),
+            ]),
+            Page::Safety => orders.push(Effect::Request(Request::Safety, RequestTag::Safety)),
+            Page::Network if self.findings.all.is_empty() => {
+                orders.extend(self.handle_action(Action::RunDoctor))
+            }
+            Page::Request(who) => orders.push(Effect::WithdrawNotification(who.clone())),
+            _ => {}
+        }
+        self.page = page;
+        orders.extend(self.request_contact_relays());
+        orders
+    }
+
+    /// Requests the relays of the contact in view.
+    pub(super) fn request_contact_relays(&self) -> Option<Effect> {
+        let (Page::Chat(who) | Page::Contact(who)) = &self.page else { return None };
+        let request = Request::ContactRelays { who: who.as_str().to_owned() };
+        let has_relays = self.people.get(who).is_some_and(|person| person.relays > 0);
+        has_relays.then(|| Effect::Request(request, RequestTag::ContactRelays(who.clone())))
+    }
+
+    /// Forgets everything that came from the profile, and withdraws its notifications.
+    fn lock(&mut self) -> Vec<Effect> {
+        let mut orders = self.reset_scan();
+        let requesters = self.requests.iter().map(|request| PersonId::new(&request.identity));
+        let senders = self.people.values().filter(|person| person.unread > 0);
+        orders.extend(
+            senders
+                .map(|person| person.id.clone())
+                .chain(requesters)
+                .map(Effect::WithdrawNotification),
+        );
+        orders.extend(self.after_saving_notes(Effect::Lock));
+        orders.push(Effect::Platform(PlatformCommand::DiscardSheet));
+        *self = Self {
+            stage: ProfileStage::Locked { busy: false, wrong: false },
+            folder: self.folder.take(),
+            passphrase: self.passphrase,
+            prefs: std::mem::take(&mut self.prefs),
+            autostart: self.autostart,
+            is_attended: self.is_attended,
+            recovery: self.recovery.after_lock(),
+            ..Self::default()
+        };
+        orders
+    }
+
+    /// Precedes an effect that closes the profile with a write of the notes, which are read back
+    /// when the profile reopens.
+    pub(super) fn after_saving_notes(&mut self, order: Effect) -> Vec<Effect> {
+        self.write_notes().into_iter().chain([order]).collect()
+    }
+
+    /// Updates the back stack for navigation to `to`.
+    fn update_back_stack(&mut self, to: &Page) {
+        if !to.can_go_back() {
+            self.back_stack.clear();
+        } else if let Some(at) = self.back_stack.iter().position(|page| page == to) {
+            self.back_stack.truncate(at);
+        } else if self.page != *to {
+            self.back_stack.push(self.page.clone());
+        }
+    }
+
+    fn open_dialog(&mut self, dialog: Dialog) -> Vec<Effect> {
+        if self.dialog == Some(Dialog::Sheet) {
+            return Vec::new();
+        }
+        self.drop_notice(&NoticeScope::Dialog);
+        let mut orders = Vec::new();
+        match &dialog {
+            Dialog::Verify(who) => {
+                let request = Request::SafetyNumber { who: who.as_str().to_owned() };
+                orders.push(Effect::Request(request, RequestTag::SafetyNumber(who.clone())));
+            }
+            Dialog::Add => orders.push(Effect::Request(Request::Address, RequestTag::Address)),
+            _ => {}
+        }
+        self.dialog = Some(dialog);
+        orders
+    }
+
+    fn set_draft(&mut self, to: &PersonId, text: String) {
+        if self.notes.draft(to) == text {
+            return;
+        }
+        if text.is_empty() {
+            self.notes.drafts.remove(to.as_str());
+        } else {
+            self.notes.drafts.insert(to.as_str().to_owned(), text);
+        }
+        self.notes.changed = true;
+    }
+
+    fn discard_unsent(&mut self, unsent: &Unsent) {
+        self.notes.unsent.retain(|other| other != unsent);
+        self.notes.changed = true;
+    }
+
+    fn start_search(&mut self, words: String, with: Option<PersonId>) -> Vec<Effect> {
+        let jump = self.search.jump;
+        self.search = Search { query: words.clone(), with: with.clone(), hits: None, jump };
+        if words.trim().is_empty() {
+            return Vec::new();
+        }
+        let request = Request::History {
+            with: with.map(|who| who.as_str().to_owned()),
+            before: None,
+            below: None,
+            after: None,
+            limit: Some(SEARCH_RESULTS_MAX),
+            search: Some(words.clone()),
+        };
+        vec![Effect::Request(request, RequestTag::Search(words))]
+    }
+
+    pub(super) fn drop_notice(&mut self, about: &NoticeScope) {
+        if self.notice.as_ref().is_some_and(|notice| notice.scope == *about) {
+            self.notice = None;
+        }
+    }
+
+    pub(super) fn show_error(&mut self, about: NoticeScope, line: NoticeText) {
+        self.notice = Some(Notice { scope: about, line, tone: NoticeKind::Problem });
+    }
+
+    /// Resets the state for a newly opened profile and requests everything that the UI shows.
+    pub(super) fn on_profile_opened(&mut self) -> Vec<Effect> {
+        self.stage = ProfileStage::Open;
+        self.findings = Findings::default();
+        *self.safety = Safety::default();
+        self.node_predates_safety = false;
+        self.pending_lookups.clear();
+        self.threads.clear();
+        let mut orders = vec![Effect::Request(
+            Request::Kept { key: super::notes::KEY.into() },
+            RequestTag::LoadNotes,
+        )];
+        orders.extend(self.refresh_all());
+        orders
+    }
+
+    /// Requests all state that can be refreshed at any time, including after missed events.
+    pub(super) fn refresh_all(&mut self) -> Vec<Effect> {
+        let mut orders = vec![
+            Effect::Request(Request::Status, RequestTag::Status),
+            Effect::Request(Request::Contacts, RequestTag::Contacts),
+            Effect::Request(Request::Chats, RequestTag::Chats),
+            Effect::Request(Request::Requests, RequestTag::Requests),
+            Effect::Request(Request::Nearby, RequestTag::Nearby),
+            Effect::Request(Request::Settings, RequestTag::Settings),
+            Effect::Request(Request::Safety, RequestTag::Safety),
+            Effect::Request(Request::Address, RequestTag::Address),
+        ];
+        if let Some(who) = self.open_chat().cloned() {
+            orders.extend(self.catch_up(&who));
+        }
+        orders
+    }
+
+    /// Returns the effect that saves the notes, if they have changed. Called periodically and
+    /// before the window closes.
+    pub fn write_notes(&mut self) -> Option<Effect> {
+        if self.stage != ProfileStage::Open || !std::mem::take(&mut self.notes.changed) {
+            return None;
+        }
+        let (key, text) = (super::notes::KEY.to_owned(), self.notes.to_text());
+        Some(Effect::Request(Request::Keep { key, text }, RequestTag::SaveNotes))
+    }
+}
+
+fn send(to: PersonId, text: String) -> Effect {
+    let request = Request::Send { to: to.as_str().to_owned(), text: text.clone() };
+    Effect::Request(request, RequestTag::Sent(to, text))
+}
+
+pub(super) fn set_setting(key: &str, value: Value, why: RequestTag) -> Vec<Effect> {
+    vec![Effect::Request(Request::Set { key: key.to_owned(), value }, why)]
+}
+
+/// Handles the actions that only modify a contact.
+fn contact_change_effects(action: Action) -> Vec<Effect> {
+    let digits = |who: &PersonId| who.as_str().to_owned();
+    let (request, who) = match action {
+        Action::Rename(who, name) => (Request::Rename { who: digits(&who), name }, who),
+        Action::Verify(who, yes) => (Request::Verify { who: digits(&who), yes }, who),
+        Action::Block(who) => (Request::Block { who: digits(&who) }, who),
+        Action::Unblock(who) => (Request::Unblock { who: digits(&who) }, who),
+        Action::Remove(who) => (Request::Remove { who: digits(&who) }, who),
+        _ => return Vec::new(),
+    };
+    vec![Effect::Request(request, RequestTag::Changed(who))]
+}

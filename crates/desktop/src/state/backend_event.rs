@@ -1,0 +1,137 @@
+//! The messages that the backend and the desktop send to the state.
+
+use tortalk_node::control::event::EventLine;
+use tortalk_node::control::protocol::{ErrorKind, Response};
+
+use super::{
+    Finding, GreyFrame, NoticeScope, PageDirection, PersonId, ProfileStage, RecoverySheet,
+};
+use crate::notice_text::NoticeText;
+use crate::system::tray;
+
+/// An event from outside the UI thread.
+#[derive(Debug)]
+pub enum BackendEvent {
+    /// Progress in opening a profile.
+    Stage(ProfileStage),
+    /// The profile in this folder is being opened.
+    Opening(std::path::PathBuf),
+    /// A profile is open.
+    Opened {
+        /// True if another process runs the node.
+        shared: bool,
+    },
+    /// True if the profile being opened has a passphrase.
+    HasPassphrase(bool),
+    /// An event from the node.
+    Node(EventLine),
+    /// The response to an [`super::Order::Request`].
+    Response(RequestTag, Result<Response, RequestFailure>),
+    /// The findings of `doctor`.
+    DoctorFindings(Vec<Finding>),
+    /// An error message.
+    Failed(NoticeScope, NoticeText),
+    /// The percentage of the profile that is re-encrypted under a new key.
+    KeyChange(u8),
+    /// A success message.
+    Succeeded(NoticeScope, String),
+    /// A new recovery sheet for the user to store.
+    Sheet(RecoverySheet),
+    /// An operation outside the node has finished.
+    Done(NoticeScope),
+    /// The texts of the QR codes in a picture or camera frame; empty if it has none.
+    Scanned(Vec<String>),
+    /// One of several dropped images was scanned: its file name, and its QR code texts or an error.
+    Dropped(String, Result<Vec<String>, String>),
+    /// Scanning has finished.
+    ScanFinished,
+    /// The camera has stopped.
+    CameraOff,
+    /// True if a camera is available.
+    HasCamera(bool),
+    /// True if the system requests reduced motion.
+    ReducedMotion(bool),
+    /// A tray event.
+    Tray(tray::Event),
+    /// A camera frame.
+    CameraFrame(GreyFrame),
+    /// A request to raise the window, with an activation token if the desktop provided one.
+    Raise(Option<String>),
+    /// A request from a notification to show a conversation.
+    ShowChat(PersonId),
+    /// A request to quit, including the background process.
+    Quit,
+    /// A `mesh:` address was opened from outside.
+    Invite(String),
+    /// True if torTalk starts at login.
+    Autostart(Option<bool>),
+}
+
+/// The purpose of a request, returned with its response.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum RequestTag {
+    /// The node's status.
+    Status,
+    /// All contacts.
+    Contacts,
+    /// One contact.
+    Person(PersonId),
+    /// The newest message of each conversation.
+    Chats,
+    /// The contact requests.
+    Requests,
+    /// The linked peers.
+    Nearby,
+    /// The user's invite.
+    Address,
+    /// Settings were read or changed.
+    Settings,
+    /// The Safety status.
+    Safety,
+    /// Safety was turned on or off.
+    SafetyToggled(bool),
+    /// The trusted networks or the Tor circuits were changed.
+    RoutesChanged,
+    /// The notes were loaded.
+    LoadNotes,
+    /// The notes were saved.
+    SaveNotes,
+    /// A page of a conversation, with the number of messages requested and the generation of the
+    /// loaded range.
+    Page(PersonId, PageDirection, usize, u32),
+    /// A text was sent.
+    Sent(PersonId, String),
+    /// The delivery details of a message.
+    Evidence(String),
+    /// The carriers of a message.
+    Carriers,
+    /// The relays of a contact.
+    ContactRelays(PersonId),
+    /// A contact's safety number.
+    SafetyNumber(PersonId),
+    /// A search.
+    Search(String),
+    /// A contact was added or accepted.
+    Added,
+    /// A contact request was discarded.
+    Ignored(PersonId),
+    /// A contact was changed.
+    Changed(PersonId),
+    /// A message was marked as read.
+    Read(PersonId),
+}
+
+/// An error response from the node.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct RequestFailure {
+    /// The machine-readable kind.
+    pub kind: ErrorKind,
+    /// The cause and the remedy, for the user.
+    pub line: String,
+}
+
+impl From<RequestFailure> for NoticeText {
+    fn from(refusal: RequestFailure) -> Self {
+        Self::rejected(refusal.kind, &refusal.line)
+    }
+}

@@ -1,0 +1,617 @@
+//! Handling of events from the node and the platform.
+
+use std::time::{SystemTime, UNIX_EPOCH};
+
+use tortalk_node::control::event::{EventLine, NodeEvent};
+use tortalk_node::control::protocol::{
+    ContactLine, ErrorKind, MessageLine, Request, Response, Safety, SettingsLine,
+};
+
+use super::actions::set_setting;
+use super::{
+    Action, BackendEvent, CameraState, ContactNotice, Dialog, Effect, Findings, NearbyPeer, Notes,
+    Notice, NoticeKind, NoticeScope, Page, Person, PersonId, PlatformCommand, ProfileStage,
+    RecoveryOutcome, RequestFailure, RequestTag, State, Unsent,
+};
+use crate::notice_text::NoticeText;
+
+impl State {
+    /// Handles a backend event and returns the resulting effects.
+    pub fn handle_event(&mut self, news: BackendEvent) -> Vec<Effect> {
+        match news {
+            BackendEvent::Stage(stage) => {
+                self.stage = stage;
+                Vec::new()
+            }
+            BackendEvent::KeyChange(percent) => {
+                self.key_change = Some(percent);
+                Vec::new()
+            }
+            BackendEvent::HasPassphrase(is_set) => {
+                self.passphrase.is_set = is_set;
+                Vec::new()
+            }
+            // These were in flight when the profile was locked.
+            BackendEvent::Node(_) | BackendEvent::Response(..)
+                if matches!(self.stage, ProfileStage::Locked { .. }) =>
+            {
+                Vec::new()
+            }
+            BackendEvent::Succeeded(about, line) => {
+                self.notice =
+                    Some(Notice { scope: about, line: line.into(), tone: NoticeKind::Success });
+                Vec::new()
+            }
+            BackendEvent::Opening(folder) => {
+                self.folder = Some(folder);
+                Vec::new()
+            }
+            BackendEvent::Opened { shared } => {
+                self.node_is_shared = shared;
+                self.on_profile_opened()
+            }
+            BackendEvent::Node(event) => self.on_node_event(event),
+            // Stale page: the user has since jumped to another part of the conversation.
+            BackendEvent::Response(RequestTag::Page(who, .., part), _)
+                if self.threads.get(&who).is_none_or(|thread| thread.generation != part) =>
+            {
+                Vec::new()
+            }
+            BackendEvent::Response(why, Ok(response)) => self.on_response(why, response),
+            BackendEvent::Response(why, Err(refusal)) => self.on_request_error(why, refusal),
+            BackendEvent::DoctorFindings(all) => {
+                self.findings = Findings { busy: false, all };
+                Vec::new()
+            }
+            BackendEvent::Failed(about, line) => {
+                self.findings.busy = false;
+                if about == NoticeScope::Page {
+                    self.end_profile_change();
+                }
+                self.show_error(about, line);
+                Vec::new()
+            }
+            BackendEvent::Scanned(texts) => self.on_scanned(texts),
+            BackendEvent::CameraFrame(picture) => {
+                if let CameraState::On(seen) = &mut self.scan.camera {
+                    *seen = Some(picture);
+                }
+                Vec::new()
+            }
+            // The app handles these itself.
+            BackendEvent::Raise(_) | BackendEvent::Tray(_) | BackendEvent::ReducedMotion(_) => {
+                Vec::new()
+            }
+            BackendEvent::Dropped(file, found) => {
+                self.on_dropped_image(&file, found);
+                Vec::new()
+            }
+            BackendEvent::HasCamera(has_camera) => {
+                self.has_camera = has_camera;
+                Vec::new()
+            }
+            BackendEvent::ScanFinished => {
+                self.scan.busy = false;
+                Vec::new()
+            }
+            BackendEvent::CameraOff => {
+                self.scan.camera = CameraState::Off;
+                Vec::new()
+            }
+            BackendEvent::Quit => self.handle_action(Action::Platform(PlatformCommand::Quit)),
+            BackendEvent::ShowChat(who) => {
+                let asks = self.requests.iter().any(|request| request.identity == who.as_str());
+                self.handle_action(Action::Navigate(if asks {
+                    Page::Request(who)
+                } else {
+                    Page::Chat(who)
+                }))
+            }
+            BackendEvent::Invite(invite) => self.handle_action(Action::Invite(invite)),
+            BackendEvent::Autostart(autostart) => {
+                self.autostart = autostart;
+                Vec::new()
+            }
+            BackendEvent::Sheet(sheet) => {
+                self.show_sheet(sheet);
+                Vec::new()
+            }
+            BackendEvent::Done(about) => {
+                self.drop_notice(&about);
+                if about == NoticeScope::Page {
+                    if self.recovery.replaces_key {
+                        self.recovery.outcome = Some(RecoveryOutcome::KeyReplaced);
+                    }
+                    self.end_profile_change();
+                }
+                if about == NoticeScope::Dialog {
+                    self.dialog = None;
+                }
+                Vec::new()
+            }
+        }
+    }
+
+    /// Clears the busy flags after a passphrase change or a recovery operation.
+    const fn end_profile_change(&mut self) {
+        self.passphrase.is_changing = false;
+        (self.recovery.busy, self.recovery.replaces_key) = (false, false);
+        self.key_change = None;
+    }
+
+    fn on_node_event(&mut self, line: EventLine) -> Vec<Effect> {
+        match line.event {
+            NodeEvent::Received { message } => self.on_message_received(*message),
+            NodeEvent::State { message_id, identity, state, peers, .. } => {
+                let who = PersonId::new(&identity);
+                let mut orders = self.fetch_if_unknown(&who, &message_id);
+                orders.extend(self.on_delivery_state(&who, &message_id, &state, peers));
+                orders
+            }
+            NodeEvent::PeerUp { identity, contact } => {
+                let mut orders =
+                    self.on_presence(&PersonId::new(&identity), contact.is_some(), true);
+                orders.extend(self.refresh_routes());
+                orders
+            }
+            NodeEvent::PeerDown { identity, contact } => {
+                let mut orders =
+                    self.on_presence(&PersonId::new(&identity), contact.is_some(), false);
+                orders.extend(self.refresh_routes());
+                orders
+            }
+            NodeEvent::PeerNamed { identity, own_name } => {
+                if let Some(near) = self.nearby.get_mut(&PersonId::new(&identity)) {
+                    near.name = own_name;
+                }
+                Vec::new()
+            }
+            NodeEvent::NameTaken { identity, wanted, .. } => {
+                self.add_contact_notice(&identity, ContactNotice::NameTaken(wanted))
+            }
+            NodeEvent::WantsContact { .. } => {
+                vec![Effect::Request(Request::Nearby, RequestTag::Nearby)]
+            }
+            NodeEvent::ContactRequest { request } => {
+                let who = PersonId::new(&request.identity);
+                self.requests.retain(|other| other.identity != request.identity);
+                self.requests.push(request);
+                if self.page == Page::Hello(who.clone()) {
+                    self.page = Page::Request(who.clone());
+                }
+                vec![Effect::Notify { who, name: String::new(), text: String::new() }]
+            }
+            NodeEvent::Contact { contact } => {
+                self.upsert_contact(&contact);
+                self.request_contact_relays().into_iter().collect()
+            }
+            NodeEvent::ContactRelay {} => self.request_contact_relays().into_iter().collect(),
+            NodeEvent::SentAgain { identity, count, .. } => {
+                self.add_contact_notice(&identity, ContactNotice::ResendRequested(count))
+            }
+            NodeEvent::TooMuch { identity, .. } => {
+                self.add_contact_notice(&identity, ContactNotice::Throttled)
+            }
+            NodeEvent::ContactRevoked { identity, .. } => {
+                self.add_contact_notice(&identity, ContactNotice::Revoked)
+            }
+            NodeEvent::ContactRemoved { identity } => {
+                self.on_contact_removed(&PersonId::new(&identity));
+                vec![Effect::Request(Request::Nearby, RequestTag::Nearby)]
+            }
+            NodeEvent::ContactMoved { identity, before, .. } => {
+                self.on_contact_moved(&PersonId::new(&before), &PersonId::new(&identity))
+            }
+            NodeEvent::PlaceClaimed { identity, .. } => {
+                self.claimed.insert(PersonId::new(&identity));
+                Vec::new()
+            }
+            NodeEvent::Gap { identity, missing, .. } => {
+                if let Some(person) = self.people.get_mut(&PersonId::new(&identity)) {
+                    person.missing = missing;
+                }
+                Vec::new()
+            }
+            NodeEvent::Safety(safety) => {
+                self.safety = safety;
+                Vec::new()
+            }
+            NodeEvent::RelayUp { .. }
+            | NodeEvent::RelayDown { .. }
+            | NodeEvent::RelayAdopted { .. }
+            | NodeEvent::RelayClockDiffers { .. }
+            | NodeEvent::ProfileElsewhere { .. }
+            | NodeEvent::ClockDiffers { .. } => {
+                let mut orders = vec![Effect::Request(Request::Status, RequestTag::Status)];
+                orders.extend(self.refresh_routes());
+                orders.extend(self.request_contact_relays());
+                orders
+            }
+            NodeEvent::StoreFailed { message } => {
+                self.show_error(
+                    NoticeScope::Store,
+                    NoticeText::rejected(ErrorKind::StoreFailed, &message),
+                );
+                Vec::new()
+            }
+            NodeEvent::StoreWorks => {
+                self.drop_notice(&NoticeScope::Store);
+                Vec::new()
+            }
+            NodeEvent::Missed { .. } => self.refresh_all(),
+            _ => Vec::new(),
+        }
+    }
+
+    /// Refreshes the routes on the Safety page. The node reports them when Safety changes, but not
+    /// when connections open or close.
+    fn refresh_routes(&self) -> Option<Effect> {
+        (self.page == Page::Safety).then_some(Effect::Request(Request::Safety, RequestTag::Safety))
+    }
+
+    fn on_message_received(&mut self, message: MessageLine) -> Vec<Effect> {
+        let who = PersonId::new(&message.identity);
+        let text = message.text.clone().unwrap_or_default();
+        let seen = self.is_attended && self.open_chat() == Some(&who);
+        // A request can arrive together with its contact line, which counts it as unread already.
+        let mut orders = if message.request { self.request_contact(&who) } else { Vec::new() };
+        match self.people.get_mut(&who) {
+            Some(person) => {
+                person.unread += u64::from(message.read == Some(false));
+                person.last = Some(Box::new(message));
+                if !seen && !self.notes.is_muted(&who) {
+                    let name = person.name.clone();
+                    orders.push(Effect::Notify { who: who.clone(), name, text });
+                }
+            }
+            None => orders.extend(self.request_contact(&who)),
+        }
+        if self.threads.contains_key(&who) {
+            orders.extend(self.catch_up(&who));
+        }
+        orders
+    }
+
+    /// Fetches an outgoing message that another client, or the node itself, has sent.
+    fn fetch_if_unknown(&mut self, who: &PersonId, id: &str) -> Vec<Effect> {
+        let last = self.people.get(who).and_then(|person| person.last.as_ref());
+        let in_thread = self.threads.get_mut(who).map(|thread| thread.find_mut(id).is_some());
+        if in_thread.unwrap_or_else(|| last.is_some_and(|last| last.message_id == id)) {
+            return Vec::new();
+        }
+        let mut orders = self.request_contact(who);
+        if in_thread.is_some() {
+            orders.extend(self.catch_up(who));
+        }
+        orders
+    }
+
+    fn on_delivery_state(
+        &mut self,
+        who: &PersonId,
+        id: &str,
+        state: &str,
+        peers: Option<u32>,
+    ) -> Vec<Effect> {
+        let put = |message: &mut MessageLine| {
+            message.state = Some(state.to_owned());
+            message.peers = peers;
+        };
+        if let Some(message) = self.threads.get_mut(who).and_then(|thread| thread.find_mut(id)) {
+            put(message);
+        }
+        let last = self.people.get_mut(who).and_then(|person| person.last.as_mut());
+        if let Some(last) = last.filter(|last| last.message_id == id) {
+            put(last);
+        }
+        let open = self.evidence.as_ref().is_some_and(|message| message.message_id == id);
+        let again = Effect::Request(
+            Request::Message { id: id.to_owned() },
+            RequestTag::Evidence(id.to_owned()),
+        );
+        if open { vec![again] } else { Vec::new() }
+    }
+
+    fn on_presence(&mut self, who: &PersonId, is_contact: bool, here: bool) -> Vec<Effect> {
+        if let Some(person) = self.people.get_mut(who) {
+            person.linked = here;
+            return Vec::new();
+        }
+        if is_contact {
+            return self.request_contact(who);
+        }
+        if here {
+            let near = NearbyPeer { id: who.clone(), name: String::new(), wants_contact: false };
+            self.nearby.entry(who.clone()).or_insert(near);
+        } else {
+            self.nearby.remove(who);
+        }
+        Vec::new()
+    }
+
+    fn request_contact(&mut self, who: &PersonId) -> Vec<Effect> {
+        if !self.pending_lookups.insert(who.clone()) {
+            return Vec::new();
+        }
+        let request = Request::Contact { who: who.as_str().to_owned() };
+        vec![Effect::Request(request, RequestTag::Person(who.clone()))]
+    }
+
+    fn upsert_contact(&mut self, line: &ContactLine) -> PersonId {
+        let who = PersonId::new(&line.identity);
+        let last = self.people.remove(&who).and_then(|person| person.last);
+        self.people.insert(who.clone(), Person::from_line(line, last));
+        self.nearby.remove(&who);
+        self.requests.retain(|request| request.identity != who.as_str());
+        who
+    }
+
+    /// Moves the draft and the open page to a contact's new identity.
+    fn on_contact_moved(&mut self, before: &PersonId, now: &PersonId) -> Vec<Effect> {
+        let (from, to) = (before.as_str(), now.as_str());
+        if let Some(draft) = self.notes.drafts.remove(from) {
+            self.notes.drafts.insert(to.to_owned(), draft);
+        }
+        if self.notes.muted.remove(from) {
+            self.notes.muted.insert(to.to_owned());
+        }
+        self.notes.changed = true;
+        let mut orders = vec![Effect::Request(Request::Chats, RequestTag::Chats)];
+        if self.open_chat() == Some(before) {
+            orders.extend(self.handle_action(Action::Navigate(Page::Chat(now.clone()))));
+        }
+        orders
+    }
+
+    fn add_contact_notice(&mut self, identity: &str, remark: ContactNotice) -> Vec<Effect> {
+        self.contact_notices.insert(PersonId::new(identity), remark);
+        Vec::new()
+    }
+
+    fn on_contact_removed(&mut self, who: &PersonId) {
+        self.people.remove(who);
+        self.contact_notices.remove(who);
+        self.threads.remove(who);
+        self.notes.drafts.remove(who.as_str());
+        self.notes.muted.remove(who.as_str());
+        self.notes.used.remove(who.as_str());
+        self.notes.changed = true;
+        let is_theirs =
+            |page: &Page| matches!(page, Page::Chat(of) | Page::Contact(of) if of == who);
+        self.back_stack.retain(|page| !is_theirs(page));
+        if is_theirs(&self.page) {
+            self.page = Page::Empty;
+        }
+    }
+
+    fn on_response(&mut self, why: RequestTag, response: Response) -> Vec<Effect> {
+        match (why, response) {
+            (RequestTag::Status, Response::Status(status)) => {
+                self.me.name.clone_from(&status.name);
+                self.me.id = PersonId::new(&status.identity);
+                match &status.store_failed {
+                    Some(line) => self.show_error(
+                        NoticeScope::Store,
+                        NoticeText::rejected(ErrorKind::StoreFailed, line),
+                    ),
+                    None => self.drop_notice(&NoticeScope::Store),
+                }
+                self.status = Some(status);
+            }
+            (RequestTag::Contacts, Response::Contacts { contacts }) => {
+                let here: Vec<PersonId> =
+                    contacts.iter().map(|line| self.upsert_contact(line)).collect();
+                self.people.retain(|who, _| here.contains(who));
+                return self.request_contact_relays().into_iter().collect();
+            }
+            (RequestTag::ContactRelays(who), Response::ContactRelays { relays }) => {
+                self.contact_relays = Some((who, relays));
+            }
+            (RequestTag::Chats, Response::Chats { chats }) => {
+                for chat in chats {
+                    if let Some(person) = self.people.get_mut(&PersonId::new(&chat.identity)) {
+                        person.last = Some(Box::new(chat.last));
+                    }
+                }
+            }
+            (RequestTag::Requests, Response::Requests { requests }) => self.requests = requests,
+            (RequestTag::Nearby, Response::Nearby { people }) => {
+                let strangers = people.iter().filter(|line| line.contact.is_none());
+                self.nearby = strangers
+                    .map(|line| (PersonId::new(&line.identity), NearbyPeer::from_line(line)))
+                    .collect();
+            }
+            (RequestTag::Address, Response::Address(address)) => {
+                self.me.invite_is_lan_only = address.relays.is_empty();
+                self.me.invite = address.address;
+            }
+            (RequestTag::SaveNotes, _) => self.drafts_unsaved = false,
+            (RequestTag::LoadNotes, Response::Kept { text }) => {
+                self.notes = text.as_deref().map(Notes::parse).unwrap_or_default();
+            }
+            (RequestTag::Page(who, toward, asked, _), Response::History { messages }) => {
+                self.threads.entry(who.clone()).or_default().finish_jump();
+                return self.on_page(&who, toward, asked, messages);
+            }
+            (RequestTag::Evidence(id), response) => return self.on_delivery_details(id, response),
+            (RequestTag::Carriers, Response::Message { message }) => {
+                let thread = self.threads.get_mut(&PersonId::new(&message.identity));
+                let known = thread.and_then(|thread| thread.find_mut(&message.message_id));
+                if let Some(known) = known {
+                    known.evidence = message.evidence;
+                }
+            }
+            (RequestTag::SafetyNumber(who), Response::SafetyNumber(number)) => {
+                self.safety_number = Some((who, number.number));
+            }
+            (RequestTag::Search(words), Response::History { messages }) => {
+                if self.search.query == words {
+                    self.search.hits = Some(messages);
+                }
+            }
+            (why, response) => return self.on_mutation_response(why, response),
+        }
+        Vec::new()
+    }
+
+    /// Handles responses to mutating requests.
+    fn on_mutation_response(&mut self, why: RequestTag, response: Response) -> Vec<Effect> {
+        match (why, response) {
+            (RequestTag::Settings, Response::Settings(settings)) => {
+                return self.on_settings(settings);
+            }
+            (RequestTag::Safety | RequestTag::RoutesChanged, Response::Safety(safety)) => {
+                self.safety = safety
+            }
+            (RequestTag::SafetyToggled(_), Response::Safety(safety)) => {
+                self.safety = safety;
+                return vec![Effect::Request(Request::Settings, RequestTag::Settings)];
+            }
+            (RequestTag::Settings, Response::Done {}) => {
+                return vec![
+                    Effect::Request(Request::Settings, RequestTag::Settings),
+                    Effect::Request(Request::Status, RequestTag::Status),
+                ];
+            }
+            (RequestTag::Sent(to, _), Response::Queued(_)) => {
+                self.drop_notice(&NoticeScope::Chat(to.clone()));
+                return self.catch_up(&to);
+            }
+            (RequestTag::Added, Response::Contact { contact }) => {
+                let who = self.upsert_contact(&contact);
+                let mut orders = vec![Effect::Request(Request::Requests, RequestTag::Requests)];
+                // If several invites were dropped, the dialog moves on to the next one.
+                if self.dialog != Some(Dialog::Add) || !self.next_dropped_invite() {
+                    self.dialog = None;
+                    orders.extend(self.reset_scan());
+                    orders.extend(self.handle_action(Action::Navigate(Page::Chat(who))));
+                }
+                return orders;
+            }
+            (RequestTag::Changed(_), Response::Contact { contact }) => {
+                let (differs, blocked) = (!contact.verified, contact.standing == "blocked");
+                let who = self.upsert_contact(&contact);
+                // If the numbers differ, the dialog stays open to explain what to do.
+                if self.dialog != Some(Dialog::Verify(who)) || !differs || blocked {
+                    self.dialog = None;
+                }
+            }
+            (RequestTag::Changed(who), Response::Done {}) => {
+                self.on_contact_removed(&who);
+                self.dialog = None;
+            }
+            (RequestTag::Person(who) | RequestTag::Read(who), Response::Contact { contact }) => {
+                self.pending_lookups.remove(&who);
+                self.upsert_contact(&contact);
+                return vec![Effect::Request(Request::Chats, RequestTag::Chats)];
+            }
+            (RequestTag::Ignored(who), _) => {
+                self.requests.retain(|request| request.identity != who.as_str());
+                if self.page == Page::Request(who) {
+                    self.page = Page::Empty;
+                }
+            }
+            _ => {}
+        }
+        Vec::new()
+    }
+
+    fn on_settings(&mut self, settings: Box<SettingsLine>) -> Vec<Effect> {
+        self.settings = Some(settings);
+        vec![
+            Effect::Request(Request::Status, RequestTag::Status),
+            Effect::Request(Request::Safety, RequestTag::Safety),
+        ]
+    }
+
+    /// Infers the Safety status of a node that predates the request from the settings in effect.
+    fn legacy_safety(&self) -> Safety {
+        let settings = self.settings.as_ref();
+        let wanted = settings.is_some_and(|settings| settings.safety_mode);
+        let on = wanted && settings.is_some_and(|settings| !settings.restart);
+        Safety { on, switching: wanted != on, ..Safety::default() }
+    }
+
+    fn on_delivery_details(&mut self, id: String, response: Response) -> Vec<Effect> {
+        match response {
+            Response::Message { message } => {
+                let who = PersonId::new(&message.identity);
+                let (state, peers) = (message.state.clone().unwrap_or_default(), message.peers);
+                self.evidence = None;
+                self.on_delivery_state(&who, &id, &state, peers);
+                self.evidence = Some(message);
+                Vec::new()
+            }
+            // The message was cancelled: fetch its current state.
+            _ => {
+                vec![Effect::Request(Request::Message { id: id.clone() }, RequestTag::Evidence(id))]
+            }
+        }
+    }
+
+    fn on_request_error(&mut self, why: RequestTag, refusal: RequestFailure) -> Vec<Effect> {
+        match why {
+            RequestTag::Sent(to, text) => {
+                let (to, at) = (to.as_str().to_owned(), now());
+                let (why, kind) = (refusal.line, Some(refusal.kind));
+                self.notes.unsent.push(Unsent { to, text, at, why, kind });
+                self.notes.changed = true;
+            }
+            RequestTag::Page(who, toward, ..) => {
+                if let Some(thread) = self.threads.get_mut(&who) {
+                    thread.cancel_jump();
+                    thread.on_request_failed(toward);
+                }
+                self.show_error(NoticeScope::Chat(who), refusal.into());
+            }
+            RequestTag::Person(who) => {
+                self.pending_lookups.remove(&who);
+            }
+            RequestTag::Search(_) => self.search.hits = Some(Vec::new()),
+            RequestTag::Changed(who) if self.dialog.is_none() => {
+                self.show_error(NoticeScope::Chat(who), refusal.into());
+            }
+            // Trying again cannot help until a draft is shortened or sent.
+            RequestTag::SaveNotes if refusal.kind == ErrorKind::TextTooLong => {
+                self.drafts_unsaved = true
+            }
+            RequestTag::SaveNotes => self.notes.changed = true,
+            RequestTag::Safety if refusal.kind == ErrorKind::BadRequest => {
+                self.node_predates_safety = true;
+                *self.safety = self.legacy_safety();
+            }
+            // Older nodes expose this as a setting instead.
+            RequestTag::SafetyToggled(on) if refusal.kind == ErrorKind::BadRequest => {
+                return set_setting("server.safety_mode", on.into(), RequestTag::Settings);
+            }
+            RequestTag::SafetyToggled(_) | RequestTag::RoutesChanged => {
+                let orders = self.handle_action(Action::Navigate(Page::Safety));
+                self.show_error(NoticeScope::Page, refusal.into());
+                return orders;
+            }
+            // Older nodes do not support these requests; do without the data.
+            RequestTag::Chats
+            | RequestTag::LoadNotes
+            | RequestTag::Carriers
+            | RequestTag::ContactRelays(_)
+            | RequestTag::Read(_)
+            | RequestTag::Status
+            | RequestTag::Safety => {}
+            RequestTag::Added if !matches!(self.dialog, Some(Dialog::Add)) => {
+                self.show_error(NoticeScope::Page, refusal.into());
+            }
+            _ => {
+                let about =
+                    if self.dialog.is_some() { NoticeScope::Dialog } else { NoticeScope::Page };
+                self.show_error(about, refusal.into());
+            }
+        }
+        Vec::new()
+    }
+}
+
+/// Returns the Unix time in milliseconds. An unsent message has no timestamp from the node.
+fn now() -> u64 {
+    let since = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
+    u64::try_from(since.as_millis()).unwrap_or(u64::MAX)
+}

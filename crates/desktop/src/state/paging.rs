@@ -1,0 +1,134 @@
+//! Conversation paging: requesting pages, merging them and marking messages as read.
+
+use tortalk_node::control::protocol::{MessageLine, Request};
+
+use super::thread::{PAGE_SIZE, PageDirection};
+use super::{Effect, LoadState, Page, PersonId, RequestTag, State, Thread};
+
+impl State {
+    /// Requests the next page of a conversation, unless one is in flight or none is left.
+    pub(super) fn request_page(&mut self, who: &PersonId, toward: PageDirection) -> Vec<Effect> {
+        let unread = self.people.get(who).map_or(0, |person| person.unread);
+        let thread = self.threads.entry(who.clone()).or_default();
+        if !thread.start_request(toward) {
+            return Vec::new();
+        }
+        let (mut before, mut below, mut after, mut limit) = (None, None, None, PAGE_SIZE);
+        match toward {
+            PageDirection::Older => before = thread.first_row(),
+            PageDirection::Newer => {
+                below = thread.last_row();
+                if below.is_none() {
+                    // Load all unread messages, plus some context before them.
+                    limit += usize::try_from(unread).unwrap_or(PAGE_SIZE).min(4 * PAGE_SIZE);
+                }
+            }
+            PageDirection::Since => after = thread.loaded_up_to,
+        }
+        let (with, search) = (Some(who.as_str().to_owned()), None);
+        let request = Request::History { with, before, below, after, limit: Some(limit), search };
+        vec![Effect::Request(
+            request,
+            RequestTag::Page(who.clone(), toward, limit, thread.generation),
+        )]
+    }
+
+    /// Requests the messages stored since the conversation was loaded.
+    pub(super) fn catch_up(&mut self, who: &PersonId) -> Vec<Effect> {
+        let known = self.threads.get(who).is_some_and(|thread| thread.loaded_up_to.is_some());
+        self.request_page(who, if known { PageDirection::Since } else { PageDirection::Newer })
+    }
+
+    /// Reloads the conversation from the newest message.
+    pub(super) fn load_latest(&mut self, who: &PersonId) -> Vec<Effect> {
+        self.threads.entry(who.clone()).or_default().start_jump(Thread::default());
+        self.request_page(who, PageDirection::Newer)
+    }
+
+    /// Merges a received page.
+    pub(super) fn on_page(
+        &mut self,
+        who: &PersonId,
+        toward: PageDirection,
+        asked: usize,
+        page: Vec<MessageLine>,
+    ) -> Vec<Effect> {
+        let thread = self.threads.entry(who.clone()).or_default();
+        let first = thread.messages.is_empty() && toward == PageDirection::Newer;
+        let is_unread = |message: &MessageLine| message.read == Some(false);
+        let has_unread = page.iter().any(is_unread);
+        let again = thread.merge_page(page, toward, asked);
+        // A late message may sort above messages already read, so move the unread divider there.
+        let moves = match toward {
+            PageDirection::Newer => first,
+            PageDirection::Older => has_unread,
+            PageDirection::Since => thread.came_late,
+        };
+        if moves || (!self.is_attended && thread.first_unread.is_none()) {
+            thread.update_unread_divider();
+        }
+        let unread = thread.messages.iter().filter(|message| is_unread(message)).count() as u64;
+        let person = self.people.get_mut(who);
+        // A late unread message may be above the loaded range.
+        let is_above = !again
+            && person.as_ref().is_some_and(|person| person.unread > unread)
+            && (thread.older, thread.newer) == (LoadState::MayHaveMore, LoadState::Complete)
+            && thread.has_room();
+        if let Some(person) = person
+            && thread.newer == LoadState::Complete
+            && let Some(last) = thread.messages.iter().max_by_key(|message| message.row)
+            && person.last.as_ref().is_none_or(|known| known.row <= last.row)
+        {
+            person.last = Some(Box::new(last.clone()));
+        }
+        let mut orders = Vec::new();
+        if again {
+            orders.extend(if first { self.catch_up(who) } else { self.request_page(who, toward) });
+        }
+        if is_above {
+            orders.extend(self.request_page(who, PageDirection::Older));
+        }
+        orders
+    }
+
+    /// Marks the message at `row` and the unread run above it as read. Unread messages further up
+    /// arrived late, and stay unread until they are in view.
+    pub(super) fn mark_read(&mut self, who: &PersonId, row: u64) -> Vec<Effect> {
+        let Some(thread) = self.threads.get_mut(who) else { return Vec::new() };
+        let mut orders = Vec::new();
+        let from = thread.messages.iter().rposition(|message| message.row == row);
+        let upward = thread.messages.iter_mut().take(from.map_or(0, |from| from + 1)).rev();
+        for message in upward.take_while(|message| message.read == Some(false)) {
+            message.read = Some(true);
+            let request = Request::MarkRead { id: message.message_id.clone() };
+            orders.push(Effect::Request(request, RequestTag::Read(who.clone())));
+        }
+        if let Some(person) = self.people.get_mut(who) {
+            person.unread = person.unread.saturating_sub(orders.len() as u64);
+        }
+        orders
+    }
+
+    /// Loads the conversation around a search result, unless that part is already loaded.
+    pub(super) fn jump(&mut self, who: PersonId, row: u64) -> Vec<Effect> {
+        self.search.jump = Some(row);
+        let known = self.threads.get(&who);
+        let here = known.is_some_and(|thread| thread.messages.iter().any(|m| m.row == row));
+        let mut orders = Vec::new();
+        if !here {
+            let hit = self.search.hits.iter().flatten().find(|hit| hit.row == row).cloned();
+            let last = self.people.get(&who).and_then(|person| person.last.as_ref());
+            let last = last.map_or(row, |last| last.row.max(row));
+            match hit {
+                Some(hit) => {
+                    let thread = self.threads.entry(who.clone()).or_default();
+                    thread.start_jump(Thread::around(hit, last));
+                    orders = self.request_page(&who, PageDirection::Older);
+                }
+                None => orders = self.load_latest(&who),
+            }
+        }
+        self.page = Page::Chat(who);
+        orders
+    }
+}

@@ -1,0 +1,227 @@
+//! Layout of one message bubble: its content and size.
+
+use std::ops::Range;
+use std::sync::Arc;
+
+use eframe::egui::epaint::text::{LayoutJob, TextWrapping};
+use eframe::egui::{Galley, Ui, Vec2, vec2};
+
+use super::links::{self, Link};
+use super::list::{BubbleKey, ChatEntry, Dividers, MessageList};
+use super::virtual_list::BubbleHeight;
+use super::{ChatContext, compose, steps};
+use crate::design::LayoutDirection;
+use crate::design::icons::DeliveryIcon as Sign;
+use crate::design::text::bidi::{self, RtlAlign};
+use crate::design::theme::{self, Typography};
+use crate::design::widgets::galley;
+use crate::i18n::time_format;
+use crate::say;
+
+mod paint;
+
+pub(super) use paint::BubbleHighlight;
+
+/// Maximum width of a bubble.
+const WIDTH_MAX: f32 = 520.0;
+/// Height of a divider between messages, such as a date or "New".
+const DIVIDER_HEIGHT: f32 = 40.0;
+/// Gap between a message's text and its footer.
+const GAP: f32 = 12.0;
+
+/// A laid-out message.
+pub(super) struct Bubble<'a> {
+    /// The message shown.
+    pub(super) entry: ChatEntry<'a>,
+    /// Its key within the conversation.
+    pub(super) key: BubbleKey,
+    /// Its laid-out text.
+    pub(super) text: Arc<Galley>,
+    /// The selected character range.
+    pub(super) selected: Range<usize>,
+    above: Dividers,
+    /// True if the next message is grouped with this one.
+    joins: bool,
+    /// The caption above the text of a contact request, saying who sent it to whom.
+    head: Option<Arc<Galley>>,
+    links: Vec<Link>,
+    foot: BubbleFooter,
+    size: Vec2,
+}
+
+/// The time and delivery state at the end of a message.
+struct BubbleFooter {
+    sign: Option<Sign>,
+    /// The delivery state as text, for screen readers.
+    state: String,
+    note: Option<Arc<Galley>>,
+    time: Arc<Galley>,
+    width: f32,
+}
+
+impl<'a> Bubble<'a> {
+    /// Lays out a message for a column of this width.
+    pub(super) fn new(
+        ui: &Ui,
+        talk: &ChatContext<'_>,
+        list: &MessageList<'a>,
+        index: usize,
+        column: f32,
+    ) -> Option<Self> {
+        let entry = list.get(index)?;
+        let soft = theme::of(ui).soft;
+        let room = (column * 0.82).min(WIDTH_MAX) - 24.0;
+        let (text, links) = text_of(ui, talk, entry, room);
+        let head =
+            request(talk, entry).map(|asks| galley(ui, Typography::Small, soft, &asks, room, 3));
+        let above = list.above(index);
+        let time = time(talk, entry, above.at);
+        let foot = BubbleFooter::new(ui, talk, entry, &time, room);
+
+        // The time goes on the last line if it fits, otherwise below.
+        let beside = last_line(&text, LayoutDirection::of(ui)) + GAP + foot.width;
+        let fits = beside <= room;
+        let top = head.as_ref().map_or(Vec2::ZERO, |head| head.size());
+        let width = text.size().x.max(top.x).max(if fits { beside } else { foot.width });
+        let below = if fits { 0.0 } else { foot.time.size().y + 2.0 };
+        let size = vec2(width + 24.0, top.y + text.size().y + below + 16.0);
+        Some(Self {
+            entry,
+            key: list.key(index),
+            above,
+            selected: 0..0,
+            joins: index + 1 < list.len() && list.above(index + 1).joined,
+            head,
+            text,
+            links,
+            foot,
+            size,
+        })
+    }
+
+    /// Returns the screen reader label: author, text and time.
+    fn accessible_name(&self, talk: &ChatContext<'_>) -> String {
+        let text = if self.entry.text().is_empty() { self.text.text() } else { self.entry.text() };
+        let head = self.head.as_ref().map(|head| format!("{}. ", head.text())).unwrap_or_default();
+        let (name, text) = (talk.author(&self.entry), head + text);
+        let time = self.foot.time.text();
+        say!(talk.scene.words, "talk-said", name = &*name, text = &text, time = time)
+    }
+
+    /// Returns its height, including the dividers above it.
+    pub(super) fn size(&self) -> BubbleHeight {
+        let above = &self.above;
+        let lines = [above.day, above.missing > 0, above.new].into_iter().filter(|line| *line);
+        let lines = lines.count() as f32 * DIVIDER_HEIGHT;
+        let gap = if above.joined { 4.0 } else { 12.0 };
+        BubbleHeight { above: if lines > 0.0 { lines } else { gap }, body: self.size.y }
+    }
+}
+
+impl BubbleFooter {
+    fn new(ui: &Ui, talk: &ChatContext<'_>, entry: ChatEntry<'_>, time: &str, room: f32) -> Self {
+        let t = theme::of(ui);
+        let words = talk.scene.words;
+        let name = talk.short_name;
+        let (sign, state, note) = match entry {
+            ChatEntry::Message(_) if !entry.is_mine() => (None, String::new(), None),
+            ChatEntry::Message(message) => {
+                let sign = steps::message_icon(message);
+                let state = steps::state(words, message, name);
+                let note = (!steps::is_plain(message)).then(|| state.clone());
+                (Some(sign), state, note)
+            }
+            ChatEntry::Unsent(unsent) => {
+                let long = compose::excess_chars(&unsent.text) > 0;
+                let id = if long { "talk-not-sent-long" } else { "talk-not-sent" };
+                let state = words.say(id).into_owned();
+                (Some(Sign::Failed), state.clone(), Some(state))
+            }
+        };
+        let time = galley(ui, Typography::Small, t.soft, time, room, 2);
+        let icon = if sign.is_some() { 20.0 } else { 0.0 };
+        let ink = if sign == Some(Sign::Failed) { t.bad } else { t.soft };
+        let left = room - time.size().x - icon - 8.0;
+        let note = note.map(|note| galley(ui, Typography::Small, ink, &note, left.max(0.0), 1));
+        let width = note.as_ref().map_or(0.0, |note| note.size().x + 8.0) + time.size().x + icon;
+        Self { sign, state, note, time, width }
+    }
+}
+
+/// Lays out the message text with coloured links, or a placeholder if there is no text.
+fn text_of(
+    ui: &Ui,
+    talk: &ChatContext<'_>,
+    entry: ChatEntry<'_>,
+    room: f32,
+) -> (Arc<Galley>, Vec<Link>) {
+    let t = theme::of(ui);
+    if matches!(entry, ChatEntry::Message(message) if message.text.is_none()) {
+        let words = talk.scene.words.say("talk-newer-version");
+        return (galley(ui, Typography::Body, t.soft, &words, room, usize::MAX), Vec::new());
+    }
+    let text = entry.text();
+    let links = links::find(text);
+    if links.is_empty() {
+        return (galley(ui, Typography::Body, t.text, text, room, usize::MAX), links);
+    }
+    let wrap = TextWrapping { max_width: room, ..TextWrapping::default() };
+    let mut job = LayoutJob { wrap, ..LayoutJob::default() };
+    let plain = Typography::Body.format(t.text);
+    let address = Typography::Body.format(t.accent);
+    let mut from = 0;
+    for link in &links {
+        job.append(&text[from..link.range.start], 0.0, plain.clone());
+        job.append(&text[link.range.clone()], 0.0, address.clone());
+        from = link.range.end;
+    }
+    job.append(&text[from..], 0.0, plain);
+    (bidi::layout(ui, job, RtlAlign::Fit), links)
+}
+
+/// Returns the caption for a message that is a contact request.
+fn request(talk: &ChatContext<'_>, entry: ChatEntry<'_>) -> Option<String> {
+    let ChatEntry::Message(message) = entry else { return None };
+    let id = if entry.is_mine() { "talk-asked-them" } else { "talk-asked-me" };
+    let words = || talk.scene.words.tell(id, &[("name", talk.short_name.into())]);
+    message.request.then(words)
+}
+
+/// Formats the time of writing, plus the time of arrival if that was much later or is implausible.
+/// `day` is a timestamp in the day of the divider above; times on other days include their date.
+fn time(talk: &ChatContext<'_>, entry: ChatEntry<'_>, day: u64) -> String {
+    let ChatContext { scene, .. } = talk;
+    let said = |at| {
+        if time_format::same_day(at, day) {
+            time_format::time(scene.words, at)
+        } else {
+            time_format::full(scene.words, at, scene.now)
+        }
+    };
+    match entry {
+        ChatEntry::Message(message) if message.late => {
+            let (written, came) = (said(message.sent_at), said(message.stored_at));
+            say!(scene.words, "talk-late", written = &written, came = &came)
+        }
+        ChatEntry::Message(message) => time_format::time(scene.words, message.sent_at),
+        ChatEntry::Unsent(unsent) => time_format::time(scene.words, unsent.at),
+    }
+}
+
+/// Returns the extent of the last line from the start edge.
+fn last_line(text: &Galley, side: LayoutDirection) -> f32 {
+    let Some(row) = text.rows.last() else { return 0.0 };
+    let edges = row.glyphs.iter().flat_map(|glyph| [glyph.pos.x, glyph.max_x()]);
+    if side.is_rtl() {
+        let left = edges.fold(text.size().x, f32::min);
+        text.size().x - left - row.pos.x
+    } else {
+        row.pos.x + edges.fold(0.0, f32::max)
+    }
+}
+
+/// Converts a byte range to a character range.
+fn chars(text: &str, bytes: &Range<usize>) -> Range<usize> {
+    let start = text[..bytes.start].chars().count();
+    start..start + text[bytes.clone()].chars().count()
+}

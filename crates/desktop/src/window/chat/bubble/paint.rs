@@ -1,0 +1,180 @@
+//! Painting of a message bubble and interaction with it.
+
+use std::sync::Arc;
+
+use eframe::egui::{
+    Color32, CornerRadius, CursorIcon, Galley, Pos2, Rect, Response, Role, Sense, Stroke, Ui,
+    WidgetInfo, pos2, vec2,
+};
+
+use super::{Bubble, DIVIDER_HEIGHT, chars};
+use crate::design::LayoutDirection;
+use crate::design::icons;
+use crate::design::text::hit_test;
+use crate::design::theme::{self, R_CARD, R_CONTROL, Typography};
+use crate::design::widgets::{Anchor, click_area, focus_ring, hover, line, mix, paint};
+use crate::i18n::time_format;
+use crate::say;
+use crate::window::chat::ChatContext;
+
+/// A bubble's current highlight state.
+#[derive(Debug, Clone, Default)]
+pub(in crate::window::chat) struct BubbleHighlight {
+    /// True if it is the search result that was jumped to.
+    pub(in crate::window::chat) is_search_result: bool,
+    /// True if its delivery details are open.
+    pub(in crate::window::chat) open: bool,
+}
+
+/// A bubble's position and the user's interaction with it.
+pub(in crate::window::chat) struct BubbleResponse {
+    /// The response of the whole bubble.
+    pub(in crate::window::chat) bubble: Response,
+    /// The response of its time and state, for outgoing messages.
+    pub(in crate::window::chat) foot: Option<Response>,
+    /// The clicked link, with true if it is an invite.
+    pub(in crate::window::chat) link: Option<(String, bool)>,
+    /// The origin of its text.
+    pub(in crate::window::chat) text: Pos2,
+}
+
+impl Bubble<'_> {
+    /// Paints the bubble at `top` in a column, with the dividers above it.
+    pub(in crate::window::chat) fn show(
+        &self,
+        ui: &Ui,
+        talk: &ChatContext<'_>,
+        column: Rect,
+        top: f32,
+        look: &BubbleHighlight,
+    ) -> BubbleResponse {
+        let t = theme::of(ui);
+        let side = LayoutDirection::of(ui);
+        self.paint_dividers(ui, talk, column, top);
+        let mine = self.entry.is_mine();
+        let row = Rect::from_min_size(pos2(column.left(), top), vec2(column.width(), self.size.y));
+        let from = if mine { row.width() - self.size.x } else { 0.0 };
+        let rect = side.between(row, from, from + self.size.x);
+        let bubble = ui.interact(rect, ui.scope_id().with(self.key), Sense::click());
+        bubble.widget_info(|| WidgetInfo::labeled(Role::Label, true, self.accessible_name(talk)));
+        let fill = if mine { t.outgoing } else { t.incoming };
+        let fill = if look.is_search_result { mix(fill, t.accent, 0.3) } else { fill };
+        ui.painter().rect_filled(rect, side.corners(self.corners(mine)), fill);
+        focus_ring(ui, &bubble, rect.expand(3.0), R_CARD + 3);
+
+        let mut inner = rect.shrink2(vec2(12.0, 8.0));
+        let start = |galley: &Galley, inner: Rect| {
+            let x = if side.is_rtl() { inner.right() - galley.size().x } else { inner.left() };
+            pos2(x, inner.top())
+        };
+        if let Some(head) = &self.head {
+            paint(ui, start(head, inner), Arc::clone(head));
+            inner.min.y += head.size().y;
+        }
+        let text = start(&self.text, inner);
+        if !self.selected.is_empty() {
+            let marked = ui.visuals().selection.bg_fill;
+            for rect in hit_test::rects(&self.text, self.selected.clone()) {
+                ui.painter().rect_filled(rect.translate(text.to_vec2()), 0, marked);
+            }
+        }
+        paint(ui, text, Arc::clone(&self.text));
+        let link = self.links(ui, text);
+        let foot = self.foot(ui, rect, fill, look.open);
+        BubbleResponse { bubble, foot, link, text }
+    }
+
+    /// Returns the corner radii. Grouped messages have tighter corners on the author's side.
+    fn corners(&self, mine: bool) -> CornerRadius {
+        let above = if self.above.joined { 6 } else { R_CARD };
+        let below = if self.joins { 6 } else { R_CARD };
+        if mine {
+            CornerRadius { nw: R_CARD, sw: R_CARD, ne: above, se: below }
+        } else {
+            CornerRadius { nw: above, sw: below, ne: R_CARD, se: R_CARD }
+        }
+    }
+
+    /// Paints the dividers for the date, missing messages and "New", top to bottom.
+    fn paint_dividers(&self, ui: &Ui, talk: &ChatContext<'_>, column: Rect, top: f32) {
+        let t = theme::of(ui);
+        let (above, words) = (&self.above, talk.scene.words);
+        let day = above.day.then(|| time_format::day(words, self.above.at, talk.scene.now));
+        let missing =
+            (above.missing > 0).then(|| say!(words, "talk-missing", count = above.missing));
+        let new = above.new.then(|| words.say("talk-new").into_owned());
+        let mut y = top - self.size().above + DIVIDER_HEIGHT / 2.0;
+        for (said, ty, ink) in [
+            (day, Typography::Label, t.soft),
+            (missing, Typography::Small, t.soft),
+            (new, Typography::Label, t.accent),
+        ] {
+            let Some(said) = said else { continue };
+            let at = pos2(column.center().x, y);
+            let word = line(ui, at, Anchor::Middle, ty, ink, &said, column.width());
+            let read = ui.interact(word, ui.scope_id().with((self.key, &said)), Sense::hover());
+            read.widget_info(|| WidgetInfo::labeled(Role::Label, true, &said));
+            if ink == t.accent {
+                let pale = Stroke::new(1.0, mix(t.page, t.accent, 0.45));
+                ui.painter().hline(column.left()..=word.left() - 12.0, y, pale);
+                ui.painter().hline(word.right() + 12.0..=column.right(), y, pale);
+            }
+            y += DIVIDER_HEIGHT;
+        }
+    }
+
+    /// Handles the links in the text. Returns the clicked one, with true if it is an invite.
+    fn links(&self, ui: &Ui, text: Pos2) -> Option<(String, bool)> {
+        let mut clicked = None;
+        for link in &self.links {
+            let words = self.entry.text();
+            let url = &words[link.range.clone()];
+            let parts = hit_test::rects(&self.text, chars(words, &link.range));
+            for (part, rect) in parts.into_iter().enumerate() {
+                let rect = rect.translate(text.to_vec2());
+                let id = ui.scope_id().with((self.key, link.range.start, part));
+                // A link is a single tab stop, however many lines it spans.
+                let sense = if part == 0 { Sense::click() } else { Sense::CLICK };
+                let response = ui.interact(rect, id, sense);
+                if part == 0 {
+                    response.widget_info(|| WidgetInfo::labeled(Role::Link, true, url));
+                }
+                // Underline the letters, not the bottom of the line box.
+                let line = Stroke::new(1.0, theme::of(ui).accent);
+                ui.painter().hline(rect.x_range(), rect.bottom() - 3.0, line);
+                focus_ring(ui, &response, rect.expand(2.0), 4);
+                if response.clicked() {
+                    clicked = Some((url.to_owned(), link.invite));
+                }
+                response.on_hover_cursor(CursorIcon::PointingHand);
+            }
+        }
+        clicked
+    }
+
+    /// Paints the time and delivery state in the bottom end corner.
+    fn foot(&self, ui: &Ui, rect: Rect, fill: Color32, open: bool) -> Option<Response> {
+        let (t, side, foot) = (theme::of(ui), LayoutDirection::of(ui), &self.foot);
+        let inner = rect.shrink2(vec2(12.0, 9.0));
+        let row = inner.with_min_y(inner.bottom() - foot.time.size().y);
+        let place = side.between(row, row.width() - foot.width, row.width());
+        let response = foot.sign.map(|sign| {
+            let pill = place.expand2(vec2(6.0, 2.0));
+            let on = click_area(ui, pill, (self.key, "state"), &foot.state);
+            // Blend towards the page colour, not the accent, so that the text gains contrast.
+            let share = if open { 0.75 } else { 0.5 * hover(ui, &on) };
+            ui.painter().rect_filled(pill, R_CONTROL, mix(fill, t.page, share));
+            focus_ring(ui, &on, pill, R_CONTROL);
+            icons::delivery_icon(ui, side.end(place, 8.0), 16.0, sign, sign.color(t));
+            on
+        });
+        let mut from = 0.0;
+        for words in [foot.note.as_ref(), Some(&foot.time)].into_iter().flatten() {
+            let part = side.between(place, from, from + words.size().x);
+            let top = place.center().y - words.size().y / 2.0;
+            paint(ui, pos2(part.left(), top), Arc::clone(words));
+            from += words.size().x + 8.0;
+        }
+        response
+    }
+}

@@ -1,0 +1,262 @@
+//! The message composer.
+
+use eframe::egui::text::{CCursor, CCursorRange};
+use eframe::egui::{
+    Event, Id, Key as Press, Modifiers, Rect, Response, TextBuffer as _, Ui, pos2, vec2,
+};
+use tortalk_node::TEXT_BYTES_MAX;
+
+use super::ChatContext;
+use super::emoji_picker::{Picker, PickerOutcome};
+use super::view_state::column;
+use crate::design::LayoutDirection;
+use crate::design::icons::{Icon, icon};
+use crate::design::text::selection::{select, selection};
+use crate::design::theme::{self, Typography};
+use crate::design::widgets::{
+    Anchor, ButtonKind, Field, button, click_area, enter_pressed, focus_ring, hover, icon_button,
+    line_label, mix, tooltip,
+};
+use crate::say;
+use crate::state::{Action, Unsent};
+
+/// Maximum number of visible lines. Longer text scrolls.
+const LINES_MAX: usize = 6;
+/// The longest draft. It exceeds a message by enough to shorten a text in place. Layout time and
+/// memory grow with the text, so a longer paste is refused.
+const DRAFT_BYTES_MAX: usize = 80 * 1024;
+/// Padding around the field.
+const PADDING: f32 = 12.0;
+/// Height of a line above the field that reports a problem with the text or the conversation.
+const LINE: f32 = 28.0;
+
+/// The composer's state between frames.
+#[derive(Default)]
+pub(super) struct ComposerState {
+    /// True if the field should take the focus.
+    pub(super) focus: bool,
+    /// True if the text was set programmatically, so the caret moves to its end.
+    to_end: bool,
+    /// The field's widget id.
+    id: Option<Id>,
+    /// The emoji picker, while it is open.
+    picker: Option<Picker>,
+}
+
+impl ComposerState {
+    /// Moves a rejected message back into the composer, in front of any existing draft.
+    pub(super) fn edit_unsent(
+        &mut self,
+        talk: &ChatContext<'_>,
+        unsent: &Unsent,
+        out: &mut Vec<Action>,
+    ) {
+        let begun = talk.draft();
+        let text = if begun.is_empty() {
+            unsent.text.clone()
+        } else {
+            format!("{}\n{begun}", unsent.text)
+        };
+        out.push(Action::DiscardUnsent(unsent.clone()));
+        out.push(Action::Draft(talk.who.clone(), text));
+        (self.focus, self.to_end) = (true, true);
+    }
+}
+
+/// Returns the composer's height, including padding.
+pub(super) fn height(ui: &Ui, rect: Rect, talk: &ChatContext<'_>) -> f32 {
+    let lines = [talk.notice().is_some(), excess_chars(talk.draft()) > 0];
+    let lines = lines.into_iter().filter(|line| *line).count() as f32 * LINE;
+    if talk.person.is_blocked() {
+        return 44.0 + 2.0 * PADDING + lines;
+    }
+    let mut text = talk.draft().to_owned();
+    let high = field(&mut text, "").height(ui, column(rect).width()).max(44.0);
+    high + 2.0 * PADDING + lines
+}
+
+fn field<'a>(text: &'a mut String, name: &'a str) -> Field<'a> {
+    Field::new(text, name).rows(1, LINES_MAX).enter_submits().end_space(72.0).limit(DRAFT_BYTES_MAX)
+}
+
+/// Returns the number of characters by which a text exceeds the message limit.
+pub(super) fn excess_chars(text: &str) -> usize {
+    let mut bytes = text.len();
+    let letters = text.chars().rev().take_while(|letter| {
+        let over = bytes > TEXT_BYTES_MAX;
+        bytes -= letter.len_utf8();
+        over
+    });
+    letters.count()
+}
+
+/// Renders the composer, or an unblock button if the contact is blocked.
+pub(super) fn show(
+    ui: &mut Ui,
+    rect: Rect,
+    talk: &ChatContext<'_>,
+    memory: &mut ComposerState,
+    out: &mut Vec<Action>,
+) -> Sent {
+    let (t, side, say) = (theme::of(ui), LayoutDirection::of(ui), talk.scene.words);
+    let column = column(rect);
+    let mut top = rect.top();
+    if let Some(notice) = talk.notice() {
+        let row = Rect::from_x_y_ranges(column.x_range(), top..=top + LINE);
+        line_label(
+            ui,
+            side.start(row, 4.0),
+            Anchor::Start,
+            Typography::Small,
+            t.bad,
+            &notice,
+            row.width() - 44.0,
+        );
+        if icon_button(ui, side.end(row, 18.0), Icon::X, &say.say("close")).clicked() {
+            out.push(Action::DismissNotice);
+        }
+        top += LINE;
+    }
+    let begun = talk.draft();
+    let over = excess_chars(begun);
+    if over > 0 {
+        let row = Rect::from_x_y_ranges(column.x_range(), top..=top + LINE);
+        let said = say!(say, "talk-too-long", count = over);
+        line_label(
+            ui,
+            side.start(row, 4.0),
+            Anchor::Start,
+            Typography::Small,
+            t.bad,
+            &said,
+            row.width(),
+        );
+        top += LINE;
+    }
+    let place = column.with_min_y(top + PADDING - 4.0).with_max_y(rect.bottom() - PADDING - 4.0);
+    if talk.person.is_blocked() {
+        blocked(ui, place, talk, out);
+        return Sent::No;
+    }
+
+    type_anywhere(ui, talk, memory);
+    let name = say!(say, "talk-write-to", name = talk.short_name);
+    let mut text = begun.to_owned();
+    let response = field(&mut text, &name).show_in(ui, place);
+    memory.id = Some(response.id);
+    // Read before the focus can move here: Enter in another field must not send the draft.
+    let enter = enter_pressed(ui, &response);
+    if std::mem::take(&mut memory.focus) {
+        response.request_focus();
+    }
+    if std::mem::take(&mut memory.to_end) {
+        select(ui, response.id, Some(CCursorRange::one(CCursor::new(text.chars().count()))));
+    }
+    if let Some(emoji) = pick_emoji(ui, place, talk, memory, out) {
+        let end = CCursorRange::one(CCursor::new(text.chars().count()));
+        let mut caret = text.delete_selected(&selection(ui, response.id).unwrap_or(end));
+        text.insert_text_at(&mut caret, emoji, usize::MAX);
+        select(ui, response.id, Some(CCursorRange::one(caret)));
+    }
+    let up = ui.input(|input| input.key_pressed(Press::ArrowUp) && input.modifiers.is_none());
+    if text.is_empty() && begun.is_empty() && up && response.has_focus() {
+        let last = talk.scene.state.notes.unsent_to(talk.who).last();
+        if let Some(unsent) = last {
+            memory.edit_unsent(talk, unsent, out);
+        }
+        return Sent::No;
+    }
+
+    let ready = !text.trim().is_empty() && over == 0;
+    let button = send_button(ui, pos2(side.end(place, 24.0).x, place.bottom() - 22.0), talk, ready);
+    if (enter || button.clicked()) && ready {
+        out.push(Action::Send(talk.who.clone(), text));
+        response.request_focus();
+        return Sent::Yes;
+    }
+    if text != begun {
+        out.push(Action::Draft(talk.who.clone(), text));
+    }
+    Sent::No
+}
+
+/// Paints the emoji button and the picker. Returns the emoji that was picked.
+fn pick_emoji(
+    ui: &Ui,
+    field: Rect,
+    talk: &ChatContext<'_>,
+    memory: &mut ComposerState,
+    out: &mut Vec<Action>,
+) -> Option<&'static str> {
+    let center = pos2(LayoutDirection::of(ui).end(field, 60.0).x, field.bottom() - 22.0);
+    let button = icon_button(ui, center, Icon::Smile, &talk.scene.words.say("talk-emoji"));
+    let shortcut = talk.scene.state.dialog.is_none()
+        && ui.input_mut(|input| input.consume_key(Modifiers::COMMAND, Press::E));
+    let outcome = match (button.clicked() || shortcut, &mut memory.picker) {
+        (false, None) => return None,
+        (true, Some(_)) => PickerOutcome::Closed,
+        (_, picker) => picker.get_or_insert_default().show(ui, button.rect, talk, out),
+    };
+    let picked = match outcome {
+        PickerOutcome::Open => return None,
+        PickerOutcome::Closed => None,
+        PickerOutcome::Picked(emoji) => Some(emoji),
+    };
+    (memory.picker, memory.focus) = (None, true);
+    ui.ctx().request_repaint();
+    picked
+}
+
+/// Indicates whether a message was sent in this frame.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Sent {
+    /// A message was sent.
+    Yes,
+    /// No message was sent.
+    No,
+}
+
+/// Focuses the composer when the user types while no field has the focus.
+fn type_anywhere(ui: &Ui, talk: &ChatContext<'_>, memory: &ComposerState) {
+    let idle = talk.scene.state.dialog.is_none() && !ui.ctx().text_edit_focused();
+    // Space activates the focused button instead.
+    let writes = |event: &Event| match event {
+        Event::Text(text) => text != " ",
+        Event::Paste(_) => true,
+        _ => false,
+    };
+    if let Some(id) = memory.id
+        && idle
+        && ui.input(|input| input.events.iter().any(writes))
+    {
+        ui.memory_mut(|memory| memory.request_focus(id));
+    }
+}
+
+fn send_button(
+    ui: &Ui,
+    center: eframe::egui::Pos2,
+    talk: &ChatContext<'_>,
+    ready: bool,
+) -> Response {
+    let t = theme::of(ui);
+    let name = talk.scene.words.say("talk-send");
+    let send = click_area(ui, Rect::from_center_size(center, vec2(36.0, 36.0)), "send", &name);
+    let share = theme::animate(ui, send.id.with("ready"), ready, 0.12);
+    let fill = mix(t.accent_fill, t.accent_hover, hover(ui, &send));
+    ui.painter().circle_filled(center, 16.0, mix(t.field, fill, share));
+    icon(ui, center, 18.0, Icon::ArrowUp, mix(t.soft, t.on_accent, share));
+    focus_ring(ui, &send, Rect::from_center_size(center, vec2(38.0, 38.0)), 19);
+    tooltip(send, &name)
+}
+
+fn blocked(ui: &mut Ui, place: Rect, talk: &ChatContext<'_>, out: &mut Vec<Action>) {
+    let say = talk.scene.words;
+    let inside =
+        eframe::egui::UiBuilder::new().max_rect(place).layout(LayoutDirection::of(ui).row());
+    ui.scope_builder(inside, |ui| {
+        if button(ui, ButtonKind::Secondary, None, &say.say("talk-unblock"), None).clicked() {
+            out.push(Action::Unblock(talk.who.clone()));
+        }
+    });
+}

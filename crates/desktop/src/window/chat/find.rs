@@ -1,0 +1,121 @@
+//! Search within one conversation.
+
+use eframe::egui::{Key as Press, Modifiers, Rect, Stroke, Ui, vec2};
+
+use super::ChatContext;
+use crate::design::LayoutDirection;
+use crate::design::icons::Icon;
+use crate::design::theme::{self, Typography};
+use crate::design::widgets::{Anchor, Field, icon_button, line_label};
+use crate::say;
+use crate::state::{Action, Search};
+
+/// Height of the search bar.
+pub(super) const HEIGHT: f32 = 56.0;
+
+/// The search bar's state.
+#[derive(Default)]
+pub(super) struct FindBarState {
+    /// True if the bar is shown.
+    pub(super) open: bool,
+    /// True if the field should take the focus.
+    focus: bool,
+    /// The query and the index of the result being shown.
+    at: Option<(String, usize)>,
+}
+
+impl FindBarState {
+    /// Opens or closes the bar.
+    pub(super) fn toggle(&mut self, talk: &ChatContext<'_>, out: &mut Vec<Action>) {
+        if self.open {
+            self.close(talk, out);
+        } else {
+            self.open = true;
+            self.focus = true;
+        }
+    }
+
+    /// Closes the bar and clears the search.
+    pub(super) fn close(&mut self, talk: &ChatContext<'_>, out: &mut Vec<Action>) {
+        if std::mem::take(self).open && active_search(talk).is_some() {
+            out.push(Action::Search(String::new(), None));
+        }
+    }
+}
+
+/// Returns the active search if it is in this conversation.
+fn active_search<'a>(talk: &ChatContext<'a>) -> Option<&'a Search> {
+    let search = &talk.scene.state.search;
+    Some(search).filter(|search| search.with.as_ref() == Some(talk.who))
+}
+
+/// Renders the bar.
+pub(super) fn show(
+    ui: &mut Ui,
+    rect: Rect,
+    talk: &ChatContext<'_>,
+    memory: &mut FindBarState,
+    out: &mut Vec<Action>,
+) {
+    let (t, side, say) = (theme::of(ui), LayoutDirection::of(ui), talk.scene.words);
+    ui.painter().hline(rect.x_range(), rect.bottom() - 0.5, Stroke::new(1.0, t.line));
+    let search = active_search(talk);
+    let mut text = search.map_or_else(String::new, |search| search.query.clone());
+    let name = say.say("talk-search");
+    let edge = if rect.width() < 560.0 { 12.0 } else { 24.0 };
+    let place = side.between(rect, edge, rect.width() - 136.0).shrink2(vec2(0.0, 8.0));
+    let field = Field::new(&mut text, &name).icon(Icon::Search).end_space(88.0).show_in(ui, place);
+    if std::mem::take(&mut memory.focus) {
+        field.request_focus();
+    }
+    if field.changed() {
+        out.push(Action::Search(text.clone(), Some(talk.who.clone())));
+    }
+
+    let hits = search.and_then(|search| search.hits.as_deref()).unwrap_or_default();
+    let known = memory.at.as_ref().filter(|(words, _)| *words == text).map(|(_, at)| *at);
+    let mut go = known.is_none().then_some(0);
+    let buttons = [
+        (98.0, Icon::ChevronUp, "talk-search-above"),
+        (62.0, Icon::ChevronDown, "talk-search-below"),
+    ];
+    let [above, below] = buttons.map(|(from_end, glyph, id)| {
+        icon_button(ui, side.end(rect, from_end), glyph, &say.say(id)).clicked()
+    });
+    let (older, newer) = ui.input(|input| {
+        let enter = input.key_pressed(Press::Enter);
+        (enter && !input.modifiers.shift, enter && input.modifiers.shift)
+    });
+    let typing = field.has_focus() || field.lost_focus();
+    if let Some(at) = known {
+        // Results are ordered newest first.
+        if above || typing && older {
+            go = Some(at + 1).filter(|at| *at < hits.len());
+        } else if below || typing && newer {
+            go = at.checked_sub(1);
+        }
+    }
+    if typing && (older || newer) {
+        field.request_focus();
+    }
+    if let Some(at) = go
+        && let Some(hit) = hits.get(at)
+    {
+        memory.at = Some((text.clone(), at));
+        out.push(Action::Jump(talk.who.clone(), hit.row));
+    }
+
+    if !text.trim().is_empty() && search.is_some_and(|search| search.hits.is_some()) {
+        let at = memory.at.as_ref().map_or(0, |(_, at)| *at) + 1;
+        let found = if hits.is_empty() {
+            say.say("talk-no-hits").into_owned()
+        } else {
+            say!(say, "talk-hits", at = at, count = hits.len())
+        };
+        line_label(ui, side.end(place, 12.0), Anchor::End, Typography::Small, t.soft, &found, 88.0);
+    }
+    let closes = icon_button(ui, side.end(rect, 26.0), Icon::X, &say.say("talk-search-close"));
+    if closes.clicked() || ui.input_mut(|input| input.consume_key(Modifiers::NONE, Press::Escape)) {
+        memory.close(talk, out);
+    }
+}

@@ -1,0 +1,153 @@
+//! The chat header: the contact's name, presence and menu.
+
+use eframe::egui::{CursorIcon, Rect, Stroke, Ui, vec2};
+
+use super::{ChatContext, ChatViewState};
+use crate::design::LayoutDirection;
+use crate::design::icons::{Icon, icon};
+use crate::design::theme::{self, Typography};
+use crate::design::widgets::{
+    self, Anchor, AvatarSeed, MenuIcon, avatar, click_area, icon_button, line_label, menu_row,
+    online_dot, tooltip,
+};
+use crate::say;
+use crate::state::{Action, Dialog, Page};
+use crate::window::presence;
+use crate::window::safety::SafetyIndicator;
+
+/// Renders the header.
+pub(super) fn show(
+    ui: &mut Ui,
+    rect: Rect,
+    talk: &ChatContext<'_>,
+    memory: &mut ChatViewState,
+    out: &mut Vec<Action>,
+) {
+    let t = theme::of(ui);
+    let side = LayoutDirection::of(ui);
+    let (scene, person, say) = (talk.scene, talk.person, talk.scene.words);
+    ui.painter().hline(rect.x_range(), rect.bottom() - 0.5, Stroke::new(1.0, t.line));
+    let mut from = if rect.width() < 560.0 { 12.0 } else { 24.0 };
+    if scene.narrow {
+        let back = icon_button(ui, side.start(rect, 26.0), Icon::ArrowBack, &say.say("back"));
+        if back.clicked() {
+            out.push(Action::Navigate(Page::Empty));
+        }
+        from = 52.0;
+    }
+    let face = side.start(rect, from + 20.0);
+    avatar(ui, face, 40.0, &AvatarSeed { key: person.id.as_str().as_bytes(), name: &person.name });
+    if person.is_online() {
+        online_dot(ui, face, 40.0, t.page);
+    }
+    from += 52.0;
+
+    let mut end = 34.0;
+    let more = icon_button(ui, side.end(rect, end), Icon::Ellipsis, &say.say("more"));
+    if more.clicked() {
+        memory.menu = !memory.menu;
+    }
+    if memory.menu {
+        menu(ui, more.rect, talk, memory, out);
+    }
+    end += 40.0;
+    if scene.narrow {
+        // The sidebar is hidden, so show the Safety status here.
+        let safety = SafetyIndicator::of(t, scene);
+        let center = side.end(rect, end);
+        let name = safety.sentence(scene);
+        let shield =
+            click_area(ui, Rect::from_center_size(center, vec2(36.0, 36.0)), "safety", &name);
+        icon(ui, center, 20.0, safety.glyph, safety.ink);
+        if shield.clicked() {
+            out.push(Action::Navigate(Page::Empty));
+        }
+        tooltip(shield, &name);
+    } else {
+        let search = icon_button(ui, side.end(rect, end), Icon::Search, &say.say("talk-search"));
+        if search.clicked() {
+            memory.find.toggle(talk, out);
+        }
+    }
+
+    let room = rect.width() - end - 26.0 - from;
+    let title = side.between(rect, from - 52.0, from + room.min(240.0)).shrink2(vec2(0.0, 8.0));
+    let details = say.say("contact-title");
+    let open = click_area(ui, title, "contact", &details).on_hover_cursor(CursorIcon::PointingHand);
+    widgets::focus_ring(ui, &open, title, 8);
+    if open.clicked() {
+        out.push(Action::Navigate(Page::Contact(person.id.clone())));
+    }
+    let sign = if person.verified { 24.0 } else { 0.0 };
+    let at = side.at(rect, from, rect.height() / 2.0 - 10.0);
+    let name =
+        line_label(ui, at, Anchor::Start, Typography::Heading, t.text, &person.name, room - sign);
+    if person.verified {
+        let center = side.v(name.rect.width() + 14.0, 0.0) + at.to_vec2();
+        let center = center.to_pos2();
+        icon(ui, center, 16.0, Icon::BadgeCheck, t.good);
+        let means = say!(say, "talk-verified", name = talk.short_name);
+        let badge =
+            click_area(ui, Rect::from_center_size(center, vec2(24.0, 24.0)), "verified", &means);
+        if badge.clicked() {
+            out.push(Action::OpenDialog(Dialog::Verify(person.id.clone())));
+        }
+        tooltip(badge, &means);
+    }
+    let (id, ink) = presence::line(t, scene, person);
+    let at = side.at(rect, from, rect.height() / 2.0 + 11.0);
+    line_label(ui, at, Anchor::Start, Typography::Small, ink, &say.say(id), room);
+}
+
+/// Renders the menu of actions for the contact.
+fn menu(
+    ui: &Ui,
+    from: Rect,
+    talk: &ChatContext<'_>,
+    memory: &mut ChatViewState,
+    out: &mut Vec<Action>,
+) {
+    let (say, who) = (talk.scene.words, || talk.who.clone());
+    let muted = talk.scene.state.notes.is_muted(talk.who);
+    let is_it = say!(say, "talk-is-it", name = talk.short_name);
+    let mut search = false;
+    let before = out.len();
+    let close = widgets::menu(ui, "talk menu", from, |ui| {
+        let mut row = |ui: &mut Ui, lead, words: &str, action| {
+            let clicked = menu_row(ui, lead, words, "", false).clicked();
+            out.extend(clicked.then_some(action));
+        };
+        let ask = Action::OpenDialog;
+        let details = say.say("contact-title");
+        row(ui, MenuIcon::Icon(Icon::UserRound), &details, Action::Navigate(Page::Contact(who())));
+        row(ui, MenuIcon::Icon(Icon::BadgeCheck), &is_it, ask(Dialog::Verify(who())));
+        row(ui, MenuIcon::Icon(Icon::Pencil), &say.say("talk-rename"), ask(Dialog::Rename(who())));
+        let bell = if muted { Icon::Bell } else { Icon::BellOff };
+        let id = if muted { "talk-unmute" } else { "talk-mute" };
+        row(ui, MenuIcon::Icon(bell), &say.say(id), Action::Mute(who(), !muted));
+        let words = say.say("talk-search");
+        search = menu_row(ui, MenuIcon::Icon(Icon::Search), &words, "Ctrl F", false).clicked();
+        separator(ui);
+        if talk.person.is_blocked() {
+            let words = say.say("talk-unblock");
+            row(ui, MenuIcon::Icon(Icon::Ban), &words, Action::Unblock(who()));
+        } else {
+            row(ui, MenuIcon::Danger(Icon::Ban), &say.say("talk-block"), ask(Dialog::Block(who())));
+        }
+        let remove = say.say("talk-remove");
+        row(ui, MenuIcon::Danger(Icon::UserRoundMinus), &remove, ask(Dialog::Remove(who())));
+    });
+    memory.menu = !(close || search || out.len() > before);
+    if search {
+        memory.find.toggle(talk, out);
+    }
+}
+
+/// Renders a separator between two groups of rows.
+fn separator(ui: &mut Ui) {
+    let t = theme::of(ui);
+    ui.add_space(4.0);
+    let (x, y) = (ui.max_rect().x_range(), ui.cursor().top());
+    ui.painter().hline(x, y, Stroke::new(1.0, t.line));
+    ui.add_space(4.0);
+}

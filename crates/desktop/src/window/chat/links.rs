@@ -1,0 +1,177 @@
+//! Detects links in messages, and provides what the user needs to judge one before opening it.
+
+use std::ops::Range;
+
+use linkify::{LinkFinder, LinkKind};
+
+/// A link in a text.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(super) struct Link {
+    /// Its byte range.
+    pub(super) range: Range<usize>,
+    /// True for a `mesh:…` invite, false for a web link.
+    pub(super) invite: bool,
+}
+
+/// Minimum length after `mesh:` to count as an invite. No word is that long.
+const INVITE_CHARS_MIN: usize = 32;
+
+/// More would push the warning and the buttons out of the dialog. No host name is longer.
+const SHOWN_CHARS_MAX: usize = 256;
+
+/// The start of a web link without a scheme.
+const WWW: &str = "www.";
+
+/// Returns all links in a text, in order.
+pub(super) fn find(text: &str) -> Vec<Link> {
+    let mut links: Vec<Link> = Vec::new();
+    if text.contains("://") || find_ignoring_case(text, WWW).is_some() {
+        let mut finder = LinkFinder::new();
+        finder.kinds(&[LinkKind::Url]).url_must_have_scheme(false);
+        let web = finder.links(text).filter(|link| {
+            ["http://", "https://", WWW].iter().any(|start| starts_with(link.as_str(), start))
+        });
+        links.extend(web.map(|link| {
+            let len = link.as_str().find(is_invisible).unwrap_or(link.as_str().len());
+            Link { range: link.start()..link.start() + len, invite: false }
+        }));
+    }
+    let mut from = 0;
+    while let Some(at) = find_ignoring_case(&text[from..], "mesh:") {
+        let start = from + at;
+        let code = &text[start + 5..];
+        let len = code.find(|c: char| !c.is_ascii_alphanumeric()).unwrap_or(code.len());
+        let inside = links.iter().any(|link| link.range.contains(&start));
+        let word = text[..start].chars().next_back().is_some_and(char::is_alphanumeric);
+        if len >= INVITE_CHARS_MIN && !inside && !word {
+            links.push(Link { range: start..start + 5 + len, invite: true });
+        }
+        from = start + 5 + len;
+    }
+    links.sort_by_key(|link| link.range.start);
+    links
+}
+
+/// Returns the URL that a web link opens: `www.` links get a scheme.
+pub(super) fn url(link: &str) -> String {
+    if starts_with(link, WWW) { format!("https://{link}") } else { link.to_owned() }
+}
+
+/// True if a character is invisible or reorders text. A link ends at one, because it would not lead
+/// where it appears to.
+const fn is_invisible(c: char) -> bool {
+    matches!(
+        c,
+        '\u{00AD}'
+            | '\u{061C}'
+            | '\u{200B}'
+            | '\u{200E}'
+            | '\u{200F}'
+            | '\u{202A}'..='\u{202E}'
+            | '\u{2060}'..='\u{2069}'
+            | '\u{FEFF}'
+    )
+}
+
+fn starts_with(text: &str, prefix: &str) -> bool {
+    text.get(..prefix.len()).is_some_and(|start| start.eq_ignore_ascii_case(prefix))
+}
+
+/// Finds an ASCII prefix in any case: QR codes hold invites in capitals.
+fn find_ignoring_case(text: &str, prefix: &str) -> Option<usize> {
+    let mut windows = text.as_bytes().windows(prefix.len());
+    windows.position(|window| window.eq_ignore_ascii_case(prefix.as_bytes()))
+}
+
+/// Returns a URL's host, parsed as browsers do.
+pub(super) fn host(url: &str) -> &str {
+    let rest = url.split_once("://").map_or(url, |(_, rest)| rest);
+    // Browsers treat a backslash as a slash, and anything before "@" as a user name.
+    let authority = rest.split(['/', '\\', '?', '#']).next().unwrap_or_default();
+    let host = authority.rsplit('@').next().unwrap_or_default();
+    match host.rfind(':') {
+        Some(colon) if !host[colon..].contains(']') => &host[..colon],
+        _ => host,
+    }
+}
+
+/// True if a host may contain homoglyphs.
+pub(super) fn may_be_homograph(host: &str) -> bool {
+    !host.is_ascii() || host.split('.').any(|part| part.to_ascii_lowercase().starts_with("xn--"))
+}
+
+/// Returns a host with each non-ASCII letter replaced by its code point, so that look-alikes stand
+/// out.
+pub(super) fn spelled_out(host: &str) -> String {
+    let spell =
+        |c: char| if c.is_ascii() { c.to_string() } else { format!("[U+{:04X}]", u32::from(c)) };
+    host.chars().map(spell).collect()
+}
+
+/// Truncates a text that may be too long for a dialog.
+pub(super) fn abridged(text: &str) -> String {
+    text.char_indices()
+        .nth(SHOWN_CHARS_MAX)
+        .map_or_else(|| text.to_owned(), |(end, _)| format!("{}…", &text[..end]))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn found(text: &str) -> Vec<(&str, bool)> {
+        find(text).into_iter().map(|link| (&text[link.range], link.invite)).collect()
+    }
+
+    #[test]
+    fn links_exclude_trailing_punctuation() {
+        let text = "See https://example.org/a_(b). Or (HTTP://example.net), not ftp://example.com!";
+        assert_eq!(
+            found(text),
+            [("https://example.org/a_(b)", false), ("HTTP://example.net", false)]
+        );
+        assert_eq!(found("file:///etc/passwd javascript://x%0aalert(1) a.b c:d"), []);
+    }
+
+    #[test]
+    fn www_links_are_found_and_open_over_https() {
+        let text =
+            "Try www.example.org/a?b=c, WWW.example.net. Not awww.nice or me@www.example.com";
+        assert_eq!(found(text), [("www.example.org/a?b=c", false), ("WWW.example.net", false)]);
+        assert_eq!(url("www.example.org/a"), "https://www.example.org/a");
+        assert_eq!(url("http://www.example.org"), "http://www.example.org");
+    }
+
+    #[test]
+    fn a_link_is_shown_as_what_it_is() {
+        assert_eq!(found("https://example.org/\u{202E}gpj.exe"), [("https://example.org/", false)]);
+        assert_eq!(spelled_out("\u{430}pple.example"), "[U+0430]pple.example");
+        assert_eq!(abridged(&"ü".repeat(3000)).chars().count(), SHOWN_CHARS_MAX + 1);
+    }
+
+    #[test]
+    fn invites_are_found_and_words_are_not() {
+        let invite = format!("mesh:{}", "SXG38KFEB3WDR1VN".repeat(4));
+        let text = format!("Take {invite}, or MESH:short, or xmesh:{}", "A".repeat(40));
+        assert_eq!(found(&text), [(invite.as_str(), true)]);
+        let text = format!("é{invite} https://example.org/{invite}");
+        assert_eq!(found(&text).len(), 1, "neither behind a letter nor inside of an address");
+    }
+
+    #[test]
+    fn the_host_is_the_one_that_a_browser_goes_to() {
+        for (url, expected) in [
+            ("https://example.org", "example.org"),
+            ("https://example.org:8443/x@y", "example.org"),
+            ("https://bank.example@evil.example/", "evil.example"),
+            ("https://evil.example\\@bank.example/", "evil.example"),
+            ("http://[2001:db8::1]:80/", "[2001:db8::1]"),
+            ("http://[2001:db8::1]", "[2001:db8::1]"),
+            ("https://evil.example?@bank.example", "evil.example"),
+        ] {
+            assert_eq!(host(url), expected, "{url}");
+        }
+        assert!(may_be_homograph("аpple.example") && may_be_homograph("www.xn--pple-43d.example"));
+        assert!(!may_be_homograph("apple.example"));
+    }
+}

@@ -1,0 +1,231 @@
+//! Localised delivery status of outgoing messages, for the bubble and for the steps of the delivery
+//! details. [`tortalk_client::words`] chooses the sentences, for the CLI too.
+
+use tortalk_client::strings::{self, Sentence};
+use tortalk_node::control::protocol::{DeliveryState, MessageLine};
+
+use crate::design::icons::DeliveryIcon as Sign;
+use crate::i18n::Translator;
+use crate::say;
+
+/// A past or upcoming delivery step.
+#[derive(Debug, Clone, PartialEq)]
+pub(super) struct Step {
+    /// Its icon.
+    pub(super) sign: Sign,
+    /// Its description.
+    pub(super) words: String,
+    /// Its time; `None` if it has not happened yet.
+    pub(super) at: Option<u64>,
+}
+
+/// An action that the user can take on a message.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum MessageAction {
+    /// Cancel delivery.
+    Cancel,
+    /// Send the text again.
+    Resend,
+}
+
+/// Returns the delivery icon of an outgoing message.
+pub(in crate::window) fn message_icon(message: &MessageLine) -> Sign {
+    let reached = || matches!(strings::state_of(message, ""), Sentence::Reached(_));
+    match message.delivery_state() {
+        // Carriers never take a contact request.
+        Some(DeliveryState::Handed) if message.request || reached() => Sign::Sent,
+        Some(DeliveryState::Handed) => Sign::WithCarrier,
+        Some(DeliveryState::AtRelay) => Sign::AtRelay,
+        Some(DeliveryState::Delivered) => Sign::Delivered,
+        Some(DeliveryState::Read) => Sign::Read,
+        Some(DeliveryState::NotConfirmed | DeliveryState::Cancelled) => Sign::Failed,
+        _ => Sign::Waiting,
+    }
+}
+
+/// Returns a short description of a message's delivery state. `name` is the recipient.
+pub(super) fn state(words: &Translator, message: &MessageLine, name: &str) -> String {
+    say(words, strings::state_of(message, name))
+}
+
+/// True if the icon suffices: ticks need no text.
+pub(super) fn is_plain(message: &MessageLine) -> bool {
+    message.delivery_state().is_none_or(DeliveryState::is_delivered)
+}
+
+/// True if the message has a carrier whose name has not been fetched yet.
+pub(super) fn needs_carrier_names(message: &MessageLine) -> bool {
+    let word = message.state.as_deref().unwrap_or_default();
+    strings::asks_for_carriers(word, message.peers, &message.evidence)
+}
+
+/// Returns a message's delivery steps, oldest first, followed by the next one. `accepted` is true
+/// if the recipient has accepted us.
+pub(super) fn steps(
+    words: &Translator,
+    message: &MessageLine,
+    name: &str,
+    accepted: bool,
+) -> Vec<Step> {
+    let steps = strings::steps(message, name, accepted).into_iter();
+    steps
+        .map(|strings::Step { said, at }| Step {
+            sign: step_icon(said),
+            words: say(words, said),
+            at,
+        })
+        .collect()
+}
+
+/// Returns the icon of a step. An upcoming step is drawn hollow regardless.
+const fn step_icon(step: Sentence<'_>) -> Sign {
+    match step {
+        Sentence::Took(_) | Sentence::SomebodyTook | Sentence::OthersTook(_) => Sign::WithCarrier,
+        Sentence::Reached(_) => Sign::Sent,
+        Sentence::RelayHas | Sentence::AnotherRelayHas => Sign::AtRelay,
+        Sentence::OnDevice(_) => Sign::Delivered,
+        Sentence::Read(_) => Sign::Read,
+        Sentence::YouStopped | Sentence::GaveUp(_) => Sign::Failed,
+        _ => Sign::Waiting,
+    }
+}
+
+/// Translates a sentence into the UI language.
+fn say(words: &Translator, sentence: Sentence<'_>) -> String {
+    let plain = |id| words.say(id).into_owned();
+    let of = |id, name: &str| words.tell(id, &[("name", name.into())]);
+    let many = |id, count: usize| words.tell(id, &[("count", count.into())]);
+    match sentence {
+        Sentence::Waiting(name) => of("talk-waiting", name),
+        Sentence::With(name) => of("talk-with", name),
+        Sentence::WithOthers(name, count) => {
+            say!(words, "talk-with-others", name = name, count = count)
+        }
+        Sentence::WithPeople(count) => many("talk-with-people", count),
+        Sentence::AtRelay => plain("talk-at-relay"),
+        Sentence::OnDevice(name) => of("talk-on-device", name),
+        Sentence::Read(name) => of("talk-read", name),
+        Sentence::NoWord(name) => of("talk-no-word", name),
+        Sentence::Stopped => plain("talk-stopped"),
+
+        Sentence::Wrote => plain("talk-step-wrote"),
+        Sentence::Took(name) => of("talk-step-took", name),
+        Sentence::SomebodyTook => plain("talk-step-somebody"),
+        Sentence::OthersTook(count) => many("talk-step-others", count),
+        Sentence::Reached(name) => of("talk-step-reached", name),
+        Sentence::RelayHas => plain("talk-step-relay"),
+        Sentence::AnotherRelayHas => plain("talk-step-relay-too"),
+        Sentence::NoRoom(name) => of("talk-step-no-room", name),
+        Sentence::YouStopped => plain("talk-step-stopped"),
+        Sentence::GaveUp(name) => of("talk-step-gave-up", name),
+
+        Sentence::NobodyYet => plain("talk-next-nobody"),
+        Sentence::NeedsDevice(name) => of("talk-next-key", name),
+        Sentence::NeedsYes(name) => of("talk-next-accept", name),
+        Sentence::NotMet(carrier, name) => {
+            say!(words, "talk-next-met", carrier = carrier, name = name)
+        }
+        Sentence::NoneMet(name) => of("talk-next-met-nobody", name),
+        Sentence::NotConfirmed(name) => of("talk-next-confirm", name),
+        Sentence::NotPickedUp(name) => of("talk-next-relay", name),
+        Sentence::NotRead(name) => of("talk-next-read", name),
+    }
+}
+
+/// Returns the action that applies to a message in this state.
+pub(super) fn available_action(message: &MessageLine) -> Option<MessageAction> {
+    match message.delivery_state()? {
+        DeliveryState::Queued
+        | DeliveryState::WaitingForKey
+        | DeliveryState::Handed
+        | DeliveryState::AtRelay => Some(MessageAction::Cancel),
+        DeliveryState::NotConfirmed | DeliveryState::Cancelled => Some(MessageAction::Resend),
+        _ => None,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::collections::BTreeSet;
+
+    use super::*;
+
+    /// Every sentence, in singular and plural where it has both.
+    const ALL: [Sentence<'static>; 31] = [
+        Sentence::Waiting("Bob"),
+        Sentence::With("Carol"),
+        Sentence::WithOthers("Carol", 1),
+        Sentence::WithOthers("Carol", 2),
+        Sentence::WithPeople(1),
+        Sentence::WithPeople(2),
+        Sentence::AtRelay,
+        Sentence::OnDevice("Bob"),
+        Sentence::Read("Bob"),
+        Sentence::NoWord("Bob"),
+        Sentence::Stopped,
+        Sentence::Wrote,
+        Sentence::Took("Carol"),
+        Sentence::SomebodyTook,
+        Sentence::OthersTook(2),
+        Sentence::Reached("Bob"),
+        Sentence::RelayHas,
+        Sentence::AnotherRelayHas,
+        Sentence::NoRoom("Bob"),
+        Sentence::YouStopped,
+        Sentence::GaveUp("Bob"),
+        Sentence::NobodyYet,
+        Sentence::NeedsDevice("Bob"),
+        Sentence::NeedsYes("Bob"),
+        Sentence::NotMet("Carol", "Bob"),
+        Sentence::NoneMet("Bob"),
+        Sentence::NotConfirmed("Bob"),
+        Sentence::NotPickedUp("Bob"),
+        Sentence::NotRead("Bob"),
+        Sentence::WithOthers("Carol", 21),
+        Sentence::WithPeople(21),
+    ];
+
+    #[test]
+    fn desktop_and_cli_use_the_same_wording() {
+        let english = Translator::for_language("en");
+        for sentence in ALL {
+            // Names are wrapped in bidi isolation marks.
+            let said = say(&english, sentence).replace(['\u{2068}', '\u{2069}'], "");
+            assert_eq!(said, sentence.to_string());
+        }
+    }
+
+    #[test]
+    fn waiting_and_carried_counts_match_the_cli_wording() {
+        let english = Translator::for_language("en");
+        for count in [0_u64, 1, 2] {
+            let said = |id| english.tell(id, &[("count", count.into())]);
+            let said = |id| said(id).replace(['\u{2068}', '\u{2069}'], "");
+            assert_eq!(said("settings-network-carried"), strings::carried(count));
+            if count > 0 {
+                assert_eq!(said("settings-network-waiting"), strings::waiting(count));
+            }
+        }
+    }
+
+    #[test]
+    fn only_a_carrier_gets_the_carrier_icon() {
+        let mut message = super::super::tests::message_line("out", "Hello", 0);
+        message.state = Some("handed".to_owned());
+        assert_eq!(message_icon(&message), Sign::WithCarrier);
+        message.request = true;
+        assert_eq!(message_icon(&message), Sign::Sent);
+    }
+
+    /// Guards against a sentence missing from the list above.
+    #[test]
+    fn every_sentence_is_compared() {
+        let kinds = ALL.map(|sentence| format!("{sentence:?}"));
+        let kinds = kinds.iter().filter_map(|kind| kind.split('(').next());
+        let compared = kinds.collect::<BTreeSet<_>>().len();
+        let source = include_str!("steps.rs");
+        let said = source.split("fn say(").nth(1).and_then(|rest| rest.split("\n}").next());
+        let arms = said.unwrap_or_default().matches("        Sentence::").count();
+        assert_eq!(compared, arms);
+    }
+}

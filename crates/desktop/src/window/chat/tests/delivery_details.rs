@@ -1,0 +1,91 @@
+use super::node::evidence;
+use super::*;
+
+fn sent(state: &str, steps: Vec<tortalk_node::control::protocol::EvidenceLine>) -> Window {
+    let mut message = message_line("out", "Hi", 10);
+    message.state = Some(state.into());
+    message.peers = (state == "handed").then_some(steps.len() as u32);
+    message.evidence = steps;
+    open_chat(FakeNode::with([message]))
+}
+
+fn assert_shows(window: &Window, all: &[&str]) {
+    for words in all {
+        assert!(place(window, words).is_some(), "{words}");
+    }
+}
+
+#[test]
+fn details_list_past_and_next_steps() {
+    let mut window = sent(
+        "delivered",
+        vec![
+            evidence("handed", Some("Carol"), 9),
+            evidence("handed", None, 8),
+            evidence("at_relay", None, 7),
+            evidence("delivered", Some(node::BOB), 2),
+        ],
+    );
+    click(&mut window, "On \u{2068}Bob");
+    let time = time(NOW - 9 * 60_000);
+    assert_shows(
+        &window,
+        &[
+            "You wrote it",
+            &format!("Handed to \u{2068}Carol\u{2069} for delivery, {time}"),
+            "Handed to someone nearby for delivery",
+            "Stored at the relay (signed confirmation)",
+            "No read receipt",
+        ],
+    );
+    press(&mut window, Modifiers::NONE, Key::Escape);
+    assert_eq!(place(&window, "You wrote it"), None);
+    assert_eq!(window.state().state.evidence, None);
+}
+
+#[test]
+fn every_state_is_said_in_words() {
+    for (state, kind, note, next) in [
+        ("queued", None, "Waiting for", "Not handed to anyone yet"),
+        ("waiting for key", None, "Waiting for", "reachable again"),
+        ("handed", Some("handed"), "With somebody", "None of them has met"),
+        ("at relay", Some("at_relay"), "At the relay", "has not picked it up yet"),
+        ("delivered", Some("delivered"), "On \u{2068}Bob", "No read receipt"),
+        ("read", Some("read"), "has read it", "has read it"),
+        ("not confirmed", Some("gave_up"), "No word from", "in 90 days"),
+        ("cancelled", Some("cancelled"), "Stopped", "Sending was stopped"),
+    ] {
+        let steps = kind.map(|kind| evidence(kind, None, 1)).into_iter().collect();
+        let mut window = sent(state, steps);
+        click(&mut window, note);
+        assert_shows(&window, &["Delivery details", next]);
+    }
+}
+
+#[test]
+fn a_message_can_be_cancelled_and_resent() {
+    let mut window = sent("handed", vec![evidence("handed", Some("Carol"), 9)]);
+    click(&mut window, "With \u{2068}Carol");
+    assert_shows(
+        &window,
+        &["\u{2068}Carol\u{2069} has not met \u{2068}Bob\u{2069} yet", "may still arrive"],
+    );
+    click(&mut window, "Cancel sending");
+    assert_eq!(window.state().node.messages[0].state.as_deref(), Some("cancelled"));
+    click(&mut window, "Send again");
+    assert_eq!(window.state().node.messages.len(), 2);
+    assert_eq!(place(&window, "Delivery details"), None);
+}
+
+#[test]
+fn many_carriers_are_counted() {
+    let names = ["Ann", "Ben", "Cleo", "Dan", "Eve"];
+    let steps = names.iter().map(|name| evidence("handed", Some(name), 5)).collect();
+    let mut window = sent("handed", steps);
+    click(&mut window, "With \u{2068}Ann\u{2069} and \u{2068}4\u{2069} others");
+    assert_shows(
+        &window,
+        &["Cleo\u{2069} for delivery", "2\u{2069} others for delivery", "None of them has met"],
+    );
+    assert_eq!(place(&window, "Dan\u{2069} for delivery"), None);
+}

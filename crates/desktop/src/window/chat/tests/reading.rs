@@ -1,0 +1,338 @@
+use super::*;
+use crate::state::{BackendEvent, Dialog};
+use tortalk_node::control::event::{EventLine, NodeEvent};
+
+/// Delivers a message from Bob while the window is open.
+fn receive(window: &mut Window, text: &str) {
+    let stage = window.state_mut();
+    let mut message = message_line("in", text, 0);
+    message.read = Some(false);
+    stage.node.put(message.clone());
+    let event = NodeEvent::Received { message: Box::new(message) };
+    stage.node.handle_event(&mut stage.state, BackendEvent::Node(EventLine { at: NOW, event }));
+    window.run();
+}
+
+#[test]
+fn a_conversation_opens_at_the_first_unread_message() {
+    let mut window = open_chat(numbers(300, 40));
+    assert!(is_in_view(&window, "New") && is_in_view(&window, "Number 261."));
+    assert!(!is_in_view(&window, "Number 300."));
+    let seen = |window: &Window| {
+        let rows = window.state().done.iter().filter_map(|action| match action {
+            Action::MarkRead(_, row) => Some(*row),
+            _ => None,
+        });
+        rows.max().unwrap_or(0)
+    };
+    let first = seen(&window);
+    assert!((262..300).contains(&first), "{first}");
+    press(&mut window, Modifiers::NONE, Key::PageDown);
+    assert!(seen(&window) > first, "what came into view is seen too");
+    let unseen = open_chat_with(numbers(3, 2), |state| {
+        drop(state.handle_action(Action::SetAttended(false)))
+    });
+    assert_eq!(seen(&unseen), 0, "nobody has looked");
+}
+
+#[test]
+fn pages_come_in_without_moving_what_is_in_view() {
+    let mut window = open_chat(numbers(400, 0));
+    assert!(is_in_view(&window, "Number 400."));
+    let mut lowest = 400_u64;
+    for _ in 0..400 {
+        // Visible content moves exactly with the wheel, even when a page loads.
+        let shown = |number: &u64| is_in_view(&window, &format!("Number {number}."));
+        let highest = (lowest.saturating_sub(30).max(1)..=lowest).find(shown);
+        let number = highest.unwrap_or_else(|| panic!("nothing above {lowest} is in view"));
+        let words = format!("Number {number}.");
+        let before = place(&window, &words).expect("it is in view").top();
+        if is_in_view(&window, "Number 1.") {
+            break;
+        }
+        turn_wheel(&mut window, 200.0);
+        let after = place(&window, &words).expect("it is still laid out").top();
+        let by = after - before;
+        let whole = is_in_view(&window, "Number 1.") || (by - 200.0).abs() < 1.0;
+        assert!(whole, "{words} moved by {by}");
+        lowest = number;
+    }
+    assert!(is_in_view(&window, "Number 1."), "{lowest}");
+    let bubbles = window.query_all_by_label_contains("Number").count();
+    assert!(bubbles < 30, "{bubbles} of 400 are laid out");
+}
+
+#[test]
+fn a_scrolled_up_view_stays_put_and_can_jump_back() {
+    let mut window = open_chat(numbers(50, 0));
+    receive(&mut window, "Follows");
+    assert!(is_in_view(&window, "Follows"), "at the end what comes is shown");
+    turn_wheel(&mut window, 600.0);
+    let before = place(&window, "Number 35.");
+    assert!(before.is_some());
+    receive(&mut window, "One more");
+    assert_eq!(place(&window, "Number 35."), before);
+    click(&mut window, "new message below");
+    assert!(is_in_view(&window, "One more"));
+    assert_eq!(place(&window, "Scroll to the latest"), None);
+}
+
+#[test]
+fn a_late_message_is_reachable_from_the_end() {
+    let mut window = open_chat(numbers(60, 0));
+    let stage = window.state_mut();
+    let mut message = message_line("in", "Long under way.", 54);
+    (message.stored_at, message.late, message.read) = (NOW, true, Some(false));
+    stage.node.put_late(5, message.clone());
+    message.row = 61;
+    let event = NodeEvent::Received { message: Box::new(message) };
+    stage.node.handle_event(&mut stage.state, BackendEvent::Node(EventLine { at: NOW, event }));
+    window.run();
+    assert!(is_in_view(&window, "Number 60.") && !is_in_view(&window, "Long under way."));
+    assert_eq!(window.state().state.unread(), 1);
+    click(&mut window, "new message above");
+    for words in ["Number 5.", "New", "Long under way.", "Number 6.", ", received"] {
+        assert!(is_in_view(&window, words), "{words}");
+    }
+    assert_eq!(window.state().state.unread(), 0);
+    assert_eq!(place(&window, "new message above"), None);
+}
+
+#[test]
+fn messages_stay_unread_while_the_user_is_away() {
+    let mut window = open_chat(numbers(50, 0));
+    window.state_mut().state.handle_action(Action::SetAttended(false));
+    for number in 0..40 {
+        receive(&mut window, &format!("Missed {number}."));
+    }
+    assert!(is_in_view(&window, "New") && is_in_view(&window, "Missed 0."));
+    assert_eq!(window.state().state.unread(), 40);
+    window.state_mut().state.handle_action(Action::SetAttended(true));
+    window.run();
+    let left = window.state().state.unread();
+    assert!((20..40).contains(&left), "{left}");
+    assert!(is_in_view(&window, "new messages below"));
+}
+
+#[test]
+fn a_search_leads_to_its_hits_and_back() {
+    let mut node = numbers(900, 0);
+    node.messages[99].text = Some("The needle".into());
+    node.messages[499].text = Some("Another needle".into());
+    let mut window = open_chat(node);
+    press(&mut window, Modifiers::COMMAND, Key::F);
+    window.event(Event::Text("needle".into()));
+    window.run();
+    assert!(is_in_view(&window, "Another needle") && is_in_view(&window, "1\u{2069} of"));
+    press(&mut window, Modifiers::NONE, Key::Enter);
+    assert!(is_in_view(&window, "The needle") && is_in_view(&window, "Number 101."));
+    click(&mut window, "Next result");
+    assert!(is_in_view(&window, "Another needle"));
+    press(&mut window, Modifiers::NONE, Key::Escape);
+    assert_eq!(window.state().state.search.query, "");
+    click(&mut window, "Scroll to the latest message");
+    assert!(is_in_view(&window, "Number 900."));
+}
+
+#[test]
+fn the_old_range_stays_visible_until_the_new_one_loads() {
+    let answer = |window: &mut Window| {
+        let ChatFixture { node, state, .. } = window.state_mut();
+        let late = node.deferred.take().unwrap_or_default();
+        node.execute(state, late);
+        window.run();
+    };
+    let mut window = open_chat(numbers(900, 0));
+    let ChatFixture { node, state, .. } = window.state_mut();
+    node.deferred = Some(Vec::new());
+    state.search.hits = Some(vec![node.messages[99].clone()]);
+    let orders = state.handle_action(Action::Jump(bob_id(), 100));
+    node.execute(state, orders);
+    window.run();
+    assert!(is_in_view(&window, "Number 900."), "the hit is on its way");
+    answer(&mut window);
+    assert!(is_in_view(&window, "Number 100.") && !is_in_view(&window, "Number 900."));
+
+    window.state_mut().node.deferred = Some(Vec::new());
+    click(&mut window, "Scroll to the latest message");
+    assert!(is_in_view(&window, "Number 100."), "the end is on its way");
+    answer(&mut window);
+    assert!(is_in_view(&window, "Number 900."));
+}
+
+#[test]
+fn links_ask_for_confirmation_and_invites_open_the_add_dialog() {
+    let invite = format!("mesh:{}", "SXG38KFEB3WDR1VN".repeat(4));
+    let url = "https://bank.example@evil.example/x";
+    let mut window =
+        open_chat(FakeNode::with([message_line("in", &format!("{url} or {invite}"), 1)]));
+    window.get_by_label(url).click();
+    window.run();
+    assert_eq!(window.state().state.dialog, Some(Dialog::Link(url.into())));
+    assert!(place(&window, "It leads to \u{2068}evil.example\u{2069}").is_some());
+    click(&mut window, "Copy link");
+    assert_eq!((copied(&window), &window.state().state.dialog), (Some(url), &None));
+    window.get_by_label(&invite).click();
+    window.run();
+    let state = &window.state().state;
+    assert_eq!((&state.dialog, &state.scan.invite), (&Some(Dialog::Add), &Some(invite)));
+}
+
+#[test]
+fn text_is_selected_across_messages() {
+    let mut window = open_chat(FakeNode::with([
+        message_line("in", "first words", 3),
+        message_line("out", "second", 2),
+    ]));
+    let [first, second] =
+        ["first words", "second"].map(|words| place(&window, words).expect(words));
+    button(&window, first.left_top() + vec2(2.0, 18.0), true);
+    window.run();
+    window.hover_at(second.left_top() + vec2(60.0, 40.0));
+    button(&window, second.left_top() + vec2(60.0, 40.0), false);
+    window.event(Event::Copy);
+    window.run();
+    let (a, b) = (time(NOW - 180_000), time(NOW - 120_000));
+    let both = format!("[{a}] Bob: first words\n[{b}] You: second");
+    assert_eq!(copied(&window), Some(both.as_str()));
+
+    let at = first.left_top() + vec2(16.0, 18.0);
+    for pressed in [true, false, true, false] {
+        button(&window, at, pressed);
+    }
+    window.event(Event::Copy);
+    window.run();
+    assert_eq!(copied(&window), Some("first"), "a second click takes a word");
+    press(&mut window, Modifiers::COMMAND, Key::A);
+    window.event(Event::Copy);
+    window.run();
+    assert_eq!(copied(&window), Some(both.as_str()));
+    press(&mut window, Modifiers::NONE, Key::Escape);
+    window.state_mut().done.clear();
+    window.event(Event::Copy);
+    window.run();
+    assert_eq!(copied(&window), None, "Esc lets go of it");
+}
+
+#[test]
+fn messages_are_reached_by_the_keyboard() {
+    let url = "https://example.org";
+    let mut window =
+        open_chat(FakeNode::with([message_line("in", url, 3), message_line("out", "Mine", 2)]));
+    press(&mut window, Modifiers::SHIFT, Key::Tab);
+    press(&mut window, Modifiers::NONE, Key::Enter);
+    assert!(place(&window, "Delivery details").is_some(), "its state comes first");
+    press(&mut window, Modifiers::NONE, Key::Escape);
+    let focused =
+        |window: &Window, words: &str| find(window, words).is_some_and(|node| node.is_focused());
+    press(&mut window, Modifiers::SHIFT, Key::Tab);
+    press(&mut window, Modifiers::SHIFT, Key::Tab);
+    assert!(focused(&window, "Mine"));
+    press(&mut window, Modifiers::NONE, Key::Enter);
+    click(&mut window, "Copy");
+    assert_eq!(copied(&window), Some("Mine"));
+    window.get_by_label(url).focus();
+    window.run();
+    press(&mut window, Modifiers::NONE, Key::Enter);
+    assert_eq!(window.state().state.dialog, Some(Dialog::Link(url.into())));
+}
+
+#[test]
+fn a_message_has_a_menu() {
+    let mut window = open_chat(FakeNode::with([message_line("in", "Take this", 3)]));
+    let bubble = find(&window, "Take this").expect("it is there");
+    bubble.click_secondary();
+    window.run();
+    click(&mut window, "Copy");
+    assert_eq!(copied(&window), Some("Take this"));
+    assert_eq!(place(&window, "Copy"), None, "it closes");
+}
+
+// req: DLV-29
+#[test]
+fn special_messages_are_labelled() {
+    let mut late = message_line("in", "late", 100);
+    (late.stored_at, late.late) = (NOW, true);
+    let mut early = message_line("in", "early", 0);
+    (early.sent_at, early.late) = (NOW + 3_600_000, true);
+    let mut newer = message_line("in", "", 0);
+    newer.text = None;
+    let mut hello = message_line("out", "", 0);
+    hello.request = true;
+    let mut window = open_chat_with(FakeNode::with([late, early, newer, hello]), |state| {
+        state.people.get_mut(&bob_id()).expect("Bob").missing = 2;
+    });
+    let both =
+        format!("Sent \u{2068}{}\u{2069}, received \u{2068}{}", time(NOW - 6_000_000), time(NOW));
+    for words in [
+        &*both,
+        &format!("Sent \u{2068}{}", time(NOW + 3_600_000)),
+        "needs a newer version",
+        "earlier messages have not arrived yet",
+        "You sent",
+        "Today",
+    ] {
+        assert!(place(&window, words).is_some(), "{words}");
+    }
+    window.state_mut().state.people.get_mut(&bob_id()).expect("Bob").missing = 0;
+    window.run();
+    assert_eq!(place(&window, "earlier message"), None);
+}
+
+#[test]
+fn the_header_shows_presence() {
+    let mut window = open_chat(FakeNode::default());
+    let says = |window: &mut Window, words: &str, change: fn(&mut State)| {
+        change(&mut window.state_mut().state);
+        window.run();
+        assert!(place(window, words).is_some(), "{words}");
+    };
+    fn bob(state: &mut State) -> &mut crate::state::Person {
+        state.people.get_mut(&bob_id()).expect("Bob")
+    }
+    says(&mut window, "messages wait for them or a mutual contact", |_| {});
+    says(&mut window, "will try their relay", |state| bob(state).relays = 1);
+    says(&mut window, "messages wait until Tor is connected", |state| {
+        *state.safety = crate::window::accessibility::safety_without_tor();
+    });
+    says(&mut window, "Connected", |state| bob(state).linked = true);
+    says(&mut window, "Contact request pending", |state| {
+        bob(state).has_card = false;
+    });
+    says(&mut window, "Unblock", |state| bob(state).blocked = true);
+}
+
+#[test]
+fn the_menu_of_the_header_does_what_it_says() {
+    let mut window = open_chat(FakeNode::default());
+    for (words, dialog) in [
+        ("Verify", Dialog::Verify(bob_id())),
+        ("Rename", Dialog::Rename(bob_id())),
+        ("Block", Dialog::Block(bob_id())),
+        ("Remove from contacts", Dialog::Remove(bob_id())),
+    ] {
+        click(&mut window, "More");
+        click(&mut window, words);
+        assert_eq!(window.state().state.dialog, Some(dialog));
+        window.state_mut().state.handle_action(Action::CloseDialog);
+        window.run();
+    }
+    click(&mut window, "More");
+    click(&mut window, "Mute");
+    assert!(window.state().state.notes.is_muted(&bob_id()));
+    click(&mut window, "More");
+    press(&mut window, Modifiers::NONE, Key::Escape);
+    assert_eq!(place(&window, "Unmute"), None);
+}
+
+#[test]
+fn before_the_first_contact_it_says_what_to_do() {
+    let mut state = FakeNode::default().open(node::bob());
+    state.people.clear();
+    let mut empty = window(state, FakeNode::default());
+    assert!(place(&empty, "No contacts yet").is_some());
+    click(&mut empty, "Add contact");
+    assert_eq!(empty.state().state.dialog, Some(Dialog::Add));
+    let some = window(FakeNode::default().open(node::bob()), FakeNode::default());
+    assert!(place(&some, "Select a chat").is_some());
+}

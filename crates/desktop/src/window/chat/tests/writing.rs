@@ -1,0 +1,111 @@
+use super::*;
+use crate::state::Unsent;
+use tortalk_node::TEXT_BYTES_MAX;
+
+fn write(window: &mut Window, text: &str) {
+    window.event(Event::Text(text.into()));
+    window.run();
+}
+
+fn draft(window: &Window) -> &str {
+    window.state().state.notes.draft(&bob_id())
+}
+
+fn texts(window: &Window) -> Vec<&str> {
+    window.state().node.messages.iter().filter_map(|message| message.text.as_deref()).collect()
+}
+
+#[test]
+fn enter_sends_and_shift_enter_begins_a_line() {
+    let mut window = open_chat(numbers(60, 0));
+    turn_wheel(&mut window, 900.0);
+    write(&mut window, "one");
+    // Shift may be released by the end of the frame, so the event carries the modifiers.
+    let enter = |modifiers| Event::Key {
+        key: Key::Enter,
+        physical_key: None,
+        pressed: true,
+        repeat: false,
+        modifiers,
+    };
+    window.event(enter(Modifiers::SHIFT));
+    window.run();
+    write(&mut window, "two");
+    assert_eq!((draft(&window), texts(&window).len()), ("one\ntwo", 60));
+    window.event(enter(Modifiers::NONE));
+    window.run();
+    assert_eq!((draft(&window), texts(&window).last()), ("", Some(&"one\ntwo")));
+    assert!(is_in_view(&window, "one\ntwo"), "what was sent is shown");
+    write(&mut window, "next");
+    assert_eq!(draft(&window), "next", "the field keeps the keyboard");
+}
+
+#[test]
+fn the_field_grows_to_six_lines() {
+    let mut window = open_chat(numbers(3, 0));
+    // The newest message stays above the field.
+    let above = |window: &mut Window, lines: usize| {
+        let text = vec!["line"; lines].join("\n");
+        window.state_mut().state.handle_action(Action::Draft(bob_id(), text));
+        window.run();
+        place(window, "Number 3.").expect("it is in view").bottom()
+    };
+    let [one, three, six, twenty] = [1, 3, 6, 20].map(|lines| above(&mut window, lines));
+    assert!(one > three && three > six, "{one} {three} {six}");
+    assert_eq!(six, twenty);
+}
+
+#[test]
+fn an_overlong_text_shows_an_error_and_is_not_sent() {
+    let mut window = open_chat(FakeNode::default());
+    let text = format!("{}üü", "x".repeat(TEXT_BYTES_MAX - 1));
+    window.state_mut().state.handle_action(Action::Draft(bob_id(), text));
+    window.run();
+    assert!(place(&window, "\u{2068}2\u{2069} characters too long").is_some());
+    press(&mut window, Modifiers::NONE, Key::Enter);
+    assert!(texts(&window).is_empty());
+    press(&mut window, Modifiers::NONE, Key::Backspace);
+    assert!(!draft(&window).is_empty());
+}
+
+#[test]
+fn an_unsent_message_returns_to_the_composer() {
+    let mut node = numbers(3, 0);
+    node.refuses = Some("The disk is full".into());
+    let mut window = open_chat(node);
+    write(&mut window, "lost?");
+    press(&mut window, Modifiers::NONE, Key::Enter);
+    assert!(is_in_view(&window, "lost?") && is_in_view(&window, "Not sent"));
+    click(&mut window, "Not sent");
+    assert!(place(&window, "The disk is full").is_some());
+    window.state_mut().node.refuses = None;
+    click(&mut window, "Send again");
+    assert_eq!(texts(&window).last(), Some(&"lost?"));
+    assert_eq!(place(&window, "Not sent"), None);
+
+    let unsent =
+        Unsent { to: node::BOB.into(), text: "old".into(), at: NOW, why: "no".into(), kind: None };
+    window.state_mut().state.notes.unsent.push(unsent);
+    press(&mut window, Modifiers::NONE, Key::ArrowUp);
+    assert_eq!(draft(&window), "old");
+    write(&mut window, "er");
+    assert_eq!(draft(&window), "older", "one goes on behind it");
+    assert!(window.state().state.notes.unsent.is_empty());
+}
+
+#[test]
+fn a_text_over_the_limit_is_shortened_in_the_field() {
+    let mut window = open_chat_with(FakeNode::default(), |state| {
+        let text = "y".repeat(TEXT_BYTES_MAX + 1);
+        let unsent =
+            Unsent { to: node::BOB.into(), text, at: NOW, why: "too long".into(), kind: None };
+        state.notes.unsent.push(unsent);
+    });
+    click(&mut window, "Too long to send");
+    click(&mut window, "Shorten and send again");
+    assert!(place(&window, "character too long").is_some());
+    press(&mut window, Modifiers::NONE, Key::Backspace);
+    assert_eq!(place(&window, "character too long"), None);
+    press(&mut window, Modifiers::NONE, Key::Enter);
+    assert_eq!(texts(&window)[0].len(), TEXT_BYTES_MAX);
+}

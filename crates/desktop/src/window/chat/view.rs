@@ -1,0 +1,314 @@
+//! The message view: layout of the visible messages, interaction with them, and paging.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use eframe::egui::{PointerButton, Rect, Sense, Ui, UiBuilder, pos2};
+
+use super::bubble::{Bubble, BubbleHighlight};
+use super::list::{BubbleKey, ChatEntry, MessageList};
+use super::selection_input::{self, VisibleText};
+use super::view_state::{MessageViewState, column};
+use super::virtual_list::{self, ScrollAnchor, Viewport, VisibleBubble};
+use super::{ChatContext, links, menu, scroll, steps};
+use crate::design::theme::{self, Typography};
+use crate::design::widgets::{Anchor, line_label};
+use crate::state::{Action, Dialog, LoadState, PageDirection, Thread};
+
+/// The next page is prefetched when fewer messages than this remain beyond the view.
+const PREFETCH_MARGIN: usize = 40;
+/// Duration of the highlight on a search result.
+const HIGHLIGHT_SECONDS: f64 = 2.0;
+
+/// Renders the messages.
+pub(super) fn show(
+    ui: &mut Ui,
+    rect: Rect,
+    talk: &ChatContext<'_>,
+    memory: &mut MessageViewState,
+    out: &mut Vec<Action>,
+) {
+    let inside = UiBuilder::new().id_salt(("messages", talk.who)).max_rect(rect);
+    ui.scope_builder(inside, |ui| {
+        ui.set_clip_rect(rect);
+        // Behind everything else, so that a drag between messages also selects text.
+        let id = ui.scope_id().with("area");
+        let area = ui.interact(rect, id, Sense::DRAG);
+        let Some(thread) = talk.scene.state.threads.get(talk.who) else { return };
+        let (thread, is_leaving) = thread.in_view();
+        if memory.part != thread.generation {
+            memory.part = thread.generation;
+            memory.anchor = std::mem::take(&mut memory.open_at_end).then_some(ScrollAnchor::End);
+            memory.jump_target = None;
+        }
+        memory.has_newest = match thread.newer {
+            LoadState::Complete => true,
+            LoadState::MayHaveMore => false,
+            LoadState::Loading => memory.has_newest,
+        };
+        let unsent = talk.scene.state.notes.unsent_to(talk.who);
+        let list = MessageList::new(thread, unsent, talk.person.missing, memory.has_newest);
+        if list.len() == 0 {
+            empty_placeholder(ui, rect, talk, thread);
+            return;
+        }
+        if !is_leaving {
+            jump(ui, talk, thread, &list, memory, out);
+        }
+        let column = column(rect);
+        let mut bubbles = BTreeMap::new();
+        let view = lay_out(ui, rect, talk, &list, memory, &mut bubbles);
+        if let Some(marked) = memory.selection {
+            for (index, bubble) in &mut bubbles {
+                let chars = bubble.entry.text().chars().count();
+                bubble.selected = marked.range(&list, *index, chars);
+            }
+        }
+        let texts = paint(ui, talk, &view, column, &bubbles, memory, out);
+        selection_input::select(ui, &area, &list, &texts, talk, memory, out);
+        menu::show(ui, talk, &list, memory, out);
+        scroll::bar(ui, rect, &list, &view, memory);
+        scroll::unread_above_button(ui, rect, talk, &view, memory);
+        scroll::jump_to_latest_button(ui, rect, talk, &view, memory, out);
+        if !is_leaving {
+            prefetch(talk, thread, &view, list.len(), memory, out);
+        }
+        mark_visible_as_read(talk, &view, &bubbles, rect.height(), out);
+    });
+}
+
+/// Determines the visible bubbles and lays them out.
+fn lay_out<'a>(
+    ui: &Ui,
+    rect: Rect,
+    talk: &ChatContext<'_>,
+    list: &MessageList<'a>,
+    memory: &mut MessageViewState,
+    bubbles: &mut BTreeMap<usize, Bubble<'a>>,
+) -> Viewport {
+    let width = column(rect).width();
+    let mut size = |index| {
+        let known = bubbles.get(&index).map(Bubble::size);
+        known.unwrap_or_else(|| {
+            let bubble = Bubble::new(ui, talk, list, index, width);
+            let size = bubble
+                .as_ref()
+                .map_or(virtual_list::BubbleHeight { above: 0.0, body: 0.0 }, Bubble::size);
+            bubbles.extend(bubble.map(|bubble| (index, bubble)));
+            size
+        })
+    };
+    let height = rect.height();
+    let unread = talk.scene.state.threads.get(talk.who).and_then(|thread| thread.first_unread);
+    let first = unread.map_or(ScrollAnchor::End, |row| ScrollAnchor::At(BubbleKey::Row(row), 64.0));
+    let place = match memory.jump_target {
+        Some(row) => ScrollAnchor::At(BubbleKey::Row(row), height / 3.0),
+        None => memory.anchor.unwrap_or(first),
+    };
+    let start = match place {
+        ScrollAnchor::End => None,
+        ScrollAnchor::At(key, top) => Some((list.find(key), top)),
+    };
+    let mut view = virtual_list::fill(start, list.len(), height, &mut size);
+    // Messages that arrive while the user is away must not push the first of them out of view.
+    if !talk.scene.state.is_attended
+        && start.is_none()
+        && let Some(row) = unread.filter(|row| memory.held != Some(*row))
+        && view.spots.front().is_some_and(|first| list.find(BubbleKey::Row(row)) <= first.index)
+    {
+        memory.held = Some(row);
+        view = virtual_list::fill(
+            Some((list.find(BubbleKey::Row(row)), 64.0)),
+            list.len(),
+            height,
+            &mut size,
+        );
+    }
+    let by = scroll::requested_delta(ui, rect, talk) + std::mem::take(&mut memory.pending_scroll);
+    memory.moved = by != 0.0;
+    if memory.moved
+        && let Some(first) = view.spots.front().copied()
+    {
+        memory.jump_target = None;
+        view =
+            virtual_list::fill(Some((first.index, first.top + by)), list.len(), height, &mut size);
+    }
+    // Messages below a search result may still be loading. Hold its position until then.
+    if memory.has_newest || !view.at_end {
+        memory.jump_target = None;
+    }
+    let anchor = view.spots.iter().find(|spot| spot.top >= 0.0).or_else(|| view.spots.front());
+    memory.anchor = match anchor {
+        Some(spot) if !(view.at_end && memory.has_newest) => {
+            Some(ScrollAnchor::At(list.key(spot.index), spot.top))
+        }
+        _ => Some(ScrollAnchor::End),
+    };
+    view
+}
+
+fn paint(
+    ui: &Ui,
+    talk: &ChatContext<'_>,
+    view: &Viewport,
+    column: Rect,
+    bubbles: &BTreeMap<usize, Bubble<'_>>,
+    memory: &mut MessageViewState,
+    out: &mut Vec<Action>,
+) -> Vec<VisibleText> {
+    let now = ui.input(|input| input.time);
+    if let Some((_, until)) = memory.highlight {
+        if until <= now {
+            memory.highlight = None;
+        } else {
+            ui.ctx().request_repaint_after_secs((until - now) as f32);
+        }
+    }
+    let mut texts = Vec::with_capacity(view.spots.len());
+    let mut card = None;
+    for spot in &view.spots {
+        let Some(bubble) = bubbles.get(&spot.index) else { continue };
+        let key = bubble.key;
+        let open = memory.open_details.is_some_and(|(of, _)| of == key);
+        let look = BubbleHighlight {
+            is_search_result: memory.highlight.is_some_and(|(lit, _)| lit == key),
+            open,
+        };
+        if let ChatEntry::Message(message) = bubble.entry
+            && steps::needs_carrier_names(message)
+            && memory.carriers_requested.insert((key, message.peers))
+        {
+            out.push(Action::FetchCarriers(message.message_id.clone()));
+        }
+        let top = column.top() + spot.top;
+        let done = bubble.show(ui, talk, column, top, &look);
+        if let Some((url, invite)) = done.link {
+            let dialog = || Action::OpenDialog(Dialog::Link(links::url(&url)));
+            out.push(if invite { Action::Invite(url) } else { dialog() });
+        }
+        if let Some(foot) = done.foot {
+            if open {
+                card = Some((key, foot.rect));
+            }
+            if foot.clicked() {
+                card = if open { None } else { Some((key, foot.rect)) };
+                out.push(match bubble.entry {
+                    ChatEntry::Message(message) if !open => {
+                        Action::ShowDeliveryDetails(message.message_id.clone())
+                    }
+                    _ => Action::CloseDeliveryDetails,
+                });
+            }
+        }
+        let by_key = done.bubble.clicked() && !done.bubble.clicked_by(PointerButton::Primary);
+        if done.bubble.secondary_clicked() || by_key {
+            let at = done.bubble.interact_pointer_pos().filter(|_| !by_key);
+            let from = at.map_or(done.bubble.rect, |at| Rect::from_min_max(at, at));
+            memory.menu = Some((key, from));
+        }
+        if done.bubble.gained_focus() {
+            memory.pending_scroll = into_view(spot, column.height());
+            ui.ctx().request_repaint();
+        }
+        texts.push(VisibleText {
+            key,
+            rect: done.bubble.rect,
+            at: done.text,
+            galley: Arc::clone(&bubble.text),
+            clicks: if done.bubble.triple_clicked() {
+                3
+            } else {
+                u32::from(done.bubble.double_clicked()) * 2
+            },
+        });
+    }
+    // Close the delivery details when their message scrolls out of view.
+    if memory.open_details.take().is_some() && card.is_none() {
+        out.push(Action::CloseDeliveryDetails);
+    }
+    memory.open_details = card;
+    texts
+}
+
+/// Returns the scroll distance that makes a message fully visible.
+fn into_view(spot: &VisibleBubble, height: f32) -> f32 {
+    let (above, below) = (8.0 - spot.top, height - 8.0 - spot.bottom());
+    if above > 0.0 { above } else { below.min(0.0).max(above) }
+}
+
+/// Jumps to a search result as soon as it is loaded.
+fn jump(
+    ui: &Ui,
+    talk: &ChatContext<'_>,
+    thread: &Thread,
+    list: &MessageList<'_>,
+    memory: &mut MessageViewState,
+    out: &mut Vec<Action>,
+) {
+    let Some(row) = talk.scene.state.search.jump else { return };
+    let here = list.has(BubbleKey::Row(row));
+    if !here && thread.older == LoadState::Loading {
+        return;
+    }
+    if here {
+        memory.jump_target = Some(row);
+        memory.highlight =
+            Some((BubbleKey::Row(row), ui.input(|input| input.time) + HIGHLIGHT_SECONDS));
+        memory.selection = None;
+    }
+    out.push(Action::Jumped);
+}
+
+/// Prefetches the next page before its messages are in view.
+fn prefetch(
+    talk: &ChatContext<'_>,
+    thread: &Thread,
+    view: &Viewport,
+    len: usize,
+    memory: &MessageViewState,
+    out: &mut Vec<Action>,
+) {
+    let (Some(first), Some(last)) = (view.spots.front(), view.spots.back()) else { return };
+    // After a failed page, retry only when the user scrolls.
+    let troubled = talk.notice().is_some() && !memory.moved;
+    let more = |toward| Action::LoadPage(talk.who.clone(), toward);
+    if thread.older == LoadState::MayHaveMore && first.index < PREFETCH_MARGIN && !troubled {
+        out.push(more(PageDirection::Older));
+    }
+    if thread.newer == LoadState::MayHaveMore && last.index + PREFETCH_MARGIN >= len && !troubled {
+        out.push(more(PageDirection::Newer));
+    }
+}
+
+/// Marks visible messages as read while the user is looking.
+fn mark_visible_as_read(
+    talk: &ChatContext<'_>,
+    view: &Viewport,
+    bubbles: &BTreeMap<usize, Bubble<'_>>,
+    height: f32,
+    out: &mut Vec<Action>,
+) {
+    let state = talk.scene.state;
+    if !state.is_attended || state.dialog.is_some() {
+        return;
+    }
+    let seen = view.spots.iter().rev().filter_map(|spot| {
+        let ChatEntry::Message(message) = bubbles.get(&spot.index)?.entry else { return None };
+        // For a message taller than the view, seeing its beginning is enough.
+        let whole = spot.bottom() <= height + 1.0 || spot.top <= 0.0;
+        (whole && message.read == Some(false)).then_some(message.row)
+    });
+    out.extend(seen.map(|row| Action::MarkRead(talk.who.clone(), row)));
+}
+
+/// Renders the placeholder for an empty conversation.
+fn empty_placeholder(ui: &Ui, rect: Rect, talk: &ChatContext<'_>, thread: &Thread) {
+    if thread.newer != LoadState::Complete {
+        return;
+    }
+    let t = theme::of(ui);
+    let id = if talk.person.has_card { "talk-nothing" } else { "talk-nothing-accepted" };
+    let said = talk.scene.words.tell(id, &[("name", talk.short_name.into())]);
+    let at = pos2(rect.center().x, rect.center().y);
+    line_label(ui, at, Anchor::Middle, Typography::Body, t.soft, &said, column(rect).width());
+}

@@ -1,0 +1,68 @@
+//! State and geometry of the message list, shared by the modules that paint it and handle input.
+
+use std::collections::BTreeSet;
+
+use eframe::egui::Rect;
+
+use super::ChatContext;
+use super::list::BubbleKey;
+use super::select::Selection;
+use super::virtual_list::ScrollAnchor;
+use crate::state::Action;
+
+/// Maximum width of the message column. Longer lines would be hard to read.
+const COLUMN_MAX: f32 = 760.0;
+
+/// View state of the open conversation.
+#[derive(Default)]
+pub(super) struct MessageViewState {
+    /// The scroll position; `None` until there are messages.
+    pub(super) anchor: Option<ScrollAnchor>,
+    /// Generation of the loaded range that the position refers to.
+    pub(super) part: u32,
+    /// True if the next range should be shown from its end.
+    pub(super) open_at_end: bool,
+    /// True if the newest message is loaded.
+    pub(super) has_newest: bool,
+    /// A message to keep centred until its surroundings have loaded.
+    pub(super) jump_target: Option<u64>,
+    /// The highlighted search result and the end time of the highlight.
+    pub(super) highlight: Option<(BubbleKey, f64)>,
+    /// The text selection.
+    pub(super) selection: Option<Selection>,
+    /// The message whose delivery details are open, and the rectangle of its state.
+    pub(super) open_details: Option<(BubbleKey, Rect)>,
+    /// The message whose menu is open, and the menu's anchor.
+    pub(super) menu: Option<(BubbleKey, Rect)>,
+    /// Scroll distance to apply in the next frame.
+    pub(super) pending_scroll: f32,
+    /// The first message that arrived while the user was away, once it has been pinned in view.
+    pub(super) held: Option<u64>,
+    /// True if the view was scrolled in this frame.
+    pub(super) moved: bool,
+    /// Messages whose carriers were requested, with the carrier count at that time.
+    pub(super) carriers_requested: BTreeSet<(BubbleKey, Option<u32>)>,
+}
+
+impl MessageViewState {
+    /// Scrolls to the newest message, loading it if necessary.
+    pub(super) fn scroll_to_latest(&mut self, talk: &ChatContext<'_>, out: &mut Vec<Action>) {
+        self.jump_target = None;
+        if self.has_newest {
+            self.anchor = Some(ScrollAnchor::End);
+        } else {
+            self.open_at_end = true;
+            out.push(Action::JumpToLatest(talk.who.clone()));
+        }
+    }
+}
+
+/// Returns the message column within a view.
+pub(super) fn column(view: Rect) -> Rect {
+    let side = if view.width() < 560.0 { 12.0 } else { 24.0 };
+    let width = (view.width() - 2.0 * side).min(COLUMN_MAX);
+    Rect::from_x_y_ranges(
+        view.center().x - width / 2.0..=view.center().x + width / 2.0,
+        view.y_range(),
+    )
+}

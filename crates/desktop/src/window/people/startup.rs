@@ -1,0 +1,251 @@
+//! The screens shown until a profile is open.
+
+use eframe::egui::{Rect, Sense, Ui, vec2};
+use tortalk_node::profile::{Count, Salvaged};
+use zeroize::{Zeroize as _, Zeroizing};
+
+use super::parts::{buttons, column, name_error_id, paragraph};
+use crate::design::{
+    LayoutDirection,
+    icons::{self, Icon},
+    theme::{self, Typography},
+    widgets::{
+        ButtonKind, Field, button, enter_pressed, group, icon_button, label, mix, row_button,
+    },
+};
+use crate::say;
+use crate::state::{Action, PlatformCommand, ProfileEntry, ProfileStage, Secret};
+use crate::window::ViewContext;
+
+const WIDTH: f32 = 360.0;
+
+/// The input on these screens.
+#[derive(Default)]
+pub(super) struct StartupState {
+    name: String,
+    passphrase: Zeroizing<String>,
+    passphrase_visible: bool,
+    /// True once the user has tried to submit the name.
+    tried: bool,
+}
+
+/// Renders the screen for the current stage.
+pub(super) fn show(
+    ui: &mut Ui,
+    rect: Rect,
+    scene: ViewContext<'_>,
+    memory: &mut StartupState,
+    out: &mut Vec<Action>,
+) {
+    // Keep the logo at a fixed position in every stage, so that nothing jumps.
+    let top = (rect.height() / 2.0 - 250.0).max(24.0);
+    let stage = &scene.state.stage;
+    if !matches!(stage, ProfileStage::Locked { .. }) {
+        memory.passphrase.zeroize();
+    }
+    column(ui, rect, WIDTH, top, |ui| {
+        logo(ui);
+        match stage {
+            ProfileStage::Searching | ProfileStage::Open => {}
+            ProfileStage::Opening => {
+                paragraph(ui, Typography::Body, true, &scene.words.say("people-opening"), 0.0)
+            }
+            ProfileStage::Choosing(known) => choose(ui, known, scene, out),
+            ProfileStage::Welcome { busy, trouble } => {
+                let trouble = trouble.as_ref().map(|text| text.localize(scene.words));
+                welcome(ui, *busy, trouble.as_deref(), scene, memory, out);
+            }
+            ProfileStage::Locked { busy, wrong } => locked(ui, *busy, *wrong, scene, memory, out),
+            ProfileStage::Damaged { busy, found } => damaged(ui, *busy, found, scene, out),
+            ProfileStage::Broken(line) => broken(ui, &line.localize(scene.words), scene, out),
+        }
+    });
+}
+
+fn logo(ui: &mut Ui) {
+    let t = theme::of(ui);
+    let (rect, _) = ui.allocate_exact_size(vec2(88.0, 72.0), Sense::hover());
+    icons::logo(ui, rect.center(), 88.0, t.accent_fill, mix(t.page, t.accent_fill, 0.22));
+    ui.add_space(24.0);
+}
+
+/// Renders the first-start screen: one field and one button.
+fn welcome(
+    ui: &mut Ui,
+    busy: bool,
+    trouble: Option<&str>,
+    scene: ViewContext<'_>,
+    memory: &mut StartupState,
+    out: &mut Vec<Action>,
+) {
+    let say = |id| scene.words.say(id);
+    paragraph(ui, Typography::Title, false, &say("people-start-title"), 8.0);
+    paragraph(ui, Typography::Body, true, &say("people-start-text"), 28.0);
+    let fault = name_error_id(&memory.name);
+    let empty = memory.name.trim().is_empty();
+    let fault = fault.or_else(|| (memory.tried && empty).then_some("people-start-empty"));
+    let fault = fault.map(say);
+    let name = say("people-start-name");
+    let error = fault.as_deref().or(trouble);
+    let field = in_column(ui, |ui| Field::new(&mut memory.name, &name).error(error).show(ui));
+    if ui.memory(|all| all.focused().is_none()) {
+        field.request_focus();
+    }
+    ui.add_space(12.0);
+    let go = say(if busy { "people-start-busy" } else { "people-start-go" });
+    let pressed = ui.add_enabled_ui(!busy, |ui| {
+        button(ui, ButtonKind::Primary, None, &go, Some(ui.available_width()))
+    });
+    if !busy && (pressed.inner.clicked() || enter_pressed(ui, &field)) {
+        memory.tried = true;
+        if !empty && name_error_id(&memory.name).is_none() {
+            out.push(Action::CreateProfile(memory.name.trim().to_owned()));
+        } else {
+            field.request_focus();
+        }
+    }
+}
+
+fn choose(ui: &mut Ui, known: &[ProfileEntry], scene: ViewContext<'_>, out: &mut Vec<Action>) {
+    paragraph(ui, Typography::Title, false, &scene.words.say("people-choose-title"), 8.0);
+    paragraph(ui, Typography::Body, true, &scene.words.say("people-choose-text"), 28.0);
+    in_column(ui, |ui| {
+        group(ui, "", |ui| {
+            for profile in known {
+                let row = ui.push_id(&profile.dir, |ui| row_button(ui, &profile.name, "")).inner;
+                if ui.memory(|all| all.focused().is_none()) {
+                    row.request_focus();
+                }
+                if row.clicked() {
+                    out.push(Action::ChooseProfile(profile.dir.clone()));
+                }
+            }
+        });
+    });
+}
+
+fn locked(
+    ui: &mut Ui,
+    busy: bool,
+    wrong: bool,
+    scene: ViewContext<'_>,
+    memory: &mut StartupState,
+    out: &mut Vec<Action>,
+) {
+    let say = |id| scene.words.say(id);
+    paragraph(ui, Typography::Title, false, &say("people-lock-title"), 8.0);
+    paragraph(ui, Typography::Body, true, &say("people-lock-text"), 28.0);
+    let (rect, _) = ui.allocate_exact_size(vec2(ui.available_width(), 40.0), Sense::hover());
+    let name = say("people-lock-field");
+    let wrong = wrong && !busy && memory.passphrase.is_empty();
+    let wrong = wrong.then(|| say("people-lock-wrong"));
+    let field = Field::new(&mut memory.passphrase, &name).end_space(32.0).error(wrong.as_deref());
+    let field =
+        if memory.passphrase_visible { field.secret() } else { field.password() }.show_in(ui, rect);
+    if ui.memory(|all| all.focused().is_none()) {
+        field.request_focus();
+    }
+    let (glyph, eye) = if memory.passphrase_visible {
+        (Icon::EyeOff, "people-lock-hide")
+    } else {
+        (Icon::Eye, "people-lock-show")
+    };
+    let place = LayoutDirection::of(ui).end(rect, 22.0);
+    // Use a fixed id: the label changes, and the button must keep the focus.
+    if ui.push_id("eye", |ui| icon_button(ui, place, glyph, &say(eye))).inner.clicked() {
+        memory.passphrase_visible = !memory.passphrase_visible;
+    }
+    if let Some(wrong) = &wrong {
+        ui.add_space(4.0);
+        let t = theme::of(ui);
+        in_column(ui, |ui| label(ui, Typography::Small, t.bad, wrong));
+    }
+    ui.add_space(12.0);
+    let go = say(if busy { "people-lock-busy" } else { "people-lock-go" });
+    let pressed = ui.add_enabled_ui(!busy, |ui| {
+        button(ui, ButtonKind::Primary, None, &go, Some(ui.available_width()))
+    });
+    let asked = pressed.inner.clicked() || enter_pressed(ui, &field);
+    if !busy && asked && !memory.passphrase.is_empty() {
+        memory.passphrase_visible = false;
+        out.push(Action::Unlock(Secret::new(std::mem::take(&mut memory.passphrase))));
+    }
+}
+
+/// Shows what can be salvaged and what is lost before anything is changed.
+fn damaged(
+    ui: &mut Ui,
+    busy: bool,
+    found: &Salvaged,
+    scene: ViewContext<'_>,
+    out: &mut Vec<Action>,
+) {
+    let say = |id| scene.words.say(id);
+    paragraph(ui, Typography::Title, false, &say("people-damaged-title"), 8.0);
+    paragraph(ui, Typography::Body, true, &say("people-damaged-text"), 16.0);
+    let numbers = |count: Count| {
+        let lost = count.lost.map_or_else(|| "?".to_owned(), |lost| lost.to_string());
+        (count.saved.to_string(), lost)
+    };
+    let (saved, lost) = numbers(found.contacts);
+    let contacts = say!(scene.words, "people-damaged-contacts", saved = &saved, lost = &lost);
+    let (saved, lost) = numbers(found.messages);
+    let messages = say!(scene.words, "people-damaged-messages", saved = &saved, lost = &lost);
+    paragraph(ui, Typography::Body, false, &contacts, 4.0);
+    paragraph(ui, Typography::Body, false, &messages, 16.0);
+    paragraph(ui, Typography::Body, true, &say("people-damaged-after"), 28.0);
+    let go = say(if busy { "people-damaged-busy" } else { "people-damaged-go" });
+    let pressed = ui.add_enabled_ui(!busy, |ui| buttons(ui, &[(ButtonKind::Primary, None, &*go)]));
+    if !busy && pressed.inner.is_some() {
+        out.push(Action::Repair);
+    }
+    ui.add_space(24.0);
+    paragraph(ui, Typography::Body, true, &say("people-damaged-backup"), 12.0);
+    let folder = scene.state.folder.clone().unwrap_or_default();
+    let (show, again) = (say("people-broken-folder"), say("people-broken-again"));
+    let all = [
+        (ButtonKind::Secondary, Some(Icon::Folder), &*show),
+        (ButtonKind::Secondary, Some(Icon::RotateCcw), &*again),
+    ];
+    match buttons(ui, &all) {
+        Some(0) => out.push(Action::Platform(PlatformCommand::Show(folder))),
+        Some(_) => out.push(Action::ChooseProfile(folder)),
+        None => {}
+    }
+}
+
+fn broken(ui: &mut Ui, line: &str, scene: ViewContext<'_>, out: &mut Vec<Action>) {
+    let say = |id| scene.words.say(id);
+    paragraph(ui, Typography::Title, false, &say("people-broken-title"), 8.0);
+    paragraph(ui, Typography::Body, false, line, 28.0);
+    // With an empty path, the backend retries the profile that it was opening.
+    let tried = scene.state.folder.clone().unwrap_or_default();
+    let (again, copy, folder) =
+        (say("people-broken-again"), say("people-broken-copy"), say("people-broken-folder"));
+    let mut all = vec![
+        (ButtonKind::Primary, Some(Icon::RotateCcw), &*again),
+        (ButtonKind::Secondary, Some(Icon::Copy), &*copy),
+    ];
+    if !tried.as_os_str().is_empty() {
+        all.push((ButtonKind::Secondary, Some(Icon::Folder), &*folder));
+    }
+    for (at, one) in all.into_iter().enumerate() {
+        if at > 0 {
+            ui.add_space(8.0);
+        }
+        if buttons(ui, &[one]).is_none() {
+            continue;
+        }
+        out.push(match at {
+            0 => Action::ChooseProfile(tried.clone()),
+            1 => Action::Platform(PlatformCommand::Copy(line.to_owned())),
+            _ => Action::Platform(PlatformCommand::Show(tried.clone())),
+        });
+    }
+}
+
+/// Renders start-aligned content inside a centred column.
+fn in_column<R>(ui: &mut Ui, content: impl FnOnce(&mut Ui) -> R) -> R {
+    let column = LayoutDirection::of(ui).column();
+    ui.allocate_ui_with_layout(vec2(ui.available_width(), 0.0), column, content).inner
+}

@@ -1,0 +1,174 @@
+//! The palette's items: people, commands and settings.
+
+use tortalk_client::strings::safety::SafetySummary;
+
+use crate::design::icons::Icon;
+use crate::design::widgets::{AvatarSeed, MenuIcon};
+use crate::say;
+use crate::state::{Action, Dialog, Page, PersonId, PlatformCommand};
+use crate::window::ViewContext;
+use crate::window::settings::SettingId;
+use crate::window::sidebar::NameIndex;
+use crate::window::sidebar::find::{MatchQuality, fold, match_quality};
+
+/// Number of people shown before anything is typed.
+const PEOPLE: usize = 5;
+/// Maximum number of results. Typing more narrows them.
+const ROWS_MAX: usize = 40;
+
+/// A palette item.
+pub(super) struct PaletteItem<'a> {
+    /// The leading icon or avatar.
+    pub(super) lead: MenuIcon<'a>,
+    /// The label.
+    pub(super) label: String,
+    /// Additional search keywords.
+    keywords: String,
+    /// The keyboard shortcut.
+    pub(super) shortcut: &'static str,
+    /// The key under which its uses are counted.
+    pub(super) key: String,
+    /// The command to run.
+    pub(super) command: PaletteCommand,
+}
+
+/// The command of a palette item.
+pub(super) enum PaletteCommand {
+    /// An action that is also available elsewhere.
+    Action(Action),
+    /// Opens the settings at this entry.
+    OpenSetting(SettingId),
+}
+
+/// Returns the items that match the query, ordered by match quality and then by use count.
+pub(super) fn matching_items<'a>(
+    scene: ViewContext<'a>,
+    names: &NameIndex,
+    typed: &str,
+) -> Vec<PaletteItem<'a>> {
+    let typed = fold(typed);
+    let mut all = people(scene, names, typed.is_empty());
+    all.extend(actions(scene));
+    if !typed.is_empty() {
+        all.extend(SettingId::ALL.iter().map(|part| setting(scene, *part)));
+    }
+    let used = &scene.state.notes.used;
+    let mut fitting: Vec<(MatchQuality, PaletteItem<'a>)> = all
+        .into_iter()
+        .filter_map(|thing| {
+            let by_name = match_quality(&fold(&thing.label), &typed);
+            // Keyword matches rank below label matches.
+            let by_other =
+                || match_quality(&fold(&thing.keywords), &typed).map(|_| MatchQuality::Substring);
+            Some((by_name.or_else(by_other)?, thing))
+        })
+        .collect();
+    fitting.sort_by_key(|(fit, thing)| {
+        (*fit, std::cmp::Reverse(used.get(&thing.key).copied().unwrap_or_default()))
+    });
+    fitting.truncate(ROWS_MAX);
+    fitting.into_iter().map(|(_, thing)| thing).collect()
+}
+
+fn people<'a>(scene: ViewContext<'a>, names: &NameIndex, few: bool) -> Vec<PaletteItem<'a>> {
+    let state = scene.state;
+    let most = if few { PEOPLE } else { usize::MAX };
+    let mut all: Vec<PaletteItem<'_>> = Vec::new();
+    for person in state.chats().into_iter().take(most) {
+        all.push(person_item(names, &person.id, &person.name, Page::Chat(person.id.clone())));
+    }
+    if !few {
+        let named = state.nearby.values().filter(|near| !near.name.is_empty());
+        all.extend(
+            named
+                .map(|near| person_item(names, &near.id, &near.name, Page::Hello(near.id.clone()))),
+        );
+    }
+    all
+}
+
+fn person_item<'a>(
+    names: &NameIndex,
+    id: &'a PersonId,
+    name: &'a str,
+    page: Page,
+) -> PaletteItem<'a> {
+    let digits = names.digits(name, id.as_str());
+    PaletteItem {
+        lead: MenuIcon::Avatar(AvatarSeed { key: id.as_str().as_bytes(), name }),
+        label: digits.map_or_else(|| name.to_owned(), |digits| format!("{name} {digits}")),
+        keywords: String::new(),
+        shortcut: "",
+        key: id.as_str().to_owned(),
+        command: PaletteCommand::Action(Action::Navigate(page)),
+    }
+}
+
+fn actions(scene: ViewContext<'_>) -> Vec<PaletteItem<'_>> {
+    let state = scene.state;
+    let thing = |icon, id: &str, keys, action| PaletteItem {
+        lead: MenuIcon::Icon(icon),
+        label: scene.words.say(id).into_owned(),
+        keywords: String::new(),
+        shortcut: keys,
+        key: id.to_owned(),
+        command: PaletteCommand::Action(action),
+    };
+    let off = matches!(state.safety_status(), SafetySummary::Off | SafetySummary::TurningOff);
+    let safety = if off { "side-palette-safety-on" } else { "side-palette-safety-off" };
+    let mut all = vec![
+        thing(Icon::UserRoundPlus, "side-add", "Ctrl N", Action::OpenDialog(Dialog::Add)),
+        thing(Icon::Shield, safety, "", Action::Safety(off)),
+        thing(Icon::Shield, "side-safety", "", Action::Navigate(Page::Safety)),
+        thing(Icon::Wifi, "side-why-nobody", "", Action::Navigate(Page::Network)),
+        thing(Icon::Settings, "settings", "Ctrl ,", Action::Navigate(Page::Settings)),
+        thing(Icon::Keyboard, "side-keys", "Ctrl /", Action::OpenDialog(Dialog::Shortcuts)),
+    ];
+    if !state.me.invite.is_empty() {
+        let copy = Action::Platform(PlatformCommand::Copy(state.me.invite.clone()));
+        all.push(thing(Icon::Copy, "side-palette-copy-invite", "", copy));
+    }
+    if state.can_lock() {
+        all.push(thing(Icon::Lock, "settings-lock-now", "Ctrl L", Action::Lock));
+    }
+    if let Some(who) = state.open_chat().filter(|who| state.people.contains_key(*who)) {
+        let name = state.name_of(who);
+        let muted = state.notes.is_muted(who);
+        let about = |icon, id: &str, words, action| PaletteItem {
+            label: words,
+            ..thing(icon, id, "", action)
+        };
+        let really = say!(scene.words, "side-really", name = name);
+        all.push(about(
+            Icon::BadgeCheck,
+            "side-really",
+            really,
+            Action::OpenDialog(Dialog::Verify(who.clone())),
+        ));
+        let words = format!("{}: {name}", scene.words.say("contact-title"));
+        all.push(about(
+            Icon::UserRound,
+            "contact-title",
+            words,
+            Action::Navigate(Page::Contact(who.clone())),
+        ));
+        let (id, icon) =
+            if muted { ("side-unmute", Icon::Bell) } else { ("side-mute", Icon::BellOff) };
+        let words = format!("{}: {name}", scene.words.say(id));
+        all.push(about(icon, id, words, Action::Mute(who.clone(), !muted)));
+    }
+    all.push(thing(Icon::HeartHandshake, "settings-credits", "", Action::Navigate(Page::Credits)));
+    all.push(thing(Icon::LogOut, "side-palette-quit", "", Action::Platform(PlatformCommand::Quit)));
+    all
+}
+
+fn setting(scene: ViewContext<'_>, part: SettingId) -> PaletteItem<'static> {
+    PaletteItem {
+        lead: MenuIcon::Icon(Icon::SlidersHorizontal),
+        label: scene.words.say(part.title()).into_owned(),
+        keywords: part.keywords().map(|id| scene.words.say(id).into_owned()).unwrap_or_default(),
+        shortcut: "",
+        key: part.title().to_owned(),
+        command: PaletteCommand::OpenSetting(part),
+    }
+}

@@ -1,0 +1,152 @@
+//! Connectivity settings: relays, and links to the Safety and diagnostics pages.
+
+use eframe::egui::Ui;
+use tortalk_node::control::protocol::{RelayLine, RelaySetting, RelayState};
+use tortalk_node::{RELAYS_MAX, RelayUrl, Scheme};
+
+use super::controls::{FieldLabels, field, group_content, is_not_blank};
+use super::{SettingId, SettingsContext};
+use crate::design::LayoutDirection;
+use crate::design::icons::{Icon, icon};
+use crate::design::theme::{self, Typography};
+use crate::design::widgets::{self, group, row, row_button, switch_row};
+use crate::say;
+use crate::state::{Action, Page};
+use crate::window::relay_status;
+use crate::window::safety::SafetyIndicator;
+
+/// The form for adding a relay.
+#[derive(Default)]
+pub(super) struct RelayForm {
+    url: String,
+    /// Allows an unencrypted connection.
+    insecure: bool,
+    /// The number of relays when the form was submitted.
+    sent: Option<usize>,
+}
+
+pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
+    let title = desk.scene.words.say("settings-further");
+    group(ui, &title, |ui| {
+        let safety = SafetyIndicator::of(theme::of(ui), desk.scene).line(desk.scene);
+        if row_button(ui, &desk.scene.words.say("side-safety"), &safety).clicked() {
+            desk.out.push(Action::Navigate(Page::Safety));
+        }
+        desk.show_setting(ui, SettingId::Relays, relays);
+        if row_button(ui, &desk.scene.words.say("settings-network"), "").clicked() {
+            desk.out.push(Action::Navigate(Page::Network));
+        }
+    });
+}
+
+fn relays(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
+    let state = desk.scene.state;
+    let Some(settings) = &state.settings else { return };
+    let title = desk.scene.words.say(SettingId::Relays.title());
+    let up = state.relays().iter().filter(|relay| relay.state == RelayState::Up).count();
+    let means = if settings.relays.is_empty() && state.relays().is_empty() {
+        desk.scene.words.say("settings-relays-none").into_owned()
+    } else {
+        say!(desk.scene.words, "settings-relays-means", count = up)
+    };
+    if row_button(ui, &title, &means).clicked() {
+        desk.toggle_expanded(SettingId::Relays);
+    }
+    if !desk.is_expanded(SettingId::Relays) {
+        return;
+    }
+    for relay in &settings.relays {
+        let line = state.relays().iter().find(|line| line.url == relay.url);
+        ui.push_id(&relay.url, |ui| relay_row(ui, desk, relay, line));
+    }
+    for line in state.relays().iter().filter(|line| line.adopted) {
+        let (how, _) = relay_status::describe(desk.scene, Some((line.state, line.reason)));
+        row(ui, &line.url, &say!(desk.scene.words, "settings-relay-adopted", how = &how), 0.0);
+    }
+    if settings.relays.len() < RELAYS_MAX {
+        add(ui, desk, &settings.relays);
+    } else {
+        let words = desk.scene.words.say("settings-relays-most");
+        group_content(ui, |ui| {
+            ui.add_space(12.0);
+            widgets::label(ui, Typography::Small, theme::of(ui).soft, &words);
+        });
+    }
+}
+
+/// Renders a configured relay with its status.
+fn relay_row(
+    ui: &mut Ui,
+    desk: &mut SettingsContext<'_, '_>,
+    relay: &RelaySetting,
+    line: Option<&RelayLine>,
+) {
+    let t = theme::of(ui);
+    let (how, glyph) =
+        relay_status::describe(desk.scene, line.map(|line| (line.state, line.reason)));
+    let key = relay.key.as_deref().and_then(|key| key.get(..16));
+    let pinned = key.map(|key| say!(desk.scene.words, "settings-relay-key", key = key));
+    let open = relay.insecure.then(|| desk.scene.words.say("settings-relay-insecure").into_owned());
+    let means: Vec<String> = [Some(how), pinned, open].into_iter().flatten().collect();
+    let place = row(ui, &relay.url, &means.join("\n"), 88.0);
+    let side = LayoutDirection::of(ui);
+    let ink = match glyph {
+        Icon::Check => t.good,
+        Icon::Cloud => t.soft,
+        _ => t.warn,
+    };
+    icon(ui, side.end(place, 64.0), 18.0, glyph, ink);
+    let remove = say!(desk.scene.words, "settings-relay-remove", url = &relay.url);
+    if widgets::icon_button(ui, side.end(place, 28.0), Icon::Trash, &remove).clicked() {
+        desk.change(SettingId::Relays, Action::RemoveRelay(relay.url.clone()));
+    }
+}
+
+/// Renders the form for adding a relay.
+fn add(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, relays: &[RelaySetting]) {
+    let say = |id| desk.scene.words.say(id);
+    let mut form = std::mem::take(&mut desk.memory.relay);
+    if form.sent.is_some_and(|before| relays.len() > before) {
+        form = RelayForm::default();
+    }
+    let wrong = desk.error_for(SettingId::Relays);
+    let (name, does) = (say("settings-relay-address"), say("settings-relay-add"));
+    let says = FieldLabels {
+        name: &name,
+        hint: "https://relay.example:8443",
+        button: &does,
+        fresh: false,
+    };
+    let before = form.url.clone();
+    let mut done = false;
+    group_content(ui, |ui| {
+        ui.add_space(12.0);
+        done = field(ui, &mut form.url, &says, wrong.as_deref(), is_not_blank);
+    });
+    if form.url != before {
+        desk.memory.validation_error = None;
+    }
+    // Only a URL without TLS needs this switch.
+    let url = form.url.trim().parse::<RelayUrl>();
+    let plain =
+        url.as_ref().is_ok_and(|url| url.scheme == Scheme::Http && !url.is_loopback_or_onion());
+    if plain || form.insecure {
+        let (name, means) = (say("settings-relay-open"), say("settings-relay-open-means"));
+        switch_row(ui, &name, &means, &mut form.insecure);
+    }
+    if done {
+        let known = |url: &RelayUrl| relays.iter().any(|relay| relay.url == url.to_string());
+        desk.memory.validation_error = match &url {
+            Err(_) => Some((SettingId::Relays, "settings-relay-wrong")),
+            Ok(_) if plain && !form.insecure => Some((SettingId::Relays, "settings-relay-plain")),
+            Ok(url) if known(url) => Some((SettingId::Relays, "settings-relay-twice")),
+            Ok(_) => None,
+        };
+        if desk.memory.validation_error.is_none() {
+            form.sent = Some(relays.len());
+            let (url, insecure) = (form.url.trim().to_owned(), form.insecure);
+            desk.change(SettingId::Relays, Action::AddRelay { url, insecure });
+        }
+    }
+    desk.memory.relay = form;
+}

@@ -1,0 +1,150 @@
+//! Identifiers for the individual settings, used for search and to locate errors.
+
+/// A setting.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum SettingId {
+    /// The user's display name.
+    Name,
+    /// The user's visibility.
+    Visible,
+    /// Store-and-forward for others.
+    Carry,
+    /// Read receipts.
+    ReadReceipts,
+    /// Blocked contacts.
+    Blocked,
+    /// The colour theme.
+    Theme,
+    /// Animations.
+    Animations,
+    /// The zoom factor.
+    Size,
+    /// The language.
+    Language,
+    /// The 12-hour or 24-hour clock.
+    Clock,
+    /// The level of detail in notifications.
+    Notifications,
+    /// Starting at login.
+    Autostart,
+    /// Running in the background.
+    Background,
+    /// The passphrase.
+    Passphrase,
+    /// The recovery code.
+    Recovery,
+    /// Replacing a stolen key.
+    Stolen,
+    /// Succeeding a lost device.
+    Lost,
+    /// Relays.
+    Relays,
+    /// Tor bridges, on the Safety page.
+    Bridges,
+    /// The advanced section.
+    Advanced,
+    /// The port.
+    Port,
+    /// The interfaces.
+    Interfaces,
+    /// Static peer addresses.
+    Peers,
+    /// Receipts for contact requests.
+    RequestReceipts,
+    /// The profile directory.
+    Folder,
+}
+
+impl SettingId {
+    /// All searchable settings.
+    pub const ALL: &'static [Self] = &[
+        Self::Name,
+        Self::Visible,
+        Self::Carry,
+        Self::ReadReceipts,
+        Self::Blocked,
+        Self::Theme,
+        Self::Animations,
+        Self::Size,
+        Self::Language,
+        Self::Clock,
+        Self::Notifications,
+        Self::Autostart,
+        Self::Background,
+        Self::Passphrase,
+        Self::Recovery,
+        Self::Stolen,
+        Self::Lost,
+        Self::Relays,
+        Self::Port,
+        Self::Interfaces,
+        Self::Peers,
+        Self::RequestReceipts,
+        Self::Folder,
+    ];
+
+    /// Returns the message id of its title.
+    pub const fn title(self) -> &'static str {
+        match self {
+            Self::Name => "settings-name",
+            Self::Visible => "settings-visible",
+            Self::Carry => "settings-carry",
+            Self::ReadReceipts => "settings-read",
+            Self::Blocked => "settings-blocked",
+            Self::Theme => "settings-theme",
+            Self::Animations => "settings-animations",
+            Self::Size => "settings-size",
+            Self::Language => "settings-language",
+            Self::Clock => "settings-clock",
+            Self::Notifications => "settings-notifications",
+            Self::Autostart => "settings-autostart",
+            Self::Background => "settings-background",
+            Self::Passphrase => "settings-passphrase",
+            Self::Recovery => "settings-recovery",
+            Self::Stolen => "settings-stolen",
+            Self::Lost => "settings-lost",
+            Self::Relays => "settings-relays",
+            Self::Bridges => "settings-bridges",
+            Self::Advanced => "settings-advanced",
+            Self::Port => "settings-port",
+            Self::Interfaces => "settings-interfaces",
+            Self::Peers => "settings-peers",
+            Self::RequestReceipts => "settings-hello",
+            Self::Folder => "settings-folder",
+        }
+    }
+
+    /// Returns the message id of its search keywords.
+    pub const fn keywords(self) -> Option<&'static str> {
+        Some(match self {
+            Self::Visible => "settings-visible-also",
+            Self::Theme => "settings-theme-also",
+            Self::Animations => "settings-animations-also",
+            Self::Size => "settings-size-also",
+            Self::Passphrase => "settings-passphrase-also",
+            Self::Recovery => "settings-recovery-also",
+            Self::Relays => "settings-relays-also",
+            Self::Notifications => "settings-notifications-also",
+            _ => return None,
+        })
+    }
+
+    /// Returns the section that must be expanded to show it.
+    pub(super) fn parent_section(self) -> Option<Self> {
+        match self {
+            Self::Port | Self::Interfaces | Self::Peers | Self::RequestReceipts => {
+                Some(Self::Advanced)
+            }
+            Self::Blocked | Self::Relays => Some(self),
+            _ => None,
+        }
+    }
+
+    /// True if errors are shown below the setting rather than at its field.
+    pub(super) const fn shows_error_below(self) -> bool {
+        !matches!(
+            self,
+            Self::Name | Self::Passphrase | Self::Relays | Self::Bridges | Self::Port | Self::Peers
+        )
+    }
+}

@@ -1,0 +1,205 @@
+//! The sidebar's entries, in order, and their heights.
+
+use eframe::egui::Ui;
+use tortalk_node::control::protocol::{MessageLine, RequestedLine, Visible};
+
+use super::find::{MatchQuality, fold, match_quality};
+use super::{SidebarState, ViewContext};
+use crate::design::theme::{self, Typography};
+use crate::design::widgets;
+use crate::state::{Action, Dialog, NearbyPeer, Page, Person, PersonId};
+use crate::window::safety::trust_action;
+
+/// Number of contact requests shown while collapsed, so that many strangers cannot push contacts
+/// out of view.
+const COLLAPSED_REQUESTS: usize = 2;
+/// Maximum number of people in search results. Typing more narrows them.
+const PEOPLE_RESULTS_MAX: usize = 50;
+
+/// An entry in the sidebar.
+pub(super) enum SidebarEntry<'a> {
+    /// A contact request.
+    Request(&'a RequestedLine),
+    /// The number of further, collapsed requests.
+    MoreRequests(usize),
+    /// A conversation.
+    Chat(&'a Person),
+    /// A nearby peer.
+    Nearby(&'a NearbyPeer),
+    /// A message in the search results.
+    Hit(&'a MessageLine),
+    /// A section heading, by message id.
+    Heading(&'static str),
+    /// An informational text: its message id and height.
+    Info(&'static str, f32),
+    /// A link: its message id and action.
+    Link(&'static str, Action),
+    /// A spacer.
+    Gap,
+}
+
+impl SidebarEntry<'_> {
+    pub(super) const fn height(&self) -> f32 {
+        match self {
+            Self::Chat(_) | Self::Hit(_) => 64.0,
+            Self::Request(_) => 56.0,
+            Self::Nearby(_) | Self::MoreRequests(_) => 48.0,
+            Self::Heading(_) => 36.0,
+            Self::Link(..) => 32.0,
+            Self::Info(_, height) => *height + 8.0,
+            Self::Gap => 4.0,
+        }
+    }
+
+    /// Returns a stable key, so that the focus follows a row that moves.
+    pub(super) fn key(&self) -> (u8, &str) {
+        match self {
+            Self::Request(line) => (0, &line.identity),
+            Self::MoreRequests(_) => (1, ""),
+            Self::Chat(person) => (2, person.id.as_str()),
+            Self::Nearby(near) => (3, near.id.as_str()),
+            Self::Hit(line) => (4, &line.message_id),
+            Self::Heading(id) | Self::Info(id, _) => (5, id),
+            Self::Link(id, _) => (6, id),
+            Self::Gap => (7, ""),
+        }
+    }
+}
+
+/// Returns all entries with their offsets from the top.
+pub(super) fn all<'a>(
+    ui: &Ui,
+    width: f32,
+    scene: ViewContext<'a>,
+    memory: &SidebarState,
+) -> Vec<(f32, SidebarEntry<'a>)> {
+    let quiet = |id: &'static str| {
+        let words = scene.words.say(id);
+        let soft = theme::of(ui).soft;
+        let height = widgets::galley(ui, Typography::Small, soft, &words, width - 32.0, 9).size().y;
+        SidebarEntry::Info(id, height)
+    };
+    let typed = fold(&memory.typed);
+    let entries = if typed.is_empty() {
+        people(scene, memory, &quiet)
+    } else {
+        search_results(scene, memory, &typed, &quiet)
+    };
+    let mut top = 0.0;
+    let place = |entry: SidebarEntry<'a>| {
+        let at = top;
+        top += entry.height();
+        (at, entry)
+    };
+    entries.into_iter().map(place).collect()
+}
+
+fn people<'a>(
+    scene: ViewContext<'a>,
+    memory: &SidebarState,
+    quiet: &dyn Fn(&'static str) -> SidebarEntry<'a>,
+) -> Vec<SidebarEntry<'a>> {
+    let state = scene.state;
+    let mut all = Vec::with_capacity(state.people.len() + 16);
+    // Newest request first.
+    let fold_more = !memory.requests_expanded && state.requests.len() > COLLAPSED_REQUESTS + 1;
+    let shown = if fold_more { COLLAPSED_REQUESTS } else { state.requests.len() };
+    all.extend(state.requests.iter().rev().take(shown).map(SidebarEntry::Request));
+    if fold_more {
+        all.push(SidebarEntry::MoreRequests(state.requests.len() - shown));
+    }
+    if !all.is_empty() {
+        all.push(SidebarEntry::Gap);
+    }
+    all.extend(state.chats().into_iter().map(SidebarEntry::Chat));
+    let alone = all.is_empty();
+    all.push(SidebarEntry::Heading("side-nearby"));
+    let hidden =
+        state.settings.as_ref().is_some_and(|settings| settings.visibility == Visible::Nobody);
+    // Peers with a pending request are already listed above.
+    let asks =
+        |near: &&NearbyPeer| state.requests.iter().any(|one| one.identity == near.id.as_str());
+    let mut near: Vec<&NearbyPeer> = state.nearby.values().filter(|near| !asks(near)).collect();
+    if !near.is_empty() {
+        near.sort_by_key(|near| &near.name);
+        all.extend(near.into_iter().map(SidebarEntry::Nearby));
+    } else if hidden {
+        all.extend([
+            quiet("side-hidden"),
+            SidebarEntry::Link("side-change", Action::Navigate(Page::Settings)),
+        ]);
+    } else if let Some(trust) = trust_action(&state.untrusted()) {
+        all.extend([quiet("side-untrusted"), SidebarEntry::Link("side-trust", trust)]);
+    } else {
+        let id = if alone { "side-looking" } else { "side-nobody-near" };
+        all.extend([
+            quiet(id),
+            SidebarEntry::Link("side-why-nobody", Action::Navigate(Page::Network)),
+        ]);
+        // In a wide window, the page next to the sidebar offers this.
+        if alone && scene.narrow {
+            all.push(SidebarEntry::Link("side-add", Action::OpenDialog(Dialog::Add)));
+        }
+    }
+    all
+}
+
+fn search_results<'a>(
+    scene: ViewContext<'a>,
+    memory: &SidebarState,
+    typed: &str,
+    quiet: &dyn Fn(&'static str) -> SidebarEntry<'a>,
+) -> Vec<SidebarEntry<'a>> {
+    let state = scene.state;
+    let mut people: Vec<(MatchQuality, SidebarEntry<'a>)> = Vec::new();
+    let mut note = |name: &str, entry: SidebarEntry<'a>| {
+        if let Some(fit) = match_quality(&fold(name), typed) {
+            people.push((fit, entry));
+        }
+    };
+    state.chats().into_iter().for_each(|person| note(&person.name, SidebarEntry::Chat(person)));
+    state.requests.iter().for_each(|line| note(&line.own_name, SidebarEntry::Request(line)));
+    state.nearby.values().for_each(|near| note(&near.name, SidebarEntry::Nearby(near)));
+    people.sort_by_key(|(fit, _)| *fit);
+
+    let mut all = vec![SidebarEntry::Heading("side-people")];
+    if people.is_empty() {
+        all.push(quiet("side-nobody-found"));
+    }
+    all.extend(people.into_iter().take(PEOPLE_RESULTS_MAX).map(|(_, entry)| entry));
+    all.push(SidebarEntry::Heading("side-messages"));
+    let ours = state.search.with.is_none() && state.search.query == memory.typed;
+    match state.search.hits.as_ref().filter(|_| ours) {
+        None => all.push(quiet("side-searching")),
+        Some(hits) if hits.is_empty() => all.push(quiet("side-nothing-found")),
+        Some(hits) => all.extend(hits.iter().map(SidebarEntry::Hit)),
+    }
+    all
+}
+
+/// Returns the action for Enter in the search field: opening the best result.
+pub(super) fn best_result_action(scene: ViewContext<'_>, memory: &SidebarState) -> Option<Action> {
+    let typed = fold(&memory.typed);
+    if typed.is_empty() {
+        return None;
+    }
+    let nothing = |id| SidebarEntry::Info(id, 0.0);
+    search_results(scene, memory, &typed, &nothing).iter().find_map(click_action)
+}
+
+/// Returns the action for a click on an entry.
+pub(super) fn click_action(entry: &SidebarEntry<'_>) -> Option<Action> {
+    Some(match entry {
+        SidebarEntry::Request(line) => {
+            Action::Navigate(Page::Request(PersonId::new(&line.identity)))
+        }
+        SidebarEntry::Chat(person) => Action::Navigate(Page::Chat(person.id.clone())),
+        SidebarEntry::Nearby(near) => Action::Navigate(Page::Hello(near.id.clone())),
+        SidebarEntry::Hit(line) => Action::Jump(PersonId::new(&line.identity), line.row),
+        SidebarEntry::Link(_, action) => action.clone(),
+        SidebarEntry::MoreRequests(_)
+        | SidebarEntry::Heading(_)
+        | SidebarEntry::Info(..)
+        | SidebarEntry::Gap => return None,
+    })
+}

@@ -1,0 +1,74 @@
+//! The context menu of a conversation row.
+
+use eframe::egui::Sense;
+use eframe::egui::{Rect, Stroke, Ui, vec2};
+
+use super::ViewContext;
+use crate::design::icons::Icon;
+use crate::design::theme;
+use crate::design::widgets::{self, MenuIcon, menu_row};
+use crate::say;
+use crate::state::{Action, Dialog, Page, PersonId};
+
+/// An open menu.
+pub(super) struct RowMenu {
+    /// The contact that it applies to.
+    pub(super) who: PersonId,
+    /// The anchor rectangle.
+    pub(super) from: Rect,
+    /// True if it was opened in this frame.
+    pub(super) fresh: bool,
+    /// True if opened with the keyboard, so its first row takes the focus.
+    pub(super) by_key: bool,
+}
+
+pub(super) fn show(
+    ui: &Ui,
+    scene: ViewContext<'_>,
+    menu: &mut Option<RowMenu>,
+    out: &mut Vec<Action>,
+) {
+    let Some(open) = menu else { return };
+    let fresh = std::mem::take(&mut open.fresh);
+    let name = say!(scene.words, "side-menu", name = scene.state.name_of(&open.who));
+    let mut done = None;
+    let close = widgets::menu(ui, &name, open.from, |ui| {
+        done = rows(ui, &open.who, scene, fresh && open.by_key);
+    });
+    let gone = !scene.state.people.contains_key(&open.who);
+    if close && !fresh || gone || done.is_some() {
+        *menu = None;
+    }
+    out.extend(done);
+}
+
+/// Renders the rows. Irreversible actions come last, after a separator.
+fn rows(ui: &mut Ui, who: &PersonId, scene: ViewContext<'_>, take_keys: bool) -> Option<Action> {
+    let muted = scene.state.notes.is_muted(who);
+    let really = say!(scene.words, "side-really", name = scene.state.name_of(who));
+    let (mute, sound) =
+        if muted { ("side-unmute", Icon::Bell) } else { ("side-mute", Icon::BellOff) };
+    let say = |id| scene.words.say(id);
+    let mut done = None;
+    let mut row = |ui: &mut Ui, lead, words: &str, action| {
+        let response = menu_row(ui, lead, words, "", false);
+        if response.clicked() {
+            done = Some(action);
+        }
+        response
+    };
+    let ask = |dialog: fn(PersonId) -> Dialog| Action::OpenDialog(dialog(who.clone()));
+    let first = row(ui, MenuIcon::Icon(Icon::BadgeCheck), &really, ask(Dialog::Verify));
+    if take_keys {
+        first.request_focus();
+    }
+    let details = Action::Navigate(Page::Contact(who.clone()));
+    row(ui, MenuIcon::Icon(Icon::UserRound), &say("contact-title"), details);
+    row(ui, MenuIcon::Icon(Icon::Pencil), &say("side-rename"), ask(Dialog::Rename));
+    row(ui, MenuIcon::Icon(sound), &say(mute), Action::Mute(who.clone(), !muted));
+    let (line, _) = ui.allocate_exact_size(vec2(ui.available_width(), 9.0), Sense::hover());
+    ui.painter().hline(line.x_range(), line.center().y, Stroke::new(1.0, theme::of(ui).line));
+    row(ui, MenuIcon::Danger(Icon::Ban), &say("side-block"), ask(Dialog::Block));
+    row(ui, MenuIcon::Danger(Icon::UserRoundMinus), &say("side-remove"), ask(Dialog::Remove));
+    done
+}

@@ -1,0 +1,379 @@
+//! Renders each kind of sidebar entry.
+
+use eframe::egui::style::ScrollAnimation;
+use eframe::egui::text::LayoutJob;
+use eframe::egui::{Color32, Key, Rect, Response, Ui, pos2, vec2};
+use tortalk_node::control::protocol::{MessageLine, RequestedLine};
+
+use super::entries::{SidebarEntry, click_action};
+use super::find::excerpt;
+use super::menu::RowMenu;
+use super::{NameIndex, SidebarState, ViewContext, face};
+use crate::design::LayoutDirection;
+use crate::design::icons::{self, Icon, icon};
+use crate::design::text::bidi::{self, RtlAlign};
+use crate::design::theme::{self, Typography};
+use crate::design::widgets::{self, Anchor};
+use crate::i18n::time_format;
+use crate::say;
+use crate::state::{Action, NearbyPeer, Page, Person, PersonId};
+use crate::window::chat::steps;
+
+/// Offset of the text, next to the avatars.
+const TEXT_OFFSET: f32 = 64.0;
+
+pub(super) fn show(
+    ui: &mut Ui,
+    entry: &SidebarEntry<'_>,
+    scene: ViewContext<'_>,
+    names: &NameIndex,
+    memory: &mut SidebarState,
+    out: &mut Vec<Action>,
+) {
+    let response = match entry {
+        SidebarEntry::Request(line) => request_row(ui, line, scene, names),
+        SidebarEntry::MoreRequests(count) => more_requests_row(ui, *count, scene),
+        SidebarEntry::Chat(person) => chat(ui, person, scene, names),
+        SidebarEntry::Nearby(who) => {
+            appear(ui, who, memory);
+            nearby_row(ui, who, scene, names)
+        }
+        SidebarEntry::Hit(line) => search_result_row(ui, line, &memory.typed, scene),
+        SidebarEntry::Link(id, _) => link_row(ui, &scene.words.say(id)),
+        SidebarEntry::Heading(id) => {
+            return plain_text(ui, Typography::Label, 14.0, &scene.words.say(id));
+        }
+        SidebarEntry::Info(id, _) => {
+            return plain_text(ui, Typography::Small, 0.0, &scene.words.say(id));
+        }
+        SidebarEntry::Gap => return,
+    };
+    if std::mem::take(&mut memory.focus_first_row) {
+        response.request_focus();
+    }
+    if response.gained_focus() {
+        // Without animation: the next row is only laid out once this one is in view.
+        response.scroll_to_me_animation(None, ScrollAnimation::none());
+    }
+    if let SidebarEntry::Chat(person) = entry
+        && let Some((from, by_key)) = menu_request(ui, &response)
+    {
+        memory.menu = Some(RowMenu { who: person.id.clone(), from, fresh: true, by_key });
+    }
+    if response.clicked() {
+        match entry {
+            SidebarEntry::MoreRequests(_) => memory.requests_expanded = true,
+            _ => out.extend(click_action(entry)),
+        }
+    }
+}
+
+/// Fades and slides in a peer that appeared since the last frame.
+fn appear(ui: &mut Ui, who: &NearbyPeer, memory: &SidebarState) {
+    let here = !memory.newly_nearby.contains(&who.id);
+    let share = theme::animate(ui, ui.scope_id().with("here"), here, 0.4);
+    if share < 1.0 {
+        ui.set_opacity(share);
+        ui.add_space(8.0 * (1.0 - share));
+    }
+}
+
+/// If the row's menu was requested, returns its anchor and true if by keyboard.
+fn menu_request(ui: &Ui, row: &Response) -> Option<(Rect, bool)> {
+    if row.secondary_clicked() {
+        let at = row.interact_pointer_pos().unwrap_or_else(|| row.rect.center());
+        return Some((Rect::from_min_max(at, at), false));
+    }
+    let asked = ui.input(|input| {
+        input.key_pressed(Key::Menu) || (input.modifiers.shift && input.key_pressed(Key::F10))
+    });
+    (row.has_focus() && asked).then_some((row.rect, true))
+}
+
+/// Renders non-interactive text.
+fn plain_text(ui: &mut Ui, step: Typography, above: f32, text: &str) {
+    let rect = ui.max_rect().shrink2(vec2(16.0, 0.0));
+    let soft = theme::of(ui).soft;
+    widgets::wrapped_label(ui, rect.with_min_y(rect.top() + above), step, soft, text);
+}
+
+/// Renders a link in the accent colour.
+fn link_row(ui: &mut Ui, text: &str) -> Response {
+    let t = theme::of(ui);
+    let rect = ui.max_rect();
+    let response = widgets::click_area(ui, rect.shrink2(vec2(8.0, 2.0)), "leads", text);
+    let at = LayoutDirection::of(ui).start(rect, 16.0);
+    widgets::line(ui, at, Anchor::Start, Typography::Label, t.accent, text, rect.width() - 32.0);
+    widgets::focus_ring(ui, &response, response.rect, 6);
+    response
+}
+
+fn name_or_placeholder<'a>(name: &'a str, somebody: &'a str) -> &'a str {
+    if name.trim().is_empty() { somebody } else { name }
+}
+
+/// Renders a name, followed by digits if another user shares it. Returns its end as a distance from
+/// the start, and true if it was truncated.
+fn name(
+    ui: &Ui,
+    row: Rect,
+    (y, room): (f32, f32),
+    step: Typography,
+    (name, digits): (&str, Option<&str>),
+) -> (f32, bool) {
+    let t = theme::of(ui);
+    let side = LayoutDirection::of(ui);
+    let tail =
+        digits.map(|digits| widgets::galley(ui, Typography::Small, t.soft, digits, 200.0, 1));
+    let taken = tail.as_ref().map_or(0.0, |tail| tail.size().x + 6.0);
+    let words = widgets::galley(ui, step, t.text, name, room - taken, 1);
+    let (cut, width) = (words.elided, words.size().x);
+    let put = |x: f32, galley: std::sync::Arc<eframe::egui::Galley>| {
+        let start = side.start(row, x).x;
+        let left = if side.is_rtl() { start - galley.size().x } else { start };
+        widgets::paint(ui, pos2(left, row.top() + y - galley.size().y / 2.0), galley);
+    };
+    put(TEXT_OFFSET, words);
+    if let Some(tail) = tail {
+        put(TEXT_OFFSET + width + 6.0, tail);
+    }
+    (TEXT_OFFSET + width + taken, cut)
+}
+
+fn chat(ui: &mut Ui, person: &Person, scene: ViewContext<'_>, names: &NameIndex) -> Response {
+    let t = theme::of(ui);
+    let side = LayoutDirection::of(ui);
+    let muted = scene.state.notes.is_muted(&person.id);
+    let last = ChatPreview::of(t, person, scene);
+    let time =
+        person.last.as_ref().map(|last| time_format::short(scene.words, last.stored_at, scene.now));
+    let open = scene.state.open_chat() == Some(&person.id);
+    let said = chat_accessible_name(person, &last, time.as_deref(), muted, scene);
+    let (row, response, fill) = widgets::list_row(ui, 64.0, &said, open && !scene.narrow);
+
+    let at = side.start(row, 30.0);
+    widgets::avatar(ui, at, 44.0, &face(&person.id, &person.name));
+    if person.is_online() {
+        widgets::online_dot(ui, at, 44.0, fill);
+    }
+
+    let (top, bottom) = (22.0, 43.0);
+    let time = time.map_or(0.0, |time| {
+        let at = side.at_end(row, 12.0, top);
+        widgets::line(ui, at, Anchor::End, Typography::Small, t.soft, &time, 80.0).width() + 8.0
+    });
+    let marks = 20.0 * (f32::from(u8::from(person.verified)) + f32::from(u8::from(muted)));
+    let room = row.width() - TEXT_OFFSET - 12.0 - time - marks;
+    let shown = (person.name.as_str(), names.digits(&person.name, person.id.as_str()));
+    let (mut x, cut) = name(ui, row, (top, room), Typography::Strong, shown);
+    if person.verified {
+        icon(ui, side.at(row, x + 12.0, top), 14.0, Icon::BadgeCheck, t.good);
+        x += 20.0;
+    }
+    if muted {
+        icon(ui, side.at(row, x + 12.0, top), 14.0, Icon::BellOff, t.soft);
+    }
+
+    let mut end = 12.0;
+    if person.unread > 0 {
+        let count = if person.unread > 999 { "999+".to_owned() } else { person.unread.to_string() };
+        end += widgets::badge(ui, side.at_end(row, end, bottom), &count).width() + 8.0;
+    } else if let Some(state) = last.state {
+        let at = side.at_end(row, end + 8.0, bottom);
+        icons::delivery_icon(ui, at, 16.0, state, state.color(t));
+        end += 24.0;
+    }
+    let mut start = TEXT_OFFSET;
+    if let Some((lead, ink)) = &last.lead {
+        let at = side.at(row, start, bottom);
+        let put = widgets::line(ui, at, Anchor::Start, Typography::Label, *ink, lead, 120.0);
+        start += put.width() + 4.0;
+    }
+    let ink = if person.unread > 0 { t.text } else { t.soft };
+    let room = row.width() - start - end;
+    let at = side.at(row, start, bottom);
+    widgets::line(ui, at, Anchor::Start, Typography::Small, ink, &last.text, room);
+    if cut { widgets::tooltip(response, &person.name) } else { response }
+}
+
+/// The preview line below a name.
+struct ChatPreview {
+    /// A prefix in its own colour.
+    lead: Option<(String, Color32)>,
+    text: String,
+    state: Option<icons::DeliveryIcon>,
+}
+
+impl ChatPreview {
+    fn of(t: &theme::Tokens, person: &Person, scene: ViewContext<'_>) -> Self {
+        let say = |id| scene.words.say(id).into_owned();
+        let open = scene.state.open_chat() == Some(&person.id);
+        let draft = scene.state.notes.draft(&person.id).trim();
+        if !draft.is_empty() && !open {
+            let lead = Some((say("side-draft"), t.accent));
+            return Self { lead, text: one_line(draft), state: None };
+        }
+        if let Some(unsent) = scene.state.notes.unsent_to(&person.id).last() {
+            let lead = Some((say("side-unsent"), t.bad));
+            let state = Some(icons::DeliveryIcon::Failed);
+            return Self { lead, text: one_line(&unsent.text), state };
+        }
+        let Some(last) = &person.last else {
+            let id = if person.has_card { "side-nothing-yet" } else { "side-not-accepted" };
+            return Self { lead: None, text: say(id), state: None };
+        };
+        let text = last.text.as_deref().map_or_else(|| say("side-needs-update"), one_line);
+        Self { lead: None, text, state: last.state.is_some().then(|| steps::message_icon(last)) }
+    }
+}
+
+fn chat_accessible_name(
+    person: &Person,
+    last: &ChatPreview,
+    time: Option<&str>,
+    muted: bool,
+    scene: ViewContext<'_>,
+) -> String {
+    let say = |id| scene.words.say(id).into_owned();
+    let mut said = vec![person.name.clone()];
+    let lead = last.lead.as_ref().map(|(lead, _)| format!("{lead} ")).unwrap_or_default();
+    said.push(format!("{lead}{}", last.text));
+    said.extend(time.map(str::to_owned));
+    if person.unread > 0 {
+        said.push(say!(scene.words, "side-unread", count = person.unread));
+    }
+    for (so, id) in [
+        (person.is_online(), "side-here"),
+        (person.verified, "side-verified"),
+        (muted, "side-muted"),
+    ] {
+        said.extend(so.then(|| say(id)));
+    }
+    said.join(", ")
+}
+
+/// Shortens a text to what one line can show.
+fn one_line(text: &str) -> String {
+    text.split_whitespace().take(40).collect::<Vec<_>>().join(" ").chars().take(200).collect()
+}
+
+fn request_row(
+    ui: &mut Ui,
+    line: &RequestedLine,
+    scene: ViewContext<'_>,
+    names: &NameIndex,
+) -> Response {
+    let t = theme::of(ui);
+    let side = LayoutDirection::of(ui);
+    let id = PersonId::new(&line.identity);
+    let somebody = scene.words.say("side-somebody");
+    let shown = name_or_placeholder(&line.own_name, &somebody);
+    let says = scene.words.say("side-says-hello");
+    let chosen = scene.state.page == Page::Request(id.clone());
+    let said = format!("{shown}, {}", scene.words.say("side-asks"));
+    let (row, response, fill) = widgets::list_row(ui, 56.0, &said, chosen);
+    let at = side.start(row, 30.0);
+    widgets::avatar(ui, at, 36.0, &face(&id, &line.own_name));
+    let hand = at + side.v(13.0, 13.0);
+    ui.painter().circle_filled(hand, 10.0, fill);
+    icon(ui, hand, 14.0, Icon::Hand, t.accent);
+    let digits = names.digits(&line.own_name, &line.identity);
+    let room = row.width() - TEXT_OFFSET - 40.0;
+    let (_, cut) = name(ui, row, (19.0, room), Typography::Strong, (shown, digits));
+    let at = side.at(row, TEXT_OFFSET, 38.0);
+    widgets::line(ui, at, Anchor::Start, Typography::Label, t.accent, &says, room);
+    icon(ui, side.end(row, 18.0), 16.0, Icon::ChevronForward, t.soft);
+    if cut { widgets::tooltip(response, shown) } else { response }
+}
+
+fn more_requests_row(ui: &mut Ui, count: usize, scene: ViewContext<'_>) -> Response {
+    let t = theme::of(ui);
+    let side = LayoutDirection::of(ui);
+    let words = say!(scene.words, "side-ask-more", count = count);
+    let (row, response, _) = widgets::list_row(ui, 48.0, &words, false);
+    let at = side.start(row, 30.0);
+    ui.painter().circle_filled(at, 16.0, t.selected);
+    icon(ui, at, 18.0, Icon::Hand, t.accent);
+    let room = row.width() - TEXT_OFFSET - 40.0;
+    widgets::line(
+        ui,
+        side.start(row, TEXT_OFFSET),
+        Anchor::Start,
+        Typography::Strong,
+        t.text,
+        &words,
+        room,
+    );
+    icon(ui, side.end(row, 18.0), 16.0, Icon::ChevronDown, t.soft);
+    response
+}
+
+fn nearby_row(
+    ui: &mut Ui,
+    who: &NearbyPeer,
+    scene: ViewContext<'_>,
+    names: &NameIndex,
+) -> Response {
+    let t = theme::of(ui);
+    let side = LayoutDirection::of(ui);
+    let somebody = scene.words.say("side-somebody");
+    let shown = name_or_placeholder(&who.name, &somebody);
+    let does = scene.words.say(if who.wants_contact { "side-add-back" } else { "side-say-hello" });
+    let chosen = scene.state.page == Page::Hello(who.id.clone());
+    let said = format!("{shown}, {}, {does}", scene.words.say("side-here"));
+    let (row, response, fill) = widgets::list_row(ui, 48.0, &said, chosen);
+    let at = side.start(row, 30.0);
+    widgets::avatar(ui, at, 32.0, &face(&who.id, &who.name));
+    widgets::online_dot(ui, at, 32.0, fill);
+    let at = side.end(row, 12.0);
+    let does = widgets::line(ui, at, Anchor::End, Typography::Label, t.accent, &does, 120.0);
+    let room = row.width() - TEXT_OFFSET - does.width() - 24.0;
+    let digits = names.digits(&who.name, who.id.as_str());
+    let (_, cut) = name(ui, row, (24.0, room), Typography::Body, (shown, digits));
+    if cut { widgets::tooltip(response, shown) } else { response }
+}
+
+/// Renders a search result with its matches highlighted.
+fn search_result_row(
+    ui: &mut Ui,
+    line: &MessageLine,
+    searched: &str,
+    scene: ViewContext<'_>,
+) -> Response {
+    let t = theme::of(ui);
+    let side = LayoutDirection::of(ui);
+    let text = line.text.as_deref().unwrap_or_default();
+    let found = excerpt(text, searched);
+    let mine = line.direction == "out";
+    let id = PersonId::new(&line.identity);
+    let who = scene.state.name_of(&id);
+    let who = if who.is_empty() { line.name.as_str() } else { who };
+    let time = time_format::short(scene.words, line.sent_at, scene.now);
+    let said = format!("{who}, {}, {time}", found.text);
+    let (row, response, _) = widgets::list_row(ui, 64.0, &said, false);
+    widgets::avatar(ui, side.start(row, 30.0), 32.0, &face(&id, who));
+    let at = side.at_end(row, 12.0, 22.0);
+    let time = widgets::line(ui, at, Anchor::End, Typography::Small, t.soft, &time, 80.0).width();
+    let room = row.width() - TEXT_OFFSET - 12.0 - time - 8.0;
+    name(ui, row, (22.0, room), Typography::Strong, (who, None));
+
+    let room = row.width() - TEXT_OFFSET - 12.0;
+    let mut job = LayoutJob::default();
+    if mine {
+        let you = scene.words.say("side-you");
+        job.append(&format!("{you} "), 0.0, Typography::Small.format(t.soft));
+    }
+    let mut from = 0;
+    for mark in &found.marks {
+        job.append(&found.text[from..mark.start], 0.0, Typography::Small.format(t.soft));
+        job.append(&found.text[mark.clone()], 0.0, Typography::Label.format(t.accent));
+        from = mark.end;
+    }
+    job.append(&found.text[from..], 0.0, Typography::Small.format(t.soft));
+    job.wrap = Typography::Small.job("", t.soft, room, 1).wrap;
+    let galley = bidi::layout(ui, job, RtlAlign::Fit);
+    let start = side.start(row, TEXT_OFFSET).x;
+    let left = if side.is_rtl() { start - galley.size().x } else { start };
+    widgets::paint(ui, pos2(left, row.top() + 43.0 - galley.size().y / 2.0), galley);
+    response
+}

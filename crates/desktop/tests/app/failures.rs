@@ -1,0 +1,167 @@
+//! Tests for what the user sees when something is wrong with the host or a contact.
+
+use std::fs;
+use std::io::Write as _;
+use std::path::{Path, PathBuf};
+use std::process::{Command, Stdio};
+
+use eframe::egui::{Key, Modifiers};
+use tortalk_client::profiles::{self, Passphrase};
+use tortalk_client::session::{Reach, Session};
+use tortalk_node::control::protocol::Request;
+
+use crate::support::{TestPeer, Window, settings};
+
+/// Returns Alice's window, with Bob as a contact, and Bob's node.
+fn friends(home: &Path, profile: &str) -> (Window, TestPeer) {
+    let bob = TestPeer::start(home, "Bob", None);
+    settings(&home.join(profile), Some(bob.port()));
+    let mut alice = Window::open(home, profile);
+    alice.write("Your name", "Alice");
+    alice.click("Start");
+    alice.click("Bob, connected");
+    alice.click("Say hello");
+    let asked = bob.wait_for_event(&["contact_request", "Alice"]);
+    let identity = asked.split("\"identity\":\"").nth(1).and_then(|rest| rest.split('"').next());
+    let who = identity.expect("an identity").to_owned();
+    bob.request(Request::Accept { who, name: String::new() });
+    alice.until("Bob's answer", |alice| alice.app().state().chats()[0].has_card);
+    (alice, bob)
+}
+
+/// Creates Alice's profile and truncates one of its files to `bytes`. Returns the file's path and
+/// contents.
+fn truncate_profile_file(home: &Path, file: &str, bytes: usize) -> (PathBuf, Vec<u8>) {
+    let dir = home.join("alice");
+    settings(&dir, None);
+    let mut alice = Window::open(home, "alice");
+    alice.write("Your name", "Alice");
+    alice.click("Start");
+    alice.wait_for("No contacts yet");
+    alice.close();
+
+    let path = dir.join(file);
+    let mut left = fs::read(&path).expect("it was made");
+    left.truncate(bytes);
+    fs::write(&path, &left).expect("it can be written");
+    (path, left)
+}
+
+#[test]
+fn a_blocked_contact_is_ignored_and_history_stays_searchable() {
+    let home = tempfile::tempdir().expect("a folder");
+    let (mut alice, bob) = friends(home.path(), "alice");
+    bob.request(Request::Send { to: "Alice".into(), text: "The lighthouse is open".into() });
+    alice.wait_for("The lighthouse is open");
+    alice.write("Search", "lighthouse");
+    alice.until("a hit", |alice| {
+        alice.app().state().search.hits.as_ref().is_some_and(|hits| hits.len() == 1)
+    });
+    alice.press(Modifiers::NONE, Key::Escape);
+
+    alice.click("More");
+    alice.click("Block");
+    alice.click("Block Bob");
+    alice.until("the block", |alice| alice.app().state().chats().is_empty());
+    bob.request(Request::Send { to: "Alice".into(), text: "Do you hear me?".into() });
+    bob.wait_for_event(&["state", "handed"]);
+    assert!(!alice.shows("Do you hear me?"));
+}
+
+#[test]
+fn the_lock_screen_checks_the_passphrase_although_another_program_has_opened_the_profile() {
+    let home = tempfile::tempdir().expect("a folder");
+    let dir = home.path().join("alice");
+    settings(&dir, None);
+    let passphrase = Passphrase::new("right".to_owned());
+    drop(profiles::create(&dir, "Alice", passphrase.as_ref()).expect("a new profile"));
+    let mut alice = Window::open(home.path(), "alice");
+    alice.wait_for("Enter your passphrase");
+
+    let runtime = tokio::runtime::Runtime::new().expect("a runtime");
+    let other = runtime.block_on(Session::open(&dir, Reach::Network, profiles::given(passphrase)));
+    let other = other.expect("the profile opens");
+    for (typed, expected) in [("wrong", "Wrong passphrase"), ("right", "No contacts yet")] {
+        alice.write("Passphrase", typed);
+        alice.press(Modifiers::NONE, Key::Enter);
+        alice.wait_for(expected);
+    }
+    alice.close();
+    runtime.block_on(other.close()).expect("the node stops");
+}
+
+#[test]
+fn a_damaged_profile_says_what_to_do_and_nothing_of_it_is_touched() {
+    let home = tempfile::tempdir().expect("a folder");
+    let (identity, damaged) = truncate_profile_file(home.path(), "identity.bin", 40);
+    let mut alice = Window::open(home.path(), "alice");
+    alice.wait_for("torTalk could not start");
+    alice.wait_for("identity.bin");
+    alice.close();
+    assert_eq!(fs::read(&identity).ok(), Some(damaged));
+}
+
+#[test]
+fn a_damaged_database_continues_with_salvaged_data() {
+    let home = tempfile::tempdir().expect("a folder");
+    let (store, damaged) = truncate_profile_file(home.path(), "store.sqlite", 20_000);
+    let mut alice = Window::open(home.path(), "alice");
+    alice.wait_for("Your database is damaged");
+    assert_eq!(fs::read(&store).ok().as_ref(), Some(&damaged), "nobody has agreed yet");
+    alice.click("Repair and continue");
+    alice.wait_for("No contacts yet");
+    alice.close();
+    assert_eq!(fs::read(store.with_extension("sqlite.damaged")).ok(), Some(damaged));
+}
+
+#[test]
+fn on_a_full_disk_a_text_stays_with_the_reason_and_is_taken_later() {
+    let home = tempfile::tempdir().expect("a folder");
+    let disk = home.path().join("disk");
+    fs::create_dir(&disk).expect("a folder");
+    if !mount(&["-t", "tmpfs", "-o", "size=3m", "tortalk-test"], &disk) {
+        assert_ne!(std::env::var("CI").as_deref(), Ok("true"), "a tmpfs cannot be mounted here");
+        return;
+    }
+    let _gone = Unmount(&disk);
+    let (mut alice, _bob) = friends(home.path(), "disk/alice");
+    let ballast = disk.join("ballast");
+    let mut file = fs::File::create(&ballast).expect("there is room yet");
+    for step in [65_536, 4096, 1] {
+        while file.write_all(&vec![1; step]).is_ok() {}
+    }
+    let text = "x".repeat(60_000);
+    alice.write("Message Bob", &text);
+    alice.press(Modifiers::NONE, Key::Enter);
+    alice.until("the refusal", |alice| !alice.app().state().notes.unsent.is_empty());
+    alice.wait_for("Not sent");
+    let why = alice.app().state().notes.unsent[0].why.clone();
+    assert!(why.contains("full"), "{why}");
+
+    drop(file);
+    fs::remove_file(&ballast).expect("it is ours");
+    let unsent = alice.app().state().notes.unsent[0].clone();
+    alice.until("room", |alice| alice.app().state().notice.is_none());
+    alice.retry_unsent(unsent);
+    alice.until("the text in the conversation", |alice| {
+        let state = alice.app().state();
+        assert!(state.notes.unsent.is_empty(), "{:?}", state.notes.unsent[0].why);
+        let mut last = state.threads.values().filter_map(|thread| thread.messages.back());
+        last.any(|message| message.text.as_deref() == Some(&text))
+    });
+}
+
+struct Unmount<'a>(&'a Path);
+
+impl Drop for Unmount<'_> {
+    fn drop(&mut self) {
+        // Unmount lazily: the node of a failed test may still be running.
+        let _gone = Command::new("umount").arg("-l").arg(self.0).status();
+    }
+}
+
+fn mount(arguments: &[&str], dir: &Path) -> bool {
+    let mut command = Command::new("mount");
+    command.args(arguments).arg(dir).stderr(Stdio::null());
+    command.status().is_ok_and(|status| status.success())
+}

@@ -1,0 +1,170 @@
+//! The contact book: contacts, their names, pending requests and our own cards. The flows that
+//! change it are in `relations`.
+
+mod contact_state;
+mod index;
+pub(crate) mod names;
+
+use core::ops::Bound;
+use std::collections::BTreeMap;
+
+use tortalk_keys::card::{Card, CardKind};
+use tortalk_model::IdentityKey;
+
+use crate::mesh::Mesh;
+use crate::records::{ContactRequest, Retirement};
+use crate::store_read::Read;
+use crate::store_write::{Contact, ContactStatus};
+pub(crate) use contact_state::{CardSource, ContactState};
+use index::ContactIndex;
+
+/// The kinds of our own cards, in storage order.
+pub(crate) const KINDS: [CardKind; 2] = [CardKind::Intro, CardKind::Contact];
+
+/// Returns the index of `kind` in [`KINDS`].
+pub(crate) const fn kind_index(kind: CardKind) -> usize {
+    kind.to_byte() as usize
+}
+
+/// All known users, and our own cards.
+pub(crate) struct ContactBook {
+    contacts: ContactIndex,
+    /// Pending contact requests, mirroring the store.
+    requests: BTreeMap<IdentityKey, ContactRequest>,
+    /// Our newest cards, in the order of [`KINDS`].
+    own_cards: Option<[Card; 2]>,
+}
+
+impl ContactBook {
+    /// Loads the contact book from the store.
+    pub(crate) fn load<R: Read>(store: &R) -> Result<Self, R::Error> {
+        let parse = |bytes: Vec<u8>| Card::parse(&bytes).ok();
+        let both = |(intro, contact)| Some([parse(intro)?, parse(contact)?]);
+        let by_identity = |request: ContactRequest| (request.identity, request);
+        Ok(Self {
+            own_cards: store.own_cards()?.and_then(both),
+            contacts: store.contacts()?.into_iter().map(ContactState::load).collect(),
+            requests: store.requests()?.into_iter().map(by_identity).collect(),
+        })
+    }
+
+    /// Returns a contact or blocked user.
+    pub(crate) fn get(&self, identity: &IdentityKey) -> Option<&ContactState> {
+        self.contacts.get(identity)
+    }
+
+    /// Returns a mutable entry. Must not be used to change the name.
+    pub(crate) fn get_mut(&mut self, identity: &IdentityKey) -> Option<&mut ContactState> {
+        self.contacts.get_mut(identity)
+    }
+
+    /// Returns all entries, ordered by identity.
+    pub(crate) fn all(&self) -> impl ExactSizeIterator<Item = &ContactState> {
+        self.contacts.values()
+    }
+
+    pub(crate) fn all_mut(&mut self) -> impl Iterator<Item = &mut ContactState> {
+        self.contacts.values_mut()
+    }
+
+    /// Returns the identities of all entries.
+    pub(crate) fn ids(&self) -> impl Iterator<Item = IdentityKey> {
+        self.contacts.keys().copied()
+    }
+
+    /// Returns the next accepted contact after `after` in identity order, or the first one.
+    pub(crate) fn accepted_after(&self, after: Option<IdentityKey>) -> Option<IdentityKey> {
+        let from = after.map_or(Bound::Unbounded, Bound::Excluded);
+        let mut rest = self.contacts.range((from, Bound::Unbounded)).map(|(identity, _)| *identity);
+        rest.find(|identity| self.is_accepted(identity))
+    }
+
+    /// Inserts or replaces an entry.
+    pub(crate) fn insert(&mut self, identity: IdentityKey, known: ContactState) {
+        self.contacts.insert(identity, known);
+    }
+
+    pub(crate) fn remove(&mut self, identity: &IdentityKey) -> Option<ContactState> {
+        self.contacts.remove(identity)
+    }
+
+    /// Sets a contact's name.
+    pub(crate) fn set_name(&mut self, identity: &IdentityKey, name: &str) {
+        self.contacts.set_name(identity, name);
+    }
+
+    pub(crate) fn is_accepted(&self, identity: &IdentityKey) -> bool {
+        self.status(identity) == Some(ContactStatus::Accepted)
+    }
+
+    pub(crate) fn is_blocked(&self, identity: &IdentityKey) -> bool {
+        matches!(self.status(identity), Some(ContactStatus::Blocked | ContactStatus::Unwanted))
+    }
+
+    pub(crate) fn status(&self, identity: &IdentityKey) -> Option<ContactStatus> {
+        self.get(identity).map(|known| known.contact.standing)
+    }
+
+    /// Returns why the identity was retired, if it was.
+    pub(crate) fn retirement(&self, identity: &IdentityKey) -> Option<Retirement> {
+        self.get(identity)?.contact.recovery.ended
+    }
+
+    /// Returns the pending contact request from `identity`.
+    pub(crate) fn request_of(&self, identity: &IdentityKey) -> Option<&ContactRequest> {
+        self.requests.get(identity)
+    }
+
+    pub(crate) fn requests(&self) -> impl ExactSizeIterator<Item = &ContactRequest> {
+        self.requests.values()
+    }
+
+    /// Inserts a request, replacing any earlier one from the same identity.
+    pub(crate) fn put_request(&mut self, request: ContactRequest) {
+        self.requests.insert(request.identity, request);
+    }
+
+    pub(crate) fn remove_request(&mut self, identity: &IdentityKey) -> Option<ContactRequest> {
+        self.requests.remove(identity)
+    }
+
+    /// Returns our current card of this kind.
+    pub(crate) fn own_card(&self, kind: CardKind) -> Option<&Card> {
+        self.own_cards.as_ref().map(|cards| &cards[kind_index(kind)])
+    }
+
+    /// Returns the sequence of our card of this kind, or 0 if there is none.
+    pub(crate) fn own_seq(&self, kind: CardKind) -> u64 {
+        self.own_card(kind).map_or(0, Card::seq)
+    }
+
+    /// Replaces our cards and returns the previous ones.
+    pub(crate) const fn replace_own_cards(
+        &mut self,
+        cards: Option<[Card; 2]>,
+    ) -> Option<[Card; 2]> {
+        core::mem::replace(&mut self.own_cards, cards)
+    }
+}
+
+impl Mesh {
+    /// Returns our identity.
+    pub fn me(&self) -> IdentityKey {
+        self.keyring.identity.public()
+    }
+
+    /// Returns the current in-memory state of a contact.
+    pub fn contact(&self, identity: &IdentityKey) -> Option<&Contact> {
+        self.contact_book.get(identity).map(|known| &known.contact)
+    }
+
+    /// Returns all pending contact requests.
+    pub fn requests(&self) -> impl Iterator<Item = &ContactRequest> {
+        self.contact_book.requests()
+    }
+
+    /// Returns our contact card, available once [`crate::Input::Started`] has been handled.
+    pub fn own_contact_card(&self) -> Option<&Card> {
+        self.contact_book.own_card(CardKind::Contact)
+    }
+}

@@ -1,0 +1,134 @@
+//! In-memory state of one contact.
+
+use core::time::Duration;
+
+use tortalk_keys::card::Card;
+use tortalk_model::limits::{
+    CONTACT_BYTES_PER_DAY, IDENTITY_CHANGES_BURST, PLACE_TAKEN_AGAIN_AFTER,
+};
+use tortalk_model::{EnvelopeId, IdentityKey, MonoMillis, Now, UnixMillis};
+
+use crate::rate_limit::TokenBucket;
+use crate::store_write::Contact;
+
+const DAY: Duration = Duration::from_secs(24 * 3600);
+
+/// A stored contact, plus parsed and transient state.
+pub(crate) struct ContactState {
+    pub(crate) contact: Contact,
+    /// The normalised name, for comparison.
+    pub(super) normalised_name: String,
+    /// The parsed form of `contact.card`.
+    pub(crate) card: Option<Card>,
+    /// Their intro card, used until we have their contact card.
+    pub(crate) intro_card: Option<Card>,
+    /// Their clock minus ours, from their last hello.
+    pub(crate) clock_offset_ms: Option<i64>,
+    /// Number of missing messages last reported to the user.
+    pub(crate) gap_shown: u64,
+    /// Times at which their recent resend requests were answered.
+    pub(crate) resent_at: Vec<MonoMillis>,
+    /// The same for open-ended resend requests.
+    pub(crate) resent_open_at: Vec<MonoMillis>,
+    /// Envelopes in the last resend response whose messages already have receipts. They expire on
+    /// their own.
+    pub(crate) resent: Vec<EnvelopeId>,
+    /// True if they have reported a new store and sent no card since.
+    pub(crate) store_is_new: bool,
+    /// Storage quota for their messages.
+    pub(crate) storage_quota: TokenBucket,
+    /// True if the user was told that the quota is exhausted.
+    pub(crate) over_quota_reported: bool,
+    /// True if a second identity has also claimed to succeed this one.
+    pub(crate) claimed_again: bool,
+    /// Rate limit on identity changes in this run. A successor inherits it.
+    pub(crate) identity_changes: TokenBucket,
+}
+
+impl ContactState {
+    pub(crate) fn load(contact: Contact) -> (IdentityKey, Self) {
+        let identity = contact.identity;
+        (identity, Self::new(contact))
+    }
+
+    pub(crate) fn new(contact: Contact) -> Self {
+        // Treat a card that no longer parses as absent; a new one will arrive. Its signatures were
+        // verified before it was stored.
+        let reread = |bytes: &Option<Vec<u8>>| Card::parse_trusted(bytes.as_deref()?).ok();
+        let (card, intro_card) = (reread(&contact.card), reread(&contact.recovery.ask_by));
+        let mut known = Self {
+            normalised_name: tortalk_textnorm::name(&contact.name),
+            contact,
+            card: None,
+            intro_card,
+            clock_offset_ms: None,
+            gap_shown: 0,
+            resent_at: Vec::new(),
+            resent_open_at: Vec::new(),
+            resent: Vec::new(),
+            store_is_new: false,
+            storage_quota: TokenBucket::per(DAY, CONTACT_BYTES_PER_DAY),
+            over_quota_reported: false,
+            claimed_again: false,
+            identity_changes: TokenBucket::per(
+                PLACE_TAKEN_AGAIN_AFTER * IDENTITY_CHANGES_BURST,
+                IDENTITY_CHANGES_BURST.into(),
+            ),
+        };
+        // Contacts stored before recovery hashes were recorded still have one in their card.
+        if let Some(card) = &card {
+            known.pin_recovery_hash(card);
+        }
+        known.card = card;
+        known
+    }
+
+    /// Returns the card to seal to: the contact card if we have it, otherwise the intro card.
+    pub(crate) fn any_card(&self) -> Option<&Card> {
+        self.card.as_ref().or(self.intro_card.as_ref())
+    }
+
+    /// Returns true if `card` should replace the stored one, which may have no valid key left at
+    /// the owner's time `theirs`.
+    pub(crate) fn accepts_card(
+        &self,
+        card: &Card,
+        source: CardSource,
+        now: Now,
+        theirs: UnixMillis,
+    ) -> bool {
+        if self.contact.recovery.ended.is_some() {
+            return false;
+        }
+        let Some(held) = &self.card else { return true };
+        let is_put_aside = source == CardSource::ThirdParty
+            && card.is_ahead_of(now.wall)
+            && held.newest_sealing_key(theirs).is_some();
+        // req: IDN-46
+        if is_put_aside {
+            return false;
+        }
+        card.supersedes(held)
+    }
+
+    /// Pins the recovery key hash from `card` if none is known yet. Returns true if it did.
+    pub(crate) fn pin_recovery_hash(&mut self, card: &Card) -> bool {
+        let hash = &mut self.contact.recovery.hash;
+        // req: IDN-60
+        if hash.is_some() {
+            return false;
+        }
+        *hash = card.recovery();
+        hash.is_some()
+    }
+}
+
+/// The source of a contact's card.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum CardSource {
+    /// Sent by its owner on a link or in a message. It is authoritative regardless of the clock it
+    /// was made with.
+    Owner,
+    /// From a drop or a file. It may be of any age, and a third party chose when to present it.
+    ThirdParty,
+}

@@ -1,0 +1,49 @@
+//! Contact lifecycle (spec/contacts.md): adding, updating and removing contacts, and distributing
+//! our cards to them.
+
+mod card_broadcast;
+mod clone_detection;
+mod contacts;
+mod outgoing_requests;
+mod own_cards;
+mod removal;
+mod requests;
+mod succession;
+
+use tortalk_keys::card::CardKind;
+use tortalk_model::IdentityKey;
+
+use crate::contact_book::ContactBook;
+use crate::store_read::Read;
+use card_broadcast::CardBroadcast;
+use clone_detection::CloneDetector;
+use own_cards::CardSigning;
+
+/// State of the ongoing flows with our contacts.
+pub(crate) struct ContactFlow {
+    signing: CardSigning,
+    clones: CloneDetector,
+    broadcast: CardBroadcast,
+    /// True if the stored cards belong to an earlier identity of ours.
+    is_successor: bool,
+}
+
+impl ContactFlow {
+    /// Loads the state for the identity `me`. Discards stored cards of an earlier identity.
+    pub(crate) fn load<R: Read>(
+        store: &R,
+        people: &mut ContactBook,
+        me: IdentityKey,
+    ) -> Result<Self, R::Error> {
+        let is_heir = people.own_card(CardKind::Contact).is_some_and(|card| card.identity() != me);
+        if is_heir {
+            people.replace_own_cards(None);
+        }
+        Ok(Self {
+            signing: CardSigning::load(store.key_known_until()?.filter(|_| !is_heir)),
+            clones: CloneDetector::new(people),
+            broadcast: CardBroadcast::load(store.card_owed()?),
+            is_successor: is_heir,
+        })
+    }
+}

@@ -1,0 +1,237 @@
+//! Outgoing contact requests and acceptances (spec/contacts.md).
+
+use tortalk_keys::card::{Card, CardKind};
+use tortalk_keys::invite::Invite;
+use tortalk_model::limits::REQUEST_TEXT_BYTES_MAX;
+use tortalk_model::{IdentityKey, MessageId};
+use tortalk_seal::{Body, OpenedMessage, ReceiptKind};
+
+use crate::contact_book::{CardSource, ContactState};
+use crate::delivery::{DeliveryState, RetryCause, proof_of};
+use crate::mesh::Mesh;
+use crate::ready::CommandError;
+use crate::step::Step;
+use crate::store_read::Read;
+use crate::store_write::{Evidence, OutgoingMessage, Write};
+
+impl Mesh {
+    pub(super) const fn check_request_text(text: &str) -> Result<(), CommandError> {
+        if text.len() > REQUEST_TEXT_BYTES_MAX {
+            let (len, limit) = (text.len(), REQUEST_TEXT_BYTES_MAX);
+            return Err(CommandError::RequestTooLong { len, limit });
+        }
+        Ok(())
+    }
+
+    /// Sends a contact request to a newly added user, unless they have already accepted us.
+    ///
+    /// A request without text is deferred until their intro card provides a key, since they may be
+    /// about to show that they have accepted us.
+    pub(super) fn request_contact<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        identity: &IdentityKey,
+        text: String,
+    ) -> Result<(), R::Error> {
+        let Some(known) = self.contact_book.get(identity) else { return Ok(()) };
+        // req: REQ-01
+        if known.card.is_some() {
+            if !text.is_empty() {
+                // The length was already validated, so this succeeds.
+                let _queued = self.send_text(step, *identity, text);
+                self.contact_changed(step, identity);
+            }
+            return Ok(());
+        }
+        let (asks, has_intro) = (known.contact.asking.is_some(), known.intro_card.is_some());
+        let invite = known.contact.invite.as_deref().and_then(|bytes| Invite::parse(bytes).ok());
+        if let Some(invite) = invite {
+            self.adopt_relays(step, &invite);
+        }
+        if text.is_empty() && !has_intro {
+            return Ok(());
+        }
+        let open = self.open_request(step, identity)?;
+        // req: REQ-02
+        if text.is_empty() && (asks || open.is_some()) {
+            return Ok(());
+        }
+        if let Some(message) = open {
+            // The new request replaces the open one.
+            self.cancel_delivery(step, &message)?;
+        }
+        self.request_when_answerable(step, identity, text);
+        Ok(())
+    }
+
+    /// Sends a request once the answer can reach us. Our card in it cannot be changed later.
+    fn request_when_answerable<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        identity: &IdentityKey,
+        text: String,
+    ) {
+        let waits = self.waits_for_registration() && self.links.open_ids_for(identity).is_empty();
+        let Some(known) = self.contact_book.get_mut(identity) else { return };
+        // req: REQ-30
+        if waits {
+            known.contact.asking = Some(text);
+            self.contact_changed(step, identity);
+            return;
+        }
+        known.contact.asking = None;
+        self.make_request(step, identity, text);
+    }
+
+    /// Sends the requests that were waiting for one of our relays.
+    pub(crate) fn send_deferred_requests<R: Read>(&mut self, step: &mut Step<'_, R>) {
+        let waiting = |known: &&ContactState| {
+            let has_intro = known.intro_card.is_some();
+            let asking = known.contact.asking.as_ref();
+            known.card.is_none() && asking.is_some_and(|text| has_intro || !text.is_empty())
+        };
+        let waiting = self.contact_book.all().filter(waiting);
+        for identity in waiting.map(|known| known.contact.identity).collect::<Vec<_>>() {
+            self.send_deferred_request(step, &identity);
+        }
+    }
+
+    /// Sends the deferred request to one contact, for whom we have an intro card or a text.
+    fn send_deferred_request<R: Read>(&mut self, step: &mut Step<'_, R>, identity: &IdentityKey) {
+        let Some(known) = self.contact_book.get_mut(identity) else { return };
+        let text = known.contact.asking.take();
+        if self.contact_book.is_accepted(identity)
+            && (text.is_some() || self.request_to(identity).is_none())
+        {
+            self.request_when_answerable(step, identity, text.unwrap_or_default());
+        }
+    }
+
+    fn make_request<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        identity: &IdentityKey,
+        text: String,
+    ) {
+        let Some(card) = self.contact_book.own_card(CardKind::Contact) else { return };
+        let body = Body::ContactRequest { card: card.as_bytes().to_vec(), text };
+        let Some((message_id, _)) = self.compose(step, identity, body) else { return };
+        if let Some(known) = self.contact_book.get_mut(identity) {
+            known.contact.requested = Some(message_id);
+        }
+        self.contact_changed(step, identity);
+    }
+
+    /// Returns our request to a contact if it is still unanswered.
+    fn open_request<R: Read>(
+        &self,
+        step: &Step<'_, R>,
+        identity: &IdentityKey,
+    ) -> Result<Option<OutgoingMessage>, R::Error> {
+        let Some(message_id) = self.request_to(identity) else { return Ok(None) };
+        let message = step.outgoing(&message_id)?;
+        Ok(message.filter(|message| !DeliveryState::of(message).is_final()))
+    }
+
+    fn request_to(&self, identity: &IdentityKey) -> Option<MessageId> {
+        self.contact_book.get(identity).and_then(|known| known.contact.requested)
+    }
+
+    /// Handles a user's intro card, which provides the key for sealing a request.
+    pub(crate) fn handle_intro_card<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        identity: &IdentityKey,
+        card: Card,
+        source: CardSource,
+    ) {
+        if !self.contact_book.is_accepted(identity) {
+            return;
+        }
+        let Some(known) = self.contact_book.get_mut(identity) else { return };
+        if known.card.is_some() || card.contact().is_some() || card.identity() != *identity {
+            return;
+        }
+        let has_learned = known.pin_recovery_hash(&card);
+        // A contact card here dates from when they knew us by an earlier identity.
+        let newer = known.intro_card.as_ref().is_none_or(|held| {
+            (card.supersedes(held) || held.contact().is_some())
+                && (source == CardSource::Owner || !card.is_ahead_of(step.now.wall))
+        });
+        if newer {
+            known.intro_card = Some(card);
+            if self.contact_book.learn_name(step, identity) || has_learned {
+                self.contact_changed(step, identity);
+            }
+            self.links.rescan_backlog_for(identity);
+            self.messages.queue_review(identity, RetryCause::Change);
+        }
+        // A linked peer can answer over the link.
+        // req: REQ-01
+        self.send_deferred_request(step, identity);
+    }
+
+    /// Sends the text of a deferred request as an ordinary message, now that the contact card has
+    /// arrived.
+    pub(super) fn send_deferred_text<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        identity: &IdentityKey,
+    ) {
+        let waiting = self.contact_book.get_mut(identity).and_then(|k| k.contact.asking.take());
+        if let Some(text) = waiting {
+            // No request is needed any more, but the text must still be delivered.
+            if !text.is_empty() {
+                let _queued = self.send_text(step, *identity, text);
+            }
+            self.contact_changed(step, identity);
+        }
+    }
+
+    /// Sends the acceptance of `request`.
+    pub(crate) fn send_accept<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        identity: &IdentityKey,
+        request: MessageId,
+    ) {
+        let Some(card) = self.own_contact_card().map(|card| card.as_bytes().to_vec()) else {
+            return;
+        };
+        self.compose(step, identity, Body::ContactAccept { request, card });
+    }
+
+    /// Handles a contact's acceptance, which answers only the request it names.
+    pub(crate) fn handle_contact_accept<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        opened: &OpenedMessage,
+        answered: &MessageId,
+    ) -> Result<(), R::Error> {
+        let sender = opened.sender();
+        // A request that they have not seen stays in flight and gets an ordinary receipt.
+        // req: REQ-33
+        if self.request_to(&sender) != Some(*answered) {
+            return Ok(());
+        }
+        let message_id = *answered;
+        let Some(mut message) = step.outgoing(&message_id)? else { return Ok(()) };
+        if let Some(known) = self.contact_book.get_mut(&sender) {
+            known.contact.requested = None;
+        }
+        self.contact_changed(step, &sender);
+        let received = |evidence: &Evidence| matches!(evidence, Evidence::Receipt { .. });
+        if message.evidence.iter().any(received) {
+            return Ok(());
+        }
+        // req: REQ-33
+        let (kind, at) = (ReceiptKind::Delivered, step.now.wall);
+        let evidence = Evidence::Receipt { kind, at, proof: proof_of(opened) };
+        message.evidence.push(evidence.clone());
+        step.write(Write::AddEvidence { message_id, evidence });
+        self.relays.queue_relay_purges(step, &message_id)?;
+        self.stop_trying(step, &message)?;
+        step.state_changed(message_id, sender, DeliveryState::of(&message));
+        Ok(())
+    }
+}

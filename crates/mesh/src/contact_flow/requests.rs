@@ -1,0 +1,149 @@
+//! The user's decisions on incoming contact requests (spec/contacts.md).
+
+use tortalk_keys::card::Card;
+use tortalk_keys::name;
+use tortalk_model::limits::REQUEST_KEPT;
+use tortalk_model::{ChainId, IdentityKey};
+use tortalk_seal::Body;
+
+use crate::mesh::{CommandResult, Mesh};
+use crate::ready::{CommandError, Outcome};
+use crate::records::ContactRequest;
+use crate::step::Step;
+use crate::store_read::Read;
+use crate::store_write::{IncomingMessage, Write};
+
+impl Mesh {
+    /// Adds a user: accepts their pending request if there is one, and otherwise sends ours.
+    pub(crate) fn add_or_accept<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        identity: IdentityKey,
+        name: String,
+        invite: Option<Vec<u8>>,
+        text: String,
+    ) -> Result<CommandResult, R::Error> {
+        if let Err(error) = Self::check_request_text(&text) {
+            return Ok(Err(error));
+        }
+        let added = match self.contact_book.request_of(&identity).cloned() {
+            Some(request) => self.accept(step, request, name, invite)?,
+            None => self.add_contact(step, identity, name, invite, None)?,
+        };
+        if added.is_ok() {
+            self.request_contact(step, &identity, text)?;
+        }
+        Ok(added)
+    }
+
+    pub(crate) fn accept_request<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        identity: IdentityKey,
+        name: String,
+    ) -> Result<CommandResult, R::Error> {
+        match self.contact_book.request_of(&identity).cloned() {
+            Some(request) => self.accept(step, request, name, None),
+            None => Ok(Err(CommandError::NoSuchRequest)),
+        }
+    }
+
+    /// Adds a requester as a contact and sends the acceptance.
+    fn accept<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        request: ContactRequest,
+        name: String,
+        invite: Option<Vec<u8>>,
+    ) -> Result<CommandResult, R::Error> {
+        let identity = request.identity;
+        if let Err(error) = name::check(&name) {
+            return Ok(Err(error.into()));
+        }
+        // They may have presented a newer card on a link since.
+        let shown = self.links.contact_card_shown_by(&identity);
+        let asked = Card::parse(&request.card).ok();
+        let card = match (shown, asked) {
+            (Some(shown), Some(asked)) if asked.supersedes(&shown) => Some(asked),
+            (shown, asked) => shown.or(asked),
+        };
+        let added = self.add_contact(step, identity, name, invite, card)?;
+        if added.is_err() {
+            return Ok(added);
+        }
+        self.answer_request(step, &identity);
+        Ok(added)
+    }
+
+    /// Accepts the pending request, if any, of a user who has just become a contact.
+    pub(super) fn answer_request<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        identity: &IdentityKey,
+    ) {
+        let Some(request) = self.contact_book.remove_request(identity) else { return };
+        self.relays.on_request_slot_freed();
+        step.write(Write::DropRequest(*identity));
+        let message_id = request.message_id;
+        step.write(Write::PutIncoming(Box::new(as_message(request))));
+        // req: REQ-20
+        self.send_accept(step, identity, message_id);
+    }
+
+    pub(crate) fn decline_request<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        identity: IdentityKey,
+    ) -> CommandResult {
+        if self.discard_request(step, &identity) {
+            Ok(Outcome::Done)
+        } else {
+            Err(CommandError::NoSuchRequest)
+        }
+    }
+
+    /// Deletes a request, keeping only its id. Returns true if there was one.
+    pub(super) fn discard_request<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        identity: &IdentityKey,
+    ) -> bool {
+        let Some(request) = self.contact_book.remove_request(identity) else { return false };
+        self.relays.on_request_slot_freed();
+        let until = step.now.wall.saturating_add(REQUEST_KEPT);
+        // req: REQ-22
+        step.write(Write::Declined { message_id: request.message_id, until });
+        step.write(Write::DropRequest(*identity));
+        true
+    }
+
+    /// Deletes requests that have been pending for as long as their senders would retry.
+    pub(crate) fn drop_old_requests<R: Read>(&mut self, step: &mut Step<'_, R>) {
+        let now = step.now.wall;
+        if !self.clock.is_steady(step.now) {
+            return;
+        }
+        let open = self.contact_book.requests();
+        let old = open.filter(|request| request.received_at.saturating_add(REQUEST_KEPT) < now);
+        // req: REQ-23
+        for identity in old.map(|request| request.identity).collect::<Vec<_>>() {
+            self.discard_request(step, &identity);
+        }
+    }
+}
+
+/// Converts a request into the conversation's first message.
+fn as_message(request: ContactRequest) -> IncomingMessage {
+    IncomingMessage {
+        message_id: request.message_id,
+        contact: request.identity,
+        signed_hash: request.signed_hash,
+        sent_at: request.sent_at,
+        received_at: request.received_at,
+        chain_id: ChainId::from_bytes([0; 8]),
+        counter: 0,
+        body: Body::ContactRequest { card: request.card, text: request.text },
+        receipt_at: None,
+        read: true,
+    }
+}

@@ -1,0 +1,282 @@
+//! Succession and revocation of lost or stolen identities (spec/contacts.md, section 7). A contact
+//! with a new identity remains the same contact, and the contacts of our earlier identity are asked
+//! to accept the new one.
+
+use tortalk_keys::card::Card;
+use tortalk_keys::recovery::Successor;
+use tortalk_model::{ChainId, IdentityKey, RecoveryHash, entropy};
+use tortalk_seal::BodyType;
+use tortalk_wire::ByeReason;
+
+use crate::contact_book::names::placeholder_name;
+use crate::contact_book::{CardSource, ContactState};
+use crate::delivery::DeliveryState;
+use crate::mesh::Mesh;
+use crate::ready::Event;
+use crate::records::{Recovery, Retirement};
+use crate::step::Step;
+use crate::store_read::Read;
+use crate::store_write::{Contact, ContactStatus, Write};
+
+impl Mesh {
+    /// Applies the succession and revocation statements in a card. Called before the card's normal
+    /// processing.
+    pub(crate) fn apply_card_statements<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        card: &Card,
+    ) -> Result<(), R::Error> {
+        self.apply_succession(step, card)?;
+        self.apply_retirement(step, card)
+    }
+
+    /// Checks whether the card's owner is the successor of an existing contact.
+    fn apply_succession<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        card: &Card,
+    ) -> Result<(), R::Error> {
+        let heir = card.identity();
+        if heir == self.me() || self.contact_book.is_blocked(&heir) {
+            return Ok(());
+        }
+        // Newest first, to continue from the last succession that we followed.
+        let statements = card.predecessors();
+        for (index, statement) in statements.iter().enumerate().rev() {
+            let from = statement.identity;
+            let Some(known) = self.contact_book.get_mut(&from) else { continue };
+            let ended = known.contact.recovery.ended;
+            let followed = |heir: Successor| ended == Some(Retirement::Moved(heir.identity));
+            // A contact who missed a change was followed straight to a later successor.
+            if statements[index..].iter().filter_map(|later| later.heir).any(followed) {
+                continue;
+            }
+            let Some(hash) = known.contact.recovery.hash else { continue };
+            let Some(recovery) = card.verify_succession(&from, &hash) else { continue };
+            let Some(ended) = ended else {
+                if !known.identity_changes.take(step.now.mono) {
+                    return Ok(());
+                }
+                return self.replace_with_successor(step, from, (heir, recovery), Some(card));
+            };
+            // Someone else also has the recovery code. The first claimant wins.
+            let identity = if let Retirement::Moved(heir) = ended { heir } else { from };
+            // req: REQ-43
+            if !core::mem::replace(&mut known.claimed_again, true) {
+                step.ready.events.push(Event::PlaceClaimed { identity, by: heir });
+            }
+            return Ok(());
+        }
+        Ok(())
+    }
+
+    /// Applies the statements in pending requests that were stored by a version without succession
+    /// support.
+    pub(crate) fn apply_request_statements<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+    ) -> Result<(), R::Error> {
+        let cards = self.requests().filter_map(|request| Card::parse_trusted(&request.card).ok());
+        for card in cards.filter(|card| !card.predecessors().is_empty()).collect::<Vec<_>>() {
+            self.apply_card_statements(step, &card)?;
+        }
+        Ok(())
+    }
+
+    /// Applies a card's statement that retires its own identity.
+    fn apply_retirement<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        card: &Card,
+    ) -> Result<(), R::Error> {
+        let identity = card.identity();
+        let known = self.contact_book.get_mut(&identity);
+        let Some(known) = known.filter(|known| known.contact.recovery.ended.is_none()) else {
+            return Ok(());
+        };
+        let Some(hash) = known.contact.recovery.hash else { return Ok(()) };
+        let Some(end) = card.retirement_statement().filter(|end| end.is_signed_by(&hash)) else {
+            return Ok(());
+        };
+        if !known.identity_changes.take(step.now.mono) {
+            return Ok(());
+        }
+        match end.heir.filter(|heir| !self.contact_book.is_blocked(&heir.identity)) {
+            Some(heir) if heir.identity == self.me() => Ok(()),
+            Some(heir) => {
+                self.replace_with_successor(step, identity, (heir.identity, heir.recovery), None)
+            }
+            None => {
+                self.retire_contact(step, identity, Retirement::Revoked)?;
+                Ok(())
+            }
+        }
+    }
+
+    /// Replaces the contact `from` with its successor.
+    // req: REQ-40
+    fn replace_with_successor<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        from: IdentityKey,
+        (heir, recovery): (IdentityKey, RecoveryHash),
+        card: Option<&Card>,
+    ) -> Result<(), R::Error> {
+        let talks = self.contact_book.get(&heir).is_some_and(|known| known.card.is_some());
+        if talks {
+            // Both identities already have a conversation, so keep both.
+            for text in self.retire_contact(step, from, Retirement::Moved(heir))? {
+                let _queued = self.send_text(step, heir, text);
+            }
+            return Ok(());
+        }
+        let mut unsaid = self.cancel_undelivered(step, &from)?;
+        // The user may already have added the new identity and sent it a request.
+        unsaid.extend(self.cancel_undelivered(step, &heir)?);
+        let Some(old) = self.contact_book.remove(&from) else { return Ok(()) };
+        let added = self.contact_book.remove(&heir);
+        let Contact { name, standing, added_at, .. } = old.contact;
+        // The swap would leave the successor's pending request stored under the dead identity.
+        if self.contact_book.request_of(&heir).is_some() {
+            step.write(Write::DropRequest(heir));
+        }
+        step.write(Write::TakePlace { heir, of: from });
+        step.write(Write::ForgetHandedOver { peer: heir });
+
+        let mut contact = self.new_contact(step, heir, name.clone(), standing);
+        contact.added_at = added_at;
+        (contact.recovery.hash, contact.recovery.before) = (Some(recovery), Some(from));
+        let (invite, intro_card) =
+            added.map_or((None, None), |added| (added.contact.invite, added.intro_card));
+        contact.invite = invite;
+        step.write(Write::PutContact(Box::new(contact.clone())));
+        let mut known = ContactState::new(contact);
+        (known.intro_card, known.identity_changes) = (intro_card, old.identity_changes);
+        self.contact_book.insert(heir, known);
+
+        if standing == ContactStatus::Accepted {
+            self.introduce_ourselves(step, &heir);
+            if let Some(card) = card.filter(|card| card.contact().is_some()) {
+                self.handle_contact_card(step, &heir, card.clone(), CardSource::ThirdParty);
+            }
+            self.answer_request(step, &heir);
+            // Messages signed for the old identity are invalid for the new one.
+            // req: REQ-42
+            for text in unsaid {
+                let _queued = self.send_text(step, heir, text);
+            }
+        } else {
+            self.discard_request(step, &heir);
+        }
+        // The resent texts have advanced the counter.
+        self.contact_changed(step, &heir);
+        step.ready.events.push(Event::ContactMoved { identity: heir, name, before: from });
+        self.tombstone(step, from, (old.contact.recovery.hash, Retirement::Moved(heir)));
+        Ok(())
+    }
+
+    /// Retires a contact's identity without a successor in the same conversation. Returns the
+    /// undelivered texts.
+    // req: REQ-44
+    fn retire_contact<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        identity: IdentityKey,
+        ended: Retirement,
+    ) -> Result<Vec<String>, R::Error> {
+        let unsaid = self.cancel_undelivered(step, &identity)?;
+        self.messages.forget_receipts(&identity);
+        let Some(known) = self.contact_book.get_mut(&identity) else { return Ok(unsaid) };
+        known.contact.recovery.ended = Some(ended);
+        known.contact.verified = false;
+        if known.contact.standing == ContactStatus::Accepted {
+            known.contact.standing = ContactStatus::Blocked;
+        }
+        let name = known.contact.name.clone();
+        self.contact_changed(step, &identity);
+        self.close_links_with(step, &identity);
+        step.ready.events.push(Event::ContactRevoked { identity, name });
+        Ok(unsaid)
+    }
+
+    /// Stores a tombstone for a retired identity. Anyone who uses it is rejected and cannot even
+    /// send requests.
+    // req: REQ-41
+    pub(super) fn tombstone<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        identity: IdentityKey,
+        (hash, ended): (Option<RecoveryHash>, Retirement),
+    ) {
+        self.messages.forget_receipts(&identity);
+        let mut contact =
+            self.new_contact(step, identity, placeholder_name(&identity), ContactStatus::Unwanted);
+        contact.recovery = Recovery { hash, ended: Some(ended), ..Recovery::default() };
+        self.contact_book.insert(identity, ContactState::new(contact));
+        self.contact_changed(step, &identity);
+        self.close_links_with(step, &identity);
+    }
+
+    fn close_links_with<R: Read>(&mut self, step: &mut Step<'_, R>, identity: &IdentityKey) {
+        for id in self.links.open_ids_for(identity) {
+            self.links.close(step, id, ByeReason::Policy);
+        }
+    }
+
+    /// Cancels the undelivered messages to `identity` and returns their texts in order.
+    fn cancel_undelivered<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        identity: &IdentityKey,
+    ) -> Result<Vec<String>, R::Error> {
+        let mut said = Vec::new();
+        for message_id in step.store.unfinished(Some(identity))? {
+            let Some(message) = step.outgoing(&message_id)? else { continue };
+            if DeliveryState::of(&message).is_final() {
+                continue;
+            }
+            self.cancel_delivery(step, &message)?;
+            if matches!(message.body_type, BodyType::TEXT | BodyType::CONTACT_REQUEST) {
+                said.push(message.text);
+            }
+        }
+        let known = self.contact_book.get_mut(identity);
+        said.extend(known.and_then(|known| known.contact.asking.take()));
+        said.retain(|text| !text.is_empty());
+        Ok(said)
+    }
+
+    /// Starts up as the successor of the identity that signed the stored cards. We are now a
+    /// stranger to every contact and send each a request. The transition completes with this
+    /// identity's first card, so it restarts after a crash.
+    // req: REQ-45
+    pub(crate) fn start_as_successor<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+    ) -> Result<(), R::Error> {
+        if !core::mem::take(&mut self.contact_flow.is_successor) {
+            return Ok(());
+        }
+        let greeting = self.keyring.recovery.greeting.clone();
+        for identity in self.contact_book.ids().collect::<Vec<_>>() {
+            let unsaid = self.cancel_undelivered(step, &identity)?;
+            let chain_id = ChainId::from_bytes(entropy::array(&mut *self.entropy));
+            let Some(known) = self.contact_book.get_mut(&identity) else { continue };
+            let contact = &mut known.contact;
+            (contact.chain_id, contact.next_counter) = (chain_id, 1);
+            (contact.requested, contact.their_chain, contact.verified) = (None, None, false);
+            if contact.standing == ContactStatus::Accepted {
+                contact.asking = Some(greeting.clone());
+                if let Some(card) = contact.card.take() {
+                    contact.recovery.ask_by = Some(card);
+                    known.intro_card = known.card.take();
+                }
+            }
+            for text in unsaid {
+                let _queued = self.send_text(step, identity, text);
+            }
+            self.contact_changed(step, &identity);
+        }
+        Ok(())
+    }
+}

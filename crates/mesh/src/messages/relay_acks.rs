@@ -1,0 +1,80 @@
+//! Handling of relays' responses to deposits and their effect on messages.
+
+use tortalk_keys::Signature;
+use tortalk_model::{EnvelopeId, RelayKey, UnixMillis};
+use tortalk_seal::SignedMessage;
+
+use crate::delivery::{DeliveryState, is_acknowledged};
+use crate::mesh::Mesh;
+use crate::records::StorageProof;
+use crate::relay_io::StorageReceipt;
+use crate::relays::{InFlightDeposit, RelayRefusal};
+use crate::step::Step;
+use crate::store_read::Read;
+use crate::store_write::{Evidence, HeldEnvelope, Purpose};
+
+impl Mesh {
+    /// Handles a storage receipt.
+    pub(crate) fn on_stored_at_relay<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        relay: RelayKey,
+        word: &StorageReceipt,
+    ) -> Result<(), R::Error> {
+        for (message_id, envelope_id) in self.relays.handle_storage_receipt(step, relay, word) {
+            let Some(mut message) = step.outgoing(&message_id)? else { continue };
+            let known = message.evidence.iter().any(|evidence| evidence.is_at_relay(&relay));
+            if DeliveryState::of(&message).is_final() || known {
+                continue;
+            }
+            if !is_acknowledged(&message) {
+                self.messages.schedule_retry_after_ack(step, &message);
+            }
+            // req: DLV-15, DLV-16
+            let evidence = Evidence::AtRelay {
+                relay,
+                at: step.now.wall,
+                store_until: word.store_until,
+                proof: StorageProof { envelope_id, receipt: word.clone() }.to_bytes().into(),
+            };
+            step.add_evidence(&mut message, evidence);
+        }
+        Ok(())
+    }
+
+    /// Handles a relay's refusal of an envelope.
+    pub(crate) fn on_refused_by_relay<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        relay: RelayKey,
+        id: EnvelopeId,
+        refusal: RelayRefusal,
+    ) -> Result<(), R::Error> {
+        if let Some(left) = self.relays.handle_refusal(step, relay, id, refusal) {
+            let sealed = self.reseal_for_relay_clock(step, &left, refusal.now)?;
+            self.relays.deposit_resealed(step, relay, left, sealed);
+        }
+        Ok(())
+    }
+
+    /// Reseals a message for one relay, with an expiry based on that relay's clock. The held
+    /// envelope is unchanged, so a relay's clock affects only what is deposited there.
+    // req: RLC-17
+    fn reseal_for_relay_clock<R: Read>(
+        &mut self,
+        step: &Step<'_, R>,
+        left: &InFlightDeposit,
+        relay_now: UnixMillis,
+    ) -> Result<Option<HeldEnvelope>, R::Error> {
+        let Purpose::Message(message_id) = left.purpose else { return Ok(None) };
+        let message = step.outgoing(&message_id)?;
+        let open = message.filter(|message| !DeliveryState::of(message).is_final());
+        let (Some(message), false) = (open, left.resealed) else { return Ok(None) };
+        let signature = Signature::from_bytes(message.signature);
+        let Ok(signed) = SignedMessage::from_stored(message.signed, signature) else {
+            return Ok(None);
+        };
+        let clock = Some(relay_now);
+        Ok(self.seal_with_clock(step, &left.contact, &signed, left.purpose, clock))
+    }
+}

@@ -1,0 +1,283 @@
+//! Scheduling of the next action for an outgoing message.
+//!
+//! [`next_action`] makes every decision, based only on [`MessageFacts`]. It is re-run for each
+//! message pending for a contact whenever one of those facts changes ([`Messages::queue_review`]).
+//! Timers ([`RetryCause::Time`]) cover only what no event signals. Routing is left to `handover`
+//! for links, `carrying` for copies and `relays` for deposits.
+
+use std::collections::{BTreeMap, VecDeque};
+
+use tortalk_model::limits::RESEAL_FOR;
+use tortalk_model::{IdentityKey, MessageId, Now};
+use tortalk_seal::BodyType;
+
+use super::Messages;
+use crate::delivery::{DeliveryState, RetryCause};
+use crate::mesh::Mesh;
+use crate::step::Step;
+use crate::store_read::Read;
+use crate::store_write::{HeldEnvelope, OutgoingMessage};
+
+/// Maximum messages re-evaluated per step.
+const PER_STEP: usize = 256;
+/// A shift of this size in other nodes' clocks may have made a key valid.
+const CLOCKS_MOVED_MS: u64 = 60_000;
+
+/// The inputs to a scheduling decision for one message.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) struct MessageFacts {
+    pub(crate) efforts: DeliveryEffort,
+    /// True if a key is known that is currently valid by the recipient's clock.
+    pub(crate) has_key: bool,
+    /// The message's current envelope, if any.
+    pub(crate) sealed: Option<EnvelopeFacts>,
+    pub(crate) cause: RetryCause,
+}
+
+/// The extent to which delivery of a message is still attempted.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum DeliveryEffort {
+    /// All routes are tried.
+    Full,
+    /// The recipient is blocked. Nothing is sent or deleted.
+    Paused,
+    /// Delivery has failed for 90 days.
+    Expired,
+    /// A receipt arrived, or the user cancelled.
+    Ended,
+}
+
+/// Facts about a message's current envelope.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) struct EnvelopeFacts {
+    /// True if it uses the recipient's newest known key and mailbox.
+    pub(crate) newest: bool,
+    /// True if an earlier attempt brought no receipt, or if it is a request to a user who has since
+    /// accepted.
+    pub(crate) tried: bool,
+    /// True if it expires in less than a day.
+    pub(crate) expires_soon: bool,
+}
+
+/// The next action for a message.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum NextAction {
+    /// Do nothing until something changes.
+    Wait,
+    /// Seal it into a new envelope, which starts over on all routes.
+    Seal,
+    /// Resend the existing envelope on all routes.
+    Resend,
+    /// Mark it as not confirmed and delete its envelope.
+    GiveUp,
+    /// Delete its envelope.
+    End,
+}
+
+/// Decides the next action for a message (gossip.md, section 5).
+pub(crate) fn next_action(facts: MessageFacts) -> NextAction {
+    match facts.efforts {
+        DeliveryEffort::Full => {}
+        DeliveryEffort::Paused => return NextAction::Wait,
+        DeliveryEffort::Expired => return NextAction::GiveUp,
+        DeliveryEffort::Ended => return NextAction::End,
+    }
+    let in_new_envelope = if facts.has_key { NextAction::Seal } else { NextAction::Wait };
+    let Some(sealed) = facts.sealed else { return in_new_envelope };
+    let older = !sealed.newest;
+    // req: GSP-30
+    if older && facts.cause == RetryCause::Refused {
+        return in_new_envelope;
+    }
+    // req: GSP-39
+    if older && facts.cause == RetryCause::Unproved {
+        return in_new_envelope;
+    }
+    // req: DLV-20, REQ-06
+    if older && (sealed.tried || facts.cause == RetryCause::NewStore) {
+        return in_new_envelope;
+    }
+    // A retry may have been missed while this node was offline or had no key.
+    // req: GSP-32
+    if sealed.expires_soon {
+        return in_new_envelope;
+    }
+    if facts.cause != RetryCause::Time {
+        return NextAction::Wait;
+    }
+    if older { in_new_envelope } else { NextAction::Resend }
+}
+
+/// Queue of messages to re-evaluate after a change.
+#[derive(Default)]
+pub(crate) struct ReviewQueue {
+    /// Contacts whose messages are to be re-evaluated.
+    contacts: BTreeMap<IdentityKey, RetryCause>,
+    /// True if all messages are to be re-evaluated.
+    everybody: bool,
+    /// Messages in the order they were written.
+    queue: VecDeque<MessageId>,
+    causes: BTreeMap<MessageId, RetryCause>,
+    /// Offset of other nodes' clocks at the last full re-evaluation.
+    offset_ms: i64,
+}
+
+impl ReviewQueue {
+    /// Returns true if nothing is left to re-evaluate.
+    pub(super) fn is_empty(&self) -> bool {
+        self.contacts.is_empty() && !self.everybody && self.queue.is_empty()
+    }
+
+    fn add(&mut self, messages: Vec<MessageId>, cause: RetryCause) {
+        for id in messages {
+            let known = self.causes.entry(id).or_insert_with(|| {
+                self.queue.push_back(id);
+                cause
+            });
+            *known = cause.max(*known);
+        }
+    }
+
+    fn pop(&mut self) -> Option<(MessageId, RetryCause)> {
+        let id = self.queue.pop_front()?;
+        Some((id, self.causes.remove(&id)?))
+    }
+}
+
+impl Messages {
+    /// Schedules a contact's pending messages for re-evaluation before the next commit.
+    pub(crate) fn queue_review(&mut self, contact: &IdentityKey, cause: RetryCause) {
+        let known = self.review_queue.contacts.entry(*contact).or_insert(cause);
+        *known = cause.max(*known);
+        self.receipts.mark_changed(contact);
+    }
+}
+
+impl Mesh {
+    /// Like [`Messages::queue_review`], but for all contacts. Called after a clock jump and at
+    /// startup.
+    pub(crate) fn queue_review_of_all(&mut self) {
+        self.messages.review_queue.everybody = true;
+        self.messages.receipts.mark_all_changed();
+        self.recheck_all_cards();
+    }
+
+    /// Advances every message that is due or affected by a change.
+    pub(crate) fn advance_messages<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+    ) -> Result<(), R::Error> {
+        self.run_due_retries(step)?;
+        let ReviewQueue { contacts, everybody, .. } = &mut self.messages.review_queue;
+        let (contacts, everybody) = (core::mem::take(contacts), core::mem::take(everybody));
+        for (contact, cause) in contacts {
+            let unfinished = step.store.unfinished(Some(&contact))?;
+            self.messages.review_queue.add(unfinished, cause);
+        }
+        if everybody {
+            self.messages.review_queue.add(step.store.unfinished(None)?, RetryCause::Change);
+        }
+        for _ in 0..PER_STEP {
+            let Some((id, cause)) = self.messages.review_queue.pop() else { break };
+            self.review_message(step, &id, cause)?;
+        }
+        Ok(())
+    }
+
+    /// Like [`Mesh::advance_message`], but looks the message up by id.
+    pub(super) fn review_message<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        message_id: &MessageId,
+        cause: RetryCause,
+    ) -> Result<(), R::Error> {
+        match step.outgoing(message_id)? {
+            Some(message) => self.advance_message(step, message, cause),
+            None => Ok(()),
+        }
+    }
+
+    /// Decides and performs the next action for one message.
+    pub(super) fn advance_message<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        message: OutgoingMessage,
+        cause: RetryCause,
+    ) -> Result<(), R::Error> {
+        let held = self.messages.held_for(step, &message)?;
+        let next = next_action(self.facts(step.now, &message, held.as_ref(), cause));
+        match next {
+            NextAction::End => return self.stop_trying(step, &message),
+            NextAction::GiveUp => return self.mark_not_confirmed(step, &message),
+            NextAction::Wait | NextAction::Seal | NextAction::Resend => {}
+        }
+        if cause == RetryCause::Time {
+            return self.run_retry(step, message, held, next);
+        }
+        if next == NextAction::Seal {
+            self.reseal(step, message);
+        }
+        Ok(())
+    }
+
+    fn facts(
+        &self,
+        now: Now,
+        message: &OutgoingMessage,
+        held: Option<&HeldEnvelope>,
+        cause: RetryCause,
+    ) -> MessageFacts {
+        let known = self.contact_book.get(&message.contact);
+        let is_request = message.body_type == BodyType::CONTACT_REQUEST;
+        let answers = known.is_some_and(|known| {
+            known.card.is_some() && known.contact.requested == Some(message.message_id)
+        });
+        let tried = answers || message.attempts > 0;
+        let sealed = held.map(|held| EnvelopeFacts {
+            newest: !self.is_outdated(now, held),
+            tried,
+            expires_soon: now.wall >= self.replace_at(now, held),
+        });
+        let has_key = self.can_seal(&message.contact, now)
+            || (is_request && self.can_seal_request(&message.contact, now));
+        MessageFacts { efforts: self.efforts(now, message), has_key, sealed, cause }
+    }
+
+    fn efforts(&self, now: Now, message: &OutgoingMessage) -> DeliveryEffort {
+        if DeliveryState::of(message).is_final() {
+            return DeliveryEffort::Ended;
+        }
+        // A briefly wrong clock must not make us give up.
+        // req: GSP-37
+        if is_past_delivery_deadline(now, message) && self.clock.is_steady(now) {
+            return DeliveryEffort::Expired;
+        }
+        if !self.contact_book.is_accepted(&message.contact) {
+            return DeliveryEffort::Paused;
+        }
+        DeliveryEffort::Full
+    }
+
+    /// Re-evaluates all messages if the median clock of connected nodes has shifted. That clock is
+    /// used for contacts whose own is unknown, so keys may have become valid.
+    pub(crate) fn check_peer_clocks(&mut self, now: Now) {
+        let offset_ms = self.median_offset_ms(now);
+        if offset_ms.abs_diff(self.messages.review_queue.offset_ms) >= CLOCKS_MOVED_MS {
+            self.messages.review_queue.offset_ms = offset_ms;
+            self.queue_review_of_all();
+        }
+    }
+}
+
+/// Returns true if the message is more than 90 days old by our clock. Card updates never expire: a
+/// contact who returns later has no other way to reach us, and a newer card replaces them anyway.
+pub(crate) fn is_past_delivery_deadline(now: Now, message: &OutgoingMessage) -> bool {
+    // req: REQ-36
+    if message.body_type == BodyType::CARD {
+        return false;
+    }
+    now.wall > message.written_at.saturating_add(RESEAL_FOR)
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,348 @@
+//! Fetching contacts' cards from the drops at their relays.
+//!
+//! There may be thousands of contacts, so each is checked on its own schedule, not on every relay
+//! response.
+
+use core::time::Duration;
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
+
+use tortalk_keys::card::{Card, CardKind};
+use tortalk_keys::invite::Invite;
+use tortalk_keys::relay::RelayAddress;
+use tortalk_keys::{Signature, relay_proof};
+use tortalk_model::limits::relay::CARD_READ_BEFORE;
+use tortalk_model::{IdentityKey, MailboxKey, MonoMillis, Now, RelayKey, entropy};
+use tortalk_seal::card_drop;
+
+use super::{RelayState, Relays};
+use crate::mesh::Mesh;
+use crate::relay_io::{CardDrop, RelayAction};
+use crate::step::Step;
+use crate::store_read::Read;
+
+/// Minimum refetch interval. With jitter, drops are refetched after an hour ± 15 minutes.
+const REFETCH_INTERVAL_MIN: Duration = Duration::from_secs(45 * 60);
+const REFETCH_JITTER_S: u64 = 30 * 60;
+/// Retry delay when no relay answered.
+const UNANSWERED_RETRY_AFTER: Duration = Duration::from_secs(300);
+/// A relay that does not connect or answer within this time is skipped.
+const RELAY_TIMEOUT: Duration = Duration::from_secs(30);
+/// The same timeout over Tor, where connecting alone can take two minutes.
+const RELAY_TIMEOUT_OVER_TOR: Duration = Duration::from_secs(180);
+/// Maximum concurrent fetches.
+const CONCURRENT_FETCHES_MAX: usize = 16;
+/// Maximum contacts checked before one commit.
+const CHECKS_PER_PASS: usize = 64;
+
+/// Active and scheduled card fetches.
+#[derive(Default)]
+pub(super) struct CardFetches {
+    by_contact: BTreeMap<IdentityKey, CardFetch>,
+    /// Contacts with a fetch in progress.
+    active: BTreeSet<IdentityKey>,
+    /// All other contacts, ordered by their next check.
+    agenda: BTreeSet<(MonoMillis, IdentityKey)>,
+}
+
+/// Fetch state of one contact's drop.
+#[derive(Default)]
+struct CardFetch {
+    /// The contact's time in the schedule.
+    check_at: MonoMillis,
+    /// Earliest time for the next fetch.
+    next: MonoMillis,
+    /// True to fetch immediately, regardless of the stored card.
+    fetch_now: bool,
+    /// True to fetch at the next regular time, regardless of the stored card.
+    fetch_when_due: bool,
+    /// Rounds so far. Each starts with a different relay.
+    rounds: usize,
+    /// True if a relay has answered in this round.
+    answered: bool,
+    /// Relays remaining in this round. The first is the current one.
+    queue: VecDeque<RelayAddress>,
+    since: MonoMillis,
+    /// True if the request to the current relay was sent.
+    requested: bool,
+}
+
+impl CardFetches {
+    /// Schedules an immediate check of a contact.
+    pub(super) fn schedule_now(&mut self, contact: IdentityKey) {
+        if !self.active.contains(&contact) {
+            self.schedule(contact, MonoMillis(0));
+        }
+    }
+
+    fn schedule(&mut self, contact: IdentityKey, at: MonoMillis) {
+        self.active.remove(&contact);
+        let reading = self.by_contact.entry(contact).or_default();
+        self.agenda.remove(&(reading.check_at, contact));
+        reading.check_at = at;
+        self.agenda.insert((at, contact));
+    }
+
+    fn forget(&mut self, contact: &IdentityKey) {
+        self.active.remove(contact);
+        if let Some(reading) = self.by_contact.remove(contact) {
+            self.agenda.remove(&(reading.check_at, *contact));
+        }
+    }
+
+    /// Pops the next contact that is due.
+    fn pop_due(&mut self, now: MonoMillis) -> Option<IdentityKey> {
+        let &(_, contact) = self.agenda.first().filter(|(at, _)| *at <= now)?;
+        self.agenda.pop_first();
+        Some(contact)
+    }
+}
+
+impl CardFetch {
+    fn skip_relay(&mut self, now: MonoMillis) {
+        self.queue.pop_front();
+        (self.since, self.requested) = (now, false);
+        if self.queue.is_empty() && !self.answered {
+            self.next = self.next.min(now + UNANSWERED_RETRY_AFTER);
+        }
+    }
+
+    fn stop(&mut self) {
+        self.queue.clear();
+        self.requested = false;
+    }
+}
+
+/// The location and read key of a contact's card drop.
+struct DropLocation {
+    mailbox: MailboxKey,
+    read_key: [u8; 32],
+    kind: CardKind,
+    relays: Vec<RelayAddress>,
+}
+
+impl Relays {
+    /// Fetches this contact's drop without waiting for the regular interval.
+    pub(crate) fn fetch_card_soon(&mut self, contact: IdentityKey) {
+        let reading = self.card_fetches.by_contact.entry(contact).or_default();
+        if !reading.fetch_now && reading.queue.is_empty() {
+            reading.fetch_now = true;
+            self.card_fetches.schedule_now(contact);
+            self.changed = true;
+        }
+    }
+
+    /// Requests a fetch at the next regular time, because the contact's newest key has expired and
+    /// another was used.
+    // req: RLC-33
+    pub(crate) fn fetch_card_when_due(&mut self, contact: IdentityKey) {
+        let reading = self.card_fetches.by_contact.entry(contact).or_default();
+        if !core::mem::replace(&mut reading.fetch_when_due, true) && reading.queue.is_empty() {
+            self.card_fetches.schedule_now(contact);
+            self.changed = true;
+        }
+    }
+}
+
+impl Mesh {
+    /// Rechecks all contacts after a clock change, which may have expired their keys.
+    pub(crate) fn recheck_all_cards(&mut self) {
+        for contact in self.contact_book.ids() {
+            self.relays.card_fetches.schedule_now(contact);
+        }
+        self.relays.changed = true;
+    }
+
+    /// Returns where to fetch a contact's card: the contact card's drop if we have that card,
+    /// otherwise the intro card's drop from the invite.
+    fn card_source(&self, contact: &IdentityKey) -> Option<DropLocation> {
+        let known = self.contact_book.get(contact)?;
+        if let Some(card) = &known.card {
+            let part = card.contact()?;
+            let (read_key, relays) = (part.read_key, part.relays.clone());
+            return Some(DropLocation {
+                mailbox: card.contact_mailbox()?,
+                read_key,
+                kind: CardKind::Contact,
+                relays,
+            });
+        }
+        match Invite::parse(known.contact.invite.as_deref()?).ok()? {
+            Invite::Full { intro_mailbox, read_key, relays, .. } => Some(DropLocation {
+                mailbox: intro_mailbox,
+                read_key,
+                kind: CardKind::Intro,
+                relays,
+            }),
+            Invite::Bare { .. } => None,
+        }
+    }
+
+    /// Returns true if we have no card, or all its keys expire within a week.
+    fn needs_newer_card(&self, contact: &IdentityKey, now: Now) -> bool {
+        let Some(known) = self.contact_book.get(contact) else { return false };
+        let Some(card) = known.any_card() else { return true };
+        let ends = card.sealing_keys().iter().map(|key| key.not_after).max();
+        let their_now = self.their_now(contact, now);
+        ends.is_none_or(|ends| ends <= their_now.saturating_add(CARD_READ_BEFORE))
+    }
+
+    /// Runs the card fetches that are due and adds their relays to `wanted`.
+    // req: RLC-18
+    pub(super) fn run_card_fetches<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        wanted: &mut BTreeSet<RelayKey>,
+    ) {
+        let now = step.now.mono;
+        for contact in self.relays.card_fetches.active.clone() {
+            self.advance_card_fetch(step, &contact, now, wanted);
+        }
+        for _ in 0..CHECKS_PER_PASS {
+            if self.relays.card_fetches.active.len() >= CONCURRENT_FETCHES_MAX {
+                return; // Resumed when a fetch finishes.
+            }
+            let Some(contact) = self.relays.card_fetches.pop_due(now) else { break };
+            if !self.contact_book.is_accepted(&contact) {
+                self.relays.card_fetches.forget(&contact);
+                continue;
+            }
+            match self.start_card_fetch(&contact, step.now) {
+                Some(later) => self.relays.card_fetches.schedule(contact, later),
+                None => self.advance_card_fetch(step, &contact, now, wanted),
+            }
+        }
+        if let Some((next, _)) = self.relays.card_fetches.agenda.first() {
+            self.relays.next = self.relays.next.min(*next);
+        }
+    }
+
+    /// Starts a round over a contact's relays if one is due. Otherwise returns when to check again.
+    fn start_card_fetch(&mut self, contact: &IdentityKey, now: Now) -> Option<MonoMillis> {
+        let reading = self.relays.card_fetches.by_contact.entry(*contact).or_default();
+        let (next, soon, in_time) = (reading.next, reading.fetch_now, reading.fetch_when_due);
+        // Keys expire by their owner's clock. Polling avoids a timer that would have to track it.
+        let now_and_then = now.mono + REFETCH_INTERVAL_MIN;
+        if !soon && !in_time && !self.needs_newer_card(contact, now) {
+            return Some(now_and_then);
+        }
+        if !soon && now.mono < next {
+            return Some(next);
+        }
+        let relays = self.card_source(contact).map_or_else(Vec::new, |source| source.relays);
+        if relays.is_empty() {
+            self.relays.card_fetches.by_contact.insert(*contact, CardFetch::default());
+            return Some(now_and_then);
+        }
+        for address in &relays {
+            self.relays.learn_relay(address);
+        }
+        let [a, b] = entropy::array::<2>(&mut *self.entropy);
+        let random = u64::from(u16::from_be_bytes([a, b]));
+        let spread = Duration::from_secs(REFETCH_JITTER_S * random / u64::from(u16::MAX));
+        self.relays.card_fetches.active.insert(*contact);
+        let reading = self.relays.card_fetches.by_contact.entry(*contact).or_default();
+        reading.queue = relays.into();
+        let first = reading.rounds % reading.queue.len();
+        reading.queue.rotate_left(first);
+        reading.rounds += 1;
+        reading.next = now.mono + REFETCH_INTERVAL_MIN + spread;
+        (reading.fetch_now, reading.fetch_when_due) = (false, false);
+        (reading.answered, reading.requested) = (false, false);
+        reading.since = now.mono;
+        None
+    }
+
+    fn advance_card_fetch<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        contact: &IdentityKey,
+        now: MonoMillis,
+        wanted: &mut BTreeSet<RelayKey>,
+    ) {
+        let source = self.card_source(contact).filter(|_| self.contact_book.is_accepted(contact));
+        let Some(mailbox) = source.map(|source| source.mailbox) else {
+            return self.relays.card_fetches.schedule(*contact, now + REFETCH_INTERVAL_MIN);
+        };
+        let relays = &mut self.relays;
+        let Some(reading) = relays.card_fetches.by_contact.get_mut(contact) else { return };
+        while let Some(address) = reading.queue.front() {
+            let relay = address.key();
+            // The relay's state is dropped while it is unused.
+            let known = relays.known.entry(relay);
+            let known = known.or_insert_with(|| RelayState::new(address.clone(), false));
+            let (up, patience) = (known.up.is_some(), relay_timeout(known));
+            if now >= reading.since + patience || (reading.requested && !up) {
+                reading.skip_relay(now);
+                continue;
+            }
+            wanted.insert(relay);
+            if up && !reading.requested {
+                reading.requested = true;
+                reading.since = now;
+                step.ready.relays.push(RelayAction::GetCard { relay, mailbox });
+            }
+            relays.next = relays.next.min(reading.since + patience);
+            return;
+        }
+        let next = reading.next;
+        relays.card_fetches.schedule(*contact, next);
+    }
+
+    /// Handles a relay's answer to a card fetch. Returns the card if it is valid for the contact it
+    /// was requested for.
+    pub(crate) fn on_card_found(
+        &mut self,
+        relay: RelayKey,
+        mailbox: MailboxKey,
+        drop: Option<CardDrop>,
+        now: MonoMillis,
+    ) -> Option<Card> {
+        let CardFetches { by_contact: of, active, .. } = &self.relays.card_fetches;
+        let asked = active.iter().filter(|contact| {
+            of.get(*contact).is_some_and(|reading| {
+                reading.requested && reading.queue.front().is_some_and(|first| first.key() == relay)
+            })
+        });
+        let whose = asked.copied().find(|contact| {
+            self.card_source(contact).is_some_and(|source| source.mailbox == mailbox)
+        });
+        let contact = whose?;
+        let source = self.card_source(&contact)?;
+        let card = drop.and_then(|drop| open_drop(&drop, &source, &contact));
+        let reading = self.relays.card_fetches.by_contact.get_mut(&contact)?;
+        reading.answered = true;
+        match card {
+            Some(_) => reading.stop(),
+            None => reading.skip_relay(now),
+        }
+        card
+    }
+}
+
+/// Returns the timeout for a relay. Until the driver has reported on it, it may be behind Tor.
+pub(super) const fn relay_timeout(relay: &RelayState) -> Duration {
+    let is_slow = match relay.up {
+        Some(_) => relay.through_tor,
+        None => relay.connect_requested_at.is_some() && !relay.failed,
+    };
+    if is_slow { RELAY_TIMEOUT_OVER_TOR } else { RELAY_TIMEOUT }
+}
+
+/// Returns the card in a drop if it is this contact's and matches the drop's mailbox and sequence.
+fn open_drop(drop: &CardDrop, source: &DropLocation, contact: &IdentityKey) -> Option<Card> {
+    let signature = Signature::from_bytes(drop.signature);
+    let signed = relay_proof::card_drop::verify(&source.mailbox, drop.seq, &drop.blob, &signature);
+    // req: RLY-52
+    if signed.is_err() {
+        return None;
+    }
+    let expected = card_drop::Expected {
+        identity: *contact,
+        kind: source.kind,
+        mailbox: source.mailbox,
+        seq: drop.seq,
+        read_key: &source.read_key,
+    };
+    // req: RLC-19
+    card_drop::open(&drop.blob, &expected).ok()
+}

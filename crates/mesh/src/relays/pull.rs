@@ -1,0 +1,175 @@
+//! Pulling our mailboxes from our relays.
+
+use core::time::Duration;
+
+use tortalk_model::envelope::Envelope;
+use tortalk_model::{Backoff, MailboxKey, MonoMillis, RelayKey};
+
+use super::Relays;
+use crate::mesh::Mesh;
+use crate::ready::Event;
+use crate::relay_io::{PullEnd, RelayAction};
+use crate::step::Step;
+use crate::store_read::Read;
+
+/// A stream that lasted less than this is reopened with backoff.
+const STREAM_YOUNG: Duration = Duration::from_secs(60);
+const WAIT_MIN: Duration = Duration::from_secs(5);
+const WAIT_MAX: Duration = Duration::from_secs(600);
+/// Delay after another client took over the mailbox, so that the two do not keep displacing each
+/// other.
+const WAIT_SUPERSEDED: Duration = Duration::from_secs(60);
+const WAIT_RELAY_FULL: Duration = Duration::from_secs(3600);
+
+/// Pull state of one of our mailboxes at one of our relays, while that relay is up.
+#[derive(Default)]
+pub(super) struct MailboxPull {
+    pub(super) stream: StreamState,
+    /// The highest sequence processed, and the highest acknowledged.
+    processed: u64,
+    acknowledged: u64,
+    /// The sequence of the card uploaded to the drop.
+    pub(super) uploaded_card_seq: Option<u64>,
+    /// Number of consecutive short-lived streams.
+    failures: u32,
+}
+
+#[derive(Default, Clone, Copy)]
+pub(super) enum StreamState {
+    /// The stream has not been requested yet.
+    #[default]
+    None,
+    Waiting {
+        until: MonoMillis,
+    },
+    Requested,
+    Proved,
+    Open {
+        since: MonoMillis,
+    },
+}
+
+/// The outcome of processing a pulled envelope.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum PullOutcome {
+    /// Accepted or discarded.
+    Done,
+    /// We have no key for it yet.
+    NoKey,
+    /// The rate limit for strangers is exhausted.
+    RateLimited,
+    /// Too many contact requests are pending.
+    RequestsFull,
+}
+
+impl Relays {
+    /// Handles the end of a stream; unacknowledged envelopes will be redelivered. If another client
+    /// took it over, returns how long it was open.
+    pub(crate) fn on_pull_ended<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        relay: RelayKey,
+        mailbox: MailboxKey,
+        why: PullEnd,
+    ) -> Option<Duration> {
+        let known = self.up(&relay)?;
+        let fetching = known.pulls.get_mut(&mailbox)?;
+        let now = step.now.mono;
+        let lived = match fetching.stream {
+            StreamState::Open { since } => now.since(since),
+            _ => Duration::ZERO,
+        };
+        fetching.failures = if lived < STREAM_YOUNG { fetching.failures + 1 } else { 0 };
+        // req: RLC-11
+        let wait = match why {
+            PullEnd::Superseded => WAIT_SUPERSEDED,
+            PullEnd::NoPlace => WAIT_RELAY_FULL,
+            PullEnd::Again => match fetching.failures {
+                0 => Duration::ZERO,
+                times => Backoff::new(WAIT_MIN, WAIT_MAX).nth(times - 1),
+            },
+        };
+        if why == PullEnd::NoPlace && !core::mem::replace(&mut known.full, true) {
+            step.ready.events.push(Event::RelayFull { relay });
+        }
+        fetching.stream = StreamState::Waiting { until: now + wait };
+        (fetching.processed, fetching.acknowledged) = (0, 0);
+        (why == PullEnd::Superseded).then_some(lived)
+    }
+
+    /// Marks a pulled item as processed and returns its envelope, if that should be handled.
+    pub(crate) fn on_pulled(
+        &mut self,
+        relay: RelayKey,
+        mailbox: MailboxKey,
+        seq: u64,
+        bytes: Vec<u8>,
+    ) -> Option<Envelope> {
+        let fetching = self.up(&relay)?.pulls.get_mut(&mailbox)?;
+        if !matches!(fetching.stream, StreamState::Open { .. }) {
+            return None;
+        }
+        // All earlier items are processed in this transaction or a previous one.
+        fetching.processed = fetching.processed.max(seq);
+        // Malformed or misaddressed envelopes never become usable.
+        let envelope = Envelope::parse(bytes).ok()?;
+        if envelope.header().mailbox != mailbox {
+            return None;
+        }
+        Some(envelope)
+    }
+
+    /// Sends one acknowledgement per stream for everything that this commit makes durable.
+    // req: RLY-40, RLC-12
+    pub(super) fn acknowledge_pulled<R: Read>(&mut self, step: &mut Step<'_, R>) {
+        for key in &self.own {
+            let Some(relay) = self.known.get_mut(key) else { continue };
+            for (mailbox, fetching) in &mut relay.pulls {
+                if fetching.processed > fetching.acknowledged {
+                    fetching.acknowledged = fetching.processed;
+                    let (relay, mailbox, up_to) = (*key, *mailbox, fetching.processed);
+                    step.ready.relays.push(RelayAction::Ack { relay, mailbox, up_to });
+                }
+            }
+        }
+    }
+}
+
+impl Mesh {
+    /// Opens a stream for each of our mailboxes at each of our relays, and closes those of
+    /// mailboxes that we no longer use.
+    pub(super) fn maintain_pull_streams<R: Read>(&mut self, step: &mut Step<'_, R>) {
+        let mailboxes = self.own_mailboxes(step.now);
+        let now = step.now.mono;
+        let mut wake = MonoMillis(u64::MAX);
+        for key in &self.relays.own {
+            let up = self.relays.known.get_mut(key).filter(|relay| relay.up.is_some());
+            let Some(relay) = up else { continue };
+            relay.pulls.retain(|mailbox, _| {
+                let ours = mailboxes.contains(mailbox);
+                if !ours {
+                    let (relay, mailbox) = (*key, *mailbox);
+                    step.ready.relays.push(RelayAction::StopPull { relay, mailbox });
+                }
+                ours
+            });
+            for &mailbox in &mailboxes {
+                let fetching = relay.pulls.entry(mailbox).or_default();
+                match fetching.stream {
+                    StreamState::Waiting { until } if now < until => wake = wake.min(until),
+                    StreamState::None | StreamState::Waiting { .. } => {
+                        fetching.stream = StreamState::Requested;
+                        step.ready.relays.push(RelayAction::Pull { relay: *key, mailbox });
+                    }
+                    StreamState::Requested | StreamState::Proved | StreamState::Open { .. } => {}
+                }
+            }
+        }
+        self.relays.wake(wake);
+    }
+
+    /// Returns true if this relay of ours has no free mailbox for us.
+    pub fn is_full(&self, relay: &RelayKey) -> bool {
+        self.relays.known.get(relay).is_some_and(|known| known.full)
+    }
+}

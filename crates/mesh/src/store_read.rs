@@ -1,0 +1,276 @@
+//! The store's read interface.
+
+use tortalk_keys::relay::RelayAddress;
+use tortalk_model::{
+    ChainId, Envelope, EnvelopeId, IdentityKey, MailboxKey, MessageId, PurgeHash, PurgeKey,
+    UnixMillis,
+};
+
+use crate::records::{ContactRequest, RelayEpoch};
+use crate::store_write::{
+    CardOwed, Contact, HeldEnvelope, IncomingMessage, OutgoingMessage, RegisteredMailbox,
+};
+
+/// Totals of the envelopes carried for one giver.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Carried {
+    /// The peer that handed them over.
+    pub giver: IdentityKey,
+    /// Number of envelopes.
+    pub envelopes: u64,
+    /// Their total size in bytes.
+    pub bytes: u64,
+}
+
+/// Store queries used by the state machine.
+///
+/// A reader sees all writes applied so far, committed or not: the driver applies a `Ready`'s writes
+/// before it passes in the next input.
+pub trait Read {
+    /// The read error, which the state machine propagates without acting.
+    type Error: core::error::Error;
+
+    /// Returns all contacts in the order they were added.
+    ///
+    /// # Errors
+    ///
+    /// If the store cannot be read.
+    fn contacts(&self) -> Result<Vec<Contact>, Self::Error>;
+
+    /// Returns all pending contact requests, in order of first arrival.
+    ///
+    /// # Errors
+    ///
+    /// If the store cannot be read.
+    fn requests(&self) -> Result<Vec<ContactRequest>, Self::Error>;
+
+    /// Returns true if the request was declined and that record has not expired.
+    ///
+    /// # Errors
+    ///
+    /// If the store cannot be read.
+    fn declined(&self, id: &MessageId) -> Result<bool, Self::Error>;
+
+    /// Returns our last signed intro card and contact card.
+    ///
+    /// # Errors
+    ///
+    /// If the store cannot be read.
+    #[expect(clippy::type_complexity, reason = "both or none; a type would say no more")]
+    fn own_cards(&self) -> Result<Option<(Vec<u8>, Vec<u8>)>, Self::Error>;
+
+    /// Returns an outgoing message with its evidence.
+    ///
+    /// # Errors
+    ///
+    /// If the store cannot be read.
+    fn outgoing(&self, id: &MessageId) -> Result<Option<OutgoingMessage>, Self::Error>;
+
+    /// Returns up to `limit` outgoing messages without a receipt whose retry is due, earliest
+    /// first.
+    ///
+    /// # Errors
+    ///
+    /// If the store cannot be read.
+    fn due(&self, now: UnixMillis, limit: usize) -> Result<Vec<MessageId>, Self::Error>;
+
+    /// Returns the outgoing messages that have a retry scheduled, to one contact or to all, in the
+    /// order they were written.
+    ///
+    /// # Errors
+    ///
+    /// If the store cannot be read.
+    fn unfinished(&self, contact: Option<&IdentityKey>) -> Result<Vec<MessageId>, Self::Error>;
+
+    /// Returns up to 1,024 outgoing messages to a contact with counters in `from..=to` in any
+    /// chain, lowest first.
+    ///
+    /// # Errors
+    ///
+    /// If the store cannot be read.
+    fn written(
+        &self,
+        contact: &IdentityKey,
+        from: u64,
+        to: u64,
+    ) -> Result<Vec<MessageId>, Self::Error>;
+
+    /// Returns the earliest scheduled retry.
+    ///
+    /// # Errors
+    ///
+    /// If the store cannot be read.
+    fn next_due(&self) -> Result<Option<UnixMillis>, Self::Error>;
+
+    /// Returns a held envelope.
+    ///
+    /// # Errors
+    ///
+    /// If the store cannot be read.
+    fn envelope(&self, id: &EnvelopeId) -> Result<Option<HeldEnvelope>, Self::Error>;
+
+    /// Returns up to `limit` envelopes held for a contact who has not stored them yet, in creation
+    /// order, starting after `after`.
+    ///
+    /// # Errors
+    ///
+    /// If the store cannot be read.
+    fn pending_for(
+        &self,
+        contact: &IdentityKey,
+        after: Option<EnvelopeId>,
+        limit: usize,
+    ) -> Result<Vec<EnvelopeId>, Self::Error>;
+
+    /// Returns true if the envelope is held for any purpose.
+    ///
+    /// # Errors
+    ///
+    /// If the store cannot be read.
+    fn holds(&self, id: &EnvelopeId) -> Result<bool, Self::Error>;
+
+    /// Returns true if a relay has stored this held envelope.
+    ///
+    /// # Errors
+    ///
+    /// If the store cannot be read.
+    fn is_left_at_relay(&self, id: &EnvelopeId) -> Result<bool, Self::Error>;
+
+    /// Returns up to `limit` held envelopes that may still be copied, in arrival order, starting
+    /// after `after`. Excludes those that `peer` has stored, gave us or is the recipient of.
+    ///
+    /// # Errors
+    ///
+    /// If the store cannot be read.
+    fn to_spread(
+        &self,
+        peer: &IdentityKey,
+        after: Option<EnvelopeId>,
+        limit: usize,
+    ) -> Result<Vec<EnvelopeId>, Self::Error>;
+
+    /// Returns up to `limit` envelopes carried for a mailbox that `peer` has not stored, in arrival
+    /// order, starting after `after`.
+    ///
+    /// # Errors
+    ///
+    /// If the store cannot be read.
+    fn carried_for(
+        &self,
+        mailbox: &MailboxKey,
+        peer: &IdentityKey,
+        after: Option<EnvelopeId>,
+        limit: usize,
+    ) -> Result<Vec<EnvelopeId>, Self::Error>;
+
+    /// Returns the totals of carried envelopes per giver.
+    ///
+    /// # Errors
+    ///
+    /// If the store cannot be read.
+    fn carried(&self) -> Result<Vec<Carried>, Self::Error>;
+
+    /// Returns the held envelopes with this purge hash.
+    ///
+    /// # Errors
+    ///
+    /// If the store cannot be read.
+    fn purged_by(&self, hash: &PurgeHash) -> Result<Vec<EnvelopeId>, Self::Error>;
+
+    /// Returns the peers that have acknowledged storing a held envelope.
+    ///
+    /// # Errors
+    ///
+    /// If the store cannot be read.
+    fn handed_to(&self, id: &EnvelopeId) -> Result<Vec<IdentityKey>, Self::Error>;
+
+    /// Returns the purge key of a processed envelope, if it is known.
+    ///
+    /// # Errors
+    ///
+    /// If the store cannot be read.
+    fn purge_key(&self, id: &EnvelopeId) -> Result<Option<PurgeKey>, Self::Error>;
+
+    /// Returns up to `limit` purge keys owed to this contact, with their envelope ids, ordered by
+    /// id.
+    ///
+    /// # Errors
+    ///
+    /// If the store cannot be read.
+    fn owed_purges(
+        &self,
+        peer: &IdentityKey,
+        limit: usize,
+    ) -> Result<Vec<(EnvelopeId, PurgeKey)>, Self::Error>;
+
+    /// Returns true if the envelope has been processed before.
+    ///
+    /// # Errors
+    ///
+    /// If the store cannot be read.
+    fn seen(&self, id: &EnvelopeId) -> Result<bool, Self::Error>;
+
+    /// Returns an incoming message. Ids are kept permanently.
+    ///
+    /// # Errors
+    ///
+    /// If the store cannot be read.
+    fn incoming(&self, id: &MessageId) -> Result<Option<IncomingMessage>, Self::Error>;
+
+    /// Returns the counters of the stored, user-visible messages in one of a contact's chains, in
+    /// any order. Considers only the conversation's latest 1,024 messages.
+    ///
+    /// # Errors
+    ///
+    /// If the store cannot be read.
+    fn heard(&self, contact: &IdentityKey, chain_id: &ChainId) -> Result<Vec<u64>, Self::Error>;
+
+    /// Returns the relay registrations of our mailboxes.
+    ///
+    /// # Errors
+    ///
+    /// If the store cannot be read.
+    fn own_relays(&self) -> Result<Vec<RegisteredMailbox>, Self::Error>;
+
+    /// Returns each relay's epoch as of its last connection.
+    ///
+    /// # Errors
+    ///
+    /// If the store cannot be read.
+    fn relay_lives(&self) -> Result<Vec<RelayEpoch>, Self::Error>;
+
+    /// Returns the value last written by [`crate::Write::KeyKnownUntil`].
+    ///
+    /// # Errors
+    ///
+    /// If the store cannot be read.
+    fn key_known_until(&self) -> Result<Option<UnixMillis>, Self::Error>;
+
+    /// Returns the value last written by [`crate::Write::CardOwed`].
+    ///
+    /// # Errors
+    ///
+    /// If the store cannot be read.
+    fn card_owed(&self) -> Result<Option<CardOwed>, Self::Error>;
+
+    /// Returns the relays adopted from an invite because the user configured none.
+    ///
+    /// # Errors
+    ///
+    /// If the store cannot be read.
+    fn adopted_relays(&self) -> Result<Vec<RelayAddress>, Self::Error>;
+
+    /// Returns the ids of envelopes for us that could not be opened, in arrival order.
+    ///
+    /// # Errors
+    ///
+    /// If the store cannot be read.
+    fn unopened(&self) -> Result<Vec<EnvelopeId>, Self::Error>;
+
+    /// Returns one unopened envelope.
+    ///
+    /// # Errors
+    ///
+    /// If the store cannot be read.
+    fn unopened_envelope(&self, id: &EnvelopeId) -> Result<Option<Envelope>, Self::Error>;
+}

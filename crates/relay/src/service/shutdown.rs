@@ -1,0 +1,73 @@
+//! Signals that end all streams at once: shutdown, or a jump of the wall clock.
+
+use std::sync::atomic::{AtomicI64, Ordering};
+
+use tokio::sync::watch;
+use tortalk_model::Now;
+
+/// A larger shift of the wall clock against the monotonic clock counts as a jump.
+const CLOCK_JUMP_MS: u64 = 3_600_000;
+
+/// Tells all streams when to end.
+pub(crate) struct ShutdownSignal {
+    state: watch::Sender<State>,
+    /// The wall clock minus the monotonic clock, in milliseconds.
+    offset_ms: AtomicI64,
+}
+
+#[derive(Debug, Clone, Copy, Default)]
+struct State {
+    is_stopping: bool,
+    /// Number of clock jumps so far.
+    clock_jumps: u64,
+}
+
+/// One stream's receiver for the signal.
+pub(crate) struct ShutdownListener {
+    state: watch::Receiver<State>,
+    clock_jumps: u64,
+}
+
+impl ShutdownSignal {
+    pub(crate) fn new(now: Now) -> Self {
+        Self { state: watch::Sender::default(), offset_ms: AtomicI64::new(offset_ms(now)) }
+    }
+
+    /// Ends all streams for shutdown, including future ones.
+    pub(crate) fn stop(&self) {
+        self.state.send_modify(|state| state.is_stopping = true);
+    }
+
+    /// Ends the current streams if the clock has jumped. Anything registered, stored or deleted
+    /// under the wrong time may be invalid, so clients reconnect, learn the relay's time and redo
+    /// what is needed.
+    // req: RLY-71
+    pub(crate) fn detect_clock_jump(&self, now: Now) {
+        let (before, offset_ms) = (self.offset_ms.load(Ordering::Relaxed), offset_ms(now));
+        if offset_ms.abs_diff(before) > CLOCK_JUMP_MS {
+            self.offset_ms.store(offset_ms, Ordering::Relaxed);
+            self.state.send_modify(|state| state.clock_jumps += 1);
+        }
+    }
+
+    /// Subscribes a new stream.
+    pub(crate) fn subscribe(&self) -> ShutdownListener {
+        let state = self.state.subscribe();
+        let times_set = state.borrow().clock_jumps;
+        ShutdownListener { state, clock_jumps: times_set }
+    }
+}
+
+impl ShutdownListener {
+    /// Completes when the stream should end.
+    pub(crate) async fn wait(&mut self) {
+        let times_set = self.clock_jumps;
+        let is_over = |state: &State| state.is_stopping || state.clock_jumps != times_set;
+        // The sender lives as long as the relay, which the stream keeps alive.
+        drop(self.state.wait_for(is_over).await);
+    }
+}
+
+fn offset_ms(now: Now) -> i64 {
+    now.wall.0.cast_signed().wrapping_sub(now.mono.0.cast_signed())
+}

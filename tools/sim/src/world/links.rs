@@ -1,0 +1,689 @@
+//! Simulated connections: packets in flight and connection failures.
+
+use core::net::SocketAddr;
+use core::time::Duration;
+use std::collections::VecDeque;
+
+use tortalk_engine::connection::{Connection, STALL_TIMEOUT};
+use tortalk_keys::link_auth::Role;
+use tortalk_link::Link;
+use tortalk_mesh::{Input, LinkAction, LinkId, OnionDial, PeerAuth, Transport as LinkWay};
+use tortalk_model::entropy::Entropy as _;
+use tortalk_model::limits::{AUTH_TIMEOUT, AUTH_TIMEOUT_OVER_TOR, LINK_DEAD_AFTER, LINK_LIFE_MAX};
+use tortalk_model::{Envelope, InstanceId, MailboxKey};
+use tortalk_wire::{Bye, ByeReason, Frame, Msg};
+
+use super::{SimEvent, World};
+use crate::device::device_at;
+use crate::device::onions::device_of;
+use crate::ledger::Forwarder;
+use crate::plan::WireKind;
+use crate::time::{Moment, SECOND};
+use crate::violation::{CheckResult, Violation};
+
+/// Timeout for an unanswered dial.
+const DIAL_TIMEOUT_MS: u64 = 3 * SECOND;
+/// Per-record overhead and payload size, in bytes.
+const RECORD_OVERHEAD: usize = 18;
+const RECORD_BYTES: usize = 16 * 1024;
+
+/// A TCP connection. Its number is the state machine's link id.
+pub(super) struct SimLink {
+    /// The two endpoints, initiator first.
+    ends: [Endpoint; 2],
+    /// The outgoing direction of each endpoint.
+    ways: [Direction; 2],
+    /// Handshake hash for mailbox proofs, used when there is no link state machine to compute it.
+    hash: [u8; 64],
+    to: DialTarget,
+    made: Moment,
+    /// Number of packets until the connection breaks.
+    cut_after: Option<u32>,
+}
+
+/// The target of a dial.
+#[derive(Clone, Copy)]
+enum DialTarget {
+    Address(SocketAddr),
+    /// A peer's onion service.
+    Onion(OnionDial),
+}
+
+impl DialTarget {
+    const fn auth_within(self) -> Duration {
+        match self {
+            Self::Address(_) => AUTH_TIMEOUT,
+            Self::Onion(_) => AUTH_TIMEOUT_OVER_TOR,
+        }
+    }
+
+    /// Returns the input that reports the dial's result to the state machine.
+    const fn dialled(self, reached: bool) -> Input {
+        match self {
+            Self::Address(address) => Input::Dialled { address, reached },
+            Self::Onion(dial) => Input::OnionDialled(dial),
+        }
+    }
+}
+
+struct Endpoint {
+    device: usize,
+    wire: Wire,
+    /// True once the state machine has been told that the link is up.
+    up: bool,
+    /// True once it has closed or broken, or its process has stopped.
+    gone: bool,
+    /// Time of the link state machine's next tick.
+    tick: Moment,
+    /// The remote instance, once known.
+    peer: Option<InstanceId>,
+}
+
+enum Wire {
+    Frames,
+    Bytes(Box<Connection>),
+}
+
+#[derive(Default)]
+struct Direction {
+    packets: VecDeque<Packet>,
+    /// Arrival time of the last packet.
+    last: Moment,
+    /// Number of arrivals held back by a partition.
+    held_back: usize,
+    /// Time since which this direction has been blocked.
+    blocked: Option<Moment>,
+}
+
+enum Packet {
+    /// The initiator's identity, in place of a handshake.
+    Hello(PeerAuth),
+    /// The responder's identity, sent when it admits the initiator.
+    Welcome(PeerAuth),
+    Frames(Vec<Frame>),
+    Bytes(Vec<u8>),
+    /// The end of the stream.
+    Fin,
+}
+
+impl World {
+    /// Handles a state machine's request to dial an address.
+    pub(super) fn dial(&mut self, device: usize, address: SocketAddr) {
+        let wait = match self.listener_at(device, address) {
+            Some(to) => {
+                self.connect(device, to, DialTarget::Address(address));
+                return;
+            }
+            None => DIAL_TIMEOUT_MS,
+        };
+        let ended = DialTarget::Address(address).dialled(false);
+        self.queue.add(self.now + wait, SimEvent::Input(device, Box::new(ended)));
+    }
+
+    /// Handles a state machine's request to dial a contact's onion service.
+    pub(super) fn dial_over_tor(&mut self, device: usize, dial: OnionDial) {
+        let to = DialTarget::Onion(dial);
+        let other = device_of(&dial.public).filter(|other| {
+            self.devices.get(*other).is_some_and(|other| other.is_on() && other.authorises(device))
+                && !self.is_offline(device, *other)
+        });
+        match other {
+            Some(other) => self.connect(device, other, to),
+            None => {
+                let ended = SimEvent::Input(device, Box::new(to.dialled(false)));
+                self.queue.add(self.now + DIAL_TIMEOUT_MS, ended);
+            }
+        }
+    }
+
+    /// Returns true if either device has no network.
+    fn is_offline(&self, a: usize, b: usize) -> bool {
+        [a, b].iter().any(|device| self.devices[*device].network().is_none())
+    }
+
+    /// Returns true if no packets get from one end of a connection to the other.
+    fn is_cut_off(&self, to: DialTarget, from: usize, other: usize) -> bool {
+        match to {
+            DialTarget::Address(_) => self.is_blocked(from, other),
+            DialTarget::Onion(_) => self.is_offline(from, other),
+        }
+    }
+
+    fn listener_at(&self, device: usize, address: SocketAddr) -> Option<usize> {
+        let to = device_at(address)?;
+        let other = self.devices.get(to)?;
+        let there = other.address() == Some(address) && other.is_on();
+        let reached = there && !self.is_blocked(device, to) && !self.is_blocked(to, device);
+        reached.then_some(to)
+    }
+
+    fn connect(&mut self, from: usize, other: usize, to: DialTarget) {
+        let id = self.next_cable;
+        self.next_cable += 1;
+        let (Some(dialler), Some(answerer)) =
+            (self.devices[from].link_self(), self.devices[other].link_self())
+        else {
+            return;
+        };
+        let hello = PeerAuth {
+            identity: dialler.identity.public(),
+            device_id: dialler.device_id,
+            instance_id: dialler.instance_id,
+        };
+        let within = to.auth_within();
+        let [mine, theirs] = [from, other].map(|device| self.devices[device].now(self.now).mono);
+        let wires = match self.plan.wire {
+            WireKind::Frames => [Wire::Frames, Wire::Frames],
+            WireKind::Bytes => [
+                Link::initiator(dialler, within, mine, &mut self.net),
+                Link::responder(answerer, within, theirs, &mut self.net),
+            ]
+            .map(|link| Wire::Bytes(Box::new(Connection::new(link, STALL_TIMEOUT)))),
+        };
+        let [first, second] = wires;
+        let end = |device, wire| Endpoint {
+            device,
+            wire,
+            up: false,
+            gone: false,
+            tick: Moment(u64::MAX),
+            peer: None,
+        };
+        let cable = SimLink {
+            ends: [end(from, first), end(other, second)],
+            ways: [Direction::default(), Direction::default()],
+            hash: self.net.bytes(),
+            to,
+            made: self.now,
+            cut_after: None,
+        };
+        self.cables.insert(id, cable);
+        self.queue.add(self.now + within, SimEvent::CheckTimeouts(id));
+        self.queue.add(self.now + LINK_LIFE_MAX, SimEvent::CheckTimeouts(id));
+        match self.plan.wire {
+            // A handshake takes one more round trip before its last message.
+            WireKind::Frames => {
+                let delay = self.latency() + self.latency();
+                self.enqueue_packet(id, 0, Packet::Hello(hello), delay);
+            }
+            WireKind::Bytes => self.flush(id, 0),
+        }
+    }
+
+    /// Executes a state machine's link actions, in order.
+    pub(super) fn apply_link_actions(
+        &mut self,
+        device: usize,
+        actions: Vec<LinkAction>,
+    ) -> CheckResult {
+        let mut open: Option<(u64, Vec<Frame>)> = None;
+        for action in actions {
+            match action {
+                LinkAction::Send(LinkId(id), frame) => {
+                    if let Some((last, frames)) = &mut open
+                        && *last == id
+                    {
+                        frames.push(frame);
+                        continue;
+                    }
+                    if let Some((last, frames)) = open.replace((id, vec![frame])) {
+                        self.send(device, last, frames)?;
+                    }
+                }
+                other => {
+                    if let Some((last, frames)) = open.take() {
+                        self.send(device, last, frames)?;
+                    }
+                    self.act_on_link(device, other);
+                }
+            }
+        }
+        if let Some((last, frames)) = open {
+            self.send(device, last, frames)?;
+        }
+        Ok(())
+    }
+
+    fn act_on_link(&mut self, device: usize, action: LinkAction) {
+        match action {
+            LinkAction::Admit(LinkId(id)) => self.admit(device, id),
+            LinkAction::Close(LinkId(id), reason) => self.close(device, id, reason),
+            LinkAction::Drop(LinkId(id)) => {
+                if let Some(side) = self.side_of(device, id) {
+                    self.close_endpoint(id, side);
+                    self.send_fin(id, side);
+                }
+            }
+            LinkAction::Send(..) => {}
+        }
+    }
+
+    fn admit(&mut self, device: usize, id: u64) {
+        let Some(side) = self.side_of(device, id) else { return };
+        let Some(me) = self.devices[device].link_self() else { return };
+        let Some(cable) = self.cables.get_mut(&id) else { return };
+        match &mut cable.ends[side].wire {
+            Wire::Frames => {
+                let welcome = PeerAuth {
+                    identity: me.identity.public(),
+                    device_id: me.device_id,
+                    instance_id: me.instance_id,
+                };
+                let delay = self.latency();
+                self.enqueue_packet(id, side, Packet::Welcome(welcome), delay);
+            }
+            Wire::Bytes(connection) => {
+                let now = self.devices[device].now(self.now).mono;
+                connection.admit(&[], now).expect("a simulated socket holds no unread bytes");
+                self.flush(id, side);
+            }
+        }
+    }
+
+    fn close(&mut self, device: usize, id: u64, reason: ByeReason) {
+        if let Some(side) = self.side_of(device, id) {
+            self.transmit_frames(id, side, vec![Frame::Bye(Bye { reason })]);
+            self.close_endpoint(id, side);
+            self.send_fin(id, side);
+        }
+    }
+
+    fn send(&mut self, device: usize, id: u64, frames: Vec<Frame>) -> CheckResult {
+        let Some(side) = self.side_of(device, id) else { return Ok(()) };
+        for frame in &frames {
+            if let Frame::Msg(msg) = frame {
+                let envelope = Envelope::id_of(msg.envelope.as_slice());
+                let bytes = frame.encode().len();
+                self.ledger.record_sent(&envelope, bytes);
+                self.check_forwarded_ttl(device, id, msg)?;
+                let name = self.ledger.envelope_name(&envelope);
+                let ttl = msg.ttl;
+                self.record_trace(format_args!("n{device} c{id} msg {name} ttl {ttl}"));
+            }
+        }
+        self.transmit_frames(id, side, frames);
+        Ok(())
+    }
+
+    /// Checks the TTL of an envelope sent to a peer other than its recipient.
+    fn check_forwarded_ttl(&mut self, device: usize, id: u64, msg: &Msg) -> CheckResult {
+        let Ok(envelope) = Envelope::parse(msg.envelope.as_slice().to_vec()) else {
+            return Ok(());
+        };
+        let Some(&to) = self.devices[device].peers.get(&LinkId(id)) else { return Ok(()) };
+        if self.owners.get(&envelope.header().mailbox) == Some(&to) {
+            return Ok(());
+        }
+        let giver = Forwarder { device, honest: self.devices[device].liar.is_none() };
+        self.ledger.check_forward(giver, to, &envelope.id(), msg.ttl)
+    }
+
+    /// Transmits frames.
+    fn transmit_frames(&mut self, id: u64, side: usize, frames: Vec<Frame>) {
+        let Some(cable) = self.cables.get_mut(&id) else { return };
+        match &mut cable.ends[side].wire {
+            Wire::Frames => {
+                let plain: usize = frames.iter().map(|frame| frame.encode().len()).sum();
+                self.bytes += (plain + plain.div_ceil(RECORD_BYTES) * RECORD_OVERHEAD) as u64;
+                let delay = self.latency();
+                self.enqueue_packet(id, side, Packet::Frames(frames), delay);
+            }
+            Wire::Bytes(connection) => {
+                frames.iter().for_each(|frame| connection.send(frame));
+                self.flush(id, side);
+            }
+        }
+    }
+
+    /// Transmits a link state machine's pending output.
+    fn flush(&mut self, id: u64, side: usize) {
+        let Some(cable) = self.cables.get_mut(&id) else { return };
+        let device = &self.devices[cable.ends[side].device];
+        let Wire::Bytes(connection) = &mut cable.ends[side].wire else { return };
+        let bytes = connection.take_output();
+        let deadline = connection.poll(device.now(self.now).mono).ok();
+        let tick = deadline.map(|mono| device.clock.moment_of(mono));
+        if let Some(tick) = tick
+            && tick < cable.ends[side].tick
+        {
+            cable.ends[side].tick = tick;
+            self.queue.add(tick.max(self.now), SimEvent::CheckTimeouts(id));
+        }
+        if !bytes.is_empty() {
+            self.bytes += bytes.len() as u64;
+            let delay = self.latency();
+            self.enqueue_packet(id, side, Packet::Bytes(bytes), delay);
+        }
+    }
+
+    fn enqueue_packet(&mut self, id: u64, from: usize, packet: Packet, delay: u64) {
+        let Some(cable) = self.cables.get_mut(&id) else { return };
+        let way = &mut cable.ways[from];
+        let at = (self.now + delay).max(way.last);
+        way.last = at;
+        way.packets.push_back(packet);
+        self.queue.add(at, SimEvent::Arrive { cable: id, from });
+    }
+
+    /// Delivers the next packet in one direction, unless that direction is blocked.
+    pub(super) fn arrive(&mut self, id: u64, from: usize) -> Result<(), Violation> {
+        let Some(cable) = self.cables.get(&id) else { return Ok(()) };
+        let (sender, receiver) = (cable.ends[from].device, cable.ends[1 - from].device);
+        let blocked = self.is_cut_off(cable.to, sender, receiver);
+        let Some(cable) = self.cables.get_mut(&id) else { return Ok(()) };
+        let way = &mut cable.ways[from];
+        if blocked {
+            way.held_back += 1;
+            return Ok(());
+        }
+        let Some(mut packet) = way.packets.pop_front() else { return Ok(()) };
+        let cut = match &mut cable.cut_after {
+            Some(0) => {
+                halve(&mut packet);
+                true
+            }
+            Some(left) => {
+                *left -= 1;
+                false
+            }
+            None => false,
+        };
+        if !cable.ends[1 - from].gone {
+            self.handle_packet(id, 1 - from, packet);
+        }
+        if cut {
+            self.record_trace(format_args!("c{id} cut"));
+            self.break_connection(id);
+        }
+        Ok(())
+    }
+
+    fn handle_packet(&mut self, id: u64, side: usize, packet: Packet) {
+        match packet {
+            Packet::Hello(peer) | Packet::Welcome(peer) => self.link_up(id, side, peer, None),
+            Packet::Frames(frames) => {
+                for frame in frames {
+                    self.handle_frame(id, side, frame);
+                }
+            }
+            Packet::Bytes(bytes) => self.handle_bytes(id, side, &bytes),
+            Packet::Fin => {
+                self.close_endpoint(id, side);
+                self.send_fin(id, side);
+            }
+        }
+    }
+
+    fn handle_bytes(&mut self, id: u64, side: usize, bytes: &[u8]) {
+        let Some(cable) = self.cables.get_mut(&id) else { return };
+        let mono = self.devices[cable.ends[side].device].now(self.now).mono;
+        let Wire::Bytes(connection) = &mut cable.ends[side].wire else { return };
+        let result = connection.receive(bytes, mono);
+        let (peer, received) = (connection.take_peer(), connection.take_frames());
+        let hash = connection.link().handshake_hash().copied();
+        if let Some(peer) = peer {
+            let peer = PeerAuth {
+                identity: peer.identity,
+                device_id: peer.device_id,
+                instance_id: peer.instance_id,
+            };
+            self.link_up(id, side, peer, hash);
+        }
+        for frame in received.into_iter().flat_map(|received| received.frames) {
+            self.handle_frame(id, side, frame);
+        }
+        self.flush(id, side);
+        if result.is_err() {
+            self.close_endpoint(id, side);
+            self.send_fin(id, side);
+        }
+    }
+
+    fn link_up(&mut self, id: u64, side: usize, peer: PeerAuth, hash: Option<[u8; 64]>) {
+        let Some(cable) = self.cables.get_mut(&id) else { return };
+        let handshake_hash = hash.unwrap_or(cable.hash);
+        let to = cable.to;
+        let role = if side == 0 { Role::Initiator } else { Role::Responder };
+        let way = match (to, role) {
+            (DialTarget::Onion(_), _) => LinkWay::Onion,
+            (DialTarget::Address(address), Role::Initiator) => LinkWay::Address(address),
+            (DialTarget::Address(address), Role::Responder) => {
+                let dialler = &self.devices[cable.ends[0].device];
+                LinkWay::Address(dialler.address().unwrap_or(address))
+            }
+        };
+        let other = cable.ends[1 - side].device;
+        let end = &mut cable.ends[side];
+        (end.up, end.peer) = (true, Some(peer.instance_id));
+        self.routes_dirty = true;
+        let device = end.device;
+        // Devices linked only over Tor still receive each other's beacons.
+        if let DialTarget::Address(_) = to {
+            *self.devices[device].linked.entry(peer.instance_id).or_default() += 1;
+        }
+        self.record_trace(format_args!("n{device} c{id} up"));
+        let link = LinkId(id);
+        self.devices[device].peers.insert(link, other);
+        self.enqueue_input(device, Input::LinkUp { link, role, peer, handshake_hash, way });
+        if side == 0 {
+            self.enqueue_input(device, to.dialled(true));
+        }
+        let mailboxes: Vec<MailboxKey> = self.owners.keys().copied().collect();
+        if let Some(liar) = &mut self.devices[device].liar {
+            let junk = liar.junk_for_new_link(link, &mailboxes);
+            // Byzantine devices are exempt from the checks.
+            let _anything = self.apply_link_actions(device, junk);
+        }
+    }
+
+    fn handle_frame(&mut self, id: u64, side: usize, frame: Frame) {
+        let Some(end) = self.cables.get(&id).map(|cable| &cable.ends[side]) else { return };
+        let swallowed = self.devices[end.device].drops_envelopes && matches!(frame, Frame::Msg(_));
+        if end.up && !end.gone && !swallowed {
+            self.enqueue_input(end.device, Input::Frame { link: LinkId(id), frame });
+        }
+    }
+
+    /// Closes one endpoint, and notifies its state machine if that knew of the link.
+    fn close_endpoint(&mut self, id: u64, side: usize) {
+        let Some(cable) = self.cables.get_mut(&id) else { return };
+        let to = cable.to;
+        let end = &mut cable.ends[side];
+        if core::mem::replace(&mut end.gone, true) {
+            return;
+        }
+        let (device, was_up, peer) = (end.device, end.up, end.peer);
+        self.routes_dirty = true;
+        if was_up {
+            self.record_trace(format_args!("n{device} c{id} down"));
+            if let DialTarget::Address(_) = to {
+                self.unlink(device, peer);
+            }
+            self.devices[device].peers.remove(&LinkId(id));
+            self.enqueue_input(device, Input::LinkDown { link: LinkId(id) });
+        } else if side == 0 {
+            self.enqueue_input(device, to.dialled(false));
+        }
+        self.remove_if_closed(id);
+    }
+
+    fn unlink(&mut self, device: usize, peer: Option<InstanceId>) {
+        let linked = &mut self.devices[device].linked;
+        if let Some(peer) = peer
+            && let Some(count) = linked.get_mut(&peer)
+        {
+            *count -= 1;
+            if *count == 0 {
+                linked.remove(&peer);
+            }
+        }
+    }
+
+    /// Sends a FIN to the other endpoint.
+    fn send_fin(&mut self, id: u64, side: usize) {
+        let delay = self.latency();
+        self.enqueue_packet(id, side, Packet::Fin, delay);
+    }
+
+    fn remove_if_closed(&mut self, id: u64) {
+        if self.cables.get(&id).is_some_and(|cable| cable.ends.iter().all(|end| end.gone)) {
+            self.cables.remove(&id);
+        }
+    }
+
+    fn break_connection(&mut self, id: u64) {
+        self.close_endpoint(id, 0);
+        self.close_endpoint(id, 1);
+    }
+
+    /// Checks a connection's timeouts: authentication, idle time and age.
+    pub(super) fn check_timeouts(&mut self, id: u64) {
+        let Some(cable) = self.cables.get(&id) else { return };
+        let age = self.now.since(cable.made);
+        let late = u128::from(age) >= cable.to.auth_within().as_millis();
+        let old = u128::from(age) >= LINK_LIFE_MAX.as_millis();
+        for side in [0, 1] {
+            let Some(cable) = self.cables.get_mut(&id) else { return };
+            let blocked = cable.ways[1 - side].blocked;
+            let end = &mut cable.ends[side];
+            let device = &self.devices[end.device];
+            if end.gone || device.asleep {
+                continue;
+            }
+            let over = match &mut end.wire {
+                Wire::Frames => {
+                    let silent = blocked.is_some_and(|since| {
+                        u128::from(self.now.since(since)) >= LINK_DEAD_AFTER.as_millis()
+                    });
+                    silent || old || (late && !end.up)
+                }
+                Wire::Bytes(connection) => {
+                    // Skip an endpoint that is not due, or the scheduled checks would multiply.
+                    if end.tick > self.now {
+                        continue;
+                    }
+                    end.tick = Moment(u64::MAX);
+                    connection.tick(device.now(self.now).mono).is_err()
+                }
+            };
+            self.flush(id, side);
+            if over {
+                self.close_endpoint(id, side);
+                self.send_fin(id, side);
+            }
+        }
+    }
+
+    /// Re-evaluates connections after partitions or networks have changed: unblocked ones resume,
+    /// and blocked ones time out later.
+    pub(super) fn on_topology_change(&mut self) {
+        self.routes_dirty = true;
+        let ids: Vec<u64> = self.cables.keys().copied().collect();
+        for id in ids {
+            for from in [0, 1] {
+                let Some(cable) = self.cables.get(&id) else { break };
+                let (a, b) = (cable.ends[from].device, cable.ends[1 - from].device);
+                let blocked = self.is_cut_off(cable.to, a, b);
+                let delay = self.latency();
+                let Some(cable) = self.cables.get_mut(&id) else { break };
+                let way = &mut cable.ways[from];
+                match (way.blocked, blocked) {
+                    (None, true) => {
+                        way.blocked = Some(self.now);
+                        self.queue.add(self.now + LINK_DEAD_AFTER, SimEvent::CheckTimeouts(id));
+                    }
+                    (Some(_), false) => {
+                        way.blocked = None;
+                        let at = (self.now + delay).max(way.last);
+                        way.last = at;
+                        for _ in 0..core::mem::take(&mut way.held_back) {
+                            self.queue.add(at, SimEvent::Arrive { cable: id, from });
+                        }
+                    }
+                    _ => {}
+                }
+            }
+        }
+    }
+
+    /// Drops a device's connections after its process stopped or its network went away. `how`
+    /// determines whether peers notice immediately.
+    pub(super) fn lose_links(&mut self, device: usize, how: Loss) {
+        let ids: Vec<u64> = self.cables.keys().copied().collect();
+        for id in ids {
+            let Some(side) = self.side_of(device, id) else { continue };
+            match how {
+                Loss::Notified => {
+                    self.close_endpoint(id, side);
+                    self.send_fin(id, side);
+                }
+                Loss::Silent => {
+                    self.close_endpoint(id, side);
+                    // Like a partition: no more packets arrive from this side.
+                    if let Some(cable) = self.cables.get_mut(&id) {
+                        cable.ways[side].packets.clear();
+                        cable.ways[side].blocked.get_or_insert(self.now);
+                        self.queue.add(self.now + LINK_DEAD_AFTER, SimEvent::CheckTimeouts(id));
+                    }
+                }
+            }
+        }
+    }
+
+    /// Checks all connections of a device that has resumed from a suspend.
+    pub(super) fn check_all_timeouts(&mut self, device: usize) {
+        for id in self.cables.keys().copied().collect::<Vec<_>>() {
+            if let Some(side) = self.side_of(device, id) {
+                // The link state machine's deadline may have passed.
+                if let Some(cable) = self.cables.get_mut(&id) {
+                    cable.ends[side].tick = self.now;
+                }
+                self.check_timeouts(id);
+            }
+        }
+    }
+
+    /// Makes the `nth` connection break after `after` more packets.
+    pub(super) fn cut(&mut self, nth: u64, after: u32) {
+        let count = self.cables.len() as u64;
+        let Some(nth) = nth.checked_rem(count) else { return };
+        let nth = usize::try_from(nth).unwrap_or(0);
+        if let Some(cable) = self.cables.values_mut().nth(nth) {
+            cable.cut_after.get_or_insert(after);
+        }
+    }
+
+    /// Returns true if two devices have an established connection that passes packets.
+    pub(super) fn is_linked(&self, a: usize, b: usize) -> bool {
+        self.cables.values().any(|cable| {
+            let [first, second] = &cable.ends;
+            let theirs = [(a, b), (b, a)].contains(&(first.device, second.device));
+            theirs
+                && cable.ends.iter().all(|end| end.up && !end.gone)
+                && cable.ways.iter().all(|way| way.blocked.is_none())
+        })
+    }
+
+    fn side_of(&self, device: usize, id: u64) -> Option<usize> {
+        let ends = &self.cables.get(&id)?.ends;
+        ends.iter().position(|end| end.device == device && !end.gone)
+    }
+}
+
+/// The way a device's links end.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Loss {
+    /// Peers are notified.
+    Notified,
+    /// Peers are not notified.
+    Silent,
+}
+
+/// Truncates a packet to the half that gets through on a breaking connection.
+fn halve(packet: &mut Packet) {
+    match packet {
+        Packet::Frames(frames) => frames.truncate(frames.len() / 2),
+        Packet::Bytes(bytes) => bytes.truncate(bytes.len() / 2),
+        Packet::Hello(_) | Packet::Welcome(_) | Packet::Fin => {}
+    }
+}

@@ -1,0 +1,126 @@
+//! Benchmarks and demonstrations of torTalk's claims, one command each.
+//!
+//! They run the real program in real processes on real files. They are not tests with a time limit:
+//! each prints its measurements next to their limits, and fails if a guarantee is broken or a limit
+//! is missed.
+
+mod child;
+mod crashes;
+mod discovery;
+mod disk;
+mod distance;
+mod hosts;
+mod kill;
+mod large_profile;
+mod latency;
+mod namespace;
+mod random;
+mod relay;
+mod syncs;
+mod table;
+
+use std::path::{Path, PathBuf};
+use std::process::ExitCode;
+
+use clap::{Args, Subcommand};
+
+use crate::{repo, sim};
+
+/// A human-readable error message.
+type Problem = String;
+
+#[derive(Subcommand)]
+pub(crate) enum Show {
+    /// Kill -9 at random moments and check for lost or duplicated messages
+    Kill(kill::Options),
+    /// Measure the latency from Enter to "delivered", compared with the disk's sync time
+    Latency(latency::Options),
+    /// Measure the cost of each event for a node with thousands of contacts and a million messages
+    Weight(large_profile::Options),
+    /// Measure the time from startup to the first authenticated link, by beacon or mDNS only
+    Discovery(discovery::Options),
+    /// Check under strace that every write is synced before it is acknowledged
+    Syncs(syncs::Options),
+    /// Simulate power loss at every point; each store must open intact with all acknowledged data
+    Crashes(crashes::Options),
+    /// Run scenarios over one relay: first contact by invite, 20 and 40 days offline, a reinstall
+    Distance,
+    /// Store and forward between two networks, with sender and recipient never online together
+    Carried(hosts::store_and_forward::Options),
+    /// Measure Safety mode: startup, messages over Tor and recovery after a process is killed
+    Safety(hosts::safety::Options),
+    /// Check that with Safety on a host sends packets only to Tor, even when things fail
+    Leaks(hosts::leaks::Options),
+    /// Measure bytes on the wire per delivered message, and copies while a recipient is offline
+    Bytes(hosts::bytes::Options),
+    /// Simulate delivery rate, latency, copies and bytes for LAN, village and relay scenarios
+    Simulation(sim::TableOptions),
+}
+
+#[derive(Args, Clone)]
+pub(crate) struct Build {
+    /// Use this binary instead of building one
+    #[arg(long, value_name = "PATH")]
+    binary: Option<PathBuf>,
+}
+
+pub(crate) fn run(show: &Show) -> Result<ExitCode, Problem> {
+    let holds = match show {
+        Show::Kill(options) => kill::run(options)?,
+        Show::Latency(options) => latency::run(options)?,
+        Show::Weight(options) => large_profile::run(options)?,
+        Show::Discovery(options) => discovery::run(options)?,
+        Show::Syncs(options) => syncs::run(options)?,
+        Show::Simulation(options) => return sim::table(options),
+        Show::Crashes(options) => crashes::run(options)?,
+        Show::Distance => distance::run()?,
+        Show::Carried(options) => hosts::store_and_forward::run(options)?,
+        Show::Safety(options) => hosts::safety::run(options)?,
+        Show::Leaks(options) => hosts::leaks::run(options)?,
+        Show::Bytes(options) => hosts::bytes::run(options)?,
+    };
+    Ok(if holds { ExitCode::SUCCESS } else { ExitCode::FAILURE })
+}
+
+/// Creates a temporary directory on the repository's disk. `/tmp` may be in memory, where syncs are
+/// meaningless.
+fn scratch(name: &str) -> Result<tempfile::TempDir, Problem> {
+    let target = repo::root()?.join("target");
+    std::fs::create_dir_all(&target).map_err(|error| format!("{}: {error}", target.display()))?;
+    tempfile::Builder::new()
+        .prefix(&format!("{name}-"))
+        .tempdir_in(&target)
+        .map_err(|error| format!("{}: {error}", target.display()))
+}
+
+impl Build {
+    /// Builds the program in release mode, unless a binary was given.
+    fn program(&self) -> Result<child::Program, Problem> {
+        let built = || build("tortalk-cli", "tortalk");
+        Ok(child::Program { path: self.binary.clone().map_or_else(built, Ok)? })
+    }
+}
+
+/// Builds a program in release mode and keeps a copy of it.
+fn build(package: &str, binary: &str) -> Result<PathBuf, Problem> {
+    let root = repo::root()?;
+    let mut cargo = repo::cargo();
+    cargo.current_dir(&root);
+    cargo.args(["build", "--release", "--locked", "--package", package]);
+    let status = cargo.status().map_err(|error| format!("cannot start cargo: {error}"))?;
+    if !status.success() {
+        return Err("the binary does not compile".to_owned());
+    }
+    // The next build writes to the same path, possibly a different binary.
+    let built = root.join("target").join("release").join(binary);
+    let kept = root.join("target").join("show");
+    let path = kept.join(binary);
+    let copied = std::fs::create_dir_all(&kept).and_then(|()| std::fs::copy(&built, &path));
+    copied.map_err(|error| format!("{}: {error}", built.display()))?;
+    Ok(path)
+}
+
+/// Formats a path as an argument for re-executing this program.
+fn argument(path: &Path) -> String {
+    path.display().to_string()
+}
