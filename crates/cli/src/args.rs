@@ -6,7 +6,7 @@ use std::path::PathBuf;
 use clap::{Args, ColorChoice, Parser, Subcommand};
 use clap_complete::Shell;
 
-/// Examples, one a line, and what follows them.
+/// Formats examples, one per line, and the text after them.
 macro_rules! examples {
     ($($example:literal),* $(; $rest:literal)?) => {
         concat!("Examples:", $("\n  ", $example,)* $("\n\n", $rest)?)
@@ -50,7 +50,7 @@ pub(crate) struct Cli {
     pub(crate) command: Command,
 }
 
-/// What every command takes.
+/// Options shared by all commands.
 #[derive(Debug, Args)]
 #[command(next_help_heading = "Global options")]
 pub(crate) struct Global {
@@ -88,7 +88,7 @@ pub(crate) struct Global {
     pub(crate) color: ColorChoice,
 }
 
-/// What is to be done.
+/// The subcommands.
 #[derive(Debug, Subcommand)]
 pub(crate) enum Command {
     /// Create a profile with a new identity and message store

@@ -1,4 +1,7 @@
-//! Read-only diagnostics for a profile and its environment.
+//! Diagnostics for a profile and its environment.
+//!
+//! The checks repair nothing. Without a running node they open the profile, which can finish an
+//! interrupted key change or migrate the database.
 //!
 //! Each check runs independently and reports what it observed. [`Check`] orders the findings so
 //! that causes precede their effects. The messages for the problems in docs/doctor.md are repeated

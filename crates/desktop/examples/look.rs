@@ -69,7 +69,7 @@ struct Gallery {
     busy: Duration,
 }
 
-/// What somebody has typed and chosen in one half.
+/// The input state of one half of the window.
 struct Half {
     name: String,
     arabic: String,

@@ -11,6 +11,6 @@ pub struct Options {
     pub invite: Option<String>,
     /// Starts in the background.
     pub hidden: bool,
-    /// Where profiles and [`Prefs`](crate::prefs::Prefs) are; without it the platform's own folder.
+    /// The directory for profiles and [`Prefs`](crate::prefs::Prefs). Defaults to the platform's.
     pub folder: Option<PathBuf>,
 }

@@ -123,7 +123,7 @@ impl Interface {
                 let is_host = self.prefix_len >= 31
                     || ip_bits & host != 0 && ip_bits & host != host
                     || ip.is_loopback();
-                // A prefix of no bits would make the whole internet on-link.
+                // A zero-length prefix would make the whole internet on-link.
                 self.prefix_len > 0 && (own ^ ip_bits) & !host == 0 && is_host && is_unicast_v4(ip)
             }
             (IpAddr::V6(own), IpAddr::V6(ip)) => {

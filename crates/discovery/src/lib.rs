@@ -1,16 +1,16 @@
-//! Finding neighbours: the sockets of spec/discovery.md.
+//! Neighbour discovery: the sockets of spec/discovery.md.
 //!
-//! What is here sends and hears; when to send and whom to dial is decided by
-//! `tortalk_mesh::discovery`. Nothing that a driver reports is proved: every
-//! [`DiscoveryEvent`] is a hint that can lead to one bounded dial.
+//! This crate sends and receives; `tortalk_mesh::discovery` decides when to send and which peers to
+//! dial. Reports are unauthenticated: a [`DiscoveryEvent`] is a hint that can cause one bounded
+//! dial.
 //!
-//! - [`interfaces`]: which interfaces may be used, and what is on-link
-//! - [`networks`]: which networks these are on, and which are trusted
-//! - [`beacon`]: the hello beacons, sent and heard
-//! - [`mdns`]: the same by mDNS
-//! - `multicast`: the sockets of both, on the interfaces that may be used
+//! - [`interfaces`]: usable interfaces and on-link checks
+//! - [`networks`]: the networks of those interfaces, and trusted networks
+//! - [`beacon`]: sending and receiving beacons
+//! - [`mdns`]: discovery by mDNS
+//! - `multicast`: the sockets of both protocols on the usable interfaces
 //!
-//! [`Discovery`] holds the three together and can make the node vanish.
+//! [`Discovery`] owns the drivers and can hide the node.
 //!
 //! This crate never sends anything beyond the local link, and never logs an address.
 #![forbid(unsafe_code)]

@@ -19,7 +19,7 @@ const BATCH_BYTES_MAX: usize = 4 * 1024 * 1024;
 /// Maximum requests per batch that are deferred until after the commit. Most write a file.
 const BATCH_DEFERRED_MAX: usize = 8;
 
-/// What is done in one transaction.
+/// The work of one transaction.
 pub(crate) struct Batch<D: Driver> {
     /// A transaction is open.
     pub(crate) open: bool,
@@ -203,7 +203,7 @@ impl<D: Driver> Engine<D> {
         self.driver.apply(&mut self.core.store, &mut ready)?;
         let writes = core::mem::take(&mut ready.writes);
         batch.ready.merge(ready);
-        // What is read later has it.
+        // A cache that is loaded later already includes these writes.
         let Some(contacts) = &mut self.core.contacts else { return Ok(()) };
         for write in writes {
             match write {

@@ -45,13 +45,13 @@ impl ResolveError {
     }
 }
 
-/// Finds the one person that `who` means: a contact's name, however it is typed
-/// ([`tortalk_textnorm::name`]), a `mesh:` address with whatever was pasted around it, or at
-/// least eight hexadecimal digits of an identity among the contacts and `nearby`. All 64
-/// digits need not be known; where they are, they mean nobody else, whatever people are called.
+/// Resolves `who` to one identity. It may be a contact's name in any equivalent spelling
+/// ([`tortalk_textnorm::name`]), a `mesh:` address with surrounding pasted text, or at least eight
+/// hexadecimal digits of an identity among the contacts and `nearby`. A full 64-digit identity need
+/// not be known, and takes precedence over any name.
 ///
-/// A name that looks like digits of somebody else's identity is ambiguous:
-/// people choose their own names.
+/// A name that looks like digits of another identity is ambiguous, because peers choose their own
+/// names.
 pub(crate) fn resolve(
     who: &str,
     contacts: &ContactCache,

@@ -24,7 +24,7 @@ pub(crate) enum RestoreState {
     No,
     /// The profile is a copy, and its store still has the original's id.
     Found,
-    /// The store has a new id, but the state machine has not been told.
+    /// The store has a new id, but the state machine has not been notified.
     Renewed,
     /// Recovery is complete. It runs at most once per run, because a repeated claim may come from a
     /// malicious peer or from another copy doing the same.

@@ -26,7 +26,7 @@ use tortalk_testkit::disk::{DiskFailure, inject_failure};
 use super::*;
 use driver::{Answered, START, TestDriver, TestResponder};
 
-/// An engine that the test drives by hand.
+/// An engine that the test steps manually.
 struct Bench {
     engine: Engine<TestDriver>,
     _dir: TempDir,

@@ -280,7 +280,7 @@ impl Card {
     }
 
     /// Returns the recovery statement that names this identity's successor or revokes it. The
-    /// statement is unverified; check it with [`Statement::holds`].
+    /// statement is unverified; check it with [`Statement::is_signed_by`].
     pub fn retirement_statement(&self) -> Option<Statement> {
         items::retirement_statement(self.ext())
             .filter(|statement| statement.identity == self.identity())

@@ -1,5 +1,5 @@
 //! The contact book: contacts, their names, pending requests and our own cards. The flows that
-//! change it are in `relations`.
+//! change it are in `contact_flow`.
 
 mod contact_state;
 mod index;

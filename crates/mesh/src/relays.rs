@@ -59,7 +59,7 @@ pub(crate) struct Relays {
     known: BTreeMap<RelayKey, RelayState>,
     /// Envelopes to deposit, in creation order.
     deposits: DepositQueue,
-    /// Contacts for whom the store may hold envelopes that are not in `leaving`.
+    /// Contacts for whom the store may hold envelopes that are not in `deposits`.
     unread: ScanQueue,
     card_fetches: CardFetches,
     unopened: Unopened,

@@ -1,29 +1,25 @@
-//! Connections with relays: the driver of the machine's seam with them
-//! (`tortalk_mesh::relay`).
+//! The relay client: executes the state machine's relay actions (`tortalk_mesh::relay_io`).
 //!
-//! Each relay that the machine wants is one task, from `Connect` to
-//! `Disconnect`: it connects, has the relay prove its key (RLY-08), moves bytes
-//! and connects again after a loss. Nothing here decides what is sent where.
+//! Each requested relay has one task from `Connect` to `Disconnect`. The task connects, verifies
+//! the relay's key (RLY-08), transfers data and reconnects after a failure. The state machine alone
+//! decides what is sent to which relay.
 //!
 //! ```text
-//! engine ── RelayAction ──► Relays ── Order ──► keeper ─► connection ─► sync, pulls, calls
-//! engine ◄── RelayReport ───────────────────────┴───────────┴──────────────┘
+//! engine ─ RelayAction ─► Relays ─ RelayCommand ─► supervisor ─► connection ─► sync, pull, calls
+//! engine ◄─ RelayReport ───────────────────────────────┴─────────────┴──────────────┘
 //! ```
 //!
-//! Through Tor there are several connections in place of the one (`isolation`); the machine
-//! sees one relay all the same.
+//! Through Tor a relay has several connections (`isolation`), which the state machine sees as one.
 //!
-//! Both ways are bounded. Towards the engine entries and bytes are, so a relay
-//! whose envelopes the store cannot take fast enough is not read. Towards a
-//! relay the machine asks for no more than a window; a relay that falls further
-//! behind is connected with anew, since an action that was dropped in between
-//! would never be answered.
+//! Both directions are bounded. Reports are limited in number and bytes, so a slow store applies
+//! backpressure to the relay. The state machine keeps at most one window of actions outstanding. If
+//! a relay falls further behind, the task reconnects, because a dropped action would never be
+//! answered.
 //!
-//! A report bears the numbers of the task and connection that it is of, and
-//! orders bear that of the connection which the machine knew of: what is late
-//! is dropped on either side.
+//! A report carries the numbers of its task and connection, and a command carries the number of the
+//! connection that the state machine last saw. Both sides drop stale messages.
 //!
-//! Whatever is said here about a relay in a log is the number of its task.
+//! Logs identify a relay only by its task number.
 
 mod backoff;
 mod calls;

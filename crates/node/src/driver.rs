@@ -41,17 +41,17 @@ pub(crate) use settings::mesh_visibility;
 
 /// The time slice for queries before the engine checks for other work.
 const QUERY_SLICE: Duration = Duration::from_millis(10);
-/// The same when the node ends.
+/// The time slice for queries during shutdown.
 const FINAL_QUERY_SLICE: Duration = Duration::from_millis(500);
 /// The minimum interval between deadline wakeups, which prevents a busy loop.
 const MIN_WAKE_INTERVAL: Duration = Duration::from_millis(2);
 /// Capacity of the engine's input queue.
 pub(crate) const INPUTS_WAITING_MAX: usize = 1024;
 
-/// Where the answer to a request goes.
+/// The channel for the response to a request.
 pub(crate) type ResponseSender = oneshot::Sender<Result<Response, RequestError>>;
 
-/// What the engine is told.
+/// An input to the engine thread.
 pub(crate) enum DriverEvent {
     /// An input passed to the state machine unchanged.
     Mesh(Input),
@@ -59,7 +59,7 @@ pub(crate) enum DriverEvent {
     Net(NetEvent),
     /// The host has left all its previous networks. Carries the node's new instance id.
     Moved(InstanceId),
-    /// A user or program asks for something.
+    /// A request from a client.
     Request(ClientId, Box<Request>, ResponseSender),
 }
 

@@ -1,19 +1,18 @@
-//! A torTalk node: profile, sockets, clocks and the machines between them.
+//! A torTalk node: connects the sans-IO state machines to a profile, sockets and clocks.
 //!
-//! Everything below this crate is told the time, given randomness and handed
-//! bytes. Here is where those come from:
+//! The state machines take time, randomness and bytes as inputs. These modules supply them:
 //!
-//! - [`profile`]: a person's folder: settings, identity, keys, store, lock
-//! - [`entropy`]: the system's randomness
-//! - [`discovery`]: beacons and mDNS, untrusted hints of who is around
+//! - [`profile`]: the user's directory with settings, identity, keys, store and lock
+//! - [`entropy`]: the operating system's random number generator
+//! - [`discovery`]: beacons and mDNS, which give untrusted hints about nearby peers
 //! - `driver`: the thread that runs [`tortalk_engine`] and connects it to tokio
 //! - [`tortalk_net`]: links, relays, the onion service and Safety's routing rules
-//! - [`control`]: how other processes talk to a running node
+//! - [`control`]: IPC between other processes and a running node
 //! - [`audit`]: settings that have no effect
-//! - [`node`]: starts all of it and sees it to its end; [`Handle`] talks to it
+//! - [`node`]: startup and shutdown; [`Handle`] sends requests to a running node
 //!
-//! This crate decides nothing of the protocol, and never logs a key, a text or
-//! an address, except for addresses in settings that it warns about.
+//! This crate makes no protocol decisions. It never logs a key, a message text or an address,
+//! except for addresses in settings that it warns about.
 #![forbid(unsafe_code)]
 #![deny(missing_docs)]
 

@@ -23,7 +23,7 @@ pub(crate) enum Leftovers {
     Something,
 }
 
-/// What [`KeySet::erase_if_due`] did.
+/// The result of [`KeySet::erase_if_due`].
 #[derive(Debug, Default, Clone, PartialEq, Eq)]
 #[must_use = "the state machine keeps using the erased keys until it is given a new keyring"]
 pub struct Erased {

@@ -3,7 +3,7 @@
 //! ```text
 //! offset  length  field
 //!      0       8  magic      "torTkey" and a zero byte
-//!      8       2  version    1
+//!      8       2  version    2 for a sealing key, otherwise 1
 //!     10       …  sealed     nonce 24, ciphertext, tag 16, to the end of the file
 //!
 //! plaintext: mailbox                plaintext: sealing key
@@ -12,20 +12,20 @@
 //!                                        9   8  not_before, unix ms
 //! contact mailbox                       17   8  not_after, unix ms
 //! after a renewal                       25  32  seed
-//!      0   1  layout 2
-//!      1  32  Ed25519 seed           counters of due seeds
-//!     33  32  deposit key                0   1  layout 1
-//!     65  32  read key                   1   2  count, then per seed:
-//!                                             8  key id
-//! retired mailbox                             8  uptime, ms
-//!      0   1  layout 1
+//!      0   1  layout 2                  57   1  published (absent in version 1)
+//!      1  32  Ed25519 seed
+//!     33  32  deposit key            counters of due seeds
+//!     65  32  read key                   0   1  layout 1
+//!                                        1   2  count, then per seed:
+//! retired mailbox                             8  key id
+//!      0   1  layout 1                        8  uptime, ms
 //!      1  32  Ed25519 seed
 //!     33   8  until, unix ms
 //! ```
 //!
 //! Integers are big-endian. The sealing context is the file's name, so no file opens under another
 //! name. A contact mailbox with layout 1 uses the initial deposit key and read key from
-//! `identity.bin`.
+//! `identity.bin`. `published` is an index into `KINDS`, and 0 if absent.
 
 use core::time::Duration;
 use std::path::{Path, PathBuf};

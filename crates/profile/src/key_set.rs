@@ -126,16 +126,16 @@ impl KeySet {
         sealing::rotate_if_due(&mut self.sealing, &self.files, &self.key, now, entropy)
     }
 
-    /// Makes another mailbox, deposit key, read key and sealing keys for contacts, for when
-    /// somebody is removed from them or blocked. All are on the disk before this returns, and
-    /// in the keyrings that are made from then on.
+    /// Generates a new mailbox, deposit key, read key and sealing keys for contacts, after a
+    /// contact is removed or blocked. They are durable before this returns, and later keyrings
+    /// contain them.
     ///
-    /// The old mailbox is used for 44 days more, as one of the keyring's
-    /// `retired_mailboxes`; [`Self::erase_if_due`] erases it then.
+    /// The old mailbox stays in the keyring's `retired_mailboxes` for 44 days, after which
+    /// [`Self::erase_if_due`] erases it.
     ///
     /// # Errors
-    /// When a file cannot be written. The old secrets go on as long as the profile
-    /// is open; which ones the next start finds is not known then.
+    /// If a file cannot be written. The old secrets then stay in use while the profile is open, and
+    /// the next start may find either set.
     pub fn renew_contact_secrets(
         &mut self,
         now: UnixMillis,

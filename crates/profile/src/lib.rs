@@ -1,44 +1,43 @@
-//! A profile: the folder of one person, and the secrets in it.
+//! The profile: one user's directory and the secrets in it.
 //!
 //! ```text
-//! settings.toml        what the person set (tortalk-settings)
-//! identity.bin         who they are, under the profile key (`identity_file`)
-//! keys/                one file per key, under the profile key (`key_files`)
+//! settings.toml        the user's settings (tortalk-settings)
+//! identity.bin         the identity, sealed under the profile key (`identity_file`)
+//! keys/                one file per key, sealed under the profile key (`key_files`)
 //!   intro.mailbox        the mailbox key for strangers
-//!   address.mailbox      in place of that, once the address was renewed
+//!   address.mailbox      supersedes it after an address renewal
 //!   contact.mailbox      the mailbox key for contacts
-//!   retired-<id>.mailbox an earlier one, used until what was sealed for it is over
-//!   sealing-<id>.seed    one sealing key's seed; left out of backups
-//!   onion.keys           those of the onion service and for others', made with the first use
-//!   recovery.known       what cards say for the day on which the identity is lost (`recovery`)
-//!   moving.person        only while another identity takes this one's place
-//!   seeds.due            how long the clock has said that seeds are due
-//!   key-change.due       only while a change of the profile key is scheduled
-//!   <name>.erasing       no key any more; the next start erases it
-//! notes/               what programs keep for themselves (`notes`), made with the first
-//!   <hash>.note          one note, under the profile key
+//!   retired-<id>.mailbox a former mailbox key, used until its envelopes have expired
+//!   sealing-<id>.seed    the seed of one sealing key; excluded from backups
+//!   onion.keys           onion service and client authorisation keys; created on first use
+//!   recovery.known       the recovery data that cards publish (`recovery`)
+//!   moving.person        exists only during an identity rotation
+//!   seeds.due            the uptime for which each seed has been due for erasure
+//!   key-change.due       exists only while a change of the profile key is scheduled
+//!   <name>.erasing       a discarded key, erased at the next start
+//! notes/               private data of client programs (`notes`); created on first use
+//!   <hash>.note          one note, sealed under the profile key
 //! store.sqlite         contacts and messages (tortalk-store)
-//! store.sqlite.damaged one that was replaced (`repair`)
-//! .<name>.rekey        beside each sealed file while the profile key changes (`key_change`)
-//! control.sock         while a node runs
-//! lock                 one process at a time
-//! creating             only while `create` is at work
+//! store.sqlite.damaged a database that was replaced (`repair`)
+//! .<name>.rekey        staged beside each sealed file during a key change (`key_change`)
+//! control.sock         exists while a node runs
+//! lock                 excludes other processes
+//! creating             exists only while `create` runs
 //! ```
 //!
-//! Every file is replaced as a whole: written beside, synced, renamed, and the
-//! folder synced. Keys whose time is over are overwritten before they are removed
-//! (`secure_delete`); in memory they are in the [`Profile`] and in the keyrings that it
-//! made. A folder that `create` did not finish has no `identity.bin`
-//! and is no profile. [`open`] writes nothing but the lock before everything was
-//! read and understood, except to finish a committed change of key or identity. Files
-//! with other names than these are never changed or removed.
+//! Files are replaced atomically: write a temporary file, sync it, rename it, sync the directory.
+//! Expired keys are overwritten before they are unlinked (`secure_delete`). In memory, keys are
+//! held by the [`Profile`] and by the keyrings it built. A directory that `create` did not finish
+//! has no `identity.bin` and is not a profile. [`open`] writes only the lock until everything has
+//! been read and validated, except to finish a committed change of key or identity. Files with
+//! other names are never changed or removed.
 //!
-//! Without a passphrase the profile key stands in `identity.bin` in clear: then
-//! only the permissions of the folder protect it.
+//! Without a passphrase, `identity.bin` holds the profile key in plaintext, protected only by the
+//! directory's permissions.
 //!
 //! [`Profile`] is this directory. Its secrets, with their rotation, expiry and recovery, are a
-//! [`KeySet`], which reaches its files only through the [`KeyStore`] trait. The engine needs
-//! only the key set, so it also runs on hosts without a file system.
+//! [`KeySet`], which reaches its files only through the [`KeyStore`] trait. The engine needs only
+//! the key set, so it also runs on hosts without a file system.
 //!
 //! This crate never opens a socket or reads a clock, and never logs a secret.
 #![forbid(unsafe_code)]

@@ -47,10 +47,10 @@ pub struct Folder {
     pub data: PathBuf,
 }
 
-/// How it is to serve.
+/// Arguments for running the relay.
 #[derive(Debug, Args)]
 pub struct Run {
-    /// Its folder.
+    /// The data directory.
     #[command(flatten)]
     pub folder: Folder,
     /// Address to listen on. Port 0 picks a free port and prints it [default: 127.0.0.1:8443, or

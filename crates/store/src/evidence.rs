@@ -1,6 +1,6 @@
 //! Delivery evidence and deduplicated proofs.
 //!
-//! A receipt or storage receipt covers up to 1,024 messages and is evidence for each. Such a proof
+//! A receipt or storage receipt covers up to 256 messages and is evidence for each. Such a proof
 //! is stored once in the `proof` table and referenced by the evidence. Short proofs, which are the
 //! majority, are stored inline.
 

@@ -80,7 +80,7 @@ pub(crate) struct Device {
     path: PathBuf,
     /// The key files and the storage key when the profile was copied.
     keys_copied: Option<(MemoryKeyStore, ProfileKey)>,
-    /// How often the profile was restored from its copy.
+    /// The number of times the profile was restored from its backup.
     restores: u64,
     key: ProfileKey,
     read_receipts: bool,

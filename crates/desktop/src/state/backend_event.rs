@@ -25,7 +25,7 @@ pub enum BackendEvent {
     HasPassphrase(bool),
     /// An event from the node.
     Node(EventLine),
-    /// The response to an [`super::Order::Request`].
+    /// The response to an [`super::Effect::Request`].
     Response(RequestTag, Result<Response, RequestFailure>),
     /// The findings of `doctor`.
     DoctorFindings(Vec<Finding>),

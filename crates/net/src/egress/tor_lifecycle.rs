@@ -76,7 +76,7 @@ impl Egress {
         }
     }
 
-    /// Sets the options for the next Tor, and retries with them if no Tor could be had so far.
+    /// Sets the options for the next Tor, and retries with them if no Tor was available so far.
     /// Returns `false` if a Tor that was started with the old options stays in use.
     ///
     /// # Panics

@@ -79,7 +79,7 @@ impl Driver for NodeDriver {
                 Err(DialError::Unrecognised) => Input::Unrecognised { address },
                 dialled => Input::Dialled { address, reached: dialled.is_ok() },
             };
-            // A node that has ended need not know.
+            // Sending fails only if the node has stopped.
             let _ended = to_self.send(DriverEvent::Mesh(ended)).await;
         });
     }
@@ -119,7 +119,7 @@ impl Driver for NodeDriver {
     }
 
     fn emit(&mut self, event: EventLine) {
-        // Nobody listening is no fault.
+        // Having no subscribers is not an error.
         let _heard_by = self.context.events.send(event);
     }
 }

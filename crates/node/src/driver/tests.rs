@@ -17,7 +17,7 @@ use crate::entropy::OsEntropy;
 use crate::handle::unix_now;
 use crate::profile::{self, Argon2Cost, NewProfile};
 
-/// An engine that the test drives by hand.
+/// An engine that the test steps manually.
 struct Bench {
     node: EventLoop,
     events: broadcast::Receiver<EventLine>,

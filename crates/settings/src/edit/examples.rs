@@ -1,7 +1,7 @@
-//! The lines with which a new file shows each key: `# mdns = true   # discover peers with mDNS`.
+//! The template's commented-out examples, such as `# mdns = true   # discover peers with mDNS`.
 //!
-//! A value that is set takes the place of such a line and keeps its comment, so that no key
-//! stands there twice. Lines that somebody has changed are theirs, and stay.
+//! Setting a value replaces its example line and keeps the comment, so that no key appears twice.
+//! Lines that the user has edited are left alone.
 
 use toml::de::DeTable;
 

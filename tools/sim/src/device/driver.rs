@@ -32,12 +32,12 @@ pub(crate) struct SimDriver {
     pub(super) now: Now,
     pub(super) dice: SimRng,
     pub(super) keys: KeySet,
-    /// How often the profile was restored from its copy.
+    /// The number of times the profile was restored from its backup.
     pub(super) restores: u64,
     pub(super) inbox: VecDeque<EngineInput<SimResponder>>,
     pub(super) outbox: Rc<RefCell<Outbox>>,
     pub(super) disk: Disk,
-    /// Where the process crashes at its next commit of a write that matters.
+    /// The crash point for the next commit of a significant write.
     pub(super) crash_point: Option<CrashPoint>,
     /// The crash point was reached, so nothing more is committed.
     pub(super) has_crashed: bool,
@@ -96,7 +96,7 @@ impl Driver for SimDriver {
         }
         let mut outbox = self.outbox.borrow_mut();
         outbox.uncommitted.extend(step.writes.iter().cloned());
-        // Nobody believes a liar.
+        // The output of a Byzantine node is not checked.
         if liar.is_none() && outbox.broken.is_none() {
             outbox.broken = checks::check_output_is_stored(step, store)
                 .and_then(|()| checks::check_gossip_ttl(step, store, owners, peers))

@@ -59,7 +59,7 @@ impl Control {
     ///
     /// # Panics
     ///
-    /// As [`Control::ask`].
+    /// As [`Control::command`].
     pub fn add_onion(&mut self, what: &str) -> String {
         self.command("SETEVENTS HS_DESC");
         let answer = self.command(&format!("ADD_ONION {what}"));

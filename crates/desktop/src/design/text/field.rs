@@ -4,7 +4,7 @@
 //!
 //! * **Clicks.** `Row::char_at` picks the first character whose middle is right of the pointer,
 //!   which fails when characters run leftwards. But egui queries only one x per frame, and it is
-//!   known in advance, so `aim` sets glyph widths that yield the right answer.
+//!   known in advance, so `galley_for_hit_test` sets glyph widths that yield the right answer.
 //! * **Arrow keys.** Left and right are swapped while the caret is in a right-to-left paragraph.
 //! * **Selection.** In a mixed line a range can span several rectangles, which are painted here.
 //! * **Emoji.** The caret does not stop inside one, and Backspace deletes it whole.

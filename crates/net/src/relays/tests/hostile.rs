@@ -45,9 +45,9 @@ pub(super) enum Misbehaviour {
     BusyOnce,
     /// A man in the middle has inserted an onion service into the info.
     InjectedOnion,
-    /// Only the second connection is told a different epoch.
+    /// Only the second connection receives a different epoch.
     NewEpochForOne,
-    /// Every connection but the first is told a different epoch.
+    /// Every connection but the first receives a different epoch.
     NewEpochForAll,
 }
 

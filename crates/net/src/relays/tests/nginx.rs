@@ -1,4 +1,4 @@
-//! With nginx in front of a relay, set up as docs/relay.md says.
+//! A relay behind nginx, configured as in docs/relay.md.
 
 use std::fs;
 use std::net::SocketAddr;
