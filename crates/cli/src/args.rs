@@ -54,7 +54,7 @@ pub(crate) struct Cli {
 #[derive(Debug, Args)]
 #[command(next_help_heading = "Global options")]
 pub(crate) struct Global {
-    /// Profile name, or the path to a profile folder (must contain a slash)
+    /// Profile name or folder. A value with a slash, such as ./test, is a folder
     #[arg(
         long,
         global = true,
@@ -142,7 +142,7 @@ pub(crate) enum Command {
         command: Option<Contacts>,
     },
 
-    /// List the people who are currently connected
+    /// List the people who are currently connected to you
     #[command(after_help = examples!(
         "tortalk nearby",
         "tortalk nearby --wait 10",
@@ -152,8 +152,11 @@ pub(crate) enum Command {
 
     /// Send a message
     ///
-    /// WHO is a contact's name, a `mesh:` invite, or at least eight digits of a torTalk number. The
-    /// message is saved to disk first, and is sent as soon as torTalk is running.
+    /// WHO is a contact's name, a `mesh:` invite, or a torTalk number. A torTalk number is a
+    /// person's hexadecimal ID, as shown by `nearby` and `requests`. Its first eight characters,
+    /// such as 5f0c2a91, are usually enough.
+    ///
+    /// The message is saved to disk first, and is sent as soon as torTalk is running.
     #[command(after_help = examples!(
         "tortalk send Bob see you at eight",
         "tortalk send Bob --wait 60 -- --this-begins-with-dashes",
@@ -164,14 +167,16 @@ pub(crate) enum Command {
 
     /// Open an interactive chat
     ///
-    /// WHO is a contact's name. To chat with someone new, give a `mesh:` invite or the digits that
-    /// `nearby` shows: this adds them as a contact and sends them a contact request.
+    /// WHO is a contact's name. To chat with someone new, give their `mesh:` invite or the torTalk
+    /// number that `nearby` shows, such as 5f0c2a91. This adds them as a contact and sends them a
+    /// contact request.
     #[command(after_help = examples!(
         "tortalk chat Bob",
         "tortalk chat mesh:…",
         "(sleep 1; echo hello) | tortalk chat Bob      use from a script";
-        "Type /quit to exit and /help for help. With piped input, every other line is sent
-as a message, even if it starts with a slash. A leading // sends a single slash."
+        "Type /quit to exit and /help for help. With piped input, these are the only
+commands: all remaining lines are sent as messages, even those that start with a
+slash. A leading // sends a single slash."
     ))]
     Chat(Chat),
 
@@ -187,8 +192,9 @@ as a message, even if it starts with a slash. A leading // sends a single slash.
 
     /// Stay online to discover people and to send and receive messages
     ///
-    /// Runs until stopped. Other commands on the same profile use this process. With --json, it
-    /// prints events and reads requests, one per line, in the protocol of `control.sock`.
+    /// Runs until stopped. Other commands on the same profile go through this process. With --json,
+    /// it prints events and reads requests as JSON lines, in the same format as the profile's
+    /// control socket (`control.sock`).
     #[command(after_help = examples!(
         "tortalk run",
         "tortalk run --json --until-eof < requests",
@@ -255,9 +261,10 @@ as a message, even if it starts with a slash. A leading // sends a single slash.
 
     /// Manage the recovery code for a lost device or stolen key
     ///
-    /// The code on your recovery sheet proves your identity to your contacts when your key no
-    /// longer can. It is not stored in the profile and is never passed as an argument: type it at
-    /// the prompt or pipe it to standard input.
+    /// If your key is lost or stolen, the recovery code proves to your contacts that a new key is
+    /// yours. Keep it on paper together with your invite: this is your recovery sheet. The code is
+    /// not stored in the profile and is never passed as an argument: type it at the prompt or pipe
+    /// it to standard input.
     #[command(after_help = examples!(
         "tortalk recovery                show whether this profile has a recovery code",
         "tortalk recovery new            create a code and print the recovery sheet",
@@ -298,8 +305,8 @@ pub(crate) struct Init {
     #[arg(long)]
     pub(crate) passphrase: bool,
 
-    /// Replace the lost device that had this invite. Prompts for its recovery code, so that your
-    /// contacts recognise you
+    /// Take over from a lost device, so that your contacts recognise you. Give the invite from its
+    /// recovery sheet; you are then prompted for the recovery code
     #[arg(long, value_name = "ADDRESS")]
     pub(crate) lost: Option<String>,
 }
@@ -310,7 +317,7 @@ pub(crate) struct Address {
     #[arg(long)]
     pub(crate) qr: bool,
 
-    /// Print only your identity, which is shorter and enough on the local network
+    /// Print a short invite without relays, which works only on the local network
     #[arg(long)]
     pub(crate) bare: bool,
 
@@ -321,7 +328,7 @@ pub(crate) struct Address {
 
 #[derive(Debug, Clone, Args)]
 pub(crate) struct Add {
-    /// A `mesh:` invite, or digits of the torTalk number of someone nearby
+    /// A `mesh:` invite, or a torTalk number as shown by `nearby`, such as 5f0c2a91
     pub(crate) address: String,
 
     /// Name for the contact [default: the name they chose]
@@ -342,7 +349,7 @@ pub(crate) enum Requests {
     /// Accept a contact request
     #[command(after_help = examples!("tortalk requests accept 5f0c2a91 --name Bob"))]
     Accept {
-        /// At least eight digits of the sender's torTalk number, as shown by `list`
+        /// The sender's torTalk number as shown by `list` (at least its first eight characters)
         who: String,
         /// Name for the contact [default: the name they chose]
         #[arg(long, default_value = "", hide_default_value = true)]
@@ -355,7 +362,7 @@ pub(crate) enum Requests {
         "tortalk contacts block 5f0c2a91      also prevent further requests"
     ))]
     Decline {
-        /// At least eight digits of the sender's torTalk number, as shown by `list`
+        /// The sender's torTalk number as shown by `list` (at least its first eight characters)
         who: String,
     },
 }
@@ -386,7 +393,10 @@ pub(crate) enum Contacts {
         name: String,
     },
 
-    /// Export your contact card, for someone you want as a contact
+    /// Export your contact card, so that someone can add you with `contacts import`
+    ///
+    /// The card contains your name and the details needed to message you. Give it only to someone
+    /// you want as a contact.
     #[command(after_help = examples!(
         "tortalk contacts export-card alice.card",
         "tortalk contacts export-card | ssh bob tortalk contacts import -"
@@ -406,7 +416,7 @@ pub(crate) enum Contacts {
         "tortalk contacts verify Bob --undo"
     ))]
     Verify {
-        /// A contact's name, an invite, or digits of a torTalk number
+        /// A contact's name, an invite, or a torTalk number (a hexadecimal ID such as 5f0c2a91)
         who: String,
         /// Mark the contact as verified without prompting
         #[arg(long)]
@@ -419,7 +429,7 @@ pub(crate) enum Contacts {
     /// Rename a contact
     #[command(after_help = examples!("tortalk contacts rename Bob 'Bob from work'"))]
     Rename {
-        /// A contact's name, an invite, or digits of a torTalk number
+        /// A contact's name, an invite, or a torTalk number (a hexadecimal ID such as 5f0c2a91)
         who: String,
         /// The new name
         name: String,
@@ -427,11 +437,12 @@ pub(crate) enum Contacts {
 
     /// Remove a contact
     ///
-    /// The history is kept, and undelivered messages are cancelled. The details they had for
-    /// reaching you stop working.
+    /// The history is kept, and undelivered messages are cancelled. Your contact details are
+    /// replaced, so the removed person can no longer use them. Your other contacts get the new ones
+    /// automatically.
     #[command(after_help = examples!("tortalk contacts remove Bob"))]
     Remove {
-        /// A contact's name, an invite, or digits of a torTalk number
+        /// A contact's name, an invite, or a torTalk number (a hexadecimal ID such as 5f0c2a91)
         who: String,
     },
 
@@ -441,14 +452,14 @@ pub(crate) enum Contacts {
         "tortalk contacts block 5f0c2a91      someone who is not a contact"
     ))]
     Block {
-        /// A contact's name, an invite, or digits of a torTalk number
+        /// A contact's name, an invite, or a torTalk number (a hexadecimal ID such as 5f0c2a91)
         who: String,
     },
 
     /// Unblock someone
     #[command(after_help = examples!("tortalk contacts unblock Bob"))]
     Unblock {
-        /// A contact's name, an invite, or digits of a torTalk number
+        /// A contact's name, an invite, or a torTalk number (a hexadecimal ID such as 5f0c2a91)
         who: String,
     },
 }
@@ -513,7 +524,7 @@ pub(crate) enum Safety {
     #[command(after_help = examples!("tortalk safety new-circuits"))]
     NewCircuits,
 
-    /// Allow discovery on a network even when Safety is on
+    /// Let people on a local network find you even when Safety is on
     ///
     /// This trusts the network that the interface is connected to now, not any other network that
     /// it joins later.
@@ -584,7 +595,7 @@ pub(crate) struct History {
     #[arg(long, value_name = "N", default_value_t = 50)]
     pub(crate) limit: usize,
 
-    /// Show the delivery steps below each sent message, including the next one
+    /// Below each sent message, show its delivery steps so far and what it is waiting for
     #[arg(long = "where")]
     pub(crate) steps: bool,
 }
@@ -615,7 +626,8 @@ pub(crate) enum Recovery {
         "tortalk recovery new --replace      the first sheet is lost"
     ))]
     New {
-        /// Replace the existing code. Contacts who know of the first code accept only that one
+        /// Replace the existing code. The new code works only with contacts you add from now on;
+        /// existing contacts still accept only the old one
         #[arg(long)]
         replace: bool,
     },
@@ -624,7 +636,7 @@ pub(crate) enum Recovery {
     #[command(after_help = examples!("tortalk recovery check"))]
     Check,
 
-    /// Replace a lost device, so that its contacts recognise you
+    /// Take over from a lost device, so that your contacts recognise you on this one
     ///
     /// Like `tortalk init --lost`, but for an existing profile on the new device.
     #[command(after_help = examples!("tortalk recovery lost mesh:…"))]
@@ -642,7 +654,8 @@ pub(crate) enum Recovery {
         "tortalk recovery stolen --text 'My laptop was stolen. This is my new key.'"
     ))]
     Stolen {
-        /// Message for contacts with an older torTalk, who must accept you again
+        /// Message for contacts whose torTalk is too old to switch keys automatically. They see it
+        /// in a contact request, which they must accept
         #[arg(
             long,
             default_value = "My old key was stolen. This is my new one.",

@@ -194,8 +194,8 @@ pub fn is_final(state: &str) -> bool {
 /// because messages that cannot be sealed yet are not counted.
 pub fn waiting(count: u64) -> String {
     match count {
-        1 => "One of your messages has not left this computer yet.".to_owned(),
-        n => format!("{n} of your messages have not left this computer yet."),
+        1 => "One of your messages is still waiting to be sent from this computer.".to_owned(),
+        n => format!("{n} of your messages are still waiting to be sent from this computer."),
     }
 }
 

@@ -24,7 +24,7 @@ use crate::system::single_instance::{self, InstanceRequest};
     after_help = "For the command-line client, run: tortalk"
 )]
 struct Args {
-    /// Profile name, or path to a profile folder (must contain a slash)
+    /// Profile name or folder. A value with a slash, such as ./test, is a folder
     #[arg(long, value_name = "NAME", env = "TORTALK_PROFILE", hide_env_values = true)]
     profile: Option<OsString>,
     /// Start in the background

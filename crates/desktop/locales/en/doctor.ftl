@@ -111,11 +111,11 @@ doctor-neighbour-blocked =
     { $address } responds, but a firewall on that device or this one blocks port { $port }
     Allow incoming TCP port { $port } on that device, and outgoing TCP on this one.
 doctor-neighbours-silent =
-    Discovered but unreachable: { $addresses }. Other devices can be reached
+    torTalk was found at { $addresses } but does not respond, although other devices do
     A firewall on those devices may be blocking all connections.
 doctor-neighbours-apart =
     This network isolates devices from each other, or their firewalls block all connections
-    Discovered but unreachable: { $addresses }. Use another network, such as a phone hotspot, or a relay.
+    torTalk was found at { $addresses } but does not respond. Use another network, such as a phone hotspot, or a relay.
 doctor-neighbours-none =
     No devices found: either nobody is nearby, or this network blocks discovery
     You can enter a device's IP address in Settings.

@@ -71,7 +71,7 @@ settings-notifications-hidden = No name or message
 settings-notifications-off = Off
 settings-autostart = Open at login
 settings-background = Keep running in the background
-settings-background-means = Keep receiving and carrying messages when the window is closed.
+settings-background-means = Keep receiving messages, and forwarding them for your contacts, when the window is closed.
 
 settings-passphrase = Passphrase
 settings-passphrase-also = password lock protect encrypt
@@ -108,7 +108,7 @@ settings-recovery-there = Created. Keep the recovery sheet in a safe place, away
 settings-recovery-other = Another torTalk process is running this profile. Quit it first.
 settings-recovery-make = Create
 settings-recovery-another = Replace…
-settings-recovery-another-means = Contacts who know your first code will not accept a new one, so it works only for contacts you add from now on. Replace the code only if you have lost the recovery sheet.
+settings-recovery-another-means = A new code works only with contacts you add from now on. Existing contacts still accept only the old one. Replace the code only if you have lost the recovery sheet.
 settings-recovery-another-now = Create new code
 settings-recovery-code = Recovery code
 settings-recovery-address = Your invite
@@ -125,7 +125,7 @@ settings-stolen-now = Replace my key
 settings-stolen-greeting = My old key was stolen. This is my new one.
 settings-lost = I lost another device
 settings-lost-means = Let the contacts you had on that device recognise you on this one.
-settings-lost-text = Enter the details from the lost device's recovery sheet. Then add your contacts again, by invite or nearby.
+settings-lost-text = Enter the details from the lost device's recovery sheet. Then add your contacts again, with their invites or from the Nearby list.
 settings-lost-address = Invite on the sheet (mesh:…)
 settings-lost-now = Recover identity
 
@@ -146,17 +146,17 @@ settings-relay-twice = This relay has already been added
 settings-relay-add = Add
 settings-relay-remove = Remove { $url }
 # The key that the relay presented on first contact and must present from then on.
-settings-relay-key = Pinned key: { $key }…
+settings-relay-key = Saved relay key: { $key }…
 settings-relay-insecure = Unencrypted connection allowed
 settings-relay-open = Allow an unencrypted connection
 settings-relay-open-means = Others on the network can see that you use this relay, but cannot read your messages.
 # $how is one of the relay states below.
-settings-relay-adopted = { $how }. Added from an invite.
+settings-relay-adopted = { $how }. Added automatically from someone's invite.
 settings-relay-up = Connected
 settings-relay-connecting = Connecting…
 settings-relay-safety = Not used while Safety is on, because it has no valid certificate
 settings-relay-no-tor = Reachable only through Tor, which is not connected
-settings-relay-not-dialled = Reachable only through Tor. Turn Safety on, or add this relay yourself
+settings-relay-not-dialled = Reachable only through Tor. Turn Safety on, or add its address to your own relays
 settings-relay-refused = Connection refused: no relay is running at this address
 settings-relay-silent = Not responding
 settings-relay-no-way = Not reachable from this network
@@ -179,7 +179,7 @@ settings-relay-full = This relay is full. Use another one, or contact its operat
 ## The Safety page
 
 settings-ways = Connections
-settings-way-onion = Through Tor, both IP addresses hidden
+settings-way-onion = Through Tor, neither side sees the other's IP address
 settings-way-tor = Through Tor
 settings-way-network = On the local network
 settings-way-direct = Direct over the internet, IP address visible
@@ -196,12 +196,12 @@ settings-tor-fails = Not connected
 settings-service = Connections without a relay
 settings-service-up = Contacts can reach you through Tor.
 settings-service-soon = Contacts will be able to reach you through Tor soon.
-settings-service-relays = Contacts can reach you only through relays: this Tor instance does not let torTalk host an onion service.
+settings-service-relays = Contacts can reach you only through relays: the Tor service in use does not let torTalk accept incoming connections.
 settings-last-error = Last error
 settings-networks = Trusted networks
-settings-networks-means = With Safety on, you and people nearby can find each other only on networks that you trust.
+settings-networks-means = With Safety on, you and people nearby can find each other only on networks that you trust. The address below each network is its router's MAC address or its IP range.
 # $name is a network interface, such as wlan0.
-settings-trust = Trust { $name }
+settings-trust = Trust the network on { $name }
 # Bridges are unlisted entry points to the Tor network. Use Tor Browser's term.
 settings-bridges = Bridges
 settings-bridges-means = Bridges connect you to Tor on networks that block it. Get bridges at { $page } and paste them here.
@@ -268,7 +268,7 @@ settings-network-carried = { $count ->
    *[other] You are carrying { $count } messages for others
 }
 settings-network-waiting = { $count ->
-    [0] All your messages have left this computer.
-    [one] One of your messages has not left this computer yet.
-   *[other] { $count } of your messages have not left this computer yet.
+    [0] None of your messages is waiting to be sent.
+    [one] One of your messages is still waiting to be sent from this computer.
+   *[other] { $count } of your messages are still waiting to be sent from this computer.
 }

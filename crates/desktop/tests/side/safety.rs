@@ -104,7 +104,8 @@ fn the_page_has_the_same_facts_as_the_command() {
                 "Contacts can reach you only through relays",
                 "https://relay.example:8443. Through Tor",
                 "Carol. On the local network",
-                "http://a.onion:80. Not connected. Through Tor, both IP addresses hidden",
+                "http://a.onion:80. Not connected. Through Tor, neither side sees the other's IP \
+                 address",
                 "the relay did not answer",
             ],
         ),
@@ -130,9 +131,9 @@ fn the_page_has_the_same_facts_as_the_command() {
         }
     }
     let mut window = open(state);
-    click(&mut window, "Trust eth0");
+    click(&mut window, "Trust the network on eth0");
     assert_eq!(window.state().actions.last(), Some(&Action::Trust("eth0".into(), true)));
-    click(&mut window, "Trust wlan0");
+    click(&mut window, "Trust the network on wlan0");
     assert_eq!(window.state().actions.last(), Some(&Action::Trust("wlan0".into(), false)));
     click(&mut window, "Use new Tor circuits");
     assert_eq!(

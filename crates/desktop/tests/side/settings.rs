@@ -69,7 +69,7 @@ fn a_relay_error_is_shown_at_its_field() {
     window.get_by_label_contains("Relays store").click();
     window.run();
     assert!(shows_text(&window, "Connected"));
-    assert!(shows_text(&window, "Pinned key: a6f1c2f35b0f2c0f"));
+    assert!(shows_text(&window, "Saved relay key: a6f1c2f35b0f2c0f"));
     type_into(&mut window, "Relay address", "http");
     click(&mut window, "Add");
     assert!(shows_text(&window, "Enter an address like https://relay.example:8443"));
