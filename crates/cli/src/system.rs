@@ -16,15 +16,15 @@ pub(crate) use windows::{RawTerminal, Resized, columns, reader_gone};
 
 /// Returns a future that completes on a termination signal.
 pub(crate) fn stop_signal() -> Result<impl Future<Output = ()>, Failure> {
-    tortalk_client::system::stop_signal().map_err(|error| unheard(&error))
+    tortalk_client::system::stop_signal().map_err(|error| signal_handler_failure(&error))
 }
 
-fn unheard(error: &io::Error) -> Failure {
+fn signal_handler_failure(error: &io::Error) -> Failure {
     Failure::environment(format!("cannot install signal handlers ({error})"))
 }
 
 /// Writes a control sequence to the terminal, ignoring errors if it is gone.
-fn tell(sequence: &str) {
+fn write_control_sequence(sequence: &str) {
     let mut stdout = io::stdout().lock();
     let _gone = stdout.write_all(sequence.as_bytes()).and_then(|()| stdout.flush());
 }

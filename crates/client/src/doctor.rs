@@ -265,7 +265,7 @@ impl Findings {
         self.0.iter().any(|finding| finding.check == check)
     }
 
-    fn has_wrong(&self, check: Check) -> bool {
+    fn has_problem(&self, check: Check) -> bool {
         self.0.iter().any(|f| f.check == check && f.verdict == Verdict::Wrong)
     }
 

@@ -228,7 +228,7 @@ pub fn change_passphrase(
 /// key. Blocks for as long as that takes; `progress` is called on this thread.
 ///
 /// # Errors
-/// As [`Profile::go_on_as`].
+/// As [`Profile::rotate_identity`].
 #[expect(clippy::result_large_err, reason = "a released error type, returned once per key change")]
 pub fn rotate_identity(
     mut profile: Profile,

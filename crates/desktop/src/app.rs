@@ -53,14 +53,14 @@ pub struct App {
 }
 
 impl App {
-    /// Starts the backend and attaches a window. `told` is both ends of the event channel, which
+    /// Starts the backend and attaches a window. `channel` is both ends of the event channel, which
     /// the caller creates because senders may start before the window exists.
     pub fn new(
         ctx: &Context,
         options: Options,
-        told: (EventSender, mpsc::Receiver<BackendEvent>),
+        channel: (EventSender, mpsc::Receiver<BackendEvent>),
     ) -> Self {
-        let mut app = Self::without_window(options, told);
+        let mut app = Self::without_window(options, channel);
         app.attach(ctx, RaiseStrategy::InPlace);
         app
     }
@@ -68,23 +68,23 @@ impl App {
     /// Starts the node and the desktop services; [`Self::attach`] adds a window.
     pub(crate) fn without_window(
         options: Options,
-        told: (EventSender, mpsc::Receiver<BackendEvent>),
+        channel: (EventSender, mpsc::Receiver<BackendEvent>),
     ) -> Self {
-        let (tell, news) = told;
+        let (sender, news) = channel;
         let awake = Arc::new(Mutex::new(Context::default()));
         let wake = Arc::clone(&awake);
-        tell.set_waker(move || {
+        sender.set_waker(move || {
             let ctx = wake.lock().unwrap_or_else(PoisonError::into_inner).clone();
             ctx.request_repaint();
         });
         let backlog = Backlog::new(now());
-        let around = PlatformServices::new(&options, tell.clone());
+        let around = PlatformServices::new(&options, sender.clone());
         let prefs = around.prefs();
         let start =
             BackendConfig { profile: options.profile.clone(), folder: options.folder.clone() };
-        let backend = Backend::start(start, tell.clone());
+        let backend = Backend::start(start, sender.clone());
         if let Some(invite) = options.invite {
-            tell.send(BackendEvent::Invite(invite));
+            sender.send(BackendEvent::Invite(invite));
         }
         let mut app = Self {
             state: State::default(),

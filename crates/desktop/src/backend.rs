@@ -59,18 +59,20 @@ enum Task {
 
 impl Backend {
     /// Starts the threads and looks for a profile.
-    pub fn start(config: BackendConfig, tell: EventSender) -> Self {
+    pub fn start(config: BackendConfig, sender: EventSender) -> Self {
         let (tasks, todo) = unbounded_channel();
         let to_self = tasks.clone();
-        let broken = tell.clone();
+        let broken = sender.clone();
         let run = move || {
             let runtime =
                 tokio::runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build();
             match runtime {
-                Ok(runtime) => runtime.block_on(BackendLoop::new(config, tell, to_self).run(todo)),
+                Ok(runtime) => {
+                    runtime.block_on(BackendLoop::new(config, sender, to_self).run(todo))
+                }
                 Err(error) => {
                     let line = NoticeText::detailed("error-start", error);
-                    tell.send(BackendEvent::Stage(ProfileStage::Broken(line)));
+                    sender.send(BackendEvent::Stage(ProfileStage::Broken(line)));
                 }
             }
         };
@@ -133,11 +135,11 @@ struct BackendLoop {
 }
 
 impl BackendLoop {
-    fn new(start: BackendConfig, tell: EventSender, to_self: UnboundedSender<Task>) -> Self {
+    fn new(start: BackendConfig, sender: EventSender, to_self: UnboundedSender<Task>) -> Self {
         let dir = PathBuf::new();
         Self {
             config: start,
-            sender: tell,
+            sender,
             to_self,
             dir,
             passphrase: None,
@@ -148,12 +150,12 @@ impl BackendLoop {
     }
 
     async fn run(mut self, mut todo: UnboundedReceiver<Task>) {
-        let tell = self.sender.clone();
+        let sender = self.sender.clone();
         tokio::spawn(async move {
             // Without a handler, a signal terminates the process immediately.
             if let Ok(stop) = stop_signal() {
                 stop.await;
-                tell.send(BackendEvent::Quit);
+                sender.send(BackendEvent::Quit);
             }
         });
         self.find_profile().await;
@@ -316,21 +318,21 @@ impl BackendLoop {
         let (number, shared) = (self.sessions_opened, session.is_running());
         let session = Arc::new(session);
         let mut tasks = JoinSet::new();
-        let (tell, to_self) = (self.sender.clone(), self.to_self.clone());
+        let (sender, to_self) = (self.sender.clone(), self.to_self.clone());
         tasks.spawn(async move {
             while let Some(event) = events.next().await {
                 if event.event == NodeEvent::Stopped {
                     break;
                 }
-                tell.send_node_event(event);
+                sender.send_node_event(event);
             }
             let _closing = to_self.send(Task::NodeStopped(number));
         });
         let (writes, mut to_write) = unbounded_channel();
-        let (asked, tell) = (Arc::clone(&session), self.sender.clone());
+        let (asked, sender) = (Arc::clone(&session), self.sender.clone());
         let writer = tokio::spawn(async move {
             while let Some((request, why)) = to_write.recv().await {
-                request_and_report(&asked, request, why, &tell).await;
+                request_and_report(&asked, request, why, &sender).await;
             }
         });
         self.open = Some(OpenSession { number, session, tasks, writes, writer });
@@ -346,17 +348,18 @@ impl BackendLoop {
             let _ended = open.writes.send((request, why));
             return;
         }
-        let (session, tell) = (Arc::clone(&open.session), self.sender.clone());
-        open.tasks.spawn(async move { request_and_report(&session, request, why, &tell).await });
+        let (session, sender) = (Arc::clone(&open.session), self.sender.clone());
+        open.tasks.spawn(async move { request_and_report(&session, request, why, &sender).await });
     }
 
     fn run_doctor(&mut self) {
         let Some(open) = &mut self.open else { return };
-        let (session, tell, dir) =
+        let (session, sender, dir) =
             (Arc::clone(&open.session), self.sender.clone(), self.dir.clone());
         open.tasks.spawn(async move {
             let found = doctor::examine_through(&session, &dir).await;
-            tell.send(BackendEvent::DoctorFindings(found.into_iter().map(Finding::from).collect()));
+            sender
+                .send(BackendEvent::DoctorFindings(found.into_iter().map(Finding::from).collect()));
         });
     }
 
@@ -421,21 +424,21 @@ async fn request_and_report(
     session: &Session,
     request: Request,
     why: RequestTag,
-    tell: &EventSender,
+    sender: &EventSender,
 ) {
     if is_snapshot_query(&request) {
         let ask = || {
             let (request, why) = (request.clone(), why.clone());
             async move { BackendEvent::Response(why, send_request(session, request).await) }
         };
-        return tell.send_snapshot(ask).await;
+        return sender.send_snapshot(ask).await;
     }
     let outcome = send_request(session, request).await;
     // A long conversation causes many mark-as-read requests; report only the failures.
     if let (RequestTag::Read(_), Ok(Response::Done {})) = (&why, &outcome) {
         return;
     }
-    tell.send(BackendEvent::Response(why, outcome));
+    sender.send(BackendEvent::Response(why, outcome));
 }
 
 async fn send_request(session: &Session, request: Request) -> Result<Response, RequestFailure> {

@@ -57,7 +57,7 @@ impl Translator {
     }
 
     /// Formats a message with arguments.
-    pub fn tell(&self, id: &str, with: &[(&'static str, MessageArg<'_>)]) -> String {
+    pub fn format(&self, id: &str, with: &[(&'static str, MessageArg<'_>)]) -> String {
         let text = self.find(id, with);
         debug_assert!(text.is_some(), "there is no text called {id}");
         text.unwrap_or_else(|| id.to_owned())
@@ -150,6 +150,6 @@ macro_rules! say {
         $words.say($id)
     };
     ($words:expr, $id:literal, $($name:ident = $value:expr),+ $(,)?) => {
-        $words.tell($id, &[$((stringify!($name), $crate::i18n::MessageArg::from($value))),+])
+        $words.format($id, &[$((stringify!($name), $crate::i18n::MessageArg::from($value))),+])
     };
 }

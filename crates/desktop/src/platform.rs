@@ -57,7 +57,7 @@ pub struct PlatformServices {
 
 impl PlatformServices {
     /// Starts the services available on this host.
-    pub fn new(options: &Options, tell: EventSender) -> Self {
+    pub fn new(options: &Options, sender: EventSender) -> Self {
         let profile = options.profile.as_ref().map(|dir| dir.clone().into_os_string());
         let arguments: Vec<OsString> =
             profile.map(|dir| vec!["--profile".into(), dir]).unwrap_or_default();
@@ -65,17 +65,17 @@ impl PlatformServices {
         if let Some(Err(error)) = autostart.as_ref().map(Autostart::repair_if_moved) {
             tracing::warn!(%error, "could not update the autostart file");
         }
-        tell.send(BackendEvent::Autostart(autostart.as_ref().map(Autostart::is_on)));
-        let clicked = tell.clone();
+        sender.send(BackendEvent::Autostart(autostart.as_ref().map(Autostart::is_on)));
+        let clicked = sender.clone();
         let notifier = Notifier::start(move |click| {
             if click.chat != NOT_RECEIVING {
                 clicked.send(BackendEvent::ShowChat(PersonId::new(&click.chat)));
             }
             clicked.send(BackendEvent::Raise(click.activation_token));
         });
-        let asked = tell.clone();
+        let asked = sender.clone();
         motion::watch_reduced_motion(move |less| asked.send(BackendEvent::ReducedMotion(less)));
-        let happened = tell.clone();
+        let happened = sender.clone();
         let tray = Tray::start(
             tray_appearance(&Translator::for_system_language(), 0, false),
             move |event| {
@@ -84,7 +84,7 @@ impl PlatformServices {
         );
         Self {
             prefs_file: prefs_file(options.folder.as_deref()),
-            sender: tell,
+            sender,
             notifier,
             tray,
             tray_shown: false,
@@ -174,9 +174,9 @@ impl PlatformServices {
         if !wanted {
             self.camera_watch = None;
         } else if self.camera_watch.is_none() {
-            let tell = self.sender.clone();
+            let sender = self.sender.clone();
             self.camera_watch =
-                Some(CameraWatch::start(move |is| tell.send(BackendEvent::HasCamera(is))));
+                Some(CameraWatch::start(move |is| sender.send(BackendEvent::HasCamera(is))));
         }
     }
 
@@ -210,22 +210,22 @@ impl PlatformServices {
             PlatformCommand::Camera(on) => self.set_camera(words, on),
             PlatformCommand::Autostart(on) => self.set_autostart(on),
             PlatformCommand::Show(folder) => {
-                let (tell, line) = (
+                let (sender, line) = (
                     self.sender.clone(),
                     NoticeText::detailed("error-open-folder", folder.display()),
                 );
                 files::show(folder.into(), move |shown| {
                     if !shown {
-                        tell.send(BackendEvent::Failed(NoticeScope::Page, line));
+                        sender.send(BackendEvent::Failed(NoticeScope::Page, line));
                     }
                 });
             }
             PlatformCommand::Browse(url) => {
-                let (tell, line) =
+                let (sender, line) =
                     (self.sender.clone(), say!(words, "machine-no-browser").into_owned());
                 files::show(url.into(), move |shown| {
                     if !shown {
-                        tell.send(BackendEvent::Failed(NoticeScope::App, line.into()));
+                        sender.send(BackendEvent::Failed(NoticeScope::App, line.into()));
                     }
                 });
             }
@@ -257,10 +257,11 @@ impl PlatformServices {
 
     fn copy_code(&self, words: &Translator, invite: &str) {
         let Some(code) = Code::new(invite) else { return };
-        let (tell, failed) = (self.sender.clone(), say!(words, "machine-not-copied").into_owned());
+        let (sender, failed) =
+            (self.sender.clone(), say!(words, "machine-not-copied").into_owned());
         qr::copy(code.picture(CODE_SCALE), move |copied| {
             if copied.is_err() {
-                tell.send(BackendEvent::Failed(NoticeScope::Dialog, failed.into()));
+                sender.send(BackendEvent::Failed(NoticeScope::Dialog, failed.into()));
             }
         });
     }
@@ -268,7 +269,7 @@ impl PlatformServices {
     fn save_code(&self, words: &Arc<Translator>, invite: &str) {
         let Some(code) = Code::new(invite) else { return };
         let name = say!(words, "machine-invite-file").into_owned();
-        let (tell, words) = (self.sender.clone(), Arc::clone(words));
+        let (sender, words) = (self.sender.clone(), Arc::clone(words));
         let dialog = Dialog::new().set_file_name(format!("{name}.png")).add_filter("PNG", &["png"]);
         files::save(dialog, move |picked| {
             let path = match picked {
@@ -278,7 +279,7 @@ impl PlatformServices {
             };
             let saved = say!(words, "machine-saved", file = &path.display().to_string());
             qr::save(code.picture(CODE_SCALE), path, move |done| {
-                tell.send(match done {
+                sender.send(match done {
                     Ok(()) => BackendEvent::Succeeded(NoticeScope::Dialog, saved),
                     Err(error) => BackendEvent::Failed(
                         NoticeScope::Dialog,
@@ -294,9 +295,9 @@ impl PlatformServices {
         let name = say!(words, "machine-invite-file").into_owned();
         let file = home().join(format!("{name}.pdf"));
         let saved = say!(words, "machine-saved", file = &file.display().to_string());
-        let tell = self.sender.clone();
+        let sender = self.sender.clone();
         print::print(code.page(), name, file, move |printed| {
-            tell.send(match printed {
+            sender.send(match printed {
                 Ok(PrintOutcome::Sent | PrintOutcome::Cancelled | PrintOutcome::Opened(_)) => {
                     return;
                 }
@@ -310,15 +311,15 @@ impl PlatformServices {
     }
 
     fn open_picture(&self, words: &Arc<Translator>) {
-        let (tell, words) = (self.sender.clone(), Arc::clone(words));
+        let (sender, words) = (self.sender.clone(), Arc::clone(words));
         files::open(Dialog::new().add_filter("PNG, JPEG, WebP", IMAGE_EXTENSIONS), move |picked| {
             match picked {
-                Picked::File(path) => scan_image(Source::File(path), &words, &tell),
-                Picked::Cancelled => tell.send(BackendEvent::ScanFinished),
+                Picked::File(path) => scan_image(Source::File(path), &words, &sender),
+                Picked::Cancelled => sender.send(BackendEvent::ScanFinished),
                 Picked::Unsupported => {
-                    tell.send(BackendEvent::ScanFinished);
+                    sender.send(BackendEvent::ScanFinished);
                     let line = say!(words, "machine-no-dialog").into_owned();
-                    tell.send(BackendEvent::Failed(NoticeScope::Dialog, line.into()));
+                    sender.send(BackendEvent::Failed(NoticeScope::Dialog, line.into()));
                 }
             }
         });
@@ -330,14 +331,14 @@ impl PlatformServices {
         if !on {
             return;
         }
-        let (tell, words) = (self.sender.clone(), Arc::clone(words));
+        let (sender, words) = (self.sender.clone(), Arc::clone(words));
         camera::list(move |devices| {
             let Some(device) = devices.into_iter().next() else {
-                tell.send(BackendEvent::CameraOff);
+                sender.send(BackendEvent::CameraOff);
                 let line = say!(words, "machine-no-camera").into_owned();
-                return tell.send(BackendEvent::Failed(NoticeScope::Dialog, line.into()));
+                return sender.send(BackendEvent::Failed(NoticeScope::Dialog, line.into()));
             };
-            let seen = tell.clone();
+            let seen = sender.clone();
             let camera = Camera::start(device, move |event| match event {
                 camera::Event::Frame(picture) => {
                     seen.send(BackendEvent::CameraFrame(to_greyscale(&picture)))
@@ -355,13 +356,13 @@ impl PlatformServices {
     }
 }
 
-fn scan_image(source: Source, words: &Arc<Translator>, tell: &EventSender) {
-    let (words, tell) = (Arc::clone(words), tell.clone());
+fn scan_image(source: Source, words: &Arc<Translator>, sender: &EventSender) {
+    let (words, sender) = (Arc::clone(words), sender.clone());
     qr::read(source, move |found| match found {
-        Ok(codes) => tell.send(BackendEvent::Scanned(codes)),
+        Ok(codes) => sender.send(BackendEvent::Scanned(codes)),
         Err(error) => {
-            tell.send(BackendEvent::ScanFinished);
-            tell.send(BackendEvent::Failed(
+            sender.send(BackendEvent::ScanFinished);
+            sender.send(BackendEvent::Failed(
                 NoticeScope::Dialog,
                 words.say(read_error_message_id(error)).into_owned().into(),
             ));
@@ -370,18 +371,18 @@ fn scan_image(source: Source, words: &Arc<Translator>, tell: &EventSender) {
 }
 
 /// Scans dropped images. If there are several, each is reported separately.
-fn scan_dropped_images(paths: Vec<PathBuf>, words: &Arc<Translator>, tell: &EventSender) {
+fn scan_dropped_images(paths: Vec<PathBuf>, words: &Arc<Translator>, sender: &EventSender) {
     if let [path] = &paths[..] {
-        return scan_image(Source::File(path.clone()), words, tell);
+        return scan_image(Source::File(path.clone()), words, sender);
     }
-    let (words, tell, mut left) = (Arc::clone(words), tell.clone(), paths.len());
+    let (words, sender, mut left) = (Arc::clone(words), sender.clone(), paths.len());
     qr::read_all(paths, move |path, found| {
         let file = path.file_name().map(OsStr::to_string_lossy).unwrap_or_default().into_owned();
         let found = found.map_err(|error| words.say(read_error_message_id(error)).into_owned());
-        tell.send(BackendEvent::Dropped(file, found));
+        sender.send(BackendEvent::Dropped(file, found));
         left -= 1;
         if left == 0 {
-            tell.send(BackendEvent::ScanFinished);
+            sender.send(BackendEvent::ScanFinished);
         }
     });
 }

@@ -24,7 +24,7 @@ use tortalk_store::{Store, StoreError};
 use tortalk_testkit::disk::{DiskFailure, inject_failure};
 
 use super::*;
-use driver::{Answered, START, TestDriver, TestResponder};
+use driver::{ResponseReceiver, START, TestDriver, TestResponder};
 
 /// An engine that the test steps manually.
 struct Bench {
@@ -146,7 +146,7 @@ impl Bench {
 }
 
 /// Builds a request from the client with this id.
-fn request_input(asker: u64, request: Request) -> (EngineInput<TestResponder>, Answered) {
+fn request_input(asker: u64, request: Request) -> (EngineInput<TestResponder>, ResponseReceiver) {
     let (responder, answered) = TestResponder::new();
     (EngineInput::Request(ClientId::new(asker), Box::new(request), responder), answered)
 }
@@ -281,7 +281,7 @@ fn a_committed_request_succeeds_even_if_reading_back_fails() {
 fn a_busy_client_delays_only_itself() {
     let mut bench = Bench::new();
     bench.add(7);
-    let mut much: Vec<Answered> = Vec::new();
+    let mut much: Vec<ResponseReceiver> = Vec::new();
     for _ in 0..64 {
         let (question, answered) = request_input(1, history());
         bench.engine.run_batch_with(Some(question)).unwrap();

@@ -368,7 +368,7 @@ impl Egress {
         let lease = Lease::new(Arc::clone(self), ends);
         // Check after registering, so that either a concurrent switch sees the lease or the lease
         // sees the switch.
-        self.allows(lease.ends()).then_some(lease)
+        self.allows(lease.endpoints()).then_some(lease)
     }
 
     async fn connect_directly(
@@ -392,7 +392,7 @@ impl Egress {
         stream.set_nodelay(true)?;
         let local = stream.local_addr()?.ip().to_canonical();
         lease.set_local_ip(local);
-        if self.allows(lease.ends()) { Ok((stream, lease)) } else { Err(forbidden()) }
+        if self.allows(lease.endpoints()) { Ok((stream, lease)) } else { Err(forbidden()) }
     }
 
     async fn resolve(self: &Arc<Self>, authority: &Authority) -> io::Result<Vec<SocketAddr>> {

@@ -107,7 +107,7 @@ pub(crate) struct NodeDriver {
     context: EngineContext,
     profile: Profile,
     /// The settings in effect for this run, regardless of later changes to the file.
-    in_force: Settings,
+    active_settings: Settings,
     /// The Tor settings have changed and apply to the next Tor instance.
     tor_change_pending: bool,
     table: LinkTable,
@@ -121,7 +121,7 @@ pub(crate) struct NodeDriver {
 pub(crate) struct EventLoop {
     engine: Engine<NodeDriver>,
     /// Deadlines do not wake the thread before this instant.
-    rested: Instant,
+    earliest_wake: Instant,
 }
 
 /// The reason the engine woke.
@@ -146,14 +146,14 @@ impl EventLoop {
     ) -> Result<Self, StoreError> {
         let driver = NodeDriver {
             context,
-            in_force: profile.settings().clone(),
+            active_settings: profile.settings().clone(),
             profile,
             tor_change_pending: false,
             table: LinkTable::default(),
             received: None,
             room: None,
         };
-        Ok(Self { engine: Engine::new(store, config, driver)?, rested: Instant::now() })
+        Ok(Self { engine: Engine::new(store, config, driver)?, earliest_wake: Instant::now() })
     }
 
     /// Runs until shutdown or a fatal store error. Returns the profile once everything else is
@@ -172,7 +172,7 @@ impl EventLoop {
             match self.wait() {
                 WakeReason::Input => self.engine.run_batch()?,
                 WakeReason::Deadline => {
-                    self.rested = Instant::now() + MIN_WAKE_INTERVAL;
+                    self.earliest_wake = Instant::now() + MIN_WAKE_INTERVAL;
                     self.engine.run_batch()?;
                 }
                 WakeReason::Query | WakeReason::Safety => {}
@@ -215,7 +215,7 @@ impl EventLoop {
             return WakeReason::Input;
         }
         let clock = &self.engine.driver().context.clock;
-        let deadline = clock.instant(self.engine.next_deadline()).max(self.rested);
+        let deadline = clock.instant(self.engine.next_deadline()).max(self.earliest_wake);
         if self.engine.has_queries() {
             return if deadline <= Instant::now() {
                 WakeReason::Deadline

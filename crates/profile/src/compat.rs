@@ -69,4 +69,17 @@ impl Profile {
     ) -> Result<PreparedSuccessor, RecoveryError> {
         self.prepare_successor(code, greeting, entropy)
     }
+
+    /// [`Self::rotate_identity`] without progress reports.
+    ///
+    /// # Errors
+    /// As [`Self::rotate_identity`].
+    #[deprecated(note = "use `rotate_identity`")]
+    pub fn go_on_as(
+        &mut self,
+        next: PreparedSuccessor,
+        entropy: &mut dyn Entropy,
+    ) -> Result<(), RecoveryError> {
+        self.rotate_identity(next, entropy, &mut |_| {})
+    }
 }

@@ -62,7 +62,7 @@ pub(crate) fn read(path: &Path, limit: usize) -> Result<Option<Zeroizing<Vec<u8>
 pub(crate) fn replace(path: &Path, bytes: &[u8]) -> Result<(), FileError> {
     // Preserve a symlink and replace its target.
     let target = resolve(path);
-    let beside = hidden_beside(&target, NEW_SUFFIX);
+    let beside = hidden_sibling(&target, NEW_SUFFIX);
     let replaced = write_new(&beside, bytes)
         .and_then(|()| fs::rename(&beside, &target))
         .and_then(|()| sync_folder_of(&target));
@@ -154,14 +154,14 @@ pub(crate) fn with_suffix(path: &Path, end: &str) -> PathBuf {
 
 /// `.<name><end>` in the folder of `path`. The name is the same each time, so a leftover of
 /// a crash is replaced.
-pub(crate) fn hidden_beside(path: &Path, end: &str) -> PathBuf {
+pub(crate) fn hidden_sibling(path: &Path, end: &str) -> PathBuf {
     let mut name = std::ffi::OsString::from(".");
     name.push(path.file_name().unwrap_or_default());
     name.push(end);
     path.with_file_name(name)
 }
 
-/// The inverse of [`hidden_beside`], for a file name.
+/// The inverse of [`hidden_sibling`], for a file name.
 pub(crate) fn unhide<'a>(name: &'a str, end: &str) -> Option<&'a str> {
     name.strip_prefix('.')?.strip_suffix(end)
 }

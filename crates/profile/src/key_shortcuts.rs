@@ -85,23 +85,23 @@ impl Profile {
         self.keys.set_recovery(code, entropy)
     }
 
-    /// See [`KeySet::come_after`](crate::KeySet::come_after).
+    /// See [`KeySet::claim_succession`](crate::KeySet::claim_succession).
     pub fn claim_succession(
         &mut self,
         earlier: IdentityKey,
         code: &Code,
         entropy: &mut dyn Entropy,
     ) -> Result<Option<Code>, RecoveryError> {
-        self.keys.come_after(earlier, code, entropy)
+        self.keys.claim_succession(earlier, code, entropy)
     }
 
-    /// See [`KeySet::next_person`](crate::KeySet::next_person).
+    /// See [`KeySet::prepare_successor`](crate::KeySet::prepare_successor).
     pub fn prepare_successor(
         &self,
         code: &Code,
         greeting: &str,
         entropy: &mut dyn Entropy,
     ) -> Result<PreparedSuccessor, RecoveryError> {
-        self.keys.next_person(code, greeting, entropy)
+        self.keys.prepare_successor(code, greeting, entropy)
     }
 }

@@ -128,7 +128,7 @@ pub struct Profile {
 /// An unneeded passphrase is ignored. Existing data is never modified, whatever the outcome, and
 /// leftovers of an interrupted write are removed only after everything has been read. The exception
 /// is an interrupted change of the profile key ([`Profile::replace_passphrase`]) or of the identity
-/// ([`Profile::go_on_as`]), which is finished first.
+/// ([`Profile::rotate_identity`]), which is finished first.
 ///
 /// # Errors
 ///

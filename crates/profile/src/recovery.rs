@@ -94,8 +94,8 @@ pub fn generate_code(entropy: &mut dyn Entropy) -> Code {
     Code::from_bytes(entropy::array(entropy))
 }
 
-/// A prepared successor identity. Nothing changes before [`Profile::go_on_as`], so the user can
-/// save its recovery sheet first.
+/// A prepared successor identity. Nothing changes before [`Profile::rotate_identity`], so the user
+/// can save its recovery sheet first.
 pub struct PreparedSuccessor {
     rotation: IdentityRotation,
     code: Code,
@@ -298,7 +298,7 @@ impl KeySet {
     /// # Errors
     ///
     /// See [`RecoveryError`]. An identity can succeed only one other.
-    pub fn come_after(
+    pub fn claim_succession(
         &mut self,
         earlier: IdentityKey,
         code: &Code,
@@ -332,7 +332,7 @@ impl KeySet {
     /// # Errors
     ///
     /// The variants of [`RecoveryError`] that are caused by the caller's input.
-    pub fn next_person(
+    pub fn prepare_successor(
         &self,
         code: &Code,
         greeting: &str,
@@ -364,7 +364,8 @@ impl KeySet {
 impl Profile {
     /// Rotates to a new identity because this one's key is compromised. Mailboxes and all other
     /// secrets are replaced. Contacts and messages are kept, re-encrypted under a new profile key.
-    /// That needs free space for a second copy of the database, which must not be open.
+    /// That needs free space for a second copy of the database, which must not be open. `progress`
+    /// is called during the re-encryption.
     ///
     /// A crash leaves either the old or the new identity, and the next [`super::open`] finishes the
     /// rotation.
@@ -373,18 +374,6 @@ impl Profile {
     ///
     /// [`RecoveryError::Unchanged`], or [`RecoveryError::Unfinished`], after which this value must
     /// be dropped and the profile opened again.
-    pub fn go_on_as(
-        &mut self,
-        next: PreparedSuccessor,
-        entropy: &mut dyn Entropy,
-    ) -> Result<(), RecoveryError> {
-        self.rotate_identity(next, entropy, &mut |_| {})
-    }
-
-    /// [`Self::go_on_as`] with progress reports.
-    ///
-    /// # Errors
-    /// As [`Self::go_on_as`].
     pub fn rotate_identity(
         &mut self,
         next: PreparedSuccessor,

@@ -48,8 +48,8 @@ fn is_companion(path: &Path, other: &Path) -> bool {
         other.to_owned(),
         files::with_suffix(other, REPAIRED_SUFFIX),
         files::with_suffix(other, READING_SUFFIX),
-        files::hidden_beside(other, files::NEW_SUFFIX),
-        files::hidden_beside(other, files::STAGED_SUFFIX),
+        files::hidden_sibling(other, files::NEW_SUFFIX),
+        files::hidden_sibling(other, files::STAGED_SUFFIX),
     ];
     bases.iter().any(|base| STORE_SUFFIXES.iter().any(|end| files::with_suffix(base, end) == path))
 }

@@ -19,7 +19,7 @@ impl Staged {
     /// The replacement for `path`. A symbolic link is kept, and its target is replaced.
     pub(crate) fn of(path: &Path) -> Self {
         let target = files::resolve(path);
-        Self { path: files::hidden_beside(&target, STAGED_SUFFIX), target }
+        Self { path: files::hidden_sibling(&target, STAGED_SUFFIX), target }
     }
 
     /// The existing replacements for files in `folder` that `is_ours` accepts, by file name.

@@ -236,7 +236,7 @@ impl Shared {
         self.meters().mailboxes.take(origin, 1, now)
     }
 
-    fn give_back_mailbox(&self, origin: Origin) {
+    fn refund_mailbox(&self, origin: Origin) {
         self.meters().mailboxes.give_back(origin, 1);
     }
 

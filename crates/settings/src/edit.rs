@@ -212,7 +212,7 @@ pub(crate) fn with_value(
             let span = present.span();
             format!("{}{written}{}", &old[..span.start], &old[span.end..])
         }
-        None => match examples::filled_in(old, &before, section, key, &written) {
+        None => match examples::replace_example(old, &before, section, key, &written) {
             Some(new) => new,
             None => insert(old, &before, section, &format!("{key} = {written}")),
         },

@@ -113,7 +113,7 @@ impl DamagedDb {
         let backwards = table.key.join(" DESC, ") + " DESC";
         for order in [table.key.join(", "), backwards] {
             let from = format!("SELECT 0, {columns} FROM {name} WHERE ?1 = 0 ORDER BY {order}");
-            if self.copy_rows(&from, &mut 0, &mut insert)? == Copied::All {
+            if self.copy_rows(&from, &mut 0, &mut insert)? == CopyOutcome::All {
                 break;
             }
         }
@@ -125,7 +125,7 @@ impl DamagedDb {
         let (mut after, mut last) = (0, 0);
         while after - last < GAP_MAX {
             let before = after;
-            if self.copy_rows(from, &mut after, insert)? == Copied::All {
+            if self.copy_rows(from, &mut after, insert)? == CopyOutcome::All {
                 break;
             }
             if after > before {
@@ -142,16 +142,16 @@ impl DamagedDb {
         from: &str,
         after: &mut i64,
         insert: &mut Statement<'_>,
-    ) -> Result<Copied, SqliteError> {
+    ) -> Result<CopyOutcome, SqliteError> {
         let Ok(mut statement) = self.connection.prepare_cached(from) else {
-            return Ok(Copied::Part);
+            return Ok(CopyOutcome::Partial);
         };
-        let Ok(mut rows) = statement.query([*after]) else { return Ok(Copied::Part) };
+        let Ok(mut rows) = statement.query([*after]) else { return Ok(CopyOutcome::Partial) };
         loop {
             let (number, values) = match rows.next().and_then(|row| row.map(values).transpose()) {
                 Ok(Some(row)) => row,
-                Ok(None) => return Ok(Copied::All),
-                Err(_) => return Ok(Copied::Part),
+                Ok(None) => return Ok(CopyOutcome::All),
+                Err(_) => return Ok(CopyOutcome::Partial),
             };
             *after = number;
             match insert.execute(params_from_iter(values)) {
@@ -166,9 +166,9 @@ impl DamagedDb {
 
 /// The extent to which a query's rows were readable.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Copied {
+enum CopyOutcome {
     All,
-    Part,
+    Partial,
 }
 
 /// Returns a row's id and its columns.

@@ -123,14 +123,16 @@ fn read_recovery(reader: &mut Reader<'_>) -> Result<Recovery, MalformedRow> {
         return Ok(Recovery::default());
     }
     Ok(Recovery {
-        hash: read_maybe(reader, |reader| Ok(RecoveryHash::from_bytes(reader.array("hash")?)))?,
-        ended: read_maybe(reader, |reader| {
+        hash: read_optional(reader, |reader| Ok(RecoveryHash::from_bytes(reader.array("hash")?)))?,
+        ended: read_optional(reader, |reader| {
             let heir =
-                read_maybe(reader, |reader| Ok(IdentityKey::from_bytes(reader.array("heir")?)))?;
+                read_optional(reader, |reader| Ok(IdentityKey::from_bytes(reader.array("heir")?)))?;
             Ok(heir.map_or(Retirement::Revoked, Retirement::Moved))
         })?,
-        before: read_maybe(reader, |reader| Ok(IdentityKey::from_bytes(reader.array("before")?)))?,
-        ask_by: read_maybe(reader, |reader| vec(reader, "ask_by"))?,
+        before: read_optional(reader, |reader| {
+            Ok(IdentityKey::from_bytes(reader.array("before")?))
+        })?,
+        ask_by: read_optional(reader, |reader| vec(reader, "ask_by"))?,
     })
 }
 
@@ -146,18 +148,18 @@ pub(crate) fn read_contact(identity: IdentityKey, bytes: &[u8]) -> Result<Contac
                 _ => return Err(MalformedRow),
             },
             verified: flag(reader, "verified")?,
-            card: read_maybe(reader, |reader| vec(reader, "card"))?,
-            invite: read_maybe(reader, |reader| vec(reader, "invite"))?,
-            store_id: read_maybe(reader, |reader| {
+            card: read_optional(reader, |reader| vec(reader, "card"))?,
+            invite: read_optional(reader, |reader| vec(reader, "invite"))?,
+            store_id: read_optional(reader, |reader| {
                 Ok(StoreId::from_bytes(reader.array("store_id")?))
             })?,
             chain_id: ChainId::from_bytes(reader.array("chain_id")?),
             next_counter: reader.u64("next_counter")?,
-            requested: read_maybe(reader, |reader| {
+            requested: read_optional(reader, |reader| {
                 Ok(MessageId::from_bytes(reader.array("requested")?))
             })?,
-            their_chain: read_maybe(reader, read_chain)?,
-            asking: read_maybe(reader, |reader| text(reader, "asking"))?,
+            their_chain: read_optional(reader, read_chain)?,
+            asking: read_optional(reader, |reader| text(reader, "asking"))?,
             added_at: UnixMillis(reader.u64("added_at")?),
             recovery: read_recovery(reader)?,
         })
@@ -181,8 +183,8 @@ fn chain(writer: Writer, chain: &PeerChain) -> Writer {
 fn read_chain(reader: &mut Reader<'_>) -> Result<PeerChain, MalformedRow> {
     let chain_id = ChainId::from_bytes(reader.array("chain_id")?);
     let next = reader.u64("next")?;
-    let asked = read_maybe(reader, |reader| Ok(MessageId::from_bytes(reader.array("asked")?)))?;
-    let asked_at = read_maybe(reader, |reader| Ok(UnixMillis(reader.u64("asked_at")?)))?;
+    let asked = read_optional(reader, |reader| Ok(MessageId::from_bytes(reader.array("asked")?)))?;
+    let asked_at = read_optional(reader, |reader| Ok(UnixMillis(reader.u64("asked_at")?)))?;
     let count = reader.u16("count")?;
     let mut missing = Vec::with_capacity(usize::from(count));
     for _ in 0..count {
@@ -299,11 +301,11 @@ pub(crate) fn outgoing_state(state: &OutgoingState) -> Plaintext {
 pub(crate) fn read_outgoing_state(bytes: &[u8]) -> Result<OutgoingState, MalformedRow> {
     read(bytes, |reader| {
         Ok(OutgoingState {
-            envelope_id: read_maybe(reader, |reader| {
+            envelope_id: read_optional(reader, |reader| {
                 Ok(EnvelopeId::from_bytes(reader.array("envelope_id")?))
             })?,
             attempts: reader.u32("attempts")?,
-            next_try: read_maybe(reader, |reader| Ok(UnixMillis(reader.u64("next_try")?)))?,
+            next_try: read_optional(reader, |reader| Ok(UnixMillis(reader.u64("next_try")?)))?,
             receipted: flag(reader, "receipted")?,
         })
     })
@@ -372,7 +374,7 @@ pub(crate) fn incoming_state(state: &IncomingState) -> Plaintext {
 pub(crate) fn read_incoming_state(bytes: &[u8]) -> Result<IncomingState, MalformedRow> {
     read(bytes, |reader| {
         Ok(IncomingState {
-            receipt_at: read_maybe(reader, |reader| Ok(UnixMillis(reader.u64("receipt_at")?)))?,
+            receipt_at: read_optional(reader, |reader| Ok(UnixMillis(reader.u64("receipt_at")?)))?,
             read: flag(reader, "read")?,
         })
     })
@@ -475,7 +477,7 @@ pub(crate) fn read_envelope(
         let ttl = reader.u8("ttl")?;
         let stamp = vec(reader, "stamp")?;
         let purge_key =
-            read_maybe(reader, |reader| Ok(PurgeKey::from_bytes(reader.array("purge_key")?)))?;
+            read_optional(reader, |reader| Ok(PurgeKey::from_bytes(reader.array("purge_key")?)))?;
         let envelope = Envelope::parse(vec(reader, "envelope")?).map_err(|_| MalformedRow)?;
         if envelope.id() != *id {
             return Err(MalformedRow);
@@ -574,10 +576,10 @@ pub(crate) fn card_owed(owed: Option<CardOwed>) -> Plaintext {
 
 pub(crate) fn read_card_owed(bytes: &[u8]) -> Result<Option<CardOwed>, MalformedRow> {
     read(bytes, |reader| {
-        read_maybe(reader, |reader| {
+        read_optional(reader, |reader| {
             let after =
                 |reader: &mut Reader<'_>| Ok(IdentityKey::from_bytes(reader.array("after")?));
-            Ok(CardOwed { after: read_maybe(reader, after)? })
+            Ok(CardOwed { after: read_optional(reader, after)? })
         })
     })
 }
@@ -646,7 +648,7 @@ fn maybe<T>(writer: Writer, value: Option<T>, write: impl FnOnce(Writer, T) -> W
     }
 }
 
-fn read_maybe<'a, T>(
+fn read_optional<'a, T>(
     reader: &mut Reader<'a>,
     field: impl FnOnce(&mut Reader<'a>) -> Result<T, MalformedRow>,
 ) -> Result<Option<T>, MalformedRow> {

@@ -138,7 +138,7 @@ impl<'a> Session<'a> {
                 _ = steps.tick() => {
                     until_look -= 1;
                     self.progress.advance(self.timeouts.step);
-                    if self.service.is_given_up() {
+                    if self.service.has_lookup_failed() {
                         self.found(false);
                     }
                     if let Some(over) = self.nudge_if_stalled().await? {

@@ -99,7 +99,7 @@ impl System {
 
 /// Locks the directory, waiting briefly. After Tor is switched off and on again, the old process
 /// may still be exiting.
-async fn take_when_free(root: &Path, ports: Ports) -> Result<Folder, FolderError> {
+async fn acquire_when_free(root: &Path, ports: Ports) -> Result<Folder, FolderError> {
     let given_up = Instant::now() + IN_USE_MAX;
     loop {
         match Folder::acquire(root, ports) {
@@ -334,7 +334,7 @@ impl TorSupervisor {
                 }));
             }
         };
-        let folder = match take_when_free(folder, self.system.ports).await {
+        let folder = match acquire_when_free(folder, self.system.ports).await {
             Ok(folder) => folder,
             Err(FolderError::InUse(_)) => {
                 return Ok(AttemptOutcome::Unavailable(Missing::FolderInUse));

@@ -29,7 +29,7 @@ pub(super) async fn play(
     show_invites(stage, alice, bob).await?;
     stage.introduce(alice, bob).await?;
     stage.scene("They chat")?;
-    talk(stage, alice, bob, sent).await?;
+    exchange_messages(stage, alice, bob, sent).await?;
     stage.scene("Bob's process is killed as soon as his receipt arrives")?;
     kill_after_a_receipt(stage, alice, bob, sent).await?;
     stage.scene("Bob's process is killed while messages are in transit")?;
@@ -62,7 +62,7 @@ async fn show_invites(stage: Narrator, alice: &mut Actor, bob: &mut Actor) -> Re
     stage.step(&format!("bob:   {}…", start(&of_bob.address)))
 }
 
-async fn talk(
+async fn exchange_messages(
     stage: Narrator,
     a: &mut Actor,
     b: &mut Actor,

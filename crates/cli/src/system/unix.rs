@@ -6,7 +6,7 @@ use rustix::event::{PollFd, PollFlags, poll};
 use rustix::termios::{LocalModes, OptionalActions, Termios, tcgetattr, tcgetwinsize, tcsetattr};
 use tokio::signal::unix::{Signal, SignalKind, signal};
 
-use super::{tell, unheard};
+use super::{signal_handler_failure, write_control_sequence};
 use crate::exit::Failure;
 
 /// Completes when stdout has no reader any more. The parent process is then gone, and there may
@@ -30,7 +30,9 @@ pub(crate) struct Resized(Signal);
 
 impl Resized {
     pub(crate) fn listen() -> Result<Self, Failure> {
-        signal(SignalKind::window_change()).map(Self).map_err(|error| unheard(&error))
+        signal(SignalKind::window_change())
+            .map(Self)
+            .map_err(|error| signal_handler_failure(&error))
     }
 
     pub(crate) async fn next(&mut self) {
@@ -63,7 +65,7 @@ impl RawTerminal {
             !(LocalModes::ICANON | LocalModes::ECHO | LocalModes::ISIG | LocalModes::IEXTEN);
         tcsetattr(io::stdin(), OptionalActions::Now, &raw).map_err(failed)?;
         let terminal = Self { before };
-        tell("\x1b[?2004h");
+        write_control_sequence("\x1b[?2004h");
         Ok(terminal)
     }
 
@@ -80,7 +82,7 @@ impl RawTerminal {
 
 impl Drop for RawTerminal {
     fn drop(&mut self) {
-        tell("\x1b[?2004l");
+        write_control_sequence("\x1b[?2004l");
         // A terminal that is gone needs no restoring.
         let _gone = tcsetattr(io::stdin(), OptionalActions::Now, &self.before);
     }

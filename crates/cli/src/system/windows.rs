@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use crossterm_winapi::{ConsoleMode, Handle, ScreenBuffer};
 
-use super::tell;
+use super::write_control_sequence;
 use crate::exit::Failure;
 
 /// Delivers special keys as terminal sequences (`ENABLE_VIRTUAL_TERMINAL_INPUT`).
@@ -68,7 +68,7 @@ impl RawTerminal {
         let terminal = changed().map_err(|error| {
             Failure::environment(format!("cannot set up the console ({error}): use `tortalk send`"))
         })?;
-        tell("\x1b[?2004h");
+        write_control_sequence("\x1b[?2004h");
         Ok(terminal)
     }
 
@@ -80,7 +80,7 @@ impl RawTerminal {
 
 impl Drop for RawTerminal {
     fn drop(&mut self) {
-        tell("\x1b[?2004l");
+        write_control_sequence("\x1b[?2004l");
         for (console, mode) in &self.before {
             // A console that is gone needs no restoring.
             let _gone = console.set_mode(*mode);

@@ -48,8 +48,8 @@ pub(super) async fn check(
     let said = around.report_unreachable(tried, found);
     let said = settings.network.beacons && around.report_missing_beacons(found) || said;
     // An earlier finding already explains why no peer is present.
-    let is_explained = found.has_wrong(Check::Multicast)
-        || found.has_wrong(Check::Interfaces)
+    let is_explained = found.has_problem(Check::Multicast)
+        || found.has_problem(Check::Interfaces)
         || found.has(Check::Safety);
     if !said && !is_explained {
         around.report_summary(settings, found);

@@ -15,11 +15,11 @@ pub const BRIDGES: &str = "https://bridges.torproject.org";
 /// Returns the reason Tor does not work, with the remedy. Returns `None` if nothing is wrong,
 /// including during a normal bootstrap.
 pub fn trouble(tor: &TorLine) -> Option<Finding> {
-    trouble_by(tor, None)
+    problem_finding(tor, None)
 }
 
 /// The same, naming the process that occupies Tor's port.
-fn trouble_by(tor: &TorLine, by: Option<String>) -> Option<Finding> {
+fn problem_finding(tor: &TorLine, by: Option<String>) -> Option<Finding> {
     let (check, said) = match (tor.state, tor.held_up, tor.missing) {
         (TorState::Starting, Some(HeldUp::Clock), _) => (Check::Clock, clock(tor.clock_ahead_s)),
         (TorState::Starting, Some(held_up), _) => (Check::Tor, stall_finding(tor, held_up)),
@@ -149,9 +149,9 @@ fn unknown(tor: &TorLine) -> FindingText {
 /// Reports Safety if it is on, and Tor if it is in use.
 pub(super) fn check(safety: &Safety, found: &mut Findings) {
     let tor = &safety.tor;
-    if let Some(trouble) = trouble_by(tor, socks_port_holder(tor)) {
+    if let Some(trouble) = problem_finding(tor, socks_port_holder(tor)) {
         // The clock check may have reported this already.
-        if trouble.check != Check::Clock || !found.has_wrong(Check::Clock) {
+        if trouble.check != Check::Clock || !found.has_problem(Check::Clock) {
             found.push(trouble);
         }
     }
@@ -190,7 +190,7 @@ pub(super) fn check(safety: &Safety, found: &mut Findings) {
         );
         found.note(Check::Safety, said);
     }
-    for relay in safety.ways.iter().filter(|way| is_behind_a_router(way)) {
+    for relay in safety.ways.iter().filter(|way| is_private_relay_over_tor(way)) {
         let said = says!(
             "local-relay",
             "relay {url} is on a local network, which Tor cannot reach: trust that network, or use \
@@ -213,7 +213,7 @@ fn socks_port_holder(tor: &TorLine) -> Option<String> {
 
 /// Returns true if a relay is routed through Tor although its address is private to a local
 /// network.
-fn is_behind_a_router(way: &WayLine) -> bool {
+fn is_private_relay_over_tor(way: &WayLine) -> bool {
     let is_tried = way.what == WayTo::Relay && way.way == Way::Tor && !way.up;
     is_tried && way.name.parse::<RelayUrl>().is_ok_and(|url| is_private_host(&url.at.host))
 }

@@ -87,12 +87,12 @@ mod tests {
     /// Runs a query whose first `times` attempts race with an event. Returns the number of
     /// attempts, and true if the last item sent is the latest response.
     fn query_racing_with_events(times: usize) -> (usize, bool) {
-        let (tell, heard) = EventSender::new();
+        let (sender, heard) = EventSender::new();
         let asked = Cell::new(0);
         let ask = || async {
             asked.set(asked.get() + 1);
             if asked.get() <= times {
-                tell.send_node_event(EventLine { at: 0, event: NodeEvent::Missed { count: 1 } });
+                sender.send_node_event(EventLine { at: 0, event: NodeEvent::Missed { count: 1 } });
             }
             BackendEvent::Response(
                 RequestTag::LoadNotes,
@@ -100,7 +100,7 @@ mod tests {
             )
         };
         let runtime = tokio::runtime::Builder::new_current_thread().build().expect("a runtime");
-        runtime.block_on(tell.send_snapshot(ask));
+        runtime.block_on(sender.send_snapshot(ask));
         let told: Vec<BackendEvent> = heard.try_iter().collect();
         let answers = told.iter().filter(|news| matches!(news, BackendEvent::Response(..))).count();
         assert_eq!(answers, 1, "the window is told once");

@@ -104,11 +104,11 @@ impl BackendLoop {
 }
 
 /// Reports each new percentage of a key change.
-fn key_change_progress(tell: EventSender) -> impl FnMut(KeyChangeProgress) {
+fn key_change_progress(sender: EventSender) -> impl FnMut(KeyChangeProgress) {
     let mut last = None;
     move |progress| {
         if last.replace(progress.percent()) != Some(progress.percent()) {
-            tell.send(BackendEvent::KeyChange(progress.percent()));
+            sender.send(BackendEvent::KeyChange(progress.percent()));
         }
     }
 }

@@ -97,7 +97,7 @@ impl UsedIds {
             }
             let mut arguments = group.clone().into_iter();
             let id = match (&*before(2), &*before(1)) {
-                (".", "say" | "tell") => arguments.next(),
+                (".", "say" | "format") => arguments.next(),
                 ("say", "!") => arguments.skip_while(|token| token.to_string() != ",").nth(1),
                 _ => None,
             };

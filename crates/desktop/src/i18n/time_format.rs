@@ -108,7 +108,7 @@ pub fn full(words: &Translator, unix_ms: u64, now: u64) -> String {
     match days(unix_ms, now) {
         Some((day, today)) if day != today => {
             let day = short(words, unix_ms, now);
-            words.tell("day-and-time", &[("day", (&day).into()), ("time", (&time).into())])
+            words.format("day-and-time", &[("day", (&day).into()), ("time", (&time).into())])
         }
         _ => time,
     }

@@ -18,31 +18,31 @@ use crate::system::sheet;
 pub(super) fn print(
     sheet: &RecoverySheet,
     words: &Translator,
-    tell: &EventSender,
+    sender: &EventSender,
 ) -> Option<TempDir> {
     let folder = sheet::print_folder();
     let folder = folder.map_err(|error| NoticeText::detailed("error-print", error));
     let folder =
-        folder.map_err(|text| tell.send(BackendEvent::Failed(NoticeScope::Dialog, text))).ok()?;
+        folder.map_err(|text| sender.send(BackendEvent::Failed(NoticeScope::Dialog, text))).ok()?;
     let name = say!(words, "machine-sheet-file").into_owned();
     let file = folder.path().join(format!("{name}.pdf"));
-    let (tell, no_printer) = (tell.clone(), say!(words, "machine-no-printer").into_owned());
+    let (sender, no_printer) = (sender.clone(), say!(words, "machine-no-printer").into_owned());
     print::print(sheet::pdf(sheet.code.as_str(), &sheet.address), name, file, move |printed| {
         let problem = match printed {
             Ok(PrintOutcome::Sent | PrintOutcome::Cancelled | PrintOutcome::Opened(_)) => return,
             Ok(PrintOutcome::Saved(_)) => no_printer.into(),
             Err(error) => NoticeText::detailed("error-print", error),
         };
-        tell.send(BackendEvent::Failed(NoticeScope::Dialog, problem));
+        sender.send(BackendEvent::Failed(NoticeScope::Dialog, problem));
     });
     Some(folder)
 }
 
 /// Saves the sheet as a text file: where the user chooses, or in the home folder if the desktop has
 /// no file dialog.
-pub(super) fn save(sheet: &RecoverySheet, words: &Arc<Translator>, tell: &EventSender) {
+pub(super) fn save(sheet: &RecoverySheet, words: &Arc<Translator>, sender: &EventSender) {
     let text = sheet::text(sheet.code.as_str(), &sheet.address);
-    let (words, tell) = (Arc::clone(words), tell.clone());
+    let (words, sender) = (Arc::clone(words), sender.clone());
     let name = say!(words, "machine-sheet-file").into_owned();
     files::save(Dialog::new().set_file_name(format!("{name}.txt")), move |picked| {
         let saved = match picked {
@@ -50,7 +50,7 @@ pub(super) fn save(sheet: &RecoverySheet, words: &Arc<Translator>, tell: &EventS
             Picked::File(path) => sheet::save(&text, &path).map(|()| path),
             Picked::Unsupported => sheet::save_new(&text, &home(), &name),
         };
-        tell.send(match saved {
+        sender.send(match saved {
             Ok(path) => {
                 let file = path.display().to_string();
                 BackendEvent::Succeeded(

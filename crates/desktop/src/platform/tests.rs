@@ -6,9 +6,9 @@ use super::*;
 
 /// Returns the events from scanning these files with a German UI.
 fn scan_events(paths: Vec<PathBuf>) -> Vec<BackendEvent> {
-    let (tell, heard): (EventSender, Receiver<BackendEvent>) = EventSender::new();
-    scan_dropped_images(paths, &Arc::new(Translator::for_language("de")), &tell);
-    drop(tell);
+    let (sender, heard): (EventSender, Receiver<BackendEvent>) = EventSender::new();
+    scan_dropped_images(paths, &Arc::new(Translator::for_language("de")), &sender);
+    drop(sender);
     std::iter::from_fn(|| heard.recv_timeout(Duration::from_secs(10)).ok()).collect()
 }
 

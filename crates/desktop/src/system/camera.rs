@@ -71,12 +71,12 @@ impl CameraWatch {
     /// Starts monitoring. `then` is called on another thread, immediately and whenever availability
     /// may have changed.
     pub fn start(then: impl Fn(bool) + Send + 'static) -> Self {
-        Self::start_with(plugged, || !devices().is_empty(), then)
+        Self::start_with(connected_devices, || !devices().is_empty(), then)
     }
 
-    /// Polls only the cheap `plugged` check, because identifying a camera requires opening it.
+    /// Polls only `connected_devices`, because identifying a camera requires opening it.
     fn start_with<Plugged: PartialEq>(
-        plugged: impl Fn() -> Plugged + Send + 'static,
+        connected_devices: impl Fn() -> Plugged + Send + 'static,
         is_there: impl Fn() -> bool + Send + 'static,
         then: impl Fn(bool) + Send + 'static,
     ) -> Self {
@@ -84,7 +84,7 @@ impl CameraWatch {
         spawn_named("cameras", move || {
             let mut known = None;
             loop {
-                let now = Some(plugged());
+                let now = Some(connected_devices());
                 if now != known {
                     then(is_there());
                     known = now;
@@ -164,7 +164,7 @@ impl fmt::Debug for Frame<'_> {
 }
 
 #[cfg(target_os = "linux")]
-use linux::{capture, devices, plugged};
+use linux::{capture, connected_devices, devices};
 
 #[cfg(not(target_os = "linux"))]
 fn devices() -> Vec<Device> {
@@ -172,7 +172,7 @@ fn devices() -> Vec<Device> {
 }
 
 #[cfg(not(target_os = "linux"))]
-const fn plugged() {}
+const fn connected_devices() {}
 
 #[cfg(not(target_os = "linux"))]
 fn capture(

@@ -103,12 +103,12 @@ type Slot = Cell<Option<Result<Response, RequestError>>>;
 pub(super) struct TestResponder(Weak<Slot>);
 
 /// The client's end of a [`TestResponder`].
-pub(super) struct Answered(Rc<Slot>);
+pub(super) struct ResponseReceiver(Rc<Slot>);
 
 impl TestResponder {
-    pub(super) fn new() -> (Self, Answered) {
+    pub(super) fn new() -> (Self, ResponseReceiver) {
         let slot = Rc::default();
-        (Self(Rc::downgrade(&slot)), Answered(slot))
+        (Self(Rc::downgrade(&slot)), ResponseReceiver(slot))
     }
 }
 
@@ -124,7 +124,7 @@ impl Responder for TestResponder {
     }
 }
 
-impl Answered {
+impl ResponseReceiver {
     pub(super) fn try_recv(&mut self) -> Result<Result<Response, RequestError>, TryRecvError> {
         self.0.take().ok_or(TryRecvError::Empty)
     }

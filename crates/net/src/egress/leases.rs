@@ -66,7 +66,7 @@ impl Lease {
         Self { egress: outlet, number, ends }
     }
 
-    pub(super) const fn ends(&self) -> &Endpoints {
+    pub(super) const fn endpoints(&self) -> &Endpoints {
         &self.ends
     }
 

@@ -175,7 +175,7 @@ impl Driver {
         let end = tokio::select! {
             biased;
             () = revoked(lease) => CloseMode::Silent,
-            end = self.converse(&mut from_engine) => end,
+            end = self.run_established(&mut from_engine) => end,
         };
         if let CloseMode::Silent = end {
             tracing::info!(link = self.id.0, "closing a link that is no longer permitted");
@@ -253,7 +253,10 @@ impl Driver {
     }
 
     /// Runs an established link until it closes.
-    async fn converse(&mut self, orders: &mut mpsc::UnboundedReceiver<LinkCommand>) -> CloseMode {
+    async fn run_established(
+        &mut self,
+        orders: &mut mpsc::UnboundedReceiver<LinkCommand>,
+    ) -> CloseMode {
         let mut buffer = vec![0; READ_BYTES];
         let mut moves = self.links.clock.subscribe_jumps();
         self.deliver_frames();
@@ -275,7 +278,7 @@ impl Driver {
             tokio::select! {
                 biased;
                 order = orders.recv() => {
-                    if let Some(end) = self.obey(order, orders) {
+                    if let Some(end) = self.execute_commands(order, orders) {
                         return end;
                     }
                 }
@@ -314,7 +317,7 @@ impl Driver {
     }
 
     /// Executes all queued commands from the engine.
-    fn obey(
+    fn execute_commands(
         &mut self,
         first: Option<LinkCommand>,
         orders: &mut mpsc::UnboundedReceiver<LinkCommand>,

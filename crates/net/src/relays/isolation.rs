@@ -47,7 +47,7 @@ const STREAMS_MAX: usize = 256;
 pub(super) type Streams = BTreeMap<StreamKey, Arc<Mutex<LaneState>>>;
 
 /// An unused connection, given to the first lane that needs one.
-struct Spare {
+struct SpareConnection {
     opened: RelayChannel,
     kept: LaneState,
     until: Instant,
@@ -58,7 +58,7 @@ pub(super) struct IsolatedRelay<'a> {
     target: Arc<RelayTarget>,
     reporter: Reporter,
     streams: &'a mut Streams,
-    spare: Option<Spare>,
+    spare: Option<SpareConnection>,
     tries: OnionAttempts,
     lanes: BTreeMap<StreamKey, mpsc::Sender<RelayAction>>,
     tasks: JoinSet<Result<(), EngineGone>>,
@@ -91,7 +91,7 @@ impl<'a> IsolatedRelay<'a> {
             target,
             reporter,
             streams,
-            spare: Some(Spare { opened, kept, until }),
+            spare: Some(SpareConnection { opened, kept, until }),
             tries,
             lanes: BTreeMap::new(),
             tasks: JoinSet::new(),
@@ -270,7 +270,7 @@ impl<'a> IsolatedRelay<'a> {
 }
 
 /// Waits until the spare connection closes or its idle timeout expires.
-async fn spare_expired(spare: &mut Option<Spare>) {
+async fn spare_expired(spare: &mut Option<SpareConnection>) {
     let Some(spare) = spare else { return std::future::pending().await };
     tokio::select! {
         _ = &mut spare.opened.gone => {}

@@ -39,7 +39,7 @@ impl From<Unreached> for Cause {
 
 impl Cause {
     /// Resolves the reason. `time` is the current time according to peers, if any are connected.
-    fn judge(self, time: Option<UnixMillis>) -> Unreached {
+    fn resolve(self, time: Option<UnixMillis>) -> Unreached {
         match (self, time) {
             (Self::Plain(reason), _) => reason,
             (Self::GoodUntil(end), Some(time)) if time <= end => Unreached::Clock,
@@ -68,7 +68,7 @@ impl FailureReasons {
 
     /// Returns the reason, judged by the peers' time if available.
     pub(super) fn get(&self, authority: &Authority, time: Option<UnixMillis>) -> Option<Unreached> {
-        self.lock().get(authority).map(|cause| cause.judge(time))
+        self.lock().get(authority).map(|cause| cause.resolve(time))
     }
 
     fn lock(&self) -> MutexGuard<'_, BTreeMap<Authority, Cause>> {
@@ -143,11 +143,11 @@ mod tests {
     #[test]
     fn peer_time_decides_whose_clock_is_wrong() {
         let (end, begin) = (Cause::GoodUntil(UnixMillis(10)), Cause::GoodFrom(UnixMillis(10)));
-        assert_eq!(end.judge(None), Unreached::Expired);
-        assert_eq!(end.judge(Some(UnixMillis(11))), Unreached::Expired);
-        assert_eq!(end.judge(Some(UnixMillis(9))), Unreached::Clock);
-        assert_eq!(begin.judge(None), Unreached::Clock);
-        assert_eq!(begin.judge(Some(UnixMillis(11))), Unreached::Clock);
-        assert_eq!(begin.judge(Some(UnixMillis(9))), Unreached::NotYetValid);
+        assert_eq!(end.resolve(None), Unreached::Expired);
+        assert_eq!(end.resolve(Some(UnixMillis(11))), Unreached::Expired);
+        assert_eq!(end.resolve(Some(UnixMillis(9))), Unreached::Clock);
+        assert_eq!(begin.resolve(None), Unreached::Clock);
+        assert_eq!(begin.resolve(Some(UnixMillis(11))), Unreached::Clock);
+        assert_eq!(begin.resolve(Some(UnixMillis(9))), Unreached::NotYetValid);
     }
 }

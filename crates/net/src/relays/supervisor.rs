@@ -50,7 +50,7 @@ impl RelaySupervisor {
             let first = Mutex::new(LaneState::new(&self.common.tor_timeouts, tries));
             let opened = tokio::select! {
                 opened = open(&self.common, &self.target, through_tor, &first) => opened,
-                () = unwanted(&mut self.commands) => return Ok(()),
+                () = wait_until_released(&mut self.commands) => return Ok(()),
             };
             let first = first.into_inner().unwrap_or_else(|poisoned| poisoned.into_inner());
             tries = first.tries;
@@ -93,7 +93,7 @@ impl RelaySupervisor {
             tokio::select! {
                 () = tokio::time::sleep(RelayOpenError::Down(why).cap_backoff(wait)) => {}
                 () = self.common.connectivity_recovered(), if through_tor => {}
-                () = unwanted(&mut self.commands) => return Ok(()),
+                () = wait_until_released(&mut self.commands) => return Ok(()),
             }
         }
     }
@@ -168,6 +168,6 @@ async fn open(
 }
 
 /// Waits until the relay is no longer wanted, discarding commands for closed connections.
-async fn unwanted(orders: &mut mpsc::Receiver<RelayCommand>) {
+async fn wait_until_released(orders: &mut mpsc::Receiver<RelayCommand>) {
     while orders.recv().await.is_some() {}
 }

@@ -68,7 +68,7 @@ impl Driver for NodeDriver {
     }
 
     fn disconnect_relays(&mut self) {
-        self.lose_relays();
+        self.drop_relay_connections();
     }
 
     fn dial(&mut self, Dial { address, audience }: Dial) {
@@ -120,12 +120,12 @@ impl Driver for NodeDriver {
 
     fn emit(&mut self, event: EventLine) {
         // Having no subscribers is not an error.
-        let _heard_by = self.context.events.send(event);
+        let _subscribers = self.context.events.send(event);
     }
 }
 
 impl NodeDriver {
-    pub(super) fn tell(&mut self, event: NodeEvent) {
+    pub(super) fn emit_event(&mut self, event: NodeEvent) {
         self.emit(EventLine { at: self.context.clock.wall().0, event });
     }
 
@@ -178,18 +178,18 @@ impl NodeDriver {
                 })
             }
             DriverEvent::Net(NetEvent::OwnRelay { authority, learned }) => {
-                self.learned(core, &authority, learned);
+                self.on_relay_key(core, &authority, learned);
                 EngineInput::Handled { weight: 0 }
             }
             DriverEvent::Net(NetEvent::WantOnionKeys) => {
-                self.give_onion_keys();
+                self.install_onion_keys();
                 EngineInput::Handled { weight: 0 }
             }
         }
     }
 
     /// Supplies the onion keys once a Tor usable for links is available.
-    fn give_onion_keys(&mut self) {
+    fn install_onion_keys(&mut self) {
         match self.profile.onion_keys(&mut OsEntropy) {
             Ok(keys) => self.context.onions.set_keys(keys.clone()),
             Err(error) => tracing::error!("links over Tor are unavailable: {error}"),

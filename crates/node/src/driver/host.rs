@@ -36,12 +36,12 @@ impl Host for NodeDriver {
     }
 
     fn save_name(&mut self, name: String) -> Result<(), RequestError> {
-        self.in_force.user.username = Some(name.clone());
+        self.active_settings.user.username = Some(name.clone());
         self.persist_setting("user", "username", name)
     }
 
     fn save_visibility(&mut self, visibility: Visibility) -> Result<(), RequestError> {
-        self.show_to(visibility);
+        self.publish_visibility(visibility);
         self.persist_setting("network", "visibility", visibility_str(visibility).to_owned())
     }
 
@@ -87,7 +87,7 @@ impl Host for NodeDriver {
         relay: &RelayKey,
         state: RelayState,
     ) -> Option<NodeEvent> {
-        self.relay_news(core, relay, state)
+        self.update_relay_state(core, relay, state)
     }
 
     fn contact_relay_status(&self, core: &Core, relay: &RelayAddress) -> ContactRelay {

@@ -19,7 +19,7 @@ const RELAY_STATES_MAX: usize = 1024;
 
 impl NodeDriver {
     /// Disconnects all relays before the state machine is rebuilt.
-    pub(super) fn lose_relays(&mut self) {
+    pub(super) fn drop_relay_connections(&mut self) {
         if let Some(relays) = &mut self.context.relays {
             relays.disconnect_all();
         }
@@ -27,11 +27,11 @@ impl NodeDriver {
         let up = own.filter(|own| own.told == Some(RelayState::Up));
         let news: Vec<_> =
             up.filter_map(|own| state_change_event(own, RelayState::Connecting, None)).collect();
-        news.into_iter().for_each(|event| self.tell(event));
+        news.into_iter().for_each(|event| self.emit_event(event));
     }
 
     /// Records a relay's state and returns the event for it, or `None` if nothing changed.
-    pub(super) fn relay_news(
+    pub(super) fn update_relay_state(
         &mut self,
         core: &Core,
         relay: &RelayKey,
@@ -93,7 +93,7 @@ impl NodeDriver {
     }
 
     /// Records the result of fetching the key of one of our relays.
-    pub(super) fn learned(
+    pub(super) fn on_relay_key(
         &mut self,
         core: &Core,
         authority: &Authority,
@@ -109,7 +109,7 @@ impl NodeDriver {
                 if let Some(event) =
                     state_change_event(own, state_of(RelayConnState::Down(why)), reason)
                 {
-                    self.tell(event);
+                    self.emit_event(event);
                 }
             }
         }

@@ -30,7 +30,7 @@ impl NodeDriver {
             on: shown.on,
             switching: self.context.safety.desired().on != shown.on,
             tor: tor_line(&shown.tor),
-            ways: self.ways(core, &shown).unwrap_or_default(),
+            ways: self.route_lines(core, &shown).unwrap_or_default(),
             networks: shown.networks,
             onion_service: match shown.onion_service {
                 ServiceState::None => OnionServiceState::None,
@@ -69,7 +69,7 @@ impl NodeDriver {
     // req: TOR-09
     pub(super) fn request_safety(&mut self, core: &mut Core, on: bool) {
         if self.context.safety.update_desired(|wanted| wanted.on = on) {
-            self.in_force.server.safety_mode = on;
+            self.active_settings.server.safety_mode = on;
         }
         self.emit_safety(core);
     }
@@ -92,14 +92,14 @@ impl NodeDriver {
         // Read the list directly, because the egress publishes the change slightly later.
         let now = networks.list().borrow().iter().map(Into::into).collect();
         if let Some(network) = kept {
-            let in_force = &mut self.in_force.network.trusted;
+            let active_settings = &mut self.active_settings.network.trusted;
             let change = if yes {
-                if !in_force.contains(&network) {
-                    in_force.push(network.clone());
+                if !active_settings.contains(&network) {
+                    active_settings.push(network.clone());
                 }
                 Change::Trust(network)
             } else {
-                in_force.retain(|known| *known != network);
+                active_settings.retain(|known| *known != network);
                 Change::Distrust(network)
             };
             let written = change.write(&self.settings_file());
@@ -129,12 +129,16 @@ impl NodeDriver {
 
     fn emit_safety(&mut self, core: &mut Core) {
         let safety = self.safety(core);
-        self.tell(NodeEvent::Safety(Box::new(safety)));
+        self.emit_event(NodeEvent::Safety(Box::new(safety)));
     }
 
     /// Lists the routes to our relays, then to linked peers. Each peer appears once, with its most
     /// recent link.
-    fn ways(&self, core: &mut Core, shown: &SafetyStatus) -> Result<Vec<WayLine>, StoreError> {
+    fn route_lines(
+        &self,
+        core: &mut Core,
+        shown: &SafetyStatus,
+    ) -> Result<Vec<WayLine>, StoreError> {
         let set = self.context.own_relays.iter().map(|own| shown.route_to(&own.authority));
         let adopted = core.store().adopted_relays()?;
         let adopted = adopted.iter().map(|relay| shown.route_to(&relay.authority()));
@@ -186,7 +190,7 @@ fn tor_line(tor: &State) -> TorLine {
         State::Starting { percent, held_up } => {
             let line = TorLine { percent: Some(*percent), ..line(TorState::Starting) };
             match held_up {
-                Some(held_up) => with_held_up(line, held_up),
+                Some(held_up) => with_stall_reason(line, held_up),
                 None => line,
             }
         }
@@ -205,7 +209,7 @@ fn tor_line(tor: &State) -> TorLine {
     }
 }
 
-fn with_held_up(line: TorLine, held_up: &state::StallReason) -> TorLine {
+fn with_stall_reason(line: TorLine, held_up: &state::StallReason) -> TorLine {
     let held = |held_up, line| TorLine { held_up: Some(held_up), ..line };
     match held_up {
         state::StallReason::Clock { seconds_ahead } => {

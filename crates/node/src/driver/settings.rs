@@ -75,7 +75,7 @@ impl NodeDriver {
             |error: &dyn ToString| RequestError::new(ErrorKind::BadSetting, error.to_string());
         check_onions(&settings).map_err(|error| bad(&error))?;
         // Accept the bridges already in effect, so that invalid ones can be fixed one at a time.
-        let known = &self.in_force.tor.bridges;
+        let known = &self.active_settings.tor.bridges;
         for bridge in settings.tor.bridges.iter().filter(|bridge| !known.contains(bridge)) {
             check_bridge(bridge).map_err(|error| bad(&error))?;
         }
@@ -106,20 +106,20 @@ impl NodeDriver {
         match ChangeKind::of(&change) {
             ChangeKind::Name => {
                 config.name = settings.user.username.clone().unwrap_or_default();
-                self.in_force.user = settings.user;
+                self.active_settings.user = settings.user;
             }
             ChangeKind::Visibility => {
                 config.visibility = mesh_visibility(settings.network.visibility);
-                self.show_to(config.visibility);
+                self.publish_visibility(config.visibility);
             }
             ChangeKind::Carrying => {
                 config.carry = settings.network.carry;
-                self.in_force.network.carry = settings.network.carry;
+                self.active_settings.network.carry = settings.network.carry;
             }
             ChangeKind::Receipts => {
                 config.read_receipts = settings.messages.read_receipts;
                 config.request_receipts = settings.messages.request_receipts;
-                self.in_force.messages = settings.messages;
+                self.active_settings.messages = settings.messages;
             }
             ChangeKind::Relays | ChangeKind::Safety | ChangeKind::NeedsRestart => {}
         }
@@ -140,8 +140,8 @@ impl NodeDriver {
         match ChangeKind::of(&change) {
             ChangeKind::Relays => {
                 self.change_own_relays(&settings);
-                self.in_force.relays.clone_from(&settings.relays);
-                self.in_force.server.url.clone_from(&settings.server.url);
+                self.active_settings.relays.clone_from(&settings.relays);
+                self.active_settings.server.url.clone_from(&settings.server.url);
             }
             ChangeKind::Safety => self.request_safety(core, settings.server.safety_mode),
             _ => {}
@@ -155,9 +155,10 @@ impl NodeDriver {
     pub(super) fn apply_tor_settings(&mut self, settings: &Settings) {
         let Some(links) = &self.context.links else { return };
         // `listen` is read only at the start.
-        let tor = Tor { listen: self.in_force.tor.listen.clone(), ..settings.tor.clone() };
+        let tor = Tor { listen: self.active_settings.tor.listen.clone(), ..settings.tor.clone() };
         let socks = &settings.server.tor_socks;
-        let is_changed = tor != self.in_force.tor || *socks != self.in_force.server.tor_socks;
+        let is_changed =
+            tor != self.active_settings.tor || *socks != self.active_settings.server.tor_socks;
         // A change that could not be applied yet may have been reverted since.
         if !is_changed && !self.tor_change_pending {
             return;
@@ -166,14 +167,14 @@ impl NodeDriver {
         let applied = links.egress().configure_tor(tor_options(settings, self.profile.dir()));
         self.tor_change_pending = is_changed && !applied;
         if applied {
-            self.in_force.tor = tor;
-            self.in_force.server.tor_socks.clone_from(socks);
+            self.active_settings.tor = tor;
+            self.active_settings.server.tor_socks.clone_from(socks);
         }
     }
 
     /// Applies a new visibility.
-    pub(super) fn show_to(&mut self, visibility: Visibility) {
-        self.in_force.network.visibility = match visibility {
+    pub(super) fn publish_visibility(&mut self, visibility: Visibility) {
+        self.active_settings.network.visibility = match visibility {
             Visibility::Everyone => tortalk_settings::Visibility::Everyone,
             Visibility::Contacts => tortalk_settings::Visibility::Contacts,
             Visibility::Nobody => tortalk_settings::Visibility::Nobody,
@@ -223,7 +224,7 @@ impl NodeDriver {
             tor_socks: server.tor_socks.as_ref().map(ToString::to_string),
             bridges: settings.tor.bridges.clone(),
             relays: settings.all_relays().into_iter().map(relay).collect(),
-            restart: comparable(settings) != comparable(&self.in_force),
+            restart: comparable(settings) != comparable(&self.active_settings),
         }))
     }
 }

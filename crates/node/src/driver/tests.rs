@@ -142,10 +142,10 @@ impl Bench {
     }
 }
 
-type Answered = oneshot::Receiver<Result<Response, RequestError>>;
+type ResponseReceiver = oneshot::Receiver<Result<Response, RequestError>>;
 
 /// Builds a request from the client with this id.
-fn asked(asker: u64, request: Request) -> (DriverEvent, Answered) {
+fn asked(asker: u64, request: Request) -> (DriverEvent, ResponseReceiver) {
     let (answer, answered) = oneshot::channel();
     (DriverEvent::Request(ClientId::new(asker), Box::new(request), answer), answered)
 }

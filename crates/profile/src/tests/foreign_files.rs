@@ -21,7 +21,7 @@ fn replace_identity(dir: &Path) {
     let code = profile.make_recovery(&mut OsEntropy).expect("a disk");
     let next = profile.prepare_successor(&code, "", &mut OsEntropy).expect("the right code");
     let address = next.bare_address();
-    profile.go_on_as(next, &mut OsEntropy).expect("a disk");
+    profile.rotate_identity(next, &mut OsEntropy, &mut |_| {}).expect("a disk");
     drop(profile);
     assert_eq!(open(dir, None).expect("it still opens").bare_address(), address);
 }

@@ -22,7 +22,7 @@ fn hash(code: &Code) -> Option<tortalk_model::RecoveryHash> {
 fn rotate(profile: &mut Profile, code: &Code, greeting: &str) -> Result<Code, RecoveryError> {
     let next = profile.prepare_successor(code, greeting, &mut OsEntropy)?;
     let own = next.code().clone();
-    profile.go_on_as(next, &mut OsEntropy).map(|()| own)
+    profile.rotate_identity(next, &mut OsEntropy, &mut |_| {}).map(|()| own)
 }
 
 #[test]

@@ -45,7 +45,7 @@ pub(super) async fn reload_on_change(
     loop {
         let is_asked = tokio::select! {
             () = sleep(POLL_INTERVAL) => false,
-            () = hangup.come() => true,
+            () = hangup.recv() => true,
         };
         let found = place.read();
         // The two files are written one after the other, so wait until two polls agree.
@@ -86,14 +86,14 @@ impl Hangup {
     }
 
     #[cfg(unix)]
-    async fn come(&mut self) {
+    async fn recv(&mut self) {
         if self.signal.recv().await.is_none() {
             std::future::pending::<()>().await;
         }
     }
 
     #[cfg(not(unix))]
-    async fn come(&mut self) {
+    async fn recv(&mut self) {
         std::future::pending::<()>().await;
     }
 }

@@ -175,7 +175,7 @@ impl PullTask {
         };
         let registered = registered.map_err(unavailable)?;
         if admitted && !matches!(registered, Registered::New(_)) {
-            shared.give_back_mailbox(self.origin);
+            shared.refund_mailbox(self.origin);
         }
         match registered {
             Registered::Again(until) | Registered::New(until) => Ok(until),

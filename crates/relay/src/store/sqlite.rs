@@ -135,7 +135,7 @@ pub struct SqliteWriter {
 impl SqliteWriter {
     /// Checkpoints and restarts the WAL if it is too long. A checkpoint needs as much space as the
     /// WAL, so the WAL is kept short on a nearly full disk.
-    fn shorten_log(&mut self, disk: Disk) {
+    fn truncate_wal(&mut self, disk: Disk) {
         let mut log = self.path.clone().into_os_string();
         log.push("-wal");
         let bytes = std::fs::metadata(log).map_or(0, |log| log.len());
@@ -160,7 +160,7 @@ impl SqliteWriter {
 impl Writer for SqliteWriter {
     fn group(&mut self) -> Result<Box<dyn Group + '_>, StoreError> {
         let disk = Disk::below(&self.path);
-        self.shorten_log(disk);
+        self.truncate_wal(disk);
         let transaction = self
             .connection
             .transaction_with_behavior(TransactionBehavior::Immediate)

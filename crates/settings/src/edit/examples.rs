@@ -14,7 +14,7 @@ const TEMPLATES: [&str; 2] = [TEMPLATE, include_str!("earlier_template.toml")];
 
 /// Returns the text with a key's example line replaced by the value, or `None` if there is no such
 /// line.
-pub(super) fn filled_in(
+pub(super) fn replace_example(
     old: &str,
     table: &DeTable<'_>,
     section: &str,

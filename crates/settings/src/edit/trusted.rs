@@ -22,11 +22,11 @@ pub(super) fn with_network(
         (Some(_), true) | (None, false) => return Ok(old.to_owned()),
         (None, true) => {
             networks.push(network.clone());
-            with_one_more(old, &written(network))
+            with_entry_appended(old, &written(network))
         }
         (Some(at), false) => {
             networks.remove(at);
-            without_one(old, at)
+            without_entry_at(old, at)
         }
     };
     if networks.is_empty() {
@@ -53,7 +53,7 @@ fn only_list_changed(old: &str, new: &str, list: &Value) -> bool {
 }
 
 /// Appends an entry. Returns `None` if there is no list yet.
-fn with_one_more(old: &str, entry: &str) -> Option<String> {
+fn with_entry_appended(old: &str, entry: &str) -> Option<String> {
     let table = table(old).ok()?;
     let list = find(&table, SECTION, KEY)?;
     let last = list.get_ref().as_array()?.last()?.span();
@@ -70,7 +70,7 @@ fn with_one_more(old: &str, entry: &str) -> Option<String> {
     Some(format!("{before}{comma}{rest}{indent}{entry},{}{below}", line_ending(old)))
 }
 
-fn without_one(old: &str, at: usize) -> Option<String> {
+fn without_entry_at(old: &str, at: usize) -> Option<String> {
     let table = table(old).ok()?;
     let list = find(&table, SECTION, KEY)?;
     let entry = list.get_ref().as_array()?.get(at)?.span();

@@ -126,7 +126,7 @@ impl PublishedService {
 
     /// Returns true if all queried directories have failed. Poll this periodically rather than per
     /// event, because Tor queries the next one immediately.
-    pub(crate) fn is_given_up(&mut self) -> bool {
+    pub(crate) fn has_lookup_failed(&mut self) -> bool {
         let is_over = self.search == DescriptorLookup::Pending(0);
         if is_over {
             self.search = DescriptorLookup::None;

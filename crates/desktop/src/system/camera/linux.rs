@@ -30,7 +30,7 @@ pub(super) fn devices() -> Vec<Device> {
 
 /// Returns the candidate devices without opening them. The ctime also reveals permission changes,
 /// which happen shortly after a device appears.
-pub(super) fn plugged() -> Vec<(String, i64, i64)> {
+pub(super) fn connected_devices() -> Vec<(String, i64, i64)> {
     let devices = in_folders(Path::new(DEVICES), Path::new(NAMES));
     let with_time = |device: Device| {
         let metadata = fs::metadata(&device.path).ok()?;

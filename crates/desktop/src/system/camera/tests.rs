@@ -138,10 +138,10 @@ fn a_missing_camera_is_reported() {
 #[test]
 fn a_camera_that_is_plugged_in_is_noticed() {
     let here = Arc::new(AtomicBool::new(false));
-    let (plugged, is_there) = (Arc::clone(&here), Arc::clone(&here));
+    let (connected_devices, is_there) = (Arc::clone(&here), Arc::clone(&here));
     let (told, heard) = mpsc::channel();
     let watch = CameraWatch::start_with(
-        move || plugged.load(Ordering::Acquire),
+        move || connected_devices.load(Ordering::Acquire),
         move || is_there.load(Ordering::Acquire),
         move |is_there| told.send(is_there).expect("the test listens"),
     );

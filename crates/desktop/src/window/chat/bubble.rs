@@ -183,7 +183,7 @@ fn text_of(
 fn request(talk: &ChatContext<'_>, entry: ChatEntry<'_>) -> Option<String> {
     let ChatEntry::Message(message) = entry else { return None };
     let id = if entry.is_mine() { "talk-asked-them" } else { "talk-asked-me" };
-    let words = || talk.scene.words.tell(id, &[("name", talk.short_name.into())]);
+    let words = || talk.scene.words.format(id, &[("name", talk.short_name.into())]);
     message.request.then(words)
 }
 

@@ -66,11 +66,11 @@ impl Selection {
     }
 
     /// Returns the clipboard text: plain for one message, and with author and time for several.
-    /// `told` formats that prefix.
+    /// `format_prefix` formats that prefix.
     pub(super) fn text(
         &self,
         list: &MessageList<'_>,
-        told: impl Fn(&ChatEntry<'_>) -> String,
+        format_prefix: impl Fn(&ChatEntry<'_>) -> String,
     ) -> String {
         let [first, last] = self.ends(list);
         let mut parts = Vec::new();
@@ -86,7 +86,8 @@ impl Selection {
             [] => String::new(),
             [(_, text)] => (*text).to_owned(),
             _ => {
-                let lines = parts.iter().map(|(entry, text)| format!("{}: {text}", told(entry)));
+                let lines =
+                    parts.iter().map(|(entry, text)| format!("{}: {text}", format_prefix(entry)));
                 lines.collect::<Vec<_>>().join("\n")
             }
         }

@@ -45,7 +45,7 @@ pub(in crate::window) fn message_icon(message: &MessageLine) -> Sign {
 
 /// Returns a short description of a message's delivery state. `name` is the recipient.
 pub(super) fn state(words: &Translator, message: &MessageLine, name: &str) -> String {
-    say(words, strings::state_of(message, name))
+    translate(words, strings::state_of(message, name))
 }
 
 /// True if the icon suffices: ticks need no text.
@@ -71,7 +71,7 @@ pub(super) fn steps(
     steps
         .map(|strings::Step { said, at }| Step {
             sign: step_icon(said),
-            words: say(words, said),
+            words: translate(words, said),
             at,
         })
         .collect()
@@ -91,10 +91,10 @@ const fn step_icon(step: Sentence<'_>) -> Sign {
 }
 
 /// Translates a sentence into the UI language.
-fn say(words: &Translator, sentence: Sentence<'_>) -> String {
+fn translate(words: &Translator, sentence: Sentence<'_>) -> String {
     let plain = |id| words.say(id).into_owned();
-    let of = |id, name: &str| words.tell(id, &[("name", name.into())]);
-    let many = |id, count: usize| words.tell(id, &[("count", count.into())]);
+    let of = |id, name: &str| words.format(id, &[("name", name.into())]);
+    let many = |id, count: usize| words.format(id, &[("count", count.into())]);
     match sentence {
         Sentence::Waiting(name) => of("talk-waiting", name),
         Sentence::With(name) => of("talk-with", name),
@@ -190,7 +190,7 @@ mod tests {
         let english = Translator::for_language("en");
         for sentence in ALL {
             // Names are wrapped in bidi isolation marks.
-            let said = say(&english, sentence).replace(['\u{2068}', '\u{2069}'], "");
+            let said = translate(&english, sentence).replace(['\u{2068}', '\u{2069}'], "");
             assert_eq!(said, sentence.to_string());
         }
     }
@@ -199,7 +199,7 @@ mod tests {
     fn waiting_and_carried_counts_match_the_cli_wording() {
         let english = Translator::for_language("en");
         for count in [0_u64, 1, 2] {
-            let said = |id| english.tell(id, &[("count", count.into())]);
+            let said = |id| english.format(id, &[("count", count.into())]);
             let said = |id| said(id).replace(['\u{2068}', '\u{2069}'], "");
             assert_eq!(said("settings-network-carried"), strings::carried(count));
             if count > 0 {
@@ -224,7 +224,7 @@ mod tests {
         let kinds = kinds.iter().filter_map(|kind| kind.split('(').next());
         let compared = kinds.collect::<BTreeSet<_>>().len();
         let source = include_str!("steps.rs");
-        let said = source.split("fn say(").nth(1).and_then(|rest| rest.split("\n}").next());
+        let said = source.split("fn translate(").nth(1).and_then(|rest| rest.split("\n}").next());
         let arms = said.unwrap_or_default().matches("        Sentence::").count();
         assert_eq!(compared, arms);
     }

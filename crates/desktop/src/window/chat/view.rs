@@ -308,7 +308,7 @@ fn empty_placeholder(ui: &Ui, rect: Rect, talk: &ChatContext<'_>, thread: &Threa
     }
     let t = theme::of(ui);
     let id = if talk.person.has_card { "talk-nothing" } else { "talk-nothing-accepted" };
-    let said = talk.scene.words.tell(id, &[("name", talk.short_name.into())]);
+    let said = talk.scene.words.format(id, &[("name", talk.short_name.into())]);
     let at = pos2(rect.center().x, rect.center().y);
     line_label(ui, at, Anchor::Middle, Typography::Body, t.soft, &said, column(rect).width());
 }

@@ -185,7 +185,7 @@ impl InFlight {
     }
 
     /// Returns the mailbox whose pull stream was open or requested.
-    pub(super) fn pulled(&self) -> Option<(RelayKey, MailboxKey)> {
+    pub(super) fn pull_mailbox(&self) -> Option<(RelayKey, MailboxKey)> {
         self.lock().all.values().find_map(|question| match question.action {
             RelayAction::Pull { relay, mailbox } => Some((relay, mailbox)),
             _ => None,
@@ -304,7 +304,7 @@ mod tests {
         // The engine issues a new request before the reporter marks the old one as answered.
         asked.record(&pull, true);
         asked.complete(&answer);
-        assert_eq!(asked.pulled(), Some((RELAY, mailbox)));
+        assert_eq!(asked.pull_mailbox(), Some((RELAY, mailbox)));
         asked.complete(&asked.match_response(&ended));
         assert!(asked.is_empty());
     }

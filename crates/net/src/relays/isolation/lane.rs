@@ -172,7 +172,7 @@ impl Lane {
             }
         }
         // The state machine decides when to reopen the pull stream.
-        if let Some((relay, mailbox)) = self.in_flight.pulled() {
+        if let Some((relay, mailbox)) = self.in_flight.pull_mailbox() {
             let why = PullEnd::Again;
             self.reporter.send(RelayInput::PullEnded { relay, mailbox, why }).await?;
         }

@@ -26,8 +26,8 @@ struct FakeEgress {
 impl Bench {
     fn with_egress(on: bool) -> (Self, FakeEgress) {
         let mut bench = Self::new();
-        bench.driver().in_force.server.safety_mode = on;
-        let (switch, wanted, shown) = SafetySwitch::new(&bench.driver().in_force);
+        bench.driver().active_settings.server.safety_mode = on;
+        let (switch, wanted, shown) = SafetySwitch::new(&bench.driver().active_settings);
         bench.driver().context.safety = switch;
         (bench, FakeEgress { wanted, shown })
     }
