@@ -167,6 +167,8 @@ impl Mesh {
             }
         } else {
             self.discard_request(step, &heir);
+            // The link was admitted while the new identity was still a stranger.
+            self.close_links_with(step, &heir);
         }
         // The resent texts have advanced the counter.
         self.contact_changed(step, &heir);
@@ -229,6 +231,16 @@ impl Mesh {
         step: &mut Step<'_, R>,
         identity: &IdentityKey,
     ) -> Result<Vec<String>, R::Error> {
+        self.cancel_with(step, identity, true)
+    }
+
+    /// Like [`Self::cancel_undelivered`], but returns a request's text only if `keep_request`.
+    fn cancel_with<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        identity: &IdentityKey,
+        keep_request: bool,
+    ) -> Result<Vec<String>, R::Error> {
         let mut said = Vec::new();
         for message_id in step.store.unfinished(Some(identity))? {
             let Some(message) = step.outgoing(&message_id)? else { continue };
@@ -236,12 +248,13 @@ impl Mesh {
                 continue;
             }
             self.cancel_delivery(step, &message)?;
-            if matches!(message.body_type, BodyType::TEXT | BodyType::CONTACT_REQUEST) {
+            let is_request = message.body_type == BodyType::CONTACT_REQUEST;
+            if message.body_type == BodyType::TEXT || (is_request && keep_request) {
                 said.push(message.text);
             }
         }
         let known = self.contact_book.get_mut(identity);
-        said.extend(known.and_then(|known| known.contact.asking.take()));
+        said.extend(known.and_then(|known| known.contact.asking.take()).filter(|_| keep_request));
         said.retain(|text| !text.is_empty());
         Ok(said)
     }
@@ -259,7 +272,10 @@ impl Mesh {
         }
         let greeting = self.keyring.recovery.greeting.clone();
         for identity in self.contact_book.ids().collect::<Vec<_>>() {
-            let unsaid = self.cancel_undelivered(step, &identity)?;
+            // The new greeting replaces that of an earlier change which is still unanswered.
+            let known = self.contact_book.get(&identity);
+            let was_greeted = known.is_some_and(|known| known.contact.recovery.ask_by.is_some());
+            let unsaid = self.cancel_with(step, &identity, !was_greeted)?;
             let chain_id = ChainId::from_bytes(entropy::array(&mut *self.entropy));
             let Some(known) = self.contact_book.get_mut(&identity) else { continue };
             let contact = &mut known.contact;

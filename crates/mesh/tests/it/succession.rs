@@ -357,6 +357,29 @@ fn offline_contact_follows_two_successions() {
     assert_eq!(count_events(&world, 1, |event| matches!(event, Event::PlaceClaimed { .. })), 0);
 }
 
+#[test]
+fn a_blocked_contact_stays_blocked_and_unlinked_under_a_new_identity() {
+    let mut world = friends();
+    let identity = world.identity(0);
+    world.command(1, Command::SetBlocked { identity, blocked: true }).expect("a contact");
+    rotate_identity(&mut world, 0, 1);
+    world.connect(0, 1);
+    world.run();
+    assert_eq!(contact(&world, 1, &world.identity(0)).standing, ContactStatus::Blocked);
+    assert!(world.connections_between(0, 1).is_empty());
+}
+
+#[test]
+fn two_changes_in_a_row_send_one_greeting() {
+    let mut world = friends();
+    rotate_identity(&mut world, 0, 1);
+    world.send(0, 1, "between");
+    rotate_identity(&mut world, 0, 2);
+    world.connect(0, 1);
+    world.run();
+    assert_eq!(texts(&world, 1, &world.identity(0)), ["from alice", "from bob", "between"]);
+}
+
 /// Alice changes her identity as often as the rate limit allows, and then once more.
 fn friends_past_the_rate_limit() -> World {
     let mut world = friends();
