@@ -74,7 +74,11 @@ async fn add_contact(context: &Context, add: &Add) -> Result<(), Failure> {
     show_name_conflict(out, &contact)?;
     let line = match asked {
         _ if contact.has_card => {
-            format!("{name} has accepted you too. Start a chat with `tortalk chat`.")
+            // We cannot tell if they have removed us since.
+            format!(
+                "{name} accepted you earlier, so no contact request was sent. Start a chat with \
+                 `tortalk chat`."
+            )
         }
         RequestStatus::Done => "Contact request sent. They still need to accept it.".to_owned(),
         RequestStatus::AtRelay => {
