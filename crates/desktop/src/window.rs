@@ -128,8 +128,15 @@ fn show_profile(
             Page::Credits => settings::credits(ui, page, scene, out),
         });
     }
+    // Shortcuts close and replace dialogs too, so each is reset whenever it is not on screen.
+    if state.dialog != Some(Dialog::Palette) {
+        memory.quick = quick::QuickViewState::default();
+    }
+    if matches!(state.dialog, None | Some(Dialog::Palette | Dialog::Shortcuts)) {
+        memory.people.closed();
+    }
     match &state.dialog {
-        None => memory.people.closed(),
+        None => {}
         Some(Dialog::Palette | Dialog::Shortcuts) => quick::show(ui, scene, &mut memory.quick, out),
         Some(Dialog::Link(url)) => chat::confirm_link(ui, url, scene, out),
         Some(Dialog::Sheet) => people::recovery_sheet(ui, scene, out),

@@ -1,4 +1,4 @@
-use eframe::egui::{Key, Modifiers};
+use eframe::egui::{Event, Key, Modifiers};
 use egui_kittest::kittest::Queryable as _;
 use tortalk_desktop::state::{Action, Dialog, Page};
 
@@ -30,6 +30,22 @@ fn somebody_is_found_by_a_few_letters() {
     press(&mut window, Key::Enter);
     assert_eq!(window.state().state.page, Page::Chat(id(CAROL)));
     assert_eq!(window.state().state.dialog, None);
+}
+
+#[test]
+fn reopens_empty_and_focused_after_a_shortcut_closed_it() {
+    for key in [Key::K, Key::N, Key::Slash] {
+        let mut window = open(populated_state());
+        open_palette(&mut window);
+        write(&mut window, "bob");
+        window.key_press_modifiers(Modifiers::COMMAND, key);
+        window.run();
+        open_palette(&mut window);
+        // No click on the field: it must have the focus already.
+        window.event(Event::Text("caro".into()));
+        press(&mut window, Key::Enter);
+        assert_eq!(window.state().state.page, Page::Chat(id(CAROL)), "{key:?}");
+    }
 }
 
 #[test]
