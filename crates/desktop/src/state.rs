@@ -81,6 +81,8 @@ pub struct State {
     pub settings: Option<Box<SettingsLine>>,
     /// The profile's passphrase status.
     pub passphrase: PassphraseStatus,
+    /// True if the user locked the app during a passphrase change or a recovery operation.
+    pub lock_is_pending: bool,
     /// The percentage done, while the profile is re-encrypted under a new key.
     pub key_change: Option<u8>,
     /// The recovery sheet for a lost or stolen device.

@@ -210,6 +210,10 @@ impl State {
                 vec![Effect::RunDoctor]
             }
             Action::Restart => self.after_saving_notes(Effect::Restart),
+            Action::Lock if self.is_changing_profile() => {
+                self.lock_is_pending = true;
+                Vec::new()
+            }
             Action::Lock => self.lock(),
             Action::Platform(machine) => self.handle_platform_command(machine),
             Action::ChangePassphrase { old, new } => {

@@ -119,6 +119,8 @@ pub enum RequestTag {
     Changed(PersonId),
     /// A message was marked as read.
     Read(PersonId),
+    /// The last message of a run was marked as read, or the unread count was requested.
+    Unread(PersonId),
 }
 
 /// An error response from the node.

@@ -18,6 +18,14 @@ use crate::notice_text::NoticeText;
 impl State {
     /// Handles a backend event and returns the resulting effects.
     pub fn handle_event(&mut self, news: BackendEvent) -> Vec<Effect> {
+        let mut effects = self.apply_event(news);
+        if std::mem::take(&mut self.lock_is_pending) && self.can_lock() {
+            effects.extend(self.handle_action(Action::Lock));
+        }
+        effects
+    }
+
+    fn apply_event(&mut self, news: BackendEvent) -> Vec<Effect> {
         match news {
             BackendEvent::Stage(stage) => {
                 self.stage = stage;
@@ -130,6 +138,12 @@ impl State {
                 Vec::new()
             }
         }
+    }
+
+    /// Returns true while the backend works on the profile's keys. It reopens the profile or shows a
+    /// sheet when it is done, either of which would replace the lock screen.
+    pub(super) const fn is_changing_profile(&self) -> bool {
+        self.passphrase.is_changing || (self.recovery.busy && self.recovery.sheet.is_none())
     }
 
     /// Clears the busy flags after a passphrase change or a recovery operation.
@@ -356,7 +370,8 @@ impl State {
             self.notes.muted.insert(to.to_owned());
         }
         self.notes.changed = true;
-        let mut orders = vec![Effect::Request(Request::Chats, RequestTag::Chats)];
+        let chats = Effect::Request(Request::Chats, RequestTag::Chats);
+        let mut orders = vec![chats, request_unread(now.clone())];
         if self.open_chat() == Some(before) {
             orders.extend(self.handle_action(Action::Navigate(Page::Chat(now.clone()))));
         }
@@ -379,6 +394,14 @@ impl State {
         let is_theirs =
             |page: &Page| matches!(page, Page::Chat(of) | Page::Contact(of) if of == who);
         self.back_stack.retain(|page| !is_theirs(page));
+        // A key change removes the old identity too, whose safety number must not stay on screen.
+        if let Some(
+            Dialog::Verify(of) | Dialog::Rename(of) | Dialog::Remove(of) | Dialog::Block(of),
+        ) = &self.dialog
+            && of == who
+        {
+            self.dialog = None;
+        }
         if is_theirs(&self.page) {
             self.page = Page::Empty;
         }
@@ -500,7 +523,13 @@ impl State {
                 self.on_contact_removed(&who);
                 self.dialog = None;
             }
-            (RequestTag::Person(who) | RequestTag::Read(who), Response::Contact { contact }) => {
+            (RequestTag::Unread(who), Response::Done {}) => return vec![request_unread(who)],
+            (RequestTag::Unread(who), Response::Contact { contact }) => {
+                if let Some(person) = self.people.get_mut(&who) {
+                    person.unread = contact.unread;
+                }
+            }
+            (RequestTag::Person(who), Response::Contact { contact }) => {
                 self.pending_lookups.remove(&who);
                 self.upsert_contact(&contact);
                 return vec![Effect::Request(Request::Chats, RequestTag::Chats)];
@@ -595,6 +624,7 @@ impl State {
             | RequestTag::Carriers
             | RequestTag::ContactRelays(_)
             | RequestTag::Read(_)
+            | RequestTag::Unread(_)
             | RequestTag::Status
             | RequestTag::Safety => {}
             RequestTag::Added if !matches!(self.dialog, Some(Dialog::Add)) => {
@@ -614,4 +644,10 @@ impl State {
 fn now() -> u64 {
     let since = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
     u64::try_from(since.as_millis()).unwrap_or(u64::MAX)
+}
+
+/// Requests the node's unread count. The local count drifts when a contact line and the messages
+/// that it already includes arrive together, or when a contact line overtakes a mark-as-read.
+fn request_unread(who: PersonId) -> Effect {
+    Effect::Request(Request::Contact { who: who.as_str().to_owned() }, RequestTag::Unread(who))
 }

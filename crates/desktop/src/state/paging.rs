@@ -103,6 +103,9 @@ impl State {
             let request = Request::MarkRead { id: message.message_id.clone() };
             orders.push(Effect::Request(request, RequestTag::Read(who.clone())));
         }
+        if let Some(Effect::Request(_, tag)) = orders.last_mut() {
+            *tag = RequestTag::Unread(who.clone());
+        }
         if let Some(person) = self.people.get_mut(who) {
             person.unread = person.unread.saturating_sub(orders.len() as u64);
         }

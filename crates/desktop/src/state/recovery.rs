@@ -60,7 +60,10 @@ impl Recovery {
     /// The state after locking, which cancels an open sheet and so voids any copies of it.
     pub(super) fn after_lock(&self) -> Self {
         let is_void = self.sheet.is_some() && self.is_exported;
-        Self { outcome: is_void.then_some(RecoveryOutcome::SheetVoid), ..Self::default() }
+        Self {
+            outcome: is_void.then_some(RecoveryOutcome::SheetVoid).or(self.outcome),
+            ..Self::default()
+        }
     }
 }
 

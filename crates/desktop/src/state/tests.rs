@@ -534,6 +534,7 @@ fn a_contact_with_a_new_key_keeps_page_draft_and_mute() {
     state.handle_action(Action::Navigate(Page::Chat(bob())));
     state.handle_action(Action::Draft(bob(), "I was about to say".into()));
     state.handle_action(Action::Mute(bob(), true));
+    state.handle_action(Action::OpenDialog(Dialog::Verify(bob())));
     const NOW: &str = "b1b1b1b1b1b1b1b1";
     let mut happens = |event| state.handle_event(BackendEvent::Node(EventLine { at: 1, event }));
     let line = ContactLine { identity_before: Some(BOB.into()), ..contact(NOW, "Bob", 0) };
@@ -546,4 +547,43 @@ fn a_contact_with_a_new_key_keeps_page_draft_and_mute() {
     assert_eq!(state.notes.draft(&now), "I was about to say");
     assert!(state.notes.is_muted(&now) && state.people[&now].moved);
     assert!(!state.people.contains_key(&bob()));
+    assert_eq!(state.dialog, None, "the old safety number is not left on screen");
+}
+
+#[test]
+fn a_message_counted_twice_leaves_no_badge_once_it_is_read() {
+    let mut state = open();
+    // The node renders both events after one commit, so the line includes the message already.
+    state.handle_event(event(NodeEvent::Contact { contact: contact(BOB, "Bob", 1) }));
+    state.handle_event(received("hello"));
+    state.threads.entry(bob()).or_default().messages.extend([message(BOB, 7, "in", "hello")]);
+    let mut effects = state.handle_action(Action::MarkRead(bob(), 7));
+    while let Some(Effect::Request(request, tag)) = effects.pop() {
+        let response = match request {
+            Request::Contact { .. } => Response::Contact { contact: contact(BOB, "Bob", 0) },
+            _ => Response::Done {},
+        };
+        effects.extend(state.handle_event(BackendEvent::Response(tag, Ok(response))));
+    }
+    assert_eq!(state.unread(), 0);
+}
+
+#[test]
+fn locking_during_a_key_operation_takes_effect_when_it_ends() {
+    let secret = || Secret::new("secret".to_owned());
+    let change = Action::ChangePassphrase { old: Some(secret()), new: Some(secret()) };
+    let stolen = Action::Recover(RecoveryOp::Stolen { code: secret(), greeting: String::new() });
+    let reopened =
+        vec![BackendEvent::Opened { shared: false }, BackendEvent::Done(NoticeScope::Page)];
+    let sheet = vec![BackendEvent::Sheet(RecoverySheet { code: secret(), address: String::new() })];
+    for (action, events) in [(change, reopened), (stolen, sheet)] {
+        let mut state = open();
+        state.handle_event(BackendEvent::HasPassphrase(true));
+        state.handle_action(action);
+        let mut effects = state.handle_action(Action::Lock);
+        effects.extend(events.into_iter().flat_map(|event| state.handle_event(event)));
+        assert!(effects.contains(&Effect::Lock));
+        assert!(matches!(state.stage, ProfileStage::Locked { .. }));
+        assert_eq!((state.dialog, state.recovery.sheet), (None, None));
+    }
 }
