@@ -36,7 +36,7 @@ fn check_card(card: &Card, bytes: &[u8]) {
     assert!(card.mailboxes().iter().any(|entry| entry.mailbox == intro));
     let relays = card.contact().map_or(&[][..], |contact| &contact.relays[..]);
     assert!(relays.len() <= CARD_RELAYS_MAX);
-    relays.iter().for_each(survives);
+    relays.iter().for_each(check_round_trip);
     for key in card.sealing_keys() {
         let newest = card.newest_sealing_key(key.not_before);
         let begins = newest.is_some_and(|newest| newest.not_before >= key.not_before);
@@ -104,7 +104,7 @@ pub fn invite(bytes: &[u8]) {
 fn check_invite(invite: &Invite) {
     if let Invite::Full { relays, .. } = invite {
         assert!(relays.len() <= INVITE_RELAYS_MAX);
-        relays.iter().for_each(survives);
+        relays.iter().for_each(check_round_trip);
     }
     assert_eq!(Invite::parse_text(&invite.to_text()).as_ref(), Ok(invite));
     assert_eq!(Invite::parse_text(&invite.to_qr_text()).as_ref(), Ok(invite));

@@ -1,13 +1,13 @@
 //! One state machine under arbitrary events from its user, clock, disk and peers. The peers obey no
 //! rule, except that they cannot forge each other's keys.
 
+mod harness;
+mod inputs;
 mod puppet;
-mod saying;
-mod stage;
 
 use arbitrary::{Arbitrary, Unstructured};
 
-use stage::Harness;
+use harness::Harness;
 
 /// Maximum events per run; more would cost more time than they add coverage.
 const EVENTS_MAX: usize = 96;

@@ -70,7 +70,7 @@ pub fn circuit(bytes: &[u8]) {
 }
 
 /// Parses a message and checks that it round-trips.
-fn survives<P, T>(bytes: &[u8]) -> Option<T>
+fn check_round_trip<P, T>(bytes: &[u8]) -> Option<T>
 where
     P: Message + Default + From<T>,
     T: TryFrom<P, Error = BodyError> + Clone + PartialEq + core::fmt::Debug,

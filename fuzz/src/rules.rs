@@ -93,7 +93,7 @@ impl Relay {
     fn turn(&mut self, turn: &Transaction) {
         let (mut backend, mut known) = (self.backend.clone(), self.known.clone());
         let group = backend.group().expect("memory does not fail");
-        let mut batch = Batch::begin(group, self.now, QUOTAS).expect("memory does not fail");
+        let mut batch = Batch::new(group, self.now, QUOTAS).expect("memory does not fail");
         for deed in turn.deeds.iter().take(64) {
             self.carry_out(&mut batch, &mut known, deed);
         }
@@ -212,7 +212,7 @@ impl Relay {
         let given = queued(&mut self.backend, &key, count);
         let Some(last) = given.last() else { return };
         let group = self.backend.group().expect("memory does not fail");
-        let mut batch = Batch::begin(group, self.now, QUOTAS).expect("memory does not fail");
+        let mut batch = Batch::new(group, self.now, QUOTAS).expect("memory does not fail");
         batch.acknowledge(&key, last.seq).expect("memory does not fail");
         batch.commit().expect("memory does not fail");
         let holds = |envelope: &Envelope| {

@@ -120,7 +120,7 @@ pub fn stored_message(bytes: &[u8]) {
     assert_eq!(message.signature().as_bytes(), signature);
     let fields = message.fields();
     let id = message_id(&fields.sender, &fields.audience, &fields.nonce);
-    assert!(message.is_named(&id, &message.signed_hash()));
+    assert!(message.matches_receipt(&id, &message.signed_hash()));
 }
 
 pub(crate) fn me() -> IdentityKey {

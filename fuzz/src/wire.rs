@@ -18,7 +18,7 @@ pub fn frame(bytes: &[u8]) {
     let whole = decode(&[stream]);
     let pieces: Vec<&[u8]> = stream.chunks(usize::from(cut) + 1).collect();
     assert_eq!(whole, decode(&pieces), "the cuts show");
-    whole.0.iter().for_each(survives);
+    whole.0.iter().for_each(check_round_trip);
 }
 
 /// The first byte selects the type; the rest is the body.

@@ -2,11 +2,11 @@
 
 use arbitrary::{Arbitrary, Unstructured};
 use tortalk_sim::plan::{
-    Cards, CrashPoint, Friends, Incident, Misbehaviour, Person, Plan, RelayLoss, Then, Waits,
-    WireKind,
+    Cards, CrashPoint, FinalPhase, Friends, Incident, Misbehaviour, Person, Plan, RelayLoss,
+    StallPolicy, WireKind,
 };
 use tortalk_sim::time::{DAY, HOUR, Moment};
-use tortalk_sim::{Keep, run};
+use tortalk_sim::{TraceRetention, run};
 
 /// Maximum incidents per world; more would cost more time than they add coverage.
 const INCIDENTS_MAX: usize = 24;
@@ -43,7 +43,7 @@ enum FuzzNetwork {
 #[derive(Debug, Clone, Copy, Arbitrary)]
 enum FuzzMisbehaviour {
     Forgets,
-    Keeps,
+    Withholds,
     Corrupts,
     Replays,
     Junk,
@@ -66,7 +66,7 @@ enum FuzzIncident {
     Disk { device: u8, full: bool },
     Clock { device: u8, offset_hours: i16 },
     Drift { device: u8, drift: i8 },
-    Wall { from: u8, to: u8, stands: bool },
+    Partition { from: u8, to: u8, stands: bool },
     Cut { nth: u8, after: u8 },
     Block { who: u8, whom: u8, blocked: bool },
     Cancel { device: u8 },
@@ -80,7 +80,7 @@ enum FuzzIncident {
 /// ahead of its evidence, nothing is forwarded at TTL 0, and every table is bounded.
 pub fn world(bytes: &[u8]) {
     let Ok(world) = World::arbitrary(&mut Unstructured::new(bytes)) else { return };
-    let outcome = run(&world.plan(), Keep::Last);
+    let outcome = run(&world.plan(), TraceRetention::Last);
     if let Some(violation) = outcome.violation {
         panic!("{violation}\n{}", outcome.last.join("\n"));
     }
@@ -109,8 +109,8 @@ impl World {
             incidents,
             heal_at: Moment(heal_at),
             converged_by: Moment(heal_at + 4 * DAY),
-            then: Then::Expire,
-            waits: Waits::Ignored,
+            then: FinalPhase::Expire,
+            waits: StallPolicy::Ignored,
         }
     }
 
@@ -134,7 +134,7 @@ impl FuzzPerson {
             drift: 0,
             lie: self.lie.map(|lie| match lie {
                 FuzzMisbehaviour::Forgets => Misbehaviour::Forgets,
-                FuzzMisbehaviour::Keeps => Misbehaviour::Keeps,
+                FuzzMisbehaviour::Withholds => Misbehaviour::Withholds,
                 FuzzMisbehaviour::Corrupts => Misbehaviour::Corrupts,
                 FuzzMisbehaviour::Replays => Misbehaviour::Replays,
                 FuzzMisbehaviour::Junk => Misbehaviour::Junk,
@@ -183,8 +183,8 @@ impl FuzzIncident {
                 Incident::Move { device: device(one), place: place.number() }
             }
             Self::Crash { device: one, point, gone_s } => {
-                use CrashPoint::{BeforeCommit, BeforeWord, HalfSaid, Idle};
-                let point = [BeforeCommit, BeforeWord, HalfSaid, Idle][usize::from(point) % 4];
+                use CrashPoint::{BeforeCommit, BeforeOutput, Idle, MidOutput};
+                let point = [BeforeCommit, BeforeOutput, MidOutput, Idle][usize::from(point) % 4];
                 let gone_ms = u64::from(gone_s) * 1_000;
                 Incident::Crash { device: device(one), point, gone_ms }
             }
@@ -196,9 +196,9 @@ impl FuzzIncident {
             Self::Drift { device: one, drift } => {
                 Incident::Drift { device: device(one), drift: drift.into() }
             }
-            Self::Wall { from, to, stands } => {
+            Self::Partition { from, to, stands } => {
                 let (from, to) = of_others(from, to);
-                Incident::Wall { from, to, stands }
+                Incident::Partition { from, to, stands }
             }
             Self::Cut { nth, after } => Incident::Cut { nth: nth.into(), after: after.into() },
             Self::Block { who, whom, blocked } => {

@@ -46,7 +46,7 @@ mod tests {
     fn row_start(option: &Arg) -> String {
         let name = option.get_long().expect("a long option");
         let variable =
-            option.get_env().map_or("–".into(), |name| format!("`{}`", name.display()));
+            option.get_env().map_or_else(|| "–".into(), |name| format!("`{}`", name.display()));
         let value = match option.get_value_names() {
             Some([value]) if option.get_action().takes_values() => format!("`{value}`"),
             _ => "flag".to_owned(),

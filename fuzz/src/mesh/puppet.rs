@@ -14,7 +14,7 @@ use tortalk_seal::{Body, Draft, SealingSecret, SignedMessage};
 use tortalk_sim::rng::SimRng;
 use tortalk_wire::{CardBytes, Frame, MailboxProof, Mailboxes};
 
-use super::stage::{DAY, START};
+use super::harness::{DAY, START};
 
 /// The handshake hash that mailbox proofs sign on every link.
 pub(super) const HASH: [u8; 64] = [0x5a; 64];

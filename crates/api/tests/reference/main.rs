@@ -4,6 +4,8 @@
 //! fields and values that differ. The code is read as source, because serde cannot enumerate the
 //! fields of tagged enums.
 
+#![expect(clippy::disallowed_methods, reason = "the test reads the source files")]
+
 mod page;
 mod source;
 

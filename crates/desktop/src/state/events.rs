@@ -140,8 +140,8 @@ impl State {
         }
     }
 
-    /// Returns true while the backend works on the profile's keys. It reopens the profile or shows a
-    /// sheet when it is done, either of which would replace the lock screen.
+    /// Returns true while the backend works on the profile's keys. It reopens the profile or shows
+    /// a sheet when it is done, either of which would replace the lock screen.
     pub(super) const fn is_changing_profile(&self) -> bool {
         self.passphrase.is_changing || (self.recovery.busy && self.recovery.sheet.is_none())
     }

@@ -21,8 +21,8 @@ use tortalk_wire::{
     Msg, Push, RefusalReason, StampBytes,
 };
 
+use super::harness::{DAY, Harness, PUPPETS, START, keyring};
 use super::puppet::{card_frame, relay, relay_secret};
-use super::stage::{DAY, Harness, PUPPETS, START, keyring};
 use super::{PeerFrame, PeerMessage, RelayEvent, UserCommand};
 use crate::wire;
 

@@ -20,7 +20,7 @@ use tortalk_model::{
     Now, StoreId, UnixMillis,
 };
 use tortalk_seal::SealingSecret;
-use tortalk_sim::checks::step_holds;
+use tortalk_sim::checks::check_step;
 use tortalk_sim::rng::SimRng;
 use tortalk_store::Store;
 use tortalk_store::vault::ProfileKey;
