@@ -1,4 +1,4 @@
-//! Platform integration: executes each [`crate::delivery_icon::PlatformCommand`] using
+//! Platform integration: executes each [`crate::state::PlatformCommand`] using
 //! [`crate::system`].
 
 use std::ffi::{OsStr, OsString};
