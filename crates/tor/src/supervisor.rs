@@ -124,7 +124,7 @@ pub(crate) enum TorEndpoints {
     /// Through these ports.
     Available {
         socks: PortAddress,
-        /// `Unavailable` if this process has no access to the control port.
+        /// `None` if this process has no access to the control port.
         control: Option<Control>,
     },
     /// No Tor is available.

@@ -65,11 +65,11 @@ const fn is_false(value: &bool) -> bool {
 /// One piece of evidence about an outgoing message.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct EvidenceLine {
-    /// `handed`, `at_relay`, `record_no_room`, `delivered`, `read`, `cancelled` or `gave_up`.
+    /// `handed`, `at_relay`, `no_room`, `delivered`, `read`, `cancelled` or `gave_up`.
     pub kind: String,
     /// The time of the event.
     pub at: u64,
-    /// The source: an identity, or the relay's key for `at_relay` and `record_no_room`.
+    /// The source: an identity, or the relay's key for `at_relay` and `no_room`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub peer: Option<String>,
     /// The peer's local name for `handed`, or the address of the user's own relay for `at_relay`;

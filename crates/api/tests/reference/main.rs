@@ -74,7 +74,7 @@ fn each_request_has_the_documented_response() {
 fn values_of_string_fields_are_documented() {
     let (source, page) = (Source::read("engine"), Page::read());
     assert_documented(&source.match_literals("accepted"), &page.values("Contact standing"));
-    // `record_no_room` is not stored evidence: the query appends it.
+    // `no_room` is not stored evidence: the query appends it.
     let mut kinds = source.match_literals("gave_up");
     kinds.extend(source.literals().take("no_room"));
     assert_documented(&kinds, &page.values("Evidence kind"));

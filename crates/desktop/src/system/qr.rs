@@ -104,7 +104,7 @@ pub struct Code {
 }
 
 impl Code {
-    /// Encodes `text`. Returns `Disabled` if it is too long for a QR code.
+    /// Encodes `text`. Returns `None` if it is too long for a QR code.
     ///
     /// An invite is converted to upper case, which is equivalent and needs a third less space.
     pub fn new(text: &str) -> Option<Self> {

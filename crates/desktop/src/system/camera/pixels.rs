@@ -12,7 +12,7 @@ const PREVIEW_WIDTH_MAX: usize = 640;
 /// Real frames are never larger, but a JPEG header may claim to be.
 const SIDE_MAX: u32 = 4096;
 
-/// Decodes a frame. Returns `Disabled` if it is corrupt.
+/// Decodes a frame. Returns `None` if it is corrupt.
 pub(super) fn picture(frame: &Frame<'_>) -> Option<Picture> {
     match frame.format {
         Format::Jpeg => jpeg(frame.bytes),

@@ -30,7 +30,7 @@ const CATEGORIES: [(Group, &str, &str); COLUMNS] = [
     (Group::Flags, "🏁", "talk-emoji-flags"),
 ];
 
-/// The skin tones, in the order of [`crate::delivery_icon::LoadNotes::skin_tone`].
+/// The skin tones, in the order of [`crate::state::Notes::skin_tone`].
 const TONES: [SkinTone; 6] = [
     SkinTone::Default,
     SkinTone::Light,

@@ -74,7 +74,7 @@ impl Rect {
 
 /// A client of the session's accessibility bus.
 ///
-/// Methods return `Disabled` when the app or the widget has gone since it was listed.
+/// Methods return `None` when the app or the widget has gone since it was listed.
 pub(super) struct ScreenReader {
     bus: Connection,
 }
@@ -136,7 +136,7 @@ pub(super) fn object(bus_name: &str, path: &str) -> Object {
     (bus_name.to_owned(), path.try_into().expect("a valid object path"))
 }
 
-/// Calls `method`, given as `interface.Member`. Returns `Disabled` if the call fails.
+/// Calls `method`, given as `interface.Member`. Returns `None` if the call fails.
 pub(super) fn call<R: DeserializeOwned + Type>(
     bus: &Connection,
     (name, path): &Object,

@@ -58,7 +58,7 @@ impl Drop for Process {
     }
 }
 
-/// Runs a tool to completion. Returns its standard output, or `Disabled` if it reports failure.
+/// Runs a tool to completion. Returns its standard output, or `None` if it reports failure.
 #[track_caller]
 pub(super) fn output(command: &mut Command) -> Option<String> {
     let child = spawn(command.stdout(Stdio::piped()).stderr(Stdio::null()));
