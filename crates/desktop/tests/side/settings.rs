@@ -104,7 +104,7 @@ fn a_relay_behind_tor_says_why_it_is_not_used() {
     window.get_by_label_contains("Relays store").click();
     for (state, reason, words) in [
         (RelayState::NoTor, None, "only through Tor, which is not connected"),
-        (RelayState::Unreachable, Some(Unreached::NotDialled), "Turn Safety on, or add this"),
+        (RelayState::Unreachable, Some(Unreached::NotDialled), "Turn Safety on, or add its"),
         (RelayState::Safety, None, "it has no valid certificate"),
     ] {
         let mut status = fixtures::status();
@@ -182,7 +182,7 @@ fn a_recovery_code_is_made_and_shown_until_it_is_on_paper() {
     // Replacing the code requires reading the warning first.
     let orders = window.state().effects.len();
     click(&mut window, "Replace…");
-    assert!(shows_text(&window, "will not accept a new one"));
+    assert!(shows_text(&window, "still accept only the old one"));
     assert_eq!(window.state().effects.len(), orders);
     click(&mut window, "Create new code");
     assert_eq!(window.state().effects.last(), Some(&Effect::Recover(RecoveryOp::Make)));
