@@ -61,6 +61,7 @@ fn the_visibility_setting_is_explained() {
     put_settings(&mut window.state_mut().state, nobody);
     window.run();
     assert!(shows_text(&window, "Nobody on this network can find you, and you cannot find them"));
+    assert!(shows_text(&window, "already connected stay connected"));
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! The delivery details popup: a message's history and the available actions.
 
 use eframe::egui::{Rect, Role, Sense, Stroke, Ui, WidgetInfo, vec2};
-use tortalk_node::control::protocol::{DeliveryState, MessageLine};
+use tortalk_node::control::protocol::MessageLine;
 
 use super::steps::{self, MessageAction, Step};
 use super::view_state::MessageViewState;
@@ -57,8 +57,6 @@ fn sent(
     let (say, person) = (talk.scene.words, talk.person);
     let steps = steps::steps(say, message, talk.short_name, person.has_card);
     let remedy = steps::available_action(message);
-    let others =
-        matches!(message.delivery_state(), Some(DeliveryState::Handed | DeliveryState::AtRelay));
     let mut done = false;
     let close = popup(ui, "talk where", from, WIDTH, |ui| {
         timeline(ui, talk, &steps);
@@ -71,10 +69,9 @@ fn sent(
                 {
                     out.push(Action::Cancel(message.message_id.clone()));
                 }
-                if others {
-                    ui.add_space(8.0);
-                    label(ui, Typography::Small, theme::of(ui).soft, &say.say("talk-stop-late"));
-                }
+                // Even without evidence of it, a copy may be in a socket's send buffer.
+                ui.add_space(8.0);
+                label(ui, Typography::Small, theme::of(ui).soft, &say.say("talk-stop-late"));
             }
             Some(MessageAction::Resend) => {
                 ui.add_space(12.0);
