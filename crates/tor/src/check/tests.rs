@@ -2,13 +2,22 @@ use std::net::SocketAddr;
 use std::process::{Child, Command, Stdio};
 
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _, copy_bidirectional};
-use tokio::net::{TcpListener, TcpStream};
+use tokio::net::{TcpListener, TcpSocket, TcpStream};
 use tokio::time::Instant;
 use tortalk_testkit::tor_network::TorNetwork;
 
 use super::*;
 
 const LOCALHOST: Ipv4Addr = Ipv4Addr::LOCALHOST;
+
+/// Binds a port without listening. A dropped listener could live on in a child that another test
+/// has just forked, and accept the connection.
+fn closed_port() -> (TcpSocket, SocketAddr) {
+    let socket = TcpSocket::new_v4().expect("a socket");
+    socket.bind((LOCALHOST, 0).into()).expect("a port");
+    let address = socket.local_addr().expect("it is bound");
+    (socket, address)
+}
 
 async fn check(socks: SocketAddr) -> Result<(), NotTor> {
     is_tor(&PortAddress::Tcp(socks)).await
@@ -43,9 +52,7 @@ async fn tor_is_tor_on_each_of_its_ports() {
 
 #[tokio::test]
 async fn a_closed_port_is_reported_as_closed() {
-    let unused = TcpListener::bind((LOCALHOST, 0)).await.expect("a port");
-    let address = unused.local_addr().expect("it is bound");
-    drop(unused);
+    let (_socket, address) = closed_port();
     assert_eq!(check(address).await, Err(NotTor::Closed(io::ErrorKind::ConnectionRefused)));
     let missing = is_tor(&PortAddress::Unix("/no/such/socket".into())).await;
     assert_eq!(missing, Err(NotTor::Closed(io::ErrorKind::NotFound)));
@@ -91,9 +98,7 @@ impl Drop for Program {
 // req: TOR-24
 #[tokio::test]
 async fn a_proxy_without_passwords_is_not_tor() {
-    let unused = TcpListener::bind((LOCALHOST, 0)).await.expect("a port");
-    let address = unused.local_addr().expect("it is bound");
-    drop(unused);
+    let (_socket, address) = closed_port();
     let mut microsocks = Command::new("microsocks");
     microsocks.args(["-i", "127.0.0.1", "-p", &address.port().to_string()]);
     microsocks.stdout(Stdio::null()).stderr(Stdio::null());
