@@ -34,7 +34,7 @@ macro_rules! examples {
   7   Safety is on but Tor is not working: no traffic leaves this computer,
       except to a local network that you trust
   64  invalid command line
-  65  invalid input: invite, card, name or text
+  65  invalid input: invite, contact card file, name or text
 
 Each error is printed as one line on standard error. With --json it is also
 printed as {\"error\":{\"kind\":…,\"message\":…}} on standard output.

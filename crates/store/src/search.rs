@@ -1,18 +1,17 @@
-//! Finding messages by their words, in memory.
+//! In-memory full-text search.
 //!
-//! Texts lie sealed on disk, so no index can lie there without saying what is
-//! in them. Opening 100,000 messages takes about half a second, going through
-//! them in memory a few milliseconds (`examples/store_speed.rs`). So they are opened
-//! once, the newest first, beside other work ([`crate::Store::work`]), and kept in the form
-//! in which they are compared. Until all are there, a search opens what it goes through.
+//! Messages are encrypted on disk, and an on-disk index would reveal their content. Decrypting
+//! 100,000 messages takes about half a second, while scanning them in memory takes a few
+//! milliseconds (`examples/store_speed.rs`). They are therefore decrypted once, newest first, as
+//! background work ([`crate::Store::work`]), and cached in normalised form. Until the cache is
+//! complete, a search decrypts the messages that it scans.
 //!
-//! - a word is a run of letters and digits; it is put down without case and accents
-//!   ([`tortalk_textnorm::letters`]) with a space in front, and all else is left out;
-//! - scripts that put no spaces between words count each character as a word.
+//! - A word is a run of letters and digits. It is stored without case and accents
+//!   ([`tortalk_textnorm::letters`]) and with a leading space; everything else is dropped.
+//! - In scripts without spaces between words, each character counts as a word.
 //!
-//! A query word is put down in the same way and then sought as it is. So it is
-//! found at the start of words, and what punctuation or script made into
-//! several words must occur in one piece.
+//! A query word is normalised in the same way and matched as a substring. It therefore matches word
+//! prefixes, and a query word that punctuation or its script splits must occur contiguously.
 
 use tortalk_textnorm::{composed, is_unspaced, letters};
 use zeroize::Zeroizing;
