@@ -98,7 +98,9 @@ impl Drop for Program {
 // req: TOR-24
 #[tokio::test]
 async fn a_proxy_without_passwords_is_not_tor() {
-    let (_socket, address) = closed_port();
+    let unused = TcpListener::bind((LOCALHOST, 0)).await.expect("a port");
+    let address = unused.local_addr().expect("it is bound");
+    drop(unused);
     let mut microsocks = Command::new("microsocks");
     microsocks.args(["-i", "127.0.0.1", "-p", &address.port().to_string()]);
     microsocks.stdout(Stdio::null()).stderr(Stdio::null());
