@@ -1,5 +1,5 @@
-//! What the target sends on links, how it ends them, and its link limits (`spec/link.md` sections 3
-//! and 4.4 to 4.5, `spec/limits.md` sections 1 and 2).
+//! Cases for the frames that the target sends, link shutdown and link limits (`spec/link.md`
+//! sections 3 and 4.4 to 4.5, `spec/limits.md` sections 1 and 2).
 
 use std::net::{Ipv4Addr, SocketAddr};
 use std::time::Duration;

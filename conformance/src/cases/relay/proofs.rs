@@ -1,4 +1,4 @@
-//! What a proof binds, and what a stream accepts after it (`spec/relay.md`, section 4).
+//! Cases for pull proofs and the stream requests that follow them (`spec/relay.md`, section 4).
 
 use tonic::Code;
 

@@ -75,7 +75,7 @@ fn a_relay_error_is_shown_at_its_field() {
     click(&mut window, "Add");
     assert!(shows_text(&window, "Enter an address like https://relay.example:8443"));
     type_into(&mut window, "Relay address", "://relay.example:1");
-    assert!(!shows_text(&window, "Enter an address like"), "not while it is being mended");
+    assert!(!shows_text(&window, "Enter an address like"), "not while it is being edited");
     click(&mut window, "Add");
     assert!(shows_text(&window, "This address is not encrypted"));
     assert!(!matches!(last_request(&window), Some(Request::AddRelay { .. })));

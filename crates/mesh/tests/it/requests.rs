@@ -290,7 +290,7 @@ fn a_stranger_can_ask_and_nothing_else() {
     // Even a valid request must be delivered by its own sender.
     let message = other.request(&stage.person, "for you", START_MS);
     assert_eq!(bring(&mut stage, link, &mut other, &message).result, not_for_me);
-    // Requests to the contact mailbox are rejected, whoever delivers them.
+    // Requests to the contact mailbox are rejected, regardless of the peer.
     let contact = Puppet::new(3);
     stage.add(&contact);
     let contacts_link = stage.introduce(&contact);

@@ -1,4 +1,4 @@
-//! What the files reveal without the key.
+//! Tests of the data that is readable in the files without the key.
 
 use std::path::Path;
 

@@ -24,7 +24,7 @@ enum Intermediary {
 
 #[derive(Args)]
 pub(crate) struct Options {
-    /// What runs on the middle host
+    /// Role of the middle host
     #[arg(long, value_enum, default_value = "node")]
     through: Intermediary,
     /// Number of messages
