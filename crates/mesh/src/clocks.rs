@@ -7,6 +7,7 @@
 use core::time::Duration;
 
 use tortalk_model::{MonoMillis, Now, UnixMillis};
+pub(crate) use tortalk_records::has_passed;
 
 /// Drift between the wall and monotonic clocks that counts as a clock jump.
 const JUMP_THRESHOLD_MS: u64 = 60_000;
@@ -60,11 +61,6 @@ impl PeerClock {
     pub(crate) fn now(self, now: Now) -> UnixMillis {
         self.reported.saturating_add(now.mono.since(self.at))
     }
-}
-
-/// Returns true if `time` has elapsed since `since`, or if the clock was set back.
-pub(crate) fn has_passed(since: UnixMillis, time: Duration, now: UnixMillis) -> bool {
-    now >= since.saturating_add(time) || now < since
 }
 
 /// `theirs` minus `ours`, in milliseconds.

@@ -53,9 +53,10 @@ mod records;
 pub mod relay_io;
 mod relays;
 mod step;
-pub mod store_read;
-pub mod store_write;
+mod storage_proof;
 mod verdict;
+
+pub use tortalk_records::{store_read, store_write};
 
 pub use delivery::DeliveryState;
 pub use input::{Command, Input, LinkId, PeerAuth, RequestId, Transport, Visibility};

@@ -8,11 +8,11 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use std::sync::LazyLock;
 
-use tortalk_mesh::{
-    Evidence, OutgoingMessage, OwnCardBytes, Purpose, Read as _, RegisteredMailbox, Write,
-};
 use tortalk_model::hash;
 use tortalk_model::{EnvelopeId, MailboxKey, UnixMillis};
+use tortalk_records::{
+    Evidence, OutgoingMessage, OwnCardBytes, Purpose, Read as _, RegisteredMailbox, Write,
+};
 use tortalk_seal::{Body, ReceiptKind};
 use tortalk_store::{Rows, Store, StoreError};
 use tortalk_testkit::crash::{self, CommitJournal, NOTHING, Problem, Subject};

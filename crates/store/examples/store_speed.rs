@@ -16,12 +16,12 @@ use std::path::Path;
 use std::time::{Duration, Instant};
 
 use rusqlite::Connection;
-use tortalk_mesh::{HeldEnvelope, OutgoingMessage, Purpose, Read as _, Write};
 use tortalk_model::limits::{SUITE_1, SUITE_1_ENC_BYTES, SUITE_1_TAG_BYTES};
 use tortalk_model::{
     Envelope, EnvelopeHeader, IdentityKey, KeyId, MailboxKey, MessageId, PurgeHash, PurgeKey,
     UnixMillis,
 };
+use tortalk_records::{HeldEnvelope, OutgoingMessage, Purpose, Read as _, Write};
 use tortalk_sqlite::{Erasure, Migration, Schema};
 use tortalk_store::vault::ProfileKey;
 use tortalk_store::{Rows, Store};

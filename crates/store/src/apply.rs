@@ -1,11 +1,11 @@
 //! Applying the state machine's writes.
 
-use tortalk_mesh::{
+use tortalk_model::limits::{EXPIRY_TOLERANCE, PROOF_KEPT};
+use tortalk_model::{Envelope, EnvelopeId, IdentityKey, MessageId, PurgeKey, UnixMillis};
+use tortalk_records::{
     Contact, ContactRequest, Evidence, HeldEnvelope, IncomingMessage, OutgoingMessage, Purpose,
     Write,
 };
-use tortalk_model::limits::{EXPIRY_TOLERANCE, PROOF_KEPT};
-use tortalk_model::{Envelope, EnvelopeId, IdentityKey, MessageId, PurgeKey, UnixMillis};
 use tortalk_seal::{Body, BodyType};
 
 use crate::error::StoreError;

@@ -6,8 +6,8 @@
 
 use std::sync::Arc;
 
-use tortalk_mesh::Evidence;
 use tortalk_model::{EnvelopeId, MessageId, RelayKey, UnixMillis};
+use tortalk_records::Evidence;
 
 use crate::db::{Db, SharedProof};
 use crate::error::StoreError;

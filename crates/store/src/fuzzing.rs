@@ -1,7 +1,7 @@
 //! Entry point to the row layouts, for fuzzing builds only.
 
-use tortalk_mesh::{IncomingMessage, OutgoingMessage};
 use tortalk_model::{Envelope, IdentityKey, MessageId, PurgeKey};
+use tortalk_records::{IncomingMessage, OutgoingMessage};
 use zeroize::Zeroizing;
 
 use crate::rows;

@@ -4,9 +4,9 @@ use core::cmp::Reverse;
 use core::ops::ControlFlow;
 use core::time::Duration;
 
-use tortalk_mesh::{DeliveryState, Evidence, IncomingMessage};
 use tortalk_model::limits::MESSAGE_LATE_AFTER;
 use tortalk_model::{IdentityKey, MessageId, UnixMillis};
+use tortalk_records::{DeliveryState, Evidence, IncomingMessage};
 use tortalk_seal::{Body, BodyType};
 
 use crate::error::{StoreError, sql};

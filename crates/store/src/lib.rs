@@ -1,7 +1,7 @@
 //! The profile's database, which serves the mesh state machine's reads and applies its writes.
 //!
 //! [`Store`] is a single SQLite file. It implements the state machine's queries
-//! ([`tortalk_mesh::Read`]), applies its writes ([`Store::apply`]) and answers user queries
+//! ([`tortalk_records::Read`]), applies its writes ([`Store::apply`]) and answers user queries
 //! ([`Store::history`], [`Store::search`], [`Store::unread`]).
 //!
 //! Without the profile's key, the file reveals: the number of users, messages and envelopes; which

@@ -1,7 +1,7 @@
 //! Lookup and decryption of message and envelope rows.
 
-use tortalk_mesh::{HeldEnvelope, IncomingMessage, OutgoingMessage};
 use tortalk_model::{EnvelopeId, MailboxKey, MessageId, PurgeHash};
+use tortalk_records::{HeldEnvelope, IncomingMessage, OutgoingMessage};
 use tortalk_seal::Body;
 use zeroize::Zeroizing;
 

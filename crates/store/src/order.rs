@@ -5,9 +5,9 @@
 
 use core::time::Duration;
 
-use tortalk_mesh::IncomingMessage;
 use tortalk_model::limits::{ENVELOPE_LIFE_MAX, MESSAGE_LATE_AFTER, RESEAL_FOR};
 use tortalk_model::{ChainId, UnixMillis};
+use tortalk_records::IncomingMessage;
 
 /// Number of our preceding messages used to estimate the clock offset.
 const CLOCK_SAMPLES: usize = 8;

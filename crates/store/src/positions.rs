@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;
 
-use tortalk_mesh::Evidence;
+use tortalk_records::Evidence;
 use tortalk_seal::stored_sent_at;
 
 use crate::db::Db;

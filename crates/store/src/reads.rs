@@ -2,13 +2,13 @@
 
 use rusqlite::Row;
 use tortalk_keys::relay::RelayAddress;
-use tortalk_mesh::{
-    CardOwed, Carried, Contact, ContactRequest, HeldEnvelope, IncomingMessage, OutgoingMessage,
-    Read, RegisteredMailbox, RelayEpoch,
-};
 use tortalk_model::{
     ChainId, Envelope, EnvelopeId, IdentityKey, MailboxKey, MessageId, PurgeHash, PurgeKey,
     UnixMillis,
+};
+use tortalk_records::{
+    CardOwed, Carried, Contact, ContactRequest, HeldEnvelope, IncomingMessage, OutgoingMessage,
+    Read, RegisteredMailbox, RelayEpoch,
 };
 
 use crate::apply::column_of_time;

@@ -3,10 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
-use tortalk_mesh::{MissingRange, PeerChain, Read as _, Write};
 use tortalk_model::entropy::{self, Entropy};
 use tortalk_model::limits::{CHAIN_GAPS_MAX, RESEND_MESSAGES_MAX};
 use tortalk_model::{EnvelopeId, StoreId, UnixMillis};
+use tortalk_records::{MissingRange, PeerChain, Read as _, Write};
 use tortalk_sqlite::{DamagedDb, SqliteError};
 
 use crate::apply::is_receipt;

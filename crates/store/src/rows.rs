@@ -7,15 +7,15 @@
 use core::net::IpAddr;
 
 use tortalk_keys::relay::RelayAddress;
-use tortalk_mesh::{
-    CardOwed, Contact, ContactRequest, ContactStatus, Evidence, HeldEnvelope, IncomingMessage,
-    MissingRange, OutgoingMessage, PeerChain, Purpose, Recovery, RegisteredMailbox, RelayEpoch,
-    RequestSource, Retirement,
-};
 use tortalk_model::bytes::{LayoutError, Reader, Writer};
 use tortalk_model::{
     ChainId, Envelope, EnvelopeId, Epoch, IdentityKey, MailboxKey, MessageId, PurgeKey,
     RecoveryHash, RelayKey, SignedHash, StoreId, UnixMillis,
+};
+use tortalk_records::{
+    CardOwed, Contact, ContactRequest, ContactStatus, Evidence, HeldEnvelope, IncomingMessage,
+    MissingRange, OutgoingMessage, PeerChain, Purpose, Recovery, RegisteredMailbox, RelayEpoch,
+    RequestSource, Retirement,
 };
 use tortalk_seal::{Body, BodyType, ReceiptKind};
 use zeroize::Zeroizing;

@@ -1,8 +1,8 @@
 use std::path::Path;
 
-use tortalk_mesh::{OutgoingMessage, Read as _, Write};
 use tortalk_model::IdentityKey;
 use tortalk_model::limits::{EXPIRY_TOLERANCE, PROOF_KEPT};
+use tortalk_records::{OutgoingMessage, Read as _, Write};
 use tortalk_seal::{BodyType, ReceiptKind};
 use tortalk_testkit::Seeded;
 

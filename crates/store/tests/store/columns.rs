@@ -7,8 +7,8 @@ use std::path::Path;
 
 use rusqlite::Connection;
 use rusqlite::types::Value;
-use tortalk_mesh::{Evidence, HeldEnvelope, OutgoingMessage, Purpose, Write};
 use tortalk_model::{Envelope, EnvelopeHeader, UnixMillis};
+use tortalk_records::{Evidence, HeldEnvelope, OutgoingMessage, Purpose, Write};
 use tortalk_seal::{Body, ReceiptKind};
 use tortalk_store::vault::ProfileKey;
 use tortalk_store::{Store, StoreError};

@@ -1,8 +1,8 @@
 //! Rows that were modified or moved outside the store.
 
 use rusqlite::Connection;
-use tortalk_mesh::{Contact, Evidence, OwnCardBytes, PeerChain, Purpose, Read as _, Write};
 use tortalk_model::{ChainId, UnixMillis};
+use tortalk_records::{Contact, Evidence, OwnCardBytes, PeerChain, Purpose, Read as _, Write};
 use tortalk_seal::{Body, ReceiptKind};
 use tortalk_store::{Count, Rows, Salvaged, Store, StoreError, salvage};
 

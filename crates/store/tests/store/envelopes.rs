@@ -1,7 +1,7 @@
 //! Envelope bookkeeping: who has stored them, and which have been seen.
 
-use tortalk_mesh::{Purpose, Read as _, Write};
 use tortalk_model::{EnvelopeId, UnixMillis};
+use tortalk_records::{Purpose, Read as _, Write};
 
 use crate::world::{HOUR, World, envelope, held, message_id, person};
 

@@ -1,7 +1,7 @@
 //! User queries.
 
-use tortalk_mesh::{DeliveryState, Evidence, Write};
 use tortalk_model::UnixMillis;
+use tortalk_records::{DeliveryState, Evidence, Write};
 use tortalk_seal::{Body, BodyType, ReceiptKind};
 use tortalk_store::{Direction, HistoryEntry, Rows};
 

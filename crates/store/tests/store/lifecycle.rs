@@ -1,6 +1,6 @@
 //! Opening, closing and transaction guarantees.
 
-use tortalk_mesh::{Read as _, Write};
+use tortalk_records::{Read as _, Write};
 use tortalk_seal::Body;
 use tortalk_store::vault::ProfileKey;
 use tortalk_store::{Rows, Store, StoreError};

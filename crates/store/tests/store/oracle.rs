@@ -3,12 +3,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use tortalk_keys::relay::RelayAddress;
-use tortalk_mesh::{
+use tortalk_model::envelope::purge_hash;
+use tortalk_model::{ChainId, Envelope, EnvelopeId, IdentityKey, MessageId, PurgeKey, UnixMillis};
+use tortalk_records::{
     CardOwed, Carried, Contact, ContactRequest, DeliveryState, Evidence, HeldEnvelope,
     IncomingMessage, OutgoingMessage, Purpose, Read as _, RegisteredMailbox, RelayEpoch, Write,
 };
-use tortalk_model::envelope::purge_hash;
-use tortalk_model::{ChainId, Envelope, EnvelopeId, IdentityKey, MessageId, PurgeKey, UnixMillis};
 use tortalk_seal::{Body, BodyType};
 use tortalk_store::{Direction, HistoryEntry, Rows, Store};
 

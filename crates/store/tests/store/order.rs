@@ -1,8 +1,8 @@
 //! Conversation order, on disk and after a restart.
 
 use rusqlite::Connection;
-use tortalk_mesh::{Evidence, IncomingMessage, OutgoingMessage, Write};
 use tortalk_model::{MessageId, UnixMillis};
+use tortalk_records::{Evidence, IncomingMessage, OutgoingMessage, Write};
 use tortalk_seal::{Body, ReceiptKind};
 use tortalk_store::{HistoryEntry, Rows, Store, StoreError};
 

@@ -5,7 +5,7 @@ use std::marker::PhantomData;
 use proptest::prelude::*;
 use proptest::test_runner::Config;
 use proptest_state_machine::{ReferenceStateMachine, StateMachineTest, prop_state_machine};
-use tortalk_mesh::Write;
+use tortalk_records::Write;
 use tortalk_store::Store;
 use tortalk_store::vault::ProfileKey;
 

@@ -1,8 +1,8 @@
 //! Scaling: what may grow with contacts and messages, and what must not.
 
 use rusqlite::Connection;
-use tortalk_mesh::{Evidence, OutgoingMessage, Read as _, Write};
 use tortalk_model::{MessageId, RelayKey, UnixMillis};
+use tortalk_records::{Evidence, OutgoingMessage, Read as _, Write};
 use tortalk_seal::{Body, ReceiptKind};
 use tortalk_store::{Rows, Store, StoreError};
 

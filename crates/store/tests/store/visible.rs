@@ -3,10 +3,10 @@
 use std::path::Path;
 
 use rusqlite::Connection;
-use tortalk_mesh::{
+use tortalk_model::{MailboxKey, RelayKey, UnixMillis};
+use tortalk_records::{
     Contact, Evidence, OutgoingMessage, OwnCardBytes, Purpose, RegisteredMailbox, Write,
 };
-use tortalk_model::{MailboxKey, RelayKey, UnixMillis};
 use tortalk_seal::{Body, ReceiptKind};
 use tortalk_store::Rows;
 use tortalk_testkit::contains_bytes;

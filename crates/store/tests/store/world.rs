@@ -7,15 +7,15 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use tempfile::TempDir;
 use tortalk_keys::RelaySecret;
 use tortalk_keys::relay::{RelayAddress, RelayHost};
-use tortalk_mesh::{
-    Contact, ContactRequest, ContactStatus, HeldEnvelope, IncomingMessage, OutgoingMessage,
-    Purpose, RequestSource, Write,
-};
 use tortalk_model::envelope::purge_hash;
 use tortalk_model::limits::{SUITE_1, SUITE_1_ENC_BYTES, SUITE_1_TAG_BYTES};
 use tortalk_model::{
     ChainId, Envelope, EnvelopeHeader, IdentityKey, KeyId, MailboxKey, MessageId, PurgeKey,
     SignedHash, UnixMillis,
+};
+use tortalk_records::{
+    Contact, ContactRequest, ContactStatus, HeldEnvelope, IncomingMessage, OutgoingMessage,
+    Purpose, RequestSource, Write,
 };
 use tortalk_seal::{Body, BodyType};
 use tortalk_store::Store;
@@ -102,7 +102,7 @@ pub(crate) fn contact(n: u8, name: &str) -> Contact {
         requested: None,
         their_chain: None,
         asking: None,
-        recovery: tortalk_mesh::Recovery::default(),
+        recovery: tortalk_records::Recovery::default(),
         added_at: UnixMillis(1000),
     }
 }

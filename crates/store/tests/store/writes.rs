@@ -3,14 +3,14 @@
 use std::sync::Arc;
 
 use proptest::prelude::*;
-use tortalk_mesh::{
-    CardOwed, Contact, ContactRequest, ContactStatus, Evidence, HeldEnvelope, IncomingMessage,
-    MissingRange, OutgoingMessage, OwnCardBytes, PeerChain, Purpose, Recovery, RegisteredMailbox,
-    RelayEpoch, RequestSource, Retirement, Write,
-};
 use tortalk_model::{
     ChainId, EnvelopeId, Epoch, MailboxKey, MessageId, RecoveryHash, RelayKey, SignedHash, StoreId,
     UnixMillis,
+};
+use tortalk_records::{
+    CardOwed, Contact, ContactRequest, ContactStatus, Evidence, HeldEnvelope, IncomingMessage,
+    MissingRange, OutgoingMessage, OwnCardBytes, PeerChain, Purpose, Recovery, RegisteredMailbox,
+    RelayEpoch, RequestSource, Retirement, Write,
 };
 use tortalk_seal::{Body, BodyType, ReceiptEntry, ReceiptKind, ResendRequest};
 

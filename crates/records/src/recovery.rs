@@ -55,7 +55,7 @@ pub struct OwnRecovery {
 
 impl OwnRecovery {
     /// Returns `ext` with the recovery items added.
-    pub(crate) fn added_to(&self, ext: &[u8]) -> Vec<u8> {
+    pub fn added_to(&self, ext: &[u8]) -> Vec<u8> {
         let items = Items::of(ext).earlier(&self.earlier);
         let items = self.hash.iter().fold(items, |items, hash| items.recovery(hash));
         self.end.iter().fold(items, |items, end| items.end(end)).to_ext()

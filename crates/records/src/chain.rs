@@ -8,7 +8,7 @@ use tortalk_model::limits::{
 use tortalk_model::{ChainId, MessageId, UnixMillis};
 use tortalk_seal::ResendRequest;
 
-use crate::clocks::has_passed;
+use crate::has_passed;
 
 /// The receive state of a contact's chain.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -40,12 +40,7 @@ pub struct MissingRange {
 
 impl PeerChain {
     /// Creates a chain that follows `earlier` and whose first received message is `counter`.
-    pub(crate) fn new(
-        chain_id: ChainId,
-        earlier: Vec<ChainId>,
-        counter: u64,
-        now: UnixMillis,
-    ) -> Self {
+    pub fn new(chain_id: ChainId, earlier: Vec<ChainId>, counter: u64, now: UnixMillis) -> Self {
         let mut chain =
             Self { chain_id, next: 1, missing: Vec::new(), asked: None, asked_at: None, earlier };
         // A larger distance is not a gap but unknown history: the contact was removed and added
@@ -57,7 +52,8 @@ impl PeerChain {
         chain
     }
 
-    pub(crate) fn record(&mut self, counter: u64, now: UnixMillis) {
+    /// Marks a counter as received.
+    pub fn record(&mut self, counter: u64, now: UnixMillis) {
         if counter >= self.next {
             if counter > self.next {
                 let (from, to) = (self.next, counter - 1);
@@ -80,7 +76,7 @@ impl PeerChain {
     }
 
     /// Returns this chain and its predecessors, as the history of its replacement.
-    pub(crate) fn into_history(mut self) -> Vec<ChainId> {
+    pub fn into_history(mut self) -> Vec<ChainId> {
         self.earlier.push(self.chain_id);
         if self.earlier.len() > CHAINS_EARLIER_MAX {
             self.earlier.remove(0);
@@ -94,7 +90,8 @@ impl PeerChain {
         self.gaps_older_than(age, now).map(|range| (range.to - range.from).saturating_add(1)).sum()
     }
 
-    pub(crate) fn gaps_older_than(
+    /// Returns the gaps that were detected at least `age` ago.
+    pub fn gaps_older_than(
         &self,
         age: Duration,
         now: UnixMillis,
@@ -103,7 +100,7 @@ impl PeerChain {
     }
 
     /// Returns the resend request that is due, limited to what fits in one response.
-    pub(crate) fn due_resend_request(&self, now: UnixMillis) -> Option<ResendRequest> {
+    pub fn due_resend_request(&self, now: UnixMillis) -> Option<ResendRequest> {
         let mut old = self.gaps_older_than(RESEND_ASKED_AFTER, now);
         let first = old.next()?;
         let most = first.from.saturating_add(RESEND_MESSAGES_MAX as u64 - 1);

@@ -51,7 +51,7 @@ pub enum RequestSource {
 
 impl RequestSource {
     /// Returns the maximum number of pending requests from this source.
-    pub(crate) fn limit(self) -> usize {
+    pub fn limit(self) -> usize {
         match self {
             // req: REQ-18
             Self::Address(_) => REQUESTS_PER_ADDRESS_MAX,

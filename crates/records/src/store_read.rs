@@ -6,10 +6,10 @@ use tortalk_model::{
     UnixMillis,
 };
 
-use crate::records::{ContactRequest, RelayEpoch};
 use crate::store_write::{
     CardOwed, Contact, HeldEnvelope, IncomingMessage, OutgoingMessage, RegisteredMailbox,
 };
+use crate::{ContactRequest, RelayEpoch};
 
 /// Totals of the envelopes carried for one giver.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -11,12 +11,12 @@ use tortalk_model::{
 };
 use tortalk_seal::{Body, BodyType, ReceiptKind};
 
-use crate::records::{ContactRequest, PeerChain, Recovery, RelayEpoch};
+use crate::{ContactRequest, PeerChain, Recovery, RelayEpoch};
 
 #[allow(deprecated, reason = "the re-export of a deprecated alias")]
 pub use crate::compat::Standing;
 
-/// A change to the store. The writes of a [`crate::Ready`] are applied in order.
+/// A change to the store. The writes of one step are applied in order.
 #[derive(Debug, Clone)]
 pub enum Write {
     /// Inserts or replaces a contact, keyed by identity.
@@ -205,7 +205,7 @@ pub struct CardOwed {
 
 impl CardOwed {
     /// The cursor at the start of a broadcast.
-    pub(crate) const START: Self = Self { after: None };
+    pub const START: Self = Self { after: None };
 }
 
 /// One of our mailboxes that is registered at a relay.
@@ -355,7 +355,7 @@ pub enum Evidence {
         at: UnixMillis,
         /// Latest time until which the relay keeps the envelope, by its clock.
         store_until: UnixMillis,
-        /// The encoded [`crate::records::StorageProof`], with the complete signed receipt.
+        /// The encoded `StorageProof`, with the complete signed receipt.
         proof: Arc<[u8]>,
     },
 }

@@ -1,0 +1,29 @@
+//! The records that a node stores, and the interface through which they are read and written.
+//!
+//! `tortalk-mesh` reads through [`Read`] and returns [`Write`]s; `tortalk-store` implements the
+//! first and applies the second. Both depend on this crate, and neither on the other. It never
+//! performs I/O or decides what to store.
+#![forbid(unsafe_code)]
+#![deny(missing_docs)]
+
+mod chain;
+mod compat;
+mod delivery_state;
+mod elapsed;
+mod recovery;
+mod relay_epoch;
+mod request;
+pub mod store_read;
+pub mod store_write;
+
+pub use chain::{MissingRange, PeerChain};
+pub use delivery_state::DeliveryState;
+pub use elapsed::has_passed;
+pub use recovery::{OwnRecovery, Recovery, Retirement};
+pub use relay_epoch::RelayEpoch;
+pub use request::{ContactRequest, RequestSource};
+pub use store_read::{Carried, Read};
+pub use store_write::{
+    CardOwed, Contact, ContactStatus, Evidence, HeldEnvelope, IncomingMessage, OutgoingMessage,
+    OwnCardBytes, Purpose, RegisteredMailbox, Write,
+};
