@@ -61,6 +61,14 @@ def _range(reader: Reader, fields: dict[str, Any]) -> None:
         raise Refused("rule", "a range that ends before it starts")
 
 
+def _counters(reader: Reader, fields: dict[str, Any]) -> None:
+    fields["chain_id"] = reader.take(8).hex()
+    counters = [reader.uint(8) for _ in range(reader.count(2, ENTRIES_MAX))]
+    if not counters:
+        raise Refused("rule", "a cancellation notice without counters")
+    fields.update(count=len(counters), last_counter=counters[-1])
+
+
 def _unknown(reader: Reader, fields: dict[str, Any]) -> None:
     fields["unknown"] = reader.rest().hex()
 
@@ -81,6 +89,7 @@ BODIES = {
     4: BodyType((_request, _card), visible=False, receipt=True),
     5: BodyType((_card,), visible=False, receipt=True),
     6: BodyType((_range,), visible=False, receipt=True),
+    7: BodyType((_counters,), visible=False, receipt=True),
 }
 
 
@@ -101,7 +110,7 @@ def read_body(number: int, data: bytes) -> dict[str, Any]:
 
 
 def run_body(given: Input) -> Output:
-    """body.json."""
+    """body.json and cancellation.json."""
     number, data = given.number("body_type"), given.hex("bytes")
     given.done()
     row = body_type(number)

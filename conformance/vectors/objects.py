@@ -34,6 +34,7 @@ def by(name: str, operations: Mapping[str, Operation]) -> Operation:
 OBJECTS: dict[str, Operation] = {
     "beacon": frames.run_beacon,
     "body": bodies.run_body,
+    "cancellation": bodies.run_body,
     "card": card.run_card,
     "drop": relay.run_drop,
     "envelope": by("op", envelope.OPERATIONS),

@@ -94,7 +94,7 @@ impl Seeds {
         }
         let (me, sender) =
             ([1, 4].map(|seed| IdentitySecret::from_seed([seed; 32]).public())).into();
-        for vector in vectors("body") {
+        for vector in vectors("body").into_iter().chain(vectors("cancellation")) {
             let body = hex(&vector["bytes"]);
             let kind = vector["body_type"].as_u64().unwrap_or(0) as u16;
             self.add("body", &[&kind.to_be_bytes(), &body])?;

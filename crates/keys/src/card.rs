@@ -269,6 +269,11 @@ impl Card {
         &self.fields.features
     }
 
+    /// Returns true if a feature bit is set (spec/versioning.md, section 3).
+    pub fn has_feature(&self, bit: usize) -> bool {
+        self.fields.features.get(bit / 8).is_some_and(|byte| byte & (1 << (bit % 8)) != 0)
+    }
+
     /// Returns the extension bytes.
     pub fn ext(&self) -> &[u8] {
         &self.fields.ext

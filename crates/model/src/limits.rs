@@ -247,6 +247,10 @@ pub const RESEND_ANSWERED_AGAIN_AFTER: Duration = Duration::from_secs(600);
 pub const RESENDS_OPEN_MAX: usize = 4;
 /// Maximum messages resent for one request.
 pub const RESEND_MESSAGES_MAX: usize = 256;
+/// Maximum counters in one cancellation notice.
+pub const CANCELLED_COUNTERS_MAX: usize = 256;
+/// The feature bit of a card whose owner understands cancellation notices.
+pub const FEATURE_CANCELLATION: usize = 5;
 /// How long a message that has a receipt can still be resent on request.
 pub const RESEND_CONFIRMED_FOR: Duration = Duration::from_secs(7 * DAY);
 /// Daily storage quota for one contact's messages.

@@ -3,7 +3,8 @@
 use core::time::Duration;
 
 use tortalk_model::limits::{
-    CHAIN_GAPS_MAX, CHAINS_EARLIER_MAX, RESEND_ASKED_AFTER, RESEND_MESSAGES_MAX,
+    CHAIN_GAPS_MAX, CHAINS_EARLIER_MAX, RESEND_ASKED_AFTER, RESEND_ASKED_AGAIN_AFTER,
+    RESEND_MESSAGES_MAX,
 };
 use tortalk_model::{ChainId, MessageId, UnixMillis};
 use tortalk_seal::ResendRequest;
@@ -100,13 +101,17 @@ impl PeerChain {
     }
 
     /// Returns the resend request that is due, limited to what fits in one response.
+    ///
+    /// It names a single gap. A range across several would include messages that have arrived, and
+    /// the sender would warn its user of a stolen key (DLV-34). Gaps take turns by the hour, so
+    /// that one which cannot be filled does not starve the others.
     pub fn due_resend_request(&self, now: UnixMillis) -> Option<ResendRequest> {
-        let mut old = self.gaps_older_than(RESEND_ASKED_AFTER, now);
-        let first = old.next()?;
-        let most = first.from.saturating_add(RESEND_MESSAGES_MAX as u64 - 1);
-        let last = old.filter(|range| range.from <= most).last().unwrap_or(first);
-        let (chain_id, from, to) = (self.chain_id, first.from, last.to.min(most));
-        Some(ResendRequest { chain_id, from, to })
+        let due = || self.gaps_older_than(RESEND_ASKED_AFTER, now);
+        let hour = u128::from(now.0) / RESEND_ASKED_AGAIN_AFTER.as_millis();
+        let turn = hour.checked_rem(due().count() as u128)?;
+        let &MissingRange { from, to, .. } = due().nth(usize::try_from(turn).ok()?)?;
+        let to = to.min(from.saturating_add(RESEND_MESSAGES_MAX as u64 - 1));
+        Some(ResendRequest { chain_id: self.chain_id, from, to })
     }
 }
 
@@ -157,8 +162,9 @@ mod tests {
         };
         assert_eq!(asked(&[1, 2]), None);
         assert_eq!(asked(&[1, 4]), Some((2, 3)));
-        assert_eq!(asked(&[1, 4, 9]), Some((2, 8)));
-        assert_eq!(asked(&[1, 4, 600]), Some((2, 257)));
+        assert_eq!(asked(&[1, 4, 9]), Some((2, 3)));
+        let next_hour = chain(&[1, 4, 9]).due_resend_request(UnixMillis(70 * MINUTE));
+        assert_eq!(next_hour.map(|request| (request.from, request.to)), Some((5, 8)));
         assert_eq!(asked(&[1, 400, 900]), Some((2, 257)));
         assert_eq!(chain(&[1, 4]).due_resend_request(UnixMillis(10 * MINUTE - 1)), None);
         assert_eq!(chain(&[1, 4]).missing_for(CHAIN_GAP_SHOWN_AFTER, UnixMillis(MINUTE)), 2);

@@ -3,7 +3,9 @@
 use core::fmt;
 
 use tortalk_model::bytes::{LayoutError, Reader, Writer};
-use tortalk_model::limits::{CARD_BYTES_MAX, RECEIPT_IDS_MAX, REQUEST_TEXT_BYTES_MAX};
+use tortalk_model::limits::{
+    CANCELLED_COUNTERS_MAX, CARD_BYTES_MAX, RECEIPT_IDS_MAX, REQUEST_TEXT_BYTES_MAX,
+};
 use tortalk_model::{ChainId, MessageId, SignedHash};
 
 /// Error from parsing or encoding a body.
@@ -28,6 +30,9 @@ pub enum BodyError {
     /// A range that ends before it starts (SEA-35).
     #[error("the range ends before it starts")]
     Range,
+    /// A cancellation notice without counters (SEA-28).
+    #[error("the cancellation notice has no counters")]
+    EmptyCancellation,
     /// [`Body::Unknown`] with the number of a known type. Only possible in a local draft.
     #[error("body type {0:?} is known and must use its own variant")]
     KnownType(BodyType),
@@ -50,6 +55,8 @@ impl BodyType {
     pub const CARD: Self = Self(5);
     /// A request for missing messages of a chain.
     pub const RESEND_REQUEST: Self = Self(6);
+    /// A notice that messages of a chain were cancelled.
+    pub const CANCELLATION: Self = Self(7);
 
     /// Returns true if the high bit is set. A node that does not know such a type must not confirm
     /// it (SEA-37).
@@ -59,7 +66,7 @@ impl BodyType {
 
     /// Returns true if this version can parse the type.
     pub const fn is_known(self) -> bool {
-        matches!(self.0, 1..=6)
+        matches!(self.0, 1..=7)
     }
 }
 
@@ -93,6 +100,13 @@ pub enum Body {
     },
     /// A request for missing messages of a chain.
     ResendRequest(ResendRequest),
+    /// A notice that the sender cancelled these messages, so that they do not count as missing.
+    Cancellation {
+        /// The sender's chain.
+        chain_id: ChainId,
+        /// The counters of 1 to 256 messages.
+        counters: Vec<u64>,
+    },
     /// A type that this version does not know.
     Unknown {
         /// The type number.
@@ -148,6 +162,7 @@ impl Body {
             BodyType::CONTACT_ACCEPT => parse_accept(bytes),
             BodyType::CARD => Ok(Self::Card { card: card(bytes)? }),
             BodyType::RESEND_REQUEST => parse_resend(bytes),
+            BodyType::CANCELLATION => parse_cancellation(bytes),
             // req: SEA-36
             _ => Ok(Self::Unknown { body_type, bytes: bytes.to_vec() }),
         }
@@ -178,6 +193,11 @@ impl Body {
                 }
                 Writer::new().raw(chain_id.as_bytes()).u64(*from).u64(*to).into_vec()
             }
+            Self::Cancellation { chain_id, counters } => {
+                check_counter_count(counters.len())?;
+                let head = Writer::new().raw(chain_id.as_bytes()).u16(counters.len() as u16);
+                counters.iter().fold(head, |writer, counter| writer.u64(*counter)).into_vec()
+            }
             Self::Unknown { body_type, bytes } => {
                 if body_type.is_known() {
                     return Err(BodyError::KnownType(*body_type));
@@ -197,6 +217,7 @@ impl Body {
             Self::ContactAccept { .. } => BodyType::CONTACT_ACCEPT,
             Self::Card { .. } => BodyType::CARD,
             Self::ResendRequest(_) => BodyType::RESEND_REQUEST,
+            Self::Cancellation { .. } => BodyType::CANCELLATION,
             Self::Unknown { body_type, .. } => *body_type,
         }
     }
@@ -221,7 +242,8 @@ impl Body {
             Self::Text(_)
             | Self::ContactAccept { .. }
             | Self::Card { .. }
-            | Self::ResendRequest(_) => true,
+            | Self::ResendRequest(_)
+            | Self::Cancellation { .. } => true,
         }
     }
 }
@@ -313,6 +335,24 @@ fn parse_resend(bytes: &[u8]) -> Result<Body, BodyError> {
         return Err(BodyError::Range);
     }
     Ok(Body::ResendRequest(ResendRequest { chain_id, from, to }))
+}
+
+fn parse_cancellation(bytes: &[u8]) -> Result<Body, BodyError> {
+    let mut reader = Reader::new(bytes);
+    let chain_id = ChainId::from_bytes(reader.array("chain_id")?);
+    let count = usize::from(reader.u16("count")?);
+    check_counter_count(count)?;
+    let counters = (0..count).map(|_| reader.u64("counter")).collect::<Result<_, _>>()?;
+    reader.finish()?;
+    Ok(Body::Cancellation { chain_id, counters })
+}
+
+const fn check_counter_count(count: usize) -> Result<(), BodyError> {
+    match count {
+        0 => Err(BodyError::EmptyCancellation),
+        1..=CANCELLED_COUNTERS_MAX => Ok(()),
+        _ => Err(too_long("count", count, CANCELLED_COUNTERS_MAX)),
+    }
 }
 
 fn card(bytes: &[u8]) -> Result<Vec<u8>, BodyError> {

@@ -19,7 +19,10 @@ use tortalk_testkit::vectors::Verdict;
 pub(crate) fn body_verdict(error: BodyError) -> Verdict {
     match error {
         BodyError::Layout(_) | BodyError::NotUtf8 | BodyError::NoCard => Verdict::Decode,
-        BodyError::EmptyReceipt | BodyError::ReceiptKind(_) | BodyError::Range => Verdict::Rule,
+        BodyError::EmptyReceipt
+        | BodyError::EmptyCancellation
+        | BodyError::ReceiptKind(_)
+        | BodyError::Range => Verdict::Rule,
         other => panic!("no layer for {other:?}"),
     }
 }

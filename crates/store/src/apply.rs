@@ -545,7 +545,8 @@ pub(crate) fn shown_text(body: &Body) -> Option<&str> {
         Body::Receipt(_)
         | Body::ContactAccept { .. }
         | Body::Card { .. }
-        | Body::ResendRequest(_) => None,
+        | Body::ResendRequest(_)
+        | Body::Cancellation { .. } => None,
     }
 }
 

@@ -679,6 +679,7 @@ fn body_len(body: &Body) -> usize {
         Body::ContactRequest { card, text } => card.len() + text.len(),
         Body::ContactAccept { card, .. } | Body::Card { card } => card.len(),
         Body::ResendRequest(_) => 0,
+        Body::Cancellation { counters, .. } => counters.len(),
         Body::Unknown { bytes, .. } => bytes.len(),
     }
 }

@@ -6,8 +6,8 @@ use tortalk_keys::card::{
     Card, CardDraft, CardKind, ContactPart, MailboxKind, MailboxSigner, SealingKeyEntry,
 };
 use tortalk_keys::{card, name};
-use tortalk_model::limits::CARD_AHEAD_MAX;
 use tortalk_model::limits::relay::CARD_AGAIN_AFTER;
+use tortalk_model::limits::{CARD_AHEAD_MAX, FEATURE_CANCELLATION};
 use tortalk_model::{MonoMillis, Now, UnixMillis, entropy, envelope};
 
 use crate::contact_book::{KINDS, kind_index};
@@ -43,6 +43,15 @@ impl CardSigning {
     /// Records that others have seen a card of ours with `seq`, so later cards get larger ones.
     pub(super) const fn raise_floor(&mut self, kind: CardKind, seq: u64) {
         self.floors[kind_index(kind)] = seq.saturating_add(1);
+    }
+}
+
+/// Returns the feature bytes of our cards. Strangers have no use for them, and could tell versions
+/// apart by them.
+const fn features(kind: CardKind) -> &'static [u8] {
+    match kind {
+        CardKind::Intro => &[],
+        CardKind::Contact => &[1 << FEATURE_CANCELLATION],
     }
 }
 
@@ -224,6 +233,7 @@ impl Mesh {
         };
         card.identity() == self.me()
             && (card.name(), card.ext()) == (name.as_str(), ext.as_slice())
+            && card.features() == features(card.kind())
             && named.eq(published)
             && card.intro_mailbox() == keys.intro_mailbox.public()
             && card.contact().is_none_or(for_contacts)
@@ -254,7 +264,7 @@ impl Mesh {
                     onion: self.links.own_onion().cloned(),
                 }),
             },
-            features: Vec::new(),
+            features: features(kind).to_vec(),
             ext,
         };
         let device_id = keys.device_id;

@@ -1,10 +1,12 @@
-//! Gap detection in a contact's numbered messages, and resend requests (spec/delivery.md, section
-//! 4).
+//! Gap detection in a contact's numbered messages, resend requests and cancellation notices
+//! (spec/delivery.md, section 4).
 
 use tortalk_keys::Signature;
+use tortalk_keys::card::Card;
 use tortalk_model::limits::{
-    CHAIN_GAP_SHOWN_AFTER, RESEAL_FOR, RESEND_ANSWERED_AGAIN_AFTER, RESEND_ASKED_AGAIN_AFTER,
-    RESEND_CONFIRMED_FOR, RESEND_MESSAGES_MAX, RESENDS_OPEN_MAX,
+    CANCELLED_COUNTERS_MAX, CHAIN_GAP_SHOWN_AFTER, FEATURE_CANCELLATION, RESEAL_FOR,
+    RESEND_ANSWERED_AGAIN_AFTER, RESEND_ASKED_AGAIN_AFTER, RESEND_CONFIRMED_FOR,
+    RESEND_MESSAGES_MAX, RESENDS_OPEN_MAX,
 };
 use tortalk_model::{ChainId, IdentityKey, Now, UnixMillis};
 use tortalk_seal::{Body, OpenedMessage, ResendRequest, SignedMessage};
@@ -62,17 +64,23 @@ impl Messages {
 }
 
 impl Mesh {
-    /// Records the arrival of a message, new or duplicate, in its sender's chain.
+    /// Records a message, new or duplicate, in its sender's chain. For a cancellation notice, it
+    /// records the messages that the notice names.
     pub(crate) fn record_in_chain<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
         opened: &OpenedMessage,
     ) -> Result<(), R::Error> {
-        let (chain_id, counter) = (opened.chain_id(), opened.counter());
-        // A visible message with counter 0 is not part of a chain.
-        if !opened.body().is_user_visible() || counter == 0 {
-            return Ok(());
-        }
+        let own_counter = [opened.counter()];
+        let (chain_id, counters) = match opened.body() {
+            // req: DLV-37
+            Body::Cancellation { chain_id, counters } => (*chain_id, counters.as_slice()),
+            body if body.is_user_visible() => (opened.chain_id(), own_counter.as_slice()),
+            _ => return Ok(()),
+        };
+        // Counter 0 is not part of a chain.
+        let mut counters = counters.iter().copied().filter(|counter| *counter != 0);
+        let Some(counter) = counters.next() else { return Ok(()) };
         let Some(known) = self.contact_book.get_mut(&opened.sender()) else { return Ok(()) };
         let now = step.now.wall;
         let before = known.contact.their_chain.clone();
@@ -80,7 +88,7 @@ impl Mesh {
         if before.as_ref().is_some_and(|chain| chain.earlier.contains(&chain_id)) {
             return Ok(());
         }
-        let chain = match before.clone() {
+        let mut chain = match before.clone() {
             Some(mut chain) if chain.chain_id == chain_id => {
                 chain.record(counter, now);
                 chain
@@ -96,6 +104,7 @@ impl Mesh {
                 chain
             }
         };
+        counters.for_each(|counter| chain.record(counter, now));
         if before.as_ref() == Some(&chain) {
             return Ok(());
         }
@@ -214,7 +223,7 @@ impl Mesh {
             }
             _ => from,
         };
-        let (mut sent, mut had_come) = (0, 0);
+        let (mut sent, mut had_come, mut cancelled) = (0, 0, Vec::new());
         for message_id in step.store.written(contact, from, to)? {
             // req: DLV-17
             if sent >= RESEND_MESSAGES_MAX {
@@ -226,6 +235,9 @@ impl Mesh {
             let Some(signed) = signed.ok().filter(|s| s.fields().chain_id == chain_id) else {
                 continue;
             };
+            if DeliveryState::of(&message) == DeliveryState::Cancelled {
+                cancelled.push(message.counter);
+            }
             // req: DLV-33
             if !may_resend(step.now, &message) {
                 continue;
@@ -234,12 +246,49 @@ impl Mesh {
             had_come += u64::from(first_receipt(&message).is_some());
             self.resend_message(step, message, &signed)?;
         }
+        if is_now {
+            self.send_cancellation(step, contact, cancelled);
+        }
         // req: DLV-34
         if had_come > 0 {
             let (contact, count) = (*contact, had_come);
             step.ready.events.push(Event::SentAgain { contact, count });
         }
         Ok(())
+    }
+
+    /// Tells the recipient of a message that its user has just cancelled not to wait for it.
+    pub(super) fn announce_cancellation<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        message: OutgoingMessage,
+    ) {
+        let signature = Signature::from_bytes(message.signature);
+        let Ok(signed) = SignedMessage::from_stored(message.signed, signature) else { return };
+        // The recipient tracks gaps in our newest chain only. Other bodies are in no chain.
+        let current = self.contact_book.get(&message.contact).map(|known| known.contact.chain_id);
+        if message.counter != 0 && current == Some(signed.fields().chain_id) {
+            self.send_cancellation(step, &message.contact, vec![message.counter]);
+        }
+    }
+
+    /// Sends a notice for these counters of our current chain.
+    // req: DLV-36
+    fn send_cancellation<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        contact: &IdentityKey,
+        mut counters: Vec<u64>,
+    ) {
+        let Some(known) = self.contact_book.get(contact) else { return };
+        // A released version would show the notice as content that it cannot display.
+        let understands = |card: &Card| card.has_feature(FEATURE_CANCELLATION);
+        if counters.is_empty() || !known.card.as_ref().is_some_and(understands) {
+            return;
+        }
+        counters.truncate(CANCELLED_COUNTERS_MAX);
+        let chain_id = known.contact.chain_id;
+        self.compose(step, contact, Body::Cancellation { chain_id, counters });
     }
 
     fn resend_message<R: Read>(

@@ -231,6 +231,7 @@ impl Mesh {
             return Ok(Ok(Outcome::Done));
         }
         self.cancel_delivery(step, &message)?;
+        self.announce_cancellation(step, message);
         Ok(Ok(Outcome::Done))
     }
 

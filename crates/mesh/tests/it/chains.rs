@@ -10,6 +10,7 @@ use tortalk_wire::AckResult;
 
 use crate::puppet::{Harness, Puppet, ack, handed, msg};
 use crate::test_node::START_MS;
+use crate::world::World;
 
 const MINUTE: Duration = Duration::from_secs(60);
 
@@ -161,7 +162,7 @@ fn resend_requests(bodies: &[Body]) -> Vec<(u64, u64)> {
 fn old_gap_is_requested_once_an_hour() {
     let mut puppet = Puppet::new(1);
     let (mut stage, link) = Harness::with_contact(&puppet);
-    for counter in [1, 4, 6] {
+    for counter in [1, 6] {
         bring(&mut stage, link, &mut puppet, counter);
     }
     let sent = wait(&mut stage, link, &puppet, 10 * MINUTE - Duration::from_millis(1));
@@ -323,6 +324,72 @@ fn old_messages_are_not_resent_and_resends_are_reported() {
     assert_eq!(ask(&mut stage, link, &mut puppet, chain, (1, u64::MAX)), ["of late"]);
     let told = Event::SentAgain { contact: puppet.identity.public(), count: 1 };
     assert!(stage.person.events.contains(&told));
+}
+
+fn gap_events(world: &World, person: usize) -> Vec<&Event> {
+    let events = world.people[person].events.iter();
+    events.filter(|event| matches!(event, Event::Gap { .. } | Event::SentAgain { .. })).collect()
+}
+
+/// Alice writes a text while Bob is offline and cancels it. Then they link again.
+fn send_and_cancel(world: &mut World) {
+    world.cut_all();
+    let message_id = world.send(0, 1, "never mind");
+    world.command(0, Command::Cancel { message_id }).expect("ours");
+    world.connect(0, 1);
+    world.run();
+}
+
+// req: DLV-36, DLV-37
+#[test]
+fn cancelled_messages_are_not_reported_as_missing() {
+    let mut world = World::pair();
+    for text in ["one", "two"] {
+        send_and_cancel(&mut world);
+        world.send(0, 1, text);
+        world.run();
+    }
+    for _ in 0..12 {
+        world.advance(MINUTE);
+    }
+    assert_eq!((gap_events(&world, 0), gap_events(&world, 1)), (vec![], vec![]));
+    let alice = world.identity(0);
+    let history = world.people[1].store.history(Some(&alice), Rows::ALL, 9).expect("readable");
+    assert_eq!(history.len(), 2, "the notices are not shown");
+}
+
+// req: DLV-36
+#[test]
+fn a_resend_after_a_restore_names_the_cancelled_messages() {
+    let mut world = World::pair();
+    let copy = world.people[1].copy_store();
+    send_and_cancel(&mut world);
+    world.send(0, 1, "one");
+    world.run();
+    world.cut_all();
+    world.restore(1, copy);
+    world.connect(0, 1);
+    world.run();
+    for _ in 0..12 {
+        world.advance(MINUTE);
+    }
+    let alice = world.identity(0);
+    let history = world.people[1].store.history(Some(&alice), Rows::ALL, 9).expect("readable");
+    assert_eq!(history.len(), 1);
+    assert_eq!(gap_events(&world, 1), [] as [&Event; 0]);
+}
+
+// req: DLV-36
+#[test]
+fn a_contact_without_the_feature_bit_gets_no_cancellation_notice() {
+    let puppet = Puppet::new(1);
+    let (mut stage, _) = Harness::with_contact(&puppet);
+    stage.send_text(&puppet, "never mind");
+    let history = stage.person.store.history(None, Rows::ALL, 1).expect("readable");
+    let cancel = Command::Cancel { message_id: history[0].message_id };
+    let (outcome, actions) = stage.person.command(cancel, stage.now);
+    outcome.expect("ours");
+    assert_eq!(handed(&actions).len() + handed(&stage.wait(MINUTE)).len(), 0);
 }
 
 // req: DLV-18

@@ -42,6 +42,9 @@ fn any_body() -> impl Strategy<Value = Body> {
         (any::<[u8; 8]>(), any::<u64>(), any::<u64>()).prop_map(|(chain_id, from, to)| {
             Body::ResendRequest(ResendRequest { chain_id: ChainId::from_bytes(chain_id), from, to })
         }),
+        (any::<[u8; 8]>(), prop::collection::vec(any::<u64>(), 0..300)).prop_map(
+            |(id, counters)| Body::Cancellation { chain_id: ChainId::from_bytes(id), counters }
+        ),
         (any::<u16>(), bytes(100))
             .prop_map(|(number, bytes)| Body::Unknown { body_type: BodyType(number), bytes }),
     ]
@@ -183,7 +186,7 @@ fn a_resend_range_goes_forward() {
 // req: SEA-36, SEA-37
 #[test]
 fn unknown_bodies_are_kept_and_only_critical_ones_are_not_confirmed() {
-    for number in [0, 7, 16, 0x7fff, 0x8000, 0x8001, 0xffff] {
+    for number in [0, 8, 16, 0x7fff, 0x8000, 0x8001, 0xffff] {
         let body_type = BodyType(number);
         let body = Body::parse(body_type, b"\xffwhatever").expect("kept as it is");
         assert_eq!(body, Body::Unknown { body_type, bytes: b"\xffwhatever".to_vec() });

@@ -19,6 +19,26 @@ fn body() {
     check("body.json", ABOUT, vectors, run_body);
 }
 
+/// These are in a file of their own, because only nodes that set the feature bit have to pass them.
+#[test]
+fn cancellation() {
+    let about = "Bodies of type 7, in the format of body.json, for nodes that set feature bit 5. \
+        `count` is the number of counters and `last_counter` is the last one.";
+    let notice = |count: u16| {
+        let head = Writer::new().raw(&[3; 8]).u16(count);
+        (1..=u64::from(count)).fold(head, |writer, counter| writer.u64(2 * counter)).into_vec()
+    };
+    let vectors = vec![
+        good("one", &["DLV-37"], "One cancelled message.", 7, &notice(1)),
+        good("256", &["DLV-37"], "The longest notice.", 7, &notice(256)),
+        rule("empty", &["SEA-28"], "No counter.", 7, &notice(0)),
+        decode("257", &["SEA-28"], "One counter too many.", 7, &notice(257)),
+        decode("cut", &["SEA-28"], "A byte is missing.", 7, &notice(2)[..25]),
+        decode("trailing", &["SEA-28"], "A byte too many.", 7, &trailing(notice(1))),
+    ];
+    check("cancellation.json", about, vectors, run_body);
+}
+
 fn run_body(vector: &Vector) -> Outcome {
     let body_type = BodyType(vector.u64("body_type") as u16);
     match Body::parse(body_type, &vector.bytes("bytes")) {
@@ -51,6 +71,10 @@ fn body_outcome(body: &Body) -> Outcome {
         Body::ResendRequest(ResendRequest { chain_id, from, to }) => {
             outcome.hex("chain_id", chain_id.as_bytes()).value("from", *from).value("to", *to)
         }
+        Body::Cancellation { chain_id, counters } => outcome
+            .hex("chain_id", chain_id.as_bytes())
+            .value("count", counters.len())
+            .value("last_counter", *counters.last().expect("at least one")),
         Body::Unknown { bytes, .. } => outcome.hex("unknown", bytes),
     }
 }
@@ -124,17 +148,21 @@ fn good_bodies() -> Vec<Vector> {
     ]
 }
 
+fn decode(id: &str, req: &[&str], comment: &str, body_type: u16, bytes: &[u8]) -> Vector {
+    Vector { expect: Verdict::Decode, ..vector(id, req, comment, body_type, bytes) }
+}
+
+fn rule(id: &str, req: &[&str], comment: &str, body_type: u16, bytes: &[u8]) -> Vector {
+    Vector { expect: Verdict::Rule, ..vector(id, req, comment, body_type, bytes) }
+}
+
+fn trailing(mut bytes: Vec<u8>) -> Vec<u8> {
+    bytes.push(0);
+    bytes
+}
+
 fn bad_bodies() -> Vec<Vector> {
-    let decode = |id, req: &[&str], comment, body_type, bytes: &[u8]| Vector {
-        expect: Verdict::Decode,
-        ..vector(id, req, comment, body_type, bytes)
-    };
-    let rule = |id, req: &[&str], comment, body_type, bytes: &[u8]| Vector {
-        expect: Verdict::Rule,
-        ..vector(id, req, comment, body_type, bytes)
-    };
     let of_kind = |kind: u8| [&receipt(1)[..66], &[kind]].concat();
-    let trailing = |bytes: Vec<u8>| [&bytes[..], &[0]].concat();
     vec![
         decode("text-latin-1", &["SEA-30"], "An umlaut in another encoding.", 1, b"f\xfcr"),
         decode("text-cut", &["SEA-30"], "The last character is cut.", 1, b"ab\xc3"),

@@ -559,8 +559,14 @@ fn without_proof(evidence: &Evidence) -> Evidence {
 }
 
 fn is_visible(body_type: BodyType) -> bool {
-    ![BodyType::RECEIPT, BodyType::CONTACT_ACCEPT, BodyType::CARD, BodyType::RESEND_REQUEST]
-        .contains(&body_type)
+    ![
+        BodyType::RECEIPT,
+        BodyType::CONTACT_ACCEPT,
+        BodyType::CARD,
+        BodyType::RESEND_REQUEST,
+        BodyType::CANCELLATION,
+    ]
+    .contains(&body_type)
 }
 
 fn entry_from(row: u64, message: &IncomingMessage) -> HistoryEntry {

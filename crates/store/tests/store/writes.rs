@@ -276,6 +276,9 @@ fn body() -> impl Strategy<Value = Body> {
             let signed_hash = SignedHash::from_bytes(hash);
             Body::Receipt(vec![ReceiptEntry { message_id, signed_hash, kind }])
         }),
+        1 => prop::collection::vec(any::<u64>(), 1..4).prop_map(|counters| {
+            Body::Cancellation { chain_id: ChainId::from_bytes([3; 8]), counters }
+        }),
         1 => (16u16.., some_bytes())
             .prop_map(|(n, bytes)| Body::Unknown { body_type: BodyType(n), bytes }),
     ]
