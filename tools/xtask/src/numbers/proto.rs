@@ -104,7 +104,7 @@ impl Protos {
             (false, false) => "unary",
             (false, true) => "down",
             (true, false) => "up",
-            (true, true) => "both ways",
+            (true, true) => "bidirectional streaming",
         };
         let key = (service.to_owned(), (*name).to_owned());
         self.methods.insert(key, (kind, place));

@@ -70,7 +70,7 @@ const SPEC: &str = "\
 
 | method | kind |
 |---|---|
-| `Sync` | both ways |
+| `Sync` | bidirectional streaming |
 ";
 
 const LIMITS: &str = "\
@@ -224,7 +224,12 @@ fn a_changed_value_is_found_on_either_side() {
         "| 1 | 9 |",
         "seal::BodyType::TEXT is 1, which is in a reserved",
     );
-    assert_one_error(REGISTRY, "both ways", "unary", "Sync is both ways");
+    assert_one_error(
+        REGISTRY,
+        "bidirectional streaming",
+        "unary",
+        "Sync is bidirectional streaming",
+    );
     assert_one_error(
         "crates/model/src/limits/relay.rs",
         "7 * ",
@@ -249,7 +254,7 @@ fn a_missing_row_is_found() {
     no_row("| Auth | 1 identity · 2 version | 3 |\n", "link.proto:10: Auth has no row");
     no_row("| Empty | – | 1 |\n", "Empty has no row");
     assert_one_error(REGISTRY, "1 proof", "–", "Step has the fields 1 proof");
-    no_row("| `Sync` | both ways |\n", "RelayService.Sync has no row");
+    no_row("| `Sync` | bidirectional streaming |\n", "RelayService.Sync has no row");
 }
 
 #[test]
@@ -271,7 +276,11 @@ fn a_row_too_many_is_found() {
     let empty = "| Empty | – | 1 |\n";
     after(empty, "| Old | – | 1 |\n", "there is no message Old");
     after(empty, empty, "Empty is listed twice");
-    after("| `Sync` | both ways |\n", "| `Put` | unary |\n", "`RelayService` has no Put");
+    after(
+        "| `Sync` | bidirectional streaming |\n",
+        "| `Put` | unary |\n",
+        "`RelayService` has no Put",
+    );
 }
 
 #[test]
