@@ -145,6 +145,7 @@ people-remove-talk = لن يمكنكما أن تتراسلا إلا إذا أض�
 people-remove-waiting = تُلغى الرسائل التي لم تُسلَّم. وقد تصل الرسالة التي لدى مرحّل أو جهة اتصال بالفعل.
 people-remove-told = لن يُخبَر بذلك. وما يعرفه للوصول إليك لن يعمل بعد الآن.
 people-remove-kept = تبقى رسائلكما على الجهازين. إذا أضفت { $name } من جديد فستجدها هنا.
+people-remove-draft = ستُحذف مسودتك غير المرسلة.
 people-remove-go = إزالة { $name }
 
 people-block-title = هل تريد حظر { $name }؟

@@ -145,6 +145,7 @@ people-remove-talk = Ihr könnt euch nicht mehr schreiben, bis du { $name } wied
 people-remove-waiting = Nicht zugestellte Nachrichten werden abgebrochen. Was ein Relay oder ein Kontakt schon hat, kann noch ankommen.
 people-remove-told = Die Person wird nicht benachrichtigt. Die Daten, mit denen sie dich erreicht, werden ungültig.
 people-remove-kept = Eure Nachrichten bleiben auf beiden Geräten. Fügst du { $name } wieder hinzu, sind sie wieder hier.
+people-remove-draft = Dein nicht gesendeter Entwurf wird gelöscht.
 people-remove-go = { $name } entfernen
 
 people-block-title = { $name } blockieren?

@@ -167,6 +167,7 @@ people-remove-talk = You will not be able to message each other unless you add {
 people-remove-waiting = Undelivered messages are cancelled. One that a relay or a contact already has may still arrive.
 people-remove-told = They will not be notified. The details they use to reach you will stop working.
 people-remove-kept = The chat history stays on both devices and reappears if you add { $name } again.
+people-remove-draft = Your unsent draft is deleted.
 people-remove-go = Remove { $name }
 
 people-block-title = Block { $name }?

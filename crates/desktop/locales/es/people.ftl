@@ -145,6 +145,7 @@ people-remove-talk = No podrán escribirse a menos que vuelvas a añadir a { $na
 people-remove-waiting = Los mensajes sin entregar se cancelan. Los que ya tenga un relé o un contacto aún pueden llegar.
 people-remove-told = No se le notificará. Los datos que usa para contactarte dejarán de funcionar.
 people-remove-kept = Los mensajes se quedan en los dos dispositivos. Si vuelves a añadir a { $name }, estarán aquí.
+people-remove-draft = Se eliminará tu borrador sin enviar.
 people-remove-go = Quitar a { $name }
 
 people-block-title = ¿Bloquear a { $name }?

@@ -145,6 +145,7 @@ people-remove-talk = 你们不能再互相发消息，除非你重新添加 { $n
 people-remove-waiting = 未送达的消息会被取消。已在中继或联系人那里的消息仍可能送达。
 people-remove-told = 对方不会收到通知，但以前联系你的方法不能再用了。
 people-remove-kept = 你们的消息会留在两边的设备上。重新添加 { $name } 后，又会出现在这里。
+people-remove-draft = 未发送的草稿将被删除。
 people-remove-go = 删除 { $name }
 
 people-block-title = 要屏蔽 { $name } 吗？

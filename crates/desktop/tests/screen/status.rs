@@ -23,8 +23,11 @@ fn status_text_follows_a_request_from_sending_to_removal() {
     bob.ask(Request::Accept { who: alice.status().identity, name: String::new() });
     app.wait_for("Connected");
 
+    app.click("Message Bob");
+    app.type_text("a draft");
     app.click("Contact details");
     app.click("Remove from contacts…");
+    app.wait_for("Your unsent draft is deleted");
     app.click("Remove Bob");
     app.wait_for("Bob, connected");
     assert!(!app.shows("Wants to talk"));

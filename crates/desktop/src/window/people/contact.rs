@@ -213,12 +213,15 @@ pub(super) fn rename(
 pub(super) fn remove(ui: &Ui, who: &PersonId, scene: ViewContext<'_>, out: &mut Vec<Action>) {
     let name = scene.state.name_of(who);
     let words = scene.words;
-    let says = [
+    let mut says = vec![
         (Icon::MessageSquare, say!(words, "people-remove-talk", name = name)),
         (Icon::Clock, words.say("people-remove-waiting").into_owned()),
         (Icon::BellOff, words.say("people-remove-told").into_owned()),
         (Icon::History, say!(words, "people-remove-kept", name = name)),
     ];
+    if !scene.state.notes.draft(who).trim().is_empty() {
+        says.push((Icon::MessageSquare, words.say("people-remove-draft").into_owned()));
+    }
     let title = say!(words, "people-remove-title", name = name);
     let go = say!(words, "people-remove-go", name = name);
     if confirm_dialog(ui, &title, &says, (Icon::UserRoundMinus, &go), scene, out) {
