@@ -24,7 +24,7 @@ settings-visible-nobody = Nobody
 settings-visible-everyone-means = Everybody using torTalk on this network can see your name.
 settings-visible-contacts-means = Only contacts can see who you are. Others can see that this computer runs torTalk.
 settings-visible-nobody-means = Nobody on this network can find you, and you cannot find them. Contacts who are already connected stay connected.
-settings-visible-untrusted = Safety is on and this network is not trusted, so nobody nearby can see you now.
+settings-visible-untrusted = Safety is on and you are not on a trusted network, so nobody nearby can see you now.
 settings-carry = Carry messages for contacts
 settings-carry-means = Store encrypted messages and forward them when the recipient is reachable. You cannot read them. { $count ->
     [0] None are stored now.
@@ -123,7 +123,7 @@ settings-stolen-text = You get a new key, invite and recovery code, and keep you
 settings-stolen-now = Replace my key
 # Sent to contacts; older versions of torTalk display it as a message.
 settings-stolen-greeting = My old key was stolen. This is my new one.
-settings-lost = I lost another device
+settings-lost = I lost my previous device
 settings-lost-means = Use the lost device's recovery code to prove to your contacts that this is still you.
 settings-lost-text = Enter the details from the lost device's recovery sheet. Then add your contacts again, with their invites or from the Nearby list.
 settings-lost-address = Invite on the sheet (mesh:…)

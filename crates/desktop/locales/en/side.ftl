@@ -40,7 +40,7 @@ side-nearby = Nearby
 side-say-hello = Say hello
 side-add-back = Add contact
 side-nobody-near = Nobody else nearby
-side-looking = Searching this network. People who open torTalk appear here.
+side-looking = People who open torTalk appear here if they are on your network.
 # Shown while visibility is set to "Nobody".
 side-hidden = Your visibility is set to Nobody, so people nearby are not shown.
 side-change = Change visibility
