@@ -226,6 +226,12 @@ pub fn relay(state: RelayState, reason: Option<Unreached>) -> String {
             "is reachable only through Tor, which is used only with Safety on or for your own \
              relays"
         }
+        RelayState::Unreachable | RelayState::NoTor
+            if reason == Some(Unreached::PrivateAddress) =>
+        {
+            "is on a local network, which Tor cannot reach: trust that network, or use a relay on \
+             the internet"
+        }
         RelayState::Unreachable => {
             let reason = reason.map(unreached).filter(|reason| !reason.is_empty());
             let reason = reason.map(|reason| format!(" ({reason})")).unwrap_or_default();

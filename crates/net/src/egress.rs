@@ -13,6 +13,7 @@ mod direct;
 mod guarded;
 mod happy_eyeballs;
 mod leases;
+mod routes;
 mod status;
 mod tor_lifecycle;
 
@@ -23,7 +24,7 @@ use std::sync::{Arc, OnceLock};
 use tokio::io::{AsyncRead, AsyncWrite};
 use tokio::net::TcpStream;
 use tokio::sync::watch;
-use tortalk_api::protocol::NetworkLine;
+use tortalk_api::protocol::{NetworkLine, Way};
 use tortalk_discovery::interfaces::{self, Usable};
 use tortalk_keys::relay::{Authority, RelayHost};
 use tortalk_tor::socks::{ConnectError, Credentials, Destination};
@@ -35,7 +36,8 @@ use direct::{DirectStream, LeaseGuard};
 pub(crate) use guarded::{Guarded, StreamGuard};
 pub(crate) use leases::Lease;
 use leases::{Endpoints, Leases};
-use status::ConnectionLog;
+use routes::RouteTable;
+pub(crate) use routes::{default_route, is_private_host};
 use tor_lifecycle::TorStatus;
 
 /// The only name that is never resolved.
@@ -92,7 +94,9 @@ pub struct Egress {
     circuits: watch::Sender<u64>,
     /// The networks this host is attached to.
     networks: watch::Sender<Vec<NetworkLine>>,
-    notes: watch::Sender<ConnectionLog>,
+    routes: watch::Sender<RouteTable>,
+    /// The last error of a connection through Tor.
+    last_error: watch::Sender<Option<String>>,
 }
 
 impl Egress {
@@ -114,7 +118,8 @@ impl Egress {
             tor_status: watch::channel(TorStatus::default()).0,
             circuits: watch::channel(0).0,
             networks: watch::channel(Vec::new()).0,
-            notes: watch::channel(ConnectionLog::default()).0,
+            routes: watch::channel(RouteTable::default()).0,
+            last_error: watch::channel(None).0,
         });
         tokio::spawn(Arc::clone(&outlet).publish_tor_status());
         outlet
@@ -254,8 +259,21 @@ impl Egress {
         name == LOCALHOST || name.parse().is_ok_and(is_near)
     }
 
-    /// Connects to a relay, directly or through Tor. The stream closes itself when the rules no
-    /// longer allow it.
+    /// Waits until `relay` is no longer reached as `through_tor` says.
+    pub(crate) async fn route_changed(&self, relay: &Authority, through_tor: bool) {
+        let (mut strict, mut onion_relay) = (self.strict(), self.onion_relay.subscribe());
+        let mut usable = self.usable().unwrap_or_else(|| watch::channel(Usable::default()).1);
+        while (self.route(relay) == Route::Tor) == through_tor {
+            tokio::select! {
+                _ = strict.changed() => {}
+                _ = onion_relay.changed() => {}
+                Ok(()) = usable.changed() => {}
+            }
+        }
+    }
+
+    /// Connects to `relay` at `authority`, which is its own address or its onion service, directly
+    /// or through Tor. The stream closes itself when the rules no longer allow it.
     ///
     /// # Errors
     ///
@@ -263,41 +281,31 @@ impl Egress {
     // req: TOR-04
     pub(crate) async fn connect(
         self: &Arc<Self>,
+        relay: &Authority,
         authority: &Authority,
         credentials: &Credentials,
     ) -> io::Result<Stream> {
-        let route = self.route(authority);
-        let connected = self.connect_on(route, authority, credentials).await;
-        if connected.is_ok() {
-            self.record_route(authority, route);
-        }
-        connected
-    }
-
-    async fn connect_on(
-        self: &Arc<Self>,
-        route: Route,
-        authority: &Authority,
-        credentials: &Credentials,
-    ) -> io::Result<Stream> {
-        match route {
+        match self.route(authority) {
             Route::Nowhere => {
                 tracing::info!("this relay is an onion service and is reachable only through Tor");
                 Err(io::ErrorKind::Unsupported.into())
             }
             Route::Tor => {
-                let host = match authority.host() {
-                    RelayHost::Onion(public) => onion_name::of_key(public),
-                    RelayHost::Name(name) => name.clone(),
+                self.record_tor_dial(relay, authority);
+                let (host, way) = match authority.host() {
+                    RelayHost::Onion(public) => (onion_name::of_key(public), Way::Onion),
+                    RelayHost::Name(name) => (name.clone(), Way::Tor),
                 };
                 let to = Destination { host, port: authority.port() };
-                Ok(Box::new(self.connect_through_tor(&to, credentials).await?))
+                let stream: Stream = Box::new(self.connect_through_tor(&to, credentials).await?);
+                Ok(Box::new(Guarded::new(stream, self.record_open(relay, way))))
             }
             Route::Direct => {
                 let addresses = self.resolve(authority).await?;
                 let connect = |address| self.connect_directly(address);
                 let (stream, lease) = happy_eyeballs::race_connect(addresses, connect).await?;
-                Ok(Box::new(DirectStream::new(stream, LeaseGuard::new(lease))))
+                let entry = self.record_open(relay, self.direct_route(&stream.peer_addr()?));
+                Ok(Box::new(DirectStream::new(stream, LeaseGuard::new(lease, entry))))
             }
         }
     }
@@ -314,9 +322,11 @@ impl Egress {
         if self.needs_tor(&address) {
             let to = Destination { host: address.ip().to_string(), port: address.port() };
             let stream = self.connect_through_tor(&to, &Credentials::generate()).await?;
+            self.record_link_dial(&address, Route::Tor);
             return Ok(Connected { stream, lease: None });
         }
         let (stream, lease) = self.connect_directly(address).await?;
+        self.record_link_dial(&address, Route::Direct);
         Ok(Connected { stream: socks::Stream::Tcp(stream), lease: Some(lease) })
     }
 

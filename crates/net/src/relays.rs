@@ -170,6 +170,8 @@ pub struct RelayReport {
     task_id: u64,
     connection: u64,
     input: RelayInput,
+    /// True for a `Down` that is followed at once by an attempt on a new path.
+    is_reconnecting: bool,
     /// Permits for its bytes, released when the engine has consumed it.
     _room: Option<OwnedSemaphorePermit>,
 }
@@ -184,7 +186,7 @@ impl RelayReport {
 /// The connection state of a relay.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum RelayConnState {
-    /// The first connection attempt is in progress.
+    /// The first connection attempt on the current path is in progress.
     Connecting,
     /// It has proved its key.
     Up,
@@ -298,11 +300,15 @@ impl Relays {
 
     /// Converts a report to a state machine input. Returns `None` if it is stale.
     pub fn accept_report(&mut self, report: RelayReport) -> Option<RelayInput> {
-        let RelayReport { relay, task_id: life, connection, input, _room } = report;
+        let RelayReport { relay, task_id: life, connection, input, is_reconnecting, _room } =
+            report;
         let wanted = self.wanted.get_mut(&relay).filter(|wanted| wanted.task_id == life)?;
         match &input {
             RelayInput::Up { .. } => {
                 (wanted.up, wanted.condition) = (Some(connection), RelayConnState::Up);
+            }
+            RelayInput::Down { .. } if is_reconnecting => {
+                (wanted.up, wanted.condition) = (None, RelayConnState::Connecting);
             }
             RelayInput::Down { why, .. } => {
                 (wanted.up, wanted.condition) = (None, RelayConnState::Down(*why));
@@ -388,6 +394,15 @@ impl Reporter {
 
     /// Sends an input to the engine, waiting for queue capacity.
     async fn send(&self, input: RelayInput) -> Result<(), EngineGone> {
+        self.report(input, false).await
+    }
+
+    /// Reports that the relay is down only because its path has changed.
+    async fn send_reconnecting(&self, why: RelayDown) -> Result<(), EngineGone> {
+        self.report(RelayInput::Down { relay: self.relay, why }, true).await
+    }
+
+    async fn report(&self, input: RelayInput, is_reconnecting: bool) -> Result<(), EngineGone> {
         let answer = self.in_flight.as_ref().map(|asked| (asked, asked.match_response(&input)));
         let weight = u32::try_from(weight(&input)).unwrap_or(u32::MAX);
         let room = match weight {
@@ -398,7 +413,8 @@ impl Reporter {
             }
         };
         let Self { relay, task_id: life, connection, .. } = *self;
-        let report = RelayReport { relay, task_id: life, connection, input, _room: room };
+        let report =
+            RelayReport { relay, task_id: life, connection, input, is_reconnecting, _room: room };
         self.to_engine.send(NetEvent::Relay(report)).await.map_err(|_| EngineGone)?;
         // Mark it only after sending, because a task cancelled while waiting has reported nothing.
         if let Some((asked, answer)) = answer {

@@ -12,7 +12,7 @@ use std::collections::BTreeMap;
 
 use tokio::sync::watch;
 use tortalk_api::protocol::{NetworkLine, Way};
-use tortalk_keys::relay::{Authority, RelayHost};
+use tortalk_keys::relay::Authority;
 use tortalk_settings::Settings;
 use tortalk_tor::service::ServiceState;
 use tortalk_tor::state::State;
@@ -37,7 +37,7 @@ pub struct SafetyStatus {
     pub onion_service: ServiceState,
     /// The networks this host is attached to.
     pub networks: Vec<NetworkLine>,
-    /// The route of the last connection to each relay.
+    /// The route to each relay that has an open connection.
     pub relays: BTreeMap<Authority, Way>,
     /// The most recent error, as one line.
     pub last_error: Option<String>,
@@ -56,15 +56,11 @@ impl SafetyStatus {
         }
     }
 
-    /// Returns the route of the last connection to a relay, or the one it would take.
+    /// Returns the route of the open connections to a relay, or else the one that its address
+    /// implies. [`crate::egress::Egress::planned_route`] also considers the trusted networks.
     pub fn route_to(&self, relay: &Authority) -> Way {
-        let would = || match relay.host() {
-            RelayHost::Onion(_) => Way::Onion,
-            RelayHost::Name(name) if crate::relays::is_loopback(name) => Way::Network,
-            RelayHost::Name(_) if self.on => Way::Tor,
-            RelayHost::Name(_) => Way::Direct,
-        };
-        self.relays.get(relay).copied().unwrap_or_else(would)
+        let planned = || crate::egress::default_route(relay, self.on);
+        self.relays.get(relay).copied().unwrap_or_else(planned)
     }
 }
 

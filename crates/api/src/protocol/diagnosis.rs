@@ -153,6 +153,8 @@ pub enum Unreached {
     InTheClear,
     /// This host has no trusted CAs, so no certificate can be verified.
     NoAuthorities,
+    /// Safety is on, and its address is private but not on a trusted network. Tor cannot reach it.
+    PrivateAddress,
     /// Any other result, including one unknown to this version.
     #[serde(other)]
     Other,

@@ -187,6 +187,9 @@ pub enum Way {
     Network,
     /// Directly over the internet. The remote side sees this host's address.
     Direct,
+    /// No route is allowed or possible, such as to a private address on an untrusted network with
+    /// Safety on.
+    None,
     /// A state unknown to this version.
     #[serde(other)]
     Other,

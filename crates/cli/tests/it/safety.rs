@@ -2,6 +2,7 @@
 
 mod node;
 mod real;
+mod routes;
 mod settings;
 mod switching;
 

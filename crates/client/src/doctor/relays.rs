@@ -4,7 +4,7 @@ use tortalk_node::Settings;
 use tortalk_node::control::protocol::{RelayLine, RelayState, Unreached};
 
 use super::node::NodeSnapshot;
-use super::{Check, FindingText, Findings, Value, Verdict, says};
+use super::{Check, Finding, FindingText, Findings, Value, Verdict, says};
 use crate::strings;
 
 pub(super) fn check(settings: &Settings, node: Option<&NodeSnapshot>, found: &mut Findings) {
@@ -19,6 +19,11 @@ pub(super) fn check(settings: &Settings, node: Option<&NodeSnapshot>, found: &mu
         return;
     };
     for RelayLine { url, state, reason, adopted } in &node.status.relays {
+        // The Safety check has reported this, even if no dial has failed yet.
+        let reported = |f: &Finding| f.id == "local-relay" && f.values["url"] == (&**url).into();
+        if found.0.iter().any(reported) {
+            continue;
+        }
         let shown = if *adopted { &format!("{url} (from an invite)") } else { url };
         let verdict = match state {
             RelayState::Up => Verdict::Good,
@@ -46,6 +51,9 @@ const fn id(state: RelayState, reason: Option<Unreached>) -> &'static str {
     match (state, reason) {
         (RelayState::NotPrivate | RelayState::Safety, Some(reason)) => {
             tls_finding_id(state, reason)
+        }
+        (RelayState::Unreachable | RelayState::NoTor, Some(Unreached::PrivateAddress)) => {
+            "relay-private-address"
         }
         (RelayState::Up, _) => "relay-up",
         (RelayState::Connecting, _) => "relay-connecting",

@@ -211,10 +211,10 @@ fn socks_port_holder(tor: &TorLine) -> Option<String> {
     holder::listener(here.port()).map(holder::process)
 }
 
-/// Returns true if a relay is routed through Tor although its address is private to a local
-/// network.
+/// Returns true if Safety leaves no route to a relay whose address is private to a local network.
+/// Older nodes report its route as Tor.
 fn is_private_relay_over_tor(way: &WayLine) -> bool {
-    let is_tried = way.what == WayTo::Relay && way.way == Way::Tor && !way.up;
+    let is_tried = way.what == WayTo::Relay && matches!(way.way, Way::None | Way::Tor) && !way.up;
     is_tried && way.name.parse::<RelayUrl>().is_ok_and(|url| is_private_host(&url.at.host))
 }
 
@@ -319,7 +319,7 @@ mod tests {
             found.0.iter().any(|f| f.id == "local-relay" && f.verdict == Verdict::Wrong)
         };
         for inside in ["https://192.168.1.7", "https://[fd00::7]:8443", "https://box.local"] {
-            assert!(found(inside, Way::Tor, false), "{inside}");
+            assert!(found(inside, Way::Tor, false) && found(inside, Way::None, false), "{inside}");
             assert!(!found(inside, Way::Tor, true) && !found(inside, Way::Network, false));
         }
         assert!(!found("https://relay.example", Way::Tor, false));

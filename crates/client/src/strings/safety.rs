@@ -145,6 +145,7 @@ pub fn way(line: &WayLine) -> String {
         (Way::Network, _) => "on this computer or the local network",
         (Way::Direct, WayTo::Relay) => "over the open internet: it sees your IP address",
         (Way::Direct, _) => "over the open internet: they see your IP address",
+        (Way::None, _) => "no route is allowed: see `tortalk doctor`",
         _ => "over a route that this version does not recognise",
     };
     if line.up { way.to_owned() } else { format!("not connected; {way}") }

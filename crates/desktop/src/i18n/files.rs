@@ -12,6 +12,7 @@ macro_rules! files {
                     include_str!(concat!("../../locales/", $code, "/people.ftl")),
                     include_str!(concat!("../../locales/", $code, "/settings.ftl")),
                     include_str!(concat!("../../locales/", $code, "/doctor.ftl")),
+                    include_str!(concat!("../../locales/", $code, "/network.ftl")),
                     include_str!(concat!("../../locales/", $code, "/system.ftl")),
                     include_str!(concat!("../../locales/", $code, "/errors.ftl")),
                 ],)+

@@ -13,6 +13,9 @@ pub(super) fn describe(
     let safety = scene.state.safety.on;
     let (id, glyph) = match status {
         Some((RelayState::Up, _)) => ("up", Icon::Check),
+        Some((RelayState::Unreachable | RelayState::NoTor, Some(Unreached::PrivateAddress))) => {
+            ("private-address", Icon::CloudOff)
+        }
         Some((RelayState::NoTor, _)) => ("no-tor", Icon::CloudOff),
         Some((state @ (RelayState::NotPrivate | RelayState::Safety), reason)) => {
             (not_private(state, reason), Icon::TriangleAlert)

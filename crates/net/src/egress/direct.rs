@@ -14,6 +14,7 @@ use tortalk_discovery::interfaces::{Usable, bind_to_interface};
 
 use super::Lease;
 use super::guarded::{Guarded, StreamGuard};
+use super::routes::RouteEntry;
 
 pub(super) fn socket(address: &SocketAddr) -> io::Result<TcpSocket> {
     if address.is_ipv4() { TcpSocket::new_v4() } else { TcpSocket::new_v6() }
@@ -48,17 +49,19 @@ pub(crate) type DirectStream = Guarded<TcpStream, LeaseGuard>;
 
 /// The guard of a direct connection. Holds its lease and watches for revocation.
 pub(crate) struct LeaseGuard {
+    // Dropped before the lease, so that no direct route is shown once Safety is on.
+    _route: RouteEntry,
     revoked: Revoked,
     is_cut: bool,
     _lease: Arc<Lease>,
 }
 
 impl LeaseGuard {
-    pub(super) fn new(lease: Lease) -> Self {
+    pub(super) fn new(lease: Lease, route: RouteEntry) -> Self {
         let lease = Arc::new(lease);
         let watched = Arc::clone(&lease);
         let revoked = Box::pin(async move { watched.revoked().await });
-        Self { revoked, is_cut: false, _lease: lease }
+        Self { _route: route, revoked, is_cut: false, _lease: lease }
     }
 }
 

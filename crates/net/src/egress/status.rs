@@ -1,28 +1,16 @@
 //! Applies the requested Safety state and publishes the actual one.
 
-use std::collections::BTreeMap;
 use std::future::pending;
 use std::pin::Pin;
 use std::sync::Arc;
 
 use tokio::sync::watch;
-use tortalk_api::protocol::{NetworkLine, Way};
+use tortalk_api::protocol::NetworkLine;
 use tortalk_discovery::networks::Network;
-use tortalk_keys::relay::{Authority, RelayHost};
 use tortalk_tor::socks::ConnectError;
 
-use super::{Egress, Route, SafetyPhase};
+use super::{Egress, SafetyPhase};
 use crate::safety::{DesiredSafety, SafetyStatus};
-
-/// Maximum relays whose route is recorded. A user has far fewer.
-const RELAYS_MAX: usize = 64;
-
-/// The recorded relay routes and the last connection error.
-#[derive(Debug, Default)]
-pub(super) struct ConnectionLog {
-    relays: BTreeMap<Authority, Way>,
-    last_error: Option<String>,
-}
 
 impl Egress {
     /// Applies the user's requests until the engine stops.
@@ -32,7 +20,8 @@ impl Egress {
         show: watch::Sender<SafetyStatus>,
     ) {
         let (mut safety, mut tor) = (self.safety(), self.tor_status.subscribe());
-        let (mut notes, mut networks) = (self.notes.subscribe(), self.networks());
+        let (mut routes, mut networks) = (self.routes.subscribe(), self.networks());
+        let mut last_error = self.last_error.subscribe();
         let mut on = wanted.borrow().on;
         let mut switching: Pin<Box<dyn Future<Output = ()> + Send + '_>> = Box::pin(pending());
         loop {
@@ -59,7 +48,8 @@ impl Egress {
                 () = &mut switching => switching = Box::pin(pending()),
                 Ok(()) = safety.changed() => {}
                 Ok(()) = tor.changed() => {}
-                Ok(()) = notes.changed() => {}
+                Ok(()) = routes.changed() => {}
+                Ok(()) = last_error.changed() => {}
                 Ok(()) = networks.changed() => {}
             }
         }
@@ -71,7 +61,7 @@ impl Egress {
     }
 
     fn publish_status(&self, show: &watch::Sender<SafetyStatus>) {
-        let notes = self.notes.borrow();
+        let routes = self.routes.borrow();
         let tor = self.tor_status.borrow();
         show.send_if_modified(|shown| {
             let now = SafetyStatus {
@@ -79,8 +69,8 @@ impl Egress {
                 tor: tor.state.clone(),
                 onion_service: tor.service,
                 networks: self.networks.borrow().clone(),
-                relays: notes.relays.clone(),
-                last_error: notes.last_error.clone(),
+                relays: routes.connected(),
+                last_error: self.last_error.borrow().clone(),
             };
             let changed = *shown != now;
             *shown = now;
@@ -103,29 +93,9 @@ impl Egress {
         self.networks.subscribe()
     }
 
-    /// Records the route by which a relay was reached.
-    pub(super) fn record_route(&self, relay: &Authority, route: Route) {
-        let way = match (route, relay.host()) {
-            (Route::Tor, RelayHost::Onion(_)) => Way::Onion,
-            (Route::Tor, RelayHost::Name(_)) => Way::Tor,
-            _ if self.is_local_host(relay) => Way::Network,
-            _ => Way::Direct,
-        };
-        self.notes.send_if_modified(|notes| {
-            if notes.relays.len() >= RELAYS_MAX && !notes.relays.contains_key(relay) {
-                return false;
-            }
-            notes.relays.insert(relay.clone(), way) != Some(way)
-        });
-    }
-
     /// Records a failed connection through Tor.
     pub(super) fn record_error(&self, error: &ConnectError) {
         let line = Some(error.to_string());
-        self.notes.send_if_modified(|notes| {
-            let changed = notes.last_error != line;
-            notes.last_error = line;
-            changed
-        });
+        self.last_error.send_if_modified(|known| core::mem::replace(known, line.clone()) != line);
     }
 }

@@ -83,7 +83,7 @@ async fn an_address_that_swallows_packets_does_not_keep_the_next_one_from_being_
     let port = only.peer_addr().expect("it is connected").port();
     let localhost = Authority::new(RelayHost::Name(LOCALHOST.into()), port).expect("an authority");
     let (outlet, credentials) = (egress(false), Credentials::generate());
-    let dialling = outlet.connect(&localhost, &credentials);
+    let dialling = outlet.connect(&localhost, &localhost, &credentials);
     let mut stream = timeout(Duration::from_secs(9), dialling)
         .await
         .expect("within the time that a relay has")
@@ -100,7 +100,7 @@ async fn without_tor_there_is_no_direct_fallback() {
     let outlet = egress(true);
     // A real attempt would take seconds to time out.
     let (far, credentials) = (relay("198.51.100.1"), Credentials::generate());
-    let dialling = outlet.connect(&far, &credentials);
+    let dialling = outlet.connect(&far, &far, &credentials);
     let refused = timeout(Duration::from_secs(1), dialling).await.expect("at once").err();
     assert_eq!(refused.map(|error| error.kind()), Some(io::ErrorKind::Unsupported));
     let link = outlet.connect_link("198.51.100.1:45454".parse().unwrap()).await;
@@ -229,7 +229,8 @@ fn what_is_open_is_cut_before_safety_is_on() {
         let listener = TcpListener::bind("10.77.0.1:0").await.unwrap();
         let there = listener.local_addr().unwrap();
         let authority = Authority::new(RelayHost::Name("10.77.0.1".into()), there.port()).unwrap();
-        let mut relay = outlet.connect(&authority, &Credentials::generate()).await.unwrap();
+        let mut relay =
+            outlet.connect(&authority, &authority, &Credentials::generate()).await.unwrap();
         let (mut other_end, _) = listener.accept().await.unwrap();
         relay.write_all(b"before").await.unwrap();
         other_end.read_exact(&mut [0; 6]).await.unwrap();
@@ -246,7 +247,7 @@ fn what_is_open_is_cut_before_safety_is_on() {
         // Expect a reset. A graceful close would send packets later.
         let end = other_end.read(&mut [0; 1]).await.unwrap_err();
         assert_eq!(end.kind(), io::ErrorKind::ConnectionReset);
-        let again = outlet.connect(&authority, &Credentials::generate()).await.err();
+        let again = outlet.connect(&authority, &authority, &Credentials::generate()).await.err();
         assert!(again.is_some(), "it is far now");
     });
 }

@@ -23,9 +23,10 @@ pub(crate) trait Dialler: Send + Sync {
     /// Returns true if a connection to `authority` would currently use Tor.
     fn is_through_tor(&self, authority: &Authority) -> bool;
 
-    /// Connects, using these credentials if the route is Tor.
+    /// Connects to `relay` at `authority`, using these credentials if the route is Tor.
     fn connect<'a>(
         &'a self,
+        relay: &'a Authority,
         authority: &'a Authority,
         credentials: &'a Credentials,
     ) -> Dialling<'a>;
@@ -35,6 +36,12 @@ pub(crate) trait Dialler: Send + Sync {
 
     /// Waits until Tor starts working, so that blocked connections can be retried.
     fn tor_recovered(&self) -> Waiting<'_>;
+
+    /// Waits until connections to `relay` take a different path than they do now, which is through
+    /// Tor if `through_tor` is true.
+    fn path_changed<'a>(&'a self, _relay: &'a Authority, _through_tor: bool) -> Waiting<'a> {
+        Box::pin(std::future::pending())
+    }
 }
 
 impl Dialler for Arc<Egress> {
@@ -44,10 +51,11 @@ impl Dialler for Arc<Egress> {
 
     fn connect<'a>(
         &'a self,
+        relay: &'a Authority,
         authority: &'a Authority,
         credentials: &'a Credentials,
     ) -> Dialling<'a> {
-        Box::pin(Egress::connect(self, authority, credentials))
+        Box::pin(Egress::connect(self, relay, authority, credentials))
     }
 
     fn circuits(&self) -> watch::Receiver<u64> {
@@ -56,6 +64,10 @@ impl Dialler for Arc<Egress> {
 
     fn tor_recovered(&self) -> Waiting<'_> {
         Box::pin(Egress::tor_recovered(self))
+    }
+
+    fn path_changed<'a>(&'a self, relay: &'a Authority, through_tor: bool) -> Waiting<'a> {
+        Box::pin(self.route_changed(relay, through_tor))
     }
 }
 

@@ -28,6 +28,7 @@ use super::reasons;
 use super::slots::TorSlot;
 use super::tls_policy::TlsMode;
 use super::{RelayContext, Timeouts};
+use crate::egress::is_private_host;
 
 /// The supported version of the relay service.
 const VERSION: u16 = 1;
@@ -65,6 +66,15 @@ pub(super) struct DialParams<'a> {
     pub(super) pinned: Option<&'a RelayKey>,
     pub(super) credentials: &'a Credentials,
     pub(super) through_tor: bool,
+}
+
+impl DialParams<'_> {
+    /// Returns the reason to show for a failed dial. Whatever Tor reports for a private address,
+    /// the cause is that no exit leads there.
+    fn explain(&self, reason: Unreached) -> Unreached {
+        let is_private = self.through_tor && is_private_host(self.dialled);
+        if is_private { Unreached::PrivateAddress } else { reason }
+    }
 }
 
 /// The reason a connection attempt failed.
@@ -105,7 +115,7 @@ pub(super) async fn open(
     })?;
     let connecting = timeout(times.connect, connect(common, to, way));
     let stream = connecting.await.map_err(|_| {
-        common.failure_reasons.record(to.named, Unreached::TimedOut);
+        common.failure_reasons.record(to.named, to.explain(Unreached::TimedOut));
         RelayDown::Unreachable
     })??;
     let (stream, gone) = watch_end(stream, place);
@@ -126,10 +136,10 @@ async fn connect(
         return Err(RelayOpenError::RouteChanged);
     }
     let authority = to.dialled;
-    let dialled = common.dialler.connect(authority, to.credentials).await;
+    let dialled = common.dialler.connect(to.named, authority, to.credentials).await;
     let stream = dialled.map_err(|error| {
         tracing::debug!(kind = %error.kind(), "a relay is unreachable");
-        common.failure_reasons.record(to.named, reasons::from_dial_error(&error));
+        common.failure_reasons.record(to.named, to.explain(reasons::from_dial_error(&error)));
         reasons::down(&error)
     })?;
     common.failure_reasons.forget(to.named);

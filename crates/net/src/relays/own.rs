@@ -138,7 +138,12 @@ async fn pin_own(
     let mut waits = ReconnectBackoff::new(&common.timeouts);
     let mut told = None;
     loop {
-        let learned = pin::fetch_key(&common, &authority).await;
+        let through_tor = common.dialler.is_through_tor(&authority);
+        let mut path_changed = common.dialler.path_changed(&authority, through_tor);
+        let learned = tokio::select! {
+            learned = pin::fetch_key(&common, &authority) => learned,
+            () = &mut path_changed => continue,
+        };
         let outcome = learned.as_ref().map(|_| ()).map_err(|why| *why);
         if let Ok(address) = &learned {
             let (url, key) = (url.clone(), *address.key().as_bytes());
@@ -160,7 +165,11 @@ async fn pin_own(
         if outcome.is_ok() {
             return;
         }
-        tokio::time::sleep(waits.next_delay()).await;
+        tokio::select! {
+            () = tokio::time::sleep(waits.next_delay()) => {}
+            () = common.connectivity_recovered(), if through_tor => {}
+            () = path_changed => waits = ReconnectBackoff::new(&common.timeouts),
+        }
     }
 }
 

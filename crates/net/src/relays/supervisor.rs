@@ -1,6 +1,6 @@
 //! Supervises one relay, reconnecting until it is no longer wanted.
 
-use std::sync::{Arc, Mutex};
+use std::sync::{Arc, Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
 use tokio::sync::{Notify, mpsc};
@@ -32,70 +32,120 @@ pub(super) enum SessionEnd {
     RouteChanged,
 }
 
+/// The state that a supervisor keeps between attempts on one path.
+struct Attempts {
+    through_tor: bool,
+    backoff: ReconnectBackoff,
+    onion: OnionAttempts,
+    streams: Streams,
+}
+
+/// The state that the engine last learned.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum Reported {
+    Connecting,
+    Up,
+    Down(RelayDown),
+}
+
 impl RelaySupervisor {
     pub(super) async fn run(mut self) {
         // If the engine has stopped, the relay is no longer needed.
         let _engine_gone = self.supervise().await;
     }
 
+    /// Starts again, without any backoff, whenever the path to the relay changes.
     async fn supervise(&mut self) -> Result<(), EngineGone> {
-        let mut waits =
-            [false, true].map(|tor| ReconnectBackoff::new(self.common.timeouts_for(tor)));
-        let (mut tries, mut streams) = (OnionAttempts::default(), Streams::new());
-        let mut told = None;
+        let (common, authority) = (Arc::clone(&self.common), self.target.address.authority());
+        let mut reported = Reported::Connecting;
         loop {
-            self.reporter.connection += 1;
-            let authority = self.target.address.authority();
-            let through_tor = self.common.dialler.is_through_tor(&authority);
-            let first = Mutex::new(LaneState::new(&self.common.tor_timeouts, tries));
-            let opened = tokio::select! {
-                opened = open(&self.common, &self.target, through_tor, &first) => opened,
-                () = wait_until_released(&mut self.commands) => return Ok(()),
+            let through_tor = common.dialler.is_through_tor(&authority);
+            let mut attempts = Attempts {
+                through_tor,
+                backoff: ReconnectBackoff::new(common.timeouts_for(through_tor)),
+                onion: OnionAttempts::default(),
+                streams: Streams::new(),
             };
-            let first = first.into_inner().unwrap_or_else(|poisoned| poisoned.into_inner());
-            tries = first.tries;
-            // Time spent on a failed attempt does not count as uptime.
-            let mut up_since = None;
-            let ended = match opened {
-                Ok(opened) => {
-                    told = None;
-                    up_since = Some(Instant::now());
-                    self.report_up(&opened, through_tor).await?;
-                    if through_tor {
-                        let (common, target) = (Arc::clone(&self.common), Arc::clone(&self.target));
-                        let reporter = self.reporter.clone();
-                        let apart = IsolatedRelay::new(
-                            common,
-                            target,
-                            reporter,
-                            &mut streams,
-                            (opened, first),
-                        );
-                        apart.run(&mut self.commands, &self.reconnect).await?
-                    } else {
-                        self.run_direct(opened).await?
-                    }
+            let ended = tokio::select! {
+                biased;
+                () = common.dialler.path_changed(&authority, through_tor) => {
+                    SessionEnd::RouteChanged
                 }
-                Err(RelayOpenError::Down(why)) => SessionEnd::Broken(why),
-                Err(RelayOpenError::RouteChanged) => SessionEnd::RouteChanged,
+                ended = self.serve_path(&mut attempts, &mut reported) => ended?,
             };
-            let why = match ended {
-                SessionEnd::Unwanted => return Ok(()),
-                SessionEnd::RouteChanged => continue,
-                SessionEnd::Broken(why) => why,
-            };
-            // Do not report the same failure twice.
-            if told.replace(why) != Some(why) {
-                self.report_down(why).await?;
+            if let SessionEnd::Unwanted = ended {
+                return Ok(());
             }
-            let waits = &mut waits[usize::from(through_tor)];
-            let wait = waits.delay_after(up_since.map_or(Duration::ZERO, |since| since.elapsed()));
-            tokio::select! {
-                () = tokio::time::sleep(RelayOpenError::Down(why).cap_backoff(wait)) => {}
-                () = self.common.connectivity_recovered(), if through_tor => {}
-                () = wait_until_released(&mut self.commands) => return Ok(()),
+            // What happened on the previous path says nothing about this one.
+            common.failure_reasons.forget(&authority);
+            match core::mem::replace(&mut reported, Reported::Connecting) {
+                Reported::Connecting => {}
+                Reported::Up => self.reporter.send_reconnecting(RelayDown::Unreachable).await?,
+                Reported::Down(why) => self.reporter.send_reconnecting(why).await?,
             }
         }
+    }
+
+    /// Reconnects with backoff until the relay is no longer wanted or its route changes.
+    async fn serve_path(
+        &mut self,
+        attempts: &mut Attempts,
+        reported: &mut Reported,
+    ) -> Result<SessionEnd, EngineGone> {
+        loop {
+            let (ended, uptime) = self.run_session(attempts, reported).await?;
+            let SessionEnd::Broken(why) = ended else { return Ok(ended) };
+            // Do not report the same failure twice.
+            if *reported != Reported::Down(why) {
+                self.report_down(why).await?;
+                *reported = Reported::Down(why);
+            }
+            let wait = attempts.backoff.delay_after(uptime);
+            tokio::select! {
+                () = tokio::time::sleep(RelayOpenError::Down(why).cap_backoff(wait)) => {}
+                () = self.common.connectivity_recovered(), if attempts.through_tor => {}
+                () = wait_until_released(&mut self.commands) => return Ok(SessionEnd::Unwanted),
+            }
+        }
+    }
+
+    /// Connects and serves the relay. Also returns the time for which it was up.
+    async fn run_session(
+        &mut self,
+        attempts: &mut Attempts,
+        reported: &mut Reported,
+    ) -> Result<(SessionEnd, Duration), EngineGone> {
+        self.reporter.connection += 1;
+        let through_tor = attempts.through_tor;
+        let first = Mutex::new(LaneState::new(&self.common.tor_timeouts, attempts.onion));
+        let opened = tokio::select! {
+            opened = open(&self.common, &self.target, through_tor, &first) => {
+                opened.map_err(|error| match error {
+                    RelayOpenError::Down(why) => SessionEnd::Broken(why),
+                    RelayOpenError::RouteChanged => SessionEnd::RouteChanged,
+                })
+            }
+            () = wait_until_released(&mut self.commands) => Err(SessionEnd::Unwanted),
+        };
+        let first = first.into_inner().unwrap_or_else(PoisonError::into_inner);
+        attempts.onion = first.tries;
+        let opened = match opened {
+            Ok(opened) => opened,
+            // Time spent on a failed attempt does not count as uptime.
+            Err(ended) => return Ok((ended, Duration::ZERO)),
+        };
+        let up_since = Instant::now();
+        self.report_up(&opened, through_tor).await?;
+        *reported = Reported::Up;
+        let ended = if through_tor {
+            let (common, target) = (Arc::clone(&self.common), Arc::clone(&self.target));
+            let (reporter, streams) = (self.reporter.clone(), &mut attempts.streams);
+            let isolated = IsolatedRelay::new(common, target, reporter, streams, (opened, first));
+            isolated.run(&mut self.commands, &self.reconnect).await?
+        } else {
+            self.run_direct(opened).await?
+        };
+        Ok((ended, up_since.elapsed()))
     }
 
     async fn report_up(&self, opened: &RelayChannel, through_tor: bool) -> Result<(), EngineGone> {

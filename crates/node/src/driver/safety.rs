@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use tortalk_engine::{Core, LinkPeer, QueryError, stranger_name};
+use tortalk_keys::relay::{Authority, RelayAddress};
 use tortalk_mesh::{Read as _, Transport as LinkWay};
 use tortalk_net::safety::SafetyStatus;
 use tortalk_settings::{Change, Settings, Value};
@@ -16,7 +17,7 @@ use super::settings::{not_persisted, refused};
 use crate::control::event::NodeEvent;
 use crate::control::protocol::{
     ErrorKind, HeldUp, MissingTor, OnionServiceState, RelayState, RequestError, Response, Safety,
-    TorLine, TorState, Way, WayLine, WayTo, WhichTor,
+    TorLine, TorState, Unreached, Way, WayLine, WayTo, WhichTor,
 };
 use crate::discovery::networks::TrustError;
 
@@ -139,16 +140,15 @@ impl NodeDriver {
         core: &mut Core,
         shown: &SafetyStatus,
     ) -> Result<Vec<WayLine>, StoreError> {
-        let set = self.context.own_relays.iter().map(|own| shown.route_to(&own.authority));
+        let configured = self.context.own_relays.iter().map(|own| own.authority.clone());
         let adopted = core.store().adopted_relays()?;
-        let adopted = adopted.iter().map(|relay| shown.route_to(&relay.authority()));
-        let ways: Vec<Way> = set.chain(adopted).collect();
-        let relays = self.own_relays(core)?.into_iter().zip(ways);
+        let authorities = configured.chain(adopted.iter().map(RelayAddress::authority));
+        let relays = self.own_relays(core)?.into_iter().zip(authorities);
         let mut lines: Vec<WayLine> = relays
-            .map(|(relay, way)| WayLine {
+            .map(|(relay, authority)| WayLine {
                 what: WayTo::Relay,
+                way: self.relay_route(shown, &authority, relay.reason),
                 name: relay.url,
-                way,
                 up: matches!(relay.state, RelayState::Up | RelayState::Full),
             })
             .collect();
@@ -164,15 +164,26 @@ impl NodeDriver {
         Ok(lines)
     }
 
+    /// Returns the route of a relay's open connections, or else the one that the next would take.
+    fn relay_route(
+        &self,
+        shown: &SafetyStatus,
+        relay: &Authority,
+        reason: Option<Unreached>,
+    ) -> Way {
+        match &self.context.links {
+            // A relay without TLS is not dialled at all.
+            _ if reason == Some(Unreached::InTheClear) => Way::None,
+            Some(links) if !shown.relays.contains_key(relay) => links.egress().planned_route(relay),
+            _ => shown.route_to(relay),
+        }
+    }
+
     fn link_route(&self, link: &LinkPeer) -> Way {
-        let outlet = self.context.links.as_ref().map(|links| links.egress());
-        match link.way {
-            LinkWay::Onion => Way::Onion,
-            LinkWay::Address(at) if outlet.is_some_and(|outlet| outlet.is_local_address(&at)) => {
-                Way::Network
-            }
-            LinkWay::Address(at) if outlet.is_some_and(|outlet| outlet.needs_tor(&at)) => Way::Tor,
-            LinkWay::Address(_) => Way::Direct,
+        match (link.way, &self.context.links) {
+            (LinkWay::Onion, _) => Way::Onion,
+            (LinkWay::Address(at), Some(links)) => links.egress().link_route(&at),
+            (LinkWay::Address(_), None) => Way::Direct,
         }
     }
 }

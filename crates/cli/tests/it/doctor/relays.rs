@@ -27,6 +27,8 @@ const URL: &str = "http://127.0.0.1:47470";
 const RELAY: &str = "TORTALK_TEST_IS_RELAY";
 /// Environment variable with the directory of its certificate and key, if any.
 const TLS: &str = "TORTALK_TEST_RELAY_TLS";
+/// Environment variable with the address to listen on.
+const LISTEN: &str = "TORTALK_TEST_RELAY_LISTEN";
 
 /// Not a real test: the entry point that [`RelayProcess`] starts.
 #[test]
@@ -35,7 +37,7 @@ fn serves() {
     let folder = tempfile::tempdir().unwrap();
     let runtime = Runtime::new().unwrap();
     runtime.block_on(async {
-        let listener = bind(ADDRESS.parse().unwrap()).await.unwrap();
+        let listener = bind(env::var(LISTEN).unwrap().parse().unwrap()).await.unwrap();
         let address = listener.local_addr().unwrap();
         let backend = SqliteBackend::open(folder.path(), &mut OsEntropy).unwrap();
         let environment =
@@ -62,9 +64,15 @@ impl RelayProcess {
 
     /// Starts the relay, optionally with the certificate in a directory.
     pub(crate) fn start_with(host: &Host, number: u8, tls: Option<&Path>) -> Self {
+        Self::start_at(host, ADDRESS, number, tls)
+    }
+
+    /// Starts the relay on one of the host's addresses.
+    pub(crate) fn start_at(host: &Host, address: &str, number: u8, tls: Option<&Path>) -> Self {
         let mut command = Command::new(env::current_exe().unwrap());
         command
             .args(["doctor::relays::serves", "--exact", "--nocapture"])
+            .env(LISTEN, address)
             .env(RELAY, number.to_string());
         if let Some(folder) = tls {
             command.env(TLS, folder);

@@ -16,7 +16,7 @@ const NOBODY: &str = "TestingTorNetwork 1\nUseDefaultFallbackDirs 0\n\
 
 impl Person<'_> {
     /// Starts the node with this binary as Tor, or without one.
-    fn start_with_tor(&self, tor: &str) -> RunningNode {
+    pub(crate) fn start_with_tor(&self, tor: &str) -> RunningNode {
         let mut command = self.profile.command(&["run", "--json"]);
         command.env("TOR_BINARY", tor);
         RunningNode::start(self.host.command(&command))

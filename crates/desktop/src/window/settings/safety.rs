@@ -113,6 +113,7 @@ fn describe_route(desk: &SettingsContext<'_, '_>, line: &WayLine) -> String {
         Way::Tor => "settings-way-tor",
         Way::Network => "settings-way-network",
         Way::Direct => "settings-way-direct",
+        Way::None => "settings-way-none",
         _ => "settings-way-other",
     });
     if line.up {

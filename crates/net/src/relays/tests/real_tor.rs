@@ -27,6 +27,7 @@ impl Dialler for RealTor {
 
     fn connect<'a>(
         &'a self,
+        _: &'a Authority,
         authority: &'a Authority,
         credentials: &'a Credentials,
     ) -> Dialling<'a> {

@@ -186,7 +186,12 @@ impl Dialler for FixedDialler {
         Box::pin(std::future::pending())
     }
 
-    fn connect<'a>(&'a self, _: &'a Authority, _: &'a Credentials) -> Dialling<'a> {
+    fn connect<'a>(
+        &'a self,
+        _: &'a Authority,
+        _: &'a Authority,
+        _: &'a Credentials,
+    ) -> Dialling<'a> {
         self.dials.fetch_add(1, Ordering::SeqCst);
         Box::pin(async move {
             let stream = TcpStream::connect(self.socket).await?;

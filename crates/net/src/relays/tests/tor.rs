@@ -128,6 +128,7 @@ impl Dialler for FakeTor {
 
     fn connect<'a>(
         &'a self,
+        _: &'a Authority,
         authority: &'a Authority,
         credentials: &'a Credentials,
     ) -> Dialling<'a> {
