@@ -1,9 +1,9 @@
 //! One device: the real engine with its store, keys and clock.
 
-mod backup;
 mod driver;
 pub(crate) mod onions;
 mod outbox;
+mod profile;
 
 use core::net::SocketAddr;
 use std::collections::{BTreeMap, VecDeque};
@@ -13,6 +13,7 @@ use std::sync::Arc;
 
 use tortalk_api::protocol::Request;
 use tortalk_engine::{ClientId, Core, Engine, EngineInput};
+use tortalk_keys::acquaintance::Acquaintances;
 use tortalk_keys::relay::RelayAddress;
 use tortalk_link::LinkSelf;
 use tortalk_mesh::{
@@ -22,7 +23,6 @@ use tortalk_model::entropy::Entropy as _;
 use tortalk_model::{IdentityKey, InstanceId, MailboxKey, Now, UnixMillis};
 use tortalk_profile::{Argon2Cost, KeySet, MemoryKeyStore};
 use tortalk_store::Store;
-use tortalk_store::vault::ProfileKey;
 
 use crate::byzantine::ByzantineCarrier;
 use crate::plan::{CrashPoint, Person};
@@ -33,6 +33,8 @@ pub(crate) use driver::is_significant;
 use driver::{CheckContext, DISK_FULL, SimDriver};
 pub(crate) use outbox::Round;
 use outbox::SimResponder;
+use profile::ProfileCopy;
+pub(crate) use profile::SealingKeys;
 
 /// Disk state, which determines whether commits succeed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -52,6 +54,8 @@ pub(crate) struct Activity {
 
 pub(crate) struct Device {
     pub(crate) index: usize,
+    /// The user whose profile it runs. It differs from `index` only on a thief's device.
+    pub(crate) user: usize,
     running: Option<Engine<SimDriver>>,
     pub(crate) clock: Clock,
     pub(crate) place: Option<usize>,
@@ -71,20 +75,21 @@ pub(crate) struct Device {
     pub(crate) crash: Option<(CrashPoint, u64)>,
     /// Established links, by remote instance.
     pub(crate) linked: BTreeMap<InstanceId, u32>,
-    /// The remote device of each established link.
+    /// The user at the other end of each established link.
     pub(crate) peers: BTreeMap<LinkId, usize>,
     pub(crate) dice: SimRng,
     key_files: Arc<MemoryKeyStore>,
     /// The keyring that the engine had last.
     keyring: Arc<Keyring>,
     path: PathBuf,
-    /// The key files and the storage key when the profile was copied.
-    keys_copied: Option<(MemoryKeyStore, ProfileKey)>,
-    /// The number of times the profile was restored from its backup.
-    restores: u64,
-    key: ProfileKey,
+    backup: Option<ProfileCopy>,
+    /// Changes whenever the profile's files are replaced by copies.
+    location: u64,
+    passphrase: Option<String>,
     read_receipts: bool,
     relays: Vec<RelayAddress>,
+    /// The visibility in the settings.
+    pub(crate) visibility: Visibility,
     tor: bool,
     /// Clients authorised to connect to its onion service.
     pub(crate) access: Access,
@@ -95,6 +100,8 @@ pub(crate) struct Device {
 pub(crate) enum PendingCommand {
     /// A text message.
     Text { to: usize, text: String },
+    /// A command whose response the world waits for.
+    Awaited,
     /// Any other command.
     Other,
 }
@@ -113,14 +120,10 @@ impl Device {
         clock.set(Moment(0), person.clock_offset_ms);
         clock.drift(Moment(0), person.drift);
         let path = dir.join(format!("n{index}.sqlite"));
-        let key = ProfileKey::from_bytes(dice.bytes());
-        let store = Store::create(&path, key.clone(), Box::new(SimRng::new(dice.next())));
-        let store_id = store.map_err(|e| internal_error(&e))?.store_id();
-        let (key_files, wall) = (Arc::new(MemoryKeyStore::default()), clock.now(Moment(0)).wall);
-        let keys = KeySet::create(key_files.clone(), None, Argon2Cost::MIN, wall, &mut dice);
-        let keyring = Arc::new(keys.map_err(|e| internal_error(&e))?.keyring(store_id));
+        let (key_files, keyring) = create_profile(&path, clock.now(Moment(0)).wall, &mut dice)?;
         Ok(Self {
             index,
+            user: index,
             running: None,
             clock,
             place: person.place,
@@ -138,14 +141,55 @@ impl Device {
             key_files,
             keyring,
             path,
-            keys_copied: None,
-            restores: 0,
-            key,
+            backup: None,
+            location: 0,
+            passphrase: None,
+            visibility: Visibility::Everyone,
             read_receipts: person.read_receipts,
             relays,
             tor: person.tor,
             access: Access::Nobody,
         })
+    }
+
+    /// Replaces the profile with a new one that has the same settings. The process must be stopped.
+    pub(crate) fn replace_profile(&mut self, at: Moment) -> Result<(), CheckFailure> {
+        self.location += 1;
+        self.path.set_file_name(format!("n{}-{}.sqlite", self.index, self.location));
+        (self.key_files, self.keyring) =
+            create_profile(&self.path, self.now(at).wall, &mut self.dice)?;
+        (self.backup, self.passphrase) = (None, None);
+        Ok(())
+    }
+
+    /// Returns true if it runs a stolen copy of a user's profile.
+    pub(crate) const fn is_thief(&self) -> bool {
+        self.user != self.index
+    }
+
+    /// The keyring that the engine had last.
+    pub(crate) fn keyring(&self) -> &Keyring {
+        &self.keyring
+    }
+
+    /// The relays in the settings.
+    pub(crate) fn relays(&self) -> &[RelayAddress] {
+        &self.relays
+    }
+
+    /// Changes the relays in the settings.
+    pub(crate) fn set_relays(&mut self, relays: Vec<RelayAddress>) {
+        if let Some(engine) = &mut self.running {
+            engine.set_relays(relays.clone(), relays.len());
+        }
+        self.relays = relays;
+    }
+
+    /// Returns the users whom it recognises in a handshake.
+    pub(crate) fn acquaintances(&self) -> Arc<Acquaintances> {
+        let engine = self.running.as_ref();
+        let all = engine.map(|engine| Arc::clone(&engine.driver().acquaintances));
+        all.inspect(|all| all.prepare()).unwrap_or_default()
     }
 
     pub(crate) const fn is_on(&self) -> bool {
@@ -198,11 +242,11 @@ impl Device {
 
     /// Starts the process, loading the store and the state machine from disk.
     pub(crate) fn start(&mut self, at: Moment) -> Result<(), CheckFailure> {
-        let store = self.open_store()?;
-        let keys = KeySet::open(self.key_files.clone(), None).map_err(|e| internal_error(&e))?;
+        let keys = self.open_keys()?;
+        let store = self.open_store_with(&keys)?;
         let config = MeshConfig {
-            name: format!("n{}", self.index),
-            visibility: Visibility::Everyone,
+            name: format!("n{}", self.user),
+            visibility: self.visibility,
             read_receipts: self.read_receipts,
             request_receipts: false,
             carry: true,
@@ -214,7 +258,8 @@ impl Device {
             now: self.now(at),
             dice: SimRng::new(self.dice.next()),
             keys,
-            restores: self.restores,
+            location: self.location,
+            acquaintances: Arc::default(),
             inbox: VecDeque::new(),
             outbox: Rc::default(),
             disk: self.disk,
@@ -233,8 +278,13 @@ impl Device {
 
     /// Opens the store on disk. The process must be stopped.
     pub(crate) fn open_store(&mut self) -> Result<Store, CheckFailure> {
+        let keys = self.open_keys()?;
+        self.open_store_with(&keys)
+    }
+
+    fn open_store_with(&mut self, keys: &KeySet) -> Result<Store, CheckFailure> {
         let entropy = Box::new(SimRng::new(self.dice.next()));
-        Store::open(&self.path, self.key.clone(), entropy).map_err(|e| internal_error(&e))
+        Store::open(&self.path, keys.profile_key().clone(), entropy).map_err(|e| internal_error(&e))
     }
 
     /// Stops the process, losing uncommitted writes and pending input.
@@ -316,7 +366,7 @@ impl Device {
         let has_new_keys = !Arc::ptr_eq(&self.keyring, engine.core().keyring());
         if has_new_keys {
             self.keyring = Arc::clone(engine.core().keyring());
-            owners.extend(self.mailboxes().map(|mailbox| (mailbox, self.index)));
+            owners.extend(self.mailboxes().map(|mailbox| (mailbox, self.user)));
         }
         Ok(Some(Activity { rounds: outbox.rounds, has_new_keys, crashed_for_ms }))
     }
@@ -336,6 +386,20 @@ impl Device {
     }
 }
 
+/// Creates key files in memory and a database at `path`.
+fn create_profile(
+    path: &Path,
+    now: UnixMillis,
+    dice: &mut SimRng,
+) -> Result<(Arc<MemoryKeyStore>, Arc<Keyring>), CheckFailure> {
+    let files = Arc::new(MemoryKeyStore::default());
+    let keys = KeySet::create(files.clone(), None, Argon2Cost::MIN, now, dice);
+    let keys = keys.map_err(|e| internal_error(&e))?;
+    let store = Store::create(path, keys.profile_key().clone(), Box::new(SimRng::new(dice.next())));
+    let keyring = keys.keyring(store.map_err(|e| internal_error(&e))?.store_id());
+    Ok((files, Arc::new(keyring)))
+}
+
 /// The driver's loop. A store failure that was not injected is a violation.
 fn drain(engine: &mut Engine<SimDriver>) -> Result<(), CheckFailure> {
     loop {
@@ -349,13 +413,16 @@ fn drain(engine: &mut Engine<SimDriver>) -> Result<(), CheckFailure> {
                 return Ok(());
             }
         }
+        while engine.has_queries() {
+            engine.answer_next_query().map_err(|e| internal_error(&e))?;
+        }
         if engine.driver().inbox.is_empty() {
             return Ok(());
         }
     }
 }
 
-/// Map from mailbox to owning device.
+/// Map from mailbox to owning user.
 pub(crate) type Owners = BTreeMap<MailboxKey, usize>;
 
 pub(crate) fn internal_error(error: &(impl core::error::Error + ?Sized)) -> CheckFailure {

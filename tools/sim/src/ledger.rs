@@ -2,10 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use tortalk_mesh::{DeliveryState, OutgoingMessage, Purpose, Write};
+use tortalk_mesh::{DeliveryState, IncomingMessage, OutgoingMessage, Purpose, Write};
 use tortalk_model::limits::TTL_MAX;
 use tortalk_model::{EnvelopeId, MessageId, UnixMillis};
-use tortalk_seal::BodyType;
+use tortalk_seal::{Body, BodyType};
 
 use crate::stalls::StallTracker;
 use crate::time::Moment;
@@ -24,6 +24,8 @@ pub(crate) struct Ledger {
     origins: BTreeMap<EnvelopeId, usize>,
     /// Displayed messages other than texts, with the device that displayed them.
     shown_non_texts: BTreeSet<(usize, MessageId)>,
+    /// True once a user has a new identity. A text that is signed again has a new id on the wire.
+    pub(crate) has_successors: bool,
 }
 
 /// The history of one user message.
@@ -40,6 +42,8 @@ pub(crate) struct MessageRecord {
     pub(crate) stored: Option<Moment>,
     /// True if the recipient stored it and then restored an older store.
     pub(crate) lost: bool,
+    /// True if a thief of the recipient's keys stored it.
+    pub(crate) stolen: bool,
     /// Envelopes the sender has sealed it in.
     pub(crate) sealed: BTreeSet<EnvelopeId>,
     /// Tracks how long it stalled.
@@ -79,6 +83,22 @@ impl Ledger {
         self.envelopes.get(id).map_or_else(|| "e?".to_owned(), |fate| format!("e{}", fate.number))
     }
 
+    /// Returns the id under which the sender knows a text that arrived with the id `id`.
+    fn sender_id(&self, id: MessageId, text: &str) -> MessageId {
+        if !self.has_successors || self.messages.contains_key(&id) {
+            return id;
+        }
+        let has_text =
+            |id: &&MessageId| self.messages.get(*id).is_some_and(|fate| fate.text == text);
+        self.order.iter().rev().find(has_text).copied().unwrap_or(id)
+    }
+
+    fn record_of(&mut self, message: &IncomingMessage) -> Option<&mut MessageRecord> {
+        let Body::Text(text) = &message.body else { return None };
+        let id = self.sender_id(message.message_id, text);
+        self.messages.get_mut(&id)
+    }
+
     /// Records writes that a device committed.
     pub(crate) fn record_commit(
         &mut self,
@@ -110,7 +130,7 @@ impl Ledger {
                     self.commit_envelope(device, *envelope_id, None, UnixMillis(0));
                 }
                 Write::PutIncoming(message) => {
-                    if let Some(fate) = self.messages.get_mut(&message.message_id)
+                    if let Some(fate) = self.record_of(message)
                         && fate.to == device
                     {
                         fate.stored.get_or_insert(at);
@@ -118,6 +138,25 @@ impl Ledger {
                     }
                 }
                 _ => {}
+            }
+        }
+    }
+
+    /// Records writes that a thief committed with the keys of `user`.
+    pub(crate) fn record_commit_by_thief(
+        &mut self,
+        user: usize,
+        at: Moment,
+        writes: &[Write],
+        whose: impl Fn(&OutgoingMessage) -> usize,
+    ) {
+        for write in writes {
+            if let Write::PutIncoming(message) = write {
+                if let Some(fate) = self.record_of(message) {
+                    fate.stolen = true;
+                }
+            } else {
+                self.record_commit(user, at, core::slice::from_ref(write), &whose);
             }
         }
     }
@@ -135,6 +174,7 @@ impl Ledger {
             accepted: false,
             stored: None,
             lost: false,
+            stolen: false,
             sealed: BTreeSet::new(),
             stalls: StallTracker::default(),
             shown: 0,
@@ -184,6 +224,7 @@ impl Ledger {
             let twice = CheckFailure::new(Invariant::OnceOnly, "a request was shown twice");
             return if first { Ok(()) } else { Err(twice) };
         };
+        let id = self.sender_id(id, text);
         let Some(fate) = self.messages.get_mut(&id) else {
             return Err(CheckFailure::new(
                 Invariant::Authentic,
@@ -210,7 +251,7 @@ impl Ledger {
         let Some(fate) = self.messages.get_mut(id) else { return Ok(()) };
         fate.state = state;
         let confirmed = matches!(state, DeliveryState::Delivered | DeliveryState::Read);
-        if confirmed && fate.stored.is_none() && !fate.lost {
+        if confirmed && fate.stored.is_none() && !fate.lost && !fate.stolen {
             let seen = "a message is shown as delivered, but its recipient does not have it";
             return Err(CheckFailure::new(Invariant::Evidence, seen));
         }

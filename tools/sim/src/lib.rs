@@ -17,6 +17,7 @@
 //! - [`swarm`]: plans with a mix of faults drawn from the seed
 //! - [`measured`]: plans for figures
 //! - [`scenarios`]: plans in which messages have to go on as soon as a way is open
+//! - [`life`]: plans in which users change their keys, backups, relays and contacts
 //! - [`shrink`]: smaller plans that fail likewise
 //!
 //! This crate is for checks. It never ends up in a program that people run, and
@@ -28,6 +29,7 @@ mod byzantine;
 pub mod checks;
 mod device;
 mod ledger;
+pub mod life;
 pub mod measured;
 pub mod outcome;
 pub mod plan;

@@ -4,25 +4,32 @@
 //! Exit codes: 0 no violation, 1 violation, 2 usage error.
 #![forbid(unsafe_code)]
 
+mod life_report;
 mod stall_report;
 mod table;
 
 use std::io::Write as _;
+use std::ops::Range;
 use std::process::ExitCode;
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Instant;
 
-use clap::Parser;
+use clap::{ArgGroup, Parser};
+use tortalk_sim::life::Case;
 use tortalk_sim::scenarios::Scenario;
 use tortalk_sim::{Outcome, Plan, TraceRetention, measured, shrink, swarm};
+
+use life_report::Run;
 
 #[derive(Parser)]
 #[command(
     name = "tortalk-sim",
     about = "Simulate many nodes on the real engine, in virtual time",
     // Options that a script appends override ours.
-    args_override_self = true
+    args_override_self = true,
+    group(ArgGroup::new("one").args(["seed", "case"])),
+    group(ArgGroup::new("mode").args(["table", "waits", "life", "pairs", "case"]))
 )]
 struct Arguments {
     /// Number of seeds
@@ -34,43 +41,77 @@ struct Arguments {
     /// Run only this seed
     #[arg(long, value_name = "S")]
     seed: Option<u64>,
-    /// Print the full trace of the seed
-    #[arg(long, requires = "seed")]
+    /// Print the full trace of the seed or case
+    #[arg(long, requires = "one")]
     trace: bool,
     /// Search for a smaller plan that fails in the same way
-    #[arg(long, requires = "seed")]
+    #[arg(long, requires = "one")]
     shrink: bool,
     /// Print measurements for LAN, village and relay scenarios instead of injecting failures
     #[arg(long, conflicts_with_all = ["trace", "shrink", "seeds", "from"])]
     table: bool,
     /// Measure how long messages stall although a path is available, in one scenario or all:
     /// long absences, wrong clocks, restored relays and network changes
-    #[arg(long, value_enum, value_name = "STORY", conflicts_with = "table")]
+    #[arg(long, value_enum, value_name = "STORY")]
     waits: Option<Option<Scenario>>,
+    /// Sample life events from the seeds: changes of keys, backups, relays and contacts
+    #[arg(long)]
+    life: bool,
+    /// Run every ordered pair of life events, or the cases whose name contains this text
+    #[arg(long, value_name = "TEXT", conflicts_with_all = ["seed", "seeds", "from"])]
+    pairs: Option<Option<String>>,
+    /// Run one sequence of life events, such as relay/bob:new-invite:online/alice:stolen:alone
+    #[arg(long, value_name = "CASE")]
+    case: Option<Case>,
+    /// With --life or --pairs: run only this many, chosen by --sample-seed
+    #[arg(long, value_name = "N")]
+    sample: Option<usize>,
+    /// Seed that chooses the sample
+    #[arg(long, value_name = "S", default_value_t = 1, requires = "sample")]
+    sample_seed: u64,
     /// Number of parallel simulations; one per core by default
     #[arg(long, value_name = "N")]
     jobs: Option<usize>,
 }
 
+impl Arguments {
+    const fn seed_range(&self) -> Range<u64> {
+        self.from..self.from.saturating_add(self.seeds)
+    }
+
+    /// Returns the single run with life events that was requested, if any.
+    fn life_run(&self) -> Option<Run> {
+        let seed = self.seed.filter(|_| self.life).map(Run::Seed);
+        seed.or_else(|| self.case.clone().map(Run::Case))
+    }
+}
+
 fn main() -> ExitCode {
     let arguments = Arguments::parse();
-    let held = match arguments.seed {
+    let held = match (arguments.life_run(), arguments.seed) {
+        (Some(run), _) => run_one(&run.plan(), &run.options(), &arguments),
         _ if arguments.table => print_metrics(arguments.seed.unwrap_or(1)),
-        None if arguments.waits.is_some() => stall_report::run_scenarios(&arguments),
-        Some(seed) => run_one_seed(seed, &arguments),
-        None => run_many_seeds(&arguments),
+        (None, Some(seed)) => run_one_seed(seed, &arguments),
+        _ if arguments.waits.is_some() => stall_report::run_scenarios(&arguments),
+        _ if arguments.life || arguments.pairs.is_some() => life_report::run_all(&arguments),
+        _ => run_many_seeds(&arguments),
     };
     if held { ExitCode::SUCCESS } else { ExitCode::FAILURE }
 }
 
-/// Runs one seed, printing its trace if requested. Returns true if no invariant was violated.
 fn run_one_seed(seed: u64, arguments: &Arguments) -> bool {
     let plan = match arguments.waits {
         Some(story) => stall_report::scenario_for(seed, story).plan(seed),
         None => swarm::plan(seed),
     };
+    run_one(&plan, &repro_options(seed, arguments), arguments)
+}
+
+/// Runs the plan that `options` select, printing its trace if requested. Returns true if no
+/// invariant was violated.
+fn run_one(plan: &Plan, options: &str, arguments: &Arguments) -> bool {
     let keep = if arguments.trace { TraceRetention::Whole } else { TraceRetention::Last };
-    let outcome = tortalk_sim::run(&plan, keep);
+    let outcome = tortalk_sim::run(plan, keep);
     if let Some(trace) = &outcome.trace {
         // The reader may have closed the pipe.
         let _closed = std::io::stdout().write_all(trace.as_bytes());
@@ -81,14 +122,14 @@ fn run_one_seed(seed: u64, arguments: &Arguments) -> bool {
     let Some(violation) = &outcome.violation else {
         let Outcome { trace_hash, lines, ended, happenings, .. } = &outcome;
         println!(
-            "seed {seed}: passed; trace {trace_hash}, {lines} lines, {happenings} events until \
+            "{options}: passed; trace {trace_hash}, {lines} lines, {happenings} events until \
              {ended}"
         );
         return true;
     };
-    report(&outcome, &repro_options(seed, arguments));
+    report(&outcome, options);
     if arguments.shrink {
-        let small = shrink::smallest(&plan, violation.invariant);
+        let small = shrink::smallest(plan, violation.invariant);
         print_plan(&small);
     }
     false
@@ -101,7 +142,7 @@ fn print_metrics(seed: u64) -> bool {
         let started = Instant::now();
         let outcome = tortalk_sim::run(&plan, TraceRetention::Last);
         if outcome.violation.is_some() {
-            report(&outcome, "");
+            report(&outcome, &format!("--seed {seed}"));
             return false;
         }
         println!("{}", table::row(name, plan.people.len(), &outcome.figures));
@@ -140,9 +181,13 @@ fn run_many_seeds(arguments: &Arguments) -> bool {
 
 /// Calls `holds` for each seed in parallel, until it returns false.
 fn for_each_seed(arguments: &Arguments, holds: impl Fn(u64) -> bool + Sync) {
-    let last = arguments.from.saturating_add(arguments.seeds);
-    let next = AtomicU64::new(arguments.from);
-    let jobs = arguments.jobs.unwrap_or_else(|| {
+    in_parallel(arguments.seed_range(), arguments.jobs, holds);
+}
+
+/// Calls `holds` for each number on `jobs` threads, until it returns false.
+fn in_parallel(numbers: Range<u64>, jobs: Option<usize>, holds: impl Fn(u64) -> bool + Sync) {
+    let (next, last) = (AtomicU64::new(numbers.start), numbers.end);
+    let jobs = jobs.unwrap_or_else(|| {
         std::thread::available_parallelism().map_or(1, std::num::NonZeroUsize::get)
     });
     std::thread::scope(|scope| {
@@ -198,17 +243,17 @@ impl Totals {
 /// Returns the options that reproduce a seed's failure.
 fn repro_options(seed: u64, arguments: &Arguments) -> String {
     let waits = |asked| format!(" --waits {}", stall_report::scenario_for(seed, asked).name());
-    arguments.waits.map(waits).unwrap_or_default()
+    format!("--seed {seed}{}", arguments.waits.map(waits).unwrap_or_default())
 }
 
-/// Prints the violation and the command that reproduces it, with the extra options in `how`.
-fn report(outcome: &Outcome, how: &str) {
+/// Prints the violation and the command that reproduces it, which takes `options`.
+fn report(outcome: &Outcome, options: &str) {
     let Some(violation) = &outcome.violation else { return };
     for line in &outcome.last {
         println!("  {line}");
     }
-    println!("seed {}: {violation}", outcome.seed);
-    println!("to reproduce: cargo xtask sim --seed {}{how} --trace", outcome.seed);
+    println!("{options}: {violation}");
+    println!("to reproduce: cargo xtask sim {options} --trace");
 }
 
 fn print_plan(plan: &Plan) {

@@ -25,6 +25,8 @@ pub struct Outcome {
     pub trace: Option<String>,
     /// The result for each message, in the order written.
     pub messages: Vec<MessageResult>,
+    /// True if users were cut off after life events, and had to exchange invites.
+    pub was_repaired: bool,
     /// Delivery metrics.
     pub figures: Metrics,
     /// Number of events processed.
@@ -45,6 +47,7 @@ impl Outcome {
             last: Vec::new(),
             trace: None,
             messages: Vec::new(),
+            was_repaired: false,
             figures: Metrics::default(),
             happenings: 0,
             commits: 0,

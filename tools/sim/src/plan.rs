@@ -1,6 +1,7 @@
 //! The input of a simulation: users, networks and a schedule of incidents. A plan is a value: the
 //! same plan produces the same trace.
 
+use crate::life::{LifeStep, Route};
 use crate::time::Moment;
 
 /// The complete description of a simulation.
@@ -43,6 +44,9 @@ pub enum FinalPhase {
     /// Everything must be delivered. Then all devices stay off until every envelope has expired,
     /// and none may remain.
     Expire,
+    /// The users undo what keeps them apart and must be able to talk over this route. Only such a
+    /// plan runs its [`Incident::Life`] events.
+    Reunite(Route),
 }
 
 /// Handling of stalls: time in which a message does not move although a route is available.
@@ -262,6 +266,8 @@ pub enum Incident {
         /// The user's device.
         device: usize,
     },
+    /// A life event. It may take a while, and delays the life events that follow.
+    Life(LifeStep),
     /// A relay's clock is set.
     RelayClock {
         /// The relay.

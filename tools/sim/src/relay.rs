@@ -9,7 +9,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use tortalk_keys::RelaySecret;
 use tortalk_keys::relay::{Authority, RelayAddress, RelayHost};
 use tortalk_mesh::relay_io::{
-    CardDrop, CardPutResult, DepositRefusal as Refusal, PullEnd, PullProof, StorageReceipt,
+    CardDrop, CardPutResult, DepositRefusal as Refusal, PullEnd, PullProof, RelayDown,
+    StorageReceipt,
 };
 use tortalk_mesh::{RelayAction, RelayInput};
 use tortalk_model::entropy::Entropy as _;
@@ -39,6 +40,8 @@ pub(crate) struct CallId(pub(crate) u64);
 pub(crate) struct Relay {
     pub(crate) address: RelayAddress,
     pub(crate) is_up: bool,
+    /// Set once it is permanently down, to the failure that its clients see.
+    pub(crate) gone: Option<RelayDown>,
     /// True while it signs receipts for envelopes it does not store.
     pub(crate) lies: bool,
     /// True if it has ever lied.
@@ -89,15 +92,20 @@ enum StoreOpResult {
 pub(crate) type Answers = Vec<(CallId, RelayInput)>;
 
 impl Relay {
-    pub(crate) fn new(number: usize, mut dice: SimRng) -> Option<Self> {
+    pub(crate) fn new(number: usize, dice: SimRng) -> Option<Self> {
+        Self::at_host(RelayHost::Name(format!("relay{number}.example")), dice)
+    }
+
+    pub(crate) fn at_host(host: RelayHost, mut dice: SimRng) -> Option<Self> {
         let secret = RelaySecret::from_seed(dice.bytes());
-        let host = RelayHost::Name(format!("relay{number}.example"));
+
         let address = RelayAddress::new(host, 443, secret.public()).ok()?;
         let epoch = Epoch::from_bytes(dice.bytes());
         Some(Self {
             authorities: vec![address.authority()],
             address,
             is_up: true,
+            gone: None,
             lies: false,
             has_lied: false,
             clock_offset_ms: 0,

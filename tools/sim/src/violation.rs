@@ -34,6 +34,15 @@ pub enum Invariant {
     PurgedInTheEnd,
     /// The store and the state machine neither fail internally nor livelock.
     NoInternalError,
+    /// After any life events, users who want each other and share a route talk again within the
+    /// limits of [`crate::stalls`], and no text is lost. Otherwise both are told that they are cut
+    /// off, and exchanging invites restores this.
+    Liveness,
+    /// Once a contact has a route to the rightful owner, it seals nothing to a stolen key.
+    Safety,
+    /// A command has done what it promises, and no message stays at a relay from which its
+    /// recipient will never fetch it.
+    Truth,
 }
 
 impl Invariant {
@@ -50,6 +59,9 @@ impl Invariant {
             Self::Bounded => "bounded",
             Self::PurgedInTheEnd => "purged-in-the-end",
             Self::NoInternalError => "works",
+            Self::Liveness => "liveness",
+            Self::Safety => "safety",
+            Self::Truth => "truth",
         }
     }
 }

@@ -2,6 +2,7 @@
 
 mod effects;
 mod incidents;
+mod life;
 mod links;
 mod profiles;
 mod relays;
@@ -13,7 +14,8 @@ use data_encoding::BASE64;
 use tempfile::TempDir;
 use tortalk_api::protocol::Request;
 use tortalk_mesh::{
-    DeliveryState, Evidence, Input, Read as _, RelayAction, RelayInput, StorageProof, Write,
+    DeliveryState, Evidence, Input, OutgoingMessage, Read as _, RelayAction, RelayInput,
+    StorageProof, Write,
 };
 use tortalk_model::limits::EXPIRY_TOLERANCE;
 use tortalk_model::{IdentityKey, InstanceId, MessageId, RelayKey, UnixMillis};
@@ -29,6 +31,7 @@ use crate::rng::SimRng;
 use crate::time::{DAY, HOUR, Moment};
 use crate::trace::{Trace, TraceRetention};
 use crate::violation::{CheckFailure, CheckResult, Invariant, Violation};
+use life::Life;
 use links::{Loss, SimLink};
 use relays::Calls;
 
@@ -95,6 +98,7 @@ pub(crate) struct World {
     /// Randomness for packets and beacons.
     net: SimRng,
     pub(crate) ledger: Ledger,
+    life: Life,
     /// True if an event may have changed the available routes.
     routes_dirty: bool,
     /// Expiry of the newest key that each device has published.
@@ -103,7 +107,7 @@ pub(crate) struct World {
     bytes: u64,
     happenings: u64,
     commits: u64,
-    _dir: TempDir,
+    dir: TempDir,
 }
 
 /// Runs a plan to completion.
@@ -149,16 +153,20 @@ impl World {
             all_off: false,
             net: SimRng::branch(plan.seed, 1),
             ledger: Ledger::default(),
+            life: Life::default(),
             routes_dirty: false,
             shown_keys: BTreeMap::new(),
             bytes: 0,
             happenings: 0,
             commits: 0,
-            _dir: dir,
+            dir,
         })
     }
 
     fn run(&mut self) -> Result<(), Violation> {
+        if let FinalPhase::Reunite(route) = self.plan.then {
+            return self.run_life(route);
+        }
         for device in 0..self.devices.len() {
             self.start(device)?;
         }
@@ -170,17 +178,12 @@ impl World {
         }
         self.queue.add(self.now + AUDIT_EVERY, SimEvent::Audit);
         self.run_until(self.plan.heal_at)?;
-        match self.plan.then {
-            FinalPhase::Measure if self.plan.waits == StallPolicy::Enforced => {
-                self.check_no_stalls()
-            }
-            FinalPhase::Measure => Ok(()),
-            FinalPhase::Expire => {
-                self.heal()?;
-                self.converge()?;
-                self.expire()
-            }
+        if self.plan.then == FinalPhase::Expire {
+            self.heal()?;
+            self.converge()?;
+            return self.expire();
         }
+        if self.plan.waits == StallPolicy::Enforced { self.check_no_stalls() } else { Ok(()) }
     }
 
     /// Makes all users add their contacts, some with the card already known.
@@ -353,9 +356,14 @@ impl World {
         self.commits += 1;
         self.routes_dirty |= writes.iter().any(is_significant);
         let people = &self.people;
-        self.ledger.record_commit(device, self.now, writes, |message| {
-            people.get(&message.contact).copied().unwrap_or(usize::MAX)
-        });
+        let whose =
+            |message: &OutgoingMessage| people.get(&message.contact).copied().unwrap_or(usize::MAX);
+        if self.devices[device].is_thief() {
+            self.ledger.record_commit_by_thief(self.devices[device].user, self.now, writes, whose);
+        } else {
+            self.ledger.record_commit(device, self.now, writes, whose);
+        }
+        self.observe_writes(device, writes)?;
         for write in writes {
             if let Write::AddEvidence {
                 message_id,
@@ -568,6 +576,7 @@ impl World {
     fn outcome(mut self, violation: Option<Violation>) -> Outcome {
         Outcome {
             messages: self.message_results(),
+            was_repaired: self.life.was_repaired,
             seed: self.plan.seed,
             violation,
             trace_hash: self.trace.hash(),

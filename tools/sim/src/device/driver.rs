@@ -32,8 +32,9 @@ pub(crate) struct SimDriver {
     pub(super) now: Now,
     pub(super) dice: SimRng,
     pub(super) keys: KeySet,
-    /// The number of times the profile was restored from its backup.
-    pub(super) restores: u64,
+    /// Changes whenever the profile's files are replaced by copies.
+    pub(super) location: u64,
+    pub(super) acquaintances: Arc<Acquaintances>,
     pub(super) inbox: VecDeque<EngineInput<SimResponder>>,
     pub(super) outbox: Rc<RefCell<Outbox>>,
     pub(super) disk: Disk,
@@ -80,7 +81,7 @@ impl Driver for SimDriver {
     }
 
     fn location(&self) -> Option<Vec<u8>> {
-        Some(self.restores.to_be_bytes().to_vec())
+        Some(self.location.to_be_bytes().to_vec())
     }
 
     fn next_input(&mut self, _: &Core) -> Option<EngineInput<SimResponder>> {
@@ -154,8 +155,9 @@ impl Driver for SimDriver {
         self.outbox.borrow_mut().record(|round| round.onion_dials.push(dial));
     }
 
-    /// Simulated devices are visible to everyone, so their handshakes need no recognition.
-    fn set_acquaintances(&mut self, _: Arc<Acquaintances>) {}
+    fn set_acquaintances(&mut self, acquaintances: Arc<Acquaintances>) {
+        self.acquaintances = acquaintances;
+    }
 
     fn set_onion_access(&mut self, access: Access) {
         self.outbox.borrow_mut().record(|round| round.access = Some(access));

@@ -13,14 +13,17 @@ use crate::violation::{CheckFailure, CheckResult, Invariant};
 impl World {
     /// Executes the effects that followed one commit.
     pub(super) fn execute(&mut self, device: usize, round: Round) -> CheckResult {
+        let is_thief = self.devices[device].is_thief();
         if round.disk_was_full {
             self.record_trace(format_args!("n{device} disk full"));
         }
         for (asked, result) in round.answers {
             self.answered(device, asked, result)?;
         }
-        for event in &round.events {
+        // A thief's screen is not checked.
+        for event in round.events.iter().filter(|_| !is_thief) {
             self.show(device, event)?;
+            self.observe_event(device, event)?;
         }
         let mut links = round.links;
         if round.is_cut_short {
@@ -35,7 +38,7 @@ impl World {
             self.act_on_relays(device, round.relays);
         }
         for dial in round.dials {
-            self.dial(device, dial.address);
+            self.dial(device, dial);
         }
         for dial in round.onion_dials {
             self.dial_over_tor(device, dial);
@@ -44,6 +47,7 @@ impl World {
             self.devices[device].access = access;
         }
         if round.beacon {
+            self.check_beacon(device)?;
             self.beacon(device);
         }
         Ok(())
@@ -64,6 +68,7 @@ impl World {
                     fate.accepted = true;
                 }
             }
+            (result, PendingCommand::Awaited) => self.life.response = Some(result),
             (Err(error), _) => self.record_trace(format_args!("n{device} may not: {error}")),
             _ => {}
         }

@@ -66,6 +66,8 @@ impl World {
             Incident::Backup { device } => self.back_up_profile(device)?,
             Incident::Restore { device } => self.restore_profile(device)?,
             Incident::ChangeStorageKey { device } => self.change_storage_key(device)?,
+            // `run_life` runs these one after another.
+            Incident::Life(_) => {}
             Incident::RelayClock { relay, offset_ms } => {
                 // As required by RLY-71.
                 let before = self.relays[relay].clock_offset_ms;
@@ -97,7 +99,7 @@ impl World {
         }
     }
 
-    fn move_device(&mut self, device: usize, place: Option<usize>) {
+    pub(super) fn move_device(&mut self, device: usize, place: Option<usize>) {
         if self.devices[device].place == place {
             return;
         }
@@ -110,7 +112,7 @@ impl World {
     }
 
     /// Gives a device a new address. Its connections die without the peers being notified.
-    fn change_address(&mut self, device: usize) {
+    pub(super) fn change_address(&mut self, device: usize) {
         let lease = &mut self.devices[device].lease;
         *lease = lease.wrapping_add(1);
         self.lose_links(device, Loss::Silent);
@@ -129,9 +131,9 @@ impl World {
         }
     }
 
-    fn switch_relay(&mut self, relay: usize, is_up: bool) {
+    pub(super) fn switch_relay(&mut self, relay: usize, is_up: bool) {
         if is_up {
-            self.relays[relay].is_up = true;
+            self.relays[relay].is_up = self.relays[relay].gone.is_none();
         } else {
             self.relays[relay].stop();
             self.drop_relay_clients(relay);

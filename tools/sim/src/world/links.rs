@@ -4,10 +4,12 @@ use core::net::SocketAddr;
 use core::time::Duration;
 use std::collections::VecDeque;
 
-use tortalk_engine::connection::{Connection, STALL_TIMEOUT};
+use tortalk_engine::connection::{CloseReason, Connection, STALL_TIMEOUT};
 use tortalk_keys::link_auth::Role;
-use tortalk_link::Link;
-use tortalk_mesh::{Input, LinkAction, LinkId, OnionDial, PeerAuth, Transport as LinkWay};
+use tortalk_link::{Link, LinkError};
+use tortalk_mesh::{
+    Audience, Dial, Input, LinkAction, LinkId, OnionDial, PeerAuth, Transport as LinkWay,
+};
 use tortalk_model::entropy::Entropy as _;
 use tortalk_model::limits::{AUTH_TIMEOUT, AUTH_TIMEOUT_OVER_TOR, LINK_DEAD_AFTER, LINK_LIFE_MAX};
 use tortalk_model::{Envelope, InstanceId, MailboxKey};
@@ -37,6 +39,8 @@ pub(super) struct SimLink {
     hash: [u8; 64],
     to: DialTarget,
     made: Moment,
+    /// True if the initiator did not recognise the responder as a contact.
+    is_unrecognised: bool,
     /// Number of packets until the connection breaks.
     cut_after: Option<u32>,
 }
@@ -108,10 +112,10 @@ enum Packet {
 
 impl World {
     /// Handles a state machine's request to dial an address.
-    pub(super) fn dial(&mut self, device: usize, address: SocketAddr) {
+    pub(super) fn dial(&mut self, device: usize, Dial { address, audience }: Dial) {
         let wait = match self.listener_at(device, address) {
             Some(to) => {
-                self.connect(device, to, DialTarget::Address(address));
+                self.connect(device, to, DialTarget::Address(address), audience);
                 return;
             }
             None => DIAL_TIMEOUT_MS,
@@ -128,7 +132,7 @@ impl World {
                 && !self.is_offline(device, *other)
         });
         match other {
-            Some(other) => self.connect(device, other, to),
+            Some(other) => self.connect(device, other, to, Audience::Anyone),
             None => {
                 let ended = SimEvent::Input(device, Box::new(to.dialled(false)));
                 self.queue.add(self.now + DIAL_TIMEOUT_MS, ended);
@@ -157,7 +161,7 @@ impl World {
         reached.then_some(to)
     }
 
-    fn connect(&mut self, from: usize, other: usize, to: DialTarget) {
+    fn connect(&mut self, from: usize, other: usize, to: DialTarget, audience: Audience) {
         let id = self.next_cable;
         self.next_cable += 1;
         let (Some(dialler), Some(answerer)) =
@@ -174,11 +178,16 @@ impl World {
         let [mine, theirs] = [from, other].map(|device| self.devices[device].now(self.now).mono);
         let wires = match self.plan.wire {
             WireKind::Frames => [Wire::Frames, Wire::Frames],
-            WireKind::Bytes => [
-                Link::initiator(dialler, within, mine, &mut self.net),
-                Link::responder(answerer, within, theirs, &mut self.net),
-            ]
-            .map(|link| Wire::Bytes(Box::new(Connection::new(link, STALL_TIMEOUT)))),
+            WireKind::Bytes => {
+                let mut initiator = Link::initiator(dialler, within, mine, &mut self.net);
+                if audience == Audience::Contacts {
+                    initiator = initiator.shown_to(self.devices[from].acquaintances());
+                }
+                let responder = Link::responder(answerer, within, theirs, &mut self.net)
+                    .known_to(&self.devices[other].acquaintances(), &mut self.net);
+                [initiator, responder]
+                    .map(|link| Wire::Bytes(Box::new(Connection::new(link, STALL_TIMEOUT))))
+            }
         };
         let [first, second] = wires;
         let end = |device, wire| Endpoint {
@@ -195,6 +204,7 @@ impl World {
             hash: self.net.bytes(),
             to,
             made: self.now,
+            is_unrecognised: false,
             cut_after: None,
         };
         self.cables.insert(id, cable);
@@ -314,7 +324,10 @@ impl World {
         if self.owners.get(&envelope.header().mailbox) == Some(&to) {
             return Ok(());
         }
-        let giver = Forwarder { device, honest: self.devices[device].liar.is_none() };
+        let giver = Forwarder {
+            device: self.devices[device].user,
+            honest: self.devices[device].liar.is_none(),
+        };
         self.ledger.check_forward(giver, to, &envelope.id(), msg.ttl)
     }
 
@@ -421,6 +434,7 @@ impl World {
         let result = connection.receive(bytes, mono);
         let (peer, received) = (connection.take_peer(), connection.take_frames());
         let hash = connection.link().handshake_hash().copied();
+        cable.is_unrecognised |= result == Err(CloseReason::Rejected(LinkError::Unrecognised));
         if let Some(peer) = peer {
             let peer = PeerAuth {
                 identity: peer.identity,
@@ -452,7 +466,7 @@ impl World {
                 LinkWay::Address(dialler.address().unwrap_or(address))
             }
         };
-        let other = cable.ends[1 - side].device;
+        let other = self.devices[cable.ends[1 - side].device].user;
         let end = &mut cable.ends[side];
         (end.up, end.peer) = (true, Some(peer.instance_id));
         self.routes_dirty = true;
@@ -461,7 +475,7 @@ impl World {
         if let DialTarget::Address(_) = to {
             *self.devices[device].linked.entry(peer.instance_id).or_default() += 1;
         }
-        self.record_trace(format_args!("n{device} c{id} up"));
+        self.record_trace(format_args!("n{device} c{id} up, with n{other}"));
         let link = LinkId(id);
         self.devices[device].peers.insert(link, other);
         self.enqueue_input(device, Input::LinkUp { link, role, peer, handshake_hash, way });
@@ -488,6 +502,12 @@ impl World {
     fn close_endpoint(&mut self, id: u64, side: usize) {
         let Some(cable) = self.cables.get_mut(&id) else { return };
         let to = cable.to;
+        let failed_dial = match to {
+            DialTarget::Address(address) if cable.is_unrecognised => {
+                Input::Unrecognised { address }
+            }
+            _ => to.dialled(false),
+        };
         let end = &mut cable.ends[side];
         if core::mem::replace(&mut end.gone, true) {
             return;
@@ -502,7 +522,7 @@ impl World {
             self.devices[device].peers.remove(&LinkId(id));
             self.enqueue_input(device, Input::LinkDown { link: LinkId(id) });
         } else if side == 0 {
-            self.enqueue_input(device, to.dialled(false));
+            self.enqueue_input(device, failed_dial);
         }
         self.remove_if_closed(id);
     }

@@ -3,6 +3,7 @@
 use tortalk_mesh::Read as _;
 
 use super::{SimEvent, World};
+use crate::device::SealingKeys;
 use crate::time::{Moment, SECOND};
 use crate::violation::Violation;
 
@@ -43,7 +44,9 @@ impl World {
     pub(super) fn back_up_profile(&mut self, device: usize) -> Result<(), Violation> {
         self.switch_off(device);
         let at = self.now;
-        self.devices[device].back_up().map_err(|broken| broken.into_violation(at, Some(device)))
+        self.devices[device]
+            .back_up(SealingKeys::Included)
+            .map_err(|broken| broken.into_violation(at, Some(device)))
     }
 
     /// Restores a backup, and records in the ledger that later data is lost.
@@ -63,7 +66,7 @@ impl World {
         self.switch_off(device);
         let at = self.now;
         self.devices[device]
-            .change_storage_key()
+            .change_passphrase()
             .map_err(|broken| broken.into_violation(at, Some(device)))
     }
 

@@ -119,8 +119,9 @@ impl World {
     /// Reports a failed attempt, unless a newer one has superseded it.
     pub(super) fn on_relay_unreachable(&mut self, device: usize, key: RelayKey, tries: u64) {
         let wanted = self.calls.wanted.get(&(device, key));
-        if wanted.is_some_and(|wanted| wanted.tries == tries && wanted.call.is_none()) {
-            let why = RelayDown::Unreachable;
+        if let Some(wanted) = wanted.filter(|wanted| wanted.tries == tries && wanted.call.is_none())
+        {
+            let why = self.relays[wanted.relay].gone.unwrap_or(RelayDown::Unreachable);
             self.enqueue_input(device, Input::Relay(RelayInput::Down { relay: key, why }));
         }
     }

@@ -88,7 +88,7 @@ impl World {
     /// Returns the relay that holds the message for its recipient.
     pub(super) fn relay_with(&self, fate: &MessageRecord) -> Option<usize> {
         let [_, mailbox] = self.devices[fate.to].mailboxes();
-        let mut relays = self.plan.people[fate.to].relays.iter().copied();
+        let mut relays = self.plan.people.get(fate.to)?.relays.iter().copied();
         relays.find(|relay| self.relays[*relay].holds_any(&mailbox, &fate.sealed))
     }
 

@@ -1,0 +1,91 @@
+//! The text form of a [`Case`].
+
+use core::fmt;
+use core::str::FromStr;
+
+use clap::ValueEnum;
+
+use super::{Case, LifeStep};
+
+#[derive(Clone, Copy, ValueEnum)]
+enum Actor {
+    Alice,
+    Bob,
+}
+
+/// An error in the text form of a [`Case`].
+#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+#[non_exhaustive]
+pub enum ParseCaseError {
+    /// A step does not have three parts.
+    #[error("`{0}` is not a step: write ACTOR:EVENT:PRESENCE")]
+    Step(String),
+    /// A route, actor, event or presence is unknown.
+    #[error("`{word}` is not one of: {expected}")]
+    Word {
+        /// The unknown word.
+        word: String,
+        /// The words that are valid in its place.
+        expected: String,
+    },
+}
+
+impl fmt::Display for Case {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&name(&self.route))?;
+        for step in &self.steps {
+            let actor = if step.actor == 0 { Actor::Alice } else { Actor::Bob };
+            write!(f, "/{}:{}:{}", name(&actor), name(&step.event), name(&step.presence))?;
+        }
+        Ok(())
+    }
+}
+
+impl FromStr for Case {
+    type Err = ParseCaseError;
+
+    fn from_str(text: &str) -> Result<Self, ParseCaseError> {
+        let mut parts = text.split('/');
+        let route = parse_word(parts.next().unwrap_or_default())?;
+        Ok(Self { route, steps: parts.map(parse_step).collect::<Result<_, _>>()? })
+    }
+}
+
+fn parse_step(text: &str) -> Result<LifeStep, ParseCaseError> {
+    let [actor, event, presence] = text.split(':').collect::<Vec<_>>()[..] else {
+        return Err(ParseCaseError::Step(text.to_owned()));
+    };
+    let actor = parse_word::<Actor>(actor)? as usize;
+    let (event, presence) = (parse_word(event)?, parse_word(presence)?);
+    Ok(LifeStep { actor, contact: 1 - actor, event, presence })
+}
+
+fn parse_word<T: ValueEnum>(word: &str) -> Result<T, ParseCaseError> {
+    T::from_str(word, false).map_err(|_| ParseCaseError::Word {
+        word: word.to_owned(),
+        expected: T::value_variants().iter().map(name).collect::<Vec<_>>().join(", "),
+    })
+}
+
+fn name(value: &impl ValueEnum) -> String {
+    value.to_possible_value().expect("no variant is skipped").get_name().to_owned()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_pair_is_found_by_its_name() {
+        for case in crate::life::pairs() {
+            assert_eq!(case.to_string().parse(), Ok(case));
+        }
+    }
+
+    #[test]
+    fn an_error_names_the_wrong_part() {
+        let error = |text: &str| text.parse::<Case>().expect_err(text).to_string();
+        assert_eq!(error("link/carol:move:online"), "`carol` is not one of: alice, bob");
+        assert_eq!(error("link/bob:move"), "`bob:move` is not a step: write ACTOR:EVENT:PRESENCE");
+    }
+}

@@ -1,0 +1,320 @@
+//! Runs a plan with life events: the users, what they remember, and how they use their nodes.
+//!
+//! `events` and `recovery` perform the events, `reunion` ends the run and checks liveness, and
+//! `checks` has the checks of safety and truth.
+
+mod checks;
+mod events;
+mod recovery;
+mod reunion;
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use tortalk_api::protocol::{Address, Request, RequestError, Response};
+use tortalk_keys::recovery::Code;
+use tortalk_mesh::{Contact, ContactStatus};
+use tortalk_model::{IdentityKey, KeyId, RecoveryHash};
+
+use super::{Loss, SimEvent, WARM_UP_MS, World};
+use crate::device::{Device, PendingCommand, SealingKeys, internal_error};
+use crate::life::{LifeStep, Presence, Route};
+use crate::plan::{Incident, Person};
+use crate::time::{Moment, SECOND};
+use crate::violation::{CheckFailure, Invariant, Violation};
+
+/// Time that a user lets pass between two actions.
+const PAUSE_MS: u64 = 8 * SECOND;
+/// Time for which a node is stopped while its user works on the profile.
+const RESTART_MS: u64 = SECOND;
+
+/// The ground truth of a run with life events. It is empty in other runs.
+#[derive(Default)]
+pub(super) struct Life {
+    /// The users, who have the first devices.
+    users: Vec<User>,
+    /// All texts, by their content. A text keeps its content when a node gives it a new message id.
+    texts: BTreeMap<String, Text>,
+    /// The sealing keys that a thief has or may have.
+    stolen_keys: BTreeSet<KeyId>,
+    /// True once all users have had a route to each other for as long as a message may take.
+    is_reunited: bool,
+    /// True if users had to exchange invites.
+    pub(super) was_repaired: bool,
+    /// The response to the last [`PendingCommand::Awaited`].
+    pub(super) response: Option<Result<Response, RequestError>>,
+}
+
+/// A user's memory and intentions.
+struct User {
+    /// The code on the current recovery sheet.
+    code: Code,
+    /// True if that code has replaced the one with which the identity was created.
+    is_code_replaced: bool,
+    /// All identities, oldest first. All but the last count as stolen.
+    identities: Vec<IdentityKey>,
+    /// The earlier identities that the current one provably succeeds, each with the recovery hash
+    /// that a contact needs for the proof.
+    predecessors: Vec<(IdentityKey, RecoveryHash)>,
+    /// The invites of the current identity that were shared, oldest first.
+    invites: Vec<Address>,
+    /// The users who are blocked or removed.
+    refused: BTreeSet<usize>,
+    /// The users who were added with an invite that did not name their relay yet.
+    to_add_again: BTreeSet<usize>,
+    /// The strangers who have only a withdrawn invite.
+    locked_out: BTreeSet<usize>,
+}
+
+/// A text that a node has accepted.
+struct Text {
+    /// The writer's device, which may be a thief's.
+    from: usize,
+    to: usize,
+    /// The recipient's identity that the writer chose.
+    identity: IdentityKey,
+    /// True if the recipient's profile has it now.
+    is_there: bool,
+    /// True if the recipient has ever had it.
+    was_there: bool,
+    /// False if the users cannot expect it to arrive any more.
+    is_owed: bool,
+    /// True if a thief wrote it after the users were reunited, so that it must be refused.
+    is_forbidden: bool,
+}
+
+impl World {
+    pub(super) fn run_life(&mut self, route: Route) -> Result<(), Violation> {
+        self.introduce_users()?;
+        let mut steps = Vec::new();
+        for (number, (at, incident)) in self.plan.incidents.iter().enumerate() {
+            match incident {
+                Incident::Life(step) => steps.push((*at, *step)),
+                _ => self.queue.add(*at, SimEvent::Incident(number)),
+            }
+        }
+        for (at, step) in steps {
+            self.run_until(at.max(self.now))?;
+            self.run_step(step, route)?;
+        }
+        self.run_until(self.plan.heal_at.max(self.now + PAUSE_MS))?;
+        self.reunite(route)
+    }
+
+    /// Gives every user a recovery code, all others as contacts, a conversation and a backup.
+    fn introduce_users(&mut self) -> Result<(), Violation> {
+        for user in 0..self.devices.len() {
+            let code = self.on_device(user, new_code)?;
+            self.life.users.push(User {
+                code,
+                is_code_replaced: false,
+                identities: vec![self.devices[user].identity()],
+                predecessors: Vec::new(),
+                invites: Vec::new(),
+                refused: BTreeSet::new(),
+                to_add_again: BTreeSet::new(),
+                locked_out: BTreeSet::new(),
+            });
+            self.start(user)?;
+        }
+        self.run_until(Moment(WARM_UP_MS))?;
+        for (user, contact) in self.relations() {
+            self.add_with_current_invite(user, contact)?;
+        }
+        self.pause()?;
+        self.write_round()?;
+        self.pause()?;
+        (0..self.life.users.len()).try_for_each(|user| self.back_up(user))
+    }
+
+    fn run_step(&mut self, step: LifeStep, route: Route) -> Result<(), Violation> {
+        self.record_trace(format_args!("--- {step:?}"));
+        for user in 0..self.life.users.len() {
+            if step.presence == Presence::Alone && user != step.actor {
+                self.quit(user)?;
+            }
+            let home = if route.starts_on_lan() { 0 } else { user };
+            self.move_device(user, (step.presence != Presence::Offline).then_some(home));
+            if step.presence != Presence::Alone || user == step.actor {
+                self.ensure_running(user)?;
+            }
+        }
+        self.pause()?;
+        self.write_round()?;
+        self.run_until(self.now + SECOND)?;
+        self.perform(step)?;
+        self.write_round()
+    }
+
+    /// Returns each user with each contact whom they want.
+    fn relations(&self) -> Vec<(usize, usize)> {
+        self.plan.friends.iter().flat_map(|pair| [(pair.a, pair.b), (pair.b, pair.a)]).collect()
+    }
+
+    fn pause(&mut self) -> Result<(), Violation> {
+        self.run_until(self.now + PAUSE_MS)
+    }
+
+    /// Makes every running device, including those of thieves, write to each of its contacts.
+    fn write_round(&mut self) -> Result<(), Violation> {
+        for device in 0..self.devices.len() {
+            for (user, contact) in self.relations() {
+                if self.devices[device].user == user && self.devices[device].is_on() {
+                    self.write_text(device, contact)?;
+                }
+            }
+        }
+        Ok(())
+    }
+
+    /// Writes a text if the device has `to` as an accepted contact. Returns it with its message id.
+    fn write_text(
+        &mut self,
+        device: usize,
+        to: usize,
+    ) -> Result<Option<(String, String)>, Violation> {
+        let entry = self.entry(device, to).filter(|c| c.standing == ContactStatus::Accepted);
+        let Some(identity) = entry.map(|contact| contact.identity) else { return Ok(None) };
+        let text = format!("t{:03}", self.life.texts.len());
+        let is_by_thief = self.devices[device].is_thief();
+        let (is_there, was_there, is_owed) = (false, false, !is_by_thief);
+        let is_forbidden = is_by_thief && self.life.is_reunited;
+        let record =
+            Text { from: device, to, identity, is_there, was_there, is_owed, is_forbidden };
+        self.life.texts.insert(text.clone(), record);
+        match self
+            .command(device, Request::Send { to: identity.to_string(), text: text.clone() })?
+        {
+            Response::Queued(queued) => Ok(Some((text, queued.message_id))),
+            other => Err(self.unexpected(device, &other)),
+        }
+    }
+
+    /// Returns the entries in a running device's contact list that belong to a user, newest
+    /// identity first. Retired identities are omitted.
+    fn entries(&self, device: usize, user: usize) -> impl Iterator<Item = &Contact> {
+        let mesh = self.devices[device].core().map(tortalk_engine::Core::mesh);
+        let identities = self.life.users[user].identities.iter().rev();
+        identities.filter_map(move |identity| mesh?.contact(identity)).filter(|contact| {
+            contact.standing != ContactStatus::Unwanted && contact.recovery.ended.is_none()
+        })
+    }
+
+    /// Returns the entry that the user of a device chooses when they mean `user`.
+    fn entry(&self, device: usize, user: usize) -> Option<&Contact> {
+        self.entries(device, user).next()
+    }
+
+    /// Returns the invite that a user shares now, or shared last if their node is stopped.
+    fn current_invite(&mut self, user: usize) -> Result<Address, Violation> {
+        if !self.devices[user].is_on()
+            && let Some(last) = self.life.users[user].invites.last()
+        {
+            return Ok(last.clone());
+        }
+        match self.command(user, Request::Address)? {
+            Response::Address(invite) => {
+                self.life.users[user].invites.push(invite.clone());
+                Ok(invite)
+            }
+            other => Err(self.unexpected(user, &other)),
+        }
+    }
+
+    fn add_with_current_invite(&mut self, user: usize, contact: usize) -> Result<(), Violation> {
+        let invite = self.current_invite(contact)?;
+        // `tortalk address` warns that such an invite works only on the local network.
+        if invite.relays.is_empty() && !self.relays.is_empty() {
+            self.life.users[user].to_add_again.insert(contact);
+        }
+        self.life.users[user].refused.remove(&contact);
+        self.add(user, invite)
+    }
+
+    fn add(&mut self, device: usize, invite: Address) -> Result<(), Violation> {
+        let (name, text) = (String::new(), String::new());
+        self.command(device, Request::Add { address: invite.address, name, text }).map(drop)
+    }
+
+    /// Runs a request that must succeed, starting the node first if necessary.
+    fn command(&mut self, device: usize, request: Request) -> Result<Response, Violation> {
+        self.ensure_running(device)?;
+        let described = format!("{request:?}");
+        let verb = described.split(' ').next().unwrap_or_default();
+        if !matches!(request, Request::Address | Request::Contact { .. } | Request::Send { .. }) {
+            self.record_trace(format_args!("n{device} runs {verb}"));
+        }
+        self.devices[device].submit(request, PendingCommand::Awaited);
+        self.wake(device)?;
+        let seen = match self.life.response.take() {
+            Some(Ok(response)) => return Ok(response),
+            Some(Err(error)) => format!("{verb} is refused: {error}"),
+            None => format!("{verb} is not answered"),
+        };
+        Err(self.violation(device, Invariant::Liveness, seen))
+    }
+
+    fn ensure_running(&mut self, device: usize) -> Result<(), Violation> {
+        if self.devices[device].is_on() {
+            return Ok(());
+        }
+        self.record_trace(format_args!("n{device} starts"));
+        self.start(device)
+    }
+
+    /// Stops a user's node in an orderly way.
+    fn quit(&mut self, user: usize) -> Result<(), Violation> {
+        if self.devices[user].is_on() {
+            self.current_invite(user)?;
+            self.record_trace(format_args!("n{user} quits"));
+            self.devices[user].stop();
+            self.lose_links(user, Loss::Notified);
+            self.end_calls(user);
+        }
+        Ok(())
+    }
+
+    /// Starts a node again after its user has worked on the profile.
+    fn restart(&mut self, user: usize) -> Result<(), Violation> {
+        self.run_until(self.now + RESTART_MS)?;
+        self.ensure_running(user)
+    }
+
+    fn back_up(&mut self, user: usize) -> Result<(), Violation> {
+        self.quit(user)?;
+        self.on_device(user, |device| device.back_up(SealingKeys::Omitted))?;
+        self.restart(user)
+    }
+
+    /// Adds a stopped device with a new profile, and returns its index.
+    fn add_device(&mut self, place: usize) -> Result<usize, Violation> {
+        let (index, person) =
+            (self.devices.len(), Person { place: Some(place), ..Person::default() });
+        let device = Device::new(index, self.plan.seed, &person, Vec::new(), self.dir.path());
+        let device = device.map_err(|failure| failure.into_violation(self.now, Some(index)))?;
+        self.people.insert(device.identity(), index);
+        self.devices.push(device);
+        Ok(index)
+    }
+
+    fn on_device<T>(
+        &mut self,
+        device: usize,
+        operation: impl FnOnce(&mut Device) -> Result<T, CheckFailure>,
+    ) -> Result<T, Violation> {
+        let result = operation(&mut self.devices[device]);
+        result.map_err(|failure| failure.into_violation(self.now, Some(device)))
+    }
+
+    fn violation(&self, device: usize, invariant: Invariant, seen: impl Into<String>) -> Violation {
+        CheckFailure::new(invariant, seen).into_violation(self.now, Some(device))
+    }
+
+    fn unexpected(&self, device: usize, response: &Response) -> Violation {
+        self.violation(device, Invariant::NoInternalError, format!("unexpected {response:?}"))
+    }
+}
+
+/// Gives a stopped device's profile a new recovery code.
+fn new_code(device: &mut Device) -> Result<Code, CheckFailure> {
+    device.open_keys()?.make_recovery(&mut device.dice).map_err(|e| internal_error(&e))
+}

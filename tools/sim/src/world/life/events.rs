@@ -1,0 +1,269 @@
+//! The life events that concern contacts, copies of the profile, relays and settings.
+
+use std::collections::BTreeSet;
+
+use tortalk_api::protocol::{DeliveryState, Request, Response, Visible};
+use tortalk_keys::relay::RelayAddress;
+use tortalk_mesh::relay_io::RelayDown;
+use tortalk_mesh::{ContactStatus, Read as _, Visibility};
+use tortalk_seal::Body;
+use tortalk_store::Rows;
+
+use super::checks::HISTORY_MAX;
+use crate::device::{Device, internal_error};
+use crate::life::{LifeEvent, LifeStep};
+use crate::relay::Relay;
+use crate::rng::SimRng;
+use crate::violation::{Invariant, Violation};
+use crate::world::World;
+
+/// A network that no user visits.
+const STRANGERS_PLACE: usize = 200;
+
+impl World {
+    pub(super) fn perform(&mut self, step: LifeStep) -> Result<(), Violation> {
+        let LifeStep { actor, contact, event, .. } = step;
+        self.ensure_running(actor)?;
+        match event {
+            LifeEvent::NewInvite => self.renew_invite(actor),
+            LifeEvent::Block => self.block_contact(actor, contact),
+            LifeEvent::Unblock => {
+                self.block_contact(actor, contact)?;
+                self.converse()?;
+                self.unblock_contact(actor, contact)
+            }
+            LifeEvent::Remove => self.remove_contact(actor, contact),
+            LifeEvent::Add | LifeEvent::AddOldInvite => {
+                self.remove_contact(actor, contact)?;
+                self.converse()?;
+                let oldest = self.life.users[contact].invites.first().cloned();
+                if let Some(oldest) = oldest.filter(|_| event == LifeEvent::AddOldInvite) {
+                    self.life.users[actor].refused.remove(&contact);
+                    self.add(actor, oldest)?;
+                    self.converse()?;
+                }
+                self.add_with_current_invite(actor, contact)
+            }
+            LifeEvent::NewCode => {
+                self.replace_code(actor)?;
+                self.restart(actor)
+            }
+            LifeEvent::Stolen => self.recover_stolen(actor),
+            LifeEvent::StolenThief => {
+                self.start_thief(actor)?;
+                self.recover_stolen(actor)
+            }
+            LifeEvent::StolenWrongCode => self.try_wrong_code(actor),
+            LifeEvent::Lost => self.recover_lost(actor),
+            LifeEvent::LostThief => {
+                self.start_thief(actor)?;
+                self.recover_lost(actor)
+            }
+            LifeEvent::LostWrongCode => self.recover_lost_at_second_try(actor),
+            LifeEvent::Backup => self.back_up(actor),
+            LifeEvent::Restore => self.restore(actor),
+            LifeEvent::Move => self.move_profile(actor),
+            LifeEvent::RelayAdded => self.add_new_relay(actor),
+            LifeEvent::RelayRemoved => {
+                let relay = self.first_relay(actor)?;
+                self.change_relays(actor, Some(relay), None)
+            }
+            LifeEvent::RelayGone => self.end_relay(actor, RelayDown::Unreachable),
+            LifeEvent::RelayNewKey => self.end_relay(actor, RelayDown::OtherKey),
+            LifeEvent::VisibleContacts => self.set_visibility(actor, Visibility::Contacts),
+            LifeEvent::VisibleNobody => self.set_visibility(actor, Visibility::Nobody),
+            LifeEvent::VisibleEveryone => {
+                if self.devices[actor].visibility == Visibility::Everyone {
+                    self.set_visibility(actor, Visibility::Nobody)?;
+                    self.converse()?;
+                }
+                self.set_visibility(actor, Visibility::Everyone)
+            }
+            LifeEvent::Clock1970 => {
+                self.quit(actor)?;
+                let offset_ms = -self.now.wall().0.cast_signed();
+                self.devices[actor].clock.set(self.now, offset_ms);
+                self.restart(actor)
+            }
+            LifeEvent::Resend => self.cancel_and_resend(actor, contact),
+            LifeEvent::Passphrase => {
+                self.quit(actor)?;
+                self.on_device(actor, Device::change_passphrase)?;
+                self.restart(actor)
+            }
+        }
+    }
+
+    /// Lets the users write to each other in the middle of an event.
+    pub(super) fn converse(&mut self) -> Result<(), Violation> {
+        self.write_round()?;
+        self.pause()
+    }
+
+    fn renew_invite(&mut self, user: usize) -> Result<(), Violation> {
+        let withdrawn = self.current_invite(user)?;
+        self.command(user, Request::RenewAddress)?;
+        if self.current_invite(user)?.address == withdrawn.address {
+            return Err(self.violation(user, Invariant::Truth, "the invite was not replaced"));
+        }
+        if withdrawn.relays.is_empty() {
+            return Ok(());
+        }
+        let stranger = self.add_device(STRANGERS_PLACE)?;
+        self.life.users[user].locked_out.insert(stranger);
+        self.add(stranger, withdrawn)
+    }
+
+    fn block_contact(&mut self, user: usize, contact: usize) -> Result<(), Violation> {
+        for who in self.entries_with(user, contact, ContactStatus::Accepted) {
+            self.command(user, Request::Block { who })?;
+            self.life.users[user].refused.insert(contact);
+        }
+        Ok(())
+    }
+
+    pub(super) fn unblock_contact(&mut self, user: usize, contact: usize) -> Result<(), Violation> {
+        self.ensure_running(user)?;
+        for who in self.entries_with(user, contact, ContactStatus::Blocked) {
+            self.life.users[user].refused.remove(&contact);
+            self.command(user, Request::Unblock { who })?;
+        }
+        Ok(())
+    }
+
+    fn entries_with(&self, user: usize, contact: usize, status: ContactStatus) -> Vec<String> {
+        let entries = self.entries(user, contact).filter(|entry| entry.standing == status);
+        entries.map(|entry| entry.identity.to_string()).collect()
+    }
+
+    fn remove_contact(&mut self, user: usize, contact: usize) -> Result<(), Violation> {
+        for identity in self.entries(user, contact).map(|c| c.identity).collect::<Vec<_>>() {
+            self.command(user, Request::Remove { who: identity.to_string() })?;
+        }
+        self.life.users[user].refused.insert(contact);
+        // Removing a contact ends all delivery to them (REQ-25).
+        for text in self.life.texts.values_mut() {
+            text.is_owed &= (text.from, text.to) != (user, contact);
+        }
+        Ok(())
+    }
+
+    fn cancel_and_resend(&mut self, user: usize, contact: usize) -> Result<(), Violation> {
+        let Some((text, id)) = self.write_text(user, contact)? else { return Ok(()) };
+        self.command(user, Request::Cancel { id: id.clone() })?;
+        self.life.texts.entry(text).and_modify(|text| text.is_owed = false);
+        match self.command(user, Request::Message { id })? {
+            Response::Message { message }
+                if message.delivery_state() == Some(DeliveryState::Cancelled) => {}
+            _ => return Err(self.violation(user, Invariant::Truth, "a text was not cancelled")),
+        }
+        self.write_text(user, contact).map(drop)
+    }
+
+    /// Restores the latest backup. The texts that the user wrote since then no longer exist.
+    fn restore(&mut self, user: usize) -> Result<(), Violation> {
+        self.quit(user)?;
+        let store = self.on_device(user, |device| {
+            device.restore_backup()?;
+            device.open_store()
+        })?;
+        self.ledger.record_restore(user, |id| matches!(store.incoming(id), Ok(Some(_))));
+        let history = store.history(None, Rows::ALL, HISTORY_MAX);
+        drop(store);
+        let history = self.on_device(user, |_| history.map_err(|e| internal_error(&e)))?;
+        let texts = history.into_iter().filter_map(|entry| match entry.body {
+            Body::Text(text) => Some(text),
+            _ => None,
+        });
+        let kept: BTreeSet<String> = texts.collect();
+        for (_, text) in self.life.texts.iter_mut().filter(|(text, _)| !kept.contains(*text)) {
+            text.is_there &= text.to != user;
+            text.is_owed &= text.from != user;
+        }
+        // The backup undoes blocks, removals and new invites.
+        self.life.users[user].refused.clear();
+        self.life.users[user].locked_out.clear();
+        self.restart(user)
+    }
+
+    fn move_profile(&mut self, user: usize) -> Result<(), Violation> {
+        self.quit(user)?;
+        self.on_device(user, |device| device.install_profile(device.copy_profile("move")?))?;
+        self.change_address(user);
+        self.restart(user)
+    }
+
+    pub(super) fn set_visibility(&mut self, user: usize, new: Visibility) -> Result<(), Violation> {
+        self.ensure_running(user)?;
+        self.devices[user].visibility = new;
+        let value = match new {
+            Visibility::Everyone => Visible::Everyone,
+            Visibility::Contacts => Visible::Contacts,
+            Visibility::Nobody => Visible::Nobody,
+        };
+        self.command(user, Request::Visibility { value }).map(drop)
+    }
+
+    pub(super) fn add_new_relay(&mut self, user: usize) -> Result<(), Violation> {
+        let relay = Relay::new(self.relays.len(), self.relay_dice());
+        let address = self.open_relay(relay);
+        self.change_relays(user, None, Some(address))
+    }
+
+    /// Returns the number of the user's first relay. A user without one adds one.
+    fn first_relay(&mut self, user: usize) -> Result<usize, Violation> {
+        if self.devices[user].relays().is_empty() {
+            self.add_new_relay(user)?;
+            self.converse()?;
+        }
+        Ok(self.relay_number(&self.devices[user].relays()[0]))
+    }
+
+    pub(super) fn relay_number(&self, address: &RelayAddress) -> usize {
+        let found = self.relays.iter().position(|relay| relay.key() == address.key());
+        found.expect("users configure only simulated relays")
+    }
+
+    /// Ends the user's first relay permanently, and replaces it in the user's settings.
+    fn end_relay(&mut self, user: usize, why: RelayDown) -> Result<(), Violation> {
+        let old = self.first_relay(user)?;
+        self.record_trace(format_args!("r{old} is gone"));
+        self.relays[old].gone = Some(why);
+        self.switch_relay(old, false);
+        let new = match why {
+            RelayDown::OtherKey => {
+                Relay::at_host(self.relays[old].address.host().clone(), self.relay_dice())
+            }
+            _ => Relay::new(self.relays.len(), self.relay_dice()),
+        };
+        let new = self.open_relay(new);
+        self.change_relays(user, Some(old), Some(new))
+    }
+
+    fn relay_dice(&self) -> SimRng {
+        SimRng::branch(self.plan.seed, 500 + self.relays.len() as u64)
+    }
+
+    fn open_relay(&mut self, relay: Option<Relay>) -> RelayAddress {
+        let relay = relay.expect("the host names of simulated relays are valid");
+        let address = relay.address.clone();
+        self.relays.push(relay);
+        address
+    }
+
+    pub(super) fn change_relays(
+        &mut self,
+        user: usize,
+        removed: Option<usize>,
+        added: Option<RelayAddress>,
+    ) -> Result<(), Violation> {
+        self.ensure_running(user)?;
+        let mut relays = self.devices[user].relays().to_vec();
+        relays.retain(|relay| Some(self.relay_number(relay)) != removed);
+        relays.extend(added);
+        let numbers: Vec<usize> = relays.iter().map(|relay| self.relay_number(relay)).collect();
+        self.record_trace(format_args!("n{user} configures the relays {numbers:?}"));
+        self.devices[user].set_relays(relays);
+        self.wake(user)
+    }
+}

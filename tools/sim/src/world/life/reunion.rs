@@ -1,0 +1,226 @@
+//! The end of a run with life events, and the check of liveness.
+//!
+//! The users come online, correct their clocks, replace dead relays, and unblock or add each other.
+//! Each then writes a text, and all owed texts must arrive in time. If they do not, both users must
+//! be told that they are cut off, and the texts must arrive in time once they exchange invites.
+
+use std::collections::BTreeMap;
+
+use tortalk_api::protocol::Request;
+use tortalk_mesh::{Contact, Visibility};
+
+use crate::life::Route;
+use crate::stalls::{BY_ANY_MAX_MS, BY_LINK_MAX_MS};
+use crate::time::{DAY, HOUR, Moment, SECOND};
+use crate::violation::{Invariant, Violation};
+use crate::world::World;
+
+/// Interval at which users look at their screens while they wait for a text.
+const POLL_MS: u64 = 100;
+/// Time within which users who are cut off must be told. Silence counts as a problem after a day.
+const TOLD_WITHIN_MS: u64 = DAY + HOUR;
+/// Time in which a link times out after its users have left their common network.
+const LINK_FADES_MS: u64 = 90 * SECOND;
+/// Time for a node to register at its relays, so that its invite names them.
+const REGISTRATION_MS: u64 = 3 * SECOND;
+
+impl World {
+    pub(super) fn reunite(&mut self, route: Route) -> Result<(), Violation> {
+        self.record_trace(format_args!("--- reunion"));
+        self.restore_routes(route)?;
+        self.restore_contacts()?;
+        self.write_round()?;
+        if let Some(pair) = self.wait_for_texts()? {
+            self.repair(pair)?;
+        }
+        self.run_until(self.now + BY_ANY_MAX_MS)?;
+        self.record_trace(format_args!("--- reunited"));
+        self.life.is_reunited = true;
+        self.write_round()?;
+        if let Some((from, _)) = self.wait_for_texts()? {
+            let seen = format!("the users talked, but then {}", self.describe_missing());
+            return Err(self.violation(from, Invariant::Liveness, seen));
+        }
+        self.check_promises(route)
+    }
+
+    /// Brings all users online, with a correct clock and a route to each other.
+    fn restore_routes(&mut self, route: Route) -> Result<(), Violation> {
+        let users = 0..self.life.users.len();
+        let home = |user| Some(if route.ends_on_lan() { 0 } else { user + 1 });
+        if route == Route::Parted {
+            for user in users.clone() {
+                self.move_device(user, self.devices[user].place.and(home(user)));
+            }
+            self.run_until(self.now + LINK_FADES_MS)?;
+        }
+        for user in users {
+            self.devices[user].clock.set(self.now, 0);
+            if self.devices[user].place.is_none() {
+                self.move_device(user, home(user));
+            }
+            self.ensure_running(user)?;
+            for address in self.devices[user].relays().to_vec() {
+                let relay = self.relay_number(&address);
+                if self.relays[relay].gone.is_some() {
+                    self.change_relays(user, Some(relay), None)?;
+                }
+            }
+            if route != Route::Link && self.devices[user].relays().is_empty() {
+                self.add_new_relay(user)?;
+            }
+            if route == Route::Link && self.devices[user].visibility == Visibility::Nobody {
+                self.set_visibility(user, Visibility::Contacts)?;
+            }
+            self.wake(user)?;
+        }
+        Ok(())
+    }
+
+    /// Makes all users unblock or add the contacts whom they want.
+    fn restore_contacts(&mut self) -> Result<(), Violation> {
+        let mut missing = Vec::new();
+        for (user, contact) in self.relations() {
+            self.unblock_contact(user, contact)?;
+            self.life.users[user].refused.remove(&contact);
+            if self.entry(user, contact).is_none()
+                || self.life.users[user].to_add_again.contains(&contact)
+            {
+                missing.push((user, contact));
+            }
+        }
+        if !missing.is_empty() {
+            self.run_until(self.now + REGISTRATION_MS)?;
+        }
+        missing
+            .into_iter()
+            .try_for_each(|(user, contact)| self.add_with_current_invite(user, contact))
+    }
+
+    /// Runs until all owed texts have arrived. Returns the writer and recipient of a late one.
+    fn wait_for_texts(&mut self) -> Result<Option<(usize, usize)>, Violation> {
+        let mut since = self.now;
+        let mut linked_since = BTreeMap::new();
+        loop {
+            if self.answer_requests()? {
+                since = self.now;
+                linked_since.clear();
+            }
+            let waiting = self.waiting_pairs();
+            if waiting.is_empty() {
+                return Ok(None);
+            }
+            linked_since.retain(|&(from, to), _| self.is_linked(from, to));
+            for (from, to) in waiting {
+                let mut deadline = since + BY_ANY_MAX_MS;
+                if self.is_linked(from, to) {
+                    let linked: Moment = *linked_since.entry((from, to)).or_insert(self.now);
+                    deadline = deadline.min(linked + BY_LINK_MAX_MS);
+                }
+                if self.now >= deadline {
+                    return Ok(Some((from, to)));
+                }
+            }
+            self.run_until(self.now + POLL_MS)?;
+        }
+    }
+
+    /// Handles texts that did not arrive in time, which is acceptable only between users who are
+    /// both told that they are cut off.
+    fn repair(&mut self, (from, _): (usize, usize)) -> Result<(), Violation> {
+        let (since, missing) = (self.now, self.describe_missing());
+        self.record_trace(format_args!("--- {missing}"));
+        let late = self.waiting_pairs();
+        loop {
+            self.answer_requests()?;
+            let waited = Moment(self.now.since(since));
+            let waiting = self.waiting_pairs();
+            if let Some((from, _)) = late.iter().find(|pair| !waiting.contains(pair)) {
+                let seen = format!("late by {waited}: {missing}");
+                return Err(self.violation(*from, Invariant::Liveness, seen));
+            }
+            let mut untold = Vec::new();
+            for &(from, to) in &late {
+                for (user, contact) in [(from, to), (to, from)] {
+                    if !untold.contains(&user) && !self.is_told_cut_off(user, contact)? {
+                        untold.push(user);
+                    }
+                }
+            }
+            if untold.is_empty() {
+                break;
+            }
+            if waited.0 >= TOLD_WITHIN_MS {
+                let seen = format!("the users {untold:?} are not told: {missing}");
+                return Err(self.violation(from, Invariant::Liveness, seen));
+            }
+            self.run_until(self.now + (waited.0 / 2).clamp(SECOND, HOUR))?;
+        }
+        self.record_trace(format_args!("--- both are told, and exchange invites"));
+        self.life.was_repaired = true;
+        for (user, contact) in self.relations() {
+            if late.contains(&(user, contact)) || late.contains(&(contact, user)) {
+                self.add_with_current_invite(user, contact)?;
+            }
+        }
+        let Some((from, _)) = self.wait_for_texts()? else { return Ok(()) };
+        let seen = format!("invites were exchanged, but {}", self.describe_missing());
+        Err(self.violation(from, Invariant::Liveness, seen))
+    }
+
+    /// Makes the users do their part where a new identity cannot be proved to them: they accept
+    /// its request, and remove and block the old identity. Returns true if a user acted.
+    fn answer_requests(&mut self) -> Result<bool, Violation> {
+        let mut has_acted = false;
+        for (user, contact) in self.relations() {
+            let identity = self.identity_of(contact);
+            if self.entries(user, contact).any(|entry| self.is_provable(entry, contact)) {
+                continue;
+            }
+            let mesh = self.devices[user].core().map(tortalk_engine::Core::mesh);
+            if mesh.is_some_and(|mesh| mesh.requests().any(|asks| asks.identity == identity)) {
+                let (who, name) = (identity.to_string(), String::new());
+                self.command(user, Request::Accept { who, name })?;
+                has_acted = true;
+            }
+            let known: Vec<_> = self.entries(user, contact).map(|entry| entry.identity).collect();
+            for &old in known.strip_prefix(&[identity]).unwrap_or_default() {
+                self.command(user, Request::Remove { who: old.to_string() })?;
+                self.command(user, Request::Block { who: old.to_string() })?;
+                for text in self.life.texts.values_mut() {
+                    let is_to_old =
+                        (text.from, text.to) == (user, contact) && text.identity != identity;
+                    text.is_owed &= !is_to_old;
+                }
+                has_acted = true;
+            }
+        }
+        Ok(has_acted)
+    }
+
+    /// Returns true if an entry is an earlier identity of `user`, and has the recovery hash that
+    /// proves the succession.
+    pub(super) fn is_provable(&self, entry: &Contact, user: usize) -> bool {
+        let predecessors = &self.life.users[user].predecessors;
+        entry.recovery.hash.is_some_and(|hash| predecessors.contains(&(entry.identity, hash)))
+    }
+
+    /// Returns the writers and recipients of the owed texts that have not arrived.
+    fn waiting_pairs(&self) -> Vec<(usize, usize)> {
+        let missing = self.life.texts.values().filter(|text| text.is_owed && !text.is_there);
+        let mut pairs: Vec<_> = missing.map(|text| (text.from, text.to)).collect();
+        pairs.sort_unstable();
+        pairs.dedup();
+        pairs
+    }
+
+    /// Lists the owed texts that have not arrived, with the states that their writers see.
+    fn describe_missing(&self) -> String {
+        let missing = self.life.texts.iter().filter(|(_, text)| text.is_owed && !text.is_there);
+        let described = missing.map(|(content, text)| {
+            let state = self.state_of(text.from, content).map_or("unknown", |state| state.word());
+            format!("{content} n{}>n{} ({state})", text.from, text.to)
+        });
+        format!("missing {}", described.collect::<Vec<_>>().join(", "))
+    }
+}
