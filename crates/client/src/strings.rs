@@ -68,9 +68,9 @@ pub enum Sentence<'a> {
     NeedsDevice(&'a str),
     /// The recipient has not accepted us yet.
     NeedsYes(&'a str),
-    /// The carrier has not met the recipient.
+    /// A carrier has it, and no receipt has arrived.
     NotMet(&'a str, &'a str),
-    /// None of several carriers has met the recipient.
+    /// Several carriers have it, and no receipt has arrived.
     NoneMet(&'a str),
     /// The recipient's device took it and has not confirmed it.
     NotConfirmed(&'a str),
@@ -117,13 +117,15 @@ impl fmt::Display for Sentence<'_> {
                 write!(f, "Will be sent when {} accepts your request", safe(name))
             }
             Self::NotMet(carrier, name) => {
-                write!(f, "{} has not met {} yet", safe(carrier), safe(name))
+                write!(f, "Waiting for {} to pass it on to {}", safe(carrier), safe(name))
             }
-            Self::NoneMet(name) => write!(f, "None of them has met {} yet", safe(name)),
+            Self::NoneMet(name) => {
+                write!(f, "Waiting for one of them to pass it on to {}", safe(name))
+            }
             Self::NotConfirmed(name) => {
                 write!(f, "{}'s device has not confirmed it yet", safe(name))
             }
-            Self::NotPickedUp(name) => write!(f, "{} has not picked it up yet", safe(name)),
+            Self::NotPickedUp(name) => write!(f, "Waiting for {} to pick it up", safe(name)),
             Self::NotRead(name) => write!(f, "No read receipt from {} yet", safe(name)),
         }
     }
@@ -174,9 +176,13 @@ pub fn asks_for_carriers(word: &str, peers: Option<u32>, evidence: &[EvidenceLin
         && carriers(evidence).len() < peers.unwrap_or(0) as usize
 }
 
-/// Returns the first word of a name.
+/// Returns the first word of a name, or the whole name if that word is a title or an initial.
 pub fn first_name(name: &str) -> &str {
-    name.split_whitespace().next().unwrap_or(name)
+    const TITLES: [&str; 7] = ["dr", "miss", "mr", "mrs", "ms", "prof", "the"];
+    let is_name = |word: &&str| {
+        !word.ends_with('.') && !TITLES.iter().any(|title| word.eq_ignore_ascii_case(title))
+    };
+    name.split_whitespace().next().filter(is_name).unwrap_or(name)
 }
 
 /// Returns true if a message in this state has been delivered.
@@ -190,13 +196,10 @@ pub fn is_final(state: &str) -> bool {
     DeliveryState::parse(state).is_final()
 }
 
-/// Describes the number of sealed outgoing messages that only this computer has. Omit it for zero,
+/// Describes the number of outgoing envelopes that only this computer has. Omit it for zero,
 /// because messages that cannot be sealed yet are not counted.
 pub fn waiting(count: u64) -> String {
-    match count {
-        1 => "One of your messages is still waiting to be sent from this computer.".to_owned(),
-        n => format!("{n} of your messages are still waiting to be sent from this computer."),
-    }
+    format!("Waiting to be sent from this computer: {count} (messages, receipts and key updates).")
 }
 
 /// Describes the number of messages this computer carries for others.

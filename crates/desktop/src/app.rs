@@ -31,6 +31,8 @@ pub(crate) use visibility::{RaiseStrategy, WindowRequest};
 
 /// Maximum delay between a change to a draft and saving it.
 const NOTES_SAVE_INTERVAL: Duration = Duration::from_secs(2);
+/// How often the status is refreshed while a page shows its counts, which change without an event.
+const STATUS_POLL_INTERVAL: Duration = Duration::from_secs(2);
 
 /// The desktop application.
 pub struct App {
@@ -41,6 +43,7 @@ pub struct App {
     platform: PlatformServices,
     events: mpsc::Receiver<BackendEvent>,
     notes_saved_at: Instant,
+    status_polled_at: Instant,
     visibility: Visibility,
     idle: Idle,
     backlog: Backlog,
@@ -94,6 +97,7 @@ impl App {
             platform: around,
             events: news,
             notes_saved_at: Instant::now(),
+            status_polled_at: Instant::now(),
             visibility: Visibility::new(options.hidden),
             idle: Idle::new(),
             backlog,
@@ -254,6 +258,17 @@ impl App {
         self.platform.show_unread(ctx, &self.words, self.state.unread());
     }
 
+    fn poll_status_if_due(&mut self, ctx: &Context) {
+        let Some(request) = self.state.status_poll().filter(|_| self.visibility.is_open()) else {
+            return;
+        };
+        if self.status_polled_at.elapsed() >= STATUS_POLL_INTERVAL {
+            self.status_polled_at = Instant::now();
+            self.backend.submit(request);
+        }
+        ctx.request_repaint_after(STATUS_POLL_INTERVAL);
+    }
+
     fn save_notes_if_due(&mut self, ctx: &Context) {
         if !self.state.notes.changed {
             return;
@@ -298,6 +313,7 @@ impl App {
         self.execute(ctx, orders);
         self.sync_platform(ctx);
         self.save_notes_if_due(ctx);
+        self.poll_status_if_due(ctx);
     }
 
     /// Renders the UI and applies the user's actions.
@@ -317,7 +333,9 @@ impl App {
         if !self.visibility.is_asking {
             return;
         }
-        let Some(answer) = close_prompt::show(ui, &self.words) else { return };
+        let Some(answer) = close_prompt::show(ui, &self.words, self.state.node_is_shared) else {
+            return;
+        };
         self.visibility.is_asking = false;
         match answer {
             CloseChoice::KeepRunning => self.visibility.close(ui.ctx()),

@@ -18,6 +18,7 @@ use tortalk_node::control::event::NodeEvent;
 use tortalk_node::control::protocol::{ErrorKind, Request, Response};
 use tortalk_node::profile::{self, OpenError};
 use tortalk_node::{NodeError, StartError};
+use tortalk_node::{SETTINGS_FILE, SettingsChange};
 
 use crate::notice_text::NoticeText;
 use crate::state::{
@@ -182,6 +183,7 @@ impl BackendLoop {
             }
             Effect::Create { name } => self.create(&name).await,
             Effect::Repair => self.salvage_profile(DamageAction::Repair).await,
+            Effect::ResetPort => self.reset_port().await,
             Effect::Restart => self.restart().await,
             Effect::ChangePassphrase { old, new } => self.change_passphrase(old, new).await,
             Effect::Recover(what) => self.recover(what).await,
@@ -264,6 +266,18 @@ impl BackendLoop {
             }
             Err(error) if is_damage(&error) => self.salvage_profile(DamageAction::Show).await,
             Err(error) => self.send_stage(ProfileStage::Broken(error.into())),
+        }
+    }
+
+    /// Edits the file directly, because there is no node to ask.
+    async fn reset_port(&mut self) {
+        let (section, key) = ("network".to_owned(), "tcp_port".to_owned());
+        match (SettingsChange::Reset { section, key }).write(&self.dir.join(SETTINGS_FILE)) {
+            Ok(_) => self.open().await,
+            Err(error) => {
+                let line = NoticeText::detailed("error-settings-save", error);
+                self.send_stage(ProfileStage::Broken(line));
+            }
         }
     }
 

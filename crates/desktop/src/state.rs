@@ -14,8 +14,8 @@ use tortalk_client::doctor::{self, Value};
 use tortalk_client::strings::first_name;
 use tortalk_client::strings::safety::{SafetySummary, summary};
 use tortalk_node::control::protocol::{
-    ContactRelay, MessageLine, NetworkLine, RelayLine, Request, RequestedLine, Safety,
-    SettingsLine, Status,
+    ContactRelay, ErrorKind, MessageLine, NetworkLine, RelayLine, Request, RequestedLine, Safety,
+    SettingsLine, Status, Visible,
 };
 use tortalk_node::profile::Salvaged;
 use tortalk_node::textnorm;
@@ -73,8 +73,8 @@ pub struct State {
     pub dialog: Option<Dialog>,
     /// Drafts, muted contacts and unsent messages. The node stores them encrypted.
     pub notes: Notes,
-    /// The drafts together exceed what the node stores, so they would be lost on exit.
-    pub drafts_unsaved: bool,
+    /// The error of the last attempt to save the drafts, which would be lost on exit.
+    pub drafts_unsaved: Option<ErrorKind>,
     /// The node's last reported status.
     pub status: Option<Box<Status>>,
     /// The profile's settings.
@@ -378,6 +378,8 @@ pub enum Effect {
     },
     /// Continue with what can be salvaged from a damaged profile.
     Repair,
+    /// Remove the configured port from the settings, and open the profile again.
+    ResetPort,
     /// Restart the node to apply changed settings.
     Restart,
     /// Set, change or remove the passphrase, with the node closed meanwhile.
@@ -506,6 +508,13 @@ impl State {
     /// Returns the Safety status, never overstating it.
     pub fn safety_status(&self) -> SafetySummary {
         summary(&self.safety)
+    }
+
+    /// True if strangers on the local network can find the user.
+    pub fn is_visible_to_strangers(&self) -> bool {
+        let is_shown = |settings: &SettingsLine| settings.visibility == Visible::Everyone;
+        self.settings.as_deref().is_none_or(is_shown)
+            && (!self.safety.on || self.safety.networks.iter().any(|network| network.trusted))
     }
 
     /// Returns the untrusted networks, on which discovery is disabled.

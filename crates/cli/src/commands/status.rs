@@ -3,7 +3,7 @@
 use serde_json::json;
 use tortalk_client::session::Reach;
 use tortalk_client::{strings, time_format};
-use tortalk_node::control::protocol::{Request, Response};
+use tortalk_node::control::protocol::{Request, Response, Safety};
 
 use super::relays::relay_status;
 use super::safety::style as style_of;
@@ -47,12 +47,19 @@ pub(crate) async fn status(context: &Context) -> Result<(), Failure> {
     };
     let name =
         if status.name.is_empty() { "(none)".to_owned() } else { text::one_line(&status.name) };
+    let is_untrusted =
+        |safety: &Safety| safety.on && !safety.networks.iter().any(|one| one.trusted);
+    let visible_to = if running && safety.as_ref().is_some_and(is_untrusted) {
+        "nobody: Safety is on, and this computer is not on a trusted network"
+    } else {
+        strings::visible_to(status.visibility)
+    };
     let mut lines = vec![
         ("torTalk", node),
         ("profile", text::one_line(&status.profile)),
         ("name", name),
         ("number", status.identity.clone()),
-        ("visible to", strings::visible_to(status.visibility).to_owned()),
+        ("visible to", visible_to.to_owned()),
         ("contacts", status.contacts.to_string()),
         ("unread", status.unread.to_string()),
         ("carrying", strings::carried(status.carried.envelopes)),

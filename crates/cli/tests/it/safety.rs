@@ -83,7 +83,7 @@ fn switching_on_shows_each_step_until_tor_works() {
             "Safety is on, and nothing leaves this computer until Tor is ready (0 %)",
             "Safety is on, and nothing leaves this computer until Tor is ready (14 %)",
             "Safety is on, and nothing leaves this computer until Tor is ready (90 %)",
-            "Safety is on: relays do not see your IP address",
+            "Safety is on: your IP address is hidden outside the local network",
         ]
     );
     let objects = profile.json(&["safety", "on"]);
@@ -143,7 +143,7 @@ fn switching_on_again_rechecks_tor() {
     assert_eq!(
         said,
         "Safety is on, and nothing leaves this computer until Tor is ready (5 %)\nSafety is on: \
-         relays do not see your IP address\n"
+         your IP address is hidden outside the local network\n"
     );
     drop(node);
     // This time it has not been fixed.
@@ -219,7 +219,7 @@ fn everything_that_is_known_is_shown_and_moves_no_cursor() {
     let said = profile.run(&["safety"]).ok().stdout;
     assert_eq!(
         said,
-        "Safety      on: relays do not see your IP address\n\
+        "Safety      on: your IP address is hidden outside the local network\n\
          Tor         working, at 127.0.0.1:9050\n\
          relay       https://relay.example:8443 through Tor\n\
          relay       http://a.onion:80 not connected; through Tor, with both ends hidden\n\

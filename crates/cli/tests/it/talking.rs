@@ -301,7 +301,10 @@ fn a_carried_message_names_its_carrier() {
     let steps = alice.run(&["history", "Bob", "--search", "see", "--where"]).ok().stdout;
     let steps: Vec<&str> = steps.lines().skip(1).map(|line| &line[18..]).collect();
     let said: Vec<&str> = steps.iter().map(|step| &step[18..]).collect();
-    assert_eq!(said, ["You wrote it", "Handed to Carol for delivery", "Carol has not met Bob yet"]);
+    assert_eq!(
+        said,
+        ["You wrote it", "Handed to Carol for delivery", "Waiting for Carol to pass it on to Bob"]
+    );
     let timed: Vec<bool> = steps.iter().map(|step| step.starts_with("20")).collect();
     assert_eq!(timed, [true, true, false]);
     let message = &alice.json(&["history", "Bob", "--search", "see", "--where"])[0];

@@ -83,7 +83,7 @@ impl fmt::Display for SafetySummary {
             Self::GettingReady { percent, reach } => {
                 write!(f, "on, and {reach} until Tor is ready ({percent} %)")
             }
-            Self::On => f.write_str("on: relays do not see your IP address"),
+            Self::On => f.write_str("on: your IP address is hidden outside the local network"),
             Self::CutOff(reach) => write!(f, "on, and {reach}: Tor is not working"),
         }
     }

@@ -7,7 +7,7 @@ settings-restart-now = إعادة تشغيل torTalk
 settings-restart-other = تستخدم عملية torTalk أخرى هذا الملف الشخصي. تسري بعض التغييرات بعد إعادة تشغيلها.
 
 settings-name = اسمك
-settings-name-means = يرى الآخرون هذا الاسم وهذه الصورة الرمزية
+settings-name-means = يظهر للأشخاص الجدد. تحتفظ جهات الاتصال بالاسم الذي حفظته.
 settings-name-long = هذا الاسم طويل جدًا
 settings-name-letters = يحتوي هذا الاسم على حرف غير مرئي
 settings-no-name = لا اسم بعد
@@ -254,11 +254,4 @@ settings-network-carried = { $count ->
     [many] تحمل { $count } رسالة لغيرك
    *[other] تحمل { $count } رسالة لغيرك
 }
-settings-network-waiting = { $count ->
-    [0] كل رسائلك في الطريق أو وصلت.
-    [one] رسالة واحدة من رسائلك ما زالت على هذا الحاسوب فقط.
-    [two] رسالتان من رسائلك ما زالتا على هذا الحاسوب فقط.
-    [few] { $count } من رسائلك ما زالت على هذا الحاسوب فقط.
-    [many] { $count } من رسائلك ما زالت على هذا الحاسوب فقط.
-   *[other] { $count } من رسائلك ما زالت على هذا الحاسوب فقط.
-}
+settings-network-waiting = بانتظار الإرسال من هذا الحاسوب: { $count } (رسائل وإيصالات وتحديثات مفاتيح).

@@ -7,7 +7,7 @@ settings-restart-now = torTalk neu starten
 settings-restart-other = Ein anderer torTalk-Prozess verwendet dieses Profil. Einige Änderungen werden nach dessen Neustart wirksam.
 
 settings-name = Dein Name
-settings-name-means = Andere sehen diesen Namen und diesen Avatar
+settings-name-means = Für neue Personen. Kontakte behalten den gespeicherten Namen.
 settings-name-long = Dieser Name ist zu lang
 settings-name-letters = Darin steckt ein unsichtbares Zeichen
 settings-no-name = Noch kein Name
@@ -248,8 +248,4 @@ settings-network-carried = { $count ->
     [one] Du hast eine Nachricht für andere dabei
    *[other] Du hast { $count } Nachrichten für andere dabei
 }
-settings-network-waiting = { $count ->
-    [0] Deine sind alle unterwegs oder angekommen.
-    [one] Eine von deinen ist noch nur auf diesem Computer.
-   *[other] { $count } von deinen sind noch nur auf diesem Computer.
-}
+settings-network-waiting = Noch von diesem Computer zu senden: { $count } (Nachrichten, Bestätigungen und Schlüsselaktualisierungen).

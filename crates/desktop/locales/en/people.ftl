@@ -37,6 +37,7 @@ people-damaged-busy = Repairing…
 people-damaged-backup = If you have a backup, copy its files into the profile folder instead, then try again.
 
 people-broken-title = torTalk could not start
+people-broken-port = Use an automatic port
 people-broken-again = Try again
 people-broken-copy = Copy error details
 people-broken-folder = Open profile folder
@@ -50,6 +51,7 @@ people-add-theirs = Enter an invite
 people-add-mine-text = Anyone who scans this can send you a contact request.
 # Replaces people-add-mine-text when the user has no relay.
 people-add-mine-near = Anyone who scans this can send you a contact request while you are on the same network.
+people-add-mine-hidden = Nobody can use this invite right now: you have no relay, and strangers nearby cannot see you.
 people-add-theirs-text = Paste or scan the invite you received.
 # Screen reader label of the QR code.
 people-code-name = Your invite as a QR code
@@ -72,7 +74,7 @@ people-add-clipboard = Paste image
 people-add-reading = Reading image…
 people-add-nothing = No invite found in this image. Use one that shows the whole QR code in focus, including its white border.
 people-add-drop-hint = You can also drag an image into this window.
-people-add-found = This invite is valid.
+people-add-found = This is a torTalk invite.
 people-add-found-near = This is a short invite: it works only while its owner is nearby.
 people-add-found-mine = This is your own invite. Send it to others, and paste their invite here.
 people-add-found-friend = This invite is from { $name }, who is already a contact.

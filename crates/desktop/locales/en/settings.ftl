@@ -10,7 +10,7 @@ settings-restart-now = Restart torTalk
 settings-restart-other = Another torTalk process is running this profile. Some changes take effect when that process is restarted.
 
 settings-name = Your name
-settings-name-means = Others see this name and avatar
+settings-name-means = Shown to new people. Contacts keep the name they saved.
 settings-name-long = This name is too long
 settings-name-letters = This name contains an invisible character
 settings-no-name = No name yet
@@ -267,8 +267,4 @@ settings-network-carried = { $count ->
     [one] You are carrying one message for others
    *[other] You are carrying { $count } messages for others
 }
-settings-network-waiting = { $count ->
-    [0] None of your messages is waiting to be sent.
-    [one] One of your messages is still waiting to be sent from this computer.
-   *[other] { $count } of your messages are still waiting to be sent from this computer.
-}
+settings-network-waiting = Waiting to be sent from this computer: { $count } (messages, receipts and key updates).

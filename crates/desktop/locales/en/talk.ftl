@@ -28,7 +28,8 @@ talk-given-up = { $name } has revoked their key. Anyone who still uses it is som
 talk-safety-off = Safety is off · relays see your IP address
 talk-safety-idle = Safety is off
 talk-safety-starting = Safety is on · sending paused until Tor is ready
-talk-safety-on = Safety is on · IP address hidden from relays
+talk-safety-starting-local = Safety is on · local network only until Tor is ready
+talk-safety-on = Safety is on · IP address hidden outside your local network
 talk-safety-local = Tor is not connected · local network only
 talk-safety-failed = Tor is not connected · nothing is sent
 # Status line of a contact who is away while Safety is on and Tor is not connected.
@@ -139,10 +140,10 @@ talk-step-gave-up = No word from { $name } in 90 days
 talk-next-nobody = Not handed to anyone yet
 talk-next-key = Will be sent when { $name }'s device is reachable again
 talk-next-accept = Will be sent when { $name } accepts your request
-talk-next-met = { $carrier } has not met { $name } yet
-talk-next-met-nobody = None of them has met { $name } yet
+talk-next-met = Waiting for { $carrier } to pass it on to { $name }
+talk-next-met-nobody = Waiting for one of them to pass it on to { $name }
 talk-next-confirm = { $name }'s device has not confirmed it yet
-talk-next-relay = { $name } has not picked it up yet
+talk-next-relay = Waiting for { $name } to pick it up
 # The recipient may have turned read receipts off, so do not say "unread".
 talk-next-read = No read receipt from { $name } yet
 

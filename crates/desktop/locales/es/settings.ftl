@@ -7,7 +7,7 @@ settings-restart-now = Reiniciar torTalk
 settings-restart-other = Otro proceso de torTalk está usando este perfil. Algunos cambios se aplicarán cuando se reinicie ese proceso.
 
 settings-name = Tu nombre
-settings-name-means = Los demás ven este nombre y este avatar
+settings-name-means = Lo ven las personas nuevas. Tus contactos conservan el que guardaron.
 settings-name-long = Este nombre es demasiado largo
 settings-name-letters = Este nombre contiene un carácter invisible
 settings-no-name = Aún sin nombre
@@ -248,8 +248,4 @@ settings-network-carried = { $count ->
     [one] Llevas un mensaje de otros
    *[other] Llevas { $count } mensajes de otros
 }
-settings-network-waiting = { $count ->
-    [0] Los tuyos están todos en camino o han llegado.
-    [one] Uno de los tuyos aún está solo en este equipo.
-   *[other] { $count } de los tuyos aún están solo en este equipo.
-}
+settings-network-waiting = Pendientes de envío desde este equipo: { $count } (mensajes, confirmaciones y actualizaciones de claves).

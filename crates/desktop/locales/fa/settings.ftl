@@ -7,7 +7,7 @@ settings-restart-now = اجرای دوباره torTalk
 settings-restart-other = فرایند دیگری از torTalk از این نمایه استفاده می‌کند. برخی تغییرات پس از اجرای دوباره آن اعمال می‌شوند.
 
 settings-name = نام شما
-settings-name-means = دیگران این نام و آواتار را می‌بینند
+settings-name-means = به افراد جدید نشان داده می‌شود. مخاطبان نام ذخیره‌شده را نگه می‌دارند.
 settings-name-long = این نام خیلی بلند است
 settings-name-letters = این نام نویسه‌ای نامرئی دارد
 settings-no-name = هنوز نامی ندارید
@@ -244,8 +244,4 @@ settings-network-carried = { $count ->
     [one] یک پیام از دیگران همراهتان است
    *[other] { $count } پیام از دیگران همراهتان است
 }
-settings-network-waiting = { $count ->
-    [0] همه پیام‌های شما در راه‌اند یا رسیده‌اند.
-    [one] یکی از پیام‌های شما هنوز فقط روی این رایانه است.
-   *[other] { $count } تا از پیام‌های شما هنوز فقط روی این رایانه است.
-}
+settings-network-waiting = در انتظار ارسال از این رایانه: { $count } (پیام، رسید و به‌روزرسانی کلید).

@@ -7,7 +7,7 @@ settings-restart-now = Перезапустить torTalk
 settings-restart-other = Этот профиль использует другой процесс torTalk. Часть изменений вступит в силу после его перезапуска.
 
 settings-name = Ваше имя
-settings-name-means = Другие видят это имя и аватар
+settings-name-means = Его видят новые люди. У контактов остаётся сохранённое имя.
 settings-name-long = Имя слишком длинное
 settings-name-letters = В имени есть невидимый символ
 settings-no-name = Имени пока нет
@@ -250,10 +250,4 @@ settings-network-carried = { $count ->
     [many] Вы несёте { $count } сообщений для других
    *[other] Вы несёте { $count } сообщения для других
 }
-settings-network-waiting = { $count ->
-    [0] Все ваши в пути или уже дошли.
-    [one] { $count } ваше пока только на этом компьютере.
-    [few] { $count } ваших пока только на этом компьютере.
-    [many] { $count } ваших пока только на этом компьютере.
-   *[other] { $count } ваших пока только на этом компьютере.
-}
+settings-network-waiting = Ожидают отправки с этого компьютера: { $count } (сообщения, подтверждения и обновления ключей).

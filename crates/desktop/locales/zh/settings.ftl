@@ -7,7 +7,7 @@ settings-restart-now = 重启 torTalk
 settings-restart-other = 另一个 torTalk 进程正在使用此个人资料。部分更改将在该进程重启后生效。
 
 settings-name = 你的名字
-settings-name-means = 其他人会看到此名字和头像
+settings-name-means = 向新认识的人显示。联系人保留其已保存的名称。
 settings-name-long = 名字太长
 settings-name-letters = 名字中含有不可见字符
 settings-no-name = 还没有名字
@@ -242,7 +242,4 @@ settings-network-carried = { $count ->
     [0] 你没有替别人带消息
    *[other] 你替别人带着 { $count } 条消息
 }
-settings-network-waiting = { $count ->
-    [0] 你的消息都已出发或送到。
-   *[other] 你有 { $count } 条消息还只在这台电脑上。
-}
+settings-network-waiting = 等待从此电脑发送：{ $count }（消息、回执和密钥更新）。

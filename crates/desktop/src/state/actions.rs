@@ -26,6 +26,8 @@ pub enum Action {
     Unlock(Secret),
     /// Continue with what can be salvaged from a damaged profile.
     Repair,
+    /// Start on an automatic port, because the configured one is not available.
+    ResetPort,
     /// Navigate to a page.
     Navigate(Page),
     /// Return from settings or a similar page to the previous one.
@@ -167,6 +169,7 @@ impl State {
                 }
                 vec![Effect::Repair]
             }
+            Action::ResetPort => vec![Effect::ResetPort],
             Action::Navigate(page) => self.navigate(page),
             Action::Back => {
                 let page = self.back_stack.pop().unwrap_or_default();

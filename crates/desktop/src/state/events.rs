@@ -257,6 +257,13 @@ impl State {
         }
     }
 
+    /// Returns the request that refreshes the open page's counts, if it shows any.
+    pub fn status_poll(&self) -> Option<Effect> {
+        let shows_counts = matches!(self.page, Page::Settings | Page::Network);
+        (shows_counts && self.stage == ProfileStage::Open)
+            .then_some(Effect::Request(Request::Status, RequestTag::Status))
+    }
+
     /// Refreshes the routes on the Safety page. The node reports them when Safety changes, but not
     /// when connections open or close.
     fn refresh_routes(&self) -> Option<Effect> {
@@ -277,6 +284,7 @@ impl State {
                     let name = person.name.clone();
                     orders.push(Effect::Notify { who: who.clone(), name, text });
                 }
+                orders.push(request_unread(who.clone()));
             }
             None => orders.extend(self.request_contact(&who)),
         }
@@ -353,7 +361,13 @@ impl State {
 
     fn upsert_contact(&mut self, line: &ContactLine) -> PersonId {
         let who = PersonId::new(&line.identity);
-        let last = self.people.remove(&who).and_then(|person| person.last);
+        let before = self.people.remove(&who);
+        if before.as_ref().is_some_and(|person| person.name != line.name)
+            && matches!(self.contact_notices.get(&who), Some(ContactNotice::NameTaken(_)))
+        {
+            self.contact_notices.remove(&who);
+        }
+        let last = before.and_then(|person| person.last);
         self.people.insert(who.clone(), Person::from_line(line, last));
         self.nearby.remove(&who);
         self.requests.retain(|request| request.identity != who.as_str());
@@ -419,6 +433,10 @@ impl State {
                     ),
                     None => self.drop_notice(&NoticeScope::Store),
                 }
+                // The value in effect differs from the file's if the file could not be written.
+                if let Some(settings) = &mut self.settings {
+                    settings.visibility = status.visibility;
+                }
                 self.status = Some(status);
             }
             (RequestTag::Contacts, Response::Contacts { contacts }) => {
@@ -448,7 +466,7 @@ impl State {
                 self.me.invite_is_lan_only = address.relays.is_empty();
                 self.me.invite = address.address;
             }
-            (RequestTag::SaveNotes, _) => self.drafts_unsaved = false,
+            (RequestTag::SaveNotes, _) => self.drafts_unsaved = None,
             (RequestTag::LoadNotes, Response::Kept { text }) => {
                 self.notes = text.as_deref().map(Notes::parse).unwrap_or_default();
             }
@@ -600,11 +618,11 @@ impl State {
             RequestTag::Changed(who) if self.dialog.is_none() => {
                 self.show_error(NoticeScope::Chat(who), refusal.into());
             }
-            // Trying again cannot help until a draft is shortened or sent.
-            RequestTag::SaveNotes if refusal.kind == ErrorKind::TextTooLong => {
-                self.drafts_unsaved = true
+            RequestTag::SaveNotes => {
+                self.drafts_unsaved = Some(refusal.kind);
+                // If they are too long, trying again cannot help until one is shortened or sent.
+                self.notes.changed |= refusal.kind != ErrorKind::TextTooLong;
             }
-            RequestTag::SaveNotes => self.notes.changed = true,
             RequestTag::Safety if refusal.kind == ErrorKind::BadRequest => {
                 self.node_predates_safety = true;
                 *self.safety = self.legacy_safety();

@@ -109,7 +109,9 @@ fn answer_page(
 fn an_unseen_message_notifies_and_counts_as_unread() {
     let mut state = open();
     let orders = state.handle_event(received("hello"));
-    let [Effect::Notify { name, text, .. }] = &orders[..] else { panic!("{orders:?}") };
+    let [Effect::Notify { name, text, .. }, Effect::Request(..)] = &orders[..] else {
+        panic!("{orders:?}")
+    };
     assert_eq!((name.as_str(), text.as_str()), ("Bob", "hello"));
     assert_eq!(state.unread(), 1);
     assert_eq!(state.chats()[0].id, bob(), "the newest conversation stands first");
@@ -119,7 +121,7 @@ fn an_unseen_message_notifies_and_counts_as_unread() {
 fn muted_contacts_do_not_notify_or_count() {
     let mut state = open();
     state.handle_action(Action::Mute(bob(), true));
-    assert_eq!(state.handle_event(received("hello")), []);
+    assert!(matches!(state.handle_event(received("hello"))[..], [Effect::Request(..)]));
     assert_eq!(state.unread(), 0);
     assert!(state.notes.changed);
 }
@@ -586,4 +588,28 @@ fn locking_during_a_key_operation_takes_effect_when_it_ends() {
         assert!(matches!(state.stage, ProfileStage::Locked { .. }));
         assert_eq!((state.dialog, state.recovery.sheet), (None, None));
     }
+}
+
+#[test]
+fn the_unread_count_comes_from_the_node() {
+    let mut state = open();
+    // On a reconnect, the contact line already counts the message that follows it.
+    state.handle_event(event(NodeEvent::Contact { contact: contact(BOB, "Bob", 1) }));
+    let request = Request::Contact { who: BOB.into() };
+    let effects = state.handle_event(received("hello"));
+    assert!(effects.contains(&Effect::Request(request, RequestTag::Unread(bob()))));
+    let answer = Response::Contact { contact: contact(BOB, "Bob", 1) };
+    state.handle_event(BackendEvent::Response(RequestTag::Unread(bob()), Ok(answer)));
+    assert_eq!(state.unread(), 1);
+}
+
+#[test]
+fn renaming_ends_the_notice_about_a_taken_name() {
+    let mut state = open();
+    state.contact_notices.insert(bob(), ContactNotice::NameTaken("Carol".into()));
+    state.handle_event(event(NodeEvent::Contact { contact: contact(BOB, "Bob", 0) }));
+    assert_eq!(state.contact_notices.len(), 1);
+    state.handle_event(event(NodeEvent::Contact { contact: contact(BOB, "Dr. Jo Smith", 0) }));
+    assert_eq!(state.contact_notices.len(), 0);
+    assert_eq!(state.short_name(&state.people[&bob()]), "Dr. Jo Smith");
 }

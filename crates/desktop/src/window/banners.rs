@@ -1,7 +1,7 @@
 //! Bars at the top of the window for store and profile problems.
 
 use eframe::egui::{Rect, Ui, vec2};
-use tortalk_node::control::protocol::Elsewhere;
+use tortalk_node::control::protocol::{Elsewhere, ErrorKind};
 
 use crate::design::LayoutDirection;
 use crate::design::icons::{Icon, icon};
@@ -23,11 +23,11 @@ pub(super) fn notices(
         Some(Elsewhere::Card) => warning_bar(ui, all, &scene.words.say("side-elsewhere-before")).1,
         Some(_) => warning_bar(ui, all, &scene.words.say("side-elsewhere")).1,
     };
-    let all = if scene.state.drafts_unsaved {
-        warning_bar(ui, all, &scene.words.say("side-drafts-unsaved")).1
-    } else {
-        all
-    };
+    let all = scene.state.drafts_unsaved.map_or(all, |error| {
+        let too_long = error == ErrorKind::TextTooLong;
+        let id = if too_long { "side-drafts-unsaved" } else { "side-drafts-failed" };
+        warning_bar(ui, all, &scene.words.say(id)).1
+    });
     let all = scene.state.key_change.map_or(all, |percent| {
         let line = crate::say!(scene.words, "side-key-change", percent = u64::from(percent));
         let (bar, rest) = warning_bar(ui, all, &line);

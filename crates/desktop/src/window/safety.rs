@@ -9,7 +9,6 @@ use super::ViewContext;
 use super::finding_text::answer;
 use crate::design::icons::Icon;
 use crate::design::theme::Tokens;
-use crate::say;
 use crate::state::{Action, Page};
 
 /// The Safety status as presented to the user.
@@ -31,6 +30,9 @@ impl SafetyIndicator {
             SafetySummary::TurningOn => ("turning-on", Icon::Shield, t.accent),
             SafetySummary::TurningOff => ("turning-off", Icon::Shield, t.accent),
             // req: TOR-53
+            SafetySummary::GettingReady { reach: Reach::Network, .. } => {
+                ("starting-local", Icon::Shield, t.accent)
+            }
             SafetySummary::GettingReady { .. } => ("starting", Icon::Shield, t.accent),
             SafetySummary::On => ("on", Icon::ShieldCheck, t.good),
             SafetySummary::CutOff(Reach::Network) => ("local", Icon::ShieldAlert, t.warn),
@@ -43,7 +45,8 @@ impl SafetyIndicator {
     pub(super) fn line(&self, scene: ViewContext<'_>) -> String {
         match scene.state.safety_status() {
             SafetySummary::GettingReady { percent, .. } => {
-                say!(scene.words, "side-safety-starting", percent = u64::from(percent))
+                let id = format!("side-safety-{}", self.id);
+                scene.words.format(&id, &[("percent", u64::from(percent).into())])
             }
             _ => scene.words.say(&format!("side-safety-{}", self.id)).into_owned(),
         }
@@ -66,7 +69,11 @@ impl SafetyIndicator {
                 None => scene.words.say("side-safety-failed-means").into_owned(),
             };
         }
-        let id = if self.id == "idle" { "off" } else { self.id };
+        let id = match self.id {
+            "idle" => "off",
+            "starting-local" => "starting",
+            id => id,
+        };
         scene.words.say(&format!("side-safety-{id}-means")).into_owned()
     }
 }

@@ -64,3 +64,38 @@ fn the_clock_follows_lc_time_and_the_setting() {
     app.click("24-hour");
     crate::harness::wait_until("24 hours", || !is_12_hour(&app.wait_for("Bob, ping").name));
 }
+
+#[test]
+#[ignore = "slow: real windows"]
+fn counts_on_an_open_page_stay_current() {
+    let desktop = Desktop::new();
+    let alice = desktop.profile("Alice");
+    let bob = alice.add_contact("Bob");
+    let app = desktop.launch(&alice);
+    bob.send("ping");
+    app.wait_for("Bob, ping");
+    crate::harness::wait_until("the receipt to leave", || alice.status().waiting == 0);
+    drop(bob);
+    app.click("Network diagnostics");
+    app.wait_for("You are not carrying any messages");
+    alice.ask(Request::Send { to: "Bob".into(), text: "later".into() });
+    app.wait_for("Waiting to be sent from this computer: ");
+}
+
+#[test]
+#[ignore = "slow: real windows"]
+fn a_port_in_use_can_be_given_up_on_the_error_screen() {
+    let desktop = Desktop::new();
+    let alice = desktop.profile("Alice");
+    let taken = std::net::TcpListener::bind("[::]:0").expect("a free port");
+    let port = taken.local_addr().expect("bound").port();
+    let file = alice.dir().join("settings.toml");
+    let settings = std::fs::read_to_string(&file).expect("settings");
+    let line = format!("tcp_port = {port}");
+    std::fs::write(&file, settings.replace("[network]", &format!("[network]\n{line}")))
+        .expect("writable");
+    let app = desktop.launch(&alice);
+    app.click("Use an automatic port");
+    app.wait_for("No contacts yet");
+    assert!(!std::fs::read_to_string(&file).expect("settings").contains(&line));
+}

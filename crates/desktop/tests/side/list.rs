@@ -155,6 +155,34 @@ fn an_empty_list_says_what_to_do() {
 }
 
 #[test]
+fn a_hidden_user_is_not_promised_requests_or_people_nearby() {
+    use tortalk_node::control::protocol::Visible;
+    for (dialog, text) in [
+        (None, "Your visibility is set to Contacts"),
+        (Some(Dialog::Add), "Nobody can use this invite right now"),
+    ] {
+        let mut state = fixtures::empty();
+        state.settings.as_mut().expect("loaded").visibility = Visible::Contacts;
+        (state.me.invite_is_lan_only, state.dialog) = (true, dialog);
+        assert!(shows_text(&open(state), text), "{text}");
+    }
+}
+
+#[test]
+fn drafts_that_cannot_be_saved_are_announced_until_they_are() {
+    use tortalk_desktop::state::{BackendEvent, RequestFailure, RequestTag};
+    use tortalk_node::control::protocol::{ErrorKind, Response};
+    let mut window = open(populated_state());
+    let full = RequestFailure { kind: ErrorKind::NoteFailed, line: "no space left".into() };
+    for (answer, warns) in [(Err(full), true), (Ok(Response::Done {}), false)] {
+        let answer = BackendEvent::Response(RequestTag::SaveNotes, answer);
+        window.state_mut().state.handle_event(answer);
+        window.run();
+        assert_eq!(shows_text(&window, "cannot be saved right now"), warns);
+    }
+}
+
+#[test]
 fn a_full_disk_shows_a_warning_bar() {
     let mut state = populated_state();
     let line = NoticeText::Message("error-disk-full");

@@ -52,7 +52,11 @@ fn the_footer_never_overstates_the_safety_status() {
         (Safety { switching: true, ..Safety::default() }, "Safety: Not on yet"),
         (on(TorState::Looking), "Safety: Sending paused · Tor 0 %"),
         (starting(45, None), "Safety: Sending paused · Tor 45 %"),
-        (on(TorState::Working), "Safety: On · IP hidden from relays"),
+        (
+            Safety { networks: vec![network("eth0", true)], ..starting(45, None) },
+            "Safety: Local network only · Tor 45 %",
+        ),
+        (on(TorState::Working), "Safety: On · IP hidden on the internet"),
         (starting(5, Some(HeldUp::Blocked)), "Safety: No Tor · nothing is sent"),
         (Safety { switching: true, ..on(TorState::Working) }, "Safety: Turning off"),
     ];
@@ -99,7 +103,7 @@ fn the_page_has_the_same_facts_as_the_command() {
         (
             "en",
             [
-                "Safety is on · IP address hidden from relays",
+                "Safety is on · IP address hidden outside your local network",
                 "Tor. Connected, using Tor at 127.0.0.1:9050",
                 "Contacts can reach you only through relays",
                 "https://relay.example:8443. Through Tor",

@@ -17,7 +17,11 @@ fn a_real_tor_is_started_waited_for_and_ended() {
     let mut node = profile.start();
     let said = profile.run(&["safety", "on"]).ok().stdout;
     let lines: Vec<&str> = said.lines().collect();
-    assert_eq!(lines.last(), Some(&"Safety is on: relays do not see your IP address"), "{said}");
+    assert_eq!(
+        lines.last(),
+        Some(&"Safety is on: your IP address is hidden outside the local network"),
+        "{said}"
+    );
     assert!(lines.len() > 2 && lines.iter().any(|line| line.contains(" until Tor is ready (")));
     let said = profile.run(&["safety"]).ok().stdout;
     assert!(said.contains("\nTor         working, started by torTalk\n"), "{said}");

@@ -272,3 +272,20 @@ fn epaint_still_miscounts_rtl_glyphs() {
         assert_eq!(galley.rows[0].glyphs.len(), 7, "four letters");
     });
 }
+
+#[test]
+fn the_font_replaces_no_characters_by_context() {
+    with_ui(|ui| {
+        let width = |text: &str| {
+            let galley = ui.painter().layout_no_wrap(
+                text.to_owned(),
+                FontId::proportional(100.0),
+                Color32::BLACK,
+            );
+            galley.rows[0].glyphs[1].uv_rect.size.x
+        };
+        // Inter would show a multiplication sign, and one arrow for two characters.
+        assert!((width("4x5") - width("axb")).abs() <= 1.0);
+        assert!((width("->") - width("a>")).abs() <= 1.0);
+    });
+}

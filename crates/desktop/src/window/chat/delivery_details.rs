@@ -76,9 +76,10 @@ fn sent(
             Some(MessageAction::Resend) => {
                 ui.add_space(12.0);
                 let text = message.text.clone().unwrap_or_default();
-                if button(ui, ButtonKind::Primary, None, &say.say("talk-again"), Some(INSIDE))
-                    .clicked()
-                {
+                let again =
+                    button(ui, ButtonKind::Primary, None, &say.say("talk-again"), Some(INSIDE));
+                // This button replaces "Cancel sending", so a double click on that one ends here.
+                if again.clicked() && !again.double_clicked() && !again.triple_clicked() {
                     out.push(Action::Resend(talk.who.clone(), text));
                     done = true;
                 }

@@ -155,8 +155,12 @@ fn halves(ui: &mut Ui, scene: ViewContext<'_>, memory: &mut AddDialogState, out:
         paragraph(ui, Typography::Body, true, &scene.words.say(text), 16.0);
     };
     let one = part(ui, 0.0, &mut |ui| {
-        let near = scene.state.me.invite_is_lan_only;
-        let text = if near { "people-add-mine-near" } else { "people-add-mine-text" };
+        let text = match (scene.state.me.invite_is_lan_only, scene.state.is_visible_to_strangers())
+        {
+            (false, _) => "people-add-mine-text",
+            (true, true) => "people-add-mine-near",
+            (true, false) => "people-add-mine-hidden",
+        };
         heading(ui, "people-add-mine", text);
         own_invite_pane(ui, scene, memory, out);
     });

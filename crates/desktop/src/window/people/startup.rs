@@ -13,6 +13,7 @@ use crate::design::{
         ButtonKind, Field, button, enter_pressed, group, icon_button, label, mix, row_button,
     },
 };
+use crate::notice_text::NoticeText;
 use crate::say;
 use crate::state::{Action, PlatformCommand, ProfileEntry, ProfileStage, Secret};
 use crate::window::ViewContext;
@@ -57,7 +58,7 @@ pub(super) fn show(
             }
             ProfileStage::Locked { busy, wrong } => locked(ui, *busy, *wrong, scene, memory, out),
             ProfileStage::Damaged { busy, found } => damaged(ui, *busy, found, scene, out),
-            ProfileStage::Broken(line) => broken(ui, &line.localize(scene.words), scene, out),
+            ProfileStage::Broken(line) => broken(ui, line, scene, out),
         }
     });
 }
@@ -214,10 +215,18 @@ fn damaged(
     }
 }
 
-fn broken(ui: &mut Ui, line: &str, scene: ViewContext<'_>, out: &mut Vec<Action>) {
+fn broken(ui: &mut Ui, error: &NoticeText, scene: ViewContext<'_>, out: &mut Vec<Action>) {
     let say = |id| scene.words.say(id);
+    let line = &error.localize(scene.words);
     paragraph(ui, Typography::Title, false, &say("people-broken-title"), 8.0);
     paragraph(ui, Typography::Body, false, line, 28.0);
+    // The settings, where the port was chosen, cannot be opened without a node.
+    if matches!(error, NoticeText::Detailed("error-port", _)) {
+        if buttons(ui, &[(ButtonKind::Secondary, None, &say("people-broken-port"))]).is_some() {
+            out.push(Action::ResetPort);
+        }
+        ui.add_space(8.0);
+    }
     // With an empty path, the backend retries the profile that it was opening.
     let tried = scene.state.folder.clone().unwrap_or_default();
     let (again, copy, folder) =

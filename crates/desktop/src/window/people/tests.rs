@@ -290,7 +290,7 @@ fn a_dropped_picture_is_read_wherever_it_falls() {
     assert!(shows_text(&window, "No invite found in this image"));
     window.state_mut().state.handle_event(BackendEvent::Scanned(vec![INVITE.to_uppercase()]));
     window.run();
-    assert!(shows_text(&window, "This invite is valid"));
+    assert!(shows_text(&window, "This is a torTalk invite"));
 }
 
 #[test]

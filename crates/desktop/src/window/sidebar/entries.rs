@@ -114,8 +114,11 @@ fn people<'a>(
     all.extend(state.chats().into_iter().map(SidebarEntry::Chat));
     let alone = all.is_empty();
     all.push(SidebarEntry::Heading("side-nearby"));
-    let hidden =
-        state.settings.as_ref().is_some_and(|settings| settings.visibility == Visible::Nobody);
+    let hidden = state.settings.as_ref().and_then(|settings| match settings.visibility {
+        Visible::Nobody => Some("side-hidden"),
+        Visible::Contacts => Some("side-contacts-only"),
+        Visible::Everyone => None,
+    });
     // Peers with a pending request are already listed above.
     let asks =
         |near: &&NearbyPeer| state.requests.iter().any(|one| one.identity == near.id.as_str());
@@ -123,9 +126,9 @@ fn people<'a>(
     if !near.is_empty() {
         near.sort_by_key(|near| &near.name);
         all.extend(near.into_iter().map(SidebarEntry::Nearby));
-    } else if hidden {
+    } else if let Some(why) = hidden {
         all.extend([
-            quiet("side-hidden"),
+            quiet(why),
             SidebarEntry::Link("side-change", Action::Navigate(Page::Settings)),
         ]);
     } else if let Some(trust) = trust_action(&state.untrusted()) {

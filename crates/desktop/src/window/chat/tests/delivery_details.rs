@@ -1,4 +1,6 @@
 use super::node::evidence;
+use eframe::egui::{PointerButton, vec2};
+
 use super::*;
 
 fn sent(state: &str, steps: Vec<tortalk_node::control::protocol::EvidenceLine>) -> Window {
@@ -48,8 +50,8 @@ fn every_state_is_said_in_words() {
     for (state, kind, note, next) in [
         ("queued", None, "Waiting for", "Not handed to anyone yet"),
         ("waiting for key", None, "Waiting for", "reachable again"),
-        ("handed", Some("handed"), "With somebody", "None of them has met"),
-        ("at relay", Some("at_relay"), "At the relay", "has not picked it up yet"),
+        ("handed", Some("handed"), "With somebody", "Waiting for one of them"),
+        ("at relay", Some("at_relay"), "At the relay", "to pick it up"),
         ("delivered", Some("delivered"), "On \u{2068}Bob", "No read receipt"),
         ("read", Some("read"), "has read it", "has read it"),
         ("not confirmed", Some("gave_up"), "No word from", "in 90 days"),
@@ -66,10 +68,7 @@ fn every_state_is_said_in_words() {
 fn a_message_can_be_cancelled_and_resent() {
     let mut window = sent("handed", vec![evidence("handed", Some("Carol"), 9)]);
     click(&mut window, "With \u{2068}Carol");
-    assert_shows(
-        &window,
-        &["\u{2068}Carol\u{2069} has not met \u{2068}Bob\u{2069} yet", "may still arrive"],
-    );
+    assert_shows(&window, &["Waiting for \u{2068}Carol\u{2069} to pass it on", "may still arrive"]);
     click(&mut window, "Cancel sending");
     assert_eq!(window.state().node.messages[0].state.as_deref(), Some("cancelled"));
     click(&mut window, "Send again");
@@ -85,7 +84,25 @@ fn many_carriers_are_counted() {
     click(&mut window, "With \u{2068}Ann\u{2069} and \u{2068}4\u{2069} others");
     assert_shows(
         &window,
-        &["Cleo\u{2069} for delivery", "2\u{2069} others for delivery", "None of them has met"],
+        &["Cleo\u{2069} for delivery", "2\u{2069} others for delivery", "Waiting for one of them"],
     );
     assert_eq!(place(&window, "Dan\u{2069} for delivery"), None);
+}
+
+#[test]
+fn a_double_click_on_cancel_does_not_send_again() {
+    let mut window = sent("handed", vec![evidence("handed", Some("Carol"), 9)]);
+    click(&mut window, "With \u{2068}Carol");
+    // The button that replaces it is one row further down, so they overlap at the bottom.
+    let pos = place(&window, "Cancel sending").expect("shown").center_bottom() - vec2(0.0, 2.0);
+    window.hover_at(pos);
+    window.run();
+    for pressed in [true, false, true, false] {
+        let (button, modifiers) = (PointerButton::Primary, Modifiers::NONE);
+        window.event(Event::PointerButton { pos, button, pressed, modifiers });
+        // The popup takes a few frames to move after its content has changed.
+        window.run_steps(if pressed { 1 } else { 4 });
+    }
+    assert!(place(&window, "Send again").is_some_and(|button| button.contains(pos)));
+    assert_eq!(window.state().node.messages.len(), 1);
 }
