@@ -291,6 +291,13 @@ impl Card {
             .filter(|statement| statement.identity == self.identity())
     }
 
+    /// Returns a statement that revokes an identity other than the card's, as a successor publishes
+    /// it for its predecessor. It is unverified; check it with [`Statement::is_self_signed`].
+    pub fn predecessor_revocation(&self) -> Option<Statement> {
+        items::retirement_statement(self.ext())
+            .filter(|statement| statement.heir.is_none() && statement.identity != self.identity())
+    }
+
     /// Returns the succession statements of this identity's predecessors, oldest first. Each names
     /// the subject of the next as its successor, and the last names this identity. They are
     /// unverified; see [`Self::verify_succession`].

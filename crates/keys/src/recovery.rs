@@ -10,7 +10,7 @@ use tortalk_model::hash::{self, label};
 use tortalk_model::limits::STATEMENT_BYTES;
 use tortalk_model::{IdentityKey, RecoveryHash, RecoveryKey};
 
-use crate::{KeyError, RecoverySecret, Signature, crypto, identity_from_bytes};
+use crate::{IdentitySecret, KeyError, RecoverySecret, Signature, crypto, identity_from_bytes};
 
 mod code;
 
@@ -83,6 +83,17 @@ impl Statement {
         let key = secret.public();
         let signature = secret.sign(label::SIGN_RECOVERY, &signed(&identity, heir, &key));
         Self { identity, heir, key, signature }
+    }
+
+    /// Signs a revocation with the identity key itself. Unlike a recovery key, that key
+    /// cannot name a successor, because a thief may have it.
+    pub fn self_revocation(secret: &IdentitySecret) -> Self {
+        Self::sign(&RecoverySecret::from_seed(*secret.seed()), secret.public(), None)
+    }
+
+    /// Returns true if the statement is signed by the identity that it is about.
+    pub fn is_self_signed(&self) -> bool {
+        self.is_signed_by(&hash_of(&RecoveryKey::from_bytes(*self.identity.as_bytes())))
     }
 
     /// Parses a statement without verifying its signature.
