@@ -2,6 +2,9 @@
 
 from __future__ import annotations
 
+import contextlib
+import itertools
+
 from card import Card, read_card
 from ed25519 import must_be_signed, public_key
 from identity import ALPHABET, LOWER, WHITE_SPACE, check_key
@@ -24,6 +27,21 @@ def read_code(text: str) -> bytes:
     if labelled_hash("recovery-sum", data[:16])[:4] != data[16:]:
         raise Refused("decode", "another checksum")
     return data[:16]
+
+
+def find_code(text: str) -> bytes:
+    """IDN-61."""
+    kept = "".join(str(int(c)) if c.isdecimal() else c for c in text if c.isalnum())
+    kept = kept.replace("0", "O").replace("8", "B")
+    codes = set()
+    for start in range(len(kept) - 31):
+        choices = ["IL" if c == "1" else c for c in kept[start : start + 32]]
+        for reading in itertools.product(*choices):
+            with contextlib.suppress(Refused):
+                codes.add(read_code("".join(reading)))
+    if len(codes) != 1:
+        raise Refused("decode", f"{len(codes)} codes")
+    return codes.pop()
 
 
 def code_text(code: bytes) -> str:
@@ -102,6 +120,12 @@ def _code(given: Input) -> Output:
     }
 
 
+def _find(given: Input) -> Output:
+    text = given.text("text")
+    given.done()
+    return {"code": find_code(text).hex()}
+
+
 def _statement(given: Input) -> Output:
     data, recovery = given.hex("statement"), given.hex("recovery", 32)
     given.done()
@@ -125,4 +149,4 @@ def _place(given: Input) -> Output:
     return {"recovery": recovery.hex()}
 
 
-OPERATIONS = {"code": _code, "statement": _statement, "place": _place}
+OPERATIONS = {"code": _code, "find": _find, "statement": _statement, "place": _place}

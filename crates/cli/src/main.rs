@@ -22,6 +22,7 @@ mod output;
 mod passphrase;
 mod progress;
 mod qr;
+mod recovery_code;
 mod system;
 mod text;
 

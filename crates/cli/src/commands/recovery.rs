@@ -1,6 +1,6 @@
 //! `tortalk recovery`, and the recovery sheet that `init` shows.
 
-use std::io::{self, BufRead as _, IsTerminal as _, Read as _, Write as _};
+use std::io::{self, IsTerminal as _};
 
 use serde_json::json;
 use tortalk_client::profiles;
@@ -14,13 +14,11 @@ use crate::args::Recovery;
 use crate::context::Context;
 use crate::exit::{Exit, Failure};
 use crate::output::{Output, Style};
-use crate::progress;
+use crate::{progress, recovery_code};
 
 /// The next step for the user after recovering from a lost device.
 pub(crate) const RECOGNISED: &str = "Add your contacts with their invites, or meet them on a \
                                      network. Their torTalk will recognise you.";
-/// Maximum input line length; longer than any code with spaces.
-const LINE_BYTES_MAX: u64 = 4096;
 
 pub(crate) async fn recovery(context: &Context, command: Option<Recovery>) -> Result<(), Failure> {
     // Check this before the user types a code.
@@ -58,7 +56,7 @@ pub(crate) async fn recovery(context: &Context, command: Option<Recovery>) -> Re
             out.line("Your contacts will be updated the next time torTalk runs.")
         }
         Recovery::Check => {
-            let is_right = profile.is_own_code(&read_code()?);
+            let is_right = profile.is_own_code(&recovery_code::read()?);
             if out.is_json() {
                 return out.object(&json!({ "right": is_right }));
             }
@@ -98,7 +96,7 @@ fn replace_stolen_key(out: Output, profile: Profile, text: &str) -> Result<(), F
         )?;
         out.line("enter the code from your recovery sheet. Press Ctrl-C to cancel.")?;
     }
-    let next = profile.prepare_successor(&read_code()?, text, &mut OsEntropy)?;
+    let next = profile.prepare_successor(&recovery_code::read()?, text, &mut OsEntropy)?;
     let address = next.bare_address();
     if out.is_json() {
         out.object(&json!({
@@ -148,23 +146,5 @@ pub(crate) fn print_sheet(out: Output, code: &Code, address: &str) -> Result<(),
 pub(crate) fn read_lost_identity(address: &str) -> Result<(Invite, Code), Failure> {
     let lost =
         Invite::find(address).map_err(|error| Failure::new(Exit::Data, error.to_string()))?;
-    Ok((lost, read_code()?))
-}
-
-/// Reads the recovery code from the terminal or a pipe.
-fn read_code() -> Result<Code, Failure> {
-    if io::stdin().is_terminal() {
-        // The code can still be typed if the prompt cannot be shown.
-        let _shown = write!(io::stderr(), "Recovery code: ");
-    }
-    let mut line = String::with_capacity(LINE_BYTES_MAX as usize);
-    io::stdin().lock().take(LINE_BYTES_MAX).read_line(&mut line).map_err(|error| {
-        Failure::environment(format!("cannot read the recovery code ({error}): enter it again"))
-    })?;
-    if line.trim().is_empty() {
-        let line = "no recovery code given: type the code from your recovery sheet, or pipe it to \
-                    standard input";
-        return Err(Failure::new(Exit::Data, line));
-    }
-    Code::typed(line).map_err(|error| Failure::new(Exit::Data, error.to_string()))
+    Ok((lost, recovery_code::read()?))
 }

@@ -9,6 +9,8 @@ use zeroize::{Zeroize, Zeroizing};
 
 use crate::RecoverySecret;
 
+mod pasted;
+
 /// Number of characters in a code.
 const LETTERS: usize = 32;
 /// Number of characters per group.
@@ -52,6 +54,12 @@ pub enum CodeError {
     /// More than one character is wrong.
     #[error("the recovery code has a typo: compare every group with your recovery sheet")]
     Wrong,
+    /// A longer text has nothing that looks like a code.
+    #[error("this text has no recovery code: enter the 8 groups of 4 characters from your sheet")]
+    NotFound,
+    /// A text has two different valid codes.
+    #[error("this text has more than one recovery code: enter only the one that you mean")]
+    Several,
 }
 
 impl Code {
@@ -65,7 +73,7 @@ impl Code {
         &self.0
     }
 
-    /// Parses user input.
+    /// Parses a text that is exactly a code. [`Self::find`] is more tolerant.
     ///
     /// # Errors
     ///

@@ -11,7 +11,8 @@ use crate::raw_card::{RawCard, public};
 const ABOUT: &str = "input.op says what is done: code (a recovery code is read, and the public \
     key and its hash made of it), statement (the bytes are read, and hold for the recovery hash), \
     place (a card says that its identity takes the place of input.identity, whose recovery hash is \
-    given; output.recovery is the hash to hold to from then on).";
+    given; output.recovery is the hash to hold to from then on), find (a recovery code is \
+    searched for in a text that a user has entered).";
 
 #[test]
 fn recovery_vectors() {
@@ -21,6 +22,10 @@ fn recovery_vectors() {
 fn run(vector: &Vector) -> Outcome {
     let recovery = || RecoveryHash::from_bytes(vector.array("recovery"));
     match vector.str("op") {
+        "find" => match Code::find(vector.str("text")) {
+            Ok(code) => Outcome::ok().hex("code", code.as_bytes()),
+            Err(_) => Verdict::Decode.into(),
+        },
         "code" => match Code::parse(vector.str("text")) {
             Ok(code) => {
                 let key = code.secret().public();
@@ -116,6 +121,7 @@ fn vectors() -> Vec<Vector> {
     let mut vectors = codes();
     vectors.extend(statements());
     vectors.extend(successions());
+    vectors.extend(entered_codes());
     for vector in vectors.iter_mut().filter(|vector| vector.expect == Verdict::Ok) {
         let outcome = run(vector);
         assert_eq!(outcome.verdict, Verdict::Ok, "{}", vector.id);
@@ -148,6 +154,33 @@ fn codes() -> Vec<Vector> {
         refused("code-kelvin", "U+212A is no letter K", &format!("\u{212a}{}", &text[1..])),
         refused("code-groups", "two groups have changed places", &swapped),
         refused("code-empty", "nothing", ""),
+    ]
+}
+
+fn entered_codes() -> Vec<Vector> {
+    let text = Code::from_bytes(*b"\x72\x16\x1d\x7c torTalk code"[..].first_chunk().expect("16"));
+    let text = text.to_text().to_string();
+    let other = Code::from_bytes([3; 16]).to_text();
+    let with = |vector: Vector, text: &str| vector.text("op", "find").text("text", text);
+    let ok = |id, comment, text: &str| with(Vector::ok(id, &["IDN-61"], comment), text);
+    let refused = |id, comment, text: &str| {
+        with(Vector::refused(id, &["IDN-61"], comment, Verdict::Decode), text)
+    };
+    let digits = text.replace('O', "0").replace(['I', 'L'], "1").replace('B', "8");
+    let persian = |c: char| c.to_digit(10).and_then(|digit| char::from_u32(0x6f0 + digit));
+    let persian: String = digits.chars().map(|c| persian(c).unwrap_or(c)).collect();
+    vec![
+        ok("find-digits", "0 for O, 1 for I and for L, 8 for B", &digits),
+        ok("find-persian", "the same with Persian digits", &persian),
+        ok(
+            "find-lines",
+            "a byte-order mark, two lines and a full stop",
+            &format!("\u{feff}{}\r\n{}.", &text[..19], &text[20..]),
+        ),
+        ok("find-sheet", "words around it", &format!("Recovery code: {text} Keep it safe")),
+        refused("find-short", "a character is missing", &format!("Code: {}", &text[1..])),
+        refused("find-nine", "9 stands for no letter", &format!("9{}", &text[1..])),
+        refused("find-two", "two different codes", &format!("{text} {}", *other)),
     ]
 }
 
