@@ -180,11 +180,11 @@ impl IdentityFile {
             (Wrap::Clear(key), _) => Ok((ProfileKey::from_bytes(**key), Protection::None)),
             (Wrap::Sealed { .. }, None) => Err(IdentityFault::NeedsPassphrase),
             (&Wrap::Sealed { cost, salt, ref sealed }, Some(passphrase)) => {
-                let wrapping_key = cost.wrapping_key(passphrase, &salt);
-                let key = wrapping_key
-                    .open(PURPOSE_WRAP, &self.wrap.header(), sealed)
-                    .map(Zeroizing::new)
-                    .map_err(|_| IdentityFault::WrongPassphrase)?;
+                let opened = cost.candidate_keys(passphrase, &salt).find_map(|wrapping_key| {
+                    let key = wrapping_key.open(PURPOSE_WRAP, &self.wrap.header(), sealed).ok()?;
+                    Some((Zeroizing::new(key), wrapping_key))
+                });
+                let (key, wrapping_key) = opened.ok_or(IdentityFault::WrongPassphrase)?;
                 let key = key.first_chunk().ok_or(IdentityFault::Damaged)?;
                 let protection = Protection::Passphrase { cost, salt, wrapping_key };
                 Ok((ProfileKey::from_bytes(*key), protection))

@@ -15,7 +15,8 @@ const LANES_MAX: u32 = 16;
 
 /// A passphrase. Zeroised on drop and never printed.
 ///
-/// It is not Unicode-normalised, so a differently encoded accent is a different passphrase.
+/// New keys are derived from its Normalisation Form C, so it does not matter whether a keyboard
+/// produces accents composed or decomposed.
 pub struct Passphrase(Zeroizing<String>);
 
 impl Passphrase {
@@ -23,6 +24,35 @@ impl Passphrase {
     pub fn new(text: String) -> Option<Self> {
         let text = Zeroizing::new(text);
         (!text.is_empty()).then_some(Self(text))
+    }
+
+    /// Returns a copy, which is zeroised separately.
+    #[must_use]
+    pub fn duplicate(&self) -> Self {
+        Self(self.0.clone())
+    }
+
+    fn composed(&self) -> Zeroizing<String> {
+        self.collect(tortalk_textnorm::composed(self.0.chars()))
+    }
+
+    /// The distinct spellings from which an existing key may have been derived. Versions up to
+    /// 0.1.0 used the text as it was typed.
+    fn spellings(&self) -> Vec<Zeroizing<String>> {
+        let mut all = vec![self.composed()];
+        for other in [self.0.clone(), self.collect(tortalk_textnorm::decomposed(self.0.chars()))] {
+            if !all.contains(&other) {
+                all.push(other);
+            }
+        }
+        all
+    }
+
+    fn collect(&self, normalised: impl Iterator<Item = char>) -> Zeroizing<String> {
+        // Normalisation at most triples the length (UAX #15), so reallocation leaves no copy.
+        let mut text = Zeroizing::new(String::with_capacity(3 * self.0.len()));
+        text.extend(normalised);
+        text
     }
 }
 
@@ -59,13 +89,26 @@ impl Argon2Cost {
         [self.memory_kib, self.passes, self.lanes]
     }
 
-    /// Derives the key that wraps the profile key.
+    /// Derives a new key that wraps the profile key or encrypts a backup.
     pub(crate) fn wrapping_key(self, passphrase: &Passphrase, salt: &[u8; 16]) -> ProfileKey {
+        self.derive(&passphrase.composed(), salt)
+    }
+
+    /// Lazily derives the keys that `passphrase` may have produced: one for ASCII, at most three.
+    pub(crate) fn candidate_keys(
+        self,
+        passphrase: &Passphrase,
+        salt: &[u8; 16],
+    ) -> impl Iterator<Item = ProfileKey> {
+        passphrase.spellings().into_iter().map(move |text| self.derive(&text, salt))
+    }
+
+    pub(crate) fn derive(self, text: &str, salt: &[u8; 16]) -> ProfileKey {
         let params = Params::new(self.memory_kib, self.passes, self.lanes, Some(32))
             .expect("costs are bounded when they are made");
         let mut key = Zeroizing::new([0; 32]);
         Argon2::new(Algorithm::Argon2id, Version::V0x13, params)
-            .hash_password_into(passphrase.0.as_bytes(), salt, &mut *key)
+            .hash_password_into(text.as_bytes(), salt, &mut *key)
             .expect("salt and output have allowed lengths");
         ProfileKey::from_bytes(*key)
     }

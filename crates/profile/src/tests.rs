@@ -4,6 +4,7 @@ mod key_expiry;
 mod location;
 mod notes;
 mod onion;
+mod passphrases;
 mod recovery;
 mod renewal;
 

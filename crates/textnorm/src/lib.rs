@@ -81,6 +81,11 @@ pub fn composed(letters: impl Iterator<Item = char>) -> impl Iterator<Item = cha
     ComposingNormalizerBorrowed::new_nfc().normalize_iter(letters)
 }
 
+/// Decomposes characters into Normalisation Form D.
+pub fn decomposed(letters: impl Iterator<Item = char>) -> impl Iterator<Item = char> {
+    DecomposingNormalizerBorrowed::new_nfd().normalize_iter(letters)
+}
+
 /// Returns true if `letter` belongs to a script written without spaces between words. Search treats
 /// each such letter as a word.
 pub const fn is_unspaced(letter: char) -> bool {

@@ -16,3 +16,4 @@ mod released;
 mod repair;
 mod safety;
 mod talking;
+mod typed_secrets;

@@ -23,7 +23,7 @@ const ALLOWED_DEPENDENCIES: &[(&str, &[&str])] = &[
     ("tor", &["keys", "model"]),
     ("api", &[]),
     ("store", &["records", "sqlite", "model", "keys", "seal", "textnorm"]),
-    ("profile", &["store", "mesh", "sqlite", "settings", "seal", "keys", "model"]),
+    ("profile", &["store", "mesh", "sqlite", "settings", "seal", "keys", "model", "textnorm"]),
     ("discovery", &["api", "mesh", "wire", "model", "settings"]),
     (
         "net",
