@@ -34,7 +34,7 @@ macro_rules! examples {
   7   Safety is on but Tor is not working: no traffic leaves this computer,
       except to a local network that you trust
   64  invalid command line
-  65  invalid input: invite, contact card file, name or text
+  65  invalid input: invite, contact card or backup file, name or text
 
 Each error is printed as one line on standard error. With --json it is also
 printed as {\"error\":{\"kind\":…,\"message\":…}} on standard output.
@@ -242,11 +242,33 @@ slash. A leading // sends a single slash."
     #[command(after_help = examples!("tortalk doctor", "tortalk doctor --json"))]
     Doctor,
 
+    /// Save the profile in one encrypted file
+    ///
+    /// The file holds your identity, contacts, messages and settings, and is protected by a
+    /// passphrase that you choose. It is read back and verified. torTalk may be running.
+    #[command(after_help = examples!(
+        "tortalk backup /media/usb/alice.tortalk",
+        "tortalk backup alice.tortalk --replace --backup-passphrase-file secret"
+    ))]
+    Backup(Backup),
+
+    /// Restore a profile from a backup file
+    ///
+    /// Only the backup's passphrase is needed. If the profile had a passphrase, it opens with the
+    /// backup's afterwards. An existing profile is never deleted. Contacts are then asked to resend
+    /// what they wrote since the backup.
+    #[command(after_help = examples!(
+        "tortalk restore alice.tortalk",
+        "tortalk restore alice.tortalk --replace      move the existing profile aside",
+        "tortalk restore alice.tortalk --check        only test the file and its passphrase"
+    ))]
+    Restore(Restore),
+
     /// Recover what is readable from a damaged database
     ///
     /// Reports what can be recovered and what is lost, and changes nothing until you confirm. The
-    /// damaged file is kept next to the new one. If you have a backup of the file, restore that
-    /// instead.
+    /// damaged file is kept next to the new one. If you have a recent backup, consider `tortalk
+    /// restore --replace` instead.
     #[command(after_help = examples!(
         "tortalk repair",
         "tortalk repair --yes      do not ask for confirmation"
@@ -321,7 +343,7 @@ pub(crate) struct Address {
     #[arg(long)]
     pub(crate) bare: bool,
 
-    /// Create a new invite first. Old invites stop working; contacts are kept
+    /// Create a new invite first. Old invites stop working through relays; contacts are kept
     #[arg(long)]
     pub(crate) new: bool,
 }
@@ -605,6 +627,41 @@ pub(crate) struct Run {
     /// Exit when standard input is closed (requires --json)
     #[arg(long)]
     pub(crate) until_eof: bool,
+}
+
+#[derive(Debug, Args)]
+pub(crate) struct Backup {
+    /// The file to create
+    pub(crate) file: PathBuf,
+
+    /// Overwrite an earlier backup with this name, once the new one is verified
+    #[arg(long)]
+    pub(crate) replace: bool,
+
+    /// Read the backup's passphrase from the first line of this file (`-` for standard input)
+    /// [default: that of --passphrase-file, or a prompt]
+    #[arg(long, value_name = "PATH|-")]
+    pub(crate) backup_passphrase_file: Option<PathBuf>,
+}
+
+#[derive(Debug, Args)]
+pub(crate) struct Restore {
+    /// The backup file
+    pub(crate) file: PathBuf,
+
+    /// Move an existing profile aside, to a folder whose name ends in .before-restore
+    #[arg(long)]
+    pub(crate) replace: bool,
+
+    /// Check the backup and its passphrase, and restore nothing
+    #[arg(long, conflicts_with = "replace")]
+    pub(crate) check: bool,
+
+    /// Read the backup's passphrase from the first line of this file (`-` for standard input).
+    /// --passphrase-file then sets the restored profile's [default: that of --passphrase-file, or a
+    /// prompt]
+    #[arg(long, value_name = "PATH|-")]
+    pub(crate) backup_passphrase_file: Option<PathBuf>,
 }
 
 #[derive(Debug, Args)]

@@ -15,6 +15,7 @@ use crate::output::Output;
 use crate::{chat, demo, doctor};
 
 mod address;
+mod backup;
 mod contact_request;
 mod contacts;
 mod history;
@@ -52,6 +53,8 @@ pub(crate) async fn run(context: &Context, command: Command) -> Result<(), Failu
         Command::Safety { command } => safety::safety(context, command).await,
         Command::Demo(args) => demo::run(context, &args).await,
         Command::Doctor => doctor::doctor(context).await,
+        Command::Backup(args) => backup::backup(context, &args),
+        Command::Restore(args) => backup::restore(context, &args).await,
         Command::Repair(args) => repair::repair(context, &args),
         Command::Recovery { command } => recovery::recovery(context, command).await,
         Command::Passphrase { command } => passphrase::passphrase(context, command).await,

@@ -15,7 +15,7 @@ use crate::output::{Format, Output};
 use crate::passphrase;
 
 /// Number of passphrase attempts allowed on a terminal.
-const PASSPHRASE_ATTEMPTS: usize = 3;
+pub(crate) const PASSPHRASE_ATTEMPTS: usize = 3;
 
 /// The result of an operation that may need network access.
 #[derive(Debug)]

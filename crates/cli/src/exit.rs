@@ -7,6 +7,7 @@ use tortalk_client::profiles::{CreateProfileError, OpenProfileError};
 use tortalk_client::session::SessionError;
 use tortalk_node::control::client::ClientError;
 use tortalk_node::control::protocol::{ErrorKind, RequestError};
+use tortalk_node::profile::backup::{BackupError, FormatError};
 use tortalk_node::profile::{
     CreateError, FileError, IdentityFault, OpenError, PassphraseError, RecoveryError, RepairError,
 };
@@ -209,6 +210,42 @@ impl From<RepairError> for Failure {
             _ => Exit::Environment,
         };
         Self::new(exit, error.to_string())
+    }
+}
+
+impl From<BackupError> for Failure {
+    fn from(error: BackupError) -> Self {
+        let exit = match error {
+            BackupError::Profile(error) => return (*error).into(),
+            BackupError::Format { fault: FormatError::WrongPassphrase, .. } => Exit::Passphrase,
+            BackupError::Format { .. }
+            | BackupError::NotFound { .. }
+            | BackupError::IsFolder { .. }
+            | BackupError::BackupExists { .. }
+            | BackupError::OtherFileExists { .. }
+            | BackupError::InsideProfile { .. } => Exit::Data,
+            BackupError::DatabaseDamaged
+            | BackupError::KeyChanging
+            | BackupError::TooBusy
+            | BackupError::Concurrent
+            | BackupError::ProfileExists { .. }
+            | BackupError::NotEmpty { .. } => Exit::Profile,
+            _ => Exit::Environment,
+        };
+        let failure = Self::new(exit, error.to_string());
+        let kind = match error {
+            BackupError::Format {
+                fault: FormatError::NotBackup | FormatError::Archive, ..
+            } => "not_a_backup",
+            BackupError::Format { fault: FormatError::Newer, .. } => "backup_newer",
+            BackupError::Format { fault: FormatError::Truncated, .. } => "backup_truncated",
+            BackupError::Format { fault: FormatError::Damaged, .. } => "backup_damaged",
+            BackupError::File(FileError::Unwritable { fault: SqliteError::Full, .. }) => {
+                "disk_full"
+            }
+            _ => return failure,
+        };
+        Self { kind: kind.to_owned(), ..failure }
     }
 }
 

@@ -55,13 +55,18 @@ pub(crate) fn ask(prompt: &str) -> Result<Passphrase, Failure> {
 
 /// Prompts twice for a new passphrase.
 pub(crate) fn ask_for_new() -> Result<Passphrase, Failure> {
+    ask_twice("New passphrase")
+}
+
+/// Prompts for a new passphrase, and then for its confirmation.
+pub(crate) fn ask_twice(prompt: &str) -> Result<Passphrase, Failure> {
     if !is_interactive() {
         return ask("");
     }
     let failed = |error: io::Error| {
         fail(format!("cannot prompt for the passphrase ({error}): provide it in a file"))
     };
-    let first = rpassword::prompt_password("New passphrase: ").map_err(failed)?;
+    let first = rpassword::prompt_password(format!("{prompt}: ")).map_err(failed)?;
     let second = rpassword::prompt_password("Confirm passphrase: ").map_err(failed)?;
     if first != second {
         return Err(fail("the passphrases do not match: try again"));

@@ -18,13 +18,17 @@ use tortalk_store::Store;
 use tortalk_store::vault::ProfileKey;
 use zeroize::{Zeroize, ZeroizeOnDrop};
 
+use super::backup::{ASIDE_SUFFIX, RESTORE_FOLDER};
 use super::error::CreateError;
 use super::files::{self, Created, FileError};
 use super::identity_file::{IdentityFile, Protection};
 use super::key_files::{self, KeyFiles};
 use super::passphrase::{Argon2Cost, Passphrase};
-use super::{CREATING_FILE, KeySet, Profile, STORE_FILE, reserved};
+use super::{CREATING_FILE, KeySet, Profile, STORE_FILE, notes, reserved};
 use crate::entropy::OsEntropy;
+
+/// The start of the names of the desktop app's files in a profile directory.
+pub(crate) const WINDOW_PREFIX: &str = "window.";
 
 /// Parameters for a new profile.
 pub struct NewProfile<'a> {
@@ -142,7 +146,7 @@ fn build(
 }
 
 /// Rejects a directory that contains unrelated files.
-fn refuse_other_folders(dir: &Path) -> Result<(), CreateError> {
+pub(crate) fn refuse_other_folders(dir: &Path) -> Result<(), CreateError> {
     let unreadable =
         |error: io::Error| FileError::Unreadable { path: dir.to_owned(), reason: error.kind() };
     let entries = match fs::read_dir(dir) {
@@ -159,8 +163,12 @@ fn refuse_other_folders(dir: &Path) -> Result<(), CreateError> {
         }
         // The desktop app runs before its profile exists and keeps its own files here.
         let is_ours = [SETTINGS_FILE, LOCK_FILE, CREATING_FILE].iter().any(|ours| name == *ours)
+            || name == RESTORE_FOLDER
+            || name == notes::FOLDER && was_at_work
             || name.to_str().is_some_and(|name| {
-                name.starts_with("window.") || name.starts_with('.') && name.ends_with(".new")
+                name.strip_prefix(SETTINGS_FILE).is_some_and(|end| end.starts_with(ASIDE_SUFFIX))
+                    || name.starts_with(WINDOW_PREFIX)
+                    || name.starts_with('.') && name.ends_with(".new")
             });
         if !is_ours && !is_secret && name != "lost+found" {
             return Err(CreateError::NotEmpty { dir: dir.to_owned() });
@@ -203,19 +211,8 @@ struct CreationGuard<'a> {
 impl CreationGuard<'_> {
     /// Removes the keys and database of this attempt or of a crashed one.
     fn remove_secrets(&self) {
-        let in_folder = self.dir.join(STORE_FILE);
-        for store in self.store.iter().chain([&in_folder]) {
-            for end in STORE_SUFFIXES {
-                files::remove_quietly(&files::with_suffix(store, end));
-            }
-        }
-        let keys = self.dir.join(key_files::FOLDER);
-        for name in files::names_in(&keys).unwrap_or_default() {
-            if key_files::is_ours(files::temporary_for(&name).unwrap_or(&name)) {
-                files::remove_quietly(&keys.join(name));
-            }
-        }
-        remove_folder(&keys);
+        self.store.iter().for_each(|store| remove_store(store));
+        remove_unfinished(self.dir);
     }
 }
 
@@ -236,8 +233,28 @@ impl Drop for CreationGuard<'_> {
     }
 }
 
+/// Removes the database, keys and notes of a profile whose creation or restore did not finish.
+pub(crate) fn remove_unfinished(dir: &Path) {
+    remove_store(&dir.join(STORE_FILE));
+    let folders: [(_, fn(&str) -> bool); 2] =
+        [(key_files::FOLDER, key_files::is_ours), (notes::FOLDER, notes::is_ours)];
+    for (folder, is_ours) in folders {
+        let folder = dir.join(folder);
+        for name in files::names_in(&folder).unwrap_or_default() {
+            if is_ours(files::temporary_for(&name).unwrap_or(&name)) {
+                files::remove_quietly(&folder.join(name));
+            }
+        }
+        remove_folder(&folder);
+    }
+}
+
+fn remove_store(path: &Path) {
+    STORE_SUFFIXES.iter().for_each(|end| files::remove_quietly(&files::with_suffix(path, end)));
+}
+
 /// Removes one of our directories if it is empty.
-fn remove_folder(path: &Path) {
+pub(crate) fn remove_folder(path: &Path) {
     if let Err(error) = fs::remove_dir(path) {
         tracing::debug!(path = %path.display(), %error, "cannot remove a folder");
     }

@@ -171,16 +171,21 @@ pub(crate) fn temporary_for(name: &str) -> Option<&str> {
     unhide(name, NEW_SUFFIX).or_else(|| unhide(name, STAGED_SUFFIX))
 }
 
-pub(crate) fn write_new(path: &Path, bytes: &[u8]) -> io::Result<()> {
+/// Creates an owner-only file. Fails if the name is taken.
+pub(crate) fn create_private(path: &Path) -> io::Result<File> {
     let mut options = OpenOptions::new();
     options.write(true).create_new(true);
     #[cfg(unix)]
     std::os::unix::fs::OpenOptionsExt::mode(&mut options, 0o600);
-    let mut file = match options.open(path) {
+    options.open(path)
+}
+
+pub(crate) fn write_new(path: &Path, bytes: &[u8]) -> io::Result<()> {
+    let mut file = match create_private(path) {
         // Left by a crash. Remove it rather than open it, since it could be a symlink.
         Err(error) if error.kind() == io::ErrorKind::AlreadyExists => {
             fs::remove_file(path)?;
-            options.open(path)?
+            create_private(path)?
         }
         other => other?,
     };

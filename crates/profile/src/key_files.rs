@@ -83,6 +83,12 @@ pub(crate) fn is_ours(name: &str) -> bool {
         || files::is_hex_between(name, RETIRED_PREFIX, RETIRED_SUFFIX)
 }
 
+/// True for the files in `keys/` that a backup holds. It omits the seeds of sealing keys, which
+/// must not outlive their erasure, with their timers, and an unfinished identity rotation.
+pub(crate) fn is_backed_up(name: &str) -> bool {
+    is_ours(name) && !name.starts_with(SEED_PREFIX) && ![DUE, ROTATION].contains(&name)
+}
+
 /// The `keys/` directory of one profile.
 pub(crate) struct KeyFiles {
     store: Arc<dyn KeyStore>,

@@ -20,9 +20,10 @@
 //! store.sqlite         contacts and messages (tortalk-store)
 //! store.sqlite.damaged a database that was replaced (`repair`)
 //! .<name>.rekey        staged beside each sealed file during a key change (`key_change`)
+//! .store.sqlite.backup/, .restoring/   working folders, while a [`backup`] or restore runs
 //! control.sock         exists while a node runs
 //! lock                 excludes other processes
-//! creating             exists only while `create` runs
+//! creating             exists only while `create` or a restore installs files
 //! ```
 //!
 //! Files are replaced atomically: write a temporary file, sync it, rename it, sync the directory.
@@ -59,6 +60,7 @@ use key_set::Secrets;
 use notes::Notes;
 use recovery::IdentityRotation;
 
+pub mod backup;
 mod compat;
 mod create;
 pub mod entropy;
@@ -167,6 +169,7 @@ pub fn open(dir: &Path, passphrase: Option<&Passphrase>) -> Result<Profile, Open
     key_change::discard_files(dir, &settings, &keys.key);
     files::remove_quietly(&dir.join(CREATING_FILE));
     keys.remove_leftovers();
+    backup::remove_stale(dir, &settings.storage.path);
     Notes::in_profile(dir).finish_erasing();
     let mut profile =
         Profile { dir: dir.to_owned(), settings, protection: protection.into(), keys, _lock: lock };

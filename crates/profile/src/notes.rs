@@ -40,7 +40,7 @@ const NOTE_BYTES_MAX: usize = 256 * 1024;
 /// The longest name of a note.
 const NAME_BYTES_MAX: usize = 64;
 /// The largest file that is read: the longest note, wrapped.
-const FILE_BYTES_MAX: usize = NOTE_BYTES_MAX + 4 * (NAME_BYTES_MAX + SEALED_OVERHEAD);
+pub(crate) const FILE_BYTES_MAX: usize = NOTE_BYTES_MAX + 4 * (NAME_BYTES_MAX + SEALED_OVERHEAD);
 
 pub(crate) const FOLDER: &str = "notes";
 const SUFFIX: &str = ".note";

@@ -1,3 +1,4 @@
+mod backup;
 mod foreign_files;
 mod key_change;
 mod key_expiry;

@@ -10,6 +10,7 @@
 //! - [`SqliteError`]: classification of any [`rusqlite::Error`], with a one-line message that says
 //!   what to do
 //! - [`DamagedDb`]: salvage of the readable parts of a damaged database
+//! - [`LiveDatabase`]: consistent copies of a database that is in use
 //! - [`DirLock`]: one process per profile; released by the kernel
 //!
 //! By convention tables are `STRICT`, so a value of the wrong type is an error on write and
@@ -25,12 +26,14 @@ mod lock;
 mod open;
 mod salvage;
 mod schema;
+mod snapshot;
 
 pub use error::SqliteError;
 pub use lock::{DirLock, LOCK_FILE, LockError};
 pub use open::{BUSY_TIMEOUT, OpenError, check, open};
 pub use salvage::DamagedDb;
 pub use schema::{Erasure, Migration, Schema};
+pub use snapshot::{CopyError, LiveDatabase, consolidate};
 
 #[allow(deprecated, reason = "the re-export of a deprecated alias")]
 pub use crate::compat::{StoreFault, Wreck};

@@ -215,7 +215,7 @@ fn sync_dir(path: &Path) -> io::Result<()> {
 }
 
 /// Hardens the connection against untrusted files. Does not modify the file.
-fn harden(connection: &Connection) -> rusqlite::Result<()> {
+pub(crate) fn harden(connection: &Connection) -> rusqlite::Result<()> {
     connection.busy_timeout(BUSY_TIMEOUT)?;
     for (setting, on) in [
         (DbConfig::SQLITE_DBCONFIG_DEFENSIVE, true),

@@ -90,6 +90,7 @@ fn command_output_is_documented() {
     let mut kinds = cli.match_literals("not_found");
     // Success is never printed as an error.
     kinds.remove("done");
+    kinds.extend(cli.match_literals("backup_damaged"));
     assert_documented(&kinds, &page.values("Command error kind"));
 
     assert_documented(&Source::read("client").describe("Finding"), &page.describe("Finding"));

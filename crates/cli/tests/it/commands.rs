@@ -335,6 +335,8 @@ fn every_command_explains_itself_with_examples() {
         "status",
         "doctor",
         "demo",
+        "backup",
+        "restore",
         "passphrase",
         "passphrase set",
         "passphrase remove",

@@ -1,6 +1,7 @@
 //! Integration tests: the real binary on temporary profiles.
 #![allow(clippy::unwrap_used, reason = "a failed unwrap is a failed test")]
 
+mod backup;
 mod bad_input;
 mod chat;
 mod commands;

@@ -27,9 +27,12 @@ fn type_in(home: &Home, commands: &str) -> Outcome {
     let mut shell = Command::new("sh");
     shell.args(["-ec", commands]).current_dir(home.path()).stdin(Stdio::null());
     shell.env("PATH", std::env::join_paths(paths).unwrap()).env("HOME", home.path());
-    for variable in ["XDG_DATA_HOME", "TORTALK_PROFILE", "TORTALK_PASSPHRASE_FILE"] {
+    for variable in ["XDG_DATA_HOME", "TORTALK_PROFILE"] {
         shell.env_remove(variable);
     }
+    // This answers the prompts for the backup's passphrase.
+    fs::write(home.path().join("typed"), "tin kettle moon").unwrap();
+    shell.env("TORTALK_PASSPHRASE_FILE", home.path().join("typed"));
     Outcome::of(shell).ok()
 }
 
@@ -44,6 +47,22 @@ fn texts(profile: &Profile<'_>) -> Vec<Value> {
 
 #[test]
 fn the_documented_commands_restore_and_move_a_profile() {
+    let [pack, unpack, clean] = &commands("Moving to another computer")[..] else { panic!() };
+    let (back_up, restore) = (commands("Backup").concat(), commands("Restore").concat());
+    restore_and_move([&back_up, &restore], [pack, unpack, clean], "move.tortalk");
+}
+
+#[test]
+fn the_tar_recipe_restores_and_moves_a_profile() {
+    let [pack, aside, unpack] = &commands("Copying the directory with `tar`")[..] else { panic!() };
+    let with_seeds = pack.replace("--exclude='sealing-*.seed' ", "");
+    let (file, status) = ("torTalk-backup.tar.gz", format!("{unpack}tortalk status"));
+    let clean = format!("rm -r ~/.local/share/torTalk/default ~/{file}");
+    restore_and_move([pack, &format!("{aside}{unpack}")], [&with_seeds, &status, &clean], file);
+}
+
+/// Runs the scripts of a backup and a restore, and then those of a move by means of `file`.
+fn restore_and_move([back_up, restore]: [&str; 2], [pack, unpack, clean]: [&str; 3], file: &str) {
     let (old, new, elsewhere) = (Home::new(), Home::new(), Home::new());
     let (alice, bob) = (usual(&old), elsewhere.profile("bob"));
     fs::create_dir_all(&alice.dir).unwrap();
@@ -60,16 +79,14 @@ fn the_documented_commands_restore_and_move_a_profile() {
     of_alice.event("peer_up");
     says("before");
     assert_eq!(of_alice.stop(), Some(0));
-    type_in(&old, &commands("Backup")[0]);
+    type_in(&old, back_up);
 
     let mut of_alice = alice.start();
     of_alice.event("peer_up");
     says("since");
     assert_eq!(alice.run(&["send", "Bob", "mine"]).ok().stdout, "On Bob's device\n");
     assert_eq!(of_alice.stop(), Some(0));
-    let [aside, unpack] = &commands("Restore")[..] else { panic!() };
-    type_in(&old, aside);
-    type_in(&old, unpack);
+    type_in(&old, restore);
     assert_eq!(texts(&alice), ["before"]);
     let mut of_alice = alice.start();
     let came = of_alice.line("message", |line| {
@@ -81,9 +98,7 @@ fn the_documented_commands_restore_and_move_a_profile() {
     assert_eq!(texts(&bob), ["before", "since", "mine", "anew"]);
     assert_eq!(of_alice.stop(), Some(0));
 
-    let [pack, unpack, clean] = &commands("Moving to another computer")[..] else { panic!() };
     type_in(&old, pack);
-    let file = "torTalk-move.tar.gz";
     fs::copy(old.path().join(file), new.path().join(file)).unwrap();
     let status = type_in(&new, unpack).stdout;
     assert!(status.contains(&alice.identity()), "{status}");

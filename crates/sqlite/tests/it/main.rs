@@ -8,3 +8,4 @@ mod disk;
 mod lock;
 mod open;
 mod salvage;
+mod snapshot;

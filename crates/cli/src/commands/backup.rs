@@ -1,0 +1,255 @@
+//! `tortalk backup` and `tortalk restore`
+
+use std::fs::File;
+use std::ops::ControlFlow;
+use std::path::Path;
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
+
+use serde_json::{Value, json};
+use tortalk_client::profiles::{NoPassphrase, OpenProfileError, Passphrase, PassphraseAttempt};
+use tortalk_client::system::stop_signal;
+use tortalk_client::time_format::day_and_time;
+use tortalk_node::Clock;
+use tortalk_node::control::client::Client;
+use tortalk_node::profile::Argon2Cost;
+use tortalk_node::profile::backup::{
+    self, BackupError, BackupKey, BackupReader, BackupSource, Existing, Observer, Restored, Step,
+    Summary,
+};
+
+use crate::args::{Backup, Restore};
+use crate::context::{Context, PASSPHRASE_ATTEMPTS};
+use crate::exit::{Exit, Failure};
+use crate::output::{self, Output, ProgressLine, Style};
+use crate::{passphrase, text};
+
+/// Below this size every step is too short for a progress display.
+const NOTICEABLE_BYTES: u64 = 8 * 1024 * 1024;
+/// Keeps the output short where each step is a line of its own.
+const PERCENT_STEP: u8 = 10;
+
+pub(crate) fn backup(context: &Context, args: &Backup) -> Result<(), Failure> {
+    let (file, existing) = (args.file.as_path(), existing(args.replace));
+    refuse_stream(file)?;
+    // Check this before prompting for a passphrase.
+    BackupSource::check_target(&context.dir, file, existing)?;
+    let (source, of_profile) = unlock_profile(context)?;
+    let passphrase = match (&args.backup_passphrase_file, &context.passphrase_file, of_profile) {
+        (Some(path), ..) | (None, Some(path), None) => passphrase::from_file(path)?,
+        (None, Some(_), Some(of_profile)) => of_profile,
+        (None, None, _) => {
+            require_terminal()?;
+            passphrase::ask_twice("Passphrase for the backup")?
+        }
+    };
+    let (out, now) = (context.out, Clock::system().wall());
+    let summary = with_progress(out, |observer| {
+        source.write(file, existing, (&passphrase, Argon2Cost::DEFAULT), now, observer)
+    })?;
+    if out.is_json() {
+        return out.object(&object(file, &summary));
+    }
+    out.line(&format!("Saved and verified {} ({})", shown(file), size(summary.bytes)))?;
+    out.line(
+        "Keep the file away from this computer. Without its passphrase it cannot be restored.",
+    )?;
+    if summary.had_passphrase {
+        out.line("A profile that is restored from it opens with the backup's passphrase.")?;
+    }
+    Ok(())
+}
+
+pub(crate) async fn restore(context: &Context, args: &Restore) -> Result<(), Failure> {
+    let (out, dir, file) = (context.out, &context.dir, args.file.as_path());
+    let existing = existing(args.replace);
+    refuse_stream(file)?;
+    // Check these before prompting for a passphrase.
+    let reader = BackupReader::open(file)?;
+    if !args.check
+        && backup::check_destination(dir, existing)?
+        && Client::connect(dir).await.is_ok()
+    {
+        let line = "torTalk is running on this profile: stop it, then restore the backup";
+        return Err(Failure::new(Exit::Profile, line));
+    }
+    let (of_backup, of_profile) = match &args.backup_passphrase_file {
+        Some(path) => (Some(path), context.passphrase_file.as_ref()),
+        None => (context.passphrase_file.as_ref(), None),
+    };
+    let key = match of_backup {
+        Some(path) => reader.unlock(&passphrase::from_file(path)?)?,
+        None => ask_for_key(&reader)?,
+    };
+    if args.check {
+        let summary = with_progress(out, |observer| reader.check(&key, observer))?;
+        return if out.is_json() {
+            out.object(&object(file, &summary))
+        } else {
+            out.line(&format!("The backup is intact: {}", describe(&summary)))
+        };
+    }
+    let own = of_profile.map(|path| passphrase::from_file(path)).transpose()?;
+    let restored = with_progress(out, |observer| {
+        reader.restore(&key, (dir, existing), own.as_ref(), observer)
+    })?;
+    if out.is_json() {
+        let mut object = object(file, &restored.summary);
+        object["passphrase"] = json!(own.is_some() || restored.summary.had_passphrase);
+        object["profile"] = json!(dir.display().to_string());
+        object["aside"] = json!(restored.aside.map(|path| path.display().to_string()));
+        return out.object(&object);
+    }
+    print_restored(out, dir, &restored, own.as_ref())
+}
+
+fn print_restored(
+    out: Output,
+    dir: &Path,
+    restored: &Restored,
+    own: Option<&Passphrase>,
+) -> Result<(), Failure> {
+    out.line(&format!("Restored {} into {}", describe(&restored.summary), shown(dir)))?;
+    if let Some(aside) = &restored.aside {
+        let what = if aside.is_dir() { "profile was" } else { "settings were" };
+        out.line(&format!("The previous {what} moved to {}", shown(aside)))?;
+    }
+    out.line(match (own, restored.summary.had_passphrase) {
+        (Some(_), _) => "The profile opens with the passphrase from --passphrase-file.",
+        (None, true) => {
+            "The profile now opens with the backup's passphrase. To change that, run `tortalk \
+             passphrase set`."
+        }
+        (None, false) => "The profile has no passphrase. Set one with `tortalk passphrase set`.",
+    })?;
+    if restored.paths_reset {
+        out.line(
+            "The identity and the database are in the profile's folder now: identity.path and \
+             storage.path were reset.",
+        )?;
+    }
+    if restored.safety_kept {
+        out.line("Safety was off in the backup, and stays on as in the previous settings.")?;
+    }
+    out.line(
+        "When torTalk next runs, it will ask your contacts to resend what they wrote since the \
+         backup. Do not run another copy of this profile.",
+    )
+}
+
+/// Unlocks the profile, and returns its passphrase if it has one.
+fn unlock_profile(context: &Context) -> Result<(BackupSource, Option<Passphrase>), Failure> {
+    let (mut ask, mut known) = (context.passphrase_source(), None);
+    loop {
+        let error = match BackupSource::open(&context.dir, known.as_ref()) {
+            Ok(source) => return Ok((source, known)),
+            Err(BackupError::Profile(error)) => OpenProfileError::from(*error),
+            Err(error) => return Err(error.into()),
+        };
+        let attempt = match error {
+            OpenProfileError::NeedsPassphrase { .. } => PassphraseAttempt::First,
+            OpenProfileError::WrongPassphrase { .. } => PassphraseAttempt::Again,
+            _ => return Err(error.into()),
+        };
+        known = Some(ask(attempt).map_err(|reason| match reason {
+            NoPassphrase::None => error,
+            NoPassphrase::Failed(line) => OpenProfileError::NotAsked(line),
+        })?);
+    }
+}
+
+fn ask_for_key(reader: &BackupReader<File>) -> Result<BackupKey, Failure> {
+    require_terminal()?;
+    let attempt = || passphrase::ask("Passphrase of the backup").map(|typed| reader.unlock(&typed));
+    for _ in 1..PASSPHRASE_ATTEMPTS {
+        match attempt()? {
+            Ok(key) => return Ok(key),
+            Err(_) => output::warn("the backup's passphrase is wrong: try again"),
+        }
+    }
+    Ok(attempt()??)
+}
+
+fn require_terminal() -> Result<(), Failure> {
+    let line = "no terminal to prompt for the backup's passphrase: provide it with \
+                --backup-passphrase-file";
+    if passphrase::is_interactive() { Ok(()) } else { Err(Failure::new(Exit::Passphrase, line)) }
+}
+
+/// Other commands take `-` for a standard stream, so it must not become a file's name.
+fn refuse_stream(file: &Path) -> Result<(), Failure> {
+    let line = "a backup cannot be `-`: give the name of a file";
+    if file == Path::new("-") { Err(Failure::new(Exit::Usage, line)) } else { Ok(()) }
+}
+
+/// Runs `work` and shows its progress, unless the output is JSON or the profile is small. A signal
+/// cancels it, so that its temporary files are removed.
+fn with_progress<T>(
+    out: Output,
+    work: impl FnOnce(Observer<'_>) -> Result<T, BackupError>,
+) -> Result<T, Failure> {
+    let cancelled = Arc::new(AtomicBool::new(false));
+    if let Ok(stop) = stop_signal() {
+        let cancelled = Arc::clone(&cancelled);
+        tokio::spawn(async move {
+            stop.await;
+            cancelled.store(true, Ordering::Relaxed);
+        });
+    }
+    let mut live = ProgressLine::new(out);
+    let outcome = work(&mut |progress| {
+        if !out.is_json() && progress.total >= NOTICEABLE_BYTES {
+            let percent = progress.percent() - progress.percent() % PERCENT_STEP;
+            let line = match progress.step {
+                Step::Copying => format!("Copying your messages: {percent} %"),
+                Step::Writing => format!("Writing the backup: {percent} %"),
+                Step::Verifying => format!("Verifying the backup: {percent} %"),
+                Step::Restoring => format!("Restoring your messages: {percent} %"),
+                _ => "Checking your messages".to_owned(),
+            };
+            // A closed output must not interrupt the work; the next line reports it.
+            let _unwritten = live.show(&line, Style::Waiting);
+        }
+        if cancelled.load(Ordering::Relaxed) {
+            ControlFlow::Break(())
+        } else {
+            ControlFlow::Continue(())
+        }
+    });
+    let _unwritten = live.end();
+    Ok(outcome?)
+}
+
+const fn existing(replace: bool) -> Existing {
+    if replace { Existing::Replace } else { Existing::Keep }
+}
+
+fn object(file: &Path, summary: &Summary) -> Value {
+    json!({
+        "file": file.display().to_string(),
+        "bytes": summary.bytes,
+        "created_at": summary.created.0,
+        "identity": summary.identity.to_string(),
+        "name": summary.name,
+        "passphrase": summary.had_passphrase,
+    })
+}
+
+fn describe(summary: &Summary) -> String {
+    let owner = match summary.name.as_str() {
+        "" => text::digits(&summary.identity.to_string()),
+        name => text::one_line(name),
+    };
+    format!("the profile of {owner} as of {}", day_and_time(summary.created.0))
+}
+
+fn shown(path: &Path) -> String {
+    text::one_line(&path.display().to_string())
+}
+
+fn size(bytes: u64) -> String {
+    match bytes {
+        ..10_000_000 => format!("{} kB", bytes.div_ceil(1000)),
+        _ => format!("{} MB", bytes.div_ceil(1_000_000)),
+    }
+}

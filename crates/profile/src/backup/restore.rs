@@ -1,0 +1,270 @@
+//! Restoring a backup. The profile is built and checked in a working folder, and then installed.
+//!
+//! Into a directory without a profile, it is installed as [`crate::create`] does it: under the
+//! marker `creating`, with the identity last. An existing profile is replaced by two renames of
+//! directories, so a crash between them leaves it intact under its new name.
+
+use std::fs;
+use std::io::{self, Read, Write as _};
+use std::path::{Path, PathBuf};
+
+use tortalk_settings::{Change, SETTINGS_FILE, SetError, Settings, Value};
+use tortalk_sqlite::{DirLock, LOCK_FILE, SqliteError, consolidate};
+use tortalk_store::{Store, StoreError};
+
+use super::reader::Unpacked;
+use super::scratch::{RESTORE_FOLDER, Scratch};
+use super::{
+    ASIDE_SUFFIX, BackupError, BackupKey, BackupReader, Existing, FormatError, Observer, Step,
+    Summary, report,
+};
+use crate::entropy::OsEntropy;
+use crate::files::{self, Created};
+use crate::identity_file::{self, IdentityFile, Protection};
+use crate::{
+    CREATING_FILE, CreateError, FileError, KeySet, Passphrase, STORE_FILE, create, key_files, notes,
+};
+
+/// The recorded location of a restored profile. It matches no real one, so the next node start
+/// asks contacts to resend what is missing.
+const RESTORED_LOCATION: &[u8] = b"restored";
+
+/// The result of a restore.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Restored {
+    /// The backup.
+    pub summary: Summary,
+    /// The new path of the profile, or of the settings file, that was in the directory.
+    pub aside: Option<PathBuf>,
+    /// True if the backup had `identity.path` or `storage.path` set. Both are reset.
+    pub paths_reset: bool,
+    /// True if Safety was off in the backup, and stays on as in the settings that were replaced.
+    pub safety_kept: bool,
+}
+
+/// Checks that [`BackupReader::restore`] may use `dir`. A client calls this before it asks for the
+/// passphrase. Returns true if a profile, intact or damaged, would be moved aside.
+///
+/// # Errors
+///
+/// If the directory has unrelated files, or a profile that is to be kept.
+pub fn check_destination(dir: &Path, existing: Existing) -> Result<bool, BackupError> {
+    let has_remains = !dir.join(CREATING_FILE).exists()
+        && [key_files::FOLDER, STORE_FILE].iter().any(|name| dir.join(name).exists());
+    if !crate::exists(dir) && !has_remains {
+        return create::refuse_other_folders(dir).map(|()| false).map_err(|error| match error {
+            CreateError::File(error) => error.into(),
+            _ => BackupError::NotEmpty { dir: dir.to_owned() },
+        });
+    }
+    match existing {
+        Existing::Keep => Err(BackupError::ProfileExists { dir: dir.to_owned() }),
+        Existing::Replace => Ok(true),
+    }
+}
+
+impl<R: Read> BackupReader<R> {
+    /// Restores the backup into `dir`, completely or not at all. Nothing that is there is deleted.
+    ///
+    /// The profile gets `passphrase`. Without one, it gets the backup's passphrase if it had a
+    /// passphrase before.
+    ///
+    /// # Errors
+    ///
+    /// See [`BackupError`].
+    pub fn restore(
+        self,
+        key: &BackupKey,
+        (dir, existing): (&Path, Existing),
+        passphrase: Option<&Passphrase>,
+        observer: Observer<'_>,
+    ) -> Result<Restored, BackupError> {
+        check_destination(dir, existing)?;
+        let folder = files::private_folder(dir)?;
+        let _lock = DirLock::acquire(dir)?;
+        // Check again, because another process may have won the race for the lock.
+        let restored = check_destination(dir, existing).and_then(|is_occupied| {
+            let scratch = Scratch::for_restore(dir)?;
+            let mut restored = self.build(key, (scratch.path(), dir), passphrase, observer)?;
+            let installed =
+                if is_occupied { swap(dir).map(Some) } else { install(scratch.path(), dir) };
+            restored.aside = installed.map_err(|error| BackupError::unwritable(dir, &error))?;
+            Ok(restored)
+        });
+        if restored.is_err() && folder == Created::Now {
+            files::remove_quietly(&dir.join(LOCK_FILE));
+            create::remove_folder(dir);
+        }
+        restored
+    }
+
+    /// Builds the complete profile in `staged`, for installation in `dir`.
+    fn build(
+        self,
+        key: &BackupKey,
+        (staged, dir): (&Path, &Path),
+        passphrase: Option<&Passphrase>,
+        observer: Observer<'_>,
+    ) -> Result<Restored, BackupError> {
+        let unwritable = |error: io::Error| BackupError::unwritable(dir, &error);
+        let (backup, cost, store) = (self.path.clone(), self.cost(), staged.join(STORE_FILE));
+        let mut database = files::create_private(&store).map_err(unwritable)?;
+        let mut write = |piece: &[u8]| database.write_all(piece).map_err(unwritable);
+        let Unpacked { contents, keys, summary } =
+            self.unpack(key, Step::Restoring, observer, &mut write)?;
+        database.sync_all().map_err(unwritable)?;
+        drop(database);
+
+        report(observer, Step::Checking, 0, summary.bytes)?;
+        mark_as_restored(&store, &keys).map_err(|error| store_error(error, &backup, dir))?;
+        for (name, bytes) in contents.files.iter().filter(|(name, _)| *name != identity_file::NAME)
+        {
+            if let Some((folder, _)) = name.split_once('/') {
+                files::private_folder(&staged.join(folder))?;
+            }
+            let path = staged.join(name);
+            let written = files::write_new(&path, bytes);
+            written.and_then(|()| files::sync_folder_of(&path)).map_err(unwritable)?;
+        }
+        let (paths_reset, safety_kept) =
+            adapt_settings(staged, dir).map_err(|error| match error {
+                SetError::Unwritable { .. } => {
+                    FileError::Unwritable { path: dir.to_owned(), fault: SqliteError::Io }.into()
+                }
+                _ => FormatError::Damaged.at(&backup),
+            })?;
+        let passphrase = passphrase.or(summary.had_passphrase.then_some(&key.passphrase));
+        let protection = Protection::new(passphrase, cost, &mut OsEntropy);
+        let identity = IdentityFile::new(&keys.key, &keys.secrets, &protection, &mut OsEntropy);
+        let path = staged.join(identity_file::NAME);
+        let written = files::write_new(&path, &identity.to_bytes());
+        written.and_then(|()| files::sync_folder_of(&path)).map_err(unwritable)?;
+        // The last chance to cancel.
+        report(observer, Step::Checking, 0, summary.bytes)?;
+        Ok(Restored { summary, aside: None, paths_reset, safety_kept })
+    }
+}
+
+/// Checks and migrates the database, and makes the next node start treat it as an outdated copy.
+fn mark_as_restored(path: &Path, keys: &KeySet) -> Result<(), StoreError> {
+    let mut store = Store::open(path, keys.key.clone(), Box::new(OsEntropy))?;
+    store.begin()?;
+    store.put_location(RESTORED_LOCATION)?;
+    store.commit()?;
+    drop(store);
+    Ok(consolidate(path)?)
+}
+
+fn store_error(error: StoreError, backup: &Path, dir: &Path) -> BackupError {
+    use tortalk_sqlite::OpenError as DatabaseError;
+    match error {
+        StoreError::Open(DatabaseError::Newer { .. }) => FormatError::Newer.at(backup),
+        StoreError::Fault(fault) | StoreError::Open(DatabaseError::Fault { fault, .. })
+            if fault != SqliteError::Damaged =>
+        {
+            FileError::Unwritable { path: dir.to_owned(), fault }.into()
+        }
+        _ => FormatError::Damaged.at(backup),
+    }
+}
+
+/// Points the staged settings at the restored files, and keeps Safety on if the settings in `dir`
+/// have it on. Returns `(paths_reset, safety_kept)` of [`Restored`].
+fn adapt_settings(staged: &Path, dir: &Path) -> Result<(bool, bool), SetError> {
+    let file = staged.join(SETTINGS_FILE);
+    let settings = Settings::load(&file)?;
+    let mut paths_reset = false;
+    for (section, path, name) in [
+        ("identity", &settings.identity.path, identity_file::NAME),
+        ("storage", &settings.storage.path, STORE_FILE),
+    ] {
+        if *path != staged.join(name) {
+            let reset = Change::Reset { section: section.to_owned(), key: "path".to_owned() };
+            // A key cannot be removed from an inline table, but its value can be changed.
+            let set = |_| tortalk_settings::set(&file, section, "path", &Value::Text(name.into()));
+            reset.write(&file).or_else(set)?;
+            paths_reset = true;
+        }
+    }
+    let was_on = Settings::load(&dir.join(SETTINGS_FILE)).is_ok_and(|old| old.server.safety_mode);
+    let safety_kept = was_on && !settings.server.safety_mode;
+    if safety_kept {
+        tortalk_settings::set(&file, "server", "safety_mode", &Value::Flag(true))?;
+    }
+    Ok((paths_reset, safety_kept))
+}
+
+/// Moves the staged files into a directory that has no profile. Returns the new path of the
+/// settings file that was there, if it differs from the restored one.
+fn install(staged: &Path, dir: &Path) -> io::Result<Option<PathBuf>> {
+    let (marker, settings) = (dir.join(CREATING_FILE), dir.join(SETTINGS_FILE));
+    files::write_new(&marker, b"")?;
+    files::sync_folder_of(&marker)?;
+    create::remove_unfinished(dir);
+    let differs = settings.exists()
+        && fs::read(&settings).ok() != Some(fs::read(staged.join(SETTINGS_FILE))?);
+    let aside = differs.then(|| unused_aside_name(&settings));
+    let mut moves: Vec<_> = aside.iter().map(|aside| (settings.clone(), aside.clone())).collect();
+    for name in [SETTINGS_FILE, STORE_FILE, key_files::FOLDER, notes::FOLDER, identity_file::NAME] {
+        let is_in_place = name == SETTINGS_FILE && settings.exists() && !differs;
+        if staged.join(name).exists() && !is_in_place {
+            moves.push((staged.join(name), dir.join(name)));
+        }
+    }
+    let moved = rename_all(&moves);
+    files::remove_quietly(&marker);
+    moved.map(|()| aside)
+}
+
+/// Moves the profile in `dir` aside and puts the staged one in its place. Returns its new path.
+fn swap(dir: &Path) -> io::Result<PathBuf> {
+    let resolved = fs::canonicalize(dir)?;
+    let aside = unused_aside_name(&resolved);
+    let staged = aside.join(RESTORE_FOLDER);
+    rename_all(&[(resolved.clone(), aside.clone()), (staged, resolved.clone())])?;
+    // The desktop app's own files belong to the process that may be running in this directory.
+    for name in files::names_in(&aside).unwrap_or_default() {
+        if name.starts_with(create::WINDOW_PREFIX) {
+            let _recreated_at_next_start = fs::rename(aside.join(&name), resolved.join(&name));
+        }
+    }
+    // An absolute path into the directory would now name a file of the restored profile.
+    let file = aside.join(SETTINGS_FILE);
+    let Ok(old) = Settings::load(&file) else { return Ok(aside) };
+    for (section, path) in [("identity", old.identity.path), ("storage", old.storage.path)] {
+        let inside = path.strip_prefix(dir).or_else(|_| path.strip_prefix(&resolved));
+        if let Some(relative) = inside.ok().and_then(Path::to_str)
+            && let Err(error) =
+                tortalk_settings::set(&file, section, "path", &Value::Text(relative.to_owned()))
+        {
+            tracing::warn!("the previous profile's {section}.path is out of date: {error}");
+        }
+    }
+    Ok(aside)
+}
+
+/// Performs durable renames in order. After a failure, the finished ones are undone.
+fn rename_all(moves: &[(PathBuf, PathBuf)]) -> io::Result<()> {
+    let mut done = 0;
+    let moved = moves.iter().try_for_each(|(from, to)| {
+        fs::rename(from, to)?;
+        done += 1;
+        files::sync_folder_of(to)
+    });
+    if moved.is_err() {
+        for (from, to) in moves[..done].iter().rev() {
+            if let Err(error) = fs::rename(to, from) {
+                tracing::warn!(path = %to.display(), %error, "cannot undo a rename");
+            }
+        }
+    }
+    moved
+}
+
+fn unused_aside_name(path: &Path) -> PathBuf {
+    let numbered = (2_u64..).map(|number| format!("{ASIDE_SUFFIX}-{number}"));
+    let names = std::iter::once(ASIDE_SUFFIX.to_owned()).chain(numbered);
+    let mut paths = names.map(|suffix| files::with_suffix(path, &suffix));
+    paths.find(|path| path.symlink_metadata().is_err()).expect("the names do not run out")
+}
