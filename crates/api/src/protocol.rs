@@ -3,6 +3,7 @@
 mod delivery;
 mod diagnosis;
 mod messages;
+mod problems;
 mod responses;
 mod safety;
 mod settings;
@@ -15,6 +16,7 @@ pub use diagnosis::{
     BeaconLine, ClockLine, Diagnosis, DialLine, DialOutcome, LinkLine, NeighbourLine, Unreached,
 };
 pub use messages::{ChatLine, EvidenceLine, MessageLine};
+pub use problems::{ContactProblem, ProblemKind};
 pub use responses::{
     Address, CarriedLine, ContactLine, ContactRelay, Dialled, Elsewhere, NearbyLine, OwnCard,
     Queued, RelayLine, RelayState, RequestedLine, Response, SafetyNumber, Status,
@@ -126,6 +128,8 @@ pub enum Request {
         /// The contact.
         who: String,
     },
+    /// List the contacts whom messages may not reach: [`Response::Problems`].
+    Problems,
     /// List the currently linked peers: [`Response::Nearby`].
     Nearby,
     /// Send a text message to a contact: [`Queued`].

@@ -199,7 +199,8 @@ impl Chat<'_, '_> {
             self.show_gap(self.contact.missing)?;
         }
         self.check_safety().await?;
-        self.show_history().await
+        self.show_history().await?;
+        self.show_key_notices().await
     }
 
     /// Shows the recent history.
@@ -436,6 +437,20 @@ impl Chat<'_, '_> {
             }
             NodeEvent::Contact { contact } if contact.identity == me => {
                 self.on_contact_changed(contact)?
+            }
+            NodeEvent::ContactMoved { identity, before, .. } if before == me => {
+                self.on_contact_moved(identity).await?;
+            }
+            NodeEvent::ContactRevoked { identity, .. } if identity == me => {
+                self.sink
+                    .notice(&format!("{name} has revoked their key, so nothing can be sent"))?;
+                self.show_key_notices().await?;
+            }
+            NodeEvent::PlaceClaimed { identity, .. } if identity == me => {
+                self.sink.notice(&format!(
+                    "Someone else also claims to be {name}, using their recovery code: ask {name} \
+                     whether the code was stolen"
+                ))?;
             }
             NodeEvent::ContactRequest { request } => {
                 self.sink.notice(&contact_request_line(&request))?

@@ -13,6 +13,9 @@ const PASSPHRASE_HINT: &str = ": provide it with --passphrase-file";
 /// The summary when nothing is wrong but the locked profile could not be checked.
 const LOCKED: &str =
     "no problems found, but the profile was not checked because it needs a passphrase";
+/// The summary when the only findings that matter are notes about contacts.
+const CONTACTS: &str =
+    "no problems found on this computer, but messages may not reach every contact";
 
 pub(crate) async fn doctor(context: &Context) -> Result<(), Failure> {
     let can_ask = context.passphrase_file.is_some() || passphrase::is_interactive();
@@ -35,6 +38,9 @@ fn print_findings(out: Output, mut found: Vec<Finding>) -> Result<(), Failure> {
             Some(line) => out.paint(Style::Bad, line),
             None if doctor::was_locked(&found) => {
                 out.paint(Style::Waiting, &format!("{LOCKED}{PASSPHRASE_HINT}"))
+            }
+            None if found.iter().any(|finding| finding.check == Check::Contacts) => {
+                out.paint(Style::Waiting, CONTACTS)
             }
             None => out.paint(Style::Good, "no problems found"),
         })?;

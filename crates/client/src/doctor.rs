@@ -23,6 +23,7 @@ pub use finding::Value;
 pub use tor::{BRIDGES, trouble as tor_trouble};
 
 mod clock;
+mod contacts;
 mod files;
 mod finding;
 mod firewall;
@@ -81,6 +82,8 @@ pub enum Check {
     Discovery,
     /// The relays.
     Relay,
+    /// Contacts whom messages may not reach.
+    Contacts,
 }
 
 impl Check {
@@ -107,6 +110,7 @@ impl Check {
             Self::Safety => "Safety",
             Self::Discovery => "discovery",
             Self::Relay => "relay",
+            Self::Contacts => "contacts",
         }
     }
 }

@@ -6,7 +6,9 @@ use std::time::{Duration, Instant};
 use tokio::sync::mpsc;
 use tortalk_node::control::client::{Client, ClientError};
 use tortalk_node::control::event::EventLine;
-use tortalk_node::control::protocol::{ErrorKind, Request, RequestError, Response, Safety};
+use tortalk_node::control::protocol::{
+    ContactProblem, ErrorKind, Request, RequestError, Response, Safety,
+};
 use tortalk_node::profile::{OpenError, Profile};
 use tortalk_node::{Control, Events, LockError, Network, Node, NodeError, NodeOptions, StartError};
 
@@ -176,6 +178,20 @@ impl Session {
             Ok(Response::Safety(safety)) => Ok(Some(*safety)),
             Ok(_) => Err(ClientError::Answer.into()),
             Err(error) if error.kind() == Some(ErrorKind::BadRequest) => Ok(None),
+            Err(error) => Err(error),
+        }
+    }
+
+    /// Returns the contacts whom messages may not reach. Empty if the node is too old to tell.
+    ///
+    /// # Errors
+    ///
+    /// As [`Session::request`].
+    pub async fn problems(&self) -> Result<Vec<ContactProblem>, SessionError> {
+        match self.request(Request::Problems).await {
+            Ok(Response::Problems { problems }) => Ok(problems),
+            Ok(_) => Err(ClientError::Answer.into()),
+            Err(error) if error.kind() == Some(ErrorKind::BadRequest) => Ok(Vec::new()),
             Err(error) => Err(error),
         }
     }

@@ -9,6 +9,7 @@ use tortalk_node::control::protocol::{
 use crate::text;
 use steps::carriers;
 
+pub mod contacts;
 pub mod safety;
 mod steps;
 

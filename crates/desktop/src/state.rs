@@ -14,8 +14,8 @@ use tortalk_client::doctor::{self, Value};
 use tortalk_client::strings::first_name;
 use tortalk_client::strings::safety::{SafetySummary, summary};
 use tortalk_node::control::protocol::{
-    ContactRelay, ErrorKind, MessageLine, NetworkLine, RelayLine, Request, RequestedLine, Safety,
-    SettingsLine, Status, Visible,
+    ContactRelay, ErrorKind, MessageLine, NetworkLine, ProblemKind, RelayLine, Request,
+    RequestedLine, Safety, SettingsLine, Status, Visible,
 };
 use tortalk_node::profile::Salvaged;
 use tortalk_node::textnorm;
@@ -97,6 +97,8 @@ pub struct State {
     pub evidence: Option<Box<MessageLine>>,
     /// The relays of the contact in view, with their last known state.
     contact_relays: Option<(PersonId, Vec<ContactRelay>)>,
+    /// The contacts whom messages may not reach, as of the last time that one was in view.
+    problems: BTreeMap<PersonId, ProblemKind>,
     /// The safety number for the contact in the open dialog.
     pub safety_number: Option<(PersonId, String)>,
     /// The search query and its results.
@@ -481,6 +483,11 @@ impl State {
         let has_any = self.people.get(id).is_some_and(|person| person.relays > 0);
         let known = self.contact_relays.as_ref().filter(|(of, _)| of == id && has_any);
         known.map_or(&[], |(_, relays)| relays)
+    }
+
+    /// Returns the reason why messages may not reach a contact, if the node knows one.
+    pub fn problem_of(&self, id: &PersonId) -> Option<ProblemKind> {
+        self.problems.get(id).copied()
     }
 
     /// True if the node connects to any relay, the user's own or a contact's.

@@ -113,6 +113,7 @@ impl<D: Driver> Engine<D> {
         if self.core.state.is_stale() {
             let (keyring, config) = (Arc::clone(&self.core.keyring), self.core.config.clone());
             self.core.mesh = Mesh::new(keyring, config, self.driver.entropy(), &self.core.store)?;
+            self.core.mesh.set_predecessors(self.driver.keys().predecessors().to_vec());
             self.core.state.mark_rebuilt();
         }
         let fresh = self.core.state.is_fresh();

@@ -48,9 +48,13 @@ impl<D: Driver> Engine<D> {
     pub fn new(store: Store, config: MeshConfig, mut driver: D) -> Result<Self, StoreError> {
         let copied = RestoreState::detect(&store, driver.location())?;
         let (now, mut entropy) = (driver.now(), driver.entropy());
-        let key_looks = KeySchedule::start(driver.keys(), now, &mut *entropy);
+        let mut key_looks = KeySchedule::start(driver.keys(), now, &mut *entropy);
         let keyring = Arc::new(driver.keys().keyring(store.store_id()));
-        let mesh = Mesh::new(Arc::clone(&keyring), config.clone(), driver.entropy(), &store)?;
+        let mut mesh = Mesh::new(Arc::clone(&keyring), config.clone(), driver.entropy(), &store)?;
+        mesh.set_predecessors(driver.keys().predecessors().to_vec());
+        if mesh.are_secrets_exposed() {
+            key_looks.secrets_exposed();
+        }
         let (links, state) = (BTreeMap::new(), EngineHealth::new());
         Ok(Self {
             core: Core { mesh, store, keyring, config, links, contacts: None, state },

@@ -123,6 +123,7 @@ impl<D: Driver> Engine<D> {
                     .collect();
                 Ok(Response::ContactRelays { relays })
             }
+            Request::Problems => Ok(Response::Problems { problems: self.problem_lines()? }),
             Request::Nearby => Ok(self.people()),
             Request::Chats => self.chats(),
             Request::History { below: Some(_), after: Some(_), .. } => {
@@ -252,13 +253,14 @@ impl<D: Driver> Engine<D> {
 
     fn chats(&mut self) -> Result<Response, QueryError> {
         let newest = self.core.store.newest()?;
+        let greeting = self.core.keyring.recovery.greeting.clone();
         let contacts = self.core.contacts()?.all().iter();
         let names: BTreeMap<IdentityKey, &str> =
             contacts.map(|contact| (contact.identity, contact.name.as_str())).collect();
         let line = |entry: &HistoryEntry| {
             let name = names.get(&entry.contact).map(|name| (*name).to_owned());
             let name = name.unwrap_or_else(|| crate::render::stranger_name(&entry.contact));
-            let mut last = crate::render::history_line(entry, name);
+            let mut last = crate::render::history_line(entry, name, &greeting);
             last.text = last.text.map(|text| text.chars().take(CHAT_CHARS_MAX).collect());
             ChatLine { identity: last.identity.clone(), last }
         };
@@ -319,7 +321,7 @@ impl<D: Driver> Engine<D> {
 
     fn history_line(&mut self, entry: &HistoryEntry) -> Result<MessageLine, StoreError> {
         let name = self.core.name_of(&entry.contact)?;
-        Ok(crate::render::history_line(entry, name))
+        Ok(crate::render::history_line(entry, name, &self.core.keyring.recovery.greeting))
     }
 
     fn me(&self) -> IdentityKey {

@@ -92,6 +92,7 @@ pub(crate) const fn is_query(request: &Request) -> bool {
             | Request::Requests
             | Request::SafetyNumber { .. }
             | Request::ContactRelays { .. }
+            | Request::Problems
             | Request::Nearby
             | Request::Chats
             | Request::History { .. }

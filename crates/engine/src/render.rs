@@ -4,13 +4,14 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use tortalk_api::event::NodeEvent;
 use tortalk_api::protocol::{
-    self, ContactLine, EvidenceLine, MessageLine, RelayState, RequestedLine,
+    self, ContactLine, ContactProblem, EvidenceLine, MessageLine, ProblemKind, RelayState,
+    RequestedLine,
 };
 use tortalk_keys::card::Card;
 use tortalk_keys::relay::RelayAddress;
 use tortalk_mesh::{
     Contact, ContactRequest, ContactStatus, DeliveryState, Event, Evidence, IncomingMessage,
-    RequestSource, Retirement,
+    Problem, RequestSource, Retirement,
 };
 use tortalk_model::limits::CHAIN_GAP_SHOWN_AFTER;
 use tortalk_model::{IdentityKey, UnixMillis};
@@ -156,6 +157,19 @@ impl<D: Driver> Engine<D> {
         Ok(contacts.map(|contact| render_contact(contact, &around)).collect())
     }
 
+    /// Lists the contacts with a problem. Empty while the state machine waits to be rebuilt.
+    pub(crate) fn problem_lines(&mut self) -> Result<Vec<ContactProblem>, StoreError> {
+        if self.core.state.is_stale() {
+            return Ok(Vec::new());
+        }
+        let problems = self.core.mesh.problems(self.driver.now(), &self.core.store)?;
+        let line = |(identity, problem): (IdentityKey, Problem)| {
+            let name = self.core.name_of(&identity)?;
+            Ok(ContactProblem::new(identity.to_string(), name, problem_kind(problem)))
+        };
+        problems.into_iter().map(line).collect()
+    }
+
     /// Loads the context for one contact, or for all.
     fn contact_context(&self, one: Option<&IdentityKey>) -> Result<ContactContext, StoreError> {
         let unread = match one {
@@ -265,7 +279,8 @@ fn render_contact(contact: &Contact, around: &ContactContext) -> ContactLine {
     }
 }
 
-pub(crate) fn history_line(entry: &HistoryEntry, name: String) -> MessageLine {
+/// Converts a message. `greeting` is the text with which we announce our own key change.
+pub(crate) fn history_line(entry: &HistoryEntry, name: String, greeting: &str) -> MessageLine {
     let incoming = entry.direction == Direction::Incoming;
     MessageLine {
         row: entry.row,
@@ -274,7 +289,7 @@ pub(crate) fn history_line(entry: &HistoryEntry, name: String) -> MessageLine {
         direction: if incoming { "in" } else { "out" }.to_owned(),
         identity: entry.contact.to_string(),
         name,
-        request: is_request(&entry.body),
+        request: is_request(&entry.body, Some(greeting).filter(|_| !incoming)),
         text: body_text(&entry.body),
         sent_at: entry.sent_at.0,
         stored_at: entry.at.0,
@@ -294,7 +309,7 @@ fn incoming_line(message: &IncomingMessage, row: Option<u64>, name: String) -> M
         direction: "in".to_owned(),
         identity: message.contact.to_string(),
         name,
-        request: is_request(&message.body),
+        request: is_request(&message.body, None),
         text: body_text(&message.body),
         sent_at: message.sent_at.0,
         stored_at: message.received_at.0,
@@ -320,8 +335,15 @@ pub(crate) fn requested_line(request: &ContactRequest) -> RequestedLine {
     }
 }
 
-const fn is_request(body: &Body) -> bool {
-    matches!(body, Body::ContactRequest { .. })
+/// Returns true for a contact request. One that announces a key change is shown as a plain text,
+/// because a contact who follows the change has nothing to accept.
+fn is_request(body: &Body, own_greeting: Option<&str>) -> bool {
+    let Body::ContactRequest { card, text } = body else { return false };
+    let announces_change = match own_greeting {
+        Some(greeting) => text == greeting,
+        None => Card::parse_trusted(card).is_ok_and(|card| !card.predecessors().is_empty()),
+    };
+    text.is_empty() || !announces_change
 }
 
 /// Returns the body's text, if this version can display it.
@@ -343,6 +365,19 @@ pub(crate) const fn api_state(state: DeliveryState) -> protocol::DeliveryState {
         DeliveryState::Read => protocol::DeliveryState::Read,
         DeliveryState::NotConfirmed => protocol::DeliveryState::NotConfirmed,
         DeliveryState::Cancelled => protocol::DeliveryState::Cancelled,
+    }
+}
+
+const fn problem_kind(problem: Problem) -> ProblemKind {
+    match problem {
+        Problem::KeyDisowned => ProblemKind::KeyDisowned,
+        Problem::UnprovedSuccessor => ProblemKind::UnprovedSuccessor,
+        Problem::NotAccepted => ProblemKind::NotAccepted,
+        Problem::RelaysUnreachable => ProblemKind::RelaysUnreachable,
+        Problem::NewKeyUnconfirmed => ProblemKind::NewKeyUnconfirmed,
+        Problem::NoKey => ProblemKind::NoKey,
+        Problem::Unanswered => ProblemKind::Unanswered,
+        _ => ProblemKind::Other,
     }
 }
 

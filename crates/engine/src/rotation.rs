@@ -14,6 +14,8 @@ use crate::{Driver, Engine, EngineInput};
 
 /// The check interval. Rotation is weekly, but erasure depends on observing the clock continuously.
 const CHECK_INTERVAL: Duration = Duration::from_secs(60);
+/// A jump of the wall clock by this much triggers a check, because it may invalidate the keys.
+const CLOCK_JUMP_MS: u64 = 60_000;
 /// The minimum interval between logged key file errors.
 const ERROR_LOG_INTERVAL: Duration = Duration::from_secs(3600);
 /// The minimum interval between forced renewals, because each old contact mailbox is still polled
@@ -23,8 +25,7 @@ const RENEW_AGAIN_AFTER: Duration = Duration::from_secs(24 * 3600);
 /// The schedule for key maintenance.
 pub(crate) struct KeySchedule {
     pub(crate) next: MonoMillis,
-    /// True if a non-contact knows the contact secrets.
-    secrets_exposed: bool,
+    checked_at: Now,
     renew_from: MonoMillis,
     quiet_until: MonoMillis,
     /// True if the profile has keys that the state machine lacks.
@@ -43,7 +44,7 @@ impl KeySchedule {
     pub(crate) fn start(profile: &mut KeySet, now: Now, entropy: &mut dyn Entropy) -> Self {
         let mut looks = Self {
             next: now.mono,
-            secrets_exposed: false,
+            checked_at: now,
             renew_from: now.mono,
             quiet_until: now.mono,
             has_new: false,
@@ -57,15 +58,21 @@ impl KeySchedule {
         (self.next, self.has_new) = (MonoMillis(0), true);
     }
 
-    /// Schedules a renewal of the contact secrets, because a non-contact knows them.
+    /// Schedules an immediate check, because a thief may know the contact secrets.
     pub(crate) const fn secrets_exposed(&mut self) {
-        (self.next, self.secrets_exposed) = (MonoMillis(0), true);
+        self.next = MonoMillis(0);
+    }
+
+    /// Returns true if the interval has passed or the wall clock has jumped.
+    fn is_due(&self, now: Now) -> bool {
+        let expected = self.checked_at.wall.saturating_add(now.mono.since(self.checked_at.mono));
+        now.mono >= self.next || now.wall.0.abs_diff(expected.0) >= CLOCK_JUMP_MS
     }
 
     /// Rotates the sealing key and erases expired keys when due. After a disk error the existing
     /// keys stay in use.
     fn check(&mut self, profile: &mut KeySet, now: Now, entropy: &mut dyn Entropy) -> Keys {
-        self.next = now.mono + CHECK_INTERVAL;
+        (self.next, self.checked_at) = (now.mono + CHECK_INTERVAL, now);
         // Rotate first, so that a key remains when the last old one is erased.
         let rotated = profile.rotate_if_due(now.wall, entropy);
         let erased = profile.erase_if_due(now, entropy);
@@ -97,7 +104,7 @@ impl KeySchedule {
 impl<D: Driver> Engine<D> {
     /// Runs key maintenance if it is due.
     pub(crate) fn maintain_keys(&mut self) -> Result<(), StoreError> {
-        if self.driver.now().mono < self.key_schedule.next {
+        if !self.key_schedule.is_due(self.driver.now()) {
             return Ok(());
         }
         let now = self.driver.now();
@@ -108,12 +115,11 @@ impl<D: Driver> Engine<D> {
         }
         // req: REQ-46
         let is_stolen =
-            self.key_schedule.secrets_exposed && now.mono >= self.key_schedule.renew_from;
+            self.core.mesh.are_secrets_exposed() && now.mono >= self.key_schedule.renew_from;
         if is_stolen || self.core.mesh.is_known_to_former_relay() {
             match self.driver.keys().renew_contact_secrets(now.wall, &mut *self.entropy) {
                 Ok(()) => {
                     keys = Keys::Changed;
-                    self.key_schedule.secrets_exposed = false;
                     if is_stolen {
                         self.key_schedule.renew_from = now.mono + RENEW_AGAIN_AFTER;
                     }

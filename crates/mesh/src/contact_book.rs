@@ -4,6 +4,7 @@
 mod contact_state;
 mod index;
 pub(crate) mod names;
+mod routes;
 
 use core::ops::Bound;
 use std::collections::BTreeMap;
@@ -33,6 +34,8 @@ pub(crate) struct ContactBook {
     requests: BTreeMap<IdentityKey, ContactRequest>,
     /// Our newest cards, in the order of [`KINDS`].
     own_cards: Option<[Card; 2]>,
+    /// Our own earlier identities, which only a thief would still use.
+    pub(crate) former_selves: Vec<IdentityKey>,
 }
 
 impl ContactBook {
@@ -41,11 +44,18 @@ impl ContactBook {
         let parse = |bytes: Vec<u8>| Card::parse(&bytes).ok();
         let both = |(intro, contact)| Some([parse(intro)?, parse(contact)?]);
         let by_identity = |request: ContactRequest| (request.identity, request);
-        Ok(Self {
+        let mut book = Self {
             own_cards: store.own_cards()?.and_then(both),
             contacts: store.contacts()?.into_iter().map(ContactState::load).collect(),
             requests: store.requests()?.into_iter().map(by_identity).collect(),
-        })
+            former_selves: Vec::new(),
+        };
+        for (identity, repair) in store.repair_states()? {
+            if let Some(known) = book.get_mut(&identity) {
+                known.repair = repair;
+            }
+        }
+        Ok(book)
     }
 
     /// Returns a contact or blocked user.
@@ -98,7 +108,11 @@ impl ContactBook {
     }
 
     pub(crate) fn is_blocked(&self, identity: &IdentityKey) -> bool {
-        matches!(self.status(identity), Some(ContactStatus::Blocked | ContactStatus::Unwanted))
+        match self.status(identity) {
+            Some(status) => matches!(status, ContactStatus::Blocked | ContactStatus::Unwanted),
+            // req: REQ-41
+            None => self.former_selves.contains(identity),
+        }
     }
 
     pub(crate) fn status(&self, identity: &IdentityKey) -> Option<ContactStatus> {

@@ -6,18 +6,21 @@ mod clone_detection;
 mod contacts;
 mod outgoing_requests;
 mod own_cards;
+mod problems;
 mod removal;
+mod repair;
 mod requests;
 mod succession;
 
 use tortalk_keys::card::CardKind;
-use tortalk_model::IdentityKey;
+use tortalk_model::{IdentityKey, MailboxKey};
 
 use crate::contact_book::ContactBook;
 use crate::store_read::Read;
 use card_broadcast::CardBroadcast;
 use clone_detection::CloneDetector;
 use own_cards::CardSigning;
+pub use problems::Problem;
 
 /// State of the ongoing flows with our contacts.
 pub(crate) struct ContactFlow {
@@ -26,6 +29,8 @@ pub(crate) struct ContactFlow {
     broadcast: CardBroadcast,
     /// True if the stored cards belong to an earlier identity of ours.
     is_successor: bool,
+    /// The last contact mailbox of ours that the thief of a contact's key knows.
+    exposed_mailbox: Option<MailboxKey>,
 }
 
 impl ContactFlow {
@@ -44,6 +49,7 @@ impl ContactFlow {
             clones: CloneDetector::new(people),
             broadcast: CardBroadcast::load(store.card_owed()?),
             is_successor: is_heir,
+            exposed_mailbox: store.exposed_mailbox()?,
         })
     }
 }

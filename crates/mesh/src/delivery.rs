@@ -16,6 +16,8 @@ pub(crate) enum RetryCause {
     Change,
     /// The recipient has a new store and has since presented a card.
     NewStore,
+    /// The recipient may have discarded the envelope, or no longer fetches from where it is.
+    Resync,
     /// The recipient rejected the envelope because of its key.
     Refused,
     /// The recipient is linked but has not proved the envelope's mailbox.

@@ -49,6 +49,36 @@ pub struct RetiredMailbox {
     pub until: UnixMillis,
 }
 
+/// The keys of one of our earlier identities. A thief has them too, so they serve only to lead
+/// contacts to the current identity (REQ-53, RLC-34).
+#[derive(Clone)]
+#[non_exhaustive]
+pub struct Predecessor {
+    /// The identity key.
+    pub identity: Arc<IdentitySecret>,
+    /// Its last contact mailbox.
+    pub contact_mailbox: MailboxSecret,
+    /// The read key of that mailbox's drop.
+    pub read_key: [u8; 32],
+}
+
+impl Predecessor {
+    /// Creates the entry for an earlier identity.
+    pub fn new(
+        identity: IdentitySecret,
+        contact_mailbox: MailboxSecret,
+        read_key: [u8; 32],
+    ) -> Self {
+        Self { identity: Arc::new(identity), contact_mailbox, read_key }
+    }
+}
+
+impl fmt::Debug for Predecessor {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("Predecessor")
+    }
+}
+
 /// All secrets that the state machine uses. Deliberately not `Clone`, and redacted in `Debug`.
 pub struct Keyring {
     /// Our identity key, shared with links for authentication.
@@ -85,7 +115,14 @@ impl Keyring {
             _ => (newest(Published::ToContacts), newest(Published::ToContactsForDays)),
         };
         let lasting = lasting.or_else(|| newest(Published::ToAll));
-        for_days.into_iter().chain(lasting).collect()
+        // Relays and carriers refuse whatever is sealed to a key of 1970 as expired.
+        // req: SEA-56
+        let dated = lasting.filter(|key| key.not_before.is_unset()).and_then(|unset| {
+            let mut same_kind =
+                self.sealing.iter().rev().filter(|key| key.published == unset.published);
+            same_kind.find(|key| !key.not_before.is_unset())
+        });
+        for_days.into_iter().chain(lasting).chain(dated).collect()
     }
 
     /// Returns the secret for an envelope's `key_id`.

@@ -58,9 +58,10 @@ mod verdict;
 
 pub use tortalk_records::{store_read, store_write};
 
+pub use contact_flow::Problem;
 pub use delivery::DeliveryState;
 pub use input::{Command, Input, LinkId, PeerAuth, RequestId, Transport, Visibility};
-pub use keyring::{Keyring, Published, RetiredMailbox, SealingKey};
+pub use keyring::{Keyring, Predecessor, Published, RetiredMailbox, SealingKey};
 pub use links::Nearby;
 pub use links::discovery::Instances;
 pub use mesh::{Mesh, MeshConfig};
@@ -69,8 +70,8 @@ pub use ready::{
     Outcome, Ready,
 };
 pub use records::{
-    ContactRequest, MissingRange, OwnRecovery, PeerChain, Recovery, RelayEpoch, RequestSource,
-    Retirement, StorageProof,
+    ContactRequest, MissingRange, OwnRecovery, PeerChain, Recovery, RelayEpoch, RepairState,
+    RequestSource, Retirement, StorageProof,
 };
 pub use relay_io::{RelayAction, RelayInput};
 pub use relays::ClockOwner;

@@ -13,7 +13,7 @@ use crate::clocks::OwnClock;
 use crate::contact_book::ContactBook;
 use crate::contact_flow::ContactFlow;
 use crate::input::{Command, Input, RequestId, Visibility};
-use crate::keyring::Keyring;
+use crate::keyring::{Keyring, Predecessor};
 use crate::links::hints::AddressSource;
 use crate::links::onions::Onions;
 use crate::links::{Link, Links};
@@ -53,6 +53,8 @@ pub struct MeshConfig {
 /// The protocol state machine of one node.
 pub struct Mesh {
     pub(crate) keyring: Arc<Keyring>,
+    /// Our earlier identities, oldest first.
+    pub(crate) predecessors: Vec<Predecessor>,
     pub(crate) config: MeshConfig,
     pub(crate) entropy: Box<dyn Entropy + Send>,
     pub(crate) clock: OwnClock,
@@ -80,6 +82,8 @@ impl Mesh {
         store: &R,
     ) -> Result<Self, R::Error> {
         let mut contact_book = ContactBook::load(store)?;
+        let earlier = keyring.recovery.earlier.iter();
+        contact_book.former_selves = earlier.map(|statement| statement.identity).collect();
         let contact_flow = ContactFlow::load(store, &mut contact_book, keyring.identity.public())?;
         let relays = Relays::load(&config.relays, store)?;
         let onions = Onions::load(contact_book.own_card(CardKind::Contact));
@@ -87,6 +91,7 @@ impl Mesh {
         let messages = Messages::new(contact_book.ids(), store.next_due()?);
         let mut mesh = Self {
             keyring,
+            predecessors: Vec::new(),
             config,
             entropy,
             clock: OwnClock::default(),
@@ -103,6 +108,12 @@ impl Mesh {
         mesh.load_onion_clients();
         mesh.load_acquaintances();
         Ok(mesh)
+    }
+
+    /// Supplies the keys of our earlier identities, oldest first. Call it before the first input.
+    pub fn set_predecessors(&mut self, predecessors: Vec<Predecessor>) {
+        self.predecessors = predecessors;
+        self.load_acquaintances();
     }
 
     /// Handles one input.
@@ -188,6 +199,9 @@ impl Mesh {
         self.make_receipts(&mut step);
         self.spread(&mut step)?;
         self.serve_relays(&mut step)?;
+        for contact in self.relays.take_finished_fetches() {
+            self.mark_checked(&mut step, &contact);
+        }
         self.track_onion_writes(&step);
         self.serve_onions(&mut step, Self::can_seal)?;
         self.links.close_retired_links(&mut step);

@@ -7,6 +7,7 @@ mod peer_acks;
 mod precompute;
 mod receipts;
 mod relay_acks;
+mod resigning;
 mod retry;
 mod scheduler;
 mod sending;

@@ -85,6 +85,8 @@ struct RelayState {
     up: Option<PeerClock>,
     /// True if the driver has reported a failure since it was told to connect.
     failed: bool,
+    /// True if the server has had another key since the relay was last up.
+    has_other_key: bool,
     /// True if the last connection used Tor. Initially inferred from other relays.
     through_tor: bool,
     /// When the relay was last needed.
@@ -144,6 +146,7 @@ impl RelayState {
             connect_requested_at: None,
             up: None,
             failed: false,
+            has_other_key: false,
             through_tor: false,
             needed_at: MonoMillis(0),
             got_slot_at: MonoMillis(0),
@@ -234,6 +237,11 @@ impl Relays {
         self.own.contains(relay)
     }
 
+    /// Returns true if the last attempt to connect to the relay has failed.
+    pub(crate) fn has_failed(&self, relay: &RelayKey) -> bool {
+        self.known.get(relay).is_some_and(|known| known.failed)
+    }
+
     /// Returns the relay's state if it is up.
     fn up(&mut self, relay: &RelayKey) -> Option<&mut RelayState> {
         self.known.get_mut(relay).filter(|relay| relay.up.is_some())
@@ -250,6 +258,7 @@ impl Relays {
         known.failed = true;
         known.try_next_address(step, relay);
         self.deposits.requeue_in_flight(&relay);
+        self.deposits.skip_relay(&relay, step.now.mono);
         step.ready.events.push(Event::RelayDown { relay, why });
     }
 }
@@ -275,7 +284,7 @@ impl Mesh {
         let Some(known) = self.relays.known.get_mut(&relay) else { return Ok(()) };
         known.reset_connection_state();
         known.up = Some(PeerClock { reported: now, at: step.now.mono });
-        (known.failed, known.through_tor) = (false, through_tor);
+        (known.failed, known.has_other_key, known.through_tor) = (false, false, through_tor);
         self.relays.deposits.requeue_in_flight(&relay);
         self.record_relay_epoch(step, relay, epoch, now)?;
         step.ready.events.push(Event::RelayUp { relay });
@@ -299,7 +308,7 @@ impl Mesh {
         let mut wanted = BTreeSet::new();
         self.refill_deposit_queue(step)?;
         self.send_due_deposits(step, &mut wanted)?;
-        self.run_card_fetches(step, &mut wanted);
+        self.run_card_fetches(step, &mut wanted)?;
         self.relays.connect_relays(step, &wanted);
         self.relays.purge_at_relays(step);
         self.relays.acknowledge_pulled(step);

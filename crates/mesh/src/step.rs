@@ -3,7 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use tortalk_model::{EnvelopeId, IdentityKey, MessageId, Now};
+use tortalk_model::{EnvelopeId, IdentityKey, MessageId, Now, RelayKey};
 
 use crate::delivery::DeliveryState;
 use crate::ready::{Event, Ready};
@@ -40,7 +40,9 @@ impl<'a, R: Read> Step<'a, R> {
     pub(crate) fn write(&mut self, write: Write) {
         let at = self.ready.writes.len();
         match &write {
-            Write::PutOutgoing(message) => self.written.message(message.message_id, at),
+            Write::PutOutgoing(message) | Write::ReplaceOutgoing(message) => {
+                self.written.message(message.message_id, at);
+            }
             Write::PutIncoming(message) => self.written.message(message.message_id, at),
             Write::SealedIn { message_id, .. }
             | Write::NextTry { message_id, .. }
@@ -71,6 +73,30 @@ impl<'a, R: Read> Step<'a, R> {
         }
     }
 
+    /// Removes a message's storage receipts from the `stale` relays, and emits an event if its
+    /// state changes. Returns true if there were any.
+    // req: DLV-38
+    pub(crate) fn withdraw_storage_receipts(
+        &mut self,
+        message: &mut OutgoingMessage,
+        stale: impl Fn(&RelayKey) -> bool,
+    ) -> bool {
+        let (before, count) = (DeliveryState::of(message), message.evidence.len());
+        let message_id = message.message_id;
+        message.evidence.retain(|evidence| match evidence {
+            Evidence::AtRelay { relay, .. } if stale(relay) => {
+                self.write(Write::NotAtRelay { message_id, relay: *relay });
+                false
+            }
+            _ => true,
+        });
+        let state = DeliveryState::of(message);
+        if state != before {
+            self.state_changed(message_id, message.contact, state);
+        }
+        message.evidence.len() < count
+    }
+
     /// Emits a message's new delivery state.
     pub(crate) fn state_changed(
         &mut self,
@@ -87,7 +113,9 @@ impl<'a, R: Read> Step<'a, R> {
         let mut message = self.store.outgoing(id)?;
         for write in self.writes_at(self.written.messages.get(id)) {
             match (write, &mut message) {
-                (Write::PutOutgoing(new), None) => message = Some((**new).clone()),
+                (Write::PutOutgoing(new), None) | (Write::ReplaceOutgoing(new), Some(_)) => {
+                    message = Some((**new).clone());
+                }
                 (Write::SealedIn { envelope_id, .. }, Some(message)) => {
                     message.envelope_id = Some(*envelope_id);
                 }

@@ -24,6 +24,11 @@ impl UnixMillis {
         Self(self.0.saturating_sub(duration.as_millis() as u64))
     }
 
+    /// Returns true for a time before 2020, which comes from a clock that has lost its setting.
+    pub const fn is_unset(self) -> bool {
+        self.0 < 1_577_836_800_000
+    }
+
     /// Rounds up to a whole hour, as required for expiries (ENV-04).
     #[must_use]
     pub const fn ceil_to_hour(self) -> Self {

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use tortalk_keys::{IdentitySecret, MailboxSecret};
-use tortalk_mesh::{Keyring, OwnRecovery, Published};
+use tortalk_mesh::{Keyring, OwnRecovery, Predecessor, Published};
 use tortalk_model::entropy::{self, Entropy};
 use tortalk_model::{DeviceId, StoreId, UnixMillis};
 use tortalk_store::vault::ProfileKey;
@@ -31,6 +31,8 @@ pub struct KeySet {
     pub(crate) sealing: Vec<StoredKey>,
     pub(crate) onion: Option<OnionKeys>,
     pub(crate) recovery: OwnRecovery,
+    /// The keys of earlier identities, oldest first.
+    pub(crate) predecessors: Vec<Predecessor>,
     pub(crate) erasing: KeyExpiry,
 }
 
@@ -113,6 +115,11 @@ impl KeySet {
         }
     }
 
+    /// Returns the keys of this profile's earlier identities, oldest first.
+    pub fn predecessors(&self) -> &[Predecessor] {
+        &self.predecessors
+    }
+
     /// Generates a new sealing key if one is due; see [`sealing`].
     ///
     /// # Errors
@@ -141,6 +148,11 @@ impl KeySet {
         now: UnixMillis,
         entropy: &mut dyn Entropy,
     ) -> Result<(), FileError> {
+        // While the clock is unset, cards also list the last key that has a real date (SEA-56).
+        let dated = self.sealing.iter().map(|key| key.not_before).filter(|at| !at.is_unset()).max();
+        if let Some(then) = dated.filter(|_| now.is_unset()) {
+            sealing::renew_for_contacts(&mut self.sealing, &self.files, &self.key, then, entropy)?;
+        }
         // If a later step fails, the new sealing keys were merely unnecessary.
         sealing::renew_for_contacts(&mut self.sealing, &self.files, &self.key, now, entropy)?;
         self.mailboxes.renew(&self.files, &self.key, now, entropy)
@@ -218,7 +230,8 @@ impl KeySet {
             files.write_sealing(stored, &key, entropy)?;
         }
         let (recovery, erasing) = (OwnRecovery::default(), KeyExpiry::default());
-        Ok(Self { files, key, secrets, mailboxes, sealing, onion: None, recovery, erasing })
+        let (onion, predecessors) = (None, Vec::new());
+        Ok(Self { files, key, secrets, mailboxes, sealing, onion, recovery, predecessors, erasing })
     }
 
     /// Reads all key files without changing any.
@@ -239,12 +252,12 @@ impl KeySet {
         };
         let sealing = files.read_sealing(&key)?;
         let onion = OnionKeys::read(&files, &key)?;
-        let recovery = recovery::read(&files, &key)?;
+        let (recovery, predecessors) = recovery::read(&files, &key)?;
         let erasing = KeyExpiry {
             timers: ExpiryTimers::resume(files.read_due(&key)),
             leftovers: Leftovers::Nothing,
         };
-        Ok(Self { files, key, secrets, mailboxes, sealing, onion, recovery, erasing })
+        Ok(Self { files, key, secrets, mailboxes, sealing, onion, recovery, predecessors, erasing })
     }
 
     /// Erases the remains of an interrupted renewal or erasure.

@@ -17,6 +17,10 @@
 //!                                          201     …  the new contents of recovery.known
 //! ```
 //!
+//! After a rotation, `recovery.known` continues with `flag u8 ‖ self-revocation 193 if the flag is
+//! 1 ‖ count u8 ‖ [identity seed 32 ‖ contact mailbox seed 32 ‖ read key 32]*`: the keys of earlier
+//! identities with which a node leads contacts to the current one. They open no message.
+//!
 //! A rotation is committed with the key change that stages `moving.person` ([`super::key_change`]),
 //! and is complete when that file is erased. Opening the profile in between replays it from the
 //! start: the file has all the data, and every step is idempotent. The state machine notifies
@@ -27,7 +31,7 @@ use std::path::Path;
 use tortalk_keys::invite::Invite;
 use tortalk_keys::recovery::{Code, Statement, Successor, hash_of};
 use tortalk_keys::{IdentitySecret, MailboxSecret};
-use tortalk_mesh::OwnRecovery;
+use tortalk_mesh::{OwnRecovery, Predecessor};
 use tortalk_model::bytes::{LayoutError, Reader, Writer};
 use tortalk_model::entropy::{self, Entropy};
 use tortalk_model::limits::{EARLIER_MAX, REQUEST_TEXT_BYTES_MAX, STATEMENT_BYTES};
@@ -44,9 +48,12 @@ use super::key_files::{self, DecodeError, KeyFiles, LAYOUT, RECOVERY, ROTATION, 
 use super::mailboxes::{AddressKeys, ContactKeys, Mailboxes};
 use super::{KeySet, Profile, Secrets};
 
+/// The contents of `recovery.known`.
+type RecoveryFile = (OwnRecovery, Vec<Predecessor>);
+
 /// Reads the profile's recovery data, if it has any.
-pub(crate) fn read(files: &KeyFiles, key: &ProfileKey) -> Result<OwnRecovery, OpenError> {
-    let read = |bytes: &[u8]| -> Result<OwnRecovery, DecodeError> {
+pub(crate) fn read(files: &KeyFiles, key: &ProfileKey) -> Result<RecoveryFile, OpenError> {
+    let read = |bytes: &[u8]| -> Result<RecoveryFile, DecodeError> {
         let plaintext = open(bytes, RECOVERY, key)?;
         let mut reader = layout(&plaintext)?;
         let known = decode_recovery(&mut reader)?;
@@ -58,24 +65,36 @@ pub(crate) fn read(files: &KeyFiles, key: &ProfileKey) -> Result<OwnRecovery, Op
 
 fn write(
     known: &OwnRecovery,
+    predecessors: &[Predecessor],
     files: &KeyFiles,
     key: &ProfileKey,
     entropy: &mut dyn Entropy,
 ) -> Result<(), FileError> {
-    let writer = encode_recovery(Writer::with_capacity(2048).u8(LAYOUT), known);
-    files.write(RECOVERY, writer.as_slice(), key, entropy)
+    let writer = encode_recovery(Writer::with_capacity(4096).u8(LAYOUT), known, predecessors);
+    files.write(RECOVERY, &Zeroizing::new(writer.into_vec()), key, entropy)
 }
 
-fn encode_recovery(writer: Writer, known: &OwnRecovery) -> Writer {
+fn encode_recovery(writer: Writer, known: &OwnRecovery, predecessors: &[Predecessor]) -> Writer {
     let hash = known.hash.expect("only what has a hash is written");
     let count = u8::try_from(known.earlier.len()).expect("at most four are kept");
     let writer = writer.raw(hash.as_bytes()).u8(count);
     let writer =
         known.earlier.iter().fold(writer, |writer, statement| writer.raw(&statement.to_bytes()));
-    writer.bytes16(known.greeting.as_bytes())
+    let writer = writer.bytes16(known.greeting.as_bytes());
+    if known.end.is_none() && predecessors.is_empty() {
+        return writer;
+    }
+    let writer = match &known.end {
+        Some(statement) => writer.u8(1).raw(&statement.to_bytes()),
+        None => writer.u8(0),
+    };
+    let count = u8::try_from(predecessors.len()).expect("at most four are kept");
+    predecessors.iter().fold(writer.u8(count), |writer, keys| {
+        writer.raw(keys.identity.seed()).raw(keys.contact_mailbox.seed()).raw(&keys.read_key)
+    })
 }
 
-fn decode_recovery(reader: &mut Reader<'_>) -> Result<OwnRecovery, LayoutError> {
+fn decode_recovery(reader: &mut Reader<'_>) -> Result<RecoveryFile, LayoutError> {
     let damaged = |field| LayoutError::Truncated(field);
     let hash = Some(RecoveryHash::from_bytes(reader.array("hash")?));
     let statement = |reader: &mut Reader<'_>| {
@@ -86,7 +105,18 @@ fn decode_recovery(reader: &mut Reader<'_>) -> Result<OwnRecovery, LayoutError> 
     let earlier = (0..count).map(|_| statement(reader)).collect::<Result<_, _>>()?;
     let greeting = reader.bytes16("greeting", REQUEST_TEXT_BYTES_MAX)?.to_vec();
     let greeting = String::from_utf8(greeting).map_err(|_| damaged("greeting"))?;
-    Ok(OwnRecovery { hash, earlier, end: None, greeting })
+    let (mut end, mut predecessors) = (None, Vec::new());
+    if !reader.rest().is_empty() {
+        if reader.count8("flag", 1)? == 1 {
+            end = Some(statement(reader)?);
+        }
+        for _ in 0..reader.count8("predecessors", EARLIER_MAX)? {
+            let identity = IdentitySecret::from_seed(reader.array("identity")?);
+            let mailbox = MailboxSecret::from_seed(reader.array("mailbox")?);
+            predecessors.push(Predecessor::new(identity, mailbox, reader.array("read_key")?));
+        }
+    }
+    Ok((OwnRecovery { hash, earlier, end, greeting }, predecessors))
 }
 
 /// Generates a recovery code. It has no effect until [`Profile::set_recovery`] stores it.
@@ -124,6 +154,7 @@ pub(crate) struct IdentityRotation {
     intro: MailboxSecret,
     contact: MailboxSecret,
     recovery: OwnRecovery,
+    predecessors: Vec<Predecessor>,
 }
 
 impl IdentityRotation {
@@ -140,6 +171,7 @@ impl IdentityRotation {
             intro: MailboxSecret::from_seed(entropy::array(entropy)),
             contact: MailboxSecret::from_seed(entropy::array(entropy)),
             recovery: OwnRecovery::default(),
+            predecessors: Vec::new(),
         }
     }
 
@@ -159,11 +191,11 @@ impl IdentityRotation {
                 intro_read_key: secret("intro_read_key")?,
                 contact_read_key: secret("contact_read_key")?,
             };
-            let known = decode_recovery(&mut reader)?;
+            let (recovery, predecessors) = decode_recovery(&mut reader)?;
             reader.finish()?;
             let (intro, contact) =
                 (MailboxSecret::from_seed(*intro), MailboxSecret::from_seed(*contact));
-            Ok(Self { secrets, intro, contact, recovery: known })
+            Ok(Self { secrets, intro, contact, recovery, predecessors })
         })
     }
 
@@ -183,7 +215,8 @@ impl IdentityRotation {
             .raw(&*self.secrets.deposit_key)
             .raw(&*self.secrets.intro_read_key)
             .raw(&*self.secrets.contact_read_key);
-        let plaintext = Zeroizing::new(encode_recovery(writer, &self.recovery).into_vec());
+        let plaintext =
+            Zeroizing::new(encode_recovery(writer, &self.recovery, &self.predecessors).into_vec());
         files.stage(ROTATION, &plaintext, key, entropy)
     }
 
@@ -194,7 +227,7 @@ impl IdentityRotation {
         key: &ProfileKey,
         identity_path: &Path,
         entropy: &mut dyn Entropy,
-    ) -> Result<(Secrets, Mailboxes, OwnRecovery), OpenError> {
+    ) -> Result<(Secrets, Mailboxes, RecoveryFile), OpenError> {
         let damaged =
             |fault: IdentityFault| OpenError::Identity { path: identity_path.to_owned(), fault };
         // Everything is read before the first write.
@@ -211,7 +244,7 @@ impl IdentityRotation {
         };
         files.write_mailbox(key_files::INTRO, &self.intro, key, entropy)?;
         files.replace_contact(&contact, key, entropy)?;
-        write(&self.recovery, files, key, entropy)?;
+        write(&self.recovery, &self.predecessors, files, key, entropy)?;
         let file = file.with_secrets(key, &self.secrets, entropy);
         files::replace(identity_path, &file.to_bytes())?;
         for name in obsolete.iter().map(String::as_str).chain([ROTATION]) {
@@ -220,7 +253,7 @@ impl IdentityRotation {
         let address =
             AddressKeys { mailbox: self.intro, read_key: self.secrets.intro_read_key.clone() };
         let mailboxes = Mailboxes { address, contact, retired: Vec::new() };
-        Ok((self.secrets, mailboxes, self.recovery))
+        Ok((self.secrets, mailboxes, (self.recovery, self.predecessors)))
     }
 }
 
@@ -283,7 +316,7 @@ impl KeySet {
     ) -> Result<(), FileError> {
         let hash = Some(hash_of(&code.secret().public()));
         let known = OwnRecovery { hash, ..self.recovery.clone() };
-        write(&known, &self.files, &self.key, entropy)?;
+        write(&known, &self.predecessors, &self.files, &self.key, entropy)?;
         self.recovery = known;
         Ok(())
     }
@@ -321,7 +354,7 @@ impl KeySet {
         let heir = Some(Successor { identity, recovery });
         let earlier = vec![Statement::sign(&code.secret(), earlier, heir)];
         let known = OwnRecovery { hash: Some(recovery), earlier, ..self.recovery.clone() };
-        write(&known, &self.files, &self.key, entropy)?;
+        write(&known, &self.predecessors, &self.files, &self.key, entropy)?;
         self.recovery = known;
         Ok(own)
     }
@@ -356,7 +389,23 @@ impl KeySet {
         // Contacts that missed all retained statements get a request as if from a stranger.
         earlier.drain(..earlier.len().saturating_sub(EARLIER_MAX));
         let greeting = greeting.to_owned();
-        moving.recovery = OwnRecovery { hash: Some(recovery), earlier, end: None, greeting };
+        // A card has room for one self-revocation. If this identity still has the code that it was
+        // announced with, contacts can follow it, and only an earlier one may need revoking.
+        let announced = self.recovery.earlier.last().and_then(|statement| statement.heir);
+        let has_first_code =
+            announced.is_some_and(|heir| Some(heir.recovery) == self.recovery.hash);
+        // req: REQ-52
+        let end = self.recovery.end.filter(|_| has_first_code);
+        let end = end.or_else(|| Some(Statement::self_revocation(&self.secrets.identity)));
+        moving.recovery = OwnRecovery { hash: Some(recovery), earlier, end, greeting };
+        let contact = &self.mailboxes.contact;
+        let retired = Predecessor::new(
+            self.secrets.identity.clone(),
+            contact.mailbox.clone(),
+            *contact.read_key,
+        );
+        let kept = self.predecessors.len().saturating_sub(EARLIER_MAX - 1);
+        moving.predecessors = self.predecessors[kept..].iter().cloned().chain([retired]).collect();
         Ok(PreparedSuccessor { rotation: moving, code: own })
     }
 }
@@ -390,7 +439,8 @@ impl Profile {
             .execute(&self.keys.files, &self.keys.key, &self.settings.identity.path, entropy)
             .map_err(RecoveryError::Unfinished)?;
         let keys = &mut self.keys;
-        (keys.secrets, keys.mailboxes, keys.recovery) = (secrets, mailboxes, known);
+        (keys.secrets, keys.mailboxes) = (secrets, mailboxes);
+        (keys.recovery, keys.predecessors) = known;
         // New keys are generated when a node starts.
         keys.sealing.clear();
         (keys.onion, keys.erasing) = (None, KeyExpiry::default());

@@ -12,6 +12,7 @@ mod delivery_state;
 mod elapsed;
 mod recovery;
 mod relay_epoch;
+mod repair_state;
 mod request;
 pub mod store_read;
 pub mod store_write;
@@ -21,6 +22,7 @@ pub use delivery_state::DeliveryState;
 pub use elapsed::has_passed;
 pub use recovery::{OwnRecovery, Recovery, Retirement};
 pub use relay_epoch::RelayEpoch;
+pub use repair_state::RepairState;
 pub use request::{ContactRequest, RequestSource};
 pub use store_read::{Carried, Read};
 pub use store_write::{

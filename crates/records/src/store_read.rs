@@ -9,7 +9,7 @@ use tortalk_model::{
 use crate::store_write::{
     CardOwed, Contact, HeldEnvelope, IncomingMessage, OutgoingMessage, RegisteredMailbox,
 };
-use crate::{ContactRequest, RelayEpoch};
+use crate::{ContactRequest, RelayEpoch, RepairState};
 
 /// Totals of the envelopes carried for one giver.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -273,4 +273,36 @@ pub trait Read {
     ///
     /// If the store cannot be read.
     fn unopened_envelope(&self, id: &EnvelopeId) -> Result<Option<Envelope>, Self::Error>;
+
+    /// Returns the outgoing messages among the latest `limit` visible messages of a conversation,
+    /// newest first.
+    ///
+    /// # Errors
+    ///
+    /// If the store cannot be read.
+    fn latest_written(
+        &self,
+        _contact: &IdentityKey,
+        _limit: usize,
+    ) -> Result<Vec<MessageId>, Self::Error> {
+        Ok(Vec::new())
+    }
+
+    /// Returns the repair states that differ from the default.
+    ///
+    /// # Errors
+    ///
+    /// If the store cannot be read.
+    fn repair_states(&self) -> Result<Vec<(IdentityKey, RepairState)>, Self::Error> {
+        Ok(Vec::new())
+    }
+
+    /// Returns the value last written by [`crate::Write::MailboxExposed`].
+    ///
+    /// # Errors
+    ///
+    /// If the store cannot be read.
+    fn exposed_mailbox(&self) -> Result<Option<MailboxKey>, Self::Error> {
+        Ok(None)
+    }
 }

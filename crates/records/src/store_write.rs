@@ -11,7 +11,7 @@ use tortalk_model::{
 };
 use tortalk_seal::{Body, BodyType, ReceiptKind};
 
-use crate::{ContactRequest, PeerChain, Recovery, RelayEpoch};
+use crate::{ContactRequest, PeerChain, Recovery, RelayEpoch, RepairState};
 
 #[allow(deprecated, reason = "the re-export of a deprecated alias")]
 pub use crate::compat::Standing;
@@ -176,6 +176,18 @@ pub enum Write {
     },
     /// Deletes an unopened envelope that was opened or evicted.
     DropUnopened(EnvelopeId),
+    /// Replaces the signed bytes, counter, state and evidence of an outgoing message that was
+    /// signed again. It keeps its id, conversation and position.
+    ReplaceOutgoing(Box<OutgoingMessage>),
+    /// Sets a contact's repair state. [`Write::DropContact`] resets it.
+    PutRepairState {
+        /// The contact.
+        contact: IdentityKey,
+        /// The new state.
+        state: RepairState,
+    },
+    /// Records that the thief of a contact's key knows this contact mailbox of ours.
+    MailboxExposed(MailboxKey),
 }
 
 /// Our own signed cards, encoded.
@@ -277,7 +289,7 @@ impl fmt::Debug for Contact {
 /// An outgoing message.
 #[derive(Clone, PartialEq, Eq)]
 pub struct OutgoingMessage {
-    /// The message id.
+    /// The message id. After an identity change, the signed bytes have a different one.
     pub message_id: MessageId,
     /// The recipient.
     pub contact: IdentityKey,
@@ -291,7 +303,7 @@ pub struct OutgoingMessage {
     pub counter: u64,
     /// The text, for display and search.
     pub text: String,
-    /// Time of writing by our clock; equal to `sent_at` in the signed bytes.
+    /// Time of writing by our clock; for a text, equal to `sent_at` in the signed bytes.
     pub written_at: UnixMillis,
     /// Its current envelope, or `None` while it waits for a key.
     pub envelope_id: Option<EnvelopeId>,

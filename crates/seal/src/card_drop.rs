@@ -25,6 +25,11 @@ const TAG_BYTES: usize = 16;
 /// Bytes added to the plaintext.
 const OVERHEAD: usize = 1 + NONCE_BYTES + TAG_BYTES;
 
+/// The bit of a drop's sequence that marks a forwarding card (RLC-34).
+const FORWARDING: u64 = 1 << 63;
+/// Bits of a forwarding sequence that hold the card's own sequence.
+const CARD_SEQ_BITS: u32 = 56;
+
 /// Error from opening a card drop.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
@@ -82,6 +87,36 @@ pub fn seal(
     read_key: &[u8; 32],
     entropy: &mut dyn Entropy,
 ) -> Vec<u8> {
+    seal_with_seq(card, card.seq(), mailbox, read_key, entropy)
+}
+
+/// Seals a successor's intro card for the drop of an identity that lies `changes` identity changes
+/// back (RLC-34). Returns the drop's sequence, which exceeds that of any ordinary card, and the
+/// blob.
+pub fn seal_forwarding(
+    card: &Card,
+    changes: u8,
+    mailbox: &MailboxKey,
+    read_key: &[u8; 32],
+    entropy: &mut dyn Entropy,
+) -> (u64, Vec<u8>) {
+    let card_seq = card.seq().min((1 << CARD_SEQ_BITS) - 1);
+    let seq = FORWARDING | u64::from(changes) << CARD_SEQ_BITS | card_seq;
+    (seq, seal_with_seq(card, seq, mailbox, read_key, entropy))
+}
+
+/// Returns true if a drop with this sequence holds a forwarding card.
+pub const fn is_forwarding(seq: u64) -> bool {
+    seq & FORWARDING != 0
+}
+
+fn seal_with_seq(
+    card: &Card,
+    seq: u64,
+    mailbox: &MailboxKey,
+    read_key: &[u8; 32],
+    entropy: &mut dyn Entropy,
+) -> Vec<u8> {
     let needed = OVERHEAD + 2 + card.as_bytes().len();
     // req: RLY-53
     let size = CARD_BLOB_SIZES.into_iter().find(|&size| size >= needed);
@@ -98,7 +133,7 @@ pub fn seal(
         &SecretKey::from(*read_key),
         &Nonce::from(nonce),
         &plain,
-        Some(&associated_data(mailbox, card.seq())),
+        Some(&associated_data(mailbox, seq)),
         sealed,
     )
     .expect("8 KiB are less than what one nonce can seal");
@@ -111,6 +146,44 @@ pub fn seal(
 ///
 /// [`CardDropError`], checked in the order of its variants.
 pub fn open(blob: &[u8], expected: &Expected<'_>) -> Result<Card, CardDropError> {
+    let card = decrypt(blob, expected)?;
+    // req: RLC-19
+    if card.identity() != expected.identity {
+        return Err(CardDropError::Identity);
+    }
+    // req: RLC-19
+    if card.kind() != expected.kind {
+        return Err(CardDropError::Kind);
+    }
+    // req: RLC-19
+    if card.seq() != expected.seq {
+        return Err(CardDropError::Sequence);
+    }
+    Ok(card)
+}
+
+/// Opens the blob of a drop whose sequence [`is_forwarding`]. The caller must verify the mailbox's
+/// signature over the drop, and the card's succession statements.
+///
+/// # Errors
+///
+/// As [`open`]. The card must be an intro card of the expected identity, or of one that claims to
+/// succeed it.
+pub fn open_forwarding(blob: &[u8], expected: &Expected<'_>) -> Result<Card, CardDropError> {
+    let card = decrypt(blob, expected)?;
+    let mut identities = card.predecessors().into_iter().map(|statement| statement.identity);
+    // req: RLC-35
+    if card.identity() != expected.identity && !identities.any(|one| one == expected.identity) {
+        return Err(CardDropError::Identity);
+    }
+    // req: RLC-35
+    if card.contact().is_some() {
+        return Err(CardDropError::Kind);
+    }
+    Ok(card)
+}
+
+fn decrypt(blob: &[u8], expected: &Expected<'_>) -> Result<Card, CardDropError> {
     // req: RLY-54
     if !CARD_BLOB_SIZES.contains(&blob.len()) {
         return Err(CardDropError::Length(blob.len()));
@@ -139,20 +212,7 @@ pub fn open(blob: &[u8], expected: &Expected<'_>) -> Result<Card, CardDropError>
     if reader.rest().iter().any(|&byte| byte != 0) {
         return Err(CardDropError::Padding);
     }
-    let card = Card::parse(card)?;
-    // req: RLC-19
-    if card.identity() != expected.identity {
-        return Err(CardDropError::Identity);
-    }
-    // req: RLC-19
-    if card.kind() != expected.kind {
-        return Err(CardDropError::Kind);
-    }
-    // req: RLC-19
-    if card.seq() != expected.seq {
-        return Err(CardDropError::Sequence);
-    }
-    Ok(card)
+    Ok(Card::parse(card)?)
 }
 
 fn associated_data(mailbox: &MailboxKey, seq: u64) -> Vec<u8> {

@@ -4,7 +4,7 @@ use tortalk_model::limits::{EXPIRY_TOLERANCE, PROOF_KEPT};
 use tortalk_model::{Envelope, EnvelopeId, IdentityKey, MessageId, PurgeKey, UnixMillis};
 use tortalk_records::{
     Contact, ContactRequest, Evidence, HeldEnvelope, IncomingMessage, OutgoingMessage, Purpose,
-    Write,
+    RepairState, Write,
 };
 use tortalk_seal::{Body, BodyType};
 
@@ -17,7 +17,7 @@ use crate::reads::column_of_limit;
 use crate::rows::{self, IncomingState, OutgoingState};
 use crate::sealed_column::{ColumnAad, Table};
 use crate::search::IndexEntry;
-use crate::store::{ADOPTED, CARD_OWED, CARDS, KNOWN_UNTIL, RELAY_EPOCHS, RELAYS, Store};
+use crate::store::{ADOPTED, CARD_OWED, CARDS, EXPOSED, KNOWN_UNTIL, RELAY_EPOCHS, RELAYS, Store};
 
 impl Store {
     /// Applies writes in order to the open transaction.
@@ -86,6 +86,9 @@ impl Store {
             Write::CardOwed(owed) => self.put_meta(CARD_OWED, &rows::card_owed(*owed)),
             Write::PutUnopened { envelope, until } => self.put_unopened(envelope, *until),
             Write::DropUnopened(id) => self.drop_unopened(id),
+            Write::ReplaceOutgoing(message) => self.replace_outgoing(message),
+            Write::PutRepairState { contact, state } => self.put_repair_state(contact, state),
+            Write::MailboxExposed(mailbox) => self.put_meta(EXPOSED, &rows::mailbox(mailbox)),
         }
     }
 
@@ -107,7 +110,8 @@ impl Store {
         Ok(())
     }
 
-    fn drop_contact(&self, identity: &IdentityKey) -> Result<(), StoreError> {
+    fn drop_contact(&mut self, identity: &IdentityKey) -> Result<(), StoreError> {
+        self.put_repair_state(identity, &RepairState::default())?;
         let Some(person) = self.db.person(identity)? else { return Ok(()) };
         self.db.execute("DELETE FROM contact WHERE person = ?1", [person])?;
         Ok(())
@@ -179,6 +183,28 @@ impl Store {
             column_of_counter(message.counter),
             &rows::outgoing(message),
         )?;
+        self.put_progress(row, person, message)
+    }
+
+    fn replace_outgoing(&mut self, message: &OutgoingMessage) -> Result<(), StoreError> {
+        let id = &message.message_id;
+        let Some(old) = self.db.message(id, Direction::Outgoing)? else { return Ok(()) };
+        let (shown, number) = (i64::from(old.is_shown()), column_of_counter(message.counter));
+        let cell = message_aad(old.row, old.person, Direction::Outgoing, shown, id, number);
+        let sealed = cell.seal(&self.db.key, &mut *self.entropy, &rows::outgoing(message));
+        let update = "UPDATE message SET number = ?2, sealed = ?3 WHERE id = ?1";
+        self.db.execute(update, (old.row, number, sealed))?;
+        self.drop_all_evidence(old.row)?;
+        self.put_progress(old.row, old.person, message)
+    }
+
+    /// Stores the state and evidence of an outgoing message.
+    fn put_progress(
+        &mut self,
+        row: i64,
+        person: i64,
+        message: &OutgoingMessage,
+    ) -> Result<(), StoreError> {
         let state = OutgoingState {
             envelope_id: message.envelope_id,
             attempts: message.attempts,

@@ -77,6 +77,14 @@ impl Store {
         proof.flatten().map_or(Ok(()), |proof| self.drop_unused_proof(proof))
     }
 
+    pub(crate) fn drop_all_evidence(&mut self, message: i64) -> Result<(), StoreError> {
+        let query = "SELECT proof FROM evidence WHERE message = ?1 AND proof IS NOT NULL";
+        let proofs: Vec<i64> = self.db.rows(query, [message], |row| row.get(0))?;
+        self.db.execute("DELETE FROM evidence WHERE message = ?1", [message])?;
+        self.conversations.forget_receipt(message);
+        proofs.into_iter().try_for_each(|proof| self.drop_unused_proof(proof))
+    }
+
     fn drop_unused_proof(&self, proof: i64) -> Result<(), StoreError> {
         self.db.last_proof.replace(None);
         self.db.execute(

@@ -40,6 +40,7 @@ mod positions;
 mod reads;
 mod rekey;
 mod repair;
+mod repair_states;
 mod rows;
 mod schema;
 mod sealed_column;

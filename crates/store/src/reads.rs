@@ -8,7 +8,7 @@ use tortalk_model::{
 };
 use tortalk_records::{
     CardOwed, Carried, Contact, ContactRequest, HeldEnvelope, IncomingMessage, OutgoingMessage,
-    Read, RegisteredMailbox, RelayEpoch,
+    Read, RegisteredMailbox, RelayEpoch, RepairState,
 };
 
 use crate::apply::column_of_time;
@@ -18,7 +18,7 @@ use crate::messages::{Direction, MessageRow, message_columns, seen_aad, unopened
 use crate::rows;
 use crate::sealed_column::{ColumnAad, Table};
 use crate::store::{
-    ADOPTED, CARD_OWED, CARDS, KNOWN_UNTIL, RELAY_EPOCHS, RELAYS, Store, meta, meta_aad,
+    ADOPTED, CARD_OWED, CARDS, EXPOSED, KNOWN_UNTIL, RELAY_EPOCHS, RELAYS, Store, meta, meta_aad,
 };
 
 const DUE: &str = "SELECT message.message_id FROM outgoing
@@ -35,6 +35,8 @@ const WRITTEN: &str = "SELECT message_id FROM message
     WHERE person = ?1 AND number >= ?2 AND number <= ?3 ORDER BY number LIMIT 1024";
 const LATEST_SHOWN: &str =
     message_columns!("WHERE person = ?1 AND shown = 1 ORDER BY id DESC LIMIT 1024");
+const LATEST_IDS: &str = "SELECT message_id, direction FROM message
+    WHERE person = ?1 AND shown = 1 ORDER BY id DESC LIMIT ?2";
 const NEXT_DUE: &str = "SELECT min(retry_at) FROM outgoing WHERE retry_at IS NOT NULL";
 const PENDING: &str = "SELECT envelope_id FROM envelope
     WHERE person = ?1 AND pending = 1 AND id > ?2 ORDER BY id LIMIT ?3";
@@ -322,6 +324,28 @@ impl Read for Store {
         meta_aad(CARD_OWED).open(&self.db.key, &sealed, rows::read_card_owed)
     }
 
+    fn latest_written(
+        &self,
+        contact: &IdentityKey,
+        limit: usize,
+    ) -> Result<Vec<MessageId>, StoreError> {
+        let Some(person) = self.db.person(contact)? else { return Ok(Vec::new()) };
+        let found = self.db.rows(LATEST_IDS, (person, column_of_limit(limit)), |row| {
+            let is_outgoing = row.get::<_, i64>(1)? == Direction::Outgoing as i64;
+            Ok(is_outgoing.then_some(MessageId::from_bytes(row.get(0)?)))
+        })?;
+        Ok(found.into_iter().flatten().collect())
+    }
+
+    fn repair_states(&self) -> Result<Vec<(IdentityKey, RepairState)>, StoreError> {
+        self.read_repair_states()
+    }
+
+    fn exposed_mailbox(&self) -> Result<Option<MailboxKey>, StoreError> {
+        let Some(sealed) = meta(&self.db, EXPOSED)? else { return Ok(None) };
+        meta_aad(EXPOSED).open(&self.db.key, &sealed, rows::read_mailbox).map(Some)
+    }
+
     fn unopened(&self) -> Result<Vec<EnvelopeId>, StoreError> {
         let query = "SELECT envelope_id FROM unopened ORDER BY id";
         self.db.rows(query, [], |row| row.get(0).map(EnvelopeId::from_bytes))
@@ -377,6 +401,7 @@ mod tests {
             (evidence::LONG_INLINE_PROOFS, "evidence_long"),
             (WRITTEN, "message_number"),
             (LATEST_SHOWN, "message_of"),
+            (LATEST_IDS, "message_of"),
             (NEXT_DUE, "outgoing_due"),
             (PENDING, "envelope_pending"),
             (TO_SPREAD, "envelope_spreads"),

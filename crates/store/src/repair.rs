@@ -17,8 +17,8 @@ use crate::messages::{Direction, MessageRow, message_columns};
 use crate::rows::{self, IncomingState, OutgoingState};
 use crate::schema::SCHEMA;
 use crate::store::{
-    ADOPTED, CARD_OWED, CARDS, KNOWN_UNTIL, PROOFS_DELETED_UP_TO, RELAY_EPOCHS, RELAYS, STORE,
-    Store, meta, meta_aad,
+    ADOPTED, CARD_OWED, CARDS, EXPOSED, KNOWN_UNTIL, PROOFS_DELETED_UP_TO, RELAY_EPOCHS, RELAYS,
+    STORE, Store, meta, meta_aad,
 };
 use crate::vault::ProfileKey;
 
@@ -122,6 +122,7 @@ impl Store {
             RELAY_EPOCHS,
             KNOWN_UNTIL,
             CARD_OWED,
+            EXPOSED,
             PROOFS_DELETED_UP_TO,
         ] {
             let sealed = meta(&self.db, name)?;
@@ -141,6 +142,7 @@ impl Store {
         }
         self.drop_dangling_rows()?;
         self.drop_damaged_rows(|store| store.contacts().map(drop))?;
+        self.drop_damaged_repair_states()?;
         self.drop_damaged_rows(|store| store.requests().map(drop))?;
         let came = self.drop_damaged_messages()?;
         for id in self.envelope_ids("SELECT envelope_id FROM envelope")? {

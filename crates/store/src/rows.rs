@@ -15,7 +15,7 @@ use tortalk_model::{
 use tortalk_records::{
     CardOwed, Contact, ContactRequest, ContactStatus, Evidence, HeldEnvelope, IncomingMessage,
     MissingRange, OutgoingMessage, PeerChain, Purpose, Recovery, RegisteredMailbox, RelayEpoch,
-    RequestSource, Retirement,
+    RepairState, RequestSource, Retirement,
 };
 use tortalk_seal::{Body, BodyType, ReceiptKind};
 use zeroize::Zeroizing;
@@ -601,6 +601,41 @@ pub(crate) fn read_adopted_relays(bytes: &[u8]) -> Result<Vec<RelayAddress>, Mal
         let address = |_| RelayAddress::parse(&vec(reader, "relay")?).map_err(|_| MalformedRow);
         (0..count).map(address).collect()
     })
+}
+
+/// `reintroducing u8 ‖ unchecked u8 ‖ disowned u8 ‖ count u8 ‖ [former card bytes]*`.
+///
+/// # Errors
+///
+/// [`StoreError::Unstorable`] for more than 255 cards.
+pub(crate) fn repair_state(state: &RepairState) -> Result<Plaintext, StoreError> {
+    let cards = &state.former_cards;
+    let count = u8::try_from(cards.len()).map_err(|_| StoreError::Unstorable(cards.len()))?;
+    let writer = start_row(cards.iter().map(Vec::len).sum()).u8(state.reintroducing.into());
+    let writer = writer.u8(state.unchecked.into()).u8(state.disowned.into()).u8(count);
+    Ok(finish(cards.iter().fold(writer, |writer, card| writer.bytes32(card))))
+}
+
+pub(crate) fn read_repair_state(bytes: &[u8]) -> Result<RepairState, MalformedRow> {
+    read(bytes, |reader| {
+        let mut state = RepairState::default();
+        state.reintroducing = flag(reader, "reintroducing")?;
+        state.unchecked = flag(reader, "unchecked")?;
+        state.disowned = flag(reader, "disowned")?;
+        for _ in 0..reader.u8("count")? {
+            state.former_cards.push(vec(reader, "card")?);
+        }
+        Ok(state)
+    })
+}
+
+/// `mailbox 32`.
+pub(crate) fn mailbox(mailbox: &MailboxKey) -> Plaintext {
+    finish(start_row(0).raw(mailbox.as_bytes()))
+}
+
+pub(crate) fn read_mailbox(bytes: &[u8]) -> Result<MailboxKey, MalformedRow> {
+    read(bytes, |reader| Ok(MailboxKey::from_bytes(reader.array("mailbox")?)))
 }
 
 /// `envelope bytes`.

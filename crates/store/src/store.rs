@@ -272,11 +272,7 @@ impl Store {
         outcome
     }
 
-    pub(crate) fn put_meta(
-        &mut self,
-        name: &'static str,
-        plaintext: &[u8],
-    ) -> Result<(), StoreError> {
+    pub(crate) fn put_meta(&mut self, name: &str, plaintext: &[u8]) -> Result<(), StoreError> {
         let sealed = meta_aad(name).seal(&self.db.key, &mut *self.entropy, plaintext);
         self.db.execute(
             "INSERT INTO meta (name, sealed) VALUES (?1, ?2)
@@ -322,6 +318,8 @@ pub(crate) const CARD_OWED: &str = "card owed";
 pub(crate) const PROOFS_DELETED_UP_TO: &str = "bare";
 /// Expiry of the newest key that our contacts could have learned.
 pub(crate) const KNOWN_UNTIL: &str = "key known until";
+/// The last contact mailbox of ours that the thief of a contact's key knows.
+pub(crate) const EXPOSED: &str = "exposed";
 
 pub(crate) fn meta(db: &Db, name: &'static str) -> Result<Option<Vec<u8>>, StoreError> {
     db.row("SELECT sealed FROM meta WHERE name = ?1", [name], |row| row.get(0))

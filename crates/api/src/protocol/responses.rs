@@ -3,7 +3,10 @@
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
-use super::{ChatLine, Diagnosis, MessageLine, Request, Safety, SettingsLine, Unreached, Visible};
+use super::{
+    ChatLine, ContactProblem, Diagnosis, MessageLine, Request, Safety, SettingsLine, Unreached,
+    Visible,
+};
 
 /// The response to a successful [`Request`].
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
@@ -75,6 +78,11 @@ pub enum Response {
     ContactRelays {
         /// In the order of the card.
         relays: Vec<ContactRelay>,
+    },
+    /// Response to `problems`.
+    Problems {
+        /// At most one for each contact, sorted by identity.
+        problems: Vec<ContactProblem>,
     },
 }
 
@@ -371,6 +379,10 @@ impl Response {
             relays: Vec<ContactRelay>,
         }
         #[derive(Deserialize)]
+        struct Problems {
+            problems: Vec<ContactProblem>,
+        }
+        #[derive(Deserialize)]
         struct Nearby {
             people: Vec<NearbyLine>,
         }
@@ -416,6 +428,7 @@ impl Response {
             Request::ContactRelays { .. } => {
                 Self::ContactRelays { relays: from_value::<ContactRelays>(ok)?.relays }
             }
+            Request::Problems => Self::Problems { problems: from_value::<Problems>(ok)?.problems },
             Request::Nearby => Self::Nearby { people: from_value::<Nearby>(ok)?.people },
             Request::Send { .. } => Self::Queued(from_value(ok)?),
             Request::Chats => Self::Chats { chats: from_value::<Chats>(ok)?.chats },

@@ -1,5 +1,6 @@
 //! Resolves the chat's recipient, who may not be a contact yet.
 
+use tortalk_client::strings;
 use tortalk_node::control::protocol::{ContactLine, Request, Response};
 
 use super::Chat;
@@ -46,6 +47,33 @@ impl Chat<'_, '_> {
         let line =
             format!("{name} has not accepted you yet. Your messages will be sent once they do.");
         self.sink.notice(&line)
+    }
+
+    /// Shows a key change that the user has not verified, and any reason why messages may not
+    /// arrive.
+    pub(super) async fn show_key_notices(&mut self) -> Result<(), RequestFailure> {
+        if self.contact.identity_before.is_some() {
+            self.sink.notice(&strings::contacts::key_changed(&self.contact.name))?;
+        }
+        // An older node does not know the request.
+        if let Ok(Response::Problems { problems }) = self.link.request(Request::Problems).await
+            && let Some(problem) = problems.iter().find(|one| one.identity == self.contact.identity)
+        {
+            self.sink.notice(&strings::contacts::problem(problem))?;
+        }
+        Ok(())
+    }
+
+    /// Continues the chat with the contact's new identity.
+    pub(super) async fn on_contact_moved(
+        &mut self,
+        identity: String,
+    ) -> Result<(), RequestFailure> {
+        self.contact.identity_before =
+            Some(std::mem::replace(&mut self.contact.identity, identity));
+        self.sink.notice(&strings::contacts::key_changed(&self.contact.name))?;
+        // Messages under the new identity may have preceded this event.
+        self.catch_up().await
     }
 
     /// Handles an update of the contact.

@@ -19,7 +19,9 @@ const DELIVERY_TIMEOUT: Duration = Duration::from_secs(3);
 /// The delivery status of a contact request.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum RequestStatus {
-    /// The recipient has it, or has already accepted us.
+    /// None is needed, because the recipient accepts us.
+    Unnecessary,
+    /// The recipient has it, or has accepted us since.
     Done,
     /// It is stored at a relay.
     AtRelay,
@@ -46,8 +48,8 @@ pub(super) async fn add(
             }
             contact => contact?,
         };
-        let asked = if contact.has_card {
-            RequestStatus::Done
+        let asked = if contact.has_card && !has_pending_request(session, &contact).await? {
+            RequestStatus::Unnecessary
         } else if session.is_running() {
             RequestStatus::Soon
         } else if reach == Reach::Network {
@@ -58,6 +60,25 @@ pub(super) async fn add(
         Ok(Attempt::Complete(Ok((contact, asked))))
     });
     added.await?
+}
+
+/// Returns true if the recent messages to a contact include an unanswered request. The node sends
+/// one to an existing contact too, unless a link shows that they still accept us.
+async fn has_pending_request(session: &Session, contact: &ContactLine) -> Result<bool, Failure> {
+    let with = Some(contact.identity.clone());
+    let request = Request::History {
+        with,
+        before: None,
+        below: None,
+        after: None,
+        limit: None,
+        search: None,
+    };
+    let Response::History { messages } = session.request(request).await? else {
+        return Err(Failure::unexpected_response());
+    };
+    let mut states = messages.iter().filter(|message| message.request).flat_map(|one| &one.state);
+    Ok(states.any(|state| !DeliveryState::parse(state).is_final()))
 }
 
 fn is_unknown(error: &SessionError) -> bool {

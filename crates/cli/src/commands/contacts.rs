@@ -73,13 +73,17 @@ async fn add_contact(context: &Context, add: &Add) -> Result<(), Failure> {
     out.line(&format!("{} is a contact", out.paint(Style::Strong, &name)))?;
     show_name_conflict(out, &contact)?;
     let line = match asked {
-        _ if contact.has_card => {
-            // We cannot tell if they have removed us since.
-            format!(
-                "{name} accepted you earlier, so no contact request was sent. Start a chat with \
-                 `tortalk chat`."
-            )
+        RequestStatus::Unnecessary => {
+            format!("{name} has accepted you. Start a chat with `tortalk chat`.")
         }
+        RequestStatus::Later if contact.has_card => format!(
+            "{name} accepted you earlier. In case that has changed, a new contact request will be \
+             sent when you start `tortalk run` or `tortalk chat`."
+        ),
+        _ if contact.has_card => format!(
+            "{name} accepted you earlier. In case that has changed, a new contact request is on \
+             its way."
+        ),
         RequestStatus::Done => "Contact request sent. They still need to accept it.".to_owned(),
         RequestStatus::AtRelay => {
             "The contact request is stored at their relay. They still need to accept it.".to_owned()

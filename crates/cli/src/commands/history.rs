@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use tortalk_client::session::{Reach, Session};
+use tortalk_client::session::Reach;
 use tortalk_client::{strings, time_format};
 use tortalk_node::control::protocol::{MessageLine, Request, Response};
 
@@ -17,7 +17,7 @@ const PAGE: usize = 500;
 
 pub(crate) async fn history(context: &Context, args: args::History) -> Result<(), Failure> {
     let out = context.out;
-    let (messages, accepted) = context
+    let (messages, contacts) = context
         .with_node(Reach::Profile, async |session| {
             let mut messages: Vec<MessageLine> = Vec::new();
             while messages.len() < args.limit {
@@ -52,10 +52,17 @@ pub(crate) async fn history(context: &Context, args: args::History) -> Result<()
                     *message = *whole;
                 }
             }
-            let accepted = if args.steps { accepted(session).await? } else { BTreeSet::new() };
-            Ok((messages, accepted))
+            let Response::Contacts { contacts } = session.request(Request::Contacts).await? else {
+                return Err(Failure::unexpected_response());
+            };
+            Ok((messages, contacts))
         })
         .await?;
+    let accepted: BTreeSet<_> = contacts
+        .iter()
+        .filter(|contact| contact.has_card)
+        .map(|contact| &contact.identity)
+        .collect();
     for message in messages.iter().rev() {
         if out.is_json() {
             out.object(message)?;
@@ -71,16 +78,12 @@ pub(crate) async fn history(context: &Context, args: args::History) -> Result<()
             }
         }
     }
+    for contact in contacts.iter().filter(|contact| contact.identity_before.is_some()) {
+        if !out.is_json() && messages.iter().any(|message| message.identity == contact.identity) {
+            out.line(&out.paint(Style::Waiting, &strings::contacts::key_changed(&contact.name)))?;
+        }
+    }
     Ok(())
-}
-
-/// Returns the identities that have accepted us.
-async fn accepted(session: &Session) -> Result<BTreeSet<String>, Failure> {
-    let Response::Contacts { contacts } = session.request(Request::Contacts).await? else {
-        return Err(Failure::unexpected_response());
-    };
-    let accepted = contacts.into_iter().filter(|contact| contact.has_card);
-    Ok(accepted.map(|contact| contact.identity).collect())
 }
 
 /// Formats a message's delivery steps with their times, followed by the next step.

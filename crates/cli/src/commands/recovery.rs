@@ -17,8 +17,10 @@ use crate::output::{Output, Style};
 use crate::{progress, recovery_code};
 
 /// The next step for the user after recovering from a lost device.
-pub(crate) const RECOGNISED: &str = "Add your contacts with their invites, or meet them on a \
-                                     network. Their torTalk will recognise you.";
+pub(crate) const RECOGNISED: &str = "The code is saved, but only your contacts can check that it \
+    belongs to this invite. Add them with their invites, or meet them on a network. Their torTalk \
+    will recognise you if the code is from your latest sheet. Otherwise they get a contact \
+    request, and you can run `tortalk recovery lost` again with the right code.";
 
 pub(crate) async fn recovery(context: &Context, command: Option<Recovery>) -> Result<(), Failure> {
     // Check this before the user types a code.
@@ -90,11 +92,11 @@ fn replace_stolen_key(out: Output, profile: Profile, text: &str) -> Result<(), F
         return Err(RecoveryError::None.into());
     }
     if io::stdin().is_terminal() && !out.is_json() {
-        out.line("This replaces your key. You keep your contacts and messages. Your contacts are")?;
+        out.line("This replaces your key. You keep your contacts and messages, and your contacts")?;
         out.line(
-            "notified and will reject anyone who uses the old key. Nothing changes until you",
+            "are notified. Nothing changes until you enter the code from your recovery sheet.",
         )?;
-        out.line("enter the code from your recovery sheet. Press Ctrl-C to cancel.")?;
+        out.line("Press Ctrl-C to cancel.")?;
     }
     let next = profile.prepare_successor(&recovery_code::read()?, text, &mut OsEntropy)?;
     let address = next.bare_address();
@@ -117,9 +119,11 @@ fn replace_stolen_key(out: Output, profile: Profile, text: &str) -> Result<(), F
     }
     out.line("Your key has been replaced. Destroy the old recovery sheet: it is no longer valid.")?;
     out.line(
-        "Now start torTalk as usual, for example with `tortalk run`. Your contacts will then",
+        "Now start torTalk as usual, for example with `tortalk run`, to notify your contacts.",
     )?;
-    out.line("be notified, and will reject anyone who uses the old key.")?;
+    out.line("Those who know the code that you entered switch to the new key and reject the old")?;
+    out.line("one. The others get a contact request: ask them to accept it and to remove the old")?;
+    out.line("contact. `tortalk status` lists those who have not answered yet.")?;
     out.line("If you have no passphrase, or the thief may know it, run `tortalk passphrase set`.")
 }
 

@@ -172,14 +172,9 @@ fn event_line(out: Output, line: &EventLine, carriers: &[EvidenceLine]) -> Optio
             format!("{} {}", short(identity), describe_own_name(own_name))
         }
         NodeEvent::NameTaken { name, wanted, .. } => name_taken(wanted, name),
-        NodeEvent::ContactMoved { name: of, .. } => out.paint(
-            Style::Waiting,
-            &format!(
-                "{} has a new key, confirmed with their recovery code: check the safety number \
-                 with `tortalk contacts verify`",
-                name(of)
-            ),
-        ),
+        NodeEvent::ContactMoved { name: of, .. } => {
+            out.paint(Style::Waiting, &strings::contacts::key_changed(of))
+        }
         NodeEvent::ContactRevoked { name: of, .. } => out.paint(
             Style::Bad,
             &format!(

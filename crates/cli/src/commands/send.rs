@@ -8,13 +8,16 @@ use tokio::time::{Instant, timeout_at};
 use tortalk_client::session::{EventStream, Reach, Session, SessionError};
 use tortalk_client::strings;
 use tortalk_node::control::event::NodeEvent;
-use tortalk_node::control::protocol::{DeliveryState, MessageLine, Queued, Request, Response};
+use tortalk_node::control::protocol::{
+    ContactProblem, DeliveryState, MessageLine, Queued, Request, Response,
+};
 
 use super::read_text;
 use crate::args::Send;
 use crate::context::Context;
 use crate::exit::{Exit, Failure};
 use crate::lines::{retry_hint, style_of};
+use crate::output::Style;
 
 pub(crate) async fn send(context: &Context, args: Send) -> Result<(), Failure> {
     let text = match &args.text[..] {
@@ -30,7 +33,7 @@ pub(crate) async fn send(context: &Context, args: Send) -> Result<(), Failure> {
     };
     let reach = if args.wait == 0 { Reach::Profile } else { Reach::Network };
     let out = context.out;
-    let (sent, said, kept, running) = context
+    let (sent, said, kept, running, recipient) = context
         .with_node(reach, async |session| {
             // Subscribe first, so that no state change is missed.
             let mut events = session.events().await?;
@@ -44,37 +47,56 @@ pub(crate) async fn send(context: &Context, args: Send) -> Result<(), Failure> {
                 let until = Instant::now() + Duration::from_secs(args.wait);
                 wait_for_final_state(session, &mut events, &mut sent, until).await?;
             }
+            let message = sent.refresh(session).await?;
+            let recipient = Recipient::of(session, &message).await;
             // JSON output uses the node's state name.
             let said =
-                if out.is_json() { sent.state.clone() } else { sent.describe(session).await? };
+                if out.is_json() { sent.state.clone() } else { recipient.describe(&message) };
             let kept = if args.wait > 0 && !sent.delivery_state().is_delivered() {
                 session.safety().await?.and_then(|safety| strings::safety::warning(&safety))
             } else {
                 None
             };
-            Ok((sent, said, kept, session.is_running()))
+            Ok((sent, said, kept, session.is_running(), recipient))
         })
         .await?;
 
     let delivered = sent.delivery_state().is_delivered();
+    let problem = recipient.problem.as_ref().filter(|_| !delivered);
+    let remedy = problem.map(strings::contacts::problem);
+    if recipient.identity_before.is_some() && !out.is_json() {
+        out.line(&out.paint(Style::Waiting, &strings::contacts::key_changed(&recipient.name)))?;
+    }
     if out.is_json() {
         let mut line = json!({ "message_id": sent.message_id, "state": sent.state });
         if let Some(peers) = sent.peers {
             line["peers"] = peers.into();
         }
+        if let Some(before) = recipient.identity_before {
+            line["identity_before"] = before.into();
+        }
+        if let Some(problem) = problem {
+            line["problem"] = json!(problem.kind);
+        }
         out.object(&line)?;
     } else if delivered || args.wait == 0 {
         out.line(&out.paint(style_of(sent.delivery_state()), &said))?;
+        remedy.iter().try_for_each(|line| out.line(&out.paint(Style::Waiting, line)))?;
     }
     if delivered || args.wait == 0 {
         return Ok(());
     }
+    let remedy = remedy.map(|line| format!("; {line}")).unwrap_or_default();
     let line = if sent.delivery_state().is_final() {
-        format!("{said}: send it again if needed")
+        format!("{said}: send it again if needed{remedy}")
     } else {
         // req: TOR-53
         let kept = kept.map(|kept| format!("; {kept}")).unwrap_or_default();
-        format!("not delivered within {} s ({said}): {}{kept}", args.wait, retry_hint(running))
+        format!(
+            "not delivered within {} s ({said}): {}{kept}{remedy}",
+            args.wait,
+            retry_hint(running)
+        )
     };
     let mut failure = Failure::new(Exit::NotDelivered, line);
     if out.is_json() {
@@ -109,21 +131,37 @@ impl Sent {
         self.peers = message.peers;
         Ok(message)
     }
+}
+
+/// The state of a message's recipient after sending.
+struct Recipient {
+    name: String,
+    has_card: bool,
+    /// Their previous identity, until the new one is verified.
+    identity_before: Option<String>,
+    problem: Option<ContactProblem>,
+}
+
+impl Recipient {
+    async fn of(session: &Session, message: &MessageLine) -> Self {
+        let request = Request::Contact { who: message.identity.clone() };
+        let (has_card, identity_before) = match session.request(request).await {
+            Ok(Response::Contact { contact }) => (contact.has_card, contact.identity_before),
+            // They were removed in the meantime, which the message's state shows.
+            _ => (true, None),
+        };
+        let problems = session.problems().await.unwrap_or_default();
+        let problem = problems.into_iter().find(|problem| problem.identity == message.identity);
+        Self { name: message.name.clone(), has_card, identity_before, problem }
+    }
 
     /// Describes the delivery state for humans, including the carriers' names.
-    async fn describe(&mut self, session: &Session) -> Result<String, Failure> {
-        let message = self.refresh(session).await?;
-        let name = &message.name;
-        let said = strings::state_of(&message, name).to_string();
-        if self.delivery_state() != DeliveryState::WaitingForKey {
-            return Ok(said);
-        }
-        let request = Request::Contact { who: message.identity.clone() };
-        let Response::Contact { contact } = session.request(request).await? else {
-            return Err(Failure::unexpected_response());
-        };
-        let why = if contact.has_card { "" } else { ", who has not accepted you yet" };
-        Ok(format!("{said}{why}"))
+    fn describe(&self, message: &MessageLine) -> String {
+        let said = strings::state_of(message, &message.name);
+        let waits = message.state.as_deref().map(DeliveryState::parse)
+            == Some(DeliveryState::WaitingForKey);
+        let why = if waits && !self.has_card { ", who has not accepted you yet" } else { "" };
+        format!("{said}{why}")
     }
 }
 

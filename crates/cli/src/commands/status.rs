@@ -13,11 +13,14 @@ use crate::exit::Failure;
 use crate::output::Style;
 use crate::text;
 
+/// Maximum contacts with a problem that are listed.
+const PROBLEMS_SHOWN_MAX: usize = 5;
+
 pub(crate) async fn status(context: &Context) -> Result<(), Failure> {
-    let (status, safety, running) = context
+    let (status, safety, problems, running) = context
         .with_node(Reach::Profile, async |session| {
             let status = session.request(Request::Status).await?;
-            Ok((status, session.safety().await?, session.is_running()))
+            Ok((status, session.safety().await?, session.problems().await?, session.is_running()))
         })
         .await?;
     let Response::Status(status) = status else { return Err(Failure::unexpected_response()) };
@@ -28,6 +31,9 @@ pub(crate) async fn status(context: &Context) -> Result<(), Failure> {
         line["running"] = json!(running);
         if let Some(safety) = &safety {
             line["safety"] = serde_json::to_value(safety).unwrap_or_default();
+        }
+        if !problems.is_empty() {
+            line["problems"] = json!(problems);
         }
         issues.add_to(&mut line);
         if !running {
@@ -87,6 +93,13 @@ pub(crate) async fn status(context: &Context) -> Result<(), Failure> {
                 format!("{} {}", text::one_line(&relay.url), relay_status(out, relay)),
             ));
         }
+    }
+    for problem in problems.iter().take(PROBLEMS_SHOWN_MAX) {
+        lines.push(("contact", out.paint(Style::Waiting, &strings::contacts::problem(problem))));
+    }
+    if problems.len() > PROBLEMS_SHOWN_MAX {
+        let more = problems.len() - PROBLEMS_SHOWN_MAX;
+        lines.push(("contact", format!("{more} more may be out of reach: see `tortalk doctor`")));
     }
     if let Some(how) = status.elsewhere {
         lines.insert(0, ("copies", out.paint(Style::Bad, strings::elsewhere(how))));

@@ -11,6 +11,7 @@ mod core_dumps;
 mod doctor;
 mod key_change;
 mod moving;
+mod reconnecting;
 mod recovery;
 mod relays;
 mod released;

@@ -21,14 +21,18 @@ use crate::common::{Home, ISOLATED_SETTINGS, Profile, TIMEOUT};
 const SECRET: [u8; 32] = [0x77; 32];
 
 /// A relay on loopback, stopped on drop.
-struct TestRelay {
+pub(crate) struct TestRelay {
     runtime: Option<Runtime>,
     address: SocketAddr,
     _folder: TempDir,
 }
 
 impl TestRelay {
-    fn start() -> Self {
+    pub(crate) fn start() -> Self {
+        Self::with_secret(SECRET)
+    }
+
+    pub(crate) fn with_secret(secret: [u8; 32]) -> Self {
         let folder = tempfile::tempdir().unwrap();
         let runtime = Runtime::new().unwrap();
         let address = runtime.block_on(async {
@@ -38,7 +42,7 @@ impl TestRelay {
             let environment =
                 Environment { clock: Clock::system(), entropy: SharedEntropy::new(OsEntropy) };
             let config = Config::new(vec![authority_of(address).unwrap()]);
-            let secret = RelaySecret::from_seed(SECRET);
+            let secret = RelaySecret::from_seed(secret);
             let (relay, _thread) = Relay::start(&backend, config, secret, environment).unwrap();
             tokio::spawn(serve(relay, listener, None, Duration::ZERO, std::future::pending()));
             address
@@ -46,7 +50,7 @@ impl TestRelay {
         Self { runtime: Some(runtime), address, _folder: folder }
     }
 
-    fn url(&self) -> String {
+    pub(crate) fn url(&self) -> String {
         format!("http://{}", self.address)
     }
 }

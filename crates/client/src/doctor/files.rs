@@ -81,13 +81,20 @@ pub(super) async fn check_profile(
     found.good(Check::Profile, says!("profile-opens", "{dir} can be opened", dir = shown));
     let latest = async {
         let session = Session::start(profile, Reach::Profile).await?;
-        session.with(latest_message).await
+        session
+            .with(async |session| {
+                super::contacts::check(session, found).await;
+                latest_message(session).await
+            })
+            .await
     };
-    report_messages(latest.await, found)
+    let latest = latest.await;
+    report_messages(latest, found)
 }
 
 /// Returns the time of the latest message through a running node.
 pub(super) async fn check_messages(session: &Session, found: &mut Findings) -> Option<u64> {
+    super::contacts::check(session, found).await;
     report_messages(latest_message(session).await, found)
 }
 

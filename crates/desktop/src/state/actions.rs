@@ -392,6 +392,7 @@ impl State {
         }
         self.page = page;
         orders.extend(self.request_contact_relays());
+        orders.extend(self.request_problems());
         orders
     }
 
@@ -401,6 +402,12 @@ impl State {
         let request = Request::ContactRelays { who: who.as_str().to_owned() };
         let has_relays = self.people.get(who).is_some_and(|person| person.relays > 0);
         has_relays.then(|| Effect::Request(request, RequestTag::ContactRelays(who.clone())))
+    }
+
+    /// Requests the contacts' problems if a chat is in view.
+    pub(super) fn request_problems(&self) -> Option<Effect> {
+        matches!(self.page, Page::Chat(_))
+            .then_some(Effect::Request(Request::Problems, RequestTag::Problems))
     }
 
     /// Forgets everything that came from the profile, and withdraws its notifications.

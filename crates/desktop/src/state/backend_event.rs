@@ -107,6 +107,8 @@ pub enum RequestTag {
     Carriers,
     /// The relays of a contact.
     ContactRelays(PersonId),
+    /// The contacts whom messages may not reach.
+    Problems,
     /// A contact's safety number.
     SafetyNumber(PersonId),
     /// A search.

@@ -4,7 +4,7 @@ use std::time::{SystemTime, UNIX_EPOCH};
 
 use tortalk_node::control::event::{EventLine, NodeEvent};
 use tortalk_node::control::protocol::{
-    ContactLine, ErrorKind, MessageLine, Request, Response, Safety, SettingsLine,
+    ContactLine, DeliveryState, ErrorKind, MessageLine, Request, Response, Safety, SettingsLine,
 };
 
 use super::actions::set_setting;
@@ -58,7 +58,12 @@ impl State {
                 self.node_is_shared = shared;
                 self.on_profile_opened()
             }
-            BackendEvent::Node(event) => self.on_node_event(event),
+            BackendEvent::Node(line) => {
+                let may_change = self.may_change_problems(&line.event);
+                let mut orders = self.on_node_event(line);
+                orders.extend(self.request_problems().filter(|_| may_change));
+                orders
+            }
             // Stale page: the user has since jumped to another part of the conversation.
             BackendEvent::Response(RequestTag::Page(who, .., part), _)
                 if self.threads.get(&who).is_none_or(|thread| thread.generation != part) =>
@@ -151,6 +156,28 @@ impl State {
         self.passphrase.is_changing = false;
         (self.recovery.busy, self.recovery.replaces_key) = (false, false);
         self.key_change = None;
+    }
+
+    /// Returns true if the event may begin or end a problem of the contact in view.
+    fn may_change_problems(&self, event: &NodeEvent) -> bool {
+        let Some(who) = self.open_chat() else { return false };
+        match event {
+            // A receipt ends a problem, and a message that finds no key begins one.
+            NodeEvent::State { identity, state, .. } => {
+                let waits = DeliveryState::parse(state) == DeliveryState::WaitingForKey;
+                identity == who.as_str() && (waits || self.problem_of(who).is_some())
+            }
+            NodeEvent::PeerNamed { identity, .. }
+            | NodeEvent::PeerUp { identity, .. }
+            | NodeEvent::PeerDown { identity, .. } => identity == who.as_str(),
+            NodeEvent::Contact { contact } => contact.identity == who.as_str(),
+            NodeEvent::ContactRequest { .. }
+            | NodeEvent::ContactRelay {}
+            | NodeEvent::RelayUp { .. }
+            | NodeEvent::RelayDown { .. }
+            | NodeEvent::Missed { .. } => true,
+            _ => false,
+        }
     }
 
     fn on_node_event(&mut self, line: EventLine) -> Vec<Effect> {
@@ -448,6 +475,10 @@ impl State {
             (RequestTag::ContactRelays(who), Response::ContactRelays { relays }) => {
                 self.contact_relays = Some((who, relays));
             }
+            (RequestTag::Problems, Response::Problems { problems }) => {
+                let by_person = problems.iter().map(|one| (PersonId::new(&one.identity), one.kind));
+                self.problems = by_person.collect();
+            }
             (RequestTag::Chats, Response::Chats { chats }) => {
                 for chat in chats {
                     if let Some(person) = self.people.get_mut(&PersonId::new(&chat.identity)) {
@@ -641,6 +672,7 @@ impl State {
             | RequestTag::LoadNotes
             | RequestTag::Carriers
             | RequestTag::ContactRelays(_)
+            | RequestTag::Problems
             | RequestTag::Read(_)
             | RequestTag::Unread(_)
             | RequestTag::Status

@@ -2,7 +2,7 @@
 
 use eframe::egui::Color32;
 use tortalk_client::strings::safety::SafetySummary;
-use tortalk_node::control::protocol::{ContactRelay, RelayState, Unreached};
+use tortalk_node::control::protocol::{ContactRelay, ProblemKind, RelayState, Unreached};
 
 use super::{ViewContext, relay_status};
 use crate::design::theme::Tokens;
@@ -36,8 +36,29 @@ pub(super) fn line(t: &Tokens, scene: ViewContext<'_>, person: &Person) -> (&'st
     }
 }
 
-/// Explains why none of an offline contact's relays takes messages, and what would help.
+/// Explains why messages may not reach a contact, and what would help.
 pub(super) fn explain_delay(scene: ViewContext<'_>, person: &Person) -> Option<String> {
+    let failure = explain_relay_failure(scene, person);
+    let Some(problem) = scene.state.problem_of(&person.id) else { return failure };
+    let id = match problem {
+        ProblemKind::KeyDisowned => "doctor-contact-key-disowned",
+        ProblemKind::UnprovedSuccessor => "doctor-contact-unproved",
+        ProblemKind::NotAccepted => "doctor-contact-not-accepted",
+        ProblemKind::RelaysUnreachable if is_waiting_for_tor(scene) => return None,
+        ProblemKind::RelaysUnreachable => "doctor-contact-no-relay",
+        ProblemKind::NewKeyUnconfirmed => "doctor-contact-unconfirmed",
+        ProblemKind::NoKey => "doctor-contact-no-key",
+        _ => "doctor-contact-unanswered",
+    };
+    let text = scene.words.find(id, &[("name", scene.state.short_name(person).into())])?;
+    let (cause, remedy) = text.split_once('\n').unwrap_or((&text, ""));
+    // The relay's own error is more exact.
+    let failure = failure.filter(|_| problem == ProblemKind::RelaysUnreachable);
+    Some(format!("{} {remedy}", failure.as_deref().unwrap_or(cause)))
+}
+
+/// Explains why none of an offline contact's relays takes messages.
+fn explain_relay_failure(scene: ViewContext<'_>, person: &Person) -> Option<String> {
     if person.linked || person.is_blocked() || is_waiting_for_tor(scene) {
         return None;
     }

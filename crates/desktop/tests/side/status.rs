@@ -92,3 +92,15 @@ fn a_key_change_shows_its_progress_until_it_is_done() {
     window.run();
     assert!(!shows_text(&window, "with a new key"));
 }
+
+// req: REQ-55
+#[test]
+fn a_chat_names_the_reason_why_messages_may_not_arrive() {
+    let mut state = populated_state();
+    state.handle_action(Action::Navigate(Page::Chat(id(BOB))));
+    let problem = json!({ "identity": BOB, "name": "Bob", "kind": "unanswered" });
+    let problems = vec![serde_json::from_value(problem).expect("a problem")];
+    let answer = Ok(Response::Problems { problems });
+    state.handle_event(BackendEvent::Response(RequestTag::Problems, answer));
+    assert!(shows_text(&open(state), "exchange fresh invites"));
+}

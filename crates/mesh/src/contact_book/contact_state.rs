@@ -5,13 +5,17 @@ use core::time::Duration;
 use tortalk_keys::card::Card;
 use tortalk_model::limits::{
     CONTACT_BYTES_PER_DAY, IDENTITY_CHANGES_BURST, PLACE_TAKEN_AGAIN_AFTER,
+    RESEND_ANSWERED_AGAIN_AFTER, RESENDS_OPEN_MAX,
 };
 use tortalk_model::{EnvelopeId, IdentityKey, MonoMillis, Now, UnixMillis};
 
 use crate::rate_limit::TokenBucket;
+use crate::records::RepairState;
 use crate::store_write::Contact;
 
 const DAY: Duration = Duration::from_secs(24 * 3600);
+/// Resynchronisations per hour that a contact can cause. Each reseals all unconfirmed messages.
+const RESYNCS_PER_HOUR: u64 = 16;
 
 /// A stored contact, plus parsed and transient state.
 pub(crate) struct ContactState {
@@ -20,7 +24,15 @@ pub(crate) struct ContactState {
     pub(super) normalised_name: String,
     /// The parsed form of `contact.card`.
     pub(crate) card: Option<Card>,
-    /// Their intro card, used until we have their contact card.
+    /// The parsed form of `contact.recovery.ask_by`.
+    pub(crate) ask_by: Option<Card>,
+    /// The stored repair state. Change it with [`Self::update_repair`].
+    pub(crate) repair: RepairState,
+    /// Rate limit on resealing all unconfirmed messages.
+    pub(crate) resyncs: TokenBucket,
+    /// Rate limit on resending the messages of earlier chains and identities.
+    pub(crate) catch_ups: TokenBucket,
+    /// Their intro card, used for contact requests.
     pub(crate) intro_card: Option<Card>,
     /// Their clock minus ours, from their last hello.
     pub(crate) clock_offset_ms: Option<i64>,
@@ -55,12 +67,16 @@ impl ContactState {
         // Treat a card that no longer parses as absent; a new one will arrive. Its signatures were
         // verified before it was stored.
         let reread = |bytes: &Option<Vec<u8>>| Card::parse_trusted(bytes.as_deref()?).ok();
-        let (card, intro_card) = (reread(&contact.card), reread(&contact.recovery.ask_by));
+        let (card, ask_by) = (reread(&contact.card), reread(&contact.recovery.ask_by));
         let mut known = Self {
             normalised_name: tortalk_textnorm::name(&contact.name),
             contact,
             card: None,
-            intro_card,
+            intro_card: ask_by.clone(),
+            ask_by,
+            repair: RepairState::default(),
+            resyncs: TokenBucket::per(DAY / 24, RESYNCS_PER_HOUR),
+            catch_ups: TokenBucket::per(RESEND_ANSWERED_AGAIN_AFTER, RESENDS_OPEN_MAX as u64),
             clock_offset_ms: None,
             gap_shown: 0,
             resent_at: Vec::new(),
@@ -83,7 +99,7 @@ impl ContactState {
         known
     }
 
-    /// Returns the card to seal to: the contact card if we have it, otherwise the intro card.
+    /// Returns the contact card if we have it, otherwise the intro card.
     pub(crate) fn any_card(&self) -> Option<&Card> {
         self.card.as_ref().or(self.intro_card.as_ref())
     }

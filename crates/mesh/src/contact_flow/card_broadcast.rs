@@ -106,7 +106,7 @@ impl Mesh {
     }
 
     /// Sends our newest card to one contact.
-    pub(super) fn send_card_to<R: Read>(
+    pub(crate) fn send_card_to<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
         contact: &IdentityKey,
@@ -132,6 +132,10 @@ impl Mesh {
             {
                 self.cancel_delivery(step, &message)?;
             }
+        }
+        // The card of a user who has not accepted us can reach them only in the request.
+        if let Some(request) = self.open_request(step, contact)? {
+            self.refresh_request(step, request, &card)?;
         }
         self.compose(step, contact, Body::Card { card });
         Ok(())

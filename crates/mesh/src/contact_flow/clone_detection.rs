@@ -17,7 +17,7 @@ use tortalk_model::{ChainId, IdentityKey, MessageId, MonoMillis, entropy};
 use tortalk_seal::{Body, ResendRequest};
 
 use super::ContactFlow;
-use crate::contact_book::{ContactBook, KINDS, kind_index};
+use crate::contact_book::{ContactBook, ContactState, KINDS, kind_index};
 use crate::delivery::DeliveryState;
 use crate::input::PeerAuth;
 use crate::keyring::Keyring;
@@ -207,6 +207,7 @@ impl Mesh {
             known.contact.next_counter = 1;
             step.write(Write::PutContact(Box::new(known.contact.clone())));
         }
+        self.doubt_all_cards(step);
         // Send our card before the resend requests. Replies sealed with the other copy's card may
         // use a key that we lack.
         self.renew_own_cards(step);
@@ -224,7 +225,7 @@ impl Mesh {
     }
 
     /// Asks a contact to resend everything after the last message we have.
-    fn request_catch_up<R: Read>(
+    pub(super) fn request_catch_up<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
         contact: &IdentityKey,
@@ -232,8 +233,13 @@ impl Mesh {
     ) {
         let known =
             self.contact_book.get(contact).filter(|_| self.contact_book.is_accepted(contact));
-        // A contact who has not accepted us has sent nothing.
-        let Some(known) = known.filter(|known| known.card.is_some()) else { return };
+        // A contact who has never accepted us has sent nothing.
+        let has_talked = |known: &&ContactState| {
+            known.card.is_some()
+                || known.ask_by.is_some()
+                || known.contact.recovery.before.is_some()
+        };
+        let Some(known) = known.filter(has_talked) else { return };
         let chain = known.contact.their_chain.as_ref();
         let (chain_id, from) =
             chain.map_or((ChainId::from_bytes([0; 8]), 1), |chain| (chain.chain_id, chain.next));

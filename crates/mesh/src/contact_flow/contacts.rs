@@ -1,6 +1,7 @@
 //! Adding, renaming, blocking and verifying contacts, and accepting their cards.
 
-use tortalk_keys::card::Card;
+use tortalk_keys::card::{Card, MailboxKind};
+use tortalk_keys::invite::Invite;
 use tortalk_keys::name;
 use tortalk_model::entropy;
 use tortalk_model::{ChainId, IdentityKey};
@@ -107,11 +108,19 @@ impl Mesh {
             return Ok(Err(CommandError::NotAContact));
         };
         known.contact.standing = ContactStatus::Accepted;
-        if known.intro_card.is_none() {
-            known.intro_card = intro_card;
-        }
-        if invite.is_some() {
+        let is_fresh = invite.is_some() && invite != known.contact.invite;
+        if is_fresh {
             known.contact.invite = invite;
+            // The intro card that we hold may be for an invite that was withdrawn.
+            if let Some(Invite::Full { intro_mailbox, .. }) = known.invite() {
+                known.intro_card.take_if(|card| card.intro_mailbox() != intro_mailbox);
+            }
+        }
+        known.intro_card = intro_card.or_else(|| known.intro_card.take());
+        // req: REQ-48
+        if is_fresh {
+            self.relays.restart_card_fetch(identity);
+            self.queue_resync(&identity, step.now);
         }
         if let Some(free) = &free {
             self.contact_book.set_name(&identity, &free.name);
@@ -196,12 +205,22 @@ impl Mesh {
         }
         known.contact.card = Some(card.as_bytes().to_vec());
         known.contact.recovery.ask_by = None;
-        let first = known.card.replace(card).is_none();
+        let relays = known.relays(MailboxKind::Contact);
+        let old = known.card.replace(card.clone());
+        let first = old.is_none();
+        let old = old.or_else(|| known.ask_by.take());
+        known.remember_former_card(step, old, &card);
+        let kept = known.relays(MailboxKind::Contact);
+        let has_left_relay = !first && relays.iter().any(|relay| !kept.contains(relay));
         let anew = core::mem::take(&mut known.store_is_new);
         self.contact_book.learn_name(step, identity);
         self.contact_changed(step, identity);
         if first {
             self.links.clear_backoff_for(identity);
+        }
+        // req: REQ-50
+        if has_left_relay {
+            self.queue_resync(identity, step.now);
         }
         // Envelopes rejected for their key may now be accepted or resealed.
         self.links.rescan_backlog_for(identity);
@@ -270,6 +289,8 @@ impl Mesh {
             return Ok(Err(CommandError::NotAContact));
         };
         known.contact.standing = standing;
+        // The block now also applies to a successor.
+        known.update_repair(step, |repair| repair.disowned = false);
         self.contact_book.learn_name(step, &identity);
         self.contact_changed(step, &identity);
         if blocked {

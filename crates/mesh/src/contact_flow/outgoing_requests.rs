@@ -48,10 +48,17 @@ impl Mesh {
         if let Some(invite) = invite {
             self.adopt_relays(step, &invite);
         }
+        let open = self.open_request(step, identity)?;
         if text.is_empty() && !has_intro {
+            // Let the intro card trigger a new request if the previous one has ended.
+            if open.is_none()
+                && let Some(known) = self.contact_book.get_mut(identity)
+                && known.contact.requested.take().is_some()
+            {
+                self.contact_changed(step, identity);
+            }
             return Ok(());
         }
-        let open = self.open_request(step, identity)?;
         // req: REQ-02
         if text.is_empty() && (asks || open.is_some()) {
             return Ok(());
@@ -107,7 +114,7 @@ impl Mesh {
         }
     }
 
-    fn make_request<R: Read>(
+    pub(super) fn make_request<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
         identity: &IdentityKey,
@@ -123,7 +130,7 @@ impl Mesh {
     }
 
     /// Returns our request to a contact if it is still unanswered.
-    fn open_request<R: Read>(
+    pub(super) fn open_request<R: Read>(
         &self,
         step: &Step<'_, R>,
         identity: &IdentityKey,
@@ -149,7 +156,7 @@ impl Mesh {
             return;
         }
         let Some(known) = self.contact_book.get_mut(identity) else { return };
-        if known.card.is_some() || card.contact().is_some() || card.identity() != *identity {
+        if !known.uses_invite() || card.contact().is_some() || card.identity() != *identity {
             return;
         }
         let has_learned = known.pin_recovery_hash(&card);
@@ -165,6 +172,9 @@ impl Mesh {
             }
             self.links.rescan_backlog_for(identity);
             self.messages.queue_review(identity, RetryCause::Change);
+        }
+        if self.contact_book.get(identity).is_some_and(|known| known.card.is_some()) {
+            return;
         }
         // A linked peer can answer over the link.
         // req: REQ-01

@@ -145,7 +145,13 @@ impl Mesh {
         }));
         let way = |card: &Card| {
             let part = card.contact().map(|part| (part.relays.clone(), part.onion.clone()));
-            (card.contact_mailbox(), part)
+            (
+                card.intro_mailbox(),
+                card.contact_mailbox(),
+                part,
+                card.recovery(),
+                card.predecessors(),
+            )
         };
         let is_now = way(&contact);
         let before = self.contact_book.replace_own_cards(Some([intro, contact]));
@@ -153,7 +159,8 @@ impl Mesh {
             self.send_own_card(step, id, 0);
         }
         self.relays.mark_changed();
-        // With the old card, contacts would deposit where we do not pull, or nowhere.
+        // With the old card, contacts would deposit where we do not pull, or nowhere, or would not
+        // know of a recovery code.
         if before.is_some_and(|[_, contact]| way(&contact) != is_now) {
             self.contact_flow.send_card_to_all(step);
         }

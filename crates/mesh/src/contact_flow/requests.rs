@@ -1,6 +1,7 @@
 //! The user's decisions on incoming contact requests (spec/contacts.md).
 
 use tortalk_keys::card::Card;
+use tortalk_keys::invite::Invite;
 use tortalk_keys::name;
 use tortalk_model::limits::REQUEST_KEPT;
 use tortalk_model::{ChainId, IdentityKey};
@@ -26,11 +27,20 @@ impl Mesh {
         if let Err(error) = Self::check_request_text(&text) {
             return Ok(Err(error));
         }
+        let had_card = self.contact_book.get(&identity).is_some_and(|known| known.card.is_some());
+        let is_known = self.contact_book.get(&identity).is_some();
+        let parsed = invite.as_deref().and_then(|bytes| Invite::parse(bytes).ok());
         let added = match self.contact_book.request_of(&identity).cloned() {
             Some(request) => self.accept(step, request, name, invite)?,
             None => self.add_contact(step, identity, name, invite, None)?,
         };
         if added.is_ok() {
+            if let Some(invite) = parsed.filter(|_| is_known) {
+                self.adopt_more_relays(step, &invite);
+            }
+            if had_card {
+                self.reintroduce(step, &identity)?;
+            }
             self.request_contact(step, &identity, text)?;
         }
         Ok(added)

@@ -13,10 +13,10 @@ use crate::contact_book::{CardSource, ContactState};
 use crate::delivery::DeliveryState;
 use crate::mesh::Mesh;
 use crate::ready::Event;
-use crate::records::{Recovery, Retirement};
+use crate::records::{PeerChain, Recovery, RepairState, Retirement};
 use crate::step::Step;
 use crate::store_read::Read;
-use crate::store_write::{Contact, ContactStatus, Write};
+use crate::store_write::{Contact, ContactStatus, OutgoingMessage, Write};
 
 impl Mesh {
     /// Applies the succession and revocation statements in a card. Called before the card's normal
@@ -27,6 +27,7 @@ impl Mesh {
         card: &Card,
     ) -> Result<(), R::Error> {
         self.apply_succession(step, card)?;
+        self.apply_self_revocation(step, card)?;
         self.apply_retirement(step, card)
     }
 
@@ -45,7 +46,8 @@ impl Mesh {
         for (index, statement) in statements.iter().enumerate().rev() {
             let from = statement.identity;
             let Some(known) = self.contact_book.get_mut(&from) else { continue };
-            let ended = known.contact.recovery.ended;
+            // A thief can make a key revoke itself, which must not shut out the rightful successor.
+            let ended = known.contact.recovery.ended.filter(|_| !known.repair.disowned);
             let followed = |heir: Successor| ended == Some(Retirement::Moved(heir.identity));
             // A contact who missed a change was followed straight to a later successor.
             if statements[index..].iter().filter_map(|later| later.heir).any(followed) {
@@ -57,7 +59,16 @@ impl Mesh {
                 if !known.identity_changes.take(step.now.mono) {
                     return Ok(());
                 }
-                return self.replace_with_successor(step, from, (heir, recovery), Some(card));
+                self.replace_with_successor(step, from, (heir, recovery), Some(card))?;
+                // The identities that we missed were given up too. Their cards may still arrive.
+                for skipped in &statements[index + 1..] {
+                    if skipped.identity != heir
+                        && self.contact_book.get(&skipped.identity).is_none()
+                    {
+                        self.tombstone(step, skipped.identity, (None, Retirement::Moved(heir)));
+                    }
+                }
+                return Ok(());
             };
             // Someone else also has the recovery code. The first claimant wins.
             let identity = if let Retirement::Moved(heir) = ended { heir } else { from };
@@ -66,6 +77,32 @@ impl Mesh {
                 step.ready.events.push(Event::PlaceClaimed { identity, by: heir });
             }
             return Ok(());
+        }
+        Ok(())
+    }
+
+    /// Stops using a contact's key that has revoked itself, if its successor has no valid proof.
+    // req: REQ-52
+    fn apply_self_revocation<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        card: &Card,
+    ) -> Result<(), R::Error> {
+        let Some(statement) = card.predecessor_revocation() else { return Ok(()) };
+        let identity = statement.identity;
+        let known = self.contact_book.get(&identity);
+        let Some(known) = known.filter(|_| self.contact_book.is_accepted(&identity)) else {
+            return Ok(());
+        };
+        // A valid succession is only waiting for the rate limit.
+        let hash = known.contact.recovery.hash;
+        let is_proved = hash.is_some_and(|hash| card.verify_succession(&identity, &hash).is_some());
+        if is_proved || !statement.is_self_signed() {
+            return Ok(());
+        }
+        self.retire_contact(step, identity, Retirement::Revoked)?;
+        if let Some(known) = self.contact_book.get_mut(&identity) {
+            known.update_repair(step, |repair| repair.disowned = true);
         }
         Ok(())
     }
@@ -130,12 +167,14 @@ impl Mesh {
             }
             return Ok(());
         }
-        let mut unsaid = self.cancel_undelivered(step, &from)?;
+        let (texts, deferred) = self.take_undelivered(step, &from)?;
+        let mut unsaid = Vec::from_iter(deferred);
         // The user may already have added the new identity and sent it a request.
         unsaid.extend(self.cancel_undelivered(step, &heir)?);
         let Some(old) = self.contact_book.remove(&from) else { return Ok(()) };
         let added = self.contact_book.remove(&heir);
-        let Contact { name, standing, added_at, .. } = old.contact;
+        let Contact { name, standing, added_at, their_chain, .. } = old.contact;
+        let standing = if old.repair.disowned { ContactStatus::Accepted } else { standing };
         // The swap would leave the successor's pending request stored under the dead identity.
         if self.contact_book.request_of(&heir).is_some() {
             step.write(Write::DropRequest(heir));
@@ -144,7 +183,7 @@ impl Mesh {
         step.write(Write::ForgetHandedOver { peer: heir });
 
         let mut contact = self.new_contact(step, heir, name.clone(), standing);
-        contact.added_at = added_at;
+        (contact.added_at, contact.their_chain) = (added_at, their_chain.map(without_gaps));
         (contact.recovery.hash, contact.recovery.before) = (Some(recovery), Some(from));
         let (invite, intro_card) =
             added.map_or((None, None), |added| (added.contact.invite, added.intro_card));
@@ -152,7 +191,13 @@ impl Mesh {
         step.write(Write::PutContact(Box::new(contact.clone())));
         let mut known = ContactState::new(contact);
         (known.intro_card, known.identity_changes) = (intro_card, old.identity_changes);
+        // Until their own card arrives, the old drop is where the successor can be found.
+        let cards = old.card.or(old.ask_by).map(Card::into_bytes);
+        known.repair.former_cards =
+            cards.into_iter().chain(old.repair.former_cards).take(1).collect();
+        step.write(Write::PutRepairState { contact: heir, state: known.repair.clone() });
         self.contact_book.insert(heir, known);
+        self.record_exposure(step);
 
         if standing == ContactStatus::Accepted {
             self.introduce_ourselves(step, &heir);
@@ -160,15 +205,21 @@ impl Mesh {
                 self.handle_contact_card(step, &heir, card.clone(), CardSource::ThirdParty);
             }
             self.answer_request(step, &heir);
-            // Messages signed for the old identity are invalid for the new one.
-            // req: REQ-42
-            for text in unsaid {
-                let _queued = self.send_text(step, heir, text);
-            }
+            self.send_card_to(step, &heir)?;
+            // After a restore we may lack texts that they sent under the new identity.
+            self.request_catch_up(step, &heir, true);
         } else {
             self.discard_request(step, &heir);
             // The link was admitted while the new identity was still a stranger.
             self.close_links_with(step, &heir);
+        }
+        // Messages signed for the old identity are invalid for the new one.
+        // req: REQ-42
+        for text in texts {
+            self.resign_text(step, text, &heir)?;
+        }
+        for text in unsaid {
+            let _queued = self.send_text(step, heir, text);
         }
         // The resent texts have advanced the counter.
         self.contact_changed(step, &heir);
@@ -191,10 +242,12 @@ impl Mesh {
         let Some(known) = self.contact_book.get_mut(&identity) else { return Ok(unsaid) };
         known.contact.recovery.ended = Some(ended);
         known.contact.verified = false;
+        known.update_repair(step, |repair| *repair = RepairState::default());
         if known.contact.standing == ContactStatus::Accepted {
             known.contact.standing = ContactStatus::Blocked;
         }
         let name = known.contact.name.clone();
+        self.record_exposure(step);
         self.contact_changed(step, &identity);
         self.close_links_with(step, &identity);
         step.ready.events.push(Event::ContactRevoked { identity, name });
@@ -216,6 +269,7 @@ impl Mesh {
         contact.recovery = Recovery { hash, ended: Some(ended), ..Recovery::default() };
         self.contact_book.insert(identity, ContactState::new(contact));
         self.contact_changed(step, &identity);
+        step.write(Write::PutRepairState { contact: identity, state: RepairState::default() });
         self.close_links_with(step, &identity);
     }
 
@@ -231,32 +285,41 @@ impl Mesh {
         step: &mut Step<'_, R>,
         identity: &IdentityKey,
     ) -> Result<Vec<String>, R::Error> {
-        self.cancel_with(step, identity, true)
+        let (messages, deferred) = self.take_undelivered(step, identity)?;
+        for message in &messages {
+            self.cancel_delivery(step, message)?;
+        }
+        Ok(messages.into_iter().map(|message| message.text).chain(deferred).collect())
     }
 
-    /// Like [`Self::cancel_undelivered`], but returns a request's text only if `keep_request`.
-    fn cancel_with<R: Read>(
+    /// Returns the undelivered texts to `identity` in order, and the text of a deferred request.
+    /// Cancels all other messages.
+    fn take_undelivered<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
         identity: &IdentityKey,
-        keep_request: bool,
-    ) -> Result<Vec<String>, R::Error> {
-        let mut said = Vec::new();
+    ) -> Result<(Vec<OutgoingMessage>, Option<String>), R::Error> {
+        // The greeting of an unanswered identity change is sent again as a request, if at all.
+        let is_greeted =
+            self.contact_book.get(identity).is_some_and(|known| known.ask_by.is_some());
+        let keep_request = !is_greeted;
+        let mut texts = Vec::new();
         for message_id in step.store.unfinished(Some(identity))? {
             let Some(message) = step.outgoing(&message_id)? else { continue };
             if DeliveryState::of(&message).is_final() {
                 continue;
             }
-            self.cancel_delivery(step, &message)?;
             let is_request = message.body_type == BodyType::CONTACT_REQUEST;
-            if message.body_type == BodyType::TEXT || (is_request && keep_request) {
-                said.push(message.text);
+            let is_kept = message.body_type == BodyType::TEXT || (is_request && keep_request);
+            if is_kept && !message.text.is_empty() {
+                texts.push(message);
+            } else {
+                self.cancel_delivery(step, &message)?;
             }
         }
         let known = self.contact_book.get_mut(identity);
-        said.extend(known.and_then(|known| known.contact.asking.take()).filter(|_| keep_request));
-        said.retain(|text| !text.is_empty());
-        Ok(said)
+        let deferred = known.and_then(|known| known.contact.asking.take());
+        Ok((texts, deferred.filter(|text| keep_request && !text.is_empty())))
     }
 
     /// Starts up as the successor of the identity that signed the stored cards. We are now a
@@ -272,27 +335,45 @@ impl Mesh {
         }
         let greeting = self.keyring.recovery.greeting.clone();
         for identity in self.contact_book.ids().collect::<Vec<_>>() {
-            // The new greeting replaces that of an earlier change which is still unanswered.
-            let known = self.contact_book.get(&identity);
-            let was_greeted = known.is_some_and(|known| known.contact.recovery.ask_by.is_some());
-            let unsaid = self.cancel_with(step, &identity, !was_greeted)?;
+            let (texts, deferred) = self.take_undelivered(step, &identity)?;
             let chain_id = ChainId::from_bytes(entropy::array(&mut *self.entropy));
             let Some(known) = self.contact_book.get_mut(&identity) else { continue };
             let contact = &mut known.contact;
             (contact.chain_id, contact.next_counter) = (chain_id, 1);
-            (contact.requested, contact.their_chain, contact.verified) = (None, None, false);
+            (contact.requested, contact.verified) = (None, false);
+            contact.their_chain = contact.their_chain.take().map(without_gaps);
             if contact.standing == ContactStatus::Accepted {
                 contact.asking = Some(greeting.clone());
                 if let Some(card) = contact.card.take() {
                     contact.recovery.ask_by = Some(card);
-                    known.intro_card = known.card.take();
+                    // The card is newer than the invite, which may have been withdrawn.
+                    contact.invite = None;
+                    known.ask_by = known.card.take();
+                    known.intro_card.clone_from(&known.ask_by);
                 }
             }
-            for text in unsaid {
+            known.update_repair(step, |repair| repair.reintroducing = false);
+            for text in texts {
+                self.resign_text(step, text, &identity)?;
+            }
+            if let Some(text) = deferred {
                 let _queued = self.send_text(step, identity, text);
             }
+            // The thief may have confirmed texts that never reached us.
+            // req: DLV-39
+            self.request_catch_up(step, &identity, true);
             self.contact_changed(step, &identity);
         }
+        // req: REQ-49
+        self.contact_flow.send_card_to_all(step);
         Ok(())
     }
+}
+
+/// Rewinds a chain that an identity change ends to its first gap. Only an open-ended resend request
+/// can still fill the gaps.
+fn without_gaps(mut chain: PeerChain) -> PeerChain {
+    chain.next = chain.missing.first().map_or(chain.next, |gap| gap.from);
+    chain.missing.clear();
+    chain
 }

@@ -27,8 +27,13 @@ impl Mesh {
     }
 
     pub(crate) fn on_link_down<R: Read>(&mut self, step: &mut Step<'_, R>, id: LinkId) {
+        let clock = self.links.get(&id).and_then(|link| link.clock);
         let Some(peer) = self.remove_link(step, id) else { return };
         self.remove_carrying_link(step, id);
+        // What was sealed by a clock of 1970 is of no use to relays and carriers.
+        if clock.is_some_and(|clock| clock.now(step.now).is_unset()) {
+            self.messages.queue_review(&peer, RetryCause::Change);
+        }
         // Envelopes reserved for this peer may now take indirect routes.
         self.carrying.rescan_offers();
         self.relays.on_link_readiness_changed(&peer);
@@ -88,6 +93,7 @@ impl Mesh {
         if offset_ms.unsigned_abs() > CLOCK_DIFFERENCE_SHOWN_MS {
             step.ready.events.push(Event::ClockDiffers { contact: identity, offset_ms });
         }
+        self.mark_checked(step, &identity);
         self.record_peer_store(step, &identity, hello.store_id);
         // The contact's clock may show that a key we considered invalid is usable.
         self.messages.queue_review(&identity, RetryCause::Change);

@@ -5,7 +5,7 @@ use tortalk_model::{MailboxKey, RelayKey};
 
 use crate::contact_book::CardSource;
 use crate::mesh::Mesh;
-use crate::relay_io::{CardPutResult, RelayInput};
+use crate::relay_io::{CardPutResult, RelayDown, RelayInput};
 use crate::relays::{Registration, RelayRefusal};
 use crate::step::Step;
 use crate::store_read::Read;
@@ -27,7 +27,12 @@ impl Mesh {
                     self.contact_flow.send_card_to_all(step);
                 }
             }
-            RelayInput::Down { relay, why } => self.relays.on_relay_down(step, relay, why),
+            RelayInput::Down { relay, why } => {
+                if why == RelayDown::OtherKey {
+                    self.on_relay_replaced(step, relay)?;
+                }
+                self.relays.on_relay_down(step, relay, why);
+            }
             RelayInput::Challenged { relay, mailbox, challenge, authority } => {
                 self.prove_to_relay(step, relay, mailbox, &challenge, &authority);
             }
@@ -115,9 +120,7 @@ impl Mesh {
         self.apply_card_statements(step, &card)?;
         let contact = card.identity();
         match card.kind() {
-            CardKind::Contact => {
-                self.handle_contact_card(step, &contact, card, CardSource::ThirdParty)
-            }
+            CardKind::Contact => self.handle_fetched_contact_card(step, card)?,
             CardKind::Intro => self.handle_intro_card(step, &contact, card, CardSource::ThirdParty),
         }
         Ok(())

@@ -202,10 +202,19 @@ impl Mesh {
             });
             let same = known.signed_hash == opened.signed_hash();
             self.record_in_chain(step, opened)?;
+            if let Body::ContactRequest { card, .. } = opened.body() {
+                self.handle_refreshed_request(step, opened, card)?;
+            }
             // req: DLV-09
             if waited && same {
                 self.messages.queue_receipt(opened);
             }
+            return Ok(Verdict::DUPLICATE);
+        }
+        // req: REQ-54
+        if self.is_resigned_duplicate(step, opened)? {
+            self.record_in_chain(step, opened)?;
+            self.messages.queue_receipt(opened);
             return Ok(Verdict::DUPLICATE);
         }
         // req: GSP-52
@@ -231,8 +240,33 @@ impl Mesh {
         }
         if let Body::ResendRequest(request) = opened.body() {
             self.resend(step, &opened.sender(), *request)?;
+            self.resend_across_chains(step, &opened.sender(), *request)?;
+        }
+        // They have discarded whatever we sent while we were not their contact.
+        // req: REQ-50
+        if matches!(opened.body(), Body::ContactRequest { .. } | Body::ContactAccept { .. }) {
+            self.queue_resync(&opened.sender(), step.now);
         }
         Ok(Verdict::STORED)
+    }
+
+    /// Answers a known request again if it now has a newer card. The first answer may have gone to
+    /// a relay that the requester has left.
+    // req: REQ-48
+    fn handle_refreshed_request<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        opened: &OpenedMessage,
+        card: &[u8],
+    ) -> Result<(), R::Error> {
+        let sender = opened.sender();
+        let seq = |mesh: &Self| Some(mesh.contact_book.get(&sender)?.card.as_ref()?.seq());
+        let before = seq(self);
+        self.handle_sealed_card(step, &sender, card)?;
+        if seq(self) != before && self.charge_storage_quota(step, opened) {
+            self.send_accept(step, &sender, opened.message_id());
+        }
+        Ok(())
     }
 
     /// Charges the message to its sender's storage quota and returns true if it fits. The sender's

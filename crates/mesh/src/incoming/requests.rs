@@ -46,6 +46,17 @@ impl Mesh {
         if self.contact_book.is_blocked(&sender) {
             return Ok(Verdict::refused(RefusalReason::NotForMe));
         }
+        // A successor may know none of our mailboxes but the one for contacts.
+        // req: REQ-49
+        if let Body::Card { card } = opened.body()
+            && let Ok(card) = Card::parse(card)
+            && card.identity() == sender
+        {
+            self.apply_card_statements(step, &card)?;
+            if self.contact_book.is_accepted(&sender) {
+                return self.deliver_and_mark_seen(step, envelope, opened);
+            }
+        }
         // req: REQ-10
         if envelope.header().mailbox != self.keyring.intro_mailbox.public() {
             return Ok(Verdict::refused(RefusalReason::NotForMe));

@@ -1,7 +1,7 @@
 //! Lookups of what linked peers have reported about themselves.
 
 use tortalk_keys::card::Card;
-use tortalk_model::{IdentityKey, StoreId};
+use tortalk_model::{IdentityKey, MailboxKey, StoreId};
 
 use super::{Link, Links};
 use crate::clocks::PeerClock;
@@ -20,6 +20,11 @@ impl Links {
     // req: GSP-50
     pub(crate) fn intro_card_shown_by(&self, identity: &IdentityKey) -> Option<Card> {
         self.cards_shown_by(identity).find(|card| card.contact().is_none()).cloned()
+    }
+
+    /// Returns true if the peer has proved this mailbox on an open link.
+    pub(crate) fn has_proved(&self, identity: &IdentityKey, mailbox: &MailboxKey) -> bool {
+        self.links_to(identity).any(|link| !link.is_closing() && link.proved.contains(mailbox))
     }
 
     pub(crate) fn name_shown_by(&self, identity: &IdentityKey) -> Option<&str> {

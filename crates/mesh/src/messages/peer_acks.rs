@@ -4,6 +4,7 @@ use core::time::Duration;
 use std::collections::BTreeSet;
 
 use tortalk_model::{IdentityKey, MonoMillis};
+use tortalk_seal::BodyType;
 use tortalk_wire::{Ack, AckResult, RefusalReason};
 
 use crate::clocks::offset_ms;
@@ -39,7 +40,7 @@ impl Mesh {
                     self.review_message(step, &message_id, RetryCause::Unproved)?;
                 }
                 // Receipts are never resealed (DLV-14).
-                Purpose::Receipt if self.is_outdated(step.now, &held) => {
+                Purpose::Receipt if self.is_outdated(step.now, &held, BodyType::RECEIPT) => {
                     self.drop_envelope(step, envelope_id);
                 }
                 Purpose::Receipt | Purpose::Carried => {}

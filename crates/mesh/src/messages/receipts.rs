@@ -9,7 +9,9 @@ use tortalk_keys::card::Card;
 use tortalk_model::hash::{self, label};
 use tortalk_model::limits::RECEIPT_IDS_MAX;
 use tortalk_model::{ChainId, IdentityKey, MessageId, MonoMillis, Nonce, entropy};
-use tortalk_seal::{Body, Draft, OpenedMessage, ReceiptEntry, ReceiptKind, SignedMessage};
+use tortalk_seal::{
+    Body, BodyType, Draft, OpenedMessage, ReceiptEntry, ReceiptKind, SignedMessage,
+};
 
 use super::Messages;
 use crate::delivery::{DeliveryState, proof_of};
@@ -167,7 +169,7 @@ impl Mesh {
         let proof = proof_of(opened);
         // Later entries must see the evidence added by earlier ones.
         let mut messages = BTreeMap::new();
-        for entry in entries {
+        for entry in &self.with_local_ids(step, &opened.sender(), entries)? {
             if let Entry::Vacant(place) = messages.entry(entry.message_id)
                 && let Some(message) = step.outgoing(&entry.message_id)?
             {
@@ -203,6 +205,10 @@ impl Mesh {
             let state = DeliveryState::of(&message);
             if state != before {
                 self.stop_trying(step, &message)?;
+                // The contact accepts us and both routes work.
+                if message.body_type == BodyType::CARD && !before.is_final() {
+                    self.end_reintroduction(step, &message.contact);
+                }
                 step.state_changed(message_id, message.contact, state);
             }
         }

@@ -38,6 +38,11 @@ impl Mesh {
                 proof: StorageProof { envelope_id, receipt: word.clone() }.to_bytes().into(),
             };
             step.add_evidence(&mut message, evidence);
+            let known = self.contact_book.get(&message.contact);
+            // req: RLC-36
+            if known.is_some_and(|known| !known.repair.former_cards.is_empty()) {
+                self.relays.expect_receipt(message.contact, &relay, step.now.mono);
+            }
         }
         Ok(())
     }

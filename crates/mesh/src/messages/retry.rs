@@ -3,7 +3,8 @@
 use core::time::Duration;
 
 use tortalk_model::limits::{ENVELOPE_LIFE_MAX, TTL_AGAIN};
-use tortalk_model::{MessageId, Now, UnixMillis};
+use tortalk_model::{IdentityKey, MessageId, Now, UnixMillis};
+use tortalk_seal::BodyType;
 
 use super::Messages;
 use crate::clocks::STEADY_FOR;
@@ -105,6 +106,10 @@ impl Mesh {
         let over = is_past_delivery_deadline(step.now, &message);
         message.attempts = message.attempts.saturating_add(u32::from(acknowledged));
         let attempts = message.attempts;
+        // req: DLV-38
+        if step.withdraw_storage_receipts(&mut message, |relay| self.relays.has_failed(relay)) {
+            step.write(Write::LeaveAgain { contact });
+        }
         let held = match (next, held) {
             (NextAction::Seal, _) => self.reseal(step, message),
             (NextAction::Resend, Some(held)) => {
@@ -268,9 +273,23 @@ impl Mesh {
     ) -> Result<(), R::Error> {
         let message_id = m.message_id;
         step.write(Write::NextTry { message_id, attempts: m.attempts, at: None });
+        if m.body_type == BodyType::CONTACT_REQUEST {
+            self.end_reintroduction(step, &m.contact);
+        }
         match m.envelope_id {
             Some(envelope_id) => self.purge_own(step, envelope_id),
             None => Ok(()),
+        }
+    }
+
+    /// Lets a pending request to a contact whose card we hold take the ordinary route.
+    pub(super) fn end_reintroduction<R: Read>(&mut self, step: &mut Step<'_, R>, to: &IdentityKey) {
+        let known = self.contact_book.get_mut(to);
+        if known
+            .is_some_and(|known| known.update_repair(step, |repair| repair.reintroducing = false))
+        {
+            self.messages.queue_review(to, RetryCause::Change);
+            self.relays.mark_contact_changed(*to);
         }
     }
 

@@ -16,7 +16,7 @@ use crate::delivery::{DeliveryState, RetryCause};
 use crate::mesh::Mesh;
 use crate::step::Step;
 use crate::store_read::Read;
-use crate::store_write::{HeldEnvelope, OutgoingMessage};
+use crate::store_write::{Evidence, HeldEnvelope, OutgoingMessage};
 
 /// Maximum messages re-evaluated per step.
 const PER_STEP: usize = 256;
@@ -48,13 +48,16 @@ pub(crate) enum DeliveryEffort {
 }
 
 /// Facts about a message's current envelope.
+#[expect(clippy::struct_excessive_bools, reason = "the facts are independent")]
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct EnvelopeFacts {
     /// True if it uses the recipient's newest known key and mailbox.
     pub(crate) newest: bool,
-    /// True if an earlier attempt brought no receipt, or if it is a request to a user who has since
-    /// accepted.
+    /// True if an earlier attempt brought no receipt, or if it is for another mailbox than the
+    /// recipient's current one.
     pub(crate) tried: bool,
+    /// True if a relay or carrier has stored it.
+    pub(crate) forwarded: bool,
     /// True if it expires in less than a day.
     pub(crate) expires_soon: bool,
 }
@@ -95,6 +98,11 @@ pub(crate) fn next_action(facts: MessageFacts) -> NextAction {
     }
     // req: DLV-20, REQ-06
     if older && (sealed.tried || facts.cause == RetryCause::NewStore) {
+        return in_new_envelope;
+    }
+    // A relay would not deliver the same envelope twice.
+    // req: REQ-50
+    if facts.cause == RetryCause::Resync && (older || sealed.forwarded) {
         return in_new_envelope;
     }
     // A retry may have been missed while this node was offline or had no key.
@@ -154,6 +162,14 @@ impl Messages {
 }
 
 impl Mesh {
+    /// Schedules a contact's unconfirmed messages to be sent again in new envelopes.
+    pub(crate) fn queue_resync(&mut self, contact: &IdentityKey, now: Now) {
+        let known = self.contact_book.get_mut(contact);
+        let is_allowed = known.is_some_and(|known| known.resyncs.take(now.mono));
+        let cause = if is_allowed { RetryCause::Resync } else { RetryCause::Change };
+        self.messages.queue_review(contact, cause);
+    }
+
     /// Like [`Messages::queue_review`], but for all contacts. Called after a clock jump and at
     /// startup.
     pub(crate) fn queue_review_of_all(&mut self) {
@@ -201,15 +217,25 @@ impl Mesh {
     pub(super) fn advance_message<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
-        message: OutgoingMessage,
+        mut message: OutgoingMessage,
         cause: RetryCause,
     ) -> Result<(), R::Error> {
         let held = self.messages.held_for(step, &message)?;
-        let next = next_action(self.facts(step.now, &message, held.as_ref(), cause));
+        let facts = self.facts(step.now, &message, held.as_ref(), cause);
+        let next = next_action(facts);
         match next {
             NextAction::End => return self.stop_trying(step, &message),
             NextAction::GiveUp => return self.mark_not_confirmed(step, &message),
             NextAction::Wait | NextAction::Seal | NextAction::Resend => {}
+        }
+        // req: DLV-38
+        let is_stranded = cause == RetryCause::Resync
+            || held.as_ref().is_some_and(|held| {
+                held.envelope.header().expires_at <= self.their_now(&held.contact, step.now)
+                    || self.is_misaddressed(held, message.body_type)
+            });
+        if is_stranded && facts.efforts == DeliveryEffort::Full {
+            step.withdraw_storage_receipts(&mut message, |_| true);
         }
         if cause == RetryCause::Time {
             return self.run_retry(step, message, held, next);
@@ -228,18 +254,21 @@ impl Mesh {
         cause: RetryCause,
     ) -> MessageFacts {
         let known = self.contact_book.get(&message.contact);
-        let is_request = message.body_type == BodyType::CONTACT_REQUEST;
         let answers = known.is_some_and(|known| {
             known.card.is_some() && known.contact.requested == Some(message.message_id)
         });
         let tried = answers || message.attempts > 0;
+        let forwarded = message.evidence.iter().any(|evidence| match evidence {
+            Evidence::Handed { peer, .. } => *peer != message.contact,
+            other => matches!(other, Evidence::AtRelay { .. }),
+        });
         let sealed = held.map(|held| EnvelopeFacts {
-            newest: !self.is_outdated(now, held),
-            tried,
+            newest: !self.is_outdated(now, held, message.body_type),
+            tried: tried || self.is_misaddressed(held, message.body_type),
+            forwarded,
             expires_soon: now.wall >= self.replace_at(now, held),
         });
-        let has_key = self.can_seal(&message.contact, now)
-            || (is_request && self.can_seal_request(&message.contact, now));
+        let has_key = self.can_seal_body(&message.contact, message.body_type, now);
         MessageFacts { efforts: self.efforts(now, message), has_key, sealed, cause }
     }
 

@@ -10,9 +10,8 @@ use tortalk_model::limits::{BODY_BYTES_MAX, ENVELOPE_LIFE_MAX, RESEAL_FOR_CLOCK_
 use tortalk_model::{
     ChainId, EnvelopeId, IdentityKey, MailboxKey, MessageId, Nonce, Now, UnixMillis,
 };
-use tortalk_seal::{Body, Draft, SignedMessage, seal_with};
+use tortalk_seal::{Body, BodyType, Draft, SignedMessage, seal_with};
 
-use crate::contact_book::ContactState;
 use crate::delivery::DeliveryState;
 use crate::mesh::{CommandResult, Mesh};
 use crate::messages::precompute::Precomputed;
@@ -137,17 +136,15 @@ impl Mesh {
         clock: Option<UnixMillis>,
     ) -> Option<HeldEnvelope> {
         let their_now = self.their_now(to, step.now);
-        let known = self.contact_book.get(to)?;
-        // req: REQ-03
-        let asks = matches!(signed.fields().body, Body::ContactRequest { .. });
+        let body_type = signed.fields().body.body_type();
+        if self.waits_for_own_relay(to, body_type) {
+            return None;
+        }
         // A message addressed to the contact's former identity would not open for the new one.
         if signed.fields().audience != *to {
             return None;
         }
-        let (card, mailbox) = match &known.card {
-            Some(card) => (card, MailboxKind::Contact),
-            None => (known.intro_card.as_ref().filter(|_| asks)?, MailboxKind::Intro),
-        };
+        let (card, mailbox) = self.contact_book.get(to)?.destination(body_type)?;
         let newest = card.sealing_keys().iter().max_by_key(|key| key.not_before);
         let has_ended = newest.is_some_and(|key| key.not_after <= their_now);
         let held = seal_to_card(
@@ -270,13 +267,8 @@ impl Mesh {
 
     /// Returns true if the recipient now has a newer key or a different mailbox than the envelope
     /// uses.
-    pub(super) fn is_outdated(&self, now: Now, held: &HeldEnvelope) -> bool {
-        let known = self.contact_book.get(&held.contact);
-        let Some(card) = known.and_then(ContactState::any_card) else { return false };
-        let kind = match known.and_then(|known| known.card.as_ref()) {
-            Some(_) => MailboxKind::Contact,
-            None => MailboxKind::Intro,
-        };
+    pub(super) fn is_outdated(&self, now: Now, held: &HeldEnvelope, body_type: BodyType) -> bool {
+        let Some((card, kind)) = self.destination(&held.contact, body_type) else { return false };
         let header = held.envelope.header();
         let mailbox = mailbox_of(card, kind);
         let newest = card.newest_sealing_key(self.their_now(&held.contact, now));
@@ -288,17 +280,40 @@ impl Mesh {
         })
     }
 
-    /// Returns true if we know a currently valid sealing key for this contact.
-    pub(crate) fn can_seal(&self, contact: &IdentityKey, now: Now) -> bool {
-        let card = self.contact_book.get(contact).and_then(|known| known.card.as_ref());
-        let their_now = self.their_now(contact, now);
-        card.is_some_and(|card| card.newest_sealing_key(their_now).is_some())
+    /// Returns true if the recipient now has a different mailbox than the envelope uses.
+    pub(super) fn is_misaddressed(&self, held: &HeldEnvelope, body_type: BodyType) -> bool {
+        self.destination(&held.contact, body_type)
+            .is_some_and(|(card, kind)| mailbox_of(card, kind) != held.envelope.header().mailbox)
     }
 
-    /// Returns true if we know a currently valid key for sealing a contact request to this contact.
-    pub(super) fn can_seal_request(&self, contact: &IdentityKey, now: Now) -> bool {
-        let card = self.contact_book.get(contact).and_then(ContactState::any_card);
-        card.is_some_and(|card| card.newest_sealing_key(self.their_now(contact, now)).is_some())
+    /// Returns true if we know a currently valid sealing key for this contact.
+    pub(crate) fn can_seal(&self, contact: &IdentityKey, now: Now) -> bool {
+        self.can_seal_body(contact, BodyType::TEXT, now)
+    }
+
+    /// Returns true if a body of this type can be sealed to this contact now.
+    pub(super) fn can_seal_body(
+        &self,
+        contact: &IdentityKey,
+        body_type: BodyType,
+        now: Now,
+    ) -> bool {
+        let their_now = self.their_now(contact, now);
+        let card = self.destination(contact, body_type);
+        card.is_some_and(|(card, _)| card.newest_sealing_key(their_now).is_some())
+            && !self.waits_for_own_relay(contact, body_type)
+    }
+
+    fn destination(&self, to: &IdentityKey, body_type: BodyType) -> Option<(&Card, MailboxKind)> {
+        self.contact_book.get(to)?.destination(body_type)
+    }
+
+    /// Returns true for a reintroduction that could not be answered yet, as under REQ-30.
+    fn waits_for_own_relay(&self, to: &IdentityKey, body_type: BodyType) -> bool {
+        body_type == BodyType::CONTACT_REQUEST
+            && self.contact_book.get(to).is_some_and(|known| known.repair.reintroducing)
+            && self.waits_for_registration()
+            && self.links.open_ids_for(to).is_empty()
     }
 }
 

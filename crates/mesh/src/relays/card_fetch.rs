@@ -11,7 +11,7 @@ use tortalk_keys::invite::Invite;
 use tortalk_keys::relay::RelayAddress;
 use tortalk_keys::{Signature, relay_proof};
 use tortalk_model::limits::relay::CARD_READ_BEFORE;
-use tortalk_model::{IdentityKey, MailboxKey, MonoMillis, Now, RelayKey, entropy};
+use tortalk_model::{IdentityKey, MailboxKey, MonoMillis, Now, RelayKey, UnixMillis, entropy};
 use tortalk_seal::card_drop;
 
 use super::{RelayState, Relays};
@@ -33,6 +33,12 @@ const RELAY_TIMEOUT_OVER_TOR: Duration = Duration::from_secs(180);
 const CONCURRENT_FETCHES_MAX: usize = 16;
 /// Maximum contacts checked before one commit.
 const CHECKS_PER_PASS: usize = 64;
+/// Time that a running recipient needs to confirm a message that a relay has stored.
+const RECEIPT_EXPECTED_AFTER: Duration = Duration::from_secs(3);
+/// Minimum interval between fetches that a missing receipt causes.
+const SILENCE_CHECK_INTERVAL: Duration = Duration::from_secs(60);
+/// Age of a former card after which its drop is no longer read.
+const FORMER_DROP_READ_FOR: Duration = Duration::from_secs(180 * 24 * 3600);
 
 /// Active and scheduled card fetches.
 #[derive(Default)]
@@ -42,6 +48,8 @@ pub(super) struct CardFetches {
     active: BTreeSet<IdentityKey>,
     /// All other contacts, ordered by their next check.
     agenda: BTreeSet<(MonoMillis, IdentityKey)>,
+    /// Contacts whose round has ended in this pass.
+    finished: Vec<IdentityKey>,
 }
 
 /// Fetch state of one contact's drop.
@@ -59,8 +67,12 @@ struct CardFetch {
     rounds: usize,
     /// True if a relay has answered in this round.
     answered: bool,
-    /// Relays remaining in this round. The first is the current one.
-    queue: VecDeque<RelayAddress>,
+    /// When to fetch if a message is still unconfirmed.
+    silence_check_at: Option<MonoMillis>,
+    /// Earliest time for the next such fetch.
+    silence_check_from: MonoMillis,
+    /// Drops remaining in this round. The first is the current one.
+    queue: VecDeque<DropLocation>,
     since: MonoMillis,
     /// True if the request to the current relay was sent.
     requested: bool,
@@ -80,6 +92,12 @@ impl CardFetches {
         self.agenda.remove(&(reading.check_at, contact));
         reading.check_at = at;
         self.agenda.insert((at, contact));
+    }
+
+    /// Schedules a contact's next check for `at`, or earlier if a receipt is expected before.
+    fn schedule_idle(&mut self, contact: IdentityKey, at: MonoMillis) {
+        let silence = self.by_contact.get(&contact).and_then(|reading| reading.silence_check_at);
+        self.schedule(contact, silence.map_or(at, |silence| silence.min(at)));
     }
 
     fn forget(&mut self, contact: &IdentityKey) {
@@ -106,9 +124,10 @@ impl CardFetch {
         }
     }
 
-    fn stop(&mut self) {
-        self.queue.clear();
-        self.requested = false;
+    /// Skips the other relays of a mailbox whose card was found.
+    fn finish_mailbox(&mut self, mailbox: MailboxKey, now: MonoMillis) {
+        self.queue.retain(|source| source.mailbox != mailbox);
+        (self.since, self.requested) = (now, false);
     }
 }
 
@@ -117,10 +136,55 @@ struct DropLocation {
     mailbox: MailboxKey,
     read_key: [u8; 32],
     kind: CardKind,
-    relays: Vec<RelayAddress>,
+    relay: RelayAddress,
+}
+
+/// Returns the drop of a contact card's mailbox at each of its relays.
+fn contact_drops(card: &Card) -> Vec<DropLocation> {
+    let (Some(part), Some(mailbox)) = (card.contact(), card.contact_mailbox()) else {
+        return Vec::new();
+    };
+    let (read_key, kind) = (part.read_key, CardKind::Contact);
+    part.relays
+        .iter()
+        .cloned()
+        .map(|relay| DropLocation { mailbox, read_key, kind, relay })
+        .collect()
 }
 
 impl Relays {
+    /// Abandons any round in progress and starts a new one, because the contact's drops have
+    /// changed.
+    pub(crate) fn restart_card_fetch(&mut self, contact: IdentityKey) {
+        let reading = self.card_fetches.by_contact.entry(contact).or_default();
+        reading.queue.clear();
+        (reading.fetch_now, reading.requested) = (true, false);
+        self.card_fetches.schedule(contact, MonoMillis(0));
+        self.changed = true;
+    }
+
+    /// Schedules a fetch for the case that no receipt follows a deposit at `relay`. Over Tor,
+    /// receipts are delayed on purpose, and the fetch would link the contact's mailboxes.
+    pub(crate) fn expect_receipt(
+        &mut self,
+        contact: IdentityKey,
+        relay: &RelayKey,
+        now: MonoMillis,
+    ) {
+        if self.known.get(relay).is_none_or(|known| known.through_tor) {
+            return;
+        }
+        let reading = self.card_fetches.by_contact.entry(contact).or_default();
+        let at = (now + RECEIPT_EXPECTED_AFTER).max(reading.silence_check_from);
+        reading.silence_check_at.get_or_insert(at);
+        self.card_fetches.schedule_now(contact);
+    }
+
+    /// Returns the contacts whose round has ended since the last call, with or without a card.
+    pub(crate) fn take_finished_fetches(&mut self) -> Vec<IdentityKey> {
+        core::mem::take(&mut self.card_fetches.finished)
+    }
+
     /// Fetches this contact's drop without waiting for the regular interval.
     pub(crate) fn fetch_card_soon(&mut self, contact: IdentityKey) {
         let reading = self.card_fetches.by_contact.entry(contact).or_default();
@@ -152,34 +216,47 @@ impl Mesh {
         self.relays.changed = true;
     }
 
-    /// Returns where to fetch a contact's card: the contact card's drop if we have that card,
-    /// otherwise the intro card's drop from the invite.
-    fn card_source(&self, contact: &IdentityKey) -> Option<DropLocation> {
-        let known = self.contact_book.get(contact)?;
-        if let Some(card) = &known.card {
-            let part = card.contact()?;
-            let (read_key, relays) = (part.read_key, part.relays.clone());
-            return Some(DropLocation {
-                mailbox: card.contact_mailbox()?,
-                read_key,
-                kind: CardKind::Contact,
-                relays,
-            });
+    /// Returns the drops to read for a contact: the invite's while requests go there, the contact
+    /// card's, and those of former cards if the contact `is_silent` or has no card.
+    fn card_sources(
+        &self,
+        contact: &IdentityKey,
+        round: usize,
+        is_silent: bool,
+        now: Now,
+    ) -> Vec<DropLocation> {
+        let Some(known) = self.contact_book.get(contact) else { return Vec::new() };
+        let mut mailboxes = Vec::new();
+        if known.uses_invite()
+            && let Some(Invite::Full { intro_mailbox: mailbox, read_key, relays, .. }) =
+                known.invite()
+        {
+            let at = |relay| DropLocation { mailbox, read_key, kind: CardKind::Intro, relay };
+            mailboxes.push(relays.into_iter().map(at).collect());
         }
-        match Invite::parse(known.contact.invite.as_deref()?).ok()? {
-            Invite::Full { intro_mailbox, read_key, relays, .. } => Some(DropLocation {
-                mailbox: intro_mailbox,
-                read_key,
-                kind: CardKind::Intro,
-                relays,
-            }),
-            Invite::Bare { .. } => None,
+        mailboxes.extend(known.card.iter().chain(&known.ask_by).map(contact_drops));
+        // req: RLC-36
+        if is_silent || known.card.is_none() {
+            let is_recent = |card: &Card| {
+                now.wall < UnixMillis(card.seq()).saturating_add(FORMER_DROP_READ_FOR)
+            };
+            mailboxes
+                .extend(known.former_cards().filter(is_recent).map(|card| contact_drops(&card)));
         }
+        // Each round starts with another relay.
+        for drops in &mut mailboxes {
+            let first = round.checked_rem(drops.len()).unwrap_or(0);
+            drops.rotate_left(first);
+        }
+        mailboxes.into_iter().flatten().collect()
     }
 
-    /// Returns true if we have no card, or all its keys expire within a week.
+    /// Returns true if we have no card, all its keys expire within a week, or it is in doubt.
     fn needs_newer_card(&self, contact: &IdentityKey, now: Now) -> bool {
         let Some(known) = self.contact_book.get(contact) else { return false };
+        if known.repair.unchecked || known.repair.reintroducing || known.ask_by.is_some() {
+            return true;
+        }
         let Some(card) = known.any_card() else { return true };
         let ends = card.sealing_keys().iter().map(|key| key.not_after).max();
         let their_now = self.their_now(contact, now);
@@ -192,33 +269,49 @@ impl Mesh {
         &mut self,
         step: &mut Step<'_, R>,
         wanted: &mut BTreeSet<RelayKey>,
-    ) {
+    ) -> Result<(), R::Error> {
         let now = step.now.mono;
         for contact in self.relays.card_fetches.active.clone() {
             self.advance_card_fetch(step, &contact, now, wanted);
         }
         for _ in 0..CHECKS_PER_PASS {
             if self.relays.card_fetches.active.len() >= CONCURRENT_FETCHES_MAX {
-                return; // Resumed when a fetch finishes.
+                return Ok(()); // Resumed when a fetch finishes.
             }
             let Some(contact) = self.relays.card_fetches.pop_due(now) else { break };
             if !self.contact_book.is_accepted(&contact) {
                 self.relays.card_fetches.forget(&contact);
                 continue;
             }
-            match self.start_card_fetch(&contact, step.now) {
-                Some(later) => self.relays.card_fetches.schedule(contact, later),
+            let has_former = self
+                .contact_book
+                .get(&contact)
+                .is_some_and(|known| !known.repair.former_cards.is_empty());
+            let is_silent = has_former && !step.store.unfinished(Some(&contact))?.is_empty();
+            match self.start_card_fetch(&contact, is_silent, step.now) {
+                Some(later) => self.relays.card_fetches.schedule_idle(contact, later),
                 None => self.advance_card_fetch(step, &contact, now, wanted),
             }
         }
         if let Some((next, _)) = self.relays.card_fetches.agenda.first() {
             self.relays.next = self.relays.next.min(*next);
         }
+        Ok(())
     }
 
     /// Starts a round over a contact's relays if one is due. Otherwise returns when to check again.
-    fn start_card_fetch(&mut self, contact: &IdentityKey, now: Now) -> Option<MonoMillis> {
+    fn start_card_fetch(
+        &mut self,
+        contact: &IdentityKey,
+        is_silent: bool,
+        now: Now,
+    ) -> Option<MonoMillis> {
         let reading = self.relays.card_fetches.by_contact.entry(*contact).or_default();
+        if reading.silence_check_at.take_if(|at| *at <= now.mono).is_some() && is_silent {
+            reading.fetch_now = true;
+            reading.silence_check_from = now.mono + SILENCE_CHECK_INTERVAL;
+        }
+        let round = reading.rounds;
         let (next, soon, in_time) = (reading.next, reading.fetch_now, reading.fetch_when_due);
         // Keys expire by their owner's clock. Polling avoids a timer that would have to track it.
         let now_and_then = now.mono + REFETCH_INTERVAL_MIN;
@@ -228,22 +321,21 @@ impl Mesh {
         if !soon && now.mono < next {
             return Some(next);
         }
-        let relays = self.card_source(contact).map_or_else(Vec::new, |source| source.relays);
-        if relays.is_empty() {
+        let sources = self.card_sources(contact, round, is_silent, now);
+        if sources.is_empty() {
             self.relays.card_fetches.by_contact.insert(*contact, CardFetch::default());
+            self.relays.card_fetches.finished.push(*contact);
             return Some(now_and_then);
         }
-        for address in &relays {
-            self.relays.learn_relay(address);
+        for source in &sources {
+            self.relays.learn_relay(&source.relay);
         }
         let [a, b] = entropy::array::<2>(&mut *self.entropy);
         let random = u64::from(u16::from_be_bytes([a, b]));
         let spread = Duration::from_secs(REFETCH_JITTER_S * random / u64::from(u16::MAX));
         self.relays.card_fetches.active.insert(*contact);
         let reading = self.relays.card_fetches.by_contact.entry(*contact).or_default();
-        reading.queue = relays.into();
-        let first = reading.rounds % reading.queue.len();
-        reading.queue.rotate_left(first);
+        reading.queue = sources.into();
         reading.rounds += 1;
         reading.next = now.mono + REFETCH_INTERVAL_MIN + spread;
         (reading.fetch_now, reading.fetch_when_due) = (false, false);
@@ -259,19 +351,21 @@ impl Mesh {
         now: MonoMillis,
         wanted: &mut BTreeSet<RelayKey>,
     ) {
-        let source = self.card_source(contact).filter(|_| self.contact_book.is_accepted(contact));
-        let Some(mailbox) = source.map(|source| source.mailbox) else {
+        if !self.contact_book.is_accepted(contact) {
             return self.relays.card_fetches.schedule(*contact, now + REFETCH_INTERVAL_MIN);
-        };
+        }
         let relays = &mut self.relays;
         let Some(reading) = relays.card_fetches.by_contact.get_mut(contact) else { return };
-        while let Some(address) = reading.queue.front() {
-            let relay = address.key();
+        while let Some(DropLocation { relay: address, mailbox, .. }) = reading.queue.front() {
+            let (relay, mailbox) = (address.key(), *mailbox);
             // The relay's state is dropped while it is unused.
             let known = relays.known.entry(relay);
             let known = known.or_insert_with(|| RelayState::new(address.clone(), false));
             let (up, patience) = (known.up.is_some(), relay_timeout(known));
-            if now >= reading.since + patience || (reading.requested && !up) {
+            // Do not wait for a relay that has failed while another remains to be asked.
+            let is_given_up =
+                known.failed && reading.queue.iter().any(|other| other.relay.key() != relay);
+            if now >= reading.since + patience || (reading.requested && !up) || is_given_up {
                 reading.skip_relay(now);
                 continue;
             }
@@ -285,7 +379,8 @@ impl Mesh {
             return;
         }
         let next = reading.next;
-        relays.card_fetches.schedule(*contact, next);
+        relays.card_fetches.finished.push(*contact);
+        relays.card_fetches.schedule_idle(*contact, next);
     }
 
     /// Handles a relay's answer to a card fetch. Returns the card if it is valid for the contact it
@@ -297,22 +392,20 @@ impl Mesh {
         drop: Option<CardDrop>,
         now: MonoMillis,
     ) -> Option<Card> {
-        let CardFetches { by_contact: of, active, .. } = &self.relays.card_fetches;
-        let asked = active.iter().filter(|contact| {
-            of.get(*contact).is_some_and(|reading| {
-                reading.requested && reading.queue.front().is_some_and(|first| first.key() == relay)
+        let CardFetches { by_contact, active, .. } = &mut self.relays.card_fetches;
+        let is_asked =
+            |source: &DropLocation| source.relay.key() == relay && source.mailbox == mailbox;
+        let contact = *active.iter().find(|contact| {
+            let reading = by_contact.get(*contact);
+            reading.is_some_and(|reading| {
+                reading.requested && reading.queue.front().is_some_and(is_asked)
             })
-        });
-        let whose = asked.copied().find(|contact| {
-            self.card_source(contact).is_some_and(|source| source.mailbox == mailbox)
-        });
-        let contact = whose?;
-        let source = self.card_source(&contact)?;
-        let card = drop.and_then(|drop| open_drop(&drop, &source, &contact));
-        let reading = self.relays.card_fetches.by_contact.get_mut(&contact)?;
+        })?;
+        let reading = by_contact.get_mut(&contact)?;
+        let card = drop.and_then(|drop| open_drop(&drop, reading.queue.front()?, &contact));
         reading.answered = true;
         match card {
-            Some(_) => reading.stop(),
+            Some(_) => reading.finish_mailbox(mailbox, now),
             None => reading.skip_relay(now),
         }
         card
@@ -328,7 +421,7 @@ pub(super) const fn relay_timeout(relay: &RelayState) -> Duration {
     if is_slow { RELAY_TIMEOUT_OVER_TOR } else { RELAY_TIMEOUT }
 }
 
-/// Returns the card in a drop if it is this contact's and matches the drop's mailbox and sequence.
+/// Returns the card in a drop if it is this contact's or their successor's, and matches the drop.
 fn open_drop(drop: &CardDrop, source: &DropLocation, contact: &IdentityKey) -> Option<Card> {
     let signature = Signature::from_bytes(drop.signature);
     let signed = relay_proof::card_drop::verify(&source.mailbox, drop.seq, &drop.blob, &signature);
@@ -343,6 +436,10 @@ fn open_drop(drop: &CardDrop, source: &DropLocation, contact: &IdentityKey) -> O
         seq: drop.seq,
         read_key: &source.read_key,
     };
+    // req: RLC-35
+    if source.kind == CardKind::Contact && card_drop::is_forwarding(drop.seq) {
+        return card_drop::open_forwarding(&drop.blob, &expected).ok();
+    }
     // req: RLC-19
     card_drop::open(&drop.blob, &expected).ok()
 }

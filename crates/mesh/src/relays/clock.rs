@@ -44,6 +44,12 @@ impl Mesh {
     pub(crate) fn median_offset_ms(&self, now: Now) -> i64 {
         let others = self.clocks(now).into_iter().map(|(_, offset_ms)| offset_ms);
         let mut offsets: Vec<i64> = others.chain([0]).collect();
+        // A clock that has lost its setting says nothing about the time.
+        let is_set =
+            |offset: &i64| !UnixMillis(now.wall.0.saturating_add_signed(*offset)).is_unset();
+        if offsets.iter().any(is_set) {
+            offsets.retain(is_set);
+        }
         offsets.sort_unstable();
         let (low, high) = (offsets[(offsets.len() - 1) / 2], offsets[offsets.len() / 2]);
         if low.unsigned_abs() < high.unsigned_abs() { low } else { high }
@@ -58,8 +64,10 @@ impl Mesh {
             return clock.now(now);
         }
         let offset = self.contact_book.get(contact).and_then(|known| known.clock_offset_ms);
-        let offset = offset.unwrap_or_else(|| self.median_offset_ms(now));
-        UnixMillis(now.wall.0.saturating_add_signed(offset))
+        let at = |offset| UnixMillis(now.wall.0.saturating_add_signed(offset));
+        // Only the contact would accept an envelope that expires in 1970.
+        let reported = offset.map(at).filter(|theirs| !theirs.is_unset());
+        reported.unwrap_or_else(|| at(self.median_offset_ms(now)))
     }
 
     /// Returns the contact's clock minus ours, in milliseconds.

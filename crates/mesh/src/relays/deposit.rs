@@ -5,8 +5,7 @@ mod queue;
 use core::time::Duration;
 use std::collections::BTreeSet;
 
-use tortalk_keys::card::Card;
-use tortalk_keys::invite::Invite;
+use tortalk_keys::card::MailboxKind;
 use tortalk_keys::relay::RelayAddress;
 use tortalk_model::entropy::{self, Entropy};
 use tortalk_model::limits::relay::{
@@ -120,7 +119,7 @@ impl Relays {
     }
 
     /// Schedules a store scan for envelopes to deposit for this contact.
-    pub(super) fn queue_store_scan(&mut self, contact: IdentityKey) {
+    pub(crate) fn queue_store_scan(&mut self, contact: IdentityKey) {
         self.unread.add(contact);
     }
 }
@@ -143,23 +142,15 @@ impl Mesh {
         Ok(places.filter_map(|place| Some((place.relay, place.no_room_at?))).collect())
     }
 
-    /// Returns the relays at which to deposit for a contact: those in their card, or in their
-    /// invite if there is no card yet.
-    // req: RLC-13
-    pub(super) fn relays_of(&self, contact: &IdentityKey) -> Vec<RelayAddress> {
-        let Some(known) = self.contact_book.get(contact) else { return Vec::new() };
-        if let Some(card) = &known.card {
-            return card.contact().map_or_else(Vec::new, |part| part.relays.clone());
-        }
-        // These relays host both of their mailboxes.
-        let before = known.contact.recovery.ask_by.as_deref().map(Card::parse_trusted);
-        if let Some(part) = before.as_ref().and_then(|card| card.as_ref().ok()?.contact()) {
-            return part.relays.clone();
-        }
-        match known.contact.invite.as_deref().map(Invite::parse) {
-            Some(Ok(Invite::Full { relays, .. })) => relays,
-            _ => Vec::new(),
-        }
+    /// Returns the relays at which to deposit for a contact's mailbox of this kind.
+    fn relays_of(&self, contact: &IdentityKey, kind: MailboxKind) -> Vec<RelayAddress> {
+        self.contact_book.get(contact).map_or_else(Vec::new, |known| known.relays(kind))
+    }
+
+    /// Returns the keys of the relays at which we deposit for any mailbox of a contact.
+    pub(crate) fn relay_keys_of(&self, contact: &IdentityKey) -> BTreeSet<RelayKey> {
+        let kinds = [MailboxKind::Contact, MailboxKind::Intro].into_iter();
+        kinds.flat_map(|kind| self.relays_of(contact, kind)).map(|relay| relay.key()).collect()
     }
 
     /// Returns a held envelope's recipient. For carried envelopes, only contacts' mailboxes can be
@@ -208,7 +199,8 @@ impl Mesh {
         else {
             return;
         };
-        let relays = self.relays_of(&contact);
+        let kind = if held.is_for_stranger() { MailboxKind::Intro } else { MailboxKind::Contact };
+        let relays = self.relays_of(&contact, kind);
         if relays.is_empty() {
             return;
         }
@@ -236,7 +228,7 @@ impl Mesh {
                 no_room_at: None,
             });
             // req: RLC-15
-            if !everywhere {
+            if !everywhere && !self.relays.has_failed(&address.key()) {
                 from = from + NEXT_RELAY_AFTER;
             }
         }
@@ -247,6 +239,7 @@ impl Mesh {
             id,
             contact,
             purpose,
+            kind,
             len,
             everywhere,
             targets: places,
@@ -265,10 +258,14 @@ impl Mesh {
         step: &Step<'_, R>,
         contact: &IdentityKey,
     ) -> Result<(), R::Error> {
-        let relays: Vec<RelayKey> = self.relays_of(contact).iter().map(RelayAddress::key).collect();
         self.relays.deposits.recheck_contact(contact);
-        let theirs = self.relays.deposits.entries_for(contact);
-        let moved = theirs.filter(|entry| !entry.targets.iter().map(|p| &p.relay).eq(&relays));
+        let [for_intro, for_contact] = [MailboxKind::Intro, MailboxKind::Contact].map(|kind| {
+            self.relays_of(contact, kind).iter().map(RelayAddress::key).collect::<Vec<_>>()
+        });
+        let moved = self.relays.deposits.entries_for(contact).filter(|entry| {
+            let relays = if entry.kind == MailboxKind::Intro { &for_intro } else { &for_contact };
+            !entry.targets.iter().map(|p| &p.relay).eq(relays)
+        });
         let moved: Vec<(EnvelopeId, bool)> = moved.map(|e| (e.id, e.everywhere)).collect();
         for (id, everywhere) in moved {
             self.relays.deposits.forget(&id);
@@ -292,7 +289,7 @@ impl Mesh {
                 return Ok(());
             }
             let Some((contact, after)) = self.relays.unread.pop() else { return Ok(()) };
-            if !self.contact_book.is_accepted(&contact) || self.relays_of(&contact).is_empty() {
+            if !self.contact_book.is_accepted(&contact) || self.relay_keys_of(&contact).is_empty() {
                 continue;
             }
             if !self.relays.deposits.has_room_for(&contact) {

@@ -2,13 +2,11 @@
 
 use std::collections::VecDeque;
 
-use tortalk_keys::relay::RelayAddress;
 use tortalk_model::{Epoch, IdentityKey, RelayKey, UnixMillis};
 
 use super::Relays;
 use super::pull::StreamState;
 use crate::clocks::{PeerClock, offset_ms};
-use crate::delivery::DeliveryState;
 use crate::mesh::Mesh;
 use crate::records::RelayEpoch;
 use crate::step::Step;
@@ -65,16 +63,7 @@ impl Relays {
         self.queue_store_scan(*contact);
         for message_id in step.store.unfinished(Some(contact))? {
             let Some(mut message) = step.outgoing(&message_id)? else { continue };
-            if !message.evidence.iter().any(|evidence| evidence.is_at_relay(relay)) {
-                continue;
-            }
-            let before = DeliveryState::of(&message);
-            message.evidence.retain(|evidence| !evidence.is_at_relay(relay));
-            step.write(Write::NotAtRelay { message_id, relay: *relay });
-            let state = DeliveryState::of(&message);
-            if state != before {
-                step.state_changed(message_id, *contact, state);
-            }
+            step.withdraw_storage_receipts(&mut message, |other| other == relay);
         }
         Ok(())
     }
@@ -130,11 +119,26 @@ impl Mesh {
             && core::mem::take(&mut known.epoch_changed))
     }
 
+    /// Handles a server that has another key than the relay's. Recipients will not fetch from it.
+    // req: DLV-38
+    pub(crate) fn on_relay_replaced<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        relay: RelayKey,
+    ) -> Result<(), R::Error> {
+        let Some(known) = self.relays.known.get_mut(&relay) else { return Ok(()) };
+        if !core::mem::replace(&mut known.has_other_key, true) {
+            for contact in self.contacts_using_relay(&relay) {
+                self.relays.invalidate_deposits(step, &relay, &contact)?;
+            }
+        }
+        Ok(())
+    }
+
     /// Returns the contacts whose envelopes are deposited at this relay.
     fn contacts_using_relay(&self, relay: &RelayKey) -> Vec<IdentityKey> {
-        let contacts = self.contact_book.ids().filter(|contact| {
-            self.relays_of(contact).iter().map(RelayAddress::key).any(|key| key == *relay)
-        });
+        let contacts =
+            self.contact_book.ids().filter(|one| self.relay_keys_of(one).contains(relay));
         contacts.collect()
     }
 }

@@ -5,14 +5,16 @@ use tortalk_keys::invite::Invite;
 use tortalk_keys::relay::{Authority, RelayAddress};
 use tortalk_keys::relay_proof::pull::{self, PullClaim};
 use tortalk_keys::{MailboxSecret, relay_proof};
+use tortalk_model::entropy::Entropy;
 use tortalk_model::limits::INVITE_RELAYS_MAX;
-use tortalk_model::limits::relay::OLD_AGAIN_AFTER;
+use tortalk_model::limits::relay::{OLD_AGAIN_AFTER, OWN_RELAYS_MAX};
 use tortalk_model::{MailboxKey, MonoMillis, Now, RelayKey, entropy};
 use tortalk_seal::card_drop;
 
 use super::Relays;
 use super::card_fetch::relay_timeout;
 use super::pull::StreamState;
+use crate::keyring::Predecessor;
 use crate::mesh::{Mesh, MeshConfig};
 use crate::ready::Event;
 use crate::relay_io::{CardDrop, PullProof, RelayAction};
@@ -111,17 +113,45 @@ impl Mesh {
         if has_own || relays.is_empty() {
             return;
         }
-        for address in relays {
-            let key = address.key();
-            self.relays.learn_relay(address);
-            if let Some(known) = self.relays.known.get_mut(&key) {
-                known.own = true;
-            }
-            self.relays.own.push(key);
-            step.ready.events.push(Event::RelayAdopted { relay: address.clone() });
+        self.add_adopted_relays(step, relays);
+    }
+
+    /// Adopts the relays of a contact's fresh invite, unless the user has configured any. Those
+    /// that were adopted earlier may be gone.
+    // req: REQ-48
+    pub(crate) fn adopt_more_relays<R: Read>(&mut self, step: &mut Step<'_, R>, invite: &Invite) {
+        if let Invite::Full { relays, .. } = invite
+            && !self.config.awaits_relays
+            && self.relays.configured_count == 0
+            && !relays.iter().all(|relay| self.relays.is_own(&relay.key()))
+        {
+            self.add_adopted_relays(step, relays);
         }
-        self.relays.adopted.clone_from(relays);
-        step.write(Write::PutAdoptedRelays(relays.clone()));
+    }
+
+    /// Puts `relays` in front of the adopted ones, and drops the oldest that do not fit.
+    fn add_adopted_relays<R: Read>(&mut self, step: &mut Step<'_, R>, relays: &[RelayAddress]) {
+        let before = core::mem::take(&mut self.relays.own);
+        let earlier = core::mem::take(&mut self.relays.adopted);
+        for address in relays.iter().chain(&earlier) {
+            let key = address.key();
+            if self.relays.is_own(&key) {
+                continue;
+            }
+            self.relays.learn_relay(address);
+            let is_kept = self.relays.own.len() < OWN_RELAYS_MAX;
+            if let Some(known) = self.relays.known.get_mut(&key) {
+                known.own = is_kept;
+            }
+            if is_kept {
+                self.relays.own.push(key);
+                self.relays.adopted.push(address.clone());
+            }
+            if !before.contains(&key) {
+                step.ready.events.push(Event::RelayAdopted { relay: address.clone() });
+            }
+        }
+        step.write(Write::PutAdoptedRelays(self.relays.adopted.clone()));
         self.relays.mark_changed();
     }
 
@@ -282,7 +312,30 @@ impl Mesh {
                 let signature = relay_proof::card_drop::sign(secret, card.seq(), &blob);
                 let drop = CardDrop { seq: card.seq(), blob, signature: *signature.as_bytes() };
                 step.ready.relays.push(RelayAction::PutCard { relay: *key, mailbox, drop });
+                if card.kind() == CardKind::Intro {
+                    let drops = forwarding_drops(&self.predecessors, card, &mut *self.entropy);
+                    let put = |(mailbox, drop)| RelayAction::PutCard { relay: *key, mailbox, drop };
+                    step.ready.relays.extend(drops.into_iter().map(put));
+                }
             }
         }
     }
+}
+
+/// Returns our intro card sealed for the drop of each earlier identity, where contacts who have
+/// missed or forgotten the change look for it.
+// req: RLC-34
+fn forwarding_drops(
+    predecessors: &[Predecessor],
+    card: &Card,
+    entropy: &mut dyn Entropy,
+) -> Vec<(MailboxKey, CardDrop)> {
+    let drops = predecessors.iter().rev().zip(1..).map(|(earlier, changes)| {
+        let (secret, mailbox) = (&earlier.contact_mailbox, earlier.contact_mailbox.public());
+        let (seq, blob) =
+            card_drop::seal_forwarding(card, changes, &mailbox, &earlier.read_key, entropy);
+        let signature = *relay_proof::card_drop::sign(secret, seq, &blob).as_bytes();
+        (mailbox, CardDrop { seq, blob, signature })
+    });
+    drops.collect()
 }

@@ -10,7 +10,7 @@ use tortalk_model::{DeviceId, StoreId, UnixMillis};
 use tortalk_seal::{Body, SealingSecret, open};
 use tortalk_wire::{AckResult, Frame, RefusalReason};
 
-use crate::puppet::{Harness, Puppet, ack, handed, msg, proofs_of, refused};
+use crate::puppet::{Harness, Puppet, ack, handed, msg, refused};
 use crate::test_node::{START_MS, WEEK_MS};
 use crate::world::World;
 
@@ -95,16 +95,12 @@ fn a_contact_with_a_new_mailbox_gets_what_was_sealed_for_the_old_one() {
     }
     texts.sort_unstable();
     texts.dedup();
-    assert_eq!(texts.len(), 300, "each, once");
-    // The envelope acknowledged for the old mailbox is resent at its next retry.
-    let again = handed(&stage.wait(Duration::from_secs(3600)));
-    let envelope = tortalk_model::Envelope::parse(again[0].0.envelope.to_vec()).expect("ours");
-    assert_eq!(envelope.header().mailbox, puppet.contact.public());
+    assert_eq!(texts.len(), 301, "each once, including the one acknowledged for the old mailbox");
 }
 
 // req: GSP-35
 #[test]
-fn a_mailbox_that_is_not_proved_holds_nothing_else_up() {
+fn envelopes_for_an_unproved_mailbox_wait_for_a_valid_key() {
     let mut puppet = Puppet::new(1);
     let (mut stage, link) = Harness::with_contact(&puppet);
     stage.feed(Input::LinkDown { link });
@@ -113,19 +109,20 @@ fn a_mailbox_that_is_not_proved_holds_nothing_else_up() {
     for i in 0..600 {
         stage.send_text(&puppet, &format!("{i}"));
     }
-    let old = core::mem::replace(&mut puppet.contact, MailboxSecret::from_seed([0x66; 32]));
+    puppet.contact = MailboxSecret::from_seed([0x66; 32]);
     puppet.not_before = UnixMillis(START_MS + WEEK_MS);
     let (link, _) = stage.link(&puppet, Role::Responder);
     stage.frame(link, puppet.proofs(Role::Initiator));
     stage.frame(link, puppet.hello());
     stage.frame(link, Frame::Pull);
     assert!(handed(&stage.frame(link, puppet.card_frame(START_MS + 1))).is_empty());
-    // Now a key is valid, and a new text is queued behind 600 undeliverable ones.
-    stage.frame(link, puppet.hello_at(UnixMillis(START_MS + WEEK_MS), 256));
-    assert_eq!(handed(&stage.send_text(&puppet, "new")).len(), 1);
-    // Once the old mailbox is proved, those are sent too.
-    let sent = stage.frame(link, proofs_of([&old], Role::Initiator));
-    assert_eq!(handed(&sent).len(), 255, "the window");
+    // Now a key is valid, so they are resealed for the new mailbox.
+    let sent = handed(&stage.frame(link, puppet.hello_at(UnixMillis(START_MS + WEEK_MS), 256)));
+    assert_eq!(sent.len(), 256, "the window");
+    for (msg, _) in sent {
+        let envelope = tortalk_model::Envelope::parse(msg.envelope.to_vec()).expect("ours");
+        assert_eq!(envelope.header().mailbox, puppet.contact.public());
+    }
 }
 
 #[test]

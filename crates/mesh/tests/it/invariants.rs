@@ -169,8 +169,10 @@ fn check_relay_action(action: &RelayAction, ready: &Ready, store: &Store) {
         }
         RelayAction::PutCard { drop, .. } => {
             let (intro, contact) = store.own_cards().expect("readable").expect("cards");
+            // The top byte marks a forwarding card (RLC-34).
+            let seq = drop.seq & (u64::MAX >> 8);
             let is_put = |bytes: Vec<u8>| {
-                tortalk_keys::card::Card::parse(&bytes).expect("a card").seq() == drop.seq
+                tortalk_keys::card::Card::parse(&bytes).expect("a card").seq() == seq
             };
             assert!([intro, contact].into_iter().any(is_put), "put and not stored");
         }

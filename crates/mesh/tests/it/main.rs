@@ -35,6 +35,8 @@ mod relays_cards;
 mod relays_first_contact;
 mod relays_tor;
 mod removal;
+mod repair;
+mod repair_succession;
 mod requests;
 mod rotation;
 mod sealing;

@@ -32,6 +32,8 @@ pub(crate) struct RelayNet {
     connections: BTreeMap<(usize, RelayKey), Connection>,
     /// Envelopes that an owner may acknowledge without storing them.
     pub(crate) junk: BTreeSet<EnvelopeId>,
+    /// True if any envelope may be acknowledged without being stored.
+    pub(crate) allows_discards: bool,
     /// True to rotate and erase keys as a real profile does.
     pub(crate) rotates_keys: bool,
 }
@@ -209,8 +211,14 @@ impl RelayNet {
         let mut world = World::of(made.collect());
         world.pace = Duration::from_secs(1);
         let junk = BTreeSet::new();
-        let mut net =
-            Self { world, relays, connections: BTreeMap::new(), junk, rotates_keys: false };
+        let mut net = Self {
+            world,
+            relays,
+            connections: BTreeMap::new(),
+            junk,
+            allows_discards: false,
+            rotates_keys: false,
+        };
         net.run();
         net
     }
@@ -553,7 +561,7 @@ impl RelayNet {
         let Some(stream) = connection.streams.get(&mailbox) else { return };
         assert!(up_to <= stream.sent, "acknowledged and never sent");
         let store = &self.world.people[person].store;
-        let junk = &self.junk;
+        let is_junk = |id| self.allows_discards || self.junk.contains(&id);
         let relay = self.relays.iter_mut().find(|relay| relay.key() == key).expect("a relay");
         if relay.behaviour.drops_acks {
             return;
@@ -564,7 +572,7 @@ impl RelayNet {
             let id = Envelope::id_of(bytes);
             let seen = store.seen(&id).expect("readable");
             let kept = store.unopened_envelope(&id).expect("readable").is_some();
-            assert!(seen || kept || junk.contains(&id), "acknowledged and not durable");
+            assert!(seen || kept || is_junk(id), "acknowledged and not durable");
         }
         known.queue.retain(|seq, _| *seq > up_to);
     }

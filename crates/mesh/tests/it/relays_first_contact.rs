@@ -10,7 +10,7 @@ use crate::relay_net::RelayNet;
 
 const HOUR: Duration = Duration::from_secs(3600);
 
-fn invite_of(net: &RelayNet, person: usize) -> Vec<u8> {
+pub(crate) fn invite_of(net: &RelayNet, person: usize) -> Vec<u8> {
     let someone = &net.world.people[person];
     let invite = Invite::Full {
         identity: someone.identity(),

@@ -28,7 +28,7 @@ fn recovery_code(seed: u8) -> Code {
     Code::from_bytes([seed; 16])
 }
 
-fn own_recovery(seed: u8) -> OwnRecovery {
+pub(crate) fn own_recovery(seed: u8) -> OwnRecovery {
     OwnRecovery {
         hash: Some(hash_of(&recovery_code(seed).secret().public())),
         ..OwnRecovery::default()
@@ -43,7 +43,7 @@ fn succession_statement(paper_of: u8, from: IdentityKey, heir: &Keyring) -> Stat
 }
 
 /// Replaces the identity and all associated keys in an existing profile.
-fn replace_identity(keys: &mut Keyring, random: &mut Seeded, paper_of: u8) {
+pub(crate) fn replace_identity(keys: &mut Keyring, random: &mut Seeded, paper_of: u8) {
     let from = keys.identity.public();
     keys.identity = Arc::new(IdentitySecret::from_seed(random.bytes()));
     keys.intro_mailbox = MailboxSecret::from_seed(random.bytes());
@@ -64,14 +64,14 @@ fn replace_identity(keys: &mut Keyring, random: &mut Seeded, paper_of: u8) {
 }
 
 /// Rotates the identity using the recovery code, while the node is stopped.
-fn rotate_identity(world: &mut World, person: usize, paper_of: u8) {
+pub(crate) fn rotate_identity(world: &mut World, person: usize, paper_of: u8) {
     world.cut_all();
     world.people[person].rekey(|keys, random| replace_identity(keys, random, paper_of));
     world.feed(person, vec![Input::Started, Input::AddressUp]);
 }
 
 /// Returns a node that has the victim's keys and none of their other data.
-fn thief_of(victim: &TestNode) -> TestNode {
+pub(crate) fn thief_of(victim: &TestNode) -> TestNode {
     let mut thief = TestNode::new("alice", 66);
     thief.rekey(|keys, _| {
         keys.identity = Arc::clone(&victim.keyring.identity);
@@ -81,7 +81,7 @@ fn thief_of(victim: &TestNode) -> TestNode {
 }
 
 /// Returns Alice, who has a recovery code, and Bob as contacts who have exchanged messages.
-fn friends() -> World {
+pub(crate) fn friends() -> World {
     let mut alice = TestNode::new("alice", 1);
     alice.rekey(|keys, _| keys.recovery = own_recovery(1));
     let mut world = World::of(vec![alice, TestNode::new("bob", 2)]);
@@ -95,11 +95,11 @@ fn friends() -> World {
     world
 }
 
-fn contact(world: &World, person: usize, identity: &IdentityKey) -> Contact {
+pub(crate) fn contact(world: &World, person: usize, identity: &IdentityKey) -> Contact {
     world.people[person].mesh.contact(identity).cloned().expect("a contact")
 }
 
-fn texts(world: &World, person: usize, with: &IdentityKey) -> Vec<String> {
+pub(crate) fn texts(world: &World, person: usize, with: &IdentityKey) -> Vec<String> {
     let entries = world.people[person].store.history(Some(with), Rows::ALL, 99).expect("readable");
     let texts = entries.into_iter().rev().filter_map(|entry| match entry.body {
         Body::Text(text) => Some(text),
@@ -108,7 +108,7 @@ fn texts(world: &World, person: usize, with: &IdentityKey) -> Vec<String> {
     texts.collect()
 }
 
-fn count_events(world: &World, person: usize, wanted: impl Fn(&Event) -> bool) -> usize {
+pub(crate) fn count_events(world: &World, person: usize, wanted: impl Fn(&Event) -> bool) -> usize {
     world.people[person].events.iter().filter(|event| wanted(event)).count()
 }
 
@@ -136,7 +136,7 @@ fn a_key_is_stolen_and_contacts_follow_its_owner() {
     let moved = Event::ContactMoved { identity: now, name: "Ally".into(), before };
     assert_eq!(count_events(&world, 1, |event| *event == moved), 1);
     assert_eq!(world.people[1].mesh.requests().count(), 0);
-    assert_eq!(texts(&world, 1, &now), ["from alice", "from bob", "on its way", "on its way"]);
+    assert_eq!(texts(&world, 1, &now), ["from alice", "from bob", "on its way"]);
     assert_eq!(texts(&world, 0, &bob), ["from alice", "from bob", "on its way"]);
     for (from, to) in [(0, 1), (1, 0)] {
         let id = world.send(from, to, "and on");

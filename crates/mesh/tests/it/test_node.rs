@@ -9,8 +9,8 @@ use tortalk_keys::relay::RelayAddress;
 use tortalk_keys::{IdentitySecret, MailboxSecret};
 use tortalk_mesh::{
     Access, Answer, Command, CommandError, Contact, Dial, Event, Input, Keyring, LinkAction, Mesh,
-    MeshConfig, OnionDial, Outcome, OwnRecovery, Published, Ready, RelayAction, RequestId,
-    SealingKey, Visibility, Write,
+    MeshConfig, OnionDial, Outcome, OwnRecovery, Predecessor, Published, Ready, RelayAction,
+    RequestId, SealingKey, Visibility, Write,
 };
 use tortalk_model::entropy::Entropy;
 use tortalk_model::limits::{SEALING_KEY_LIFE, SEALING_KEY_ROTATION, SEALING_SEED_KEPT};
@@ -29,6 +29,8 @@ pub(crate) const START_MS: u64 = 1_800_000_000_000;
 
 pub(crate) struct TestNode {
     pub(crate) keyring: Arc<Keyring>,
+    /// The keys of earlier identities, supplied at each restart.
+    pub(crate) predecessors: Vec<Predecessor>,
     pub(crate) instance_id: InstanceId,
     pub(crate) mesh: Mesh,
     pub(crate) store: Store,
@@ -115,6 +117,7 @@ impl TestNode {
         let mesh = build_mesh(&keyring, &config, seed, 0, &store);
         Self {
             keyring,
+            predecessors: Vec::new(),
             instance_id,
             mesh,
             store,
@@ -225,6 +228,7 @@ impl TestNode {
             InstanceId::from_bytes(Seeded::new(self.seed ^ self.starts << 24).bytes());
         self.config.instance_id = self.instance_id;
         self.mesh = build_mesh(&self.keyring, &self.config, self.seed, self.starts, &self.store);
+        self.mesh.set_predecessors(self.predecessors.clone());
     }
 
     /// Returns a copy of the store's current files.

@@ -8,6 +8,7 @@ mod lifecycle;
 mod oracle;
 mod order;
 mod random;
+mod repair_state;
 mod size;
 mod visible;
 mod world;

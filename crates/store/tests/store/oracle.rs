@@ -180,6 +180,9 @@ impl Oracle {
                 }
             }
             Write::DropUnopened(id) => self.unopened.retain(|(known, _)| known.id() != *id),
+            Write::ReplaceOutgoing(_) | Write::PutRepairState { .. } | Write::MailboxExposed(_) => {
+                unreachable!("`writes` does not generate it; `repair_state` tests it")
+            }
         }
     }
 

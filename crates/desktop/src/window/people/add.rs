@@ -374,6 +374,14 @@ fn invite_form(
         if buttons(ui, &[(ButtonKind::Primary, None, &write)]).is_some() || entered_above {
             out.extend([Action::CloseDialog, Action::Navigate(Page::Chat(found.who.clone()))]);
         }
+        ui.add_space(8.0);
+        let reconnect = say("people-add-reconnect");
+        if buttons(ui, &[(ButtonKind::Secondary, None, &reconnect)]).is_some() {
+            let (name, text) = (String::new(), String::new());
+            out.push(Action::Add { invite: found.text.clone(), name, text });
+        }
+        ui.add_space(8.0);
+        label(ui, Typography::Small, t.soft, &say("people-add-reconnect-text"));
         return;
     }
     if whose == InviteOwner::Me {

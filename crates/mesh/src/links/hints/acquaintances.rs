@@ -28,6 +28,8 @@ const RECENT_MAX: usize = 32;
 #[derive(Default)]
 pub(crate) struct AcquaintanceCache {
     people: BTreeMap<IdentityKey, Arc<Acquaintance>>,
+    /// Pair secrets of our earlier identities with contacts who have not answered the current one.
+    former: BTreeMap<IdentityKey, Vec<Arc<Acquaintance>>>,
     /// Users linked in this run, most recent last.
     recent: VecDeque<IdentityKey>,
     /// True if the driver has the current set.
@@ -37,7 +39,7 @@ pub(crate) struct AcquaintanceCache {
 impl Links {
     /// Records that a link to `identity` came up.
     pub(in crate::links) fn record_recent_link(&mut self, identity: IdentityKey) {
-        let AcquaintanceCache { people, recent: lately, is_published: is_told } =
+        let AcquaintanceCache { people, recent: lately, is_published: is_told, .. } =
             &mut self.acquainted;
         if !people.contains_key(&identity) {
             return;
@@ -77,7 +79,30 @@ impl Mesh {
         }
     }
 
+    /// Lets a contact who still knows us by an earlier identity recognise us.
+    // req: REQ-53
+    fn update_former_acquaintance(&mut self, identity: IdentityKey) {
+        let is_unaware = !self.predecessors.is_empty()
+            && self.contact_book.is_accepted(&identity)
+            && self.contact_book.get(&identity).is_some_and(|known| known.ask_by.is_some());
+        let former = &mut self.links.acquainted.former;
+        if is_unaware == former.contains_key(&identity) {
+            return;
+        }
+        if is_unaware {
+            let keys = self.predecessors.iter().map(|earlier| Arc::clone(&earlier.identity));
+            former.insert(
+                identity,
+                keys.map(|me| Arc::new(Acquaintance::new(me, identity))).collect(),
+            );
+        } else {
+            former.remove(&identity);
+        }
+        self.links.acquainted.is_published = false;
+    }
+
     fn update_acquaintance(&mut self, identity: IdentityKey) {
+        self.update_former_acquaintance(identity);
         let is_one = identity == self.me() || self.contact_book.is_accepted(&identity);
         let people = &mut self.links.acquainted.people;
         if is_one == people.contains_key(&identity) {
@@ -108,6 +133,7 @@ impl Mesh {
                 let is_first = *identity == me || lately.contains(identity);
                 if is_first { &mut first } else { &mut others }.push(Arc::clone(one));
             }
+            others.extend(self.links.acquainted.former.values().flatten().cloned());
             Acquaintances::new(first, others)
         };
         step.ready.acquaintances = Some(Arc::new(all));

@@ -1,6 +1,7 @@
 use super::*;
 
-const GOOD: EnvelopeFacts = EnvelopeFacts { newest: true, tried: false, expires_soon: false };
+const GOOD: EnvelopeFacts =
+    EnvelopeFacts { newest: true, tried: false, forwarded: false, expires_soon: false };
 const OLDER: EnvelopeFacts = EnvelopeFacts { newest: false, ..GOOD };
 
 fn facts(sealed: Option<EnvelopeFacts>, cause: RetryCause) -> MessageFacts {
@@ -13,6 +14,7 @@ fn each_row_of_the_table_holds() {
     let every = [
         RetryCause::Change,
         RetryCause::NewStore,
+        RetryCause::Resync,
         RetryCause::Refused,
         RetryCause::Unproved,
         RetryCause::Time,
@@ -32,6 +34,9 @@ fn each_row_of_the_table_holds() {
         assert_eq!(next_action(facts(Some(OLDER), cause)), older, "{cause:?}");
         let good = if cause == RetryCause::Time { NextAction::Resend } else { NextAction::Wait };
         assert_eq!(next_action(facts(Some(GOOD), cause)), good, "{cause:?}");
+        let forwarded = facts(Some(EnvelopeFacts { forwarded: true, ..GOOD }), cause);
+        let again = if cause == RetryCause::Resync { NextAction::Seal } else { good };
+        assert_eq!(next_action(forwarded), again, "{cause:?}");
         for sealed in [GOOD, OLDER] {
             let ends = EnvelopeFacts { expires_soon: true, ..sealed };
             assert_eq!(next_action(facts(Some(ends), cause)), NextAction::Seal, "{cause:?}");

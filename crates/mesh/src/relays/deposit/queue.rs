@@ -5,6 +5,7 @@
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
+use tortalk_keys::card::MailboxKind;
 use tortalk_model::limits::relay::{LEAVING_MAX, LEAVING_PER_CONTACT_MAX};
 use tortalk_model::{EnvelopeId, IdentityKey, MonoMillis, RelayKey, UnixMillis};
 
@@ -39,6 +40,8 @@ pub(in crate::relays) struct DepositEntry {
     /// The recipient.
     pub(super) contact: IdentityKey,
     pub(super) purpose: Purpose,
+    /// The kind of the envelope's mailbox.
+    pub(super) kind: MailboxKind,
     pub(super) len: usize,
     /// True to deposit at every relay; otherwise one successful deposit suffices.
     pub(super) everywhere: bool,
@@ -216,6 +219,22 @@ impl DepositQueue {
                 place.state = TargetState::Waiting;
             }
         });
+    }
+
+    /// Makes the next target due for each entry that is waiting for a relay that has failed.
+    // req: RLC-24
+    pub(in crate::relays) fn skip_relay(&mut self, relay: &RelayKey, now: MonoMillis) {
+        let all = self.by_relay.get(relay).map(|queue| queue.all.clone());
+        for number in all.unwrap_or_default() {
+            let Some(entry) = self.entries.get_mut(&number) else { continue };
+            let mut rest = entry.targets.iter_mut().skip_while(|place| place.relay != *relay);
+            if let (Some(failed), Some(next)) = (rest.next(), rest.next())
+                && next.state == TargetState::Waiting
+            {
+                next.from = next.from.min(failed.from.max(now));
+            }
+            self.schedule_now(number);
+        }
     }
 
     /// Requeues all deposits for a relay that has lost its data and may now accept what it

@@ -1,0 +1,46 @@
+//! Contacts whom messages may not reach until a user acts.
+
+use serde::{Deserialize, Serialize};
+
+/// A contact whom messages may not reach.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct ContactProblem {
+    /// The contact's identity.
+    pub identity: String,
+    /// The contact's local name.
+    pub name: String,
+    /// The most specific reason that applies.
+    pub kind: ProblemKind,
+}
+
+impl ContactProblem {
+    /// Creates the entry for one contact.
+    pub const fn new(identity: String, name: String, kind: ProblemKind) -> Self {
+        Self { identity, name, kind }
+    }
+}
+
+/// A reason why messages may not reach a contact.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum ProblemKind {
+    /// Their key has revoked itself, and no successor has been proved with their recovery code.
+    KeyDisowned,
+    /// A pending contact request claims to come from their new key, without a valid proof.
+    UnprovedSuccessor,
+    /// They are linked and treat this node as a stranger, although they once accepted it.
+    NotAccepted,
+    /// They are not linked, and the last attempt to connect has failed at each of their relays.
+    RelaysUnreachable,
+    /// They have not answered since this profile's key was replaced.
+    NewKeyUnconfirmed,
+    /// A message is waiting, because no valid key of theirs is known.
+    NoKey,
+    /// A message, request or card has had no receipt for a day.
+    Unanswered,
+    /// A value unknown to this version.
+    #[serde(other)]
+    Other,
+}

@@ -1,0 +1,30 @@
+//! Reports the contacts whom messages may not reach.
+
+use tortalk_node::control::protocol::ProblemKind;
+
+use super::{Check, Findings, says};
+use crate::session::Session;
+use crate::strings;
+
+pub(super) async fn check(session: &Session, found: &mut Findings) {
+    // A store that cannot be read is reported by the check of the messages.
+    for problem in session.problems().await.unwrap_or_default() {
+        let (line, who) = (strings::contacts::problem(&problem), problem.name.as_str());
+        let said = match problem.kind {
+            ProblemKind::KeyDisowned => says!("contact-key-disowned", "{line}", name = who),
+            ProblemKind::UnprovedSuccessor => says!("contact-unproved", "{line}", name = who),
+            ProblemKind::NotAccepted => says!("contact-not-accepted", "{line}", name = who),
+            ProblemKind::RelaysUnreachable => says!("contact-no-relay", "{line}", name = who),
+            ProblemKind::NewKeyUnconfirmed => says!("contact-unconfirmed", "{line}", name = who),
+            ProblemKind::NoKey => says!("contact-no-key", "{line}", name = who),
+            _ => says!("contact-unanswered", "{line}", name = who),
+        };
+        match problem.kind {
+            ProblemKind::KeyDisowned
+            | ProblemKind::NotAccepted
+            | ProblemKind::RelaysUnreachable => found.wrong(Check::Contacts, said),
+            // The contact may only be offline, and any stranger can make a claim.
+            _ => found.note(Check::Contacts, said),
+        }
+    }
+}

@@ -1,0 +1,50 @@
+//! Notices about a contact's key, and about contacts whom messages may not reach.
+
+use tortalk_node::control::protocol::{ContactProblem, ProblemKind};
+
+use crate::text;
+
+/// The remedy for most problems.
+const EXCHANGE: &str = "exchange fresh invites (`tortalk address`, then `tortalk contacts add`)";
+
+/// Returns the notice for a contact who has a new key that the user has not verified.
+pub fn key_changed(name: &str) -> String {
+    format!(
+        "{} has a new key, confirmed with their recovery code: check the safety number with \
+         `tortalk contacts verify`",
+        text::one_line(name)
+    )
+}
+
+/// Describes a problem and its remedy in one line.
+pub fn problem(problem: &ContactProblem) -> String {
+    let name = text::one_line(&problem.name);
+    match problem.kind {
+        ProblemKind::KeyDisowned => format!(
+            "{name}'s key was reported stolen, and no new key is proved to be theirs: ask them in \
+             person or by phone before you accept a request in their name"
+        ),
+        ProblemKind::UnprovedSuccessor => format!(
+            "a contact request claims to come from a new key of {name}, without proof: ask them in \
+             person or by phone, and remove the old contact if it is true"
+        ),
+        ProblemKind::NotAccepted => format!(
+            "{name} is online but does not have you as a contact: ask them to add you again"
+        ),
+        ProblemKind::RelaysUnreachable => {
+            format!("no relay of {name} can be reached: if it is gone for good, {EXCHANGE}")
+        }
+        ProblemKind::NewKeyUnconfirmed => format!(
+            "{name} has not confirmed your new key yet and may still write to the old one: if \
+             they have been online, ask them to accept your request, or {EXCHANGE}"
+        ),
+        ProblemKind::NoKey => format!(
+            "no current key of {name} is known, so messages are waiting: if they have been \
+             online, {EXCHANGE}"
+        ),
+        ProblemKind::Unanswered => format!(
+            "{name} has not answered for more than a day: if they have been online, {EXCHANGE}"
+        ),
+        _ => format!("messages may not reach {name}: {EXCHANGE}"),
+    }
+}

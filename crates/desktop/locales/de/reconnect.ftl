@@ -1,0 +1,26 @@
+# Contacts whom messages may not reach. The first line is the cause, the second the remedy.
+
+people-add-reconnect = Neu verbinden
+people-add-reconnect-text = Nutze das, wenn eure Nachrichten nicht mehr ankommen. Es sendet mit dieser Einladung eine neue Kontaktanfrage.
+
+doctor-contact-key-disowned =
+    Der Schlüssel von { $name } wurde als gestohlen gemeldet, und kein neuer Schlüssel ist nachgewiesen.
+    Frag persönlich oder am Telefon nach, bevor du eine Anfrage in diesem Namen annimmst.
+doctor-contact-unproved =
+    Eine Kontaktanfrage behauptet ohne Nachweis, von einem neuen Schlüssel von { $name } zu stammen.
+    Frag persönlich oder am Telefon nach und entferne den alten Kontakt, wenn es stimmt.
+doctor-contact-not-accepted =
+    { $name } ist online, hat dich aber nicht als Kontakt.
+    Bitte darum, wieder hinzugefügt zu werden.
+doctor-contact-no-relay =
+    Kein Relay von { $name } ist erreichbar.
+    Wenn es dauerhaft weg ist, tauscht unter „Kontakt hinzufügen“ neue Einladungen aus.
+doctor-contact-unconfirmed =
+    { $name } hat deinen neuen Schlüssel noch nicht bestätigt und schreibt vielleicht noch an den alten.
+    Wenn die Person online war, tauscht unter „Kontakt hinzufügen“ neue Einladungen aus.
+doctor-contact-no-key =
+    Kein aktueller Schlüssel von { $name } ist bekannt, deshalb warten Nachrichten.
+    Wenn die Person online war, tauscht unter „Kontakt hinzufügen“ neue Einladungen aus.
+doctor-contact-unanswered =
+    { $name } hat seit mehr als einem Tag nicht geantwortet.
+    Wenn die Person online war, tauscht unter „Kontakt hinzufügen“ neue Einladungen aus.

@@ -1,0 +1,26 @@
+# Contacts whom messages may not reach. The first line is the cause, the second the remedy.
+
+people-add-reconnect = Reconnect
+people-add-reconnect-text = Use this if your messages no longer reach each other. It sends a new contact request with this invite.
+
+doctor-contact-key-disowned =
+    { $name }’s key was reported stolen, and no new key is proved to be theirs.
+    Ask them in person or by phone before you accept a request in their name.
+doctor-contact-unproved =
+    A contact request claims to come from a new key of { $name }, without proof.
+    Ask them in person or by phone, and remove the old contact if it is true.
+doctor-contact-not-accepted =
+    { $name } is online but does not have you as a contact.
+    Ask them to add you again.
+doctor-contact-no-relay =
+    No relay of { $name } can be reached.
+    If it is gone for good, exchange fresh invites under “Add contact”.
+doctor-contact-unconfirmed =
+    { $name } has not confirmed your new key yet and may still write to the old one.
+    If they have been online, exchange fresh invites under “Add contact”.
+doctor-contact-no-key =
+    No current key of { $name } is known, so messages are waiting.
+    If they have been online, exchange fresh invites under “Add contact”.
+doctor-contact-unanswered =
+    { $name } has not answered for more than a day.
+    If they have been online, exchange fresh invites under “Add contact”.

@@ -1,0 +1,26 @@
+# Contacts whom messages may not reach. The first line is the cause, the second the remedy.
+
+people-add-reconnect = Volver a conectar
+people-add-reconnect-text = Úsalo si los mensajes ya no llegan. Envía una nueva solicitud de contacto con esta invitación.
+
+doctor-contact-key-disowned =
+    La clave de { $name } se ha declarado robada y no se ha demostrado ninguna clave nueva.
+    Pregúntale en persona o por teléfono antes de aceptar una solicitud en su nombre.
+doctor-contact-unproved =
+    Una solicitud de contacto dice venir de una clave nueva de { $name }, sin pruebas.
+    Pregúntale en persona o por teléfono y elimina el contacto anterior si es cierto.
+doctor-contact-not-accepted =
+    { $name } está en línea, pero no te tiene como contacto.
+    Pídele que te vuelva a añadir.
+doctor-contact-no-relay =
+    No se puede conectar con ningún relé de { $name }.
+    Si ya no existe, intercambien invitaciones nuevas en «Añadir contacto».
+doctor-contact-unconfirmed =
+    { $name } aún no ha confirmado tu clave nueva y puede seguir escribiendo a la anterior.
+    Si ha estado en línea, intercambien invitaciones nuevas en «Añadir contacto».
+doctor-contact-no-key =
+    No se conoce ninguna clave vigente de { $name }, así que los mensajes esperan.
+    Si ha estado en línea, intercambien invitaciones nuevas en «Añadir contacto».
+doctor-contact-unanswered =
+    { $name } lleva más de un día sin responder.
+    Si ha estado en línea, intercambien invitaciones nuevas en «Añadir contacto».

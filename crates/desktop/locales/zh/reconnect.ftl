@@ -1,0 +1,26 @@
+# Contacts whom messages may not reach. The first line is the cause, the second the remedy.
+
+people-add-reconnect = 重新连接
+people-add-reconnect-text = 如果你们的消息无法再送达，请使用此项。它会用这个邀请码发送新的联系人请求。
+
+doctor-contact-key-disowned =
+    { $name } 的密钥已被报告失窃，且没有经过证实的新密钥。
+    接受以其名义发来的请求之前，请当面或打电话确认。
+doctor-contact-unproved =
+    有一个联系人请求自称来自 { $name } 的新密钥，但没有证明。
+    请当面或打电话确认；如果属实，请删除旧联系人。
+doctor-contact-not-accepted =
+    { $name } 在线，但联系人中没有你。
+    请对方重新添加你。
+doctor-contact-no-relay =
+    { $name } 的中继都无法连接。
+    如果中继已永久停用，请在“添加联系人”中交换新的邀请码。
+doctor-contact-unconfirmed =
+    { $name } 尚未确认你的新密钥，可能仍在向旧密钥发消息。
+    如果对方上过线，请在“添加联系人”中交换新的邀请码。
+doctor-contact-no-key =
+    没有 { $name } 的有效密钥，消息正在等待。
+    如果对方上过线，请在“添加联系人”中交换新的邀请码。
+doctor-contact-unanswered =
+    { $name } 已超过一天没有回应。
+    如果对方上过线，请在“添加联系人”中交换新的邀请码。

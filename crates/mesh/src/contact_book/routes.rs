@@ -1,0 +1,106 @@
+//! The routes to a contact: the card and mailbox that a message is sealed for, and the relays at
+//! which it is deposited.
+
+use tortalk_keys::card::{Card, MailboxKind};
+use tortalk_keys::invite::Invite;
+use tortalk_keys::relay::RelayAddress;
+use tortalk_seal::BodyType;
+
+use super::ContactState;
+use crate::records::RepairState;
+use crate::step::Step;
+use crate::store_read::Read;
+use crate::store_write::Write;
+
+/// Maximum cards with earlier mailboxes that are kept per contact.
+const FORMER_CARDS_MAX: usize = 3;
+
+impl ContactState {
+    /// Returns the card and mailbox for a body of this type, or `None` if it has to wait.
+    pub(crate) fn destination(&self, body_type: BodyType) -> Option<(&Card, MailboxKind)> {
+        // req: REQ-51
+        if self.repair.unchecked {
+            return None;
+        }
+        let intro_card = self.intro_card.as_ref();
+        match (&self.card, body_type) {
+            // req: REQ-47
+            (Some(card), BodyType::CONTACT_REQUEST) if self.repair.reintroducing => {
+                let fallback = self.invite_relays().is_empty().then_some(card);
+                Some((intro_card.or(fallback)?, MailboxKind::Intro))
+            }
+            (Some(card), _) => Some((card, MailboxKind::Contact)),
+            // req: REQ-03
+            (None, BodyType::CONTACT_REQUEST) => Some((intro_card?, MailboxKind::Intro)),
+            // req: REQ-49
+            (None, BodyType::CARD) => Some((self.ask_by.as_ref()?, MailboxKind::Contact)),
+            (None, _) => None,
+        }
+    }
+
+    /// Returns true if the invite says where requests go.
+    pub(crate) const fn uses_invite(&self) -> bool {
+        self.card.is_none() || self.repair.reintroducing
+    }
+
+    /// Returns the relays at which to deposit for this kind of mailbox.
+    // req: RLC-13
+    pub(crate) fn relays(&self, kind: MailboxKind) -> Vec<RelayAddress> {
+        let of = |card: &Card| card.contact().map_or_else(Vec::new, |part| part.relays.clone());
+        let invited = if self.uses_invite() { self.invite_relays() } else { Vec::new() };
+        match self.card.as_ref().or(self.ask_by.as_ref()) {
+            Some(card) if kind == MailboxKind::Contact || invited.is_empty() => of(card),
+            // A successor's forwarding card names no relay. It was found at one of these.
+            None if invited.is_empty() => self.former_cards().next().as_ref().map_or(invited, of),
+            _ => invited,
+        }
+    }
+
+    /// Returns the invite by which they were last added.
+    pub(crate) fn invite(&self) -> Option<Invite> {
+        Invite::parse(self.contact.invite.as_deref()?).ok()
+    }
+
+    fn invite_relays(&self) -> Vec<RelayAddress> {
+        match self.invite() {
+            Some(Invite::Full { relays, .. }) => relays,
+            _ => Vec::new(),
+        }
+    }
+
+    /// Returns their contact cards with earlier mailboxes, newest first.
+    pub(crate) fn former_cards(&self) -> impl Iterator<Item = Card> {
+        self.repair.former_cards.iter().filter_map(|bytes| Card::parse_trusted(bytes).ok())
+    }
+
+    /// Updates the former cards for the arrival of `new`, which replaces `old`.
+    pub(crate) fn remember_former_card<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        old: Option<Card>,
+        new: &Card,
+    ) {
+        let is_former = |card: &Card| {
+            card.identity() == new.identity() && card.contact_mailbox() != new.contact_mailbox()
+        };
+        let cards = old.into_iter().chain(self.former_cards()).filter(is_former);
+        let cards = cards.take(FORMER_CARDS_MAX).map(Card::into_bytes).collect();
+        self.update_repair(step, |repair| repair.former_cards = cards);
+    }
+
+    /// Changes the repair state and stores it. Returns true if it differs.
+    pub(crate) fn update_repair<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        change: impl FnOnce(&mut RepairState),
+    ) -> bool {
+        let mut state = self.repair.clone();
+        change(&mut state);
+        if state == self.repair {
+            return false;
+        }
+        self.repair = state.clone();
+        step.write(Write::PutRepairState { contact: self.contact.identity, state });
+        true
+    }
+}

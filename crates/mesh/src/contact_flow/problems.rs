@@ -1,0 +1,96 @@
+//! Detection of contacts with whom the protocol may not be able to regain contact alone.
+
+use core::time::Duration;
+use std::collections::BTreeSet;
+
+use tortalk_keys::card::Card;
+use tortalk_model::{IdentityKey, Now};
+
+use crate::contact_book::ContactState;
+use crate::mesh::Mesh;
+use crate::store_read::Read;
+use crate::store_write::ContactStatus;
+
+/// Time without a receipt after which the user is told.
+const UNANSWERED_AFTER: Duration = Duration::from_secs(24 * 3600);
+
+/// A reason why messages to a contact may not arrive, most specific first.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Problem {
+    /// Their key has revoked itself, and no successor has been proved.
+    KeyDisowned,
+    /// A pending request claims to come from their successor, without a valid proof.
+    UnprovedSuccessor,
+    /// They are linked and treat us as a stranger, although they once accepted us.
+    NotAccepted,
+    /// They are not linked, and all their relays have failed.
+    RelaysUnreachable,
+    /// They have not answered since our identity changed.
+    NewKeyUnconfirmed,
+    /// A message is waiting, because no valid key of theirs is known.
+    NoKey,
+    /// A message has had no receipt for a day.
+    Unanswered,
+}
+
+impl Mesh {
+    /// Returns the contacts that have a problem, ordered by identity.
+    ///
+    /// # Errors
+    ///
+    /// If the store cannot be read.
+    // req: REQ-55
+    pub fn problems<R: Read>(
+        &self,
+        now: Now,
+        store: &R,
+    ) -> Result<Vec<(IdentityKey, Problem)>, R::Error> {
+        let cards = self.requests().filter_map(|request| Card::parse_trusted(&request.card).ok());
+        let statements = cards.flat_map(|card| card.predecessors());
+        let claimed: BTreeSet<_> = statements.map(|statement| statement.identity).collect();
+        let mut problems = Vec::new();
+        for known in self.contact_book.all() {
+            let identity = known.contact.identity;
+            let problem = match known.contact.standing {
+                _ if known.repair.disowned => Some(Problem::KeyDisowned),
+                ContactStatus::Blocked | ContactStatus::Unwanted => None,
+                _ if claimed.contains(&identity) => Some(Problem::UnprovedSuccessor),
+                ContactStatus::Accepted => self.route_problem(known, now, store)?,
+            };
+            problems.extend(problem.map(|problem| (identity, problem)));
+        }
+        Ok(problems)
+    }
+
+    fn route_problem<R: Read>(
+        &self,
+        known: &ContactState,
+        now: Now,
+        store: &R,
+    ) -> Result<Option<Problem>, R::Error> {
+        let identity = &known.contact.identity;
+        if known.card.is_some() && self.links.intro_card_shown_by(identity).is_some() {
+            return Ok(Some(Problem::NotAccepted));
+        }
+        let relays = self.relay_keys_of(identity);
+        let are_down = !relays.is_empty() && relays.iter().all(|key| self.relays.has_failed(key));
+        if are_down && self.links.open_ids_for(identity).is_empty() {
+            return Ok(Some(Problem::RelaysUnreachable));
+        }
+        if known.ask_by.is_some() {
+            return Ok(Some(Problem::NewKeyUnconfirmed));
+        }
+        let Some(oldest) = store.unfinished(Some(identity))?.first().copied() else {
+            return Ok(None);
+        };
+        let has_talked = known.card.is_some() || known.contact.recovery.before.is_some();
+        if has_talked && !known.repair.unchecked && !self.can_seal(identity, now) {
+            return Ok(Some(Problem::NoKey));
+        }
+        let overdue_at = store
+            .outgoing(&oldest)?
+            .map(|message| message.written_at.saturating_add(UNANSWERED_AFTER));
+        Ok(overdue_at.is_some_and(|at| at <= now.wall).then_some(Problem::Unanswered))
+    }
+}

@@ -1,0 +1,256 @@
+//! Messages across an identity change (spec/contacts.md, section 7).
+//!
+//! A signature names the sender and the recipient, so a text has to be signed again when either has
+//! a new identity. It keeps its nonce. The recipient can therefore compute the id that it had
+//! before and show it once. The sender keeps the original row and id, and so shows it once too.
+
+use std::collections::BTreeMap;
+
+use tortalk_keys::Signature;
+use tortalk_keys::card::Card;
+use tortalk_model::hash::{self, label};
+use tortalk_model::limits::{RESEND_CONFIRMED_FOR, RESEND_MESSAGES_MAX};
+use tortalk_model::message_id::message_id;
+use tortalk_model::{ChainId, IdentityKey, SignedHash, UnixMillis};
+use tortalk_seal::{Body, Draft, OpenedMessage, ReceiptEntry, ResendRequest, SignedMessage};
+
+use crate::delivery::{DeliveryState, RetryCause};
+use crate::mesh::Mesh;
+use crate::ready::Event;
+use crate::step::Step;
+use crate::store_read::Read;
+use crate::store_write::{Evidence, OutgoingMessage, Purpose, Write};
+
+/// Maximum messages of a conversation that are examined for one receipt or resend request.
+const EXAMINED_MAX: usize = 1024;
+const NO_CHAIN: ChainId = ChainId::from_bytes([0; 8]);
+
+impl Mesh {
+    /// Signs an undelivered text, or the text of a request, for the current identities, and starts
+    /// its delivery again.
+    // req: REQ-42
+    pub(crate) fn resign_text<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        message: OutgoingMessage,
+        to: &IdentityKey,
+    ) -> Result<(), R::Error> {
+        let Some(known) = self.contact_book.get_mut(to) else { return Ok(()) };
+        let position = (known.contact.chain_id, known.contact.next_counter);
+        known.contact.next_counter += 1;
+        step.write(Write::PutContact(Box::new(known.contact.clone())));
+        let body = Body::Text(message.text.clone());
+        let signed = self.sign_again(&message, to, position, message.written_at, body);
+        self.replace_signed(step, message, signed)
+    }
+
+    /// Puts our current card into a pending request, so that the answer can reach us.
+    // req: REQ-48
+    pub(crate) fn refresh_request<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        request: OutgoingMessage,
+        card: &[u8],
+    ) -> Result<(), R::Error> {
+        let Some(before) = signed_of(&request) else { return Ok(()) };
+        let body = Body::ContactRequest { card: card.to_vec(), text: request.text.clone() };
+        if before.fields().body == body {
+            return Ok(());
+        }
+        // Only a later request replaces a pending one (REQ-15).
+        let sent_at = step.now.wall.max(UnixMillis(before.fields().sent_at.0.saturating_add(1)));
+        let signed = self.sign_again(&request, &request.contact, (NO_CHAIN, 0), sent_at, body);
+        self.replace_signed(step, request, signed)
+    }
+
+    fn sign_again(
+        &self,
+        message: &OutgoingMessage,
+        to: &IdentityKey,
+        (chain_id, counter): (ChainId, u64),
+        sent_at: UnixMillis,
+        body: Body,
+    ) -> Option<SignedMessage> {
+        let (nonce, device_id) = (signed_of(message)?.fields().nonce, self.keyring.device_id);
+        let draft = Draft { audience: *to, device_id, nonce, sent_at, chain_id, counter, body };
+        SignedMessage::sign(&self.keyring.identity, draft).ok()
+    }
+
+    fn replace_signed<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        message: OutgoingMessage,
+        signed: Option<SignedMessage>,
+    ) -> Result<(), R::Error> {
+        // The stored bytes are damaged, which the store's integrity checks report.
+        let Some(signed) = signed else { return self.cancel_delivery(step, &message) };
+        // Take back the old envelope, which a thief may not have fetched yet.
+        self.relays.queue_relay_purges(step, &message.message_id)?;
+        if let Some(envelope_id) = message.envelope_id {
+            self.purge_own(step, envelope_id)?;
+        }
+        let fields = signed.fields();
+        let message = OutgoingMessage {
+            contact: fields.audience,
+            signed: signed.bytes().to_vec(),
+            signature: *signed.signature().as_bytes(),
+            body_type: fields.body.body_type(),
+            counter: fields.counter,
+            envelope_id: None,
+            attempts: 0,
+            next_try: Some(self.next_check_at(step.now, None)),
+            evidence: Vec::new(),
+            ..message
+        };
+        self.messages.record_due(message.next_try);
+        step.write(Write::ReplaceOutgoing(Box::new(message.clone())));
+        step.state_changed(message.message_id, message.contact, DeliveryState::of(&message));
+        self.advance_message(step, message, RetryCause::Change)
+    }
+
+    /// Returns the receipt entries with the ids under which the messages are stored. These differ
+    /// from the ids on the wire for texts that were signed again.
+    pub(super) fn with_local_ids<R: Read>(
+        &self,
+        step: &Step<'_, R>,
+        sender: &IdentityKey,
+        entries: &[ReceiptEntry],
+    ) -> Result<Vec<ReceiptEntry>, R::Error> {
+        let mut entries = entries.to_vec();
+        let known = self.contact_book.get(sender);
+        let has_moved = known.is_some_and(|known| known.contact.recovery.before.is_some());
+        if !has_moved && self.keyring.recovery.earlier.is_empty() {
+            return Ok(entries);
+        }
+        let mut unknown = BTreeMap::<SignedHash, Vec<&mut ReceiptEntry>>::new();
+        for entry in &mut entries {
+            if step.outgoing(&entry.message_id)?.is_none() {
+                unknown.entry(entry.signed_hash).or_default().push(entry);
+            }
+        }
+        if !unknown.is_empty() {
+            // Delivery receipts are for the oldest pending texts, read receipts for recent ones.
+            let pending = step.store.unfinished(Some(sender))?.into_iter().take(EXAMINED_MAX);
+            for id in pending.chain(step.store.latest_written(sender, EXAMINED_MAX)?) {
+                let Some(message) = step.outgoing(&id)? else { continue };
+                let hash = hash::labelled(label::SIGNED_HASH, &[&message.signed]);
+                for entry in unknown.remove(&SignedHash::from_bytes(hash)).into_iter().flatten() {
+                    entry.message_id = id;
+                }
+                if unknown.is_empty() {
+                    break;
+                }
+            }
+        }
+        Ok(entries)
+    }
+
+    /// Returns true if this text is already stored from before an identity change of either side.
+    // req: REQ-54
+    pub(crate) fn is_resigned_duplicate<R: Read>(
+        &self,
+        step: &Step<'_, R>,
+        opened: &OpenedMessage,
+    ) -> Result<bool, R::Error> {
+        let (Body::Text(text), sender) = (opened.body(), opened.sender()) else { return Ok(false) };
+        let Some(known) = self.contact_book.get(&sender) else { return Ok(false) };
+        let theirs = known.card.iter().flat_map(Card::predecessors);
+        let senders = theirs.map(|statement| statement.identity).chain([sender]);
+        let ours = self.keyring.recovery.earlier.iter().map(|statement| statement.identity);
+        for from in senders {
+            for to in ours.clone().chain([self.me()]) {
+                if (from, to) == (sender, self.me()) {
+                    continue;
+                }
+                let id = message_id(&from, &to, &opened.message().fields().nonce);
+                // A thief knows the nonces of pending texts, and could have used one for another.
+                if let Some(stored) = step.incoming(&id)?.filter(|stored| stored.contact == sender)
+                    && let Body::Text(same) | Body::ContactRequest { text: same, .. } = &stored.body
+                    && same == text
+                {
+                    return Ok(true);
+                }
+            }
+        }
+        Ok(false)
+    }
+
+    /// Completes the answer to an open-ended resend request with the confirmed texts that DLV-17
+    /// misses: those of later chains, and those signed for an earlier identity, which a thief may
+    /// have confirmed.
+    // req: DLV-39
+    pub(crate) fn resend_across_chains<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        contact: &IdentityKey,
+        request: ResendRequest,
+    ) -> Result<(), R::Error> {
+        let Some(known) = self.contact_book.get_mut(contact) else { return Ok(()) };
+        if request.to != u64::MAX || !known.catch_ups.take(step.now.mono) {
+            return Ok(());
+        }
+        let current = known.contact.chain_id;
+        let requested = if request.chain_id == NO_CHAIN { current } else { request.chain_id };
+        let mut is_chain_known = request.chain_id == NO_CHAIN;
+        let mut later = Vec::new();
+        for id in step.store.latest_written(contact, EXAMINED_MAX)? {
+            let Some(message) = step.outgoing(&id)? else { continue };
+            let Some(signed) = signed_of(&message).filter(|_| message.counter > 0) else {
+                continue;
+            };
+            if signed.fields().chain_id == requested {
+                is_chain_known = true;
+                if message.counter < request.from {
+                    break;
+                }
+            }
+            if is_recently_confirmed(&message, step.now.wall) {
+                later.push((message, signed));
+            }
+        }
+        let mut count = 0;
+        for (message, signed) in later.into_iter().take(RESEND_MESSAGES_MAX).rev() {
+            let (fields, body) = (signed.fields(), signed.fields().body.clone());
+            let is_stale = (fields.sender, fields.audience) != (self.me(), *contact);
+            let chain_id = fields.chain_id;
+            if !is_stale && (chain_id == requested || !is_chain_known) {
+                continue;
+            }
+            // An earlier chain would replace the current one at the recipient.
+            let signed = if chain_id == current && !is_stale {
+                Some(signed)
+            } else {
+                self.sign_again(&message, contact, (NO_CHAIN, 0), message.written_at, body)
+            };
+            let sealed = signed
+                .and_then(|signed| self.seal_to_contact(step, contact, &signed, Purpose::Receipt));
+            let Some(held) = sealed else { continue };
+            if let Some(known) = self.contact_book.get_mut(contact) {
+                known.resent.push(held.envelope.id());
+            }
+            self.hold_and_dispatch(step, held);
+            // The answer of DLV-17 has reported those of the requested chain.
+            count += u64::from(chain_id != requested);
+        }
+        if count > 0 {
+            step.ready.events.push(Event::SentAgain { contact: *contact, count });
+        }
+        Ok(())
+    }
+}
+
+fn signed_of(message: &OutgoingMessage) -> Option<SignedMessage> {
+    SignedMessage::from_stored(message.signed.clone(), Signature::from_bytes(message.signature))
+        .ok()
+}
+
+/// Returns true if the first receipt is recent enough for a resend (DLV-33), and the user has not
+/// cancelled the message.
+fn is_recently_confirmed(message: &OutgoingMessage, now: UnixMillis) -> bool {
+    let first = message.evidence.iter().find_map(|evidence| match evidence {
+        Evidence::Receipt { at, .. } => Some(Some(*at)),
+        Evidence::Cancelled { .. } => Some(None),
+        _ => None,
+    });
+    first.flatten().is_some_and(|at| now <= at.saturating_add(RESEND_CONFIRMED_FOR))
+}
