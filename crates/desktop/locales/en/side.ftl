@@ -86,7 +86,7 @@ side-safety-off-means = Safety sends everything that leaves your local network t
 # Tor is the name of the anonymity network; do not translate it.
 side-safety-on-means = Everything that leaves your local network goes through Tor, which hides your IP address.
 side-safety-later-means = Another torTalk process is running this profile. Safety takes effect when that process is restarted.
-side-safety-starting-means = Nothing leaves your local network until Tor is ready.
+side-safety-starting-means = No connection leaves your local network until Tor is ready.
 side-safety-no-tor = Tor is not connected
 side-safety-turn-off = Turn off
 side-safety-turn-on = Turn on
@@ -94,7 +94,7 @@ side-safety-turning-on = Not on yet · please wait
 side-safety-turning-off = Turning off · please wait
 side-safety-turning-on-means = Closing the connections that could reveal your IP address.
 side-safety-turning-off-means = Safety is still on. Once it is off, relays can see your IP address.
-side-safety-failed-means = Nothing leaves your local network until Tor is connected.
+side-safety-failed-means = No connection leaves your local network until Tor is connected.
 side-safety-details = Details
 side-untrusted = Safety is on, so torTalk does not look for people on untrusted networks.
 side-trust = Trust this network

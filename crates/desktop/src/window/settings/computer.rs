@@ -121,7 +121,9 @@ fn notifications(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
     );
     let now = desk.scene.state.prefs.notifications;
     let chosen = NOTIFICATIONS.iter().position(|what| *what == now).unwrap_or(0);
-    let means = desk.scene.words.say("settings-notifications-means");
+    // The last two options reveal nothing.
+    let means =
+        if chosen < 2 { desk.scene.words.say("settings-notifications-means") } else { "".into() };
     if let Some(at) = dropdown_row(ui, desk, SettingId::Notifications, &means, &options, chosen) {
         change_prefs(desk, SettingId::Notifications, |prefs| {
             prefs.notifications = NOTIFICATIONS[at]
