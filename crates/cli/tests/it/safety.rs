@@ -313,8 +313,8 @@ fn on_a_terminal_one_line_changes_in_its_place() {
     let said = String::from_utf8(bytes[..read].to_vec()).unwrap();
     assert_eq!(
         said,
-        "\r\x1b[KSafety is on, and nothing leaves this …\r\x1b[KSafety is on: relays do not see \
-         your I…\r\n"
+        "\r\x1b[KSafety is on, and nothing leaves this …\r\x1b[KSafety is on: your IP address \
+         is hidde…\r\n"
     );
     drop(inner);
 }
