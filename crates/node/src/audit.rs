@@ -86,7 +86,8 @@ impl Audit<'_> {
         for transport in &options.transports {
             let names = transport_names(transport);
             let uses_it = |bridge: &String| {
-                bridge.split_whitespace().any(|word| names.split(',').any(|name| name == word))
+                let lines = format!("{bridge} {}", tortalk_tor::find_bridges(bridge).join(" "));
+                lines.split_whitespace().any(|word| names.split(',').any(|name| name == word))
             };
             if !options.bridges.iter().any(uses_it) {
                 let message = format!("`{names}` in `transports` has no effect: no bridge uses it");

@@ -43,7 +43,7 @@ pub use tortalk_sqlite::{LockError, OpenError as DatabaseError, SqliteError};
 pub use tortalk_store::StoreError;
 /// Text normalisation for comparing names and matching search terms.
 pub use tortalk_textnorm as textnorm;
-pub use tortalk_tor::install;
+pub use tortalk_tor::{find_bridges, install};
 
 #[allow(deprecated, reason = "the re-export of a deprecated alias")]
 pub use crate::compat::{StoreFault, alike};

@@ -290,8 +290,10 @@ impl Settings {
         self.tor.listen = file.read(SECTION, "listen", LISTEN, |v| optional(v, peer)).flatten();
         const BRIDGES: &str =
             "a list of lines such as [\"obfs4 192.0.2.7:443 FINGERPRINT cert=…\"]";
+        // An entry may be a pasted text of several lines, which is searched for bridges later.
+        let pasted = |text: &str| tor_line(&text.replace(['\r', '\n', '\t'], " "));
         if let Some(lines) =
-            file.read(SECTION, "bridges", BRIDGES, |v| or_none(v, |v| lines(v, LIST_MAX, tor_line)))
+            file.read(SECTION, "bridges", BRIDGES, |v| or_none(v, |v| lines(v, LIST_MAX, pasted)))
         {
             self.tor.bridges = lines;
         }

@@ -32,6 +32,7 @@ mod tor;
 
 pub use port::{Near, PortAddress};
 pub use private::PersistentService;
+pub use private::bridges::pasted::find_bridges;
 pub use private::bridges::{BadBridge, check_bridge};
 pub use tor::{Options, Tor};
 

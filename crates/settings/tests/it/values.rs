@@ -153,7 +153,10 @@ fn unambiguous_spellings_are_accepted() {
         ("", &["url = \"\"", "tor_socks = \"\""]),
         (
             "[tor]\nbridges = [\"obfs4 192.0.2.7:443 a,b\"]",
-            &["bridges = \"obfs4 192.0.2.7:443 a,b\""],
+            &[
+                "bridges = \"obfs4 192.0.2.7:443 a,b\"",
+                "bridges = '''\nobfs4\n192.0.2.7:443 a,b\n'''",
+            ],
         ),
         ("[user]\nusername = \"007\"", &["username = '007'"]),
         ("[user]\nusername = \"1984\"", &["username = 1984"]),

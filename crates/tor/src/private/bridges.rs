@@ -8,6 +8,8 @@ use std::path::{Path, PathBuf};
 
 use super::program::{Programs, is_program};
 
+pub(crate) mod pasted;
+
 /// Maximum bridges. More bring no benefit.
 const BRIDGES_MAX: usize = 64;
 /// Maximum line length. Snowflake's lines are the longest, at about 500 bytes.
@@ -50,13 +52,14 @@ pub(crate) enum BridgeError {
 #[error("this bridge cannot be used: {0}")]
 pub struct BadBridge(String);
 
-/// Validates one bridge line as distributed to users.
+/// Validates an entry of `tor.bridges`: one bridge line, or a text in which
+/// [`find_bridges`](pasted::find_bridges) finds some.
 ///
 /// # Errors
 ///
 /// If the line is invalid. Does not check that its transport is installed.
 pub fn check_bridge(line: &str) -> Result<(), BadBridge> {
-    bridge(line).map(drop).map_err(BadBridge)
+    lines_of(line).map(drop).map_err(BadBridge)
 }
 
 /// A validated bridge configuration for a private Tor.
@@ -92,9 +95,6 @@ impl Bridges {
         transports: &[String],
         programs: &Programs,
     ) -> Result<Self, BridgeError> {
-        if bridges.len() > BRIDGES_MAX {
-            return Err(BridgeError::TooMany(bridges.len()));
-        }
         let mut found = Self::default();
         for (at, line) in transports.iter().enumerate() {
             let transport = transport(line);
@@ -102,11 +102,20 @@ impl Bridges {
                 .transports
                 .push(transport.map_err(|why| BridgeError::Transport { number: at + 1, why })?);
         }
-        for (at, line) in bridges.iter().enumerate() {
-            let wanted = bridge(line).map_err(|why| BridgeError::Bridge { number: at + 1, why })?;
-            // Users often paste the line with its `Bridge` keyword.
-            found.lines.push(strip_keyword(line).to_owned());
-            if let Some(name) = wanted.filter(|name| !found.has_transport(name)) {
+        let mut lines = Vec::new();
+        for (at, entry) in bridges.iter().enumerate() {
+            lines.extend(
+                lines_of(entry).map_err(|why| BridgeError::Bridge { number: at + 1, why })?,
+            );
+        }
+        if lines.len() > BRIDGES_MAX {
+            return Err(BridgeError::TooMany(lines.len()));
+        }
+        for line in &lines {
+            found.lines.push(line.clone());
+            if let Some(name) =
+                bridge(line).ok().flatten().filter(|name| !found.has_transport(name))
+            {
                 let program = programs
                     .transport(name)
                     .ok_or_else(|| BridgeError::NoProgram { name: name.to_owned() })?;
@@ -135,6 +144,25 @@ impl Bridges {
 
     fn has_transport(&self, name: &str) -> bool {
         self.transports.iter().any(|known| known.names.split(',').any(|known| known == name))
+    }
+}
+
+/// Returns the validated lines in an entry of the settings. A valid line is used as it is.
+fn lines_of(entry: &str) -> Result<Vec<String>, String> {
+    // Users often paste the line with its `Bridge` keyword.
+    let line = strip_keyword(entry);
+    let (strict, found) = (bridge(entry), pasted::find_bridges(entry));
+    let Err(why) = strict else {
+        // Tor's syntax also takes the punctuation after a last argument as part of its value.
+        let is_better = !found.is_empty() && line.ends_with([',', '`', '"', '\'']);
+        let is_better = is_better && found.iter().all(|line| bridge(line).is_ok());
+        return Ok(if is_better { found } else { vec![line.to_owned()] });
+    };
+    match found.iter().find_map(|found| bridge(found).err()) {
+        None if !found.is_empty() => Ok(found),
+        // Without anything in front of the line, the first error is the more exact one.
+        Some(inner) if !line.starts_with(&found[0]) || found.len() > 1 => Err(inner),
+        _ => Err(why),
     }
 }
 
@@ -273,6 +301,25 @@ mod tests {
         assert_eq!(
             port.transports[0].provider,
             TransportProvider::Port("socks5 127.0.0.1:1080".into())
+        );
+    }
+
+    #[test]
+    fn an_entry_may_be_the_text_that_the_lines_came_in() {
+        let obfs4 = format!("obfs4 192.0.2.1:443 {PRINT} cert={CERT} iat-mode=0");
+        let meek = "meek_lite 192.0.2.20:80 url=https://meek.example/ front=www.example";
+        let entries = [
+            format!("> {obfs4}"),
+            format!("Your bridges: [\"{meek}\", \"{obfs4}\"] Good luck"),
+            format!("{meek},"),
+        ];
+        let transport = "obfs4,meek_lite socks5 127.0.0.1:1080";
+        let found = read(&entries.each_ref().map(String::as_str), &[transport]);
+        assert_eq!(found.expect("all are good").lines, [&obfs4, meek, &obfs4, meek]);
+        let cut = check_bridge(&format!("`{}`", &obfs4[..100])).map_err(|error| error.0);
+        assert_eq!(
+            cut,
+            Err("its cert has 34 characters instead of 70; copy the whole line".into())
         );
     }
 

@@ -1,13 +1,12 @@
 //! The Safety page: its status, Tor's status, the route of each connection and the trusted
 //! networks.
 
-use std::net::SocketAddr;
-
 use eframe::egui::{Ui, vec2};
 use serde_json::Value;
 use tortalk_client::doctor;
 use tortalk_client::strings::safety::SafetySummary;
 use tortalk_node::control::protocol::{OnionServiceState, TorState, Way, WayLine, WhichTor};
+use tortalk_node::find_bridges;
 
 use super::controls::{FieldLabels, field, group_content, is_not_blank};
 use super::{SettingId, SettingsContext, page};
@@ -175,7 +174,7 @@ fn bridges(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
             done = field(ui, &mut typed, &says, wrong.as_deref(), is_not_blank);
         });
         if done {
-            let new = parse_bridge_lines(&typed);
+            let new = find_bridges(&typed);
             if new.is_empty() {
                 desk.memory.validation_error = Some((SettingId::Bridges, "settings-bridge-wrong"));
             } else {
@@ -194,40 +193,4 @@ fn bridges(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
 /// Converts a list to a setting value. An empty list becomes `null`.
 fn value(list: Vec<String>) -> Value {
     if list.is_empty() { Value::Null } else { Value::from(list) }
-}
-
-/// Splits pasted text into bridge lines, even if several were joined into one line. Each has an
-/// address, optionally preceded by its transport name.
-fn parse_bridge_lines(text: &str) -> Vec<String> {
-    let parts: Vec<&str> =
-        text.split_whitespace().filter(|part| !part.eq_ignore_ascii_case("bridge")).collect();
-    let speaks = |part: &str| part.chars().all(|c| c.is_ascii_lowercase() || c.is_ascii_digit());
-    let is_address = |at: &usize| parts[*at].parse::<SocketAddr>().is_ok();
-    let begins = (0..parts.len()).filter(is_address);
-    let begins = begins.map(|at| if at > 0 && speaks(parts[at - 1]) { at - 1 } else { at });
-    let begins: Vec<usize> = begins.collect();
-    let ends = begins.iter().skip(1).copied().chain([parts.len()]);
-    begins.iter().zip(ends).map(|(from, to)| parts[*from..to].join(" ")).collect()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::parse_bridge_lines;
-
-    #[test]
-    fn bridges_are_found_in_what_was_pasted() {
-        let one =
-            "obfs4 192.0.2.7:443 F5A1B2C3D4E5F60718293A4B5C6D7E8F90A1B2C3 cert=a+b/c iat-mode=0";
-        let two =
-            "webtunnel [2001:db8::7]:443 A5A1B2C3D4E5F60718293A4B5C6D7E8F90A1B2C3 url=https://a/b";
-        let plain = "192.0.2.9:9001 B5A1B2C3D4E5F60718293A4B5C6D7E8F90A1B2C3";
-        assert_eq!(parse_bridge_lines(one), [one]);
-        assert_eq!(
-            parse_bridge_lines(&format!(" Bridge {one} \n {two} bridge {plain}")),
-            [one, two, plain]
-        );
-        for none in ["", "obfs4", "https://bridges.torproject.org", "192.0.2.7"] {
-            assert!(parse_bridge_lines(none).is_empty(), "{none}");
-        }
-    }
 }
