@@ -25,10 +25,12 @@ use crate::state::{
     BackendEvent, Effect, Finding, ProfileEntry, ProfileStage, RequestFailure, RequestTag, Secret,
 };
 
+mod backup;
 mod event_sender;
 mod key_changes;
 mod recover;
 
+use backup::BackupJobs;
 pub use event_sender::EventSender;
 use recover::PendingRecovery;
 
@@ -56,6 +58,8 @@ enum Task {
     Effect(Effect),
     /// The node of the session with this number has stopped.
     NodeStopped(u64),
+    /// A backup was restored. The profile has this passphrase.
+    Restored(Option<Secret>),
 }
 
 impl Backend {
@@ -131,6 +135,7 @@ struct BackendLoop {
     passphrase: Option<Secret>,
     /// The recovery operation whose sheet is on screen.
     pending: Option<PendingRecovery>,
+    backups: BackupJobs,
     open: Option<OpenSession>,
     sessions_opened: u64,
 }
@@ -145,6 +150,7 @@ impl BackendLoop {
             dir,
             passphrase: None,
             pending: None,
+            backups: BackupJobs::default(),
             open: None,
             sessions_opened: 0,
         }
@@ -165,6 +171,10 @@ impl BackendLoop {
                 Task::Effect(order) => self.execute(order).await,
                 Task::NodeStopped(u64::MAX) => break,
                 Task::NodeStopped(number) => self.on_node_stopped(number).await,
+                Task::Restored(passphrase) => {
+                    self.passphrase = passphrase;
+                    self.open().await;
+                }
             }
         }
         self.close_or_log().await;
@@ -188,6 +198,8 @@ impl BackendLoop {
             Effect::ChangePassphrase { old, new } => self.change_passphrase(old, new).await,
             Effect::Recover(what) => self.recover(what).await,
             Effect::FinishRecovery { confirmed } => self.finish_recovery(confirmed).await,
+            Effect::Backup(job) => self.start_backup_job(job),
+            Effect::CancelBackup => self.backups.cancel(),
             Effect::Lock => {
                 self.close_or_log().await;
                 (self.passphrase, self.pending) = (None, None);
@@ -251,9 +263,9 @@ impl BackendLoop {
             Ok(session) => self.attach_session(session).await,
             Err(SessionError::Open(error)) => {
                 let stage = match error {
-                    OpenProfileError::Open(OpenError::NotThere { .. }) => {
-                        ProfileStage::Welcome { busy: false, trouble: None }
-                    }
+                    OpenProfileError::Open(
+                        OpenError::NotThere { .. } | OpenError::Unfinished { .. },
+                    ) => ProfileStage::Welcome { busy: false, trouble: None },
                     OpenProfileError::NeedsPassphrase { .. } => {
                         ProfileStage::Locked { busy: false, wrong: tried }
                     }
@@ -404,6 +416,7 @@ impl BackendLoop {
 
     /// Finishes queued writes and closes the profile.
     async fn close(&mut self) -> Result<(), SessionError> {
+        let _sources = self.backups.finish().await;
         let Some(open) = self.open.take() else { return Ok(()) };
         let OpenSession { session, mut tasks, writes, writer, .. } = open;
         drop(writes);

@@ -26,6 +26,7 @@ use crate::system::print::{self, PrintOutcome};
 use crate::system::qr::{self, Code, ReadError, Source};
 use crate::system::tray::{self, Tray};
 
+mod backup;
 mod sheet;
 
 /// Pixels per module of a saved or copied QR code.
@@ -204,6 +205,8 @@ impl PlatformServices {
             PlatformCommand::CopyCode(invite) => self.copy_code(words, &invite),
             PlatformCommand::SaveCode(invite) => self.save_code(words, &invite),
             PlatformCommand::PrintCode(invite) => self.print_code(words, &invite),
+            PlatformCommand::ChooseBackupTarget(file) => backup::choose_target(&file, &self.sender),
+            PlatformCommand::ChooseBackupSource => backup::choose_source(&self.sender),
             PlatformCommand::OpenPicture => self.open_picture(words),
             PlatformCommand::ReadPictures(paths) => scan_dropped_images(paths, words, &self.sender),
             PlatformCommand::ReadClipboard => scan_image(Source::Clipboard, words, &self.sender),

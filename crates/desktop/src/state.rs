@@ -26,6 +26,7 @@ use crate::prefs::Prefs;
 
 mod actions;
 mod backend_event;
+mod backup;
 mod events;
 mod jump;
 mod notes;
@@ -40,6 +41,10 @@ mod tests;
 
 pub use actions::Action;
 pub use backend_event::{BackendEvent, RequestFailure, RequestTag};
+pub use backup::{
+    Backup, BackupAction, BackupEvent, BackupFailure, BackupJob, BackupStatus, FailureCause,
+    JobKind,
+};
 pub use notes::{Notes, Unsent};
 pub use person::{NearbyPeer, Person, PersonId};
 pub use platform::{
@@ -87,6 +92,8 @@ pub struct State {
     pub key_change: Option<u8>,
     /// The recovery sheet for a lost or stolen device.
     pub recovery: Recovery,
+    /// The backup or restore in progress, or its result.
+    pub backup: Backup,
     /// Contacts whom another identity claims to succeed, using the code on their recovery sheet.
     pub claimed: BTreeSet<PersonId>,
     /// Status of Safety, Tor and the networks, as reported by the node.
@@ -399,6 +406,10 @@ pub enum Effect {
         /// The user has confirmed the sheet.
         confirmed: bool,
     },
+    /// Start a backup or restore.
+    Backup(BackupJob),
+    /// Cancel the running backup or restore.
+    CancelBackup,
     /// Close the profile and forget its passphrase.
     Lock,
     /// Run the `doctor` checks.

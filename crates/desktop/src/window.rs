@@ -12,10 +12,12 @@ use crate::i18n::Translator;
 use crate::prefs::Prefs;
 use crate::state::{Action, Dialog, Page, PlatformCommand, ProfileStage, State};
 
+mod backup;
 mod banners;
 pub mod chat;
 mod edit_menu;
 mod finding_text;
+mod form;
 pub mod people;
 mod presence;
 pub mod quick;

@@ -89,5 +89,5 @@ fn sheet(code: &Code, address: String) -> RecoverySheet {
 }
 
 fn parse_code(code: &Secret) -> Result<Code, NoticeText> {
-    Code::parse(code.as_str()).map_err(|_| NoticeText::Message("settings-recovery-wrong"))
+    Code::find(code.as_str()).map_err(|_| NoticeText::Message("settings-recovery-wrong"))
 }

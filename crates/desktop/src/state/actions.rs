@@ -7,8 +7,8 @@ use tortalk_node::control::protocol::{Request, Safety, Visible};
 
 use super::thread::PageDirection;
 use super::{
-    Dialog, Effect, Findings, LoadState, Notice, NoticeKind, NoticeScope, Page, PersonId,
-    PlatformCommand, ProfileStage, RecoveryOp, RequestTag, Search, Secret, State, Unsent,
+    BackupAction, Dialog, Effect, Findings, LoadState, Notice, NoticeKind, NoticeScope, Page,
+    PersonId, PlatformCommand, ProfileStage, RecoveryOp, RequestTag, Search, Secret, State, Unsent,
 };
 use crate::notice_text::NoticeText;
 
@@ -129,6 +129,8 @@ pub enum Action {
     },
     /// Start a recovery operation.
     Recover(RecoveryOp),
+    /// Operate the backup or restore form.
+    Backup(BackupAction),
     /// Confirm that the new recovery sheet is stored safely.
     ConfirmSheet,
     /// Dismiss the result of a recovery operation.
@@ -225,6 +227,7 @@ impl State {
                 self.after_saving_notes(Effect::ChangePassphrase { old, new })
             }
             Action::Recover(what) => self.recover(what),
+            Action::Backup(action) => self.handle_backup_action(action),
             Action::ConfirmSheet => self.finish_recovery(true),
             other => self.handle_chat_action(other),
         }

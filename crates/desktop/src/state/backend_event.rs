@@ -4,7 +4,8 @@ use tortalk_node::control::event::EventLine;
 use tortalk_node::control::protocol::{ErrorKind, Response};
 
 use super::{
-    Finding, GreyFrame, NoticeScope, PageDirection, PersonId, ProfileStage, RecoverySheet,
+    BackupEvent, Finding, GreyFrame, NoticeScope, PageDirection, PersonId, ProfileStage,
+    RecoverySheet,
 };
 use crate::notice_text::NoticeText;
 use crate::system::tray;
@@ -33,6 +34,8 @@ pub enum BackendEvent {
     Failed(NoticeScope, NoticeText),
     /// The percentage of the profile that is re-encrypted under a new key.
     KeyChange(u8),
+    /// The progress or result of a backup or restore.
+    Backup(BackupEvent),
     /// A success message.
     Succeeded(NoticeScope, String),
     /// A new recovery sheet for the user to store.

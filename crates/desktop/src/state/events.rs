@@ -35,6 +35,7 @@ impl State {
                 self.key_change = Some(percent);
                 Vec::new()
             }
+            BackendEvent::Backup(event) => self.on_backup_event(event),
             BackendEvent::HasPassphrase(is_set) => {
                 self.passphrase.is_set = is_set;
                 Vec::new()

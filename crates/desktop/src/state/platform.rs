@@ -23,6 +23,10 @@ pub enum PlatformCommand {
     ExportSheet(Export, RecoverySheet),
     /// Delete the temporary files of the recovery sheet.
     DiscardSheet,
+    /// Ask where to save a backup, suggesting this file.
+    ChooseBackupTarget(PathBuf),
+    /// Ask for a backup to restore.
+    ChooseBackupSource,
     /// Scan an invite from an image that the user picks.
     OpenPicture,
     /// Scan invites from these files.

@@ -18,6 +18,7 @@ mod parts;
 mod paste;
 mod qr_view;
 mod recovery_sheet;
+mod restore;
 mod startup;
 mod stranger;
 

@@ -7,6 +7,7 @@ use crate::design::theme;
 use crate::state::{Action, NoticeScope, PersonId};
 
 mod advanced;
+mod backup;
 mod computer;
 mod contact;
 mod controls;
@@ -40,6 +41,7 @@ pub struct SettingsViewState {
     /// Text typed into a field, while it differs from the stored value.
     typed: Option<(SettingId, String)>,
     passphrase: Option<passphrase::PassphraseForm>,
+    backup: Option<backup::BackupForm>,
     recovery: Option<(SettingId, recovery::RecoveryForm)>,
     relay: relays::RelayForm,
     network: network::NetworkPageState,
@@ -217,6 +219,7 @@ impl SettingsViewState {
     pub fn leave(&mut self) {
         self.passphrase = None;
         self.recovery = None;
+        self.backup = None;
         // Bridges are typed on another page.
         self.typed.take_if(|(part, _)| *part != SettingId::Bridges);
     }

@@ -13,7 +13,7 @@ use tortalk_node::control::protocol::Request;
 use crate::support::{TestPeer, Window, settings};
 
 /// Returns Alice's window, with Bob as a contact, and Bob's node.
-fn friends(home: &Path, profile: &str) -> (Window, TestPeer) {
+pub(crate) fn friends(home: &Path, profile: &str) -> (Window, TestPeer) {
     let bob = TestPeer::start(home, "Bob", None);
     settings(&home.join(profile), Some(bob.port()));
     let mut alice = Window::open(home, profile);

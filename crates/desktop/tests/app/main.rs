@@ -2,6 +2,7 @@
 //! the accessibility tree.
 #![forbid(unsafe_code)]
 
+mod backup;
 mod failures;
 mod prefs;
 mod support;

@@ -6,7 +6,7 @@ use std::sync::mpsc;
 use std::thread;
 use std::time::{Duration, Instant};
 
-use eframe::egui::{Key, Modifiers, Vec2};
+use eframe::egui::{Event, Key, Modifiers, Vec2};
 use egui_kittest::kittest::NodeT as _;
 use egui_kittest::{Harness, Node as Seen};
 use tortalk_client::profiles;
@@ -111,6 +111,19 @@ impl Window {
         self.named(field).expect("it stays").type_text(text);
         // Text waits in the input queue until the focus has settled.
         self.0.run_steps(4);
+    }
+
+    /// Pastes into the focused field.
+    pub(crate) fn paste(&mut self, text: &str) {
+        self.0.run_steps(4);
+        self.0.event(Event::Paste(text.to_owned()));
+        self.0.run_steps(4);
+    }
+
+    /// True if the focused widget's name contains `name`.
+    pub(crate) fn has_focus(&self, name: &str) -> bool {
+        let mut all = self.0.root().children_recursive();
+        all.any(|node| node.is_focused() && accessible_name(&node).contains(name))
     }
 
     /// Presses a key.

@@ -5,6 +5,7 @@ use tortalk_node::profile::{Count, Salvaged};
 use zeroize::{Zeroize as _, Zeroizing};
 
 use super::parts::{buttons, column, name_error_id, paragraph};
+use super::restore::{self, RestoreForm};
 use crate::design::{
     LayoutDirection,
     icons::{self, Icon},
@@ -28,6 +29,7 @@ pub(super) struct StartupState {
     passphrase_visible: bool,
     /// True once the user has tried to submit the name.
     tried: bool,
+    restore: RestoreForm,
 }
 
 /// Renders the screen for the current stage.
@@ -44,8 +46,15 @@ pub(super) fn show(
     if !matches!(stage, ProfileStage::Locked { .. }) {
         memory.passphrase.zeroize();
     }
+    let shows_restore = scene.state.backup.shows_restore;
+    if !shows_restore {
+        memory.restore = RestoreForm::default();
+    }
     column(ui, rect, WIDTH, top, |ui| {
         logo(ui);
+        if shows_restore {
+            return restore::show(ui, scene, &mut memory.restore, out);
+        }
         match stage {
             ProfileStage::Searching | ProfileStage::Open => {}
             ProfileStage::Opening => {
@@ -70,7 +79,7 @@ fn logo(ui: &mut Ui) {
     ui.add_space(24.0);
 }
 
-/// Renders the first-start screen: one field and one button.
+/// Renders the first-start screen, which creates a profile or restores one.
 fn welcome(
     ui: &mut Ui,
     busy: bool,
@@ -105,6 +114,8 @@ fn welcome(
             field.request_focus();
         }
     }
+    ui.add_space(24.0);
+    ui.add_enabled_ui(!busy, |ui| restore::offer(ui, scene, out));
 }
 
 fn choose(ui: &mut Ui, known: &[ProfileEntry], scene: ViewContext<'_>, out: &mut Vec<Action>) {
@@ -201,6 +212,8 @@ fn damaged(
         out.push(Action::Repair);
     }
     ui.add_space(24.0);
+    ui.add_enabled_ui(!busy, |ui| restore::offer(ui, scene, out));
+    ui.add_space(12.0);
     paragraph(ui, Typography::Body, true, &say("people-damaged-backup"), 12.0);
     let folder = scene.state.folder.clone().unwrap_or_default();
     let (show, again) = (say("people-broken-folder"), say("people-broken-again"));
@@ -251,10 +264,14 @@ fn broken(ui: &mut Ui, error: &NoticeText, scene: ViewContext<'_>, out: &mut Vec
             _ => Action::Platform(PlatformCommand::Show(tried.clone())),
         });
     }
+    if !tried.as_os_str().is_empty() {
+        ui.add_space(8.0);
+        restore::offer(ui, scene, out);
+    }
 }
 
 /// Renders start-aligned content inside a centred column.
-fn in_column<R>(ui: &mut Ui, content: impl FnOnce(&mut Ui) -> R) -> R {
+pub(super) fn in_column<R>(ui: &mut Ui, content: impl FnOnce(&mut Ui) -> R) -> R {
     let column = LayoutDirection::of(ui).column();
     ui.allocate_ui_with_layout(vec2(ui.available_width(), 0.0), column, content).inner
 }

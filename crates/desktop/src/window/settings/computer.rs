@@ -3,7 +3,7 @@
 use eframe::egui::Ui;
 
 use super::controls::{choice_row, dropdown_row};
-use super::{SettingId, SettingsContext, passphrase};
+use super::{SettingId, SettingsContext, backup, passphrase};
 use crate::design::widgets::{group, switch_row};
 use crate::i18n::LANGUAGES;
 use crate::prefs::{Animations, Clock, Notifications, Prefs, SCALES, Theme};
@@ -28,6 +28,7 @@ pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
         desk.show_setting(ui, SettingId::Background, background);
         desk.show_setting(ui, SettingId::Passphrase, passphrase::show);
         passphrase::lock(ui, desk);
+        desk.show_setting(ui, SettingId::Backup, backup::show);
     });
 }
 

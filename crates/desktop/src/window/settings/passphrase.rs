@@ -1,6 +1,6 @@
 //! Setting, changing and removing the passphrase.
 
-use eframe::egui::{Align, Sense, Ui, vec2};
+use eframe::egui::{Sense, Ui, vec2};
 use zeroize::Zeroizing;
 
 use super::controls::{button_row, group_content};
@@ -9,8 +9,10 @@ use super::{SettingId, SettingsContext};
 use crate::design::LayoutDirection;
 use crate::design::icons::Icon;
 use crate::design::theme::{self, Typography};
-use crate::design::widgets::{self, ButtonKind, Field, enter_pressed, row};
+use crate::design::widgets::{self, ButtonKind, Field, row};
+use crate::i18n::Translator;
 use crate::state::{Action, Secret};
+use crate::window::form::keep_focus;
 
 /// The form while it is open.
 #[derive(Default)]
@@ -22,7 +24,7 @@ pub(super) struct PassphraseForm {
     shown: bool,
     /// True if the form removes the passphrase.
     removes: bool,
-    /// True once the first field has had the focus.
+    /// True once the first field has had the focus. Disabling the form takes it away again.
     has_focused: bool,
     /// True once the form was submitted.
     submitted: bool,
@@ -96,21 +98,17 @@ fn form_fields(
     let say = |id| desk.scene.words.say(id);
     let mut enter = false;
     let shown = form.shown;
-    let mut fresh = !std::mem::replace(&mut form.has_focused, true);
+    let mut fresh = !std::mem::replace(&mut form.has_focused, ui.is_enabled());
     let mut field = |ui: &mut Ui, text: &mut String, name: &str, wrong: Option<&str>| {
         let field = Field::new(text, name).error(wrong);
         let response = if shown { field.secret() } else { field.password() }.show(ui);
-        enter |= enter_pressed(ui, &response);
-        if std::mem::take(&mut fresh) {
-            response.request_focus();
-            response.scroll_to_me(Some(Align::Center));
-        }
+        enter |= keep_focus(ui, &response, std::mem::take(&mut fresh));
         ui.add_space(8.0);
     };
     if set {
         field(ui, &mut form.old, &say("settings-passphrase-old"), wrong);
     }
-    let (mut ready, mut hint) = (true, None);
+    let mut ready = true;
     if !form.removes {
         let at_first = wrong.filter(|_| !set);
         field(ui, &mut form.new, &say("settings-passphrase-new"), at_first);
@@ -118,20 +116,7 @@ fn form_fields(
         let differs = differs.then(|| say("settings-passphrase-differs"));
         field(ui, &mut form.again, &say("settings-passphrase-again"), differs.as_deref());
         ready = !form.new.is_empty() && form.new == form.again;
-        hint = (!form.new.is_empty()).then(|| strength::estimate(&form.new));
-    }
-    if let Some(hint) = hint {
-        let (id, ink, share) = match hint {
-            Strength::Weak => ("settings-passphrase-weak", t.warn, 0.25),
-            Strength::Fair => ("settings-passphrase-fair", t.soft, 0.6),
-            Strength::Strong => ("settings-passphrase-strong", t.good, 1.0),
-        };
-        let (bar, _) = ui.allocate_exact_size(vec2(ui.available_width(), 4.0), Sense::hover());
-        let bar = LayoutDirection::of(ui).between(bar, 0.0, bar.width().min(240.0));
-        widgets::progress(ui, bar, share, &say(id));
-        ui.add_space(4.0);
-        widgets::label(ui, Typography::Small, ink, &say(id));
-        ui.add_space(8.0);
+        strength_meter(ui, desk.scene.words, &form.new);
     }
     let risk =
         if form.removes { "settings-passphrase-removing" } else { "settings-passphrase-lost" };
@@ -139,6 +124,25 @@ fn form_fields(
     ui.add_space(12.0);
     let clicked = buttons(ui, desk, form, set, ready);
     clicked || (enter && ready)
+}
+
+/// Renders the estimated strength of a new passphrase, unless it is empty.
+pub(super) fn strength_meter(ui: &mut Ui, words: &Translator, passphrase: &str) {
+    if passphrase.is_empty() {
+        return;
+    }
+    let t = theme::of(ui);
+    let (id, ink, share) = match strength::estimate(passphrase) {
+        Strength::Weak => ("settings-passphrase-weak", t.warn, 0.25),
+        Strength::Fair => ("settings-passphrase-fair", t.soft, 0.6),
+        Strength::Strong => ("settings-passphrase-strong", t.good, 1.0),
+    };
+    let (bar, _) = ui.allocate_exact_size(vec2(ui.available_width(), 4.0), Sense::hover());
+    let bar = LayoutDirection::of(ui).between(bar, 0.0, bar.width().min(240.0));
+    widgets::progress(ui, bar, share, &words.say(id));
+    ui.add_space(4.0);
+    widgets::label(ui, Typography::Small, ink, &words.say(id));
+    ui.add_space(8.0);
 }
 
 fn buttons(

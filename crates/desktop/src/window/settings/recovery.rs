@@ -1,6 +1,6 @@
 //! Recovery settings: the recovery code, and the forms for a lost device or stolen key.
 
-use eframe::egui::{Align, Ui};
+use eframe::egui::Ui;
 use tortalk_node::invite::Invite;
 use tortalk_node::recovery::{Code, CodeError};
 use zeroize::Zeroizing;
@@ -8,17 +8,21 @@ use zeroize::Zeroizing;
 use super::controls::{button_row, group_content};
 use super::{SettingId, SettingsContext};
 use crate::design::theme::{self, Typography};
-use crate::design::widgets::{self, ButtonKind, Field, enter_pressed, group, row};
+use crate::design::widgets::{self, ButtonKind, Field, group, row};
 use crate::i18n::Translator;
 use crate::say;
 use crate::state::{Action, RecoveryOp, Secret};
+use crate::window::form::keep_focus;
+
+/// The number of characters in a recovery code.
+const CODE_LETTERS: usize = 32;
 
 /// Input copied from a recovery sheet, while the form is open.
 #[derive(Default)]
 pub(super) struct RecoveryForm {
     address: String,
     code: Zeroizing<String>,
-    /// True once the first field has had the focus.
+    /// True once the first field has had the focus. Disabling the form takes it away again.
     has_focused: bool,
     /// True once the form was submitted.
     submitted: bool,
@@ -125,28 +129,29 @@ fn form_fields(ui: &mut Ui, words: &Translator, part: SettingId, form: &mut Reco
     };
     widgets::label(ui, Typography::Body, t.text, &words.say(text));
     ui.add_space(12.0);
+    let fresh = !std::mem::replace(&mut form.has_focused, ui.is_enabled());
+    let starts_at_address = part == SettingId::Lost && !form.submitted;
     let mut enter = false;
-    let mut fresh = !std::mem::replace(&mut form.has_focused, true);
-    let mut field = |ui: &mut Ui, field: Field<'_>| {
-        let response = field.show(ui);
-        enter |= enter_pressed(ui, &response);
-        if std::mem::take(&mut fresh) {
-            response.request_focus();
-            response.scroll_to_me(Some(Align::Center));
-        }
-        ui.add_space(8.0);
-    };
-    let mut ready = true;
     if part == SettingId::Lost {
-        field(ui, Field::new(&mut form.address, &words.say("settings-lost-address")));
-        ready = Invite::find(&form.address).is_ok();
+        let field = Field::new(&mut form.address, &words.say("settings-lost-address")).show(ui);
+        enter |= keep_focus(ui, &field, fresh && starts_at_address);
+        ui.add_space(8.0);
     }
-    let read = Code::parse(&form.code);
-    let wrong = read.as_ref().err().and_then(|error| code_error_text(words, error));
+    let wrong = Code::find(&form.code).err().and_then(|error| code_error_text(words, &error));
     let name = words.say("settings-recovery-code");
-    field(ui, Field::new(&mut form.code, &name).secret().error(wrong.as_deref()));
+    let field = Field::new(&mut form.code, &name).secret().error(wrong.as_deref()).show(ui);
+    enter |= keep_focus(ui, &field, fresh && !starts_at_address);
+    ui.add_space(8.0);
     // A last letter and Enter may arrive in one frame.
-    ready &= Code::parse(&form.code).is_ok();
+    let code = Code::find(&form.code);
+    if let (Ok(code), Ok(invite)) = (&code, Invite::find(&form.code)) {
+        // A whole sheet was pasted.
+        form.code = code.to_text();
+        if form.address.trim().is_empty() {
+            form.address = invite.to_text();
+        }
+    }
+    let ready = code.is_ok() && (part != SettingId::Lost || Invite::find(&form.address).is_ok());
     let button =
         |ui: &mut Ui| widgets::button(ui, ButtonKind::Primary, None, &words.say(does), None);
     let clicked = ui.add_enabled_ui(ready, button).inner.clicked();
@@ -156,7 +161,7 @@ fn form_fields(ui: &mut Ui, words: &Translator, part: SettingId, form: &mut Reco
 /// Returns the error text for a code, once it has its full length.
 fn code_error_text(words: &Translator, error: &CodeError) -> Option<String> {
     match error {
-        CodeError::Length(_) => None,
+        CodeError::Length(..CODE_LETTERS) => None,
         CodeError::Character { group, .. } | CodeError::Typing { group } => {
             Some(say!(words, "settings-recovery-group", group = *group))
         }

@@ -31,6 +31,8 @@ pub enum SettingId {
     Background,
     /// The passphrase.
     Passphrase,
+    /// Making a backup.
+    Backup,
     /// The recovery code.
     Recovery,
     /// Replacing a stolen key.
@@ -72,6 +74,7 @@ impl SettingId {
         Self::Autostart,
         Self::Background,
         Self::Passphrase,
+        Self::Backup,
         Self::Recovery,
         Self::Stolen,
         Self::Lost,
@@ -100,6 +103,7 @@ impl SettingId {
             Self::Autostart => "settings-autostart",
             Self::Background => "settings-background",
             Self::Passphrase => "settings-passphrase",
+            Self::Backup => "backup-title",
             Self::Recovery => "settings-recovery",
             Self::Stolen => "settings-stolen",
             Self::Lost => "settings-lost",
@@ -122,6 +126,7 @@ impl SettingId {
             Self::Animations => "settings-animations-also",
             Self::Size => "settings-size-also",
             Self::Passphrase => "settings-passphrase-also",
+            Self::Backup => "backup-also",
             Self::Recovery => "settings-recovery-also",
             Self::Relays => "settings-relays-also",
             Self::Notifications => "settings-notifications-also",

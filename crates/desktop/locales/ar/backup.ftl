@@ -1,0 +1,36 @@
+# Making a backup, and restoring one.
+
+backup-title = النسخ الاحتياطي
+backup-also = نسخة احتياطية تصدير حفظ نقل
+backup-means = يحفظ هويتك وجهات اتصالك ورسائلك وإعداداتك في ملف واحد مشفّر.
+backup-begin = نسخ احتياطي…
+backup-file = ملف النسخة الاحتياطية
+backup-choose = اختيار…
+backup-no-dialog = لا توجد نافذة لاختيار الملفات في سطح المكتب هذا. اكتب مسار الملف.
+backup-profile-passphrase = كلمة سر الملف الشخصي
+backup-passphrase = كلمة سر النسخة الاحتياطية
+backup-keep = لا يمكن استعادة النسخة إلا بكلمة السر هذه. احتفظ بالملف بعيدًا عن هذا الحاسوب.
+backup-now = حفظ النسخة
+backup-replace = استبدالها
+backup-preparing = جارٍ التحضير…
+backup-writing = جارٍ كتابة النسخة…
+backup-checking = جارٍ التحقق…
+backup-restoring = جارٍ الاستعادة…
+backup-saved = تم حفظ النسخة والتحقق منها: { $file }
+backup-restore = الاستعادة من نسخة احتياطية
+backup-restore-text = أنهِ torTalk على حاسوبك الآخر أولًا. لا يعمل الملف الشخصي إلا على حاسوب واحد.
+backup-restore-aside = لن يُحذف الملف الشخصي الحالي، بل يُنقل إلى مجلد بجانب هذا المجلد.
+backup-restore-now = استعادة
+backup-restored = تمت استعادة نسختك. ستعيد جهات اتصالك إرسال ما كتبته منذ ذلك الحين.
+backup-restored-passphrase = تمت استعادة نسختك. ستعيد جهات اتصالك إرسال ما كتبته منذ ذلك الحين. من الآن يُفتح قفل torTalk بكلمة سر النسخة الاحتياطية.
+backup-needs-passphrase = أدخل كلمة سر هذا الملف الشخصي.
+backup-wrong-passphrase = هذه ليست كلمة سر هذه النسخة.
+backup-exists = توجد نسخة بهذا الاسم. اختر اسمًا آخر أو استبدلها.
+backup-other-name = اختر ملفًا آخر.
+backup-not-found = هذا الملف أو المجلد غير موجود.
+backup-not-one = هذا الملف ليس نسخة احتياطية من torTalk.
+backup-newer = تحتاج هذه النسخة إلى إصدار أحدث من torTalk. حدّث torTalk.
+backup-truncated = هذه النسخة غير مكتملة. انسخ الملف مرة أخرى أو استخدم نسخة أخرى.
+backup-damaged = هذه النسخة تالفة. انسخ الملف مرة أخرى أو استخدم نسخة أخرى.
+backup-cancelled = أُلغي النسخ الاحتياطي أو الاستعادة. لم يتغير شيء.
+backup-failed = فشل النسخ الاحتياطي أو الاستعادة. لم يتغير شيء.

@@ -1,0 +1,36 @@
+# Making a backup, and restoring one.
+
+backup-title = Sicherung
+backup-also = Backup sichern exportieren speichern Kopie umziehen übertragen
+backup-means = Speichert deine Identität, Kontakte, Nachrichten und Einstellungen in einer verschlüsselten Datei.
+backup-begin = Sichern…
+backup-file = Sicherungsdatei
+backup-choose = Auswählen…
+backup-no-dialog = Dieser Desktop hat keinen Dateidialog. Gib den Pfad der Datei ein.
+backup-profile-passphrase = Passwort des Profils
+backup-passphrase = Passwort der Sicherung
+backup-keep = Nur mit diesem Passwort lässt sich die Sicherung wiederherstellen. Bewahre die Datei getrennt von diesem Computer auf.
+backup-now = Sicherung speichern
+backup-replace = Ersetzen
+backup-preparing = Wird vorbereitet…
+backup-writing = Sicherung wird geschrieben…
+backup-checking = Wird geprüft…
+backup-restoring = Wird wiederhergestellt…
+backup-saved = Sicherung gespeichert und geprüft: { $file }
+backup-restore = Aus Sicherung wiederherstellen
+backup-restore-text = Beende zuerst torTalk auf deinem anderen Computer. Ein Profil kann nur auf einem Computer laufen.
+backup-restore-aside = Das jetzige Profil wird nicht gelöscht. Es wird in einen Ordner daneben verschoben.
+backup-restore-now = Wiederherstellen
+backup-restored = Deine Sicherung wurde wiederhergestellt. Deine Kontakte senden erneut, was sie seitdem geschrieben haben.
+backup-restored-passphrase = Deine Sicherung wurde wiederhergestellt. Deine Kontakte senden erneut, was sie seitdem geschrieben haben. Ab jetzt entsperrst du torTalk mit dem Passwort der Sicherung.
+backup-needs-passphrase = Gib das Passwort dieses Profils ein.
+backup-wrong-passphrase = Das ist nicht das Passwort dieser Sicherung.
+backup-exists = Es gibt schon eine Sicherung mit diesem Namen. Wähle einen anderen Namen oder ersetze sie.
+backup-other-name = Wähle eine andere Datei.
+backup-not-found = Diese Datei oder dieser Ordner existiert nicht.
+backup-not-one = Diese Datei ist keine torTalk-Sicherung.
+backup-newer = Diese Sicherung braucht eine neuere Version von torTalk. Aktualisiere torTalk.
+backup-truncated = Diese Sicherung ist unvollständig. Kopiere die Datei noch einmal oder nimm eine andere Sicherung.
+backup-damaged = Diese Sicherung ist beschädigt. Kopiere die Datei noch einmal oder nimm eine andere Sicherung.
+backup-cancelled = Die Sicherung oder Wiederherstellung wurde abgebrochen. Nichts wurde geändert.
+backup-failed = Die Sicherung oder Wiederherstellung ist fehlgeschlagen. Nichts wurde geändert.

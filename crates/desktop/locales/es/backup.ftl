@@ -1,0 +1,36 @@
+# Making a backup, and restoring one.
+
+backup-title = Copia de seguridad
+backup-also = respaldo backup exportar guardar trasladar transferir
+backup-means = Guarda tu identidad, contactos, mensajes y ajustes en un solo archivo cifrado.
+backup-begin = Crear copia…
+backup-file = Archivo de la copia
+backup-choose = Elegir…
+backup-no-dialog = Este escritorio no tiene selector de archivos. Escribe la ruta del archivo.
+backup-profile-passphrase = Contraseña del perfil
+backup-passphrase = Contraseña de la copia
+backup-keep = Solo esta contraseña permite restaurar la copia. Guarda el archivo fuera de este ordenador.
+backup-now = Guardar copia
+backup-replace = Reemplazarla
+backup-preparing = Preparando…
+backup-writing = Escribiendo la copia…
+backup-checking = Comprobando…
+backup-restoring = Restaurando…
+backup-saved = Copia guardada y verificada: { $file }
+backup-restore = Restaurar una copia de seguridad
+backup-restore-text = Cierra primero torTalk en tu otro ordenador. Un perfil solo puede funcionar en un ordenador.
+backup-restore-aside = El perfil actual no se borra. Se mueve a una carpeta junto a esta.
+backup-restore-now = Restaurar
+backup-restored = Tu copia se ha restaurado. Tus contactos reenviarán lo que escribieron desde entonces.
+backup-restored-passphrase = Tu copia se ha restaurado. Tus contactos reenviarán lo que escribieron desde entonces. A partir de ahora, torTalk se desbloquea con la contraseña de la copia.
+backup-needs-passphrase = Escribe la contraseña de este perfil.
+backup-wrong-passphrase = Esta no es la contraseña de esta copia.
+backup-exists = Ya existe una copia con este nombre. Elige otro nombre o reemplázala.
+backup-other-name = Elige otro archivo.
+backup-not-found = Este archivo o carpeta no existe.
+backup-not-one = Este archivo no es una copia de seguridad de torTalk.
+backup-newer = Esta copia necesita una versión más reciente de torTalk. Actualiza torTalk.
+backup-truncated = Esta copia está incompleta. Vuelve a copiar el archivo o usa otra copia.
+backup-damaged = Esta copia está dañada. Vuelve a copiar el archivo o usa otra copia.
+backup-cancelled = La copia o restauración se ha cancelado. No ha cambiado nada.
+backup-failed = La copia o restauración ha fallado. No ha cambiado nada.

@@ -1,0 +1,36 @@
+# Making a backup, and restoring one.
+
+backup-title = 备份
+backup-also = 导出 保存 副本 迁移 转移
+backup-means = 把你的身份、联系人、消息和设置保存到一个加密文件中。
+backup-begin = 备份…
+backup-file = 备份文件
+backup-choose = 选择…
+backup-no-dialog = 此桌面没有文件对话框。请输入文件路径。
+backup-profile-passphrase = 个人资料密码
+backup-passphrase = 备份密码
+backup-keep = 只有这个密码才能恢复备份。请把文件存放在这台电脑之外。
+backup-now = 保存备份
+backup-replace = 替换
+backup-preparing = 正在准备…
+backup-writing = 正在写入备份…
+backup-checking = 正在检查…
+backup-restoring = 正在恢复…
+backup-saved = 备份已保存并通过验证：{ $file }
+backup-restore = 从备份恢复
+backup-restore-text = 请先退出另一台电脑上的 torTalk。一份个人资料只能在一台电脑上运行。
+backup-restore-aside = 当前的个人资料不会被删除，而是移到旁边的文件夹中。
+backup-restore-now = 恢复
+backup-restored = 备份已恢复。联系人会重新发送此后写的消息。
+backup-restored-passphrase = 备份已恢复。联系人会重新发送此后写的消息。今后请用备份密码解锁 torTalk。
+backup-needs-passphrase = 请输入此个人资料的密码。
+backup-wrong-passphrase = 这不是此备份的密码。
+backup-exists = 已有同名备份。请换一个名称，或替换它。
+backup-other-name = 请选择其他文件。
+backup-not-found = 此文件或文件夹不存在。
+backup-not-one = 此文件不是 torTalk 备份。
+backup-newer = 此备份需要更新版本的 torTalk。请更新 torTalk。
+backup-truncated = 此备份不完整。请重新复制文件，或使用其他备份。
+backup-damaged = 此备份已损坏。请重新复制文件，或使用其他备份。
+backup-cancelled = 备份或恢复已取消。没有任何改动。
+backup-failed = 备份或恢复失败。没有任何改动。

@@ -1,0 +1,156 @@
+//! Making a backup, and restoring one.
+
+use std::path::PathBuf;
+
+use tortalk_node::profile::backup::{Existing, Step};
+
+use super::{Effect, Notice, NoticeKind, NoticeScope, Page, ProfileStage, Secret, State};
+use crate::notice_text::NoticeText;
+
+/// State of the backup and restore forms.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct Backup {
+    /// The state of the last backup or restore.
+    pub status: BackupStatus,
+    /// The file that the user last chose in a file dialog.
+    pub picked: Option<PathBuf>,
+    /// True while the restore form replaces the start screen.
+    pub shows_restore: bool,
+}
+
+/// The state of a backup or restore.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub enum BackupStatus {
+    /// None was started.
+    #[default]
+    Idle,
+    /// It is at this step and percentage, or has not reached its first step.
+    Running(Option<(Step, u8)>),
+    /// A backup was saved to this file and verified.
+    Saved(PathBuf),
+    /// It failed, and changed nothing.
+    Failed(BackupFailure),
+}
+
+/// A failed backup or restore.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct BackupFailure {
+    /// The input that the user has to change.
+    pub cause: FailureCause,
+    /// The cause and the remedy.
+    pub line: NoticeText,
+}
+
+/// The input that made a backup or restore fail.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum FailureCause {
+    /// The profile's passphrase is wrong or missing.
+    ProfilePassphrase,
+    /// The backup's passphrase is wrong.
+    BackupPassphrase,
+    /// An earlier backup has the same name.
+    NameTaken,
+    /// The file, or anything else.
+    Other,
+}
+
+/// A backup or restore for the backend to run.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct BackupJob {
+    /// The direction.
+    pub kind: JobKind,
+    /// The backup file.
+    pub file: PathBuf,
+    /// The backup's passphrase.
+    pub passphrase: Secret,
+    /// The treatment of an earlier backup or of the present profile.
+    pub existing: Existing,
+}
+
+/// The direction of a [`BackupJob`].
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum JobKind {
+    /// Back up the open profile, which has this passphrase; empty for none.
+    Save(Secret),
+    /// Restore into the profile's folder, and open the profile.
+    Restore,
+}
+
+/// A user action on the backup and restore forms.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum BackupAction {
+    /// Start a job.
+    Start(BackupJob),
+    /// Cancel the running job.
+    Cancel,
+    /// Open the restore form.
+    OpenRestore,
+    /// Forget the last result, and close the restore form.
+    Reset,
+}
+
+/// An event about a backup or restore.
+#[derive(Debug)]
+pub enum BackupEvent {
+    /// The job has a new status.
+    Status(BackupStatus),
+    /// The user has chosen a file in a dialog.
+    Picked(PathBuf),
+    /// The profile was restored, and is being opened. Holds the notice for the user.
+    Restored(NoticeText),
+}
+
+impl Backup {
+    /// True while a job runs.
+    pub const fn is_running(&self) -> bool {
+        matches!(self.status, BackupStatus::Running(_))
+    }
+
+    /// Returns the failure of the last job.
+    pub const fn failure(&self) -> Option<&BackupFailure> {
+        match &self.status {
+            BackupStatus::Failed(failure) => Some(failure),
+            _ => None,
+        }
+    }
+}
+
+impl State {
+    pub(super) fn handle_backup_action(&mut self, action: BackupAction) -> Vec<Effect> {
+        match action {
+            BackupAction::Cancel => return vec![Effect::CancelBackup],
+            _ if self.backup.is_running() => {}
+            BackupAction::Start(job) => {
+                self.backup.status = BackupStatus::Running(None);
+                return self.after_saving_notes(Effect::Backup(job));
+            }
+            BackupAction::OpenRestore => {
+                self.backup = Backup { shows_restore: true, ..Backup::default() };
+            }
+            BackupAction::Reset => self.backup = Backup::default(),
+        }
+        Vec::new()
+    }
+
+    pub(super) fn on_backup_event(&mut self, event: BackupEvent) -> Vec<Effect> {
+        match event {
+            BackupEvent::Status(status) => {
+                // The user may have left the settings, and must not assume that there is a backup.
+                if let BackupStatus::Failed(failure) = &status
+                    && self.stage == ProfileStage::Open
+                    && self.page != Page::Settings
+                {
+                    self.show_error(NoticeScope::App, failure.line.clone());
+                }
+                self.backup.status = status;
+            }
+            BackupEvent::Picked(file) => self.backup.picked = Some(file),
+            BackupEvent::Restored(line) => {
+                (self.backup, self.stage) = (Backup::default(), ProfileStage::Opening);
+                self.notice =
+                    Some(Notice { scope: NoticeScope::App, line, tone: NoticeKind::Success });
+            }
+        }
+        Vec::new()
+    }
+}

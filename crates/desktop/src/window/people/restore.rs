@@ -1,0 +1,77 @@
+//! The form that restores a backup, in place of a start screen.
+
+use eframe::egui::Ui;
+use tortalk_node::profile::backup::Existing;
+use zeroize::Zeroizing;
+
+use super::parts::{buttons, paragraph};
+use super::startup::in_column;
+use crate::design::theme::Typography;
+use crate::design::widgets::{ButtonKind, Field};
+use crate::state::{
+    Action, BackupAction, BackupJob, FailureCause, JobKind, PlatformCommand, ProfileStage, Secret,
+};
+use crate::window::ViewContext;
+use crate::window::backup::{self, FileInput};
+use crate::window::form::keep_focus;
+
+/// The input of the form.
+#[derive(Default)]
+pub(super) struct RestoreForm {
+    file: FileInput,
+    passphrase: Zeroizing<String>,
+    /// True once a field has had the focus since the form was opened or submitted.
+    has_focused: bool,
+}
+
+/// Renders the button that opens the form.
+pub(super) fn offer(ui: &mut Ui, scene: ViewContext<'_>, out: &mut Vec<Action>) {
+    if buttons(ui, &[(ButtonKind::Secondary, None, &scene.words.say("backup-restore"))]).is_some() {
+        out.push(Action::Backup(BackupAction::OpenRestore));
+    }
+}
+
+pub(super) fn show(
+    ui: &mut Ui,
+    scene: ViewContext<'_>,
+    form: &mut RestoreForm,
+    out: &mut Vec<Action>,
+) {
+    let say = |id| scene.words.say(id);
+    let (existing, text) = match scene.state.stage {
+        ProfileStage::Welcome { .. } => (Existing::Keep, "backup-restore-text"),
+        _ => (Existing::Replace, "backup-restore-aside"),
+    };
+    paragraph(ui, Typography::Title, false, &say("backup-restore"), 8.0);
+    paragraph(ui, Typography::Body, true, &say(text), 28.0);
+    if scene.state.backup.is_running() {
+        return backup::progress(ui, scene, out);
+    }
+    let cause = scene.state.backup.failure().map(|failure| failure.cause);
+    let fresh = !std::mem::replace(&mut form.has_focused, true);
+    let was_wrong = cause == Some(FailureCause::BackupPassphrase);
+    let enter = in_column(ui, |ui| {
+        let (file, choose) = form.file.show(ui, scene);
+        if choose {
+            out.push(Action::Platform(PlatformCommand::ChooseBackupSource));
+        }
+        let secret =
+            Field::new(&mut form.passphrase, &say("backup-passphrase")).password().show(ui);
+        ui.add_space(12.0);
+        backup::failure(ui, scene);
+        keep_focus(ui, &file, fresh && !was_wrong) | keep_focus(ui, &secret, fresh && was_wrong)
+    });
+    let ready = !form.file.text.trim().is_empty() && !form.passphrase.is_empty();
+    let go = [(ButtonKind::Primary, None, &*say("backup-restore-now"))];
+    if ui.add_enabled_ui(ready, |ui| buttons(ui, &go)).inner.is_some() || enter && ready {
+        form.has_focused = false;
+        let passphrase = Secret::new(std::mem::take(&mut form.passphrase));
+        let job =
+            BackupJob { kind: JobKind::Restore, file: form.file.path(), passphrase, existing };
+        out.push(Action::Backup(BackupAction::Start(job)));
+    }
+    ui.add_space(8.0);
+    if buttons(ui, &[(ButtonKind::Secondary, None, &say("back"))]).is_some() {
+        out.push(Action::Backup(BackupAction::Reset));
+    }
+}

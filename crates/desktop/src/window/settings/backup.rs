@@ -1,0 +1,126 @@
+//! The form that makes a backup.
+
+use std::path::PathBuf;
+
+use eframe::egui::Ui;
+use tortalk_node::profile::backup::Existing;
+use zeroize::Zeroizing;
+
+use super::controls::{button_row, group_content};
+use super::{SettingId, SettingsContext, passphrase};
+use crate::design::theme::{self, Typography};
+use crate::design::widgets::{self, ButtonKind, Field};
+use crate::say;
+use crate::state::{
+    Action, BackupAction, BackupJob, BackupStatus, FailureCause, JobKind, PlatformCommand, Secret,
+};
+use crate::window::backup::{self, FileInput};
+use crate::window::form::keep_focus;
+
+/// The form while it is open.
+#[derive(Default)]
+pub(super) struct BackupForm {
+    file: FileInput,
+    /// The profile's passphrase.
+    own: Zeroizing<String>,
+    new: Zeroizing<String>,
+    again: Zeroizing<String>,
+    /// True once the profile has turned out to have a passphrase that the app did not need.
+    needs_own: bool,
+    /// The file of the last attempt.
+    submitted: Option<PathBuf>,
+    /// True once a field has had the focus since the form was opened or submitted.
+    has_focused: bool,
+}
+
+pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
+    let (scene, words) = (desk.scene, desk.scene.words);
+    let status = &scene.state.backup.status;
+    let (title, means) = (words.say(SettingId::Backup.title()), words.say("backup-means"));
+    if button_row(ui, &title, &means, &words.say("backup-begin")) {
+        let open = desk.memory.backup.take();
+        desk.memory.backup = open.is_none().then(|| new_form(scene.now));
+        desk.out.push(Action::Backup(BackupAction::Reset));
+        return;
+    }
+    match status {
+        BackupStatus::Running(_) => group_content(ui, |ui| backup::progress(ui, scene, desk.out)),
+        BackupStatus::Saved(file) => {
+            desk.memory.backup = None;
+            let line = say!(words, "backup-saved", file = &file.display().to_string());
+            group_content(ui, |ui| {
+                widgets::label(ui, Typography::Small, theme::of(ui).good, &line);
+            });
+        }
+        BackupStatus::Idle | BackupStatus::Failed(_) => match desk.memory.backup.take() {
+            Some(mut form) => {
+                group_content(ui, |ui| form_fields(ui, desk, &mut form));
+                desk.memory.backup = Some(form);
+            }
+            None if *status == BackupStatus::Idle => {}
+            None => group_content(ui, |ui| backup::failure(ui, scene)),
+        },
+    }
+}
+
+/// Suggests a file in the home folder that is named after the day of `now`.
+fn new_form(now: u64) -> BackupForm {
+    let now = jiff::Timestamp::from_millisecond(now.cast_signed()).unwrap_or_default();
+    let day = now.to_zoned(jiff::tz::TimeZone::system()).date();
+    let mut form = BackupForm::default();
+    form.file.text = format!("~/backup-{day}.tortalk");
+    form
+}
+
+fn form_fields(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, form: &mut BackupForm) {
+    let scene = desk.scene;
+    let say = |id| scene.words.say(id);
+    let cause = scene.state.backup.failure().map(|failure| failure.cause);
+    form.needs_own |=
+        scene.state.passphrase.is_set || cause == Some(FailureCause::ProfilePassphrase);
+    let fresh = !std::mem::replace(&mut form.has_focused, true);
+    let file_is_first = matches!(cause, Some(FailureCause::NameTaken | FailureCause::Other));
+
+    let (field, choose) = form.file.show(ui, scene);
+    let mut enter = keep_focus(ui, &field, fresh && file_is_first);
+    let mut fresh = fresh && !file_is_first;
+    let mut secret = |ui: &mut Ui, text: &mut String, id, wrong: Option<&str>| {
+        let field = Field::new(text, &say(id)).password().error(wrong).show(ui);
+        enter |= keep_focus(ui, &field, std::mem::take(&mut fresh));
+        ui.add_space(8.0);
+    };
+    if form.needs_own {
+        secret(ui, &mut form.own, "backup-profile-passphrase", None);
+    }
+    secret(ui, &mut form.new, "backup-passphrase", None);
+    let differs = !form.again.is_empty() && !form.new.starts_with(form.again.as_str());
+    let differs = differs.then(|| say("settings-passphrase-differs"));
+    secret(ui, &mut form.again, "settings-passphrase-again", differs.as_deref());
+    passphrase::strength_meter(ui, scene.words, &form.new);
+    widgets::label(ui, Typography::Small, theme::of(ui).soft, &say("backup-keep"));
+    ui.add_space(12.0);
+    backup::failure(ui, scene);
+
+    let file = form.file.path();
+    // The user has seen that the name is taken, either here or in the file dialog.
+    let is_taken = cause == Some(FailureCause::NameTaken) && form.submitted.as_ref() == Some(&file);
+    let replaces = is_taken || form.file.picked().is_some();
+    let ready = !form.file.text.trim().is_empty() && !form.new.is_empty() && form.new == form.again;
+    let (kind, id) = if is_taken {
+        (ButtonKind::Danger, "backup-replace")
+    } else {
+        (ButtonKind::Primary, "backup-now")
+    };
+    let button = |ui: &mut Ui| widgets::button(ui, kind, None, &say(id), None).clicked();
+    if ui.add_enabled_ui(ready, button).inner || enter && ready && !is_taken {
+        (form.submitted, form.has_focused) = (Some(file.clone()), false);
+        desk.out.push(Action::Backup(BackupAction::Start(BackupJob {
+            kind: JobKind::Save(Secret::new(String::clone(&form.own))),
+            file,
+            passphrase: Secret::new(String::clone(&form.new)),
+            existing: if replaces { Existing::Replace } else { Existing::Keep },
+        })));
+    } else if choose {
+        desk.out.push(Action::Platform(PlatformCommand::ChooseBackupTarget(file)));
+    }
+}

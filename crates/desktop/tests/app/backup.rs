@@ -1,0 +1,178 @@
+//! Backups, restores and the recovery code, through the forms.
+
+use std::fs;
+use std::path::Path;
+
+use eframe::egui::{Key, Modifiers};
+use tortalk_client::profiles::{self, Passphrase};
+use tortalk_desktop::state::{
+    Action, BackendEvent, BackupAction, BackupEvent, BackupJob, BackupStatus, JobKind, Secret,
+};
+use tortalk_node::control::protocol::Request;
+use tortalk_node::entropy::OsEntropy;
+use tortalk_node::profile::backup::{Existing, Step};
+use tortalk_node::profile::{self, Argon2Cost};
+use tortalk_node::recovery::Code;
+
+use crate::failures::friends;
+use crate::support::{Window, settings};
+
+/// Opens a setting through the command palette, which scrolls to it.
+fn go_to(window: &mut Window, setting: &str) {
+    window.press(Modifiers::COMMAND, Key::K);
+    window.paste(setting);
+    window.press(Modifiers::NONE, Key::Enter);
+}
+
+fn replace_text(window: &mut Window, field: &str, text: &str) {
+    window.write(field, "");
+    window.press(Modifiers::COMMAND, Key::A);
+    window.paste(text);
+}
+
+fn fill_backup_form(window: &mut Window, file: &Path) {
+    window.click("Back up…");
+    window.until("the focus", |window| window.has_focus("passphrase"));
+    replace_text(window, "Backup file", file.to_str().expect("text"));
+    window.write("Backup passphrase", "tin kettle moon");
+    window.write("Confirm passphrase", "tin kettle moon");
+    window.press(Modifiers::NONE, Key::Enter);
+}
+
+/// True if this process holds a POSIX lock on the file.
+#[cfg(target_os = "linux")]
+fn is_locked(file: &Path) -> bool {
+    let inode = std::os::unix::fs::MetadataExt::ino(&fs::metadata(file).expect("a file"));
+    let locks = fs::read_to_string("/proc/locks").expect("Linux lists them");
+    locks.lines().any(|lock| lock.contains("POSIX") && lock.contains(&format!(":{inode} ")))
+}
+
+#[test]
+fn a_backup_from_the_settings_is_restored_at_a_first_start() {
+    let home = tempfile::tempdir().expect("a folder");
+    let (file, (mut alice, bob)) = (home.path().join("saved"), friends(home.path(), "alice"));
+    let write = |text: &str| bob.request(Request::Send { to: "Alice".into(), text: text.into() });
+    write("The lighthouse is open");
+    alice.wait_for("The lighthouse is open");
+    go_to(&mut alice, "Backup");
+    fill_backup_form(&mut alice, &file);
+    alice.wait_for("Backup saved and verified");
+    let first = fs::read(&file).expect("a backup");
+    fill_backup_form(&mut alice, &file);
+    alice.wait_for("A backup with this name exists.");
+    assert_eq!(fs::read(&file).expect("a backup"), first);
+    alice.click("Replace it");
+    alice.wait_for("Backup saved and verified");
+    assert_ne!(fs::read(&file).expect("a backup"), first);
+    #[cfg(target_os = "linux")]
+    assert!(is_locked(&home.path().join("alice/store.sqlite")));
+    write("The ferry is late");
+    alice.wait_for("The ferry is late");
+    alice.close();
+
+    let mut alice = Window::open(home.path(), "new");
+    alice.click("Restore from a backup");
+    alice.write("Backup file", home.path().join("window.toml").to_str().expect("text"));
+    alice.write("Backup passphrase", "tin kettle");
+    alice.click("Restore");
+    alice.wait_for("This file is not a torTalk backup.");
+    alice.inject_event(BackendEvent::Backup(BackupEvent::Picked(file)));
+    alice.write("Backup passphrase", "tin kettle");
+    alice.press(Modifiers::NONE, Key::Enter);
+    alice.wait_for("This is not the passphrase of this backup.");
+    assert!(!home.path().join("new").exists());
+    alice.paste("tin kettle moon\n");
+    alice.press(Modifiers::NONE, Key::Enter);
+    alice.wait_for("Your backup was restored.");
+    alice.wait_for("The ferry is late");
+    alice.click("The ferry is late");
+    alice.wait_for("The lighthouse is open");
+}
+
+#[test]
+fn a_damaged_profile_with_a_passphrase_is_replaced_by_its_backup() {
+    let home = tempfile::tempdir().expect("a folder");
+    let (dir, file) = (home.path().join("alice"), home.path().join("saved"));
+    settings(&dir, None);
+    let own = Passphrase::new("own".to_owned());
+    let profile = profiles::create(&dir, "Alice", None).expect("a profile");
+    let cheaply =
+        profile.replace_passphrase(own.as_ref(), Argon2Cost::MIN, &mut OsEntropy, &mut |_| {});
+    cheaply.expect("a disk");
+    let unlocked = || {
+        let mut alice = Window::open(home.path(), "alice");
+        alice.write("Passphrase", "own");
+        alice.press(Modifiers::NONE, Key::Enter);
+        alice
+    };
+    let mut alice = unlocked();
+    alice.wait_for("No contacts yet");
+    go_to(&mut alice, "Backup");
+    fill_backup_form(&mut alice, &file);
+    alice.wait_for("Enter the passphrase of this profile.");
+    alice.paste("own");
+    alice.press(Modifiers::NONE, Key::Enter);
+    alice.wait_for("Backup saved and verified");
+    alice.close();
+
+    fs::write(dir.join("store.sqlite"), "damaged").expect("a file");
+    let mut alice = unlocked();
+    alice.click("Restore from a backup");
+    alice.write("Backup file", file.to_str().expect("text"));
+    alice.write("Backup passphrase", "tin kettle moon");
+    alice.click("Restore");
+    alice.wait_for("From now on, torTalk unlocks with the backup's passphrase.");
+    alice.wait_for("No contacts yet");
+    assert!(alice.app().state().can_lock());
+    let aside = home.path().join("alice.before-restore/store.sqlite");
+    assert_eq!(fs::read(aside).expect("it is kept"), b"damaged");
+    assert_eq!(profile::opens_with(&dir, own.as_ref()), Ok(false));
+}
+
+#[test]
+fn progress_is_shown_and_a_cancelled_backup_is_reported_on_any_page() {
+    let home = tempfile::tempdir().expect("a folder");
+    let file = home.path().join("saved");
+    let (mut alice, _bob) = friends(home.path(), "alice");
+    alice.act(Action::Backup(BackupAction::Start(BackupJob {
+        kind: JobKind::Save(Secret::new(String::new())),
+        file: file.clone(),
+        passphrase: Secret::new("tin kettle moon".to_owned()),
+        existing: Existing::Keep,
+    })));
+    alice.act(Action::Backup(BackupAction::Cancel));
+    alice.wait_for("The backup or restore was cancelled.");
+    assert!(!file.exists());
+
+    go_to(&mut alice, "Backup");
+    let writing = BackupStatus::Running(Some((Step::Writing, 40)));
+    alice.inject_event(BackendEvent::Backup(BackupEvent::Status(writing)));
+    alice.wait_for("Writing the backup…");
+}
+
+#[test]
+fn the_code_field_takes_a_whole_sheet_and_keeps_the_focus_after_errors() {
+    let home = tempfile::tempdir().expect("a folder");
+    let dir = home.path().join("alice");
+    settings(&dir, None);
+    let mut profile = profiles::create(&dir, "Alice", None).expect("a profile");
+    let code = profile.make_recovery(&mut OsEntropy).expect("a disk").to_text();
+    let sheet = tortalk_desktop::system::sheet::text(&code, &profile.bare_address());
+    drop(profile);
+    let mut alice = Window::open(home.path(), "alice");
+    alice.wait_for("No contacts yet");
+    go_to(&mut alice, "My key was stolen");
+    alice.click("Recover…");
+    let other = Code::from_bytes([3; 16]).to_text();
+    for (typed, error) in [
+        (&"ABCD-".repeat(8), "Check the whole code against your recovery sheet"),
+        (&*other, "This recovery code belongs to another profile."),
+        (&sheet.replace(&**code, &code.replace('O', "0").replace('I', "1")), "Your recovery sheet"),
+    ] {
+        alice.until("the focus", |alice| alice.has_focus("Recovery code"));
+        alice.press(Modifiers::COMMAND, Key::A);
+        alice.paste(typed);
+        alice.press(Modifiers::NONE, Key::Enter);
+        alice.wait_for(error);
+    }
+}
