@@ -9,7 +9,7 @@ use std::{env, fs, io};
 use data_encoding::HEXLOWER;
 use prost::Message as _;
 use serde_json::Value;
-use tortalk_fuzz::{TARGETS, conversations};
+use tortalk_fuzz::{TARGETS, backup_seeds, conversations};
 use tortalk_keys::IdentitySecret;
 use tortalk_model::envelope::purge_hash;
 use tortalk_model::{Envelope, EnvelopeHeader, MailboxKey, PurgeKey, UnixMillis};
@@ -236,6 +236,14 @@ impl Seeds {
         for said in TOR {
             self.add("tor_control", &[&[7], said.as_bytes()])?;
         }
+        for seed in backup_seeds() {
+            self.add("backup", &[&seed])?;
+        }
+        self.add("code_text", &["Code: OILB-27AA-۰۱۸۲ aaaa\nAAAA-AAAA-AAAA-AAAA.".as_bytes()])?;
+        self.add(
+            "bridges",
+            &[b"> [\"obfs4 [::1]:443 0123ABCD cert=a\\/b iat-mode=0\"] 1.2.3.4:5"],
+        )?;
         let switched_on = TEMPLATE.replace("\n# ", "\n").replace("\n#", "\n");
         for text in [TEMPLATE, &switched_on, SETTINGS] {
             self.add("settings", &[text.as_bytes()])?;

@@ -12,20 +12,24 @@
 #[cfg(not(fuzzing))]
 compile_error!("cfg(fuzzing) is missing: start `cargo xtask fuzz`, which sets it");
 
+mod backup;
 mod keys;
 mod link;
 mod local;
 mod mesh;
+mod pasted;
 mod relay;
 mod rules;
 mod seal;
 mod wire;
 mod world;
 
+pub use backup::{backup, backup_seeds};
 pub use keys::{authority, card, card_drop, invite, invite_text, recovery};
 pub use link::{conversations, link, records, versions};
 pub use local::{control, row, settings, socks_reply, tor_control};
 pub use mesh::events as mesh_events;
+pub use pasted::{bridges, code_text};
 pub use relay::{circuit, request as rpc_request, response as rpc_response};
 pub use rules::rules as relay_rules;
 pub use seal::{body, envelope, opened, sealed, stored_message};
@@ -63,6 +67,9 @@ pub const TARGETS: &[Target] = &[
     ("settings", settings),
     ("socks_reply", socks_reply),
     ("row", row),
+    ("code_text", code_text),
+    ("bridges", bridges),
+    ("backup", backup),
     ("mesh_events", mesh_events),
     ("mesh_world", mesh_world),
 ];

@@ -1,0 +1,4 @@
+//! Text with bridge lines.
+#![no_main]
+
+libfuzzer_sys::fuzz_target!(|bytes: &[u8]| tortalk_fuzz::bridges(bytes));
