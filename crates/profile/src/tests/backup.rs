@@ -1,6 +1,6 @@
 //! Backups and restores.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::ControlFlow;
 
 use tortalk_sqlite::SqliteError;
@@ -37,7 +37,9 @@ fn store_of(profile: &Profile) -> Store {
 /// Everything that a backup has to preserve.
 fn state(profile: &Profile) -> impl PartialEq + fmt::Debug + use<> {
     let keyring = profile.keyring(store_of(profile).store_id());
-    let retired: Vec<_> = keyring.retired_mailboxes.iter().map(|old| old.secret.public()).collect();
+    // Mailboxes that expire together are loaded in the order of their random file names.
+    let retired: BTreeSet<_> =
+        keyring.retired_mailboxes.iter().map(|old| old.secret.public()).collect();
     let onion = profile.keys.onion.as_ref().map(|keys| (*keys.service, *keys.client));
     let (note, name) = (profile.note("draft"), profile.settings().user.username.clone());
     (identity_of(profile).0, keyring.store_id, keyring.recovery, retired, onion, note, name)
