@@ -311,6 +311,15 @@ impl Mesh {
             self.address_up(step);
         }
         let Some(set_by) = self.clock.detect_jump(step.now) else { return Ok(()) };
+        // Linked peers choose a sealing key by the time that we last reported.
+        if self
+            .own_contact_card()
+            .is_some_and(|card| card.newest_sealing_key(step.now.wall).is_some())
+        {
+            for id in self.links.ids() {
+                self.send_hello(step, id);
+            }
+        }
         // Contacts' clock offsets are relative to our old clock. A forward jump may be a suspend
         // during which the monotonic clock stopped, so it cannot be used to correct them.
         for known in self.contact_book.all_mut() {

@@ -98,7 +98,7 @@ fn a_key_change_shows_its_progress_until_it_is_done() {
 fn a_chat_names_the_reason_why_messages_may_not_arrive() {
     let mut state = populated_state();
     state.handle_action(Action::Navigate(Page::Chat(id(BOB))));
-    let problem = json!({ "identity": BOB, "name": "Bob", "kind": "unanswered" });
+    let problem = json!({ "identity": id(BOB).as_str(), "name": "Bob", "kind": "unanswered" });
     let problems = vec![serde_json::from_value(problem).expect("a problem")];
     let answer = Ok(Response::Problems { problems });
     state.handle_event(BackendEvent::Response(RequestTag::Problems, answer));

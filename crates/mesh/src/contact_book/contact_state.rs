@@ -36,6 +36,8 @@ pub(crate) struct ContactState {
     pub(crate) intro_card: Option<Card>,
     /// Their clock minus ours, from their last hello.
     pub(crate) clock_offset_ms: Option<i64>,
+    /// When their last sealed message arrived in this run.
+    pub(crate) heard_at: Option<UnixMillis>,
     /// Number of missing messages last reported to the user.
     pub(crate) gap_shown: u64,
     /// Times at which their recent resend requests were answered.
@@ -78,6 +80,7 @@ impl ContactState {
             resyncs: TokenBucket::per(DAY / 24, RESYNCS_PER_HOUR),
             catch_ups: TokenBucket::per(RESEND_ANSWERED_AGAIN_AFTER, RESENDS_OPEN_MAX as u64),
             clock_offset_ms: None,
+            heard_at: None,
             gap_shown: 0,
             resent_at: Vec::new(),
             resent_open_at: Vec::new(),
@@ -124,7 +127,11 @@ impl ContactState {
         if is_put_aside {
             return false;
         }
-        card.supersedes(held)
+        // A card that was signed under a clock far behind has only keys that seem expired.
+        let is_unusable = source == CardSource::ThirdParty
+            && card.sealing_keys().iter().all(|key| key.not_after <= theirs)
+            && held.newest_sealing_key(theirs).is_some();
+        !is_unusable && card.supersedes(held)
     }
 
     /// Pins the recovery key hash from `card` if none is known yet. Returns true if it did.

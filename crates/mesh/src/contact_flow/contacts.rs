@@ -56,7 +56,17 @@ impl Mesh {
         self.record_peer_clock(&identity, step.now);
         self.contact_changed(step, &identity);
         self.introduce_ourselves(step, &identity);
+        self.catch_up_after_loss(step, &identity);
         Ok(Ok(free.outcome(step, identity)))
+    }
+
+    /// Asks a new contact for the texts that they wrote to our lost identity, which its finder may
+    /// have confirmed. Only a user who knew that identity has any.
+    // req: DLV-39
+    fn catch_up_after_loss<R: Read>(&mut self, step: &mut Step<'_, R>, identity: &IdentityKey) {
+        if !self.keyring.recovery.earlier.is_empty() {
+            self.request_catch_up(step, identity, true);
+        }
     }
 
     pub(super) fn new_contact<R: Read>(
@@ -209,6 +219,7 @@ impl Mesh {
         let old = known.card.replace(card.clone());
         let first = old.is_none();
         let old = old.or_else(|| known.ask_by.take());
+        let is_new_contact = old.is_none();
         known.remember_former_card(step, old, &card);
         let kept = known.relays(MailboxKind::Contact);
         let has_left_relay = !first && relays.iter().any(|relay| !kept.contains(relay));
@@ -220,7 +231,12 @@ impl Mesh {
         }
         // req: REQ-50
         if has_left_relay {
+            // Our receipts are stranded there too.
+            step.write(Write::LeaveAgain { contact: *identity });
             self.queue_resync(identity, step.now);
+        }
+        if is_new_contact {
+            self.catch_up_after_loss(step, identity);
         }
         // Envelopes rejected for their key may now be accepted or resealed.
         self.links.rescan_backlog_for(identity);
@@ -302,6 +318,8 @@ impl Mesh {
         } else {
             self.messages.queue_review(&identity, RetryCause::Change);
             self.introduce_ourselves(step, &identity);
+            // We have discarded any card that they sent meanwhile.
+            self.relays.fetch_card_soon(identity);
             // The card they have went out of use when they were blocked.
             // req: REQ-35
             self.send_card_to(step, &identity)?;

@@ -90,6 +90,8 @@ impl Mesh {
         }
         let overdue_at = store
             .outgoing(&oldest)?
+            // The age of a message that was written in 1970 is unknown once the clock is set.
+            .filter(|message| message.written_at.is_unset() == now.wall.is_unset())
             .map(|message| message.written_at.saturating_add(UNANSWERED_AFTER));
         Ok(overdue_at.is_some_and(|at| at <= now.wall).then_some(Problem::Unanswered))
     }

@@ -55,7 +55,15 @@ impl Mesh {
                 && !known.relays(MailboxKind::Contact).is_empty()
                 && self.links.open_ids_for(&identity).is_empty()
             {
-                known.update_repair(step, |repair| repair.unchecked = true);
+                // The card counts as a former one, so that a missing receipt leads to their drop
+                // even if no relay is reachable now (RLC-36).
+                let card = known.contact.card.clone();
+                known.update_repair(step, |repair| {
+                    repair.unchecked = true;
+                    if repair.former_cards.is_empty() {
+                        repair.former_cards.extend(card);
+                    }
+                });
                 self.relays.restart_card_fetch(identity);
             }
         }
@@ -96,6 +104,8 @@ impl Mesh {
             && known.accepts_card(&card, CardSource::ThirdParty, step.now, theirs);
         let is_rolled_back =
             known.former_cards().any(|old| old.contact_mailbox() == card.contact_mailbox());
+        let mut held_keys = known.card.iter().flat_map(Card::sealing_keys);
+        let keeps_a_key = held_keys.any(|key| card.sealing_keys().contains(key));
         let signed_at = UnixMillis(card.seq());
         self.handle_contact_card(step, &identity, card, CardSource::ThirdParty);
         // They have been running, but may have lost our messages or be answering to an old card.
@@ -106,6 +116,9 @@ impl Mesh {
             if is_rolled_back {
                 self.request_catch_up(step, &identity, true);
             }
+        } else if is_newer && !keeps_a_key {
+            // They may have restored a backup, which lacks the key that we used.
+            self.messages.queue_review(&identity, RetryCause::NewStore);
         }
         Ok(())
     }

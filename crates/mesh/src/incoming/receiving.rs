@@ -191,6 +191,9 @@ impl Mesh {
         opened: &OpenedMessage,
     ) -> Result<Verdict, R::Error> {
         self.relays.on_contact_active(&opened.sender(), step.now.mono);
+        if let Some(known) = self.contact_book.get_mut(&opened.sender()) {
+            known.heard_at = Some(step.now.wall);
+        }
         if let Body::Receipt(entries) = opened.body() {
             self.handle_receipts(step, opened, entries)?;
             return Ok(Verdict::STORED);

@@ -222,7 +222,12 @@ impl Mesh {
     ) -> Result<(), R::Error> {
         let held = self.messages.held_for(step, &message)?;
         let facts = self.facts(step.now, &message, held.as_ref(), cause);
-        let next = next_action(facts);
+        let next = match next_action(facts) {
+            // A relay would not deliver the same envelope again, so no receipt would follow.
+            // req: REQ-50
+            NextAction::Resend if facts.has_key && self.was_fetched(&message) => NextAction::Seal,
+            next => next,
+        };
         match next {
             NextAction::End => return self.stop_trying(step, &message),
             NextAction::GiveUp => return self.mark_not_confirmed(step, &message),
@@ -270,6 +275,15 @@ impl Mesh {
         });
         let has_key = self.can_seal_body(&message.contact, message.body_type, now);
         MessageFacts { efforts: self.efforts(now, message), has_key, sealed, cause }
+    }
+
+    /// Returns true if the recipient has been active since a relay stored the message. Either the
+    /// message or its receipt was then lost.
+    fn was_fetched(&self, message: &OutgoingMessage) -> bool {
+        let heard_at = self.contact_book.get(&message.contact).and_then(|known| known.heard_at);
+        message.evidence.iter().any(
+            |evidence| matches!(evidence, Evidence::AtRelay { at, .. } if Some(*at) < heard_at),
+        )
     }
 
     fn efforts(&self, now: Now, message: &OutgoingMessage) -> DeliveryEffort {

@@ -362,9 +362,10 @@ impl Mesh {
             let known = relays.known.entry(relay);
             let known = known.or_insert_with(|| RelayState::new(address.clone(), false));
             let (up, patience) = (known.up.is_some(), relay_timeout(known));
-            // Do not wait for a relay that has failed while another remains to be asked.
-            let is_given_up =
-                known.failed && reading.queue.iter().any(|other| other.relay.key() != relay);
+            // Do not wait for a failed relay if another has answered or remains to be asked.
+            let is_given_up = known.failed
+                && (reading.answered
+                    || reading.queue.iter().any(|other| other.relay.key() != relay));
             if now >= reading.since + patience || (reading.requested && !up) || is_given_up {
                 reading.skip_relay(now);
                 continue;

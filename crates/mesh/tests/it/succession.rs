@@ -255,7 +255,7 @@ fn user_with_only_the_recovery_code_is_recognised() {
     let accept = Command::AcceptRequest { identity: request.identity, name: "bob".into() };
     world.command(2, accept).expect("a request");
     world.run();
-    assert_eq!(world.people[2].received(), ["where are you?", "new phone?"]);
+    assert_eq!(world.people[2].received(), ["where are you?", "new phone?", "from bob"]);
     assert_eq!(contact(&world, 1, &before).standing, ContactStatus::Unwanted);
 }
 
