@@ -224,8 +224,8 @@ impl Ledger {
             let twice = CheckFailure::new(Invariant::OnceOnly, "a request was shown twice");
             return if first { Ok(()) } else { Err(twice) };
         };
-        let id = self.sender_id(id, text);
-        let Some(fate) = self.messages.get_mut(&id) else {
+        let local_id = self.sender_id(id, text);
+        let Some(fate) = self.messages.get_mut(&local_id) else {
             return Err(CheckFailure::new(
                 Invariant::Authentic,
                 "a message was shown that was never sent",
@@ -235,7 +235,8 @@ impl Ledger {
             let seen = "a message was shown with the wrong sender, recipient or text";
             return Err(CheckFailure::new(Invariant::Authentic, seen));
         }
-        fate.shown += 1;
+        // A text that was signed again is another message, perhaps in another conversation.
+        fate.shown += u32::from(local_id == id);
         if fate.shown > 1 {
             return Err(CheckFailure::new(Invariant::OnceOnly, "a message was shown twice"));
         }

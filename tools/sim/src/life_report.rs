@@ -1,6 +1,5 @@
 //! Runs many plans with life events and compares their results with the list of known failures.
 
-use std::collections::BTreeMap;
 use std::sync::Mutex;
 use std::time::Instant;
 
@@ -47,8 +46,8 @@ struct Results {
     /// The runs that passed after the users were told to exchange invites.
     repaired: usize,
     known: usize,
-    /// The runs that disagree with the list, by their index.
-    unexpected: BTreeMap<usize, Option<Violation>>,
+    /// The runs that disagree with the list.
+    unexpected: usize,
 }
 
 /// Runs the pairs or seeds. Returns true if exactly the known failures fail.
@@ -68,7 +67,9 @@ pub(crate) fn run_all(arguments: &Arguments) -> bool {
         let outcome = tortalk_sim::run(&runs[index].plan(), TraceRetention::Last);
         let mut results = lock(&results);
         if !known.expects(&runs[index].name(), &outcome) {
-            results.unexpected.insert(index, outcome.violation);
+            // Print at once, because a whole run takes minutes.
+            report(&runs[index], outcome.violation.as_ref());
+            results.unexpected += 1;
         } else if outcome.violation.is_some() {
             results.known += 1;
         } else {
@@ -78,23 +79,24 @@ pub(crate) fn run_all(arguments: &Arguments) -> bool {
         true
     });
     let Results { passed, repaired, known, unexpected } = &*lock(&results);
-    for (index, violation) in unexpected {
-        let (name, options) = (runs[*index].name(), runs[*index].options());
-        match violation {
-            Some(violation) => {
-                println!("{name}: {violation}\n  to reproduce: cargo xtask sim {options} --trace");
-            }
-            None => println!("{name} passes: remove it from tools/sim/known-failures.txt"),
-        }
-    }
+
     println!(
         "{} runs in {} s: {passed} passed ({repaired} after an exchange of invites), {known} known \
-         failures, {} unexpected results",
+         failures, {unexpected} unexpected results",
         runs.len(),
-        started.elapsed().as_secs(),
-        unexpected.len()
+        started.elapsed().as_secs()
     );
-    unexpected.is_empty()
+    *unexpected == 0
+}
+
+fn report(run: &Run, violation: Option<&Violation>) {
+    let (name, options) = (run.name(), run.options());
+    match violation {
+        Some(violation) => {
+            println!("{name}: {violation}\n  to reproduce: cargo xtask sim {options} --trace");
+        }
+        None => println!("{name} passes: remove it from tools/sim/known-failures.txt"),
+    }
 }
 
 fn select(arguments: &Arguments) -> Vec<Run> {

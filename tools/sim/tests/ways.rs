@@ -329,3 +329,15 @@ fn a_message_waits_through_storage_key_changes_and_a_restore() {
         OVER_RELAY,
     )]);
 }
+
+#[test]
+fn a_recipients_clock_is_a_month_behind() {
+    // Alice reads Bob's drop once his day key has expired. The card there has keys of last month.
+    let (wrong, written) = (DAY, 3 * DAY);
+    let plan = separate_networks(vec![
+        (wrong, Incident::Clock { device: BOB, offset_ms: -32 * DAY as i64 }),
+        alice_writes(written - 2 * HOUR),
+        alice_writes(written),
+    ]);
+    assert_in_time([check_deadline("over a relay", plan, written, OVER_RELAY)]);
+}

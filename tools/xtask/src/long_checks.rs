@@ -70,6 +70,8 @@ const LONG_CHECKS: &[LongCheck] = &[
     sampled_check("crash", "crashes-relay", "relay_crashes", "--every 200 --subsets 2 --seed SEED"),
     sampled_check("sim", "sim", "tortalk-sim --seeds 3000", "--seeds 30 --from SEED"),
     sampled_check("waits", "waits", "tortalk-sim --waits --seeds 1000", "--seeds 300"),
+    sampled_check("pairs", "life-pairs", "tortalk-sim --pairs", "--sample 100"),
+    sampled_check("life", "life-seeds", "tortalk-sim --life --seeds 1000", "--seeds 30"),
     sampled_check("build", "readme-build", ".ci/step first_build", ""),
     sampled_check("build", "suite-readme", "conformance/steps", ""),
     sampled_check("build", "mutants", "xtask mutants --run --jobs 6", "--count 12 --seed SEED"),
@@ -260,7 +262,7 @@ mod tests {
         assert_eq!(choose(&[]).map(|chosen| chosen.len()), Ok(LONG_CHECKS.len()));
         assert!(choose(&names(&["sim", "kil"])).is_err());
         assert_eq!(kinds(&names(&["waits", "kill"])), Ok(vec!["kill", "waits"]));
-        assert_eq!(kinds(&[]), Ok(vec!["kill", "crash", "sim", "waits", "build"]));
+        assert_eq!(kinds(&[]), Ok(vec!["kill", "crash", "sim", "waits", "pairs", "life", "build"]));
         assert!(kinds(&names(&["kill-link"])).is_err());
     }
 

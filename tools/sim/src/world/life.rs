@@ -240,7 +240,7 @@ impl World {
         self.ensure_running(device)?;
         let described = format!("{request:?}");
         let verb = described.split(' ').next().unwrap_or_default();
-        if !matches!(request, Request::Address | Request::Contact { .. } | Request::Send { .. }) {
+        if !matches!(request, Request::Address | Request::Problems | Request::Send { .. }) {
             self.record_trace(format_args!("n{device} runs {verb}"));
         }
         self.devices[device].submit(request, PendingCommand::Awaited);

@@ -1,5 +1,7 @@
 //! The checks of safety and truth in a run with life events, and the trace lines that explain them.
 
+use std::collections::BTreeSet;
+
 use tortalk_api::event::NodeEvent;
 use tortalk_api::protocol::{Request, Response};
 use tortalk_engine::format_relay_address;
@@ -154,6 +156,7 @@ impl World {
                 return Err(self.violation(user, Invariant::Truth, seen));
             }
         }
+        (0..self.life.users.len()).try_for_each(|user| self.check_no_duplicates(user))?;
         if route != Route::Link {
             (0..self.life.users.len()).try_for_each(|user| self.check_invite(user))?;
         }
@@ -167,6 +170,23 @@ impl World {
                 return Err(self.violation(user, Invariant::Truth, seen));
             }
             self.run_until(self.now + 10 * MINUTE)?;
+        }
+        Ok(())
+    }
+
+    /// Checks that no conversation has a text twice, even if it was signed for several identities.
+    fn check_no_duplicates(&self, user: usize) -> Result<(), Violation> {
+        let mut seen = BTreeSet::new();
+        for entry in self.history(user).into_iter().filter(|entry| entry.state.is_none()) {
+            if let Body::Text(text) = entry.body
+                && !seen.insert((entry.contact, text.clone()))
+            {
+                return Err(self.violation(
+                    user,
+                    Invariant::OnceOnly,
+                    format!("{text} is shown twice"),
+                ));
+            }
         }
         Ok(())
     }
@@ -188,11 +208,12 @@ impl World {
         user: usize,
         contact: usize,
     ) -> Result<bool, Violation> {
-        let Some(entry) = self.entry(user, contact) else { return Ok(false) };
-        let who = entry.identity.to_string();
-        match self.command(user, Request::Contact { who })? {
-            // The interface has no such report yet.
-            Response::Contact { .. } => Ok(false),
+        match self.command(user, Request::Problems)? {
+            Response::Problems { problems } => {
+                let mut identities =
+                    self.life.users[contact].identities.iter().map(ToString::to_string);
+                Ok(identities.any(|one| problems.iter().any(|problem| problem.identity == one)))
+            }
             other => Err(self.unexpected(user, &other)),
         }
     }

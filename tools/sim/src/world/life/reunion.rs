@@ -7,7 +7,7 @@
 use std::collections::BTreeMap;
 
 use tortalk_api::protocol::Request;
-use tortalk_mesh::{Contact, Visibility};
+use tortalk_mesh::{Contact, ContactStatus, Retirement, Visibility};
 
 use crate::life::Route;
 use crate::stalls::{BY_ANY_MAX_MS, BY_LINK_MAX_MS};
@@ -183,19 +183,32 @@ impl World {
                 self.command(user, Request::Accept { who, name })?;
                 has_acted = true;
             }
-            let known: Vec<_> = self.entries(user, contact).map(|entry| entry.identity).collect();
-            for &old in known.strip_prefix(&[identity]).unwrap_or_default() {
-                self.command(user, Request::Remove { who: old.to_string() })?;
-                self.command(user, Request::Block { who: old.to_string() })?;
-                for text in self.life.texts.values_mut() {
-                    let is_to_old =
-                        (text.from, text.to) == (user, contact) && text.identity != identity;
-                    text.is_owed &= !is_to_old;
-                }
-                has_acted = true;
+            if self.entry(user, contact).is_some_and(|entry| entry.identity == identity) {
+                has_acted |= self.drop_old_identities(user, contact)?;
             }
         }
         Ok(has_acted)
+    }
+
+    /// Removes and blocks a contact's earlier identities that the node could not connect with the
+    /// current one. The user gives up the texts written to them. Returns true if there were any.
+    fn drop_old_identities(&mut self, user: usize, contact: usize) -> Result<bool, Violation> {
+        let current = self.identity_of(contact);
+        let mesh = self.devices[user].core().map(tortalk_engine::Core::mesh);
+        let earlier = self.life.users[contact].identities.iter().filter(|one| **one != current);
+        let unconnected = earlier.filter_map(|identity| mesh?.contact(identity)).filter(|entry| {
+            entry.standing != ContactStatus::Unwanted
+                && !matches!(entry.recovery.ended, Some(Retirement::Moved(_)))
+        });
+        let unconnected: Vec<String> = unconnected.map(|old| old.identity.to_string()).collect();
+        for who in &unconnected {
+            self.command(user, Request::Remove { who: who.clone() })?;
+            self.command(user, Request::Block { who: who.clone() })?;
+            for text in self.life.texts.values_mut() {
+                text.is_owed &= (text.from, text.to) != (user, contact) || text.identity == current;
+            }
+        }
+        Ok(!unconnected.is_empty())
     }
 
     /// Returns true if an entry is an earlier identity of `user`, and has the recovery hash that
