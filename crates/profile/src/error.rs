@@ -206,7 +206,8 @@ pub enum RecoveryError {
     /// The code belongs to another identity.
     #[error(
         "this recovery code does not belong to this profile: check that you have the right \
-         recovery sheet"
+         recovery sheet; if the profile was restored from a backup that is \
+         older than the sheet, use the sheet with `tortalk init --lost`"
     )]
     OtherCode,
     /// An identity cannot succeed itself.

@@ -55,6 +55,9 @@ pub(crate) async fn recovery(context: &Context, command: Option<Recovery>) -> Re
                 return out.object(&json!({ "recovery_code": *code.to_text() }));
             }
             print_sheet(out, &code, &profile.bare_address())?;
+            out.line(
+                "Earlier backups do not accept this code: make a new one with `tortalk backup`.",
+            )?;
             out.line("Your contacts will be updated the next time torTalk runs.")
         }
         Recovery::Check => {
@@ -66,7 +69,8 @@ pub(crate) async fn recovery(context: &Context, command: Option<Recovery>) -> Re
                 return out.line("The recovery code matches this profile.");
             }
             let line = "this recovery code belongs to another profile: check that you have the \
-                        right recovery sheet";
+                        right recovery sheet; if the profile was restored from a backup that is \
+                        older than the sheet, use the sheet with `tortalk init --lost`";
             Err(Failure::new(Exit::Data, line))
         }
         Recovery::Lost { address } => {
@@ -118,6 +122,7 @@ fn replace_stolen_key(out: Output, profile: Profile, text: &str) -> Result<(), F
         return Ok(());
     }
     out.line("Your key has been replaced. Destroy the old recovery sheet: it is no longer valid.")?;
+    out.line("Earlier backups hold the old key: make a new one with `tortalk backup`.")?;
     out.line(
         "Now start torTalk as usual, for example with `tortalk run`, to notify your contacts.",
     )?;

@@ -27,9 +27,7 @@ pub(crate) fn repair(context: &Context, args: &Repair) -> Result<(), Failure> {
         )?;
         out.line(&saved(&found))?;
         out.line(&lost(&found))?;
-        let store = profile.store_path().display();
-        out.line(&format!("If you have a backup, restore it over this file instead: {store}"))?;
-        out.line("For a file from `tortalk backup`, run `tortalk restore FILE --replace`.")?;
+        out.line("If you have a backup, you can run `tortalk restore FILE --replace` instead.")?;
     }
     if !args.yes && yes_or_no(out, "Continue with the recoverable data?")? != Some(true) {
         return if out.is_json() {

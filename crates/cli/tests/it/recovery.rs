@@ -48,7 +48,8 @@ fn a_stolen_key_is_left_behind_and_contacts_follow() {
     stolen("ABCD\n").fails(65, line);
     let others = create_profile(&home.folder("other"), "Other");
     let line = "this recovery code does not belong to this profile: check that you have the right \
-                recovery sheet";
+                recovery sheet; if the profile was restored from a backup that is \
+                older than the sheet, use the sheet with `tortalk init --lost`";
     stolen(&others).fails(65, line);
     assert_eq!(alice.identity(), before);
 
@@ -76,7 +77,8 @@ fn a_stolen_key_is_left_behind_and_contacts_follow() {
     assert_eq!((of_alice.stop(), of_bob.stop()), (Some(0), Some(0)));
     // The old sheet is no longer valid.
     let line = "this recovery code belongs to another profile: check that you have the right \
-                recovery sheet";
+                recovery sheet; if the profile was restored from a backup that is \
+                older than the sheet, use the sheet with `tortalk init --lost`";
     alice.run_with_input(&["recovery", "check"], code.as_bytes()).fails(65, line);
 }
 

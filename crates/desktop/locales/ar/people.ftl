@@ -30,7 +30,6 @@ people-damaged-messages = الرسائل: يمكن استرداد { $saved } و�
 people-damaged-after = بعد الإصلاح يطلب torTalk من جهات اتصالك إعادة إرسال رسائلهم المفقودة. يبقى الملف التالف بجانب الملف الجديد.
 people-damaged-go = إصلاح ومتابعة
 people-damaged-busy = جارٍ الإصلاح…
-people-damaged-backup = إن كانت لديك نسخة احتياطية فضع ملفاتها في المجلد بدلًا من ذلك ثم أعد المحاولة.
 
 people-broken-title = تعذّر فتح torTalk
 people-broken-port = استخدام منفذ تلقائي

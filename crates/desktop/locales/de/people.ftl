@@ -30,7 +30,6 @@ people-damaged-messages = Nachrichten: { $saved } wiederherstellbar, { $lost } v
 people-damaged-after = Nach der Reparatur fordert torTalk die verlorenen Nachrichten deiner Kontakte erneut an. Die beschädigte Datei bleibt neben der neuen erhalten.
 people-damaged-go = Reparieren und fortfahren
 people-damaged-busy = Wird repariert…
-people-damaged-backup = Wenn du eine Sicherung hast, lege stattdessen ihre Dateien in den Ordner und versuche es noch einmal.
 
 people-broken-title = torTalk konnte nicht starten
 people-broken-port = Automatischen Port verwenden

@@ -34,7 +34,6 @@ people-damaged-messages = Messages: { $saved } recoverable, { $lost } lost
 people-damaged-after = After the repair, torTalk asks your contacts to resend the lost messages they wrote. The damaged file is kept next to the new one.
 people-damaged-go = Repair and continue
 people-damaged-busy = Repairing…
-people-damaged-backup = If you have a backup, copy its files into the profile folder instead, then try again.
 
 people-broken-title = torTalk could not start
 people-broken-port = Use an automatic port

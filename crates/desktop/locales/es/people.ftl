@@ -30,7 +30,6 @@ people-damaged-messages = Mensajes: { $saved } recuperables, { $lost } perdidos
 people-damaged-after = Tras la reparación, torTalk pide a tus contactos que reenvíen los mensajes suyos que se han perdido. El archivo dañado se conserva junto al nuevo.
 people-damaged-go = Reparar y continuar
 people-damaged-busy = Reparando…
-people-damaged-backup = Si tienes una copia de seguridad, pon sus archivos en la carpeta y prueba otra vez.
 
 people-broken-title = No se pudo iniciar torTalk
 people-broken-port = Usar un puerto automático

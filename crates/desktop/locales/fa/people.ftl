@@ -30,7 +30,6 @@ people-damaged-messages = پیام‌ها: { $saved } قابل بازیابی، 
 people-damaged-after = سپس از مخاطبانتان خواسته می‌شود آنچه را نوشته‌اند و از دست رفته دوباره بفرستند. پروندهٔ آسیب‌دیده کنار پروندهٔ تازه می‌ماند.
 people-damaged-go = ترمیم و ادامه
 people-damaged-busy = در حال ترمیم…
-people-damaged-backup = اگر نسخهٔ پشتیبان دارید، به‌جای این کار پرونده‌های آن را در پوشه بگذارید و دوباره تلاش کنید.
 
 people-broken-title = torTalk اجرا نشد
 people-broken-port = استفاده از درگاه خودکار

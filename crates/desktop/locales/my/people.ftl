@@ -30,7 +30,6 @@ people-damaged-messages = မက်ဆေ့ချ်များ: { $saved } �
 people-damaged-after = ထို့နောက် ဆုံးရှုံးသွားသော မက်ဆေ့ချ်များကို ရေးခဲ့သူများထံမှ ပြန်တောင်းပါမည်။ ပျက်စီးနေသောဖိုင်ကို ဖိုင်အသစ်၏ဘေးတွင် သိမ်းထားပါမည်။
 people-damaged-go = ပြုပြင်ပြီး ဆက်လုပ်ရန်
 people-damaged-busy = ပြုပြင်နေသည်…
-people-damaged-backup = အရန်သိမ်းထားသောဖိုင်များ ရှိလျှင် ၎င်းတို့ကို ဖိုင်တွဲထဲ ထည့်ပြီး ထပ်စမ်းပါ။
 
 people-broken-title = torTalk ဖွင့်၍ မရပါ
 people-broken-port = အလိုအလျောက် port သုံးရန်

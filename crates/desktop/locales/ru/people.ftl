@@ -30,7 +30,6 @@ people-damaged-messages = Сообщения: можно восстановит�
 people-damaged-after = После восстановления torTalk запросит у контактов их потерянные сообщения. Повреждённый файл останется рядом с новым.
 people-damaged-go = Восстановить и продолжить
 people-damaged-busy = Восстановление…
-people-damaged-backup = Если у вас есть резервная копия, положите вместо этого её файлы в папку и попробуйте ещё раз.
 
 people-broken-title = Не удалось запустить torTalk
 people-broken-port = Выбрать порт автоматически

@@ -30,7 +30,6 @@ people-damaged-messages = 消息：可恢复 { $saved }，丢失 { $lost }
 people-damaged-after = 修复后，torTalk 会请联系人重新发送他们丢失的消息。损坏的文件会保留在新文件旁边。
 people-damaged-go = 修复并继续
 people-damaged-busy = 正在修复…
-people-damaged-backup = 如果你有备份，请改为把备份的文件放进文件夹，然后再试一次。
 
 people-broken-title = torTalk 无法启动
 people-broken-port = 使用自动端口

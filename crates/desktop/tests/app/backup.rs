@@ -117,6 +117,7 @@ fn a_damaged_profile_with_a_passphrase_is_replaced_by_its_backup() {
 
     fs::write(dir.join("store.sqlite"), "damaged").expect("a file");
     let mut alice = unlocked();
+    alice.wait_for("Your database is damaged");
     alice.click("Restore from a backup");
     alice.write("Backup file", file.to_str().expect("text"));
     alice.write("Backup passphrase", "tin kettle moon");
@@ -127,6 +128,11 @@ fn a_damaged_profile_with_a_passphrase_is_replaced_by_its_backup() {
     let aside = home.path().join("alice.before-restore/store.sqlite");
     assert_eq!(fs::read(aside).expect("it is kept"), b"damaged");
     assert_eq!(profile::opens_with(&dir, own.as_ref()), Ok(false));
+
+    // The lock screen offers a restore to a user who has forgotten the passphrase.
+    alice.act(Action::Lock);
+    alice.click("Restore from a backup");
+    alice.wait_for("The present profile is not deleted.");
 }
 
 #[test]

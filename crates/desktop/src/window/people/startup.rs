@@ -182,6 +182,8 @@ fn locked(
         memory.passphrase_visible = false;
         out.push(Action::Unlock(Secret::new(std::mem::take(&mut memory.passphrase))));
     }
+    ui.add_space(24.0);
+    ui.add_enabled_ui(!busy, |ui| restore::offer(ui, scene, out));
 }
 
 /// Shows what can be salvaged and what is lost before anything is changed.
@@ -214,7 +216,6 @@ fn damaged(
     ui.add_space(24.0);
     ui.add_enabled_ui(!busy, |ui| restore::offer(ui, scene, out));
     ui.add_space(12.0);
-    paragraph(ui, Typography::Body, true, &say("people-damaged-backup"), 12.0);
     let folder = scene.state.folder.clone().unwrap_or_default();
     let (show, again) = (say("people-broken-folder"), say("people-broken-again"));
     let all = [
