@@ -112,15 +112,18 @@ async fn next_change(changes: Option<&mut Changes>, not_before: Instant) -> io::
 
 /// Queries the OS and returns the chosen interfaces.
 fn scan_interfaces(networks: &Networks, choice: &InterfaceChoice) -> io::Result<Vec<Interface>> {
-    let chosen = interfaces::all().map(|all| -> Vec<Interface> {
-        all.into_iter().filter(|interface| choice.includes(interface)).collect()
-    });
+    let all = interfaces::all();
     // Read after the addresses, so that the network data is never older than they are.
-    let attached = chosen.as_ref().ok().and_then(|chosen| {
-        let indices = chosen.iter().map(|interface| interface.index).collect();
-        networks::query_networks(&indices)
+    let attached = all.as_ref().ok().and_then(|all| {
+        let indices = all.iter().map(|interface| interface.index).collect();
+        let attached = networks::query_networks(&indices)
             .inspect_err(|error| tracing::debug!(%error, "cannot list the gateways"))
-            .ok()
+            .ok()?;
+        networks.update_uplinks(all, &attached);
+        Some(attached)
+    });
+    let chosen = all.map(|all| -> Vec<Interface> {
+        all.into_iter().filter(|interface| choice.includes(interface)).collect()
     });
     // If the query fails, keep the previous state, so that a transient error does not close
     // sockets. With Safety on they are closed.

@@ -14,12 +14,15 @@ use tortalk_settings::{LinkAddress, TRUSTED_MAX, TrustedNetwork};
 
 use super::interfaces::{Interface, InterfaceKind, Usable};
 use move_detection::{Attachment, MoveDetector};
+pub use uplinks::Connectivity;
+use uplinks::UplinkDetector;
 
 #[cfg(not(target_os = "linux"))]
 mod elsewhere;
 #[cfg(target_os = "linux")]
 mod linux;
 mod move_detection;
+mod uplinks;
 
 #[cfg(not(target_os = "linux"))]
 pub(crate) use elsewhere::{Changes, look};
@@ -141,6 +144,7 @@ struct Shared {
     networks: watch::Sender<Vec<Network>>,
     /// The number of times the host has moved to different networks.
     moved: watch::Sender<u64>,
+    connectivity: watch::Sender<Connectivity>,
 }
 
 /// The last observed state and the user's trust settings.
@@ -154,6 +158,7 @@ struct State {
     /// Temporarily trusted networks, which have no gateway.
     temporarily_trusted: Vec<TemporaryTrust>,
     moves: MoveDetector,
+    uplinks: UplinkDetector,
     /// Published lists of usable interfaces that may still be held, newest last.
     lists: Vec<watch::Sender<()>>,
 }
@@ -174,7 +179,8 @@ impl Networks {
         let usable = watch::channel(state.usable()).0; // Empty, so it opens no sockets.
         let networks = watch::channel(Vec::new()).0;
         let moved = watch::channel(0).0;
-        Self(Arc::new(Shared { state: Mutex::new(state), usable, networks, moved }))
+        let connectivity = watch::channel(Connectivity::default()).0;
+        Self(Arc::new(Shared { state: Mutex::new(state), usable, networks, moved, connectivity }))
     }
 
     /// Subscribes to the usable interfaces.
@@ -191,6 +197,12 @@ impl Networks {
     /// Subscribers are notified before the new interfaces become usable.
     pub fn moves(&self) -> watch::Receiver<u64> {
         self.0.moved.subscribe()
+    }
+
+    /// Subscribes to changes of the host's path to the internet. The value is meaningful only after
+    /// a notification.
+    pub fn connectivity(&self) -> watch::Receiver<Connectivity> {
+        self.0.connectivity.subscribe()
     }
 
     /// Trusts or distrusts an interface's current network. Takes effect before returning.
@@ -227,6 +239,14 @@ impl Networks {
                 self.0.moved.send_modify(|moves| *moves += 1);
             }
         });
+    }
+
+    /// Applies the result of an OS scan of all interfaces, chosen or not.
+    pub(crate) fn update_uplinks(&self, all: &[Interface], attached: &BTreeMap<u32, NetworkInfo>) {
+        let mut state = self.0.state.lock().unwrap_or_else(PoisonError::into_inner);
+        if let Some(now) = state.uplinks.update(all, attached) {
+            self.0.connectivity.send_replace(now);
+        }
     }
 
     fn change<T>(&self, change: impl FnOnce(&mut State) -> T) -> T {

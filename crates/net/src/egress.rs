@@ -13,6 +13,7 @@ mod direct;
 mod guarded;
 mod happy_eyeballs;
 mod leases;
+mod network_changes;
 mod routes;
 mod status;
 mod tor_lifecycle;
@@ -94,6 +95,8 @@ pub struct Egress {
     circuits: watch::Sender<u64>,
     /// The networks this host is attached to.
     networks: watch::Sender<Vec<NetworkLine>>,
+    /// Notified after each change of the host's path to the internet.
+    network_changes: watch::Sender<()>,
     routes: watch::Sender<RouteTable>,
     /// The last error of a connection through Tor.
     last_error: watch::Sender<Option<String>>,
@@ -118,6 +121,7 @@ impl Egress {
             tor_status: watch::channel(TorStatus::default()).0,
             circuits: watch::channel(0).0,
             networks: watch::channel(Vec::new()).0,
+            network_changes: watch::channel(()).0,
             routes: watch::channel(RouteTable::default()).0,
             last_error: watch::channel(None).0,
         });

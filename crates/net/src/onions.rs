@@ -193,8 +193,14 @@ impl OnionServiceTask {
             let Ok(ServiceState::Up { public }) = up.map(|state| *state) else { return };
             let Some(keys) = self.onions.keys() else { return };
             let own = Onion { public, port: DEFAULT_PORT };
-            let found =
-                tor.is_service_found().await && self.links.probe_onion(own, &keys.client).await;
+            let check = async {
+                tor.is_service_found().await && self.links.probe_onion(own, &keys.client).await
+            };
+            let found = tokio::select! {
+                found = check => found,
+                // The check may be waiting on a broken circuit.
+                () = upheavals.next() => continue,
+            };
             in_vain = if found { 0 } else { in_vain + 1 };
             if in_vain == SELF_CHECK_FAILURES_MAX {
                 tracing::info!("our onion service's descriptor was not found: publishing it again");
@@ -219,11 +225,13 @@ impl OnionServiceTask {
 struct Disruptions {
     moves: watch::Receiver<ClockOffset>,
     networks: watch::Receiver<Vec<NetworkLine>>,
+    uplinks: watch::Receiver<()>,
 }
 
 impl Disruptions {
     fn since_now(links: &Links) -> Self {
-        Self { moves: links.clock().subscribe_jumps(), networks: links.egress().networks() }
+        let (networks, uplinks) = (links.egress().networks(), links.egress().network_changes());
+        Self { moves: links.clock().subscribe_jumps(), networks, uplinks }
     }
 
     /// Waits for the next disruption.
@@ -231,6 +239,7 @@ impl Disruptions {
         tokio::select! {
             Ok(()) = self.moves.changed() => {}
             Ok(()) = self.networks.changed() => {}
+            Ok(()) = self.uplinks.changed() => {}
             else => std::future::pending().await,
         }
     }

@@ -80,6 +80,18 @@ impl Progress {
         self.seconds_ahead = None;
     }
 
+    /// Records that Tor has closed all its connections.
+    pub(crate) fn reset_connections(&mut self) {
+        (self.has_circuits, self.tries) = (false, 0);
+        self.failed.clear();
+        self.on_progress();
+    }
+
+    /// Returns true if Tor has completed its bootstrap, even if it has lost its circuits since.
+    pub(crate) const fn has_bootstrapped(&self) -> bool {
+        self.percent >= 100
+    }
+
     /// Advances the timers by time in which this process was awake.
     pub(crate) fn advance(&mut self, time: Duration) {
         self.since_retry = self.since_retry.saturating_add(time);

@@ -1,11 +1,14 @@
 //! Monitors a Tor through its control port and manages its onion service.
 
+mod recovery;
+
 use std::future;
 use std::time::Duration;
 
 use tokio::sync::oneshot;
 use tokio::time::{self, MissedTickBehavior};
 
+use self::recovery::Recovery;
 use crate::PortAddress;
 use crate::check;
 use crate::control::message::Message;
@@ -15,7 +18,7 @@ use crate::private::bridges::Bridges;
 use crate::progress::Progress;
 use crate::service::ServiceState;
 use crate::service::announce::PublishedService;
-use crate::state::{State, TorInstance};
+use crate::state::{StallReason, State, TorInstance};
 use crate::supervisor::{HandleInputs, StatusPublisher, Timeouts, TorEndpoints, TorRequest};
 
 /// The event sets to subscribe to, in order of preference. A control port filter may allow only the
@@ -69,6 +72,8 @@ pub(crate) struct Session<'a> {
     nudged: Duration,
     /// The SOCKS port, while Tor has one.
     socks: Option<PortAddress>,
+    /// Set from a network change until Tor is known to work on the new network.
+    recovery: Option<Recovery>,
 }
 
 impl<'a> Session<'a> {
@@ -96,6 +101,7 @@ impl<'a> Session<'a> {
             has_carried: false,
             nudged: Duration::ZERO,
             socks: None,
+            recovery: None,
         }
     }
 
@@ -141,6 +147,7 @@ impl<'a> Session<'a> {
                     if self.service.has_lookup_failed() {
                         self.found(false);
                     }
+                    self.advance_recovery().await?;
                     if let Some(over) = self.nudge_if_stalled().await? {
                         return Ok(over);
                     }
@@ -160,6 +167,10 @@ impl<'a> Session<'a> {
                 }
             }
         }
+    }
+
+    const fn is_private(&self) -> bool {
+        matches!(self.tor, Tor::Private { .. })
     }
 
     /// Returns true if Tor manages a persistent service, in which case no other is offered.
@@ -208,6 +219,9 @@ impl<'a> Session<'a> {
                 .lines()
                 .any(|line| line.ends_with(" CONNECTED"));
         self.progress.on_status(&phase, has_circuits, is_connected);
+        if has_circuits && self.is_private() {
+            self.recovery = None;
+        }
         // req: TOR-33
         let listeners = listeners(&self.query_info("net/listeners/socks").await?);
         self.socks = match &self.tor {
@@ -258,7 +272,11 @@ impl<'a> Session<'a> {
             Some(socks) => TorEndpoints::Available { socks, control: Some(self.control.clone()) },
             None => TorEndpoints::Pending,
         });
-        self.status.state(if self.progress.is_working() {
+        // req: TOR-68
+        self.status.state(if self.is_offline() {
+            let held_up = Some(StallReason::NoNetwork);
+            State::Starting { percent: self.progress.percent(), held_up }
+        } else if self.progress.is_working() && self.recovery.is_none() {
             State::Working { which }
         } else {
             State::Starting {
@@ -272,12 +290,13 @@ impl<'a> Session<'a> {
     /// Nudges a stalled private Tor, which backs off after each failure and does not notice when
     /// the network returns.
     async fn nudge_if_stalled(&mut self) -> Result<Option<SessionEnd>, ControlError> {
-        if !matches!(self.tor, Tor::Private { .. }) {
+        if !self.is_private() {
             return Ok(None);
         }
         let still = self.progress.stalled_for();
         self.nudged = self.nudged.min(still);
-        if still >= self.nudged + self.timeouts.nudge {
+        // A reload would enable Tor's network again.
+        if still >= self.nudged + self.timeouts.nudge && !self.is_offline() {
             self.nudged = still;
             self.control.command("SIGNAL RELOAD".to_owned()).await?;
         }
@@ -292,7 +311,16 @@ impl<'a> Session<'a> {
     async fn handle_request(&mut self, wish: Option<TorRequest>) -> Result<bool, ControlError> {
         match wish {
             None => future::pending().await,
-            Some(TorRequest::Connected) => self.has_carried = true,
+            Some(TorRequest::Connected) => {
+                self.has_carried = true;
+                if !self.is_private() {
+                    self.recovery = None;
+                }
+            }
+            Some(TorRequest::NetworkChanged(network, _done)) => {
+                self.on_network_change(network).await?;
+                self.publish();
+            }
             Some(TorRequest::NotReached) => {
                 if let Tor::Running { socks } = &self.tor {
                     return Ok(check::is_tor(socks).await.is_ok());
@@ -300,8 +328,7 @@ impl<'a> Session<'a> {
             }
             Some(TorRequest::Retry) => {
                 self.progress.reset_problems();
-                let is_private = matches!(self.tor, Tor::Private { .. });
-                if is_private && !self.progress.is_working() {
+                if self.is_private() && !self.progress.is_working() && !self.is_reconnecting() {
                     self.control.command("SIGNAL RELOAD".to_owned()).await?;
                 }
             }

@@ -29,6 +29,16 @@ pub enum State {
     Missing(Missing),
 }
 
+/// The state of the host's network after a change.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum NetworkState {
+    /// The host is on a network, which may lead to the internet.
+    Online,
+    /// The host has no network.
+    Offline,
+}
+
 /// The Tor instance in use.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum TorInstance {

@@ -21,7 +21,7 @@ use crate::private::program::Programs;
 use crate::private::{PrivateTor, StartError};
 use crate::service::{Service, ServiceState};
 use crate::session::{Session, SessionEnd, Tor, listeners};
-use crate::state::{Missing, StallReason, State, TorInstance};
+use crate::state::{Missing, NetworkState, StallReason, State, TorInstance};
 use crate::{Options, PortAddress};
 
 /// Tor's own SOCKS port, and that of Tor Browser.
@@ -140,6 +140,8 @@ pub(crate) enum TorRequest {
     Connected,
     /// Retry now, after a network change, a suspend or the user's request.
     Retry,
+    /// The host's path to the internet has changed. The sender is dropped once that is handled.
+    NetworkChanged(NetworkState, oneshot::Sender<()>),
     /// Add the onion service again.
     Announce,
     /// Check if others can find the onion service.
@@ -271,7 +273,7 @@ impl TorSupervisor {
             tokio::select! {
                 () = &mut until => return,
                 wish = self.inputs.requests.recv() => match wish {
-                    Some(TorRequest::Retry) => return,
+                    Some(TorRequest::Retry | TorRequest::NetworkChanged(..)) => return,
                     // Dropping a lookup request tells its sender that there is no answer.
                     Some(_) => {}
                     None => future::pending().await,
@@ -396,6 +398,13 @@ impl TorSupervisor {
                     if self.is_tor(socks).await.is_err() {
                         return Ok(());
                     }
+                }
+                // req: TOR-68
+                Some(TorRequest::NetworkChanged(network, _done)) => {
+                    is_awaited = network == NetworkState::Online;
+                    unproved.as_mut().reset(Instant::now() + self.timeouts.stalled);
+                    let held_up = (!is_awaited).then_some(StallReason::NoNetwork);
+                    self.status.state(State::Starting { percent: 0, held_up });
                 }
                 Some(TorRequest::Announce | TorRequest::Find(_)) => {}
                 None => future::pending().await,

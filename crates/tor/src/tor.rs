@@ -15,7 +15,7 @@ use crate::onion_name;
 use crate::private::PersistentService;
 use crate::service::{Service, ServiceState};
 use crate::socks::{self, ConnectError, Credentials, Destination, Stream};
-use crate::state::State;
+use crate::state::{NetworkState, State};
 use crate::supervisor::{
     HandleInputs, StatusPublisher, System, Timeouts, TorEndpoints, TorRequest, TorSupervisor,
 };
@@ -25,6 +25,8 @@ use crate::{Near, PortAddress};
 const CONNECT_MAX: Duration = Duration::from_secs(120);
 /// The timeout for a descriptor lookup.
 const FIND_MAX: Duration = Duration::from_secs(60);
+/// The maximum wait for the supervisor to act on a network change.
+const NETWORK_CHANGE_MAX: Duration = Duration::from_secs(5);
 /// Capacity of the request queue. Excess requests are duplicates and are dropped.
 const REQUESTS_MAX: usize = 64;
 
@@ -121,11 +123,12 @@ impl Tor {
         to: &Destination,
         credentials: &Credentials,
     ) -> Result<Stream, ConnectError> {
-        let connected = async {
-            let (socks, _) = self.endpoints().await?;
-            self.connect_via(&socks, to, credentials).await
-        };
-        time::timeout(CONNECT_MAX, connected).await.unwrap_or(Err(ConnectError::TimedOut))
+        let deadline = time::Instant::now() + CONNECT_MAX;
+        // If Tor never became ready, the destination is not to blame.
+        let endpoints = time::timeout_at(deadline, self.endpoints()).await;
+        let (socks, _) = endpoints.unwrap_or(Err(ConnectError::NoTor))?;
+        let connected = time::timeout_at(deadline, self.connect_via(&socks, to, credentials));
+        connected.await.unwrap_or(Err(ConnectError::TimedOut))
     }
 
     /// Opens a stream to an onion service that requires client authorisation with `client_secret`
@@ -181,10 +184,27 @@ impl Tor {
         self.request(TorRequest::Announce);
     }
 
-    /// Retries immediately, skipping any backoff. Call this after a network change, after a
-    /// suspend, or at the user's request.
+    /// Retries immediately, skipping any backoff. Call this after a suspend, after a change of
+    /// the local networks, or at the user's request.
     pub fn retry_now(&self) {
         self.request(TorRequest::Retry);
+    }
+
+    /// Reports that the host's path to the internet has changed, and waits until streams opened
+    /// from now on no longer depend on the old one as far as this process can arrange that.
+    ///
+    /// A private Tor drops its connections. A shared Tor is left alone, and does not count as
+    /// working until a new stream succeeds.
+    pub async fn network_changed(&self, network: NetworkState) {
+        let (done, is_done) = oneshot::channel();
+        let handled = async {
+            self.0.requests.send(TorRequest::NetworkChanged(network, done)).await.ok()?;
+            // The supervisor answers by dropping the sender.
+            is_done.await.ok()
+        };
+        if time::timeout(NETWORK_CHANGE_MAX, handled).await.is_err() {
+            tracing::debug!("Tor is slow to react to a network change");
+        }
     }
 
     /// Stops supervision and any private Tor, and waits for it to exit.

@@ -1,5 +1,7 @@
 //! Tests for `tortalk safety`: its output, waiting behaviour and exit codes.
 
+mod mock_tor;
+mod network_changes;
 mod node;
 mod real;
 mod routes;

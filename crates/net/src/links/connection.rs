@@ -172,9 +172,13 @@ impl Driver {
         let (orders, mut from_engine) = mpsc::unbounded_channel();
         self.report_link_up(peer, orders).await;
         up.map(|up| up.send(Ok(peer)));
+        let mut network = self.links.egress().network_changes();
         let end = tokio::select! {
             biased;
             () = revoked(lease) => CloseMode::Silent,
+            // A shared Tor keeps the stream open although its circuit is broken.
+            // req: TOR-69
+            Ok(()) = network.changed(), if lease.is_none() => CloseMode::Now,
             end = self.run_established(&mut from_engine) => end,
         };
         if let CloseMode::Silent = end {

@@ -6,9 +6,10 @@ use std::pin::Pin;
 use std::sync::Arc;
 
 use tokio::sync::{oneshot, watch};
-use tortalk_keys::relay::Authority;
+use tortalk_keys::relay::{Authority, RelayHost};
 use tortalk_tor::socks::Credentials;
 
+use super::is_loopback;
 use super::slots::TorSlot;
 pub(crate) use crate::egress::Stream;
 use crate::egress::{Egress, Guarded, Route, StreamGuard};
@@ -67,7 +68,15 @@ impl Dialler for Arc<Egress> {
     }
 
     fn path_changed<'a>(&'a self, relay: &'a Authority, through_tor: bool) -> Waiting<'a> {
-        Box::pin(self.route_changed(relay, through_tor))
+        let mut network = self.network_changes();
+        let is_remote = !matches!(relay.host(), RelayHost::Name(name) if is_loopback(name));
+        Box::pin(async move {
+            tokio::select! {
+                () = self.route_changed(relay, through_tor) => {}
+                // req: TOR-69
+                Ok(()) = network.changed(), if is_remote => {}
+            }
+        })
     }
 }
 

@@ -79,7 +79,11 @@ impl Neighbourhood {
 
     /// Runs until shutdown begins.
     pub(super) async fn run(mut self, links: Arc<Links>) {
-        self.serve(&links).await;
+        let connectivity = self.networks().connectivity();
+        tokio::select! {
+            () = self.serve(&links) => {}
+            () = links.egress().follow_connectivity(connectivity) => {}
+        }
         // A pending change to `nobody` rules out goodbye packets too.
         // req: DSC-22
         if *self.visibility.borrow() != Visibility::Nobody {

@@ -1,5 +1,6 @@
 //! Real Tor processes on a private network.
 
+mod network_changes;
 mod private;
 mod running;
 mod services;

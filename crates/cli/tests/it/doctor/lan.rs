@@ -160,6 +160,12 @@ impl Host {
         ));
     }
 
+    /// Waits until the kernel reports the link as up, which can take a second.
+    pub(crate) fn wait_until_up(&self) {
+        let is_up = "ip link show lan0 | grep -q 'state UP'";
+        self.shell(&format!("timeout 30 sh -c \"until {is_up}; do sleep 0.1; done\""));
+    }
+
     pub(crate) fn ip(&self) -> String {
         format!("10.77.0.{}", self.number)
     }
