@@ -7,8 +7,9 @@ use std::time::Duration;
 use tokio::time::{Instant, sleep};
 use tortalk_client::session::{Reach, Session};
 use tortalk_client::strings;
-use tortalk_client::strings::safety::{SafetySummary, summary};
-use tortalk_node::control::protocol::{Address, RelayLine, RelayState, Request, Response};
+use tortalk_node::control::protocol::{
+    Address, RelayLine, RelayState, Request, Response, Safety, TorState, Way, WayLine,
+};
 
 use crate::args;
 use crate::context::{Attempt, Context};
@@ -18,8 +19,12 @@ use crate::qr;
 
 /// Time to wait for the relays that the invite should name.
 const RELAY_TIMEOUT: Duration = Duration::from_secs(10);
-/// The same timeout when Tor has to start first.
+/// The same through Tor, counted from the moment at which Tor is ready.
 const RELAY_TIMEOUT_TOR: Duration = Duration::from_secs(90);
+/// Time to wait for a Tor that is making progress, as long as `safety on` does by default.
+const TOR_START_TIMEOUT: Duration = Duration::from_secs(300);
+/// Time to retry a relay that Tor did not reach. A new circuit fails now and then.
+const TOR_RETRY: Duration = Duration::from_secs(10);
 /// Polling interval for the relays' status.
 const POLL_INTERVAL: Duration = Duration::from_millis(50);
 
@@ -104,25 +109,67 @@ pub(super) async fn wait_for_invite(
     again: Duration,
 ) -> Result<OwnInvite, Failure> {
     let began = Instant::now();
+    // The relays' time starts when Tor is ready.
+    let mut ready_since = began;
+    let mut may_explain = io::stderr().is_terminal();
     loop {
         let own = current_invite(session).await?;
         if own.address.lacks.is_empty() || reach == Reach::Profile {
             return Ok(own);
         }
-        let stand = session.safety().await?.map(|safety| summary(&safety));
-        let starts_tor =
-            matches!(stand, Some(SafetySummary::GettingReady { .. } | SafetySummary::TurningOn));
-        let within = if starts_tor { RELAY_TIMEOUT_TOR } else { RELAY_TIMEOUT };
-        // A relay that is up has yet to register our mailbox.
-        let is_coming = |relay: &RelayLine| match relay.state {
-            RelayState::Connecting | RelayState::Up => true,
-            RelayState::Unreachable => starts_tor || began.elapsed() < again,
-            _ => starts_tor,
+        let safety = session.safety().await?.unwrap_or_default();
+        let is_coming = |relay: &RelayLine| match tor_for(relay, &safety) {
+            TorUse::Starting => began.elapsed() < TOR_START_TIMEOUT,
+            TorUse::Failing => false,
+            TorUse::Ready => {
+                is_expected(relay, ready_since.elapsed(), TOR_RETRY, RELAY_TIMEOUT_TOR)
+            }
+            TorUse::None => is_expected(relay, began.elapsed(), again, RELAY_TIMEOUT),
         };
-        if began.elapsed() >= within || !own.missing.iter().any(is_coming) {
+        if !own.missing.iter().any(is_coming) {
             return Ok(own);
         }
+        if own.missing.iter().any(|relay| tor_for(relay, &safety) == TorUse::Starting) {
+            ready_since = Instant::now();
+            if core::mem::take(&mut may_explain) {
+                warn("waiting for Tor to connect, which can take a few minutes");
+            }
+        }
         sleep(POLL_INTERVAL).await;
+    }
+}
+
+/// The part that Tor plays in reaching a relay.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum TorUse {
+    None,
+    Starting,
+    Ready,
+    Failing,
+}
+
+/// Decides by the relay's route, because an onion relay uses Tor even with Safety off.
+fn tor_for(relay: &RelayLine, safety: &Safety) -> TorUse {
+    let is_via_tor =
+        |line: &WayLine| line.name == relay.url && matches!(line.way, Way::Tor | Way::Onion);
+    match safety.tor.state {
+        _ if !safety.ways.iter().any(is_via_tor) => TorUse::None,
+        TorState::Working => TorUse::Ready,
+        // `Off` is shown for a moment before a Tor that is needed has been looked for.
+        TorState::Off | TorState::Looking | TorState::Starting if safety.tor.held_up.is_none() => {
+            TorUse::Starting
+        }
+        _ => TorUse::Failing,
+    }
+}
+
+/// Returns true if a relay may still register our mailbox after it has had `waited` to do so. One
+/// that has failed is given `retry`, and any other `timeout`.
+fn is_expected(relay: &RelayLine, waited: Duration, retry: Duration, timeout: Duration) -> bool {
+    match relay.state {
+        RelayState::Connecting | RelayState::Up => waited < timeout,
+        RelayState::Unreachable | RelayState::NoTor => waited < retry,
+        _ => false,
     }
 }
 

@@ -6,6 +6,7 @@ mod node;
 mod real;
 mod routes;
 mod settings;
+mod slow_tor;
 mod switching;
 
 use std::fs;
