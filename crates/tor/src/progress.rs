@@ -8,6 +8,8 @@ use crate::state::StallReason;
 
 /// The time without progress before a reason is reported. Most startup problems resolve within it.
 const QUIET: Duration = Duration::from_secs(5);
+/// The same while a connection is still being set up, which takes many round trips with a bridge.
+const QUIET_WHILE_CONNECTING: Duration = Duration::from_secs(60);
 /// Consecutive failed relay connections after which the network is blamed.
 const TRIES: u32 = 3;
 /// Smaller clock skew is harmless.
@@ -24,6 +26,10 @@ pub(crate) struct Progress {
     since_retry: Duration,
     /// Relay connections launched since the last success.
     tries: u32,
+    /// True if one of them has neither succeeded nor failed yet.
+    is_connecting: bool,
+    /// True once the network is blamed. Further attempts do not change that, but progress does.
+    is_blocked: bool,
     /// The reason the last one failed.
     failed: String,
     seconds_ahead: Option<i64>,
@@ -43,11 +49,16 @@ impl Progress {
         self.percent = percent;
         self.has_circuits = has_circuits;
         if is_connected {
-            self.tries = 0;
+            (self.tries, self.is_blocked) = (0, false);
         }
         if let Some(said) = named(phase, "WARNING").or_else(|| named(phase, "SUMMARY")) {
             self.last_message = said;
         }
+    }
+
+    /// Records if Tor has a relay connection that is still being set up.
+    pub(crate) const fn set_connecting(&mut self, is_connecting: bool) {
+        self.is_connecting = is_connecting;
     }
 
     /// Records an asynchronous event.
@@ -96,6 +107,8 @@ impl Progress {
     pub(crate) fn advance(&mut self, time: Duration) {
         self.since_retry = self.since_retry.saturating_add(time);
         self.stalled_for = if self.is_working() { Duration::ZERO } else { self.stalled_for + time };
+        let quiet = if self.is_connecting { QUIET_WHILE_CONNECTING } else { QUIET };
+        self.is_blocked |= self.tries >= TRIES && self.stalled_for >= quiet;
     }
 
     /// Returns the time without progress, which is zero while Tor works.
@@ -130,7 +143,7 @@ impl Progress {
         if self.seconds_ahead.is_some() || self.has_expired {
             return Some(StallReason::Clock { seconds_ahead: self.seconds_ahead });
         }
-        if self.tries >= TRIES {
+        if self.is_blocked {
             return Some(match self.failed.as_str() {
                 "NOROUTE" => StallReason::NoNetwork,
                 _ => StallReason::Blocked,
@@ -141,6 +154,7 @@ impl Progress {
 
     fn on_progress(&mut self) {
         self.stalled_for = Duration::ZERO;
+        self.is_blocked = false;
         self.transport = None;
         self.has_expired = false;
     }
@@ -153,7 +167,7 @@ impl Progress {
             "LAUNCHED" => self.tries = self.tries.saturating_add(1),
             "FAILED" => self.failed = named(rest, "REASON").unwrap_or_default(),
             "CONNECTED" => {
-                self.tries = 0;
+                (self.tries, self.is_blocked) = (0, false);
                 self.failed.clear();
             }
             _ => {}
@@ -214,6 +228,27 @@ mod tests {
         assert_eq!(held_up(&[bridge; 2]), None);
         let connected = "ORCONN $69F94917D9C1EE963331FD2DBEE01CAE0D2751FA CONNECTED ID=9";
         assert_eq!(of(said("NOROUTE"), &[connected]), None);
+    }
+
+    #[test]
+    fn the_network_is_not_blamed_while_a_connection_is_being_set_up() {
+        let mut progress = Progress::default();
+        for line in tried("CONNECTREFUSED") {
+            progress.on_event(&Message { code: 650, lines: vec![line] });
+        }
+        progress.set_connecting(true);
+        progress.advance(QUIET_WHILE_CONNECTING - QUIET);
+        assert_eq!(progress.held_up(STALLED), None);
+        // A network that drops packets leaves connections in that state.
+        progress.advance(QUIET);
+        assert_eq!(progress.held_up(STALLED), Some(StallReason::Blocked));
+        progress.on_status("NOTICE BOOTSTRAP PROGRESS=14 TAG=handshake", false, false);
+        progress.advance(QUIET);
+        assert_eq!(progress.held_up(STALLED), None);
+        progress.set_connecting(false);
+        progress.advance(Duration::ZERO);
+        progress.set_connecting(true);
+        assert_eq!(progress.held_up(STALLED), Some(StallReason::Blocked), "it does not flicker");
     }
 
     #[test]

@@ -142,7 +142,8 @@ impl<'a> Session<'a> {
                     }
                 }
                 _ = steps.tick() => {
-                    until_look -= 1;
+                    // No event reports that a connection through a transport has failed.
+                    until_look = if self.progress.is_trying() { 0 } else { until_look - 1 };
                     self.progress.advance(self.timeouts.step);
                     if self.service.has_lookup_failed() {
                         self.found(false);
@@ -212,12 +213,13 @@ impl<'a> Session<'a> {
             // A control port filter blocks the query.
             _ => self.has_carried,
         };
-        let is_connected = self.progress.is_trying()
-            && self
-                .query_info("orconn-status")
-                .await?
-                .lines()
-                .any(|line| line.ends_with(" CONNECTED"));
+        let connections = match self.progress.is_trying() {
+            true => self.query_info("orconn-status").await?,
+            false => String::new(),
+        };
+        let has = |status: &str| connections.lines().any(|line| line.ends_with(status));
+        let is_connected = has(" CONNECTED");
+        self.progress.set_connecting(has(" LAUNCHED") || has(" NEW"));
         self.progress.on_status(&phase, has_circuits, is_connected);
         if has_circuits && self.is_private() {
             self.recovery = None;

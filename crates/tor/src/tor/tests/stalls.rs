@@ -1,5 +1,10 @@
 //! The user-facing reasons for a stalled Tor.
 
+use std::net::SocketAddr;
+
+use tokio::net::tcp::{OwnedReadHalf, OwnedWriteHalf};
+use tokio::net::{TcpListener, TcpStream};
+
 use super::*;
 use crate::state::{Missing, StallReason};
 
@@ -147,6 +152,70 @@ async fn a_bridge_leads_into_the_network() {
     echoes(tor.connect(&to, &Credentials::generate()).await.expect("everybody may")).await;
     let connected = place.control().await.info("orconn-status").await.expect("it tells");
     assert_eq!(connected.lines().filter(|line| line.ends_with("CONNECTED")).count(), 1);
+}
+
+/// Starts a proxy that delays the bytes in each direction.
+async fn delaying_proxy(to: SocketAddr, delay: Duration) -> SocketAddr {
+    async fn forward(mut from: OwnedReadHalf, mut to: OwnedWriteHalf, delay: Duration) {
+        let (queue, mut queued) = mpsc::unbounded_channel::<(time::Instant, Vec<u8>)>();
+        tokio::spawn(async move {
+            while let Some((due, bytes)) = queued.recv().await {
+                time::sleep_until(due).await;
+                to.write_all(&bytes).await?;
+            }
+            std::io::Result::Ok(())
+        });
+        let mut buffer = vec![0; 16 * 1024];
+        while let Ok(read @ 1..) = from.read(&mut buffer).await
+            && queue.send((time::Instant::now() + delay, buffer[..read].to_vec())).is_ok()
+        {}
+    }
+    let listener = TcpListener::bind("127.0.0.1:0").await.expect("a free port");
+    let address = listener.local_addr().expect("it is bound");
+    tokio::spawn(async move {
+        while let Ok((client, _)) = listener.accept().await {
+            let server = TcpStream::connect(to).await.expect("the bridge listens");
+            let (client, server) = (client.into_split(), server.into_split());
+            tokio::spawn(forward(client.0, server.1, delay));
+            tokio::spawn(forward(server.0, client.1, delay));
+        }
+    });
+    address
+}
+
+#[tokio::test]
+#[ignore = "slow: a Tor network"]
+async fn one_slow_bridge_of_three_is_not_a_blocked_network() {
+    let Some(network) = TorNetwork::shared().filter(|_| has("obfs4proxy")) else { return };
+    let (_place, _bridge, line) = bridge(network).await;
+    let words: Vec<&str> = line.split(' ').collect();
+    let slow = delaying_proxy(words[1].parse().expect("an address"), Duration::from_secs(3)).await;
+    // Nothing listens on local ports 1 and 2.
+    let dead = |port: u8| {
+        let print = port.to_string().repeat(40);
+        line.replace(words[1], &format!("127.0.0.1:{port}")).replace(words[2], &print)
+    };
+    let bridges = vec![dead(1), dead(2), line.replace(words[1], &slow.to_string())];
+    let place = TorDir::with(&format!("%include {}\n", network.join_file().display()));
+    let tor = Tor::start_with(Options { bridges, ..place.options() }, system(), Timeouts::DEFAULT);
+    // From 15 % on Tor has a connection, so the network is no longer a suspect.
+    let state = until(&tor, |state| match state {
+        State::Starting { percent, held_up } => *percent >= 15 || held_up.is_some(),
+        _ => false,
+    });
+    let state = state.await;
+    assert!(matches!(state, State::Starting { held_up: None, .. }), "{state:?}");
+}
+
+#[tokio::test]
+#[ignore = "slow: a Tor network"]
+async fn bridges_that_all_refuse_are_a_blocked_network() {
+    let Some(network) = TorNetwork::shared().filter(|_| has("obfs4proxy")) else { return };
+    let dead = |port| format!("obfs4 127.0.0.1:{port} cert={} iat-mode=0", "a".repeat(70));
+    let place = TorDir::new(network);
+    let options = Options { bridges: (1..=3).map(dead).collect(), ..place.options() };
+    let tor = Tor::start_with(options, system(), Timeouts::DEFAULT);
+    assert_eq!(held_up(&tor).await, StallReason::Blocked);
 }
 
 #[tokio::test]
