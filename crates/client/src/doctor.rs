@@ -218,6 +218,8 @@ async fn check_environment(
                     tor::check(safety, found);
                 }
                 neighbours::check(settings, running, &chosen, found).await;
+            } else {
+                tor::check_without_node(settings, dir, found).await;
             }
             relays::check(settings, running, found);
             settings::check(settings, dir, running, found);

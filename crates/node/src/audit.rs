@@ -2,7 +2,7 @@
 //!
 //! A syntax error or an unknown key stops the profile from opening. The cases here cannot, because
 //! released versions accepted them. A node logs them when it starts, and clients show them in
-//! `doctor`, `safety` and `status`. Nothing here resolves a name or opens a connection.
+//! `doctor`, `safety` and `status`. Nothing here resolves a name or contacts another host.
 
 use std::net::{IpAddr, Ipv4Addr};
 use std::path::Path;
@@ -49,6 +49,15 @@ pub fn check(settings: &Settings, dir: &Path, tor: Option<&TorLine>) -> Vec<Issu
     audit.peers();
     audit.trusted_networks();
     audit.issues
+}
+
+/// Returns the state in which a node would find Tor, if it needs Tor and none would be available.
+/// For use while no node is running.
+pub async fn missing_tor(settings: &Settings, dir: &Path) -> Option<TorLine> {
+    if !settings.server.safety_mode && !relays::has_onion(&relays::own_relays(settings)) {
+        return None;
+    }
+    tor_options(settings, dir).find_obstacle().await.as_ref().map(crate::driver::tor_line)
 }
 
 struct Audit<'a> {

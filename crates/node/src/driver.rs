@@ -37,6 +37,7 @@ use crate::discovery::networks::Networks;
 use crate::handle::Phase;
 use crate::profile::Profile;
 use links::LinkTable;
+pub(crate) use safety::tor_line;
 pub(crate) use settings::mesh_visibility;
 
 /// The time slice for queries before the engine checks for other work.

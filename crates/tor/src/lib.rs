@@ -21,6 +21,7 @@ pub mod fuzzing;
 pub mod install;
 pub mod onion_name;
 mod port;
+mod preflight;
 mod private;
 mod progress;
 pub mod service;

@@ -111,6 +111,14 @@ async fn acquire_when_free(root: &Path, ports: Ports) -> Result<Folder, FolderEr
     }
 }
 
+/// Verifies that a SOCKS port belongs to Tor.
+pub(crate) async fn check_socks(socks: &PortAddress) -> Result<(), Missing> {
+    check::is_tor(socks).await.map_err(|error| match error {
+        NotTor::Closed(_) => Missing::NotRunning { socks: socks.clone() },
+        _ => Missing::NotTor { socks: socks.clone() },
+    })
+}
+
 fn is_tails() -> bool {
     let release = fs::read_to_string("/etc/os-release").unwrap_or_default();
     release.lines().any(|line| matches!(line, "ID=tails" | "ID=\"tails\""))
@@ -422,10 +430,7 @@ impl TorSupervisor {
             );
             return Err(Missing::Settings { said });
         }
-        check::is_tor(socks).await.map_err(|error| match error {
-            NotTor::Closed(_) => Missing::NotRunning { socks: socks.clone() },
-            _ => Missing::NotTor { socks: socks.clone() },
-        })
+        check_socks(socks).await
     }
 
     /// Connects to the control port of the Tor with this SOCKS port, if it grants access.

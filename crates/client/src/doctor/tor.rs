@@ -1,11 +1,12 @@
-//! Reports the running node's Safety and Tor state, with remedies.
+//! Reports the state of Safety and Tor, with remedies.
 
 use std::net::{IpAddr, SocketAddr};
+use std::path::Path;
 
 use tortalk_node::control::protocol::{
     HeldUp, MissingTor, Safety, TorLine, TorState, Way, WayLine, WayTo, WhichTor,
 };
-use tortalk_node::{RelayUrl, install};
+use tortalk_node::{RelayUrl, Settings, audit, install};
 
 use super::{Check, Finding, FindingText, Findings, Value, holder, says};
 
@@ -198,6 +199,14 @@ pub(super) fn check(safety: &Safety, found: &mut Findings) {
             url = &*relay.name,
         );
         found.wrong(Check::Relay, said);
+    }
+}
+
+/// Reports a Tor that the next start would need and not find.
+pub(super) async fn check_without_node(settings: &Settings, dir: &Path, found: &mut Findings) {
+    let Some(tor) = audit::missing_tor(settings, dir).await else { return };
+    if let Some(problem) = problem_finding(&tor, socks_port_holder(&tor)) {
+        found.push(problem);
     }
 }
 

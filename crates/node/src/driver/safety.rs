@@ -193,7 +193,7 @@ fn offline() -> QueryError {
     QueryError::Refused(RequestError::new(ErrorKind::Offline, message))
 }
 
-fn tor_line(tor: &State) -> TorLine {
+pub(crate) fn tor_line(tor: &State) -> TorLine {
     let line = |state| TorLine { state, ..TorLine::default() };
     match tor {
         State::Off => line(TorState::Off),

@@ -3,9 +3,9 @@
 use std::fs;
 
 use super::lan::Lan;
-use super::people::Person;
+use super::people::{HEALTHY, Person, assert_first_line};
 use super::table::first_line;
-use crate::common::{Home, RunningNode};
+use crate::common::{Home, Outcome, RunningNode};
 
 /// Configuration of a Tor network in which nothing answers and from which nothing escapes.
 const NOBODY: &str = "TestingTorNetwork 1\nUseDefaultFallbackDirs 0\n\
@@ -52,6 +52,40 @@ fn no_tor_and_another_program_in_its_place() {
     let values = [("address", "127.0.0.1:9050"), ("process", &*process)];
     alice.wait_for_finding(&first_line("another program on Tor's port", &values));
     assert_eq!((node.stop(), taken.stop()), (Some(0), Some(0)));
+}
+
+#[test]
+fn a_missing_tor_is_found_without_a_node() {
+    let Some(lan) = Lan::new("no Tor and no node") else { return };
+    let home = Home::new();
+    let alice = Person::new(&home, &lan, "alice", 1);
+    let first_line = |settings: &str, tor: &str| {
+        alice.settings(settings);
+        let mut command = alice.profile.command(&["doctor"]);
+        command.env("TOR_BINARY", tor);
+        let doctor = Outcome::of(alice.host.command(&command));
+        let line = doctor.stdout.lines().next().unwrap().to_owned();
+        assert_first_line(&doctor, &line);
+        line
+    };
+    let on = "[server]\nsafety_mode = true\n";
+    let onion = "[server]\n\
+                 url = \"http://vww6ybal4bd7szmgncyruucpgfkqahzddi37ktceo3ah7ngmcopnpyyd.onion\"\n";
+    let closed_port = format!("{on}tor_socks = \"socks5h://127.0.0.1:9050\"\n");
+    let no_transport = format!("{on}[tor]\nbridges = [\"unheard_of 192.0.2.1:443\"]\n");
+    // `doctor` never runs the binary, so any executable counts as installed.
+    let (installed, missing) = ("/bin/sh", "/nowhere/tor");
+    for (settings, tor, start) in [
+        ("", missing, HEALTHY),
+        (on, installed, HEALTHY),
+        (on, missing, "Tor is not installed"),
+        (onion, missing, "Tor is not installed"),
+        (&closed_port, installed, "nothing is listening at 127.0.0.1:9050"),
+        (&no_transport, installed, "your bridges need the unheard_of transport program"),
+    ] {
+        let line = first_line(settings, tor);
+        assert!(line.starts_with(start), "{settings}: {line}");
+    }
 }
 
 #[test]
