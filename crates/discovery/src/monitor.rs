@@ -111,7 +111,10 @@ async fn next_change(changes: Option<&mut Changes>, not_before: Instant) -> io::
 }
 
 /// Queries the OS and returns the chosen interfaces.
-fn scan_interfaces(networks: &Networks, choice: &InterfaceChoice) -> io::Result<Vec<Interface>> {
+pub(crate) fn scan_interfaces(
+    networks: &Networks,
+    choice: &InterfaceChoice,
+) -> io::Result<Vec<Interface>> {
     let all = interfaces::all();
     // Read after the addresses, so that the network data is never older than they are.
     let attached = all.as_ref().ok().and_then(|all| {

@@ -12,7 +12,7 @@ use tokio::sync::watch;
 use tortalk_api::protocol::NetworkLine;
 use tortalk_settings::{LinkAddress, TRUSTED_MAX, TrustedNetwork};
 
-use super::interfaces::{Interface, InterfaceKind, Usable};
+use super::interfaces::{Interface, InterfaceChoice, InterfaceKind, Usable};
 use move_detection::{Attachment, MoveDetector};
 pub use uplinks::Connectivity;
 use uplinks::UplinkDetector;
@@ -118,6 +118,14 @@ pub enum TrustError {
         /// The interface.
         interface: String,
     },
+    /// Several trusted networks match the name, and the host is not known to be on one of them.
+    #[error("`{name}` matches several trusted networks: name one of {}", trusted.join(", "))]
+    Ambiguous {
+        /// The requested interface or link-layer address.
+        name: String,
+        /// The matching entries of the settings, each in quotes.
+        trusted: Vec<String>,
+    },
     /// No more networks can be trusted.
     #[error(
         "too many trusted networks (limit {TRUSTED_MAX}): remove one from `trusted` in \
@@ -183,6 +191,15 @@ impl Networks {
         Self(Arc::new(Shared { state: Mutex::new(state), usable, networks, moved, connectivity }))
     }
 
+    /// Returns the host's current networks, without monitoring them. Sends no packet.
+    pub fn scan(choice: &InterfaceChoice, trusted: &[TrustedNetwork]) -> Self {
+        let networks = Self::new(true, trusted);
+        if let Err(error) = super::monitor::scan_interfaces(&networks, choice) {
+            tracing::debug!(%error, "cannot list the network interfaces");
+        }
+        networks
+    }
+
     /// Subscribes to the usable interfaces.
     pub fn usable(&self) -> watch::Receiver<Usable> {
         self.0.usable.subscribe()
@@ -207,6 +224,9 @@ impl Networks {
 
     /// Trusts or distrusts an interface's current network. Takes effect before returning.
     ///
+    /// A network that the host is not on can be distrusted too: by its entry in the settings, by
+    /// its gateway's link-layer address, or by its interface if no other trusted network has it.
+    ///
     /// Returns the entry to add to or remove from the settings. Returns `None` for a network
     /// without a gateway, which stays trusted only while its interface is up.
     ///
@@ -218,7 +238,10 @@ impl Networks {
         interface: &str,
         trusted: bool,
     ) -> Result<Option<TrustedNetwork>, TrustError> {
-        self.change(|state| state.trust(interface, trusted))
+        self.change(|state| match state.trust(interface, trusted) {
+            Err(error) if !trusted => state.distrust_absent(interface)?.ok_or(error).map(Some),
+            result => result,
+        })
     }
 
     /// Enables or disables Safety's rules.
@@ -357,6 +380,21 @@ impl State {
             return false;
         }
         true
+    }
+
+    /// Distrusts the only trusted network that `name` can mean, and returns it.
+    fn distrust_absent(&mut self, name: &str) -> Result<Option<TrustedNetwork>, TrustError> {
+        let is_named = |network: &&TrustedNetwork| {
+            network.interface == name
+                || network.gateway.to_string().eq_ignore_ascii_case(name)
+                || name.parse::<TrustedNetwork>().is_ok_and(|named| named == **network)
+        };
+        let named: Vec<TrustedNetwork> = self.marked.iter().filter(is_named).cloned().collect();
+        if named.len() > 1 {
+            let trusted = named.iter().map(|network| format!("\"{network}\"")).collect();
+            return Err(TrustError::Ambiguous { name: name.to_owned(), trusted });
+        }
+        Ok(named.first().and_then(|network| self.marked.take(network)))
     }
 
     fn trust(&mut self, name: &str, trusted: bool) -> Result<Option<TrustedNetwork>, TrustError> {

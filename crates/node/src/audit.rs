@@ -13,7 +13,7 @@ use tortalk_net::tor_settings::{listen_address, port_address, tor_options};
 use tortalk_settings::{HostPort, RelayUrl, Settings, Visibility};
 
 use crate::control::protocol::{TorLine, WhichTor};
-use crate::discovery::interfaces::{self, Interface, InterfaceChoice, InterfaceKind};
+use crate::discovery::interfaces::{self, Interface, InterfaceKind};
 
 /// A setting that has no effect.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
@@ -237,10 +237,7 @@ impl Audit<'_> {
 
     fn trusted_networks(&mut self) {
         let network = &self.settings.network;
-        let choice = match &network.interfaces {
-            Some(names) => InterfaceChoice::Named(names.iter().cloned().collect()),
-            None => InterfaceChoice::Usual,
-        };
+        let choice = crate::node::interface_choice(network);
         for trusted in &network.trusted {
             // The interface may be down, so only its name is known.
             let interface = Interface {

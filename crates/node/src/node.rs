@@ -35,6 +35,7 @@ use crate::entropy::OsEntropy;
 use crate::handle::{EVENT_BUFFER_LEN, Events, Handle, Phase, Shared, unix_now};
 use crate::profile::Profile;
 use neighbourhood::Neighbourhood;
+pub(crate) use neighbourhood::interface_choice;
 
 /// The timeout for links to close gracefully.
 const LINKS_CLOSE_TIMEOUT: Duration = Duration::from_secs(3);

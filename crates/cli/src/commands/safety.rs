@@ -68,9 +68,11 @@ fn trusted(interface: &str, yes: bool) -> String {
              other"
         )
     } else {
+        // It may be named by its router's MAC address.
+        let place = if interface.matches(':').count() >= 5 { "of" } else { "on" };
         format!(
-            "The network on {interface} is not trusted: with Safety on, no one can discover you \
-             there"
+            "The network {place} {interface} is not trusted: with Safety on, no one can \
+             discover you there"
         )
     }
 }

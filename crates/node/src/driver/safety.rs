@@ -19,7 +19,8 @@ use crate::control::protocol::{
     ErrorKind, HeldUp, MissingTor, OnionServiceState, RelayState, RequestError, Response, Safety,
     TorLine, TorState, Unreached, Way, WayLine, WayTo, WhichTor,
 };
-use crate::discovery::networks::TrustError;
+use crate::discovery::networks::{Networks, TrustError};
+use crate::node::interface_choice;
 
 impl NodeDriver {
     /// Returns the state of Safety. If the store fails, the routes are omitted: that error is
@@ -82,7 +83,15 @@ impl NodeDriver {
         interface: &str,
         yes: bool,
     ) -> Result<Response, QueryError> {
-        let Some(networks) = &self.context.networks else { return Err(offline()) };
+        let networks = match &self.context.networks {
+            Some(networks) => networks.clone(),
+            None if yes => return Err(offline()),
+            // Starting the network first would announce this node on the network in question.
+            None => {
+                let network = &self.active_settings.network;
+                Networks::scan(&interface_choice(network), &network.trusted)
+            }
+        };
         let kept = networks.trust(interface, yes).map_err(|error| {
             let kind = match error {
                 TrustError::TooMany => ErrorKind::BadSetting,

@@ -41,10 +41,7 @@ impl Neighbourhood {
         groups: Groups,
     ) -> Self {
         let network = &settings.network;
-        let interfaces = match &network.interfaces {
-            Some(names) => InterfaceChoice::Named(names.iter().cloned().collect()),
-            None => InterfaceChoice::Usual,
-        };
+        let interfaces = interface_choice(network);
         let [beacons, mdns] = [network.beacons, network.mdns].map(|is_used| match is_used {
             true => Use::Always,
             false => Use::Never,
@@ -144,6 +141,14 @@ impl Neighbourhood {
             Visibility::Everyone | Visibility::Contacts => self.discovery.show(),
             Visibility::Nobody => self.discovery.hide(),
         }
+    }
+}
+
+/// Converts the configured interfaces to discovery's type.
+pub(crate) fn interface_choice(network: &tortalk_settings::Network) -> InterfaceChoice {
+    match &network.interfaces {
+        Some(names) => InterfaceChoice::Named(names.iter().cloned().collect()),
+        None => InterfaceChoice::Usual,
     }
 }
 
