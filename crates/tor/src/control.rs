@@ -82,6 +82,13 @@ pub(crate) enum ControlError {
     Closed,
 }
 
+impl ControlError {
+    /// Returns true if a filter in front of the control port has rejected the command.
+    pub(crate) const fn is_filtered(&self) -> bool {
+        matches!(self, Self::Refused { code: 510, .. })
+    }
+}
+
 /// A control port connection. Clones share it.
 #[derive(Debug, Clone)]
 pub(crate) struct Control {

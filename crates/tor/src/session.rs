@@ -68,6 +68,8 @@ pub(crate) struct Session<'a> {
     searches: Vec<oneshot::Sender<bool>>,
     /// True if a stream through this Tor has succeeded.
     has_carried: bool,
+    /// True if a filter has rejected the onion service, so that links over Tor are impossible.
+    is_filtered: bool,
     /// The time without progress when Tor was last told to retry.
     nudged: Duration,
     /// The SOCKS port, while Tor has one.
@@ -99,6 +101,7 @@ impl<'a> Session<'a> {
             needs_offer: is_owed,
             searches: Vec::new(),
             has_carried: false,
+            is_filtered: false,
             nudged: Duration::ZERO,
             socks: None,
             recovery: None,
@@ -197,6 +200,7 @@ impl<'a> Session<'a> {
         match self.service.offer(&self.control, service.as_ref()).await {
             Err(error @ ControlError::Refused { .. }) => {
                 tracing::warn!(%error, "onion service unavailable");
+                self.is_filtered |= error.is_filtered();
                 Ok(())
             }
             other => other,
@@ -265,7 +269,9 @@ impl<'a> Session<'a> {
     fn publish(&self) {
         let which = match &self.tor {
             Tor::Private { .. } => TorInstance::Private,
-            Tor::Running { socks } => TorInstance::Running { socks: socks.clone(), control: true },
+            Tor::Running { socks } => {
+                TorInstance::Running { socks: socks.clone(), control: !self.is_filtered }
+            }
         };
         let socks = self.socks.clone().filter(|_| self.progress.is_working());
         // Withhold the port until Tor has circuits, because an earlier stream may never be retried

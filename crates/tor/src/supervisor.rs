@@ -5,7 +5,7 @@ use std::env;
 use std::fs;
 use std::future;
 use std::mem::discriminant;
-use std::net::{Ipv4Addr, SocketAddr};
+use std::net::{Ipv4Addr, SocketAddr, SocketAddrV4};
 use std::path::Path;
 use std::time::Duration;
 
@@ -30,6 +30,9 @@ const SOCKS_PORTS: [u16; 2] = [9050, 9150];
 const CONTROL_PORTS: [u16; 2] = [9051, 9151];
 /// The control socket of Debian's Tor, accessible to its group.
 const CONTROL_SOCKET: &str = "/run/tor/control";
+/// The SOCKS listener that Whonix's control port filter reports in place of the real ones.
+const FILTER_LISTENER: PortAddress =
+    PortAddress::Tcp(SocketAddr::V4(SocketAddrV4::new(Ipv4Addr::LOCALHOST, 9150)));
 /// Set on systems where only the system's Tor can reach the network, such as Whonix.
 const SKIP_LAUNCH: &str = "TOR_SKIP_LAUNCH";
 
@@ -117,6 +120,14 @@ pub(crate) async fn check_socks(socks: &PortAddress) -> Result<(), Missing> {
         NotTor::Closed(_) => Missing::NotRunning { socks: socks.clone() },
         _ => Missing::NotTor { socks: socks.clone() },
     })
+}
+
+/// Returns true if a filter has replaced the `listed` SOCKS ports. A system with such a filter has
+/// one Tor, behind all the usual ports. Tor Browser's own Tor lists the same address, but it
+/// answers every query.
+async fn hides_listeners(control: &Control, listed: &str) -> bool {
+    listeners(listed) == [FILTER_LISTENER]
+        && control.info("process/pid").await.is_err_and(|error| error.is_filtered())
 }
 
 fn is_tails() -> bool {
@@ -445,6 +456,8 @@ impl TorSupervisor {
                     let has = control.info("net/listeners/socks").await.unwrap_or_default();
                     if named.is_some()
                         || listeners(&has).iter().any(|known| known.is_reachable_at(socks))
+                        || self.system.socks.contains(socks)
+                            && hides_listeners(&control, &has).await
                     {
                         return Some((control, events));
                     }

@@ -76,8 +76,8 @@ async fn a_tor_without_status_is_reported_as_unproved() {
 }
 
 /// Starts a control port filter like those of Tails and Whonix, which needs no authentication and
-/// allows few commands.
-async fn filter(network: &'static TorNetwork) -> SocketAddr {
+/// allows few commands. It also answers the commands in `more`.
+async fn filter(network: &'static TorNetwork, more: &'static [(&str, &str)]) -> SocketAddr {
     let listener = TcpListener::bind("127.0.0.1:0").await.expect("a free port");
     let address = listener.local_addr().expect("it is bound");
     tokio::spawn(async move {
@@ -93,7 +93,10 @@ async fn filter(network: &'static TorNetwork) -> SocketAddr {
                     "GETINFO status/circuit-established" => {
                         format!("250-{}\r\n250 OK", network.open_control().command(&line)[0])
                     }
-                    _ => "510 Command filtered".to_owned(),
+                    _ => match more.iter().find(|(command, _)| *command == line) {
+                        Some((_, answer)) => (*answer).to_owned(),
+                        None => "510 Command filtered".to_owned(),
+                    },
                 };
                 to.write_all(format!("{answer}\r\n").as_bytes()).await.expect("it listens");
             }
@@ -106,7 +109,7 @@ async fn filter(network: &'static TorNetwork) -> SocketAddr {
 #[ignore = "slow: a Tor network"]
 async fn a_filter_before_the_control_port_is_lived_with() {
     let Some(network) = TorNetwork::shared() else { return };
-    let control = filter(network).await;
+    let control = filter(network, &[]).await;
     let place = TorDir::with("");
     // The filter does not reveal its SOCKS port, so the control port must be configured.
     for (named, has_control) in [(Some(PortAddress::Tcp(control)), true), (None, false)] {
@@ -118,6 +121,30 @@ async fn a_filter_before_the_control_port_is_lived_with() {
         let which = TorInstance::Running { socks, control: has_control };
         until(&tor, |state| *state == State::Working { which: which.clone() }).await;
     }
+}
+
+#[tokio::test]
+#[ignore = "slow: a Tor network"]
+async fn a_filter_that_rewrites_the_socks_listener_is_used() {
+    const LISTENERS: (&str, &str) =
+        ("GETINFO net/listeners/socks", "250-net/listeners/socks=\"127.0.0.1:9150\"\r\n250 OK");
+    const PID: (&str, &str) = ("GETINFO process/pid", "250-process/pid=7\r\n250 OK");
+    let Some(network) = TorNetwork::shared() else { return };
+    let working = |control| State::Working {
+        which: TorInstance::Running { socks: PortAddress::Tcp(network.socks()), control },
+    };
+    // The answers of Whonix's default profile. No stream is needed to learn that Tor works.
+    let tor = with(machine(&[network.socks()], &[filter(network, &[LISTENERS]).await]));
+    until(&tor, |state| *state == working(true)).await;
+    let (seed, target) = (Zeroizing::new([1; 32]), PortAddress::Tcp(network.echo()));
+    tor.offer(Some(Service { seed, port: 80, target, clients: vec![[2; 32]] }));
+    until(&tor, |state| *state == working(false)).await;
+    reaches_echo(&tor, network).await;
+
+    // Tor Browser's Tor really listens there, so it is not the one behind our SOCKS port.
+    let tor = with(machine(&[network.socks()], &[filter(network, &[LISTENERS, PID]).await]));
+    reaches_echo(&tor, network).await;
+    assert_eq!(until(&tor, |state| matches!(state, State::Working { .. })).await, working(false));
 }
 
 // req: TOR-57
