@@ -27,9 +27,14 @@ impl ReconnectBackoff {
     /// backoff.
     pub(super) fn delay_after(&mut self, up: Duration) -> Duration {
         if up >= self.stable_after {
-            self.previous = None;
+            self.reset();
         }
         self.next_delay()
+    }
+
+    /// Makes the next delay the shortest.
+    pub(super) const fn reset(&mut self) {
+        self.previous = None;
     }
 
     /// Returns the next delay.

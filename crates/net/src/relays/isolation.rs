@@ -61,7 +61,8 @@ pub(super) struct IsolatedRelay<'a> {
     spare: Option<SpareConnection>,
     tries: OnionAttempts,
     lanes: BTreeMap<StreamKey, mpsc::Sender<RelayAction>>,
-    tasks: JoinSet<Result<(), EngineGone>>,
+    /// A lane's task returns the lane when it has become idle.
+    tasks: JoinSet<Result<Option<Lane>, EngineGone>>,
     to_self: mpsc::Sender<(StreamKey, LaneEvent)>,
     events: mpsc::Receiver<(StreamKey, LaneEvent)>,
     health: RelayHealth,
@@ -131,7 +132,7 @@ impl<'a> IsolatedRelay<'a> {
             tokio::select! {
                 biased;
                 Some(done) = self.tasks.join_next() => match done {
-                    Ok(done) => done?,
+                    Ok(done) => done?.into_iter().for_each(|lane| self.on_lane_idle(lane)),
                     Err(_) => {
                         tracing::error!("a relay connection panicked: please report it");
                         return Ok(SessionEnd::Broken(RelayDown::Protocol));
@@ -166,6 +167,15 @@ impl<'a> IsolatedRelay<'a> {
         }
     }
 
+    /// Removes an idle lane, unless an action for it has arrived in the meantime.
+    fn on_lane_idle(&mut self, lane: Lane) {
+        if lane.actions.is_empty() {
+            self.lanes.remove(&lane.key);
+        } else {
+            self.tasks.spawn(lane.run(None));
+        }
+    }
+
     /// Handles a lane event. Returns the reason if the relay session must end.
     fn on_lane_event(&mut self, key: StreamKey, news: LaneEvent) -> Option<SessionEnd> {
         let (is_away, why) = match news {
@@ -179,6 +189,10 @@ impl<'a> IsolatedRelay<'a> {
             }
             LaneEvent::Idle => {
                 self.health.on_idle(key);
+                return None;
+            }
+            LaneEvent::Finished => {
+                self.health.on_finished(key);
                 return None;
             }
             LaneEvent::Lost { did_well, why } => (self.health.on_lost(key, did_well), why),
@@ -208,14 +222,17 @@ impl<'a> IsolatedRelay<'a> {
 
     fn send_to_lane(&mut self, key: StreamKey, action: RelayAction) -> bool {
         // req: TOR-18
-        let lane = match self.lanes.get(&key) {
-            Some(lane) => lane.clone(),
-            None => self.start_lane(key),
-        };
-        lane.try_send(action).is_ok()
+        if let Some(lane) = self.lanes.get(&key) {
+            return lane.try_send(action).is_ok();
+        }
+        // Any other action refers to a stream that no longer exists.
+        if InFlight::is_request(&action) {
+            self.start_lane(key, &action);
+        }
+        true
     }
 
-    fn start_lane(&mut self, key: StreamKey) -> mpsc::Sender<RelayAction> {
+    fn start_lane(&mut self, key: StreamKey, request: &RelayAction) {
         let lanes = &self.lanes;
         if self.streams.len() >= STREAMS_MAX {
             self.streams.retain(|key, _| lanes.contains_key(key));
@@ -228,6 +245,7 @@ impl<'a> IsolatedRelay<'a> {
         });
         let (sender, orders) = mpsc::channel(ACTIONS_WAITING_MAX);
         let asked = InFlight::new();
+        asked.record(request, false);
         let lane = Lane {
             common: Arc::clone(&self.common),
             target: Arc::clone(&self.target),
@@ -239,8 +257,7 @@ impl<'a> IsolatedRelay<'a> {
             events: self.to_self.clone(),
         };
         self.tasks.spawn(lane.run(given));
-        self.lanes.insert(key, sender.clone());
-        sender
+        self.lanes.insert(key, sender);
     }
 
     /// A malicious relay could report a new epoch to one mailbox only and watch which other

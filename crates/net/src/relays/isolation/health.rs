@@ -47,6 +47,12 @@ impl RelayHealth {
         self.up.is_empty() && (self.trying.is_empty() || self.failures >= FAILURES_MAX)
     }
 
+    /// Records that a lane has closed a healthy connection.
+    pub(super) fn on_finished(&mut self, key: StreamKey) {
+        self.on_idle(key);
+        self.failures = 0;
+    }
+
     /// Records that a lane is idle.
     pub(super) fn on_idle(&mut self, key: StreamKey) {
         self.trying.remove(&key);
@@ -107,6 +113,18 @@ mod tests {
         for round in 1..=3 {
             standing.on_connecting(key(1));
             assert_eq!(standing.on_failed(key(1)), round == 3);
+        }
+    }
+
+    #[test]
+    fn failures_between_healthy_connections_do_not_add_up() {
+        let mut health = RelayHealth::default();
+        health.on_connecting(key(9));
+        for _ in 0..2 * FAILURES_MAX {
+            health.on_connecting(key(1));
+            assert!(!health.on_failed(key(1)));
+            health.on_up(key(1), epoch(1));
+            health.on_finished(key(1));
         }
     }
 

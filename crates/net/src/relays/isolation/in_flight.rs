@@ -78,6 +78,11 @@ impl InFlight {
         Self { requests: Arc::new(Mutex::new(questions)), drained: Arc::default() }
     }
 
+    /// Returns true if an action needs a connection to be opened.
+    pub(super) fn is_request(action: &RelayAction) -> bool {
+        Subject::of(action).is_some()
+    }
+
     fn lock(&self) -> MutexGuard<'_, RequestTable> {
         self.requests.lock().unwrap_or_else(PoisonError::into_inner)
     }

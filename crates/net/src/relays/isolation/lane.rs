@@ -42,6 +42,8 @@ pub(super) enum LaneEvent {
     },
     /// A connection attempt failed.
     Failed(RelayOpenError),
+    /// A healthy connection was closed because it was no longer needed.
+    Finished,
     /// The lane is idle, without a connection.
     Idle,
 }
@@ -63,14 +65,15 @@ enum LaneCloseReason {
 }
 
 impl Lane {
-    /// Runs until the relay is no longer wanted. `given` is an unused connection.
+    /// Runs until the relay is no longer wanted, or returns the lane once it has neither a
+    /// connection nor a request. `given` is an unused connection.
     pub(super) async fn run(
         mut self,
         mut given: Option<Box<RelayChannel>>,
-    ) -> Result<(), EngineGone> {
+    ) -> Result<Option<Self>, EngineGone> {
         loop {
             while self.in_flight.is_empty() {
-                let Some(action) = self.actions.recv().await else { return Ok(()) };
+                let Ok(action) = self.actions.try_recv() else { return Ok(Some(self)) };
                 self.in_flight.record(&action, false);
             }
             let next = match given.take() {
@@ -80,11 +83,11 @@ impl Lane {
             match next {
                 ConnectOutcome::Connected(opened) => {
                     if !self.run_connection(*opened).await? {
-                        return Ok(());
+                        return Ok(None);
                     }
                 }
                 ConnectOutcome::Idle => self.emit(LaneEvent::Idle).await,
-                ConnectOutcome::End => return Ok(()),
+                ConnectOutcome::End => return Ok(None),
             }
         }
     }
@@ -161,7 +164,8 @@ impl Lane {
             }
             LaneCloseReason::Finished => {
                 connection.close_gracefully().await;
-                self.emit(LaneEvent::Idle).await;
+                self.state().finished();
+                self.emit(LaneEvent::Finished).await;
             }
             LaneCloseReason::Lost(why) => {
                 connection.abort().await;

@@ -119,6 +119,12 @@ impl LaneState {
         self.failures = 0;
     }
 
+    /// Records a healthy connection that was closed locally. Earlier failures no longer count.
+    pub(super) fn finished(&mut self) {
+        self.backoff.reset();
+        self.failures = 0;
+    }
+
     /// Records a failed attempt and schedules the backoff.
     pub(super) fn failed(&mut self, why: RelayOpenError) {
         self.not_before = Instant::now() + why.cap_backoff(self.backoff.next_delay());

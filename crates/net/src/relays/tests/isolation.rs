@@ -319,6 +319,36 @@ async fn an_idle_connection_closes_and_reopens_on_demand() {
     assert!(bench.is_quiet(idle * 3).await, "it is up all the while");
 }
 
+#[tokio::test]
+async fn a_lane_gets_all_its_attempts_again_after_a_success() {
+    let (relay, tor, mut bench) = up(Timeouts { idle: Duration::from_millis(20), ..QUICK }).await;
+    let (key, owner) = (relay.address.key(), Owner::new(2));
+    // This stream keeps the relay up.
+    bench.pull(&relay.address, &Owner::new(1)).await;
+    for _ in 0..2 {
+        // Three failures in a row would hand the envelope back.
+        tor.refuse_next(2);
+        bench.deposit(key, &owner.envelope().0, &[]);
+        let answer = bench.next().await;
+        assert!(matches!(answer, RelayInput::Refused { .. }), "{answer:?}");
+        until("the lane is idle", || tor.open().len() == 1).await;
+    }
+}
+
+#[tokio::test]
+async fn idle_lanes_leave_no_task_behind() {
+    let (relay, _tor, mut bench) = up(Timeouts { idle: Duration::from_millis(20), ..QUICK }).await;
+    bench.pull(&relay.address, &Owner::new(1)).await;
+    let tasks = || tokio::runtime::Handle::current().metrics().num_alive_tasks();
+    let before = tasks();
+    for number in 2..22 {
+        let (relay, mailbox) = (relay.address.key(), Owner::new(number).mailbox());
+        bench.relays.apply(RelayAction::GetCard { relay, mailbox });
+        assert!(matches!(bench.next().await, RelayInput::CardFound { .. }));
+    }
+    until("the lanes are gone", || tasks() <= before).await;
+}
+
 // req: TOR-63
 #[tokio::test]
 async fn an_epoch_reported_to_one_lane_is_ignored() {

@@ -26,6 +26,8 @@ struct Inner {
     streams: Mutex<Vec<Arc<TorStream>>>,
     /// The behaviour for new connections.
     behaviour: Mutex<TorBehaviour>,
+    /// The number of dials to refuse before the behaviour applies.
+    refusals: Mutex<u32>,
     circuits: watch::Sender<u64>,
     works: watch::Sender<bool>,
 }
@@ -87,6 +89,7 @@ impl FakeTor {
             onions: Mutex::default(),
             streams: Mutex::default(),
             behaviour: Mutex::new(TorBehaviour::Connects),
+            refusals: Mutex::default(),
             circuits: watch::channel(0).0,
             works: watch::channel(true).0,
         }))
@@ -111,6 +114,10 @@ impl FakeTor {
         self.0.works.send_replace(manners != TorBehaviour::Unavailable);
     }
 
+    pub(super) fn refuse_next(&self, dials: u32) {
+        *self.0.refusals.lock().unwrap() = dials;
+    }
+
     /// Redirects onion services to another server.
     pub(super) fn lead_onions_to(&self, other: SocketAddr) {
         *self.0.onions.lock().unwrap() = Some(other);
@@ -133,6 +140,10 @@ impl Dialler for FakeTor {
         credentials: &'a Credentials,
     ) -> Dialling<'a> {
         Box::pin(async move {
+            if let left @ 1.. = &mut *self.0.refusals.lock().unwrap() {
+                *left -= 1;
+                return Err(io::ErrorKind::HostUnreachable.into());
+            }
             match *self.0.behaviour.lock().unwrap() {
                 TorBehaviour::RefusesOnions if matches!(authority.host(), RelayHost::Onion(_)) => {
                     return Err(io::ErrorKind::HostUnreachable.into());
