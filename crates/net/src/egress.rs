@@ -33,7 +33,7 @@ use tortalk_tor::{Options, Tor, onion_name, socks};
 use zeroize::Zeroizing;
 
 pub(crate) use direct::set_abortive_close;
-use direct::{DirectStream, LeaseGuard};
+use direct::{DirectStream, LeaseGuard, Segments};
 pub(crate) use guarded::{Guarded, StreamGuard};
 pub(crate) use leases::Lease;
 use leases::{Endpoints, Leases};
@@ -306,7 +306,7 @@ impl Egress {
             }
             Route::Direct => {
                 let addresses = self.resolve(authority).await?;
-                let connect = |address| self.connect_directly(address);
+                let connect = |address| self.connect_directly(address, Segments::Clamped);
                 let (stream, lease) = happy_eyeballs::race_connect(addresses, connect).await?;
                 let entry = self.record_open(relay, self.direct_route(&stream.peer_addr()?));
                 Ok(Box::new(DirectStream::new(stream, LeaseGuard::new(lease, entry))))
@@ -329,7 +329,8 @@ impl Egress {
             self.record_link_dial(&address, Route::Tor);
             return Ok(Connected { stream, lease: None });
         }
-        let (stream, lease) = self.connect_directly(address).await?;
+        let segments = if self.is_usable(&address) { Segments::Full } else { Segments::Clamped };
+        let (stream, lease) = self.connect_directly(address, segments).await?;
         self.record_link_dial(&address, Route::Direct);
         Ok(Connected { stream: socks::Stream::Tcp(stream), lease: Some(lease) })
     }
@@ -388,11 +389,15 @@ impl Egress {
     async fn connect_directly(
         self: &Arc<Self>,
         address: SocketAddr,
+        segments: Segments,
     ) -> io::Result<(TcpStream, Lease)> {
         let forbidden = || io::Error::from(io::ErrorKind::Unsupported);
         let ends = Endpoints::Addresses { local: None, remote: address };
         let mut lease = self.lease(ends).ok_or_else(forbidden)?;
         let socket = direct::socket(&address)?;
+        if segments == Segments::Clamped && !address.ip().is_loopback() {
+            direct::clamp_segments(&socket);
+        }
         if self.is_strict() && !address.ip().is_loopback() {
             // Another network may have the same addresses.
             let usable = self.usable.get().ok_or_else(forbidden)?.borrow().clone();

@@ -3,6 +3,7 @@
 
 mod backup;
 mod bad_input;
+mod bad_networks;
 mod chat;
 mod commands;
 mod common;

@@ -16,6 +16,35 @@ use super::Lease;
 use super::guarded::{Guarded, StreamGuard};
 use super::routes::RouteEntry;
 
+/// The TCP segment size that fits IPv6's minimum MTU: 1,280 bytes less 60 of headers.
+#[cfg(unix)]
+const SEGMENT_BYTES_MAX: u32 = 1_220;
+
+/// The size of a connection's TCP segments.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Segments {
+    /// As large as the interface allows, for a peer on the same link.
+    Full,
+    /// Small enough for any path.
+    Clamped,
+}
+
+/// Limits the segment size in both directions, since the SYN announces it.
+///
+/// Tunnels and mobile networks may drop large packets without the ICMP message on which path MTU
+/// discovery relies (RFC 2923). The connection then opens, but no envelope gets through. Small
+/// segments cost 1 % more bytes, and need no detection.
+#[cfg(unix)]
+pub(super) fn clamp_segments(socket: &TcpSocket) {
+    if let Err(error) = SockRef::from(socket).set_tcp_mss(SEGMENT_BYTES_MAX) {
+        tracing::debug!(%error, "cannot set TCP_MAXSEG");
+    }
+}
+
+/// Does nothing, because this system has no such socket option.
+#[cfg(not(unix))]
+pub(super) const fn clamp_segments(_socket: &TcpSocket) {}
+
 pub(super) fn socket(address: &SocketAddr) -> io::Result<TcpSocket> {
     if address.is_ipv4() { TcpSocket::new_v4() } else { TcpSocket::new_v6() }
 }
