@@ -42,6 +42,8 @@ pub enum Request {
     Status,
     /// Get network diagnostics: [`Diagnosis`].
     Diagnose,
+    /// Get the login page of the captive portal that blocks a relay: [`Response::LoginPage`].
+    LoginPage,
     /// Get the local address to share with others: [`Address`].
     Address,
     /// Replace the local address, invalidating those already shared. Same response.

@@ -226,6 +226,9 @@ pub fn relay(state: RelayState, reason: Option<Unreached>) -> String {
     let words = match state {
         RelayState::Up => "is up",
         RelayState::Connecting => "is connecting",
+        _ if reason == Some(Unreached::CaptivePortal) => {
+            "is unreachable, and this network seems to require a login: log in with a web browser"
+        }
         RelayState::Unreachable if reason == Some(Unreached::NotDialled) => {
             "is reachable only through Tor, which is used only with Safety on or for your own \
              relays"

@@ -85,6 +85,7 @@ pub(crate) const fn is_query(request: &Request) -> bool {
         request,
         Request::Status
             | Request::Diagnose
+            | Request::LoginPage
             | Request::Address
             | Request::OwnCard
             | Request::Contacts

@@ -31,6 +31,7 @@ mod names;
 mod open;
 mod own;
 pub(crate) mod pin;
+mod portals;
 mod pull;
 mod reasons;
 mod slots;
@@ -61,6 +62,7 @@ pub(crate) use dial::Dialler;
 use isolation::InFlight;
 use own::Pinning;
 pub use own::{OwnRelay, authority, has_onion, own_relays};
+pub(crate) use portals::Portals;
 pub(crate) use reasons::FailureReasons;
 pub(crate) use slots::TorSlots;
 use target::RelayTarget;
@@ -137,6 +139,7 @@ impl Timeouts {
 pub(crate) struct RelayContext {
     /// The failure reasons of unreachable relays.
     pub(crate) failure_reasons: FailureReasons,
+    pub(crate) portals: Portals,
     pub(crate) dialler: Box<dyn Dialler>,
     pub(crate) tls_policies: TlsPolicies,
     pub(crate) tls: Tls,
@@ -236,6 +239,7 @@ impl Relays {
     ) -> (Self, mpsc::Receiver<()>) {
         let common = RelayContext {
             failure_reasons: FailureReasons::default(),
+            portals: Portals::default(),
             dialler: Box::new(outlet),
             tls_policies: own::tls_policies(settings),
             tls: Tls::with_native_roots(),
@@ -327,7 +331,13 @@ impl Relays {
     /// Returns the reason the last attempt to use a relay failed, if known. `time` is the current
     /// time according to peers, if any are connected.
     pub fn reason(&self, authority: &Authority, time: Option<UnixMillis>) -> Option<Unreached> {
-        self.common.failure_reasons.get(authority, time)
+        let portal = self.common.portals.get(authority).map(|_| Unreached::CaptivePortal);
+        portal.or_else(|| self.common.failure_reasons.get(authority, time))
+    }
+
+    /// Returns the login page of the captive portal that answers in place of a relay, if known.
+    pub fn login_page(&self, authority: &Authority) -> Option<String> {
+        self.common.portals.get(authority)?.login_page
     }
 
     fn connect(&mut self, address: RelayAddress, own: bool) {

@@ -155,6 +155,8 @@ pub enum Unreached {
     NoAuthorities,
     /// Safety is on, and its address is private but not on a trusted network. Tor cannot reach it.
     PrivateAddress,
+    /// A captive portal answers in place of its host, so the network probably requires a login.
+    CaptivePortal,
     /// Any other result, including one unknown to this version.
     #[serde(other)]
     Other,

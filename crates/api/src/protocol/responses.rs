@@ -62,6 +62,12 @@ pub enum Response {
         /// The message.
         message: Box<MessageLine>,
     },
+    /// Response to `login_page`.
+    LoginPage {
+        /// The URL as the network gave it, without its query; absent if none is known.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        url: Option<String>,
+    },
     /// Response to `kept`.
     Kept {
         /// The note; absent where there is none.
@@ -391,6 +397,11 @@ impl Response {
             chats: Vec<ChatLine>,
         }
         #[derive(Deserialize)]
+        struct LoginPage {
+            #[serde(default)]
+            url: Option<String>,
+        }
+        #[derive(Deserialize)]
         struct Kept {
             #[serde(default)]
             text: Option<String>,
@@ -432,6 +443,7 @@ impl Response {
             Request::Nearby => Self::Nearby { people: from_value::<Nearby>(ok)?.people },
             Request::Send { .. } => Self::Queued(from_value(ok)?),
             Request::Chats => Self::Chats { chats: from_value::<Chats>(ok)?.chats },
+            Request::LoginPage => Self::LoginPage { url: from_value::<LoginPage>(ok)?.url },
             Request::Kept { .. } => Self::Kept { text: from_value::<Kept>(ok)?.text },
             Request::Settings
             | Request::Set { .. }

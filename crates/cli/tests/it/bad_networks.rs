@@ -1,11 +1,17 @@
 //! Networks that get between a node and its relay.
 
+use std::fs;
+use std::path::Path;
+use std::process::{Child, Command};
+
 use serde_json::json;
 
 use crate::common::Home;
+use crate::common::skip::skipped;
 use crate::doctor::lan::{Host, Lan};
 use crate::doctor::people::Person;
 use crate::doctor::relays::RelayProcess;
+use crate::doctor::table::first_line;
 
 /// The relay's address, which is behind the router.
 const RELAY: &str = "198.51.100.7:8443";
@@ -45,4 +51,63 @@ fn messages_pass_a_path_that_silently_drops_large_packets() {
     let text = "long enough for several segments ".repeat(200);
     of_alice.request(json!({"do": "send", "to": "Bob", "text": text.trim()}));
     of_bob.line("the message", |line| line["message"]["text"] == text.trim());
+}
+
+/// An nginx that redirects every request to a login page. Stopped on drop.
+struct Portal(Child);
+
+impl Portal {
+    fn start(router: &Host, folder: &Path) -> Option<Self> {
+        let mut nginx = ["/usr/sbin/nginx", "/usr/bin/nginx"].into_iter();
+        let mut command = Command::new(nginx.find(|path| Path::new(path).exists())?);
+        let temporary = ["client_body", "proxy", "fastcgi", "uwsgi", "scgi"]
+            .map(|name| format!("{name}_temp_path {name};"))
+            .concat();
+        let config = format!(
+            "daemon off; master_process off; pid nginx.pid; events {{}} \
+             http {{ {temporary} access_log requests; server {{ listen 80; \
+             return 302 http://login.cafe.test/welcome?client=$remote_addr; }} }}"
+        );
+        fs::write(folder.join("nginx.conf"), config).unwrap();
+        command.arg("-p").arg(folder).args(["-c", "nginx.conf", "-e", "stderr"]);
+        let portal = Self(router.command(&command).spawn().unwrap());
+        router.shell("timeout 30 sh -c 'until ss -ltn | grep -q \":80 \"; do sleep 0.1; done'");
+        Some(portal)
+    }
+}
+
+impl Drop for Portal {
+    fn drop(&mut self) {
+        let _ended = self.0.kill();
+        let _ended = self.0.wait();
+    }
+}
+
+// req: TOR-01
+#[test]
+fn a_captive_portal_is_named_and_left_behind_after_the_login() {
+    let Some(lan) = Lan::new("a captive portal") else { return };
+    let home = Home::new();
+    let (router, _relay) = router(&lan);
+    let Some(portal) = Portal::start(&router, home.path()) else {
+        return skipped("a captive portal", "there is no nginx");
+    };
+    router.filter("input", "tcp dport 8443 reject with tcp reset");
+    let (alice, bob) = (user(&home, &lan, "alice", 1), user(&home, &lan, "bob", 2));
+    bob.profile.run(&["safety", "on"]).ok();
+    let of_bob = bob.start_with_tor("/nowhere/tor");
+    of_bob.event("relay_down");
+    let mut of_alice = alice.start();
+    let page = [("page", "http://login.cafe.test/welcome")];
+    alice.wait_for_finding(&first_line("captive portal", &page));
+    let status = of_alice.request(json!({"do": "status"}));
+    assert_eq!(status["ok"]["relays"][0]["reason"], "captive_portal");
+    let requests = fs::read_to_string(home.path().join("requests")).unwrap();
+    let is_alices = |line: &str| line.starts_with("10.77.0.1 ");
+    assert!(requests.lines().all(is_alices), "Bob has Safety on: {requests}");
+
+    router.let_through();
+    drop(portal);
+    of_alice.event("relay_up");
+    alice.recovers();
 }

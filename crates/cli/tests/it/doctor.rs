@@ -14,5 +14,5 @@ mod networks;
 pub(crate) mod people;
 mod profile_access;
 pub(crate) mod relays;
-mod table;
+pub(crate) mod table;
 mod tor;

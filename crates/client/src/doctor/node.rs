@@ -40,6 +40,8 @@ pub(super) struct NodeSnapshot {
     pub(super) safety: Option<Safety>,
     /// The settings file differs from the settings in use.
     pub(super) needs_restart: bool,
+    /// The login page of a captive portal that blocks a relay.
+    pub(super) login_page: Option<String>,
 }
 
 pub(super) async fn check(dir: &Path, found: &mut Findings) -> NodePresence {
@@ -120,7 +122,11 @@ async fn query_node(session: &Session) -> Result<NodeSnapshot, SessionError> {
     // A file with an error is reported separately, and older nodes do not know the request.
     let settings = session.request(Request::Settings).await;
     let needs_restart = matches!(settings, Ok(Response::Settings(line)) if line.restart);
-    Ok(NodeSnapshot { status: *status, diagnosis, safety, needs_restart })
+    let login_page = match session.request(Request::LoginPage).await {
+        Ok(Response::LoginPage { url }) => url,
+        _ => None,
+    };
+    Ok(NodeSnapshot { status: *status, diagnosis, safety, needs_restart, login_page })
 }
 
 fn report_node(running: &NodeSnapshot, found: &mut Findings) {

@@ -18,6 +18,15 @@ pub(super) fn check(settings: &Settings, node: Option<&NodeSnapshot>, found: &mu
         }
         return;
     };
+    if let Some(page) = &node.login_page {
+        let said = says!(
+            "captive-portal",
+            "this network redirects web traffic to {page}, probably its login page: log in with a \
+             web browser",
+            page = &**page,
+        );
+        found.wrong(Check::Interfaces, said);
+    }
     for RelayLine { url, state, reason, adopted } in &node.status.relays {
         // The Safety check has reported this, even if no dial has failed yet.
         let reported = |f: &Finding| f.id == "local-relay" && f.values["url"] == (&**url).into();
@@ -49,13 +58,14 @@ pub(super) fn check(settings: &Settings, node: Option<&NodeSnapshot>, found: &mu
 
 const fn id(state: RelayState, reason: Option<Unreached>) -> &'static str {
     match (state, reason) {
+        (RelayState::Up, _) => "relay-up",
+        (_, Some(Unreached::CaptivePortal)) => "relay-captive-portal",
         (RelayState::NotPrivate | RelayState::Safety, Some(reason)) => {
             tls_finding_id(state, reason)
         }
         (RelayState::Unreachable | RelayState::NoTor, Some(Unreached::PrivateAddress)) => {
             "relay-private-address"
         }
-        (RelayState::Up, _) => "relay-up",
         (RelayState::Connecting, _) => "relay-connecting",
         (RelayState::OtherKey, _) => "relay-other-key",
         (RelayState::NotARelay, _) => "relay-no-relay",

@@ -182,6 +182,14 @@ pub(super) fn check(safety: &Safety, found: &mut Findings) {
         let said = says!("safety-on", "Safety is on: nothing outside this network is reachable");
         found.note(Check::Safety, said);
     }
+    if tor.held_up == Some(HeldUp::Blocked) {
+        let said = says!(
+            "portal-unknown",
+            "a network that requires a login also blocks Tor, and with Safety on torTalk cannot \
+             check for that: if this one has a login page, log in with a web browser first"
+        );
+        found.note(Check::Safety, said);
+    }
     for network in safety.networks.iter().filter(|network| !network.trusted) {
         let said = says!(
             "network-not-trusted",

@@ -13,6 +13,7 @@ pub(super) fn describe(
     let safety = scene.state.safety.on;
     let (id, glyph) = match status {
         Some((RelayState::Up, _)) => ("up", Icon::Check),
+        Some((_, Some(Unreached::CaptivePortal))) => ("captive-portal", Icon::CloudOff),
         Some((RelayState::Unreachable | RelayState::NoTor, Some(Unreached::PrivateAddress))) => {
             ("private-address", Icon::CloudOff)
         }

@@ -12,11 +12,13 @@ use tortalk_tor::socks::Credentials;
 use super::is_loopback;
 use super::slots::TorSlot;
 pub(crate) use crate::egress::Stream;
-use crate::egress::{Egress, Guarded, Route, StreamGuard};
+use crate::egress::{Egress, Guarded, Portal, Route, StreamGuard};
 
 pub(crate) type Dialling<'a> = Pin<Box<dyn Future<Output = io::Result<Stream>> + Send + 'a>>;
 
 pub(crate) type Waiting<'a> = Pin<Box<dyn Future<Output = ()> + Send + 'a>>;
+
+pub(crate) type Probing<'a> = Pin<Box<dyn Future<Output = Option<Portal>> + Send + 'a>>;
 
 /// Opens connections to relays. The dialled authority is exactly the one for which the relay must
 /// prove its key.
@@ -43,6 +45,11 @@ pub(crate) trait Dialler: Send + Sync {
     fn path_changed<'a>(&'a self, _relay: &'a Authority, _through_tor: bool) -> Waiting<'a> {
         Box::pin(std::future::pending())
     }
+
+    /// Looks for a captive portal on the direct path to `relay`.
+    fn find_portal<'a>(&'a self, _relay: &'a Authority) -> Probing<'a> {
+        Box::pin(std::future::ready(None))
+    }
 }
 
 impl Dialler for Arc<Egress> {
@@ -65,6 +72,10 @@ impl Dialler for Arc<Egress> {
 
     fn tor_recovered(&self) -> Waiting<'_> {
         Box::pin(Egress::tor_recovered(self))
+    }
+
+    fn find_portal<'a>(&'a self, relay: &'a Authority) -> Probing<'a> {
+        Box::pin(Egress::find_portal(self, relay))
     }
 
     fn path_changed<'a>(&'a self, relay: &'a Authority, through_tor: bool) -> Waiting<'a> {

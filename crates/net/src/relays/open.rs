@@ -123,6 +123,7 @@ pub(super) async fn open(
     let info = timeout(times.proof, prove(&mut client, to.dialled, to.pinned))
         .await
         .map_err(|_| RelayDown::Unreachable)??;
+    common.portals.clear(to.named);
     Ok(RelayChannel { client, info, authority: to.dialled.clone(), gone })
 }
 

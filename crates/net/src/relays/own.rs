@@ -162,12 +162,11 @@ async fn pin_own(
                 return;
             }
         }
-        if outcome.is_ok() {
-            return;
-        }
+        let Err(why) = outcome else { return };
         tokio::select! {
             () = tokio::time::sleep(waits.next_delay()) => {}
             () = common.connectivity_recovered(), if through_tor => {}
+            () = common.portal_passed(&authority, true, why) => {}
             () = path_changed => waits = ReconnectBackoff::new(&common.timeouts),
         }
     }

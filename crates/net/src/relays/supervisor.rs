@@ -78,6 +78,7 @@ impl RelaySupervisor {
             }
             // What happened on the previous path says nothing about this one.
             common.failure_reasons.forget(&authority);
+            common.portals.clear(&authority);
             match core::mem::replace(&mut reported, Reported::Connecting) {
                 Reported::Connecting => {}
                 Reported::Up => self.reporter.send_reconnecting(RelayDown::Unreachable).await?,
@@ -101,9 +102,11 @@ impl RelaySupervisor {
                 *reported = Reported::Down(why);
             }
             let wait = attempts.backoff.delay_after(uptime);
+            let (authority, own) = (self.target.address.authority(), self.target.own);
             tokio::select! {
                 () = tokio::time::sleep(RelayOpenError::Down(why).cap_backoff(wait)) => {}
                 () = self.common.connectivity_recovered(), if attempts.through_tor => {}
+                () = self.common.portal_passed(&authority, own, why), if !attempts.through_tor => {}
                 () = wait_until_released(&mut self.commands) => return Ok(SessionEnd::Unwanted),
             }
         }

@@ -52,6 +52,7 @@ impl Host for NodeDriver {
     ) -> Result<Response, QueryError> {
         match request {
             Request::Diagnose => Ok(self.diagnosis(core)?),
+            Request::LoginPage => Ok(Response::LoginPage { url: self.login_page() }),
             Request::Keep { key, text } => {
                 self.profile.keep_note(key, text, &mut OsEntropy).map_err(note_error)?;
                 Ok(Response::Done {})

@@ -120,6 +120,12 @@ impl NodeDriver {
         self.context.relays.as_ref()?.reason(relay, self.median_peer_time(core))
     }
 
+    /// Returns the login page of a captive portal that blocks one of the configured relays.
+    pub(super) fn login_page(&self) -> Option<String> {
+        let relays = self.context.relays.as_ref()?;
+        self.context.own_relays.iter().find_map(|own| relays.login_page(&own.authority))
+    }
+
     /// Returns the median time of connected peers and relays, or `None` if there are none.
     fn median_peer_time(&self, core: &Core) -> Option<UnixMillis> {
         let now = self.context.clock.now();

@@ -13,6 +13,7 @@ const TESTED: &[&str] = &[
     "clock skew",
     "clock skew, with one peer",
     "relay down",
+    "captive portal",
     "relay key changed",
     "certificate expired",
     "certificate for another name",

@@ -2,11 +2,12 @@
 
 use std::net::SocketAddr;
 use std::sync::Arc;
+use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::{Duration, Instant};
 
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _, copy_bidirectional};
 use tokio::net::{TcpListener, TcpStream};
-use tokio::sync::Notify;
+use tokio::sync::{Notify, watch};
 use tokio_rustls::TlsAcceptor;
 use tokio_rustls::rustls::pki_types::pem::PemObject as _;
 use tokio_rustls::rustls::pki_types::{CertificateDer, PrivateKeyDer};
@@ -19,11 +20,14 @@ use tortalk_mesh::relay_io::{RelayDown, RelayInput};
 use tortalk_model::RelayKey;
 use tortalk_relay::authority_text::authority_of;
 use tortalk_settings::Scheme;
+use tortalk_tor::socks::Credentials;
 
 use super::support::{
     Bench, FixedDialler, Owner, QUICK, SECRET, TestRelay, address, common, named,
 };
-use crate::relays::{RelayContext, RelayTlsPolicy, Timeouts, Tls, TlsPolicies};
+use crate::egress::Portal;
+use crate::relays::dial::{Dialling, Probing, Waiting};
+use crate::relays::{Dialler, RelayContext, RelayTlsPolicy, Timeouts, Tls, TlsPolicies};
 
 fn key() -> RelayKey {
     RelaySecret::from_seed(SECRET).public()
@@ -130,6 +134,58 @@ async fn reconnecting_after_a_disconnect_has_no_backoff() {
         bench.relays.apply(RelayAction::Disconnect(relay.address.key()));
         bench.connect(&relay.address).await;
     }
+}
+
+/// A path that leads to a captive portal for the next `probes` probes.
+struct PortalDialler {
+    after_login: FixedDialler,
+    probes: AtomicUsize,
+}
+
+impl Dialler for PortalDialler {
+    fn is_through_tor(&self, _: &Authority) -> bool {
+        false
+    }
+
+    fn connect<'a>(
+        &'a self,
+        relay: &'a Authority,
+        at: &'a Authority,
+        with: &'a Credentials,
+    ) -> Dialling<'a> {
+        if self.probes.load(Ordering::SeqCst) == 0 {
+            return self.after_login.connect(relay, at, with);
+        }
+        Box::pin(std::future::ready(Err(std::io::ErrorKind::ConnectionRefused.into())))
+    }
+
+    fn circuits(&self) -> watch::Receiver<u64> {
+        self.after_login.circuits()
+    }
+
+    fn tor_recovered(&self) -> Waiting<'_> {
+        self.after_login.tor_recovered()
+    }
+
+    fn find_portal<'a>(&'a self, _: &'a Authority) -> Probing<'a> {
+        let left = self.probes.load(Ordering::SeqCst);
+        self.probes.store(left.saturating_sub(1), Ordering::SeqCst);
+        Box::pin(std::future::ready((left > 0).then_some(Portal { login_page: None })))
+    }
+}
+
+#[tokio::test]
+async fn the_login_to_a_captive_portal_skips_the_backoff() {
+    let relay = TestRelay::start().await;
+    let dialler = PortalDialler { after_login: FixedDialler::new(relay.socket), probes: 1.into() };
+    // A backoff would outlast the test.
+    let long = Duration::from_secs(300);
+    let times = Timeouts { backoff_min: long, backoff_max: long, ..Timeouts::DIRECT };
+    let mut bench = Bench::new(RelayContext { dialler: Box::new(dialler), ..common(times) });
+    bench.relays.apply(RelayAction::Connect { address: relay.address.clone(), own: true });
+    assert_eq!(bench.down().await, RelayDown::Unreachable);
+    assert!(matches!(bench.next().await, RelayInput::Up { .. }));
+    assert_eq!(bench.relays.reason(&relay.address.authority(), None), None);
 }
 
 // req: TOR-06

@@ -204,6 +204,7 @@ impl Dialler for FixedDialler {
 pub(in crate::relays) fn common(times: Timeouts) -> RelayContext {
     RelayContext {
         failure_reasons: crate::relays::FailureReasons::default(),
+        portals: crate::relays::Portals::default(),
         dialler: Box::new(Egress::new(false, tortalk_tor::Options::default())),
         tls_policies: TlsPolicies::default(),
         tls: Tls::with_native_roots(),
