@@ -46,6 +46,8 @@ struct PendingRequest {
 enum Subject {
     Pull,
     Card,
+    /// The card for our own drop. After a key change, its mailbox may have no pull stream.
+    OwnCard,
     Purge,
     Envelope(EnvelopeId),
 }
@@ -55,6 +57,7 @@ impl Subject {
         match action {
             RelayAction::Pull { .. } => Some(Self::Pull),
             RelayAction::GetCard { .. } => Some(Self::Card),
+            RelayAction::PutCard { .. } => Some(Self::OwnCard),
             RelayAction::Purge { .. } => Some(Self::Purge),
             RelayAction::Deposit { envelope, .. } => Some(Self::Envelope(envelope.id())),
             // Other actions are meaningful only on the stream they refer to.
@@ -120,7 +123,8 @@ impl InFlight {
     pub(in crate::relays) fn match_response(&self, input: &RelayInput) -> MatchedResponse {
         let is_answered = |about: &Subject| match (input, about) {
             (RelayInput::PullEnded { .. }, Subject::Pull)
-            | (RelayInput::CardFound { .. }, Subject::Card) => true,
+            | (RelayInput::CardFound { .. }, Subject::Card)
+            | (RelayInput::CardPut { .. }, Subject::OwnCard) => true,
             (RelayInput::Stored { receipt, .. }, Subject::Envelope(id)) => receipt.ids.contains(id),
             (
                 RelayInput::Refused { envelope_id, .. }
@@ -214,7 +218,8 @@ impl InFlight {
     }
 
     /// Drops card and purge requests after repeated connection failures, so that cards are fetched
-    /// elsewhere. Returns the envelopes that were to be deposited.
+    /// elsewhere. Our own card is kept, since no other relay can take its place. Returns the
+    /// envelopes that were to be deposited.
     pub(super) fn give_up(&self) -> Vec<EnvelopeId> {
         let mut asked = self.lock();
         asked.all.retain(|_, question| !matches!(question.subject, Subject::Card | Subject::Purge));

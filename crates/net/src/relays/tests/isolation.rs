@@ -8,8 +8,9 @@ use std::time::{Duration, Instant};
 use tokio::time::{sleep, timeout};
 use tokio_rustls::rustls::RootCertStore;
 use tortalk_keys::relay::{RelayAddress, RelayHost};
+use tortalk_keys::relay_proof::card_drop;
 use tortalk_mesh::RelayAction;
-use tortalk_mesh::relay_io::{PullEnd, RelayDown, RelayInput};
+use tortalk_mesh::relay_io::{CardDrop, PullEnd, RelayDown, RelayInput};
 use tortalk_model::limits::relay::{TOR_CONNECTIONS_MAX, WINDOW_MAX};
 use tortalk_model::{EnvelopeId, Epoch, MailboxKey};
 use tortalk_settings::Scheme;
@@ -333,6 +334,18 @@ async fn a_lane_gets_all_its_attempts_again_after_a_success() {
         assert!(matches!(answer, RelayInput::Refused { .. }), "{answer:?}");
         until("the lane is idle", || tor.open().len() == 1).await;
     }
+}
+
+#[tokio::test]
+async fn a_card_is_published_for_a_mailbox_that_is_not_pulled() {
+    let (relay, tor, mut bench) = up(QUICK).await;
+    bench.pull(&relay.address, &Owner::new(1)).await;
+    let (owner, key) = (Owner::new(2), relay.address.key());
+    let signature = *card_drop::sign(&owner.secret, 7, b"card").as_bytes();
+    let drop = CardDrop { seq: 7, blob: b"card".to_vec(), signature };
+    bench.relays.apply(RelayAction::PutCard { relay: key, mailbox: owner.mailbox(), drop });
+    assert!(matches!(bench.next().await, RelayInput::CardPut { .. }));
+    assert!(!only(&tor, &owner.mailbox()).mentions(&Owner::new(1).mailbox()));
 }
 
 #[tokio::test]
