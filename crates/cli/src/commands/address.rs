@@ -8,7 +8,7 @@ use tokio::time::{Instant, sleep};
 use tortalk_client::session::{Reach, Session};
 use tortalk_client::strings;
 use tortalk_node::control::protocol::{
-    Address, RelayLine, RelayState, Request, Response, Safety, TorState, Way, WayLine,
+    Address, RelayLine, RelayState, Request, Response, Safety, TorState, Visible, Way, WayLine,
 };
 
 use crate::args;
@@ -75,6 +75,8 @@ pub(super) struct OwnInvite {
     pub(super) address: Address,
     /// The configured relays that the invite lacks.
     missing: Vec<RelayLine>,
+    /// A sentence on who can use the invite if it names no relay.
+    local_reach: &'static str,
 }
 
 impl OwnInvite {
@@ -95,9 +97,27 @@ impl OwnInvite {
         if !self.address.relays.is_empty() || !self.missing.is_empty() {
             return Ok(());
         }
-        let line = "This invite works only on the local network. To be reachable from elsewhere, \
-                    add a relay: `tortalk relays --help`";
-        out.line(&out.paint(Style::Faint, line))
+        let line = format!(
+            "{} To be reachable from elsewhere, add a relay: `tortalk relays --help`",
+            self.local_reach
+        );
+        out.line(&out.paint(Style::Faint, &line))
+    }
+}
+
+/// Describes who can use an invite that names no relay.
+const fn local_reach(visibility: Visible, safety: bool) -> &'static str {
+    match (visibility, safety) {
+        (Visible::Nobody, _) => "No one can use this invite while you are visible to nobody.",
+        (Visible::Contacts, false) => {
+            "This invite works only on the local network, and only for people whom you add too."
+        }
+        (Visible::Contacts, true) => {
+            "This invite works only on a network that you trust, and only for people whom you add \
+             too."
+        }
+        (_, true) => "With Safety on, this invite works only on a network that you trust.",
+        (_, false) => "This invite works only on the local network.",
     }
 }
 
@@ -177,13 +197,28 @@ async fn current_invite(session: &Session) -> Result<OwnInvite, Failure> {
     let Response::Address(address) = session.request(Request::Address).await? else {
         return Err(Failure::unexpected_response());
     };
-    if address.lacks.is_empty() {
-        return Ok(OwnInvite { address, missing: Vec::new() });
-    }
     let Response::Status(status) = session.request(Request::Status).await? else {
         return Err(Failure::unexpected_response());
     };
+    let safety = session.safety().await?.is_some_and(|safety| safety.on);
+    let local_reach = local_reach(status.visibility, safety);
     let is_missing = |relay: &RelayLine| !relay.adopted && address.lacks.contains(&relay.url);
     let missing = status.relays.into_iter().filter(is_missing).collect();
-    Ok(OwnInvite { address, missing })
+    Ok(OwnInvite { address, missing, local_reach })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_invite_without_a_relay_is_not_said_to_work_where_it_does_not() {
+        for safety in [false, true] {
+            assert!(local_reach(Visible::Nobody, safety).starts_with("No one can use"));
+            assert!(local_reach(Visible::Contacts, safety).contains("whom you add too"));
+            for visibility in [Visible::Everyone, Visible::Contacts] {
+                assert_eq!(local_reach(visibility, safety).contains("that you trust"), safety);
+            }
+        }
+    }
 }
