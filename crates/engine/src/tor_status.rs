@@ -10,6 +10,7 @@ use crate::{Batch, Driver, Engine};
 #[derive(Default)]
 pub(crate) struct TorReplayState {
     works: bool,
+    on_demand: bool,
     own: Option<OnionAddress>,
 }
 
@@ -17,6 +18,7 @@ impl TorReplayState {
     pub(crate) fn record(&mut self, input: &Input) {
         match input {
             Input::Tor { works } => self.works = *works,
+            Input::OnionDialPolicy { on_demand } => self.on_demand = *on_demand,
             Input::OnionUp(own) => self.own = Some(own.clone()),
             _ => {}
         }
@@ -28,6 +30,9 @@ impl<D: Driver> Engine<D> {
     pub(crate) fn replay_tor_state(&mut self, batch: &mut Batch<D>) -> Result<(), StoreError> {
         if let Some(own) = self.over_tor.own.clone() {
             self.step(batch, Input::OnionUp(own))?;
+        }
+        if self.over_tor.on_demand {
+            self.step(batch, Input::OnionDialPolicy { on_demand: true })?;
         }
         if self.over_tor.works {
             self.step(batch, Input::Tor { works: true })?;

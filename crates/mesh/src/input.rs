@@ -154,6 +154,11 @@ pub enum Input {
         /// True if Tor is running and accepts client keys for other users' services.
         works: bool,
     },
+    /// Sets when contacts are dialled over Tor. It applies to dials that are scheduled from now on.
+    OnionDialPolicy {
+        /// True to dial a contact only while something is pending for them, which saves data.
+        on_demand: bool,
+    },
     /// Tor has published a descriptor of our onion service. Our cards list it from now on,
     /// including in later runs.
     OnionUp(OnionAddress),

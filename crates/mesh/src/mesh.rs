@@ -161,6 +161,7 @@ impl Mesh {
             Input::Renamed(instance_id) => self.links.renew_instance_id(instance_id),
             Input::AddressUp => self.address_up(&mut step),
             Input::Tor { works } => self.on_tor_status(works),
+            Input::OnionDialPolicy { on_demand } => self.links.set_onion_dial_policy(on_demand),
             // req: TOR-43
             Input::OnionUp(own) => {
                 self.links.onion_up(own);

@@ -36,6 +36,8 @@ pub(crate) struct Onions {
     pub(crate) own: Option<OnionAddress>,
     /// True if contacts can be dialled over Tor.
     tor_works: bool,
+    /// True if a contact is dialled only while something is pending for them.
+    on_demand: bool,
     dials: OnionDials,
     /// Contacts' services, from their newest cards.
     services: BTreeMap<IdentityKey, Service>,
@@ -58,6 +60,7 @@ impl Onions {
         Self {
             own: own_card.and_then(Card::contact).and_then(|part| part.onion.clone()),
             tor_works: false,
+            on_demand: false,
             dials: OnionDials::default(),
             services: BTreeMap::new(),
             clients: BTreeMap::new(),
@@ -92,6 +95,11 @@ impl Links {
         self.onions.own = Some(own);
     }
 
+    /// Sets if contacts are dialled only while something is pending for them.
+    pub(crate) const fn set_onion_dial_policy(&mut self, on_demand: bool) {
+        self.onions.on_demand = on_demand;
+    }
+
     /// Marks the access list as possibly changed.
     pub(super) const fn invalidate_onion_access(&mut self) {
         self.onions.access_changed = true;
@@ -112,6 +120,7 @@ impl Mesh {
     /// nothing is pending. Strangers are not tracked, since their number is unbounded.
     fn queue_onion_dial(&mut self, contact: IdentityKey, tries: u8) {
         if self.contact_book.is_accepted(&contact) {
+            let tries = if self.links.onions.on_demand { 0 } else { tries };
             self.links.onions.dial_queue.add(contact, tries);
         }
     }

@@ -72,6 +72,18 @@ fn idle_stage(puppet: &Puppet) -> Harness {
     stage
 }
 
+#[test]
+fn on_demand_a_contact_is_dialled_only_for_a_message() {
+    let puppet = Puppet::new(1);
+    let mut stage = idle_stage(&puppet);
+    stage.feed(Input::OnionDialPolicy { on_demand: true });
+    stage.feed(Input::Tor { works: true });
+    pass(&mut stage, HOUR);
+    assert!(dialled(&mut stage).is_empty());
+    stage.send_text(&puppet, "are you there?");
+    assert_eq!(dialled(&mut stage), [puppet.identity.public()]);
+}
+
 // req: TOR-43, REQ-27
 #[test]
 fn cards_list_our_onion_service_once_published() {
