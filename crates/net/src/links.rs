@@ -57,6 +57,8 @@ pub struct Links {
     /// A peer that reads nothing for this long is considered dead.
     stall_max: Duration,
     net_stats: NetStats,
+    /// True if links over Tor are kept only while they are in use.
+    save_data: watch::Sender<bool>,
     /// Cloned by every connection. The channel closes when all have ended.
     alive: Mutex<Option<mpsc::Sender<()>>>,
 }
@@ -136,6 +138,7 @@ impl Links {
             egress: outlet,
             guard: HandshakeLimiter::default(),
             stall_max: STALL_TIMEOUT,
+            save_data: watch::channel(false).0,
             net_stats: NetStats::default(),
             alive: Mutex::new(Some(alive)),
         };
@@ -159,6 +162,17 @@ impl Links {
     /// Sets the peers that may recognise us, and that we recognise, on new links.
     pub fn set_acquaintances(&self, acquaintances: Arc<Acquaintances>) {
         *self.acquaintances.lock().unwrap_or_else(PoisonError::into_inner) = acquaintances;
+    }
+
+    /// Sets if links over Tor are kept only while they are in use. Our onion service is then
+    /// withdrawn, so contacts need a relay to reach this node.
+    pub fn set_save_data(&self, save_data: bool) {
+        self.save_data.send_if_modified(|known| core::mem::replace(known, save_data) != save_data);
+    }
+
+    /// Subscribes to the value of [`Links::set_save_data`].
+    pub(crate) fn save_data(&self) -> watch::Receiver<bool> {
+        self.save_data.subscribe()
     }
 
     /// Starts accepting connections.

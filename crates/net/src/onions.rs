@@ -111,7 +111,8 @@ impl OnionServiceTask {
             (self.onions.keys.subscribe(), self.onions.access.subscribe());
         let mut strict = self.links.egress().strict();
         let mut upheavals = Disruptions::since_now(&self.links);
-        let (mut worked, mut named) = (false, None);
+        let mut save_data = self.links.save_data();
+        let (mut worked, mut named, mut was_saving) = (false, None, None);
         let mut door: Option<(TorInstance, OnionListener)> = None;
         loop {
             let which = client_auth_capable(&states.borrow_and_update());
@@ -119,6 +120,14 @@ impl OnionServiceTask {
             let keys = given.borrow_and_update().clone();
             if can_link && keys.is_none() {
                 let _ended = self.to_engine.send(NetEvent::WantOnionKeys).await;
+            }
+            let is_saving = *save_data.borrow_and_update();
+            if was_saving.replace(is_saving) != Some(is_saving) {
+                self.send_input(Input::OnionDialPolicy { on_demand: is_saving }).await;
+                // Repeating that Tor works makes the state machine schedule its dials again.
+                if worked && !is_saving {
+                    self.send_input(Input::Tor { works: true }).await;
+                }
             }
             let works = can_link && keys.is_some();
             if core::mem::replace(&mut worked, works) != works {
@@ -131,11 +140,6 @@ impl OnionServiceTask {
                 drop(door.take());
                 door = self.open_listener(&which).await.map(|door| (which, door));
             }
-            let is_wanted = *strict.borrow_and_update();
-            let access = accesses.borrow_and_update().clone();
-            if let (Some(keys), Some((_, door))) = (&keys, &door) {
-                tor.offer(service_for(keys, door, access).filter(|_| is_wanted));
-            }
             let up = *services.borrow_and_update();
             // req: TOR-43
             if let (ServiceState::Up { public }, Some(keys)) = (up, &keys)
@@ -146,6 +150,14 @@ impl OnionServiceTask {
                 let own = OnionAddress { public, port: DEFAULT_PORT, client_auth };
                 self.send_input(Input::OnionUp(own)).await;
             }
+            // Even to save data, the service is published once: only then does our card carry the
+            // client key with which we can dial contacts who have no relay.
+            // req: TOR-70
+            let is_wanted = *strict.borrow_and_update() && !(is_saving && named.is_some());
+            let access = accesses.borrow_and_update().clone();
+            if let (Some(keys), Some((_, door))) = (&keys, &door) {
+                tor.offer(service_for(keys, door, access).filter(|_| is_wanted));
+            }
             let lacks = can_link && (keys.is_none() || door.is_none());
             tokio::select! {
                 Ok(()) = states.changed() => {}
@@ -153,6 +165,7 @@ impl OnionServiceTask {
                 Ok(()) = given.changed() => {}
                 Ok(()) = accesses.changed() => {}
                 Ok(()) = strict.changed() => {}
+                Ok(()) = save_data.changed() => {}
                 () = upheavals.next() => {
                     tor.retry_now();
                     worked = false;

@@ -10,7 +10,7 @@ use std::path::Path;
 use serde::Serialize;
 use tortalk_net::relays;
 use tortalk_net::tor_settings::{listen_address, port_address, tor_options};
-use tortalk_settings::{HostPort, RelayUrl, Settings, Visibility};
+use tortalk_settings::{ExtraSettings, HostPort, RelayUrl, SETTINGS_FILE, Settings, Visibility};
 
 use crate::control::protocol::{TorLine, WhichTor};
 use crate::discovery::interfaces::{self, Interface, InterfaceKind};
@@ -45,6 +45,7 @@ pub fn check(settings: &Settings, dir: &Path, tor: Option<&TorLine>) -> Vec<Issu
     audit.tor_choice(dir, tor);
     audit.tor_ports(tor);
     audit.tor_without_safety();
+    audit.save_data(dir);
     audit.relays();
     audit.peers();
     audit.trusted_networks();
@@ -169,6 +170,15 @@ impl Audit<'_> {
             if is_set {
                 self.unused(key, format!("`{name}` {effect} while Safety is off"));
             }
+        }
+    }
+
+    fn save_data(&mut self, dir: &Path) {
+        let is_set = ExtraSettings::load(&dir.join(SETTINGS_FILE)).is_ok_and(|all| all.save_data);
+        if is_set && relays::own_relays(self.settings).is_empty() {
+            let message = "`save_data` has no effect without a relay, because contacts could not \
+                           reach you";
+            self.unused("tor.save_data", message.to_owned());
         }
     }
 

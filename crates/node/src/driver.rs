@@ -154,6 +154,7 @@ impl EventLoop {
             received: None,
             room: None,
         };
+        driver.apply_save_data();
         Ok(Self { engine: Engine::new(store, config, driver)?, earliest_wake: Instant::now() })
     }
 

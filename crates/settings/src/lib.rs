@@ -34,7 +34,7 @@ pub use error::{Hint, SettingsError};
 pub use networks::{LinkAddress, TrustedNetwork, TrustedNetworkError};
 pub use relays::{RELAYS_MAX, Relay, RelayUrl, RelayUrlError, Scheme};
 pub use settings::{
-    Identity, Messages, Network, SETTINGS_BYTES_MAX, SETTINGS_FILE, Server, Settings, Storage,
-    TEMPLATE, TRUSTED_MAX, Tor, User, Visibility,
+    ExtraSettings, Identity, Messages, Network, SETTINGS_BYTES_MAX, SETTINGS_FILE, Server,
+    Settings, Storage, TEMPLATE, TRUSTED_MAX, Tor, User, Visibility,
 };
 pub use values::{HostPort, HostPortError, TorPort, USERNAME_BYTES_MAX};

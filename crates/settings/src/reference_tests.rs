@@ -31,7 +31,7 @@ fn every_key_is_documented() {
 fn documented_defaults_are_the_real_ones() {
     let relay = "[[relays]]\nurl = \"https://relay.example\"\n";
     for (heading, base) in [("Node settings", ""), ("Relays", relay)] {
-        let defaults = Settings::parse(base).expect("valid settings");
+        let defaults = Settings::parse_all(base).expect("valid settings");
         for row in rows(heading) {
             let (key, default) = (row[0], row[2]);
             match default {
@@ -41,7 +41,7 @@ fn documented_defaults_are_the_real_ones() {
                     assert!(format!("{defaults:?}").contains(&format!(" {field}: None")), "{key}");
                 }
                 _ => {
-                    let parsed = Settings::parse(&format!("{base}{key} = {default}\n"));
+                    let parsed = Settings::parse_all(&format!("{base}{key} = {default}\n"));
                     assert_eq!(parsed.expect(key), defaults, "{key}");
                 }
             }

@@ -32,7 +32,7 @@ pub(crate) const SCHEMA: Schema = &[
         &["tcp_port", "interfaces", "beacons", "mdns", "visibility", "peers", "carry", "trusted"],
     ),
     ("server", &["url", "safety_mode", "tor_socks"]),
-    ("tor", &["control", "listen", "bridges", "transports"]),
+    ("tor", &["control", "listen", "bridges", "transports", "save_data"]),
     ("user", &["username"]),
     ("messages", &["read_receipts", "request_receipts"]),
 ];
@@ -56,6 +56,25 @@ pub struct Settings {
     pub messages: Messages,
     /// `[[relays]]`, in the order of the file; at most [`RELAYS_MAX`](crate::RELAYS_MAX).
     pub relays: Vec<Relay>,
+}
+
+/// The settings that [`Settings`] has no fields for, because its layout is public and fixed.
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
+#[non_exhaustive]
+pub struct ExtraSettings {
+    /// `save_data` under `[tor]`: keep no idle links over Tor, and rely on a relay instead.
+    pub save_data: bool,
+}
+
+impl ExtraSettings {
+    /// Loads them from the settings file.
+    ///
+    /// # Errors
+    ///
+    /// As [`Settings::load`].
+    pub fn load(file: &Path) -> Result<Self, SettingsError> {
+        Ok(Settings::parse_all(&read_text(file)?.0)?.1)
+    }
 }
 
 /// `[identity]`: the identity file.
@@ -194,6 +213,10 @@ impl Settings {
     ///
     /// The first error in the text.
     pub fn parse(toml: &str) -> Result<Self, SettingsError> {
+        Ok(Self::parse_all(toml)?.0)
+    }
+
+    pub(crate) fn parse_all(toml: &str) -> Result<(Self, ExtraSettings), SettingsError> {
         let mut file = Document::parse(toml, SCHEMA)?;
         let mut settings = Self::default();
         settings.read_paths(&mut file);
@@ -202,8 +225,9 @@ impl Settings {
         settings.read_tor(&mut file);
         settings.read_person(&mut file);
         settings.read_relays(&mut file);
+        let save_data = file.read("tor", "save_data", FLAG, flag).unwrap_or_default();
         file.finish()?;
-        Ok(settings)
+        Ok((settings, ExtraSettings { save_data }))
     }
 
     /// Resolves relative paths against `folder`.

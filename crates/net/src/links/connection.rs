@@ -14,10 +14,11 @@ use tokio::time::sleep_until;
 use tortalk_engine::connection::{CloseReason, Connection};
 use tortalk_link::{Link, LinkError, PeerAuth};
 use tortalk_mesh::{Audience, LinkId, Transport};
-use tortalk_model::InstanceId;
 use tortalk_model::limits::{AUTH_TIMEOUT, AUTH_TIMEOUT_OVER_TOR};
+use tortalk_model::{InstanceId, MonoMillis};
 use tortalk_profile::entropy::OsEntropy;
 use tortalk_tor::socks::Stream;
+use tortalk_wire::ByeReason;
 
 use super::handshake_limiter::HandshakeSlot;
 use super::{DialError, LinkCommand, LinkCommandSender, Links, WAITING_BYTES_MAX};
@@ -30,6 +31,8 @@ const FIRST_READ_BYTES: usize = 2 * 1024;
 const READ_BYTES: usize = 64 * 1024;
 /// The timeout for flushing queued output when a link closes.
 const FLUSH_MAX: Duration = Duration::from_secs(2);
+/// While data is being saved, an onion link is closed after this long without a frame.
+pub(super) const ONION_IDLE_MAX: Duration = Duration::from_secs(120);
 
 /// Starts an inbound connection.
 pub(super) fn accept(
@@ -90,6 +93,7 @@ fn start(
         way,
         handing: None,
         faulty: false,
+        last_frame: links.clock.mono(),
     };
     tokio::spawn(async move {
         driver.run(ticket, up, lease.as_ref()).await;
@@ -114,6 +118,8 @@ struct Driver {
     handing: Option<PendingDelivery>,
     /// The peer sent a malformed frame.
     faulty: bool,
+    /// The time of the last frame in either direction, not counting keepalives.
+    last_frame: MonoMillis,
 }
 
 /// The way a connection closes.
@@ -273,6 +279,11 @@ impl Driver {
         };
         tokio::pin!(cut_off);
         loop {
+            // Keepalives wake this loop often enough.
+            if self.is_idle_onion_link() {
+                self.connection.close(ByeReason::Unspecified);
+                return CloseMode::Flush;
+            }
             let deadline = match self.connection.poll(self.links.clock.mono()) {
                 Ok(deadline) => self.links.clock.instant(deadline),
                 Err(reason) => return self.on_close(reason),
@@ -320,6 +331,14 @@ impl Driver {
         }
     }
 
+    /// Returns true if the link only costs keepalives, and the user wants to save them.
+    // req: TOR-70
+    fn is_idle_onion_link(&self) -> bool {
+        self.way == Transport::Onion
+            && *self.links.save_data.borrow()
+            && self.links.clock.mono().since(self.last_frame) >= ONION_IDLE_MAX
+    }
+
     /// Executes all queued commands from the engine.
     fn execute_commands(
         &mut self,
@@ -335,6 +354,7 @@ impl Driver {
                     }
                 }
                 Some(LinkCommand::Send(frames)) => {
+                    self.last_frame = self.links.clock.mono();
                     frames.iter().for_each(|frame| self.connection.send(frame));
                 }
                 Some(LinkCommand::Drop) => return Some(CloseMode::Now),
@@ -382,6 +402,7 @@ impl Driver {
     /// Starts delivering the decoded frames to the engine.
     fn deliver_frames(&mut self) {
         let Some(received) = self.connection.take_frames() else { return };
+        self.last_frame = self.links.clock.mono();
         let (frames, weight) = (received.frames, received.bytes.clamp(1, WAITING_BYTES_MAX));
         let (links, link) = (Arc::clone(&self.links), self.id);
         self.handing = Some(Box::pin(async move {

@@ -456,3 +456,29 @@ async fn the_handshake_timeout_is_longer_over_tor() {
     let over_tor = Connected { lease: None, ..near };
     assert_eq!(connection::auth_timeout(&over_tor), AUTH_TIMEOUT_OVER_TOR);
 }
+
+// req: TOR-70
+#[tokio::test]
+async fn an_idle_onion_link_is_closed_only_to_save_data() {
+    let mut side = Side::new(2);
+    let loopback = "127.0.0.1:0".parse().unwrap();
+    let listener = onion::OnionListener::bind_tcp(&side.links, loopback).await.unwrap();
+    let tortalk_tor::PortAddress::Tcp(address) = listener.address else { panic!("not a port") };
+    let mut puppet = Puppet::dial(address).await;
+    let orders = side.up().await;
+    orders.send(LinkCommand::Admit).unwrap();
+    let mut buffer = [0; 1024];
+    let read = puppet.stream.read(&mut buffer).await.unwrap();
+    puppet.link.receive(&buffer[..read], MonoMillis(0)).unwrap();
+    // Steps below the keepalive interval, so that each pong is the only answer to its ping.
+    let step = Duration::from_secs(10);
+    for nonce in 0..=connection::ONION_IDLE_MAX.as_secs() / step.as_secs() {
+        side.links.clock().advance(step.as_millis().try_into().unwrap());
+        puppet.link.send(&Frame::Ping(Ping { nonce }));
+        puppet.write().await;
+        assert!(puppet.stream.read(&mut buffer).await.unwrap() > 0, "it stays open by default");
+    }
+    side.links.set_save_data(true);
+    side.links.clock().advance(1);
+    side.is_down().await;
+}

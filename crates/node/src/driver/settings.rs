@@ -11,7 +11,7 @@ use tortalk_engine::{Core, Host, QueryError};
 use tortalk_mesh::{Command, MeshConfig, Visibility};
 use tortalk_net::tor_settings::tor_options;
 use tortalk_settings::{
-    Change, Relay, SETTINGS_FILE, SetError, Settings, SettingsError, Tor, Value,
+    Change, ExtraSettings, Relay, SETTINGS_FILE, SetError, Settings, SettingsError, Tor, Value,
 };
 use tortalk_tor::check_bridge;
 
@@ -146,7 +146,17 @@ impl NodeDriver {
             ChangeKind::Safety => self.request_safety(core, settings.server.safety_mode),
             _ => {}
         }
+        self.apply_save_data();
         Ok(self.settings_line(&settings))
+    }
+
+    /// Applies `save_data` from the file. Without a relay it is ignored, because no contact could
+    /// reach this node.
+    pub(super) fn apply_save_data(&self) {
+        let Some(links) = &self.context.links else { return };
+        if let Ok(extra) = ExtraSettings::load(&self.settings_file()) {
+            links.set_save_data(extra.save_data && !self.context.own_relays.is_empty());
+        }
     }
 
     /// Passes changed Tor settings on. Without this, bridges that were added after the start

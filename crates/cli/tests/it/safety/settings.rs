@@ -128,3 +128,16 @@ fn doctor_reports_a_file_that_the_running_node_has_not_applied() {
     doctor_fails_with(&profile, "settings.toml differs from the settings in use: restart torTalk");
     assert_eq!(node.stop(), Some(0));
 }
+
+// req: TOR-65
+#[test]
+fn saving_data_without_a_relay_is_reported_as_unused() {
+    let home = Home::new();
+    let profile = home.profile("p");
+    let issue = |relay: &str| {
+        profile.settings(&format!("[tor]\nsave_data = true\n{relay}"));
+        profile.json(&["safety"])[0]["setting_issues"][0]["key"].clone()
+    };
+    assert_eq!(issue(""), "tor.save_data");
+    assert_eq!(issue("[server]\nurl = \"http://127.0.0.1:1\"\n"), json!(null));
+}
