@@ -49,6 +49,10 @@ pub(crate) enum Show {
     Carried(hosts::store_and_forward::Options),
     /// Measure Safety mode: startup, messages over Tor and recovery after a process is killed
     Safety(hosts::safety::Options),
+    /// Measure how long messages stall after a network change with Safety on
+    Roaming(hosts::roaming::Options),
+    /// Measure the traffic of an idle node with Safety on, with and without `save_data`
+    Idle(hosts::idle::Options),
     /// Check that with Safety on a host sends packets only to Tor, even when things fail
     Leaks(hosts::leaks::Options),
     /// Measure bytes on the wire per delivered message, and copies while a recipient is offline
@@ -76,6 +80,8 @@ pub(crate) fn run(show: &Show) -> Result<ExitCode, Problem> {
         Show::Distance => distance::run()?,
         Show::Carried(options) => hosts::store_and_forward::run(options)?,
         Show::Safety(options) => hosts::safety::run(options)?,
+        Show::Roaming(options) => hosts::roaming::run(options)?,
+        Show::Idle(options) => hosts::idle::run(options)?,
         Show::Leaks(options) => hosts::leaks::run(options)?,
         Show::Bytes(options) => hosts::bytes::run(options)?,
     };

@@ -17,7 +17,9 @@ use super::child::{parent_bound_command, spawn_parent_bound};
 pub(crate) mod bytes;
 mod capture;
 mod holders;
+pub(crate) mod idle;
 pub(crate) mod leaks;
+pub(crate) mod roaming;
 pub(crate) mod safety;
 pub(crate) mod store_and_forward;
 mod tor;
@@ -168,14 +170,24 @@ impl Traffic {
     /// Returns what the hosts behind these ports have sent so far. A packet to several hosts counts
     /// once.
     pub(crate) fn from_hosts(ports: &[Port]) -> Result<Self, Problem> {
+        Self::count(ports, "rx")
+    }
+
+    /// Returns what the hosts behind these ports have received so far.
+    pub(crate) fn to_hosts(ports: &[Port]) -> Result<Self, Problem> {
+        Self::count(ports, "tx")
+    }
+
+    fn count(ports: &[Port], direction: &str) -> Result<Self, Problem> {
         let text = run_checked(Command::new("ip").args(["-s", "-j", "link", "show"]))?;
         let links: Vec<Value> =
             serde_json::from_str(&text).map_err(|error| format!("ip -j: no JSON: {error}"))?;
         let mut all = Self::default();
         for port in ports {
             let link = links.iter().find(|link| link["ifname"] == *port.0);
-            let received =
-                link.map(|link| &link["stats64"]["rx"]).ok_or("a network interface is missing")?;
+            let received = link
+                .map(|link| &link["stats64"][direction])
+                .ok_or("a network interface is missing")?;
             all.bytes += received["bytes"].as_u64().ok_or("ip -s -j reports no byte count")?;
             all.packets +=
                 received["packets"].as_u64().ok_or("ip -s -j reports no packet count")?;

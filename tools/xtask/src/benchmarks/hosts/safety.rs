@@ -37,7 +37,7 @@ pub(crate) struct Options {
 }
 
 /// Timeout for any operation over Tor.
-const TOR_TIMEOUT: Duration = Duration::from_secs(180);
+pub(super) const TOR_TIMEOUT: Duration = Duration::from_secs(180);
 
 pub(crate) fn run(options: &Options) -> Result<bool, Problem> {
     let program = options.build.program()?;
@@ -167,7 +167,11 @@ fn first_exchange(a: &mut Child, b: &mut Child) -> Result<(), Problem> {
 }
 
 /// Sends a text and returns the time until the recipient has it.
-fn timed_send(from: &mut Child, to: &mut Child, text: &str) -> Result<Duration, Problem> {
+pub(super) fn timed_send(
+    from: &mut Child,
+    to: &mut Child,
+    text: &str,
+) -> Result<Duration, Problem> {
     let since = Instant::now();
     from.request(json!({"do": "send", "to": "other", "text": text}))?;
     let is_it = |line: &Value| line["event"] == "received" && line["message"]["text"] == text;
@@ -225,12 +229,12 @@ fn recovery_time(a: &mut Child, b: &mut Child, died: Instant) -> Result<Duration
     Ok(died.elapsed())
 }
 
-fn relay_is_up(node: &mut Child) -> Result<(), Problem> {
+pub(super) fn relay_is_up(node: &mut Child) -> Result<(), Problem> {
     wait_tor_working(node)?;
     node.wait_within(TOR_TIMEOUT, "the relay", |line| line["event"] == "relay_up").map(|_| ())
 }
 
-fn median(what: &str, samples: &[Duration]) {
+pub(super) fn median(what: &str, samples: &[Duration]) {
     let most = samples.iter().max().copied().unwrap_or_default();
     let (median, runs) = (ms(percentile(samples, 50)), samples.len());
     println!("{what:<44} {median:>12}   longest of {runs}: {}", ms(most));

@@ -12,7 +12,7 @@ use serde_json::{Value, json};
 
 use super::super::child::{Child, Profile, Program};
 use super::super::{Problem, repo};
-use super::{Bridge, Host, ip, run_checked};
+use super::{Bridge, Host, Port, ip, run_checked};
 
 /// Address of the Tor relays.
 pub(super) const TOR_IP: &str = "10.77.9.1";
@@ -40,13 +40,36 @@ pub(super) struct TorTestbed<'a> {
 pub(super) struct IsolatedHost {
     pub(super) host: Host,
     pub(super) bridge: Bridge,
+    pub(super) port: Port,
 }
 
 impl<'a> TorTestbed<'a> {
     /// Starts the Tor network, which takes about 16 s. It stops when this process exits.
     pub(super) fn new(program: Program, folder: &'a Path) -> Result<Self, Problem> {
+        Self::with_settings(program, folder, &[])
+    }
+
+    /// The same with a consensus every half hour. The default of 20 s causes directory traffic and
+    /// moves descriptors between relays every eight minutes.
+    pub(super) fn quiet(program: Program, folder: &'a Path) -> Result<Self, Problem> {
+        let settings = [
+            ("TORNET_VOTE", "1800"),
+            ("TORNET_AUTHS", "1"),
+            ("TORNET_RELAYS", "3"),
+            ("TORNET_WAIT", "40"),
+        ];
+        // On a busy host a relay may miss the first vote, and the next is too late to wait for.
+        let start = || Self::with_settings(program.clone(), folder, &settings);
+        start().or_else(|_| start()).or_else(|_| start())
+    }
+
+    fn with_settings(
+        program: Program,
+        folder: &'a Path,
+        settings: &[(&str, &str)],
+    ) -> Result<Self, Problem> {
         let started = Instant::now();
-        ip(&["addr", "add", &format!("{TOR_IP}/32"), "dev", "lo"])?;
+        ip(&["addr", "replace", &format!("{TOR_IP}/32"), "dev", "lo"])?;
         let tornet = folder.join("tornet");
         run_checked(
             Command::new("bash")
@@ -58,6 +81,7 @@ impl<'a> TorTestbed<'a> {
                 .env("TORNET_CLIENT", "0")
                 .env("TORNET_ONION", "0")
                 .env("TORNET_OWNER", std::process::id().to_string())
+                .envs(settings.iter().copied())
                 .stdin(Stdio::null()),
         )?;
         let torrc = tornet.join("join.inc");
@@ -79,9 +103,9 @@ impl<'a> TorTestbed<'a> {
         let mut host = Host::new()?;
         // The kernel's router solicitations would be counted as leaks.
         host.shell("sysctl -qw net.ipv6.conf.default.router_solicitations=0")?;
-        host.join(&bridge, 1)?;
+        let port = host.join(&bridge, 1)?;
         host.shell(&format!("ip route add default via {router}"))?;
-        Ok(IsolatedHost { host, bridge })
+        Ok(IsolatedHost { host, bridge, port })
     }
 
     /// Creates a profile whose private Tor joins the network.
