@@ -14,14 +14,16 @@ use crate::design::icons::{Icon, icon};
 use crate::design::text::selection::{select, selection};
 use crate::design::theme::{self, Typography};
 use crate::design::widgets::{
-    Anchor, ButtonKind, Field, button, click_area, enter_pressed, focus_ring, hover, icon_button,
-    line_label, mix, tooltip,
+    Anchor, ButtonKind, Field, button, click_area, enter_pressed, focus_ring, galley, hover,
+    icon_button, line_label, mix, tooltip, wrapped_label,
 };
 use crate::say;
 use crate::state::{Action, Unsent};
 
 /// Maximum number of visible lines. Longer text scrolls.
 const LINES_MAX: usize = 6;
+/// The width beside a notice, which holds its close button.
+const NOTICE_MARGINS: f32 = 44.0;
 /// The longest draft. It exceeds a message by enough to shorten a text in place. Layout time and
 /// memory grow with the text, so a longer paste is refused.
 const DRAFT_BYTES_MAX: usize = 80 * 1024;
@@ -65,14 +67,21 @@ impl ComposerState {
 
 /// Returns the composer's height, including padding.
 pub(super) fn height(ui: &Ui, rect: Rect, talk: &ChatContext<'_>) -> f32 {
-    let lines = [talk.notice().is_some(), excess_chars(talk.draft()) > 0];
-    let lines = lines.into_iter().filter(|line| *line).count() as f32 * LINE;
+    let notice = talk.notice().map_or(0.0, |notice| notice_height(ui, column(rect), &notice));
+    let lines = notice + if excess_chars(talk.draft()) > 0 { LINE } else { 0.0 };
     if talk.person.is_blocked() {
         return 44.0 + 2.0 * PADDING + lines;
     }
     let mut text = talk.draft().to_owned();
     let high = field(&mut text, "").height(ui, column(rect).width()).max(44.0);
     high + 2.0 * PADDING + lines
+}
+
+/// Returns the height of a notice. It wraps, because half of a warning can mislead.
+fn notice_height(ui: &Ui, column: Rect, notice: &str) -> f32 {
+    let (style, width) = (Typography::Small, column.width() - NOTICE_MARGINS);
+    let text = galley(ui, style, theme::of(ui).bad, notice, width, usize::MAX);
+    text.size().y + LINE - style.line_height()
 }
 
 fn field<'a>(text: &'a mut String, name: &'a str) -> Field<'a> {
@@ -103,19 +112,13 @@ pub(super) fn show(
     let mut top = rect.top();
     if let Some(notice) = talk.notice() {
         let row = Rect::from_x_y_ranges(column.x_range(), top..=top + LINE);
-        line_label(
-            ui,
-            side.start(row, 4.0),
-            Anchor::Start,
-            Typography::Small,
-            t.bad,
-            &notice,
-            row.width() - 44.0,
-        );
+        let text = side.between(row, 4.0, 4.0 + row.width() - NOTICE_MARGINS);
+        let text = text.translate(vec2(0.0, (LINE - Typography::Small.line_height()) / 2.0));
+        wrapped_label(ui, text, Typography::Small, t.bad, &notice);
         if icon_button(ui, side.end(row, 18.0), Icon::X, &say.say("close")).clicked() {
             out.push(Action::DismissNotice);
         }
-        top += LINE;
+        top += notice_height(ui, column, &notice);
     }
     let begun = talk.draft();
     let over = excess_chars(begun);

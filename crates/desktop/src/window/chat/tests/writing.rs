@@ -109,3 +109,14 @@ fn a_text_over_the_limit_is_shortened_in_the_field() {
     press(&mut window, Modifiers::NONE, Key::Enter);
     assert_eq!(texts(&window)[0].len(), TEXT_BYTES_MAX);
 }
+
+#[test]
+fn a_long_warning_is_shown_whole() {
+    let window = open_chat_with(numbers(1, 0), |state| {
+        state.contact_notices.insert(bob_id(), crate::state::ContactNotice::ResendRequested(1));
+    });
+    let warning = place(&window, "may have their key").expect("shown");
+    assert!(warning.height() > 24.0, "it wraps: {warning:?}");
+    let field = place(&window, "Message \u{2068}Bob").expect("shown");
+    assert!(warning.bottom() <= field.top());
+}
