@@ -218,7 +218,7 @@ impl App {
             PlatformCommand::Copy(text) => ctx.copy_text(text),
             PlatformCommand::ExportSheet(Export::Copy, sheet) => {
                 ctx.copy_text(sheet::text(sheet.code.as_str(), &sheet.address).to_string());
-                let copied = self.words.say("machine-sheet-copied").into_owned();
+                let copied = self.words.tr("machine-sheet-copied").into_owned();
                 self.state.handle_event(BackendEvent::Succeeded(NoticeScope::Dialog, copied));
             }
             PlatformCommand::Prefs(prefs) => {

@@ -50,7 +50,7 @@ impl Translator {
     }
 
     /// Returns a message that takes no arguments.
-    pub fn say(&self, id: &str) -> Cow<'_, str> {
+    pub fn tr(&self, id: &str) -> Cow<'_, str> {
         let text = self.look_up(id, None);
         debug_assert!(text.is_some(), "there is no text called {id}");
         text.unwrap_or_else(|| Cow::Owned(id.to_owned()))
@@ -143,11 +143,11 @@ fn bundle(code: &str) -> FluentBundle<FluentResource> {
     bundle
 }
 
-/// Formats a localised message: `say!(words, "chat-with", name = &person.name)`.
+/// Formats a localised message: `tr!(words, "chat-with", name = &person.name)`.
 #[macro_export]
-macro_rules! say {
+macro_rules! tr {
     ($words:expr, $id:literal) => {
-        $words.say($id)
+        $words.tr($id)
     };
     ($words:expr, $id:literal, $($name:ident = $value:expr),+ $(,)?) => {
         $words.format($id, &[$((stringify!($name), $crate::i18n::MessageArg::from($value))),+])

@@ -17,7 +17,7 @@ use tortalk_node::profile::{
 use tortalk_node::{DatabaseError, LockError, NodeError, SqliteError, StartError, StoreError};
 
 use crate::i18n::Translator;
-use crate::say;
+use crate::tr;
 
 #[cfg(test)]
 mod tests;
@@ -70,9 +70,9 @@ impl NoticeText {
     pub fn localize(&self, words: &Translator) -> String {
         match self {
             Self::Literal(text) => text.clone(),
-            Self::Message(id) => words.say(id).into_owned(),
+            Self::Message(id) => words.tr(id).into_owned(),
             Self::Detailed(id, detail) => {
-                say!(words, "error-with-detail", summary = &*words.say(id), detail = detail)
+                tr!(words, "error-with-detail", summary = &*words.tr(id), detail = detail)
             }
         }
     }

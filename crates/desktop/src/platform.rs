@@ -13,7 +13,6 @@ use crate::i18n::Translator;
 use crate::notice_text::NoticeText;
 use crate::options::Options;
 use crate::prefs::{self, Notifications, Prefs};
-use crate::say;
 use crate::state::{BackendEvent, Export, GreyFrame, NoticeScope, PersonId, PlatformCommand};
 use crate::system::APP_NAME;
 use crate::system::autostart::Autostart;
@@ -25,6 +24,7 @@ use crate::system::notify::{Notification, Notifier};
 use crate::system::print::{self, PrintOutcome};
 use crate::system::qr::{self, Code, ReadError, Source};
 use crate::system::tray::{self, Tray};
+use crate::tr;
 
 mod backup;
 mod sheet;
@@ -139,17 +139,17 @@ impl PlatformServices {
         let somebody = || "torTalk".to_owned();
         let (title, text) = match how {
             // A stranger's text is only shown where it is labelled as coming from a stranger.
-            _ if name.is_empty() => (somebody(), say!(words, "notify-hello").into_owned()),
+            _ if name.is_empty() => (somebody(), tr!(words, "notify-hello").into_owned()),
             Notifications::All => (name.to_owned(), text.to_owned()),
-            Notifications::Names => (name.to_owned(), say!(words, "notify-new").into_owned()),
-            _ => (somebody(), say!(words, "notify-somebody").into_owned()),
+            Notifications::Names => (name.to_owned(), tr!(words, "notify-new").into_owned()),
+            _ => (somebody(), tr!(words, "notify-somebody").into_owned()),
         };
         self.notifier.show(who.as_str(), Notification { title, text, actions: Vec::new() });
     }
 
     /// Reports that a hidden start got no further than a passphrase prompt or an error.
     pub fn notify_not_receiving(&self, words: &Translator) {
-        let text = say!(words, "system-not-receiving").into_owned();
+        let text = tr!(words, "system-not-receiving").into_owned();
         let note = Notification { title: APP_NAME.to_owned(), text, actions: Vec::new() };
         self.notifier.show(NOT_RECEIVING, note);
     }
@@ -191,7 +191,7 @@ impl PlatformServices {
         self.tray.show(tray_appearance(words, unread, self.paused));
         let title = match unread {
             0 => "torTalk".to_owned(),
-            count => say!(words, "title-unread", count = count),
+            count => tr!(words, "title-unread", count = count),
         };
         ctx.send_viewport_cmd(ViewportCommand::Title(title));
         if before.is_none_or(|(before, ..)| (before == 0) != (unread == 0)) {
@@ -225,7 +225,7 @@ impl PlatformServices {
             }
             PlatformCommand::Browse(url) => {
                 let (sender, line) =
-                    (self.sender.clone(), say!(words, "machine-no-browser").into_owned());
+                    (self.sender.clone(), tr!(words, "machine-no-browser").into_owned());
                 files::show(url.into(), move |shown| {
                     if !shown {
                         sender.send(BackendEvent::Failed(NoticeScope::App, line.into()));
@@ -260,8 +260,7 @@ impl PlatformServices {
 
     fn copy_code(&self, words: &Translator, invite: &str) {
         let Some(code) = Code::new(invite) else { return };
-        let (sender, failed) =
-            (self.sender.clone(), say!(words, "machine-not-copied").into_owned());
+        let (sender, failed) = (self.sender.clone(), tr!(words, "machine-not-copied").into_owned());
         qr::copy(code.picture(CODE_SCALE), move |copied| {
             if copied.is_err() {
                 sender.send(BackendEvent::Failed(NoticeScope::Dialog, failed.into()));
@@ -271,7 +270,7 @@ impl PlatformServices {
 
     fn save_code(&self, words: &Arc<Translator>, invite: &str) {
         let Some(code) = Code::new(invite) else { return };
-        let name = say!(words, "machine-invite-file").into_owned();
+        let name = tr!(words, "machine-invite-file").into_owned();
         let (sender, words) = (self.sender.clone(), Arc::clone(words));
         let dialog = Dialog::new().set_file_name(format!("{name}.png")).add_filter("PNG", &["png"]);
         files::save(dialog, move |picked| {
@@ -280,7 +279,7 @@ impl PlatformServices {
                 Picked::File(path) => path,
                 Picked::Unsupported => home().join(format!("{name}.png")),
             };
-            let saved = say!(words, "machine-saved", file = &path.display().to_string());
+            let saved = tr!(words, "machine-saved", file = &path.display().to_string());
             qr::save(code.picture(CODE_SCALE), path, move |done| {
                 sender.send(match done {
                     Ok(()) => BackendEvent::Succeeded(NoticeScope::Dialog, saved),
@@ -295,9 +294,9 @@ impl PlatformServices {
 
     fn print_code(&self, words: &Translator, invite: &str) {
         let Some(code) = Code::new(invite) else { return };
-        let name = say!(words, "machine-invite-file").into_owned();
+        let name = tr!(words, "machine-invite-file").into_owned();
         let file = home().join(format!("{name}.pdf"));
-        let saved = say!(words, "machine-saved", file = &file.display().to_string());
+        let saved = tr!(words, "machine-saved", file = &file.display().to_string());
         let sender = self.sender.clone();
         print::print(code.page(), name, file, move |printed| {
             sender.send(match printed {
@@ -321,7 +320,7 @@ impl PlatformServices {
                 Picked::Cancelled => sender.send(BackendEvent::ScanFinished),
                 Picked::Unsupported => {
                     sender.send(BackendEvent::ScanFinished);
-                    let line = say!(words, "machine-no-dialog").into_owned();
+                    let line = tr!(words, "machine-no-dialog").into_owned();
                     sender.send(BackendEvent::Failed(NoticeScope::Dialog, line.into()));
                 }
             }
@@ -338,7 +337,7 @@ impl PlatformServices {
         camera::list(move |devices| {
             let Some(device) = devices.into_iter().next() else {
                 sender.send(BackendEvent::CameraOff);
-                let line = say!(words, "machine-no-camera").into_owned();
+                let line = tr!(words, "machine-no-camera").into_owned();
                 return sender.send(BackendEvent::Failed(NoticeScope::Dialog, line.into()));
             };
             let seen = sender.clone();
@@ -350,7 +349,7 @@ impl PlatformServices {
                 camera::Event::Codes(codes) => seen.send(BackendEvent::Scanned(codes)),
                 camera::Event::Ended(fault) => {
                     seen.send(BackendEvent::CameraOff);
-                    let line = words.say(camera_error_message_id(fault)).into_owned();
+                    let line = words.tr(camera_error_message_id(fault)).into_owned();
                     seen.send(BackendEvent::Failed(NoticeScope::Dialog, line.into()));
                 }
             });
@@ -367,7 +366,7 @@ fn scan_image(source: Source, words: &Arc<Translator>, sender: &EventSender) {
             sender.send(BackendEvent::ScanFinished);
             sender.send(BackendEvent::Failed(
                 NoticeScope::Dialog,
-                words.say(read_error_message_id(error)).into_owned().into(),
+                words.tr(read_error_message_id(error)).into_owned().into(),
             ));
         }
     });
@@ -381,7 +380,7 @@ fn scan_dropped_images(paths: Vec<PathBuf>, words: &Arc<Translator>, sender: &Ev
     let (words, sender, mut left) = (Arc::clone(words), sender.clone(), paths.len());
     qr::read_all(paths, move |path, found| {
         let file = path.file_name().map(OsStr::to_string_lossy).unwrap_or_default().into_owned();
-        let found = found.map_err(|error| words.say(read_error_message_id(error)).into_owned());
+        let found = found.map_err(|error| words.tr(read_error_message_id(error)).into_owned());
         sender.send(BackendEvent::Dropped(file, found));
         left -= 1;
         if left == 0 {
@@ -416,9 +415,9 @@ fn tray_appearance(words: &Translator, unread: u64, paused: bool) -> tray::TrayA
     tray::TrayAppearance {
         badge: if unread == 0 { Badge::Plain } else { Badge::Unread },
         paused,
-        open: say!(words, "tray-open").into_owned(),
-        pause: say!(words, "tray-pause").into_owned(),
-        quit: say!(words, "tray-quit").into_owned(),
+        open: tr!(words, "tray-open").into_owned(),
+        pause: tr!(words, "tray-pause").into_owned(),
+        quit: tr!(words, "tray-quit").into_owned(),
     }
 }
 

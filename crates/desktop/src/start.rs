@@ -89,8 +89,8 @@ fn report(error: &ShellError) -> ExitCode {
         ShellError::NoOpenGl => "system-no-opengl",
         ShellError::WindowLost => "system-window-lost",
     };
-    notify::show_error(&Translator::for_system_language().say(id));
-    let mut line = Translator::for_language("en").say(id).into_owned();
+    notify::show_error(&Translator::for_system_language().tr(id));
+    let mut line = Translator::for_language("en").tr(id).into_owned();
     if let ShellError::Display(cause) = error {
         // winit puts its own source location before the cause.
         let cause = cause.to_string();

@@ -15,18 +15,18 @@ pub(super) enum CloseChoice {
 
 pub(super) fn show(ui: &Ui, words: &Translator, node_is_shared: bool) -> Option<CloseChoice> {
     let text = if node_is_shared { "system-close-shared" } else { "system-close-text" };
-    let title = words.say("system-close-title");
+    let title = words.tr("system-close-title");
     let mut answer = None;
     let dismissed = dialog(ui, &title, 420.0, |ui| {
         let colors = theme::of(ui);
         label(ui, Typography::Heading, colors.text, &title);
         ui.add_space(8.0);
-        label(ui, Typography::Body, colors.soft, &words.say(text));
+        label(ui, Typography::Body, colors.soft, &words.tr(text));
         ui.add_space(12.0);
         for (kind, text, meaning) in [
-            (ButtonKind::Primary, words.say("system-close-keep"), CloseChoice::KeepRunning),
-            (ButtonKind::Secondary, words.say("tray-quit"), CloseChoice::Quit),
-            (ButtonKind::Secondary, words.say("cancel"), CloseChoice::Cancel),
+            (ButtonKind::Primary, words.tr("system-close-keep"), CloseChoice::KeepRunning),
+            (ButtonKind::Secondary, words.tr("tray-quit"), CloseChoice::Quit),
+            (ButtonKind::Secondary, words.tr("cancel"), CloseChoice::Cancel),
         ] {
             ui.add_space(8.0);
             let response = button(ui, kind, None, &text, Some(ui.available_width()));

@@ -97,8 +97,8 @@ impl UsedIds {
             }
             let mut arguments = group.clone().into_iter();
             let id = match (&*before(2), &*before(1)) {
-                (".", "say" | "format") => arguments.next(),
-                ("say", "!") => arguments.skip_while(|token| token.to_string() != ",").nth(1),
+                (".", "tr" | "format") => arguments.next(),
+                ("tr", "!") => arguments.skip_while(|token| token.to_string() != ",").nth(1),
                 _ => None,
             };
             self.ids.extend(id.as_ref().and_then(string));

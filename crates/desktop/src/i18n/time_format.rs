@@ -73,7 +73,7 @@ pub fn short(words: &Translator, unix_ms: u64, now: u64) -> String {
         return time(words, unix_ms);
     }
     if is_yesterday(day, today) {
-        return words.say("yesterday").into_owned();
+        return words.tr("yesterday").into_owned();
     }
     let (Some(date), formats) = (to_icu(day), &words.formats) else { return String::new() };
     if today.checked_sub(6.days()).is_ok_and(|first| day >= first && day < today) {
@@ -89,10 +89,10 @@ pub fn short(words: &Translator, unix_ms: u64, now: u64) -> String {
 pub fn day(words: &Translator, unix_ms: u64, now: u64) -> String {
     let Some((day, today)) = days(unix_ms, now) else { return String::new() };
     if day == today {
-        return words.say("today").into_owned();
+        return words.tr("today").into_owned();
     }
     if is_yesterday(day, today) {
-        return words.say("yesterday").into_owned();
+        return words.tr("yesterday").into_owned();
     }
     let (Some(date), formats) = (to_icu(day), &words.formats) else { return String::new() };
     if day.year() == today.year() {

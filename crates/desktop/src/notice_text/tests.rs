@@ -77,7 +77,7 @@ fn no_language_shows_an_error_in_english() {
     for language in LANGUAGES.iter().filter(|language| language.code != "en") {
         let words = Translator::for_language(language.code);
         for id in &ids {
-            assert_ne!(words.say(id), english.say(id), "{}", language.name);
+            assert_ne!(words.tr(id), english.tr(id), "{}", language.name);
         }
     }
 }

@@ -8,11 +8,11 @@ use super::home;
 use crate::backend::EventSender;
 use crate::i18n::Translator;
 use crate::notice_text::NoticeText;
-use crate::say;
 use crate::state::{BackendEvent, NoticeScope, RecoverySheet};
 use crate::system::files::{self, Dialog, Picked};
 use crate::system::print::{self, PrintOutcome};
 use crate::system::sheet;
+use crate::tr;
 
 /// Prints the sheet. The returned folder holds the page for a viewer; dropping it deletes the page.
 pub(super) fn print(
@@ -24,9 +24,9 @@ pub(super) fn print(
     let folder = folder.map_err(|error| NoticeText::detailed("error-print", error));
     let folder =
         folder.map_err(|text| sender.send(BackendEvent::Failed(NoticeScope::Dialog, text))).ok()?;
-    let name = say!(words, "machine-sheet-file").into_owned();
+    let name = tr!(words, "machine-sheet-file").into_owned();
     let file = folder.path().join(format!("{name}.pdf"));
-    let (sender, no_printer) = (sender.clone(), say!(words, "machine-no-printer").into_owned());
+    let (sender, no_printer) = (sender.clone(), tr!(words, "machine-no-printer").into_owned());
     print::print(sheet::pdf(sheet.code.as_str(), &sheet.address), name, file, move |printed| {
         let problem = match printed {
             Ok(PrintOutcome::Sent | PrintOutcome::Cancelled | PrintOutcome::Opened(_)) => return,
@@ -43,7 +43,7 @@ pub(super) fn print(
 pub(super) fn save(sheet: &RecoverySheet, words: &Arc<Translator>, sender: &EventSender) {
     let text = sheet::text(sheet.code.as_str(), &sheet.address);
     let (words, sender) = (Arc::clone(words), sender.clone());
-    let name = say!(words, "machine-sheet-file").into_owned();
+    let name = tr!(words, "machine-sheet-file").into_owned();
     files::save(Dialog::new().set_file_name(format!("{name}.txt")), move |picked| {
         let saved = match picked {
             Picked::Cancelled => return,
@@ -55,7 +55,7 @@ pub(super) fn save(sheet: &RecoverySheet, words: &Arc<Translator>, sender: &Even
                 let file = path.display().to_string();
                 BackendEvent::Succeeded(
                     NoticeScope::Dialog,
-                    say!(words, "machine-sheet-saved", file = &file),
+                    tr!(words, "machine-sheet-saved", file = &file),
                 )
             }
             Err(error) => BackendEvent::Failed(

@@ -27,9 +27,9 @@ impl FileInput {
                 self.text = picked.display().to_string();
             }
         }
-        let field = Field::new(&mut self.text, &scene.words.say("backup-file")).show(ui);
+        let field = Field::new(&mut self.text, &scene.words.tr("backup-file")).show(ui);
         ui.add_space(8.0);
-        let choose = scene.words.say("backup-choose");
+        let choose = scene.words.tr("backup-choose");
         let clicked = widgets::button(ui, ButtonKind::Secondary, None, &choose, None).clicked();
         ui.add_space(12.0);
         (field, clicked)
@@ -52,7 +52,7 @@ impl FileInput {
 /// Renders the step and progress of the running job, with a button that cancels it.
 pub(super) fn progress(ui: &mut Ui, scene: ViewContext<'_>, out: &mut Vec<Action>) {
     let BackupStatus::Running(progress) = scene.state.backup.status else { return };
-    let line = scene.words.say(match progress {
+    let line = scene.words.tr(match progress {
         None | Some((Step::Copying, _)) => "backup-preparing",
         Some((Step::Writing, _)) => "backup-writing",
         Some((Step::Restoring, _)) => "backup-restoring",
@@ -63,7 +63,7 @@ pub(super) fn progress(ui: &mut Ui, scene: ViewContext<'_>, out: &mut Vec<Action
     let (bar, _) = ui.allocate_exact_size(vec2(ui.available_width(), 4.0), Sense::hover());
     widgets::progress(ui, bar, progress.map_or(0.0, |(_, done)| f32::from(done) / 100.0), &line);
     ui.add_space(12.0);
-    let cancel = scene.words.say("cancel");
+    let cancel = scene.words.tr("cancel");
     if widgets::button(ui, ButtonKind::Secondary, None, &cancel, None).clicked() {
         out.push(Action::Backup(BackupAction::Cancel));
     }

@@ -20,16 +20,16 @@ pub(super) fn notices(
     let elsewhere = scene.state.status.as_ref().and_then(|status| status.elsewhere);
     let all = match elsewhere {
         None => all,
-        Some(Elsewhere::Card) => warning_bar(ui, all, &scene.words.say("side-elsewhere-before")).1,
-        Some(_) => warning_bar(ui, all, &scene.words.say("side-elsewhere")).1,
+        Some(Elsewhere::Card) => warning_bar(ui, all, &scene.words.tr("side-elsewhere-before")).1,
+        Some(_) => warning_bar(ui, all, &scene.words.tr("side-elsewhere")).1,
     };
     let all = scene.state.drafts_unsaved.map_or(all, |error| {
         let too_long = error == ErrorKind::TextTooLong;
         let id = if too_long { "side-drafts-unsaved" } else { "side-drafts-failed" };
-        warning_bar(ui, all, &scene.words.say(id)).1
+        warning_bar(ui, all, &scene.words.tr(id)).1
     });
     let all = scene.state.key_change.map_or(all, |percent| {
-        let line = crate::say!(scene.words, "side-key-change", percent = u64::from(percent));
+        let line = crate::tr!(scene.words, "side-key-change", percent = u64::from(percent));
         let (bar, rest) = warning_bar(ui, all, &line);
         widgets::progress(
             ui,
@@ -40,7 +40,7 @@ pub(super) fn notices(
         rest
     });
     let all = scene.state.recovery.outcome.map_or(all, |outcome| {
-        let line = scene.words.say(match outcome {
+        let line = scene.words.tr(match outcome {
             RecoveryOutcome::KeyReplaced => "side-key-replaced",
             RecoveryOutcome::SheetVoid => "side-sheet-void",
         });
@@ -67,7 +67,7 @@ fn closable_bar(
 ) -> Rect {
     let (bar, rest) = warning_bar(ui, all, line);
     let close = LayoutDirection::of(ui).at_end(bar, 28.0, 22.0);
-    if widgets::icon_button(ui, close, Icon::X, &scene.words.say("close")).clicked() {
+    if widgets::icon_button(ui, close, Icon::X, &scene.words.tr("close")).clicked() {
         out.push(on_close);
     }
     rest

@@ -5,8 +5,8 @@ use std::borrow::Cow;
 use eframe::egui::{Key, Modifiers, Rect, Ui};
 
 use super::{ViewContext, banners, presence};
-use crate::say;
 use crate::state::{Action, ContactNotice, Notice, NoticeScope, Person, PersonId};
+use crate::tr;
 use list::ChatEntry;
 
 mod bubble;
@@ -66,7 +66,7 @@ impl<'a> ChatContext<'a> {
     /// Returns the name of a message's author.
     fn author(&self, entry: &ChatEntry<'_>) -> Cow<'a, str> {
         if entry.is_mine() {
-            self.scene.words.say("talk-you")
+            self.scene.words.tr("talk-you")
         } else {
             self.person.name.as_str().into()
         }
@@ -89,13 +89,13 @@ impl<'a> ChatContext<'a> {
         let (words, name) = (self.scene.words, &self.person.name);
         let line = match remark {
             ContactNotice::NameTaken(wanted) => {
-                say!(words, "talk-other-name", wanted = wanted, name = name)
+                tr!(words, "talk-other-name", wanted = wanted, name = name)
             }
             ContactNotice::ResendRequested(count) => {
-                say!(words, "talk-asked-again", name = name, count = *count)
+                tr!(words, "talk-asked-again", name = name, count = *count)
             }
-            ContactNotice::Throttled => say!(words, "talk-too-much", name = name),
-            ContactNotice::Revoked => say!(words, "talk-given-up", name = name),
+            ContactNotice::Throttled => tr!(words, "talk-too-much", name = name),
+            ContactNotice::Revoked => tr!(words, "talk-given-up", name = name),
         };
         Some(line.into())
     }

@@ -7,7 +7,7 @@ use crate::design::text::registry::{self, EditCommand, Popup};
 use crate::design::theme::{self, Typography};
 use crate::design::widgets::{self, MenuIcon, menu_row};
 use crate::i18n::Translator;
-use crate::say;
+use crate::tr;
 
 const ENTRIES: [(EditCommand, Icon, &str, &str); 4] = [
     (EditCommand::Cut, Icon::Scissors, "edit-cut", "Ctrl X"),
@@ -40,7 +40,7 @@ pub(super) fn show(ui: &Ui, words: &Translator) {
                 for (command, icon, label, keys) in ENTRIES {
                     let enabled =
                         can_copy || !matches!(command, EditCommand::Cut | EditCommand::Copy);
-                    let label = words.say(label);
+                    let label = words.tr(label);
                     let row = |ui: &mut Ui| menu_row(ui, MenuIcon::Icon(icon), &label, keys, false);
                     if ui.add_enabled_ui(enabled, row).inner.clicked() {
                         chosen = Some(command);
@@ -49,7 +49,7 @@ pub(super) fn show(ui: &Ui, words: &Translator) {
             })
         }
         Some(Popup::TooLong { field, limit }) => {
-            let text = say!(words, "edit-too-long", limit = limit / 1024);
+            let text = tr!(words, "edit-too-long", limit = limit / 1024);
             widgets::popup(ui, "edit refused", field, 336.0, |ui| {
                 widgets::label(ui, Typography::Body, theme::of(ui).bad, &text);
             })

@@ -3,8 +3,8 @@
 use tortalk_client::doctor::Value;
 
 use crate::i18n::{self, Translator, sentence};
-use crate::say;
 use crate::state::Finding;
+use crate::tr;
 
 const MINUTE: u64 = 60_000;
 const TWO_HOURS: u64 = 2 * 60 * MINUTE;
@@ -43,7 +43,7 @@ fn format_value(words: &Translator, name: &str, value: &Value) -> String {
     let ms = match (name, value) {
         (_, Value::Span(ms)) => ms,
         ("whose", Value::Text(whose)) if whose.is_empty() => {
-            return words.say("doctor-relay").into_owned();
+            return words.tr("doctor-relay").into_owned();
         }
         ("error", Value::Text(error)) => return sentence(error),
         _ => return value.to_string(),
@@ -51,8 +51,8 @@ fn format_value(words: &Translator, name: &str, value: &Value) -> String {
     // Round as `doctor` does in English.
     let ms = ms.saturating_add(MINUTE / 2);
     match ms {
-        0..TWO_HOURS => say!(words, "doctor-minutes", count = ms / MINUTE),
-        TWO_HOURS..TWO_DAYS => say!(words, "doctor-hours", count = ms / (60 * MINUTE)),
-        _ => say!(words, "doctor-days", count = ms / (24 * 60 * MINUTE)),
+        0..TWO_HOURS => tr!(words, "doctor-minutes", count = ms / MINUTE),
+        TWO_HOURS..TWO_DAYS => tr!(words, "doctor-hours", count = ms / (60 * MINUTE)),
+        _ => tr!(words, "doctor-days", count = ms / (24 * 60 * MINUTE)),
     }
 }

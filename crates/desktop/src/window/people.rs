@@ -133,7 +133,7 @@ pub fn handle_dropped_files(ui: &Ui, scene: ViewContext<'_>, out: &mut Vec<Actio
     });
     if held {
         let (t, all) = (theme::of(ui), ui.ctx().content_rect());
-        let says = scene.words.say("people-drop");
+        let says = scene.words.tr("people-drop");
         let over = Area::new(Id::unique("drop")).order(Order::Tooltip).interactable(false);
         over.fixed_pos(all.min).show(ui.ctx(), |ui| {
             ui.painter().rect_filled(all, 0, t.page.gamma_multiply(0.92));

@@ -6,8 +6,8 @@ use tortalk_node::control::protocol::{ContactRelay, ProblemKind, RelayState, Unr
 
 use super::{ViewContext, relay_status};
 use crate::design::theme::Tokens;
-use crate::say;
 use crate::state::Person;
+use crate::tr;
 
 /// Returns the message id and colour of the status line under a contact's name.
 pub(super) fn line(t: &Tokens, scene: ViewContext<'_>, person: &Person) -> (&'static str, Color32) {
@@ -66,18 +66,18 @@ fn explain_relay_failure(scene: ViewContext<'_>, person: &Person) -> Option<Stri
     let (name, address) = (scene.state.short_name(person), &relay.address);
     // A card names no scheme, so an `http://` relay shows as one that does not speak TLS.
     Some(if relay.reason == Some(Unreached::NoTls) {
-        let why = say!(scene.words, "talk-relay-plain", name = name, address = address);
+        let why = tr!(scene.words, "talk-relay-plain", name = name, address = address);
         let remedy = if scene.state.safety.on {
-            say!(scene.words, "talk-relay-plain-ask", name = name)
+            tr!(scene.words, "talk-relay-plain-ask", name = name)
         } else {
             let url = format!("http://{address}");
-            say!(scene.words, "talk-relay-plain-allow", name = name, url = &url)
+            tr!(scene.words, "talk-relay-plain-allow", name = name, url = &url)
         };
         format!("{why} {remedy}")
     } else {
         let why = describe(scene, relay);
         let why = why.trim_end_matches(['.', '。', '။']);
-        say!(scene.words, "talk-relay-failed", name = name, address = address, why = why)
+        tr!(scene.words, "talk-relay-failed", name = name, address = address, why = why)
     })
 }
 
@@ -89,7 +89,7 @@ pub(super) fn describe(scene: ViewContext<'_>, relay: &ContactRelay) -> String {
             let reason = relay.reason.filter(|reason| *reason != Unreached::NoTls);
             relay_status::describe(scene, Some((state, reason))).0
         }
-        None => scene.words.say("contact-relay-untried").into_owned(),
+        None => scene.words.tr("contact-relay-untried").into_owned(),
     }
 }
 

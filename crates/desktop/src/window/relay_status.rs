@@ -37,7 +37,7 @@ pub(super) fn describe(
         Some((RelayState::Full, _)) => ("full", Icon::TriangleAlert),
         Some(_) => ("unreachable", Icon::CloudOff),
     };
-    (scene.words.say(&format!("settings-relay-{id}")).into_owned(), glyph)
+    (scene.words.tr(&format!("settings-relay-{id}")).into_owned(), glyph)
 }
 
 /// Returns the message id suffix that explains why a relay is not used over a connection open to

@@ -48,14 +48,14 @@ impl SafetyIndicator {
                 let id = format!("side-safety-{}", self.id);
                 scene.words.format(&id, &[("percent", u64::from(percent).into())])
             }
-            _ => scene.words.say(&format!("side-safety-{}", self.id)).into_owned(),
+            _ => scene.words.tr(&format!("side-safety-{}", self.id)).into_owned(),
         }
     }
 
     /// Returns the status as a full sentence.
     pub(super) fn sentence(&self, scene: ViewContext<'_>) -> String {
         let id = if self.id == "later" { "turning-on" } else { self.id };
-        scene.words.say(&format!("talk-safety-{id}")).into_owned()
+        scene.words.tr(&format!("talk-safety-{id}")).into_owned()
     }
 
     /// Returns an explanation of the status, with cause and remedy if Tor is not working.
@@ -66,7 +66,7 @@ impl SafetyIndicator {
                     let (is, to_do) = answer(scene.words, &trouble.into());
                     format!("{is}. {to_do}")
                 }
-                None => scene.words.say("side-safety-failed-means").into_owned(),
+                None => scene.words.tr("side-safety-failed-means").into_owned(),
             };
         }
         let id = match self.id {
@@ -74,7 +74,7 @@ impl SafetyIndicator {
             "starting-local" => "starting",
             id => id,
         };
-        scene.words.say(&format!("side-safety-{id}-means")).into_owned()
+        scene.words.tr(&format!("side-safety-{id}-means")).into_owned()
     }
 }
 

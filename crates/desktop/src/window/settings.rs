@@ -74,7 +74,7 @@ impl SettingsContext<'_, '_> {
     /// Returns the error of the last change, if it was to `part`.
     fn error_for(&self, part: SettingId) -> Option<String> {
         if let Some((_, id)) = self.memory.validation_error.filter(|(of, _)| *of == part) {
-            return Some(self.scene.words.say(id).into_owned());
+            return Some(self.scene.words.tr(id).into_owned());
         }
         let notice = self.scene.state.notice.as_ref()?;
         let here = notice.scope == NoticeScope::Page && self.memory.changed == Some(part);
@@ -145,7 +145,7 @@ pub fn show(
         memory.highlighted = None;
     }
     let mut desk = SettingsContext { scene, memory, out };
-    let title = scene.words.say("settings");
+    let title = scene.words.tr("settings");
     let rect = page::restart_bar(ui, rect, &mut desk);
     page::show(ui, rect, &title, &mut desk, |ui, desk| {
         page::notice(ui, desk);
@@ -172,7 +172,7 @@ pub fn network(
     out: &mut Vec<Action>,
 ) {
     let mut desk = SettingsContext { scene, memory, out };
-    let title = scene.words.say("settings-network");
+    let title = scene.words.tr("settings-network");
     network::recheck_if_changed(&mut desk);
     page::show(ui, rect, &title, &mut desk, network::show);
 }
@@ -186,7 +186,7 @@ pub fn safety(
     out: &mut Vec<Action>,
 ) {
     let mut desk = SettingsContext { scene, memory, out };
-    let title = scene.words.say("side-safety");
+    let title = scene.words.tr("side-safety");
     let rect = page::restart_bar(ui, rect, &mut desk);
     page::show(ui, rect, &title, &mut desk, safety::show);
 }
@@ -202,7 +202,7 @@ pub fn contact(
     let Some(person) = scene.state.people.get(who) else { return };
     let mut memory = SettingsViewState::default();
     let mut desk = SettingsContext { scene, memory: &mut memory, out };
-    let title = scene.words.say("contact-title");
+    let title = scene.words.tr("contact-title");
     page::show(ui, rect, &title, &mut desk, |ui, desk| contact::show(ui, desk, person));
 }
 
@@ -210,7 +210,7 @@ pub fn contact(
 pub fn credits(ui: &mut Ui, rect: Rect, scene: ViewContext<'_>, out: &mut Vec<Action>) {
     let mut memory = SettingsViewState::default();
     let mut desk = SettingsContext { scene, memory: &mut memory, out };
-    let title = scene.words.say("settings-credits");
+    let title = scene.words.tr("settings-credits");
     page::show(ui, rect, &title, &mut desk, credits::show);
 }
 

@@ -86,7 +86,7 @@ fn head(
     let me = &scene.state.me;
     let at = side.start(rect, 32.0);
     let face = Rect::from_center_size(at, vec2(40.0, 40.0));
-    let profile = scene.words.say("side-profile");
+    let profile = scene.words.tr("side-profile");
     let mine = widgets::click_area(ui, face, "me", &profile);
     widgets::avatar(ui, at, 32.0, &AvatarSeed { key: me.id.as_str().as_bytes(), name: &me.name });
     widgets::focus_ring(ui, &mine, face, 20);
@@ -96,14 +96,14 @@ fn head(
 
     let place = side.between(rect, 60.0, rect.width() - 88.0);
     let place = Rect::from_center_size(place.center(), vec2(place.width(), 36.0));
-    let words = scene.words.say("search");
+    let words = scene.words.tr("search");
     let room = if memory.typed.is_empty() { 0.0 } else { 24.0 };
     let before = memory.typed.clone();
     let field =
         Field::new(&mut memory.typed, &words).icon(Icon::Search).end_space(room).show_in(ui, place);
     if room > 0.0 {
         let clear =
-            widgets::icon_button(ui, side.end(place, 18.0), Icon::X, &scene.words.say("close"));
+            widgets::icon_button(ui, side.end(place, 18.0), Icon::X, &scene.words.tr("close"));
         if clear.clicked() {
             memory.typed.clear();
         }
@@ -128,11 +128,11 @@ fn head(
         memory.scroll_to = Some(0.0);
     }
 
-    let add = scene.words.say("side-add");
+    let add = scene.words.tr("side-add");
     if widgets::icon_button(ui, side.end(rect, 64.0), Icon::UserRoundPlus, &add).clicked() {
         out.push(Action::OpenDialog(Dialog::Add));
     }
-    let settings = scene.words.say("settings");
+    let settings = scene.words.tr("settings");
     if widgets::icon_button(ui, side.end(rect, 28.0), Icon::Settings, &settings).clicked() {
         out.push(Action::Navigate(Page::Settings));
     }
@@ -187,7 +187,7 @@ fn list(
         && memory.typed.is_empty()
     {
         let count = scene.state.nearby.len();
-        let words = crate::say!(scene.words, "side-near-below", count = count);
+        let words = crate::tr!(scene.words, "side-near-below", count = count);
         if scroll_hint(ui, rect.with_min_y(rect.bottom() - SCROLL_HINT_HEIGHT), &words) {
             memory.scroll_to = Some((top - rect.height() / 2.0).max(0.0));
         }

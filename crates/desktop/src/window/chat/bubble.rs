@@ -16,7 +16,7 @@ use crate::design::text::bidi::{self, RtlAlign};
 use crate::design::theme::{self, Typography};
 use crate::design::widgets::galley;
 use crate::i18n::time_format;
-use crate::say;
+use crate::tr;
 
 mod paint;
 
@@ -105,7 +105,7 @@ impl<'a> Bubble<'a> {
         let head = self.head.as_ref().map(|head| format!("{}. ", head.text())).unwrap_or_default();
         let (name, text) = (talk.author(&self.entry), head + text);
         let time = self.foot.time.text();
-        say!(talk.scene.words, "talk-said", name = &*name, text = &text, time = time)
+        tr!(talk.scene.words, "talk-said", name = &*name, text = &text, time = time)
     }
 
     /// Returns its height, including the dividers above it.
@@ -134,7 +134,7 @@ impl BubbleFooter {
             ChatEntry::Unsent(unsent) => {
                 let long = compose::excess_chars(&unsent.text) > 0;
                 let id = if long { "talk-not-sent-long" } else { "talk-not-sent" };
-                let state = words.say(id).into_owned();
+                let state = words.tr(id).into_owned();
                 (Some(Sign::Failed), state.clone(), Some(state))
             }
         };
@@ -157,7 +157,7 @@ fn text_of(
 ) -> (Arc<Galley>, Vec<Link>) {
     let t = theme::of(ui);
     if matches!(entry, ChatEntry::Message(message) if message.text.is_none()) {
-        let words = talk.scene.words.say("talk-newer-version");
+        let words = talk.scene.words.tr("talk-newer-version");
         return (galley(ui, Typography::Body, t.soft, &words, room, usize::MAX), Vec::new());
     }
     let text = entry.text();
@@ -201,7 +201,7 @@ fn time(talk: &ChatContext<'_>, entry: ChatEntry<'_>, day: u64) -> String {
     match entry {
         ChatEntry::Message(message) if message.late => {
             let (written, came) = (said(message.sent_at), said(message.stored_at));
-            say!(scene.words, "talk-late", written = &written, came = &came)
+            tr!(scene.words, "talk-late", written = &written, came = &came)
         }
         ChatEntry::Message(message) => time_format::time(scene.words, message.sent_at),
         ChatEntry::Unsent(unsent) => time_format::time(scene.words, unsent.at),

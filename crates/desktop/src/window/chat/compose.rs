@@ -17,8 +17,8 @@ use crate::design::widgets::{
     Anchor, ButtonKind, Field, button, click_area, enter_pressed, focus_ring, galley, hover,
     icon_button, line_label, mix, tooltip, wrapped_label,
 };
-use crate::say;
 use crate::state::{Action, Unsent};
+use crate::tr;
 
 /// Maximum number of visible lines. Longer text scrolls.
 const LINES_MAX: usize = 6;
@@ -107,7 +107,7 @@ pub(super) fn show(
     memory: &mut ComposerState,
     out: &mut Vec<Action>,
 ) -> Sent {
-    let (t, side, say) = (theme::of(ui), LayoutDirection::of(ui), talk.scene.words);
+    let (t, side, tr) = (theme::of(ui), LayoutDirection::of(ui), talk.scene.words);
     let column = column(rect);
     let mut top = rect.top();
     if let Some(notice) = talk.notice() {
@@ -115,7 +115,7 @@ pub(super) fn show(
         let text = side.between(row, 4.0, 4.0 + row.width() - NOTICE_MARGINS);
         let text = text.translate(vec2(0.0, (LINE - Typography::Small.line_height()) / 2.0));
         wrapped_label(ui, text, Typography::Small, t.bad, &notice);
-        if icon_button(ui, side.end(row, 18.0), Icon::X, &say.say("close")).clicked() {
+        if icon_button(ui, side.end(row, 18.0), Icon::X, &tr.tr("close")).clicked() {
             out.push(Action::DismissNotice);
         }
         top += notice_height(ui, column, &notice);
@@ -124,7 +124,7 @@ pub(super) fn show(
     let over = excess_chars(begun);
     if over > 0 {
         let row = Rect::from_x_y_ranges(column.x_range(), top..=top + LINE);
-        let said = say!(say, "talk-too-long", count = over);
+        let said = tr!(tr, "talk-too-long", count = over);
         line_label(
             ui,
             side.start(row, 4.0),
@@ -143,7 +143,7 @@ pub(super) fn show(
     }
 
     type_anywhere(ui, talk, memory);
-    let name = say!(say, "talk-write-to", name = talk.short_name);
+    let name = tr!(tr, "talk-write-to", name = talk.short_name);
     let mut text = begun.to_owned();
     let response = field(&mut text, &name).show_in(ui, place);
     memory.id = Some(response.id);
@@ -192,7 +192,7 @@ fn pick_emoji(
     out: &mut Vec<Action>,
 ) -> Option<&'static str> {
     let center = pos2(LayoutDirection::of(ui).end(field, 60.0).x, field.bottom() - 22.0);
-    let button = icon_button(ui, center, Icon::Smile, &talk.scene.words.say("talk-emoji"));
+    let button = icon_button(ui, center, Icon::Smile, &talk.scene.words.tr("talk-emoji"));
     let shortcut = talk.scene.state.dialog.is_none()
         && ui.input_mut(|input| input.consume_key(Modifiers::COMMAND, Press::E));
     let outcome = match (button.clicked() || shortcut, &mut memory.picker) {
@@ -243,7 +243,7 @@ fn send_button(
     ready: bool,
 ) -> Response {
     let t = theme::of(ui);
-    let name = talk.scene.words.say("talk-send");
+    let name = talk.scene.words.tr("talk-send");
     let send = click_area(ui, Rect::from_center_size(center, vec2(36.0, 36.0)), "send", &name);
     let share = theme::animate(ui, send.id.with("ready"), ready, 0.12);
     let fill = mix(t.accent_fill, t.accent_hover, hover(ui, &send));
@@ -254,11 +254,11 @@ fn send_button(
 }
 
 fn blocked(ui: &mut Ui, place: Rect, talk: &ChatContext<'_>, out: &mut Vec<Action>) {
-    let say = talk.scene.words;
+    let tr = talk.scene.words;
     let inside =
         eframe::egui::UiBuilder::new().max_rect(place).layout(LayoutDirection::of(ui).row());
     ui.scope_builder(inside, |ui| {
-        if button(ui, ButtonKind::Secondary, None, &say.say("talk-unblock"), None).clicked() {
+        if button(ui, ButtonKind::Secondary, None, &tr.tr("talk-unblock"), None).clicked() {
             out.push(Action::Unblock(talk.who.clone()));
         }
     });

@@ -54,8 +54,8 @@ fn sent(
     message: &MessageLine,
     out: &mut Vec<Action>,
 ) -> bool {
-    let (say, person) = (talk.scene.words, talk.person);
-    let steps = steps::steps(say, message, talk.short_name, person.has_card);
+    let (tr, person) = (talk.scene.words, talk.person);
+    let steps = steps::steps(tr, message, talk.short_name, person.has_card);
     let remedy = steps::available_action(message);
     let mut done = false;
     let close = popup(ui, "talk where", from, WIDTH, |ui| {
@@ -64,20 +64,20 @@ fn sent(
             None => {}
             Some(MessageAction::Cancel) => {
                 ui.add_space(12.0);
-                if button(ui, ButtonKind::Secondary, None, &say.say("talk-stop"), Some(INSIDE))
+                if button(ui, ButtonKind::Secondary, None, &tr.tr("talk-stop"), Some(INSIDE))
                     .clicked()
                 {
                     out.push(Action::Cancel(message.message_id.clone()));
                 }
                 // Even without evidence of it, a copy may be in a socket's send buffer.
                 ui.add_space(8.0);
-                label(ui, Typography::Small, theme::of(ui).soft, &say.say("talk-stop-late"));
+                label(ui, Typography::Small, theme::of(ui).soft, &tr.tr("talk-stop-late"));
             }
             Some(MessageAction::Resend) => {
                 ui.add_space(12.0);
                 let text = message.text.clone().unwrap_or_default();
                 let again =
-                    button(ui, ButtonKind::Primary, None, &say.say("talk-again"), Some(INSIDE));
+                    button(ui, ButtonKind::Primary, None, &tr.tr("talk-again"), Some(INSIDE));
                 // This button replaces "Cancel sending", so a double click on that one ends here.
                 if again.clicked() && !again.double_clicked() && !again.triple_clicked() {
                     out.push(Action::Resend(talk.who.clone(), text));
@@ -98,18 +98,18 @@ fn not_sent(
     compose: &mut compose::ComposerState,
     out: &mut Vec<Action>,
 ) -> bool {
-    let (say, before) = (talk.scene.words, out.len());
+    let (tr, before) = (talk.scene.words, out.len());
     let long = compose::excess_chars(&unsent.text) > 0;
     let step = |sign, words: &str, at| Step { sign, words: words.to_owned(), at };
     let steps = [
-        step(Sign::Waiting, &say.say("talk-step-wrote"), Some(unsent.at)),
-        step(Sign::Failed, &unsent.reason().localize(say), Some(unsent.at)),
+        step(Sign::Waiting, &tr.tr("talk-step-wrote"), Some(unsent.at)),
+        step(Sign::Failed, &unsent.reason().localize(tr), Some(unsent.at)),
     ];
     let close = popup(ui, "talk where", from, WIDTH, |ui| {
         timeline(ui, talk, &steps);
         ui.add_space(12.0);
         let id = if long { "talk-shorten" } else { "talk-again" };
-        if button(ui, ButtonKind::Primary, None, &say.say(id), Some(INSIDE)).clicked() {
+        if button(ui, ButtonKind::Primary, None, &tr.tr(id), Some(INSIDE)).clicked() {
             if long {
                 compose.edit_unsent(talk, unsent, out);
             } else {
@@ -117,7 +117,7 @@ fn not_sent(
             }
         }
         ui.add_space(8.0);
-        if button(ui, ButtonKind::Danger, None, &say.say("talk-forget"), Some(INSIDE)).clicked() {
+        if button(ui, ButtonKind::Danger, None, &tr.tr("talk-forget"), Some(INSIDE)).clicked() {
             out.push(Action::DiscardUnsent(unsent.clone()));
         }
     });
@@ -127,7 +127,7 @@ fn not_sent(
 /// Renders the steps from top to bottom. The latest is filled, and future ones are hollow.
 fn timeline(ui: &mut Ui, talk: &ChatContext<'_>, steps: &[Step]) {
     let (t, side) = (theme::of(ui), LayoutDirection::of(ui));
-    label(ui, Typography::Heading, t.text, &talk.scene.words.say("talk-where"));
+    label(ui, Typography::Heading, t.text, &talk.scene.words.tr("talk-where"));
     ui.add_space(4.0);
     for (i, step) in steps.iter().enumerate() {
         let next = steps.get(i + 1);

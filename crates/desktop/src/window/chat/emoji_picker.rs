@@ -92,7 +92,7 @@ impl Picker {
 
         let (top, _) = ui.allocate_exact_size(vec2(ui.available_width(), 36.0), Sense::hover());
         let (field_rect, tone_rect) = LayoutDirection::of(ui).split(top, top.width() - CELL - 4.0);
-        let hint = words.say("talk-emoji-search");
+        let hint = words.tr("talk-emoji-search");
         let field = Field::new(&mut self.query, &hint).icon(Icon::Search).show_in(ui, field_rect);
         // A popup is measured invisibly first, and cannot take the focus then.
         if !self.has_focused && ui.is_visible() {
@@ -100,12 +100,12 @@ impl Picker {
             field.request_focus();
         }
         let hand = emojis::get("✋").map_or("", |hand| toned(hand).as_str());
-        if cell(ui, tone_rect, hand, &words.say("talk-emoji-tone"), false) {
+        if cell(ui, tone_rect, hand, &words.tr("talk-emoji-tone"), false) {
             out.push(Action::SetSkinTone((tone_index + 1) % TONES.len()));
         }
         ui.add_space(8.0);
 
-        let tabs = CATEGORIES.map(|(_, symbol, name)| (symbol, words.say(name)));
+        let tabs = CATEGORIES.map(|(_, symbol, name)| (symbol, words.tr(name)));
         let is_searching = !self.query.trim().is_empty();
         let selected = (!is_searching).then_some(self.category);
         if let Some(index) = row(ui, tabs.iter().map(|(symbol, name)| (*symbol, &**name)), selected)
@@ -123,7 +123,7 @@ impl Picker {
             let group = CATEGORIES[self.category].0.emojis().filter(is_in_font).map(toned);
             recent.chain(group).collect()
         };
-        let clicked = self.grid(ui, &shown, &words.say("talk-emoji-none"));
+        let clicked = self.grid(ui, &shown, &words.tr("talk-emoji-none"));
         clicked.or_else(|| shown.first().copied().filter(|_| enter_pressed(ui, &field)))
     }
 

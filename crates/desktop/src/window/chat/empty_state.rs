@@ -7,13 +7,13 @@ use super::links;
 use crate::design::icons::{self, Icon};
 use crate::design::theme::{self, Typography};
 use crate::design::widgets::{ButtonKind, button, dialog, label, mix};
-use crate::say;
 use crate::state::{Action, Dialog, Page, PlatformCommand};
+use crate::tr;
 use crate::window::{ViewContext, settings};
 
 /// Renders the placeholder shown while no conversation is selected.
 pub(super) fn show(ui: &mut Ui, rect: Rect, scene: ViewContext<'_>, out: &mut Vec<Action>) {
-    let (t, say) = (theme::of(ui), scene.words);
+    let (t, tr) = (theme::of(ui), scene.words);
     let first = scene.state.people.values().all(|person| person.is_blocked());
     let (has_requests, has_nearby) =
         (!scene.state.requests.is_empty(), !scene.state.nearby.is_empty());
@@ -39,12 +39,12 @@ pub(super) fn show(ui: &mut Ui, rect: Rect, scene: ViewContext<'_>, out: &mut Ve
         let light = mix(t.page, t.accent_fill, 0.22);
         icons::logo(ui, sign.center(), 72.0, t.accent_fill, light);
         ui.add_space(8.0);
-        label(ui, Typography::Heading, t.text, &say.say(title));
+        label(ui, Typography::Heading, t.text, &tr.tr(title));
         ui.add_space(4.0);
-        label(ui, Typography::Body, t.soft, &say.say(hint));
+        label(ui, Typography::Body, t.soft, &tr.tr(hint));
         if first {
             ui.add_space(16.0);
-            let add = say.say("talk-add");
+            let add = tr.tr("talk-add");
             if button(ui, ButtonKind::Primary, Some(Icon::UserRoundPlus), &add, Some(232.0))
                 .clicked()
             {
@@ -52,14 +52,14 @@ pub(super) fn show(ui: &mut Ui, rect: Rect, scene: ViewContext<'_>, out: &mut Ve
             }
             if !has_requests && !has_nearby {
                 ui.add_space(8.0);
-                let why = say.say("talk-why-nobody");
+                let why = tr.tr("talk-why-nobody");
                 if button(ui, ButtonKind::Secondary, None, &why, Some(232.0)).clicked() {
                     out.push(Action::Navigate(Page::Network));
                 }
             }
             if no_code {
                 ui.add_space(8.0);
-                let code = say.say("settings-recovery");
+                let code = tr.tr("settings-recovery");
                 if button(ui, ButtonKind::Secondary, None, &code, Some(232.0)).clicked() {
                     settings::open_at(ui.ctx(), settings::SettingId::Recovery);
                     out.push(Action::Navigate(Page::Settings));
@@ -76,26 +76,26 @@ fn has_no_recovery_code(scene: ViewContext<'_>) -> bool {
 
 /// Asks whether to open a link in the browser.
 pub(super) fn confirm_link(ui: &Ui, url: &str, scene: ViewContext<'_>, out: &mut Vec<Action>) {
-    let say = scene.words;
+    let tr = scene.words;
     let host = links::host(url);
-    let title = say.say("talk-link");
+    let title = tr.tr("talk-link");
     let (before, mut cancelled) = (out.len(), false);
     let close = dialog(ui, &title, 464.0, |ui| {
         let t = theme::of(ui);
         label(ui, Typography::Title, t.text, &title);
         ui.add_space(12.0);
-        label(ui, Typography::Strong, t.text, &say!(say, "talk-link-host", host = host));
+        label(ui, Typography::Strong, t.text, &tr!(tr, "talk-link-host", host = host));
         ui.add_space(4.0);
         label(ui, Typography::Body, t.soft, &links::abridged(url));
         ui.add_space(12.0);
         if links::may_be_homograph(host) {
-            label(ui, Typography::Body, t.warn, &say.say("talk-link-doubt"));
+            label(ui, Typography::Body, t.warn, &tr.tr("talk-link-doubt"));
             label(ui, Typography::Strong, t.warn, &links::abridged(&links::spelled_out(host)));
             ui.add_space(12.0);
         }
-        label(ui, Typography::Small, t.soft, &say.say("talk-link-open-net"));
+        label(ui, Typography::Small, t.soft, &tr.tr("talk-link-open-net"));
         ui.add_space(20.0);
-        let open = say.say("talk-link-open");
+        let open = tr.tr("talk-link-open");
         if button(
             ui,
             ButtonKind::Primary,
@@ -108,14 +108,14 @@ pub(super) fn confirm_link(ui: &Ui, url: &str, scene: ViewContext<'_>, out: &mut
             out.push(Action::Platform(PlatformCommand::Browse(url.to_owned())));
         }
         ui.add_space(8.0);
-        let copy = say.say("talk-link-copy");
+        let copy = tr.tr("talk-link-copy");
         if button(ui, ButtonKind::Secondary, Some(Icon::Copy), &copy, Some(ui.available_width()))
             .clicked()
         {
             out.push(Action::Platform(PlatformCommand::Copy(url.to_owned())));
         }
         ui.add_space(8.0);
-        let cancel = say.say("cancel");
+        let cancel = tr.tr("cancel");
         cancelled =
             button(ui, ButtonKind::Secondary, None, &cancel, Some(ui.available_width())).clicked();
     });

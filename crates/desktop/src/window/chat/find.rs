@@ -7,8 +7,8 @@ use crate::design::LayoutDirection;
 use crate::design::icons::Icon;
 use crate::design::theme::{self, Typography};
 use crate::design::widgets::{Anchor, Field, icon_button, line_label};
-use crate::say;
 use crate::state::{Action, Search};
+use crate::tr;
 
 /// Height of the search bar.
 pub(super) const HEIGHT: f32 = 56.0;
@@ -57,11 +57,11 @@ pub(super) fn show(
     memory: &mut FindBarState,
     out: &mut Vec<Action>,
 ) {
-    let (t, side, say) = (theme::of(ui), LayoutDirection::of(ui), talk.scene.words);
+    let (t, side, tr) = (theme::of(ui), LayoutDirection::of(ui), talk.scene.words);
     ui.painter().hline(rect.x_range(), rect.bottom() - 0.5, Stroke::new(1.0, t.line));
     let search = active_search(talk);
     let mut text = search.map_or_else(String::new, |search| search.query.clone());
-    let name = say.say("talk-search");
+    let name = tr.tr("talk-search");
     let edge = if rect.width() < 560.0 { 12.0 } else { 24.0 };
     let place = side.between(rect, edge, rect.width() - 136.0).shrink2(vec2(0.0, 8.0));
     let field = Field::new(&mut text, &name).icon(Icon::Search).end_space(88.0).show_in(ui, place);
@@ -80,7 +80,7 @@ pub(super) fn show(
         (62.0, Icon::ChevronDown, "talk-search-below"),
     ];
     let [above, below] = buttons.map(|(from_end, glyph, id)| {
-        icon_button(ui, side.end(rect, from_end), glyph, &say.say(id)).clicked()
+        icon_button(ui, side.end(rect, from_end), glyph, &tr.tr(id)).clicked()
     });
     let (older, newer) = ui.input(|input| {
         let enter = input.key_pressed(Press::Enter);
@@ -108,13 +108,13 @@ pub(super) fn show(
     if !text.trim().is_empty() && search.is_some_and(|search| search.hits.is_some()) {
         let at = memory.at.as_ref().map_or(0, |(_, at)| *at) + 1;
         let found = if hits.is_empty() {
-            say.say("talk-no-hits").into_owned()
+            tr.tr("talk-no-hits").into_owned()
         } else {
-            say!(say, "talk-hits", at = at, count = hits.len())
+            tr!(tr, "talk-hits", at = at, count = hits.len())
         };
         line_label(ui, side.end(place, 12.0), Anchor::End, Typography::Small, t.soft, &found, 88.0);
     }
-    let closes = icon_button(ui, side.end(rect, 26.0), Icon::X, &say.say("talk-search-close"));
+    let closes = icon_button(ui, side.end(rect, 26.0), Icon::X, &tr.tr("talk-search-close"));
     if closes.clicked() || ui.input_mut(|input| input.consume_key(Modifiers::NONE, Press::Escape)) {
         memory.close(talk, out);
     }

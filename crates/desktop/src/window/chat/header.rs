@@ -10,8 +10,8 @@ use crate::design::widgets::{
     self, Anchor, AvatarSeed, MenuIcon, avatar, click_area, icon_button, line_label, menu_row,
     online_dot, tooltip,
 };
-use crate::say;
 use crate::state::{Action, Dialog, Page};
+use crate::tr;
 use crate::window::presence;
 use crate::window::safety::SafetyIndicator;
 
@@ -25,11 +25,11 @@ pub(super) fn show(
 ) {
     let t = theme::of(ui);
     let side = LayoutDirection::of(ui);
-    let (scene, person, say) = (talk.scene, talk.person, talk.scene.words);
+    let (scene, person, tr) = (talk.scene, talk.person, talk.scene.words);
     ui.painter().hline(rect.x_range(), rect.bottom() - 0.5, Stroke::new(1.0, t.line));
     let mut from = if rect.width() < 560.0 { 12.0 } else { 24.0 };
     if scene.narrow {
-        let back = icon_button(ui, side.start(rect, 26.0), Icon::ArrowBack, &say.say("back"));
+        let back = icon_button(ui, side.start(rect, 26.0), Icon::ArrowBack, &tr.tr("back"));
         if back.clicked() {
             out.push(Action::Navigate(Page::Empty));
         }
@@ -43,7 +43,7 @@ pub(super) fn show(
     from += 52.0;
 
     let mut end = 34.0;
-    let more = icon_button(ui, side.end(rect, end), Icon::Ellipsis, &say.say("more"));
+    let more = icon_button(ui, side.end(rect, end), Icon::Ellipsis, &tr.tr("more"));
     if more.clicked() {
         memory.menu = !memory.menu;
     }
@@ -64,7 +64,7 @@ pub(super) fn show(
         }
         tooltip(shield, &name);
     } else {
-        let search = icon_button(ui, side.end(rect, end), Icon::Search, &say.say("talk-search"));
+        let search = icon_button(ui, side.end(rect, end), Icon::Search, &tr.tr("talk-search"));
         if search.clicked() {
             memory.find.toggle(talk, out);
         }
@@ -72,7 +72,7 @@ pub(super) fn show(
 
     let room = rect.width() - end - 26.0 - from;
     let title = side.between(rect, from - 52.0, from + room.min(240.0)).shrink2(vec2(0.0, 8.0));
-    let details = say.say("contact-title");
+    let details = tr.tr("contact-title");
     let open = click_area(ui, title, "contact", &details).on_hover_cursor(CursorIcon::PointingHand);
     widgets::focus_ring(ui, &open, title, 8);
     if open.clicked() {
@@ -86,7 +86,7 @@ pub(super) fn show(
         let center = side.v(name.rect.width() + 14.0, 0.0) + at.to_vec2();
         let center = center.to_pos2();
         icon(ui, center, 16.0, Icon::BadgeCheck, t.good);
-        let means = say!(say, "talk-verified", name = talk.short_name);
+        let means = tr!(tr, "talk-verified", name = talk.short_name);
         let badge =
             click_area(ui, Rect::from_center_size(center, vec2(24.0, 24.0)), "verified", &means);
         if badge.clicked() {
@@ -96,7 +96,7 @@ pub(super) fn show(
     }
     let (id, ink) = presence::line(t, scene, person);
     let at = side.at(rect, from, rect.height() / 2.0 + 11.0);
-    line_label(ui, at, Anchor::Start, Typography::Small, ink, &say.say(id), room);
+    line_label(ui, at, Anchor::Start, Typography::Small, ink, &tr.tr(id), room);
 }
 
 /// Renders the menu of actions for the contact.
@@ -107,9 +107,9 @@ fn menu(
     memory: &mut ChatViewState,
     out: &mut Vec<Action>,
 ) {
-    let (say, who) = (talk.scene.words, || talk.who.clone());
+    let (tr, who) = (talk.scene.words, || talk.who.clone());
     let muted = talk.scene.state.notes.is_muted(talk.who);
-    let is_it = say!(say, "talk-is-it", name = talk.short_name);
+    let is_it = tr!(tr, "talk-is-it", name = talk.short_name);
     let mut search = false;
     let before = out.len();
     let close = widgets::menu(ui, "talk menu", from, |ui| {
@@ -118,23 +118,23 @@ fn menu(
             out.extend(clicked.then_some(action));
         };
         let ask = Action::OpenDialog;
-        let details = say.say("contact-title");
+        let details = tr.tr("contact-title");
         row(ui, MenuIcon::Icon(Icon::UserRound), &details, Action::Navigate(Page::Contact(who())));
         row(ui, MenuIcon::Icon(Icon::BadgeCheck), &is_it, ask(Dialog::Verify(who())));
-        row(ui, MenuIcon::Icon(Icon::Pencil), &say.say("talk-rename"), ask(Dialog::Rename(who())));
+        row(ui, MenuIcon::Icon(Icon::Pencil), &tr.tr("talk-rename"), ask(Dialog::Rename(who())));
         let bell = if muted { Icon::Bell } else { Icon::BellOff };
         let id = if muted { "talk-unmute" } else { "talk-mute" };
-        row(ui, MenuIcon::Icon(bell), &say.say(id), Action::Mute(who(), !muted));
-        let words = say.say("talk-search");
+        row(ui, MenuIcon::Icon(bell), &tr.tr(id), Action::Mute(who(), !muted));
+        let words = tr.tr("talk-search");
         search = menu_row(ui, MenuIcon::Icon(Icon::Search), &words, "Ctrl F", false).clicked();
         separator(ui);
         if talk.person.is_blocked() {
-            let words = say.say("talk-unblock");
+            let words = tr.tr("talk-unblock");
             row(ui, MenuIcon::Icon(Icon::Ban), &words, Action::Unblock(who()));
         } else {
-            row(ui, MenuIcon::Danger(Icon::Ban), &say.say("talk-block"), ask(Dialog::Block(who())));
+            row(ui, MenuIcon::Danger(Icon::Ban), &tr.tr("talk-block"), ask(Dialog::Block(who())));
         }
-        let remove = say.say("talk-remove");
+        let remove = tr.tr("talk-remove");
         row(ui, MenuIcon::Danger(Icon::UserRoundMinus), &remove, ask(Dialog::Remove(who())));
     });
     memory.menu = !(close || search || out.len() > before);

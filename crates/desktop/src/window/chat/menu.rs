@@ -24,12 +24,12 @@ pub(super) fn show(
         memory.menu = None;
         return;
     };
-    let (say, before) = (talk.scene.words, out.len());
+    let (tr, before) = (talk.scene.words, out.len());
     let marked = memory.selection.filter(|marked| !marked.is_empty());
     let mut card = false;
     let close = menu(ui, "talk message", from, |ui| {
         let mut row = |ui: &mut Ui, glyph, id: &str, action: Action| {
-            let clicked = menu_row(ui, MenuIcon::Icon(glyph), &say.say(id), "", false).clicked();
+            let clicked = menu_row(ui, MenuIcon::Icon(glyph), &tr.tr(id), "", false).clicked();
             out.extend(clicked.then_some(action));
             clicked
         };

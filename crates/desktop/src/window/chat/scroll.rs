@@ -11,8 +11,8 @@ use super::virtual_list::{ScrollAnchor, Viewport};
 use crate::design::icons::{Icon, icon};
 use crate::design::widgets::{badge, click_area, focus_ring, hover, mix, tooltip};
 use crate::design::{LayoutDirection, theme};
-use crate::say;
 use crate::state::Action;
+use crate::tr;
 
 /// Returns the requested scroll distance. Positive moves towards older messages.
 pub(super) fn requested_delta(ui: &Ui, rect: Rect, talk: &ChatContext<'_>) -> f32 {
@@ -84,7 +84,7 @@ pub(super) fn unread_above_button(
     memory: &mut MessageViewState,
 ) {
     let (count, Some(first)) = unread_above(talk, view) else { return };
-    let name = say!(talk.scene.words, "talk-up", count = count);
+    let name = tr!(talk.scene.words, "talk-up", count = count);
     let row = column(rect).with_max_y(rect.top() + 60.0);
     let center = LayoutDirection::of(ui).at_end(row, 20.0, 30.0);
     if round_button(ui, center, Icon::ArrowUp, &name, count) {
@@ -118,7 +118,7 @@ pub(super) fn jump_to_latest_button(
     let row = column(rect).with_min_y(rect.bottom() - 60.0);
     let center = LayoutDirection::of(ui).at_end(row, 20.0, 30.0);
     let unread = talk.person.unread.saturating_sub(unread_above(talk, view).0);
-    let name = say!(talk.scene.words, "talk-down", count = unread);
+    let name = tr!(talk.scene.words, "talk-down", count = unread);
     if round_button(ui, center, Icon::ArrowDown, &name, unread) {
         memory.scroll_to_latest(talk, out);
         ui.ctx().request_repaint();

@@ -6,7 +6,7 @@ use tortalk_node::control::protocol::{DeliveryState, MessageLine};
 
 use crate::design::icons::DeliveryIcon as Sign;
 use crate::i18n::Translator;
-use crate::say;
+use crate::tr;
 
 /// A past or upcoming delivery step.
 #[derive(Debug, Clone, PartialEq)]
@@ -92,14 +92,14 @@ const fn step_icon(step: Sentence<'_>) -> Sign {
 
 /// Translates a sentence into the UI language.
 fn translate(words: &Translator, sentence: Sentence<'_>) -> String {
-    let plain = |id| words.say(id).into_owned();
+    let plain = |id| words.tr(id).into_owned();
     let of = |id, name: &str| words.format(id, &[("name", name.into())]);
     let many = |id, count: usize| words.format(id, &[("count", count.into())]);
     match sentence {
         Sentence::Waiting(name) => of("talk-waiting", name),
         Sentence::With(name) => of("talk-with", name),
         Sentence::WithOthers(name, count) => {
-            say!(words, "talk-with-others", name = name, count = count)
+            tr!(words, "talk-with-others", name = name, count = count)
         }
         Sentence::WithPeople(count) => many("talk-with-people", count),
         Sentence::AtRelay => plain("talk-at-relay"),
@@ -123,7 +123,7 @@ fn translate(words: &Translator, sentence: Sentence<'_>) -> String {
         Sentence::NeedsDevice(name) => of("talk-next-key", name),
         Sentence::NeedsYes(name) => of("talk-next-accept", name),
         Sentence::NotMet(carrier, name) => {
-            say!(words, "talk-next-met", carrier = carrier, name = name)
+            tr!(words, "talk-next-met", carrier = carrier, name = name)
         }
         Sentence::NoneMet(name) => of("talk-next-met-nobody", name),
         Sentence::NotConfirmed(name) => of("talk-next-confirm", name),

@@ -14,8 +14,8 @@ use crate::design::{
         ButtonKind, Field, button, close_button, dialog, enter_pressed, label, segmented_control,
     },
 };
-use crate::say;
 use crate::state::{Action, CameraState, NoticeKind, NoticeScope, Page, PlatformCommand};
+use crate::tr;
 use crate::window::ViewContext;
 
 /// Maximum size of the greeting in a contact request.
@@ -104,7 +104,7 @@ pub(super) fn show(
         large(ui, scene, memory);
         return;
     }
-    let title = scene.words.say("people-add-title");
+    let title = scene.words.tr("people-add-title");
     let two = ui.ctx().content_rect().width() >= 720.0;
     let close = dialog(ui, &title, if two { 720.0 } else { 400.0 }, |ui| {
         paragraph(ui, Typography::Title, false, &title, 20.0);
@@ -117,7 +117,7 @@ pub(super) fn show(
                 Half::Theirs => enter_invite_pane(ui, scene, memory, out),
             }
         }
-        if close_button(ui, &scene.words.say("close")) {
+        if close_button(ui, &scene.words.tr("close")) {
             out.push(Action::CloseDialog);
         }
     });
@@ -127,7 +127,7 @@ pub(super) fn show(
 }
 
 fn large(ui: &Ui, scene: ViewContext<'_>, memory: &mut AddDialogState) {
-    let name = scene.words.say("people-code-name");
+    let name = scene.words.tr("people-code-name");
     let side = ui.ctx().content_rect().size().min_elem() - 80.0;
     let invite = &scene.state.me.invite;
     let close = dialog(ui, &name, side + 48.0, |ui| memory.code.show(ui, invite, side, &name));
@@ -151,8 +151,8 @@ fn halves(ui: &mut Ui, scene: ViewContext<'_>, memory: &mut AddDialogState, out:
         shown.response.rect.bottom()
     };
     let heading = |ui: &mut Ui, id, text| {
-        paragraph(ui, Typography::Heading, false, &scene.words.say(id), 0.0);
-        paragraph(ui, Typography::Body, true, &scene.words.say(text), 16.0);
+        paragraph(ui, Typography::Heading, false, &scene.words.tr(id), 0.0);
+        paragraph(ui, Typography::Body, true, &scene.words.tr(text), 16.0);
     };
     let one = part(ui, 0.0, &mut |ui| {
         let text = match (scene.state.me.invite_is_lan_only, scene.state.is_visible_to_strangers())
@@ -174,7 +174,7 @@ fn halves(ui: &mut Ui, scene: ViewContext<'_>, memory: &mut AddDialogState, out:
 }
 
 fn tabs(ui: &mut Ui, scene: ViewContext<'_>, memory: &mut AddDialogState) {
-    let (mine, theirs) = (scene.words.say("people-add-mine"), scene.words.say("people-add-theirs"));
+    let (mine, theirs) = (scene.words.tr("people-add-mine"), scene.words.tr("people-add-theirs"));
     let (rect, _) = ui.allocate_exact_size(vec2(ui.available_width(), 32.0), Sense::hover());
     let chosen = usize::from(memory.half == Half::Theirs);
     match segmented_control(ui, LayoutDirection::of(ui).end(rect, 0.0), &[&mine, &theirs], chosen) {
@@ -192,7 +192,7 @@ fn own_invite_pane(
     memory: &mut AddDialogState,
     out: &mut Vec<Action>,
 ) {
-    let say = |id| scene.words.say(id);
+    let tr = |id| scene.words.tr(id);
     let invite = scene.state.me.invite.as_str();
     let before = out.len();
     // Keep the buttons below the code visible in a short window.
@@ -202,7 +202,7 @@ fn own_invite_pane(
     let name = if invite.is_empty() { "people-code-wait" } else { "people-code-larger" };
     let row = vec2(ui.available_width(), side);
     ui.allocate_ui_with_layout(row, Layout::top_down(Align::Center), |ui| {
-        memory.large |= memory.code.button(ui, invite, side, &say(name)).clicked();
+        memory.large |= memory.code.button(ui, invite, side, &tr(name)).clicked();
     });
     ui.add_space(16.0);
     let now = ui.input(|input| input.time);
@@ -214,9 +214,9 @@ fn own_invite_pane(
     let found = matches!(memory.pasted, Some(Pasted::Invite(_)));
     let kind = if found { ButtonKind::Secondary } else { ButtonKind::Primary };
     let glyph = if copied { Icon::Check } else { Icon::Copy };
-    let copy = say(if copied { "people-code-copied" } else { "people-code-copy" });
+    let copy = tr(if copied { "people-code-copied" } else { "people-code-copy" });
     let (picture, save, print) =
-        (say("people-code-copy-picture"), say("people-code-save"), say("people-code-print"));
+        (tr("people-code-copy-picture"), tr("people-code-save"), tr("people-code-print"));
     ui.add_enabled_ui(!invite.is_empty(), |ui| {
         let text = || invite.to_owned();
         match buttons(ui, &[(kind, Some(glyph), &copy), (ButtonKind::Secondary, None, &picture)]) {
@@ -250,14 +250,14 @@ fn enter_invite_pane(
     memory: &mut AddDialogState,
     out: &mut Vec<Action>,
 ) {
-    let say = |id| scene.words.say(id);
+    let tr = |id| scene.words.tr(id);
     let before = out.len();
     let fault = match memory.pasted {
         // An invite typed by hand is incomplete until the end.
-        Some(Pasted::Invalid(id)) if memory.invite.trim().len() > 5 => Some(say(id)),
+        Some(Pasted::Invalid(id)) if memory.invite.trim().len() > 5 => Some(tr(id)),
         _ => None,
     };
-    let name = say("people-add-invite");
+    let name = tr("people-add-invite");
     let field = Field::new(&mut memory.invite, &name)
         .hint("mesh:…")
         .rows(3, 4)
@@ -302,42 +302,42 @@ fn notice(ui: &mut Ui, half: Half, scene: ViewContext<'_>, memory: &AddDialogSta
 /// Renders the alternatives to pasting text.
 fn scan(ui: &mut Ui, scene: ViewContext<'_>, memory: &mut AddDialogState, out: &mut Vec<Action>) {
     let t = theme::of(ui);
-    let say = |id| scene.words.say(id);
+    let tr = |id| scene.words.tr(id);
     let scan = &scene.state.scan;
     let machine = |out: &mut Vec<Action>, machine| out.push(Action::Platform(machine));
     if let CameraState::On(seen) = &scan.camera {
-        let (name, wait) = (say("people-add-camera-name"), say("people-add-camera-wait"));
+        let (name, wait) = (tr("people-add-camera-name"), tr("people-add-camera-wait"));
         memory.preview.show(ui, seen.as_ref(), &name, &wait);
         ui.add_space(8.0);
-        paragraph(ui, Typography::Small, true, &say("people-add-camera-text"), 8.0);
-        if wide_button(ui, Icon::Camera, &say("people-add-camera-stop")) {
+        paragraph(ui, Typography::Small, true, &tr("people-add-camera-text"), 8.0);
+        if wide_button(ui, Icon::Camera, &tr("people-add-camera-stop")) {
             machine(out, PlatformCommand::Camera(false));
         }
         return;
     }
     if scene.state.has_camera {
-        if wide_button(ui, Icon::Camera, &say("people-add-camera")) {
+        if wide_button(ui, Icon::Camera, &tr("people-add-camera")) {
             machine(out, PlatformCommand::Camera(true));
         }
         ui.add_space(8.0);
     }
-    if wide_button(ui, Icon::Image, &say("people-add-picture")) {
+    if wide_button(ui, Icon::Image, &tr("people-add-picture")) {
         machine(out, PlatformCommand::OpenPicture);
     }
     ui.add_space(8.0);
-    if wide_button(ui, Icon::ClipboardPaste, &say("people-add-clipboard")) {
+    if wide_button(ui, Icon::ClipboardPaste, &tr("people-add-clipboard")) {
         machine(out, PlatformCommand::ReadClipboard);
     }
     ui.add_space(12.0);
     if scan.busy {
-        label(ui, Typography::Small, t.soft, &say("people-add-reading"));
+        label(ui, Typography::Small, t.soft, &tr("people-add-reading"));
     } else if scan.found_nothing {
-        inline_notice(ui, NoticeKind::Problem, &say("people-add-nothing"));
+        inline_notice(ui, NoticeKind::Problem, &tr("people-add-nothing"));
     } else {
-        label(ui, Typography::Small, t.soft, &say("people-add-drop-hint"));
+        label(ui, Typography::Small, t.soft, &tr("people-add-drop-hint"));
         if !scene.state.nearby.is_empty() {
             ui.add_space(4.0);
-            label(ui, Typography::Small, t.soft, &say("people-near-text"));
+            label(ui, Typography::Small, t.soft, &tr("people-near-text"));
         }
     }
 }
@@ -357,53 +357,53 @@ fn invite_form(
     out: &mut Vec<Action>,
 ) {
     let t = theme::of(ui);
-    let say = |id| scene.words.say(id);
+    let tr = |id| scene.words.tr(id);
     let whose = found.owner(scene.state);
     let is = match whose {
-        InviteOwner::Me => say("people-add-found-mine").into_owned(),
-        InviteOwner::Contact(name) => say!(scene.words, "people-add-found-friend", name = name),
-        InviteOwner::Blocked => say("people-add-found-blocked").into_owned(),
-        InviteOwner::Stranger if found.near_only => say("people-add-found-near").into_owned(),
-        InviteOwner::Stranger => say("people-add-found").into_owned(),
+        InviteOwner::Me => tr("people-add-found-mine").into_owned(),
+        InviteOwner::Contact(name) => tr!(scene.words, "people-add-found-friend", name = name),
+        InviteOwner::Blocked => tr("people-add-found-blocked").into_owned(),
+        InviteOwner::Stranger if found.near_only => tr("people-add-found-near").into_owned(),
+        InviteOwner::Stranger => tr("people-add-found").into_owned(),
     };
     let color = if whose == InviteOwner::Me { t.warn } else { t.text };
     label(ui, Typography::Body, color, &is);
     ui.add_space(12.0);
     if let InviteOwner::Contact(name) = whose {
-        let write = say!(scene.words, "people-add-open", name = name);
+        let write = tr!(scene.words, "people-add-open", name = name);
         if buttons(ui, &[(ButtonKind::Primary, None, &write)]).is_some() || entered_above {
             out.extend([Action::CloseDialog, Action::Navigate(Page::Chat(found.who.clone()))]);
         }
         ui.add_space(8.0);
-        let reconnect = say("people-add-reconnect");
+        let reconnect = tr("people-add-reconnect");
         if buttons(ui, &[(ButtonKind::Secondary, None, &reconnect)]).is_some() {
             let (name, text) = (String::new(), String::new());
             out.push(Action::Add { invite: found.text.clone(), name, text });
         }
         ui.add_space(8.0);
-        label(ui, Typography::Small, t.soft, &say("people-add-reconnect-text"));
+        label(ui, Typography::Small, t.soft, &tr("people-add-reconnect-text"));
         return;
     }
     if whose == InviteOwner::Me {
         return;
     }
-    let name_fault = name_error_id(&memory.name).map(say);
-    let (name, hint) = (say("people-add-name"), say("people-add-name-hint"));
+    let name_fault = name_error_id(&memory.name).map(tr);
+    let (name, hint) = (tr("people-add-name"), tr("people-add-name-hint"));
     let field = Field::new(&mut memory.name, &name).hint(&hint).error(name_fault.as_deref());
     let name_field = field.show(ui);
     ui.add_space(8.0);
     let long = memory.greeting.trim().len() > GREETING_BYTES_MAX;
-    let words_fault = long.then(|| say("people-add-words-long"));
-    let (name, hint) = (say("people-add-words"), say("people-add-words-hint"));
+    let words_fault = long.then(|| tr("people-add-words-long"));
+    let (name, hint) = (tr("people-add-words"), tr("people-add-words-hint"));
     let field = Field::new(&mut memory.greeting, &name).hint(&hint).rows(2, 5).enter_submits();
     let words_field = field.error(words_fault.as_deref()).show(ui);
     ui.add_space(12.0);
     let can = name_fault.is_none() && !long && !memory.submitted;
     let pressed = ui.add_enabled_ui(can, |ui| {
-        buttons(ui, &[(ButtonKind::Primary, Some(Icon::Hand), &say("people-add-go"))]).is_some()
+        buttons(ui, &[(ButtonKind::Primary, Some(Icon::Hand), &tr("people-add-go"))]).is_some()
     });
     ui.add_space(8.0);
-    label(ui, Typography::Small, t.soft, &say("people-add-learn"));
+    label(ui, Typography::Small, t.soft, &tr("people-add-learn"));
     let enter = entered_above || enter_pressed(ui, &name_field) || enter_pressed(ui, &words_field);
     if can && (pressed.inner || enter) {
         memory.submitted = true;

@@ -12,8 +12,8 @@ use crate::design::{
         line, select_all,
     },
 };
-use crate::say;
 use crate::state::{Action, NoticeScope, PersonId};
+use crate::tr;
 use crate::window::ViewContext;
 
 /// Width of a group of five digits with its padding.
@@ -39,7 +39,7 @@ pub(super) fn verify(
     out: &mut Vec<Action>,
 ) {
     let name = scene.state.name_of(who);
-    let title = say!(scene.words, "people-verify-title", name = name);
+    let title = tr!(scene.words, "people-verify-title", name = name);
     let close = dialog(ui, &title, 464.0, |ui| {
         centred(ui, |ui| {
             if memory.differ {
@@ -48,7 +48,7 @@ pub(super) fn verify(
             }
             avatar_pair(ui, who, name, scene);
             paragraph(ui, Typography::Title, false, &title, 4.0);
-            paragraph(ui, Typography::Body, true, &scene.words.say("people-verify-text"), 20.0);
+            paragraph(ui, Typography::Body, true, &scene.words.tr("people-verify-text"), 20.0);
             let number = scene.state.safety_number.as_ref().filter(|(of, _)| of == who);
             numbers(ui, number.map(|(_, number)| number.as_str()), scene);
             ui.add_space(20.0);
@@ -56,7 +56,7 @@ pub(super) fn verify(
             let known = scene.state.people.get(who);
             let done = known.is_some_and(|person| person.verified);
             let (same, other) =
-                (scene.words.say("people-verify-same"), scene.words.say("people-verify-differ"));
+                (scene.words.tr("people-verify-same"), scene.words.tr("people-verify-differ"));
             let pressed = ui.add_enabled_ui(number.is_some(), |ui| {
                 let same = (ButtonKind::Primary, Some(Icon::BadgeCheck), &*same);
                 buttons(ui, &[same, (ButtonKind::Danger, None, &other)])
@@ -73,13 +73,13 @@ pub(super) fn verify(
             }
             ui.add_space(12.0);
             let why = if done {
-                scene.words.say("people-verify-done").into_owned()
+                scene.words.tr("people-verify-done").into_owned()
             } else {
-                say!(scene.words, "people-verify-why", name = name)
+                tr!(scene.words, "people-verify-why", name = name)
             };
             paragraph(ui, Typography::Small, true, &why, 0.0);
         });
-        if close_button(ui, &scene.words.say("close")) {
+        if close_button(ui, &scene.words.tr("close")) {
             out.push(Action::CloseDialog);
         }
     });
@@ -113,7 +113,7 @@ fn numbers(ui: &mut Ui, number: Option<&str>, scene: ViewContext<'_>) {
     let rows = groups.len().div_ceil(columns).max(3);
     let size = vec2(width, 36.0 * rows as f32 + 24.0);
     let (rect, response) = ui.allocate_exact_size(size, Sense::hover());
-    let wait = scene.words.say("people-verify-wait");
+    let wait = scene.words.tr("people-verify-wait");
     let said = number.unwrap_or(&wait);
     response.widget_info(|| WidgetInfo::labeled(Role::Label, true, said));
     ui.painter().rect_filled(rect, 12, t.field);
@@ -138,15 +138,15 @@ fn mismatch_advice(
     memory: &mut ContactDialogState,
     out: &mut Vec<Action>,
 ) {
-    paragraph(ui, Typography::Title, false, &scene.words.say("people-differ-title"), 4.0);
-    paragraph(ui, Typography::Body, true, &scene.words.say("people-differ-text"), 16.0);
-    let then = say!(scene.words, "people-differ-then", name = name);
-    let do_this = scene.words.say("people-differ-do").into_owned();
+    paragraph(ui, Typography::Title, false, &scene.words.tr("people-differ-title"), 4.0);
+    paragraph(ui, Typography::Body, true, &scene.words.tr("people-differ-text"), 16.0);
+    let then = tr!(scene.words, "people-differ-then", name = name);
+    let do_this = scene.words.tr("people-differ-do").into_owned();
     icon_list(ui, &[(Icon::TriangleAlert, then), (Icon::UserRoundPlus, do_this)]);
     ui.add_space(20.0);
     notice(ui, scene);
     let (again, block) =
-        (scene.words.say("people-differ-again"), scene.words.say("people-differ-block"));
+        (scene.words.tr("people-differ-again"), scene.words.tr("people-differ-block"));
     match buttons(
         ui,
         &[(ButtonKind::Secondary, None, &again), (ButtonKind::Danger, Some(Icon::Ban), &block)],
@@ -165,18 +165,18 @@ pub(super) fn rename(
     memory: &mut ContactDialogState,
     out: &mut Vec<Action>,
 ) {
-    let say = |id| scene.words.say(id);
+    let tr = |id| scene.words.tr(id);
     let old = scene.state.name_of(who);
-    let title = say!(scene.words, "people-rename-title", name = old);
+    let title = tr!(scene.words, "people-rename-title", name = old);
     let close = dialog(ui, &title, 400.0, |ui| {
         paragraph(ui, Typography::Title, false, &title, 4.0);
-        paragraph(ui, Typography::Body, true, &say("people-rename-text"), 16.0);
+        paragraph(ui, Typography::Body, true, &tr("people-rename-text"), 16.0);
         // A dialog is measured invisibly first, and cannot take the focus then.
         let begins = ui.is_visible() && !std::mem::replace(&mut memory.has_focused, true);
         let name = memory.name.get_or_insert_with(|| old.to_owned());
         let fault =
             if name.trim().is_empty() { Some("people-rename-empty") } else { name_error_id(name) };
-        let (error, label_of) = (fault.map(say), say("people-rename-field"));
+        let (error, label_of) = (fault.map(tr), tr("people-rename-field"));
         let field = Field::new(name, &label_of).error(error.as_deref()).show(ui);
         if begins {
             select_all(ui, &field, name);
@@ -186,11 +186,11 @@ pub(super) fn rename(
         let mut others = scene.state.people.values().filter(|person| person.id != *who);
         if others.any(|person| textnorm::name(&person.name) == alike) {
             ui.add_space(4.0);
-            label(ui, Typography::Small, theme::of(ui).warn, &say("people-rename-twice"));
+            label(ui, Typography::Small, theme::of(ui).warn, &tr("people-rename-twice"));
         }
         ui.add_space(16.0);
         notice(ui, scene);
-        let (cancel, go) = (say("cancel"), say("people-rename-go"));
+        let (cancel, go) = (tr("cancel"), tr("people-rename-go"));
         let pressed = buttons(
             ui,
             &[(ButtonKind::Secondary, None, &cancel), (ButtonKind::Primary, None, &go)],
@@ -214,16 +214,16 @@ pub(super) fn remove(ui: &Ui, who: &PersonId, scene: ViewContext<'_>, out: &mut 
     let name = scene.state.name_of(who);
     let words = scene.words;
     let mut says = vec![
-        (Icon::MessageSquare, say!(words, "people-remove-talk", name = name)),
-        (Icon::Clock, words.say("people-remove-waiting").into_owned()),
-        (Icon::BellOff, words.say("people-remove-told").into_owned()),
-        (Icon::History, say!(words, "people-remove-kept", name = name)),
+        (Icon::MessageSquare, tr!(words, "people-remove-talk", name = name)),
+        (Icon::Clock, words.tr("people-remove-waiting").into_owned()),
+        (Icon::BellOff, words.tr("people-remove-told").into_owned()),
+        (Icon::History, tr!(words, "people-remove-kept", name = name)),
     ];
     if !scene.state.notes.draft(who).trim().is_empty() {
-        says.push((Icon::MessageSquare, words.say("people-remove-draft").into_owned()));
+        says.push((Icon::MessageSquare, words.tr("people-remove-draft").into_owned()));
     }
-    let title = say!(words, "people-remove-title", name = name);
-    let go = say!(words, "people-remove-go", name = name);
+    let title = tr!(words, "people-remove-title", name = name);
+    let go = tr!(words, "people-remove-go", name = name);
     if confirm_dialog(ui, &title, &says, (Icon::UserRoundMinus, &go), scene, out) {
         out.push(Action::Remove(who.clone()));
     }
@@ -234,12 +234,12 @@ pub(super) fn block(ui: &Ui, who: &PersonId, scene: ViewContext<'_>, out: &mut V
     let name = scene.state.name_of(who);
     let words = scene.words;
     let says = [
-        (Icon::MessageSquare, say!(words, "people-block-in", name = name)),
-        (Icon::BellOff, words.say("people-block-told").into_owned()),
-        (Icon::History, say!(words, "people-block-kept", name = name)),
+        (Icon::MessageSquare, tr!(words, "people-block-in", name = name)),
+        (Icon::BellOff, words.tr("people-block-told").into_owned()),
+        (Icon::History, tr!(words, "people-block-kept", name = name)),
     ];
-    let title = say!(words, "people-block-title", name = name);
-    let go = say!(words, "people-block-go", name = name);
+    let title = tr!(words, "people-block-title", name = name);
+    let go = tr!(words, "people-block-go", name = name);
     if confirm_dialog(ui, &title, &says, (Icon::Ban, &go), scene, out) {
         out.push(Action::Block(who.clone()));
     }
@@ -260,7 +260,7 @@ fn confirm_dialog(
         icon_list(ui, follows);
         ui.add_space(20.0);
         notice(ui, scene);
-        let cancel = scene.words.say("cancel");
+        let cancel = scene.words.tr("cancel");
         pressed = buttons(
             ui,
             &[(ButtonKind::Secondary, None, &cancel), (ButtonKind::Danger, Some(glyph), go)],

@@ -4,8 +4,8 @@ use eframe::egui::Ui;
 
 use super::paste::{self, InviteOwner, Pasted};
 use crate::design::widgets::{group, row, row_button};
-use crate::say;
 use crate::state::{DroppedImage, ImageContent};
+use crate::tr;
 use crate::window::ViewContext;
 
 /// Lists the content of each dropped image. Returns the invite of a non-contact if one was clicked.
@@ -38,23 +38,23 @@ fn describe_content<'a>(
     scene: ViewContext<'_>,
     holds: &'a ImageContent,
 ) -> (String, Option<&'a str>) {
-    let say = |id| scene.words.say(id).into_owned();
+    let tr = |id| scene.words.tr(id).into_owned();
     let text = match holds {
         ImageContent::Invite(text) => text,
-        ImageContent::Nothing => return (say("people-dropped-nothing"), None),
+        ImageContent::Nothing => return (tr("people-dropped-nothing"), None),
         ImageContent::Unreadable(line) => return (line.clone(), None),
     };
     let found = match paste::find(text) {
         Pasted::Invite(found) => found,
-        Pasted::Invalid(id) => return (say(id), None),
-        Pasted::Nothing => return (say("people-dropped-nothing"), None),
+        Pasted::Invalid(id) => return (tr(id), None),
+        Pasted::Nothing => return (tr("people-dropped-nothing"), None),
     };
     match found.owner(scene.state) {
-        InviteOwner::Stranger => (say("people-dropped-invite"), Some(text)),
+        InviteOwner::Stranger => (tr("people-dropped-invite"), Some(text)),
         InviteOwner::Contact(name) => {
-            (say!(scene.words, "people-dropped-friend", name = name), None)
+            (tr!(scene.words, "people-dropped-friend", name = name), None)
         }
-        InviteOwner::Blocked => (say("people-dropped-blocked"), None),
-        InviteOwner::Me => (say("people-dropped-mine"), None),
+        InviteOwner::Blocked => (tr("people-dropped-blocked"), None),
+        InviteOwner::Me => (tr("people-dropped-mine"), None),
     }
 }

@@ -53,7 +53,7 @@ pub(super) fn header(
     let mut from = 24.0;
     if scene.narrow {
         let back =
-            icon_button(ui, side.start(head, 28.0), Icon::ArrowBack, &scene.words.say("back"));
+            icon_button(ui, side.start(head, 28.0), Icon::ArrowBack, &scene.words.tr("back"));
         if back.clicked() {
             out.push(Action::Navigate(Page::Empty));
         }

@@ -18,22 +18,22 @@ const EXPORTS: [(Export, Icon, &str); 3] = [
 
 pub(super) fn show(ui: &Ui, scene: ViewContext<'_>, out: &mut Vec<Action>) {
     let Some(sheet) = &scene.state.recovery.sheet else { return };
-    let say = |id| scene.words.say(id);
-    let title = say("people-sheet-title");
+    let tr = |id| scene.words.tr(id);
+    let title = tr("people-sheet-title");
     // Only Cancel closes it: after a stray click the user would keep a code that never applies.
     let _stays_open = dialog(ui, &title, 520.0, |ui| {
         paragraph(ui, Typography::Title, false, &title, 4.0);
-        paragraph(ui, Typography::Body, true, &say("people-sheet-text"), 16.0);
+        paragraph(ui, Typography::Body, true, &tr("people-sheet-text"), 16.0);
         // In lower case the font draws an x between digits as a multiplication sign.
         let address = sheet.address.to_ascii_uppercase();
         for (name, text, ty) in [
             ("settings-recovery-code", sheet.code.as_str(), Typography::Digits),
             ("settings-recovery-address", &address, Typography::Body),
         ] {
-            paragraph(ui, Typography::Small, true, &say(name), 0.0);
+            paragraph(ui, Typography::Small, true, &tr(name), 0.0);
             paragraph(ui, ty, false, text, 12.0);
         }
-        let labels = EXPORTS.map(|(_, icon, id)| (icon, say(id)));
+        let labels = EXPORTS.map(|(_, icon, id)| (icon, tr(id)));
         let row =
             labels.each_ref().map(|(icon, text)| (ButtonKind::Secondary, Some(*icon), &**text));
         if let Some(index) = buttons(ui, &row) {
@@ -44,9 +44,9 @@ pub(super) fn show(ui: &Ui, scene: ViewContext<'_>, out: &mut Vec<Action>) {
         }
         ui.add_space(12.0);
         notice(ui, scene);
-        label(ui, Typography::Strong, theme::of(ui).warn, &say("people-sheet-pending"));
+        label(ui, Typography::Strong, theme::of(ui).warn, &tr("people-sheet-pending"));
         ui.add_space(16.0);
-        let (cancel, confirm) = (say("cancel"), say("people-sheet-confirm"));
+        let (cancel, confirm) = (tr("cancel"), tr("people-sheet-confirm"));
         match buttons(
             ui,
             &[(ButtonKind::Secondary, None, &cancel), (ButtonKind::Primary, None, &confirm)],

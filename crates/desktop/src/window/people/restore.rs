@@ -26,7 +26,7 @@ pub(super) struct RestoreForm {
 
 /// Renders the button that opens the form.
 pub(super) fn offer(ui: &mut Ui, scene: ViewContext<'_>, out: &mut Vec<Action>) {
-    if buttons(ui, &[(ButtonKind::Secondary, None, &scene.words.say("backup-restore"))]).is_some() {
+    if buttons(ui, &[(ButtonKind::Secondary, None, &scene.words.tr("backup-restore"))]).is_some() {
         out.push(Action::Backup(BackupAction::OpenRestore));
     }
 }
@@ -37,13 +37,13 @@ pub(super) fn show(
     form: &mut RestoreForm,
     out: &mut Vec<Action>,
 ) {
-    let say = |id| scene.words.say(id);
+    let tr = |id| scene.words.tr(id);
     let (existing, text) = match scene.state.stage {
         ProfileStage::Welcome { .. } => (Existing::Keep, "backup-restore-text"),
         _ => (Existing::Replace, "backup-restore-aside"),
     };
-    paragraph(ui, Typography::Title, false, &say("backup-restore"), 8.0);
-    paragraph(ui, Typography::Body, true, &say(text), 28.0);
+    paragraph(ui, Typography::Title, false, &tr("backup-restore"), 8.0);
+    paragraph(ui, Typography::Body, true, &tr(text), 28.0);
     if scene.state.backup.is_running() {
         return backup::progress(ui, scene, out);
     }
@@ -55,14 +55,13 @@ pub(super) fn show(
         if choose {
             out.push(Action::Platform(PlatformCommand::ChooseBackupSource));
         }
-        let secret =
-            Field::new(&mut form.passphrase, &say("backup-passphrase")).password().show(ui);
+        let secret = Field::new(&mut form.passphrase, &tr("backup-passphrase")).password().show(ui);
         ui.add_space(12.0);
         backup::failure(ui, scene);
         keep_focus(ui, &file, fresh && !was_wrong) | keep_focus(ui, &secret, fresh && was_wrong)
     });
     let ready = !form.file.text.trim().is_empty() && !form.passphrase.is_empty();
-    let go = [(ButtonKind::Primary, None, &*say("backup-restore-now"))];
+    let go = [(ButtonKind::Primary, None, &*tr("backup-restore-now"))];
     if ui.add_enabled_ui(ready, |ui| buttons(ui, &go)).inner.is_some() || enter && ready {
         form.has_focused = false;
         let passphrase = Secret::new(std::mem::take(&mut form.passphrase));
@@ -71,7 +70,7 @@ pub(super) fn show(
         out.push(Action::Backup(BackupAction::Start(job)));
     }
     ui.add_space(8.0);
-    if buttons(ui, &[(ButtonKind::Secondary, None, &say("back"))]).is_some() {
+    if buttons(ui, &[(ButtonKind::Secondary, None, &tr("back"))]).is_some() {
         out.push(Action::Backup(BackupAction::Reset));
     }
 }

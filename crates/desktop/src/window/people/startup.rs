@@ -15,8 +15,8 @@ use crate::design::{
     },
 };
 use crate::notice_text::NoticeText;
-use crate::say;
 use crate::state::{Action, PlatformCommand, ProfileEntry, ProfileStage, Secret};
+use crate::tr;
 use crate::window::ViewContext;
 
 const WIDTH: f32 = 360.0;
@@ -58,7 +58,7 @@ pub(super) fn show(
         match stage {
             ProfileStage::Searching | ProfileStage::Open => {}
             ProfileStage::Opening => {
-                paragraph(ui, Typography::Body, true, &scene.words.say("people-opening"), 0.0)
+                paragraph(ui, Typography::Body, true, &scene.words.tr("people-opening"), 0.0)
             }
             ProfileStage::Choosing(known) => choose(ui, known, scene, out),
             ProfileStage::Welcome { busy, trouble } => {
@@ -88,21 +88,21 @@ fn welcome(
     memory: &mut StartupState,
     out: &mut Vec<Action>,
 ) {
-    let say = |id| scene.words.say(id);
-    paragraph(ui, Typography::Title, false, &say("people-start-title"), 8.0);
-    paragraph(ui, Typography::Body, true, &say("people-start-text"), 28.0);
+    let tr = |id| scene.words.tr(id);
+    paragraph(ui, Typography::Title, false, &tr("people-start-title"), 8.0);
+    paragraph(ui, Typography::Body, true, &tr("people-start-text"), 28.0);
     let fault = name_error_id(&memory.name);
     let empty = memory.name.trim().is_empty();
     let fault = fault.or_else(|| (memory.tried && empty).then_some("people-start-empty"));
-    let fault = fault.map(say);
-    let name = say("people-start-name");
+    let fault = fault.map(tr);
+    let name = tr("people-start-name");
     let error = fault.as_deref().or(trouble);
     let field = in_column(ui, |ui| Field::new(&mut memory.name, &name).error(error).show(ui));
     if ui.memory(|all| all.focused().is_none()) {
         field.request_focus();
     }
     ui.add_space(12.0);
-    let go = say(if busy { "people-start-busy" } else { "people-start-go" });
+    let go = tr(if busy { "people-start-busy" } else { "people-start-go" });
     let pressed = ui.add_enabled_ui(!busy, |ui| {
         button(ui, ButtonKind::Primary, None, &go, Some(ui.available_width()))
     });
@@ -119,8 +119,8 @@ fn welcome(
 }
 
 fn choose(ui: &mut Ui, known: &[ProfileEntry], scene: ViewContext<'_>, out: &mut Vec<Action>) {
-    paragraph(ui, Typography::Title, false, &scene.words.say("people-choose-title"), 8.0);
-    paragraph(ui, Typography::Body, true, &scene.words.say("people-choose-text"), 28.0);
+    paragraph(ui, Typography::Title, false, &scene.words.tr("people-choose-title"), 8.0);
+    paragraph(ui, Typography::Body, true, &scene.words.tr("people-choose-text"), 28.0);
     in_column(ui, |ui| {
         group(ui, "", |ui| {
             for profile in known {
@@ -144,13 +144,13 @@ fn locked(
     memory: &mut StartupState,
     out: &mut Vec<Action>,
 ) {
-    let say = |id| scene.words.say(id);
-    paragraph(ui, Typography::Title, false, &say("people-lock-title"), 8.0);
-    paragraph(ui, Typography::Body, true, &say("people-lock-text"), 28.0);
+    let tr = |id| scene.words.tr(id);
+    paragraph(ui, Typography::Title, false, &tr("people-lock-title"), 8.0);
+    paragraph(ui, Typography::Body, true, &tr("people-lock-text"), 28.0);
     let (rect, _) = ui.allocate_exact_size(vec2(ui.available_width(), 40.0), Sense::hover());
-    let name = say("people-lock-field");
+    let name = tr("people-lock-field");
     let wrong = wrong && !busy && memory.passphrase.is_empty();
-    let wrong = wrong.then(|| say("people-lock-wrong"));
+    let wrong = wrong.then(|| tr("people-lock-wrong"));
     let field = Field::new(&mut memory.passphrase, &name).end_space(32.0).error(wrong.as_deref());
     let field =
         if memory.passphrase_visible { field.secret() } else { field.password() }.show_in(ui, rect);
@@ -164,7 +164,7 @@ fn locked(
     };
     let place = LayoutDirection::of(ui).end(rect, 22.0);
     // Use a fixed id: the label changes, and the button must keep the focus.
-    if ui.push_id("eye", |ui| icon_button(ui, place, glyph, &say(eye))).inner.clicked() {
+    if ui.push_id("eye", |ui| icon_button(ui, place, glyph, &tr(eye))).inner.clicked() {
         memory.passphrase_visible = !memory.passphrase_visible;
     }
     if let Some(wrong) = &wrong {
@@ -173,7 +173,7 @@ fn locked(
         in_column(ui, |ui| label(ui, Typography::Small, t.bad, wrong));
     }
     ui.add_space(12.0);
-    let go = say(if busy { "people-lock-busy" } else { "people-lock-go" });
+    let go = tr(if busy { "people-lock-busy" } else { "people-lock-go" });
     let pressed = ui.add_enabled_ui(!busy, |ui| {
         button(ui, ButtonKind::Primary, None, &go, Some(ui.available_width()))
     });
@@ -194,21 +194,21 @@ fn damaged(
     scene: ViewContext<'_>,
     out: &mut Vec<Action>,
 ) {
-    let say = |id| scene.words.say(id);
-    paragraph(ui, Typography::Title, false, &say("people-damaged-title"), 8.0);
-    paragraph(ui, Typography::Body, true, &say("people-damaged-text"), 16.0);
+    let tr = |id| scene.words.tr(id);
+    paragraph(ui, Typography::Title, false, &tr("people-damaged-title"), 8.0);
+    paragraph(ui, Typography::Body, true, &tr("people-damaged-text"), 16.0);
     let numbers = |count: Count| {
         let lost = count.lost.map_or_else(|| "?".to_owned(), |lost| lost.to_string());
         (count.saved.to_string(), lost)
     };
     let (saved, lost) = numbers(found.contacts);
-    let contacts = say!(scene.words, "people-damaged-contacts", saved = &saved, lost = &lost);
+    let contacts = tr!(scene.words, "people-damaged-contacts", saved = &saved, lost = &lost);
     let (saved, lost) = numbers(found.messages);
-    let messages = say!(scene.words, "people-damaged-messages", saved = &saved, lost = &lost);
+    let messages = tr!(scene.words, "people-damaged-messages", saved = &saved, lost = &lost);
     paragraph(ui, Typography::Body, false, &contacts, 4.0);
     paragraph(ui, Typography::Body, false, &messages, 16.0);
-    paragraph(ui, Typography::Body, true, &say("people-damaged-after"), 28.0);
-    let go = say(if busy { "people-damaged-busy" } else { "people-damaged-go" });
+    paragraph(ui, Typography::Body, true, &tr("people-damaged-after"), 28.0);
+    let go = tr(if busy { "people-damaged-busy" } else { "people-damaged-go" });
     let pressed = ui.add_enabled_ui(!busy, |ui| buttons(ui, &[(ButtonKind::Primary, None, &*go)]));
     if !busy && pressed.inner.is_some() {
         out.push(Action::Repair);
@@ -217,7 +217,7 @@ fn damaged(
     ui.add_enabled_ui(!busy, |ui| restore::offer(ui, scene, out));
     ui.add_space(12.0);
     let folder = scene.state.folder.clone().unwrap_or_default();
-    let (show, again) = (say("people-broken-folder"), say("people-broken-again"));
+    let (show, again) = (tr("people-broken-folder"), tr("people-broken-again"));
     let all = [
         (ButtonKind::Secondary, Some(Icon::Folder), &*show),
         (ButtonKind::Secondary, Some(Icon::RotateCcw), &*again),
@@ -230,13 +230,13 @@ fn damaged(
 }
 
 fn broken(ui: &mut Ui, error: &NoticeText, scene: ViewContext<'_>, out: &mut Vec<Action>) {
-    let say = |id| scene.words.say(id);
+    let tr = |id| scene.words.tr(id);
     let line = &error.localize(scene.words);
-    paragraph(ui, Typography::Title, false, &say("people-broken-title"), 8.0);
+    paragraph(ui, Typography::Title, false, &tr("people-broken-title"), 8.0);
     paragraph(ui, Typography::Body, false, line, 28.0);
     // The settings, where the port was chosen, cannot be opened without a node.
     if matches!(error, NoticeText::Detailed("error-port", _)) {
-        if buttons(ui, &[(ButtonKind::Secondary, None, &say("people-broken-port"))]).is_some() {
+        if buttons(ui, &[(ButtonKind::Secondary, None, &tr("people-broken-port"))]).is_some() {
             out.push(Action::ResetPort);
         }
         ui.add_space(8.0);
@@ -244,7 +244,7 @@ fn broken(ui: &mut Ui, error: &NoticeText, scene: ViewContext<'_>, out: &mut Vec
     // With an empty path, the backend retries the profile that it was opening.
     let tried = scene.state.folder.clone().unwrap_or_default();
     let (again, copy, folder) =
-        (say("people-broken-again"), say("people-broken-copy"), say("people-broken-folder"));
+        (tr("people-broken-again"), tr("people-broken-copy"), tr("people-broken-folder"));
     let mut all = vec![
         (ButtonKind::Primary, Some(Icon::RotateCcw), &*again),
         (ButtonKind::Secondary, Some(Icon::Copy), &*copy),

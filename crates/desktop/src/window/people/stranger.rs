@@ -14,8 +14,8 @@ use crate::design::{
     },
 };
 use crate::i18n::time_format;
-use crate::say;
 use crate::state::{Action, NoticeScope, PersonId};
+use crate::tr;
 use crate::window::ViewContext;
 
 const WIDTH: f32 = 420.0;
@@ -47,25 +47,19 @@ pub(super) fn request(
     out: &mut Vec<Action>,
 ) {
     // No name in the header: a stranger must never look like a contact.
-    let below = header(ui, rect, &scene.words.say("people-request-head"), scene, out);
+    let below = header(ui, rect, &scene.words.tr("people-request-head"), scene, out);
     let asks = scene.state.requests.iter().find(|asks| asks.identity == who.as_str());
     let blocked = scene.state.people.get(who).is_some_and(|person| person.is_blocked());
     column(ui, below, WIDTH, top(below), |ui| match asks {
         Some(asks) => request_details(ui, who, asks, scene, out),
         None if blocked => {
-            let unblock = scene.words.say("people-request-unblock");
-            paragraph(
-                ui,
-                Typography::Title,
-                false,
-                &scene.words.say("people-request-blocked"),
-                8.0,
-            );
+            let unblock = scene.words.tr("people-request-unblock");
+            paragraph(ui, Typography::Title, false, &scene.words.tr("people-request-blocked"), 8.0);
             paragraph(
                 ui,
                 Typography::Body,
                 true,
-                &scene.words.say("people-request-blocked-text"),
+                &scene.words.tr("people-request-blocked-text"),
                 20.0,
             );
             if buttons(ui, &[(ButtonKind::Secondary, None, &unblock)]).is_some() {
@@ -88,7 +82,7 @@ pub(super) fn hello(
     if memory.to.as_ref() != Some(who) {
         *memory = HelloState { to: Some(who.clone()), ..HelloState::default() };
     }
-    let below = header(ui, rect, &scene.words.say("people-request-head"), scene, out);
+    let below = header(ui, rect, &scene.words.tr("people-request-head"), scene, out);
     column(ui, below, WIDTH, top(below), |ui| {
         let Some(near) = scene.state.nearby.get(who) else {
             unavailable(ui, "people-hello-gone", "people-hello-gone-text", scene);
@@ -97,10 +91,10 @@ pub(super) fn hello(
         let name = near.name.trim();
         stranger_avatar(ui, who, name, true);
         let title = match (near.wants_contact, name.is_empty()) {
-            (false, false) => say!(scene.words, "people-hello-title", name = name),
-            (false, true) => scene.words.say("people-hello-title-nameless").into_owned(),
-            (true, false) => say!(scene.words, "people-hello-wants", name = name),
-            (true, true) => scene.words.say("people-hello-wants-nameless").into_owned(),
+            (false, false) => tr!(scene.words, "people-hello-title", name = name),
+            (false, true) => scene.words.tr("people-hello-title-nameless").into_owned(),
+            (true, false) => tr!(scene.words, "people-hello-wants", name = name),
+            (true, true) => scene.words.tr("people-hello-wants-nameless").into_owned(),
         };
         paragraph(ui, Typography::Title, false, &title, 4.0);
         number(ui, who, scene);
@@ -120,18 +114,18 @@ fn request_details(
     scene: ViewContext<'_>,
     out: &mut Vec<Action>,
 ) {
-    let say = |id| scene.words.say(id);
+    let tr = |id| scene.words.tr(id);
     let name = asks.own_name.trim();
     stranger_avatar(ui, who, name, scene.state.nearby.contains_key(who));
     let title = if name.is_empty() {
-        say("people-request-title-nameless").into_owned()
+        tr("people-request-title-nameless").into_owned()
     } else {
-        say!(scene.words, "people-request-title", name = name)
+        tr!(scene.words, "people-request-title", name = name)
     };
     paragraph(ui, Typography::Title, false, &title, 4.0);
     number(ui, who, scene);
     if asks.text.trim().is_empty() {
-        paragraph(ui, Typography::Body, true, &say("people-request-wordless"), 4.0);
+        paragraph(ui, Typography::Body, true, &tr("people-request-wordless"), 4.0);
     } else {
         bubble(ui, asks.text.trim());
     }
@@ -145,7 +139,7 @@ fn request_details(
     let careful = namesake_warning(ui, who, scene);
     problem(ui, scene);
     let (accept, ignore, block) =
-        (say("people-request-accept"), say("people-request-ignore"), say("people-request-block"));
+        (tr("people-request-accept"), tr("people-request-ignore"), tr("people-request-block"));
     let first = if careful { ButtonKind::Secondary } else { ButtonKind::Primary };
     let all = [
         (first, None, &*accept),
@@ -159,7 +153,7 @@ fn request_details(
         None => {}
     }
     ui.add_space(16.0);
-    paragraph(ui, Typography::Small, true, &say("people-request-learn"), 0.0);
+    paragraph(ui, Typography::Small, true, &tr("people-request-learn"), 0.0);
 }
 
 /// Renders the buttons for a peer who has already accepted us, which needs no greeting.
@@ -173,14 +167,14 @@ fn accept(
     problem(ui, scene);
     let kind = if careful { ButtonKind::Secondary } else { ButtonKind::Primary };
     let (accept, block) =
-        (scene.words.say("people-request-accept"), scene.words.say("people-request-block"));
+        (scene.words.tr("people-request-accept"), scene.words.tr("people-request-block"));
     match buttons(ui, &[(kind, None, &accept), (ButtonKind::Danger, None, &block)]) {
         Some(0) => out.push(add(who, "")),
         Some(_) => out.push(Action::Block(who.clone())),
         None => {}
     }
     ui.add_space(16.0);
-    paragraph(ui, Typography::Small, true, &scene.words.say("people-hello-accept-learn"), 0.0);
+    paragraph(ui, Typography::Small, true, &scene.words.tr("people-hello-accept-learn"), 0.0);
 }
 
 fn greet(
@@ -191,10 +185,10 @@ fn greet(
     memory: &mut HelloState,
     out: &mut Vec<Action>,
 ) {
-    let say = |id| scene.words.say(id);
+    let tr = |id| scene.words.tr(id);
     let long = memory.greeting.trim().len() > GREETING_BYTES_MAX;
-    let fault = long.then(|| say("people-add-words-long"));
-    let (name, hint) = (say("people-add-words"), say("people-add-words-hint"));
+    let fault = long.then(|| tr("people-add-words-long"));
+    let (name, hint) = (tr("people-add-words"), tr("people-add-words-hint"));
     let column = LayoutDirection::of(ui).column();
     let width = ui.available_width();
     let field = ui.allocate_ui_with_layout(vec2(width, 0.0), column, |ui| {
@@ -209,13 +203,13 @@ fn greet(
     ui.add_space(12.0);
     problem(ui, scene);
     let kind = if careful { ButtonKind::Secondary } else { ButtonKind::Primary };
-    let go = say("people-add-go");
+    let go = tr("people-add-go");
     let pressed = ui.add_enabled_ui(!long, |ui| buttons(ui, &[(kind, Some(Icon::Hand), &go)]));
     if !long && (pressed.inner.is_some() || enter_pressed(ui, &field)) {
         out.push(add(who, memory.greeting.trim()));
     }
     ui.add_space(16.0);
-    paragraph(ui, Typography::Small, true, &say("people-hello-learn"), 0.0);
+    paragraph(ui, Typography::Small, true, &tr("people-hello-learn"), 0.0);
 }
 
 /// A linked peer is added by the digits of its identity.
@@ -240,7 +234,7 @@ fn number(ui: &mut Ui, who: &PersonId, scene: ViewContext<'_>) {
         ui,
         Typography::Small,
         true,
-        &say!(scene.words, "people-digits", digits = &digits),
+        &tr!(scene.words, "people-digits", digits = &digits),
         20.0,
     );
 }
@@ -259,11 +253,11 @@ fn bubble(ui: &mut Ui, text: &str) {
 /// lost their device also comes back looking like this.
 fn namesake_warning(ui: &mut Ui, who: &PersonId, scene: ViewContext<'_>) -> bool {
     let Some(known) = scene.state.namesake(who) else { return false };
-    let title = say!(scene.words, "people-namesake", name = &known.name);
+    let title = tr!(scene.words, "people-namesake", name = &known.name);
     let text = if known.verified {
-        say!(scene.words, "people-namesake-verified", name = &known.name)
+        tr!(scene.words, "people-namesake-verified", name = &known.name)
     } else {
-        say!(scene.words, "people-namesake-text", name = &known.name)
+        tr!(scene.words, "people-namesake-text", name = &known.name)
     };
     warning(ui, known.verified, &title, &text, |ui, at| {
         avatar(ui, at, 36.0, &AvatarSeed { key: known.id.as_str().as_bytes(), name: &known.name });
@@ -276,8 +270,8 @@ fn unavailable(ui: &mut Ui, title: &str, text: &str, scene: ViewContext<'_>) {
     let (rect, _) = ui.allocate_exact_size(vec2(48.0, 48.0), Sense::hover());
     icon(ui, rect.center(), 32.0, Icon::UserRound, theme::of(ui).soft);
     ui.add_space(12.0);
-    paragraph(ui, Typography::Title, false, &scene.words.say(title), 8.0);
-    label(ui, Typography::Body, theme::of(ui).soft, &scene.words.say(text));
+    paragraph(ui, Typography::Title, false, &scene.words.tr(title), 8.0);
+    label(ui, Typography::Body, theme::of(ui).soft, &scene.words.tr(text));
 }
 
 fn problem(ui: &mut Ui, scene: ViewContext<'_>) {

@@ -10,11 +10,11 @@ use egui_kittest::kittest::{NodeT as _, Queryable as _};
 use tortalk_node::control::protocol::Response;
 use tortalk_node::profile::{Count, Salvaged};
 
-use crate::say;
 use crate::state::{
     Action, BackendEvent, Dialog, Notice, NoticeScope, Page, PersonId, PlatformCommand,
     ProfileStage, RequestTag, Secret, State,
 };
+use crate::tr;
 use crate::window::accessibility::*;
 
 const USUAL: [f32; 2] = [1280.0, 860.0];
@@ -254,7 +254,7 @@ fn an_invite_of_somebody_known_leads_to_the_conversation() {
     state.handle_event(BackendEvent::Invite(INVITE.into()));
     let mut window = window(state, "en", USUAL);
     window.run();
-    let write = say!(window.state().words, "people-add-open", name = "Bob");
+    let write = tr!(window.state().words, "people-add-open", name = "Bob");
     click(&mut window, &write);
     assert_eq!(window.state().state.page, Page::Chat(PersonId::new(INVITED)));
     assert_eq!(window.state().state.dialog, None);
@@ -388,7 +388,7 @@ fn a_stranger_is_quoted_and_a_namesake_is_flagged() {
     let mut window = window(on(Page::Request(stranger())), "en", USUAL);
     window.run();
     assert!(shows_text(&window, "5742 a9e5"));
-    let title = say!(window.state().words, "people-namesake", name = "Bob");
+    let title = tr!(window.state().words, "people-namesake", name = "Bob");
     assert!(shows_text(&window, &title));
     click(&mut window, "Ignore");
     assert_eq!(window.state().actions, [Action::Ignore(stranger())]);

@@ -4,8 +4,8 @@ use tortalk_client::strings::safety::SafetySummary;
 
 use crate::design::icons::Icon;
 use crate::design::widgets::{AvatarSeed, MenuIcon};
-use crate::say;
 use crate::state::{Action, Dialog, Page, PersonId, PlatformCommand};
+use crate::tr;
 use crate::window::ViewContext;
 use crate::window::settings::SettingId;
 use crate::window::sidebar::NameIndex;
@@ -108,7 +108,7 @@ fn actions(scene: ViewContext<'_>) -> Vec<PaletteItem<'_>> {
     let state = scene.state;
     let thing = |icon, id: &str, keys, action| PaletteItem {
         lead: MenuIcon::Icon(icon),
-        label: scene.words.say(id).into_owned(),
+        label: scene.words.tr(id).into_owned(),
         keywords: String::new(),
         shortcut: keys,
         key: id.to_owned(),
@@ -138,14 +138,14 @@ fn actions(scene: ViewContext<'_>) -> Vec<PaletteItem<'_>> {
             label: words,
             ..thing(icon, id, "", action)
         };
-        let really = say!(scene.words, "side-really", name = name);
+        let really = tr!(scene.words, "side-really", name = name);
         all.push(about(
             Icon::BadgeCheck,
             "side-really",
             really,
             Action::OpenDialog(Dialog::Verify(who.clone())),
         ));
-        let words = format!("{}: {name}", scene.words.say("contact-title"));
+        let words = format!("{}: {name}", scene.words.tr("contact-title"));
         all.push(about(
             Icon::UserRound,
             "contact-title",
@@ -154,7 +154,7 @@ fn actions(scene: ViewContext<'_>) -> Vec<PaletteItem<'_>> {
         ));
         let (id, icon) =
             if muted { ("side-unmute", Icon::Bell) } else { ("side-mute", Icon::BellOff) };
-        let words = format!("{}: {name}", scene.words.say(id));
+        let words = format!("{}: {name}", scene.words.tr(id));
         all.push(about(icon, id, words, Action::Mute(who.clone(), !muted)));
     }
     all.push(thing(Icon::HeartHandshake, "settings-credits", "", Action::Navigate(Page::Credits)));
@@ -165,8 +165,8 @@ fn actions(scene: ViewContext<'_>) -> Vec<PaletteItem<'_>> {
 fn setting(scene: ViewContext<'_>, part: SettingId) -> PaletteItem<'static> {
     PaletteItem {
         lead: MenuIcon::Icon(Icon::SlidersHorizontal),
-        label: scene.words.say(part.title()).into_owned(),
-        keywords: part.keywords().map(|id| scene.words.say(id).into_owned()).unwrap_or_default(),
+        label: scene.words.tr(part.title()).into_owned(),
+        keywords: part.keywords().map(|id| scene.words.tr(id).into_owned()).unwrap_or_default(),
         shortcut: "",
         key: part.title().to_owned(),
         command: PaletteCommand::OpenSetting(part),

@@ -89,7 +89,7 @@ fn rows(
         if things.is_empty() {
             let (rect, _) = ui.allocate_exact_size(vec2(width, 36.0), Sense::hover());
             let (at, soft) = (LayoutDirection::of(ui).start(rect, 44.0), theme::of(ui).soft);
-            let words = scene.words.say("side-palette-nothing");
+            let words = scene.words.tr("side-palette-nothing");
             widgets::line_label(
                 ui,
                 at,
@@ -108,7 +108,7 @@ fn rows(
 fn field(ui: &mut Ui, scene: ViewContext<'_>, memory: &mut PaletteState, fresh: bool) -> bool {
     let (rect, _) = ui.allocate_exact_size(vec2(ui.available_width(), 40.0), Sense::hover());
     let before = memory.typed.clone();
-    let hint = scene.words.say("side-palette");
+    let hint = scene.words.tr("side-palette");
     let mut inner = ui.new_child(UiBuilder::new().max_rect(rect));
     let field = Field::new(&mut memory.typed, &hint).icon(Icon::Search);
     let response = field.show_in(&mut inner, rect);

@@ -29,13 +29,13 @@ const SHORTCUTS: &[(&str, &str)] = &[
 
 pub(super) fn show(ui: &Ui, scene: ViewContext<'_>, out: &mut Vec<Action>) {
     let t = theme::of(ui);
-    let title = scene.words.say("side-keys");
+    let title = scene.words.tr("side-keys");
     let close = widgets::dialog(ui, &title, 464.0, |ui| {
         widgets::label(ui, Typography::Title, t.text, &title);
         ui.add_space(12.0);
         let side = LayoutDirection::of(ui);
         for (keys, does) in SHORTCUTS {
-            let does = scene.words.say(does);
+            let does = scene.words.tr(does);
             let width = ui.available_width();
             let room = width - 148.0;
             let height =
@@ -46,7 +46,7 @@ pub(super) fn show(ui: &Ui, scene: ViewContext<'_>, out: &mut Vec<Action>) {
             let (_, rest) = side.split(rect.shrink2(vec2(0.0, 6.0)), 148.0);
             widgets::wrapped_label(ui, rest, Typography::Body, t.soft, &does);
         }
-        if widgets::close_button(ui, &scene.words.say("close")) {
+        if widgets::close_button(ui, &scene.words.tr("close")) {
             out.push(Action::CloseDialog);
         }
     });

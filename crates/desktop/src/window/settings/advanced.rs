@@ -13,8 +13,8 @@ use super::{SettingId, SettingsContext};
 use crate::design::LayoutDirection;
 use crate::design::icons::Icon;
 use crate::design::widgets::{self, group, row, row_button, switch_row};
-use crate::say;
 use crate::state::{Action, Page, PlatformCommand};
+use crate::tr;
 
 /// The lowest unprivileged port.
 const PORT_MIN: u16 = 1024;
@@ -22,10 +22,8 @@ const PORT_MIN: u16 = 1024;
 pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
     let Some(settings) = &desk.scene.state.settings else { return };
     group(ui, "", |ui| {
-        let (more, means) = (
-            desk.scene.words.say("settings-advanced"),
-            desk.scene.words.say("settings-more-means"),
-        );
+        let (more, means) =
+            (desk.scene.words.tr("settings-advanced"), desk.scene.words.tr("settings-more-means"));
         if row_button(ui, &more, &means).clicked() {
             desk.toggle_expanded(SettingId::Advanced);
         }
@@ -35,17 +33,17 @@ pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
             desk.show_setting(ui, SettingId::Peers, |ui, desk| peers(ui, desk, settings));
             let (on, key) = (settings.request_receipts, "messages.request_receipts");
             let means =
-                desk.scene.words.say(if on { "settings-hello-on" } else { "settings-hello-off" });
+                desk.scene.words.tr(if on { "settings-hello-on" } else { "settings-hello-off" });
             switch(ui, desk, SettingId::RequestReceipts, &means, on, key);
         }
     });
-    let title = desk.scene.words.say("settings-about");
+    let title = desk.scene.words.tr("settings-about");
     group(ui, &title, |ui| {
         desk.show_setting(ui, SettingId::Folder, folder);
         let version =
-            say!(desk.scene.words, "settings-version", version = env!("CARGO_PKG_VERSION"));
+            tr!(desk.scene.words, "settings-version", version = env!("CARGO_PKG_VERSION"));
         row(ui, "torTalk", &version, 0.0);
-        if row_button(ui, &desk.scene.words.say("settings-credits"), "").clicked() {
+        if row_button(ui, &desk.scene.words.tr("settings-credits"), "").clicked() {
             desk.out.push(Action::Navigate(Page::Credits));
         }
     });
@@ -55,21 +53,21 @@ fn port(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, settings: &SettingsLine
     let words = desk.scene.words;
     let now = desk.scene.state.status.as_ref().map_or(0, |status| u64::from(status.port));
     let means = match now {
-        0 => words.say("settings-port-none").into_owned(),
+        0 => words.tr("settings-port-none").into_owned(),
         // Pass a string, so that the port gets no digit separators.
-        port => say!(words, "settings-port-means", port = &port.to_string()),
+        port => tr!(words, "settings-port-means", port = &port.to_string()),
     };
-    row(ui, &words.say(SettingId::Port.title()), &means, 0.0);
+    row(ui, &words.tr(SettingId::Port.title()), &means, 0.0);
     let set = settings.tcp_port.map(|port| port.to_string()).unwrap_or_default();
     let mut typed = desk.take_typed(SettingId::Port).unwrap_or_else(|| set.clone());
     let wrong = match parse_port(&typed) {
         Some(_) => desk.error_for(SettingId::Port),
-        None => Some(words.say("settings-port-wrong").into_owned()),
+        None => Some(words.tr("settings-port-wrong").into_owned()),
     };
     let (name, hint, does) = (
-        words.say(SettingId::Port.title()),
-        words.say("settings-port-any"),
-        words.say("settings-save"),
+        words.tr(SettingId::Port.title()),
+        words.tr("settings-port-any"),
+        words.tr("settings-save"),
     );
     let says = FieldLabels { name: &name, hint: &hint, button: &does, fresh: false };
     let ready = |typed: &str| typed.trim() != set && parse_port(typed).is_some();
@@ -96,8 +94,8 @@ fn interfaces(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, settings: &Settin
     const KEY: &str = "network.interfaces";
     let words = desk.scene.words;
     let mut all = settings.interfaces.is_none();
-    let title = words.say(SettingId::Interfaces.title());
-    let means = words.say(if all { "settings-interfaces-on" } else { "settings-interfaces-off" });
+    let title = words.tr(SettingId::Interfaces.title());
+    let means = words.tr(if all { "settings-interfaces-on" } else { "settings-interfaces-off" });
     if switch_row(ui, &title, &means, &mut all) {
         let here = || Value::from(settings.interfaces_here.clone());
         let value = if all { Value::Null } else { here() };
@@ -110,7 +108,7 @@ fn interfaces(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, settings: &Settin
     for name in known {
         let mut used = named.contains(name);
         let here = settings.interfaces_here.contains(name);
-        let gone = words.say("settings-interface-gone");
+        let gone = words.tr("settings-interface-gone");
         if switch_row(ui, name, if here { "" } else { &gone }, &mut used) {
             let mut now = named.clone();
             now.retain(|other| other != name);
@@ -124,11 +122,11 @@ fn interfaces(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, settings: &Settin
 fn peers(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, settings: &SettingsLine) {
     const KEY: &str = "network.peers";
     let words = desk.scene.words;
-    let title = words.say(SettingId::Peers.title());
-    row(ui, &title, &words.say("settings-peers-means"), 0.0);
+    let title = words.tr(SettingId::Peers.title());
+    row(ui, &title, &words.tr("settings-peers-means"), 0.0);
     for address in &settings.peers {
         let place = row(ui, address, "", 48.0);
-        let remove = say!(words, "settings-peer-remove", address = address);
+        let remove = tr!(words, "settings-peer-remove", address = address);
         let at = LayoutDirection::of(ui).end(place, 28.0);
         if widgets::icon_button(ui, at, Icon::Trash, &remove).clicked() {
             let mut now = settings.peers.clone();
@@ -140,7 +138,7 @@ fn peers(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, settings: &SettingsLin
     let typed = desk.take_typed(SettingId::Peers).filter(|typed| !settings.peers.contains(typed));
     let mut typed = typed.unwrap_or_default();
     let wrong = desk.error_for(SettingId::Peers);
-    let (name, does) = (words.say("settings-peer-address"), words.say("settings-peer-add"));
+    let (name, does) = (words.tr("settings-peer-address"), words.tr("settings-peer-add"));
     let says = FieldLabels { name: &name, hint: "192.168.1.7:45454", button: &does, fresh: false };
     let before = typed.clone();
     let mut done = false;
@@ -163,7 +161,7 @@ fn peers(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, settings: &SettingsLin
 fn folder(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
     let Some(status) = &desk.scene.state.status else { return };
     let words = desk.scene.words;
-    let (title, does) = (words.say(SettingId::Folder.title()), words.say("settings-folder-show"));
+    let (title, does) = (words.tr(SettingId::Folder.title()), words.tr("settings-folder-show"));
     if button_row(ui, &title, &status.profile, &does) {
         let show = PlatformCommand::Show(PathBuf::from(&status.profile));
         desk.change(SettingId::Folder, Action::Platform(show));

@@ -10,10 +10,10 @@ use super::controls::{button_row, group_content};
 use super::{SettingId, SettingsContext, passphrase};
 use crate::design::theme::{self, Typography};
 use crate::design::widgets::{self, ButtonKind, Field};
-use crate::say;
 use crate::state::{
     Action, BackupAction, BackupJob, BackupStatus, FailureCause, JobKind, PlatformCommand, Secret,
 };
+use crate::tr;
 use crate::window::backup::{self, FileInput};
 use crate::window::form::keep_focus;
 
@@ -36,8 +36,8 @@ pub(super) struct BackupForm {
 pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
     let (scene, words) = (desk.scene, desk.scene.words);
     let status = &scene.state.backup.status;
-    let (title, means) = (words.say(SettingId::Backup.title()), words.say("backup-means"));
-    if button_row(ui, &title, &means, &words.say("backup-begin")) {
+    let (title, means) = (words.tr(SettingId::Backup.title()), words.tr("backup-means"));
+    if button_row(ui, &title, &means, &words.tr("backup-begin")) {
         let open = desk.memory.backup.take();
         desk.memory.backup = open.is_none().then(|| new_form(scene.now));
         desk.out.push(Action::Backup(BackupAction::Reset));
@@ -47,7 +47,7 @@ pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
         BackupStatus::Running(_) => group_content(ui, |ui| backup::progress(ui, scene, desk.out)),
         BackupStatus::Saved(file) => {
             desk.memory.backup = None;
-            let line = say!(words, "backup-saved", file = &file.display().to_string());
+            let line = tr!(words, "backup-saved", file = &file.display().to_string());
             group_content(ui, |ui| {
                 widgets::label(ui, Typography::Small, theme::of(ui).good, &line);
             });
@@ -74,7 +74,7 @@ fn new_form(now: u64) -> BackupForm {
 
 fn form_fields(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, form: &mut BackupForm) {
     let scene = desk.scene;
-    let say = |id| scene.words.say(id);
+    let tr = |id| scene.words.tr(id);
     let cause = scene.state.backup.failure().map(|failure| failure.cause);
     form.needs_own |=
         scene.state.passphrase.is_set || cause == Some(FailureCause::ProfilePassphrase);
@@ -85,7 +85,7 @@ fn form_fields(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, form: &mut Backu
     let mut enter = keep_focus(ui, &field, fresh && file_is_first);
     let mut fresh = fresh && !file_is_first;
     let mut secret = |ui: &mut Ui, text: &mut String, id, wrong: Option<&str>| {
-        let field = Field::new(text, &say(id)).password().error(wrong).show(ui);
+        let field = Field::new(text, &tr(id)).password().error(wrong).show(ui);
         enter |= keep_focus(ui, &field, std::mem::take(&mut fresh));
         ui.add_space(8.0);
     };
@@ -94,10 +94,10 @@ fn form_fields(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, form: &mut Backu
     }
     secret(ui, &mut form.new, "backup-passphrase", None);
     let differs = !form.again.is_empty() && !form.new.starts_with(form.again.as_str());
-    let differs = differs.then(|| say("settings-passphrase-differs"));
+    let differs = differs.then(|| tr("settings-passphrase-differs"));
     secret(ui, &mut form.again, "settings-passphrase-again", differs.as_deref());
     passphrase::strength_meter(ui, scene.words, &form.new);
-    widgets::label(ui, Typography::Small, theme::of(ui).soft, &say("backup-keep"));
+    widgets::label(ui, Typography::Small, theme::of(ui).soft, &tr("backup-keep"));
     ui.add_space(12.0);
     backup::failure(ui, scene);
 
@@ -111,7 +111,7 @@ fn form_fields(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, form: &mut Backu
     } else {
         (ButtonKind::Primary, "backup-now")
     };
-    let button = |ui: &mut Ui| widgets::button(ui, kind, None, &say(id), None).clicked();
+    let button = |ui: &mut Ui| widgets::button(ui, kind, None, &tr(id), None).clicked();
     if ui.add_enabled_ui(ready, button).inner || enter && ready && !is_taken {
         (form.submitted, form.has_focused) = (Some(file.clone()), false);
         desk.out.push(Action::Backup(BackupAction::Start(BackupJob {

@@ -16,7 +16,7 @@ const NOTIFICATIONS: [Notifications; 4] =
     [Notifications::All, Notifications::Names, Notifications::Hidden, Notifications::Off];
 
 pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
-    let title = desk.scene.words.say("settings-computer");
+    let title = desk.scene.words.tr("settings-computer");
     group(ui, &title, |ui| {
         desk.show_setting(ui, SettingId::Theme, theme);
         desk.show_setting(ui, SettingId::Animations, animations);
@@ -44,7 +44,7 @@ fn change_prefs(
 }
 
 fn translate_all<const N: usize>(desk: &SettingsContext<'_, '_>, ids: [&str; N]) -> [String; N] {
-    ids.map(|id| desk.scene.words.say(id).into_owned())
+    ids.map(|id| desk.scene.words.tr(id).into_owned())
 }
 
 fn theme(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
@@ -81,14 +81,14 @@ fn size(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
     let options: Vec<String> =
         scales.iter().map(|scale| format!("{:.0} %", scale * 100.0)).collect();
     let chosen = scales.iter().position(same).unwrap_or(0);
-    let keys = desk.scene.words.say("settings-size-means");
+    let keys = desk.scene.words.tr("settings-size-means");
     if let Some(at) = dropdown_row(ui, desk, SettingId::Size, &keys, &options, chosen) {
         change_prefs(desk, SettingId::Size, |prefs| prefs.scale = scales[at]);
     }
 }
 
 fn language(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
-    let system = desk.scene.words.say("settings-language-system").into_owned();
+    let system = desk.scene.words.tr("settings-language-system").into_owned();
     let names = LANGUAGES.iter().map(|language| language.name.to_owned());
     let options: Vec<String> = std::iter::once(system).chain(names).collect();
     let now = &desk.scene.state.prefs.language;
@@ -124,7 +124,7 @@ fn notifications(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
     let chosen = NOTIFICATIONS.iter().position(|what| *what == now).unwrap_or(0);
     // The last two options reveal nothing.
     let means =
-        if chosen < 2 { desk.scene.words.say("settings-notifications-means") } else { "".into() };
+        if chosen < 2 { desk.scene.words.tr("settings-notifications-means") } else { "".into() };
     if let Some(at) = dropdown_row(ui, desk, SettingId::Notifications, &means, &options, chosen) {
         change_prefs(desk, SettingId::Notifications, |prefs| {
             prefs.notifications = NOTIFICATIONS[at]
@@ -135,19 +135,19 @@ fn notifications(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
 fn autostart(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
     // Some systems do not support autostart.
     let Some(mut on) = desk.scene.state.autostart else { return };
-    if switch_row(ui, &desk.scene.words.say(SettingId::Autostart.title()), "", &mut on) {
+    if switch_row(ui, &desk.scene.words.tr(SettingId::Autostart.title()), "", &mut on) {
         desk.change(SettingId::Autostart, Action::Platform(PlatformCommand::Autostart(on)));
     }
 }
 
 fn background(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
     let mut on = desk.scene.state.prefs.background;
-    let means = desk.scene.words.say(match (on, desk.scene.state.tray_missing) {
+    let means = desk.scene.words.tr(match (on, desk.scene.state.tray_missing) {
         (false, _) => "system-background-off",
         (true, true) => "system-background-no-tray",
         (true, false) => "settings-background-means",
     });
-    if switch_row(ui, &desk.scene.words.say(SettingId::Background.title()), &means, &mut on) {
+    if switch_row(ui, &desk.scene.words.tr(SettingId::Background.title()), &means, &mut on) {
         change_prefs(desk, SettingId::Background, |prefs| prefs.background = on);
     }
 }

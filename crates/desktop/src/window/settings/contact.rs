@@ -7,13 +7,13 @@ use crate::design::LayoutDirection;
 use crate::design::theme::{self, Typography};
 use crate::design::widgets::{self, Anchor, AvatarSeed, group, row, row_button, switch_row};
 use crate::i18n::time_format;
-use crate::say;
 use crate::state::{Action, ContactNotice, Dialog, Page, Person};
+use crate::tr;
 use crate::window::{ViewContext, people, presence};
 
 pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, person: &Person) {
     let scene = desk.scene;
-    let say = |id| scene.words.say(id);
+    let tr = |id| scene.words.tr(id);
     let who = || person.id.clone();
     page::notice(ui, desk);
     let mut button = |ui: &mut Ui, name: &str, means: &str, action| {
@@ -21,51 +21,51 @@ pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, person: &Per
     };
     group(ui, "", |ui| {
         heading(ui, scene, person);
-        button(ui, &say("contact-open-chat"), "", Action::Navigate(Page::Chat(who())));
+        button(ui, &tr("contact-open-chat"), "", Action::Navigate(Page::Chat(who())));
         button(
             ui,
-            &say("talk-rename"),
-            &say("people-rename-text"),
+            &tr("talk-rename"),
+            &tr("people-rename-text"),
             Action::OpenDialog(Dialog::Rename(who())),
         );
-        let verified = say(if person.verified { "contact-verified" } else { "contact-unverified" });
+        let verified = tr(if person.verified { "contact-verified" } else { "contact-unverified" });
         button(
             ui,
-            &say("contact-safety-number"),
+            &tr("contact-safety-number"),
             &verified,
             Action::OpenDialog(Dialog::Verify(who())),
         );
     });
     if let Some(ContactNotice::NameTaken(wanted)) = scene.state.contact_notices.get(&person.id) {
-        let text = say!(scene.words, "talk-other-name", wanted = wanted, name = &person.name);
+        let text = tr!(scene.words, "talk-other-name", wanted = wanted, name = &person.name);
         widgets::label(ui, Typography::Body, theme::of(ui).soft, &text);
         ui.add_space(24.0);
     }
     let mut muted = scene.state.notes.is_muted(&person.id);
     let mut toggled = false;
-    group(ui, "", |ui| toggled = switch_row(ui, &say("contact-mute"), "", &mut muted));
+    group(ui, "", |ui| toggled = switch_row(ui, &tr("contact-mute"), "", &mut muted));
     let relays = scene.state.relays_of(&person.id);
     // Older nodes report only the number of relays.
     if relays.len() == person.relays {
-        group(ui, &say("settings-relays"), |ui| {
+        group(ui, &tr("settings-relays"), |ui| {
             for relay in relays {
                 row(ui, &relay.address, &presence::describe(scene, relay), 0.0);
             }
             if relays.is_empty() {
-                row(ui, &say("contact-no-relay"), &say("contact-no-relay-means"), 0.0);
+                row(ui, &tr("contact-no-relay"), &tr("contact-no-relay-means"), 0.0);
             }
         });
     }
     group(ui, "", |ui| {
-        let digits = say!(scene.words, "people-digits", digits = &people::digits(&person.id));
+        let digits = tr!(scene.words, "people-digits", digits = &people::digits(&person.id));
         let date = time_format::day(scene.words, person.added_at, scene.now);
-        row(ui, &digits, &say!(scene.words, "contact-added", date = &date), 0.0);
+        row(ui, &digits, &tr!(scene.words, "contact-added", date = &date), 0.0);
         if person.is_blocked() {
-            button(ui, &say("talk-unblock"), "", Action::Unblock(who()));
+            button(ui, &tr("talk-unblock"), "", Action::Unblock(who()));
         } else {
-            button(ui, &say("side-block"), "", Action::OpenDialog(Dialog::Block(who())));
+            button(ui, &tr("side-block"), "", Action::OpenDialog(Dialog::Block(who())));
         }
-        button(ui, &say("talk-remove"), "", Action::OpenDialog(Dialog::Remove(who())));
+        button(ui, &tr("talk-remove"), "", Action::OpenDialog(Dialog::Remove(who())));
     });
     if toggled {
         desk.out.push(Action::Mute(who(), muted));
@@ -79,7 +79,7 @@ fn heading(ui: &mut Ui, scene: ViewContext<'_>, person: &Person) {
     let face = AvatarSeed { key: person.id.as_str().as_bytes(), name: &person.name };
     widgets::avatar(ui, side.start(rect, 48.0), 64.0, &face);
     let (status, ink) = presence::line(t, scene, person);
-    let status = scene.words.say(status);
+    let status = scene.words.tr(status);
     for (y, ty, ink, text) in
         [(36.0, Typography::Title, t.text, &*person.name), (62.0, Typography::Small, ink, &*status)]
     {

@@ -48,7 +48,7 @@ pub(super) fn choice_row(
     if ui.available_width() - 32.0 - all < LABEL_WIDTH_MIN {
         return dropdown_row(ui, desk, part, means, options, chosen);
     }
-    let title = desk.scene.words.say(part.title());
+    let title = desk.scene.words.tr(part.title());
     let place = row(ui, &title, means, all);
     let options: Vec<&str> = options.iter().map(String::as_str).collect();
     widgets::segmented_control(ui, LayoutDirection::of(ui).end(place, 12.0), &options, chosen)
@@ -64,7 +64,7 @@ pub(super) fn dropdown_row(
     options: &[String],
     chosen: usize,
 ) -> Option<usize> {
-    let title = desk.scene.words.say(part.title());
+    let title = desk.scene.words.tr(part.title());
     let below = ui.available_width() < BESIDE_MIN;
     let wide = if below { ui.available_width() - 32.0 } else { DROPDOWN_WIDTH };
     let mut place = row(ui, &title, means, if below { 0.0 } else { wide + 8.0 });

@@ -32,10 +32,10 @@ pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
     page::notice(ui, desk);
     group(ui, "torTalk", |ui| {
         for (licence, text) in OWN {
-            licence_row(ui, licence, &words.say("settings-credits-own"), text);
+            licence_row(ui, licence, &words.tr("settings-credits-own"), text);
         }
     });
-    let title = words.say("settings-credits-others");
+    let title = words.tr("settings-credits-others");
     group(ui, &title, |ui| {
         for credit in credits() {
             let means = format!("{} · {}", credit.author, credit.licence);
@@ -45,7 +45,7 @@ pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
     if let Some(file) = &*NOTICES {
         group(ui, "", |ui| {
             let (title, does) =
-                (words.say("settings-credits-parts"), words.say("settings-folder-show"));
+                (words.tr("settings-credits-parts"), words.tr("settings-folder-show"));
             if button_row(ui, &title, &file.to_string_lossy(), &does) {
                 desk.out.push(Action::Platform(PlatformCommand::Show(file.clone())));
             }

@@ -7,8 +7,8 @@ use super::{SettingId, SettingsContext, finding, open_at, page};
 use crate::design::icons::Icon;
 use crate::design::theme;
 use crate::design::widgets::{self, ButtonKind, group, row};
-use crate::say;
 use crate::state::{Action, Dialog, Finding, Page, State, Verdict};
+use crate::tr;
 use crate::window::finding_text;
 use crate::window::safety::trust_action;
 
@@ -66,7 +66,7 @@ pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
     main_finding(ui, desk, first);
     let rest = &all[usize::from(first.is_some())..];
     if !rest.is_empty() {
-        let title = desk.scene.words.say("settings-network-looked");
+        let title = desk.scene.words.tr("settings-network-looked");
         group(ui, &title, |ui| {
             rest.iter().for_each(|finding| finding::row(ui, desk.scene.words, finding));
         });
@@ -90,24 +90,24 @@ fn main_finding(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, first: Option<&
             (t.warn, Icon::Wifi, is, to_do)
         }
         None if state.findings.all.is_empty() => {
-            let title = words.say("settings-network-looking").into_owned();
+            let title = words.tr("settings-network-looking").into_owned();
             (t.soft, Icon::Wifi, title, String::new())
         }
         None if hidden => {
-            let title = words.say("settings-visible-nobody-means").into_owned();
-            (t.warn, Icon::EyeOff, title, words.say("side-hidden").into_owned())
+            let title = words.tr("settings-visible-nobody-means").into_owned();
+            (t.warn, Icon::EyeOff, title, words.tr("side-hidden").into_owned())
         }
         None if people == 0 && !untrusted.is_empty() => {
-            let title = words.say("side-untrusted").into_owned();
-            (t.warn, Icon::ShieldCheck, title, words.say("settings-networks-means").into_owned())
+            let title = words.tr("side-untrusted").into_owned();
+            (t.warn, Icon::ShieldCheck, title, words.tr("settings-networks-means").into_owned())
         }
         None if people > 0 => {
-            let title = say!(words, "settings-network-people", count = people);
-            (t.good, Icon::Wifi, title, words.say("settings-network-fine").into_owned())
+            let title = tr!(words, "settings-network-people", count = people);
+            (t.good, Icon::Wifi, title, words.tr("settings-network-fine").into_owned())
         }
         None => {
-            let title = words.say("settings-network-nobody").into_owned();
-            (t.good, Icon::Wifi, title, words.say("settings-network-alone").into_owned())
+            let title = words.tr("settings-network-nobody").into_owned();
+            (t.good, Icon::Wifi, title, words.tr("settings-network-alone").into_owned())
         }
     };
     page::summary(ui, ink, glyph, &title, &more);
@@ -115,26 +115,26 @@ fn main_finding(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, first: Option<&
         ui.spacing_mut().item_spacing = vec2(8.0, 8.0);
         ui.add_enabled_ui(!busy, |ui| {
             let id = if busy { "settings-network-looking" } else { "settings-network-again" };
-            let again = words.say(id);
+            let again = words.tr(id);
             let glyph = Some(Icon::RefreshCw);
             if widgets::button(ui, ButtonKind::Primary, glyph, &again, None).clicked() {
                 desk.out.push(Action::RunDoctor);
             }
         });
         if hidden
-            && widgets::button(ui, ButtonKind::Secondary, None, &words.say("side-change"), None)
+            && widgets::button(ui, ButtonKind::Secondary, None, &words.tr("side-change"), None)
                 .clicked()
         {
             open_at(ui.ctx(), SettingId::Visible);
             desk.out.push(Action::Navigate(Page::Settings));
         }
         if let Some(trust) = trust_action(&untrusted)
-            && widgets::button(ui, ButtonKind::Secondary, None, &words.say("side-trust"), None)
+            && widgets::button(ui, ButtonKind::Secondary, None, &words.tr("side-trust"), None)
                 .clicked()
         {
             desk.out.push(trust);
         }
-        let add = words.say("settings-network-add");
+        let add = words.tr("settings-network-add");
         if widgets::button(ui, ButtonKind::Secondary, None, &add, None).clicked() {
             desk.out.push(Action::OpenDialog(Dialog::Add));
         }
@@ -147,28 +147,28 @@ fn current_status(ui: &mut Ui, desk: &SettingsContext<'_, '_>) {
     let state = desk.scene.state;
     let words = desk.scene.words;
     let Some(status) = &state.status else { return };
-    let title = words.say("settings-network-now");
+    let title = words.tr("settings-network-now");
     group(ui, &title, |ui| {
         let friends = state.people.values().filter(|person| person.linked);
         let names: Vec<&str> = friends.map(|person| person.name.as_str()).take(12).collect();
         let means = if names.is_empty() {
-            words.say("settings-network-no-friend").into_owned()
+            words.tr("settings-network-no-friend").into_owned()
         } else {
             names.join(", ")
         };
-        row(ui, &words.say("settings-network-friends"), &means, 0.0);
-        let strangers = say!(words, "settings-network-strangers", count = state.nearby.len());
+        row(ui, &words.tr("settings-network-friends"), &means, 0.0);
+        let strangers = tr!(words, "settings-network-strangers", count = state.nearby.len());
         row(ui, &strangers, "", 0.0);
         let up = state.relays().iter().filter(|relay| relay.state == RelayState::Up).count();
         let all = state.relays().len();
         let relays = if all == 0 {
-            words.say("settings-relays-none").into_owned()
+            words.tr("settings-relays-none").into_owned()
         } else {
-            say!(words, "settings-network-relays", up = up, all = all)
+            tr!(words, "settings-network-relays", up = up, all = all)
         };
-        row(ui, &words.say("settings-relays"), &relays, 0.0);
-        let carried = say!(words, "settings-network-carried", count = status.carried.envelopes);
-        let waiting = say!(words, "settings-network-waiting", count = status.waiting);
+        row(ui, &words.tr("settings-relays"), &relays, 0.0);
+        let carried = tr!(words, "settings-network-carried", count = status.carried.envelopes);
+        let waiting = tr!(words, "settings-network-waiting", count = status.waiting);
         // The count leaves out messages that cannot be sealed yet, so zero proves nothing.
         row(ui, &carried, if status.waiting > 0 { &waiting } else { "" }, 0.0);
     });

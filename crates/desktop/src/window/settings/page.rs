@@ -28,7 +28,7 @@ pub(super) fn show(
     let head = rect.with_max_y(rect.top() + HEAD);
     ui.painter().hline(rect.x_range(), head.bottom() - 0.5, Stroke::new(1.0, t.line));
     let margin = if desk.scene.narrow { 26.0 } else { 36.0 };
-    let back = desk.scene.words.say("back");
+    let back = desk.scene.words.tr("back");
     if widgets::icon_button(ui, side.start(head, margin), Icon::ArrowBack, &back).clicked() {
         desk.out.push(Action::Back);
     }
@@ -85,7 +85,7 @@ pub(super) fn restart_bar(ui: &mut Ui, rect: Rect, desk: &mut SettingsContext<'_
     let side = LayoutDirection::of(ui);
     let shared = state.node_is_shared;
     let id = if shared { "settings-restart-other" } else { "settings-restart" };
-    let words = desk.scene.words.say(id);
+    let words = desk.scene.words.tr(id);
     let room = rect.width() - 56.0 - 24.0;
     let high = widgets::galley(ui, Typography::Body, t.text, &words, room, 5).size().y;
     let button = if shared { 0.0 } else { 44.0 };
@@ -98,7 +98,7 @@ pub(super) fn restart_bar(ui: &mut Ui, rect: Rect, desk: &mut SettingsContext<'_
         widgets::label(ui, Typography::Body, t.text, &words);
         if !shared {
             ui.add_space(8.0);
-            let again = desk.scene.words.say("settings-restart-now");
+            let again = desk.scene.words.tr("settings-restart-now");
             if widgets::button(ui, ButtonKind::Primary, None, &again, None).clicked() {
                 desk.out.push(Action::Restart);
             }

@@ -32,10 +32,10 @@ pub(super) struct PassphraseForm {
 
 pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
     let state = desk.scene.state;
-    let say = |id| desk.scene.words.say(id);
-    let title = say(SettingId::Passphrase.title());
+    let tr = |id| desk.scene.words.tr(id);
+    let title = tr(SettingId::Passphrase.title());
     if state.node_is_shared {
-        row(ui, &title, &say("settings-passphrase-other"), 0.0);
+        row(ui, &title, &tr("settings-passphrase-other"), 0.0);
         return;
     }
     let set = state.passphrase.is_set;
@@ -44,7 +44,7 @@ pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
     } else {
         ("settings-passphrase-not-set", "settings-passphrase-set")
     };
-    if button_row(ui, &title, &say(means), &say(does)) {
+    if button_row(ui, &title, &tr(means), &tr(does)) {
         let open = desk.memory.passphrase.take();
         desk.memory.passphrase = open.is_none().then(PassphraseForm::default);
     }
@@ -73,13 +73,13 @@ pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
 
 /// Renders the row that locks the app, if locking is possible.
 pub(super) fn lock(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
-    let say = |id| desk.scene.words.say(id);
+    let tr = |id| desk.scene.words.tr(id);
     if desk.scene.state.can_lock()
         && button_row(
             ui,
-            &say("settings-lock"),
-            &say("settings-lock-means"),
-            &say("settings-lock-now"),
+            &tr("settings-lock"),
+            &tr("settings-lock-means"),
+            &tr("settings-lock-now"),
         )
     {
         desk.out.push(Action::Lock);
@@ -95,7 +95,7 @@ fn form_fields(
     wrong: Option<&str>,
 ) -> bool {
     let t = theme::of(ui);
-    let say = |id| desk.scene.words.say(id);
+    let tr = |id| desk.scene.words.tr(id);
     let mut enter = false;
     let shown = form.shown;
     let mut fresh = !std::mem::replace(&mut form.has_focused, ui.is_enabled());
@@ -106,21 +106,21 @@ fn form_fields(
         ui.add_space(8.0);
     };
     if set {
-        field(ui, &mut form.old, &say("settings-passphrase-old"), wrong);
+        field(ui, &mut form.old, &tr("settings-passphrase-old"), wrong);
     }
     let mut ready = true;
     if !form.removes {
         let at_first = wrong.filter(|_| !set);
-        field(ui, &mut form.new, &say("settings-passphrase-new"), at_first);
+        field(ui, &mut form.new, &tr("settings-passphrase-new"), at_first);
         let differs = !form.again.is_empty() && !form.new.starts_with(form.again.as_str());
-        let differs = differs.then(|| say("settings-passphrase-differs"));
-        field(ui, &mut form.again, &say("settings-passphrase-again"), differs.as_deref());
+        let differs = differs.then(|| tr("settings-passphrase-differs"));
+        field(ui, &mut form.again, &tr("settings-passphrase-again"), differs.as_deref());
         ready = !form.new.is_empty() && form.new == form.again;
         strength_meter(ui, desk.scene.words, &form.new);
     }
     let risk =
         if form.removes { "settings-passphrase-removing" } else { "settings-passphrase-lost" };
-    widgets::label(ui, Typography::Small, t.soft, &say(risk));
+    widgets::label(ui, Typography::Small, t.soft, &tr(risk));
     ui.add_space(12.0);
     let clicked = buttons(ui, desk, form, set, ready);
     clicked || (enter && ready)
@@ -139,9 +139,9 @@ pub(super) fn strength_meter(ui: &mut Ui, words: &Translator, passphrase: &str) 
     };
     let (bar, _) = ui.allocate_exact_size(vec2(ui.available_width(), 4.0), Sense::hover());
     let bar = LayoutDirection::of(ui).between(bar, 0.0, bar.width().min(240.0));
-    widgets::progress(ui, bar, share, &words.say(id));
+    widgets::progress(ui, bar, share, &words.tr(id));
     ui.add_space(4.0);
-    widgets::label(ui, Typography::Small, ink, &words.say(id));
+    widgets::label(ui, Typography::Small, ink, &words.tr(id));
     ui.add_space(8.0);
 }
 
@@ -152,7 +152,7 @@ fn buttons(
     set: bool,
     ready: bool,
 ) -> bool {
-    let say = |id| desk.scene.words.say(id);
+    let tr = |id| desk.scene.words.tr(id);
     let (kind, does) = match (form.removes, set) {
         (true, _) => (ButtonKind::Danger, "settings-passphrase-remove"),
         (false, true) => (ButtonKind::Primary, "settings-passphrase-change-now"),
@@ -162,19 +162,19 @@ fn buttons(
     ui.horizontal_wrapped(|ui| {
         ui.spacing_mut().item_spacing = vec2(8.0, 8.0);
         ui.add_enabled_ui(ready, |ui| {
-            clicked = widgets::button(ui, kind, None, &say(does), None).clicked();
+            clicked = widgets::button(ui, kind, None, &tr(does), None).clicked();
         });
         let (glyph, id) = if form.shown {
             (Icon::EyeOff, "settings-passphrase-hide")
         } else {
             (Icon::Eye, "settings-passphrase-show")
         };
-        if widgets::button(ui, ButtonKind::Secondary, Some(glyph), &say(id), None).clicked() {
+        if widgets::button(ui, ButtonKind::Secondary, Some(glyph), &tr(id), None).clicked() {
             form.shown = !form.shown;
         }
         if set {
             let id = if form.removes { "cancel" } else { "settings-passphrase-remove-it" };
-            if widgets::button(ui, ButtonKind::Secondary, None, &say(id), None).clicked() {
+            if widgets::button(ui, ButtonKind::Secondary, None, &tr(id), None).clicked() {
                 (form.removes, form.has_focused) = (!form.removes, false);
             }
         }

@@ -11,8 +11,8 @@ use crate::design::LayoutDirection;
 use crate::design::icons::Icon;
 use crate::design::theme::{self, Typography};
 use crate::design::widgets::{self, Anchor, AvatarSeed, group, row_button, switch_row};
-use crate::say;
 use crate::state::{Action, PersonId};
+use crate::tr;
 
 /// The visibility options, in display order.
 const VISIBLE: [Visible; 3] = [Visible::Everyone, Visible::Contacts, Visible::Nobody];
@@ -20,29 +20,29 @@ const VISIBLE: [Visible; 3] = [Visible::Everyone, Visible::Contacts, Visible::No
 pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
     group(ui, "", |ui| desk.show_setting(ui, SettingId::Name, me));
     let Some(settings) = &desk.scene.state.settings else { return };
-    let title = desk.scene.words.say("settings-people");
+    let title = desk.scene.words.tr("settings-people");
     group(ui, &title, |ui| {
         desk.show_setting(ui, SettingId::Visible, |ui, desk| {
             let words = desk.scene.words;
             let options = ["everyone", "contacts", "nobody"]
-                .map(|who| words.say(&format!("settings-visible-{who}")).into_owned());
+                .map(|who| words.tr(&format!("settings-visible-{who}")).into_owned());
             let chosen = VISIBLE.iter().position(|who| *who == settings.visibility).unwrap_or(0);
             let means = ["everyone", "contacts", "nobody"][chosen];
             let safety = &desk.scene.state.safety;
             let means = if safety.on && !safety.networks.iter().any(|network| network.trusted) {
-                words.say("settings-visible-untrusted")
+                words.tr("settings-visible-untrusted")
             } else {
-                words.say(&format!("settings-visible-{means}-means"))
+                words.tr(&format!("settings-visible-{means}-means"))
             };
             if let Some(now) = choice_row(ui, desk, SettingId::Visible, &means, &options, chosen) {
                 desk.change(SettingId::Visible, Action::SetVisible(VISIBLE[now]));
             }
         });
         let carried = desk.scene.state.status.as_ref().map_or(0, |status| status.carried.envelopes);
-        let means = say!(desk.scene.words, "settings-carry-means", count = carried);
+        let means = tr!(desk.scene.words, "settings-carry-means", count = carried);
         switch(ui, desk, SettingId::Carry, &means, settings.carry, "network.carry");
         let on = settings.read_receipts;
-        let means = desk.scene.words.say(if on { "settings-read-on" } else { "settings-read-off" });
+        let means = desk.scene.words.tr(if on { "settings-read-on" } else { "settings-read-off" });
         switch(ui, desk, SettingId::ReadReceipts, &means, on, "messages.read_receipts");
         desk.show_setting(ui, SettingId::Blocked, blocked);
     });
@@ -59,7 +59,7 @@ pub(super) fn switch(
 ) {
     desk.show_setting(ui, part, |ui, desk| {
         let mut now = on;
-        if switch_row(ui, &desk.scene.words.say(part.title()), means, &mut now) {
+        if switch_row(ui, &desk.scene.words.tr(part.title()), means, &mut now) {
             desk.change(part, Action::Set(key, Value::Bool(now)));
         }
     });
@@ -70,19 +70,19 @@ fn me(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
     let t = theme::of(ui);
     let side = LayoutDirection::of(ui);
     let me = &desk.scene.state.me;
-    let say = |id| desk.scene.words.say(id);
+    let tr = |id| desk.scene.words.tr(id);
     let (row, _) = ui.allocate_exact_size(vec2(ui.available_width(), 80.0), Sense::hover());
     let face = AvatarSeed { key: me.id.as_str().as_bytes(), name: &me.name };
     widgets::avatar(ui, side.start(row, 44.0), 48.0, &face);
     let room = row.width() - 84.0 - 60.0;
-    let no_name = say("settings-no-name");
+    let no_name = tr("settings-no-name");
     let name = if me.name.is_empty() { &*no_name } else { &me.name };
     let line = |y, step, ink, text: &str| {
         widgets::line_label(ui, side.at(row, 84.0, y), Anchor::Start, step, ink, text, room);
     };
     line(30.0, Typography::Heading, t.text, name);
-    line(51.0, Typography::Small, t.soft, &say("settings-name-means"));
-    let pencil = widgets::icon_button(ui, side.end(row, 32.0), Icon::Pencil, &say("settings-name"));
+    line(51.0, Typography::Small, t.soft, &tr("settings-name-means"));
+    let pencil = widgets::icon_button(ui, side.end(row, 32.0), Icon::Pencil, &tr("settings-name"));
     let editing = matches!(desk.memory.typed, Some((SettingId::Name, _)));
     if pencil.clicked() {
         desk.memory.typed = (!editing).then(|| (SettingId::Name, me.name.clone()));
@@ -93,9 +93,9 @@ fn me(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
         NameError::TooLong(_) => "settings-name-long",
         _ => "settings-name-letters",
     });
-    let wrong = bad.map(|id| say(id).into_owned());
+    let wrong = bad.map(|id| tr(id).into_owned());
     let wrong = wrong.or_else(|| desk.error_for(SettingId::Name));
-    let (name, does) = (say("settings-name"), say("settings-save"));
+    let (name, does) = (tr("settings-name"), tr("settings-save"));
     let says = FieldLabels { name: &name, hint: &name, button: &does, fresh: pencil.clicked() };
     let fits = |typed: &str| name::check(typed).is_ok();
     let mut done = false;
@@ -110,8 +110,8 @@ fn me(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
 fn blocked(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
     let state = desk.scene.state;
     let all: Vec<_> = state.people.values().filter(|person| person.is_blocked()).collect();
-    let title = desk.scene.words.say(SettingId::Blocked.title());
-    let means = say!(desk.scene.words, "settings-blocked-means", count = all.len());
+    let title = desk.scene.words.tr(SettingId::Blocked.title());
+    let means = tr!(desk.scene.words, "settings-blocked-means", count = all.len());
     if all.is_empty() {
         widgets::row(ui, &title, &means, 0.0);
         return;
@@ -122,7 +122,7 @@ fn blocked(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
     if !desk.is_expanded(SettingId::Blocked) {
         return;
     }
-    let unblock = desk.scene.words.say("settings-unblock");
+    let unblock = desk.scene.words.tr("settings-unblock");
     for person in all {
         let id: &PersonId = &person.id;
         // The digits distinguish contacts with the same name.

@@ -10,8 +10,8 @@ use super::{SettingId, SettingsContext};
 use crate::design::theme::{self, Typography};
 use crate::design::widgets::{self, ButtonKind, Field, group, row};
 use crate::i18n::Translator;
-use crate::say;
 use crate::state::{Action, RecoveryOp, Secret};
+use crate::tr;
 use crate::window::form::keep_focus;
 
 /// The number of characters in a recovery code.
@@ -33,10 +33,10 @@ pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
     // Older nodes do not report this.
     let Some(has_one) = state.status.as_ref().and_then(|status| status.recovery) else { return };
     let words = desk.scene.words;
-    group(ui, &words.say("settings-recovery-title"), |ui| {
+    group(ui, &words.tr("settings-recovery-title"), |ui| {
         if state.node_is_shared {
-            let title = words.say(SettingId::Recovery.title());
-            row(ui, &title, &words.say("settings-recovery-other"), 0.0);
+            let title = words.tr(SettingId::Recovery.title());
+            row(ui, &title, &words.tr("settings-recovery-other"), 0.0);
             return;
         }
         desk.show_setting(ui, SettingId::Recovery, |ui, desk| recovery_code_row(ui, desk, has_one));
@@ -44,8 +44,8 @@ pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
             if has_one {
                 form(ui, desk, SettingId::Stolen);
             } else {
-                let title = words.say(SettingId::Stolen.title());
-                row(ui, &title, &words.say("settings-stolen-none"), 0.0);
+                let title = words.tr(SettingId::Stolen.title());
+                row(ui, &title, &words.tr("settings-stolen-none"), 0.0);
             }
         });
         desk.show_setting(ui, SettingId::Lost, |ui, desk| form(ui, desk, SettingId::Lost));
@@ -60,9 +60,9 @@ fn recovery_code_row(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, has_one: b
     } else {
         ("settings-recovery-none", "settings-recovery-make")
     };
-    let title = words.say(SettingId::Recovery.title());
+    let title = words.tr(SettingId::Recovery.title());
     let mut make = false;
-    if button_row(ui, &title, &words.say(means), &words.say(does)) {
+    if button_row(ui, &title, &words.tr(means), &words.tr(does)) {
         if has_one {
             desk.toggle_expanded(SettingId::Recovery);
         } else {
@@ -71,10 +71,10 @@ fn recovery_code_row(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, has_one: b
     }
     if has_one && desk.is_expanded(SettingId::Recovery) {
         group_content(ui, |ui| {
-            let means = words.say("settings-recovery-another-means");
+            let means = words.tr("settings-recovery-another-means");
             widgets::label(ui, Typography::Small, theme::of(ui).warn, &means);
             ui.add_space(8.0);
-            let does = words.say("settings-recovery-another-now");
+            let does = words.tr("settings-recovery-another-now");
             make = widgets::button(ui, ButtonKind::Danger, None, &does, None).clicked();
         });
         if make {
@@ -91,8 +91,8 @@ fn form(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, part: SettingId) {
     let (state, words) = (desk.scene.state, desk.scene.words);
     let means =
         if part == SettingId::Lost { "settings-lost-means" } else { "settings-stolen-means" };
-    let (title, does) = (words.say(part.title()), words.say("settings-recovery-begin"));
-    if button_row(ui, &title, &words.say(means), &does) {
+    let (title, does) = (words.tr(part.title()), words.tr("settings-recovery-begin"));
+    if button_row(ui, &title, &words.tr(means), &does) {
         let open = desk.memory.recovery.take().filter(|(of, _)| *of == part);
         desk.memory.recovery = open.is_none().then(|| (part, RecoveryForm::default()));
     }
@@ -111,7 +111,7 @@ fn form(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, part: SettingId) {
         let what = if part == SettingId::Lost {
             RecoveryOp::Lost { address: form.address.clone(), code }
         } else {
-            let greeting = words.say("settings-stolen-greeting").into_owned();
+            let greeting = words.tr("settings-stolen-greeting").into_owned();
             RecoveryOp::Stolen { code, greeting }
         };
         form.submitted = true;
@@ -127,18 +127,18 @@ fn form_fields(ui: &mut Ui, words: &Translator, part: SettingId, form: &mut Reco
         SettingId::Lost => ("settings-lost-text", "settings-lost-now"),
         _ => ("settings-stolen-text", "settings-stolen-now"),
     };
-    widgets::label(ui, Typography::Body, t.text, &words.say(text));
+    widgets::label(ui, Typography::Body, t.text, &words.tr(text));
     ui.add_space(12.0);
     let fresh = !std::mem::replace(&mut form.has_focused, ui.is_enabled());
     let starts_at_address = part == SettingId::Lost && !form.submitted;
     let mut enter = false;
     if part == SettingId::Lost {
-        let field = Field::new(&mut form.address, &words.say("settings-lost-address")).show(ui);
+        let field = Field::new(&mut form.address, &words.tr("settings-lost-address")).show(ui);
         enter |= keep_focus(ui, &field, fresh && starts_at_address);
         ui.add_space(8.0);
     }
     let wrong = Code::find(&form.code).err().and_then(|error| code_error_text(words, &error));
-    let name = words.say("settings-recovery-code");
+    let name = words.tr("settings-recovery-code");
     let field = Field::new(&mut form.code, &name).secret().error(wrong.as_deref()).show(ui);
     enter |= keep_focus(ui, &field, fresh && !starts_at_address);
     ui.add_space(8.0);
@@ -153,7 +153,7 @@ fn form_fields(ui: &mut Ui, words: &Translator, part: SettingId, form: &mut Reco
     }
     let ready = code.is_ok() && (part != SettingId::Lost || Invite::find(&form.address).is_ok());
     let button =
-        |ui: &mut Ui| widgets::button(ui, ButtonKind::Primary, None, &words.say(does), None);
+        |ui: &mut Ui| widgets::button(ui, ButtonKind::Primary, None, &words.tr(does), None);
     let clicked = ui.add_enabled_ui(ready, button).inner.clicked();
     clicked || (enter && ready)
 }
@@ -163,8 +163,8 @@ fn code_error_text(words: &Translator, error: &CodeError) -> Option<String> {
     match error {
         CodeError::Length(..CODE_LETTERS) => None,
         CodeError::Character { group, .. } | CodeError::Typing { group } => {
-            Some(say!(words, "settings-recovery-group", group = *group))
+            Some(tr!(words, "settings-recovery-group", group = *group))
         }
-        _ => Some(words.say("settings-recovery-wrong").into_owned()),
+        _ => Some(words.tr("settings-recovery-wrong").into_owned()),
     }
 }

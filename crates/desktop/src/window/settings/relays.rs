@@ -10,8 +10,8 @@ use crate::design::LayoutDirection;
 use crate::design::icons::{Icon, icon};
 use crate::design::theme::{self, Typography};
 use crate::design::widgets::{self, group, row, row_button, switch_row};
-use crate::say;
 use crate::state::{Action, Page};
+use crate::tr;
 use crate::window::relay_status;
 use crate::window::safety::SafetyIndicator;
 
@@ -26,14 +26,14 @@ pub(super) struct RelayForm {
 }
 
 pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
-    let title = desk.scene.words.say("settings-further");
+    let title = desk.scene.words.tr("settings-further");
     group(ui, &title, |ui| {
         let safety = SafetyIndicator::of(theme::of(ui), desk.scene).line(desk.scene);
-        if row_button(ui, &desk.scene.words.say("side-safety"), &safety).clicked() {
+        if row_button(ui, &desk.scene.words.tr("side-safety"), &safety).clicked() {
             desk.out.push(Action::Navigate(Page::Safety));
         }
         desk.show_setting(ui, SettingId::Relays, relays);
-        if row_button(ui, &desk.scene.words.say("settings-network"), "").clicked() {
+        if row_button(ui, &desk.scene.words.tr("settings-network"), "").clicked() {
             desk.out.push(Action::Navigate(Page::Network));
         }
     });
@@ -42,12 +42,12 @@ pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
 fn relays(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
     let state = desk.scene.state;
     let Some(settings) = &state.settings else { return };
-    let title = desk.scene.words.say(SettingId::Relays.title());
+    let title = desk.scene.words.tr(SettingId::Relays.title());
     let up = state.relays().iter().filter(|relay| relay.state == RelayState::Up).count();
     let means = if settings.relays.is_empty() && state.relays().is_empty() {
-        desk.scene.words.say("settings-relays-none").into_owned()
+        desk.scene.words.tr("settings-relays-none").into_owned()
     } else {
-        say!(desk.scene.words, "settings-relays-means", count = up)
+        tr!(desk.scene.words, "settings-relays-means", count = up)
     };
     if row_button(ui, &title, &means).clicked() {
         desk.toggle_expanded(SettingId::Relays);
@@ -61,12 +61,12 @@ fn relays(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
     }
     for line in state.relays().iter().filter(|line| line.adopted) {
         let (how, _) = relay_status::describe(desk.scene, Some((line.state, line.reason)));
-        row(ui, &line.url, &say!(desk.scene.words, "settings-relay-adopted", how = &how), 0.0);
+        row(ui, &line.url, &tr!(desk.scene.words, "settings-relay-adopted", how = &how), 0.0);
     }
     if settings.relays.len() < RELAYS_MAX {
         add(ui, desk, &settings.relays);
     } else {
-        let words = desk.scene.words.say("settings-relays-most");
+        let words = desk.scene.words.tr("settings-relays-most");
         group_content(ui, |ui| {
             ui.add_space(12.0);
             widgets::label(ui, Typography::Small, theme::of(ui).soft, &words);
@@ -85,8 +85,8 @@ fn relay_row(
     let (how, glyph) =
         relay_status::describe(desk.scene, line.map(|line| (line.state, line.reason)));
     let key = relay.key.as_deref().and_then(|key| key.get(..16));
-    let pinned = key.map(|key| say!(desk.scene.words, "settings-relay-key", key = key));
-    let open = relay.insecure.then(|| desk.scene.words.say("settings-relay-insecure").into_owned());
+    let pinned = key.map(|key| tr!(desk.scene.words, "settings-relay-key", key = key));
+    let open = relay.insecure.then(|| desk.scene.words.tr("settings-relay-insecure").into_owned());
     let means: Vec<String> = [Some(how), pinned, open].into_iter().flatten().collect();
     let place = row(ui, &relay.url, &means.join("\n"), 88.0);
     let side = LayoutDirection::of(ui);
@@ -96,7 +96,7 @@ fn relay_row(
         _ => t.warn,
     };
     icon(ui, side.end(place, 64.0), 18.0, glyph, ink);
-    let remove = say!(desk.scene.words, "settings-relay-remove", url = &relay.url);
+    let remove = tr!(desk.scene.words, "settings-relay-remove", url = &relay.url);
     if widgets::icon_button(ui, side.end(place, 28.0), Icon::Trash, &remove).clicked() {
         desk.change(SettingId::Relays, Action::RemoveRelay(relay.url.clone()));
     }
@@ -104,13 +104,13 @@ fn relay_row(
 
 /// Renders the form for adding a relay.
 fn add(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, relays: &[RelaySetting]) {
-    let say = |id| desk.scene.words.say(id);
+    let tr = |id| desk.scene.words.tr(id);
     let mut form = std::mem::take(&mut desk.memory.relay);
     if form.sent.is_some_and(|before| relays.len() > before) {
         form = RelayForm::default();
     }
     let wrong = desk.error_for(SettingId::Relays);
-    let (name, does) = (say("settings-relay-address"), say("settings-relay-add"));
+    let (name, does) = (tr("settings-relay-address"), tr("settings-relay-add"));
     let says = FieldLabels {
         name: &name,
         hint: "https://relay.example:8443",
@@ -131,7 +131,7 @@ fn add(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, relays: &[RelaySetting])
     let plain =
         url.as_ref().is_ok_and(|url| url.scheme == Scheme::Http && !url.is_loopback_or_onion());
     if plain || form.insecure {
-        let (name, means) = (say("settings-relay-open"), say("settings-relay-open-means"));
+        let (name, means) = (tr("settings-relay-open"), tr("settings-relay-open-means"));
         switch_row(ui, &name, &means, &mut form.insecure);
     }
     if done {

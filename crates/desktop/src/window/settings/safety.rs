@@ -14,8 +14,8 @@ use crate::design::LayoutDirection;
 use crate::design::icons::Icon;
 use crate::design::theme::{self, Typography};
 use crate::design::widgets::{self, ButtonKind, group, row, switch_row};
-use crate::say;
 use crate::state::Action;
+use crate::tr;
 use crate::window::finding_text::answer;
 use crate::window::safety::SafetyIndicator;
 
@@ -28,7 +28,7 @@ pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
     ui.add_space(32.0);
     group(ui, "", |ui| tor(ui, desk));
     if !desk.scene.state.safety.ways.is_empty() {
-        let title = desk.scene.words.say("settings-ways");
+        let title = desk.scene.words.tr("settings-ways");
         group(ui, &title, |ui| {
             let ways = &desk.scene.state.safety.ways;
             for line in ways {
@@ -51,10 +51,10 @@ fn buttons(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
         } else {
             (ButtonKind::Secondary, "side-safety-turn-off")
         };
-        if widgets::button(ui, kind, None, &words.say(id), None).clicked() {
+        if widgets::button(ui, kind, None, &words.tr(id), None).clicked() {
             desk.out.push(Action::Safety(off));
         }
-        let other = words.say("settings-other-ways");
+        let other = words.tr("settings-other-ways");
         if stand == SafetySummary::On
             && widgets::button(ui, ButtonKind::Secondary, None, &other, None).clicked()
         {
@@ -78,16 +78,16 @@ fn tor(ui: &mut Ui, desk: &SettingsContext<'_, '_>) {
             format!("{is}. {to_do}")
         }
         // The heading has the reason; a stalled start is not progress.
-        _ if is_above => words.say("settings-tor-fails").into_owned(),
-        (_, TorState::Off, _) => words.say("settings-tor-off").into_owned(),
-        (_, TorState::Looking, _) => say!(words, "settings-tor-starting", percent = 0_u64),
-        (_, TorState::Starting, _) => say!(words, "settings-tor-starting", percent = percent),
+        _ if is_above => words.tr("settings-tor-fails").into_owned(),
+        (_, TorState::Off, _) => words.tr("settings-tor-off").into_owned(),
+        (_, TorState::Looking, _) => tr!(words, "settings-tor-starting", percent = 0_u64),
+        (_, TorState::Starting, _) => tr!(words, "settings-tor-starting", percent = percent),
         (_, TorState::Working, Some(WhichTor::Running)) => {
             let at = safety.tor.socks.as_deref().unwrap_or_default();
-            say!(words, "settings-tor-running", at = at)
+            tr!(words, "settings-tor-running", at = at)
         }
-        (_, TorState::Working, _) => words.say("settings-tor-private").into_owned(),
-        _ => words.say("settings-tor-fails").into_owned(),
+        (_, TorState::Working, _) => words.tr("settings-tor-private").into_owned(),
+        _ => words.tr("settings-tor-fails").into_owned(),
     };
     // A proper name, so it is not translated.
     row(ui, "Tor", &does, 0.0);
@@ -99,15 +99,15 @@ fn tor(ui: &mut Ui, desk: &SettingsContext<'_, '_>) {
         _ => None,
     };
     if let Some(service) = service {
-        row(ui, &words.say("settings-service"), &words.say(service), 0.0);
+        row(ui, &words.tr("settings-service"), &words.tr(service), 0.0);
     }
     if let Some(error) = &safety.last_error {
-        row(ui, &words.say("settings-last-error"), error, 0.0);
+        row(ui, &words.tr("settings-last-error"), error, 0.0);
     }
 }
 
 fn describe_route(desk: &SettingsContext<'_, '_>, line: &WayLine) -> String {
-    let way = desk.scene.words.say(match line.way {
+    let way = desk.scene.words.tr(match line.way {
         Way::Onion => "settings-way-onion",
         Way::Tor => "settings-way-tor",
         Way::Network => "settings-way-network",
@@ -115,11 +115,7 @@ fn describe_route(desk: &SettingsContext<'_, '_>, line: &WayLine) -> String {
         Way::None => "settings-way-none",
         _ => "settings-way-other",
     });
-    if line.up {
-        way.into_owned()
-    } else {
-        say!(desk.scene.words, "settings-way-down", way = &*way)
-    }
+    if line.up { way.into_owned() } else { tr!(desk.scene.words, "settings-way-down", way = &*way) }
 }
 
 /// Renders a trust switch for each network.
@@ -129,16 +125,16 @@ fn networks(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
     if networks.is_empty() {
         return;
     }
-    group(ui, &words.say("settings-networks"), |ui| {
+    group(ui, &words.tr("settings-networks"), |ui| {
         for network in networks {
             let mut trusted = network.trusted;
-            let name = say!(words, "settings-trust", name = &network.interface);
+            let name = tr!(words, "settings-trust", name = &network.interface);
             if switch_row(ui, &name, &network.identity, &mut trusted) {
                 desk.out.push(Action::Trust(network.interface.clone(), trusted));
             }
         }
         group_content(ui, |ui| {
-            let means = words.say("settings-networks-means");
+            let means = words.tr("settings-networks-means");
             widgets::label(ui, Typography::Small, theme::of(ui).soft, &means);
         });
     });
@@ -151,19 +147,19 @@ fn bridges(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
     let Some(settings) = &desk.scene.state.settings else { return };
     let known = &settings.bridges;
     let mut typed = desk.take_typed(SettingId::Bridges).unwrap_or_default();
-    let title = words.say(SettingId::Bridges.title());
+    let title = words.tr(SettingId::Bridges.title());
     group(ui, &title, |ui| {
         for bridge in known {
             let place = row(ui, bridge, "", 48.0);
-            let remove = say!(words, "settings-relay-remove", url = bridge);
+            let remove = tr!(words, "settings-relay-remove", url = bridge);
             let at = LayoutDirection::of(ui).end(place, 28.0);
             if widgets::icon_button(ui, at, Icon::Trash, &remove).clicked() {
                 let rest = known.iter().filter(|other| *other != bridge).cloned().collect();
                 desk.change(SettingId::Bridges, Action::Set(KEY, value(rest)));
             }
         }
-        let means = say!(words, "settings-bridges-means", page = doctor::BRIDGES);
-        let (hint, does) = ("obfs4 192.0.2.7:443 …", words.say("settings-relay-add"));
+        let means = tr!(words, "settings-bridges-means", page = doctor::BRIDGES);
+        let (hint, does) = ("obfs4 192.0.2.7:443 …", words.tr("settings-relay-add"));
         let wrong = desk.error_for(SettingId::Bridges);
         let says = FieldLabels { name: &title, hint, button: &does, fresh: false };
         let mut done = false;

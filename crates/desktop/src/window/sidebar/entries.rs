@@ -74,7 +74,7 @@ pub(super) fn all<'a>(
     memory: &SidebarState,
 ) -> Vec<(f32, SidebarEntry<'a>)> {
     let quiet = |id: &'static str| {
-        let words = scene.words.say(id);
+        let words = scene.words.tr(id);
         let soft = theme::of(ui).soft;
         let height = widgets::galley(ui, Typography::Small, soft, &words, width - 32.0, 9).size().y;
         SidebarEntry::Info(id, height)

@@ -7,8 +7,8 @@ use super::ViewContext;
 use crate::design::icons::Icon;
 use crate::design::theme;
 use crate::design::widgets::{self, MenuIcon, menu_row};
-use crate::say;
 use crate::state::{Action, Dialog, Page, PersonId};
+use crate::tr;
 
 /// An open menu.
 pub(super) struct RowMenu {
@@ -30,7 +30,7 @@ pub(super) fn show(
 ) {
     let Some(open) = menu else { return };
     let fresh = std::mem::take(&mut open.fresh);
-    let name = say!(scene.words, "side-menu", name = scene.state.name_of(&open.who));
+    let name = tr!(scene.words, "side-menu", name = scene.state.name_of(&open.who));
     let mut done = None;
     let close = widgets::menu(ui, &name, open.from, |ui| {
         done = rows(ui, &open.who, scene, fresh && open.by_key);
@@ -45,10 +45,10 @@ pub(super) fn show(
 /// Renders the rows. Irreversible actions come last, after a separator.
 fn rows(ui: &mut Ui, who: &PersonId, scene: ViewContext<'_>, take_keys: bool) -> Option<Action> {
     let muted = scene.state.notes.is_muted(who);
-    let really = say!(scene.words, "side-really", name = scene.state.name_of(who));
+    let really = tr!(scene.words, "side-really", name = scene.state.name_of(who));
     let (mute, sound) =
         if muted { ("side-unmute", Icon::Bell) } else { ("side-mute", Icon::BellOff) };
-    let say = |id| scene.words.say(id);
+    let tr = |id| scene.words.tr(id);
     let mut done = None;
     let mut row = |ui: &mut Ui, lead, words: &str, action| {
         let response = menu_row(ui, lead, words, "", false);
@@ -63,12 +63,12 @@ fn rows(ui: &mut Ui, who: &PersonId, scene: ViewContext<'_>, take_keys: bool) ->
         first.request_focus();
     }
     let details = Action::Navigate(Page::Contact(who.clone()));
-    row(ui, MenuIcon::Icon(Icon::UserRound), &say("contact-title"), details);
-    row(ui, MenuIcon::Icon(Icon::Pencil), &say("side-rename"), ask(Dialog::Rename));
-    row(ui, MenuIcon::Icon(sound), &say(mute), Action::Mute(who.clone(), !muted));
+    row(ui, MenuIcon::Icon(Icon::UserRound), &tr("contact-title"), details);
+    row(ui, MenuIcon::Icon(Icon::Pencil), &tr("side-rename"), ask(Dialog::Rename));
+    row(ui, MenuIcon::Icon(sound), &tr(mute), Action::Mute(who.clone(), !muted));
     let (line, _) = ui.allocate_exact_size(vec2(ui.available_width(), 9.0), Sense::hover());
     ui.painter().hline(line.x_range(), line.center().y, Stroke::new(1.0, theme::of(ui).line));
-    row(ui, MenuIcon::Danger(Icon::Ban), &say("side-block"), ask(Dialog::Block));
-    row(ui, MenuIcon::Danger(Icon::UserRoundMinus), &say("side-remove"), ask(Dialog::Remove));
+    row(ui, MenuIcon::Danger(Icon::Ban), &tr("side-block"), ask(Dialog::Block));
+    row(ui, MenuIcon::Danger(Icon::UserRoundMinus), &tr("side-remove"), ask(Dialog::Remove));
     done
 }

@@ -15,8 +15,8 @@ use crate::design::text::bidi::{self, RtlAlign};
 use crate::design::theme::{self, Typography};
 use crate::design::widgets::{self, Anchor};
 use crate::i18n::time_format;
-use crate::say;
 use crate::state::{Action, NearbyPeer, Page, Person, PersonId};
+use crate::tr;
 use crate::window::chat::steps;
 
 /// Offset of the text, next to the avatars.
@@ -39,12 +39,12 @@ pub(super) fn show(
             nearby_row(ui, who, scene, names)
         }
         SidebarEntry::Hit(line) => search_result_row(ui, line, &memory.typed, scene),
-        SidebarEntry::Link(id, _) => link_row(ui, &scene.words.say(id)),
+        SidebarEntry::Link(id, _) => link_row(ui, &scene.words.tr(id)),
         SidebarEntry::Heading(id) => {
-            return plain_text(ui, Typography::Label, 14.0, &scene.words.say(id));
+            return plain_text(ui, Typography::Label, 14.0, &scene.words.tr(id));
         }
         SidebarEntry::Info(id, _) => {
-            return plain_text(ui, Typography::Small, 0.0, &scene.words.say(id));
+            return plain_text(ui, Typography::Small, 0.0, &scene.words.tr(id));
         }
         SidebarEntry::Gap => return,
     };
@@ -206,23 +206,23 @@ struct ChatPreview {
 
 impl ChatPreview {
     fn of(t: &theme::Tokens, person: &Person, scene: ViewContext<'_>) -> Self {
-        let say = |id| scene.words.say(id).into_owned();
+        let tr = |id| scene.words.tr(id).into_owned();
         let open = scene.state.open_chat() == Some(&person.id);
         let draft = scene.state.notes.draft(&person.id).trim();
         if !draft.is_empty() && !open {
-            let lead = Some((say("side-draft"), t.accent));
+            let lead = Some((tr("side-draft"), t.accent));
             return Self { lead, text: one_line(draft), state: None };
         }
         if let Some(unsent) = scene.state.notes.unsent_to(&person.id).last() {
-            let lead = Some((say("side-unsent"), t.bad));
+            let lead = Some((tr("side-unsent"), t.bad));
             let state = Some(icons::DeliveryIcon::Failed);
             return Self { lead, text: one_line(&unsent.text), state };
         }
         let Some(last) = &person.last else {
             let id = if person.has_card { "side-nothing-yet" } else { "side-not-accepted" };
-            return Self { lead: None, text: say(id), state: None };
+            return Self { lead: None, text: tr(id), state: None };
         };
-        let text = last.text.as_deref().map_or_else(|| say("side-needs-update"), one_line);
+        let text = last.text.as_deref().map_or_else(|| tr("side-needs-update"), one_line);
         Self { lead: None, text, state: last.state.is_some().then(|| steps::message_icon(last)) }
     }
 }
@@ -234,20 +234,20 @@ fn chat_accessible_name(
     muted: bool,
     scene: ViewContext<'_>,
 ) -> String {
-    let say = |id| scene.words.say(id).into_owned();
+    let tr = |id| scene.words.tr(id).into_owned();
     let mut said = vec![person.name.clone()];
     let lead = last.lead.as_ref().map(|(lead, _)| format!("{lead} ")).unwrap_or_default();
     said.push(format!("{lead}{}", last.text));
     said.extend(time.map(str::to_owned));
     if person.unread > 0 {
-        said.push(say!(scene.words, "side-unread", count = person.unread));
+        said.push(tr!(scene.words, "side-unread", count = person.unread));
     }
     for (so, id) in [
         (person.is_online(), "side-here"),
         (person.verified, "side-verified"),
         (muted, "side-muted"),
     ] {
-        said.extend(so.then(|| say(id)));
+        said.extend(so.then(|| tr(id)));
     }
     said.join(", ")
 }
@@ -266,11 +266,11 @@ fn request_row(
     let t = theme::of(ui);
     let side = LayoutDirection::of(ui);
     let id = PersonId::new(&line.identity);
-    let somebody = scene.words.say("side-somebody");
+    let somebody = scene.words.tr("side-somebody");
     let shown = name_or_placeholder(&line.own_name, &somebody);
-    let says = scene.words.say("side-says-hello");
+    let says = scene.words.tr("side-says-hello");
     let chosen = scene.state.page == Page::Request(id.clone());
-    let said = format!("{shown}, {}", scene.words.say("side-asks"));
+    let said = format!("{shown}, {}", scene.words.tr("side-asks"));
     let (row, response, fill) = widgets::list_row(ui, 56.0, &said, chosen);
     let at = side.start(row, 30.0);
     widgets::avatar(ui, at, 36.0, &face(&id, &line.own_name));
@@ -289,7 +289,7 @@ fn request_row(
 fn more_requests_row(ui: &mut Ui, count: usize, scene: ViewContext<'_>) -> Response {
     let t = theme::of(ui);
     let side = LayoutDirection::of(ui);
-    let words = say!(scene.words, "side-ask-more", count = count);
+    let words = tr!(scene.words, "side-ask-more", count = count);
     let (row, response, _) = widgets::list_row(ui, 48.0, &words, false);
     let at = side.start(row, 30.0);
     ui.painter().circle_filled(at, 16.0, t.selected);
@@ -316,11 +316,11 @@ fn nearby_row(
 ) -> Response {
     let t = theme::of(ui);
     let side = LayoutDirection::of(ui);
-    let somebody = scene.words.say("side-somebody");
+    let somebody = scene.words.tr("side-somebody");
     let shown = name_or_placeholder(&who.name, &somebody);
-    let does = scene.words.say(if who.wants_contact { "side-add-back" } else { "side-say-hello" });
+    let does = scene.words.tr(if who.wants_contact { "side-add-back" } else { "side-say-hello" });
     let chosen = scene.state.page == Page::Hello(who.id.clone());
-    let said = format!("{shown}, {}, {does}", scene.words.say("side-here"));
+    let said = format!("{shown}, {}, {does}", scene.words.tr("side-here"));
     let (row, response, fill) = widgets::list_row(ui, 48.0, &said, chosen);
     let at = side.start(row, 30.0);
     widgets::avatar(ui, at, 32.0, &face(&who.id, &who.name));
@@ -360,7 +360,7 @@ fn search_result_row(
     let room = row.width() - TEXT_OFFSET - 12.0;
     let mut job = LayoutJob::default();
     if mine {
-        let you = scene.words.say("side-you");
+        let you = scene.words.tr("side-you");
         job.append(&format!("{you} "), 0.0, Typography::Small.format(t.soft));
     }
     let mut from = 0;

@@ -33,7 +33,7 @@ pub(super) fn show(
     let stand = scene.state.safety_status();
     let shown = SafetyIndicator::of(t, scene);
     let said = shown.line(scene);
-    let name = scene.words.say("side-safety");
+    let name = scene.words.tr("side-safety");
     let warns = shown.ink == t.warn;
 
     // Everything except the switch opens the popup.
@@ -86,7 +86,7 @@ fn card(
 ) {
     let t = theme::of(ui);
     let id = if memory.failed { "side-safety-no-tor" } else { "side-safety" };
-    let title = scene.words.say(id);
+    let title = scene.words.tr(id);
     let mut done = None;
     let from = foot.shrink2(vec2(12.0, 0.0));
     let close = widgets::popup(ui, &title, from, foot.width().min(336.0) - 24.0, |ui| {
@@ -96,7 +96,7 @@ fn card(
         ui.add_space(16.0);
         let half = (ui.available_width() - 8.0) / 2.0;
         let mut button = |ui: &mut Ui, kind, id, action| {
-            if widgets::button(ui, kind, None, &scene.words.say(id), Some(half)).clicked() {
+            if widgets::button(ui, kind, None, &scene.words.tr(id), Some(half)).clicked() {
                 done = Some(action);
             }
         };

@@ -14,7 +14,7 @@ use crate::design::text::hit_test;
 use crate::design::theme::{self, R_CARD, R_CONTROL, Typography};
 use crate::design::widgets::{Anchor, click_area, focus_ring, hover, line, mix, paint};
 use crate::i18n::time_format;
-use crate::say;
+use crate::tr;
 use crate::window::chat::ChatContext;
 
 /// A bubble's current highlight state.
@@ -101,8 +101,8 @@ impl Bubble<'_> {
         let (above, words) = (&self.above, talk.scene.words);
         let day = above.day.then(|| time_format::day(words, self.above.at, talk.scene.now));
         let missing =
-            (above.missing > 0).then(|| say!(words, "talk-missing", count = above.missing));
-        let new = above.new.then(|| words.say("talk-new").into_owned());
+            (above.missing > 0).then(|| tr!(words, "talk-missing", count = above.missing));
+        let new = above.new.then(|| words.tr("talk-new").into_owned());
         let mut y = top - self.size().above + DIVIDER_HEIGHT / 2.0;
         for (said, ty, ink) in [
             (day, Typography::Label, t.soft),
