@@ -50,6 +50,7 @@ pub(crate) async fn recovery(context: &Context, command: Option<Recovery>) -> Re
                             contacts accept";
                 return Err(Failure::new(Exit::Profile, line));
             }
+            let had_code = profile.has_recovery();
             let code = profile.make_recovery(&mut OsEntropy)?;
             if out.is_json() {
                 return out.object(&json!({ "recovery_code": *code.to_text() }));
@@ -58,7 +59,12 @@ pub(crate) async fn recovery(context: &Context, command: Option<Recovery>) -> Re
             out.line(
                 "Earlier backups do not accept this code: make a new one with `tortalk backup`.",
             )?;
-            out.line("Your contacts will be updated the next time torTalk runs.")
+            out.line(if had_code {
+                "Only future contacts accept this code. For your present contacts, the previous \
+                 sheet stays valid."
+            } else {
+                "Your contacts will be updated the next time torTalk runs."
+            })
         }
         Recovery::Check => {
             let is_right = profile.is_own_code(&recovery_code::read()?);
