@@ -404,20 +404,22 @@ impl State {
 
     /// Moves the draft and the open page to a contact's new identity.
     fn on_contact_moved(&mut self, before: &PersonId, now: &PersonId) -> Vec<Effect> {
-        let (from, to) = (before.as_str(), now.as_str());
-        if let Some(draft) = self.notes.drafts.remove(from) {
-            self.notes.drafts.insert(to.to_owned(), draft);
-        }
-        if self.notes.muted.remove(from) {
-            self.notes.muted.insert(to.to_owned());
-        }
-        self.notes.changed = true;
+        self.notes.transfer(before, now);
         let chats = Effect::Request(Request::Chats, RequestTag::Chats);
         let mut orders = vec![chats, request_unread(now.clone())];
         if self.open_chat() == Some(before) {
             orders.extend(self.handle_action(Action::Navigate(Page::Chat(now.clone()))));
         }
         orders
+    }
+
+    /// Moves the notes of contacts whose key changed before the notes were loaded.
+    fn follow_key_changes(&mut self) {
+        for person in self.people.values() {
+            if let Some(before) = &person.previous_id {
+                self.notes.transfer(before, &person.id);
+            }
+        }
     }
 
     fn add_contact_notice(&mut self, identity: &str, remark: ContactNotice) -> Vec<Effect> {
@@ -471,6 +473,7 @@ impl State {
                 let here: Vec<PersonId> =
                     contacts.iter().map(|line| self.upsert_contact(line)).collect();
                 self.people.retain(|who, _| here.contains(who));
+                self.follow_key_changes();
                 return self.request_contact_relays().into_iter().collect();
             }
             (RequestTag::ContactRelays(who), Response::ContactRelays { relays }) => {
@@ -501,6 +504,7 @@ impl State {
             (RequestTag::SaveNotes, _) => self.drafts_unsaved = None,
             (RequestTag::LoadNotes, Response::Kept { text }) => {
                 self.notes = text.as_deref().map(Notes::parse).unwrap_or_default();
+                self.follow_key_changes();
             }
             (RequestTag::Page(who, toward, asked, _), Response::History { messages }) => {
                 self.threads.entry(who.clone()).or_default().finish_jump();

@@ -63,6 +63,23 @@ impl Unsent {
 }
 
 impl Notes {
+    /// Moves a contact's draft, mute and unsent messages to their new identity.
+    pub(super) fn transfer(&mut self, from: &PersonId, to: &PersonId) {
+        let (from, to) = (from.as_str(), to.as_str());
+        if let Some(draft) = self.drafts.remove(from) {
+            self.drafts.entry(to.to_owned()).or_default().insert_str(0, &draft);
+            self.changed = true;
+        }
+        if self.muted.remove(from) {
+            self.muted.insert(to.to_owned());
+            self.changed = true;
+        }
+        for unsent in self.unsent.iter_mut().filter(|unsent| unsent.to == from) {
+            to.clone_into(&mut unsent.to);
+            self.changed = true;
+        }
+    }
+
     /// Returns the draft for a contact.
     pub fn draft(&self, id: &PersonId) -> &str {
         self.drafts.get(id.as_str()).map_or("", String::as_str)

@@ -613,3 +613,24 @@ fn renaming_ends_the_notice_about_a_taken_name() {
     assert_eq!(state.contact_notices.len(), 0);
     assert_eq!(state.short_name(&state.people[&bob()]), "Dr. Jo Smith");
 }
+
+#[test]
+fn notes_follow_a_key_change_that_happened_while_the_app_was_closed() {
+    for notes_first in [true, false] {
+        let mut notes = Notes::default();
+        notes.drafts.insert(BOB.into(), "a draft".into());
+        notes.muted.insert(BOB.into());
+        let moved = ContactLine { identity_before: Some(BOB.into()), ..contact(CAROL, "Bob", 0) };
+        let mut responses = [
+            (RequestTag::Contacts, Response::Contacts { contacts: vec![moved] }),
+            (RequestTag::LoadNotes, Response::Kept { text: Some(notes.to_text()) }),
+        ];
+        responses.rotate_left(usize::from(notes_first));
+        let mut state = State::default();
+        for (tag, response) in responses {
+            state.handle_event(BackendEvent::Response(tag, Ok(response)));
+        }
+        let now = PersonId::new(CAROL);
+        assert_eq!((state.notes.draft(&now), state.notes.is_muted(&now)), ("a draft", true));
+    }
+}
