@@ -236,9 +236,8 @@ impl Drop for CreationGuard<'_> {
 /// Removes the database, keys and notes of a profile whose creation or restore did not finish.
 pub(crate) fn remove_unfinished(dir: &Path) {
     remove_store(&dir.join(STORE_FILE));
-    let folders: [(_, fn(&str) -> bool); 2] =
-        [(key_files::FOLDER, key_files::is_ours), (notes::FOLDER, notes::is_ours)];
-    for (folder, is_ours) in folders {
+    let is_key_file: fn(&str) -> bool = key_files::is_ours;
+    for (folder, is_ours) in [(key_files::FOLDER, is_key_file), (notes::FOLDER, notes::is_ours)] {
         let folder = dir.join(folder);
         for name in files::names_in(&folder).unwrap_or_default() {
             if is_ours(files::temporary_for(&name).unwrap_or(&name)) {

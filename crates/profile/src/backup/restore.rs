@@ -134,7 +134,7 @@ impl<R: Read> BackupReader<R> {
                 }
                 _ => FormatError::Damaged.at(&backup),
             })?;
-        let passphrase = passphrase.or(summary.had_passphrase.then_some(&key.passphrase));
+        let passphrase = passphrase.or_else(|| summary.had_passphrase.then_some(&key.passphrase));
         let protection = Protection::new(passphrase, cost, &mut OsEntropy);
         let identity = IdentityFile::new(&keys.key, &keys.secrets, &protection, &mut OsEntropy);
         let path = staged.join(identity_file::NAME);

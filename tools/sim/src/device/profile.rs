@@ -90,6 +90,7 @@ impl Device {
     }
 
     /// Sets a new passphrase, which re-encrypts the profile, unless the disk is full.
+    #[allow(clippy::result_large_err, reason = "the profile crate's error, passed through")]
     pub(crate) fn change_passphrase(&mut self) -> CheckResult {
         if self.disk == Disk::Full {
             return Ok(());
@@ -104,6 +105,7 @@ impl Device {
     }
 
     /// Moves to a new identity as `tortalk recovery stolen` does, and returns its recovery code.
+    #[allow(clippy::result_large_err, reason = "the profile crate's error, passed through")]
     pub(crate) fn rotate_identity(
         &mut self,
         code: &Code,

@@ -50,7 +50,7 @@ impl World {
         let home = |user| Some(if route.ends_on_lan() { 0 } else { user + 1 });
         if route == Route::Parted {
             for user in users.clone() {
-                self.move_device(user, self.devices[user].place.and(home(user)));
+                self.move_device(user, self.devices[user].place.and_then(|_| home(user)));
             }
             self.run_until(self.now + LINK_FADES_MS)?;
         }
