@@ -37,6 +37,7 @@ OBJECTS: dict[str, Operation] = {
     "cancellation": bodies.run_body,
     "card": card.run_card,
     "drop": relay.run_drop,
+    "entered": by("op", recovery.OPERATIONS),
     "envelope": by("op", envelope.OPERATIONS),
     "frame": frames.run_frame,
     "invite": identity.run_invite,

@@ -11,12 +11,17 @@ use crate::raw_card::{RawCard, public};
 const ABOUT: &str = "input.op says what is done: code (a recovery code is read, and the public \
     key and its hash made of it), statement (the bytes are read, and hold for the recovery hash), \
     place (a card says that its identity takes the place of input.identity, whose recovery hash is \
-    given; output.recovery is the hash to hold to from then on), find (a recovery code is \
-    searched for in a text that a user has entered).";
+    given; output.recovery is the hash to hold to from then on).";
 
 #[test]
 fn recovery_vectors() {
     check("recovery.json", ABOUT, vectors(), run);
+}
+
+#[test]
+fn code_search_vectors() {
+    let about = "A recovery code is searched for in a text that a user has entered (IDN-61).";
+    check("entered.json", about, entered_codes(), run);
 }
 
 fn run(vector: &Vector) -> Outcome {
@@ -121,7 +126,6 @@ fn vectors() -> Vec<Vector> {
     let mut vectors = codes();
     vectors.extend(statements());
     vectors.extend(successions());
-    vectors.extend(entered_codes());
     for vector in vectors.iter_mut().filter(|vector| vector.expect == Verdict::Ok) {
         let outcome = run(vector);
         assert_eq!(outcome.verdict, Verdict::Ok, "{}", vector.id);
@@ -162,7 +166,11 @@ fn entered_codes() -> Vec<Vector> {
     let text = text.to_text().to_string();
     let other = Code::from_bytes([3; 16]).to_text();
     let with = |vector: Vector, text: &str| vector.text("op", "find").text("text", text);
-    let ok = |id, comment, text: &str| with(Vector::ok(id, &["IDN-61"], comment), text);
+    let ok = |id, comment, text: &str| {
+        let mut vector = with(Vector::ok(id, &["IDN-61"], comment), text);
+        vector.output = run(&vector).output;
+        vector
+    };
     let refused = |id, comment, text: &str| {
         with(Vector::refused(id, &["IDN-61"], comment, Verdict::Decode), text)
     };
