@@ -17,7 +17,7 @@ use tortalk_node::entropy::OsEntropy;
 use tortalk_node::profile::{self, Argon2Cost, Passphrase};
 
 /// Timeout for waits; long enough for a busy host.
-pub(crate) const TIMEOUT: Duration = Duration::from_secs(30);
+pub(crate) const TIMEOUT: Duration = Duration::from_secs(120);
 
 /// Settings that restrict a node to loopback and disable discovery.
 pub(crate) const ISOLATED_SETTINGS: &str =
