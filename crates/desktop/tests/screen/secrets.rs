@@ -79,6 +79,8 @@ fn a_recovery_code_counts_only_once_its_sheet_is_confirmed() {
     let sheet = wait_for("the sheet", || copied().filter(|text| text.contains("Recovery code:")));
     let code = sheet.lines().skip_while(|line| *line != "Recovery code:").nth(1).expect("a code");
     assert!(app.shows(code));
+    // The notice moves the buttons.
+    app.wait_for("Copied.");
 
     app.click("Save");
     app.wait_for("Saved to");
