@@ -539,7 +539,6 @@ impl State {
         let mut orders = vec![
             Effect::Request(Request::Status, RequestTag::Status),
             Effect::Request(Request::Contacts, RequestTag::Contacts),
-            Effect::Request(Request::Chats, RequestTag::Chats),
             Effect::Request(Request::Requests, RequestTag::Requests),
             Effect::Request(Request::Nearby, RequestTag::Nearby),
             Effect::Request(Request::Settings, RequestTag::Settings),

@@ -474,7 +474,9 @@ impl State {
                     contacts.iter().map(|line| self.upsert_contact(line)).collect();
                 self.people.retain(|who, _| here.contains(who));
                 self.follow_key_changes();
-                return self.request_contact_relays().into_iter().collect();
+                // Only now, because the preview of a contact who is not known yet is dropped.
+                let chats = Effect::Request(Request::Chats, RequestTag::Chats);
+                return [chats].into_iter().chain(self.request_contact_relays()).collect();
             }
             (RequestTag::ContactRelays(who), Response::ContactRelays { relays }) => {
                 self.contact_relays = Some((who, relays));

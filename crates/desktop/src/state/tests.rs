@@ -634,3 +634,13 @@ fn notes_follow_a_key_change_that_happened_while_the_app_was_closed() {
         assert_eq!((state.notes.draft(&now), state.notes.is_muted(&now)), ("a draft", true));
     }
 }
+
+#[test]
+fn previews_are_requested_only_once_the_contacts_are_known() {
+    let chats = Effect::Request(Request::Chats, RequestTag::Chats);
+    let mut state = State::default();
+    assert!(!state.handle_event(BackendEvent::Opened { shared: false }).contains(&chats));
+    let contacts = Response::Contacts { contacts: vec![contact(BOB, "Bob", 0)] };
+    let effects = state.handle_event(BackendEvent::Response(RequestTag::Contacts, Ok(contacts)));
+    assert!(effects.contains(&chats));
+}
