@@ -188,6 +188,8 @@ fn entered_codes() -> Vec<Vector> {
         ok("find-sheet", "words around it", &format!("Recovery code: {text} Keep it safe")),
         refused("find-short", "a character is missing", &format!("Code: {}", &text[1..])),
         refused("find-nine", "9 stands for no letter", &format!("9{}", &text[1..])),
+        refused("find-nothing", "words without a code", "Recovery code: see the sheet"),
+        refused("find-checksum", "a character is wrong", &format!("A{}", &text[1..])),
         refused("find-two", "two different codes", &format!("{text} {}", *other)),
     ]
 }
