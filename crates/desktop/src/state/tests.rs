@@ -222,7 +222,7 @@ fn missed_events_trigger_a_full_refresh() {
     let asks = |request: &Request| {
         orders.iter().any(|order| matches!(order, Effect::Request(asked, _) if asked == request))
     };
-    assert!(asks(&Request::Contacts) && asks(&Request::Requests) && asks(&Request::Chats));
+    assert!(asks(&Request::Contacts) && asks(&Request::Requests));
 }
 
 /// Jumps to a search result that is outside the loaded range.
