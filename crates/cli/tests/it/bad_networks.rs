@@ -2,12 +2,12 @@
 
 use std::fs;
 use std::path::Path;
-use std::process::{Child, Command};
+use std::process::Command;
 
 use serde_json::json;
 
-use crate::common::Home;
 use crate::common::skip::skipped;
+use crate::common::{ChildGuard, Home};
 use crate::doctor::lan::{Host, Lan};
 use crate::doctor::people::Person;
 use crate::doctor::relays::RelayProcess;
@@ -53,34 +53,23 @@ fn messages_pass_a_path_that_silently_drops_large_packets() {
     of_bob.line("the message", |line| line["message"]["text"] == text.trim());
 }
 
-/// An nginx that redirects every request to a login page. Stopped on drop.
-struct Portal(Child);
-
-impl Portal {
-    fn start(router: &Host, folder: &Path) -> Option<Self> {
-        let mut nginx = ["/usr/sbin/nginx", "/usr/bin/nginx"].into_iter();
-        let mut command = Command::new(nginx.find(|path| Path::new(path).exists())?);
-        let temporary = ["client_body", "proxy", "fastcgi", "uwsgi", "scgi"]
-            .map(|name| format!("{name}_temp_path {name};"))
-            .concat();
-        let config = format!(
-            "daemon off; master_process off; pid nginx.pid; events {{}} \
-             http {{ {temporary} access_log requests; server {{ listen 80; \
-             return 302 http://login.cafe.test/welcome?client=$remote_addr; }} }}"
-        );
-        fs::write(folder.join("nginx.conf"), config).unwrap();
-        command.arg("-p").arg(folder).args(["-c", "nginx.conf", "-e", "stderr"]);
-        let portal = Self(router.command(&command).spawn().unwrap());
-        router.shell("timeout 30 sh -c 'until ss -ltn | grep -q \":80 \"; do sleep 0.1; done'");
-        Some(portal)
-    }
-}
-
-impl Drop for Portal {
-    fn drop(&mut self) {
-        let _ended = self.0.kill();
-        let _ended = self.0.wait();
-    }
+/// Starts an nginx that redirects every request to a login page.
+fn start_portal(router: &Host, folder: &Path) -> Option<ChildGuard> {
+    let mut nginx = ["/usr/sbin/nginx", "/usr/bin/nginx"].into_iter();
+    let mut command = Command::new(nginx.find(|path| Path::new(path).exists())?);
+    let temporary = ["client_body", "proxy", "fastcgi", "uwsgi", "scgi"]
+        .map(|name| format!("{name}_temp_path {name};"))
+        .concat();
+    let config = format!(
+        "daemon off; master_process off; pid nginx.pid; events {{}} \
+         http {{ {temporary} access_log requests; server {{ listen 80; \
+         return 302 http://login.cafe.test/welcome?client=$remote_addr; }} }}"
+    );
+    fs::write(folder.join("nginx.conf"), config).unwrap();
+    command.arg("-p").arg(folder).args(["-c", "nginx.conf", "-e", "stderr"]);
+    let portal = ChildGuard(router.command(&command).spawn().unwrap());
+    router.shell("timeout 30 sh -c 'until ss -ltn | grep -q \":80 \"; do sleep 0.1; done'");
+    Some(portal)
 }
 
 // req: TOR-01
@@ -89,7 +78,7 @@ fn a_captive_portal_is_named_and_left_behind_after_the_login() {
     let Some(lan) = Lan::new("a captive portal") else { return };
     let home = Home::new();
     let (router, _relay) = router(&lan);
-    let Some(portal) = Portal::start(&router, home.path()) else {
+    let Some(portal) = start_portal(&router, home.path()) else {
         return skipped("a captive portal", "there is no nginx");
     };
     router.filter("input", "tcp dport 8443 reject with tcp reset");

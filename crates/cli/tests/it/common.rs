@@ -283,9 +283,20 @@ pub(crate) fn wait_for_exit(child: &mut Child) -> Option<i32> {
     }
 }
 
+/// A child process that is killed when dropped.
+pub(crate) struct ChildGuard(pub(crate) Child);
+
+impl Drop for ChildGuard {
+    fn drop(&mut self) {
+        // It may already have exited.
+        let _ended = self.0.kill();
+        let _ended = self.0.wait();
+    }
+}
+
 /// `tortalk run --json`; killed when dropped.
 pub(crate) struct RunningNode {
-    child: Child,
+    child: ChildGuard,
     pub(crate) stdin: Option<ChildStdin>,
     lines: Receiver<Value>,
     pub(crate) port: u16,
@@ -308,7 +319,8 @@ impl RunningNode {
         });
         let stdin = child.stdin.take();
         let instance = String::new();
-        let mut running = Self { child, stdin, lines, port: 0, instance, last_id: 0 };
+        let mut running =
+            Self { child: ChildGuard(child), stdin, lines, port: 0, instance, last_id: 0 };
         let ready = running.event("ready");
         running.port = ready["port"].as_u64().unwrap().try_into().unwrap();
         running.instance = ready["instance"].as_str().unwrap().to_owned();
@@ -316,7 +328,7 @@ impl RunningNode {
     }
 
     pub(crate) fn pid(&self) -> u32 {
-        self.child.id()
+        self.child.0.id()
     }
 
     /// Returns the next matching line, discarding earlier ones.
@@ -354,7 +366,7 @@ impl RunningNode {
     }
 
     pub(crate) fn signal(&self, signal: rustix::process::Signal) {
-        let pid = rustix::process::Pid::from_child(&self.child);
+        let pid = rustix::process::Pid::from_child(&self.child.0);
         rustix::process::kill_process(pid, signal).unwrap();
     }
 
@@ -365,18 +377,10 @@ impl RunningNode {
     }
 
     pub(crate) fn wait(&mut self) -> Option<i32> {
-        wait_for_exit(&mut self.child)
+        wait_for_exit(&mut self.child.0)
     }
 
     pub(crate) fn has_ended(&mut self) -> bool {
-        self.child.try_wait().unwrap().is_some()
-    }
-}
-
-impl Drop for RunningNode {
-    fn drop(&mut self) {
-        // It may already have exited.
-        let _ended = self.child.kill();
-        let _ended = self.child.wait();
+        self.child.0.try_wait().unwrap().is_some()
     }
 }

@@ -4,17 +4,19 @@
 //! processes exit.
 
 use std::io::{BufRead as _, BufReader};
-use std::process::{Child, Command, Stdio};
+use std::process::{Command, Stdio};
 
 use crate::common::skip::skipped;
-use crate::common::{Outcome, Profile, RunningNode};
+use crate::common::{ChildGuard, Outcome, Profile, RunningNode};
 
 /// The multicast groups of beacons and mDNS.
 const MULTICAST: &str = "{ 239.1.2.3, 224.0.0.251 }";
 const MULTICAST_V6: &str = "{ ff12::7474:5441, ff02::fb }";
 
 /// A process that keeps a namespace alive.
-struct NamespaceHolder(Child);
+struct NamespaceHolder {
+    child: ChildGuard,
+}
 
 /// The LAN's switch.
 pub(crate) struct Lan(NamespaceHolder);
@@ -34,14 +36,14 @@ impl NamespaceHolder {
         let mut child = unshare.spawn().ok()?;
         let mut line = String::new();
         let read = BufReader::new(child.stdout.take()?).read_line(&mut line);
-        let keeper = Self(child);
+        let keeper = Self { child: ChildGuard(child) };
         (read.is_ok() && line == "up\n").then_some(keeper)
     }
 
     /// Wraps a command to run in the namespace. The process keeps its id.
     fn command(&self, command: &Command) -> Command {
         let mut inside = Command::new("nsenter");
-        inside.args(["--target", &self.0.id().to_string(), "--net"]);
+        inside.args(["--target", &self.child.0.id().to_string(), "--net"]);
         if !is_root() {
             inside.args(["--user", "--preserve-credentials"]);
         }
@@ -66,14 +68,6 @@ impl NamespaceHolder {
         let output = self.command(&command).output().unwrap();
         let errors = String::from_utf8_lossy(&output.stderr);
         assert!(output.status.success(), "{script}: {errors}");
-    }
-}
-
-impl Drop for NamespaceHolder {
-    fn drop(&mut self) {
-        // It may already have exited.
-        let _ended = self.0.kill();
-        let _ended = self.0.wait();
     }
 }
 
@@ -108,7 +102,7 @@ impl Lan {
         unshare.arg("-n");
         let host =
             Host { keeper: NamespaceHolder::start(self.0.command(&unshare)).unwrap(), number };
-        let target = host.keeper.0.id();
+        let target = host.keeper.child.0.id();
         self.0.shell(&format!(
             "ip link add p{number} type veth peer name lan0 netns {target}; \
              ip link set p{number} master sw up"

@@ -4,7 +4,7 @@ use std::env;
 use std::fs;
 use std::io::{BufRead as _, BufReader};
 use std::path::Path;
-use std::process::{Child, Command, Stdio};
+use std::process::{Command, Stdio};
 use std::time::Duration;
 
 use tokio::runtime::Runtime;
@@ -19,7 +19,7 @@ use tortalk_relay::store::sqlite::SqliteBackend;
 use super::lan::{Host, Lan};
 use super::people::Person;
 use super::table::first_line;
-use crate::common::Home;
+use crate::common::{ChildGuard, Home};
 
 pub(crate) const ADDRESS: &str = "127.0.0.1:47470";
 const URL: &str = "http://127.0.0.1:47470";
@@ -55,7 +55,9 @@ fn serves() {
 }
 
 /// A relay process, stopped on drop.
-pub(crate) struct RelayProcess(Child);
+pub(crate) struct RelayProcess {
+    _child: ChildGuard,
+}
 
 impl RelayProcess {
     fn start(host: &Host, number: u8) -> Self {
@@ -81,14 +83,7 @@ impl RelayProcess {
         let mut child = command.stdout(Stdio::piped()).spawn().unwrap();
         let mut lines = BufReader::new(child.stdout.take().unwrap()).lines().map_while(Result::ok);
         assert!(lines.any(|line| line == "it serves"));
-        Self(child)
-    }
-}
-
-impl Drop for RelayProcess {
-    fn drop(&mut self) {
-        let _ended = self.0.kill();
-        let _ended = self.0.wait();
+        Self { _child: ChildGuard(child) }
     }
 }
 
