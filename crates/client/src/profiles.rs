@@ -141,7 +141,7 @@ pub fn folder(profile: impl AsRef<OsStr>) -> Result<PathBuf, FolderError> {
 }
 
 /// Lists the profiles in the platform's default directory, sorted by name. Read-only, so some may
-/// be in use.
+/// be in use. A profile that a restore has moved aside is omitted while its replacement exists.
 ///
 /// # Errors
 ///
@@ -164,6 +164,10 @@ fn all_in(root: &Path) -> io::Result<Vec<ProfileInfo>> {
         let Ok(name) = entry?.file_name().into_string() else { continue };
         let dir = root.join(&name);
         if profile::default_dir(&name).is_none() || !profile::exists(&dir) {
+            continue;
+        }
+        let replacement = profile::backup::name_before_restore(&name);
+        if replacement.is_some_and(|name| profile::exists(&root.join(name))) {
             continue;
         }
         let settings = Settings::load(&dir.join(SETTINGS_FILE)).ok();

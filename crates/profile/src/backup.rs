@@ -22,7 +22,7 @@ mod writer;
 
 pub use error::{BackupError, FormatError};
 pub use reader::{BackupKey, BackupReader};
-pub use restore::{Restored, check_destination};
+pub use restore::{Restored, check_destination, name_before_restore};
 pub(crate) use scratch::{RESTORE_FOLDER, remove_stale};
 pub use snapshot::BackupSource;
 

@@ -72,6 +72,18 @@ fn profiles_are_found_untouched_also_while_one_is_in_use() {
 }
 
 #[test]
+fn a_profile_that_a_restore_moved_aside_is_listed_only_without_its_replacement() {
+    let root = TempDir::new().expect("a folder");
+    let replaced = ["home.before-restore", "home.before-restore-2"];
+    let listed = ["home", "home.before-restore-party", "work.before-restore"];
+    for name in replaced.iter().chain(&listed) {
+        made(&root.path().join(name), "", None);
+    }
+    let all = all_in(root.path()).expect("a folder that can be read");
+    assert_eq!(all.iter().map(|profile| &*profile.name).collect::<Vec<_>>(), listed);
+}
+
+#[test]
 fn a_passphrase_is_asked_for_until_it_is_right_or_there_is_none() {
     let root = TempDir::new().expect("a folder");
     let dir = root.path().join("alice");

@@ -64,6 +64,14 @@ pub fn check_destination(dir: &Path, existing: Existing) -> Result<bool, BackupE
     }
 }
 
+/// Returns the name that a profile's folder had before a restore moved it aside to `name`, or
+/// `None` if a restore does not give such names.
+pub fn name_before_restore(name: &str) -> Option<&str> {
+    let (before, rest) = name.rsplit_once(ASIDE_SUFFIX)?;
+    let is_numbered = rest.strip_prefix('-').is_some_and(|number| number.parse::<u64>().is_ok());
+    (rest.is_empty() || is_numbered).then_some(before)
+}
+
 impl<R: Read> BackupReader<R> {
     /// Restores the backup into `dir`, completely or not at all. Nothing that is there is deleted.
     ///
