@@ -3,7 +3,7 @@
 use crate::Options;
 use crate::check;
 use crate::private::bridges::{BridgeError, Bridges};
-use crate::state::{Missing, StallReason, State};
+use crate::state::{StallReason, State};
 use crate::supervisor::{System, check_socks};
 
 impl Options {
@@ -36,6 +36,6 @@ impl Options {
                 }
             }
         }
-        Some(State::Missing(Missing::NotInstalled))
+        Some(State::Missing(system.missing()))
     }
 }

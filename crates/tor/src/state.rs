@@ -111,4 +111,6 @@ pub enum Missing {
         /// One line with the cause and the remedy.
         said: String,
     },
+    /// The system allows only its own Tor, which does not respond at the usual SOCKS ports.
+    SystemTorNotRunning,
 }

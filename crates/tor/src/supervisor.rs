@@ -98,6 +98,11 @@ impl System {
             control,
         }
     }
+
+    /// The reason to report if no private Tor can be started and none is running.
+    pub(crate) const fn missing(&self) -> Missing {
+        if self.may_start { Missing::NotInstalled } else { Missing::SystemTorNotRunning }
+    }
 }
 
 /// Locks the directory, waiting briefly. After Tor is switched off and on again, the old process
@@ -315,7 +320,7 @@ impl TorSupervisor {
             };
         }
         if self.options.folder.as_os_str().is_empty() {
-            return AttemptOutcome::Unavailable(Missing::NotInstalled);
+            return AttemptOutcome::Unavailable(self.system.missing());
         }
         let missing = match self.run_private(private).await {
             Ok(tried) => return tried,
@@ -342,7 +347,7 @@ impl TorSupervisor {
         slot: &mut Option<PrivateTor>,
     ) -> Result<AttemptOutcome, Missing> {
         let program = self.system.programs.tor().filter(|_| self.system.may_start);
-        let program = program.ok_or(Missing::NotInstalled)?;
+        let program = program.ok_or_else(|| self.system.missing())?;
         let Options { bridges, transports, folder, kept, .. } = &self.options;
         let mut bridges = match Bridges::new(bridges, transports, &self.system.programs) {
             Ok(bridges) => bridges,

@@ -119,6 +119,11 @@ fn missing_finding(tor: &TorLine, missing: MissingTor, by: Option<String>) -> Fi
                 by = by,
             )
         }
+        MissingTor::NotRunning if tor.socks.is_none() => says!(
+            "tor-system-silent",
+            "the system's Tor is not running, and torTalk may not start its own here (Tails, or \
+             TOR_SKIP_LAUNCH=1): start the system's Tor"
+        ),
         MissingTor::NotRunning => says!(
             "tor-silent",
             "nothing is listening at {socks}, the Tor address in settings.toml: start Tor there, \

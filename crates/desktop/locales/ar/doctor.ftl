@@ -148,6 +148,9 @@ doctor-tor-other-program =
 doctor-tor-silent =
     لا يردّ Tor على { $socks }
     شغّله.
+doctor-tor-system-silent =
+    برنامج Tor الخاص بالنظام لا يعمل
+    شغّله. هذا النظام لا يسمح لـ torTalk بتشغيل Tor خاص به.
 doctor-tor-unproved =
     لم يمكن الوصول بعد إلى شيء عبر Tor على { $socks }، وهو لا يقول هل يعمل
     أضف مرحّلًا، أو اسمح لـ torTalk باستخدام منفذ التحكم في Tor.

@@ -148,6 +148,9 @@ doctor-tor-other-program =
 doctor-tor-silent =
     Tor antwortet nicht unter { $socks }
     Starte es.
+doctor-tor-system-silent =
+    Das Tor des Systems läuft nicht
+    Starte es. Auf diesem System darf torTalk kein eigenes Tor starten.
 doctor-tor-unproved =
     Über Tor unter { $socks } kam noch keine Verbindung zustande, und Tor meldet seinen Status nicht
     Füge ein Relay hinzu oder gib torTalk Zugriff auf den Control-Port von Tor.

@@ -152,6 +152,9 @@ doctor-tor-other-program =
 doctor-tor-silent =
     Tor is not responding at { $socks }
     Start Tor.
+doctor-tor-system-silent =
+    The system's Tor is not running
+    Start it. This system does not allow torTalk to start its own Tor.
 doctor-tor-unproved =
     No connection through Tor at { $socks } has succeeded yet, and Tor does not report its status
     Add a relay, or give torTalk access to Tor's control port.

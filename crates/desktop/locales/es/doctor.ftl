@@ -148,6 +148,9 @@ doctor-tor-other-program =
 doctor-tor-silent =
     Tor no responde en { $socks }
     Inícialo.
+doctor-tor-system-silent =
+    El Tor del sistema no se está ejecutando
+    Inícialo. Este sistema no permite que torTalk inicie su propio Tor.
 doctor-tor-unproved =
     Aún no se ha logrado ninguna conexión por Tor en { $socks }, y Tor no informa de su estado
     Añade un relé o da a torTalk acceso al puerto de control de Tor.

@@ -148,6 +148,9 @@ doctor-tor-other-program =
 doctor-tor-silent =
     Tor در { $socks } جواب نمی‌دهد
     بازش کنید.
+doctor-tor-system-silent =
+    Tor سیستم در حال اجرا نیست
+    آن را اجرا کنید. این سیستم اجازه نمی‌دهد torTalk خودش Tor را اجرا کند.
 doctor-tor-unproved =
     هنوز از راه Tor در { $socks } به چیزی نرسیده‌ایم، و خودش نمی‌گوید کار می‌کند یا نه
     یک رله اضافه کنید، یا بگذارید torTalk از پورت کنترل Tor استفاده کند.

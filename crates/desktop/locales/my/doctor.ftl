@@ -148,6 +148,9 @@ doctor-tor-other-program =
 doctor-tor-silent =
     Tor က { $socks } တွင် မဖြေပါ
     ၎င်းကို ဖွင့်ပါ။
+doctor-tor-system-silent =
+    စနစ်၏ Tor အလုပ်မလုပ်နေပါ
+    ၎င်းကို စတင်ပါ။ ဤစနစ်က torTalk ကို ကိုယ်ပိုင် Tor စတင်ခွင့် မပြုပါ။
 doctor-tor-unproved =
     { $socks } ရှိ Tor ဖြင့် ဘယ်ကိုမှ မဆက်သွယ်ရသေးပါ၊ အလုပ်လုပ်မလုပ်ကိုလည်း Tor က မပြောပါ
     ရီလေးတစ်ခု ထည့်ပါ၊ သို့မဟုတ် torTalk ကို Tor ၏ ထိန်းချုပ်ပေါ့တ် သုံးခွင့်ပေးပါ။

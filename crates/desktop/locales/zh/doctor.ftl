@@ -148,6 +148,9 @@ doctor-tor-other-program =
 doctor-tor-silent =
     Tor 在 { $socks } 上没有回应
     请启动它。
+doctor-tor-system-silent =
+    系统的 Tor 未运行
+    请启动它。此系统不允许 torTalk 启动自己的 Tor。
 doctor-tor-unproved =
     尚未通过 { $socks } 的 Tor 成功连接，且 Tor 未报告状态
     请添加中继，或允许 torTalk 访问 Tor 的控制端口。

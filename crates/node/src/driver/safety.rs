@@ -255,6 +255,7 @@ fn with_missing(line: TorLine, missing: &Missing) -> TorLine {
         Missing::NotInstalled => (MissingTor::NotInstalled, None, None),
         Missing::NotTor { socks } => (MissingTor::NotTor, Some(port(socks)), None),
         Missing::NotRunning { socks } => (MissingTor::NotRunning, Some(port(socks)), None),
+        Missing::SystemTorNotRunning => (MissingTor::NotRunning, None, None),
         Missing::DoesNotStart { said } => (MissingTor::DoesNotStart, None, Some(said.clone())),
         Missing::FolderInUse => (MissingTor::FolderInUse, None, None),
         Missing::Settings { said } => (MissingTor::Settings, None, Some(said.clone())),

@@ -89,6 +89,24 @@ fn a_missing_tor_is_found_without_a_node() {
 }
 
 #[test]
+fn a_system_tor_that_is_not_running_is_not_called_uninstalled() {
+    let Some(lan) = Lan::new("no system Tor") else { return };
+    let home = Home::new();
+    let alice = Person::new(&home, &lan, "alice", 1);
+    alice.settings("[server]\nsafety_mode = true\n");
+    let command = |arguments| {
+        let mut command = alice.profile.command(arguments);
+        command.env("TOR_BINARY", "/bin/sh").env("TOR_SKIP_LAUNCH", "1");
+        alice.host.command(&command)
+    };
+    let line = "the system's Tor is not running, and torTalk may not start its own here (Tails, or \
+                TOR_SKIP_LAUNCH=1): start the system's Tor";
+    assert_first_line(&Outcome::of(command(&["doctor"])), line);
+    let _node = RunningNode::start(command(&["run", "--json"]));
+    alice.wait_for_finding(line);
+}
+
+#[test]
 fn tor_blocked() {
     let Some(lan) = Lan::new("Tor blocked") else { return };
     let Some(tor) =
