@@ -560,9 +560,13 @@ pub(crate) enum Safety {
     },
 
     /// Stop trusting a network
-    #[command(after_help = examples!("tortalk safety distrust wlan0"))]
+    #[command(after_help = examples!(
+        "tortalk safety distrust wlan0",
+        "tortalk safety distrust 02:00:5e:10:00:01"
+    ))]
     Distrust {
-        /// The network interface, as shown by `tortalk safety`
+        /// The network interface, as shown by `tortalk safety`. For a network that you are not
+        /// connected to, its router's MAC address, as listed under `trusted` in settings.toml
         interface: String,
     },
 }

@@ -8,7 +8,7 @@ use tortalk_client::doctor;
 use tortalk_client::session::{EventStream, Reach, Session};
 use tortalk_client::strings::safety::{self as words, SafetySummary, summary};
 use tortalk_node::control::event::NodeEvent;
-use tortalk_node::control::protocol::{ErrorKind, Request, Response, Safety, WayTo};
+use tortalk_node::control::protocol::{ErrorKind, Request, Response, Safety, TorState, WayTo};
 
 use super::setting_issues::SettingIssues;
 use crate::args;
@@ -51,10 +51,13 @@ pub(crate) async fn safety(
         return out.object(&line);
     }
     match request {
-        Request::NewCircuits if summary(&safety) == SafetySummary::On => {
+        // An onion relay uses Tor with Safety off too.
+        Request::NewCircuits if safety.tor.state == TorState::Working => {
             out.line("Connections will use new Tor circuits from now on")
         }
-        Request::NewCircuits => out.line("Tor is not in use, so there are no circuits to replace"),
+        Request::NewCircuits => {
+            out.line("Tor is not connected, so there are no circuits to replace")
+        }
         Request::Trust { interface, yes } => out.line(&trusted(&interface, yes)),
         _ => show(out, &safety, running).and_then(|()| issues.show(out)),
     }

@@ -1,5 +1,6 @@
 //! Tests for `tortalk safety`: its output, waiting behaviour and exit codes.
 
+mod circuits;
 mod distrust;
 mod mock_tor;
 mod network_changes;

@@ -40,3 +40,9 @@ fn a_network_is_distrusted_without_a_node_and_without_a_packet() {
     assert_eq!(trusted(), [""; 0]);
     assert!(distrust("lan0").stderr.contains("`lan0` is not connected to a network"));
 }
+
+#[test]
+fn the_help_names_both_ways_to_give_a_network() {
+    let help = Home::new().run(&["safety", "distrust", "--help"]).ok().stdout;
+    assert!(help.contains("network interface") && help.contains("MAC address"), "{help}");
+}
