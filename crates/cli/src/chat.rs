@@ -446,11 +446,8 @@ impl Chat<'_, '_> {
                     .notice(&format!("{name} has revoked their key, so nothing can be sent"))?;
                 self.show_key_notices().await?;
             }
-            NodeEvent::PlaceClaimed { identity, .. } if identity == me => {
-                self.sink.notice(&format!(
-                    "Someone else also claims to be {name}, using their recovery code: ask {name} \
-                     whether the code was stolen"
-                ))?;
+            NodeEvent::PlaceClaimed { name, .. } => {
+                self.sink.notice(&strings::contacts::claimed(&name))?;
             }
             NodeEvent::ContactRequest { request } => {
                 self.sink.notice(&contact_request_line(&request))?

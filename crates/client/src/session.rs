@@ -4,10 +4,11 @@ use std::path::Path;
 use std::time::{Duration, Instant};
 
 use tokio::sync::mpsc;
+use tortalk_node::control::claims;
 use tortalk_node::control::client::{Client, ClientError};
 use tortalk_node::control::event::EventLine;
 use tortalk_node::control::protocol::{
-    ContactProblem, ErrorKind, Request, RequestError, Response, Safety,
+    ContactLine, ContactProblem, ErrorKind, Request, RequestError, Response, Safety,
 };
 use tortalk_node::profile::{OpenError, Profile};
 use tortalk_node::{Control, Events, LockError, Network, Node, NodeError, NodeOptions, StartError};
@@ -194,6 +195,24 @@ impl Session {
             Err(error) if error.kind() == Some(ErrorKind::BadRequest) => Ok(Vec::new()),
             Err(error) => Err(error),
         }
+    }
+
+    /// Lists the contacts whom a second identity has claimed to succeed, until the user has
+    /// verified their safety number.
+    ///
+    /// # Errors
+    ///
+    /// As [`Session::request`].
+    pub async fn claimed_contacts(&self) -> Result<Vec<ContactLine>, SessionError> {
+        let claimed = claims::identities(&self.request(claims::request()).await?);
+        if claimed.is_empty() {
+            return Ok(Vec::new());
+        }
+        let Response::Contacts { mut contacts } = self.request(Request::Contacts).await? else {
+            return Err(ClientError::Answer.into());
+        };
+        contacts.retain(|contact| !contact.verified && claimed.contains(&contact.identity));
+        Ok(contacts)
     }
 
     /// Subscribes to events. A slow consumer blocks nothing and is told how many it missed. A

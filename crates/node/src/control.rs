@@ -18,6 +18,7 @@
 //! Times are Unix milliseconds on this node's clock unless stated otherwise. Ids and keys are
 //! lower-case hexadecimal. States are the strings of [`tortalk_mesh::DeliveryState::word`].
 
+pub mod claims;
 pub mod client;
 pub mod lines;
 #[cfg(unix)]

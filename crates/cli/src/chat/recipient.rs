@@ -1,6 +1,7 @@
 //! Resolves the chat's recipient, who may not be a contact yet.
 
 use tortalk_client::strings;
+use tortalk_node::control::claims;
 use tortalk_node::control::protocol::{ContactLine, Request, Response};
 
 use super::Chat;
@@ -54,6 +55,12 @@ impl Chat<'_, '_> {
     pub(super) async fn show_key_notices(&mut self) -> Result<(), RequestFailure> {
         if self.contact.identity_before.is_some() {
             self.sink.notice(&strings::contacts::key_changed(&self.contact.name))?;
+        }
+        if !self.contact.verified
+            && let Ok(response) = self.link.request(claims::request()).await
+            && claims::identities(&response).contains(&self.contact.identity)
+        {
+            self.sink.notice(&strings::contacts::claimed(&self.contact.name))?;
         }
         // An older node does not know the request.
         if let Ok(Response::Problems { problems }) = self.link.request(Request::Problems).await

@@ -7,6 +7,7 @@ use std::path::Path;
 
 use serde_json::json;
 use tortalk_client::session::Reach;
+use tortalk_client::strings;
 use tortalk_node::control::protocol::{ContactLine, Request, Response};
 use tortalk_node::textnorm;
 
@@ -115,7 +116,13 @@ pub(super) fn name_taken(wanted: &str, name: &str) -> String {
 }
 
 async fn list(context: &Context) -> Result<(), Failure> {
-    let Response::Contacts { contacts } = context.request(Request::Contacts).await? else {
+    let (contacts, claimed) = context
+        .with_node(Reach::Profile, async |session| {
+            let contacts = session.request(Request::Contacts).await?;
+            Ok((contacts, session.claimed_contacts().await.unwrap_or_default()))
+        })
+        .await?;
+    let Response::Contacts { contacts } = contacts else {
         return Err(Failure::unexpected_response());
     };
     let out = context.out;
@@ -129,6 +136,9 @@ async fn list(context: &Context) -> Result<(), Failure> {
     let widest = names.iter().filter_map(|name| text::columns(name)).max().unwrap_or(0);
     for (contact, name) in contacts.iter().zip(&names) {
         out.line(&contact_line(out, contact, name, widest))?;
+    }
+    for contact in &claimed {
+        out.line(&out.paint(Style::Bad, &strings::contacts::claimed(&contact.name)))?;
     }
     let twins = duplicate_names(&contacts);
     if twins.is_empty() {

@@ -67,6 +67,9 @@ pub(crate) async fn send(context: &Context, args: Send) -> Result<(), Failure> {
     if recipient.identity_before.is_some() && !out.is_json() {
         out.line(&out.paint(Style::Waiting, &strings::contacts::key_changed(&recipient.name)))?;
     }
+    if recipient.is_claimed && !out.is_json() {
+        out.line(&out.paint(Style::Bad, &strings::contacts::claimed(&recipient.name)))?;
+    }
     if out.is_json() {
         let mut line = json!({ "message_id": sent.message_id, "state": sent.state });
         if let Some(peers) = sent.peers {
@@ -139,6 +142,8 @@ struct Recipient {
     has_card: bool,
     /// Their previous identity, until the new one is verified.
     identity_before: Option<String>,
+    /// True if a second identity has used their recovery code, until they are verified.
+    is_claimed: bool,
     problem: Option<ContactProblem>,
 }
 
@@ -152,7 +157,9 @@ impl Recipient {
         };
         let problems = session.problems().await.unwrap_or_default();
         let problem = problems.into_iter().find(|problem| problem.identity == message.identity);
-        Self { name: message.name.clone(), has_card, identity_before, problem }
+        let claimed = session.claimed_contacts().await.unwrap_or_default();
+        let is_claimed = claimed.iter().any(|contact| contact.identity == message.identity);
+        Self { name: message.name.clone(), has_card, identity_before, is_claimed, problem }
     }
 
     /// Describes the delivery state for humans, including the carriers' names.

@@ -17,10 +17,12 @@ use crate::text;
 const PROBLEMS_SHOWN_MAX: usize = 5;
 
 pub(crate) async fn status(context: &Context) -> Result<(), Failure> {
-    let (status, safety, problems, running) = context
+    let (status, safety, problems, claimed, running) = context
         .with_node(Reach::Profile, async |session| {
             let status = session.request(Request::Status).await?;
-            Ok((status, session.safety().await?, session.problems().await?, session.is_running()))
+            let (safety, problems) = (session.safety().await?, session.problems().await?);
+            let claimed = session.claimed_contacts().await.unwrap_or_default();
+            Ok((status, safety, problems, claimed, session.is_running()))
         })
         .await?;
     let Response::Status(status) = status else { return Err(Failure::unexpected_response()) };
@@ -93,6 +95,9 @@ pub(crate) async fn status(context: &Context) -> Result<(), Failure> {
                 format!("{} {}", text::one_line(&relay.url), relay_status(out, relay)),
             ));
         }
+    }
+    for contact in &claimed {
+        lines.push(("contact", out.paint(Style::Bad, &strings::contacts::claimed(&contact.name))));
     }
     for problem in problems.iter().take(PROBLEMS_SHOWN_MAX) {
         lines.push(("contact", out.paint(Style::Waiting, &strings::contacts::problem(problem))));

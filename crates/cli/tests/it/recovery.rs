@@ -107,6 +107,42 @@ fn a_lost_device_is_replaced_with_the_sheet_alone() {
 }
 
 #[test]
+fn a_code_that_is_used_twice_is_reported_until_the_contact_is_verified() {
+    let home = Home::new();
+    let [alice, bob, first, second] =
+        ["alice", "bob", "first", "second"].map(|name| home.folder(name));
+    let (code, _) = (create_profile(&alice, "Alice"), create_profile(&bob, "Bob"));
+    alice.add(&bob, "Bob");
+    bob.add(&alice, "Alice");
+    let nodes = together(&alice, &bob);
+    alice.run(&["send", "Bob", "before"]).ok();
+    drop(nodes);
+    let init = ["init", "--name", "Alice", "--lost", &alice.address()];
+    let claim = |claimant: &Profile<'_>, event| {
+        let made = claimant.run_with_input(&[&init[..], &["--json"]].concat(), code.as_bytes());
+        together(claimant, &bob).1.event(event);
+        serde_json::from_str::<Value>(&made.ok().stdout).unwrap()["recovery_code"].clone()
+    };
+    let next_code = claim(&first, "contact_moved");
+    claim(&second, "place_claimed");
+    let warns = |expected| {
+        let send = ["send", "Alice", "hello", "--wait", "0"];
+        for command in [&["status"][..], &["contacts"], &["chat", "Alice"], &send] {
+            let shown = bob.run(command).stdout;
+            assert_eq!(shown.contains("also claims to be Alice"), expected, "{command:?}: {shown}");
+        }
+    };
+    warns(true);
+
+    // Whoever came first cannot get rid of the warning with another key change.
+    first.run_with_input(&["recovery", "stolen"], next_code.as_str().unwrap().as_bytes()).ok();
+    together(&first, &bob).1.event("contact_moved");
+    warns(true);
+    bob.run(&["contacts", "verify", "Alice", "--yes"]).ok();
+    warns(false);
+}
+
+#[test]
 fn a_sheet_is_shown_once_and_checked_at_any_time() {
     let home = Home::new();
     let profile = home.folder("p");

@@ -16,6 +16,15 @@ pub fn key_changed(name: &str) -> String {
     )
 }
 
+/// Returns the warning for a contact whose recovery code was used by two identities.
+pub fn claimed(name: &str) -> String {
+    let name = text::one_line(name);
+    format!(
+        "Someone else also claims to be {name}, using their recovery code: compare the safety \
+         number with {name} in person or by phone (`tortalk contacts verify`)"
+    )
+}
+
 /// Describes a problem and its remedy in one line.
 pub fn problem(problem: &ContactProblem) -> String {
     let name = text::one_line(&problem.name);

@@ -13,6 +13,7 @@ use tortalk_net::links::onion::Onion;
 use tortalk_net::relays::Relays;
 
 use super::{DriverEvent, NodeDriver, ResponseSender};
+use crate::control::claims;
 use crate::control::event::{EventLine, NodeEvent};
 use crate::control::protocol::{RequestError, Response};
 use crate::entropy::OsEntropy;
@@ -119,6 +120,9 @@ impl Driver for NodeDriver {
     }
 
     fn emit(&mut self, event: EventLine) {
+        if let Err(error) = claims::record(&self.profile, &event.event) {
+            tracing::warn!("cannot update the list of contacts with a second claimant: {error}");
+        }
         // Having no subscribers is not an error.
         let _subscribers = self.context.events.send(event);
     }
