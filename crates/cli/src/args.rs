@@ -657,6 +657,10 @@ pub(crate) struct Restore {
     #[arg(long)]
     pub(crate) replace: bool,
 
+    /// Replace the profile even if the backup holds a key that it has since replaced
+    #[arg(long, requires = "replace")]
+    pub(crate) force: bool,
+
     /// Check the backup and its passphrase, and restore nothing
     #[arg(long, conflicts_with = "replace")]
     pub(crate) check: bool,

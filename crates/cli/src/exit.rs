@@ -229,6 +229,7 @@ impl From<BackupError> for Failure {
             | BackupError::TooBusy
             | BackupError::Concurrent
             | BackupError::ProfileExists { .. }
+            | BackupError::IdentityReplaced
             | BackupError::NotEmpty { .. } => Exit::Profile,
             _ => Exit::Environment,
         };

@@ -40,6 +40,8 @@ pub enum Existing {
     Keep,
     /// Overwrite a backup, or move a profile aside, once its replacement is verified.
     Replace,
+    /// As `Replace`, but restore even a backup whose identity the existing profile has replaced.
+    Force,
 }
 
 /// A description of a backup.

@@ -12,11 +12,11 @@ use tortalk_client::system::stop_signal;
 use tortalk_client::time_format::day_and_time;
 use tortalk_node::Clock;
 use tortalk_node::control::client::Client;
-use tortalk_node::profile::Argon2Cost;
 use tortalk_node::profile::backup::{
     self, BackupError, BackupKey, BackupReader, BackupSource, Existing, Observer, Restored, Step,
     Summary,
 };
+use tortalk_node::profile::{Argon2Cost, needs_passphrase};
 
 use crate::args::{Backup, Restore};
 use crate::context::{Context, PASSPHRASE_ATTEMPTS};
@@ -62,7 +62,7 @@ pub(crate) fn backup(context: &Context, args: &Backup) -> Result<(), Failure> {
 
 pub(crate) async fn restore(context: &Context, args: &Restore) -> Result<(), Failure> {
     let (out, dir, file) = (context.out, &context.dir, args.file.as_path());
-    let existing = existing(args.replace);
+    let existing = if args.force { Existing::Force } else { existing(args.replace) };
     refuse_stream(file)?;
     // Check these before prompting for a passphrase.
     let reader = BackupReader::open(file)?;
@@ -72,6 +72,12 @@ pub(crate) async fn restore(context: &Context, args: &Restore) -> Result<(), Fai
     {
         let line = "torTalk is running on this profile: stop it, then restore the backup";
         return Err(Failure::new(Exit::Profile, line));
+    }
+    // The key history of a profile that stays locked cannot be checked.
+    if existing == Existing::Replace && !out.is_json() && needs_passphrase(dir) == Ok(true) {
+        let line = "If you have replaced your key since this backup (`tortalk recovery stolen` or \
+                    `lost`), it restores the old key, which your contacts refuse.";
+        out.line(&out.paint(Style::Waiting, line))?;
     }
     let (of_backup, of_profile) = match &args.backup_passphrase_file {
         Some(path) => (Some(path), context.passphrase_file.as_ref()),
@@ -131,6 +137,11 @@ fn print_restored(
     if restored.safety_kept {
         out.line("Safety was off in the backup, and stays on as in the previous settings.")?;
     }
+    out.line(
+        "Later changes are undone: repeat any block or removal of a contact, and run `tortalk \
+         address --new` if you had replaced your invite. A newer recovery sheet does not match \
+         this profile.",
+    )?;
     out.line(
         "When torTalk next runs, it will ask your contacts to resend what they wrote since the \
          backup. Do not run another copy of this profile.",

@@ -105,6 +105,37 @@ fn a_restore_needs_only_the_passphrase_of_the_backup() {
 }
 
 #[test]
+fn a_backup_with_a_replaced_key_replaces_the_profile_only_with_force() {
+    let home = Home::new();
+    let (alice, successor) = (home.folder("alice"), home.profile("successor"));
+    let code = alice.json(&["init"])[0]["recovery_code"].as_str().unwrap().to_owned();
+    let (identity, address) = (alice.identity(), alice.address());
+    back_up_cheaply(&alice, &home.path().join("saved"));
+    for (profile, recovery) in
+        [(&alice, &["recovery", "stolen"][..]), (&successor, &["recovery", "lost", &address])]
+    {
+        let recovered = profile.run_with_input(recovery, code.as_bytes()).ok().stdout;
+        assert!(recovered.contains("make a new one with `tortalk backup`"), "{recovered}");
+        // The backup's passphrase is tried on the profile too.
+        profile.set_cheap_passphrase("secret");
+        let before = profile.files();
+        let line = "this backup holds a key that this profile has since replaced, and your \
+                    contacts refuse that key: use a newer backup, read this one in another folder \
+                    with --profile, or add --force";
+        with_secret(profile, &["restore", "saved", "--replace"]).fails(3, line);
+        assert!(profile.files() == before);
+
+        let forced = with_secret(profile, &["restore", "saved", "--replace", "--force"]).ok();
+        assert!(forced.stdout.contains("Later changes are undone"), "{forced:?}");
+        assert_eq!(profile.identity(), identity);
+    }
+
+    alice.set_cheap_passphrase("forgotten");
+    let unchecked = with_secret(&alice, &["restore", "saved", "--replace"]).ok().stdout;
+    assert!(unchecked.starts_with("If you have replaced your key since"), "{unchecked}");
+}
+
+#[test]
 fn each_kind_of_bad_file_has_its_own_error_and_changes_nothing() {
     let home = Home::new();
     let (alice, path) = (home.profile("alice"), home.path().join("saved"));

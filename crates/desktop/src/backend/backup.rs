@@ -47,6 +47,7 @@ impl BackupJobs {
 impl BackendLoop {
     pub(super) fn start_backup_job(&mut self, job: BackupJob) {
         let (dir, sender, to_self) = (self.dir.clone(), self.sender.clone(), self.to_self.clone());
+        let current = self.passphrase.as_ref().and_then(to_passphrase);
         self.backups.cancelled = Arc::default();
         let mut observer = observer(sender.clone(), Arc::clone(&self.backups.cancelled));
         self.backups.threads.push(tokio::task::spawn_blocking(move || {
@@ -58,8 +59,9 @@ impl BackendLoop {
                 return None;
             };
             let JobKind::Save(own) = &job.kind else {
-                let restored =
-                    restore(&job, &passphrase, &dir, &mut observer).map_err(failed).ok()?;
+                let restored = restore(&job, &passphrase, (&dir, current), &mut observer)
+                    .map_err(failed)
+                    .ok()?;
                 let is_protected = restored.summary.had_passphrase;
                 let id =
                     if is_protected { "backup-restored-passphrase" } else { "backup-restored" };
@@ -82,10 +84,10 @@ impl BackendLoop {
 fn restore(
     job: &BackupJob,
     passphrase: &Passphrase,
-    dir: &Path,
+    (dir, current): (&Path, Option<Passphrase>),
     observer: Observer<'_>,
 ) -> Result<Restored, BackupError> {
-    let reader = BackupReader::open(&job.file)?;
+    let reader = BackupReader::open(&job.file)?.with_existing_passphrase(current);
     let key = reader.unlock(passphrase)?;
     reader.restore(&key, (dir, job.existing), None, observer)
 }
@@ -129,6 +131,9 @@ fn to_failure(error: BackupError) -> BackupFailure {
         }
         BackupError::BackupExists { .. } => {
             return failure(FailureCause::NameTaken, NoticeText::Message("backup-exists"));
+        }
+        BackupError::IdentityReplaced => {
+            return failure(FailureCause::IdentityReplaced, NoticeText::Message("backup-old-key"));
         }
         BackupError::Format { fault, .. } => NoticeText::Message(match fault {
             FormatError::Newer => "backup-newer",

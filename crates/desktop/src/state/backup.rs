@@ -50,6 +50,8 @@ pub enum FailureCause {
     BackupPassphrase,
     /// An earlier backup has the same name.
     NameTaken,
+    /// The backup holds a key that the present profile has replaced.
+    IdentityReplaced,
     /// The file, or anything else.
     Other,
 }

@@ -1,6 +1,7 @@
 //! Backups, restores and the recovery code, through the forms.
 
 use std::fs;
+use std::ops::ControlFlow;
 use std::path::Path;
 
 use eframe::egui::{Key, Modifiers};
@@ -8,9 +9,10 @@ use tortalk_client::profiles::{self, Passphrase};
 use tortalk_desktop::state::{
     Action, BackendEvent, BackupAction, BackupEvent, BackupJob, BackupStatus, JobKind, Secret,
 };
+use tortalk_node::UnixMillis;
 use tortalk_node::control::protocol::Request;
 use tortalk_node::entropy::OsEntropy;
-use tortalk_node::profile::backup::{Existing, Step};
+use tortalk_node::profile::backup::{BackupSource, Existing, Step};
 use tortalk_node::profile::{self, Argon2Cost};
 use tortalk_node::recovery::Code;
 
@@ -84,6 +86,7 @@ fn a_backup_from_the_settings_is_restored_at_a_first_start() {
     alice.paste("tin kettle moon\n");
     alice.press(Modifiers::NONE, Key::Enter);
     alice.wait_for("Your backup was restored.");
+    alice.wait_for("Later changes are undone");
     alice.wait_for("The ferry is late");
     alice.click("The ferry is late");
     alice.wait_for("The lighthouse is open");
@@ -133,6 +136,44 @@ fn a_damaged_profile_with_a_passphrase_is_replaced_by_its_backup() {
     alice.act(Action::Lock);
     alice.click("Restore from a backup");
     alice.wait_for("The present profile is not deleted.");
+}
+
+#[test]
+fn a_backup_with_a_replaced_key_is_restored_only_after_a_warning() {
+    let home = tempfile::tempdir().expect("a folder");
+    let (dir, file) = (home.path().join("alice"), home.path().join("saved"));
+    let (own, secret) = (Passphrase::new("own".into()), Passphrase::new("tin kettle".into()));
+    settings(&dir, None);
+    let mut profile = profiles::create(&dir, "Alice", None).expect("a profile");
+    let code = profile.make_recovery(&mut OsEntropy).expect("a disk");
+    let key = (&secret.expect("not empty"), Argon2Cost::MIN);
+    let source = BackupSource::open(&dir, None).expect("a profile");
+    let carry_on = &mut |_| ControlFlow::Continue(());
+    source.write(&file, Existing::Keep, key, UnixMillis(1), carry_on).expect("a backup");
+    drop(source);
+    let next = profile.prepare_successor(&code, "", &mut OsEntropy).expect("its code");
+    profile.rotate_identity(next, &mut OsEntropy, &mut |_| {}).expect("a disk");
+    let cheaply =
+        profile.replace_passphrase(own.as_ref(), Argon2Cost::MIN, &mut OsEntropy, &mut |_| {});
+    cheaply.expect("a disk");
+    fs::write(dir.join("store.sqlite"), "damaged").expect("a file");
+
+    // While the profile is locked, its former keys are unknown.
+    let mut alice = Window::open(home.path(), "alice");
+    alice.click("Restore from a backup");
+    alice.wait_for("If you have replaced your key since the backup");
+    alice.click("Back");
+    alice.write("Passphrase", "own");
+    alice.press(Modifiers::NONE, Key::Enter);
+    alice.wait_for("Your database is damaged");
+    alice.click("Restore from a backup");
+    alice.write("Backup file", file.to_str().expect("text"));
+    alice.write("Backup passphrase", "tin kettle");
+    alice.click("Restore");
+    alice.wait_for("This backup holds a key that you have since replaced.");
+    assert!(!home.path().join("alice.before-restore").exists());
+    alice.click("Restore anyway");
+    alice.wait_for("Your backup was restored.");
 }
 
 #[test]

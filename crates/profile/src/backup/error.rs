@@ -89,6 +89,13 @@ pub enum BackupError {
         /// The folder.
         dir: PathBuf,
     },
+    /// The profile at the destination is a successor of the identity in the backup.
+    #[error(
+        "this backup holds a key that this profile has since replaced, and your contacts refuse \
+         that key: use a newer backup, read this one in another folder with --profile, or add \
+         --force"
+    )]
+    IdentityReplaced,
     /// The destination of a restore holds unrelated files.
     #[error("{}: the folder is not empty: choose another one", dir.display())]
     NotEmpty {

@@ -16,6 +16,8 @@ pub struct BackupReader<R> {
     source: R,
     pub(super) path: PathBuf,
     header: Header,
+    /// The passphrase of the profile that a restore replaces, if it is known.
+    pub(super) existing_passphrase: Option<Passphrase>,
 }
 
 /// The key of one backup, from [`BackupReader::unlock`].
@@ -58,7 +60,14 @@ impl<R: Read> BackupReader<R> {
     /// As [`BackupReader::open`], except that a missing end is found only later.
     pub fn new(mut source: R, path: &Path) -> Result<Self, BackupError> {
         let header = Header::parse(&read_up_to(&mut source, HEADER_BYTES, path)?);
-        Ok(Self { source, path: path.to_owned(), header: header.map_err(|fault| fault.at(path))? })
+        let header = header.map_err(|fault| fault.at(path))?;
+        Ok(Self { source, path: path.to_owned(), header, existing_passphrase: None })
+    }
+
+    /// Supplies the passphrase of the profile that [`Self::restore`] is to replace.
+    #[must_use]
+    pub fn with_existing_passphrase(self, existing_passphrase: Option<Passphrase>) -> Self {
+        Self { existing_passphrase, ..self }
     }
 
     /// The cost of one attempt at the passphrase.

@@ -8,6 +8,7 @@ use std::fs;
 use std::io::{self, Read, Write as _};
 use std::path::{Path, PathBuf};
 
+use tortalk_model::IdentityKey;
 use tortalk_settings::{Change, SETTINGS_FILE, SetError, Settings, Value};
 use tortalk_sqlite::{DirLock, LOCK_FILE, SqliteError, consolidate};
 use tortalk_store::{Store, StoreError};
@@ -21,8 +22,10 @@ use super::{
 use crate::entropy::OsEntropy;
 use crate::files::{self, Created};
 use crate::identity_file::{self, IdentityFile, Protection};
+use crate::key_files::KeyFiles;
 use crate::{
-    CREATING_FILE, CreateError, FileError, KeySet, Passphrase, STORE_FILE, create, key_files, notes,
+    CREATING_FILE, CreateError, FileError, KeySet, Passphrase, STORE_FILE, create, key_files,
+    notes, recovery,
 };
 
 /// The recorded location of a restored profile. It matches no real one, so the next node start
@@ -60,7 +63,7 @@ pub fn check_destination(dir: &Path, existing: Existing) -> Result<bool, BackupE
     }
     match existing {
         Existing::Keep => Err(BackupError::ProfileExists { dir: dir.to_owned() }),
-        Existing::Replace => Ok(true),
+        Existing::Replace | Existing::Force => Ok(true),
     }
 }
 
@@ -78,11 +81,15 @@ impl<R: Read> BackupReader<R> {
     /// The profile gets `passphrase`. Without one, it gets the backup's passphrase if it had a
     /// passphrase before.
     ///
+    /// [`Existing::Replace`] refuses to replace a successor of the backup's identity. That is
+    /// detected if the existing profile has no passphrase, or opens with the one from
+    /// [`Self::with_existing_passphrase`], with `passphrase` or with the backup's.
+    ///
     /// # Errors
     ///
     /// See [`BackupError`].
     pub fn restore(
-        self,
+        mut self,
         key: &BackupKey,
         (dir, existing): (&Path, Existing),
         passphrase: Option<&Passphrase>,
@@ -94,7 +101,15 @@ impl<R: Read> BackupReader<R> {
         // Check again, because another process may have won the race for the lock.
         let restored = check_destination(dir, existing).and_then(|is_occupied| {
             let scratch = Scratch::for_restore(dir)?;
+            let known = self.existing_passphrase.take();
             let mut restored = self.build(key, (scratch.path(), dir), passphrase, observer)?;
+            let candidates = [known.as_ref(), passphrase, Some(&key.passphrase)];
+            if is_occupied
+                && existing != Existing::Force
+                && former_identities(dir, &candidates).contains(&restored.summary.identity)
+            {
+                return Err(BackupError::IdentityReplaced);
+            }
             let installed =
                 if is_occupied { swap(dir).map(Some) } else { install(scratch.path(), dir) };
             restored.aside = installed.map_err(|error| BackupError::unwritable(dir, &error))?;
@@ -152,6 +167,21 @@ impl<R: Read> BackupReader<R> {
         report(observer, Step::Checking, 0, summary.bytes)?;
         Ok(Restored { summary, aside: None, paths_reset, safety_kept })
     }
+}
+
+/// Returns the identities that the profile in `dir` has succeeded; none if it is too damaged to
+/// tell or opens with none of the passphrases.
+fn former_identities(dir: &Path, passphrases: &[Option<&Passphrase>]) -> Vec<IdentityKey> {
+    let settings = Settings::load(&dir.join(SETTINGS_FILE));
+    let path = settings.map_or_else(|_| dir.join(identity_file::NAME), |found| found.identity.path);
+    let read = || {
+        let bytes = files::read(&path, identity_file::BYTES_MAX).ok()??;
+        let file = IdentityFile::parse(&bytes).ok()?;
+        let (key, _) = passphrases.iter().find_map(|passphrase| file.unlock(*passphrase).ok())?;
+        let (own, _) = recovery::read(&KeyFiles::in_profile(dir), &key).ok()?;
+        Some(own.earlier.iter().map(|statement| statement.identity).collect())
+    };
+    read().unwrap_or_default()
 }
 
 /// Checks and migrates the database, and makes the next node start treat it as an outdated copy.

@@ -43,7 +43,7 @@ impl BackupSource {
             Ok(found) if !found.is_file() || !is_backup(&target)? => {
                 Err(BackupError::OtherFileExists { path })
             }
-            Ok(_) if existing == Existing::Replace => Ok(()),
+            Ok(_) if existing != Existing::Keep => Ok(()),
             Ok(_) => Err(BackupError::BackupExists { path }),
         }
     }

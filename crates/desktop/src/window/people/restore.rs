@@ -1,8 +1,10 @@
 //! The form that restores a backup, in place of a start screen.
 
+use std::path::PathBuf;
+
 use eframe::egui::Ui;
 use tortalk_node::profile::backup::Existing;
-use zeroize::Zeroizing;
+use zeroize::{Zeroize as _, Zeroizing};
 
 use super::parts::{buttons, paragraph};
 use super::startup::in_column;
@@ -22,6 +24,8 @@ pub(super) struct RestoreForm {
     passphrase: Zeroizing<String>,
     /// True once a field has had the focus since the form was opened or submitted.
     has_focused: bool,
+    /// The file of the last attempt.
+    submitted: PathBuf,
 }
 
 /// Renders the button that opens the form.
@@ -43,6 +47,10 @@ pub(super) fn show(
         _ => (Existing::Replace, "backup-restore-aside"),
     };
     paragraph(ui, Typography::Title, false, &tr("backup-restore"), 8.0);
+    // The key history of a profile that does not open cannot be checked.
+    if matches!(scene.state.stage, ProfileStage::Locked { .. } | ProfileStage::Broken(_)) {
+        paragraph(ui, Typography::Body, true, &tr("backup-restore-key"), 8.0);
+    }
     paragraph(ui, Typography::Body, true, &tr(text), 28.0);
     if scene.state.backup.is_running() {
         return backup::progress(ui, scene, out);
@@ -50,6 +58,11 @@ pub(super) fn show(
     let cause = scene.state.backup.failure().map(|failure| failure.cause);
     let fresh = !std::mem::replace(&mut form.has_focused, true);
     let was_wrong = cause == Some(FailureCause::BackupPassphrase);
+    let has_old_key = cause == Some(FailureCause::IdentityReplaced);
+    // After that warning, the passphrase is needed once more.
+    if fresh && !has_old_key {
+        form.passphrase.zeroize();
+    }
     let enter = in_column(ui, |ui| {
         let (file, choose) = form.file.show(ui, scene);
         if choose {
@@ -61,10 +74,16 @@ pub(super) fn show(
         keep_focus(ui, &file, fresh && !was_wrong) | keep_focus(ui, &secret, fresh && was_wrong)
     });
     let ready = !form.file.text.trim().is_empty() && !form.passphrase.is_empty();
-    let go = [(ButtonKind::Primary, None, &*tr("backup-restore-now"))];
-    if ui.add_enabled_ui(ready, |ui| buttons(ui, &go)).inner.is_some() || enter && ready {
-        form.has_focused = false;
-        let passphrase = Secret::new(std::mem::take(&mut form.passphrase));
+    let is_warned = has_old_key && form.submitted == form.file.path();
+    let (existing, kind, go) = if is_warned {
+        (Existing::Force, ButtonKind::Danger, "backup-restore-anyway")
+    } else {
+        (existing, ButtonKind::Primary, "backup-restore-now")
+    };
+    let pressed = ui.add_enabled_ui(ready, |ui| buttons(ui, &[(kind, None, &tr(go))])).inner;
+    if pressed.is_some() || enter && ready && !is_warned {
+        (form.has_focused, form.submitted) = (false, form.file.path());
+        let passphrase = Secret::new(String::clone(&form.passphrase));
         let job =
             BackupJob { kind: JobKind::Restore, file: form.file.path(), passphrase, existing };
         out.push(Action::Backup(BackupAction::Start(job)));
