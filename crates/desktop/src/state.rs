@@ -78,6 +78,8 @@ pub struct State {
     pub dialog: Option<Dialog>,
     /// Drafts, muted contacts and unsent messages. The node stores them encrypted.
     pub notes: Notes,
+    /// True once the notes were read from the profile. From then on, those in memory are the newer.
+    has_loaded_notes: bool,
     /// The error of the last attempt to save the drafts, which would be lost on exit.
     pub drafts_unsaved: Option<ErrorKind>,
     /// The node's last reported status.

@@ -237,9 +237,8 @@ impl State {
         match action {
             Action::Resend(to, text) => vec![send(to, text)],
             Action::Send(to, text) => {
-                self.notes.drafts.remove(to.as_str());
-                self.notes.changed = true;
-                vec![send(to, text)]
+                self.set_draft(&to, String::new());
+                self.after_saving_notes(send(to, text))
             }
             Action::Draft(to, text) => {
                 self.set_draft(&to, text);
@@ -247,7 +246,7 @@ impl State {
             }
             Action::RetryUnsent(unsent, text) => {
                 self.discard_unsent(&unsent);
-                vec![send(PersonId::new(&unsent.to), text)]
+                self.after_saving_notes(send(PersonId::new(&unsent.to), text))
             }
             Action::DiscardUnsent(unsent) => {
                 self.discard_unsent(&unsent);
@@ -439,8 +438,8 @@ impl State {
         orders
     }
 
-    /// Precedes an effect that closes the profile with a write of the notes, which are read back
-    /// when the profile reopens.
+    /// Precedes an effect with a write of the notes. Closing the profile would lose their changes,
+    /// and after a crash a text that was sent would return from them as a draft.
     pub(super) fn after_saving_notes(&mut self, order: Effect) -> Vec<Effect> {
         self.write_notes().into_iter().chain([order]).collect()
     }

@@ -4,7 +4,7 @@ use std::path::PathBuf;
 
 use tortalk_node::profile::backup::{Existing, Step};
 
-use super::{Effect, Notice, NoticeKind, NoticeScope, Page, ProfileStage, Secret, State};
+use super::{Effect, Notes, Notice, NoticeKind, NoticeScope, Page, ProfileStage, Secret, State};
 use crate::notice_text::NoticeText;
 
 /// State of the backup and restore forms.
@@ -149,6 +149,7 @@ impl State {
             BackupEvent::Picked(file) => self.backup.picked = Some(file),
             BackupEvent::Restored(line) => {
                 (self.backup, self.stage) = (Backup::default(), ProfileStage::Opening);
+                (self.notes, self.has_loaded_notes) = (Notes::default(), false);
                 self.notice =
                     Some(Notice { scope: NoticeScope::App, line, tone: NoticeKind::Success });
             }

@@ -505,7 +505,13 @@ impl State {
             }
             (RequestTag::SaveNotes, _) => self.drafts_unsaved = None,
             (RequestTag::LoadNotes, Response::Kept { text }) => {
-                self.notes = text.as_deref().map(Notes::parse).unwrap_or_default();
+                let stored = text.as_deref().map(Notes::parse).unwrap_or_default();
+                if std::mem::replace(&mut self.has_loaded_notes, true) {
+                    // The previous node may have stopped before it saved them.
+                    self.notes.changed |= self.notes != stored;
+                } else {
+                    self.notes = stored;
+                }
                 self.follow_key_changes();
             }
             (RequestTag::Page(who, toward, asked, _), Response::History { messages }) => {

@@ -7,6 +7,7 @@ use tortalk_node::control::protocol::{
 use super::thread::{PAGE_SIZE, PageDirection};
 use super::*;
 
+mod drafts;
 mod jump;
 
 const BOB: &str = "b0b0b0b0b0b0b0b0";
@@ -161,7 +162,9 @@ fn a_rejected_message_is_kept_with_the_reason() {
     let mut state = open();
     state.handle_action(Action::Draft(bob(), "long".into()));
     let orders = state.handle_action(Action::Send(bob(), "long".into()));
-    let [Effect::Request(Request::Send { .. }, why)] = &orders[..] else { panic!("{orders:?}") };
+    let [.., Effect::Request(Request::Send { .. }, why)] = &orders[..] else {
+        panic!("{orders:?}")
+    };
     assert_eq!(state.notes.draft(&bob()), "");
     let refusal = RequestFailure { kind: ErrorKind::TextTooLong, line: "too long".into() };
     state.handle_event(BackendEvent::Response(why.clone(), Err(refusal)));
@@ -171,7 +174,7 @@ fn a_rejected_message_is_kept_with_the_reason() {
     assert_eq!(saved.unsent[0].reason(), NoticeText::detailed("error-text-too-long", "too long"));
     let again = state.handle_action(Action::RetryUnsent(unsent[0].clone(), "short".into()));
     assert!(
-        matches!(&again[..], [Effect::Request(Request::Send { text, .. }, _)] if text == "short")
+        matches!(&again[..], [.., Effect::Request(Request::Send { text, .. }, _)] if text == "short")
     );
     assert_eq!(state.notes.unsent_to(&bob()).count(), 0);
 }

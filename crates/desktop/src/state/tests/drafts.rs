@@ -1,0 +1,77 @@
+//! Drafts and unsent messages when the node or the app stops.
+
+use super::*;
+
+/// Returns the notes that a node holds once it has been asked to send, given those it held before.
+fn stored_at_send(before: Option<Effect>, effects: Vec<Effect>) -> Notes {
+    let mut stored = String::new();
+    for effect in before.into_iter().chain(effects) {
+        match effect {
+            Effect::Request(Request::Keep { text, .. }, _) => stored = text,
+            Effect::Request(Request::Send { .. }, _) => return Notes::parse(&stored),
+            _ => {}
+        }
+    }
+    panic!("nothing was sent")
+}
+
+fn load(state: &mut State, notes: &Notes) {
+    let kept = Response::Kept { text: Some(notes.to_text()) };
+    state.handle_event(BackendEvent::Response(RequestTag::LoadNotes, Ok(kept)));
+}
+
+fn fail(state: &mut State, effects: Vec<Effect>) {
+    for effect in effects {
+        let Effect::Request(_, tag) = effect else { continue };
+        let failure = RequestFailure { kind: ErrorKind::Stopping, line: "stopping".into() };
+        state.handle_event(BackendEvent::Response(tag, Err(failure)));
+    }
+}
+
+#[test]
+fn a_saved_draft_is_deleted_before_its_text_is_sent() {
+    let mut state = open();
+    state.handle_action(Action::Draft(bob(), "See you".into()));
+    let saved = state.write_notes();
+    let effects = state.handle_action(Action::Send(bob(), "See you at noon".into()));
+    assert_eq!(stored_at_send(saved, effects).draft(&bob()), "");
+}
+
+#[test]
+fn a_saved_unsent_message_is_deleted_before_it_is_retried() {
+    let mut state = open();
+    let effects = state.handle_action(Action::Send(bob(), "See you".into()));
+    fail(&mut state, effects);
+    let (saved, unsent) = (state.write_notes(), state.notes.unsent[0].clone());
+    let effects = state.handle_action(Action::RetryUnsent(unsent, "See you".into()));
+    assert_eq!(stored_at_send(saved, effects).unsent, []);
+}
+
+#[test]
+fn a_restarted_node_does_not_roll_the_notes_back() {
+    let mut stored = Notes::default();
+    stored.drafts.insert(BOB.into(), "See you".into());
+    let mut state = open();
+    load(&mut state, &stored);
+    let effects = state.handle_action(Action::Send(bob(), "See you at noon".into()));
+    fail(&mut state, effects);
+    // The backend drops requests while it has no node.
+    state.write_notes();
+    state.handle_event(BackendEvent::Opened { shared: false });
+    load(&mut state, &stored);
+    assert_eq!(state.notes.draft(&bob()), "");
+    assert_eq!(state.notes.unsent[0].text, "See you at noon");
+    assert!(state.write_notes().is_some());
+}
+
+#[test]
+fn a_restore_brings_the_notes_of_the_backup() {
+    let mut state = open();
+    load(&mut state, &Notes::default());
+    state.handle_event(BackendEvent::Backup(BackupEvent::Restored("restored".into())));
+    state.handle_event(BackendEvent::Opened { shared: false });
+    let mut restored = Notes::default();
+    restored.drafts.insert(BOB.into(), "See you".into());
+    load(&mut state, &restored);
+    assert_eq!(state.notes.draft(&bob()), "See you");
+}
