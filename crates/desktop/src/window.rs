@@ -73,6 +73,10 @@ pub fn show(
     ui.painter().rect_filled(all, 0, theme::of(ui).page);
     registry::forget_closed_fields(ui.ctx());
     edit_menu::close_on_key(ui);
+    // Quitting would void a recovery sheet that is not confirmed yet.
+    if state.dialog != Some(Dialog::Sheet) && ui.input_mut(|input| input.consume_shortcut(&QUIT)) {
+        out.push(Action::Platform(PlatformCommand::Quit));
+    }
     if state.stage == ProfileStage::Open {
         show_profile(ui, all, scene, memory, out);
     } else {
@@ -177,6 +181,9 @@ pub fn within(ui: &mut Ui, name: impl Hash + Debug, rect: Rect, content: impl Fn
 
 /// Shortcut for "Lock now". It also works while the recovery sheet is open.
 const LOCK: KeyboardShortcut = KeyboardShortcut::new(Modifiers::COMMAND, Key::L);
+
+/// Shortcut for "Quit torTalk". It also works while no profile is open.
+const QUIT: KeyboardShortcut = KeyboardShortcut::new(Modifiers::COMMAND, Key::Q);
 
 /// Handles the global keyboard shortcuts.
 fn handle_shortcuts(ui: &Ui, scene: ViewContext<'_>, out: &mut Vec<Action>) {

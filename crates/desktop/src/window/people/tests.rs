@@ -96,6 +96,17 @@ fn a_success_is_not_presented_as_a_warning() {
 }
 
 #[test]
+fn ctrl_q_quits_with_and_without_an_open_profile() {
+    for state in [populated_state(), at(ProfileStage::Locked { busy: false, wrong: false })] {
+        let mut window = window(state, "en", USUAL);
+        window.run();
+        window.key_press_modifiers(Modifiers::COMMAND, Key::Q);
+        window.run();
+        assert_eq!(window.state().actions, [Action::Platform(PlatformCommand::Quit)]);
+    }
+}
+
+#[test]
 fn the_first_start_takes_a_name_and_enter() {
     let mut window = window(at(ProfileStage::Welcome { busy: false, trouble: None }), "en", USUAL);
     window.run();
@@ -245,14 +256,31 @@ fn an_invalid_invite_is_reported_before_sending() {
     assert_eq!(window.state().actions, []);
 }
 
-#[test]
-fn an_invite_of_somebody_known_leads_to_the_conversation() {
+/// Returns a state in which the dialog holds the invite of a contact.
+fn with_invite_of_contact() -> State {
     let mut state = populated_state();
     let mut friend = state.people[&bob()].clone();
     friend.id = PersonId::new(INVITED);
     state.people.insert(friend.id.clone(), friend);
     state.handle_event(BackendEvent::Invite(INVITE.into()));
-    let mut window = window(state, "en", USUAL);
+    state
+}
+
+#[test]
+fn reconnect_adds_the_invite_of_a_contact_again_without_renaming_them() {
+    let mut window = window(with_invite_of_contact(), "en", USUAL);
+    window.run();
+    click(&mut window, "Reconnect");
+    let [Action::Add { invite, name, text }] = &window.state().actions[..] else {
+        panic!("{:?}", window.state().actions)
+    };
+    assert!(invite.eq_ignore_ascii_case(INVITE), "{invite}");
+    assert_eq!((name.as_str(), text.as_str()), ("", ""));
+}
+
+#[test]
+fn an_invite_of_somebody_known_leads_to_the_conversation() {
+    let mut window = window(with_invite_of_contact(), "en", USUAL);
     window.run();
     let write = tr!(window.state().words, "people-add-open", name = "Bob");
     click(&mut window, &write);

@@ -158,7 +158,12 @@ fn actions(scene: ViewContext<'_>) -> Vec<PaletteItem<'_>> {
         all.push(about(icon, id, words, Action::Mute(who.clone(), !muted)));
     }
     all.push(thing(Icon::HeartHandshake, "settings-credits", "", Action::Navigate(Page::Credits)));
-    all.push(thing(Icon::LogOut, "side-palette-quit", "", Action::Platform(PlatformCommand::Quit)));
+    all.push(thing(
+        Icon::LogOut,
+        "side-palette-quit",
+        "Ctrl Q",
+        Action::Platform(PlatformCommand::Quit),
+    ));
     all
 }
 

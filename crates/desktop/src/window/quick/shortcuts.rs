@@ -16,6 +16,7 @@ const SHORTCUTS: &[(&str, &str)] = &[
     ("Ctrl F", "side-keys-search"),
     ("Ctrl E", "talk-emoji"),
     ("Ctrl L", "settings-lock-now"),
+    ("Ctrl Q", "side-palette-quit"),
     ("Alt ↑  Alt ↓", "side-keys-next"),
     ("Ctrl 1 – 9", "side-keys-first"),
     ("Enter", "side-keys-send"),
