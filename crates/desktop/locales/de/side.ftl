@@ -106,4 +106,6 @@ side-drafts-unsaved = Deine Entwürfe sind zu lang zum Speichern und gehen beim 
 side-drafts-failed = Entwürfe und nicht gesendete Nachrichten können gerade nicht gespeichert werden. Sie gehen verloren, wenn du torTalk beendest oder sperrst.
 side-key-change = Deine Chats werden mit einem neuen Schlüssel verschlüsselt: { $percent } %
 side-key-replaced = Du hast einen neuen Schlüssel; Kontakte wechseln zu ihm, sobald sie erreicht werden. Setze jetzt ein neues Passwort, erstelle eine neue Sicherung und vernichte das alte Wiederherstellungsblatt.
+side-code-created = Dein Wiederherstellungscode ist bereit. Frühere Sicherungen akzeptieren ihn nicht, erstelle also eine neue Sicherung.
+side-lost-claimed = Der Code ist gespeichert, aber nur deine Kontakte können ihn prüfen. Füge sie erneut hinzu: Stammt der Code nicht von deinem neuesten Blatt, erhalten sie eine gewöhnliche Kontaktanfrage. Erstelle dann eine neue Sicherung.
 side-sheet-void = Das abgebrochene Wiederherstellungsblatt ist ungültig. Lösche oder vernichte deine Kopien davon.

@@ -92,6 +92,8 @@ settings-passphrase-removing = Without a passphrase, anyone with this computer c
 settings-passphrase-set-now = Set passphrase
 settings-passphrase-change-now = Change passphrase
 settings-passphrase-remove = Remove passphrase
+settings-passphrase-saved = Your new passphrase is set.
+settings-passphrase-removed = Your passphrase was removed.
 # Opens the confirmation for removing the passphrase.
 settings-passphrase-remove-it = Remove…
 settings-passphrase-show = Show
@@ -145,6 +147,8 @@ settings-relay-plain = This address is not encrypted. Use https://, or allow an 
 settings-relay-twice = This relay has already been added
 settings-relay-add = Add
 settings-relay-remove = Remove { $url }
+settings-relay-remove-means = You will no longer receive messages through this relay. Invites that you have already shared may stop working.
+settings-relay-remove-now = Remove relay
 # The key that the relay presented on first contact and must present from then on.
 settings-relay-key = Saved relay key: { $key }…
 settings-relay-insecure = Unencrypted connection allowed

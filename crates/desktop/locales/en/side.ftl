@@ -128,4 +128,6 @@ side-drafts-unsaved = Your drafts are too long to be saved and will be lost when
 side-drafts-failed = Drafts and messages marked “Not sent” cannot be saved right now. They will be lost if you quit or lock torTalk.
 side-key-change = Encrypting your chats with a new key: { $percent } %
 side-key-replaced = You have a new key; contacts switch to it once they are reached. Now set a new passphrase, make a new backup and destroy the old recovery sheet.
+side-code-created = Your recovery code is ready. Earlier backups do not accept it, so make a new backup.
+side-lost-claimed = The code is saved, but only your contacts can check it. Add them again: if the code is not from your latest sheet, they get an ordinary contact request. Then make a new backup.
 side-sheet-void = The recovery sheet that you cancelled is not valid. Delete or destroy the copies that you made.

@@ -106,4 +106,6 @@ side-drafts-unsaved = Tus borradores son demasiado largos para guardarse y se pe
 side-drafts-failed = Ahora no se pueden guardar los borradores ni los mensajes sin enviar. Se perderán si cierras o bloqueas torTalk.
 side-key-change = Cifrando tus chats con una clave nueva: { $percent } %
 side-key-replaced = Tienes una clave nueva; tus contactos la usarán en cuanto se les localice. Ahora define una contraseña nueva, haz otra copia de seguridad y destruye la hoja de recuperación antigua.
+side-code-created = Tu código de recuperación está listo. Las copias anteriores no lo aceptan, así que haz otra copia de seguridad.
+side-lost-claimed = El código está guardado, pero solo tus contactos pueden comprobarlo. Vuelve a añadirlos: si el código no es de tu hoja más reciente, recibirán una solicitud de contacto normal. Después haz otra copia de seguridad.
 side-sheet-void = La hoja de recuperación que cancelaste no es válida. Borra o destruye las copias que hiciste.

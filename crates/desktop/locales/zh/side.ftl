@@ -103,4 +103,6 @@ side-drafts-unsaved = 草稿太长，无法保存，退出后会丢失。请发�
 side-drafts-failed = 目前无法保存草稿和未发送的消息。退出或锁定 torTalk 后它们将丢失。
 side-key-change = 正在用新密钥加密你的聊天：{ $percent } %
 side-key-replaced = 你已有新密钥；联系人连上后会改用它。现在请设置新密码、重新备份，并销毁旧的恢复单。
+side-code-created = 恢复码已生效。以前的备份不接受此码，请重新备份。
+side-lost-claimed = 恢复码已保存，但只有你的联系人才能验证它。请重新添加他们：如果此码不是来自最新的恢复单，他们会收到普通的联系人请求。然后请重新备份。
 side-sheet-void = 你取消的恢复单无效。请删除或销毁已制作的副本。

@@ -11,7 +11,7 @@ use super::actions::set_setting;
 use super::{
     Action, BackendEvent, CameraState, ContactNotice, Dialog, Effect, Findings, NearbyPeer, Notes,
     Notice, NoticeKind, NoticeScope, Page, Person, PersonId, PlatformCommand, ProfileStage,
-    RecoveryOutcome, RequestFailure, RequestTag, State, Unsent,
+    RequestFailure, RequestTag, State, Unsent,
 };
 use crate::notice_text::NoticeText;
 
@@ -133,9 +133,7 @@ impl State {
             BackendEvent::Done(about) => {
                 self.drop_notice(&about);
                 if about == NoticeScope::Page {
-                    if self.recovery.replaces_key {
-                        self.recovery.outcome = Some(RecoveryOutcome::KeyReplaced);
-                    }
+                    self.report_profile_change();
                     self.end_profile_change();
                 }
                 if about == NoticeScope::Dialog {
@@ -152,10 +150,23 @@ impl State {
         self.passphrase.is_changing || (self.recovery.busy && self.recovery.sheet.is_none())
     }
 
+    /// Reports the success of a passphrase change or a recovery operation.
+    fn report_profile_change(&mut self) {
+        self.recovery.outcome = self.recovery.on_success.or(self.recovery.outcome);
+        if self.passphrase.is_changing {
+            let line = NoticeText::Message(if self.passphrase.is_set {
+                "settings-passphrase-saved"
+            } else {
+                "settings-passphrase-removed"
+            });
+            self.notice = Some(Notice { scope: NoticeScope::App, line, tone: NoticeKind::Success });
+        }
+    }
+
     /// Clears the busy flags after a passphrase change or a recovery operation.
     const fn end_profile_change(&mut self) {
         self.passphrase.is_changing = false;
-        (self.recovery.busy, self.recovery.replaces_key) = (false, false);
+        (self.recovery.busy, self.recovery.on_success) = (false, None);
         self.key_change = None;
     }
 

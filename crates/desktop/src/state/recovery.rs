@@ -13,13 +13,17 @@ pub struct Recovery {
     pub outcome: Option<RecoveryOutcome>,
     /// The sheet on screen was printed, saved or copied.
     pub(super) is_exported: bool,
-    /// The operation under way replaces a stolen key.
-    pub(super) replaces_key: bool,
+    /// The result to report if the operation under way succeeds.
+    pub(super) on_success: Option<RecoveryOutcome>,
 }
 
 /// A result of a recovery operation that the user has to act on.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum RecoveryOutcome {
+    /// A new recovery code is in effect.
+    CodeCreated,
+    /// The profile claims to succeed a lost device.
+    SuccessionClaimed,
     /// The stolen key was replaced.
     KeyReplaced,
     /// A sheet was cancelled after copies of it were made.
@@ -70,8 +74,12 @@ impl Recovery {
 impl State {
     pub(super) fn recover(&mut self, what: RecoveryOp) -> Vec<Effect> {
         self.drop_notice(&NoticeScope::Page);
-        let replaces_key = matches!(what, RecoveryOp::Stolen { .. });
-        self.recovery = Recovery { busy: true, replaces_key, ..Recovery::default() };
+        let on_success = Some(match what {
+            RecoveryOp::Make => RecoveryOutcome::CodeCreated,
+            RecoveryOp::Stolen { .. } => RecoveryOutcome::KeyReplaced,
+            RecoveryOp::Lost { .. } => RecoveryOutcome::SuccessionClaimed,
+        });
+        self.recovery = Recovery { busy: true, on_success, ..Recovery::default() };
         self.after_saving_notes(Effect::Recover(what))
     }
 
@@ -86,7 +94,7 @@ impl State {
         self.drop_notice(&NoticeScope::Dialog);
         (self.recovery.sheet, self.dialog) = (None, None);
         if !confirmed {
-            self.recovery.replaces_key = false;
+            self.recovery.on_success = None;
             self.recovery.outcome = self.recovery.is_exported.then_some(RecoveryOutcome::SheetVoid);
         }
         let mut orders = self.after_saving_notes(Effect::FinishRecovery { confirmed });

@@ -451,7 +451,13 @@ fn a_passphrase_is_set_when_the_backend_says_so() {
     state.handle_event(BackendEvent::HasPassphrase(true));
     state.handle_event(BackendEvent::Done(NoticeScope::Page));
     assert!(!state.passphrase.is_changing && state.passphrase.is_set);
-    assert_eq!(state.notice, None);
+    let shown = |state: &State| state.notice.clone().map(|notice| (notice.tone, notice.line));
+    let success = |id| Some((NoticeKind::Success, NoticeText::Message(id)));
+    assert_eq!(shown(&state), success("settings-passphrase-saved"));
+    state.handle_action(change(None));
+    state.handle_event(BackendEvent::HasPassphrase(false));
+    state.handle_event(BackendEvent::Done(NoticeScope::Page));
+    assert_eq!(shown(&state), success("settings-passphrase-removed"));
 }
 
 #[test]

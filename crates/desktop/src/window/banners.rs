@@ -7,7 +7,7 @@ use crate::design::LayoutDirection;
 use crate::design::icons::{Icon, icon};
 use crate::design::theme::{self, Typography};
 use crate::design::widgets;
-use crate::state::{Action, NoticeScope, RecoveryOutcome};
+use crate::state::{Action, NoticeKind, NoticeScope, RecoveryOutcome};
 use crate::window::ViewContext;
 
 /// Renders the active bars and returns the rest of `all`.
@@ -40,11 +40,15 @@ pub(super) fn notices(
         rest
     });
     let all = scene.state.recovery.outcome.map_or(all, |outcome| {
-        let line = scene.words.tr(match outcome {
-            RecoveryOutcome::KeyReplaced => "side-key-replaced",
-            RecoveryOutcome::SheetVoid => "side-sheet-void",
-        });
-        let bar = |ui: &mut Ui| closable_bar(ui, all, &line, scene, Action::DismissOutcome, out);
+        let (tone, id) = match outcome {
+            RecoveryOutcome::CodeCreated => (NoticeKind::Success, "side-code-created"),
+            RecoveryOutcome::SuccessionClaimed => (NoticeKind::Problem, "side-lost-claimed"),
+            RecoveryOutcome::KeyReplaced => (NoticeKind::Problem, "side-key-replaced"),
+            RecoveryOutcome::SheetVoid => (NoticeKind::Problem, "side-sheet-void"),
+        };
+        let line = scene.words.tr(id);
+        let bar =
+            |ui: &mut Ui| closable_bar(ui, all, (tone, &line), scene, Action::DismissOutcome, out);
         ui.push_id("outcome", bar).inner
     });
     let notice = scene
@@ -53,19 +57,20 @@ pub(super) fn notices(
         .as_ref()
         .filter(|notice| matches!(notice.scope, NoticeScope::Store | NoticeScope::App));
     let Some(notice) = notice else { return all };
-    closable_bar(ui, all, &notice.line.localize(scene.words), scene, Action::DismissNotice, out)
+    let line = notice.line.localize(scene.words);
+    closable_bar(ui, all, (notice.tone, &line), scene, Action::DismissNotice, out)
 }
 
 /// Paints a bar whose close button triggers `on_close`, and returns the rest of `all`.
 fn closable_bar(
     ui: &mut Ui,
     all: Rect,
-    line: &str,
+    (tone, line): (NoticeKind, &str),
     scene: ViewContext<'_>,
     on_close: Action,
     out: &mut Vec<Action>,
 ) -> Rect {
-    let (bar, rest) = warning_bar(ui, all, line);
+    let (bar, rest) = notice_bar(ui, all, tone, line);
     let close = LayoutDirection::of(ui).at_end(bar, 28.0, 22.0);
     if widgets::icon_button(ui, close, Icon::X, &scene.words.tr("close")).clicked() {
         out.push(on_close);
@@ -75,13 +80,21 @@ fn closable_bar(
 
 /// Renders a warning bar. Returns its rectangle and the area below it.
 pub(super) fn warning_bar(ui: &mut Ui, all: Rect, line: &str) -> (Rect, Rect) {
+    notice_bar(ui, all, NoticeKind::Problem, line)
+}
+
+fn notice_bar(ui: &mut Ui, all: Rect, tone: NoticeKind, line: &str) -> (Rect, Rect) {
     let t = theme::of(ui);
+    let (ink, glyph) = match tone {
+        NoticeKind::Problem => (t.warn, Icon::TriangleAlert),
+        NoticeKind::Success => (t.good, Icon::CircleCheck),
+    };
     let side = LayoutDirection::of(ui);
     let room = all.width() - 44.0 - 52.0;
     let height = widgets::galley(ui, Typography::Body, t.text, line, room, usize::MAX).size().y;
     let bar = all.with_max_y(all.top() + height + 24.0);
-    ui.painter().rect_filled(bar, 0, widgets::mix(t.page, t.warn, 0.15));
-    icon(ui, side.at(bar, 24.0, 22.0), 20.0, Icon::TriangleAlert, t.warn);
+    ui.painter().rect_filled(bar, 0, widgets::mix(t.page, ink, 0.15));
+    icon(ui, side.at(bar, 24.0, 22.0), 20.0, glyph, ink);
     let place = side.between(bar, 44.0, 44.0 + room).shrink2(vec2(0.0, 12.0));
     widgets::wrapped_label(ui, place, Typography::Body, t.text, line);
     (bar, all.with_min_y(bar.bottom()))

@@ -44,6 +44,8 @@ pub struct SettingsViewState {
     backup: Option<backup::BackupForm>,
     recovery: Option<(SettingId, recovery::RecoveryForm)>,
     relay: relays::RelayForm,
+    /// The URL of the relay whose removal waits for confirmation.
+    relay_to_remove: Option<String>,
     network: network::NetworkPageState,
 }
 
@@ -220,6 +222,7 @@ impl SettingsViewState {
         self.passphrase = None;
         self.recovery = None;
         self.backup = None;
+        self.relay_to_remove = None;
         // Bridges are typed on another page.
         self.typed.take_if(|(part, _)| *part != SettingId::Bridges);
     }

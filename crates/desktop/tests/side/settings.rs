@@ -95,8 +95,45 @@ fn a_relay_error_is_shown_at_its_field() {
     put_status(&mut window.state_mut().state, status);
     window.run();
     assert!(shows_text(&window, "The relay's key has changed"));
-    click(&mut window, "Remove https://relay.example:8443");
-    assert!(matches!(last_request(&window), Some(Request::RemoveRelay { .. })));
+}
+
+#[test]
+fn a_relay_is_removed_only_after_a_confirmation() {
+    let mut window = settings(populated_state());
+    window.get_by_label_contains("Relays store").click();
+    window.run();
+    for (answer, is_removed) in [("Cancel", false), ("Remove relay", true)] {
+        click(&mut window, "Remove https://relay.example:8443");
+        assert!(shows_text(&window, "Invites that you have already shared may stop working"));
+        click(&mut window, answer);
+        let removes = matches!(last_request(&window), Some(Request::RemoveRelay { .. }));
+        assert_eq!(removes, is_removed);
+        assert!(!shows_text(&window, "Remove relay"));
+    }
+}
+
+#[test]
+fn a_finished_recovery_operation_advises_a_new_backup() {
+    let code = || Secret::new(CODE.into());
+    let lost = RecoveryOp::Lost { address: String::new(), code: code() };
+    let stolen = RecoveryOp::Stolen { code: code(), greeting: String::new() };
+    for (operation, text) in [
+        (RecoveryOp::Make, "Earlier backups do not accept it"),
+        (lost, "only your contacts can check it"),
+        (stolen, "You have a new key"),
+    ] {
+        for (answer, is_done) in [(Action::ConfirmSheet, true), (Action::CloseDialog, false)] {
+            let mut state = populated_state();
+            state.handle_action(Action::Recover(operation.clone()));
+            let sheet = RecoverySheet { code: code(), address: "mesh:abc".into() };
+            state.handle_event(BackendEvent::Sheet(sheet));
+            state.handle_action(answer);
+            state.handle_event(BackendEvent::Done(NoticeScope::Page));
+            let window = open(state);
+            assert_eq!(shows_text(&window, text), is_done, "{text}");
+            assert_eq!(shows_text(&window, "ake a new backup"), is_done, "{text}");
+        }
+    }
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! Connectivity settings: relays, and links to the Safety and diagnostics pages.
 
-use eframe::egui::Ui;
+use eframe::egui::{Ui, vec2};
 use tortalk_node::control::protocol::{RelayLine, RelaySetting, RelayState};
 use tortalk_node::{RELAYS_MAX, RelayUrl, Scheme};
 
@@ -9,7 +9,7 @@ use super::{SettingId, SettingsContext};
 use crate::design::LayoutDirection;
 use crate::design::icons::{Icon, icon};
 use crate::design::theme::{self, Typography};
-use crate::design::widgets::{self, group, row, row_button, switch_row};
+use crate::design::widgets::{self, ButtonKind, group, row, row_button, switch_row};
 use crate::state::{Action, Page};
 use crate::tr;
 use crate::window::relay_status;
@@ -98,8 +98,30 @@ fn relay_row(
     icon(ui, side.end(place, 64.0), 18.0, glyph, ink);
     let remove = tr!(desk.scene.words, "settings-relay-remove", url = &relay.url);
     if widgets::icon_button(ui, side.end(place, 28.0), Icon::Trash, &remove).clicked() {
-        desk.change(SettingId::Relays, Action::RemoveRelay(relay.url.clone()));
+        desk.memory.relay_to_remove = Some(relay.url.clone());
     }
+    if desk.memory.relay_to_remove.as_ref() == Some(&relay.url) {
+        group_content(ui, |ui| confirm_removal(ui, desk, &relay.url));
+    }
+}
+
+/// Renders the consequences of removing a relay, and the buttons that confirm or cancel it.
+fn confirm_removal(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, url: &str) {
+    let words = desk.scene.words;
+    let means = words.tr("settings-relay-remove-means");
+    widgets::label(ui, Typography::Small, theme::of(ui).warn, &means);
+    ui.add_space(8.0);
+    ui.horizontal_wrapped(|ui| {
+        ui.spacing_mut().item_spacing = vec2(8.0, 8.0);
+        let mut button = |kind, id| widgets::button(ui, kind, None, &words.tr(id), None).clicked();
+        let is_confirmed = button(ButtonKind::Danger, "settings-relay-remove-now");
+        if button(ButtonKind::Secondary, "cancel") || is_confirmed {
+            desk.memory.relay_to_remove = None;
+        }
+        if is_confirmed {
+            desk.change(SettingId::Relays, Action::RemoveRelay(url.to_owned()));
+        }
+    });
 }
 
 /// Renders the form for adding a relay.
