@@ -31,7 +31,7 @@ pub(crate) use visibility::{RaiseStrategy, WindowRequest};
 
 /// Maximum delay between a change to a draft and saving it.
 const NOTES_SAVE_INTERVAL: Duration = Duration::from_secs(2);
-/// How often the status is refreshed while a page shows its counts, which change without an event.
+/// The refresh interval of a page with counts or settings, which change without an event.
 const STATUS_POLL_INTERVAL: Duration = Duration::from_secs(2);
 
 /// The desktop application.
@@ -259,12 +259,13 @@ impl App {
     }
 
     fn poll_status_if_due(&mut self, ctx: &Context) {
-        let Some(request) = self.state.status_poll().filter(|_| self.visibility.is_open()) else {
+        let requests = self.state.status_poll();
+        if requests.is_empty() || !self.visibility.is_open() {
             return;
-        };
+        }
         if self.status_polled_at.elapsed() >= STATUS_POLL_INTERVAL {
             self.status_polled_at = Instant::now();
-            self.backend.submit(request);
+            self.execute(ctx, requests);
         }
         ctx.request_repaint_after(STATUS_POLL_INTERVAL);
     }

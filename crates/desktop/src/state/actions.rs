@@ -208,7 +208,12 @@ impl State {
                     // Messages that arrive from now on are new to the user on return.
                     thread.first_unread = None;
                 }
-                open.filter(|_| looking).map(Effect::WithdrawNotification).into_iter().collect()
+                if !looking {
+                    return Vec::new();
+                }
+                let mut orders = self.request_status_and_settings();
+                orders.extend(open.map(Effect::WithdrawNotification));
+                orders
             }
             Action::RunDoctor => {
                 self.findings.busy = true;
@@ -466,7 +471,9 @@ impl State {
                 let request = Request::SafetyNumber { who: who.as_str().to_owned() };
                 orders.push(Effect::Request(request, RequestTag::SafetyNumber(who.clone())));
             }
-            Dialog::Add => orders.push(Effect::Request(Request::Address, RequestTag::Address)),
+            Dialog::Add | Dialog::Palette => {
+                orders.push(Effect::Request(Request::Address, RequestTag::Address));
+            }
             _ => {}
         }
         self.dialog = Some(dialog);

@@ -89,6 +89,8 @@ pub enum RequestTag {
     Address,
     /// Settings were read or changed.
     Settings,
+    /// Settings were read because another client may have changed them.
+    SettingsPoll,
     /// The Safety status.
     Safety,
     /// Safety was turned on or off.
@@ -112,6 +114,8 @@ pub enum RequestTag {
     ContactRelays(PersonId),
     /// The contacts whom messages may not reach.
     Problems,
+    /// The contacts whom a second identity has claimed to succeed.
+    Claimed,
     /// A contact's safety number.
     SafetyNumber(PersonId),
     /// A search.

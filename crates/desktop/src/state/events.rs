@@ -2,6 +2,7 @@
 
 use std::time::{SystemTime, UNIX_EPOCH};
 
+use tortalk_node::control::claims;
 use tortalk_node::control::event::{EventLine, NodeEvent};
 use tortalk_node::control::protocol::{
     ContactLine, DeliveryState, ErrorKind, MessageLine, Request, Response, Safety, SettingsLine,
@@ -296,11 +297,24 @@ impl State {
         }
     }
 
-    /// Returns the request that refreshes the open page's counts, if it shows any.
-    pub fn status_poll(&self) -> Option<Effect> {
-        let shows_counts = matches!(self.page, Page::Settings | Page::Network);
-        (shows_counts && self.stage == ProfileStage::Open)
-            .then_some(Effect::Request(Request::Status, RequestTag::Status))
+    /// Returns the requests that refresh the open page, if it shows counts or settings.
+    pub fn status_poll(&self) -> Vec<Effect> {
+        let is_polled = matches!(self.page, Page::Settings | Page::Network | Page::Safety);
+        if !is_polled || self.stage != ProfileStage::Open {
+            return Vec::new();
+        }
+        self.request_status_and_settings().into_iter().chain(self.refresh_routes()).collect()
+    }
+
+    /// Requests the status and the settings, which other clients change without an event.
+    pub(super) fn request_status_and_settings(&self) -> Vec<Effect> {
+        if self.stage != ProfileStage::Open {
+            return Vec::new();
+        }
+        vec![
+            Effect::Request(Request::Settings, RequestTag::SettingsPoll),
+            Effect::Request(Request::Status, RequestTag::Status),
+        ]
     }
 
     /// Refreshes the routes on the Safety page. The node reports them when Safety changes, but not
@@ -406,6 +420,9 @@ impl State {
         {
             self.contact_notices.remove(&who);
         }
+        if line.verified && before.as_ref().is_some_and(|person| !person.verified) {
+            self.claimed.remove(&who);
+        }
         let last = before.and_then(|person| person.last);
         self.people.insert(who.clone(), Person::from_line(line, last));
         self.nearby.remove(&who);
@@ -416,6 +433,9 @@ impl State {
     /// Moves the draft and the open page to a contact's new identity.
     fn on_contact_moved(&mut self, before: &PersonId, now: &PersonId) -> Vec<Effect> {
         self.notes.transfer(before, now);
+        if self.claimed.remove(before) {
+            self.claimed.insert(now.clone());
+        }
         let chats = Effect::Request(Request::Chats, RequestTag::Chats);
         let mut orders = vec![chats, request_unread(now.clone())];
         if self.open_chat() == Some(before) {
@@ -480,6 +500,12 @@ impl State {
                 }
                 self.status = Some(status);
             }
+            (RequestTag::SettingsPoll, Response::Settings(mut settings)) => {
+                if let Some(status) = &self.status {
+                    settings.visibility = status.visibility;
+                }
+                self.settings = Some(settings);
+            }
             (RequestTag::Contacts, Response::Contacts { contacts }) => {
                 let here: Vec<PersonId> =
                     contacts.iter().map(|line| self.upsert_contact(line)).collect();
@@ -487,7 +513,14 @@ impl State {
                 self.follow_key_changes();
                 // Only now, because the preview of a contact who is not known yet is dropped.
                 let chats = Effect::Request(Request::Chats, RequestTag::Chats);
-                return [chats].into_iter().chain(self.request_contact_relays()).collect();
+                let claimed = Effect::Request(claims::request(), RequestTag::Claimed);
+                return [chats, claimed].into_iter().chain(self.request_contact_relays()).collect();
+            }
+            (RequestTag::Claimed, response) => {
+                let claimed = claims::identities(&response);
+                let unverified = self.people.values().filter(|person| !person.verified);
+                let found = unverified.filter(|person| claimed.contains(person.id.as_str()));
+                self.claimed.extend(found.map(|person| person.id.clone()));
             }
             (RequestTag::ContactRelays(who), Response::ContactRelays { relays }) => {
                 self.contact_relays = Some((who, relays));
@@ -700,6 +733,8 @@ impl State {
             | RequestTag::Read(_)
             | RequestTag::Unread(_)
             | RequestTag::Status
+            | RequestTag::SettingsPoll
+            | RequestTag::Claimed
             | RequestTag::Safety => {}
             RequestTag::Added if !matches!(self.dialog, Some(Dialog::Add)) => {
                 self.show_error(NoticeScope::Page, refusal.into());

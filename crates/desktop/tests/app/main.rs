@@ -4,6 +4,7 @@
 
 mod backup;
 mod failures;
+mod other_clients;
 mod prefs;
 mod support;
 mod talking;

@@ -1,0 +1,61 @@
+//! Changes that another client, such as the CLI, makes while the app is open.
+
+use std::path::Path;
+
+use eframe::egui::{Key, Modifiers};
+use serde_json::json;
+use tortalk_client::profiles;
+use tortalk_client::session::{Reach, Session};
+use tortalk_desktop::state::{Action, Page};
+use tortalk_node::control::protocol::{Request, Response};
+
+use crate::failures::friends;
+use crate::support::Window;
+
+/// Sends a request to the app's node through its control socket.
+fn request(dir: &Path, request: Request) -> Response {
+    tokio::runtime::Runtime::new().expect("a runtime").block_on(async {
+        let session = Session::open(dir, Reach::Profile, profiles::given(None)).await;
+        session.expect("the app's node").request(request).await.expect("it is accepted")
+    })
+}
+
+#[test]
+fn the_open_settings_page_follows_changes() {
+    let home = tempfile::tempdir().expect("a folder");
+    let ((mut alice, _bob), dir) = (friends(home.path(), "alice"), home.path().join("alice"));
+    alice.act(Action::Navigate(Page::Settings));
+    alice.wait_for("but not that you read it");
+    request(&dir, Request::Set { key: "messages.read_receipts".into(), value: json!(true) });
+    alice.wait_for("Contacts see when you have read their messages");
+
+    let silent = std::net::TcpListener::bind("127.0.0.1:0").expect("a free port");
+    let url = format!("http://{}", silent.local_addr().expect("it is bound"));
+    let listed = |alice: &Window| alice.app().state().settings.as_ref().map(|all| all.relays.len());
+    request(&dir, Request::AddRelay { url: url.clone(), insecure: false });
+    alice.until("the relay", |alice| listed(alice) == Some(1));
+    request(&dir, Request::RemoveRelay { url });
+    alice.until("its removal", |alice| listed(alice) == Some(0));
+}
+
+#[test]
+fn the_palette_copies_the_current_invite() {
+    let home = tempfile::tempdir().expect("a folder");
+    let (mut alice, _bob) = friends(home.path(), "alice");
+    let renewed = request(&home.path().join("alice"), Request::RenewAddress);
+    let Response::Address(renewed) = renewed else { panic!("{renewed:?}") };
+    alice.press(Modifiers::COMMAND, Key::K);
+    alice.until("the new invite", |alice| alice.app().state().me.invite == renewed.address);
+}
+
+#[test]
+fn a_second_claim_to_a_contact_is_shown_after_a_restart() {
+    let home = tempfile::tempdir().expect("a folder");
+    let (alice, _bob) = friends(home.path(), "alice");
+    let text = alice.app().state().chats()[0].id.as_str().to_owned();
+    request(&home.path().join("alice"), Request::Keep { key: "tortalk.claimed".into(), text });
+    alice.close();
+    let mut alice = Window::open(home.path(), "alice");
+    alice.click("Bob");
+    alice.wait_for("Someone else also claims this identity");
+}
