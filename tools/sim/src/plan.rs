@@ -54,8 +54,6 @@ pub enum FinalPhase {
 pub enum StallPolicy {
     /// Not measured, because measuring is slow.
     Ignored,
-    /// Measured.
-    Measured,
     /// Measured, and exceeding the limit is a violation.
     Enforced,
 }

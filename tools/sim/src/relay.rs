@@ -14,6 +14,7 @@ use tortalk_mesh::relay_io::{
 };
 use tortalk_mesh::{RelayAction, RelayInput};
 use tortalk_model::entropy::Entropy as _;
+use tortalk_model::limits::relay::STREAM_LIFE_MAX;
 use tortalk_model::{Envelope, EnvelopeId, Epoch, MailboxKey, PurgeKey, RelayKey, UnixMillis};
 use tortalk_relay::engine::{Batch, Registered, Sweep, check_card};
 use tortalk_relay::rules::config::Quotas;
@@ -67,6 +68,8 @@ struct PullState {
     challenge: [u8; 32],
     /// Set once the owner has proved ownership of the mailbox.
     window: Option<SendWindow>,
+    /// True time of the request.
+    opened_at: UnixMillis,
 }
 
 /// An operation on the store.
@@ -171,6 +174,20 @@ impl Relay {
         self.apply(now, StoreOp::Sweep).map(|_| ())
     }
 
+    /// Ends the pull streams that have reached their maximum age. Their owners then renew the
+    /// registrations.
+    pub(crate) fn end_old_pulls(&mut self, now: UnixMillis) -> Answers {
+        let (relay, why, mut answers) = (self.key(), PullEnd::Again, Vec::new());
+        for (call, pulls) in &mut self.calls {
+            let is_old = |pull: &PullState| pull.opened_at.saturating_add(STREAM_LIFE_MAX) <= now;
+            let old = pulls.extract_if(.., |_, pull| is_old(pull));
+            answers.extend(
+                old.map(|(mailbox, _)| (*call, RelayInput::PullEnded { relay, mailbox, why })),
+            );
+        }
+        answers
+    }
+
     /// Handles a request from a connected client.
     pub(crate) fn handle_request(
         &mut self,
@@ -188,7 +205,7 @@ impl Relay {
             }
             RelayAction::Pull { mailbox, .. } => {
                 let challenge = self.dice.bytes();
-                let pulling = PullState { challenge, window: None };
+                let pulling = PullState { challenge, window: None, opened_at: now };
                 if let Some(call) = self.calls.get_mut(&call) {
                     call.insert(mailbox, pulling);
                 }
@@ -314,7 +331,7 @@ impl Relay {
         }
         let window = Some(SendWindow::new(self.epoch));
         if let Some(call) = self.calls.get_mut(&call) {
-            call.insert(mailbox, PullState { challenge, window });
+            call.insert(mailbox, PullState { challenge, window, opened_at: now });
         }
         let registered_until = until;
         answers.push((call, RelayInput::PullOpened { relay, mailbox, registered_until }));

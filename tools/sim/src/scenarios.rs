@@ -9,8 +9,6 @@ use crate::plan::{Cards, CrashPoint, Friends, Incident, Person, Plan, RelayLoss,
 use crate::rng::SimRng;
 use crate::time::{DAY, HOUR, MINUTE, Moment, SECOND, START};
 
-/// Handling of stalls; `Enforced` would make an overlong stall a violation.
-const STALL_POLICY: StallPolicy = StallPolicy::Measured;
 /// Settling time after the last incident.
 const SETTLE_TIME: u64 = 30 * MINUTE;
 
@@ -71,7 +69,7 @@ impl Scenario {
             people: (0..count).map(person).collect(),
             relays: 1,
             incidents,
-            waits: STALL_POLICY,
+            waits: StallPolicy::Enforced,
             ..quiet(seed, friends.collect(), length + SETTLE_TIME)
         }
     }

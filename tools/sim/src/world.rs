@@ -291,6 +291,10 @@ impl World {
         for relay in &mut self.relays {
             relay.sweep(self.now.wall()).map_err(|broken| broken.into_violation(self.now, None))?;
         }
+        for relay in 0..self.relays.len() {
+            let ends = self.relays[relay].end_old_pulls(self.now.wall());
+            self.send_relay_responses(ends);
+        }
         for device in &self.devices {
             if let Some(core) = device.core() {
                 checks::check_carry_quotas(core.store())

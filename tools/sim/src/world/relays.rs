@@ -154,7 +154,7 @@ impl World {
         Ok(())
     }
 
-    fn send_relay_responses(&mut self, answers: Answers) {
+    pub(super) fn send_relay_responses(&mut self, answers: Answers) {
         for (id, input) in answers {
             let delay = self.latency();
             let Some(call) = self.calls.up.get_mut(&id) else { continue };
