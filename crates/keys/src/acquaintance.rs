@@ -20,6 +20,7 @@ use tortalk_model::hash::{self, label};
 use tortalk_model::limits::{LINK_TAG_BYTES, LINK_TAGS};
 use zeroize::Zeroizing;
 
+use crate::recovery::Statement;
 use crate::{IdentitySecret, crypto};
 
 /// A link tag.
@@ -80,6 +81,8 @@ pub struct Acquaintances {
     /// Users who share the remaining tag slots.
     others: Vec<Arc<Acquaintance>>,
     rotation: Mutex<TagRotation>,
+    /// Encoded statements for users who know us only by an earlier identity.
+    statements: Vec<u8>,
 }
 
 impl fmt::Debug for Acquaintances {
@@ -99,7 +102,18 @@ impl Acquaintances {
     /// through the remaining slots if they do not all fit.
     pub fn new(first: Vec<Arc<Acquaintance>>, others: Vec<Arc<Acquaintance>>) -> Self {
         let turns = Mutex::new(TagRotation { order: (0..others.len()).collect(), next: 0 });
-        Self { priority: first, others, rotation: turns }
+        Self { priority: first, others, rotation: turns, statements: Vec::new() }
+    }
+
+    /// Adds the statements by which contacts of our earlier identities can recognise us.
+    #[must_use]
+    pub fn with_statements(self, statements: &[Statement]) -> Self {
+        Self { statements: statements.iter().flat_map(Statement::to_bytes).collect(), ..self }
+    }
+
+    /// Returns those statements, encoded.
+    pub fn statements(&self) -> &[u8] {
+        &self.statements
     }
 
     /// Precomputes all pair secrets. Links skip unprepared entries so that they never wait for the

@@ -314,10 +314,7 @@ impl Card {
     ) -> Option<RecoveryHash> {
         let statements = self.predecessors();
         let first = statements.iter().position(|statement| statement.identity == *earlier)?;
-        statements[first..].iter().try_fold(*recovery, |recovery, statement| {
-            let heir = statement.heir.filter(|_| statement.is_signed_by(&recovery))?;
-            Some(heir.recovery)
-        })
+        Statement::verify_chain(&statements[first..], recovery)
     }
 
     /// Returns the key with the latest `not_before` among those valid at `at` by the owner's clock.
@@ -329,6 +326,11 @@ impl Card {
             .rev()
             .filter(|key| key.is_valid_at(at))
             .max_by_key(|key| key.not_before)
+    }
+
+    /// Returns true if the two cards list a common sealing key.
+    pub fn shares_key_with(&self, other: &Self) -> bool {
+        self.sealing_keys().iter().any(|key| other.sealing_keys().contains(key))
     }
 
     /// Returns the first intro mailbox, which strangers send to.

@@ -7,7 +7,7 @@
 
 use tortalk_model::bytes::{LayoutError, Reader, Writer};
 use tortalk_model::hash::{self, label};
-use tortalk_model::limits::STATEMENT_BYTES;
+use tortalk_model::limits::{EARLIER_MAX, STATEMENT_BYTES};
 use tortalk_model::{IdentityKey, RecoveryHash, RecoveryKey};
 
 use crate::{IdentitySecret, KeyError, RecoverySecret, Signature, crypto, identity_from_bytes};
@@ -132,6 +132,35 @@ impl Statement {
             return Err(StatementError::Itself);
         }
         Ok(Self { identity, heir, key: RecoveryKey::from_bytes(key), signature })
+    }
+
+    /// Parses the concatenated statements that lead to `identity`, oldest first, without verifying
+    /// their signatures. Returns an empty list if the chain is broken.
+    // req: IDN-59
+    pub fn parse_chain(value: &[u8], identity: &IdentityKey) -> Vec<Self> {
+        if value.len() > EARLIER_MAX * STATEMENT_BYTES {
+            return Vec::new();
+        }
+        let statements: Option<Vec<_>> =
+            value.chunks(STATEMENT_BYTES).map(|bytes| Self::parse(bytes).ok()).collect();
+        let statements = statements.unwrap_or_default();
+        let next = statements.iter().skip(1).map(|statement| &statement.identity).chain([identity]);
+        let leads = |(statement, next): (&Self, &IdentityKey)| {
+            statement.heir.is_some_and(|heir| heir.identity == *next)
+        };
+        if statements.iter().zip(next).all(leads) {
+            return statements;
+        }
+        Vec::new()
+    }
+
+    /// Verifies a chain from [`Self::parse_chain`], given the recovery hash of its first identity.
+    /// Returns the recovery hash of its last successor.
+    pub fn verify_chain(statements: &[Self], recovery: &RecoveryHash) -> Option<RecoveryHash> {
+        statements.iter().try_fold(*recovery, |recovery, statement| {
+            let heir = statement.heir.filter(|_| statement.is_signed_by(&recovery))?;
+            Some(heir.recovery)
+        })
     }
 
     /// Encodes the statement for [`Self::parse`].

@@ -37,7 +37,13 @@ pub struct PeerAuth {
 
 /// Writes our `Auth` frame in a record of its own.
 // req: LNK-02, LNK-08
-pub(crate) fn write(me: &LinkSelf, role: Role, session: &mut Session, out: &mut Vec<u8>) {
+pub(crate) fn write(
+    me: &LinkSelf,
+    role: Role,
+    statements: &[u8],
+    session: &mut Session,
+    out: &mut Vec<u8>,
+) {
     let claim = AuthClaim {
         identity: me.identity.public(),
         device_id: me.device_id,
@@ -45,14 +51,14 @@ pub(crate) fn write(me: &LinkSelf, role: Role, session: &mut Session, out: &mut 
     };
     let transcript = session.transcript();
     let signature = link_auth::sign(&me.identity, role, &claim, &transcript);
-    let auth = Frame::Auth(Auth {
+    let auth = Auth {
         identity: claim.identity,
         device_id: claim.device_id,
         instance_id: claim.instance_id,
         version: session.version,
         signature: *signature.as_bytes(),
-    });
-    session.cipher.write(&auth.encode(), out);
+    };
+    session.cipher.write(&auth.encode_with_statements(statements), out);
 }
 
 /// Authenticates the peer from its first record.

@@ -12,7 +12,7 @@ use tortalk_model::entropy::Entropy;
 use tortalk_model::limits::{
     HANDSHAKE_BYTES_MAX, LINK_DEAD_AFTER, LINK_LIFE_MAX, PING_AFTER, UNAUTHENTICATED_BYTES_MAX,
 };
-use tortalk_wire::{Bye, ByeReason, Frame, FrameDecoder, Ping, Pong};
+use tortalk_wire::{Auth, Bye, ByeReason, Frame, FrameDecoder, Ping, Pong};
 
 use crate::auth::{self, LinkSelf, PeerAuth};
 use crate::deframer::Deframer;
@@ -46,6 +46,9 @@ pub struct Link {
     tags: Option<TagKeys>,
     /// Initiator only: if set, we reveal our identity only to these contacts.
     shown_to: Option<Arc<Acquaintances>>,
+    /// The succession statements for our `Auth`, and those in the peer's.
+    statements: Vec<u8>,
+    peer_statements: Vec<u8>,
     deframer: Deframer,
     /// Bytes received before the peer authenticated.
     unauthenticated: usize,
@@ -130,6 +133,8 @@ impl Link {
             phase: Phase::Handshake { state, our_payload },
             tags: None,
             shown_to: None,
+            statements: Vec::new(),
+            peer_statements: Vec::new(),
             deframer: Deframer::default(),
             unauthenticated: 0,
             out: Vec::new(),
@@ -164,6 +169,20 @@ impl Link {
     pub fn shown_to(mut self, contacts: Arc<Acquaintances>) -> Self {
         self.shown_to = Some(contacts);
         self
+    }
+
+    /// Initiator only: sends the succession statements of `contacts` with our `Auth`, so that a
+    /// responder who admits only contacts can recognise us.
+    // req: REQ-56
+    #[must_use]
+    pub fn with_succession(mut self, contacts: &Acquaintances) -> Self {
+        self.statements = contacts.statements().to_vec();
+        self
+    }
+
+    /// Returns the unverified succession statements that came with the peer's `Auth`.
+    pub fn peer_statements(&self) -> &[u8] {
+        &self.peer_statements
     }
 
     /// Returns this side's role.
@@ -207,7 +226,7 @@ impl Link {
     pub fn admit(&mut self) {
         match core::mem::replace(&mut self.phase, Phase::Closed) {
             Phase::Policy(mut session) => {
-                auth::write(&self.me, self.role, &mut session, &mut self.out);
+                auth::write(&self.me, self.role, &self.statements, &mut session, &mut self.out);
                 self.phase = Phase::Up(session);
             }
             other => self.phase = other,
@@ -403,7 +422,7 @@ impl Link {
         });
         // The initiator wants the link, so it authenticates first.
         if self.role == Role::Initiator {
-            auth::write(&self.me, self.role, &mut session, &mut self.out);
+            auth::write(&self.me, self.role, &self.statements, &mut session, &mut self.out);
         }
         self.phase = Phase::Auth(session);
         Ok(())
@@ -417,7 +436,7 @@ impl Link {
     ) -> Result<(), LinkError> {
         let plain = session.cipher.read(record).ok_or(PeerViolation::Record)?;
         let peer = auth::verify(&self.me, self.role, &session, &plain)?;
-        self.peer = Some(peer);
+        (self.peer, self.peer_statements) = (Some(peer), Auth::statements_in(&plain));
         self.events.push_back(LinkEvent::Authenticated(peer));
         self.timers.last_received = now;
         self.timers.last_ping = now;

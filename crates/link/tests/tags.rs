@@ -6,7 +6,9 @@ mod common;
 use std::sync::Arc;
 
 use common::{initiator, is_authenticated, pass, person, responder};
+use tortalk_keys::recovery::Statement;
 use tortalk_link::{Acquaintance, Acquaintances, Link, LinkError};
+use tortalk_model::limits::EARLIER_MAX;
 use tortalk_testkit::Seeded;
 
 /// Returns the contact set of `me`.
@@ -74,5 +76,20 @@ fn tags_rotate_and_hide_the_contact_count() {
         let mut link = known_to(2, 1..=others, 1);
         pass(&mut initiator(1), &mut link, usize::MAX).expect("an honest first message");
         assert_eq!(link.output_len(), 2 + 32 + 3 + 48 * 8 + 16, "{others} contacts");
+    }
+}
+
+// req: REQ-56
+#[test]
+fn the_longest_chain_of_statements_arrives_before_admission() {
+    let statement = Statement::self_revocation(&person(9).identity);
+    for count in [0, 1, EARLIER_MAX] {
+        let ours = Acquaintances::default().with_statements(&vec![statement; count]);
+        let (mut dialler, mut answerer) = (initiator(1).with_succession(&ours), responder(2));
+        pass(&mut dialler, &mut answerer, usize::MAX).expect("an honest first message");
+        pass(&mut answerer, &mut dialler, usize::MAX).expect("an honest second message");
+        pass(&mut dialler, &mut answerer, usize::MAX).expect("an honest Auth");
+        assert!(is_authenticated(&mut answerer).is_some());
+        assert_eq!(answerer.peer_statements(), statement.to_bytes().repeat(count));
     }
 }

@@ -13,7 +13,7 @@ mod requests;
 mod succession;
 
 use tortalk_keys::card::CardKind;
-use tortalk_model::{IdentityKey, MailboxKey};
+use tortalk_model::{IdentityKey, MailboxKey, UnixMillis};
 
 use crate::contact_book::ContactBook;
 use crate::store_read::Read;
@@ -31,6 +31,8 @@ pub(crate) struct ContactFlow {
     is_successor: bool,
     /// The last contact mailbox of ours that the thief of a contact's key knows.
     exposed_mailbox: Option<MailboxKey>,
+    /// When this profile was last found to be a copy.
+    restored_at: Option<UnixMillis>,
 }
 
 impl ContactFlow {
@@ -50,6 +52,7 @@ impl ContactFlow {
             broadcast: CardBroadcast::load(store.card_owed()?),
             is_successor: is_heir,
             exposed_mailbox: store.exposed_mailbox()?,
+            restored_at: store.restored_at()?,
         })
     }
 }

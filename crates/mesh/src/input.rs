@@ -97,6 +97,13 @@ pub enum Input {
         /// The link's transport.
         way: Transport,
     },
+    /// The `Auth` of a link's peer has succession statements. It precedes [`Input::LinkUp`].
+    Succession {
+        /// The authenticated peer.
+        identity: IdentityKey,
+        /// The unverified statements.
+        statements: Vec<u8>,
+    },
     /// A frame arrived on an established link.
     Frame {
         /// The link.

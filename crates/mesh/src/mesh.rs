@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use tortalk_keys::card::CardKind;
+use tortalk_keys::recovery::Statement;
 use tortalk_keys::relay::RelayAddress;
 use tortalk_model::entropy::Entropy;
 use tortalk_model::limits::STRANGERS_OPENS_PER_S;
@@ -142,6 +143,11 @@ impl Mesh {
                     Link::new(link, role, (own, peer), handshake_hash, way, now),
                 );
             }
+            // req: REQ-56
+            Input::Succession { identity, statements } => {
+                let statements = Statement::parse_chain(&statements, &identity);
+                self.apply_succession(&mut step, identity, &statements, None)?;
+            }
             Input::Frame { link, frame } => self.on_frame(&mut step, link, frame)?,
             Input::LinkDown { link } => self.on_link_down(&mut step, link),
             Input::PeerFault { link } => self.record_protocol_error(link, now.mono),
@@ -159,7 +165,10 @@ impl Mesh {
             }
             Input::Unrecognised { address } => self.links.on_unrecognised(&step, address),
             Input::Renamed(instance_id) => self.links.renew_instance_id(instance_id),
-            Input::AddressUp => self.address_up(&mut step),
+            Input::AddressUp => {
+                self.address_up(&mut step);
+                self.relays.retry_unanswered_card_fetches();
+            }
             Input::Tor { works } => self.on_tor_status(works),
             Input::OnionDialPolicy { on_demand } => self.links.set_onion_dial_policy(on_demand),
             // req: TOR-43

@@ -1,12 +1,13 @@
-//! Message lifecycle: sending (`sending`, `precomputed`), acknowledgements in transit (`peer_acks`,
-//! `relay_acks`), `receipts`, gaps in incoming messages (`chains`), and scheduling of undelivered
-//! messages (`scheduler`, `retry`).
+//! Message lifecycle: sending (`sending`, `precompute`), acknowledgements in transit (`peer_acks`,
+//! `relay_acks`), `receipts`, gaps in incoming messages (`chains`), answers to resend requests
+//! (`resending`), and scheduling of undelivered messages (`scheduler`, `retry`).
 
 mod chains;
 mod peer_acks;
 mod precompute;
 mod receipts;
 mod relay_acks;
+mod resending;
 mod resigning;
 mod retry;
 mod scheduler;

@@ -285,6 +285,9 @@ impl Mesh {
         known.reset_connection_state();
         known.up = Some(PeerClock { reported: now, at: step.now.mono });
         (known.failed, known.has_other_key, known.through_tor) = (false, false, through_tor);
+        if known.own {
+            self.relays.retry_unanswered_card_fetches();
+        }
         self.relays.deposits.requeue_in_flight(&relay);
         self.record_relay_epoch(step, relay, epoch, now)?;
         step.ready.events.push(Event::RelayUp { relay });

@@ -113,6 +113,11 @@ impl PeerChain {
         let to = to.min(from.saturating_add(RESEND_MESSAGES_MAX as u64 - 1));
         Some(ResendRequest { chain_id: self.chain_id, from, to })
     }
+
+    /// Returns the lowest counter that has not been received.
+    pub fn first_absent(&self) -> u64 {
+        self.missing.first().map_or(self.next, |gap| gap.from)
+    }
 }
 
 #[cfg(test)]

@@ -22,7 +22,7 @@ pub use delivery_state::DeliveryState;
 pub use elapsed::has_passed;
 pub use recovery::{OwnRecovery, Recovery, Retirement};
 pub use relay_epoch::RelayEpoch;
-pub use repair_state::RepairState;
+pub use repair_state::{RepairState, ResentMessage};
 pub use request::{ContactRequest, RequestSource};
 pub use store_read::{Carried, Read};
 pub use store_write::{

@@ -2,6 +2,9 @@
 
 use core::fmt;
 
+use tortalk_model::{KeyId, MailboxKey, MessageId};
+use tortalk_seal::ResendRequest;
+
 /// The repair state of one contact (spec/contacts.md, section 8). Most contacts have the default.
 #[derive(Clone, Default, PartialEq, Eq)]
 #[non_exhaustive]
@@ -17,6 +20,30 @@ pub struct RepairState {
     /// True if their identity was revoked by its own key, so their recovery key may still name a
     /// successor.
     pub disowned: bool,
+    /// Their last resend request, until they confirm the answer. Resent messages have no retries
+    /// of their own, because they already have receipts.
+    pub open_resend: Option<ResendRequest>,
+    /// The end of that answer; `None` while we have no key to seal it to.
+    pub last_resent: Option<ResentMessage>,
+}
+
+/// A message that was resent on request, with the destination of its envelope.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct ResentMessage {
+    /// The id that the recipient's receipt will name.
+    pub message_id: MessageId,
+    /// The envelope's mailbox.
+    pub mailbox: MailboxKey,
+    /// The key to which the envelope is sealed.
+    pub key_id: KeyId,
+}
+
+impl ResentMessage {
+    /// Creates the record.
+    pub const fn new(message_id: MessageId, mailbox: MailboxKey, key_id: KeyId) -> Self {
+        Self { message_id, mailbox, key_id }
+    }
 }
 
 impl fmt::Debug for RepairState {
@@ -27,6 +54,7 @@ impl fmt::Debug for RepairState {
             .field("reintroducing", &self.reintroducing)
             .field("unchecked", &self.unchecked)
             .field("disowned", &self.disowned)
-            .finish()
+            .field("open_resend", &self.open_resend)
+            .finish_non_exhaustive()
     }
 }

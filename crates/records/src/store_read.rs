@@ -305,4 +305,13 @@ pub trait Read {
     fn exposed_mailbox(&self) -> Result<Option<MailboxKey>, Self::Error> {
         Ok(None)
     }
+
+    /// Returns the value last written by [`crate::Write::RestoredAt`].
+    ///
+    /// # Errors
+    ///
+    /// If the store cannot be read.
+    fn restored_at(&self) -> Result<Option<UnixMillis>, Self::Error> {
+        Ok(None)
+    }
 }

@@ -188,6 +188,8 @@ pub enum Write {
     },
     /// Records that the thief of a contact's key knows this contact mailbox of ours.
     MailboxExposed(MailboxKey),
+    /// Records when this profile was found to be a restored or moved copy.
+    RestoredAt(UnixMillis),
 }
 
 /// Our own signed cards, encoded.

@@ -17,7 +17,9 @@ use crate::reads::column_of_limit;
 use crate::rows::{self, IncomingState, OutgoingState};
 use crate::sealed_column::{ColumnAad, Table};
 use crate::search::IndexEntry;
-use crate::store::{ADOPTED, CARD_OWED, CARDS, EXPOSED, KNOWN_UNTIL, RELAY_EPOCHS, RELAYS, Store};
+use crate::store::{
+    ADOPTED, CARD_OWED, CARDS, EXPOSED, KNOWN_UNTIL, RELAY_EPOCHS, RELAYS, RESTORED, Store,
+};
 
 impl Store {
     /// Applies writes in order to the open transaction.
@@ -89,6 +91,7 @@ impl Store {
             Write::ReplaceOutgoing(message) => self.replace_outgoing(message),
             Write::PutRepairState { contact, state } => self.put_repair_state(contact, state),
             Write::MailboxExposed(mailbox) => self.put_meta(EXPOSED, &rows::mailbox(mailbox)),
+            Write::RestoredAt(at) => self.put_meta(RESTORED, &rows::time(*at)),
         }
     }
 

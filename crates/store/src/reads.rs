@@ -18,7 +18,8 @@ use crate::messages::{Direction, MessageRow, message_columns, seen_aad, unopened
 use crate::rows;
 use crate::sealed_column::{ColumnAad, Table};
 use crate::store::{
-    ADOPTED, CARD_OWED, CARDS, EXPOSED, KNOWN_UNTIL, RELAY_EPOCHS, RELAYS, Store, meta, meta_aad,
+    ADOPTED, CARD_OWED, CARDS, EXPOSED, KNOWN_UNTIL, RELAY_EPOCHS, RELAYS, RESTORED, Store, meta,
+    meta_aad,
 };
 
 const DUE: &str = "SELECT message.message_id FROM outgoing
@@ -344,6 +345,11 @@ impl Read for Store {
     fn exposed_mailbox(&self) -> Result<Option<MailboxKey>, StoreError> {
         let Some(sealed) = meta(&self.db, EXPOSED)? else { return Ok(None) };
         meta_aad(EXPOSED).open(&self.db.key, &sealed, rows::read_mailbox).map(Some)
+    }
+
+    fn restored_at(&self) -> Result<Option<UnixMillis>, StoreError> {
+        let Some(sealed) = meta(&self.db, RESTORED)? else { return Ok(None) };
+        meta_aad(RESTORED).open(&self.db.key, &sealed, rows::read_time).map(Some)
     }
 
     fn unopened(&self) -> Result<Vec<EnvelopeId>, StoreError> {

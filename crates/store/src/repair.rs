@@ -18,7 +18,7 @@ use crate::rows::{self, IncomingState, OutgoingState};
 use crate::schema::SCHEMA;
 use crate::store::{
     ADOPTED, CARD_OWED, CARDS, EXPOSED, KNOWN_UNTIL, PROOFS_DELETED_UP_TO, RELAY_EPOCHS, RELAYS,
-    STORE, Store, meta, meta_aad,
+    RESTORED, STORE, Store, meta, meta_aad,
 };
 use crate::vault::ProfileKey;
 
@@ -123,6 +123,7 @@ impl Store {
             KNOWN_UNTIL,
             CARD_OWED,
             EXPOSED,
+            RESTORED,
             PROOFS_DELETED_UP_TO,
         ] {
             let sealed = meta(&self.db, name)?;

@@ -9,15 +9,15 @@ use core::net::IpAddr;
 use tortalk_keys::relay::RelayAddress;
 use tortalk_model::bytes::{LayoutError, Reader, Writer};
 use tortalk_model::{
-    ChainId, Envelope, EnvelopeId, Epoch, IdentityKey, MailboxKey, MessageId, PurgeKey,
+    ChainId, Envelope, EnvelopeId, Epoch, IdentityKey, KeyId, MailboxKey, MessageId, PurgeKey,
     RecoveryHash, RelayKey, SignedHash, StoreId, UnixMillis,
 };
 use tortalk_records::{
     CardOwed, Contact, ContactRequest, ContactStatus, Evidence, HeldEnvelope, IncomingMessage,
     MissingRange, OutgoingMessage, PeerChain, Purpose, Recovery, RegisteredMailbox, RelayEpoch,
-    RepairState, RequestSource, Retirement,
+    RepairState, RequestSource, ResentMessage, Retirement,
 };
-use tortalk_seal::{Body, BodyType, ReceiptKind};
+use tortalk_seal::{Body, BodyType, ReceiptKind, ResendRequest};
 use zeroize::Zeroizing;
 
 use crate::error::StoreError;
@@ -603,7 +603,8 @@ pub(crate) fn read_adopted_relays(bytes: &[u8]) -> Result<Vec<RelayAddress>, Mal
     })
 }
 
-/// `reintroducing u8 ‖ unchecked u8 ‖ disowned u8 ‖ count u8 ‖ [former card bytes]*`.
+/// `reintroducing u8 ‖ unchecked u8 ‖ disowned u8 ‖ count u8 ‖ [former card bytes]*
+/// ‖ maybe (chain_id ‖ from u64 ‖ to u64) ‖ maybe (message_id ‖ mailbox ‖ key_id)`.
 ///
 /// # Errors
 ///
@@ -613,7 +614,14 @@ pub(crate) fn repair_state(state: &RepairState) -> Result<Plaintext, StoreError>
     let count = u8::try_from(cards.len()).map_err(|_| StoreError::Unstorable(cards.len()))?;
     let writer = start_row(cards.iter().map(Vec::len).sum()).u8(state.reintroducing.into());
     let writer = writer.u8(state.unchecked.into()).u8(state.disowned.into()).u8(count);
-    Ok(finish(cards.iter().fold(writer, |writer, card| writer.bytes32(card))))
+    let writer = cards.iter().fold(writer, |writer, card| writer.bytes32(card));
+    let writer = maybe(writer, state.open_resend, |writer, request| {
+        writer.raw(request.chain_id.as_bytes()).u64(request.from).u64(request.to)
+    });
+    Ok(finish(maybe(writer, state.last_resent, |writer, last| {
+        let writer = writer.raw(last.message_id.as_bytes()).raw(last.mailbox.as_bytes());
+        writer.raw(last.key_id.as_bytes())
+    })))
 }
 
 pub(crate) fn read_repair_state(bytes: &[u8]) -> Result<RepairState, MalformedRow> {
@@ -625,6 +633,15 @@ pub(crate) fn read_repair_state(bytes: &[u8]) -> Result<RepairState, MalformedRo
         for _ in 0..reader.u8("count")? {
             state.former_cards.push(vec(reader, "card")?);
         }
+        state.open_resend = read_optional(reader, |reader| {
+            let chain_id = ChainId::from_bytes(reader.array("chain_id")?);
+            Ok(ResendRequest { chain_id, from: reader.u64("from")?, to: reader.u64("to")? })
+        })?;
+        state.last_resent = read_optional(reader, |reader| {
+            let message_id = MessageId::from_bytes(reader.array("message_id")?);
+            let mailbox = MailboxKey::from_bytes(reader.array("mailbox")?);
+            Ok(ResentMessage::new(message_id, mailbox, KeyId::from_bytes(reader.array("key_id")?)))
+        })?;
         Ok(state)
     })
 }

@@ -320,6 +320,8 @@ pub(crate) const PROOFS_DELETED_UP_TO: &str = "bare";
 pub(crate) const KNOWN_UNTIL: &str = "key known until";
 /// The last contact mailbox of ours that the thief of a contact's key knows.
 pub(crate) const EXPOSED: &str = "exposed";
+/// The time at which the profile was last found to be a copy.
+pub(crate) const RESTORED: &str = "restored";
 
 pub(crate) fn meta(db: &Db, name: &'static str) -> Result<Option<Vec<u8>>, StoreError> {
     db.row("SELECT sealed FROM meta WHERE name = ?1", [name], |row| row.get(0))

@@ -51,6 +51,7 @@ pub(crate) fn encode_body(frame: &Frame, out: &mut Vec<u8>) {
             instance_id: auth.instance_id.as_bytes().to_vec(),
             version: auth.version.into(),
             signature: auth.signature.to_vec(),
+            earlier: Vec::new(),
         }
         .encode(out),
         Frame::Mailboxes(mailboxes) => proto::Mailboxes {
@@ -105,6 +106,25 @@ pub(crate) fn encode_body(frame: &Frame, out: &mut Vec<u8>) {
         .encode(out),
     };
     done.expect("a vector grows as far as it must");
+}
+
+impl Auth {
+    /// Encodes the frame like [`Frame::encode`], with succession statements in its `earlier` field.
+    pub fn encode_with_statements(self, statements: &[u8]) -> Vec<u8> {
+        let mut frame = Frame::Auth(self).encode();
+        // Concatenated protobuf messages are merged.
+        let earlier = proto::Auth { earlier: statements.to_vec(), ..proto::Auth::default() };
+        frame.extend(earlier.encode_to_vec());
+        let length = u32::try_from(frame.len() - 4).expect("statements have a limit");
+        frame[..4].copy_from_slice(&length.to_be_bytes());
+        frame
+    }
+
+    /// Returns the unverified `earlier` field of an encoded `Auth` frame.
+    pub fn statements_in(frame: &[u8]) -> Vec<u8> {
+        let auth = frame.get(6..).and_then(|body| proto::Auth::decode(body).ok());
+        auth.map_or_else(Vec::new, |auth| auth.earlier)
+    }
 }
 
 /// Decodes a frame's body. Returns `None` if the type is unknown.

@@ -102,7 +102,9 @@ fn check_frame(frame: &Frame, store: &Store) -> CheckResult {
         Frame::Msg(msg) => {
             let id = Envelope::id_of(msg.envelope.as_slice());
             let held = store.envelope(&id).map_err(|e| internal_error(&e))?.is_some();
-            ensure(held, "handed over but not held")
+            // A later input of the same transaction may have replaced the envelope.
+            let is_replaced = store.seen(&id).map_err(|e| internal_error(&e))?;
+            ensure(held || is_replaced, "handed over but not held")
         }
         Frame::Card(card) => {
             let cards = store.own_cards().map_err(|e| internal_error(&e))?;

@@ -270,10 +270,15 @@ impl Ledger {
         self.shown_non_texts.retain(|(shown_to, _)| *shown_to != device);
     }
 
-    /// Checks a device's record that a peer has stored an envelope.
+    /// Checks a device's record that a peer has stored an envelope. A request that the peer already
+    /// has is acknowledged without storing its new envelope.
     pub(crate) fn check_peer_stored(&self, peer: usize, id: &EnvelopeId) -> CheckResult {
-        let committed = self.envelopes.get(id).is_some_and(|fate| fate.committed.contains(&peer));
-        if committed {
+        let has = |record: &EnvelopeRecord| record.committed.contains(&peer);
+        let record = self.envelopes.get(id);
+        let not_text = record.and_then(|record| record.message);
+        let not_text = not_text.filter(|message| !self.messages.contains_key(message));
+        let is_same = |other: &&EnvelopeRecord| not_text.is_some() && other.message == not_text;
+        if record.is_some_and(has) || self.envelopes.values().filter(is_same).any(has) {
             return Ok(());
         }
         let seen = format!(

@@ -7,12 +7,10 @@
 //!
 //! [`pairs`] lists every ordered pair of events, and [`plan`] samples longer sequences from a seed.
 
-mod known;
 mod names;
 
 use clap::ValueEnum;
 
-pub use known::KnownFailures;
 pub use names::ParseCaseError;
 
 use crate::measured::quiet;

@@ -1,7 +1,7 @@
 //! Contacts are not cut off by life events: reported cases and a small sample of all pairs.
 
-use tortalk_sim::TraceRetention;
-use tortalk_sim::life::{self, Case, KnownFailures};
+use tortalk_sim::life::{self, Case};
+use tortalk_sim::{Plan, TraceRetention};
 
 /// Sequences that once cut contacts off or sent their texts to a thief.
 const REPORTED: [&str; 9] = [
@@ -18,25 +18,101 @@ const REPORTED: [&str; 9] = [
 /// Distance between the sampled pairs. It is a prime, so that every part of a case varies.
 const SAMPLE_STEP: usize = 211;
 
-#[test]
-fn reported_cases_pass() {
-    let failures = REPORTED.into_iter().filter_map(|name| {
-        let plan = name.parse::<Case>().expect("a valid name").plan();
+#[track_caller]
+fn assert_pass(runs: impl IntoIterator<Item = (String, Plan)>) {
+    let failures = runs.into_iter().filter_map(|(options, plan)| {
         let violation = tortalk_sim::run(&plan, TraceRetention::Last).violation?;
-        Some(format!("cargo xtask sim --case {name} --trace\n  {violation}"))
+        Some(format!("cargo xtask sim {options} --trace\n  {violation}"))
     });
     let failures: Vec<String> = failures.collect();
     assert!(failures.is_empty(), "\n{}", failures.join("\n"));
 }
 
+fn of_case(case: &Case) -> (String, Plan) {
+    (format!("--case {case}"), case.plan())
+}
+
+#[track_caller]
+fn assert_cases_pass(names: &[&str]) {
+    assert_pass(names.iter().map(|name| of_case(&name.parse().expect("a valid name"))));
+}
+
 #[test]
-fn a_sample_of_pairs_fails_only_as_listed() {
-    let known = KnownFailures::parse(include_str!("../known-failures.txt"));
-    for case in life::pairs().into_iter().step_by(SAMPLE_STEP) {
-        let outcome = tortalk_sim::run(&case.plan(), TraceRetention::Last);
-        let is_expected = known.expects(&case.to_string(), &outcome);
-        assert!(is_expected, "cargo xtask sim --case {case} --trace\n  {:?}", outcome.violation);
-    }
+fn reported_cases_pass() {
+    assert_cases_pass(&REPORTED);
+}
+
+#[test]
+fn a_sample_of_pairs_passes() {
+    assert_pass(life::pairs().iter().step_by(SAMPLE_STEP).map(of_case));
+}
+
+// req: REQ-56
+#[test]
+fn a_contact_who_admits_only_contacts_follows_the_successor_of_a_lost_device() {
+    let case: Case =
+        "link/alice:visible-contacts:offline/bob:lost-thief:offline".parse().expect("valid");
+    let outcome = tortalk_sim::run(&case.plan(), TraceRetention::Last);
+    assert!(outcome.violation.is_none(), "{:?}", outcome.violation);
+    assert!(!outcome.was_repaired, "no invites are needed");
+}
+
+// req: DLV-39, REQ-50
+#[test]
+fn a_restore_catches_up_at_once() {
+    assert_cases_pass(&[
+        "relay/alice:lost-thief:online/bob:restore:alone",
+        "relay/alice:add-old-invite:online/bob:restore:alone",
+        "both/alice:new-invite:alone/bob:restore:alone",
+        "relay/alice:clock-1970:online/bob:restore:alone",
+        "relays/alice:restore:offline/bob:lost:alone",
+    ]);
+}
+
+// req: DLV-40
+#[test]
+fn an_answer_that_went_to_an_outdated_card_is_repeated() {
+    assert_cases_pass(&[
+        "relays/alice:relay-new-key:online/alice:restore:offline",
+        "relays/alice:clock-1970:online/alice:restore:online",
+        "relays/alice:lost-thief:offline/bob:relay-new-key:alone",
+    ]);
+}
+
+// req: DLV-41
+#[test]
+fn a_lost_receipt_is_sent_again() {
+    assert_cases_pass(&[
+        "parted/alice:relay-removed:alone/alice:clock-1970:alone",
+        "both/alice:stolen:alone/alice:restore:online",
+    ]);
+}
+
+#[test]
+fn a_contact_who_is_added_again_is_reached_at_once() {
+    assert_cases_pass(&[
+        "link/alice:remove:offline/alice:visible-contacts:online",
+        "relay/alice:add:offline/alice:add:offline",
+        "relays/alice:add:alone/alice:remove:offline",
+    ]);
+}
+
+#[test]
+fn successors_are_followed_in_any_order_of_their_requests() {
+    assert_cases_pass(&["both/alice:lost-thief:offline/alice:lost-wrong-code:alone"]);
+}
+
+// req: DLV-38
+#[test]
+fn a_deposit_that_crosses_a_change_of_relays_is_repeated() {
+    assert_cases_pass(&["relay/alice:visible-everyone:online/bob:relay-removed:online"]);
+}
+
+/// Each of these seeds needs a rule that no pair of events needs.
+#[test]
+fn selected_seeds_pass() {
+    let seeds = [43, 59, 83, 84, 121, 138, 186, 191, 378, 437, 444, 642, 745];
+    assert_pass(seeds.map(|seed| (format!("--life --seed {seed}"), life::plan(seed))));
 }
 
 /// Key changes run in a real directory and use the system's randomness for the database.

@@ -106,6 +106,25 @@ fn a_lost_device_is_replaced_with_the_sheet_alone() {
     assert_eq!((&told["identity"], &told["before"]), (&anew.identity().into(), &before.into()));
 }
 
+// req: REQ-56
+#[test]
+fn a_contact_who_admits_only_contacts_recognises_the_new_device() {
+    let home = Home::new();
+    let [alice, bob, anew] = ["alice", "bob", "anew"].map(|name| home.folder(name));
+    let (code, _) = (create_profile(&alice, "Alice"), create_profile(&bob, "Bob"));
+    alice.add(&bob, "Bob");
+    bob.add(&alice, "Alice");
+    let (mut of_alice, mut of_bob) = together(&alice, &bob);
+    alice.run(&["send", "Bob", "before"]).ok();
+    assert_eq!((of_alice.stop(), of_bob.stop()), (Some(0), Some(0)));
+
+    bob.settings("visibility = \"contacts\"\n");
+    let arguments = ["init", "--name", "Alice", "--lost", &alice.address()];
+    anew.run_with_input(&arguments, code.as_bytes()).ok();
+    let (_of_anew, of_bob) = together(&anew, &bob);
+    assert_eq!(of_bob.event("contact_moved")["identity"], anew.identity());
+}
+
 #[test]
 fn a_code_that_is_used_twice_is_reported_until_the_contact_is_verified() {
     let home = Home::new();

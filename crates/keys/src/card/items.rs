@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use tortalk_model::bytes::{Reader, Writer};
 use tortalk_model::limits::{
     CARD_EXT_BYTES_MAX, CARD_EXT_EARLIER, CARD_EXT_RECOVERY, CARD_EXT_REVOKED, CARD_EXT_SUCCESSOR,
-    EARLIER_MAX, STATEMENT_BYTES,
+    EARLIER_MAX,
 };
 use tortalk_model::{IdentityKey, RecoveryHash};
 
@@ -79,25 +79,9 @@ pub(super) fn retirement_statement(ext: &[u8]) -> Option<Statement> {
     one(CARD_EXT_SUCCESSOR, true).or_else(|| one(CARD_EXT_REVOKED, false))
 }
 
-/// Returns the chain of succession statements that leads to `identity`, or an empty list if the
-/// chain is broken.
-// req: IDN-59
+/// Returns the chain of succession statements that leads to `identity`.
 pub(super) fn predecessors(ext: &[u8], identity: &IdentityKey) -> Vec<Statement> {
-    let Some(value) = find(ext, CARD_EXT_EARLIER) else { return Vec::new() };
-    if value.len() > EARLIER_MAX * STATEMENT_BYTES {
-        return Vec::new();
-    }
-    let statements: Option<Vec<_>> =
-        value.chunks(STATEMENT_BYTES).map(|bytes| Statement::parse(bytes).ok()).collect();
-    let statements = statements.unwrap_or_default();
-    let next = statements.iter().skip(1).map(|statement| &statement.identity).chain([identity]);
-    let leads = |(statement, next): (&Statement, &IdentityKey)| {
-        statement.heir.is_some_and(|heir| heir.identity == *next)
-    };
-    if statements.iter().zip(next).all(leads) {
-        return statements;
-    }
-    Vec::new()
+    Statement::parse_chain(find(ext, CARD_EXT_EARLIER).unwrap_or_default(), identity)
 }
 
 /// Iterates over `(type, value)` pairs, stopping at the first malformed item.

@@ -5,7 +5,6 @@ use core::time::Duration;
 use tortalk_keys::card::Card;
 use tortalk_model::limits::{
     CONTACT_BYTES_PER_DAY, IDENTITY_CHANGES_BURST, PLACE_TAKEN_AGAIN_AFTER,
-    RESEND_ANSWERED_AGAIN_AFTER, RESENDS_OPEN_MAX,
 };
 use tortalk_model::{EnvelopeId, IdentityKey, MonoMillis, Now, UnixMillis};
 
@@ -30,14 +29,14 @@ pub(crate) struct ContactState {
     pub(crate) repair: RepairState,
     /// Rate limit on resealing all unconfirmed messages.
     pub(crate) resyncs: TokenBucket,
-    /// Rate limit on resending the messages of earlier chains and identities.
-    pub(crate) catch_ups: TokenBucket,
     /// Their intro card, used for contact requests.
     pub(crate) intro_card: Option<Card>,
     /// Their clock minus ours, from their last hello.
     pub(crate) clock_offset_ms: Option<i64>,
     /// When their last sealed message arrived in this run.
     pub(crate) heard_at: Option<UnixMillis>,
+    /// When their last new card arrived in this run.
+    pub(crate) card_at: Option<UnixMillis>,
     /// Number of missing messages last reported to the user.
     pub(crate) gap_shown: u64,
     /// Times at which their recent resend requests were answered.
@@ -78,9 +77,9 @@ impl ContactState {
             ask_by,
             repair: RepairState::default(),
             resyncs: TokenBucket::per(DAY / 24, RESYNCS_PER_HOUR),
-            catch_ups: TokenBucket::per(RESEND_ANSWERED_AGAIN_AFTER, RESENDS_OPEN_MAX as u64),
             clock_offset_ms: None,
             heard_at: None,
+            card_at: None,
             gap_shown: 0,
             resent_at: Vec::new(),
             resent_open_at: Vec::new(),

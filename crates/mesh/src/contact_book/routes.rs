@@ -4,7 +4,8 @@
 use tortalk_keys::card::{Card, MailboxKind};
 use tortalk_keys::invite::Invite;
 use tortalk_keys::relay::RelayAddress;
-use tortalk_seal::BodyType;
+use tortalk_records::ResentMessage;
+use tortalk_seal::{BodyType, ResendRequest};
 
 use super::ContactState;
 use crate::records::RepairState;
@@ -86,6 +87,18 @@ impl ContactState {
         let cards = old.into_iter().chain(self.former_cards()).filter(is_former);
         let cards = cards.take(FORMER_CARDS_MAX).map(Card::into_bytes).collect();
         self.update_repair(step, |repair| repair.former_cards = cards);
+    }
+
+    /// Stores the resend request whose answer is unconfirmed, and the end of that answer.
+    pub(crate) fn set_open_resend<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        request: Option<ResendRequest>,
+        last: Option<ResentMessage>,
+    ) {
+        self.update_repair(step, |repair| {
+            (repair.open_resend, repair.last_resent) = (request, last)
+        });
     }
 
     /// Changes the repair state and stores it. Returns true if it differs.

@@ -23,6 +23,7 @@ use crate::input::PeerAuth;
 use crate::keyring::Keyring;
 use crate::mesh::Mesh;
 use crate::ready::{CloneEvidence, Event};
+use crate::records::PeerChain;
 use crate::step::Step;
 use crate::store_read::Read;
 use crate::store_write::Write;
@@ -42,6 +43,8 @@ impl CloneEvidence {
 /// dropped.
 const CATCH_UP_RETRY_AFTER: Duration =
     RESEND_ANSWERED_AGAIN_AFTER.saturating_add(Duration::from_secs(60));
+/// Time within which equal resend requests are sent only once.
+const CATCH_UP_MERGED_FOR: Duration = Duration::from_millis(500);
 /// Maximum own card sequences remembered individually.
 const SIGNED_MAX: usize = 64;
 
@@ -71,8 +74,7 @@ struct KnownSeqs {
 struct CatchUpRequest {
     id: MessageId,
     at: MonoMillis,
-    /// The first counter requested.
-    from: u64,
+    request: ResendRequest,
     /// True if this is a repeated request.
     again: bool,
 }
@@ -198,7 +200,8 @@ impl Mesh {
         step: &mut Step<'_, R>,
         keyring: Arc<Keyring>,
     ) -> Result<(), R::Error> {
-        self.keyring = keyring;
+        (self.keyring, self.contact_flow.restored_at) = (keyring, Some(step.now.wall));
+        step.write(Write::RestoredAt(step.now.wall));
         for id in self.links.ids() {
             self.send_hello(step, id);
         }
@@ -224,7 +227,7 @@ impl Mesh {
         }
     }
 
-    /// Asks a contact to resend everything after the last message we have.
+    /// Asks a contact to resend everything from the first message that we lack.
     pub(super) fn request_catch_up<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -241,15 +244,21 @@ impl Mesh {
         };
         let Some(known) = known.filter(has_talked) else { return };
         let chain = known.contact.their_chain.as_ref();
-        let (chain_id, from) =
-            chain.map_or((ChainId::from_bytes([0; 8]), 1), |chain| (chain.chain_id, chain.next));
+        let (chain_id, from) = chain.map_or((ChainId::from_bytes([0; 8]), 1), |chain| {
+            (chain.chain_id, chain.first_absent())
+        });
         let request = ResendRequest { chain_id, from, to: u64::MAX };
+        let at = step.now.mono;
+        // The contact answers only a few requests in a row (DLV-19).
+        let last = self.contact_flow.clones.catch_up_requests.get(contact);
+        if last.is_some_and(|last| last.request == request && at < last.at + CATCH_UP_MERGED_FOR) {
+            return;
+        }
         if let Some((id, _)) = self.compose(step, contact, Body::ResendRequest(request)) {
-            let at = step.now.mono;
             self.contact_flow
                 .clones
                 .catch_up_requests
-                .insert(*contact, CatchUpRequest { id, at, from, again });
+                .insert(*contact, CatchUpRequest { id, at, request, again });
         }
     }
 
@@ -292,7 +301,7 @@ impl Mesh {
             self.contact_flow.clones.catch_up_requests.remove(&contact);
             let known = self.contact_book.get(&contact);
             let chain = known.and_then(|known| known.contact.their_chain.as_ref());
-            let came = chain.map_or(1, |chain| chain.next).saturating_sub(asked.from);
+            let came = chain.map_or(1, PeerChain::first_absent).saturating_sub(asked.request.from);
             if came >= RESEND_MESSAGES_MAX as u64 || came == 0 && !asked.again {
                 self.request_catch_up(step, &contact, true);
             }

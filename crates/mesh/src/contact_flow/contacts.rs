@@ -4,6 +4,7 @@ use tortalk_keys::card::{Card, MailboxKind};
 use tortalk_keys::invite::Invite;
 use tortalk_keys::name;
 use tortalk_model::entropy;
+use tortalk_model::limits::RESEND_CONFIRMED_FOR;
 use tortalk_model::{ChainId, IdentityKey};
 use tortalk_wire::ByeReason;
 
@@ -54,17 +55,30 @@ impl Mesh {
         known.intro_card = intro_card;
         self.contact_book.insert(identity, known);
         self.record_peer_clock(&identity, step.now);
+        // A contact who was removed a moment ago may still have a fetch schedule.
+        self.relays.forget_card_fetch(&identity);
         self.contact_changed(step, &identity);
         self.introduce_ourselves(step, &identity);
+        // If we had removed them, they hold a retired card, and the link may close before they
+        // have the current one.
+        if source == CardSource::Owner
+            && self.can_seal(&identity, step.now)
+            && !self.keyring.retired_mailboxes.is_empty()
+        {
+            self.send_card_to(step, &identity)?;
+        }
         self.catch_up_after_loss(step, &identity);
         Ok(Ok(free.outcome(step, identity)))
     }
 
-    /// Asks a new contact for the texts that they wrote to our lost identity, which its finder may
-    /// have confirmed. Only a user who knew that identity has any.
+    /// Asks a contact for the texts that a thief of our earlier identity has confirmed, or that we
+    /// lost in a recent restore.
     // req: DLV-39
     fn catch_up_after_loss<R: Read>(&mut self, step: &mut Step<'_, R>, identity: &IdentityKey) {
-        if !self.keyring.recovery.earlier.is_empty() {
+        let is_restored = self.contact_flow.restored_at.is_some_and(|at| {
+            at.is_unset() || step.now.wall <= at.saturating_add(RESEND_CONFIRMED_FOR)
+        });
+        if is_restored || !self.keyring.recovery.earlier.is_empty() {
             self.request_catch_up(step, identity, true);
         }
     }
@@ -155,7 +169,12 @@ impl Mesh {
         step: &mut Step<'_, R>,
         identity: &IdentityKey,
     ) {
-        for id in self.links.open_ids_for(identity) {
+        let links = self.links.open_ids_for(identity);
+        // We may have refused their links until now. A beacon makes them dial again.
+        if links.is_empty() {
+            self.links.request_beacon(step.now.mono);
+        }
+        for id in links {
             self.prove_mailboxes(step, id);
             self.send_own_card(step, id, 0);
         }
@@ -214,20 +233,26 @@ impl Mesh {
             return;
         }
         known.contact.card = Some(card.as_bytes().to_vec());
-        known.contact.recovery.ask_by = None;
+        (known.contact.recovery.ask_by, known.card_at) = (None, Some(step.now.wall));
         let relays = known.relays(MailboxKind::Contact);
         let old = known.card.replace(card.clone());
         let first = old.is_none();
         let old = old.or_else(|| known.ask_by.take());
-        let is_new_contact = old.is_none();
+        // A contact who has restored a backup may have written to our earlier identity again.
+        let may_have_written = old.as_ref().is_none_or(|old| !old.shares_key_with(&card));
         known.remember_former_card(step, old, &card);
         let kept = known.relays(MailboxKind::Contact);
         let has_left_relay = !first && relays.iter().any(|relay| !kept.contains(relay));
+        let is_awaited = known.repair.unchecked;
         let anew = core::mem::take(&mut known.store_is_new);
         self.contact_book.learn_name(step, identity);
         self.contact_changed(step, identity);
         if first {
             self.links.clear_backoff_for(identity);
+        }
+        // The read that we are waiting for may be stuck at a relay that they have left.
+        if is_awaited && relays != kept {
+            self.relays.restart_card_fetch(*identity);
         }
         // req: REQ-50
         if has_left_relay {
@@ -235,7 +260,7 @@ impl Mesh {
             step.write(Write::LeaveAgain { contact: *identity });
             self.queue_resync(identity, step.now);
         }
-        if is_new_contact {
+        if may_have_written || anew {
             self.catch_up_after_loss(step, identity);
         }
         // Envelopes rejected for their key may now be accepted or resealed.

@@ -166,12 +166,15 @@ impl Mesh {
                 && (source == CardSource::Owner || !card.is_ahead_of(step.now.wall))
         });
         if newer {
+            // They may have restored a backup, which lacks the key of a pending request.
+            let is_kept = known.intro_card.as_ref().is_none_or(|held| held.shares_key_with(&card));
+            let cause = if is_kept { RetryCause::Change } else { RetryCause::NewStore };
             known.intro_card = Some(card);
             if self.contact_book.learn_name(step, identity) || has_learned {
                 self.contact_changed(step, identity);
             }
             self.links.rescan_backlog_for(identity);
-            self.messages.queue_review(identity, RetryCause::Change);
+            self.messages.queue_review(identity, cause);
         }
         if self.contact_book.get(identity).is_some_and(|known| known.card.is_some()) {
             return;

@@ -155,8 +155,15 @@ impl Mesh {
         };
         let is_now = way(&contact);
         let before = self.contact_book.replace_own_cards(Some([intro, contact]));
+        // After a clock jump, peers learn the new time only once we have a key for it.
+        let had_no_key = before
+            .as_ref()
+            .is_some_and(|[_, contact]| contact.newest_sealing_key(step.now.wall).is_none());
         for id in self.links.ids() {
             self.send_own_card(step, id, 0);
+            if had_no_key {
+                self.send_hello(step, id);
+            }
         }
         self.relays.mark_changed();
         // With the old card, contacts would deposit where we do not pull, or nowhere, or would not

@@ -104,8 +104,7 @@ impl Mesh {
             && known.accepts_card(&card, CardSource::ThirdParty, step.now, theirs);
         let is_rolled_back =
             known.former_cards().any(|old| old.contact_mailbox() == card.contact_mailbox());
-        let mut held_keys = known.card.iter().flat_map(Card::sealing_keys);
-        let keeps_a_key = held_keys.any(|key| card.sealing_keys().contains(key));
+        let keeps_a_key = known.card.as_ref().is_some_and(|held| held.shares_key_with(&card));
         let signed_at = UnixMillis(card.seq());
         self.handle_contact_card(step, &identity, card, CardSource::ThirdParty);
         // They have been running, but may have lost our messages or be answering to an old card.

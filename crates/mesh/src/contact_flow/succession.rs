@@ -3,7 +3,7 @@
 //! to accept the new one.
 
 use tortalk_keys::card::Card;
-use tortalk_keys::recovery::Successor;
+use tortalk_keys::recovery::{Statement, Successor};
 use tortalk_model::{ChainId, IdentityKey, RecoveryHash, entropy};
 use tortalk_seal::BodyType;
 use tortalk_wire::ByeReason;
@@ -26,23 +26,24 @@ impl Mesh {
         step: &mut Step<'_, R>,
         card: &Card,
     ) -> Result<(), R::Error> {
-        self.apply_succession(step, card)?;
+        self.apply_succession(step, card.identity(), &card.predecessors(), Some(card))?;
         self.apply_self_revocation(step, card)?;
         self.apply_retirement(step, card)
     }
 
-    /// Checks whether the card's owner is the successor of an existing contact.
-    fn apply_succession<R: Read>(
+    /// Checks whether `heir` is the successor of an existing contact. The statements come from
+    /// `card`, or else from an `Auth` frame.
+    pub(crate) fn apply_succession<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
-        card: &Card,
+        heir: IdentityKey,
+        statements: &[Statement],
+        card: Option<&Card>,
     ) -> Result<(), R::Error> {
-        let heir = card.identity();
         if heir == self.me() || self.contact_book.is_blocked(&heir) {
             return Ok(());
         }
         // Newest first, to continue from the last succession that we followed.
-        let statements = card.predecessors();
         for (index, statement) in statements.iter().enumerate().rev() {
             let from = statement.identity;
             let Some(known) = self.contact_book.get_mut(&from) else { continue };
@@ -54,12 +55,14 @@ impl Mesh {
                 continue;
             }
             let Some(hash) = known.contact.recovery.hash else { continue };
-            let Some(recovery) = card.verify_succession(&from, &hash) else { continue };
+            let Some(recovery) = Statement::verify_chain(&statements[index..], &hash) else {
+                continue;
+            };
             let Some(ended) = ended else {
                 if !known.identity_changes.take(step.now.mono) {
                     return Ok(());
                 }
-                self.replace_with_successor(step, from, (heir, recovery), Some(card))?;
+                self.replace_with_successor(step, from, (heir, recovery), card)?;
                 // The identities that we missed were given up too. Their cards may still arrive.
                 for skipped in &statements[index + 1..] {
                     if skipped.identity != heir
@@ -68,7 +71,8 @@ impl Mesh {
                         self.tombstone(step, skipped.identity, (None, Retirement::Moved(heir)));
                     }
                 }
-                return Ok(());
+                // A later successor's request may have arrived first.
+                return self.apply_request_statements(step);
             };
             // Someone else also has the recovery code. The first claimant wins.
             let identity = if let Retirement::Moved(heir) = ended { heir } else { from };
@@ -107,8 +111,8 @@ impl Mesh {
         Ok(())
     }
 
-    /// Applies the statements in pending requests that were stored by a version without succession
-    /// support.
+    /// Applies the statements in pending requests. They may concern a new contact, or have been
+    /// stored by a version without succession support.
     pub(crate) fn apply_request_statements<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -373,7 +377,7 @@ impl Mesh {
 /// Rewinds a chain that an identity change ends to its first gap. Only an open-ended resend request
 /// can still fill the gaps.
 fn without_gaps(mut chain: PeerChain) -> PeerChain {
-    chain.next = chain.missing.first().map_or(chain.next, |gap| gap.from);
+    chain.next = chain.first_absent();
     chain.missing.clear();
     chain
 }

@@ -3,7 +3,7 @@
 use tortalk_keys::card::Card;
 use tortalk_model::envelope::Envelope;
 use tortalk_model::limits::RECEIPT_AGAIN_AFTER;
-use tortalk_model::{EnvelopeId, IdentityKey};
+use tortalk_model::{EnvelopeId, IdentityKey, UnixMillis};
 use tortalk_seal::{Body, OpenError, OpenedMessage, open};
 use tortalk_wire::{Ack, AckResult, Frame, Msg, RefusalReason};
 
@@ -200,10 +200,10 @@ impl Mesh {
         }
         // req: GSP-27
         if let Some(known) = step.incoming(&opened.message_id())? {
-            let waited = known.receipt_at.is_none_or(|at| {
-                step.now.wall >= at.saturating_add(RECEIPT_AGAIN_AFTER) || step.now.wall < at
-            });
-            let same = known.signed_hash == opened.signed_hash();
+            let waited = self.may_confirm_again(step.now.wall, &known);
+            // req: DLV-41
+            let same = known.signed_hash == opened.signed_hash()
+                || has_same_text(&known.body, opened.body());
             self.record_in_chain(step, opened)?;
             if let Body::ContactRequest { card, .. } = opened.body() {
                 self.handle_refreshed_request(step, opened, card)?;
@@ -242,8 +242,7 @@ impl Mesh {
             self.send_accept(step, &opened.sender(), opened.message_id());
         }
         if let Body::ResendRequest(request) = opened.body() {
-            self.resend(step, &opened.sender(), *request)?;
-            self.resend_across_chains(step, &opened.sender(), *request)?;
+            self.handle_resend_request(step, &opened.sender(), *request)?;
         }
         // They have discarded whatever we sent while we were not their contact.
         // req: REQ-50
@@ -251,6 +250,15 @@ impl Mesh {
             self.queue_resync(&opened.sender(), step.now);
         }
         Ok(Verdict::STORED)
+    }
+
+    /// Returns true if a message's last receipt is old, or went to an earlier card of the sender.
+    // req: DLV-41
+    fn may_confirm_again(&self, now: UnixMillis, message: &IncomingMessage) -> bool {
+        let card_at = self.contact_book.get(&message.contact).and_then(|known| known.card_at);
+        message.receipt_at.is_none_or(|at| {
+            now >= at.saturating_add(RECEIPT_AGAIN_AFTER) || now < at || Some(at) < card_at
+        })
     }
 
     /// Answers a known request again if it now has a newer card. The first answer may have gone to
@@ -324,6 +332,18 @@ impl Mesh {
             self.handle_contact_card(step, sender, card, CardSource::Owner);
         }
         Ok(())
+    }
+}
+
+/// Returns true for two texts or two requests with the same text. A sender who signs a message
+/// again changes only its position in a chain, or the card in it.
+fn has_same_text(one: &Body, other: &Body) -> bool {
+    match (one, other) {
+        (Body::Text(one), Body::Text(other))
+        | (Body::ContactRequest { text: one, .. }, Body::ContactRequest { text: other, .. }) => {
+            one == other
+        }
+        _ => false,
     }
 }
 

@@ -2,7 +2,7 @@
 
 use core::net::SocketAddr;
 
-use tortalk_model::InstanceId;
+use tortalk_model::{InstanceId, MonoMillis};
 
 use super::{Link, Links};
 use crate::input::Visibility;
@@ -30,6 +30,11 @@ impl Links {
     fn local_link(&self, instance_id: InstanceId) -> Option<&Link> {
         let mut links = self.values().filter(|link| !link.is_over_tor());
         links.find(|link| link.peer.instance_id == instance_id)
+    }
+
+    /// Requests an unscheduled beacon.
+    pub(crate) fn request_beacon(&mut self, now: MonoMillis) {
+        self.beacons.request_extra(now);
     }
 
     pub(crate) fn on_dial_finished<R: Read>(

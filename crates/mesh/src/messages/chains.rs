@@ -1,67 +1,22 @@
-//! Gap detection in a contact's numbered messages, resend requests and cancellation notices
-//! (spec/delivery.md, section 4).
+//! Gap detection in a contact's numbered messages, requests to fill the gaps, and cancellation
+//! notices (spec/delivery.md, section 4).
 
 use tortalk_keys::Signature;
 use tortalk_keys::card::Card;
+use tortalk_model::IdentityKey;
 use tortalk_model::limits::{
-    CANCELLED_COUNTERS_MAX, CHAIN_GAP_SHOWN_AFTER, FEATURE_CANCELLATION, RESEAL_FOR,
-    RESEND_ANSWERED_AGAIN_AFTER, RESEND_ASKED_AGAIN_AFTER, RESEND_CONFIRMED_FOR,
-    RESEND_MESSAGES_MAX, RESENDS_OPEN_MAX,
+    CANCELLED_COUNTERS_MAX, CHAIN_GAP_SHOWN_AFTER, FEATURE_CANCELLATION, RESEND_ASKED_AGAIN_AFTER,
 };
-use tortalk_model::{ChainId, IdentityKey, Now, UnixMillis};
-use tortalk_seal::{Body, OpenedMessage, ResendRequest, SignedMessage};
+use tortalk_seal::{Body, OpenedMessage, SignedMessage};
 
-use super::Messages;
 use crate::clocks::has_passed;
-use crate::delivery::{DeliveryState, RetryCause};
+use crate::delivery::DeliveryState;
 use crate::mesh::Mesh;
 use crate::ready::Event;
 use crate::records::PeerChain;
 use crate::step::Step;
 use crate::store_read::Read;
-use crate::store_write::{Evidence, OutgoingMessage, Purpose, Write};
-
-/// Returns when the message's first receipt arrived.
-fn first_receipt(message: &OutgoingMessage) -> Option<UnixMillis> {
-    message.evidence.iter().find_map(|evidence| match evidence {
-        Evidence::Receipt { at, .. } => Some(*at),
-        _ => None,
-    })
-}
-
-/// Returns true if a message is recent enough to be resent on request. Without this limit, anyone
-/// with the contact's key could extract old conversations from our device.
-fn may_resend(now: Now, message: &OutgoingMessage) -> bool {
-    let until = match first_receipt(message) {
-        Some(at) => at.saturating_add(RESEND_CONFIRMED_FOR),
-        None => message.written_at.saturating_add(RESEAL_FOR),
-    };
-    now.wall <= until
-}
-
-impl Messages {
-    /// Binary-searches from `from` for the first counter that may still be resent. Counters
-    /// increase with time.
-    fn first_resendable<R: Read>(
-        &self,
-        step: &Step<'_, R>,
-        contact: &IdentityKey,
-        from: u64,
-        next: u64,
-    ) -> Result<u64, R::Error> {
-        let (mut low, mut high) = (from, next.max(from));
-        while low < high {
-            let middle = low + (high - low) / 2;
-            let mut is_late = false;
-            for id in step.store.written(contact, middle, middle)? {
-                let message = step.outgoing(&id)?;
-                is_late |= message.is_some_and(|message| may_resend(step.now, &message));
-            }
-            if is_late { high = middle } else { low = middle + 1 }
-        }
-        Ok(low)
-    }
-}
+use crate::store_write::{OutgoingMessage, Write};
 
 impl Mesh {
     /// Records a message, new or duplicate, in its sender's chain. For a cancellation notice, it
@@ -183,80 +138,6 @@ impl Mesh {
         Ok(())
     }
 
-    /// Handles a contact's resend request.
-    pub(crate) fn resend<R: Read>(
-        &mut self,
-        step: &mut Step<'_, R>,
-        contact: &IdentityKey,
-        request: ResendRequest,
-    ) -> Result<(), R::Error> {
-        let now = step.now.mono;
-        let ResendRequest { chain_id, from, to } = request;
-        let Some(known) = self.contact_book.get_mut(contact) else { return Ok(()) };
-        // An open-ended request follows a restore from backup, and the first backup tried may have
-        // been the wrong one.
-        let (answered, most) = match to {
-            u64::MAX => (&mut known.resent_open_at, RESENDS_OPEN_MAX),
-            _ => (&mut known.resent_at, 1),
-        };
-        answered.retain(|at| now < *at + RESEND_ANSWERED_AGAIN_AFTER);
-        // req: DLV-19
-        if answered.len() >= most {
-            return Ok(());
-        }
-        answered.push(now);
-        // req: DLV-32
-        let chain_id =
-            if chain_id == ChainId::from_bytes([0; 8]) { known.contact.chain_id } else { chain_id };
-        let is_now = chain_id == known.contact.chain_id;
-        let next = is_now.then_some(known.contact.next_counter);
-        // This response replaces whatever is left of the previous one.
-        for id in core::mem::take(&mut known.resent) {
-            if step.holds(&id)? {
-                self.purge_own(step, id)?;
-            }
-        }
-        let from = match next {
-            // Skip expired messages, which would otherwise fill the response.
-            Some(next) if to == u64::MAX => {
-                self.messages.first_resendable(step, contact, from, next)?
-            }
-            _ => from,
-        };
-        let (mut sent, mut had_come, mut cancelled) = (0, 0, Vec::new());
-        for message_id in step.store.written(contact, from, to)? {
-            // req: DLV-17
-            if sent >= RESEND_MESSAGES_MAX {
-                break;
-            }
-            let Some(message) = step.outgoing(&message_id)? else { continue };
-            let signature = Signature::from_bytes(message.signature);
-            let signed = SignedMessage::from_stored(message.signed.clone(), signature);
-            let Some(signed) = signed.ok().filter(|s| s.fields().chain_id == chain_id) else {
-                continue;
-            };
-            if DeliveryState::of(&message) == DeliveryState::Cancelled {
-                cancelled.push(message.counter);
-            }
-            // req: DLV-33
-            if !may_resend(step.now, &message) {
-                continue;
-            }
-            sent += 1;
-            had_come += u64::from(first_receipt(&message).is_some());
-            self.resend_message(step, message, &signed)?;
-        }
-        if is_now {
-            self.send_cancellation(step, contact, cancelled);
-        }
-        // req: DLV-34
-        if had_come > 0 {
-            let (contact, count) = (*contact, had_come);
-            step.ready.events.push(Event::SentAgain { contact, count });
-        }
-        Ok(())
-    }
-
     /// Tells the recipient of a message that its user has just cancelled not to wait for it.
     pub(super) fn announce_cancellation<R: Read>(
         &mut self,
@@ -274,7 +155,7 @@ impl Mesh {
 
     /// Sends a notice for these counters of our current chain.
     // req: DLV-36
-    fn send_cancellation<R: Read>(
+    pub(super) fn send_cancellation<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
         contact: &IdentityKey,
@@ -289,29 +170,5 @@ impl Mesh {
         counters.truncate(CANCELLED_COUNTERS_MAX);
         let chain_id = known.contact.chain_id;
         self.compose(step, contact, Body::Cancellation { chain_id, counters });
-    }
-
-    fn resend_message<R: Read>(
-        &mut self,
-        step: &mut Step<'_, R>,
-        message: OutgoingMessage,
-        signed: &SignedMessage,
-    ) -> Result<(), R::Error> {
-        if !DeliveryState::of(&message).is_final() {
-            return self.advance_message(step, message, RetryCause::Time);
-        }
-        // req: DLV-17
-        if message.evidence.iter().any(|e| matches!(e, Evidence::Cancelled { .. })) {
-            return Ok(());
-        }
-        // The message already has a receipt, so no new one would end its retries. Send it like a
-        // receipt: until it is taken or expires.
-        if let Some(held) = self.seal_to_contact(step, &message.contact, signed, Purpose::Receipt) {
-            if let Some(known) = self.contact_book.get_mut(&message.contact) {
-                known.resent.push(held.envelope.id());
-            }
-            self.hold_and_dispatch(step, held);
-        }
-        Ok(())
     }
 }

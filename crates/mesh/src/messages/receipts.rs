@@ -167,6 +167,15 @@ impl Mesh {
         entries: &[ReceiptEntry],
     ) -> Result<(), R::Error> {
         let proof = proof_of(opened);
+        // A receipt dated 1970 would later seem too old for a resend (DLV-33).
+        let at = if step.now.wall.is_unset() { opened.sent_at() } else { step.now.wall };
+        // req: DLV-40
+        if let Some(known) = self.contact_book.get_mut(&opened.sender())
+            && let Some(last) = known.repair.last_resent
+            && entries.iter().any(|entry| entry.message_id == last.message_id)
+        {
+            known.set_open_resend(step, None, None);
+        }
         // Later entries must see the evidence added by earlier ones.
         let mut messages = BTreeMap::new();
         for entry in &self.with_local_ids(step, &opened.sender(), entries)? {
@@ -195,7 +204,7 @@ impl Mesh {
             }
             // req: DLV-13
             let proof = Arc::clone(&proof);
-            let evidence = Evidence::Receipt { kind: entry.kind, at: step.now.wall, proof };
+            let evidence = Evidence::Receipt { kind: entry.kind, at, proof };
             message.evidence.push(evidence.clone());
             let message_id = entry.message_id;
             step.write(Write::AddEvidence { message_id, evidence });

@@ -2,7 +2,7 @@
 
 use tortalk_keys::Signature;
 use tortalk_model::{EnvelopeId, RelayKey, UnixMillis};
-use tortalk_seal::SignedMessage;
+use tortalk_seal::{BodyType, SignedMessage};
 
 use crate::delivery::{DeliveryState, is_acknowledged};
 use crate::mesh::Mesh;
@@ -11,7 +11,7 @@ use crate::relay_io::StorageReceipt;
 use crate::relays::{InFlightDeposit, RelayRefusal};
 use crate::step::Step;
 use crate::store_read::Read;
-use crate::store_write::{Evidence, HeldEnvelope, Purpose};
+use crate::store_write::{Evidence, HeldEnvelope, Purpose, Write};
 
 impl Mesh {
     /// Handles a storage receipt.
@@ -21,7 +21,15 @@ impl Mesh {
         relay: RelayKey,
         word: &StorageReceipt,
     ) -> Result<(), R::Error> {
-        for (message_id, envelope_id) in self.relays.handle_storage_receipt(step, relay, word) {
+        for (left, envelope_id) in self.relays.handle_storage_receipt(step, relay, word) {
+            // The recipient has left this relay while the deposit was under way.
+            // req: DLV-38
+            if !self.relay_keys_of(&left.contact).contains(&relay) {
+                step.write(Write::LeaveAgain { contact: left.contact });
+                self.relays.queue_store_scan(left.contact);
+                continue;
+            }
+            let Purpose::Message(message_id) = left.purpose else { continue };
             let Some(mut message) = step.outgoing(&message_id)? else { continue };
             let known = message.evidence.iter().any(|evidence| evidence.is_at_relay(&relay));
             if DeliveryState::of(&message).is_final() || known {
@@ -39,9 +47,11 @@ impl Mesh {
             };
             step.add_evidence(&mut message, evidence);
             let known = self.contact_book.get(&message.contact);
-            // req: RLC-36
-            if known.is_some_and(|known| !known.repair.former_cards.is_empty()) {
-                self.relays.expect_receipt(message.contact, &relay, step.now.mono);
+            // A card broadcast must not make us read the drops of all contacts.
+            if message.body_type != BodyType::CARD
+                || known.is_some_and(|known| !known.repair.former_cards.is_empty())
+            {
+                self.relays.expect_receipt(message.contact, step.now.mono);
             }
         }
         Ok(())

@@ -12,6 +12,7 @@ use tortalk_model::hash::{self, label};
 use tortalk_model::limits::{RESEND_CONFIRMED_FOR, RESEND_MESSAGES_MAX};
 use tortalk_model::message_id::message_id;
 use tortalk_model::{ChainId, IdentityKey, SignedHash, UnixMillis};
+use tortalk_records::ResentMessage;
 use tortalk_seal::{Body, Draft, OpenedMessage, ReceiptEntry, ResendRequest, SignedMessage};
 
 use crate::delivery::{DeliveryState, RetryCause};
@@ -19,7 +20,7 @@ use crate::mesh::Mesh;
 use crate::ready::Event;
 use crate::step::Step;
 use crate::store_read::Read;
-use crate::store_write::{Evidence, OutgoingMessage, Purpose, Write};
+use crate::store_write::{Evidence, OutgoingMessage, Write};
 
 /// Maximum messages of a conversation that are examined for one receipt or resend request.
 const EXAMINED_MAX: usize = 1024;
@@ -154,7 +155,7 @@ impl Mesh {
     ) -> Result<bool, R::Error> {
         let (Body::Text(text), sender) = (opened.body(), opened.sender()) else { return Ok(false) };
         let Some(known) = self.contact_book.get(&sender) else { return Ok(false) };
-        let theirs = known.card.iter().flat_map(Card::predecessors);
+        let theirs = known.any_card().into_iter().flat_map(Card::predecessors);
         let senders = theirs.map(|statement| statement.identity).chain([sender]);
         let ours = self.keyring.recovery.earlier.iter().map(|statement| statement.identity);
         for from in senders {
@@ -177,43 +178,36 @@ impl Mesh {
 
     /// Completes the answer to an open-ended resend request with the confirmed texts that DLV-17
     /// misses: those of later chains, and those signed for an earlier identity, which a thief may
-    /// have confirmed.
+    /// have confirmed. Returns the last of them.
     // req: DLV-39
-    pub(crate) fn resend_across_chains<R: Read>(
+    pub(super) fn resend_across_chains<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
         contact: &IdentityKey,
         request: ResendRequest,
-    ) -> Result<(), R::Error> {
-        let Some(known) = self.contact_book.get_mut(contact) else { return Ok(()) };
-        if request.to != u64::MAX || !known.catch_ups.take(step.now.mono) {
-            return Ok(());
-        }
+    ) -> Result<Option<ResentMessage>, R::Error> {
+        let Some(known) = self.contact_book.get(contact) else { return Ok(None) };
         let current = known.contact.chain_id;
         let requested = if request.chain_id == NO_CHAIN { current } else { request.chain_id };
-        let mut is_chain_known = request.chain_id == NO_CHAIN;
         let mut later = Vec::new();
         for id in step.store.latest_written(contact, EXAMINED_MAX)? {
             let Some(message) = step.outgoing(&id)? else { continue };
             let Some(signed) = signed_of(&message).filter(|_| message.counter > 0) else {
                 continue;
             };
-            if signed.fields().chain_id == requested {
-                is_chain_known = true;
-                if message.counter < request.from {
-                    break;
-                }
+            if signed.fields().chain_id == requested && message.counter < request.from {
+                break;
             }
             if is_recently_confirmed(&message, step.now.wall) {
                 later.push((message, signed));
             }
         }
-        let mut count = 0;
+        let (mut count, mut last) = (0, None);
         for (message, signed) in later.into_iter().take(RESEND_MESSAGES_MAX).rev() {
             let (fields, body) = (signed.fields(), signed.fields().body.clone());
             let is_stale = (fields.sender, fields.audience) != (self.me(), *contact);
             let chain_id = fields.chain_id;
-            if !is_stale && (chain_id == requested || !is_chain_known) {
+            if !is_stale && chain_id == requested {
                 continue;
             }
             // An earlier chain would replace the current one at the recipient.
@@ -222,20 +216,15 @@ impl Mesh {
             } else {
                 self.sign_again(&message, contact, (NO_CHAIN, 0), message.written_at, body)
             };
-            let sealed = signed
-                .and_then(|signed| self.seal_to_contact(step, contact, &signed, Purpose::Receipt));
-            let Some(held) = sealed else { continue };
-            if let Some(known) = self.contact_book.get_mut(contact) {
-                known.resent.push(held.envelope.id());
-            }
-            self.hold_and_dispatch(step, held);
+            let Some(signed) = signed else { continue };
+            last = self.resend_confirmed(step, contact, &signed).or(last);
             // The answer of DLV-17 has reported those of the requested chain.
             count += u64::from(chain_id != requested);
         }
         if count > 0 {
             step.ready.events.push(Event::SentAgain { contact: *contact, count });
         }
-        Ok(())
+        Ok(last)
     }
 }
 

@@ -159,6 +159,11 @@ impl Messages {
         *known = cause.max(*known);
         self.receipts.mark_changed(contact);
     }
+
+    /// Schedules an early retry of one message before the next commit.
+    pub(super) fn queue_retry(&mut self, message_id: MessageId) {
+        self.review_queue.add(vec![message_id], RetryCause::Time);
+    }
 }
 
 impl Mesh {
@@ -187,6 +192,7 @@ impl Mesh {
         let ReviewQueue { contacts, everybody, .. } = &mut self.messages.review_queue;
         let (contacts, everybody) = (core::mem::take(contacts), core::mem::take(everybody));
         for (contact, cause) in contacts {
+            self.review_open_resend(step, &contact)?;
             let unfinished = step.store.unfinished(Some(&contact))?;
             self.messages.review_queue.add(unfinished, cause);
         }
@@ -258,18 +264,15 @@ impl Mesh {
         held: Option<&HeldEnvelope>,
         cause: RetryCause,
     ) -> MessageFacts {
-        let known = self.contact_book.get(&message.contact);
-        let answers = known.is_some_and(|known| {
-            known.card.is_some() && known.contact.requested == Some(message.message_id)
-        });
-        let tried = answers || message.attempts > 0;
         let forwarded = message.evidence.iter().any(|evidence| match evidence {
             Evidence::Handed { peer, .. } => *peer != message.contact,
             other => matches!(other, Evidence::AtRelay { .. }),
         });
         let sealed = held.map(|held| EnvelopeFacts {
             newest: !self.is_outdated(now, held, message.body_type),
-            tried: tried || self.is_misaddressed(held, message.body_type),
+            // A pending request is misaddressed once the contact card has arrived.
+            // req: REQ-06
+            tried: message.attempts > 0 || self.is_misaddressed(held, message.body_type),
             forwarded,
             expires_soon: now.wall >= self.replace_at(now, held),
         });
@@ -318,6 +321,10 @@ pub(crate) fn is_past_delivery_deadline(now: Now, message: &OutgoingMessage) -> 
     // req: REQ-36
     if message.body_type == BodyType::CARD {
         return false;
+    }
+    // The age of a message that was written in 1970 is unknown. Retries are daily.
+    if message.written_at.is_unset() && !now.wall.is_unset() {
+        return u64::from(message.attempts) * 24 * 3600 > RESEAL_FOR.as_secs();
     }
     now.wall > message.written_at.saturating_add(RESEAL_FOR)
 }

@@ -8,7 +8,7 @@ use tortalk_model::entropy::{self, Entropy};
 use tortalk_model::envelope::key_id;
 use tortalk_model::limits::{BODY_BYTES_MAX, ENVELOPE_LIFE_MAX, RESEAL_FOR_CLOCK_AFTER};
 use tortalk_model::{
-    ChainId, EnvelopeId, IdentityKey, MailboxKey, MessageId, Nonce, Now, UnixMillis,
+    ChainId, EnvelopeId, IdentityKey, KeyId, MailboxKey, MessageId, Nonce, Now, UnixMillis,
 };
 use tortalk_seal::{Body, BodyType, Draft, SignedMessage, seal_with};
 
@@ -109,7 +109,10 @@ impl Mesh {
         match held {
             Some(held) => self.hold_and_dispatch(step, held),
             // Their card drop may hold a newer card.
-            None => self.relays.fetch_card_soon(to),
+            None => {
+                self.relays.fetch_card_soon(to);
+                self.relays.expect_receipt(to, step.now.mono);
+            }
         }
         Some((message_id, state))
     }
@@ -268,15 +271,26 @@ impl Mesh {
     /// Returns true if the recipient now has a newer key or a different mailbox than the envelope
     /// uses.
     pub(super) fn is_outdated(&self, now: Now, held: &HeldEnvelope, body_type: BodyType) -> bool {
-        let Some((card, kind)) = self.destination(&held.contact, body_type) else { return false };
         let header = held.envelope.header();
+        self.has_newer_destination(now, &held.contact, (header.mailbox, header.key_id), body_type)
+    }
+
+    /// Like [`Self::is_outdated`], for an envelope with this mailbox and key.
+    pub(super) fn has_newer_destination(
+        &self,
+        now: Now,
+        to: &IdentityKey,
+        (used_mailbox, used_key): (MailboxKey, KeyId),
+        body_type: BodyType,
+    ) -> bool {
+        let Some((card, kind)) = self.destination(to, body_type) else { return false };
         let mailbox = mailbox_of(card, kind);
-        let newest = card.newest_sealing_key(self.their_now(&held.contact, now));
+        let newest = card.newest_sealing_key(self.their_now(to, now));
         let mut keys = card.sealing_keys().iter();
-        let used = keys.find(|entry| key_id(&entry.public[..]) == header.key_id);
+        let used = keys.find(|entry| key_id(&entry.public[..]) == used_key);
         // Compare start times: a day key expires before the long-lived key without being older.
         newest.is_some_and(|newest| {
-            mailbox != header.mailbox || used.is_none_or(|used| used.not_before < newest.not_before)
+            mailbox != used_mailbox || used.is_none_or(|used| used.not_before < newest.not_before)
         })
     }
 

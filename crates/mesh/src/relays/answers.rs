@@ -5,7 +5,7 @@ use core::time::Duration;
 use tortalk_keys::Signature;
 use tortalk_keys::relay_proof::receipt::{self, ReceiptClaim};
 use tortalk_model::limits::relay::DEPOSIT_TIMEOUT;
-use tortalk_model::{EnvelopeId, MessageId, RelayKey, UnixMillis};
+use tortalk_model::{EnvelopeId, RelayKey, UnixMillis};
 
 use super::{InFlightDeposit, Relays};
 use crate::clocks::offset_ms;
@@ -13,7 +13,7 @@ use crate::ready::Event;
 use crate::relay_io::{DepositRefusal, RelayAction, RelayDown, StorageReceipt};
 use crate::step::Step;
 use crate::store_read::Read;
-use crate::store_write::{HeldEnvelope, Purpose, Write};
+use crate::store_write::{HeldEnvelope, Write};
 
 /// Retry delay after a refusal that gives no hint.
 const RETRY_AFTER_S: u32 = 60;
@@ -28,21 +28,21 @@ pub(crate) struct RelayRefusal {
 }
 
 impl Relays {
-    /// Processes a storage receipt. Returns the messages it covers, each with the id of the stored
-    /// envelope.
+    /// Processes a storage receipt. Returns the deposits that it covers, each with the id of the
+    /// stored envelope.
     pub(crate) fn handle_storage_receipt<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
         relay: RelayKey,
         word: &StorageReceipt,
-    ) -> Vec<(MessageId, EnvelopeId)> {
+    ) -> Vec<(InFlightDeposit, EnvelopeId)> {
         let claim = ReceiptClaim { time: word.time, store_until: word.store_until, ids: &word.ids };
         let signature = Signature::from_bytes(word.signature);
         // req: RLY-26
         if receipt::verify(&relay, &claim, &signature).is_err() {
             return Vec::new();
         }
-        let mut messages = Vec::new();
+        let mut stored = Vec::new();
         for id in &word.ids {
             // Ignore ids that we never deposited there.
             let now = step.now.mono;
@@ -50,11 +50,9 @@ impl Relays {
             let Some(left) = left else { continue };
             self.deposits.record_stored(&left.held_id, &relay);
             step.write(Write::LeftAtRelay(left.held_id));
-            if let Purpose::Message(message_id) = left.purpose {
-                messages.push((message_id, *id));
-            }
+            stored.push((left, *id));
         }
-        messages
+        stored
     }
 
     /// Processes a refusal. If the reason is the expiry, returns the deposit, which the caller must
@@ -77,6 +75,9 @@ impl Relays {
                 };
                 let from = now + Duration::from_secs(u64::from(seconds));
                 self.deposits.defer(&left.held_id, &relay, from, now);
+                if refusal.reason == DepositRefusal::NoRoom {
+                    self.expect_receipt(left.contact, now);
+                }
                 if refusal.reason != DepositRefusal::Busy {
                     self.deposits.record_no_room(&left.held_id, &relay, step.now.wall);
                 }

@@ -35,8 +35,6 @@ const CONCURRENT_FETCHES_MAX: usize = 16;
 const CHECKS_PER_PASS: usize = 64;
 /// Time that a running recipient needs to confirm a message that a relay has stored.
 const RECEIPT_EXPECTED_AFTER: Duration = Duration::from_secs(3);
-/// Minimum interval between fetches that a missing receipt causes.
-const SILENCE_CHECK_INTERVAL: Duration = Duration::from_secs(60);
 /// Age of a former card after which its drop is no longer read.
 const FORMER_DROP_READ_FOR: Duration = Duration::from_secs(180 * 24 * 3600);
 
@@ -48,6 +46,8 @@ pub(super) struct CardFetches {
     active: BTreeSet<IdentityKey>,
     /// All other contacts, ordered by their next check.
     agenda: BTreeSet<(MonoMillis, IdentityKey)>,
+    /// Contacts in whose last round no relay answered.
+    unanswered: BTreeSet<IdentityKey>,
     /// Contacts whose round has ended in this pass.
     finished: Vec<IdentityKey>,
 }
@@ -69,8 +69,8 @@ struct CardFetch {
     answered: bool,
     /// When to fetch if a message is still unconfirmed.
     silence_check_at: Option<MonoMillis>,
-    /// Earliest time for the next such fetch.
-    silence_check_from: MonoMillis,
+    /// The last drop that was the first of its round and was empty.
+    empty_drop: Option<(RelayKey, MailboxKey)>,
     /// Drops remaining in this round. The first is the current one.
     queue: VecDeque<DropLocation>,
     since: MonoMillis,
@@ -102,6 +102,7 @@ impl CardFetches {
 
     fn forget(&mut self, contact: &IdentityKey) {
         self.active.remove(contact);
+        self.unanswered.remove(contact);
         if let Some(reading) = self.by_contact.remove(contact) {
             self.agenda.remove(&(reading.check_at, *contact));
         }
@@ -163,20 +164,27 @@ impl Relays {
         self.changed = true;
     }
 
-    /// Schedules a fetch for the case that no receipt follows a deposit at `relay`. Over Tor,
-    /// receipts are delayed on purpose, and the fetch would link the contact's mailboxes.
-    pub(crate) fn expect_receipt(
-        &mut self,
-        contact: IdentityKey,
-        relay: &RelayKey,
-        now: MonoMillis,
-    ) {
-        if self.known.get(relay).is_none_or(|known| known.through_tor) {
+    /// Discards a contact's fetch state.
+    pub(crate) fn forget_card_fetch(&mut self, contact: &IdentityKey) {
+        self.card_fetches.forget(contact);
+    }
+
+    /// Repeats the rounds that no relay answered, because the network has changed.
+    pub(crate) fn retry_unanswered_card_fetches(&mut self) {
+        for contact in core::mem::take(&mut self.card_fetches.unanswered) {
+            self.restart_card_fetch(contact);
+        }
+    }
+
+    /// Schedules a fetch for the case that no receipt arrives. Over Tor, receipts are delayed on
+    /// purpose, and the fetch would link the contact's mailboxes.
+    // req: RLC-36
+    pub(crate) fn expect_receipt(&mut self, contact: IdentityKey, now: MonoMillis) {
+        if self.known.values().any(|known| known.through_tor) {
             return;
         }
         let reading = self.card_fetches.by_contact.entry(contact).or_default();
-        let at = (now + RECEIPT_EXPECTED_AFTER).max(reading.silence_check_from);
-        reading.silence_check_at.get_or_insert(at);
+        reading.silence_check_at.get_or_insert(now + RECEIPT_EXPECTED_AFTER);
         self.card_fetches.schedule_now(contact);
     }
 
@@ -283,11 +291,7 @@ impl Mesh {
                 self.relays.card_fetches.forget(&contact);
                 continue;
             }
-            let has_former = self
-                .contact_book
-                .get(&contact)
-                .is_some_and(|known| !known.repair.former_cards.is_empty());
-            let is_silent = has_former && !step.store.unfinished(Some(&contact))?.is_empty();
+            let is_silent = !step.store.unfinished(Some(&contact))?.is_empty();
             match self.start_card_fetch(&contact, is_silent, step.now) {
                 Some(later) => self.relays.card_fetches.schedule_idle(contact, later),
                 None => self.advance_card_fetch(step, &contact, now, wanted),
@@ -309,7 +313,6 @@ impl Mesh {
         let reading = self.relays.card_fetches.by_contact.entry(*contact).or_default();
         if reading.silence_check_at.take_if(|at| *at <= now.mono).is_some() && is_silent {
             reading.fetch_now = true;
-            reading.silence_check_from = now.mono + SILENCE_CHECK_INTERVAL;
         }
         let round = reading.rounds;
         let (next, soon, in_time) = (reading.next, reading.fetch_now, reading.fetch_when_due);
@@ -380,6 +383,11 @@ impl Mesh {
             return;
         }
         let next = reading.next;
+        if reading.answered {
+            relays.card_fetches.unanswered.remove(contact);
+        } else {
+            relays.card_fetches.unanswered.insert(*contact);
+        }
         relays.card_fetches.finished.push(*contact);
         relays.card_fetches.schedule_idle(*contact, next);
     }
@@ -404,10 +412,18 @@ impl Mesh {
         })?;
         let reading = by_contact.get_mut(&contact)?;
         let card = drop.and_then(|drop| open_drop(&drop, reading.queue.front()?, &contact));
-        reading.answered = true;
-        match card {
-            Some(_) => reading.finish_mailbox(mailbox, now),
-            None => reading.skip_relay(now),
+        let is_first = !core::mem::replace(&mut reading.answered, true);
+        let location = (relay, mailbox);
+        if card.is_none() {
+            reading.empty_drop = is_first.then_some(location).or(reading.empty_drop);
+            reading.skip_relay(now);
+            return None;
+        }
+        reading.finish_mailbox(mailbox, now);
+        // The relay had lost their mailboxes, and they have registered again.
+        // req: RLC-16
+        if reading.empty_drop.take_if(|empty| *empty == location).is_some() {
+            self.relays.on_contact_active(&contact, now);
         }
         card
     }

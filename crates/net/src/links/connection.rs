@@ -13,7 +13,7 @@ use tokio::sync::{mpsc, oneshot};
 use tokio::time::sleep_until;
 use tortalk_engine::connection::{CloseReason, Connection};
 use tortalk_link::{Link, LinkError, PeerAuth};
-use tortalk_mesh::{Audience, LinkId, Transport};
+use tortalk_mesh::{Audience, Input, LinkId, Transport};
 use tortalk_model::limits::{AUTH_TIMEOUT, AUTH_TIMEOUT_OVER_TOR};
 use tortalk_model::{InstanceId, MonoMillis};
 use tortalk_profile::entropy::OsEntropy;
@@ -58,7 +58,8 @@ pub(super) fn initiate(
 ) {
     let (me, within) = (links.me(), auth_timeout(&connected));
     let own = me.instance_id;
-    let mut link = Link::initiator(me, within, links.clock.mono(), &mut OsEntropy);
+    let mut link = Link::initiator(me, within, links.clock.mono(), &mut OsEntropy)
+        .with_succession(&links.acquaintances());
     if audience == Audience::Contacts {
         link = link.shown_to(links.acquaintances());
     }
@@ -245,6 +246,11 @@ impl Driver {
 
     async fn report_link_up(&mut self, peer: PeerAuth, orders: LinkCommandSender) {
         let handshake_hash = *self.connection.link().handshake_hash().expect("it is through");
+        let statements = self.connection.link().peer_statements().to_vec();
+        if !statements.is_empty() {
+            let input = Input::Succession { identity: peer.identity, statements };
+            let _stopped = self.links.to_engine.send(NetEvent::Mesh(input)).await;
+        }
         let up = NetEvent::LinkUp {
             link: self.id,
             orders,

@@ -180,7 +180,10 @@ impl Oracle {
                 }
             }
             Write::DropUnopened(id) => self.unopened.retain(|(known, _)| known.id() != *id),
-            Write::ReplaceOutgoing(_) | Write::PutRepairState { .. } | Write::MailboxExposed(_) => {
+            Write::ReplaceOutgoing(_)
+            | Write::PutRepairState { .. }
+            | Write::MailboxExposed(_)
+            | Write::RestoredAt(_) => {
                 unreachable!("`writes` does not generate it; `repair_state` tests it")
             }
         }

@@ -1,7 +1,9 @@
 //! Tests of the writes with which a node regains contact.
 
-use tortalk_model::MailboxKey;
-use tortalk_records::{OutgoingMessage, Read, RepairState, Write};
+use tortalk_model::envelope::key_id;
+use tortalk_model::{ChainId, MailboxKey, UnixMillis};
+use tortalk_records::{OutgoingMessage, Read, RepairState, ResentMessage, Write};
+use tortalk_seal::ResendRequest;
 
 use crate::world::{World, contact, message_id, outgoing, person};
 
@@ -17,9 +19,14 @@ fn repair_state_is_stored_until_it_is_the_default() {
     let mut state = RepairState::default();
     (state.former_cards, state.unchecked) = (vec![vec![1; 300], vec![2; 200]], true);
     let mailbox = MailboxKey::from_bytes([3; 32]);
+    let chain_id = ChainId::from_bytes([4; 8]);
+    state.open_resend = Some(ResendRequest { chain_id, from: 5, to: u64::MAX });
+    state.last_resent = Some(ResentMessage::new(message_id(6), mailbox, key_id(&[7])));
     let put = |state| Write::PutRepairState { contact: person(1), state };
-    world.write(&[put(state.clone()), Write::MailboxExposed(mailbox)]);
+    let restored = Write::RestoredAt(UnixMillis(8));
+    world.write(&[put(state.clone()), Write::MailboxExposed(mailbox), restored]);
     let mut world = world.reopen();
+    assert_eq!(world.store.restored_at().unwrap(), Some(UnixMillis(8)));
     assert_eq!(world.store.repair_states().unwrap(), [(person(1), state)]);
     assert_eq!(world.store.exposed_mailbox().unwrap(), Some(mailbox));
     world.write(&[put(RepairState::default())]);

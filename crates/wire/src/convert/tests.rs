@@ -4,6 +4,7 @@ use super::*;
 
 fn auth() -> proto::Auth {
     proto::Auth {
+        earlier: Vec::new(),
         identity: vec![1; 32],
         device_id: vec![2; 8],
         instance_id: vec![3; 16],

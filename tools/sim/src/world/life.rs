@@ -61,6 +61,8 @@ struct User {
     refused: BTreeSet<usize>,
     /// The users who were added with an invite that did not name their relay yet.
     to_add_again: BTreeSet<usize>,
+    /// The invite with which each user was last added.
+    added_with: BTreeMap<usize, String>,
     /// The strangers who have only a withdrawn invite.
     locked_out: BTreeSet<usize>,
 }
@@ -112,6 +114,7 @@ impl World {
                 invites: Vec::new(),
                 refused: BTreeSet::new(),
                 to_add_again: BTreeSet::new(),
+                added_with: BTreeMap::new(),
                 locked_out: BTreeSet::new(),
             });
             self.start(user)?;
@@ -227,6 +230,7 @@ impl World {
             self.life.users[user].to_add_again.insert(contact);
         }
         self.life.users[user].refused.remove(&contact);
+        self.life.users[user].added_with.insert(contact, invite.address.clone());
         self.add(user, invite)
     }
 
@@ -265,12 +269,16 @@ impl World {
     fn quit(&mut self, user: usize) -> Result<(), Violation> {
         if self.devices[user].is_on() {
             self.current_invite(user)?;
-            self.record_trace(format_args!("n{user} quits"));
-            self.devices[user].stop();
-            self.lose_links(user, Loss::Notified);
-            self.end_calls(user);
+            self.stop_node(user);
         }
         Ok(())
+    }
+
+    fn stop_node(&mut self, device: usize) {
+        self.record_trace(format_args!("n{device} quits"));
+        self.devices[device].stop();
+        self.lose_links(device, Loss::Notified);
+        self.end_calls(device);
     }
 
     /// Starts a node again after its user has worked on the profile.

@@ -179,7 +179,8 @@ impl World {
         let wires = match self.plan.wire {
             WireKind::Frames => [Wire::Frames, Wire::Frames],
             WireKind::Bytes => {
-                let mut initiator = Link::initiator(dialler, within, mine, &mut self.net);
+                let mut initiator = Link::initiator(dialler, within, mine, &mut self.net)
+                    .with_succession(&self.devices[from].acquaintances());
                 if audience == Audience::Contacts {
                     initiator = initiator.shown_to(self.devices[from].acquaintances());
                 }
@@ -434,8 +435,16 @@ impl World {
         let result = connection.receive(bytes, mono);
         let (peer, received) = (connection.take_peer(), connection.take_frames());
         let hash = connection.link().handshake_hash().copied();
+        let statements = connection.link().peer_statements().to_vec();
+        let device = cable.ends[side].device;
         cable.is_unrecognised |= result == Err(CloseReason::Rejected(LinkError::Unrecognised));
         if let Some(peer) = peer {
+            if !statements.is_empty() {
+                self.enqueue_input(
+                    device,
+                    Input::Succession { identity: peer.identity, statements },
+                );
+            }
             let peer = PeerAuth {
                 identity: peer.identity,
                 device_id: peer.device_id,

@@ -134,7 +134,7 @@ impl Mesh {
                 if is_first { &mut first } else { &mut others }.push(Arc::clone(one));
             }
             others.extend(self.links.acquainted.former.values().flatten().cloned());
-            Acquaintances::new(first, others)
+            Acquaintances::new(first, others).with_statements(&self.keyring.recovery.earlier)
         };
         step.ready.acquaintances = Some(Arc::new(all));
     }

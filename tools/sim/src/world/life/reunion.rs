@@ -10,8 +10,9 @@ use tortalk_api::protocol::Request;
 use tortalk_mesh::{Contact, ContactStatus, Retirement, Visibility};
 
 use crate::life::Route;
+use crate::plan::FinalPhase;
 use crate::stalls::{BY_ANY_MAX_MS, BY_LINK_MAX_MS};
-use crate::time::{DAY, HOUR, Moment, SECOND};
+use crate::time::{DAY, HOUR, MINUTE, Moment, SECOND};
 use crate::violation::{Invariant, Violation};
 use crate::world::World;
 
@@ -19,6 +20,9 @@ use crate::world::World;
 const POLL_MS: u64 = 100;
 /// Time within which users who are cut off must be told. Silence counts as a problem after a day.
 const TOLD_WITHIN_MS: u64 = DAY + HOUR;
+/// Time for which users who are cut off keep their nodes running. It covers the first timed retry
+/// and the first regular read of a card drop.
+const KEPT_RUNNING_MS: u64 = 90 * MINUTE;
 /// Time in which a link times out after its users have left their common network.
 const LINK_FADES_MS: u64 = 90 * SECOND;
 /// Time for a node to register at its relays, so that its invite names them.
@@ -142,7 +146,10 @@ impl World {
             let mut untold = Vec::new();
             for &(from, to) in &late {
                 for (user, contact) in [(from, to), (to, from)] {
-                    if !untold.contains(&user) && !self.is_told_cut_off(user, contact)? {
+                    if !untold.contains(&user)
+                        && !self.is_told_cut_off(user, contact)?
+                        && !self.cannot_be_told(user, contact)?
+                    {
                         untold.push(user);
                     }
                 }
@@ -154,7 +161,11 @@ impl World {
                 let seen = format!("the users {untold:?} are not told: {missing}");
                 return Err(self.violation(from, Invariant::Liveness, seen));
             }
-            self.run_until(self.now + (waited.0 / 2).clamp(SECOND, HOUR))?;
+            if waited.0 < KEPT_RUNNING_MS {
+                self.run_until(self.now + (waited.0 / 2).clamp(SECOND, 15 * MINUTE))?;
+            } else {
+                self.stay_away_until(since + TOLD_WITHIN_MS)?;
+            }
         }
         self.record_trace(format_args!("--- both are told, and exchange invites"));
         self.life.was_repaired = true;
@@ -166,6 +177,36 @@ impl World {
         let Some((from, _)) = self.wait_for_texts()? else { return Ok(()) };
         let seen = format!("invites were exchanged, but {}", self.describe_missing());
         Err(self.violation(from, Invariant::Liveness, seen))
+    }
+
+    /// Returns true if a thief answers `user` in the contact's name, and nothing that the contact's
+    /// new device sends can reach `user`: its invite is out of date, or it is not admitted to a
+    /// link. No protocol can warn such a user, so it is enough that the contact is told.
+    fn cannot_be_told(&mut self, user: usize, contact: usize) -> Result<bool, Violation> {
+        let known = self.entry(user, contact).map(|entry| entry.identity);
+        let mut thieves = self.devices.iter().filter(|device| device.is_thief());
+        if !thieves.any(|thief| Some(thief.identity()) == known) {
+            return Ok(false);
+        }
+        let invite = self.current_invite(user)?.address;
+        let is_outdated = self.life.users[contact].added_with.get(&user) != Some(&invite);
+        let is_hidden = |user: usize| self.devices[user].visibility != Visibility::Everyone;
+        let is_provable = self.entries(user, contact).any(|entry| self.is_provable(entry, contact));
+        let is_refused = is_hidden(user) && (is_hidden(contact) || !is_provable);
+        Ok(if self.plan.then == FinalPhase::Reunite(Route::Link) {
+            is_refused
+        } else {
+            is_outdated
+        })
+    }
+
+    /// Stops all running nodes, and starts them again at `until`.
+    fn stay_away_until(&mut self, until: Moment) -> Result<(), Violation> {
+        let running: Vec<usize> =
+            (0..self.devices.len()).filter(|device| self.devices[*device].is_on()).collect();
+        running.iter().for_each(|device| self.stop_node(*device));
+        self.run_until(until)?;
+        running.into_iter().try_for_each(|device| self.ensure_running(device))
     }
 
     /// Makes the users do their part where a new identity cannot be proved to them: they accept

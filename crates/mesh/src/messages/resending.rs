@@ -1,0 +1,217 @@
+//! Answering a contact's resend requests (spec/delivery.md, section 4).
+
+use tortalk_keys::Signature;
+use tortalk_model::limits::{
+    RESEAL_FOR, RESEND_ANSWERED_AGAIN_AFTER, RESEND_CONFIRMED_FOR, RESEND_MESSAGES_MAX,
+    RESENDS_OPEN_MAX,
+};
+use tortalk_model::{ChainId, IdentityKey, Now, UnixMillis};
+use tortalk_records::ResentMessage;
+use tortalk_seal::{BodyType, ResendRequest, SignedMessage};
+
+use super::Messages;
+use crate::delivery::DeliveryState;
+use crate::mesh::Mesh;
+use crate::ready::Event;
+use crate::step::Step;
+use crate::store_read::Read;
+use crate::store_write::{Evidence, OutgoingMessage, Purpose};
+
+/// Returns when the message's first receipt arrived.
+fn first_receipt(message: &OutgoingMessage) -> Option<UnixMillis> {
+    message.evidence.iter().find_map(|evidence| match evidence {
+        Evidence::Receipt { at, .. } => Some(*at),
+        _ => None,
+    })
+}
+
+/// Returns true if a message is recent enough to be resent on request. Without this limit, anyone
+/// with the contact's key could extract old conversations from our device.
+fn may_resend(now: Now, message: &OutgoingMessage) -> bool {
+    let until = match first_receipt(message) {
+        Some(at) => at.saturating_add(RESEND_CONFIRMED_FOR),
+        None => message.written_at.saturating_add(RESEAL_FOR),
+    };
+    now.wall <= until
+}
+
+impl Messages {
+    /// Binary-searches from `from` for the first counter that may still be resent. Counters
+    /// increase with time.
+    fn first_resendable<R: Read>(
+        &self,
+        step: &Step<'_, R>,
+        contact: &IdentityKey,
+        from: u64,
+        next: u64,
+    ) -> Result<u64, R::Error> {
+        let (mut low, mut high) = (from, next.max(from));
+        while low < high {
+            let middle = low + (high - low) / 2;
+            let mut is_late = false;
+            for id in step.store.written(contact, middle, middle)? {
+                let message = step.outgoing(&id)?;
+                is_late |= message.is_some_and(|message| may_resend(step.now, &message));
+            }
+            if is_late { high = middle } else { low = middle + 1 }
+        }
+        Ok(low)
+    }
+}
+
+impl Mesh {
+    /// Answers a contact's resend request, or defers it until we have a key of theirs.
+    pub(crate) fn handle_resend_request<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        contact: &IdentityKey,
+        request: ResendRequest,
+    ) -> Result<(), R::Error> {
+        let can_seal = self.can_seal(contact, step.now);
+        let Some(known) = self.contact_book.get_mut(contact) else { return Ok(()) };
+        if !can_seal {
+            known.set_open_resend(step, Some(request), None);
+            return Ok(());
+        }
+        // An open-ended request follows a restore from backup, and the first backup tried may have
+        // been the wrong one.
+        let (answered, most) = match request.to {
+            u64::MAX => (&mut known.resent_open_at, RESENDS_OPEN_MAX),
+            _ => (&mut known.resent_at, 1),
+        };
+        answered.retain(|at| step.now.mono < *at + RESEND_ANSWERED_AGAIN_AFTER);
+        // req: DLV-19
+        if answered.len() >= most {
+            return Ok(());
+        }
+        answered.push(step.now.mono);
+        let mut last = self.resend(step, contact, request)?;
+        if request.to == u64::MAX {
+            last = self.resend_across_chains(step, contact, request)?.or(last);
+            // Their restore may have lost the key of any unconfirmed message.
+            // req: REQ-50
+            self.queue_resync(contact, step.now);
+        }
+        if let Some(known) = self.contact_book.get_mut(contact) {
+            known.set_open_resend(step, last.map(|_| request), last);
+        }
+        Ok(())
+    }
+
+    /// Answers a deferred request, or repeats an unconfirmed answer for the contact's new card.
+    // req: DLV-40
+    pub(super) fn review_open_resend<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        contact: &IdentityKey,
+    ) -> Result<(), R::Error> {
+        let Some(known) = self.contact_book.get(contact) else { return Ok(()) };
+        let Some(request) = known.repair.open_resend else { return Ok(()) };
+        let is_due = known.repair.last_resent.is_none_or(|last| {
+            self.has_newer_destination(
+                step.now,
+                contact,
+                (last.mailbox, last.key_id),
+                BodyType::TEXT,
+            )
+        });
+        if is_due && self.contact_book.is_accepted(contact) {
+            self.handle_resend_request(step, contact, request)?;
+        }
+        Ok(())
+    }
+
+    /// Sends a message that already has a receipt. No new receipt would end its retries, so it is
+    /// sent like a receipt: until it is taken or expires.
+    pub(super) fn resend_confirmed<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        contact: &IdentityKey,
+        signed: &SignedMessage,
+    ) -> Option<ResentMessage> {
+        let held = self.seal_to_contact(step, contact, signed, Purpose::Receipt)?;
+        self.contact_book.get_mut(contact)?.resent.push(held.envelope.id());
+        let header = held.envelope.header();
+        let resent = ResentMessage::new(signed.message_id(), header.mailbox, header.key_id);
+        self.hold_and_dispatch(step, held);
+        Some(resent)
+    }
+
+    /// Resends the requested messages. Returns the last one that already had a receipt.
+    fn resend<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        contact: &IdentityKey,
+        request: ResendRequest,
+    ) -> Result<Option<ResentMessage>, R::Error> {
+        let ResendRequest { chain_id, from, to } = request;
+        let Some(known) = self.contact_book.get_mut(contact) else { return Ok(None) };
+        // req: DLV-32
+        let chain_id =
+            if chain_id == ChainId::from_bytes([0; 8]) { known.contact.chain_id } else { chain_id };
+        let is_now = chain_id == known.contact.chain_id;
+        let next = is_now.then_some(known.contact.next_counter);
+        // This response replaces whatever is left of the previous one.
+        for id in core::mem::take(&mut known.resent) {
+            if step.holds(&id)? {
+                self.purge_own(step, id)?;
+            }
+        }
+        let from = match next {
+            // Skip expired messages, which would otherwise fill the response.
+            Some(next) if to == u64::MAX => {
+                self.messages.first_resendable(step, contact, from, next)?
+            }
+            _ => from,
+        };
+        let (mut sent, mut had_come, mut cancelled, mut last) = (0, 0, Vec::new(), None);
+        for message_id in step.store.written(contact, from, to)? {
+            // req: DLV-17
+            if sent >= RESEND_MESSAGES_MAX {
+                break;
+            }
+            let Some(message) = step.outgoing(&message_id)? else { continue };
+            let signature = Signature::from_bytes(message.signature);
+            let signed = SignedMessage::from_stored(message.signed.clone(), signature);
+            let Some(signed) = signed.ok().filter(|s| s.fields().chain_id == chain_id) else {
+                continue;
+            };
+            if DeliveryState::of(&message) == DeliveryState::Cancelled {
+                cancelled.push(message.counter);
+            }
+            // req: DLV-33
+            if !may_resend(step.now, &message) {
+                continue;
+            }
+            sent += 1;
+            had_come += u64::from(first_receipt(&message).is_some());
+            last = self.resend_message(step, &message, &signed).or(last);
+        }
+        if is_now {
+            self.send_cancellation(step, contact, cancelled);
+        }
+        // req: DLV-34
+        if had_come > 0 {
+            let (contact, count) = (*contact, had_come);
+            step.ready.events.push(Event::SentAgain { contact, count });
+        }
+        Ok(last)
+    }
+
+    fn resend_message<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        message: &OutgoingMessage,
+        signed: &SignedMessage,
+    ) -> Option<ResentMessage> {
+        if !DeliveryState::of(message).is_final() {
+            self.messages.queue_retry(message.message_id);
+            return None;
+        }
+        // req: DLV-17
+        if message.evidence.iter().any(|e| matches!(e, Evidence::Cancelled { .. })) {
+            return None;
+        }
+        self.resend_confirmed(step, &message.contact, signed)
+    }
+}
