@@ -31,6 +31,8 @@ pub(crate) struct ContactFlow {
     is_successor: bool,
     /// The last contact mailbox of ours that the thief of a contact's key knows.
     exposed_mailbox: Option<MailboxKey>,
+    /// False if a contact has changed since the statements in pending requests were applied.
+    are_requests_examined: bool,
     /// When this profile was last found to be a copy.
     restored_at: Option<UnixMillis>,
 }
@@ -52,6 +54,7 @@ impl ContactFlow {
             broadcast: CardBroadcast::load(store.card_owed()?),
             is_successor: is_heir,
             exposed_mailbox: store.exposed_mailbox()?,
+            are_requests_examined: false,
             restored_at: store.restored_at()?,
         })
     }

@@ -28,6 +28,9 @@ use crate::store_write::Write;
 
 /// Maximum interval between ticks, so that wall-clock jumps are detected promptly.
 const TICK_MAX_MS: u64 = 60_000;
+/// The same while another node's clock differs from ours by more than [`CLOCK_DIFFERENCE_MS`].
+const TICK_WITH_WRONG_CLOCK_MS: u64 = 5_000;
+const CLOCK_DIFFERENCE_MS: u64 = 3_600_000;
 
 /// Configuration of the state machine, from the user's settings.
 #[derive(Debug, Clone)]
@@ -184,6 +187,7 @@ impl Mesh {
             }
             Input::Command(request, command) => self.command(&mut step, request, command)?,
         }
+        self.apply_request_statements(&mut step)?;
         // Do this before the driver settles, so that store queries there include what is sealed
         // here.
         self.run_card_broadcast(&mut step, is_woken)?;
@@ -244,7 +248,6 @@ impl Mesh {
         self.learn_names(step);
         self.start_as_successor(step)?;
         self.refresh_own_cards(step);
-        self.apply_request_statements(step)?;
         self.start_relays(step)?;
         self.retry_all_unopened(step)?;
         self.send_deferred_requests(step);
@@ -253,7 +256,11 @@ impl Mesh {
     }
 
     fn tick<R: Read>(&mut self, step: &mut Step<'_, R>) -> Result<(), R::Error> {
-        self.next_tick = MonoMillis(step.now.mono.0.saturating_add(TICK_MAX_MS));
+        // No event signals that the user has corrected the clock, which may make keys valid.
+        let is_off = |(_, offset_ms): &(_, i64)| offset_ms.unsigned_abs() > CLOCK_DIFFERENCE_MS;
+        let is_doubted = self.clocks(step.now).iter().any(is_off);
+        let interval = if is_doubted { TICK_WITH_WRONG_CLOCK_MS } else { TICK_MAX_MS };
+        self.next_tick = MonoMillis(step.now.mono.0.saturating_add(interval));
         self.links.wake(step.now.mono);
         self.wake_carrying(step);
         self.wake_own_cards(step);

@@ -279,6 +279,7 @@ impl Mesh {
             step.write(Write::PutContact(Box::new(known.contact.clone())));
             step.ready.events.push(Event::ContactChanged(Box::new(known.contact.clone())));
             self.relays.mark_contact_changed(*identity);
+            self.contact_flow.are_requests_examined = false;
         }
     }
 

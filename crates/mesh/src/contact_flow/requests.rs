@@ -82,7 +82,6 @@ impl Mesh {
             return Ok(added);
         }
         self.answer_request(step, &identity);
-        self.apply_request_statements(step)?;
         Ok(added)
     }
 

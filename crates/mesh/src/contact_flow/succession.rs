@@ -71,8 +71,7 @@ impl Mesh {
                         self.tombstone(step, skipped.identity, (None, Retirement::Moved(heir)));
                     }
                 }
-                // A later successor's request may have arrived first.
-                return self.apply_request_statements(step);
+                return Ok(());
             };
             // Someone else also has the recovery code. The first claimant wins.
             let identity = if let Retirement::Moved(heir) = ended { heir } else { from };
@@ -111,15 +110,17 @@ impl Mesh {
         Ok(())
     }
 
-    /// Applies the statements in pending requests. They may concern a new contact, or have been
-    /// stored by a version without succession support.
+    /// Applies the statements in pending requests, at startup and after a contact has changed. A
+    /// request can arrive before we know the identity or the recovery hash that it refers to.
     pub(crate) fn apply_request_statements<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
     ) -> Result<(), R::Error> {
-        let cards = self.requests().filter_map(|request| Card::parse_trusted(&request.card).ok());
-        for card in cards.filter(|card| !card.predecessors().is_empty()).collect::<Vec<_>>() {
-            self.apply_card_statements(step, &card)?;
+        while !core::mem::replace(&mut self.contact_flow.are_requests_examined, true) {
+            let cards = self.requests().filter_map(|asked| Card::parse_trusted(&asked.card).ok());
+            for card in cards.filter(|card| !card.predecessors().is_empty()).collect::<Vec<_>>() {
+                self.apply_card_statements(step, &card)?;
+            }
         }
         Ok(())
     }

@@ -210,6 +210,10 @@ impl Mesh {
             step.write(Write::AddEvidence { message_id, evidence });
             self.relays.queue_relay_purges(step, &message_id)?;
         }
+        let counters = messages.values().map(|(_, message)| message.counter);
+        if let Some(first) = counters.filter(|counter| *counter > 1).min() {
+            self.messages.retry_overtaken(step, &opened.sender(), first)?;
+        }
         for (message_id, (before, message)) in messages {
             let state = DeliveryState::of(&message);
             if state != before {

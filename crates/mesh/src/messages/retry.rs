@@ -2,7 +2,7 @@
 
 use core::time::Duration;
 
-use tortalk_model::limits::{ENVELOPE_LIFE_MAX, TTL_AGAIN};
+use tortalk_model::limits::{ENVELOPE_LIFE_MAX, RECEIPT_AGAIN_AFTER, TTL_AGAIN};
 use tortalk_model::{IdentityKey, MessageId, Now, UnixMillis};
 use tortalk_seal::BodyType;
 
@@ -61,6 +61,34 @@ impl Messages {
         let at = message.next_try.map_or(at, |before| at.min(before));
         self.record_due(Some(at));
         step.write(Write::NextTry { message_id, attempts, at: Some(at) });
+    }
+
+    /// Brings forward the retries of unconfirmed messages at a relay that directly precede the
+    /// confirmed message with this counter. They or their receipts were probably lost.
+    // req: REQ-50
+    pub(super) fn retry_overtaken<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        contact: &IdentityKey,
+        counter: u64,
+    ) -> Result<(), R::Error> {
+        // An earlier duplicate would get no receipt (DLV-09).
+        let at = Some(step.now.wall.saturating_add(RECEIPT_AGAIN_AFTER + RETRY_POLL_INTERVAL));
+        for earlier in (1..counter).rev().take(TRIES_PER_STEP) {
+            let mut is_overtaken = false;
+            for message_id in step.store.written(contact, earlier, earlier)? {
+                let Some(message) = step.outgoing(&message_id)? else { continue };
+                if DeliveryState::of(&message) == DeliveryState::AtRelay && at < message.next_try {
+                    step.write(Write::NextTry { message_id, attempts: message.attempts, at });
+                    self.record_due(at);
+                    is_overtaken = true;
+                }
+            }
+            if !is_overtaken {
+                break;
+            }
+        }
+        Ok(())
     }
 
     pub(super) fn record_due(&mut self, at: Option<UnixMillis>) {
