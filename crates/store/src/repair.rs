@@ -6,7 +6,9 @@ use std::path::Path;
 use tortalk_model::entropy::{self, Entropy};
 use tortalk_model::limits::{CHAIN_GAPS_MAX, RESEND_MESSAGES_MAX};
 use tortalk_model::{EnvelopeId, StoreId, UnixMillis};
-use tortalk_records::{MissingRange, PeerChain, Read as _, Write};
+use tortalk_records::{
+    Contact, ContactStatus, MissingRange, PeerChain, Read as _, Retirement, Write,
+};
 use tortalk_sqlite::{DamagedDb, SqliteError};
 
 use crate::apply::is_receipt;
@@ -102,7 +104,7 @@ pub fn salvage(
         Ok::<_, StoreError>(Count { saved: saved.cast_unsigned(), lost })
     };
     let salvaged = Salvaged {
-        contacts: count(contacts, "SELECT count(*) FROM contact")?,
+        contacts: store.count_contacts(contacts)?,
         messages: count(messages, "SELECT count(*) FROM message WHERE shown = 1")?,
         is_sound,
     };
@@ -112,6 +114,23 @@ pub fn salvage(
 }
 
 impl Store {
+    /// Counts the contacts without tombstones, given the number of rows before the damage. An
+    /// unreadable row is known to be a tombstone only if its successor is readable.
+    fn count_contacts(&self, rows_before: Option<i64>) -> Result<Count, StoreError> {
+        let rows = self.contacts()?;
+        let is_tombstone = |contact: &Contact| {
+            contact.standing == ContactStatus::Unwanted
+                && matches!(contact.recovery.ended, Some(Retirement::Moved(_)))
+        };
+        let saved = rows.iter().filter(|contact| !is_tombstone(contact)).count() as u64;
+        let readable: BTreeSet<_> = rows.iter().map(|contact| contact.identity).collect();
+        let former = rows.iter().filter_map(|contact| contact.recovery.before);
+        let lost_tombstones = former.filter(|identity| !readable.contains(identity)).count();
+        let known = (rows.len() + lost_tombstones) as u64;
+        let lost = rows_before.map(|rows| rows.cast_unsigned().saturating_sub(known));
+        Ok(Count { saved, lost })
+    }
+
     /// Deletes all rows that do not open. Returns the counters of the remaining incoming messages.
     fn drop_unreadable_rows(&mut self) -> Result<ReceivedCounters, StoreError> {
         for name in [

@@ -2,7 +2,10 @@
 
 use rusqlite::Connection;
 use tortalk_model::{ChainId, UnixMillis};
-use tortalk_records::{Contact, Evidence, OwnCardBytes, PeerChain, Purpose, Read as _, Write};
+use tortalk_records::{
+    Contact, ContactStatus, Evidence, OwnCardBytes, PeerChain, Purpose, Read as _, Retirement,
+    Write,
+};
 use tortalk_seal::{Body, ReceiptKind};
 use tortalk_store::{Count, Rows, Salvaged, Store, StoreError, salvage};
 
@@ -230,6 +233,24 @@ fn a_repair_leaves_out_what_does_not_open_and_nothing_else() {
         assert_eq!(found, expected, "{table}");
         read_all(&world.store).expect(table);
         assert!(world.store.location().expect("a read").is_some(), "it is known as a copy");
+    }
+}
+
+#[test]
+fn a_tombstone_is_neither_a_saved_nor_a_lost_contact() {
+    let moved = || {
+        let (mut tombstone, mut successor) = (contact(1, "before"), contact(2, "now"));
+        tombstone.standing = ContactStatus::Unwanted;
+        tombstone.recovery.ended = Some(Retirement::Moved(person(2)));
+        successor.recovery.before = Some(person(1));
+        let mut world = World::new();
+        world.write(&[tombstone, successor].map(|one| Write::PutContact(Box::new(one))));
+        world
+    };
+    assert_eq!(salvaged(moved(), |_| {}).0.contacts, Count { saved: 1, lost: Some(0) });
+    for (row, saved, lost) in [("id = 1", 1, 0), ("id = 2", 0, 1)] {
+        let (found, _) = salvaged(moved(), |connection| flip(connection, "contact", row));
+        assert_eq!(found.contacts, Count { saved, lost: Some(lost) }, "{row}");
     }
 }
 
