@@ -132,7 +132,8 @@ pub enum MissingTor {
     NotInstalled,
     /// The service at `socks` is not Tor.
     NotTor,
-    /// Nothing responds at the configured `socks` address.
+    /// Nothing responds at the configured `socks` address. Without `socks`: the system allows only
+    /// its own Tor, which is not running.
     NotRunning,
     /// Tor is installed but fails to start.
     DoesNotStart,

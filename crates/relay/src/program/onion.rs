@@ -123,6 +123,10 @@ fn describe_missing(missing: &Missing) -> String {
             None => format!("Tor is not installed: download it from {}", install::TOR_PAGE),
         },
         Missing::DoesNotStart { said } => format!("tor failed to start: {said}"),
+        Missing::SystemTorNotRunning => {
+            "the system's Tor is not running, and this system allows no other (TOR_SKIP_LAUNCH=1)"
+                .into()
+        }
         Missing::FolderInUse => "another process is using the relay's tor directory".into(),
         Missing::Settings { said } => said.clone(),
         _ => "tor cannot be used".into(),
