@@ -118,10 +118,12 @@ impl fmt::Display for Sentence<'_> {
                 write!(f, "Will be sent when {} accepts your request", safe(name))
             }
             Self::NotMet(carrier, name) => {
-                write!(f, "Waiting for {} to pass it on to {}", safe(carrier), safe(name))
+                let (carrier, name) = (safe(carrier), safe(name));
+                write!(f, "Waiting for {carrier} to pass it on to {name}, if they are contacts")
             }
             Self::NoneMet(name) => {
-                write!(f, "Waiting for one of them to pass it on to {}", safe(name))
+                let name = safe(name);
+                write!(f, "Waiting for one of them to pass it on to {name}, if they are contacts")
             }
             Self::NotConfirmed(name) => {
                 write!(f, "{}'s device has not confirmed it yet", safe(name))

@@ -303,7 +303,11 @@ fn a_carried_message_names_its_carrier() {
     let said: Vec<&str> = steps.iter().map(|step| &step[18..]).collect();
     assert_eq!(
         said,
-        ["You wrote it", "Handed to Carol for delivery", "Waiting for Carol to pass it on to Bob"]
+        [
+            "You wrote it",
+            "Handed to Carol for delivery",
+            "Waiting for Carol to pass it on to Bob, if they are contacts"
+        ]
     );
     let timed: Vec<bool> = steps.iter().map(|step| step.starts_with("20")).collect();
     assert_eq!(timed, [true, true, false]);

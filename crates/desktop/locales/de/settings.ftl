@@ -23,7 +23,7 @@ settings-visible-contacts-means = Nur Kontakte sehen, wer du bist. Andere könne
 settings-visible-nobody-means = Niemand in diesem Netzwerk findet dich, und du findest niemanden. Bereits verbundene Kontakte bleiben verbunden.
 settings-visible-untrusted = Der Schutz ist an und kein Netz hier ist vertrauenswürdig, daher sieht dich gerade niemand in der Nähe.
 settings-carry = Nachrichten für Kontakte weiterleiten
-settings-carry-means = Verschlüsselte Nachrichten speichern und weiterleiten, sobald der Empfänger erreichbar ist. Du kannst sie nicht lesen. { $count ->
+settings-carry-means = Verschlüsselte Nachrichten speichern und weiterleiten, wenn der Empfänger auch dein Kontakt ist. Du kannst sie nicht lesen. { $count ->
     [0] Derzeit ist keine gespeichert.
     [one] Derzeit ist { $count } gespeichert.
    *[other] Derzeit sind { $count } gespeichert.

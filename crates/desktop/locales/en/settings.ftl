@@ -26,7 +26,7 @@ settings-visible-contacts-means = Only contacts can see who you are. Others can 
 settings-visible-nobody-means = Nobody on this network can find you, and you cannot find them. Contacts who are already connected stay connected.
 settings-visible-untrusted = Safety is on and you are not on a trusted network, so nobody nearby can see you now.
 settings-carry = Carry messages for contacts
-settings-carry-means = Store encrypted messages and forward them when the recipient is reachable. You cannot read them. { $count ->
+settings-carry-means = Store encrypted messages and forward them to recipients who are your contacts too. You cannot read them. { $count ->
     [0] None are stored now.
     [one] { $count } is stored now.
    *[other] { $count } are stored now.

@@ -140,8 +140,8 @@ talk-step-gave-up = No word from { $name } in 90 days
 talk-next-nobody = Not handed to anyone yet
 talk-next-key = Will be sent when { $name }'s device is reachable again
 talk-next-accept = Will be sent when { $name } accepts your request
-talk-next-met = Waiting for { $carrier } to pass it on to { $name }
-talk-next-met-nobody = Waiting for one of them to pass it on to { $name }
+talk-next-met = Waiting for { $carrier } to pass it on to { $name }, if they are contacts
+talk-next-met-nobody = Waiting for one of them to pass it on to { $name }, if they are contacts
 talk-next-confirm = { $name }'s device has not confirmed it yet
 talk-next-relay = Waiting for { $name } to pick it up
 # The recipient may have turned read receipts off, so do not say "unread".

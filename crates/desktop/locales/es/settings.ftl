@@ -23,7 +23,7 @@ settings-visible-contacts-means = Solo tus contactos ven quién eres. Los demás
 settings-visible-nobody-means = Nadie en esta red te encuentra, y tú no encuentras a nadie. Los contactos que ya están conectados siguen conectados.
 settings-visible-untrusted = Seguridad está activada y aquí no hay redes de confianza, así que ahora nadie cercano te ve.
 settings-carry = Llevar mensajes de contactos
-settings-carry-means = Guarda mensajes cifrados y los reenvía cuando el destinatario está disponible. No puedes leerlos. { $count ->
+settings-carry-means = Guarda mensajes cifrados y los reenvía si el destinatario también es tu contacto. No puedes leerlos. { $count ->
     [0] Ahora no hay ninguno guardado.
     [one] Ahora hay { $count } guardado.
    *[other] Ahora hay { $count } guardados.

@@ -23,7 +23,7 @@ settings-visible-contacts-means = 只有联系人能看到你是谁。其他人�
 settings-visible-nobody-means = 此网络上没有人能找到你，你也找不到别人。已连接的联系人会保持连接。
 settings-visible-untrusted = 防护已开启且这里没有受信任的网络，所以现在附近没有人能看到你。
 settings-carry = 为联系人转发消息
-settings-carry-means = 存储加密消息，并在能联系到收件人时转发。你无法阅读这些消息。{ $count ->
+settings-carry-means = 存储加密消息，并转发给同样是你联系人的收件人。你无法阅读这些消息。{ $count ->
     [0] 当前没有存储。
    *[other] 当前存有 { $count } 条。
 }

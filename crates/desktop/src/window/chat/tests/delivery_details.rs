@@ -69,6 +69,7 @@ fn a_message_can_be_cancelled_and_resent() {
     let mut window = sent("handed", vec![evidence("handed", Some("Carol"), 9)]);
     click(&mut window, "With \u{2068}Carol");
     assert_shows(&window, &["Waiting for \u{2068}Carol\u{2069} to pass it on", "may still arrive"]);
+    assert_shows(&window, &["if they are contacts"]);
     click(&mut window, "Cancel sending");
     assert_eq!(window.state().node.messages[0].state.as_deref(), Some("cancelled"));
     click(&mut window, "Send again");
