@@ -16,8 +16,8 @@ talk-blocked = Blockiert · hier kommt nichts an
 talk-verified = { $name } ist überprüft
 talk-other-name = { $wanted } gibt es schon in deiner Liste, darum steht hier { $name }
 talk-asked-again = { $count ->
-    [one] { $name } hat eine Nachricht noch einmal angefordert, die schon angekommen war. Das tut ein neues oder wiederhergestelltes Gerät. Gibt es keines, dann frag { $name } selbst: Jemand anderes könnte den Schlüssel haben.
-   *[other] { $name } hat { $count } Nachrichten noch einmal angefordert, die schon angekommen waren. Das tut ein neues oder wiederhergestelltes Gerät. Gibt es keines, dann frag { $name } selbst: Jemand anderes könnte den Schlüssel haben.
+    [one] { $name } hat eine Nachricht noch einmal angefordert, die schon angekommen war. Das ist nach einem Schlüsselwechsel und bei einem neuen oder wiederhergestellten Gerät normal. Andernfalls frag { $name } selbst: Jemand anderes könnte den Schlüssel haben.
+   *[other] { $name } hat { $count } Nachrichten noch einmal angefordert, die schon angekommen waren. Das ist nach einem Schlüsselwechsel und bei einem neuen oder wiederhergestellten Gerät normal. Andernfalls frag { $name } selbst: Jemand anderes könnte den Schlüssel haben.
 }
 talk-too-much = { $name } schreibt so viel, dass der Rest warten muss, sonst wäre dieser Speicher bald voll. Blockieren beendet das.
 talk-given-up = { $name } hat den eigenen Schlüssel widerrufen. Wer ihn noch verwendet, ist jemand anderes.
