@@ -243,7 +243,11 @@ fn show(out: Output, safety: &Safety, running: bool) -> Result<(), Failure> {
         (None, _) => row("Tor", &words::tor(&safety.tor))?,
     }
     for way in &safety.ways {
-        let what = if way.what == WayTo::Relay { "relay" } else { "person" };
+        let what = match way.what {
+            WayTo::Relay => "relay",
+            WayTo::Neighbour => "stranger",
+            _ => "person",
+        };
         row(what, &format!("{} {}", text::one_line(&way.name), words::way(way)))?;
     }
     if let Some(service) = words::service(safety) {

@@ -178,6 +178,7 @@ settings-way-tor = عبر Tor
 settings-way-network = على الشبكة المحلية
 settings-way-direct = مباشرة عبر الإنترنت، وعنوان IP ظاهر
 settings-way-other = مسار آخر
+settings-way-stranger = { $name } (ليس جهة اتصال)
 settings-way-down = غير متصل. { $way }
 settings-other-ways = استخدام دوائر Tor جديدة
 settings-tor-off = غير مستخدم الآن

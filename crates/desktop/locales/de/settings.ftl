@@ -177,6 +177,7 @@ settings-way-tor = Über Tor
 settings-way-network = Im lokalen Netzwerk
 settings-way-direct = Direkt über das Internet, IP-Adresse sichtbar
 settings-way-other = Andere Route
+settings-way-stranger = { $name } (kein Kontakt)
 settings-way-down = Nicht verbunden. { $way }
 settings-other-ways = Neue Tor-Kanäle verwenden
 settings-tor-off = Nicht in Verwendung

@@ -188,6 +188,7 @@ settings-way-tor = Through Tor
 settings-way-network = On the local network
 settings-way-direct = Direct over the internet, IP address visible
 settings-way-other = Other route
+settings-way-stranger = { $name } (not a contact)
 # $way is one of the routes above.
 settings-way-down = Not connected. { $way }
 settings-other-ways = Use new Tor circuits

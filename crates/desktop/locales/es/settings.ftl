@@ -177,6 +177,7 @@ settings-way-tor = Por Tor
 settings-way-network = En la red local
 settings-way-direct = Directa por internet, dirección IP visible
 settings-way-other = Otra ruta
+settings-way-stranger = { $name } (no es un contacto)
 settings-way-down = Sin conexión. { $way }
 settings-other-ways = Usar circuitos de Tor nuevos
 settings-tor-off = Ahora no se usa

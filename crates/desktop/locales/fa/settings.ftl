@@ -175,6 +175,7 @@ settings-way-tor = از راه Tor
 settings-way-network = در شبکه محلی
 settings-way-direct = مستقیم از اینترنت، نشانی IP آشکار
 settings-way-other = مسیر دیگر
+settings-way-stranger = { $name } (مخاطب نیست)
 settings-way-down = وصل نیست. { $way }
 settings-other-ways = استفاده از مدارهای جدید Tor
 settings-tor-off = الان استفاده نمی‌شود

@@ -174,6 +174,7 @@ settings-way-tor = Tor ကို ဖြတ်သည်
 settings-way-network = ဒေသတွင်းကွန်ရက်ပေါ်တွင်
 settings-way-direct = အင်တာနက်မှ တိုက်ရိုက်၊ IP လိပ်စာ မြင်ရသည်
 settings-way-other = တခြားလမ်းမှ
+settings-way-stranger = { $name } (အဆက်အသွယ် မဟုတ်ပါ)
 settings-way-down = မချိတ်ဆက်ထားပါ။ { $way }
 settings-other-ways = Tor ဆားကစ်အသစ် သုံးရန်
 settings-tor-off = အခု မသုံးပါ

@@ -177,6 +177,7 @@ settings-way-tor = Через Tor
 settings-way-network = В локальной сети
 settings-way-direct = Напрямую через интернет, IP-адрес виден
 settings-way-other = Другой маршрут
+settings-way-stranger = { $name } (не в контактах)
 settings-way-down = Не подключено. { $way }
 settings-other-ways = Новые цепочки Tor
 settings-tor-off = Сейчас не используется

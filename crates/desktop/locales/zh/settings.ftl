@@ -174,6 +174,7 @@ settings-way-tor = 经过 Tor
 settings-way-network = 本地网络
 settings-way-direct = 通过互联网直连，IP 地址可见
 settings-way-other = 其他路由
+settings-way-stranger = { $name }（不是联系人）
 settings-way-down = 没有连上。{ $way }
 settings-other-ways = 使用新的 Tor 线路
 settings-tor-off = 未使用

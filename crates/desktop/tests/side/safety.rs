@@ -83,6 +83,23 @@ fn a_tor_failure_is_explained_unprompted_with_a_remedy() {
 }
 
 #[test]
+fn a_connected_stranger_is_named_as_one() {
+    let stranger = |digits: &str| WayLine {
+        what: WayTo::Neighbour,
+        name: format!("{digits:0<16}"),
+        way: Way::Network,
+        up: true,
+    };
+    let mut state = populated_state();
+    let ways = vec![stranger("40de1f6b"), stranger("1c0a88d7")];
+    send_safety_event(&mut state, Safety { ways, ..Safety::default() });
+    state.handle_action(Action::Navigate(Page::Safety));
+    let window = open(state);
+    assert!(shows_text(&window, "Dana (not a contact)"));
+    assert!(shows_text(&window, "1c0a88d700000000 (not a contact)"));
+}
+
+#[test]
 fn the_page_has_the_same_facts_as_the_command() {
     let mut safety = on(TorState::Working);
     safety.tor.which = Some(WhichTor::Running);

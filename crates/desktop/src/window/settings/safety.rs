@@ -5,7 +5,7 @@ use eframe::egui::{Ui, vec2};
 use serde_json::Value;
 use tortalk_client::doctor;
 use tortalk_client::strings::safety::SafetySummary;
-use tortalk_node::control::protocol::{OnionServiceState, TorState, Way, WayLine, WhichTor};
+use tortalk_node::control::protocol::{OnionServiceState, TorState, Way, WayLine, WayTo, WhichTor};
 use tortalk_node::find_bridges;
 
 use super::controls::{FieldLabels, field, group_content, is_not_blank};
@@ -32,7 +32,7 @@ pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
         group(ui, &title, |ui| {
             let ways = &desk.scene.state.safety.ways;
             for line in ways {
-                row(ui, &line.name, &describe_route(desk, line), 0.0);
+                row(ui, &remote_name(desk, line), &describe_route(desk, line), 0.0);
             }
         });
     }
@@ -104,6 +104,17 @@ fn tor(ui: &mut Ui, desk: &SettingsContext<'_, '_>) {
     if let Some(error) = &safety.last_error {
         row(ui, &words.tr("settings-last-error"), error, 0.0);
     }
+}
+
+/// Returns the name of a connection's remote party. The node names a stranger by their identity's
+/// first digits.
+fn remote_name(desk: &SettingsContext<'_, '_>, line: &WayLine) -> String {
+    if line.what != WayTo::Neighbour {
+        return line.name.clone();
+    }
+    let near = desk.scene.state.nearby.values().find(|one| one.id.as_str().starts_with(&line.name));
+    let name = near.map(|near| near.name.trim()).filter(|name| !name.is_empty());
+    tr!(desk.scene.words, "settings-way-stranger", name = name.unwrap_or(&line.name))
 }
 
 fn describe_route(desk: &SettingsContext<'_, '_>, line: &WayLine) -> String {
