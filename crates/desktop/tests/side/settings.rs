@@ -80,6 +80,7 @@ fn a_relay_error_is_shown_at_its_field() {
     assert!(shows_text(&window, "This address is not encrypted"));
     assert!(!matches!(last_request(&window), Some(Request::AddRelay { .. })));
     click(&mut window, "Allow an unencrypted connection");
+    assert!(!shows_text(&window, "This address is not encrypted"));
     click(&mut window, "Add");
     assert!(matches!(last_request(&window), Some(Request::AddRelay { insecure: true, .. })));
     refuse(&mut window, "the disk is full");

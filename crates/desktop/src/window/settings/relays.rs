@@ -154,7 +154,9 @@ fn add(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, relays: &[RelaySetting])
         url.as_ref().is_ok_and(|url| url.scheme == Scheme::Http && !url.is_loopback_or_onion());
     if plain || form.insecure {
         let (name, means) = (tr("settings-relay-open"), tr("settings-relay-open-means"));
-        switch_row(ui, &name, &means, &mut form.insecure);
+        if switch_row(ui, &name, &means, &mut form.insecure) {
+            desk.memory.validation_error = None;
+        }
     }
     if done {
         let known = |url: &RelayUrl| relays.iter().any(|relay| relay.url == url.to_string());
