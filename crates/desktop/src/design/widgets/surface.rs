@@ -1,8 +1,8 @@
 //! Surfaces that float above the page.
 
 use eframe::egui::{
-    Align2, Area, Frame, Id, Key, Modal, Modifiers, Order, Rect, Role, ScrollArea, Shadow, Stroke,
-    Ui, vec2,
+    Align2, Area, Frame, Id, Key, Margin, Modal, Modifiers, Order, Rect, Role, ScrollArea, Shadow,
+    Stroke, Ui, vec2,
 };
 
 use super::icon_button;
@@ -30,12 +30,13 @@ pub fn dialog<R>(ui: &Ui, name: &str, width: f32, content: impl FnOnce(&mut Ui) 
     let t = theme::of(ui);
     let window = ui.ctx().content_rect();
     let width = width.min(window.width() - 32.0);
-    let frame = Frame::new().fill(t.raised).corner_radius(R_CARD).inner_margin(24).shadow(Shadow {
-        offset: [0, 12],
-        blur: 40,
-        spread: 0,
-        color: t.shadow,
-    });
+    // Half of the side margin is inside the scroll area, so that its bar does not cover content.
+    let (outside, inside) = (Margin::symmetric(12, 24), Margin::symmetric(12, 0));
+    let frame = Frame::new()
+        .fill(t.raised)
+        .corner_radius(R_CARD)
+        .inner_margin(outside)
+        .shadow(Shadow { offset: [0, 12], blur: 40, spread: 0, color: t.shadow });
     let column = LayoutDirection::of(ui).column();
     let modal = Modal::new(Id::unique(name)).frame(frame).backdrop_color(t.backdrop);
     let modal = modal.show(ui.ctx(), |ui| {
@@ -43,12 +44,11 @@ pub fn dialog<R>(ui: &Ui, name: &str, width: f32, content: impl FnOnce(&mut Ui) 
             node.set_role(Role::Dialog);
             node.set_label(name);
         });
-        ui.set_width(width - 48.0);
+        ui.set_width(width - 24.0);
         let most = window.height() - 32.0 - 48.0;
-        ScrollArea::vertical()
-            .max_height(most)
-            .min_scrolled_height(most)
-            .show(ui, |ui| ui.with_layout(column, content))
+        ScrollArea::vertical().max_height(most).min_scrolled_height(most).show(ui, |ui| {
+            Frame::new().inner_margin(inside).show(ui, |ui| ui.with_layout(column, content))
+        })
     });
     modal.should_close()
 }

@@ -21,7 +21,7 @@ use crate::window::ViewContext;
 /// Maximum size of the greeting in a contact request.
 const GREETING_BYTES_MAX: usize = 1_024;
 /// Height of everything above and below the QR code, including dialog and window margins.
-const AROUND_CODE: f32 = 290.0;
+const AROUND_CODE: f32 = 326.0;
 /// Minimum side of the QR code. Smaller ones are hard for phones to scan.
 const CODE_MIN: f32 = 190.0;
 /// Seconds for which the button shows "copied".

@@ -1,6 +1,8 @@
 //! Pages for non-contacts: contact requests and nearby users. Their names are self-chosen, so each
 //! is shown in quotes, next to the first digits of the identity.
 
+use std::collections::BTreeMap;
+
 use eframe::egui::{Rect, Role, Sense, Ui, WidgetInfo, vec2};
 use tortalk_node::control::protocol::RequestedLine;
 
@@ -22,11 +24,11 @@ const WIDTH: f32 = 420.0;
 /// Maximum size of the greeting in a contact request.
 pub(super) const GREETING_BYTES_MAX: usize = 1_024;
 
-/// The greeting being written to a nearby user.
+/// The greetings being written to nearby users.
 #[derive(Default)]
 pub(super) struct HelloState {
     to: Option<PersonId>,
-    greeting: String,
+    greetings: BTreeMap<PersonId, String>,
     /// True if the field has had the focus since the page was opened.
     has_focused: bool,
 }
@@ -80,9 +82,13 @@ pub(super) fn hello(
     out: &mut Vec<Action>,
 ) {
     if memory.to.as_ref() != Some(who) {
-        *memory = HelloState { to: Some(who.clone()), ..HelloState::default() };
+        (memory.to, memory.has_focused) = (Some(who.clone()), false);
+        let is_pending = |to: &PersonId| !scene.state.people.contains_key(to);
+        memory.greetings.retain(|to, greeting| is_pending(to) && !greeting.is_empty());
     }
-    let below = header(ui, rect, &scene.words.tr("people-request-head"), scene, out);
+    let has_added_us = scene.state.nearby.get(who).is_some_and(|near| near.wants_contact);
+    let head = if has_added_us { "side-nearby" } else { "people-request-head" };
+    let below = header(ui, rect, &scene.words.tr(head), scene, out);
     column(ui, below, WIDTH, top(below), |ui| {
         let Some(near) = scene.state.nearby.get(who) else {
             unavailable(ui, "people-hello-gone", "people-hello-gone-text", scene);
@@ -166,8 +172,7 @@ fn accept(
 ) {
     problem(ui, scene);
     let kind = if careful { ButtonKind::Secondary } else { ButtonKind::Primary };
-    let (accept, block) =
-        (scene.words.tr("people-request-accept"), scene.words.tr("people-request-block"));
+    let (accept, block) = (scene.words.tr("side-add-back"), scene.words.tr("people-request-block"));
     match buttons(ui, &[(kind, None, &accept), (ButtonKind::Danger, None, &block)]) {
         Some(0) => out.push(add(who, "")),
         Some(_) => out.push(Action::Block(who.clone())),
@@ -186,13 +191,14 @@ fn greet(
     out: &mut Vec<Action>,
 ) {
     let tr = |id| scene.words.tr(id);
-    let long = memory.greeting.trim().len() > GREETING_BYTES_MAX;
+    let greeting = memory.greetings.entry(who.clone()).or_default();
+    let long = greeting.trim().len() > GREETING_BYTES_MAX;
     let fault = long.then(|| tr("people-add-words-long"));
     let (name, hint) = (tr("people-add-words"), tr("people-add-words-hint"));
     let column = LayoutDirection::of(ui).column();
     let width = ui.available_width();
     let field = ui.allocate_ui_with_layout(vec2(width, 0.0), column, |ui| {
-        let field = Field::new(&mut memory.greeting, &name).hint(&hint).rows(2, 6).enter_submits();
+        let field = Field::new(greeting, &name).hint(&hint).rows(2, 6).enter_submits();
         field.error(fault.as_deref()).show(ui)
     });
     let field = field.inner;
@@ -206,7 +212,7 @@ fn greet(
     let go = tr("people-add-go");
     let pressed = ui.add_enabled_ui(!long, |ui| buttons(ui, &[(kind, Some(Icon::Hand), &go)]));
     if !long && (pressed.inner.is_some() || enter_pressed(ui, &field)) {
-        out.push(add(who, memory.greeting.trim()));
+        out.push(add(who, greeting.trim()));
     }
     ui.add_space(16.0);
     paragraph(ui, Typography::Small, true, &tr("people-hello-learn"), 0.0);

@@ -289,6 +289,50 @@ fn an_invite_of_somebody_known_leads_to_the_conversation() {
 }
 
 #[test]
+fn a_greeting_is_kept_while_another_person_is_in_view() {
+    let dana = PersonId::new(DANA);
+    let mut window = window(on(Page::Hello(dana.clone())), "en", USUAL);
+    window.run();
+    write(&mut window, "We met at noon");
+    for who in [stranger(), dana] {
+        window.state_mut().state.handle_action(Action::Navigate(Page::Hello(who)));
+        window.run();
+    }
+    press(&mut window, Key::Enter);
+    let sent = window.state().actions.last();
+    assert!(matches!(sent, Some(Action::Add { text, .. }) if text == "We met at noon"), "{sent:?}");
+}
+
+#[test]
+fn a_nearby_user_who_has_added_us_is_not_shown_as_a_request() {
+    let dana = PersonId::new(DANA);
+    let mut state = on(Page::Hello(dana.clone()));
+    state.nearby.get_mut(&dana).expect("she is nearby").wants_contact = true;
+    let mut window = window(state, "en", SMALL);
+    window.run();
+    assert!(!shows_text(&window, "Contact request") && !shows_text(&window, "Accept"));
+    click(&mut window, "Add contact");
+    assert!(matches!(window.state().actions[..], [Action::Add { .. }]));
+}
+
+#[test]
+fn removing_a_contact_does_not_promise_that_they_will_not_know() {
+    let mut window = window(with(Dialog::Remove(bob())), "en", USUAL);
+    window.run();
+    assert!(shows_text(&window, "Their torTalk can tell them that you have removed them"));
+}
+
+#[test]
+fn the_add_dialog_fits_a_short_window() {
+    let mut state = with(Dialog::Add);
+    state.me.invite_is_lan_only = true;
+    let mut window = window(state, "en", [920.0, 612.0]);
+    window.run();
+    // The window's and the dialog's margins.
+    assert!(window.get_by_label("Print").rect().bottom() <= 612.0 - 16.0 - 24.0);
+}
+
+#[test]
 fn a_dropped_picture_is_read_wherever_it_falls() {
     #[derive(Debug)]
     struct File(PathBuf);
