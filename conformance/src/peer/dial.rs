@@ -312,6 +312,7 @@ fn deviating_auth(link: &Link, plan: &LinkPlan<'_>, lists: Lists<'_>) -> v1::Aut
         instance_id: plan.instance_id.to_vec(),
         version: if is(D::AuthVersion) { 2 } else { 1 },
         signature: signature.to_vec(),
+        earlier: Vec::new(),
     };
     match plan.deviation {
         Some(D::AuthIdentityShort) => auth.identity.truncate(31),

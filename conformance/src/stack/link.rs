@@ -186,6 +186,7 @@ impl LinkEndpoint {
             instance_id: self.who.instance_id.to_vec(),
             version: u32::from(self.version),
             signature: Vec::new(),
+            earlier: Vec::new(),
         };
         let signature = self.signed_auth(self.role, &auth).sign(&self.who.identity_seed);
         auth.signature = signature.to_vec();
