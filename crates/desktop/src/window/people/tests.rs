@@ -304,18 +304,6 @@ fn a_greeting_is_kept_while_another_person_is_in_view() {
 }
 
 #[test]
-fn a_nearby_user_who_has_added_us_is_not_shown_as_a_request() {
-    let dana = PersonId::new(DANA);
-    let mut state = on(Page::Hello(dana.clone()));
-    state.nearby.get_mut(&dana).expect("she is nearby").wants_contact = true;
-    let mut window = window(state, "en", SMALL);
-    window.run();
-    assert!(!shows_text(&window, "Contact request") && !shows_text(&window, "Accept"));
-    click(&mut window, "Add contact");
-    assert!(matches!(window.state().actions[..], [Action::Add { .. }]));
-}
-
-#[test]
 fn removing_a_contact_does_not_promise_that_they_will_not_know() {
     let mut window = window(with(Dialog::Remove(bob())), "en", USUAL);
     window.run();
@@ -489,9 +477,10 @@ fn a_peer_who_accepted_us_is_added_without_a_greeting() {
     let dana = PersonId::new(DANA);
     let mut state = on(Page::Hello(dana.clone()));
     state.nearby.get_mut(&dana).expect("nearby").wants_contact = true;
-    let mut window = window(state, "en", USUAL);
+    let mut window = window(state, "en", SMALL);
     window.run();
-    click(&mut window, "Accept");
+    assert!(!shows_text(&window, "Contact request"));
+    click(&mut window, "Add contact");
     let add = Action::Add { invite: DANA.into(), name: String::new(), text: String::new() };
     assert_eq!(window.state().actions, [add]);
 }
