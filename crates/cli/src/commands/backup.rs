@@ -101,7 +101,7 @@ pub(crate) async fn restore(context: &Context, args: &Restore) -> Result<(), Fai
     })?;
     if out.is_json() {
         let mut object = object(file, &restored.summary);
-        object["passphrase"] = json!(own.is_some() || restored.summary.had_passphrase);
+        object["passphrase"] = json!(restored.has_passphrase);
         object["profile"] = json!(dir.display().to_string());
         object["aside"] = json!(restored.aside.map(|path| path.display().to_string()));
         return out.object(&object);
@@ -120,7 +120,7 @@ fn print_restored(
         let what = if aside.is_dir() { "profile was" } else { "settings were" };
         out.line(&format!("The previous {what} moved to {}", shown(aside)))?;
     }
-    out.line(match (own, restored.summary.had_passphrase) {
+    out.line(match (own, restored.has_passphrase) {
         (Some(_), _) => "The profile opens with the passphrase from --passphrase-file.",
         (None, true) => {
             "The profile now opens with the backup's passphrase. To change that, run `tortalk \

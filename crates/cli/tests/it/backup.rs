@@ -127,10 +127,13 @@ fn a_backup_with_a_replaced_key_replaces_the_profile_only_with_force() {
 
         let forced = with_secret(profile, &["restore", "saved", "--replace", "--force"]).ok();
         assert!(forced.stdout.contains("Later changes are undone"), "{forced:?}");
-        assert_eq!(profile.identity(), identity);
+        // The backup is from before the passphrase was set.
+        assert!(forced.stdout.contains("now opens with the backup's passphrase"), "{forced:?}");
+        let (own, file) = (["address", "--json", "--passphrase-file", "-"], b"secret");
+        assert_eq!(object(&profile.run_with_input(&own, file).ok())["identity"], identity);
+        assert_eq!(profile.run(&["address"]).code, Some(4));
     }
 
-    alice.set_cheap_passphrase("forgotten");
     let unchecked = with_secret(&alice, &["restore", "saved", "--replace"]).ok().stdout;
     assert!(unchecked.starts_with("If you have replaced your key since"), "{unchecked}");
 }

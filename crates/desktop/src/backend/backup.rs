@@ -62,7 +62,7 @@ impl BackendLoop {
                 let restored = restore(&job, &passphrase, (&dir, current), &mut observer)
                     .map_err(failed)
                     .ok()?;
-                let is_protected = restored.summary.had_passphrase;
+                let is_protected = restored.has_passphrase;
                 let id =
                     if is_protected { "backup-restored-passphrase" } else { "backup-restored" };
                 sender.send(BackendEvent::Backup(BackupEvent::Restored(NoticeText::Message(id))));

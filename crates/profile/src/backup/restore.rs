@@ -40,6 +40,8 @@ pub struct Restored {
     pub summary: Summary,
     /// The new path of the profile, or of the settings file, that was in the directory.
     pub aside: Option<PathBuf>,
+    /// True if the restored profile has a passphrase.
+    pub has_passphrase: bool,
     /// True if the backup had `identity.path` or `storage.path` set. Both are reset.
     pub paths_reset: bool,
     /// True if Safety was off in the backup, and stays on as in the settings that were replaced.
@@ -79,7 +81,7 @@ impl<R: Read> BackupReader<R> {
     /// Restores the backup into `dir`, completely or not at all. Nothing that is there is deleted.
     ///
     /// The profile gets `passphrase`. Without one, it gets the backup's passphrase if it had a
-    /// passphrase before.
+    /// passphrase before, or if the profile that it replaces has one.
     ///
     /// [`Existing::Replace`] refuses to replace a successor of the backup's identity. That is
     /// detected if the existing profile has no passphrase, or opens with the one from
@@ -157,7 +159,10 @@ impl<R: Read> BackupReader<R> {
                 }
                 _ => FormatError::Damaged.at(&backup),
             })?;
-        let passphrase = passphrase.or_else(|| summary.had_passphrase.then_some(&key.passphrase));
+        let is_locked = |file: IdentityFile| file.unlock(None).is_err();
+        let needs_one = summary.had_passphrase || existing_identity(dir).is_some_and(is_locked);
+        let passphrase = passphrase.or_else(|| needs_one.then_some(&key.passphrase));
+        let has_passphrase = passphrase.is_some();
         let protection = Protection::new(passphrase, cost, &mut OsEntropy);
         let identity = IdentityFile::new(&keys.key, &keys.secrets, &protection, &mut OsEntropy);
         let path = staged.join(identity_file::NAME);
@@ -165,23 +170,27 @@ impl<R: Read> BackupReader<R> {
         written.and_then(|()| files::sync_folder_of(&path)).map_err(unwritable)?;
         // The last chance to cancel.
         report(observer, Step::Checking, 0, summary.bytes)?;
-        Ok(Restored { summary, aside: None, paths_reset, safety_kept })
+        Ok(Restored { summary, aside: None, has_passphrase, paths_reset, safety_kept })
     }
 }
 
 /// Returns the identities that the profile in `dir` has succeeded; none if it is too damaged to
 /// tell or opens with none of the passphrases.
 fn former_identities(dir: &Path, passphrases: &[Option<&Passphrase>]) -> Vec<IdentityKey> {
-    let settings = Settings::load(&dir.join(SETTINGS_FILE));
-    let path = settings.map_or_else(|_| dir.join(identity_file::NAME), |found| found.identity.path);
     let read = || {
-        let bytes = files::read(&path, identity_file::BYTES_MAX).ok()??;
-        let file = IdentityFile::parse(&bytes).ok()?;
+        let file = existing_identity(dir)?;
         let (key, _) = passphrases.iter().find_map(|passphrase| file.unlock(*passphrase).ok())?;
         let (own, _) = recovery::read(&KeyFiles::in_profile(dir), &key).ok()?;
         Some(own.earlier.iter().map(|statement| statement.identity).collect())
     };
     read().unwrap_or_default()
+}
+
+/// Returns the identity file of the profile in `dir`, if it is intact.
+fn existing_identity(dir: &Path) -> Option<IdentityFile> {
+    let settings = Settings::load(&dir.join(SETTINGS_FILE));
+    let path = settings.map_or_else(|_| dir.join(identity_file::NAME), |found| found.identity.path);
+    IdentityFile::parse(&files::read(&path, identity_file::BYTES_MAX).ok()??).ok()
 }
 
 /// Checks and migrates the database, and makes the next node start treat it as an outdated copy.
