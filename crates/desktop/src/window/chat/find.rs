@@ -70,8 +70,11 @@ pub(super) fn show(
     }
     if field.changed() {
         out.push(Action::Search(text.clone(), Some(talk.who.clone())));
+        memory.at = None;
     }
 
+    // In the frame of an edit, the results are still those of the previous query.
+    let search = search.filter(|search| search.query == text);
     let hits = search.and_then(|search| search.hits.as_deref()).unwrap_or_default();
     let known = memory.at.as_ref().filter(|(words, _)| *words == text).map(|(_, at)| *at);
     let mut go = known.is_none().then_some(0);
@@ -90,9 +93,9 @@ pub(super) fn show(
     if let Some(at) = known {
         // Results are ordered newest first.
         if above || typing && older {
-            go = Some(at + 1).filter(|at| *at < hits.len());
+            go = Some((at + 1).min(hits.len().saturating_sub(1)));
         } else if below || typing && newer {
-            go = at.checked_sub(1);
+            go = Some(at.saturating_sub(1));
         }
     }
     if typing && (older || newer) {

@@ -135,6 +135,21 @@ fn a_search_leads_to_its_hits_and_back() {
 }
 
 #[test]
+fn a_changed_query_leads_to_its_own_hit() {
+    let mut window = open_chat(numbers(90, 0));
+    press(&mut window, Modifiers::COMMAND, Key::F);
+    for (typed, hit) in [("Number 2", "Number 29."), (".", "Number 2.")] {
+        window.event(Event::Text(typed.into()));
+        window.run();
+        assert!(is_in_view(&window, hit), "{hit}");
+    }
+    // Enter returns to the only hit.
+    window.state_mut().done.clear();
+    press(&mut window, Modifiers::NONE, Key::Enter);
+    assert!(window.state().done.contains(&Action::Jump(bob_id(), 2)));
+}
+
+#[test]
 fn the_old_range_stays_visible_until_the_new_one_loads() {
     let answer = |window: &mut Window| {
         let ChatFixture { node, state, .. } = window.state_mut();
