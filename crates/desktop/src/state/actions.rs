@@ -7,8 +7,9 @@ use tortalk_node::control::protocol::{Request, Safety, Visible};
 
 use super::thread::PageDirection;
 use super::{
-    BackupAction, Dialog, Effect, Findings, LoadState, Notice, NoticeKind, NoticeScope, Page,
-    PersonId, PlatformCommand, ProfileStage, RecoveryOp, RequestTag, Search, Secret, State, Unsent,
+    Backup, BackupAction, Dialog, Effect, Findings, LoadState, Notice, NoticeKind, NoticeScope,
+    Page, PersonId, PlatformCommand, ProfileStage, RecoveryOp, RequestTag, Search, Secret, State,
+    Unsent,
 };
 use crate::notice_text::NoticeText;
 
@@ -366,6 +367,10 @@ impl State {
         self.drop_notice(&NoticeScope::Page);
         if self.page != page {
             self.dismiss_contact_notice();
+            // The backup form closes with its page.
+            if self.page == Page::Settings && self.backup.failure().is_some() {
+                self.backup = Backup::default();
+            }
         }
         self.update_back_stack(&page);
         self.evidence = None;

@@ -653,3 +653,13 @@ fn previews_are_requested_only_once_the_contacts_are_known() {
     let effects = state.handle_event(BackendEvent::Response(RequestTag::Contacts, Ok(contacts)));
     assert!(effects.contains(&chats));
 }
+
+#[test]
+fn a_backup_error_goes_with_its_form() {
+    let mut state = open();
+    state.handle_action(Action::Navigate(Page::Settings));
+    let failure = BackupFailure { cause: FailureCause::NameTaken, line: "it exists".into() };
+    state.handle_event(BackendEvent::Backup(BackupEvent::Status(BackupStatus::Failed(failure))));
+    state.handle_action(Action::Back);
+    assert_eq!(state.backup.status, BackupStatus::Idle);
+}
