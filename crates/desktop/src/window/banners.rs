@@ -1,6 +1,6 @@
 //! Bars at the top of the window for store and profile problems.
 
-use eframe::egui::{Rect, Ui, vec2};
+use eframe::egui::{Color32, Rect, Ui, vec2};
 use tortalk_node::control::protocol::{Elsewhere, ErrorKind};
 
 use crate::design::LayoutDirection;
@@ -30,7 +30,7 @@ pub(super) fn notices(
     });
     let all = scene.state.key_change.map_or(all, |percent| {
         let line = crate::tr!(scene.words, "side-key-change", percent = u64::from(percent));
-        let (bar, rest) = warning_bar(ui, all, &line);
+        let (bar, rest) = notice_bar(ui, all, (theme::of(ui).accent, Icon::Info), &line);
         widgets::progress(
             ui,
             bar.with_min_y(bar.bottom() - 3.0),
@@ -70,7 +70,7 @@ fn closable_bar(
     on_close: Action,
     out: &mut Vec<Action>,
 ) -> Rect {
-    let (bar, rest) = notice_bar(ui, all, tone, line);
+    let (bar, rest) = notice_bar(ui, all, style(ui, tone), line);
     let close = LayoutDirection::of(ui).at_end(bar, 28.0, 22.0);
     if widgets::icon_button(ui, close, Icon::X, &scene.words.tr("close")).clicked() {
         out.push(on_close);
@@ -80,15 +80,19 @@ fn closable_bar(
 
 /// Renders a warning bar. Returns its rectangle and the area below it.
 pub(super) fn warning_bar(ui: &mut Ui, all: Rect, line: &str) -> (Rect, Rect) {
-    notice_bar(ui, all, NoticeKind::Problem, line)
+    notice_bar(ui, all, style(ui, NoticeKind::Problem), line)
 }
 
-fn notice_bar(ui: &mut Ui, all: Rect, tone: NoticeKind, line: &str) -> (Rect, Rect) {
+fn style(ui: &Ui, tone: NoticeKind) -> (Color32, Icon) {
     let t = theme::of(ui);
-    let (ink, glyph) = match tone {
+    match tone {
         NoticeKind::Problem => (t.warn, Icon::TriangleAlert),
         NoticeKind::Success => (t.good, Icon::CircleCheck),
-    };
+    }
+}
+
+fn notice_bar(ui: &mut Ui, all: Rect, (ink, glyph): (Color32, Icon), line: &str) -> (Rect, Rect) {
+    let t = theme::of(ui);
     let side = LayoutDirection::of(ui);
     let room = all.width() - 44.0 - 52.0;
     let height = widgets::galley(ui, Typography::Body, t.text, line, room, usize::MAX).size().y;
