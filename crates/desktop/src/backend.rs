@@ -6,7 +6,7 @@
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::thread;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use tokio::sync::mpsc::{UnboundedReceiver, UnboundedSender, unbounded_channel};
 use tokio::task::{JoinHandle, JoinSet};
@@ -14,6 +14,7 @@ use tortalk_client::doctor;
 use tortalk_client::profiles::{self, OpenProfileError, Passphrase};
 use tortalk_client::session::{Reach, Session, SessionError};
 use tortalk_client::system::stop_signal;
+use tortalk_node::control::client::ClientError;
 use tortalk_node::control::event::NodeEvent;
 use tortalk_node::control::protocol::{ErrorKind, Request, Response};
 use tortalk_node::profile::{self, OpenError};
@@ -38,6 +39,9 @@ use recover::PendingRecovery;
 const DEFAULT_PROFILE: &str = "default";
 /// Time allowed for queued writes to finish when the profile is closed.
 const FLUSH_TIMEOUT: Duration = Duration::from_secs(5);
+/// Time allowed for another process's node to finish stopping, and the interval between attempts.
+const TAKEOVER_TIMEOUT: Duration = Duration::from_secs(5);
+const TAKEOVER_RETRY_INTERVAL: Duration = Duration::from_millis(50);
 
 /// Selects the profile to open at startup.
 #[derive(Debug, Clone, Default)]
@@ -253,6 +257,17 @@ impl BackendLoop {
     /// Opens the profile in `dir`, or reports what is needed to open it.
     async fn open(&mut self) {
         self.sender.send(BackendEvent::Opening(self.dir.clone()));
+        let deadline = Instant::now() + TAKEOVER_TIMEOUT;
+        while let Err(error) = self.try_open().await {
+            if !is_node_stopping(&error) || Instant::now() >= deadline {
+                return self.send_stage(ProfileStage::Broken(error.into()));
+            }
+            tokio::time::sleep(TAKEOVER_RETRY_INTERVAL).await;
+        }
+    }
+
+    /// Makes one attempt to open the profile. Returns the errors that have no screen of their own.
+    async fn try_open(&mut self) -> Result<(), SessionError> {
         let tried = self.passphrase.is_some();
         let ask = profiles::given(self.passphrase.as_ref().and_then(to_passphrase));
         match Session::open(&self.dir, Reach::Network, ask).await {
@@ -260,7 +275,7 @@ impl BackendLoop {
             Ok(session) if tried && session.is_running() && !self.is_passphrase_right().await => {
                 self.send_stage(ProfileStage::Locked { busy: false, wrong: true });
             }
-            Ok(session) => self.attach_session(session).await,
+            Ok(session) => self.attach_session(session).await?,
             Err(SessionError::Open(error)) => {
                 let stage = match error {
                     OpenProfileError::Open(
@@ -277,8 +292,9 @@ impl BackendLoop {
                 self.send_stage(stage);
             }
             Err(error) if is_damage(&error) => self.salvage_profile(DamageAction::Show).await,
-            Err(error) => self.send_stage(ProfileStage::Broken(error.into())),
+            Err(error) => return Err(error),
         }
+        Ok(())
     }
 
     /// Edits the file directly, because there is no node to ask.
@@ -326,7 +342,12 @@ impl BackendLoop {
         let making = tokio::task::spawn_blocking(move || profiles::create(&dir, &name, None));
         let trouble = match making.await {
             Ok(Ok(profile)) => match Session::start(profile, Reach::Network).await {
-                Ok(session) => return self.attach_session(session).await,
+                Ok(session) => {
+                    if let Err(error) = self.attach_session(session).await {
+                        self.send_stage(ProfileStage::Broken(error.into()));
+                    }
+                    return;
+                }
                 Err(error) => error.into(),
             },
             Ok(Err(error)) => error.into(),
@@ -335,11 +356,8 @@ impl BackendLoop {
         self.send_stage(ProfileStage::Welcome { busy: false, trouble: Some(trouble) });
     }
 
-    async fn attach_session(&mut self, session: Session) {
-        let mut events = match session.events().await {
-            Ok(events) => events,
-            Err(error) => return self.send_stage(ProfileStage::Broken(error.into())),
-        };
+    async fn attach_session(&mut self, session: Session) -> Result<(), SessionError> {
+        let mut events = session.events().await?;
         self.sessions_opened += 1;
         let (number, shared) = (self.sessions_opened, session.is_running());
         let session = Arc::new(session);
@@ -364,6 +382,7 @@ impl BackendLoop {
         self.open = Some(OpenSession { number, session, tasks, writes, writer });
         self.sender.send(BackendEvent::HasPassphrase(self.passphrase.is_some()));
         self.sender.send(BackendEvent::Opened { shared });
+        Ok(())
     }
 
     fn submit_request(&mut self, request: Request, why: RequestTag) {
@@ -445,6 +464,12 @@ fn is_damage(error: &SessionError) -> bool {
         | SessionError::Ended(NodeError::Store(error)) => error.is_damage(),
         _ => false,
     }
+}
+
+/// True if the error is from another process's node that may be shutting down.
+fn is_node_stopping(error: &SessionError) -> bool {
+    matches!(error, SessionError::Client(ClientError::Broken(_)))
+        || error.kind() == Some(ErrorKind::Stopping)
 }
 
 async fn request_and_report(

@@ -10,7 +10,7 @@ use tortalk_desktop::state::{Action, Page};
 use tortalk_node::control::protocol::{Request, Response};
 
 use crate::failures::friends;
-use crate::support::Window;
+use crate::support::{Window, settings};
 
 /// Sends a request to the app's node through its control socket.
 fn request(dir: &Path, request: Request) -> Response {
@@ -58,4 +58,20 @@ fn a_second_claim_to_a_contact_is_shown_after_a_restart() {
     let mut alice = Window::open(home.path(), "alice");
     alice.click("Bob");
     alice.wait_for("Someone else also claims this identity");
+}
+
+#[cfg(unix)]
+#[test]
+fn the_app_takes_over_from_a_node_that_stops_as_the_app_connects() {
+    let home = tempfile::tempdir().expect("a folder");
+    let dir = home.path().join("alice");
+    settings(&dir, None);
+    drop(profiles::create(&dir, "Alice", None).expect("a profile"));
+    let socket = dir.join(tortalk_node::control::SOCKET_FILE);
+    let stopping = std::os::unix::net::UnixListener::bind(&socket).expect("a socket");
+    std::thread::spawn(move || {
+        let _connection = stopping.accept();
+        std::fs::remove_file(socket)
+    });
+    Window::open(home.path(), "alice").wait_for("No contacts yet");
 }
