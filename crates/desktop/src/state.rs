@@ -508,6 +508,12 @@ impl State {
         !self.relays().is_empty() || self.people.values().any(|person| person.relays > 0)
     }
 
+    /// True if the host has no interface other than loopback, not even a tunnel.
+    pub fn is_offline(&self) -> bool {
+        let interfaces = self.settings.as_ref().map(|settings| &settings.interfaces_here[..]);
+        matches!(interfaces, Some([only]) if only == "lo" || only == "lo0")
+    }
+
     /// True if locking would protect the profile. It would not if another process has it open.
     pub const fn can_lock(&self) -> bool {
         self.passphrase.is_set && !self.node_is_shared

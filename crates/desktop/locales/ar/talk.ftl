@@ -34,6 +34,7 @@ talk-safety-on = الأمان مفعّل · عنوان IP مخفي خارج شب
 talk-safety-local = Tor غير متصل · الشبكة المحلية فقط
 talk-safety-failed = Tor غير متصل · لا يُرسل شيء
 talk-away-no-tor = غير متصل · تنتظر الرسائل حتى يتصل Tor
+talk-offline = أنت غير متصل · تنتظر الرسائل توفّر شبكة
 talk-safety-turning-on = لم يعمل الأمان بعد
 talk-safety-turning-off = يجري إيقاف الأمان
 

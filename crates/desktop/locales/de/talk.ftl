@@ -30,6 +30,7 @@ talk-safety-on = Schutz ist an · IP-Adresse außerhalb deines lokalen Netzes ve
 talk-safety-local = Tor ist nicht verbunden · nur lokales Netz
 talk-safety-failed = Tor ist nicht verbunden · nichts wird gesendet
 talk-away-no-tor = Nicht da · Nachrichten warten, bis Tor verbunden ist
+talk-offline = Du bist offline · Nachrichten warten auf ein Netzwerk
 talk-safety-turning-on = Schutz ist noch nicht an
 talk-safety-turning-off = Schutz wird ausgeschaltet
 

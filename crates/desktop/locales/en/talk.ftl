@@ -34,6 +34,7 @@ talk-safety-local = Tor is not connected · local network only
 talk-safety-failed = Tor is not connected · nothing is sent
 # Status line of a contact who is away while Safety is on and Tor is not connected.
 talk-away-no-tor = Away · messages wait until Tor is connected
+talk-offline = You are offline · messages wait for a network
 talk-safety-turning-on = Safety is not on yet
 talk-safety-turning-off = Safety is turning off
 

@@ -29,6 +29,7 @@ talk-safety-on = လုံခြုံရေး ဖွင့်ထား · ဒ�
 talk-safety-local = Tor ချိတ်ဆက်မထားပါ · ဒေသကွန်ရက်သာ
 talk-safety-failed = Tor ချိတ်ဆက်မထားပါ · ဘာမှမပို့ပါ
 talk-away-no-tor = မချိတ်ဆက်ထားပါ · စာများ Tor ချိတ်ဆက်မိသည်အထိ စောင့်မည်
+talk-offline = သင် အော့ဖ်လိုင်း ဖြစ်နေသည် · စာများ ကွန်ရက်ရသည်အထိ စောင့်မည်
 talk-safety-turning-on = လုံခြုံရေး မဖွင့်ရသေးပါ
 talk-safety-turning-off = လုံခြုံရေး ပိတ်နေသည်
 

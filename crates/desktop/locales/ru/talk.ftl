@@ -32,6 +32,7 @@ talk-safety-on = Защита включена · IP-адрес скрыт за 
 talk-safety-local = Tor не подключён · только локальная сеть
 talk-safety-failed = Tor не подключён · ничего не отправляется
 talk-away-no-tor = Нет связи · сообщения ждут подключения Tor
+talk-offline = Вы не в сети · сообщения ждут подключения
 talk-safety-turning-on = Защита ещё не включена
 talk-safety-turning-off = Защита выключается
 

@@ -268,7 +268,8 @@ impl State {
             }
             NodeEvent::Safety(safety) => {
                 self.safety = safety;
-                Vec::new()
+                // The host's interfaces may have changed, which the settings list.
+                vec![Effect::Request(Request::Settings, RequestTag::SettingsPoll)]
             }
             NodeEvent::RelayUp { .. }
             | NodeEvent::RelayDown { .. }

@@ -1,7 +1,9 @@
 //! A contact's presence, and what happens to messages while the contact is offline.
 
+use std::net::{IpAddr, SocketAddr};
+
 use eframe::egui::Color32;
-use tortalk_client::strings::safety::SafetySummary;
+use tortalk_client::strings::safety::{Reach, SafetySummary};
 use tortalk_node::control::protocol::{ContactRelay, ProblemKind, RelayState, Unreached};
 
 use super::{ViewContext, relay_status};
@@ -22,7 +24,9 @@ pub(super) fn line(t: &Tokens, scene: ViewContext<'_>, person: &Person) -> (&'st
         ("talk-not-accepted", t.soft)
     } else if person.linked {
         ("talk-here", t.good)
-    } else if is_waiting_for_tor(scene) {
+    } else if scene.state.is_offline() && !relays.iter().any(is_up_on_this_host) {
+        ("talk-offline", t.warn)
+    } else if is_waiting_for_tor(scene, person) {
         // req: TOR-53
         ("talk-away-no-tor", t.warn)
     } else if person.relays == 0 {
@@ -38,13 +42,17 @@ pub(super) fn line(t: &Tokens, scene: ViewContext<'_>, person: &Person) -> (&'st
 
 /// Explains why messages may not reach a contact, and what would help.
 pub(super) fn explain_delay(scene: ViewContext<'_>, person: &Person) -> Option<String> {
-    let failure = explain_relay_failure(scene, person);
+    // Without a network, no relay is to blame.
+    let is_online = !scene.state.is_offline();
+    let failure = explain_relay_failure(scene, person).filter(|_| is_online);
     let Some(problem) = scene.state.problem_of(&person.id) else { return failure };
     let id = match problem {
         ProblemKind::KeyDisowned => "doctor-contact-key-disowned",
         ProblemKind::UnprovedSuccessor => "doctor-contact-unproved",
         ProblemKind::NotAccepted => "doctor-contact-not-accepted",
-        ProblemKind::RelaysUnreachable if is_waiting_for_tor(scene) => return None,
+        ProblemKind::RelaysUnreachable if !is_online || is_waiting_for_tor(scene, person) => {
+            return None;
+        }
         ProblemKind::RelaysUnreachable => "doctor-contact-no-relay",
         ProblemKind::NewKeyUnconfirmed => "doctor-contact-unconfirmed",
         ProblemKind::NoKey => "doctor-contact-no-key",
@@ -59,7 +67,7 @@ pub(super) fn explain_delay(scene: ViewContext<'_>, person: &Person) -> Option<S
 
 /// Explains why none of an offline contact's relays takes messages.
 fn explain_relay_failure(scene: ViewContext<'_>, person: &Person) -> Option<String> {
-    if person.linked || person.is_blocked() || is_waiting_for_tor(scene) {
+    if person.linked || person.is_blocked() || is_waiting_for_tor(scene, person) {
         return None;
     }
     let relay = failed_relay(scene.state.relays_of(&person.id))?;
@@ -93,11 +101,31 @@ pub(super) fn describe(scene: ViewContext<'_>, relay: &ContactRelay) -> String {
     }
 }
 
-fn is_waiting_for_tor(scene: ViewContext<'_>) -> bool {
-    matches!(
-        scene.state.safety_status(),
-        SafetySummary::GettingReady { .. } | SafetySummary::CutOff(_)
-    )
+/// True if Safety is on, Tor is not connected, and the contact has no relay that works without it.
+fn is_waiting_for_tor(scene: ViewContext<'_>, person: &Person) -> bool {
+    let (SafetySummary::GettingReady { reach, .. } | SafetySummary::CutOff(reach)) =
+        scene.state.safety_status()
+    else {
+        return false;
+    };
+    let is_private = |ip| match ip {
+        IpAddr::V4(ip) => ip.is_private() || ip.is_link_local(),
+        IpAddr::V6(ip) => ip.is_unique_local() || ip.is_unicast_link_local(),
+    };
+    !scene.state.relays_of(&person.id).iter().any(|relay| {
+        is_up_on_this_host(relay)
+            || reach == Reach::Network && ip_if_up(relay).is_some_and(is_private)
+    })
+}
+
+fn is_up_on_this_host(relay: &ContactRelay) -> bool {
+    ip_if_up(relay).is_some_and(|ip| ip.is_loopback())
+}
+
+/// Returns the IP address by which a relay is named, if the last attempt reached it.
+fn ip_if_up(relay: &ContactRelay) -> Option<IpAddr> {
+    let address = relay.address.parse::<SocketAddr>().ok()?;
+    (relay.state == Some(RelayState::Up)).then(|| address.ip())
 }
 
 /// Returns the first relay, if the last attempt failed for all of them.

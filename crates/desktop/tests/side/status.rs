@@ -3,11 +3,16 @@
 use eframe::egui::{Key, Modifiers};
 use serde_json::json;
 use tortalk_desktop::state::{
-    Action, BackendEvent, NoticeScope, Page, RecoveryOp, RecoverySheet, RequestTag, Secret,
+    Action, BackendEvent, Effect, NoticeScope, Page, RecoveryOp, RecoverySheet, RequestTag, Secret,
 };
-use tortalk_node::control::protocol::{ContactLine, Response, Status};
+use tortalk_node::control::event::{EventLine, NodeEvent};
+use tortalk_node::control::protocol::{
+    ContactLine, NetworkLine, Request, Response, Safety, SettingsLine, Status,
+};
 
-use crate::fixtures::{self, BOB, contact, id, populated_state, put_contacts, put_status};
+use crate::fixtures::{
+    self, BOB, contact, id, populated_state, put_contacts, put_settings, put_status,
+};
 use crate::view::{Window, click, open, shows_text};
 
 fn chat_with_relay(relay: serde_json::Value) -> Window {
@@ -38,6 +43,37 @@ fn a_relay_is_said_to_keep_messages_only_after_it_was_reached() {
 
     let down = json!({ "address": address, "state": "unreachable", "reason": "timed_out" });
     assert!(shows_text(&chat_with_relay(down), "cannot be used. Not responding."));
+}
+
+// req: TOR-53
+#[test]
+fn only_a_relay_on_a_trusted_network_takes_messages_without_tor() {
+    for (address, trusted, waits) in [
+        ("192.168.1.7:8443", true, false),
+        ("192.168.1.7:8443", false, true),
+        ("198.51.100.7:8443", true, true),
+    ] {
+        let mut window = chat_with_relay(json!({ "address": address, "state": "up" }));
+        let network = NetworkLine { interface: "wlan0".into(), identity: String::new(), trusted };
+        *window.state_mut().state.safety =
+            Safety { on: true, networks: vec![network], ..Safety::default() };
+        window.run();
+        assert_eq!(shows_text(&window, "wait until Tor is connected"), waits, "{address}");
+        assert_eq!(shows_text(&window, "messages go to their relay"), !waits, "{address}");
+    }
+}
+
+#[test]
+fn a_contact_is_not_called_away_while_this_computer_is_offline() {
+    let mut state = populated_state();
+    state.handle_action(Action::Navigate(Page::Chat(id(BOB))));
+    let event = NodeEvent::Safety(Box::default());
+    let effects = state.handle_event(BackendEvent::Node(EventLine { at: 0, event }));
+    assert!(effects.iter().any(|effect| matches!(effect, Effect::Request(Request::Settings, _))));
+    let interfaces_here = vec!["lo".into()];
+    put_settings(&mut state, SettingsLine { interfaces_here, ..fixtures::settings() });
+    let window = open(state);
+    assert!(shows_text(&window, "You are offline") && !shows_text(&window, "Away ·"));
 }
 
 #[test]
