@@ -10,7 +10,7 @@ use std::time::{Duration, Instant, SystemTime, UNIX_EPOCH};
 
 use eframe::egui::{self, Context, ThemePreference, Ui};
 
-use crate::backend::{Backend, BackendConfig, EventSender};
+use crate::backend::{Backend, BackendConfig, DEFAULT_PROFILE, EventSender};
 use crate::design::theme::Motion;
 use crate::design::{self, LayoutDirection};
 use crate::i18n::{Translator, time_format};
@@ -83,8 +83,8 @@ impl App {
         let backlog = Backlog::new(now());
         let around = PlatformServices::new(&options, sender.clone());
         let prefs = around.prefs();
-        let start =
-            BackendConfig { profile: options.profile.clone(), folder: options.folder.clone() };
+        let profile = options.profile.clone().or(options.implied_profile);
+        let start = BackendConfig { profile, folder: options.folder.clone() };
         let backend = Backend::start(start, sender.clone());
         if let Some(invite) = options.invite {
             sender.send(BackendEvent::Invite(invite));
@@ -347,6 +347,13 @@ impl App {
 
     /// Applies a user action.
     pub fn dispatch(&mut self, ctx: &Context, action: Action) {
+        // An autostart entry that names no profile opens the default one.
+        if let (Action::ChooseProfile(dir), ProfileStage::Choosing(_)) =
+            (&action, &self.state.stage)
+            && !dir.ends_with(DEFAULT_PROFILE)
+        {
+            self.platform.set_autostart_profile(dir);
+        }
         let orders = self.state.handle_action(action);
         self.execute(ctx, orders);
         // Show the result immediately.

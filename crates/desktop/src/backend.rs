@@ -36,7 +36,7 @@ pub use event_sender::EventSender;
 use recover::PendingRecovery;
 
 /// Name of the profile created on first start.
-const DEFAULT_PROFILE: &str = "default";
+pub(crate) const DEFAULT_PROFILE: &str = "default";
 /// Time allowed for queued writes to finish when the profile is closed.
 const FLUSH_TIMEOUT: Duration = Duration::from_secs(5);
 /// Time allowed for another process's node to finish stopping, and the interval between attempts.

@@ -7,6 +7,8 @@ use std::path::PathBuf;
 pub struct Options {
     /// The profile directory. Defaults to the only existing profile.
     pub profile: Option<PathBuf>,
+    /// The profile to open if `profile` is `None`. Unlike that, it is not named at login.
+    pub implied_profile: Option<PathBuf>,
     /// A `mesh:` address to add.
     pub invite: Option<String>,
     /// Starts in the background.

@@ -113,6 +113,17 @@ impl PlatformServices {
         }
     }
 
+    /// True while notifications are paused.
+    pub const fn is_paused(&self) -> bool {
+        self.paused
+    }
+
+    /// Makes "Open at login" refer to a profile that the user chose after the start.
+    pub fn set_autostart_profile(&mut self, dir: &Path) {
+        self.autostart = Autostart::for_current_exe(&["--profile".into(), dir.into()]).ok();
+        self.sender.send(BackendEvent::Autostart(self.autostart.as_ref().map(Autostart::is_on)));
+    }
+
     /// Handles a tray event. Returns true if the app should quit.
     pub fn on_tray_event(&mut self, event: tray::Event) -> bool {
         match event {

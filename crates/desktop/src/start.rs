@@ -3,13 +3,14 @@
 use std::env;
 use std::ffi::OsString;
 use std::io::{self, Write as _};
+use std::path::PathBuf;
 use std::process::ExitCode;
 
 use clap::Parser;
 use tortalk_client::profiles;
 
 use crate::app::{App, Options};
-use crate::backend::{EventSender, profiles_dir};
+use crate::backend::{DEFAULT_PROFILE, EventSender, profiles_dir};
 use crate::i18n::Translator;
 use crate::shell::{Shell, ShellError};
 use crate::state::BackendEvent;
@@ -51,7 +52,12 @@ pub fn run() -> ExitCode {
         let line = "no display found: use `tortalk chat` or `tortalk demo` in a terminal";
         return fail(1, line);
     }
-    let options = Options { profile, invite: args.invite, hidden: args.hidden, folder: None };
+    let (invite, hidden) = (args.invite, args.hidden);
+    let implied_profile = profiles::all().ok().and_then(|all| {
+        let all: Vec<PathBuf> = all.into_iter().map(|profile| profile.dir).collect();
+        implied_profile(&all, profiles::folder(DEFAULT_PROFILE).ok()?, hidden)
+    });
+    let options = Options { profile, implied_profile, invite, hidden, folder: None };
     let (tell, heard) = EventSender::new();
     let called = tell.clone();
     let on_call = move |call, token| {
@@ -61,8 +67,9 @@ pub fn run() -> ExitCode {
         called.send(BackendEvent::Raise(token));
     };
     let call = options.invite.clone().map_or(InstanceRequest::Show, InstanceRequest::Link);
-    // Without a named profile, a single instance serves all profiles.
-    let folder = options.profile.clone().or_else(|| profiles_dir(None));
+    // While the user has yet to choose, a single instance serves all profiles.
+    let folder = options.profile.as_ref().or(options.implied_profile.as_ref());
+    let folder = folder.cloned().or_else(|| profiles_dir(None));
     let token = env::var("XDG_ACTIVATION_TOKEN").ok();
     let first = folder
         .map(|folder| single_instance::start(&folder, &call, token.as_deref(), on_call))
@@ -79,6 +86,16 @@ pub fn run() -> ExitCode {
         outcome
     });
     outcome.map_or_else(|error| report(&error), |()| ExitCode::SUCCESS)
+}
+
+/// Returns the profile that a start without `--profile` opens, or `None` if the user has to choose.
+/// A hidden start, as at login, has no window in which to ask.
+fn implied_profile(all: &[PathBuf], default: PathBuf, hidden: bool) -> Option<PathBuf> {
+    match all {
+        [] => Some(default),
+        [only] => Some(only.clone()),
+        _ => (hidden && all.contains(&default)).then_some(default),
+    }
 }
 
 /// Explains the error on standard error and, since a start from a menu has no terminal, in a
@@ -113,4 +130,24 @@ fn fail(code: u8, line: &str) -> ExitCode {
     // A failure to write to stderr cannot be reported.
     let _nobody_reads = writeln!(io::stderr(), "tortalk-desktop: {line}");
     ExitCode::from(code)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_user_chooses_only_among_several_profiles_and_with_a_window() {
+        for (all, hidden, expected) in [
+            (&[][..], false, Some("default")),
+            (&["work"], false, Some("work")),
+            (&["default", "work"], false, None),
+            (&["default", "work"], true, Some("default")),
+            (&["home", "work"], true, None),
+        ] {
+            let all: Vec<PathBuf> = all.iter().map(PathBuf::from).collect();
+            let implied = implied_profile(&all, "default".into(), hidden);
+            assert_eq!(implied, expected.map(PathBuf::from), "{all:?}");
+        }
+    }
 }
