@@ -244,6 +244,7 @@ impl App {
 
     /// Keeps the window, the tray icon and the camera watch in step with the state.
     fn sync_platform(&mut self, ctx: &Context) {
+        self.state.notifications_paused = self.platform.is_paused();
         self.state.tray_missing = !self.platform.has_tray();
         self.visibility.update(ctx, self.state.prefs.background, self.platform.has_tray());
         if self.starting_hidden

@@ -126,6 +126,8 @@ pub struct State {
     pub prefs: Prefs,
     /// True if torTalk starts at login; `None` if that is unsupported.
     pub autostart: Option<bool>,
+    /// True while notifications are paused from the tray menu.
+    pub notifications_paused: bool,
     /// The desktop has no tray to hide in.
     pub tray_missing: bool,
     /// True if another process runs the node, which then outlives the window.

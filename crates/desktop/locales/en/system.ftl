@@ -13,6 +13,9 @@ system-background-no-tray = This desktop has no tray, so closing the window asks
 # A notification after a hidden start, when the profile needs a passphrase or does not open.
 system-not-receiving = No messages can arrive yet. Open torTalk to continue.
 
+# Below the notification setting.
+system-paused = Paused. Resume them in the tray icon's menu.
+
 # Errors at start-up. Package names are not translated.
 system-no-opengl = torTalk needs OpenGL 2.0 or newer and could not start it. Install your graphics driver or these packages. Debian, Ubuntu: libgl1 libegl1 libgl1-mesa-dri. Fedora: mesa-libGL mesa-libEGL mesa-dri-drivers.
 system-no-display = torTalk cannot connect to the display. Check that a desktop session is running and that these packages are installed. Debian, Ubuntu: libx11-xcb1 libxcursor1 libxi6 libxkbcommon-x11-0 libwayland-client0 libwayland-egl1.

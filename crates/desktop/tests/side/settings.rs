@@ -302,6 +302,13 @@ fn port_interfaces_and_addresses_are_under_more() {
 }
 
 #[test]
+fn paused_notifications_are_named() {
+    let mut state = populated_state();
+    state.notifications_paused = true;
+    assert!(shows_text(&settings(state), "Paused. Resume them"));
+}
+
+#[test]
 fn blocked_people_are_found_here() {
     let mut state = populated_state();
     let eve = ContactLine { standing: "blocked".into(), ..contact("eeee0001", "Eve") };

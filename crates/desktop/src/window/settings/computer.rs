@@ -122,9 +122,13 @@ fn notifications(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
     );
     let now = desk.scene.state.prefs.notifications;
     let chosen = NOTIFICATIONS.iter().position(|what| *what == now).unwrap_or(0);
-    // The last two options reveal nothing.
-    let means =
-        if chosen < 2 { desk.scene.words.tr("settings-notifications-means") } else { "".into() };
+    let means = match now {
+        _ if desk.scene.state.notifications_paused => desk.scene.words.tr("system-paused"),
+        Notifications::All | Notifications::Names => {
+            desk.scene.words.tr("settings-notifications-means")
+        }
+        Notifications::Hidden | Notifications::Off => "".into(),
+    };
     if let Some(at) = dropdown_row(ui, desk, SettingId::Notifications, &means, &options, chosen) {
         change_prefs(desk, SettingId::Notifications, |prefs| {
             prefs.notifications = NOTIFICATIONS[at]
