@@ -370,6 +370,13 @@ impl App {
     }
 }
 
+impl Drop for App {
+    /// Saves the notes after a panic too, as when the window system has lost its display.
+    fn drop(&mut self) {
+        self.close();
+    }
+}
+
 impl eframe::App for App {
     fn logic(&mut self, ctx: &Context, _: &mut eframe::Frame) {
         self.process_events(ctx);

@@ -1,8 +1,10 @@
 //! From the first start to a conversation.
 
 use eframe::egui::{Key, Modifiers};
+use tortalk_desktop::state::Action;
 use tortalk_node::control::protocol::Request;
 
+use crate::failures::friends;
 use crate::support::{TestPeer, Window, settings};
 
 #[test]
@@ -37,4 +39,15 @@ fn two_people_meet_and_talk_and_everything_is_there_after_a_restart() {
     alice.wait_for("Since noon");
     let person = alice.app().state().chats()[0].id.clone();
     assert_eq!(alice.app().state().notes.draft(&person), "half a thought");
+}
+
+#[test]
+fn a_draft_is_saved_when_the_app_is_dropped_without_closing() {
+    let home = tempfile::tempdir().expect("a folder");
+    let (mut alice, _bob) = friends(home.path(), "alice");
+    let bob = alice.app().state().chats()[0].id.clone();
+    alice.act(Action::Draft(bob.clone(), "half a thought".into()));
+    drop(alice);
+    let mut alice = Window::open(home.path(), "alice");
+    alice.until("the draft", |alice| alice.app().state().notes.draft(&bob) == "half a thought");
 }
