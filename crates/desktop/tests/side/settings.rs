@@ -295,7 +295,9 @@ fn port_interfaces_and_addresses_are_under_more() {
     window.key_press(Key::Enter);
     window.run();
     assert!(shows_text(&window, "Enter an address like 192.168.1.7:45454"));
-    type_into(&mut window, "Address and port", ":45454");
+    // The field keeps the focus after an error.
+    window.event(eframe::egui::Event::Text(":45454".into()));
+    window.run();
     window.key_press(Key::Enter);
     window.run();
     assert_eq!(last_request(&window), Some(&set("network.peers", json!(["192.168.1.7:45454"]))));

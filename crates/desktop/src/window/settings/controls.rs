@@ -6,7 +6,8 @@ use super::{SettingId, SettingsContext};
 use crate::design::LayoutDirection;
 use crate::design::icons::{Icon, icon};
 use crate::design::theme::{self, Typography};
-use crate::design::widgets::{self, ButtonKind, Field, MenuIcon, enter_pressed, menu_row, row};
+use crate::design::widgets::{self, ButtonKind, Field, MenuIcon, menu_row, row};
+use crate::window::form::keep_focus;
 
 /// Minimum width of the label next to a control.
 const LABEL_WIDTH_MIN: f32 = 160.0;
@@ -168,7 +169,8 @@ pub(super) fn field(
         ui.add_space(4.0);
         widgets::label(ui, Typography::Small, theme::of(ui).bad, wrong);
     }
-    clicked || (ready && enter_pressed(ui, &response))
+    let enter = keep_focus(ui, &response, false);
+    clicked || (ready && enter)
 }
 
 /// True if the text is not blank.
