@@ -16,7 +16,7 @@ use crate::design::{
     },
 };
 use crate::i18n::time_format;
-use crate::state::{Action, NoticeScope, PersonId};
+use crate::state::{Action, NoticeScope, Person, PersonId};
 use crate::tr;
 use crate::window::ViewContext;
 
@@ -51,23 +51,9 @@ pub(super) fn request(
     // No name in the header: a stranger must never look like a contact.
     let below = header(ui, rect, &scene.words.tr("people-request-head"), scene, out);
     let asks = scene.state.requests.iter().find(|asks| asks.identity == who.as_str());
-    let blocked = scene.state.people.get(who).is_some_and(|person| person.is_blocked());
     column(ui, below, WIDTH, top(below), |ui| match asks {
         Some(asks) => request_details(ui, who, asks, scene, out),
-        None if blocked => {
-            let unblock = scene.words.tr("people-request-unblock");
-            paragraph(ui, Typography::Title, false, &scene.words.tr("people-request-blocked"), 8.0);
-            paragraph(
-                ui,
-                Typography::Body,
-                true,
-                &scene.words.tr("people-request-blocked-text"),
-                20.0,
-            );
-            if buttons(ui, &[(ButtonKind::Secondary, None, &unblock)]).is_some() {
-                out.push(Action::Unblock(who.clone()));
-            }
-        }
+        None if is_blocked(who, scene) => blocked(ui, who, scene, out),
         None => unavailable(ui, "people-request-gone", "people-request-gone-text", scene),
     });
 }
@@ -90,6 +76,9 @@ pub(super) fn hello(
     let head = if has_added_us { "side-nearby" } else { "people-request-head" };
     let below = header(ui, rect, &scene.words.tr(head), scene, out);
     column(ui, below, WIDTH, top(below), |ui| {
+        if is_blocked(who, scene) {
+            return blocked(ui, who, scene, out);
+        }
         let Some(near) = scene.state.nearby.get(who) else {
             unavailable(ui, "people-hello-gone", "people-hello-gone-text", scene);
             return;
@@ -111,6 +100,20 @@ pub(super) fn hello(
             greet(ui, who, careful, scene, memory, out);
         }
     });
+}
+
+fn is_blocked(who: &PersonId, scene: ViewContext<'_>) -> bool {
+    scene.state.people.get(who).is_some_and(Person::is_blocked)
+}
+
+/// Renders the confirmation that a stranger is blocked, with a button that undoes it.
+fn blocked(ui: &mut Ui, who: &PersonId, scene: ViewContext<'_>, out: &mut Vec<Action>) {
+    let tr = |id| scene.words.tr(id);
+    paragraph(ui, Typography::Title, false, &tr("people-request-blocked"), 8.0);
+    paragraph(ui, Typography::Body, true, &tr("people-request-blocked-text"), 20.0);
+    if buttons(ui, &[(ButtonKind::Secondary, None, &tr("people-request-unblock"))]).is_some() {
+        out.push(Action::Unblock(who.clone()));
+    }
 }
 
 fn request_details(

@@ -304,6 +304,18 @@ fn a_greeting_is_kept_while_another_person_is_in_view() {
 }
 
 #[test]
+fn a_blocked_nearby_user_is_not_said_to_have_left() {
+    let mut state = on(Page::Hello(bob()));
+    state.people.get_mut(&bob()).expect("Bob").blocked = true;
+    let mut window = window(state, "en", USUAL);
+    window.run();
+    assert!(!shows_text(&window, "no longer nearby"));
+    let unblock = window.state().words.tr("people-request-unblock").into_owned();
+    click(&mut window, &unblock);
+    assert_eq!(window.state().actions, [Action::Unblock(bob())]);
+}
+
+#[test]
 fn removing_a_contact_does_not_promise_that_they_will_not_know() {
     let mut window = window(with(Dialog::Remove(bob())), "en", USUAL);
     window.run();
