@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use eframe::egui::{PointerButton, Rect, Sense, Ui, UiBuilder, pos2};
+use eframe::egui::{PointerButton, Rect, Sense, Ui, UiBuilder, vec2};
 
 use super::bubble::{Bubble, BubbleHighlight};
 use super::list::{BubbleKey, ChatEntry, MessageList};
@@ -12,7 +12,7 @@ use super::view_state::{MessageViewState, column};
 use super::virtual_list::{self, ScrollAnchor, Viewport, VisibleBubble};
 use super::{ChatContext, links, menu, scroll, steps};
 use crate::design::theme::{self, Typography};
-use crate::design::widgets::{Anchor, line_label};
+use crate::design::widgets::{galley, wrapped_label};
 use crate::state::{Action, Dialog, LoadState, PageDirection, Thread};
 
 /// The next page is prefetched when fewer messages than this remain beyond the view.
@@ -302,13 +302,14 @@ fn mark_visible_as_read(
 }
 
 /// Renders the placeholder for an empty conversation.
-fn empty_placeholder(ui: &Ui, rect: Rect, talk: &ChatContext<'_>, thread: &Thread) {
+fn empty_placeholder(ui: &mut Ui, rect: Rect, talk: &ChatContext<'_>, thread: &Thread) {
     if thread.newer != LoadState::Complete {
         return;
     }
     let t = theme::of(ui);
     let id = if talk.person.has_card { "talk-nothing" } else { "talk-nothing-accepted" };
     let said = talk.scene.words.format(id, &[("name", talk.short_name.into())]);
-    let at = pos2(rect.center().x, rect.center().y);
-    line_label(ui, at, Anchor::Middle, Typography::Body, t.soft, &said, column(rect).width());
+    let size = galley(ui, Typography::Body, t.soft, &said, column(rect).width(), usize::MAX).size();
+    let place = Rect::from_center_size(rect.center(), size + vec2(1.0, 0.0));
+    wrapped_label(ui, place, Typography::Body, t.soft, &said);
 }
