@@ -132,7 +132,7 @@ doctor-tor-no-network =
     Verbinde diesen Computer mit einem.
 doctor-tor-blocked =
     Tor ist von hier aus nicht erreichbar, vielleicht sperrt dieses Netz es
-    Hol dir Brücken von { $bridges } und trag sie unter Schutz ein.
+    Hol dir Brücken von { $bridges } und trag sie unter Schutz ein. Nutzt du schon Brücken, probier andere.
 doctor-tor-transport =
     Ein Programm fehlt, das deine Brücken brauchen: { $name }
     Installier es: { $command }

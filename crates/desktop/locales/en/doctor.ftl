@@ -136,7 +136,7 @@ doctor-tor-no-network =
     Connect this computer to a network.
 doctor-tor-blocked =
     Cannot connect to Tor, possibly because this network blocks it
-    Get bridges at { $bridges } and add them on the Safety page.
+    Get bridges at { $bridges } and add them on the Safety page. If you already use bridges, try others.
 doctor-tor-transport =
     Your bridges need a program that is missing: { $name }
     Install it: { $command }

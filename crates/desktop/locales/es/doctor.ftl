@@ -132,7 +132,7 @@ doctor-tor-no-network =
     Conecta este equipo a una.
 doctor-tor-blocked =
     Desde aquí no se llega a Tor, quizá porque esta red lo bloquea
-    Consigue puentes en { $bridges } y escríbelos en Seguridad.
+    Consigue puentes en { $bridges } y escríbelos en Seguridad. Si ya usas puentes, prueba otros.
 doctor-tor-transport =
     Falta un programa que tus puentes necesitan: { $name }
     Instálalo: { $command }

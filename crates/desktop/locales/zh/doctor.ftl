@@ -132,7 +132,7 @@ doctor-tor-no-network =
     请把这台电脑连上一个。
 doctor-tor-blocked =
     从这里连不上 Tor，也许是这个网络封锁了它
-    请到 { $bridges } 获取网桥，并填到“防护”里。
+    请到 { $bridges } 获取网桥，并填到“防护”里。如果已在使用网桥，请换其他网桥。
 doctor-tor-transport =
     缺少你的网桥需要的程序：{ $name }
     请安装：{ $command }
