@@ -73,6 +73,7 @@ pub fn show(
     ui.painter().rect_filled(all, 0, theme::of(ui).page);
     registry::forget_closed_fields(ui.ctx());
     edit_menu::close_on_key(ui);
+    edit_menu::translate_insert_keys(ui);
     // Quitting would void a recovery sheet that is not confirmed yet.
     if state.dialog != Some(Dialog::Sheet) && ui.input_mut(|input| input.consume_shortcut(&QUIT)) {
         out.push(Action::Platform(PlatformCommand::Quit));

@@ -1,6 +1,6 @@
 //! The popups of text fields: the context menu, and the refusal of text that is too long.
 
-use eframe::egui::{Event, Key, Modifiers, Rect, Ui};
+use eframe::egui::{Event, Key, Modifiers, Rect, Ui, ViewportCommand};
 
 use crate::design::icons::Icon;
 use crate::design::text::registry::{self, EditCommand, Popup};
@@ -27,6 +27,17 @@ pub(super) fn close_on_key(ui: &Ui) {
         registry::close_popup(ui.ctx(), Some(EditCommand::Dismiss));
     } else if ui.input(|input| input.events.iter().any(is_key)) {
         registry::close_popup(ui.ctx(), None);
+    }
+}
+
+/// Handles Ctrl+Insert and Shift+Insert, which egui translates only on Windows. Runs before the
+/// views.
+pub(super) fn translate_insert_keys(ui: &Ui) {
+    if ui.input_mut(|input| input.consume_key(Modifiers::COMMAND, Key::Insert)) {
+        ui.input_mut(|input| input.events.push(Event::Copy));
+    }
+    if ui.input_mut(|input| input.consume_key(Modifiers::SHIFT, Key::Insert)) {
+        ui.ctx().send_viewport_cmd(ViewportCommand::RequestPaste);
     }
 }
 

@@ -67,6 +67,23 @@ fn the_context_menu_and_the_middle_button_edit_text() {
 
 #[test]
 #[ignore = "slow: real windows"]
+fn the_insert_key_pastes_and_copies() {
+    let desktop = Desktop::new();
+    let alice = desktop.profile("Alice");
+    let _bob = alice.add_contact("Bob");
+    let app = desktop.launch(&alice);
+    app.click("Bob");
+    app.wait_for_focus(COMPOSER);
+    desktop.set_selection(Selection::Clipboard, "pasted");
+    app.key("shift+Insert");
+    app.wait_for_value(COMPOSER, "pasted");
+    app.type_text(" twice");
+    app.key("ctrl+a ctrl+Insert");
+    wait_eq(|| desktop.selection(Selection::Clipboard), "pasted twice");
+}
+
+#[test]
+#[ignore = "slow: real windows"]
 fn a_www_link_opens_in_the_browser_unless_cancelled() {
     let desktop = Desktop::new();
     let alice = desktop.profile("Alice");
