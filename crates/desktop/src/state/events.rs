@@ -327,7 +327,7 @@ impl State {
     fn on_message_received(&mut self, message: MessageLine) -> Vec<Effect> {
         let who = PersonId::new(&message.identity);
         let text = message.text.clone().unwrap_or_default();
-        let seen = self.is_attended && self.open_chat() == Some(&who);
+        let seen = self.is_attended && self.dialog.is_none() && self.open_chat() == Some(&who);
         // A request can arrive together with its contact line, which counts it as unread already.
         let mut orders = if message.request { self.request_contact(&who) } else { Vec::new() };
         match self.people.get_mut(&who) {

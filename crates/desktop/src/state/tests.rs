@@ -173,9 +173,8 @@ fn a_rejected_message_is_kept_with_the_reason() {
     let saved = Notes::parse(&state.notes.to_text());
     assert_eq!(saved.unsent[0].reason(), NoticeText::detailed("error-text-too-long", "too long"));
     let again = state.handle_action(Action::RetryUnsent(unsent[0].clone(), "short".into()));
-    assert!(
-        matches!(&again[..], [.., Effect::Request(Request::Send { text, .. }, _)] if text == "short")
-    );
+    let sent = again.last();
+    assert!(matches!(sent, Some(Effect::Request(_, RequestTag::Sent(_, text))) if text == "short"));
     assert_eq!(state.notes.unsent_to(&bob()).count(), 0);
 }
 
@@ -662,4 +661,14 @@ fn a_backup_error_goes_with_its_form() {
     state.handle_event(BackendEvent::Backup(BackupEvent::Status(BackupStatus::Failed(failure))));
     state.handle_action(Action::Back);
     assert_eq!(state.backup.status, BackupStatus::Idle);
+}
+
+#[test]
+fn a_message_behind_a_dialog_notifies() {
+    let mut state = open();
+    state.handle_action(Action::SetAttended(true));
+    state.handle_action(Action::Navigate(Page::Chat(bob())));
+    state.handle_action(Action::OpenDialog(Dialog::Add));
+    let effects = state.handle_event(received("hello"));
+    assert!(effects.iter().any(|effect| matches!(effect, Effect::Notify { .. })));
 }
