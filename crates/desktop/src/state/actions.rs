@@ -312,11 +312,13 @@ impl State {
                 (self.notes.skin_tone, self.notes.changed) = (tone, true);
                 Vec::new()
             }
-            Action::Rename(..)
-            | Action::Verify(..)
-            | Action::Block(_)
-            | Action::Unblock(_)
-            | Action::Remove(_) => contact_change_effects(action),
+            Action::Block(who) => {
+                self.remember_stranger_name(&who);
+                contact_change_effects(Action::Block(who))
+            }
+            Action::Rename(..) | Action::Verify(..) | Action::Unblock(_) | Action::Remove(_) => {
+                contact_change_effects(action)
+            }
             other => self.handle_other_action(other),
         }
     }
@@ -495,6 +497,14 @@ impl State {
             self.notes.drafts.insert(to.as_str().to_owned(), text);
         }
         self.notes.changed = true;
+    }
+
+    fn remember_stranger_name(&mut self, who: &PersonId) {
+        let name = self.name_of(who).trim().to_owned();
+        if !name.is_empty() && !self.people.contains_key(who) {
+            self.notes.blocked_names.insert(who.as_str().to_owned(), name);
+            self.notes.changed = true;
+        }
     }
 
     fn discard_unsent(&mut self, unsent: &Unsent) {

@@ -466,6 +466,7 @@ impl State {
         self.notes.drafts.remove(who.as_str());
         self.notes.muted.remove(who.as_str());
         self.notes.used.remove(who.as_str());
+        self.notes.blocked_names.remove(who.as_str());
         self.notes.changed = true;
         let is_theirs =
             |page: &Page| matches!(page, Page::Chat(of) | Page::Contact(of) if of == who);

@@ -20,6 +20,8 @@ pub struct Notes {
     pub drafts: BTreeMap<String, String>,
     /// Identities of muted contacts.
     pub muted: BTreeSet<String>,
+    /// The self-chosen names of blocked strangers, by identity. The node stores no name for them.
+    pub blocked_names: BTreeMap<String, String>,
     /// Messages that the node rejected.
     pub unsent: Vec<Unsent>,
     /// Use counts of contacts and commands chosen by typing.

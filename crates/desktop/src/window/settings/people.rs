@@ -127,8 +127,12 @@ fn blocked(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
         let id: &PersonId = &person.id;
         // The digits distinguish contacts with the same name.
         let digits = id.as_str().get(..8).unwrap_or_default();
+        let name = state.notes.blocked_names.get(id.as_str()).map_or_else(
+            || person.name.clone(),
+            |name| tr!(desk.scene.words, "settings-way-stranger", name = name),
+        );
         ui.push_id(id, |ui| {
-            if button_row(ui, &person.name, digits, &unblock) {
+            if button_row(ui, &name, digits, &unblock) {
                 desk.change(SettingId::Blocked, Action::Unblock(id.clone()));
             }
         });
