@@ -217,7 +217,7 @@ settings-peer-add = إضافة
 settings-peer-remove = إزالة { $address }
 settings-hello = إيصالات تسليم طلبات الإضافة
 settings-hello-on = يرى المرسلون أن طلبهم وصل.
-settings-hello-off = لا يتلقى المرسلون إيصالًا حتى تقبل.
+settings-hello-off = لا يتلقى المرسلون إيصالًا حتى تقبل. لكنهم قد يرون أن جهازك استلم الطلب.
 
 settings-about = حول torTalk
 settings-folder = مجلد الملف الشخصي

@@ -216,7 +216,7 @@ settings-peer-add = Hinzufügen
 settings-peer-remove = { $address } entfernen
 settings-hello = Zustellbestätigungen für Kontaktanfragen
 settings-hello-on = Absender sehen, dass ihre Anfrage angekommen ist.
-settings-hello-off = Absender erhalten keine Bestätigung, bis du annimmst.
+settings-hello-off = Absender erhalten keine Bestätigung, bis du annimmst. Sie sehen aber womöglich, dass dein Gerät die Anfrage übernommen hat.
 
 settings-about = Über torTalk
 settings-folder = Profilordner

@@ -233,7 +233,7 @@ settings-peer-add = Add
 settings-peer-remove = Remove { $address }
 settings-hello = Delivery receipts for contact requests
 settings-hello-on = Senders see that their request arrived.
-settings-hello-off = Senders get no receipt until you accept.
+settings-hello-off = Senders get no receipt until you accept. They may still see that your device took the request.
 
 settings-about = About
 settings-folder = Profile folder

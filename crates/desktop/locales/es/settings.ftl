@@ -216,7 +216,7 @@ settings-peer-add = Añadir
 settings-peer-remove = Quitar { $address }
 settings-hello = Confirmación de entrega de solicitudes
 settings-hello-on = Los remitentes ven que su solicitud llegó.
-settings-hello-off = Los remitentes no reciben confirmación hasta que aceptes.
+settings-hello-off = Los remitentes no reciben confirmación hasta que aceptes. Aun así, pueden ver que tu dispositivo recogió la solicitud.
 
 settings-about = Acerca de torTalk
 settings-folder = Carpeta del perfil

@@ -214,7 +214,7 @@ settings-peer-add = افزودن
 settings-peer-remove = حذف { $address }
 settings-hello = رسید تحویل درخواست‌های مخاطب
 settings-hello-on = فرستنده می‌بیند که درخواستش رسیده است.
-settings-hello-off = تا نپذیرید فرستنده رسیدی نمی‌گیرد.
+settings-hello-off = تا نپذیرید فرستنده رسیدی نمی‌گیرد. با این حال ممکن است ببینند که دستگاه شما درخواست را گرفته است.
 
 settings-about = درباره
 settings-folder = پوشه نمایه

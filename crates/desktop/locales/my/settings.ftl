@@ -213,7 +213,7 @@ settings-peer-add = ထည့်ရန်
 settings-peer-remove = { $address } ကို ဖယ်ရှားရန်
 settings-hello = တောင်းဆိုချက် ရောက်ကြောင်း အသိပေးချက်
 settings-hello-on = တောင်းဆိုချက် ရောက်ကြောင်း ပို့သူ မြင်ရသည်။
-settings-hello-off = သင်လက်မခံမချင်း ပို့သူ အသိပေးချက် မရပါ။
+settings-hello-off = သင်လက်မခံမချင်း ပို့သူ အသိပေးချက် မရပါ။ သို့သော် သင့်စက်က တောင်းဆိုချက်ကို ယူထားကြောင်း မြင်နိုင်သည်။
 
 settings-about = torTalk အကြောင်း
 settings-folder = ပရိုဖိုင်ဖိုင်တွဲ

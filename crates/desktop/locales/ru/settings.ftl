@@ -216,7 +216,7 @@ settings-peer-add = Добавить
 settings-peer-remove = Удалить { $address }
 settings-hello = Отчёты о доставке запросов
 settings-hello-on = Отправители видят, что их запрос доставлен.
-settings-hello-off = Отправители не получают отчёта, пока вы не примете запрос.
+settings-hello-off = Отправители не получают отчёта, пока вы не примете запрос. Но они могут увидеть, что ваше устройство взяло запрос.
 
 settings-about = О программе
 settings-folder = Папка профиля

@@ -213,7 +213,7 @@ settings-peer-add = 添加
 settings-peer-remove = 删除 { $address }
 settings-hello = 联系人请求的送达回执
 settings-hello-on = 发送者能看到请求已送达。
-settings-hello-off = 在你接受之前，发送者不会收到回执。
+settings-hello-off = 在你接受之前，发送者不会收到回执。但对方仍可能看到你的设备已收下请求。
 
 settings-about = 关于
 settings-folder = 个人资料文件夹

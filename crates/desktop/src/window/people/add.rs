@@ -1,6 +1,8 @@
 //! The "Add contact" dialog: shows the user's invite and accepts another user's.
 
 use eframe::egui::{Align, Event, Layout, Rect, Sense, Stroke, Ui, UiBuilder, pos2, vec2};
+use tortalk_node::control::protocol::RelaySetting;
+use tortalk_node::{RelayUrl, Scheme};
 
 use super::dropped;
 use super::parts::{buttons, inline_notice, name_error_id, paragraph};
@@ -157,6 +159,7 @@ fn halves(ui: &mut Ui, scene: ViewContext<'_>, memory: &mut AddDialogState, out:
     let one = part(ui, 0.0, &mut |ui| {
         let text = match (scene.state.me.invite_is_lan_only, scene.state.is_visible_to_strangers())
         {
+            (false, _) if has_only_plain_relays(scene) => "people-add-mine-plain",
             (false, _) => "people-add-mine-text",
             (true, true) => "people-add-mine-near",
             (true, false) => "people-add-mine-hidden",
@@ -171,6 +174,16 @@ fn halves(ui: &mut Ui, scene: ViewContext<'_>, memory: &mut AddDialogState, out:
     let middle = side.start(all, half + 24.0).x;
     let line = Stroke::new(1.0, theme::of(ui).line);
     ui.painter().vline(middle, all.top()..=one.max(other), line);
+}
+
+/// True if each of the user's relays lacks TLS, which other users' nodes require by default.
+fn has_only_plain_relays(scene: ViewContext<'_>) -> bool {
+    let is_plain = |relay: &RelaySetting| {
+        let url = relay.url.parse::<RelayUrl>();
+        url.is_ok_and(|url| url.scheme == Scheme::Http && !url.is_loopback_or_onion())
+    };
+    let relays = scene.state.settings.as_ref().map_or(&[][..], |settings| &settings.relays);
+    !relays.is_empty() && relays.iter().all(is_plain)
 }
 
 fn tabs(ui: &mut Ui, scene: ViewContext<'_>, memory: &mut AddDialogState) {
