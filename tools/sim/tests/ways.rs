@@ -7,6 +7,7 @@
 use tortalk_mesh::DeliveryState;
 use tortalk_sim::measured::quiet;
 use tortalk_sim::plan::{Cards, CrashPoint, Friends, Incident, Person, RelayLoss};
+use tortalk_sim::scenarios::Scenario;
 use tortalk_sim::time::{DAY, HOUR, MINUTE, Moment, SECOND, START};
 use tortalk_sim::{Outcome, Plan, TraceRetention};
 
@@ -340,4 +341,14 @@ fn a_recipients_clock_is_a_month_behind() {
         alice_writes(written),
     ]);
     assert_in_time([check_deadline("over a relay", plan, written, OVER_RELAY)]);
+}
+
+/// In these runs a clock that was hours behind or months ahead is corrected.
+#[test]
+fn no_message_stalls_after_a_clock_is_corrected() {
+    for seed in [189, 621] {
+        let plan = Scenario::Clocks.plan(seed);
+        let outcome = tortalk_sim::run(&plan, TraceRetention::Last);
+        assert!(outcome.violation.is_none(), "seed {seed}: {:?}", outcome.violation);
+    }
 }

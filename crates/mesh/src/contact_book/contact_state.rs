@@ -126,9 +126,9 @@ impl ContactState {
         if is_put_aside {
             return false;
         }
-        // A card that was signed under a clock far behind has only keys that seem expired.
+        // A card that was signed under a wrong clock has no key that seems valid.
         let is_unusable = source == CardSource::ThirdParty
-            && card.sealing_keys().iter().all(|key| key.not_after <= theirs)
+            && card.newest_sealing_key(theirs).is_none()
             && held.newest_sealing_key(theirs).is_some();
         !is_unusable && card.supersedes(held)
     }

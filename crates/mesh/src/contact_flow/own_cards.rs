@@ -166,9 +166,11 @@ impl Mesh {
             }
         }
         self.relays.mark_changed();
-        // With the old card, contacts would deposit where we do not pull, or nowhere, or would not
-        // know of a recovery code.
-        if before.is_some_and(|[_, contact]| way(&contact) != is_now) {
+        // With the old card, contacts would deposit where we do not pull, or nowhere, would not
+        // know of a recovery code, or would have only keys from a clock that was ahead.
+        let is_ahead =
+            |card: &Card| card.sealing_keys().iter().all(|key| step.now.wall < key.not_before);
+        if before.is_some_and(|[_, contact]| way(&contact) != is_now || is_ahead(&contact)) {
             self.contact_flow.send_card_to_all(step);
         }
         // Without a relay there is no drop to wait for.
