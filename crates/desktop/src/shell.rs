@@ -100,7 +100,7 @@ impl Shell {
         let (lent_app, lent_placement, lent_created) = (&mut *app, &mut placement, &mut created);
         let create: eframe::AppCreator<'_> = Box::new(move |cc| {
             *lent_created = true;
-            lent_app.attach(&cc.egui_ctx, raising);
+            lent_app.attach(&cc.egui_ctx, os::raising_of(cc).unwrap_or(raising));
             // X11 window managers ignore these requests until the window is mapped, which
             // happens after the first frame.
             if lent_placement.is_maximized() {
@@ -192,12 +192,23 @@ impl eframe::App for Windowed<'_> {
 mod os {
     use winit::platform::startup_notify::set_activation_token_env;
     use winit::platform::wayland::EventLoopExtWayland as _;
+    use winit::raw_window_handle::{HasWindowHandle as _, RawWindowHandle};
     use winit::window::ActivationToken;
 
     use super::{EventLoop, RaiseStrategy, UserEvent};
 
     pub(super) fn raising(event_loop: &EventLoop<UserEvent>) -> RaiseStrategy {
         if event_loop.is_wayland() { RaiseStrategy::ByReopening } else { RaiseStrategy::InPlace }
+    }
+
+    /// Returns the strategy for a window that needs its own.
+    pub(super) fn raising_of(window: &eframe::CreationContext<'_>) -> Option<RaiseStrategy> {
+        let id = match window.window_handle().ok()?.as_raw() {
+            RawWindowHandle::Xlib(handle) => u32::try_from(handle.window).ok()?,
+            RawWindowHandle::Xcb(handle) => handle.window.get(),
+            _ => return None,
+        };
+        Some(RaiseStrategy::X11(id))
     }
 
     /// The environment is the only way to pass a token to eframe, which takes it from there
@@ -216,6 +227,10 @@ mod os {
 
     pub(super) const fn raising(_: &EventLoop<UserEvent>) -> RaiseStrategy {
         RaiseStrategy::InPlace
+    }
+
+    pub(super) const fn raising_of(_: &eframe::CreationContext<'_>) -> Option<RaiseStrategy> {
+        None
     }
 
     pub(super) fn use_activation_token(_: String) {}

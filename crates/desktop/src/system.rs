@@ -17,6 +17,8 @@ pub mod tray;
 
 mod pdf;
 mod portal;
+#[cfg(target_os = "linux")]
+pub(crate) mod workspace;
 
 /// The application id, used for the desktop file, the icon and the windows.
 pub const APP_ID: &str = "org.tortalk.Desktop";

@@ -12,6 +12,9 @@ const TRAY_GRACE: Duration = Duration::from_secs(5);
 pub(crate) enum RaiseStrategy {
     /// By a request to the window manager.
     InPlace,
+    /// The same, after moving this X11 window to the current workspace.
+    #[cfg(target_os = "linux")]
+    X11(u32),
     /// By replacing the window: on Wayland winit can activate only a new one.
     ByReopening,
 }
@@ -80,10 +83,18 @@ impl Visibility {
 
     /// Shows the window and gives it the focus.
     pub(super) fn raise(&mut self, ctx: &Context, activation_token: Option<String>) {
+        let activate = || {
+            ctx.send_viewport_cmd(ViewportCommand::Minimized(false));
+            ctx.send_viewport_cmd(ViewportCommand::Focus);
+        };
         match self.window {
-            WindowState::Open(RaiseStrategy::InPlace) => {
-                ctx.send_viewport_cmd(ViewportCommand::Minimized(false));
-                ctx.send_viewport_cmd(ViewportCommand::Focus);
+            WindowState::Open(RaiseStrategy::InPlace) => activate(),
+            #[cfg(target_os = "linux")]
+            WindowState::Open(RaiseStrategy::X11(window)) => {
+                if let Err(error) = crate::system::workspace::bring_here(window) {
+                    tracing::warn!("cannot move the window to this workspace: {error}");
+                }
+                activate();
             }
             WindowState::Open(RaiseStrategy::ByReopening) if has_focus(ctx) => {}
             _ => {

@@ -54,6 +54,19 @@ fn hidden_without_a_tray_starts_minimized() {
 
 #[test]
 #[ignore = "slow: real windows"]
+fn a_window_on_another_workspace_is_brought_here() {
+    let desktop = Desktop::new();
+    let alice = desktop.profile("Alice");
+    let app = desktop.launch(&alice);
+    desktop.run("wmctrl", &["-s", "1"]).expect("wmctrl works");
+    wait_until("the window to be out of view", || !app.is_mapped());
+
+    assert!(desktop.spawn(&mut desktop.app_command(&alice)).wait_for_exit().success());
+    wait_until("the window to be raised", || app.is_mapped() && app.is_active());
+}
+
+#[test]
+#[ignore = "slow: real windows"]
 fn hidden_with_a_locked_profile_says_that_nothing_arrives() {
     let desktop = Desktop::new();
     let (_tray, notifications) = (desktop.tray(), desktop.notifications());
