@@ -84,7 +84,10 @@ impl Mesh {
         let Some(oldest) = store.unfinished(Some(identity))?.first().copied() else {
             return Ok(None);
         };
-        let has_talked = known.card.is_some() || known.contact.recovery.before.is_some();
+        // A linked successor has our request, and only has to accept it.
+        let is_unasked = || self.links.open_ids_for(identity).is_empty();
+        let has_talked =
+            known.card.is_some() || (known.contact.recovery.before.is_some() && is_unasked());
         if has_talked && !known.repair.unchecked && !self.can_seal(identity, now) {
             return Ok(Some(Problem::NoKey));
         }

@@ -233,3 +233,18 @@ fn the_owner_does_not_link_with_their_own_stolen_key() {
     world.run();
     assert!(world.connections_between(ALICE, 2).is_empty());
 }
+
+// req: REQ-55
+#[test]
+fn a_linked_successor_who_has_not_accepted_us_yet_is_no_problem() {
+    let mut world = friends();
+    world.cut_all();
+    let remove = Command::RemoveContact { identity: world.identity(BOB) };
+    world.command(ALICE, remove).expect("a contact");
+    rotate_identity(&mut world, ALICE, 1);
+    world.connect(ALICE, BOB);
+    world.run();
+    assert_eq!(contact(&world, BOB, &world.identity(ALICE)).name, "alice");
+    assert_eq!(world.people[ALICE].mesh.requests().count(), 1);
+    assert_eq!(problem(&world, BOB), None);
+}
