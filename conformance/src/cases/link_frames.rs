@@ -330,7 +330,8 @@ pub const CASES: &[FrameCase] = &[
     plain("frame.second-auth", "LNK-33", ByeShould, "A second Auth. The link ends.",
         |d| d.pick(ping(2), Frame::Auth(v1::Auth {
             identity: d.person.identity().to_vec(), device_id: vec![1; 8],
-            instance_id: vec![1; 16], version: 1, signature: vec![1; 64], earlier: Vec::new() }).bytes())),
+            instance_id: vec![1; 16], version: 1, signature: vec![1; 64], earlier: Vec::new(),
+        }).bytes())),
     plain("frame.mailboxes-none", "LNK-39", ByeShould, "Mailboxes without a proof. The link ends.",
         |d| mailboxes(d, |m| m.proofs.clear())),
     plain("frame.mailboxes-17", "LNK-39", ByeShould, "Mailboxes with 17 proofs. The link ends.",
