@@ -493,9 +493,9 @@ impl State {
         if self.people.values().any(shares) { &person.name } else { first }
     }
 
-    /// Returns the relays in a contact's card; empty unless that contact is in view.
+    /// Returns the relays in a contact's card or invite; empty unless that contact is in view.
     pub fn relays_of(&self, id: &PersonId) -> &[ContactRelay] {
-        let has_any = self.people.get(id).is_some_and(|person| person.relays > 0);
+        let has_any = self.people.get(id).is_some_and(Person::may_have_relays);
         let known = self.contact_relays.as_ref().filter(|(of, _)| of == id && has_any);
         known.map_or(&[], |(_, relays)| relays)
     }

@@ -14,7 +14,7 @@ use tortalk_model::IdentityKey;
 use tortalk_store::{HistoryEntry, Rows, StoreError};
 
 use crate::failure::is_fatal;
-use crate::render::relays_in_card;
+use crate::render::relays_of;
 use crate::requests::{PlanError, message_id, visible};
 use crate::{Driver, Engine, Responder as _};
 
@@ -115,8 +115,7 @@ impl<D: Driver> Engine<D> {
             Request::SafetyNumber { who } => self.safety_number(who),
             Request::ContactRelays { who } => {
                 let identity = self.resolve_identity(who)?;
-                let relays =
-                    relays_in_card(self.core.contact(&identity)?.ok_or_else(not_a_contact)?);
+                let relays = relays_of(self.core.contact(&identity)?.ok_or_else(not_a_contact)?);
                 let relays = relays
                     .iter()
                     .map(|relay| self.driver.contact_relay_status(&self.core, relay))

@@ -8,6 +8,7 @@ use tortalk_api::protocol::{
     RequestedLine,
 };
 use tortalk_keys::card::Card;
+use tortalk_keys::invite::Invite;
 use tortalk_keys::relay::RelayAddress;
 use tortalk_mesh::{
     Contact, ContactRequest, ContactStatus, DeliveryState, Event, Evidence, IncomingMessage,
@@ -240,9 +241,18 @@ pub fn stranger_name(identity: &IdentityKey) -> String {
     identity.to_string()[..16].to_owned()
 }
 
-pub(crate) fn relays_in_card(contact: &Contact) -> Vec<RelayAddress> {
+fn relays_in_card(contact: &Contact) -> Vec<RelayAddress> {
     let card = contact.card.as_deref().and_then(|bytes| Card::parse_trusted(bytes).ok());
     card.as_ref().and_then(Card::contact).map(|part| part.relays.clone()).unwrap_or_default()
+}
+
+/// Returns the relays in a contact's card or, until they have accepted us, in their invite.
+pub(crate) fn relays_of(contact: &Contact) -> Vec<RelayAddress> {
+    let invite = contact.invite.as_deref().filter(|_| contact.card.is_none());
+    match invite.map(Invite::parse) {
+        Some(Ok(Invite::Full { relays, .. })) => relays,
+        _ => relays_in_card(contact),
+    }
 }
 
 /// Returns true if this identity is hidden because the contact has moved to a successor.

@@ -8,8 +8,8 @@ use tortalk_node::control::protocol::{Request, Safety, Visible};
 use super::thread::PageDirection;
 use super::{
     Backup, BackupAction, Dialog, Effect, Findings, LoadState, Notice, NoticeKind, NoticeScope,
-    Page, PersonId, PlatformCommand, ProfileStage, RecoveryOp, RequestTag, Search, Secret, State,
-    Unsent,
+    Page, Person, PersonId, PlatformCommand, ProfileStage, RecoveryOp, RequestTag, Search, Secret,
+    State, Unsent,
 };
 use crate::notice_text::NoticeText;
 
@@ -414,7 +414,7 @@ impl State {
     pub(super) fn request_contact_relays(&self) -> Option<Effect> {
         let (Page::Chat(who) | Page::Contact(who)) = &self.page else { return None };
         let request = Request::ContactRelays { who: who.as_str().to_owned() };
-        let has_relays = self.people.get(who).is_some_and(|person| person.relays > 0);
+        let has_relays = self.people.get(who).is_some_and(Person::may_have_relays);
         has_relays.then(|| Effect::Request(request, RequestTag::ContactRelays(who.clone())))
     }
 

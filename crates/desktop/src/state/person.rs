@@ -59,6 +59,11 @@ pub struct Person {
 }
 
 impl Person {
+    /// False if their card names no relay. Without a card, their invite may name one.
+    pub const fn may_have_relays(&self) -> bool {
+        self.relays > 0 || !self.has_card
+    }
+
     /// Converts the node's contact line, which does not include `last`.
     pub fn from_line(line: &ContactLine, last: Option<Box<MessageLine>>) -> Self {
         Self {

@@ -129,6 +129,26 @@ async fn the_state_of_a_contacts_relay_is_reported_once_it_was_tried() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn the_relay_of_an_invite_is_reported_until_a_card_arrives() {
+    let (address, _folder) = relay().await;
+    let (alice, bob) = (Person::new("alice"), Person::new("bob"));
+    let settings = format!("[[relays]]\nurl = \"http://{address}\"\n");
+    std::fs::write(alice.dir.join(SETTINGS_FILE), settings).unwrap();
+    let alice = alice.start_quiet().await;
+    invite_with_a_relay(&alice).await;
+    let Ok(Response::Address(invite)) = alice.ask(Request::Address).await else { panic!("none") };
+    alice.stop().await;
+
+    let bob = bob.start_quiet().await;
+    let add = Request::Add { address: invite.address, name: "Alice".into(), text: String::new() };
+    bob.ask(add).await.unwrap();
+    let answer = bob.ask(Request::ContactRelays { who: "Alice".into() }).await;
+    let Ok(Response::ContactRelays { relays }) = answer else { panic!("{answer:?}") };
+    assert_eq!(relays.into_iter().map(|relay| relay.address).collect::<Vec<_>>(), invite.relays);
+    bob.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn relays_that_are_added_and_removed_while_the_node_runs_are_used_and_left() {
     let (address, _folder) = relay().await;
     let person = Person::new("alice");
