@@ -47,6 +47,8 @@ pub struct TextEditor<'a> {
     pub enter_submits: bool,
     /// The accessible name.
     pub name: &'a str,
+    /// Identifies the field, and with it the focus and the undo history, within its `Ui`.
+    pub key: &'a str,
     /// The text colour.
     pub color: Color32,
 }
@@ -59,9 +61,9 @@ pub fn layout_multiline(ui: &Ui, text: &str, color: Color32, width: f32) -> Arc<
 impl TextEditor<'_> {
     /// Shows the editable text, without decoration, filling `rect`. Longer text scrolls.
     pub fn show_in(self, ui: &mut Ui, rect: Rect, text: &mut String) -> Response {
-        let id = ui.scope_id().with(("field", self.name));
+        let id = ui.scope_id().with(("field", self.key));
         // Use a child `Ui`, because a scope would advance the cursor of `ui`.
-        let inside = UiBuilder::new().max_rect(rect).id_salt(self.name);
+        let inside = UiBuilder::new().max_rect(rect).id_salt(self.key);
         let mut ui = ui.new_child(inside);
         let menu = ContextMenu::before_edit(&ui, id, text);
         self.filter_input(&ui, id, text);

@@ -23,6 +23,7 @@ const BYTES_MAX: usize = 16 * 1024;
 pub struct Field<'a> {
     text: &'a mut String,
     name: &'a str,
+    key: &'a str,
     hint: &'a str,
     error: Option<&'a str>,
     glyph: Option<Icon>,
@@ -43,6 +44,7 @@ impl<'a> Field<'a> {
         Self {
             text,
             name,
+            key: name,
             hint: name,
             error: None,
             glyph: None,
@@ -55,6 +57,12 @@ impl<'a> Field<'a> {
             enter_submits: false,
             end_space: 0.0,
         }
+    }
+
+    /// Identifies a field whose name can change while the user types in it.
+    pub const fn key(mut self, key: &'a str) -> Self {
+        self.key = key;
+        self
     }
 
     /// Sets the placeholder shown while the field is empty.
@@ -185,6 +193,7 @@ impl<'a> Field<'a> {
             frame: rect,
             enter_submits: self.enter_submits,
             name: self.name,
+            key: self.key,
             color: t.text,
         };
         let response = edit.show_in(ui, inner, self.text);

@@ -145,7 +145,7 @@ pub(super) fn show(
     type_anywhere(ui, talk, memory);
     let name = tr!(tr, "talk-write-to", name = talk.short_name);
     let mut text = begun.to_owned();
-    let response = field(&mut text, &name).show_in(ui, place);
+    let response = field(&mut text, &name).key(talk.who.as_str()).show_in(ui, place);
     memory.id = Some(response.id);
     // Read before the focus can move here: Enter in another field must not send the draft.
     let enter = enter_pressed(ui, &response);
@@ -223,8 +223,9 @@ pub(super) enum Sent {
 fn type_anywhere(ui: &Ui, talk: &ChatContext<'_>, memory: &ComposerState) {
     let idle = talk.scene.state.dialog.is_none() && !ui.ctx().text_edit_focused();
     // Space activates the focused button instead.
+    let takes_space = !talk.draft().is_empty() && ui.memory(|memory| memory.focused().is_none());
     let writes = |event: &Event| match event {
-        Event::Text(text) => text != " ",
+        Event::Text(text) => text != " " || takes_space,
         Event::Paste(_) => true,
         _ => false,
     };

@@ -121,3 +121,24 @@ fn a_long_warning_is_shown_whole() {
     let field = place(&window, "Message \u{2068}Bob").expect("shown");
     assert!(warning.bottom() <= field.top());
 }
+
+#[test]
+fn the_composer_keeps_the_focus_when_the_name_changes() {
+    let mut window = open_chat(numbers(3, 0));
+    write(&mut window, "hello");
+    let focused = |window: &Window| window.ctx.memory(eframe::egui::Memory::focused);
+    let composer = focused(&window).expect("the composer has the focus");
+    window.state_mut().state.people.get_mut(&bob_id()).expect("a contact").name = "Robert".into();
+    window.run_steps(3);
+    assert_eq!(focused(&window), Some(composer));
+}
+
+#[test]
+fn a_space_continues_a_draft_while_nothing_has_the_focus() {
+    let mut window = open_chat(numbers(3, 0));
+    write(&mut window, "hello");
+    window.ctx.memory_mut(eframe::egui::Memory::stop_text_input);
+    window.run();
+    write(&mut window, " ");
+    assert_eq!(draft(&window), "hello ");
+}
