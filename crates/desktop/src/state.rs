@@ -500,6 +500,13 @@ impl State {
         known.map_or(&[], |(_, relays)| relays)
     }
 
+    /// Returns the users nearby who have sent no request, and so can be greeted.
+    pub fn nearby_without_request(&self) -> impl Iterator<Item = &NearbyPeer> {
+        let asks =
+            |near: &NearbyPeer| self.requests.iter().any(|one| one.identity == near.id.as_str());
+        self.nearby.values().filter(move |near| !asks(near))
+    }
+
     /// Returns the reason why messages may not reach a contact, if the node knows one.
     pub fn problem_of(&self, id: &PersonId) -> Option<ProblemKind> {
         self.problems.get(id).copied()

@@ -107,7 +107,7 @@ pub enum WhichTor {
 pub enum HeldUp {
     /// This host's clock is wrong.
     Clock,
-    /// This host has no network.
+    /// This host has no route to the internet.
     NoNetwork,
     /// No Tor relay is reachable. The network may block Tor.
     Blocked,

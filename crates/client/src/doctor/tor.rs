@@ -59,7 +59,8 @@ fn stall_finding(tor: &TorLine, held_up: HeldUp) -> FindingText {
         HeldUp::NoNetwork => {
             says!(
                 "tor-no-network",
-                "Tor has no network connection: connect this computer to a network"
+                "Tor has no route to the internet: connect this computer to a network that has \
+                 internet access"
             )
         }
         HeldUp::Blocked => says!(

@@ -35,6 +35,7 @@ talk-safety-local = Tor غير متصل · الشبكة المحلية فقط
 talk-safety-failed = Tor غير متصل · لا يُرسل شيء
 talk-away-no-tor = غير متصل · تنتظر الرسائل حتى يتصل Tor
 talk-offline = أنت غير متصل · تنتظر الرسائل توفّر شبكة
+talk-invisible = إعداد الظهور لديك «لا أحد» · لا تصل الرسائل إلى القريبين منك
 talk-safety-turning-on = لم يعمل الأمان بعد
 talk-safety-turning-off = يجري إيقاف الأمان
 

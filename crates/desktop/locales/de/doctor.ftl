@@ -128,8 +128,8 @@ doctor-tor-clock =
     Die Systemuhr geht falsch, und Tor benötigt die genaue Zeit
     Stelle Datum und Uhrzeit richtig ein.
 doctor-tor-no-network =
-    Tor findet kein Netz
-    Verbinde diesen Computer mit einem.
+    Tor hat keinen Weg ins Internet
+    Verbinde diesen Computer mit einem Netz, das Internetzugang hat.
 doctor-tor-blocked =
     Tor ist von hier aus nicht erreichbar, vielleicht sperrt dieses Netz es
     Hol dir Brücken von { $bridges } und trag sie unter Schutz ein. Nutzt du schon Brücken, probier andere.

@@ -31,6 +31,7 @@ talk-safety-local = Tor ist nicht verbunden · nur lokales Netz
 talk-safety-failed = Tor ist nicht verbunden · nichts wird gesendet
 talk-away-no-tor = Nicht da · Nachrichten warten, bis Tor verbunden ist
 talk-offline = Du bist offline · Nachrichten warten auf ein Netzwerk
+talk-invisible = Deine Sichtbarkeit ist „Niemand“ · Nachrichten erreichen niemanden in der Nähe
 talk-safety-turning-on = Schutz ist noch nicht an
 talk-safety-turning-off = Schutz wird ausgeschaltet
 

@@ -132,8 +132,8 @@ doctor-tor-clock =
     The system clock is wrong, and Tor needs the correct time
     Set the correct date and time.
 doctor-tor-no-network =
-    Tor has no network connection
-    Connect this computer to a network.
+    Tor has no route to the internet
+    Connect this computer to a network that has internet access.
 doctor-tor-blocked =
     Cannot connect to Tor, possibly because this network blocks it
     Get bridges at { $bridges } and add them on the Safety page. If you already use bridges, try others.

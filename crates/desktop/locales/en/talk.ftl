@@ -35,6 +35,7 @@ talk-safety-failed = Tor is not connected · nothing is sent
 # Status line of a contact who is away while Safety is on and Tor is not connected.
 talk-away-no-tor = Away · messages wait until Tor is connected
 talk-offline = You are offline · messages wait for a network
+talk-invisible = Your visibility is Nobody · messages cannot reach people nearby
 talk-safety-turning-on = Safety is not on yet
 talk-safety-turning-off = Safety is turning off
 

@@ -128,8 +128,8 @@ doctor-tor-clock =
     El reloj va mal, y Tor necesita la hora correcta
     Corrige la fecha y la hora.
 doctor-tor-no-network =
-    Tor no encuentra ninguna red
-    Conecta este equipo a una.
+    Tor no tiene salida a internet
+    Conecta este equipo a una red con acceso a internet.
 doctor-tor-blocked =
     Desde aquí no se llega a Tor, quizá porque esta red lo bloquea
     Consigue puentes en { $bridges } y escríbelos en Seguridad. Si ya usas puentes, prueba otros.

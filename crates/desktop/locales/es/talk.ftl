@@ -31,6 +31,7 @@ talk-safety-local = Tor no está conectado · solo red local
 talk-safety-failed = Tor no está conectado · no se envía nada
 talk-away-no-tor = Ausente · los mensajes esperan a que Tor se conecte
 talk-offline = No tienes conexión · los mensajes esperan a que haya red
+talk-invisible = Tu visibilidad es «Nadie» · los mensajes no llegan a las personas cercanas
 talk-safety-turning-on = La seguridad aún no está activada
 talk-safety-turning-off = La seguridad se está desactivando
 

@@ -31,6 +31,7 @@ talk-safety-local = Tor متصل نیست · فقط شبکه محلی
 talk-safety-failed = Tor متصل نیست · چیزی ارسال نمی‌شود
 talk-away-no-tor = متصل نیست · پیام‌ها منتظر اتصال Tor می‌مانند
 talk-offline = شما آفلاین هستید · پیام‌ها منتظر شبکه می‌مانند
+talk-invisible = نمایانی شما «هیچ‌کس» است · پیام‌ها به افراد نزدیک نمی‌رسند
 talk-safety-turning-on = ایمنی هنوز روشن نیست
 talk-safety-turning-off = ایمنی دارد خاموش می‌شود
 

@@ -33,6 +33,7 @@ talk-safety-local = Tor не подключён · только локальна
 talk-safety-failed = Tor не подключён · ничего не отправляется
 talk-away-no-tor = Нет связи · сообщения ждут подключения Tor
 talk-offline = Вы не в сети · сообщения ждут подключения
+talk-invisible = Ваша видимость — «Никто» · сообщения не доходят до людей рядом
 talk-safety-turning-on = Защита ещё не включена
 talk-safety-turning-off = Защита выключается
 

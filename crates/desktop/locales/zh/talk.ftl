@@ -30,6 +30,7 @@ talk-safety-local = Tor 未连接 · 仅限本地网络
 talk-safety-failed = Tor 未连接 · 不发送任何内容
 talk-away-no-tor = 未连接 · 消息将等待 Tor 连接
 talk-offline = 你已离线 · 消息将等待网络连接
+talk-invisible = 你的可见性为“没有人” · 消息无法送达附近的人
 talk-safety-turning-on = 防护还没开启
 talk-safety-turning-off = 防护正在关闭
 

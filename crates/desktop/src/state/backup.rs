@@ -4,7 +4,10 @@ use std::path::PathBuf;
 
 use tortalk_node::profile::backup::{Existing, Step};
 
-use super::{Effect, Notes, Notice, NoticeKind, NoticeScope, Page, ProfileStage, Secret, State};
+use super::{
+    Effect, Notes, Notice, NoticeKind, NoticeScope, Page, ProfileStage, RecoveryOutcome, Secret,
+    State,
+};
 use crate::notice_text::NoticeText;
 
 /// State of the backup and restore forms.
@@ -143,6 +146,10 @@ impl State {
                     && self.page != Page::Settings
                 {
                     self.show_error(NoticeScope::App, failure.line.clone());
+                }
+                // This outcome only asks for a new backup.
+                if matches!(status, BackupStatus::Saved(_)) {
+                    self.recovery.outcome.take_if(|shown| *shown == RecoveryOutcome::CodeCreated);
                 }
                 self.backup.status = status;
             }

@@ -672,3 +672,11 @@ fn a_message_behind_a_dialog_notifies() {
     let effects = state.handle_event(received("hello"));
     assert!(effects.iter().any(|effect| matches!(effect, Effect::Notify { .. })));
 }
+
+#[test]
+fn a_saved_backup_ends_the_advice_to_make_one() {
+    let mut state = open();
+    state.recovery.outcome = Some(RecoveryOutcome::CodeCreated);
+    state.handle_event(BackendEvent::Backup(BackupEvent::Status(BackupStatus::Saved("b".into()))));
+    assert_eq!(state.recovery.outcome, None);
+}

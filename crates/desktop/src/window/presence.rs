@@ -4,7 +4,7 @@ use std::net::{IpAddr, SocketAddr};
 
 use eframe::egui::Color32;
 use tortalk_client::strings::safety::{Reach, SafetySummary};
-use tortalk_node::control::protocol::{ContactRelay, ProblemKind, RelayState, Unreached};
+use tortalk_node::control::protocol::{ContactRelay, ProblemKind, RelayState, Unreached, Visible};
 
 use super::{ViewContext, relay_status};
 use crate::design::theme::Tokens;
@@ -14,6 +14,8 @@ use crate::tr;
 /// Returns the message id and colour of the status line under a contact's name.
 pub(super) fn line(t: &Tokens, scene: ViewContext<'_>, person: &Person) -> (&'static str, Color32) {
     let relays = scene.state.relays_of(&person.id);
+    let is_invisible =
+        scene.state.settings.as_ref().is_some_and(|set| set.visibility == Visible::Nobody);
     if person.is_blocked() {
         ("talk-blocked", t.bad)
     } else if scene.state.claimed.contains(&person.id) {
@@ -29,6 +31,8 @@ pub(super) fn line(t: &Tokens, scene: ViewContext<'_>, person: &Person) -> (&'st
     } else if is_waiting_for_tor(scene, person) {
         // req: TOR-53
         ("talk-away-no-tor", t.warn)
+    } else if person.relays == 0 && is_invisible {
+        ("talk-invisible", t.warn)
     } else if person.relays == 0 {
         ("talk-away-friends", t.soft)
     } else if relays.iter().any(|relay| relay.state == Some(RelayState::Up)) {

@@ -3,11 +3,12 @@
 use eframe::egui::{Key, Modifiers};
 use serde_json::json;
 use tortalk_desktop::state::{
-    Action, BackendEvent, Effect, NoticeScope, Page, RecoveryOp, RecoverySheet, RequestTag, Secret,
+    Action, BackendEvent, Effect, NoticeScope, Page, PersonId, RecoveryOp, RecoverySheet,
+    RequestTag, Secret,
 };
 use tortalk_node::control::event::{EventLine, NodeEvent};
 use tortalk_node::control::protocol::{
-    ContactLine, NetworkLine, Request, Response, Safety, SettingsLine, Status,
+    ContactLine, NetworkLine, Request, Response, Safety, SettingsLine, Status, Visible,
 };
 
 use crate::fixtures::{
@@ -74,6 +75,25 @@ fn a_contact_is_not_called_away_while_this_computer_is_offline() {
     put_settings(&mut state, SettingsLine { interfaces_here, ..fixtures::settings() });
     let window = open(state);
     assert!(shows_text(&window, "You are offline") && !shows_text(&window, "Away ·"));
+}
+
+#[test]
+fn an_invisible_user_is_told_why_messages_wait() {
+    let mut state = populated_state();
+    put_contacts(&mut state, vec![ContactLine { relays: 0, linked: false, ..contact(BOB, "Bob") }]);
+    put_settings(&mut state, SettingsLine { visibility: Visible::Nobody, ..fixtures::settings() });
+    state.handle_action(Action::Navigate(Page::Chat(id(BOB))));
+    assert!(shows_text(&open(state), "messages cannot reach people nearby"));
+}
+
+#[test]
+fn someone_nearby_who_has_sent_a_request_is_not_offered_for_a_greeting() {
+    let mut state = populated_state();
+    let asks = state.requests[0].identity.clone();
+    let (_, mut near) = state.nearby.pop_first().expect("someone nearby");
+    near.id = PersonId::new(&asks);
+    state.nearby = [(near.id.clone(), near)].into();
+    assert!(shows_text(&open(state), "Your chats are listed in the sidebar"));
 }
 
 #[test]

@@ -100,7 +100,7 @@ fn describe_obstacle(held_up: &StallReason) -> String {
             format!("the system clock is {} s {way}", seconds.unsigned_abs())
         }
         StallReason::Clock { .. } => "the system clock is wrong".into(),
-        StallReason::NoNetwork => "this host has no network connection".into(),
+        StallReason::NoNetwork => "this host has no route to the internet".into(),
         StallReason::Blocked => {
             "no Tor relay is reachable; if the network blocks Tor, add bridges to tor/torrc.more"
                 .into()

@@ -16,7 +16,7 @@ pub(super) fn show(ui: &mut Ui, rect: Rect, scene: ViewContext<'_>, out: &mut Ve
     let (t, tr) = (theme::of(ui), scene.words);
     let first = scene.state.people.values().all(|person| person.is_blocked());
     let (has_requests, has_nearby) =
-        (!scene.state.requests.is_empty(), !scene.state.nearby.is_empty());
+        (!scene.state.requests.is_empty(), scene.state.nearby_without_request().next().is_some());
     let (title, hint) = match (first, has_requests, has_nearby) {
         (true, true, _) => ("talk-empty-request", "talk-empty-request-hint"),
         (true, false, true) => ("talk-empty-nearby", "talk-empty-nearby-hint"),

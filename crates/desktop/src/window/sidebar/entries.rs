@@ -120,9 +120,7 @@ fn people<'a>(
         Visible::Everyone => None,
     });
     // Peers with a pending request are already listed above.
-    let asks =
-        |near: &&NearbyPeer| state.requests.iter().any(|one| one.identity == near.id.as_str());
-    let mut near: Vec<&NearbyPeer> = state.nearby.values().filter(|near| !asks(near)).collect();
+    let mut near: Vec<&NearbyPeer> = state.nearby_without_request().collect();
     if !near.is_empty() {
         near.sort_by_key(|near| &near.name);
         all.extend(near.into_iter().map(SidebarEntry::Nearby));
