@@ -24,6 +24,8 @@ pub(crate) enum RetryCause {
     Unproved,
     /// A retry is due.
     Time,
+    /// This profile is a copy. The other copy may have delivered the same envelope.
+    Copied,
 }
 
 /// Returns true if a peer or relay has acknowledged storing the message.

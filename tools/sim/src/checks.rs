@@ -4,7 +4,9 @@
 use std::collections::BTreeMap;
 
 use tortalk_mesh::store_read::Carried;
-use tortalk_mesh::{DeliveryState, Event, LinkAction, LinkId, Outcome, Read as _, Ready};
+use tortalk_mesh::{
+    DeliveryState, Event, IncomingMessage, LinkAction, LinkId, Outcome, Read as _, Ready,
+};
 use tortalk_model::MailboxKey;
 use tortalk_model::envelope::Envelope;
 use tortalk_model::limits::{CARRY_BYTES_MAX, CARRY_ENVELOPES_MAX, CARRY_GIVERS};
@@ -136,6 +138,9 @@ fn check_event(event: &Event, ready: &Ready, store: &Store) -> CheckResult {
     match event {
         Event::Received(message) => {
             let stored = store.incoming(&message.message_id).map_err(|e| internal_error(&e))?;
+            // A later input of the same transaction may have replaced the sender with a successor.
+            let stored =
+                stored.map(|stored| IncomingMessage { contact: message.contact, ..stored });
             ensure(stored.as_ref() == Some(&**message), "a message was shown but not stored")
         }
         Event::StateChanged { message_id, .. } => {

@@ -18,7 +18,7 @@ use tortalk_seal::{Body, ResendRequest};
 
 use super::ContactFlow;
 use crate::contact_book::{ContactBook, ContactState, KINDS, kind_index};
-use crate::delivery::DeliveryState;
+use crate::delivery::{DeliveryState, RetryCause};
 use crate::input::PeerAuth;
 use crate::keyring::Keyring;
 use crate::mesh::Mesh;
@@ -211,6 +211,8 @@ impl Mesh {
             step.write(Write::PutContact(Box::new(known.contact.clone())));
         }
         self.doubt_all_cards(step);
+        // req: REQ-50
+        self.messages.queue_messages(step.store.unfinished(None)?, RetryCause::Copied);
         // Send our card before the resend requests. Replies sealed with the other copy's card may
         // use a key that we lack.
         self.renew_own_cards(step);

@@ -118,8 +118,18 @@ impl Mesh {
         }
     }
 
-    /// Re-signs both cards with larger sequences.
+    /// Re-signs both cards of a copied profile with larger sequences.
     pub(super) fn renew_own_cards<R: Read>(&mut self, step: &mut Step<'_, R>) {
+        // The other copy may have counted up from the same sequence. A contact would keep its card,
+        // and neither side would notice.
+        // req: IDN-62
+        for kind in KINDS {
+            let last = self.contact_book.own_seq(kind);
+            if last.abs_diff(step.now.wall.0) > SAME_DAY_MS {
+                let skipped = u16::from_be_bytes(entropy::array(&mut *self.entropy));
+                self.contact_flow.signing.raise_floor(kind, last.saturating_add(skipped.into()));
+            }
+        }
         self.sign_own_cards(step, &KINDS);
     }
 

@@ -73,7 +73,7 @@ impl Mesh {
     pub(crate) fn mark_checked<R: Read>(&mut self, step: &mut Step<'_, R>, identity: &IdentityKey) {
         let known = self.contact_book.get_mut(identity);
         if known.is_some_and(|known| known.update_repair(step, |repair| repair.unchecked = false)) {
-            self.messages.queue_review(identity, RetryCause::Change);
+            self.messages.queue_review(identity, RetryCause::Copied);
         }
     }
 

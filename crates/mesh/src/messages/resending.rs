@@ -10,7 +10,7 @@ use tortalk_records::ResentMessage;
 use tortalk_seal::{BodyType, ResendRequest, SignedMessage};
 
 use super::Messages;
-use crate::delivery::DeliveryState;
+use crate::delivery::{DeliveryState, RetryCause};
 use crate::mesh::Mesh;
 use crate::ready::Event;
 use crate::step::Step;
@@ -205,7 +205,7 @@ impl Mesh {
         signed: &SignedMessage,
     ) -> Option<ResentMessage> {
         if !DeliveryState::of(message).is_final() {
-            self.messages.queue_retry(message.message_id);
+            self.messages.queue_messages(vec![message.message_id], RetryCause::Time);
             return None;
         }
         // req: DLV-17

@@ -102,7 +102,8 @@ pub(crate) fn next_action(facts: MessageFacts) -> NextAction {
     }
     // A relay would not deliver the same envelope twice.
     // req: REQ-50
-    if facts.cause == RetryCause::Resync && (older || sealed.forwarded) {
+    let is_resync = facts.cause == RetryCause::Resync && (older || sealed.forwarded);
+    if is_resync || facts.cause == RetryCause::Copied {
         return in_new_envelope;
     }
     // A retry may have been missed while this node was offline or had no key.
@@ -160,9 +161,9 @@ impl Messages {
         self.receipts.mark_changed(contact);
     }
 
-    /// Schedules an early retry of one message before the next commit.
-    pub(super) fn queue_retry(&mut self, message_id: MessageId) {
-        self.review_queue.add(vec![message_id], RetryCause::Time);
+    /// Schedules single messages for re-evaluation before the next commit.
+    pub(crate) fn queue_messages(&mut self, messages: Vec<MessageId>, cause: RetryCause) {
+        self.review_queue.add(messages, cause);
     }
 }
 
@@ -240,7 +241,7 @@ impl Mesh {
             NextAction::Wait | NextAction::Seal | NextAction::Resend => {}
         }
         // req: DLV-38
-        let is_stranded = cause == RetryCause::Resync
+        let is_stranded = matches!(cause, RetryCause::Resync | RetryCause::Copied)
             || held.as_ref().is_some_and(|held| {
                 held.envelope.header().expires_at <= self.their_now(&held.contact, step.now)
                     || self.is_misaddressed(held, message.body_type)

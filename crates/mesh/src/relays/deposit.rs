@@ -415,7 +415,7 @@ impl Mesh {
         step: &mut Step<'_, R>,
         relay: RelayKey,
     ) -> Result<(), R::Error> {
-        let mut last = None;
+        let (mut last, awaited) = (None, self.backlog_awaited_until(&relay, step.now.mono));
         while let Some(number) = self.relays.deposits.next_due(&relay, last) {
             last = Some(number);
             let Some(known) = self.relays.known.get_mut(&relay) else { return Ok(()) };
@@ -425,6 +425,12 @@ impl Mesh {
             let Some(entry) = self.relays.deposits.entries.get(&number) else { continue };
             let (of, contact, purpose, len) = (entry.id, entry.contact, entry.purpose, entry.len);
             if !known.has_room(contact, len) {
+                continue;
+            }
+            let known = self.contact_book.get(&contact);
+            let can_change_key = known.is_some_and(|known| known.contact.recovery.hash.is_some());
+            if let Some(until) = awaited.filter(|_| can_change_key) {
+                self.relays.wake(until);
                 continue;
             }
             // The recipient may have connected since the entry became due.

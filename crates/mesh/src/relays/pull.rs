@@ -20,6 +20,10 @@ const WAIT_MAX: Duration = Duration::from_secs(600);
 /// other.
 const WAIT_SUPERSEDED: Duration = Duration::from_secs(60);
 const WAIT_RELAY_FULL: Duration = Duration::from_secs(3600);
+/// Time after a stream opens in which the relay sends what it holds.
+const BACKLOG_EXPECTED_WITHIN: Duration = Duration::from_millis(250);
+/// Longest wait for that backlog after a connection to a contact's relay comes up.
+const BACKLOG_WAIT_MAX: Duration = Duration::from_secs(2);
 
 /// Pull state of one of our mailboxes at one of our relays, while that relay is up.
 #[derive(Default)]
@@ -166,6 +170,24 @@ impl Mesh {
             }
         }
         self.relays.wake(wake);
+    }
+
+    /// Returns when to look again, if deposits at `relay` should wait for the messages that our own
+    /// relays hold. One of those may say that the recipient's key was stolen.
+    // req: RLC-37
+    pub(super) fn backlog_awaited_until(
+        &self,
+        relay: &RelayKey,
+        now: MonoMillis,
+    ) -> Option<MonoMillis> {
+        let latest = self.relays.known.get(relay)?.up?.at + BACKLOG_WAIT_MAX;
+        let mailbox = self.keyring.contact_mailbox.public();
+        let own = self.relays.own.iter().filter_map(|key| self.relays.known.get(key));
+        let opened = own.map(|own| match own.pulls.get(&mailbox).map(|pull| pull.stream) {
+            Some(StreamState::Open { since }) => since,
+            _ => now,
+        });
+        Some((opened.min()? + BACKLOG_EXPECTED_WITHIN).min(latest)).filter(|until| now < *until)
     }
 
     /// Returns true if this relay of ours has no free mailbox for us.

@@ -255,3 +255,32 @@ fn a_linked_contact_who_has_removed_us_is_reported() {
     world.run();
     assert_eq!(problem(&world, ALICE), Some(Problem::NotAccepted));
 }
+
+// req: REQ-50
+#[test]
+fn a_text_that_the_other_copy_delivered_is_confirmed_after_a_restore() {
+    let mut net = friends();
+    net.go_offline(ALICE);
+    let id = net.world.send(ALICE, BOB, "pending");
+    let backup = net.world.people[ALICE].copy_store();
+    net.go_online(ALICE);
+    net.advance(SOON);
+    net.restore(ALICE, backup);
+    net.advance(SOON);
+    assert_eq!(net.world.state(ALICE, &id), DeliveryState::Delivered);
+}
+
+// req: IDN-62
+#[test]
+fn a_restored_copy_does_not_count_up_to_the_sequence_of_the_original() {
+    let mut world = World::pair();
+    let backup = world.people[ALICE].copy_store();
+    world.cut_all();
+    // Without another clock, neither copy trusts its own.
+    world.people[ALICE].clock_offset_ms = 10 * WEEK_MS.cast_signed();
+    let seq = |world: &World| world.people[ALICE].mesh.own_contact_card().expect("a card").seq();
+    world.command(ALICE, Command::SetOwnName { name: "renamed".into() }).expect("a name");
+    let original = seq(&world);
+    world.restore(ALICE, backup);
+    assert!(seq(&world) > original + 1);
+}

@@ -244,7 +244,24 @@ fn a_linked_successor_who_has_not_accepted_us_yet_is_no_problem() {
     rotate_identity(&mut world, ALICE, 1);
     world.connect(ALICE, BOB);
     world.run();
-    assert_eq!(contact(&world, BOB, &world.identity(ALICE)).name, "alice");
+    assert!(contact(&world, BOB, &world.identity(ALICE)).recovery.before.is_some());
     assert_eq!(world.people[ALICE].mesh.requests().count(), 1);
     assert_eq!(problem(&world, BOB), None);
+}
+
+// req: RLC-37
+#[test]
+fn a_waiting_notice_of_theft_is_read_before_anything_is_deposited() {
+    let mut net = remote_friends();
+    net.go_offline(BOB);
+    let stolen = net.world.people[ALICE].keyring.contact_mailbox.public();
+    report_stolen(&mut net.world.people[ALICE], 1);
+    net.restart(ALICE);
+    net.advance(SOON);
+    let id = net.world.send(BOB, ALICE, "secret");
+    net.relays[0].deposit_headers.clear();
+    net.go_online(BOB);
+    net.advance(SOON);
+    assert!(net.relays[0].deposit_headers.iter().all(|(mailbox, _)| *mailbox != stolen));
+    assert_eq!(net.world.state(BOB, &id), DeliveryState::Delivered);
 }
