@@ -43,8 +43,8 @@ pub(crate) struct ContactState {
     pub(crate) resent_at: Vec<MonoMillis>,
     /// The same for open-ended resend requests.
     pub(crate) resent_open_at: Vec<MonoMillis>,
-    /// Envelopes in the last resend response whose messages already have receipts. They expire on
-    /// their own.
+    /// Envelopes in the latest resend responses whose messages already have receipts, oldest
+    /// first. They expire on their own.
     pub(crate) resent: Vec<EnvelopeId>,
     /// True if they have reported a new store and sent no card since.
     pub(crate) store_is_new: bool,

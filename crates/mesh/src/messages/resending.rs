@@ -151,8 +151,9 @@ impl Mesh {
             if chain_id == ChainId::from_bytes([0; 8]) { known.contact.chain_id } else { chain_id };
         let is_now = chain_id == known.contact.chain_id;
         let next = is_now.then_some(known.contact.next_counter);
-        // This response replaces whatever is left of the previous one.
-        for id in core::mem::take(&mut known.resent) {
+        // A later request may not cover an earlier response that is still under way.
+        let excess = known.resent.len().saturating_sub(RESEND_MESSAGES_MAX);
+        for id in known.resent.drain(..excess).collect::<Vec<_>>() {
             if step.holds(&id)? {
                 self.purge_own(step, id)?;
             }

@@ -255,10 +255,10 @@ fn a_waiting_notice_of_theft_is_read_before_anything_is_deposited() {
     let mut net = remote_friends();
     net.go_offline(BOB);
     let stolen = net.world.people[ALICE].keyring.contact_mailbox.public();
+    let id = net.world.send(BOB, ALICE, "secret");
     report_stolen(&mut net.world.people[ALICE], 1);
     net.restart(ALICE);
     net.advance(SOON);
-    let id = net.world.send(BOB, ALICE, "secret");
     net.relays[0].deposit_headers.clear();
     net.go_online(BOB);
     net.advance(SOON);
