@@ -3,6 +3,7 @@
 //! Wayland lets a client neither hide its window nor raise it later, so on every platform
 //! "hidden" means that there is no window. The app and its node outlive each window.
 
+mod clipboard;
 mod placement;
 
 use std::time::Instant;
@@ -19,6 +20,7 @@ use winit::window::WindowId;
 use crate::app::{App, RaiseStrategy, WindowRequest};
 use crate::platform;
 use crate::system::{APP_ID, APP_NAME};
+use clipboard::CopiedText;
 use placement::{Monitor, Placement};
 
 /// An error that prevents the app from showing a window.
@@ -109,7 +111,8 @@ impl Shell {
             if request.minimized {
                 cc.egui_ctx.send_viewport_cmd(ViewportCommand::Minimized(true));
             }
-            Ok(Box::new(Windowed { app: lent_app, placement: lent_placement }))
+            let copied = (raising == RaiseStrategy::ByReopening).then(CopiedText::default);
+            Ok(Box::new(Windowed { app: lent_app, placement: lent_placement, copied }))
         });
         let mut handler = eframe::create_native(APP_NAME, options, create, &self.event_loop);
         let ended = self.event_loop.run_app_on_demand(&mut handler);
@@ -165,6 +168,8 @@ impl ApplicationHandler<UserEvent> for Windowless<'_> {
 struct Windowed<'a> {
     app: &'a mut App,
     placement: &'a mut Placement,
+    /// Present where the clipboard's content ends with the window.
+    copied: Option<CopiedText>,
 }
 
 impl eframe::App for Windowed<'_> {
@@ -181,6 +186,15 @@ impl eframe::App for Windowed<'_> {
             self.placement.track(window);
         }
         self.app.ui(ui, frame);
+        if let Some(copied) = &mut self.copied {
+            copied.track(ui.ctx());
+        }
+    }
+
+    fn on_exit(&mut self, _: Option<&eframe::glow::Context>) {
+        if let Some(Err(error)) = self.copied.as_ref().map(CopiedText::hand_over) {
+            tracing::debug!("the clipboard is not kept: {error}");
+        }
     }
 
     fn persist_egui_memory(&self) -> bool {

@@ -101,3 +101,26 @@ fn closing_without_a_tray_asks() {
     app.wait_for("Keep torTalk running?");
     assert!(is_in_front(&desktop));
 }
+
+#[test]
+#[ignore = "slow: real windows"]
+fn copied_text_outlives_the_window() {
+    let desktop = Desktop::wayland();
+    let tray = desktop.tray();
+    let alice = desktop.profile("Alice");
+    let _bob = alice.add_contact("Bob");
+    let app = spawn(&desktop, &alice, &[]);
+    tray.wait_for_icon();
+    app.wait_for("Bob");
+    let pasted = || desktop.run("wl-paste", &["--no-newline"]).unwrap_or_default();
+    // The seat has a keyboard only while wtype runs, so the app may miss the first keys.
+    let keys = "-s 500 -M alt -k Down -m alt -s 500 -M ctrl -k a -m ctrl kept \
+                -M ctrl -k a -k c -m ctrl -s 1000";
+    wait_until("the text to be copied", || {
+        desktop.run("wtype", &keys.split_whitespace().collect::<Vec<_>>());
+        pasted().contains("kept")
+    });
+    swaymsg(&desktop, &["kill"]);
+    wait_eq(|| window(&desktop), None);
+    assert!(pasted().contains("kept"));
+}
