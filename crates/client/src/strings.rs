@@ -235,9 +235,7 @@ pub fn relay(state: RelayState, reason: Option<Unreached>) -> String {
             "is reachable only through Tor, which is used only with Safety on or for your own \
              relays"
         }
-        RelayState::Unreachable | RelayState::NoTor
-            if reason == Some(Unreached::PrivateAddress) =>
-        {
+        _ if reason == Some(Unreached::PrivateAddress) => {
             "is on a local network, which Tor cannot reach: trust that network, or use a relay on \
              the internet"
         }
@@ -332,7 +330,8 @@ pub const fn elsewhere(how: Elsewhere) -> &'static str {
     match how {
         Elsewhere::Card => {
             "others have seen a newer state of this profile: it was used elsewhere, or restored \
-             from an older copy; use it in one place only"
+             from an older copy. This is expected after a restore or repair; otherwise use it in \
+             one place only"
         }
         _ => {
             "this profile is also in use on another computer or from a copy of its folder, and \
@@ -366,6 +365,12 @@ mod tests {
         assert_eq!(down(Some(Unreached::TimedOut)), format!("is unreachable (timed out){rest}"));
         // It was not dialled, so it is unknown if it runs.
         assert!(!down(Some(Unreached::NotDialled)).contains("check that it is running"));
+    }
+
+    #[test]
+    fn a_private_address_is_named_before_the_lack_of_encryption() {
+        let said = relay(RelayState::Safety, Some(Unreached::PrivateAddress));
+        assert!(said.contains("trust that network"), "{said}");
     }
 
     #[test]

@@ -60,13 +60,11 @@ const fn id(state: RelayState, reason: Option<Unreached>) -> &'static str {
     match (state, reason) {
         (RelayState::Up, _) => "relay-up",
         (_, Some(Unreached::CaptivePortal)) => "relay-captive-portal",
+        (RelayState::Connecting, _) => "relay-connecting",
+        (_, Some(Unreached::PrivateAddress)) => "relay-private-address",
         (RelayState::NotPrivate | RelayState::Safety, Some(reason)) => {
             tls_finding_id(state, reason)
         }
-        (RelayState::Unreachable | RelayState::NoTor, Some(Unreached::PrivateAddress)) => {
-            "relay-private-address"
-        }
-        (RelayState::Connecting, _) => "relay-connecting",
         (RelayState::OtherKey, _) => "relay-other-key",
         (RelayState::NotARelay, _) => "relay-no-relay",
         (RelayState::NotPrivate, _) => "relay-not-private",

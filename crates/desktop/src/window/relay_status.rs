@@ -14,7 +14,7 @@ pub(super) fn describe(
     let (id, glyph) = match status {
         Some((RelayState::Up, _)) => ("up", Icon::Check),
         Some((_, Some(Unreached::CaptivePortal))) => ("captive-portal", Icon::CloudOff),
-        Some((RelayState::Unreachable | RelayState::NoTor, Some(Unreached::PrivateAddress))) => {
+        Some((state, Some(Unreached::PrivateAddress))) if state != RelayState::Connecting => {
             ("private-address", Icon::CloudOff)
         }
         Some((RelayState::NoTor, _)) => ("no-tor", Icon::CloudOff),

@@ -111,7 +111,7 @@ pub(super) async fn open(
 ) -> Result<RelayChannel, RelayOpenError> {
     let times = common.timeouts_for(to.through_tor);
     let way = common.tls_policies.mode_for(to.dialled, to.through_tor).inspect_err(|_| {
-        common.failure_reasons.record(to.named, Unreached::InTheClear);
+        common.failure_reasons.record(to.named, to.explain(Unreached::InTheClear));
     })?;
     let connecting = timeout(times.connect, connect(common, to, way));
     let stream = connecting.await.map_err(|_| {
