@@ -61,8 +61,8 @@ pub(crate) async fn recovery(context: &Context, command: Option<Recovery>) -> Re
                 "Earlier backups do not accept this code: make a new one with `tortalk backup`.",
             )?;
             out.line(if had_code {
-                "Only future contacts accept this code. For your present contacts, the previous \
-                 sheet stays valid."
+                "Only future contacts accept this code. Your present contacts still accept the \
+                 previous sheet, which you can use only with `tortalk init --lost`."
             } else {
                 "Your contacts will be updated the next time torTalk runs."
             })
@@ -111,17 +111,20 @@ fn replace_stolen_key(out: Output, profile: Profile, text: &str) -> Result<(), F
     }
     let next = profile.prepare_successor(&recovery_code::read()?, text, &mut OsEntropy)?;
     let address = next.bare_address();
-    if out.is_json() {
+    let printed = if out.is_json() {
         out.object(&json!({
             "identity": next.identity().to_string(),
             "address": address,
             "recovery_code": *next.code().to_text(),
-        }))?;
+        }))
     } else {
-        out.line("")?;
-        out.line("This is the recovery sheet for your new key.")?;
-        print_sheet(out, next.code(), &address)?;
-    }
+        out.line("\nThis is the recovery sheet for your new key.")
+            .and_then(|()| print_sheet(out, next.code(), &address))
+    };
+    // A closed pipe normally ends a command quietly, which here would pass for success.
+    printed.map_err(|_| {
+        Failure::environment("cannot print the new recovery sheet, so your key was not replaced")
+    })?;
     progress::show_key_change(out, |report| {
         profiles::rotate_identity(profile, next, report).map_err(Failure::from)
     })?;

@@ -180,3 +180,22 @@ fn a_sheet_is_shown_once_and_checked_at_any_time() {
     let second = profile.json(&["recovery", "new", "--replace"]);
     assert_ne!(second[0]["recovery_code"], code);
 }
+
+#[test]
+fn a_key_change_that_cannot_print_its_sheet_fails() {
+    use std::io::Write as _;
+    use std::process::Stdio;
+
+    let home = Home::new();
+    let alice = home.folder("alice");
+    let (code, before) = (create_profile(&alice, "Alice"), alice.identity());
+    let mut command = alice.command(&["recovery", "stolen"]);
+    command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
+    let mut child = command.spawn().unwrap();
+    drop(child.stdout.take());
+    child.stdin.take().unwrap().write_all(code.as_bytes()).unwrap();
+    let ended = child.wait_with_output().unwrap();
+    let said = String::from_utf8(ended.stderr).unwrap();
+    assert!(!ended.status.success() && said.contains("your key was not replaced"), "{said}");
+    assert_eq!(alice.identity(), before);
+}

@@ -10,8 +10,8 @@ use tortalk_node::control::protocol::{
 
 use super::actions::set_setting;
 use super::{
-    Action, BackendEvent, CameraState, ContactNotice, Dialog, Effect, Findings, NearbyPeer, Notes,
-    Notice, NoticeKind, NoticeScope, Page, Person, PersonId, PlatformCommand, ProfileStage,
+    Action, BackendEvent, Backup, CameraState, ContactNotice, Dialog, Effect, Findings, NearbyPeer,
+    Notes, Notice, NoticeKind, NoticeScope, Page, Person, PersonId, PlatformCommand, ProfileStage,
     RequestFailure, RequestTag, State, Unsent,
 };
 use crate::notice_text::NoticeText;
@@ -153,6 +153,10 @@ impl State {
 
     /// Reports the success of a passphrase change or a recovery operation.
     fn report_profile_change(&mut self) {
+        // The backup that was saved earlier lacks the new key or code.
+        if self.recovery.on_success.is_some() {
+            self.backup = Backup::default();
+        }
         self.recovery.outcome = self.recovery.on_success.or(self.recovery.outcome);
         if self.passphrase.is_changing {
             let line = NoticeText::Message(if self.passphrase.is_set {
