@@ -236,6 +236,19 @@ impl Mesh {
         contact: &IdentityKey,
         again: bool,
     ) {
+        let chain = self.contact_book.get(contact).and_then(|k| k.contact.their_chain.as_ref());
+        let start = chain.map(|chain| (chain.chain_id, chain.first_absent()));
+        self.request_catch_up_from(step, contact, start, again);
+    }
+
+    /// Asks a contact to resend everything from this position, or all that they may resend.
+    pub(super) fn request_catch_up_from<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        contact: &IdentityKey,
+        start: Option<(ChainId, u64)>,
+        again: bool,
+    ) {
         let known =
             self.contact_book.get(contact).filter(|_| self.contact_book.is_accepted(contact));
         // A contact who has never accepted us has sent nothing.
@@ -244,11 +257,10 @@ impl Mesh {
                 || known.ask_by.is_some()
                 || known.contact.recovery.before.is_some()
         };
-        let Some(known) = known.filter(has_talked) else { return };
-        let chain = known.contact.their_chain.as_ref();
-        let (chain_id, from) = chain.map_or((ChainId::from_bytes([0; 8]), 1), |chain| {
-            (chain.chain_id, chain.first_absent())
-        });
+        if known.filter(has_talked).is_none() {
+            return;
+        }
+        let (chain_id, from) = start.unwrap_or((ChainId::from_bytes([0; 8]), 1));
         let request = ResendRequest { chain_id, from, to: u64::MAX };
         let at = step.now.mono;
         // The contact answers only a few requests in a row (DLV-19).

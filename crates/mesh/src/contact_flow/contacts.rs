@@ -5,7 +5,7 @@ use tortalk_keys::invite::Invite;
 use tortalk_keys::name;
 use tortalk_model::entropy;
 use tortalk_model::limits::RESEND_CONFIRMED_FOR;
-use tortalk_model::{ChainId, IdentityKey};
+use tortalk_model::{ChainId, IdentityKey, Now};
 use tortalk_wire::ByeReason;
 
 use crate::contact_book::names::{UniqueName, is_blank, placeholder_name};
@@ -67,20 +67,21 @@ impl Mesh {
         {
             self.send_card_to(step, &identity)?;
         }
-        self.catch_up_after_loss(step, &identity);
+        if self.may_have_lost_texts(step.now) {
+            self.request_catch_up(step, &identity, true);
+        }
         Ok(Ok(free.outcome(step, identity)))
     }
 
-    /// Asks a contact for the texts that a thief of our earlier identity has confirmed, or that we
-    /// lost in a recent restore.
+    /// Returns true if a thief of our earlier identity may have confirmed texts to us, or if we may
+    /// have lost some in a recent restore.
     // req: DLV-39
-    fn catch_up_after_loss<R: Read>(&mut self, step: &mut Step<'_, R>, identity: &IdentityKey) {
-        let is_restored = self.contact_flow.restored_at.is_some_and(|at| {
-            at.is_unset() || step.now.wall <= at.saturating_add(RESEND_CONFIRMED_FOR)
-        });
-        if is_restored || !self.keyring.recovery.earlier.is_empty() {
-            self.request_catch_up(step, identity, true);
-        }
+    fn may_have_lost_texts(&self, now: Now) -> bool {
+        let is_restored = self
+            .contact_flow
+            .restored_at
+            .is_some_and(|at| at.is_unset() || now.wall <= at.saturating_add(RESEND_CONFIRMED_FOR));
+        is_restored || !self.keyring.recovery.earlier.is_empty()
     }
 
     pub(super) fn new_contact<R: Read>(
@@ -239,12 +240,15 @@ impl Mesh {
         let first = old.is_none();
         let old = old.or_else(|| known.ask_by.take());
         // A contact who has restored a backup may have written to our earlier identity again.
-        let may_have_written = old.as_ref().is_none_or(|old| !old.shares_key_with(&card));
+        let may_have_written = old.as_ref().is_some_and(|old| !old.shares_key_with(&card));
+        let is_new_contact = old.is_none();
         known.remember_former_card(step, old, &card);
         let kept = known.relays(MailboxKind::Contact);
         let has_left_relay = !first && relays.iter().any(|relay| !kept.contains(relay));
         let is_awaited = known.repair.unchecked;
-        let anew = core::mem::take(&mut known.store_is_new);
+        // The resend request that follows their restore may have overtaken this card.
+        let has_restored = may_have_written && !known.resent_open_at.is_empty();
+        let anew = core::mem::take(&mut known.store_is_new) || has_restored;
         self.contact_book.learn_name(step, identity);
         self.contact_changed(step, identity);
         if first {
@@ -260,8 +264,13 @@ impl Mesh {
             step.write(Write::LeaveAgain { contact: *identity });
             self.queue_resync(identity, step.now);
         }
-        if may_have_written || anew {
-            self.catch_up_after_loss(step, identity);
+        if self.may_have_lost_texts(step.now) {
+            if is_new_contact {
+                // Texts that have overtaken this card say nothing about earlier chains.
+                self.request_catch_up_from(step, identity, None, true);
+            } else if may_have_written || anew {
+                self.request_catch_up(step, identity, true);
+            }
         }
         // Envelopes rejected for their key may now be accepted or resealed.
         self.links.rescan_backlog_for(identity);

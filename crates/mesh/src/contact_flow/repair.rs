@@ -118,6 +118,11 @@ impl Mesh {
         } else if is_newer && !keeps_a_key {
             // They may have restored a backup, which lacks the key that we used.
             self.messages.queue_review(&identity, RetryCause::NewStore);
+            // The backup may also predate our identity.
+            // req: RLC-38
+            if !self.keyring.recovery.earlier.is_empty() {
+                self.send_card_to(step, &identity)?;
+            }
         }
         Ok(())
     }

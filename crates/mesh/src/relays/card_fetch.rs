@@ -15,6 +15,7 @@ use tortalk_model::{IdentityKey, MailboxKey, MonoMillis, Now, RelayKey, UnixMill
 use tortalk_seal::card_drop;
 
 use super::{RelayState, Relays};
+use crate::contact_book::ContactState;
 use crate::mesh::Mesh;
 use crate::relay_io::{CardDrop, RelayAction};
 use crate::step::Step;
@@ -37,6 +38,8 @@ const CHECKS_PER_PASS: usize = 64;
 const RECEIPT_EXPECTED_AFTER: Duration = Duration::from_secs(3);
 /// Age of a former card after which its drop is no longer read.
 const FORMER_DROP_READ_FOR: Duration = Duration::from_secs(180 * 24 * 3600);
+/// Time for which the successor of a lost device reads a new contact's drops regularly.
+const RESTORE_WATCHED_FOR: Duration = Duration::from_secs(60 * 24 * 3600);
 
 /// Active and scheduled card fetches.
 #[derive(Default)]
@@ -244,7 +247,7 @@ impl Mesh {
         }
         mailboxes.extend(known.card.iter().chain(&known.ask_by).map(contact_drops));
         // req: RLC-36
-        if is_silent || known.card.is_none() {
+        if is_silent || known.card.is_none() || self.watches_for_restore(known, now) {
             let is_recent = |card: &Card| {
                 now.wall < UnixMillis(card.seq()).saturating_add(FORMER_DROP_READ_FOR)
             };
@@ -265,10 +268,24 @@ impl Mesh {
         if known.repair.unchecked || known.repair.reintroducing || known.ask_by.is_some() {
             return true;
         }
+        if self.watches_for_restore(known, now) {
+            return true;
+        }
         let Some(card) = known.any_card() else { return true };
         let ends = card.sealing_keys().iter().map(|key| key.not_after).max();
         let their_now = self.their_now(contact, now);
         ends.is_none_or(|ends| ends <= their_now.saturating_add(CARD_READ_BEFORE))
+    }
+
+    /// Returns true if this contact would return to our lost identity by restoring a backup.
+    /// Without that identity's mailbox key, we cannot leave a forwarding card for them.
+    // req: RLC-38
+    fn watches_for_restore(&self, known: &ContactState, now: Now) -> bool {
+        let mut earlier = self.keyring.recovery.earlier.iter();
+        now.wall < known.contact.added_at.saturating_add(RESTORE_WATCHED_FOR)
+            && earlier.any(|statement| {
+                self.predecessors.iter().all(|kept| kept.identity.public() != statement.identity)
+            })
     }
 
     /// Runs the card fetches that are due and adds their relays to `wanted`.

@@ -1,5 +1,6 @@
 //! Identity changes combined with restores, withdrawn invites, replaced recovery codes and thieves.
 
+use core::time::Duration;
 use std::sync::Arc;
 
 use tortalk_keys::IdentitySecret;
@@ -264,4 +265,21 @@ fn a_waiting_notice_of_theft_is_read_before_anything_is_deposited() {
     net.advance(SOON);
     assert!(net.relays[0].deposit_headers.iter().all(|(mailbox, _)| *mailbox != stolen));
     assert_eq!(net.world.state(BOB, &id), DeliveryState::Delivered);
+}
+
+// req: RLC-38
+#[test]
+fn the_successor_of_a_lost_device_notices_that_a_contact_has_restored_a_backup() {
+    let mut net = remote_friends();
+    let backup = net.world.people[BOB].copy_store();
+    net.world.people[ALICE].rekey(|keys, random| replace_identity(keys, random, 1));
+    net.restart(ALICE);
+    net.advance(SOON);
+    assert_both_can_write(&mut net);
+
+    net.world.people[BOB].forget_sealing_keys();
+    net.restore(BOB, backup);
+    net.world.pace = Duration::from_secs(60);
+    net.advance(Duration::from_secs(80 * 60));
+    assert_eq!(contact(&net.world, BOB, &net.world.identity(ALICE)).name, "alice");
 }
