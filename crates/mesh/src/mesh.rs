@@ -187,7 +187,6 @@ impl Mesh {
             }
             Input::Command(request, command) => self.command(&mut step, request, command)?,
         }
-        self.apply_request_statements(&mut step)?;
         // Do this before the driver settles, so that store queries there include what is sealed
         // here.
         self.run_card_broadcast(&mut step, is_woken)?;
@@ -238,7 +237,8 @@ impl Mesh {
         let links = self.links.values().filter_map(Link::deadline).min();
         let links = links.unwrap_or(MonoMillis(u64::MAX));
         let others = self.carrying_deadline().min(self.relays.deadline(now.mono));
-        let others = if self.messages.is_review_done() { others } else { now.mono };
+        let is_idle = self.messages.is_review_done() && !self.has_unexamined_requests();
+        let others = if is_idle { others } else { now.mono };
         let onions = self.onions_deadline().unwrap_or(MonoMillis(u64::MAX));
         let telling = self.card_broadcast_deadline(now.mono).unwrap_or(MonoMillis(u64::MAX));
         due.min(beacon).min(self.next_tick).min(links).min(others).min(onions).min(telling)
@@ -248,6 +248,7 @@ impl Mesh {
         self.learn_names(step);
         self.start_as_successor(step)?;
         self.refresh_own_cards(step);
+        self.apply_request_statements(step)?;
         self.start_relays(step)?;
         self.retry_all_unopened(step)?;
         self.send_deferred_requests(step);
@@ -261,6 +262,7 @@ impl Mesh {
         let is_doubted = self.clocks(step.now).iter().any(is_off);
         let interval = if is_doubted { TICK_WITH_WRONG_CLOCK_MS } else { TICK_MAX_MS };
         self.next_tick = MonoMillis(step.now.mono.0.saturating_add(interval));
+        self.apply_request_statements(step)?;
         self.links.wake(step.now.mono);
         self.wake_carrying(step);
         self.wake_own_cards(step);

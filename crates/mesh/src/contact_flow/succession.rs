@@ -116,13 +116,24 @@ impl Mesh {
         &mut self,
         step: &mut Step<'_, R>,
     ) -> Result<(), R::Error> {
-        while !core::mem::replace(&mut self.contact_flow.are_requests_examined, true) {
-            let cards = self.requests().filter_map(|asked| Card::parse_trusted(&asked.card).ok());
-            for card in cards.filter(|card| !card.predecessors().is_empty()).collect::<Vec<_>>() {
-                self.apply_card_statements(step, &card)?;
+        if !self.has_unexamined_requests() {
+            return Ok(());
+        }
+        self.contact_flow.are_requests_examined = true;
+        let cards = self.requests().filter_map(|request| Card::parse_trusted(&request.card).ok());
+        for card in cards.filter(|card| !card.predecessors().is_empty()).collect::<Vec<_>>() {
+            self.apply_card_statements(step, &card)?;
+            // A second change would look for the contact's messages before this one is stored.
+            if !self.contact_flow.are_requests_examined {
+                break;
             }
         }
         Ok(())
+    }
+
+    /// Returns true if [`Self::apply_request_statements`] has work to do in the next step.
+    pub(crate) fn has_unexamined_requests(&self) -> bool {
+        !self.contact_flow.are_requests_examined && self.requests().next().is_some()
     }
 
     /// Applies a card's statement that retires its own identity.

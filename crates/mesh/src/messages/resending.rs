@@ -5,7 +5,7 @@ use tortalk_model::limits::{
     RESEAL_FOR, RESEND_ANSWERED_AGAIN_AFTER, RESEND_CONFIRMED_FOR, RESEND_MESSAGES_MAX,
     RESENDS_OPEN_MAX,
 };
-use tortalk_model::{ChainId, IdentityKey, Now, UnixMillis};
+use tortalk_model::{ChainId, IdentityKey, MonoMillis, Now, UnixMillis};
 use tortalk_records::ResentMessage;
 use tortalk_seal::{BodyType, ResendRequest, SignedMessage};
 
@@ -151,8 +151,12 @@ impl Mesh {
             if chain_id == ChainId::from_bytes([0; 8]) { known.contact.chain_id } else { chain_id };
         let is_now = chain_id == known.contact.chain_id;
         let next = is_now.then_some(known.contact.next_counter);
-        // A later request may not cover an earlier response that is still under way.
-        let excess = known.resent.len().saturating_sub(RESEND_MESSAGES_MAX);
+        // This response replaces whatever is left of earlier ones, unless they are recent: the
+        // request may not cover what is still under way.
+        let answers = known.resent_at.iter().chain(&known.resent_open_at);
+        let is_recent = |at: &&MonoMillis| step.now.mono < **at + RESEND_ANSWERED_AGAIN_AFTER;
+        let kept = if answers.filter(is_recent).count() > 1 { RESEND_MESSAGES_MAX } else { 0 };
+        let excess = known.resent.len().saturating_sub(kept);
         for id in known.resent.drain(..excess).collect::<Vec<_>>() {
             if step.holds(&id)? {
                 self.purge_own(step, id)?;

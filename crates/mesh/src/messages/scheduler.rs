@@ -194,7 +194,16 @@ impl Mesh {
         let (contacts, everybody) = (core::mem::take(contacts), core::mem::take(everybody));
         for (contact, cause) in contacts {
             self.review_open_resend(step, &contact)?;
-            let unfinished = step.store.unfinished(Some(&contact))?;
+            let mut unfinished = step.store.unfinished(Some(&contact))?;
+            // Our new card goes first. It lets the contact confirm a duplicate (DLV-41).
+            if cause == RetryCause::Copied {
+                let mut cards = Vec::new();
+                for id in &unfinished {
+                    let message = step.outgoing(id)?;
+                    cards.extend(message.filter(|m| m.body_type == BodyType::CARD).map(|_| *id));
+                }
+                unfinished.splice(..0, cards);
+            }
             self.messages.review_queue.add(unfinished, cause);
         }
         if everybody {
@@ -241,7 +250,7 @@ impl Mesh {
             NextAction::Wait | NextAction::Seal | NextAction::Resend => {}
         }
         // req: DLV-38
-        let is_stranded = matches!(cause, RetryCause::Resync | RetryCause::Copied)
+        let is_stranded = cause == RetryCause::Resync
             || held.as_ref().is_some_and(|held| {
                 held.envelope.header().expires_at <= self.their_now(&held.contact, step.now)
                     || self.is_misaddressed(held, message.body_type)

@@ -14,7 +14,7 @@ use tortalk_testkit::Seeded;
 use crate::relay_net::RelayNet;
 use crate::relays_first_contact::{invite_of, send_request};
 use crate::removal::renew;
-use crate::succession::{count_events, texts};
+use crate::succession::{count_events, own_recovery, texts};
 use crate::test_node::{START_MS, WEEK_MS};
 use crate::world::World;
 
@@ -260,6 +260,10 @@ fn a_linked_contact_who_has_removed_us_is_reported() {
 #[test]
 fn a_text_that_the_other_copy_delivered_is_confirmed_after_a_restore() {
     let mut net = friends();
+    // With a recovery code, Alice reads his drop before she seals anything.
+    net.world.people[BOB].rekey(|keys, _| keys.recovery = own_recovery(1));
+    net.restart(BOB);
+    net.advance(SOON);
     net.go_offline(ALICE);
     let id = net.world.send(ALICE, BOB, "pending");
     let backup = net.world.people[ALICE].copy_store();
