@@ -31,7 +31,7 @@ pub(super) fn line(t: &Tokens, scene: ViewContext<'_>, person: &Person) -> (&'st
     } else if is_waiting_for_tor(scene, person) {
         // req: TOR-53
         ("talk-away-no-tor", t.warn)
-    } else if person.relays == 0 && is_invisible {
+    } else if is_invisible && (person.relays == 0 || failed_relay(relays).is_some()) {
         ("talk-invisible", t.warn)
     } else if person.relays == 0 {
         ("talk-away-friends", t.soft)

@@ -79,11 +79,17 @@ fn a_contact_is_not_called_away_while_this_computer_is_offline() {
 
 #[test]
 fn an_invisible_user_is_told_why_messages_wait() {
-    let mut state = populated_state();
-    put_contacts(&mut state, vec![ContactLine { relays: 0, linked: false, ..contact(BOB, "Bob") }]);
-    put_settings(&mut state, SettingsLine { visibility: Visible::Nobody, ..fixtures::settings() });
-    state.handle_action(Action::Navigate(Page::Chat(id(BOB))));
-    assert!(shows_text(&open(state), "messages cannot reach people nearby"));
+    let down = json!({ "address": "relay.example:8443", "state": "unreachable" });
+    for relays in [Vec::new(), vec![serde_json::from_value(down).expect("a relay line")]] {
+        let mut state = populated_state();
+        put_contacts(&mut state, vec![ContactLine { relays: relays.len(), ..contact(BOB, "Bob") }]);
+        let settings = SettingsLine { visibility: Visible::Nobody, ..fixtures::settings() };
+        put_settings(&mut state, settings);
+        state.handle_action(Action::Navigate(Page::Chat(id(BOB))));
+        let answer = Ok(Response::ContactRelays { relays });
+        state.handle_event(BackendEvent::Response(RequestTag::ContactRelays(id(BOB)), answer));
+        assert!(shows_text(&open(state), "messages cannot reach people nearby"));
+    }
 }
 
 #[test]
