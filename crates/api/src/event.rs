@@ -3,7 +3,8 @@
 use serde::{Deserialize, Serialize};
 
 use super::protocol::{
-    ContactLine, Elsewhere, MessageLine, RelayState, RequestedLine, Safety, Unreached, to_line,
+    ContactLine, ConversationLine, Elsewhere, MessageChange, MessageLine, RelayState,
+    RequestedLine, Safety, TimelineItem, Unreached, to_line,
 };
 
 /// An event with its local timestamp.
@@ -227,6 +228,30 @@ pub enum NodeEvent {
     },
     /// The node is stopping. This is the last event.
     Stopped,
+    /// A message was changed, or was added with more than `received` or `state` can describe.
+    MessageChanged {
+        /// The cause.
+        change: MessageChange,
+        /// The message's current state.
+        item: Box<TimelineItem>,
+    },
+    /// A message was deleted from this profile, by the user or by its timer.
+    MessageDeleted {
+        /// Its conversation.
+        identity: String,
+        /// The message.
+        message_id: String,
+    },
+    /// A conversation's settings or the availability of actions have changed.
+    Conversation {
+        /// The conversation's current state.
+        conversation: Box<ConversationLine>,
+    },
+    /// The messages of a conversation were deleted. Any that arrived meanwhile remain.
+    ConversationCleared {
+        /// The conversation.
+        identity: String,
+    },
     /// An event unknown to this version.
     #[serde(other)]
     Other,

@@ -1,5 +1,6 @@
 //! Requests, responses and errors of the control socket.
 
+mod conversations;
 mod delivery;
 mod diagnosis;
 mod messages;
@@ -11,6 +12,10 @@ mod settings;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value, json};
 
+pub use conversations::{
+    ActionSupport, ContentKind, ConversationLine, MessageChange, NOTE_TO_SELF,
+    NOTE_TO_SELF_IDENTITY, Quote, ReactionLine, SHORT_ID_DIGITS, TimelineItem,
+};
 pub use delivery::DeliveryState;
 pub use diagnosis::{
     BeaconLine, ClockLine, Diagnosis, DialLine, DialOutcome, LinkLine, NeighbourLine, Unreached,
@@ -33,7 +38,8 @@ pub const HISTORY_BYTES_MAX: usize = 4 * 1024 * 1024;
 /// A request to a node.
 ///
 /// `who` and `to` accept a contact's name (case-insensitive, must be unique), a `mesh:` address, or
-/// at least eight hexadecimal digits of the identity.
+/// at least eight hexadecimal digits of the identity. Requests about conversations also accept
+/// [`NOTE_TO_SELF`].
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(tag = "do", rename_all = "snake_case", deny_unknown_fields)]
 #[non_exhaustive]
@@ -256,6 +262,115 @@ pub enum Request {
     Events,
     /// Stop the node: [`Response::Done`], then the connection closes.
     Stop,
+    /// List the conversations: [`Response::Conversations`].
+    Conversations,
+    /// Get one conversation: [`Response::Conversation`].
+    Conversation {
+        /// The conversation.
+        who: String,
+    },
+    /// Like [`Request::History`], with replies, reactions and timers: [`Response::Timeline`].
+    Timeline {
+        /// The conversation. Defaults to all.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        with: Option<String>,
+        /// Only messages positioned above this row.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        before: Option<u64>,
+        /// Only the first messages positioned below this row.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        below: Option<u64>,
+        /// Only the first messages stored after this row. Cannot be combined with `below`.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        after: Option<u64>,
+        /// The page size: 50 by default, at most 500.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        limit: Option<usize>,
+        /// Only messages with all of these words.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        search: Option<String>,
+    },
+    /// Like [`Request::Message`], with the reply, reactions and timer: [`Response::Item`].
+    Item {
+        /// The message id, or at least its first eight digits.
+        #[serde(rename = "message_id")]
+        id: String,
+    },
+    /// Send a text that replies to a message: [`Queued`].
+    Reply {
+        /// The message id, or at least its first eight digits.
+        #[serde(rename = "message_id")]
+        id: String,
+        /// The text.
+        text: String,
+    },
+    /// Send a message's text as a new message: [`Queued`].
+    Forward {
+        /// The message id, or at least its first eight digits.
+        #[serde(rename = "message_id")]
+        id: String,
+        /// The recipient.
+        to: String,
+    },
+    /// Set or remove our reaction to a message: [`Response::Item`].
+    React {
+        /// The message id, or at least its first eight digits.
+        #[serde(rename = "message_id")]
+        id: String,
+        /// The emoji; empty to remove the reaction.
+        emoji: String,
+    },
+    /// Replace the text of one of our messages: [`Response::Item`].
+    Edit {
+        /// The message id, or at least its first eight digits.
+        #[serde(rename = "message_id")]
+        id: String,
+        /// The new text.
+        text: String,
+    },
+    /// Delete a message from this profile, and stop its delivery: [`Response::Done`].
+    Delete {
+        /// The message id, or at least its first eight digits.
+        #[serde(rename = "message_id")]
+        id: String,
+    },
+    /// Replace one of our messages with a marker on both sides: [`Response::Item`].
+    DeleteForEveryone {
+        /// The message id, or at least its first eight digits.
+        #[serde(rename = "message_id")]
+        id: String,
+    },
+    /// Set the lifetime of new messages for both sides: [`Response::Conversation`].
+    SetTimer {
+        /// The conversation.
+        who: String,
+        /// From 30 seconds to 4 weeks, or 0 for off.
+        seconds: u32,
+    },
+    /// Pin or unpin a conversation: [`Response::Conversation`].
+    Pin {
+        /// The conversation.
+        who: String,
+        /// True to pin it, which also unarchives it.
+        yes: bool,
+    },
+    /// Archive or unarchive a conversation: [`Response::Conversation`].
+    Archive {
+        /// The conversation.
+        who: String,
+        /// True to archive it, which also unpins it.
+        yes: bool,
+    },
+    /// Delete all messages of a conversation from this profile: [`Response::Done`].
+    ClearConversation {
+        /// The conversation.
+        who: String,
+    },
+    /// Clear a conversation and mark it as deleted: [`Response::Done`].
+    DeleteConversation {
+        /// The conversation.
+        who: String,
+    },
 }
 
 /// The visibility of a node on the network.
@@ -342,6 +457,16 @@ pub enum ErrorKind {
     Stopping,
     /// The node has reached its limit of control connections.
     Busy,
+    /// A short message id matches more than one message.
+    AmbiguousMessage,
+    /// The action does not apply to this message, or the time for it has passed.
+    NotAllowed,
+    /// The contact's program does not support the action, or its features are not known yet.
+    Unsupported,
+    /// The reaction is not an emoji of at most 64 bytes.
+    BadEmoji,
+    /// The timer is neither 0 nor between 30 seconds and 4 weeks.
+    BadTimer,
     /// A kind unknown to this version.
     #[serde(other)]
     Other,

@@ -35,6 +35,9 @@ pub enum DeliveryState {
     /// The user cancelled the delivery.
     #[serde(rename = "cancelled")]
     Cancelled,
+    /// A note to self, which is stored and never sent.
+    #[serde(rename = "saved")]
+    Saved,
     /// A state that this version does not know.
     #[serde(other, rename = "other")]
     Other,
@@ -52,6 +55,7 @@ impl DeliveryState {
             "read" => Self::Read,
             "not confirmed" => Self::NotConfirmed,
             "cancelled" => Self::Cancelled,
+            "saved" => Self::Saved,
             _ => Self::Other,
         }
     }
@@ -67,6 +71,7 @@ impl DeliveryState {
             Self::Read => "read",
             Self::NotConfirmed => "not confirmed",
             Self::Cancelled => "cancelled",
+            Self::Saved => "saved",
             Self::Other => "other",
         }
     }
@@ -78,7 +83,7 @@ impl DeliveryState {
 
     /// True if the node makes no further delivery attempts. A read receipt may still arrive.
     pub const fn is_final(self) -> bool {
-        self.is_delivered() || matches!(self, Self::NotConfirmed | Self::Cancelled)
+        self.is_delivered() || matches!(self, Self::NotConfirmed | Self::Cancelled | Self::Saved)
     }
 }
 
@@ -119,6 +124,7 @@ mod tests {
             (Read, "read"),
             (NotConfirmed, "not confirmed"),
             (Cancelled, "cancelled"),
+            (Saved, "saved"),
         ] {
             assert_eq!((state.as_str(), json!(state)), (value, json!(value)));
             assert_eq!(DeliveryState::parse(value), state);

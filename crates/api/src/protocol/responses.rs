@@ -4,8 +4,8 @@ use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
 use super::{
-    ChatLine, ContactProblem, Diagnosis, MessageLine, Request, Safety, SettingsLine, Unreached,
-    Visible,
+    ChatLine, ContactProblem, ConversationLine, Diagnosis, MessageLine, Request, Safety,
+    SettingsLine, TimelineItem, Unreached, Visible,
 };
 
 /// The response to a successful [`Request`].
@@ -45,7 +45,7 @@ pub enum Response {
         /// All linked peers.
         people: Vec<NearbyLine>,
     },
-    /// Response to `send`.
+    /// Response to `send`, `reply` and `forward`.
     Queued(Queued),
     /// Response to `chats`.
     Chats {
@@ -89,6 +89,26 @@ pub enum Response {
     Problems {
         /// At most one for each contact, sorted by identity.
         problems: Vec<ContactProblem>,
+    },
+    /// Response to `conversations`.
+    Conversations {
+        /// Sorted by latest message, newest first; empty conversations come last.
+        conversations: Vec<ConversationLine>,
+    },
+    /// Response to `conversation` and to requests that change its settings.
+    Conversation {
+        /// The conversation's current state.
+        conversation: Box<ConversationLine>,
+    },
+    /// Response to `timeline`.
+    Timeline {
+        /// Newest first.
+        items: Vec<TimelineItem>,
+    },
+    /// Response to `item` and to requests that change a message.
+    Item {
+        /// The message's current state.
+        item: Box<TimelineItem>,
     },
 }
 
@@ -414,6 +434,22 @@ impl Response {
         struct Message {
             message: Box<MessageLine>,
         }
+        #[derive(Deserialize)]
+        struct Conversations {
+            conversations: Vec<ConversationLine>,
+        }
+        #[derive(Deserialize)]
+        struct Conversation {
+            conversation: Box<ConversationLine>,
+        }
+        #[derive(Deserialize)]
+        struct Timeline {
+            items: Vec<TimelineItem>,
+        }
+        #[derive(Deserialize)]
+        struct Item {
+            item: Box<TimelineItem>,
+        }
         Ok(match request {
             Request::Status => Self::Status(from_value(ok)?),
             Request::Diagnose => Self::Diagnosis(from_value(ok)?),
@@ -441,7 +477,25 @@ impl Response {
             }
             Request::Problems => Self::Problems { problems: from_value::<Problems>(ok)?.problems },
             Request::Nearby => Self::Nearby { people: from_value::<Nearby>(ok)?.people },
-            Request::Send { .. } => Self::Queued(from_value(ok)?),
+            Request::Send { .. } | Request::Reply { .. } | Request::Forward { .. } => {
+                Self::Queued(from_value(ok)?)
+            }
+            Request::Conversations => Self::Conversations {
+                conversations: from_value::<Conversations>(ok)?.conversations,
+            },
+            Request::Conversation { .. }
+            | Request::SetTimer { .. }
+            | Request::Pin { .. }
+            | Request::Archive { .. } => {
+                Self::Conversation { conversation: from_value::<Conversation>(ok)?.conversation }
+            }
+            Request::Timeline { .. } => Self::Timeline { items: from_value::<Timeline>(ok)?.items },
+            Request::Item { .. }
+            | Request::React { .. }
+            | Request::Edit { .. }
+            | Request::DeleteForEveryone { .. } => {
+                Self::Item { item: from_value::<Item>(ok)?.item }
+            }
             Request::Chats => Self::Chats { chats: from_value::<Chats>(ok)?.chats },
             Request::LoginPage => Self::LoginPage { url: from_value::<LoginPage>(ok)?.url },
             Request::Kept { .. } => Self::Kept { text: from_value::<Kept>(ok)?.text },
@@ -467,6 +521,9 @@ impl Response {
             | Request::SetName { .. }
             | Request::Visibility { .. }
             | Request::Keep { .. }
+            | Request::Delete { .. }
+            | Request::ClearConversation { .. }
+            | Request::DeleteConversation { .. }
             | Request::Events
             | Request::Stop => Self::Done {},
         })
