@@ -9,6 +9,8 @@ use serde_json::{Value, json};
 use crate::exit::{Exit, Failure};
 use crate::text;
 
+pub(crate) use tortalk_client::text::json as to_json;
+
 /// The output format.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Format {
@@ -128,22 +130,6 @@ impl ProgressLine {
     pub(crate) fn end(&mut self) -> Result<(), Failure> {
         if self.in_place && !self.last.is_empty() { self.out.raw("\n") } else { Ok(()) }
     }
-}
-
-/// Serialises to JSON, escaping characters that could affect a terminal.
-pub(crate) fn to_json(value: &impl Serialize) -> String {
-    let json = serde_json::to_string(value).unwrap_or_else(|_| "null".to_owned());
-    let mut safe = String::with_capacity(json.len());
-    for c in json.chars() {
-        match c {
-            // These occur only inside strings, where the escape is equivalent.
-            '\u{7f}'..='\u{9f}' | '\u{2028}'..='\u{202e}' | '\u{2066}'..='\u{2069}' => {
-                safe.push_str(&format!("\\u{:04x}", u32::from(c)));
-            }
-            c => safe.push(c),
-        }
-    }
-    safe
 }
 
 /// Reports a failure on stderr, and in JSON mode also on stdout.

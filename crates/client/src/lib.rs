@@ -1,7 +1,8 @@
 //! Code shared by all user-facing clients.
 //!
 //! - [`session`]: access to a node, either already running or started in this process
-//! - [`profiles`]: locating, creating and opening profiles
+//! - [`profiles`]: locating, creating, opening and deleting profiles
+//! - [`export`]: a conversation as text, JSON or HTML
 //! - [`doctor`]: diagnostics for a profile and its environment
 //! - [`process`]: process hardening for a binary that holds keys
 //! - [`strings`], [`time_format`] and [`text`]: human-readable formatting of a node's data
@@ -14,6 +15,7 @@
 
 mod compat;
 pub mod doctor;
+pub mod export;
 pub mod process;
 pub mod profiles;
 pub mod session;

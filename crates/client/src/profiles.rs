@@ -1,22 +1,31 @@
-//! Locating, creating and opening profiles.
+//! Locating, creating, opening and deleting profiles.
 
 use std::ffi::OsStr;
 use std::fs;
 use std::io;
 use std::path::{Path, PathBuf};
-use std::time::{SystemTime, UNIX_EPOCH};
+use std::time::{Duration, Instant, SystemTime, UNIX_EPOCH};
 
+use tortalk_node::control::client::Client;
+use tortalk_node::control::protocol::Request;
 use tortalk_node::entropy::OsEntropy;
 use tortalk_node::profile::{
     self, Argon2Cost, CreateError, IdentityFault, NewProfile, OpenError, PassphraseError,
     PreparedSuccessor, RecoveryError,
 };
-use tortalk_node::{SETTINGS_FILE, Settings, UnixMillis};
+use tortalk_node::{LockError, SETTINGS_FILE, Settings, UnixMillis};
 
-pub use tortalk_node::profile::{KeyChangeProgress, Passphrase, Profile};
+pub use tortalk_node::profile::{
+    DeleteError, Deleted, KeyChangeProgress, Passphrase, Profile, copies_before_restore,
+};
 
 #[allow(deprecated, reason = "the re-export of a deprecated alias")]
 pub use crate::compat::{Asked, Known};
+
+/// The time for a node to stop and release a profile that is to be deleted.
+const STOP_TIMEOUT: Duration = Duration::from_secs(15);
+/// The polling interval for that release. A restarting service must not get the lock first.
+const STOP_POLL_INTERVAL: Duration = Duration::from_millis(10);
 
 /// A profile in the platform's default directory.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -240,6 +249,31 @@ pub fn rotate_identity(
     mut progress: impl FnMut(KeyChangeProgress),
 ) -> Result<(), RecoveryError> {
     profile.rotate_identity(next, &mut OsEntropy, &mut progress)
+}
+
+/// Erases the profile in `dir` and its [`copies_before_restore`], keys first and without the
+/// passphrase. A node that runs on it is stopped. An interrupted call can be repeated.
+///
+/// # Errors
+///
+/// See [`DeleteError`].
+pub async fn delete_everything(dir: &Path) -> Result<Deleted, DeleteError> {
+    let began = Instant::now();
+    loop {
+        let owned = dir.to_owned();
+        let deleting = tokio::task::spawn_blocking(move || profile::delete_everything(&owned));
+        match deleting.await.unwrap_or_else(|error| std::panic::resume_unwind(error.into_panic())) {
+            Err(DeleteError::Lock(LockError::InUse { dir, .. }))
+                if began.elapsed() < STOP_TIMEOUT =>
+            {
+                let stop = async { Client::connect(&dir).await?.request(Request::Stop).await };
+                // The holder may have no socket, or not respond. The lock decides.
+                let _outcome = tokio::time::timeout(STOP_TIMEOUT, stop).await;
+                tokio::time::sleep(STOP_POLL_INTERVAL).await;
+            }
+            result => return result,
+        }
+    }
 }
 
 /// Returns a prompt that yields each of these passphrases once.

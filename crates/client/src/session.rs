@@ -10,13 +10,15 @@ use tortalk_node::control::event::EventLine;
 use tortalk_node::control::protocol::{
     ContactLine, ContactProblem, ErrorKind, Request, RequestError, Response, Safety,
 };
-use tortalk_node::profile::{OpenError, Profile};
+use tortalk_node::profile::{OpenError, Profile, migration_progress};
 use tortalk_node::{Control, Events, LockError, Network, Node, NodeError, NodeOptions, StartError};
 
 use crate::profiles::{self, NoPassphrase, OpenProfileError, Passphrase, PassphraseAttempt};
 
+pub use tortalk_node::profile::MigrationProgress;
+
 /// The maximum wait while another process holds the profile. A starting node opens its socket
-/// within this time.
+/// within this time, unless it is converting an old database, which does not count.
 const IN_USE_FOR: Duration = Duration::from_secs(3);
 /// The polling interval for the profile lock and the socket.
 const POLL_INTERVAL: Duration = Duration::from_millis(20);
@@ -105,9 +107,25 @@ impl Session {
         known: &mut Option<Passphrase>,
         ask: impl FnMut(PassphraseAttempt) -> Result<Passphrase, NoPassphrase>,
     ) -> Result<Self, SessionError> {
-        match find_with(dir, known, ask).await? {
+        Self::open_with_progress(dir, reach, known, ask, |_| {}).await
+    }
+
+    /// As [`Session::open_with`], and calls `progress` while this process or another converts a
+    /// database from an older version.
+    ///
+    /// # Errors
+    ///
+    /// See [`SessionError`].
+    pub async fn open_with_progress(
+        dir: &Path,
+        reach: Reach,
+        known: &mut Option<Passphrase>,
+        ask: impl FnMut(PassphraseAttempt) -> Result<Passphrase, NoPassphrase>,
+        mut progress: impl FnMut(MigrationProgress) + Send + 'static,
+    ) -> Result<Self, SessionError> {
+        match find_with(dir, known, ask, &mut progress).await? {
             Found::Node(client) => Ok(Self::Running(client)),
-            Found::Profile(profile) => Self::start(*profile, reach).await,
+            Found::Profile(profile) => Self::start_with_progress(*profile, reach, progress).await,
         }
     }
 
@@ -116,6 +134,19 @@ impl Session {
     /// # Errors
     /// [`SessionError::Start`]
     pub async fn start(profile: Profile, reach: Reach) -> Result<Self, SessionError> {
+        Self::start_with_progress(profile, reach, |_| {}).await
+    }
+
+    /// As [`Session::start`], and calls `progress` on another thread while a database from an older
+    /// version is converted.
+    ///
+    /// # Errors
+    /// [`SessionError::Start`]
+    pub async fn start_with_progress(
+        profile: Profile,
+        reach: Reach,
+        progress: impl FnMut(MigrationProgress) + Send + 'static,
+    ) -> Result<Self, SessionError> {
         let options = match reach {
             Reach::Profile => NodeOptions {
                 network: Network::Off,
@@ -124,7 +155,7 @@ impl Session {
             },
             Reach::Network => NodeOptions::default(),
         };
-        Ok(Self::Own(Node::start(profile, options).await?))
+        Ok(Self::Own(Node::start_with_progress(profile, options, progress).await?))
     }
 
     /// Runs `work` with the session, then closes it.
@@ -259,15 +290,16 @@ pub async fn find(
     dir: &Path,
     ask: impl FnMut(PassphraseAttempt) -> Result<Passphrase, NoPassphrase>,
 ) -> Result<Found, SessionError> {
-    find_with(dir, &mut None, ask).await
+    find_with(dir, &mut None, ask, &mut |_| {}).await
 }
 
 async fn find_with(
     dir: &Path,
     known: &mut Option<Passphrase>,
     mut ask: impl FnMut(PassphraseAttempt) -> Result<Passphrase, NoPassphrase>,
+    progress: &mut (dyn FnMut(MigrationProgress) + Send),
 ) -> Result<Found, SessionError> {
-    let began = Instant::now();
+    let mut began = Instant::now();
     loop {
         match Client::connect(dir).await {
             Ok(client) => return Ok(Found::Node(client)),
@@ -276,6 +308,12 @@ async fn find_with(
         }
         match profiles::open_with(dir, known, &mut ask) {
             Ok(profile) => return Ok(Found::Profile(Box::new(profile))),
+            Err(OpenProfileError::Open(OpenError::Lock(LockError::InUse { .. })))
+                if let Some(converted) = migration_progress(dir) =>
+            {
+                progress(converted);
+                began = Instant::now();
+            }
             // A node that is starting or stopping, or a short command.
             Err(OpenProfileError::Open(OpenError::Lock(LockError::InUse { .. })))
                 if began.elapsed() < IN_USE_FOR => {}

@@ -14,6 +14,22 @@ pub fn lines(text: &str) -> Vec<String> {
         .collect()
 }
 
+/// Serialises to JSON, escaping the characters that could affect a terminal.
+pub fn json(value: &impl serde::Serialize) -> String {
+    let json = serde_json::to_string(value).unwrap_or_else(|_| "null".to_owned());
+    let mut safe = String::with_capacity(json.len());
+    for c in json.chars() {
+        match c {
+            // These occur only inside strings, where the escape is equivalent.
+            '\u{7f}'..='\u{9f}' | '\u{2028}'..='\u{202e}' | '\u{2066}'..='\u{2069}' => {
+                safe.push_str(&format!("\\u{:04x}", u32::from(c)));
+            }
+            c => safe.push(c),
+        }
+    }
+    safe
+}
+
 fn is_harmless(c: char) -> bool {
     !c.is_control()
         && !matches!(

@@ -33,7 +33,7 @@ use crate::driver::{
 };
 use crate::entropy::OsEntropy;
 use crate::handle::{EVENT_BUFFER_LEN, Events, Handle, Phase, Shared, unix_now};
-use crate::profile::Profile;
+use crate::profile::{MigrationProgress, Profile};
 use neighbourhood::Neighbourhood;
 pub(crate) use neighbourhood::interface_choice;
 
@@ -135,9 +135,23 @@ impl Node {
     ///
     /// [`StartError`]. Anything already started is stopped.
     pub async fn start(profile: Profile, options: NodeOptions) -> Result<Self, StartError> {
+        Self::start_with_progress(profile, options, |_| {}).await
+    }
+
+    /// As [`Node::start`], and calls `progress` on another thread while a database from an older
+    /// version is converted.
+    ///
+    /// # Errors
+    ///
+    /// As [`Node::start`].
+    pub async fn start_with_progress(
+        profile: Profile,
+        options: NodeOptions,
+        progress: impl FnMut(MigrationProgress) + Send + 'static,
+    ) -> Result<Self, StartError> {
         let settings = options.settings.unwrap_or_else(|| profile.settings().clone());
         let profile = change_key_if_due(profile).await?;
-        let store = open_store(&profile).await?;
+        let (store, profile) = open_store(profile, Box::new(progress)).await?;
         let listeners = match options.network {
             Network::On => {
                 let safety = settings.server.safety_mode;
@@ -381,10 +395,15 @@ async fn change_key_if_due(mut profile: Profile) -> Result<Profile, StartError> 
     changing.await.map_err(io::Error::other).flatten().map_err(StartError::System)
 }
 
-async fn open_store(profile: &Profile) -> Result<Store, StartError> {
-    let (path, key) = (profile.store_path().to_owned(), profile.key().clone());
-    // Migrating an older store takes seconds for a long history.
-    let opening = tokio::task::spawn_blocking(move || Store::open(&path, key, Box::new(OsEntropy)));
+/// Opens the store, which takes seconds if it has to be migrated. The blocking task owns the
+/// profile, so that the lock outlives the migration even if the caller stops waiting.
+async fn open_store(
+    profile: Profile,
+    mut progress: Box<dyn FnMut(MigrationProgress) + Send>,
+) -> Result<(Store, Profile), StartError> {
+    let opening = tokio::task::spawn_blocking(move || {
+        profile.open_store(&mut progress).map(|store| (store, profile))
+    });
     let opened = opening.await.map_err(|error| StartError::System(io::Error::other(error)))?;
     Ok(opened?)
 }

@@ -23,7 +23,7 @@ mod writer;
 pub use error::{BackupError, FormatError};
 pub use reader::{BackupKey, BackupReader};
 pub use restore::{Restored, check_destination, name_before_restore};
-pub(crate) use scratch::{RESTORE_FOLDER, remove_stale};
+pub(crate) use scratch::{RESTORE_FOLDER, remove_stale, snapshot_folder};
 pub use snapshot::BackupSource;
 
 /// The suffix of a profile or settings file that a restore has moved aside.

@@ -19,6 +19,7 @@ use tortalk_store::vault::ProfileKey;
 use zeroize::{Zeroize, ZeroizeOnDrop};
 
 use super::backup::{ASIDE_SUFFIX, RESTORE_FOLDER};
+use super::deletion::DELETED_FILE;
 use super::error::CreateError;
 use super::files::{self, Created, FileError};
 use super::identity_file::{IdentityFile, Protection};
@@ -83,6 +84,9 @@ pub fn create(
     entropy: &mut dyn Entropy,
 ) -> Result<Profile, CreateError> {
     name::check(new.name)?;
+    if super::is_being_deleted(new.dir) {
+        return Err(CreateError::Deleting { dir: new.dir.to_owned() });
+    }
     if super::exists(new.dir) {
         return Err(CreateError::AlreadyThere { dir: new.dir.to_owned() });
     }
@@ -142,6 +146,7 @@ fn build(
     files::replace(&settings.identity.path, &identity.to_bytes())?;
     work.done = true;
     files::remove_quietly(&dir.join(CREATING_FILE));
+    files::remove_quietly(&dir.join(DELETED_FILE));
     Ok(Profile { dir: dir.to_owned(), settings, protection: protection.into(), keys, _lock: lock })
 }
 
@@ -154,6 +159,11 @@ pub(crate) fn refuse_other_folders(dir: &Path) -> Result<(), CreateError> {
         Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(()),
         Err(error) => return Err(unreadable(error).into()),
     };
+    // The user has chosen this directory before, and the deletion left its other files on purpose.
+    let was_deleted = dir.join(DELETED_FILE).exists();
+    if was_deleted && !super::can_be_deleted(dir) {
+        return Ok(());
+    }
     let was_at_work = dir.join(CREATING_FILE).exists();
     for entry in entries {
         let name = entry.map_err(unreadable)?.file_name();
@@ -170,7 +180,7 @@ pub(crate) fn refuse_other_folders(dir: &Path) -> Result<(), CreateError> {
                     || name.starts_with(WINDOW_PREFIX)
                     || name.starts_with('.') && name.ends_with(".new")
             });
-        if !is_ours && !is_secret && name != "lost+found" {
+        if !is_ours && !is_secret && name != "lost+found" && !was_deleted {
             return Err(CreateError::NotEmpty { dir: dir.to_owned() });
         }
     }

@@ -83,6 +83,12 @@ pub enum OpenError {
     /// The database failed during a change of the profile key.
     #[error(transparent)]
     Store(#[from] StoreError),
+    /// A deletion of the profile was interrupted.
+    #[error("{}: this profile is partly deleted: run `tortalk delete-everything`", dir.display())]
+    Deleting {
+        /// The folder.
+        dir: PathBuf,
+    },
 }
 
 /// A path setting that names a file which the profile uses for something else.
@@ -176,6 +182,12 @@ pub enum CreateError {
     /// The settings put the identity or the database where it would be overwritten.
     #[error(transparent)]
     Reserved(#[from] ReservedPath),
+    /// A deletion of the profile was interrupted.
+    #[error("{}: this profile is partly deleted: run `tortalk delete-everything`", dir.display())]
+    Deleting {
+        /// The folder.
+        dir: PathBuf,
+    },
 }
 
 /// An error changing the passphrase. Except for [`Self::Unfinished`], the old one still applies.

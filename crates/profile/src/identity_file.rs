@@ -47,7 +47,7 @@ pub(crate) const NAME: &str = "identity.bin";
 /// The largest file that is read. Later versions may be longer than this one.
 pub(crate) const BYTES_MAX: usize = 64 * 1024;
 
-const MAGIC: &[u8; 8] = b"torTalk\0";
+pub(crate) const MAGIC: &[u8; 8] = b"torTalk\0";
 const VERSION: u16 = 1;
 const KDF_NONE: u8 = 0;
 const KDF_ARGON2ID: u8 = 1;

@@ -169,7 +169,7 @@ impl Profile {
         key: &ProfileKey,
         progress: &mut dyn FnMut(KeyChangeProgress),
     ) -> Result<bool, OpenError> {
-        let mut store = open_store(self.store_path(), &self.keys.key)?;
+        let mut store = self.open_store(&mut |_| {})?;
         let was_copied = store.location()?.is_some_and(|place| Some(place) != self.location());
         let staged = Staged::of(self.store_path());
         discard_store(&staged);

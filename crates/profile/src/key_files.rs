@@ -59,7 +59,7 @@ pub(crate) const RECOVERY: &str = "recovery.known";
 pub(crate) const ROTATION: &str = "moving.person";
 pub(crate) const KEY_CHANGE_DUE: &str = "key-change.due";
 
-const MAGIC: &[u8; 8] = b"torTkey\0";
+pub(crate) const MAGIC: &[u8; 8] = b"torTkey\0";
 const VERSION: u16 = 1;
 /// The version of seed files. Earlier torTalk versions must reject them, or they would publish the
 /// keys in the wrong cards.

@@ -24,6 +24,8 @@
 //! control.sock         exists while a node runs
 //! lock                 excludes other processes
 //! creating             exists only while `create` or a restore installs files
+//! .migrating           exists only while the database is converted (`migration`)
+//! .deleting, .deleted  exist during and after [`delete_everything`]
 //! ```
 //!
 //! Files are replaced atomically: write a temporary file, sync it, rename it, sync the directory.
@@ -63,6 +65,7 @@ use recovery::IdentityRotation;
 pub mod backup;
 mod compat;
 mod create;
+mod deletion;
 pub mod entropy;
 mod error;
 mod expiry_timer;
@@ -76,6 +79,7 @@ mod key_shortcuts;
 mod key_store;
 mod location;
 mod mailboxes;
+mod migration;
 mod notes;
 mod onion_keys;
 mod onion_urls;
@@ -88,6 +92,10 @@ mod secure_delete;
 mod staging;
 
 pub use create::{NewProfile, PersonSeeds, create};
+pub use deletion::{
+    DeleteError, Deleted, can_be_deleted, copies_before_restore, delete_everything,
+    is_being_deleted,
+};
 pub use error::{
     CreateError, IdentityFault, MisspeltOnion, OpenError, PassphraseError, RecoveryError,
     ReservedPath,
@@ -97,6 +105,7 @@ pub use key_change::KeyChangeProgress;
 pub use key_expiry::Erased;
 pub use key_set::KeySet;
 pub use key_store::{EraseError, KeyStore, MemoryKeyStore};
+pub use migration::{MigrationProgress, migration_progress};
 pub use notes::NoteError;
 pub use onion_keys::OnionKeys;
 pub use onion_urls::check_onions;
@@ -141,6 +150,9 @@ pub fn open(dir: &Path, passphrase: Option<&Passphrase>) -> Result<Profile, Open
         return Err(OpenError::NotThere { dir: dir.to_owned() });
     }
     let lock = DirLock::acquire(dir)?;
+    if is_being_deleted(dir) {
+        return Err(OpenError::Deleting { dir: dir.to_owned() });
+    }
     // req: TOR-07
     let settings = Settings::load(&dir.join(SETTINGS_FILE))?;
     check_onions(&settings)?;
@@ -167,7 +179,9 @@ pub fn open(dir: &Path, passphrase: Option<&Passphrase>) -> Result<Profile, Open
     let mut keys = KeySet::load(keys, key, secrets)?;
     key_change::resume_store(&settings, &keys.key)?;
     key_change::discard_files(dir, &settings, &keys.key);
-    files::remove_quietly(&dir.join(CREATING_FILE));
+    for marker in [CREATING_FILE, deletion::DELETED_FILE, migration::MIGRATING_FILE] {
+        files::remove_quietly(&dir.join(marker));
+    }
     keys.remove_leftovers();
     backup::remove_stale(dir, &settings.storage.path);
     Notes::in_profile(dir).finish_erasing();
@@ -177,9 +191,10 @@ pub fn open(dir: &Path, passphrase: Option<&Passphrase>) -> Result<Profile, Open
     Ok(profile)
 }
 
-/// Returns true if `dir` contains a profile, intact or damaged.
+/// Returns true if `dir` contains a profile: intact, damaged or partly deleted.
 pub fn exists(dir: &Path) -> bool {
     dir.join(identity_file::NAME).exists()
+        || is_being_deleted(dir)
         || Settings::load(&dir.join(SETTINGS_FILE))
             .is_ok_and(|settings| settings.identity.path.exists())
 }
@@ -315,7 +330,10 @@ impl fmt::Debug for Profile {
 /// Returns true if `dir` contains any trace of a profile. An unrelated directory, or one with only
 /// settings, must not even get a lock file.
 fn is_profile_or_remains(dir: &Path) -> bool {
-    [identity_file::NAME, key_files::FOLDER, CREATING_FILE]
+    if dir.join(deletion::DELETED_FILE).exists() {
+        return can_be_deleted(dir);
+    }
+    [identity_file::NAME, key_files::FOLDER, CREATING_FILE, deletion::DELETING_FILE]
         .iter()
         .any(|name| dir.join(name).exists())
 }

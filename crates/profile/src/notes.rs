@@ -44,7 +44,7 @@ pub(crate) const FILE_BYTES_MAX: usize = NOTE_BYTES_MAX + 4 * (NAME_BYTES_MAX + 
 
 pub(crate) const FOLDER: &str = "notes";
 const SUFFIX: &str = ".note";
-const MAGIC: &[u8; 8] = b"torTnote";
+pub(crate) const MAGIC: &[u8; 8] = b"torTnote";
 const VERSION: u16 = 2;
 const KIND_NOTE: u8 = 1;
 const KIND_WRAPPED: u8 = 2;

@@ -5,7 +5,7 @@
 //! store.sqlite              the damaged database, until a new one is complete
 //! store.sqlite.repaired     the new database, until it is moved into place
 //! store.sqlite.reading      a temporary working file
-//! store.sqlite.damaged      the damaged database afterwards; torTalk never removes it
+//! store.sqlite.damaged      the damaged database afterwards; kept until the profile is deleted
 //! ```
 
 use std::fs;
@@ -21,6 +21,7 @@ use crate::entropy::OsEntropy;
 
 pub(crate) const REPAIRED_SUFFIX: &str = ".repaired";
 pub(crate) const READING_SUFFIX: &str = ".reading";
+pub(crate) const DAMAGED_SUFFIX: &str = ".damaged";
 
 /// An error repairing a profile. No existing data is lost.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
@@ -120,8 +121,8 @@ impl Drop for Salvage<'_> {
 
 /// Returns the sequence of names for damaged databases.
 fn damaged_paths(store: &Path) -> impl Iterator<Item = PathBuf> {
-    let further = (2..).map(|count: u32| format!(".damaged-{count}"));
-    std::iter::once(".damaged".to_owned()).chain(further).map(|end| with_suffix(store, &end))
+    let further = (2..).map(|count: u32| format!("{DAMAGED_SUFFIX}-{count}"));
+    std::iter::once(DAMAGED_SUFFIX.to_owned()).chain(further).map(|end| with_suffix(store, &end))
 }
 
 fn remove(database: &Path) {

@@ -20,7 +20,7 @@ use tortalk_model::entropy::Entropy;
 use super::files::{self, FileError};
 use crate::entropy::OsEntropy;
 
-const ERASING_SUFFIX: &str = ".erasing";
+pub(crate) const ERASING_SUFFIX: &str = ".erasing";
 /// Bytes overwritten with one system call.
 const BLOCK_BYTES: usize = 64 * 1024;
 

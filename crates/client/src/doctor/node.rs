@@ -45,7 +45,7 @@ pub(super) struct NodeSnapshot {
 }
 
 pub(super) async fn check(dir: &Path, found: &mut Findings) -> NodePresence {
-    let began = Instant::now();
+    let mut began = Instant::now();
     loop {
         let asking = async {
             let session = Session::Running(Client::connect(dir).await?);
@@ -69,6 +69,10 @@ pub(super) async fn check(dir: &Path, found: &mut Findings) -> NodePresence {
             }
         }
         match holder_of(dir) {
+            Some(_) if profile::migration_progress(dir).is_some() => {
+                tokio::time::sleep(POLL_INTERVAL).await;
+                began = Instant::now();
+            }
             Some(_) if began.elapsed() < IN_USE_FOR => tokio::time::sleep(POLL_INTERVAL).await,
             Some(pid) => {
                 report_unresponsive(pid, found);

@@ -76,7 +76,7 @@ pub(crate) fn remove_stale(dir: &Path, store: &Path) {
     }
 }
 
-fn snapshot_folder(store: &Path) -> PathBuf {
+pub(crate) fn snapshot_folder(store: &Path) -> PathBuf {
     files::hidden_sibling(&files::resolve(store), ".backup")
 }
 

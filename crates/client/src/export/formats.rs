@@ -1,0 +1,219 @@
+//! The three export formats.
+//!
+//! In text and HTML, users' text first loses the characters that break lines or override the
+//! writing direction ([`crate::text`]). The text format then prefixes each of its lines, so that
+//! none can pass for a header or a note. HTML escapes it and isolates its direction.
+
+use serde_json::json;
+use tortalk_node::control::protocol::{
+    ContentKind, ConversationLine, DeliveryState, NOTE_TO_SELF_IDENTITY, Quote, ReactionLine,
+    TimelineItem,
+};
+
+use super::{Exported, Format};
+use crate::{text, time_format};
+
+/// The version of the JSON format. Fields can be added without changing it.
+const JSON_VERSION: u32 = 1;
+
+const HTML_HEAD: &str = r#"<!DOCTYPE html>
+<html lang="en">
+<head>
+<meta charset="utf-8">
+<meta http-equiv="Content-Security-Policy"
+ content="default-src 'none'; style-src 'unsafe-inline'; base-uri 'none'; form-action 'none'">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<meta name="color-scheme" content="light dark">
+<style>
+body { font: 16px/1.4 system-ui, sans-serif; max-width: 46rem; margin: 2rem auto; padding: 0 1rem }
+main { display: flex; flex-direction: column; gap: .5rem }
+article { align-self: start; max-width: 80%; padding: .5rem .75rem; border-radius: .75rem;
+  background: #8882; overflow: hidden; overflow-wrap: anywhere }
+article.out { align-self: end; background: #3b82f633 }
+article:target { outline: 2px solid #3b82f6 }
+p, blockquote { margin: .2rem 0 }
+blockquote { padding-inline-start: .5rem; border-inline-start: 3px solid #888 }
+header, footer, blockquote, .note { font-size: .85rem; opacity: .8 }
+a { color: inherit }
+.note { font-style: italic }
+.text { white-space: pre-wrap; unicode-bidi: plaintext; overflow: hidden }
+</style>
+"#;
+
+/// Renders the parts of one export.
+pub(super) struct Document<'a> {
+    format: Format,
+    conversation: &'a ConversationLine,
+}
+
+impl<'a> Document<'a> {
+    pub(super) const fn new(format: Format, conversation: &'a ConversationLine) -> Self {
+        Self { format, conversation }
+    }
+
+    pub(super) fn start(&self) -> String {
+        let title = if self.is_note_to_self() {
+            "Note to self".to_owned()
+        } else {
+            format!("Conversation with {}", self.name())
+        };
+        match self.format {
+            Format::Text => format!("{title}\n"),
+            Format::Json => format!(
+                "{{\"version\":{JSON_VERSION},\"identity\":{},\"name\":{},\"items\":[",
+                json!(self.conversation.identity),
+                text::json(&self.conversation.name)
+            ),
+            Format::Html => format!(
+                "{HTML_HEAD}<title>{}</title>\n</head>\n<body>\n<h1>{title}</h1>\n<main>\n",
+                escape(&text::one_line(&self.conversation.name))
+            ),
+        }
+    }
+
+    /// Renders a message. `index` is the number of messages before it.
+    pub(super) fn item(&self, item: &TimelineItem, index: u64) -> String {
+        match self.format {
+            Format::Text => self.text_item(item),
+            Format::Json => format!("{}\n{}", if index == 0 { "" } else { "," }, text::json(item)),
+            Format::Html => self.html_item(item),
+        }
+    }
+
+    pub(super) fn end(&self, exported: Exported) -> String {
+        let omitted = match exported.omitted {
+            0 => None,
+            1 => Some("1 disappearing message was left out.".to_owned()),
+            count => Some(format!("{count} disappearing messages were left out.")),
+        };
+        match self.format {
+            Format::Text => omitted.map(|line| format!("\n{line}\n")).unwrap_or_default(),
+            Format::Json => format!("\n],\"omitted\":{}}}\n", exported.omitted),
+            Format::Html => {
+                let footer = omitted.map(|line| format!("<footer><p>{line}</p></footer>\n"));
+                format!("</main>\n{}</body>\n</html>\n", footer.unwrap_or_default())
+            }
+        }
+    }
+
+    fn text_item(&self, item: &TimelineItem) -> String {
+        let mut lines = vec![String::new(), self.header(item)];
+        lines.extend(item.reply_to.iter().map(|quote| format!("  {}", self.quote(quote))));
+        let body = body(item).into_iter().map(|line| format!("  | {line}").trim_end().to_owned());
+        lines.extend(body);
+        lines.extend(self.notes(item).into_iter().map(|note| format!("  {note}")));
+        lines.join("\n") + "\n"
+    }
+
+    fn html_item(&self, item: &TimelineItem) -> String {
+        let (class, row) = (if is_incoming(item) { "in" } else { "out" }, item.message.row);
+        let header = self.header(item);
+        let mut html =
+            format!("<article id=\"m{row}\" class=\"{class}\">\n<header>{header}</header>\n");
+        if let Some(quote) = &item.reply_to {
+            let words = self.quote(quote);
+            html += &match quote.row {
+                Some(row) => format!("<blockquote><a href=\"#m{row}\">{words}</a></blockquote>\n"),
+                None => format!("<blockquote>{words}</blockquote>\n"),
+            };
+        }
+        let lines = body(item);
+        if !lines.is_empty() {
+            html += &format!("<p class=\"text\" dir=\"auto\">{}</p>\n", escape(&lines.join("\n")));
+        }
+        for note in self.notes(item) {
+            html += &format!("<p class=\"note\">{note}</p>\n");
+        }
+        html + "</article>\n"
+    }
+
+    /// The direction is a word of ours, so that no contact's name can claim a message as the user's.
+    fn header(&self, item: &TimelineItem) -> String {
+        let time = time_format::with_offset(item.message.sent_at);
+        match (self.is_note_to_self(), is_incoming(item)) {
+            (true, _) => format!("[{time}]"),
+            (false, true) => format!("[{time}] From {}", self.name()),
+            (false, false) => format!("[{time}] To {}", self.name()),
+        }
+    }
+
+    fn quote(&self, quote: &Quote) -> String {
+        let whose = match quote.direction.as_deref() {
+            None => return "Reply to a message that is not available".to_owned(),
+            Some("in") => "their",
+            Some(_) => "your",
+        };
+        match &quote.text {
+            Some(words) => {
+                let words = self.inline(&text::lines(words).join(" "));
+                format!("Reply to {whose} message: {words}")
+            }
+            None => format!("Reply to {whose} message, which has no text"),
+        }
+    }
+
+    /// The lines that describe a message's kind, markers and reactions.
+    fn notes(&self, item: &TimelineItem) -> Vec<String> {
+        let kind = match (item.kind, item.timer_s.unwrap_or(0)) {
+            (ContentKind::Text, _) => None,
+            (ContentKind::Request, _) => Some("Contact request".to_owned()),
+            (ContentKind::Deleted, _) => Some("This message was deleted".to_owned()),
+            (ContentKind::Timer, 0) => Some("Disappearing messages turned off".to_owned()),
+            (ContentKind::Timer, seconds) => {
+                Some(format!("Disappearing messages set to {}", time_format::timer(seconds)))
+            }
+            _ => Some("This message needs a newer version of torTalk".to_owned()),
+        };
+        let is_unconfirmed = |state: DeliveryState| {
+            !state.is_delivered() && state != DeliveryState::Saved && item.message.text.is_some()
+        };
+        let unconfirmed = item.message.delivery_state().is_some_and(is_unconfirmed);
+        let reaction = |reaction: &ReactionLine| {
+            let whose = if reaction.direction == "in" { "Their" } else { "Your" };
+            format!("{whose} reaction: {}", self.inline(&reaction.emoji))
+        };
+        kind.into_iter()
+            .chain(item.edited.then(|| "Edited".to_owned()))
+            .chain(unconfirmed.then(|| "Delivery not confirmed".to_owned()))
+            .chain(item.reactions.iter().map(reaction))
+            .collect()
+    }
+
+    fn name(&self) -> String {
+        self.inline(&self.conversation.name)
+    }
+
+    /// Renders users' text that shares a line with ours.
+    fn inline(&self, words: &str) -> String {
+        let words = text::one_line(words);
+        if self.format == Format::Html { format!("<bdi>{}</bdi>", escape(&words)) } else { words }
+    }
+
+    fn is_note_to_self(&self) -> bool {
+        self.conversation.identity == NOTE_TO_SELF_IDENTITY
+    }
+}
+
+fn is_incoming(item: &TimelineItem) -> bool {
+    item.message.direction == "in"
+}
+
+fn body(item: &TimelineItem) -> Vec<String> {
+    let words = item.message.text.as_deref().filter(|words| !words.is_empty());
+    words.map(text::lines).unwrap_or_default()
+}
+
+fn escape(words: &str) -> String {
+    let mut escaped = String::with_capacity(words.len());
+    for c in words.chars() {
+        match c {
+            '&' => escaped.push_str("&amp;"),
+            '<' => escaped.push_str("&lt;"),
+            '>' => escaped.push_str("&gt;"),
+            '"' => escaped.push_str("&quot;"),
+            '\'' => escaped.push_str("&#39;"),
+            c => escaped.push(c),
+        }
+    }
+    escaped
+}
