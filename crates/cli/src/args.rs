@@ -13,6 +13,10 @@ macro_rules! examples {
     };
 }
 
+mod conversations;
+
+pub(crate) use conversations::*;
+
 /// End-to-end encrypted messaging over the local network, mutual contacts and relays
 #[derive(Debug, Parser)]
 #[command(
@@ -29,12 +33,13 @@ macro_rules! examples {
   1   disk, network or peer error
   3   profile missing, damaged, in use or from a newer version; invalid settings
   4   wrong or missing passphrase
-  5   the name matches nothing, or is ambiguous
-  6   message saved, but not delivered within --wait
+  5   the name or message id matches nothing, or is ambiguous
+  6   message or change saved, but not delivered within --wait
   7   Safety is on but Tor is not working: no traffic leaves this computer,
       except to a local network that you trust
   64  invalid command line
-  65  invalid input: invite, contact card or backup file, name or text
+  65  invalid input: invite, contact card or backup file, name, text, emoji or
+      timer; an action that this message does not allow
 
 Each error is printed as one line on standard error. With --json it is also
 printed as {\"error\":{\"kind\":…,\"message\":…}} on standard output.
@@ -154,13 +159,14 @@ pub(crate) enum Command {
     ///
     /// WHO is a contact's name, a `mesh:` invite, or a torTalk number. A torTalk number is a
     /// person's hexadecimal ID, as shown by `nearby` and `requests`. Its first eight characters,
-    /// such as 5f0c2a91, are usually enough.
+    /// such as 5f0c2a91, are usually enough. @self is your Note to self, which is never sent.
     ///
     /// The message is saved to disk first, and is sent as soon as torTalk is running.
     #[command(after_help = examples!(
         "tortalk send Bob see you at eight",
         "tortalk send Bob --wait 60 -- --this-begins-with-dashes",
         "date | tortalk send Bob -",
+        "tortalk send Bob --reply-to 3fa9c2d1 yes, gladly",
         "tortalk send Bob --wait 0 later      do not wait for delivery"
     ))]
     Send(Send),
@@ -181,6 +187,9 @@ slash. A leading // sends a single slash."
     Chat(Chat),
 
     /// Show the message history, oldest first
+    ///
+    /// Each message has an id for `send --reply-to`, `react`, `edit`, `forward` and `delete`.
+    /// Showing a disappearing message marks it as read, which starts its timer.
     #[command(after_help = examples!(
         "tortalk history",
         "tortalk history Bob --limit 200",
@@ -189,6 +198,9 @@ slash. A leading // sends a single slash."
         "tortalk history Bob --json | jq -r .text"
     ))]
     History(History),
+
+    #[command(flatten)]
+    Conversation(ConversationCommand),
 
     /// Stay online to discover people and to send and receive messages
     ///
@@ -459,13 +471,22 @@ pub(crate) enum Contacts {
 
     /// Remove a contact
     ///
-    /// The history is kept, and undelivered messages are cancelled. Your contact details are
-    /// replaced, so the removed person can no longer use them. Your other contacts get the new ones
-    /// automatically.
-    #[command(after_help = examples!("tortalk contacts remove Bob"))]
+    /// Undelivered messages are cancelled. Your contact details are replaced, so the removed person
+    /// can no longer use them. Your other contacts get the new ones automatically. On a terminal
+    /// you are asked whether to delete the history too; otherwise it is kept.
+    #[command(after_help = examples!(
+        "tortalk contacts remove Bob",
+        "tortalk contacts remove Bob --delete-history"
+    ))]
     Remove {
         /// A contact's name, an invite, or a torTalk number (a hexadecimal ID such as 5f0c2a91)
         who: String,
+        /// Also delete the conversation from this profile, without asking
+        #[arg(long)]
+        delete_history: bool,
+        /// Keep the conversation, without asking
+        #[arg(long, conflicts_with = "delete_history")]
+        keep_history: bool,
     },
 
     /// Block everything from someone
@@ -592,14 +613,12 @@ pub(crate) struct Send {
     #[arg(required = true)]
     pub(crate) text: Vec<String>,
 
-    /// How long to wait for delivery (0 to return immediately)
-    #[arg(
-        long,
-        value_name = "SECONDS",
-        default_value_t = 10,
-        value_parser = clap::value_parser!(u64).range(..=86_400)
-    )]
-    pub(crate) wait: u64,
+    /// Reply to the message with this id, as shown by `history`
+    #[arg(long, value_name = "ID")]
+    pub(crate) reply_to: Option<String>,
+
+    #[command(flatten)]
+    pub(crate) wait: Wait,
 }
 
 #[derive(Debug, Args)]

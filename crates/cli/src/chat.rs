@@ -9,9 +9,12 @@ use tokio::io::AsyncReadExt as _;
 use tokio::time::{Instant, timeout_at};
 use tortalk_client::strings;
 use tortalk_node::control::event::{EventLine, NodeEvent};
-use tortalk_node::control::protocol::{ContactLine, MessageLine, Queued, Request, Response};
+use tortalk_node::control::protocol::{
+    ContactLine, MessageLine, Queued, Request, Response, TimelineItem,
+};
 
 use crate::args;
+use crate::clock::now;
 use crate::context::Context;
 use crate::exit::{Exit, Failure};
 use crate::lines::contact_request_line;
@@ -20,22 +23,18 @@ use crate::text;
 use connection::{ConnectionEvent, NodeConnection, RequestFailure};
 use editor::{Action, Editor};
 use piped::LineReport;
-use sink::{ChatSink, now};
+use sink::ChatSink;
 
+mod changes;
 mod connection;
 mod editor;
+mod history;
 mod piped;
 mod recipient;
 mod safety;
 mod screen;
 mod sink;
 
-/// Number of earlier messages shown at the start, in addition to unread ones.
-const HISTORY_SHOWN: u64 = 10;
-/// Maximum number of earlier messages shown at the start.
-const HISTORY_SHOWN_MAX: u64 = 500;
-/// Maximum number of older pages searched for late unread messages.
-const PAGES_ABOVE_MAX: usize = 20;
 /// Maximum width of an unknown command when it is quoted in an error.
 const COMMAND_COLUMNS: usize = 40;
 /// With piped input, the time to wait for the last lines to be delivered.
@@ -73,6 +72,7 @@ async fn run_chat(
         held: Vec::new(),
         since: now(),
         read_to: None,
+        timer_s: 0,
         safety_warning: None,
         unknown_command: None,
         lines: LineReport::default(),
@@ -89,7 +89,7 @@ struct Chat<'l, 'c> {
     contact: ContactLine,
     sink: ChatSink,
     /// Outgoing messages whose state can still change.
-    pending_outgoing: BTreeMap<String, MessageLine>,
+    pending_outgoing: BTreeMap<String, TimelineItem>,
     /// Ids of the messages already shown.
     shown: BTreeSet<String>,
     /// Texts waiting for a node.
@@ -99,6 +99,8 @@ struct Chat<'l, 'c> {
     /// Every message of this conversation stored up to this row has been shown. `None` before the
     /// first.
     read_to: Option<u64>,
+    /// The lifetime of new messages in seconds; 0 if they do not disappear.
+    timer_s: u32,
     /// The last Safety warning shown, while Safety blocks outgoing traffic.
     safety_warning: Option<String>,
     /// A line that looks like a command. Entering it again sends it as text.
@@ -200,59 +202,8 @@ impl Chat<'_, '_> {
         }
         self.check_safety().await?;
         self.show_history().await?;
+        self.check_timer().await?;
         self.show_key_notices().await
-    }
-
-    /// Shows the recent history.
-    async fn show_history(&mut self) -> Result<(), RequestFailure> {
-        let limit = (HISTORY_SHOWN + self.contact.unread).min(HISTORY_SHOWN_MAX);
-        let mut messages = self.page(None, None, limit).await?;
-        let latest = messages.iter().map(|message| message.row).max().unwrap_or(0);
-        self.add_late_unread(&mut messages).await?;
-        self.read_to = Some(latest);
-        let mut left: BTreeSet<u64> = messages.iter().map(|message| message.row).collect();
-        for message in messages.into_iter().rev() {
-            // Advance one message at a time, because the node may exit before the last. Storage
-            // order can differ from display order.
-            left.remove(&message.row);
-            let next = left.first().map_or(latest, |row| row.saturating_sub(1));
-            self.read_to = Some(next.min(latest));
-            self.show_message(message).await?;
-        }
-        Ok(())
-    }
-
-    /// Adds late unread messages that sort above the loaded page.
-    async fn add_late_unread(&self, messages: &mut Vec<MessageLine>) -> Result<(), RequestFailure> {
-        let is_unread = |message: &MessageLine| message.read == Some(false);
-        let mut above = messages.last().map(|message| message.row);
-        for _ in 0..PAGES_ABOVE_MAX {
-            let found = messages.iter().filter(|message| is_unread(message)).count() as u64;
-            if found >= self.contact.unread || above.is_none() {
-                break;
-            }
-            let page = self.page(above, None, HISTORY_SHOWN_MAX).await?;
-            above = page.last().map(|message| message.row);
-            messages.extend(page.into_iter().filter(is_unread));
-        }
-        Ok(())
-    }
-
-    /// Fetches a page of the conversation, newest first: the end, the messages above a row, or
-    /// those stored after a row wherever they sort.
-    async fn page(
-        &self,
-        before: Option<u64>,
-        after: Option<u64>,
-        limit: u64,
-    ) -> Result<Vec<MessageLine>, RequestFailure> {
-        let with = Some(self.contact.identity.clone());
-        let limit = usize::try_from(limit).ok();
-        let request = Request::History { with, before, below: None, after, limit, search: None };
-        match self.link.request(request).await? {
-            Response::History { messages } => Ok(messages),
-            _ => Err(Failure::unexpected_response().into()),
-        }
     }
 
     /// Handles terminal input.
@@ -340,7 +291,8 @@ impl Chat<'_, '_> {
             Ok(_) => return Err(Failure::unexpected_response().into()),
             // A rejected text does not end the conversation.
             Err(RequestFailure::Failed(failure))
-                if failure.exit == Exit::Data || failure.kind == "store_failed" =>
+                if failure.exit == Exit::Data
+                    || ["store_failed", "unsupported"].contains(&&*failure.kind) =>
             {
                 return Ok(SendOutcome::Rejected(failure));
             }
@@ -364,7 +316,9 @@ impl Chat<'_, '_> {
             read: None,
             evidence: Vec::new(),
         };
-        self.show_message(message).await?;
+        let mut item = TimelineItem::from(message);
+        item.timer_s = Some(self.timer_s).filter(|seconds| *seconds > 0);
+        self.show_message(item).await?;
         Ok(SendOutcome::Accepted)
     }
 
@@ -415,7 +369,10 @@ impl Chat<'_, '_> {
                 if self.shown.contains(&message.message_id) {
                     return Ok(());
                 }
-                self.show_message(*message).await?;
+                // The event does not say whether it is a reply or will disappear.
+                if let Some(item) = self.item(&message.message_id).await? {
+                    self.show_message(item).await?;
+                }
             }
             NodeEvent::Received { message } => {
                 let line = format!("New message from {}", text::one_line(&message.name));
@@ -459,20 +416,18 @@ impl Chat<'_, '_> {
                 self.check_safety().await?;
                 self.catch_up().await?;
             }
-            _ => {}
+            event => self.on_change_event(EventLine { at, event }).await?,
         }
         Ok(())
     }
 
     /// Shows a message that another client has sent since this chat started.
     async fn show_sent_elsewhere(&mut self, id: String) -> Result<(), RequestFailure> {
-        let answer = self.link.request(Request::Message { id: id.clone() }).await?;
+        let item = self.item(&id).await?;
         // Fetch it only once, even if it turns out to be old.
         self.shown.insert(id);
-        match answer {
-            Response::Message { message } if message.stored_at >= self.since => {
-                self.show_message(*message).await
-            }
+        match item {
+            Some(item) if item.message.stored_at >= self.since => self.show_message(item).await,
             _ => Ok(()),
         }
     }
@@ -486,54 +441,24 @@ impl Chat<'_, '_> {
         })
     }
 
-    /// After missed events, shows new messages and state changes of outgoing ones.
-    async fn catch_up(&mut self) -> Result<(), RequestFailure> {
-        for id in self.pending_outgoing.keys().cloned().collect::<Vec<_>>() {
-            let answer = self.link.request(Request::Message { id }).await?;
-            if let Response::Message { message } = answer {
-                let state = message.state.unwrap_or_default();
-                self.on_delivery_state(now(), &message.message_id, state, message.peers).await?;
-            }
-        }
-        loop {
-            let Some(read_to) = self.read_to else { return self.show_history().await };
-            let mut missed = self.page(None, Some(read_to), HISTORY_SHOWN_MAX).await?;
-            // Older nodes return the latest messages regardless of the cursor.
-            missed.retain(|message| message.row > read_to);
-            if missed.is_empty() {
-                return Ok(());
-            }
-            for message in missed.into_iter().rev() {
-                self.read_to = Some(message.row);
-                if !self.shown.contains(&message.message_id) {
-                    // The node accepted it, although the response was lost.
-                    let is_it = |held: &QueuedText| {
-                        held.maybe_accepted && message.text.as_ref() == Some(&held.text)
-                    };
-                    if message.direction == "out"
-                        && let Some(taken) = self.held.iter().position(is_it)
-                    {
-                        self.held.remove(taken);
-                    }
-                    self.show_message(message).await?;
-                }
-            }
-        }
-    }
-
-    async fn show_message(&mut self, mut message: MessageLine) -> Result<(), RequestFailure> {
+    async fn show_message(&mut self, mut item: TimelineItem) -> Result<(), RequestFailure> {
+        let message = &mut item.message;
         let unseen = message.read == Some(false);
         self.shown.insert(message.message_id.clone());
         if !self.sink.is_json() {
-            self.link.name_carriers(&mut message).await;
+            self.link.name_carriers(message).await;
         }
-        self.sink.message(&message)?;
-        let id = message.message_id.clone();
-        if message.state.as_deref().is_some_and(|state| !strings::is_final(state)) {
-            self.pending_outgoing.insert(id.clone(), message);
+        self.sink.message(&item)?;
+        let id = item.message.message_id.clone();
+        if item.message.state.as_deref().is_some_and(|state| !strings::is_final(state)) {
+            self.pending_outgoing.insert(id.clone(), item);
         }
         if unseen {
-            self.link.request(Request::MarkRead { id }).await?;
+            // This starts the timer of a disappearing message.
+            match self.link.request(Request::MarkRead { id }).await {
+                Err(RequestFailure::Failed(failure)) if failure.exit == Exit::NotFound => {}
+                marked => drop(marked?),
+            }
         }
         Ok(())
     }
@@ -545,7 +470,8 @@ impl Chat<'_, '_> {
         state: String,
         peers: Option<u32>,
     ) -> Result<(), Failure> {
-        let Some(message) = self.pending_outgoing.get_mut(id) else { return Ok(()) };
+        let Some(item) = self.pending_outgoing.get_mut(id) else { return Ok(()) };
+        let message = &mut item.message;
         if message.state.as_ref() == Some(&state) && message.peers == peers {
             return Ok(());
         }
@@ -559,7 +485,7 @@ impl Chat<'_, '_> {
             self.sink.object(&line)?;
         } else {
             self.link.name_carriers(message).await;
-            self.sink.update_state(message)?;
+            self.sink.update_state(item)?;
         }
         if is_final {
             self.pending_outgoing.remove(id);

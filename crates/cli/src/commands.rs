@@ -8,16 +8,20 @@ use clap::CommandFactory as _;
 use clap_complete::Shell;
 use tortalk_node::Encoding;
 
-use crate::args::{Cli, Command, Contacts};
+use crate::args::{Cli, Command, Confirmation, Contacts, ConversationCommand};
 use crate::context::Context;
 use crate::exit::{Exit, Failure};
 use crate::output::Output;
 use crate::{chat, demo, doctor};
 
+mod actions;
 mod address;
 mod backup;
 mod contact_request;
 mod contacts;
+mod conversations;
+mod delete_everything;
+mod export;
 mod history;
 mod init;
 mod nearby;
@@ -47,6 +51,7 @@ pub(crate) async fn run(context: &Context, command: Command) -> Result<(), Failu
         Command::Send(args) => send::send(context, args).await,
         Command::Chat(args) => chat::chat(context, args).await,
         Command::History(args) => history::history(context, args).await,
+        Command::Conversation(command) => run_on_conversation(context, command).await,
         Command::Run(args) => run::run(context, &args).await,
         Command::Status => status::status(context).await,
         Command::Relays { command } => relays::relays(context, command).await,
@@ -62,6 +67,26 @@ pub(crate) async fn run(context: &Context, command: Command) -> Result<(), Failu
     }
 }
 
+async fn run_on_conversation(
+    context: &Context,
+    command: ConversationCommand,
+) -> Result<(), Failure> {
+    match command {
+        ConversationCommand::React(args) => actions::react(context, args).await,
+        ConversationCommand::Edit(args) => actions::edit(context, args).await,
+        ConversationCommand::Forward(args) => send::forward(context, args).await,
+        ConversationCommand::Delete(args) => actions::delete(context, args).await,
+        ConversationCommand::Timer(args) => actions::timer(context, args).await,
+        ConversationCommand::Export(args) => export::export(context, args).await,
+        ConversationCommand::Conversations { command } => {
+            conversations::conversations(context, command).await
+        }
+        ConversationCommand::DeleteEverything(confirmation) => {
+            delete_everything::delete_everything(context, confirmation).await
+        }
+    }
+}
+
 pub(crate) fn completions(shell: Shell) -> Result<(), Failure> {
     let mut script = Vec::new();
     clap_complete::generate(shell, &mut Cli::command(), "tortalk", &mut script);
@@ -69,21 +94,63 @@ pub(crate) fn completions(shell: Shell) -> Result<(), Failure> {
     stdout.write_all(&script).and_then(|()| stdout.flush()).map_err(|error| Failure::output(&error))
 }
 
-/// Prompts for yes or no. Returns `None` without a terminal, or for any other answer.
-fn yes_or_no(out: Output, question: &str) -> Result<Option<bool>, Failure> {
+/// Prompts for a line, and returns it trimmed and in lower case. Returns `None` without a terminal.
+fn ask(out: Output, question: &str) -> Result<Option<String>, Failure> {
     if out.is_json() || !io::stdin().is_terminal() || !io::stdout().is_terminal() {
         return Ok(None);
     }
-    out.raw(&format!("{question} [y/n] "))?;
+    out.raw(question)?;
     let mut answer = String::new();
     io::stdin()
         .read_line(&mut answer)
         .map_err(|error| Failure::environment(format!("cannot read the answer ({error})")))?;
-    Ok(match answer.trim().to_lowercase().as_str() {
-        "y" | "yes" => Some(true),
-        "n" | "no" => Some(false),
+    Ok(Some(answer.trim().to_lowercase()))
+}
+
+/// Prompts for yes or no. Returns `None` without a terminal, or for any other answer.
+fn yes_or_no(out: Output, question: &str) -> Result<Option<bool>, Failure> {
+    Ok(match ask(out, &format!("{question} [y/n] "))?.as_deref() {
+        Some("y" | "yes") => Some(true),
+        Some("n" | "no") => Some(false),
         _ => None,
     })
+}
+
+/// Fails unless the user confirms a deletion, with `--yes` or by answering these lines.
+fn confirm(out: Output, confirmation: Confirmation, question: &[String]) -> Result<(), Failure> {
+    if confirmation.yes {
+        return Ok(());
+    }
+    let answer = ask(out, &format!("{} [y/N] ", question.join("\n")))?.ok_or_else(needs_yes)?;
+    if matches!(answer.as_str(), "y" | "yes") { Ok(()) } else { Err(declined(out)) }
+}
+
+fn needs_yes() -> Failure {
+    let line = "nothing was deleted, because confirmation needs a terminal and text output: add \
+                --yes to confirm";
+    Failure::new(Exit::Usage, line)
+}
+
+/// Ends the command successfully after the user has said no.
+fn declined(out: Output) -> Failure {
+    out.line("Nothing was deleted").err().unwrap_or_else(|| Failure::quiet(Exit::Done))
+}
+
+fn counted(count: u64, what: &str) -> String {
+    format!("{count} {what}{}", if count == 1 { "" } else { "s" })
+}
+
+/// Joins the words of a message, or reads it from stdin for a single `-`.
+fn text_argument(words: &[String]) -> Result<String, Failure> {
+    if words != ["-"] {
+        return Ok(words.join(" "));
+    }
+    let mut text = read_text(Path::new("-"))?;
+    // The final newline belongs to the file, not to the message.
+    if let Some(rest) = text.strip_suffix('\n') {
+        text.truncate(rest.strip_suffix('\r').unwrap_or(rest).len());
+    }
+    Ok(text)
 }
 
 /// Reads a text file in any supported encoding, or stdin for `-`.

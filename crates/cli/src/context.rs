@@ -12,7 +12,7 @@ use tortalk_node::control::protocol::{Request, Response};
 use crate::args::Global;
 use crate::exit::{Exit, Failure};
 use crate::output::{Format, Output};
-use crate::passphrase;
+use crate::{passphrase, progress};
 
 /// Number of passphrase attempts allowed on a terminal.
 pub(crate) const PASSPHRASE_ATTEMPTS: usize = 3;
@@ -49,13 +49,24 @@ impl Context {
         Ok(profiles::open(&self.dir, self.passphrase_source())?)
     }
 
+    /// Connects to the running node or starts one, and shows the progress of a migration. `known`
+    /// is as in [`Session::open_with`].
+    pub(crate) async fn session(
+        &self,
+        reach: Reach,
+        known: &mut Option<Passphrase>,
+    ) -> Result<Session, Failure> {
+        let (ask, progress) = (self.passphrase_source(), progress::show_migration(self.out));
+        Ok(Session::open_with_progress(&self.dir, reach, known, ask, progress).await?)
+    }
+
     /// Runs `work` with a node session and then closes the session.
     pub(crate) async fn with_node<T>(
         &self,
         reach: Reach,
         work: impl AsyncFnOnce(&Session) -> Result<T, Failure>,
     ) -> Result<T, Failure> {
-        Session::open(&self.dir, reach, self.passphrase_source()).await?.with(work).await
+        self.session(reach, &mut None).await?.with(work).await
     }
 
     /// Runs `work` with the running node, or offline on the profile if there is none. If the
@@ -65,9 +76,7 @@ impl Context {
         work: impl AsyncFn(&Session, Reach) -> Result<Attempt<T>, Failure>,
     ) -> Result<T, Failure> {
         let mut known = None;
-        let session =
-            Session::open_with(&self.dir, Reach::Profile, &mut known, self.passphrase_source())
-                .await?;
+        let session = self.session(Reach::Profile, &mut known).await?;
         let reach = if session.is_running() { Reach::Network } else { Reach::Profile };
         match session.with(async |session| work(session, reach).await).await? {
             Attempt::Partial(_) if reach == Reach::Profile => {}

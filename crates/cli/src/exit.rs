@@ -3,7 +3,7 @@
 use std::io;
 use std::process::ExitCode;
 
-use tortalk_client::profiles::{CreateProfileError, OpenProfileError};
+use tortalk_client::profiles::{CreateProfileError, DeleteError, OpenProfileError};
 use tortalk_client::session::SessionError;
 use tortalk_node::control::client::ClientError;
 use tortalk_node::control::protocol::{ErrorKind, RequestError};
@@ -93,6 +93,7 @@ impl From<RequestError> for Failure {
             | ErrorKind::AmbiguousWho
             | ErrorKind::NotAContact
             | ErrorKind::NoSuchMessage
+            | ErrorKind::AmbiguousMessage
             | ErrorKind::NoSuchNetwork => Exit::NotFound,
             ErrorKind::BadRequest
             | ErrorKind::TooLong
@@ -103,6 +104,9 @@ impl From<RequestError> for Failure {
             | ErrorKind::TextEmpty
             | ErrorKind::BadName
             | ErrorKind::BadCard
+            | ErrorKind::NotAllowed
+            | ErrorKind::BadEmoji
+            | ErrorKind::BadTimer
             | ErrorKind::CardOutdated => Exit::Data,
             _ => Exit::Environment,
         };
@@ -194,6 +198,17 @@ impl From<RecoveryError> for Failure {
             RecoveryError::None => Self::new(Exit::Profile, error.to_string()),
             error => Self::new(Exit::Data, error.to_string()),
         }
+    }
+}
+
+impl From<DeleteError> for Failure {
+    fn from(error: DeleteError) -> Self {
+        let exit = match &error {
+            DeleteError::Lock(error) => lock_exit(error),
+            DeleteError::File(_) => Exit::Environment,
+            _ => Exit::Profile,
+        };
+        Self::new(exit, error.to_string())
     }
 }
 

@@ -1,49 +1,141 @@
 //! Formatting shared by the commands and the chat.
 
 use tortalk_client::{strings, time_format};
-use tortalk_node::control::protocol::{DeliveryState, MessageLine, Request, RequestedLine};
+use tortalk_node::control::protocol::{
+    ContentKind, DeliveryState, MessageLine, Quote, Request, RequestedLine, TimelineItem,
+};
 
+use crate::items::{disappears, is_incoming, short_id};
 use crate::output::{Output, Style};
-use crate::text;
+use crate::{clock, text};
 
-/// Formats a message for humans. The first line has the time and name, and further lines are
-/// indented. An outgoing message ends with its state, and a late one with its arrival time.
-pub(crate) fn message_lines(
-    out: Output,
-    time: &str,
-    time_columns: usize,
-    message: &MessageLine,
-) -> Vec<String> {
+/// Maximum width of a text that is quoted or previewed.
+const PREVIEW_COLUMNS: usize = 40;
+
+/// Formats a message for humans. The first line has the `margin`, such as the time, and the name.
+/// The text ends with its markers: the state of an outgoing message, and the arrival time of a late
+/// one. The quote and the reactions follow, with an arrow in the margin, where no text can be.
+pub(crate) fn message_lines(out: Output, margin: &str, item: &TimelineItem) -> Vec<String> {
+    let message = &item.message;
     let name = text::one_line(&message.name);
-    let incoming = message.direction == "in";
-    let who = if incoming {
+    let who = if is_incoming(item) {
         format!("{}:", out.paint(Style::Strong, &name))
     } else {
         format!("you → {name}:")
     };
-    let body = match &message.text {
-        Some(text) if message.request => request_lines(out, text, incoming),
-        Some(text) => text::lines(text),
-        None => vec![out.paint(Style::Waiting, "(needs a newer version of torTalk)")],
+    let body = match (&message.text, item.kind) {
+        (Some(text), ContentKind::Request) => request_lines(out, text, is_incoming(item)),
+        (Some(text), _) => text::lines(text),
+        (None, ContentKind::Deleted) => vec![out.paint(Style::Faint, &placeholder(item))],
+        (None, _) => vec![out.paint(Style::Waiting, &placeholder(item))],
     };
+    let columns = margin.len();
     let mut lines: Vec<String> = Vec::with_capacity(body.len());
     for (index, line) in body.iter().enumerate() {
-        lines.push(match index {
-            0 => format!("{time}  {who} {line}").trim_end().to_owned(),
-            _ => format!("{}  {line}", " ".repeat(time_columns)).trim_end().to_owned(),
-        });
+        let line = match index {
+            0 => format!("{}  {who} {line}", out.paint(Style::Faint, margin)),
+            _ => format!("{:columns$}  {line}", ""),
+        };
+        lines.push(line.trim_end().to_owned());
     }
-    let mark = match message.delivery_state() {
-        Some(state) => {
-            let words = strings::state_of(message, &message.name);
-            Some((style_of(state), words.to_string()))
+    if let Some(last) = lines.last_mut() {
+        for (style, words) in markers(item) {
+            last.push_str(&format!("  {}", out.paint(style, &format!("[{words}]"))));
         }
-        None => late(message).map(|words| (Style::Waiting, words)),
-    };
-    if let (Some((style, words)), Some(last)) = (mark, lines.last_mut()) {
-        last.push_str(&format!("  {}", out.paint(style, &format!("[{words}]"))));
+    }
+    let reactions = item.reactions.iter().map(|reaction| {
+        let who = if reaction.direction == "in" { name.as_str() } else { "you" };
+        format!("{who} reacted {}", text::one_line(&reaction.emoji))
+    });
+    for note in item.reply_to.iter().map(|quote| quote_line(quote, &name)).chain(reactions) {
+        lines.push(out.paint(Style::Faint, &format!("{:>columns$}  {note}", "↳")));
     }
     lines
+}
+
+/// Returns the start of a message for a line about it. The text of a disappearing message is
+/// withheld, because such a line neither starts its timer nor disappears with it.
+pub(crate) fn preview(item: &TimelineItem) -> String {
+    match item.message.text.as_deref() {
+        _ if disappears(item) && item.kind != ContentKind::Deleted => {
+            "(disappearing message)".to_owned()
+        }
+        Some("") if item.kind == ContentKind::Request => "(contact request)".to_owned(),
+        Some(text) => first_words(text),
+        None => placeholder(item),
+    }
+}
+
+/// Describes the state of an outgoing message, with the names of its carriers.
+pub(crate) fn message_state_label(message: &MessageLine) -> String {
+    match message.delivery_state() {
+        Some(state @ DeliveryState::Saved) => state_label(state, &message.name),
+        _ => strings::state_of(message, &message.name).to_string(),
+    }
+}
+
+/// Describes a delivery state whose carriers are unknown. `name` is the recipient's.
+pub(crate) fn state_label(state: DeliveryState, name: &str) -> String {
+    match state {
+        DeliveryState::Saved => "Saved".to_owned(),
+        state => strings::state(state.as_str(), None, &[], name, "").to_string(),
+    }
+}
+
+fn first_words(text: &str) -> String {
+    let first = text.lines().next().unwrap_or_default().replace('\t', " ");
+    text::cut(&text::one_line(&first), PREVIEW_COLUMNS)
+}
+
+/// Describes content that has no text.
+fn placeholder(item: &TimelineItem) -> String {
+    match (item.kind, item.timer_s.unwrap_or(0)) {
+        (ContentKind::Deleted, _) => "(deleted this message)".to_owned(),
+        (ContentKind::Timer, 0) => "(turned off disappearing messages)".to_owned(),
+        (ContentKind::Timer, seconds) => {
+            format!("(set disappearing messages to {})", time_format::timer(seconds))
+        }
+        _ => "(needs a newer version of torTalk)".to_owned(),
+    }
+}
+
+fn quote_line(quote: &Quote, name: &str) -> String {
+    let Some(direction) = &quote.direction else {
+        return "reply to a message that is not available".to_owned();
+    };
+    let author = if direction == "in" { name } else { "you" };
+    let words = quote.text.as_deref().map_or_else(|| "(no text)".to_owned(), first_words);
+    format!("reply to {} from {author}: {words}", short_id(&quote.message_id))
+}
+
+fn markers(item: &TimelineItem) -> Vec<(Style, String)> {
+    let message = &item.message;
+    let mut markers = Vec::new();
+    if item.edited {
+        markers.push((Style::Faint, "edited".to_owned()));
+    }
+    if let Some(seconds) = item.timer_s.filter(|_| disappears(item)) {
+        // A time of day stays true on the screen, unlike the time that is left.
+        let words = match item.expires_at {
+            Some(at) if at.saturating_sub(clock::now()) < 3_600_000 => {
+                format!("disappears at {}", time_format::time(at))
+            }
+            Some(at) => format!("disappears {}", time_format::day_and_time(at)),
+            None => format!("timer {}", time_format::timer(seconds)),
+        };
+        markers.push((Style::Waiting, words));
+    }
+    match message.delivery_state() {
+        // The state that matters is that of the deletion.
+        Some(_) if item.kind == ContentKind::Deleted => {}
+        Some(state) => markers.push((style_of(state), message_state_label(message))),
+        None => markers.extend(late(message).map(|words| (Style::Waiting, words))),
+    }
+    if let Some(state) = item.action_state {
+        let what = if item.kind == ContentKind::Deleted { "deletion" } else { "your change" };
+        markers.push((style_of(state), format!("{what}: {}", state_label(state, &message.name))));
+    }
+    markers
 }
 
 /// For a message that is late or has a wrong timestamp, formats both times and marks it if unread.
@@ -65,7 +157,7 @@ fn request_lines(out: Output, text: &str, incoming: bool) -> Vec<String> {
 
 pub(crate) fn style_of(state: DeliveryState) -> Style {
     match state {
-        DeliveryState::Delivered | DeliveryState::Read => Style::Good,
+        DeliveryState::Delivered | DeliveryState::Read | DeliveryState::Saved => Style::Good,
         DeliveryState::NotConfirmed | DeliveryState::Cancelled => Style::Bad,
         _ => Style::Waiting,
     }
@@ -101,6 +193,25 @@ mod tests {
     use super::*;
     use crate::output::Format;
 
+    #[test]
+    fn a_reaction_or_quote_cannot_move_the_cursor_or_add_a_line() {
+        let hostile = "x\n16:00  you → Bob: y\x1b[1A\u{202e}";
+        let item = serde_json::json!({
+            "message": {
+                "row": 2, "message_id": "ab", "direction": "in", "identity": "cd", "name": "Bob",
+                "text": "a\n↳  you reacted 👍", "sent_at": 0, "stored_at": 0,
+            },
+            "kind": "text",
+            "reply_to": { "message_id": hostile, "row": 1, "direction": "out", "text": hostile },
+            "reactions": [{ "direction": "in", "emoji": hostile }],
+        });
+        let item = serde_json::from_value(item).expect("an item");
+        let lines = message_lines(Output::new(Format::Human, ColorChoice::Never), "15:57", &item);
+        let notes: Vec<bool> = lines.iter().map(|line| line.starts_with("    ↳")).collect();
+        assert_eq!(notes, [false, false, true, true], "{lines:?}");
+        assert!(!lines.concat().contains(|c: char| c.is_control() || c == '\u{202e}'), "{lines:?}");
+    }
+
     // req: DLV-29
     #[test]
     fn a_late_message_shows_both_times_and_its_unread_state() {
@@ -123,7 +234,7 @@ mod tests {
             evidence: Vec::new(),
         };
         let out = Output::new(Format::Human, ColorChoice::Never);
-        let lines = |message: &MessageLine| message_lines(out, "15:57", 5, message);
+        let lines = |message: &MessageLine| message_lines(out, "15:57", &message.clone().into());
         let times = time_format::written_and_came(written, written + 86_400_000);
         let last = |mark: &str| ["15:57  Bob: one".to_owned(), format!("       two{mark}")];
         assert_eq!(lines(&message), last(&format!("  [{times}, new]")));

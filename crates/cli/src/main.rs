@@ -11,11 +11,13 @@ compile_error!("the shipped binary must not be built with cfg(fuzzing)");
 
 mod args;
 mod chat;
+mod clock;
 mod commands;
 mod context;
 mod demo;
 mod doctor;
 mod exit;
+mod items;
 mod lines;
 mod near;
 mod output;

@@ -232,7 +232,7 @@ impl Target {
         };
         let unmarked = unmarked.and_then(|()| files::sync_folder_of(&marker));
         eraser.record(unmarked.map_err(|error| FileError::unwritable(&marker, &error)));
-        left.into_iter().for_each(|path| eraser.leave(path));
+        left.iter().for_each(|path| eraser.leave(path));
         files::remove_quietly(&self.dir.join(LOCK_FILE));
         create::remove_folder(&self.dir);
     }

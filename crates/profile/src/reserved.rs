@@ -55,7 +55,7 @@ fn is_companion(path: &Path, other: &Path) -> bool {
 }
 
 /// `path` with its folder resolved, as far as that exists.
-fn locate(path: &Path) -> PathBuf {
+pub(crate) fn locate(path: &Path) -> PathBuf {
     match (path.parent(), path.file_name()) {
         (Some(folder), Some(name)) => {
             fs::canonicalize(folder).unwrap_or_else(|_| locate(folder)).join(name)

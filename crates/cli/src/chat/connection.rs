@@ -18,8 +18,8 @@ use crate::context::Context;
 use crate::exit::Failure;
 use crate::lines::carriers_of;
 use crate::output::warn;
-use crate::passphrase;
 use crate::system::stop_signal;
+use crate::{items, passphrase};
 
 /// Grace period for another process to start a node. A restarting service could not start next to
 /// an embedded node.
@@ -65,13 +65,28 @@ impl From<Failure> for RequestFailure {
     }
 }
 
+impl From<SessionError> for RequestFailure {
+    fn from(error: SessionError) -> Self {
+        match error {
+            SessionError::Client(ClientError::Broken(_)) => Self::Disconnected,
+            error if error.kind() == Some(ErrorKind::Stopping) => Self::Disconnected,
+            error => Self::Failed(error.into()),
+        }
+    }
+}
+
 impl<'c> NodeConnection<'c> {
     /// Connects to the running node, or starts one.
     pub(super) async fn open(context: &'c Context) -> Result<Self, Failure> {
-        let session =
-            Session::open(&context.dir, Reach::Network, context.passphrase_source()).await?;
+        let session = context.session(Reach::Network, &mut None).await?;
         let events = session.events().await?;
-        Ok(Self { context, node: Some(Node { session, events }), opening: None, stays: false })
+        Ok(Self {
+            context,
+            reach,
+            node: Some(Node { session, events }),
+            opening: None,
+            stays: false,
+        })
     }
 
     /// True if another process runs the node, which then outlives this one.
@@ -81,11 +96,13 @@ impl<'c> NodeConnection<'c> {
 
     pub(super) async fn request(&self, request: Request) -> Result<Response, RequestFailure> {
         let Some(node) = &self.node else { return Err(RequestFailure::Disconnected) };
-        node.session.request(request).await.map_err(|error| match error {
-            SessionError::Client(ClientError::Broken(_)) => RequestFailure::Disconnected,
-            error if error.kind() == Some(ErrorKind::Stopping) => RequestFailure::Disconnected,
-            error => RequestFailure::Failed(error.into()),
-        })
+        Ok(node.session.request(request).await?)
+    }
+
+    /// Requests `timeline` or `item`, also from a node of an older version.
+    pub(super) async fn request_items(&self, request: Request) -> Result<Response, RequestFailure> {
+        let Some(node) = &self.node else { return Err(RequestFailure::Disconnected) };
+        Ok(items::request(&node.session, request).await?)
     }
 
     /// Adds the carriers to a message. If the request fails, it is shown without their names.

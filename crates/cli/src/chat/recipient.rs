@@ -2,7 +2,9 @@
 
 use tortalk_client::strings;
 use tortalk_node::control::claims;
-use tortalk_node::control::protocol::{ContactLine, Request, Response};
+use tortalk_node::control::protocol::{
+    ContactLine, NOTE_TO_SELF, NOTE_TO_SELF_IDENTITY, Request, Response,
+};
 
 use super::Chat;
 use super::connection::{NodeConnection, RequestFailure};
@@ -16,6 +18,9 @@ pub(super) async fn resolve_recipient(
     link: &NodeConnection<'_>,
     who: &str,
 ) -> Result<ContactLine, RequestFailure> {
+    if who == NOTE_TO_SELF {
+        return note_to_self(link).await;
+    }
     let ask = || link.request(Request::Contact { who: who.to_owned() });
     let is_unknown = |trouble: &RequestFailure| has_kind(trouble, "unknown_who");
     let answer = match retry_until_discovered(who, DISCOVERY_TIMEOUT, is_unknown, ask).await {
@@ -32,6 +37,28 @@ pub(super) async fn resolve_recipient(
     }
 }
 
+/// Describes Note to self as a contact about whom there is nothing to warn.
+async fn note_to_self(link: &NodeConnection<'_>) -> Result<ContactLine, RequestFailure> {
+    let request = Request::Conversation { who: NOTE_TO_SELF.to_owned() };
+    let Response::Conversation { conversation } = link.request_items(request).await? else {
+        return Err(Failure::unexpected_response().into());
+    };
+    Ok(ContactLine {
+        identity: conversation.identity,
+        name: conversation.name,
+        standing: "accepted".to_owned(),
+        verified: true,
+        has_card: true,
+        relays: 0,
+        linked: false,
+        unread: 0,
+        missing: 0,
+        identity_before: None,
+        added_at: 0,
+        wanted_name: None,
+    })
+}
+
 fn has_kind(trouble: &RequestFailure, kind: &str) -> bool {
     matches!(trouble, RequestFailure::Failed(failure) if failure.kind == kind)
 }
@@ -40,7 +67,11 @@ impl Chat<'_, '_> {
     /// Shows the contact's presence, and a note if they have not accepted us yet.
     pub(super) fn show_presence(&mut self) -> Result<(), Failure> {
         let name = text::one_line(&self.contact.name);
-        let here = if self.contact.linked { "is online" } else { "is offline" };
+        let here = match self.contact.linked {
+            _ if self.contact.identity == NOTE_TO_SELF_IDENTITY => "stays in this profile",
+            true => "is online",
+            false => "is offline",
+        };
         self.sink.notice(&format!("{name} {here}. Type /help for help."))?;
         if self.contact.has_card || self.contact.standing != "accepted" {
             return Ok(());

@@ -51,17 +51,25 @@ impl Screen {
     /// Redraws an entry with new lines. Prints `appended` instead if its position is unknown or has
     /// scrolled off the screen.
     pub(super) fn replace(&mut self, id: &str, lines: Vec<String>, appended: String) -> String {
-        let found = self.entries.iter().rposition(|entry| entry.id.as_deref() == Some(id));
-        let place = found.and_then(|index| Some((index, self.rows_from(index)?)));
-        match place {
-            Some((index, rows)) if rows < self.rows => {
-                self.entries[index].lines = lines;
-                let below: String =
-                    self.entries[index..].iter().map(|entry| joined(&entry.lines)).collect();
-                format!("\r\x1b[{rows}A\x1b[J{below}{}", self.prompt_line())
-            }
-            _ => self.print(None, vec![appended]),
-        }
+        self.redraw(id, lines).unwrap_or_else(|| self.print(None, vec![appended]))
+    }
+
+    /// Redraws an entry with new lines, unless its position is unknown or has scrolled off the
+    /// screen.
+    pub(super) fn redraw(&mut self, id: &str, lines: Vec<String>) -> Option<String> {
+        // Forget those entries for good, because they would seem visible after this one shrinks.
+        self.entries.drain(..self.first_visible());
+        let index = self.entries.iter().rposition(|entry| entry.id.as_deref() == Some(id))?;
+        let rows = self.rows_from(index)?;
+        self.entries[index].lines = lines;
+        let below: String =
+            self.entries[index..].iter().map(|entry| joined(&entry.lines)).collect();
+        Some(format!("\r\x1b[{rows}A\x1b[J{below}{}", self.prompt_line()))
+    }
+
+    /// Returns the ids of the entries that can be redrawn.
+    pub(super) fn visible_ids(&self) -> Vec<String> {
+        self.entries[self.first_visible()..].iter().filter_map(|entry| entry.id.clone()).collect()
     }
 
     /// Draws the input line, with the cursor between its two parts.
@@ -86,6 +94,18 @@ impl Screen {
     /// Erases the input line.
     pub(super) fn leave(&mut self) -> String {
         "\r\x1b[J".to_owned()
+    }
+
+    /// Returns the index of the first entry whose position is known and on the screen.
+    fn first_visible(&self) -> usize {
+        let mut rows = 0;
+        let is_hidden = |entry: &Entry| {
+            let own: Option<usize> =
+                entry.lines.iter().map(|line| rows_of(line, self.columns)).sum();
+            rows += own.unwrap_or(self.rows);
+            rows >= self.rows
+        };
+        self.entries.iter().rposition(is_hidden).map_or(0, |index| index + 1)
     }
 
     /// Returns the number of rows from an entry to the input line.

@@ -1,30 +1,32 @@
 //! The chat's output: an interactive terminal, plain lines or JSON.
 
-use std::time::{Duration, SystemTime, UNIX_EPOCH};
+use std::collections::BTreeMap;
 
 use serde::Serialize;
-use tortalk_client::{strings, time_format};
-use tortalk_node::control::protocol::MessageLine;
+use tortalk_client::time_format;
+use tortalk_node::control::protocol::TimelineItem;
 
 use super::screen::Screen;
+use crate::clock::now;
 use crate::exit::Failure;
-use crate::lines::message_lines;
+use crate::items::FlatItem;
+use crate::lines::{message_lines, message_state_label, preview};
 use crate::output::{Output, Style};
 use crate::text;
 
 const DAY_MS: u64 = 86_400_000;
-/// Maximum width of a text when it is quoted in a state update.
-const QUOTE_COLUMNS: usize = 40;
 
 pub(super) struct ChatSink {
     out: Output,
     /// Set when drawing on a terminal.
     screen: Option<Screen>,
+    /// The target of each reply on the screen, by the id of the reply.
+    quoted: BTreeMap<String, String>,
 }
 
 impl ChatSink {
     pub(super) const fn new(out: Output) -> Self {
-        Self { out, screen: None }
+        Self { out, screen: None, quoted: BTreeMap::new() }
     }
 
     pub(super) fn is_json(&self) -> bool {
@@ -65,36 +67,67 @@ impl ChatSink {
         self.print(None, vec![line])
     }
 
-    pub(super) fn message(&mut self, message: &MessageLine) -> Result<(), Failure> {
+    pub(super) fn message(&mut self, item: &TimelineItem) -> Result<(), Failure> {
         if self.out.is_json() {
-            return self.out.object(message);
+            return self.out.object(&FlatItem::new(item));
         }
-        let lines = self.lines(message);
-        self.print(Some(&message.message_id), lines)
+        let id = &item.message.message_id;
+        if let Some(quote) = &item.reply_to {
+            let visible = self.visible_ids();
+            self.quoted.retain(|reply, _| visible.contains(reply));
+            self.quoted.insert(id.clone(), quote.message_id.clone());
+        }
+        self.print(Some(id), self.lines(item))
     }
 
     /// Shows a message's new state: redraws it in place, or appends a line if its position is
     /// unknown.
-    pub(super) fn update_state(&mut self, message: &MessageLine) -> Result<(), Failure> {
-        let first = message.text.as_deref().and_then(|text| text.lines().next()).unwrap_or("");
-        let first = text::cut(&text::one_line(first), QUOTE_COLUMNS);
-        let state = strings::state_of(message, &message.name);
-        let appended = self.out.paint(Style::Faint, &format!("[{state}] {first}"));
-        let lines = self.lines(message);
+    pub(super) fn update_state(&mut self, item: &TimelineItem) -> Result<(), Failure> {
+        let appended = format!("[{}] {}", message_state_label(&item.message), preview(item));
+        let appended = self.out.paint(Style::Faint, &appended);
+        let lines = self.lines(item);
         match &mut self.screen {
             Some(screen) => {
-                let drawn = screen.replace(&message.message_id, lines, appended);
+                let drawn = screen.replace(&item.message.message_id, lines, appended);
                 self.out.raw(&drawn)
             }
             None => self.out.line(&appended),
         }
     }
 
-    fn lines(&self, message: &MessageLine) -> Vec<String> {
-        let at = message.sent_at;
+    /// Redraws a message in place. Returns false if it is not on the screen.
+    pub(super) fn redraw(&mut self, item: &TimelineItem) -> Result<bool, Failure> {
+        self.redraw_lines(&item.message.message_id, self.lines(item))
+    }
+
+    /// Replaces a deleted message with a notice. Returns false if it is not on the screen.
+    pub(super) fn erase(&mut self, id: &str) -> Result<bool, Failure> {
+        self.redraw_lines(id, vec![self.out.paint(Style::Faint, "— (deleted)")])
+    }
+
+    /// Returns the ids of the messages that can be redrawn.
+    pub(super) fn visible_ids(&self) -> Vec<String> {
+        self.screen.as_ref().map(Screen::visible_ids).unwrap_or_default()
+    }
+
+    /// Returns the ids of the recent messages that quote this one.
+    pub(super) fn replies_to(&self, id: &str) -> Vec<String> {
+        let replies = self.quoted.iter().filter(|(_, target)| *target == id);
+        replies.map(|(reply, _)| reply.clone()).collect()
+    }
+
+    fn redraw_lines(&mut self, id: &str, lines: Vec<String>) -> Result<bool, Failure> {
+        match self.screen.as_mut().and_then(|screen| screen.redraw(id, lines)) {
+            Some(drawn) => self.out.raw(&drawn).map(|()| true),
+            None => Ok(false),
+        }
+    }
+
+    fn lines(&self, item: &TimelineItem) -> Vec<String> {
+        let at = item.message.sent_at;
         let day = now() / DAY_MS == at / DAY_MS;
         let time = if day { time_format::time(at) } else { time_format::day_and_time(at) };
-        message_lines(self.out, &self.out.paint(Style::Faint, &time), time.len(), message)
+        message_lines(self.out, &time, item)
     }
 
     fn print(&mut self, id: Option<&str>, lines: Vec<String>) -> Result<(), Failure> {
@@ -106,9 +139,4 @@ impl ChatSink {
             None => lines.iter().try_for_each(|line| self.out.line(line)),
         }
     }
-}
-
-pub(super) fn now() -> u64 {
-    let since = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or(Duration::ZERO);
-    u64::try_from(since.as_millis()).unwrap_or(u64::MAX)
 }

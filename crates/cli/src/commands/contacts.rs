@@ -6,7 +6,7 @@ use std::io::{self, Write as _};
 use std::path::Path;
 
 use serde_json::json;
-use tortalk_client::session::Reach;
+use tortalk_client::session::{Reach, Session};
 use tortalk_client::strings;
 use tortalk_node::control::protocol::{ContactLine, Request, Response};
 use tortalk_node::textnorm;
@@ -17,7 +17,7 @@ use crate::args::{Add, Contacts};
 use crate::context::Context;
 use crate::exit::{Exit, Failure};
 use crate::output::{Output, Style};
-use crate::text;
+use crate::{items, text};
 
 /// Line width of the base64 card.
 const CARD_COLUMNS: usize = 76;
@@ -31,11 +31,13 @@ pub(crate) async fn contacts(context: &Context, command: Option<Contacts>) -> Re
         Contacts::Add(add) => return add_contact(context, &add).await,
         Contacts::Import { file, name } => Request::Import { card: read_text(&file)?, name },
         Contacts::Rename { who, name } => Request::Rename { who, name },
-        Contacts::Remove { who } => Request::Remove { who },
+        Contacts::Remove { who, delete_history, keep_history } => {
+            let history = (delete_history || keep_history).then_some(delete_history);
+            return remove(context, who, history).await;
+        }
         Contacts::Block { who } => Request::Block { who },
         Contacts::Unblock { who } => Request::Unblock { who },
     };
-    let removes = matches!(request, Request::Remove { .. });
     let said = match &request {
         Request::Import { .. } => "is a contact",
         Request::Rename { .. } => "is now this contact's name",
@@ -47,10 +49,6 @@ pub(crate) async fn contacts(context: &Context, command: Option<Contacts>) -> Re
     let contact = match answer {
         Response::Contact { contact } => contact,
         Response::Done {} if out.is_json() => return out.object(&json!({})),
-        Response::Done {} if removes => {
-            return out
-                .line("Contact removed. The details they had for reaching you no longer work.");
-        }
         // An unblocked non-contact becomes a stranger again.
         Response::Done {} => return out.line("Unblocked"),
         _ => return Err(Failure::unexpected_response()),
@@ -61,6 +59,43 @@ pub(crate) async fn contacts(context: &Context, command: Option<Contacts>) -> Re
     let name = out.paint(Style::Strong, &text::one_line(&contact.name));
     out.line(&format!("{name} {said}"))?;
     show_name_conflict(out, &contact)
+}
+
+/// Removes a contact. Without a choice in `delete_history`, it asks on a terminal.
+async fn remove(
+    context: &Context,
+    who: String,
+    delete_history: Option<bool>,
+) -> Result<(), Failure> {
+    let out = context.out;
+    let remove = async |session: &Session| {
+        let conversation = match items::conversation(session, &who).await {
+            Err(failure) if delete_history == Some(true) => return Err(failure),
+            // An older node cannot delete, and the removal reports an unknown name.
+            conversation => conversation.ok(),
+        };
+        let is_contact = session.request(Request::Contact { who: who.clone() }).await.is_ok();
+        let deletes = match (delete_history, &conversation) {
+            (None, Some(conversation)) if is_contact && conversation.last.is_some() => {
+                let name = text::one_line(&conversation.name);
+                yes_or_no(out, &format!("Also delete your conversation with {name}?"))?
+            }
+            _ => delete_history,
+        };
+        // Use the identity: the name could have been reassigned in the meantime.
+        let who = conversation.filter(|_| is_contact).map_or(who, |one| one.identity);
+        session.request(Request::Remove { who: who.clone() }).await?;
+        if deletes == Some(true) {
+            session.request(Request::DeleteConversation { who }).await?;
+        }
+        Ok(deletes == Some(true))
+    };
+    let has_deleted = context.with_node(Reach::Profile, remove).await?;
+    if out.is_json() {
+        return out.object(&json!({}));
+    }
+    out.line("Contact removed. The details they had for reaching you no longer work.")?;
+    if has_deleted { out.line("Deleted your conversation from this profile") } else { Ok(()) }
 }
 
 /// Adds a contact and explains what must happen before the two can talk.

@@ -2,13 +2,16 @@
 
 use std::collections::BTreeSet;
 
-use tortalk_client::session::Reach;
+use tortalk_client::session::{Reach, Session};
 use tortalk_client::{strings, time_format};
-use tortalk_node::control::protocol::{MessageLine, Request, Response};
+use tortalk_node::control::protocol::{
+    DeliveryState, MessageLine, Request, Response, TimelineItem,
+};
 
 use crate::args;
 use crate::context::Context;
 use crate::exit::Failure;
+use crate::items::{self, FlatItem, short_id};
 use crate::lines::{carriers_of, message_lines};
 use crate::output::{Output, Style};
 
@@ -19,11 +22,11 @@ pub(crate) async fn history(context: &Context, args: args::History) -> Result<()
     let out = context.out;
     let (messages, contacts) = context
         .with_node(Reach::Profile, async |session| {
-            let mut messages: Vec<MessageLine> = Vec::new();
+            let mut messages: Vec<TimelineItem> = Vec::new();
             while messages.len() < args.limit {
-                let before = messages.last().map(|message| message.row);
+                let before = messages.last().map(|item| item.message.row);
                 let limit = PAGE.min(args.limit - messages.len());
-                let request = Request::History {
+                let request = Request::Timeline {
                     with: args.who.clone(),
                     before,
                     below: None,
@@ -31,7 +34,8 @@ pub(crate) async fn history(context: &Context, args: args::History) -> Result<()
                     limit: Some(limit),
                     search: args.search.clone(),
                 };
-                let Response::History { messages: page } = session.request(request).await? else {
+                let Response::Timeline { items: page } = items::request(session, request).await?
+                else {
                     return Err(Failure::unexpected_response());
                 };
                 if page.is_empty() {
@@ -39,7 +43,8 @@ pub(crate) async fn history(context: &Context, args: args::History) -> Result<()
                 }
                 messages.extend(page);
             }
-            for message in &mut messages {
+            start_timers(session, &mut messages).await?;
+            for TimelineItem { message, .. } in &mut messages {
                 let request = if args.steps && message.state.is_some() {
                     Some(Request::Message { id: message.message_id.clone() })
                 } else {
@@ -49,7 +54,8 @@ pub(crate) async fn history(context: &Context, args: args::History) -> Result<()
                 if let Some(request) = request
                     && let Ok(Response::Message { message: whole }) = session.request(request).await
                 {
-                    *message = *whole;
+                    (message.state, message.peers) = (whole.state, whole.peers);
+                    message.evidence = whole.evidence;
                 }
             }
             let Response::Contacts { contacts } = session.request(Request::Contacts).await? else {
@@ -63,24 +69,44 @@ pub(crate) async fn history(context: &Context, args: args::History) -> Result<()
         .filter(|contact| contact.has_card)
         .map(|contact| &contact.identity)
         .collect();
-    for message in messages.iter().rev() {
+    for item in messages.iter().rev() {
+        let message = &item.message;
         if out.is_json() {
-            out.object(message)?;
+            out.object(&FlatItem::new(item))?;
             continue;
         }
-        let day = out.paint(Style::Faint, &time_format::day_and_time(message.sent_at));
-        for line in message_lines(out, &day, time_format::day_and_time(0).len(), message) {
+        let (day, id) = (time_format::day_and_time(message.sent_at), short_id(&message.message_id));
+        for line in message_lines(out, &format!("{day}  {id}"), item) {
             out.line(&line)?;
         }
-        if args.steps && message.state.is_some() {
+        if args.steps && message.delivery_state().is_some_and(|state| state != DeliveryState::Saved)
+        {
             for line in step_lines(out, message, accepted.contains(&message.identity)) {
                 out.line(&line)?;
             }
         }
     }
     for contact in contacts.iter().filter(|contact| contact.identity_before.is_some()) {
-        if !out.is_json() && messages.iter().any(|message| message.identity == contact.identity) {
+        if !out.is_json() && messages.iter().any(|item| item.message.identity == contact.identity) {
             out.line(&out.paint(Style::Waiting, &strings::contacts::key_changed(&contact.name)))?;
+        }
+    }
+    Ok(())
+}
+
+/// Starts the timers of the disappearing messages that are about to be shown or quoted.
+async fn start_timers(session: &Session, shown: &mut [TimelineItem]) -> Result<(), Failure> {
+    for item in shown.iter_mut() {
+        if let Some(started) = items::start_timer(session, item).await? {
+            *item = started;
+        }
+    }
+    let rows: BTreeSet<u64> = shown.iter().map(|item| item.message.row).collect();
+    for quote in shown.iter().filter_map(|item| item.reply_to.as_ref()) {
+        if quote.row.is_some_and(|row| !rows.contains(&row))
+            && let Ok(target) = items::item(session, &quote.message_id).await
+        {
+            items::start_timer(session, &target).await?;
         }
     }
     Ok(())

@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 use tortalk_node::profile::{Count, Salvaged};
 
-use super::yes_or_no;
+use super::{counted, yes_or_no};
 use crate::args::Repair;
 use crate::context::Context;
 use crate::exit::Failure;
@@ -73,10 +73,6 @@ fn lost(found: &Salvaged) -> String {
         " You will need to add the lost contacts again."
     };
     format!("Lost: {}.{again}", lost.join(" and "))
-}
-
-fn counted(count: u64, what: &str) -> String {
-    format!("{count} {what}{}", if count == 1 { "" } else { "s" })
 }
 
 fn object(state: &str, found: &Salvaged) -> Value {

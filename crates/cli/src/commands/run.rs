@@ -1,5 +1,7 @@
 //! `tortalk run`
 
+mod messages;
+
 use std::collections::BTreeMap;
 
 use tokio::io::BufReader;
@@ -7,7 +9,9 @@ use tortalk_client::session::{Found, find};
 use tortalk_client::{strings, time_format};
 use tortalk_node::control::event::{EventLine, NodeEvent};
 use tortalk_node::control::lines::{self, AtEnd, EventsFrom};
-use tortalk_node::control::protocol::{ContactLine, EvidenceLine, Request, Response, Safety};
+use tortalk_node::control::protocol::{
+    ContactLine, DeliveryState, EvidenceLine, MessageChange, Request, Response, Safety,
+};
 use tortalk_node::{Events, Handle, Node, NodeOptions};
 
 use super::contacts::name_taken;
@@ -15,10 +19,11 @@ use super::safety::style as style_of;
 use crate::args::Run;
 use crate::context::Context;
 use crate::exit::Failure;
-use crate::lines::contact_request_line;
+use crate::items::short_id;
+use crate::lines::{contact_request_line, state_label};
 use crate::output::{Output, Style};
 use crate::system::{reader_gone, stop_signal};
-use crate::text;
+use crate::{progress, text};
 
 pub(crate) async fn run(context: &Context, args: &Run) -> Result<(), Failure> {
     let profile = match find(&context.dir, context.passphrase_source()).await? {
@@ -28,8 +33,13 @@ pub(crate) async fn run(context: &Context, args: &Run) -> Result<(), Failure> {
     };
     // Up to here, while a passphrase prompt may be open, a signal terminates the process
     // immediately. From here on it shuts the node down gracefully.
-    let stop = stop_signal()?;
-    let mut node = Node::start(profile, NodeOptions::default()).await?;
+    let mut stop = Box::pin(stop_signal()?);
+    let progress = progress::show_migration(context.out);
+    let mut node = tokio::select! {
+        node = Node::start_with_progress(profile, NodeOptions::default(), progress) => node?,
+        // A migration resumes at the next start.
+        () = &mut stop => return Ok(()),
+    };
     // Subscribe right away, because a peer may already be connecting.
     let events = node.events();
     let handle = node.handle();
@@ -77,7 +87,10 @@ async fn show(out: Output, handle: &Handle, mut events: Events) -> Result<(), Fa
     let mut left_behind = String::new();
     // The last Safety line shown. Off is the default and is not announced.
     let mut safety = safety_line(&Safety::default());
+    // The last message logged as new, which up to two events announce.
+    let mut last_added = String::new();
     while let Some(event) = events.next().await {
+        let event = with_details(handle, event).await;
         let carriers = carriers(handle, &event.event).await;
         let is_new = match &event.event {
             NodeEvent::Contact { contact } => {
@@ -91,6 +104,10 @@ async fn show(out: Output, handle: &Handle, mut events: Events) -> Result<(), Fa
             NodeEvent::ContactMoved { before, .. } => {
                 left_behind.clone_from(before);
                 true
+            }
+            NodeEvent::MessageChanged { change: MessageChange::Added, item } => {
+                let id = &item.message.message_id;
+                std::mem::replace(&mut last_added, id.clone()) != *id
             }
             // A contact's name is already known.
             NodeEvent::PeerNamed { identity, .. } => !stand.contains_key(identity),
@@ -126,6 +143,19 @@ async fn show(out: Output, handle: &Handle, mut events: Events) -> Result<(), Fa
     Ok(())
 }
 
+/// Converts a `received` event to the one that also tells a reply or a timer change from a text.
+async fn with_details(handle: &Handle, line: EventLine) -> EventLine {
+    let NodeEvent::Received { message } = line.event else { return line };
+    let item = match handle.request(Request::Item { id: message.message_id.clone() }).await {
+        Ok(Response::Item { item }) => item,
+        _ => Box::new((*message).into()),
+    };
+    EventLine {
+        at: line.at,
+        event: NodeEvent::MessageChanged { change: MessageChange::Added, item },
+    }
+}
+
 /// Fetches a message's carriers if the event says that it has some.
 async fn carriers(handle: &Handle, event: &NodeEvent) -> Vec<EvidenceLine> {
     let NodeEvent::State { message_id, state, peers, .. } = event else { return Vec::new() };
@@ -152,7 +182,18 @@ fn event_line(out: Output, line: &EventLine, carriers: &[EvidenceLine]) -> Optio
         NodeEvent::Ready { port, identity, .. } => {
             out.paint(Style::Good, &format!("ready on port {port} as {}", short(identity)))
         }
-        NodeEvent::Received { message } => format!("message from {}", name(&message.name)),
+        NodeEvent::MessageChanged { change, item } => messages::change_line(out, *change, item)?,
+        NodeEvent::MessageDeleted { message_id, .. } => {
+            format!("message {} was deleted from this profile", short_id(message_id))
+        }
+        NodeEvent::ConversationCleared { .. } => {
+            "the messages of a conversation were deleted from this profile".to_owned()
+        }
+        NodeEvent::State { name: to, state, .. }
+            if DeliveryState::parse(state) == DeliveryState::Saved =>
+        {
+            format!("message to {}: {}", name(to), state_label(DeliveryState::Saved, to))
+        }
         NodeEvent::State { identity, name: to, state, peers, .. } => {
             let said = strings::state(state, *peers, carriers, to, identity);
             // The recipient's device will report shortly whether it could open the message.

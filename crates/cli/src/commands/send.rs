@@ -1,6 +1,5 @@
-//! `tortalk send`
+//! `tortalk send` and `tortalk forward`
 
-use std::path::Path;
 use std::time::Duration;
 
 use serde_json::json;
@@ -9,42 +8,80 @@ use tortalk_client::session::{EventStream, Reach, Session, SessionError};
 use tortalk_client::strings;
 use tortalk_node::control::event::NodeEvent;
 use tortalk_node::control::protocol::{
-    ContactProblem, DeliveryState, MessageLine, Queued, Request, Response,
+    ActionSupport, ContactProblem, DeliveryState, ErrorKind, MessageLine, NOTE_TO_SELF, Queued,
+    Request, RequestError, Response,
 };
 
-use super::read_text;
-use crate::args::Send;
+use super::text_argument;
+use crate::args::{Forward, Send};
 use crate::context::Context;
 use crate::exit::{Exit, Failure};
-use crate::lines::{retry_hint, style_of};
+use crate::lines::{message_state_label, retry_hint, style_of};
 use crate::output::Style;
+use crate::{items, text};
 
 pub(crate) async fn send(context: &Context, args: Send) -> Result<(), Failure> {
-    let text = match &args.text[..] {
-        [one] if one == "-" => {
-            let mut text = read_text(Path::new("-"))?;
-            // The final newline belongs to the file, not to the message.
-            if let Some(rest) = text.strip_suffix('\n') {
-                text.truncate(rest.strip_suffix('\r').unwrap_or(rest).len());
-            }
-            text
+    let text = text_argument(&args.text)?;
+    let queue = async |session: &Session| {
+        let Some(id) = &args.reply_to else {
+            return Ok((
+                session.request(Request::Send { to: args.who.clone(), text }).await?,
+                None,
+            ));
+        };
+        let conversation = items::conversation(session, &args.who).await?;
+        let target = items::item(session, id).await?.message;
+        if target.identity != conversation.identity {
+            let line = format!(
+                "that message is in the conversation “{}”, not “{}”: check the id",
+                target.name, conversation.name
+            );
+            return Err(RequestError::new(ErrorKind::NotAllowed, line).into());
         }
-        words => words.join(" "),
+        let reason = match conversation.actions {
+            ActionSupport::OldVersion => Some("uses an older version of torTalk"),
+            ActionSupport::NotAccepted => Some("has not accepted you yet"),
+            _ => None,
+        };
+        Ok((session.request(Request::Reply { id: target.message_id, text }).await?, reason))
     };
-    let reach = if args.wait == 0 { Reach::Profile } else { Reach::Network };
+    queue_and_report(context, &args.who, args.wait.seconds, queue).await
+}
+
+pub(crate) async fn forward(context: &Context, args: Forward) -> Result<(), Failure> {
+    let queue = async |session: &Session| {
+        let source = items::item(session, &args.id).await?;
+        let (id, to) = (source.message.message_id.clone(), args.who.clone());
+        let response = items::request(session, Request::Forward { id, to }).await?;
+        // The copy shows the text, so the original counts as read.
+        items::start_timer(session, &source).await?;
+        Ok((response, None))
+    };
+    queue_and_report(context, &args.who, args.wait.seconds, queue).await
+}
+
+/// Queues a message, waits for its delivery and reports the state. `queue` returns the node's
+/// response and, for a reply that goes as a plain text, the reason.
+async fn queue_and_report(
+    context: &Context,
+    who: &str,
+    wait: u64,
+    queue: impl AsyncFnOnce(&Session) -> Result<(Response, Option<&'static str>), Failure>,
+) -> Result<(), Failure> {
+    let reach = if wait == 0 || who == NOTE_TO_SELF { Reach::Profile } else { Reach::Network };
     let out = context.out;
-    let (sent, said, kept, running, recipient) = context
+    let (sent, said, kept, running, recipient, plain_text) = context
         .with_node(reach, async |session| {
             // Subscribe first, so that no state change is missed.
             let mut events = session.events().await?;
-            let request = Request::Send { to: args.who.clone(), text };
-            let Response::Queued(Queued { message_id, state }) = session.request(request).await?
+            let (Response::Queued(Queued { message_id, state }), plain_text) =
+                queue(session).await?
             else {
                 return Err(Failure::unexpected_response());
             };
             let mut sent = Sent { message_id, state, peers: None };
-            if args.wait > 0 {
-                let until = Instant::now() + Duration::from_secs(args.wait);
+            if wait > 0 {
+                let until = Instant::now() + Duration::from_secs(wait);
                 wait_for_final_state(session, &mut events, &mut sent, until).await?;
             }
             let message = sent.refresh(session).await?;
@@ -52,16 +89,17 @@ pub(crate) async fn send(context: &Context, args: Send) -> Result<(), Failure> {
             // JSON output uses the node's state name.
             let said =
                 if out.is_json() { sent.state.clone() } else { recipient.describe(&message) };
-            let kept = if args.wait > 0 && !sent.delivery_state().is_delivered() {
+            let kept = if wait > 0 && !sent.delivery_state().is_delivered() {
                 session.safety().await?.and_then(|safety| strings::safety::warning(&safety))
             } else {
                 None
             };
-            Ok((sent, said, kept, session.is_running(), recipient))
+            Ok((sent, said, kept, session.is_running(), recipient, plain_text))
         })
         .await?;
 
-    let delivered = sent.delivery_state().is_delivered();
+    let state = sent.delivery_state();
+    let delivered = state.is_delivered() || state == DeliveryState::Saved;
     let problem = recipient.problem.as_ref().filter(|_| !delivered);
     let remedy = problem.map(strings::contacts::problem);
     if recipient.identity_before.is_some() && !out.is_json() {
@@ -69,6 +107,11 @@ pub(crate) async fn send(context: &Context, args: Send) -> Result<(), Failure> {
     }
     if recipient.is_claimed && !out.is_json() {
         out.line(&out.paint(Style::Bad, &strings::contacts::claimed(&recipient.name)))?;
+    }
+    if let Some(reason) = plain_text.filter(|_| !out.is_json()) {
+        let name = text::one_line(&recipient.name);
+        let line = format!("{name} {reason}, so this goes as a plain text, without the quote");
+        out.line(&out.paint(Style::Waiting, &line))?;
     }
     if out.is_json() {
         let mut line = json!({ "message_id": sent.message_id, "state": sent.state });
@@ -81,12 +124,15 @@ pub(crate) async fn send(context: &Context, args: Send) -> Result<(), Failure> {
         if let Some(problem) = problem {
             line["problem"] = json!(problem.kind);
         }
+        if plain_text.is_some() {
+            line["plain_text"] = true.into();
+        }
         out.object(&line)?;
-    } else if delivered || args.wait == 0 {
+    } else if delivered || wait == 0 {
         out.line(&out.paint(style_of(sent.delivery_state()), &said))?;
         remedy.iter().try_for_each(|line| out.line(&out.paint(Style::Waiting, line)))?;
     }
-    if delivered || args.wait == 0 {
+    if delivered || wait == 0 {
         return Ok(());
     }
     let remedy = remedy.map(|line| format!("; {line}")).unwrap_or_default();
@@ -95,11 +141,7 @@ pub(crate) async fn send(context: &Context, args: Send) -> Result<(), Failure> {
     } else {
         // req: TOR-53
         let kept = kept.map(|kept| format!("; {kept}")).unwrap_or_default();
-        format!(
-            "not delivered within {} s ({said}): {}{kept}{remedy}",
-            args.wait,
-            retry_hint(running)
-        )
+        format!("not delivered within {} s ({said}): {}{kept}{remedy}", wait, retry_hint(running))
     };
     let mut failure = Failure::new(Exit::NotDelivered, line);
     if out.is_json() {
@@ -164,7 +206,7 @@ impl Recipient {
 
     /// Describes the delivery state for humans, including the carriers' names.
     fn describe(&self, message: &MessageLine) -> String {
-        let said = strings::state_of(message, &message.name);
+        let said = message_state_label(message);
         let waits = message.state.as_deref().map(DeliveryState::parse)
             == Some(DeliveryState::WaitingForKey);
         let why = if waits && !self.has_card { ", who has not accepted you yet" } else { "" };
@@ -185,7 +227,9 @@ async fn wait_for_final_state(
             NodeEvent::State { message_id, state, peers, .. } if message_id == sent.message_id => {
                 (sent.state, sent.peers) = (state, peers);
             }
-            NodeEvent::Missed { .. } => {
+            NodeEvent::Missed { .. }
+            | NodeEvent::MessageDeleted { .. }
+            | NodeEvent::ConversationCleared { .. } => {
                 sent.refresh(session).await?;
             }
             _ => {}
@@ -194,7 +238,7 @@ async fn wait_for_final_state(
     Ok(())
 }
 
-fn has_ended() -> Failure {
+pub(super) fn has_ended() -> Failure {
     let line = "torTalk has stopped and the message is still queued: send it with `tortalk run`";
     Failure::new(Exit::NotDelivered, line)
 }

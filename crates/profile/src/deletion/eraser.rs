@@ -12,6 +12,7 @@ use super::{Deleted, file_name};
 use crate::create::STORE_SUFFIXES;
 use crate::files::{self, FileError, NEW_SUFFIX, STAGED_SUFFIX};
 use crate::repair::{DAMAGED_SUFFIX, READING_SUFFIX, REPAIRED_SUFFIX};
+use crate::reserved::locate;
 use crate::secure_delete::{self, ERASING_SUFFIX};
 use crate::{identity_file, key_files, notes};
 
@@ -69,7 +70,7 @@ impl Eraser {
     /// Erases a file that has one of our names in one of our folders, with its temporary files.
     pub(super) fn own_file(&mut self, path: &Path, kind: FileKind) {
         if path.is_symlink() && !self.erase_if_recognised(&follow_links(path), kind) {
-            self.foreign.insert(follow_links(path));
+            self.leave(&follow_links(path));
         }
         // A link is the only way for a repeated run to find its target.
         if !path.is_symlink() || self.first_error.is_none() {
@@ -81,7 +82,7 @@ impl Eraser {
     pub(super) fn configured_file(&mut self, path: &Path, kind: FileKind) {
         let target = follow_links(path);
         if !self.erase_if_recognised(&target, kind) {
-            self.foreign.insert(target);
+            self.leave(&target);
         } else if self.first_error.is_none() {
             self.erase_with_companions(path, kind);
         }
@@ -99,7 +100,7 @@ impl Eraser {
     /// Erases a folder that only torTalk or its Tor writes to. Links are not followed.
     pub(super) fn tree(&mut self, path: &Path) {
         if path.is_symlink() {
-            self.foreign.insert(follow_links(path));
+            self.leave(&follow_links(path));
         } else if path.is_dir() {
             self.list(path).iter().for_each(|entry| self.tree(entry));
             let removed = fs::remove_dir(path).and_then(|()| files::sync_folder_of(path));
@@ -114,12 +115,14 @@ impl Eraser {
         if left.is_empty() && fs::remove_dir(folder).is_err() && folder.is_symlink() {
             files::remove_quietly(folder);
         }
-        self.foreign.extend(left);
+        left.iter().for_each(|path| self.leave(path));
     }
 
     /// Records a foreign file, or a folder unless files in it are recorded.
-    pub(super) fn leave(&mut self, path: PathBuf) {
-        if !self.foreign.iter().any(|known| known.starts_with(&path)) {
+    pub(super) fn leave(&mut self, path: &Path) {
+        // A path that leads through the profile directory would not outlast it.
+        let path = locate(path);
+        if !self.foreign.range(path.clone()..).next().is_some_and(|next| next.starts_with(&path)) {
             self.foreign.insert(path);
         }
     }
@@ -195,7 +198,7 @@ impl Eraser {
         };
         let mut overwritten = Ok(());
         if found.is_file() && is_hard_linked(path) {
-            self.hard_linked.push(path.to_owned());
+            self.hard_linked.push(locate(path));
         } else if found.is_file() {
             overwritten = open_for_writing(path).and_then(|file| secure_delete::overwrite(&file));
         }

@@ -1,0 +1,145 @@
+//! `tortalk conversations`
+
+use serde_json::json;
+use tortalk_client::session::{Reach, Session};
+use tortalk_client::time_format;
+use tortalk_node::control::protocol::{ConversationLine, Request, Response};
+
+use super::confirm;
+use crate::args::{Conversations, Removal, Who};
+use crate::context::Context;
+use crate::exit::Failure;
+use crate::lines::preview;
+use crate::output::{Output, Style};
+use crate::{items, text};
+
+pub(crate) async fn conversations(
+    context: &Context,
+    command: Option<Conversations>,
+) -> Result<(), Failure> {
+    let (request, result) = match command.unwrap_or(Conversations::List { archived: false }) {
+        Conversations::List { archived } => return list(context, archived).await,
+        Conversations::Clear(args) => {
+            return remove(context, args, |who| Request::ClearConversation { who }).await;
+        }
+        Conversations::Delete(args) => {
+            return remove(context, args, |who| Request::DeleteConversation { who }).await;
+        }
+        Conversations::Pin(Who { who }) => (Request::Pin { who, yes: true }, "pinned"),
+        Conversations::Unpin(Who { who }) => (Request::Pin { who, yes: false }, "not pinned"),
+        Conversations::Archive(Who { who }) => (Request::Archive { who, yes: true }, "archived"),
+        Conversations::Unarchive(Who { who }) => {
+            (Request::Archive { who, yes: false }, "not archived")
+        }
+    };
+    let change = async |session: &Session| {
+        let mut conversation = items::conversation_for(session, request).await?;
+        hide_disappearing_text(session, &mut conversation).await;
+        Ok(conversation)
+    };
+    let conversation = context.with_node(Reach::Profile, change).await?;
+    let out = context.out;
+    if out.is_json() {
+        return out.object(&conversation);
+    }
+    out.line(&format!(
+        "{} is {result}",
+        out.paint(Style::Strong, &text::one_line(&conversation.name))
+    ))
+}
+
+async fn remove(
+    context: &Context,
+    args: Removal,
+    request: fn(String) -> Request,
+) -> Result<(), Failure> {
+    let out = context.out;
+    let remove = async |session: &Session| {
+        let conversation = items::conversation(session, &args.who).await?;
+        let name = text::one_line(&conversation.name);
+        let question = format!("Delete all messages of “{name}” from this profile?");
+        confirm(out, args.confirmation, &[question])?;
+        // Use the identity: the name could have been reassigned in the meantime.
+        items::request(session, request(conversation.identity)).await?;
+        Ok(name)
+    };
+    let name = context.with_node(Reach::Profile, remove).await?;
+    if out.is_json() {
+        return out.object(&json!({}));
+    }
+    out.line(&format!("Deleted the messages of “{name}” from this profile"))
+}
+
+async fn list(context: &Context, archived: bool) -> Result<(), Failure> {
+    let load = async |session: &Session| {
+        let listed = items::request(session, Request::Conversations).await?;
+        let contacts = session.request(Request::Contacts).await?;
+        let (Response::Conversations { mut conversations }, Response::Contacts { contacts }) =
+            (listed, contacts)
+        else {
+            return Err(Failure::unexpected_response());
+        };
+        for conversation in &mut conversations {
+            hide_disappearing_text(session, conversation).await;
+        }
+        Ok((conversations, contacts))
+    };
+    let (all, contacts) = context.with_node(Reach::Profile, load).await?;
+    let (mut shown, others): (Vec<_>, Vec<_>) =
+        all.iter().filter(|one| !one.deleted).partition(|one| one.archived == archived);
+    shown.sort_by_key(|conversation| !conversation.pinned);
+    let out = context.out;
+    if out.is_json() {
+        return shown.iter().try_for_each(|conversation| out.object(conversation));
+    }
+    let width = |one: &ConversationLine| text::columns(&text::one_line(&one.name));
+    let widest = shown.iter().filter_map(|one| width(one)).max().unwrap_or(0);
+    for conversation in &shown {
+        let contact = contacts.iter().find(|contact| contact.identity == conversation.identity);
+        let gap = widest.saturating_sub(width(conversation).unwrap_or(widest));
+        out.line(&list_line(out, conversation, gap, contact.map_or(0, |one| one.unread)))?;
+    }
+    if !archived && !others.is_empty() {
+        let line =
+            format!("{} archived: see `tortalk conversations list --archived`", others.len());
+        out.line(&out.paint(Style::Faint, &line))
+    } else if shown.is_empty() {
+        out.line(if archived { "No archived conversations" } else { "No conversations" })
+    } else {
+        Ok(())
+    }
+}
+
+fn list_line(out: Output, conversation: &ConversationLine, gap: usize, unread: u64) -> String {
+    let name = out.paint(Style::Strong, &text::one_line(&conversation.name));
+    let mut line = format!("{name}{:gap$}", "");
+    if let Some(last) = &conversation.last {
+        let time = out.paint(Style::Faint, &time_format::day_and_time(last.message.sent_at));
+        let own = if items::is_incoming(last) { "" } else { "you: " };
+        line += &format!("  {time}  {own}{}", preview(last));
+    }
+    let timer = conversation.timer_s;
+    let notes = [
+        conversation.pinned.then(|| "pinned".to_owned()),
+        (unread > 0).then(|| format!("{unread} unread")),
+        (timer > 0).then(|| format!("timer {}", time_format::timer(timer))),
+    ];
+    let notes: Vec<String> = notes.into_iter().flatten().collect();
+    if !notes.is_empty() {
+        line += &format!("  {}", out.paint(Style::Waiting, &format!("[{}]", notes.join(", "))));
+    }
+    line.trim_end().to_owned()
+}
+
+/// A list does not mark anything as read, so it must not show a text whose timer reading starts.
+async fn hide_disappearing_text(session: &Session, conversation: &mut ConversationLine) {
+    let Some(last) = &mut conversation.last else { return };
+    if items::disappears(last) {
+        last.message.text = None;
+    }
+    if let Some(quote) = &mut last.reply_to
+        && !items::item(session, &quote.message_id).await.is_ok_and(|one| !items::disappears(&one))
+    {
+        quote.text = None;
+    }
+}

@@ -1,0 +1,68 @@
+//! `tortalk delete-everything`
+
+use std::path::{Path, PathBuf};
+
+use serde_json::json;
+use tortalk_client::profiles::{self, DeleteError};
+use tortalk_node::profile::can_be_deleted;
+
+use super::{ask, declined, needs_yes};
+use crate::args::Confirmation;
+use crate::context::Context;
+use crate::exit::Failure;
+use crate::output::{Output, Style};
+use crate::text;
+
+/// The word to type. A habitual `y` must not destroy an identity.
+const CONFIRMATION_WORD: &str = "delete";
+
+pub(crate) async fn delete_everything(
+    context: &Context,
+    confirmation: Confirmation,
+) -> Result<(), Failure> {
+    let (dir, out) = (&context.dir, context.out);
+    if !can_be_deleted(dir) {
+        return Err(DeleteError::NotThere { dir: dir.clone() }.into());
+    }
+    let copies = profiles::copies_before_restore(dir);
+    if !confirmation.yes {
+        let mut question =
+            "This permanently erases the keys, contacts, messages and settings in\n".to_owned();
+        for folder in std::iter::once(dir).chain(&copies) {
+            question += &format!("  {}\n", shown(folder));
+        }
+        question += &format!("Type “{CONFIRMATION_WORD}” to continue: ");
+        if ask(out, &question)?.ok_or_else(needs_yes)? != CONFIRMATION_WORD {
+            return Err(declined(out));
+        }
+    }
+    let deleted = profiles::delete_everything(dir).await?;
+    if out.is_json() {
+        let paths = |paths: &[PathBuf]| -> Vec<String> {
+            paths.iter().map(|path| path.display().to_string()).collect()
+        };
+        return out.object(&json!({
+            "profile": dir.display().to_string(),
+            "copies": paths(&copies),
+            "foreign": paths(&deleted.foreign),
+            "hard_linked": paths(&deleted.hard_linked),
+        }));
+    }
+    out.line(&format!("Deleted the profile in {}", shown(dir)))?;
+    list(out, "Also deleted these earlier copies of it:", &copies)?;
+    list(out, "Left these files, which are not known to be torTalk's:", &deleted.foreign)?;
+    let linked = "These files have other hard links, under which their content remains:";
+    list(out, linked, &deleted.hard_linked)?;
+    out.line("Backups, exports and the messages on your contacts' devices are not affected.")
+}
+
+fn list(out: Output, heading: &str, paths: &[PathBuf]) -> Result<(), Failure> {
+    if !paths.is_empty() {
+        out.line(&out.paint(Style::Waiting, heading))?;
+    }
+    paths.iter().try_for_each(|path| out.line(&format!("  {}", shown(path))))
+}
+
+fn shown(path: &Path) -> String {
+    text::one_line(&path.to_string_lossy())
+}

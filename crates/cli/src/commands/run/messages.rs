@@ -1,0 +1,48 @@
+//! The log lines for new and changed messages. They contain no text and no emoji.
+
+use tortalk_client::time_format;
+use tortalk_node::control::protocol::{ContentKind, MessageChange, TimelineItem};
+
+use crate::items::{disappears, is_incoming, short_id};
+use crate::output::{Output, Style};
+use crate::text;
+
+/// Describes a message that has just been stored. Outgoing texts are logged by their states.
+pub(super) fn added_line(out: Output, item: &TimelineItem) -> Option<String> {
+    let name = out.paint(Style::Strong, &text::one_line(&item.message.name));
+    let timer = time_format::timer(item.timer_s.unwrap_or(0));
+    Some(match (item.kind, is_incoming(item)) {
+        (ContentKind::Timer, true) => format!("{name} set disappearing messages to {timer}"),
+        (ContentKind::Timer, false) => {
+            format!("you set disappearing messages with {name} to {timer}")
+        }
+        (_, false) => return None,
+        (ContentKind::Deleted, true) => format!("{name} deleted a message before it arrived"),
+        (_, true) => {
+            let what = if item.reply_to.is_some() { "reply" } else { "message" };
+            format!("{}{what} from {name}", if disappears(item) { "disappearing " } else { "" })
+        }
+    })
+}
+
+pub(super) fn change_line(
+    out: Output,
+    change: MessageChange,
+    item: &TimelineItem,
+) -> Option<String> {
+    let name = out.paint(Style::Strong, &text::one_line(&item.message.name));
+    let author = if is_incoming(item) { name.as_str() } else { "you" };
+    let reacted = |direction: &str| {
+        let has_one = item.reactions.iter().any(|reaction| reaction.direction == direction);
+        if has_one { "reacted to" } else { "removed a reaction to" }
+    };
+    let (who, verb) = match change {
+        MessageChange::Added => return added_line(out, item),
+        MessageChange::Edited => (author, "edited"),
+        MessageChange::Deleted => (author, "deleted"),
+        MessageChange::Reacted => (name.as_str(), reacted("in")),
+        MessageChange::OwnReaction => ("you", reacted("out")),
+        _ => return None,
+    };
+    Some(format!("{who} {verb} message {}", short_id(&item.message.message_id)))
+}
