@@ -1,5 +1,7 @@
 //! Releases the engine's output after the commit.
 
+use std::collections::BTreeSet;
+
 use tortalk_api::event::{EventLine, NodeEvent};
 use tortalk_mesh::{Answer, Event, LinkAction, LinkId, Ready};
 use tortalk_store::StoreError;
@@ -7,11 +9,13 @@ use tortalk_wire::ByeReason;
 
 use crate::batch::Commands;
 use crate::failure::is_fatal;
+use crate::requests::PostCommit;
 use crate::{Batch, Driver, Engine, Responder as _};
 
 impl<D: Driver> Engine<D> {
     /// Dispatches the output of a committed batch.
     pub(crate) fn dispatch(&mut self, mut batch: Batch<D>) -> Result<(), StoreError> {
+        let changes = self.core.store.take_changes();
         if batch.awake {
             self.finish_restore();
             self.core.state.mark_running();
@@ -24,6 +28,8 @@ impl<D: Driver> Engine<D> {
             responder.respond(Err(error));
         }
         self.dispatch_ready(batch.ready, &mut batch.commands);
+        self.emit_changes(changes);
+        self.answer_clears(None);
         for (request, responder) in batch.deferred {
             if let Err(error) = self.reply(&request, responder) {
                 self.fatal_error.get_or_insert(error);
@@ -51,16 +57,24 @@ impl<D: Driver> Engine<D> {
         self.driver.apply_links(links);
         self.driver.apply_relays(ready.relays);
         for Answer { request, outcome } in ready.answers {
-            if let Some((then, responder)) = commands.remove(&request) {
-                let answer = self.finish_command(then, outcome);
-                responder.respond(answer);
+            match commands.remove(&request) {
+                Some((PostCommit::Cleared(party), responder)) if outcome.is_ok() => {
+                    self.clears.push((party, responder));
+                }
+                Some((then, responder)) => responder.respond(self.finish_command(then, outcome)),
+                None => {}
             }
         }
-        let mut missed = 0;
+        let (mut missed, mut changed_contacts) = (0, BTreeSet::new());
         for event in ready.events {
             // The holder of the old key has every secret that we shared with its owner.
             if matches!(event, Event::ContactMoved { .. } | Event::ContactRevoked { .. }) {
                 self.key_schedule.secrets_exposed();
+            }
+            match &event {
+                Event::ContactChanged(contact) => changed_contacts.extend([contact.identity]),
+                Event::ContactRemoved { identity } => changed_contacts.extend([*identity]),
+                _ => {}
             }
             match self.render_event(event) {
                 Ok(Some(event)) => self.emit(event),
@@ -71,6 +85,8 @@ impl<D: Driver> Engine<D> {
                 }
             }
         }
+        let changes = changed_contacts.iter().filter_map(|contact| self.support_change(contact));
+        self.emit_changes(changes.collect());
         // This prompts subscribers to reload their state.
         if missed > 0 {
             self.emit(NodeEvent::Missed { count: missed });

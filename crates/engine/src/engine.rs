@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use tortalk_keys::relay::RelayAddress;
-use tortalk_mesh::{Mesh, MeshConfig};
-use tortalk_model::MonoMillis;
+use tortalk_mesh::{ActionSupport, Mesh, MeshConfig};
 use tortalk_model::entropy::Entropy;
+use tortalk_model::{IdentityKey, MonoMillis};
 use tortalk_store::{Store, StoreError};
 use tortalk_wire::ByeReason;
 
@@ -37,6 +37,10 @@ pub struct Engine<D: Driver> {
     pub(crate) restore_state: RestoreState,
     /// Searches waiting for the history texts to be loaded.
     pub(crate) searches: Vec<(ClientId, PendingQuery<D::Responder>)>,
+    /// Requests that are answered once the conversation with this party is cleared.
+    pub(crate) clears: Vec<(IdentityKey, D::Responder)>,
+    /// The availability of actions that clients were last told for each conversation.
+    pub(crate) reported_support: BTreeMap<IdentityKey, ActionSupport>,
 }
 
 impl<D: Driver> Engine<D> {
@@ -68,6 +72,8 @@ impl<D: Driver> Engine<D> {
             key_schedule: key_looks,
             restore_state: copied,
             searches: Vec::new(),
+            clears: Vec::new(),
+            reported_support: BTreeMap::new(),
         })
     }
 
@@ -105,9 +111,9 @@ impl<D: Driver> Engine<D> {
     /// # Errors
     /// If the store is damaged.
     pub fn maintain(&mut self) -> Result<(), StoreError> {
-        if !self.searches.is_empty() {
-            // A search is waiting, so make progress even under load.
-            self.read_texts();
+        if !self.searches.is_empty() || !self.clears.is_empty() {
+            // A client is waiting, so make progress even under load.
+            self.do_store_work();
         }
         self.maintain_keys()?;
         self.check_outdated_copy()

@@ -31,6 +31,7 @@
 mod batch;
 pub mod connection;
 mod contacts;
+mod conversations;
 mod core_state;
 mod dispatch;
 mod driver;

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use data_encoding::BASE64;
 use tortalk_api::protocol::{
     Address, CarriedLine, ChatLine, ErrorKind, EvidenceLine, HISTORY_BYTES_MAX, MessageLine,
-    NearbyLine, OwnCard, Request, RequestError, Response, SafetyNumber, Status,
+    NearbyLine, OwnCard, Request, RequestError, Response, SafetyNumber, Status, TimelineItem,
 };
 use tortalk_keys::invite::Invite;
 use tortalk_keys::safety_number;
@@ -13,18 +13,15 @@ use tortalk_mesh::{ContactStatus, Nearby, Read as _};
 use tortalk_model::IdentityKey;
 use tortalk_store::{HistoryEntry, Rows, StoreError};
 
+use crate::conversations::{no_such_message, preview};
 use crate::failure::is_fatal;
 use crate::render::relays_of;
-use crate::requests::{PlanError, message_id, visible};
+use crate::requests::{PlanError, visible};
 use crate::{Driver, Engine, Responder as _};
 
 /// The default and the maximum page size of a history.
 const HISTORY_DEFAULT: usize = 50;
 const HISTORY_MAX: usize = 500;
-
-/// Maximum characters in a chat preview. A list row shows no more, and there may be thousands of
-/// rows.
-const CHAT_CHARS_MAX: usize = 200;
 
 /// The reason a query failed.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -125,17 +122,38 @@ impl<D: Driver> Engine<D> {
             Request::Problems => Ok(Response::Problems { problems: self.problem_lines()? }),
             Request::Nearby => Ok(self.people()),
             Request::Chats => self.chats(),
-            Request::History { below: Some(_), after: Some(_), .. } => {
-                let message =
-                    "`below` and `after` use different sort orders: give only one of them";
-                Err(QueryError::Refused(RequestError::new(ErrorKind::BadRequest, message)))
-            }
-            Request::History { with, before, below, after, limit, search } => {
+            Request::History { with, before, below, after, limit, search }
+            | Request::Timeline { with, before, below, after, limit, search } => {
                 let limit = limit.unwrap_or(HISTORY_DEFAULT).min(HISTORY_MAX);
                 let rows = Rows { before: *before, below: *below, after: *after };
-                self.history(with.as_deref(), rows, limit, search.as_deref())
+                let items = self.timeline(with.as_deref(), rows, limit, search.as_deref())?;
+                Ok(match request {
+                    Request::Timeline { .. } => Response::Timeline { items },
+                    _ => Response::History {
+                        messages: items.into_iter().map(|item| item.message).collect(),
+                    },
+                })
             }
-            Request::Message { id } => self.message(id),
+            Request::Message { id } => {
+                let entry = self.core.store.message(&self.resolve_message(id)?)?;
+                let entry = entry.ok_or_else(no_such_message)?;
+                let mut message = self.history_line(&entry)?;
+                message.evidence = self.all_evidence(&entry)?;
+                Ok(Response::Message { message: Box::new(message) })
+            }
+            Request::Item { id } => {
+                let entry = self.resolve_entry(id)?;
+                let mut item = self.render_item(&entry)?;
+                item.message.evidence = self.all_evidence(&entry.message)?;
+                Ok(Response::Item { item: Box::new(item) })
+            }
+            Request::Conversations => {
+                Ok(Response::Conversations { conversations: self.conversation_lines()? })
+            }
+            Request::Conversation { who } => {
+                let party = self.resolve_conversation(who)?;
+                Ok(Response::Conversation { conversation: self.conversation_line(&party)? })
+            }
             _ => self.driver.handle_request(&mut self.core, request),
         }
     }
@@ -260,23 +278,27 @@ impl<D: Driver> Engine<D> {
             let name = names.get(&entry.contact).map(|name| (*name).to_owned());
             let name = name.unwrap_or_else(|| crate::render::stranger_name(&entry.contact));
             let mut last = crate::render::history_line(entry, name, &greeting);
-            last.text = last.text.map(|text| text.chars().take(CHAT_CHARS_MAX).collect());
+            last.text = last.text.as_deref().map(preview);
             ChatLine { identity: last.identity.clone(), last }
         };
         Ok(Response::Chats { chats: newest.iter().map(line).collect() })
     }
 
-    fn history(
+    fn timeline(
         &mut self,
         with: Option<&str>,
         rows: Rows,
         limit: usize,
         search: Option<&str>,
-    ) -> Result<Response, QueryError> {
-        let with = with.map(|who| self.resolve_identity(who)).transpose()?;
+    ) -> Result<Vec<TimelineItem>, QueryError> {
+        if rows.below.is_some() && rows.after.is_some() {
+            let message = "`below` and `after` use different sort orders: give only one of them";
+            return Err(QueryError::Refused(RequestError::new(ErrorKind::BadRequest, message)));
+        }
+        let with = with.map(|who| self.resolve_conversation(who)).transpose()?;
         let mut entries = match search {
-            None => self.core.store.history(with.as_ref(), rows, limit)?,
-            Some(words) => self.core.store.search(words, with.as_ref(), rows, limit)?,
+            None => self.core.store.timeline(with.as_ref(), rows, limit)?,
+            Some(words) => self.core.store.search_timeline(words, with.as_ref(), rows, limit)?,
         };
         // Truncate at the end where the next page begins.
         let forward = rows.is_forward();
@@ -284,38 +306,36 @@ impl<D: Driver> Engine<D> {
         if forward {
             entries.reverse();
         }
-        let (mut messages, mut bytes) = (Vec::new(), 0);
+        let (mut items, mut bytes) = (Vec::new(), 0);
         for entry in entries {
-            let mut line = self.history_line(&entry)?;
+            let mut item = self.render_item(&entry)?;
             if tells_places {
-                line.under = Some(self.core.store.predecessor_of(&entry)?.unwrap_or(0));
+                let above = self.core.store.predecessor_of(&entry.message)?;
+                item.message.under = Some(above.unwrap_or(0));
             }
-            bytes += line.text.as_ref().map_or(0, String::len);
-            if bytes > HISTORY_BYTES_MAX && !messages.is_empty() {
+            bytes += item.message.text.as_ref().map_or(0, String::len);
+            if bytes > HISTORY_BYTES_MAX && !items.is_empty() {
                 break;
             }
-            messages.push(line);
+            items.push(item);
         }
         if forward {
-            messages.reverse();
+            items.reverse();
         }
-        Ok(Response::History { messages })
+        Ok(items)
     }
 
-    fn message(&mut self, id: &str) -> Result<Response, QueryError> {
-        let no_such = || {
-            let message = "no such message: `history` shows the ids";
-            QueryError::Refused(RequestError::new(ErrorKind::NoSuchMessage, message))
-        };
-        let entry = self.core.store.message(&message_id(id)?)?.ok_or_else(no_such)?;
-        let mut message = self.history_line(&entry)?;
-        message.evidence = self.evidence_lines(&entry)?;
-        for (relay, at) in self.core.mesh.relays_without_room(&message_id(id)?, &self.core.store)? {
+    /// Returns a message's stored evidence and the relays that have no room for it, oldest first.
+    fn all_evidence(&mut self, entry: &HistoryEntry) -> Result<Vec<EvidenceLine>, StoreError> {
+        let mut lines = self.evidence_lines(entry)?;
+        for (relay, at) in
+            self.core.mesh.relays_without_room(&entry.message_id, &self.core.store)?
+        {
             let (kind, peer) = ("no_room".to_owned(), Some(relay.to_string()));
-            message.evidence.push(EvidenceLine { kind, at: at.0, peer, name: None });
+            lines.push(EvidenceLine { kind, at: at.0, peer, name: None });
         }
-        message.evidence.sort_by_key(|line| line.at);
-        Ok(Response::Message { message: Box::new(message) })
+        lines.sort_by_key(|line| line.at);
+        Ok(lines)
     }
 
     fn history_line(&mut self, entry: &HistoryEntry) -> Result<MessageLine, StoreError> {

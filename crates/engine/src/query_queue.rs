@@ -98,6 +98,10 @@ pub(crate) const fn is_query(request: &Request) -> bool {
             | Request::Chats
             | Request::History { .. }
             | Request::Message { .. }
+            | Request::Conversations
+            | Request::Conversation { .. }
+            | Request::Timeline { .. }
+            | Request::Item { .. }
             | Request::Kept { .. }
             | Request::Settings
             | Request::Safety

@@ -4,20 +4,20 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use tortalk_api::event::NodeEvent;
 use tortalk_api::protocol::{
-    self, ContactLine, ContactProblem, EvidenceLine, MessageLine, ProblemKind, RelayState,
-    RequestedLine,
+    self, ContactLine, ContactProblem, ContentKind, EvidenceLine, MessageLine, ProblemKind,
+    RelayState, RequestedLine,
 };
 use tortalk_keys::card::Card;
 use tortalk_keys::invite::Invite;
 use tortalk_keys::relay::RelayAddress;
 use tortalk_mesh::{
-    Contact, ContactRequest, ContactStatus, DeliveryState, Event, Evidence, IncomingMessage,
-    Problem, RequestSource, Retirement,
+    Contact, ContactRequest, ContactStatus, DeliveryState, Event, Evidence, NOTE_TO_SELF, Problem,
+    RequestSource, Retirement,
 };
 use tortalk_model::limits::CHAIN_GAP_SHOWN_AFTER;
 use tortalk_model::{IdentityKey, UnixMillis};
 use tortalk_seal::{Body, ReceiptKind};
-use tortalk_store::{Direction, HistoryEntry, StoreError, is_late};
+use tortalk_store::{Direction, HistoryEntry, StoreError};
 
 use crate::relays::{format_relay_address, relay_state};
 use crate::{Driver, Engine};
@@ -27,13 +27,19 @@ impl<D: Driver> Engine<D> {
     pub(crate) fn render_event(&mut self, event: Event) -> Result<Option<NodeEvent>, StoreError> {
         Ok(Some(match event {
             Event::Received(message) => {
-                let name = self.core.name_of(&message.contact)?;
-                let row = self.core.store.row_of(&message.message_id)?;
-                NodeEvent::Received { message: Box::new(incoming_line(&message, row, name)) }
+                // Read it back, because an action may already have changed or erased its text.
+                match self.item(&message.message_id)? {
+                    Some(item)
+                        if !matches!(item.kind, ContentKind::Timer | ContentKind::Deleted) =>
+                    {
+                        NodeEvent::Received { message: Box::new(item.message) }
+                    }
+                    _ => return Ok(None),
+                }
             }
-            // Clients do not track the state of hidden messages.
+            // Clients see the state of a hidden message only through its target.
             Event::StateChanged { message_id, .. } if !self.core.store.is_shown(&message_id)? => {
-                return Ok(None);
+                return self.render_action_state(&message_id);
             }
             Event::StateChanged { message_id, contact, state, at: _ } => NodeEvent::State {
                 message_id: message_id.to_string(),
@@ -158,6 +164,14 @@ impl<D: Driver> Engine<D> {
         Ok(contacts.map(|contact| render_contact(contact, &around)).collect())
     }
 
+    /// Returns true if the list of contacts has this identity.
+    pub(crate) fn has_listed_contact(
+        &mut self,
+        identity: &IdentityKey,
+    ) -> Result<bool, StoreError> {
+        Ok(self.core.contact(identity)?.is_some_and(|contact| !is_superseded(contact)))
+    }
+
     /// Lists the contacts with a problem. Empty while the state machine waits to be rebuilt.
     pub(crate) fn problem_lines(&mut self) -> Result<Vec<ContactProblem>, StoreError> {
         if self.core.state.is_stale() {
@@ -236,8 +250,11 @@ struct ContactContext {
     now: UnixMillis,
 }
 
-/// Returns the display name of a stranger: a prefix of the identity.
+/// Returns the display name of a party that is not a contact: a prefix of the identity.
 pub fn stranger_name(identity: &IdentityKey) -> String {
+    if *identity == NOTE_TO_SELF {
+        return "Note to self".to_owned();
+    }
     identity.to_string()[..16].to_owned()
 }
 
@@ -296,7 +313,7 @@ pub(crate) fn history_line(entry: &HistoryEntry, name: String, greeting: &str) -
         row: entry.row,
         under: None,
         message_id: entry.message_id.to_string(),
-        direction: if incoming { "in" } else { "out" }.to_owned(),
+        direction: direction_name(entry.direction).to_owned(),
         identity: entry.contact.to_string(),
         name,
         request: is_request(&entry.body, Some(greeting).filter(|_| !incoming)),
@@ -311,23 +328,10 @@ pub(crate) fn history_line(entry: &HistoryEntry, name: String, greeting: &str) -
     }
 }
 
-fn incoming_line(message: &IncomingMessage, row: Option<u64>, name: String) -> MessageLine {
-    MessageLine {
-        row: row.unwrap_or(0),
-        under: None,
-        message_id: message.message_id.to_string(),
-        direction: "in".to_owned(),
-        identity: message.contact.to_string(),
-        name,
-        request: is_request(&message.body, None),
-        text: body_text(&message.body),
-        sent_at: message.sent_at.0,
-        stored_at: message.received_at.0,
-        late: is_late(message),
-        state: None,
-        peers: None,
-        read: Some(message.read),
-        evidence: Vec::new(),
+pub(crate) const fn direction_name(direction: Direction) -> &'static str {
+    match direction {
+        Direction::Incoming => "in",
+        Direction::Outgoing => "out",
     }
 }
 
@@ -375,6 +379,7 @@ pub(crate) const fn api_state(state: DeliveryState) -> protocol::DeliveryState {
         DeliveryState::Read => protocol::DeliveryState::Read,
         DeliveryState::NotConfirmed => protocol::DeliveryState::NotConfirmed,
         DeliveryState::Cancelled => protocol::DeliveryState::Cancelled,
+        DeliveryState::Saved => protocol::DeliveryState::Saved,
     }
 }
 

@@ -15,7 +15,7 @@ use tortalk_store::StoreError;
 use crate::query_queue::{ClientId, is_query};
 use crate::render::api_state;
 use crate::resolve::{self, ResolveError};
-use crate::{Batch, Driver, Engine, hex};
+use crate::{Batch, Driver, Engine};
 
 /// The action to run after a command has succeeded and is committed.
 #[derive(Debug)]
@@ -27,6 +27,12 @@ pub(crate) enum PostCommit<C> {
     Visible(Visibility),
     /// Write this change to the settings file. Includes the resulting settings.
     Changed(C),
+    /// Answer with this message.
+    Item(MessageId),
+    /// Answer with the conversation with this party.
+    Conversation(IdentityKey),
+    /// Answer once the conversation with this party is cleared.
+    Cleared(IdentityKey),
 }
 
 /// A command and its follow-up actions.
@@ -140,10 +146,10 @@ impl<D: Driver> Engine<D> {
                 Command::SetVerified { identity: self.resolve_identity(who)?, verified: *yes }
             }
             Request::Send { to, text } => {
-                Command::SendText { to: self.resolve_identity(to)?, text: text.clone() }
+                Command::SendText { to: self.resolve_conversation(to)?, text: text.clone() }
             }
-            Request::Cancel { id } => Command::Cancel { message_id: message_id(id)? },
-            Request::MarkRead { id } => Command::MarkRead { message_id: message_id(id)? },
+            Request::Cancel { id } => Command::Cancel { message_id: self.resolve_message(id)? },
+            Request::MarkRead { id } => Command::MarkRead { message_id: self.resolve_message(id)? },
             Request::SetName { name } => {
                 let name = name.trim().to_owned();
                 let command = Command::SetOwnName { name: name.clone() };
@@ -166,7 +172,7 @@ impl<D: Driver> Engine<D> {
                     planned.map(|(command, change)| (command, PostCommit::Changed(change)).into())
                 );
             }
-            _ => return Ok(None),
+            _ => return Ok(self.plan_conversation_change(request)?.map(Into::into)),
         };
         Ok(Some((command, PostCommit::Answer).into()))
     }
@@ -219,7 +225,18 @@ impl<D: Driver> Engine<D> {
     ) -> Result<Response, RequestError> {
         let outcome = outcome.map_err(|error| command_error(&error))?;
         let kept = match then {
-            PostCommit::Answer => Ok(()),
+            PostCommit::Answer | PostCommit::Cleared(_) => Ok(()),
+            PostCommit::Item(id) => {
+                let item = self.item(&id).map_err(|error| self.unreadable_result(error))?;
+                // Its timer may have ended in the same transaction.
+                let item = item.ok_or_else(|| command_error(&CommandError::NoSuchMessage))?;
+                return Ok(Response::Item { item: Box::new(item) });
+            }
+            PostCommit::Conversation(party) => {
+                let line = self.conversation_line(&party);
+                let conversation = line.map_err(|error| self.unreadable_result(error))?;
+                return Ok(Response::Conversation { conversation });
+            }
             PostCommit::Named(name) => {
                 self.core.config.name.clone_from(&name);
                 self.driver.save_name(name)
@@ -246,6 +263,12 @@ impl<D: Driver> Engine<D> {
         })
     }
 
+    fn unreadable_result(&mut self, error: StoreError) -> RequestError {
+        let message = format!("the change was saved, but the database cannot be read: {error}");
+        self.on_read_error(error);
+        RequestError::new(ErrorKind::StoreFailed, message)
+    }
+
     /// Builds a response with the contact's current state, and the requested name if it was taken.
     fn contact_response(
         &mut self,
@@ -257,15 +280,6 @@ impl<D: Driver> Engine<D> {
             None => Response::Done {},
         }
     }
-}
-
-/// Parses a hexadecimal message id.
-pub(crate) fn message_id(digits: &str) -> Result<MessageId, PlanError> {
-    let no_such = || {
-        let message = "no such message: an id is 64 hexadecimal digits, as shown by `history`";
-        PlanError::Refused(RequestError::new(ErrorKind::NoSuchMessage, message))
-    };
-    hex::decode(digits.trim()).map(MessageId::from_bytes).ok_or_else(no_such)
 }
 
 fn decode_card(base64: &str) -> Result<Vec<u8>, PlanError> {
@@ -309,6 +323,18 @@ fn command_error(error: &CommandError) -> RequestError {
         }
         CommandError::RequestTooLong { .. } => (ErrorKind::TextTooLong, ""),
         CommandError::NoSuchMessage => (ErrorKind::NoSuchMessage, ": `history` shows the ids"),
+        CommandError::NotOwnMessage
+        | CommandError::NotAText
+        | CommandError::TooOld
+        | CommandError::Cancelled
+        | CommandError::UnderWay
+        | CommandError::NoRecipient
+        | CommandError::TimerLocked => (ErrorKind::NotAllowed, ""),
+        CommandError::OldVersion | CommandError::NotAccepted | CommandError::TimerNotSupported => {
+            (ErrorKind::Unsupported, "")
+        }
+        CommandError::BadEmoji => (ErrorKind::BadEmoji, ""),
+        CommandError::BadTimer => (ErrorKind::BadTimer, ""),
         _ => (ErrorKind::Other, ""),
     };
     RequestError::new(kind, format!("{error}{what_to_do}"))

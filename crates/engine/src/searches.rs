@@ -10,8 +10,10 @@ use crate::{Driver, Engine};
 impl<D: Driver> Engine<D> {
     /// Returns true if the request is a search that must wait until all texts are loaded.
     pub(crate) const fn waits_for_texts(&self, request: &Request) -> bool {
-        matches!(request, Request::History { search: Some(_), .. })
-            && self.core.store.is_reading_texts()
+        matches!(
+            request,
+            Request::History { search: Some(_), .. } | Request::Timeline { search: Some(_), .. }
+        ) && self.core.store.is_reading_texts()
     }
 
     /// True if [`Self::do_background_work`] has something to do.
@@ -24,16 +26,20 @@ impl<D: Driver> Engine<D> {
         if self.core.mesh.has_work_ahead() {
             self.core.mesh.work_ahead();
         } else {
-            self.read_texts();
+            self.do_store_work();
         }
     }
 
     /// Runs one step of the store's background work. Once all texts are loaded, requeues the
     /// waiting searches as ordinary queries.
-    pub(crate) fn read_texts(&mut self) {
-        if let Err(error) = self.core.store.work() {
+    pub(crate) fn do_store_work(&mut self) {
+        let failure = self.core.store.work().err();
+        if let Some(error) = &failure {
             tracing::error!("{error}");
         }
+        let changes = self.core.store.take_changes();
+        self.emit_changes(changes);
+        self.answer_clears(failure.as_ref());
         if !self.core.store.is_reading_texts() {
             for (asker, search) in self.searches.drain(..) {
                 self.query_queue.add(asker, search);

@@ -2,6 +2,7 @@
 //! change it are in `contact_flow`.
 
 mod contact_state;
+mod features;
 mod index;
 pub(crate) mod names;
 mod routes;
@@ -17,6 +18,7 @@ use crate::records::{ContactRequest, Retirement};
 use crate::store_read::Read;
 use crate::store_write::{Contact, ContactStatus};
 pub(crate) use contact_state::{CardSource, ContactState};
+pub use features::ActionSupport;
 use index::ContactIndex;
 
 /// The kinds of our own cards, in storage order.

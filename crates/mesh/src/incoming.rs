@@ -4,6 +4,7 @@
 //! - `receiving`, `fetched`: envelopes from links and from relays
 //! - `requests`: messages from senders who are not contacts
 
+mod actions;
 mod fetched;
 mod from_peers;
 mod from_relays;

@@ -7,6 +7,7 @@ use std::sync::Arc;
 use tortalk_keys::link_auth::Role;
 use tortalk_keys::relay::OnionAddress;
 use tortalk_model::{DeviceId, IdentityKey, InstanceId, MessageId};
+use tortalk_records::Placement;
 use tortalk_wire::Frame;
 
 use crate::OnionDial;
@@ -186,9 +187,9 @@ pub enum Input {
 /// A command from the user.
 #[derive(Clone)]
 pub enum Command {
-    /// Sends a text to a contact.
+    /// Sends a text to a contact, or saves a note.
     SendText {
-        /// The contact.
+        /// The contact, or [`crate::NOTE_TO_SELF`].
         to: IdentityKey,
         /// The text.
         text: String,
@@ -280,6 +281,61 @@ pub enum Command {
         /// The outgoing message.
         message_id: MessageId,
     },
+    /// Sends a text that replies to a message. An older program gets a plain text.
+    Reply {
+        /// The message.
+        target: MessageId,
+        /// The text.
+        text: String,
+    },
+    /// Sets or removes our reaction to a message.
+    React {
+        /// The message.
+        target: MessageId,
+        /// The emoji; empty removes the reaction.
+        emoji: String,
+    },
+    /// Replaces the text of one of our messages.
+    Edit {
+        /// The message.
+        target: MessageId,
+        /// The new text.
+        text: String,
+    },
+    /// Deletes a message on this device and stops its delivery.
+    Delete {
+        /// The message.
+        message_id: MessageId,
+    },
+    /// Replaces one of our messages with a marker on both sides.
+    DeleteForEveryone {
+        /// The message.
+        message_id: MessageId,
+    },
+    /// Sets the lifetime of a conversation's new messages.
+    SetTimer {
+        /// The other party.
+        contact: IdentityKey,
+        /// From 30 seconds to 4 weeks, or 0 for off.
+        seconds: u32,
+    },
+    /// Pins, archives or lists a conversation.
+    SetPlacement {
+        /// The other party.
+        contact: IdentityKey,
+        /// The new place.
+        placement: Placement,
+    },
+    /// Deletes a conversation's messages on this device and stops their delivery.
+    ClearConversation {
+        /// The other party.
+        contact: IdentityKey,
+    },
+    /// Clears a conversation and hides it until its next message.
+    DeleteConversation {
+        /// The other party.
+        contact: IdentityKey,
+    },
 }
 
 impl fmt::Debug for Command {
@@ -301,6 +357,15 @@ impl fmt::Debug for Command {
             Self::SetCarry(_) => "SetCarry",
             Self::MarkRead { .. } => "MarkRead",
             Self::Cancel { .. } => "Cancel",
+            Self::Reply { .. } => "Reply",
+            Self::React { .. } => "React",
+            Self::Edit { .. } => "Edit",
+            Self::Delete { .. } => "Delete",
+            Self::DeleteForEveryone { .. } => "DeleteForEveryone",
+            Self::SetTimer { .. } => "SetTimer",
+            Self::SetPlacement { .. } => "SetPlacement",
+            Self::ClearConversation { .. } => "ClearConversation",
+            Self::DeleteConversation { .. } => "DeleteConversation",
         })
     }
 }

@@ -58,6 +58,9 @@ mod verdict;
 
 pub use tortalk_records::{store_read, store_write};
 
+pub use tortalk_records::{Conversation, NOTE_TO_SELF, Party, Placement};
+
+pub use contact_book::ActionSupport;
 pub use contact_flow::Problem;
 pub use delivery::DeliveryState;
 pub use input::{Command, Input, LinkId, PeerAuth, RequestId, Transport, Visibility};
@@ -65,6 +68,7 @@ pub use keyring::{Keyring, Predecessor, Published, RetiredMailbox, SealingKey};
 pub use links::Nearby;
 pub use links::discovery::Instances;
 pub use mesh::{Mesh, MeshConfig};
+pub use messages::changeable_until;
 pub use ready::{
     Access, Answer, Audience, CloneEvidence, CommandError, Dial, Event, LinkAction, OnionDial,
     Outcome, Ready,

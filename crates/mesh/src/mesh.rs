@@ -1,5 +1,6 @@
 //! The top-level state machine and its input dispatch.
 
+use core::time::Duration;
 use std::sync::Arc;
 
 use tortalk_keys::card::CardKind;
@@ -8,6 +9,7 @@ use tortalk_keys::relay::RelayAddress;
 use tortalk_model::entropy::Entropy;
 use tortalk_model::limits::STRANGERS_OPENS_PER_S;
 use tortalk_model::{InstanceId, MonoMillis, Now};
+use tortalk_records::Placement;
 
 use crate::carrying::Carrying;
 use crate::clocks::OwnClock;
@@ -18,7 +20,7 @@ use crate::keyring::{Keyring, Predecessor};
 use crate::links::hints::AddressSource;
 use crate::links::onions::Onions;
 use crate::links::{Link, Links};
-use crate::messages::Messages;
+use crate::messages::{Messages, Timers};
 use crate::rate_limit::TokenBucket;
 use crate::ready::{Answer, CommandError, Outcome, Ready};
 use crate::relays::Relays;
@@ -92,7 +94,7 @@ impl Mesh {
         let relays = Relays::load(&config.relays, store)?;
         let onions = Onions::load(contact_book.own_card(CardKind::Contact));
         let links = Links::new(config.instance_id, onions);
-        let messages = Messages::new(contact_book.ids(), store.next_due()?);
+        let messages = Messages::new(contact_book.ids(), store.next_due()?, Timers::load(store)?);
         let mut mesh = Self {
             keyring,
             predecessors: Vec::new(),
@@ -134,6 +136,7 @@ impl Mesh {
     ) -> Result<Ready, R::Error> {
         let mut step = Step::new(now, store);
         self.check_own_clock(&mut step)?;
+        self.correct_timers(&mut step);
         let is_woken = matches!(input, Input::Tick);
         match input {
             Input::Started => self.started(&mut step)?,
@@ -207,6 +210,7 @@ impl Mesh {
     pub fn settle<R: Read>(&mut self, now: Now, store: &R) -> Result<Ready, R::Error> {
         let mut step = Step::new(now, store);
         self.check_peer_clocks(now);
+        self.messages.timers.refresh(store)?;
         self.queue_offers_and_purges(&mut step)?;
         self.hand_over_backlogs(&mut step)?;
         self.make_receipts(&mut step);
@@ -230,6 +234,7 @@ impl Mesh {
         let until_due =
             self.messages.next_due().map_or(u64::MAX, |due| due.0.saturating_sub(now.wall.0));
         let due = MonoMillis(now.mono.0.saturating_add(until_due));
+        let due = due.min(self.messages.timers.deadline(now));
         let beacon = match self.config.visibility {
             Visibility::Nobody => MonoMillis(u64::MAX),
             Visibility::Everyone | Visibility::Contacts => self.links.next_beacon(),
@@ -263,6 +268,7 @@ impl Mesh {
         let interval = if is_doubted { TICK_WITH_WRONG_CLOCK_MS } else { TICK_MAX_MS };
         self.next_tick = MonoMillis(step.now.mono.0.saturating_add(interval));
         self.apply_request_statements(step)?;
+        self.expire_messages(step)?;
         self.links.wake(step.now.mono);
         self.wake_carrying(step);
         self.wake_own_cards(step);
@@ -319,6 +325,24 @@ impl Mesh {
             }
             Command::MarkRead { message_id } => self.mark_read(step, message_id)?,
             Command::Cancel { message_id } => self.cancel(step, message_id)?,
+            Command::Reply { target, text } => self.reply(step, target, text)?,
+            Command::React { target, emoji } => self.react(step, target, emoji)?,
+            Command::Edit { target, text } => self.edit(step, target, text)?,
+            Command::Delete { message_id } => self.delete_for_me(step, message_id)?,
+            Command::DeleteForEveryone { message_id } => {
+                self.delete_for_everyone(step, message_id)?
+            }
+            Command::SetTimer { contact, seconds } => self.set_timer(step, contact, seconds),
+            Command::SetPlacement { contact, placement } => {
+                step.write(Write::SetPlacement { contact, placement });
+                Ok(Outcome::Done)
+            }
+            Command::ClearConversation { contact } => {
+                self.clear_conversation(step, contact, None)?
+            }
+            Command::DeleteConversation { contact } => {
+                self.clear_conversation(step, contact, Some(Placement::Deleted))?
+            }
         };
         step.ready.answers.push(Answer { request, outcome });
         Ok(())
@@ -347,6 +371,8 @@ impl Mesh {
         }
         self.queue_review_of_all();
         if set_by < 0 {
+            let by = Duration::from_millis(set_by.unsigned_abs());
+            self.messages.timers.on_clock_set_back(by, step.now);
             return self.clamp_retries_after_clock_jump(step);
         }
         Ok(())

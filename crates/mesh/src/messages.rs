@@ -1,8 +1,11 @@
 //! Message lifecycle: sending (`sending`, `precompute`), acknowledgements in transit (`peer_acks`,
 //! `relay_acks`), `receipts`, gaps in incoming messages (`chains`), answers to resend requests
-//! (`resending`), and scheduling of undelivered messages (`scheduler`, `retry`).
+//! (`resending`), scheduling of undelivered messages (`scheduler`, `retry`), and the user's
+//! `actions`, `deleting` and `timers`.
 
+mod actions;
 mod chains;
+mod deleting;
 mod peer_acks;
 mod precompute;
 mod receipts;
@@ -12,6 +15,7 @@ mod resigning;
 mod retry;
 mod scheduler;
 mod sending;
+mod timers;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -20,6 +24,10 @@ use tortalk_model::{IdentityKey, MessageId, MonoMillis, UnixMillis};
 use precompute::Precomputed;
 use receipts::Receipts;
 use scheduler::ReviewQueue;
+
+pub use actions::changeable_until;
+pub(crate) use resigning::body_for_successor;
+pub(crate) use timers::Timers;
 
 /// In-memory message state that supplements the store.
 pub(crate) struct Messages {
@@ -31,12 +39,14 @@ pub(crate) struct Messages {
     sealed_for_clock: BTreeMap<MessageId, MonoMillis>,
     next_due: Option<UnixMillis>,
     review_queue: ReviewQueue,
+    pub(crate) timers: Timers,
 }
 
 impl Messages {
     pub(crate) fn new(
         contacts: impl Iterator<Item = IdentityKey>,
         next_due: Option<UnixMillis>,
+        timers: Timers,
     ) -> Self {
         Self {
             with_gaps: contacts.collect(),
@@ -45,6 +55,7 @@ impl Messages {
             sealed_for_clock: BTreeMap::new(),
             next_due,
             review_queue: ReviewQueue::default(),
+            timers,
         }
     }
 

@@ -194,6 +194,42 @@ pub enum CommandError {
     /// No such message.
     #[error("no such message")]
     NoSuchMessage,
+    /// The message was written by the contact.
+    #[error("you can only edit your own messages or delete them for everyone")]
+    NotOwnMessage,
+    /// The action does not apply to this kind of content.
+    #[error("this is not possible for a notice, a contact request or a deleted message")]
+    NotAText,
+    /// The time for editing or deleting for everyone has passed.
+    #[error("a message can be edited or deleted for everyone only for 7 days")]
+    TooOld,
+    /// The message was cancelled, so an edit has no target.
+    #[error("this message was cancelled: send a new one")]
+    Cancelled,
+    /// The message must be delivered or cancelled before it can be deleted.
+    #[error("this timer change or contact request is still being delivered: wait, or cancel it")]
+    UnderWay,
+    /// A note to self cannot be deleted for everyone.
+    #[error("a note to self was not sent to anyone: delete it for yourself")]
+    NoRecipient,
+    /// The reaction is not an emoji, or is too long.
+    #[error("a reaction must be an emoji of at most 64 bytes")]
+    BadEmoji,
+    /// The timer is outside the limits.
+    #[error("the timer must be between 30 seconds and 4 weeks, or off")]
+    BadTimer,
+    /// The contact has used the highest revision, so only a shorter timer can win.
+    #[error("this contact's program has fixed the timer: it can only be shortened")]
+    TimerLocked,
+    /// The contact's program does not know actions and timers.
+    #[error("this contact uses an older torTalk that does not support this: ask them to update")]
+    OldVersion,
+    /// The features of the contact's program are not known yet.
+    #[error("this is not possible until the contact has accepted you")]
+    NotAccepted,
+    /// The timer is on, but the contact has gone back to a program without timers.
+    #[error("this contact's torTalk does not support disappearing messages: turn the timer off")]
+    TimerNotSupported,
 }
 
 /// An event for the user interface.

@@ -4,6 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use tortalk_model::{EnvelopeId, IdentityKey, MessageId, Now, RelayKey};
+use tortalk_records::WaitingActions;
 
 use crate::delivery::DeliveryState;
 use crate::ready::{Event, Ready};
@@ -20,6 +21,8 @@ pub(crate) struct Step<'a, R: Read> {
     pub(crate) now: Now,
     pub(crate) store: &'a R,
     pub(crate) ready: Ready,
+    /// The actions per contact that this step has left waiting for their targets.
+    pub(crate) waiting: BTreeMap<IdentityKey, WaitingActions>,
     written: WriteIndex,
 }
 
@@ -33,7 +36,8 @@ struct WriteIndex {
 
 impl<'a, R: Read> Step<'a, R> {
     pub(crate) fn new(now: Now, store: &'a R) -> Self {
-        Self { now, store, ready: Ready::default(), written: WriteIndex::default() }
+        let (waiting, written) = Default::default();
+        Self { now, store, ready: Ready::default(), waiting, written }
     }
 
     /// Queues a write for the end of the step.
@@ -43,12 +47,15 @@ impl<'a, R: Read> Step<'a, R> {
             Write::PutOutgoing(message) | Write::ReplaceOutgoing(message) => {
                 self.written.message(message.message_id, at);
             }
-            Write::PutIncoming(message) => self.written.message(message.message_id, at),
+            Write::PutIncoming(message) | Write::PutAction { action: message, .. } => {
+                self.written.message(message.message_id, at);
+            }
             Write::SealedIn { message_id, .. }
             | Write::NextTry { message_id, .. }
             | Write::AddEvidence { message_id, .. }
             | Write::NotAtRelay { message_id, .. }
             | Write::ReceiptMade { message_id, .. }
+            | Write::DeleteMessage(message_id)
             | Write::MarkRead(message_id) => self.written.message(*message_id, at),
             Write::PutEnvelope(held) => self.written.envelope(held.envelope.id(), at),
             Write::SetTtl { envelope_id, .. } | Write::DropEnvelope(envelope_id) => {
@@ -128,10 +135,19 @@ impl<'a, R: Read> Step<'a, R> {
                 (Write::NotAtRelay { relay, .. }, Some(message)) => {
                     message.evidence.retain(|evidence| !evidence.is_at_relay(relay));
                 }
+                (Write::DeleteMessage(_), _) => message = None,
                 _ => {}
             }
         }
         Ok(message)
+    }
+
+    /// Returns true if this step has given a message to `contact` this counter.
+    pub(crate) fn has_written(&self, contact: &IdentityKey, counter: u64) -> bool {
+        self.ready.writes.iter().any(|write| {
+            matches!(write, Write::PutOutgoing(message) | Write::ReplaceOutgoing(message)
+                if (&message.contact, message.counter) == (contact, counter))
+        })
     }
 
     /// Returns an incoming message, with pending writes applied.
@@ -139,7 +155,9 @@ impl<'a, R: Read> Step<'a, R> {
         let mut message = self.store.incoming(id)?;
         for write in self.writes_at(self.written.messages.get(id)) {
             match (write, &mut message) {
-                (Write::PutIncoming(new), None) => message = Some((**new).clone()),
+                (Write::PutIncoming(new) | Write::PutAction { action: new, .. }, None) => {
+                    message = Some((**new).clone());
+                }
                 (Write::ReceiptMade { at, .. }, Some(message)) => message.receipt_at = Some(*at),
                 (Write::MarkRead(_), Some(message)) => message.read = true,
                 _ => {}

@@ -251,6 +251,22 @@ pub const RESEND_MESSAGES_MAX: usize = 256;
 pub const CANCELLED_COUNTERS_MAX: usize = 256;
 /// The feature bit of a card whose owner understands cancellation notices.
 pub const FEATURE_CANCELLATION: usize = 5;
+/// The feature bit of a card whose owner understands replies, actions and timers.
+pub const FEATURE_ACTIONS: usize = 8;
+/// Maximum size of a reaction's emoji.
+pub const EMOJI_BYTES_MAX: usize = 64;
+/// The shortest lifetime of a disappearing message.
+pub const TIMER_MIN: Duration = Duration::from_secs(30);
+/// The longest lifetime of a disappearing message.
+pub const TIMER_MAX: Duration = Duration::from_secs(28 * DAY);
+/// How long an action waits for its target.
+pub const ACTION_WAITS_FOR: Duration = Duration::from_secs(104 * DAY);
+/// Maximum actions of one contact that wait for their targets.
+pub const WAITING_ACTIONS_MAX: u64 = 1024;
+/// Maximum total size of those actions.
+pub const WAITING_ACTION_BYTES_MAX: u64 = 4 * 1024 * 1024;
+/// How long a message can be edited or deleted for everyone.
+pub const CHANGEABLE_FOR: Duration = Duration::from_secs(7 * DAY);
 /// How long a message that has a receipt can still be resent on request.
 pub const RESEND_CONFIRMED_FOR: Duration = Duration::from_secs(7 * DAY);
 /// Daily storage quota for one contact's messages.

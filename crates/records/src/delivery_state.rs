@@ -2,6 +2,7 @@
 
 use tortalk_seal::ReceiptKind;
 
+use crate::NOTE_TO_SELF;
 use crate::store_write::{Evidence, OutgoingMessage};
 
 /// The delivery state of an outgoing message.
@@ -29,6 +30,8 @@ pub enum DeliveryState {
     NotConfirmed,
     /// The user cancelled it.
     Cancelled,
+    /// A note to self, which is never sent.
+    Saved,
 }
 
 impl DeliveryState {
@@ -41,7 +44,9 @@ impl DeliveryState {
         };
         let peers =
             message.evidence.iter().filter(|e| matches!(e, Evidence::Handed { .. })).count();
-        if has(ReceiptKind::Read) {
+        if message.contact == NOTE_TO_SELF {
+            Self::Saved
+        } else if has(ReceiptKind::Read) {
             Self::Read
         } else if has(ReceiptKind::Delivered) {
             Self::Delivered
@@ -63,7 +68,10 @@ impl DeliveryState {
 
     /// Returns true if no further delivery attempts will be made.
     pub const fn is_final(self) -> bool {
-        matches!(self, Self::Delivered | Self::Read | Self::NotConfirmed | Self::Cancelled)
+        matches!(
+            self,
+            Self::Delivered | Self::Read | Self::NotConfirmed | Self::Cancelled | Self::Saved
+        )
     }
 
     /// Returns the state's name in the spec, control protocol and user interface.
@@ -77,6 +85,7 @@ impl DeliveryState {
             Self::Read => "read",
             Self::NotConfirmed => "not confirmed",
             Self::Cancelled => "cancelled",
+            Self::Saved => "saved",
         }
     }
 }

@@ -6,8 +6,10 @@
 #![forbid(unsafe_code)]
 #![deny(missing_docs)]
 
+mod annotations;
 mod chain;
 mod compat;
+mod conversation;
 mod delivery_state;
 mod elapsed;
 mod recovery;
@@ -17,7 +19,9 @@ mod request;
 pub mod store_read;
 pub mod store_write;
 
+pub use annotations::{Annotations, Party, Revised};
 pub use chain::{MissingRange, PeerChain};
+pub use conversation::{Conversation, NOTE_TO_SELF, Placement, WaitingActions};
 pub use delivery_state::DeliveryState;
 pub use elapsed::has_passed;
 pub use recovery::{OwnRecovery, Recovery, Retirement};

@@ -5,11 +5,12 @@ use tortalk_model::{
     ChainId, Envelope, EnvelopeId, IdentityKey, MailboxKey, MessageId, PurgeHash, PurgeKey,
     UnixMillis,
 };
+use tortalk_seal::TimerSetting;
 
 use crate::store_write::{
     CardOwed, Contact, HeldEnvelope, IncomingMessage, OutgoingMessage, RegisteredMailbox,
 };
-use crate::{ContactRequest, RelayEpoch, RepairState};
+use crate::{Annotations, ContactRequest, Conversation, RelayEpoch, RepairState, WaitingActions};
 
 /// Totals of the envelopes carried for one giver.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -210,7 +211,7 @@ pub trait Read {
     /// If the store cannot be read.
     fn seen(&self, id: &EnvelopeId) -> Result<bool, Self::Error>;
 
-    /// Returns an incoming message. Ids are kept permanently.
+    /// Returns an incoming message, unless it was deleted.
     ///
     /// # Errors
     ///
@@ -312,6 +313,101 @@ pub trait Read {
     ///
     /// If the store cannot be read.
     fn restored_at(&self) -> Result<Option<UnixMillis>, Self::Error> {
+        Ok(None)
+    }
+
+    /// Returns the settings of the conversation with this party.
+    ///
+    /// # Errors
+    ///
+    /// If the store cannot be read.
+    fn conversation(&self, _contact: &IdentityKey) -> Result<Conversation, Self::Error> {
+        Ok(Conversation::default())
+    }
+
+    /// Returns the timers of the conversations in which one was ever set.
+    ///
+    /// # Errors
+    ///
+    /// If the store cannot be read.
+    fn timers(&self) -> Result<Vec<(IdentityKey, TimerSetting)>, Self::Error> {
+        Ok(Vec::new())
+    }
+
+    /// Returns the effect of the actions on a stored message.
+    ///
+    /// # Errors
+    ///
+    /// If the store cannot be read.
+    fn annotations(&self, _id: &MessageId) -> Result<Annotations, Self::Error> {
+        Ok(Annotations::default())
+    }
+
+    /// Returns true if only the id of this message is left, because it was deleted or is an action
+    /// that was applied.
+    ///
+    /// # Errors
+    ///
+    /// If the store cannot be read.
+    fn is_deleted(&self, _id: &MessageId) -> Result<bool, Self::Error> {
+        Ok(false)
+    }
+
+    /// Returns true if a message has or had this id, locally or on the wire.
+    ///
+    /// # Errors
+    ///
+    /// If the store cannot be read.
+    fn is_known(&self, _id: &MessageId) -> Result<bool, Self::Error> {
+        Ok(false)
+    }
+
+    /// Returns our stored actions on a message, oldest first.
+    ///
+    /// # Errors
+    ///
+    /// If the store cannot be read.
+    fn own_actions_on(&self, _target: &MessageId) -> Result<Vec<MessageId>, Self::Error> {
+        Ok(Vec::new())
+    }
+
+    /// Returns our latest `limit` stored actions in a conversation, newest first.
+    ///
+    /// # Errors
+    ///
+    /// If the store cannot be read.
+    fn latest_own_actions(
+        &self,
+        _contact: &IdentityKey,
+        _limit: usize,
+    ) -> Result<Vec<MessageId>, Self::Error> {
+        Ok(Vec::new())
+    }
+
+    /// Returns the totals of a contact's actions that wait for their targets.
+    ///
+    /// # Errors
+    ///
+    /// If the store cannot be read.
+    fn waiting_actions(&self, _contact: &IdentityKey) -> Result<WaitingActions, Self::Error> {
+        Ok(WaitingActions::default())
+    }
+
+    /// Returns up to `limit` disappearing messages whose time has ended, earliest first.
+    ///
+    /// # Errors
+    ///
+    /// If the store cannot be read.
+    fn expired(&self, _now: UnixMillis, _limit: usize) -> Result<Vec<MessageId>, Self::Error> {
+        Ok(Vec::new())
+    }
+
+    /// Returns the earliest end of a running timer.
+    ///
+    /// # Errors
+    ///
+    /// If the store cannot be read.
+    fn next_expiry(&self) -> Result<Option<UnixMillis>, Self::Error> {
         Ok(None)
     }
 }

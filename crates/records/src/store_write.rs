@@ -1,6 +1,7 @@
 //! The store's write interface and record types.
 
 use core::fmt;
+use core::time::Duration;
 use std::sync::Arc;
 
 use tortalk_keys::relay::RelayAddress;
@@ -9,9 +10,9 @@ use tortalk_model::{
     ChainId, EnvelopeId, IdentityKey, MailboxKey, MessageId, PurgeKey, RelayKey, SignedHash,
     StoreId, UnixMillis,
 };
-use tortalk_seal::{Body, BodyType, ReceiptKind};
+use tortalk_seal::{Body, BodyType, ReceiptKind, TimerSetting};
 
-use crate::{ContactRequest, PeerChain, Recovery, RelayEpoch, RepairState};
+use crate::{ContactRequest, PeerChain, Placement, Recovery, RelayEpoch, RepairState};
 
 #[allow(deprecated, reason = "the re-export of a deprecated alias")]
 pub use crate::compat::Standing;
@@ -114,7 +115,7 @@ pub enum Write {
         /// Time of the next attempt by our clock, or `None` to stop.
         at: Option<UnixMillis>,
     },
-    /// Inserts an incoming message.
+    /// Inserts an incoming message, unless it was deleted, and applies the actions that wait for it.
     PutIncoming(Box<IncomingMessage>),
     /// Records when we created a receipt for an incoming message.
     ReceiptMade {
@@ -150,9 +151,9 @@ pub enum Write {
     },
     /// Marks an incoming message as read.
     MarkRead(MessageId),
-    /// Deletes expired seen envelopes, declined requests, held receipts, carried envelopes and
-    /// unopened envelopes. An envelope with one of our messages is kept until the message is
-    /// resealed or finished.
+    /// Deletes expired seen envelopes, declined requests, held receipts, carried envelopes,
+    /// unopened envelopes and waiting actions. An envelope with one of our messages is kept until
+    /// the message is resealed or finished.
     Expire {
         /// The cutoff by our clock, with the tolerance already subtracted.
         before: UnixMillis,
@@ -190,6 +191,62 @@ pub enum Write {
     MailboxExposed(MailboxKey),
     /// Records when this profile was found to be a restored or moved copy.
     RestoredAt(UnixMillis),
+    /// Applies an incoming action and keeps only its id. If its target has not arrived, the action
+    /// is stored until it does, or for [`tortalk_model::limits::ACTION_WAITS_FOR`].
+    PutAction {
+        /// The action.
+        action: Box<IncomingMessage>,
+        /// The ids that the target can have. The action waits for the first.
+        targets: Vec<MessageId>,
+    },
+    /// Applies the actions that wait for an incoming message under the ids of earlier identities.
+    AdoptActions {
+        /// The message.
+        message_id: MessageId,
+        /// Its other ids.
+        earlier_ids: Vec<MessageId>,
+    },
+    /// Applies one of our stored outgoing actions to its target.
+    ApplyOwnAction {
+        /// The action.
+        action: MessageId,
+        /// Its target.
+        target: MessageId,
+    },
+    /// Deletes a message with its evidence, its envelope and our reactions and edits to it. Only
+    /// its id is kept.
+    DeleteMessage(MessageId),
+    /// Deletes the visible messages of a conversation, except those that are still being delivered.
+    /// A large conversation is finished as the store's background work.
+    ClearConversation(IdentityKey),
+    /// Sets a conversation's place in the list.
+    SetPlacement {
+        /// The other party.
+        contact: IdentityKey,
+        /// The new place.
+        placement: Placement,
+    },
+    /// Sets a conversation's timer, unless the stored setting is greater.
+    MergeTimer {
+        /// The other party.
+        contact: IdentityKey,
+        /// The setting.
+        timer: TimerSetting,
+    },
+    /// Starts the timer of a disappearing message, unless it is running.
+    StartTimer {
+        /// The message.
+        message_id: MessageId,
+        /// The time, by our clock.
+        at: UnixMillis,
+    },
+    /// Shortens running timers after our clock was or may have been set back.
+    CorrectTimers {
+        /// The size of the jump, if it is known.
+        by: Duration,
+        /// The time, by our clock. No timer ends later than if it started now.
+        now: UnixMillis,
+    },
 }
 
 /// Our own signed cards, encoded.

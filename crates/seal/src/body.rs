@@ -1,12 +1,18 @@
 //! Message bodies: the types of version 1 and their layouts.
 
+mod actions;
+mod kind;
+
 use core::fmt;
 
 use tortalk_model::bytes::{LayoutError, Reader, Writer};
 use tortalk_model::limits::{
     CANCELLED_COUNTERS_MAX, CARD_BYTES_MAX, RECEIPT_IDS_MAX, REQUEST_TEXT_BYTES_MAX,
 };
-use tortalk_model::{ChainId, MessageId, SignedHash};
+use tortalk_model::{ChainId, MessageId, Nonce, SignedHash};
+
+pub use actions::TimerSetting;
+pub use kind::{BodyKind, BodyProperties};
 
 /// Error from parsing or encoding a body.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
@@ -36,6 +42,12 @@ pub enum BodyError {
     /// [`Body::Unknown`] with the number of a known type. Only possible in a local draft.
     #[error("body type {0:?} is known and must use its own variant")]
     KnownType(BodyType),
+    /// A timer of this many seconds is outside the limits (ACT-03).
+    #[error("a timer of {0} seconds is too short or too long")]
+    Lifetime(u32),
+    /// A timed message contains a body that cannot be timed (ACT-04).
+    #[error("body type {0:?} cannot be timed")]
+    InnerType(BodyType),
 }
 
 /// The number of a body type.
@@ -57,6 +69,20 @@ impl BodyType {
     pub const RESEND_REQUEST: Self = Self(6);
     /// A notice that messages of a chain were cancelled.
     pub const CANCELLATION: Self = Self(7);
+    /// A reaction to a message.
+    pub const REACTION: Self = Self(8);
+    /// A text that replies to a message.
+    pub const REPLY: Self = Self(11);
+    /// A disappearing message.
+    pub const TIMED: Self = Self(0x8007);
+    /// A new text for one of the sender's messages.
+    pub const EDIT: Self = Self(0x8013);
+    /// The deletion of one of the sender's messages for everyone.
+    pub const DELETE: Self = Self(0x8014);
+    /// A change of the conversation's timer.
+    pub const TIMER_CHANGE: Self = Self(0x8015);
+    /// A repetition of the conversation's timer.
+    pub const TIMER_STATE: Self = Self(0x8016);
 
     /// Returns true if the high bit is set. A node that does not know such a type must not confirm
     /// it (SEA-37).
@@ -66,7 +92,7 @@ impl BodyType {
 
     /// Returns true if this version can parse the type.
     pub const fn is_known(self) -> bool {
-        matches!(self.0, 1..=7)
+        !matches!(self.kind(), BodyKind::Unknown)
     }
 }
 
@@ -114,6 +140,51 @@ pub enum Body {
         /// The raw body.
         bytes: Vec<u8>,
     },
+    /// A text that replies to a message.
+    Reply {
+        /// The message.
+        target: MessageId,
+        /// The text.
+        text: String,
+    },
+    /// A reaction to a message.
+    Reaction {
+        /// The message.
+        target: MessageId,
+        /// Orders the sender's reactions to this message.
+        revision: u64,
+        /// At most 64 bytes; empty removes the reaction.
+        emoji: String,
+    },
+    /// A new text for one of the sender's messages.
+    Edit {
+        /// The message's nonce.
+        nonce: Nonce,
+        /// Orders the edits of this message.
+        revision: u64,
+        /// The new text.
+        text: String,
+    },
+    /// The deletion of one of the sender's messages for everyone.
+    Delete {
+        /// The message's nonce.
+        nonce: Nonce,
+        /// The message's chain, or zeros if that is not the sender's current one.
+        chain_id: ChainId,
+        /// Its counter in that chain, or 0.
+        counter: u64,
+    },
+    /// A disappearing message.
+    Timed {
+        /// Its lifetime.
+        seconds: u32,
+        /// A text, a reply or an unknown body.
+        inner: Box<Self>,
+    },
+    /// A change of the conversation's timer.
+    TimerChange(TimerSetting),
+    /// A repetition of the conversation's timer, which is not displayed.
+    TimerState(TimerSetting),
 }
 
 /// One message that a receipt confirms.
@@ -155,17 +226,31 @@ impl Body {
     /// If the type is known and the bytes do not exactly match its layout. An unknown type yields
     /// [`Body::Unknown`].
     pub fn parse(body_type: BodyType, bytes: &[u8]) -> Result<Self, BodyError> {
-        match body_type {
-            BodyType::TEXT => Ok(Self::Text(utf8(bytes)?)),
-            BodyType::RECEIPT => parse_receipt(bytes),
-            BodyType::CONTACT_REQUEST => parse_request(bytes),
-            BodyType::CONTACT_ACCEPT => parse_accept(bytes),
-            BodyType::CARD => Ok(Self::Card { card: card(bytes)? }),
-            BodyType::RESEND_REQUEST => parse_resend(bytes),
-            BodyType::CANCELLATION => parse_cancellation(bytes),
+        match body_type.kind() {
+            BodyKind::Text => Ok(Self::Text(utf8(bytes)?)),
+            BodyKind::Receipt => parse_receipt(bytes),
+            BodyKind::ContactRequest => parse_request(bytes),
+            BodyKind::ContactAccept => parse_accept(bytes),
+            BodyKind::Card => Ok(Self::Card { card: card(bytes)? }),
+            BodyKind::ResendRequest => parse_resend(bytes),
+            BodyKind::Cancellation => parse_cancellation(bytes),
+            BodyKind::Reaction => actions::parse_reaction(bytes),
+            BodyKind::Reply => actions::parse_reply(bytes),
+            BodyKind::Timed => actions::parse_timed(bytes),
+            BodyKind::Edit => actions::parse_edit(bytes),
+            BodyKind::Delete => actions::parse_delete(bytes),
+            BodyKind::TimerChange => actions::parse_timer(bytes).map(Self::TimerChange),
+            BodyKind::TimerState => actions::parse_timer(bytes).map(Self::TimerState),
             // req: SEA-36
-            _ => Ok(Self::Unknown { body_type, bytes: bytes.to_vec() }),
+            BodyKind::Unknown => Ok(Self::Unknown { body_type, bytes: bytes.to_vec() }),
         }
+    }
+
+    /// Parses a body from the local store. One that an earlier version accepted as unknown may not
+    /// match the layout that its type has now; it stays [`Body::Unknown`].
+    pub fn from_stored(body_type: BodyType, bytes: &[u8]) -> Self {
+        Self::parse(body_type, bytes)
+            .unwrap_or_else(|_| Self::Unknown { body_type, bytes: bytes.to_vec() })
     }
 
     /// Encodes the body for a message's signed bytes.
@@ -198,6 +283,22 @@ impl Body {
                 let head = Writer::new().raw(chain_id.as_bytes()).u16(counters.len() as u16);
                 counters.iter().fold(head, |writer, counter| writer.u64(*counter)).into_vec()
             }
+            Self::Reply { target, text } => {
+                Writer::new().raw(target.as_bytes()).raw(text.as_bytes()).into_vec()
+            }
+            Self::Reaction { target, revision, emoji } => {
+                let emoji = actions::check_emoji(emoji.as_bytes())?;
+                Writer::new().raw(target.as_bytes()).u64(*revision).raw(emoji).into_vec()
+            }
+            Self::Edit { nonce, revision, text } => {
+                Writer::new().raw(nonce.as_bytes()).u64(*revision).raw(text.as_bytes()).into_vec()
+            }
+            Self::Delete { nonce, chain_id, counter } => {
+                let writer = Writer::new().raw(nonce.as_bytes());
+                writer.raw(chain_id.as_bytes()).u64(*counter).into_vec()
+            }
+            Self::Timed { seconds, inner } => actions::timed_bytes(*seconds, inner)?,
+            Self::TimerChange(timer) | Self::TimerState(timer) => actions::timer_bytes(*timer)?,
             Self::Unknown { body_type, bytes } => {
                 if body_type.is_known() {
                     return Err(BodyError::KnownType(*body_type));
@@ -218,16 +319,23 @@ impl Body {
             Self::Card { .. } => BodyType::CARD,
             Self::ResendRequest(_) => BodyType::RESEND_REQUEST,
             Self::Cancellation { .. } => BodyType::CANCELLATION,
+            Self::Reply { .. } => BodyType::REPLY,
+            Self::Reaction { .. } => BodyType::REACTION,
+            Self::Edit { .. } => BodyType::EDIT,
+            Self::Delete { .. } => BodyType::DELETE,
+            Self::Timed { .. } => BodyType::TIMED,
+            Self::TimerChange(_) => BodyType::TIMER_CHANGE,
+            Self::TimerState(_) => BodyType::TIMER_STATE,
             Self::Unknown { body_type, .. } => *body_type,
         }
     }
 
     /// Returns true if the body is shown in the conversation and therefore has a position in its
-    /// chain (SEA-14). That covers text and unknown types from newer versions.
+    /// chain (SEA-14). That includes unknown types from newer versions.
     ///
     /// A contact request is shown too, but before a conversation exists.
     pub const fn is_user_visible(&self) -> bool {
-        matches!(self, Self::Text(_) | Self::Unknown { .. })
+        self.body_type().properties().sequenced
     }
 
     /// Returns true if the recipient sends a receipt as soon as it has stored this body.
@@ -236,14 +344,8 @@ impl Body {
     /// critical bodies (SEA-37).
     pub const fn wants_receipt(&self) -> bool {
         match self {
-            Self::Receipt(_) | Self::ContactRequest { .. } => false,
-            // req: SEA-36, SEA-37
-            Self::Unknown { body_type, .. } => !body_type.is_critical(),
-            Self::Text(_)
-            | Self::ContactAccept { .. }
-            | Self::Card { .. }
-            | Self::ResendRequest(_)
-            | Self::Cancellation { .. } => true,
+            Self::Timed { inner, .. } => inner.wants_receipt(),
+            body => body.body_type().properties().acknowledged,
         }
     }
 }

@@ -13,6 +13,7 @@
 mod body;
 pub mod card_drop;
 mod compat;
+mod content;
 #[cfg(fuzzing)]
 pub mod fuzzing;
 #[cfg_attr(fuzzing, allow(dead_code))]
@@ -27,8 +28,14 @@ use fuzzing as crypto;
 #[cfg(not(fuzzing))]
 use hpke as crypto;
 
-pub use body::{Body, BodyError, BodyType, ReceiptEntry, ReceiptKind, ResendRequest};
+pub use body::{
+    Body, BodyError, BodyKind, BodyProperties, BodyType, ReceiptEntry, ReceiptKind, ResendRequest,
+    TimerSetting,
+};
+pub use content::{Action, Content};
 pub use key::{SealingKeyError, SealingPublic, SealingSecret};
 pub use opening::{OpenError, OpenedMessage, open};
 pub use sealing::{Encapsulation, Recipient, SealError, Sealed, seal, seal_with};
-pub use signed::{Draft, DraftError, MessageFields, SignedMessage, StoredError, stored_sent_at};
+pub use signed::{
+    Draft, DraftError, MessageFields, SignedMessage, StoredError, stored_fields, stored_sent_at,
+};

@@ -221,6 +221,14 @@ pub fn stored_sent_at(signed: &[u8]) -> Option<UnixMillis> {
     SignedParts::parse(signed).ok().map(|parts| parts.sent_at)
 }
 
+/// Reads the fields of signed bytes from an authenticated store, without verifying the signature.
+/// Returns `None` if they are malformed.
+pub fn stored_fields(signed: &[u8]) -> Option<MessageFields> {
+    let parts = SignedParts::parse(signed).ok()?;
+    let body = Body::from_stored(parts.body_type, parts.body);
+    Some(parts.into_fields(body))
+}
+
 /// Signed bytes split into fields, not yet validated.
 pub(crate) struct SignedParts<'a> {
     pub(crate) layout: u8,

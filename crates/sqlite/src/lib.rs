@@ -30,7 +30,7 @@ mod snapshot;
 
 pub use error::SqliteError;
 pub use lock::{DirLock, LOCK_FILE, LockError};
-pub use open::{BUSY_TIMEOUT, OpenError, check, open};
+pub use open::{BUSY_TIMEOUT, OpenError, check, open, open_converting};
 pub use salvage::DamagedDb;
 pub use schema::{Erasure, Migration, Schema};
 pub use snapshot::{CopyError, LiveDatabase, consolidate};

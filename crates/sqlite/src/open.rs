@@ -88,15 +88,45 @@ pub enum OpenError {
 ///
 /// See [`OpenError`]. The file is identified as ours before any byte of it is changed.
 pub fn open(path: &Path, schema: &Schema) -> Result<Connection, OpenError> {
-    open_file(path, schema).map_err(|error| match error {
+    open_converting(path, schema, |_, _| Ok(()))
+}
+
+/// Like [`open`], for a schema with a migration that SQL alone cannot do. `convert` is called with
+/// the number of each pending migration before that is applied. It manages its own transactions,
+/// and is called again after a crash, so it must be able to resume.
+///
+/// # Errors
+///
+/// Those of [`open`] and of `convert`.
+pub fn open_converting<E: From<OpenError>>(
+    path: &Path,
+    schema: &Schema,
+    mut convert: impl FnMut(&Connection, u32) -> Result<(), E>,
+) -> Result<Connection, E> {
+    let refined = |error| match error {
         OpenError::Fault { path, fault } => {
             OpenError::Fault { fault: fault.refine_by_probing_disk(&path), path }
         }
         error => error,
-    })
+    };
+    let (mut connection, found) = open_file(path, schema).map_err(refined)?;
+    for migration in schema.migrations.iter().filter(|migration| migration.number > found) {
+        let failed = |error| refined(migration_error(path, migration, &error));
+        // Rebuilding a table drops the old one, which must not cascade. Foreign keys are checked
+        // before each commit instead.
+        connection.pragma_update(None, "foreign_keys", false).map_err(failed)?;
+        convert(&connection, migration.number)?;
+        apply(&mut connection, schema, migration).map_err(failed)?;
+    }
+    connection.pragma_update(None, "foreign_keys", true).map_err(|error| OpenError::Fault {
+        path: path.to_owned(),
+        fault: at_open(SqliteError::of(&error)),
+    })?;
+    Ok(connection)
 }
 
-fn open_file(path: &Path, schema: &Schema) -> Result<Connection, OpenError> {
+/// Returns the configured connection and the file's schema version.
+fn open_file(path: &Path, schema: &Schema) -> Result<(Connection, u32), OpenError> {
     let fault =
         |fault: SqliteError| OpenError::Fault { path: path.to_owned(), fault: at_open(fault) };
     let sql = |error: rusqlite::Error| fault(SqliteError::of(&error));
@@ -108,7 +138,7 @@ fn open_file(path: &Path, schema: &Schema) -> Result<Connection, OpenError> {
         prepare_file(path).map_err(fault)?;
     }
     let flags = OpenFlags::SQLITE_OPEN_READ_WRITE | OpenFlags::SQLITE_OPEN_NO_MUTEX;
-    let mut connection = Connection::open_with_flags(path, flags).map_err(sql)?;
+    let connection = Connection::open_with_flags(path, flags).map_err(sql)?;
     // SQLite silently falls back to read-only mode.
     if connection.is_readonly("main").map_err(sql)? {
         return Err(fault(SqliteError::ReadOnly));
@@ -126,9 +156,7 @@ fn open_file(path: &Path, schema: &Schema) -> Result<Connection, OpenError> {
     }
     configure(&connection, schema.erasure).map_err(sql)?;
     check_cheaply(&connection).map_err(fault)?;
-    migrate(&mut connection, path, schema, found)?;
-    connection.pragma_update(None, "foreign_keys", true).map_err(sql)?;
-    Ok(connection)
+    Ok((connection, found))
 }
 
 /// Checks the integrity of the whole database. Takes about a second per gigabyte.
@@ -320,34 +348,16 @@ fn check_cheaply(connection: &Connection) -> Result<(), SqliteError> {
     Ok(())
 }
 
-fn migrate(
-    connection: &mut Connection,
-    path: &Path,
-    schema: &Schema,
-    found: u32,
-) -> Result<(), OpenError> {
-    let missing = schema.migrations.iter().filter(|migration| migration.number > found);
-    let mut switched = false;
-    for migration in missing {
-        let failed = |error: rusqlite::Error| match SqliteError::of(&error) {
-            // The file has just passed its check, so treat a migration that does not fit it as a
-            // bug.
-            SqliteError::Internal | SqliteError::Damaged => OpenError::Migration {
-                path: path.to_owned(),
-                number: migration.number,
-                reason: one_line(&error),
-            },
-            fault => OpenError::Fault { path: path.to_owned(), fault },
-        };
-        if !switched {
-            // Rebuilding a table drops the old one, which must not cascade. Foreign keys are
-            // checked before each commit instead.
-            connection.pragma_update(None, "foreign_keys", false).map_err(failed)?;
-            switched = true;
-        }
-        apply(connection, schema, migration).map_err(failed)?;
+fn migration_error(path: &Path, migration: &Migration, error: &rusqlite::Error) -> OpenError {
+    match SqliteError::of(error) {
+        // The file has just passed its check, so treat a migration that does not fit it as a bug.
+        SqliteError::Internal | SqliteError::Damaged => OpenError::Migration {
+            path: path.to_owned(),
+            number: migration.number,
+            reason: one_line(error),
+        },
+        fault => OpenError::Fault { path: path.to_owned(), fault },
     }
-    Ok(())
 }
 
 fn apply(
@@ -365,7 +375,7 @@ fn apply(
     if transaction.is_autocommit() {
         return Err(rusqlite::Error::InvalidQuery); // it ended its own transaction
     }
-    if transaction.prepare("PRAGMA foreign_key_check")?.exists([])? {
+    if schema.checks_references && transaction.prepare("PRAGMA foreign_key_check")?.exists([])? {
         return Err(rusqlite::Error::SqliteFailure(
             rusqlite::ffi::Error::new(rusqlite::ffi::SQLITE_CONSTRAINT_FOREIGNKEY),
             Some("a reference to a missing row".to_owned()),

@@ -40,6 +40,7 @@ pub struct Schema {
     pub(crate) application_id: u32,
     pub(crate) erasure: Erasure,
     pub(crate) sharing: Sharing,
+    pub(crate) checks_references: bool,
     pub(crate) migrations: &'static [Migration],
 }
 
@@ -70,7 +71,8 @@ impl Schema {
             );
             index += 1;
         }
-        Self { what, application_id, erasure, sharing: Sharing::Connections, migrations }
+        let sharing = Sharing::Connections;
+        Self { what, application_id, erasure, sharing, checks_references: true, migrations }
     }
 
     /// Restricts the database to one connection at a time. This avoids the memory-mapped shared
@@ -78,6 +80,13 @@ impl Schema {
     #[must_use]
     pub const fn for_one_connection(self) -> Self {
         Self { sharing: Sharing::Exclusive, ..self }
+    }
+
+    /// Lets migrations commit with references to missing rows. Use it if the application can repair
+    /// those, so that a damaged database does not become impossible to open.
+    #[must_use]
+    pub const fn without_reference_check(self) -> Self {
+        Self { checks_references: false, ..self }
     }
 
     /// Returns the schema as of migration `version`, or the whole schema if that is newer.

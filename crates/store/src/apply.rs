@@ -2,21 +2,13 @@
 
 use tortalk_model::limits::{EXPIRY_TOLERANCE, PROOF_KEPT};
 use tortalk_model::{Envelope, EnvelopeId, IdentityKey, MessageId, PurgeKey, UnixMillis};
-use tortalk_records::{
-    Contact, ContactRequest, Evidence, HeldEnvelope, IncomingMessage, OutgoingMessage, Purpose,
-    RepairState, Write,
-};
-use tortalk_seal::{Body, BodyType};
+use tortalk_records::{Contact, ContactRequest, HeldEnvelope, Purpose, RepairState, Write};
 
 use crate::error::StoreError;
-use crate::messages::{
-    Direction, EnvelopeColumns, incoming_aad, message_aad, outgoing_aad, seen_aad, unopened_aad,
-};
-use crate::order::{Author, OrderedMessage};
+use crate::messages::{EnvelopeColumns, seen_aad, unopened_aad};
 use crate::reads::column_of_limit;
-use crate::rows::{self, IncomingState, OutgoingState};
+use crate::rows;
 use crate::sealed_column::{ColumnAad, Table};
-use crate::search::IndexEntry;
 use crate::store::{
     ADOPTED, CARD_OWED, CARDS, EXPOSED, KNOWN_UNTIL, RELAY_EPOCHS, RELAYS, RESTORED, Store,
 };
@@ -92,6 +84,17 @@ impl Store {
             Write::PutRepairState { contact, state } => self.put_repair_state(contact, state),
             Write::MailboxExposed(mailbox) => self.put_meta(EXPOSED, &rows::mailbox(mailbox)),
             Write::RestoredAt(at) => self.put_meta(RESTORED, &rows::time(*at)),
+            Write::PutAction { action, targets } => self.put_action(action, targets),
+            Write::AdoptActions { message_id, earlier_ids } => {
+                self.adopt_earlier_actions(message_id, earlier_ids)
+            }
+            Write::ApplyOwnAction { action, target } => self.apply_own_action(action, target),
+            Write::DeleteMessage(id) => self.delete_message(id),
+            Write::ClearConversation(contact) => self.clear_conversation(contact),
+            Write::SetPlacement { contact, placement } => self.set_placement(contact, *placement),
+            Write::MergeTimer { contact, timer } => self.merge_timer(contact, *timer),
+            Write::StartTimer { message_id, at } => self.start_timer(message_id, *at),
+            Write::CorrectTimers { by, now } => self.correct_timers(*by, *now),
         }
     }
 
@@ -166,207 +169,10 @@ impl Store {
 
     fn decline(&self, id: &MessageId, until: UnixMillis) -> Result<(), StoreError> {
         self.db.execute(
-            "INSERT INTO declined (message_id, until) VALUES (?1, ?2)
-             ON CONFLICT (message_id) DO UPDATE SET until = max(until, excluded.until)",
-            (id.as_bytes(), column_of_time(until)),
+            "INSERT INTO declined (tag, until) VALUES (?1, ?2)
+             ON CONFLICT (tag) DO UPDATE SET until = max(until, excluded.until)",
+            (self.db.ids.message(id), column_of_time(until)),
         )?;
-        Ok(())
-    }
-
-    fn put_outgoing(&mut self, message: &OutgoingMessage) -> Result<(), StoreError> {
-        if self.db.message_row(&message.message_id, Direction::Outgoing)?.is_some() {
-            return Ok(());
-        }
-        let (row, person) = self.put_message(
-            &message.contact,
-            Direction::Outgoing,
-            is_shown(message.body_type)
-                .then_some((message.text.as_str(), Author::Us(message.written_at))),
-            &message.message_id,
-            column_of_counter(message.counter),
-            &rows::outgoing(message),
-        )?;
-        self.put_progress(row, person, message)
-    }
-
-    fn replace_outgoing(&mut self, message: &OutgoingMessage) -> Result<(), StoreError> {
-        let id = &message.message_id;
-        let Some(old) = self.db.message(id, Direction::Outgoing)? else { return Ok(()) };
-        let (shown, number) = (i64::from(old.is_shown()), column_of_counter(message.counter));
-        let cell = message_aad(old.row, old.person, Direction::Outgoing, shown, id, number);
-        let sealed = cell.seal(&self.db.key, &mut *self.entropy, &rows::outgoing(message));
-        let update = "UPDATE message SET number = ?2, sealed = ?3 WHERE id = ?1";
-        self.db.execute(update, (old.row, number, sealed))?;
-        self.drop_all_evidence(old.row)?;
-        self.put_progress(old.row, old.person, message)
-    }
-
-    /// Stores the state and evidence of an outgoing message.
-    fn put_progress(
-        &mut self,
-        row: i64,
-        person: i64,
-        message: &OutgoingMessage,
-    ) -> Result<(), StoreError> {
-        let state = OutgoingState {
-            envelope_id: message.envelope_id,
-            attempts: message.attempts,
-            next_try: message.next_try,
-            receipted: message.evidence.iter().any(is_receipt),
-        };
-        self.put_outgoing_state(row, person, &state)?;
-        for evidence in &message.evidence {
-            self.put_evidence(row, &message.message_id, evidence)?;
-        }
-        Ok(())
-    }
-
-    fn put_incoming(&mut self, message: &IncomingMessage) -> Result<(), StoreError> {
-        if self.db.message_row(&message.message_id, Direction::Incoming)?.is_some() {
-            return Ok(());
-        }
-        let (row, person) = self.put_message(
-            &message.contact,
-            Direction::Incoming,
-            shown_text(&message.body).map(|text| (text, Author::of_incoming(message))),
-            &message.message_id,
-            None,
-            &rows::incoming(message)?,
-        )?;
-        let state = IncomingState { receipt_at: message.receipt_at, read: message.read };
-        let unread_from = (shown_text(&message.body).is_some() && !message.read).then_some(person);
-        self.count_unread(None, unread_from)?;
-        self.put_incoming_state(row, unread_from, &state)
-    }
-
-    /// Inserts the immutable part of a message. `shown` holds its visible text and ordering key, or
-    /// is `None` for an invisible message.
-    fn put_message(
-        &mut self,
-        contact: &IdentityKey,
-        direction: Direction,
-        shown: Option<(&str, Author)>,
-        message_id: &MessageId,
-        number: Option<i64>,
-        plaintext: &[u8],
-    ) -> Result<(i64, i64), StoreError> {
-        let person = self.db.intern_person(contact, &mut *self.entropy)?;
-        let row = self.db.next_id("SELECT ifnull(max(id), 0) + 1 FROM message")?;
-        let is_shown = i64::from(shown.is_some());
-        let cell = message_aad(row, person, direction, is_shown, message_id, number);
-        let sealed = cell.seal(&self.db.key, &mut *self.entropy, plaintext);
-        let mut place = None;
-        if let Some((text, by)) = shown {
-            place = Some(self.conversations.put(&self.db, person, OrderedMessage { row, by })?);
-            self.index.add(IndexEntry { row, person }, text);
-        }
-        self.db.execute(
-            "INSERT INTO message (id, person, direction, shown, message_id, number, sealed, place)
-             VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8)",
-            (row, person, direction as i64, is_shown, message_id.as_bytes(), number, sealed, place),
-        )?;
-        Ok((row, person))
-    }
-
-    fn change_outgoing(
-        &mut self,
-        message_id: &MessageId,
-        change: impl FnOnce(&mut OutgoingState),
-    ) -> Result<(), StoreError> {
-        let found = self.db.message_row(message_id, Direction::Outgoing)?;
-        let Some((row, person)) = found else { return Ok(()) };
-        let before = self.db.outgoing_state(row)?;
-        let mut state = before.clone();
-        change(&mut state);
-        if state == before {
-            return Ok(());
-        }
-        self.put_outgoing_state(row, person, &state)
-    }
-
-    pub(crate) fn put_outgoing_state(
-        &mut self,
-        row: i64,
-        person: i64,
-        state: &OutgoingState,
-    ) -> Result<(), StoreError> {
-        let waiting_for = state.envelope_id.is_none().then_some(person);
-        let retry_at = state.next_try.filter(|_| !state.receipted).map(column_of_time);
-        let place = outgoing_aad(row, waiting_for, retry_at);
-        let sealed = place.seal(&self.db.key, &mut *self.entropy, &rows::outgoing_state(state));
-        self.db.execute(
-            "INSERT INTO outgoing (message, waiting_for, retry_at, due_to, sealed)
-             VALUES (?1, ?2, ?3, ?4, ?5)
-             ON CONFLICT (message) DO UPDATE SET waiting_for = excluded.waiting_for,
-                retry_at = excluded.retry_at, due_to = excluded.due_to,
-                sealed = excluded.sealed",
-            (row, waiting_for, retry_at, retry_at.map(|_| person), sealed),
-        )?;
-        Ok(())
-    }
-
-    fn change_incoming(
-        &mut self,
-        message_id: &MessageId,
-        change: impl FnOnce(&mut IncomingState),
-    ) -> Result<(), StoreError> {
-        let found = self.db.message_row(message_id, Direction::Incoming)?;
-        let Some((row, _)) = found else { return Ok(()) };
-        let (unread_from, before) = self.db.incoming_state(row)?;
-        let mut state = before.clone();
-        change(&mut state);
-        if state == before {
-            return Ok(());
-        }
-        let still = unread_from.filter(|_| !state.read);
-        self.count_unread(unread_from, still)?;
-        self.put_incoming_state(row, still, &state)
-    }
-
-    /// Updates a sender's unread count when a message is added or read.
-    fn count_unread(&self, before: Option<i64>, now: Option<i64>) -> Result<(), StoreError> {
-        let (change, person) = match (before, now) {
-            (None, Some(person)) => (1, person),
-            (Some(person), None) => (-1, person),
-            _ => return Ok(()),
-        };
-        self.db.execute(
-            "INSERT INTO unread (person, count) VALUES (?1, ?2)
-             ON CONFLICT (person) DO UPDATE SET count = count + excluded.count",
-            (person, change),
-        )?;
-        Ok(())
-    }
-
-    pub(crate) fn put_incoming_state(
-        &mut self,
-        row: i64,
-        unread_from: Option<i64>,
-        state: &IncomingState,
-    ) -> Result<(), StoreError> {
-        let place = incoming_aad(row, unread_from);
-        let sealed = place.seal(&self.db.key, &mut *self.entropy, &rows::incoming_state(state));
-        self.db.execute(
-            "INSERT INTO incoming (message, unread_from, sealed) VALUES (?1, ?2, ?3)
-             ON CONFLICT (message) DO UPDATE SET unread_from = excluded.unread_from,
-                sealed = excluded.sealed",
-            (row, unread_from, sealed),
-        )?;
-        Ok(())
-    }
-
-    fn add_evidence(
-        &mut self,
-        message_id: &MessageId,
-        evidence: &Evidence,
-    ) -> Result<(), StoreError> {
-        let found = self.db.message_row(message_id, Direction::Outgoing)?;
-        let Some((row, _)) = found else { return Ok(()) };
-        self.put_evidence(row, message_id, evidence)?;
-        if is_receipt(evidence) {
-            self.conversations.forget_receipt(row);
-            self.change_outgoing(message_id, |state| state.receipted = true)?;
-        }
         Ok(())
     }
 
@@ -433,7 +239,7 @@ impl Store {
         }
     }
 
-    fn drop_envelope(&self, id: &EnvelopeId) -> Result<(), StoreError> {
+    pub(crate) fn drop_envelope(&self, id: &EnvelopeId) -> Result<(), StoreError> {
         self.db.execute("DELETE FROM envelope WHERE envelope_id = ?1", [id.as_bytes()])?;
         Ok(())
     }
@@ -493,13 +299,14 @@ impl Store {
         until: UnixMillis,
         purge_key: Option<&PurgeKey>,
     ) -> Result<(), StoreError> {
+        let tag = self.db.ids.envelope(id);
         let sealed = purge_key
-            .map(|key| seen_aad(id).seal(&self.db.key, &mut *self.entropy, &rows::seen(key)));
+            .map(|key| seen_aad(&tag).seal(&self.db.key, &mut *self.entropy, &rows::seen(key)));
         self.db.execute(
-            "INSERT INTO seen (envelope_id, until, sealed) VALUES (?1, ?2, ?3)
-             ON CONFLICT (envelope_id) DO UPDATE SET until = max(until, excluded.until),
+            "INSERT INTO seen (tag, until, sealed) VALUES (?1, ?2, ?3)
+             ON CONFLICT (tag) DO UPDATE SET until = max(until, excluded.until),
                 sealed = ifnull(excluded.sealed, sealed)",
-            (id.as_bytes(), column_of_time(until), sealed),
+            (tag, column_of_time(until), sealed),
         )?;
         Ok(())
     }
@@ -507,10 +314,10 @@ impl Store {
     fn owe_purge(&mut self, peer: &IdentityKey, id: &EnvelopeId) -> Result<(), StoreError> {
         let peer = self.db.intern_person(peer, &mut *self.entropy)?;
         self.db.execute(
-            "INSERT INTO owed (peer, envelope_id)
-             SELECT ?1, envelope_id FROM seen WHERE envelope_id = ?2
+            "INSERT INTO owed (peer, envelope_id, seen)
+             SELECT ?1, ?2, tag FROM seen WHERE tag = ?3
              ON CONFLICT DO NOTHING",
-            (peer, id.as_bytes()),
+            (peer, id.as_bytes(), self.db.ids.envelope(id)),
         )?;
         Ok(())
     }
@@ -533,7 +340,7 @@ impl Store {
         self.db.execute("DELETE FROM declined WHERE until < ?1", [before])?;
         self.db.execute("DELETE FROM envelope WHERE forget_at < ?1", [before])?;
         self.db.execute("DELETE FROM unopened WHERE forget_at < ?1", [before])?;
-        Ok(())
+        self.expire_waiting_actions(before)
     }
 
     /// Stores an envelope that cannot be opened, unless it is already stored.
@@ -563,35 +370,4 @@ impl Store {
 /// Converts a time for a plaintext column, saturating after the year 292,000,000.
 pub(crate) fn column_of_time(time: UnixMillis) -> i64 {
     i64::try_from(time.0).unwrap_or(i64::MAX)
-}
-
-/// Returns a body's visible and searchable text, or `None` if the body is never shown.
-pub(crate) fn shown_text(body: &Body) -> Option<&str> {
-    match body {
-        Body::Text(text) | Body::ContactRequest { text, .. } => Some(text),
-        // Shown as "needs a newer version".
-        Body::Unknown { .. } => Some(""),
-        Body::Receipt(_)
-        | Body::ContactAccept { .. }
-        | Body::Card { .. }
-        | Body::ResendRequest(_)
-        | Body::Cancellation { .. } => None,
-    }
-}
-
-/// Returns true if messages of this type are shown in a conversation.
-pub(crate) const fn is_shown(body_type: BodyType) -> bool {
-    match body_type {
-        BodyType::TEXT | BodyType::CONTACT_REQUEST => true,
-        other => !other.is_known(),
-    }
-}
-
-/// Converts a chain counter for its column. Counters start at 1; 0 becomes `None`.
-fn column_of_counter(counter: u64) -> Option<i64> {
-    (counter > 0).then(|| i64::try_from(counter).unwrap_or(i64::MAX))
-}
-
-pub(crate) const fn is_receipt(evidence: &Evidence) -> bool {
-    matches!(evidence, Evidence::Receipt { .. })
 }

@@ -11,14 +11,17 @@ use tortalk_model::entropy::Entropy;
 use tortalk_sqlite::SqliteError;
 
 use crate::error::{StoreError, sql};
+use crate::ids::IdKey;
 use crate::rows;
 use crate::sealed_column::{ColumnAad, Table};
+use crate::store::{ID_KEY, meta, meta_aad};
 use crate::vault::ProfileKey;
 
 /// The connection and the key for its sealed columns.
 pub(crate) struct Db {
     pub(crate) connection: Connection,
     pub(crate) key: ProfileKey,
+    pub(crate) ids: IdKey,
     people: RefCell<PersonCache>,
     /// Cache of the last proof stored or read. Neighbouring evidence usually shares it.
     pub(crate) last_proof: RefCell<Option<SharedProof>>,
@@ -39,7 +42,21 @@ struct PersonCache {
 
 impl Db {
     pub(crate) fn new(connection: Connection, key: ProfileKey) -> Self {
-        Self { connection, key, people: RefCell::default(), last_proof: RefCell::default() }
+        let ids = IdKey::derive(&key);
+        Self { connection, key, ids, people: RefCell::default(), last_proof: RefCell::default() }
+    }
+
+    /// Switches to the stored key for ids, which exists once the profile key has been changed.
+    pub(crate) fn load_id_key(&mut self) -> Result<(), StoreError> {
+        if let Some(sealed) = meta(self, ID_KEY)? {
+            self.ids = IdKey(meta_aad(ID_KEY).open(&self.key, &sealed, rows::read_key)?);
+        }
+        Ok(())
+    }
+
+    /// Copies the write-ahead log into the database and truncates it.
+    pub(crate) fn truncate_log(&self) -> Result<(), StoreError> {
+        self.row("PRAGMA wal_checkpoint(TRUNCATE)", [], |_| Ok(())).map(drop)
     }
 
     /// Runs a statement and returns the number of changed rows.

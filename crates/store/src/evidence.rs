@@ -95,16 +95,26 @@ impl Store {
         Ok(())
     }
 
+    /// Returns the last row of `evidence` whose proof was removed.
+    fn proof_cursor(&self) -> Result<i64, StoreError> {
+        let Some(sealed) = meta(&self.db, PROOFS_DELETED_UP_TO)? else { return Ok(0) };
+        meta_aad(PROOFS_DELETED_UP_TO).open(&self.db.key, &sealed, rows::read_row)
+    }
+
+    /// Moves that cursor back after a deletion, because the ids above the last row are used again.
+    pub(crate) fn rewind_proof_cursor(&mut self) -> Result<(), StoreError> {
+        let last = self.db.next_id("SELECT ifnull(max(id), 0) FROM evidence")?;
+        if self.proof_cursor()? > last {
+            self.put_meta(PROOFS_DELETED_UP_TO, &rows::row(last))?;
+        }
+        Ok(())
+    }
+
     /// Removes the proofs from one batch of the oldest evidence received before `before`, in its
     /// own transaction. Returns true if there may be more.
     // req: DLV-35
     pub(crate) fn forget_old_proofs(&mut self, before: UnixMillis) -> Result<bool, StoreError> {
-        let mut last = match meta(&self.db, PROOFS_DELETED_UP_TO)? {
-            Some(sealed) => {
-                meta_aad(PROOFS_DELETED_UP_TO).open(&self.db.key, &sealed, rows::read_row)?
-            }
-            None => 0,
-        };
+        let mut last = self.proof_cursor()?;
         let next = "SELECT id, message, tag, proof, sealed FROM evidence
             WHERE id > ?1 ORDER BY id LIMIT ?2";
         let found = self.db.rows(next, (last, BATCH_ROWS), |row| {
@@ -124,8 +134,7 @@ impl Store {
         if old.is_empty() {
             return Ok(false);
         }
-        self.begin()?;
-        let forgotten = self.change(|store| {
+        self.in_own_transaction(|store| {
             for (id, message, tag, proof, mut evidence) in old {
                 last = id;
                 let Some(own) = proof_of(&mut evidence) else { continue };
@@ -136,9 +145,7 @@ impl Store {
                 proof.map_or(Ok(()), |proof| store.drop_unused_proof(proof))?;
             }
             store.put_meta(PROOFS_DELETED_UP_TO, &rows::row(last))
-        });
-        let committed = self.commit();
-        forgotten.and(committed)?;
+        })?;
         Ok(true)
     }
 
@@ -151,8 +158,7 @@ impl Store {
         if found.is_empty() {
             return Ok(false);
         }
-        self.begin()?;
-        let moved = self.change(|store| {
+        self.in_own_transaction(|store| {
             for (id, message, tag, sealed) in found {
                 let evidence = evidence_aad(id, message, &tag, None).open(
                     &store.db.key,
@@ -164,10 +170,7 @@ impl Store {
                 store.db.execute(put, (id, proof, sealed))?;
             }
             Ok(())
-        });
-        // After a failed change, this rolls everything back.
-        let committed = self.commit();
-        moved.and(committed)?;
+        })?;
         Ok(true)
     }
 

@@ -1,13 +1,12 @@
 //! Entry point to the row layouts, for fuzzing builds only.
 
-use tortalk_model::{Envelope, IdentityKey, MessageId, PurgeKey};
-use tortalk_records::{IncomingMessage, OutgoingMessage};
+use tortalk_model::{Envelope, IdentityKey, PurgeKey};
 use zeroize::Zeroizing;
 
 use crate::rows;
 
 /// Number of layouts that [`row_again`] supports.
-pub const ROWS: u8 = 15;
+pub const ROWS: u8 = 17;
 
 /// Parses the plaintext of a row of the given kind and re-encodes it. Returns `None` if it does not
 /// parse.
@@ -22,14 +21,11 @@ pub fn row_again(kind: u8, bytes: &[u8]) -> Option<Zeroizing<Vec<u8>>> {
         2 => rows::person(&rows::read_person(bytes).ok()?),
         3 => rows::contact(&rows::read_contact(who, bytes).ok()?),
         4 => rows::request(&rows::read_request(who, bytes).ok()?),
-        5 => {
-            let fixed = rows::read_outgoing(bytes).ok()?;
-            rows::outgoing(&outgoing(who, fixed))
-        }
+        5 => rows::outgoing(&rows::read_outgoing(bytes).ok()?),
         6 => rows::outgoing_state(&rows::read_outgoing_state(bytes).ok()?),
         7 => {
             let fixed = rows::read_incoming(bytes).ok()?;
-            rows::incoming(&incoming(who, fixed)).expect("a body that was read can be written")
+            rows::incoming(&fixed).expect("a body that was read can be written")
         }
         8 => rows::incoming_state(&rows::read_incoming_state(bytes).ok()?),
         9 => rows::evidence(&rows::read_evidence(bytes).ok()?),
@@ -51,6 +47,11 @@ pub fn row_again(kind: u8, bytes: &[u8]) -> Option<Zeroizing<Vec<u8>>> {
             let envelope = envelope_at_end(bytes)?;
             rows::unopened(&rows::read_unopened(&envelope.id(), bytes).ok()?)
         }
+        15 => {
+            let (id, annotations, fixed) = rows::read_message(bytes).ok()?;
+            rows::message(&id, &annotations, fixed)
+        }
+        16 => rows::conversation(&rows::read_conversation(bytes).ok()?),
         _ => return None,
     })
 }
@@ -63,36 +64,4 @@ fn envelope_at_end(bytes: &[u8]) -> Option<Envelope> {
     };
     let start = (4..=bytes.len()).find(starts)?;
     Envelope::parse(bytes[start..].to_vec()).ok()
-}
-
-fn outgoing(contact: IdentityKey, fixed: rows::OutgoingFixed) -> OutgoingMessage {
-    OutgoingMessage {
-        message_id: MessageId::from_bytes([0; 32]),
-        contact,
-        signed: fixed.signed,
-        signature: fixed.signature,
-        body_type: fixed.body_type,
-        counter: fixed.counter,
-        text: fixed.text,
-        written_at: fixed.written_at,
-        envelope_id: None,
-        attempts: 0,
-        next_try: None,
-        evidence: Vec::new(),
-    }
-}
-
-fn incoming(contact: IdentityKey, fixed: rows::IncomingFixed) -> IncomingMessage {
-    IncomingMessage {
-        message_id: MessageId::from_bytes([0; 32]),
-        contact,
-        signed_hash: fixed.signed_hash,
-        sent_at: fixed.sent_at,
-        received_at: fixed.received_at,
-        chain_id: fixed.chain_id,
-        counter: fixed.counter,
-        body: fixed.body,
-        receipt_at: None,
-        read: false,
-    }
 }

@@ -7,44 +7,44 @@ use core::time::Duration;
 use tortalk_model::limits::MESSAGE_LATE_AFTER;
 use tortalk_model::{IdentityKey, MessageId, UnixMillis};
 use tortalk_records::{DeliveryState, Evidence, IncomingMessage};
-use tortalk_seal::{Body, BodyType};
+use tortalk_seal::Body;
 
 use crate::error::{StoreError, sql};
-use crate::evidence::Proofs;
 use crate::messages::{Direction, MessageRow, message_columns};
 use crate::reads::column_of_limit;
 use crate::sealed_column::Table;
 use crate::search::SearchQuery;
 use crate::store::Store;
+use crate::timeline::TimelineEntry;
 
 pub(crate) const PAGE: &str =
     message_columns!("WHERE shown = 1 AND id < ?1 ORDER BY id DESC LIMIT ?2");
 pub(crate) const PAGE_AFTER: &str =
     message_columns!("WHERE shown = 1 AND id < ?1 AND id > ?3 ORDER BY id LIMIT ?2");
 pub(crate) const PAGE_WITH_AFTER: &str = message_columns!(
-    "WHERE person = ?1 AND shown = 1 AND id < ?2 AND id > ?4 ORDER BY id LIMIT ?3"
+    "WHERE conversation = ?1 AND shown = 1 AND id < ?2 AND id > ?4 ORDER BY id LIMIT ?3"
 );
 /// Pages by `place` only. The `+` stops SQLite from choosing an index by row id.
 pub(crate) const ABOVE: &str = message_columns!(
-    "WHERE person = ?1 AND shown = 1 AND place < ?2 AND place > ?3 AND +id < ?4 AND +id > ?5
+    "WHERE conversation = ?1 AND shown = 1 AND place < ?2 AND place > ?3 AND +id < ?4 AND +id > ?5
      ORDER BY place DESC LIMIT ?6"
 );
 pub(crate) const BELOW: &str = message_columns!(
-    "WHERE person = ?1 AND shown = 1 AND place < ?2 AND place > ?3 AND +id < ?4 AND +id > ?5
+    "WHERE conversation = ?1 AND shown = 1 AND place < ?2 AND place > ?3 AND +id < ?4 AND +id > ?5
      ORDER BY place LIMIT ?6"
 );
 pub(crate) const POSITION_OF: &str =
-    "SELECT place FROM message WHERE id = ?1 AND person = ?2 AND shown = 1";
+    "SELECT place FROM message WHERE id = ?1 AND conversation = ?2 AND shown = 1";
 pub(crate) const PREDECESSOR: &str = "SELECT id FROM message
-    WHERE person = ?1 AND shown = 1 AND +id < ?2
+    WHERE conversation = ?1 AND shown = 1 AND +id < ?2
         AND place < (SELECT place FROM message WHERE id = ?2)
     ORDER BY place DESC LIMIT 1";
-/// Takes one index lookup per user, regardless of the conversation's length.
+/// Takes one index lookup per conversation, regardless of its length.
 pub(crate) const NEWEST: &str = message_columns!(
     "WHERE id IN (
         SELECT (SELECT max(said.id) FROM message AS said
-            WHERE said.person = known.id AND said.shown = 1)
-        FROM person AS known
+            WHERE said.conversation = known.id AND said.shown = 1)
+        FROM conversation AS known
     )"
 );
 /// Maximum search hits in one conversation that are sorted in memory. With more, scanning the
@@ -117,8 +117,8 @@ pub struct HistoryEntry {
     pub contact: IdentityKey,
     /// The message id.
     pub message_id: MessageId,
-    /// The content. Visible bodies are texts, contact requests and types that only a newer version
-    /// can show. Outgoing non-text bodies have only their text, so our own request lacks its card.
+    /// The content. A visible message has its latest text, a contact request or an unknown body.
+    /// Outgoing non-text bodies have only their text, so our own request lacks its card.
     pub body: Body,
     /// When it was written, by the sender's clock.
     pub sent_at: UnixMillis,
@@ -147,7 +147,20 @@ impl Store {
         rows: impl Into<Rows>,
         limit: usize,
     ) -> Result<Vec<HistoryEntry>, StoreError> {
-        let rows = rows.into();
+        self.timeline(contact, rows.into(), limit).map(plain)
+    }
+
+    /// Like [`Store::history`], with quotes, reactions and timers.
+    ///
+    /// # Errors
+    ///
+    /// See [`Store::history`].
+    pub fn timeline(
+        &self,
+        contact: Option<&IdentityKey>,
+        rows: Rows,
+        limit: usize,
+    ) -> Result<Vec<TimelineEntry>, StoreError> {
         self.db.in_read_transaction(|| {
             let Some(whose) = self.scope_of(contact)? else { return Ok(Vec::new()) };
             let mut found = Vec::new();
@@ -191,7 +204,7 @@ impl Store {
         &self,
         mut found: Vec<MessageRow>,
         rows: Rows,
-    ) -> Result<Vec<HistoryEntry>, StoreError> {
+    ) -> Result<Vec<TimelineEntry>, StoreError> {
         if rows.is_forward() {
             found.reverse();
         }
@@ -204,6 +217,27 @@ impl Store {
     ///
     /// See [`Store::history`].
     pub fn newest(&self) -> Result<Vec<HistoryEntry>, StoreError> {
+        self.newest_entries().map(plain)
+    }
+
+    /// Returns the last stored message of one conversation.
+    ///
+    /// # Errors
+    ///
+    /// See [`Store::history`].
+    pub fn newest_entry(&self, contact: &IdentityKey) -> Result<Option<TimelineEntry>, StoreError> {
+        let Some(id) = self.db.person(contact)? else { return Ok(None) };
+        let last =
+            message_columns!("WHERE conversation = ?1 AND shown = 1 ORDER BY id DESC LIMIT 1");
+        self.db.row(last, [id], MessageRow::from_row)?.map(|row| self.entry(&row)).transpose()
+    }
+
+    /// Like [`Store::newest`], with quotes, reactions and timers.
+    ///
+    /// # Errors
+    ///
+    /// See [`Store::history`].
+    pub fn newest_entries(&self) -> Result<Vec<TimelineEntry>, StoreError> {
         let mut found = self.db.rows(NEWEST, [], MessageRow::from_row)?;
         found.sort_unstable_by_key(|row| Reverse(row.row));
         found.iter().map(|row| self.entry(row)).collect()
@@ -239,7 +273,21 @@ impl Store {
         rows: impl Into<Rows>,
         limit: usize,
     ) -> Result<Vec<HistoryEntry>, StoreError> {
-        let rows = rows.into();
+        self.search_timeline(words, contact, rows.into(), limit).map(plain)
+    }
+
+    /// Like [`Store::search`], with quotes, reactions and timers.
+    ///
+    /// # Errors
+    ///
+    /// See [`Store::history`].
+    pub fn search_timeline(
+        &self,
+        words: &str,
+        contact: Option<&IdentityKey>,
+        rows: Rows,
+        limit: usize,
+    ) -> Result<Vec<TimelineEntry>, StoreError> {
         let Some(whose) = self.scope_of(contact)? else { return Ok(Vec::new()) };
         let words = SearchQuery::parse(words);
         if words.is_empty() || limit == 0 {
@@ -274,7 +322,7 @@ impl Store {
         whose: Scope,
         rows: Rows,
         limit: usize,
-    ) -> Result<Vec<HistoryEntry>, StoreError> {
+    ) -> Result<Vec<TimelineEntry>, StoreError> {
         let mut found = Vec::new();
         self.each_row(whose, rows, i64::MAX, |row| {
             if words.matches(&row.text(&self.db)?) {
@@ -293,7 +341,7 @@ impl Store {
         person: i64,
         rows: Rows,
         limit: usize,
-    ) -> Result<Vec<HistoryEntry>, StoreError> {
+    ) -> Result<Vec<TimelineEntry>, StoreError> {
         let hits = self.index.find(words, |_, of| of == person);
         let hits: Vec<i64> = hits.take(HITS_SORTED_MAX + 1).collect();
         if hits.len() > HITS_SORTED_MAX {
@@ -348,11 +396,7 @@ impl Store {
     ///
     /// See [`Store::history`].
     pub fn message(&self, id: &MessageId) -> Result<Option<HistoryEntry>, StoreError> {
-        let found = match self.db.message(id, Direction::Outgoing)? {
-            Some(row) => Some(row),
-            None => self.db.message(id, Direction::Incoming)?,
-        };
-        found.map(|row| self.entry(&row)).transpose()
+        self.db.any_message(id)?.map(|row| Ok(self.entry(&row)?.message)).transpose()
     }
 
     /// Returns the row id of an incoming message.
@@ -372,8 +416,9 @@ impl Store {
     /// See [`Store::history`].
     pub fn is_shown(&self, id: &MessageId) -> Result<bool, StoreError> {
         let shown: Option<i64> = self.db.row(
-            "SELECT shown FROM message WHERE message_id = ?1 AND direction = 1",
-            [id.as_bytes()],
+            "SELECT shown FROM message
+             WHERE id = (SELECT message FROM message_id WHERE tag = ?1 AND kind = 1)",
+            [self.db.ids.message(id)],
             |row| row.get(0),
         )?;
         Ok(shown == Some(1))
@@ -400,51 +445,9 @@ impl Store {
     /// See [`Store::history`].
     pub fn unread_from(&self, contact: &IdentityKey) -> Result<u64, StoreError> {
         let Some(person) = self.db.person(contact)? else { return Ok(0) };
-        let query = "SELECT count FROM unread WHERE person = ?1";
+        let query = "SELECT count FROM unread WHERE conversation = ?1";
         let count = self.db.row(query, [person], |row| row.get::<_, i64>(0))?;
         Ok(count.unwrap_or(0).cast_unsigned())
-    }
-
-    fn entry(&self, row: &MessageRow) -> Result<HistoryEntry, StoreError> {
-        if row.is_shown() && row.position.is_none() {
-            return Err(Table::Message.damaged(row.row));
-        }
-        let number = row.row.cast_unsigned();
-        let (direction, message_id) = (row.direction, row.message_id);
-        match direction {
-            Direction::Outgoing => {
-                let message = self.db.outgoing_of(row, Proofs::Omitted)?;
-                Ok(HistoryEntry {
-                    row: number,
-                    direction,
-                    contact: message.contact,
-                    message_id,
-                    state: Some(DeliveryState::of(&message)),
-                    body: shown_body(message.body_type, message.text),
-                    sent_at: message.written_at,
-                    late: false,
-                    at: message.written_at,
-                    evidence: message.evidence,
-                    read: true,
-                })
-            }
-            Direction::Incoming => {
-                let message = self.db.incoming_of(row)?;
-                Ok(HistoryEntry {
-                    row: number,
-                    direction,
-                    contact: message.contact,
-                    message_id,
-                    state: None,
-                    late: is_late(&message),
-                    body: message.body,
-                    sent_at: message.sent_at,
-                    at: message.received_at,
-                    evidence: Vec::new(),
-                    read: message.read,
-                })
-            }
-        }
     }
 }
 
@@ -486,12 +489,8 @@ pub fn is_late(message: &IncomingMessage) -> bool {
     Duration::from_millis(apart) > MESSAGE_LATE_AFTER
 }
 
-/// Returns the displayed body of an outgoing message.
-fn shown_body(body_type: BodyType, text: String) -> Body {
-    match body_type {
-        BodyType::CONTACT_REQUEST => Body::ContactRequest { card: Vec::new(), text },
-        _ => Body::Text(text),
-    }
+fn plain(entries: Vec<TimelineEntry>) -> Vec<HistoryEntry> {
+    entries.into_iter().map(|entry| entry.message).collect()
 }
 
 /// Converts a row number to a row id, saturating at the maximum.

@@ -8,16 +8,19 @@
 //! belong to the same user or mailbox; which are carried for others and may be copied; which are
 //! stored at a relay; which messages one receipt covered; their sizes; the order of messages; retry
 //! times; and expiry times. Names, identities, texts, cards and envelopes are sealed, each bound to
-//! its row. Message and envelope ids are in the clear. `docs/history-at-rest.md` lists every
-//! column.
+//! its row. Message ids are hashed with a key. `docs/history-at-rest.md` lists every column.
 //!
 //! - [`vault`]: the profile's key, which also seals the other files in the profile
 //! - `schema`, `sealed_column`, `rows`: the tables, the binding of sealed values to their rows, and
 //!   the plaintext layouts
-//! - `apply`, `reads`: writes and reads for the state machine
+//! - `ids`: keyed hashes of ids, and tombstones
+//! - `apply`, `put_messages`, `reads`: writes and reads for the state machine
+//! - `conversations`, `actions`, `timers`, `deletion`: settings, the effects of reactions and edits,
+//!   disappearing messages, and erasure
 //! - `evidence`: delivery evidence, with deduplicated proofs
-//! - `history`, `search`: user queries
+//! - `history`, `timeline`, `search`: user queries
 //! - `order`, `positions`: the position of a message in its conversation
+//! - `upgrade`: converting the rows of schema 4
 //! - `rekey`: copying the database under a new key
 //! - `repair`: salvaging a damaged database into a new one
 //!
@@ -26,17 +29,23 @@
 #![forbid(unsafe_code)]
 #![deny(missing_docs)]
 
+mod actions;
 mod apply;
+mod changes;
 mod compat;
+mod conversations;
 mod db;
+mod deletion;
 mod error;
 mod evidence;
 #[cfg(fuzzing)]
 pub mod fuzzing;
 mod history;
+mod ids;
 mod messages;
 mod order;
 mod positions;
+mod put_messages;
 mod reads;
 mod rekey;
 mod repair;
@@ -46,10 +55,17 @@ mod schema;
 mod sealed_column;
 mod search;
 mod store;
+mod timeline;
+mod timers;
+mod upgrade;
 pub mod vault;
 
+pub use changes::Change;
 pub use error::StoreError;
 pub use history::{HistoryEntry, Rows, is_late};
+pub use ids::ID_PREFIX_BYTES;
 pub use messages::Direction;
 pub use repair::{Count, Salvaged, salvage};
 pub use store::Store;
+pub use timeline::{Quoted, TimelineEntry};
+pub use timers::MessageTimer;

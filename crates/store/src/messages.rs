@@ -1,14 +1,16 @@
 //! Lookup and decryption of message and envelope rows.
 
-use tortalk_model::{EnvelopeId, MailboxKey, MessageId, PurgeHash};
-use tortalk_records::{HeldEnvelope, IncomingMessage, OutgoingMessage};
-use tortalk_seal::Body;
+use rusqlite::Params;
+use tortalk_model::{EnvelopeId, MailboxKey, MessageId, PurgeHash, PurgeKey, UnixMillis};
+use tortalk_records::{Annotations, HeldEnvelope, IncomingMessage, OutgoingMessage, Party};
+use tortalk_seal::{Body, BodyType, Content, stored_fields};
 use zeroize::Zeroizing;
 
 use crate::db::Db;
 use crate::error::StoreError;
 use crate::evidence::Proofs;
-use crate::rows::{self, IncomingState, OutgoingState};
+use crate::ids::{BY_ID, Tag};
+use crate::rows::{self, IncomingFixed, IncomingState, OutgoingFixed, OutgoingState, Plaintext};
 use crate::sealed_column::{ColumnAad, Table};
 
 /// The direction of a message.
@@ -20,15 +22,32 @@ pub enum Direction {
     Outgoing = 1,
 }
 
+impl Direction {
+    pub(crate) const fn of_column(column: i64) -> rusqlite::Result<Self> {
+        match column {
+            0 => Ok(Self::Incoming),
+            1 => Ok(Self::Outgoing),
+            other => Err(rusqlite::Error::IntegralValueOutOfRange(2, other)),
+        }
+    }
+
+    pub(crate) const fn author(self) -> Party {
+        match self {
+            Self::Incoming => Party::Them,
+            Self::Outgoing => Party::Us,
+        }
+    }
+}
+
 /// A raw row of `message`.
 pub(crate) struct MessageRow {
     pub(crate) row: i64,
-    pub(crate) person: i64,
+    pub(crate) conversation: i64,
     pub(crate) direction: Direction,
-    pub(crate) message_id: MessageId,
     shown: i64,
-    number: Option<i64>,
-    sealed: Vec<u8>,
+    pub(crate) number: Option<i64>,
+    /// The nonce, followed by the column.
+    pub(crate) sealed: Vec<u8>,
     pub(crate) position: Option<i64>,
 }
 
@@ -36,7 +55,9 @@ pub(crate) struct MessageRow {
 macro_rules! message_columns {
     ($rest:literal) => {
         concat!(
-            "SELECT id, person, direction, shown, message_id, number, sealed, place FROM message ",
+            "SELECT message.id, message.conversation, direction, shown, number, place,
+                (SELECT bytes FROM nonce WHERE nonce.message = message.id), message.sealed
+            FROM message ",
             $rest
         )
     };
@@ -46,70 +67,156 @@ pub(crate) use message_columns;
 impl MessageRow {
     /// Reads the columns of `message_columns!`.
     pub(crate) fn from_row(row: &rusqlite::Row<'_>) -> rusqlite::Result<Self> {
+        let nonce = row.get_ref(6)?.as_blob_or_null()?.unwrap_or_default();
         Ok(Self {
             row: row.get(0)?,
-            person: row.get(1)?,
-            direction: match row.get(2)? {
-                0 => Direction::Incoming,
-                1 => Direction::Outgoing,
-                other => return Err(rusqlite::Error::IntegralValueOutOfRange(2, other)),
-            },
+            conversation: row.get(1)?,
+            direction: Direction::of_column(row.get(2)?)?,
             shown: row.get(3)?,
-            message_id: MessageId::from_bytes(row.get(4)?),
-            number: row.get(5)?,
-            sealed: row.get(6)?,
-            position: row.get(7)?,
+            number: row.get(4)?,
+            position: row.get(5)?,
+            sealed: [nonce, row.get_ref(7)?.as_blob()?].concat(),
         })
     }
 
-    /// Opens the immutable part of the message.
-    pub(crate) fn open<T>(
-        &self,
-        db: &Db,
-        read: impl FnOnce(&[u8]) -> Result<T, rows::MalformedRow>,
-    ) -> Result<T, StoreError> {
-        let Self { row, person, direction, shown, number, .. } = *self;
-        message_aad(row, person, direction, shown, &self.message_id, number).open(
-            &db.key,
-            &self.sealed,
-            read,
-        )
-    }
-}
-
-impl MessageRow {
     pub(crate) const fn is_shown(&self) -> bool {
         self.shown == 1
     }
 
+    pub(crate) fn aad(&self) -> ColumnAad {
+        message_aad(self.row, self.conversation, self.direction, self.shown, self.number)
+    }
+
+    pub(crate) fn open(&self, db: &Db) -> Result<OpenedRow, StoreError> {
+        self.aad().open(&db.key, &self.sealed, |bytes| {
+            let (id, annotations, fixed) = rows::read_message(bytes)?;
+            let fixed = match self.direction {
+                Direction::Incoming => Fixed::Incoming(rows::read_incoming(fixed)?),
+                Direction::Outgoing => Fixed::Outgoing(rows::read_outgoing(fixed)?),
+            };
+            Ok(OpenedRow { id, annotations, fixed })
+        })
+    }
+
+    pub(crate) fn id(&self, db: &Db) -> Result<MessageId, StoreError> {
+        self.aad().open(&db.key, &self.sealed, |bytes| Ok(rows::read_message(bytes)?.0))
+    }
+
     /// Returns the visible and searchable text.
     pub(crate) fn text(&self, db: &Db) -> Result<Zeroizing<String>, StoreError> {
-        Ok(Zeroizing::new(match self.direction {
-            Direction::Outgoing => self.open(db, rows::read_outgoing)?.text,
-            Direction::Incoming => match self.open(db, rows::read_incoming)?.body {
-                Body::Text(text) | Body::ContactRequest { text, .. } => text,
-                _ => String::new(),
+        Ok(self.open(db)?.text())
+    }
+}
+
+/// The sealed part of a row of `message`.
+pub(crate) struct OpenedRow {
+    pub(crate) id: MessageId,
+    pub(crate) annotations: Annotations,
+    pub(crate) fixed: Fixed,
+}
+
+/// A message as it was written or received.
+pub(crate) enum Fixed {
+    Incoming(IncomingFixed),
+    Outgoing(OutgoingFixed),
+}
+
+impl OpenedRow {
+    pub(crate) fn plaintext(&self) -> Result<Plaintext, StoreError> {
+        let fixed = match &self.fixed {
+            Fixed::Incoming(fixed) => rows::incoming(fixed)?,
+            Fixed::Outgoing(fixed) => rows::outgoing(fixed),
+        };
+        Ok(rows::message(&self.id, &self.annotations, &fixed))
+    }
+
+    pub(crate) const fn body_type(&self) -> BodyType {
+        match &self.fixed {
+            Fixed::Incoming(fixed) => fixed.body.body_type(),
+            Fixed::Outgoing(fixed) => fixed.body_type,
+        }
+    }
+
+    /// Returns the body. That of an outgoing request lacks its card.
+    pub(crate) fn body(&self) -> Body {
+        match &self.fixed {
+            Fixed::Incoming(fixed) => fixed.body.clone(),
+            Fixed::Outgoing(fixed) => match fixed.body_type {
+                BodyType::TEXT => Body::Text(fixed.text.clone()),
+                BodyType::CONTACT_REQUEST => {
+                    Body::ContactRequest { card: Vec::new(), text: fixed.text.clone() }
+                }
+                _ => stored_fields(&fixed.signed)
+                    .map_or_else(|| Body::Text(fixed.text.clone()), |fields| fields.body),
             },
-        }))
+        }
+    }
+
+    /// Returns the content before any action. An earlier version may have shown a body that is now
+    /// known to be an action.
+    pub(crate) fn original_content(&self) -> Content {
+        let content = match &self.fixed {
+            Fixed::Incoming(fixed) => fixed.body.content(),
+            Fixed::Outgoing(_) => self.body().content(),
+        };
+        content.unwrap_or(Content::Unsupported)
+    }
+
+    pub(crate) fn content(&self) -> Content {
+        self.annotations.applied_to(self.original_content())
+    }
+
+    pub(crate) fn text(&self) -> Zeroizing<String> {
+        Zeroizing::new(match self.content() {
+            Content::Text { text, .. } | Content::Request(text) => text,
+            Content::TimerChange(_) | Content::Deleted | Content::Unsupported => String::new(),
+        })
+    }
+
+    /// Returns when it was written or received, by our clock.
+    pub(crate) const fn stored_at(&self) -> UnixMillis {
+        match &self.fixed {
+            Fixed::Incoming(fixed) => fixed.received_at,
+            Fixed::Outgoing(fixed) => fixed.written_at,
+        }
+    }
+
+    /// Leaves an empty text, with the times and the position that order the message.
+    pub(crate) fn erase_body(&mut self) {
+        match &mut self.fixed {
+            Fixed::Incoming(fixed) => fixed.body = Body::Text(String::new()),
+            Fixed::Outgoing(fixed) => {
+                (fixed.body_type, fixed.text) = (BodyType::TEXT, String::new());
+                (fixed.signed, fixed.signature) = (Vec::new(), [0; 64]);
+            }
+        }
     }
 }
 
 impl Db {
-    /// Returns a visible message that must exist.
-    pub(crate) fn visible_message(&self, row: i64) -> Result<MessageRow, StoreError> {
-        let found = self.row(message_columns!("WHERE id = ?1"), [row], MessageRow::from_row)?;
-        found.ok_or_else(|| Table::Message.damaged(row))
+    pub(crate) fn next_message_row(&self) -> Result<i64, StoreError> {
+        self.next_id("SELECT ifnull(max(message), 0) + 1 FROM nonce")
     }
 
-    /// Returns a message's row id and its conversation's `person` id.
+    pub(crate) fn message_at(&self, row: i64) -> Result<Option<MessageRow>, StoreError> {
+        self.row(message_columns!("WHERE id = ?1"), [row], MessageRow::from_row)
+    }
+
+    /// Returns a visible message that must exist.
+    pub(crate) fn visible_message(&self, row: i64) -> Result<MessageRow, StoreError> {
+        self.message_at(row)?.ok_or_else(|| Table::Message.damaged(row))
+    }
+
+    /// Returns a message's row id and its conversation.
     pub(crate) fn message_row(
         &self,
         id: &MessageId,
         direction: Direction,
     ) -> Result<Option<(i64, i64)>, StoreError> {
         self.row(
-            "SELECT id, person FROM message WHERE message_id = ?1 AND direction = ?2",
-            (id.as_bytes(), direction as i64),
+            "SELECT id, conversation FROM message
+             WHERE id = (SELECT message FROM message_id WHERE tag = ?1 AND kind = ?2)",
+            (self.ids.message(id), direction as i64),
             |row| Ok((row.get(0)?, row.get(1)?)),
         )
     }
@@ -119,11 +226,28 @@ impl Db {
         id: &MessageId,
         direction: Direction,
     ) -> Result<Option<MessageRow>, StoreError> {
-        self.row(
-            message_columns!("WHERE message_id = ?1 AND direction = ?2"),
-            (id.as_bytes(), direction as i64),
-            MessageRow::from_row,
-        )
+        self.row(BY_ID, (self.ids.message(id), direction as i64), MessageRow::from_row)
+    }
+
+    /// Returns a message of either direction, preferring an outgoing one.
+    pub(crate) fn any_message(&self, id: &MessageId) -> Result<Option<MessageRow>, StoreError> {
+        let tag = self.ids.message(id);
+        let find = |direction| self.row(BY_ID, (tag, direction as i64), MessageRow::from_row);
+        find(Direction::Outgoing)?.map_or_else(|| find(Direction::Incoming), |row| Ok(Some(row)))
+    }
+
+    /// Runs a query for `message_columns!` and returns the ids of its rows.
+    pub(crate) fn message_ids(
+        &self,
+        query: &'static str,
+        params: impl Params,
+    ) -> Result<Vec<MessageId>, StoreError> {
+        let mut ids = Vec::new();
+        self.for_each_row(query, params, |row| {
+            ids.push(MessageRow::from_row(row).map_err(crate::error::sql)?.id(self)?);
+            Ok(core::ops::ControlFlow::Continue(()))
+        })?;
+        Ok(ids)
     }
 
     pub(crate) fn outgoing_of(
@@ -131,11 +255,23 @@ impl Db {
         row: &MessageRow,
         proofs: Proofs,
     ) -> Result<OutgoingMessage, StoreError> {
-        let fixed = row.open(self, rows::read_outgoing)?;
+        let OpenedRow { id, fixed: Fixed::Outgoing(fixed), .. } = row.open(self)? else {
+            return Err(Table::Message.damaged(row.row));
+        };
+        self.outgoing_with(row, id, fixed, proofs)
+    }
+
+    pub(crate) fn outgoing_with(
+        &self,
+        row: &MessageRow,
+        message_id: MessageId,
+        fixed: OutgoingFixed,
+        proofs: Proofs,
+    ) -> Result<OutgoingMessage, StoreError> {
         let state = self.outgoing_state(row.row)?;
         Ok(OutgoingMessage {
-            message_id: row.message_id,
-            contact: self.identity(row.person)?,
+            message_id,
+            contact: self.identity(row.conversation)?,
             signed: fixed.signed,
             signature: fixed.signature,
             body_type: fixed.body_type,
@@ -150,11 +286,22 @@ impl Db {
     }
 
     pub(crate) fn incoming_of(&self, row: &MessageRow) -> Result<IncomingMessage, StoreError> {
-        let fixed = row.open(self, rows::read_incoming)?;
+        let OpenedRow { id, fixed: Fixed::Incoming(fixed), .. } = row.open(self)? else {
+            return Err(Table::Message.damaged(row.row));
+        };
+        self.incoming_with(row, id, fixed)
+    }
+
+    pub(crate) fn incoming_with(
+        &self,
+        row: &MessageRow,
+        message_id: MessageId,
+        fixed: IncomingFixed,
+    ) -> Result<IncomingMessage, StoreError> {
         let (_, state) = self.incoming_state(row.row)?;
         Ok(IncomingMessage {
-            message_id: row.message_id,
-            contact: self.identity(row.person)?,
+            message_id,
+            contact: self.identity(row.conversation)?,
             signed_hash: fixed.signed_hash,
             sent_at: fixed.sent_at,
             received_at: fixed.received_at,
@@ -168,14 +315,11 @@ impl Db {
 
     /// Returns the mutable state of an outgoing message, which always exists.
     pub(crate) fn outgoing_state(&self, row: i64) -> Result<OutgoingState, StoreError> {
-        let (waiting_for, retry_at, sealed) = self
-            .row(
-                "SELECT waiting_for, retry_at, sealed FROM outgoing WHERE message = ?1",
-                [row],
-                |row| Ok((row.get(0)?, row.get(1)?, row.get::<_, Vec<u8>>(2)?)),
-            )?
-            .ok_or_else(|| Table::Outgoing.damaged(row))?;
-        outgoing_aad(row, waiting_for, retry_at).open(&self.key, &sealed, rows::read_outgoing_state)
+        let query = "SELECT recipient, retry_at, sealed FROM delivery WHERE message = ?1";
+        let (recipient, retry_at, sealed) = self
+            .row(query, [row], |row| Ok((row.get(0)?, row.get(1)?, row.get::<_, Vec<u8>>(2)?)))?
+            .ok_or_else(|| Table::Delivery.damaged(row))?;
+        delivery_aad(row, recipient, retry_at).open(&self.key, &sealed, rows::read_outgoing_state)
     }
 
     /// Returns an incoming message's sender if it is unread, and its mutable state, which always
@@ -192,6 +336,13 @@ impl Db {
         let state =
             incoming_aad(row, unread_from).open(&self.key, &sealed, rows::read_incoming_state)?;
         Ok((unread_from, state))
+    }
+
+    /// Returns the purge key of a seen envelope, if it is known.
+    pub(crate) fn purge_key(&self, tag: &Tag) -> Result<Option<PurgeKey>, StoreError> {
+        let query = "SELECT sealed FROM seen WHERE tag = ?1";
+        let sealed: Option<Vec<u8>> = self.row(query, [tag], |row| row.get(0))?.flatten();
+        sealed.map(|sealed| seen_aad(tag).open(&self.key, &sealed, rows::read_seen)).transpose()
     }
 
     pub(crate) fn envelope_row(&self, id: &EnvelopeId) -> Result<Option<i64>, StoreError> {
@@ -226,22 +377,20 @@ impl Db {
 
 pub(crate) fn message_aad(
     row: i64,
-    person: i64,
+    conversation: i64,
     direction: Direction,
     shown: i64,
-    message_id: &MessageId,
     number: Option<i64>,
 ) -> ColumnAad {
     ColumnAad::new(Table::Message, row)
-        .number(person)
+        .number(conversation)
         .number(direction as i64)
         .number(shown)
-        .bytes(message_id.as_bytes())
         .nullable(number)
 }
 
-pub(crate) fn outgoing_aad(row: i64, waiting_for: Option<i64>, retry_at: Option<i64>) -> ColumnAad {
-    ColumnAad::new(Table::Outgoing, row).nullable(waiting_for).nullable(retry_at)
+pub(crate) fn delivery_aad(row: i64, recipient: i64, retry_at: Option<i64>) -> ColumnAad {
+    ColumnAad::new(Table::Delivery, row).number(recipient).nullable(retry_at)
 }
 
 pub(crate) fn incoming_aad(row: i64, unread_from: Option<i64>) -> ColumnAad {
@@ -289,8 +438,8 @@ impl EnvelopeColumns {
 }
 
 /// Builds a `seen` row's associated data. `until` is omitted because it only increases.
-pub(crate) fn seen_aad(envelope_id: &EnvelopeId) -> ColumnAad {
-    ColumnAad::new(Table::Seen, 0).bytes(envelope_id.as_bytes())
+pub(crate) fn seen_aad(tag: &Tag) -> ColumnAad {
+    ColumnAad::new(Table::Seen, 0).bytes(tag)
 }
 
 pub(crate) fn unopened_aad(row: i64, envelope_id: &EnvelopeId, forget_at: i64) -> ColumnAad {

@@ -7,7 +7,8 @@ use core::time::Duration;
 
 use tortalk_model::limits::{ENVELOPE_LIFE_MAX, MESSAGE_LATE_AFTER, RESEAL_FOR};
 use tortalk_model::{ChainId, UnixMillis};
-use tortalk_records::IncomingMessage;
+
+use crate::rows::IncomingFixed;
 
 /// Number of our preceding messages used to estimate the clock offset.
 const CLOCK_SAMPLES: usize = 8;
@@ -47,8 +48,8 @@ pub(crate) struct IncomingOrder {
 
 impl Author {
     /// Extracts the ordering data of an incoming message.
-    pub(crate) const fn of_incoming(message: &IncomingMessage) -> Self {
-        let &IncomingMessage { chain_id, counter, sent_at, received_at, .. } = message;
+    pub(crate) const fn of_incoming(message: &IncomingFixed) -> Self {
+        let &IncomingFixed { chain_id, counter, sent_at, received_at, .. } = message;
         Self::Them(IncomingOrder { chain_id, counter, sent_at, received_at })
     }
 }

@@ -10,9 +10,8 @@ use tortalk_seal::stored_sent_at;
 use crate::db::Db;
 use crate::error::StoreError;
 use crate::evidence::Proofs;
-use crate::messages::{Direction, MessageRow, message_columns};
-use crate::order::{self, Author, ConversationTail, IncomingOrder, OrderedMessage, ReceiptTimes};
-use crate::rows;
+use crate::messages::{Fixed, MessageRow, message_columns};
+use crate::order::{self, Author, ConversationTail, OrderedMessage, ReceiptTimes};
 use crate::sealed_column::Table;
 
 /// Gap left before each appended message.
@@ -36,6 +35,8 @@ pub(crate) struct Conversations {
     receipts: BTreeMap<i64, Option<ReceiptTimes>>,
     /// The first row inserted by the open transaction.
     pending: Option<i64>,
+    /// True if the open transaction has deleted messages.
+    has_deleted: bool,
 }
 
 /// The cached tail of a conversation.
@@ -51,9 +52,15 @@ impl Conversations {
         self.receipts.remove(&row);
     }
 
+    /// Invalidates the tail of a conversation from which messages are deleted.
+    pub(crate) fn forget(&mut self, conversation: i64) {
+        self.tails.remove(&conversation);
+        self.has_deleted = true;
+    }
+
     /// Handles the commit of the open transaction.
     pub(crate) fn commit(&mut self) {
-        self.pending = None;
+        (self.pending, self.has_deleted) = (None, false);
         if self.tails.len() > REMEMBERED_MAX {
             self.tails.clear();
             self.receipts.clear();
@@ -63,6 +70,9 @@ impl Conversations {
     /// Handles the rollback of the open transaction.
     pub(crate) fn rollback(&mut self) {
         self.receipts.clear();
+        if core::mem::take(&mut self.has_deleted) {
+            self.tails.clear();
+        }
         let Some(first) = self.pending.take() else { return };
         self.tails.values_mut().for_each(|known| known.messages.retain(|one| one.row < first));
     }
@@ -140,13 +150,9 @@ impl CachedTail {
 }
 
 fn ordered_message(db: &Db, row: &MessageRow) -> Result<OrderedMessage, StoreError> {
-    let by = match row.direction {
-        Direction::Outgoing => Author::Us(row.open(db, rows::read_outgoing)?.written_at),
-        Direction::Incoming => {
-            let fixed = row.open(db, rows::read_incoming)?;
-            let rows::IncomingFixed { chain_id, counter, sent_at, received_at, .. } = fixed;
-            Author::Them(IncomingOrder { chain_id, counter, sent_at, received_at })
-        }
+    let by = match row.open(db)?.fixed {
+        Fixed::Outgoing(fixed) => Author::Us(fixed.written_at),
+        Fixed::Incoming(fixed) => Author::of_incoming(&fixed),
     };
     Ok(OrderedMessage { row: row.row, by })
 }
@@ -216,8 +222,9 @@ impl Db {
 }
 
 pub(crate) const BELOW: &str = "SELECT id, place FROM message
-    WHERE person = ?1 AND shown = 1 AND place > ?2 ORDER BY place LIMIT ?3";
+    WHERE conversation = ?1 AND shown = 1 AND place > ?2 ORDER BY place LIMIT ?3";
 pub(crate) const LAST: &str =
-    "SELECT place FROM message WHERE person = ?1 AND shown = 1 ORDER BY place DESC LIMIT 1";
-pub(crate) const TAIL: &str =
-    message_columns!("WHERE person = ?1 AND shown = 1 AND place < ?2 ORDER BY place DESC LIMIT ?3");
+    "SELECT place FROM message WHERE conversation = ?1 AND shown = 1 ORDER BY place DESC LIMIT 1";
+pub(crate) const TAIL: &str = message_columns!(
+    "WHERE conversation = ?1 AND shown = 1 AND place < ?2 ORDER BY place DESC LIMIT ?3"
+);

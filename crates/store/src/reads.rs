@@ -1,44 +1,49 @@
 //! The state machine's queries.
 
-use rusqlite::Row;
 use tortalk_keys::relay::RelayAddress;
+use tortalk_model::limits::RESEND_MESSAGES_MAX;
 use tortalk_model::{
     ChainId, Envelope, EnvelopeId, IdentityKey, MailboxKey, MessageId, PurgeHash, PurgeKey,
     UnixMillis,
 };
 use tortalk_records::{
-    CardOwed, Carried, Contact, ContactRequest, HeldEnvelope, IncomingMessage, OutgoingMessage,
-    Read, RegisteredMailbox, RelayEpoch, RepairState,
+    Annotations, CardOwed, Carried, Contact, ContactRequest, Conversation, HeldEnvelope,
+    IncomingMessage, OutgoingMessage, Read, RegisteredMailbox, RelayEpoch, RepairState,
+    WaitingActions,
 };
+use tortalk_seal::TimerSetting;
 
 use crate::apply::column_of_time;
 use crate::error::StoreError;
 use crate::evidence::Proofs;
-use crate::messages::{Direction, MessageRow, message_columns, seen_aad, unopened_aad};
-use crate::rows;
+use crate::messages::{Direction, Fixed, MessageRow, message_columns, seen_aad, unopened_aad};
 use crate::sealed_column::{ColumnAad, Table};
 use crate::store::{
     ADOPTED, CARD_OWED, CARDS, EXPOSED, KNOWN_UNTIL, RELAY_EPOCHS, RELAYS, RESTORED, Store, meta,
     meta_aad,
 };
+use crate::{actions, rows, timers};
 
-const DUE: &str = "SELECT message.message_id FROM outgoing
-    JOIN message ON message.id = outgoing.message
-    WHERE outgoing.retry_at <= ?1
-    ORDER BY outgoing.retry_at, outgoing.message LIMIT ?2";
-const UNFINISHED: &str = "SELECT message.message_id FROM outgoing
-    JOIN message ON message.id = outgoing.message
-    WHERE outgoing.due_to = ?1 ORDER BY outgoing.message";
-const ALL_UNFINISHED: &str = "SELECT outgoing.message, message.message_id FROM outgoing
-    JOIN message ON message.id = outgoing.message
-    WHERE outgoing.retry_at IS NOT NULL";
-const WRITTEN: &str = "SELECT message_id FROM message
-    WHERE person = ?1 AND number >= ?2 AND number <= ?3 ORDER BY number LIMIT 1024";
+const DUE: &str = message_columns!(
+    "JOIN delivery ON delivery.message = message.id
+     WHERE retry_at <= ?1 ORDER BY retry_at, delivery.message LIMIT ?2"
+);
+const UNFINISHED: &str = message_columns!(
+    "WHERE id IN (SELECT message FROM delivery WHERE recipient = ?1 AND retry_at IS NOT NULL)
+     ORDER BY id"
+);
+const ALL_UNFINISHED: &str = message_columns!(
+    "WHERE id IN (SELECT message FROM delivery INDEXED BY delivery_due WHERE retry_at IS NOT NULL)
+     ORDER BY id"
+);
+const WRITTEN: &str = message_columns!(
+    "WHERE conversation = ?1 AND number >= ?2 AND number <= ?3 ORDER BY number LIMIT 1024"
+);
 const LATEST_SHOWN: &str =
-    message_columns!("WHERE person = ?1 AND shown = 1 ORDER BY id DESC LIMIT 1024");
-const LATEST_IDS: &str = "SELECT message_id, direction FROM message
-    WHERE person = ?1 AND shown = 1 ORDER BY id DESC LIMIT ?2";
-const NEXT_DUE: &str = "SELECT min(retry_at) FROM outgoing WHERE retry_at IS NOT NULL";
+    message_columns!("WHERE conversation = ?1 AND shown = 1 ORDER BY id DESC LIMIT ?2");
+/// The number of latest messages in which [`Read::heard`] looks.
+const HEARD_WINDOW: i64 = 1024;
+const NEXT_DUE: &str = "SELECT min(retry_at) FROM delivery WHERE retry_at IS NOT NULL";
 const PENDING: &str = "SELECT envelope_id FROM envelope
     WHERE person = ?1 AND pending = 1 AND id > ?2 ORDER BY id LIMIT ?3";
 
@@ -59,8 +64,8 @@ const PURGED_BY: &str = "SELECT envelope_id FROM envelope WHERE purge = ?1 ORDER
 const HANDED_TO: &str = "SELECT handed.peer FROM handed
     JOIN envelope ON envelope.id = handed.envelope
     WHERE envelope.envelope_id = ?1 ORDER BY handed.peer";
-const OWED: &str = "SELECT seen.envelope_id, seen.sealed FROM owed
-    JOIN seen ON seen.envelope_id = owed.envelope_id
+const OWED: &str = "SELECT owed.envelope_id, seen.sealed FROM owed
+    JOIN seen ON seen.tag = owed.seen
     WHERE owed.peer = ?1 AND seen.sealed IS NOT NULL ORDER BY owed.envelope_id LIMIT ?2";
 /// A `person` id that is never assigned.
 const NO_PERSON: i64 = 0;
@@ -111,10 +116,8 @@ impl Read for Store {
     }
 
     fn declined(&self, id: &MessageId) -> Result<bool, StoreError> {
-        let found =
-            self.db
-                .row("SELECT 1 FROM declined WHERE message_id = ?1", [id.as_bytes()], |_| Ok(()))?;
-        Ok(found.is_some())
+        let query = "SELECT 1 FROM declined WHERE tag = ?1";
+        Ok(self.db.row(query, [self.db.ids.message(id)], |_| Ok(()))?.is_some())
     }
 
     fn own_cards(&self) -> Result<Option<(Vec<u8>, Vec<u8>)>, StoreError> {
@@ -124,26 +127,20 @@ impl Read for Store {
 
     fn outgoing(&self, id: &MessageId) -> Result<Option<OutgoingMessage>, StoreError> {
         let found = self.db.message(id, Direction::Outgoing)?;
-        found.map(|row| self.db.outgoing_of(&row, Proofs::Whole)).transpose()
+        let Some(row) = found else { return Ok(None) };
+        let message = self.db.outgoing_of(&row, Proofs::Whole)?;
+        check_id(&row, id, &message.message_id)?;
+        Ok(Some(message))
     }
 
     /// Returns the earliest first.
     fn due(&self, now: UnixMillis, limit: usize) -> Result<Vec<MessageId>, StoreError> {
-        self.db.rows(DUE, (column_of_time(now), column_of_limit(limit)), |row| {
-            row.get(0).map(MessageId::from_bytes)
-        })
+        self.db.message_ids(DUE, (column_of_time(now), column_of_limit(limit)))
     }
 
     fn unfinished(&self, contact: Option<&IdentityKey>) -> Result<Vec<MessageId>, StoreError> {
-        if let Some(contact) = contact {
-            let Some(person) = self.db.person(contact)? else { return Ok(Vec::new()) };
-            return self.db.rows(UNFINISHED, [person], |row| row.get(0).map(MessageId::from_bytes));
-        }
-        let of =
-            |row: &Row<'_>| Ok((row.get::<_, i64>(0)?, row.get(1).map(MessageId::from_bytes)?));
-        let mut found = self.db.rows(ALL_UNFINISHED, [], of)?;
-        found.sort_unstable_by_key(|(row, _)| *row);
-        Ok(found.into_iter().map(|(_, id)| id).collect())
+        let Some(contact) = contact else { return self.db.message_ids(ALL_UNFINISHED, []) };
+        self.db.message_ids(UNFINISHED, [self.db.person(contact)?.unwrap_or(NO_PERSON)])
     }
 
     fn written(
@@ -154,9 +151,7 @@ impl Read for Store {
     ) -> Result<Vec<MessageId>, StoreError> {
         let Some(person) = self.db.person(contact)? else { return Ok(Vec::new()) };
         let column = |number: u64| i64::try_from(number).unwrap_or(i64::MAX);
-        self.db.rows(WRITTEN, (person, column(from), column(to)), |row| {
-            row.get(0).map(MessageId::from_bytes)
-        })
+        self.db.message_ids(WRITTEN, (person, column(from), column(to)))
     }
 
     /// Considers only messages that [`Read::due`] can return.
@@ -248,13 +243,7 @@ impl Read for Store {
     }
 
     fn purge_key(&self, id: &EnvelopeId) -> Result<Option<PurgeKey>, StoreError> {
-        let sealed: Option<Option<Vec<u8>>> = self.db.row(
-            "SELECT sealed FROM seen WHERE envelope_id = ?1",
-            [id.as_bytes()],
-            |row| row.get(0),
-        )?;
-        let open = |sealed: Vec<u8>| seen_aad(id).open(&self.db.key, &sealed, rows::read_seen);
-        sealed.flatten().map(open).transpose()
+        self.db.purge_key(&self.db.ids.envelope(id))
     }
 
     fn owed_purges(
@@ -267,34 +256,42 @@ impl Read for Store {
             Ok((EnvelopeId::from_bytes(row.get(0)?), row.get::<_, Vec<u8>>(1)?))
         })?;
         let open = |(id, sealed): (EnvelopeId, Vec<u8>)| {
-            Ok((id, seen_aad(&id).open(&self.db.key, &sealed, rows::read_seen)?))
+            Ok((
+                id,
+                seen_aad(&self.db.ids.envelope(&id)).open(
+                    &self.db.key,
+                    &sealed,
+                    rows::read_seen,
+                )?,
+            ))
         };
         found.into_iter().map(open).collect()
     }
 
     fn seen(&self, id: &EnvelopeId) -> Result<bool, StoreError> {
-        let found = self.db.row(
-            "SELECT 1 FROM seen WHERE envelope_id = ?1",
-            [id.as_bytes()],
-            |_| Ok(()),
-        )?;
-        Ok(found.is_some())
+        let query = "SELECT 1 FROM seen WHERE tag = ?1";
+        Ok(self.db.row(query, [self.db.ids.envelope(id)], |_| Ok(()))?.is_some())
     }
 
     fn incoming(&self, id: &MessageId) -> Result<Option<IncomingMessage>, StoreError> {
         let found = self.db.message(id, Direction::Incoming)?;
-        found.map(|row| self.db.incoming_of(&row)).transpose()
+        let Some(row) = found else { return Ok(None) };
+        let message = self.db.incoming_of(&row)?;
+        check_id(&row, id, &message.message_id)?;
+        Ok(Some(message))
     }
 
     fn heard(&self, contact: &IdentityKey, chain_id: &ChainId) -> Result<Vec<u64>, StoreError> {
         let Some(person) = self.db.person(contact)? else { return Ok(Vec::new()) };
-        let mut numbers = Vec::new();
-        for row in self.db.rows(LATEST_SHOWN, [person], MessageRow::from_row)? {
-            if row.direction == Direction::Incoming {
-                let fixed = row.open(&self.db, rows::read_incoming)?;
-                if fixed.chain_id == *chain_id {
-                    numbers.push(fixed.counter);
-                }
+        // Only a chain's first numbers can be missing when it is first seen.
+        let erased = self.db.conversation(person)?.erased_in(chain_id);
+        let mut numbers: Vec<u64> = (1..=erased.min(RESEND_MESSAGES_MAX as u64)).collect();
+        for row in self.db.rows(LATEST_SHOWN, (person, HEARD_WINDOW), MessageRow::from_row)? {
+            if row.direction == Direction::Incoming
+                && let Fixed::Incoming(fixed) = row.open(&self.db)?.fixed
+                && fixed.chain_id == *chain_id
+            {
+                numbers.push(fixed.counter);
             }
         }
         Ok(numbers)
@@ -331,11 +328,60 @@ impl Read for Store {
         limit: usize,
     ) -> Result<Vec<MessageId>, StoreError> {
         let Some(person) = self.db.person(contact)? else { return Ok(Vec::new()) };
-        let found = self.db.rows(LATEST_IDS, (person, column_of_limit(limit)), |row| {
-            let is_outgoing = row.get::<_, i64>(1)? == Direction::Outgoing as i64;
-            Ok(is_outgoing.then_some(MessageId::from_bytes(row.get(0)?)))
-        })?;
-        Ok(found.into_iter().flatten().collect())
+        let params = (person, column_of_limit(limit));
+        let found = self.db.rows(LATEST_SHOWN, params, MessageRow::from_row)?;
+        let ours = found.iter().filter(|row| row.direction == Direction::Outgoing);
+        ours.map(|row| row.id(&self.db)).collect()
+    }
+
+    fn conversation(&self, contact: &IdentityKey) -> Result<Conversation, StoreError> {
+        Ok(self.db.conversation(self.db.person(contact)?.unwrap_or(NO_PERSON))?.settings)
+    }
+
+    fn timers(&self) -> Result<Vec<(IdentityKey, TimerSetting)>, StoreError> {
+        let all = self.conversations()?.into_iter();
+        Ok(all.filter_map(|(party, settings)| Some((party, settings.timer?))).collect())
+    }
+
+    fn annotations(&self, id: &MessageId) -> Result<Annotations, StoreError> {
+        let opened = self.db.any_message(id)?.map(|row| row.open(&self.db)).transpose()?;
+        Ok(opened.map(|opened| opened.annotations).unwrap_or_default())
+    }
+
+    fn is_deleted(&self, id: &MessageId) -> Result<bool, StoreError> {
+        self.db.is_deleted(id)
+    }
+
+    fn is_known(&self, id: &MessageId) -> Result<bool, StoreError> {
+        self.db.is_known(id)
+    }
+
+    fn own_actions_on(&self, target: &MessageId) -> Result<Vec<MessageId>, StoreError> {
+        let Some(target) = self.db.any_message(target)? else { return Ok(Vec::new()) };
+        self.db.message_ids(actions::OWN_ON, [target.row])
+    }
+
+    fn latest_own_actions(
+        &self,
+        contact: &IdentityKey,
+        limit: usize,
+    ) -> Result<Vec<MessageId>, StoreError> {
+        let conversation = self.db.person(contact)?.unwrap_or(NO_PERSON);
+        self.db.message_ids(actions::LATEST_OWN, (conversation, column_of_limit(limit)))
+    }
+
+    fn waiting_actions(&self, contact: &IdentityKey) -> Result<WaitingActions, StoreError> {
+        self.db.waiting_actions(self.db.person(contact)?.unwrap_or(NO_PERSON))
+    }
+
+    fn expired(&self, now: UnixMillis, limit: usize) -> Result<Vec<MessageId>, StoreError> {
+        self.db.message_ids(timers::EXPIRED, (column_of_time(now), column_of_limit(limit)))
+    }
+
+    fn next_expiry(&self) -> Result<Option<UnixMillis>, StoreError> {
+        let earliest: Option<Option<i64>> =
+            self.db.row(timers::NEXT_EXPIRY, [], |row| row.get(0))?;
+        Ok(earliest.flatten().map(|at| UnixMillis(at.cast_unsigned())))
     }
 
     fn repair_states(&self) -> Result<Vec<(IdentityKey, RepairState)>, StoreError> {
@@ -380,6 +426,11 @@ impl Store {
     }
 }
 
+/// Checks the result of a lookup in `message_id`, which is not authenticated.
+fn check_id(row: &MessageRow, wanted: &MessageId, found: &MessageId) -> Result<(), StoreError> {
+    if wanted == found { Ok(()) } else { Err(Table::Message.damaged(row.row)) }
+}
+
 pub(crate) fn column_of_limit(limit: usize) -> i64 {
     i64::try_from(limit).unwrap_or(i64::MAX)
 }
@@ -400,15 +451,21 @@ mod tests {
         let path = dir.path().join("store.sqlite");
         let connection = tortalk_sqlite::open(&path, &crate::schema::SCHEMA).expect("a database");
         for (query, index) in [
-            (DUE, "outgoing_due"),
-            (UNFINISHED, "outgoing_due_to"),
-            (ALL_UNFINISHED, "outgoing_due"),
+            (DUE, "delivery_due"),
+            (UNFINISHED, "delivery_pending"),
+            (ALL_UNFINISHED, "delivery_due"),
+            (actions::WAITING_FOR, "waiting_action_target"),
+            (actions::OWN_ON, "relation_target"),
+            (actions::LATEST_OWN, "relation_of"),
+            (timers::EXPIRED, "timer_expiry"),
+            (timers::NEXT_EXPIRY, "timer_expiry"),
+            (crate::deletion::CLEARABLE, "message_of"),
+            (crate::ids::BY_ID, "PRIMARY KEY"),
             (WAITING_HERE, "envelope_here"),
             (evidence::LONG_INLINE_PROOFS, "evidence_long"),
             (WRITTEN, "message_number"),
             (LATEST_SHOWN, "message_of"),
-            (LATEST_IDS, "message_of"),
-            (NEXT_DUE, "outgoing_due"),
+            (NEXT_DUE, "delivery_due"),
             (PENDING, "envelope_pending"),
             (TO_SPREAD, "envelope_spreads"),
             (CARRIED_FOR, "envelope_mailbox"),
@@ -438,7 +495,9 @@ mod tests {
             assert!(plan.contains(index), "{query}\n{plan}");
             assert!(!plan.contains("TEMP B-TREE"), "{query}\n{plan}");
             for step in &steps {
-                assert!(!step.starts_with("SCAN") || step.contains("INDEX"), "{query}\n{plan}");
+                // `known` is the list of conversations.
+                let is_full_scan = step.starts_with("SCAN") && step != "SCAN known";
+                assert!(!is_full_scan || step.contains("INDEX"), "{query}\n{plan}");
             }
         }
     }

@@ -7,21 +7,20 @@ use std::path::Path;
 
 use rusqlite::types::{FromSql, ToSqlOutput};
 use rusqlite::{Connection, Row};
+use tortalk_model::EnvelopeId;
 use tortalk_model::entropy::Entropy;
-use tortalk_model::{EnvelopeId, MessageId};
 use tortalk_sqlite::SqliteError;
 use zeroize::Zeroizing;
 
+use crate::conversations::conversation_aad;
 use crate::db::Db;
 use crate::error::{StoreError, sql};
 use crate::evidence::evidence_aad;
-use crate::messages::{
-    Direction, EnvelopeColumns, incoming_aad, message_aad, outgoing_aad, seen_aad, unopened_aad,
-};
+use crate::messages::{EnvelopeColumns, delivery_aad, incoming_aad, seen_aad, unopened_aad};
 use crate::rows;
 use crate::schema::SCHEMA;
 use crate::sealed_column::{ColumnAad, Table};
-use crate::store::{Store, meta_aad};
+use crate::store::{ID_KEY, Store, meta_aad};
 use crate::vault::ProfileKey;
 
 /// Rows copied between two progress reports.
@@ -29,7 +28,8 @@ const ROWS_PER_REPORT: u64 = 1024;
 
 impl Store {
     /// Writes a copy of this database to `target` in which every sealed value and every keyed
-    /// hash uses `key`. The store id and all row numbers are kept. This database is only read.
+    /// hash uses `key`, except the hashes of ids. The store id and all row numbers are kept. This
+    /// database is only read.
     ///
     /// On success the copy is a single file and durable. `progress` is called with the number
     /// of rows copied so far and the total, first with 0 and last with the total.
@@ -74,6 +74,9 @@ impl Store {
                 return Err(SqliteError::Damaged.into());
             }
         }
+        let id_key =
+            meta_aad(ID_KEY).seal(&new.key, &mut *self.entropy, &rows::key(&self.db.ids.0));
+        new.execute("REPLACE INTO meta (name, sealed) VALUES (?1, ?2)", (ID_KEY, id_key))?;
         new.execute("COMMIT", [])?;
         set_journal_mode(&new.connection, "wal")?;
         new.connection.close().map_err(|(_, error)| sql(error))?;
@@ -143,8 +146,9 @@ impl Copier<'_> {
         let maybe = |name| column::<Option<i64>>(row, name);
         let envelope_id = || column(row, "envelope_id").map(EnvelopeId::from_bytes);
         let place = match table {
-            "declined" | "handed" | "owed" | "unread" => return Ok(Changes::new()),
-            "seen" if column::<Option<Vec<u8>>>(row, "sealed")?.is_none() => {
+            "declined" | "handed" | "owed" | "unread" | "message_id" | "nonce" | "relation"
+            | "waiting_action" | "timer" => return Ok(Changes::new()),
+            "seen" | "conversation" if column::<Option<Vec<u8>>>(row, "sealed")?.is_none() => {
                 return Ok(Changes::new());
             }
             "person" => return self.person(row),
@@ -154,24 +158,28 @@ impl Copier<'_> {
             "meta" => meta_aad(&column::<String>(row, "name")?),
             "contact" => ColumnAad::new(Table::Contact, number("id")?).number(number("person")?),
             "request" => ColumnAad::new(Table::Request, number("id")?).number(number("person")?),
-            "message" => message_aad(
-                number("id")?,
-                number("person")?,
-                if number("direction")? == 0 { Direction::Incoming } else { Direction::Outgoing },
-                number("shown")?,
-                &MessageId::from_bytes(column(row, "message_id")?),
-                maybe("number")?,
-            ),
-            "outgoing" => {
-                outgoing_aad(number("message")?, maybe("waiting_for")?, maybe("retry_at")?)
+            "message" => return self.message(number("id")?),
+            "conversation" => conversation_aad(number("id")?),
+            "delivery" => {
+                delivery_aad(number("message")?, number("recipient")?, maybe("retry_at")?)
             }
             "incoming" => incoming_aad(number("message")?, maybe("unread_from")?),
-            "seen" => seen_aad(&envelope_id()?),
+            "seen" => seen_aad(&column(row, "tag")?),
             "unopened" => unopened_aad(number("id")?, &envelope_id()?, number("forget_at")?),
             // A table that a migration added has to be listed above.
             _ => return Err(SqliteError::Internal.into()),
         };
         Ok(vec![self.reseal(row, &place, &place)?])
+    }
+
+    /// Keeps the nonce, which is in another table and is new under the new key.
+    fn message(&self, id: i64) -> Result<Changes, StoreError> {
+        let row = self.old.message_at(id)?.ok_or_else(|| Table::Message.damaged(id))?;
+        let sealed = row.aad().open(&self.old.key, &row.sealed, |plaintext| {
+            let nonce = row.sealed.first_chunk().ok_or(rows::MalformedRow)?;
+            Ok(row.aad().seal_with_nonce(&self.new.key, *nonce, plaintext))
+        })?;
+        Ok(vec![("sealed", sealed)])
     }
 
     fn person(&mut self, row: &Row<'_>) -> Result<Changes, StoreError> {
@@ -193,11 +201,8 @@ impl Copier<'_> {
         let sealed: Vec<u8> = column(row, "sealed")?;
         let evidence =
             place(&column(row, "tag")?).open(&self.old.key, &sealed, rows::read_evidence)?;
-        let message_id = self
-            .old
-            .row("SELECT message_id FROM message WHERE id = ?1", [message], |row| row.get(0))?
-            .map(MessageId::from_bytes)
-            .ok_or_else(|| Table::Evidence.damaged(id))?;
+        let of = self.old.message_at(message)?.ok_or_else(|| Table::Evidence.damaged(id))?;
+        let message_id = of.id(self.old)?;
         self.retag(row, self.new.evidence_tag(&message_id, &evidence), place)
     }
 

@@ -11,17 +11,20 @@ use tortalk_records::{
 };
 use tortalk_sqlite::{DamagedDb, SqliteError};
 
-use crate::apply::is_receipt;
+use crate::conversations;
 use crate::db::Db;
 use crate::error::{StoreError, sql};
 use crate::evidence::Proofs;
-use crate::messages::{Direction, MessageRow, message_columns};
+use crate::messages::{Direction, Fixed};
+use crate::put_messages::is_receipt;
 use crate::rows::{self, IncomingState, OutgoingState};
 use crate::schema::SCHEMA;
 use crate::store::{
-    ADOPTED, CARD_OWED, CARDS, EXPOSED, KNOWN_UNTIL, PROOFS_DELETED_UP_TO, RELAY_EPOCHS, RELAYS,
-    RESTORED, STORE, Store, meta, meta_aad,
+    ADOPTED, CARD_OWED, CARDS, EXPOSED, ID_KEY, KNOWN_UNTIL, PROOFS_DELETED_UP_TO, RELAY_EPOCHS,
+    RELAYS, RESTORED, STORE, Store, meta, meta_aad,
 };
+use crate::timers;
+use crate::upgrade::{self, KeyCheck};
 use crate::vault::ProfileKey;
 
 /// Recorded location of a repaired profile. It matches no real location, so the next start is
@@ -74,8 +77,13 @@ pub fn salvage(
         // These counts use an index, which is usually intact even if its table is not.
         contacts = wreck.number("SELECT count(*) FROM contact");
         messages = wreck.number("SELECT count(*) FROM message WHERE shown = 1");
+        // An interrupted upgrade has moved some of them.
+        let moved = wreck.number("SELECT count(*) FROM message_new WHERE shown = 1");
+        messages = messages.map(|messages| messages + moved.unwrap_or(0));
     }
-    let db = Db::new(tortalk_sqlite::open(fresh, &SCHEMA)?, key);
+    let connection =
+        upgrade::open(fresh, (&key, KeyCheck::Skipped), &mut *entropy, &mut |_, _| {})?;
+    let db = Db::new(connection, key);
     let store_id = StoreId::from_bytes(entropy::array(&mut *entropy));
     let mut store = Store::from_parts(db, entropy, store_id);
     // Dangling references are removed before the commit.
@@ -135,6 +143,7 @@ impl Store {
     fn drop_unreadable_rows(&mut self) -> Result<ReceivedCounters, StoreError> {
         for name in [
             STORE,
+            ID_KEY,
             CARDS,
             RELAYS,
             ADOPTED,
@@ -153,8 +162,18 @@ impl Store {
                 self.db.execute("DELETE FROM meta WHERE name = ?1", [name])?;
             }
         }
+        self.db.load_id_key()?;
         for person in self.ids("SELECT id FROM person")? {
             self.drop_damaged_rows(|store| store.db.identity(person).map(drop))?;
+        }
+        // A conversation that has lost its row or its settings keeps its messages.
+        for id in self.ids("SELECT DISTINCT conversation FROM message")? {
+            self.db.execute(conversations::INSERT, [id])?;
+        }
+        for id in self.ids("SELECT id FROM conversation")? {
+            if self.db.conversation(id).is_err() {
+                self.db.execute("UPDATE conversation SET sealed = NULL WHERE id = ?1", [id])?;
+            }
         }
         // Evidence that references a deleted proof is removed too.
         for proof in self.ids("SELECT id FROM proof")? {
@@ -171,12 +190,19 @@ impl Store {
         for id in self.envelope_ids("SELECT envelope_id FROM unopened")? {
             self.drop_damaged_rows(|store| store.unopened_envelope(&id).map(drop))?;
         }
-        for id in self.envelope_ids("SELECT envelope_id FROM seen WHERE sealed IS NOT NULL")? {
-            if self.purge_key(&id).is_err() {
-                self.db.execute("DELETE FROM seen WHERE envelope_id = ?1", [id.as_bytes()])?;
+        let with_key = "SELECT tag FROM seen WHERE sealed IS NOT NULL AND length(tag) = 16";
+        for tag in self.db.rows(with_key, [], |row| row.get(0))? {
+            if self.db.purge_key(&tag).is_err() {
+                self.db.execute("DELETE FROM seen WHERE tag = ?1", [tag])?;
             }
         }
         self.drop_dangling_rows()?;
+        // A lost message must not look deleted, or it would be refused when it is sent again.
+        self.db.execute(
+            "DELETE FROM message_id WHERE message != 0 AND message NOT IN (SELECT id FROM message)
+                AND message NOT IN (SELECT message FROM nonce WHERE bytes = zeroblob(24))",
+            [],
+        )?;
         Ok(came)
     }
 
@@ -201,21 +227,25 @@ impl Store {
     fn drop_damaged_messages(&mut self) -> Result<ReceivedCounters, StoreError> {
         let mut came = ReceivedCounters::new();
         for id in self.ids("SELECT id FROM message ORDER BY id")? {
-            let found = message_columns!("WHERE id = ?1");
-            let Some(row) = self.db.row(found, [id], MessageRow::from_row)? else { continue };
-            let opened = match row.direction {
-                Direction::Outgoing => row.open(&self.db, rows::read_outgoing).map(drop),
-                Direction::Incoming => row.open(&self.db, rows::read_incoming).map(|fixed| {
-                    // Invisible messages have no counter.
-                    if row.position.is_some() && fixed.counter > 0 {
-                        let chain = (row.person, *fixed.chain_id.as_bytes());
-                        came.entry(chain).or_default().insert(fixed.counter);
-                    }
-                }),
-            };
-            if opened.is_err() {
+            let Some(row) = self.db.message_at(id)? else { continue };
+            let Ok(opened) = row.open(&self.db) else {
                 self.db.execute("DELETE FROM message WHERE id = ?1", [id])?;
                 continue;
+            };
+            self.db.put_id(&opened.id, row.direction as i64, id)?;
+            if let Some(seconds) = opened.body().lifetime()
+                && self.db.timer(id)?.is_none()
+            {
+                // The next start limits this to the lifetime.
+                self.db.execute(timers::INSERT, (id, seconds, i64::MAX))?;
+            }
+            // Invisible messages have no counter.
+            if let Fixed::Incoming(fixed) = &opened.fixed
+                && row.position.is_some()
+                && fixed.counter > 0
+            {
+                let chain = (row.conversation, *fixed.chain_id.as_bytes());
+                came.entry(chain).or_default().insert(fixed.counter);
             }
             match row.direction {
                 Direction::Incoming if self.db.incoming_state(id).is_err() => {
@@ -241,7 +271,8 @@ impl Store {
                                 .iter()
                                 .any(is_receipt),
                         };
-                        self.put_outgoing_state(id, row.person, &state)?;
+                        self.db.execute("DELETE FROM delivery WHERE message = ?1", [id])?;
+                        self.put_outgoing_state(id, row.conversation, &state)?;
                     }
                 }
                 Direction::Incoming => {}
@@ -275,8 +306,13 @@ impl Store {
                         [],
                     )?,
                     ("owed", None) => self.db.execute(
-                        "DELETE FROM owed WHERE envelope_id NOT IN (SELECT envelope_id FROM seen)
+                        "DELETE FROM owed WHERE seen NOT IN (SELECT tag FROM seen)
                             OR peer NOT IN (SELECT id FROM person)",
+                        [],
+                    )?,
+                    ("delivery", None) => self.db.execute(
+                        "DELETE FROM delivery WHERE message NOT IN (SELECT id FROM message)
+                            OR recipient NOT IN (SELECT id FROM person)",
                         [],
                     )?,
                     _ => 0,
@@ -306,7 +342,8 @@ impl Store {
             let Some(person) = self.db.person(&contact.identity)? else { continue };
             let none = BTreeSet::new();
             let numbers = came.get(&(person, *chain.chain_id.as_bytes())).unwrap_or(&none);
-            if recompute_gaps(chain, numbers) {
+            let erased = self.db.conversation(person)?.erased_in(&chain.chain_id);
+            if recompute_gaps(chain, numbers, erased) {
                 self.apply_one(&Write::PutContact(Box::new(contact)))?;
             }
         }
@@ -325,17 +362,19 @@ impl Store {
 /// Counters of incoming messages, by `person` id and chain.
 type ReceivedCounters = BTreeMap<(i64, [u8; 8]), BTreeSet<u64>>;
 
-/// Recomputes a chain's gaps from the stored counters. Returns true if it changed.
-fn recompute_gaps(chain: &mut PeerChain, numbers: &BTreeSet<u64>) -> bool {
+/// Recomputes a chain's gaps from the stored counters above `erased`, the highest that the user has
+/// deleted. Returns true if it changed.
+fn recompute_gaps(chain: &mut PeerChain, numbers: &BTreeSet<u64>, erased: u64) -> bool {
     let before = chain.clone();
     // Messages after the last stored one are requested at the next start, as for any copy.
-    let last = numbers.last().copied().unwrap_or(0);
+    let last = numbers.last().copied().unwrap_or(0).max(erased);
     chain.next = chain.next.min(last.saturating_add(1));
     // If we did not see the chain's start, the earlier messages never arrived.
     let first = numbers.first().copied().unwrap_or(1);
-    let mut expected = if first > RESEND_MESSAGES_MAX as u64 { first } else { 1 };
+    let start = if first > RESEND_MESSAGES_MAX as u64 { first } else { 1 };
+    let mut expected = start.max(erased.saturating_add(1));
     let mut gaps = Vec::new();
-    for &number in numbers {
+    for &number in numbers.range(expected..) {
         if number > expected {
             gaps.push((expected, number - 1));
         }

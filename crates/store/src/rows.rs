@@ -4,6 +4,9 @@
 //! 32-bit length prefix, and optional (`maybe`) fields have a presence byte of 0 or 1. A schema
 //! with different layouts gets its own migration number, so an unknown version indicates damage.
 
+mod conversations;
+mod messages;
+
 use core::net::IpAddr;
 
 use tortalk_keys::relay::RelayAddress;
@@ -13,14 +16,22 @@ use tortalk_model::{
     RecoveryHash, RelayKey, SignedHash, StoreId, UnixMillis,
 };
 use tortalk_records::{
-    CardOwed, Contact, ContactRequest, ContactStatus, Evidence, HeldEnvelope, IncomingMessage,
-    MissingRange, OutgoingMessage, PeerChain, Purpose, Recovery, RegisteredMailbox, RelayEpoch,
-    RepairState, RequestSource, ResentMessage, Retirement,
+    CardOwed, Contact, ContactRequest, ContactStatus, Evidence, HeldEnvelope, MissingRange,
+    PeerChain, Purpose, Recovery, RegisteredMailbox, RelayEpoch, RepairState, RequestSource,
+    ResentMessage, Retirement,
 };
-use tortalk_seal::{Body, BodyType, ReceiptKind, ResendRequest};
+use tortalk_seal::{ReceiptKind, ResendRequest};
 use zeroize::Zeroizing;
 
 use crate::error::StoreError;
+use crate::vault::ProfileKey;
+
+pub(crate) use conversations::{conversation, message, read_conversation, read_message};
+pub(crate) use messages::{
+    IncomingFixed, IncomingState, OutgoingFixed, OutgoingState, incoming, incoming_state,
+    incoming_type, outgoing, outgoing_state, read_incoming, read_incoming_state, read_outgoing,
+    read_outgoing_state,
+};
 
 /// The version of every layout in this file.
 const ROW_LAYOUT: u8 = 1;
@@ -38,7 +49,7 @@ impl From<LayoutError> for MalformedRow {
 }
 
 /// The plaintext of a row, zeroised on drop.
-type Plaintext = Zeroizing<Vec<u8>>;
+pub(crate) type Plaintext = Zeroizing<Vec<u8>>;
 
 /// `store_id 16`.
 pub(crate) fn store_id(id: &StoreId) -> Plaintext {
@@ -47,6 +58,15 @@ pub(crate) fn store_id(id: &StoreId) -> Plaintext {
 
 pub(crate) fn read_store_id(bytes: &[u8]) -> Result<StoreId, MalformedRow> {
     read(bytes, |reader| Ok(StoreId::from_bytes(reader.array("store_id")?)))
+}
+
+/// `key 32`.
+pub(crate) fn key(key: &ProfileKey) -> Plaintext {
+    finish(start_row(0).raw(key.as_bytes()))
+}
+
+pub(crate) fn read_key(bytes: &[u8]) -> Result<ProfileKey, MalformedRow> {
+    read(bytes, |reader| Ok(ProfileKey::from_bytes(reader.array("key")?)))
 }
 
 /// `place bytes`.
@@ -239,143 +259,6 @@ pub(crate) fn read_request(
                 8 => RequestSource::Relay(RelayKey::from_bytes(reader.array("relay")?)),
                 _ => return Err(MalformedRow),
             },
-        })
-    })
-}
-
-/// The immutable part of an outgoing message: `written_at u64 ‖ body_type u16 ‖ counter u64 ‖ text
-/// bytes ‖ signed bytes ‖ signature 64`.
-pub(crate) fn outgoing(message: &OutgoingMessage) -> Plaintext {
-    finish(
-        start_row(message.text.len() + message.signed.len())
-            .u64(message.written_at.0)
-            .u16(message.body_type.0)
-            .u64(message.counter)
-            .bytes32(message.text.as_bytes())
-            .bytes32(&message.signed)
-            .raw(&message.signature),
-    )
-}
-
-/// The fields written by [`outgoing`].
-pub(crate) struct OutgoingFixed {
-    pub(crate) written_at: UnixMillis,
-    pub(crate) body_type: BodyType,
-    pub(crate) counter: u64,
-    pub(crate) text: String,
-    pub(crate) signed: Vec<u8>,
-    pub(crate) signature: [u8; 64],
-}
-
-pub(crate) fn read_outgoing(bytes: &[u8]) -> Result<OutgoingFixed, MalformedRow> {
-    read(bytes, |reader| {
-        Ok(OutgoingFixed {
-            written_at: UnixMillis(reader.u64("written_at")?),
-            body_type: BodyType(reader.u16("body_type")?),
-            counter: reader.u64("counter")?,
-            text: text(reader, "text")?,
-            signed: vec(reader, "signed")?,
-            signature: reader.array("signature")?,
-        })
-    })
-}
-
-/// The mutable state of an outgoing message.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct OutgoingState {
-    pub(crate) envelope_id: Option<EnvelopeId>,
-    pub(crate) attempts: u32,
-    pub(crate) next_try: Option<UnixMillis>,
-    /// True if there is a receipt, so the message is never due again.
-    pub(crate) receipted: bool,
-}
-
-/// `envelope_id maybe 32 ‖ attempts u32 ‖ next_try maybe u64 ‖ receipted u8`.
-pub(crate) fn outgoing_state(state: &OutgoingState) -> Plaintext {
-    let writer = maybe(start_row(0), state.envelope_id, |writer, id| writer.raw(id.as_bytes()));
-    let writer = writer.u32(state.attempts);
-    let writer = maybe(writer, state.next_try, |writer, at| writer.u64(at.0));
-    finish(writer.u8(state.receipted.into()))
-}
-
-pub(crate) fn read_outgoing_state(bytes: &[u8]) -> Result<OutgoingState, MalformedRow> {
-    read(bytes, |reader| {
-        Ok(OutgoingState {
-            envelope_id: read_optional(reader, |reader| {
-                Ok(EnvelopeId::from_bytes(reader.array("envelope_id")?))
-            })?,
-            attempts: reader.u32("attempts")?,
-            next_try: read_optional(reader, |reader| Ok(UnixMillis(reader.u64("next_try")?)))?,
-            receipted: flag(reader, "receipted")?,
-        })
-    })
-}
-
-/// The immutable part of an incoming message: `signed_hash 32 ‖ sent_at u64 ‖ received_at u64 ‖
-/// chain_id 8 ‖ counter u64 ‖ body_type u16 ‖ body bytes`.
-///
-/// # Errors
-///
-/// [`StoreError::Unstorable`] if the body exceeds the limits of its type.
-pub(crate) fn incoming(message: &IncomingMessage) -> Result<Plaintext, StoreError> {
-    let body = message.body.to_bytes().map(Zeroizing::new);
-    let body = body.map_err(|_| StoreError::Unstorable(body_len(&message.body)))?;
-    Ok(finish(
-        start_row(body.len())
-            .raw(message.signed_hash.as_bytes())
-            .u64(message.sent_at.0)
-            .u64(message.received_at.0)
-            .raw(message.chain_id.as_bytes())
-            .u64(message.counter)
-            .u16(message.body.body_type().0)
-            .bytes32(&body),
-    ))
-}
-
-/// The fields written by [`incoming`].
-pub(crate) struct IncomingFixed {
-    pub(crate) signed_hash: SignedHash,
-    pub(crate) sent_at: UnixMillis,
-    pub(crate) received_at: UnixMillis,
-    pub(crate) chain_id: ChainId,
-    pub(crate) counter: u64,
-    pub(crate) body: Body,
-}
-
-pub(crate) fn read_incoming(bytes: &[u8]) -> Result<IncomingFixed, MalformedRow> {
-    read(bytes, |reader| {
-        Ok(IncomingFixed {
-            signed_hash: SignedHash::from_bytes(reader.array("signed_hash")?),
-            sent_at: UnixMillis(reader.u64("sent_at")?),
-            received_at: UnixMillis(reader.u64("received_at")?),
-            chain_id: ChainId::from_bytes(reader.array("chain_id")?),
-            counter: reader.u64("counter")?,
-            body: {
-                let body_type = BodyType(reader.u16("body_type")?);
-                Body::parse(body_type, reader.bytes32("body", ANY)?).map_err(|_| MalformedRow)?
-            },
-        })
-    })
-}
-
-/// The mutable state of an incoming message.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct IncomingState {
-    pub(crate) receipt_at: Option<UnixMillis>,
-    pub(crate) read: bool,
-}
-
-/// `receipt_at maybe u64 ‖ read u8`.
-pub(crate) fn incoming_state(state: &IncomingState) -> Plaintext {
-    let writer = maybe(start_row(0), state.receipt_at, |writer, at| writer.u64(at.0));
-    finish(writer.u8(state.read.into()))
-}
-
-pub(crate) fn read_incoming_state(bytes: &[u8]) -> Result<IncomingState, MalformedRow> {
-    read(bytes, |reader| {
-        Ok(IncomingState {
-            receipt_at: read_optional(reader, |reader| Ok(UnixMillis(reader.u64("receipt_at")?)))?,
-            read: flag(reader, "read")?,
         })
     })
 }
@@ -721,19 +604,6 @@ fn vec(reader: &mut Reader<'_>, field: &'static str) -> Result<Vec<u8>, Malforme
 
 fn text(reader: &mut Reader<'_>, field: &'static str) -> Result<String, MalformedRow> {
     String::from_utf8(vec(reader, field)?).map_err(|_| MalformedRow)
-}
-
-/// Returns a body's size, for error messages.
-fn body_len(body: &Body) -> usize {
-    match body {
-        Body::Text(text) => text.len(),
-        Body::Receipt(entries) => entries.len(),
-        Body::ContactRequest { card, text } => card.len() + text.len(),
-        Body::ContactAccept { card, .. } | Body::Card { card } => card.len(),
-        Body::ResendRequest(_) => 0,
-        Body::Cancellation { counters, .. } => counters.len(),
-        Body::Unknown { bytes, .. } => bytes.len(),
-    }
 }
 
 #[cfg(test)]

@@ -7,11 +7,17 @@ const APPLICATION_ID: u32 = 0x7474_5046;
 
 /// The profile schema. It holds users' messages, so freed pages are overwritten too.
 pub(crate) const SCHEMA: Schema =
-    Schema::new("profile", APPLICATION_ID, Erasure::Pages, MIGRATIONS).for_one_connection();
+    Schema::new("profile", APPLICATION_ID, Erasure::Pages, MIGRATIONS)
+        .for_one_connection()
+        .without_reference_check();
+/// The migration before which [`crate::upgrade`] moves the rows.
+pub(crate) const CONVERSION_PRECEDES: u32 = 6;
 
 const MIGRATIONS: &[Migration] = &[
     Migration { number: 1, sql: include_str!("../migrations/0001_first.sql") },
     Migration { number: 2, sql: include_str!("../migrations/0002_order.sql") },
     Migration { number: 3, sql: include_str!("../migrations/0003_size.sql") },
     Migration { number: 4, sql: include_str!("../migrations/0004_recovery.sql") },
+    Migration { number: 5, sql: include_str!("../migrations/0005_conversations.sql") },
+    Migration { number: 6, sql: include_str!("../migrations/0006_conversations_finish.sql") },
 ];

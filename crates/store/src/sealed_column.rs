@@ -5,7 +5,7 @@ use tortalk_model::entropy::{self, Entropy};
 use zeroize::Zeroizing;
 
 use crate::error::StoreError;
-use crate::vault::ProfileKey;
+use crate::vault::{NONCE_BYTES, ProfileKey};
 
 /// A table with a sealed column.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -15,7 +15,10 @@ pub(crate) enum Table {
     Contact,
     Request,
     Message,
+    /// The predecessor of `delivery`, which only the upgrade reads.
     Outgoing,
+    Delivery,
+    Conversation,
     Incoming,
     Evidence,
     Proof,
@@ -34,6 +37,8 @@ impl Table {
             Self::Request => "store/request",
             Self::Message => "store/message",
             Self::Outgoing => "store/outgoing",
+            Self::Delivery => "store/delivery",
+            Self::Conversation => "store/conversation",
             Self::Incoming => "store/incoming",
             Self::Evidence => "store/evidence",
             Self::Proof => "store/proof",
@@ -52,6 +57,8 @@ impl Table {
             Self::Request => "request",
             Self::Message => "message",
             Self::Outgoing => "outgoing",
+            Self::Delivery => "delivery",
+            Self::Conversation => "conversation",
             Self::Incoming => "incoming",
             Self::Evidence => "evidence",
             Self::Proof => "proof",
@@ -106,6 +113,29 @@ impl ColumnAad {
     ) -> Vec<u8> {
         let nonce = entropy::array(entropy);
         key.seal(self.table.purpose(), self.context.as_slice(), plaintext, nonce)
+    }
+
+    /// Like [`Self::seal`], but returns the nonce separately.
+    pub(crate) fn seal_detached(
+        &self,
+        key: &ProfileKey,
+        entropy: &mut dyn Entropy,
+        plaintext: &[u8],
+    ) -> ([u8; NONCE_BYTES], Vec<u8>) {
+        let nonce = entropy::array(entropy);
+        (nonce, self.seal_with_nonce(key, nonce, plaintext))
+    }
+
+    /// Seals with a nonce that is stored elsewhere and has not been used with this key.
+    pub(crate) fn seal_with_nonce(
+        &self,
+        key: &ProfileKey,
+        nonce: [u8; NONCE_BYTES],
+        plaintext: &[u8],
+    ) -> Vec<u8> {
+        let mut sealed = key.seal(self.table.purpose(), self.context.as_slice(), plaintext, nonce);
+        sealed.drain(..NONCE_BYTES);
+        sealed
     }
 
     /// Opens and parses the value of this column.

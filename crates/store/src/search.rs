@@ -13,12 +13,16 @@
 //! A query word is normalised in the same way and matched as a substring. It therefore matches word
 //! prefixes, and a query word that punctuation or its script splits must occur contiguously.
 
+use std::collections::BTreeMap;
+
 use tortalk_textnorm::{composed, is_unspaced, letters};
 use zeroize::Zeroizing;
 
 /// Capacity of a block, unless a single text is longer. Blocks never reallocate, so no copies of
 /// texts are left in memory.
 const BLOCK_BYTES: usize = 256 * 1024;
+/// The byte that overwrites a replaced text. No normalised text contains it.
+const BLANK: u8 = 0;
 
 /// The normalised texts of all visible messages.
 pub(crate) struct SearchIndex {
@@ -30,6 +34,12 @@ pub(crate) struct SearchIndex {
     missing_below: Option<i64>,
     /// Entries added since the last commit, discarded on rollback.
     pending: Vec<(IndexEntry, Zeroizing<String>)>,
+    /// The texts of edited messages by row. Their places in the blocks are blanked.
+    edited: BTreeMap<i64, Zeroizing<String>>,
+    /// True if the open transaction has replaced a text.
+    has_replaced: bool,
+    /// One more than the highest row that was ever indexed or missing.
+    next_row: i64,
 }
 
 struct Block {
@@ -75,7 +85,15 @@ impl SearchIndex {
     /// Creates an index for which all rows below `row` still have to be loaded.
     pub(crate) const fn beginning_at(row: i64) -> Self {
         let missing_below = if row > 1 { Some(row) } else { None };
-        Self { blocks: Vec::new(), older: Vec::new(), missing_below, pending: Vec::new() }
+        Self {
+            blocks: Vec::new(),
+            older: Vec::new(),
+            missing_below,
+            pending: Vec::new(),
+            edited: BTreeMap::new(),
+            has_replaced: false,
+            next_row: row,
+        }
     }
 
     /// Returns true if all messages are indexed.
@@ -104,9 +122,29 @@ impl SearchIndex {
         self.pending.push((entry, normalise(text)));
     }
 
+    /// Overwrites the text of a message that the open transaction has edited or deleted.
+    pub(crate) fn replace(&mut self, row: i64, text: &str) {
+        if let Some((_, pending)) = self.pending.iter_mut().find(|(entry, _)| entry.row == row) {
+            *pending = normalise(text);
+            return;
+        }
+        self.has_replaced = true;
+        let newer = self.blocks.partition_point(|block| block.last_row() < row);
+        let older = self.older.partition_point(|block| block.last_row() > row);
+        let is_indexed = self.blocks.get_mut(newer).is_some_and(|block| block.blank(row, false))
+            || self.older.get_mut(older).is_some_and(|block| block.blank(row, true));
+        if is_indexed && !text.is_empty() {
+            self.edited.insert(row, normalise(text));
+        } else {
+            self.edited.remove(&row);
+        }
+    }
+
     /// Handles the commit of the open transaction.
     pub(crate) fn commit(&mut self) {
+        self.has_replaced = false;
         for (entry, text) in std::mem::take(&mut self.pending) {
+            self.next_row = entry.row + 1;
             append_to_blocks(&mut self.blocks, entry, &text);
         }
     }
@@ -114,6 +152,10 @@ impl SearchIndex {
     /// Handles the rollback of the open transaction.
     pub(crate) fn rollback(&mut self) {
         self.pending.clear();
+        // The replaced texts are gone from memory, so all are read again.
+        if self.has_replaced {
+            *self = Self::beginning_at(self.next_row);
+        }
     }
 
     /// Returns the rows that contain all words and pass the `wanted` filter on row and person,
@@ -127,6 +169,10 @@ impl SearchIndex {
         pending
             .chain(self.blocks.iter().rev().flat_map(|block| block.texts().rev()))
             .chain(self.older.iter().flat_map(Block::texts))
+            .map(|(entry, text)| match text.as_bytes() {
+                [] | [BLANK, ..] => (entry, self.edited.get(&entry.row).map_or("", |text| text)),
+                _ => (entry, text),
+            })
             .filter(move |(entry, text)| {
                 !words.is_empty()
                     && wanted(entry.row, entry.person)
@@ -152,6 +198,23 @@ fn append_to_blocks(blocks: &mut Vec<Block>, entry: IndexEntry, text: &str) {
 }
 
 impl Block {
+    fn last_row(&self) -> i64 {
+        self.entries.last().map_or(0, |(entry, _)| entry.row)
+    }
+
+    /// Overwrites a row's text in place. Returns false if the row is not in this block.
+    fn blank(&mut self, row: i64, is_descending: bool) -> bool {
+        let found = self.entries.binary_search_by(|(entry, _)| {
+            if is_descending { row.cmp(&entry.row) } else { entry.row.cmp(&row) }
+        });
+        let Ok(at) = found else { return false };
+        let start = at.checked_sub(1).map_or(0, |before| self.entries[before].1);
+        let range = start..self.entries[at].1;
+        let blanks = String::from(char::from(BLANK)).repeat(range.len());
+        self.texts.replace_range(range, &blanks);
+        true
+    }
+
     /// Returns the texts in insertion order.
     fn texts(&self) -> impl DoubleEndedIterator<Item = (IndexEntry, &str)> {
         (0..self.entries.len()).map(|i| {

@@ -7,6 +7,7 @@ use std::path::Path;
 use tortalk_model::entropy::{self, Entropy};
 use tortalk_model::{StoreId, UnixMillis};
 
+use crate::changes::Change;
 use crate::db::Db;
 use crate::error::StoreError;
 use crate::history::PAGE;
@@ -16,6 +17,7 @@ use crate::rows;
 use crate::schema::SCHEMA;
 use crate::sealed_column::{ColumnAad, Table};
 use crate::search::{IndexEntry, SearchIndex};
+use crate::upgrade::{self, KeyCheck};
 use crate::vault::ProfileKey;
 
 /// Number of messages indexed per batch for [`Store::search`].
@@ -37,6 +39,12 @@ pub struct Store {
     pub(crate) old_proofs: Option<UnixMillis>,
     /// True if messages remain to be added to the search index.
     has_unindexed_texts: bool,
+    /// True if a conversation may remain to be cleared.
+    pub(crate) has_clearing: bool,
+    /// True if the write-ahead log may hold deleted content.
+    pub(crate) has_erased: bool,
+    /// The changes of the open transaction, or else of the last one.
+    pub(crate) changes: Vec<Change>,
     store_id: StoreId,
     transaction: Transaction,
 }
@@ -76,8 +84,8 @@ impl Store {
         Ok(store)
     }
 
-    /// Opens a profile's database and migrates its schema. The time taken does not depend on the
-    /// number of messages; they are indexed later by [`Store::work`].
+    /// Opens a profile's database and migrates its schema. Unless it is migrated, the time taken
+    /// does not depend on the number of messages; they are indexed later by [`Store::work`].
     ///
     /// # Errors
     ///
@@ -88,6 +96,22 @@ impl Store {
         key: ProfileKey,
         entropy: Box<dyn Entropy + Send>,
     ) -> Result<Self, StoreError> {
+        Self::open_with_progress(path, key, entropy, &mut |_, _| {})
+    }
+
+    /// Like [`Store::open`]. While the messages of an older version are converted, `progress` is
+    /// called with their number so far and the total; the two are equal once it is done. An
+    /// interrupted conversion is resumed.
+    ///
+    /// # Errors
+    ///
+    /// See [`Store::open`].
+    pub fn open_with_progress(
+        path: &Path,
+        key: ProfileKey,
+        mut entropy: Box<dyn Entropy + Send>,
+        progress: &mut dyn FnMut(u64, u64),
+    ) -> Result<Self, StoreError> {
         let not_there = || StoreError::NotThere { path: path.to_owned() };
         // Check first, since opening would create a missing file and initialise an empty one.
         match std::fs::metadata(path) {
@@ -95,21 +119,41 @@ impl Store {
             Err(error) if error.kind() == ErrorKind::NotFound => return Err(not_there()),
             _ => {}
         }
-        let db = Db::new(tortalk_sqlite::open(path, &SCHEMA)?, key);
+        let mut converted = None;
+        let mut report = |done, total| {
+            converted = Some(total);
+            progress(done, total);
+        };
+        let connection =
+            upgrade::open(path, (&key, KeyCheck::Required), &mut *entropy, &mut report)?;
+        if let Some(total) = converted {
+            progress(total, total);
+        }
+        let mut db = Db::new(connection, key);
         let sealed = meta(&db, STORE)?.ok_or_else(not_there)?;
         let store_id = meta_aad(STORE)
             .open(&db.key, &sealed, rows::read_store_id)
             .map_err(|_| StoreError::WrongKey { path: path.to_owned() })?;
-        let next = db.next_id("SELECT ifnull(max(id), 0) + 1 FROM message")?;
-        let index = SearchIndex::beginning_at(next);
-        let (has_long_proofs, has_unread_texts) = (true, !index.is_complete());
+        db.load_id_key()?;
+        let index = SearchIndex::beginning_at(db.next_message_row()?);
+        let has_unindexed_texts = !index.is_complete();
+        let clearing = "SELECT 1 FROM conversation WHERE clearing IS NOT NULL";
+        let has_clearing = db.row(clearing, [], |_| Ok(()))?.is_some();
         let store = Self::from_parts(db, entropy, store_id);
-        Ok(Self { index, has_long_proofs, has_unindexed_texts: has_unread_texts, ..store })
+        let mut store =
+            Self { index, has_long_proofs: true, has_unindexed_texts, has_clearing, ..store };
+        // The last run may have ended between a deletion and the truncation.
+        store.has_erased = true;
+        store.scrub_log();
+        Ok(store)
     }
 
     /// Returns true if [`Store::work`] has anything to do.
     pub const fn has_work(&self) -> bool {
-        self.has_long_proofs || self.old_proofs.is_some() || self.has_unindexed_texts
+        self.has_clearing
+            || self.has_long_proofs
+            || self.old_proofs.is_some()
+            || self.has_unindexed_texts
     }
 
     /// Returns true while [`Store::work`] is still indexing messages. [`Store::search`] is slower
@@ -118,16 +162,20 @@ impl Store {
         self.has_unindexed_texts
     }
 
-    /// Performs about a millisecond of optional background work: indexing messages for
-    /// [`Store::search`], deduplicating proofs stored by an earlier version, or deleting old
-    /// proofs. Call it outside transactions. Interrupted work resumes after a restart.
+    /// Performs one step of background work: some tens of milliseconds of clearing a conversation,
+    /// or about a millisecond of indexing messages for [`Store::search`], deduplicating proofs
+    /// stored by an earlier version, or deleting old proofs. Call it outside transactions.
+    /// Interrupted work resumes after a restart.
     ///
     /// # Errors
     ///
     /// If the store cannot be read or written. The failed task is not retried, and everything else
     /// keeps working.
     pub fn work(&mut self) -> Result<(), StoreError> {
-        if core::mem::take(&mut self.has_long_proofs) {
+        self.changes.clear();
+        if core::mem::take(&mut self.has_clearing) {
+            self.has_clearing = self.continue_clearing()?;
+        } else if core::mem::take(&mut self.has_long_proofs) {
             self.has_long_proofs = self.share_long_proofs()?;
         } else if let Some(before) = self.old_proofs.take() {
             self.old_proofs = self.forget_old_proofs(before)?.then_some(before);
@@ -142,7 +190,7 @@ impl Store {
         let Some(below) = self.index.missing_below() else { return Ok(false) };
         let found = self.db.rows(PAGE, (below, INDEX_BATCH), MessageRow::from_row)?;
         for row in &found {
-            let entry = IndexEntry { row: row.row, person: row.person };
+            let entry = IndexEntry { row: row.row, person: row.conversation };
             self.index.add_older(entry, &row.text(&self.db)?);
         }
         if found.is_empty() {
@@ -163,10 +211,7 @@ impl Store {
     /// See [`Store::begin`] and [`Store::commit`]. The old id is then kept.
     pub fn renew_id(&mut self) -> Result<(), StoreError> {
         let store_id = StoreId::from_bytes(entropy::array(&mut *self.entropy));
-        self.begin()?;
-        let put = self.change(|store| store.put_meta(STORE, &rows::store_id(&store_id)));
-        let committed = self.commit();
-        put.and(committed)?;
+        self.in_own_transaction(|store| store.put_meta(STORE, &rows::store_id(&store_id)))?;
         self.store_id = store_id;
         Ok(())
     }
@@ -202,6 +247,7 @@ impl Store {
         }
         self.db.execute("BEGIN IMMEDIATE", [])?;
         self.transaction = Transaction::Open;
+        self.changes.clear();
         Ok(())
     }
 
@@ -223,6 +269,7 @@ impl Store {
                 self.transaction = Transaction::None;
                 self.index.commit();
                 self.conversations.commit();
+                self.scrub_log();
                 Ok(())
             }
             Err(error) => {
@@ -244,7 +291,9 @@ impl Store {
             return Err(StoreError::NoTransaction);
         }
         self.transaction = Transaction::None;
+        self.changes.clear();
         self.index.rollback();
+        self.has_unindexed_texts |= !self.index.is_complete();
         self.conversations.rollback();
         self.db.clear_caches();
         // SQLite rolls back automatically when the disk is full or fails.
@@ -252,6 +301,31 @@ impl Store {
             self.db.execute("ROLLBACK", [])?;
         }
         Ok(())
+    }
+
+    /// Returns the changes to conversations that the last transaction has made, once.
+    pub fn take_changes(&mut self) -> Vec<Change> {
+        core::mem::take(&mut self.changes)
+    }
+
+    /// Truncates the write-ahead log if it may hold deleted content. The deletion is already
+    /// durable, so a failure is not reported; the next commit tries again.
+    fn scrub_log(&mut self) {
+        if self.has_erased {
+            self.has_erased = self.db.truncate_log().is_err();
+        }
+    }
+
+    /// Runs `changes` in a new transaction and commits it.
+    pub(crate) fn in_own_transaction(
+        &mut self,
+        changes: impl FnOnce(&mut Self) -> Result<(), StoreError>,
+    ) -> Result<(), StoreError> {
+        self.begin()?;
+        let changed = self.change(changes);
+        // After a failed change, this rolls everything back.
+        let committed = self.commit();
+        changed.and(committed)
     }
 
     /// Runs `changes` in the open transaction. An error poisons the transaction, so that it cannot
@@ -291,6 +365,9 @@ impl Store {
             has_long_proofs: false,
             old_proofs: None,
             has_unindexed_texts: false,
+            has_clearing: false,
+            has_erased: false,
+            changes: Vec::new(),
             store_id,
             transaction: Transaction::None,
         }
@@ -305,6 +382,8 @@ impl fmt::Debug for Store {
 
 /// Keys of the `meta` table.
 pub(crate) const STORE: &str = "store";
+/// The key for hashes of ids, once the profile key has been changed.
+pub(crate) const ID_KEY: &str = "id key";
 const LOCATION: &str = "place";
 pub(crate) const CARDS: &str = "cards";
 pub(crate) const RELAYS: &str = "relays";

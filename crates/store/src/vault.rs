@@ -20,7 +20,7 @@ use zeroize::{Zeroize, ZeroizeOnDrop, Zeroizing};
 /// Bytes added by sealing: the leading nonce and the trailing tag.
 pub const SEALED_OVERHEAD: usize = NONCE_BYTES + TAG_BYTES;
 
-const NONCE_BYTES: usize = 24;
+pub(crate) const NONCE_BYTES: usize = 24;
 const TAG_BYTES: usize = 16;
 
 // These labels are local to the profile, so they are not in the protocol's table. They differ from

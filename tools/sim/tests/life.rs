@@ -57,7 +57,7 @@ fn a_contact_who_admits_only_contacts_follows_the_successor_of_a_lost_device() {
     assert!(!outcome.was_repaired, "no invites are needed");
 }
 
-// req: DLV-39, REQ-50
+// req: DLV-39, DLV-42, REQ-50
 #[test]
 fn a_restore_catches_up_at_once() {
     assert_cases_pass(&[
@@ -66,6 +66,7 @@ fn a_restore_catches_up_at_once() {
         "both/alice:new-invite:alone/bob:restore:alone",
         "relay/alice:clock-1970:online/bob:restore:alone",
         "relays/alice:restore:offline/bob:lost:alone",
+        "both/alice:resend:alone/bob:restore:alone",
     ]);
 }
 

@@ -43,6 +43,8 @@ pub(crate) struct ContactState {
     pub(crate) resent_at: Vec<MonoMillis>,
     /// The same for open-ended resend requests.
     pub(crate) resent_open_at: Vec<MonoMillis>,
+    /// When they wrote their last open-ended resend request, by their clock.
+    pub(crate) catch_up_sent_at: Option<UnixMillis>,
     /// Envelopes in the latest resend responses whose messages already have receipts, oldest
     /// first. They expire on their own.
     pub(crate) resent: Vec<EnvelopeId>,
@@ -83,6 +85,7 @@ impl ContactState {
             gap_shown: 0,
             resent_at: Vec::new(),
             resent_open_at: Vec::new(),
+            catch_up_sent_at: None,
             resent: Vec::new(),
             store_is_new: false,
             storage_quota: TokenBucket::per(DAY, CONTACT_BYTES_PER_DAY),

@@ -7,7 +7,7 @@ use tortalk_keys::card::{
 };
 use tortalk_keys::{card, name};
 use tortalk_model::limits::relay::CARD_AGAIN_AFTER;
-use tortalk_model::limits::{CARD_AHEAD_MAX, FEATURE_CANCELLATION};
+use tortalk_model::limits::{CARD_AHEAD_MAX, FEATURE_ACTIONS, FEATURE_CANCELLATION};
 use tortalk_model::{MonoMillis, Now, UnixMillis, entropy, envelope};
 
 use crate::contact_book::{KINDS, kind_index};
@@ -51,7 +51,7 @@ impl CardSigning {
 const fn features(kind: CardKind) -> &'static [u8] {
     match kind {
         CardKind::Intro => &[],
-        CardKind::Contact => &[1 << FEATURE_CANCELLATION],
+        CardKind::Contact => &[1 << FEATURE_CANCELLATION, 1 << (FEATURE_ACTIONS - 8)],
     }
 }
 
@@ -161,6 +161,8 @@ impl Mesh {
                 part,
                 card.recovery(),
                 card.predecessors(),
+                // req: ACT-22
+                card.features().to_vec(),
             )
         };
         let is_now = way(&contact);
@@ -177,7 +179,8 @@ impl Mesh {
         }
         self.relays.mark_changed();
         // With the old card, contacts would deposit where we do not pull, or nowhere, would not
-        // know of a recovery code, or would have only keys from a clock that was ahead.
+        // know of a recovery code or of new features, or would have only keys from a clock that was
+        // ahead.
         let is_ahead =
             |card: &Card| card.sealing_keys().iter().all(|key| step.now.wall < key.not_before);
         if before.is_some_and(|[_, contact]| way(&contact) != is_now || is_ahead(&contact)) {

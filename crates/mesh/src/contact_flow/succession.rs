@@ -5,13 +5,14 @@
 use tortalk_keys::card::Card;
 use tortalk_keys::recovery::{Statement, Successor};
 use tortalk_model::{ChainId, IdentityKey, RecoveryHash, entropy};
-use tortalk_seal::BodyType;
+use tortalk_seal::{Body, BodyType};
 use tortalk_wire::ByeReason;
 
 use crate::contact_book::names::placeholder_name;
 use crate::contact_book::{CardSource, ContactState};
 use crate::delivery::DeliveryState;
 use crate::mesh::Mesh;
+use crate::messages::body_for_successor;
 use crate::ready::Event;
 use crate::records::{PeerChain, Recovery, RepairState, Retirement};
 use crate::step::Step;
@@ -178,13 +179,14 @@ impl Mesh {
         let talks = self.contact_book.get(&heir).is_some_and(|known| known.card.is_some());
         if talks {
             // Both identities already have a conversation, so keep both.
-            for text in self.retire_contact(step, from, Retirement::Moved(heir))? {
-                let _queued = self.send_text(step, heir, text);
+            self.messages.timers.inherit(step, heir, &from);
+            for body in self.retire_contact(step, from, Retirement::Moved(heir))? {
+                self.send_as_new(step, heir, body);
             }
             return Ok(());
         }
         let (texts, deferred) = self.take_undelivered(step, &from)?;
-        let mut unsaid = Vec::from_iter(deferred);
+        let mut unsaid = Vec::from_iter(deferred.map(Body::Text));
         // The user may already have added the new identity and sent it a request.
         unsaid.extend(self.cancel_undelivered(step, &heir)?);
         let Some(old) = self.contact_book.remove(&from) else { return Ok(()) };
@@ -197,6 +199,7 @@ impl Mesh {
         }
         step.write(Write::TakePlace { heir, of: from });
         step.write(Write::ForgetHandedOver { peer: heir });
+        self.messages.timers.inherit(step, heir, &from);
 
         let mut contact = self.new_contact(step, heir, name.clone(), standing);
         (contact.added_at, contact.their_chain) = (added_at, their_chain.map(without_gaps));
@@ -234,8 +237,8 @@ impl Mesh {
         for text in texts {
             self.resign_text(step, text, &heir)?;
         }
-        for text in unsaid {
-            let _queued = self.send_text(step, heir, text);
+        for body in unsaid {
+            self.send_as_new(step, heir, body);
         }
         // The resent texts have advanced the counter.
         self.contact_changed(step, &heir);
@@ -245,14 +248,14 @@ impl Mesh {
     }
 
     /// Retires a contact's identity without a successor in the same conversation. Returns the
-    /// undelivered texts.
+    /// bodies of the undelivered messages.
     // req: REQ-44
     fn retire_contact<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
         identity: IdentityKey,
         ended: Retirement,
-    ) -> Result<Vec<String>, R::Error> {
+    ) -> Result<Vec<Body>, R::Error> {
         let unsaid = self.cancel_undelivered(step, &identity)?;
         self.messages.forget_receipts(&identity);
         let Some(known) = self.contact_book.get_mut(&identity) else { return Ok(unsaid) };
@@ -295,21 +298,43 @@ impl Mesh {
         }
     }
 
-    /// Cancels the undelivered messages to `identity` and returns their texts in order.
+    /// Cancels the undelivered messages to `identity` and returns their bodies in order.
     fn cancel_undelivered<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
         identity: &IdentityKey,
-    ) -> Result<Vec<String>, R::Error> {
+    ) -> Result<Vec<Body>, R::Error> {
         let (messages, deferred) = self.take_undelivered(step, identity)?;
         for message in &messages {
             self.cancel_delivery(step, message)?;
         }
-        Ok(messages.into_iter().map(|message| message.text).chain(deferred).collect())
+        let mut bodies = Vec::new();
+        for message in &messages {
+            // The new message has another nonce, so an edit of the old one would not apply to it.
+            let edit = step.store.annotations(&message.message_id)?.edit;
+            bodies.push(match (body_for_successor(message), edit) {
+                (Body::Timed { seconds, .. }, Some(edit)) => {
+                    Body::Timed { seconds, inner: Box::new(Body::Text(edit.text)) }
+                }
+                (_, Some(edit)) => Body::Text(edit.text),
+                (body, None) => body,
+            });
+        }
+        bodies.extend(deferred.map(Body::Text));
+        Ok(bodies)
     }
 
-    /// Returns the undelivered texts to `identity` in order, and the text of a deferred request.
-    /// Cancels all other messages.
+    /// Sends the body of a cancelled message to the successor of its recipient.
+    fn send_as_new<R: Read>(&mut self, step: &mut Step<'_, R>, to: IdentityKey, body: Body) {
+        match body {
+            Body::Text(text) => drop(self.send_text(step, to, text)),
+            body if self.contact_book.is_accepted(&to) => drop(self.compose(step, &to, body)),
+            _ => {}
+        }
+    }
+
+    /// Returns the user's undelivered messages and actions to `identity` in order, and the text of a
+    /// deferred request. Cancels all other messages.
     fn take_undelivered<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -325,9 +350,12 @@ impl Mesh {
             if DeliveryState::of(&message).is_final() {
                 continue;
             }
-            let is_request = message.body_type == BodyType::CONTACT_REQUEST;
-            let is_kept = message.body_type == BodyType::TEXT || (is_request && keep_request);
-            if is_kept && !message.text.is_empty() {
+            let properties = message.body_type.properties();
+            let is_kept = match message.body_type {
+                BodyType::CONTACT_REQUEST => keep_request && !message.text.is_empty(),
+                _ => properties.shown || properties.modifies,
+            };
+            if is_kept {
                 texts.push(message);
             } else {
                 self.cancel_delivery(step, &message)?;

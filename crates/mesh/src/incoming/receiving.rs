@@ -212,13 +212,23 @@ impl Mesh {
             if waited && same {
                 self.messages.queue_receipt(opened);
             }
+            if known.body == *opened.body() {
+                self.apply_body(step, opened);
+            }
             return Ok(Verdict::DUPLICATE);
+        }
+        // req: ACT-13
+        if step.store.is_deleted(&opened.message_id())? {
+            return self.confirm_deleted(step, opened);
         }
         // req: REQ-54
         if self.is_resigned_duplicate(step, opened)? {
             self.record_in_chain(step, opened)?;
             self.messages.queue_receipt(opened);
             return Ok(Verdict::DUPLICATE);
+        }
+        if !self.admit_action(step, opened)? {
+            return Ok(Verdict::refused_for(RefusalReason::Quota, OVER_QUOTA_RETRY_AFTER_S));
         }
         // req: GSP-52
         if !self.charge_storage_quota(step, opened) {
@@ -242,14 +252,37 @@ impl Mesh {
             self.send_accept(step, &opened.sender(), opened.message_id());
         }
         if let Body::ResendRequest(request) = opened.body() {
+            if let Some(known) = self.contact_book.get_mut(&opened.sender())
+                && request.to == u64::MAX
+            {
+                known.catch_up_sent_at = Some(opened.sent_at());
+            }
             self.handle_resend_request(step, &opened.sender(), *request)?;
         }
         // They have discarded whatever we sent while we were not their contact.
         // req: REQ-50
         if matches!(opened.body(), Body::ContactRequest { .. } | Body::ContactAccept { .. }) {
             self.queue_resync(&opened.sender(), step.now);
+            self.send_timer_state(step, &opened.sender());
         }
         Ok(Verdict::STORED)
+    }
+
+    /// Answers a duplicate of which only the id is left. The time of its last receipt is not known,
+    /// so the storage quota limits the receipts.
+    fn confirm_deleted<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        opened: &OpenedMessage,
+    ) -> Result<Verdict, R::Error> {
+        self.record_in_chain(step, opened)?;
+        if let Body::ContactRequest { card, .. } = opened.body() {
+            self.handle_refreshed_request(step, opened, card)?;
+        }
+        if self.charge_storage_quota(step, opened) {
+            self.messages.queue_receipt(opened);
+        }
+        Ok(Verdict::DUPLICATE)
     }
 
     /// Returns true if a message's last receipt is old, or went to an earlier card of the sender.
@@ -298,25 +331,6 @@ impl Mesh {
         is_allowed
     }
 
-    fn store_message<R: Read>(&mut self, step: &mut Step<'_, R>, opened: &OpenedMessage) {
-        let message = IncomingMessage {
-            message_id: opened.message_id(),
-            contact: opened.sender(),
-            signed_hash: opened.signed_hash(),
-            sent_at: opened.sent_at(),
-            received_at: step.now.wall,
-            chain_id: opened.chain_id(),
-            counter: opened.counter(),
-            body: opened.body().clone(),
-            receipt_at: None,
-            read: false,
-        };
-        step.write(Write::PutIncoming(Box::new(message.clone())));
-        if is_shown(opened.body()) {
-            step.ready.events.push(Event::Received(Box::new(message)));
-        }
-    }
-
     /// Accepts the card in a contact's message if it is valid. The message itself is accepted
     /// either way.
     // req: GSP-51
@@ -335,19 +349,13 @@ impl Mesh {
     }
 }
 
-/// Returns true for two texts or two requests with the same text. A sender who signs a message
+/// Returns true for equal bodies, and for two requests with the same text. A sender who signs a message
 /// again changes only its position in a chain, or the card in it.
 fn has_same_text(one: &Body, other: &Body) -> bool {
     match (one, other) {
-        (Body::Text(one), Body::Text(other))
-        | (Body::ContactRequest { text: one, .. }, Body::ContactRequest { text: other, .. }) => {
+        (Body::ContactRequest { text: one, .. }, Body::ContactRequest { text: other, .. }) => {
             one == other
         }
-        _ => false,
+        _ => one == other,
     }
-}
-
-/// Returns true if the body is shown to the user: conversation content and contact requests.
-fn is_shown(body: &Body) -> bool {
-    body.is_user_visible() || matches!(body, Body::ContactRequest { .. })
 }

@@ -19,8 +19,8 @@ use crate::store_read::Read;
 use crate::store_write::{OutgoingMessage, Write};
 
 impl Mesh {
-    /// Records a message, new or duplicate, in its sender's chain. For a cancellation notice, it
-    /// records the messages that the notice names.
+    /// Records a message, new or duplicate, in its sender's chain. For a cancellation notice or a
+    /// deletion, it records the messages that it names.
     pub(crate) fn record_in_chain<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -30,6 +30,8 @@ impl Mesh {
         let (chain_id, counters) = match opened.body() {
             // req: DLV-37
             Body::Cancellation { chain_id, counters } => (*chain_id, counters.as_slice()),
+            // req: ACT-11
+            Body::Delete { chain_id, counter, .. } => (*chain_id, core::slice::from_ref(counter)),
             body if body.is_user_visible() => (opened.chain_id(), own_counter.as_slice()),
             _ => return Ok(()),
         };

@@ -223,6 +223,9 @@ impl Mesh {
                     self.end_reintroduction(step, &message.contact);
                 }
                 step.state_changed(message_id, message.contact, state);
+                if !before.is_final() {
+                    self.resend_if_receipt_is_stale(step, &message, opened.sent_at());
+                }
             }
         }
         Ok(())
@@ -240,6 +243,10 @@ impl Mesh {
             return Ok(Ok(Outcome::Done));
         }
         step.write(Write::MarkRead(message_id));
+        // req: ACT-18
+        if message.body.lifetime().is_some() {
+            step.write(Write::StartTimer { message_id, at: step.now.wall });
+        }
         // req: DLV-10
         if self.config.read_receipts && needs_receipt(&message.body) {
             let kind = ReceiptKind::Read;

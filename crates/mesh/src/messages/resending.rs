@@ -1,21 +1,27 @@
 //! Answering a contact's resend requests (spec/delivery.md, section 4).
 
+use core::ops::Range;
+
 use tortalk_keys::Signature;
 use tortalk_model::limits::{
-    RESEAL_FOR, RESEND_ANSWERED_AGAIN_AFTER, RESEND_CONFIRMED_FOR, RESEND_MESSAGES_MAX,
-    RESENDS_OPEN_MAX,
+    CANCELLED_COUNTERS_MAX, RESEAL_FOR, RESEND_ANSWERED_AGAIN_AFTER, RESEND_CONFIRMED_FOR,
+    RESEND_MESSAGES_MAX, RESENDS_OPEN_MAX,
 };
 use tortalk_model::{ChainId, IdentityKey, MonoMillis, Now, UnixMillis};
 use tortalk_records::ResentMessage;
-use tortalk_seal::{BodyType, ResendRequest, SignedMessage};
+use tortalk_seal::{BodyType, ResendRequest, SignedMessage, stored_fields};
 
 use super::Messages;
+use super::resigning::signed_of;
 use crate::delivery::{DeliveryState, RetryCause};
 use crate::mesh::Mesh;
 use crate::ready::Event;
 use crate::step::Step;
 use crate::store_read::Read;
 use crate::store_write::{Evidence, OutgoingMessage, Purpose};
+
+/// The number of counters that are examined in place of one whose message was deleted.
+const PROBE_WIDTH: u64 = 16;
 
 /// Returns when the message's first receipt arrived.
 fn first_receipt(message: &OutgoingMessage) -> Option<UnixMillis> {
@@ -35,6 +41,28 @@ fn may_resend(now: Now, message: &OutgoingMessage) -> bool {
     now.wall <= until
 }
 
+/// Returns the first counters in a range of our current chain whose messages were deleted.
+// req: ACT-14
+fn deleted_counters<R: Read>(
+    step: &Step<'_, R>,
+    contact: &IdentityKey,
+    chain_id: ChainId,
+    range: Range<u64>,
+) -> Result<Vec<u64>, R::Error> {
+    let mut deleted = Vec::new();
+    for counter in (range.start.max(1)..range.end).take(CANCELLED_COUNTERS_MAX) {
+        let mut is_stored = step.has_written(contact, counter);
+        for id in step.store.written(contact, counter, counter)? {
+            let fields = step.outgoing(&id)?.and_then(|message| stored_fields(&message.signed));
+            is_stored |= fields.is_some_and(|fields| fields.chain_id == chain_id);
+        }
+        if !is_stored {
+            deleted.push(counter);
+        }
+    }
+    Ok(deleted)
+}
+
 impl Messages {
     /// Binary-searches from `from` for the first counter that may still be resent. Counters
     /// increase with time.
@@ -48,8 +76,13 @@ impl Messages {
         let (mut low, mut high) = (from, next.max(from));
         while low < high {
             let middle = low + (high - low) / 2;
-            let mut is_late = false;
-            for id in step.store.written(contact, middle, middle)? {
+            let mut ids = step.store.written(contact, middle, middle)?;
+            if ids.is_empty() {
+                ids = step.store.written(contact, middle, middle.saturating_add(PROBE_WIDTH))?;
+            }
+            // Deleted messages say nothing about the earlier ones.
+            let mut is_late = ids.is_empty();
+            for id in ids {
                 let message = step.outgoing(&id)?;
                 is_late |= message.is_some_and(|message| may_resend(step.now, &message));
             }
@@ -88,6 +121,8 @@ impl Mesh {
         let mut last = self.resend(step, contact, request)?;
         if request.to == u64::MAX {
             last = self.resend_across_chains(step, contact, request)?.or(last);
+            last = self.resend_actions(step, contact)?.or(last);
+            self.send_timer_state(step, contact);
             // Their restore may have lost the key of any unconfirmed message.
             // req: REQ-50
             self.queue_resync(contact, step.now);
@@ -119,6 +154,25 @@ impl Mesh {
             self.handle_resend_request(step, contact, request)?;
         }
         Ok(())
+    }
+
+    /// Resends a message whose first receipt was overtaken by an open-ended resend request.
+    // req: DLV-42
+    pub(super) fn resend_if_receipt_is_stale<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        message: &OutgoingMessage,
+        made_at: UnixMillis,
+    ) {
+        let Some(known) = self.contact_book.get(&message.contact) else { return };
+        let is_recent = |at: &MonoMillis| step.now.mono < *at + RESEND_ANSWERED_AGAIN_AFTER;
+        if known.catch_up_sent_at.is_some_and(|sent_at| made_at < sent_at)
+            && known.resent_open_at.last().is_some_and(is_recent)
+            && message.counter > 0
+            && let Some(signed) = signed_of(message)
+        {
+            self.resend_confirmed(step, &message.contact, &signed);
+        }
     }
 
     /// Sends a message that already has a receipt. No new receipt would end its retries, so it is
@@ -162,6 +216,12 @@ impl Mesh {
                 self.purge_own(step, id)?;
             }
         }
+        let deleted = match next {
+            Some(next) => {
+                deleted_counters(step, contact, chain_id, from..next.min(to.saturating_add(1)))?
+            }
+            None => Vec::new(),
+        };
         let from = match next {
             // Skip expired messages, which would otherwise fill the response.
             Some(next) if to == u64::MAX => {
@@ -193,6 +253,8 @@ impl Mesh {
             last = self.resend_message(step, &message, &signed).or(last);
         }
         if is_now {
+            cancelled.extend(deleted);
+            cancelled.sort_unstable();
             self.send_cancellation(step, contact, cancelled);
         }
         // req: DLV-34

@@ -4,17 +4,20 @@
 //! a new identity. It keeps its nonce. The recipient can therefore compute the id that it had
 //! before and show it once. The sender keeps the original row and id, and so shows it once too.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use tortalk_keys::Signature;
 use tortalk_keys::card::Card;
 use tortalk_model::hash::{self, label};
 use tortalk_model::limits::{RESEND_CONFIRMED_FOR, RESEND_MESSAGES_MAX};
 use tortalk_model::message_id::message_id;
-use tortalk_model::{ChainId, IdentityKey, SignedHash, UnixMillis};
+use tortalk_model::{ChainId, IdentityKey, MessageId, Nonce, SignedHash, UnixMillis};
 use tortalk_records::ResentMessage;
-use tortalk_seal::{Body, Draft, OpenedMessage, ReceiptEntry, ResendRequest, SignedMessage};
+use tortalk_seal::{
+    Body, Content, Draft, OpenedMessage, ReceiptEntry, ResendRequest, SignedMessage, stored_fields,
+};
 
+use crate::contact_book::ActionSupport;
 use crate::delivery::{DeliveryState, RetryCause};
 use crate::mesh::Mesh;
 use crate::ready::Event;
@@ -27,7 +30,7 @@ const EXAMINED_MAX: usize = 1024;
 const NO_CHAIN: ChainId = ChainId::from_bytes([0; 8]);
 
 impl Mesh {
-    /// Signs an undelivered text, or the text of a request, for the current identities, and starts
+    /// Signs an undelivered message, or the text of a request, for the current identities, and starts
     /// its delivery again.
     // req: REQ-42
     pub(crate) fn resign_text<R: Read>(
@@ -37,10 +40,13 @@ impl Mesh {
         to: &IdentityKey,
     ) -> Result<(), R::Error> {
         let Some(known) = self.contact_book.get_mut(to) else { return Ok(()) };
-        let position = (known.contact.chain_id, known.contact.next_counter);
-        known.contact.next_counter += 1;
-        step.write(Write::PutContact(Box::new(known.contact.clone())));
-        let body = Body::Text(message.text.clone());
+        let body = body_for_successor(&message);
+        let mut position = (NO_CHAIN, 0);
+        if body.is_user_visible() {
+            position = (known.contact.chain_id, known.contact.next_counter);
+            known.contact.next_counter += 1;
+            step.write(Write::PutContact(Box::new(known.contact.clone())));
+        }
         let signed = self.sign_again(&message, to, position, message.written_at, body);
         self.replace_signed(step, message, signed)
     }
@@ -153,27 +159,38 @@ impl Mesh {
         step: &Step<'_, R>,
         opened: &OpenedMessage,
     ) -> Result<bool, R::Error> {
-        let (Body::Text(text), sender) = (opened.body(), opened.sender()) else { return Ok(false) };
-        let Some(known) = self.contact_book.get(&sender) else { return Ok(false) };
-        let theirs = known.any_card().into_iter().flat_map(Card::predecessors);
-        let senders = theirs.map(|statement| statement.identity).chain([sender]);
-        let ours = self.keyring.recovery.earlier.iter().map(|statement| statement.identity);
-        for from in senders {
-            for to in ours.clone().chain([self.me()]) {
-                if (from, to) == (sender, self.me()) {
-                    continue;
-                }
-                let id = message_id(&from, &to, &opened.message().fields().nonce);
-                // A thief knows the nonces of pending texts, and could have used one for another.
-                if let Some(stored) = step.incoming(&id)?.filter(|stored| stored.contact == sender)
-                    && let Body::Text(same) | Body::ContactRequest { text: same, .. } = &stored.body
-                    && same == text
-                {
-                    return Ok(true);
-                }
+        let (sender, body) = (opened.sender(), opened.body());
+        if !body.is_user_visible() {
+            return Ok(false);
+        }
+        for id in self.earlier_ids(&sender, &opened.message().fields().nonce) {
+            // req: ACT-13
+            if step.store.is_deleted(&id)? {
+                return Ok(true);
+            }
+            // A thief knows the nonces of pending texts, and could have used one for another.
+            if let Some(stored) = step.incoming(&id)?.filter(|stored| stored.contact == sender)
+                && (is_same_content(&stored.body, body) || step.store.annotations(&id)?.deleted)
+            {
+                return Ok(true);
             }
         }
         Ok(false)
+    }
+
+    /// Returns the ids that a contact's message with this nonce had under the earlier identities of
+    /// either side. Usually there are none.
+    pub(crate) fn earlier_ids(&self, sender: &IdentityKey, nonce: &Nonce) -> Vec<MessageId> {
+        let Some(known) = self.contact_book.get(sender) else { return Vec::new() };
+        let theirs = known.any_card().into_iter().flat_map(Card::predecessors);
+        let theirs =
+            theirs.map(|statement| statement.identity).chain(known.contact.recovery.before);
+        let senders: BTreeSet<_> = theirs.chain([*sender]).collect();
+        let ours = self.keyring.recovery.earlier.iter().map(|statement| statement.identity);
+        let pairs =
+            ours.chain([self.me()]).flat_map(|to| senders.iter().map(move |from| (*from, to)));
+        let earlier = pairs.filter(|pair| *pair != (*sender, self.me()));
+        earlier.map(|(from, to)| message_id(&from, &to, nonce)).collect()
     }
 
     /// Completes the answer to an open-ended resend request with the confirmed texts that DLV-17
@@ -226,9 +243,49 @@ impl Mesh {
         }
         Ok(last)
     }
+
+    /// Resends our recently confirmed actions, which a restored backup may lack. Returns the last.
+    // req: ACT-15
+    pub(super) fn resend_actions<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        contact: &IdentityKey,
+    ) -> Result<Option<ResentMessage>, R::Error> {
+        let mut last = None;
+        if self.action_support(contact) != ActionSupport::Available {
+            return Ok(last);
+        }
+        for id in step.store.latest_own_actions(contact, RESEND_MESSAGES_MAX)?.iter().rev() {
+            let Some(message) = step.outgoing(id)? else { continue };
+            if is_recently_confirmed(&message, step.now.wall)
+                && let body = body_for_successor(&message)
+                && let Some(signed) =
+                    self.sign_again(&message, contact, (NO_CHAIN, 0), message.written_at, body)
+            {
+                last = self.resend_confirmed(step, contact, &signed).or(last);
+            }
+        }
+        Ok(last)
+    }
 }
 
-fn signed_of(message: &OutgoingMessage) -> Option<SignedMessage> {
+/// Returns the body with which a message is signed again. A request becomes a text, and a deletion
+/// loses its position, because the chain may have ended.
+pub(crate) fn body_for_successor(message: &OutgoingMessage) -> Body {
+    match stored_fields(&message.signed).map(|fields| fields.body) {
+        Some(Body::Delete { nonce, .. }) => Body::Delete { nonce, chain_id: NO_CHAIN, counter: 0 },
+        Some(Body::ContactRequest { .. }) | None => Body::Text(message.text.clone()),
+        Some(body) => body,
+    }
+}
+
+/// Returns true if `new` is `stored`, or the text into which that request was turned.
+fn is_same_content(stored: &Body, new: &Body) -> bool {
+    stored == new
+        || matches!((stored.content(), new), (Some(Content::Request(one)), Body::Text(other)) if one == *other)
+}
+
+pub(super) fn signed_of(message: &OutgoingMessage) -> Option<SignedMessage> {
     SignedMessage::from_stored(message.signed.clone(), Signature::from_bytes(message.signature))
         .ok()
 }

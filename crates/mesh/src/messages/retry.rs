@@ -301,6 +301,10 @@ impl Mesh {
     ) -> Result<(), R::Error> {
         let message_id = m.message_id;
         step.write(Write::NextTry { message_id, attempts: m.attempts, at: None });
+        // req: ACT-18
+        if m.body_type == BodyType::TIMED {
+            step.write(Write::StartTimer { message_id, at: step.now.wall });
+        }
         if m.body_type == BodyType::CONTACT_REQUEST {
             self.end_reintroduction(step, &m.contact);
         }

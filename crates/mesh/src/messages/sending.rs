@@ -10,8 +10,11 @@ use tortalk_model::limits::{BODY_BYTES_MAX, ENVELOPE_LIFE_MAX, RESEAL_FOR_CLOCK_
 use tortalk_model::{
     ChainId, EnvelopeId, IdentityKey, KeyId, MailboxKey, MessageId, Nonce, Now, UnixMillis,
 };
-use tortalk_seal::{Body, BodyType, Draft, SignedMessage, seal_with};
+use tortalk_records::NOTE_TO_SELF;
+use tortalk_seal::{Body, BodyType, Content, Draft, SignedMessage, seal_with};
 
+use super::actions::check_text;
+use crate::contact_book::ActionSupport;
 use crate::delivery::DeliveryState;
 use crate::mesh::{CommandResult, Mesh};
 use crate::messages::precompute::Precomputed;
@@ -27,25 +30,91 @@ impl Mesh {
         to: IdentityKey,
         text: String,
     ) -> CommandResult {
-        if text.is_empty() {
-            return Err(CommandError::TextEmpty);
+        self.send_reply(step, to, text, None)
+    }
+
+    /// Sends a text, as a reply and with a timer where those apply.
+    pub(super) fn send_reply<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        to: IdentityKey,
+        text: String,
+        target: Option<MessageId>,
+    ) -> CommandResult {
+        let (support, lifetime) = (self.action_support(&to), self.messages.timers.lifetime(&to));
+        // req: ACT-20
+        let target = target.filter(|_| support == ActionSupport::Available);
+        let (len, limit) = (text.len(), text_limit(target.is_some(), lifetime.is_some()));
+        check_text(&text, limit)?;
+        self.check_recipient(&to)?;
+        // req: ACT-21
+        if lifetime.is_some() && support == ActionSupport::OldVersion {
+            return Err(CommandError::TimerNotSupported);
         }
-        if text.len() > BODY_BYTES_MAX {
-            return Err(CommandError::TextTooLong { len: text.len(), limit: BODY_BYTES_MAX });
-        }
-        match self.contact_book.get(&to).map(|known| known.contact.standing) {
-            Some(ContactStatus::Accepted) => {}
-            Some(ContactStatus::Blocked) if self.contact_book.retirement(&to).is_some() => {
-                return Err(CommandError::GivenUp);
-            }
-            Some(ContactStatus::Blocked) => return Err(CommandError::Blocked),
-            Some(ContactStatus::Unwanted) | None => return Err(CommandError::NotAContact),
-        }
-        let len = text.len();
+        let body = match target {
+            Some(target) => Body::Reply { target, text },
+            None => Body::Text(text),
+        };
+        // req: ACT-17
+        let body = match lifetime {
+            Some(seconds) => Body::Timed { seconds, inner: Box::new(body) },
+            None => body,
+        };
         let (message_id, state) = self
-            .compose(step, &to, Body::Text(text))
-            .ok_or(CommandError::TextTooLong { len, limit: BODY_BYTES_MAX })?;
+            .compose_or_save(step, &to, body)
+            .ok_or(CommandError::TextTooLong { len, limit })?;
         Ok(Outcome::Queued { message_id, state })
+    }
+
+    /// Checks that the user may write to this party.
+    pub(super) fn check_recipient(&self, to: &IdentityKey) -> Result<(), CommandError> {
+        match self.contact_book.get(to).map(|known| known.contact.standing) {
+            _ if *to == NOTE_TO_SELF => Ok(()),
+            Some(ContactStatus::Accepted) => Ok(()),
+            Some(ContactStatus::Blocked) if self.contact_book.retirement(to).is_some() => {
+                Err(CommandError::GivenUp)
+            }
+            Some(ContactStatus::Blocked) => Err(CommandError::Blocked),
+            Some(ContactStatus::Unwanted) | None => Err(CommandError::NotAContact),
+        }
+    }
+
+    /// Like [`Self::compose`], but a note to self is only stored: it is never sealed or scheduled.
+    pub(super) fn compose_or_save<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        to: &IdentityKey,
+        body: Body,
+    ) -> Option<(MessageId, DeliveryState)> {
+        if *to != NOTE_TO_SELF {
+            return self.compose(step, to, body);
+        }
+        let signed = self.sign_new(step, *to, (ChainId::from_bytes([0; 8]), 0), body)?;
+        let message_id = signed.message_id();
+        step.write(Write::PutOutgoing(Box::new(unsealed(&signed))));
+        step.write(Write::StartTimer { message_id, at: step.now.wall });
+        step.state_changed(message_id, *to, DeliveryState::Saved);
+        Some((message_id, DeliveryState::Saved))
+    }
+
+    fn sign_new<R: Read>(
+        &mut self,
+        step: &Step<'_, R>,
+        to: IdentityKey,
+        (chain_id, counter): (ChainId, u64),
+        body: Body,
+    ) -> Option<SignedMessage> {
+        let draft = Draft {
+            audience: to,
+            device_id: self.keyring.device_id,
+            // req: SEA-09
+            nonce: Nonce::from_bytes(entropy::array(&mut *self.entropy)),
+            sent_at: step.now.wall,
+            chain_id,
+            counter,
+            body,
+        };
+        SignedMessage::sign(&self.keyring.identity, draft).ok()
     }
 
     /// Creates a message to a contact and starts its delivery. Returns `None` if the contact is
@@ -57,48 +126,21 @@ impl Mesh {
         body: Body,
     ) -> Option<(MessageId, DeliveryState)> {
         let to = *to;
-        let known = self.contact_book.get_mut(&to)?;
-        let (body_type, visible) = (body.body_type(), body.is_user_visible());
-        let text = match &body {
-            Body::Text(text) | Body::ContactRequest { text, .. } => text.clone(),
-            _ => String::new(),
-        };
+        let known = self.contact_book.get(&to)?;
+        let visible = body.is_user_visible();
         // req: SEA-52
         let (chain_id, counter) = if visible {
             (known.contact.chain_id, known.contact.next_counter)
         } else {
             (ChainId::from_bytes([0; 8]), 0)
         };
-        let draft = Draft {
-            audience: to,
-            device_id: self.keyring.device_id,
-            // req: SEA-09
-            nonce: Nonce::from_bytes(entropy::array(&mut *self.entropy)),
-            sent_at: step.now.wall,
-            chain_id,
-            counter,
-            body,
-        };
-        let signed = SignedMessage::sign(&self.keyring.identity, draft).ok()?;
+        let signed = self.sign_new(step, to, (chain_id, counter), body)?;
+        let known = self.contact_book.get_mut(&to)?;
         if visible {
             known.contact.next_counter += 1;
             step.write(Write::PutContact(Box::new(known.contact.clone())));
         }
-        let message_id = signed.message_id();
-        let mut message = OutgoingMessage {
-            message_id,
-            contact: to,
-            signed: signed.bytes().to_vec(),
-            signature: *signed.signature().as_bytes(),
-            body_type,
-            counter,
-            text,
-            written_at: step.now.wall,
-            envelope_id: None,
-            attempts: 0,
-            next_try: None,
-            evidence: Vec::new(),
-        };
+        let (message_id, mut message) = (signed.message_id(), unsealed(&signed));
         let held = self.seal_to_contact(step, &to, &signed, Purpose::Message(message_id));
         message.envelope_id = held.as_ref().map(|held| held.envelope.id());
         message.next_try = Some(self.next_check_at(step.now, held.as_ref()));
@@ -328,6 +370,33 @@ impl Mesh {
             && self.contact_book.get(to).is_some_and(|known| known.repair.reintroducing)
             && self.waits_for_registration()
             && self.links.open_ids_for(to).is_empty()
+    }
+}
+
+/// Returns the maximum size of a text, which shares the body with its target and its timer.
+const fn text_limit(is_reply: bool, is_timed: bool) -> usize {
+    let target = if is_reply { MessageId::LEN } else { 0 };
+    let timer = if is_timed { size_of::<u32>() + size_of::<u16>() } else { 0 };
+    BODY_BYTES_MAX - target - timer
+}
+
+/// Returns the record of a new message that has no envelope and no retry.
+fn unsealed(signed: &SignedMessage) -> OutgoingMessage {
+    let fields = signed.fields();
+    let content = fields.body.content();
+    OutgoingMessage {
+        message_id: signed.message_id(),
+        contact: fields.audience,
+        signed: signed.bytes().to_vec(),
+        signature: *signed.signature().as_bytes(),
+        body_type: fields.body.body_type(),
+        counter: fields.counter,
+        text: content.as_ref().and_then(Content::text).unwrap_or_default().to_owned(),
+        written_at: fields.sent_at,
+        envelope_id: None,
+        attempts: 0,
+        next_try: None,
+        evidence: Vec::new(),
     }
 }
 

@@ -166,7 +166,7 @@ impl BackupSource {
         Ok(all)
     }
 
-    /// Checks everything that a restore will check.
+    /// Checks everything that a restore will check, and removes the disappearing messages.
     fn check(&self, contents: &Contents, database: &Path) -> Result<(), BackupError> {
         if contents.settings().is_none() {
             // The file was edited since `open`. Loading it gives the line of the error.
@@ -174,7 +174,8 @@ impl BackupSource {
             return Err(BackupError::TooBusy);
         }
         contents.keys()?;
-        let opened = Store::open(database, self.key.clone(), Box::new(OsEntropy)).map(drop);
+        let opened = Store::open(database, self.key.clone(), Box::new(OsEntropy));
+        let opened = opened.and_then(|mut store| store.delete_timed_messages());
         opened.and_then(|()| Ok(consolidate(database)?)).map_err(|error| match error {
             error if error.is_damage() => BackupError::DatabaseDamaged,
             StoreError::Fault(fault)

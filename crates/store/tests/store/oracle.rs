@@ -186,6 +186,17 @@ impl Oracle {
             | Write::RestoredAt(_) => {
                 unreachable!("`writes` does not generate it; `repair_state` tests it")
             }
+            Write::PutAction { .. }
+            | Write::AdoptActions { .. }
+            | Write::ApplyOwnAction { .. }
+            | Write::DeleteMessage(_)
+            | Write::ClearConversation(_)
+            | Write::SetPlacement { .. }
+            | Write::MergeTimer { .. }
+            | Write::StartTimer { .. }
+            | Write::CorrectTimers { .. } => {
+                unreachable!("`writes` does not generate it; `actions` and `deletion` test it")
+            }
         }
     }
 

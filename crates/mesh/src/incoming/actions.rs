@@ -1,0 +1,102 @@
+//! Received actions and timers (spec/actions.md).
+
+use tortalk_model::MessageId;
+use tortalk_model::limits::{WAITING_ACTION_BYTES_MAX, WAITING_ACTIONS_MAX};
+use tortalk_model::message_id::message_id;
+use tortalk_seal::{Body, OpenedMessage};
+
+use crate::mesh::Mesh;
+use crate::ready::Event;
+use crate::step::Step;
+use crate::store_read::Read;
+use crate::store_write::{IncomingMessage, Write};
+
+impl Mesh {
+    /// Returns false for an action that would have to wait for its target when too many do.
+    pub(super) fn admit_action<R: Read>(
+        &self,
+        step: &mut Step<'_, R>,
+        opened: &OpenedMessage,
+    ) -> Result<bool, R::Error> {
+        if !opened.body().body_type().properties().modifies {
+            return Ok(true);
+        }
+        for target in self.targets_of(opened) {
+            if step.store.is_known(&target)? || step.incoming(&target)?.is_some() {
+                return Ok(true);
+            }
+        }
+        let (sender, size) = (opened.sender(), opened.body().to_bytes().map_or(0, |b| b.len()));
+        let added = step.waiting.get(&sender).copied().unwrap_or_default().plus(1, size as u64);
+        let total = step.store.waiting_actions(&sender)?.plus(added.count, added.bytes);
+        // req: ACT-07
+        if total.count > WAITING_ACTIONS_MAX || total.bytes > WAITING_ACTION_BYTES_MAX {
+            return Ok(false);
+        }
+        step.waiting.insert(sender, added);
+        Ok(true)
+    }
+
+    /// Stores a new message, and applies it if it is an action or a timer.
+    pub(super) fn store_message<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        opened: &OpenedMessage,
+    ) {
+        let (message, properties) =
+            (incoming(step, opened), opened.body().body_type().properties());
+        if !properties.modifies {
+            step.write(Write::PutIncoming(Box::new(message.clone())));
+        }
+        self.apply_body(step, opened);
+        if !properties.shown {
+            return;
+        }
+        let earlier_ids = self.earlier_ids(&opened.sender(), &opened.message().fields().nonce);
+        if !earlier_ids.is_empty() {
+            step.write(Write::AdoptActions { message_id: message.message_id, earlier_ids });
+        }
+        step.ready.events.push(Event::Received(Box::new(message)));
+    }
+
+    /// Applies an action or a timer. Doing so again has no effect, except for a message that an
+    /// earlier version stored without understanding it.
+    // req: VER-03
+    pub(super) fn apply_body<R: Read>(&mut self, step: &mut Step<'_, R>, opened: &OpenedMessage) {
+        if let Body::TimerChange(timer) | Body::TimerState(timer) = opened.body() {
+            self.messages.timers.merge(step, opened.sender(), *timer);
+        } else if opened.body().body_type().properties().modifies {
+            let action = Box::new(incoming(step, opened));
+            step.write(Write::PutAction { action, targets: self.targets_of(opened) });
+        }
+    }
+
+    /// Returns the ids that an action's target can have, with the current identities first.
+    fn targets_of(&self, opened: &OpenedMessage) -> Vec<MessageId> {
+        match opened.body() {
+            Body::Reaction { target, .. } => vec![*target],
+            // req: ACT-05
+            Body::Edit { nonce, .. } | Body::Delete { nonce, .. } => {
+                let current = message_id(&opened.sender(), &self.me(), nonce);
+                [current].into_iter().chain(self.earlier_ids(&opened.sender(), nonce)).collect()
+            }
+            _ => Vec::new(),
+        }
+    }
+}
+
+fn incoming<R: Read>(step: &Step<'_, R>, opened: &OpenedMessage) -> IncomingMessage {
+    IncomingMessage {
+        message_id: opened.message_id(),
+        contact: opened.sender(),
+        signed_hash: opened.signed_hash(),
+        sent_at: opened.sent_at(),
+        received_at: step.now.wall,
+        chain_id: opened.chain_id(),
+        counter: opened.counter(),
+        body: opened.body().clone(),
+        receipt_at: None,
+        // A notice does not ask for the user's attention.
+        read: matches!(opened.body(), Body::TimerChange(_)),
+    }
+}

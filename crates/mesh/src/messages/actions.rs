@@ -1,0 +1,240 @@
+//! Writing replies, reactions and edits (spec/actions.md, section 3).
+
+use tortalk_model::limits::{BODY_BYTES_MAX, CHANGEABLE_FOR, EMOJI_BYTES_MAX};
+use tortalk_model::message_id::message_id;
+use tortalk_model::{IdentityKey, MessageId, Nonce, UnixMillis};
+use tortalk_records::{Annotations, NOTE_TO_SELF, Revised};
+use tortalk_seal::{Body, BodyType, Content, stored_fields};
+
+use crate::contact_book::ActionSupport;
+use crate::delivery::DeliveryState;
+use crate::mesh::{CommandResult, Mesh};
+use crate::ready::{CommandError, Outcome};
+use crate::step::Step;
+use crate::store_read::Read;
+use crate::store_write::{OutgoingMessage, Write};
+
+/// The bytes of an edit that precede its text.
+const EDIT_HEADER_BYTES: usize = Nonce::LEN + size_of::<u64>();
+
+/// A visible message that the user acts on.
+pub(super) struct Target {
+    /// The id under which it is stored.
+    pub(super) id: MessageId,
+    pub(super) contact: IdentityKey,
+    /// Its current content.
+    pub(super) content: Content,
+    annotations: Annotations,
+    /// The message, if we wrote it.
+    pub(super) ours: Option<OutgoingMessage>,
+}
+
+impl Target {
+    pub(super) fn load<R: Read>(
+        step: &Step<'_, R>,
+        id: MessageId,
+    ) -> Result<Option<Self>, R::Error> {
+        let ours = step.outgoing(&id)?;
+        let (contact, content) = match &ours {
+            // The marker of a deleted message has no signed bytes.
+            Some(message) => match stored_fields(&message.signed) {
+                Some(fields) => (message.contact, fields.body.content()),
+                None => (message.contact, Some(Content::Deleted)),
+            },
+            None => match step.incoming(&id)? {
+                Some(message) => (message.contact, message.body.content()),
+                None => return Ok(None),
+            },
+        };
+        let annotations = step.store.annotations(&id)?;
+        let content = content.map(|content| annotations.applied_to(content));
+        Ok(content.map(|content| Self { id, contact, content, annotations, ours }))
+    }
+
+    /// Returns the id by which the contact knows it, which changes when it is signed again.
+    fn wire_id(&self) -> MessageId {
+        let fields = self.ours.as_ref().and_then(|message| stored_fields(&message.signed));
+        fields.map_or(self.id, |fields| message_id(&fields.sender, &fields.audience, &fields.nonce))
+    }
+
+    /// Returns the message and its nonce if the user may still edit it or delete it for everyone.
+    pub(super) fn changeable(
+        &self,
+        now: UnixMillis,
+    ) -> Result<(&OutgoingMessage, Nonce), CommandError> {
+        let message = self.ours.as_ref().ok_or(CommandError::NotOwnMessage)?;
+        let fields = stored_fields(&message.signed);
+        let fields = fields.filter(|_| matches!(self.content, Content::Text { .. }));
+        let nonce = fields.ok_or(CommandError::NotAText)?.nonce;
+        if changeable_until(&message.contact, message.written_at).is_some_and(|until| now > until) {
+            return Err(CommandError::TooOld);
+        }
+        Ok((message, nonce))
+    }
+}
+
+/// Returns the time until which a text can be edited or deleted for everyone, or `None` if there is
+/// no limit: for a note to self, and for a text whose age is unknown because the clock was not set.
+pub fn changeable_until(contact: &IdentityKey, written_at: UnixMillis) -> Option<UnixMillis> {
+    (*contact != NOTE_TO_SELF && !written_at.is_unset())
+        .then(|| written_at.saturating_add(CHANGEABLE_FOR))
+}
+
+/// Returns the revision for a new action or timer, given the highest known one.
+pub(super) fn next_revision(highest: Option<u64>, now: UnixMillis) -> u64 {
+    highest.map_or(0, |highest| highest.saturating_add(1)).max(now.0)
+}
+
+impl Mesh {
+    pub(crate) fn reply<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        target: MessageId,
+        text: String,
+    ) -> Result<CommandResult, R::Error> {
+        Ok(match Target::load(step, target)? {
+            None => Err(CommandError::NoSuchMessage),
+            Some(target) if !target.content.can_be_answered() => Err(CommandError::NotAText),
+            Some(target) => self.send_reply(step, target.contact, text, Some(target.wire_id())),
+        })
+    }
+
+    pub(crate) fn react<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        target: MessageId,
+        emoji: String,
+    ) -> Result<CommandResult, R::Error> {
+        self.act(step, target, |target, now| {
+            if !emoji.is_empty() && !is_emoji(&emoji) {
+                return Err(CommandError::BadEmoji);
+            }
+            if !target.content.can_be_answered() {
+                return Err(CommandError::NotAText);
+            }
+            let before = target.annotations.own_reaction.as_ref();
+            if before.map_or("", |before| &before.text) == emoji {
+                return Ok(None);
+            }
+            let revision = next_revision(before.map(revision), now);
+            Ok(Some(Body::Reaction { target: target.wire_id(), revision, emoji }))
+        })
+    }
+
+    pub(crate) fn edit<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        target: MessageId,
+        text: String,
+    ) -> Result<CommandResult, R::Error> {
+        self.act(step, target, |target, now| {
+            let (message, nonce) = target.changeable(now)?;
+            if DeliveryState::of(message) == DeliveryState::Cancelled {
+                return Err(CommandError::Cancelled);
+            }
+            check_text(&text, BODY_BYTES_MAX - EDIT_HEADER_BYTES)?;
+            if target.content.text() == Some(&text) {
+                return Ok(None);
+            }
+            let revision = next_revision(target.annotations.edit.as_ref().map(revision), now);
+            Ok(Some(Body::Edit { nonce, revision, text }))
+        })
+    }
+
+    /// Sends and applies the action that `make` returns, in place of our earlier one of that type.
+    /// `make` returns `None` if the action would change nothing.
+    fn act<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        target: MessageId,
+        make: impl FnOnce(&Target, UnixMillis) -> Result<Option<Body>, CommandError>,
+    ) -> Result<CommandResult, R::Error> {
+        let Some(target) = Target::load(step, target)? else {
+            return Ok(Err(CommandError::NoSuchMessage));
+        };
+        let made = make(&target, step.now.wall);
+        let body = match made.and_then(|body| self.check_support(&target.contact).map(|()| body)) {
+            Ok(Some(body)) => body,
+            Ok(None) => return Ok(Ok(Outcome::Done)),
+            Err(error) => return Ok(Err(error)),
+        };
+        let replaced = body.body_type();
+        self.withdraw_actions(step, &target.id, |body_type| body_type == replaced)?;
+        self.send_action(step, &target, body);
+        Ok(Ok(Outcome::Done))
+    }
+
+    pub(super) fn send_action<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        target: &Target,
+        body: Body,
+    ) {
+        if let Some((action, _)) = self.compose_or_save(step, &target.contact, body) {
+            step.write(Write::ApplyOwnAction { action, target: target.id });
+        }
+    }
+
+    /// Stops and deletes those of our actions on a message whose type is selected.
+    pub(super) fn withdraw_actions<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        target: &MessageId,
+        is_selected: impl Fn(BodyType) -> bool,
+    ) -> Result<(), R::Error> {
+        for id in step.store.own_actions_on(target)? {
+            if let Some(action) = step.outgoing(&id)?.filter(|action| is_selected(action.body_type))
+            {
+                self.take_back(step, &action)?;
+                step.write(Write::DeleteMessage(id));
+            }
+        }
+        Ok(())
+    }
+
+    /// Returns the availability of reactions, edits, deletion for everyone and timers in the
+    /// conversation with this party.
+    pub fn action_support(&self, contact: &IdentityKey) -> ActionSupport {
+        self.contact_book.action_support(contact)
+    }
+
+    // req: ACT-20
+    pub(super) fn check_support(&self, contact: &IdentityKey) -> Result<(), CommandError> {
+        self.check_recipient(contact)?;
+        match self.action_support(contact) {
+            ActionSupport::Available => Ok(()),
+            ActionSupport::OldVersion => Err(CommandError::OldVersion),
+            ActionSupport::NotAccepted => Err(CommandError::NotAccepted),
+            ActionSupport::NotAContact => Err(CommandError::NotAContact),
+        }
+    }
+}
+
+pub(super) const fn check_text(text: &str, limit: usize) -> Result<(), CommandError> {
+    match text.len() {
+        0 => Err(CommandError::TextEmpty),
+        len if len > limit => Err(CommandError::TextTooLong { len, limit }),
+        _ => Ok(()),
+    }
+}
+
+const fn revision(revised: &Revised) -> u64 {
+    revised.revision
+}
+
+/// Returns true if the text fits and has only characters from the blocks that emoji use. Whole
+/// blocks are allowed, so that emoji from later versions of Unicode work too.
+fn is_emoji(text: &str) -> bool {
+    let is_symbol = |c| {
+        matches!(c, '©' | '®' | '‼' | '⁉' | '™' | 'ℹ' | '〰' | '〽' | '㊗' | '㊙' | '\u{20e3}')
+            || matches!(c, '\u{2190}'..='\u{2bff}' | '\u{1f000}'..='\u{1faff}')
+    };
+    // Keycap bases, the joiner, variation selectors and the tags of regional flags.
+    let is_part = |c| {
+        matches!(c, '0'..='9' | '#' | '*' | '\u{200d}' | '\u{fe0e}' | '\u{fe0f}')
+            || matches!(c, '\u{e0020}'..='\u{e007f}')
+    };
+    text.len() <= EMOJI_BYTES_MAX
+        && text.chars().any(is_symbol)
+        && text.chars().all(|c| is_symbol(c) || is_part(c))
+}
