@@ -445,7 +445,7 @@ impl Store {
     /// See [`Store::history`].
     pub fn unread_from(&self, contact: &IdentityKey) -> Result<u64, StoreError> {
         let Some(person) = self.db.person(contact)? else { return Ok(0) };
-        let query = "SELECT count FROM unread WHERE conversation = ?1";
+        let query = "SELECT count FROM unread WHERE person = ?1";
         let count = self.db.row(query, [person], |row| row.get::<_, i64>(0))?;
         Ok(count.unwrap_or(0).cast_unsigned())
     }
