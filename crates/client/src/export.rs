@@ -159,7 +159,6 @@ pub async fn to_file(
 /// # Errors
 ///
 /// [`ExportError::Session`], [`ExportError::Write`] or [`ExportError::Changed`].
-// req: ACT-18
 pub async fn write(
     session: &Session,
     who: &str,

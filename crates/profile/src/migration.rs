@@ -68,8 +68,7 @@ impl Profile {
             progress(MigrationProgress { done, total });
         };
         let (key, entropy) = (self.key().clone(), Box::new(OsEntropy));
-        let _ = &mut report as &mut dyn FnMut(u64, u64);
-        let opened = Store::open(self.store_path(), key, entropy);
+        let opened = Store::open_with_progress(self.store_path(), key, entropy, &mut report);
         if published.is_some() {
             files::remove_quietly(&path);
         }

@@ -10,7 +10,10 @@ pub(crate) enum ConversationCommand {
     /// React to a message with an emoji
     ///
     /// You have one reaction per message, so a new one replaces the previous one.
-    #[command(after_help = examples!("tortalk react 3fa9c2d1 👍", "tortalk react 3fa9c2d1 --remove"))]
+    #[command(after_help = examples!(
+        "tortalk react 3fa9c2d1 👍",
+        "tortalk react 3fa9c2d1 --remove"
+    ))]
     React(React),
 
     /// Change the text of a message that you sent in the last 7 days

@@ -80,13 +80,7 @@ impl<'c> NodeConnection<'c> {
     pub(super) async fn open(context: &'c Context) -> Result<Self, Failure> {
         let session = context.session(Reach::Network, &mut None).await?;
         let events = session.events().await?;
-        Ok(Self {
-            context,
-            reach,
-            node: Some(Node { session, events }),
-            opening: None,
-            stays: false,
-        })
+        Ok(Self { context, node: Some(Node { session, events }), opening: None, stays: false })
     }
 
     /// True if another process runs the node, which then outlives this one.

@@ -127,7 +127,7 @@ impl<'a> Document<'a> {
         html + "</article>\n"
     }
 
-    /// The direction is a word of ours, so that no contact's name can claim a message as the user's.
+    /// The direction is a word of ours, so that no name can claim a message as the user's.
     fn header(&self, item: &TimelineItem) -> String {
         let time = time_format::with_offset(item.message.sent_at);
         match (self.is_note_to_self(), is_incoming(item)) {
