@@ -117,6 +117,7 @@ fn delivery_state(state: &str, peers: Option<u32>) -> Result<DeliveryState, Chec
         (Shown::Read, None) => DeliveryState::Read,
         (Shown::NotConfirmed, None) => DeliveryState::NotConfirmed,
         (Shown::Cancelled, None) => DeliveryState::Cancelled,
+        (Shown::Saved, None) => DeliveryState::Saved,
         _ => {
             let seen = format!("`{state}` with {peers:?} peers is not a delivery state");
             return Err(CheckFailure::new(Invariant::NoInternalError, seen));
