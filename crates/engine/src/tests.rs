@@ -1,6 +1,7 @@
 //! The engine on a real profile, with a driver that the test controls.
 #![expect(clippy::disallowed_methods, reason = "the tests inspect the profile's files")]
 
+mod conversations;
 mod driver;
 mod history;
 mod keys;
@@ -257,8 +258,9 @@ fn a_committed_request_succeeds_even_if_reading_back_fails() {
         bench.engine.commit_batch(&mut batch).unwrap();
         bench.reopen_after(&format!(
             "{hide}
-            CREATE VIEW message AS SELECT id, message_id, direction, {value} AS shown FROM m;
-            CREATE VIEW unread AS SELECT person, {value} AS count FROM m;"
+            CREATE VIEW message AS SELECT id, conversation, direction, number, place, sealed,
+                {value} AS shown FROM m;
+            CREATE VIEW unread AS SELECT conversation AS person, {value} AS count FROM m;"
         ));
         // Corruption stops the engine, but only after the output is dispatched.
         let ended = bench.engine.dispatch(batch);

@@ -13,7 +13,7 @@ pub enum Party {
     Them,
 }
 
-/// A text or emoji with its revision. The derived order is the one in which they replace each other.
+/// A text or emoji with its revision. In the derived order, the greater replaces the other.
 ///
 /// `Debug` omits the text.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
@@ -38,7 +38,7 @@ impl fmt::Debug for Revised {
     }
 }
 
-/// The effect of the actions on a message. Each field only grows, and a deletion absorbs everything,
+/// The effect of the actions on a message. Each field only grows, and a deletion absorbs the rest,
 /// so the result is independent of the order and repetition of the actions.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 #[non_exhaustive]

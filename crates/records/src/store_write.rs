@@ -115,7 +115,7 @@ pub enum Write {
         /// Time of the next attempt by our clock, or `None` to stop.
         at: Option<UnixMillis>,
     },
-    /// Inserts an incoming message, unless it was deleted, and applies the actions that wait for it.
+    /// Inserts an incoming message, unless it was deleted, and applies its waiting actions.
     PutIncoming(Box<IncomingMessage>),
     /// Records when we created a receipt for an incoming message.
     ReceiptMade {

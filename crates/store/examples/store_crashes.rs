@@ -226,6 +226,8 @@ fn conversation_writes(n: u8) -> Vec<Write> {
                 evidence: Evidence::Handed { peer: person(who), at: at(0) },
             },
             Write::MarkRead(message_id(n - 3)),
+            // The long message. A deletion also truncates the write-ahead log.
+            Write::DeleteMessage(message_id(n - 1)),
             Write::Expire { before: UnixMillis(u64::from(n.saturating_sub(20)) * HOUR) },
         ],
     }

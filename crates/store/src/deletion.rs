@@ -1,7 +1,7 @@
 //! Deleting messages and clearing conversations.
 //!
 //! A deleted message leaves its entry in `message_id` as a tombstone. Its nonce is overwritten, and
-//! the write-ahead log is truncated after the commit, so no file holds anything that decrypts to it.
+//! the write-ahead log is truncated after the commit, so nothing in a file decrypts to it.
 
 use tortalk_model::{IdentityKey, MessageId};
 use tortalk_seal::BodyType;
@@ -126,7 +126,7 @@ impl Store {
         Ok(())
     }
 
-    /// Continues clearing a conversation, in its own transaction. Returns true if there may be more.
+    /// Clears more of a conversation, in its own transaction. Returns true if more may remain.
     pub(crate) fn continue_clearing(&mut self) -> Result<bool, StoreError> {
         let next = "SELECT id, clearing FROM conversation WHERE clearing IS NOT NULL LIMIT 1";
         let Some((id, through)) = self.db.row(next, [], |row| Ok((row.get(0)?, row.get(1)?)))?

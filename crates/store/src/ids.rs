@@ -1,7 +1,7 @@
 //! Keyed hashes of message and envelope ids, and the index of message ids.
 //!
 //! Both ends of a conversation know the same ids, so ids in clear would let anyone match two seized
-//! databases. The hashes have a key of their own, which stays the same when the profile key changes:
+//! databases. The hashes have a key of their own, which survives a change of the profile key:
 //! a tombstone is only a hash and cannot be computed again.
 
 use tortalk_model::{EnvelopeId, MessageId};
@@ -76,7 +76,8 @@ impl Db {
     pub(crate) fn put_id(&self, id: &MessageId, kind: i64, row: i64) -> Result<(), StoreError> {
         self.execute(
             "INSERT INTO message_id (tag, kind, message) VALUES (?1, ?2, ?3)
-             ON CONFLICT DO UPDATE SET message = excluded.message WHERE message != excluded.message",
+             ON CONFLICT DO UPDATE SET message = excluded.message
+             WHERE message != excluded.message",
             (self.ids.message(id), kind, row),
         )?;
         Ok(())

@@ -15,7 +15,7 @@
 //!   the plaintext layouts
 //! - `ids`: keyed hashes of ids, and tombstones
 //! - `apply`, `put_messages`, `reads`: writes and reads for the state machine
-//! - `conversations`, `actions`, `timers`, `deletion`: settings, the effects of reactions and edits,
+//! - `conversations`, `actions`, `timers`, `deletion`: settings, reactions and edits,
 //!   disappearing messages, and erasure
 //! - `evidence`: delivery evidence, with deduplicated proofs
 //! - `history`, `timeline`, `search`: user queries

@@ -100,8 +100,8 @@ impl Store {
     }
 
     /// Like [`Store::open`]. While the messages of an older version are converted, `progress` is
-    /// called with their number so far and the total; the two are equal once it is done. An
-    /// interrupted conversion is resumed.
+    /// called with their number so far and the total. Both are 0 at first, and equal again once it
+    /// is done. An interrupted conversion is resumed.
     ///
     /// # Errors
     ///

@@ -38,16 +38,22 @@ pub(crate) enum KeyCheck {
 }
 
 /// Opens a profile's database and brings it to the current schema. While rows are moved, `progress`
-/// is called with the number of messages so far and the total.
+/// is called with the number of messages so far and the total; first with zeros.
 pub(crate) fn open(
     path: &Path,
     (key, check): (&ProfileKey, KeyCheck),
     entropy: &mut dyn Entropy,
     progress: &mut dyn FnMut(u64, u64),
 ) -> Result<Connection, StoreError> {
+    let mut has_started = false;
     tortalk_sqlite::open_converting(path, &SCHEMA, |connection, next| {
         if check == KeyCheck::Required && next > 1 && !has_key(connection, key)? {
             return Err(StoreError::WrongKey { path: path.to_owned() });
+        }
+        // Earlier migrations and building the indexes take time too.
+        if next > 1 && !has_started {
+            has_started = true;
+            progress(0, 0);
         }
         if next != CONVERSION_PRECEDES {
             return Ok(());

@@ -333,8 +333,8 @@ impl Mesh {
         }
     }
 
-    /// Returns the user's undelivered messages and actions to `identity` in order, and the text of a
-    /// deferred request. Cancels all other messages.
+    /// Returns the user's undelivered messages and actions to `identity` in order, and the text of
+    /// a deferred request. Cancels all other messages.
     fn take_undelivered<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,

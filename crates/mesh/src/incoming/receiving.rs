@@ -349,8 +349,8 @@ impl Mesh {
     }
 }
 
-/// Returns true for equal bodies, and for two requests with the same text. A sender who signs a message
-/// again changes only its position in a chain, or the card in it.
+/// Returns true for equal bodies, and for two requests with the same text. A sender who signs a
+/// message again changes only its position in a chain, or the card in it.
 fn has_same_text(one: &Body, other: &Body) -> bool {
     match (one, other) {
         (Body::ContactRequest { text: one, .. }, Body::ContactRequest { text: other, .. }) => {

@@ -30,8 +30,8 @@ const EXAMINED_MAX: usize = 1024;
 const NO_CHAIN: ChainId = ChainId::from_bytes([0; 8]);
 
 impl Mesh {
-    /// Signs an undelivered message, or the text of a request, for the current identities, and starts
-    /// its delivery again.
+    /// Signs an undelivered message, or the text of a request, for the current identities, and
+    /// starts its delivery again.
     // req: REQ-42
     pub(crate) fn resign_text<R: Read>(
         &mut self,
@@ -281,8 +281,10 @@ pub(crate) fn body_for_successor(message: &OutgoingMessage) -> Body {
 
 /// Returns true if `new` is `stored`, or the text into which that request was turned.
 fn is_same_content(stored: &Body, new: &Body) -> bool {
-    stored == new
-        || matches!((stored.content(), new), (Some(Content::Request(one)), Body::Text(other)) if one == *other)
+    match (stored.content(), new) {
+        (Some(Content::Request(one)), Body::Text(other)) => one == *other,
+        _ => stored == new,
+    }
 }
 
 pub(super) fn signed_of(message: &OutgoingMessage) -> Option<SignedMessage> {

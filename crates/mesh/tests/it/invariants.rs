@@ -144,7 +144,10 @@ pub(crate) fn check_ready(ready: &Ready, store: &Store) {
     for answer in &ready.answers {
         match &answer.outcome {
             Ok(Outcome::Queued { message_id, state }) => {
-                let message = store.outgoing(message_id).expect("readable").expect("it is durable");
+                let Some(message) = store.outgoing(message_id).expect("readable") else {
+                    assert_eq!(*state, DeliveryState::Cancelled, "only a deletion removes its row");
+                    return;
+                };
                 assert_eq!(DeliveryState::of(&message), *state);
             }
             Ok(Outcome::Contact(identity) | Outcome::ContactOfOtherName { identity, .. }) => {
@@ -206,7 +209,10 @@ fn check_event(event: &Event, ready: &Ready, store: &Store) {
             assert_eq!(stored.as_ref(), Some(&**message), "shown and not stored");
         }
         Event::StateChanged { message_id, state, .. } => {
-            let message = store.outgoing(message_id).expect("readable").expect("it is durable");
+            let Some(message) = store.outgoing(message_id).expect("readable") else {
+                assert_eq!(*state, DeliveryState::Cancelled, "only a deletion removes its row");
+                return;
+            };
             // Of several changes in one step, the store reflects the last.
             let later = ready.events.iter().rev().find_map(|event| match event {
                 Event::StateChanged { message_id: id, state, .. } if id == message_id => {

@@ -1,6 +1,7 @@
 //! Integration tests of the state machine with a real store: full conversations over real links in
 //! virtual time, and a scripted peer (the puppet) that breaks one rule at a time.
 
+mod actions;
 mod adopting;
 mod cards;
 mod cards_order;
@@ -43,4 +44,5 @@ mod sealing;
 mod strangers;
 mod succession;
 mod test_node;
+mod timers;
 mod world;

@@ -8,14 +8,16 @@ use std::path::Path;
 use rusqlite::Connection;
 use rusqlite::types::Value;
 use tortalk_model::{Envelope, EnvelopeHeader, UnixMillis};
-use tortalk_records::{Evidence, HeldEnvelope, OutgoingMessage, Purpose, Write};
+use tortalk_records::{
+    Evidence, HeldEnvelope, IncomingMessage, OutgoingMessage, Placement, Purpose, Write,
+};
 use tortalk_seal::{Body, ReceiptKind};
 use tortalk_store::vault::ProfileKey;
 use tortalk_store::{Store, StoreError};
 use tortalk_testkit::contains_bytes;
 
 use crate::world::{
-    HOUR, carried, contact, entropy, envelope, incoming, key, message_id, outgoing, person,
+    HOUR, carried, contact, edit, entropy, envelope, incoming, key, message_id, outgoing, person,
     purge_key, request,
 };
 
@@ -23,6 +25,17 @@ const PAGE: &str = include_str!("../../../../docs/history-at-rest.md");
 const NOW: UnixMillis = UnixMillis(500_000 * HOUR);
 /// Integers in this range are times: nothing else in the test data comes near it.
 const TIMES: Range<i64> = 1_700_000_000_000..1_900_000_000_000;
+
+/// The columns that a key change keeps although they differ between profiles: the hashes of ids,
+/// which have their own key, and the nonces.
+const UNCHANGED: [(&str, &str); 6] = [
+    ("message_id", "tag"),
+    ("waiting_action", "target"),
+    ("declined", "tag"),
+    ("seen", "tag"),
+    ("owed", "seen"),
+    ("nonce", "bytes"),
+];
 
 /// The values of each column, by table and column name.
 type Columns = BTreeMap<(String, String), Vec<Value>>;
@@ -48,8 +61,10 @@ fn fill(path: &Path, key: ProfileKey) -> Store {
     let receipt =
         Evidence::Receipt { kind: ReceiptKind::Read, at: NOW, proof: vec![7; 1000].into() };
     let own = HeldEnvelope { purpose: Purpose::Receipt, ..carried(2, 1) };
-    let mut store = Store::create(path, key, entropy()).expect("a new database");
+    let mut store = Store::create(path, key.clone(), entropy()).expect("a new database");
     store.begin().expect("a transaction");
+    let timed = Body::Timed { seconds: 30, inner: Box::new(Body::Text("d".into())) };
+    let waiting = IncomingMessage { received_at: NOW, ..incoming(7, 1, edit(1, "e")) };
     let writes = [
         Write::PutContact(Box::new(contact(1, "Bob"))),
         Write::PutRequest(Box::new(request(4, 2, "hello"))),
@@ -67,10 +82,19 @@ fn fill(path: &Path, key: ProfileKey) -> Store {
         Write::Seen { envelope_id: envelope(2).id(), until: NOW, purge_key: None },
         Write::OwePurge { peer, envelope_id },
         Write::PutUnopened { envelope: Box::new(envelope(3)), until: NOW },
+        Write::PutIncoming(Box::new(incoming(6, 1, timed))),
+        Write::StartTimer { message_id: message_id(6), at: NOW },
+        Write::PutAction { action: Box::new(waiting), targets: vec![message_id(8)] },
+        Write::ApplyOwnAction { action: message_id(1), target: message_id(3) },
+        Write::SetPlacement { contact: peer, placement: Placement::Pinned },
     ];
     store.apply(&writes).expect("the writes apply");
     store.commit().expect("a commit");
-    store
+    drop(store);
+    // Only a large conversation would set this column.
+    let clearing = "UPDATE conversation SET clearing = 0";
+    Connection::open(path).and_then(|db| db.execute(clearing, [])).expect("a change");
+    Store::open(path, key, entropy()).expect("the same database")
 }
 
 /// Reads a closed database without its key. NULLs are left out.
@@ -160,7 +184,13 @@ fn a_key_change_replaces_every_keyed_value_and_nothing_else() {
     let (before, after, native) = (read(&old), read(&new), filled_with(other_key()));
     let file = std::fs::read(&new).expect("the copy");
     for (name, kind) in observed_kinds() {
-        if kind == Kind::Sealed {
+        if UNCHANGED.contains(&(name.0.as_str(), name.1.as_str())) {
+            assert_eq!(after[&name], before[&name], "{name:?}");
+            continue;
+        }
+        if name.0 == "meta" {
+            assert_eq!(after[&name].len(), before[&name].len() + 1, "the key for ids is added");
+        } else if kind == Kind::Sealed {
             assert_eq!(after[&name].len(), before[&name].len(), "{name:?}");
         } else {
             assert_eq!(after[&name], native[&name], "{name:?}");

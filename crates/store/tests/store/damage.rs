@@ -90,7 +90,7 @@ const SEALED: [(&str, &str); 11] = [
     ("contact", "id = 2"),
     ("request", "id = 2"),
     ("message", "id = 3"),
-    ("outgoing", "message = 3"),
+    ("delivery", "message = 3"),
     ("incoming", "message = 4"),
     ("evidence", "id = 2"),
     ("envelope", "id = 2"),
@@ -147,11 +147,12 @@ fn columns_in_clear_are_bound_to_what_is_sealed() {
         ("contact", "UPDATE contact SET id = 9 WHERE id = 2"),
         ("contact", "UPDATE contact SET person = 3 WHERE id = 2"),
         ("request", "UPDATE request SET person = 3 WHERE id = 2"),
-        ("message", "UPDATE message SET person = 1 WHERE id = 3"),
+        ("message", "UPDATE message SET conversation = 1 WHERE id = 3"),
         ("message", "UPDATE message SET number = 9 WHERE id = 3"),
-        ("message", "UPDATE message SET message_id = randomblob(32) WHERE id = 3"),
-        ("outgoing", "UPDATE outgoing SET retry_at = 5 WHERE message = 3"),
-        ("outgoing", "UPDATE outgoing SET waiting_for = 1 WHERE message = 3"),
+        ("message", "UPDATE nonce SET bytes = zeroblob(24) WHERE message = 3"),
+        ("message", "UPDATE message_id SET message = 1 WHERE message = 3"),
+        ("delivery", "UPDATE delivery SET retry_at = 5 WHERE message = 3"),
+        ("delivery", "UPDATE delivery SET recipient = 1 WHERE message = 3"),
         ("incoming", "UPDATE incoming SET unread_from = 1 WHERE message = 4"),
         ("evidence", "UPDATE evidence SET tag = zeroblob(16) WHERE id = 2"),
         ("envelope", "UPDATE envelope SET person = 1 WHERE id = 2"),
@@ -169,8 +170,8 @@ fn columns_in_clear_are_bound_to_what_is_sealed() {
 
 #[test]
 fn missing_required_rows_are_damage() {
-    let gone = "DELETE FROM evidence; DELETE FROM outgoing WHERE message = 3";
-    assert_damaged("outgoing", after(gone));
+    let gone = "DELETE FROM evidence; DELETE FROM delivery WHERE message = 3";
+    assert_damaged("delivery", after(gone));
     assert_damaged("incoming", after("DELETE FROM incoming WHERE message = 4"));
 }
 

@@ -1,7 +1,9 @@
 //! Tests of the store on real files: comparison with an oracle, and confidentiality at rest.
 
+mod actions;
 mod columns;
 mod damage;
+mod deletion;
 mod envelopes;
 mod history;
 mod lifecycle;
@@ -9,7 +11,9 @@ mod oracle;
 mod order;
 mod random;
 mod repair_state;
+mod schema4;
 mod size;
+mod upgrade;
 mod visible;
 mod world;
 mod writes;

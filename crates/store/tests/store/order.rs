@@ -149,11 +149,12 @@ fn rolled_back_message_has_no_position() {
 }
 
 /// Downgrades the database to the first schema.
-fn to_schema_1(connection: &Connection) {
-    to_schema_2(connection);
+fn to_schema_1(path: &std::path::Path) -> Connection {
+    let connection = to_schema_2(path);
     let back = "DROP INDEX message_place; ALTER TABLE message DROP COLUMN place;
         PRAGMA user_version = 1";
     connection.execute_batch(back).expect("the first schema");
+    connection
 }
 
 #[test]
@@ -163,7 +164,7 @@ fn conversations_of_the_first_schema_keep_their_order() {
     let before = store_after(&world.store, 0);
     let (path, dir) = (world.path(), world.dir);
     drop(world.store);
-    to_schema_1(&Connection::open(&path).expect("the file"));
+    drop(to_schema_1(&path));
     let store = Store::open(&path, key(), entropy()).expect("the same database");
     let mut world = World { dir, store };
     assert_eq!(world.store.history(Some(&person(0)), Rows::ALL, 9), Ok(before));
@@ -182,8 +183,7 @@ fn crash_during_position_migration_changes_nothing() {
     let before = all(&world.store);
     let (path, _dir) = (world.path(), world.dir);
     drop(world.store);
-    let connection = Connection::open(&path).expect("the file");
-    to_schema_1(&connection);
+    let connection = to_schema_1(&path);
     connection.query_row("PRAGMA wal_checkpoint(TRUNCATE)", [], |_| Ok(())).expect("a short log");
     // A tiny cache forces pages to spill to disk before the commit.
     connection.execute_batch("PRAGMA cache_size = 2; BEGIN IMMEDIATE").expect("a transaction");

@@ -161,13 +161,15 @@ fn what_is_due_to_one_person_is_found_among_that_of_all() {
     assert_eq!(unfinished(Some(2)), []);
 }
 
-/// Downgrades the database to the second schema.
-pub(crate) fn to_schema_2(connection: &Connection) {
+/// Downgrades a closed database to the second schema.
+pub(crate) fn to_schema_2(path: &std::path::Path) -> Connection {
+    let connection = crate::schema4::to_schema_4(path);
     let back = "DROP INDEX evidence_proof; DROP INDEX evidence_long;
         ALTER TABLE evidence DROP COLUMN proof; DROP TABLE proof;
         DROP INDEX outgoing_due_to; ALTER TABLE outgoing DROP COLUMN due_to;
         DROP TABLE unread; DROP INDEX envelope_here; PRAGMA user_version = 2";
     connection.execute_batch(back).expect("the schema before");
+    connection
 }
 
 #[test]
@@ -178,7 +180,7 @@ fn migration_backfills_the_counts() {
     world.write(&[Write::MarkRead(message_id(6))]);
     let (path, dir) = (world.path(), world.dir);
     drop(world.store);
-    to_schema_2(&Connection::open(&path).expect("the file"));
+    drop(to_schema_2(&path));
     let store = Store::open(&path, key(), entropy()).expect("the same database");
     let mut world = World { dir, store };
     let unread = |world: &World| [0, 1, 2].map(|n| world.store.unread_from(&person(n)));

@@ -86,6 +86,7 @@ fn secrets() -> Vec<(&'static str, Vec<u8>)> {
         ("an adopted relay", b"relay-of-an-invite".to_vec()),
         ("our mailbox", bytes32("mailbox", 3).to_vec()),
         ("an unopened envelope's mailbox", bytes32("mailbox", 2).to_vec()),
+        ("a message's id", crate::world::message_id(2).as_bytes().to_vec()),
         ("the key", KEY.to_vec()),
     ]
 }
@@ -171,7 +172,7 @@ fn a_canary_in_clear_is_found_in_every_form() {
                 None => in_form(&secret, form),
             };
             connection
-                .execute("INSERT INTO seen (envelope_id, until) VALUES (?1, 1)", [planted])
+                .execute("INSERT INTO seen (tag, until) VALUES (?1, 1)", [planted])
                 .expect("a row in clear");
             drop(connection);
             assert!(found(dir.path(), &secret).contains(&form), "{what} as {form}");

@@ -1,7 +1,7 @@
 //! Test fixtures: a temporary database and builders for the values used in writes.
 
 use core::net::Ipv4Addr;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicU64, Ordering};
 
 use tempfile::TempDir;
@@ -10,7 +10,7 @@ use tortalk_keys::relay::{RelayAddress, RelayHost};
 use tortalk_model::envelope::purge_hash;
 use tortalk_model::limits::{SUITE_1, SUITE_1_ENC_BYTES, SUITE_1_TAG_BYTES};
 use tortalk_model::{
-    ChainId, Envelope, EnvelopeHeader, IdentityKey, KeyId, MailboxKey, MessageId, PurgeKey,
+    ChainId, Envelope, EnvelopeHeader, IdentityKey, KeyId, MailboxKey, MessageId, Nonce, PurgeKey,
     SignedHash, UnixMillis,
 };
 use tortalk_records::{
@@ -18,8 +18,8 @@ use tortalk_records::{
     Purpose, RequestSource, Write,
 };
 use tortalk_seal::{Body, BodyType};
-use tortalk_store::Store;
 use tortalk_store::vault::ProfileKey;
+use tortalk_store::{Change, Store};
 use tortalk_testkit::Seeded;
 
 pub(crate) const HOUR: u64 = 3_600_000;
@@ -57,6 +57,16 @@ impl World {
         self.store.apply(writes).expect("writes apply");
         self.store.commit().expect("the disk takes it");
     }
+
+    /// Runs all background work and returns its changes.
+    pub(crate) fn finish_work(&mut self) -> Vec<Change> {
+        let mut changes = Vec::new();
+        while self.store.has_work() {
+            self.store.work().expect("background work");
+            changes.extend(self.store.take_changes());
+        }
+        changes
+    }
 }
 
 pub(crate) fn key() -> ProfileKey {
@@ -80,6 +90,42 @@ pub(crate) fn person(n: u8) -> IdentityKey {
 
 pub(crate) fn message_id(n: u8) -> MessageId {
     MessageId::from_bytes(bytes32("message", n))
+}
+
+/// Like [`message_id`], for tests with many messages.
+pub(crate) fn numbered_id(n: u32) -> MessageId {
+    MessageId::from_bytes(tortalk_model::hash::labelled(b"numbered", &[&n.to_be_bytes()]))
+}
+
+/// Returns the bytes of all files in a directory.
+pub(crate) fn files_of(dir: &Path) -> Vec<u8> {
+    let entries = std::fs::read_dir(dir).expect("a folder");
+    entries
+        .flat_map(|entry| std::fs::read(entry.expect("an entry").path()).expect("a file"))
+        .collect()
+}
+
+/// Returns the write for incoming message `n`, an action on message `target`.
+pub(crate) fn action(n: u8, from: u8, body: Body, target: u8) -> Write {
+    Write::PutAction {
+        action: Box::new(incoming(n, from, body)),
+        targets: vec![message_id(target)],
+    }
+}
+
+// The store takes the target from the write, not from these bodies.
+
+pub(crate) fn edit(revision: u64, text: &str) -> Body {
+    Body::Edit { nonce: Nonce::from_bytes([0; 16]), revision, text: text.into() }
+}
+
+pub(crate) fn react(revision: u64, emoji: &str) -> Body {
+    Body::Reaction { target: message_id(0), revision, emoji: emoji.into() }
+}
+
+pub(crate) fn delete() -> Body {
+    let (nonce, chain_id) = (Nonce::from_bytes([0; 16]), ChainId::from_bytes([0; 8]));
+    Body::Delete { nonce, chain_id, counter: 0 }
 }
 
 /// Returns a relay address.
