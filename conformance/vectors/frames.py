@@ -21,6 +21,8 @@ FRAME_MAX = 131_072
 CRITICAL = 0x8000
 UNKNOWN_BYTES_MAX = 1_048_576
 BEACON_MAX = 64
+#: Fields that the vectors do not list.
+OMITTED = {"tortalk.v1.Auth.earlier"}
 
 
 def _compile(*names: str) -> list[Any]:
@@ -183,7 +185,8 @@ class FrameReader:
 
 def shown(message: Message) -> dict[str, Any]:
     """Returns the fields of a message in the format of the vectors."""
-    return {field.name: _shown_field(message, field) for field in message.DESCRIPTOR.fields}
+    fields = (field for field in message.DESCRIPTOR.fields if field.full_name not in OMITTED)
+    return {field.name: _shown_field(message, field) for field in fields}
 
 
 def _shown_field(message: Message, field: Any) -> Any:

@@ -22,7 +22,8 @@ fn frames() {
          frame in it is accepted; `output.frames` lists those that are not skipped, with 64-bit \
          numbers as decimal text. `decode`: no framing or no protobuf. `rule`: a type, length or \
          value that is not allowed. A stream may end inside a frame. Where `times` is given, the \
-         stream is `stream` so many times, one behind the other.",
+         stream is `stream` so many times, one behind the other. The output omits the optional \
+         `earlier` of an Auth.",
         frame_vectors(),
         |vector| run_frames(&stream_of(vector)),
     );
