@@ -11,6 +11,9 @@ use tortalk_node::control::protocol::{
 use crate::exit::Failure;
 use crate::text;
 
+/// The length of a whole message id. An older node accepts no shorter one.
+const ID_DIGITS: usize = 64;
+
 /// An item as `history` and `chat` print it. A plain text has only the fields of its message.
 #[derive(Serialize)]
 pub(crate) struct FlatItem<'a> {
@@ -67,7 +70,7 @@ pub(crate) async fn request(session: &Session, request: Request) -> Result<Respo
         Request::Timeline { with, before, below, after, limit, search } => {
             Request::History { with, before, below, after, limit, search }
         }
-        Request::Item { id } => Request::Message { id },
+        Request::Item { id } if id.len() == ID_DIGITS => Request::Message { id },
         _ => return Err(ClientError::Answer.into()),
     };
     match session.request(older).await? {

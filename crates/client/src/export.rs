@@ -135,6 +135,7 @@ pub async fn to_file(
     }
     let folder = path.parent().filter(|folder| !folder.as_os_str().is_empty());
     let folder = folder.unwrap_or_else(|| Path::new("."));
+    folder.metadata().map_err(failed)?;
     let mut builder = tempfile::Builder::new();
     let partial = builder.prefix("tortalk-").suffix(".partial").tempfile_in(folder);
     let (mut file, partial) = partial.map_err(failed)?.into_parts();

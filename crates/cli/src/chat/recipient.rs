@@ -18,7 +18,7 @@ pub(super) async fn resolve_recipient(
     link: &NodeConnection<'_>,
     who: &str,
 ) -> Result<ContactLine, RequestFailure> {
-    if who == NOTE_TO_SELF {
+    if who.trim().eq_ignore_ascii_case(NOTE_TO_SELF) {
         return note_to_self(link).await;
     }
     let ask = || link.request(Request::Contact { who: who.to_owned() });

@@ -43,9 +43,19 @@ pub(crate) async fn react(context: &Context, args: React) -> Result<(), Failure>
 }
 
 pub(crate) async fn edit(context: &Context, args: Edit) -> Result<(), Failure> {
-    let request = Request::Edit { id: args.id, text: text_argument(&args.text)? };
+    let text = text_argument(&args.text)?;
     let delivery = deliver(context, args.wait, async |session| {
-        Ok(vec![items::item_for(session, request.clone()).await?])
+        let target = items::item(session, &args.id).await?;
+        // The node would send nothing, so there would be no delivery to report.
+        if !items::is_incoming(&target)
+            && !target.edited
+            && target.message.text.as_ref() == Some(&text)
+        {
+            let line = "the message already has this text";
+            return Err(RequestError::new(ErrorKind::NotAllowed, line).into());
+        }
+        let request = Request::Edit { id: target.message.message_id, text: text.clone() };
+        Ok(vec![items::item_for(session, request).await?])
     });
     delivery.await?.report(context.out)
 }

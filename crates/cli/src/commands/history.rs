@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use tortalk_client::session::{Reach, Session};
 use tortalk_client::{strings, time_format};
 use tortalk_node::control::protocol::{
-    DeliveryState, MessageLine, Request, Response, TimelineItem,
+    ContentKind, DeliveryState, MessageLine, Request, Response, TimelineItem,
 };
 
 use crate::args;
@@ -79,8 +79,8 @@ pub(crate) async fn history(context: &Context, args: args::History) -> Result<()
         for line in message_lines(out, &format!("{day}  {id}"), item) {
             out.line(&line)?;
         }
-        if args.steps && message.delivery_state().is_some_and(|state| state != DeliveryState::Saved)
-        {
+        let travels = message.delivery_state().is_some_and(|state| state != DeliveryState::Saved);
+        if args.steps && travels && item.kind != ContentKind::Deleted {
             for line in step_lines(out, message, accepted.contains(&message.identity)) {
                 out.line(&line)?;
             }

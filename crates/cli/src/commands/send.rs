@@ -68,7 +68,11 @@ async fn queue_and_report(
     wait: u64,
     queue: impl AsyncFnOnce(&Session) -> Result<(Response, Option<&'static str>), Failure>,
 ) -> Result<(), Failure> {
-    let reach = if wait == 0 || who == NOTE_TO_SELF { Reach::Profile } else { Reach::Network };
+    let reach = if wait == 0 || who.trim().eq_ignore_ascii_case(NOTE_TO_SELF) {
+        Reach::Profile
+    } else {
+        Reach::Network
+    };
     let out = context.out;
     let (sent, said, kept, running, recipient, plain_text) = context
         .with_node(reach, async |session| {
