@@ -6,6 +6,7 @@ use std::time::Duration;
 
 use tempfile::TempDir;
 use tortalk_client::doctor::{self, Check, Finding, Verdict};
+use tortalk_client::export::{self, Format};
 use tortalk_client::profiles::{self, OpenProfileError, Passphrase, given};
 use tortalk_client::session::{Reach, Session, SessionError};
 use tortalk_node::control::event::NodeEvent;
@@ -91,4 +92,43 @@ async fn the_doctor_examines_a_node_of_its_own_process() {
     session.close().await.expect("an end in order");
     let closed = doctor::examine(&dir, given(None)).await;
     assert!(closed.iter().any(|finding| finding.check == Check::Profile));
+}
+
+/// Runs a closure at its first write, which happens while the first page is being exported.
+struct InterruptedWriter<F>(Vec<u8>, Option<F>);
+
+impl<F: FnOnce()> std::io::Write for InterruptedWriter<F> {
+    fn write(&mut self, bytes: &[u8]) -> std::io::Result<usize> {
+        self.1.take().into_iter().for_each(tokio::task::block_in_place);
+        self.0.write(bytes)
+    }
+
+    fn flush(&mut self) -> std::io::Result<()> {
+        Ok(())
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn an_export_keeps_its_place_when_the_end_of_a_page_is_deleted() {
+    let (_root, dir) = profile(None);
+    let session = Session::open(&dir, Reach::Profile, given(None)).await.expect("a node");
+    let notes: Vec<String> = (0..510).map(|number| format!("note {number}")).collect();
+    let mut ids = Vec::new();
+    for text in notes.clone() {
+        let sent = session.request(Request::Send { to: "@self".to_owned(), text }).await;
+        let Ok(Response::Queued(queued)) = sent else { panic!("{sent:?}") };
+        ids.push(queued.message_id);
+    }
+    let delete = || {
+        for id in ids[498..501].iter().cloned() {
+            let deleting = session.request(Request::Delete { id });
+            tokio::runtime::Handle::current().block_on(deleting).expect("it exists");
+        }
+    };
+    let mut out = InterruptedWriter(Vec::new(), Some(delete));
+    export::write(&session, "@self", Format::Text, &mut out).await.expect("an export");
+    let text = String::from_utf8(out.0).expect("text");
+    let exported: Vec<&str> = text.lines().filter_map(|line| line.strip_prefix("  | ")).collect();
+    assert_eq!(exported, [&notes[..500], &notes[501..]].concat());
+    session.close().await.expect("it stops");
 }

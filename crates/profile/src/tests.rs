@@ -1,4 +1,5 @@
 mod backup;
+mod deletion;
 mod foreign_files;
 mod key_change;
 mod key_expiry;

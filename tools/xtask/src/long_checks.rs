@@ -74,6 +74,7 @@ const LONG_CHECKS: &[LongCheck] = &[
     sampled_check("life", "life-seeds", "tortalk-sim --life --seeds 1000", "--seeds 30"),
     sampled_check("build", "readme-build", ".ci/step first_build", ""),
     sampled_check("build", "suite-readme", "conformance/steps", ""),
+    sampled_check("build", "released-build", ".ci/step released_build", ""),
     sampled_check("build", "mutants", "xtask mutants --run --jobs 6", "--count 12 --seed SEED"),
     long_check("vectors-changed", "conformance/vectors/run --self-test"),
     long_check("checks-dropped", "xtask drop-checks --all"),

@@ -9,17 +9,22 @@ use rustix::process::Signal;
 use serde_json::{Value, json};
 use tortalk_testkit::contains_bytes;
 
-use crate::common::{Home, TIMEOUT, linked, strangers, two_contacts, wait_for_exit};
+use crate::common::{ChildGuard, Home, TIMEOUT, linked, strangers, two_contacts, wait_for_exit};
 
 /// A piped chat process whose output is read concurrently.
-struct Chat {
-    child: Child,
+pub(crate) struct Chat {
+    child: ChildGuard,
     typed: ChildStdin,
     lines: Receiver<String>,
 }
 
 impl Chat {
-    fn start(mut command: Command) -> Self {
+    pub(crate) fn start(command: Command) -> Self {
+        Self::start_showing(command, "Type /help")
+    }
+
+    /// Starts any command that prints lines, and waits for its first expected one.
+    pub(crate) fn start_showing(mut command: Command, first: &str) -> Self {
         command.stdin(Stdio::piped()).stdout(Stdio::piped());
         let mut child = command.spawn().unwrap();
         let shown = BufReader::new(child.stdout.take().unwrap()).lines();
@@ -28,8 +33,8 @@ impl Chat {
             shown.map_while(Result::ok).try_for_each(|line| sender.send(line))
         });
         let typed = child.stdin.take().unwrap();
-        let chat = Self { child, typed, lines };
-        chat.shows("Type /help");
+        let chat = Self { child: ChildGuard(child), typed, lines };
+        chat.shows(first);
         chat
     }
 
@@ -37,9 +42,16 @@ impl Chat {
         writeln!(self.typed, "{line}").unwrap();
     }
 
+    /// Returns the output up to the line that contains `text`.
     #[track_caller]
-    fn shows(&self, text: &str) {
-        while !self.lines.recv_timeout(TIMEOUT).expect(text).contains(text) {}
+    pub(crate) fn shows(&self, text: &str) -> String {
+        let mut seen = String::new();
+        while !seen.contains(text) {
+            let line = self.lines.recv_timeout(TIMEOUT);
+            seen += &line.unwrap_or_else(|_| panic!("no {text:?} in {seen:?}"));
+            seen.push('\n');
+        }
+        seen
     }
 
     /// Closes its stdin and returns the exit code.
@@ -47,7 +59,7 @@ impl Chat {
     fn ends(self) -> Option<i32> {
         let Self { mut child, typed, lines } = self;
         drop(typed);
-        let code = wait_for_exit(&mut child);
+        let code = wait_for_exit(&mut child.0);
         drop(lines);
         code
     }
@@ -208,9 +220,9 @@ fn every_line_of_a_file_is_sent_or_named() {
     let mut chat = Chat::start(alice.command(&["chat", "Bob"]));
     chat.types(&"x".repeat(70_000));
     chat.shows("Line 1 was not sent");
-    let pid = rustix::process::Pid::from_child(&chat.child);
+    let pid = rustix::process::Pid::from_child(&chat.child.0);
     rustix::process::kill_process(pid, Signal::TERM).unwrap();
-    assert_eq!(wait_for_exit(&mut chat.child), Some(65));
+    assert_eq!(wait_for_exit(&mut chat.child.0), Some(65));
     assert_eq!(node.stop(), Some(0));
 }
 
@@ -344,15 +356,15 @@ fn quitting_keeps_a_node_that_other_clients_cannot_replace() {
 }
 
 /// The master side of a pseudo-terminal.
-struct Terminal {
+pub(crate) struct Terminal {
     ours: std::fs::File,
     before: rustix::termios::Termios,
-    seen: String,
+    pub(crate) seen: String,
 }
 
 impl Terminal {
     /// Starts a process on it.
-    fn run(mut command: Command) -> (Self, Child) {
+    pub(crate) fn run(mut command: Command) -> (Self, Child) {
         use rustix::pty::{OpenptFlags, grantpt, ptsname, unlockpt};
         let ours = rustix::pty::openpt(OpenptFlags::RDWR | OpenptFlags::NOCTTY).unwrap();
         grantpt(&ours).unwrap();
@@ -371,11 +383,11 @@ impl Terminal {
         (Self { ours: ours.into(), before, seen: String::new() }, child)
     }
 
-    fn types(&mut self, keys: &[u8]) {
+    pub(crate) fn types(&mut self, keys: &[u8]) {
         self.ours.write_all(keys).unwrap();
     }
 
-    fn shows(&mut self, text: &str) {
+    pub(crate) fn shows(&mut self, text: &str) {
         use rustix::event::{PollFd, PollFlags, Timespec, poll};
         let until = std::time::Instant::now() + TIMEOUT;
         while !self.seen.contains(text) {

@@ -55,12 +55,16 @@ impl Home {
         let dir = self.path().join(name);
         fs::create_dir_all(&dir).unwrap();
         fs::write(dir.join("settings.toml"), ISOLATED_SETTINGS).unwrap();
-        Profile { home: self, dir }
+        Profile::of(self, dir)
     }
 
     /// Returns a command for the binary, isolated from the tester's environment.
     pub(crate) fn command(&self, arguments: &[&str]) -> Command {
-        let mut command = Command::new(env!("CARGO_BIN_EXE_tortalk"));
+        self.command_of(Path::new(env!("CARGO_BIN_EXE_tortalk")), arguments)
+    }
+
+    fn command_of(&self, program: &Path, arguments: &[&str]) -> Command {
+        let mut command = Command::new(program);
         for variable in ["TORTALK_PROFILE", "TORTALK_PASSPHRASE_FILE", "NO_COLOR", "RUST_LOG"] {
             command.env_remove(variable);
         }
@@ -83,6 +87,8 @@ impl Home {
 pub(crate) struct Profile<'h> {
     home: &'h Home,
     pub(crate) dir: PathBuf,
+    /// The binary that runs its commands.
+    program: PathBuf,
 }
 
 impl<'h> Profile<'h> {
@@ -91,8 +97,13 @@ impl<'h> Profile<'h> {
         Self::of(home, home.path().join(name))
     }
 
-    pub(crate) const fn of(home: &'h Home, dir: PathBuf) -> Self {
-        Self { home, dir }
+    pub(crate) fn of(home: &'h Home, dir: PathBuf) -> Self {
+        Self { home, dir, program: env!("CARGO_BIN_EXE_tortalk").into() }
+    }
+
+    /// Uses another build of the binary.
+    pub(crate) fn run_by(self, program: &Path) -> Self {
+        Self { program: program.to_owned(), ..self }
     }
 }
 
@@ -124,11 +135,11 @@ impl Profile<'_> {
     }
 
     pub(crate) fn command(&self, arguments: &[&str]) -> Command {
-        self.home.command(&self.arguments(arguments))
+        self.home.command_of(&self.program, &self.arguments(arguments))
     }
 
     pub(crate) fn run(&self, arguments: &[&str]) -> Outcome {
-        self.home.run(&self.arguments(arguments))
+        Outcome::of(self.command(arguments))
     }
 
     pub(crate) fn run_with_input(&self, arguments: &[&str], input: &[u8]) -> Outcome {
@@ -146,6 +157,23 @@ impl Profile<'_> {
         all.push("--json");
         let outcome = self.run(&all).ok();
         outcome.stdout.lines().map(|line| serde_json::from_str(line).unwrap()).collect()
+    }
+
+    /// Sends a text, waits for its delivery and returns its short id.
+    pub(crate) fn send(&self, who: &str, text: &str) -> String {
+        let sent = self.json(&["send", who, text, "--wait", "100"]);
+        sent[0]["message_id"].as_str().unwrap()[..8].to_owned()
+    }
+
+    /// Returns the short id of the last message stored.
+    pub(crate) fn last_id(&self) -> String {
+        self.json(&["history", "--limit", "1"])[0]["message_id"].as_str().unwrap()[..8].to_owned()
+    }
+
+    /// Returns the texts in the history, oldest first.
+    pub(crate) fn texts(&self) -> Vec<String> {
+        let history = self.json(&["history"]);
+        history.iter().filter_map(|line| Some(line["text"].as_str()?.to_owned())).collect()
     }
 
     pub(crate) fn address(&self) -> String {
@@ -268,6 +296,16 @@ pub(crate) fn strangers(home: &Home) -> (Profile<'_>, Profile<'_>, RunningNode) 
     let node = bob.start();
     alice.dials(&node);
     (alice, bob, node)
+}
+
+/// Polls until a condition is true.
+#[track_caller]
+pub(crate) fn wait_until(what: &str, mut is_so: impl FnMut() -> bool) {
+    let until = Instant::now() + TIMEOUT;
+    while !is_so() {
+        assert!(Instant::now() < until, "timed out waiting for {what}");
+        std::thread::sleep(Duration::from_millis(50));
+    }
 }
 
 /// Returns the exit code of a process that is about to exit.

@@ -25,7 +25,7 @@ fn fill(home: &Home, profile: &Profile<'_>) -> String {
     made[0]["recovery_code"].as_str().unwrap().to_owned()
 }
 
-fn copy<'h>(home: &'h Home, from: &Profile<'_>, name: &str) -> Profile<'h> {
+pub(crate) fn copy<'h>(home: &'h Home, from: &Profile<'_>, name: &str) -> Profile<'h> {
     let to = Profile::at(home, name);
     if to.dir.exists() {
         fs::remove_dir_all(&to.dir).unwrap();
@@ -118,7 +118,7 @@ fn recovery_stolen_keeps_a_subfolder_of_the_keys_folder() {
 
 /// Runs a command and kills it on entering its `nth` system call of a kind. Returns the
 /// outcome, or `None` without strace.
-fn run_killed(
+pub(crate) fn run_killed(
     profile: &Profile<'_>,
     arguments: &[&str],
     input: &str,

@@ -1,21 +1,26 @@
 //! Integration tests: the real binary on temporary profiles.
 #![allow(clippy::unwrap_used, reason = "a failed unwrap is a failed test")]
 
+mod actions;
 mod backup;
 mod bad_input;
 mod bad_networks;
 mod chat;
 mod commands;
 mod common;
+mod conversations;
 #[cfg(target_os = "linux")]
 mod core_dumps;
+mod delete_everything;
 mod doctor;
+mod export;
 mod key_change;
 mod moving;
 mod reconnecting;
 mod recovery;
 mod relays;
 mod released;
+mod released_build;
 mod repair;
 mod safety;
 mod talking;

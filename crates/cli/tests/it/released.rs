@@ -4,14 +4,17 @@
 
 use std::fs;
 use std::path::Path;
-use std::process::Command;
+use std::process::{Command, Stdio};
+use std::time::{Duration, Instant};
 
 use serde_json::Value;
+use tortalk_node::Entropy as _;
 use tortalk_relay::env::OsEntropy;
 use tortalk_relay::store::sqlite::SqliteBackend;
 use tortalk_relay::store::{Backend as _, Reader as _};
 
-use crate::common::{Home, Outcome, Profile};
+use crate::common::{ChildGuard, Home, Outcome, Profile, TIMEOUT};
+use crate::key_change::run_killed;
 
 /// Unpacks the directories with their original modes.
 fn unpacked() -> Home {
@@ -105,4 +108,88 @@ fn a_relay_has_its_mailboxes_and_envelopes() {
     let totals = backend.reader().unwrap().totals().unwrap();
     // Two mailboxes for each of three users, and three envelopes waiting for Bob.
     assert_eq!((totals.mailboxes, totals.bytes), (6, 5_211));
+}
+
+#[test]
+fn a_migration_that_is_killed_at_random_moments_loses_nothing() {
+    const ROUNDS: usize = 3;
+    const KILLS_PER_ROUND: usize = 3;
+    for commit in ["0751eda", "b7452f4"] {
+        let duration = run_until_killed(&unpack(commit), TIMEOUT);
+        for _ in 0..ROUNDS {
+            let home = unpack(commit);
+            let delays: [u8; KILLS_PER_ROUND] = tortalk_node::entropy::OsEntropy.bytes();
+            let delays = delays.map(|share| duration * u32::from(share) / 255);
+            println!("{commit}: killed after {delays:?} of {duration:?}");
+            for delay in delays {
+                run_until_killed(&home, delay);
+            }
+            let (alice, file) = (Profile::at(&home, "alice"), |name| home.path().join(name));
+            assert_same_output(&alice, &["history"], &file("alice.history"));
+            assert_same_output(&alice, &["contacts", "list"], &file("alice.contacts"));
+            assert_same_output(&alice, &["requests", "list"], &file("alice.requests"));
+            assert_eq!(alice.json(&["repair"])[0]["state"], "sound");
+            assert!(!alice.dir.join(".migrating").exists());
+        }
+    }
+}
+
+#[test]
+#[ignore = "slow: kills the program about sixty times"]
+fn a_migration_that_is_killed_at_any_sync_loses_nothing() {
+    let history = ["history", "--passphrase-file", "passphrase.txt"];
+    for commit in ["0751eda", "b7452f4"] {
+        // Bob's passphrase makes each start slow, so his profile is killed at fewer points.
+        for (name, history, step) in [("alice", &history[..1], 1), ("bob", &history[..], 9)] {
+            let mut killed_while_converting = 0;
+            for nth in (1..).step_by(step) {
+                assert!(nth < 200, "the command never finishes");
+                let home = unpack(commit);
+                let profile = Profile::at(&home, name);
+                let Some(outcome) = run_killed(&profile, history, "", ("fdatasync", nth)) else {
+                    return;
+                };
+                killed_while_converting += u32::from(profile.dir.join(".migrating").exists());
+                assert_same_output(&profile, history, &home.path().join(format!("{name}.history")));
+                if outcome.code.is_some() {
+                    break;
+                }
+            }
+            assert!(killed_while_converting > 0, "{name} of {commit}");
+        }
+    }
+}
+
+/// Opens Alice's profile, and kills the process this long after it has locked the profile. Returns
+/// the time for which it ran from then on.
+fn run_until_killed(home: &Home, delay: Duration) -> Duration {
+    let alice = Profile::at(home, "alice");
+    let mut child = ChildGuard(alice.command(&["contacts"]).stdout(Stdio::null()).spawn().unwrap());
+    let (pid, mut locked_at) = (child.0.id().to_string(), None);
+    while child.0.try_wait().unwrap().is_none() {
+        if fs::read_to_string(alice.dir.join("lock")).is_ok_and(|holder| holder == pid) {
+            locked_at.get_or_insert_with(Instant::now);
+        }
+        if locked_at.is_some_and(|at| at.elapsed() >= delay) {
+            break;
+        }
+        std::thread::sleep(Duration::from_micros(200));
+    }
+    locked_at.map(|at| at.elapsed()).unwrap_or_default()
+}
+
+#[test]
+#[ignore = "slow: outlasts the wait for a locked profile"]
+fn a_command_waits_for_the_migration_of_another_process_and_shows_its_progress() {
+    let home = Home::new();
+    let alice = home.profile("alice");
+    let migrating = tortalk_node::profile::open(&alice.dir, None).unwrap();
+    fs::write(alice.dir.join(".migrating"), "42 100").unwrap();
+    let mut command = alice.command(&["contacts"]);
+    let waiting = command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().unwrap();
+    std::thread::sleep(Duration::from_secs(6));
+    drop(migrating);
+    let outcome = Outcome::wait_for(waiting);
+    let progress = "Converting your messages for this version: 40 %\n";
+    assert_eq!((outcome.code, &*outcome.stderr), (Some(0), progress));
 }

@@ -1,0 +1,195 @@
+//! This build talks to a build of the released commit, which `TORTALK_RELEASED` names.
+//!
+//! Building that takes minutes, so `cargo xtask proof released-build` does it and runs these tests.
+
+use std::io::Write as _;
+use std::path::PathBuf;
+
+use serde_json::json;
+
+use crate::actions::refused;
+use crate::chat::Chat;
+use crate::common::{Home, Profile, wait_until};
+use crate::key_change::copy;
+use crate::relays::TestRelay;
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Route {
+    Link,
+    ReleasedCarrier,
+    NewCarrier,
+    Relay,
+}
+
+#[test]
+#[ignore = "slow: needs a build of the released commit"]
+fn over_a_link() {
+    talk_and_upgrade(Route::Link);
+}
+
+#[test]
+#[ignore = "slow: needs a build of the released commit"]
+fn through_a_released_carrier() {
+    talk_and_upgrade(Route::ReleasedCarrier);
+}
+
+#[test]
+#[ignore = "slow: needs a build of the released commit"]
+fn through_a_new_carrier() {
+    talk_and_upgrade(Route::NewCarrier);
+}
+
+#[test]
+#[ignore = "slow: needs a build of the released commit"]
+fn through_a_relay() {
+    talk_and_upgrade(Route::Relay);
+}
+
+#[test]
+#[ignore = "slow: needs a build of the released commit"]
+fn commands_use_a_node_that_was_started_before_the_upgrade() {
+    let Some(released) = released_program() else { return };
+    let home = Home::new();
+    let (alice, bob) = (home.profile("alice"), home.folder("bob").run_by(&released));
+    bob.run(&["init"]).ok();
+    import_cards(&alice, &bob);
+    let of_alice = alice.start();
+    bob.dials(&of_alice);
+    let _of_bob = bob.start();
+    let bob = Profile::of(&home, bob.dir);
+    let id = bob.send("alice", "hello");
+    assert_eq!(bob.texts(), ["hello"]);
+    let chat = Chat::start(bob.command(&["chat", "alice"]));
+    alice.send("bob", "hello yourself");
+    chat.shows("alice: hello yourself");
+    assert!(refused(&bob, &["react", &id, "👍"], 1, "failed").contains("different version"));
+    bob.run(&["contacts", "remove", "alice"]).ok();
+}
+
+#[test]
+#[ignore = "slow: needs a build of the released commit"]
+fn a_contact_who_returns_to_the_released_build_gets_no_text_without_its_timer() {
+    let Some(released) = released_program() else { return };
+    let home = Home::new();
+    let (alice, old_bob) = (home.profile("alice"), home.folder("bob").run_by(&released));
+    old_bob.run(&["init"]).ok();
+    import_cards(&alice, &old_bob);
+    let of_alice = alice.start();
+    old_bob.dials(&of_alice);
+    let mut of_bob = old_bob.start();
+    let own = alice.send("bob", "regret");
+    assert_eq!(of_bob.stop(), Some(0));
+    let saved = copy(&home, &old_bob, "saved");
+    let wait_for_support = |support: &str| {
+        wait_until(support, || alice.json(&["conversations"])[0]["actions"] == support);
+    };
+
+    let mut of_bob = Profile::at(&home, "bob").start();
+    wait_for_support("available");
+    alice.run(&["timer", "bob", "1h", "--wait", "100"]).ok();
+    assert_eq!(of_bob.stop(), Some(0));
+    // These two are queued while Alice still has the card of the new build.
+    alice.run(&["send", "bob", "fleeting", "--wait", "0"]).ok();
+    alice.run(&["delete", &own, "--for-everyone", "--yes", "--wait", "0"]).ok();
+
+    let old_bob = saved.run_by(&released);
+    let _of_bob = old_bob.start();
+    wait_for_support("old_version");
+    assert!(refused(&alice, &["send", "bob", "too"], 1, "unsupported").contains("timer off"));
+    alice.run(&["timer", "bob", "off", "--wait", "0"]).ok();
+    alice.send("bob", "lasting");
+    let texts = old_bob.texts();
+    assert!(texts.contains(&"lasting".to_owned()), "{texts:?}");
+    assert!(!texts.iter().any(|text| text == "fleeting" || text == "too"), "{texts:?}");
+    let history = alice.json(&["history"]);
+    let find = |key: &str, value: &str| history.iter().find(|line| line[key] == value).unwrap();
+    assert_ne!(find("text", "fleeting")["state"], "delivered");
+    assert!(find("kind", "deleted")["action_state"].is_string(), "{history:?}");
+}
+
+fn talk_and_upgrade(route: Route) {
+    let Some(released) = released_program() else { return };
+    let home = Home::new();
+    let alice = home.profile("alice");
+    let bob = home.folder("bob").run_by(&released);
+    bob.run(&["init"]).ok();
+    let relay = (route == Route::Relay).then(TestRelay::start);
+    for side in [&alice, &bob] {
+        relay.iter().for_each(|relay| drop(side.json(&["relays", "add", &relay.url()])));
+    }
+    import_cards(&alice, &bob);
+    let of_carol = matches!(route, Route::ReleasedCarrier | Route::NewCarrier).then(|| {
+        let carol = home.folder("carol");
+        let carol = if route == Route::ReleasedCarrier { carol.run_by(&released) } else { carol };
+        carol.run(&["init"]).ok();
+        [&alice, &bob].into_iter().for_each(|side| import_cards(side, &carol));
+        let node = carol.start();
+        [&alice, &bob].into_iter().for_each(|side| side.dials(&node));
+        node
+    });
+    let of_alice = alice.start();
+    if route == Route::Link {
+        bob.dials(&of_alice);
+    }
+    let mut of_bob = bob.start();
+
+    let (theirs, own) = (bob.send("alice", "from old"), alice.send("bob", "from new"));
+    let replied =
+        alice.run(&["send", "bob", "--reply-to", &theirs, "a reply", "--wait", "100"]).ok();
+    assert!(replied.stdout.contains("older version of torTalk, so this goes as a plain text"));
+    for action in [
+        &["react", &theirs, "👍"][..],
+        &["edit", &own, "changed"],
+        &["delete", &own, "--for-everyone", "--yes"],
+        &["timer", "bob", "1h"],
+    ] {
+        assert!(refused(&alice, action, 1, "unsupported").contains("older"), "{action:?}");
+    }
+    let texts = ["from old", "from new", "a reply"];
+    assert_eq!(bob.json(&["history"]).len(), texts.len());
+    assert!(alice.texts() == texts && bob.texts() == texts);
+
+    // Bob's only step is to start the new program on the same profile.
+    assert_eq!(of_bob.stop(), Some(0));
+    let bob = Profile::of(&home, bob.dir);
+    let _of_bob = bob.start();
+    wait_until("the new card", || alice.json(&["conversations"])[0]["actions"] == "available");
+    for (side, action) in [
+        (&alice, &["react", &theirs, "👍"][..]),
+        (&alice, &["edit", &own, "changed"]),
+        (&bob, &["react", &own, "🎉"]),
+        (&bob, &["delete", &theirs, "--for-everyone", "--yes"]),
+        (&alice, &["timer", "bob", "1h"]),
+    ] {
+        side.run(&[action, &["--wait", "100"]].concat()).ok();
+    }
+    for side in [&alice, &bob] {
+        let all = side.json(&["history"]);
+        assert_eq!((&all[0]["kind"], &all[1]["text"]), (&json!("deleted"), &json!("changed")));
+        assert_eq!(
+            (&all[1]["reactions"][0]["emoji"], &all[3]["timer_s"]),
+            (&json!("🎉"), &json!(3_600))
+        );
+    }
+    assert_eq!(alice.json(&["contacts"])[0]["name"], "bob");
+    assert_eq!(alice.json(&["contacts"])[0]["linked"], route == Route::Link);
+    drop(of_carol);
+}
+
+/// Makes two users contacts, each named after their folder.
+fn import_cards(one: &Profile<'_>, other: &Profile<'_>) {
+    for (from, to) in [(one, other), (other, one)] {
+        let card = from.run(&["contacts", "export-card"]).ok().stdout;
+        let name = from.dir.file_name().unwrap().to_str().unwrap();
+        to.run_with_input(&["contacts", "import", "-", "--name", name], card.as_bytes()).ok();
+    }
+}
+
+fn released_program() -> Option<PathBuf> {
+    let program = std::env::var_os("TORTALK_RELEASED").map(PathBuf::from);
+    if program.is_none() {
+        // The test harness would capture the output of the print macros.
+        writeln!(std::io::stderr(), "NOT RUN: see `cargo xtask proof released-build`").unwrap();
+    }
+    program
+}
