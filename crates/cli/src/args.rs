@@ -257,7 +257,8 @@ slash. A leading // sends a single slash."
     /// Save the profile in one encrypted file
     ///
     /// The file holds your identity, contacts, messages and settings, and is protected by a
-    /// passphrase that you choose. It is read back and verified. torTalk may be running.
+    /// passphrase that you choose. Disappearing messages are left out. The file is read back and
+    /// verified. torTalk may be running.
     #[command(after_help = examples!(
         "tortalk backup /media/usb/alice.tortalk",
         "tortalk backup alice.tortalk --replace --backup-passphrase-file secret"
