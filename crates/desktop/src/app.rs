@@ -17,11 +17,12 @@ use crate::i18n::{Translator, time_format};
 use crate::input::InputQueue;
 pub use crate::options::Options;
 use crate::platform::PlatformServices;
-use crate::prefs::{Animations, Prefs, Theme};
+use crate::prefs::{Animations, Notifications, Prefs, Theme};
 use crate::state::{
     Action, BackendEvent, Dialog, Effect, Export, NoticeScope, PlatformCommand, ProfileStage, State,
 };
 use crate::system::sheet;
+use crate::tr;
 use crate::window::{self, ViewState};
 use backlog::Backlog;
 use close_prompt::CloseChoice;
@@ -201,11 +202,29 @@ impl App {
 
     fn execute(&mut self, ctx: &Context, orders: Vec<Effect>) {
         for order in orders {
+            let how = self.state.prefs.notifications;
             match order {
                 Effect::Platform(machine) => self.execute_platform_command(ctx, machine),
-                Effect::Notify { who, name, text } => {
-                    let how = self.state.prefs.notifications;
-                    self.platform.notify(&self.words, how, &who, &name, &text);
+                Effect::Notify { who, name, text, message_id } => {
+                    self.platform.notify(&self.words, how, (&who, &message_id), &name, &text);
+                }
+                Effect::NotifyReaction { who, name, emoji, message_id } => {
+                    let text = match how {
+                        Notifications::All => tr!(self.words, "notify-reaction", emoji = &emoji),
+                        Notifications::Names => self.words.tr("notify-reacted").into_owned(),
+                        // "You have a new message" would be untrue.
+                        Notifications::Hidden | Notifications::Off => continue,
+                    };
+                    self.platform.notify(
+                        &self.words,
+                        Notifications::All,
+                        (&who, &message_id),
+                        &name,
+                        &text,
+                    );
+                }
+                Effect::ReviseNotification { who, message_id, text } => {
+                    self.platform.revise(&who, &message_id, text);
                 }
                 Effect::WithdrawNotification(who) => self.platform.withdraw(&who),
                 order => self.backend.submit(order),

@@ -27,8 +27,12 @@ use crate::state::{
 };
 
 mod backup;
+mod erase;
 mod event_sender;
+mod export;
 mod key_changes;
+mod legacy;
+mod migration;
 mod recover;
 
 use backup::BackupJobs;
@@ -208,9 +212,15 @@ impl BackendLoop {
                 self.close_or_log().await;
                 (self.passphrase, self.pending) = (None, None);
             }
+            Effect::Erase => self.erase().await,
+            Effect::Export(job) => self.start_export(job),
             Effect::RunDoctor => self.run_doctor(),
             // The UI thread executes these.
-            Effect::Notify { .. } | Effect::WithdrawNotification(_) | Effect::Platform(_) => {}
+            Effect::Notify { .. }
+            | Effect::NotifyReaction { .. }
+            | Effect::ReviseNotification { .. }
+            | Effect::WithdrawNotification(_)
+            | Effect::Platform(_) => {}
         }
     }
 
@@ -268,14 +278,22 @@ impl BackendLoop {
 
     /// Makes one attempt to open the profile. Returns the errors that have no screen of their own.
     async fn try_open(&mut self) -> Result<(), SessionError> {
-        let tried = self.passphrase.is_some();
+        let (tried, progress) = (
+            self.passphrase.is_some(),
+            migration::reporter(self.sender.clone(), migration::DISPLAY_DELAY),
+        );
         let ask = profiles::given(self.passphrase.as_ref().and_then(to_passphrase));
-        match Session::open(&self.dir, Reach::Network, ask).await {
+        match Session::open_with_progress(&self.dir, Reach::Network, &mut None, ask, progress).await
+        {
             // Another process has opened the profile, so nothing has checked the passphrase.
             Ok(session) if tried && session.is_running() && !self.is_passphrase_right().await => {
                 self.send_stage(ProfileStage::Locked { busy: false, wrong: true });
             }
             Ok(session) => self.attach_session(session).await?,
+            // The user has confirmed this deletion, and the keys may be gone already.
+            Err(SessionError::Open(OpenProfileError::Open(OpenError::Deleting { .. }))) => {
+                self.erase().await;
+            }
             Err(SessionError::Open(error)) => {
                 let stage = match error {
                     OpenProfileError::Open(
@@ -381,6 +399,8 @@ impl BackendLoop {
         });
         self.open = Some(OpenSession { number, session, tasks, writes, writer });
         self.sender.send(BackendEvent::HasPassphrase(self.passphrase.is_some()));
+        self.sender
+            .send(BackendEvent::ReplacedProfiles(profiles::copies_before_restore(&self.dir)));
         self.sender.send(BackendEvent::Opened { shared });
         Ok(())
     }
@@ -494,7 +514,7 @@ async fn request_and_report(
 }
 
 async fn send_request(session: &Session, request: Request) -> Result<Response, RequestFailure> {
-    session.request(request).await.map_err(|error| RequestFailure {
+    legacy::request(session, request).await.map_err(|error| RequestFailure {
         kind: error.kind().unwrap_or(ErrorKind::Other),
         line: error.to_string(),
     })
@@ -510,9 +530,10 @@ const fn is_snapshot_query(request: &Request) -> bool {
             | Request::ContactRelays { .. }
             | Request::Requests
             | Request::Nearby
-            | Request::Chats
-            | Request::History { .. }
-            | Request::Message { .. }
+            | Request::Conversations
+            | Request::Conversation { .. }
+            | Request::Timeline { .. }
+            | Request::Item { .. }
     )
 }
 
@@ -521,6 +542,17 @@ const fn is_mutation(request: &Request) -> bool {
     matches!(
         request,
         Request::Send { .. }
+            | Request::Reply { .. }
+            | Request::Forward { .. }
+            | Request::React { .. }
+            | Request::Edit { .. }
+            | Request::Delete { .. }
+            | Request::DeleteForEveryone { .. }
+            | Request::SetTimer { .. }
+            | Request::Pin { .. }
+            | Request::Archive { .. }
+            | Request::ClearConversation { .. }
+            | Request::DeleteConversation { .. }
             | Request::Add { .. }
             | Request::Accept { .. }
             | Request::Decline { .. }

@@ -31,6 +31,13 @@ pub enum NoticeText {
     Message(&'static str),
     /// The id of a Fluent message, and the technical detail that follows it.
     Detailed(&'static str, String),
+    /// The confirmation of an export.
+    Exported {
+        /// The file that was written.
+        file: std::path::PathBuf,
+        /// The number of disappearing messages, which were left out.
+        omitted: u64,
+    },
 }
 
 impl NoticeText {
@@ -51,6 +58,8 @@ impl NoticeText {
             ErrorKind::NoSuchRequest => Self::Message("people-request-gone"),
             ErrorKind::Offline => Self::Message("error-offline"),
             ErrorKind::Stopping => Self::Message("error-stopping"),
+            ErrorKind::NotAllowed => Self::Message("error-not-allowed"),
+            ErrorKind::Unsupported => detailed("error-unsupported"),
             ErrorKind::Busy => Self::Message("error-busy"),
             ErrorKind::BadAddress | ErrorKind::BadCard => detailed("people-invite-made-wrongly"),
             ErrorKind::Blocked => detailed("error-blocked"),
@@ -71,6 +80,13 @@ impl NoticeText {
         match self {
             Self::Literal(text) => text.clone(),
             Self::Message(id) => words.tr(id).into_owned(),
+            Self::Exported { file, omitted } => {
+                let file = file.display().to_string();
+                match *omitted {
+                    0 => tr!(words, "machine-saved", file = &file),
+                    count => tr!(words, "chat-export-omitted", file = &file, count = count),
+                }
+            }
             Self::Detailed(id, detail) => {
                 tr!(words, "error-with-detail", summary = &*words.tr(id), detail = detail)
             }

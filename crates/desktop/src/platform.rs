@@ -1,6 +1,7 @@
 //! Platform integration: executes each [`crate::state::PlatformCommand`] using
 //! [`crate::system`].
 
+use std::collections::BTreeMap;
 use std::ffi::{OsStr, OsString};
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
@@ -8,7 +9,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 
 use eframe::egui::{Context, IconData, ViewportCommand};
 
-use crate::backend::{EventSender, profiles_dir};
+use crate::backend::{DEFAULT_PROFILE, EventSender, profiles_dir};
 use crate::i18n::Translator;
 use crate::notice_text::NoticeText;
 use crate::options::Options;
@@ -27,6 +28,7 @@ use crate::system::tray::{self, Tray};
 use crate::tr;
 
 mod backup;
+mod export;
 mod sheet;
 
 /// Pixels per module of a saved or copied QR code.
@@ -42,6 +44,8 @@ pub struct PlatformServices {
     sender: EventSender,
     prefs_file: Option<PathBuf>,
     notifier: Notifier,
+    /// The subject of each contact's notification.
+    notified: BTreeMap<PersonId, NotifiedMessage>,
     tray: Tray,
     /// True if the tray icon is visible.
     tray_shown: bool,
@@ -54,6 +58,13 @@ pub struct PlatformServices {
     sheet_folder: Option<tempfile::TempDir>,
     /// The state last shown in the title and icons, so that they are only updated on change.
     shown: Option<(u64, bool, &'static str)>,
+}
+
+/// The message that a notification is about.
+struct NotifiedMessage {
+    id: String,
+    /// The notification's title, if its body is the message's text.
+    title: Option<String>,
 }
 
 impl PlatformServices {
@@ -87,6 +98,7 @@ impl PlatformServices {
             prefs_file: prefs_file(options.folder.as_deref()),
             sender,
             notifier,
+            notified: BTreeMap::new(),
             tray,
             tray_shown: false,
             paused: false,
@@ -137,10 +149,10 @@ impl PlatformServices {
 
     /// Shows a notification for a message, or for a contact request if `name` is empty.
     pub fn notify(
-        &self,
+        &mut self,
         words: &Translator,
         how: Notifications,
-        who: &PersonId,
+        (who, message_id): (&PersonId, &str),
         name: &str,
         text: &str,
     ) {
@@ -155,7 +167,27 @@ impl PlatformServices {
             Notifications::Names => (name.to_owned(), tr!(words, "notify-new").into_owned()),
             _ => (somebody(), tr!(words, "notify-somebody").into_owned()),
         };
+        let shows_text = how == Notifications::All && !name.is_empty();
+        let subject =
+            NotifiedMessage { id: message_id.to_owned(), title: shows_text.then(|| title.clone()) };
+        self.notified.insert(who.clone(), subject);
         self.notifier.show(who.as_str(), Notification { title, text, actions: Vec::new() });
+    }
+
+    /// Gives the notification about a message its new text, or withdraws it if there is none.
+    pub fn revise(&mut self, who: &PersonId, message_id: &str, text: Option<String>) {
+        let Some(subject) = self.notified.get(who).filter(|subject| subject.id == message_id)
+        else {
+            return;
+        };
+        match (text, subject.title.clone()) {
+            (None, _) => self.withdraw(who),
+            (Some(text), Some(title)) => {
+                self.notifier
+                    .update(who.as_str(), Notification { title, text, actions: Vec::new() });
+            }
+            (Some(_), None) => {}
+        }
     }
 
     /// Reports that a hidden start got no further than a passphrase prompt or an error.
@@ -172,7 +204,8 @@ impl PlatformServices {
     }
 
     /// Withdraws the notification about `who`.
-    pub fn withdraw(&self, who: &PersonId) {
+    pub fn withdraw(&mut self, who: &PersonId) {
+        self.notified.remove(who);
         self.notifier.withdraw(who.as_str());
     }
 
@@ -218,11 +251,15 @@ impl PlatformServices {
             PlatformCommand::PrintCode(invite) => self.print_code(words, &invite),
             PlatformCommand::ChooseBackupTarget(file) => backup::choose_target(&file, &self.sender),
             PlatformCommand::ChooseBackupSource => backup::choose_source(&self.sender),
+            PlatformCommand::ChooseExportFile(who, format) => {
+                export::choose_file(who, format, words, &self.sender);
+            }
             PlatformCommand::OpenPicture => self.open_picture(words),
             PlatformCommand::ReadPictures(paths) => scan_dropped_images(paths, words, &self.sender),
             PlatformCommand::ReadClipboard => scan_image(Source::Clipboard, words, &self.sender),
             PlatformCommand::Camera(on) => self.set_camera(words, on),
             PlatformCommand::Autostart(on) => self.set_autostart(on),
+            PlatformCommand::RemoveAutostart(dir) => self.remove_autostart(&dir),
             PlatformCommand::Show(folder) => {
                 let (sender, line) = (
                     self.sender.clone(),
@@ -267,6 +304,22 @@ impl PlatformServices {
             ));
         }
         self.sender.send(BackendEvent::Autostart(Some(autostart.is_on())));
+    }
+
+    /// An earlier start may have named the same profile differently.
+    fn remove_autostart(&self, dir: &Path) {
+        let mut names = vec![vec!["--profile".into(), dir.into()]];
+        if profiles_dir(None).is_some_and(|all| all.join(DEFAULT_PROFILE) == dir) {
+            names.push(Vec::new());
+        }
+        let others =
+            names.iter().filter_map(|arguments| Autostart::for_current_exe(arguments).ok());
+        let others: Vec<_> = others.collect();
+        if let Err(error) = others.iter().chain(&self.autostart).try_for_each(Autostart::turn_off) {
+            let line = NoticeText::detailed("error-autostart", error);
+            self.sender.send(BackendEvent::Failed(NoticeScope::Start, line));
+        }
+        self.sender.send(BackendEvent::Autostart(self.autostart.as_ref().map(Autostart::is_on)));
     }
 
     fn copy_code(&self, words: &Translator, invite: &str) {

@@ -15,7 +15,7 @@ use tortalk_client::strings::first_name;
 use tortalk_client::strings::safety::{SafetySummary, summary};
 use tortalk_node::control::protocol::{
     ContactRelay, ErrorKind, MessageLine, NetworkLine, ProblemKind, RelayLine, Request,
-    RequestedLine, Safety, SettingsLine, Status, Visible,
+    RequestedLine, Safety, SettingsLine, Status, TimelineItem, Visible,
 };
 use tortalk_node::profile::Salvaged;
 use tortalk_node::textnorm;
@@ -27,14 +27,17 @@ use crate::prefs::Prefs;
 mod actions;
 mod backend_event;
 mod backup;
+mod conversations;
 mod events;
 mod jump;
+mod message_actions;
 mod notes;
 mod paging;
 mod person;
 mod platform;
 mod recovery;
 mod thread;
+mod timeline;
 
 #[cfg(test)]
 mod tests;
@@ -45,8 +48,10 @@ pub use backup::{
     Backup, BackupAction, BackupEvent, BackupFailure, BackupJob, BackupStatus, FailureCause,
     JobKind,
 };
+pub use conversations::{ConversationAction, ExportFormat, ExportJob};
+pub use message_actions::{Composing, DeleteScope, Edit, MessageAction};
 pub use notes::{Notes, Unsent};
-pub use person::{NearbyPeer, Person, PersonId};
+pub use person::{Conversation, NearbyPeer, Person, PersonId};
 pub use platform::{
     CameraState, DroppedImage, Export, GreyFrame, ImageContent, PlatformCommand, Scan,
 };
@@ -58,18 +63,28 @@ pub use thread::{LoadState, PageDirection, Thread};
 pub struct State {
     /// Progress in opening a profile.
     pub stage: ProfileStage,
+    /// The percentage done, while a slow migration of the database delays opening.
+    pub migration: Option<u8>,
     /// Directory of the profile that was last opened or tried.
     pub folder: Option<std::path::PathBuf>,
+    /// The earlier profiles that a restore has moved aside. Erasing deletes them too.
+    pub replaced_profiles: Vec<std::path::PathBuf>,
     /// The local user.
     pub me: LocalUser,
     /// Contacts, including blocked ones.
     pub people: BTreeMap<PersonId, Person>,
+    /// The conversation "Note to self".
+    note_to_self: person::NoteToSelf,
     /// Linked peers that are not contacts.
     pub nearby: BTreeMap<PersonId, NearbyPeer>,
     /// Incoming contact requests.
     pub requests: Vec<RequestedLine>,
     /// Conversations opened since startup.
     pub threads: BTreeMap<PersonId, Thread>,
+    /// The replies and edits in progress.
+    pub composing: BTreeMap<PersonId, Composing>,
+    /// The ids of the selected messages of the open conversation, in selection mode.
+    pub selection: Option<BTreeSet<String>>,
     /// The page shown next to the sidebar.
     pub page: Page,
     /// The back stack for settings and similar pages, most recent last.
@@ -162,6 +177,8 @@ pub enum ProfileStage {
     },
     /// The profile is being opened.
     Opening,
+    /// The profile is being erased.
+    Erasing,
     /// The profile is open and ready for use.
     Open,
     /// Contacts and messages are damaged or missing. The user can continue with what is salvaged.
@@ -261,6 +278,20 @@ pub enum Dialog {
     Link(String),
     /// A new recovery sheet that waits for confirmation.
     Sheet,
+    /// Chooses the recipients of the messages with these ids.
+    Forward(Vec<String>),
+    /// Confirms deleting the messages with these ids.
+    DeleteMessages(PersonId, Vec<String>, DeleteScope),
+    /// Chooses the timer for disappearing messages.
+    Timer(PersonId),
+    /// Chooses the format of an export.
+    Export(PersonId),
+    /// Confirms clearing a conversation.
+    Clear(PersonId),
+    /// Confirms deleting a conversation.
+    DeleteConversation(PersonId),
+    /// Confirms erasing the profile.
+    Erase,
 }
 
 /// A search over all conversations, or in one.
@@ -271,8 +302,8 @@ pub struct Search {
     /// Restricts the search to this conversation.
     pub with: Option<PersonId>,
     /// The results, newest first; `None` while the search runs.
-    pub hits: Option<Vec<MessageLine>>,
-    /// Row of the result that the conversation should scroll to.
+    pub hits: Option<Vec<TimelineItem>>,
+    /// Row of the result or quoted message that the conversation should scroll to.
     pub jump: Option<u64>,
 }
 
@@ -373,6 +404,8 @@ pub enum NoticeScope {
     Dialog,
     /// The open page.
     Page,
+    /// The first-start screen.
+    Start,
 }
 
 /// A side effect to execute outside [`State`].
@@ -416,6 +449,10 @@ pub enum Effect {
     CancelBackup,
     /// Close the profile and forget its passphrase.
     Lock,
+    /// Stop the node and erase the profile.
+    Erase,
+    /// Write a conversation to a file.
+    Export(ExportJob),
     /// Run the `doctor` checks.
     RunDoctor,
     /// Show a desktop notification.
@@ -426,11 +463,40 @@ pub enum Effect {
         name: String,
         /// The message text.
         text: String,
+        /// The message; empty for a contact request.
+        message_id: String,
+    },
+    /// Show a desktop notification for a reaction to one of the user's messages.
+    NotifyReaction {
+        /// The contact.
+        who: PersonId,
+        /// The contact's name.
+        name: String,
+        /// The reaction.
+        emoji: String,
+        /// The user's message.
+        message_id: String,
+    },
+    /// Update a contact's notification if it is about this message.
+    ReviseNotification {
+        /// The contact.
+        who: PersonId,
+        /// The message.
+        message_id: String,
+        /// Its new text; `None` withdraws the notification.
+        text: Option<String>,
     },
     /// Withdraw the notification about a contact.
     WithdrawNotification(PersonId),
     /// Execute a platform command.
     Platform(PlatformCommand),
+}
+
+impl Effect {
+    /// Returns the effect that notifies of a contact request, without the stranger's name or text.
+    pub const fn notify_of_request(who: PersonId) -> Self {
+        Self::Notify { who, name: String::new(), text: String::new(), message_id: String::new() }
+    }
 }
 
 /// A passphrase or recovery code. Redacted in debug output and zeroised on drop.
@@ -456,14 +522,6 @@ impl std::fmt::Debug for Secret {
 }
 
 impl State {
-    /// Returns the unblocked contacts, most recent conversation first and otherwise by name.
-    pub fn chats(&self) -> Vec<&Person> {
-        let mut all: Vec<&Person> =
-            self.people.values().filter(|person| !person.is_blocked()).collect();
-        all.sort_by(|a, b| b.sort_key().cmp(&a.sort_key()).then_with(|| a.name.cmp(&b.name)));
-        all
-    }
-
     /// Returns the number of unread messages from unmuted contacts.
     pub fn unread(&self) -> u64 {
         let counted = |person: &&Person| !person.is_blocked() && !self.notes.is_muted(&person.id);

@@ -1,6 +1,7 @@
 //! The window's layout. Views render [`State`] and return the user's actions. View-local state,
 //! such as an open menu or text being typed, is in each view's own state type.
 
+use std::borrow::Cow;
 use std::fmt::Debug;
 use std::hash::Hash;
 
@@ -10,14 +11,20 @@ use crate::design::text::registry;
 use crate::design::{LayoutDirection, theme};
 use crate::i18n::Translator;
 use crate::prefs::Prefs;
-use crate::state::{Action, Dialog, Page, PlatformCommand, ProfileStage, State};
+use crate::state::{
+    Action, ConversationAction, Dialog, MessageAction, Page, PersonId, PlatformCommand,
+    ProfileStage, State,
+};
 
 mod backup;
 mod banners;
 pub mod chat;
+mod conversation;
 mod edit_menu;
 mod finding_text;
 mod form;
+mod matching;
+pub mod names;
 pub mod people;
 mod presence;
 pub mod quick;
@@ -47,11 +54,23 @@ pub struct ViewContext<'a> {
     pub narrow: bool,
 }
 
+impl<'a> ViewContext<'a> {
+    /// Returns the title of a conversation: the other party's name, or "Note to self".
+    pub fn title_of(&self, who: &PersonId) -> Cow<'a, str> {
+        if who.is_note_to_self() {
+            self.words.tr("chat-note-to-self")
+        } else {
+            self.state.name_of(who).into()
+        }
+    }
+}
+
 /// View state that persists between frames.
 #[derive(Default)]
 pub struct ViewState {
     sidebar: sidebar::SidebarState,
     chat: chat::ChatViewState,
+    chat_dialogs: chat::dialogs::DialogState,
     people: people::PeopleViewState,
     settings: settings::SettingsViewState,
     quick: quick::QuickViewState,
@@ -142,16 +161,31 @@ fn show_profile(
     if matches!(state.dialog, None | Some(Dialog::Palette | Dialog::Shortcuts)) {
         memory.people.closed();
     }
+    chat::dialogs::show(ui, scene, &mut memory.chat_dialogs, out);
     match &state.dialog {
         None => {}
         Some(Dialog::Palette | Dialog::Shortcuts) => quick::show(ui, scene, &mut memory.quick, out),
         Some(Dialog::Link(url)) => chat::confirm_link(ui, url, scene, out),
+        Some(Dialog::Erase) => settings::confirm_erase(ui, scene, out),
         Some(Dialog::Sheet) => people::recovery_sheet(ui, scene, out),
         Some(dialog) => people::dialog(ui, dialog, scene, &mut memory.people, out),
     }
     people::handle_dropped_files(ui, scene, out);
-    if state.open_chat().is_none() || out.iter().any(|action| matches!(action, Action::Navigate(_)))
-    {
+    let leads_to_composer = |action: &Action| {
+        matches!(
+            action,
+            Action::Navigate(_)
+                | Action::Message(
+                    _,
+                    MessageAction::Delete(_) | MessageAction::DeleteForEveryone(_)
+                )
+                | Action::Conversation(
+                    _,
+                    ConversationAction::SetTimer(_) | ConversationAction::Clear
+                )
+        )
+    };
+    if state.open_chat().is_none() || out.iter().any(leads_to_composer) {
         memory.chat.focus_composer();
     }
     handle_escape(ui, scene, memory, out);

@@ -1,12 +1,15 @@
 //! Fixture contacts and their messages.
 
 use tortalk_node::control::protocol::{
-    ChatLine, ContactLine, EvidenceLine, MessageLine, NearbyLine, RequestedLine,
+    ActionSupport, ContactLine, ConversationLine, EvidenceLine, MessageLine, NearbyLine, Quote,
+    ReactionLine, RequestedLine, TimelineItem,
 };
 
 /// A day in 2026, 16:00 UTC.
 pub(crate) const NOW: u64 = 1_773_331_200_000;
 const MINUTE: u64 = 60_000;
+/// The index of the message that asks for the radio.
+pub(crate) const RADIO: usize = 5;
 
 pub(crate) const ALICE: &str = "51a00f3751a00f37";
 pub(crate) const BOB: &str = "0b0b22710b0b2271";
@@ -110,12 +113,47 @@ pub(crate) fn conversation() -> Vec<MessageLine> {
         ),
         message_line(BOB, "Yes. I'll bring the maps.", DAY - 75, Some("read")),
         bridge,
+        message_line(BOB, "It is in my bag already.", 105, None),
         message_line(BOB, "And the long cable, if you still have it", 100, Some("at relay")),
         carol,
         message_line(BOB, "I'm there at four", 20, Some("queued")),
         late,
         last,
     ]
+}
+
+/// Returns the conversation that ends with this message.
+pub(crate) fn conversation_line(last: MessageLine) -> ConversationLine {
+    let mut line = ConversationLine::default();
+    (line.identity, line.actions) = (last.identity.clone(), ActionSupport::Available);
+    line.last = Some(last.into());
+    line
+}
+
+/// Gives messages their rows, from `first_row`, and their ids.
+pub(crate) fn numbered(messages: Vec<MessageLine>, first_row: u64) -> Vec<TimelineItem> {
+    let item = |(row, mut message): (u64, MessageLine)| {
+        (message.row, message.message_id) = (row, format!("m{row}"));
+        let is_own = message.state.is_some();
+        let mut item = TimelineItem::from(message);
+        item.changeable_until = is_own.then_some(NOW + 1);
+        item
+    };
+    (first_row..).zip(messages).map(item).collect()
+}
+
+/// Returns the conversation with a reply, two reactions and an edit.
+pub(crate) fn timeline() -> Vec<TimelineItem> {
+    let mut items = numbered(conversation(), 1);
+    let target = &items[RADIO].message;
+    let mut quote = Quote::default();
+    (quote.message_id, quote.text) = (target.message_id.clone(), target.text.clone());
+    (quote.row, quote.direction) = (Some(target.row), Some(target.direction.clone()));
+    items[RADIO + 1].reply_to = Some(quote);
+    items[RADIO + 1].reactions.push(ReactionLine::new("out".into(), "❤️".into()));
+    items[RADIO - 1].reactions.push(ReactionLine::new("in".into(), "👍".into()));
+    items[RADIO - 1].edited = true;
+    items
 }
 
 /// Returns messages in many scripts.
@@ -138,10 +176,9 @@ pub(crate) fn scripts() -> Vec<MessageLine> {
 }
 
 /// Returns the other conversations in the chat list.
-pub(crate) fn other_chats() -> Vec<(ContactLine, ChatLine)> {
+pub(crate) fn other_chats() -> Vec<(ContactLine, ConversationLine)> {
     let line = |identity: &str, name: &str, here, text: &str, ago, state: Option<&str>| {
-        let last = message_line(identity, text, ago, state);
-        (contact(identity, name, here), ChatLine { identity: identity.into(), last })
+        (contact(identity, name, here), conversation_line(message_line(identity, text, ago, state)))
     };
     let mut all = vec![
         line(CAROL, "Carol", true, "I have your note for Bob with me", 29, None),
@@ -165,7 +202,6 @@ pub(crate) fn other_chats() -> Vec<(ContactLine, ChatLine)> {
         ),
     ];
     all[0].0.unread = 2;
-    all[0].1.last.read = Some(false);
     all
 }
 

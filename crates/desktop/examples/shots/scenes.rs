@@ -1,14 +1,14 @@
 //! The scene for each screenshot.
 
 use tortalk_desktop::state::{
-    Action, BackendEvent, Dialog, Effect, Finding, Page, PersonId, ProfileStage, RequestTag, State,
-    Unsent, Verdict,
+    Action, BackendEvent, Dialog, Effect, Finding, MessageAction, Page, PersonId, ProfileStage,
+    RequestTag, State, Unsent, Verdict,
 };
 use tortalk_node::control::event::{EventLine, NodeEvent};
 use tortalk_node::control::protocol::{
-    Address, CarriedLine, HeldUp, MessageLine, NetworkLine, OnionServiceState, RelayLine,
-    RelaySetting, RelayState, Request, Response, Safety, SafetyNumber, SettingsLine, Status,
-    TorLine, TorState, Visible, Way, WayLine, WayTo, WhichTor,
+    Address, CarriedLine, ContentKind, DeliveryState, HeldUp, NetworkLine, OnionServiceState,
+    RelayLine, RelaySetting, RelayState, Request, Response, Safety, SafetyNumber, SettingsLine,
+    Status, TimelineItem, TorLine, TorState, Visible, Way, WayLine, WayTo, WhichTor,
 };
 
 use crate::people;
@@ -26,7 +26,7 @@ pub(crate) struct Scene {
     pub(crate) size: Option<eframe::egui::Vec2>,
     /// Position to click before the screenshot is taken.
     pub(crate) click: Option<[f32; 2]>,
-    messages: Vec<MessageLine>,
+    messages: Vec<TimelineItem>,
     safety: Box<Safety>,
 }
 
@@ -40,12 +40,9 @@ impl Scene {
             scale: 1.0,
             size: None,
             click: None,
-            messages: people::conversation(),
+            messages: people::timeline(),
             safety: Box::default(),
         };
-        for (at, message) in scene.messages.iter_mut().enumerate() {
-            (message.row, message.message_id) = (at as u64 + 1, format!("m{at}"));
-        }
         scene.open();
         change(&mut scene);
         scene
@@ -59,11 +56,10 @@ impl Scene {
         let (others, mut chats): (Vec<_>, Vec<_>) = people::other_chats().into_iter().unzip();
         contacts.extend(others);
         self.answer(RequestTag::Contacts, Response::Contacts { contacts });
-        if let Some(last) = self.messages.last().cloned() {
-            let identity = people::BOB.to_owned();
-            chats.push(tortalk_node::control::protocol::ChatLine { identity, last });
-        }
-        self.answer(RequestTag::Chats, Response::Chats { chats });
+        chats.extend(
+            self.messages.last().map(|last| people::conversation_line(last.message.clone())),
+        );
+        self.answer(RequestTag::Chats, Response::Conversations { conversations: chats });
         let nearby = [("0da10da10da10da1", "Dana"), ("70a5470a5470a547", "Tomás")];
         let nearby = nearby.map(|(identity, name)| people::nearby_line(identity, name)).into();
         self.answer(RequestTag::Nearby, Response::Nearby { people: nearby });
@@ -102,14 +98,13 @@ impl Scene {
         for order in orders {
             let Effect::Request(request, why) = order else { continue };
             let response = match request {
-                Request::History { before: None, after: None, search: None, .. } => {
-                    Response::History { messages: self.messages.iter().rev().cloned().collect() }
+                Request::Timeline { before: None, after: None, search: None, .. } => {
+                    Response::Timeline { items: self.messages.iter().rev().cloned().collect() }
                 }
-                Request::History { .. } => Response::History { messages: Vec::new() },
-                Request::Message { id } => {
-                    let found = self.messages.iter().find(|message| message.message_id == id);
-                    let message = Box::new(found.expect("it was shown").clone());
-                    Response::Message { message }
+                Request::Timeline { .. } => Response::Timeline { items: Vec::new() },
+                Request::Item { id } => {
+                    let found = self.messages.iter().find(|item| item.message.message_id == id);
+                    Response::Item { item: Box::new(found.expect("it was shown").clone()) }
                 }
                 Request::SafetyNumber { .. } => Response::SafetyNumber(SafetyNumber {
                     number: "30771 94205 11863 58240 67019 42388 90512 73346".into(),
@@ -153,6 +148,21 @@ impl Scene {
         };
         let event = NodeEvent::Safety(self.safety.clone());
         self.handle_event(BackendEvent::Node(EventLine { at: people::NOW, event }));
+    }
+
+    /// Ends the conversation with a deleted message, a timer change and a disappearing message.
+    fn show_timer_and_deletion(&mut self) {
+        const HOUR_S: u32 = 3_600;
+        if let [.., deleted, change, timed] = &mut self.messages[..] {
+            (deleted.kind, deleted.message.text) = (ContentKind::Deleted, None);
+            deleted.action_state = Some(DeliveryState::AtRelay);
+            (change.kind, change.message.text) = (ContentKind::Timer, None);
+            (change.timer_s, timed.timer_s) = (Some(HOUR_S), Some(HOUR_S));
+            (change.message.read, timed.message.read) = (Some(true), Some(true));
+        }
+        if let Some(bob) = self.state.people.get_mut(&PersonId::new(people::BOB)) {
+            (bob.chat.timer_s, bob.chat.pinned, bob.unread) = (HOUR_S, true, 0);
+        }
     }
 
     fn open_chat_with_bob(&mut self) {
@@ -249,7 +259,19 @@ pub(crate) fn all() -> Vec<Scene> {
         Scene::new("where-dark", |scene| {
             scene.dark = true;
             scene.open_chat_with_bob();
-            scene.click = Some([1160.0, 527.0]);
+            scene.click = Some([1160.0, 383.0]);
+        }),
+        Scene::new("reply", |scene| {
+            scene.show_timer_and_deletion();
+            scene.open_chat_with_bob();
+            let id = format!("m{}", people::RADIO + 2);
+            scene.act(Action::Message(PersonId::new(people::BOB), MessageAction::StartReply(id)));
+        }),
+        Scene::new("select-dark", |scene| {
+            scene.dark = true;
+            scene.open_chat_with_bob();
+            let ids = [1, 2].map(|offset| format!("m{}", people::RADIO + offset)).into();
+            scene.act(Action::Message(PersonId::new(people::BOB), MessageAction::Select(ids)));
         }),
         Scene::new("add", |scene| {
             scene.handle_event(BackendEvent::HasCamera(true));
@@ -299,11 +321,8 @@ pub(crate) fn all() -> Vec<Scene> {
             scene.enable_safety(TorLine { state, held_up, percent: Some(5), ..TorLine::default() });
         }),
         Scene::new("scripts", |scene| {
-            scene.messages = people::scripts();
             // Row numbers above any in the chat list.
-            for (at, message) in scene.messages.iter_mut().enumerate() {
-                (message.row, message.message_id) = (at as u64 + 1_000, format!("m{at}"));
-            }
+            scene.messages = people::numbered(people::scripts(), 1_000);
             scene.open_chat_with_bob();
         }),
         Scene::new("persian", |scene| {

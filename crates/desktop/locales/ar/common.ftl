@@ -44,3 +44,7 @@ machine-camera-gone = لم تعد الكاميرا موجودة.
 machine-camera-busy = يستخدم برنامج آخر الكاميرا. أغلقه وحاول مرة أخرى.
 machine-camera-denied = لا يسمح هذا الحاسوب لـ torTalk باستخدام الكاميرا.
 machine-camera-unknown = تنسيق فيديو هذه الكاميرا غير مدعوم.
+
+notify-reaction = تفاعل مع رسالتك بـ { $emoji }
+notify-reacted = تفاعل مع رسالتك
+machine-export-file = محادثة torTalk

@@ -171,3 +171,6 @@ contact-no-relay = لا مرحّل
 contact-no-relay-means = تصل الرسائل مباشرة أو عبر جهة اتصال مشتركة.
 contact-relay-untried = لم يُجرَّب بعد
 contact-added = أُضيف: { $date }
+
+people-migrating = جارٍ تحديث سجل محادثاتك
+people-migrating-text = يحدث هذا مرة واحدة بعد التحديث. لن يضيع شيء إذا انقطع.

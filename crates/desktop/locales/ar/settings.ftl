@@ -260,3 +260,16 @@ settings-network-carried = { $count ->
    *[other] تحمل { $count } رسالة لغيرك
 }
 settings-network-waiting = بانتظار الإرسال من هذا الحاسوب: { $count } (رسائل وإيصالات وتحديثات مفاتيح).
+
+settings-erase = حذف كل شيء
+settings-erase-means = محو هذا الملف الشخصي من هذا الحاسوب: المفاتيح وجهات الاتصال والرسائل
+settings-erase-title = حذف كل شيء؟
+settings-erase-what = تُمحى مفاتيحك وجهات اتصالك ورسائلك ومسوداتك وإعدادات هذا الملف الشخصي من هذا الحاسوب، ولا يمكن التراجع عن ذلك.
+settings-erase-contacts = لا تُبلَّغ جهات اتصالك، وتحتفظ بنسخها من المحادثات. لن تُرسل الرسائل غير المسلَّمة.
+settings-erase-backups = لا تُحذف النسخ الاحتياطية والمحادثات المصدَّرة والملفات الشخصية الأخرى.
+settings-erase-copy = يُمحى أيضًا الملف الشخصي الذي نقلته الاستعادة إلى { $folder }.
+settings-erase-shared = يُوقَف البرنامج الآخر الذي يفتح هذا الملف الشخصي.
+settings-erase-busy = جارٍ حذف كل شيء…
+settings-erase-done = حُذف الملف الشخصي.
+settings-erase-foreign = حُذف الملف الشخصي. تُركت في مجلده الملفات التي لا تخص torTalk.
+settings-erase-linked = حُذف الملف الشخصي، لكن لبعض الملفات رابطًا صلبًا آخر يبقى محتواها فيه.

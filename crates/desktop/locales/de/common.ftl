@@ -44,3 +44,7 @@ machine-camera-gone = Die Kamera wurde getrennt.
 machine-camera-busy = Ein anderes Programm benutzt die Kamera. Schließ es und versuch es noch einmal.
 machine-camera-denied = torTalk hat keine Berechtigung für die Kamera.
 machine-camera-unknown = Das Videoformat dieser Kamera wird nicht unterstützt.
+
+notify-reaction = Hat mit { $emoji } auf deine Nachricht reagiert
+notify-reacted = Hat auf deine Nachricht reagiert
+machine-export-file = torTalk-Chat

@@ -41,3 +41,7 @@ error-save-file = Die Datei konnte nicht gespeichert werden.
 error-print = Das Drucken ist fehlgeschlagen.
 error-open-folder = Der Ordner konnte nicht geöffnet werden.
 error-autostart = Die Einstellung „Bei der Anmeldung öffnen“ konnte nicht geändert werden.
+
+error-not-allowed = Das geht bei dieser Nachricht nicht. Eine Nachricht lässt sich 7 Tage lang bearbeiten oder für alle löschen.
+error-unsupported = Es ist nicht bekannt, dass das torTalk des Kontakts das unterstützt. Sind verschwindende Nachrichten an, schalte sie zum Senden aus.
+error-erase = Das Profil wurde nicht vollständig gelöscht.

@@ -171,3 +171,6 @@ contact-no-relay = Kein Relay
 contact-no-relay-means = Nachrichten kommen direkt oder über einen gemeinsamen Kontakt an.
 contact-relay-untried = Noch nicht versucht
 contact-added = Hinzugefügt: { $date }
+
+people-migrating = Dein Chatverlauf wird aktualisiert
+people-migrating-text = Das geschieht einmal nach einem Update. Bei einer Unterbrechung geht nichts verloren.

@@ -254,3 +254,16 @@ settings-network-carried = { $count ->
    *[other] Du hast { $count } Nachrichten für andere dabei
 }
 settings-network-waiting = Noch von diesem Computer zu senden: { $count } (Nachrichten, Bestätigungen und Schlüsselaktualisierungen).
+
+settings-erase = Alles löschen
+settings-erase-means = Dieses Profil von diesem Computer löschen: Schlüssel, Kontakte und Nachrichten
+settings-erase-title = Alles löschen?
+settings-erase-what = Deine Schlüssel, Kontakte, Nachrichten, Entwürfe und die Einstellungen dieses Profils werden von diesem Computer gelöscht. Das lässt sich nicht rückgängig machen.
+settings-erase-contacts = Deine Kontakte erfahren nichts davon und behalten ihre Kopien eurer Chats. Nicht zugestellte Nachrichten werden nicht gesendet.
+settings-erase-backups = Sicherungen, exportierte Chats und andere Profile werden nicht gelöscht.
+settings-erase-copy = Das Profil, das eine Wiederherstellung nach { $folder } verschoben hat, wird ebenfalls gelöscht.
+settings-erase-shared = Das andere Programm, das dieses Profil geöffnet hat, wird beendet.
+settings-erase-busy = Alles wird gelöscht…
+settings-erase-done = Das Profil wurde gelöscht.
+settings-erase-foreign = Das Profil wurde gelöscht. Dateien in seinem Ordner, die nicht zu torTalk gehören, sind geblieben.
+settings-erase-linked = Das Profil wurde gelöscht, aber einige Dateien haben einen weiteren Hardlink, unter dem ihr Inhalt erhalten bleibt.

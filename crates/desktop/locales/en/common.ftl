@@ -49,3 +49,7 @@ machine-camera-gone = The camera was disconnected.
 machine-camera-busy = Another app is using the camera. Close it and try again.
 machine-camera-denied = torTalk does not have permission to use the camera.
 machine-camera-unknown = This camera's video format is not supported.
+
+notify-reaction = Reacted with { $emoji } to your message
+notify-reacted = Reacted to your message
+machine-export-file = torTalk chat

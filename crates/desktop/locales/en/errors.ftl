@@ -63,3 +63,7 @@ error-save-file = The file could not be saved.
 error-print = Printing failed.
 error-open-folder = The folder could not be opened.
 error-autostart = The “Open at login” setting could not be changed.
+
+error-not-allowed = This is not possible for this message. A message can be edited or deleted for everyone for 7 days.
+error-unsupported = The contact's torTalk is not known to support this. If disappearing messages are on, turn them off to send.
+error-erase = The profile was not completely deleted.

@@ -197,3 +197,6 @@ contact-no-relay = No relay
 contact-no-relay-means = Messages arrive directly, or through a mutual contact.
 contact-relay-untried = Not tried yet
 contact-added = Added: { $date }
+
+people-migrating = Updating your chat history
+people-migrating-text = This happens once, after an update. Nothing is lost if it is interrupted.

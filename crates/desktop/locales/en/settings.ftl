@@ -273,3 +273,16 @@ settings-network-carried = { $count ->
    *[other] You are carrying { $count } messages for others
 }
 settings-network-waiting = Waiting to be sent from this computer: { $count } (messages, receipts and key updates).
+
+settings-erase = Delete everything
+settings-erase-means = Erase this profile from this computer: keys, contacts and messages
+settings-erase-title = Delete everything?
+settings-erase-what = Your keys, contacts, messages, drafts and this profile's settings are erased from this computer. This cannot be undone.
+settings-erase-contacts = Your contacts are not told, and keep their copies of your chats. Undelivered messages are not sent.
+settings-erase-backups = Backups, exported chats and other profiles are not deleted.
+settings-erase-copy = The profile that a restore moved to { $folder } is erased too.
+settings-erase-shared = The other program that has this profile open is stopped.
+settings-erase-busy = Deleting everything…
+settings-erase-done = The profile was deleted.
+settings-erase-foreign = The profile was deleted. Files in its folder that are not torTalk's were left.
+settings-erase-linked = The profile was deleted, but some files have another hard link, under which their content remains.

@@ -44,3 +44,7 @@ machine-camera-gone = Se ha desconectado la cámara.
 machine-camera-busy = Otro programa está usando la cámara. Ciérralo e inténtalo de nuevo.
 machine-camera-denied = torTalk no tiene permiso para usar la cámara.
 machine-camera-unknown = El formato de vídeo de esta cámara no es compatible.
+
+notify-reaction = Reaccionó con { $emoji } a tu mensaje
+notify-reacted = Reaccionó a tu mensaje
+machine-export-file = Chat de torTalk

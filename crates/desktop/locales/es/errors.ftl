@@ -41,3 +41,7 @@ error-save-file = No se pudo guardar el archivo.
 error-print = No se pudo imprimir.
 error-open-folder = No se pudo abrir la carpeta.
 error-autostart = No se pudo cambiar el ajuste «Abrir al iniciar sesión».
+
+error-not-allowed = No es posible con este mensaje. Un mensaje se puede editar o eliminar para todos durante 7 días.
+error-unsupported = No consta que el torTalk del contacto lo admita. Si los mensajes temporales están activados, desactívalos para enviar.
+error-erase = El perfil no se eliminó por completo.

@@ -171,3 +171,6 @@ contact-no-relay = Sin relé
 contact-no-relay-means = Los mensajes llegan directamente o por un contacto común.
 contact-relay-untried = Aún sin probar
 contact-added = Añadido: { $date }
+
+people-migrating = Actualizando tu historial
+people-migrating-text = Ocurre una vez, tras una actualización. No se pierde nada si se interrumpe.

@@ -254,3 +254,16 @@ settings-network-carried = { $count ->
    *[other] Llevas { $count } mensajes de otros
 }
 settings-network-waiting = Pendientes de envío desde este equipo: { $count } (mensajes, confirmaciones y actualizaciones de claves).
+
+settings-erase = Eliminarlo todo
+settings-erase-means = Borrar este perfil de este ordenador: claves, contactos y mensajes
+settings-erase-title = ¿Eliminarlo todo?
+settings-erase-what = Tus claves, contactos, mensajes, borradores y los ajustes de este perfil se borran de este ordenador. No se puede deshacer.
+settings-erase-contacts = No se avisa a tus contactos, que conservan sus copias de los chats. Los mensajes no entregados no se envían.
+settings-erase-backups = Las copias de seguridad, los chats exportados y los demás perfiles no se eliminan.
+settings-erase-copy = También se borra el perfil que una restauración movió a { $folder }.
+settings-erase-shared = Se detiene el otro programa que tiene abierto este perfil.
+settings-erase-busy = Eliminándolo todo…
+settings-erase-done = El perfil se ha eliminado.
+settings-erase-foreign = El perfil se ha eliminado. Se han dejado los archivos de su carpeta que no son de torTalk.
+settings-erase-linked = El perfil se ha eliminado, pero algunos archivos tienen otro enlace duro en el que sigue su contenido.

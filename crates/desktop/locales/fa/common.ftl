@@ -44,3 +44,7 @@ machine-camera-gone = دوربین دیگر وصل نیست.
 machine-camera-busy = برنامه دیگری از دوربین استفاده می‌کند. آن را ببندید و دوباره امتحان کنید.
 machine-camera-denied = این رایانه به torTalk اجازه استفاده از دوربین را نمی‌دهد.
 machine-camera-unknown = قالب ویدیوی این دوربین پشتیبانی نمی‌شود.
+
+notify-reaction = به پیام شما با { $emoji } واکنش داد
+notify-reacted = به پیام شما واکنش داد
+machine-export-file = گفتگوی torTalk

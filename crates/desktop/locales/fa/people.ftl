@@ -171,3 +171,6 @@ contact-no-relay = بدون رله
 contact-no-relay-means = پیام‌ها مستقیم یا از راه یک مخاطب مشترک می‌رسند.
 contact-relay-untried = هنوز امتحان نشده
 contact-added = افزوده شده: { $date }
+
+people-migrating = در حال به‌روزرسانی تاریخچهٔ گفتگوها
+people-migrating-text = این کار یک بار پس از به‌روزرسانی انجام می‌شود. اگر قطع شود چیزی از دست نمی‌رود.

@@ -44,3 +44,7 @@ machine-camera-gone = ကင်မရာ မရှိတော့ပါ။
 machine-camera-busy = တခြားပရိုဂရမ်တစ်ခုက ကင်မရာကို သုံးနေသည်။ ၎င်းကို ပိတ်ပြီး ထပ်ကြိုးစားပါ။
 machine-camera-denied = ဒီကွန်ပျူတာက torTalk ကို ကင်မရာ သုံးခွင့် မပေးပါ။
 machine-camera-unknown = ဒီကင်မရာက ပေးသော ပုံများကို torTalk မဖတ်နိုင်ပါ။
+
+notify-reaction = သင့်စာကို { $emoji } ဖြင့် တုံ့ပြန်ခဲ့သည်
+notify-reacted = သင့်စာကို တုံ့ပြန်ခဲ့သည်
+machine-export-file = torTalk စကားဝိုင်း

@@ -171,3 +171,6 @@ contact-no-relay = ရီလေးမရှိပါ
 contact-no-relay-means = စာများ တိုက်ရိုက် သို့မဟုတ် ဘုံအဆက်အသွယ်မှတစ်ဆင့် ရောက်သည်။
 contact-relay-untried = မစမ်းရသေးပါ
 contact-added = ထည့်သည့်ရက် - { $date }
+
+people-migrating = စကားဝိုင်းမှတ်တမ်းကို အပ်ဒိတ်လုပ်နေသည်
+people-migrating-text = အပ်ဒိတ်ပြီးနောက် တစ်ကြိမ်သာ လုပ်သည်။ ပြတ်တောက်သွားလည်း ဘာမျှ မဆုံးရှုံးပါ။

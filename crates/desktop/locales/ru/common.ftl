@@ -44,3 +44,7 @@ machine-camera-gone = Камера отключена.
 machine-camera-busy = Камеру использует другая программа. Закройте её и попробуйте ещё раз.
 machine-camera-denied = У torTalk нет доступа к камере.
 machine-camera-unknown = Формат видео этой камеры не поддерживается.
+
+notify-reaction = Реакция { $emoji } на ваше сообщение
+notify-reacted = Реакция на ваше сообщение
+machine-export-file = Чат torTalk

@@ -171,3 +171,6 @@ contact-no-relay = Нет релея
 contact-no-relay-means = Сообщения доходят напрямую или через общего знакомого.
 contact-relay-untried = Ещё не проверялся
 contact-added = Добавлен: { $date }
+
+people-migrating = Обновление истории чатов
+people-migrating-text = Это делается один раз после обновления. При прерывании ничего не потеряется.

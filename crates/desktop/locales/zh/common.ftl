@@ -44,3 +44,7 @@ machine-camera-gone = 摄像头已断开。
 machine-camera-busy = 另一个程序正在使用摄像头。请关闭它再试一次。
 machine-camera-denied = 这台电脑不允许 torTalk 使用摄像头。
 machine-camera-unknown = 不支持此摄像头的视频格式。
+
+notify-reaction = 对你的消息回应了 { $emoji }
+notify-reacted = 回应了你的消息
+machine-export-file = torTalk 聊天

@@ -41,3 +41,7 @@ error-save-file = 无法保存文件。
 error-print = 打印失败。
 error-open-folder = 无法打开文件夹。
 error-autostart = 无法更改“登录时打开”设置。
+
+error-not-allowed = 无法对此消息执行该操作。消息只能在 7 天内编辑或为所有人删除。
+error-unsupported = 尚不确定对方的 torTalk 支持此功能。如果已开启限时消息，请关闭后再发送。
+error-erase = 个人资料未被完全删除。

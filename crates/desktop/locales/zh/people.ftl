@@ -171,3 +171,6 @@ contact-no-relay = 没有中继
 contact-no-relay-means = 消息会直接送达，或经共同联系人转交。
 contact-relay-untried = 尚未尝试
 contact-added = 添加时间：{ $date }
+
+people-migrating = 正在更新聊天记录
+people-migrating-text = 更新后只需进行一次，即使中断也不会丢失任何内容。

@@ -248,3 +248,16 @@ settings-network-carried = { $count ->
    *[other] 你替别人带着 { $count } 条消息
 }
 settings-network-waiting = 等待从此电脑发送：{ $count }（消息、回执和密钥更新）。
+
+settings-erase = 删除所有内容
+settings-erase-means = 从这台电脑上抹除此个人资料：密钥、联系人和消息
+settings-erase-title = 删除所有内容？
+settings-erase-what = 你的密钥、联系人、消息、草稿和此个人资料的设置都会从这台电脑上抹除，且无法撤销。
+settings-erase-contacts = 联系人不会收到通知，并会保留他们的聊天副本。未送达的消息不会再发送。
+settings-erase-backups = 备份、导出的聊天和其他个人资料不会被删除。
+settings-erase-copy = 恢复时移到 { $folder } 的个人资料也会被抹除。
+settings-erase-shared = 正在使用此个人资料的另一个程序会被停止。
+settings-erase-busy = 正在删除所有内容…
+settings-erase-done = 个人资料已删除。
+settings-erase-foreign = 个人资料已删除。其文件夹中不属于 torTalk 的文件已保留。
+settings-erase-linked = 个人资料已删除，但部分文件另有硬链接，其内容仍保留在那里。

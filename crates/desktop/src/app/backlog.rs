@@ -7,7 +7,9 @@
 use std::collections::BTreeMap;
 
 use tortalk_node::control::event::NodeEvent;
-use tortalk_node::control::protocol::{MessageLine, RequestedLine, Response};
+use tortalk_node::control::protocol::{
+    ContentKind, ConversationLine, MessageLine, RequestedLine, Response,
+};
 
 use crate::state::{BackendEvent, Effect, PersonId, RequestTag, State};
 
@@ -20,7 +22,7 @@ pub(super) struct Backlog {
     newest_row: BTreeMap<PersonId, u64>,
     /// The storage time of the newest contact request that was notified or is in `requests`.
     newest_request: u64,
-    messages: BTreeMap<PersonId, String>,
+    messages: BTreeMap<PersonId, MessageLine>,
     requests: Vec<PersonId>,
     knows_muted: bool,
 }
@@ -35,8 +37,8 @@ impl Backlog {
         match news {
             BackendEvent::Opened { .. } => self.knows_muted = false,
             BackendEvent::Response(RequestTag::LoadNotes, _) => self.knows_muted = true,
-            BackendEvent::Response(_, Ok(Response::Chats { chats })) => {
-                chats.iter().for_each(|chat| self.add_message(&chat.last));
+            BackendEvent::Response(_, Ok(Response::Conversations { conversations })) => {
+                conversations.iter().for_each(|line| self.add_conversation(line));
             }
             BackendEvent::Response(_, Ok(Response::Requests { requests })) => {
                 self.add_requests(requests)
@@ -50,6 +52,24 @@ impl Backlog {
                         self.messages.remove(&who);
                     }
                 }
+                NodeEvent::MessageChanged { item, .. } => {
+                    let who = PersonId::new(&item.message.identity);
+                    let is_waiting = self.is_waiting(&who, &item.message.message_id);
+                    if is_waiting && item.kind == ContentKind::Deleted {
+                        self.messages.remove(&who);
+                    } else if is_waiting {
+                        self.messages.insert(who, item.message.clone());
+                    }
+                }
+                NodeEvent::MessageDeleted { identity, message_id } => {
+                    let who = PersonId::new(identity);
+                    if self.is_waiting(&who, message_id) {
+                        self.messages.remove(&who);
+                    }
+                }
+                NodeEvent::ConversationCleared { identity } => {
+                    self.messages.remove(&PersonId::new(identity));
+                }
                 NodeEvent::ContactRequest { request } => {
                     self.newest_request = self.newest_request.max(request.stored_at);
                 }
@@ -61,21 +81,37 @@ impl Backlog {
 
     /// Removes and returns the notifications that can be shown now.
     pub(super) fn take_ready(&mut self, state: &State) -> Vec<Effect> {
-        let unnamed = |who| Effect::Notify { who, name: String::new(), text: String::new() };
-        let mut orders: Vec<Effect> = self.requests.drain(..).map(unnamed).collect();
+        let mut orders: Vec<Effect> =
+            self.requests.drain(..).map(Effect::notify_of_request).collect();
         if !self.knows_muted {
             return orders;
         }
-        self.messages.retain(|who, text| {
+        self.messages.retain(|who, message| {
             let Some(person) = state.people.get(who) else { return true };
             let is_in_view = state.is_attended && state.open_chat() == Some(who);
             if !is_in_view && !state.notes.is_muted(who) {
-                let (who, name, text) = (who.clone(), person.name.clone(), std::mem::take(text));
-                orders.push(Effect::Notify { who, name, text });
+                orders.push(Effect::Notify {
+                    who: who.clone(),
+                    name: person.name.clone(),
+                    text: message.text.take().unwrap_or_default(),
+                    message_id: message.message_id.clone(),
+                });
             }
             false
         });
         orders
+    }
+
+    fn is_waiting(&self, who: &PersonId, id: &str) -> bool {
+        self.messages.get(who).is_some_and(|message| message.message_id == id)
+    }
+
+    fn add_conversation(&mut self, line: &ConversationLine) {
+        if let Some(last) = &line.last
+            && !matches!(last.kind, ContentKind::Timer | ContentKind::Deleted)
+        {
+            self.add_message(&last.message);
+        }
     }
 
     fn add_message(&mut self, message: &MessageLine) {
@@ -85,7 +121,7 @@ impl Backlog {
         let who = PersonId::new(&message.identity);
         if self.newest_row.get(&who).is_none_or(|row| *row < message.row) {
             self.newest_row.insert(who.clone(), message.row);
-            self.messages.insert(who, message.text.clone().unwrap_or_default());
+            self.messages.insert(who, message.clone());
         }
     }
 
@@ -123,10 +159,15 @@ mod tests {
     }
 
     fn chat(who: &str, stored_at: u64) -> Value {
-        json!({ "identity": who, "last": {
+        let message = json!({
             "row": stored_at, "message_id": who, "direction": "in", "identity": who, "name": who,
             "text": "hi", "sent_at": 1, "stored_at": stored_at, "read": false,
-        }})
+        });
+        json!({
+            "identity": who, "name": who, "last": { "message": message, "kind": "text" },
+            "pinned": false, "archived": false, "deleted": false, "timer_s": 0,
+            "actions": "available",
+        })
     }
 
     fn contact(who: &str) -> Value {
@@ -139,8 +180,10 @@ mod tests {
     #[test]
     fn a_message_without_an_event_is_notified_once_unless_it_is_old_or_muted() {
         let chats = json!([chat("new", 1001), chat("old", 999), chat("muted", 1002)]);
-        let chats =
-            (RequestTag::Chats, Response::Chats { chats: from_value(chats).expect("chats") });
+        let chats = (
+            RequestTag::Chats,
+            Response::Conversations { conversations: from_value(chats).expect("chats") },
+        );
         let contacts = from_value(json!(["new", "old", "muted"].map(contact))).expect("contacts");
         let mut notes = crate::state::Notes::default();
         notes.muted.insert("muted".to_owned());

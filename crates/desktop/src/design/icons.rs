@@ -23,6 +23,7 @@ impl Icon {
                 | Self::ChevronBack
                 | Self::ChevronForward
                 | Self::ExternalLink
+                | Self::Forward
                 | Self::List
                 | Self::LogOut
                 | Self::MessageSquareText

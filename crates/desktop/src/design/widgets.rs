@@ -9,14 +9,14 @@ mod rows;
 mod surface;
 
 pub use avatar::{AvatarSeed, avatar, online_dot};
-pub use button::{ButtonKind, button, icon_button, switch};
+pub use button::{ButtonKind, button, check_mark, icon_button, switch};
 pub use field::{Field, enter_pressed, select_all};
 pub use labels::{Anchor, galley, label, line, line_label, paint, tooltip, wrapped_label};
 pub use rows::{
-    MenuIcon, badge, group, list_row, menu_row, progress, row, row_button, segmented_control,
-    switch_row,
+    MenuIcon, badge, choice_row, group, list_row, menu_row, menu_separator, progress, row,
+    row_button, segmented_control, switch_row,
 };
-pub use surface::{card, close_button, dialog, menu, popup};
+pub use surface::{card, close_button, dialog, menu, popup, toolbar};
 
 use eframe::egui::{
     Color32, CornerRadius, Rect, Response, Role, Sense, Stroke, StrokeKind, Ui, WidgetInfo,

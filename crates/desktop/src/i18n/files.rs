@@ -10,6 +10,7 @@ macro_rules! files {
                     include_str!(concat!("../../locales/", $code, "/side.ftl")),
                     include_str!(concat!("../../locales/", $code, "/talk.ftl")),
                     include_str!(concat!("../../locales/", $code, "/people.ftl")),
+                    include_str!(concat!("../../locales/", $code, "/chat.ftl")),
                     include_str!(concat!("../../locales/", $code, "/reconnect.ftl")),
                     include_str!(concat!("../../locales/", $code, "/settings.ftl")),
                     include_str!(concat!("../../locales/", $code, "/doctor.ftl")),

@@ -127,8 +127,17 @@ fn used_ids() -> UsedIds {
 #[test]
 fn every_used_message_id_exists() {
     // Message ids start with the name of their UI area: `talk-send`.
-    const PARTS: [&str; 8] =
-        ["contact-", "edit-", "error-", "machine-", "people-", "settings-", "side-", "talk-"];
+    const PARTS: [&str; 9] = [
+        "chat-",
+        "contact-",
+        "edit-",
+        "error-",
+        "machine-",
+        "people-",
+        "settings-",
+        "side-",
+        "talk-",
+    ];
     let english = texts("en");
     let UsedIds { ids, strings, .. } = used_ids();
     let of_a_part = strings.iter().filter(|id| PARTS.iter().any(|part| id.starts_with(part)));

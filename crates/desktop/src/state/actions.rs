@@ -5,11 +5,13 @@ use std::path::PathBuf;
 use serde_json::Value;
 use tortalk_node::control::protocol::{Request, Safety, Visible};
 
+use super::message_actions::send;
 use super::thread::PageDirection;
+use super::timeline::request_evidence;
 use super::{
-    Backup, BackupAction, Dialog, Effect, Findings, LoadState, Notice, NoticeKind, NoticeScope,
-    Page, Person, PersonId, PlatformCommand, ProfileStage, RecoveryOp, RequestTag, Search, Secret,
-    State, Unsent,
+    Backup, BackupAction, ConversationAction, Dialog, Effect, Findings, LoadState, MessageAction,
+    Notice, NoticeKind, NoticeScope, Page, Person, PersonId, PlatformCommand, ProfileStage,
+    RecoveryOp, RequestTag, Search, Secret, State, Unsent,
 };
 use crate::notice_text::NoticeText;
 
@@ -41,6 +43,10 @@ pub enum Action {
     DismissNotice,
     /// Send a text message.
     Send(PersonId, String),
+    /// Act on messages of a conversation.
+    Message(PersonId, MessageAction),
+    /// Act on a whole conversation.
+    Conversation(PersonId, ConversationAction),
     /// Update the draft for a contact.
     Draft(PersonId, String),
     /// Retry a message that the node rejected, with its current text.
@@ -138,6 +144,8 @@ pub enum Action {
     DismissOutcome,
     /// Close the profile until the passphrase is entered again.
     Lock,
+    /// Erase the profile and return to the first-start screen.
+    Erase,
     /// An emoji was picked.
     UseEmoji(&'static str),
     /// Choose the skin tone for emoji.
@@ -226,6 +234,9 @@ impl State {
                 Vec::new()
             }
             Action::Lock => self.lock(),
+            Action::Erase => self.after_saving_notes(Effect::Erase),
+            Action::Message(who, action) => self.handle_message_action(who, action),
+            Action::Conversation(who, action) => self.handle_conversation_action(who, action),
             Action::Platform(machine) => self.handle_platform_command(machine),
             Action::ChangePassphrase { old, new } => {
                 self.drop_notice(&NoticeScope::Page);
@@ -244,7 +255,8 @@ impl State {
             Action::Resend(to, text) => vec![send(to, text)],
             Action::Send(to, text) => {
                 self.set_draft(&to, String::new());
-                self.after_saving_notes(send(to, text))
+                let request = self.send_draft(to, text);
+                self.after_saving_notes(request)
             }
             Action::Draft(to, text) => {
                 self.set_draft(&to, text);
@@ -265,11 +277,11 @@ impl State {
             Action::JumpToLatest(who) => self.load_latest(&who),
             Action::MarkRead(who, row) => self.mark_read(&who, row),
             Action::FetchCarriers(id) => {
-                vec![Effect::Request(Request::Message { id }, RequestTag::Carriers)]
+                vec![Effect::Request(Request::Item { id }, RequestTag::Carriers)]
             }
             Action::ShowDeliveryDetails(id) => {
                 self.evidence = None;
-                vec![Effect::Request(Request::Message { id: id.clone() }, RequestTag::Evidence(id))]
+                vec![request_evidence(id)]
             }
             Action::CloseDeliveryDetails => {
                 self.evidence = None;
@@ -369,6 +381,7 @@ impl State {
         self.drop_notice(&NoticeScope::Page);
         if self.page != page {
             self.dismiss_contact_notice();
+            self.selection = None;
             // The backup form closes with its page.
             if self.page == Page::Settings && self.backup.failure().is_some() {
                 self.backup = Backup::default();
@@ -407,6 +420,7 @@ impl State {
         self.page = page;
         orders.extend(self.request_contact_relays());
         orders.extend(self.request_problems());
+        orders.extend(self.request_open_conversation());
         orders
     }
 
@@ -424,27 +438,29 @@ impl State {
             .then_some(Effect::Request(Request::Problems, RequestTag::Problems))
     }
 
-    /// Forgets everything that came from the profile, and withdraws its notifications.
     fn lock(&mut self) -> Vec<Effect> {
+        let mut orders = self.after_saving_notes(Effect::Lock);
+        let (passphrase, recovery) = (self.passphrase, self.recovery.after_lock());
+        orders.extend(self.forget_profile(ProfileStage::Locked { busy: false, wrong: false }));
+        (self.passphrase, self.recovery) = (passphrase, recovery);
+        orders
+    }
+
+    /// Forgets everything that came from the profile, and withdraws its notifications.
+    pub(super) fn forget_profile(&mut self, stage: ProfileStage) -> Vec<Effect> {
         let mut orders = self.reset_scan();
         let requesters = self.requests.iter().map(|request| PersonId::new(&request.identity));
-        let senders = self.people.values().filter(|person| person.unread > 0);
-        orders.extend(
-            senders
-                .map(|person| person.id.clone())
-                .chain(requesters)
-                .map(Effect::WithdrawNotification),
-        );
-        orders.extend(self.after_saving_notes(Effect::Lock));
+        // A reaction notifies without being unread.
+        let senders = self.people.values().filter(|one| one.unread > 0 || one.chat.last.is_some());
+        let senders = senders.map(|person| person.id.clone());
+        orders.extend(senders.chain(requesters).map(Effect::WithdrawNotification));
         orders.push(Effect::Platform(PlatformCommand::DiscardSheet));
         *self = Self {
-            stage: ProfileStage::Locked { busy: false, wrong: false },
+            stage,
             folder: self.folder.take(),
-            passphrase: self.passphrase,
             prefs: std::mem::take(&mut self.prefs),
             autostart: self.autostart,
             is_attended: self.is_attended,
-            recovery: self.recovery.after_lock(),
             ..Self::default()
         };
         orders
@@ -514,19 +530,23 @@ impl State {
 
     fn start_search(&mut self, words: String, with: Option<PersonId>) -> Vec<Effect> {
         let jump = self.search.jump;
-        self.search = Search { query: words.clone(), with: with.clone(), hits: None, jump };
-        if words.trim().is_empty() {
-            return Vec::new();
-        }
-        let request = Request::History {
-            with: with.map(|who| who.as_str().to_owned()),
+        self.search = Search { query: words, with, hits: None, jump };
+        self.request_search().into_iter().collect()
+    }
+
+    /// Requests the results of the active search, if there is one.
+    pub(super) fn request_search(&self) -> Option<Effect> {
+        let Search { query, with, .. } = &self.search;
+        let request = Request::Timeline {
+            with: with.as_ref().map(PersonId::selector),
             before: None,
             below: None,
             after: None,
             limit: Some(SEARCH_RESULTS_MAX),
-            search: Some(words.clone()),
+            search: Some(query.clone()),
         };
-        vec![Effect::Request(request, RequestTag::Search(words))]
+        (!query.trim().is_empty())
+            .then(|| Effect::Request(request, RequestTag::Search(query.clone())))
     }
 
     pub(super) fn drop_notice(&mut self, about: &NoticeScope) {
@@ -542,6 +562,7 @@ impl State {
     /// Resets the state for a newly opened profile and requests everything that the UI shows.
     pub(super) fn on_profile_opened(&mut self) -> Vec<Effect> {
         self.stage = ProfileStage::Open;
+        self.drop_notice(&NoticeScope::Start);
         self.findings = Findings::default();
         *self.safety = Safety::default();
         self.node_predates_safety = false;
@@ -566,9 +587,7 @@ impl State {
             Effect::Request(Request::Safety, RequestTag::Safety),
             Effect::Request(Request::Address, RequestTag::Address),
         ];
-        if let Some(who) = self.open_chat().cloned() {
-            orders.extend(self.catch_up(&who));
-        }
+        orders.extend(self.reload_messages());
         orders
     }
 
@@ -581,11 +600,6 @@ impl State {
         let (key, text) = (super::notes::KEY.to_owned(), self.notes.to_text());
         Some(Effect::Request(Request::Keep { key, text }, RequestTag::SaveNotes))
     }
-}
-
-fn send(to: PersonId, text: String) -> Effect {
-    let request = Request::Send { to: to.as_str().to_owned(), text: text.clone() };
-    Effect::Request(request, RequestTag::Sent(to, text))
 }
 
 pub(super) fn set_setting(key: &str, value: Value, why: RequestTag) -> Vec<Effect> {

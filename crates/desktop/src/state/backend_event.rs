@@ -4,8 +4,8 @@ use tortalk_node::control::event::EventLine;
 use tortalk_node::control::protocol::{ErrorKind, Response};
 
 use super::{
-    BackupEvent, Finding, GreyFrame, NoticeScope, PageDirection, PersonId, ProfileStage,
-    RecoverySheet,
+    BackupEvent, Edit, ExportJob, Finding, GreyFrame, NoticeScope, PageDirection, PersonId,
+    ProfileStage, RecoverySheet,
 };
 use crate::notice_text::NoticeText;
 use crate::system::tray;
@@ -34,6 +34,21 @@ pub enum BackendEvent {
     Failed(NoticeScope, NoticeText),
     /// The percentage of the profile that is re-encrypted under a new key.
     KeyChange(u8),
+    /// The percentage of the database that is migrated. Sent only if that is slow.
+    Migration(u8),
+    /// The earlier profiles that a restore has moved aside.
+    ReplacedProfiles(Vec<std::path::PathBuf>),
+    /// The profile was erased. Holds a warning about what remains, if anything does.
+    Erased(Option<NoticeText>),
+    /// The user has chosen the file for an export.
+    ExportFileChosen(ExportJob),
+    /// A conversation was exported.
+    Exported {
+        /// The file.
+        file: std::path::PathBuf,
+        /// The number of disappearing messages, which were left out.
+        omitted: u64,
+    },
     /// The progress or result of a backup or restore.
     Backup(BackupEvent),
     /// A success message.
@@ -79,7 +94,7 @@ pub enum RequestTag {
     Contacts,
     /// One contact.
     Person(PersonId),
-    /// The newest message of each conversation.
+    /// The settings and the newest message of one conversation or of all.
     Chats,
     /// The contact requests.
     Requests,
@@ -106,6 +121,22 @@ pub enum RequestTag {
     Page(PersonId, PageDirection, usize, u32),
     /// A text was sent.
     Sent(PersonId, String),
+    /// A message was edited.
+    Edited(PersonId, Edit),
+    /// A message was forwarded to this recipient.
+    Forwarded(PersonId),
+    /// A message of this conversation was reacted to or deleted.
+    MessageAction(PersonId),
+    /// The target of a reply, to scroll to.
+    Quoted(PersonId),
+    /// The message with this id, whose events may have been missed.
+    Recheck(PersonId, String),
+    /// A setting of a conversation was changed.
+    ConversationChanged,
+    /// A conversation was cleared.
+    ConversationCleared(PersonId),
+    /// A conversation was deleted.
+    ConversationDeleted(PersonId),
     /// The delivery details of a message.
     Evidence(String),
     /// The carriers of a message.

@@ -5,10 +5,11 @@ use std::time::{SystemTime, UNIX_EPOCH};
 use tortalk_node::control::claims;
 use tortalk_node::control::event::{EventLine, NodeEvent};
 use tortalk_node::control::protocol::{
-    ContactLine, DeliveryState, ErrorKind, MessageLine, Request, Response, Safety, SettingsLine,
+    ContactLine, DeliveryState, ErrorKind, Request, Response, Safety, SettingsLine,
 };
 
 use super::actions::set_setting;
+use super::timeline::{request_conversation, request_evidence, request_unread};
 use super::{
     Action, BackendEvent, Backup, CameraState, ContactNotice, Dialog, Effect, Findings, NearbyPeer,
     Notes, Notice, NoticeKind, NoticeScope, Page, Person, PersonId, PlatformCommand, ProfileStage,
@@ -28,8 +29,27 @@ impl State {
 
     fn apply_event(&mut self, news: BackendEvent) -> Vec<Effect> {
         match news {
+            BackendEvent::Stage(ProfileStage::Erasing) => {
+                self.forget_profile(ProfileStage::Erasing)
+            }
             BackendEvent::Stage(stage) => {
-                self.stage = stage;
+                (self.stage, self.migration) = (stage, None);
+                Vec::new()
+            }
+            BackendEvent::Migration(percent) => {
+                self.migration = Some(percent);
+                Vec::new()
+            }
+            BackendEvent::ReplacedProfiles(folders) => {
+                self.replaced_profiles = folders;
+                Vec::new()
+            }
+            BackendEvent::Erased(remains) => self.on_erased(remains),
+            BackendEvent::ExportFileChosen(job) => vec![Effect::Export(job)],
+            BackendEvent::Exported { file, omitted } => {
+                let line = NoticeText::Exported { file, omitted };
+                self.notice =
+                    Some(Notice { scope: NoticeScope::App, line, tone: NoticeKind::Success });
                 Vec::new()
             }
             BackendEvent::KeyChange(percent) => {
@@ -41,9 +61,9 @@ impl State {
                 self.passphrase.is_set = is_set;
                 Vec::new()
             }
-            // These were in flight when the profile was locked.
+            // These were in flight when the profile was locked or erased.
             BackendEvent::Node(_) | BackendEvent::Response(..)
-                if matches!(self.stage, ProfileStage::Locked { .. }) =>
+                if matches!(self.stage, ProfileStage::Locked { .. } | ProfileStage::Erasing) =>
             {
                 Vec::new()
             }
@@ -57,7 +77,7 @@ impl State {
                 Vec::new()
             }
             BackendEvent::Opened { shared } => {
-                self.node_is_shared = shared;
+                (self.node_is_shared, self.migration) = (shared, None);
                 self.on_profile_opened()
             }
             BackendEvent::Node(line) => {
@@ -145,6 +165,15 @@ impl State {
         }
     }
 
+    fn on_erased(&mut self, remains: Option<NoticeText>) -> Vec<Effect> {
+        self.stage = ProfileStage::Welcome { busy: false, trouble: None };
+        let tone = if remains.is_some() { NoticeKind::Problem } else { NoticeKind::Success };
+        let line = remains.unwrap_or(NoticeText::Message("settings-erase-done"));
+        self.notice = Some(Notice { scope: NoticeScope::Start, line, tone });
+        let command = self.folder.clone().map(PlatformCommand::RemoveAutostart);
+        command.map(Effect::Platform).into_iter().collect()
+    }
+
     /// Returns true while the backend works on the profile's keys. It reopens the profile or shows
     /// a sheet when it is done, either of which would replace the lock screen.
     pub(super) const fn is_changing_profile(&self) -> bool {
@@ -200,6 +229,17 @@ impl State {
     fn on_node_event(&mut self, line: EventLine) -> Vec<Effect> {
         match line.event {
             NodeEvent::Received { message } => self.on_message_received(*message),
+            NodeEvent::MessageChanged { change, item } => self.on_message_changed(change, &item),
+            NodeEvent::MessageDeleted { identity, message_id } => {
+                self.on_message_deleted(&PersonId::new(&identity), &message_id)
+            }
+            NodeEvent::Conversation { conversation } => {
+                self.on_conversation(*conversation);
+                Vec::new()
+            }
+            NodeEvent::ConversationCleared { identity } => {
+                self.on_conversation_cleared(&PersonId::new(&identity))
+            }
             NodeEvent::State { message_id, identity, state, peers, .. } => {
                 let who = PersonId::new(&identity);
                 let mut orders = self.fetch_if_unknown(&who, &message_id);
@@ -237,11 +277,15 @@ impl State {
                 if self.page == Page::Hello(who.clone()) {
                     self.page = Page::Request(who.clone());
                 }
-                vec![Effect::Notify { who, name: String::new(), text: String::new() }]
+                vec![Effect::notify_of_request(who)]
             }
             NodeEvent::Contact { contact } => {
-                self.upsert_contact(&contact);
-                self.request_contact_relays().into_iter().collect()
+                let who = self.upsert_contact(&contact);
+                // Standing and card decide which actions are available.
+                [request_conversation(&who)]
+                    .into_iter()
+                    .chain(self.request_contact_relays())
+                    .collect()
             }
             NodeEvent::ContactRelay {} => self.request_contact_relays().into_iter().collect(),
             NodeEvent::SentAgain { identity, count, .. } => {
@@ -328,70 +372,6 @@ impl State {
         (self.page == Page::Safety).then_some(Effect::Request(Request::Safety, RequestTag::Safety))
     }
 
-    fn on_message_received(&mut self, message: MessageLine) -> Vec<Effect> {
-        let who = PersonId::new(&message.identity);
-        let text = message.text.clone().unwrap_or_default();
-        let seen = self.is_attended && self.dialog.is_none() && self.open_chat() == Some(&who);
-        // A request can arrive together with its contact line, which counts it as unread already.
-        let mut orders = if message.request { self.request_contact(&who) } else { Vec::new() };
-        match self.people.get_mut(&who) {
-            Some(person) => {
-                person.unread += u64::from(message.read == Some(false));
-                person.last = Some(Box::new(message));
-                if !seen && !self.notes.is_muted(&who) {
-                    let name = person.name.clone();
-                    orders.push(Effect::Notify { who: who.clone(), name, text });
-                }
-                orders.push(request_unread(who.clone()));
-            }
-            None => orders.extend(self.request_contact(&who)),
-        }
-        if self.threads.contains_key(&who) {
-            orders.extend(self.catch_up(&who));
-        }
-        orders
-    }
-
-    /// Fetches an outgoing message that another client, or the node itself, has sent.
-    fn fetch_if_unknown(&mut self, who: &PersonId, id: &str) -> Vec<Effect> {
-        let last = self.people.get(who).and_then(|person| person.last.as_ref());
-        let in_thread = self.threads.get_mut(who).map(|thread| thread.find_mut(id).is_some());
-        if in_thread.unwrap_or_else(|| last.is_some_and(|last| last.message_id == id)) {
-            return Vec::new();
-        }
-        let mut orders = self.request_contact(who);
-        if in_thread.is_some() {
-            orders.extend(self.catch_up(who));
-        }
-        orders
-    }
-
-    fn on_delivery_state(
-        &mut self,
-        who: &PersonId,
-        id: &str,
-        state: &str,
-        peers: Option<u32>,
-    ) -> Vec<Effect> {
-        let put = |message: &mut MessageLine| {
-            message.state = Some(state.to_owned());
-            message.peers = peers;
-        };
-        if let Some(message) = self.threads.get_mut(who).and_then(|thread| thread.find_mut(id)) {
-            put(message);
-        }
-        let last = self.people.get_mut(who).and_then(|person| person.last.as_mut());
-        if let Some(last) = last.filter(|last| last.message_id == id) {
-            put(last);
-        }
-        let open = self.evidence.as_ref().is_some_and(|message| message.message_id == id);
-        let again = Effect::Request(
-            Request::Message { id: id.to_owned() },
-            RequestTag::Evidence(id.to_owned()),
-        );
-        if open { vec![again] } else { Vec::new() }
-    }
-
     fn on_presence(&mut self, who: &PersonId, is_contact: bool, here: bool) -> Vec<Effect> {
         if let Some(person) = self.people.get_mut(who) {
             person.linked = here;
@@ -409,7 +389,7 @@ impl State {
         Vec::new()
     }
 
-    fn request_contact(&mut self, who: &PersonId) -> Vec<Effect> {
+    pub(super) fn request_contact(&mut self, who: &PersonId) -> Vec<Effect> {
         if !self.pending_lookups.insert(who.clone()) {
             return Vec::new();
         }
@@ -428,8 +408,8 @@ impl State {
         if line.verified && before.as_ref().is_some_and(|person| !person.verified) {
             self.claimed.remove(&who);
         }
-        let last = before.and_then(|person| person.last);
-        self.people.insert(who.clone(), Person::from_line(line, last));
+        let chat = before.map(|person| person.chat).unwrap_or_default();
+        self.people.insert(who.clone(), Person::from_line(line, chat));
         self.nearby.remove(&who);
         self.requests.retain(|request| request.identity != who.as_str());
         who
@@ -441,7 +421,7 @@ impl State {
         if self.claimed.remove(before) {
             self.claimed.insert(now.clone());
         }
-        let chats = Effect::Request(Request::Chats, RequestTag::Chats);
+        let chats = Effect::Request(Request::Conversations, RequestTag::Chats);
         let mut orders = vec![chats, request_unread(now.clone())];
         if self.open_chat() == Some(before) {
             orders.extend(self.handle_action(Action::Navigate(Page::Chat(now.clone()))));
@@ -467,6 +447,7 @@ impl State {
         self.people.remove(who);
         self.contact_notices.remove(who);
         self.threads.remove(who);
+        self.composing.remove(who);
         self.notes.drafts.remove(who.as_str());
         self.notes.muted.remove(who.as_str());
         self.notes.used.remove(who.as_str());
@@ -477,7 +458,11 @@ impl State {
         self.back_stack.retain(|page| !is_theirs(page));
         // A key change removes the old identity too, whose safety number must not stay on screen.
         if let Some(
-            Dialog::Verify(of) | Dialog::Rename(of) | Dialog::Remove(of) | Dialog::Block(of),
+            Dialog::Verify(of)
+            | Dialog::Rename(of)
+            | Dialog::Remove(of)
+            | Dialog::Block(of)
+            | Dialog::Timer(of),
         ) = &self.dialog
             && of == who
         {
@@ -518,9 +503,13 @@ impl State {
                 self.people.retain(|who, _| here.contains(who));
                 self.follow_key_changes();
                 // Only now, because the preview of a contact who is not known yet is dropped.
-                let chats = Effect::Request(Request::Chats, RequestTag::Chats);
+                let chats = Effect::Request(Request::Conversations, RequestTag::Chats);
                 let claimed = Effect::Request(claims::request(), RequestTag::Claimed);
-                return [chats, claimed].into_iter().chain(self.request_contact_relays()).collect();
+                let in_view = self
+                    .request_contact_relays()
+                    .into_iter()
+                    .chain(self.request_open_conversation());
+                return [chats, claimed].into_iter().chain(in_view).collect();
             }
             (RequestTag::Claimed, response) => {
                 let claimed = claims::identities(&response);
@@ -535,13 +524,18 @@ impl State {
                 let by_person = problems.iter().map(|one| (PersonId::new(&one.identity), one.kind));
                 self.problems = by_person.collect();
             }
-            (RequestTag::Chats, Response::Chats { chats }) => {
-                for chat in chats {
-                    if let Some(person) = self.people.get_mut(&PersonId::new(&chat.identity)) {
-                        person.last = Some(Box::new(chat.last));
-                    }
-                }
+            (RequestTag::Chats, Response::Conversations { conversations }) => {
+                conversations.into_iter().for_each(|line| self.on_conversation(line));
             }
+            (RequestTag::Chats, Response::Conversation { conversation }) => {
+                self.on_conversation(*conversation);
+            }
+            (RequestTag::Quoted(who), Response::Item { item })
+                if self.open_chat() == Some(&who) =>
+            {
+                return self.load_around(&who, item.message.row, Some(*item));
+            }
+            (RequestTag::Recheck(..), Response::Item { item }) => return self.on_rechecked(&item),
             (RequestTag::Requests, Response::Requests { requests }) => self.requests = requests,
             (RequestTag::Nearby, Response::Nearby { people }) => {
                 let strangers = people.iter().filter(|line| line.contact.is_none());
@@ -564,24 +558,25 @@ impl State {
                 }
                 self.follow_key_changes();
             }
-            (RequestTag::Page(who, toward, asked, _), Response::History { messages }) => {
+            (RequestTag::Page(who, toward, asked, _), Response::Timeline { items }) => {
                 self.threads.entry(who.clone()).or_default().finish_jump();
-                return self.on_page(&who, toward, asked, messages);
+                return self.on_page(&who, toward, asked, items);
             }
             (RequestTag::Evidence(id), response) => return self.on_delivery_details(id, response),
-            (RequestTag::Carriers, Response::Message { message }) => {
+            (RequestTag::Carriers, Response::Item { item }) => {
+                let message = item.message;
                 let thread = self.threads.get_mut(&PersonId::new(&message.identity));
                 let known = thread.and_then(|thread| thread.find_mut(&message.message_id));
                 if let Some(known) = known {
-                    known.evidence = message.evidence;
+                    known.message.evidence = message.evidence;
                 }
             }
             (RequestTag::SafetyNumber(who), Response::SafetyNumber(number)) => {
                 self.safety_number = Some((who, number.number));
             }
-            (RequestTag::Search(words), Response::History { messages }) => {
+            (RequestTag::Search(words), Response::Timeline { items }) => {
                 if self.search.query == words {
-                    self.search.hits = Some(messages);
+                    self.search.hits = Some(items);
                 }
             }
             (why, response) => return self.on_mutation_response(why, response),
@@ -612,6 +607,18 @@ impl State {
                 self.drop_notice(&NoticeScope::Chat(to.clone()));
                 return self.catch_up(&to);
             }
+            (RequestTag::Forwarded(to), _) => {
+                let in_view = self.threads.contains_key(&to).then(|| self.catch_up(&to));
+                return in_view.into_iter().flatten().chain([request_conversation(&to)]).collect();
+            }
+            (RequestTag::Edited(who, _) | RequestTag::MessageAction(who), _) => {
+                self.drop_notice(&NoticeScope::Chat(who));
+            }
+            (RequestTag::ConversationCleared(who), _) => {
+                self.notes.discard_unsent_to(&who);
+                return self.write_notes().into_iter().collect();
+            }
+            (RequestTag::ConversationDeleted(who), _) => return self.on_conversation_deleted(&who),
             (RequestTag::Added, Response::Contact { contact }) => {
                 let who = self.upsert_contact(&contact);
                 let mut orders = vec![Effect::Request(Request::Requests, RequestTag::Requests)];
@@ -644,7 +651,7 @@ impl State {
             (RequestTag::Person(who), Response::Contact { contact }) => {
                 self.pending_lookups.remove(&who);
                 self.upsert_contact(&contact);
-                return vec![Effect::Request(Request::Chats, RequestTag::Chats)];
+                return vec![request_conversation(&who)];
             }
             (RequestTag::Ignored(who), _) => {
                 self.requests.retain(|request| request.identity != who.as_str());
@@ -675,7 +682,8 @@ impl State {
 
     fn on_delivery_details(&mut self, id: String, response: Response) -> Vec<Effect> {
         match response {
-            Response::Message { message } => {
+            Response::Item { item } => {
+                let message = Box::new(item.message);
                 let who = PersonId::new(&message.identity);
                 let (state, peers) = (message.state.clone().unwrap_or_default(), message.peers);
                 self.evidence = None;
@@ -684,9 +692,7 @@ impl State {
                 Vec::new()
             }
             // The message was cancelled: fetch its current state.
-            _ => {
-                vec![Effect::Request(Request::Message { id: id.clone() }, RequestTag::Evidence(id))]
-            }
+            _ => vec![request_evidence(id)],
         }
     }
 
@@ -704,6 +710,20 @@ impl State {
                     thread.on_request_failed(toward);
                 }
                 self.show_error(NoticeScope::Chat(who), refusal.into());
+            }
+            RequestTag::Edited(who, edit) => self.on_edit_rejected(who, edit, refusal),
+            RequestTag::Recheck(who, id) if refusal.kind == ErrorKind::NoSuchMessage => {
+                return self.on_message_deleted(&who, &id);
+            }
+            RequestTag::MessageAction(who) | RequestTag::Quoted(who) => {
+                self.show_error(NoticeScope::Chat(who), refusal.into());
+            }
+            // The conversation need not be in view.
+            RequestTag::Forwarded(_)
+            | RequestTag::ConversationChanged
+            | RequestTag::ConversationCleared(_)
+            | RequestTag::ConversationDeleted(_) => {
+                self.show_error(NoticeScope::App, refusal.into())
             }
             RequestTag::Person(who) => {
                 self.pending_lookups.remove(&who);
@@ -732,6 +752,7 @@ impl State {
             }
             // Older nodes do not support these requests; do without the data.
             RequestTag::Chats
+            | RequestTag::Recheck(..)
             | RequestTag::LoadNotes
             | RequestTag::Carriers
             | RequestTag::ContactRelays(_)
@@ -759,10 +780,4 @@ impl State {
 fn now() -> u64 {
     let since = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
     u64::try_from(since.as_millis()).unwrap_or(u64::MAX)
-}
-
-/// Requests the node's unread count. The local count drifts when a contact line and the messages
-/// that it already includes arrive together, or when a contact line overtakes a mark-as-read.
-fn request_unread(who: PersonId) -> Effect {
-    Effect::Request(Request::Contact { who: who.as_str().to_owned() }, RequestTag::Unread(who))
 }

@@ -82,6 +82,12 @@ impl Notes {
         }
     }
 
+    /// Drops the rejected messages for a contact.
+    pub(super) fn discard_unsent_to(&mut self, id: &PersonId) {
+        self.unsent.retain(|unsent| unsent.to != id.as_str());
+        self.changed = true;
+    }
+
     /// Returns the draft for a contact.
     pub fn draft(&self, id: &PersonId) -> &str {
         self.drafts.get(id.as_str()).map_or("", String::as_str)

@@ -1,6 +1,6 @@
 //! Conversation paging: requesting pages, merging them and marking messages as read.
 
-use tortalk_node::control::protocol::{MessageLine, Request};
+use tortalk_node::control::protocol::{Request, TimelineItem};
 
 use super::thread::{PAGE_SIZE, PageDirection};
 use super::{Effect, LoadState, Page, PersonId, RequestTag, State, Thread};
@@ -25,8 +25,8 @@ impl State {
             }
             PageDirection::Since => after = thread.loaded_up_to,
         }
-        let (with, search) = (Some(who.as_str().to_owned()), None);
-        let request = Request::History { with, before, below, after, limit: Some(limit), search };
+        let (with, search) = (Some(who.selector()), None);
+        let request = Request::Timeline { with, before, below, after, limit: Some(limit), search };
         vec![Effect::Request(
             request,
             RequestTag::Page(who.clone(), toward, limit, thread.generation),
@@ -51,11 +51,11 @@ impl State {
         who: &PersonId,
         toward: PageDirection,
         asked: usize,
-        page: Vec<MessageLine>,
+        page: Vec<TimelineItem>,
     ) -> Vec<Effect> {
         let thread = self.threads.entry(who.clone()).or_default();
         let first = thread.messages.is_empty() && toward == PageDirection::Newer;
-        let is_unread = |message: &MessageLine| message.read == Some(false);
+        let is_unread = |item: &TimelineItem| item.message.read == Some(false);
         let has_unread = page.iter().any(is_unread);
         let again = thread.merge_page(page, toward, asked);
         // A late message may sort above messages already read, so move the unread divider there.
@@ -67,8 +67,12 @@ impl State {
         if moves || (!self.is_attended && thread.first_unread.is_none()) {
             thread.update_unread_divider();
         }
-        let unread = thread.messages.iter().filter(|message| is_unread(message)).count() as u64;
-        let person = self.people.get_mut(who);
+        let unread = thread.messages.iter().filter(|item| is_unread(item)).count() as u64;
+        let person = if who.is_note_to_self() {
+            Some(&mut self.note_to_self.0)
+        } else {
+            self.people.get_mut(who)
+        };
         // A late unread message may be above the loaded range.
         let is_above = !again
             && person.as_ref().is_some_and(|person| person.unread > unread)
@@ -76,10 +80,10 @@ impl State {
             && thread.has_room();
         if let Some(person) = person
             && thread.newer == LoadState::Complete
-            && let Some(last) = thread.messages.iter().max_by_key(|message| message.row)
-            && person.last.as_ref().is_none_or(|known| known.row <= last.row)
+            && let Some(last) = thread.messages.iter().max_by_key(|item| item.message.row)
+            && person.chat.last.as_ref().is_none_or(|known| known.message.row <= last.message.row)
         {
-            person.last = Some(Box::new(last.clone()));
+            person.chat.last = Some(Box::new(last.clone()));
         }
         let mut orders = Vec::new();
         if again {
@@ -96,8 +100,9 @@ impl State {
     pub(super) fn mark_read(&mut self, who: &PersonId, row: u64) -> Vec<Effect> {
         let Some(thread) = self.threads.get_mut(who) else { return Vec::new() };
         let mut orders = Vec::new();
-        let from = thread.messages.iter().rposition(|message| message.row == row);
+        let from = thread.messages.iter().rposition(|item| item.message.row == row);
         let upward = thread.messages.iter_mut().take(from.map_or(0, |from| from + 1)).rev();
+        let upward = upward.map(|item| &mut item.message);
         for message in upward.take_while(|message| message.read == Some(false)) {
             message.read = Some(true);
             let request = Request::MarkRead { id: message.message_id.clone() };
@@ -112,26 +117,41 @@ impl State {
         orders
     }
 
-    /// Loads the conversation around a search result, unless that part is already loaded.
+    /// Shows a search result in its conversation.
     pub(super) fn jump(&mut self, who: PersonId, row: u64) -> Vec<Effect> {
-        self.search.jump = Some(row);
-        let known = self.threads.get(&who);
-        let here = known.is_some_and(|thread| thread.messages.iter().any(|m| m.row == row));
-        let mut orders = Vec::new();
-        if !here {
-            let hit = self.search.hits.iter().flatten().find(|hit| hit.row == row).cloned();
-            let last = self.people.get(&who).and_then(|person| person.last.as_ref());
-            let last = last.map_or(row, |last| last.row.max(row));
-            match hit {
-                Some(hit) => {
-                    let thread = self.threads.entry(who.clone()).or_default();
-                    thread.start_jump(Thread::around(hit, last));
-                    orders = self.request_page(&who, PageDirection::Older);
-                }
-                None => orders = self.load_latest(&who),
-            }
+        let hit = self.search.hits.iter().flatten().find(|hit| hit.message.row == row).cloned();
+        let orders = self.load_around(&who, row, hit);
+        if self.open_chat() != Some(&who) {
+            self.selection = None;
         }
         self.page = Page::Chat(who);
         orders
+    }
+
+    /// Shows the target of a reply, fetching it first if it is not loaded.
+    pub(super) fn jump_to_quote(&mut self, who: &PersonId, id: String) -> Vec<Effect> {
+        match self.threads.get(who).and_then(|thread| thread.find(&id)) {
+            Some(item) => self.load_around(who, item.message.row, None),
+            None => vec![Effect::Request(Request::Item { id }, RequestTag::Quoted(who.clone()))],
+        }
+    }
+
+    /// Loads the conversation around `item`, which is at `row`, unless that part is already loaded.
+    pub(super) fn load_around(
+        &mut self,
+        who: &PersonId,
+        row: u64,
+        item: Option<TimelineItem>,
+    ) -> Vec<Effect> {
+        self.search.jump = Some(row);
+        let has_row = |thread: &Thread| thread.messages.iter().any(|item| item.message.row == row);
+        if self.threads.get(who).is_some_and(has_row) {
+            return Vec::new();
+        }
+        let Some(item) = item else { return self.load_latest(who) };
+        let last = self.person(who).and_then(|person| person.chat.last.as_ref());
+        let last = last.map_or(row, |last| last.message.row.max(row));
+        self.threads.entry(who.clone()).or_default().start_jump(Thread::around(item, last));
+        self.request_page(who, PageDirection::Older)
     }
 }

@@ -2,7 +2,10 @@
 
 use std::sync::Arc;
 
-use tortalk_node::control::protocol::{ContactLine, MessageLine, NearbyLine};
+use tortalk_node::control::protocol::{
+    ActionSupport, ContactLine, ConversationLine, NOTE_TO_SELF, NOTE_TO_SELF_IDENTITY, NearbyLine,
+    TimelineItem,
+};
 
 /// A user's identity, as a string of digits.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -12,6 +15,21 @@ impl PersonId {
     /// Wraps the digits of an identity.
     pub fn new(identity: &str) -> Self {
         Self(identity.into())
+    }
+
+    /// Returns the id of the conversation "Note to self".
+    pub fn note_to_self() -> Self {
+        Self::new(NOTE_TO_SELF_IDENTITY)
+    }
+
+    /// True for the conversation "Note to self".
+    pub fn is_note_to_self(&self) -> bool {
+        self.as_str() == NOTE_TO_SELF_IDENTITY
+    }
+
+    /// Returns the value that selects this conversation in a request.
+    pub fn selector(&self) -> String {
+        if self.is_note_to_self() { NOTE_TO_SELF } else { self.as_str() }.to_owned()
     }
 
     /// Returns the digits.
@@ -26,8 +44,8 @@ impl Default for PersonId {
     }
 }
 
-/// A contact.
-#[derive(Debug, Clone, PartialEq, Eq)]
+/// A contact, or the user as the other party of "Note to self".
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Person {
     /// The contact's identity.
     pub id: PersonId,
@@ -54,8 +72,59 @@ pub struct Person {
     pub missing: u64,
     /// The time at which the contact was added.
     pub added_at: u64,
-    /// The newest message of the conversation.
-    pub last: Option<Box<MessageLine>>,
+    /// The conversation with this contact.
+    pub chat: Conversation,
+}
+
+/// The summary and the settings of a conversation.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct Conversation {
+    /// The most recently stored message.
+    pub last: Option<Box<TimelineItem>>,
+    /// True if it is listed above the others.
+    pub pinned: bool,
+    /// True if it is listed in the archive.
+    pub archived: bool,
+    /// True if the user has deleted it, so that only a search finds it.
+    pub deleted: bool,
+    /// The lifetime of new messages in seconds; 0 if they do not disappear.
+    pub timer_s: u32,
+    /// The availability of reactions, edits, deletion for everyone and timers.
+    pub actions: ActionSupport,
+    /// The storage time of a deleted `last`. It holds the conversation's place in the list until
+    /// the node has named the message before it.
+    pub(super) placeholder_at: Option<u64>,
+}
+
+impl Conversation {
+    /// True if reactions, edits, deletion for everyone and timers are available.
+    pub fn has_actions(&self) -> bool {
+        self.actions == ActionSupport::Available
+    }
+}
+
+impl From<ConversationLine> for Conversation {
+    fn from(line: ConversationLine) -> Self {
+        Self {
+            last: line.last.map(Box::new),
+            pinned: line.pinned,
+            archived: line.archived,
+            deleted: line.deleted,
+            timer_s: line.timer_s,
+            actions: line.actions,
+            placeholder_at: None,
+        }
+    }
+}
+
+/// The other party of the conversation "Note to self". Views supply its translated name.
+#[derive(Debug)]
+pub(super) struct NoteToSelf(pub(super) Person);
+
+impl Default for NoteToSelf {
+    fn default() -> Self {
+        Self(Person { id: PersonId::note_to_self(), has_card: true, ..Person::default() })
+    }
 }
 
 impl Person {
@@ -64,8 +133,8 @@ impl Person {
         self.relays > 0 || !self.has_card
     }
 
-    /// Converts the node's contact line, which does not include `last`.
-    pub fn from_line(line: &ContactLine, last: Option<Box<MessageLine>>) -> Self {
+    /// Converts the node's contact line, which does not include the conversation.
+    pub fn from_line(line: &ContactLine, chat: Conversation) -> Self {
         Self {
             id: PersonId::new(&line.identity),
             name: line.name.clone(),
@@ -79,7 +148,7 @@ impl Person {
             unread: line.unread,
             missing: line.missing,
             added_at: line.added_at,
-            last,
+            chat,
         }
     }
 
@@ -94,8 +163,9 @@ impl Person {
     }
 
     /// Returns the sort key for the chat list.
-    pub(super) fn sort_key(&self) -> u64 {
-        self.last.as_ref().map_or(self.added_at, |last| last.stored_at)
+    pub(super) fn sort_key(&self) -> (bool, u64) {
+        let last_at = self.chat.last.as_ref().map(|last| last.message.stored_at);
+        (self.chat.pinned, last_at.or(self.chat.placeholder_at).unwrap_or(self.added_at))
     }
 }
 

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use tortalk_node::invite::Invite;
 
-use super::{Effect, NoticeScope, PersonId, RecoverySheet, State};
+use super::{Effect, ExportFormat, NoticeScope, PersonId, RecoverySheet, State};
 use crate::prefs::Prefs;
 
 /// A command for the platform layer.
@@ -25,6 +25,8 @@ pub enum PlatformCommand {
     DiscardSheet,
     /// Ask where to save a backup, suggesting this file.
     ChooseBackupTarget(PathBuf),
+    /// Ask where to export a conversation.
+    ChooseExportFile(PersonId, ExportFormat),
     /// Ask for a backup to restore.
     ChooseBackupSource,
     /// Scan an invite from an image that the user picks.
@@ -41,6 +43,8 @@ pub enum PlatformCommand {
     Prefs(Box<Prefs>),
     /// Enable or disable starting at login.
     Autostart(bool),
+    /// Remove every autostart entry that opens the profile in this directory.
+    RemoveAutostart(PathBuf),
     /// Reveal a directory or file.
     Show(PathBuf),
     /// Quit, including the background process.

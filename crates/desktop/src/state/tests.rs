@@ -1,7 +1,7 @@
 use tortalk_node::control::event::{EventLine, NodeEvent};
 use tortalk_node::control::protocol::{
-    ChatLine, ContactLine, ErrorKind, EvidenceLine, MessageLine, Queued, Request, RequestedLine,
-    Response,
+    ActionSupport, ContactLine, ConversationLine, ErrorKind, EvidenceLine, MessageLine, Queued,
+    Request, RequestedLine, Response,
 };
 
 use super::thread::{PAGE_SIZE, PageDirection};
@@ -9,6 +9,7 @@ use super::*;
 
 mod drafts;
 mod jump;
+mod timeline;
 
 const BOB: &str = "b0b0b0b0b0b0b0b0";
 const CAROL: &str = "ca401ca401ca401c";
@@ -50,6 +51,18 @@ fn message(identity: &str, row: u64, direction: &str, text: &str) -> MessageLine
     }
 }
 
+fn timeline(messages: Vec<MessageLine>) -> Response {
+    Response::Timeline { items: messages.into_iter().map(Into::into).collect() }
+}
+
+/// Returns the conversation that ends with this message.
+fn conversation_line(last: MessageLine) -> ConversationLine {
+    let mut line = ConversationLine::default();
+    (line.identity, line.actions) = (last.identity.clone(), ActionSupport::Available);
+    line.last = Some(last.into());
+    line
+}
+
 fn bob() -> PersonId {
     PersonId::new(BOB)
 }
@@ -77,7 +90,7 @@ fn received(text: &str) -> BackendEvent {
 /// Returns the requested pages.
 fn pages(orders: &[Effect]) -> Vec<String> {
     let page = |order: &Effect| match order {
-        Effect::Request(Request::History { before, below, after, search: None, .. }, _) => {
+        Effect::Request(Request::Timeline { before, below, after, search: None, .. }, _) => {
             let given = [("above", before), ("below", below), ("since", after)];
             let said = given.iter().find_map(|(word, row)| row.map(|row| format!("{word} {row}")));
             Some(said.unwrap_or_else(|| "newest".to_owned()))
@@ -94,7 +107,7 @@ fn under(row: u64, message: MessageLine) -> MessageLine {
 
 /// Returns the rows of the conversation, from the top.
 fn rows(state: &State) -> Vec<u64> {
-    state.threads[&bob()].messages.iter().map(|message| message.row).collect()
+    state.threads[&bob()].messages.iter().map(|item| item.message.row).collect()
 }
 
 fn answer_page(
@@ -103,7 +116,7 @@ fn answer_page(
     messages: Vec<MessageLine>,
 ) -> Vec<Effect> {
     let why = RequestTag::Page(bob(), toward, PAGE_SIZE, state.threads[&bob()].generation);
-    state.handle_event(BackendEvent::Response(why, Ok(Response::History { messages })))
+    state.handle_event(BackendEvent::Response(why, Ok(timeline(messages))))
 }
 
 #[test]
@@ -191,8 +204,9 @@ fn a_state_changes_in_the_conversation_and_in_the_list() {
         state: "handed".into(),
         peers: Some(2),
     }));
-    assert_eq!(state.threads[&bob()].messages[0].state.as_deref(), Some("handed"));
-    let last = state.people[&bob()].last.as_ref().expect("it was read");
+    assert_eq!(state.threads[&bob()].messages[0].message.state.as_deref(), Some("handed"));
+    let last =
+        state.people[&bob()].chat.last.as_ref().map(|last| &last.message).expect("it was read");
     assert_eq!((last.state.as_deref(), last.peers), (Some("handed"), Some(2)));
 }
 
@@ -220,7 +234,7 @@ fn missed_events_trigger_a_full_refresh() {
     state.handle_action(Action::Navigate(Page::Chat(bob())));
     answer_page(&mut state, PageDirection::Newer, vec![message(BOB, 3, "out", "hi")]);
     let orders = state.handle_event(event(NodeEvent::Missed { count: 9 }));
-    assert_eq!(pages(&orders), ["since 3"]);
+    assert_eq!(pages(&orders), ["newest"], "a loaded message may have changed");
     let asks = |request: &Request| {
         orders.iter().any(|order| matches!(order, Effect::Request(asked, _) if asked == request))
     };
@@ -229,7 +243,7 @@ fn missed_events_trigger_a_full_refresh() {
 
 /// Jumps to a search result that is outside the loaded range.
 fn jump(state: &mut State) -> Vec<Effect> {
-    state.search.hits = Some(vec![message(BOB, 500, "in", "hit")]);
+    state.search.hits = Some(vec![message(BOB, 500, "in", "hit").into()]);
     state.handle_action(Action::Jump(bob(), 500))
 }
 
@@ -291,7 +305,7 @@ fn a_late_message_stays_unread_at_its_position() {
     assert_eq!(state.handle_action(Action::MarkRead(bob(), 7)).len(), 1);
     assert_eq!(state.unread(), 2);
     assert_eq!(state.handle_action(Action::MarkRead(bob(), 5)).len(), 1);
-    let last = state.people[&bob()].last.as_ref().map(|last| last.row);
+    let last = state.people[&bob()].chat.last.as_ref().map(|last| last.message.row);
     assert_eq!((state.unread(), last), (1, Some(7)));
 }
 
@@ -350,16 +364,13 @@ fn carriers_are_fetched_without_opening_the_details() {
     state.handle_action(Action::Navigate(Page::Chat(bob())));
     answer_page(&mut state, PageDirection::Newer, vec![message(BOB, 3, "out", "hi")]);
     let orders = state.handle_action(Action::FetchCarriers(format!("{BOB}-hi")));
-    assert!(matches!(
-        &orders[..],
-        [Effect::Request(Request::Message { .. }, RequestTag::Carriers)]
-    ));
+    assert!(matches!(&orders[..], [Effect::Request(Request::Item { .. }, RequestTag::Carriers)]));
     let mut told = message(BOB, 3, "out", "hi");
     let (kind, name) = ("handed".to_owned(), Some("Carol".to_owned()));
     told.evidence = vec![EvidenceLine { kind, at: 1, peer: Some(CAROL.into()), name }];
-    let response = Response::Message { message: Box::new(told.clone()) };
+    let response = Response::Item { item: Box::new(told.clone().into()) };
     state.handle_event(BackendEvent::Response(RequestTag::Carriers, Ok(response)));
-    assert_eq!(state.threads[&bob()].messages[0].evidence, told.evidence);
+    assert_eq!(state.threads[&bob()].messages[0].message.evidence, told.evidence);
     assert_eq!(state.evidence, None);
 }
 
@@ -411,8 +422,11 @@ fn numbers_that_differ_leave_the_dialog_open_until_somebody_is_blocked() {
 #[test]
 fn the_list_knows_the_newest_message() {
     let mut state = open();
-    let chats = vec![ChatLine { identity: CAROL.into(), last: message(CAROL, 9, "in", "x") }];
-    state.handle_event(BackendEvent::Response(RequestTag::Chats, Ok(Response::Chats { chats })));
+    let conversations = vec![conversation_line(message(CAROL, 9, "in", "x"))];
+    state.handle_event(BackendEvent::Response(
+        RequestTag::Chats,
+        Ok(Response::Conversations { conversations }),
+    ));
     assert_eq!(state.chats()[0].name, "Carol");
     let queued = Queued { message_id: "1".into(), state: "queued".into() };
     let why = RequestTag::Sent(bob(), "hi".into());
@@ -566,7 +580,12 @@ fn a_message_counted_twice_leaves_no_badge_once_it_is_read() {
     // The node renders both events after one commit, so the line includes the message already.
     state.handle_event(event(NodeEvent::Contact { contact: contact(BOB, "Bob", 1) }));
     state.handle_event(received("hello"));
-    state.threads.entry(bob()).or_default().messages.extend([message(BOB, 7, "in", "hello")]);
+    state
+        .threads
+        .entry(bob())
+        .or_default()
+        .messages
+        .push_back(message(BOB, 7, "in", "hello").into());
     let mut effects = state.handle_action(Action::MarkRead(bob(), 7));
     while let Some(Effect::Request(request, tag)) = effects.pop() {
         let response = match request {
@@ -645,7 +664,7 @@ fn notes_follow_a_key_change_that_happened_while_the_app_was_closed() {
 
 #[test]
 fn previews_are_requested_only_once_the_contacts_are_known() {
-    let chats = Effect::Request(Request::Chats, RequestTag::Chats);
+    let chats = Effect::Request(Request::Conversations, RequestTag::Chats);
     let mut state = State::default();
     assert!(!state.handle_event(BackendEvent::Opened { shared: false }).contains(&chats));
     let contacts = Response::Contacts { contacts: vec![contact(BOB, "Bob", 0)] };

@@ -3,7 +3,7 @@
 use std::collections::VecDeque;
 
 use tortalk_node::TEXT_BYTES_MAX;
-use tortalk_node::control::protocol::{HISTORY_BYTES_MAX, MessageLine};
+use tortalk_node::control::protocol::{HISTORY_BYTES_MAX, TimelineItem};
 
 /// Messages per page.
 pub(super) const PAGE_SIZE: usize = 100;
@@ -37,7 +37,7 @@ pub enum PageDirection {
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Thread {
     /// The messages in display order.
-    pub messages: VecDeque<MessageLine>,
+    pub messages: VecDeque<TimelineItem>,
     /// Load state of the older end.
     pub older: LoadState,
     /// Load state of the newer end.
@@ -64,19 +64,19 @@ pub struct Thread {
 }
 
 impl Thread {
-    /// Starts a range at `message`. `last` is the conversation's most recently stored row.
-    pub(super) fn around(message: MessageLine, last: u64) -> Self {
-        Self { messages: [message].into(), loaded_up_to: Some(last), ..Self::default() }
+    /// Starts a range at `item`. `last` is the conversation's most recently stored row.
+    pub(super) fn around(item: TimelineItem, last: u64) -> Self {
+        Self { messages: [item].into(), loaded_up_to: Some(last), ..Self::default() }
     }
 
     /// Returns the row of the newest loaded message.
     pub fn last_row(&self) -> Option<u64> {
-        self.messages.back().map(|message| message.row)
+        self.messages.back().map(|item| item.message.row)
     }
 
     /// Returns the row of the oldest loaded message.
     pub fn first_row(&self) -> Option<u64> {
-        self.messages.front().map(|message| message.row)
+        self.messages.front().map(|item| item.message.row)
     }
 
     /// True if another page fits without evicting messages.
@@ -118,16 +118,16 @@ impl Thread {
     /// needed.
     pub(super) fn merge_page(
         &mut self,
-        page: Vec<MessageLine>,
+        page: Vec<TimelineItem>,
         toward: PageDirection,
         asked: usize,
     ) -> bool {
         // The node cuts a page short if its texts are long.
         let bytes: usize =
-            page.iter().filter_map(|message| message.text.as_ref()).map(String::len).sum();
+            page.iter().filter_map(|item| item.message.text.as_ref()).map(String::len).sum();
         let whole = page.len() < asked && bytes + TEXT_BYTES_MAX <= HISTORY_BYTES_MAX;
         let end = if whole { LoadState::Complete } else { LoadState::MayHaveMore };
-        let latest = page.iter().map(|message| message.row).max().unwrap_or(0);
+        let latest = page.iter().map(|item| item.message.row).max().unwrap_or(0);
         match toward {
             // The newest page: anything missing is older.
             PageDirection::Newer if self.messages.is_empty() => {
@@ -136,9 +136,9 @@ impl Thread {
                 self.loaded_up_to = Some(latest);
             }
             PageDirection::Older => {
-                for message in page {
-                    if !self.has(message.row) {
-                        self.messages.push_front(message);
+                for item in page {
+                    if !self.has(item.message.row) {
+                        self.messages.push_front(item);
                     }
                 }
                 self.older = end;
@@ -148,9 +148,9 @@ impl Thread {
                 }
             }
             PageDirection::Newer => {
-                for message in page.into_iter().rev() {
-                    if !self.has(message.row) {
-                        self.messages.push_back(message);
+                for item in page.into_iter().rev() {
+                    if !self.has(item.message.row) {
+                        self.messages.push_back(item);
                     }
                 }
                 self.newer = end;
@@ -158,8 +158,8 @@ impl Thread {
             }
             PageDirection::Since => {
                 self.came_late = false;
-                for message in page.into_iter().rev() {
-                    self.insert_message(message);
+                for item in page.into_iter().rev() {
+                    self.insert_message(item);
                 }
                 self.loaded_up_to = self.loaded_up_to.max(Some(latest));
                 self.since = end;
@@ -174,25 +174,29 @@ impl Thread {
     }
 
     /// Inserts a message at its position, if that is within the loaded range.
-    fn insert_message(&mut self, message: MessageLine) {
-        if self.has(message.row) {
+    fn insert_message(&mut self, item: TimelineItem) {
+        if self.has(item.message.row) {
             return;
         }
-        let place = match message.under {
+        let place = match item.message.under {
             // Older nodes only know storage order.
             None => Some(self.messages.len()),
             Some(0) => Some(0).filter(|_| self.older == LoadState::Complete),
-            Some(row) => self.messages.iter().rposition(|m| m.row == row).map(|above| above + 1),
+            Some(row) => self
+                .messages
+                .iter()
+                .rposition(|item| item.message.row == row)
+                .map(|above| above + 1),
         };
         let Some(place) = place else { return };
         if place < self.messages.len() {
-            self.came_late |= message.read == Some(false);
+            self.came_late |= item.message.read == Some(false);
         } else if self.newer != LoadState::Complete {
             // The next page will include it.
             self.newer_is_stale |= self.newer == LoadState::Loading;
             return;
         }
-        self.messages.insert(place, message);
+        self.messages.insert(place, item);
     }
 
     fn evict_oldest(&mut self) {
@@ -204,17 +208,48 @@ impl Thread {
     }
 
     fn has(&self, row: u64) -> bool {
-        self.messages.iter().any(|message| message.row == row)
+        self.messages.iter().any(|item| item.message.row == row)
     }
 
     /// Moves the unread divider above the first unread message.
     pub(super) fn update_unread_divider(&mut self) {
-        let unread = self.messages.iter().find(|message| message.read == Some(false));
-        self.first_unread = unread.map(|message| message.row);
+        let unread = self.messages.iter().find(|item| item.message.read == Some(false));
+        self.first_unread = unread.map(|item| item.message.row);
+    }
+
+    /// Returns the items of this range and of the previous one, which may still be in view.
+    pub(super) fn items_mut(&mut self) -> impl Iterator<Item = &mut TimelineItem> {
+        let previous = self.previous.iter_mut().flat_map(|previous| &mut previous.messages);
+        self.messages.iter_mut().chain(previous)
+    }
+
+    /// Removes a message. The unread divider moves on to the next one.
+    pub(super) fn remove(&mut self, id: &str) {
+        if let Some(previous) = &mut self.previous {
+            previous.remove(id);
+        }
+        let found = self.messages.iter().position(|item| item.message.message_id == id);
+        let Some(index) = found else { return };
+        let row = self.messages.remove(index).map(|item| item.message.row);
+        if self.first_unread == row {
+            let next = self.messages.iter().skip(index).find(|item| item.message.direction == "in");
+            self.first_unread = next.map(|item| item.message.row);
+        }
+    }
+
+    /// Drops all messages. Pages that are in flight will be discarded.
+    pub(super) fn clear(&mut self) {
+        self.start_jump(Self::default());
+        self.finish_jump();
     }
 
     /// Finds a message by id.
-    pub fn find_mut(&mut self, id: &str) -> Option<&mut MessageLine> {
-        self.messages.iter_mut().rev().find(|message| message.message_id == id)
+    pub fn find(&self, id: &str) -> Option<&TimelineItem> {
+        self.messages.iter().rev().find(|item| item.message.message_id == id)
+    }
+
+    /// Finds a message by id, to change it.
+    pub fn find_mut(&mut self, id: &str) -> Option<&mut TimelineItem> {
+        self.messages.iter_mut().rev().find(|item| item.message.message_id == id)
     }
 }

@@ -69,7 +69,12 @@ impl Notifier {
         self.send(NotifierCommand::Show { chat: chat.to_owned(), note });
     }
 
-    /// Withdraws the notification for `chat` once it has been read.
+    /// Silently replaces the notification for `chat`, unless the user has dismissed it.
+    pub fn update(&self, chat: &str, note: Notification) {
+        self.send(NotifierCommand::Update { chat: chat.to_owned(), note });
+    }
+
+    /// Withdraws the notification for `chat`.
     pub fn withdraw(&self, chat: &str) {
         self.send(NotifierCommand::Withdraw { chat: chat.to_owned() });
     }
@@ -102,12 +107,19 @@ pub fn show_error(text: &str) {
 
 enum NotifierCommand {
     Show { chat: String, note: Notification },
+    Update { chat: String, note: Notification },
     Withdraw { chat: String },
     Token { id: u32, token: String },
     Clicked { id: u32, action: String },
     Closed { id: u32 },
     Disconnected,
     End,
+}
+
+#[derive(Clone, Copy)]
+enum Alert {
+    Sound,
+    Silent,
 }
 
 struct Worker<F> {
@@ -137,17 +149,24 @@ impl<F: Fn(Click)> Worker<F> {
     fn run(mut self, orders: impl IntoIterator<Item = NotifierCommand>) {
         for order in orders {
             match order {
-                NotifierCommand::Show { chat, note } => match block_on(self.show(&chat, &note)) {
-                    Ok(id) => {
-                        self.shown.insert(chat, id);
-                        self.error_logged = false;
+                NotifierCommand::Show { chat, note } => {
+                    match block_on(self.show(&chat, &note, Alert::Sound)) {
+                        Ok(id) => {
+                            // Otherwise the older text could not be withdrawn when it is deleted.
+                            if let Some(old) = self.shown.insert(chat, id).filter(|old| *old != id)
+                            {
+                                self.close(old);
+                            }
+                            self.error_logged = false;
+                        }
+                        Err(error) if !self.error_logged => {
+                            tracing::info!(%error, "notifications are not available");
+                            self.error_logged = true;
+                        }
+                        Err(_) => {}
                     }
-                    Err(error) if !self.error_logged => {
-                        tracing::info!(%error, "notifications are not available");
-                        self.error_logged = true;
-                    }
-                    Err(_) => {}
-                },
+                }
+                NotifierCommand::Update { chat, note } => self.update(chat, &note),
                 NotifierCommand::Withdraw { chat } => {
                     if let Some(id) = self.shown.remove(&chat) {
                         self.close(id);
@@ -182,7 +201,17 @@ impl<F: Fn(Click)> Worker<F> {
         self.shown.iter().find(|(_, shown)| **shown == id).map(|(chat, _)| chat.clone())
     }
 
-    async fn show(&mut self, chat: &str, note: &Notification) -> zbus::Result<u32> {
+    fn update(&mut self, chat: String, note: &Notification) {
+        let Some(&old) = self.shown.get(&chat) else { return };
+        let new = block_on(self.show(&chat, note, Alert::Silent)).ok();
+        // A service may keep an expired notification in its list, and answer with a new one.
+        if new != Some(old) {
+            self.close(old);
+        }
+        self.shown.extend(new.map(|id| (chat, id)));
+    }
+
+    async fn show(&mut self, chat: &str, note: &Notification, alert: Alert) -> zbus::Result<u32> {
         let service = match &self.service {
             Some(service) => service,
             None => self.service.insert(connect(self.orders.clone()).await?),
@@ -198,7 +227,10 @@ impl<F: Fn(Click)> Worker<F> {
         let hints = HashMap::from([
             ("desktop-entry", Value::from(APP_ID)),
             ("category", Value::from("im.received")),
-            ("sound-name", Value::from(SOUND)),
+            match alert {
+                Alert::Sound => ("sound-name", Value::from(SOUND)),
+                Alert::Silent => ("suppress-sound", Value::from(true)),
+            },
         ]);
         let replaces = self.shown.get(chat).copied().unwrap_or(0);
         let title = line(&note.title);

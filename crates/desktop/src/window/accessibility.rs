@@ -6,8 +6,8 @@ use egui_kittest::Harness;
 use egui_kittest::kittest::NodeT as _;
 use tortalk_node::control::event::{EventLine, NodeEvent};
 use tortalk_node::control::protocol::{
-    Address, ContactLine, MessageLine, MissingTor, NearbyLine, NetworkLine, RequestedLine,
-    Response, Safety, TorLine, TorState, Way, WayLine, WayTo,
+    Address, ContactLine, MessageLine, MissingTor, NearbyLine, NetworkLine, Quote, ReactionLine,
+    RequestedLine, Response, Safety, TimelineItem, TorLine, TorState, Way, WayLine, WayTo,
 };
 
 use tortalk_node::profile::Salvaged;
@@ -213,9 +213,12 @@ fn scenes() -> Vec<(&'static str, State)> {
     let known = |name: &str| ProfileEntry { name: name.into(), dir: name.into() };
     let talk = at(&|state| {
         state.handle_action(Action::Navigate(Page::Chat(PersonId::new(BOB))));
-        let messages = vec![message(2, "out", "Yes."), message(1, "in", "Coming?")];
+        let mut reply = TimelineItem::from(message(2, "out", "Yes."));
+        (reply.reply_to, reply.timer_s) = (Some(Quote::default()), Some(30));
+        reply.reactions.push(ReactionLine::new("in".into(), "👍".into()));
+        let items = vec![reply, message(1, "in", "Coming?").into()];
         let why = RequestTag::Page(PersonId::new(BOB), crate::state::PageDirection::Newer, 100, 1);
-        state.handle_event(BackendEvent::Response(why, Ok(Response::History { messages })));
+        state.handle_event(BackendEvent::Response(why, Ok(Response::Timeline { items })));
     });
     let camera = at(&|state| {
         state.handle_action(Action::OpenDialog(Dialog::Add));
@@ -267,6 +270,31 @@ fn scenes() -> Vec<(&'static str, State)> {
         ("verify", dialog(Dialog::Verify(bob.clone()))),
         ("rename", dialog(Dialog::Rename(bob.clone()))),
         ("remove", dialog(Dialog::Remove(bob.clone()))),
+        ("timer", dialog(Dialog::Timer(bob.clone()))),
+        ("export", dialog(Dialog::Export(bob.clone()))),
+        ("clear", dialog(Dialog::Clear(bob.clone()))),
+        ("delete chat", dialog(Dialog::DeleteConversation(bob.clone()))),
+        (
+            "delete",
+            dialog(Dialog::DeleteMessages(
+                bob.clone(),
+                vec!["1".into()],
+                crate::state::DeleteScope::Either,
+            )),
+        ),
+        (
+            "forward",
+            at(&|state| {
+                state.handle_action(Action::Navigate(Page::Chat(bob.clone())));
+                state.handle_action(Action::OpenDialog(Dialog::Forward(vec!["1".into()])));
+            }),
+        ),
+        ("erase", dialog(Dialog::Erase)),
+        ("note to self", page(Page::Chat(PersonId::note_to_self()))),
+        (
+            "migrating",
+            at(&|state| (state.stage, state.migration) = (ProfileStage::Opening, Some(40))),
+        ),
         ("block", dialog(Dialog::Block(bob))),
         ("palette", dialog(Dialog::Palette)),
         ("keys", dialog(Dialog::Shortcuts)),

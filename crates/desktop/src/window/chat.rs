@@ -4,21 +4,31 @@ use std::borrow::Cow;
 
 use eframe::egui::{Key, Modifiers, Rect, Ui};
 
+use tortalk_node::control::protocol::{ContentKind, Quote, TimelineItem};
+
 use super::{ViewContext, banners, presence};
-use crate::state::{Action, ContactNotice, Notice, NoticeScope, Person, PersonId};
+use crate::state::{
+    Action, ContactNotice, Edit, MessageAction, Notice, NoticeScope, Person, PersonId,
+};
 use crate::tr;
 use list::ChatEntry;
 
 mod bubble;
 mod compose;
+mod compose_bar;
 mod delivery_details;
+pub(super) mod dialogs;
 mod emoji_picker;
 mod empty_state;
 mod find;
 mod header;
+mod hover_buttons;
 mod links;
 mod list;
 mod menu;
+mod multi_select;
+mod quote;
+mod reaction_picker;
 mod scroll;
 mod select;
 mod selection_input;
@@ -72,9 +82,35 @@ impl<'a> ChatContext<'a> {
         }
     }
 
-    /// Returns the unsent draft.
+    /// Returns the composer's text: that of the edit in progress, or else the draft.
     fn draft(&self) -> &'a str {
-        self.scene.state.notes.draft(self.who)
+        self.edit().map_or_else(|| self.scene.state.notes.draft(self.who), |edit| &edit.text)
+    }
+
+    /// Returns the edit in progress.
+    fn edit(&self) -> Option<&'a Edit> {
+        self.scene.state.composing.get(self.who)?.edit.as_ref()
+    }
+
+    /// Returns the message that the draft replies to.
+    fn reply(&self) -> Option<&'a Quote> {
+        self.scene.state.composing.get(self.who)?.reply.as_ref()
+    }
+
+    /// Addresses a message action to this conversation.
+    fn action(&self, action: MessageAction) -> Action {
+        Action::Message(self.who.clone(), action)
+    }
+
+    /// True if the user wrote this text recently enough to edit it or delete it for everyone.
+    fn is_changeable(&self, item: &TimelineItem) -> bool {
+        item.kind == ContentKind::Text
+            && item.changeable_until.is_some_and(|until| self.scene.now < until)
+    }
+
+    /// True if "Delete for everyone" applies to this message. Notes have no other reader.
+    fn is_retractable(&self, item: &TimelineItem) -> bool {
+        self.is_changeable(item) && !self.who.is_note_to_self()
     }
 
     /// Returns the error or contact notice to show in this conversation.
@@ -110,8 +146,10 @@ pub fn show(
     memory: &mut ChatViewState,
     out: &mut Vec<Action>,
 ) {
-    let Some(person) = scene.state.people.get(who) else { return };
-    let talk = ChatContext { scene, who, person, short_name: scene.state.short_name(person) };
+    let Some(person) = scene.state.person(who) else { return };
+    let title = scene.title_of(who);
+    let short_name = if who.is_note_to_self() { &title } else { scene.state.short_name(person) };
+    let talk = ChatContext { scene, who, person, short_name };
     if memory.who.as_ref() != Some(who) {
         *memory = ChatViewState { who: Some(who.clone()), ..ChatViewState::default() };
         memory.compose.focus = true;
@@ -132,14 +170,31 @@ pub fn show(
         middle = rest;
     }
     memory.compose.focus |= searching && !memory.find.open;
-    let foot = compose::height(ui, rect, &talk);
+    let selection = scene.state.selection.as_ref();
+    let foot =
+        selection.map_or_else(|| compose::height(ui, rect, &talk), |_| multi_select::BAR_HEIGHT);
     let (messages, foot) = middle.split_top_bottom_at_y((middle.bottom() - foot).max(middle.top()));
     view::show(ui, messages, &talk, &mut memory.view, out);
-    let sent = compose::show(ui, foot, &talk, &mut memory.compose, out);
-    if sent == compose::Sent::Yes {
+    memory.compose.focus |= std::mem::take(&mut memory.view.focus_composer);
+    if let Some(selection) = selection {
+        multi_select::bar(ui, foot, &talk, selection, out);
+        // The composer takes the focus when it returns.
+        memory.compose.focus = true;
+    } else if compose::show(ui, foot, &talk, &mut memory.compose, out) == compose::Sent::Yes {
         memory.view.scroll_to_latest(&talk, out);
     }
     delivery_details::show(ui, &talk, &mut memory.view, &mut memory.compose, out);
+    // Last, because Esc closes a menu or popup first.
+    let cancel = match selection {
+        Some(_) => Some(MessageAction::EndSelection),
+        None => (talk.edit().is_some() || talk.reply().is_some())
+            .then_some(MessageAction::CancelComposing),
+    };
+    if let Some(cancel) = cancel.filter(|_| scene.state.dialog.is_none())
+        && ui.input_mut(|input| input.consume_key(Modifiers::NONE, Key::Escape))
+    {
+        out.push(talk.action(cancel));
+    }
 }
 
 /// Renders the placeholder shown while no conversation is selected.

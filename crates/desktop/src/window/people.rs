@@ -25,7 +25,8 @@ mod stranger;
 #[cfg(test)]
 mod tests;
 
-pub(super) use parts::digits;
+pub(super) use contact::confirm_dialog;
+pub(super) use parts::{buttons, digits, icon_list, paragraph};
 
 /// State of these views that persists between frames.
 #[derive(Default)]
@@ -114,9 +115,10 @@ pub fn dialog(
         Dialog::Add => add::show(ui, scene, &mut memory.add, out),
         Dialog::Verify(who) => contact::verify(ui, who, scene, &mut memory.contact, out),
         Dialog::Rename(who) => contact::rename(ui, who, scene, &mut memory.contact, out),
-        Dialog::Remove(who) => contact::remove(ui, who, scene, out),
+        Dialog::Remove(who) => contact::remove(ui, who, scene, &mut memory.contact, out),
         Dialog::Block(who) => contact::block(ui, who, scene, out),
-        Dialog::Palette | Dialog::Shortcuts | Dialog::Link(_) | Dialog::Sheet => {}
+        // Other modules render the rest.
+        _ => {}
     }
 }
 

@@ -16,7 +16,9 @@ pub(super) fn line(t: &Tokens, scene: ViewContext<'_>, person: &Person) -> (&'st
     let relays = scene.state.relays_of(&person.id);
     let is_invisible =
         scene.state.settings.as_ref().is_some_and(|set| set.visibility == Visible::Nobody);
-    if person.is_blocked() {
+    if person.id.is_note_to_self() {
+        ("chat-notes-status", t.soft)
+    } else if person.is_blocked() {
         ("talk-blocked", t.bad)
     } else if scene.state.claimed.contains(&person.id) {
         ("talk-claimed", t.bad)

@@ -12,6 +12,7 @@ mod computer;
 mod contact;
 mod controls;
 mod credits;
+mod erase;
 mod finding;
 mod network;
 mod page;
@@ -23,6 +24,7 @@ mod safety;
 mod setting_id;
 mod strength;
 
+pub use erase::confirm_erase;
 pub use setting_id::SettingId;
 
 /// State of these pages that persists between frames.
@@ -156,6 +158,7 @@ pub fn show(
         recovery::show(ui, desk);
         relays::show(ui, desk);
         advanced::show(ui, desk);
+        erase::show(ui, desk);
     });
 }
 

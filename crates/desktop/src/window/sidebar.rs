@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use eframe::egui::{Key, Rect, ScrollArea, Stroke, Ui, UiBuilder, pos2, vec2};
 
 use super::ViewContext;
+use super::names::NameIndex;
 use crate::design::LayoutDirection;
 use crate::design::icons::{Icon, icon};
 use crate::design::theme::{self, Typography};
@@ -12,14 +13,11 @@ use crate::design::widgets::{self, Anchor, AvatarSeed, Field};
 use crate::state::{Action, Dialog, Page, PersonId};
 
 mod entries;
-pub mod find;
 mod menu;
-mod names;
 mod rows;
 mod safety;
 
 use entries::SidebarEntry;
-pub use names::NameIndex;
 
 /// Height of the header above the list.
 const HEAD: f32 = 64.0;
@@ -37,6 +35,8 @@ pub struct SidebarState {
     typed: String,
     /// True if all contact requests are shown.
     requests_expanded: bool,
+    /// True if the list shows the archived conversations instead of the others.
+    shows_archive: bool,
     /// The open context menu of a conversation.
     menu: Option<menu::RowMenu>,
     safety: safety::SafetyFooterState,
@@ -149,6 +149,7 @@ fn list(
     // Moved out so that rows can read it while they mutate the other state.
     let mut names = std::mem::take(&mut memory.names);
     names.update(scene.state);
+    memory.shows_archive = memory.shows_archive && !scene.state.archived_chats().is_empty();
     let near: BTreeSet<PersonId> = scene.state.nearby.keys().cloned().collect();
     let before = memory.near.replace(near.clone()).unwrap_or_else(|| near.clone());
     memory.newly_nearby = near.difference(&before).cloned().collect();

@@ -147,7 +147,7 @@ fn on_a_full_disk_a_text_stays_with_the_reason_and_is_taken_later() {
         let state = alice.app().state();
         assert!(state.notes.unsent.is_empty(), "{:?}", state.notes.unsent[0].why);
         let mut last = state.threads.values().filter_map(|thread| thread.messages.back());
-        last.any(|message| message.text.as_deref() == Some(&text))
+        last.any(|item| item.message.text.as_deref() == Some(&text))
     });
 }
 

@@ -3,7 +3,9 @@
 #![forbid(unsafe_code)]
 
 mod backup;
+mod conversations;
 mod failures;
+mod message_actions;
 mod other_clients;
 mod prefs;
 mod support;

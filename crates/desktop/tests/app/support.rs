@@ -14,7 +14,7 @@ use tortalk_client::session::{Reach, Session};
 use tortalk_desktop::app::{App, Options};
 use tortalk_desktop::backend::EventSender;
 use tortalk_desktop::state::{Action, BackendEvent, Unsent};
-use tortalk_node::control::protocol::{Request, Response};
+use tortalk_node::control::protocol::{Request, Response, TimelineItem};
 
 /// Timeout for waits; long enough for a busy host.
 const TIMEOUT: Duration = Duration::from_secs(30);
@@ -64,13 +64,24 @@ impl Window {
     /// Runs frames until a condition is true.
     #[track_caller]
     pub(crate) fn until(&mut self, what: &str, holds: impl Fn(&Self) -> bool) {
+        self.until_within(TIMEOUT, what, holds);
+    }
+
+    /// Like [`Self::until`], with another timeout.
+    #[track_caller]
+    pub(crate) fn until_within(
+        &mut self,
+        timeout: Duration,
+        what: &str,
+        holds: impl Fn(&Self) -> bool,
+    ) {
         let began = Instant::now();
         loop {
             self.0.step();
             if holds(self) {
                 return;
             }
-            assert!(began.elapsed() < TIMEOUT, "no {what}; there is: {:#?}", self.labels());
+            assert!(began.elapsed() < timeout, "no {what}; there is: {:#?}", self.labels());
             thread::sleep(POLL_INTERVAL);
         }
     }
@@ -100,6 +111,50 @@ impl Window {
         self.0.run_steps(4);
         self.named(name).expect("it was there just now").click();
         self.0.step();
+    }
+
+    /// Waits until no widget's name contains a text.
+    #[track_caller]
+    pub(crate) fn wait_for_absence(&mut self, text: &str) {
+        self.until(&format!("end of {text}"), |window| !window.shows(text));
+    }
+
+    /// Opens the context menu of a widget and chooses a row.
+    #[track_caller]
+    pub(crate) fn choose(&mut self, widget: &str, row: &str) {
+        self.open_menu(widget);
+        self.click(row);
+    }
+
+    /// Waits for a widget and right-clicks it.
+    #[track_caller]
+    pub(crate) fn open_menu(&mut self, widget: &str) {
+        self.wait_for(widget);
+        self.0.run_steps(4);
+        self.named(widget).expect("it was there just now").click_secondary();
+        self.0.run_steps(4);
+    }
+
+    /// Waits for a widget and moves the pointer over it.
+    #[track_caller]
+    pub(crate) fn hover(&mut self, widget: &str) {
+        self.wait_for(widget);
+        self.0.run_steps(4);
+        self.named(widget).expect("it was there just now").hover();
+        self.0.run_steps(2);
+    }
+
+    /// True if the widget with this name is disabled.
+    #[track_caller]
+    pub(crate) fn is_disabled(&self, name: &str) -> bool {
+        self.named(name).expect("it is shown").accesskit_node().is_disabled()
+    }
+
+    /// Types into the focused field.
+    pub(crate) fn type_text(&mut self, text: &str) {
+        self.0.run_steps(4);
+        self.0.event(Event::Text(text.to_owned()));
+        self.0.run_steps(4);
     }
 
     /// Waits for a field of this name, and types into it.
@@ -217,6 +272,23 @@ impl TestPeer {
     pub(crate) fn request(&self, request: Request) -> Response {
         let session = self.session.as_ref().expect("it runs");
         self.runtime.block_on(session.request(request)).expect("their node does it")
+    }
+
+    /// Returns the peer's messages, newest first.
+    pub(crate) fn timeline(&self) -> Vec<TimelineItem> {
+        let (with, before, below, after, limit, search) = Default::default();
+        match self.request(Request::Timeline { with, before, below, after, limit, search }) {
+            Response::Timeline { items } => items,
+            other => panic!("not a timeline: {other:?}"),
+        }
+    }
+
+    /// Sends a text to Alice and returns its id.
+    pub(crate) fn send(&self, text: &str) -> String {
+        match self.request(Request::Send { to: "Alice".into(), text: text.into() }) {
+            Response::Queued(queued) => queued.message_id,
+            other => panic!("not queued: {other:?}"),
+        }
     }
 
     /// Returns the port that the peer's node listens on.

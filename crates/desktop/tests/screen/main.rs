@@ -11,6 +11,7 @@ mod clipboard;
 mod features;
 mod first_contact;
 mod harness;
+mod message_actions;
 mod notifications;
 mod placement;
 mod secrets;

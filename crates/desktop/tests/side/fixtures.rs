@@ -6,8 +6,8 @@ use tortalk_desktop::state::{
     BackendEvent, Finding, PersonId, ProfileStage, RequestTag, State, Verdict,
 };
 use tortalk_node::control::protocol::{
-    CarriedLine, ChatLine, ContactLine, MessageLine, NearbyLine, RelayLine, RelaySetting,
-    RelayState, RequestedLine, Response, SettingsLine, Status, Visible,
+    ActionSupport, CarriedLine, ContactLine, ConversationLine, MessageLine, NearbyLine, RelayLine,
+    RelaySetting, RelayState, RequestedLine, Response, SettingsLine, Status, Visible,
 };
 
 /// A Thursday, 15:59 UTC.
@@ -198,9 +198,8 @@ pub(crate) fn populated_state() -> State {
         message("2a440d19", 50, "谢谢，明天见", 24 * 60, None),
         message("0d3371ee", 40, "Is the relay at the school up again?", 50 * 60, Some("at relay")),
     ];
-    let chats =
-        chats.map(|last| ChatLine { identity: last.identity.clone(), last }).into_iter().collect();
-    answer(&mut state, RequestTag::Chats, Response::Chats { chats });
+    let conversations = chats.map(conversation_line).into();
+    answer(&mut state, RequestTag::Chats, Response::Conversations { conversations });
     let requests = vec![requested("39f17105", "Bob")];
     answer(&mut state, RequestTag::Requests, Response::Requests { requests });
     put_near(
@@ -212,6 +211,14 @@ pub(crate) fn populated_state() -> State {
         ],
     );
     state
+}
+
+/// Returns the conversation that ends with this message.
+pub(crate) fn conversation_line(last: MessageLine) -> ConversationLine {
+    let mut line = ConversationLine::default();
+    (line.identity, line.actions) = (last.identity.clone(), ActionSupport::Available);
+    line.last = Some(last.into());
+    line
 }
 
 pub(crate) fn finding(verdict: Verdict, check: &str, line: &str) -> Finding {

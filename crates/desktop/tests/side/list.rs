@@ -56,7 +56,7 @@ fn namesakes_are_distinguished_by_differing_digits() {
     let people = vec![contact("abcd1111", "Bob"), contact("abcd2222", " BÖB")];
     put_contacts(&mut state, people);
     state.requests.clear();
-    let mut people = tortalk_desktop::window::sidebar::NameIndex::default();
+    let mut people = tortalk_desktop::window::names::NameIndex::default();
     people.update(&state);
     assert_eq!(people.digits("Bob", id("abcd1111").as_str()), Some("1111"));
     assert_eq!(people.digits("BÖB", id("abcd2222").as_str()), Some("2222"));
@@ -100,7 +100,7 @@ fn a_search_finds_people_without_accents_and_asks_for_messages() {
     assert_eq!(names(&window, "Tomás,").len(), 2, "a contact and somebody nearby");
     assert!(!shows_text(&window, "Carol,"));
     let asked = window.state().effects.last().cloned();
-    let Some(Effect::Request(Request::History { with: None, search: Some(words), .. }, why)) =
+    let Some(Effect::Request(Request::Timeline { with: None, search: Some(words), .. }, why)) =
         asked
     else {
         panic!("{asked:?}")
@@ -109,7 +109,7 @@ fn a_search_finds_people_without_accents_and_asks_for_messages() {
 
     let mut hit = fixtures::message(BOB, 12, "Ask Tomás about the key", 90, None);
     hit.name = "Bob".into();
-    window.state_mut().state.search.hits = Some(vec![hit]);
+    window.state_mut().state.search.hits = Some(vec![hit.into()]);
     window.run();
     click(&mut window, "Bob, Ask Tomás about the key, 14:29");
     assert!(window.state().actions.contains(&Action::Jump(id(BOB), 12)));

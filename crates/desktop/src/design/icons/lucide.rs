@@ -18,6 +18,8 @@ macro_rules! icons {
 }
 
 icons! {
+    Archive = 0xE041, "archive";
+    ArchiveRestore = 0xE2CD, "archive-restore";
     ArrowBack = 0xE048, "arrow-left";
     ArrowDown = 0xE042, "arrow-down";
     ArrowForward = 0xE049, "arrow-right";
@@ -49,12 +51,14 @@ icons! {
     Download = 0xE0B2, "download";
     Ellipsis = 0xE0B6, "ellipsis";
     EllipsisVertical = 0xE0B7, "ellipsis-vertical";
+    Eraser = 0xE28F, "eraser";
     ExternalLink = 0xE0B9, "external-link";
     Eye = 0xE0BA, "eye";
     EyeOff = 0xE0BB, "eye-off";
     File = 0xE0C0, "file";
     FileText = 0xE0CC, "file-text";
     Folder = 0xE0D7, "folder";
+    Forward = 0xE229, "forward";
     Globe = 0xE0E8, "globe";
     Hand = 0xE1D7, "hand";
     HardDrive = 0xE0ED, "hard-drive";
@@ -83,10 +87,12 @@ icons! {
     Monitor = 0xE11D, "monitor";
     Moon = 0xE11E, "moon";
     Network = 0xE125, "network";
+    NotebookPen = 0xE596, "notebook-pen";
     Palette = 0xE1DD, "palette";
     Paperclip = 0xE12D, "paperclip";
     Pencil = 0xE1F9, "pencil";
     Pin = 0xE259, "pin";
+    PinOff = 0xE2B6, "pin-off";
     Plus = 0xE13D, "plus";
     Power = 0xE140, "power";
     Printer = 0xE141, "printer";
@@ -121,6 +127,7 @@ icons! {
     SunMoon = 0xE2B2, "sun-moon";
     TabletSmartphone = 0xE50A, "tablet-smartphone";
     Timer = 0xE1E0, "timer";
+    TimerOff = 0xE249, "timer-off";
     Trash = 0xE18E, "trash-2";
     TriangleAlert = 0xE193, "triangle-alert";
     Type = 0xE198, "type";

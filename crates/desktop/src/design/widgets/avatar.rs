@@ -1,10 +1,12 @@
 //! Avatars.
 
 use eframe::egui::{Color32, FontId, Pos2, Shape, Stroke, Ui, vec2};
+use tortalk_node::control::protocol::NOTE_TO_SELF_IDENTITY;
 use unicode_segmentation::UnicodeSegmentation as _;
 
 use crate::design::{
     direction::LayoutDirection,
+    icons::{Icon, icon},
     text::bidi::{self, RtlAlign},
     theme::{self, Typography},
 };
@@ -21,6 +23,12 @@ pub struct AvatarSeed<'a> {
 /// Paints an avatar. Its two colours and the angle of their boundary derive from the key, so two
 /// users with the same name rarely look alike, and a user looks the same on every device.
 pub fn avatar(ui: &Ui, center: Pos2, size: f32, who: &AvatarSeed<'_>) {
+    // No contact can imitate this one by choosing a name.
+    if who.key == NOTE_TO_SELF_IDENTITY.as_bytes() {
+        let t = theme::of(ui);
+        ui.painter().circle_filled(center, size / 2.0, t.accent_fill);
+        return icon(ui, center, (size / 2.0).round(), Icon::NotebookPen, t.on_accent);
+    }
     let (one, two, turn) = colors(who.key);
     let r = size / 2.0;
     let p = ui.painter();

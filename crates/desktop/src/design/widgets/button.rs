@@ -69,6 +69,17 @@ pub fn icon_button(ui: &Ui, center: Pos2, glyph: Icon, name: &str) -> Response {
     tooltip(response, name)
 }
 
+/// Paints the round mark of something that can be selected.
+pub fn check_mark(ui: &Ui, center: Pos2, on: bool) {
+    let t = theme::of(ui);
+    if on {
+        ui.painter().circle_filled(center, 10.0, t.accent_fill);
+        icon(ui, center, 14.0, Icon::Check, t.on_accent);
+    } else {
+        ui.painter().circle_stroke(center, 9.0, Stroke::new(1.5, t.soft));
+    }
+}
+
 /// Shows an on/off switch. `busy` marks a change in progress. The caller toggles the value on
 /// click.
 pub fn switch(ui: &Ui, center: Pos2, on: bool, busy: bool, name: &str) -> Response {

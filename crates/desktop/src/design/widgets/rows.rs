@@ -6,8 +6,8 @@ use eframe::egui::{
 };
 
 use super::{
-    Anchor, AvatarSeed, avatar, click_area, focus_ring, galley, hover, label, line, mix, paint,
-    switch,
+    Anchor, AvatarSeed, avatar, check_mark, click_area, focus_ring, galley, hover, label, line,
+    mix, paint, switch,
 };
 use crate::design::{
     direction::LayoutDirection,
@@ -87,6 +87,33 @@ pub fn menu_row(
     let room = rect.width() - 44.0 - 16.0 - keys.width();
     line(ui, side.start(rect, 44.0), Anchor::Start, Typography::Body, ink, words, room);
     focus_ring(ui, &response, rect, R_CONTROL);
+    if response.gained_focus() {
+        response.scroll_to_me(None);
+    }
+    response
+}
+
+/// Shows the line between two groups of menu rows.
+pub fn menu_separator(ui: &mut Ui) {
+    let (rect, _) = ui.allocate_exact_size(vec2(ui.available_width(), 9.0), Sense::hover());
+    ui.painter().hline(rect.x_range(), rect.center().y, Stroke::new(1.0, theme::of(ui).line));
+}
+
+/// Shows an option in a dialog. `role` is `RadioButton` or `CheckBox`.
+pub fn choice_row(ui: &mut Ui, role: Role, words: &str, on: bool) -> Response {
+    let (t, side) = (theme::of(ui), LayoutDirection::of(ui));
+    let text = galley(ui, Typography::Body, t.text, words, ui.available_width() - 52.0, 3);
+    let size = vec2(ui.available_width(), text.size().y + 16.0);
+    let (rect, response) = ui.allocate_exact_size(size, Sense::click());
+    response.widget_info(|| WidgetInfo::selected(role, ui.is_enabled(), on, words));
+    ui.painter().rect_filled(rect, R_CONTROL, mix(t.raised, t.field, hover(ui, &response)));
+    check_mark(ui, side.start(rect, 20.0), on);
+    let left = side.between(rect, 44.0, 44.0 + text.size().x).left();
+    paint(ui, pos2(left, rect.top() + 8.0), text);
+    focus_ring(ui, &response, rect, R_CONTROL);
+    if response.gained_focus() {
+        response.scroll_to_me(None);
+    }
     response
 }
 

@@ -73,10 +73,27 @@ pub fn popup<R>(
     floating(ui, name, from, width, 16, content)
 }
 
-/// Shows a [`popup`] of [`super::menu_row`]s.
+/// Shows a [`popup`] of [`super::menu_row`]s, which scroll in a short window.
 #[must_use]
 pub fn menu<R>(ui: &Ui, name: &str, from: Rect, content: impl FnOnce(&mut Ui) -> R) -> bool {
-    floating(ui, name, from, 256.0, 8, content)
+    let most = ui.ctx().content_rect().height() - 36.0;
+    let column = LayoutDirection::of(ui).column();
+    floating(ui, name, from, 256.0, 8, |ui| {
+        let area = ScrollArea::vertical().max_height(most).min_scrolled_height(most);
+        area.show(ui, |ui| ui.with_layout(column, content))
+    })
+}
+
+/// Shows a [`popup`] with a narrow margin, for one row of buttons.
+#[must_use]
+pub fn toolbar<R>(
+    ui: &Ui,
+    name: &str,
+    from: Rect,
+    width: f32,
+    content: impl FnOnce(&mut Ui) -> R,
+) -> bool {
+    floating(ui, name, from, width + 12.0, 6, content)
 }
 
 fn floating<R>(

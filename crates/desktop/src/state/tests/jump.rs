@@ -10,13 +10,13 @@ fn jumped_state() -> (State, [RequestTag; 2]) {
     let newest = (801..=900).rev().map(|row| message(BOB, row, "in", "new")).collect();
     answer_page(&mut state, PageDirection::Newer, newest);
     let older = request_tag(&state.handle_action(Action::LoadPage(bob(), PageDirection::Older)));
-    state.search.hits = Some(vec![message(BOB, 500, "in", "hit")]);
+    state.search.hits = Some(vec![message(BOB, 500, "in", "hit").into()]);
     let hit = request_tag(&state.handle_action(Action::Jump(bob(), 500)));
     (state, [older, hit])
 }
 
 fn request_tag(orders: &[Effect]) -> RequestTag {
-    let [Effect::Request(Request::History { .. }, why)] = orders else { panic!("{orders:?}") };
+    let [Effect::Request(Request::Timeline { .. }, why)] = orders else { panic!("{orders:?}") };
     why.clone()
 }
 
@@ -31,10 +31,10 @@ fn a_page_of_an_abandoned_range_is_ignored() {
     let (mut state, [older, hit]) = jumped_state();
     assert_eq!(in_view(&state), (Some(900), true));
     let messages = vec![message(BOB, 800, "in", "far away")];
-    state.handle_event(BackendEvent::Response(older, Ok(Response::History { messages })));
+    state.handle_event(BackendEvent::Response(older, Ok(timeline(messages))));
     assert_eq!(in_view(&state), (Some(900), true));
     let messages = vec![message(BOB, 500, "in", "hit")];
-    state.handle_event(BackendEvent::Response(hit, Ok(Response::History { messages })));
+    state.handle_event(BackendEvent::Response(hit, Ok(timeline(messages))));
     assert_eq!(in_view(&state), (Some(500), false));
     assert_eq!(state.threads[&bob()].first_row(), Some(500));
 }

@@ -6,8 +6,11 @@ use std::sync::Arc;
 use eframe::egui::epaint::text::{LayoutJob, TextWrapping};
 use eframe::egui::{Galley, Ui, Vec2, vec2};
 
+use tortalk_node::control::protocol::ContentKind;
+
 use super::links::{self, Link};
 use super::list::{BubbleKey, ChatEntry, Dividers, MessageList};
+use super::quote::QuoteBlock;
 use super::virtual_list::BubbleHeight;
 use super::{ChatContext, compose, steps};
 use crate::design::LayoutDirection;
@@ -17,10 +20,13 @@ use crate::design::theme::{self, Typography};
 use crate::design::widgets::galley;
 use crate::i18n::time_format;
 use crate::tr;
+use crate::window::conversation::{duration, timer_change};
 
+mod annex;
 mod paint;
 
-pub(super) use paint::BubbleHighlight;
+use annex::Annex;
+pub(super) use paint::{BubbleHighlight, BubbleResponse};
 
 /// Maximum width of a bubble.
 const WIDTH_MAX: f32 = 520.0;
@@ -28,6 +34,10 @@ const WIDTH_MAX: f32 = 520.0;
 const DIVIDER_HEIGHT: f32 = 40.0;
 /// Gap between a message's text and its footer.
 const GAP: f32 = 12.0;
+/// Gap between a quote and the text of the reply.
+const QUOTE_GAP: f32 = 6.0;
+/// Width of the timer icon in a footer or before a timer change, with its gap.
+const TIMER_WIDTH: f32 = 18.0;
 
 /// A laid-out message.
 pub(super) struct Bubble<'a> {
@@ -44,6 +54,8 @@ pub(super) struct Bubble<'a> {
     joins: bool,
     /// The caption above the text of a contact request, saying who sent it to whom.
     head: Option<Arc<Galley>>,
+    quote: Option<QuoteBlock>,
+    annex: Annex,
     links: Vec<Link>,
     foot: BubbleFooter,
     size: Vec2,
@@ -56,6 +68,8 @@ struct BubbleFooter {
     state: String,
     note: Option<Arc<Galley>>,
     time: Arc<Galley>,
+    /// The description of a disappearing message's timer.
+    timer: Option<String>,
     width: f32,
 }
 
@@ -74,6 +88,9 @@ impl<'a> Bubble<'a> {
         let (text, links) = text_of(ui, talk, entry, room);
         let head =
             request(talk, entry).map(|asks| galley(ui, Typography::Small, soft, &asks, room, 3));
+        let quote = entry.item().and_then(|item| item.reply_to.as_ref());
+        let quote = quote.map(|quote| QuoteBlock::of_reply(ui, talk, quote, room));
+        let annex = Annex::new(ui, talk, entry, column);
         let above = list.above(index);
         let time = time(talk, entry, above.at);
         let foot = BubbleFooter::new(ui, talk, entry, &time, room);
@@ -81,10 +98,17 @@ impl<'a> Bubble<'a> {
         // The time goes on the last line if it fits, otherwise below.
         let beside = last_line(&text, LayoutDirection::of(ui)) + GAP + foot.width;
         let fits = beside <= room;
-        let top = head.as_ref().map_or(Vec2::ZERO, |head| head.size());
+        let caption = head.as_ref().map_or(Vec2::ZERO, |head| head.size());
+        let quoted =
+            quote.as_ref().map_or(Vec2::ZERO, |quote| quote.size() + vec2(0.0, QUOTE_GAP + 2.0));
+        let top = vec2(caption.x.max(quoted.x), caption.y + quoted.y);
         let width = text.size().x.max(top.x).max(if fits { beside } else { foot.width });
         let below = if fits { 0.0 } else { foot.time.size().y + 2.0 };
-        let size = vec2(width + 24.0, top.y + text.size().y + below + 16.0);
+        let size = if entry.is_timer_change() {
+            text.size() + vec2(TIMER_WIDTH + 24.0, 8.0)
+        } else {
+            vec2(width + 24.0, top.y + text.size().y + below + 16.0)
+        };
         Some(Self {
             entry,
             key: list.key(index),
@@ -92,6 +116,8 @@ impl<'a> Bubble<'a> {
             selected: 0..0,
             joins: index + 1 < list.len() && list.above(index + 1).joined,
             head,
+            quote,
+            annex,
             text,
             links,
             foot,
@@ -102,6 +128,9 @@ impl<'a> Bubble<'a> {
     /// Returns the screen reader label: author, text and time.
     fn accessible_name(&self, talk: &ChatContext<'_>) -> String {
         let text = if self.entry.text().is_empty() { self.text.text() } else { self.entry.text() };
+        if self.entry.is_timer_change() {
+            return format!("{text}, {}", self.foot.time.text());
+        }
         let head = self.head.as_ref().map(|head| format!("{}. ", head.text())).unwrap_or_default();
         let (name, text) = (talk.author(&self.entry), head + text);
         let time = self.foot.time.text();
@@ -114,7 +143,10 @@ impl<'a> Bubble<'a> {
         let lines = [above.day, above.missing > 0, above.new].into_iter().filter(|line| *line);
         let lines = lines.count() as f32 * DIVIDER_HEIGHT;
         let gap = if above.joined { 4.0 } else { 12.0 };
-        BubbleHeight { above: if lines > 0.0 { lines } else { gap }, body: self.size.y }
+        BubbleHeight {
+            above: if lines > 0.0 { lines } else { gap },
+            body: self.size.y + self.annex.height(),
+        }
     }
 }
 
@@ -124,8 +156,9 @@ impl BubbleFooter {
         let words = talk.scene.words;
         let name = talk.short_name;
         let (sign, state, note) = match entry {
-            ChatEntry::Message(_) if !entry.is_mine() => (None, String::new(), None),
-            ChatEntry::Message(message) => {
+            ChatEntry::Message(item) if !steps::shows_delivery(item) => (None, String::new(), None),
+            ChatEntry::Message(item) => {
+                let message = &item.message;
                 let sign = steps::message_icon(message);
                 let state = steps::state(words, message, name);
                 let note = (!steps::is_plain(message)).then(|| state.clone());
@@ -138,13 +171,27 @@ impl BubbleFooter {
                 (Some(Sign::Failed), state.clone(), Some(state))
             }
         };
-        let time = galley(ui, Typography::Small, t.soft, time, room, 2);
-        let icon = if sign.is_some() { 20.0 } else { 0.0 };
+        let item = entry.item();
+        let time = if item.is_some_and(|item| item.edited && item.kind == ContentKind::Text) {
+            tr!(words, "chat-edited", time = time)
+        } else {
+            time.to_owned()
+        };
+        let seconds = item.filter(|_| !entry.is_timer_change()).and_then(|item| item.timer_s);
+        let timer = seconds.map(|seconds| match item.and_then(|item| item.expires_at) {
+            Some(at) => {
+                tr!(words, "chat-expires", time = &time_format::full(words, at, talk.scene.now))
+            }
+            None => tr!(words, "chat-timer-current", time = &duration(words, seconds)),
+        });
+        let icon = if sign.is_some() { 20.0 } else { 0.0 }
+            + if timer.is_some() { TIMER_WIDTH } else { 0.0 };
+        let time = galley(ui, Typography::Small, t.soft, &time, room - icon, 2);
         let ink = if sign == Some(Sign::Failed) { t.bad } else { t.soft };
         let left = room - time.size().x - icon - 8.0;
         let note = note.map(|note| galley(ui, Typography::Small, ink, &note, left.max(0.0), 1));
         let width = note.as_ref().map_or(0.0, |note| note.size().x + 8.0) + time.size().x + icon;
-        Self { sign, state, note, time, width }
+        Self { sign, state, note, time, timer, width }
     }
 }
 
@@ -156,9 +203,16 @@ fn text_of(
     room: f32,
 ) -> (Arc<Galley>, Vec<Link>) {
     let t = theme::of(ui);
-    if matches!(entry, ChatEntry::Message(message) if message.text.is_none()) {
-        let words = talk.scene.words.tr("talk-newer-version");
-        return (galley(ui, Typography::Body, t.soft, &words, room, usize::MAX), Vec::new());
+    if let Some(item) = entry.item().filter(|item| item.message.text.is_none()) {
+        let words = talk.scene.words;
+        let (style, text) = match item.kind {
+            ContentKind::Timer => {
+                (Typography::Small, timer_change(words, item, talk.short_name).into())
+            }
+            ContentKind::Deleted => (Typography::Body, words.tr("chat-deleted")),
+            _ => (Typography::Body, words.tr("talk-newer-version")),
+        };
+        return (galley(ui, style, t.soft, &text, room, usize::MAX), Vec::new());
     }
     let text = entry.text();
     let links = links::find(text);
@@ -181,7 +235,7 @@ fn text_of(
 
 /// Returns the caption for a message that is a contact request.
 fn request(talk: &ChatContext<'_>, entry: ChatEntry<'_>) -> Option<String> {
-    let ChatEntry::Message(message) = entry else { return None };
+    let message = &entry.item()?.message;
     let id = if entry.is_mine() { "talk-asked-them" } else { "talk-asked-me" };
     let words = || talk.scene.words.format(id, &[("name", talk.short_name.into())]);
     message.request.then(words)
@@ -199,11 +253,11 @@ fn time(talk: &ChatContext<'_>, entry: ChatEntry<'_>, day: u64) -> String {
         }
     };
     match entry {
-        ChatEntry::Message(message) if message.late => {
-            let (written, came) = (said(message.sent_at), said(message.stored_at));
+        ChatEntry::Message(item) if item.message.late => {
+            let (written, came) = (said(item.message.sent_at), said(item.message.stored_at));
             tr!(scene.words, "talk-late", written = &written, came = &came)
         }
-        ChatEntry::Message(message) => time_format::time(scene.words, message.sent_at),
+        ChatEntry::Message(item) => time_format::time(scene.words, item.message.sent_at),
         ChatEntry::Unsent(unsent) => time_format::time(scene.words, unsent.at),
     }
 }

@@ -7,6 +7,7 @@ use eframe::egui::{
 use tortalk_node::TEXT_BYTES_MAX;
 
 use super::ChatContext;
+use super::compose_bar::ComposeBar;
 use super::emoji_picker::{Picker, PickerOutcome};
 use super::view_state::column;
 use crate::design::LayoutDirection;
@@ -17,7 +18,7 @@ use crate::design::widgets::{
     Anchor, ButtonKind, Field, button, click_area, enter_pressed, focus_ring, galley, hover,
     icon_button, line_label, mix, tooltip, wrapped_label,
 };
-use crate::state::{Action, Unsent};
+use crate::state::{Action, LoadState, MessageAction, Unsent};
 use crate::tr;
 
 /// Maximum number of visible lines. Longer text scrolls.
@@ -43,6 +44,8 @@ pub(super) struct ComposerState {
     id: Option<Id>,
     /// The emoji picker, while it is open.
     picker: Option<Picker>,
+    /// The ids of the messages that were being edited and replied to in the last frame.
+    targets: (Option<String>, Option<String>),
 }
 
 impl ComposerState {
@@ -53,7 +56,10 @@ impl ComposerState {
         unsent: &Unsent,
         out: &mut Vec<Action>,
     ) {
-        let begun = talk.draft();
+        if talk.edit().is_some() {
+            out.push(talk.action(MessageAction::CancelComposing));
+        }
+        let begun = talk.scene.state.notes.draft(talk.who);
         let text = if begun.is_empty() {
             unsent.text.clone()
         } else {
@@ -62,6 +68,15 @@ impl ComposerState {
         out.push(Action::DiscardUnsent(unsent.clone()));
         out.push(Action::Draft(talk.who.clone(), text));
         (self.focus, self.to_end) = (true, true);
+    }
+
+    /// Takes the focus when an edit or a reply begins or ends.
+    fn follow_targets(&mut self, talk: &ChatContext<'_>) {
+        let edited = talk.edit().map(|edit| edit.message_id.clone());
+        let targets = (edited, talk.reply().map(|reply| reply.message_id.clone()));
+        self.to_end |= targets.0 != self.targets.0;
+        self.focus |= targets != self.targets && talk.scene.state.dialog.is_none();
+        self.targets = targets;
     }
 }
 
@@ -74,7 +89,8 @@ pub(super) fn height(ui: &Ui, rect: Rect, talk: &ChatContext<'_>) -> f32 {
     }
     let mut text = talk.draft().to_owned();
     let high = field(&mut text, "").height(ui, column(rect).width()).max(44.0);
-    high + 2.0 * PADDING + lines
+    let bar = ComposeBar::new(ui, talk, column(rect).width()).map_or(0.0, |bar| bar.height());
+    high + 2.0 * PADDING + lines + bar
 }
 
 /// Returns the height of a notice. It wraps, because half of a warning can mislead.
@@ -136,6 +152,10 @@ pub(super) fn show(
         );
         top += LINE;
     }
+    if let Some(bar) = ComposeBar::new(ui, talk, column.width()) {
+        bar.show(ui, column.with_min_y(top), talk, out);
+        top += bar.height();
+    }
     let place = column.with_min_y(top + PADDING - 4.0).with_max_y(rect.bottom() - PADDING - 4.0);
     if talk.person.is_blocked() {
         blocked(ui, place, talk, out);
@@ -143,9 +163,16 @@ pub(super) fn show(
     }
 
     type_anywhere(ui, talk, memory);
-    let name = tr!(tr, "talk-write-to", name = talk.short_name);
+    memory.follow_targets(talk);
+    let name = match talk.edit() {
+        Some(_) => tr.tr("chat-editing").into_owned(),
+        None if talk.who.is_note_to_self() => tr.tr("chat-notes-write").into_owned(),
+        None => tr!(tr, "talk-write-to", name = talk.short_name),
+    };
+    // An edit has its own undo history, which ends with it.
+    let key = talk.edit().map_or_else(|| talk.who.as_str(), |edit| &edit.message_id);
     let mut text = begun.to_owned();
-    let response = field(&mut text, &name).key(talk.who.as_str()).show_in(ui, place);
+    let response = field(&mut text, &name).key(key).show_in(ui, place);
     memory.id = Some(response.id);
     // Read before the focus can move here: Enter in another field must not send the draft.
     let enter = enter_pressed(ui, &response);
@@ -163,24 +190,45 @@ pub(super) fn show(
     }
     let up = ui.input(|input| input.key_pressed(Press::ArrowUp) && input.modifiers.is_none());
     if text.is_empty() && begun.is_empty() && up && response.has_focus() {
-        let last = talk.scene.state.notes.unsent_to(talk.who).last();
-        if let Some(unsent) = last {
-            memory.edit_unsent(talk, unsent, out);
-        }
+        edit_last(talk, memory, out);
         return Sent::No;
     }
 
     let ready = !text.trim().is_empty() && over == 0;
     let button = send_button(ui, pos2(side.end(place, 24.0).x, place.bottom() - 22.0), talk, ready);
     if (enter || button.clicked()) && ready {
-        out.push(Action::Send(talk.who.clone(), text));
         response.request_focus();
+        if talk.edit().is_some() {
+            out.push(talk.action(MessageAction::SaveEdit(text)));
+            return Sent::No;
+        }
+        out.push(Action::Send(talk.who.clone(), text));
         return Sent::Yes;
     }
     if text != begun {
-        out.push(Action::Draft(talk.who.clone(), text));
+        out.push(match talk.edit() {
+            Some(_) => talk.action(MessageAction::SetEditText(text)),
+            None => Action::Draft(talk.who.clone(), text),
+        });
     }
     Sent::No
+}
+
+/// Edits the last rejected message, or else the user's last message that can be edited.
+fn edit_last(talk: &ChatContext<'_>, memory: &mut ComposerState, out: &mut Vec<Action>) {
+    let state = talk.scene.state;
+    if talk.edit().is_some() || talk.reply().is_some() {
+        return;
+    }
+    if let Some(unsent) = state.notes.unsent_to(talk.who).last() {
+        return memory.edit_unsent(talk, unsent, out);
+    }
+    let thread = state.threads.get(talk.who).filter(|thread| thread.newer == LoadState::Complete);
+    let last =
+        thread.and_then(|thread| thread.messages.iter().rfind(|item| talk.is_changeable(item)));
+    if let Some(last) = last.filter(|_| talk.person.chat.has_actions()) {
+        out.push(talk.action(MessageAction::StartEdit(last.message.message_id.clone())));
+    }
 }
 
 /// Paints the emoji button and the picker. Returns the emoji that was picked.
@@ -244,12 +292,16 @@ fn send_button(
     ready: bool,
 ) -> Response {
     let t = theme::of(ui);
-    let name = talk.scene.words.tr("talk-send");
+    let (glyph, id) = match talk.edit() {
+        Some(_) => (Icon::Check, "chat-edit-save"),
+        None => (Icon::ArrowUp, "talk-send"),
+    };
+    let name = talk.scene.words.tr(id);
     let send = click_area(ui, Rect::from_center_size(center, vec2(36.0, 36.0)), "send", &name);
     let share = theme::animate(ui, send.id.with("ready"), ready, 0.12);
     let fill = mix(t.accent_fill, t.accent_hover, hover(ui, &send));
     ui.painter().circle_filled(center, 16.0, mix(t.field, fill, share));
-    icon(ui, center, 18.0, Icon::ArrowUp, mix(t.soft, t.on_accent, share));
+    icon(ui, center, 18.0, glyph, mix(t.soft, t.on_accent, share));
     focus_ring(ui, &send, Rect::from_center_size(center, vec2(38.0, 38.0)), 19);
     tooltip(send, &name)
 }

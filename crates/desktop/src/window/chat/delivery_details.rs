@@ -3,7 +3,7 @@
 use eframe::egui::{Rect, Role, Sense, Stroke, Ui, WidgetInfo, vec2};
 use tortalk_node::control::protocol::MessageLine;
 
-use super::steps::{self, MessageAction, Step};
+use super::steps::{self, DeliveryAction, Step};
 use super::view_state::MessageViewState;
 use super::{ChatContext, compose};
 use crate::design::LayoutDirection;
@@ -62,7 +62,7 @@ fn sent(
         timeline(ui, talk, &steps);
         match remedy {
             None => {}
-            Some(MessageAction::Cancel) => {
+            Some(DeliveryAction::Cancel) => {
                 ui.add_space(12.0);
                 if button(ui, ButtonKind::Secondary, None, &tr.tr("talk-stop"), Some(INSIDE))
                     .clicked()
@@ -73,7 +73,8 @@ fn sent(
                 ui.add_space(8.0);
                 label(ui, Typography::Small, theme::of(ui).soft, &tr.tr("talk-stop-late"));
             }
-            Some(MessageAction::Resend) => {
+            Some(DeliveryAction::Resend) if message.text.is_none() => {}
+            Some(DeliveryAction::Resend) => {
                 ui.add_space(12.0);
                 let text = message.text.clone().unwrap_or_default();
                 let again =

@@ -1,6 +1,6 @@
 //! The emoji picker: search, categories, skin tones and recently used emoji.
 
-use eframe::egui::{Align2, FontFamily, FontId, Rect, ScrollArea, Sense, Ui, vec2};
+use eframe::egui::{Align2, FontFamily, FontId, Rect, Response, ScrollArea, Sense, Ui, vec2};
 use emojis::{Emoji, EmojiVersion, Group, SkinTone};
 
 use super::ChatContext;
@@ -87,8 +87,7 @@ impl Picker {
     ) -> Option<&'static Emoji> {
         let (words, notes) = (talk.scene.words, &talk.scene.state.notes);
         let tone_index = notes.skin_tone % TONES.len();
-        let toned =
-            |emoji: &'static Emoji| emoji.with_skin_tone(TONES[tone_index]).unwrap_or(emoji);
+        let toned = |emoji| with_tone(emoji, tone_index);
 
         let (top, _) = ui.allocate_exact_size(vec2(ui.available_width(), 36.0), Sense::hover());
         let (field_rect, tone_rect) = LayoutDirection::of(ui).split(top, top.width() - CELL - 4.0);
@@ -100,7 +99,7 @@ impl Picker {
             field.request_focus();
         }
         let hand = emojis::get("✋").map_or("", |hand| toned(hand).as_str());
-        if cell(ui, tone_rect, hand, &words.tr("talk-emoji-tone"), false) {
+        if cell(ui, tone_rect, hand, &words.tr("talk-emoji-tone"), false).clicked() {
             out.push(Action::SetSkinTone((tone_index + 1) % TONES.len()));
         }
         ui.add_space(8.0);
@@ -148,6 +147,11 @@ impl Picker {
     }
 }
 
+/// Applies the skin tone with this index, if the emoji has variants.
+pub(super) fn with_tone(emoji: &'static Emoji, tone: usize) -> &'static Emoji {
+    emoji.with_skin_tone(TONES[tone % TONES.len()]).unwrap_or(emoji)
+}
+
 /// Paints a row of `(emoji, name)` and returns the column that was clicked.
 fn row<'a>(
     ui: &mut Ui,
@@ -159,14 +163,15 @@ fn row<'a>(
     for (column, (emoji, name)) in cells.enumerate() {
         let start = column as f32 * CELL;
         let rect = LayoutDirection::of(ui).between(rect, start, start + CELL);
-        if cell(ui, rect, emoji, name, selected == Some(column)) {
+        if cell(ui, rect, emoji, name, selected == Some(column)).clicked() {
             clicked = Some(column);
         }
     }
     clicked
 }
 
-fn cell(ui: &Ui, rect: Rect, emoji: &str, name: &str, selected: bool) -> bool {
+/// Paints one emoji as a button.
+pub(super) fn cell(ui: &Ui, rect: Rect, emoji: &str, name: &str, selected: bool) -> Response {
     let t = theme::of(ui);
     // A recent emoji can be in the same row twice, so the position is part of the id.
     let response = click_area(ui, rect, (name, rect.left().to_bits()), name);
@@ -178,7 +183,7 @@ fn cell(ui: &Ui, rect: Rect, emoji: &str, name: &str, selected: bool) -> bool {
     if response.gained_focus() {
         response.scroll_to_me(None);
     }
-    tooltip(response, name).clicked()
+    tooltip(response, name)
 }
 
 fn is_in_font(emoji: &&Emoji) -> bool {

@@ -105,7 +105,7 @@ pub(super) fn show(
         && let Some(hit) = hits.get(at)
     {
         memory.at = Some((text.clone(), at));
-        out.push(Action::Jump(talk.who.clone(), hit.row));
+        out.push(Action::Jump(talk.who.clone(), hit.message.row));
     }
 
     if !text.trim().is_empty() && search.is_some_and(|search| search.hits.is_some()) {

@@ -8,10 +8,11 @@ use crate::design::icons::{Icon, icon};
 use crate::design::theme::{self, Typography};
 use crate::design::widgets::{
     self, Anchor, AvatarSeed, MenuIcon, avatar, click_area, icon_button, line_label, menu_row,
-    online_dot, tooltip,
+    menu_separator, online_dot, tooltip,
 };
 use crate::state::{Action, Dialog, Page};
 use crate::tr;
+use crate::window::conversation::{delete_rows, duration, organize_rows};
 use crate::window::presence;
 use crate::window::safety::SafetyIndicator;
 
@@ -73,15 +74,25 @@ pub(super) fn show(
     let room = rect.width() - end - 26.0 - from;
     let title = side.between(rect, from - 52.0, from + room.min(240.0)).shrink2(vec2(0.0, 8.0));
     let details = tr.tr("contact-title");
-    let open = click_area(ui, title, "contact", &details).on_hover_cursor(CursorIcon::PointingHand);
-    widgets::focus_ring(ui, &open, title, 8);
-    if open.clicked() {
-        out.push(Action::Navigate(Page::Contact(person.id.clone())));
+    if !person.id.is_note_to_self() {
+        let open =
+            click_area(ui, title, "contact", &details).on_hover_cursor(CursorIcon::PointingHand);
+        widgets::focus_ring(ui, &open, title, 8);
+        if open.clicked() {
+            out.push(Action::Navigate(Page::Contact(person.id.clone())));
+        }
     }
     let sign = if person.verified { 24.0 } else { 0.0 };
     let at = side.at(rect, from, rect.height() / 2.0 - 10.0);
-    let name =
-        line_label(ui, at, Anchor::Start, Typography::Heading, t.text, &person.name, room - sign);
+    let name = line_label(
+        ui,
+        at,
+        Anchor::Start,
+        Typography::Heading,
+        t.text,
+        &scene.title_of(talk.who),
+        room - sign,
+    );
     if person.verified {
         let center = side.v(name.rect.width() + 14.0, 0.0) + at.to_vec2();
         let center = center.to_pos2();
@@ -95,11 +106,44 @@ pub(super) fn show(
         tooltip(badge, &means);
     }
     let (id, ink) = presence::line(t, scene, person);
-    let at = side.at(rect, from, rect.height() / 2.0 + 11.0);
-    line_label(ui, at, Anchor::Start, Typography::Small, ink, &tr.tr(id), room);
+    let row = side
+        .between(rect, from, from + room)
+        .with_min_y(rect.center().y + 1.0)
+        .with_max_y(rect.center().y + 21.0);
+    let taken = timer(ui, row, talk, out);
+    line_label(
+        ui,
+        side.start(row, taken),
+        Anchor::Start,
+        Typography::Small,
+        ink,
+        &tr.tr(id),
+        room - taken,
+    );
 }
 
-/// Renders the menu of actions for the contact.
+/// Renders the current timer, if it is on, at the start of `row`. Returns the width taken.
+fn timer(ui: &Ui, row: Rect, talk: &ChatContext<'_>, out: &mut Vec<Action>) -> f32 {
+    let (t, side, words) = (theme::of(ui), LayoutDirection::of(ui), talk.scene.words);
+    if talk.person.chat.timer_s == 0 {
+        return 0.0;
+    }
+    let time = duration(words, talk.person.chat.timer_s);
+    icon(ui, side.start(row, 7.0), 14.0, Icon::Timer, t.accent);
+    let (at, room) = (side.start(row, 18.0), row.width() * 0.6);
+    let width = 18.0
+        + widgets::line(ui, at, Anchor::Start, Typography::Label, t.accent, &time, room).width();
+    let (place, name) =
+        (side.between(row, -2.0, width + 2.0), tr!(words, "chat-timer-current", time = &time));
+    let response = click_area(ui, place, "timer", &name);
+    widgets::focus_ring(ui, &response, place, 4);
+    if tooltip(response, &name).clicked() {
+        out.push(Action::OpenDialog(Dialog::Timer(talk.who.clone())));
+    }
+    width + 12.0
+}
+
+/// Renders the menu of actions for the conversation and the contact.
 fn menu(
     ui: &Ui,
     from: Rect,
@@ -111,23 +155,42 @@ fn menu(
     let muted = talk.scene.state.notes.is_muted(talk.who);
     let is_it = tr!(tr, "talk-is-it", name = talk.short_name);
     let mut search = false;
-    let before = out.len();
+    let (before, is_contact) = (out.len(), !talk.who.is_note_to_self());
+    let mut chosen = None;
     let close = widgets::menu(ui, "talk menu", from, |ui| {
         let mut row = |ui: &mut Ui, lead, words: &str, action| {
             let clicked = menu_row(ui, lead, words, "", false).clicked();
             out.extend(clicked.then_some(action));
         };
         let ask = Action::OpenDialog;
-        let details = tr.tr("contact-title");
-        row(ui, MenuIcon::Icon(Icon::UserRound), &details, Action::Navigate(Page::Contact(who())));
-        row(ui, MenuIcon::Icon(Icon::BadgeCheck), &is_it, ask(Dialog::Verify(who())));
-        row(ui, MenuIcon::Icon(Icon::Pencil), &tr.tr("talk-rename"), ask(Dialog::Rename(who())));
-        let bell = if muted { Icon::Bell } else { Icon::BellOff };
-        let id = if muted { "talk-unmute" } else { "talk-mute" };
-        row(ui, MenuIcon::Icon(bell), &tr.tr(id), Action::Mute(who(), !muted));
+        if is_contact {
+            let details = tr.tr("contact-title");
+            row(
+                ui,
+                MenuIcon::Icon(Icon::UserRound),
+                &details,
+                Action::Navigate(Page::Contact(who())),
+            );
+            row(ui, MenuIcon::Icon(Icon::BadgeCheck), &is_it, ask(Dialog::Verify(who())));
+            row(
+                ui,
+                MenuIcon::Icon(Icon::Pencil),
+                &tr.tr("talk-rename"),
+                ask(Dialog::Rename(who())),
+            );
+            let bell = if muted { Icon::Bell } else { Icon::BellOff };
+            let id = if muted { "talk-unmute" } else { "talk-mute" };
+            row(ui, MenuIcon::Icon(bell), &tr.tr(id), Action::Mute(who(), !muted));
+        }
         let words = tr.tr("talk-search");
         search = menu_row(ui, MenuIcon::Icon(Icon::Search), &words, "Ctrl F", false).clicked();
-        separator(ui);
+        menu_separator(ui);
+        let organize = organize_rows(ui, talk.person, tr);
+        menu_separator(ui);
+        chosen = delete_rows(ui, talk.person, tr).or(organize);
+        if !is_contact {
+            return;
+        }
         if talk.person.is_blocked() {
             let words = tr.tr("talk-unblock");
             row(ui, MenuIcon::Icon(Icon::Ban), &words, Action::Unblock(who()));
@@ -137,17 +200,9 @@ fn menu(
         let remove = tr.tr("talk-remove");
         row(ui, MenuIcon::Danger(Icon::UserRoundMinus), &remove, ask(Dialog::Remove(who())));
     });
+    out.extend(chosen);
     memory.menu = !(close || search || out.len() > before);
     if search {
         memory.find.toggle(talk, out);
     }
-}
-
-/// Renders a separator between two groups of rows.
-fn separator(ui: &mut Ui) {
-    let t = theme::of(ui);
-    ui.add_space(4.0);
-    let (x, y) = (ui.max_rect().x_range(), ui.cursor().top());
-    ui.painter().hline(x, y, Stroke::new(1.0, t.line));
-    ui.add_space(4.0);
 }

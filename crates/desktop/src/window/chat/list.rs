@@ -1,7 +1,7 @@
 //! The items of a conversation in display order: messages, then those that the node rejected, and
 //! the dividers between them.
 
-use tortalk_node::control::protocol::MessageLine;
+use tortalk_node::control::protocol::{ContentKind, TimelineItem};
 
 use crate::i18n::time_format;
 use crate::state::{Thread, Unsent};
@@ -19,7 +19,7 @@ pub(super) enum BubbleKey {
 #[derive(Debug, Clone, Copy)]
 pub(super) enum ChatEntry<'a> {
     /// A message.
-    Message(&'a MessageLine),
+    Message(&'a TimelineItem),
     /// A message that the node rejected.
     Unsent(&'a Unsent),
 }
@@ -28,16 +28,31 @@ impl<'a> ChatEntry<'a> {
     /// True if the user wrote it.
     pub(super) fn is_mine(&self) -> bool {
         match self {
-            Self::Message(message) => message.direction != "in",
+            Self::Message(item) => item.message.direction != "in",
             Self::Unsent(_) => true,
         }
+    }
+
+    /// Returns the message, unless the node has rejected it.
+    pub(super) const fn item(&self) -> Option<&'a TimelineItem> {
+        match self {
+            Self::Message(item) => Some(item),
+            Self::Unsent(_) => None,
+        }
+    }
+
+    /// True for a change of the timer, which is a centred line instead of a bubble.
+    pub(super) fn is_timer_change(&self) -> bool {
+        self.item().is_some_and(|item| item.kind == ContentKind::Timer)
     }
 
     /// Returns the time of writing, plus the time of arrival for a late message.
     const fn times(&self) -> (u64, Option<u64>) {
         match self {
-            Self::Message(message) if message.late => (message.sent_at, Some(message.stored_at)),
-            Self::Message(message) => (message.sent_at, None),
+            Self::Message(item) if item.message.late => {
+                (item.message.sent_at, Some(item.message.stored_at))
+            }
+            Self::Message(item) => (item.message.sent_at, None),
             Self::Unsent(unsent) => (unsent.at, None),
         }
     }
@@ -45,7 +60,7 @@ impl<'a> ChatEntry<'a> {
     /// Returns the text that can be copied.
     pub(super) fn text(&self) -> &'a str {
         match self {
-            Self::Message(message) => message.text.as_deref().unwrap_or_default(),
+            Self::Message(item) => item.message.text.as_deref().unwrap_or_default(),
             Self::Unsent(unsent) => &unsent.text,
         }
     }
@@ -85,7 +100,7 @@ impl<'a> MessageList<'a> {
         whole: bool,
     ) -> Self {
         // The missing messages are unknown, but they precede the newest incoming one.
-        let newest = || thread.messages.iter().rposition(|message| message.direction == "in");
+        let newest = || thread.messages.iter().rposition(|item| item.message.direction == "in");
         let missing = (whole && missing > 0).then(newest).flatten().map(|at| (at, missing));
         let unsent = if whole { unsent.collect() } else { Vec::new() };
         let mut list = Self { thread, unsent, missing, days: Vec::new() };
@@ -117,7 +132,7 @@ impl<'a> MessageList<'a> {
     pub(super) fn get(&self, index: usize) -> Option<ChatEntry<'a>> {
         let messages = &self.thread.messages;
         match messages.get(index) {
-            Some(message) => Some(ChatEntry::Message(message)),
+            Some(item) => Some(ChatEntry::Message(item)),
             None => self.unsent.get(index - messages.len()).copied().map(ChatEntry::Unsent),
         }
     }
@@ -127,7 +142,7 @@ impl<'a> MessageList<'a> {
         let messages = &self.thread.messages;
         messages.get(index).map_or_else(
             || BubbleKey::Unsent(index - messages.len()),
-            |message| BubbleKey::Row(message.row),
+            |item| BubbleKey::Row(item.message.row),
         )
     }
 
@@ -136,8 +151,8 @@ impl<'a> MessageList<'a> {
         let messages = &self.thread.messages;
         match key {
             BubbleKey::Row(row) => {
-                let here = messages.iter().position(|message| message.row == row);
-                let next = || messages.iter().position(|message| message.row > row);
+                let here = messages.iter().position(|item| item.message.row == row);
+                let next = || messages.iter().position(|item| item.message.row > row);
                 here.or_else(next).unwrap_or(messages.len())
             }
             BubbleKey::Unsent(at) => messages.len() + at,
@@ -156,13 +171,16 @@ impl<'a> MessageList<'a> {
         let before = index.checked_sub(1).and_then(|before| self.get(before));
         let at = self.days[index];
         let day = index == 0 || !time_format::same_day(self.days[index - 1], at);
-        let new = matches!(entry, ChatEntry::Message(message)
-            if self.thread.first_unread == Some(message.row));
+        let new = matches!(entry, ChatEntry::Message(item)
+            if self.thread.first_unread == Some(item.message.row));
         let missing = self.missing.filter(|(at, _)| *at == index).map_or(0, |(_, count)| count);
         let joined = !day
             && !new
             && missing == 0
-            && before.is_some_and(|before| before.is_mine() == entry.is_mine());
+            && !entry.is_timer_change()
+            && before.is_some_and(|before| {
+                before.is_mine() == entry.is_mine() && !before.is_timer_change()
+            });
         Dividers { day, at, new, missing, joined }
     }
 }

@@ -1,15 +1,18 @@
 //! The context menu of a message.
 
-use eframe::egui::Ui;
+use eframe::egui::{Frame, Margin, Ui};
+use tortalk_node::control::protocol::{ContentKind, TimelineItem};
 
-use super::ChatContext;
 use super::list::{ChatEntry, MessageList};
-use super::selection_input;
-use super::steps::{self, MessageAction};
+use super::reaction_picker::ReactionPicker;
+use super::steps::{self, DeliveryAction};
 use super::view_state::MessageViewState;
+use super::{ChatContext, selection_input};
 use crate::design::icons::Icon;
-use crate::design::widgets::{MenuIcon, menu, menu_row};
-use crate::state::{Action, PlatformCommand};
+use crate::design::theme::{self, Typography};
+use crate::design::widgets::{MenuIcon, label, menu, menu_row, menu_separator};
+use crate::state::{Action, DeleteScope, Dialog, MessageAction, PlatformCommand};
+use crate::window::conversation::unavailable_reason;
 
 /// Renders the open menu, if any.
 pub(super) fn show(
@@ -20,54 +23,174 @@ pub(super) fn show(
     out: &mut Vec<Action>,
 ) {
     let Some((key, from)) = memory.menu else { return };
-    let Some(entry) = list.get(list.find(key)) else {
+    // If the message is deleted meanwhile, the menu must not pass to its neighbour.
+    let Some(entry) = list.get(list.find(key)).filter(|_| list.has(key)) else {
         memory.menu = None;
         return;
     };
-    let (tr, before) = (talk.scene.words, out.len());
     let marked = memory.selection.filter(|marked| !marked.is_empty());
-    let mut card = false;
-    let close = menu(ui, "talk message", from, |ui| {
-        let mut row = |ui: &mut Ui, glyph, id: &str, action: Action| {
-            let clicked = menu_row(ui, MenuIcon::Icon(glyph), &tr.tr(id), "", false).clicked();
-            out.extend(clicked.then_some(action));
-            clicked
-        };
+    let marked = marked.map(|marked| selection_input::clipboard_text(&marked, list, talk));
+    let mut rows =
+        Rows { talk, takes_focus: memory.menu_takes_focus, has_disabled: false, choice: None };
+    let close = menu(ui, "talk message", from, |ui| rows.show(ui, entry, marked));
+    memory.menu_takes_focus = rows.takes_focus;
+    if close || rows.choice.is_some() {
+        memory.menu = None;
+    }
+    match rows.choice {
+        Some(Choice::React) => memory.reaction_picker = Some(ReactionPicker::new(key, from)),
+        Some(Choice::Action(action)) => {
+            match &*action {
+                Action::ShowDeliveryDetails(_) => memory.open_details = Some((key, from)),
+                Action::Message(_, MessageAction::ToggleSelected(_)) => {
+                    memory.last_toggled = Some(key)
+                }
+                Action::Message(..) => memory.focus_composer = true,
+                _ => {}
+            }
+            out.push(*action);
+        }
+        None => {}
+    }
+}
+
+enum Choice {
+    /// Opens the choice of reactions.
+    React,
+    Action(Box<Action>),
+}
+
+impl From<Action> for Choice {
+    fn from(action: Action) -> Self {
+        Self::Action(Box::new(action))
+    }
+}
+
+/// The menu's rows in one frame.
+struct Rows<'a, 'b> {
+    talk: &'b ChatContext<'a>,
+    /// True if the next enabled row takes the keyboard focus.
+    takes_focus: bool,
+    has_disabled: bool,
+    choice: Option<Choice>,
+}
+
+impl Rows<'_, '_> {
+    fn show(&mut self, ui: &mut Ui, entry: ChatEntry<'_>, marked: Option<String>) {
+        if let Some(item) = entry.item() {
+            self.respond_rows(ui, item);
+        }
         let copy = |text| Action::Platform(PlatformCommand::Copy(text));
-        if let Some(marked) = marked {
-            let text = selection_input::clipboard_text(&marked, list, talk);
-            row(ui, Icon::Copy, "talk-copy-marked", copy(text));
+        if let Some(text) = marked {
+            self.row(ui, Icon::Copy, "talk-copy-marked", copy(text));
         }
         if !entry.text().is_empty() {
-            row(ui, Icon::Copy, "talk-copy", copy(entry.text().to_owned()));
+            self.row(ui, Icon::Copy, "talk-copy", copy(entry.text().to_owned()));
         }
         match entry {
-            ChatEntry::Message(message) if entry.is_mine() => {
-                let id = || message.message_id.clone();
-                card = row(ui, Icon::MapPin, "talk-where-short", Action::ShowDeliveryDetails(id()));
-                match steps::available_action(message) {
-                    Some(MessageAction::Cancel) => {
-                        row(ui, Icon::Ban, "talk-stop", Action::Cancel(id()));
-                    }
-                    Some(MessageAction::Resend) => {
-                        let again = Action::Resend(talk.who.clone(), entry.text().to_owned());
-                        row(ui, Icon::RotateCcw, "talk-again", again);
-                    }
-                    None => {}
-                }
+            ChatEntry::Message(item) => {
+                self.delivery_rows(ui, item);
+                self.delete_rows(ui, item);
             }
-            ChatEntry::Message(_) => {}
             ChatEntry::Unsent(unsent) => {
                 let again = Action::RetryUnsent(unsent.clone(), unsent.text.clone());
-                row(ui, Icon::RotateCcw, "talk-again", again);
-                row(ui, Icon::Trash, "talk-forget", Action::DiscardUnsent(unsent.clone()));
+                self.row(ui, Icon::RotateCcw, "talk-again", again);
+                self.row(ui, Icon::Trash, "talk-forget", Action::DiscardUnsent(unsent.clone()));
             }
         }
-    });
-    if card {
-        memory.open_details = Some((key, from));
+        let reason = unavailable_reason(self.talk.scene, self.talk.person);
+        if let Some(reason) = reason.filter(|_| self.has_disabled) {
+            menu_separator(ui);
+            Frame::new().inner_margin(Margin::symmetric(12, 4)).show(ui, |ui| {
+                label(ui, Typography::Small, theme::of(ui).soft, &reason);
+            });
+        }
     }
-    if close || out.len() > before {
-        memory.menu = None;
+
+    fn respond_rows(&mut self, ui: &mut Ui, item: &TimelineItem) {
+        let (talk, id) = (self.talk, || item.message.message_id.clone());
+        let has_actions = talk.person.chat.has_actions();
+        if item.kind == ContentKind::Text {
+            let reply = talk.action(MessageAction::StartReply(id())).into();
+            self.add(
+                ui,
+                MenuIcon::Icon(Icon::Reply),
+                "chat-reply",
+                !talk.person.is_blocked(),
+                reply,
+            );
+            self.add(ui, MenuIcon::Icon(Icon::Smile), "chat-react", has_actions, Choice::React);
+            if talk.is_changeable(item) {
+                let edit = talk.action(MessageAction::StartEdit(id())).into();
+                self.add(ui, MenuIcon::Icon(Icon::Pencil), "chat-edit", has_actions, edit);
+            }
+            self.row(
+                ui,
+                Icon::Forward,
+                "chat-forward",
+                Action::OpenDialog(Dialog::Forward(vec![id()])),
+            );
+        }
+        self.row(
+            ui,
+            Icon::CircleCheck,
+            "chat-select",
+            talk.action(MessageAction::ToggleSelected(id())),
+        );
+    }
+
+    fn delivery_rows(&mut self, ui: &mut Ui, item: &TimelineItem) {
+        if !steps::shows_delivery(item) || item.kind == ContentKind::Timer {
+            return;
+        }
+        let id = || item.message.message_id.clone();
+        self.row(ui, Icon::MapPin, "talk-where-short", Action::ShowDeliveryDetails(id()));
+        match (steps::available_action(&item.message), &item.message.text) {
+            (Some(DeliveryAction::Cancel), _) => {
+                self.row(ui, Icon::Ban, "talk-stop", Action::Cancel(id()))
+            }
+            (Some(DeliveryAction::Resend), Some(text)) => {
+                let again = Action::Resend(self.talk.who.clone(), text.clone());
+                self.row(ui, Icon::RotateCcw, "talk-again", again);
+            }
+            _ => {}
+        }
+    }
+
+    fn delete_rows(&mut self, ui: &mut Ui, item: &TimelineItem) {
+        let (talk, trash) = (self.talk, MenuIcon::Danger(Icon::Trash));
+        let confirm = |scope| {
+            let ids = vec![item.message.message_id.clone()];
+            Action::OpenDialog(Dialog::DeleteMessages(talk.who.clone(), ids, scope)).into()
+        };
+        menu_separator(ui);
+        self.add(ui, trash, "chat-delete-me", true, confirm(DeleteScope::Me));
+        if talk.is_retractable(item) {
+            let has_actions = talk.person.chat.has_actions();
+            self.add(
+                ui,
+                trash,
+                "chat-delete-everyone",
+                has_actions,
+                confirm(DeleteScope::Everyone),
+            );
+        }
+    }
+
+    fn row(&mut self, ui: &mut Ui, glyph: Icon, id: &str, action: Action) {
+        self.add(ui, MenuIcon::Icon(glyph), id, true, action.into());
+    }
+
+    fn add(&mut self, ui: &mut Ui, lead: MenuIcon<'_>, id: &str, is_enabled: bool, choice: Choice) {
+        let words = self.talk.scene.words.tr(id);
+        let row = ui.add_enabled_ui(is_enabled, |ui| menu_row(ui, lead, &words, "", false)).inner;
+        self.has_disabled |= !is_enabled;
+        // A popup is measured invisibly first, and cannot take the focus then.
+        if is_enabled && ui.is_visible() && std::mem::take(&mut self.takes_focus) {
+            row.request_focus();
+        }
+        if row.clicked() {
+            self.choice = Some(choice);
+        }
     }
 }

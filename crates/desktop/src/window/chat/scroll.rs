@@ -98,7 +98,7 @@ fn unread_above(talk: &ChatContext<'_>, view: &Viewport) -> (u64, Option<u64>) {
     let thread = talk.scene.state.threads.get(talk.who).map(|thread| thread.in_view().0);
     let first = view.spots.front().map_or(0, |spot| spot.index);
     let above = thread.into_iter().flat_map(|thread| thread.messages.iter().take(first));
-    let mut unread = above.filter(|message| message.read == Some(false));
+    let mut unread = above.map(|item| &item.message).filter(|message| message.read == Some(false));
     let row = unread.next().map(|message| message.row);
     (u64::from(row.is_some()) + unread.count() as u64, row)
 }

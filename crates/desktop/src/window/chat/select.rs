@@ -126,7 +126,7 @@ mod tests {
         thread.messages.extend(messages.map(|(row, direction, text)| {
             let mut message = message_line(direction, text, 0);
             message.row = row;
-            message
+            message.into()
         }));
         thread
     }

@@ -127,14 +127,17 @@ pub(super) fn clipboard_text(
     list: &MessageList<'_>,
     talk: &ChatContext<'_>,
 ) -> String {
-    marked.text(list, |entry| {
-        let written = match entry {
-            ChatEntry::Message(message) => message.sent_at,
-            ChatEntry::Unsent(unsent) => unsent.at,
-        };
-        let time = time_format::full(talk.scene.words, written, talk.scene.now);
-        format!("[{time}] {}", talk.author(entry))
-    })
+    marked.text(list, |entry| clipboard_prefix(entry, talk))
+}
+
+/// Returns the time and author that precede each of several copied messages.
+pub(super) fn clipboard_prefix(entry: &ChatEntry<'_>, talk: &ChatContext<'_>) -> String {
+    let written = match entry {
+        ChatEntry::Message(item) => item.message.sent_at,
+        ChatEntry::Unsent(unsent) => unsent.at,
+    };
+    let time = time_format::full(talk.scene.words, written, talk.scene.now);
+    format!("[{time}] {}", talk.author(entry))
 }
 
 /// Returns the message and character nearest to a position.

@@ -2,7 +2,7 @@
 //! details. [`tortalk_client::words`] chooses the sentences, for the CLI too.
 
 use tortalk_client::strings::{self, Sentence};
-use tortalk_node::control::protocol::{DeliveryState, MessageLine};
+use tortalk_node::control::protocol::{ContentKind, DeliveryState, MessageLine, TimelineItem};
 
 use crate::design::icons::DeliveryIcon as Sign;
 use crate::i18n::Translator;
@@ -21,11 +21,18 @@ pub(super) struct Step {
 
 /// An action that the user can take on a message.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum MessageAction {
+pub(super) enum DeliveryAction {
     /// Cancel delivery.
     Cancel,
     /// Send the text again.
     Resend,
+}
+
+/// True for an outgoing message whose delivery state is shown. A note to self is never sent, and
+/// the state of a deleted message says nothing about its deletion.
+pub(in crate::window) fn shows_delivery(item: &TimelineItem) -> bool {
+    item.kind != ContentKind::Deleted
+        && item.message.delivery_state().is_some_and(|state| state != DeliveryState::Saved)
 }
 
 /// Returns the delivery icon of an outgoing message.
@@ -133,13 +140,13 @@ fn translate(words: &Translator, sentence: Sentence<'_>) -> String {
 }
 
 /// Returns the action that applies to a message in this state.
-pub(super) fn available_action(message: &MessageLine) -> Option<MessageAction> {
+pub(super) fn available_action(message: &MessageLine) -> Option<DeliveryAction> {
     match message.delivery_state()? {
         DeliveryState::Queued
         | DeliveryState::WaitingForKey
         | DeliveryState::Handed
-        | DeliveryState::AtRelay => Some(MessageAction::Cancel),
-        DeliveryState::NotConfirmed | DeliveryState::Cancelled => Some(MessageAction::Resend),
+        | DeliveryState::AtRelay => Some(DeliveryAction::Cancel),
+        DeliveryState::NotConfirmed | DeliveryState::Cancelled => Some(DeliveryAction::Resend),
         _ => None,
     }
 }

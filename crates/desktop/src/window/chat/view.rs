@@ -3,17 +3,19 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use eframe::egui::{PointerButton, Rect, Sense, Ui, UiBuilder, vec2};
+use eframe::egui::{PointerButton, Rect, Sense, Shape, Ui, UiBuilder, vec2};
 
-use super::bubble::{Bubble, BubbleHighlight};
+use super::bubble::{Bubble, BubbleHighlight, BubbleResponse};
 use super::list::{BubbleKey, ChatEntry, MessageList};
 use super::selection_input::{self, VisibleText};
 use super::view_state::{MessageViewState, column};
 use super::virtual_list::{self, ScrollAnchor, Viewport, VisibleBubble};
-use super::{ChatContext, links, menu, scroll, steps};
+use super::{
+    ChatContext, hover_buttons, links, menu, multi_select, reaction_picker, scroll, steps,
+};
 use crate::design::theme::{self, Typography};
 use crate::design::widgets::{galley, wrapped_label};
-use crate::state::{Action, Dialog, LoadState, PageDirection, Thread};
+use crate::state::{Action, Dialog, LoadState, MessageAction, PageDirection, Thread};
 
 /// The next page is prefetched when fewer messages than this remain beyond the view.
 const PREFETCH_MARGIN: usize = 40;
@@ -49,13 +51,15 @@ pub(super) fn show(
         let unsent = talk.scene.state.notes.unsent_to(talk.who);
         let list = MessageList::new(thread, unsent, talk.person.missing, memory.has_newest);
         if list.len() == 0 {
+            (memory.menu, memory.reaction_picker) = (None, None);
             empty_placeholder(ui, rect, talk, thread);
             return;
         }
         if !is_leaving {
             jump(ui, talk, thread, &list, memory, out);
         }
-        let column = column(rect);
+        let selected = talk.scene.state.selection.as_ref();
+        let column = multi_select::message_column(ui, column(rect), talk);
         let mut bubbles = BTreeMap::new();
         let view = lay_out(ui, rect, talk, &list, memory, &mut bubbles);
         if let Some(marked) = memory.selection {
@@ -64,8 +68,16 @@ pub(super) fn show(
                 bubble.selected = marked.range(&list, *index, chars);
             }
         }
+        let backdrop = ui.painter().add(Shape::Noop);
         let texts = paint(ui, talk, &view, column, &bubbles, memory, out);
-        selection_input::select(ui, &area, &list, &texts, talk, memory, out);
+        if let Some(selected) = selected {
+            memory.selection = None;
+            let highlights = multi_select::rows(ui, talk, &list, &texts, selected, memory, out);
+            ui.painter().set(backdrop, highlights);
+        } else {
+            selection_input::select(ui, &area, &list, &texts, talk, memory, out);
+        }
+        reaction_picker::show(ui, talk, &list, memory, out);
         menu::show(ui, talk, &list, memory, out);
         scroll::bar(ui, rect, &list, &view, memory);
         scroll::unread_above_button(ui, rect, talk, &view, memory);
@@ -86,7 +98,7 @@ fn lay_out<'a>(
     memory: &mut MessageViewState,
     bubbles: &mut BTreeMap<usize, Bubble<'a>>,
 ) -> Viewport {
-    let width = column(rect).width();
+    let width = multi_select::message_column(ui, column(rect), talk).width();
     let mut size = |index| {
         let known = bubbles.get(&index).map(Bubble::size);
         known.unwrap_or_else(|| {
@@ -174,7 +186,7 @@ fn paint(
             is_search_result: memory.highlight.is_some_and(|(lit, _)| lit == key),
             open,
         };
-        if let ChatEntry::Message(message) = bubble.entry
+        if let Some(message) = bubble.entry.item().map(|item| &item.message)
             && steps::needs_carrier_names(message)
             && memory.carriers_requested.insert((key, message.peers))
         {
@@ -182,9 +194,9 @@ fn paint(
         }
         let top = column.top() + spot.top;
         let done = bubble.show(ui, talk, column, top, &look);
-        if let Some((url, invite)) = done.link {
-            let dialog = || Action::OpenDialog(Dialog::Link(links::url(&url)));
-            out.push(if invite { Action::Invite(url) } else { dialog() });
+        if talk.scene.state.selection.is_none() {
+            handle_clicks(talk, bubble, &done, memory, out);
+            hover_buttons::show(ui, talk, bubble, done.bubble.rect, column, memory, out);
         }
         if let Some(foot) = done.foot {
             if open {
@@ -193,18 +205,12 @@ fn paint(
             if foot.clicked() {
                 card = if open { None } else { Some((key, foot.rect)) };
                 out.push(match bubble.entry {
-                    ChatEntry::Message(message) if !open => {
-                        Action::ShowDeliveryDetails(message.message_id.clone())
+                    ChatEntry::Message(item) if !open => {
+                        Action::ShowDeliveryDetails(item.message.message_id.clone())
                     }
                     _ => Action::CloseDeliveryDetails,
                 });
             }
-        }
-        let by_key = done.bubble.clicked() && !done.bubble.clicked_by(PointerButton::Primary);
-        if done.bubble.secondary_clicked() || by_key {
-            let at = done.bubble.interact_pointer_pos().filter(|_| !by_key);
-            let from = at.map_or(done.bubble.rect, |at| Rect::from_min_max(at, at));
-            memory.menu = Some((key, from));
         }
         if done.bubble.gained_focus() {
             memory.pending_scroll = into_view(spot, column.height());
@@ -228,6 +234,37 @@ fn paint(
     }
     memory.open_details = card;
     texts
+}
+
+/// Handles clicks on a bubble's links, quote and reactions, and requests for its menu.
+fn handle_clicks(
+    talk: &ChatContext<'_>,
+    bubble: &Bubble<'_>,
+    done: &BubbleResponse,
+    memory: &mut MessageViewState,
+    out: &mut Vec<Action>,
+) {
+    if let Some((url, invite)) = &done.link {
+        let dialog = || Action::OpenDialog(Dialog::Link(links::url(url)));
+        out.push(if *invite { Action::Invite(url.clone()) } else { dialog() });
+    }
+    if let Some(item) = bubble.entry.item() {
+        let quoted = item.reply_to.as_ref().filter(|_| done.quote_clicked);
+        out.extend(
+            quoted.map(|quote| talk.action(MessageAction::ShowQuoted(quote.message_id.clone()))),
+        );
+        let emoji = done.reaction_clicked.as_deref().filter(|_| talk.person.chat.has_actions());
+        out.extend(emoji.map(|emoji| reaction_picker::toggle(talk, item, emoji)));
+    }
+    let by_key = done.bubble.clicked() && !done.bubble.clicked_by(PointerButton::Primary);
+    // The quote, the links and the delivery state lie above the bubble and take its clicks.
+    let by_pointer = done.bubble.contains_pointer()
+        && done.bubble.ctx.input(|input| input.pointer.secondary_clicked());
+    if by_pointer || by_key {
+        let at = done.bubble.ctx.pointer_interact_pos().filter(|_| !by_key);
+        let from = at.map_or(done.bubble.rect, |at| Rect::from_min_max(at, at));
+        (memory.menu, memory.menu_takes_focus) = (Some((bubble.key, from)), by_key);
+    }
 }
 
 /// Returns the scroll distance that makes a message fully visible.
@@ -293,7 +330,7 @@ fn mark_visible_as_read(
         return;
     }
     let seen = view.spots.iter().rev().filter_map(|spot| {
-        let ChatEntry::Message(message) = bubbles.get(&spot.index)?.entry else { return None };
+        let message = &bubbles.get(&spot.index)?.entry.item()?.message;
         // For a message taller than the view, seeing its beginning is enough.
         let whole = spot.bottom() <= height + 1.0 || spot.top <= 0.0;
         (whole && message.read == Some(false)).then_some(message.row)
@@ -307,7 +344,11 @@ fn empty_placeholder(ui: &mut Ui, rect: Rect, talk: &ChatContext<'_>, thread: &T
         return;
     }
     let t = theme::of(ui);
-    let id = if talk.person.has_card { "talk-nothing" } else { "talk-nothing-accepted" };
+    let id = match (talk.who.is_note_to_self(), talk.person.has_card) {
+        (true, _) => "chat-notes-empty",
+        (false, true) => "talk-nothing",
+        (false, false) => "talk-nothing-accepted",
+    };
     let said = talk.scene.words.format(id, &[("name", talk.short_name.into())]);
     let size = galley(ui, Typography::Body, t.soft, &said, column(rect).width(), usize::MAX).size();
     let place = Rect::from_center_size(rect.center(), size + vec2(1.0, 0.0));

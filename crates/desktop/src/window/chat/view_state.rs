@@ -6,6 +6,7 @@ use eframe::egui::Rect;
 
 use super::ChatContext;
 use super::list::BubbleKey;
+use super::reaction_picker::ReactionPicker;
 use super::select::Selection;
 use super::virtual_list::ScrollAnchor;
 use crate::state::Action;
@@ -34,6 +35,14 @@ pub(super) struct MessageViewState {
     pub(super) open_details: Option<(BubbleKey, Rect)>,
     /// The message whose menu is open, and the menu's anchor.
     pub(super) menu: Option<(BubbleKey, Rect)>,
+    /// True if the menu was opened with the keyboard and has yet to take the focus.
+    pub(super) menu_takes_focus: bool,
+    /// The open choice of reactions.
+    pub(super) reaction_picker: Option<ReactionPicker>,
+    /// The message that was last selected or deselected, from which Shift extends the selection.
+    pub(super) last_toggled: Option<BubbleKey>,
+    /// True if the composer should take the focus back from a menu or popup.
+    pub(super) focus_composer: bool,
     /// Scroll distance to apply in the next frame.
     pub(super) pending_scroll: f32,
     /// The first message that arrived while the user was away, once it has been pinned in view.

@@ -8,11 +8,11 @@ use crate::design::{
     icons::Icon,
     theme::{self, Typography},
     widgets::{
-        Anchor, AvatarSeed, ButtonKind, Field, avatar, close_button, dialog, enter_pressed, label,
-        line, select_all,
+        Anchor, AvatarSeed, ButtonKind, Field, avatar, choice_row, close_button, dialog,
+        enter_pressed, label, line, select_all,
     },
 };
-use crate::state::{Action, NoticeScope, PersonId};
+use crate::state::{Action, ConversationAction, NoticeScope, PersonId};
 use crate::tr;
 use crate::window::ViewContext;
 
@@ -28,6 +28,8 @@ pub(super) struct ContactDialogState {
     name: Option<String>,
     /// The name field has had the focus.
     has_focused: bool,
+    /// True if removing the contact also deletes the conversation.
+    deletes_history: bool,
 }
 
 /// Renders the dialog for comparing safety numbers.
@@ -210,22 +212,41 @@ pub(super) fn rename(
 }
 
 /// Renders the confirmation for removing a contact.
-pub(super) fn remove(ui: &Ui, who: &PersonId, scene: ViewContext<'_>, out: &mut Vec<Action>) {
+pub(super) fn remove(
+    ui: &Ui,
+    who: &PersonId,
+    scene: ViewContext<'_>,
+    memory: &mut ContactDialogState,
+    out: &mut Vec<Action>,
+) {
     let name = scene.state.name_of(who);
     let words = scene.words;
     let mut says = vec![
         (Icon::MessageSquare, tr!(words, "people-remove-talk", name = name)),
         (Icon::Clock, words.tr("people-remove-waiting").into_owned()),
         (Icon::BellOff, words.tr("people-remove-told").into_owned()),
-        (Icon::History, tr!(words, "people-remove-kept", name = name)),
+        if memory.deletes_history {
+            (Icon::Trash, tr!(words, "chat-remove-history-means", name = name))
+        } else {
+            (Icon::History, tr!(words, "people-remove-kept", name = name))
+        },
     ];
     if !scene.state.notes.draft(who).trim().is_empty() {
         says.push((Icon::MessageSquare, words.tr("people-remove-draft").into_owned()));
     }
     let title = tr!(words, "people-remove-title", name = name);
     let go = tr!(words, "people-remove-go", name = name);
-    if confirm_dialog(ui, &title, &says, (Icon::UserRoundMinus, &go), scene, out) {
-        out.push(Action::Remove(who.clone()));
+    let option = |ui: &mut Ui| {
+        let (name, on) = (words.tr("chat-remove-history"), memory.deletes_history);
+        ui.add_space(8.0);
+        memory.deletes_history ^= choice_row(ui, Role::CheckBox, &name, on).clicked();
+    };
+    if confirm_with_option(ui, &title, &says, option, (Icon::UserRoundMinus, &go), scene, out) {
+        out.push(if memory.deletes_history {
+            Action::Conversation(who.clone(), ConversationAction::RemoveContactAndDelete)
+        } else {
+            Action::Remove(who.clone())
+        });
     }
 }
 
@@ -246,10 +267,22 @@ pub(super) fn block(ui: &Ui, who: &PersonId, scene: ViewContext<'_>, out: &mut V
 }
 
 /// Renders a confirmation dialog that lists the consequences. Keyboard focus starts on Cancel.
-fn confirm_dialog(
+pub(in crate::window) fn confirm_dialog(
     ui: &Ui,
     title: &str,
     follows: &[(Icon, String)],
+    go: (Icon, &str),
+    scene: ViewContext<'_>,
+    out: &mut Vec<Action>,
+) -> bool {
+    confirm_with_option(ui, title, follows, |_| {}, go, scene, out)
+}
+
+fn confirm_with_option(
+    ui: &Ui,
+    title: &str,
+    follows: &[(Icon, String)],
+    option: impl FnOnce(&mut Ui),
     (glyph, go): (Icon, &str),
     scene: ViewContext<'_>,
     out: &mut Vec<Action>,
@@ -258,6 +291,7 @@ fn confirm_dialog(
     let close = dialog(ui, title, 464.0, |ui| {
         paragraph(ui, Typography::Title, false, title, 12.0);
         icon_list(ui, follows);
+        option(ui);
         ui.add_space(20.0);
         notice(ui, scene);
         let cancel = scene.words.tr("cancel");

@@ -66,7 +66,10 @@ pub(super) fn header(
 
 /// Renders buttons side by side if all labels fit, otherwise stacked. Returns the index of the
 /// pressed one.
-pub(super) fn buttons(ui: &mut Ui, all: &[(ButtonKind, Option<Icon>, &str)]) -> Option<usize> {
+pub(in crate::window) fn buttons(
+    ui: &mut Ui,
+    all: &[(ButtonKind, Option<Icon>, &str)],
+) -> Option<usize> {
     let width = ui.available_width();
     let color = theme::of(ui).text;
     let needs = |&(_, glyph, words): &(ButtonKind, Option<Icon>, &str)| {
@@ -103,7 +106,7 @@ pub(super) fn buttons(ui: &mut Ui, all: &[(ButtonKind, Option<Icon>, &str)]) -> 
 }
 
 /// Renders a list of statements, each with an icon.
-pub(super) fn icon_list(ui: &mut Ui, all: &[(Icon, String)]) {
+pub(in crate::window) fn icon_list(ui: &mut Ui, all: &[(Icon, String)]) {
     let t = theme::of(ui);
     let width = ui.available_width();
     for (glyph, text) in all {
@@ -169,7 +172,13 @@ pub(super) fn inline_notice(ui: &mut Ui, tone: NoticeKind, text: &str) {
 }
 
 /// Renders wrapped text with space below it.
-pub(super) fn paragraph(ui: &mut Ui, ty: Typography, soft: bool, text: &str, below: f32) {
+pub(in crate::window) fn paragraph(
+    ui: &mut Ui,
+    ty: Typography,
+    soft: bool,
+    text: &str,
+    below: f32,
+) {
     let t = theme::of(ui);
     label(ui, ty, if soft { t.soft } else { t.text }, text);
     ui.add_space(below);

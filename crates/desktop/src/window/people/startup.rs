@@ -4,18 +4,19 @@ use eframe::egui::{Rect, Sense, Ui, vec2};
 use tortalk_node::profile::{Count, Salvaged};
 use zeroize::{Zeroize as _, Zeroizing};
 
-use super::parts::{buttons, column, name_error_id, paragraph};
+use super::parts::{buttons, column, inline_notice, name_error_id, paragraph};
 use super::restore::{self, RestoreForm};
 use crate::design::{
     LayoutDirection,
     icons::{self, Icon},
     theme::{self, Typography},
     widgets::{
-        ButtonKind, Field, button, enter_pressed, group, icon_button, label, mix, row_button,
+        ButtonKind, Field, button, enter_pressed, group, icon_button, label, mix, progress,
+        row_button,
     },
 };
 use crate::notice_text::NoticeText;
-use crate::state::{Action, PlatformCommand, ProfileEntry, ProfileStage, Secret};
+use crate::state::{Action, NoticeScope, PlatformCommand, ProfileEntry, ProfileStage, Secret};
 use crate::tr;
 use crate::window::ViewContext;
 
@@ -52,6 +53,9 @@ pub(super) fn show(
     }
     column(ui, rect, WIDTH, top, |ui| {
         logo(ui);
+        if let Some(percent) = scene.state.migration {
+            return migration(ui, percent, scene);
+        }
         if shows_restore {
             return restore::show(ui, scene, &mut memory.restore, out);
         }
@@ -59,6 +63,9 @@ pub(super) fn show(
             ProfileStage::Searching | ProfileStage::Open => {}
             ProfileStage::Opening => {
                 paragraph(ui, Typography::Body, true, &scene.words.tr("people-opening"), 0.0)
+            }
+            ProfileStage::Erasing => {
+                paragraph(ui, Typography::Body, true, &scene.words.tr("settings-erase-busy"), 0.0)
             }
             ProfileStage::Choosing(known) => choose(ui, known, scene, out),
             ProfileStage::Welcome { busy, trouble } => {
@@ -79,6 +86,15 @@ fn logo(ui: &mut Ui) {
     ui.add_space(24.0);
 }
 
+/// Renders the progress of converting the database of an earlier release.
+fn migration(ui: &mut Ui, percent: u8, scene: ViewContext<'_>) {
+    let title = scene.words.tr("people-migrating");
+    paragraph(ui, Typography::Title, false, &title, 8.0);
+    paragraph(ui, Typography::Body, true, &scene.words.tr("people-migrating-text"), 20.0);
+    let (bar, _) = ui.allocate_exact_size(vec2(ui.available_width(), 6.0), Sense::hover());
+    progress(ui, bar, f32::from(percent) / 100.0, &title);
+}
+
 /// Renders the first-start screen, which creates a profile or restores one.
 fn welcome(
     ui: &mut Ui,
@@ -91,6 +107,11 @@ fn welcome(
     let tr = |id| scene.words.tr(id);
     paragraph(ui, Typography::Title, false, &tr("people-start-title"), 8.0);
     paragraph(ui, Typography::Body, true, &tr("people-start-text"), 28.0);
+    if let Some(notice) = scene.state.notice.as_ref().filter(|one| one.scope == NoticeScope::Start)
+    {
+        inline_notice(ui, notice.tone, &notice.line.localize(scene.words));
+        ui.add_space(16.0);
+    }
     let fault = name_error_id(&memory.name);
     let empty = memory.name.trim().is_empty();
     let fault = fault.or_else(|| (memory.tried && empty).then_some("people-start-empty"));

@@ -7,9 +7,9 @@ use crate::design::widgets::{AvatarSeed, MenuIcon};
 use crate::state::{Action, Dialog, Page, PersonId, PlatformCommand};
 use crate::tr;
 use crate::window::ViewContext;
+use crate::window::matching::{MatchQuality, fold, match_quality};
+use crate::window::names::NameIndex;
 use crate::window::settings::SettingId;
-use crate::window::sidebar::NameIndex;
-use crate::window::sidebar::find::{MatchQuality, fold, match_quality};
 
 /// Number of people shown before anything is typed.
 const PEOPLE: usize = 5;
@@ -74,7 +74,9 @@ fn people<'a>(scene: ViewContext<'a>, names: &NameIndex, few: bool) -> Vec<Palet
     let state = scene.state;
     let most = if few { PEOPLE } else { usize::MAX };
     let mut all: Vec<PaletteItem<'_>> = Vec::new();
-    for person in state.chats().into_iter().take(most) {
+    let chats = if few { state.chats() } else { state.all_chats() };
+    // "Note to self" is among the commands, where it is always listed.
+    for person in chats.into_iter().filter(|person| !person.id.is_note_to_self()).take(most) {
         all.push(person_item(names, &person.id, &person.name, Page::Chat(person.id.clone())));
     }
     if !few {
@@ -123,6 +125,12 @@ fn actions(scene: ViewContext<'_>) -> Vec<PaletteItem<'_>> {
         thing(Icon::Wifi, "side-why-nobody", "", Action::Navigate(Page::Network)),
         thing(Icon::Settings, "settings", "Ctrl ,", Action::Navigate(Page::Settings)),
         thing(Icon::Keyboard, "side-keys", "Ctrl /", Action::OpenDialog(Dialog::Shortcuts)),
+        thing(
+            Icon::NotebookPen,
+            "chat-note-to-self",
+            "",
+            Action::Navigate(Page::Chat(PersonId::note_to_self())),
+        ),
     ];
     if !state.me.invite.is_empty() {
         let copy = Action::Platform(PlatformCommand::Copy(state.me.invite.clone()));

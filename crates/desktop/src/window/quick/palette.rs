@@ -8,7 +8,7 @@ use crate::design::icons::Icon;
 use crate::design::theme::{self, Typography};
 use crate::design::widgets::{self, Anchor, Field, menu_row};
 use crate::state::{Action, Page};
-use crate::window::sidebar::NameIndex;
+use crate::window::names::NameIndex;
 use crate::window::{ViewContext, settings};
 
 /// The palette's state while it is open.

@@ -55,6 +55,8 @@ pub enum SettingId {
     RequestReceipts,
     /// The profile directory.
     Folder,
+    /// Erasing the profile.
+    Erase,
 }
 
 impl SettingId {
@@ -84,6 +86,7 @@ impl SettingId {
         Self::Peers,
         Self::RequestReceipts,
         Self::Folder,
+        Self::Erase,
     ];
 
     /// Returns the message id of its title.
@@ -115,6 +118,7 @@ impl SettingId {
             Self::Peers => "settings-peers",
             Self::RequestReceipts => "settings-hello",
             Self::Folder => "settings-folder",
+            Self::Erase => "settings-erase",
         }
     }
 

@@ -3,11 +3,11 @@
 use eframe::egui::Ui;
 use tortalk_node::control::protocol::{MessageLine, RequestedLine, Visible};
 
-use super::find::{MatchQuality, fold, match_quality};
 use super::{SidebarState, ViewContext};
 use crate::design::theme::{self, Typography};
 use crate::design::widgets;
 use crate::state::{Action, Dialog, NearbyPeer, Page, Person, PersonId};
+use crate::window::matching::{MatchQuality, fold, match_quality};
 use crate::window::safety::trust_action;
 
 /// Number of contact requests shown while collapsed, so that many strangers cannot push contacts
@@ -24,6 +24,12 @@ pub(super) enum SidebarEntry<'a> {
     MoreRequests(usize),
     /// A conversation.
     Chat(&'a Person),
+    /// The way to "Note to self" while it is not among the conversations.
+    NoteToSelf,
+    /// The way into the archive, with the number of its conversations.
+    Archive(usize),
+    /// The way back from the archive.
+    LeaveArchive,
     /// A nearby peer.
     Nearby(&'a NearbyPeer),
     /// A message in the search results.
@@ -44,6 +50,7 @@ impl SidebarEntry<'_> {
             Self::Chat(_) | Self::Hit(_) => 64.0,
             Self::Request(_) => 56.0,
             Self::Nearby(_) | Self::MoreRequests(_) => 48.0,
+            Self::NoteToSelf | Self::Archive(_) | Self::LeaveArchive => 40.0,
             Self::Heading(_) => 36.0,
             Self::Link(..) => 32.0,
             Self::Info(_, height) => *height + 8.0,
@@ -62,6 +69,9 @@ impl SidebarEntry<'_> {
             Self::Heading(id) | Self::Info(id, _) => (5, id),
             Self::Link(id, _) => (6, id),
             Self::Gap => (7, ""),
+            Self::NoteToSelf => (8, ""),
+            // One key, so that the focus stays on the row that switches between the lists.
+            Self::Archive(_) | Self::LeaveArchive => (9, ""),
         }
     }
 }
@@ -80,7 +90,10 @@ pub(super) fn all<'a>(
         SidebarEntry::Info(id, height)
     };
     let typed = fold(&memory.typed);
-    let entries = if typed.is_empty() {
+    let entries = if typed.is_empty() && memory.shows_archive {
+        let chats = scene.state.archived_chats().into_iter().map(SidebarEntry::Chat);
+        [SidebarEntry::LeaveArchive].into_iter().chain(chats).collect()
+    } else if typed.is_empty() {
         people(scene, memory, &quiet)
     } else {
         search_results(scene, memory, &typed, &quiet)
@@ -111,8 +124,12 @@ fn people<'a>(
     if !all.is_empty() {
         all.push(SidebarEntry::Gap);
     }
-    all.extend(state.chats().into_iter().map(SidebarEntry::Chat));
-    let alone = all.is_empty();
+    let (chats, archived) = (state.chats(), state.archived_chats().len());
+    let has_notes = chats.iter().any(|person| person.id.is_note_to_self());
+    let alone = all.is_empty() && state.people.values().all(Person::is_blocked);
+    all.extend(chats.into_iter().map(SidebarEntry::Chat));
+    all.extend((!has_notes).then_some(SidebarEntry::NoteToSelf));
+    all.extend((archived > 0).then_some(SidebarEntry::Archive(archived)));
     all.push(SidebarEntry::Heading("side-nearby"));
     let hidden = state.settings.as_ref().and_then(|settings| match settings.visibility {
         Visible::Nobody => Some("side-hidden"),
@@ -158,7 +175,9 @@ fn search_results<'a>(
             people.push((fit, entry));
         }
     };
-    state.chats().into_iter().for_each(|person| note(&person.name, SidebarEntry::Chat(person)));
+    for person in state.all_chats() {
+        note(&scene.title_of(&person.id), SidebarEntry::Chat(person));
+    }
     state.requests.iter().for_each(|line| note(&line.own_name, SidebarEntry::Request(line)));
     state.nearby.values().for_each(|near| note(&near.name, SidebarEntry::Nearby(near)));
     people.sort_by_key(|(fit, _)| *fit);
@@ -173,7 +192,7 @@ fn search_results<'a>(
     match state.search.hits.as_ref().filter(|_| ours) {
         None => all.push(quiet("side-searching")),
         Some(hits) if hits.is_empty() => all.push(quiet("side-nothing-found")),
-        Some(hits) => all.extend(hits.iter().map(SidebarEntry::Hit)),
+        Some(hits) => all.extend(hits.iter().map(|hit| SidebarEntry::Hit(&hit.message))),
     }
     all
 }
@@ -198,7 +217,10 @@ pub(super) fn click_action(entry: &SidebarEntry<'_>) -> Option<Action> {
         SidebarEntry::Nearby(near) => Action::Navigate(Page::Hello(near.id.clone())),
         SidebarEntry::Hit(line) => Action::Jump(PersonId::new(&line.identity), line.row),
         SidebarEntry::Link(_, action) => action.clone(),
+        SidebarEntry::NoteToSelf => Action::Navigate(Page::Chat(PersonId::note_to_self())),
         SidebarEntry::MoreRequests(_)
+        | SidebarEntry::Archive(_)
+        | SidebarEntry::LeaveArchive
         | SidebarEntry::Heading(_)
         | SidebarEntry::Info(..)
         | SidebarEntry::Gap => return None,

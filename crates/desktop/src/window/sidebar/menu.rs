@@ -1,14 +1,13 @@
 //! The context menu of a conversation row.
 
-use eframe::egui::Sense;
-use eframe::egui::{Rect, Stroke, Ui, vec2};
+use eframe::egui::{Rect, Ui};
 
 use super::ViewContext;
 use crate::design::icons::Icon;
-use crate::design::theme;
-use crate::design::widgets::{self, MenuIcon, menu_row};
+use crate::design::widgets::{self, MenuIcon, menu_row, menu_separator};
 use crate::state::{Action, Dialog, Page, PersonId};
 use crate::tr;
+use crate::window::conversation::{delete_rows, organize_rows};
 
 /// An open menu.
 pub(super) struct RowMenu {
@@ -30,12 +29,12 @@ pub(super) fn show(
 ) {
     let Some(open) = menu else { return };
     let fresh = std::mem::take(&mut open.fresh);
-    let name = tr!(scene.words, "side-menu", name = scene.state.name_of(&open.who));
+    let name = tr!(scene.words, "side-menu", name = &*scene.title_of(&open.who));
     let mut done = None;
     let close = widgets::menu(ui, &name, open.from, |ui| {
         done = rows(ui, &open.who, scene, fresh && open.by_key);
     });
-    let gone = !scene.state.people.contains_key(&open.who);
+    let gone = scene.state.person(&open.who).is_none();
     if close && !fresh || gone || done.is_some() {
         *menu = None;
     }
@@ -44,6 +43,23 @@ pub(super) fn show(
 
 /// Renders the rows. Irreversible actions come last, after a separator.
 fn rows(ui: &mut Ui, who: &PersonId, scene: ViewContext<'_>, take_keys: bool) -> Option<Action> {
+    let person = scene.state.person(who)?;
+    if who.is_note_to_self() {
+        let open = menu_row(
+            ui,
+            MenuIcon::Icon(Icon::MessageSquare),
+            &scene.words.tr("contact-open-chat"),
+            "",
+            false,
+        );
+        if take_keys {
+            open.request_focus();
+        }
+        let organize = organize_rows(ui, person, scene.words);
+        menu_separator(ui);
+        let open = open.clicked().then(|| Action::Navigate(Page::Chat(who.clone())));
+        return delete_rows(ui, person, scene.words).or(organize).or(open);
+    }
     let muted = scene.state.notes.is_muted(who);
     let really = tr!(scene.words, "side-really", name = scene.state.name_of(who));
     let (mute, sound) =
@@ -66,9 +82,11 @@ fn rows(ui: &mut Ui, who: &PersonId, scene: ViewContext<'_>, take_keys: bool) ->
     row(ui, MenuIcon::Icon(Icon::UserRound), &tr("contact-title"), details);
     row(ui, MenuIcon::Icon(Icon::Pencil), &tr("side-rename"), ask(Dialog::Rename));
     row(ui, MenuIcon::Icon(sound), &tr(mute), Action::Mute(who.clone(), !muted));
-    let (line, _) = ui.allocate_exact_size(vec2(ui.available_width(), 9.0), Sense::hover());
-    ui.painter().hline(line.x_range(), line.center().y, Stroke::new(1.0, theme::of(ui).line));
+    menu_separator(ui);
+    let organize = organize_rows(ui, person, scene.words);
+    menu_separator(ui);
+    let delete = delete_rows(ui, person, scene.words);
     row(ui, MenuIcon::Danger(Icon::Ban), &tr("side-block"), ask(Dialog::Block));
     row(ui, MenuIcon::Danger(Icon::UserRoundMinus), &tr("side-remove"), ask(Dialog::Remove));
-    done
+    done.or(organize).or(delete)
 }

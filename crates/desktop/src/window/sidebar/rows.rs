@@ -3,10 +3,9 @@
 use eframe::egui::style::ScrollAnimation;
 use eframe::egui::text::LayoutJob;
 use eframe::egui::{Color32, Key, Rect, Response, Ui, pos2, vec2};
-use tortalk_node::control::protocol::{MessageLine, RequestedLine};
+use tortalk_node::control::protocol::{ContentKind, MessageLine, RequestedLine};
 
 use super::entries::{SidebarEntry, click_action};
-use super::find::excerpt;
 use super::menu::RowMenu;
 use super::{NameIndex, SidebarState, ViewContext, face};
 use crate::design::LayoutDirection;
@@ -18,6 +17,8 @@ use crate::i18n::time_format;
 use crate::state::{Action, NearbyPeer, Page, Person, PersonId};
 use crate::tr;
 use crate::window::chat::steps;
+use crate::window::conversation::timer_change;
+use crate::window::matching::excerpt;
 
 /// Offset of the text, next to the avatars.
 const TEXT_OFFSET: f32 = 64.0;
@@ -34,6 +35,15 @@ pub(super) fn show(
         SidebarEntry::Request(line) => request_row(ui, line, scene, names),
         SidebarEntry::MoreRequests(count) => more_requests_row(ui, *count, scene),
         SidebarEntry::Chat(person) => chat(ui, person, scene, names),
+        SidebarEntry::NoteToSelf => {
+            icon_row(ui, Icon::NotebookPen, &scene.words.tr("chat-note-to-self"))
+        }
+        SidebarEntry::Archive(count) => {
+            icon_row(ui, Icon::Archive, &tr!(scene.words, "chat-archived", count = *count))
+        }
+        SidebarEntry::LeaveArchive => {
+            icon_row(ui, Icon::ArrowBack, &scene.words.tr("chat-archive-back"))
+        }
         SidebarEntry::Nearby(who) => {
             appear(ui, who, memory);
             nearby_row(ui, who, scene, names)
@@ -63,6 +73,10 @@ pub(super) fn show(
     if response.clicked() {
         match entry {
             SidebarEntry::MoreRequests(_) => memory.requests_expanded = true,
+            SidebarEntry::Archive(_) | SidebarEntry::LeaveArchive => {
+                (memory.shows_archive, memory.scroll_to) = (!memory.shows_archive, Some(0.0));
+                ui.ctx().request_repaint();
+            }
             _ => out.extend(click_action(entry)),
         }
     }
@@ -108,6 +122,16 @@ fn link_row(ui: &mut Ui, text: &str) -> Response {
     response
 }
 
+/// Renders a row that leads to another list or chat.
+fn icon_row(ui: &mut Ui, glyph: Icon, text: &str) -> Response {
+    let (t, side) = (theme::of(ui), LayoutDirection::of(ui));
+    let (row, response, _) = widgets::list_row(ui, 40.0, text, false);
+    icon(ui, side.start(row, 30.0), 18.0, glyph, t.soft);
+    let (at, room) = (side.start(row, TEXT_OFFSET), row.width() - TEXT_OFFSET - 12.0);
+    widgets::line(ui, at, Anchor::Start, Typography::Body, t.soft, text, room);
+    response
+}
+
 fn name_or_placeholder<'a>(name: &'a str, somebody: &'a str) -> &'a str {
     if name.trim().is_empty() { somebody } else { name }
 }
@@ -145,8 +169,9 @@ fn chat(ui: &mut Ui, person: &Person, scene: ViewContext<'_>, names: &NameIndex)
     let side = LayoutDirection::of(ui);
     let muted = scene.state.notes.is_muted(&person.id);
     let last = ChatPreview::of(t, person, scene);
-    let time =
-        person.last.as_ref().map(|last| time_format::short(scene.words, last.stored_at, scene.now));
+    let (title, pinned) = (scene.title_of(&person.id), person.chat.pinned);
+    let time = person.chat.last.as_ref().map(|last| last.message.stored_at);
+    let time = time.map(|at| time_format::short(scene.words, at, scene.now));
     let open = scene.state.open_chat() == Some(&person.id);
     let said = chat_accessible_name(person, &last, time.as_deref(), muted, scene);
     let (row, response, fill) = widgets::list_row(ui, 64.0, &said, open && !scene.narrow);
@@ -162,9 +187,12 @@ fn chat(ui: &mut Ui, person: &Person, scene: ViewContext<'_>, names: &NameIndex)
         let at = side.at_end(row, 12.0, top);
         widgets::line(ui, at, Anchor::End, Typography::Small, t.soft, &time, 80.0).width() + 8.0
     });
-    let marks = 20.0 * (f32::from(u8::from(person.verified)) + f32::from(u8::from(muted)));
+    let marks = 20.0 * f32::from(u8::from(person.verified) + u8::from(muted) + u8::from(pinned));
     let room = row.width() - TEXT_OFFSET - 12.0 - time - marks;
-    let shown = (person.name.as_str(), names.digits(&person.name, person.id.as_str()));
+    let shown = (
+        &*title,
+        names.digits(&person.name, person.id.as_str()).filter(|_| !person.id.is_note_to_self()),
+    );
     let (mut x, cut) = name(ui, row, (top, room), Typography::Strong, shown);
     if person.verified {
         icon(ui, side.at(row, x + 12.0, top), 14.0, Icon::BadgeCheck, t.good);
@@ -172,6 +200,10 @@ fn chat(ui: &mut Ui, person: &Person, scene: ViewContext<'_>, names: &NameIndex)
     }
     if muted {
         icon(ui, side.at(row, x + 12.0, top), 14.0, Icon::BellOff, t.soft);
+        x += 20.0;
+    }
+    if pinned {
+        icon(ui, side.at(row, x + 12.0, top), 14.0, Icon::Pin, t.soft);
     }
 
     let mut end = 12.0;
@@ -193,7 +225,7 @@ fn chat(ui: &mut Ui, person: &Person, scene: ViewContext<'_>, names: &NameIndex)
     let room = row.width() - start - end;
     let at = side.at(row, start, bottom);
     widgets::line(ui, at, Anchor::Start, Typography::Small, ink, &last.text, room);
-    if cut { widgets::tooltip(response, &person.name) } else { response }
+    if cut { widgets::tooltip(response, &title) } else { response }
 }
 
 /// The preview line below a name.
@@ -218,12 +250,17 @@ impl ChatPreview {
             let state = Some(icons::DeliveryIcon::Failed);
             return Self { lead, text: one_line(&unsent.text), state };
         }
-        let Some(last) = &person.last else {
+        let Some(last) = &person.chat.last else {
             let id = if person.has_card { "side-nothing-yet" } else { "side-not-accepted" };
             return Self { lead: None, text: tr(id), state: None };
         };
-        let text = last.text.as_deref().map_or_else(|| tr("side-needs-update"), one_line);
-        Self { lead: None, text, state: last.state.is_some().then(|| steps::message_icon(last)) }
+        let text = match last.kind {
+            ContentKind::Deleted => tr("chat-deleted"),
+            ContentKind::Timer => timer_change(scene.words, last, &person.name),
+            _ => last.message.text.as_deref().map_or_else(|| tr("side-needs-update"), one_line),
+        };
+        let state = steps::shows_delivery(last).then(|| steps::message_icon(&last.message));
+        Self { lead: None, text, state }
     }
 }
 
@@ -235,7 +272,7 @@ fn chat_accessible_name(
     scene: ViewContext<'_>,
 ) -> String {
     let tr = |id| scene.words.tr(id).into_owned();
-    let mut said = vec![person.name.clone()];
+    let mut said = vec![scene.title_of(&person.id).into_owned()];
     let lead = last.lead.as_ref().map(|(lead, _)| format!("{lead} ")).unwrap_or_default();
     said.push(format!("{lead}{}", last.text));
     said.extend(time.map(str::to_owned));
@@ -246,6 +283,7 @@ fn chat_accessible_name(
         (person.is_online(), "side-here"),
         (person.verified, "side-verified"),
         (muted, "side-muted"),
+        (person.chat.pinned, "chat-pinned"),
     ] {
         said.extend(so.then(|| tr(id)));
     }
@@ -346,8 +384,8 @@ fn search_result_row(
     let found = excerpt(text, searched);
     let mine = line.direction == "out";
     let id = PersonId::new(&line.identity);
-    let who = scene.state.name_of(&id);
-    let who = if who.is_empty() { line.name.as_str() } else { who };
+    let title = scene.title_of(&id);
+    let who = if title.is_empty() { line.name.as_str() } else { &*title };
     let time = time_format::short(scene.words, line.sent_at, scene.now);
     let said = format!("{who}, {}, {time}", found.text);
     let (row, response, _) = widgets::list_row(ui, 64.0, &said, false);

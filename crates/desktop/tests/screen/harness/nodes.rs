@@ -9,7 +9,7 @@ use tokio::runtime::{Builder, Runtime};
 use tortalk_client::profiles::{self, Passphrase};
 use tortalk_client::session::{Reach, Session};
 use tortalk_node::control::client::Client;
-use tortalk_node::control::protocol::{MessageLine, Request, Response, Status};
+use tortalk_node::control::protocol::{MessageLine, Request, Response, Status, TimelineItem};
 
 use super::{wait_for, wait_until};
 
@@ -151,6 +151,18 @@ impl Peer {
     pub(crate) fn send(&self, text: &str) {
         let to = self.contact.clone().expect("the peer was added as a contact");
         self.ask(Request::Send { to, text: text.to_owned() });
+    }
+
+    /// Waits for the message with this text, and returns its current state.
+    #[track_caller]
+    pub(crate) fn item(&self, text: &str) -> TimelineItem {
+        let has_text = |message: &MessageLine| message.text.as_deref() == Some(text);
+        let find = || messages(self.ask(HISTORY)).into_iter().find(has_text);
+        let id = wait_for(&format!("the message {text:?} at the peer"), find).message_id;
+        match self.ask(Request::Item { id }) {
+            Response::Item { item } => *item,
+            other => panic!("not an item: {other:?}"),
+        }
     }
 
     /// The texts that this node has received, oldest first.

@@ -7,12 +7,12 @@ use eframe::egui::{
     WidgetInfo, pos2, vec2,
 };
 
-use super::{Bubble, DIVIDER_HEIGHT, chars};
+use super::{Bubble, DIVIDER_HEIGHT, QUOTE_GAP, TIMER_WIDTH, chars};
 use crate::design::LayoutDirection;
-use crate::design::icons;
+use crate::design::icons::{self, Icon, icon};
 use crate::design::text::hit_test;
 use crate::design::theme::{self, R_CARD, R_CONTROL, Typography};
-use crate::design::widgets::{Anchor, click_area, focus_ring, hover, line, mix, paint};
+use crate::design::widgets::{Anchor, click_area, focus_ring, hover, line, mix, paint, tooltip};
 use crate::i18n::time_format;
 use crate::tr;
 use crate::window::chat::ChatContext;
@@ -34,6 +34,10 @@ pub(in crate::window::chat) struct BubbleResponse {
     pub(in crate::window::chat) foot: Option<Response>,
     /// The clicked link, with true if it is an invite.
     pub(in crate::window::chat) link: Option<(String, bool)>,
+    /// True if its quote was clicked.
+    pub(in crate::window::chat) quote_clicked: bool,
+    /// The emoji of the clicked reaction.
+    pub(in crate::window::chat) reaction_clicked: Option<String>,
     /// The origin of its text.
     pub(in crate::window::chat) text: Pos2,
 }
@@ -53,15 +57,56 @@ impl Bubble<'_> {
         self.paint_dividers(ui, talk, column, top);
         let mine = self.entry.is_mine();
         let row = Rect::from_min_size(pos2(column.left(), top), vec2(column.width(), self.size.y));
-        let from = if mine { row.width() - self.size.x } else { 0.0 };
+        let spare = row.width() - self.size.x;
+        let from = match (self.entry.is_timer_change(), mine) {
+            (true, _) => spare / 2.0,
+            (false, true) => spare,
+            (false, false) => 0.0,
+        };
         let rect = side.between(row, from, from + self.size.x);
         let bubble = ui.interact(rect, ui.scope_id().with(self.key), Sense::click());
         bubble.widget_info(|| WidgetInfo::labeled(Role::Label, true, self.accessible_name(talk)));
+        focus_ring(ui, &bubble, rect.expand(3.0), R_CARD + 3);
         let fill = if mine { t.outgoing } else { t.incoming };
         let fill = if look.is_search_result { mix(fill, t.accent, 0.3) } else { fill };
-        ui.painter().rect_filled(rect, side.corners(self.corners(mine)), fill);
-        focus_ring(ui, &bubble, rect.expand(3.0), R_CARD + 3);
+        let mut done = BubbleResponse {
+            bubble,
+            foot: None,
+            link: None,
+            quote_clicked: false,
+            reaction_clicked: None,
+            text: rect.min,
+        };
+        if self.entry.is_timer_change() {
+            self.paint_timer_change(ui, rect);
+        } else {
+            ui.painter().rect_filled(rect, side.corners(self.corners(mine)), fill);
+            self.paint_content(ui, talk, fill, &mut done);
+            done.foot = self.foot(ui, rect, fill, look.open);
+        }
+        done.reaction_clicked = self.annex.show(ui, self.key, self.entry, rect);
+        done
+    }
 
+    fn paint_timer_change(&self, ui: &Ui, rect: Rect) {
+        let side = LayoutDirection::of(ui);
+        let is_on =
+            self.entry.item().and_then(|item| item.timer_s).is_some_and(|seconds| seconds > 0);
+        let glyph = if is_on { Icon::Timer } else { Icon::TimerOff };
+        icon(ui, side.at(rect, 18.0, 12.0), 14.0, glyph, theme::of(ui).soft);
+        let place = side.between(rect, 12.0 + TIMER_WIDTH, rect.width() - 12.0);
+        paint(ui, place.min + vec2(0.0, 4.0), Arc::clone(&self.text));
+    }
+
+    /// Paints the caption, the quote and the text.
+    fn paint_content(
+        &self,
+        ui: &Ui,
+        talk: &ChatContext<'_>,
+        fill: Color32,
+        done: &mut BubbleResponse,
+    ) {
+        let (t, side, rect) = (theme::of(ui), LayoutDirection::of(ui), done.bubble.rect);
         let mut inner = rect.shrink2(vec2(12.0, 8.0));
         let start = |galley: &Galley, inner: Rect| {
             let x = if side.is_rtl() { inner.right() - galley.size().x } else { inner.left() };
@@ -71,6 +116,28 @@ impl Bubble<'_> {
             paint(ui, start(head, inner), Arc::clone(head));
             inner.min.y += head.size().y;
         }
+        if let Some(quote) = &self.quote {
+            let place = Rect::from_min_size(
+                inner.min + vec2(0.0, 2.0),
+                vec2(inner.width(), quote.size().y),
+            );
+            let name = tr!(talk.scene.words, "chat-quote", quote = &quote.description());
+            let target = self.entry.item().and_then(|item| item.reply_to.as_ref()?.row);
+            let mut share = 0.6;
+            if target.is_some() {
+                let response = click_area(ui, place, (self.key, "quote"), &name);
+                share += 0.25 * hover(ui, &response);
+                focus_ring(ui, &response, place.expand(2.0), R_CONTROL + 2);
+                done.quote_clicked = response.clicked();
+                response.on_hover_cursor(CursorIcon::PointingHand);
+            } else {
+                let response =
+                    ui.interact(place, ui.scope_id().with((self.key, "quote")), Sense::hover());
+                response.widget_info(|| WidgetInfo::labeled(Role::Label, true, &name));
+            }
+            quote.paint(ui, place, mix(fill, t.page, share));
+            inner.min.y = place.bottom() + QUOTE_GAP;
+        }
         let text = start(&self.text, inner);
         if !self.selected.is_empty() {
             let marked = ui.visuals().selection.bg_fill;
@@ -79,9 +146,7 @@ impl Bubble<'_> {
             }
         }
         paint(ui, text, Arc::clone(&self.text));
-        let link = self.links(ui, text);
-        let foot = self.foot(ui, rect, fill, look.open);
-        BubbleResponse { bubble, foot, link, text }
+        (done.link, done.text) = (self.links(ui, text), text);
     }
 
     /// Returns the corner radii. Grouped messages have tighter corners on the author's side.
@@ -174,6 +239,15 @@ impl Bubble<'_> {
             let top = place.center().y - words.size().y / 2.0;
             paint(ui, pos2(part.left(), top), Arc::clone(words));
             from += words.size().x + 8.0;
+        }
+        if let Some(timer) = &foot.timer {
+            let center = side.start(place, from + 3.0);
+            icon(ui, center, 13.0, Icon::Timer, t.soft);
+            let (area, id) =
+                (Rect::from_center_size(center, vec2(16.0, 16.0)), (self.key, "timer"));
+            let mark = ui.interact(area, ui.scope_id().with(id), Sense::hover());
+            mark.widget_info(|| WidgetInfo::labeled(Role::Label, true, timer));
+            tooltip(mark, timer);
         }
         response
     }

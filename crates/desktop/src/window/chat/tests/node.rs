@@ -131,16 +131,16 @@ impl FakeNode {
     fn answer(&mut self, request: &Request) -> Option<Result<Response, RequestFailure>> {
         let find = |id: &str| self.find(id[1..].parse().expect("an id of ours"));
         Some(Ok(match request {
-            Request::History { after: Some(row), limit, .. } => {
+            Request::Timeline { after: Some(row), limit, .. } => {
                 let limit = limit.expect("the window says how many");
-                Response::History { messages: self.since(*row, limit) }
+                timeline(self.since(*row, limit))
             }
-            Request::History { before, below, limit, search, .. } => {
+            Request::Timeline { before, below, limit, search, .. } => {
                 let limit = limit.expect("the window says how many");
-                Response::History { messages: self.page(*before, *below, limit, search.as_deref()) }
+                timeline(self.page(*before, *below, limit, search.as_deref()))
             }
-            Request::Message { id } => {
-                Response::Message { message: Box::new(self.messages[find(id)].clone()) }
+            Request::Item { id } => {
+                Response::Item { item: Box::new(self.messages[find(id)].clone().into()) }
             }
             Request::Cancel { id } => {
                 let at = find(id);
@@ -205,6 +205,10 @@ impl FakeNode {
         let bare = |message: &MessageLine| MessageLine { evidence: Vec::new(), ..message.clone() };
         found.take(limit).map(bare).collect()
     }
+}
+
+fn timeline(messages: Vec<MessageLine>) -> Response {
+    Response::Timeline { items: messages.into_iter().map(Into::into).collect() }
 }
 
 /// Returns Bob's id.

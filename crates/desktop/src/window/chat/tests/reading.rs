@@ -160,7 +160,7 @@ fn the_old_range_stays_visible_until_the_new_one_loads() {
     let mut window = open_chat(numbers(900, 0));
     let ChatFixture { node, state, .. } = window.state_mut();
     node.deferred = Some(Vec::new());
-    state.search.hits = Some(vec![node.messages[99].clone()]);
+    state.search.hits = Some(vec![node.messages[99].clone().into()]);
     let orders = state.handle_action(Action::Jump(bob_id(), 100));
     node.execute(state, orders);
     window.run();

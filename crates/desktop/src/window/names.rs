@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::find::fold;
+use super::matching::fold;
 use crate::state::State;
 
 /// Number of digits shown.

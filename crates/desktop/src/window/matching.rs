@@ -11,7 +11,7 @@ const CONTEXT_CHARS: usize = 24;
 
 /// Normalises text for comparison: lower case, no accents, single spaces and no invisible
 /// characters.
-pub fn fold(text: &str) -> String {
+pub(super) fn fold(text: &str) -> String {
     let mut folded = String::with_capacity(text.len());
     for word in text.split_whitespace() {
         let before = folded.len();
@@ -34,7 +34,7 @@ pub fn fold(text: &str) -> String {
 
 /// The quality of a match; lower is better.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum MatchQuality {
+pub(super) enum MatchQuality {
     /// The name starts with the query.
     Prefix,
     /// Each query term starts a word of the name.
@@ -44,7 +44,7 @@ pub enum MatchQuality {
 }
 
 /// Matches `name` against the query. Both must be folded.
-pub fn match_quality(name: &str, typed: &str) -> Option<MatchQuality> {
+pub(super) fn match_quality(name: &str, typed: &str) -> Option<MatchQuality> {
     if name.starts_with(typed) {
         return Some(MatchQuality::Prefix);
     }
@@ -64,16 +64,16 @@ pub fn match_quality(name: &str, typed: &str) -> Option<MatchQuality> {
 
 /// An excerpt of a message around a search match.
 #[derive(Debug, PartialEq, Eq)]
-pub struct Excerpt {
+pub(super) struct Excerpt {
     /// The excerpt, on one line.
-    pub text: String,
+    pub(super) text: String,
     /// Byte ranges of the matches in it.
-    pub marks: Vec<Range<usize>>,
+    pub(super) marks: Vec<Range<usize>>,
 }
 
 /// Returns the excerpt of a message that contains the search terms. Like the node, it matches at
 /// the start of words.
-pub fn excerpt(message: &str, searched: &str) -> Excerpt {
+pub(super) fn excerpt(message: &str, searched: &str) -> Excerpt {
     let text = message.split_whitespace().collect::<Vec<_>>().join(" ");
     let marks = marks(&text, searched);
     let first = marks.first().map_or(0, |mark| mark.start);

@@ -1,0 +1,119 @@
+# Replies, reactions, edits, deletion, disappearing messages and actions on a whole chat.
+
+chat-reply = Antworten
+chat-react = Reagieren
+chat-react-more = Weitere Emojis
+chat-edit = Bearbeiten
+chat-forward = Weiterleiten
+chat-select = Auswählen
+chat-more = Nachrichtenaktionen
+chat-delete-me = Für mich löschen
+chat-delete-everyone = Für alle löschen
+chat-selected = { $count } ausgewählt
+chat-select-end = Auswahl aufheben
+
+chat-needs-update = { $name } braucht eine neuere Version von torTalk für Reaktionen, Bearbeiten, Löschen für alle und verschwindende Nachrichten.
+chat-needs-accept = Reaktionen, Bearbeiten, Löschen für alle und verschwindende Nachrichten gibt es erst, wenn { $name } deine Anfrage annimmt.
+chat-needs-contact = Nicht verfügbar, solange diese Person blockiert oder kein Kontakt ist.
+chat-needs-node = Nicht verfügbar. Möglicherweise läuft auf diesem Profil eine andere Version von torTalk.
+
+chat-editing = Nachricht bearbeiten
+chat-edit-save = Änderung senden
+chat-edit-cancel = Bearbeiten abbrechen
+chat-replying = Antwort an { $name }
+chat-replying-self = Antwort auf deine Nachricht
+chat-reply-cancel = Antwort abbrechen
+chat-reply-plain = Diese Antwort wird als einfacher Text ohne das Zitat gesendet.
+
+chat-quote = Zitat: { $quote }
+chat-quote-missing = Ursprüngliche Nachricht nicht verfügbar
+chat-edited = Bearbeitet { $time }
+chat-deleted = Diese Nachricht wurde gelöscht
+chat-reacted = { $name } hat mit { $emoji } reagiert
+chat-reacted-you = Du hast mit { $emoji } reagiert
+chat-reacted-both = Du und { $name } habt mit { $emoji } reagiert
+chat-change-pending = Änderung noch nicht zugestellt
+chat-change-failed = Änderung nicht bestätigt; Senden beendet
+chat-deletion-pending = Löschung noch nicht zugestellt
+chat-deletion-failed = Löschung nicht bestätigt; Senden beendet
+
+chat-forward-title = { $count ->
+    [one] Nachricht weiterleiten
+   *[other] { $count } Nachrichten weiterleiten
+}
+chat-forward-search = Kontakte suchen
+chat-forward-nobody = Wähle mindestens einen Chat.
+chat-forward-to = An: { $names }
+chat-forward-go = Weiterleiten
+chat-delete-title = { $count ->
+    [one] Diese Nachricht löschen?
+   *[other] { $count } Nachrichten löschen?
+}
+chat-delete-me-means = „Für mich löschen“ löscht nur auf diesem Computer. Das lässt sich nicht rückgängig machen.
+chat-delete-undelivered = Nicht zugestellte Nachrichten werden nicht gesendet. Was ein Relay oder Kontakt schon hat, kann noch ankommen.
+chat-delete-everyone-means = „Für alle löschen“ hinterlässt hier einen Hinweis und bittet das torTalk von { $name }, dasselbe zu tun. Das lässt sich nicht rückgängig machen.
+chat-delete-copies = Empfänger und Sicherungen können Kopien behalten.
+
+chat-timer = Verschwindende Nachrichten
+chat-timer-menu = Verschwindende Nachrichten…
+chat-timer-means = Neue Nachrichten werden nach dieser Zeit auf beiden Seiten gelöscht. Sie beginnt beim Absender mit der Zustellung und beim Empfänger mit dem Lesen. Er kann trotzdem eine Kopie behalten.
+chat-timer-means-notes = Neue Notizen werden nach dieser Zeit gelöscht.
+chat-timer-off = Aus
+chat-timer-current = Verschwindende Nachrichten: { $time }
+chat-expires = Verschwindet: { $time }
+chat-timer-set = { $name } hat verschwindende Nachrichten auf { $time } gestellt
+chat-timer-unset = { $name } hat verschwindende Nachrichten ausgeschaltet
+chat-timer-you-set = Du hast verschwindende Nachrichten auf { $time } gestellt
+chat-timer-you-unset = Du hast verschwindende Nachrichten ausgeschaltet
+chat-seconds = { $count ->
+    [one] { $count } Sekunde
+   *[other] { $count } Sekunden
+}
+chat-minutes = { $count ->
+    [one] { $count } Minute
+   *[other] { $count } Minuten
+}
+chat-hours = { $count ->
+    [one] { $count } Stunde
+   *[other] { $count } Stunden
+}
+chat-days = { $count ->
+    [one] { $count } Tag
+   *[other] { $count } Tage
+}
+chat-weeks = { $count ->
+    [one] { $count } Woche
+   *[other] { $count } Wochen
+}
+
+chat-pin = Chat anheften
+chat-unpin = Chat lösen
+chat-pinned = angeheftet
+chat-archive = Chat archivieren
+chat-unarchive = Aus dem Archiv holen
+chat-archived = Archiviert ({ $count })
+chat-archive-back = Archiv: zurück zu den Chats
+chat-clear-menu = Chat leeren…
+chat-clear-title = Den Chat „{ $name }“ leeren?
+chat-clear-means = Alle Nachrichten dieses Chats werden von diesem Computer gelöscht. Das lässt sich nicht rückgängig machen.
+chat-clear-kept = Auf dem Gerät von { $name } und in deinen Sicherungen wird nichts gelöscht.
+chat-clear-go = Chat leeren
+chat-delete-menu = Chat löschen…
+chat-delete-chat-title = Den Chat „{ $name }“ löschen?
+chat-delete-chat-means = Der Kontakt bleibt. Suche nach dem Namen, um wieder zu schreiben.
+chat-delete-chat-go = Chat löschen
+chat-remove-history = Auch den Chatverlauf löschen
+chat-remove-history-means = Der Chatverlauf wird endgültig von diesem Computer gelöscht. Auf dem Gerät von { $name } bleibt er.
+chat-export-menu = Chat exportieren…
+chat-export-title = Chat exportieren
+chat-export-html = Webseite (HTML)
+chat-export-text = Einfacher Text
+chat-export-json = Daten (JSON)
+chat-export-plain = Die Datei ist nicht verschlüsselt. Wer sie hat, kann den Chat lesen.
+chat-export-timed = Verschwindende Nachrichten werden ausgelassen.
+chat-export-go = Speichern…
+chat-export-omitted = Gespeichert unter { $file }. Ausgelassene verschwindende Nachrichten: { $count }
+chat-note-to-self = Notiz an mich
+chat-notes-status = Wird nie über das Netzwerk gesendet
+chat-notes-empty = Notizen, die du hier schreibst, werden in deinem Profil gespeichert und an niemanden gesendet.
+chat-notes-write = Notiz schreiben

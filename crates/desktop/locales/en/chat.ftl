@@ -1,0 +1,126 @@
+# Replies, reactions, edits, deletion, disappearing messages and actions on a whole chat.
+
+# Message actions.
+chat-reply = Reply
+chat-react = React
+chat-react-more = More emoji
+chat-edit = Edit
+chat-forward = Forward
+chat-select = Select
+chat-more = Message actions
+chat-delete-me = Delete for me
+chat-delete-everyone = Delete for everyone
+chat-selected = { $count } selected
+chat-select-end = Cancel selection
+
+# The reasons why actions are disabled.
+chat-needs-update = { $name } needs a newer version of torTalk for reactions, edits, deleting for everyone and disappearing messages.
+chat-needs-accept = Reactions, edits, deleting for everyone and disappearing messages are not available until { $name } accepts your request.
+chat-needs-contact = Not available while this person is blocked or is not a contact.
+chat-needs-node = Not available. Another version of torTalk may be running on this profile.
+
+# The composer.
+chat-editing = Edit message
+chat-edit-save = Send edit
+chat-edit-cancel = Cancel editing
+chat-replying = Replying to { $name }
+chat-replying-self = Replying to yourself
+chat-reply-cancel = Cancel reply
+chat-reply-plain = This reply is sent as plain text, without the quote.
+
+# Parts of a message.
+chat-quote = Quote: { $quote }
+chat-quote-missing = Original message not available
+chat-edited = Edited { $time }
+chat-deleted = This message was deleted
+chat-reacted = { $name } reacted with { $emoji }
+chat-reacted-you = You reacted with { $emoji }
+chat-reacted-both = You and { $name } reacted with { $emoji }
+chat-change-pending = Change not delivered yet
+chat-change-failed = Change not confirmed; sending has stopped
+chat-deletion-pending = Deletion not delivered yet
+chat-deletion-failed = Deletion not confirmed; sending has stopped
+
+# Forwarding and deleting messages.
+chat-forward-title = { $count ->
+    [one] Forward message
+   *[other] Forward { $count } messages
+}
+chat-forward-search = Search contacts
+chat-forward-nobody = Choose at least one chat.
+chat-forward-to = To: { $names }
+chat-forward-go = Forward
+chat-delete-title = { $count ->
+    [one] Delete this message?
+   *[other] Delete { $count } messages?
+}
+chat-delete-me-means = “Delete for me” deletes from this computer only. It cannot be undone.
+chat-delete-undelivered = Undelivered messages are not sent. One that a relay or a contact already has may still arrive.
+chat-delete-everyone-means = “Delete for everyone” leaves a marker here, and asks { $name }'s torTalk to do the same. It cannot be undone.
+chat-delete-copies = Recipients and backups may keep copies.
+
+# Disappearing messages.
+chat-timer = Disappearing messages
+chat-timer-menu = Disappearing messages…
+chat-timer-means = New messages are deleted on both sides after this time. It starts on delivery for the sender, and on reading for the recipient, who can still keep a copy.
+chat-timer-means-notes = New notes are deleted after this time.
+chat-timer-off = Off
+chat-timer-current = Disappearing messages: { $time }
+chat-expires = Disappears: { $time }
+chat-timer-set = { $name } set disappearing messages to { $time }
+chat-timer-unset = { $name } turned off disappearing messages
+chat-timer-you-set = You set disappearing messages to { $time }
+chat-timer-you-unset = You turned off disappearing messages
+chat-seconds = { $count ->
+    [one] { $count } second
+   *[other] { $count } seconds
+}
+chat-minutes = { $count ->
+    [one] { $count } minute
+   *[other] { $count } minutes
+}
+chat-hours = { $count ->
+    [one] { $count } hour
+   *[other] { $count } hours
+}
+chat-days = { $count ->
+    [one] { $count } day
+   *[other] { $count } days
+}
+chat-weeks = { $count ->
+    [one] { $count } week
+   *[other] { $count } weeks
+}
+
+# Whole chats.
+chat-pin = Pin chat
+chat-unpin = Unpin chat
+chat-pinned = pinned
+chat-archive = Archive chat
+chat-unarchive = Unarchive chat
+chat-archived = Archived ({ $count })
+chat-archive-back = Archived: back to chats
+chat-clear-menu = Clear chat…
+chat-clear-title = Clear the chat “{ $name }”?
+chat-clear-means = All messages in this chat are deleted from this computer. This cannot be undone.
+chat-clear-kept = Nothing is deleted on { $name }'s device or in your backups.
+chat-clear-go = Clear chat
+chat-delete-menu = Delete chat…
+chat-delete-chat-title = Delete the chat “{ $name }”?
+chat-delete-chat-means = The contact stays. Search for their name to write to them again.
+chat-delete-chat-go = Delete chat
+chat-remove-history = Also delete the chat history
+chat-remove-history-means = The chat history is permanently deleted from this computer. It stays on { $name }'s device.
+chat-export-menu = Export chat…
+chat-export-title = Export chat
+chat-export-html = Web page (HTML)
+chat-export-text = Plain text
+chat-export-json = Data (JSON)
+chat-export-plain = The file is not encrypted. Anyone who has it can read the chat.
+chat-export-timed = Disappearing messages are left out.
+chat-export-go = Save…
+chat-export-omitted = Saved to { $file }. Disappearing messages left out: { $count }
+chat-note-to-self = Note to self
+chat-notes-status = Never sent over the network
+chat-notes-empty = Notes that you write here are stored in your profile and are not sent to anyone.
+chat-notes-write = Write a note

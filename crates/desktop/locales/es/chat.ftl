@@ -1,0 +1,119 @@
+# Replies, reactions, edits, deletion, disappearing messages and actions on a whole chat.
+
+chat-reply = Responder
+chat-react = Reaccionar
+chat-react-more = Más emojis
+chat-edit = Editar
+chat-forward = Reenviar
+chat-select = Seleccionar
+chat-more = Acciones del mensaje
+chat-delete-me = Eliminar para mí
+chat-delete-everyone = Eliminar para todos
+chat-selected = Seleccionados: { $count }
+chat-select-end = Cancelar la selección
+
+chat-needs-update = { $name } necesita una versión más reciente de torTalk para reacciones, ediciones, eliminar para todos y mensajes temporales.
+chat-needs-accept = Las reacciones, las ediciones, eliminar para todos y los mensajes temporales no están disponibles hasta que { $name } acepte tu solicitud.
+chat-needs-contact = No disponible mientras esta persona esté bloqueada o no sea un contacto.
+chat-needs-node = No disponible. Puede que otra versión de torTalk esté usando este perfil.
+
+chat-editing = Editar mensaje
+chat-edit-save = Enviar la edición
+chat-edit-cancel = Cancelar la edición
+chat-replying = Respondiendo a { $name }
+chat-replying-self = Respondiendo a tu mensaje
+chat-reply-cancel = Cancelar la respuesta
+chat-reply-plain = Esta respuesta se envía como texto normal, sin la cita.
+
+chat-quote = Cita: { $quote }
+chat-quote-missing = Mensaje original no disponible
+chat-edited = Editado { $time }
+chat-deleted = Este mensaje se ha eliminado
+chat-reacted = { $name } reaccionó con { $emoji }
+chat-reacted-you = Reaccionaste con { $emoji }
+chat-reacted-both = Tú y { $name } reaccionasteis con { $emoji }
+chat-change-pending = Cambio aún no entregado
+chat-change-failed = Cambio sin confirmar; el envío se detuvo
+chat-deletion-pending = Eliminación aún no entregada
+chat-deletion-failed = Eliminación sin confirmar; el envío se detuvo
+
+chat-forward-title = { $count ->
+    [one] Reenviar mensaje
+   *[other] Reenviar { $count } mensajes
+}
+chat-forward-search = Buscar contactos
+chat-forward-nobody = Elige al menos un chat.
+chat-forward-to = Para: { $names }
+chat-forward-go = Reenviar
+chat-delete-title = { $count ->
+    [one] ¿Eliminar este mensaje?
+   *[other] ¿Eliminar { $count } mensajes?
+}
+chat-delete-me-means = «Eliminar para mí» solo elimina en este ordenador. No se puede deshacer.
+chat-delete-undelivered = Los mensajes no entregados no se envían. Los que ya tenga un relé o un contacto aún pueden llegar.
+chat-delete-everyone-means = «Eliminar para todos» deja aquí un aviso y pide al torTalk de { $name } que haga lo mismo. No se puede deshacer.
+chat-delete-copies = Los destinatarios y las copias de seguridad pueden conservar copias.
+
+chat-timer = Mensajes temporales
+chat-timer-menu = Mensajes temporales…
+chat-timer-means = Los mensajes nuevos se eliminan en ambos lados tras este tiempo. Empieza con la entrega para quien envía y con la lectura para quien recibe, que aun así puede guardar una copia.
+chat-timer-means-notes = Las notas nuevas se eliminan tras este tiempo.
+chat-timer-off = Desactivado
+chat-timer-current = Mensajes temporales: { $time }
+chat-expires = Desaparece: { $time }
+chat-timer-set = { $name } fijó los mensajes temporales en { $time }
+chat-timer-unset = { $name } desactivó los mensajes temporales
+chat-timer-you-set = Fijaste los mensajes temporales en { $time }
+chat-timer-you-unset = Desactivaste los mensajes temporales
+chat-seconds = { $count ->
+    [one] { $count } segundo
+   *[other] { $count } segundos
+}
+chat-minutes = { $count ->
+    [one] { $count } minuto
+   *[other] { $count } minutos
+}
+chat-hours = { $count ->
+    [one] { $count } hora
+   *[other] { $count } horas
+}
+chat-days = { $count ->
+    [one] { $count } día
+   *[other] { $count } días
+}
+chat-weeks = { $count ->
+    [one] { $count } semana
+   *[other] { $count } semanas
+}
+
+chat-pin = Fijar chat
+chat-unpin = Desfijar chat
+chat-pinned = fijado
+chat-archive = Archivar chat
+chat-unarchive = Desarchivar chat
+chat-archived = Archivados ({ $count })
+chat-archive-back = Archivados: volver a los chats
+chat-clear-menu = Vaciar chat…
+chat-clear-title = ¿Vaciar el chat «{ $name }»?
+chat-clear-means = Todos los mensajes de este chat se eliminan de este ordenador. No se puede deshacer.
+chat-clear-kept = No se elimina nada en el dispositivo de { $name } ni en tus copias de seguridad.
+chat-clear-go = Vaciar chat
+chat-delete-menu = Eliminar chat…
+chat-delete-chat-title = ¿Eliminar el chat «{ $name }»?
+chat-delete-chat-means = El contacto se conserva. Busca su nombre para volver a escribirle.
+chat-delete-chat-go = Eliminar chat
+chat-remove-history = Eliminar también el historial
+chat-remove-history-means = El historial se elimina definitivamente de este ordenador. Se conserva en el dispositivo de { $name }.
+chat-export-menu = Exportar chat…
+chat-export-title = Exportar chat
+chat-export-html = Página web (HTML)
+chat-export-text = Texto sin formato
+chat-export-json = Datos (JSON)
+chat-export-plain = El archivo no está cifrado. Quien lo tenga puede leer el chat.
+chat-export-timed = Los mensajes temporales se omiten.
+chat-export-go = Guardar…
+chat-export-omitted = Guardado en { $file }. Mensajes temporales omitidos: { $count }
+chat-note-to-self = Notas personales
+chat-notes-status = Nunca se envía por la red
+chat-notes-empty = Las notas que escribas aquí se guardan en tu perfil y no se envían a nadie.
+chat-notes-write = Escribe una nota

@@ -1,0 +1,126 @@
+# Replies, reactions, edits, deletion, disappearing messages and actions on a whole chat.
+
+chat-reply = Ответить
+chat-react = Отреагировать
+chat-react-more = Другие эмодзи
+chat-edit = Изменить
+chat-forward = Переслать
+chat-select = Выбрать
+chat-more = Действия с сообщением
+chat-delete-me = Удалить у меня
+chat-delete-everyone = Удалить у всех
+chat-selected = Выбрано: { $count }
+chat-select-end = Отменить выбор
+
+chat-needs-update = Для реакций, правок, удаления у всех и исчезающих сообщений контакту { $name } нужна более новая версия torTalk.
+chat-needs-accept = Реакции, правки, удаление у всех и исчезающие сообщения недоступны, пока { $name } не примет ваш запрос.
+chat-needs-contact = Недоступно, пока этот человек заблокирован или не является контактом.
+chat-needs-node = Недоступно. Возможно, с этим профилем работает другая версия torTalk.
+
+chat-editing = Изменить сообщение
+chat-edit-save = Отправить правку
+chat-edit-cancel = Отменить правку
+chat-replying = Ответ: { $name }
+chat-replying-self = Ответ на ваше сообщение
+chat-reply-cancel = Отменить ответ
+chat-reply-plain = Этот ответ будет отправлен обычным текстом, без цитаты.
+
+chat-quote = Цитата: { $quote }
+chat-quote-missing = Исходное сообщение недоступно
+chat-edited = Изменено { $time }
+chat-deleted = Это сообщение удалено
+chat-reacted = Реакция { $emoji }: { $name }
+chat-reacted-you = Ваша реакция: { $emoji }
+chat-reacted-both = Реакция { $emoji }: вы и { $name }
+chat-change-pending = Изменение ещё не доставлено
+chat-change-failed = Изменение не подтверждено; отправка прекращена
+chat-deletion-pending = Удаление ещё не доставлено
+chat-deletion-failed = Удаление не подтверждено; отправка прекращена
+
+chat-forward-title = { $count ->
+    [one] Переслать { $count } сообщение
+    [few] Переслать { $count } сообщения
+   *[other] Переслать { $count } сообщений
+}
+chat-forward-search = Поиск контактов
+chat-forward-nobody = Выберите хотя бы один чат.
+chat-forward-to = Кому: { $names }
+chat-forward-go = Переслать
+chat-delete-title = { $count ->
+    [one] Удалить { $count } сообщение?
+    [few] Удалить { $count } сообщения?
+   *[other] Удалить { $count } сообщений?
+}
+chat-delete-me-means = «Удалить у меня» удаляет только с этого компьютера. Отменить это нельзя.
+chat-delete-undelivered = Недоставленные сообщения не отправляются. То, что уже есть у релея или контакта, ещё может дойти.
+chat-delete-everyone-means = «Удалить у всех» оставляет здесь пометку и просит torTalk контакта { $name } сделать то же. Отменить это нельзя.
+chat-delete-copies = У получателей и в резервных копиях могут остаться копии.
+
+chat-timer = Исчезающие сообщения
+chat-timer-menu = Исчезающие сообщения…
+chat-timer-means = Новые сообщения удаляются у обеих сторон через это время. Для отправителя отсчёт идёт с доставки, для получателя — с прочтения. Получатель всё же может сохранить копию.
+chat-timer-means-notes = Новые заметки удаляются через это время.
+chat-timer-off = Выключено
+chat-timer-current = Исчезающие сообщения: { $time }
+chat-expires = Исчезнет: { $time }
+chat-timer-set = { $name } включает исчезающие сообщения: { $time }
+chat-timer-unset = { $name } выключает исчезающие сообщения
+chat-timer-you-set = Вы включили исчезающие сообщения: { $time }
+chat-timer-you-unset = Вы выключили исчезающие сообщения
+chat-seconds = { $count ->
+    [one] { $count } секунда
+    [few] { $count } секунды
+   *[other] { $count } секунд
+}
+chat-minutes = { $count ->
+    [one] { $count } минута
+    [few] { $count } минуты
+   *[other] { $count } минут
+}
+chat-hours = { $count ->
+    [one] { $count } час
+    [few] { $count } часа
+   *[other] { $count } часов
+}
+chat-days = { $count ->
+    [one] { $count } день
+    [few] { $count } дня
+   *[other] { $count } дней
+}
+chat-weeks = { $count ->
+    [one] { $count } неделя
+    [few] { $count } недели
+   *[other] { $count } недель
+}
+
+chat-pin = Закрепить чат
+chat-unpin = Открепить чат
+chat-pinned = закреплён
+chat-archive = Архивировать чат
+chat-unarchive = Вернуть из архива
+chat-archived = Архив ({ $count })
+chat-archive-back = Архив: назад к чатам
+chat-clear-menu = Очистить чат…
+chat-clear-title = Очистить чат «{ $name }»?
+chat-clear-means = Все сообщения этого чата удаляются с этого компьютера. Отменить это нельзя.
+chat-clear-kept = На устройстве контакта { $name } и в ваших резервных копиях ничего не удаляется.
+chat-clear-go = Очистить чат
+chat-delete-menu = Удалить чат…
+chat-delete-chat-title = Удалить чат «{ $name }»?
+chat-delete-chat-means = Контакт остаётся. Чтобы написать снова, найдите его по имени.
+chat-delete-chat-go = Удалить чат
+chat-remove-history = Также удалить историю чата
+chat-remove-history-means = История чата навсегда удаляется с этого компьютера. На устройстве контакта { $name } она остаётся.
+chat-export-menu = Экспортировать чат…
+chat-export-title = Экспорт чата
+chat-export-html = Веб-страница (HTML)
+chat-export-text = Обычный текст
+chat-export-json = Данные (JSON)
+chat-export-plain = Файл не зашифрован. Любой, у кого он есть, может прочитать чат.
+chat-export-timed = Исчезающие сообщения не включаются.
+chat-export-go = Сохранить…
+chat-export-omitted = Сохранено в { $file }. Не включено исчезающих сообщений: { $count }
+chat-note-to-self = Заметки для себя
+chat-notes-status = Никогда не отправляются по сети
+chat-notes-empty = Заметки, написанные здесь, хранятся в вашем профиле и никому не отправляются.
+chat-notes-write = Напишите заметку

@@ -1,0 +1,34 @@
+//! Exports a conversation while the app stays in use.
+
+use std::sync::Arc;
+
+use tortalk_client::export::{self, Existing, Format};
+
+use super::BackendLoop;
+use crate::notice_text::NoticeText;
+use crate::state::{BackendEvent, ExportFormat, ExportJob, NoticeScope};
+
+impl BackendLoop {
+    /// Starts an export. Closing the profile cancels it, which leaves no file.
+    pub(super) fn start_export(&mut self, job: ExportJob) {
+        let Some(open) = &mut self.open else { return };
+        let (session, sender) = (Arc::clone(&open.session), self.sender.clone());
+        let format = match job.format {
+            ExportFormat::Html => Format::Html,
+            ExportFormat::Text => Format::Text,
+            ExportFormat::Json => Format::Json,
+        };
+        open.tasks.spawn(async move {
+            // The file dialog has asked before an existing file was chosen.
+            let who = job.who.selector();
+            let done = export::to_file(&session, &who, format, &job.file, Existing::Replace).await;
+            sender.send(match done {
+                Ok(done) => BackendEvent::Exported { file: job.file, omitted: done.omitted },
+                Err(error) => BackendEvent::Failed(
+                    NoticeScope::App,
+                    NoticeText::detailed("error-save-file", error),
+                ),
+            });
+        });
+    }
+}

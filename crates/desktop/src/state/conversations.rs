@@ -1,0 +1,156 @@
+//! The lists of conversations, and user actions on a whole conversation.
+
+use std::path::PathBuf;
+
+use tortalk_node::control::protocol::Request;
+
+use super::{Effect, Page, Person, PersonId, PlatformCommand, RequestTag, State};
+
+/// An action on a conversation.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum ConversationAction {
+    /// Set the lifetime of new messages in seconds; 0 turns the timer off.
+    SetTimer(u32),
+    /// Pin or unpin it.
+    Pin(bool),
+    /// Archive or unarchive it.
+    Archive(bool),
+    /// Delete its messages.
+    Clear,
+    /// Delete its messages and its draft, and take it off the list.
+    Delete,
+    /// Remove the contact and delete the conversation.
+    RemoveContactAndDelete,
+    /// Ask for a file, and export the conversation to it.
+    Export(ExportFormat),
+}
+
+/// The file format of an exported conversation.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub enum ExportFormat {
+    /// One web page.
+    #[default]
+    Html,
+    /// Plain text.
+    Text,
+    /// JSON.
+    Json,
+}
+
+impl ExportFormat {
+    /// Returns the file name extension.
+    pub const fn extension(self) -> &'static str {
+        match self {
+            Self::Html => "html",
+            Self::Text => "txt",
+            Self::Json => "json",
+        }
+    }
+}
+
+/// An export whose file has been chosen.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct ExportJob {
+    /// The conversation.
+    pub who: PersonId,
+    /// The format.
+    pub format: ExportFormat,
+    /// The file to create or replace.
+    pub file: PathBuf,
+}
+
+impl State {
+    /// Returns a contact, or the other party of "Note to self".
+    pub fn person(&self, id: &PersonId) -> Option<&Person> {
+        if id.is_note_to_self() { Some(&self.note_to_self.0) } else { self.people.get(id) }
+    }
+
+    /// Returns every conversation that the user can write in, including archived and deleted ones:
+    /// pinned ones first, then the most recent, and otherwise by name.
+    pub fn all_chats(&self) -> Vec<&Person> {
+        self.sorted_chats(|_| true)
+    }
+
+    /// Returns the conversations of the main list, in the order of [`Self::all_chats`].
+    pub fn chats(&self) -> Vec<&Person> {
+        self.sorted_chats(|person| !person.chat.archived && self.is_listed(person))
+    }
+
+    /// Returns the archived conversations, in the order of [`Self::all_chats`].
+    pub fn archived_chats(&self) -> Vec<&Person> {
+        self.sorted_chats(|person| person.chat.archived)
+    }
+
+    pub(super) fn person_mut(&mut self, id: &PersonId) -> Option<&mut Person> {
+        if id.is_note_to_self() { Some(&mut self.note_to_self.0) } else { self.people.get_mut(id) }
+    }
+
+    pub(super) fn handle_conversation_action(
+        &mut self,
+        who: PersonId,
+        action: ConversationAction,
+    ) -> Vec<Effect> {
+        self.dialog = None;
+        let (chat, changed) = (who.selector(), RequestTag::ConversationChanged);
+        let delete = |who: PersonId| {
+            let request = Request::DeleteConversation { who: who.selector() };
+            Effect::Request(request, RequestTag::ConversationDeleted(who))
+        };
+        vec![match action {
+            ConversationAction::SetTimer(seconds) => {
+                Effect::Request(Request::SetTimer { who: chat, seconds }, changed)
+            }
+            ConversationAction::Pin(yes) => {
+                Effect::Request(Request::Pin { who: chat, yes }, changed)
+            }
+            ConversationAction::Archive(yes) => {
+                if yes && self.open_chat() == Some(&who) {
+                    (self.page, self.selection) = (Page::Empty, None);
+                }
+                Effect::Request(Request::Archive { who: chat, yes }, changed)
+            }
+            ConversationAction::Clear => {
+                let request = Request::ClearConversation { who: chat };
+                Effect::Request(request, RequestTag::ConversationCleared(who))
+            }
+            ConversationAction::Delete => delete(who),
+            // The contact goes first, so that no message can arrive after the deletion.
+            ConversationAction::RemoveContactAndDelete => {
+                return vec![Effect::Request(Request::Remove { who: chat }, changed), delete(who)];
+            }
+            ConversationAction::Export(format) => {
+                Effect::Platform(PlatformCommand::ChooseExportFile(who, format))
+            }
+        }]
+    }
+
+    /// Drops what only the app holds of a conversation that the user has deleted.
+    pub(super) fn on_conversation_deleted(&mut self, who: &PersonId) -> Vec<Effect> {
+        self.notes.drafts.remove(who.as_str());
+        self.notes.discard_unsent_to(who);
+        self.composing.remove(who);
+        if self.open_chat() == Some(who) {
+            (self.page, self.selection) = (Page::Empty, None);
+        }
+        self.write_notes().into_iter().collect()
+    }
+
+    /// False for a deleted conversation and for an unused "Note to self", unless it is in use.
+    fn is_listed(&self, person: &Person) -> bool {
+        let chat = &person.chat;
+        let is_empty = chat.last.is_none() && chat.placeholder_at.is_none();
+        let is_hidden = chat.deleted || person.id.is_note_to_self() && is_empty;
+        !is_hidden
+            || chat.pinned
+            || self.open_chat() == Some(&person.id)
+            || !self.notes.draft(&person.id).is_empty()
+    }
+
+    fn sorted_chats(&self, wanted: impl Fn(&Person) -> bool) -> Vec<&Person> {
+        let everybody = self.people.values().chain([&self.note_to_self.0]);
+        let mut all: Vec<&Person> =
+            everybody.filter(|person| !person.is_blocked() && wanted(person)).collect();
+        all.sort_by(|a, b| b.sort_key().cmp(&a.sort_key()).then_with(|| a.name.cmp(&b.name)));
+        all
+    }
+}

@@ -1,0 +1,211 @@
+//! User actions on messages: reply, react, edit, forward, select and delete.
+//!
+//! The node reports the result of each as an event, so a successful response changes nothing here.
+
+use std::collections::BTreeSet;
+
+use tortalk_node::control::protocol::{ErrorKind, Quote, Request, TimelineItem};
+
+use super::{Action, Effect, NoticeScope, Page, PersonId, RequestFailure, RequestTag, State};
+
+/// The length of a quote in characters, as in the node's own quotes.
+const QUOTE_CHARS_MAX: usize = 200;
+
+/// An action on the messages of a conversation. Strings without a description are message ids.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum MessageAction {
+    /// Make the next message a reply to this one.
+    StartReply(String),
+    /// Edit this message in the composer.
+    StartEdit(String),
+    /// Replace the composer's text while a message is being edited.
+    SetEditText(String),
+    /// Send the edit, with this text.
+    SaveEdit(String),
+    /// Leave edit mode, or else drop the reply. The draft stays.
+    CancelComposing,
+    /// Set our reaction to a message; an empty emoji removes it.
+    React {
+        /// The message.
+        id: String,
+        /// The emoji.
+        emoji: String,
+    },
+    /// Scroll to the target of a reply.
+    ShowQuoted(String),
+    /// Select or deselect a message, starting selection mode if necessary.
+    ToggleSelected(String),
+    /// Add these messages to the selection.
+    Select(Vec<String>),
+    /// Leave selection mode.
+    EndSelection,
+    /// Send the texts of these messages to each recipient.
+    Forward(Vec<String>, Vec<PersonId>),
+    /// Delete these messages from this profile.
+    Delete(Vec<String>),
+    /// Replace these messages with a marker on both sides.
+    DeleteForEveryone(Vec<String>),
+}
+
+/// The choices that the dialog for deleting messages offers.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum DeleteScope {
+    /// Only "Delete for me".
+    Me,
+    /// Only "Delete for everyone".
+    Everyone,
+    /// Both.
+    Either,
+}
+
+/// The message that a conversation's composer replies to or edits.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct Composing {
+    /// The target of the draft, if it is a reply.
+    pub reply: Option<Quote>,
+    /// The edit in progress. It hides the draft and its reply until it ends.
+    pub edit: Option<Edit>,
+}
+
+/// An edit that has not been sent.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Edit {
+    /// The edited message.
+    pub message_id: String,
+    /// Its stored text.
+    pub original: String,
+    /// The text in the composer.
+    pub text: String,
+}
+
+impl Composing {
+    /// Returns the ids of the messages whose text the composer shows.
+    pub(super) fn target_ids(&self) -> impl Iterator<Item = &str> {
+        let reply = self.reply.iter().map(|reply| reply.message_id.as_str());
+        reply.chain(self.edit.iter().map(|edit| edit.message_id.as_str()))
+    }
+}
+
+impl State {
+    pub(super) fn handle_message_action(
+        &mut self,
+        who: PersonId,
+        action: MessageAction,
+    ) -> Vec<Effect> {
+        let tagged = |request| Effect::Request(request, RequestTag::MessageAction(who.clone()));
+        match action {
+            MessageAction::StartReply(id) => {
+                if let Some(reply) = self.loaded(&who, &id).map(quote_of) {
+                    self.composing.insert(who, Composing { reply: Some(reply), edit: None });
+                }
+            }
+            MessageAction::StartEdit(id) => {
+                if let Some(text) =
+                    self.loaded(&who, &id).and_then(|item| item.message.text.clone())
+                {
+                    let edit = Edit { message_id: id, original: text.clone(), text };
+                    self.composing.entry(who).or_default().edit = Some(edit);
+                }
+            }
+            MessageAction::SetEditText(text) => {
+                if let Some(edit) = &mut self.composing.entry(who).or_default().edit {
+                    edit.text = text;
+                }
+            }
+            MessageAction::SaveEdit(text) => return self.save_edit(who, text),
+            MessageAction::CancelComposing => {
+                let composing = self.composing.entry(who).or_default();
+                if composing.edit.take().is_none() {
+                    composing.reply = None;
+                }
+            }
+            MessageAction::React { id, emoji } => {
+                return vec![tagged(Request::React { id, emoji })];
+            }
+            MessageAction::ShowQuoted(id) => return self.jump_to_quote(&who, id),
+            MessageAction::ToggleSelected(id) => {
+                let selection = self.selection.get_or_insert_with(BTreeSet::new);
+                if !selection.remove(&id) {
+                    selection.insert(id);
+                }
+            }
+            MessageAction::Select(ids) => self.selection.get_or_insert_default().extend(ids),
+            MessageAction::EndSelection => self.selection = None,
+            MessageAction::Forward(ids, recipients) => return self.forward(&ids, &recipients),
+            MessageAction::Delete(ids) => {
+                (self.dialog, self.selection) = (None, None);
+                return ids.into_iter().map(|id| tagged(Request::Delete { id })).collect();
+            }
+            MessageAction::DeleteForEveryone(ids) => {
+                (self.dialog, self.selection) = (None, None);
+                return ids
+                    .into_iter()
+                    .map(|id| tagged(Request::DeleteForEveryone { id }))
+                    .collect();
+            }
+        }
+        Vec::new()
+    }
+
+    /// Returns the request that sends the composer's text, as a reply if it is one.
+    pub(super) fn send_draft(&mut self, to: PersonId, text: String) -> Effect {
+        match self.composing.get_mut(&to).and_then(|composing| composing.reply.take()) {
+            Some(reply) => {
+                let request = Request::Reply { id: reply.message_id, text: text.clone() };
+                Effect::Request(request, RequestTag::Sent(to, text))
+            }
+            None => send(to, text),
+        }
+    }
+
+    /// Puts a rejected edit back into the composer, so that its text is not lost.
+    pub(super) fn on_edit_rejected(&mut self, who: PersonId, edit: Edit, refusal: RequestFailure) {
+        if refusal.kind != ErrorKind::NoSuchMessage {
+            self.composing.entry(who.clone()).or_default().edit.get_or_insert(edit);
+        }
+        self.show_error(NoticeScope::Chat(who), refusal.into());
+    }
+
+    fn save_edit(&mut self, who: PersonId, text: String) -> Vec<Effect> {
+        let edit = self.composing.get_mut(&who).and_then(|composing| composing.edit.take());
+        let Some(edit) = edit.filter(|edit| edit.original != text) else { return Vec::new() };
+        let request = Request::Edit { id: edit.message_id.clone(), text: text.clone() };
+        vec![Effect::Request(request, RequestTag::Edited(who, Edit { text, ..edit }))]
+    }
+
+    fn forward(&mut self, ids: &[String], recipients: &[PersonId]) -> Vec<Effect> {
+        (self.dialog, self.selection) = (None, None);
+        let mut orders = Vec::new();
+        for to in recipients {
+            orders.extend(ids.iter().map(|id| {
+                let request = Request::Forward { id: id.clone(), to: to.selector() };
+                Effect::Request(request, RequestTag::Forwarded(to.clone()))
+            }));
+        }
+        // The recipient's chat shows the delivery state. With several, the chat list does.
+        if let [only] = recipients {
+            orders.extend(self.handle_action(Action::Navigate(Page::Chat(only.clone()))));
+        }
+        orders
+    }
+
+    fn loaded(&self, who: &PersonId, id: &str) -> Option<&TimelineItem> {
+        self.threads.get(who)?.in_view().0.find(id)
+    }
+}
+
+/// Returns the request that sends a text.
+pub(super) fn send(to: PersonId, text: String) -> Effect {
+    let request = Request::Send { to: to.selector(), text: text.clone() };
+    Effect::Request(request, RequestTag::Sent(to, text))
+}
+
+/// Returns the quote that a reply to `item` shows.
+pub(super) fn quote_of(item: &TimelineItem) -> Quote {
+    let message = &item.message;
+    let mut quote = Quote::default();
+    quote.message_id.clone_from(&message.message_id);
+    (quote.row, quote.direction) = (Some(message.row), Some(message.direction.clone()));
+    quote.text = message.text.as_ref().map(|text| text.chars().take(QUOTE_CHARS_MAX).collect());
+    quote
+}

@@ -1,0 +1,117 @@
+//! Tests that edits and deletions reach every copy of a message.
+
+use tortalk_node::control::protocol::{ContentKind, MessageChange, ReactionLine, TimelineItem};
+
+use super::*;
+use crate::state::message_actions::quote_of;
+
+const SECRET: &str = "the key is under the stone";
+const ID: &str = "target";
+
+fn target() -> TimelineItem {
+    MessageLine { message_id: ID.into(), ..message(BOB, 2, "in", SECRET) }.into()
+}
+
+/// Returns a state in which the target's text is in every place that can hold it.
+fn state_with_copies() -> State {
+    let mut state = open();
+    state.handle_action(Action::Navigate(Page::Chat(bob())));
+    let mut reply = TimelineItem::from(message(BOB, 1, "out", "reply"));
+    reply.reply_to = Some(quote_of(&target()));
+    let why =
+        RequestTag::Page(bob(), PageDirection::Newer, PAGE_SIZE, state.threads[&bob()].generation);
+    let items = vec![target(), reply.clone()];
+    state.handle_event(BackendEvent::Response(why, Ok(Response::Timeline { items })));
+    state.evidence = Some(Box::new(target().message));
+    state.handle_action(Action::Message(bob(), MessageAction::StartReply(ID.into())));
+    // A jump keeps the previous range in view.
+    state.search.hits = Some(vec![target(), reply, message(BOB, 500, "in", "far").into()]);
+    state.handle_action(Action::Jump(bob(), 500));
+    assert_eq!(format!("{state:?}").matches(SECRET).count(), 7);
+    state
+}
+
+fn changed(change: MessageChange, item: TimelineItem) -> BackendEvent {
+    event(NodeEvent::MessageChanged { change, item: Box::new(item) })
+}
+
+#[test]
+fn deleted_or_replaced_text_stays_nowhere() {
+    let (mut marker, mut edited) = (target(), target());
+    (marker.kind, marker.message.text) = (ContentKind::Deleted, None);
+    (edited.edited, edited.message.text) = (true, Some("new".into()));
+    for (news, replacements) in [
+        (event(NodeEvent::MessageDeleted { identity: BOB.into(), message_id: ID.into() }), 0),
+        (event(NodeEvent::ConversationCleared { identity: BOB.into() }), 0),
+        (changed(MessageChange::Deleted, marker), 0),
+        (changed(MessageChange::Edited, edited), 7),
+    ] {
+        let (mut state, name) = (state_with_copies(), format!("{news:?}"));
+        let effects = state.handle_event(news);
+        let memory = format!("{state:?}");
+        assert!(!memory.contains(SECRET), "{name}: {memory}");
+        assert_eq!(memory.matches("\"new\"").count(), replacements, "{name}");
+        let revises = |effect: &Effect| {
+            matches!(effect, Effect::ReviseNotification { .. } | Effect::WithdrawNotification(_))
+        };
+        assert!(effects.iter().any(revises), "{name}");
+    }
+}
+
+#[test]
+fn a_change_to_a_message_that_is_not_loaded_is_ignored() {
+    let mut state = open();
+    state.handle_action(Action::Navigate(Page::Chat(bob())));
+    answer_page(&mut state, PageDirection::Newer, vec![message(BOB, 9, "in", "newest")]);
+    assert_eq!(pages(&state.handle_event(changed(MessageChange::Edited, target()))), [""; 0]);
+    assert!(!format!("{state:?}").contains(SECRET));
+    assert_eq!(pages(&state.handle_event(changed(MessageChange::Added, target()))), ["since 9"]);
+}
+
+#[test]
+fn missed_events_reload_what_may_have_been_deleted() {
+    let mut state = state_with_copies();
+    let effects = state.handle_event(event(NodeEvent::Missed { count: 1 }));
+    assert_eq!(pages(&effects), ["newest"]);
+    let recheck = RequestTag::Recheck(bob(), ID.into());
+    assert!(effects.contains(&Effect::Request(Request::Item { id: ID.into() }, recheck.clone())));
+    let gone = RequestFailure { kind: ErrorKind::NoSuchMessage, line: String::new() };
+    state.handle_event(BackendEvent::Response(recheck, Err(gone)));
+    assert_eq!(state.composing[&bob()].reply, None);
+}
+
+#[test]
+fn a_quoted_message_outside_the_loaded_range_is_fetched() {
+    let mut state = open();
+    state.handle_action(Action::Navigate(Page::Chat(bob())));
+    answer_page(&mut state, PageDirection::Newer, vec![message(BOB, 900, "in", "newest")]);
+    let effects = state.handle_action(Action::Message(bob(), MessageAction::ShowQuoted(ID.into())));
+    let [Effect::Request(Request::Item { .. }, why)] = &effects[..] else { panic!("{effects:?}") };
+    let found = Ok(Response::Item { item: Box::new(target()) });
+    assert_eq!(pages(&state.handle_event(BackendEvent::Response(why.clone(), found))), ["above 2"]);
+    assert_eq!(state.search.jump, Some(2));
+}
+
+#[test]
+fn a_rejected_edit_returns_to_the_composer() {
+    let mut state = open();
+    state.threads.entry(bob()).or_default().messages.push_back(target());
+    state.handle_action(Action::Message(bob(), MessageAction::StartEdit(ID.into())));
+    let effects =
+        state.handle_action(Action::Message(bob(), MessageAction::SaveEdit("new".into())));
+    let [Effect::Request(Request::Edit { .. }, why)] = &effects[..] else { panic!("{effects:?}") };
+    assert_eq!(state.composing[&bob()].edit, None);
+    let late = RequestFailure { kind: ErrorKind::NotAllowed, line: String::new() };
+    state.handle_event(BackendEvent::Response(why.clone(), Err(late)));
+    assert_eq!(state.composing[&bob()].edit.as_ref().map(|edit| &*edit.text), Some("new"));
+}
+
+#[test]
+fn a_reaction_notifies_only_for_the_users_own_message() {
+    for (direction, notifies) in [("out", true), ("in", false)] {
+        let mut item = TimelineItem::from(message(BOB, 1, direction, "hi"));
+        item.reactions.push(ReactionLine::new("in".into(), "👍".into()));
+        let effects = open().handle_event(changed(MessageChange::Reacted, item));
+        assert_eq!(matches!(effects[..], [Effect::NotifyReaction { .. }]), notifies);
+    }
+}

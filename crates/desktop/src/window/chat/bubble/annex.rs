@@ -1,0 +1,145 @@
+//! The row under a bubble: its reactions, and the state of an action that is not delivered.
+
+use std::sync::Arc;
+
+use eframe::egui::{Galley, Rect, Role, Sense, Stroke, StrokeKind, Ui, WidgetInfo, pos2, vec2};
+use tortalk_node::control::protocol::{ContentKind, DeliveryState, ReactionLine, TimelineItem};
+use unicode_segmentation::UnicodeSegmentation as _;
+
+use crate::design::LayoutDirection;
+use crate::design::theme::{self, Typography};
+use crate::design::widgets::{click_area, focus_ring, galley, hover, mix, paint, tooltip};
+use crate::tr;
+use crate::window::chat::list::{BubbleKey, ChatEntry};
+use crate::window::chat::{ChatContext, steps};
+
+const PILL_HEIGHT: f32 = 26.0;
+/// The part of a reaction that lies over its bubble.
+const OVERLAP: f32 = 6.0;
+/// The widest reaction. A contact's program can send any text as one.
+const PILL_TEXT_WIDTH_MAX: f32 = 44.0;
+/// The distance from the bubble's edge to the first reaction.
+const INSET: f32 = 8.0;
+
+/// The laid-out row.
+#[derive(Default)]
+pub(super) struct Annex {
+    pills: Vec<Pill>,
+    status: Option<Arc<Galley>>,
+}
+
+/// One emoji and those who reacted with it.
+struct Pill {
+    emoji: String,
+    text: Arc<Galley>,
+    /// The accessible name and tooltip.
+    name: String,
+    is_own: bool,
+}
+
+impl Annex {
+    pub(super) fn new(ui: &Ui, talk: &ChatContext<'_>, entry: ChatEntry<'_>, column: f32) -> Self {
+        let Some(item) = entry.item() else { return Self::default() };
+        let pills = match &item.reactions[..] {
+            [one, other] if one.emoji == other.emoji => vec![Pill::new(ui, talk, &[one, other])],
+            all => all.iter().map(|one| Pill::new(ui, talk, &[one])).collect(),
+        };
+        let taken: f32 = pills.iter().map(Pill::width).sum();
+        let status = status(talk, item).map(|(text, has_failed)| {
+            let t = theme::of(ui);
+            let ink = if has_failed { t.bad } else { t.soft };
+            galley(ui, Typography::Small, ink, &text, column - taken - 2.0 * INSET, 1)
+        });
+        Self { pills, status }
+    }
+
+    pub(super) fn height(&self) -> f32 {
+        if self.pills.is_empty() && self.status.is_none() { 0.0 } else { PILL_HEIGHT - OVERLAP }
+    }
+
+    /// Paints the row under `bubble`, from its author's side. Returns the clicked reaction.
+    pub(super) fn show(
+        &self,
+        ui: &Ui,
+        key: BubbleKey,
+        entry: ChatEntry<'_>,
+        bubble: Rect,
+    ) -> Option<String> {
+        let t = theme::of(ui);
+        let is_right = entry.is_mine() != LayoutDirection::of(ui).is_rtl();
+        let mut offset = INSET;
+        let mut place = |width: f32, top: f32, height: f32| {
+            let left =
+                if is_right { bubble.right() - offset - width } else { bubble.left() + offset };
+            offset += width + 2.0;
+            Rect::from_min_size(pos2(left, top), vec2(width, height))
+        };
+        let mut clicked = None;
+        for (index, pill) in self.pills.iter().enumerate() {
+            let rect = place(pill.width(), bubble.bottom() - OVERLAP, PILL_HEIGHT);
+            let response = click_area(ui, rect, (key, "reaction", index), &pill.name);
+            let fill = if pill.is_own { t.selected } else { t.field };
+            let fill = mix(fill, t.text, 0.06 * hover(ui, &response));
+            ui.painter().rect(rect, 13, fill, Stroke::new(2.0, t.page), StrokeKind::Inside);
+            let at = rect.center() - pill.text.size() / 2.0;
+            ui.painter().with_clip_rect(rect).galley(at, Arc::clone(&pill.text), t.text);
+            focus_ring(ui, &response, rect, 13);
+            // Only an emoji is sent back, never another text that came as a reaction.
+            if tooltip(response, &pill.name).clicked()
+                && (pill.is_own || emojis::get(&pill.emoji).is_some())
+            {
+                clicked = Some(pill.emoji.clone());
+            }
+        }
+        if let Some(status) = &self.status {
+            let rect = place(status.size().x + 4.0, bubble.bottom() + 2.0, status.size().y);
+            paint(ui, rect.min + vec2(2.0, 0.0), Arc::clone(status));
+            let response = ui.interact(rect, ui.scope_id().with((key, "action")), Sense::hover());
+            response.widget_info(|| WidgetInfo::labeled(Role::Label, true, status.text()));
+        }
+        clicked
+    }
+}
+
+impl Pill {
+    /// Lays out reactions that have the same emoji.
+    fn new(ui: &Ui, talk: &ChatContext<'_>, reactions: &[&ReactionLine]) -> Self {
+        let words = talk.scene.words;
+        let emoji = reactions.first().map(|first| first.emoji.clone()).unwrap_or_default();
+        let shown = emoji.graphemes(true).next().unwrap_or_default();
+        let is_own = reactions.iter().any(|reaction| reaction.direction == "out");
+        let (text, name) = match (reactions.len(), is_own) {
+            (1, true) => (shown.to_owned(), tr!(words, "chat-reacted-you", emoji = shown)),
+            (1, false) => (
+                shown.to_owned(),
+                tr!(words, "chat-reacted", name = talk.short_name, emoji = shown),
+            ),
+            (count, _) => (
+                format!("{shown} {count}"),
+                tr!(words, "chat-reacted-both", name = talk.short_name, emoji = shown),
+            ),
+        };
+        let text = galley(ui, Typography::Body, theme::of(ui).text, &text, PILL_TEXT_WIDTH_MAX, 1);
+        Self { emoji, text, name, is_own }
+    }
+
+    fn width(&self) -> f32 {
+        self.text.size().x + 18.0
+    }
+}
+
+/// Describes an undelivered action or timer change, with true if it will not be delivered.
+fn status(talk: &ChatContext<'_>, item: &TimelineItem) -> Option<(String, bool)> {
+    let own_state = (item.kind == ContentKind::Timer && steps::shows_delivery(item))
+        .then(|| item.message.delivery_state());
+    let state = own_state.flatten().or(item.action_state);
+    let state = state.filter(|state| !state.is_delivered() && *state != DeliveryState::Saved)?;
+    let has_failed = state.is_final();
+    let id = match (item.kind == ContentKind::Deleted, has_failed) {
+        (true, false) => "chat-deletion-pending",
+        (true, true) => "chat-deletion-failed",
+        (false, false) => "chat-change-pending",
+        (false, true) => "chat-change-failed",
+    };
+    Some((talk.scene.words.tr(id).into_owned(), has_failed))
+}

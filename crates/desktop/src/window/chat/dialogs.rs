@@ -1,0 +1,39 @@
+//! The dialogs for a conversation and its messages.
+
+use eframe::egui::Ui;
+
+use crate::state::{Action, Dialog, ExportFormat};
+use crate::window::ViewContext;
+
+mod delete;
+mod forward;
+mod options;
+
+/// The input of the open dialog.
+#[derive(Default)]
+pub(in crate::window) struct DialogState {
+    forward: forward::ForwardState,
+    export_format: ExportFormat,
+}
+
+/// Renders the open dialog, if it is one of this module's.
+pub(in crate::window) fn show(
+    ui: &Ui,
+    scene: ViewContext<'_>,
+    memory: &mut DialogState,
+    out: &mut Vec<Action>,
+) {
+    match &scene.state.dialog {
+        Some(Dialog::Forward(ids)) => forward::show(ui, ids, scene, &mut memory.forward, out),
+        Some(Dialog::DeleteMessages(who, ids, scope)) => {
+            delete::messages(ui, who, ids, *scope, scene, out)
+        }
+        Some(Dialog::Clear(who)) => delete::clear(ui, who, scene, out),
+        Some(Dialog::DeleteConversation(who)) => delete::conversation(ui, who, scene, out),
+        Some(Dialog::Timer(who)) => options::timer(ui, who, scene, out),
+        Some(Dialog::Export(who)) => {
+            options::export(ui, who, scene, &mut memory.export_format, out)
+        }
+        _ => *memory = DialogState::default(),
+    }
+}

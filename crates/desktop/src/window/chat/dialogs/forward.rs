@@ -1,0 +1,125 @@
+//! The dialog that chooses the recipients of forwarded messages.
+
+use eframe::egui::{Role, ScrollArea, Ui, WidgetInfo};
+
+use crate::design::LayoutDirection;
+use crate::design::icons::Icon;
+use crate::design::theme::{self, Typography};
+use crate::design::widgets::{
+    AvatarSeed, ButtonKind, Field, MenuIcon, check_mark, dialog, enter_pressed, label, menu_row,
+};
+use crate::state::{Action, MessageAction, PersonId};
+use crate::tr;
+use crate::window::ViewContext;
+use crate::window::matching::{fold, match_quality};
+use crate::window::names::NameIndex;
+use crate::window::people::{buttons, paragraph};
+
+const ROW_HEIGHT: f32 = 36.0;
+const LIST_HEIGHT: f32 = 6.0 * ROW_HEIGHT;
+
+/// The dialog's input.
+#[derive(Default)]
+pub(super) struct ForwardState {
+    query: String,
+    recipients: Vec<PersonId>,
+    names: NameIndex,
+    has_focused: bool,
+}
+
+impl ForwardState {
+    fn toggle(&mut self, who: &PersonId) {
+        match self.recipients.iter().position(|other| other == who) {
+            Some(index) => drop(self.recipients.remove(index)),
+            None => self.recipients.push(who.clone()),
+        }
+    }
+
+    /// Returns a chat's title, with digits if another user has the same name.
+    fn title(&self, scene: ViewContext<'_>, who: &PersonId) -> String {
+        let name = scene.title_of(who);
+        match self.names.digits(&name, who.as_str()).filter(|_| !who.is_note_to_self()) {
+            Some(digits) => format!("{name} {digits}"),
+            None => name.into_owned(),
+        }
+    }
+}
+
+pub(super) fn show(
+    ui: &Ui,
+    ids: &[String],
+    scene: ViewContext<'_>,
+    memory: &mut ForwardState,
+    out: &mut Vec<Action>,
+) {
+    let (state, words) = (scene.state, scene.words);
+    let Some(from) = state.open_chat() else { return out.push(Action::CloseDialog) };
+    memory.names.update(state);
+    memory.recipients.retain(|who| state.person(who).is_some());
+    let title = tr!(words, "chat-forward-title", count = ids.len());
+    let mut pressed = None;
+    let close = dialog(ui, &title, 420.0, |ui| {
+        paragraph(ui, Typography::Title, false, &title, 12.0);
+        let hint = words.tr("chat-forward-search");
+        let field = Field::new(&mut memory.query, &hint).icon(Icon::Search).show(ui);
+        // A dialog is measured invisibly first, and cannot take the focus then.
+        if ui.is_visible() && !std::mem::replace(&mut memory.has_focused, true) {
+            field.request_focus();
+        }
+        let query = fold(&memory.query);
+        let matches = |who: &&PersonId| {
+            query.is_empty() || match_quality(&fold(&scene.title_of(who)), &query).is_some()
+        };
+        let chats: Vec<_> =
+            state.all_chats().into_iter().map(|one| &one.id).filter(matches).collect();
+        if enter_pressed(ui, &field) {
+            match chats.first().filter(|_| !query.is_empty()) {
+                Some(first) => memory.toggle(first),
+                None => pressed = Some(1),
+            }
+            memory.query.clear();
+            field.request_focus();
+        }
+        ui.add_space(8.0);
+        list(ui, &chats, scene, memory);
+        ui.add_space(8.0);
+        // The search can hide recipients who were chosen before.
+        let names: Vec<_> = memory.recipients.iter().map(|who| memory.title(scene, who)).collect();
+        let summary = match &names[..] {
+            [] => words.tr("chat-forward-nobody").into_owned(),
+            _ => tr!(words, "chat-forward-to", names = &names.join(", ")),
+        };
+        paragraph(ui, Typography::Small, true, &summary, 12.0);
+        let (cancel, go) = (words.tr("cancel"), words.tr("chat-forward-go"));
+        let kind = if names.is_empty() { ButtonKind::Secondary } else { ButtonKind::Primary };
+        let all = [(ButtonKind::Secondary, None, &*cancel), (kind, Some(Icon::Forward), &*go)];
+        pressed = buttons(ui, &all).or(pressed);
+    });
+    if close || pressed == Some(0) {
+        out.push(Action::CloseDialog);
+    } else if pressed.is_some() && !memory.recipients.is_empty() {
+        let action = MessageAction::Forward(ids.to_vec(), memory.recipients.clone());
+        out.push(Action::Message(from.clone(), action));
+    }
+}
+
+/// Lays out only the visible rows, because there may be thousands.
+fn list(ui: &mut Ui, chats: &[&PersonId], scene: ViewContext<'_>, memory: &mut ForwardState) {
+    let area = ScrollArea::vertical().max_height(LIST_HEIGHT).min_scrolled_height(LIST_HEIGHT);
+    area.auto_shrink(false).show_rows(ui, ROW_HEIGHT, chats.len(), |ui, rows| {
+        if chats.is_empty() {
+            label(ui, Typography::Body, theme::of(ui).soft, &scene.words.tr("side-nobody-found"));
+        }
+        for who in chats.iter().take(rows.end).skip(rows.start) {
+            let (name, is_on) = (memory.title(scene, who), memory.recipients.contains(who));
+            let face = MenuIcon::Avatar(AvatarSeed { key: who.as_str().as_bytes(), name: &name });
+            // Spaces in place of a shortcut keep a long name clear of the mark.
+            let row = ui.push_id(who, |ui| menu_row(ui, face, &name, "       ", false)).inner;
+            row.widget_info(|| WidgetInfo::selected(Role::CheckBox, true, is_on, &name));
+            check_mark(ui, LayoutDirection::of(ui).end(row.rect, 20.0), is_on);
+            if row.clicked() {
+                memory.toggle(who);
+            }
+        }
+    });
+}

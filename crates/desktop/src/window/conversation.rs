@@ -1,0 +1,119 @@
+//! The menu rows and descriptions that the chat view and the sidebar share.
+
+use eframe::egui::Ui;
+use tortalk_node::control::protocol::{ActionSupport, TimelineItem};
+
+use super::ViewContext;
+use crate::design::icons::Icon;
+use crate::design::widgets::{MenuIcon, menu_row};
+use crate::i18n::Translator;
+use crate::state::{Action, ConversationAction, Dialog, Person};
+use crate::tr;
+
+pub(super) const MINUTE: u32 = 60;
+pub(super) const HOUR: u32 = 60 * MINUTE;
+pub(super) const DAY: u32 = 24 * HOUR;
+pub(super) const WEEK: u32 = 7 * DAY;
+
+/// Renders the menu rows that organise a conversation. Returns the chosen action.
+pub(super) fn organize_rows(ui: &mut Ui, person: &Person, words: &Translator) -> Option<Action> {
+    let (who, chat) = (|| person.id.clone(), &person.chat);
+    let pin = if chat.pinned { (Icon::PinOff, "chat-unpin") } else { (Icon::Pin, "chat-pin") };
+    let archive = if chat.archived {
+        (Icon::ArchiveRestore, "chat-unarchive")
+    } else {
+        (Icon::Archive, "chat-archive")
+    };
+    let rows = [
+        ((Icon::Timer, "chat-timer-menu"), Action::OpenDialog(Dialog::Timer(who()))),
+        (pin, Action::Conversation(who(), ConversationAction::Pin(!chat.pinned))),
+        (archive, Action::Conversation(who(), ConversationAction::Archive(!chat.archived))),
+        ((Icon::Download, "chat-export-menu"), Action::OpenDialog(Dialog::Export(who()))),
+    ];
+    show_rows(ui, words, MenuIcon::Icon, rows)
+}
+
+/// Renders the menu rows that clear or delete a conversation. Returns the chosen action.
+pub(super) fn delete_rows(ui: &mut Ui, person: &Person, words: &Translator) -> Option<Action> {
+    let who = || person.id.clone();
+    let rows = [
+        ((Icon::Eraser, "chat-clear-menu"), Action::OpenDialog(Dialog::Clear(who()))),
+        ((Icon::Trash, "chat-delete-menu"), Action::OpenDialog(Dialog::DeleteConversation(who()))),
+    ];
+    show_rows(ui, words, MenuIcon::Danger, rows)
+}
+
+/// Explains why reactions, edits, deletion for everyone and timers are not available, if so.
+pub(super) fn unavailable_reason(scene: ViewContext<'_>, person: &Person) -> Option<String> {
+    let (words, name) = (scene.words, || scene.state.short_name(person));
+    Some(match person.chat.actions {
+        ActionSupport::Available => return None,
+        ActionSupport::OldVersion => tr!(words, "chat-needs-update", name = name()),
+        ActionSupport::NotAccepted => tr!(words, "chat-needs-accept", name = name()),
+        ActionSupport::NotAContact => words.tr("chat-needs-contact").into_owned(),
+        _ => words.tr("chat-needs-node").into_owned(),
+    })
+}
+
+/// Formats a timer exactly, as in "1 hour 30 minutes". Other clients can set any number of seconds.
+pub(super) fn duration(words: &Translator, seconds: u32) -> String {
+    const UNITS: [(u32, &str); 5] = [
+        (WEEK, "chat-weeks"),
+        (DAY, "chat-days"),
+        (HOUR, "chat-hours"),
+        (MINUTE, "chat-minutes"),
+        (1, "chat-seconds"),
+    ];
+    let mut rest = seconds;
+    let parts = UNITS.into_iter().filter_map(|(unit, id)| {
+        let count = u64::from(rest / unit);
+        rest %= unit;
+        (count > 0).then(|| words.format(id, &[("count", count.into())]))
+    });
+    parts.collect::<Vec<_>>().join(" ")
+}
+
+/// Describes a change of the timer. `name` is the other party.
+pub(super) fn timer_change(words: &Translator, item: &TimelineItem, name: &str) -> String {
+    let time = item.timer_s.filter(|seconds| *seconds > 0).map(|seconds| duration(words, seconds));
+    match (item.message.direction == "in", time) {
+        (true, Some(time)) => tr!(words, "chat-timer-set", name = name, time = &time),
+        (true, None) => tr!(words, "chat-timer-unset", name = name),
+        (false, Some(time)) => tr!(words, "chat-timer-you-set", time = &time),
+        (false, None) => words.tr("chat-timer-you-unset").into_owned(),
+    }
+}
+
+fn show_rows(
+    ui: &mut Ui,
+    words: &Translator,
+    lead: fn(Icon) -> MenuIcon<'static>,
+    rows: impl IntoIterator<Item = ((Icon, &'static str), Action)>,
+) -> Option<Action> {
+    let mut chosen = None;
+    for ((glyph, id), action) in rows {
+        if menu_row(ui, lead(glyph), &words.tr(id), "", false).clicked() {
+            chosen = Some(action);
+        }
+    }
+    chosen
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn any_timer_is_described_exactly() {
+        let words = Translator::for_language("en");
+        for (seconds, expected) in [
+            (30, "30 seconds"),
+            (HOUR, "1 hour"),
+            (90 * MINUTE, "1 hour 30 minutes"),
+            (4 * WEEK, "4 weeks"),
+            (WEEK + 2 * DAY + 1, "1 week 2 days 1 second"),
+        ] {
+            assert_eq!(duration(&words, seconds).replace(['\u{2068}', '\u{2069}'], ""), expected);
+        }
+    }
+}
