@@ -1,4 +1,4 @@
-"""spec/seal.md, section 1, "Bodies": layouts, visibility and which bodies get receipts."""
+"""spec/seal.md, "Bodies", and spec/actions.md, section 1: layouts, visibility and receipts."""
 
 from __future__ import annotations
 
@@ -12,13 +12,16 @@ CARD_MAX = 8128
 TEXT_MAX = 1024
 ENTRIES_MAX = 256
 CRITICAL = 0x8000
+EMOJI_MAX = 64
+TIMER_SECONDS = range(30, 2_419_200 + 1)
+TEXT, REPLY = 1, 11
 
 #: One part of a body, read into the names of the vectors.
 Part = Callable[[Reader, dict[str, Any]], None]
 
 
 def _text(reader: Reader, fields: dict[str, Any]) -> None:
-    fields["text"] = utf8(reader.rest(), "decode")  # SEA-30
+    fields["text"] = utf8(reader.rest(), "decode")  # SEA-30, ACT-01
 
 
 def _short_text(reader: Reader, fields: dict[str, Any]) -> None:
@@ -69,6 +72,45 @@ def _counters(reader: Reader, fields: dict[str, Any]) -> None:
     fields.update(count=len(counters), last_counter=counters[-1])
 
 
+def _target(reader: Reader, fields: dict[str, Any]) -> None:
+    fields["target"] = reader.take(32).hex()
+
+
+def _nonce(reader: Reader, fields: dict[str, Any]) -> None:
+    fields["nonce"] = reader.take(16).hex()
+
+
+def _revision(reader: Reader, fields: dict[str, Any]) -> None:
+    fields["revision"] = reader.uint(8)
+
+
+def _emoji(reader: Reader, fields: dict[str, Any]) -> None:
+    emoji = reader.rest()
+    if len(emoji) > EMOJI_MAX:  # ACT-02
+        raise Refused("decode", f"an emoji of {len(emoji)} bytes")
+    fields["emoji"] = utf8(emoji, "decode")  # ACT-01
+
+
+def _position(reader: Reader, fields: dict[str, Any]) -> None:
+    fields["chain_id"], fields["counter"] = reader.take(8).hex(), reader.uint(8)
+
+
+def _timer(reader: Reader, fields: dict[str, Any]) -> None:
+    fields["seconds"] = seconds = reader.uint(4)
+    reader.end()
+    if seconds != 0 and seconds not in TIMER_SECONDS:  # ACT-03
+        raise Refused("rule", f"a timer of {seconds} s")
+
+
+def _timed(reader: Reader, fields: dict[str, Any]) -> None:
+    seconds, inner = reader.uint(4), reader.uint(2)
+    if seconds not in TIMER_SECONDS:  # ACT-03
+        raise Refused("rule", f"a lifetime of {seconds} s")
+    if inner in BODIES and inner not in (TEXT, REPLY):  # ACT-04
+        raise Refused("rule", f"a timed body of type {inner}")
+    fields.update(read_body(inner, reader.rest()), seconds=seconds, inner_type=inner)
+
+
 def _unknown(reader: Reader, fields: dict[str, Any]) -> None:
     fields["unknown"] = reader.rest().hex()
 
@@ -83,13 +125,20 @@ class BodyType:
 
 
 BODIES = {
-    1: BodyType((_text,), visible=True, receipt=True),
+    TEXT: BodyType((_text,), visible=True, receipt=True),
     2: BodyType((_entries,), visible=False, receipt=False),
     3: BodyType((_short_text, _card), visible=False, receipt=False),
     4: BodyType((_request, _card), visible=False, receipt=True),
     5: BodyType((_card,), visible=False, receipt=True),
     6: BodyType((_range,), visible=False, receipt=True),
     7: BodyType((_counters,), visible=False, receipt=True),
+    8: BodyType((_target, _revision, _emoji), visible=False, receipt=True),
+    REPLY: BodyType((_target, _text), visible=True, receipt=True),
+    0x8007: BodyType((_timed,), visible=True, receipt=True),
+    0x8013: BodyType((_nonce, _revision, _text), visible=False, receipt=True),
+    0x8014: BodyType((_nonce, _position), visible=False, receipt=True),
+    0x8015: BodyType((_revision, _timer), visible=True, receipt=True),
+    0x8016: BodyType((_revision, _timer), visible=False, receipt=True),
 }
 
 
@@ -100,7 +149,7 @@ def body_type(number: int) -> BodyType:
 
 
 def read_body(number: int, data: bytes) -> dict[str, Any]:
-    """SEA-28 with SEA-30 to SEA-35: the fields of a body."""
+    """SEA-28 with SEA-30 to SEA-35 and ACT-01 to ACT-04: the fields of a body."""
     fields: dict[str, Any] = {}
     reader = Reader(data)
     for part in body_type(number).parts:
@@ -110,8 +159,10 @@ def read_body(number: int, data: bytes) -> dict[str, Any]:
 
 
 def run_body(given: Input) -> Output:
-    """body.json and cancellation.json."""
+    """body.json, cancellation.json and the bodies in actions.json."""
     number, data = given.number("body_type"), given.hex("bytes")
     given.done()
-    row = body_type(number)
-    return {**read_body(number, data), "visible": row.visible, "receipt": row.receipt}
+    fields = read_body(number, data)
+    # A timed message is confirmed if its inner body would be.
+    receipt = body_type(fields.get("inner_type", number)).receipt
+    return {**fields, "visible": body_type(number).visible, "receipt": receipt}

@@ -32,6 +32,7 @@ def by(name: str, operations: Mapping[str, Operation]) -> Operation:
 
 
 OBJECTS: dict[str, Operation] = {
+    "actions": by("op", {"body": bodies.run_body, **seal.OPERATIONS}),
     "beacon": frames.run_beacon,
     "body": bodies.run_body,
     "cancellation": bodies.run_body,

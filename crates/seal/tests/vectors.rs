@@ -1,6 +1,8 @@
-//! Test vectors for sealing and bodies (spec/vectors/sealed.json, spec/vectors/body.json) and for
-//! card drops (spec/vectors/drop.json).
+//! Test vectors for sealing and bodies (sealed.json, body.json, cancellation.json and actions.json
+//! in spec/vectors) and for card drops (drop.json).
 
+#[path = "vectors/actions.rs"]
+mod actions;
 #[path = "vectors/body.rs"]
 mod body;
 #[path = "vectors/draft.rs"]
@@ -22,7 +24,9 @@ pub(crate) fn body_verdict(error: BodyError) -> Verdict {
         BodyError::EmptyReceipt
         | BodyError::EmptyCancellation
         | BodyError::ReceiptKind(_)
-        | BodyError::Range => Verdict::Rule,
+        | BodyError::Range
+        | BodyError::Lifetime(_)
+        | BodyError::InnerType(_) => Verdict::Rule,
         other => panic!("no layer for {other:?}"),
     }
 }

@@ -1,6 +1,7 @@
 use proptest::prelude::*;
 
 use super::*;
+use crate::{Action, Content};
 
 fn entry(kind: ReceiptKind) -> ReceiptEntry {
     ReceiptEntry {
@@ -23,7 +24,55 @@ fn accept(request: [u8; 32], card: Vec<u8>) -> Body {
     Body::ContactAccept { request: MessageId::from_bytes(request), card }
 }
 
+fn reply(text: &str) -> Body {
+    Body::Reply { target: MessageId::from_bytes([7; 32]), text: text.to_owned() }
+}
+
+fn reaction(emoji: &str) -> Body {
+    Body::Reaction { target: MessageId::from_bytes([7; 32]), revision: 5, emoji: emoji.to_owned() }
+}
+
+fn edit(text: &str) -> Body {
+    Body::Edit { nonce: Nonce::from_bytes([9; 16]), revision: 5, text: text.to_owned() }
+}
+
+fn deletion() -> Body {
+    let (nonce, chain_id) = (Nonce::from_bytes([9; 16]), ChainId::from_bytes([3; 8]));
+    Body::Delete { nonce, chain_id, counter: 4 }
+}
+
+fn timed(seconds: u32, inner: Body) -> Body {
+    Body::Timed { seconds, inner: Box::new(inner) }
+}
+
+fn unknown(number: u16) -> Body {
+    Body::Unknown { body_type: BodyType(number), bytes: vec![0xff] }
+}
+
+/// Returns seconds around the limits of a timer, or any others.
+fn any_seconds() -> impl Strategy<Value = u32> {
+    prop_oneof![Just(0), 28_u32..33, 2_419_198_u32..2_419_203, 30_u32..2_419_200, any::<u32>()]
+}
+
+fn any_timer() -> impl Strategy<Value = TimerSetting> {
+    (prop_oneof![0_u64..3, any::<u64>()], any_seconds())
+        .prop_map(|(revision, seconds)| TimerSetting::new(revision, seconds))
+}
+
+/// Returns the assigned types, their neighbours, and both with the critical bit flipped.
+fn any_type() -> impl Strategy<Value = BodyType> {
+    prop_oneof![0_u16..0x18, 0x8000_u16..0x8018].prop_map(BodyType)
+}
+
+/// Returns a body of any kind, which may violate its limits.
 fn any_body() -> impl Strategy<Value = Body> {
+    let text = any::<String>().prop_map(Body::Text);
+    let inner = prop_oneof![text, any_untimed_body()].prop_map(Box::new);
+    let timed = (any_seconds(), inner).prop_map(|(seconds, inner)| Body::Timed { seconds, inner });
+    prop_oneof![4 => any_untimed_body(), 1 => timed]
+}
+
+fn any_untimed_body() -> impl Strategy<Value = Body> {
     let bytes = |max| prop::collection::vec(any::<u8>(), 1..max);
     let entry =
         (any::<[u8; 32]>(), any::<[u8; 32]>(), any::<bool>()).prop_map(|(id, hash, read)| {
@@ -33,6 +82,9 @@ fn any_body() -> impl Strategy<Value = Body> {
                 kind: if read { ReceiptKind::Read } else { ReceiptKind::Delivered },
             }
         });
+    let id = || any::<[u8; 32]>().prop_map(MessageId::from_bytes);
+    let nonce = || any::<[u8; 16]>().prop_map(Nonce::from_bytes);
+    let chain_id = any::<[u8; 8]>().prop_map(ChainId::from_bytes);
     prop_oneof![
         any::<String>().prop_map(Body::Text),
         prop::collection::vec(entry, 1..=256).prop_map(Body::Receipt),
@@ -47,6 +99,24 @@ fn any_body() -> impl Strategy<Value = Body> {
         ),
         (any::<u16>(), bytes(100))
             .prop_map(|(number, bytes)| Body::Unknown { body_type: BodyType(number), bytes }),
+        (id(), any::<String>()).prop_map(|(target, text)| Body::Reply { target, text }),
+        (id(), any::<u64>(), "\\PC{0,30}").prop_map(|(target, revision, emoji)| Body::Reaction {
+            target,
+            revision,
+            emoji
+        }),
+        (nonce(), any::<u64>(), any::<String>()).prop_map(|(nonce, revision, text)| Body::Edit {
+            nonce,
+            revision,
+            text
+        }),
+        (nonce(), chain_id, any::<u64>()).prop_map(|(nonce, chain_id, counter)| Body::Delete {
+            nonce,
+            chain_id,
+            counter
+        }),
+        any_timer().prop_map(Body::TimerChange),
+        any_timer().prop_map(Body::TimerState),
     ]
 }
 
@@ -59,11 +129,60 @@ proptest! {
     }
 
     #[test]
-    fn body_encoding_is_canonical(number in 0_u16..10, bytes: Vec<u8>) {
-        if let Ok(body) = Body::parse(BodyType(number), &bytes) {
+    fn body_encoding_is_canonical(body_type in any_type(), bytes: Vec<u8>) {
+        if let Ok(body) = Body::parse(body_type, &bytes) {
             prop_assert_eq!(body.to_bytes(), Ok(bytes));
-            prop_assert_eq!(body.body_type(), BodyType(number));
+            prop_assert_eq!(body.body_type(), body_type);
         }
+    }
+
+    /// Random bytes rarely match a layout, so this starts from a body that does.
+    #[test]
+    fn a_damaged_body_is_canonical_or_stored_as_unknown(
+        body in any_body(),
+        at: prop::sample::Index,
+        byte in prop::option::of(any::<u8>()),
+    ) {
+        let body_type = body.body_type();
+        let Ok(mut bytes) = body.to_bytes() else { return Ok(()) };
+        prop_assert_eq!(Body::from_stored(body_type, &bytes), body);
+        bytes.push(0);
+        let at = at.index(bytes.len());
+        match byte {
+            Some(byte) => bytes[at] = byte,
+            None => bytes.truncate(at),
+        }
+        let stored = Body::from_stored(body_type, &bytes);
+        if let Ok(parsed) = Body::parse(body_type, &bytes) {
+            prop_assert_eq!(parsed.to_bytes(), Ok(bytes));
+            prop_assert_eq!(stored, parsed);
+        } else {
+            prop_assert_eq!(stored.content(), Some(Content::Unsupported));
+            prop_assert!(stored.action().is_none() && stored.lifetime().is_none());
+            prop_assert_eq!(stored, Body::Unknown { body_type, bytes });
+        }
+    }
+
+    #[test]
+    fn content_and_action_agree_with_the_table_of_properties(body in any_body()) {
+        if body.to_bytes().is_ok() {
+            let properties = body.body_type().properties();
+            prop_assert_eq!(body.content().is_some(), properties.shown);
+            prop_assert_eq!(body.action().is_some(), properties.modifies);
+            prop_assert!(!properties.sequenced || properties.shown);
+            prop_assert!(!properties.modifies || (properties.acknowledged && !properties.shown));
+        }
+    }
+
+    // req: ACT-16
+    #[test]
+    fn the_higher_revision_wins_and_then_the_shorter_timer(a in any_timer(), b in any_timer()) {
+        let length = |timer: TimerSetting| match timer.seconds {
+            0 => u64::MAX,
+            seconds => seconds.into(),
+        };
+        prop_assert_eq!(a.cmp(&b), a.revision.cmp(&b.revision).then(length(b).cmp(&length(a))));
+        prop_assert_eq!(a.partial_cmp(&b), Some(a.cmp(&b)));
     }
 }
 
@@ -110,7 +229,8 @@ fn a_receipt_has_one_to_256_entries_of_known_kinds() {
 fn missing_and_trailing_bytes_are_refused() {
     let receipt = Body::Receipt(vec![entry(ReceiptKind::Read)]);
     let resend = Body::ResendRequest(range(4, 9));
-    for body in [receipt, resend] {
+    let timer = TimerSetting::new(1, 30);
+    for body in [receipt, resend, deletion(), Body::TimerChange(timer), Body::TimerState(timer)] {
         let mut bytes = body.to_bytes().expect("a good body");
         for len in 0..bytes.len() {
             let result = Body::parse(body.body_type(), &bytes[..len]);
@@ -186,7 +306,7 @@ fn a_resend_range_goes_forward() {
 // req: SEA-36, SEA-37
 #[test]
 fn unknown_bodies_are_kept_and_only_critical_ones_are_not_confirmed() {
-    for number in [0, 8, 16, 0x7fff, 0x8000, 0x8001, 0xffff] {
+    for number in [0, 9, 16, 0x13, 0x7fff, 0x8000, 0x8001, 0x8008, 0xffff] {
         let body_type = BodyType(number);
         let body = Body::parse(body_type, b"\xffwhatever").expect("kept as it is");
         assert_eq!(body, Body::Unknown { body_type, bytes: b"\xffwhatever".to_vec() });
@@ -199,6 +319,86 @@ fn unknown_bodies_are_kept_and_only_critical_ones_are_not_confirmed() {
     assert_eq!(disguised.to_bytes(), Err(BodyError::KnownType(BodyType::TEXT)));
 }
 
+// req: ACT-01
+#[test]
+fn replies_reactions_and_edits_are_utf8() {
+    for body in [reply("ž"), reaction("👍"), edit("ž")] {
+        assert_round_trips(&body);
+        let bytes = body.to_bytes().expect("a good body");
+        let cut = &bytes[..bytes.len() - 1];
+        assert_eq!(Body::parse(body.body_type(), cut), Err(BodyError::NotUtf8));
+    }
+}
+
+// req: ACT-02
+#[test]
+fn an_emoji_has_at_most_64_bytes() {
+    let longest = reaction(&"👍".repeat(16));
+    assert_round_trips(&reaction(""));
+    assert_round_trips(&longest);
+    let too_long = BodyError::Layout(LayoutError::TooLong { field: "emoji", found: 65, limit: 64 });
+    assert_eq!(reaction(&"x".repeat(65)).to_bytes(), Err(too_long));
+    let bytes = [longest.to_bytes().expect("a good body"), vec![b'x']].concat();
+    assert_eq!(Body::parse(BodyType::REACTION, &bytes), Err(too_long));
+}
+
+// req: ACT-03
+#[test]
+fn a_timer_is_between_30_seconds_and_4_weeks() {
+    for seconds in [0, 1, 29, 30, 2_419_200, 2_419_201, u32::MAX] {
+        let is_in_range = matches!(seconds, 30 | 2_419_200);
+        let timer = TimerSetting::new(5, seconds);
+        assert_eq!(timer.is_valid(), is_in_range || seconds == 0);
+        let timer_bytes = Writer::new().u64(5).u32(seconds).into_vec();
+        let timed_bytes = Writer::new().u32(seconds).u16(1).into_vec();
+        for (body, bytes, is_valid) in [
+            (timed(seconds, Body::Text(String::new())), timed_bytes, is_in_range),
+            (Body::TimerChange(timer), timer_bytes.clone(), timer.is_valid()),
+            (Body::TimerState(timer), timer_bytes, timer.is_valid()),
+        ] {
+            let expected = if is_valid { Ok(()) } else { Err(BodyError::Lifetime(seconds)) };
+            assert_eq!(body.to_bytes(), expected.map(|()| bytes.clone()));
+            assert_eq!(Body::parse(body.body_type(), &bytes), expected.map(|()| body));
+        }
+    }
+}
+
+// req: ACT-04
+#[test]
+fn only_texts_replies_and_unknown_bodies_can_be_timed() {
+    for inner in [Body::Text("x".to_owned()), reply("x"), unknown(0x0777), unknown(0x8777)] {
+        let body = timed(30, inner.clone());
+        assert_round_trips(&body);
+        assert_eq!((body.content(), body.lifetime()), (inner.content(), Some(30)));
+    }
+    let change = Body::TimerChange(TimerSetting::new(1, 30));
+    for inner in [timed(30, reply("x")), edit("x"), change, Body::Card { card: vec![1] }] {
+        let refusal = BodyError::InnerType(inner.body_type());
+        let head = Writer::new().u32(30).u16(inner.body_type().0);
+        let bytes = head.raw(&inner.to_bytes().expect("a good body")).into_vec();
+        assert_eq!(Body::parse(BodyType::TIMED, &bytes), Err(refusal));
+        assert_eq!(timed(30, inner).to_bytes(), Err(refusal));
+    }
+}
+
+// req: ACT-04
+#[test]
+fn the_deepest_nesting_that_fits_is_refused() {
+    let bytes = Writer::new().u32(30).u16(BodyType::TIMED.0).into_vec().repeat(10_000);
+    assert_eq!(Body::parse(BodyType::TIMED, &bytes), Err(BodyError::InnerType(BodyType::TIMED)));
+}
+
+#[test]
+fn content_and_action_have_the_fields_of_their_body() {
+    let reply_to = Some(MessageId::from_bytes([7; 32]));
+    assert_eq!(reply("yes").content(), Some(Content::Text { text: "yes".to_owned(), reply_to }));
+    let change = Body::TimerChange(TimerSetting::new(5, 60));
+    assert_eq!((change.content(), change.lifetime()), (Some(Content::TimerChange(60)), None));
+    assert!(reaction("👍").action() == Some(Action::React { revision: 5, emoji: "👍" }));
+    assert!(edit("new").action() == Some(Action::Edit { revision: 5, text: "new" }));
+    assert!(deletion().action() == Some(Action::Delete));
+}
+
 #[test]
 fn visibility_and_receipts_per_body_type() {
     let card = || vec![1];
@@ -209,6 +409,15 @@ fn visibility_and_receipts_per_body_type() {
         (accept([7; 32], card()), false, true),
         (Body::Card { card: card() }, false, true),
         (Body::ResendRequest(range(1, 1)), false, true),
+        (reply(""), true, true),
+        (reaction(""), false, true),
+        (edit(""), false, true),
+        (deletion(), false, true),
+        (timed(30, reply("")), true, true),
+        (timed(30, unknown(0x0777)), true, true),
+        (timed(30, unknown(0x8777)), true, false),
+        (Body::TimerChange(TimerSetting::new(1, 30)), true, true),
+        (Body::TimerState(TimerSetting::new(1, 30)), false, true),
     ];
     for (body, visible, receipt) in cases {
         assert_eq!((body.is_user_visible(), body.wants_receipt()), (visible, receipt), "{body:?}");
@@ -219,4 +428,5 @@ fn visibility_and_receipts_per_body_type() {
 fn a_body_shows_no_content() {
     let body = Body::Text("secret".to_owned());
     assert_eq!(format!("{body:?}"), "Body(type 1, 6 bytes)");
+    assert_eq!(format!("{:?}", timed(30, reply("secret")).content()), "Some(Text(6 bytes))");
 }

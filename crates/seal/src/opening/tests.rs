@@ -484,7 +484,7 @@ proptest! {
 
     #[test]
     fn no_signed_bytes_make_it_panic(
-        body_type in 0_u16..9,
+        body_type in prop_oneof![0_u16..12, Just(0x8007), 0x8013_u16..0x8018],
         body in prop::collection::vec(any::<u8>(), 0..40),
     ) {
         let head = with_field(114, &body_type.to_be_bytes());

@@ -39,7 +39,7 @@ fn cancellation() {
     check("cancellation.json", about, vectors, run_body);
 }
 
-fn run_body(vector: &Vector) -> Outcome {
+pub(crate) fn run_body(vector: &Vector) -> Outcome {
     let body_type = BodyType(vector.u64("body_type") as u16);
     match Body::parse(body_type, &vector.bytes("bytes")) {
         Ok(body) => body_outcome(&body),
@@ -51,6 +51,10 @@ fn body_outcome(body: &Body) -> Outcome {
     let outcome = Outcome::ok()
         .value("receipt", body.wants_receipt())
         .value("visible", body.is_user_visible());
+    with_fields(outcome, body)
+}
+
+fn with_fields(outcome: Outcome, body: &Body) -> Outcome {
     match body {
         Body::Text(text) => outcome.value("text", text.as_str()),
         Body::Receipt(entries) => {
@@ -76,6 +80,27 @@ fn body_outcome(body: &Body) -> Outcome {
             .value("count", counters.len())
             .value("last_counter", *counters.last().expect("at least one")),
         Body::Unknown { bytes, .. } => outcome.hex("unknown", bytes),
+        Body::Reply { target, text } => {
+            outcome.hex("target", target.as_bytes()).value("text", text.as_str())
+        }
+        Body::Reaction { target, revision, emoji } => outcome
+            .hex("target", target.as_bytes())
+            .value("revision", *revision)
+            .value("emoji", emoji.as_str()),
+        Body::Edit { nonce, revision, text } => outcome
+            .hex("nonce", nonce.as_bytes())
+            .value("revision", *revision)
+            .value("text", text.as_str()),
+        Body::Delete { nonce, chain_id, counter } => outcome
+            .hex("nonce", nonce.as_bytes())
+            .hex("chain_id", chain_id.as_bytes())
+            .value("counter", *counter),
+        Body::Timed { seconds, inner } => with_fields(outcome, inner)
+            .value("seconds", *seconds)
+            .value("inner_type", inner.body_type().0),
+        Body::TimerChange(timer) | Body::TimerState(timer) => {
+            outcome.value("revision", timer.revision).value("seconds", timer.seconds)
+        }
     }
 }
 
@@ -83,7 +108,7 @@ fn vector(id: &str, req: &[&str], comment: &str, body_type: u16, bytes: &[u8]) -
     Vector::ok(id, req, comment).number("body_type", body_type.into()).hex("bytes", bytes)
 }
 
-fn good(id: &str, req: &[&str], comment: &str, body_type: u16, bytes: &[u8]) -> Vector {
+pub(crate) fn good(id: &str, req: &[&str], comment: &str, body_type: u16, bytes: &[u8]) -> Vector {
     let vector = vector(id, req, comment, body_type, bytes);
     let outcome = run_body(&vector);
     outcome.output.into_iter().fold(vector, |vector, (name, value)| vector.gives(&name, value))
@@ -148,15 +173,21 @@ fn good_bodies() -> Vec<Vector> {
     ]
 }
 
-fn decode(id: &str, req: &[&str], comment: &str, body_type: u16, bytes: &[u8]) -> Vector {
+pub(crate) fn decode(
+    id: &str,
+    req: &[&str],
+    comment: &str,
+    body_type: u16,
+    bytes: &[u8],
+) -> Vector {
     Vector { expect: Verdict::Decode, ..vector(id, req, comment, body_type, bytes) }
 }
 
-fn rule(id: &str, req: &[&str], comment: &str, body_type: u16, bytes: &[u8]) -> Vector {
+pub(crate) fn rule(id: &str, req: &[&str], comment: &str, body_type: u16, bytes: &[u8]) -> Vector {
     Vector { expect: Verdict::Rule, ..vector(id, req, comment, body_type, bytes) }
 }
 
-fn trailing(mut bytes: Vec<u8>) -> Vec<u8> {
+pub(crate) fn trailing(mut bytes: Vec<u8>) -> Vec<u8> {
     bytes.push(0);
     bytes
 }

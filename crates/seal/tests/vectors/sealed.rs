@@ -51,7 +51,7 @@ fn sealed() {
     check("sealed.json", ABOUT, vectors, run_sealed);
 }
 
-fn run_sealed(vector: &Vector) -> Outcome {
+pub(crate) fn run_sealed(vector: &Vector) -> Outcome {
     match vector.str("op") {
         "hpke-seal" => run_hpke_seal(vector),
         "hpke-open" => run_hpke_open(vector),
@@ -180,14 +180,14 @@ fn open_verdict(error: OpenError) -> Verdict {
 }
 
 impl Forge {
-    fn opens(&self, id: &str, req: &[&str], comment: &str) -> Vector {
+    pub(crate) fn opens(&self, id: &str, req: &[&str], comment: &str) -> Vector {
         let vector = open_vector(id, req, comment, Verdict::Ok, &self.envelope());
         let outcome = run_open(&vector);
         assert_eq!(outcome.verdict, Verdict::Ok, "{id}");
         outcome.output.into_iter().fold(vector, |vector, (name, value)| vector.gives(&name, value))
     }
 
-    fn refused(&self, id: &str, req: &[&str], comment: &str, expect: Verdict) -> Vector {
+    pub(crate) fn refused(&self, id: &str, req: &[&str], comment: &str, expect: Verdict) -> Vector {
         open_vector(id, req, comment, expect, &self.envelope())
     }
 }
@@ -330,29 +330,30 @@ fn long_vectors() -> Vec<Vector> {
     BUCKETS.into_iter().map(long).collect()
 }
 
+pub(crate) fn seal_vector(id: &str, req: &[&str], comment: &str, signed: &RawSigned) -> Vector {
+    let vector = draft_input(Vector::ok(id, req, comment), signed).text("op", "seal");
+    let outcome = run_seal(&vector);
+    with_output(vector, outcome)
+}
+
 fn seal_vectors() -> Vec<Vector> {
-    let vector = |id: &str, req: &[&str], comment: &str, signed: &RawSigned| {
-        let vector = draft_input(Vector::ok(id, req, comment), signed).text("op", "seal");
-        let outcome = run_seal(&vector);
-        with_output(vector, outcome)
-    };
     let full = RawSigned { body: vec![b'x'; 256 - 100 - 116], ..RawSigned::text() };
     let over = RawSigned { body: vec![b'x'; 256 - 100 - 116 + 1], ..RawSigned::text() };
     vec![
-        vector(
+        seal_vector(
             "seal-text",
             &["SEA-02", "SEA-06", "SEA-07", "SEA-08", "SEA-10", "SEA-11", "SEA-12", "ENV-04"],
             "Five letters. The expiry is rounded up to the hour.",
             &RawSigned::text(),
         ),
-        vector(
+        seal_vector(
             "seal-bucket-full",
             &["SEA-06"],
             "40 bytes of text fill the smallest bucket: no padding at all.",
             &full,
         ),
-        vector("seal-next-bucket", &["SEA-06"], "41 bytes need the next bucket.", &over),
-        vector(
+        seal_vector("seal-next-bucket", &["SEA-06"], "41 bytes need the next bucket.", &over),
+        seal_vector(
             "seal-not-visible",
             &["SEA-14"],
             "A card has no place in a chain.",
