@@ -1,5 +1,6 @@
 //! The list of all cases.
 
+pub mod actions;
 pub mod attacks;
 pub mod carrying;
 pub mod contacts;
@@ -75,6 +76,10 @@ pub fn all() -> Vec<Case> {
         (Role::Node, delivery::SCRIPTS),
         (Role::Node, delivery::states::SCRIPTS),
         (Role::Node, delivery::chains::SCRIPTS),
+        (Role::Node, actions::bodies::SCRIPTS),
+        (Role::Node, actions::targets::SCRIPTS),
+        (Role::Node, actions::deleting::SCRIPTS),
+        (Role::Node, actions::timers::SCRIPTS),
         (Role::Node, limits::SCRIPTS),
         (Role::Node, carrying::forwarding::SCRIPTS),
         (Role::Node, carrying::accepting::SCRIPTS),

@@ -50,6 +50,17 @@ pub struct ControlError {
     pub why: String,
 }
 
+impl ControlError {
+    /// Returns the verdict for this answer to a request that had to succeed.
+    #[must_use]
+    pub fn verdict(&self, what: &str) -> Verdict {
+        match self.error.as_str() {
+            "unsupported" => Verdict::NotTested(format!("the target cannot {what}")),
+            error => Verdict::Fail(format!("{what}: {error}: {}", self.why)),
+        }
+    }
+}
+
 impl Control {
     /// Connects, and verifies that the channel rejects an unknown request.
     ///
@@ -113,10 +124,20 @@ impl Control {
     ///
     /// `not-tested` if the target does not support it; a failure on any other error.
     pub async fn execute(&mut self, what: &str, arguments: Value) -> Result<Value, Verdict> {
-        self.request(what, arguments).await?.map_err(|declined| match declined.error.as_str() {
-            "unsupported" => Verdict::NotTested(format!("the target cannot {what}")),
-            error => Verdict::Fail(format!("{what}: {error}: {}", declined.why)),
-        })
+        self.request(what, arguments).await?.map_err(|declined| declined.verdict(what))
+    }
+
+    /// Sends a request that must be refused.
+    ///
+    /// # Errors
+    ///
+    /// `not-tested` if the target does not support it; a failure on any other answer.
+    pub async fn expect_refusal(&mut self, what: &str, arguments: Value) -> CaseResult {
+        match self.request(what, arguments).await? {
+            Ok(_) => Err(Verdict::Fail(format!("{what} is not refused"))),
+            Err(declined) if declined.error == "refused" => Ok(()),
+            Err(declined) => Err(declined.verdict(what)),
+        }
     }
 
     /// Returns the target's contact card.

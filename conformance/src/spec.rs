@@ -13,6 +13,7 @@ pub const DOCUMENTS: &[(&str, &str)] = &[
     ("gossip.md", include_str!("../../spec/gossip.md")),
     ("carrying.md", include_str!("../../spec/carrying.md")),
     ("delivery.md", include_str!("../../spec/delivery.md")),
+    ("actions.md", include_str!("../../spec/actions.md")),
     ("contacts.md", include_str!("../../spec/contacts.md")),
     ("relay.md", include_str!("../../spec/relay.md")),
     ("relaying.md", include_str!("../../spec/relaying.md")),

@@ -1,4 +1,6 @@
-//! Message bodies (`spec/seal.md` sections 1 and 5).
+//! Message bodies (`spec/seal.md` sections 1 and 5, `spec/actions.md` section 1).
+
+use std::ops::RangeInclusive;
 
 use super::bytes::{Reader, bytes16, join};
 use super::{StackResult, decode, rule};
@@ -12,7 +14,18 @@ pub mod kind {
     pub const CONTACT_ACCEPT: u16 = 4;
     pub const CARD: u16 = 5;
     pub const RESEND_REQUEST: u16 = 6;
+    pub const CANCELLATION: u16 = 7;
+    pub const REACTION: u16 = 8;
+    pub const REPLY: u16 = 11;
+    pub const TIMED: u16 = 0x8007;
+    pub const EDIT: u16 = 0x8013;
+    pub const DELETION: u16 = 0x8014;
+    pub const TIMER_CHANGE: u16 = 0x8015;
+    pub const TIMER_STATE: u16 = 0x8016;
 }
+
+/// The lifetimes that a message can have, in seconds (ACT-03).
+pub const TIMER_SECONDS: RangeInclusive<u32> = 30..=2_419_200;
 
 /// One entry of a receipt.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -57,8 +70,65 @@ pub enum Body {
         /// The last counter.
         to: u64,
     },
-    /// A type from a later version.
-    Unknown,
+    /// Counters of cancelled messages.
+    Cancellation {
+        /// The chain.
+        chain_id: [u8; 8],
+        /// The counters.
+        counters: Vec<u64>,
+    },
+    /// A reaction.
+    Reaction {
+        /// The target's message id.
+        target: [u8; 32],
+        /// Its revision.
+        revision: u64,
+        /// The emoji; empty to remove the reaction.
+        emoji: String,
+    },
+    /// A reply.
+    Reply {
+        /// The target's message id.
+        target: [u8; 32],
+        /// The text.
+        text: String,
+    },
+    /// A disappearing message.
+    Timed {
+        /// Its lifetime.
+        seconds: u32,
+        /// The type of the inner body.
+        inner_type: u16,
+        /// The inner body.
+        inner: Box<Self>,
+    },
+    /// An edit.
+    Edit {
+        /// The target's nonce.
+        nonce: [u8; 16],
+        /// Its revision.
+        revision: u64,
+        /// The new text.
+        text: String,
+    },
+    /// A deletion for everyone.
+    Deletion {
+        /// The target's nonce.
+        nonce: [u8; 16],
+        /// The target's chain, or zeros.
+        chain_id: [u8; 8],
+        /// The target's counter, or 0.
+        counter: u64,
+    },
+    /// A timer change or a timer state.
+    Timer {
+        /// Its revision.
+        revision: u64,
+        /// The lifetime of new messages; 0 is off.
+        seconds: u32,
+    },
+    /// The bytes of a type from a later version.
+    Unknown(Vec<u8>),
 }
 
 impl Body {
@@ -66,11 +136,8 @@ impl Body {
     ///
     /// # Errors
     ///
-    /// `decode` or `rule`, according to SEA-28 and SEA-30 to SEA-35.
+    /// `decode` or `rule`, according to SEA-28, SEA-30 to SEA-35 and ACT-01 to ACT-04.
     pub fn read(kind: u16, bytes: &[u8]) -> StackResult<Self> {
-        let text = |bytes: &[u8]| {
-            String::from_utf8(bytes.to_vec()).map_err(|_| decode("SEA-30, SEA-33: not UTF-8"))
-        };
         let card = |bytes: &[u8]| {
             if (1..=8128).contains(&bytes.len()) {
                 Ok(bytes.to_vec())
@@ -118,25 +185,83 @@ impl Body {
                 }
                 Self::ResendRequest { chain_id, from, to }
             }
-            _ => Self::Unknown,
+            kind::CANCELLATION => {
+                let chain_id = reader.array()?;
+                let count = Reader::bounded(usize::from(reader.u16()?), 256)?;
+                let counters = (0..count).map(|_| reader.u64()).collect::<StackResult<_>>()?;
+                reader.end()?;
+                if count == 0 {
+                    return Err(rule("SEA-28: no counter"));
+                }
+                Self::Cancellation { chain_id, counters }
+            }
+            _ => Self::read_action(kind, reader)?,
         })
+    }
+
+    /// Returns true if a recipient confirms this body, which has the given type.
+    #[must_use]
+    pub fn is_confirmed(&self, kind: u16) -> bool {
+        match self {
+            Self::Receipt(_) | Self::ContactRequest { .. } => false,
+            Self::Timed { inner_type, inner, .. } => inner.is_confirmed(*inner_type),
+            Self::Unknown(_) => kind < 0x8000,
+            _ => true,
+        }
+    }
+
+    /// Parses a body of `spec/actions.md`, or of an unknown type.
+    fn read_action(kind: u16, mut reader: Reader<'_>) -> StackResult<Self> {
+        let body = match kind {
+            kind::REACTION => {
+                let (target, revision, emoji) = (reader.array()?, reader.u64()?, reader.rest());
+                if emoji.len() > 64 {
+                    return Err(decode("ACT-02: the emoji is too long"));
+                }
+                Self::Reaction { target, revision, emoji: text(emoji)? }
+            }
+            kind::REPLY => Self::Reply { target: reader.array()?, text: text(reader.rest())? },
+            kind::TIMED => {
+                let (seconds, inner_type) = (reader.u32()?, reader.u16()?);
+                if !TIMER_SECONDS.contains(&seconds) {
+                    return Err(rule("ACT-03: invalid lifetime"));
+                }
+                if !visible(inner_type) || matches!(inner_type, kind::TIMED | kind::TIMER_CHANGE) {
+                    return Err(rule("ACT-04: a known inner type other than text or reply"));
+                }
+                let inner = Box::new(Self::read(inner_type, reader.rest())?);
+                Self::Timed { seconds, inner_type, inner }
+            }
+            kind::EDIT => {
+                let (nonce, revision) = (reader.array()?, reader.u64()?);
+                Self::Edit { nonce, revision, text: text(reader.rest())? }
+            }
+            kind::DELETION => {
+                let (nonce, chain_id) = (reader.array()?, reader.array()?);
+                Self::Deletion { nonce, chain_id, counter: reader.u64()? }
+            }
+            kind::TIMER_CHANGE | kind::TIMER_STATE => {
+                let (revision, seconds) = (reader.u64()?, reader.u32()?);
+                reader.end()?;
+                if seconds != 0 && !TIMER_SECONDS.contains(&seconds) {
+                    return Err(rule("ACT-03: invalid timer"));
+                }
+                Self::Timer { revision, seconds }
+            }
+            _ => Self::Unknown(reader.rest().to_vec()),
+        };
+        reader.end()?;
+        Ok(body)
     }
 }
 
 /// Returns true if a body of this type is part of the conversation.
 #[must_use]
 pub fn visible(kind: u16) -> bool {
-    !(kind::RECEIPT..=kind::RESEND_REQUEST).contains(&kind)
-}
-
-/// Returns true if a recipient confirms this type, according to the table in section 1.
-#[must_use]
-pub fn confirmed(kind: u16) -> bool {
-    match kind {
-        kind::RECEIPT | kind::CONTACT_REQUEST => false,
-        kind::TEXT..=kind::RESEND_REQUEST => true,
-        _ => kind < 0x8000,
-    }
+    !matches!(
+        kind,
+        kind::RECEIPT..=kind::REACTION | kind::EDIT | kind::DELETION | kind::TIMER_STATE
+    )
 }
 
 /// Encodes a receipt.
@@ -167,4 +292,44 @@ pub fn contact_accept(request: [u8; 32], card: &[u8]) -> Vec<u8> {
 #[must_use]
 pub fn resend_request(chain_id: [u8; 8], from: u64, to: u64) -> Vec<u8> {
     join(&[&chain_id, &from.to_be_bytes(), &to.to_be_bytes()])
+}
+
+/// Encodes a reaction.
+#[must_use]
+pub fn reaction(target: [u8; 32], revision: u64, emoji: &[u8]) -> Vec<u8> {
+    join(&[&target, &revision.to_be_bytes(), emoji])
+}
+
+/// Encodes a reply.
+#[must_use]
+pub fn reply(target: [u8; 32], text: &[u8]) -> Vec<u8> {
+    join(&[&target, text])
+}
+
+/// Encodes a timed message.
+#[must_use]
+pub fn timed(seconds: u32, inner_type: u16, inner: &[u8]) -> Vec<u8> {
+    join(&[&seconds.to_be_bytes(), &inner_type.to_be_bytes(), inner])
+}
+
+/// Encodes an edit.
+#[must_use]
+pub fn edit(nonce: [u8; 16], revision: u64, text: &[u8]) -> Vec<u8> {
+    join(&[&nonce, &revision.to_be_bytes(), text])
+}
+
+/// Encodes a deletion.
+#[must_use]
+pub fn deletion(nonce: [u8; 16], chain_id: [u8; 8], counter: u64) -> Vec<u8> {
+    join(&[&nonce, &chain_id, &counter.to_be_bytes()])
+}
+
+/// Encodes a timer change or a timer state.
+#[must_use]
+pub fn timer(revision: u64, seconds: u32) -> Vec<u8> {
+    join(&[&revision.to_be_bytes(), &seconds.to_be_bytes()])
+}
+
+fn text(bytes: &[u8]) -> StackResult<String> {
+    String::from_utf8(bytes.to_vec()).map_err(|_| decode("SEA-30, SEA-33, ACT-01: not UTF-8"))
 }

@@ -23,8 +23,10 @@ use crate::stack::{
 pub fn answer(object: &str, input: &Value) -> Answer {
     let input = Input(input);
     let taken = match object {
+        "actions" if input.text("op") == "body" => body(&input),
+        "actions" => sealed::answer(&input),
         "beacon" => beacon(&input),
-        "body" => body(&input),
+        "body" | "cancellation" => body(&input),
         "card" => card(&input),
         "drop" => card_drop(&input),
         "envelope" => envelope(&input),
@@ -89,8 +91,16 @@ fn beacon(input: &Input<'_>) -> StackResult<Value> {
 
 fn body(input: &Input<'_>) -> StackResult<Value> {
     let kind = input.number("body_type") as u16;
-    let bytes = input.bytes("bytes");
-    let mut output = match Body::read(kind, &bytes)? {
+    let body = Body::read(kind, &input.bytes("bytes"))?;
+    let is_confirmed = body.is_confirmed(kind);
+    let mut output = body_fields(body);
+    output["visible"] = body::visible(kind).into();
+    output["receipt"] = is_confirmed.into();
+    Ok(output)
+}
+
+fn body_fields(body: Body) -> Value {
+    match body {
         Body::Text(text) => json!({"text": text}),
         Body::Receipt(entries) => {
             let last = entries.last().expect("a receipt has an entry");
@@ -109,11 +119,29 @@ fn body(input: &Input<'_>) -> StackResult<Value> {
         Body::ResendRequest { chain_id, from, to } => {
             json!({"chain_id": hex(&chain_id), "from": from, "to": to})
         }
-        Body::Unknown => json!({"unknown": hex(&bytes)}),
-    };
-    output["visible"] = body::visible(kind).into();
-    output["receipt"] = body::confirmed(kind).into();
-    Ok(output)
+        Body::Cancellation { chain_id, counters } => {
+            let (count, last) = (counters.len(), counters.last());
+            json!({"chain_id": hex(&chain_id), "count": count, "last_counter": last})
+        }
+        Body::Reaction { target, revision, emoji } => {
+            json!({"target": hex(&target), "revision": revision, "emoji": emoji})
+        }
+        Body::Reply { target, text } => json!({"target": hex(&target), "text": text}),
+        Body::Timed { seconds, inner_type, inner } => {
+            let mut fields = body_fields(*inner);
+            fields["seconds"] = seconds.into();
+            fields["inner_type"] = inner_type.into();
+            fields
+        }
+        Body::Edit { nonce, revision, text } => {
+            json!({"nonce": hex(&nonce), "revision": revision, "text": text})
+        }
+        Body::Deletion { nonce, chain_id, counter } => {
+            json!({"nonce": hex(&nonce), "chain_id": hex(&chain_id), "counter": counter})
+        }
+        Body::Timer { revision, seconds } => json!({"revision": revision, "seconds": seconds}),
+        Body::Unknown(bytes) => json!({"unknown": hex(&bytes)}),
+    }
 }
 
 fn card(input: &Input<'_>) -> StackResult<Value> {

@@ -1,5 +1,7 @@
 //! The node as a conformance target.
 
+mod actions;
+
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -183,10 +185,7 @@ impl Target for NodeTarget {
                 self.execute(Request::Decline { who: identity }).await
             }
             ControlRequest::Send { identity, text } => {
-                match self.request(Request::Send { to: identity, text }).await? {
-                    Response::Queued(queued) => Ok(json!({"message_id": queued.message_id})),
-                    _ => Err(ControlError::Unsupported),
-                }
+                self.queue(Request::Send { to: identity, text }).await
             }
             ControlRequest::State { message_id } => self.state(message_id).await,
             ControlRequest::Cancel { message_id } => {
@@ -198,6 +197,24 @@ impl Target for NodeTarget {
                     Response::Contact { contact } => Ok(json!({"count": contact.missing})),
                     _ => Err(ControlError::Unsupported),
                 }
+            }
+            ControlRequest::Message { message_id } => self.message(message_id).await,
+            ControlRequest::Read { message_id: id } => self.execute(Request::MarkRead { id }).await,
+            ControlRequest::Reply { message_id: id, text } => {
+                self.queue(Request::Reply { id, text }).await
+            }
+            ControlRequest::React { message_id: id, emoji } => {
+                self.execute(Request::React { id, emoji }).await
+            }
+            ControlRequest::Edit { message_id: id, text } => {
+                self.execute(Request::Edit { id, text }).await
+            }
+            ControlRequest::Delete { message_id, for_everyone } => {
+                self.delete(message_id, for_everyone).await
+            }
+            ControlRequest::Timer { identity } => self.timer(identity).await,
+            ControlRequest::TimerSet { identity: who, seconds } => {
+                self.execute(Request::SetTimer { who, seconds }).await
             }
             ControlRequest::Counters => self.counters().await,
             ControlRequest::Hello
@@ -233,6 +250,14 @@ impl NodeTarget {
 
     async fn execute(&self, request: Request) -> ControlResult {
         self.request(request).await.map(|_| json!({}))
+    }
+
+    /// Executes a request that creates a message, and returns the message's id.
+    async fn queue(&self, request: Request) -> ControlResult {
+        match self.request(request).await? {
+            Response::Queued(queued) => Ok(json!({"message_id": queued.message_id})),
+            _ => Err(ControlError::Unsupported),
+        }
     }
 
     async fn status(&self) -> Result<Box<Status>, ControlError> {

@@ -47,6 +47,26 @@ pub(crate) enum ControlRequest {
     Inbox { identity: String },
     #[serde(rename = "missing")]
     Missing { identity: String },
+    #[serde(rename = "message")]
+    Message { message_id: String },
+    #[serde(rename = "read")]
+    Read { message_id: String },
+    #[serde(rename = "reply")]
+    Reply { message_id: String, text: String },
+    #[serde(rename = "react")]
+    React { message_id: String, emoji: String },
+    #[serde(rename = "edit")]
+    Edit { message_id: String, text: String },
+    #[serde(rename = "delete")]
+    Delete {
+        message_id: String,
+        #[serde(default)]
+        for_everyone: bool,
+    },
+    #[serde(rename = "timer")]
+    Timer { identity: String },
+    #[serde(rename = "timer.set")]
+    TimerSet { identity: String, seconds: u32 },
     #[serde(rename = "counters")]
     Counters,
     /// A request that is not in the annex, or only in a newer version of it.
