@@ -10,6 +10,7 @@ mod links;
 mod relays;
 mod safety;
 mod settings;
+mod unsaved;
 
 #[cfg(test)]
 mod tests;
@@ -109,6 +110,7 @@ pub(crate) struct NodeDriver {
     profile: Profile,
     /// The settings in effect for this run, regardless of later changes to the file.
     active_settings: Settings,
+    unsaved: unsaved::UnsavedChanges,
     /// The Tor settings have changed and apply to the next Tor instance.
     tor_change_pending: bool,
     table: LinkTable,
@@ -149,6 +151,7 @@ impl EventLoop {
             context,
             active_settings: profile.settings().clone(),
             profile,
+            unsaved: unsaved::UnsavedChanges::default(),
             tor_change_pending: false,
             table: LinkTable::default(),
             received: None,
@@ -162,7 +165,10 @@ impl EventLoop {
     /// released.
     pub(crate) fn run(mut self) -> (Profile, Result<(), StoreError>) {
         let result = self.run_until_stopped();
-        (self.engine.shut_down().profile, result)
+        let mut driver = self.engine.shut_down();
+        // The disk may have room again, and the next start would otherwise undo these changes.
+        driver.unsaved.retry(&driver.settings_file());
+        (driver.profile, result)
     }
 
     fn run_until_stopped(&mut self) -> Result<(), StoreError> {

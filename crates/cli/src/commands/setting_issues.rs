@@ -21,7 +21,11 @@ impl SettingIssues {
     pub(super) fn find(context: &Context, safety: Option<&Safety>) -> Self {
         let tor = safety.map(|safety| &safety.tor);
         let issues = Settings::load(&context.dir.join(SETTINGS_FILE))
-            .map(|settings| audit::check(&settings, &context.dir, tor))
+            .map(|mut settings| {
+                // Safety is on even if the node could not save that.
+                settings.server.safety_mode |= safety.is_some_and(|safety| safety.on);
+                audit::check(&settings, &context.dir, tor)
+            })
             .unwrap_or_default();
         let shown = safety.filter(|safety| safety.on).and_then(|safety| safety.tor.said.clone());
         Self { issues, shown }

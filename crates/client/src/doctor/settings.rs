@@ -16,7 +16,10 @@ pub(super) fn check(
     found: &mut Findings,
 ) {
     let safety = node.and_then(|node| node.safety.as_ref());
-    for Issue { severity, message, .. } in audit::check(settings, dir, safety.map(|now| &now.tor)) {
+    // Safety is on even if the node could not save that.
+    let mut in_use = settings.clone();
+    in_use.server.safety_mode |= safety.is_some_and(|now| now.on);
+    for Issue { severity, message, .. } in audit::check(&in_use, dir, safety.map(|now| &now.tor)) {
         // The node reports the same line as the reason Tor does not work.
         if safety.is_some_and(|now| now.tor.said.as_ref() == Some(&message)) {
             continue;

@@ -55,7 +55,13 @@ impl NodeDriver {
             key: "safety_mode".to_owned(),
             value: Value::Flag(on),
         };
-        match change.write(&self.settings_file()) {
+        let file = self.settings_file();
+        let written = if on {
+            self.unsaved.write_or_keep(change, &file)
+        } else {
+            self.unsaved.write(&change, &file)
+        };
+        match written {
             Ok(_) => self.request_safety(core, on),
             // Switching on takes effect even if the write fails.
             Err(error) if on => {
@@ -112,7 +118,7 @@ impl NodeDriver {
                 active_settings.retain(|known| *known != network);
                 Change::Distrust(network)
             };
-            let written = change.write(&self.settings_file());
+            let written = self.unsaved.write_or_keep(change, &self.settings_file());
             written.map_err(|error| QueryError::Refused(not_persisted(&error)))?;
         }
         Ok(Response::Safety(Box::new(Safety { networks: now, ..self.safety(core) })))

@@ -123,7 +123,7 @@ impl NodeDriver {
             }
             ChangeKind::Relays | ChangeKind::Safety | ChangeKind::NeedsRestart => {}
         }
-        let written = change.write(&self.settings_file());
+        let written = self.unsaved.write_or_keep(change, &self.settings_file());
         written.map(|settings| self.settings_line(&settings)).map_err(|error| not_persisted(&error))
     }
 
@@ -134,7 +134,7 @@ impl NodeDriver {
         request: &Request,
     ) -> Result<Response, QueryError> {
         let change = change_of(request).map_err(QueryError::Refused)?;
-        let settings = change.write(&self.settings_file());
+        let settings = self.unsaved.write(&change, &self.settings_file());
         let settings = settings.map_err(|error| QueryError::Refused(refused(&error)))?;
         self.apply_tor_settings(&settings);
         match ChangeKind::of(&change) {
@@ -194,13 +194,14 @@ impl NodeDriver {
 
     /// Persists a setting that is already in effect.
     pub(super) fn persist_setting(
-        &self,
+        &mut self,
         section: &str,
         key: &str,
         value: String,
     ) -> Result<(), RequestError> {
-        let written =
-            tortalk_settings::set(&self.settings_file(), section, key, &Value::Text(value));
+        let (section, key, value) = (section.to_owned(), key.to_owned(), Value::Text(value));
+        let change = Change::Set { section, key, value };
+        let written = self.unsaved.write_or_keep(change, &self.settings_file());
         written.map(drop).map_err(|error| not_persisted(&error))
     }
 
@@ -234,7 +235,9 @@ impl NodeDriver {
             tor_socks: server.tor_socks.as_ref().map(ToString::to_string),
             bridges: settings.tor.bridges.clone(),
             relays: settings.all_relays().into_iter().map(relay).collect(),
-            restart: comparable(settings) != comparable(&self.active_settings),
+            // A restart could undo an unsaved change, and so turn Safety off.
+            restart: self.unsaved.is_empty()
+                && comparable(settings) != comparable(&self.active_settings),
         }))
     }
 }

@@ -7,7 +7,7 @@ use std::{fs, io};
 
 use serde_json::json;
 
-use crate::common::{Home, Outcome, Profile, RunningNode};
+use crate::common::{Home, Outcome, Profile, RunningNode, wait_until};
 
 const BRIDGES: &str = "[tor]\nbridges = [\"127.0.0.1:1\"]\n";
 const CONFLICT: &str = "`bridges` in settings.toml cannot be applied to the Tor that `tor_socks` \
@@ -140,4 +140,25 @@ fn saving_data_without_a_relay_is_reported_as_unused() {
     };
     assert_eq!(issue(""), "tor.save_data");
     assert_eq!(issue("[server]\nurl = \"http://127.0.0.1:1\"\n"), json!(null));
+}
+
+#[test]
+fn safety_that_could_not_be_saved_is_reported_as_on_and_is_saved_at_the_stop() {
+    let home = Home::new();
+    let profile = home.profile("p");
+    let socks = SocksPort::new();
+    profile.settings(&socks.setting());
+    let mut node = profile.start();
+    profile.settings("not TOML");
+    let refused = profile.run(&["safety", "on"]);
+    assert!(refused.stderr.contains("applies only until torTalk stops"), "{refused:?}");
+    profile.settings(&socks.setting());
+    drop(socks);
+    wait_until("Safety", || profile.json(&["safety"])[0]["on"] == true);
+    for command in ["safety", "doctor"] {
+        let said = profile.run(&[command]).stdout;
+        assert!(!said.contains("Safety is off") && !said.contains("differs from"), "{said}");
+    }
+    assert_eq!(node.stop(), Some(0));
+    assert_eq!(profile.json(&["safety"])[0]["on"], true);
 }

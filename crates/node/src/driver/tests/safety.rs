@@ -246,6 +246,23 @@ fn safety_switches_on_even_if_it_cannot_be_persisted() {
 }
 
 #[test]
+fn an_unsaved_switch_asks_for_no_restart_and_is_saved_with_the_next_change() {
+    let carry = Request::Set { key: "network.carry".to_owned(), value: json!(false) };
+    for (next, stays_on) in [(carry, true), (Request::SetSafety { on: false }, false)] {
+        let (mut bench, _egress) = Bench::with_egress(false);
+        let file = bench.driver().settings_file();
+        let intact = fs::read(&file).unwrap();
+        fs::write(&file, "not TOML").unwrap();
+        bench.ask(Request::SetSafety { on: true }).unwrap_err();
+        fs::write(&file, intact).unwrap();
+        let Ok(Response::Settings(line)) = bench.ask(Request::Settings) else { panic!() };
+        assert_eq!((line.safety_mode, line.restart), (false, false));
+        bench.ask(next).unwrap();
+        assert_eq!(bench.safety_in_file(), stays_on);
+    }
+}
+
+#[test]
 fn networks_and_the_onion_service_are_reported() {
     let (mut bench, outlet) = Bench::with_egress(true);
     let network = protocol::NetworkLine {

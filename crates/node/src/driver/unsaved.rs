@@ -1,0 +1,58 @@
+//! Settings that are in effect but could not be written, for example because the disk is full.
+
+use std::path::Path;
+
+use tortalk_settings::{Change, SetError, Settings};
+
+/// The changes that `settings.toml` lacks: at most one per setting.
+#[derive(Default)]
+pub(super) struct UnsavedChanges(Vec<Change>);
+
+impl UnsavedChanges {
+    pub(super) const fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    /// Writes a change that applies only if it is saved, and then the unsaved ones.
+    pub(super) fn write(&mut self, change: &Change, file: &Path) -> Result<Settings, SetError> {
+        let settings = change.write(file)?;
+        self.forget(change);
+        Ok(self.retry(file).unwrap_or(settings))
+    }
+
+    /// Like [`Self::write`], for a change that applies in any case. If it fails, it is retried.
+    pub(super) fn write_or_keep(
+        &mut self,
+        change: Change,
+        file: &Path,
+    ) -> Result<Settings, SetError> {
+        self.write(&change, file).inspect_err(|_| {
+            self.forget(&change);
+            self.0.push(change.clone());
+        })
+    }
+
+    /// Writes the unsaved changes. Returns the file's new settings if any was written.
+    pub(super) fn retry(&mut self, file: &Path) -> Option<Settings> {
+        let mut written = None;
+        self.0.retain(|change| change.write(file).map(|new| written = Some(new)).is_err());
+        written
+    }
+
+    fn forget(&mut self, newer: &Change) {
+        self.0.retain(|older| !is_same_setting(older, newer));
+    }
+}
+
+fn is_same_setting(a: &Change, b: &Change) -> bool {
+    use Change::{Distrust, Reset, Set, Trust};
+    match (a, b) {
+        (
+            Set { section, key, .. } | Reset { section, key },
+            Set { section: other_section, key: other_key, .. }
+            | Reset { section: other_section, key: other_key },
+        ) => (section, key) == (other_section, other_key),
+        (Trust(a) | Distrust(a), Trust(b) | Distrust(b)) => a == b,
+        _ => false,
+    }
+}
