@@ -15,9 +15,10 @@ use crate::design::theme::Motion;
 use crate::design::{self, LayoutDirection};
 use crate::i18n::{Translator, time_format};
 use crate::input::InputQueue;
+use crate::notice_text::NoticeText;
 pub use crate::options::Options;
-use crate::platform::PlatformServices;
-use crate::prefs::{Animations, Notifications, Prefs, Theme};
+use crate::platform::{PlatformServices, prefs_file};
+use crate::prefs::{Animations, Notifications, Prefs, PrefsFile, Theme};
 use crate::state::{
     Action, BackendEvent, Dialog, Effect, Export, NoticeScope, PlatformCommand, ProfileStage, State,
 };
@@ -42,6 +43,7 @@ pub struct App {
     words: Arc<Translator>,
     backend: Backend,
     platform: PlatformServices,
+    prefs_file: Option<PrefsFile>,
     events: mpsc::Receiver<BackendEvent>,
     notes_saved_at: Instant,
     status_polled_at: Instant,
@@ -83,7 +85,8 @@ impl App {
         });
         let backlog = Backlog::new(now());
         let around = PlatformServices::new(&options, sender.clone());
-        let prefs = around.prefs();
+        let (prefs_file, prefs) =
+            prefs_file(options.folder.as_deref()).map(PrefsFile::open).unzip();
         let profile = options.profile.clone().or(options.implied_profile);
         let start = BackendConfig { profile, folder: options.folder.clone() };
         let backend = Backend::start(start, sender.clone());
@@ -96,6 +99,7 @@ impl App {
             words: Arc::new(Translator::for_language("")),
             backend,
             platform: around,
+            prefs_file,
             events: news,
             notes_saved_at: Instant::now(),
             status_polled_at: Instant::now(),
@@ -106,7 +110,7 @@ impl App {
             starting_hidden: options.hidden,
             reduced_motion: false,
         };
-        app.state.prefs = prefs;
+        app.state.prefs = prefs.unwrap_or_default();
         app
     }
 
@@ -151,12 +155,34 @@ impl App {
         self.visibility.is_quitting
     }
 
-    /// Stores preferences whose change needs no repaint.
-    pub(crate) fn save_prefs(&mut self, prefs: Prefs) {
-        if prefs != self.state.prefs {
-            self.platform.save(&prefs);
-            self.state.prefs = prefs;
+    /// Stores preferences that differ only in the window's geometry.
+    pub(crate) fn save_geometry(&mut self, prefs: Prefs) {
+        if prefs == self.state.prefs {
+            return;
         }
+        // The user did not ask to save anything, so a failure is only logged.
+        if let Some(Err(error)) = self.prefs_file.as_mut().map(|file| file.save(&prefs)) {
+            tracing::warn!(%error, "could not save the window's geometry");
+        }
+        self.state.prefs = prefs;
+    }
+
+    fn save_prefs(&mut self, ctx: &Context, prefs: &Prefs) {
+        let Some(file) = &mut self.prefs_file else { return };
+        if let Err(error) = file.save(prefs) {
+            let detail = format!("{}: {error}", file.path().display());
+            let line = NoticeText::detailed("error-settings-save", detail);
+            let orders = self.state.handle_event(BackendEvent::Failed(NoticeScope::Page, line));
+            self.execute(ctx, orders);
+        }
+    }
+
+    /// Returns the notification setting, which the app of another profile may have changed.
+    fn refresh_notification_setting(&mut self) -> Notifications {
+        if let Some(file) = &mut self.prefs_file {
+            file.follow_notifications(&mut self.state.prefs);
+        }
+        self.state.prefs.notifications
     }
 
     /// Returns the application state, for tests.
@@ -202,14 +228,14 @@ impl App {
 
     fn execute(&mut self, ctx: &Context, orders: Vec<Effect>) {
         for order in orders {
-            let how = self.state.prefs.notifications;
             match order {
                 Effect::Platform(machine) => self.execute_platform_command(ctx, machine),
                 Effect::Notify { who, name, text, message_id } => {
+                    let how = self.refresh_notification_setting();
                     self.platform.notify(&self.words, how, (&who, &message_id), &name, &text);
                 }
                 Effect::NotifyReaction { who, name, emoji, message_id } => {
-                    let text = match how {
+                    let text = match self.refresh_notification_setting() {
                         Notifications::All => tr!(self.words, "notify-reaction", emoji = &emoji),
                         Notifications::Names => self.words.tr("notify-reacted").into_owned(),
                         // "You have a new message" would be untrue.
@@ -224,7 +250,10 @@ impl App {
                     );
                 }
                 Effect::ReviseNotification { who, message_id, text } => {
-                    self.platform.revise(&who, &message_id, text);
+                    let shows_text = self.refresh_notification_setting() == Notifications::All;
+                    if shows_text || text.is_none() {
+                        self.platform.revise(&who, &message_id, text);
+                    }
                 }
                 Effect::WithdrawNotification(who) => self.platform.withdraw(&who),
                 order => self.backend.submit(order),
@@ -241,7 +270,7 @@ impl App {
                 self.state.handle_event(BackendEvent::Succeeded(NoticeScope::Dialog, copied));
             }
             PlatformCommand::Prefs(prefs) => {
-                self.platform.save(&prefs);
+                self.save_prefs(ctx, &prefs);
                 self.apply_prefs(ctx, *prefs);
             }
             PlatformCommand::Quit => self.visibility.quit(ctx),
@@ -254,8 +283,10 @@ impl App {
         let looking = self.visibility.is_open()
             && !self.visibility.is_asking
             && visibility::has_focus(ctx)
+            && visibility::is_on_screen(ctx)
             && !self.idle.is_idle();
         if looking != self.state.is_attended {
+            self.refresh_notification_setting();
             let orders = self.state.handle_action(Action::SetAttended(looking));
             self.execute(ctx, orders);
         }
@@ -348,6 +379,8 @@ impl App {
         for action in out {
             self.dispatch(&ctx, action);
         }
+        let orders = self.state.notify_of_unseen();
+        self.execute(&ctx, orders);
     }
 
     fn show_close_prompt(&mut self, ui: &Ui) {

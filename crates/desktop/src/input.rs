@@ -18,6 +18,14 @@ const SETTLE_FRAMES: u8 = 2;
 pub(crate) struct InputQueue {
     pending: VecDeque<Event>,
     settle_frames: u8,
+    /// True if the current frame delivers a key, text or a click.
+    is_delivering: bool,
+}
+
+/// True while input is being applied that the user may have aimed at an earlier frame.
+pub(crate) fn is_applying(ctx: &Context) -> bool {
+    ctx.with_plugin(|queue: &mut InputQueue| queue.is_delivering || !queue.pending.is_empty())
+        .unwrap_or(false)
 }
 
 /// The batching rule for an event.
@@ -43,6 +51,7 @@ impl Plugin for InputQueue {
     fn input_hook(&mut self, _: &Context, input: &mut RawInput) {
         input.events.drain(..).for_each(|event| self.push(event));
         input.events = self.next_batch();
+        self.is_delivering = input.events.iter().any(|event| class(event) != EventClass::Passive);
     }
 
     fn on_end_pass(&mut self, ui: &mut eframe::egui::Ui) {

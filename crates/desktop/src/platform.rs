@@ -13,7 +13,7 @@ use crate::backend::{DEFAULT_PROFILE, EventSender, profiles_dir};
 use crate::i18n::Translator;
 use crate::notice_text::NoticeText;
 use crate::options::Options;
-use crate::prefs::{self, Notifications, Prefs};
+use crate::prefs::{self, Notifications};
 use crate::state::{BackendEvent, Export, GreyFrame, NoticeScope, PersonId, PlatformCommand};
 use crate::system::APP_NAME;
 use crate::system::autostart::Autostart;
@@ -42,7 +42,6 @@ const NOT_RECEIVING: &str = "not-receiving";
 /// Platform services: notifications, tray, clipboard, camera and files.
 pub struct PlatformServices {
     sender: EventSender,
-    prefs_file: Option<PathBuf>,
     notifier: Notifier,
     /// The subject of each contact's notification.
     notified: BTreeMap<PersonId, NotifiedMessage>,
@@ -95,7 +94,6 @@ impl PlatformServices {
             },
         );
         Self {
-            prefs_file: prefs_file(options.folder.as_deref()),
             sender,
             notifier,
             notified: BTreeMap::new(),
@@ -107,21 +105,6 @@ impl PlatformServices {
             camera_watch: None,
             sheet_folder: None,
             shown: None,
-        }
-    }
-
-    /// Loads the preferences.
-    pub fn prefs(&self) -> Prefs {
-        self.prefs_file.as_deref().map_or_else(Prefs::default, Prefs::load)
-    }
-
-    /// Saves the preferences.
-    pub fn save(&self, prefs: &Prefs) {
-        let Some(file) = &self.prefs_file else { return };
-        if let Err(error) = prefs.save(file) {
-            let line =
-                NoticeText::detailed("error-settings-save", format!("{}: {error}", file.display()));
-            self.sender.send(BackendEvent::Failed(NoticeScope::Page, line));
         }
     }
 

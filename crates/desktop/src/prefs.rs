@@ -2,7 +2,7 @@
 
 use std::fs;
 use std::io;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use serde::{Deserialize, Serialize};
 
@@ -27,9 +27,9 @@ pub struct Prefs {
     pub notifications: Notifications,
     /// Keeps torTalk running when the window is closed.
     pub background: bool,
-    /// Width and height of the window when it was last closed, in points.
+    /// Width and height of the window, in points.
     pub size: Option<[f32; 2]>,
-    /// Position of the window when it was last closed, in points.
+    /// Position of the window, in points.
     pub place: Option<[f32; 2]>,
     /// The window was maximised; `size` and `place` are those from before that.
     pub maximized: bool,
@@ -112,21 +112,7 @@ impl Default for Prefs {
 impl Prefs {
     /// Reads the file. Missing or unreadable values fall back to the defaults.
     pub fn load(file: &Path) -> Self {
-        let read = fs::read_to_string(file).map(|text| toml::from_str::<Self>(&text));
-        let mut prefs = match read {
-            Ok(Ok(prefs)) => prefs,
-            Ok(Err(error)) => {
-                tracing::warn!(
-                    "{}: {}: using the default preferences",
-                    file.display(),
-                    error.message()
-                );
-                Self::default()
-            }
-            Err(_) => Self::default(),
-        };
-        prefs.scale = if prefs.scale.is_finite() { prefs.scale.clamp(0.5, 3.0) } else { 1.0 };
-        prefs
+        Self::read(file).unwrap_or_default()
     }
 
     /// Replaces the file atomically.
@@ -143,11 +129,100 @@ impl Prefs {
         fs::write(&beside, text)?;
         fs::rename(&beside, file)
     }
+
+    fn read(file: &Path) -> Option<Self> {
+        let mut prefs: Self = toml::from_str(&fs::read_to_string(file).ok()?)
+            .inspect_err(|error| {
+                tracing::warn!("{}: {}: ignoring the file", file.display(), error.message());
+            })
+            .ok()?;
+        prefs.scale = if prefs.scale.is_finite() { prefs.scale.clamp(0.5, 3.0) } else { 1.0 };
+        Some(prefs)
+    }
+
+    /// Returns these preferences with the values in which `new` differs from `old`.
+    fn with_changes(self, old: &Self, new: &Self) -> Self {
+        fn pick<T: PartialEq>(stored: T, old: T, new: T) -> T {
+            if new == old { stored } else { new }
+        }
+        let geometry = |prefs: &Self| (prefs.size, prefs.place, prefs.maximized);
+        let (size, place, maximized) = pick(geometry(&self), geometry(old), geometry(new));
+        Self {
+            theme: pick(self.theme, old.theme, new.theme),
+            animations: pick(self.animations, old.animations, new.animations),
+            scale: pick(self.scale, old.scale, new.scale),
+            language: pick(&self.language, &old.language, &new.language).clone(),
+            clock: pick(self.clock, old.clock, new.clock),
+            notifications: pick(self.notifications, old.notifications, new.notifications),
+            background: pick(self.background, old.background, new.background),
+            size,
+            place,
+            maximized,
+        }
+    }
+}
+
+/// The preferences file, which the apps of other profiles change too.
+pub(crate) struct PrefsFile {
+    path: PathBuf,
+    /// This app's preferences when it last loaded or saved them.
+    saved: Prefs,
+}
+
+impl PrefsFile {
+    /// Loads the file.
+    pub(crate) fn open(path: PathBuf) -> (Self, Prefs) {
+        let prefs = Prefs::load(&path);
+        (Self { path, saved: prefs.clone() }, prefs)
+    }
+
+    pub(crate) fn path(&self) -> &Path {
+        &self.path
+    }
+
+    /// Writes only the values that this app has changed.
+    pub(crate) fn save(&mut self, prefs: &Prefs) -> io::Result<()> {
+        let stored = Prefs::read(&self.path).unwrap_or_else(|| self.saved.clone());
+        stored.with_changes(&self.saved, prefs).save(&self.path)?;
+        self.saved.clone_from(prefs);
+        Ok(())
+    }
+
+    /// Adopts the notification setting from the file, unless this app's own is not saved yet.
+    pub(crate) fn follow_notifications(&mut self, prefs: &mut Prefs) {
+        if prefs.notifications == self.saved.notifications
+            && let Some(stored) = Prefs::read(&self.path)
+        {
+            prefs.notifications = stored.notifications;
+            self.saved.notifications = stored.notifications;
+        }
+    }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn two_apps_keep_each_others_changes() {
+        let dir = tempfile::tempdir().expect("a folder");
+        let path = dir.path().join(FILE);
+        let (mut first, mut moved) = PrefsFile::open(path.clone());
+        let (mut second, mut private) = PrefsFile::open(path.clone());
+        private.notifications = Notifications::Hidden;
+        second.save(&private).expect("it can be written");
+        moved.place = Some([5.0, 5.0]);
+        first.save(&moved).expect("it can be written");
+        let both = Prefs { place: moved.place, ..private };
+        assert_eq!(Prefs::load(&path), both);
+
+        first.follow_notifications(&mut moved);
+        assert_eq!(moved, both);
+        // A damaged file must not make notifications show more.
+        fs::write(&path, "theme = 7").expect("it can be written");
+        first.follow_notifications(&mut moved);
+        assert_eq!(moved, both);
+    }
 
     #[test]
     fn prefs_round_trip_and_invalid_values_fall_back_to_defaults() {

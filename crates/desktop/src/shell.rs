@@ -6,7 +6,7 @@
 mod clipboard;
 mod placement;
 
-use std::time::Instant;
+use std::time::{Duration, Instant};
 
 use eframe::UserEvent;
 use eframe::egui::{self, Context, RawInput, Ui, ViewportBuilder, ViewportCommand};
@@ -22,6 +22,10 @@ use crate::platform;
 use crate::system::{APP_ID, APP_NAME};
 use clipboard::CopiedText;
 use placement::{Monitor, Placement};
+
+/// The geometry is saved once it has been unchanged for this long. A session can end without
+/// closing the window.
+const GEOMETRY_SAVE_DELAY: Duration = Duration::from_secs(1);
 
 /// An error that prevents the app from showing a window.
 #[derive(Debug)]
@@ -112,7 +116,12 @@ impl Shell {
                 cc.egui_ctx.send_viewport_cmd(ViewportCommand::Minimized(true));
             }
             let copied = (raising == RaiseStrategy::ByReopening).then(CopiedText::default);
-            Ok(Box::new(Windowed { app: lent_app, placement: lent_placement, copied }))
+            Ok(Box::new(Windowed {
+                app: lent_app,
+                placement: lent_placement,
+                save_at: None,
+                copied,
+            }))
         });
         let mut handler = eframe::create_native(APP_NAME, options, create, &self.event_loop);
         let ended = self.event_loop.run_app_on_demand(&mut handler);
@@ -123,7 +132,7 @@ impl Shell {
         if !created {
             return Err(ShellError::NoOpenGl);
         }
-        app.save_prefs(placement.stored_in(&app.state().prefs));
+        app.save_geometry(placement.stored_in(&app.state().prefs));
         if app.is_closing() { Ok(()) } else { Err(ShellError::WindowLost) }
     }
 }
@@ -168,6 +177,8 @@ impl ApplicationHandler<UserEvent> for Windowless<'_> {
 struct Windowed<'a> {
     app: &'a mut App,
     placement: &'a mut Placement,
+    /// The time at which a changed placement is saved.
+    save_at: Option<Instant>,
     /// Present where the clipboard's content ends with the window.
     copied: Option<CopiedText>,
 }
@@ -179,11 +190,24 @@ impl eframe::App for Windowed<'_> {
 
     fn logic(&mut self, ctx: &Context, frame: &mut eframe::Frame) {
         self.app.logic(ctx, frame);
+        match self.save_at.map(|due| due.checked_duration_since(Instant::now())) {
+            Some(Some(left)) => ctx.request_repaint_after(left),
+            Some(None) => {
+                self.save_at = None;
+                self.app.save_geometry(self.placement.stored_in(&self.app.state().prefs));
+            }
+            None => {}
+        }
     }
 
     fn ui(&mut self, ui: &mut Ui, frame: &mut eframe::Frame) {
         if let Some(window) = frame.winit_window() {
+            let before = *self.placement;
             self.placement.track(window);
+            if *self.placement != before {
+                self.save_at = Some(Instant::now() + GEOMETRY_SAVE_DELAY);
+                ui.ctx().request_repaint_after(GEOMETRY_SAVE_DELAY);
+            }
         }
         self.app.ui(ui, frame);
         if let Some(copied) = &mut self.copied {

@@ -38,6 +38,7 @@ mod platform;
 mod recovery;
 mod thread;
 mod timeline;
+mod unseen;
 
 #[cfg(test)]
 mod tests;
@@ -149,6 +150,8 @@ pub struct State {
     pub node_is_shared: bool,
     /// True if the user is looking at the window.
     pub is_attended: bool,
+    /// New messages of the open conversation, which notify if they are out of view.
+    arrivals: unseen::Arrivals,
     /// Contacts with a lookup in flight.
     pending_lookups: BTreeSet<PersonId>,
 }

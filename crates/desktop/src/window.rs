@@ -11,10 +11,7 @@ use crate::design::text::registry;
 use crate::design::{LayoutDirection, theme};
 use crate::i18n::Translator;
 use crate::prefs::Prefs;
-use crate::state::{
-    Action, ConversationAction, Dialog, MessageAction, Page, PersonId, PlatformCommand,
-    ProfileStage, State,
-};
+use crate::state::{Action, Dialog, Page, PersonId, PlatformCommand, ProfileStage, State};
 
 mod backup;
 mod banners;
@@ -23,6 +20,7 @@ mod conversation;
 mod edit_menu;
 mod finding_text;
 mod form;
+mod list_order;
 mod matching;
 pub mod names;
 pub mod people;
@@ -76,6 +74,8 @@ pub struct ViewState {
     quick: quick::QuickViewState,
     /// True if a text field had the focus in the last frame.
     typing: bool,
+    /// True if a dialog was open in the last frame.
+    had_dialog: bool,
 }
 
 /// Renders the window and appends the user's actions to `out`.
@@ -120,9 +120,14 @@ fn show_profile(
 ) {
     let ViewContext { state, narrow, .. } = scene;
     memory.people.opened();
+    memory.people.move_greetings_to_drafts(state, out);
+    memory.sidebar.order.update(ui.ctx(), state);
+    if std::mem::replace(&mut memory.had_dialog, state.dialog.is_some()) && state.dialog.is_none() {
+        memory.chat.restore_focus();
+    }
     // An unconfirmed recovery sheet must not be replaced by another dialog.
     if state.dialog != Some(Dialog::Sheet) {
-        handle_shortcuts(ui, scene, out);
+        handle_shortcuts(ui, scene, &memory.sidebar.order, out);
     } else if state.can_lock() && ui.input_mut(|input| input.consume_shortcut(&LOCK)) {
         out.push(Action::Lock);
     }
@@ -171,21 +176,8 @@ fn show_profile(
         Some(dialog) => people::dialog(ui, dialog, scene, &mut memory.people, out),
     }
     people::handle_dropped_files(ui, scene, out);
-    let leads_to_composer = |action: &Action| {
-        matches!(
-            action,
-            Action::Navigate(_)
-                | Action::Message(
-                    _,
-                    MessageAction::Delete(_) | MessageAction::DeleteForEveryone(_)
-                )
-                | Action::Conversation(
-                    _,
-                    ConversationAction::SetTimer(_) | ConversationAction::Clear
-                )
-        )
-    };
-    if state.open_chat().is_none() || out.iter().any(leads_to_composer) {
+    let navigates = |action: &Action| matches!(action, Action::Navigate(_));
+    if state.open_chat().is_none() || out.iter().any(navigates) {
         memory.chat.focus_composer();
     }
     handle_escape(ui, scene, memory, out);
@@ -221,7 +213,12 @@ const LOCK: KeyboardShortcut = KeyboardShortcut::new(Modifiers::COMMAND, Key::L)
 const QUIT: KeyboardShortcut = KeyboardShortcut::new(Modifiers::COMMAND, Key::Q);
 
 /// Handles the global keyboard shortcuts.
-fn handle_shortcuts(ui: &Ui, scene: ViewContext<'_>, out: &mut Vec<Action>) {
+fn handle_shortcuts(
+    ui: &Ui,
+    scene: ViewContext<'_>,
+    order: &list_order::ListOrder,
+    out: &mut Vec<Action>,
+) {
     let pressed = |modifiers, key| {
         ui.input_mut(|input| input.consume_shortcut(&KeyboardShortcut::new(modifiers, key)))
     };
@@ -245,7 +242,7 @@ fn handle_shortcuts(ui: &Ui, scene: ViewContext<'_>, out: &mut Vec<Action>) {
             out.extend([Action::CloseDialog, Action::Navigate(Page::Settings)]);
         }
     }
-    let chats = scene.state.chats();
+    let chats = order.chats(scene.state);
     let chosen = chats.iter().position(|person| Some(&person.id) == scene.state.open_chat());
     let step = if pressed(Modifiers::ALT, Key::ArrowDown) {
         Some(chosen.map_or(0, |at| at + 1))

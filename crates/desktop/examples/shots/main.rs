@@ -48,8 +48,6 @@ impl Shots {
         side.set(ctx);
         ctx.set_theme(if scene.dark { ThemePreference::Dark } else { ThemePreference::Light });
         ctx.set_zoom_factor(scene.scale);
-        let size = scene.size.unwrap_or(SIZE);
-        ctx.send_viewport_cmd(ViewportCommand::InnerSize(size / scene.scale));
     }
 
     fn save_screenshot(&self, scene: &Scene, image: &ColorImage) {
@@ -96,6 +94,11 @@ impl eframe::App for Shots {
             scene.act(action);
         }
         self.frames += 1;
+        // The size is in points, so it waits until the scene's zoom factor is in effect.
+        if self.frames == 2 {
+            let size = scene.size.unwrap_or(SIZE) / scene.scale;
+            ctx.send_viewport_cmd(ViewportCommand::InnerSize(size));
+        }
         if self.frames == SETTLE_FRAMES {
             let taken = Arc::clone(&self.taken);
             ctx.request_screenshot(move |image| {

@@ -146,3 +146,8 @@ impl Visibility {
 pub(super) fn has_focus(ctx: &Context) -> bool {
     ctx.input(|input| input.viewport().focused.unwrap_or(true))
 }
+
+/// False if the window is minimised, rolled up or covered, which it can be with the focus.
+pub(super) fn is_on_screen(ctx: &Context) -> bool {
+    ctx.input(|input| input.viewport().visible().unwrap_or(true))
+}

@@ -13,6 +13,7 @@ pub mod hit_test;
 mod insertion;
 mod masked;
 pub mod registry;
+mod replacement;
 pub mod selection;
 
 #[cfg(test)]

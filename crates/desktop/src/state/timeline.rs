@@ -27,6 +27,8 @@ impl State {
                         text: message.text.clone().unwrap_or_default(),
                         message_id: message.message_id.clone(),
                     });
+                } else if !self.notes.is_muted(&who) {
+                    self.arrivals.pending.push((who.clone(), message.message_id.clone()));
                 }
                 person.chat.last = Some(Box::new(message.into()));
                 (person.chat.archived, person.chat.deleted) = (false, false);

@@ -60,6 +60,12 @@ impl ChatViewState {
     pub const fn focus_composer(&mut self) {
         self.compose.focus = true;
     }
+
+    /// Returns the focus to the composer after a dialog. During a search it does not, because Enter
+    /// would send the draft instead of going to the next result.
+    pub const fn restore_focus(&mut self) {
+        self.compose.focus |= !self.find.open;
+    }
 }
 
 /// The inputs for rendering an open conversation.

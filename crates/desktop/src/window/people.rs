@@ -9,7 +9,7 @@ use crate::design::{
     theme::{self, Typography},
     widgets::{Anchor, line_label},
 };
-use crate::state::{Action, Dialog, PersonId, PlatformCommand};
+use crate::state::{Action, Dialog, PersonId, PlatformCommand, State};
 
 mod add;
 mod contact;
@@ -43,6 +43,11 @@ impl PeopleViewState {
     /// Records that the hello page is not open.
     pub const fn leave(&mut self) {
         self.hello.leave();
+    }
+
+    /// Turns the unsent greetings to new contacts into drafts.
+    pub fn move_greetings_to_drafts(&mut self, state: &State, out: &mut Vec<Action>) {
+        self.hello.move_to_drafts(state, out);
     }
 
     /// Keeps only what the start and lock screens need.

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use eframe::egui::{Key, Rect, ScrollArea, Stroke, Ui, UiBuilder, pos2, vec2};
 
 use super::ViewContext;
+use super::list_order::ListOrder;
 use super::names::NameIndex;
 use crate::design::LayoutDirection;
 use crate::design::icons::{Icon, icon};
@@ -31,6 +32,8 @@ const OVERSCAN: f32 = 64.0;
 /// The sidebar's state between frames.
 #[derive(Default)]
 pub struct SidebarState {
+    /// The order of the rows, which the window updates even while the sidebar is hidden.
+    pub(super) order: ListOrder,
     /// The search query.
     typed: String,
     /// True if all contact requests are shown.
@@ -149,7 +152,7 @@ fn list(
     // Moved out so that rows can read it while they mutate the other state.
     let mut names = std::mem::take(&mut memory.names);
     names.update(scene.state);
-    memory.shows_archive = memory.shows_archive && !scene.state.archived_chats().is_empty();
+    memory.shows_archive = memory.shows_archive && !memory.order.archived(scene.state).is_empty();
     let near: BTreeSet<PersonId> = scene.state.nearby.keys().cloned().collect();
     let before = memory.near.replace(near.clone()).unwrap_or_else(|| near.clone());
     memory.newly_nearby = near.difference(&before).cloned().collect();

@@ -67,7 +67,7 @@ fn the_context_menu_and_the_middle_button_edit_text() {
 
 #[test]
 #[ignore = "slow: real windows"]
-fn the_insert_key_pastes_and_copies() {
+fn the_insert_and_delete_keys_paste_copy_and_cut() {
     let desktop = Desktop::new();
     let alice = desktop.profile("Alice");
     let _bob = alice.add_contact("Bob");
@@ -80,6 +80,10 @@ fn the_insert_key_pastes_and_copies() {
     app.type_text(" twice");
     app.key("ctrl+a ctrl+Insert");
     wait_eq(|| desktop.selection(Selection::Clipboard), "pasted twice");
+    app.type_text("cut");
+    app.key("ctrl+a shift+Delete");
+    app.wait_for_value(COMPOSER, "");
+    wait_eq(|| desktop.selection(Selection::Clipboard), "cut");
 }
 
 #[test]
@@ -99,4 +103,21 @@ fn a_www_link_opens_in_the_browser_unless_cancelled() {
         app.wait_for_absence("It leads to");
     }
     wait_eq(|| desktop.opened(), ["https://www.example.org/map?x=1"]);
+}
+
+#[test]
+#[ignore = "slow: real windows"]
+fn a_right_click_on_a_link_opens_the_menu_of_its_message() {
+    let desktop = Desktop::new();
+    let alice = desktop.profile("Alice");
+    let bob = alice.add_contact("Bob");
+    let app = desktop.launch(&alice);
+    app.click("Bob");
+    bob.send("https://example.org/a_(b), ok");
+    let bubble = app.bounds("Bob: https://example.org");
+    app.click_at(Button::Right, (bubble.x + 40, bubble.center().1));
+    app.wait_for("Forward");
+    app.click("Copy");
+    wait_eq(|| desktop.selection(Selection::Clipboard), "https://example.org/a_(b), ok");
+    assert!(!app.shows("It leads to"));
 }

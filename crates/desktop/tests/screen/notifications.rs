@@ -3,6 +3,8 @@
 use std::env::consts::ARCH;
 use std::fs;
 
+use tortalk_desktop::prefs::Notifications;
+
 use crate::harness::{Desktop, wait_eq, wait_until};
 
 #[test]
@@ -80,4 +82,58 @@ fn an_untouched_window_notifies_and_marks_read_at_the_next_input() {
     app.move_pointer((700, 300));
     wait_eq(|| alice.wait_for_message("While you are away").read, Some(true));
     wait_until("the notification to be withdrawn", || notifications.all()[0].closed);
+}
+
+#[test]
+#[ignore = "slow: real windows"]
+fn a_message_in_the_open_chat_notifies_if_it_is_out_of_view() {
+    let desktop = Desktop::new();
+    let notifications = desktop.notifications();
+    let alice = desktop.profile("Alice");
+    let bob = alice.add_contact("Bob");
+    desktop.set_prefs("notifications = \"all\"\n");
+    let app = desktop.launch(&alice);
+    app.click("Bob");
+    app.wait_for_focus("Message Bob");
+    let tall = format!("{}end", "line\n".repeat(100));
+    bob.send(&tall);
+    wait_eq(|| alice.wait_for_message(&tall).read, Some(true));
+    assert!(notifications.all().is_empty());
+
+    app.key("Prior");
+    app.wait_for("Scroll to the latest message");
+    bob.send("Below the view");
+    notifications.wait_for("Below the view");
+    app.key("Next Next Next");
+    wait_until("the notification to be withdrawn", || notifications.all()[0].closed);
+
+    app.wmctrl("-r", &["-b", "add,shaded"]);
+    wait_until("the window to roll up", || app.window_property("_NET_WM_STATE").contains("SHADED"));
+    bob.send("Rolled up");
+    notifications.wait_for("Rolled up");
+}
+
+#[test]
+#[ignore = "slow: real windows"]
+fn hiding_names_in_another_profiles_window_applies_here_and_is_kept() {
+    let desktop = Desktop::new();
+    let notifications = desktop.notifications();
+    let alice = desktop.profile("Alice");
+    let bob = alice.add_contact("Bob");
+    desktop.set_prefs("notifications = \"all\"\n");
+    let app = desktop.launch(&alice);
+    app.wait_for("Bob");
+    let other = desktop.launch(&desktop.profile("Dave"));
+    other.click("Settings");
+    other.click("Name and message");
+    other.click("No name or message");
+    wait_eq(|| desktop.prefs().notifications, Notifications::Hidden);
+    other.quit();
+
+    app.wmctrl("-r", &["-e", "0,120,90,900,600"]);
+    wait_eq(|| desktop.prefs().size, Some([900.0, 600.0]));
+    bob.send("Private");
+    assert_eq!(notifications.wait_for("You have a new message").title, "torTalk");
+    app.quit();
+    assert_eq!(desktop.prefs().notifications, Notifications::Hidden);
 }

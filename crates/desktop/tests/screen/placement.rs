@@ -81,3 +81,25 @@ fn geometry_and_maximized_state_are_remembered() {
     app.wmctrl("-r", &["-b", "remove,maximized_vert,maximized_horz"]);
     wait_eq(|| app.geometry(), chosen);
 }
+
+#[test]
+#[ignore = "slow: real windows"]
+fn the_geometry_is_remembered_if_the_window_is_never_closed() {
+    let desktop = Desktop::new();
+    let alice = desktop.profile("Alice");
+    let app = desktop.launch(&alice);
+    app.wait_for("Add contact");
+    app.wmctrl("-r", &["-e", "0,120,90,900,600"]);
+    wait_eq(|| desktop.prefs().size, Some([900.0, 600.0]));
+    app.wmctrl("-r", &["-e", "0,200,150,-1,-1"]);
+    wait_eq(|| desktop.prefs().place, Some([200.0, 150.0]));
+    let chosen = app.geometry();
+    app.wmctrl("-r", &["-b", "add,maximized_vert,maximized_horz"]);
+    wait_until("the maximised state to be saved", || desktop.prefs().maximized);
+    drop(app);
+
+    let app = desktop.launch(&alice);
+    wait_until("a maximised window", || is_maximized(&app));
+    app.wmctrl("-r", &["-b", "remove,maximized_vert,maximized_horz"]);
+    wait_eq(|| app.geometry(), chosen);
+}

@@ -1,6 +1,6 @@
 //! Typed text reaches the right conversation, in the right order, at a bounded cost.
 
-use crate::harness::{Desktop, Selection, wait_eq};
+use crate::harness::{Button, Desktop, Selection, wait_eq};
 
 #[test]
 #[ignore = "slow: real windows"]
@@ -37,6 +37,32 @@ fn a_backlog_of_input_is_applied_in_order() {
     });
     wait_eq(|| bob.received(), ["yes", "no"]);
     wait_eq(|| carol.received(), ["for Carol"]);
+}
+
+#[test]
+#[ignore = "slow: real windows"]
+fn a_backlog_of_input_is_applied_to_the_list_that_was_on_the_screen() {
+    let desktop = Desktop::new();
+    let alice = desktop.profile("Alice");
+    let (schmidt, weber) = (alice.add_contact("Anna Schmidt"), alice.add_contact("Anna Weber"));
+    let app = desktop.launch(&alice);
+    let first_row = app.bounds("Anna Weber").center();
+    app.click("Anna Schmidt");
+    app.wait_for_focus("Message Anna Schmidt");
+    assert!(first_row.1 < app.bounds("Anna Schmidt, No messages").center().1);
+    app.while_stopped(|| {
+        app.type_text("yes\nno\nmaybe\n");
+        app.click_at(Button::Left, first_row);
+        app.type_text("only for Weber\n");
+        app.key("ctrl+2");
+        app.type_text("last\n");
+        app.key("alt+Up");
+        app.type_text("bye\n");
+    });
+    wait_eq(|| weber.received(), ["only for Weber", "bye"]);
+    wait_eq(|| schmidt.received(), ["yes", "no", "maybe", "last"]);
+    schmidt.send("Now I am first");
+    wait_eq(|| app.bounds("Now I am first").center().1, first_row.1);
 }
 
 #[test]

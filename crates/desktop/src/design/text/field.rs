@@ -27,6 +27,7 @@ use super::{
     insertion::{self, InsertionRules},
     masked::Masked,
     registry::{self, Popup},
+    replacement,
     selection::selection,
 };
 use crate::design::{direction::LayoutDirection, theme::Typography};
@@ -105,6 +106,12 @@ impl TextEditor<'_> {
         if insertion::filter(ui, &rules) {
             let popup = Popup::TooLong { field: self.frame, limit: self.limit };
             registry::open_popup(ui.ctx(), id, popup);
+        }
+        if focused && replaced > 0 {
+            replacement::translate_cut_key(ui);
+            if !self.secret {
+                replacement::add_undo_step(ui, id, text);
+            }
         }
     }
 

@@ -54,7 +54,7 @@ pub(super) fn rows(
         response
             .widget_info(|| WidgetInfo::selected(Role::CheckBox, true, is_on, text.galley.text()));
         if is_on {
-            highlights.push(Shape::rect_filled(row, R_CONTROL, t.accent.gamma_multiply(0.08)));
+            highlights.push(Shape::rect_filled(row, R_CONTROL, t.accent.gamma_multiply(0.16)));
         }
         check_mark(ui, side.start(row, 18.0), is_on);
         focus_ring(ui, &response, row, R_CONTROL);

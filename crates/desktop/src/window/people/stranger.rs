@@ -16,7 +16,7 @@ use crate::design::{
     },
 };
 use crate::i18n::time_format;
-use crate::state::{Action, NoticeScope, Person, PersonId};
+use crate::state::{Action, NoticeScope, Person, PersonId, State};
 use crate::tr;
 use crate::window::ViewContext;
 
@@ -28,12 +28,34 @@ pub(super) const GREETING_BYTES_MAX: usize = 1_024;
 #[derive(Default)]
 pub(super) struct HelloState {
     to: Option<PersonId>,
-    greetings: BTreeMap<PersonId, String>,
+    greetings: BTreeMap<PersonId, Greeting>,
     /// True if the field has had the focus since the page was opened.
     has_focused: bool,
 }
 
+#[derive(Default)]
+struct Greeting {
+    text: String,
+    /// True if the text was submitted. It is kept, because the node may reject it.
+    is_submitted: bool,
+}
+
 impl HelloState {
+    /// Turns unsent greetings into drafts once their recipients are contacts, as when the
+    /// recipient's own request came first.
+    pub(super) fn move_to_drafts(&mut self, state: &State, out: &mut Vec<Action>) {
+        self.greetings.retain(|to, greeting| {
+            if state.people.get(to).is_none_or(Person::is_blocked) {
+                return !greeting.text.is_empty();
+            }
+            if !greeting.is_submitted && !greeting.text.trim().is_empty() {
+                let text = format!("{}{}", greeting.text, state.notes.draft(to));
+                out.push(Action::Draft(to.clone(), text));
+            }
+            false
+        });
+    }
+
     /// Records that another page is open.
     pub(super) const fn leave(&mut self) {
         self.has_focused = false;
@@ -69,8 +91,6 @@ pub(super) fn hello(
 ) {
     if memory.to.as_ref() != Some(who) {
         (memory.to, memory.has_focused) = (Some(who.clone()), false);
-        let is_pending = |to: &PersonId| !scene.state.people.contains_key(to);
-        memory.greetings.retain(|to, greeting| is_pending(to) && !greeting.is_empty());
     }
     let has_added_us = scene.state.nearby.get(who).is_some_and(|near| near.wants_contact);
     let head = if has_added_us { "side-nearby" } else { "people-request-head" };
@@ -194,7 +214,8 @@ fn greet(
     out: &mut Vec<Action>,
 ) {
     let tr = |id| scene.words.tr(id);
-    let greeting = memory.greetings.entry(who.clone()).or_default();
+    let Greeting { text: greeting, is_submitted } =
+        memory.greetings.entry(who.clone()).or_default();
     let long = greeting.trim().len() > GREETING_BYTES_MAX;
     let fault = long.then(|| tr("people-add-words-long"));
     let (name, hint) = (tr("people-add-words"), tr("people-add-words-hint"));
@@ -205,6 +226,7 @@ fn greet(
         field.error(fault.as_deref()).show(ui)
     });
     let field = field.inner;
+    *is_submitted &= !field.changed();
     if !memory.has_focused {
         field.request_focus();
         memory.has_focused = true;
@@ -216,6 +238,7 @@ fn greet(
     let pressed = ui.add_enabled_ui(!long, |ui| buttons(ui, &[(kind, Some(Icon::Hand), &go)]));
     if !long && (pressed.inner.is_some() || enter_pressed(ui, &field)) {
         out.push(add(who, greeting.trim()));
+        *is_submitted = true;
     }
     ui.add_space(16.0);
     paragraph(ui, Typography::Small, true, &tr("people-hello-learn"), 0.0);

@@ -304,6 +304,27 @@ fn a_greeting_is_kept_while_another_person_is_in_view() {
 }
 
 #[test]
+fn a_greeting_becomes_the_draft_unless_it_was_sent() {
+    let dana = PersonId::new(DANA);
+    for (is_sent, draft) in [(false, "We met at noon!"), (true, "!")] {
+        let mut window = window(on(Page::Hello(dana.clone())), "en", USUAL);
+        window.run();
+        write(&mut window, "We met at noon");
+        if is_sent {
+            press(&mut window, Key::Enter);
+        } else {
+            window.state_mut().state.handle_action(Action::Navigate(Page::Request(dana.clone())));
+            window.run();
+        }
+        let added = Response::Contact { contact: contact(DANA, "Dana") };
+        window.state_mut().state.handle_event(BackendEvent::Response(RequestTag::Added, Ok(added)));
+        window.run();
+        write(&mut window, "!");
+        assert_eq!(window.state().state.notes.draft(&dana), draft);
+    }
+}
+
+#[test]
 fn a_blocked_nearby_user_is_not_said_to_have_left() {
     let mut state = on(Page::Hello(bob()));
     state.people.get_mut(&bob()).expect("Bob").blocked = true;

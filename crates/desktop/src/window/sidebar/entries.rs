@@ -91,7 +91,7 @@ pub(super) fn all<'a>(
     };
     let typed = fold(&memory.typed);
     let entries = if typed.is_empty() && memory.shows_archive {
-        let chats = scene.state.archived_chats().into_iter().map(SidebarEntry::Chat);
+        let chats = memory.order.archived(scene.state).into_iter().map(SidebarEntry::Chat);
         [SidebarEntry::LeaveArchive].into_iter().chain(chats).collect()
     } else if typed.is_empty() {
         people(scene, memory, &quiet)
@@ -114,17 +114,17 @@ fn people<'a>(
 ) -> Vec<SidebarEntry<'a>> {
     let state = scene.state;
     let mut all = Vec::with_capacity(state.people.len() + 16);
-    // Newest request first.
-    let fold_more = !memory.requests_expanded && state.requests.len() > COLLAPSED_REQUESTS + 1;
-    let shown = if fold_more { COLLAPSED_REQUESTS } else { state.requests.len() };
-    all.extend(state.requests.iter().rev().take(shown).map(SidebarEntry::Request));
+    let requests = memory.order.requests(state);
+    let fold_more = !memory.requests_expanded && requests.len() > COLLAPSED_REQUESTS + 1;
+    let shown = if fold_more { COLLAPSED_REQUESTS } else { requests.len() };
+    all.extend(requests.iter().copied().take(shown).map(SidebarEntry::Request));
     if fold_more {
-        all.push(SidebarEntry::MoreRequests(state.requests.len() - shown));
+        all.push(SidebarEntry::MoreRequests(requests.len() - shown));
     }
     if !all.is_empty() {
         all.push(SidebarEntry::Gap);
     }
-    let (chats, archived) = (state.chats(), state.archived_chats().len());
+    let (chats, archived) = (memory.order.chats(state), memory.order.archived(state).len());
     let has_notes = chats.iter().any(|person| person.id.is_note_to_self());
     let alone = all.is_empty() && state.people.values().all(Person::is_blocked);
     all.extend(chats.into_iter().map(SidebarEntry::Chat));
@@ -137,9 +137,8 @@ fn people<'a>(
         Visible::Everyone => None,
     });
     // Peers with a pending request are already listed above.
-    let mut near: Vec<&NearbyPeer> = state.nearby_without_request().collect();
+    let near = memory.order.nearby(state);
     if !near.is_empty() {
-        near.sort_by_key(|near| &near.name);
         all.extend(near.into_iter().map(SidebarEntry::Nearby));
     } else if let Some(why) = hidden {
         all.extend([

@@ -10,6 +10,7 @@ use std::process::{Command, Stdio};
 use std::sync::{Condvar, Mutex, PoisonError};
 
 use tempfile::TempDir;
+use tortalk_desktop::prefs::Prefs;
 use zbus::{Connection, block_on, connection};
 
 use super::accessibility::ScreenReader;
@@ -73,6 +74,11 @@ impl Desktop {
     /// Writes `window.toml`.
     pub(crate) fn set_prefs(&self, toml: &str) {
         fs::write(self.data_dir().join("window.toml"), toml).expect("the folder is writable");
+    }
+
+    /// Reads `window.toml`.
+    pub(crate) fn prefs(&self) -> Prefs {
+        Prefs::load(&self.data_dir().join("window.toml"))
     }
 
     /// A profile with an identity of this name, which opens straight to the contact list.

@@ -142,3 +142,35 @@ fn a_space_continues_a_draft_while_nothing_has_the_focus() {
     write(&mut window, " ");
     assert_eq!(draft(&window), "hello ");
 }
+
+#[test]
+fn the_composer_gets_the_focus_back_after_a_dialog() {
+    let mut window = open_chat(numbers(3, 0));
+    write(&mut window, "hello!");
+    press(&mut window, Modifiers::COMMAND, Key::K);
+    press(&mut window, Modifiers::NONE, Key::Escape);
+    press(&mut window, Modifiers::NONE, Key::Backspace);
+    assert_eq!(draft(&window), "hello");
+
+    let rename = Action::OpenDialog(crate::state::Dialog::Rename(bob_id()));
+    window.state_mut().state.handle_action(rename);
+    window.run();
+    click(&mut window, "Cancel");
+    press(&mut window, Modifiers::NONE, Key::Enter);
+    assert_eq!(texts(&window).last(), Some(&"hello"));
+}
+
+#[test]
+fn undo_restores_a_selection_that_was_replaced_without_a_pause() {
+    for replace in [(|window| write(window, "nna")) as fn(&mut Window), |window| {
+        press(window, Modifiers::NONE, Key::Backspace)
+    }] {
+        let mut window = open_chat(numbers(3, 0));
+        write(&mut window, "A long sentence to ");
+        press(&mut window, Modifiers::COMMAND, Key::A);
+        replace(&mut window);
+        assert!(!draft(&window).contains("sentence"));
+        press(&mut window, Modifiers::COMMAND, Key::Z);
+        assert_eq!(draft(&window), "A long sentence to ");
+    }
+}
