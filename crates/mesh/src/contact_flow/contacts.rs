@@ -67,6 +67,9 @@ impl Mesh {
         {
             self.send_card_to(step, &identity)?;
         }
+        // Removing them may have cancelled a timer change.
+        // req: ACT-19
+        self.send_timer_state(step, &identity);
         if self.may_have_lost_texts(step.now) {
             self.request_catch_up(step, &identity, true);
         }
@@ -253,6 +256,8 @@ impl Mesh {
         self.contact_changed(step, identity);
         if first {
             self.links.clear_backoff_for(identity);
+            // req: ACT-19
+            self.send_timer_state(step, identity);
         }
         // The read that we are waiting for may be stuck at a relay that they have left.
         if is_awaited && relays != kept {

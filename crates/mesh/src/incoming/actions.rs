@@ -64,7 +64,15 @@ impl Mesh {
     // req: VER-03
     pub(super) fn apply_body<R: Read>(&mut self, step: &mut Step<'_, R>, opened: &OpenedMessage) {
         if let Body::TimerChange(timer) | Body::TimerState(timer) = opened.body() {
-            self.messages.timers.merge(step, opened.sender(), *timer);
+            let sender = opened.sender();
+            let is_new = self.messages.timers.merge(step, sender, *timer);
+            // They may have written it before a restore, and lost it.
+            // req: ACT-19
+            if is_new
+                && self.contact_book.get(&sender).is_some_and(|k| k.catch_up_sent_at.is_some())
+            {
+                self.send_timer_state(step, &sender);
+            }
         } else if opened.body().body_type().properties().modifies {
             let action = Box::new(incoming(step, opened));
             step.write(Write::PutAction { action, targets: self.targets_of(opened) });

@@ -42,17 +42,20 @@ impl Timers {
         self.settings.get(contact).map(|timer| timer.seconds).filter(|seconds| *seconds != 0)
     }
 
+    /// Adopts a timer if it outranks the current one. Returns true if it does.
     // req: ACT-16
     pub(crate) fn merge<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
         contact: IdentityKey,
         timer: TimerSetting,
-    ) {
+    ) -> bool {
         if self.settings.get(&contact) < Some(&timer) {
             self.settings.insert(contact, timer);
             step.write(Write::MergeTimer { contact, timer });
+            return true;
         }
+        false
     }
 
     /// Gives a successor the timer of its predecessor, unless its own is newer.
