@@ -141,7 +141,11 @@ fn check_event(event: &Event, ready: &Ready, store: &Store) -> CheckResult {
             // A later input of the same transaction may have replaced the sender with a successor.
             let stored =
                 stored.map(|stored| IncomingMessage { contact: message.contact, ..stored });
-            ensure(stored.as_ref() == Some(&**message), "a message was shown but not stored")
+            // A deletion that arrived first has erased the body, so only a marker is shown.
+            let annotations = store.annotations(&message.message_id);
+            let is_marker = annotations.map_err(|e| internal_error(&e))?.deleted;
+            let is_stored = is_marker || stored.as_ref() == Some(&**message);
+            ensure(is_stored, "a message was shown but not stored")
         }
         Event::StateChanged { message_id, .. } => {
             // If the state changes several times in one step, only the last is stored.
@@ -153,7 +157,9 @@ fn check_event(event: &Event, ready: &Ready, store: &Store) -> CheckResult {
             });
             let message = store.outgoing(message_id).map_err(|e| internal_error(&e))?;
             let stored = message.as_ref().map(DeliveryState::of);
-            if stored == last {
+            // A message that the user deletes is cancelled first.
+            let is_deleted = store.is_deleted(message_id).map_err(|e| internal_error(&e))?;
+            if stored == last || (stored.is_none() && is_deleted) {
                 return Ok(());
             }
             let seen = format!("shown as {last:?}, but the evidence says {stored:?}");

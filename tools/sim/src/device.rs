@@ -371,6 +371,14 @@ impl Device {
         Ok(Some(Activity { rounds: outbox.rounds, has_new_keys, crashed_for_ms }))
     }
 
+    /// Lets the engine finish its background work, for which a search waits.
+    pub(crate) fn finish_background_work(&mut self) {
+        let Some(engine) = &mut self.running else { return };
+        while engine.core().store().has_work() {
+            engine.do_background_work();
+        }
+    }
+
     /// The link actions that the device really performs: a liar alters them.
     pub(crate) fn apply_lies(&mut self, actions: Vec<LinkAction>) -> Vec<LinkAction> {
         match (&mut self.liar, &self.running) {

@@ -2,11 +2,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use tortalk_mesh::{DeliveryState, IncomingMessage, OutgoingMessage, Purpose, Write};
+use tortalk_mesh::{DeliveryState, IncomingMessage, NOTE_TO_SELF, OutgoingMessage, Purpose, Write};
 use tortalk_model::limits::TTL_MAX;
 use tortalk_model::{EnvelopeId, MessageId, UnixMillis};
-use tortalk_seal::{Body, BodyType};
+use tortalk_seal::{BodyType, Content};
 
+use crate::actions::unedited;
 use crate::stalls::StallTracker;
 use crate::time::Moment;
 use crate::violation::{CheckFailure, CheckResult, Invariant};
@@ -83,19 +84,19 @@ impl Ledger {
         self.envelopes.get(id).map_or_else(|| "e?".to_owned(), |fate| format!("e{}", fate.number))
     }
 
-    /// Returns the id under which the sender knows a text that arrived with the id `id`.
-    fn sender_id(&self, id: MessageId, text: &str) -> MessageId {
+    /// Returns the id under which the sender knows a text that reached `to` with the id `id`.
+    fn sender_id(&self, id: MessageId, text: &str, to: usize) -> MessageId {
         if !self.has_successors || self.messages.contains_key(&id) {
             return id;
         }
         let has_text =
-            |id: &&MessageId| self.messages.get(*id).is_some_and(|fate| fate.text == text);
+            |id: &&MessageId| self.messages.get(*id).is_some_and(|fate| fate.is(text, to));
         self.order.iter().rev().find(has_text).copied().unwrap_or(id)
     }
 
-    fn record_of(&mut self, message: &IncomingMessage) -> Option<&mut MessageRecord> {
-        let Body::Text(text) = &message.body else { return None };
-        let id = self.sender_id(message.message_id, text);
+    fn record_of(&mut self, message: &IncomingMessage, to: usize) -> Option<&mut MessageRecord> {
+        let Some(Content::Text { text, .. }) = message.body.content() else { return None };
+        let id = self.sender_id(message.message_id, &text, to);
         self.messages.get_mut(&id)
     }
 
@@ -130,7 +131,7 @@ impl Ledger {
                     self.commit_envelope(device, *envelope_id, None, UnixMillis(0));
                 }
                 Write::PutIncoming(message) => {
-                    if let Some(fate) = self.record_of(message)
+                    if let Some(fate) = self.record_of(message, device)
                         && fate.to == device
                     {
                         fate.stored.get_or_insert(at);
@@ -152,7 +153,7 @@ impl Ledger {
     ) {
         for write in writes {
             if let Write::PutIncoming(message) = write {
-                if let Some(fate) = self.record_of(message) {
+                if let Some(fate) = self.record_of(message, user) {
                     fate.stolen = true;
                 }
             } else {
@@ -162,7 +163,9 @@ impl Ledger {
     }
 
     fn record_written(&mut self, from: usize, to: usize, at: Moment, message: &OutgoingMessage) {
-        if message.body_type != BodyType::TEXT {
+        let is_text =
+            matches!(message.body_type, BodyType::TEXT | BodyType::REPLY | BodyType::TIMED);
+        if !is_text || message.contact == NOTE_TO_SELF {
             return;
         }
         let fate = MessageRecord {
@@ -224,14 +227,14 @@ impl Ledger {
             let twice = CheckFailure::new(Invariant::OnceOnly, "a request was shown twice");
             return if first { Ok(()) } else { Err(twice) };
         };
-        let local_id = self.sender_id(id, text);
+        let local_id = self.sender_id(id, text, device);
         let Some(fate) = self.messages.get_mut(&local_id) else {
             return Err(CheckFailure::new(
                 Invariant::Authentic,
                 "a message was shown that was never sent",
             ));
         };
-        if fate.to != device || text != fate.text {
+        if !fate.is(text, device) {
             let seen = "a message was shown with the wrong sender, recipient or text";
             return Err(CheckFailure::new(Invariant::Authentic, seen));
         }
@@ -347,6 +350,11 @@ pub(crate) struct Forwarder {
 }
 
 impl MessageRecord {
+    /// Returns true if it has this recipient and, apart from edits, this text.
+    fn is(&self, text: &str, to: usize) -> bool {
+        self.to == to && unedited(&self.text) == unedited(text)
+    }
+
     /// Returns true if the sender knows that it may not have arrived.
     pub(crate) const fn is_given_up(&self) -> bool {
         matches!(self.state, DeliveryState::Cancelled | DeliveryState::NotConfirmed)

@@ -18,6 +18,7 @@
 //! - [`measured`]: plans for figures
 //! - [`scenarios`]: plans in which messages have to go on as soon as a way is open
 //! - [`life`]: plans in which users change their keys, backups, relays and contacts
+//! - [`actions`]: plans in which they also reply, react, edit, delete and set timers
 //! - [`shrink`]: smaller plans that fail likewise
 //!
 //! This crate is for checks. It never ends up in a program that people run, and
@@ -25,6 +26,7 @@
 #![forbid(unsafe_code)]
 #![deny(missing_docs)]
 
+pub mod actions;
 mod byzantine;
 pub mod checks;
 mod device;

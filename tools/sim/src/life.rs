@@ -13,6 +13,7 @@ use clap::ValueEnum;
 
 pub use names::ParseCaseError;
 
+use crate::actions::Action;
 use crate::measured::quiet;
 use crate::plan::{
     Cards, CrashPoint, FinalPhase, Friends, Incident, Person, Plan, RelayLoss, WireKind,
@@ -21,11 +22,11 @@ use crate::rng::SimRng;
 use crate::time::{HOUR, MINUTE, Moment, SECOND};
 
 /// Time of the first event. The users are contacts by then, and each has a backup.
-const FIRST_EVENT_MS: u64 = MINUTE;
+pub(crate) const FIRST_EVENT_MS: u64 = MINUTE;
 /// Interval between the events of a [`Case`].
 const EVENT_INTERVAL_MS: u64 = 40 * SECOND;
 /// Time after the last injected failure in which dead links and relay backoffs run out.
-const FAILURES_FADE_MS: u64 = 3 * MINUTE;
+pub(crate) const FAILURES_FADE_MS: u64 = 3 * MINUTE;
 
 /// An event in the life of one user, the actor. Some concern one of the actor's contacts.
 ///
@@ -114,20 +115,38 @@ pub enum Route {
     Parted,
 }
 
-/// One life event with its circumstances.
+/// A life event or an action.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Event {
+    /// A change of keys, backups, relays or contacts.
+    Life(LifeEvent),
+    /// A change of a message or a conversation.
+    Action(Action),
+}
+
+/// One event with its circumstances.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct LifeStep {
     /// The user who acts.
     pub actor: usize,
-    /// The contact whom the event concerns, if it concerns one.
+    /// The contact whom the event concerns, if it concerns one. An action whose contact is the
+    /// actor applies to the notes to self.
     pub contact: usize,
     /// The event.
-    pub event: LifeEvent,
+    pub event: Event,
     /// The users who are online.
     pub presence: Presence,
+    /// A random number that chooses an action's target, or `None` for the default of [`Action`].
+    pub target: Option<u64>,
 }
 
-/// A sequence of life events between Alice and Bob. Its text form names the route and then each
+impl LifeStep {
+    pub(crate) const fn is_action(&self) -> bool {
+        matches!(self.event, Event::Action(_))
+    }
+}
+
+/// A sequence of events between Alice and Bob. Its text form names the route and then each
 /// step: `relay/bob:new-invite:online/alice:stolen:alone`.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Case {
@@ -157,7 +176,7 @@ impl Route {
         matches!(self, Self::Link | Self::Both)
     }
 
-    fn plan(self, seed: u64, users: usize, incidents: Vec<(Moment, Incident)>) -> Plan {
+    pub(crate) fn plan(self, seed: u64, users: usize, incidents: Vec<(Moment, Incident)>) -> Plan {
         let person = |user| Person {
             place: Some(if self.starts_on_lan() { 0 } else { user }),
             relays: match self {
@@ -190,7 +209,11 @@ impl Route {
 /// The variants of these routes and the [`Presence`] rotate, so that two events meet on every
 /// [`Route`], and each of them with every presence.
 pub fn pairs() -> Vec<Case> {
-    let (events, presences) = (LifeEvent::value_variants(), Presence::value_variants());
+    pairs_of(&LifeEvent::value_variants().iter().copied().map(Event::Life).collect::<Vec<_>>())
+}
+
+pub(crate) fn pairs_of(events: &[Event]) -> Vec<Case> {
+    let presences = Presence::value_variants();
     let mut cases = Vec::new();
     for (i, &first) in events.iter().enumerate() {
         for (j, &second) in events.iter().enumerate() {
@@ -206,6 +229,7 @@ pub fn pairs() -> Vec<Case> {
                         contact: 1 - actor,
                         event,
                         presence: presences[turn % presences.len()],
+                        target: None,
                     };
                     let steps =
                         vec![step(0, first, j + k), step(actor, second, i + (1 + actor) * k)];
@@ -228,9 +252,10 @@ pub fn plan(seed: u64) -> Plan {
     for _ in 0..dice.between(3..=8) {
         let actor = dice.index(users);
         let contact = (actor + 1 + dice.index(users - 1)) % users;
-        let event = *dice.pick(LifeEvent::value_variants());
+        let event = Event::Life(*dice.pick(LifeEvent::value_variants()));
         let presence = *dice.pick(Presence::value_variants());
-        incidents.push((at, Incident::Life(LifeStep { actor, contact, event, presence })));
+        let step = LifeStep { actor, contact, event, presence, target: None };
+        incidents.push((at, Incident::Life(step)));
         let longest = *dice.pick(&[5 * SECOND, MINUTE, MINUTE, 10 * MINUTE, 2 * HOUR]);
         at = at + dice.between(SECOND..=longest);
     }
@@ -270,7 +295,7 @@ mod tests {
         let mut seen: BTreeMap<_, [BTreeSet<u8>; 4]> = BTreeMap::new();
         for Case { route, steps } in pairs() {
             let [first, second] = steps[..] else { panic!("a pair has two steps") };
-            let pair = (first.event as u8, second.event as u8);
+            let pair = format!("{:?} {:?}", first.event, second.event);
             let met = [
                 route as u8,
                 first.presence as u8,

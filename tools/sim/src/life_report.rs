@@ -1,18 +1,19 @@
-//! Runs many plans with life events and reports those that fail.
+//! Runs many plans with life events or actions, and reports those that fail.
 
 use std::sync::Mutex;
 use std::time::Instant;
 
 use tortalk_sim::life::{self, Case};
 use tortalk_sim::rng::SimRng;
-use tortalk_sim::{Plan, TraceRetention};
+use tortalk_sim::{Plan, TraceRetention, actions};
 
 use crate::{Arguments, in_parallel, lock};
 
-/// A plan with life events.
+/// A plan with life events or actions.
 pub(crate) enum Run {
     Case(Case),
     Seed(u64),
+    ActionSeed(u64),
 }
 
 impl Run {
@@ -20,6 +21,7 @@ impl Run {
         match self {
             Self::Case(case) => case.plan(),
             Self::Seed(seed) => life::plan(*seed),
+            Self::ActionSeed(seed) => actions::plan(*seed),
         }
     }
 
@@ -28,6 +30,7 @@ impl Run {
         match self {
             Self::Case(case) => format!("--case {case}"),
             Self::Seed(seed) => format!("--life --seed {seed}"),
+            Self::ActionSeed(seed) => format!("--actions --seed {seed}"),
         }
     }
 }
@@ -71,10 +74,11 @@ fn select(arguments: &Arguments) -> Vec<Run> {
     let mut runs: Vec<Run> = match &arguments.pairs {
         Some(filter) => {
             let filter = filter.as_deref().unwrap_or_default();
-            let cases = life::pairs().into_iter();
+            let cases =
+                if arguments.actions { actions::pairs() } else { life::pairs() }.into_iter();
             cases.filter(|case| case.to_string().contains(filter)).map(Run::Case).collect()
         }
-        None => arguments.seed_range().map(Run::Seed).collect(),
+        None => arguments.seed_range().map(|seed| arguments.run_of(seed)).collect(),
     };
     if let Some(count) = arguments.sample {
         SimRng::new(arguments.sample_seed).shuffle(&mut runs);

@@ -57,13 +57,17 @@ struct Arguments {
     /// Sample life events from the seeds: changes of keys, backups, relays and contacts
     #[arg(long)]
     life: bool,
+    /// Sample message actions from the seeds, mixed with life events and failures. With --pairs:
+    /// run the pairs that have an action
+    #[arg(long, conflicts_with_all = ["table", "waits", "life", "case"])]
+    actions: bool,
     /// Run every ordered pair of life events, or the cases whose name contains this text
     #[arg(long, value_name = "TEXT", conflicts_with_all = ["seed", "seeds", "from"])]
     pairs: Option<Option<String>>,
-    /// Run one sequence of life events, such as relay/bob:new-invite:online/alice:stolen:alone
+    /// Run one sequence of events, such as relay/bob:new-invite:online/alice:stolen:alone
     #[arg(long, value_name = "CASE")]
     case: Option<Case>,
-    /// With --life or --pairs: run only this many, chosen by --sample-seed
+    /// With --life, --actions or --pairs: run only this many, chosen by --sample-seed
     #[arg(long, value_name = "N")]
     sample: Option<usize>,
     /// Seed that chooses the sample
@@ -81,8 +85,12 @@ impl Arguments {
 
     /// Returns the single run with life events that was requested, if any.
     fn life_run(&self) -> Option<Run> {
-        let seed = self.seed.filter(|_| self.life).map(Run::Seed);
+        let seed = self.seed.filter(|_| self.life || self.actions).map(|seed| self.run_of(seed));
         seed.or_else(|| self.case.clone().map(Run::Case))
+    }
+
+    const fn run_of(&self, seed: u64) -> Run {
+        if self.actions { Run::ActionSeed(seed) } else { Run::Seed(seed) }
     }
 }
 
@@ -93,7 +101,9 @@ fn main() -> ExitCode {
         _ if arguments.table => print_metrics(arguments.seed.unwrap_or(1)),
         (None, Some(seed)) => run_one_seed(seed, &arguments),
         _ if arguments.waits.is_some() => stall_report::run_scenarios(&arguments),
-        _ if arguments.life || arguments.pairs.is_some() => life_report::run_all(&arguments),
+        _ if arguments.life || arguments.actions || arguments.pairs.is_some() => {
+            life_report::run_all(&arguments)
+        }
         _ => run_many_seeds(&arguments),
     };
     if held { ExitCode::SUCCESS } else { ExitCode::FAILURE }

@@ -264,7 +264,7 @@ pub enum Incident {
         /// The user's device.
         device: usize,
     },
-    /// A life event. It may take a while, and delays the life events that follow.
+    /// A life event or an action. It may take a while, and delays those that follow.
     Life(LifeStep),
     /// A relay's clock is set.
     RelayClock {

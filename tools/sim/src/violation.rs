@@ -38,11 +38,18 @@ pub enum Invariant {
     /// limits of [`crate::stalls`], and no text is lost. Otherwise both are told that they are cut
     /// off, and exchanging invites restores this.
     Liveness,
-    /// Once a contact has a route to the rightful owner, it seals nothing to a stolen key.
+    /// Once a contact has a route to the rightful owner, it seals nothing to a stolen key. A note
+    /// to self is never sealed.
     Safety,
     /// A command has done what it promises, and no message stays at a relay from which its
     /// recipient will never fetch it.
     Truth,
+    /// Both sides see the latest edit, reactions and timer, and a marker only for a deletion.
+    Agreement,
+    /// A deleted text is in no response or event, and does not come back.
+    Erasure,
+    /// A text has the timer that its writer saw, and is deleted when that ends.
+    Expiry,
 }
 
 impl Invariant {
@@ -62,6 +69,9 @@ impl Invariant {
             Self::Liveness => "liveness",
             Self::Safety => "safety",
             Self::Truth => "truth",
+            Self::Agreement => "agreement",
+            Self::Erasure => "erasure",
+            Self::Expiry => "expiry",
         }
     }
 }

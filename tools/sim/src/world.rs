@@ -326,6 +326,7 @@ impl World {
         if self.devices[device].asleep {
             return Ok(());
         }
+        self.model_clock(device);
         let at = self.now;
         let by = |broken: CheckFailure| broken.into_violation(at, Some(device));
         let activity = self.devices[device].run(at, &mut self.owners).map_err(by)?;
@@ -368,6 +369,7 @@ impl World {
             self.ledger.record_commit(device, self.now, writes, whose);
         }
         self.observe_writes(device, writes)?;
+        self.model_writes(device, writes)?;
         for write in writes {
             if let Write::AddEvidence {
                 message_id,
@@ -458,6 +460,7 @@ impl World {
         let at = self.now;
         self.devices[device].start(at).map_err(|broken| broken.into_violation(at, Some(device)))?;
         self.routes_dirty = true;
+        self.model_start(device);
         self.wake(device)
     }
 

@@ -60,6 +60,7 @@ const LINK: &str = "xtask show kill --workers 2 --binary tortalk --path link";
 const CARRIER: &str = "xtask show kill --workers 2 --binary tortalk --path carrier";
 const RELAY: &str =
     "xtask show kill --workers 2 --binary tortalk --relay-binary tortalk-relay --path relay";
+const ACTIONS: &str = "tortalk-sim --actions --seeds 1000";
 
 /// Size options come last, because the last of a repeated option wins.
 const LONG_CHECKS: &[LongCheck] = &[
@@ -72,6 +73,7 @@ const LONG_CHECKS: &[LongCheck] = &[
     sampled_check("waits", "waits", "tortalk-sim --waits --seeds 1000", "--seeds 300"),
     sampled_check("pairs", "life-pairs", "tortalk-sim --pairs", "--sample 100"),
     sampled_check("life", "life-seeds", "tortalk-sim --life --seeds 1000", "--seeds 30"),
+    sampled_check("actions", "actions", ACTIONS, "--sample 20 --sample-seed SEED"),
     sampled_check("build", "readme-build", ".ci/step first_build", ""),
     sampled_check("build", "suite-readme", "conformance/steps", ""),
     sampled_check("build", "released-build", ".ci/step released_build", ""),
@@ -263,7 +265,8 @@ mod tests {
         assert_eq!(choose(&[]).map(|chosen| chosen.len()), Ok(LONG_CHECKS.len()));
         assert!(choose(&names(&["sim", "kil"])).is_err());
         assert_eq!(kinds(&names(&["waits", "kill"])), Ok(vec!["kill", "waits"]));
-        assert_eq!(kinds(&[]), Ok(vec!["kill", "crash", "sim", "waits", "pairs", "life", "build"]));
+        let all = vec!["kill", "crash", "sim", "waits", "pairs", "life", "actions", "build"];
+        assert_eq!(kinds(&[]), Ok(all));
         assert!(kinds(&names(&["kill-link"])).is_err());
     }
 

@@ -12,6 +12,7 @@ use tortalk_mesh::Visibility;
 use tortalk_profile::{
     Argon2Cost, KeySet, KeyStore as _, MemoryKeyStore, Passphrase, Profile, RecoveryError,
 };
+use tortalk_store::Store;
 
 use super::{Device, Disk, internal_error};
 use crate::rng::SimRng;
@@ -75,6 +76,14 @@ impl Device {
         }
         self.backup = Some(copy);
         Ok(())
+    }
+
+    /// Deletes the timed messages in the backup, as `tortalk backup` does.
+    pub(crate) fn delete_timed_messages_in_backup(&mut self) -> CheckResult {
+        let Some(backup) = &self.backup else { return Ok(()) };
+        let key = self.open_keys()?.profile_key().clone();
+        let store = Store::open(&backup.store, key, Box::new(SimRng::new(self.dice.next())));
+        store.and_then(|mut store| store.delete_timed_messages()).map_err(|e| internal_error(&e))
     }
 
     /// Restores the backup, or returns false if there is none.

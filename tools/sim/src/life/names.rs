@@ -5,7 +5,8 @@ use core::str::FromStr;
 
 use clap::ValueEnum;
 
-use super::{Case, LifeStep};
+use super::{Case, Event, LifeEvent, LifeStep};
+use crate::actions::Action;
 
 #[derive(Clone, Copy, ValueEnum)]
 enum Actor {
@@ -35,7 +36,11 @@ impl fmt::Display for Case {
         f.write_str(&name(&self.route))?;
         for step in &self.steps {
             let actor = if step.actor == 0 { Actor::Alice } else { Actor::Bob };
-            write!(f, "/{}:{}:{}", name(&actor), name(&step.event), name(&step.presence))?;
+            let event = match step.event {
+                Event::Life(event) => name(&event),
+                Event::Action(action) => name(&action),
+            };
+            write!(f, "/{}:{event}:{}", name(&actor), name(&step.presence))?;
         }
         Ok(())
     }
@@ -56,15 +61,25 @@ fn parse_step(text: &str) -> Result<LifeStep, ParseCaseError> {
         return Err(ParseCaseError::Step(text.to_owned()));
     };
     let actor = parse_word::<Actor>(actor)? as usize;
-    let (event, presence) = (parse_word(event)?, parse_word(presence)?);
-    Ok(LifeStep { actor, contact: 1 - actor, event, presence })
+    let (event, presence) = (parse_event(event)?, parse_word(presence)?);
+    Ok(LifeStep { actor, contact: 1 - actor, event, presence, target: None })
+}
+
+fn parse_event(word: &str) -> Result<Event, ParseCaseError> {
+    let event = parse_word(word).map(Event::Life).or_else(|_| parse_word(word).map(Event::Action));
+    event.map_err(|_| ParseCaseError::Word {
+        word: word.to_owned(),
+        expected: format!("{}, {}", names::<LifeEvent>(), names::<Action>()),
+    })
 }
 
 fn parse_word<T: ValueEnum>(word: &str) -> Result<T, ParseCaseError> {
-    T::from_str(word, false).map_err(|_| ParseCaseError::Word {
-        word: word.to_owned(),
-        expected: T::value_variants().iter().map(name).collect::<Vec<_>>().join(", "),
-    })
+    T::from_str(word, false)
+        .map_err(|_| ParseCaseError::Word { word: word.to_owned(), expected: names::<T>() })
+}
+
+fn names<T: ValueEnum>() -> String {
+    T::value_variants().iter().map(name).collect::<Vec<_>>().join(", ")
 }
 
 fn name(value: &impl ValueEnum) -> String {

@@ -24,6 +24,7 @@ impl World {
         for event in round.events.iter().filter(|_| !is_thief) {
             self.show(device, event)?;
             self.observe_event(device, event)?;
+            self.check_no_removed_text(device, event)?;
         }
         let mut links = round.links;
         if round.is_cut_short {

@@ -1,39 +1,57 @@
 //! Runs a plan with life events: the users, what they remember, and how they use their nodes.
 //!
 //! `events` and `recovery` perform the events, `reunion` ends the run and checks liveness, and
-//! `checks` has the checks of safety and truth.
+//! `checks` has the checks of safety and truth. `conversations` performs and checks actions.
 
 mod checks;
+mod conversations;
 mod events;
 mod recovery;
 mod reunion;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use tortalk_api::protocol::{Address, Request, RequestError, Response};
+use tortalk_api::protocol::{Address, NOTE_TO_SELF, Request, RequestError, Response};
 use tortalk_keys::recovery::Code;
 use tortalk_mesh::{Contact, ContactStatus};
 use tortalk_model::{IdentityKey, KeyId, RecoveryHash};
 
 use super::{Loss, SimEvent, WARM_UP_MS, World};
-use crate::device::{Device, PendingCommand, SealingKeys, internal_error};
-use crate::life::{LifeStep, Presence, Route};
+use crate::device::{Device, PendingCommand, internal_error};
+use crate::life::{Event, LifeStep, Presence, Route};
 use crate::plan::{Incident, Person};
 use crate::time::{Moment, SECOND};
 use crate::violation::{CheckFailure, Invariant, Violation};
+use conversations::Model;
 
 /// Time that a user lets pass between two actions.
 const PAUSE_MS: u64 = 8 * SECOND;
 /// Time for which a node is stopped while its user works on the profile.
 const RESTART_MS: u64 = SECOND;
 
+/// Requests that are too frequent for the trace.
+const UNTRACED_REQUESTS: [&str; 8] = [
+    "Address",
+    "Problems",
+    "Send",
+    "Timeline",
+    "Conversation",
+    "Conversations",
+    "Chats",
+    "Contacts",
+];
+
 /// The ground truth of a run with life events. It is empty in other runs.
 #[derive(Default)]
 pub(super) struct Life {
     /// The users, who have the first devices.
     users: Vec<User>,
-    /// All texts, by their content. A text keeps its content when a node gives it a new message id.
+    /// All texts, by a name that is their original content. A text keeps its content when a node
+    /// gives it a new message id.
     texts: BTreeMap<String, Text>,
+    /// The number of notes to self, which are not in `texts`.
+    notes: usize,
+    model: Model,
     /// The sealing keys that a thief has or may have.
     stolen_keys: BTreeSet<KeyId>,
     /// True once all users have had a route to each other for as long as a message may take.
@@ -86,6 +104,11 @@ struct Text {
 
 impl World {
     pub(super) fn run_life(&mut self, route: Route) -> Result<(), Violation> {
+        let is_action =
+            |incident: &Incident| matches!(incident, Incident::Life(step) if step.is_action());
+        if self.plan.incidents.iter().any(|(_, incident)| is_action(incident)) {
+            self.life.model = Model::new(self.devices.len());
+        }
         self.introduce_users()?;
         let mut steps = Vec::new();
         for (number, (at, incident)) in self.plan.incidents.iter().enumerate() {
@@ -98,8 +121,21 @@ impl World {
             self.run_until(at.max(self.now))?;
             self.run_step(step, route)?;
         }
+        if self.life.model.is_active() {
+            self.end_crashes()?;
+        }
         self.run_until(self.plan.heal_at.max(self.now + PAUSE_MS))?;
-        self.reunite(route)
+        self.reunite(route)?;
+        self.check_conversations()
+    }
+
+    /// Runs the remaining incidents, and drops the crashes that still wait for a commit.
+    fn end_crashes(&mut self) -> Result<(), Violation> {
+        let last = self.plan.incidents.last().map_or(self.now, |(at, _)| *at);
+        self.run_until(last.max(self.now) + PAUSE_MS)?;
+        self.devices.iter_mut().for_each(|device| device.crash = None);
+        // Steps take time, so the failures may have ended later than planned.
+        self.run_until(self.now + self.plan.heal_at.since(last))
     }
 
     /// Gives every user a recovery code, all others as contacts, a conversation and a backup.
@@ -131,6 +167,7 @@ impl World {
 
     fn run_step(&mut self, step: LifeStep, route: Route) -> Result<(), Violation> {
         self.record_trace(format_args!("--- {step:?}"));
+        let before = self.presence();
         for user in 0..self.life.users.len() {
             if step.presence == Presence::Alone && user != step.actor {
                 self.quit(user)?;
@@ -141,11 +178,26 @@ impl World {
                 self.ensure_running(user)?;
             }
         }
-        self.pause()?;
-        self.write_round()?;
-        self.run_until(self.now + SECOND)?;
-        self.perform(step)?;
-        self.write_round()
+        match step.event {
+            Event::Life(event) => {
+                self.pause()?;
+                self.write_round()?;
+                self.run_until(self.now + SECOND)?;
+                self.perform(step, event)?;
+                self.write_round()?;
+                self.check_views_under_way()
+            }
+            Event::Action(action) => {
+                // Without a pause, it can overtake or cross the previous action.
+                self.run_until(self.now + if self.presence() == before { 1 } else { PAUSE_MS })?;
+                self.act(step, action)
+            }
+        }
+    }
+
+    /// Returns the network of each device that runs.
+    fn presence(&self) -> Vec<Option<usize>> {
+        self.devices.iter().map(|device| device.place.filter(|_| device.is_on())).collect()
     }
 
     /// Returns each user with each contact whom they want.
@@ -175,21 +227,41 @@ impl World {
         device: usize,
         to: usize,
     ) -> Result<Option<(String, String)>, Violation> {
+        let text = self.next_text();
+        let Some(to) = self.record_text(device, to, &text)? else { return Ok(None) };
+        match self.command(device, Request::Send { to, text: text.clone() })? {
+            Response::Queued(queued) => Ok(Some((text, queued.message_id))),
+            other => Err(self.unexpected(device, &other)),
+        }
+    }
+
+    fn next_text(&self) -> String {
+        format!("t{:03}", self.life.texts.len() + self.life.notes)
+    }
+
+    /// Records a text that a device is about to write. Returns the recipient for the request, or
+    /// `None` if `to` is neither an accepted contact nor the writer.
+    fn record_text(
+        &mut self,
+        device: usize,
+        to: usize,
+        name: &str,
+    ) -> Result<Option<String>, Violation> {
         let entry = self.entry(device, to).filter(|c| c.standing == ContactStatus::Accepted);
-        let Some(identity) = entry.map(|contact| contact.identity) else { return Ok(None) };
-        let text = format!("t{:03}", self.life.texts.len());
+        let Some(identity) = entry.map(|contact| contact.identity) else {
+            if to != device {
+                return Ok(None);
+            }
+            self.life.notes += 1;
+            return self.model_text(device, to, name).map(|()| Some(NOTE_TO_SELF.to_owned()));
+        };
         let is_by_thief = self.devices[device].is_thief();
         let (is_there, was_there, is_owed) = (false, false, !is_by_thief);
         let is_forbidden = is_by_thief && self.life.is_reunited;
         let record =
             Text { from: device, to, identity, is_there, was_there, is_owed, is_forbidden };
-        self.life.texts.insert(text.clone(), record);
-        match self
-            .command(device, Request::Send { to: identity.to_string(), text: text.clone() })?
-        {
-            Response::Queued(queued) => Ok(Some((text, queued.message_id))),
-            other => Err(self.unexpected(device, &other)),
-        }
+        self.life.texts.insert(name.to_owned(), record);
+        self.model_text(device, to, name).map(|()| Some(identity.to_string()))
     }
 
     /// Returns the entries in a running device's contact list that belong to a user, newest
@@ -244,11 +316,14 @@ impl World {
         self.ensure_running(device)?;
         let described = format!("{request:?}");
         let verb = described.split(' ').next().unwrap_or_default();
-        if !matches!(request, Request::Address | Request::Problems | Request::Send { .. }) {
+        if !UNTRACED_REQUESTS.contains(&verb) {
             self.record_trace(format_args!("n{device} runs {verb}"));
         }
+        // A pending crash waits for a later commit, so that the user knows what has happened.
+        let crash = self.devices[device].crash.take();
         self.devices[device].submit(request, PendingCommand::Awaited);
         self.wake(device)?;
+        self.devices[device].crash = crash;
         let seen = match self.life.response.take() {
             Some(Ok(response)) => return Ok(response),
             Some(Err(error)) => format!("{verb} is refused: {error}"),
@@ -289,7 +364,7 @@ impl World {
 
     fn back_up(&mut self, user: usize) -> Result<(), Violation> {
         self.quit(user)?;
-        self.on_device(user, |device| device.back_up(SealingKeys::Omitted))?;
+        self.save_backup(user)?;
         self.restart(user)
     }
 

@@ -6,10 +6,10 @@ use tortalk_api::event::NodeEvent;
 use tortalk_api::protocol::{Request, Response};
 use tortalk_engine::format_relay_address;
 use tortalk_keys::card::Card;
-use tortalk_mesh::{DeliveryState, HeldEnvelope, Purpose, Visibility, Write};
+use tortalk_mesh::{DeliveryState, HeldEnvelope, Purpose, Read as _, Visibility, Write};
 use tortalk_model::IdentityKey;
 use tortalk_model::limits::INVITE_RELAYS_MAX;
-use tortalk_seal::{Body, BodyType};
+use tortalk_seal::{Body, BodyType, Content};
 use tortalk_store::{HistoryEntry, Rows};
 
 use crate::life::Route;
@@ -43,11 +43,17 @@ impl World {
                 Write::PutIncoming(message) => {
                     let (id, from) =
                         (&message.message_id.to_string()[..4], self.label(&message.contact));
-                    let text = if let Body::Text(text) = &message.body { text } else { "" };
+                    let content = message.body.content();
+                    let text = content.as_ref().and_then(Content::text).unwrap_or_default();
                     format!(
                         "stores {} #{id} from {from}",
                         body_name(message.body.body_type(), text)
                     )
+                }
+                Write::PutAction { action, .. } => {
+                    let (id, from) =
+                        (&action.message_id.to_string()[..4], self.label(&action.contact));
+                    format!("stores {} #{id} from {from}", body_name(action.body.body_type(), ""))
                 }
                 Write::PutEnvelope(held) if held.purpose != Purpose::Carried => {
                     self.check_not_stolen(device, held)?;
@@ -111,7 +117,8 @@ impl World {
         let Some(user) = self.life.users.get(device) else { return Ok(()) };
         let untrue = match event {
             NodeEvent::Received { message } => {
-                let text = message.text.as_ref().and_then(|text| self.life.texts.get_mut(text));
+                let name = self.life.model.name_of(&message.message_id).or(message.text.as_ref());
+                let text = name.and_then(|name| self.life.texts.get_mut(name));
                 let Some(text) = text else { return Ok(()) };
                 (text.is_there, text.was_there) = (true, true);
                 if text.is_forbidden {
@@ -221,8 +228,20 @@ impl World {
     fn message_at_relay(&self) -> Option<(usize, HistoryEntry)> {
         (0..self.life.users.len()).find_map(|user| {
             let mut history = self.history(user).into_iter();
-            Some((user, history.find(|entry| entry.state == Some(DeliveryState::AtRelay))?))
+            let is_at_relay = |entry: &HistoryEntry| {
+                entry.state == Some(DeliveryState::AtRelay) && !self.may_lack_receipt(entry)
+            };
+            Some((user, history.find(is_at_relay)?))
         })
+    }
+
+    /// Returns true if a message has arrived, but a wrong clock may have lost its receipt. A retry
+    /// repeats the envelope (GSP-19), which a relay does not deliver twice.
+    fn may_lack_receipt(&self, entry: &HistoryEntry) -> bool {
+        let recipient = self.people.get(&entry.contact).and_then(|to| self.devices[*to].core());
+        self.life.model.had_wrong_clock()
+            && recipient
+                .is_some_and(|core| matches!(core.store().is_known(&entry.message_id), Ok(true)))
     }
 
     /// Returns the state of the newest message with this text.
@@ -254,6 +273,7 @@ fn body_name(body_type: BodyType, text: &str) -> String {
         BodyType::CONTACT_ACCEPT => "an accept".to_owned(),
         BodyType::CARD => "a card".to_owned(),
         BodyType::RESEND_REQUEST => "a resend request".to_owned(),
-        _ => format!("a body of type {}", body_type.0),
+        BodyType::REPLY | BodyType::TIMED => format!("{text} ({:?})", body_type.kind()),
+        _ => format!("a body of type {:?}", body_type.kind()),
     }
 }

@@ -21,8 +21,8 @@ use crate::world::World;
 const STRANGERS_PLACE: usize = 200;
 
 impl World {
-    pub(super) fn perform(&mut self, step: LifeStep) -> Result<(), Violation> {
-        let LifeStep { actor, contact, event, .. } = step;
+    pub(super) fn perform(&mut self, step: LifeStep, event: LifeEvent) -> Result<(), Violation> {
+        let LifeStep { actor, contact, .. } = step;
         self.ensure_running(actor)?;
         match event {
             LifeEvent::NewInvite => self.renew_invite(actor),
@@ -136,7 +136,7 @@ impl World {
         entries.map(|entry| entry.identity.to_string()).collect()
     }
 
-    fn remove_contact(&mut self, user: usize, contact: usize) -> Result<(), Violation> {
+    pub(super) fn remove_contact(&mut self, user: usize, contact: usize) -> Result<(), Violation> {
         for identity in self.entries(user, contact).map(|c| c.identity).collect::<Vec<_>>() {
             self.command(user, Request::Remove { who: identity.to_string() })?;
         }
@@ -145,6 +145,7 @@ impl World {
         for text in self.life.texts.values_mut() {
             text.is_owed &= (text.from, text.to) != (user, contact);
         }
+        self.life.model.end_delivery(user, contact);
         Ok(())
     }
 
@@ -172,6 +173,9 @@ impl World {
         drop(store);
         let history = self.on_device(user, |_| history.map_err(|e| internal_error(&e)))?;
         let texts = history.into_iter().filter_map(|entry| match entry.body {
+            _ if self.life.model.is_active() => {
+                self.life.model.name_of(&entry.message_id.to_string()).cloned()
+            }
             Body::Text(text) => Some(text),
             _ => None,
         });
@@ -180,6 +184,7 @@ impl World {
             text.is_there &= text.to != user;
             text.is_owed &= text.from != user;
         }
+        self.model_restore(user);
         // The backup undoes blocks, removals and new invites.
         self.life.users[user].refused.clear();
         self.life.users[user].locked_out.clear();

@@ -6,7 +6,7 @@ use tortalk_model::limits::EARLIER_MAX;
 use tortalk_profile::{RecoveryError, generate_code};
 
 use super::new_code;
-use crate::device::{SealingKeys, internal_error};
+use crate::device::internal_error;
 use crate::violation::{Invariant, Violation};
 use crate::world::World;
 
@@ -97,6 +97,7 @@ impl World {
         self.life.users[user].refused.clear();
         self.record_successor(user, next)?;
         self.ledger.record_restore(user, |_| false);
+        self.life.model.lose_profile(user);
         // The texts on the device are lost with it.
         for text in self.life.texts.values_mut() {
             text.is_owed &= text.from != user && !(text.to == user && text.was_there);
@@ -130,7 +131,7 @@ impl World {
     /// Makes the new backup that the manual asks for, because contacts refuse the identity in an
     /// older one. Then starts the node.
     fn back_up_successor(&mut self, user: usize) -> Result<(), Violation> {
-        self.on_device(user, |device| device.back_up(SealingKeys::Omitted))?;
+        self.save_backup(user)?;
         self.restart(user)
     }
 

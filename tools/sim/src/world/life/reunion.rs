@@ -9,6 +9,7 @@ use std::collections::BTreeMap;
 use tortalk_api::protocol::Request;
 use tortalk_mesh::{Contact, ContactStatus, Retirement, Visibility};
 
+use super::Text;
 use crate::life::Route;
 use crate::plan::FinalPhase;
 use crate::stalls::{BY_ANY_MAX_MS, BY_LINK_MAX_MS};
@@ -59,6 +60,11 @@ impl World {
             self.run_until(self.now + LINK_FADES_MS)?;
         }
         for user in users {
+            // Until it restarts, a node uses the clock that a contact had on their last link
+            // (GSP-22), by which a new key may not be valid yet.
+            if route == Route::Parted && self.life.model.had_wrong_clock() {
+                self.quit(user)?;
+            }
             self.devices[user].clock.set(self.now, 0);
             if self.devices[user].place.is_none() {
                 self.move_device(user, home(user));
@@ -135,11 +141,15 @@ impl World {
         let (since, missing) = (self.now, self.describe_missing());
         self.record_trace(format_args!("--- {missing}"));
         let late = self.waiting_pairs();
+        let late_texts: Vec<String> = self.missing_texts().map(|(name, _)| name.clone()).collect();
         loop {
             self.answer_requests()?;
             let waited = Moment(self.now.since(since));
             let waiting = self.waiting_pairs();
-            if let Some((from, _)) = late.iter().find(|pair| !waiting.contains(pair)) {
+            let is_over = |pair: &&(usize, usize)| {
+                !waiting.contains(pair) && !self.have_expired(&late_texts, **pair)
+            };
+            if let Some((from, _)) = late.iter().find(is_over) {
                 let seen = format!("late by {waited}: {missing}");
                 return Err(self.violation(*from, Invariant::Liveness, seen));
             }
@@ -177,6 +187,14 @@ impl World {
         let Some((from, _)) = self.wait_for_texts()? else { return Ok(()) };
         let seen = format!("invites were exchanged, but {}", self.describe_missing());
         Err(self.violation(from, Invariant::Liveness, seen))
+    }
+
+    /// Returns true if the writer's node has deleted all of a pair's texts among `names` before
+    /// they arrived. A thief's receipt starts their timers.
+    fn have_expired(&self, names: &[String], pair: (usize, usize)) -> bool {
+        let texts = names.iter().map(|name| (name, &self.life.texts[name]));
+        let mut texts = texts.filter(|(_, text)| (text.from, text.to) == pair);
+        texts.all(|(name, text)| !text.is_there && self.life.model.is_removed(text.from, name))
     }
 
     /// Returns true if a thief answers `user` in the contact's name, and nothing that the contact's
@@ -259,10 +277,15 @@ impl World {
         entry.recovery.hash.is_some_and(|hash| predecessors.contains(&(entry.identity, hash)))
     }
 
+    /// Returns the owed texts that have not arrived.
+    fn missing_texts(&self) -> impl Iterator<Item = (&String, &Text)> {
+        self.life.texts.iter().filter(|(_, text)| text.is_owed && !text.is_there)
+    }
+
     /// Returns the writers and recipients of the owed texts that have not arrived.
     fn waiting_pairs(&self) -> Vec<(usize, usize)> {
-        let missing = self.life.texts.values().filter(|text| text.is_owed && !text.is_there);
-        let mut pairs: Vec<_> = missing.map(|text| (text.from, text.to)).collect();
+        let mut pairs: Vec<_> =
+            self.missing_texts().map(|(_, text)| (text.from, text.to)).collect();
         pairs.sort_unstable();
         pairs.dedup();
         pairs
@@ -270,8 +293,7 @@ impl World {
 
     /// Lists the owed texts that have not arrived, with the states that their writers see.
     fn describe_missing(&self) -> String {
-        let missing = self.life.texts.iter().filter(|(_, text)| text.is_owed && !text.is_there);
-        let described = missing.map(|(content, text)| {
+        let described = self.missing_texts().map(|(content, text)| {
             let state = self.state_of(text.from, content).map_or("unknown", |state| state.word());
             format!("{content} n{}>n{} ({state})", text.from, text.to)
         });
