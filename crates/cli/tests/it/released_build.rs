@@ -189,7 +189,7 @@ fn released_program() -> Option<PathBuf> {
     let program = std::env::var_os("TORTALK_RELEASED").map(PathBuf::from);
     if program.is_none() {
         // The test harness would capture the output of the print macros.
-        writeln!(std::io::stderr(), "NOT RUN: see `cargo xtask proof released-build`").unwrap();
+        std::io::stderr().write_all(b"NOT RUN: see `cargo xtask proof released-build`\n").unwrap();
     }
     program
 }
