@@ -7,7 +7,7 @@
 
 use std::collections::VecDeque;
 
-use eframe::egui::{Context, Event, Key, Plugin, RawInput};
+use eframe::egui::{Context, Event, InputOptions, Key, Plugin, RawInput};
 
 /// Frames without keyboard input after a command: one to show the new view, and one for the
 /// keyboard focus to arrive in it.
@@ -48,10 +48,19 @@ impl Plugin for InputQueue {
         "InputQueue"
     }
 
-    fn input_hook(&mut self, _: &Context, input: &mut RawInput) {
+    fn input_hook(&mut self, ctx: &Context, input: &mut RawInput) {
         input.events.drain(..).for_each(|event| self.push(event));
         input.events = self.next_batch();
         self.is_delivering = input.events.iter().any(|event| class(event) != EventClass::Passive);
+        // egui times a click from the frame of its press to that of its release, so one slow frame
+        // would drop the click, and the text after it would go to the previous conversation.
+        let is_release = |event: &Event| class(event) == EventClass::Button { pressed: false };
+        let click_duration_max = if input.events.iter().any(is_release) {
+            f64::INFINITY
+        } else {
+            InputOptions::default().max_click_duration
+        };
+        ctx.options_mut(|options| options.input_options.max_click_duration = click_duration_max);
     }
 
     fn on_end_pass(&mut self, ui: &mut eframe::egui::Ui) {
@@ -131,7 +140,7 @@ fn class(event: &Event) -> EventClass {
 
 #[cfg(test)]
 mod tests {
-    use eframe::egui::Modifiers;
+    use eframe::egui::{Modifiers, PointerButton, pos2};
 
     use super::*;
 
@@ -152,6 +161,27 @@ mod tests {
         let events = vec![text("y"), text("es"), enter.clone(), text("no")];
         let expected = [vec![text("y"), text("es")], vec![enter], vec![], vec![], vec![text("no")]];
         assert_eq!(frames(events), expected);
+    }
+
+    #[test]
+    fn a_click_counts_even_if_frames_are_slow() {
+        let ctx = Context::default();
+        ctx.add_plugin(InputQueue::default());
+        let button = |pressed| Event::PointerButton {
+            pos: pos2(5.0, 5.0),
+            button: PointerButton::Primary,
+            pressed,
+            modifiers: Modifiers::NONE,
+        };
+        let mut is_clicked = false;
+        for (time, events) in [(0.0, vec![button(true), button(false)]), (2.0, Vec::new())] {
+            let input = RawInput { time: Some(time), events, ..RawInput::default() };
+            let mut output = ctx.run_ui(input, |ui| {
+                is_clicked |= ui.input(|input| input.pointer.primary_clicked())
+            });
+            output.textures_delta.clear();
+        }
+        assert!(is_clicked);
     }
 
     #[test]

@@ -25,10 +25,13 @@ fn two_windows_find_each_other_and_talk() {
     alice_app.click("Bob, connected");
     alice_app.wait_for("is near");
     alice_app.click("Say hello");
+    // A covered window handles no input, so each click must take effect before the other is raised.
+    alice_app.wait_for("Message Bob");
     bob_app.focus();
     bob_app.wait_for(", contact request");
     bob_app.click(", contact request");
     bob_app.click("Accept");
+    bob_app.wait_for("Message Alice");
     alice_app.focus();
     alice_app.click("Message Bob");
     alice_app.type_text("Is the bridge open?\n");

@@ -25,6 +25,17 @@ fn is_maximized(app: &App<'_>) -> bool {
     app.window_property("_NET_WM_STATE").contains("_NET_WM_STATE_MAXIMIZED_VERT")
 }
 
+/// A maximised window has no border, so one that starts maximised can return one pixel off.
+fn unmaximize_to(app: &App<'_>, expected: Rect) {
+    app.wmctrl("-r", &["-b", "remove,maximized_vert,maximized_horz"]);
+    wait_until(&format!("the window to return to {expected:?}"), || {
+        let Rect { x, y, width, height } = app.geometry();
+        (width, height) == (expected.width, expected.height)
+            && x.abs_diff(expected.x) <= 1
+            && y.abs_diff(expected.y) <= 1
+    });
+}
+
 /// Waits until the app has laid out its content for the window's current size.
 fn wait_for_layout(app: &App<'_>) {
     wait_until("the app to notice its size", || {
@@ -78,8 +89,7 @@ fn geometry_and_maximized_state_are_remembered() {
 
     let app = desktop.launch(&alice);
     wait_until("a maximised window", || is_maximized(&app));
-    app.wmctrl("-r", &["-b", "remove,maximized_vert,maximized_horz"]);
-    wait_eq(|| app.geometry(), chosen);
+    unmaximize_to(&app, chosen);
 }
 
 #[test]
@@ -100,6 +110,5 @@ fn the_geometry_is_remembered_if_the_window_is_never_closed() {
 
     let app = desktop.launch(&alice);
     wait_until("a maximised window", || is_maximized(&app));
-    app.wmctrl("-r", &["-b", "remove,maximized_vert,maximized_horz"]);
-    wait_eq(|| app.geometry(), chosen);
+    unmaximize_to(&app, chosen);
 }
