@@ -114,7 +114,11 @@ async fn read(ctx: &mut Ctx, fault: DropDefect) -> CaseResult {
     };
     let far = newer + 3 * 24 * HOUR_MS;
     let faulty = match fault {
-        DropDefect::Ahead => drop_of(ctx, &ada, &ada.card_bytes(1, far), far, Some(fault)),
+        DropDefect::Ahead => {
+            // Its key is valid now, so that the date is its only defect.
+            let card = Card { seq: far, ..ada.card(1, newer) }.signed(&ada.identity_seed);
+            drop_of(ctx, &ada, &card, far, Some(fault))
+        }
         _ => drop_of(ctx, &ada, &wrong, newer, Some(fault)),
     };
     relay.drop_card(&public(&ada.contact_seed), faulty);
