@@ -94,7 +94,8 @@ impl Seeds {
         }
         let (me, sender) =
             ([1, 4].map(|seed| IdentitySecret::from_seed([seed; 32]).public())).into();
-        for vector in vectors("body").into_iter().chain(vectors("cancellation")) {
+        let bodies = ["body", "cancellation", "actions"].into_iter().flat_map(vectors);
+        for vector in bodies.filter(|vector| vector.get("bytes").is_some()) {
             let body = hex(&vector["bytes"]);
             let kind = vector["body_type"].as_u64().unwrap_or(0) as u16;
             self.add("body", &[&kind.to_be_bytes(), &body])?;
@@ -258,6 +259,7 @@ impl Seeds {
                 self.add("row", &[&[kind, 1], &vec![0; length]])?;
             }
         }
+        self.conversation_rows()?;
         for envelope in inputs("envelope", "bytes") {
             let length = (envelope.len() as u32).to_be_bytes();
             self.add("row", &[&[14, 1], &length, &envelope])?;
@@ -266,9 +268,29 @@ impl Seeds {
         Ok(())
     }
 
+    /// Adds the rows of incoming messages with the bodies of actions, of annotated messages, and of
+    /// conversations.
+    fn conversation_rows(&mut self) -> io::Result<()> {
+        let sized = |bytes: &[u8]| [&(bytes.len() as u32).to_be_bytes(), bytes].concat();
+        for vector in vectors("actions").iter().filter(|vector| vector["op"] == "body") {
+            let kind = (vector["body_type"].as_u64().unwrap_or(0) as u16).to_be_bytes();
+            self.add("row", &[&[7, 1], &[3; 64], &kind, &sized(&hex(&vector["bytes"]))])?;
+        }
+        let revised = |text: &str| [&[1; 9][..], &sized(text.as_bytes())].concat();
+        let changed = [vec![1, 0], revised("edited"), revised("👍"), revised("")].concat();
+        // None, a deletion, an edit with reactions, and empty ones, which are malformed.
+        for annotations in [&[0][..], &[1, 1, 0, 0, 0], &changed, &[1, 0, 0, 0, 0]] {
+            self.add("row", &[&[15, 1], &[3; 32], annotations, &sized(b"fixed")])?;
+        }
+        for placement in 0..5 {
+            self.add("row", &[&[16, 1, placement, 0, 0]])?;
+        }
+        self.add("row", &[&[16, 1, 0], &[1; 9], &[0, 0, 0, 30], &[1; 17]])
+    }
+
     /// These targets have no natural seeds, so use arbitrary bytes of several lengths.
     fn machines(&mut self) -> io::Result<()> {
-        for target in ["relay_rules", "mesh_events", "mesh_world"] {
+        for target in ["relay_rules", "mesh_events", "mesh_actions", "mesh_world"] {
             for seed in 0..24_u8 {
                 let row = (0..4 + u32::from(seed % 8)).flat_map(|at| {
                     *Envelope::id_of(&[&[seed][..], &at.to_be_bytes()].concat()).as_bytes()
@@ -344,6 +366,10 @@ const LINES: &[&str] = &[
     r#"{"id":11,"do":"visibility","value":"contacts"}"#,
     r#"{"id":12,"do":"dial","address":"192.0.2.7:45454"}"#,
     r#"{"id":13,"do":"events"}"#,
+    r#"{"id":14,"do":"timeline","with":"bob","limit":5}"#,
+    r#"{"id":15,"do":"react","message_id":"00ff","emoji":"\ud83d\udc4d"}"#,
+    r#"{"id":16,"do":"edit","message_id":"00ff","text":"a\nb"}"#,
+    r#"{"id":17,"do":"set_timer","who":"bob","seconds":30}"#,
     r#"{"do":"stop"}"#,
     r#"{"id":-1,"do":"stop","x":[{}]}"#,
     "not json",

@@ -1,12 +1,14 @@
 //! One state machine under arbitrary events from its user, clock, disk and peers. The peers obey no
 //! rule, except that they cannot forge each other's keys.
 
+mod actions;
 mod harness;
 mod inputs;
 mod puppet;
 
 use arbitrary::{Arbitrary, Unstructured};
 
+pub use actions::actions;
 use harness::Harness;
 
 /// Maximum events per run; more would cost more time than they add coverage.

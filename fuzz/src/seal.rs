@@ -1,9 +1,13 @@
 //! Envelopes and their contents.
 
+use core::time::Duration;
+
 use tortalk_keys::fuzzing::with_any_signature;
 use tortalk_keys::{IdentitySecret, Signature};
 use tortalk_model::envelope::purge_hash;
-use tortalk_model::limits::{BUCKETS, ENVELOPE_BYTES_MAX, SUITE_1};
+use tortalk_model::limits::{
+    BUCKETS, EMOJI_BYTES_MAX, ENVELOPE_BYTES_MAX, SUITE_1, TIMER_MAX, TIMER_MIN,
+};
 use tortalk_model::message_id::message_id;
 use tortalk_model::{Envelope, EnvelopeHeader, IdentityKey, MailboxKey, PurgeKey, UnixMillis};
 use tortalk_seal::fuzzing::{plaintext_of, seal_plaintext};
@@ -98,7 +102,8 @@ fn signed_bytes(message: &OpenedMessage) -> Vec<u8> {
     .concat()
 }
 
-/// The input is a type and a body. Checks that an accepted one round-trips.
+/// The input is a type and a body. Checks that an accepted one round-trips and is within its
+/// limits.
 pub fn body(bytes: &[u8]) {
     let Some((kind, bytes)) = bytes.split_first_chunk() else { return };
     let kind = BodyType(u16::from_be_bytes(*kind));
@@ -109,6 +114,23 @@ pub fn body(bytes: &[u8]) {
         assert!(!kind.is_known());
         assert_eq!(body.wants_receipt(), !kind.is_critical());
     }
+    match &body {
+        Body::Reaction { emoji, .. } => assert!(emoji.len() <= EMOJI_BYTES_MAX),
+        Body::TimerChange(timer) | Body::TimerState(timer) => {
+            assert!(timer.seconds == 0 || is_lifetime(timer.seconds));
+        }
+        Body::Timed { seconds, inner } => {
+            assert!(is_lifetime(*seconds));
+            assert!(matches!(**inner, Body::Text(_) | Body::Reply { .. } | Body::Unknown { .. }));
+            assert_eq!(body.wants_receipt(), inner.wants_receipt());
+        }
+        _ => {}
+    }
+    assert_eq!(Body::from_stored(kind, bytes), body, "it changes when it is stored");
+}
+
+fn is_lifetime(seconds: u32) -> bool {
+    (TIMER_MIN..=TIMER_MAX).contains(&Duration::from_secs(seconds.into()))
 }
 
 /// The input is a stored message's signed bytes and signature.

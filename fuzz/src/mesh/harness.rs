@@ -320,7 +320,7 @@ impl Harness {
     }
 
     /// Returns an established link, with its peer and the peer's role.
-    fn nth_link(&self, nth: u8) -> Option<(LinkId, usize, Role)> {
+    pub(super) fn nth_link(&self, nth: u8) -> Option<(LinkId, usize, Role)> {
         let at = usize::from(nth).checked_rem(self.links.len())?;
         self.links.iter().nth(at).map(|(link, (who, role))| (*link, *who, *role))
     }

@@ -127,8 +127,23 @@ impl Harness {
             }
             UserCommand::Cancel { nth } => Command::Cancel { message_id: self.written_id(nth) },
         };
+        self.command(command);
+    }
+
+    pub(super) fn command(&mut self, command: Command) {
         let request = self.next_request();
         self.feed(vec![Input::Command(request, command)]);
+    }
+
+    /// Has the peer of a link send a message of its own. `name` is as for `Puppet::message`.
+    pub(super) fn deliver(&mut self, link: u8, body: Body, name: (u8, u8, u8)) {
+        let Some((link, who, _)) = self.nth_link(link) else { return };
+        let message = self.puppets[who].message(self.keyring.identity.public(), body, name);
+        let seed = self.said.len() as u64;
+        if let Some(envelope) = message.and_then(|message| self.seal(&message, false, 56, seed)) {
+            let frame = self.msg(envelope, 0);
+            self.feed(vec![Input::Frame { link, frame }]);
+        }
     }
 
     /// Removes a contact and rotates the contact secrets, which they know.
@@ -249,18 +264,21 @@ impl Harness {
         spoilt: bool,
     ) -> Option<Envelope> {
         let message = self.message(body, from)?;
-        let mailboxes = [&self.keyring.contact_mailbox, &self.keyring.intro_mailbox];
-        let mailbox = mailboxes[usize::from(intro)].public();
-        let recipient = Recipient { mailbox, key: self.keyring.sealing[0].secret.public() };
-        let expires_at = UnixMillis(START.0 + u64::from(days) * DAY / 8);
-        let mut dice = SimRng::new(u64::from(days) << 8 | u64::from(from));
-        let envelope = seal(&message, &recipient, expires_at, &mut dice).ok()?.envelope;
+        let envelope = self.seal(&message, intro, days, u64::from(days) << 8 | u64::from(from))?;
         if !spoilt {
             return Some(envelope);
         }
         let mut bytes = envelope.into_bytes();
         *bytes.last_mut()? ^= 1;
         Envelope::parse(bytes).ok()
+    }
+
+    fn seal(&self, message: &SignedMessage, intro: bool, days: u8, seed: u64) -> Option<Envelope> {
+        let mailboxes = [&self.keyring.contact_mailbox, &self.keyring.intro_mailbox];
+        let mailbox = mailboxes[usize::from(intro)].public();
+        let recipient = Recipient { mailbox, key: self.keyring.sealing[0].secret.public() };
+        let expires_at = UnixMillis(START.0 + u64::from(days) * DAY / 8);
+        Some(seal(message, &recipient, expires_at, &mut SimRng::new(seed)).ok()?.envelope)
     }
 
     fn message(&mut self, body: PeerMessage, from: u8) -> Option<SignedMessage> {

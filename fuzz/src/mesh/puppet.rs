@@ -68,6 +68,15 @@ impl Puppet {
     }
 
     pub(super) fn card(&self, seq: u8, contact: bool, relays: bool) -> Card {
+        self.card_with(seq, contact, relays, Vec::new())
+    }
+
+    /// Returns a contact card with feature bits 5 (cancellation notices) and 8 (message actions).
+    pub(super) fn current_card(&self) -> Card {
+        self.card_with(1, true, false, vec![0x20, 0x01])
+    }
+
+    fn card_with(&self, seq: u8, contact: bool, relays: bool, features: Vec<u8>) -> Card {
         let device_id = self.device_id();
         let public = self.sealing.public().as_bytes().try_into().expect("1,216 bytes");
         let part = ContactPart {
@@ -88,7 +97,7 @@ impl Puppet {
                 public: Box::new(public),
             }],
             contact: contact.then_some(part),
-            features: Vec::new(),
+            features,
             ext: Vec::new(),
         };
         let signer = |kind, secret| MailboxSigner { kind, device_id, secret };
