@@ -101,8 +101,9 @@ struct OldMessage {
 impl Upgrade<'_> {
     fn run(mut self, progress: &mut dyn FnMut(u64, u64)) -> Result<(), StoreError> {
         // No message was ever deleted under the old schema, so row ids count them.
-        let last = |query| self.rows(query, [], |row| row.get::<_, i64>(0));
-        let total = last("SELECT id FROM message ORDER BY id DESC LIMIT 1")?;
+        let last = "SELECT coalesce(
+            (SELECT max(id) FROM message), (SELECT max(id) FROM message_new), 0)";
+        let total = self.rows(last, [], |row| row.get::<_, i64>(0))?;
         let total = total.first().map_or(0, |last| last.cast_unsigned());
         while let Some(done) = self.in_transaction(Self::move_messages)? {
             // The indexes remain to be built after the last batch.
@@ -110,6 +111,7 @@ impl Upgrade<'_> {
         }
         for part in 0..ID_PARTS {
             self.in_transaction(|upgrade| upgrade.sort_ids(part))?;
+            progress(total.saturating_sub(1), total);
         }
         while self.in_transaction(Self::move_seen)? {}
         self.in_transaction(Self::move_declined)
