@@ -19,6 +19,8 @@ use crate::repo;
 
 const EVENT_MAX: Duration = Duration::from_millis(1);
 const START_MAX: Duration = Duration::from_secs(1);
+/// The largest conversation has 58,000 messages by default, and 100,000 with `--contacts 1000`.
+const DELETION_MAX: Duration = Duration::from_secs(2);
 /// The thread counts as idle after this long without CPU use, which allows for disk waits.
 const IDLE_AFTER: Duration = Duration::from_millis(50);
 /// The relay's listen address.
@@ -90,12 +92,67 @@ pub(crate) fn run(options: &Options) -> Result<bool, Problem> {
         let share = percentile(&samples, 50) / event.steps;
         holds &= print_against_limit(event.name, share, EVENT_MAX);
     }
+    holds &= measure_actions(options, &mut alice, &mut bob, &mut engine)?;
+    holds &= measure_deletion(&mut alice)?;
+    engine.wait_idle();
     alice.request(json!({"do": "remove", "who": "person 7"}))?;
     let answered = engine.since();
     println!("{:<28} {:>12}", "removing a contact", ms(answered));
     println!("{:<28} {:>12}", "and notifying all others", ms(engine.wait_idle()));
     alice.stop()?;
     bob.stop()?;
+    Ok(holds)
+}
+
+/// Measures each action on a delivered text.
+fn measure_actions(
+    options: &Options,
+    alice: &mut Child,
+    bob: &mut Child,
+    engine: &mut Engine,
+) -> Result<bool, Problem> {
+    // As in `Event::steps`: an action that is sent also gets an acknowledgement and a receipt.
+    let actions = [
+        ("reaction", 3, json!({"do": "react", "emoji": "👍"})),
+        ("edit", 3, json!({"do": "edit", "text": "corrected"})),
+        ("deletion for everyone", 3, json!({"do": "delete_for_everyone"})),
+        ("deletion", 1, json!({"do": "delete"})),
+    ];
+    let mut samples = vec![Vec::new(); actions.len()];
+    for _ in 0..options.times {
+        let queued = alice.request(json!({"do": "send", "to": "bob", "text": "target"}))?;
+        wait_delivered(alice, &queued["message_id"])?;
+        engine.wait_idle();
+        for ((_, _, request), samples) in actions.iter().zip(&mut samples) {
+            let mut request = request.clone();
+            request["message_id"] = queued["message_id"].clone();
+            alice.request(request)?;
+            samples.push(engine.wait_idle());
+        }
+        alice.drain();
+        bob.drain();
+    }
+    let mut holds = true;
+    for ((name, steps, _), samples) in actions.iter().zip(&samples) {
+        holds &= print_against_limit(name, percentile(samples, 50) / *steps, EVENT_MAX);
+    }
+    Ok(holds)
+}
+
+/// Deletes the largest conversation, while it measures how long other requests take.
+fn measure_deletion(alice: &mut Child) -> Result<bool, Problem> {
+    let (began, mut slowest) = (Instant::now(), Duration::ZERO);
+    alice.post(json!({"do": "delete_conversation", "who": "person 0"}))?;
+    while !alice.drain().iter().any(|line| line["event"] == "conversation_cleared") {
+        let asked = Instant::now();
+        alice.request(json!({"do": "history", "with": "bob", "limit": 20}))?;
+        slowest = slowest.max(asked.elapsed());
+        if began.elapsed() > DELETION_MAX * 100 {
+            return Err("the conversation was not deleted".to_owned());
+        }
+    }
+    let holds = print_against_limit("deleting the largest chat", began.elapsed(), DELETION_MAX);
+    println!("{:<28} {:>12}", "slowest request meanwhile", ms(slowest));
     Ok(holds)
 }
 
