@@ -362,6 +362,22 @@ pub trait Read {
         Ok(false)
     }
 
+    /// Returns the first `limit` results of [`Read::unfinished`] for a contact. A store should
+    /// answer without reading the others, because this is asked after each new message.
+    ///
+    /// # Errors
+    ///
+    /// If the store cannot be read.
+    fn oldest_unfinished(
+        &self,
+        contact: &IdentityKey,
+        limit: usize,
+    ) -> Result<Vec<MessageId>, Self::Error> {
+        let mut ids = self.unfinished(Some(contact))?;
+        ids.truncate(limit);
+        Ok(ids)
+    }
+
     /// Returns our stored actions on a message, oldest first.
     ///
     /// # Errors

@@ -29,8 +29,8 @@ const DUE: &str = message_columns!(
      WHERE retry_at <= ?1 ORDER BY retry_at, delivery.message LIMIT ?2"
 );
 const UNFINISHED: &str = message_columns!(
-    "WHERE id IN (SELECT message FROM delivery WHERE recipient = ?1 AND retry_at IS NOT NULL)
-     ORDER BY id"
+    "WHERE id IN (SELECT message FROM delivery WHERE recipient = ?1 AND retry_at IS NOT NULL
+        ORDER BY message LIMIT ?2) ORDER BY id"
 );
 const ALL_UNFINISHED: &str = message_columns!(
     "WHERE id IN (SELECT message FROM delivery INDEXED BY delivery_due WHERE retry_at IS NOT NULL)
@@ -140,7 +140,16 @@ impl Read for Store {
 
     fn unfinished(&self, contact: Option<&IdentityKey>) -> Result<Vec<MessageId>, StoreError> {
         let Some(contact) = contact else { return self.db.message_ids(ALL_UNFINISHED, []) };
-        self.db.message_ids(UNFINISHED, [self.db.person(contact)?.unwrap_or(NO_PERSON)])
+        self.oldest_unfinished(contact, usize::MAX)
+    }
+
+    fn oldest_unfinished(
+        &self,
+        contact: &IdentityKey,
+        limit: usize,
+    ) -> Result<Vec<MessageId>, StoreError> {
+        let person = self.db.person(contact)?.unwrap_or(NO_PERSON);
+        self.db.message_ids(UNFINISHED, (person, column_of_limit(limit)))
     }
 
     fn written(

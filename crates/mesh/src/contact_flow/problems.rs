@@ -81,7 +81,7 @@ impl Mesh {
         if known.ask_by.is_some() {
             return Ok(Some(Problem::NewKeyUnconfirmed));
         }
-        let Some(oldest) = store.unfinished(Some(identity))?.first().copied() else {
+        let Some(oldest) = store.oldest_unfinished(identity, 1)?.pop() else {
             return Ok(None);
         };
         // A linked successor has our request, and only has to accept it.

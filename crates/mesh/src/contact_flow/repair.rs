@@ -134,7 +134,7 @@ impl Mesh {
         identity: &IdentityKey,
         time: UnixMillis,
     ) -> Result<bool, R::Error> {
-        let Some(oldest) = step.store.unfinished(Some(identity))?.first().copied() else {
+        let Some(oldest) = step.store.oldest_unfinished(identity, 1)?.pop() else {
             return Ok(false);
         };
         Ok(step.outgoing(&oldest)?.is_some_and(|message| {

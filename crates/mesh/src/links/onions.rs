@@ -324,7 +324,7 @@ impl Mesh {
         let pending = !step.store.pending_for(contact, None, 1)?.is_empty();
         Ok(pending
             || !can_seal(self, contact, step.now)
-                && !step.store.unfinished(Some(contact))?.is_empty())
+                && !step.store.oldest_unfinished(contact, 1)?.is_empty())
     }
 
     /// Returns the onion service in an accepted contact's newest card.

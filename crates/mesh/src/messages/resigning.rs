@@ -137,7 +137,7 @@ impl Mesh {
         }
         if !unknown.is_empty() {
             // Delivery receipts are for the oldest pending texts, read receipts for recent ones.
-            let pending = step.store.unfinished(Some(sender))?.into_iter().take(EXAMINED_MAX);
+            let pending = step.store.oldest_unfinished(sender, EXAMINED_MAX)?.into_iter();
             for id in pending.chain(step.store.latest_written(sender, EXAMINED_MAX)?) {
                 let Some(message) = step.outgoing(&id)? else { continue };
                 let hash = hash::labelled(label::SIGNED_HASH, &[&message.signed]);

@@ -308,7 +308,7 @@ impl Mesh {
                 self.relays.card_fetches.forget(&contact);
                 continue;
             }
-            let is_silent = !step.store.unfinished(Some(&contact))?.is_empty();
+            let is_silent = !step.store.oldest_unfinished(&contact, 1)?.is_empty();
             match self.start_card_fetch(&contact, is_silent, step.now) {
                 Some(later) => self.relays.card_fetches.schedule_idle(contact, later),
                 None => self.advance_card_fetch(step, &contact, now, wanted),

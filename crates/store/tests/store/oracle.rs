@@ -410,6 +410,8 @@ impl Oracle {
             let unfinished = self.unfinished().filter(|m| m.contact == identity);
             let unfinished: Vec<_> = unfinished.map(|m| m.message_id).collect();
             assert_eq!(store.unfinished(Some(&identity)).expect("unfinished"), unfinished);
+            let oldest = store.oldest_unfinished(&identity, 2).expect("unfinished");
+            assert_eq!(oldest, unfinished[..unfinished.len().min(2)]);
             let mut written: Vec<_> = self
                 .all_outgoing()
                 .filter(|m| m.contact == identity && (2..=3).contains(&m.counter))
