@@ -34,7 +34,8 @@ pub(crate) const DELETED_FILE: &str = ".deleted";
 /// The directory of a private Tor, its state, and the other files in it (`tortalk-tor`).
 const TOR_FOLDER: &str = "tor";
 const TOR_DATA_FOLDER: &str = "data";
-const TOR_FILES: [&str; 6] = ["control", "control-port", "links", "lock", "socks", "torrc.more"];
+const TOR_FILES: [&str; 8] =
+    ["control", "control-port", "links", "lock", "socks", "torrc", "torrc.defaults", "torrc.more"];
 /// The desktop app's preferences, and the files by which a second start finds the running app.
 const WINDOW_PREFERENCES: [&str; 2] = ["window.toml", "window.new"];
 const WINDOW_LOCK: &str = "window.lock";

@@ -35,6 +35,8 @@ fn every_file_of_ours_is_overwritten_and_removed() {
         "store.sqlite.damaged-3-wal",
         "store.sqlite.repaired",
         "tor/data/keys/secret",
+        "tor/torrc",
+        "tor/torrc.defaults",
         "tor/torrc.more",
         "window.lock",
         "window.toml",
