@@ -73,6 +73,7 @@ async fn run_chat(
         since: now(),
         read_to: None,
         timer_s: 0,
+        has_deletion: false,
         safety_warning: None,
         unknown_command: None,
         lines: LineReport::default(),
@@ -101,6 +102,8 @@ struct Chat<'l, 'c> {
     read_to: Option<u64>,
     /// The lifetime of new messages in seconds; 0 if they do not disappear.
     timer_s: u32,
+    /// A message may have been deleted since the last key was pressed.
+    has_deletion: bool,
     /// The last Safety warning shown, while Safety blocks outgoing traffic.
     safety_warning: Option<String>,
     /// A line that looks like a command. Entering it again sends it as text.
@@ -209,6 +212,10 @@ impl Chat<'_, '_> {
     /// Handles terminal input.
     async fn on_input(&mut self, editor: &mut Editor, bytes: &[u8]) -> Result<Next, Failure> {
         let mut is_full = false;
+        // The arrow keys must not bring back the text of a deleted message.
+        if std::mem::take(&mut self.has_deletion) {
+            editor.clear_history();
+        }
         for action in editor.feed(bytes) {
             match action {
                 Action::Quit => return Ok(Next::Quit),

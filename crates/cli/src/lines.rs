@@ -104,7 +104,8 @@ fn quote_line(quote: &Quote, name: &str) -> String {
         return "reply to a message that is not available".to_owned();
     };
     let author = if direction == "in" { name } else { "you" };
-    let words = quote.text.as_deref().map_or_else(|| "(no text)".to_owned(), first_words);
+    let words =
+        quote.text.as_deref().map_or_else(|| "(deleted, or not a text)".to_owned(), first_words);
     format!("reply to {} from {author}: {words}", short_id(&quote.message_id))
 }
 

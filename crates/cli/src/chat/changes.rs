@@ -81,6 +81,7 @@ impl Chat<'_, '_> {
 
     /// Redraws the messages on the screen, after events were missed or many were deleted at once.
     pub(super) async fn recheck_visible(&mut self) -> Result<(), RequestFailure> {
+        self.has_deletion = true;
         let pending = self.pending_outgoing.keys().cloned();
         for id in self.sink.visible_ids().into_iter().chain(pending).collect::<Vec<_>>() {
             match self.item(&id).await? {
@@ -101,6 +102,7 @@ impl Chat<'_, '_> {
             return if self.shown.contains(&id) { Ok(()) } else { self.show_message(item).await };
         }
         if item.kind == ContentKind::Deleted {
+            self.has_deletion = true;
             self.pending_outgoing.remove(&id);
         }
         let is_redrawn = self.redraw(item.clone()).await?;
@@ -145,6 +147,7 @@ impl Chat<'_, '_> {
 
     /// Removes a message's text from the screen. Returns true if it was there.
     async fn on_deleted(&mut self, id: &str) -> Result<bool, RequestFailure> {
+        self.has_deletion = true;
         self.pending_outgoing.remove(id);
         let is_erased = self.sink.erase(id)?;
         self.redraw_quotes_of(id).await?;

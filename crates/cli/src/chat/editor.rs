@@ -70,6 +70,11 @@ impl Editor {
         }
     }
 
+    /// Forgets all entered lines.
+    pub(super) fn clear_history(&mut self) {
+        self.history = LineHistory::default();
+    }
+
     /// Processes bytes from the terminal.
     pub(super) fn feed(&mut self, bytes: &[u8]) -> Vec<Action> {
         let mut actions = Vec::new();

@@ -168,6 +168,21 @@ fn chat_and_run_report_changes_as_they_happen() {
 }
 
 #[test]
+fn the_arrow_keys_do_not_recall_a_deleted_message() {
+    let home = Home::new();
+    let (alice, _bob, _of_alice, _of_bob) = linked(&home);
+    let (mut terminal, mut child) = Terminal::run(alice.command(&["chat", "Bob"]));
+    terminal.shows("> ");
+    terminal.types(b"regretted\r");
+    terminal.shows("On Bob's device");
+    alice.run(&["conversations", "clear", "Bob", "--yes"]).ok();
+    terminal.shows("The messages of this conversation were deleted");
+    // With a recalled line before it, this would be sent as a text and the chat would go on.
+    terminal.types(b"\x1b[A/quit\r");
+    assert_eq!(wait_for_exit(&mut child), Some(0));
+}
+
+#[test]
 fn a_chat_on_a_terminal_removes_deleted_text_from_the_screen() {
     let home = Home::new();
     let (alice, bob, _of_alice, _of_bob) = linked(&home);
@@ -179,7 +194,7 @@ fn a_chat_on_a_terminal_removes_deleted_text_from_the_screen() {
     // The cursor goes up to the message, and then to the reply that quotes it.
     terminal.shows("\x1b[3A\x1b[J");
     terminal.shows("Bob: (deleted this message)");
-    terminal.shows("from Bob: (no text)");
+    terminal.shows("from Bob: (deleted, or not a text)");
     alice.run(&["conversations", "clear", "Bob", "--yes"]).ok();
     terminal.shows("The messages of this conversation were deleted");
     let (_, last_drawn) = terminal.seen.rsplit_once("A\x1b[J").unwrap();

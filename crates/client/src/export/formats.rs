@@ -148,7 +148,7 @@ impl<'a> Document<'a> {
                 let words = self.inline(&text::lines(words).join(" "));
                 format!("Reply to {whose} message: {words}")
             }
-            None => format!("Reply to {whose} message, which has no text"),
+            None => format!("Reply to {whose} message, which was deleted or is not a text"),
         }
     }
 

@@ -1,6 +1,7 @@
 //! The message composer.
 
 use eframe::egui::text::{CCursor, CCursorRange};
+use eframe::egui::text_edit::TextEditState;
 use eframe::egui::{
     Event, Id, Key as Press, Modifiers, Rect, Response, TextBuffer as _, Ui, pos2, vec2,
 };
@@ -201,6 +202,10 @@ pub(super) fn show(
         if talk.edit().is_some() {
             out.push(talk.action(MessageAction::SaveEdit(text)));
             return Sent::No;
+        }
+        // Otherwise undo would bring the text back after the message is deleted or disappears.
+        if let Some(mut state) = TextEditState::load(ui.ctx(), response.id) {
+            state.clear_undoer();
         }
         out.push(Action::Send(talk.who.clone(), text));
         return Sent::Yes;

@@ -174,3 +174,18 @@ fn undo_restores_a_selection_that_was_replaced_without_a_pause() {
         assert_eq!(draft(&window), "A long sentence to ");
     }
 }
+
+#[test]
+fn undo_does_not_bring_back_a_sent_message() {
+    let mut window = open_chat(numbers(3, 0));
+    write(&mut window, "secret");
+    // Replacing the selection records an undo step without a pause.
+    press(&mut window, Modifiers::COMMAND, Key::A);
+    write(&mut window, "secret too");
+    press(&mut window, Modifiers::NONE, Key::Enter);
+    assert_eq!(texts(&window).last(), Some(&"secret too"));
+    for _ in 0..3 {
+        press(&mut window, Modifiers::COMMAND, Key::Z);
+        assert_eq!(draft(&window), "");
+    }
+}
