@@ -472,9 +472,10 @@ pub(crate) enum Contacts {
 
     /// Remove a contact
     ///
-    /// Undelivered messages are cancelled. Your contact details are replaced, so the removed person
-    /// can no longer use them. Your other contacts get the new ones automatically. On a terminal
-    /// you are asked whether to delete the history too; otherwise it is kept.
+    /// Undelivered messages are cancelled, and so are undelivered deletions for everyone. Your
+    /// contact details are replaced, so the removed person can no longer use them. Your other
+    /// contacts get the new ones automatically. On a terminal you are asked whether to delete the
+    /// history too; otherwise it is kept.
     #[command(after_help = examples!(
         "tortalk contacts remove Bob",
         "tortalk contacts remove Bob --delete-history"

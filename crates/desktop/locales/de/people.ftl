@@ -144,7 +144,7 @@ people-rename-twice = Ein anderer Kontakt hat bereits diesen Namen.
 
 people-remove-title = { $name } entfernen?
 people-remove-talk = Ihr könnt euch nicht mehr schreiben, bis du { $name } wieder hinzufügst. Die Person kann dir eine neue Kontaktanfrage senden.
-people-remove-waiting = Nicht zugestellte Nachrichten werden abgebrochen. Was ein Relay oder ein Kontakt schon hat, kann noch ankommen.
+people-remove-waiting = Nicht zugestellte Nachrichten werden abgebrochen. Das gilt auch für „Für alle löschen“. Was ein Relay oder ein Kontakt schon hat, kann noch ankommen.
 people-remove-told = Das torTalk der Person kann ihr anzeigen, dass du sie entfernt hast. Die Daten, mit denen sie dich erreicht, werden ungültig.
 people-remove-kept = Eure Nachrichten bleiben auf beiden Geräten. Fügst du { $name } wieder hinzu, sind sie wieder hier.
 people-remove-draft = Dein nicht gesendeter Entwurf wird gelöscht.

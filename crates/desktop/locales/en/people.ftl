@@ -166,7 +166,7 @@ people-rename-twice = Another contact already has this name.
 
 people-remove-title = Remove { $name }?
 people-remove-talk = You will not be able to message each other unless you add { $name } again. They can send you a new contact request.
-people-remove-waiting = Undelivered messages are cancelled. One that a relay or a contact already has may still arrive.
+people-remove-waiting = Undelivered messages are cancelled. This includes deletions for everyone. One that a relay or a contact already has may still arrive.
 people-remove-told = Their torTalk can tell them that you have removed them. The details they use to reach you will stop working.
 people-remove-kept = The chat history stays on both devices and reappears if you add { $name } again.
 people-remove-draft = Your unsent draft is deleted.

@@ -144,7 +144,7 @@ people-rename-twice = Ya hay otro contacto con este nombre.
 
 people-remove-title = ¿Quitar a { $name }?
 people-remove-talk = No podrán escribirse a menos que vuelvas a añadir a { $name }. Puede enviarte una nueva solicitud de contacto.
-people-remove-waiting = Los mensajes sin entregar se cancelan. Los que ya tenga un relé o un contacto aún pueden llegar.
+people-remove-waiting = Los mensajes sin entregar se cancelan. Esto incluye las eliminaciones para todos. Los que ya tenga un relé o un contacto aún pueden llegar.
 people-remove-told = Su torTalk puede indicarle que le has quitado. Los datos que usa para contactarte dejarán de funcionar.
 people-remove-kept = Los mensajes se quedan en los dos dispositivos. Si vuelves a añadir a { $name }, estarán aquí.
 people-remove-draft = Se eliminará tu borrador sin enviar.

@@ -144,7 +144,7 @@ people-rename-twice = 已有同名联系人。
 
 people-remove-title = 要删除 { $name } 吗？
 people-remove-talk = 你们不能再互相发消息，除非你重新添加 { $name }。对方可以请你这样做。
-people-remove-waiting = 未送达的消息会被取消。已在中继或联系人那里的消息仍可能送达。
+people-remove-waiting = 未送达的消息会被取消。这也包括“为所有人删除”。已在中继或联系人那里的消息仍可能送达。
 people-remove-told = 对方的 torTalk 可能会显示你已将其删除。以前联系你的方法不能再用了。
 people-remove-kept = 你们的消息会留在两边的设备上。重新添加 { $name } 后，又会出现在这里。
 people-remove-draft = 未发送的草稿将被删除。
