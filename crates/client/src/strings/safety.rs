@@ -154,7 +154,7 @@ pub fn way(line: &WayLine) -> String {
 /// Describes if contacts can reach the user without a relay, when that is relevant.
 pub fn service(safety: &Safety) -> Option<&'static str> {
     match safety.onion_service {
-        OnionServiceState::Up => Some("can reach you through Tor, without a relay"),
+        OnionServiceState::Up => Some("who have your onion address can reach you through Tor"),
         OnionServiceState::Announcing => {
             Some("will soon be able to reach you through Tor, without a relay")
         }
