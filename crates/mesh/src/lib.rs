@@ -42,20 +42,17 @@ mod contact_book;
 mod contact_flow;
 pub mod delivery;
 mod incoming;
-pub mod input;
-pub mod keyring;
 mod links;
 mod mesh;
 mod messages;
 mod rate_limit;
-pub mod ready;
 mod records;
-pub mod relay_io;
 mod relays;
 mod step;
 mod storage_proof;
 mod verdict;
 
+pub use tortalk_mesh_io::{input, keyring, ready, relay_io};
 pub use tortalk_records::{store_read, store_write};
 
 pub use tortalk_records::{Conversation, NOTE_TO_SELF, Party, Placement};

@@ -49,8 +49,10 @@ fn check(tree: &Tree, report: &mut Report) {
 }
 
 /// The sans-IO crates: state machines without sockets, clocks, files or OS randomness.
-const SANS_IO: &[&str] =
-    &["model", "keys", "seal", "wire", "link", "records", "mesh", "textnorm", "api", "engine"];
+const SANS_IO: &[&str] = &[
+    "model", "keys", "seal", "wire", "link", "records", "mesh-io", "mesh", "textnorm", "api",
+    "engine",
+];
 
 /// The manifest section that lists a dependency.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -28,14 +28,12 @@ use crate::step::Step;
 use crate::store_read::Read;
 use crate::store_write::Write;
 
-impl CloneEvidence {
-    /// Returns how long this evidence stays valid. Two active copies receive each other's beacons
-    /// twice a minute and take over each other's mailbox every other minute.
-    const fn lifetime(self) -> Duration {
-        match self {
-            Self::Card => Duration::from_secs(600),
-            Self::Relay | Self::Link => Duration::from_secs(180),
-        }
+/// Returns how long this evidence stays valid. Two active copies receive each other's beacons twice
+/// a minute and take over each other's mailbox every other minute.
+const fn lifetime_of(evidence: CloneEvidence) -> Duration {
+    match evidence {
+        CloneEvidence::Card => Duration::from_secs(600),
+        CloneEvidence::Relay | CloneEvidence::Link => Duration::from_secs(180),
     }
 }
 
@@ -118,7 +116,7 @@ impl CloneDetector {
 
 impl ContactFlow {
     fn record_clone_evidence<R: Read>(&mut self, step: &mut Step<'_, R>, how: CloneEvidence) {
-        let new = (how, step.now.mono + how.lifetime());
+        let new = (how, step.now.mono + lifetime_of(how));
         let before = self.clones.evidence;
         let sign = match before {
             None | Some((CloneEvidence::Card, _)) => new,

@@ -88,7 +88,8 @@ impl Relays {
         let wait = match why {
             PullEnd::Superseded => WAIT_SUPERSEDED,
             PullEnd::NoPlace => WAIT_RELAY_FULL,
-            PullEnd::Again => match fetching.failures {
+            // `PullEnd::Again`, and any reason that is added later.
+            _ => match fetching.failures {
                 0 => Duration::ZERO,
                 times => Backoff::new(WAIT_MIN, WAIT_MAX).nth(times - 1),
             },

@@ -6,9 +6,8 @@ use std::sync::Arc;
 use tortalk_keys::card::CardKind;
 use tortalk_keys::{IdentitySecret, MailboxSecret};
 use tortalk_model::{DeviceId, KeyId, StoreId, UnixMillis};
+use tortalk_records::OwnRecovery;
 use tortalk_seal::SealingSecret;
-
-use crate::records::OwnRecovery;
 
 /// A sealing key and its validity window.
 #[derive(Debug)]

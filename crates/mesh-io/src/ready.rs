@@ -8,13 +8,13 @@ use tortalk_keys::acquaintance::Acquaintances;
 use tortalk_keys::name::NameError;
 use tortalk_keys::relay::RelayAddress;
 use tortalk_model::{IdentityKey, MessageId, RelayKey, UnixMillis};
+use tortalk_records::{Contact, ContactRequest, DeliveryState, IncomingMessage, Write};
 use tortalk_wire::{ByeReason, Frame};
 
-use crate::delivery::DeliveryState;
+#[cfg(doc)]
+use crate::input;
 use crate::input::{LinkId, RequestId};
-use crate::records::ContactRequest;
 use crate::relay_io::{RelayAction, RelayDown};
-use crate::store_write::{Contact, IncomingMessage, Write};
 
 #[allow(deprecated, reason = "the re-export of a deprecated alias")]
 pub use crate::compat::Elsewhere;
@@ -90,11 +90,11 @@ pub enum Audience {
     /// Any responder.
     Anyone,
     /// Only a responder recognised as one of [`Ready::acquaintances`]. Otherwise the dial ends with
-    /// [`crate::Input::Unrecognised`].
+    /// [`input::Input::Unrecognised`].
     Contacts,
 }
 
-/// A request to dial a contact's onion service. [`crate::Input::OnionDialled`] reports its end.
+/// A request to dial a contact's onion service. [`input::Input::OnionDialled`] reports its end.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct OnionDial {
     /// The service's owner.
@@ -105,7 +105,7 @@ pub struct OnionDial {
     pub port: u16,
 }
 
-/// The answer to a [`crate::Command`].
+/// The answer to a [`input::Command`].
 #[derive(Debug)]
 pub struct Answer {
     /// The request being answered.

@@ -10,8 +10,10 @@ use tortalk_model::{DeviceId, IdentityKey, InstanceId, MessageId};
 use tortalk_records::Placement;
 use tortalk_wire::Frame;
 
-use crate::OnionDial;
 use crate::keyring::Keyring;
+#[cfg(doc)]
+use crate::ready;
+use crate::ready::OnionDial;
 use crate::relay_io::RelayInput;
 
 #[allow(deprecated, reason = "the re-export of a deprecated alias")]
@@ -49,7 +51,7 @@ pub enum Transport {
 
 impl Transport {
     /// Returns the address to use for per-address limits. All onion peers share one address.
-    pub(crate) const fn ip(self) -> IpAddr {
+    pub const fn ip(self) -> IpAddr {
         match self {
             Self::Address(address) => address.ip(),
             Self::Onion => IpAddr::V4(Ipv4Addr::UNSPECIFIED),
@@ -80,11 +82,11 @@ pub enum Input {
     /// do not rely on what the other copy stored. It repeats this input at the next start unless
     /// the resulting writes were committed.
     Copied(Arc<Keyring>),
-    /// A timer tick, due at [`crate::Mesh::next_deadline`].
+    /// A timer tick, due at `Mesh::next_deadline`.
     Tick,
     /// A link's peer has authenticated.
     ///
-    /// A responder link waits for [`crate::LinkAction::Admit`] or [`crate::LinkAction::Close`]. An
+    /// A responder link waits for [`ready::LinkAction::Admit`] or [`ready::LinkAction::Close`]. An
     /// initiator link is already open.
     LinkUp {
         /// The link.
@@ -141,15 +143,15 @@ pub enum Input {
     },
     /// A dial has finished, successfully or not.
     Dialled {
-        /// The address of the [`crate::Dial`].
+        /// The address of the [`ready::Dial`].
         address: SocketAddr,
         /// True if a TCP connection was established and authenticated.
         reached: bool,
     },
-    /// A dial to [`crate::Audience::Contacts`] ended because the responder was not recognised as a
+    /// A dial to [`ready::Audience::Contacts`] ended because the responder was not recognised as a
     /// contact.
     Unrecognised {
-        /// The address of the [`crate::Dial`].
+        /// The address of the [`ready::Dial`].
         address: SocketAddr,
     },
     /// This node has a new instance id because it changed networks.
@@ -189,7 +191,7 @@ pub enum Input {
 pub enum Command {
     /// Sends a text to a contact, or saves a note.
     SendText {
-        /// The contact, or [`crate::NOTE_TO_SELF`].
+        /// The contact, or [`tortalk_records::NOTE_TO_SELF`].
         to: IdentityKey,
         /// The text.
         text: String,
