@@ -3,6 +3,7 @@
 //! - [`egress`]: the only place that opens outbound connections; enforces Safety's routing rules
 //! - [`links`]: listeners, and the socket loop of each link to a peer
 //! - [`relays`]: the gRPC client for relays, with reconnection and stream isolation over Tor
+//! - [`blobs`]: uploads and downloads of attachments at a relay
 //! - [`onions`]: the node's own onion service
 //! - [`safety`]: the requested and the actual state of Safety
 //! - [`tor_settings`]: converts a profile's settings into options for Tor
@@ -15,6 +16,7 @@
 #![forbid(unsafe_code)]
 #![deny(missing_docs)]
 
+pub mod blobs;
 pub mod clock;
 mod compat;
 pub mod egress;

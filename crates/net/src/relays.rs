@@ -22,6 +22,7 @@
 //! Logs identify a relay only by its task number.
 
 mod backoff;
+pub(crate) mod bulk;
 mod calls;
 mod connection;
 mod dial;
@@ -55,6 +56,7 @@ use tortalk_model::limits::relay::DEPOSIT_TIMEOUT;
 use tortalk_model::{MailboxKey, PurgeKey, RelayKey, UnixMillis};
 use tortalk_settings::Settings;
 
+use crate::blobs::Blobs;
 use crate::egress::Egress;
 use crate::event::{EventSender, NetEvent};
 use crate::links::WAITING_BYTES_MAX;
@@ -263,6 +265,11 @@ impl Relays {
         let room = Arc::new(Semaphore::new(WAITING_BYTES_MAX));
         let (wanted, pinning) = (BTreeMap::new(), Vec::new());
         (Self { common, to_engine, runtime, room, alive, last_task_id: 0, wanted, pinning }, gone)
+    }
+
+    /// Returns a client for the blob service of any relay, under the same routing and TLS policies.
+    pub fn blobs(&self) -> Blobs {
+        Blobs::new(Arc::clone(&self.common))
     }
 
     /// Skips long backoffs, because the host has regained a network.

@@ -1,7 +1,7 @@
 //! Command-line arguments.
 
-use clap::{Parser, Subcommand};
-use tortalk_relay::program::{Folder, Run};
+use clap::{Args, Parser, Subcommand};
+use tortalk_relay::program::{BlobOptions, Folder, Run};
 
 /// Store and forward encrypted torTalk messages and contact cards, without reading them
 #[derive(Debug, Parser)]
@@ -28,12 +28,20 @@ pub(crate) enum Command {
     /// Print the relay's public key
     Key(Folder),
     /// Run the relay
-    Run(Box<Run>),
+    Run(Box<RunArguments>),
     /// Print the number of mailboxes, and the number and size of stored messages. Also works while
     /// the relay is running
     Status(Folder),
     /// Start a new epoch, which tells clients that the data was restored from a backup
     Restored(Folder),
+}
+
+#[derive(Debug, Args)]
+pub(crate) struct RunArguments {
+    #[command(flatten)]
+    pub(crate) run: Run,
+    #[command(flatten)]
+    pub(crate) blobs: BlobOptions,
 }
 
 #[cfg(test)]

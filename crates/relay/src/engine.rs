@@ -47,6 +47,9 @@ pub enum Registered {
     NoPlace,
 }
 
+/// A mailbox, and the origin of its owner's last proof if that is known.
+pub(crate) type FoundMailbox = (Mailbox, Option<Origin>);
+
 /// One transaction and its cached state.
 pub struct Batch<'g> {
     group: Box<dyn Group + 'g>,
@@ -181,6 +184,12 @@ impl<'g> Batch<'g> {
             shares.record_origin(id, origin, bytes, &self.quotas);
         }
         Ok(())
+    }
+
+    /// Looks up a mailbox as it was before this batch, without causing a write.
+    pub(crate) fn peek(&mut self, key: &MailboxKey) -> Result<Option<FoundMailbox>, StoreError> {
+        let origin_of = |id| self.shares.as_ref().and_then(|shares| shares.origin_of(id));
+        Ok(self.group.find(key)?.map(|(id, mailbox)| (mailbox, origin_of(id))))
     }
 
     /// Registers a mailbox whose owner has authenticated.

@@ -7,13 +7,15 @@
 //! - [`rules`]: the policy decisions, free of sockets, clocks and gRPC
 //! - [`store`]: the storage trait and its SQLite implementation
 //! - [`engine`]: the rules applied to one store transaction
-//! - [`service`]: the gRPC service on top of them
+//! - [`blobs`]: storage and quotas for attachments (spec/blobs.md)
+//! - [`service`]: the gRPC services on top of them
 //! - [`server`]: listening, TLS, connection limits and draining
 //! - [`program`]: the options, and the wiring of all of the above
 #![forbid(unsafe_code)]
 #![deny(missing_docs)]
 
 pub mod authority_text;
+pub mod blobs;
 mod compat;
 pub mod engine;
 pub mod env;

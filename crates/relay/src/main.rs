@@ -18,7 +18,7 @@ use tortalk_relay::store::{Backend as _, Reader as _, Totals};
 use tortalk_sqlite::DirLock;
 use tracing_subscriber::EnvFilter;
 
-use crate::args::{Arguments, Command};
+use crate::args::{Arguments, Command, RunArguments};
 
 mod args;
 
@@ -30,9 +30,10 @@ fn main() -> ExitCode {
         Command::Key(folder) => show_key(&folder.data),
         Command::Status(folder) => show_status(&folder.data),
         Command::Restored(folder) => restored(&folder.data),
-        Command::Run(run) => {
+        Command::Run(arguments) => {
+            let RunArguments { run, blobs } = *arguments;
             start_logs(run.verbose);
-            program::run(&run, Clock::system(), |_| Ok(()))
+            program::run_with_blobs(&run, blobs.quotas(), Clock::system(), |_| Ok(()))
         }
     };
     match done {

@@ -4,6 +4,7 @@ use std::fmt::Write as _;
 use std::sync::atomic::{AtomicU64, Ordering};
 
 use tortalk_rpc::DepositRefusal;
+use tortalk_rpc::blobs::BlobRefusal;
 
 use crate::rules::sync::Outcome;
 
@@ -28,6 +29,17 @@ pub struct Metrics {
     pub(crate) waiting: AtomicU64,
     pub(crate) held_bytes: AtomicU64,
     pub(crate) mailboxes: AtomicU64,
+    pub(crate) blobs: AtomicU64,
+    pub(crate) blob_bytes: AtomicU64,
+    pub(crate) blobs_created: AtomicU64,
+    pub(crate) blobs_dropped: AtomicU64,
+    pub(crate) blobs_expired: AtomicU64,
+    pub(crate) blobs_refused_too_large: AtomicU64,
+    pub(crate) blobs_refused_full: AtomicU64,
+    pub(crate) blobs_refused_invalid: AtomicU64,
+    pub(crate) blob_bytes_uploaded: AtomicU64,
+    pub(crate) blob_bytes_downloaded: AtomicU64,
+    pub(crate) blob_errors: AtomicU64,
 }
 
 impl Metrics {
@@ -47,6 +59,14 @@ impl Metrics {
             DepositRefusal::Busy => &self.refused_busy,
             DepositRefusal::NoRoom => &self.refused_no_room,
             DepositRefusal::Full => &self.refused_full,
+        }
+    }
+
+    pub(crate) const fn blobs_refused(&self, reason: BlobRefusal) -> &AtomicU64 {
+        match reason {
+            BlobRefusal::TooLarge(_) => &self.blobs_refused_too_large,
+            BlobRefusal::Full => &self.blobs_refused_full,
+            _ => &self.blobs_refused_invalid,
         }
     }
 
@@ -82,6 +102,17 @@ impl Metrics {
             ("envelopes_waiting", &self.waiting),
             ("held_bytes", &self.held_bytes),
             ("mailboxes", &self.mailboxes),
+            ("blobs", &self.blobs),
+            ("blob_bytes", &self.blob_bytes),
+            ("blobs_created_total", &self.blobs_created),
+            ("blobs_dropped_total", &self.blobs_dropped),
+            ("blobs_expired_total", &self.blobs_expired),
+            ("blobs_refused_total{reason=\"too_large\"}", &self.blobs_refused_too_large),
+            ("blobs_refused_total{reason=\"full\"}", &self.blobs_refused_full),
+            ("blobs_refused_total{reason=\"invalid\"}", &self.blobs_refused_invalid),
+            ("blob_bytes_uploaded_total", &self.blob_bytes_uploaded),
+            ("blob_bytes_downloaded_total", &self.blob_bytes_downloaded),
+            ("blob_errors_total", &self.blob_errors),
         ] {
             let value = counter.load(Ordering::Relaxed);
             writeln!(text, "tortalk_relay_{name} {value}").expect("a String grows");

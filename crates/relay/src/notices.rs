@@ -43,7 +43,8 @@ impl ProblemLog {
         self.lock().insert(line.to_owned(), now).is_none()
     }
 
-    fn is_over(&self, now: MonoMillis) -> bool {
+    /// Forgets the problems that have stopped recurring. Returns true if that was the last one.
+    pub(crate) fn is_over(&self, now: MonoMillis) -> bool {
         let mut wrong = self.lock();
         let before = wrong.len();
         wrong.retain(|_, seen| now.since(*seen) < OVER_AFTER);

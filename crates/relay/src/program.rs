@@ -13,6 +13,7 @@ use tortalk_keys::relay::Authority;
 use tortalk_sqlite::DirLock;
 
 use crate::authority_text::{authority_of, parse_authority};
+use crate::blobs::BlobQuotas;
 use crate::env::{Clock, OsEntropy, SharedEntropy};
 use crate::key_file;
 use crate::rules::config::{Config, Quotas};
@@ -20,10 +21,12 @@ use crate::server::{Listeners, Tls, bind, serve_listeners, serve_metrics};
 use crate::service::{Environment, Relay};
 use crate::store::sqlite::SqliteBackend;
 
+mod blobs;
 mod certificate;
 mod onion;
 mod unused;
 
+pub use blobs::BlobOptions;
 use certificate::{CertificatePaths, Hangup, reload_on_change};
 
 #[allow(deprecated, reason = "the re-export of a deprecated alias")]
@@ -120,13 +123,28 @@ fn mebibytes() -> RangedU64ValueParser<u64> {
     clap::value_parser!(u64).range(1..=1 << 30)
 }
 
-/// Serves until a stop signal. `started` receives the relay before it starts serving.
+/// Serves until a stop signal, with the default limits for blobs. `started` receives the relay
+/// before it starts serving.
 ///
 /// # Errors
 ///
 /// A one-line, human-readable description of the failure.
 pub fn run(
     options: &Run,
+    clock: Clock,
+    started: impl FnOnce(&Relay) -> Result<(), Failure>,
+) -> Result<(), Failure> {
+    run_with_blobs(options, BlobQuotas::default(), clock, started)
+}
+
+/// Like [`run`], with these limits for blobs.
+///
+/// # Errors
+///
+/// As [`run`].
+pub fn run_with_blobs(
+    options: &Run,
+    blob_quotas: BlobQuotas,
     clock: Clock,
     started: impl FnOnce(&Relay) -> Result<(), Failure>,
 ) -> Result<(), Failure> {
@@ -193,6 +211,7 @@ pub fn run(
         }
         let key = secret.public();
         let (relay, thread) = Relay::start(&backend, config, secret, environment)?;
+        blobs::enable(&relay, folder, blob_quotas);
         started(&relay)?;
         if let Some(address) = options.metrics {
             let listener = listen(address).await?;

@@ -15,6 +15,7 @@ pub mod config;
 pub mod connections;
 pub mod info;
 pub mod origin;
+pub mod preface;
 pub mod pull;
 pub mod quota;
 pub mod rate;

@@ -3,19 +3,28 @@
 use std::future::Future;
 use std::io;
 use std::net::SocketAddr;
+use std::sync::Arc;
 use std::time::Duration;
 
+use tokio::io::{AsyncRead, AsyncWrite};
 use tokio::net::TcpListener;
 use tokio::sync::watch;
+use tokio_stream::Stream;
 use tonic::service::Routes;
 use tonic::transport::Server;
+use tonic::transport::server::Connected;
 use tortalk_model::limits::relay::CALLS_PER_CONNECTION_MAX;
 use tortalk_rpc::DESCRIPTORS;
+use tortalk_rpc::blobs::BLOB_WINDOW_BYTES;
+use tortalk_rpc::v1::blob_service_server::BlobServiceServer;
 use tortalk_rpc::v1::relay_service_server::RelayServiceServer;
 
+use crate::rules::origin::Origin;
+use crate::service::slots::SourceSlots;
 use crate::service::{MESSAGE_BYTES_MAX, Relay};
-use incoming::Gate;
+use incoming::{Connection, Gate};
 
+mod bulk;
 mod incoming;
 mod metrics;
 mod onion;
@@ -37,6 +46,8 @@ const HEADER_BYTES_MAX: u32 = 8 * 1024;
 /// Keepalive interval and timeout: a silent connection is pinged after this long, and is dead if
 /// the same time passes without a reply.
 const KEEPALIVE: Duration = Duration::from_secs(30);
+/// The keepalive timeout of a blob connection, where a ping may wait behind a whole window.
+const BULK_KEEPALIVE_TIMEOUT: Duration = Duration::from_secs(300);
 /// Deadline for unary calls.
 const CALL_TIMEOUT: Duration = Duration::from_secs(30);
 /// Interval between garbage collection sweeps.
@@ -108,31 +119,30 @@ pub async fn serve_listeners(
         .map_err(ServeError::Reflection)?;
     let service =
         RelayServiceServer::new(relay.clone()).max_decoding_message_size(MESSAGE_BYTES_MAX);
-    let routes = Routes::new(health_service).add_service(reflection).add_service(service);
+    let mut routes = Routes::new(health_service).add_service(reflection).add_service(service);
+    let mut bulk_slots = None;
+    if let Some(blobs) = relay.blob_server() {
+        let service = BlobServiceServer::new(blobs).max_decoding_message_size(MESSAGE_BYTES_MAX);
+        (routes, bulk_slots) = (routes.add_service(service), Some(bulk::slots()));
+    }
 
     let gate = Gate::new(&relay);
     let (stopped, stopping) = watch::channel(false);
+    let servers = Servers { routes, bulk_slots, stopping };
     let on_port = async {
         let Some((listener, tls)) = doors.port else { return Ok(()) };
         let connections = incoming::listen(listener, gate.clone());
-        let router = server().add_routes(routes.clone());
-        let stop = wait_for_stop(stopping.clone());
-        let served = match tls {
+        match tls {
             Some(tls) => {
                 let connections = incoming::encrypt(connections, tls);
-                router.serve_with_incoming_shutdown(connections, stop).await
+                servers.serve(connections, |stream| stream.get_ref().0.origin()).await
             }
-            None => router.serve_with_incoming_shutdown(connections, stop).await,
-        };
-        served.map_err(ServeError::Transport)
+            None => servers.serve(connections, Connection::origin).await,
+        }
     };
     let on_onion = async {
         let Some(listener) = doors.onion else { return Ok(()) };
-        let connections = incoming::listen_onion(listener, gate.clone());
-        let router = server().add_routes(routes.clone());
-        let served =
-            router.serve_with_incoming_shutdown(connections, wait_for_stop(stopping.clone()));
-        served.await.map_err(ServeError::Transport)
+        servers.serve(incoming::listen_onion(listener, gate.clone()), Connection::origin).await
     };
     let sweeper = tokio::spawn(sweep(relay.clone()));
     let stop = async {
@@ -149,6 +159,41 @@ pub async fn serve_listeners(
     };
     sweeper.abort();
     served
+}
+
+/// The state that the servers of all listeners share.
+struct Servers {
+    routes: Routes,
+    /// The slots for connections with the large window; `None` without the blob service.
+    bulk_slots: Option<Arc<SourceSlots>>,
+    stopping: watch::Receiver<bool>,
+}
+
+impl Servers {
+    /// Serves the connections of one listener until the relay stops.
+    async fn serve<S: AsyncRead + AsyncWrite + Connected + Send + Unpin + 'static>(
+        &self,
+        connections: impl Stream<Item = io::Result<S>> + Send + Unpin + 'static,
+        origin_of: fn(&S) -> Origin,
+    ) -> Result<(), ServeError> {
+        let Some(slots) = &self.bulk_slots else { return self.run(server(), connections).await };
+        let (usual, bulk) = bulk::split(connections, origin_of, Arc::clone(slots));
+        let bulk_server = server()
+            .initial_stream_window_size(BLOB_WINDOW_BYTES)
+            .initial_connection_window_size(BLOB_WINDOW_BYTES)
+            .http2_keepalive_timeout(Some(BULK_KEEPALIVE_TIMEOUT));
+        tokio::try_join!(self.run(server(), usual), self.run(bulk_server, bulk)).map(drop)
+    }
+
+    async fn run<S: AsyncRead + AsyncWrite + Connected + Send + Unpin + 'static>(
+        &self,
+        mut server: Server,
+        connections: impl Stream<Item = io::Result<S>>,
+    ) -> Result<(), ServeError> {
+        let (router, stop) = (server.add_routes(self.routes.clone()), self.stopping.clone());
+        let served = router.serve_with_incoming_shutdown(connections, wait_for_stop(stop));
+        served.await.map_err(ServeError::Transport)
+    }
 }
 
 /// Returns a server with the settings for every connection.
@@ -179,11 +224,16 @@ pub async fn bind(address: SocketAddr) -> io::Result<TcpListener> {
     TcpListener::bind(address).await
 }
 
+/// Sweeps envelopes and blobs independently, so that neither waits for the other's storage.
 async fn sweep(relay: Relay) {
+    tokio::join!(repeat(|| relay.sweep()), repeat(|| relay.sweep_blobs()));
+}
+
+async fn repeat<F: Future<Output = ()>>(sweep: impl Fn() -> F) {
     let mut interval = tokio::time::interval(SWEEP_INTERVAL);
     interval.set_missed_tick_behavior(tokio::time::MissedTickBehavior::Delay);
     loop {
         interval.tick().await;
-        relay.sweep().await;
+        sweep().await;
     }
 }

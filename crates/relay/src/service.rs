@@ -1,7 +1,7 @@
 //! The gRPC service, which connects the streams, the rules and the store.
 
 use std::sync::atomic::{AtomicU64, Ordering};
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError, RwLock};
+use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError, RwLock};
 
 use tokio::sync::Semaphore;
 use tonic::{Request, Response, Status, Streaming};
@@ -30,11 +30,12 @@ use crate::service::sync_slots::SyncSlots;
 use crate::store::{Backend, Reader, StoreError};
 use crate::writer::{self, Context, Job, Jobs, Unavailable};
 
+pub(crate) mod blobs;
 mod outbox;
 pub(crate) mod peer;
 mod pull;
 mod shutdown;
-mod slots;
+pub(crate) mod slots;
 mod sync;
 mod sync_slots;
 
@@ -82,6 +83,7 @@ pub(crate) struct Shared {
     /// Byte budget for outgoing envelopes.
     sending: Arc<Semaphore>,
     shutdown: ShutdownSignal,
+    blobs: OnceLock<Arc<blobs::Blobs>>,
 }
 
 struct RateLimiters {
@@ -156,6 +158,7 @@ impl Relay {
             waiting: semaphore(bounds.waiting_bytes),
             sending: semaphore(SENDING_BYTES),
             shutdown: ends,
+            blobs: OnceLock::new(),
             bounds: bounds.clone(),
             config: RwLock::new(Arc::new(config)),
         };

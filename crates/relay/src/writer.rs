@@ -18,7 +18,7 @@ use tortalk_model::{EnvelopeId, MailboxKey, MonoMillis, PurgeKey, UnixMillis};
 use tortalk_rpc::{DepositRefusal, PutCard, PutCardAnswer};
 use tortalk_sqlite::SqliteError;
 
-use crate::engine::{Batch, Registered, Shares, Sweep};
+use crate::engine::{Batch, FoundMailbox, Registered, Shares, Sweep};
 use crate::env::Clock;
 use crate::hub::Hub;
 use crate::metrics::{Metrics, add, set};
@@ -54,6 +54,8 @@ pub(crate) enum Job {
     Purge(Vec<PurgeKey>, Reply<()>),
     PutCard(PutCard, Reply<PutCardAnswer>),
     Sweep(Reply<Sweep>),
+    /// Only reads. It goes through the writer, which alone knows the origins of mailboxes.
+    FindMailbox(MailboxKey, Reply<Option<FoundMailbox>>),
 }
 
 /// Envelopes of one stream.
@@ -85,6 +87,7 @@ impl Job {
             Self::Purge(keys, _) => keys.len(),
             Self::Sweep(_) => GROUP_MAX / 4,
             Self::Register(..) | Self::Renew(..) | Self::Acknowledge(..) | Self::PutCard(..) => 1,
+            Self::FindMailbox(..) => 1,
         }
     }
 
@@ -174,6 +177,7 @@ enum JobResult {
     Nothing,
     PutCard(PutCardAnswer),
     Sweep(Sweep),
+    Mailbox(Option<FoundMailbox>),
     /// There is no room for it.
     NoRoom,
 }
@@ -307,6 +311,7 @@ fn apply(batch: &mut Batch<'_>, job: &Job) -> Result<JobResult, StoreError> {
         }
         Job::PutCard(..) => JobResult::NoRoom,
         Job::Sweep(_) => JobResult::Sweep(batch.sweep()?),
+        Job::FindMailbox(key, _) => JobResult::Mailbox(batch.peek(key)?),
     })
 }
 
@@ -330,6 +335,7 @@ fn send_replies(context: &Context, now: UnixMillis, jobs: Vec<Job>, said: Vec<Jo
             (Job::PutCard(_, reply), JobResult::PutCard(said)) => answer(reply, Ok(said)),
             (Job::PutCard(_, reply), JobResult::NoRoom) => answer(reply, Err(Unavailable)),
             (Job::Sweep(reply), JobResult::Sweep(said)) => answer(reply, Ok(said)),
+            (Job::FindMailbox(_, reply), JobResult::Mailbox(found)) => answer(reply, Ok(found)),
             _ => unreachable!("`apply` says of each job what belongs to it"),
         }
     }
@@ -366,6 +372,7 @@ fn fail(context: &Context, now: UnixMillis, job: Job) {
         Job::Acknowledge(.., reply) | Job::Purge(_, reply) => answer(reply, Err(Unavailable)),
         Job::PutCard(_, reply) => answer(reply, Err(Unavailable)),
         Job::Sweep(reply) => answer(reply, Err(Unavailable)),
+        Job::FindMailbox(_, reply) => answer(reply, Err(Unavailable)),
     }
 }
 

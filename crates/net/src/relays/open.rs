@@ -18,22 +18,24 @@ use tortalk_model::RelayKey;
 use tortalk_model::entropy::Entropy as _;
 use tortalk_model::limits::relay::NONCE_BYTES;
 use tortalk_profile::entropy::OsEntropy;
+use tortalk_rpc::blobs::BLOB_WINDOW_BYTES;
 use tortalk_rpc::v1::relay_service_client::RelayServiceClient;
 use tortalk_rpc::{AuthorityBytes, Info, InfoQuestion, v1};
 use tortalk_tor::socks::Credentials;
 
+use super::bulk::CloseGuard;
 use super::dial::{DropNotifyingStream, Stream, watch_end};
 use super::error::classify_unauthenticated_status;
 use super::reasons;
 use super::slots::TorSlot;
 use super::tls_policy::TlsMode;
 use super::{RelayContext, Timeouts};
-use crate::egress::is_private_host;
+use crate::egress::{Guarded, is_private_host};
 
 /// The supported version of the relay service.
 const VERSION: u16 = 1;
 /// The maximum size of a relay's message.
-const MESSAGE_BYTES_MAX: usize = 128 * 1024;
+pub(super) const MESSAGE_BYTES_MAX: usize = 128 * 1024;
 /// The HTTP/2 flow control window per call.
 const STREAM_WINDOW_BYTES: u32 = 256 * 1024;
 /// The flow control window per connection, large enough that unread calls do not block the others.
@@ -54,6 +56,13 @@ pub(super) struct RelayChannel {
     pub(super) authority: Authority,
     /// Resolves when the connection closes.
     pub(super) gone: oneshot::Receiver<()>,
+}
+
+/// The purpose of a connection.
+pub(super) enum Traffic {
+    Envelopes,
+    /// One blob transfer, which this guard can end.
+    Blobs(CloseGuard),
 }
 
 /// The parameters of a connection attempt.
@@ -109,6 +118,16 @@ pub(super) async fn open(
     to: &DialParams<'_>,
     place: Option<TorSlot>,
 ) -> Result<RelayChannel, RelayOpenError> {
+    open_for(common, to, place, Traffic::Envelopes).await.map(|(opened, _)| opened)
+}
+
+/// Like [`open`], for any traffic. Also returns the connection itself, for other services.
+pub(super) async fn open_for(
+    common: &RelayContext,
+    to: &DialParams<'_>,
+    place: Option<TorSlot>,
+    traffic: Traffic,
+) -> Result<(RelayChannel, Channel), RelayOpenError> {
     let times = common.timeouts_for(to.through_tor);
     let way = common.tls_policies.mode_for(to.dialled, to.through_tor).inspect_err(|_| {
         common.failure_reasons.record(to.named, to.explain(Unreached::InTheClear));
@@ -118,13 +137,24 @@ pub(super) async fn open(
         common.failure_reasons.record(to.named, to.explain(Unreached::TimedOut));
         RelayDown::Unreachable
     })??;
+    let (stream, endpoint) = match traffic {
+        Traffic::Envelopes => (stream, envelope_endpoint(times, endpoint(to.dialled, way)?)),
+        // There are no pings, because they could wait behind a whole window on a slow path.
+        Traffic::Blobs(guard) => {
+            let endpoint = endpoint(to.dialled, way)?
+                .initial_stream_window_size(BLOB_WINDOW_BYTES)
+                .initial_connection_window_size(BLOB_WINDOW_BYTES);
+            (Box::new(Guarded::new(stream, guard)) as Stream, endpoint)
+        }
+    };
     let (stream, gone) = watch_end(stream, place);
-    let mut client = client(times, to.dialled, way, stream).await?;
+    let channel = channel(times, &endpoint, stream).await?;
+    let mut client = Client::new(channel.clone()).max_decoding_message_size(MESSAGE_BYTES_MAX);
     let info = timeout(times.proof, prove(&mut client, to.dialled, to.pinned))
         .await
         .map_err(|_| RelayDown::Unreachable)??;
     common.portals.clear(to.named);
-    Ok(RelayChannel { client, info, authority: to.dialled.clone(), gone })
+    Ok((RelayChannel { client, info, authority: to.dialled.clone(), gone }, channel))
 }
 
 async fn connect(
@@ -171,22 +201,11 @@ async fn connect(
 /// Runs HTTP/2 on a single stream and never reconnects. When the stream ends all calls fail, so
 /// nothing is ever sent to a relay that has not proved its key.
 // req: RLY-08
-async fn client(
+async fn channel(
     times: &Timeouts,
-    authority: &Authority,
-    way: TlsMode,
+    endpoint: &Endpoint,
     stream: DropNotifyingStream,
-) -> Result<Client, RelayDown> {
-    let is_secured = way != TlsMode::Plain && matches!(authority.host(), RelayHost::Name(_));
-    // The endpoint uses `http`, because tonic would add its own TLS for `https`.
-    let endpoint = Endpoint::from(uri("http", authority)?)
-        .origin(uri(if is_secured { "https" } else { "http" }, authority)?)
-        .initial_stream_window_size(STREAM_WINDOW_BYTES)
-        .initial_connection_window_size(CONNECTION_WINDOW_BYTES)
-        .http2_max_header_list_size(HEADER_BYTES_MAX)
-        .http2_keep_alive_interval(times.ping_every)
-        .keep_alive_timeout(times.ping)
-        .keep_alive_while_idle(true);
+) -> Result<Channel, RelayDown> {
     let only = Mutex::new(Some(stream));
     let connector = tower::service_fn(move |_: Uri| {
         let stream = only.lock().unwrap_or_else(PoisonError::into_inner).take();
@@ -195,11 +214,26 @@ async fn client(
     });
     let connecting = timeout(times.connect, endpoint.connect_with_connector(connector));
     match connecting.await {
-        Ok(Ok(channel)) => {
-            Ok(RelayServiceClient::new(channel).max_decoding_message_size(MESSAGE_BYTES_MAX))
-        }
+        Ok(Ok(channel)) => Ok(channel),
         _ => Err(RelayDown::Unreachable),
     }
+}
+
+fn endpoint(authority: &Authority, way: TlsMode) -> Result<Endpoint, RelayDown> {
+    let is_secured = way != TlsMode::Plain && matches!(authority.host(), RelayHost::Name(_));
+    // The endpoint uses `http`, because tonic would add its own TLS for `https`.
+    Ok(Endpoint::from(uri("http", authority)?)
+        .origin(uri(if is_secured { "https" } else { "http" }, authority)?)
+        .http2_max_header_list_size(HEADER_BYTES_MAX))
+}
+
+fn envelope_endpoint(times: &Timeouts, endpoint: Endpoint) -> Endpoint {
+    endpoint
+        .initial_stream_window_size(STREAM_WINDOW_BYTES)
+        .initial_connection_window_size(CONNECTION_WINDOW_BYTES)
+        .http2_keep_alive_interval(times.ping_every)
+        .keep_alive_timeout(times.ping)
+        .keep_alive_while_idle(true)
 }
 
 fn uri(scheme: &str, authority: &Authority) -> Result<Uri, RelayDown> {

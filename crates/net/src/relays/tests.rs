@@ -1,6 +1,8 @@
 //! Tests the driver against real relays and against servers that are not relays.
 #![allow(clippy::unwrap_used, reason = "a failed unwrap is a failed test")]
 
+mod blobs;
+mod blobs_hostile;
 mod failures;
 mod hostile;
 mod isolation;

@@ -129,6 +129,11 @@ impl<'s> Ledger<'s> {
         self.shares.has_room(id, cost, held, quotas)
     }
 
+    /// Returns the origin towards whose share a mailbox counts, if it is known.
+    pub(super) fn origin_of(&self, mailbox: MailboxId) -> Option<Origin> {
+        self.shares.mailboxes.get(&mailbox).map(|counted| counted.origin)
+    }
+
     /// As [`Shares::has_slot`].
     pub(super) fn has_slot(&self, origin: Origin, quotas: &Quotas) -> bool {
         self.shares.has_slot(origin, quotas)

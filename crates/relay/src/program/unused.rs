@@ -6,7 +6,7 @@ use std::env;
 use clap::{Args as _, Command};
 use tortalk_keys::relay::RelayHost;
 
-use super::{Run, onion};
+use super::{BlobOptions, Run, onion};
 
 const VARIABLE_PREFIX: &str = "TORTALK_RELAY_";
 
@@ -44,7 +44,7 @@ pub(super) fn warnings(options: &Run) -> Vec<String> {
 
 /// Unlike a misspelt flag, a misspelt environment variable is invisible to the argument parser.
 fn unknown_variables() -> Vec<String> {
-    let command = Run::augment_args(Command::new("run"));
+    let command = BlobOptions::augment_args(Run::augment_args(Command::new("run")));
     let is_known = |name: &str| {
         command.get_arguments().any(|argument| argument.get_env() == Some(name.as_ref()))
     };

@@ -200,6 +200,10 @@ pub(super) struct Connection<S> {
 }
 
 impl<S> Connection<S> {
+    pub(super) const fn origin(&self) -> Origin {
+        self.peer.origin()
+    }
+
     /// Fails if a timeout has expired.
     fn check(&mut self, context: &mut Context<'_>) -> io::Result<()> {
         while self.timeout.as_mut().poll(context).is_ready() {

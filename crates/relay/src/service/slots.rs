@@ -1,9 +1,10 @@
 //! Slots that limit concurrent streams.
 
-use std::sync::Arc;
+use std::sync::{Arc, Mutex, PoisonError};
 
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 
+use crate::rules::connections::Connections;
 use crate::rules::origin::{Origin, onion_share};
 
 /// The limit on concurrent streams of one kind (RLY-64).
@@ -34,6 +35,33 @@ impl StreamSlots {
             onion = Some(one_of(&self.onion)?);
         }
         Some(StreamSlot { _all: one_of(&self.all)?, _onion: onion })
+    }
+}
+
+/// A limit on concurrent streams or connections, in total and per source.
+pub(crate) struct SourceSlots(Arc<Mutex<Connections>>);
+
+/// One of the [`SourceSlots`], released on drop.
+pub(crate) struct SourceSlot {
+    counted: Arc<Mutex<Connections>>,
+    origin: Origin,
+}
+
+impl SourceSlots {
+    pub(crate) fn new(max: usize, max_per_source: usize) -> Self {
+        Self(Arc::new(Mutex::new(Connections::new(max, max_per_source))))
+    }
+
+    /// Takes a slot, if one is available to this origin.
+    pub(crate) fn take(&self, origin: Origin) -> Option<SourceSlot> {
+        let is_free = self.0.lock().unwrap_or_else(PoisonError::into_inner).open(origin);
+        is_free.then(|| SourceSlot { counted: Arc::clone(&self.0), origin })
+    }
+}
+
+impl Drop for SourceSlot {
+    fn drop(&mut self) {
+        self.counted.lock().unwrap_or_else(PoisonError::into_inner).close(self.origin);
     }
 }
 

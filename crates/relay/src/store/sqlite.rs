@@ -13,7 +13,7 @@ use tortalk_sqlite::{Erasure, Migration, Schema, SqliteError};
 
 use super::{Backend, Group, StoreError, Writer};
 
-mod disk;
+pub(crate) mod disk;
 mod group;
 mod reader;
 mod values;

@@ -1,5 +1,8 @@
 //! Relay tests, from the rules up to whole processes.
 
+mod blob_limits;
+mod blob_process;
+mod blobs;
 mod cards;
 mod contract;
 mod crash;

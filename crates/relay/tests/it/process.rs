@@ -97,7 +97,7 @@ impl Process {
         self.child.wait().expect("our own process");
     }
 
-    fn counters(&self) -> String {
+    pub(crate) fn counters(&self) -> String {
         let metrics = self.metrics.expect("asked for");
         let mut answer = String::new();
         let mut asking = std::net::TcpStream::connect(metrics).expect("it listens");

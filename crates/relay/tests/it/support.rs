@@ -19,6 +19,7 @@ use tortalk_model::{
     UnixMillis,
 };
 use tortalk_relay::authority_text::authority_of;
+use tortalk_relay::blobs::{BLOBS_FOLDER, BlobQuotas, DiskStorage};
 use tortalk_relay::env::{Clock, SharedEntropy};
 use tortalk_relay::rules::config::Config;
 use tortalk_relay::rules::sync::Incoming;
@@ -28,6 +29,7 @@ use tortalk_relay::store::sqlite::SqliteBackend;
 use tortalk_rpc::v1::relay_service_client::RelayServiceClient;
 use tortalk_testkit::Seeded;
 
+pub(crate) mod blobs;
 pub(crate) mod circuits;
 pub(crate) mod client;
 pub(crate) mod disk;
@@ -180,6 +182,7 @@ pub(crate) struct Options {
     pub(crate) clock: TestClock,
     pub(crate) tls: Option<Tls>,
     pub(crate) edit: Option<fn(&mut Config)>,
+    pub(crate) edit_blobs: Option<fn(&mut BlobQuotas)>,
     pub(crate) way: ClientRoute,
 }
 
@@ -240,6 +243,12 @@ impl TestRelay {
         let environment =
             Environment { clock: options.clock.clock(), entropy: SharedEntropy::new(entropy) };
         let (relay, thread) = Relay::start(&backend, config, secret, environment).expect("a store");
+        let mut quotas = BlobQuotas::default();
+        if let Some(edit) = options.edit_blobs {
+            edit(&mut quotas);
+        }
+        let storage = DiskStorage::new(folder.path().join(BLOBS_FOLDER));
+        relay.enable_blobs(storage, quotas).expect("readable blobs");
         let (stop, stopped) = oneshot::channel::<()>();
         let served = relay.clone();
         let server = tokio::spawn(async move {

@@ -60,6 +60,11 @@ struct FakeRelay {
     info_calls: Arc<AtomicUsize>,
 }
 
+/// Returns a relay service that proves the usual key.
+pub(super) fn honest_relay() -> impl RelayService {
+    FakeRelay { trick: Misbehaviour::None, calls: Arc::default(), info_calls: Arc::default() }
+}
+
 type Answers<T> = Pin<Box<dyn Stream<Item = Result<T, Status>> + Send>>;
 
 fn pull_answer(step: v1::pull_response::Step) -> Result<v1::PullResponse, Status> {

@@ -13,7 +13,8 @@ use tortalk_testkit::tor_network::{Control, TorNetwork};
 use tortalk_tor::socks::{self, Credentials, Destination};
 use tortalk_tor::{PortAddress, onion_name};
 
-use super::support::{Bench, Owner, TestRelay, common};
+use super::blobs;
+use super::support::{Bench, Owner, TestRelay, address, common};
 use crate::relays::dial::{Dialling, Waiting};
 use crate::relays::{Dialler, RelayContext, Timeouts};
 
@@ -133,4 +134,43 @@ async fn each_mailbox_has_a_circuit_of_its_own_and_loses_it_alone() {
         }
     }
     eprintln!("100 envelopes there and back in {:?}", began.elapsed());
+}
+
+// req: BLB-24
+#[tokio::test(flavor = "multi_thread")]
+#[ignore = "slow: a Tor network"]
+async fn a_blob_travels_through_an_onion_service_on_circuits_of_its_own() {
+    const COUNT: u32 = 200;
+    let Some(network) = TorNetwork::shared() else { return };
+    let socket = std::net::TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap();
+    let announcing = tokio::task::spawn_blocking(move || {
+        let mut control = network.open_control();
+        let name = control.add_onion(&format!("NEW:ED25519-V3 Flags=DiscardPK Port=80,{socket}"));
+        (control, name)
+    });
+    let (mut control, name) = announcing.await.unwrap();
+    let onion = Authority::new(RelayHost::Onion(onion_name::to_key(&name).unwrap()), 80).unwrap();
+    let relay = TestRelay::start_behind(onion.clone(), socket).await;
+    blobs::register(common(Timeouts::DIRECT), &relay.address).await;
+    let address = address(&onion, relay.address.key());
+    let dialler = Box::new(RealTor(PortAddress::Tcp(network.socks())));
+    let client = blobs::client(RelayContext { dialler, ..common(Timeouts::THROUGH_TOR) });
+
+    let began = Instant::now();
+    // The service's descriptor may not be published yet.
+    while client.limits(&address).await.is_err() {
+        assert!(began.elapsed() < Duration::from_secs(180), "the onion service is unreachable");
+        tokio::time::sleep(Duration::from_millis(500)).await;
+    }
+    let began = Instant::now();
+    blobs::put(&client, &address, COUNT, 0..COUNT).await.unwrap();
+    let everything = [0..1, 1..COUNT];
+    assert_eq!(blobs::get(&client, &address, &everything).await, Ok((0..COUNT).collect()));
+    eprintln!("{COUNT} pieces there and back in {:?}", began.elapsed());
+
+    let _uploader = client.put(&address, blobs::upload(COUNT)).await.unwrap();
+    let _downloader = client.get(&address, blobs::id(), everything.to_vec()).await.unwrap();
+    let open = streams(&mut control, &[format!("{name}:80")]);
+    let circuits: BTreeSet<_> = open.iter().map(|(_, circuit, _)| circuit).collect();
+    assert!(open.len() >= 2 && circuits.len() == open.len(), "{open:?}");
 }

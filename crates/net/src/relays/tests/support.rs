@@ -26,6 +26,7 @@ use tortalk_model::{
 };
 use tortalk_profile::entropy::OsEntropy;
 use tortalk_relay::authority_text::authority_of;
+use tortalk_relay::blobs::{BlobQuotas, DiskStorage};
 use tortalk_relay::env::{Clock, SharedEntropy};
 use tortalk_relay::rules::config::Config;
 use tortalk_relay::server::{TlsFiles, bind, serve};
@@ -68,7 +69,7 @@ impl TestRelay {
     /// Starts a relay with an onion service that leads to this socket.
     pub(in crate::relays) async fn start_behind(onion: Authority, socket: SocketAddr) -> Self {
         let folder = Arc::new(tempfile::tempdir().unwrap());
-        Self::start_with(folder, socket, None, onion).await
+        Self::start_with(folder, socket, None, onion, Some(BlobQuotas::default())).await
     }
 
     /// Starts a relay with a certificate for `relay.test`.
@@ -85,7 +86,13 @@ impl TestRelay {
         socket: SocketAddr,
         tls: Option<TlsFiles>,
     ) -> Self {
-        Self::start_with(folder, socket, tls, onion()).await
+        Self::start_with(folder, socket, tls, onion(), Some(BlobQuotas::default())).await
+    }
+
+    /// Starts a relay with these limits for blobs, or without the blob service.
+    pub(in crate::relays) async fn start_with_blobs(blobs: Option<BlobQuotas>) -> Self {
+        let folder = Arc::new(tempfile::tempdir().unwrap());
+        Self::start_with(folder, "127.0.0.1:0".parse().unwrap(), None, onion(), blobs).await
     }
 
     async fn start_with(
@@ -93,6 +100,7 @@ impl TestRelay {
         socket: SocketAddr,
         tls: Option<TlsFiles>,
         onion: Authority,
+        blobs: Option<BlobQuotas>,
     ) -> Self {
         let runtime = tokio::runtime::Builder::new_multi_thread()
             .worker_threads(1)
@@ -115,6 +123,9 @@ impl TestRelay {
             let secret = RelaySecret::from_seed(SECRET);
             let key = secret.public();
             let (relay, thread) = Relay::start(&backend, config, secret, environment).unwrap();
+            if let Some(quotas) = blobs {
+                relay.enable_blobs(DiskStorage::new(path.join("blobs")), quotas).unwrap();
+            }
             tokio::spawn(serve(relay, listener, tls, Duration::ZERO, std::future::pending()));
             (socket, address(&authority, key), thread)
         });
@@ -337,7 +348,7 @@ pub(in crate::relays) fn verify(key: &RelayKey, receipt: &StorageReceipt) {
 /// An owner of a mailbox.
 pub(in crate::relays) struct Owner {
     pub(in crate::relays) secret: MailboxSecret,
-    deposit_key: [u8; 32],
+    pub(in crate::relays) deposit_key: [u8; 32],
 }
 
 impl Owner {

@@ -19,23 +19,11 @@ impl Disk {
     const UNKNOWN: Self = Self { free: u64::MAX, reserve: 0 };
 
     /// Queries the disk that holds this file.
-    #[cfg(unix)]
     pub(super) fn below(path: &Path) -> Self {
-        match rustix::fs::statvfs(path) {
-            // Some file systems do not report their size.
-            Ok(disk) if disk.f_blocks > 0 => {
-                let size = disk.f_blocks.saturating_mul(disk.f_frsize);
-                let reserve = RESERVE_BYTES_MAX.min(size / RESERVE_SHARE);
-                Self { free: disk.f_bavail.saturating_mul(disk.f_frsize), reserve }
-            }
-            _ => Self::UNKNOWN,
-        }
-    }
-
-    /// Queries the disk that holds this file.
-    #[cfg(not(unix))]
-    pub(super) const fn below(_: &Path) -> Self {
-        Self::UNKNOWN
+        free_and_size(path).map_or(Self::UNKNOWN, |(free, size)| Self {
+            free,
+            reserve: RESERVE_BYTES_MAX.min(size / RESERVE_SHARE),
+        })
     }
 
     /// Returns the usable bytes above the reserve, given `in_file` free bytes inside the database
@@ -43,4 +31,18 @@ impl Disk {
     pub(super) const fn above_reserve(self, in_file: u64) -> u64 {
         self.free.saturating_add(in_file).saturating_sub(self.reserve)
     }
+}
+
+/// Returns the free and the total bytes of the disk that holds this file, if they are known.
+#[cfg(unix)]
+pub(crate) fn free_and_size(path: &Path) -> Option<(u64, u64)> {
+    // Some file systems do not report their size.
+    let disk = rustix::fs::statvfs(path).ok().filter(|disk| disk.f_blocks > 0)?;
+    Some((disk.f_bavail.saturating_mul(disk.f_frsize), disk.f_blocks.saturating_mul(disk.f_frsize)))
+}
+
+/// Returns `None`, because this system's disks are not queried.
+#[cfg(not(unix))]
+pub(crate) const fn free_and_size(_: &Path) -> Option<(u64, u64)> {
+    None
 }

@@ -1,0 +1,156 @@
+//! The gRPC blob service (spec/blobs.md).
+
+mod download;
+mod upload;
+
+use std::io;
+use std::sync::Arc;
+
+use tonic::{Request, Response, Status, Streaming};
+use tortalk_rpc::blobs::{DropToken, GetBlob};
+use tortalk_rpc::v1;
+use tortalk_rpc::v1::blob_service_server::BlobService;
+
+use super::outbox::Outbox;
+use super::peer::Peer;
+use super::slots::SourceSlots;
+use super::{PURGE_CALLS, Relay, Shared, malformed, unavailable};
+use crate::blobs::{BlobQuotas, BlobStorage, Catalog, CatalogError};
+use crate::writer::Unavailable;
+
+/// Maximum concurrent uploads. Each buffers up to 2 MiB.
+const UPLOADS_MAX: usize = 64;
+/// Maximum concurrent uploads per address.
+const UPLOADS_PER_SOURCE_MAX: usize = 8;
+/// Maximum concurrent downloads. Each buffers up to 2 MiB.
+const DOWNLOADS_MAX: usize = 128;
+/// Maximum concurrent downloads per address.
+const DOWNLOADS_PER_SOURCE_MAX: usize = 16;
+
+/// A relay's blobs and the slots for their streams.
+pub(crate) struct Blobs {
+    catalog: Catalog,
+    uploads: SourceSlots,
+    downloads: SourceSlots,
+}
+
+/// The blob service of one relay.
+#[derive(Clone)]
+pub(crate) struct BlobServer {
+    shared: Arc<Shared>,
+    blobs: Arc<Blobs>,
+}
+
+impl Relay {
+    /// Loads the blobs in `storage` and adds the blob service. Call it once, before serving.
+    ///
+    /// # Errors
+    ///
+    /// The storage's error, or `AlreadyExists` on a second call.
+    pub fn enable_blobs(&self, storage: impl BlobStorage, quotas: BlobQuotas) -> io::Result<()> {
+        if self.shared.blobs.get().is_some() {
+            return Err(io::ErrorKind::AlreadyExists.into());
+        }
+        let blobs = Blobs {
+            catalog: Catalog::load(
+                Box::new(storage),
+                quotas,
+                self.clock().clone(),
+                self.metrics(),
+            )?,
+            uploads: SourceSlots::new(UPLOADS_MAX, UPLOADS_PER_SOURCE_MAX),
+            downloads: SourceSlots::new(DOWNLOADS_MAX, DOWNLOADS_PER_SOURCE_MAX),
+        };
+        self.shared.blobs.set(Arc::new(blobs)).map_err(|_| io::ErrorKind::AlreadyExists.into())
+    }
+
+    /// Deletes the blobs that are expired or abandoned.
+    pub async fn sweep_blobs(&self) {
+        let Some(blobs) = self.shared.blobs.get() else { return };
+        while blobs.run(|catalog| Ok(catalog.sweep())).await == Ok(true) {}
+    }
+
+    /// Returns the blob service, unless it is off.
+    pub(crate) fn blob_server(&self) -> Option<BlobServer> {
+        let blobs = self.shared.blobs.get().filter(|blobs| blobs.catalog.quotas().blob_pieces > 0);
+        blobs.map(|blobs| BlobServer { shared: Arc::clone(&self.shared), blobs: Arc::clone(blobs) })
+    }
+}
+
+impl Blobs {
+    /// Runs an operation on a blocking thread.
+    async fn run<T: Send + 'static>(
+        self: &Arc<Self>,
+        operation: impl FnOnce(&Catalog) -> Result<T, CatalogError> + Send + 'static,
+    ) -> Result<T, CatalogError> {
+        let blobs = Arc::clone(self);
+        let task = tokio::task::spawn_blocking(move || operation(&blobs.catalog));
+        task.await.unwrap_or(Err(CatalogError::Unavailable))
+    }
+}
+
+#[tonic::async_trait]
+impl BlobService for BlobServer {
+    async fn get_blob_limits(
+        &self,
+        request: Request<v1::GetBlobLimitsRequest>,
+    ) -> Result<Response<v1::GetBlobLimitsResponse>, Status> {
+        let peer = Peer::of(&request);
+        let _call = peer.call();
+        self.shared.admit(&peer, 1)?;
+        let quotas = self.blobs.catalog.quotas();
+        Ok(Response::new(v1::GetBlobLimitsResponse {
+            blob_pieces: quotas.largest_blob(),
+            mailbox_pieces: quotas.mailbox_pieces,
+            lifetime_s: quotas.lifetime.as_secs(),
+        }))
+    }
+
+    type PutBlobStream = Outbox<v1::PutBlobResponse>;
+
+    async fn put_blob(
+        &self,
+        request: Request<Streaming<v1::PutBlobRequest>>,
+    ) -> Result<Response<Self::PutBlobStream>, Status> {
+        let peer = Peer::of(&request);
+        let call = peer.call();
+        self.shared.admit(&peer, 1)?;
+        upload::start(self, peer.origin(), call, request.into_inner()).await.map(Response::new)
+    }
+
+    type GetBlobStream = Outbox<v1::GetBlobResponse>;
+
+    async fn get_blob(
+        &self,
+        request: Request<v1::GetBlobRequest>,
+    ) -> Result<Response<Self::GetBlobStream>, Status> {
+        let peer = Peer::of(&request);
+        let call = peer.call();
+        self.shared.admit(&peer, 1)?;
+        let get = GetBlob::try_from(request.into_inner()).map_err(malformed)?;
+        download::start(self, peer.origin(), call, get).await.map(Response::new)
+    }
+
+    async fn drop_blob(
+        &self,
+        request: Request<v1::DropBlobRequest>,
+    ) -> Result<Response<v1::DropBlobResponse>, Status> {
+        let peer = Peer::of(&request);
+        let _call = peer.call();
+        self.shared.admit(&peer, PURGE_CALLS)?;
+        let hash = DropToken::try_from(request.into_inner()).map_err(malformed)?.hash();
+        self.blobs.run(move |catalog| catalog.drop_blobs(&hash)).await.map_err(status)?;
+        // req: BLB-19
+        Ok(Response::new(v1::DropBlobResponse {}))
+    }
+}
+
+/// Maps an error to the status that ends a call.
+fn status(error: CatalogError) -> Status {
+    match error {
+        // req: BLB-17
+        CatalogError::NotFound => Status::not_found("blob not found"),
+        CatalogError::DownloadLimit => Status::permission_denied("the download limit is reached"),
+        CatalogError::Refused(_) | CatalogError::Unavailable => unavailable(Unavailable),
+    }
+}
