@@ -16,6 +16,7 @@ mod backup;
 mod keys;
 mod link;
 mod local;
+mod media;
 mod mesh;
 mod pasted;
 mod relay;
@@ -28,6 +29,7 @@ pub use backup::{backup, backup_seeds};
 pub use keys::{authority, card, card_drop, invite, invite_text, recovery};
 pub use link::{conversations, link, records, versions};
 pub use local::{control, row, settings, socks_reply, tor_control};
+pub use media::media;
 pub use mesh::{actions as mesh_actions, events as mesh_events};
 pub use pasted::{bridges, code_text};
 pub use relay::{circuit, request as rpc_request, response as rpc_response};
@@ -70,6 +72,7 @@ pub const TARGETS: &[Target] = &[
     ("code_text", code_text),
     ("bridges", bridges),
     ("backup", backup),
+    ("media", media),
     ("mesh_actions", mesh_actions),
     ("mesh_events", mesh_events),
     ("mesh_world", mesh_world),

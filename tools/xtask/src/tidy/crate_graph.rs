@@ -21,6 +21,7 @@ const ALLOWED_DEPENDENCIES: &[(&str, &[&str])] = &[
     ("sqlite", &[]),
     ("settings", &[]),
     ("qr", &[]),
+    ("media", &[]),
     ("tor", &["keys", "model"]),
     ("api", &[]),
     ("store", &["records", "sqlite", "model", "keys", "seal", "textnorm"]),
@@ -92,9 +93,9 @@ const ALLOWED_DEPENDENCIES: &[(&str, &[&str])] = &[
             "sqlite",
         ],
     ),
-    ("client", &["node"]),
-    ("cli", &["client", "node"]),
-    ("desktop", &["client", "node", "qr"]),
+    ("client", &["node", "media"]),
+    ("cli", &["client", "node", "media"]),
+    ("desktop", &["client", "node", "qr", "media"]),
     ("shim", &["node", "relay"]),
     ("testkit", &["model"]),
     ("xtask", &[]),
@@ -167,6 +168,8 @@ const RESTRICTED_LIBRARIES: &[(&str, &[&str])] = &[
     ("icu_normalizer", &["textnorm"]),
     ("icu_*", &["desktop"]),
     ("rqrr", &["qr"]),
+    ("opus-rs", &["media"]),
+    ("pulseaudio", &["media"]),
 ];
 
 pub(super) fn check(tree: &Tree, report: &mut Report) {

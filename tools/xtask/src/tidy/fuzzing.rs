@@ -13,6 +13,7 @@ const FILES: &[&str] = &[
     "crates/relay/src/main.rs",
     "crates/keys/src/lib.rs",
     "crates/link/src/lib.rs",
+    "crates/media/src/lib.rs",
     "crates/seal/src/lib.rs",
     "crates/store/src/lib.rs",
     "crates/tor/src/lib.rs",

@@ -1,0 +1,36 @@
+//! Pictures and voice messages: preparing them for sending, and decoding them for the user.
+//!
+//! Decoders are complex and their input comes from other people, so they run in a child process
+//! that [`Worker`] starts and kills. The child is the calling program, whose `main` calls
+//! [`serve_if_worker`] first. Its replies are bounded and validated like any untrusted input.
+//!
+//! | limit on the child | platforms |
+//! |---|---|
+//! | 64 megapixels, 16,384 pixels per side, 10 s per request | all |
+//! | no core dumps or file writes; no new sockets or processes, except in `heif-convert` | Unix |
+//! | 1 GiB of memory; ends with its parent | Linux |
+//!
+//! These limits contain crashes and resource exhaustion. They are not a complete sandbox: the child
+//! runs as the same user. HEIC conversion and sound need Linux.
+//!
+//! This crate never decodes a picture or sound in the calling process, writes content to a file or
+//! opens a network connection.
+
+#![forbid(unsafe_code)]
+#![deny(missing_docs)]
+
+#[cfg(fuzzing)]
+pub mod fuzzing;
+mod picture;
+mod voice;
+mod worker;
+
+pub use picture::{
+    Animation, FRAMES_MAX, Format, Frame, INPUT_BYTES_MAX, PREVIEW_BYTES_MAX, PREVIEW_SIDE_MAX,
+    Picture, PictureError, Rgba, SENT_SIDE_MAX, SNIFF_BYTES, sniff,
+};
+pub use voice::{
+    Audio, Player, Recorder, Recording, VOICE_DURATION_MAX, VOICE_EXTENSION, VOICE_MEDIA_TYPE,
+    VoiceError, WAVEFORM_BYTES_MAX,
+};
+pub use worker::{TIMEOUT, Worker, WorkerError, serve_if_worker};

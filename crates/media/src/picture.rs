@@ -1,0 +1,322 @@
+//! Pictures, on the caller's side: requests to the worker and validation of its replies. Apart from
+//! `format` and half of `heic`, the submodules run in the worker.
+
+mod color;
+pub(crate) mod container;
+pub(crate) mod display;
+mod format;
+#[cfg(target_os = "linux")]
+pub(crate) mod heic;
+pub(crate) mod location;
+pub(crate) mod prepare;
+mod scale;
+mod source;
+
+use std::fmt;
+use std::time::Duration;
+
+use display::Bounds;
+pub use format::{Format, SNIFF_BYTES, sniff};
+
+use crate::worker::Process;
+use crate::worker::message::{Job, Part, Refusal, Request, exactly};
+use crate::{Worker, WorkerError};
+
+/// The size of a picture file that is accepted or produced.
+pub const INPUT_BYTES_MAX: usize = 128 << 20;
+/// The longer side of a prepared picture, in pixels.
+pub const SENT_SIDE_MAX: u32 = 2560;
+/// The longer side of a prepared preview, in pixels.
+pub const PREVIEW_SIDE_MAX: u32 = 320;
+/// The size of a prepared preview.
+pub const PREVIEW_BYTES_MAX: usize = 12 << 10;
+/// The frames of an animation that are decoded.
+pub const FRAMES_MAX: usize = 2000;
+
+const SOURCE_PIXELS_MAX: u64 = 64 << 20;
+const SOURCE_SIDE_MAX: u32 = 16_384;
+/// Other implementations may send larger previews than ours.
+const RECEIVED_PREVIEW_SIDE_MAX: u32 = 1280;
+/// The pixels of all frames of a decoded animation.
+const ANIMATION_BYTES_MAX: usize = 128 << 20;
+const DELAY_MILLIS_MIN: u32 = 20;
+
+/// A picture that is ready to be sent: upright, in sRGB and without metadata.
+#[derive(Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Picture {
+    /// The file.
+    pub bytes: Vec<u8>,
+    /// The file's format, which is never HEIC.
+    pub format: Format,
+    /// The width in pixels, at most [`SENT_SIDE_MAX`].
+    pub width: u32,
+    /// The height in pixels, at most [`SENT_SIDE_MAX`].
+    pub height: u32,
+    /// True if the file has more than one frame.
+    pub animated: bool,
+    /// A JPEG or PNG file within [`PREVIEW_SIDE_MAX`] and [`PREVIEW_BYTES_MAX`].
+    pub preview: Vec<u8>,
+}
+
+/// Decoded pixels in sRGB.
+#[derive(Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Rgba {
+    /// The width in pixels, at least 1.
+    pub width: u32,
+    /// The height in pixels, at least 1.
+    pub height: u32,
+    /// Four bytes per pixel, row by row from the top. Alpha is not premultiplied.
+    pub pixels: Vec<u8>,
+}
+
+/// One complete frame of an animation.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Frame {
+    /// The pixels.
+    pub image: Rgba,
+    /// The time for which the frame is shown, at least 20 ms.
+    pub delay: Duration,
+}
+
+/// A decoded animation.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Animation {
+    /// At least one frame. All have the same size.
+    pub frames: Vec<Frame>,
+    /// True if the file has more than [`FRAMES_MAX`] frames, and the rest was left out.
+    pub truncated: bool,
+}
+
+/// The reason why a picture could not be prepared or decoded.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+#[non_exhaustive]
+pub enum PictureError {
+    /// The format, or this variant of it, is not supported.
+    #[error("this file is not a supported JPEG, PNG, GIF or WebP picture")]
+    Unsupported,
+    /// `heif-convert` is not installed, or the platform is not Linux.
+    #[error("converting a HEIC picture needs heif-convert on Linux; send it as a file instead")]
+    HeicConverterMissing,
+    /// `heif-convert` produced no picture: the file is damaged, or a codec is missing.
+    #[error("heif-convert could not convert this HEIC picture; send it as a file instead")]
+    HeicConversionFailed,
+    /// The file is damaged or truncated.
+    #[error("the picture is damaged or incomplete")]
+    Damaged,
+    /// The picture exceeds 64 megapixels or 16,384 pixels per side, or a preview 1,280 per side.
+    #[error("the picture has too many pixels (the limit is 64 megapixels and 16,384 per side)")]
+    TooManyPixels,
+    /// The file, or the result of converting it, exceeds [`INPUT_BYTES_MAX`].
+    #[error("the picture is larger than 128 MiB")]
+    FileTooLarge,
+    /// The worker failed.
+    #[error(transparent)]
+    Worker(#[from] WorkerError),
+}
+
+impl Worker {
+    /// Prepares a picture file for sending.
+    ///
+    /// A still picture is re-encoded: as PNG if it is a PNG or has transparency, otherwise as JPEG.
+    /// An animation keeps its encoded frames, unless they have to be rotated, scaled or converted
+    /// to sRGB; then it becomes an animated PNG. HEIC is converted first, with a timeout of its
+    /// own, and loses any transparency.
+    ///
+    /// # Errors
+    ///
+    /// Any [`PictureError`].
+    pub fn prepare_picture(&self, bytes: &[u8]) -> Result<Picture, PictureError> {
+        if check_file(bytes)? != Format::Heic {
+            return self.prepare(Request::new(Job::Prepare, bytes));
+        }
+        #[cfg(target_os = "linux")]
+        return self.prepare(Request::new(Job::Prepare, &heic::convert(self, bytes)?));
+        #[cfg(not(target_os = "linux"))]
+        Err(PictureError::HeicConverterMissing)
+    }
+
+    /// Prepares raw pixels, laid out as in [`Rgba`], for sending as a PNG file.
+    ///
+    /// # Errors
+    ///
+    /// [`PictureError::Damaged`] if the length does not match the size, and as for a file.
+    pub fn prepare_rgba(
+        &self,
+        width: u32,
+        height: u32,
+        pixels: &[u8],
+    ) -> Result<Picture, PictureError> {
+        check_size(width, height, SOURCE_SIDE_MAX)?;
+        if pixels.len() != rgba_bytes(width, height) {
+            return Err(PictureError::Damaged);
+        }
+        let numbers = [width, height, 0, 0];
+        self.prepare(Request { job: Job::PrepareRgba, numbers, bytes: pixels })
+    }
+
+    /// Returns true if the first [`INPUT_BYTES_MAX`] bytes of a photo or an MP4 or QuickTime video
+    /// have coordinates in their metadata. False does not prove that a file reveals no location:
+    /// other formats and compressed XMP are not searched.
+    ///
+    /// # Errors
+    ///
+    /// [`PictureError::Worker`] if the worker fails.
+    pub fn has_location(&self, bytes: &[u8]) -> Result<bool, PictureError> {
+        if !location::is_searchable(bytes) {
+            return Ok(false);
+        }
+        let request = Request::new(Job::FindLocation, &bytes[..bytes.len().min(INPUT_BYTES_MAX)]);
+        let [part] = exactly(self.run(request, 0)?)?;
+        Ok(part.numbers[0] != 0)
+    }
+
+    /// Decodes a picture, or the first frame of an animation, upright and in sRGB. It is scaled
+    /// down to fit the given size, and never enlarged.
+    ///
+    /// # Errors
+    ///
+    /// Any [`PictureError`]. HEIC is [`PictureError::Unsupported`], so that a received file never
+    /// reaches the external converter.
+    pub fn decode_picture(
+        &self,
+        bytes: &[u8],
+        max_width: u32,
+        max_height: u32,
+    ) -> Result<Rgba, PictureError> {
+        let bounds = Bounds::new(max_width, max_height, SOURCE_SIDE_MAX, 1);
+        Ok(self.decode(bytes, bounds)?.frames.swap_remove(0).image)
+    }
+
+    /// Decodes a message's preview like [`Self::decode_picture`].
+    ///
+    /// # Errors
+    ///
+    /// Also [`PictureError::TooManyPixels`] above 1,280 pixels per side.
+    pub fn decode_preview(
+        &self,
+        bytes: &[u8],
+        max_width: u32,
+        max_height: u32,
+    ) -> Result<Rgba, PictureError> {
+        let bounds = Bounds::new(max_width, max_height, RECEIVED_PREVIEW_SIDE_MAX, 1);
+        Ok(self.decode(bytes, bounds)?.frames.swap_remove(0).image)
+    }
+
+    /// Decodes all frames like [`Self::decode_picture`], scaled down further if they would exceed
+    /// 128 MiB together. A still picture has one frame.
+    ///
+    /// # Errors
+    ///
+    /// As for [`Self::decode_picture`].
+    pub fn decode_animation(
+        &self,
+        bytes: &[u8],
+        max_width: u32,
+        max_height: u32,
+    ) -> Result<Animation, PictureError> {
+        self.decode(bytes, Bounds::new(max_width, max_height, SOURCE_SIDE_MAX, FRAMES_MAX as u32))
+    }
+
+    fn prepare(&self, request: Request<'_>) -> Result<Picture, PictureError> {
+        Ok(validate_picture(self.run(request, INPUT_BYTES_MAX + PREVIEW_BYTES_MAX)?)?)
+    }
+
+    fn decode(&self, bytes: &[u8], bounds: Bounds) -> Result<Animation, PictureError> {
+        check_file(bytes)?;
+        let request = Request { job: Job::Decode, numbers: bounds.to_numbers(), bytes };
+        Ok(validate_frames(self.run(request, bounds.bytes_max())?, bounds)?)
+    }
+
+    fn run(&self, request: Request<'_>, bytes_max: usize) -> Result<Vec<Part>, PictureError> {
+        let _slot = self.acquire_slot();
+        let reply = Process::start(self, None)?.call(request, bytes_max)?;
+        Ok(reply?)
+    }
+}
+
+impl Picture {
+    /// The file's media type, such as `image/jpeg`.
+    pub fn media_type(&self) -> &'static str {
+        self.format.media_type()
+    }
+
+    /// The file's extension, without a dot.
+    pub fn extension(&self) -> &'static str {
+        self.format.extension()
+    }
+}
+
+// A user's picture must not end up in a log.
+impl fmt::Debug for Picture {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "Picture({:?}, {}×{})", self.format, self.width, self.height)
+    }
+}
+
+impl fmt::Debug for Rgba {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "Rgba({}×{})", self.width, self.height)
+    }
+}
+
+impl From<Refusal> for PictureError {
+    fn from(refusal: Refusal) -> Self {
+        match refusal {
+            Refusal::Unsupported => Self::Unsupported,
+            Refusal::Damaged => Self::Damaged,
+            Refusal::TooManyPixels => Self::TooManyPixels,
+            Refusal::TooLarge => Self::FileTooLarge,
+            Refusal::ConverterMissing => Self::HeicConverterMissing,
+        }
+    }
+}
+
+pub(crate) fn validate_picture(parts: Vec<Part>) -> Result<Picture, WorkerError> {
+    let [Part { numbers: [width, height, animated, _], bytes }, preview] = exactly(parts)?;
+    let valid = check_size(width, height, SENT_SIDE_MAX).is_ok()
+        && bytes.len() <= INPUT_BYTES_MAX
+        && preview.bytes.len() <= PREVIEW_BYTES_MAX
+        && matches!(sniff(&preview.bytes), Some(Format::Jpeg | Format::Png));
+    let format = sniff(&bytes).filter(|format| valid && *format != Format::Heic);
+    let format = format.ok_or(WorkerError::InvalidReply)?;
+    Ok(Picture { bytes, format, width, height, animated: animated != 0, preview: preview.bytes })
+}
+
+pub(crate) fn validate_frames(parts: Vec<Part>, bounds: Bounds) -> Result<Animation, WorkerError> {
+    let [width, height, _, more] = parts.last().ok_or(WorkerError::InvalidReply)?.numbers;
+    let valid = parts.len() <= bounds.frames as usize
+        && (1..=bounds.width).contains(&width)
+        && (1..=bounds.height).contains(&height)
+        && parts.iter().all(|part| {
+            part.numbers[..2] == [width, height] && part.bytes.len() == rgba_bytes(width, height)
+        });
+    if !valid {
+        return Err(WorkerError::InvalidReply);
+    }
+    let frames = parts.into_iter().map(|part| Frame {
+        image: Rgba { width, height, pixels: part.bytes },
+        delay: Duration::from_millis(part.numbers[2].max(DELAY_MILLIS_MIN).into()),
+    });
+    Ok(Animation { frames: frames.collect(), truncated: more != 0 })
+}
+
+fn check_file(bytes: &[u8]) -> Result<Format, Refusal> {
+    let format = sniff(bytes).ok_or(Refusal::Unsupported)?;
+    if bytes.len() > INPUT_BYTES_MAX { Err(Refusal::TooLarge) } else { Ok(format) }
+}
+
+fn check_size(width: u32, height: u32, side_max: u32) -> Result<(), Refusal> {
+    if width.max(height) > side_max || u64::from(width) * u64::from(height) > SOURCE_PIXELS_MAX {
+        return Err(Refusal::TooManyPixels);
+    }
+    if width.min(height) == 0 { Err(Refusal::Damaged) } else { Ok(()) }
+}
+
+/// The length of the pixels of an image whose sides are at most [`SOURCE_SIDE_MAX`].
+fn rgba_bytes(width: u32, height: u32) -> usize {
+    width as usize * height as usize * 4
+}

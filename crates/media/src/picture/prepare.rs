@@ -1,0 +1,138 @@
+//! Turns a picture into the file and the preview that are sent.
+
+use image::codecs::jpeg::JpegEncoder;
+use image::{ExtendedColorType, RgbaImage};
+
+use super::source::Source;
+use super::{
+    Format, INPUT_BYTES_MAX, PREVIEW_BYTES_MAX, PREVIEW_SIDE_MAX, SENT_SIDE_MAX, SOURCE_SIDE_MAX,
+    container, scale,
+};
+use crate::worker::message::{Part, Refusal, Reply};
+
+const JPEG_QUALITY: u8 = 82;
+/// The qualities that are tried before a preview is made smaller.
+const PREVIEW_JPEG_QUALITIES: [u8; 3] = [70, 50, 35];
+/// Higher levels take several times as long on a photo, for a few per cent.
+const PNG_DEFLATE_LEVEL: u8 = 4;
+
+pub(crate) fn prepare_file(bytes: &[u8]) -> Reply {
+    let Source { format, adjustments, mut frames, .. } = Source::open(bytes, SOURCE_SIDE_MAX)?;
+    let stored = frames.next().ok_or(Refusal::Damaged)??.image;
+    let fits = stored.width().max(stored.height()) <= SENT_SIDE_MAX;
+    let first = adjustments.apply(stored, SENT_SIDE_MAX, SENT_SIDE_MAX);
+    // Decoding every frame reports damage to the sender instead of the recipient.
+    let count = frames.try_fold(1, |count, frame| frame.map(|_| count + 1))?;
+    drop(frames);
+    let file = if count == 1 && (format == Format::Png || !is_opaque(&first)) {
+        encode_png(&first)?
+    } else if count == 1 {
+        encode_jpeg(&first, JPEG_QUALITY)?
+    } else if fits && adjustments.are_neutral() {
+        container::strip_metadata(format, bytes).ok_or(Refusal::Damaged)?
+    } else {
+        encode_animation(Source::open(bytes, SOURCE_SIDE_MAX)?, &first, count)?
+    };
+    reply(file, first, count)
+}
+
+pub(crate) fn prepare_pixels(width: u32, height: u32, pixels: Vec<u8>) -> Reply {
+    let image = RgbaImage::from_raw(width, height, pixels).ok_or(Refusal::Damaged)?;
+    let image = scale::fit(image, SENT_SIDE_MAX, SENT_SIDE_MAX);
+    reply(encode_png(&image)?, image, 1)
+}
+
+impl From<png::EncodingError> for Refusal {
+    fn from(_: png::EncodingError) -> Self {
+        Self::Damaged
+    }
+}
+
+fn reply(file: Vec<u8>, first: RgbaImage, frames: u32) -> Reply {
+    if file.len() > INPUT_BYTES_MAX {
+        return Err(Refusal::TooLarge);
+    }
+    let numbers = [first.width(), first.height(), (frames > 1).into(), 0];
+    Ok(vec![Part { numbers, bytes: file }, Part::from_bytes(encode_preview(first)?)])
+}
+
+fn encode_preview(image: RgbaImage) -> Result<Vec<u8>, Refusal> {
+    let largest = scale::fit(image, PREVIEW_SIDE_MAX, PREVIEW_SIDE_MAX);
+    let mut side = PREVIEW_SIDE_MAX;
+    // This ends at about 50 pixels at the latest, where even uncompressed pixels fit.
+    loop {
+        let image = scale::fit(largest.clone(), side, side);
+        let mut candidates = Vec::new();
+        if is_opaque(&image) {
+            for quality in PREVIEW_JPEG_QUALITIES {
+                candidates.push(encode_jpeg(&image, quality)?);
+            }
+        } else {
+            candidates.push(encode_png(&image)?);
+        }
+        if let Some(file) = candidates.into_iter().find(|file| file.len() <= PREVIEW_BYTES_MAX) {
+            return Ok(file);
+        }
+        side = side * 3 / 4;
+    }
+}
+
+fn encode_jpeg(image: &RgbaImage, quality: u8) -> Result<Vec<u8>, Refusal> {
+    let mut file = Vec::new();
+    let mut encoder = JpegEncoder::new_with_quality(&mut file, quality);
+    encoder.encode(&to_rgb(image), image.width(), image.height(), ExtendedColorType::Rgb8)?;
+    Ok(file)
+}
+
+fn encode_png(image: &RgbaImage) -> Result<Vec<u8>, Refusal> {
+    let (color, pixels) = if is_opaque(image) {
+        (png::ColorType::Rgb, to_rgb(image))
+    } else {
+        (png::ColorType::Rgba, clear_hidden_pixels(image))
+    };
+    let mut file = Vec::new();
+    let mut writer = png_encoder(&mut file, image, color).write_header()?;
+    writer.write_image_data(&pixels)?;
+    writer.finish()?;
+    Ok(file)
+}
+
+/// Re-encodes all frames as an animated PNG with the size of `first`.
+fn encode_animation(source: Source<'_>, first: &RgbaImage, count: u32) -> Result<Vec<u8>, Refusal> {
+    let mut file = Vec::new();
+    let mut encoder = png_encoder(&mut file, first, png::ColorType::Rgba);
+    encoder.set_animated(count, source.plays)?;
+    let mut writer = encoder.write_header()?;
+    for frame in source.frames {
+        let frame = frame?;
+        let image = source.adjustments.apply(frame.image, SENT_SIDE_MAX, SENT_SIDE_MAX);
+        writer.set_frame_delay(frame.delay_millis.try_into().unwrap_or(u16::MAX), 1000)?;
+        writer.write_image_data(&clear_hidden_pixels(&image))?;
+    }
+    writer.finish()?;
+    Ok(file)
+}
+
+fn png_encoder<'a>(
+    file: &'a mut Vec<u8>,
+    image: &RgbaImage,
+    color: png::ColorType,
+) -> png::Encoder<'static, &'a mut Vec<u8>> {
+    let mut encoder = png::Encoder::new(file, image.width(), image.height());
+    encoder.set_color(color);
+    encoder.set_deflate_compression(png::DeflateCompression::Level(PNG_DEFLATE_LEVEL));
+    encoder
+}
+
+fn is_opaque(image: &RgbaImage) -> bool {
+    image.pixels().all(|pixel| pixel[3] == 255)
+}
+
+fn to_rgb(image: &RgbaImage) -> Vec<u8> {
+    image.pixels().flat_map(|pixel| [pixel[0], pixel[1], pixel[2]]).collect()
+}
+
+/// Returns the pixels with fully transparent ones zeroed. Editors often keep erased content there.
+fn clear_hidden_pixels(image: &RgbaImage) -> Vec<u8> {
+    image.pixels().flat_map(|pixel| if pixel[3] == 0 { [0; 4] } else { pixel.0 }).collect()
+}

@@ -1,0 +1,75 @@
+//! The worker's main loop.
+
+use std::process::ExitCode;
+use std::{env, io};
+
+use super::message::{self, Job, Part, Refusal, Reply};
+use super::{ARGUMENT, limits};
+use crate::picture::{display, location, prepare};
+use crate::voice::codec::{Decoder, Encoder};
+
+/// Serves requests if this process was started as a worker, and then returns its exit code.
+/// Otherwise it returns `None` at once.
+///
+/// `main` must call this first, before it parses arguments, prints or opens anything.
+pub fn serve_if_worker() -> Option<ExitCode> {
+    if env::args_os().nth(1)? != ARGUMENT {
+        return None;
+    }
+    Some(if serve().is_ok() { ExitCode::SUCCESS } else { ExitCode::FAILURE })
+}
+
+fn serve() -> io::Result<()> {
+    limits::limit_resources()?;
+    let (mut input, mut output) = (io::stdin().lock(), io::stdout().lock());
+    let mut request = message::read_request(&mut input);
+    // The converter is another program, which has to open its libraries.
+    #[cfg(target_os = "linux")]
+    if let Ok((Job::ConvertHeic, part)) = &request {
+        return crate::picture::heic::exec_converter(&part.bytes);
+    }
+    limits::forbid_new_handles()?;
+    let mut session = Session::default();
+    while let Ok((job, part)) = request {
+        message::write_reply(&mut output, &session.execute(job, part))?;
+        request = message::read_request(&mut input);
+    }
+    Ok(())
+}
+
+/// The state between requests. A voice message is processed in pieces, so that each piece meets the
+/// timeout and playback starts at once.
+#[derive(Default)]
+struct Session {
+    encoder: Option<Encoder>,
+    decoder: Option<Decoder>,
+}
+
+impl Session {
+    fn execute(&mut self, job: Job, Part { numbers, bytes }: Part) -> Reply {
+        match job {
+            Job::Prepare => prepare::prepare_file(&bytes),
+            Job::PrepareRgba => prepare::prepare_pixels(numbers[0], numbers[1], bytes),
+            Job::Decode => display::decode(&bytes, display::Bounds::from_numbers(numbers)),
+            Job::FindLocation => Ok(vec![Part::from_number(location::find(&bytes).into())]),
+            Job::ConvertHeic => Err(Refusal::ConverterMissing),
+            Job::EncodeVoice => {
+                let encoder = self.encoder.take().map_or_else(Encoder::new, Ok)?;
+                self.encoder.insert(encoder).append(&bytes)?;
+                Ok(Vec::new())
+            }
+            Job::FinishVoice => {
+                let encoder = self.encoder.take().ok_or(Refusal::Unsupported)?;
+                Ok(vec![Part::from_bytes(encoder.finish()?)])
+            }
+            Job::OpenVoice => {
+                let decoder = self.decoder.insert(Decoder::open(&bytes)?);
+                Ok(vec![Part::from_number(decoder.samples())])
+            }
+            Job::ReadVoice => {
+                let decoder = self.decoder.as_mut().ok_or(Refusal::Unsupported)?;
+                Ok(vec![Part::from_bytes(decoder.read(numbers[0], numbers[1])?)])
+            }
+        }
+    }
+}

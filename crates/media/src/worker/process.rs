@@ -1,0 +1,98 @@
+//! A running worker, as its parent sees it.
+
+use std::path::{Path, PathBuf};
+use std::process::{Child, ChildStdout, Command, Stdio};
+use std::sync::mpsc::{self, RecvTimeoutError};
+use std::time::Duration;
+use std::{env, io, thread};
+
+use super::message::{self, Reply, Request};
+use super::{ARGUMENT, Worker, WorkerError};
+
+/// The variables needed to load a program. The rest of the environment may hold secrets.
+const INHERITED_VARIABLES: [&str; 5] =
+    ["PATH", "LD_LIBRARY_PATH", "DYLD_LIBRARY_PATH", "LIBHEIF_PLUGIN_PATH", "SystemRoot"];
+
+/// A worker process, which is killed on drop. On Linux it also ends with the thread that started
+/// it, so it must stay on that thread.
+pub(crate) struct Process {
+    child: Child,
+    timeout: Duration,
+}
+
+impl Process {
+    /// Starts a worker, in `directory` if one is given.
+    pub(crate) fn start(worker: &Worker, directory: Option<&Path>) -> Result<Self, WorkerError> {
+        let failed = |error: io::Error| WorkerError::Start(error.kind());
+        let program = worker.program.clone().map_or_else(own_executable, Ok).map_err(failed)?;
+        let mut command = Command::new(program);
+        command.arg(ARGUMENT).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::null());
+        let inherited = INHERITED_VARIABLES.map(|name| Some((name, env::var_os(name)?)));
+        command.env_clear().envs(inherited.into_iter().flatten());
+        if let Some(directory) = directory {
+            command.current_dir(directory);
+        }
+        // In its own process group, the worker survives a Ctrl-C that only ends a recording.
+        #[cfg(unix)]
+        std::os::unix::process::CommandExt::process_group(&mut command, 0);
+        Ok(Self { child: command.spawn().map_err(failed)?, timeout: worker.timeout })
+    }
+
+    /// Sends a request and reads a reply of at most `bytes_max` bytes.
+    pub(crate) fn call(
+        &mut self,
+        request: Request<'_>,
+        bytes_max: usize,
+    ) -> Result<Reply, WorkerError> {
+        self.exchange(request, |output| message::read_reply(output, bytes_max))
+    }
+
+    /// Sends a request and passes the worker's output to `read`, all within the timeout.
+    pub(crate) fn exchange<T: Send>(
+        &mut self,
+        request: Request<'_>,
+        read: impl FnOnce(&mut ChildStdout) -> Result<T, WorkerError> + Send,
+    ) -> Result<T, WorkerError> {
+        let pipes = self.child.stdin.take().zip(self.child.stdout.take());
+        let (mut input, mut output) = pipes.ok_or(WorkerError::Crashed)?;
+        let (sender, receiver) = mpsc::channel();
+        // Pipes have no portable timeout, so another thread blocks on them. Killing the worker
+        // closes them and releases that thread.
+        let transfer = move || {
+            let written = request.write(&mut input).map_err(|_| WorkerError::Crashed);
+            let result = written.and_then(|()| read(&mut output));
+            sender.send(result.map(|value| (value, input, output))).ok();
+        };
+        let (value, input, output) = thread::scope(|scope| {
+            let spawned = thread::Builder::new().spawn_scoped(scope, transfer);
+            spawned.map_err(|error| WorkerError::Start(error.kind()))?;
+            receiver.recv_timeout(self.timeout).unwrap_or_else(|error| {
+                self.child.kill().ok();
+                Err(match error {
+                    RecvTimeoutError::Timeout => WorkerError::TimedOut,
+                    RecvTimeoutError::Disconnected => WorkerError::Crashed,
+                })
+            })
+        })?;
+        (self.child.stdin, self.child.stdout) = (Some(input), Some(output));
+        Ok(value)
+    }
+}
+
+impl Drop for Process {
+    fn drop(&mut self) {
+        // Both fail only if the process has already been reaped.
+        self.child.kill().ok();
+        self.child.wait().ok();
+    }
+}
+
+fn own_executable() -> io::Result<PathBuf> {
+    // This link leads to the running file even after its path was replaced.
+    let link = Path::new("/proc/self/exe");
+    if cfg!(target_os = "linux") && link.exists() {
+        Ok(link.to_owned())
+    } else {
+        env::current_exe()
+    }
+}

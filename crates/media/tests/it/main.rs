@@ -1,0 +1,42 @@
+//! Tests against real worker processes, which are this binary. `fixtures/generate.py` makes the
+//! input files with other encoders.
+
+// Without the standard harness, Clippy does not recognise these functions as tests.
+#![allow(clippy::unwrap_used)]
+
+/// Lists test functions under their module's name.
+#[cfg(target_os = "linux")]
+macro_rules! trials {
+    ($($test:ident),* $(,)?) => {
+        vec![$(libtest_mimic::Trial::test(
+            concat!(module_path!(), "::", stringify!($test)).trim_start_matches("it::"),
+            || {
+                $test();
+                Ok(())
+            },
+        )),*]
+    };
+}
+
+#[cfg(target_os = "linux")]
+mod pictures;
+#[cfg(target_os = "linux")]
+mod support;
+#[cfg(target_os = "linux")]
+mod voice;
+#[cfg(target_os = "linux")]
+mod worker;
+
+use std::process::ExitCode;
+
+fn main() -> ExitCode {
+    if let Some(code) = tortalk_media::serve_if_worker() {
+        return code;
+    }
+    #[cfg(target_os = "linux")]
+    let trials = [pictures::trials(), worker::trials(), voice::trials()];
+    #[cfg(not(target_os = "linux"))]
+    let trials: [Vec<libtest_mimic::Trial>; 0] = [];
+    let arguments = libtest_mimic::Arguments::from_args();
+    libtest_mimic::run(&arguments, trials.into_iter().flatten().collect()).exit_code()
+}

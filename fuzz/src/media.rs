@@ -1,0 +1,36 @@
+//! The media crate's own parsers: a worker's replies, and the containers of pictures and sound.
+
+use tortalk_media::{PREVIEW_BYTES_MAX, SENT_SIDE_MAX, SNIFF_BYTES, fuzzing, sniff};
+
+/// Parses the input as a worker's reply and as each kind of file.
+pub fn media(bytes: &[u8]) {
+    const REPLY_BYTES_MAX: usize = 64 << 10;
+    if let Some(picture) = fuzzing::picture_reply(bytes, REPLY_BYTES_MAX) {
+        assert!(picture.width.max(picture.height) <= SENT_SIDE_MAX);
+        assert!(picture.preview.len() <= PREVIEW_BYTES_MAX);
+        assert_eq!(sniff(&picture.bytes), Some(picture.format));
+    }
+    if let Some(animation) = fuzzing::frames_reply(bytes, REPLY_BYTES_MAX, 16, 3) {
+        assert!((1..=3).contains(&animation.frames.len()));
+        for image in animation.frames.iter().map(|frame| &frame.image) {
+            assert!((1..=16).contains(&image.width) && (1..=16).contains(&image.height));
+            assert_eq!(image.pixels.len(), (image.width * image.height * 4) as usize);
+        }
+    }
+
+    assert_eq!(sniff(bytes), sniff(&bytes[..bytes.len().min(SNIFF_BYTES)]));
+    if let Some(stripped) = fuzzing::strip_metadata(bytes) {
+        assert_eq!(sniff(&stripped), sniff(bytes));
+        let with_trailer = [&stripped[..], b"trailer"].concat();
+        assert!(fuzzing::strip_metadata(&with_trailer).is_none_or(|again| again == stripped));
+    }
+    if fuzzing::is_complete_jpeg(bytes) {
+        assert!(bytes.windows(2).any(|pair| pair == b"\xff\xd9"));
+    }
+    if fuzzing::has_text_coordinates(&bytes[..bytes.len() / 2]) {
+        assert!(fuzzing::has_text_coordinates(bytes));
+    }
+    if let Some(samples) = fuzzing::voice_samples(bytes) {
+        assert!((1..=15 * 60 * 48_000).contains(&samples));
+    }
+}
