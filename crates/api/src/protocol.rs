@@ -3,6 +3,7 @@
 mod conversations;
 mod delivery;
 mod diagnosis;
+mod files;
 mod messages;
 mod problems;
 mod responses;
@@ -19,6 +20,10 @@ pub use conversations::{
 pub use delivery::DeliveryState;
 pub use diagnosis::{
     BeaconLine, ClockLine, Diagnosis, DialLine, DialOutcome, LinkLine, NeighbourLine, Unreached,
+};
+pub use files::{
+    FILE_PART_BYTES_MAX, FileKind, FileLimits, FileLine, FileMedia, FileRoute, FileState, FileWait,
+    STAGED_BYTES_MAX, StorageLine,
 };
 pub use messages::{ChatLine, EvidenceLine, MessageLine};
 pub use problems::{ContactProblem, ProblemKind};
@@ -371,6 +376,109 @@ pub enum Request {
         /// The conversation.
         who: String,
     },
+    /// Get the size limits for a recipient, which may ask their relays: [`FileLimits`].
+    FileLimits {
+        /// The conversation.
+        who: String,
+    },
+    /// Hand content that is in no file to the node, in parts: [`Response::Staged`]. It is kept in
+    /// memory until `send_file` takes it, or for a minute after the last part.
+    StageFile {
+        /// The content to append to; absent for the first part.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        stage: Option<u64>,
+        /// At most [`FILE_PART_BYTES_MAX`] bytes, in base64.
+        data: String,
+    },
+    /// Send a file: [`Queued`]. The response follows once the whole file has been read, and later
+    /// requests can overtake this one.
+    SendFile {
+        /// The conversation.
+        to: String,
+        /// The absolute path of a regular file. Exactly one of `path` and `stage` is required.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        path: Option<String>,
+        /// Content from `stage_file`.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        stage: Option<u64>,
+        /// The name that the recipient sees; by default the last component of `path`.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        name: Option<String>,
+        /// A text to show with the file.
+        #[serde(default, skip_serializing_if = "String::is_empty")]
+        caption: String,
+        /// The id of the message that this one replies to.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        reply_to: Option<String>,
+        /// The description of a picture or voice message.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        media: Option<Box<FileMedia>>,
+    },
+    /// Download a file, or resume or retry a transfer in either direction: [`Response::Item`].
+    StartFile {
+        /// The message.
+        #[serde(rename = "message_id")]
+        id: String,
+        /// The absolute path of a folder to download into, instead of the profile. It is ignored if
+        /// the download has begun or the message has a timer.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        to: Option<String>,
+    },
+    /// Pause a transfer: [`Response::Item`].
+    PauseFile {
+        /// The message.
+        #[serde(rename = "message_id")]
+        id: String,
+    },
+    /// Stop offering a file, or decline one and discard its partial download: [`Response::Item`].
+    CancelFile {
+        /// The message.
+        #[serde(rename = "message_id")]
+        id: String,
+    },
+    /// Erase a file from the profile and keep its message: [`Response::Item`].
+    RemoveFile {
+        /// The message.
+        #[serde(rename = "message_id")]
+        id: String,
+    },
+    /// Write a copy of a file into a folder, without overwriting anything: [`Response::Saved`].
+    SaveFile {
+        /// The message.
+        #[serde(rename = "message_id")]
+        id: String,
+        /// The absolute path of the folder.
+        to: String,
+        /// The name to use instead of the file's own.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        name: Option<String>,
+    },
+    /// Read up to [`FILE_PART_BYTES_MAX`] bytes of a file: [`Response::FileData`].
+    ReadFile {
+        /// The message.
+        #[serde(rename = "message_id")]
+        id: String,
+        /// The position of the first byte.
+        #[serde(default)]
+        offset: u64,
+        /// Read the preview instead of the content.
+        #[serde(default, skip_serializing_if = "core::ops::Not::not")]
+        preview: bool,
+    },
+    /// List the messages with a file, newest first: [`Response::Timeline`].
+    Files {
+        /// Only this conversation.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        with: Option<String>,
+        /// Only messages with a lower row.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        before: Option<u64>,
+        /// The page size: 50 by default, at most 500.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        limit: Option<usize>,
+    },
+    /// Get the space that files take in the profile: [`Response::Storage`].
+    Storage,
 }
 
 /// The visibility of a node on the network.
@@ -467,6 +575,12 @@ pub enum ErrorKind {
     BadEmoji,
     /// The timer is neither 0 nor between 30 seconds and 4 weeks.
     BadTimer,
+    /// The file is over the size limit.
+    FileTooLarge,
+    /// A file or folder cannot be read or written, or the disk is full.
+    FileFailed,
+    /// The message has no file, or this node does not have its content.
+    NoFile,
     /// A kind unknown to this version.
     #[serde(other)]
     Other,

@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use tortalk_api::protocol::{Request, RequestError};
 use tortalk_mesh::{Input, LinkAction, Mesh, Ready, RequestId, Write};
+use tortalk_model::MessageId;
 use tortalk_store::StoreError;
 use tortalk_wire::ByeReason;
 
@@ -31,6 +32,10 @@ pub(crate) struct Batch<D: Driver> {
     /// Requests that are executed in order after the commit.
     pub(crate) deferred: Vec<(Request, D::Responder)>,
     pub(crate) refused: Vec<(RequestError, D::Responder)>,
+    /// Inputs that get an empty response after the commit.
+    pub(crate) confirmations: Vec<D::Responder>,
+    /// Messages whose files have made progress.
+    pub(crate) progressed: Vec<MessageId>,
 }
 
 /// The commands of a batch that wait for their outcome.
@@ -46,6 +51,8 @@ impl<D: Driver> Default for Batch<D> {
             commands: BTreeMap::new(),
             deferred: Vec::new(),
             refused: Vec::new(),
+            confirmations: Vec::new(),
+            progressed: Vec::new(),
         }
     }
 }
@@ -145,6 +152,7 @@ impl<D: Driver> Engine<D> {
             EngineInput::Request(asker, request, responder) => {
                 self.handle_request(batch, asker, *request, responder)
             }
+            EngineInput::File(input) => self.handle_file_input(batch, input),
             // Reject a link that began under the previous instance id, because the two ends would
             // use different ids to decide which duplicate link to keep.
             EngineInput::LinkUp { link, own, .. }
@@ -196,10 +204,18 @@ impl<D: Driver> Engine<D> {
         self.absorb(batch, ready)
     }
 
-    fn absorb(&mut self, batch: &mut Batch<D>, mut ready: Ready) -> Result<(), StoreError> {
-        if !ready.writes.is_empty() && !batch.open {
+    /// Opens the batch's transaction unless it is open.
+    pub(crate) fn begin(&mut self, batch: &mut Batch<D>) -> Result<(), StoreError> {
+        if !batch.open {
             self.core.store.begin()?;
             batch.open = true;
+        }
+        Ok(())
+    }
+
+    fn absorb(&mut self, batch: &mut Batch<D>, mut ready: Ready) -> Result<(), StoreError> {
+        if !ready.writes.is_empty() {
+            self.begin(batch)?;
         }
         self.driver.apply(&mut self.core.store, &mut ready)?;
         let writes = core::mem::take(&mut ready.writes);

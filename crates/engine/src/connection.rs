@@ -8,7 +8,8 @@ use core::time::Duration;
 
 use tortalk_link::{Link, LinkError, LinkEvent, PeerAuth};
 use tortalk_model::MonoMillis;
-use tortalk_wire::{Bye, ByeReason, Frame};
+use tortalk_model::limits::files::PIECE_BYTES;
+use tortalk_wire::{Bye, ByeReason, FileFrame, Frame};
 
 /// The usual stall timeout: the time for which a peer may accept none of the pending output.
 pub const STALL_TIMEOUT: Duration = Duration::from_secs(30);
@@ -70,6 +71,8 @@ pub struct Connection {
     /// Bytes received since frames were last taken.
     undelivered_bytes: usize,
     is_authenticated: bool,
+    /// Bounded by the link, which admits only requested pieces.
+    file_frames: Vec<FileFrame>,
 }
 
 impl Connection {
@@ -83,6 +86,7 @@ impl Connection {
             progress_at: MonoMillis(0),
             undelivered_bytes: 0,
             is_authenticated: false,
+            file_frames: Vec::new(),
         }
     }
 
@@ -150,14 +154,27 @@ impl Connection {
         if !self.is_authenticated {
             return None;
         }
-        let frames: Vec<Frame> = core::iter::from_fn(|| self.link.next_event())
-            .filter_map(|event| match event {
-                LinkEvent::Frame(frame) => Some(frame),
-                LinkEvent::Authenticated(_) => None,
-            })
-            .collect();
+        let mut frames = Vec::new();
+        while let Some(event) = self.link.next_event() {
+            let LinkEvent::Frame(frame) = event else { continue };
+            match frame.into_file() {
+                Ok(frame) => {
+                    // File frames do not count towards the engine's queue.
+                    let bytes =
+                        if matches!(frame, FileFrame::Piece { .. }) { PIECE_BYTES } else { 0 };
+                    self.undelivered_bytes = self.undelivered_bytes.saturating_sub(bytes);
+                    self.file_frames.push(frame);
+                }
+                Err(frame) => frames.push(frame),
+            }
+        }
         (!frames.is_empty())
             .then(|| Received { frames, bytes: core::mem::take(&mut self.undelivered_bytes) })
+    }
+
+    /// Returns the frames of file transfers, which [`Self::take_frames`] has set aside.
+    pub fn take_file_frames(&mut self) -> Vec<FileFrame> {
+        core::mem::take(&mut self.file_frames)
     }
 
     /// Admits the authenticated peer of a responder. `unread` holds bytes that are waiting in the

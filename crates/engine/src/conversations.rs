@@ -41,6 +41,10 @@ impl<D: Driver> Engine<D> {
             }
             Request::Forward { id, to } => {
                 let content = self.resolve_entry(id)?.content;
+                // The host reads and sends a file itself, under a new key.
+                if matches!(content, Content::File(_)) {
+                    return Err(refused(ErrorKind::NotAllowed, "this node cannot forward files"));
+                }
                 let text = content.text().filter(|text| !text.is_empty()).ok_or_else(|| {
                     refused(ErrorKind::NotAllowed, "this message has no text to forward")
                 })?;
@@ -169,8 +173,8 @@ impl<D: Driver> Engine<D> {
         item.timer_s = entry.timer.map(|timer| timer.seconds);
         item.expires_at = entry.timer.and_then(|timer| timer.expires_at).map(|at| at.0);
         match &entry.content {
-            Content::Text { reply_to, .. } => {
-                item.reply_to = reply_to.map(|target| quote(&target, entry));
+            Content::Text { .. } | Content::File(_) => {
+                item.reply_to = entry.content.reply_to().map(|target| quote(&target, entry));
                 if message.direction == Direction::Outgoing {
                     let until = changeable_until(&message.contact, message.sent_at);
                     item.changeable_until = Some(until.map_or(NO_DEADLINE, |until| until.0));
@@ -181,6 +185,10 @@ impl<D: Driver> Engine<D> {
             }
             Content::Deleted => item.kind = ContentKind::Deleted,
             Content::Request(_) | Content::Unsupported => {}
+        }
+        if let Content::File(manifest) = &entry.content {
+            (item.kind, item.message.text) = (ContentKind::File, Some(manifest.caption.clone()));
+            item.file = Some(Box::new(self.render_file(entry, manifest)));
         }
         item.edited = annotations.edit.is_some();
         for (direction, reaction) in
@@ -331,6 +339,9 @@ fn quote(target: &MessageId, entry: &TimelineEntry) -> Quote {
         quote.row = Some(found.row);
         quote.direction = Some(crate::render::direction_name(found.direction).to_owned());
         quote.text = found.content.text().map(preview);
+        if let Content::File(manifest) = &found.content {
+            quote.file_name = Some(tortalk_files::name::sanitize(&manifest.name));
+        }
     }
     quote
 }

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use tortalk_api::event::{EventLine, NodeEvent};
+use tortalk_api::protocol::Response;
 use tortalk_mesh::{Answer, Event, LinkAction, LinkId, Ready};
 use tortalk_store::StoreError;
 use tortalk_wire::ByeReason;
@@ -27,8 +28,18 @@ impl<D: Driver> Engine<D> {
         for (error, responder) in batch.refused {
             responder.respond(Err(error));
         }
+        if batch.ready.events.iter().any(|event| matches!(event, Event::ContactMoved { .. })) {
+            self.transfers.invalidate();
+        }
+        let mut files = self.update_transfers(&changes);
         self.dispatch_ready(batch.ready, &mut batch.commands);
         self.emit_changes(changes);
+        files.append(&mut batch.progressed);
+        files.dedup();
+        self.emit_file_changes(files);
+        for responder in batch.confirmations {
+            responder.respond(Ok(Response::Done {}));
+        }
         self.answer_clears(None);
         for (request, responder) in batch.deferred {
             if let Err(error) = self.reply(&request, responder) {

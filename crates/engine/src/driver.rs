@@ -16,6 +16,7 @@ use tortalk_profile::KeySet;
 use tortalk_store::{Store, StoreError};
 use tortalk_wire::Frame;
 
+use crate::files::{FileInput, TransferUpdate};
 use crate::{ClientId, Core, Host};
 
 /// Supplies the engine's inputs and performs its effects.
@@ -83,6 +84,9 @@ pub trait Driver: Host {
     /// Announces this node on the local network.
     fn send_beacon(&mut self);
 
+    /// Passes changes to the transfer service, in order. Without one, only inline files work.
+    fn update_transfers(&mut self, _updates: Vec<TransferUpdate>) {}
+
     /// Publishes an event to subscribers.
     fn emit(&mut self, event: EventLine);
 }
@@ -141,6 +145,8 @@ pub enum EngineInput<R> {
     },
     /// A client's request.
     Request(ClientId, Box<Request>, R),
+    /// An input from the transfer service.
+    File(FileInput<R>),
     /// The driver has handled or discarded an event itself. It only counts towards the batch
     /// limits, so that a flood of such events cannot delay the commit.
     Handled {

@@ -10,6 +10,7 @@ use tortalk_model::{IdentityKey, MonoMillis};
 use tortalk_store::{Store, StoreError};
 use tortalk_wire::ByeReason;
 
+use crate::files::JobTable;
 use crate::query_queue::{ClientId, PendingQuery, QueryQueue};
 use crate::restore::RestoreState;
 use crate::rotation::KeySchedule;
@@ -41,6 +42,7 @@ pub struct Engine<D: Driver> {
     pub(crate) clears: Vec<(IdentityKey, D::Responder)>,
     /// The availability of actions that clients were last told for each conversation.
     pub(crate) reported_support: BTreeMap<IdentityKey, ActionSupport>,
+    pub(crate) transfers: JobTable,
 }
 
 impl<D: Driver> Engine<D> {
@@ -74,6 +76,7 @@ impl<D: Driver> Engine<D> {
             searches: Vec::new(),
             clears: Vec::new(),
             reported_support: BTreeMap::new(),
+            transfers: JobTable::default(),
         })
     }
 

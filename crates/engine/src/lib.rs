@@ -37,6 +37,7 @@ mod dispatch;
 mod driver;
 mod engine;
 mod failure;
+pub mod files;
 mod hex;
 mod host;
 mod network_change;

@@ -130,7 +130,7 @@ impl<D: Driver> Engine<D> {
                 Ok(match request {
                     Request::Timeline { .. } => Response::Timeline { items },
                     _ => Response::History {
-                        messages: items.into_iter().map(|item| item.message).collect(),
+                        messages: items.into_iter().map(plain_message).collect(),
                     },
                 })
             }
@@ -154,6 +154,14 @@ impl<D: Driver> Engine<D> {
                 let party = self.resolve_conversation(who)?;
                 Ok(Response::Conversation { conversation: self.conversation_line(&party)? })
             }
+            Request::Files { with, before, limit } => {
+                let with = with.as_deref().map(|who| self.resolve_conversation(who)).transpose()?;
+                let limit = limit.unwrap_or(HISTORY_DEFAULT).min(HISTORY_MAX);
+                let entries = self.core.store.files(with.as_ref(), *before, limit)?;
+                let items = entries.iter().map(|entry| self.render_item(entry));
+                Ok(Response::Timeline { items: items.collect::<Result<_, _>>()? })
+            }
+            Request::Storage => Ok(self.storage()?),
             _ => self.driver.handle_request(&mut self.core, request),
         }
     }
@@ -346,6 +354,12 @@ impl<D: Driver> Engine<D> {
     fn me(&self) -> IdentityKey {
         self.core.keyring.identity.public()
     }
+}
+
+/// Reduces an item to the terms of `history`, in which a caption must not pass for a whole message.
+fn plain_message(item: TimelineItem) -> MessageLine {
+    let text = item.message.text.filter(|_| item.file.is_none());
+    MessageLine { text, ..item.message }
 }
 
 fn not_a_contact() -> QueryError {

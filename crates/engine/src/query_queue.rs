@@ -102,6 +102,8 @@ pub(crate) const fn is_query(request: &Request) -> bool {
             | Request::Conversation { .. }
             | Request::Timeline { .. }
             | Request::Item { .. }
+            | Request::Files { .. }
+            | Request::Storage
             | Request::Kept { .. }
             | Request::Settings
             | Request::Safety

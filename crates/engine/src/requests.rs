@@ -87,11 +87,13 @@ impl<D: Driver> Engine<D> {
             self.query_queue.add(asker, (request, responder));
             return Ok(());
         }
+        let Some(responder) = self.handle_file_request(batch, &request, responder)? else {
+            return Ok(());
+        };
         match self.plan(&request) {
             Ok(None) => batch.deferred.push((request, responder)),
             Ok(Some(PlannedCommand { command, post_commit: then, rekeyed })) => {
-                self.last_request += 1;
-                let id = RequestId(self.last_request);
+                let id = self.next_request_id();
                 // Register the responder before anything can fail.
                 batch.commands.insert(id, (then, responder));
                 self.wake(batch)?;
@@ -108,6 +110,11 @@ impl<D: Driver> Engine<D> {
             }
         }
         Ok(())
+    }
+
+    pub(crate) const fn next_request_id(&mut self) -> RequestId {
+        self.last_request += 1;
+        RequestId(self.last_request)
     }
 
     /// Returns the command for a request, or `None` if the state machine is not involved.
@@ -307,7 +314,7 @@ pub(crate) const fn visible(value: Visibility) -> Visible {
 }
 
 /// Converts a command error, appending a remedy if its message lacks one.
-fn command_error(error: &CommandError) -> RequestError {
+pub(crate) fn command_error(error: &CommandError) -> RequestError {
     let (kind, what_to_do) = match error {
         CommandError::NotAContact => (ErrorKind::NotAContact, ""),
         CommandError::Yourself => (ErrorKind::Yourself, ": use someone else's invite"),
@@ -325,6 +332,7 @@ fn command_error(error: &CommandError) -> RequestError {
         CommandError::NoSuchMessage => (ErrorKind::NoSuchMessage, ": `history` shows the ids"),
         CommandError::NotOwnMessage
         | CommandError::NotAText
+        | CommandError::NotEditable
         | CommandError::TooOld
         | CommandError::Cancelled
         | CommandError::UnderWay

@@ -38,7 +38,9 @@ impl<D: Driver> Engine<D> {
             tracing::error!("{error}");
         }
         let changes = self.core.store.take_changes();
+        let files = self.update_transfers(&changes);
         self.emit_changes(changes);
+        self.emit_file_changes(files);
         self.answer_clears(failure.as_ref());
         if !self.core.store.is_reading_texts() {
             for (asker, search) in self.searches.drain(..) {

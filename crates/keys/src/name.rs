@@ -55,7 +55,7 @@ pub(crate) fn check_field(name: &str) -> Result<(), NameError> {
 }
 
 /// Strips invisible shaping characters, giving the value of a card's `name` field.
-pub(crate) fn strip_invisible(name: &str) -> String {
+pub fn strip_invisible(name: &str) -> String {
     name.chars().filter(|character| is_visible(*character)).collect()
 }
 

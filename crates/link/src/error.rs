@@ -78,4 +78,10 @@ pub enum PeerViolation {
     /// A second `Auth` (LNK-33).
     #[error("unexpected second Auth frame")]
     SecondAuth,
+    /// A `FilePiece` or `FileStop` that is not the next answer to our requests (ATT-16).
+    #[error("a piece of a file was not requested")]
+    Unrequested,
+    /// Requests for more pieces than may be outstanding (ATT-17).
+    #[error("too many pieces of files are requested")]
+    TooManyRequests,
 }

@@ -26,21 +26,17 @@ pub(crate) fn agree(secret: &StaticSecret, theirs: [u8; 32], out: &mut [u8]) -> 
     Ok(())
 }
 
-/// Copies the plaintext and appends an all-zero tag.
-pub(crate) fn encrypt(_: &[u8; 32], _: u64, _: &[u8], plaintext: &[u8], out: &mut [u8]) {
-    let (text, tag) = out.split_at_mut(plaintext.len());
-    text.copy_from_slice(plaintext);
-    tag.fill(0);
+/// Leaves the plaintext and returns an all-zero tag.
+pub(crate) const fn encrypt(_: &[u8; 32], _: u64, _: &[u8], _: &mut [u8]) -> [u8; 16] {
+    [0; 16]
 }
 
-/// Copies the plaintext and drops the tag.
-pub(crate) fn decrypt(
+/// Drops the tag.
+pub(crate) fn decrypt<'a>(
     _: &[u8; 32],
     _: u64,
     _: &[u8],
-    ciphertext: &[u8],
-    out: &mut [u8],
-) -> Result<(), Error> {
-    out.copy_from_slice(&ciphertext[..out.len()]);
-    Ok(())
+    sealed: &'a mut [u8],
+) -> Result<&'a mut [u8], Error> {
+    Ok(sealed.split_last_chunk_mut::<16>().ok_or(Error::Decrypt)?.0)
 }

@@ -79,10 +79,15 @@ impl Handshake {
     }
 
     /// Returns the record ciphers and the handshake hash. Call after both messages.
-    pub(crate) fn finish(self) -> (Cipher, [u8; 64]) {
+    pub(crate) fn finish(mut self) -> (Cipher, [u8; 64]) {
         let hash = self.state.get_handshake_hash().try_into().expect("BLAKE2b gives 64 bytes");
-        let transport = self.state.into_transport_mode().expect("both messages are through");
-        (Cipher::new(transport), hash)
+        assert!(self.state.is_handshake_finished(), "both messages are through");
+        let (initiator, responder) = self.state.dangerously_get_raw_split();
+        let cipher = match self.state.is_initiator() {
+            true => Cipher::new(initiator, responder),
+            false => Cipher::new(responder, initiator),
+        };
+        (cipher, hash)
     }
 }
 

@@ -23,6 +23,7 @@ mod handshake;
 mod link;
 #[cfg_attr(fuzzing, allow(dead_code))]
 mod primitives;
+mod requests;
 mod resolver;
 mod session;
 mod tags;

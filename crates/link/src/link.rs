@@ -18,6 +18,7 @@ use crate::auth::{self, LinkSelf, PeerAuth};
 use crate::deframer::Deframer;
 use crate::error::{LinkError, PeerViolation};
 use crate::handshake::Handshake;
+use crate::requests::FileRequests;
 use crate::session::{Session, TAG, written_len};
 use crate::tags;
 use crate::versions::{self, SUPPORTED_VERSIONS};
@@ -59,6 +60,7 @@ pub struct Link {
     /// Nonce of the newest unanswered ping (LNK-48).
     pong_owed: Option<u64>,
     bye_sent: bool,
+    file_requests: FileRequests,
     events: VecDeque<LinkEvent>,
     handshake_hash: Option<[u8; 64]>,
     peer: Option<PeerAuth>,
@@ -141,6 +143,7 @@ impl Link {
             frames: Vec::new(),
             pong_owed: None,
             bye_sent: false,
+            file_requests: FileRequests::default(),
             events: VecDeque::new(),
             handshake_hash: None,
             peer: None,
@@ -243,6 +246,9 @@ impl Link {
         if self.bye_sent || own || matches!(self.phase, Phase::Closed) {
             return;
         }
+        if let Frame::File(frame) = frame {
+            self.file_requests.on_sent(frame);
+        }
         frame.encode_to(&mut self.frames);
         self.bye_sent = matches!(frame, Frame::Bye(_));
     }
@@ -336,16 +342,17 @@ impl Link {
             }
             let Some(length) = self.deframer.length(input) else { break };
             self.check_length(length)?;
-            let Some(message) = self.deframer.message(length, input) else { break };
+            let Some(mut message) = self.deframer.message(length, input) else { break };
             self.unauthenticated = self.unauthenticated.saturating_add(2 + length);
             match core::mem::replace(&mut self.phase, Phase::Closed) {
                 Phase::Handshake { state, our_payload } => {
                     self.on_handshake(*state, our_payload, &message)?;
                 }
-                Phase::Auth(session) => self.on_first_record(session, &message, now)?,
-                Phase::Up(session) => self.on_record(session, &message, now)?,
+                Phase::Auth(session) => self.on_first_record(session, &mut message, now)?,
+                Phase::Up(session) => self.on_record(session, &mut message, now)?,
                 Phase::Policy(_) | Phase::Closed => break,
             }
+            self.deframer.recycle(message);
             // Ignore anything after a `Bye`.
             if matches!(self.phase, Phase::Closed) {
                 break;
@@ -431,12 +438,12 @@ impl Link {
     fn on_first_record(
         &mut self,
         mut session: Box<Session>,
-        record: &[u8],
+        record: &mut [u8],
         now: MonoMillis,
     ) -> Result<(), LinkError> {
         let plain = session.cipher.read(record).ok_or(PeerViolation::Record)?;
-        let peer = auth::verify(&self.me, self.role, &session, &plain)?;
-        (self.peer, self.peer_statements) = (Some(peer), Auth::statements_in(&plain));
+        let peer = auth::verify(&self.me, self.role, &session, plain)?;
+        (self.peer, self.peer_statements) = (Some(peer), Auth::statements_in(plain));
         self.events.push_back(LinkEvent::Authenticated(peer));
         self.timers.last_received = now;
         self.timers.last_ping = now;
@@ -450,13 +457,13 @@ impl Link {
     fn on_record(
         &mut self,
         mut session: Box<Session>,
-        record: &[u8],
+        record: &mut [u8],
         now: MonoMillis,
     ) -> Result<(), LinkError> {
         // req: LNK-26
         let plain = session.cipher.read(record).ok_or(PeerViolation::Record)?;
         self.timers.last_received = now;
-        let mut rest = &plain[..];
+        let mut rest = plain;
         let result = loop {
             match session.decoder.next(&mut rest) {
                 Ok(None) => break Ok(()),
@@ -471,6 +478,10 @@ impl Link {
                     self.events.push_back(LinkEvent::Frame(frame));
                     return Ok(()); // The phase stays closed.
                 }
+                Ok(Some(Frame::File(frame))) => match self.file_requests.on_received(&frame) {
+                    Ok(()) => self.events.push_back(LinkEvent::Frame(Frame::File(frame))),
+                    Err(violation) => break Err(violation.into()),
+                },
                 Ok(Some(frame)) => self.events.push_back(LinkEvent::Frame(frame)),
                 Err(error) => break Err(error.into()),
             }
@@ -481,8 +492,15 @@ impl Link {
 
     /// Closes the link, keeping only output that the peer is allowed to see.
     fn fail(&mut self, error: LinkError) -> LinkError {
-        let told =
-            matches!(error, LinkError::Frame(_) | LinkError::Peer(PeerViolation::SecondAuth));
+        let told = matches!(
+            error,
+            LinkError::Frame(_)
+                | LinkError::Peer(
+                    PeerViolation::SecondAuth
+                        | PeerViolation::Unrequested
+                        | PeerViolation::TooManyRequests
+                )
+        );
         if told && matches!(self.phase, Phase::Up(_)) {
             // req: LNK-43
             self.send(&Frame::Bye(Bye { reason: ByeReason::Protocol }));

@@ -1,6 +1,6 @@
 //! Key agreement and cipher primitives for Noise.
 
-use orion::hazardous::aead::chacha20poly1305::{ChaCha20Poly1305, Nonce, SecretKey};
+use ring::aead::{Aad, CHACHA20_POLY1305, LessSafeKey, Nonce, UnboundKey};
 use snow::Error;
 use x25519_dalek::{PublicKey, StaticSecret};
 
@@ -22,33 +22,34 @@ pub(crate) fn agree(secret: &StaticSecret, theirs: [u8; 32], out: &mut [u8]) -> 
     Ok(())
 }
 
-/// Encrypts into `out`, which must be as long as the plaintext plus a tag.
-pub(crate) fn encrypt(
-    key: &[u8; 32],
-    counter: u64,
-    authtext: &[u8],
-    plaintext: &[u8],
-    out: &mut [u8],
-) {
-    ChaCha20Poly1305::seal(&SecretKey::from(*key), &nonce(counter), plaintext, Some(authtext), out)
-        .expect("Noise messages are far below the limits of the cipher");
+/// Encrypts `text` in place and returns its tag.
+pub(crate) fn encrypt(key: &[u8; 32], counter: u64, authtext: &[u8], text: &mut [u8]) -> [u8; 16] {
+    let tag = cipher(key).seal_in_place_separate_tag(nonce(counter), Aad::from(authtext), text);
+    let tag = tag.expect("Noise messages are far below the limits of the cipher");
+    tag.as_ref().try_into().expect("Poly1305 gives 16 bytes")
 }
 
-/// Decrypts into `out`, which must be as long as the ciphertext minus its tag.
-pub(crate) fn decrypt(
+/// Decrypts a ciphertext with its tag in place, and returns the plaintext.
+pub(crate) fn decrypt<'a>(
     key: &[u8; 32],
     counter: u64,
     authtext: &[u8],
-    ciphertext: &[u8],
-    out: &mut [u8],
-) -> Result<(), Error> {
-    ChaCha20Poly1305::open(&SecretKey::from(*key), &nonce(counter), ciphertext, Some(authtext), out)
+    sealed: &'a mut [u8],
+) -> Result<&'a mut [u8], Error> {
+    cipher(key)
+        .open_in_place(nonce(counter), Aad::from(authtext), sealed)
         .map_err(|_| Error::Decrypt)
+}
+
+/// ring does not zeroise its keys, so one lives only on the stack, for one call. ChaCha20 has no key
+/// schedule to repeat.
+fn cipher(key: &[u8; 32]) -> LessSafeKey {
+    LessSafeKey::new(UnboundKey::new(&CHACHA20_POLY1305, key).expect("the key has 32 bytes"))
 }
 
 /// Builds the Noise nonce: four zero bytes and the little-endian counter.
 fn nonce(counter: u64) -> Nonce {
     let mut nonce = [0; 12];
     nonce[4..].copy_from_slice(&counter.to_le_bytes());
-    Nonce::from(nonce)
+    Nonce::assume_unique_for_key(nonce)
 }

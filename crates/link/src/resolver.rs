@@ -171,7 +171,9 @@ impl Cipher for ChaChaPoly {
 
     fn encrypt(&self, nonce: u64, authtext: &[u8], plaintext: &[u8], out: &mut [u8]) -> usize {
         let len = plaintext.len() + TAG;
-        crypto::encrypt(&self.0, nonce, authtext, plaintext, &mut out[..len]);
+        let (text, tag) = out[..len].split_at_mut(plaintext.len());
+        text.copy_from_slice(plaintext);
+        tag.copy_from_slice(&crypto::encrypt(&self.0, nonce, authtext, text));
         len
     }
 
@@ -184,7 +186,7 @@ impl Cipher for ChaChaPoly {
     ) -> Result<usize, Error> {
         let len = ciphertext.len().checked_sub(TAG).ok_or(Error::Decrypt)?;
         let out = out.get_mut(..len).ok_or(Error::Decrypt)?;
-        crypto::decrypt(&self.0, nonce, authtext, ciphertext, out)?;
+        out.copy_from_slice(crypto::decrypt(&self.0, nonce, authtext, &mut ciphertext.to_vec())?);
         Ok(len)
     }
 }

@@ -1,9 +1,11 @@
 //! Post-handshake session state and record encryption.
 
-use snow::TransportState;
 use tortalk_keys::link_auth::LinkTranscript;
 use tortalk_model::limits::{RECORD_BYTES_MAX, RECORD_PLAINTEXT_BYTES_SENT};
 use tortalk_wire::FrameDecoder;
+use zeroize::Zeroizing;
+
+use crate::crypto;
 
 /// Size of a record's AEAD tag.
 pub(crate) const TAG: usize = 16;
@@ -29,36 +31,51 @@ impl Session {
     }
 }
 
-/// The ciphers of both directions.
-pub(crate) struct Cipher(TransportState);
+/// The ciphers of both directions. Unlike snow's transport state, they work in place.
+pub(crate) struct Cipher {
+    sending: CipherState,
+    receiving: CipherState,
+}
+
+/// Noise's `CipherState`: a key and the number of the next record.
+struct CipherState {
+    key: Zeroizing<[u8; 32]>,
+    counter: u64,
+}
+
+impl CipherState {
+    fn next_nonce(&mut self) -> u64 {
+        let next = self.counter.checked_add(1).expect("a link ends long before 2^64 records");
+        core::mem::replace(&mut self.counter, next)
+    }
+}
 
 impl Cipher {
-    pub(crate) fn new(transport: TransportState) -> Self {
-        Self(transport)
+    pub(crate) fn new(sending: [u8; 32], receiving: [u8; 32]) -> Self {
+        let state = |key| CipherState { key: Zeroizing::new(key), counter: 0 };
+        Self { sending: state(sending), receiving: state(receiving) }
     }
 
     /// Encrypts `plain` and appends the records to `out`.
     pub(crate) fn write(&mut self, plain: &[u8], out: &mut Vec<u8>) {
+        out.reserve(written_len(plain.len()));
         // `chunks` never yields an empty slice, so no record is empty.
         // req: LNK-11, LNK-12
         for piece in plain.chunks(RECORD_PLAINTEXT_BYTES_SENT) {
             let len = piece.len() + TAG;
-            let start = out.len();
             out.extend_from_slice(&u16::try_from(len).expect("a short record").to_be_bytes());
-            out.resize(start + 2 + len, 0);
-            self.0
-                .write_message(piece, &mut out[start + 2..])
-                .expect("a link ends long before 2^64 records");
+            let (start, nonce) = (out.len(), self.sending.next_nonce());
+            out.extend_from_slice(piece);
+            let tag = crypto::encrypt(&self.sending.key, nonce, &[], &mut out[start..]);
+            out.extend_from_slice(&tag);
         }
     }
 
-    /// Decrypts the next record. Returns `None` if it is forged or out of order.
-    pub(crate) fn read(&mut self, record: &[u8]) -> Option<Vec<u8>> {
+    /// Decrypts the next record in place. Returns `None` if it is forged or out of order.
+    pub(crate) fn read<'a>(&mut self, record: &'a mut [u8]) -> Option<&'a [u8]> {
         debug_assert!((TAG..=RECORD_BYTES_MAX).contains(&record.len()));
-        let mut plain = vec![0; record.len().checked_sub(TAG)?];
-        let len = self.0.read_message(record, &mut plain).ok()?;
-        plain.truncate(len);
-        Some(plain)
+        let nonce = self.receiving.next_nonce();
+        Some(crypto::decrypt(&self.receiving.key, nonce, &[], record).ok()?)
     }
 }
 

@@ -338,6 +338,20 @@ pub enum Command {
         /// The other party.
         contact: IdentityKey,
     },
+    /// Sends a file's manifest. Its `reply_to` is the local id of the target.
+    SendFile {
+        /// The recipient.
+        to: IdentityKey,
+        /// The manifest.
+        manifest: Box<tortalk_files::Manifest>,
+    },
+    /// Sends a report on a file, if the other party is an accepted contact.
+    ReportFile {
+        /// The other party.
+        to: IdentityKey,
+        /// The report.
+        report: tortalk_files::Report,
+    },
 }
 
 impl fmt::Debug for Command {
@@ -368,6 +382,8 @@ impl fmt::Debug for Command {
             Self::SetPlacement { .. } => "SetPlacement",
             Self::ClearConversation { .. } => "ClearConversation",
             Self::DeleteConversation { .. } => "DeleteConversation",
+            Self::SendFile { .. } => "SendFile",
+            Self::ReportFile { .. } => "ReportFile",
         })
     }
 }

@@ -326,6 +326,8 @@ impl Mesh {
             Command::MarkRead { message_id } => self.mark_read(step, message_id)?,
             Command::Cancel { message_id } => self.cancel(step, message_id)?,
             Command::Reply { target, text } => self.reply(step, target, text)?,
+            Command::SendFile { to, manifest } => self.send_file(step, to, *manifest)?,
+            Command::ReportFile { to, report } => self.report_file(step, &to, report),
             Command::React { target, emoji } => self.react(step, target, emoji)?,
             Command::Edit { target, text } => self.edit(step, target, text)?,
             Command::Delete { message_id } => self.delete_for_me(step, message_id)?,

@@ -6,6 +6,7 @@
 mod actions;
 mod chains;
 mod deleting;
+mod files;
 mod peer_acks;
 mod precompute;
 mod receipts;
@@ -26,6 +27,7 @@ use receipts::Receipts;
 use scheduler::ReviewQueue;
 
 pub use actions::changeable_until;
+pub use files::FilePeer;
 pub(crate) use resigning::body_for_successor;
 pub(crate) use timers::Timers;
 

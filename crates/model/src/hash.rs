@@ -64,6 +64,21 @@ pub mod label {
     /// A recovery key's signature over a statement about an identity.
     pub const SIGN_RECOVERY: &[u8] = b"tortalk/v1/sign/recovery\0";
 
+    /// The id of an attachment (keyed).
+    pub const FILE_ID: &[u8] = b"tortalk/v1/file-id\0";
+    /// The key for the hashes of an attachment's chunks (keyed).
+    pub const FILE_CHUNK: &[u8] = b"tortalk/v1/file-chunk\0";
+    /// The key for the hashes of its pages (keyed).
+    pub const FILE_PAGE: &[u8] = b"tortalk/v1/file-page\0";
+    /// The key that encrypts its pieces for a relay (keyed).
+    pub const FILE_BLOB: &[u8] = b"tortalk/v1/file-blob\0";
+    /// The token that drops its blob (keyed).
+    pub const FILE_DROP: &[u8] = b"tortalk/v1/file-drop\0";
+    /// The token that writes its blob, known only to the sender (keyed).
+    pub const FILE_WRITE: &[u8] = b"tortalk/v1/file-write\0";
+    /// The key that encrypts its pieces on a node's own disk (keyed).
+    pub const FILE_STORAGE: &[u8] = b"tortalk/v1/file-storage\0";
+
     /// All labels, for testing that the set is prefix-free.
     pub const ALL: &[&[u8]] = &[
         ENVELOPE_ID,
@@ -91,6 +106,13 @@ pub mod label {
         RECOVERY_SEED,
         RECOVERY_HASH,
         SIGN_RECOVERY,
+        FILE_ID,
+        FILE_CHUNK,
+        FILE_PAGE,
+        FILE_BLOB,
+        FILE_DROP,
+        FILE_WRITE,
+        FILE_STORAGE,
     ];
 }
 

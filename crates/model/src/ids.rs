@@ -126,6 +126,10 @@ byte_id!(
     /// Id of a numbered sequence of messages from one device to one contact.
     ChainId, 8
 );
+byte_id!(
+    /// The id of an attachment, derived from its key and its hashes (spec/attachments.md).
+    FileId, 32
+);
 
 byte_id!(
     /// An Ed25519 public key whose secret exists only on the recovery sheet. It signs statements

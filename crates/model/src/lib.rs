@@ -28,7 +28,8 @@ pub mod time;
 pub use backoff::Backoff;
 pub use envelope::{Envelope, EnvelopeError, EnvelopeHeader};
 pub use ids::{
-    ChainId, DeviceId, EnvelopeId, Epoch, IdentityKey, InstanceId, KeyId, MailboxKey, MessageId,
-    Nonce, PurgeHash, PurgeKey, RecoveryHash, RecoveryKey, RelayKey, SignedHash, StoreId,
+    ChainId, DeviceId, EnvelopeId, Epoch, FileId, IdentityKey, InstanceId, KeyId, MailboxKey,
+    MessageId, Nonce, PurgeHash, PurgeKey, RecoveryHash, RecoveryKey, RelayKey, SignedHash,
+    StoreId,
 };
 pub use time::{MonoMillis, Now, UnixMillis};

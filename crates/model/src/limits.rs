@@ -4,6 +4,7 @@
 
 use core::time::Duration;
 
+pub mod files;
 pub mod relay;
 
 /// Layout number of the only envelope layout.
@@ -249,6 +250,8 @@ pub const RESENDS_OPEN_MAX: usize = 4;
 pub const RESEND_MESSAGES_MAX: usize = 256;
 /// Maximum counters in one cancellation notice.
 pub const CANCELLED_COUNTERS_MAX: usize = 256;
+/// The feature bit of a card whose owner understands attachments.
+pub const FEATURE_FILES: usize = 0;
 /// The feature bit of a card whose owner understands cancellation notices.
 pub const FEATURE_CANCELLATION: usize = 5;
 /// The feature bit of a card whose owner understands replies, actions and timers.

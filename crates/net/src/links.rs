@@ -7,6 +7,7 @@
 //! Logs identify a peer only by its link id.
 
 mod connection;
+mod file_port;
 mod handshake_limiter;
 pub mod listener;
 pub mod onion;
@@ -30,6 +31,7 @@ use crate::clock::Clock;
 use crate::egress::Egress;
 use crate::event::EventSender;
 use crate::net_stats::NetStats;
+pub use file_port::FilePort;
 use handshake_limiter::HandshakeLimiter;
 
 /// The timeout for a direct connection.
@@ -74,6 +76,8 @@ pub enum LinkCommand {
     Close(ByeReason),
     /// Close without sending anything more.
     Drop,
+    /// Exchange the frames of file transfers through this port.
+    Files(FilePort),
 }
 
 /// The engine's command channel to a connection. Dropping it closes the link.

@@ -19,7 +19,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-use tokio::sync::{OwnedSemaphorePermit, broadcast, mpsc, oneshot, watch};
+use tokio::sync::{OwnedSemaphorePermit, broadcast, mpsc, watch};
 use tortalk_engine::{ClientId, Engine};
 use tortalk_mesh::{Input, MeshConfig};
 use tortalk_model::{InstanceId, RelayKey};
@@ -31,9 +31,10 @@ use tortalk_net::relays::{OwnRelay, Relays};
 use tortalk_net::safety::SafetySwitch;
 use tortalk_settings::Settings;
 use tortalk_store::{Store, StoreError};
+use tortalk_transfer::{EngineRequest, ResponseSender, Transfers};
 
 use crate::control::event::EventLine;
-use crate::control::protocol::{RelayState, Request, RequestError, Response};
+use crate::control::protocol::{RelayState, Request};
 use crate::discovery::networks::Networks;
 use crate::handle::Phase;
 use crate::profile::Profile;
@@ -50,9 +51,6 @@ const MIN_WAKE_INTERVAL: Duration = Duration::from_millis(2);
 /// Capacity of the engine's input queue.
 pub(crate) const INPUTS_WAITING_MAX: usize = 1024;
 
-/// The channel for the response to a request.
-pub(crate) type ResponseSender = oneshot::Sender<Result<Response, RequestError>>;
-
 /// An input to the engine thread.
 pub(crate) enum DriverEvent {
     /// An input passed to the state machine unchanged.
@@ -63,6 +61,8 @@ pub(crate) enum DriverEvent {
     Moved(InstanceId),
     /// A request from a client.
     Request(ClientId, Box<Request>, ResponseSender),
+    /// An input from the transfer service.
+    File(EngineRequest),
 }
 
 impl From<NetEvent> for DriverEvent {
@@ -94,6 +94,7 @@ pub(crate) struct EngineContext {
     /// The host's networks; `None` without a network.
     pub(crate) networks: Option<Networks>,
     pub(crate) onions: Arc<Onions>,
+    pub(crate) transfers: Transfers,
     pub(crate) about: NodeInfo,
 }
 
@@ -147,6 +148,7 @@ impl EventLoop {
         config: MeshConfig,
         context: EngineContext,
     ) -> Result<Self, StoreError> {
+        context.transfers.erase_orphans(|| store.file_names())?;
         let driver = NodeDriver {
             context,
             active_settings: profile.settings().clone(),

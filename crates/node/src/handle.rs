@@ -8,6 +8,7 @@ use tortalk_engine::ClientId;
 pub(crate) use tortalk_net::Phase;
 pub(crate) use tortalk_net::clock::unix_now;
 use tortalk_net::links::Links;
+use tortalk_transfer::{Submitted, Transfers};
 
 use crate::control::event::{EventLine, NodeEvent};
 use crate::control::protocol::{Dialled, ErrorKind, Request, RequestError, Response};
@@ -31,6 +32,7 @@ pub(crate) struct Shared {
     pub(crate) phase: watch::Sender<Phase>,
     pub(crate) ready: NodeEvent,
     pub(crate) links: Option<Arc<Links>>,
+    pub(crate) transfers: Transfers,
     pub(crate) last_client_id: AtomicU64,
 }
 
@@ -56,7 +58,8 @@ impl Handle {
         self.submit(request).await.outcome().await
     }
 
-    /// Submits a request. Its order relative to other requests is fixed when this returns.
+    /// Submits a request. Its order relative to other requests is fixed when this returns, except
+    /// for those that read a file's content first.
     pub async fn submit(&self, request: Request) -> Pending {
         match request {
             Request::Events => Pending::ready(Ok(Response::Done {})),
@@ -66,6 +69,10 @@ impl Handle {
             }
             Request::Dial { address } => self.dial(&address),
             request => {
+                let request = match self.shared.transfers.submit(request).await {
+                    Submitted::Accepted(answered) => return Pending(answered),
+                    Submitted::Passed(request) => request,
+                };
                 let (answer, answered) = oneshot::channel();
                 let input = DriverEvent::Request(self.client_id, Box::new(request), answer);
                 // If the engine has stopped, the dropped responder signals the error.

@@ -23,6 +23,7 @@ use tortalk_net::safety::SafetySwitch;
 use tortalk_net::tor_settings::{TOR_FOLDER, listen_address, tor_options};
 use tortalk_settings::{SETTINGS_FILE, Settings};
 use tortalk_store::{Store, StoreError};
+use tortalk_transfer::{EngineRequest, Transfers};
 
 use crate::audit;
 use crate::control::event::{EventLine, NodeEvent};
@@ -317,6 +318,8 @@ impl Parts {
                 switch
             }
         };
+        let (transfers, file_inputs) = Transfers::new(profile.dir().to_owned(), clock.clone());
+        tokio::spawn(forward_file_inputs(file_inputs, to_engine.clone()));
         let ready = NodeEvent::Ready {
             port,
             identity: keyring.identity.public().to_string(),
@@ -339,12 +342,20 @@ impl Parts {
             safety,
             networks: None,
             onions: Arc::default(),
+            transfers: transfers.clone(),
             about: NodeInfo { dir: profile.dir().to_owned(), port, started_at },
         };
         let from_start = Events::new(ready.clone(), first_listener);
         let (phase, askers) = (phase_sender, AtomicU64::default());
-        let handle =
-            Handle::new(Shared { to_engine, events, phase, ready, links, last_client_id: askers });
+        let handle = Handle::new(Shared {
+            to_engine,
+            events,
+            phase,
+            ready,
+            links,
+            transfers,
+            last_client_id: askers,
+        });
         Self { handle, context, config, gone, from_start }
     }
 }
@@ -362,8 +373,25 @@ fn start_relays(
     let (mut relays, gone) =
         Relays::start(settings, file.clone(), Arc::clone(outlet), to_engine, runtime);
     relays.pin(&context.own_relays, &file);
+    context.transfers.use_relays(relays.blobs());
     context.relays = Some(relays);
     gone
+}
+
+/// Queues the transfer service's inputs with the engine's others, until the engine stops.
+async fn forward_file_inputs(
+    mut inputs: mpsc::Receiver<EngineRequest>,
+    to_engine: mpsc::Sender<DriverEvent>,
+) {
+    let forward = async {
+        while let Some(input) = inputs.recv().await {
+            let _stopped = to_engine.send(DriverEvent::File(input)).await;
+        }
+    };
+    tokio::select! {
+        () = forward => {}
+        () = to_engine.closed() => {}
+    }
 }
 
 /// Ticks the state machine after every clock jump, since its deadlines may have passed.
@@ -445,6 +473,7 @@ impl Supervisor {
             Err(_) => (None, Err(NodeError::Crashed)),
         };
         self.handle.stop();
+        self.handle.shared.transfers.stop().await;
         let outlet = self.links.as_ref().map(|links| Arc::clone(links.egress()));
         if let Some(links) = self.links.take() {
             links.close();

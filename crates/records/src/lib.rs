@@ -7,6 +7,7 @@
 #![deny(missing_docs)]
 
 mod annotations;
+mod attachment;
 mod chain;
 mod compat;
 mod conversation;
@@ -20,6 +21,7 @@ pub mod store_read;
 pub mod store_write;
 
 pub use annotations::{Annotations, Party, Revised};
+pub use attachment::{Attachment, FileStatus, SEALED_PIECE_BYTES, StorageName};
 pub use chain::{MissingRange, PeerChain};
 pub use conversation::{Conversation, NOTE_TO_SELF, Placement, WaitingActions};
 pub use delivery_state::DeliveryState;

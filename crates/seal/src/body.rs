@@ -4,7 +4,9 @@ mod actions;
 mod kind;
 
 use core::fmt;
+use std::sync::Arc;
 
+use tortalk_files::{FormatError, Manifest, Report};
 use tortalk_model::bytes::{LayoutError, Reader, Writer};
 use tortalk_model::limits::{
     CANCELLED_COUNTERS_MAX, CARD_BYTES_MAX, RECEIPT_IDS_MAX, REQUEST_TEXT_BYTES_MAX,
@@ -48,6 +50,9 @@ pub enum BodyError {
     /// A timed message contains a body that cannot be timed (ACT-04).
     #[error("body type {0:?} cannot be timed")]
     InnerType(BodyType),
+    /// An invalid manifest or report (spec/attachments.md).
+    #[error("malformed attachment: {0}")]
+    File(#[from] FormatError),
 }
 
 /// The number of a body type.
@@ -71,8 +76,12 @@ impl BodyType {
     pub const CANCELLATION: Self = Self(7);
     /// A reaction to a message.
     pub const REACTION: Self = Self(8);
+    /// A report on the transfer of a file.
+    pub const FILE_REPORT: Self = Self(9);
     /// A text that replies to a message.
     pub const REPLY: Self = Self(11);
+    /// The manifest of a file.
+    pub const FILE: Self = Self(16);
     /// A disappearing message.
     pub const TIMED: Self = Self(0x8007);
     /// A new text for one of the sender's messages.
@@ -178,13 +187,17 @@ pub enum Body {
     Timed {
         /// Its lifetime.
         seconds: u32,
-        /// A text, a reply or an unknown body.
+        /// A text, a reply, a file or an unknown body.
         inner: Box<Self>,
     },
     /// A change of the conversation's timer.
     TimerChange(TimerSetting),
     /// A repetition of the conversation's timer, which is not displayed.
     TimerState(TimerSetting),
+    /// A file, picture or voice message.
+    File(Arc<Manifest>),
+    /// A report on the transfer of a file.
+    FileReport(Report),
 }
 
 /// One message that a receipt confirms.
@@ -241,6 +254,8 @@ impl Body {
             BodyKind::Delete => actions::parse_delete(bytes),
             BodyKind::TimerChange => actions::parse_timer(bytes).map(Self::TimerChange),
             BodyKind::TimerState => actions::parse_timer(bytes).map(Self::TimerState),
+            BodyKind::File => Ok(Self::File(Arc::new(Manifest::parse(bytes)?))),
+            BodyKind::FileReport => Ok(Self::FileReport(Report::parse(bytes)?)),
             // req: SEA-36
             BodyKind::Unknown => Ok(Self::Unknown { body_type, bytes: bytes.to_vec() }),
         }
@@ -299,6 +314,8 @@ impl Body {
             }
             Self::Timed { seconds, inner } => actions::timed_bytes(*seconds, inner)?,
             Self::TimerChange(timer) | Self::TimerState(timer) => actions::timer_bytes(*timer)?,
+            Self::File(manifest) => manifest.to_bytes()?,
+            Self::FileReport(report) => report.to_bytes()?,
             Self::Unknown { body_type, bytes } => {
                 if body_type.is_known() {
                     return Err(BodyError::KnownType(*body_type));
@@ -326,6 +343,8 @@ impl Body {
             Self::Timed { .. } => BodyType::TIMED,
             Self::TimerChange(_) => BodyType::TIMER_CHANGE,
             Self::TimerState(_) => BodyType::TIMER_STATE,
+            Self::File(_) => BodyType::FILE,
+            Self::FileReport(_) => BodyType::FILE_REPORT,
             Self::Unknown { body_type, .. } => *body_type,
         }
     }

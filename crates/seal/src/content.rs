@@ -1,7 +1,9 @@
 //! The meaning of a body for a conversation: either content to display or an action on a message.
 
 use core::fmt;
+use std::sync::Arc;
 
+use tortalk_files::Manifest;
 use tortalk_model::MessageId;
 
 use crate::Body;
@@ -26,6 +28,8 @@ pub enum Content {
     Deleted,
     /// Content that this version cannot display.
     Unsupported,
+    /// A file, picture or voice message.
+    File(Arc<Manifest>),
 }
 
 impl Content {
@@ -33,14 +37,24 @@ impl Content {
     pub fn text(&self) -> Option<&str> {
         match self {
             Self::Text { text, .. } | Self::Request(text) => Some(text),
+            Self::File(manifest) => Some(&manifest.caption),
             Self::TimerChange(_) | Self::Deleted | Self::Unsupported => None,
+        }
+    }
+
+    /// Returns the message that this content replies to.
+    pub fn reply_to(&self) -> Option<MessageId> {
+        match self {
+            Self::Text { reply_to, .. } => *reply_to,
+            Self::File(manifest) => manifest.reply_to,
+            Self::Request(_) | Self::TimerChange(_) | Self::Deleted | Self::Unsupported => None,
         }
     }
 
     /// Returns true if reactions and replies can refer to this content.
     pub const fn can_be_answered(&self) -> bool {
         match self {
-            Self::Text { .. } | Self::Request(_) | Self::Unsupported => true,
+            Self::Text { .. } | Self::File(_) | Self::Request(_) | Self::Unsupported => true,
             Self::TimerChange(_) | Self::Deleted => false,
         }
     }
@@ -52,6 +66,7 @@ impl fmt::Debug for Content {
             Self::Text { text, .. } => write!(f, "Text({} bytes)", text.len()),
             Self::Request(text) => write!(f, "Request({} bytes)", text.len()),
             Self::TimerChange(seconds) => write!(f, "TimerChange({seconds} s)"),
+            Self::File(manifest) => manifest.fmt(f),
             Self::Deleted => f.write_str("Deleted"),
             Self::Unsupported => f.write_str("Unsupported"),
         }
@@ -90,6 +105,7 @@ impl Body {
             Self::Timed { inner, .. } => inner.content(),
             Self::ContactRequest { text, .. } => Some(Content::Request(text.clone())),
             Self::TimerChange(timer) => Some(Content::TimerChange(timer.seconds)),
+            Self::File(manifest) => Some(Content::File(Arc::clone(manifest))),
             Self::Unknown { .. } => Some(Content::Unsupported),
             Self::Receipt(_)
             | Self::ContactAccept { .. }
@@ -99,6 +115,7 @@ impl Body {
             | Self::Reaction { .. }
             | Self::Edit { .. }
             | Self::Delete { .. }
+            | Self::FileReport(_)
             | Self::TimerState(_) => None,
         }
     }
@@ -117,6 +134,8 @@ impl Body {
             | Self::ContactRequest { .. }
             | Self::TimerChange(_)
             | Self::Unknown { .. }
+            | Self::File(_)
+            | Self::FileReport(_)
             | Self::Receipt(_)
             | Self::ContactAccept { .. }
             | Self::Card { .. }

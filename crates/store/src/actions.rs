@@ -12,7 +12,7 @@ use crate::apply::column_of_time;
 use crate::changes::Change;
 use crate::db::Db;
 use crate::error::StoreError;
-use crate::ids::{Lookup, NO_ROW};
+use crate::ids::{Lookup, NO_ROW, Tag};
 use crate::messages::{Direction, MessageRow, message_columns};
 use crate::reads::column_of_limit;
 use crate::store::Store;
@@ -56,13 +56,23 @@ impl Store {
             return self.db.put_id(id, Direction::Incoming as i64, NO_ROW);
         };
         // req: ACT-06
+        self.keep_waiting(action, conversation, self.db.ids.message(target))
+    }
+
+    /// Stores an action or a report until the target with this hash arrives.
+    pub(crate) fn keep_waiting(
+        &mut self,
+        action: &IncomingMessage,
+        conversation: i64,
+        target: Tag,
+    ) -> Result<(), StoreError> {
         let row = self.insert_incoming(action)?;
         let size = column_of_limit(action.body.to_bytes().map_or(0, |bytes| bytes.len()));
         let until = column_of_time(action.received_at.saturating_add(ACTION_WAITS_FOR));
         self.db.execute(
             "INSERT INTO waiting_action (message, conversation, target, size, until)
              VALUES (?1, ?2, ?3, ?4, ?5)",
-            (row, conversation, self.db.ids.message(target), size, until),
+            (row, conversation, target, size, until),
         )?;
         Ok(())
     }

@@ -1,7 +1,7 @@
 //! The effects of a transaction that its writes do not reveal, for notifying clients.
 
 use tortalk_model::{IdentityKey, MessageId};
-use tortalk_records::Party;
+use tortalk_records::{Party, StorageName};
 
 /// A change to a conversation. Writes that had no effect cause none.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -23,4 +23,6 @@ pub enum Change {
     Conversation(IdentityKey),
     /// The conversation with this party has been cleared completely.
     Cleared(IdentityKey),
+    /// The attachment with this name is new, has changed or no longer exists.
+    File(StorageName),
 }

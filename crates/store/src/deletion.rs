@@ -53,11 +53,12 @@ impl Store {
         self.delete_row(row)
     }
 
-    /// Removes a visible message's text from the search index, and deletes our edits of it and
-    /// reactions to it. A deletion has no content, and must still reach the contact.
+    /// Removes a visible message's text from the search index, and deletes its file, our edits of it
+    /// and reactions to it. A deletion has no content, and must still reach the contact.
     // req: ACT-12
     pub(crate) fn erase_traces(&mut self, row: i64) -> Result<(), StoreError> {
         self.index.replace(row, "");
+        self.delete_attachment(row)?;
         for action in self.db.rows(OWN_ON, [row], MessageRow::from_row)? {
             if action.open(&self.db)?.body().body_type() != BodyType::DELETE {
                 self.delete_row(&action)?;

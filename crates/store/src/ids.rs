@@ -4,7 +4,7 @@
 //! databases. The hashes have a key of their own, which survives a change of the profile key:
 //! a tombstone is only a hash and cannot be computed again.
 
-use tortalk_model::{EnvelopeId, MessageId};
+use tortalk_model::{EnvelopeId, FileId, MessageId};
 use zeroize::Zeroizing;
 
 use crate::db::Db;
@@ -56,6 +56,10 @@ impl IdKey {
 
     pub(crate) fn envelope(&self, id: &EnvelopeId) -> Tag {
         self.0.tag("store/envelope-id", id.as_bytes())
+    }
+
+    pub(crate) fn file(&self, id: &FileId) -> Tag {
+        self.0.tag("store/file-id", id.as_bytes())
     }
 
     fn prefix(&self, prefix: &[u8]) -> Tag {

@@ -17,6 +17,7 @@
 //! - `apply`, `put_messages`, `reads`: writes and reads for the state machine
 //! - `conversations`, `actions`, `timers`, `deletion`: settings, reactions and edits,
 //!   disappearing messages, and erasure
+//! - `attachments`: the state of each message's file
 //! - `evidence`: delivery evidence, with deduplicated proofs
 //! - `history`, `timeline`, `search`: user queries
 //! - `order`, `positions`: the position of a message in its conversation
@@ -31,6 +32,7 @@
 
 mod actions;
 mod apply;
+mod attachments;
 mod changes;
 mod compat;
 mod conversations;
@@ -60,6 +62,7 @@ mod timers;
 mod upgrade;
 pub mod vault;
 
+pub use attachments::{FileUsage, StoredFile};
 pub use changes::Change;
 pub use error::StoreError;
 pub use history::{HistoryEntry, Rows, is_late};

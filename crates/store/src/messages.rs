@@ -169,6 +169,7 @@ impl OpenedRow {
     pub(crate) fn text(&self) -> Zeroizing<String> {
         Zeroizing::new(match self.content() {
             Content::Text { text, .. } | Content::Request(text) => text,
+            Content::File(manifest) => format!("{}\n{}", manifest.name, manifest.caption),
             Content::TimerChange(_) | Content::Deleted | Content::Unsupported => String::new(),
         })
     }

@@ -2,7 +2,7 @@
 
 use tortalk_model::MessageId;
 use tortalk_records::{Annotations, Evidence, IncomingMessage, OutgoingMessage};
-use tortalk_seal::{BodyKind, BodyType, stored_fields};
+use tortalk_seal::{Body, BodyKind, BodyType, stored_fields};
 
 use crate::changes::Change;
 use crate::error::StoreError;
@@ -70,6 +70,9 @@ impl Store {
         if self.db.has_id(&id, Direction::Incoming)? {
             return Ok(());
         }
+        if let Body::FileReport(report) = &message.body {
+            return self.put_file_report(message, report);
+        }
         let row = self.insert_incoming(message)?;
         if message.body.body_type().properties().shown
             && let Some(conversation) = self.db.person(&message.contact)?
@@ -133,6 +136,9 @@ impl Store {
             && let Some(seconds) = message.body().lifetime()
         {
             self.db.execute(timers::INSERT, (row, seconds, None::<i64>))?;
+        }
+        if matches!(body_type, BodyType::FILE | BodyType::TIMED) {
+            self.attach((row, conversation, direction), &message.content())?;
         }
         let is_plain = matches!(
             body_type.kind(),
@@ -270,6 +276,9 @@ impl Store {
         let found = self.db.message_row(message_id, Direction::Outgoing)?;
         let Some((row, recipient)) = found else { return Ok(()) };
         self.put_evidence(row, message_id, evidence)?;
+        if matches!(evidence, Evidence::Cancelled { .. } | Evidence::Receipt { .. }) {
+            self.changes.extend(self.db.attachment_name(row)?.map(Change::File));
+        }
         if is_receipt(evidence) {
             self.conversations.forget_receipt(row);
             self.change_outgoing_row((row, recipient), |state| state.receipted = true)?;

@@ -12,6 +12,7 @@ use tortalk_model::entropy::Entropy;
 use tortalk_sqlite::SqliteError;
 use zeroize::Zeroizing;
 
+use crate::attachments::attachment_aad;
 use crate::conversations::conversation_aad;
 use crate::db::Db;
 use crate::error::{StoreError, sql};
@@ -163,6 +164,7 @@ impl Copier<'_> {
             "delivery" => {
                 delivery_aad(number("message")?, number("recipient")?, maybe("retry_at")?)
             }
+            "attachment" => attachment_aad(number("message")?),
             "incoming" => incoming_aad(number("message")?, maybe("unread_from")?),
             "seen" => seen_aad(&column(row, "tag")?),
             "unopened" => unopened_aad(number("id")?, &envelope_id()?, number("forget_at")?),

@@ -184,6 +184,9 @@ impl Store {
         self.drop_damaged_repair_states()?;
         self.drop_damaged_rows(|store| store.requests().map(drop))?;
         let came = self.drop_damaged_messages()?;
+        for message in self.ids("SELECT message FROM attachment")? {
+            self.drop_damaged_rows(|store| store.db.attachment(message).map(drop))?;
+        }
         for id in self.envelope_ids("SELECT envelope_id FROM envelope")? {
             self.drop_damaged_rows(|store| store.db.held(&id).map(drop))?;
         }

@@ -4,6 +4,7 @@
 //! 32-bit length prefix, and optional (`maybe`) fields have a presence byte of 0 or 1. A schema
 //! with different layouts gets its own migration number, so an unknown version indicates damage.
 
+mod attachments;
 mod conversations;
 mod messages;
 
@@ -26,6 +27,7 @@ use zeroize::Zeroizing;
 use crate::error::StoreError;
 use crate::vault::ProfileKey;
 
+pub(crate) use attachments::{attachment, read_attachment};
 pub(crate) use conversations::{conversation, message, read_conversation, read_message};
 pub(crate) use messages::{
     IncomingFixed, IncomingState, OutgoingFixed, OutgoingState, incoming, incoming_state,

@@ -20,4 +20,5 @@ const MIGRATIONS: &[Migration] = &[
     Migration { number: 4, sql: include_str!("../migrations/0004_recovery.sql") },
     Migration { number: 5, sql: include_str!("../migrations/0005_conversations.sql") },
     Migration { number: 6, sql: include_str!("../migrations/0006_conversations_finish.sql") },
+    Migration { number: 7, sql: include_str!("../migrations/0007_attachments.sql") },
 ];

@@ -25,6 +25,7 @@ pub(crate) enum Table {
     Envelope,
     Seen,
     Unopened,
+    Attachment,
 }
 
 impl Table {
@@ -45,6 +46,7 @@ impl Table {
             Self::Envelope => "store/envelope",
             Self::Seen => "store/seen",
             Self::Unopened => "store/unopened",
+            Self::Attachment => "store/attachment",
         }
     }
 
@@ -65,6 +67,7 @@ impl Table {
             Self::Envelope => "envelope",
             Self::Seen => "seen",
             Self::Unopened => "unopened",
+            Self::Attachment => "attachment",
         }
     }
 

@@ -1,7 +1,7 @@
 //! Messages as they are displayed: with their latest text, reactions, quote and timer.
 
 use tortalk_model::MessageId;
-use tortalk_records::{Annotations, DeliveryState};
+use tortalk_records::{Annotations, Attachment, DeliveryState};
 use tortalk_seal::{Body, BodyType, Content};
 
 use crate::actions::OWN_ON;
@@ -33,6 +33,8 @@ pub struct TimelineEntry {
     pub timer: Option<MessageTimer>,
     /// The state of our latest action on it that has not been delivered.
     pub action_state: Option<DeliveryState>,
+    /// The state of its file. Absent for a file that an earlier version has stored.
+    pub attachment: Option<Attachment>,
 }
 
 /// The target of a reply.
@@ -137,13 +139,17 @@ impl Store {
             quote: self.quote(row.conversation, &content)?,
             timer: if has_timer { self.db.timer(row.row)? } else { None },
             action_state: if is_acted_on { self.action_state(row.row)? } else { None },
+            attachment: match content {
+                Content::File(_) => self.db.attachment(row.row)?,
+                _ => None,
+            },
             content,
             annotations,
         })
     }
 
     fn quote(&self, conversation: i64, content: &Content) -> Result<Option<Quoted>, StoreError> {
-        let Content::Text { reply_to: Some(target), .. } = content else { return Ok(None) };
+        let Some(target) = &content.reply_to() else { return Ok(None) };
         let Lookup::Found(row) = self.db.target(conversation, target)? else { return Ok(None) };
         let opened = row.open(&self.db)?;
         Ok(Some(Quoted {
@@ -173,6 +179,7 @@ fn with_content(message: HistoryEntry, content: &Content) -> HistoryEntry {
         Content::Text { text, .. } => Body::Text(text.clone()),
         Content::Request(_) | Content::Unsupported => message.body,
         Content::TimerChange(_) => unknown(BodyType::TIMER_CHANGE),
+        Content::File(_) => unknown(BodyType::FILE),
         Content::Deleted => unknown(BodyType::DELETE),
     };
     HistoryEntry { body, ..message }

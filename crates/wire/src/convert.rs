@@ -5,6 +5,7 @@ use core::num::NonZeroU16;
 use prost::Message as _;
 use tortalk_model::UnixMillis;
 
+use crate::files::FileFrame;
 use crate::frame::{Frame, FrameType};
 use crate::frames::{
     Ack, AckResult, Auth, Bye, ByeReason, Card, EnvelopeIds, Hello, MailboxProof, Mailboxes, Msg,
@@ -104,6 +105,7 @@ pub(crate) fn encode_body(frame: &Frame, out: &mut Vec<u8>) {
             keys: keys.as_slice().iter().map(|key| key.as_bytes().to_vec()).collect(),
         }
         .encode(out),
+        Frame::File(frame) => frame.encode_body(out),
     };
     done.expect("a vector grows as far as it must");
 }
@@ -155,12 +157,12 @@ pub(crate) fn decode_body(kind: FrameType, body: &[u8]) -> Option<Result<Frame, 
             read("Want", body, |p: proto::Want| envelope_ids("Want", &p.ids)).map(Frame::Want)
         }
         FrameType::PURGE => read("Purge", body, purge).map(Frame::Purge),
-        _ => return None,
+        _ => FileFrame::decode_body(kind, body)?.map(Frame::File),
     };
     Some(frame)
 }
 
-fn read<P: prost::Message + Default, T>(
+pub(crate) fn read<P: prost::Message + Default, T>(
     message: &'static str,
     body: &[u8],
     check: impl FnOnce(P) -> Result<T, BodyError>,
@@ -325,7 +327,7 @@ const fn ack_result(result: AckResult) -> (proto::AckResult, proto::RefusalReaso
 
 /// Converts a fixed-length field.
 // req: LNK-39
-fn fixed<'a, T: TryFrom<&'a [u8]>>(
+pub(crate) fn fixed<'a, T: TryFrom<&'a [u8]>>(
     message: &'static str,
     field: &'static str,
     bytes: &'a [u8],
@@ -334,7 +336,7 @@ fn fixed<'a, T: TryFrom<&'a [u8]>>(
 }
 
 /// Converts a field whose type bounds its length.
-fn bounded<T: TryFrom<Vec<u8>>>(
+pub(crate) fn bounded<T: TryFrom<Vec<u8>>>(
     message: &'static str,
     field: &'static str,
     bytes: Vec<u8>,
@@ -343,7 +345,11 @@ fn bounded<T: TryFrom<Vec<u8>>>(
     T::try_from(bytes).map_err(|_| body_error(message, field, FieldError::Length(found)))
 }
 
-const fn body_error(message: &'static str, field: &'static str, fault: FieldError) -> BodyError {
+pub(crate) const fn body_error(
+    message: &'static str,
+    field: &'static str,
+    fault: FieldError,
+) -> BodyError {
     BodyError { message, field, fault }
 }
 

@@ -3,6 +3,7 @@
 use core::fmt;
 
 use crate::convert;
+use crate::files::FileFrame;
 use crate::frames::{
     Ack, Auth, Bye, Card, EnvelopeIds, Hello, Mailboxes, Msg, Ping, Pong, PurgeKeys, Push,
 };
@@ -42,8 +43,21 @@ impl FrameType {
     pub const WANT: Self = Self(0x8026);
     /// Keys that let holders delete envelopes.
     pub const PURGE: Self = Self(0x8027);
+    /// Requests pieces of an attachment.
+    pub const FILE_WANT: Self = Self(0x8060);
+    /// One piece of an attachment.
+    pub const FILE_PIECE: Self = Self(0x8061);
+    /// Ends a request for pieces.
+    pub const FILE_STOP: Self = Self(0x8062);
 
-    /// Every type of this version with its name.
+    /// The types that need the feature bit for attachments, with their names.
+    pub const FILES: [(Self, &'static str); 3] = [
+        (Self::FILE_WANT, "FileWant"),
+        (Self::FILE_PIECE, "FilePiece"),
+        (Self::FILE_STOP, "FileStop"),
+    ];
+
+    /// Every type that needs no feature bit, with its name.
     pub const ALL: [(Self, &'static str); 15] = [
         (Self::BYE, "Bye"),
         (Self::PING, "Ping"),
@@ -69,7 +83,11 @@ impl FrameType {
 
     /// Returns the type's name, or `None` if it is unknown to this version.
     pub fn name(self) -> Option<&'static str> {
-        Self::ALL.into_iter().find(|&(kind, _)| kind == self).map(|(_, name)| name)
+        Self::ALL
+            .into_iter()
+            .chain(Self::FILES)
+            .find(|&(kind, _)| kind == self)
+            .map(|(_, name)| name)
     }
 }
 
@@ -121,6 +139,8 @@ pub enum Frame {
     Want(EnvelopeIds),
     /// Lets the receiver delete envelopes.
     Purge(PurgeKeys),
+    /// Part of a file transfer.
+    File(FileFrame),
 }
 
 impl Frame {
@@ -142,7 +162,16 @@ impl Frame {
             Self::Have(_) => FrameType::HAVE,
             Self::Want(_) => FrameType::WANT,
             Self::Purge(_) => FrameType::PURGE,
+            Self::File(frame) => frame.frame_type(),
         }
+    }
+
+    /// Separates the frames of file transfers from those for the protocol state machine.
+    ///
+    /// # Errors
+    /// Returns any other frame unchanged.
+    pub fn into_file(self) -> Result<FileFrame, Self> {
+        if let Self::File(frame) = self { Ok(frame) } else { Err(self) }
     }
 
     /// Encodes the frame for a link's byte stream: `length u32 ‖ type u16 ‖ body`.
@@ -161,5 +190,11 @@ impl Frame {
         convert::encode_body(self, out);
         let length = u32::try_from(out.len() - start - 4).expect("every field has a limit");
         out[start..start + 4].copy_from_slice(&length.to_be_bytes());
+    }
+}
+
+impl From<FileFrame> for Frame {
+    fn from(frame: FileFrame) -> Self {
+        Self::File(frame)
     }
 }

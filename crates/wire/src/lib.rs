@@ -13,6 +13,7 @@ mod bounded;
 mod compat;
 mod convert;
 mod decoder;
+mod files;
 pub mod frame;
 mod frames;
 
@@ -20,6 +21,7 @@ pub use beacon::{BEACON_VERSION, Beacon, BeaconError};
 pub use bounded::{BoundedBytes, LengthError};
 pub use convert::{BodyError, FieldError};
 pub use decoder::{FrameDecoder, FrameError};
+pub use files::{FileFrame, FileStopReason, FileWant, PieceBytes};
 pub use frame::{Frame, FrameType};
 pub use frames::{
     Ack, AckResult, Auth, Bye, ByeReason, Card, CardBytes, Entries, EnvelopeBytes, EnvelopeIds,

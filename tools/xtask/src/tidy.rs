@@ -51,7 +51,7 @@ fn check(tree: &Tree, report: &mut Report) {
 /// The sans-IO crates: state machines without sockets, clocks, files or OS randomness.
 const SANS_IO: &[&str] = &[
     "model", "keys", "seal", "wire", "link", "records", "mesh-io", "mesh", "textnorm", "api",
-    "engine",
+    "engine", "files",
 ];
 
 /// The manifest section that lists a dependency.

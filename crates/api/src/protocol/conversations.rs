@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::{DeliveryState, MessageLine};
+use super::{DeliveryState, FileLine, MessageLine};
 
 /// The value of `who`, `to` or `with` that selects the conversation "Note to self".
 pub const NOTE_TO_SELF: &str = "@self";
@@ -78,12 +78,16 @@ pub struct TimelineItem {
     /// When a disappearing message will be deleted; absent until its timer starts.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub expires_at: Option<u64>,
-    /// For an outgoing text, the time until which it can be edited or deleted for everyone.
+    /// For an outgoing text or file, the time until which it can be deleted for everyone, and a text
+    /// edited.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub changeable_until: Option<u64>,
     /// The delivery state of our reaction, edit or deletion, unless it has been delivered.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub action_state: Option<DeliveryState>,
+    /// The file of [`ContentKind::File`]. The message's text is its caption.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub file: Option<Box<FileLine>>,
 }
 
 impl TimelineItem {
@@ -99,6 +103,7 @@ impl TimelineItem {
             expires_at: None,
             changeable_until: None,
             action_state: None,
+            file: None,
         }
     }
 }
@@ -130,6 +135,8 @@ pub enum ContentKind {
     Deleted,
     /// Content that needs a newer version of the node.
     Unsupported,
+    /// A file, picture or voice message.
+    File,
     /// A value unknown to this version.
     #[serde(other)]
     Other,
@@ -150,6 +157,9 @@ pub struct Quote {
     /// The first 200 characters of its latest text; absent if it has none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub text: Option<String>,
+    /// The name of its file, if it has one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub file_name: Option<String>,
 }
 
 /// A reaction to a message.
@@ -188,6 +198,8 @@ pub enum MessageChange {
     TimerStarted,
     /// Its `action_state` has changed.
     ActionState,
+    /// The state or the progress of its file has changed.
+    File,
     /// A value unknown to this version.
     #[serde(other)]
     Other,

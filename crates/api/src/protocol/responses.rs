@@ -4,8 +4,8 @@ use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
 use super::{
-    ChatLine, ContactProblem, ConversationLine, Diagnosis, MessageLine, Request, Safety,
-    SettingsLine, TimelineItem, Unreached, Visible,
+    ChatLine, ContactProblem, ConversationLine, Diagnosis, FileLimits, MessageLine, Request,
+    Safety, SettingsLine, StorageLine, TimelineItem, Unreached, Visible,
 };
 
 /// The response to a successful [`Request`].
@@ -109,6 +109,28 @@ pub enum Response {
     Item {
         /// The message's current state.
         item: Box<TimelineItem>,
+    },
+    /// Response to `file_limits`.
+    FileLimits(FileLimits),
+    /// Response to `stage_file`.
+    Staged {
+        /// The value for the next `stage_file` and for `send_file`.
+        stage: u64,
+    },
+    /// Response to `save_file`.
+    Saved {
+        /// The new file.
+        path: String,
+    },
+    /// Response to `read_file`.
+    FileData {
+        /// The bytes in base64; empty at the end of the file.
+        data: String,
+    },
+    /// Response to `storage`.
+    Storage {
+        /// The conversations whose files take space, largest first.
+        conversations: Vec<StorageLine>,
     },
 }
 
@@ -450,7 +472,30 @@ impl Response {
         struct Item {
             item: Box<TimelineItem>,
         }
+        #[derive(Deserialize)]
+        struct Staged {
+            stage: u64,
+        }
+        #[derive(Deserialize)]
+        struct Saved {
+            path: String,
+        }
+        #[derive(Deserialize)]
+        struct FileData {
+            data: String,
+        }
+        #[derive(Deserialize)]
+        struct Storage {
+            conversations: Vec<StorageLine>,
+        }
         Ok(match request {
+            Request::FileLimits { .. } => Self::FileLimits(from_value(ok)?),
+            Request::StageFile { .. } => Self::Staged { stage: from_value::<Staged>(ok)?.stage },
+            Request::SaveFile { .. } => Self::Saved { path: from_value::<Saved>(ok)?.path },
+            Request::ReadFile { .. } => Self::FileData { data: from_value::<FileData>(ok)?.data },
+            Request::Storage => {
+                Self::Storage { conversations: from_value::<Storage>(ok)?.conversations }
+            }
             Request::Status => Self::Status(from_value(ok)?),
             Request::Diagnose => Self::Diagnosis(from_value(ok)?),
             Request::Address | Request::RenewAddress => Self::Address(from_value(ok)?),
@@ -477,9 +522,10 @@ impl Response {
             }
             Request::Problems => Self::Problems { problems: from_value::<Problems>(ok)?.problems },
             Request::Nearby => Self::Nearby { people: from_value::<Nearby>(ok)?.people },
-            Request::Send { .. } | Request::Reply { .. } | Request::Forward { .. } => {
-                Self::Queued(from_value(ok)?)
-            }
+            Request::Send { .. }
+            | Request::SendFile { .. }
+            | Request::Reply { .. }
+            | Request::Forward { .. } => Self::Queued(from_value(ok)?),
             Request::Conversations => Self::Conversations {
                 conversations: from_value::<Conversations>(ok)?.conversations,
             },
@@ -489,8 +535,14 @@ impl Response {
             | Request::Archive { .. } => {
                 Self::Conversation { conversation: from_value::<Conversation>(ok)?.conversation }
             }
-            Request::Timeline { .. } => Self::Timeline { items: from_value::<Timeline>(ok)?.items },
+            Request::Timeline { .. } | Request::Files { .. } => {
+                Self::Timeline { items: from_value::<Timeline>(ok)?.items }
+            }
             Request::Item { .. }
+            | Request::StartFile { .. }
+            | Request::PauseFile { .. }
+            | Request::CancelFile { .. }
+            | Request::RemoveFile { .. }
             | Request::React { .. }
             | Request::Edit { .. }
             | Request::DeleteForEveryone { .. } => {

@@ -7,7 +7,7 @@ use tortalk_keys::card::{
 };
 use tortalk_keys::{card, name};
 use tortalk_model::limits::relay::CARD_AGAIN_AFTER;
-use tortalk_model::limits::{CARD_AHEAD_MAX, FEATURE_ACTIONS, FEATURE_CANCELLATION};
+use tortalk_model::limits::{CARD_AHEAD_MAX, FEATURE_ACTIONS, FEATURE_CANCELLATION, FEATURE_FILES};
 use tortalk_model::{MonoMillis, Now, UnixMillis, entropy, envelope};
 
 use crate::contact_book::{KINDS, kind_index};
@@ -51,7 +51,9 @@ impl CardSigning {
 const fn features(kind: CardKind) -> &'static [u8] {
     match kind {
         CardKind::Intro => &[],
-        CardKind::Contact => &[1 << FEATURE_CANCELLATION, 1 << (FEATURE_ACTIONS - 8)],
+        CardKind::Contact => {
+            &[1 << FEATURE_FILES | 1 << FEATURE_CANCELLATION, 1 << (FEATURE_ACTIONS - 8)]
+        }
     }
 }
 

@@ -353,6 +353,7 @@ impl Mesh {
             let properties = message.body_type.properties();
             let is_kept = match message.body_type {
                 BodyType::CONTACT_REQUEST => keep_request && !message.text.is_empty(),
+                BodyType::FILE_REPORT => true,
                 _ => properties.shown || properties.modifies,
             };
             if is_kept {

@@ -72,6 +72,7 @@ impl Mesh {
             }
             Frame::Bye(_) => {}
             Frame::Auth(_) | Frame::Ping(_) | Frame::Pong(_) => {} // Handled by link.
+            Frame::File(_) => {}                                   // Handled by the driver.
         }
         Ok(())
     }

@@ -52,7 +52,7 @@ impl Target {
     }
 
     /// Returns the id by which the contact knows it, which changes when it is signed again.
-    fn wire_id(&self) -> MessageId {
+    pub(super) fn wire_id(&self) -> MessageId {
         let fields = self.ours.as_ref().and_then(|message| stored_fields(&message.signed));
         fields.map_or(self.id, |fields| message_id(&fields.sender, &fields.audience, &fields.nonce))
     }
@@ -64,7 +64,8 @@ impl Target {
     ) -> Result<(&OutgoingMessage, Nonce), CommandError> {
         let message = self.ours.as_ref().ok_or(CommandError::NotOwnMessage)?;
         let fields = stored_fields(&message.signed);
-        let fields = fields.filter(|_| matches!(self.content, Content::Text { .. }));
+        let fields =
+            fields.filter(|_| matches!(self.content, Content::Text { .. } | Content::File(_)));
         let nonce = fields.ok_or(CommandError::NotAText)?.nonce;
         if changeable_until(&message.contact, message.written_at).is_some_and(|until| now > until) {
             return Err(CommandError::TooOld);
@@ -129,6 +130,9 @@ impl Mesh {
     ) -> Result<CommandResult, R::Error> {
         self.act(step, target, |target, now| {
             let (message, nonce) = target.changeable(now)?;
+            if matches!(target.content, Content::File(_)) {
+                return Err(CommandError::NotEditable);
+            }
             if DeliveryState::of(message) == DeliveryState::Cancelled {
                 return Err(CommandError::Cancelled);
             }

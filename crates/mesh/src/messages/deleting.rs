@@ -129,12 +129,17 @@ fn is_under_way(message: &OutgoingMessage) -> bool {
 const fn outlives_deletion(body_type: BodyType) -> bool {
     use BodyKind as Kind;
     match body_type.kind() {
-        Kind::Text | Kind::Reply | Kind::Timed | Kind::Reaction | Kind::Edit | Kind::Unknown => {
-            false
-        }
+        Kind::Text
+        | Kind::Reply
+        | Kind::File
+        | Kind::Timed
+        | Kind::Reaction
+        | Kind::Edit
+        | Kind::Unknown => false,
         Kind::Delete
         | Kind::TimerChange
         | Kind::TimerState
+        | Kind::FileReport
         | Kind::Receipt
         | Kind::ContactRequest
         | Kind::ContactAccept

@@ -46,28 +46,41 @@ impl Mesh {
         let target = target.filter(|_| support == ActionSupport::Available);
         let (len, limit) = (text.len(), text_limit(target.is_some(), lifetime.is_some()));
         check_text(&text, limit)?;
+        let body = match target {
+            Some(target) => Body::Reply { target, text },
+            None => Body::Text(text),
+        };
+        self.send_content(step, to, body, CommandError::TextTooLong { len, limit })
+    }
+
+    /// Sends a visible body, with a timer if the conversation has one.
+    pub(super) fn send_content<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        to: IdentityKey,
+        body: Body,
+        too_long: CommandError,
+    ) -> CommandResult {
+        let (support, lifetime) = (self.action_support(&to), self.messages.timers.lifetime(&to));
         self.check_recipient(&to)?;
         // req: ACT-21
         if lifetime.is_some() && support == ActionSupport::OldVersion {
             return Err(CommandError::TimerNotSupported);
         }
-        let body = match target {
-            Some(target) => Body::Reply { target, text },
-            None => Body::Text(text),
-        };
         // req: ACT-17
         let body = match lifetime {
             Some(seconds) => Body::Timed { seconds, inner: Box::new(body) },
             None => body,
         };
-        let (message_id, state) = self
-            .compose_or_save(step, &to, body)
-            .ok_or(CommandError::TextTooLong { len, limit })?;
+        let (message_id, state) = self.compose_or_save(step, &to, body).ok_or(too_long)?;
         Ok(Outcome::Queued { message_id, state })
     }
 
     /// Checks that the user may write to this party.
-    pub(super) fn check_recipient(&self, to: &IdentityKey) -> Result<(), CommandError> {
+    ///
+    /// # Errors
+    /// If the party is blocked or is not a contact.
+    pub fn check_recipient(&self, to: &IdentityKey) -> Result<(), CommandError> {
         match self.contact_book.get(to).map(|known| known.contact.standing) {
             _ if *to == NOTE_TO_SELF => Ok(()),
             Some(ContactStatus::Accepted) => Ok(()),

@@ -20,6 +20,7 @@ use tortalk_profile::entropy::OsEntropy;
 use tortalk_tor::socks::Stream;
 use tortalk_wire::ByeReason;
 
+use super::file_port::{FilePort, next_frames};
 use super::handshake_limiter::HandshakeSlot;
 use super::{DialError, LinkCommand, LinkCommandSender, Links, WAITING_BYTES_MAX};
 use crate::egress::{Connected, Lease, set_abortive_close};
@@ -93,6 +94,7 @@ fn start(
         connection: Connection::new(link, links.stall_max),
         way,
         handing: None,
+        files: None,
         faulty: false,
         last_frame: links.clock.mono(),
     };
@@ -117,6 +119,7 @@ struct Driver {
     way: Transport,
     /// A pending delivery to the engine. Reading pauses until it completes.
     handing: Option<PendingDelivery>,
+    files: Option<FilePort>,
     /// The peer sent a malformed frame.
     faulty: bool,
     /// The time of the last frame in either direction, not counting keepalives.
@@ -188,6 +191,8 @@ impl Driver {
             Ok(()) = network.changed(), if lease.is_none() => CloseMode::Now,
             end = self.run_established(&mut from_engine) => end,
         };
+        // Transfers move to another route while the socket is flushed.
+        self.files = None;
         if let CloseMode::Silent = end {
             tracing::info!(link = self.id.0, "closing a link that is no longer permitted");
             set_abortive_close(&SockRef::from(&self.stream));
@@ -316,6 +321,11 @@ impl Driver {
                     tracing::info!(link = self.id.0, "the link's address no longer exists");
                     return CloseMode::Now;
                 }
+                // Before reading, so that a stream of pieces cannot hold back our requests.
+                frames = next_frames(&mut self.files, !writing) => {
+                    self.last_frame = self.links.clock.mono();
+                    frames.into_iter().for_each(|frame| self.connection.send(&frame.into()));
+                }
                 ready = self.stream.readable(), if reading => {
                     match ready.and_then(|()| self.stream.try_read(&mut buffer)) {
                         Ok(0) => return CloseMode::Flush,
@@ -363,6 +373,10 @@ impl Driver {
                     self.last_frame = self.links.clock.mono();
                     frames.iter().for_each(|frame| self.connection.send(frame));
                 }
+                Some(LinkCommand::Files(port)) => {
+                    self.files = Some(port);
+                    self.deliver_file_frames();
+                }
                 Some(LinkCommand::Drop) => return Some(CloseMode::Now),
                 Some(LinkCommand::Close(reason)) => {
                     self.connection.close(reason);
@@ -407,7 +421,9 @@ impl Driver {
 
     /// Starts delivering the decoded frames to the engine.
     fn deliver_frames(&mut self) {
-        let Some(received) = self.connection.take_frames() else { return };
+        let received = self.connection.take_frames();
+        self.deliver_file_frames();
+        let Some(received) = received else { return };
         self.last_frame = self.links.clock.mono();
         let (frames, weight) = (received.frames, received.bytes.clamp(1, WAITING_BYTES_MAX));
         let (links, link) = (Arc::clone(&self.links), self.id);
@@ -419,6 +435,15 @@ impl Driver {
             let _stopped =
                 links.to_engine.send(NetEvent::Frames { link, frames, weight, _room: room }).await;
         }));
+    }
+
+    fn deliver_file_frames(&mut self) {
+        let Some(port) = &mut self.files else { return };
+        let frames = self.connection.take_file_frames();
+        if !frames.is_empty() {
+            self.last_frame = self.links.clock.mono();
+            port.deliver(frames);
+        }
     }
 
     /// Writes as much as the socket accepts without blocking.

@@ -2,17 +2,19 @@
 
 use std::sync::Arc;
 
+use tortalk_engine::files::TransferUpdate;
 use tortalk_engine::{Core, Driver, EngineInput, Responder};
 use tortalk_keys::acquaintance::Acquaintances;
-use tortalk_mesh::{Access, Dial, Input, LinkAction, OnionDial, RelayAction};
+use tortalk_mesh::{Access, Dial, Input, LinkAction, OnionDial, RelayAction, Transport};
 use tortalk_model::Now;
 use tortalk_model::entropy::Entropy;
 use tortalk_net::event::NetEvent;
-use tortalk_net::links::DialError;
 use tortalk_net::links::onion::Onion;
+use tortalk_net::links::{DialError, LinkCommand};
 use tortalk_net::relays::Relays;
+use tortalk_transfer::{LinkScope, ResponseSender};
 
-use super::{DriverEvent, NodeDriver, ResponseSender};
+use super::{DriverEvent, NodeDriver};
 use crate::control::claims;
 use crate::control::event::{EventLine, NodeEvent};
 use crate::control::protocol::{RequestError, Response};
@@ -119,6 +121,10 @@ impl Driver for NodeDriver {
         self.context.beacon.notify_one();
     }
 
+    fn update_transfers(&mut self, updates: Vec<TransferUpdate>) {
+        self.context.transfers.update(updates);
+    }
+
     fn emit(&mut self, event: EventLine) {
         if let Err(error) = claims::record(&self.profile, &event.event) {
             tracing::warn!("cannot update the list of contacts with a second claimant: {error}");
@@ -139,6 +145,7 @@ impl NodeDriver {
             DriverEvent::Request(asker, request, answer) => {
                 EngineInput::Request(asker, request, ChannelResponder(answer))
             }
+            DriverEvent::File(input) => EngineInput::File(input.map_responder(ChannelResponder)),
             DriverEvent::Mesh(input) | DriverEvent::Net(NetEvent::Mesh(input)) => {
                 if matches!(input, Input::AddressUp) {
                     self.context.relays.iter().for_each(Relays::try_now);
@@ -154,6 +161,9 @@ impl NodeDriver {
                 handshake_hash,
                 way,
             }) => {
+                let port = self.context.transfers.connect(link, peer.identity, self.scope_of(way));
+                // The link may have just closed. Its LinkDown follows.
+                let _ended = orders.send(LinkCommand::Files(port));
                 self.table.insert(link, orders);
                 EngineInput::LinkUp { link, own, role, peer, handshake_hash, way }
             }
@@ -189,6 +199,17 @@ impl NodeDriver {
                 self.install_onion_keys();
                 EngineInput::Handled { weight: 0 }
             }
+        }
+    }
+
+    fn scope_of(&self, transport: Transport) -> LinkScope {
+        match (transport, &self.context.links) {
+            (Transport::Address(address), Some(links))
+                if links.egress().is_local_address(&address) =>
+            {
+                LinkScope::Local
+            }
+            _ => LinkScope::Remote,
         }
     }
 

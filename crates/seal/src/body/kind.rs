@@ -33,6 +33,10 @@ pub enum BodyKind {
     TimerChange,
     /// [`BodyType::TIMER_STATE`].
     TimerState,
+    /// [`BodyType::FILE`].
+    File,
+    /// [`BodyType::FILE_REPORT`].
+    FileReport,
     /// A type from a newer version.
     Unknown,
 }
@@ -69,6 +73,8 @@ impl BodyType {
             Self::DELETE => BodyKind::Delete,
             Self::TIMER_CHANGE => BodyKind::TimerChange,
             Self::TIMER_STATE => BodyKind::TimerState,
+            Self::FILE => BodyKind::File,
+            Self::FILE_REPORT => BodyKind::FileReport,
             _ => BodyKind::Unknown,
         }
     }
@@ -77,7 +83,9 @@ impl BodyType {
     pub const fn properties(self) -> BodyProperties {
         use BodyKind as Kind;
         let (sequenced, acknowledged, shown, modifies) = match self.kind() {
-            Kind::Text | Kind::Reply | Kind::Timed | Kind::TimerChange => (true, true, true, false),
+            Kind::Text | Kind::Reply | Kind::File | Kind::Timed | Kind::TimerChange => {
+                (true, true, true, false)
+            }
             Kind::Reaction | Kind::Edit | Kind::Delete => (false, true, false, true),
             Kind::Receipt => (false, false, false, false),
             // It precedes the chain, and its acceptance confirms it.
@@ -86,6 +94,7 @@ impl BodyType {
             | Kind::Card
             | Kind::ResendRequest
             | Kind::Cancellation
+            | Kind::FileReport
             | Kind::TimerState => (false, true, false, false),
             // req: SEA-36, SEA-37
             Kind::Unknown => (true, !self.is_critical(), true, false),

@@ -1,0 +1,209 @@
+//! Attachments and their transfers.
+
+use serde::{Deserialize, Serialize};
+
+/// Maximum bytes of content in one `stage_file` request or `read_file` response, before base64.
+pub const FILE_PART_BYTES_MAX: usize = 512 * 1024;
+/// Maximum bytes of one staged file.
+pub const STAGED_BYTES_MAX: usize = 128 * 1024 * 1024;
+
+/// The file of a message, with the state of its transfer.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct FileLine {
+    /// The name, made safe for display and for saving.
+    pub name: String,
+    /// The size in bytes.
+    pub size: u64,
+    /// The presentation that the sender asks for. The content may be anything.
+    pub kind: FileKind,
+    /// The media type that the sender states; may be empty.
+    pub media_type: String,
+    /// A picture's width in pixels as the sender states it, or 0.
+    pub width: u32,
+    /// Its height, or 0.
+    pub height: u32,
+    /// A voice message's duration as the sender states it, or 0.
+    pub duration_ms: u32,
+    /// True if `read_file` returns a preview: a small picture or a waveform.
+    pub has_preview: bool,
+    /// The state of the transfer.
+    pub state: FileState,
+    /// The reason, in the state `waiting`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub waiting_for: Option<FileWait>,
+    /// The relay's size limit in bytes, with [`FileWait::RelayLimit`].
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub limit: Option<u64>,
+    /// The route, in the state `transferring`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub route: Option<FileRoute>,
+    /// The bytes transferred so far.
+    pub done: u64,
+    /// The current speed, in the state `transferring`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub bytes_per_s: Option<u64>,
+    /// True if this node has the content, so that it can be read, saved and forwarded.
+    pub readable: bool,
+    /// The space that it takes in the profile, in bytes.
+    pub stored_bytes: u64,
+    /// The location of content that is kept outside the profile: the source of a large outgoing
+    /// file, or a completed download into a folder.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub path: Option<String>,
+}
+
+/// The presentation of a file.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum FileKind {
+    /// A still picture.
+    Picture,
+    /// An animated picture.
+    Animation,
+    /// A voice message.
+    Voice,
+    /// Any other file.
+    #[default]
+    #[serde(other)]
+    File,
+}
+
+/// The state of a file's transfer.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum FileState {
+    /// An incoming file that is fetched only after `start_file`.
+    Available,
+    /// The transfer continues by itself once the obstacle in `waiting_for` is gone.
+    Waiting,
+    /// Content is being transferred.
+    Transferring,
+    /// The user has paused the transfer.
+    Paused,
+    /// An outgoing file is stored at the recipient's relay.
+    AtRelay,
+    /// The recipient has the whole file.
+    Complete,
+    /// The recipient has declined the file or cancelled its download.
+    Declined,
+    /// The sender has cancelled the transfer.
+    Cancelled,
+    /// The sender's source file is missing or has changed.
+    Gone,
+    /// The user has removed a received file from this profile.
+    Removed,
+    /// A value unknown to this version.
+    #[default]
+    #[serde(other)]
+    Other,
+}
+
+/// The obstacle to a transfer.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum FileWait {
+    /// Other files go first, or the transfer is about to start.
+    Turn,
+    /// There is no link to the contact, and no relay that stores files.
+    Link,
+    /// There is no link, and the sender has not uploaded the file to our relay yet.
+    Upload,
+    /// The recipient has not received the message, or is not asking for the file.
+    Recipient,
+    /// The contact has paused the transfer.
+    PeerPaused,
+    /// The recipient's disk is full.
+    PeerDiskFull,
+    /// The contact's program does not support attachments.
+    OldVersion,
+    /// The other party is blocked, is not a contact or has not accepted us yet.
+    Contact,
+    /// The file is larger than the relay accepts, so it needs a link.
+    RelayLimit,
+    /// The relay has no room for the file now.
+    RelayFull,
+    /// The relay cannot be reached, may not be used or refuses the transfer.
+    Relay,
+    /// The sender does not serve the file, for example because they have deleted the message.
+    NotOffered,
+    /// The received content did not match the message, and was discarded.
+    BadData,
+    /// This node's disk is full.
+    DiskFull,
+    /// This node cannot read or write the file, for example because its folder is gone.
+    DiskError,
+    /// A value unknown to this version.
+    #[serde(other)]
+    Other,
+}
+
+/// The route of a transfer.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum FileRoute {
+    /// A link to the contact.
+    Link,
+    /// The recipient's relay.
+    Relay,
+    /// A value unknown to this version.
+    #[serde(other)]
+    Other,
+}
+
+/// The description of a picture or voice message to send.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+#[non_exhaustive]
+pub struct FileMedia {
+    /// The presentation.
+    pub kind: FileKind,
+    /// The media type, such as `image/jpeg`.
+    pub media_type: String,
+    /// A picture's width in pixels.
+    pub width: u32,
+    /// Its height.
+    pub height: u32,
+    /// A voice message's duration.
+    pub duration_ms: u32,
+    /// In base64: a JPEG or PNG of at most 12 KiB, or a waveform with one byte per bar.
+    pub preview: String,
+}
+
+/// The limits that apply to a file for one recipient.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct FileLimits {
+    /// The largest file that can be sent.
+    pub max_bytes: u64,
+    /// The largest file that travels inside its message, on every route.
+    pub inline_bytes: u64,
+    /// The longest caption.
+    pub caption_bytes: u64,
+    /// True if the recipient's program is known to lack support for attachments.
+    pub old_version: bool,
+    /// True if there is a link to the recipient now, or the recipient is the user.
+    pub linked: bool,
+    /// The largest file that one of the recipient's relays accepts: 0 if none of them stores files,
+    /// and absent if they did not answer, or were not asked because there is a link.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub relay_bytes: Option<u64>,
+}
+
+/// The space that one conversation's files take in the profile.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct StorageLine {
+    /// The conversation.
+    pub identity: String,
+    /// The other party's local name.
+    pub name: String,
+    /// The number of files that take space.
+    pub files: u64,
+    /// The space in bytes.
+    pub bytes: u64,
+}

@@ -1,0 +1,196 @@
+//! The interface between the engine and the host's transfer service (spec/attachments.md).
+//!
+//! The engine owns each file's record and sends the reports. The service moves the pieces, which
+//! never pass through the engine. It gets a [`FileJob`] for each pending transfer and a [`Route`]
+//! for each party, and returns [`FileInput`]s.
+
+mod inputs;
+mod jobs;
+mod render;
+mod requests;
+
+use core::ops::Range;
+use std::sync::Arc;
+
+use tortalk_api::protocol::{FileRoute, FileWait, RequestError};
+use tortalk_files::{Contents, Manifest};
+use tortalk_keys::relay::RelayAddress;
+use tortalk_mesh::LinkId;
+use tortalk_model::{IdentityKey, MailboxKey, MessageId, RelayKey, UnixMillis};
+use tortalk_records::{Attachment, StorageName};
+
+pub(crate) use jobs::JobTable;
+
+/// A committed change for the transfer service.
+#[non_exhaustive]
+pub enum TransferUpdate {
+    /// A transfer is pending, with this record. Its party's route has been sent before.
+    Job(Arc<FileJob>),
+    /// The user has asked to try a pending transfer again without further delay.
+    Retry(StorageName),
+    /// A transfer is no longer pending. Its file stays.
+    Finished(StorageName),
+    /// No message refers to this file any more.
+    Erased(StorageName),
+    /// The route to a party with pending transfers is new or has changed.
+    Route(IdentityKey, Arc<Route>),
+}
+
+/// A pending transfer.
+#[derive(Debug, Clone)]
+#[non_exhaustive]
+pub struct FileJob {
+    /// The other side.
+    pub party: IdentityKey,
+    /// The file's sanitised name.
+    pub file_name: String,
+    /// Its key and hashes.
+    pub contents: Contents,
+    /// Its state.
+    pub record: Attachment,
+}
+
+/// The ways to reach a party.
+#[derive(Clone, Default)]
+#[non_exhaustive]
+pub struct Route {
+    /// The party's ability to exchange files.
+    pub support: Support,
+    /// An open link to them.
+    pub link: Option<LinkId>,
+    /// Their contact mailbox with its deposit key.
+    pub mailbox: Option<(MailboxKey, [u8; 32])>,
+    /// The relays in their card.
+    pub their_relays: Vec<RelayAddress>,
+    /// The relays in our card.
+    pub own_relays: Vec<RelayAddress>,
+}
+
+/// A party's ability to exchange files.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Support {
+    /// Their card has the feature bit.
+    Available,
+    /// Their card lacks it.
+    OldVersion,
+    /// They have not accepted us yet, so we have no card.
+    NotAccepted,
+    /// They are blocked or are not a contact.
+    #[default]
+    NotAContact,
+}
+
+/// Receives the result of a lookup. It is dropped if the node stops first.
+pub type Reply<T> = Box<dyn FnOnce(Result<T, RequestError>) + Send>;
+
+/// An input from the transfer service. `R` is the driver's [`crate::Responder`].
+#[non_exhaustive]
+pub enum FileInput<R> {
+    /// Resolves a recipient and a message to reply to, before a file is read for them.
+    Recipient {
+        /// The conversation, as in a request.
+        who: String,
+        /// The message id, as in a request.
+        reply_to: Option<String>,
+        /// Gets the result.
+        reply: Reply<Recipient>,
+    },
+    /// Looks up the file of the message with this id, as in a request.
+    Locate(String, Reply<LocatedFile>),
+    /// Sends a manifest whose pieces are durable as the record describes. Answered like `send`.
+    Send(IdentityKey, Box<(Manifest, Attachment)>, R),
+    /// Changes a record. Answered with an empty response after the commit.
+    Event(StorageName, TransferEvent, R),
+    /// Updates the displayed state, which is not stored.
+    Progress(StorageName, Progress),
+}
+
+impl<R> FileInput<R> {
+    /// Converts the responder, if there is one.
+    pub fn map_responder<T>(self, convert: impl FnOnce(R) -> T) -> FileInput<T> {
+        match self {
+            Self::Recipient { who, reply_to, reply } => {
+                FileInput::Recipient { who, reply_to, reply }
+            }
+            Self::Locate(id, reply) => FileInput::Locate(id, reply),
+            Self::Send(to, file, responder) => FileInput::Send(to, file, convert(responder)),
+            Self::Event(name, event, responder) => {
+                FileInput::Event(name, event, convert(responder))
+            }
+            Self::Progress(name, progress) => FileInput::Progress(name, progress),
+        }
+    }
+}
+
+/// The result of [`FileInput::Recipient`].
+#[non_exhaustive]
+pub struct Recipient {
+    /// The party.
+    pub party: IdentityKey,
+    /// The current route to them.
+    pub route: Route,
+    /// The message to reply to.
+    pub reply_to: Option<MessageId>,
+}
+
+/// The result of [`FileInput::Locate`].
+#[derive(Debug, Clone)]
+#[non_exhaustive]
+pub struct LocatedFile {
+    /// The manifest.
+    pub manifest: Arc<Manifest>,
+    /// The record; absent if the file has never been fetched.
+    pub record: Option<Attachment>,
+}
+
+/// A step of a transfer that has to be stored.
+#[derive(Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum TransferEvent {
+    /// An incoming file is within the limits for automatic downloads.
+    Started,
+    /// The recipient has all pieces below this index. On its own node they are durable.
+    Checkpoint(u32),
+    /// All pieces of a download into a folder are durable, and it is about to get this path.
+    Renaming(String),
+    /// An incoming file is durable.
+    Completed,
+    /// The download needs these pieces from the sender.
+    Missing(Vec<Range<u32>>),
+    /// The download waits for disk space.
+    DiskFull,
+    /// The sender has cancelled, so the partial download is given up.
+    Discarded,
+    /// The pieces are at a relay.
+    Uploaded {
+        /// The relay.
+        relay: RelayKey,
+        /// The blob.
+        blob_id: [u8; 32],
+        /// The revision of the WANT that the upload answers, or 0.
+        answered: u64,
+        /// When the relay deletes the blob.
+        expires: UnixMillis,
+    },
+    /// An outgoing file cannot be served: its source has changed, or the user has withdrawn it.
+    Unavailable,
+}
+
+/// The momentary state of a pending transfer.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Progress {
+    /// Nothing moves, for this reason.
+    Waiting(FileWait),
+    /// The file is larger than this limit of the relay, in bytes.
+    OverLimit(u64),
+    /// Pieces move.
+    Moving {
+        /// The route.
+        route: FileRoute,
+        /// The number of pieces that have arrived.
+        pieces: u32,
+        /// The current speed.
+        bytes_per_s: u64,
+    },
+}

@@ -1,0 +1,169 @@
+//! Handles the inputs of the transfer service.
+
+use tortalk_api::protocol::{ErrorKind, RequestError};
+use tortalk_files::{Manifest, Report, ReportState, Role};
+use tortalk_mesh::{Command, CommandError, Input, NOTE_TO_SELF, Outcome, RequestId};
+use tortalk_model::IdentityKey;
+use tortalk_records::{Attachment, FileStatus, StorageName};
+use tortalk_seal::Content;
+use tortalk_store::{StoreError, StoredFile};
+
+use super::jobs::{route, support};
+use super::{FileInput, LocatedFile, Recipient, Support, TransferEvent};
+use crate::requests::{PlanError, PostCommit, command_error};
+use crate::{Batch, Driver, Engine, QueryError};
+
+impl<D: Driver> Engine<D> {
+    pub(crate) fn handle_file_input(
+        &mut self,
+        batch: &mut Batch<D>,
+        input: FileInput<D::Responder>,
+    ) -> Result<(), StoreError> {
+        match input {
+            FileInput::Recipient { who, reply_to, reply } => {
+                reply(self.find_recipient(&who, reply_to.as_deref()).map_err(to_request_error));
+            }
+            FileInput::Locate(id, reply) => reply(self.locate(&id).map_err(to_request_error)),
+            FileInput::Send(to, file, responder) => self.send_file(batch, to, *file, responder)?,
+            FileInput::Event(name, event, responder) => {
+                batch.confirmations.push(responder);
+                self.apply_event(batch, name, event)?;
+            }
+            FileInput::Progress(name, progress) => {
+                batch.progressed.extend(self.record_progress(name, progress));
+            }
+        }
+        Ok(())
+    }
+
+    /// Stores a file's record, and sends a report with this state if the other side can read it.
+    pub(super) fn save_file(
+        &mut self,
+        batch: &mut Batch<D>,
+        mut file: StoredFile,
+        state: Option<ReportState>,
+    ) -> Result<(), StoreError> {
+        self.wake(batch)?;
+        self.begin(batch)?;
+        let record = &mut file.record;
+        let is_understood = record.role == Role::Recipient
+            || record.theirs.is_some()
+            || support(&self.core.mesh, &file.party) == Support::Available;
+        // req: ATT-21
+        if let Some(state) = state.filter(|_| is_understood) {
+            let next = record.ours.as_ref().map_or(1, |last| last.revision.saturating_add(1));
+            let revision = next.max(self.driver.now().wall.0);
+            let report = Report::new(file.manifest.contents.file_id(), revision, state);
+            record.ours = Some(report.clone());
+            let command = Command::ReportFile { to: file.party, report };
+            let id = self.next_request_id();
+            self.step(batch, Input::Command(id, command))?;
+        }
+        self.core.store.put_attachment(&file.message_id, record)
+    }
+
+    fn find_recipient(
+        &mut self,
+        who: &str,
+        reply_to: Option<&str>,
+    ) -> Result<Recipient, PlanError> {
+        let party = self.resolve_conversation(who)?;
+        if let Err(error) = self.core.mesh.check_recipient(&party) {
+            return Err(PlanError::Refused(command_error(&error)));
+        }
+        let target = reply_to.map(|id| self.resolve_entry(id)).transpose()?;
+        if target.as_ref().is_some_and(|target| target.message.contact != party) {
+            return Err(PlanError::Refused(command_error(&CommandError::NoSuchMessage)));
+        }
+        let reply_to = target.map(|target| target.message.message_id);
+        Ok(Recipient { party, route: route(&self.core.mesh, &party), reply_to })
+    }
+
+    fn locate(&self, id: &str) -> Result<LocatedFile, PlanError> {
+        let entry = self.resolve_entry(id)?;
+        let Content::File(manifest) = entry.content else { return Err(no_file()) };
+        Ok(LocatedFile { manifest, record: entry.attachment })
+    }
+
+    fn send_file(
+        &mut self,
+        batch: &mut Batch<D>,
+        to: IdentityKey,
+        (manifest, mut record): (Manifest, Attachment),
+        responder: D::Responder,
+    ) -> Result<(), StoreError> {
+        let id = self.next_request_id();
+        batch.commands.insert(id, (PostCommit::Answer, responder));
+        self.wake(batch)?;
+        let command = Command::SendFile { to, manifest: Box::new(manifest) };
+        self.step(batch, Input::Command(id, command))?;
+        let Some(Ok(Outcome::Queued { message_id, .. })) = outcome_of(batch, id) else {
+            return Ok(());
+        };
+        if to == NOTE_TO_SELF {
+            record.status = FileStatus::Complete;
+        }
+        self.core.store.put_attachment(&message_id, &record)
+    }
+
+    fn apply_event(
+        &mut self,
+        batch: &mut Batch<D>,
+        name: StorageName,
+        event: TransferEvent,
+    ) -> Result<(), StoreError> {
+        use FileStatus::{Active, Complete, Lost, Paused, Undecided};
+        let Some(mut file) = self.core.store.file(name)? else { return Ok(()) };
+        let record = &mut file.record;
+        let is_cancelled = record.their_state() == Some(&ReportState::Cancelled);
+        // The user or the other side may have changed the record since the service read it.
+        let state = match (event, record.status) {
+            (TransferEvent::Started, Undecided) => {
+                record.status = Active;
+                None
+            }
+            (TransferEvent::Checkpoint(held), Active | Paused) => {
+                record.held = held.min(record.layout.pieces());
+                None
+            }
+            (TransferEvent::Renaming(path), Active | Paused) => {
+                (record.held, record.path) = (record.layout.pieces(), Some(path));
+                None
+            }
+            (TransferEvent::Completed, Active | Paused) => {
+                (record.held, record.status) = (record.layout.pieces(), Complete);
+                Some(ReportState::Complete)
+            }
+            (TransferEvent::Missing(ranges), Active) => Some(ReportState::Want(ranges)),
+            (TransferEvent::DiskFull, Active) => Some(ReportState::DiskFull),
+            (TransferEvent::Discarded, Active | Paused) if is_cancelled => {
+                record.discard_copy(Undecided, &mut *self.entropy);
+                None
+            }
+            (TransferEvent::Uploaded { relay, blob_id, answered, expires }, Active | Paused) => {
+                record.upload = Some((answered, expires));
+                Some(ReportState::AtRelay { relay, blob_id })
+            }
+            (TransferEvent::Unavailable, Active | Paused | Lost) => {
+                record.status = Lost;
+                Some(ReportState::Gone)
+            }
+            (TransferEvent::Unavailable, _) => Some(ReportState::Cancelled),
+            _ => return Ok(()),
+        };
+        self.save_file(batch, file, state)
+    }
+}
+
+pub(super) fn no_file() -> PlanError {
+    PlanError::Refused(RequestError::new(ErrorKind::NoFile, "this message has no file"))
+}
+
+fn outcome_of<D: Driver>(batch: &Batch<D>, id: RequestId) -> Option<Result<Outcome, CommandError>> {
+    let answer = batch.ready.answers.iter().rev().find(|answer| answer.request == id)?;
+    Some(answer.outcome.clone())
+}
+
+fn to_request_error(error: PlanError) -> RequestError {
+    QueryError::from(error).into()
+}

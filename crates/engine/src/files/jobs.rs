@@ -1,0 +1,199 @@
+//! Keeps the transfer service in step with the committed records and routes.
+
+use std::collections::btree_map::Entry;
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use tortalk_api::event::NodeEvent;
+use tortalk_api::protocol::MessageChange;
+use tortalk_keys::card::Card;
+use tortalk_mesh::{FilePeer, LinkId, Mesh};
+use tortalk_model::limits::FEATURE_FILES;
+use tortalk_model::{IdentityKey, MessageId};
+use tortalk_records::StorageName;
+use tortalk_store::{Change, StoreError};
+
+use super::{FileJob, Progress, Route, Support, TransferUpdate};
+use crate::{Driver, Engine};
+
+/// The transfers that the service has been given.
+#[derive(Default)]
+pub(crate) struct JobTable {
+    /// False until the pending transfers have been read from the store.
+    is_loaded: bool,
+    jobs: BTreeMap<StorageName, Tracked>,
+    parties: BTreeMap<IdentityKey, Party>,
+    /// The transfers that the user has restarted in the current batch.
+    pub(super) retries: Vec<StorageName>,
+}
+
+struct Tracked {
+    party: IdentityKey,
+    message_id: MessageId,
+    progress: Option<Progress>,
+}
+
+#[derive(Default)]
+struct Party {
+    jobs: usize,
+    route: Option<RouteVersion>,
+}
+
+/// Changes whenever the route does, and is cheap enough to compare after every batch.
+type RouteVersion = Option<(Option<LinkId>, [Option<u64>; 2])>;
+
+impl JobTable {
+    /// Makes the next batch read all pending transfers again, because a party has a new identity.
+    pub(crate) const fn invalidate(&mut self) {
+        self.is_loaded = false;
+    }
+
+    pub(super) fn progress(&self, name: StorageName) -> Option<Progress> {
+        self.jobs.get(&name)?.progress
+    }
+
+    fn insert(&mut self, name: StorageName, party: IdentityKey, message_id: MessageId) {
+        self.parties.entry(party).or_default().jobs += 1;
+        let progress = self.remove(name).and_then(|before| before.progress);
+        self.jobs.insert(name, Tracked { party, message_id, progress });
+    }
+
+    fn remove(&mut self, name: StorageName) -> Option<Tracked> {
+        let tracked = self.jobs.remove(&name)?;
+        if let Entry::Occupied(mut party) = self.parties.entry(tracked.party) {
+            party.get_mut().jobs -= 1;
+            if party.get().jobs == 0 {
+                party.remove();
+            }
+        }
+        Some(tracked)
+    }
+}
+
+impl<D: Driver> Engine<D> {
+    /// Passes a commit's changes to the service. This precedes the commit's frames, so that a file
+    /// is served by the time its manifest arrives. Returns the messages whose files have changed.
+    pub(crate) fn update_transfers(&mut self, changes: &[Change]) -> Vec<MessageId> {
+        let (mut names, mut added) = (Vec::new(), BTreeSet::new());
+        for change in changes {
+            match change {
+                Change::File(name) if names.last() != Some(name) => names.push(*name),
+                Change::Added(id) => added.extend([*id]),
+                _ => {}
+            }
+        }
+        let (mut updates, mut changed) = (Vec::new(), Vec::new());
+        if let Err(error) = self.collect_updates(&names, &mut updates, &mut changed) {
+            self.transfers.invalidate();
+            self.on_read_error(error);
+        }
+        updates.extend(self.transfers.retries.drain(..).map(TransferUpdate::Retry));
+        let mut routes = self.changed_routes();
+        routes.append(&mut updates);
+        if !routes.is_empty() {
+            self.driver.update_transfers(routes);
+        }
+        changed.retain(|id| added.insert(*id));
+        changed
+    }
+
+    /// Emits `message_changed` for the files of these messages.
+    pub(crate) fn emit_file_changes(&mut self, messages: Vec<MessageId>) {
+        for id in messages {
+            match self.item(&id) {
+                Ok(Some(item)) => {
+                    let (change, item) = (MessageChange::File, Box::new(item));
+                    self.emit(NodeEvent::MessageChanged { change, item });
+                }
+                Ok(None) => {}
+                Err(error) => self.on_read_error(error),
+            }
+        }
+    }
+
+    /// Records a transfer's progress, and returns its message if that has changed.
+    pub(super) fn record_progress(
+        &mut self,
+        name: StorageName,
+        new: Progress,
+    ) -> Option<MessageId> {
+        let tracked = self.transfers.jobs.get_mut(&name)?;
+        (tracked.progress.replace(new) != Some(new)).then_some(tracked.message_id)
+    }
+
+    fn collect_updates(
+        &mut self,
+        names: &[StorageName],
+        updates: &mut Vec<TransferUpdate>,
+        changed: &mut Vec<MessageId>,
+    ) -> Result<(), StoreError> {
+        if !core::mem::replace(&mut self.transfers.is_loaded, true) {
+            self.transfers.parties.values_mut().for_each(|party| party.route = None);
+            for name in self.core.store.pending_files()? {
+                self.update_job(name, updates)?;
+            }
+        }
+        for name in names {
+            changed.extend(self.update_job(*name, updates)?);
+        }
+        Ok(())
+    }
+
+    fn update_job(
+        &mut self,
+        name: StorageName,
+        updates: &mut Vec<TransferUpdate>,
+    ) -> Result<Option<MessageId>, StoreError> {
+        let Some(file) = self.core.store.file(name)? else {
+            self.transfers.remove(name);
+            updates.push(TransferUpdate::Erased(name));
+            return Ok(None);
+        };
+        if file.record.is_pending() && !file.is_cancelled {
+            self.transfers.insert(name, file.party, file.message_id);
+            updates.push(TransferUpdate::Job(Arc::new(FileJob {
+                party: file.party,
+                file_name: tortalk_files::name::sanitize(&file.manifest.name),
+                contents: file.manifest.contents.clone(),
+                record: file.record,
+            })));
+        } else if self.transfers.remove(name).is_some() {
+            updates.push(TransferUpdate::Finished(name));
+        }
+        Ok(Some(file.message_id))
+    }
+
+    fn changed_routes(&mut self) -> Vec<TransferUpdate> {
+        let (mesh, mut updates) = (&self.core.mesh, Vec::new());
+        for (identity, party) in &mut self.transfers.parties {
+            let seqs = |peer: FilePeer<'_>| [peer.card, peer.own_card].map(|c| c.map(Card::seq));
+            let version = mesh.file_peer(identity).map(|peer| (peer.link, seqs(peer)));
+            if party.route.replace(version) != Some(version) {
+                updates.push(TransferUpdate::Route(*identity, Arc::new(route(mesh, identity))));
+            }
+        }
+        updates
+    }
+}
+
+pub(super) fn support(mesh: &Mesh, party: &IdentityKey) -> Support {
+    match mesh.file_peer(party).map(|peer| peer.card) {
+        None => Support::NotAContact,
+        Some(None) => Support::NotAccepted,
+        Some(Some(card)) if card.has_feature(FEATURE_FILES) => Support::Available,
+        Some(Some(_)) => Support::OldVersion,
+    }
+}
+
+pub(super) fn route(mesh: &Mesh, party: &IdentityKey) -> Route {
+    let Some(peer) = mesh.file_peer(party) else { return Route::default() };
+    let relays = |card: Option<&Card>| Some(card?.contact()?.relays.clone());
+    let mailbox = |card: &Card| Some((card.contact_mailbox()?, card.contact()?.deposit_key));
+    Route {
+        support: support(mesh, party),
+        link: peer.link,
+        mailbox: peer.card.and_then(mailbox),
+        their_relays: relays(peer.card).unwrap_or_default(),
+        own_relays: relays(peer.own_card).unwrap_or_default(),
+    }
+}

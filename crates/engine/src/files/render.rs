@@ -1,0 +1,149 @@
+//! Describes files for clients.
+
+use std::cmp::Reverse;
+
+use tortalk_api::protocol::{self, FileLine, FileState, FileWait, Response, StorageLine};
+use tortalk_files::{FileKind, Manifest, ReportState, Role};
+use tortalk_mesh::DeliveryState;
+use tortalk_records::{Attachment, FileStatus};
+use tortalk_store::{Direction, StoreError, TimelineEntry};
+
+use super::jobs::support;
+use super::{Progress, Support};
+use crate::{Driver, Engine};
+
+/// A file's state as far as the store determines it.
+enum Stored {
+    Final(FileState),
+    Waiting(FileWait),
+    /// The transfer service knows more. Unless pieces move, this is the obstacle if there is one.
+    Pending(Option<FileWait>),
+}
+
+impl<D: Driver> Engine<D> {
+    pub(crate) fn render_file(&self, entry: &TimelineEntry, manifest: &Manifest) -> FileLine {
+        let mut line = describe(manifest);
+        let (record, is_inline) = (entry.attachment.as_ref(), manifest.contents.inline().is_some());
+        let stored = match (entry.message.direction, record) {
+            (Direction::Outgoing, _) => self.outgoing_state(entry, is_inline),
+            (Direction::Incoming, _) if is_inline => Stored::Final(FileState::Complete),
+            (Direction::Incoming, Some(record)) => incoming_state(record),
+            (Direction::Incoming, None) => Stored::Final(FileState::Available),
+        };
+        line.readable = is_inline || record.is_some_and(Attachment::is_readable);
+        let mut progress = None;
+        if let Some(record) = record {
+            (line.done, line.stored_bytes) =
+                (record.layout.progress(record.held), record.stored_bytes());
+            line.path =
+                record.path.clone().filter(|_| line.readable || record.role == Role::Sender);
+            progress = self.transfers.progress(record.name);
+        }
+        line.state = FileState::Waiting;
+        match (stored, progress) {
+            (Stored::Final(state), _) => line.state = state,
+            (Stored::Pending(_), Some(Progress::Moving { route, pieces, bytes_per_s })) => {
+                line.state = FileState::Transferring;
+                (line.route, line.bytes_per_s) = (Some(route), Some(bytes_per_s));
+                line.done = manifest.contents.layout().progress(pieces);
+            }
+            (Stored::Waiting(reason) | Stored::Pending(Some(reason)), _)
+            | (Stored::Pending(None), Some(Progress::Waiting(reason))) => {
+                line.waiting_for = Some(reason);
+            }
+            (Stored::Pending(None), Some(Progress::OverLimit(limit))) => {
+                (line.waiting_for, line.limit) = (Some(FileWait::RelayLimit), Some(limit));
+            }
+            (Stored::Pending(None), None) => line.waiting_for = Some(FileWait::Turn),
+        }
+        if line.state == FileState::Waiting && record.is_some_and(|record| self.is_at_relay(record))
+        {
+            (line.state, line.waiting_for, line.limit) = (FileState::AtRelay, None, None);
+        }
+        if matches!(line.state, FileState::Complete | FileState::AtRelay) {
+            line.done = line.size;
+        }
+        line
+    }
+
+    pub(crate) fn storage(&mut self) -> Result<Response, StoreError> {
+        let mut conversations = Vec::new();
+        for (party, usage) in self.core.store.file_usage()? {
+            let mut line = StorageLine::default();
+            (line.identity, line.name) = (party.to_string(), self.core.name_of(&party)?);
+            (line.files, line.bytes) = (usage.files, usage.bytes);
+            conversations.push(line);
+        }
+        conversations.sort_by_key(|line| Reverse(line.bytes));
+        Ok(Response::Storage { conversations })
+    }
+
+    // req: ATT-14
+    fn outgoing_state(&self, entry: &TimelineEntry, is_inline: bool) -> Stored {
+        use DeliveryState::{Cancelled, Delivered, Read, Saved};
+        let (record, delivery) = (entry.attachment.as_ref(), entry.message.state);
+        let (status, theirs) = (record.map(|r| r.status), record.and_then(Attachment::their_state));
+        let obstacle = match support(&self.core.mesh, &entry.message.contact) {
+            Support::Available => None,
+            Support::OldVersion => Some(FileWait::OldVersion),
+            Support::NotAccepted | Support::NotAContact => Some(FileWait::Contact),
+        };
+        Stored::Final(match (status, theirs) {
+            (Some(FileStatus::Removed), _) if delivery == Some(Saved) => FileState::Removed,
+            _ if delivery == Some(Saved) => FileState::Complete,
+            (_, Some(ReportState::Complete)) => FileState::Complete,
+            _ if delivery == Some(Cancelled) => FileState::Cancelled,
+            _ if is_inline && matches!(delivery, Some(Delivered | Read)) => match obstacle {
+                Some(FileWait::OldVersion) => return Stored::Waiting(FileWait::OldVersion),
+                _ => FileState::Complete,
+            },
+            _ if is_inline => return Stored::Waiting(obstacle.unwrap_or(FileWait::Recipient)),
+            (None | Some(FileStatus::Cancelled | FileStatus::Removed), _) => FileState::Cancelled,
+            (Some(FileStatus::Lost), _) => FileState::Gone,
+            (_, Some(ReportState::Declined)) => FileState::Declined,
+            (Some(FileStatus::Paused), _) => FileState::Paused,
+            (_, Some(ReportState::Paused)) => return Stored::Waiting(FileWait::PeerPaused),
+            (_, Some(ReportState::DiskFull)) => return Stored::Waiting(FileWait::PeerDiskFull),
+            _ => return Stored::Pending(obstacle),
+        })
+    }
+
+    /// Returns true if our last upload has not expired, and the recipient has not asked for more.
+    fn is_at_relay(&self, record: &Attachment) -> bool {
+        record.upload.is_some_and(|(answered, expires)| {
+            self.driver.now().wall < expires
+                && record.theirs.as_ref().is_none_or(|report| {
+                    matches!(report.state, ReportState::Want(_)) && report.revision <= answered
+                })
+        })
+    }
+}
+
+fn incoming_state(record: &Attachment) -> Stored {
+    Stored::Final(match (record.status, record.their_state()) {
+        (FileStatus::Complete, _) => FileState::Complete,
+        (_, Some(ReportState::Cancelled)) => FileState::Cancelled,
+        (_, Some(ReportState::Gone)) => FileState::Gone,
+        (FileStatus::Removed, _) => FileState::Removed,
+        (FileStatus::Cancelled, _) => FileState::Declined,
+        (FileStatus::Paused, _) => FileState::Paused,
+        (FileStatus::Undecided | FileStatus::Lost, _) => FileState::Available,
+        (FileStatus::Active, _) => return Stored::Pending(None),
+    })
+}
+
+fn describe(manifest: &Manifest) -> FileLine {
+    let mut line = FileLine::default();
+    line.name = tortalk_files::name::sanitize(&manifest.name);
+    line.size = manifest.contents.layout().size();
+    line.kind = match manifest.kind {
+        FileKind::PICTURE => protocol::FileKind::Picture,
+        FileKind::ANIMATION => protocol::FileKind::Animation,
+        FileKind::VOICE => protocol::FileKind::Voice,
+        _ => protocol::FileKind::File,
+    };
+    line.media_type = manifest.media_type.chars().filter(char::is_ascii_graphic).collect();
+    (line.width, line.height) = (manifest.width, manifest.height);
+    (line.duration_ms, line.has_preview) = (manifest.duration_ms, !manifest.preview.is_empty());
+    line
+}

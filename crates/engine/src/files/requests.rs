@@ -1,0 +1,173 @@
+//! The user's requests that start, pause, cancel and remove a file.
+
+use std::path::Path;
+
+use tortalk_api::protocol::{ErrorKind, Request, RequestError};
+use tortalk_files::{ReportState, Role};
+use tortalk_model::entropy::Entropy;
+use tortalk_records::{Attachment, FileStatus};
+use tortalk_seal::Content;
+use tortalk_store::{StoreError, StoredFile};
+
+use super::inputs::no_file;
+use crate::requests::PlanError;
+use crate::{Batch, Driver, Engine};
+
+/// A change that the user asks for.
+#[derive(Clone, Copy)]
+enum Control<'a> {
+    /// Start, with the folder to download into.
+    Start(Option<&'a str>),
+    Pause,
+    Cancel,
+    Remove,
+}
+
+/// The report that follows a change, or the reason that the change is not possible.
+type Transition = Result<Option<ReportState>, &'static str>;
+
+impl<D: Driver> Engine<D> {
+    /// Handles a request that changes a file's state. Returns the responder for any other request.
+    pub(crate) fn handle_file_request(
+        &mut self,
+        batch: &mut Batch<D>,
+        request: &Request,
+        responder: D::Responder,
+    ) -> Result<Option<D::Responder>, StoreError> {
+        let (id, control) = match request {
+            Request::StartFile { id, to } => (id, Control::Start(to.as_deref())),
+            Request::PauseFile { id } => (id, Control::Pause),
+            Request::CancelFile { id } => (id, Control::Cancel),
+            Request::RemoveFile { id } => (id, Control::Remove),
+            _ => return Ok(Some(responder)),
+        };
+        let result = match self.control_file(batch, id, control) {
+            Err(PlanError::Refused(error)) => {
+                batch.refused.push((error, responder));
+                return Ok(None);
+            }
+            Err(PlanError::Store(error)) => Err(error),
+            Ok(()) => Ok(None),
+        };
+        batch.deferred.push((Request::Item { id: id.clone() }, responder));
+        result
+    }
+
+    fn control_file(
+        &mut self,
+        batch: &mut Batch<D>,
+        id: &str,
+        control: Control<'_>,
+    ) -> Result<(), PlanError> {
+        let entry = self.resolve_entry(id)?;
+        if !matches!(entry.content, Content::File(_)) {
+            return Err(no_file());
+        }
+        self.wake(batch)?;
+        self.begin(batch)?;
+        let mut file =
+            self.core.store.claim_file(&entry.message.message_id)?.ok_or_else(no_file)?;
+        let entropy = &mut *self.entropy;
+        let transition = match (control, file.record.role) {
+            (Control::Start(_), _) if file.record.is_inline => Ok(None),
+            (Control::Remove, _) if file.record.is_inline => {
+                Err("a small file is part of its message: delete the message instead")
+            }
+            (_, _) if file.record.is_inline => {
+                Err("a small file travels with its message, so it has no transfer of its own")
+            }
+            (_, Role::Recipient) => control_download(&mut file, control, entropy),
+            (Control::Start(_), Role::Sender) if file.is_cancelled => {
+                Err("the message was cancelled: forward it to send the file again")
+            }
+            (_, Role::Sender) => control_offer(&mut file.record, control, entropy),
+        };
+        let refuse = |why| PlanError::Refused(RequestError::new(ErrorKind::NotAllowed, why));
+        let state = transition.map_err(refuse)?;
+        if matches!(control, Control::Start(_)) {
+            self.transfers.retries.push(file.record.name);
+        }
+        Ok(self.save_file(batch, file, state)?)
+    }
+}
+
+fn control_download(
+    file: &mut StoredFile,
+    control: Control<'_>,
+    entropy: &mut dyn Entropy,
+) -> Transition {
+    use FileStatus::{Active, Cancelled, Complete, Paused, Removed, Undecided};
+    let record = &mut file.record;
+    let is_withdrawn = record.their_state() == Some(&ReportState::Cancelled);
+    match (control, record.status) {
+        (Control::Start(_), Complete)
+        | (Control::Pause, Paused)
+        | (Control::Cancel, Cancelled | Removed)
+        | (Control::Remove, Undecided | Cancelled | Removed) => Ok(None),
+        (Control::Start(_), _) if is_withdrawn => Err("the sender has withdrawn this file"),
+        (Control::Start(folder), status) => {
+            // A copy outside the profile would outlive the timer.
+            if !matches!(status, Active | Paused) && !file.is_timed {
+                let name = tortalk_files::name::sanitize(&file.manifest.name);
+                record.path = folder.map(|to| Path::new(to).join(name).display().to_string());
+            }
+            record.status = Active;
+            let missing = record.held..record.layout.pieces();
+            Ok((!missing.is_empty()).then(|| ReportState::Want(vec![missing])))
+        }
+        (Control::Pause, Active) => {
+            record.status = Paused;
+            Ok(Some(ReportState::Paused))
+        }
+        (Control::Pause, _) => Err("this file is not being downloaded"),
+        (Control::Cancel, Complete) => Err("this file has already been received"),
+        (Control::Remove, Complete) => {
+            record.discard_copy(Removed, entropy);
+            Ok(None)
+        }
+        (Control::Cancel | Control::Remove, _) => {
+            record.discard_copy(Cancelled, entropy);
+            Ok(Some(ReportState::Declined))
+        }
+    }
+}
+
+fn control_offer(
+    record: &mut Attachment,
+    control: Control<'_>,
+    entropy: &mut dyn Entropy,
+) -> Transition {
+    use FileStatus::{Active, Cancelled, Complete, Lost, Paused, Removed};
+    let is_received =
+        record.status == Complete || record.their_state() == Some(&ReportState::Complete);
+    let is_declined = record.their_state() == Some(&ReportState::Declined);
+    let is_told = record.our_state() == Some(&ReportState::Cancelled);
+    match (control, record.status) {
+        (Control::Remove, _) => {
+            record.discard_copy(Removed, entropy);
+            Ok((!is_received && !is_told).then_some(ReportState::Cancelled))
+        }
+        (Control::Start(_), _) if is_received => Ok(None),
+        (_, _) if is_received => Err("this file has already been received"),
+        (Control::Start(_), Removed) => Err("this file was removed from the profile"),
+        (Control::Start(_), Active) if is_declined => Err("the recipient has declined this file"),
+        (Control::Start(_), status) => {
+            record.status = Active;
+            let was_withdrawn = matches!(status, Cancelled | Lost);
+            if was_withdrawn {
+                record.upload = None;
+            }
+            Ok(was_withdrawn.then_some(ReportState::Offered))
+        }
+        (Control::Pause, Active | Paused) => {
+            record.status = Paused;
+            Ok(None)
+        }
+        (Control::Pause, _) => Err("this file is not being sent"),
+        (Control::Cancel, Cancelled | Removed) => Ok(None),
+        (Control::Cancel, _) => {
+            record.status = Cancelled;
+            Ok(Some(ReportState::Cancelled))
+        }
+    }
+}

@@ -1,0 +1,20 @@
+//! The formats of attachments (spec/attachments.md).
+//!
+//! A [`Manifest`] describes a file, and its [`Contents`] commit to every piece. A [`Report`] tells
+//! the other side the state of the transfer. This crate parses, encodes and hashes. It never
+//! performs I/O, encrypts a piece or decides what to transfer.
+#![forbid(unsafe_code)]
+#![deny(missing_docs)]
+
+mod contents;
+mod error;
+mod layout;
+mod manifest;
+pub mod name;
+mod report;
+
+pub use contents::{Contents, FileKey, PieceHash, PieceHasher};
+pub use error::FormatError;
+pub use layout::Layout;
+pub use manifest::{FileKind, Manifest};
+pub use report::{Report, ReportState, Role};

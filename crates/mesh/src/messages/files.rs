@@ -1,0 +1,68 @@
+//! Sending manifests and reports (spec/attachments.md). The engine decides what to transfer.
+
+use std::sync::Arc;
+
+use tortalk_files::{Manifest, Report};
+use tortalk_keys::card::{Card, CardKind};
+use tortalk_model::IdentityKey;
+use tortalk_model::limits::files::CAPTION_BYTES_MAX;
+use tortalk_seal::Body;
+
+use super::actions::Target;
+use crate::input::LinkId;
+use crate::mesh::{CommandResult, Mesh};
+use crate::ready::{CommandError, Outcome};
+use crate::step::Step;
+use crate::store_read::Read;
+
+/// The ways to exchange files with an accepted contact.
+#[derive(Clone, Copy)]
+#[non_exhaustive]
+pub struct FilePeer<'a> {
+    /// An open link to them.
+    pub link: Option<LinkId>,
+    /// Their contact card, once they have accepted us.
+    pub card: Option<&'a Card>,
+    /// Our contact card.
+    pub own_card: Option<&'a Card>,
+}
+
+impl Mesh {
+    /// Returns `None` unless the party is an accepted contact.
+    pub fn file_peer(&self, party: &IdentityKey) -> Option<FilePeer<'_>> {
+        let known =
+            self.contact_book.get(party).filter(|_| self.contact_book.is_accepted(party))?;
+        Some(FilePeer {
+            link: self.links.open_ids_for(party).pop(),
+            card: known.card.as_ref(),
+            own_card: self.contact_book.own_card(CardKind::Contact),
+        })
+    }
+
+    pub(crate) fn send_file<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        to: IdentityKey,
+        mut manifest: Manifest,
+    ) -> Result<CommandResult, R::Error> {
+        if let Some(id) = manifest.reply_to {
+            let target = Target::load(step, id)?.filter(|target| target.contact == to);
+            let Some(target) = target else { return Ok(Err(CommandError::NoSuchMessage)) };
+            manifest.reply_to = Some(target.wire_id());
+        }
+        let (len, limit) = (manifest.caption.len(), CAPTION_BYTES_MAX);
+        let too_long = CommandError::TextTooLong { len, limit };
+        Ok(self.send_content(step, to, Body::File(Arc::new(manifest)), too_long))
+    }
+
+    pub(crate) fn report_file<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        to: &IdentityKey,
+        report: Report,
+    ) -> CommandResult {
+        self.check_recipient(to)?;
+        self.compose(step, to, Body::FileReport(report));
+        Ok(Outcome::Done)
+    }
+}

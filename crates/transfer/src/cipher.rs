@@ -1,0 +1,40 @@
+//! Encrypts pieces for a relay or for the local disk.
+
+use ring::aead::{Aad, CHACHA20_POLY1305, LessSafeKey, Nonce, UnboundKey};
+use zeroize::Zeroizing;
+
+/// ChaCha20-Poly1305 with a piece's index as the nonce. A key belongs to one file, and only verified
+/// pieces are encrypted, so a repeated nonce yields the same ciphertext.
+pub(crate) struct PieceCipher(Zeroizing<[u8; 32]>);
+
+impl PieceCipher {
+    pub(crate) const fn new(key: Zeroizing<[u8; 32]>) -> Self {
+        Self(key)
+    }
+
+    /// Encrypts a piece in place and appends its tag.
+    pub(crate) fn seal(&self, index: u32, piece: &mut Vec<u8>) {
+        piece.reserve_exact(CHACHA20_POLY1305.tag_len());
+        let sealed = self.key().seal_in_place_append_tag(nonce(index), Aad::empty(), piece);
+        sealed.expect("a piece is far below the limits of the cipher");
+    }
+
+    /// Decrypts a piece and removes its tag. Returns `None` if it is not authentic.
+    pub(crate) fn open(&self, index: u32, mut sealed: Vec<u8>) -> Option<Vec<u8>> {
+        let len = self.key().open_in_place(nonce(index), Aad::empty(), &mut sealed).ok()?.len();
+        sealed.truncate(len);
+        Some(sealed)
+    }
+
+    /// ring does not zeroise its keys, so one lives only for one call.
+    fn key(&self) -> LessSafeKey {
+        let key = UnboundKey::new(&CHACHA20_POLY1305, &self.0[..]);
+        LessSafeKey::new(key.expect("the key has 32 bytes"))
+    }
+}
+
+fn nonce(index: u32) -> Nonce {
+    let mut nonce = [0; 12];
+    nonce[8..].copy_from_slice(&index.to_be_bytes());
+    Nonce::assume_unique_for_key(nonce)
+}

@@ -1,0 +1,181 @@
+//! Verified access to the pieces of one file.
+
+use std::fs::File;
+use std::io;
+use std::path::Path;
+use std::sync::Mutex;
+
+use tortalk_files::{Contents, Layout, PieceHash, PieceHasher};
+use tortalk_model::limits::files::{PAGE_HASHES, PIECE_BYTES};
+use tortalk_records::{Attachment, SEALED_PIECE_BYTES};
+
+use super::{DiskError, Folder, open_regular, read_at, write_at};
+use crate::cipher::PieceCipher;
+use crate::context::lock;
+
+/// A file in the profile: piece `i` is encrypted at offset `i` × 65,552.
+pub(super) struct SealedFile {
+    pub(super) file: File,
+    pub(super) cipher: PieceCipher,
+}
+
+impl SealedFile {
+    fn read(&self, index: u32) -> Result<Vec<u8>, DiskError> {
+        let mut sealed = vec![0; SEALED_PIECE_BYTES];
+        read_at(&self.file, &mut sealed, offset(index))?;
+        self.cipher.open(index, sealed).ok_or(DiskError::Changed)
+    }
+
+    pub(super) fn write(&self, index: u32, mut piece: Vec<u8>) -> io::Result<()> {
+        self.cipher.seal(index, &mut piece);
+        write_at(&self.file, &piece, offset(index))
+    }
+}
+
+/// The pieces of one file. Nothing that fails its hash is read from it or written to it.
+pub(crate) struct PieceStore {
+    layout: Layout,
+    page_hashes: Vec<PieceHash>,
+    hasher: PieceHasher,
+    /// The pages, and the chunks too unless `plain` has them.
+    sealed: SealedFile,
+    /// The content outside the profile, without padding.
+    plain: Option<File>,
+    /// The page that was used last.
+    page: Mutex<Option<(u32, Vec<u8>)>>,
+}
+
+impl PieceStore {
+    /// Opens a file that this node has in full.
+    pub(crate) fn open(
+        folder: &Folder,
+        contents: &Contents,
+        record: &Attachment,
+    ) -> Result<Self, DiskError> {
+        let open = |path: &Path| {
+            open_regular(path).map_err(|error| match error.kind() {
+                io::ErrorKind::NotFound
+                | io::ErrorKind::NotADirectory
+                | io::ErrorKind::InvalidInput => DiskError::Changed,
+                _ => error.into(),
+            })
+        };
+        let plain = record.path.as_ref().map(|path| open(Path::new(path))).transpose()?;
+        Ok(Self::new(contents, record, open(&folder.path(record.name))?, plain))
+    }
+
+    pub(crate) fn new(
+        contents: &Contents,
+        record: &Attachment,
+        sealed: File,
+        plain: Option<File>,
+    ) -> Self {
+        let cipher = PieceCipher::new(contents.key().storage_key(&record.salt));
+        Self {
+            layout: contents.layout(),
+            page_hashes: contents.page_hashes().to_vec(),
+            hasher: contents.key().hasher(),
+            sealed: SealedFile { file: sealed, cipher },
+            plain,
+            page: Mutex::default(),
+        }
+    }
+
+    pub(crate) const fn layout(&self) -> Layout {
+        self.layout
+    }
+
+    /// Reads a piece, whose index must be in the layout.
+    pub(crate) fn read(&self, index: u32) -> Result<Vec<u8>, DiskError> {
+        // Only verified pieces are encrypted, so the tag is proof enough.
+        let Some((plain, chunk)) = self.plain_chunk(index) else { return self.sealed.read(index) };
+        let piece = read_chunk(plain, self.layout, chunk)?;
+        let is_intact = self.matches(index, &piece)?;
+        // req: ATT-03
+        if !is_intact {
+            return Err(DiskError::Changed);
+        }
+        Ok(piece)
+    }
+
+    /// Reads a chunk without its padding.
+    pub(crate) fn read_content(&self, chunk: u32) -> Result<Vec<u8>, DiskError> {
+        let mut piece = self.read(self.layout.pages() + chunk)?;
+        piece.truncate(self.layout.extent(chunk).1);
+        Ok(piece)
+    }
+
+    /// Writes a received piece, whose index must be in the layout. A chunk's page comes first.
+    pub(crate) fn write(&self, index: u32, piece: Vec<u8>) -> Result<(), DiskError> {
+        let is_valid = match self.matches(index, &piece) {
+            Err(DiskError::Changed) => false,
+            checked => checked?,
+        };
+        // req: ATT-02
+        if !is_valid {
+            return Err(DiskError::BadPiece);
+        }
+        match self.plain_chunk(index) {
+            Some((plain, chunk)) => {
+                let (offset, len) = self.layout.extent(chunk);
+                // Other padding would give a file that cannot be verified again once it is cut off.
+                if piece[len..].iter().any(|&byte| byte != 0) {
+                    return Err(DiskError::BadPiece);
+                }
+                write_at(plain, &piece[..len], offset)?;
+            }
+            None => self.sealed.write(index, piece)?,
+        }
+        Ok(())
+    }
+
+    /// Returns the number of pieces up to the end of the files. None beyond it has been written.
+    pub(crate) fn extent(&self) -> io::Result<u32> {
+        let sealed = self.sealed.file.metadata()?.len() / SEALED_PIECE_BYTES as u64;
+        let pages = u64::from(self.layout.pages());
+        let pieces = match self.plain.as_ref().map(File::metadata).transpose()? {
+            Some(plain) if sealed >= pages && plain.len() >= self.layout.size() => u64::MAX,
+            Some(plain) if sealed >= pages => pages + plain.len() / PIECE_BYTES as u64,
+            _ => sealed,
+        };
+        Ok(pieces.min(self.layout.pieces().into()) as u32)
+    }
+
+    /// Makes all writes so far durable.
+    pub(crate) fn sync(&self) -> io::Result<()> {
+        self.sealed.file.sync_data()?;
+        self.plain.as_ref().map_or(Ok(()), File::sync_data)
+    }
+
+    fn plain_chunk(&self, index: u32) -> Option<(&File, u32)> {
+        self.plain.as_ref().zip(index.checked_sub(self.layout.pages()))
+    }
+
+    fn matches(&self, index: u32, piece: &[u8]) -> Result<bool, DiskError> {
+        Ok(match index.checked_sub(self.layout.pages()) {
+            None => self.hasher.page(piece) == self.page_hashes[index as usize],
+            Some(chunk) => self.hasher.chunk(piece) == self.chunk_hash(chunk)?,
+        })
+    }
+
+    fn chunk_hash(&self, chunk: u32) -> Result<PieceHash, DiskError> {
+        let (number, position) = (chunk / PAGE_HASHES, (chunk % PAGE_HASHES) as usize);
+        let mut cached = lock(&self.page);
+        let (_, page) = match cached.take() {
+            Some(page) if page.0 == number => cached.insert(page),
+            _ => cached.insert((number, self.sealed.read(number)?)),
+        };
+        Ok(page.as_chunks().0[position])
+    }
+}
+
+/// Reads a chunk from a file that holds the content, and pads it.
+pub(super) fn read_chunk(file: &File, layout: Layout, chunk: u32) -> io::Result<Vec<u8>> {
+    let ((offset, len), mut piece) = (layout.extent(chunk), vec![0; PIECE_BYTES]);
+    read_at(file, &mut piece[..len], offset)?;
+    Ok(piece)
+}
+
+fn offset(index: u32) -> u64 {
+    u64::from(index) * SEALED_PIECE_BYTES as u64
+}

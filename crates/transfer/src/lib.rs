@@ -1,0 +1,35 @@
+//! Stores the pieces of attachments and moves them (spec/attachments.md).
+//!
+//! The engine owns each file's record and gives [`Transfers`] a job for each pending transfer. A
+//! task per job chooses a route, and changes it when the job or the route to the other side does.
+//! Disk access and hashing run on tokio's blocking threads, so a slow disk delays requests for
+//! pieces and never a link.
+//!
+//! - `service`, `context`, `task`: the table of jobs, and what their tasks share
+//! - `download`, `upload`: the recipient's and the sender's task
+//! - `link`: requesting and serving pieces on one link
+//! - `disk`: the encrypted files in the profile, and copies outside it
+//! - `requests`: sending, saving and reading a file for a client
+//!
+//! This crate never touches the database, sends a message or opens a socket, and never logs a file's
+//! name.
+#![forbid(unsafe_code)]
+#![deny(missing_docs)]
+
+mod budget;
+mod cipher;
+mod context;
+mod disk;
+mod download;
+mod link;
+mod meter;
+mod requests;
+mod service;
+mod task;
+mod upload;
+
+pub use budget::AutoDownload;
+pub use context::{EngineRequest, ResponseSender};
+pub use link::LinkScope;
+pub use requests::Submitted;
+pub use service::Transfers;

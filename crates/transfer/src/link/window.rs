@@ -1,0 +1,86 @@
+//! Sizes the window of requested pieces to the path.
+//!
+//! The window is twice the bandwidth-delay product, plus an allowance for scheduling. While it limits
+//! the rate, it therefore doubles with each round trip. Once the path does, it stays, and a text
+//! waits behind no more than this.
+
+use std::time::Duration;
+
+use tokio::time::Instant;
+use tortalk_model::limits::files::OUTSTANDING_PIECES_MAX;
+
+/// With one piece, the path would be idle for a round trip after each.
+pub(super) const WINDOW_MIN: u32 = 2;
+const SCHEDULING_ALLOWANCE: Duration = Duration::from_millis(20);
+
+/// Estimates the rate and the minimum round-trip time from arrivals.
+pub(super) struct WindowEstimator {
+    min_round_trip: Duration,
+    /// The start of the current sample, and the pieces that have arrived since.
+    sample: (Instant, u32),
+    window: u32,
+}
+
+impl WindowEstimator {
+    pub(super) const fn new(now: Instant) -> Self {
+        Self { min_round_trip: Duration::MAX, sample: (now, 0), window: WINDOW_MIN }
+    }
+
+    /// Starts a new sample, because nothing was outstanding until now.
+    pub(super) const fn resume(&mut self, now: Instant) {
+        self.sample = (now, 0);
+    }
+
+    /// Records a piece that was requested at this time, and returns the window in pieces.
+    pub(super) fn on_piece(&mut self, requested_at: Instant, now: Instant) -> u32 {
+        self.min_round_trip = self.min_round_trip.min(now - requested_at);
+        self.sample.1 += 1;
+        let (elapsed, pieces) = (now - self.sample.0, self.sample.1);
+        // A whole window spans a round trip, so bursts do not distort the sample.
+        if pieces >= self.window && !elapsed.is_zero() {
+            let horizon = 2 * self.min_round_trip + SCHEDULING_ALLOWANCE;
+            let wanted = (f64::from(pieces) * horizon.div_duration_f64(elapsed)) as u32;
+            // The limit on growth keeps a burst from a shaper's bucket from opening it wide.
+            let limit = OUTSTANDING_PIECES_MAX.min(2 * self.window);
+            (self.window, self.sample) = (wanted.clamp(WINDOW_MIN, limit), (now, 0));
+        }
+        self.window
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::collections::VecDeque;
+
+    use super::*;
+
+    /// Returns the final window and the share of the path that it uses.
+    fn run(mbit: f64, round_trip_ms: u64) -> (u32, f64) {
+        let per_piece = Duration::from_secs_f64(65_536.0 * 8.0 / (mbit * 1e6));
+        let (start, round_trip) = (Instant::now(), Duration::from_millis(round_trip_ms));
+        let (mut estimator, mut now, mut window) = (WindowEstimator::new(start), start, WINDOW_MIN);
+        let mut outstanding = VecDeque::new();
+        for _ in 0..10_000 {
+            outstanding.resize(outstanding.len().max(window as usize), now);
+            let requested_at = outstanding.pop_front().expect("the window is not empty");
+            now = now.max(requested_at + round_trip) + per_piece;
+            window = estimator.on_piece(requested_at, now);
+        }
+        (window, (10_000 * per_piece).div_duration_f64(now - start))
+    }
+
+    #[test]
+    fn the_window_fills_the_path_and_no_more() {
+        for (mbit, round_trip_ms, windows) in
+            [(1.0, 1, 2..=2), (20.0, 1, 2..=3), (100.0, 100, 20..=45), (1000.0, 1, 20..=50)]
+        {
+            let (window, usage) = run(mbit, round_trip_ms);
+            assert!(windows.contains(&window) && usage > 0.95, "{mbit}: {window}, {usage}");
+        }
+    }
+
+    #[test]
+    fn the_window_stays_within_the_protocol_limit() {
+        assert_eq!(run(10_000.0, 200).0, OUTSTANDING_PIECES_MAX);
+    }
+}

@@ -1,0 +1,188 @@
+//! Sends and forwards files.
+
+use std::path::Path;
+use std::sync::Arc;
+use std::time::Duration;
+
+use tortalk_api::protocol::{self, ErrorKind, FileLimits, FileMedia, RequestError, Response};
+use tortalk_engine::files::{FileInput, LocatedFile, Recipient, Support};
+use tortalk_files::{Contents, FileKey, FileKind, Layout, Manifest, Role, name};
+use tortalk_mesh::NOTE_TO_SELF;
+use tortalk_model::limits::files::{CAPTION_BYTES_MAX, FILE_BYTES_MAX, INLINE_BYTES_MAX};
+use tortalk_net::blobs::BlobError;
+use tortalk_profile::entropy::OsEntropy;
+use tortalk_records::Attachment;
+use zeroize::Zeroizing;
+
+use super::{CancelOnDrop, Requests, absolute, bad_request, decode, failed};
+use crate::context::lock;
+use crate::disk::{self, Content, Import, Source};
+
+/// A larger file is sent from where it is, instead of being copied into the profile.
+const COPIED_BYTES_MAX: u64 = 64 * 1024 * 1024;
+/// A larger preview would not fit beside inline content, which needs none.
+const INLINE_PREVIEW_BYTES_MAX: usize = 1024;
+/// How long `file_limits` waits for the recipient's relays.
+const LIMITS_TIMEOUT: Duration = Duration::from_secs(8);
+
+/// The origin of a file to send.
+pub(super) enum Origin {
+    Path(String),
+    Staged(Zeroizing<Vec<u8>>),
+}
+
+/// The fields of `send_file` that describe the message.
+pub(super) struct Description {
+    pub(super) name: Option<String>,
+    pub(super) caption: String,
+    pub(super) reply_to: Option<String>,
+    pub(super) media: FileMedia,
+}
+
+/// Content with its size, and the path at which it can be read again later.
+struct Opened {
+    source: Source,
+    size: u64,
+    path: Option<String>,
+}
+
+impl Requests {
+    pub(super) async fn send(
+        &self,
+        who: String,
+        origin: Origin,
+        description: Description,
+    ) -> Result<Response, RequestError> {
+        let recipient = self.recipient(who, description.reply_to.clone()).await?;
+        let draft = draft(description, &origin)?;
+        let opened = match origin {
+            Origin::Staged(bytes) => {
+                let size = bytes.len() as u64;
+                Opened { source: Source::Content(Content::Memory(bytes)), size, path: None }
+            }
+            Origin::Path(path) => self.context.blocking(move || open_source(path)).await?,
+        };
+        self.import_and_send(recipient, opened, draft).await
+    }
+
+    pub(super) async fn forward(
+        &self,
+        who: String,
+        file: LocatedFile,
+    ) -> Result<Response, RequestError> {
+        let recipient = self.recipient(who, None).await?;
+        let (draft, size) =
+            (Manifest::clone(&file.manifest), file.manifest.contents.layout().size());
+        let path = file.record.as_ref().and_then(|record| record.path.clone());
+        let source = Source::Content(self.open(file).await?);
+        self.import_and_send(recipient, Opened { source, size, path }, draft).await
+    }
+
+    pub(super) async fn limits(&self, who: String) -> Result<Response, RequestError> {
+        let Recipient { party, route, .. } = self.recipient(who, None).await?;
+        let mut limits = FileLimits::default();
+        (limits.max_bytes, limits.inline_bytes) = (FILE_BYTES_MAX, INLINE_BYTES_MAX as u64);
+        limits.caption_bytes = CAPTION_BYTES_MAX as u64;
+        limits.old_version = route.support == Support::OldVersion;
+        limits.linked = route.link.is_some() || party == NOTE_TO_SELF;
+        if !limits.linked && route.mailbox.is_some() {
+            let mut asking = tokio::task::JoinSet::new();
+            for relay in route.their_relays {
+                let blobs = self.context.blobs.get().cloned();
+                let ask = async move { blobs.ok_or(BlobError::NotAllowed)?.limits(&relay).await };
+                asking.spawn(async { tokio::time::timeout(LIMITS_TIMEOUT, ask).await.ok()?.ok() });
+            }
+            let answers = asking.join_all().await;
+            let pieces = answers.iter().flatten().flatten().map(|limits| limits.blob_pieces).max();
+            let none = answers.iter().all(Option::is_some).then_some(0);
+            limits.relay_bytes = pieces.map(Layout::size_max).or(none);
+        }
+        Ok(Response::FileLimits(limits))
+    }
+
+    async fn recipient(
+        &self,
+        who: String,
+        reply_to: Option<String>,
+    ) -> Result<Recipient, RequestError> {
+        self.context.look_up(|reply| FileInput::Recipient { who, reply_to, reply }).await
+    }
+
+    async fn import_and_send(
+        &self,
+        recipient: Recipient,
+        Opened { source, size, path }: Opened,
+        mut manifest: Manifest,
+    ) -> Result<Response, RequestError> {
+        let context = &self.context;
+        let layout = Layout::new(size).map_err(|_| {
+            let message = format!("the file has {size} bytes, and the limit is 64 GiB");
+            RequestError::new(ErrorKind::FileTooLarge, message)
+        })?;
+        let is_inline = size <= INLINE_BYTES_MAX as u64
+            && lock(&context.inline_budget).take(recipient.party, size, context.clock.mono());
+        let mut record = Attachment::generate(Role::Sender, layout, is_inline, &mut OsEntropy);
+        record.path = path.filter(|_| size > COPIED_BYTES_MAX);
+
+        let _turn = self.disk_turns.acquire().await;
+        let (cancel, folder, name) = (CancelOnDrop::default(), context.folder.clone(), record.name);
+        let importing = context.blocking({
+            let (is_cancelled, folder, record) =
+                (Arc::clone(&cancel.0), folder.clone(), record.clone());
+            move || {
+                let import =
+                    Import { source: &source, record: &record, is_cancelled: &is_cancelled };
+                import
+                    .run(&folder, FileKey::generate(&mut OsEntropy))
+                    .inspect_err(|_| folder.erase(name))
+            }
+        });
+        manifest.contents =
+            importing.await.map_err(|error| failed("the file was not sent", &error))?;
+        manifest.reply_to = recipient.reply_to;
+        if is_inline && manifest.preview.len() > INLINE_PREVIEW_BYTES_MAX {
+            manifest.preview.clear();
+        }
+        let file = Box::new((manifest, record));
+        let sent = context.request(|answer| FileInput::Send(recipient.party, file, answer)).await;
+        // Without an answer the message may be stored. The next start removes the file otherwise.
+        if sent.as_ref().is_err_and(|error| error.kind != ErrorKind::Stopping) {
+            context.blocking(move || folder.erase(name)).await;
+        }
+        sent
+    }
+}
+
+/// Builds and validates a manifest whose contents are still empty.
+fn draft(description: Description, origin: &Origin) -> Result<Manifest, RequestError> {
+    let Description { name, caption, media, .. } = description;
+    if caption.len() > CAPTION_BYTES_MAX {
+        let (len, limit) = (caption.len(), CAPTION_BYTES_MAX);
+        let message = format!("the caption has {len} bytes, and the limit is {limit}: shorten it");
+        return Err(RequestError::new(ErrorKind::TextTooLong, message));
+    }
+    let name = name::sanitize(match (&name, origin) {
+        (Some(name), _) | (None, Origin::Path(name)) => name,
+        (None, Origin::Staged(_)) => "",
+    });
+    let empty = Contents::with_inline(FileKey::from_bytes([0; 32]), Vec::new());
+    let mut manifest = Manifest::new(name, empty.expect("nothing is within the limit"));
+    manifest.kind = match media.kind {
+        protocol::FileKind::Picture => FileKind::PICTURE,
+        protocol::FileKind::Animation => FileKind::ANIMATION,
+        protocol::FileKind::Voice => FileKind::VOICE,
+        _ => FileKind::FILE,
+    };
+    (manifest.width, manifest.height) = (media.width, media.height);
+    (manifest.duration_ms, manifest.media_type) = (media.duration_ms, media.media_type);
+    (manifest.caption, manifest.preview) = (caption, decode("preview", &media.preview)?);
+    manifest.to_bytes().map_err(|error| bad_request(format!("`media` is invalid: {error}")))?;
+    Ok(manifest)
+}
+
+fn open_source(path: String) -> Result<Opened, RequestError> {
+    let opened = disk::open_regular(Path::new(absolute("path", &path)?));
+    let sized = opened.and_then(|file| Ok((file.metadata()?.len(), file)));
+    let (size, file) = sized.map_err(|error| failed(&format!("cannot read {path}"), &error))?;
+    Ok(Opened { source: Source::File(file), size, path: Some(path) })
+}
