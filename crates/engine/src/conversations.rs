@@ -15,6 +15,7 @@ use tortalk_model::{IdentityKey, MessageId};
 use tortalk_seal::Content;
 use tortalk_store::{Change, Direction, ID_PREFIX_BYTES, StoreError, TimelineEntry};
 
+use crate::input_text::{is_one_emoji, message_text};
 use crate::render::{api_state, history_line};
 use crate::requests::{PlanError, PostCommit};
 use crate::{Driver, Engine, Responder as _, hex};
@@ -37,7 +38,7 @@ impl<D: Driver> Engine<D> {
         Ok(Some(match request {
             Request::Reply { id, text } => {
                 let target = self.resolve_message(id)?;
-                (Command::Reply { target, text: text.clone() }, PostCommit::Answer)
+                (Command::Reply { target, text: message_text(text) }, PostCommit::Answer)
             }
             Request::Forward { id, to } => {
                 let content = self.resolve_entry(id)?.content;
@@ -49,14 +50,15 @@ impl<D: Driver> Engine<D> {
             }
             Request::React { id, emoji } => {
                 let target = self.resolve_message(id)?;
-                (
-                    Command::React { target, emoji: emoji.trim().to_owned() },
-                    PostCommit::Item(target),
-                )
+                let emoji = emoji.trim().to_owned();
+                if !emoji.is_empty() && !is_one_emoji(&emoji) {
+                    return Err(refused(ErrorKind::BadEmoji, "a reaction must be one emoji"));
+                }
+                (Command::React { target, emoji }, PostCommit::Item(target))
             }
             Request::Edit { id, text } => {
                 let target = self.resolve_message(id)?;
-                (Command::Edit { target, text: text.clone() }, PostCommit::Item(target))
+                (Command::Edit { target, text: message_text(text) }, PostCommit::Item(target))
             }
             Request::Delete { id } => {
                 (Command::Delete { message_id: self.resolve_message(id)? }, PostCommit::Answer)

@@ -39,6 +39,7 @@ mod engine;
 mod failure;
 mod hex;
 mod host;
+mod input_text;
 mod network_change;
 mod queries;
 mod query_queue;

@@ -12,6 +12,7 @@ use tortalk_mesh::{
 use tortalk_model::{IdentityKey, MessageId};
 use tortalk_store::StoreError;
 
+use crate::input_text::message_text;
 use crate::query_queue::{ClientId, is_query};
 use crate::render::api_state;
 use crate::resolve::{self, ResolveError};
@@ -146,7 +147,7 @@ impl<D: Driver> Engine<D> {
                 Command::SetVerified { identity: self.resolve_identity(who)?, verified: *yes }
             }
             Request::Send { to, text } => {
-                Command::SendText { to: self.resolve_conversation(to)?, text: text.clone() }
+                Command::SendText { to: self.resolve_conversation(to)?, text: message_text(text) }
             }
             Request::Cancel { id } => Command::Cancel { message_id: self.resolve_message(id)? },
             Request::MarkRead { id } => Command::MarkRead { message_id: self.resolve_message(id)? },

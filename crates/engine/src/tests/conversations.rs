@@ -145,3 +145,37 @@ fn other_requests_are_answered_while_a_large_conversation_is_deleted() {
     assert_eq!(bench.drain_events().last(), Some(&cleared));
     assert_eq!(bench.conversations().len(), 1, "only the notes are left");
 }
+
+#[test]
+fn white_space_is_refused_like_an_empty_text() {
+    let mut bench = Bench::new();
+    let id = bench.note("milk");
+    let mut errors = |text: &str| {
+        [
+            Request::Send { to: NOTE_TO_SELF.into(), text: text.into() },
+            Request::Reply { id: id.clone(), text: text.into() },
+            Request::Edit { id: id.clone(), text: text.into() },
+        ]
+        .map(|request| bench.ask(request).unwrap_err())
+    };
+    assert_eq!(errors(" \t\n\u{3000}"), errors(""));
+}
+
+#[test]
+fn a_reaction_is_one_emoji() {
+    let mut bench = Bench::new();
+    let id = bench.note("milk");
+    let mut react = |emoji: &str| {
+        let request = Request::React { id: id.clone(), emoji: emoji.into() };
+        bench.ask(request).err().map(|error| error.kind)
+    };
+    let scotland = "🏴\u{e0067}\u{e0062}\u{e0073}\u{e0063}\u{e0074}\u{e007f}";
+    for one in ["👍", "👍🏽", "❤️", "↔️", "🇩🇪", "1️⃣", "👩🏽‍❤️‍👨🏻", "🙂‍↔️", scotland, ""]
+    {
+        assert_eq!(react(one), None, "{one}");
+    }
+    for other in ["👍👍", "👍1", "🇩🇪🇩🇪", "🇩", "🏽", "👍🏽🏽", "→", "1️⃣2️⃣", "👍\u{200d}"]
+    {
+        assert_eq!(react(other), Some(ErrorKind::BadEmoji), "{other}");
+    }
+}
