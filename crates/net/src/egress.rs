@@ -303,7 +303,9 @@ impl Egress {
                     RelayHost::Name(name) => (name.clone(), Way::Tor),
                 };
                 let to = Destination { host, port: authority.port() };
-                let stream: Stream = Box::new(self.connect_through_tor(&to, credentials).await?);
+                let connected = self.connect_through_tor(&to, credentials).await;
+                self.record_relay_result(&to, connected.as_ref().err());
+                let stream: Stream = Box::new(connected?);
                 Ok(Box::new(Guarded::new(stream, self.record_open(relay, way))))
             }
             Route::Direct => {
@@ -346,10 +348,7 @@ impl Egress {
             Some(tor) => tor.connect(to, credentials).await,
             None => Err(ConnectError::NoTor),
         };
-        connected.map_err(|error| {
-            self.record_error(&error);
-            io::Error::new(kind_of(&error), error)
-        })
+        connected.map_err(|error| io::Error::new(kind_of(&error), error))
     }
 
     /// Connects to a contact's onion service.

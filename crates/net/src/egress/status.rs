@@ -1,13 +1,14 @@
 //! Applies the requested Safety state and publishes the actual one.
 
 use std::future::pending;
+use std::io;
 use std::pin::Pin;
 use std::sync::Arc;
 
 use tokio::sync::watch;
 use tortalk_api::protocol::NetworkLine;
 use tortalk_discovery::networks::Network;
-use tortalk_tor::socks::ConnectError;
+use tortalk_tor::socks::Destination;
 
 use super::{Egress, SafetyPhase};
 use crate::safety::{DesiredSafety, SafetyStatus};
@@ -41,6 +42,7 @@ impl Egress {
                         tor.retry_now();
                     }
                     if core::mem::replace(&mut on, now) != now {
+                        self.last_error.send_replace(None);
                         // Cancel the previous switch, which may still be closing connections.
                         switching = Box::pin(self.switch(now));
                     }
@@ -93,9 +95,16 @@ impl Egress {
         self.networks.subscribe()
     }
 
-    /// Records a failed connection through Tor.
-    pub(super) fn record_error(&self, error: &ConnectError) {
-        let line = Some(error.to_string());
-        self.last_error.send_if_modified(|known| core::mem::replace(known, line.clone()) != line);
+    /// Records the result of a connection to a relay through Tor. A success clears that relay's
+    /// error. Dials to peers are left out, because a peer that is offline is not an error.
+    pub(super) fn record_relay_result(&self, to: &Destination, error: Option<&io::Error>) {
+        let subject = format!("relay {}:{}: ", to.host, to.port);
+        self.last_error.send_if_modified(|known| match error {
+            Some(error) => {
+                let line = Some(format!("{subject}{error}"));
+                core::mem::replace(known, line.clone()) != line
+            }
+            None => known.take_if(|line| line.starts_with(&subject)).is_some(),
+        });
     }
 }

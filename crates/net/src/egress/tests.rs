@@ -276,3 +276,20 @@ fn a_connection_ends_with_the_trust_in_its_network() {
         assert!(outlet.admit(&came, from).is_none());
     });
 }
+
+#[tokio::test]
+async fn the_last_error_names_a_relay_and_ends_with_its_next_connection() {
+    let egress = egress(true);
+    let last_error = || egress.last_error.borrow().clone();
+    // Neither leaves this host: there is no Tor.
+    assert!(egress.connect_link(([192, 0, 2, 1], 45454).into()).await.is_err());
+    assert_eq!(last_error(), None);
+    let relay = relay("relay.example");
+    assert!(egress.connect(&relay, &relay, &Credentials::generate()).await.is_err());
+    assert!(last_error().is_some_and(|line| line.starts_with("relay relay.example:")));
+    for (host, remains) in [("other.example", true), ("relay.example", false)] {
+        let to = Destination { host: host.to_owned(), port: relay.port() };
+        egress.record_relay_result(&to, None);
+        assert_eq!(last_error().is_some(), remains);
+    }
+}
