@@ -55,7 +55,7 @@ impl<'a> FlatItem<'a> {
 }
 
 /// Sends a request that a running node of an older version may not know. Its `history` and
-/// `message` then stand in for `timeline` and `item`; other requests fail with the remedy.
+/// `message` then replace `timeline` and `item`; other requests fail with the remedy.
 pub(crate) async fn request(session: &Session, request: Request) -> Result<Response, SessionError> {
     let is_unknown = |error: &SessionError| error.kind() == Some(ErrorKind::BadRequest);
     let response = session.request(request.clone()).await;
