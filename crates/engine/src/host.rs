@@ -99,4 +99,9 @@ pub trait Host {
     fn relays_missing_from_invite(&self, _named: &[RelayAddress]) -> Vec<String> {
         Vec::new()
     }
+
+    /// True if Safety is on and Tor works, so that a contact's onion service would be dialled.
+    fn dials_onion_services(&self) -> bool {
+        false
+    }
 }

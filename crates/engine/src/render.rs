@@ -12,7 +12,7 @@ use tortalk_keys::invite::Invite;
 use tortalk_keys::relay::RelayAddress;
 use tortalk_mesh::{
     Contact, ContactRequest, ContactStatus, DeliveryState, Event, Evidence, NOTE_TO_SELF, Problem,
-    RequestSource, Retirement,
+    Read as _, RequestSource, Retirement,
 };
 use tortalk_model::limits::CHAIN_GAP_SHOWN_AFTER;
 use tortalk_model::{IdentityKey, UnixMillis};
@@ -178,11 +178,41 @@ impl<D: Driver> Engine<D> {
             return Ok(Vec::new());
         }
         let problems = self.core.mesh.problems(self.driver.now(), &self.core.store)?;
-        let line = |(identity, problem): (IdentityKey, Problem)| {
-            let name = self.core.name_of(&identity)?;
-            Ok(ContactProblem::new(identity.to_string(), name, problem_kind(problem)))
+        let mut problems: BTreeMap<_, _> =
+            problems.into_iter().map(|(identity, kind)| (identity, problem_kind(kind))).collect();
+        if self.driver.dials_onion_services() {
+            self.add_missing_onion_addresses(&mut problems)?;
+        }
+        let line = |(identity, kind): (IdentityKey, ProblemKind)| {
+            Ok(ContactProblem::new(identity.to_string(), self.core.name_of(&identity)?, kind))
         };
         problems.into_iter().map(line).collect()
+    }
+
+    /// Marks the contacts to whom Tor has no route. This replaces the problems that follow from it.
+    // req: REQ-55
+    fn add_missing_onion_addresses(
+        &self,
+        problems: &mut BTreeMap<IdentityKey, ProblemKind>,
+    ) -> Result<(), StoreError> {
+        let linked: BTreeSet<_> = self.core.links().map(|link| link.identity).collect();
+        for contact in self.core.store.contacts()? {
+            let card = contact.card.as_deref().and_then(|bytes| Card::parse_trusted(bytes).ok());
+            let Some(part) = card.as_ref().and_then(Card::contact) else { continue };
+            let lacks_relay = match problems.get(&contact.identity) {
+                Some(ProblemKind::KeyDisowned | ProblemKind::UnprovedSuccessor) => continue,
+                Some(ProblemKind::RelaysUnreachable) => true,
+                _ => part.relays.is_empty(),
+            };
+            if lacks_relay
+                && part.onion.is_none()
+                && contact.standing == ContactStatus::Accepted
+                && !linked.contains(&contact.identity)
+            {
+                problems.insert(contact.identity, ProblemKind::NoOnionAddress);
+            }
+        }
+        Ok(())
     }
 
     /// Loads the context for one contact, or for all.

@@ -169,7 +169,7 @@ pub enum Input {
         /// True to dial a contact only while something is pending for them, which saves data.
         on_demand: bool,
     },
-    /// Tor has published a descriptor of our onion service. Our cards list it from now on,
+    /// The address of our onion service, which need not be running. Our cards list it from now on,
     /// including in later runs.
     OnionUp(OnionAddress),
     /// An onion dial has finished. If it succeeded, [`Input::LinkUp`] preceded this input.

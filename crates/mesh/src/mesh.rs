@@ -177,7 +177,7 @@ impl Mesh {
             }
             Input::Tor { works } => self.on_tor_status(works),
             Input::OnionDialPolicy { on_demand } => self.links.set_onion_dial_policy(on_demand),
-            // req: TOR-43
+            // req: TOR-71
             Input::OnionUp(own) => {
                 self.links.onion_up(own);
                 self.refresh_own_cards(&mut step);

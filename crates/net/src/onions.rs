@@ -3,11 +3,11 @@
 //!
 //! ```text
 //! state machine ── Access ──► here ── Service ──► Tor
-//! state machine ◄─ Tor, OnionUp ── here ◄── state ──┘
+//! state machine ◄─── Tor ─── here ◄─── state ───────┘
 //! ```
 //!
-//! The engine holds the profile's keys. They are requested once a Tor usable for links is
-//! available.
+//! The node supplies the profile's keys at startup. If it could not, they are requested again once
+//! a Tor usable for links is available.
 
 use std::net::{Ipv4Addr, SocketAddr};
 use std::path::PathBuf;
@@ -17,6 +17,7 @@ use std::time::Duration;
 use tokio::sync::watch;
 use tokio::time::Instant;
 use tortalk_api::protocol::NetworkLine;
+use tortalk_keys::IdentitySecret;
 use tortalk_keys::relay::OnionAddress;
 use tortalk_link::x25519_public;
 use tortalk_mesh::{Access, Input};
@@ -69,6 +70,13 @@ impl Onions {
     }
 }
 
+/// Returns the address at which the service with these keys will run. It is computed without Tor.
+pub fn address_of(keys: &OnionKeys) -> OnionAddress {
+    // The address is the plain Ed25519 public key of the seed, as an identity is.
+    let public = *IdentitySecret::from_seed(*keys.service).public().as_bytes();
+    OnionAddress { public, port: DEFAULT_PORT, client_auth: x25519_public(&keys.client) }
+}
+
 /// The task that keeps the onion service in sync with Tor.
 pub struct OnionServiceTask {
     /// The keys and access list from the engine.
@@ -106,13 +114,13 @@ impl OnionServiceTask {
 
     /// Publishes our service as required and reports its state to the engine.
     async fn serve(&self, tor: &Tor) {
-        let (mut states, mut services) = (tor.state(), tor.service());
+        let mut states = tor.state();
         let (mut given, mut accesses) =
             (self.onions.keys.subscribe(), self.onions.access.subscribe());
         let mut strict = self.links.egress().strict();
         let mut upheavals = Disruptions::since_now(&self.links);
         let mut save_data = self.links.save_data();
-        let (mut worked, mut named, mut was_saving) = (false, None, None);
+        let (mut worked, mut was_saving) = (false, None);
         let mut door: Option<(TorInstance, OnionListener)> = None;
         loop {
             let which = client_auth_capable(&states.borrow_and_update());
@@ -129,7 +137,10 @@ impl OnionServiceTask {
                     self.send_input(Input::Tor { works: true }).await;
                 }
             }
-            let works = can_link && keys.is_some();
+            // With Safety off, Tor runs only for the user's relays. Every card names a service, so
+            // all contacts would be dialled otherwise.
+            let is_strict = *strict.borrow_and_update();
+            let works = can_link && keys.is_some() && is_strict;
             if core::mem::replace(&mut worked, works) != works {
                 self.send_input(Input::Tor { works }).await;
             }
@@ -140,20 +151,8 @@ impl OnionServiceTask {
                 drop(door.take());
                 door = self.open_listener(&which).await.map(|door| (which, door));
             }
-            let up = *services.borrow_and_update();
-            // req: TOR-43
-            if let (ServiceState::Up { public }, Some(keys)) = (up, &keys)
-                && named != Some(public)
-            {
-                named = Some(public);
-                let client_auth = x25519_public(&keys.client);
-                let own = OnionAddress { public, port: DEFAULT_PORT, client_auth };
-                self.send_input(Input::OnionUp(own)).await;
-            }
-            // Even to save data, the service is published once: only then does our card carry the
-            // client key with which we can dial contacts who have no relay.
             // req: TOR-70
-            let is_wanted = *strict.borrow_and_update() && !(is_saving && named.is_some());
+            let is_wanted = is_strict && !is_saving;
             let access = accesses.borrow_and_update().clone();
             if let (Some(keys), Some((_, door))) = (&keys, &door) {
                 tor.offer(service_for(keys, door, access).filter(|_| is_wanted));
@@ -161,7 +160,6 @@ impl OnionServiceTask {
             let lacks = can_link && (keys.is_none() || door.is_none());
             tokio::select! {
                 Ok(()) = states.changed() => {}
-                Ok(()) = services.changed() => {}
                 Ok(()) = given.changed() => {}
                 Ok(()) = accesses.changed() => {}
                 Ok(()) = strict.changed() => {}

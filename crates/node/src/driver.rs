@@ -172,6 +172,14 @@ impl EventLoop {
     }
 
     fn run_until_stopped(&mut self) -> Result<(), StoreError> {
+        // Once Safety is on, there may be no route left on which to send the onion address.
+        let driver = self.engine.driver_mut();
+        // req: TOR-71
+        match driver.install_onion_keys() {
+            Ok(input) => driver.received = Some(DriverEvent::Mesh(input)),
+            // A full disk must not stop the node. Tor asks for the keys again when it needs them.
+            Err(error) => tracing::info!("cannot create the onion keys yet: {error}"),
+        }
         self.engine.run_batch()?;
         loop {
             self.engine.driver_mut().room = None;

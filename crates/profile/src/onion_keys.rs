@@ -1,8 +1,8 @@
 //! The keys for a node's onion service and for accessing those of its contacts (spec/tor.md,
 //! section 7).
 //!
-//! They are generated lazily, because most profiles never use Tor. Removing a contact changes
-//! neither (TOR-44).
+//! They are generated when a node first starts, so that its cards name the service before Safety is
+//! first turned on (TOR-71). Removing a contact changes neither (TOR-44).
 //!
 //! ```text
 //! plaintext of onion.keys

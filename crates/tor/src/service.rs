@@ -40,7 +40,7 @@ pub enum ServiceState {
     None,
     /// Its descriptor is being uploaded.
     Announcing,
-    /// A descriptor was stored, so clients can find the service (TOR-43).
+    /// A descriptor was stored, so clients can find the service.
     Up {
         /// Its public key.
         public: [u8; 32],

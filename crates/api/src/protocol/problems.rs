@@ -40,6 +40,9 @@ pub enum ProblemKind {
     NoKey,
     /// A message, request or card has had no receipt for a day.
     Unanswered,
+    /// Safety is on, they are not linked, and their card names neither an onion service nor a
+    /// usable relay.
+    NoOnionAddress,
     /// A value unknown to this version.
     #[serde(other)]
     Other,

@@ -15,6 +15,7 @@ pub(super) async fn check(session: &Session, found: &mut Findings) {
             ProblemKind::UnprovedSuccessor => says!("contact-unproved", "{line}", name = who),
             ProblemKind::NotAccepted => says!("contact-not-accepted", "{line}", name = who),
             ProblemKind::RelaysUnreachable => says!("contact-no-relay", "{line}", name = who),
+            ProblemKind::NoOnionAddress => says!("contact-no-onion", "{line}", name = who),
             ProblemKind::NewKeyUnconfirmed => says!("contact-unconfirmed", "{line}", name = who),
             ProblemKind::NoKey => says!("contact-no-key", "{line}", name = who),
             _ => says!("contact-unanswered", "{line}", name = who),
@@ -22,6 +23,7 @@ pub(super) async fn check(session: &Session, found: &mut Findings) {
         match problem.kind {
             ProblemKind::KeyDisowned
             | ProblemKind::NotAccepted
+            | ProblemKind::NoOnionAddress
             | ProblemKind::RelaysUnreachable => found.wrong(Check::Contacts, said),
             // The contact may only be offline, and any stranger can make a claim.
             _ => found.note(Check::Contacts, said),

@@ -43,6 +43,11 @@ pub fn problem(problem: &ContactProblem) -> String {
         ProblemKind::RelaysUnreachable => {
             format!("no relay of {name} can be reached: if it is gone for good, {EXCHANGE}")
         }
+        ProblemKind::NoOnionAddress => format!(
+            "{name} cannot be reached through Tor, because you do not have their onion address and \
+             they have no usable relay: ask them to update torTalk, then connect once on a network \
+             that you both trust; or ask them to add a relay and send you a new invite"
+        ),
         ProblemKind::NewKeyUnconfirmed => format!(
             "{name} has not confirmed your new key yet and may still write to the old one: if \
              they have been online, ask them to accept your request, or {EXCHANGE}"

@@ -154,7 +154,10 @@ pub fn way(line: &WayLine) -> String {
 /// Describes if contacts can reach the user without a relay, when that is relevant.
 pub fn service(safety: &Safety) -> Option<&'static str> {
     match safety.onion_service {
-        OnionServiceState::Up => Some("who have your onion address can reach you through Tor"),
+        _ if safety.tor.state != TorState::Working => None,
+        OnionServiceState::Up => {
+            Some("who have Safety on and your onion address can reach you through Tor")
+        }
         OnionServiceState::Announcing => {
             Some("will soon be able to reach you through Tor, without a relay")
         }
@@ -215,6 +218,15 @@ mod tests {
         assert_eq!(summary(&turning(false)), SafetySummary::TurningOn);
         assert_eq!(summary(&turning(true)), SafetySummary::TurningOff);
         assert_eq!(summary(&Safety { tor: working(), ..Safety::default() }), SafetySummary::Off);
+    }
+
+    #[test]
+    fn contacts_are_not_said_to_connect_while_tor_is_down() {
+        for onion_service in [OnionServiceState::Up, OnionServiceState::Announcing] {
+            let said = |state| service(&Safety { onion_service, ..on(tor_line(state)) });
+            assert!(said(TorState::Working).is_some());
+            assert_eq!(said(TorState::Starting), None);
+        }
     }
 
     #[test]

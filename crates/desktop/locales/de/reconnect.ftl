@@ -15,6 +15,9 @@ doctor-contact-not-accepted =
 doctor-contact-no-relay =
     Kein Relay von { $name } ist erreichbar.
     Wenn es dauerhaft weg ist, tauscht unter „Kontakt hinzufügen“ neue Einladungen aus.
+doctor-contact-no-onion =
+    { $name } ist über Tor nicht erreichbar: Dir fehlt die Onion-Adresse, und es gibt kein nutzbares Relay.
+    Bitte um ein Update von torTalk und verbindet euch einmal in einem Netz, dem ihr beide vertraut. Oder bitte um ein Relay und eine neue Einladung.
 doctor-contact-unconfirmed =
     { $name } hat deinen neuen Schlüssel noch nicht bestätigt und schreibt vielleicht noch an den alten.
     Wenn die Person online war, tauscht unter „Kontakt hinzufügen“ neue Einladungen aus.

@@ -15,6 +15,9 @@ doctor-contact-not-accepted =
 doctor-contact-no-relay =
     No relay of { $name } can be reached.
     If it is gone for good, exchange fresh invites under “Add contact”.
+doctor-contact-no-onion =
+    { $name } cannot be reached through Tor: you do not have their onion address, and they have no usable relay.
+    Ask them to update torTalk, then connect once on a network that you both trust. Or ask them to add a relay and send you a new invite.
 doctor-contact-unconfirmed =
     { $name } has not confirmed your new key yet and may still write to the old one.
     If they have been online, exchange fresh invites under “Add contact”.

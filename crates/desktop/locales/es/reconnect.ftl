@@ -15,6 +15,9 @@ doctor-contact-not-accepted =
 doctor-contact-no-relay =
     No se puede conectar con ningún relé de { $name }.
     Si ya no existe, intercambien invitaciones nuevas en «Añadir contacto».
+doctor-contact-no-onion =
+    No se puede contactar con { $name } por Tor: no tienes su dirección onion y no tiene ningún relé utilizable.
+    Pídele que actualice torTalk y conectaos una vez en una red de confianza para ambos. O pídele que añada un relé y te envíe una invitación nueva.
 doctor-contact-unconfirmed =
     { $name } aún no ha confirmado tu clave nueva y puede seguir escribiendo a la anterior.
     Si ha estado en línea, intercambien invitaciones nuevas en «Añadir contacto».

@@ -15,6 +15,9 @@ doctor-contact-not-accepted =
 doctor-contact-no-relay =
     { $name } 的中继都无法连接。
     如果中继已永久停用，请在“添加联系人”中交换新的邀请码。
+doctor-contact-no-onion =
+    无法通过 Tor 联系 { $name }：你没有对方的 onion 地址，对方也没有可用的中继。
+    请对方更新 torTalk，然后在双方都信任的网络上连接一次；或请对方添加中继并发来新的邀请。
 doctor-contact-unconfirmed =
     { $name } 尚未确认你的新密钥，可能仍在向旧密钥发消息。
     如果对方上过线，请在“添加联系人”中交换新的邀请码。

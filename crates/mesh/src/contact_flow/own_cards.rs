@@ -289,7 +289,7 @@ impl Mesh {
                     deposit_key: keys.deposit_key,
                     read_key: keys.contact_read_key,
                     relays: self.relays_for_card(),
-                    // req: TOR-43
+                    // req: TOR-71
                     onion: self.links.own_onion().cloned(),
                 }),
             },

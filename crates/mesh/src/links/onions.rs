@@ -90,7 +90,7 @@ impl Links {
         theirs.for_each(|(contact, _)| wanted.mark_changed(contact));
     }
 
-    /// Records that Tor has published our service's descriptor, so contacts can find it.
+    /// Records our service's address, for our cards.
     pub(crate) fn onion_up(&mut self, own: OnionAddress) {
         self.onions.own = Some(own);
     }

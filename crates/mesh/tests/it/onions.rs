@@ -84,9 +84,9 @@ fn on_demand_a_contact_is_dialled_only_for_a_message() {
     assert_eq!(dialled(&mut stage), [puppet.identity.public()]);
 }
 
-// req: TOR-43, REQ-27
+// req: TOR-71, REQ-27
 #[test]
-fn cards_list_our_onion_service_once_published() {
+fn cards_list_our_onion_service_once_it_is_known() {
     let puppet = Puppet::new(1);
     let mut stage = Harness::new();
     import(&mut stage, &puppet, START_MS, onion(1));

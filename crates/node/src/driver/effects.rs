@@ -10,6 +10,7 @@ use tortalk_model::entropy::Entropy;
 use tortalk_net::event::NetEvent;
 use tortalk_net::links::DialError;
 use tortalk_net::links::onion::Onion;
+use tortalk_net::onions;
 use tortalk_net::relays::Relays;
 
 use super::{DriverEvent, NodeDriver, ResponseSender};
@@ -17,7 +18,7 @@ use crate::control::claims;
 use crate::control::event::{EventLine, NodeEvent};
 use crate::control::protocol::{RequestError, Response};
 use crate::entropy::OsEntropy;
-use crate::profile::KeySet;
+use crate::profile::{FileError, KeySet};
 
 /// Sends a request's result to the task that waits for it.
 pub(crate) struct ChannelResponder(ResponseSender);
@@ -185,18 +186,21 @@ impl NodeDriver {
                 self.on_relay_key(core, &authority, learned);
                 EngineInput::Handled { weight: 0 }
             }
-            DriverEvent::Net(NetEvent::WantOnionKeys) => {
-                self.install_onion_keys();
-                EngineInput::Handled { weight: 0 }
-            }
+            DriverEvent::Net(NetEvent::WantOnionKeys) => match self.install_onion_keys() {
+                Ok(input) => EngineInput::Mesh(input),
+                Err(error) => {
+                    tracing::error!("links over Tor are unavailable: {error}");
+                    EngineInput::Handled { weight: 0 }
+                }
+            },
         }
     }
 
-    /// Supplies the onion keys once a Tor usable for links is available.
-    fn install_onion_keys(&mut self) {
-        match self.profile.onion_keys(&mut OsEntropy) {
-            Ok(keys) => self.context.onions.set_keys(keys.clone()),
-            Err(error) => tracing::error!("links over Tor are unavailable: {error}"),
-        }
+    /// Supplies the onion keys, generating them if necessary. Returns the input that puts the
+    /// service's address into our cards.
+    pub(super) fn install_onion_keys(&mut self) -> Result<Input, FileError> {
+        let keys = self.profile.onion_keys(&mut OsEntropy)?;
+        self.context.onions.set_keys(keys.clone());
+        Ok(Input::OnionUp(onions::address_of(keys)))
     }
 }

@@ -6,6 +6,7 @@ use tortalk_mesh::{Command, Visibility};
 use tortalk_model::RelayKey;
 use tortalk_settings::{Change, Settings};
 use tortalk_store::StoreError;
+use tortalk_tor::state::State;
 
 use super::NodeDriver;
 use super::settings::visibility_str;
@@ -101,6 +102,11 @@ impl Host for NodeDriver {
 
     fn relays_missing_from_invite(&self, named: &[RelayAddress]) -> Vec<String> {
         self.relays_omitted_from_invite(named)
+    }
+
+    fn dials_onion_services(&self) -> bool {
+        let shown = self.context.safety.status();
+        shown.on && matches!(shown.tor, State::Working { .. })
     }
 }
 

@@ -113,6 +113,56 @@ async fn befriend(first: &mut Running, second: &mut Running) {
     second.until_linked_with(first.name).await;
 }
 
+/// Starts two nodes with Safety off, makes them contacts over loopback and stops them.
+async fn meet_with_safety_off(people: &[Person; 2]) {
+    // With ports of their own, the addresses that they remember lead nowhere in the next run.
+    let change = |options: &mut tortalk_node::NodeOptions| {
+        let network = &mut options.settings.as_mut().unwrap().network;
+        (network.beacons, network.tcp_port) = (false, Some(0));
+    };
+    let mut alice = people[0].start_with(Room::new(), change).await;
+    let mut bob = people[1].start_with(Room::new(), change).await;
+    alice.add(&bob).await;
+    bob.add(&alice).await;
+    alice.dial(&bob).await;
+    alice.until_contact_has_card().await;
+    bob.until_contact_has_card().await;
+    alice.stop().await;
+    bob.stop().await;
+}
+
+// req: TOR-71, TOR-54
+#[tokio::test(flavor = "multi_thread")]
+async fn the_card_names_the_onion_service_before_tor_has_ever_run() {
+    let person = Person::new("alice");
+    let mut named = Vec::new();
+    for _ in 0..2 {
+        let node = person.start_quiet().await;
+        let card = Card::parse(&node.own_card().await).unwrap();
+        named.push((card.seq(), card.contact().unwrap().onion.clone().expect("an onion service")));
+        node.stop().await;
+    }
+    assert_eq!(named[0], named[1], "a restart signs no new card");
+    assert!(!person.dir.join("tor").exists());
+}
+
+// req: TOR-71
+#[tokio::test(flavor = "multi_thread")]
+#[ignore = "slow: a Tor network"]
+async fn contacts_from_before_safety_reach_each_other_over_tor() {
+    let Some(network) = TorNetwork::shared() else { return };
+    let people = ["alice", "bob"].map(|name| person(name, network));
+    meet_with_safety_off(&people).await;
+    let (mut alice, mut bob) = (start(&people[0]).await, start(&people[1]).await);
+    alice.until_onion_up().await;
+    bob.until_onion_up().await;
+    let id = alice.send("bob", "with Safety on").await;
+    alice.until_delivered(&id).await;
+    assert_eq!(alice.routes().await, [("bob".to_owned(), Way::Onion)]);
+    alice.stop().await;
+    bob.stop().await;
+}
+
 // req: TOR-41, TOR-45
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "slow: a Tor network"]

@@ -136,7 +136,6 @@ impl PublishedService {
 
     pub(crate) fn state(&self) -> ServiceState {
         let Some(name) = &self.name else { return ServiceState::None };
-        // req: TOR-43
         if !self.is_stored {
             return ServiceState::Announcing;
         }

@@ -327,3 +327,23 @@ fn a_network_without_a_gateway_does_not_get_into_the_settings() {
     let file = bench.driver().profile.dir().join(SETTINGS_FILE);
     assert_eq!(Settings::load(&file).unwrap().network.trusted, []);
 }
+
+// req: REQ-55
+#[test]
+fn a_contact_without_onion_address_or_relay_is_a_problem_only_with_safety_on() {
+    let (mut bench, outlet) = Bench::with_egress(false);
+    // This node's first batch ran without the input that supplies an onion address.
+    let Ok(Response::OwnCard(own)) = Bench::new().ask(Request::OwnCard) else { panic!("a card") };
+    bench.ask(Request::Import { card: own.card, name: "Bob".to_owned() }).unwrap();
+    let mut kinds = || match bench.ask(Request::Problems) {
+        Ok(Response::Problems { problems }) => {
+            problems.iter().map(|problem| json!(problem.kind)).collect::<Vec<_>>()
+        }
+        other => panic!("{other:?}"),
+    };
+    assert!(kinds().is_empty());
+    outlet.shown.send_modify(|shown| {
+        (shown.on, shown.tor) = (true, State::Working { which: TorInstance::Private });
+    });
+    assert_eq!(kinds(), [json!("no_onion_address")]);
+}

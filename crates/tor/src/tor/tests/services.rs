@@ -56,7 +56,7 @@ fn people() -> [Person; 3] {
     [1, 2, 3].map(|byte| Person(Zeroizing::new([byte; 32])))
 }
 
-// req: TOR-43, TOR-44, TOR-50
+// req: TOR-44, TOR-50
 #[tokio::test]
 #[ignore = "slow: a Tor network"]
 async fn authorised_clients_can_change_without_disrupting_others() {
