@@ -3,8 +3,8 @@
 //! One host cannot always tell where packets are lost. docs/doctor.md gives the evidence for each
 //! message. If two causes look the same from here, the message names both.
 
-use std::collections::BTreeMap;
-use std::net::SocketAddr;
+use std::collections::{BTreeMap, BTreeSet};
+use std::net::{IpAddr, SocketAddr};
 
 use tortalk_node::Settings;
 use tortalk_node::control::protocol::{Diagnosis, DialOutcome, LinkLine, NeighbourLine, Visible};
@@ -104,7 +104,14 @@ impl NeighbourCheck<'_> {
                 && !outcomes.is_empty()
                 && !outcomes.into_iter().any(answered)
         };
-        let neighbours = self.diagnosis.neighbours.iter().filter(is_unreached);
+        // A peer that restarts is listed once more, with the addresses of its earlier run.
+        let linked = self.diagnosis.neighbours.iter().filter(|neighbour| neighbour.linked);
+        let mut known: BTreeSet<&String> = linked.flat_map(|peer| &peer.addresses).collect();
+        let neighbours = self.diagnosis.neighbours.iter().filter(is_unreached).filter(|peer| {
+            let is_new = peer.addresses.iter().all(|address| !known.contains(address));
+            known.extend(&peer.addresses);
+            is_new
+        });
         let addresses = neighbours.map(|neighbour| {
             let mut addresses: Vec<SocketAddr> =
                 neighbour.addresses.iter().filter_map(|address| address.parse().ok()).collect();
@@ -282,8 +289,21 @@ impl NeighbourCheck<'_> {
 }
 
 fn format_addresses(addresses: &[SocketAddr]) -> String {
-    let ips: Vec<String> = addresses.iter().map(|address| address.ip().to_string()).collect();
+    let ips: BTreeSet<IpAddr> = addresses.iter().map(SocketAddr::ip).collect();
+    let ips: Vec<String> = ips.iter().map(IpAddr::to_string).collect();
     let (first, rest) = ips.split_at(ips.len().min(SHOWN_MAX));
     let first = first.join(", ");
     if rest.is_empty() { first } else { format!("{first} and {} more", rest.len()) }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_address_is_listed_once() {
+        let addresses = ["192.0.2.1:1", "192.0.2.2:1", "192.0.2.1:2", "192.0.2.1:1"];
+        let addresses = addresses.map(|address| address.parse().expect("an address"));
+        assert_eq!(format_addresses(&addresses), "192.0.2.1, 192.0.2.2");
+    }
 }

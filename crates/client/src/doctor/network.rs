@@ -46,7 +46,7 @@ pub(super) async fn check(
     }
     check_visibility(settings, status, found);
     if settings.network.beacons && !chosen.is_empty() {
-        check_multicast(&chosen, found).await;
+        report_multicast(&probe(chosen.clone(), Groups::PROTOCOL).await, found);
     }
     chosen
 }
@@ -271,8 +271,7 @@ fn check_visibility(settings: &Settings, status: Option<&Status>, found: &mut Fi
     }
 }
 
-async fn check_multicast(chosen: &[Interface], found: &mut Findings) {
-    let probed = probe(chosen.to_vec(), Groups::PROTOCOL).await;
+fn report_multicast(probed: &[Probed], found: &mut Findings) {
     let names: BTreeSet<&str> = probed.iter().map(|probed| &*probed.interface).collect();
     let mut back = true;
     for name in names {
@@ -282,8 +281,7 @@ async fn check_multicast(chosen: &[Interface], found: &mut Findings) {
             continue;
         };
         if is_back {
-            // Discovery still works over the other IP version.
-            found.note(Check::Multicast, lost(&format!("from {}", failed.ip), failed));
+            found.note(Check::Multicast, partly_lost(failed));
         } else {
             back = false;
             found.wrong(Check::Multicast, lost(&format!("on {name}"), failed));
@@ -293,6 +291,17 @@ async fn check_multicast(chosen: &[Interface], found: &mut Findings) {
         let said = says!("multicast-works", "this computer receives its own beacons");
         found.good(Check::Multicast, said);
     }
+}
+
+/// Describes a failed probe on an interface where discovery works from another address.
+fn partly_lost(probed: &Probed) -> FindingText {
+    let line = lost(&format!("from {}", probed.ip), probed).line;
+    says!(
+        "multicast-partial",
+        "{line}",
+        interface = &*probed.interface,
+        address = probed.ip.to_string(),
+    )
 }
 
 /// Describes a failed probe. `place` starts the message.
@@ -336,6 +345,20 @@ mod tests {
     use tortalk_node::control::protocol::NetworkLine;
 
     use super::*;
+
+    #[test]
+    fn one_failing_address_is_not_reported_as_a_failing_interface() {
+        let probed = |ip: IpAddr, outcome| Probed { interface: "eth0".to_owned(), ip, outcome };
+        let mut found = Findings::default();
+        let tentative = Outcome::Refused(ErrorKind::AddrNotAvailable);
+        let probes = [
+            probed(Ipv4Addr::new(192, 0, 2, 1).into(), Outcome::Back),
+            probed(Ipv6Addr::new(0xfe80, 0, 0, 0, 0, 0, 0, 1).into(), tentative),
+        ];
+        report_multicast(&probes, &mut found);
+        let ids: Vec<_> = found.0.iter().map(|finding| finding.id).collect();
+        assert_eq!(ids, ["multicast-partial", "multicast-works"]);
+    }
 
     // req: TOR-10
     #[test]

@@ -90,6 +90,7 @@ doctor-firewall-keeps-in =
 doctor-hidden = إعداد الظهور لديك «لا أحد»
 doctor-discovery-off = الاكتشاف متوقف: يتصل torTalk بالعناوين الموجودة في الإعدادات فقط
 doctor-multicast-works = لا شيء على هذا الحاسوب يحجب الاكتشاف
+doctor-multicast-partial = يعمل الاكتشاف التلقائي على { $interface }، لكن ليس من العنوان { $address }
 doctor-multicast-blocked =
     جدار الحماية في هذا الحاسوب يحجب اكتشاف القريبين
     اسمح بالحركة الواردة والصادرة على منفذ UDP { $port }.

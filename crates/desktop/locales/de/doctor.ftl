@@ -90,6 +90,7 @@ doctor-firewall-keeps-in =
 doctor-hidden = Deine Sichtbarkeit steht auf „Niemand“
 doctor-discovery-off = Die Erkennung ist aus: torTalk verbindet sich nur mit den Adressen aus den Einstellungen
 doctor-multicast-works = Nichts auf diesem Computer blockiert die Erkennung
+doctor-multicast-partial = Die automatische Suche funktioniert auf { $interface }, aber nicht von der Adresse { $address } aus
 doctor-multicast-blocked =
     Die Firewall dieses Computers blockiert die Erkennung von Personen in der Nähe
     Erlaube ein- und ausgehenden Verkehr auf UDP-Port { $port }.

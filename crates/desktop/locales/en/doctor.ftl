@@ -94,6 +94,7 @@ doctor-firewall-keeps-in =
 doctor-hidden = Your visibility is set to Nobody
 doctor-discovery-off = Discovery is off: torTalk connects only to the addresses in Settings
 doctor-multicast-works = Nothing on this computer blocks discovery
+doctor-multicast-partial = Automatic discovery works on { $interface }, but not from the address { $address }
 doctor-multicast-blocked =
     This computer's firewall blocks discovery of people nearby
     Allow incoming and outgoing traffic on UDP port { $port }.

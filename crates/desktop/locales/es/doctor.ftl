@@ -90,6 +90,7 @@ doctor-firewall-keeps-in =
 doctor-hidden = Tu visibilidad está en «Nadie»
 doctor-discovery-off = La detección está desactivada: torTalk solo se conecta a las direcciones de los ajustes
 doctor-multicast-works = Nada en este equipo bloquea la detección
+doctor-multicast-partial = La detección automática funciona en { $interface }, pero no desde la dirección { $address }
 doctor-multicast-blocked =
     El cortafuegos de este equipo bloquea la detección de personas cercanas
     Permite el tráfico entrante y saliente en el puerto UDP { $port }.

@@ -90,6 +90,7 @@ doctor-firewall-keeps-in =
 doctor-hidden = نمایانی شما روی «هیچ‌کس» است
 doctor-discovery-off = شناسایی خاموش است: torTalk فقط به نشانی‌های تنظیمات وصل می‌شود
 doctor-multicast-works = چیزی در این رایانه مانع شناسایی نیست
+doctor-multicast-partial = کشف خودکار روی { $interface } کار می‌کند، اما نه از نشانی { $address }
 doctor-multicast-blocked =
     دیوار آتش این رایانه شناسایی افراد نزدیک را مسدود می‌کند
     ترافیک ورودی و خروجی پورت UDP { $port } را مجاز کنید.

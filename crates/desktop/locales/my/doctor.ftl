@@ -90,6 +90,7 @@ doctor-firewall-keeps-in =
 doctor-hidden = ဘယ်သူမှ သင့်ကို မမြင်နိုင်ရန် ရွေးထားသည်
 doctor-discovery-off = ရှာဖွေမှု ပိတ်ထားသည်- torTalk က ဆက်တင်ရှိ လိပ်စာများသို့သာ ချိတ်ဆက်သည်
 doctor-multicast-works = လူများ အချင်းချင်း ရှာတွေ့ရန် ဒီကွန်ပျူတာပေါ်တွင် အတားအဆီး မရှိပါ
+doctor-multicast-partial = { $interface } တွင် အလိုအလျောက် ရှာဖွေမှု အလုပ်လုပ်သော်လည်း လိပ်စာ { $address } မှ မလုပ်ပါ
 doctor-multicast-blocked =
     ဒီကွန်ပျူတာ၏ firewall က လူများ အချင်းချင်း ရှာတွေ့ခြင်းကို တားနေသည်
     UDP ပေါ့တ် { $port } ကို အဝင်အထွက် ဖွင့်ပေးပါ။

@@ -90,6 +90,7 @@ doctor-firewall-keeps-in =
 doctor-hidden = Для видимости выбрано «Никто»
 doctor-discovery-off = Обнаружение выключено: torTalk подключается только к адресам из настроек
 doctor-multicast-works = Ничто на этом компьютере не блокирует обнаружение
+doctor-multicast-partial = Автоматическое обнаружение работает на { $interface }, но не с адреса { $address }
 doctor-multicast-blocked =
     Брандмауэр этого компьютера блокирует обнаружение людей рядом
     Разрешите входящий и исходящий трафик на UDP-порту { $port }.

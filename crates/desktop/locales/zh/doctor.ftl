@@ -90,6 +90,7 @@ doctor-firewall-keeps-in =
 doctor-hidden = 你的可见性设为“没有人”
 doctor-discovery-off = 自动发现已关闭：torTalk 只连接设置中的地址
 doctor-multicast-works = 这台电脑没有阻止自动发现
+doctor-multicast-partial = 自动发现在 { $interface } 上可用，但地址 { $address } 除外
 doctor-multicast-blocked =
     这台电脑的防火墙阻止了发现附近的人
     请允许 UDP 端口 { $port } 的入站和出站流量。
