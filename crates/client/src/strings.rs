@@ -23,7 +23,7 @@ pub use steps::{Step, steps};
 /// first name is the carrier's. Every other name is the recipient's.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Sentence<'a> {
-    /// Only this computer has it.
+    /// No peer or relay has acknowledged it. One may have it, if its answer was lost.
     Waiting(&'a str),
     /// One contact is carrying it.
     With(&'a str),
@@ -110,7 +110,7 @@ impl fmt::Display for Sentence<'_> {
             Self::YouStopped => f.write_str("Sending was stopped"),
             Self::GaveUp(name) => write!(f, "No word from {} in 90 days", safe(name)),
 
-            Self::NobodyYet => f.write_str("Not handed to anyone yet"),
+            Self::NobodyYet => f.write_str("No one has confirmed taking it yet"),
             Self::NeedsDevice(name) => {
                 write!(f, "Will be sent when {}'s device is reachable again", safe(name))
             }

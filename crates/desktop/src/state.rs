@@ -527,6 +527,9 @@ impl std::fmt::Debug for Secret {
 impl State {
     /// Returns the number of unread messages from unmuted contacts.
     pub fn unread(&self) -> u64 {
+        if matches!(self.stage, ProfileStage::Locked { .. }) {
+            return 0;
+        }
         let counted = |person: &&Person| !person.is_blocked() && !self.notes.is_muted(&person.id);
         self.people.values().filter(counted).map(|person| person.unread).sum()
     }

@@ -2,13 +2,14 @@
 
 talk-here = متصل
 talk-away-friends = غير متصل · الرسائل تنتظره أو تنتظر جهة اتصال مشتركة
+talk-away-onion = غير متصل · من دون مرحّل، يلزم تشغيل وضع الأمان لديه أيضًا
 talk-away-relay = غير متصل · تذهب الرسائل إلى مرحّله
 talk-away-relay-untried = غير متصل · سيجرّب torTalk مرحّله
 talk-away-relay-failed = غير متصل · يتعذّر استخدام مرحّله
 talk-relay-plain = مرحّل { $name } ({ $address }) غير مشفّر، لذا لا يُستخدم. تصل الرسائل مباشرة أو عبر جهة اتصال فقط.
 talk-relay-plain-ask = اطلب من { $name } استخدام مرحّل https:// أو onion.
 talk-relay-plain-allow = اطلب من { $name } استخدام مرحّل https:// أو onion، أو أضف { $url } إلى المرحّلات في الإعدادات واسمح باتصال غير مشفّر.
-talk-relay-failed = يتعذّر استخدام مرحّل { $name } ({ $address }). { $why }. يواصل torTalk المحاولة، وتصل الرسائل أيضًا حين تكونان على الشبكة نفسها.
+talk-relay-failed = يتعذّر استخدام مرحّل { $name } ({ $address }). { $why }. يواصل torTalk المحاولة.
 talk-not-accepted = طلب الإضافة قيد الانتظار
 talk-moved = تغيّر رقم الأمان: تحقق منه مجددًا
 talk-claimed = شخص آخر يدّعي أنه هو أيضًا: اتصل به واسأله
@@ -49,6 +50,7 @@ talk-no-hits = لا نتائج
 talk-is-it = التحقق من { $name }
 talk-rename = إعادة التسمية
 talk-mute = كتم الصوت
+talk-mark-read = تعليم كمقروءة
 talk-unmute = إلغاء كتم الصوت
 talk-block = حظر
 talk-unblock = إلغاء الحظر
@@ -65,7 +67,7 @@ talk-missing = { $count ->
 }
 talk-late = أُرسلت { $written }، واستُلمت { $came }
 talk-newer-version = تحتاج هذه الرسالة إلى إصدار أحدث من torTalk
-talk-asked-them = أرسلت طلب إضافة إلى { $name }
+talk-asked-them = طلب إضافة إلى { $name }
 talk-asked-me = أرسل إليك { $name } طلب إضافة
 talk-you = أنت
 talk-said = { $name }: { $text }، { $time }
@@ -150,7 +152,7 @@ talk-step-no-room = لا يقبل المرحّل الآن شيئًا آخر إل
 talk-step-stopped = أُوقف الإرسال
 talk-step-gave-up = لا خبر من { $name } منذ 90 يومًا
 
-talk-next-nobody = لم يحملها أحد بعد
+talk-next-nobody = لم يؤكد أحد استلامها بعد
 talk-next-key = تنطلق عندما يصل خبر من جهاز { $name }
 talk-next-accept = تنطلق عندما يقبلك { $name }
 talk-next-met = بانتظار أن يوصلها { $carrier } إلى { $name }، إن كان كل منهما جهة اتصال للآخر

@@ -43,6 +43,7 @@ people-add-theirs = Einladung eingeben
 people-add-mine-text = Wer das scannt, kann dir eine Kontaktanfrage senden.
 people-add-mine-near = Wer das scannt, kann dir eine Kontaktanfrage senden, solange ihr im selben Netzwerk seid.
 people-add-mine-hidden = Diese Einladung kann gerade niemand nutzen: Du hast kein Relay, und Fremde in der Nähe sehen dich nicht.
+people-add-mine-forbidden = Diese Einladung kann gerade niemand nutzen: Der Schutz erlaubt keine Verbindung zu deinem Relay, und Fremde in der Nähe sehen dich nicht.
 people-add-mine-plain = Dein Relay ist unverschlüsselt. Wer in einem anderen Netz ist, muss es selbst hinzufügen, um dich zu erreichen.
 people-add-theirs-text = Füg die Einladung ein, die du bekommen hast, oder scanne sie.
 people-code-name = Deine Einladung als QR-Code

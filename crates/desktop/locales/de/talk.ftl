@@ -2,13 +2,14 @@
 
 talk-here = Verbunden
 talk-away-friends = Nicht da · Nachrichten warten auf sie oder einen gemeinsamen Kontakt
+talk-away-onion = Nicht verbunden · ohne Relay braucht auch dein Kontakt den Schutz
 talk-away-relay = Nicht da · Nachrichten gehen an das Relay
 talk-away-relay-untried = Nicht da · torTalk versucht es über ihr Relay
 talk-away-relay-failed = Nicht da · ihr Relay ist nicht nutzbar
 talk-relay-plain = Das Relay von { $name } ({ $address }) ist unverschlüsselt und wird nicht genutzt. Nachrichten kommen nur direkt oder über einen Kontakt an.
 talk-relay-plain-ask = Bitte { $name }, ein https://- oder Onion-Relay zu nutzen.
 talk-relay-plain-allow = Bitte { $name }, ein https://- oder Onion-Relay zu nutzen, oder füge { $url } in den Einstellungen unter Relays hinzu und erlaube eine unverschlüsselte Verbindung.
-talk-relay-failed = Das Relay von { $name } ({ $address }) ist nicht nutzbar. { $why }. torTalk versucht es weiter; Nachrichten kommen auch an, wenn ihr im selben Netz seid.
+talk-relay-failed = Das Relay von { $name } ({ $address }) ist nicht nutzbar. { $why }. torTalk versucht es weiter.
 talk-not-accepted = Kontaktanfrage ausstehend
 talk-moved = Sicherheitsnummer geändert: bitte erneut überprüfen
 talk-claimed = Noch jemand gibt sich für diese Person aus: Ruf sie an und frag
@@ -45,6 +46,7 @@ talk-no-hits = Keine Ergebnisse
 talk-is-it = { $name } überprüfen
 talk-rename = Umbenennen
 talk-mute = Stummschalten
+talk-mark-read = Als gelesen markieren
 talk-unmute = Stummschaltung aufheben
 talk-block = Blockieren
 talk-unblock = Nicht mehr blockieren
@@ -57,7 +59,7 @@ talk-missing = { $count ->
 }
 talk-late = Gesendet { $written }, empfangen { $came }
 talk-newer-version = Diese Nachricht braucht ein neueres torTalk
-talk-asked-them = Du hast { $name } eine Kontaktanfrage gesendet
+talk-asked-them = Kontaktanfrage an { $name }
 talk-asked-me = { $name } hat dir eine Kontaktanfrage gesendet
 talk-you = Du
 talk-said = { $name }: { $text }, { $time }
@@ -124,7 +126,7 @@ talk-step-no-room = Das Relay nimmt gerade nichts mehr für { $name } an
 talk-step-stopped = Das Senden wurde gestoppt
 talk-step-gave-up = Seit 90 Tagen nichts von { $name } gehört
 
-talk-next-nobody = Noch hat sie niemand mitgenommen
+talk-next-nobody = Noch hat niemand die Annahme bestätigt
 talk-next-key = Sie geht los, sobald sich das Gerät von { $name } wieder meldet
 talk-next-accept = Sie geht los, sobald { $name } dich angenommen hat
 talk-next-met = Wartet darauf, dass { $carrier } sie an { $name } weitergibt, falls beide Kontakte sind

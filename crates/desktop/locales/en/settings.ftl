@@ -199,7 +199,7 @@ settings-tor-running = Connected, using Tor at { $at }
 settings-tor-fails = Not connected
 # Whether contacts can connect to the user's onion service.
 settings-service = Connections without a relay
-settings-service-up = Contacts who have your onion address can reach you through Tor.
+settings-service-up = Contacts who have Safety on and your onion address can reach you through Tor.
 settings-service-soon = Contacts will be able to reach you through Tor soon.
 settings-service-relays = Contacts can reach you only through relays, because the Tor program that torTalk is using does not allow incoming connections.
 settings-last-error = Last error

@@ -3,6 +3,7 @@
 # Status line below the contact's name. "Away" means that there is no direct connection.
 talk-here = Connected
 talk-away-friends = Away · messages wait for them or a mutual contact
+talk-away-onion = Not connected · without a relay, they need Safety on too
 # A relay is a server that stores messages until the recipient is online.
 talk-away-relay = Away · messages go to their relay
 talk-away-relay-untried = Away · torTalk will try their relay
@@ -10,7 +11,7 @@ talk-away-relay-failed = Away · their relay cannot be used
 talk-relay-plain = { $name }'s relay ({ $address }) is not encrypted, so it is not used. Messages arrive only directly or through a contact.
 talk-relay-plain-ask = Ask { $name } to use an https:// or onion relay.
 talk-relay-plain-allow = Ask { $name } to use an https:// or onion relay, or add { $url } under Relays in Settings and allow an unencrypted connection.
-talk-relay-failed = { $name }'s relay ({ $address }) cannot be used. { $why }. torTalk keeps trying; messages also arrive when you are on the same network.
+talk-relay-failed = { $name }'s relay ({ $address }) cannot be used. { $why }. torTalk keeps trying.
 talk-not-accepted = Contact request pending
 talk-moved = Safety number changed: verify it again
 talk-claimed = Someone else also claims this identity: call your contact to check
@@ -50,6 +51,7 @@ talk-no-hits = No results
 talk-is-it = Verify { $name }
 talk-rename = Rename
 talk-mute = Mute
+talk-mark-read = Mark as read
 talk-unmute = Unmute
 talk-block = Block
 talk-unblock = Unblock
@@ -64,7 +66,7 @@ talk-missing = { $count ->
 # Timestamps of a delayed message.
 talk-late = Sent { $written }, received { $came }
 talk-newer-version = This message needs a newer version of torTalk
-talk-asked-them = You sent { $name } a contact request
+talk-asked-them = Contact request to { $name }
 talk-asked-me = { $name } sent you a contact request
 talk-you = You
 # Screen reader label of a message: sender, text, time.
@@ -139,7 +141,7 @@ talk-step-stopped = Sending was stopped
 talk-step-gave-up = No word from { $name } in 90 days
 
 # Last line of the delivery details: the step that is still pending.
-talk-next-nobody = Not handed to anyone yet
+talk-next-nobody = No one has confirmed taking it yet
 talk-next-key = Will be sent when { $name }'s device is reachable again
 talk-next-accept = Will be sent when { $name } accepts your request
 talk-next-met = Waiting for { $carrier } to pass it on to { $name }, if they are contacts

@@ -43,6 +43,7 @@ people-add-theirs = Introducir invitación
 people-add-mine-text = Quien escanee esto podrá enviarte una solicitud de contacto.
 people-add-mine-near = Quien escanee esto podrá enviarte una solicitud de contacto mientras estén en la misma red.
 people-add-mine-hidden = Nadie puede usar esta invitación ahora: no tienes relé y los desconocidos cercanos no pueden verte.
+people-add-mine-forbidden = Nadie puede usar esta invitación ahora: Seguridad no permite conectar con tu relé y los desconocidos cercanos no pueden verte.
 people-add-mine-plain = Tu relé no está cifrado. Quien esté en otra red debe añadirlo para poder contactarte.
 people-add-theirs-text = Pega la invitación que te han enviado o escanéala.
 people-code-name = Tu invitación como código QR

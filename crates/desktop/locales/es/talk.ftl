@@ -2,13 +2,14 @@
 
 talk-here = Conectado
 talk-away-friends = Ausente · los mensajes esperan a esta persona o a un contacto común
+talk-away-onion = Sin conexión · sin relé, también necesita activar Seguridad
 talk-away-relay = Ausente · los mensajes van a su relé
 talk-away-relay-untried = Ausente · torTalk probará su relé
 talk-away-relay-failed = Ausente · su relé no se puede usar
 talk-relay-plain = El relé de { $name } ({ $address }) no está cifrado, así que no se usa. Los mensajes solo llegan directamente o por un contacto.
 talk-relay-plain-ask = Pide a { $name } que use un relé https:// u onion.
 talk-relay-plain-allow = Pide a { $name } que use un relé https:// u onion, o añade { $url } en Relés, en los ajustes, y permite una conexión sin cifrar.
-talk-relay-failed = El relé de { $name } ({ $address }) no se puede usar. { $why }. torTalk sigue intentándolo; los mensajes también llegan si estáis en la misma red.
+talk-relay-failed = El relé de { $name } ({ $address }) no se puede usar. { $why }. torTalk sigue intentándolo.
 talk-not-accepted = Solicitud de contacto pendiente
 talk-moved = El número de seguridad ha cambiado: verifícalo de nuevo
 talk-claimed = Alguien más dice ser esta persona: llámala y pregunta
@@ -45,6 +46,7 @@ talk-no-hits = Sin resultados
 talk-is-it = Verificar a { $name }
 talk-rename = Cambiar nombre
 talk-mute = Silenciar
+talk-mark-read = Marcar como leído
 talk-unmute = Dejar de silenciar
 talk-block = Bloquear
 talk-unblock = Desbloquear
@@ -57,7 +59,7 @@ talk-missing = { $count ->
 }
 talk-late = Enviado: { $written }; recibido: { $came }
 talk-newer-version = Este mensaje necesita un torTalk más nuevo
-talk-asked-them = Enviaste una solicitud de contacto a { $name }
+talk-asked-them = Solicitud de contacto para { $name }
 talk-asked-me = { $name } te envió una solicitud de contacto
 talk-you = Tú
 talk-said = { $name }: { $text }, { $time }
@@ -124,7 +126,7 @@ talk-step-no-room = El relé no admite ahora nada más para { $name }
 talk-step-stopped = Se detuvo el envío
 talk-step-gave-up = Sin noticias de { $name } en 90 días
 
-talk-next-nobody = Aún no se lo ha llevado nadie
+talk-next-nobody = Nadie ha confirmado aún su recepción
 talk-next-key = Saldrá cuando vuelva a saberse del dispositivo de { $name }
 talk-next-accept = Saldrá cuando { $name } te acepte
 talk-next-met = Esperando a que { $carrier } se lo entregue a { $name }, si son contactos

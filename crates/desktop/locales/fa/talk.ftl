@@ -2,13 +2,14 @@
 
 talk-here = متصل
 talk-away-friends = متصل نیست · پیام‌ها منتظر او یا یک مخاطب مشترک می‌مانند
+talk-away-onion = متصل نیست · بدون رله، او هم باید ایمنی را روشن کند
 talk-away-relay = متصل نیست · پیام‌ها به رله او می‌روند
 talk-away-relay-untried = متصل نیست · torTalk رله او را امتحان می‌کند
 talk-away-relay-failed = متصل نیست · رله او قابل استفاده نیست
 talk-relay-plain = رله { $name } ({ $address }) رمزگذاری نشده و به کار نمی‌رود. پیام‌ها فقط مستقیم یا از راه یک مخاطب می‌رسند.
 talk-relay-plain-ask = از { $name } بخواهید از رله https:// یا onion استفاده کند.
 talk-relay-plain-allow = از { $name } بخواهید از رله https:// یا onion استفاده کند، یا { $url } را در بخش رله‌های تنظیمات بیفزایید و اتصال بدون رمزگذاری را مجاز کنید.
-talk-relay-failed = رله { $name } ({ $address }) قابل استفاده نیست. { $why }. torTalk باز هم تلاش می‌کند؛ اگر در یک شبکه باشید هم پیام‌ها می‌رسند.
+talk-relay-failed = رله { $name } ({ $address }) قابل استفاده نیست. { $why }. torTalk باز هم تلاش می‌کند.
 talk-not-accepted = درخواست مخاطب در انتظار پاسخ
 talk-moved = شماره ایمنی تغییر کرده است: دوباره تأیید کنید
 talk-claimed = کس دیگری هم می‌گوید که اوست: تلفن بزنید و بپرسید
@@ -45,6 +46,7 @@ talk-no-hits = نتیجه‌ای پیدا نشد
 talk-is-it = تأیید { $name }
 talk-rename = تغییر نام
 talk-mute = بی‌صدا کردن
+talk-mark-read = علامت‌گذاری به‌عنوان خوانده‌شده
 talk-unmute = باصدا کردن
 talk-block = مسدود کردن
 talk-unblock = رفع مسدودی
@@ -57,7 +59,7 @@ talk-missing = { $count ->
 }
 talk-late = ارسال { $written }، دریافت { $came }
 talk-newer-version = این پیام به نسخه تازه‌تر torTalk نیاز دارد
-talk-asked-them = برای { $name } درخواست مخاطب فرستادید
+talk-asked-them = درخواست مخاطب برای { $name }
 talk-asked-me = { $name } برای شما درخواست مخاطب فرستاد
 talk-you = شما
 talk-said = { $name }: { $text }، { $time }
@@ -123,7 +125,7 @@ talk-step-no-room = رله اکنون چیز دیگری برای { $name } نم�
 talk-step-stopped = ارسال متوقف شد
 talk-step-gave-up = 90 روز است که خبری از { $name } نیست
 
-talk-next-nobody = هنوز کسی آن را با خود نبرده است
+talk-next-nobody = هنوز کسی دریافت آن را تأیید نکرده است
 talk-next-key = وقتی از دستگاه { $name } دوباره خبری برسد، راه می‌افتد
 talk-next-accept = وقتی { $name } شما را بپذیرد، راه می‌افتد
 talk-next-met = در انتظار اینکه { $carrier } آن را به { $name } برساند، اگر مخاطب یکدیگر باشند

@@ -2,13 +2,14 @@
 
 talk-here = ချိတ်ဆက်ထားသည်
 talk-away-friends = မချိတ်ဆက်ထားပါ · စာများက သူ သို့မဟုတ် ဘုံအဆက်အသွယ်ကို စောင့်သည်
+talk-away-onion = မချိတ်ဆက်ထားပါ · ရီလေးမရှိလျှင် သူလည်း လုံခြုံရေး ဖွင့်ရန် လိုသည်
 talk-away-relay = မချိတ်ဆက်ထားပါ · စာများ သူ့ရီလေးသို့ သွားမည်
 talk-away-relay-untried = မချိတ်ဆက်ထားပါ · torTalk က သူ့ရီလေးကို စမ်းကြည့်မည်
 talk-away-relay-failed = မချိတ်ဆက်ထားပါ · သူ့ရီလေးကို သုံးမရပါ
 talk-relay-plain = { $name } ၏ ရီလေး ({ $address }) ကို ကုဒ်ဝှက်မထားသဖြင့် မသုံးပါ။ စာများ တိုက်ရိုက် သို့မဟုတ် အဆက်အသွယ်မှတစ်ဆင့်သာ ရောက်သည်။
 talk-relay-plain-ask = https:// သို့မဟုတ် onion ရီလေး သုံးရန် { $name } ကို ပြောပါ။
 talk-relay-plain-allow = https:// သို့မဟုတ် onion ရီလေး သုံးရန် { $name } ကို ပြောပါ၊ သို့မဟုတ် ဆက်တင်ရှိ ရီလေးများတွင် { $url } ကို ထည့်ပြီး ကုဒ်မဝှက်သောချိတ်ဆက်မှုကို ခွင့်ပြုပါ။
-talk-relay-failed = { $name } ၏ ရီလေး ({ $address }) ကို သုံးမရပါ။ { $why }။ torTalk က ဆက်ကြိုးစားနေသည်။ ကွန်ရက်တစ်ခုတည်းပေါ်ရောက်လျှင်လည်း စာများ ရောက်မည်။
+talk-relay-failed = { $name } ၏ ရီလေး ({ $address }) ကို သုံးမရပါ။ { $why }။ torTalk က ဆက်ကြိုးစားနေသည်။
 talk-not-accepted = တောင်းဆိုချက် စောင့်ဆိုင်းဆဲ
 talk-moved = လုံခြုံရေးနံပါတ် ပြောင်းသွားသည်။ ထပ်အတည်ပြုပါ
 talk-claimed = တခြားသူကလည်း သူဖြစ်သည်ဟု ပြောနေသည်။ ဖုန်းဆက်၍ မေးပါ
@@ -44,6 +45,7 @@ talk-no-hits = ရလဒ် မရှိပါ
 talk-is-it = { $name } ကို အတည်ပြုရန်
 talk-rename = အမည်ပြောင်းရန်
 talk-mute = အသံပိတ်ရန်
+talk-mark-read = ဖတ်ပြီးဟု မှတ်မည်
 talk-unmute = အသံပြန်ဖွင့်ရန်
 talk-block = ပိတ်ဆို့ရန်
 talk-unblock = ပြန်ဖွင့်ပေးရန်
@@ -55,7 +57,7 @@ talk-missing = { $count ->
 }
 talk-late = { $written } တွင် ပို့ပြီး { $came } တွင် ရောက်သည်
 talk-newer-version = ဒီစာအတွက် ပိုသစ်သော torTalk လိုသည်
-talk-asked-them = { $name } ကို အဆက်အသွယ် ဖြစ်ရန် သင် တောင်းထားသည်
+talk-asked-them = { $name } ထံ အဆက်အသွယ် တောင်းဆိုချက်
 talk-asked-me = { $name } က အဆက်အသွယ် ဖြစ်ရန် တောင်းထားသည်
 talk-you = သင်
 talk-said = { $name }: { $text }၊ { $time }
@@ -117,7 +119,7 @@ talk-step-no-room = ရီလေးသည် { $name } အတွက် ယခု
 talk-step-stopped = ပို့ခြင်း ရပ်လိုက်သည်
 talk-step-gave-up = ရက် 90 အတွင်း { $name } ဆီက ဘာမှ မကြားရပါ
 
-talk-next-nobody = ဘယ်သူမှ မယူသွားသေးပါ
+talk-next-nobody = လက်ခံရရှိကြောင်း မည်သူမျှ အတည်မပြုရသေးပါ
 talk-next-key = { $name } ၏ စက်ဆီက ပြန်ကြားရလျှင် ထွက်မည်
 talk-next-accept = { $name } က သင့်ကို လက်ခံပြီးလျှင် ထွက်မည်
 talk-next-met = { $carrier } က { $name } ထံ ပို့ပေးရန် စောင့်နေသည် (အချင်းချင်း အဆက်အသွယ် ဖြစ်မှသာ)

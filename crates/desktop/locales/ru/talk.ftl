@@ -2,13 +2,14 @@
 
 talk-here = На связи
 talk-away-friends = Нет связи · сообщения ждут собеседника или общего знакомого
+talk-away-onion = Нет связи · без релея собеседнику тоже нужно включить Защиту
 talk-away-relay = Нет связи · сообщения идут на релей
 talk-away-relay-untried = Нет связи · torTalk попробует релей собеседника
 talk-away-relay-failed = Нет связи · релей собеседника недоступен
 talk-relay-plain = Релей контакта { $name } ({ $address }) не шифрует соединение и не используется. Сообщения доходят только напрямую или через знакомых.
 talk-relay-plain-ask = Попросите { $name } использовать релей https:// или onion.
 talk-relay-plain-allow = Попросите { $name } использовать релей https:// или onion либо добавьте { $url } в настройках в разделе «Релеи» и разрешите незашифрованное соединение.
-talk-relay-failed = Релей контакта { $name } ({ $address }) недоступен. { $why }. torTalk продолжает попытки; сообщения дойдут и тогда, когда вы окажетесь в одной сети.
+talk-relay-failed = Релей контакта { $name } ({ $address }) недоступен. { $why }. torTalk продолжает попытки.
 talk-not-accepted = Запрос ещё не принят
 talk-moved = Код безопасности изменился: проверьте его снова
 talk-claimed = Кто-то ещё выдаёт себя за этого человека: позвоните и спросите
@@ -47,6 +48,7 @@ talk-no-hits = Ничего не найдено
 talk-is-it = Проверить: { $name }
 talk-rename = Переименовать
 talk-mute = Без звука
+talk-mark-read = Отметить как прочитанное
 talk-unmute = Включить звук
 talk-block = Заблокировать
 talk-unblock = Разблокировать
@@ -61,7 +63,7 @@ talk-missing = { $count ->
 }
 talk-late = Отправлено: { $written }, получено: { $came }
 talk-newer-version = Для этого сообщения нужна более новая версия torTalk
-talk-asked-them = Вы отправили запрос на добавление: { $name }
+talk-asked-them = Запрос на добавление для: { $name }
 talk-asked-me = Запрос на добавление от { $name }
 talk-you = Вы
 talk-said = { $name }: { $text }, { $time }
@@ -139,7 +141,7 @@ talk-step-no-room = Релей пока больше ничего не прин�
 talk-step-stopped = Отправка остановлена
 talk-step-gave-up = Нет вестей от { $name } уже 90 дней
 
-talk-next-nobody = Его ещё никто не взял с собой
+talk-next-nobody = Получение пока никто не подтвердил
 talk-next-key = Уйдёт, когда устройство { $name } снова даст о себе знать
 talk-next-accept = Уйдёт, когда { $name } примет ваш запрос
 talk-next-met = Ожидание передачи: { $carrier } → { $name }, если они в контактах друг у друга

@@ -43,6 +43,7 @@ people-add-theirs = 输入邀请码
 people-add-mine-text = 扫描此码的人可以向你发送联系人请求。
 people-add-mine-near = 扫描此码的人与你在同一网络时，可以向你发送联系人请求。
 people-add-mine-hidden = 目前无人能使用此邀请：你没有中继，附近的陌生人也看不到你。
+people-add-mine-forbidden = 目前无人能使用此邀请：防护不允许连接你的中继，附近的陌生人也看不到你。
 people-add-mine-plain = 你的中继未加密。其他网络上的人必须自行添加它才能联系你。
 people-add-theirs-text = 粘贴对方发来的邀请码，或者扫一扫。
 people-code-name = 你的邀请码（二维码）

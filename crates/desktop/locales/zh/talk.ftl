@@ -2,13 +2,14 @@
 
 talk-here = 已连接
 talk-away-friends = 未连接 · 消息会等待对方或共同联系人出现
+talk-away-onion = 未连接 · 没有中继时，对方也需要开启防护
 talk-away-relay = 未连接 · 消息将发往对方的中继
 talk-away-relay-untried = 未连接 · torTalk 会尝试对方的中继
 talk-away-relay-failed = 未连接 · 无法使用对方的中继
 talk-relay-plain = { $name } 的中继（{ $address }）未加密，因此不会使用。消息只能直接送达或经联系人转交。
 talk-relay-plain-ask = 请让 { $name } 改用 https:// 或 onion 中继。
 talk-relay-plain-allow = 请让 { $name } 改用 https:// 或 onion 中继，或者在设置的“中继”中添加 { $url } 并允许未加密连接。
-talk-relay-failed = 无法使用 { $name } 的中继（{ $address }）。{ $why }。torTalk 会继续尝试；你们在同一网络时消息也能送达。
+talk-relay-failed = 无法使用 { $name } 的中继（{ $address }）。{ $why }。torTalk 会继续尝试。
 talk-not-accepted = 联系人请求待接受
 talk-moved = 安全码已更改：请重新验证
 talk-claimed = 还有别人自称是这个人：打电话问问
@@ -44,6 +45,7 @@ talk-no-hits = 无结果
 talk-is-it = 验证 { $name }
 talk-rename = 重命名
 talk-mute = 静音
+talk-mark-read = 标为已读
 talk-unmute = 取消静音
 talk-block = 屏蔽
 talk-unblock = 取消屏蔽
@@ -55,7 +57,7 @@ talk-missing = { $count ->
 }
 talk-late = { $written } 发送，{ $came } 收到
 talk-newer-version = 要用更新版本的 torTalk 才能看这条消息
-talk-asked-them = 你向 { $name } 发送了联系人请求
+talk-asked-them = 发给 { $name } 的联系人请求
 talk-asked-me = { $name } 向你发送了联系人请求
 talk-you = 你
 talk-said = { $name }：{ $text }，{ $time }
@@ -117,7 +119,7 @@ talk-step-no-room = 中继目前不再接收给 { $name } 的消息
 talk-step-stopped = 已停止发送
 talk-step-gave-up = 已有 90 天没有 { $name } 的音信
 
-talk-next-nobody = 还没有人带上它
+talk-next-nobody = 还没有人确认收到
 talk-next-key = 再有 { $name } 的设备的音信时，它就会出发
 talk-next-accept = { $name } 接受你之后，它就会出发
 talk-next-met = 等待 { $carrier } 转交给 { $name }（需双方互为联系人）

@@ -11,7 +11,9 @@ mod surface;
 pub use avatar::{AvatarSeed, avatar, online_dot};
 pub use button::{ButtonKind, button, check_mark, icon_button, switch};
 pub use field::{Field, enter_pressed, select_all};
-pub use labels::{Anchor, galley, label, line, line_label, paint, tooltip, wrapped_label};
+pub use labels::{
+    Anchor, galley, label, line, line_label, paint, result_label, reveal, tooltip, wrapped_label,
+};
 pub use rows::{
     MenuIcon, badge, choice_row, group, list_row, menu_row, menu_separator, progress, row,
     row_button, segmented_control, switch_row,

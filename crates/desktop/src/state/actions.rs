@@ -61,8 +61,10 @@ pub enum Action {
     LoadPage(PersonId, PageDirection),
     /// Jump to the newest message of a conversation, which is not loaded.
     JumpToLatest(PersonId),
-    /// Mark this message as read, along with the unread ones directly above it.
+    /// Mark the message at this row as read.
     MarkRead(PersonId, u64),
+    /// Mark the loaded messages of a conversation as read, at the user's request.
+    MarkAllRead(PersonId),
     /// Fetch the carriers of a message.
     FetchCarriers(String),
     /// Show the delivery details of a message.
@@ -235,7 +237,11 @@ impl State {
             }
             Action::Lock => self.lock(),
             Action::Erase => self.after_saving_notes(Effect::Erase),
-            Action::Message(who, action) => self.handle_message_action(who, action),
+            Action::Message(who, action) => {
+                let effects = self.handle_message_action(who, action);
+                self.record_replies();
+                effects
+            }
             Action::Conversation(who, action) => self.handle_conversation_action(who, action),
             Action::Platform(machine) => self.handle_platform_command(machine),
             Action::ChangePassphrase { old, new } => {
@@ -275,7 +281,8 @@ impl State {
             }
             Action::LoadPage(who, toward) => self.request_page(&who, toward),
             Action::JumpToLatest(who) => self.load_latest(&who),
-            Action::MarkRead(who, row) => self.mark_read(&who, row),
+            Action::MarkRead(who, row) => self.mark_read(&who, |other| other == row),
+            Action::MarkAllRead(who) => self.mark_read(&who, |_| true),
             Action::FetchCarriers(id) => {
                 vec![Effect::Request(Request::Item { id }, RequestTag::Carriers)]
             }
@@ -446,14 +453,19 @@ impl State {
         orders
     }
 
-    /// Forgets everything that came from the profile, and withdraws its notifications.
-    pub(super) fn forget_profile(&mut self, stage: ProfileStage) -> Vec<Effect> {
-        let mut orders = self.reset_scan();
+    /// Withdraws every notification that the profile may have caused.
+    pub(super) fn withdraw_notifications(&self) -> Vec<Effect> {
         let requesters = self.requests.iter().map(|request| PersonId::new(&request.identity));
         // A reaction notifies without being unread.
         let senders = self.people.values().filter(|one| one.unread > 0 || one.chat.last.is_some());
         let senders = senders.map(|person| person.id.clone());
-        orders.extend(senders.chain(requesters).map(Effect::WithdrawNotification));
+        senders.chain(requesters).map(Effect::WithdrawNotification).collect()
+    }
+
+    /// Forgets everything that came from the profile, and withdraws its notifications.
+    pub(super) fn forget_profile(&mut self, stage: ProfileStage) -> Vec<Effect> {
+        let mut orders = self.reset_scan();
+        orders.extend(self.withdraw_notifications());
         orders.push(Effect::Platform(PlatformCommand::DiscardSheet));
         *self = Self {
             stage,
@@ -496,6 +508,9 @@ impl State {
             }
             Dialog::Add | Dialog::Palette => {
                 orders.push(Effect::Request(Request::Address, RequestTag::Address));
+                // The routes to the relays decide who can use the invite.
+                let routes = Effect::Request(Request::Safety, RequestTag::Safety);
+                orders.extend(self.safety.on.then_some(routes));
             }
             _ => {}
         }
@@ -594,6 +609,7 @@ impl State {
     /// Returns the effect that saves the notes, if they have changed. Called periodically and
     /// before the window closes.
     pub fn write_notes(&mut self) -> Option<Effect> {
+        self.record_replies();
         if self.stage != ProfileStage::Open || !std::mem::take(&mut self.notes.changed) {
             return None;
         }

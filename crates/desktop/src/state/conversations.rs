@@ -2,9 +2,9 @@
 
 use std::path::PathBuf;
 
-use tortalk_node::control::protocol::Request;
+use tortalk_node::control::protocol::{Request, TimelineItem};
 
-use super::{Effect, Page, Person, PersonId, PlatformCommand, RequestTag, State};
+use super::{Effect, LoadState, Page, Person, PersonId, PlatformCommand, RequestTag, State};
 
 /// An action on a conversation.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -60,6 +60,25 @@ pub struct ExportJob {
 }
 
 impl State {
+    /// Returns the message that the chat list shows for a conversation. The last one stored is not
+    /// the newest if it came late.
+    pub fn preview_of<'a>(&'a self, person: &'a Person) -> Option<&'a TimelineItem> {
+        let last = person.chat.last.as_deref()?;
+        let thread = self.threads.get(&person.id).filter(|_| last.message.late);
+        let at_end = thread.filter(|thread| thread.newer == LoadState::Complete);
+        at_end.and_then(|thread| thread.messages.back()).or(Some(last))
+    }
+
+    /// Loads the conversations whose preview needs the order of their messages.
+    pub(super) fn load_late_previews(&mut self) -> Vec<Effect> {
+        let is_late = |person: &&Person| {
+            person.chat.last.as_ref().is_some_and(|last| last.message.late)
+                && !self.threads.contains_key(&person.id)
+        };
+        let late: Vec<_> = self.people.values().filter(is_late).map(|one| one.id.clone()).collect();
+        late.iter().flat_map(|who| self.catch_up(who)).collect()
+    }
+
     /// Returns a contact, or the other party of "Note to self".
     pub fn person(&self, id: &PersonId) -> Option<&Person> {
         if id.is_note_to_self() { Some(&self.note_to_self.0) } else { self.people.get(id) }

@@ -21,6 +21,7 @@ impl State {
     /// Handles a backend event and returns the resulting effects.
     pub fn handle_event(&mut self, news: BackendEvent) -> Vec<Effect> {
         let mut effects = self.apply_event(news);
+        self.record_replies();
         if std::mem::take(&mut self.lock_is_pending) && self.can_lock() {
             effects.extend(self.handle_action(Action::Lock));
         }
@@ -33,8 +34,10 @@ impl State {
                 self.forget_profile(ProfileStage::Erasing)
             }
             BackendEvent::Stage(stage) => {
+                // A shared node has stopped. The state stays, because it may have unsaved drafts.
+                let is_locked = matches!(stage, ProfileStage::Locked { .. });
                 (self.stage, self.migration) = (stage, None);
-                Vec::new()
+                if is_locked { self.withdraw_notifications() } else { Vec::new() }
             }
             BackendEvent::Migration(percent) => {
                 self.migration = Some(percent);
@@ -219,6 +222,7 @@ impl State {
             NodeEvent::Contact { contact } => contact.identity == who.as_str(),
             NodeEvent::ContactRequest { .. }
             | NodeEvent::ContactRelay {}
+            | NodeEvent::Safety(_)
             | NodeEvent::RelayUp { .. }
             | NodeEvent::RelayDown { .. }
             | NodeEvent::Missed { .. } => true,
@@ -526,6 +530,7 @@ impl State {
             }
             (RequestTag::Chats, Response::Conversations { conversations }) => {
                 conversations.into_iter().for_each(|line| self.on_conversation(line));
+                return self.load_late_previews();
             }
             (RequestTag::Chats, Response::Conversation { conversation }) => {
                 self.on_conversation(*conversation);
@@ -557,6 +562,7 @@ impl State {
                     self.notes = stored;
                 }
                 self.follow_key_changes();
+                return self.resume_replies();
             }
             (RequestTag::Page(who, toward, asked, _), Response::Timeline { items }) => {
                 self.threads.entry(who.clone()).or_default().finish_jump();

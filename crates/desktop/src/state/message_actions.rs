@@ -147,6 +147,29 @@ impl State {
         Vec::new()
     }
 
+    /// Copies the targets of the replies in progress to the notes.
+    pub(super) fn record_replies(&mut self) {
+        let replies = self.composing.iter().filter_map(|(who, composing)| {
+            Some((who.as_str().to_owned(), composing.reply.as_ref()?.message_id.clone()))
+        });
+        let replies = replies.collect();
+        self.notes.changed |= self.notes.replies != replies;
+        self.notes.replies = replies;
+    }
+
+    /// Resumes the replies in the notes, and requests the messages that they quote.
+    pub(super) fn resume_replies(&mut self) -> Vec<Effect> {
+        let mut effects = Vec::new();
+        for (who, id) in &self.notes.replies {
+            let who = PersonId::new(who);
+            let reply = &mut self.composing.entry(who.clone()).or_default().reply;
+            reply.get_or_insert_default().message_id.clone_from(id);
+            let tag = RequestTag::Recheck(who, id.clone());
+            effects.push(Effect::Request(Request::Item { id: id.clone() }, tag));
+        }
+        effects
+    }
+
     /// Returns the request that sends the composer's text, as a reply if it is one.
     pub(super) fn send_draft(&mut self, to: PersonId, text: String) -> Effect {
         match self.composing.get_mut(&to).and_then(|composing| composing.reply.take()) {

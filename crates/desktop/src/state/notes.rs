@@ -18,6 +18,9 @@ pub(super) const KEY: &str = "window";
 pub struct Notes {
     /// Unsent drafts, by identity.
     pub drafts: BTreeMap<String, String>,
+    /// The id of the message that each draft replies to, by identity. Its text is not copied here,
+    /// because it may be deleted while the app is closed.
+    pub replies: BTreeMap<String, String>,
     /// Identities of muted contacts.
     pub muted: BTreeSet<String>,
     /// The self-chosen names of blocked strangers, by identity. The node stores no name for them.

@@ -95,15 +95,18 @@ impl State {
         orders
     }
 
-    /// Marks the message at `row` and the unread run above it as read. Unread messages further up
-    /// arrived late, and stay unread until they are in view.
-    pub(super) fn mark_read(&mut self, who: &PersonId, row: u64) -> Vec<Effect> {
+    /// Marks the loaded messages whose rows are `chosen` as read. Those that the user has skipped
+    /// stay unread, because their sender would be told that they were read.
+    pub(super) fn mark_read(
+        &mut self,
+        who: &PersonId,
+        chosen: impl Fn(u64) -> bool,
+    ) -> Vec<Effect> {
         let Some(thread) = self.threads.get_mut(who) else { return Vec::new() };
         let mut orders = Vec::new();
-        let from = thread.messages.iter().rposition(|item| item.message.row == row);
-        let upward = thread.messages.iter_mut().take(from.map_or(0, |from| from + 1)).rev();
-        let upward = upward.map(|item| &mut item.message);
-        for message in upward.take_while(|message| message.read == Some(false)) {
+        let messages = thread.messages.iter_mut().map(|item| &mut item.message);
+        for message in messages.filter(|message| message.read == Some(false) && chosen(message.row))
+        {
             message.read = Some(true);
             let request = Request::MarkRead { id: message.message_id.clone() };
             orders.push(Effect::Request(request, RequestTag::Read(who.clone())));

@@ -38,6 +38,8 @@ impl State {
         }
         if self.threads.contains_key(&who) {
             orders.extend(self.catch_up(&who));
+        } else {
+            orders.extend(self.load_late_previews());
         }
         orders
     }
@@ -164,6 +166,8 @@ impl State {
 
     /// Applies the current state of a message whose events may have been missed.
     pub(super) fn on_rechecked(&mut self, item: &TimelineItem) -> Vec<Effect> {
+        // A reply that was resumed from the notes has no quote yet.
+        self.update_item(&PersonId::new(&item.message.identity), item);
         let change = match item.kind {
             ContentKind::Deleted => MessageChange::Deleted,
             _ if item.edited => MessageChange::Edited,

@@ -72,7 +72,7 @@ pub(super) fn progress(ui: &mut Ui, scene: ViewContext<'_>, out: &mut Vec<Action
 /// Renders the error of the last job.
 pub(super) fn failure(ui: &mut Ui, scene: ViewContext<'_>) {
     if let Some(failure) = scene.state.backup.failure() {
-        widgets::label(
+        widgets::result_label(
             ui,
             Typography::Small,
             theme::of(ui).bad,

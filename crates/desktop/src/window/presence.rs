@@ -16,6 +16,12 @@ pub(super) fn line(t: &Tokens, scene: ViewContext<'_>, person: &Person) -> (&'st
     let relays = scene.state.relays_of(&person.id);
     let is_invisible =
         scene.state.settings.as_ref().is_some_and(|set| set.visibility == Visible::Nobody);
+    let waits_for_tor = is_waiting_for_tor(scene, person);
+    let has_trusted_network = scene.state.safety.networks.iter().any(|network| network.trusted);
+    // A contact in the same room with Safety off is not away, but out of reach.
+    let needs_onion_service = scene.state.safety.on
+        && !has_trusted_network
+        && scene.state.problem_of(&person.id) != Some(ProblemKind::NoOnionAddress);
     if person.id.is_note_to_self() {
         ("chat-notes-status", t.soft)
     } else if person.is_blocked() {
@@ -30,12 +36,14 @@ pub(super) fn line(t: &Tokens, scene: ViewContext<'_>, person: &Person) -> (&'st
         ("talk-here", t.good)
     } else if scene.state.is_offline() && !relays.iter().any(is_up_on_this_host) {
         ("talk-offline", t.warn)
-    } else if is_waiting_for_tor(scene, person) {
+    } else if waits_for_tor && (!has_trusted_network || is_invisible) {
         // req: TOR-53
         ("talk-away-no-tor", t.warn)
     } else if is_invisible && (person.relays == 0 || failed_relay(relays).is_some()) {
         ("talk-invisible", t.warn)
-    } else if person.relays == 0 {
+    } else if person.relays == 0 && needs_onion_service {
+        ("talk-away-onion", t.soft)
+    } else if person.relays == 0 || waits_for_tor {
         ("talk-away-friends", t.soft)
     } else if relays.iter().any(|relay| relay.state == Some(RelayState::Up)) {
         ("talk-away-relay", t.soft)
@@ -60,6 +68,7 @@ pub(super) fn explain_delay(scene: ViewContext<'_>, person: &Person) -> Option<S
             return None;
         }
         ProblemKind::RelaysUnreachable => "doctor-contact-no-relay",
+        ProblemKind::NoOnionAddress => "doctor-contact-no-onion",
         ProblemKind::NewKeyUnconfirmed => "doctor-contact-unconfirmed",
         ProblemKind::NoKey => "doctor-contact-no-key",
         _ => "doctor-contact-unanswered",
@@ -90,7 +99,7 @@ fn explain_relay_failure(scene: ViewContext<'_>, person: &Person) -> Option<Stri
         format!("{why} {remedy}")
     } else {
         let why = describe(scene, relay);
-        let why = why.trim_end_matches(['.', '。', '။']);
+        let why = relay_status::without_full_stop(&why);
         tr!(scene.words, "talk-relay-failed", name = name, address = address, why = why)
     })
 }

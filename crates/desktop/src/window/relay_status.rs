@@ -40,6 +40,11 @@ pub(super) fn describe(
     (scene.words.tr(&format!("settings-relay-{id}")).into_owned(), glyph)
 }
 
+/// Prepares a description for a sentence that adds its own full stop.
+pub(super) fn without_full_stop(description: &str) -> &str {
+    description.trim_end_matches(['.', '。', '။'])
+}
+
 /// Returns the message id suffix that explains why a relay is not used over a connection open to
 /// eavesdropping.
 const fn not_private(state: RelayState, reason: Option<Unreached>) -> &'static str {

@@ -178,7 +178,7 @@ pub fn network(
 ) {
     let mut desk = SettingsContext { scene, memory, out };
     let title = scene.words.tr("settings-network");
-    network::recheck_if_changed(&mut desk);
+    network::recheck_if_changed(ui, &mut desk);
     page::show(ui, rect, &title, &mut desk, network::show);
 }
 

@@ -46,9 +46,10 @@ fn a_quote_follows_its_target_and_leads_to_it() {
     assert!(!alice.shows("Replying to"));
 
     for number in 0..30 {
+        // One at a time, because the view stops at the first of more than it can show.
         bob.send(&format!("Filler {number}."));
+        alice.wait_for(&format!("Bob: Filler {number}."));
     }
-    alice.wait_for("Bob: Filler 29.");
     bob.request(Request::Edit { id: id.clone(), text: "Meet at one".into() });
     bob.request(Request::Reply { id: id.clone(), text: "Note the time".into() });
     alice.wait_for("Quote: Bob: Meet at one");

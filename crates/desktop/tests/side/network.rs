@@ -95,3 +95,17 @@ fn a_hidden_user_is_led_to_the_visibility_setting() {
     click(&mut window, "Change visibility");
     assert_eq!(window.state().state.page, Page::Settings);
 }
+
+#[test]
+fn checks_are_repeated_once_a_changed_network_has_settled() {
+    let mut window = open(examined());
+    let interfaces_here = vec!["lo".into(), "eth7".into()];
+    put_settings(&mut window.state_mut().state, SettingsLine { interfaces_here, ..settings() });
+    // Each step is a quarter of a second.
+    for _ in 0..120 {
+        window.step();
+        window.state_mut().state.findings.busy = false;
+    }
+    let checks = window.state().effects.iter().filter(|effect| **effect == Effect::RunDoctor);
+    assert_eq!(checks.count(), 2);
+}

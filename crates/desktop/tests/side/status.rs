@@ -1,20 +1,22 @@
 //! Status lines claim no more than is true.
 
-use eframe::egui::{Key, Modifiers};
+use eframe::egui::{Key, Modifiers, vec2};
+use egui_kittest::kittest::Queryable as _;
 use serde_json::json;
 use tortalk_desktop::state::{
-    Action, BackendEvent, Effect, NoticeScope, Page, PersonId, RecoveryOp, RecoverySheet,
-    RequestTag, Secret,
+    Action, BackendEvent, BackupFailure, BackupStatus, Dialog, Effect, FailureCause, NoticeScope,
+    Page, PersonId, ProfileStage, RecoveryOp, RecoverySheet, RequestTag, Secret, State,
 };
 use tortalk_node::control::event::{EventLine, NodeEvent};
 use tortalk_node::control::protocol::{
-    ContactLine, NetworkLine, Request, Response, Safety, SettingsLine, Status, Visible,
+    ContactLine, NetworkLine, RelayState, Request, Response, Safety, SettingsLine, Status,
+    TorState, Unreached, Visible, Way, WayLine, WayTo,
 };
 
 use crate::fixtures::{
     self, BOB, contact, id, populated_state, put_contacts, put_settings, put_status,
 };
-use crate::view::{Window, click, open, shows_text};
+use crate::view::{Window, click, open, shows_text, sized, type_into};
 
 fn chat_with_relay(relay: serde_json::Value) -> Window {
     let mut state = populated_state();
@@ -49,18 +51,17 @@ fn a_relay_is_said_to_keep_messages_only_after_it_was_reached() {
 // req: TOR-53
 #[test]
 fn only_a_relay_on_a_trusted_network_takes_messages_without_tor() {
-    for (address, trusted, waits) in [
-        ("192.168.1.7:8443", true, false),
-        ("192.168.1.7:8443", false, true),
-        ("198.51.100.7:8443", true, true),
+    for (address, trusted, line) in [
+        ("192.168.1.7:8443", true, "messages go to their relay"),
+        ("192.168.1.7:8443", false, "wait until Tor is connected"),
+        ("198.51.100.7:8443", true, "wait for them or a mutual contact"),
     ] {
         let mut window = chat_with_relay(json!({ "address": address, "state": "up" }));
         let network = NetworkLine { interface: "wlan0".into(), identity: String::new(), trusted };
         *window.state_mut().state.safety =
             Safety { on: true, networks: vec![network], ..Safety::default() };
         window.run();
-        assert_eq!(shows_text(&window, "wait until Tor is connected"), waits, "{address}");
-        assert_eq!(shows_text(&window, "messages go to their relay"), !waits, "{address}");
+        assert!(shows_text(&window, line), "{address}");
     }
 }
 
@@ -165,4 +166,120 @@ fn a_chat_names_the_reason_why_messages_may_not_arrive() {
     let answer = Ok(Response::Problems { problems });
     state.handle_event(BackendEvent::Response(RequestTag::Problems, answer));
     assert!(shows_text(&open(state), "exchange fresh invites"));
+}
+
+fn safety_with_tor() -> Safety {
+    let mut safety = Safety { on: true, ..Safety::default() };
+    safety.tor.state = TorState::Working;
+    safety
+}
+
+// req: REQ-55
+#[test]
+fn with_safety_on_a_chat_says_what_a_contact_without_a_relay_needs() {
+    let mut state = populated_state();
+    put_contacts(&mut state, vec![ContactLine { relays: 0, ..contact(BOB, "Bob") }]);
+    state.handle_action(Action::Navigate(Page::Chat(id(BOB))));
+    let event = NodeEvent::Safety(Box::new(safety_with_tor()));
+    let effects = state.handle_event(BackendEvent::Node(EventLine { at: 0, event }));
+    assert!(effects.iter().any(|effect| matches!(effect, Effect::Request(Request::Problems, _))));
+    let mut window = open(state);
+    assert!(shows_text(&window, "they need Safety on too"));
+
+    let problem =
+        json!({ "identity": id(BOB).as_str(), "name": "Bob", "kind": "no_onion_address" });
+    let problems = vec![serde_json::from_value(problem).expect("a problem")];
+    let answer = BackendEvent::Response(RequestTag::Problems, Ok(Response::Problems { problems }));
+    window.state_mut().state.handle_event(answer);
+    window.run();
+    assert!(shows_text(&window, "onion address") && !shows_text(&window, "Safety on too"));
+}
+
+#[test]
+fn with_safety_on_the_same_network_is_not_promised_to_help() {
+    let local = json!({
+        "address": "192.168.1.7:8443", "state": "unreachable", "reason": "private_address"
+    });
+    let mut window = chat_with_relay(local);
+    *window.state_mut().state.safety = safety_with_tor();
+    window.run();
+    assert!(shows_text(&window, "cannot be used. This relay is on a local network"));
+    assert!(!shows_text(&window, "on the same network"));
+}
+
+#[test]
+fn an_invite_whose_relay_safety_forbids_is_not_called_usable() {
+    let mut state = populated_state();
+    state.me.invite_is_lan_only = false;
+    let way = WayLine { what: WayTo::Relay, name: String::new(), way: Way::None, up: false };
+    *state.safety = Safety { ways: vec![way], ..safety_with_tor() };
+    state.handle_action(Action::OpenDialog(Dialog::Add));
+    assert!(shows_text(&open(state), "Safety does not allow a connection to your relay"));
+}
+
+#[test]
+fn the_lock_screen_has_no_unread_count_however_it_was_reached() {
+    let mut state = populated_state();
+    assert!(state.unread() > 0);
+    let locked = ProfileStage::Locked { busy: false, wrong: false };
+    let effects = state.handle_event(BackendEvent::Stage(locked));
+    assert_eq!(state.unread(), 0);
+    assert!(effects.iter().any(|effect| matches!(effect, Effect::WithdrawNotification(_))));
+}
+
+/// Opens a window as low as the default one on a small screen.
+fn low_window(state: State) -> Window {
+    sized(state, vec2(920.0, 572.0))
+}
+
+fn is_in_view(window: &Window, text: &str) -> bool {
+    let rect = window.get_by_label_contains(text).rect();
+    rect.top() >= 16.0 && rect.bottom() <= 556.0
+}
+
+#[test]
+fn the_result_of_an_action_in_a_dialog_scrolls_into_view() {
+    let mut state = populated_state();
+    state.handle_action(Action::OpenDialog(Dialog::Add));
+    let mut window = low_window(state);
+    let saved = BackendEvent::Succeeded(NoticeScope::Dialog, "Saved to a folder".into());
+    window.state_mut().state.handle_event(saved);
+    window.run();
+    assert!(is_in_view(&window, "Saved to a folder"));
+}
+
+#[test]
+fn a_refused_backup_shows_its_error_and_the_button_that_replaces_the_file() {
+    let mut state = populated_state();
+    state.passphrase.is_set = true;
+    state.handle_action(Action::Navigate(Page::Settings));
+    let mut window = low_window(state);
+    window.get_by_label("Back up…").scroll_to_me();
+    window.run();
+    click(&mut window, "Back up…");
+    for field in ["Profile passphrase", "Backup passphrase", "Confirm passphrase"] {
+        type_into(&mut window, field, "correct horse battery");
+    }
+    window.key_press(Key::Enter);
+    window.run();
+    let line = "The name is taken".to_owned().into();
+    let failure = BackupFailure { cause: FailureCause::NameTaken, line };
+    window.state_mut().state.backup.status = BackupStatus::Failed(failure);
+    window.run();
+    assert!(is_in_view(&window, "The name is taken") && is_in_view(&window, "Replace it"));
+}
+
+#[test]
+fn the_state_of_a_relay_from_an_invite_ends_with_one_full_stop() {
+    let mut state = populated_state();
+    let mut status = fixtures::status();
+    let relay = &mut status.relays[0];
+    (relay.adopted, relay.state) = (true, RelayState::Unreachable);
+    relay.reason = Some(Unreached::PrivateAddress);
+    put_status(&mut state, status);
+    state.handle_action(Action::Navigate(Page::Settings));
+    let mut window = sized(state, vec2(1280.0, 4000.0));
+    window.get_by_label_contains("Relays store messages").click();
+    window.run();
+    assert!(shows_text(&window, "on the internet. Added automatically"));
 }

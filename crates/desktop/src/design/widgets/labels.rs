@@ -3,7 +3,8 @@
 use std::sync::Arc;
 
 use eframe::egui::{
-    Align, Align2, Color32, Galley, Pos2, Rect, Response, Role, Sense, Ui, UiBuilder, WidgetInfo,
+    Align, Align2, Color32, Galley, Id, Pos2, Rect, Response, Role, Sense, Ui, UiBuilder,
+    WidgetInfo,
 };
 
 use crate::design::{
@@ -102,6 +103,26 @@ pub fn label(ui: &mut Ui, ty: Typography, color: Color32, text: &str) -> Respons
     paint(ui, rect.min, galley);
     response.widget_info(|| WidgetInfo::labeled(Role::Label, ui.is_enabled(), text));
     response
+}
+
+/// Scrolls the result of an action into view, in the frame in which it appears with this text.
+pub fn reveal(ui: &Ui, response: &Response, text: &str) {
+    let (key, now) = (response.id.with("revealed"), ui.ctx().cumulative_pass_nr());
+    let shown = Id::unique(text);
+    let before = ui.data_mut(|data| {
+        let before = data.get_temp::<(Id, u64)>(key);
+        data.insert_temp(key, (shown, now));
+        before
+    });
+    if before.is_none_or(|(known, pass)| known != shown || pass + 1 < now) {
+        response.scroll_to_me(None);
+    }
+}
+
+/// Adds a [`label`] with the result of an action, and scrolls it into view when it appears.
+pub fn result_label(ui: &mut Ui, ty: Typography, color: Color32, text: &str) {
+    let response = label(ui, ty, color, text);
+    reveal(ui, &response, text);
 }
 
 /// Adds a tooltip to a widget.

@@ -182,6 +182,10 @@ fn menu(
             let id = if muted { "talk-unmute" } else { "talk-mute" };
             row(ui, MenuIcon::Icon(bell), &tr.tr(id), Action::Mute(who(), !muted));
         }
+        if talk.person.unread > 0 {
+            let words = tr.tr("talk-mark-read");
+            row(ui, MenuIcon::Icon(Icon::Check), &words, Action::MarkAllRead(who()));
+        }
         let words = tr.tr("talk-search");
         search = menu_row(ui, MenuIcon::Icon(Icon::Search), &words, "Ctrl F", false).clicked();
         menu_separator(ui);

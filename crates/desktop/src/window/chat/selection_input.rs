@@ -4,7 +4,8 @@ use std::sync::Arc;
 
 use eframe::egui::text_edit::TextEditState;
 use eframe::egui::{
-    CursorIcon, Event, Galley, Key as Press, Modifiers, OutputCommand, Pos2, Rect, Response, Ui,
+    CursorIcon, Event, Galley, ImeEvent, Key as Press, Modifiers, OutputCommand, Pos2, Rect,
+    Response, Ui,
 };
 
 use super::ChatContext;
@@ -102,6 +103,12 @@ fn keys(
     if free && ui.input_mut(|input| input.consume_key(Modifiers::COMMAND, Press::A)) {
         memory.selection = Selection::all(list);
         ui.ctx().request_repaint();
+    }
+    let is_typing = |event: &Event| {
+        matches!(event, Event::Text(_) | Event::Paste(_) | Event::Ime(ImeEvent::Commit(_)))
+    };
+    if ui.input(|input| input.events.iter().any(is_typing)) {
+        memory.selection = None;
     }
     let marked = memory.selection.filter(|marked| !marked.is_empty());
     if marked.is_some()

@@ -15,6 +15,7 @@ use node::{FakeNode, NOW, bob_id};
 mod delivery_details;
 mod node;
 mod reading;
+mod unread;
 mod writing;
 
 pub(super) use node::message_line;

@@ -19,6 +19,10 @@ use crate::state::{Action, Dialog, LoadState, MessageAction, PageDirection, Thre
 
 /// The next page is prefetched when fewer messages than this remain beyond the view.
 const PREFETCH_MARGIN: usize = 40;
+/// The distance of the first unread message from the top of the view, below its divider.
+const UNREAD_TOP: f32 = 64.0;
+/// The height of a bubble's last line. With less of it in view, the message cannot be read.
+const LAST_LINE: f32 = 24.0;
 /// Duration of the highlight on a search result.
 const HIGHLIGHT_SECONDS: f64 = 2.0;
 
@@ -41,7 +45,7 @@ pub(super) fn show(
         if memory.part != thread.generation {
             memory.part = thread.generation;
             memory.anchor = std::mem::take(&mut memory.open_at_end).then_some(ScrollAnchor::End);
-            memory.jump_target = None;
+            (memory.jump_target, memory.following) = (None, None);
         }
         memory.has_newest = match thread.newer {
             LoadState::Complete => true,
@@ -51,7 +55,7 @@ pub(super) fn show(
         let unsent = talk.scene.state.notes.unsent_to(talk.who);
         let list = MessageList::new(thread, unsent, talk.person.missing, memory.has_newest);
         if list.len() == 0 {
-            (memory.menu, memory.reaction_picker) = (None, None);
+            (memory.menu, memory.reaction_picker, memory.selection) = (None, None, None);
             empty_placeholder(ui, rect, talk, thread);
             return;
         }
@@ -111,8 +115,11 @@ fn lay_out<'a>(
         })
     };
     let height = rect.height();
-    let unread = talk.scene.state.threads.get(talk.who).and_then(|thread| thread.first_unread);
-    let first = unread.map_or(ScrollAnchor::End, |row| ScrollAnchor::At(BubbleKey::Row(row), 64.0));
+    let thread = talk.scene.state.threads.get(talk.who);
+    // A new window has no position, and the divider was removed when the old one closed.
+    let unread = thread.and_then(|thread| thread.first_unread).or_else(|| first_unread(list, 0));
+    let first =
+        unread.map_or(ScrollAnchor::End, |row| ScrollAnchor::At(BubbleKey::Row(row), UNREAD_TOP));
     let place = match memory.jump_target {
         Some(row) => ScrollAnchor::At(BubbleKey::Row(row), height / 3.0),
         None => memory.anchor.unwrap_or(first),
@@ -122,15 +129,16 @@ fn lay_out<'a>(
         ScrollAnchor::At(key, top) => Some((list.find(key), top)),
     };
     let mut view = virtual_list::fill(start, list.len(), height, &mut size);
-    // Messages that arrive while the user is away must not push the first of them out of view.
-    if !talk.scene.state.is_attended
-        && start.is_none()
-        && let Some(row) = unread.filter(|row| memory.held != Some(*row))
+    // A view that follows the end must not push an unread message out at the top. Any number of
+    // them can arrive between two frames, because a minimised window is not painted.
+    let newest = thread.and_then(Thread::last_row);
+    if start.is_none()
+        && let Some((top, _)) = memory.following.filter(|(_, known)| *known != newest)
+        && let Some(row) = first_unread(list, list.find(top))
         && view.spots.front().is_some_and(|first| list.find(BubbleKey::Row(row)) <= first.index)
     {
-        memory.held = Some(row);
         view = virtual_list::fill(
-            Some((list.find(BubbleKey::Row(row)), 64.0)),
+            Some((list.find(BubbleKey::Row(row)), UNREAD_TOP)),
             list.len(),
             height,
             &mut size,
@@ -156,7 +164,15 @@ fn lay_out<'a>(
         }
         _ => Some(ScrollAnchor::End),
     };
+    let follows = view.at_end && memory.has_newest;
+    memory.following = anchor.filter(|_| follows).map(|spot| (list.key(spot.index), newest));
     view
+}
+
+/// Returns the row of the first unread message at or below an index.
+fn first_unread(list: &MessageList<'_>, from: usize) -> Option<u64> {
+    let mut items = (from..list.len()).filter_map(|index| list.get(index)?.item());
+    items.find(|item| item.message.read == Some(false)).map(|item| item.message.row)
 }
 
 fn paint(
@@ -331,8 +347,9 @@ fn mark_visible_as_read(
     }
     let seen = view.spots.iter().rev().filter_map(|spot| {
         let message = &bubbles.get(&spot.index)?.entry.item()?.message;
+        let is_end_in_view = (LAST_LINE..=height + 1.0).contains(&spot.bottom());
         // For a message taller than the view, seeing its beginning is enough.
-        let whole = spot.bottom() <= height + 1.0 || spot.top <= 0.0;
+        let whole = is_end_in_view || spot.top <= UNREAD_TOP && spot.bottom() > height;
         (whole && message.read == Some(false)).then_some(message.row)
     });
     out.extend(seen.map(|row| Action::MarkRead(talk.who.clone(), row)));

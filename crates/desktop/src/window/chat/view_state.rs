@@ -45,8 +45,8 @@ pub(super) struct MessageViewState {
     pub(super) focus_composer: bool,
     /// Scroll distance to apply in the next frame.
     pub(super) pending_scroll: f32,
-    /// The first message that arrived while the user was away, once it has been pinned in view.
-    pub(super) held: Option<u64>,
+    /// The top bubble and the newest row of the last frame, if that showed the conversation's end.
+    pub(super) following: Option<(BubbleKey, Option<u64>)>,
     /// True if the view was scrolled in this frame.
     pub(super) moved: bool,
     /// Messages whose carriers were requested, with the carrier count at that time.
@@ -56,7 +56,7 @@ pub(super) struct MessageViewState {
 impl MessageViewState {
     /// Scrolls to the newest message, loading it if necessary.
     pub(super) fn scroll_to_latest(&mut self, talk: &ChatContext<'_>, out: &mut Vec<Action>) {
-        self.jump_target = None;
+        (self.jump_target, self.following) = (None, None);
         if self.has_newest {
             self.anchor = Some(ScrollAnchor::End);
         } else {

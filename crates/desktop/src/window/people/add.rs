@@ -1,7 +1,7 @@
 //! The "Add contact" dialog: shows the user's invite and accepts another user's.
 
 use eframe::egui::{Align, Event, Layout, Rect, Sense, Stroke, Ui, UiBuilder, pos2, vec2};
-use tortalk_node::control::protocol::RelaySetting;
+use tortalk_node::control::protocol::{RelaySetting, Way, WayTo};
 use tortalk_node::{RelayUrl, Scheme};
 
 use super::dropped;
@@ -159,6 +159,8 @@ fn halves(ui: &mut Ui, scene: ViewContext<'_>, memory: &mut AddDialogState, out:
     let one = part(ui, 0.0, &mut |ui| {
         let text = match (scene.state.me.invite_is_lan_only, scene.state.is_visible_to_strangers())
         {
+            (false, true) if has_only_forbidden_relays(scene) => "people-add-mine-near",
+            (false, false) if has_only_forbidden_relays(scene) => "people-add-mine-forbidden",
             (false, _) if has_only_plain_relays(scene) => "people-add-mine-plain",
             (false, _) => "people-add-mine-text",
             (true, true) => "people-add-mine-near",
@@ -174,6 +176,13 @@ fn halves(ui: &mut Ui, scene: ViewContext<'_>, memory: &mut AddDialogState, out:
     let middle = side.start(all, half + 24.0).x;
     let line = Stroke::new(1.0, theme::of(ui).line);
     ui.painter().vline(middle, all.top()..=one.max(other), line);
+}
+
+/// True if Safety allows no connection to any of the user's relays.
+fn has_only_forbidden_relays(scene: ViewContext<'_>) -> bool {
+    let safety = &scene.state.safety;
+    let mut relays = safety.ways.iter().filter(|line| line.what == WayTo::Relay).peekable();
+    safety.on && relays.peek().is_some() && relays.all(|line| line.way == Way::None)
 }
 
 /// True if each of the user's relays lacks TLS, which other users' nodes require by default.

@@ -9,7 +9,9 @@ use crate::design::{
     LayoutDirection,
     icons::{Icon, icon},
     theme::{self, Typography},
-    widgets::{Anchor, ButtonKind, button, galley, icon_button, label, line_label, mix, paint},
+    widgets::{
+        Anchor, ButtonKind, button, galley, icon_button, label, line_label, mix, paint, reveal,
+    },
 };
 use crate::state::{Action, NoticeKind, Page, PersonId};
 use crate::window::ViewContext;
@@ -164,6 +166,7 @@ pub(super) fn inline_notice(ui: &mut Ui, tone: NoticeKind, text: &str) {
     let size = vec2(width, said.size().y + 20.0);
     let (rect, response) = ui.allocate_exact_size(size, Sense::hover());
     response.widget_info(|| WidgetInfo::labeled(role, true, text));
+    reveal(ui, &response, text);
     ui.painter().rect_filled(rect, theme::R_CONTROL, mix(t.page, ink, 0.1));
     let side = LayoutDirection::of(ui);
     icon(ui, side.at(rect, 20.0, 20.0), 16.0, glyph, ink);

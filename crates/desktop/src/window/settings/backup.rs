@@ -2,7 +2,7 @@
 
 use std::path::PathBuf;
 
-use eframe::egui::Ui;
+use eframe::egui::{Align, Ui};
 use tortalk_node::profile::backup::Existing;
 use zeroize::Zeroizing;
 
@@ -49,7 +49,7 @@ pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
             desk.memory.backup = None;
             let line = tr!(words, "backup-saved", file = &file.display().to_string());
             group_content(ui, |ui| {
-                widgets::label(ui, Typography::Small, theme::of(ui).good, &line);
+                widgets::result_label(ui, Typography::Small, theme::of(ui).good, &line);
             });
         }
         BackupStatus::Idle | BackupStatus::Failed(_) => match desk.memory.backup.take() {
@@ -83,6 +83,13 @@ fn form_fields(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, form: &mut Backu
 
     let (field, choose) = form.file.show(ui, scene);
     let mut enter = keep_focus(ui, &field, fresh && file_is_first);
+    if file_is_first {
+        backup::failure(ui, scene);
+        if fresh {
+            // From the top, so that the button at the end of the form is in view too.
+            ui.scroll_to_rect(field.rect.expand(8.0), Some(Align::Min));
+        }
+    }
     let mut fresh = fresh && !file_is_first;
     let mut secret = |ui: &mut Ui, text: &mut String, id, wrong: Option<&str>| {
         let field = Field::new(text, &tr(id)).password().error(wrong).show(ui);
@@ -99,7 +106,9 @@ fn form_fields(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, form: &mut Backu
     passphrase::strength_meter(ui, scene.words, &form.new);
     widgets::label(ui, Typography::Small, theme::of(ui).soft, &tr("backup-keep"));
     ui.add_space(12.0);
-    backup::failure(ui, scene);
+    if !file_is_first {
+        backup::failure(ui, scene);
+    }
 
     let file = form.file.path();
     // The user has seen that the name is taken, either here or in the file dialog.

@@ -11,7 +11,9 @@ use crate::window::form::keep_focus;
 
 /// Minimum width of the label next to a control.
 const LABEL_WIDTH_MIN: f32 = 160.0;
-/// Width of a drop-down button.
+/// The room for the arrow of a drop-down button.
+const ARROW_WIDTH: f32 = 30.0;
+/// Minimum width of a drop-down button.
 const DROPDOWN_WIDTH: f32 = 176.0;
 /// Below this width a drop-down goes under its label.
 const BESIDE_MIN: f32 = 400.0;
@@ -19,7 +21,7 @@ const BESIDE_MIN: f32 = 400.0;
 /// Renders an error inside a group.
 pub(super) fn error_line(ui: &mut Ui, line: &str) {
     group_content(ui, |ui| {
-        widgets::label(ui, Typography::Small, theme::of(ui).bad, line);
+        widgets::result_label(ui, Typography::Small, theme::of(ui).bad, line);
     });
 }
 
@@ -67,7 +69,12 @@ pub(super) fn dropdown_row(
 ) -> Option<usize> {
     let title = desk.scene.words.tr(part.title());
     let below = ui.available_width() < BESIDE_MIN;
-    let wide = if below { ui.available_width() - 32.0 } else { DROPDOWN_WIDTH };
+    let now = options.get(chosen).map_or("", String::as_str);
+    let ink = theme::of(ui).text;
+    let text = widgets::galley(ui, Typography::Strong, ink, now, DROPDOWN_WIDTH, 1).size().x;
+    // The label is centred, so the arrow needs its room on both sides.
+    let beside = DROPDOWN_WIDTH.max(text + 2.0 * ARROW_WIDTH);
+    let wide = if below { ui.available_width() - 32.0 } else { beside };
     let mut place = row(ui, &title, means, if below { 0.0 } else { wide + 8.0 });
     if below {
         let size = vec2(ui.available_width(), 48.0);
@@ -75,7 +82,6 @@ pub(super) fn dropdown_row(
         place.max.x -= 4.0;
         place.min.x += 4.0;
     }
-    let now = options.get(chosen).map_or("", String::as_str);
     let button = at_end(ui, place, wide, |ui| {
         let button = widgets::button(ui, ButtonKind::Secondary, None, now, Some(wide));
         let soft = theme::of(ui).soft;

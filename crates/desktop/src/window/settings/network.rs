@@ -1,7 +1,7 @@
 //! The network diagnostics page: the main finding first, then its remedy, then all other checks.
 
 use eframe::egui::{Ui, vec2};
-use tortalk_node::control::protocol::{RelayState, Visible};
+use tortalk_node::control::protocol::{RelayState, TorState, Visible};
 
 use super::{SettingId, SettingsContext, finding, open_at, page};
 use crate::design::icons::Icon;
@@ -12,17 +12,25 @@ use crate::tr;
 use crate::window::finding_text;
 use crate::window::safety::trust_action;
 
+/// Seconds after a change until the checks are repeated. An interface that has just come up still
+/// lacks routes and addresses, and peers have yet to reconnect.
+const SETTLE_S: f64 = 6.0;
+
 /// The page's state between frames.
 #[derive(Default)]
 pub(super) struct NetworkPageState {
     /// The network state at the last check.
     seen: Option<NetworkSnapshot>,
+    /// The time of the second check after a change, on egui's clock.
+    repeat_at: Option<f64>,
 }
 
 /// The parts of the state whose change triggers a new check.
 #[derive(Debug, Clone, PartialEq, Eq)]
 struct NetworkSnapshot {
     linked: usize,
+    interfaces: Option<Vec<String>>,
+    safety: (bool, TorState),
     relays: Vec<RelayState>,
     visible: Option<Visible>,
     port: u16,
@@ -33,6 +41,8 @@ impl NetworkSnapshot {
     fn of(state: &State) -> Self {
         Self {
             linked: linked_count(state),
+            interfaces: state.settings.as_ref().map(|settings| settings.interfaces_here.clone()),
+            safety: (state.safety.on, state.safety.tor.state),
             relays: state.relays().iter().map(|relay| relay.state).collect(),
             visible: state.settings.as_ref().map(|settings| settings.visibility),
             port: state.status.as_ref().map_or(0, |status| status.port),
@@ -47,17 +57,22 @@ fn linked_count(state: &State) -> usize {
 }
 
 /// Reruns the checks if the network state has changed since the last run.
-pub(super) fn recheck_if_changed(desk: &mut SettingsContext<'_, '_>) {
+pub(super) fn recheck_if_changed(ui: &Ui, desk: &mut SettingsContext<'_, '_>) {
     let state = desk.scene.state;
     let now = NetworkSnapshot::of(state);
     let changed = desk.memory.network.seen.as_ref().is_some_and(|seen| *seen != now);
     if state.findings.busy {
         return;
     }
-    if changed {
+    let (page, time) = (&mut desk.memory.network, ui.input(|input| input.time));
+    if changed || page.repeat_at.is_some_and(|at| at <= time) {
         desk.out.push(Action::RunDoctor);
+        page.repeat_at = changed.then_some(time + SETTLE_S);
     }
-    desk.memory.network.seen = Some(now);
+    if let Some(at) = page.repeat_at {
+        ui.ctx().request_repaint_after_secs((at - time) as f32);
+    }
+    page.seen = Some(now);
 }
 
 pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {

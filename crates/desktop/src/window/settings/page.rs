@@ -113,7 +113,7 @@ pub(super) fn notice(ui: &mut Ui, desk: &SettingsContext<'_, '_>) {
     let lost =
         notice.filter(|notice| notice.scope == NoticeScope::Page && desk.memory.changed.is_none());
     if let Some(notice) = lost {
-        widgets::label(
+        widgets::result_label(
             ui,
             Typography::Body,
             theme::of(ui).bad,

@@ -61,7 +61,8 @@ fn relays(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
     }
     for line in state.relays().iter().filter(|line| line.adopted) {
         let (how, _) = relay_status::describe(desk.scene, Some((line.state, line.reason)));
-        row(ui, &line.url, &tr!(desk.scene.words, "settings-relay-adopted", how = &how), 0.0);
+        let how = relay_status::without_full_stop(&how);
+        row(ui, &line.url, &tr!(desk.scene.words, "settings-relay-adopted", how = how), 0.0);
     }
     if settings.relays.len() < RELAYS_MAX {
         add(ui, desk, &settings.relays);

@@ -170,7 +170,7 @@ fn chat(ui: &mut Ui, person: &Person, scene: ViewContext<'_>, names: &NameIndex)
     let muted = scene.state.notes.is_muted(&person.id);
     let last = ChatPreview::of(t, person, scene);
     let (title, pinned) = (scene.title_of(&person.id), person.chat.pinned);
-    let time = person.chat.last.as_ref().map(|last| last.message.stored_at);
+    let time = scene.state.preview_of(person).map(|last| last.message.stored_at);
     let time = time.map(|at| time_format::short(scene.words, at, scene.now));
     let open = scene.state.open_chat() == Some(&person.id);
     let said = chat_accessible_name(person, &last, time.as_deref(), muted, scene);
@@ -250,13 +250,16 @@ impl ChatPreview {
             let state = Some(icons::DeliveryIcon::Failed);
             return Self { lead, text: one_line(&unsent.text), state };
         }
-        let Some(last) = &person.chat.last else {
+        let Some(last) = scene.state.preview_of(person) else {
             let id = if person.has_card { "side-nothing-yet" } else { "side-not-accepted" };
             return Self { lead: None, text: tr(id), state: None };
         };
         let text = match last.kind {
             ContentKind::Deleted => tr("chat-deleted"),
             ContentKind::Timer => timer_change(scene.words, last, &person.name),
+            _ if last.message.request && last.message.text.as_deref() == Some("") => {
+                tr("side-says-hello")
+            }
             _ => last.message.text.as_deref().map_or_else(|| tr("side-needs-update"), one_line),
         };
         let state = steps::shows_delivery(last).then(|| steps::message_icon(&last.message));

@@ -48,7 +48,7 @@ fn details_list_past_and_next_steps() {
 #[test]
 fn every_state_is_said_in_words() {
     for (state, kind, note, next) in [
-        ("queued", None, "Waiting for", "Not handed to anyone yet"),
+        ("queued", None, "Waiting for", "No one has confirmed taking it yet"),
         ("waiting for key", None, "Waiting for", "reachable again"),
         ("handed", Some("handed"), "With somebody", "Waiting for one of them"),
         ("at relay", Some("at_relay"), "At the relay", "to pick it up"),

@@ -4,13 +4,18 @@ use tortalk_node::control::event::{EventLine, NodeEvent};
 
 /// Delivers a message from Bob while the window is open.
 fn receive(window: &mut Window, text: &str) {
+    receive_between_frames(window, text);
+    window.run();
+}
+
+/// Delivers a message from Bob without painting, as happens while the window is minimised.
+pub(super) fn receive_between_frames(window: &mut Window, text: &str) {
     let stage = window.state_mut();
     let mut message = message_line("in", text, 0);
     message.read = Some(false);
     stage.node.put(message.clone());
     let event = NodeEvent::Received { message: Box::new(message) };
     stage.node.handle_event(&mut stage.state, BackendEvent::Node(EventLine { at: NOW, event }));
-    window.run();
 }
 
 #[test]
@@ -284,7 +289,7 @@ fn special_messages_are_labelled() {
         &format!("Sent \u{2068}{}", time(NOW + 3_600_000)),
         "needs a newer version",
         "earlier messages have not arrived yet",
-        "You sent",
+        "Contact request to",
         "Today",
     ] {
         assert!(place(&window, words).is_some(), "{words}");
@@ -307,8 +312,12 @@ fn the_header_shows_presence() {
     }
     says(&mut window, "messages wait for them or a mutual contact", |_| {});
     says(&mut window, "will try their relay", |state| bob(state).relays = 1);
-    says(&mut window, "messages wait until Tor is connected", |state| {
+    // The network is trusted, so a mutual contact can take messages without Tor.
+    says(&mut window, "messages wait for them or a mutual contact", |state| {
         *state.safety = crate::window::accessibility::safety_without_tor();
+    });
+    says(&mut window, "messages wait until Tor is connected", |state| {
+        state.safety.networks.clear();
     });
     says(&mut window, "Connected", |state| bob(state).linked = true);
     says(&mut window, "Contact request pending", |state| {
@@ -350,4 +359,47 @@ fn before_the_first_contact_it_says_what_to_do() {
     assert_eq!(empty.state().state.dialog, Some(Dialog::Add));
     let some = window(FakeNode::default().open(node::bob()), FakeNode::default());
     assert!(place(&some, "Select a chat").is_some());
+}
+
+#[test]
+fn typing_ends_the_selection_of_all_messages() {
+    let mut window = open_chat(FakeNode::with([message_line("in", "first words", 3)]));
+    press(&mut window, Modifiers::COMMAND, Key::A);
+    window.event(Event::Text("hello".into()));
+    window.run();
+    window.event(Event::Copy);
+    window.run();
+    assert_eq!(copied(&window), None);
+}
+
+#[test]
+fn the_chat_list_previews_the_newest_message_and_not_a_late_one() {
+    let mut node = numbers(3, 0);
+    let mut state = node.open(node::bob());
+    let mut message = message_line("in", "Sent again.", 54);
+    (message.stored_at, message.late) = (NOW, true);
+    node.put_late(0, message);
+    let event = NodeEvent::Received { message: Box::new(node.messages[0].clone()) };
+    node.handle_event(&mut state, BackendEvent::Node(EventLine { at: NOW, event }));
+    let window = window(state, node);
+    assert!(window.query_by_label_contains("Number 3.").is_some());
+}
+
+#[test]
+fn a_reply_keeps_its_quote_across_a_restart() {
+    let mut window = open_chat(numbers(3, 0));
+    let state = &mut window.state_mut().state;
+    let reply = crate::state::MessageAction::StartReply("m2".into());
+    state.handle_action(Action::Message(bob_id(), reply));
+    assert!(state.notes.changed && state.write_notes().is_some());
+    let text = state.notes.to_text();
+    assert!(!text.contains("Number"), "a deleted message must not survive in the notes");
+
+    let mut node = numbers(3, 0);
+    let mut state = node.open(node::bob());
+    let kept = tortalk_node::control::protocol::Response::Kept { text: Some(text) };
+    let loaded = BackendEvent::Response(crate::state::RequestTag::LoadNotes, Ok(kept));
+    node.handle_event(&mut state, loaded);
+    let quote = state.composing[&bob_id()].reply.clone();
+    assert_eq!(quote.and_then(|quote| quote.text).as_deref(), Some("Number 2."));
 }

@@ -1,0 +1,63 @@
+//! Only messages that were on screen count as read.
+
+use tortalk_node::control::protocol::Request;
+
+use super::reading::receive_between_frames;
+use super::*;
+
+/// Returns the rows that the node was asked to mark as read.
+fn marked(window: &Window) -> Vec<u64> {
+    let rows = window.state().node.requests.iter().filter_map(|request| match request {
+        Request::MarkRead { id } => id[1..].parse().ok(),
+        _ => None,
+    });
+    rows.collect()
+}
+
+fn set_attended(window: &mut Window, is_attended: bool) {
+    window.state_mut().state.handle_action(Action::SetAttended(is_attended));
+}
+
+#[test]
+fn a_new_window_continues_at_the_first_unread_message() {
+    let mut window = open_chat(numbers(100, 60));
+    let next = marked(&window).into_iter().max().expect("the first ones are read") + 1;
+    set_attended(&mut window, false);
+    window.state_mut().memory = window::ViewState::default();
+    set_attended(&mut window, true);
+    window.run();
+    assert!(is_in_view(&window, &format!("Number {next}.")));
+    assert!(marked(&window).iter().all(|row| *row < next + 20));
+}
+
+#[test]
+fn messages_that_arrive_between_two_frames_are_shown_from_the_first() {
+    for is_attended in [false, true] {
+        let mut window = open_chat(numbers(50, 0));
+        set_attended(&mut window, is_attended);
+        for number in 0..40 {
+            receive_between_frames(&mut window, &format!("Missed {number}."));
+        }
+        set_attended(&mut window, true);
+        window.run();
+        assert!(is_in_view(&window, "Missed 0."));
+        assert!((1..20).contains(&marked(&window).len()));
+    }
+}
+
+#[test]
+fn skipped_messages_stay_unread_until_the_user_marks_them() {
+    let mut node = numbers(100, 60);
+    let mut state =
+        node.open(tortalk_node::control::protocol::ContactLine { unread: 60, ..node::bob() });
+    state.handle_action(Action::SetAttended(true));
+    let orders = state.handle_action(Action::Navigate(Page::Chat(bob_id())));
+    node.execute(&mut state, orders);
+    let mut window = window(state, node);
+    click(&mut window, "new messages below");
+    assert!(marked(&window).contains(&100) && !marked(&window).contains(&70));
+    assert!(place(&window, "new messages above").is_some());
+    click(&mut window, "More");
+    click(&mut window, "Mark as read");
+    assert_eq!((marked(&window).len(), window.state().state.unread()), (60, 0));
+}
