@@ -40,6 +40,7 @@ mod failure;
 pub mod files;
 mod hex;
 mod host;
+mod input_text;
 mod network_change;
 mod queries;
 mod query_queue;
