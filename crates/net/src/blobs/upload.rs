@@ -101,9 +101,10 @@ impl Uploader {
             _ => return Err(BlobError::Protocol),
         };
         let (shared, (progress, durable)) = (Arc::<Shared>::default(), watch::channel(0));
-        let state = Arc::clone(&shared);
+        let (state, queue) = (Arc::clone(&shared), requests.downgrade());
         let task = tokio::spawn(async move {
-            let result = read_acknowledgements(connection, responses, &state, &progress).await;
+            let result =
+                read_acknowledgements(connection, responses, queue, &state, &progress).await;
             state.result.get_or_init(|| result);
         });
         Ok(Self { requests, shared, durable, task, held, expires, count })
@@ -200,6 +201,7 @@ impl fmt::Debug for Uploader {
 async fn read_acknowledgements(
     connection: BlobConnection,
     mut responses: Streaming<v1::PutBlobResponse>,
+    queue: mpsc::WeakSender<v1::PutBlobRequest>,
     shared: &Shared,
     progress: &watch::Sender<u32>,
 ) -> Result<(), BlobError> {
@@ -207,8 +209,10 @@ async fn read_acknowledgements(
         (|| shared.sent.load(Ordering::SeqCst), || shared.finishing.get().is_some());
     loop {
         let durable = *progress.borrow();
-        // A caller that sends nothing is not a stalled relay.
-        let is_answer_due = sent() > durable || is_finishing();
+        // A caller that sends nothing is not a stalled relay. The queue counts too, because a relay
+        // could acknowledge pieces without reading them.
+        let is_queued = queue.upgrade().is_some_and(|queue| queue.capacity() < QUEUED_PIECES_MAX);
+        let is_answer_due = sent() > durable || is_queued || is_finishing();
         let response = match timeout(connection.stall, responses.message()).await {
             Ok(response) => response.map_err(|status| BlobError::from_status(&status))?,
             Err(_) if is_answer_due => return Err(BlobError::Temporary),

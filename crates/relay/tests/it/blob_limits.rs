@@ -122,18 +122,18 @@ async fn a_silent_upload_is_ended() {
 
 /// Connects from 127.0.0.`source`, announces a stream window and returns the relay's.
 async fn window(test: &TestRelay, source: u8, announced: u32) -> (u32, TcpStream) {
-    let socket = TcpSocket::new_v4().unwrap();
-    socket.bind(([127, 0, 0, source], 0).into()).unwrap();
-    let mut stream = socket.connect(test.address).await.unwrap();
-    stream.write_all(b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n").await.unwrap();
-    stream.write_all(&[0, 0, 6, 4, 0, 0, 0, 0, 0, 0, 4]).await.unwrap();
-    stream.write_u32(announced).await.unwrap();
+    let socket = TcpSocket::new_v4().expect("a relay that listens");
+    socket.bind(([127, 0, 0, source], 0).into()).expect("a relay that listens");
+    let mut stream = socket.connect(test.address).await.expect("a relay that listens");
+    stream.write_all(b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n").await.expect("a relay that listens");
+    stream.write_all(&[0, 0, 6, 4, 0, 0, 0, 0, 0, 0, 4]).await.expect("a relay that listens");
+    stream.write_u32(announced).await.expect("a relay that listens");
     let mut header = [0; 9];
-    stream.read_exact(&mut header).await.unwrap();
+    stream.read_exact(&mut header).await.expect("a relay that listens");
     let mut settings = vec![0; header[2].into()];
-    stream.read_exact(&mut settings).await.unwrap();
-    let setting = settings.chunks(6).find(|setting| setting[..2] == [0, 4]).unwrap();
-    (u32::from_be_bytes(setting[2..].try_into().unwrap()), stream)
+    stream.read_exact(&mut settings).await.expect("a relay that listens");
+    let setting = settings.chunks(6).find(|setting| setting[..2] == [0, 4]).expect("a window");
+    (u32::from_be_bytes(setting[2..].try_into().expect("four bytes")), stream)
 }
 
 // req: BLB-20

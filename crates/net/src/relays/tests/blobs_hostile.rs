@@ -1,11 +1,13 @@
 //! Tests of the blob client against misbehaving and slow relays.
 
 use std::pin::Pin;
+use std::sync::Mutex;
 use std::time::Duration;
 
 use tokio::net::TcpListener;
+use tokio::sync::mpsc;
 use tokio::time::timeout;
-use tokio_stream::wrappers::TcpListenerStream;
+use tokio_stream::wrappers::{ReceiverStream, TcpListenerStream};
 use tokio_stream::{Stream, StreamExt as _};
 use tonic::transport::Server;
 use tonic::{Request, Response, Status, Streaming};
@@ -18,11 +20,14 @@ use tortalk_rpc::v1;
 use tortalk_rpc::v1::blob_service_server::{BlobService, BlobServiceServer};
 use tortalk_rpc::v1::relay_service_server::RelayServiceServer;
 
-use super::blobs::{client, get, id, piece, put};
+use super::blobs::{client, get, id, piece, put, upload};
 use super::hostile::honest_relay;
 use super::support::{DEADLINE, QUICK, SECRET, address, common};
 use crate::blobs::{BlobError, Blobs};
 use crate::relays::Timeouts;
+
+/// The timeout of the tests that wait for it.
+const STALL: Duration = Duration::from_secs(2);
 
 type Answers<T> = Pin<Box<dyn Stream<Item = Result<T, Status>> + Send>>;
 
@@ -32,6 +37,8 @@ struct Scripted {
     put: Vec<PutAnswer>,
     get: Vec<v1::GetBlobResponse>,
     interval: Duration,
+    /// Replaces `put` with the answers that the test sends.
+    live: Mutex<Option<mpsc::Receiver<PutAnswer>>>,
 }
 
 impl Scripted {
@@ -47,15 +54,15 @@ impl Scripted {
         }))
     }
 
-    /// Starts the relay, and a client that gives up after a second without progress.
-    async fn start(self) -> (Blobs, RelayAddress) {
+    /// Starts the relay, and a client that gives up after `stall` without progress.
+    async fn start(self, stall: Duration) -> (Blobs, RelayAddress) {
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
         let authority = authority_of(listener.local_addr().unwrap()).unwrap();
         let router = Server::builder()
             .add_service(RelayServiceServer::new(honest_relay()))
             .add_service(BlobServiceServer::new(self));
         tokio::spawn(router.serve_with_incoming(TcpListenerStream::new(listener)));
-        let blobs = client(common(Timeouts { call: Duration::from_millis(500), ..QUICK }));
+        let blobs = client(common(Timeouts { call: stall / 2, ..QUICK }));
         (blobs, address(&authority, RelaySecret::from_seed(SECRET).public()))
     }
 }
@@ -75,6 +82,12 @@ impl BlobService for Scripted {
         &self,
         request: Request<Streaming<v1::PutBlobRequest>>,
     ) -> Result<Response<Self::PutBlobStream>, Status> {
+        if let Some(live) = self.live.lock().unwrap().take() {
+            return Ok(Response::new(Box::pin(ReceiverStream::new(live).map(move |answer| {
+                let _unread = &request;
+                Ok(answer.into())
+            }))));
+        }
         Ok(Response::new(self.play(self.put.iter().cloned().map(Into::into).collect(), request)))
     }
 
@@ -118,7 +131,7 @@ async fn pieces_that_were_not_asked_for_end_a_download() {
         download(1, &[1])[1..].to_vec(),
         [download(1, &[]), vec![short]].concat(),
     ] {
-        let (blobs, relay) = Scripted { get: answers, ..Scripted::default() }.start().await;
+        let (blobs, relay) = Scripted { get: answers, ..Scripted::default() }.start(DEADLINE).await;
         assert_eq!(get(&blobs, &relay, &[0..4, 5..20]).await, Err(BlobError::Protocol));
     }
 }
@@ -134,7 +147,7 @@ async fn false_acknowledgements_end_an_upload() {
         vec![opened(&[]), PutAnswer::Stored(0)],
         vec![opened(&[]), PutAnswer::Finished(1)],
     ] {
-        let (blobs, relay) = Scripted { put: answers, ..Scripted::default() }.start().await;
+        let (blobs, relay) = Scripted { put: answers, ..Scripted::default() }.start(DEADLINE).await;
         assert_eq!(put(&blobs, &relay, 9, 0..2).await, Err(BlobError::Protocol));
     }
 }
@@ -142,12 +155,13 @@ async fn false_acknowledgements_end_an_upload() {
 // req: BLB-25
 #[tokio::test]
 async fn only_a_lack_of_progress_times_out() {
-    let (answers, interval) = (vec![opened(&[])], Duration::from_millis(200));
+    let (answers, interval) = (vec![opened(&[])], Duration::from_millis(300));
     let slow = download(10, &[0, 1, 2, 3, 4, 5, 6, 7, 8, 9]);
-    let (blobs, relay) = Scripted { put: answers, get: slow, interval }.start().await;
+    let (blobs, relay) =
+        Scripted { put: answers, get: slow, interval, ..Scripted::default() }.start(STALL).await;
     let cancelling = async {
         let silent = Scripted { get: download(1, &[]), ..Scripted::default() };
-        let (blobs, relay) = silent.start().await;
+        let (blobs, relay) = silent.start(STALL).await;
         let mut downloader = blobs.get(&relay, id(), vec![0..1, 1..2]).await.unwrap();
         loop {
             if let Ok(result) = timeout(interval, downloader.next()).await {
@@ -170,4 +184,21 @@ async fn only_a_lack_of_progress_times_out() {
     for error in [sending.err(), finishing.err(), limits.err(), cancelling] {
         assert_eq!(error, Some(BlobError::Temporary));
     }
+}
+
+// req: BLB-25
+#[tokio::test]
+async fn acknowledging_without_reading_does_not_block_an_upload_forever() {
+    let (answers, live) = mpsc::channel(2);
+    let scripted = Scripted { live: Mutex::new(Some(live)), ..Scripted::default() };
+    let (blobs, relay) = scripted.start(STALL).await;
+    answers.send(opened(&[])).await.unwrap();
+    let (mut uploader, mut sent) = (blobs.put(&relay, upload(1_000)).await.unwrap(), 0);
+    while timeout(Duration::from_millis(300), uploader.send(sent, piece(0))).await == Ok(Ok(())) {
+        sent += 1;
+    }
+    answers.send(PutAnswer::Stored(sent)).await.unwrap();
+    let sending = async { while uploader.send(0, piece(0)).await.is_ok() {} };
+    timeout(DEADLINE, sending).await.expect("a timeout");
+    assert_eq!(uploader.finish().await, Err(BlobError::Temporary));
 }
