@@ -134,6 +134,26 @@ impl Seeds {
         for text in vectors("recovery").iter().filter_map(|vector| vector["text"].as_str()) {
             self.add("recovery", &[text.as_bytes()])?;
         }
+        let (token, id) = ([[0x0a, 32].as_slice(), &[7; 32]].concat(), [7; 32]);
+        let open: [&[u8]; 9] = [
+            &[0, 0x0a, 122],
+            &token,
+            &[0x12, 32],
+            &id,
+            &[0x1a, 32],
+            &id,
+            &[0x20, 9],
+            &[0x32, 16],
+            &id[..16],
+        ];
+        self.add("blob_message", &open)?;
+        self.add("blob_message", &[&[1, 0x0a, 4, 0x0a, 2, 5, 1]])?;
+        self.add("blob_message", &[&[2], &token, &[0x12, 2, 5, 1]])?;
+        self.add("blob_message", &[&[3, 0x0a, 4, 0x08, 9, 0x10, 3]])?;
+        self.add("blob_message", &[&[4], &token])?;
+        self.add("blob_record", &[b"ttblob\0\x01", &id, &id, &[0, 0, 0, 9], &id[..16], &[5, 1]])?;
+        let settings = [0, 0, 6, 4, 0, 0, 0, 0, 0, 0, 4, 0, 0x40, 0, 0];
+        self.add("preface", &[b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n", &settings])?;
         // In Tor's format: the first circuit, and the longest line.
         for line in [
             "PROXY TCP6 fc00:dead:beef:4dad::0:1 ::1 1 8443\r\n",

@@ -13,6 +13,7 @@
 compile_error!("cfg(fuzzing) is missing: start `cargo xtask fuzz`, which sets it");
 
 mod backup;
+mod blobs;
 mod keys;
 mod link;
 mod local;
@@ -25,6 +26,7 @@ mod wire;
 mod world;
 
 pub use backup::{backup, backup_seeds};
+pub use blobs::{message as blob_message, preface, record as blob_record};
 pub use keys::{authority, card, card_drop, invite, invite_text, recovery};
 pub use link::{conversations, link, records, versions};
 pub use local::{control, row, settings, socks_reply, tor_control};
@@ -61,6 +63,9 @@ pub const TARGETS: &[Target] = &[
     ("rpc_request", rpc_request),
     ("rpc_response", rpc_response),
     ("relay_rules", relay_rules),
+    ("blob_message", blob_message),
+    ("blob_record", blob_record),
+    ("preface", preface),
     ("circuit", circuit),
     ("control", control),
     ("tor_control", tor_control),
