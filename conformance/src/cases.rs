@@ -102,6 +102,7 @@ pub fn all() -> Vec<Case> {
         (Role::Relay, relay::streams::SCRIPTS),
         (Role::Relay, relay::slots::SCRIPTS),
         (Role::Relay, relay::expiry::SCRIPTS),
+        (Role::Relay, relay::blobs::SCRIPTS),
         (Role::Relay, attacks::calls::SCRIPTS),
     ] {
         all.extend(scripts.iter().map(|s| Case {

@@ -9,8 +9,18 @@ use crate::role::Role;
 use crate::spec;
 
 /// The feature groups. All but `links` may be absent.
-pub const GROUPS: &[&str] =
-    &["links", "discovery", "mdns", "gossip", "carrying", "requests", "relays", "tor", "relay"];
+pub const GROUPS: &[&str] = &[
+    "links",
+    "discovery",
+    "mdns",
+    "gossip",
+    "carrying",
+    "requests",
+    "relays",
+    "tor",
+    "relay",
+    "blobs",
+];
 
 /// A features file. Without one, a target is assumed to implement everything.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -75,7 +85,7 @@ impl Features {
 #[must_use]
 pub fn groups_of(case: &Case) -> Vec<&'static str> {
     if case.role == Role::Relay {
-        return vec!["relay"];
+        return if case.req.starts_with("BLB-") { vec!["relay", "blobs"] } else { vec!["relay"] };
     }
     let area = case.id.split('.').next().unwrap_or_default();
     let document = spec::requirement(case.req).map_or("", |found| found.document);
@@ -185,6 +195,7 @@ mod tests {
         let areas = |group| -> BTreeSet<&'static str> {
             without(group).into_iter().filter_map(|id| id.split('.').next()).collect()
         };
+        assert_eq!(areas("blobs"), ["blob"].into());
         assert_eq!(areas("tor"), ["tor"].into());
         assert_eq!(areas("relays"), ["relays", "request", "tor"].into());
         assert_eq!(areas("discovery"), ["dialled", "discovery", "gossip", "link"].into());

@@ -19,6 +19,7 @@ use crate::peer::Direction;
 use crate::stack::crypto::{Rng, public};
 use crate::stack::envelope::{Envelope, HOUR_MS, purge_hash};
 use crate::stack::relay::{Authority, Info, PullProof, verify_receipt};
+use crate::stack::v1::blob_service_client::BlobServiceClient;
 use crate::stack::v1::relay_service_client::RelayServiceClient;
 use crate::stack::v1::{self, pull_request, pull_response};
 use crate::verdict::Verdict;
@@ -209,6 +210,8 @@ impl PullStream {
 pub struct Client {
     /// The generated gRPC client.
     pub calls: RelayServiceClient<Channel>,
+    /// The generated client of the blob service, on the same connection.
+    pub blobs: BlobServiceClient<Channel>,
     /// The key that the relay proved.
     pub relay_key: [u8; 32],
     /// The encoded authority that was dialled.
@@ -252,10 +255,11 @@ impl Client {
             .await
             .map_err(|error| Verdict::Fail(format!("cannot connect: {error}")))?;
         let authority = Authority::host(&host, port).bytes();
+        let blobs = BlobServiceClient::new(channel.clone());
         let calls = RelayServiceClient::new(channel);
         let (relay_key, deadline) = ([0; 32], ctx.deadline);
         let target = ctx.target;
-        let mut client = Self { calls, relay_key, authority, target, source, deadline };
+        let mut client = Self { calls, blobs, relay_key, authority, target, source, deadline };
         let nonce: [u8; 32] = ctx.fresh.array();
         let authority = client.authority.clone();
         let info = client

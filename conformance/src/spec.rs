@@ -17,6 +17,7 @@ pub const DOCUMENTS: &[(&str, &str)] = &[
     ("contacts.md", include_str!("../../spec/contacts.md")),
     ("relay.md", include_str!("../../spec/relay.md")),
     ("relaying.md", include_str!("../../spec/relaying.md")),
+    ("blobs.md", include_str!("../../spec/blobs.md")),
     ("limits.md", include_str!("../../spec/limits.md")),
     ("tor.md", include_str!("../../spec/tor.md")),
     ("versioning.md", include_str!("../../spec/versioning.md")),

@@ -1,6 +1,7 @@
 //! Relay cases (`spec/relay.md`). Each script includes its own control: an honest owner and
 //! depositor are served before and after.
 
+pub mod blobs;
 pub mod boundaries;
 pub mod depositing;
 pub mod drops;
