@@ -120,6 +120,13 @@ impl Process {
     }
 }
 
+impl Drop for Process {
+    /// Ends a relay that is still running, also after a failed assertion.
+    fn drop(&mut self) {
+        let _ended = self.child.kill().and_then(|()| self.child.wait());
+    }
+}
+
 pub(crate) fn init(folder: &Path) {
     let output = run(&["init", "--data", folder.to_str().expect("UTF-8")]);
     assert!(output.status.success(), "{}", text(&output.stderr));
