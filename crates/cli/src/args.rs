@@ -14,8 +14,10 @@ macro_rules! examples {
 }
 
 mod conversations;
+mod files;
 
 pub(crate) use conversations::*;
+pub(crate) use files::*;
 
 /// End-to-end encrypted messaging over the local network, mutual contacts and relays
 #[derive(Debug, Parser)]
@@ -34,12 +36,12 @@ pub(crate) use conversations::*;
   3   profile missing, damaged, in use or from a newer version; invalid settings
   4   wrong or missing passphrase
   5   the name or message id matches nothing, or is ambiguous
-  6   message or change saved, but not delivered within --wait
+  6   message, file or change saved, but not delivered within --wait
   7   Safety is on but Tor is not working: no traffic leaves this computer,
       except to a local network that you trust
   64  invalid command line
-  65  invalid input: invite, contact card or backup file, name, text, emoji or
-      timer; an action that this message does not allow
+  65  invalid input: invite, contact card or backup file, name, text, emoji,
+      timer or attachment; an action that this message does not allow
 
 Each error is printed as one line on standard error. With --json it is also
 printed as {\"error\":{\"kind\":…,\"message\":…}} on standard output.
@@ -155,16 +157,18 @@ pub(crate) enum Command {
     ))]
     Nearby(Nearby),
 
-    /// Send a message
+    /// Send a message, files or pictures
     ///
     /// WHO is a contact's name, a `mesh:` invite, or a torTalk number. A torTalk number is a
     /// person's hexadecimal ID, as shown by `nearby` and `requests`. Its first eight characters,
     /// such as 5f0c2a91, are usually enough. @self is your Note to self, which is never sent.
     ///
-    /// The message is saved to disk first, and is sent as soon as torTalk is running.
+    /// The message is saved to disk first, and is sent as soon as torTalk is running. Pictures
+    /// are scaled, and lose their names and metadata, unless you add --as-file.
     #[command(after_help = examples!(
         "tortalk send Bob see you at eight",
         "tortalk send Bob --wait 60 -- --this-begins-with-dashes",
+        "tortalk send Bob --file map.pdf --file photos/ from the trip",
         "date | tortalk send Bob -",
         "tortalk send Bob --reply-to 3fa9c2d1 yes, gladly",
         "tortalk send Bob --wait 0 later      do not wait for delivery"
@@ -256,7 +260,7 @@ slash. A leading // sends a single slash."
 
     /// Save the profile in one encrypted file
     ///
-    /// The file holds your identity, contacts, messages and settings, and is protected by a
+    /// The file holds your identity, contacts, messages, files and settings, and is protected by a
     /// passphrase that you choose. Disappearing messages are left out. The file is read back and
     /// verified. torTalk may be running.
     #[command(after_help = examples!(
@@ -612,8 +616,11 @@ pub(crate) struct Send {
     pub(crate) who: String,
 
     /// The message. Multiple words are joined with spaces; a single `-` reads standard input
-    #[arg(required = true)]
+    #[arg(required_unless_present = "files")]
     pub(crate) text: Vec<String>,
+
+    #[command(flatten)]
+    pub(crate) attach: Attach,
 
     /// Reply to the message with this id, as shown by `history`
     #[arg(long, value_name = "ID")]

@@ -22,6 +22,7 @@ mod contacts;
 mod conversations;
 mod delete_everything;
 mod export;
+mod files;
 mod history;
 mod init;
 mod nearby;
@@ -72,6 +73,7 @@ async fn run_on_conversation(
     command: ConversationCommand,
 ) -> Result<(), Failure> {
     match command {
+        ConversationCommand::Files { command } => files::files(context, command).await,
         ConversationCommand::React(args) => actions::react(context, args).await,
         ConversationCommand::Edit(args) => actions::edit(context, args).await,
         ConversationCommand::Forward(args) => send::forward(context, args).await,

@@ -3,6 +3,7 @@
 use std::io;
 use std::process::ExitCode;
 
+use tortalk_client::files;
 use tortalk_client::profiles::{CreateProfileError, DeleteError, OpenProfileError};
 use tortalk_client::session::SessionError;
 use tortalk_node::control::client::ClientError;
@@ -107,6 +108,8 @@ impl From<RequestError> for Failure {
             | ErrorKind::NotAllowed
             | ErrorKind::BadEmoji
             | ErrorKind::BadTimer
+            | ErrorKind::FileTooLarge
+            | ErrorKind::NoFile
             | ErrorKind::CardOutdated => Exit::Data,
             _ => Exit::Environment,
         };
@@ -125,6 +128,19 @@ impl From<SessionError> for Failure {
             SessionError::Refused(error) => error.into(),
             SessionError::Ended(error) => error.into(),
             error => Self::environment(error.to_string()),
+        }
+    }
+}
+
+impl From<files::FileError> for Failure {
+    fn from(error: files::FileError) -> Self {
+        match error {
+            files::FileError::Session(error) => error.into(),
+            files::FileError::Io { .. } => {
+                Self::new(Exit::Data, format!("{error}: check the path and its permissions"))
+            }
+            files::FileError::Stopped(_) => Self::environment(error.to_string()),
+            error => Self::new(Exit::Data, error.to_string()),
         }
     }
 }

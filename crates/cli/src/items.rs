@@ -4,8 +4,8 @@ use serde::Serialize;
 use tortalk_client::session::{Session, SessionError};
 use tortalk_node::control::client::ClientError;
 use tortalk_node::control::protocol::{
-    ContentKind, ConversationLine, DeliveryState, ErrorKind, MessageLine, NOTE_TO_SELF, Quote,
-    ReactionLine, Request, Response, SHORT_ID_DIGITS, TimelineItem,
+    ContentKind, ConversationLine, DeliveryState, ErrorKind, FileLine, MessageLine, NOTE_TO_SELF,
+    Quote, ReactionLine, Request, Response, SHORT_ID_DIGITS, TimelineItem,
 };
 
 use crate::exit::Failure;
@@ -33,6 +33,8 @@ pub(crate) struct FlatItem<'a> {
     expires_at: Option<u64>,
     #[serde(skip_serializing_if = "Option::is_none")]
     action_state: Option<DeliveryState>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    file: Option<&'a FileLine>,
 }
 
 impl<'a> FlatItem<'a> {
@@ -50,6 +52,7 @@ impl<'a> FlatItem<'a> {
             timer_s: item.timer_s,
             expires_at: item.expires_at,
             action_state: item.action_state,
+            file: item.file.as_deref(),
         }
     }
 }
@@ -126,6 +129,21 @@ pub(crate) async fn start_timer(
     match session.request(Request::MarkRead { id: id.clone() }).await {
         Err(error) if error.kind() != Some(ErrorKind::NoSuchMessage) => Err(error.into()),
         _ => Ok(item(session, id).await.ok()),
+    }
+}
+
+/// A list does not mark anything as read, so it must not show content whose timer reading starts.
+pub(crate) async fn hide_disappearing(session: &Session, listed: &mut TimelineItem) {
+    if disappears(listed) {
+        listed.message.text = None;
+        if let Some(file) = &mut listed.file {
+            (file.name, file.path) = (String::new(), None);
+        }
+    }
+    if let Some(quote) = &mut listed.reply_to
+        && !item(session, &quote.message_id).await.is_ok_and(|one| !disappears(&one))
+    {
+        (quote.text, quote.file_name) = (None, None);
     }
 }
 

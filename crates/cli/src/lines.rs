@@ -2,7 +2,8 @@
 
 use tortalk_client::{strings, time_format};
 use tortalk_node::control::protocol::{
-    ContentKind, DeliveryState, MessageLine, Quote, Request, RequestedLine, TimelineItem,
+    ContentKind, DeliveryState, FileState, FileWait, MessageLine, Quote, Request, RequestedLine,
+    TimelineItem,
 };
 
 use crate::items::{disappears, is_incoming, short_id};
@@ -14,7 +15,8 @@ const PREVIEW_COLUMNS: usize = 40;
 
 /// Formats a message for humans. The first line has the `margin`, such as the time, and the name.
 /// The text ends with its markers: the state of an outgoing message, and the arrival time of a late
-/// one. The quote and the reactions follow, with an arrow in the margin, where no text can be.
+/// one. The file, the quote and the reactions follow, with an arrow in the margin, where no text can
+/// be.
 pub(crate) fn message_lines(out: Output, margin: &str, item: &TimelineItem) -> Vec<String> {
     let message = &item.message;
     let name = text::one_line(&message.name);
@@ -25,6 +27,9 @@ pub(crate) fn message_lines(out: Output, margin: &str, item: &TimelineItem) -> V
     };
     let body = match (&message.text, item.kind) {
         (Some(text), ContentKind::Request) => request_lines(out, text, is_incoming(item)),
+        (Some(caption), ContentKind::File) if caption.is_empty() => {
+            vec![out.paint(Style::Faint, &placeholder(item))]
+        }
         (Some(text), _) => text::lines(text),
         (None, ContentKind::Deleted) => vec![out.paint(Style::Faint, &placeholder(item))],
         (None, _) => vec![out.paint(Style::Waiting, &placeholder(item))],
@@ -47,6 +52,15 @@ pub(crate) fn message_lines(out: Output, margin: &str, item: &TimelineItem) -> V
         let who = if reaction.direction == "in" { name.as_str() } else { "you" };
         format!("{who} reacted {}", text::one_line(&reaction.emoji))
     });
+    if let (Some(file), Some((style, state))) = (&item.file, file_state(item)) {
+        let (what, id) = (strings::files::summary(file), short_id(&message.message_id));
+        let state = out.paint(style, &format!("[{state}]"));
+        let mut line = format!("{:>columns$}  {}  {state}", "↳", text::one_line(&what));
+        if is_incoming(item) && (file.readable || file.state == FileState::Available) {
+            line += &out.paint(Style::Faint, &format!("  tortalk files save {id}"));
+        }
+        lines.push(line);
+    }
     for note in item.reply_to.iter().map(|quote| quote_line(quote, &name)).chain(reactions) {
         lines.push(out.paint(Style::Faint, &format!("{:>columns$}  {note}", "↳")));
     }
@@ -61,9 +75,43 @@ pub(crate) fn preview(item: &TimelineItem) -> String {
             "(disappearing message)".to_owned()
         }
         Some("") if item.kind == ContentKind::Request => "(contact request)".to_owned(),
+        Some(caption) if let Some(file) = &item.file => {
+            first_words(format!("({}) {caption}", file.name).trim_end())
+        }
         Some(text) => first_words(text),
         None => placeholder(item),
     }
+}
+
+/// Describes the state of a message's file, if it has one.
+pub(crate) fn file_state(item: &TimelineItem) -> Option<(Style, String)> {
+    let (file, message) = (item.file.as_ref()?, &item.message);
+    let style = match file.state {
+        FileState::Complete => Style::Good,
+        FileState::Declined | FileState::Cancelled | FileState::Gone => Style::Bad,
+        FileState::Removed => Style::Faint,
+        _ => Style::Waiting,
+    };
+    let words = match (file.state, message.delivery_state()) {
+        (FileState::Complete, Some(DeliveryState::Saved)) => "saved".to_owned(),
+        // The recipient cannot ask for a file before its message has arrived.
+        (FileState::Waiting, Some(state))
+            if file.waiting_for == Some(FileWait::Recipient) && !state.is_delivered() =>
+        {
+            message_state_label(message)
+        }
+        _ => strings::files::state(file, &message.direction, &message.name),
+    };
+    Some((style, text::one_line(&words)))
+}
+
+/// Describes a transfer that has ended or needs the user, for logs, which leave progress out.
+pub(crate) fn settled_file_state(item: &TimelineItem) -> Option<String> {
+    use FileState::{Available, Transferring, Waiting};
+    let file = item.file.as_ref()?;
+    let needs_user = matches!(file.waiting_for, Some(FileWait::DiskFull | FileWait::DiskError));
+    let is_settled = needs_user || !matches!(file.state, Available | Waiting | Transferring);
+    file_state(item).filter(|_| is_settled).map(|(_, words)| words)
 }
 
 /// Describes the state of an outgoing message, with the names of its carriers.
@@ -91,6 +139,7 @@ fn first_words(text: &str) -> String {
 fn placeholder(item: &TimelineItem) -> String {
     match (item.kind, item.timer_s.unwrap_or(0)) {
         (ContentKind::Deleted, _) => "(deleted this message)".to_owned(),
+        (ContentKind::File, _) => "(attachment)".to_owned(),
         (ContentKind::Timer, 0) => "(turned off disappearing messages)".to_owned(),
         (ContentKind::Timer, seconds) => {
             format!("(set disappearing messages to {})", time_format::timer(seconds))
@@ -104,8 +153,11 @@ fn quote_line(quote: &Quote, name: &str) -> String {
         return "reply to a message that is not available".to_owned();
     };
     let author = if direction == "in" { name } else { "you" };
-    let words =
-        quote.text.as_deref().map_or_else(|| "(deleted, or not a text)".to_owned(), first_words);
+    let words = match (&quote.file_name, &quote.text) {
+        (Some(name), _) => first_words(&format!("({name})")),
+        (None, Some(text)) => first_words(text),
+        (None, None) => "(deleted, or not a text)".to_owned(),
+    };
     format!("reply to {} from {author}: {words}", short_id(&quote.message_id))
 }
 

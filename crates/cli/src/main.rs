@@ -27,6 +27,7 @@ mod qr;
 mod recovery_code;
 mod system;
 mod text;
+mod transfer_bar;
 
 use std::io::IsTerminal as _;
 use std::process::ExitCode;
@@ -41,6 +42,9 @@ use exit::{Exit, Failure};
 use output::Format;
 
 fn main() -> ExitCode {
+    if let Some(code) = tortalk_media::serve_if_worker() {
+        return code;
+    }
     tortalk_client::process::write_no_core_dumps();
     let cli = match Cli::try_parse().and_then(validate_args) {
         Ok(cli) => cli,

@@ -3,6 +3,7 @@
 //! The conversation is read and written a page at a time, oldest first, so memory use does not
 //! depend on its length. Disappearing messages and quotes of them are left out.
 
+mod attached;
 mod formats;
 mod pages;
 
@@ -14,6 +15,7 @@ use tortalk_node::control::client::ClientError;
 use tortalk_node::control::protocol::{ContentKind, Quote, Request, Response, TimelineItem};
 
 use crate::session::{Session, SessionError};
+use attached::FileCopies;
 use formats::Document;
 use pages::{Pages, find_item};
 
@@ -68,6 +70,11 @@ pub struct Exported {
     pub messages: u64,
     /// The number of disappearing messages that were left out.
     pub omitted: u64,
+    /// The number of files copied into [`files_folder`].
+    pub files: u64,
+    /// The number of files that are only named: all of them for [`write()`], and otherwise those
+    /// that are not on this device.
+    pub files_missing: u64,
 }
 
 /// An error exporting a conversation. No file was created or changed.
@@ -106,7 +113,8 @@ pub enum ExportError {
 }
 
 /// Exports the conversation `who` to a file that only its owner can read. The file gets its name
-/// once it is complete; dropping the future removes it.
+/// once it is complete; dropping the future removes it. The messages' files are copied into
+/// [`files_folder`] in the same way.
 ///
 /// # Errors
 ///
@@ -139,12 +147,15 @@ pub async fn to_file(
     let mut builder = tempfile::Builder::new();
     let partial = builder.prefix("tortalk-").suffix(".partial").tempfile_in(folder);
     let (mut file, partial) = partial.map_err(failed)?.into_parts();
-    let exported = write(session, who, format, &mut file).await.map_err(|error| match error {
+    let mut copies = FileCopies::beside(path, existing);
+    let written = write_with(session, who, format, &mut file, Some(&mut copies)).await;
+    let exported = written.map_err(|error| match error {
         ExportError::Write(error) => failed(error),
         error => error,
     })?;
     let synced = tokio::task::spawn_blocking(move || file.sync_all()).await;
     synced.map_err(io::Error::other).flatten().map_err(failed)?;
+    copies.publish()?;
     let named = match existing {
         Existing::Keep => partial.persist_noclobber(path),
         Existing::Replace => partial.persist(path),
@@ -155,7 +166,12 @@ pub async fn to_file(
     Ok(exported)
 }
 
-/// Writes the conversation `who` to `out`. Nothing is marked as read.
+/// Returns the folder for the files of the export at `path`. It exists only if there are any.
+pub fn files_folder(path: &Path) -> PathBuf {
+    path.with_added_extension("files")
+}
+
+/// Writes the conversation `who` to `out`, without its files. Nothing is marked as read.
 ///
 /// # Errors
 ///
@@ -165,6 +181,16 @@ pub async fn write(
     who: &str,
     format: Format,
     out: &mut (dyn Write + Send),
+) -> Result<Exported, ExportError> {
+    write_with(session, who, format, out, None).await
+}
+
+async fn write_with(
+    session: &Session,
+    who: &str,
+    format: Format,
+    out: &mut (dyn Write + Send),
+    mut copies: Option<&mut FileCopies>,
 ) -> Result<Exported, ExportError> {
     let request = Request::Conversation { who: who.to_owned() };
     let Response::Conversation { conversation } = session.request(request).await? else {
@@ -185,7 +211,13 @@ pub async fn write(
             if let Some(quote) = &mut item.reply_to {
                 hide_if_disappearing(session, quote).await?;
             }
-            put(document.item(&item, exported.messages))?;
+            let copy = match (&item.file, &mut copies) {
+                (Some(file), Some(copies)) => copies.copy(session, (&item, file)).await?,
+                _ => None,
+            };
+            exported.files += u64::from(copy.is_some());
+            exported.files_missing += u64::from(item.file.is_some() && copy.is_none());
+            put(document.item(&item, copy.as_deref(), exported.messages))?;
             exported.messages += 1;
         }
     }
@@ -203,7 +235,7 @@ async fn hide_if_disappearing(session: &Session, quote: &mut Quote) -> Result<()
     if quote.row.is_some()
         && find_item(session, &quote.message_id).await?.is_none_or(|target| disappears(&target))
     {
-        (quote.row, quote.direction, quote.text) = (None, None, None);
+        (quote.row, quote.direction, quote.text, quote.file_name) = (None, None, None, None);
     }
     Ok(())
 }

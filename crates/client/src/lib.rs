@@ -2,6 +2,7 @@
 //!
 //! - [`session`]: access to a node, either already running or started in this process
 //! - [`profiles`]: locating, creating, opening and deleting profiles
+//! - [`files`]: sending, reading and saving attachments
 //! - [`export`]: a conversation as text, JSON or HTML
 //! - [`doctor`]: diagnostics for a profile and its environment
 //! - [`process`]: process hardening for a binary that holds keys
@@ -16,6 +17,7 @@
 mod compat;
 pub mod doctor;
 pub mod export;
+pub mod files;
 pub mod process;
 pub mod profiles;
 pub mod session;

@@ -10,6 +10,7 @@ use crate::text;
 use steps::carriers;
 
 pub mod contacts;
+pub mod files;
 pub mod safety;
 mod steps;
 

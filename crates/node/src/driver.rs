@@ -159,7 +159,7 @@ impl EventLoop {
             received: None,
             room: None,
         };
-        driver.apply_save_data();
+        driver.apply_extra_settings();
         Ok(Self { engine: Engine::new(store, config, driver)?, earliest_wake: Instant::now() })
     }
 

@@ -20,6 +20,10 @@ pub fn parse_name(file_name: &str) -> Option<StorageName> {
     StorageName::parse(file_name.strip_suffix(SUFFIX)?)
 }
 
+pub(crate) fn is_ours(file_name: &str) -> bool {
+    parse_name(file_name).is_some()
+}
+
 /// Lists the attachments that are on disk.
 ///
 /// # Errors

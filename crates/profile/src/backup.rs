@@ -11,6 +11,7 @@ use std::ops::ControlFlow;
 
 use tortalk_model::{IdentityKey, UnixMillis};
 
+mod attached;
 mod container;
 mod contents;
 mod error;

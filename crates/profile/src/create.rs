@@ -174,7 +174,7 @@ pub(crate) fn refuse_other_folders(dir: &Path) -> Result<(), CreateError> {
         // The desktop app runs before its profile exists and keeps its own files here.
         let is_ours = [SETTINGS_FILE, LOCK_FILE, CREATING_FILE].iter().any(|ours| name == *ours)
             || name == RESTORE_FOLDER
-            || name == notes::FOLDER && was_at_work
+            || (name == notes::FOLDER || name == crate::attachments::FOLDER) && was_at_work
             || name.to_str().is_some_and(|name| {
                 name.strip_prefix(SETTINGS_FILE).is_some_and(|end| end.starts_with(ASIDE_SUFFIX))
                     || name.starts_with(WINDOW_PREFIX)
@@ -247,7 +247,11 @@ impl Drop for CreationGuard<'_> {
 pub(crate) fn remove_unfinished(dir: &Path) {
     remove_store(&dir.join(STORE_FILE));
     let is_key_file: fn(&str) -> bool = key_files::is_ours;
-    for (folder, is_ours) in [(key_files::FOLDER, is_key_file), (notes::FOLDER, notes::is_ours)] {
+    for (folder, is_ours) in [
+        (key_files::FOLDER, is_key_file),
+        (notes::FOLDER, notes::is_ours),
+        (crate::attachments::FOLDER, crate::attachments::is_ours),
+    ] {
         let folder = dir.join(folder);
         for name in files::names_in(&folder).unwrap_or_default() {
             if is_ours(files::temporary_for(&name).unwrap_or(&name)) {

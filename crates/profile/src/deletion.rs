@@ -4,7 +4,7 @@
 //! 1  lock     the profile, and the copies of it that restores have moved aside
 //! 2  mark     create `.deleting` in each; from here on none of them opens
 //! 3  keys     erase every identity file, then the key files; the rest is now unreadable
-//! 4  data     erase databases, notes, working folders and Tor's state
+//! 4  data     erase databases, attachments, notes, working folders and Tor's state
 //! 5  finish   erase the settings, then remove the marker, the lock and the directory
 //! ```
 //!
@@ -23,7 +23,9 @@ use tortalk_sqlite::{DirLock, LOCK_FILE, LockError};
 use crate::backup::{self, RESTORE_FOLDER, name_before_restore};
 use crate::files::{self, FileError};
 use crate::migration::MIGRATING_FILE;
-use crate::{CREATING_FILE, SOCKET_FILE, STORE_FILE, create, identity_file, key_files, notes};
+use crate::{
+    CREATING_FILE, SOCKET_FILE, STORE_FILE, attachments, create, identity_file, key_files, notes,
+};
 use eraser::{Eraser, FileKind, base_name, entries};
 
 /// The marker that exists from the start of a deletion to its end.
@@ -196,6 +198,7 @@ impl Target {
         if self.store != default {
             eraser.configured_file(&self.store, FileKind::Database);
         }
+        eraser.unlink_files_in(&self.dir.join(attachments::FOLDER), attachments::is_ours);
         eraser.files_in(&self.dir.join(notes::FOLDER), notes::is_ours, FileKind::Note);
         eraser.tree(&self.dir.join(RESTORE_FOLDER));
         let tor = self.dir.join(TOR_FOLDER);
@@ -219,7 +222,7 @@ impl Target {
         if eraser.check().is_err() {
             return;
         }
-        for folder in [key_files::FOLDER, notes::FOLDER, TOR_FOLDER] {
+        for folder in [key_files::FOLDER, notes::FOLDER, attachments::FOLDER, TOR_FOLDER] {
             eraser.remove_folder_if_empty(&self.dir.join(folder));
         }
         let mut left = entries(&self.dir).unwrap_or_default();

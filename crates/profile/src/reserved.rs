@@ -9,7 +9,7 @@ use tortalk_sqlite::LOCK_FILE;
 use super::create::STORE_SUFFIXES;
 use super::error::ReservedPath;
 use super::repair::{READING_SUFFIX, REPAIRED_SUFFIX};
-use super::{CREATING_FILE, files, key_files, notes, secure_delete};
+use super::{CREATING_FILE, attachments, files, key_files, notes, secure_delete};
 use crate::SOCKET_FILE;
 
 /// Checks that neither setting names a file that the profile uses for something else.
@@ -40,6 +40,7 @@ fn is_reserved(dir: &Path, path: &Path) -> bool {
     is_in(dir) && [SETTINGS_FILE, LOCK_FILE, CREATING_FILE, SOCKET_FILE].contains(&name)
         || is_in(&dir.join(key_files::FOLDER)) && key_files::is_ours(name)
         || is_in(&dir.join(notes::FOLDER)) && notes::is_ours(name)
+        || is_in(&dir.join(attachments::FOLDER)) && attachments::is_ours(name)
 }
 
 /// True if `path` is `other`, or a temporary file or SQLite log that belongs to it.

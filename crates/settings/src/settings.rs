@@ -35,6 +35,7 @@ pub(crate) const SCHEMA: Schema = &[
     ("tor", &["control", "listen", "bridges", "transports", "save_data"]),
     ("user", &["username"]),
     ("messages", &["read_receipts", "request_receipts"]),
+    ("files", &["auto_download"]),
 ];
 
 /// A profile's settings. [`Settings::default`] corresponds to an empty file.
@@ -59,11 +60,19 @@ pub struct Settings {
 }
 
 /// The settings that [`Settings`] has no fields for, because its layout is public and fixed.
-#[derive(Debug, Clone, PartialEq, Eq, Default)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct ExtraSettings {
     /// `save_data` under `[tor]`: keep no idle links over Tor, and rely on a relay instead.
     pub save_data: bool,
+    /// `auto_download` under `[files]`: fetch contacts' small files without being asked.
+    pub auto_download: bool,
+}
+
+impl Default for ExtraSettings {
+    fn default() -> Self {
+        Self { save_data: false, auto_download: true }
+    }
 }
 
 impl ExtraSettings {
@@ -226,8 +235,9 @@ impl Settings {
         settings.read_person(&mut file);
         settings.read_relays(&mut file);
         let save_data = file.read("tor", "save_data", FLAG, flag).unwrap_or_default();
+        let auto_download = file.read("files", "auto_download", FLAG, flag).unwrap_or(true);
         file.finish()?;
-        Ok((settings, ExtraSettings { save_data }))
+        Ok((settings, ExtraSettings { save_data, auto_download }))
     }
 
     /// Resolves relative paths against `folder`.

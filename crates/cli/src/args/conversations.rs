@@ -7,6 +7,18 @@ use clap::{Args, Subcommand, ValueEnum};
 /// The subcommands for messages and conversations.
 #[derive(Debug, Subcommand)]
 pub(crate) enum ConversationCommand {
+    /// List, save, pause, cancel or remove files and pictures
+    #[command(after_help = examples!(
+        "tortalk files",
+        "tortalk files save 3fa9c2d1 --to ~/Downloads",
+        "tortalk files cancel 3fa9c2d1",
+        "tortalk send Bob --file map.pdf      send a file"
+    ))]
+    Files {
+        #[command(subcommand)]
+        command: Option<super::Files>,
+    },
+
     /// React to a message with an emoji
     ///
     /// You have one reaction per message, so a new one replaces the previous one.
@@ -20,7 +32,7 @@ pub(crate) enum ConversationCommand {
     #[command(after_help = examples!("tortalk edit 3fa9c2d1 see you at nine"))]
     Edit(Edit),
 
-    /// Send the text of a message to someone else
+    /// Send the text or file of a message to someone else
     #[command(after_help = examples!(
         "tortalk forward 3fa9c2d1 Carol",
         "tortalk forward 3fa9c2d1 @self      keep it in Note to self"
@@ -50,7 +62,8 @@ pub(crate) enum ConversationCommand {
 
     /// Export a conversation as text, JSON or HTML
     ///
-    /// The export is not encrypted. Disappearing messages are left out.
+    /// The export is not encrypted. Disappearing messages are left out. With --output FILE, the
+    /// files that are on this device are copied into the folder FILE.files.
     #[command(after_help = examples!(
         "tortalk export Bob | less",
         "tortalk export Bob --output bob.html",
@@ -69,7 +82,7 @@ pub(crate) enum ConversationCommand {
         command: Option<Conversations>,
     },
 
-    /// Permanently erase this profile: its keys, contacts, messages and settings
+    /// Permanently erase this profile: its keys, contacts, messages, files and settings
     ///
     /// The keys are erased first. No passphrase is needed, and torTalk is stopped if it is running.
     /// Backups, exports and the messages on your contacts' devices are not affected, and your

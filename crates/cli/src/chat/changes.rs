@@ -10,7 +10,7 @@ use super::Chat;
 use super::connection::RequestFailure;
 use crate::exit::{Exit, Failure};
 use crate::items::is_incoming;
-use crate::lines::preview;
+use crate::lines::{preview, settled_file_state};
 use crate::text;
 
 impl Chat<'_, '_> {
@@ -127,6 +127,9 @@ impl Chat<'_, '_> {
             MessageChange::OwnReaction => reacted("You", "out"),
             MessageChange::Deleted if is_incoming(&item) => format!("{name} deleted a message"),
             MessageChange::Deleted => "You deleted a message for everyone".to_owned(),
+            MessageChange::File if let Some(state) = settled_file_state(&item) => {
+                format!("{}: {state}", preview(&item))
+            }
             _ => return Ok(()),
         };
         Ok(self.sink.notice(&notice)?)

@@ -131,15 +131,8 @@ fn list_line(out: Output, conversation: &ConversationLine, gap: usize, unread: u
     line.trim_end().to_owned()
 }
 
-/// A list does not mark anything as read, so it must not show a text whose timer reading starts.
 async fn hide_disappearing_text(session: &Session, conversation: &mut ConversationLine) {
-    let Some(last) = &mut conversation.last else { return };
-    if items::disappears(last) {
-        last.message.text = None;
-    }
-    if let Some(quote) = &mut last.reply_to
-        && !items::item(session, &quote.message_id).await.is_ok_and(|one| !items::disappears(&one))
-    {
-        quote.text = None;
+    if let Some(last) = &mut conversation.last {
+        items::hide_disappearing(session, last).await;
     }
 }

@@ -46,15 +46,37 @@ pub(crate) async fn export(context: &Context, args: Export) -> Result<(), Failur
         if exported.omitted > 0 {
             warn(&omitted);
         }
+        if exported.files_missing > 0 {
+            let files = counted(exported.files_missing, "file");
+            warn(&format!("left out {files}: export with --output FILE to include files"));
+        }
         return Ok(());
     };
+    let folder = export::files_folder(Path::new(&file)).display().to_string();
     if out.is_json() {
-        let (exported, omitted) = (exported.messages, exported.omitted);
-        return out.object(&json!({ "file": file, "exported": exported, "omitted": omitted }));
+        let mut line =
+            json!({ "file": file, "exported": exported.messages, "omitted": exported.omitted });
+        if exported.files + exported.files_missing > 0 {
+            line["files"] = exported.files.into();
+            line["files_missing"] = exported.files_missing.into();
+        }
+        if exported.files > 0 {
+            line["folder"] = folder.into();
+        }
+        return out.object(&line);
     }
     let omitted = if exported.omitted > 0 { format!(" and {omitted}") } else { String::new() };
     let (messages, file) = (counted(exported.messages, "message"), text::one_line(&file));
-    out.line(&format!("Exported {messages} to {file}{omitted}. The file is not encrypted."))
+    out.line(&format!("Exported {messages} to {file}{omitted}. The file is not encrypted."))?;
+    if exported.files > 0 {
+        let (files, folder) = (counted(exported.files, "file"), text::one_line(&folder));
+        out.line(&format!("Copied {files} to {folder}, also without encryption."))?;
+    }
+    if exported.files_missing > 0 {
+        let files = counted(exported.files_missing, "file");
+        out.line(&format!("Left out {files} that this device does not have: see `tortalk files`"))?;
+    }
+    Ok(())
 }
 
 fn failure(error: ExportError) -> Failure {

@@ -1,5 +1,8 @@
 //! `tortalk send` and `tortalk forward`
 
+mod files;
+mod transfers;
+
 use std::time::Duration;
 
 use serde_json::json;
@@ -17,12 +20,15 @@ use crate::args::{Forward, Send};
 use crate::context::Context;
 use crate::exit::{Exit, Failure};
 use crate::lines::{message_state_label, retry_hint, style_of};
-use crate::output::Style;
+use crate::output::{Output, Style};
 use crate::{items, text};
 
 pub(crate) async fn send(context: &Context, args: Send) -> Result<(), Failure> {
+    if !args.attach.files.is_empty() {
+        return files::send(context, args).await;
+    }
     let text = text_argument(&args.text)?;
-    let queue = async |session: &Session| {
+    let queue = async |session: &Session| -> Result<_, Failure> {
         let Some(id) = &args.reply_to else {
             return Ok((
                 session.request(Request::Send { to: args.who.clone(), text }).await?,
@@ -45,73 +51,74 @@ pub(crate) async fn send(context: &Context, args: Send) -> Result<(), Failure> {
         };
         Ok((session.request(Request::Reply { id: target.message_id, text }).await?, reason))
     };
-    queue_and_report(context, &args.who, args.wait.seconds, queue).await
+    let (out, wait) = (context.out, args.wait.seconds);
+    let work = async |session: &Session| report(session, out, wait, queue(session).await?).await;
+    context.with_node(reach_for(&args.who, wait), work).await
 }
 
 pub(crate) async fn forward(context: &Context, args: Forward) -> Result<(), Failure> {
-    let queue = async |session: &Session| {
+    let (out, wait) = (context.out, args.wait.seconds);
+    let work = async |session: &Session| {
         let source = items::item(session, &args.id).await?;
         let (id, to) = (source.message.message_id.clone(), args.who.clone());
         let response = items::request(session, Request::Forward { id, to }).await?;
         // The copy shows the text, so the original counts as read.
         items::start_timer(session, &source).await?;
-        Ok((response, None))
+        match response {
+            Response::Queued(queued) if source.file.is_some() => {
+                let conversation = items::conversation(session, &args.who).await?;
+                let queued = vec![transfers::Transfer::new(queued.message_id, None)];
+                transfers::follow(session, out, &conversation, queued, wait).await
+            }
+            response => report(session, out, wait, (response, None)).await,
+        }
     };
-    queue_and_report(context, &args.who, args.wait.seconds, queue).await
+    context.with_node(reach_for(&args.who, wait), work).await
 }
 
-/// Queues a message, waits for its delivery and reports the state. `queue` returns the node's
-/// response and, for a reply that goes as a plain text, the reason.
-async fn queue_and_report(
-    context: &Context,
-    who: &str,
-    wait: u64,
-    queue: impl AsyncFnOnce(&Session) -> Result<(Response, Option<&'static str>), Failure>,
-) -> Result<(), Failure> {
-    let reach = if wait == 0 || who.trim().eq_ignore_ascii_case(NOTE_TO_SELF) {
+fn reach_for(who: &str, wait: u64) -> Reach {
+    if wait == 0 || who.trim().eq_ignore_ascii_case(NOTE_TO_SELF) {
         Reach::Profile
     } else {
         Reach::Network
+    }
+}
+
+/// Waits for the delivery of a queued text and reports its state. `plain_text` is the reason that
+/// a reply goes as a plain text.
+async fn report(
+    session: &Session,
+    out: Output,
+    wait: u64,
+    (response, plain_text): (Response, Option<&str>),
+) -> Result<(), Failure> {
+    let Response::Queued(Queued { message_id, state }) = response else {
+        return Err(Failure::unexpected_response());
     };
-    let out = context.out;
-    let (sent, said, kept, running, recipient, plain_text) = context
-        .with_node(reach, async |session| {
-            // Subscribe first, so that no state change is missed.
-            let mut events = session.events().await?;
-            let (Response::Queued(Queued { message_id, state }), plain_text) =
-                queue(session).await?
-            else {
-                return Err(Failure::unexpected_response());
-            };
-            let mut sent = Sent { message_id, state, peers: None };
-            if wait > 0 {
-                let until = Instant::now() + Duration::from_secs(wait);
-                wait_for_final_state(session, &mut events, &mut sent, until).await?;
-            }
-            let message = sent.refresh(session).await?;
-            let recipient = Recipient::of(session, &message).await;
-            // JSON output uses the node's state name.
-            let said =
-                if out.is_json() { sent.state.clone() } else { recipient.describe(&message) };
-            let kept = if wait > 0 && !sent.delivery_state().is_delivered() {
-                session.safety().await?.and_then(|safety| strings::safety::warning(&safety))
-            } else {
-                None
-            };
-            Ok((sent, said, kept, session.is_running(), recipient, plain_text))
-        })
-        .await?;
+    let mut sent = Sent { message_id, state, peers: None };
+    if wait > 0 {
+        let until = Instant::now() + Duration::from_secs(wait);
+        // Subscribe first, so that no state change is missed.
+        let mut events = session.events().await.map_err(|_| has_ended())?;
+        sent.refresh(session).await?;
+        wait_for_final_state(session, &mut events, &mut sent, until).await?;
+    }
+    let message = sent.refresh(session).await?;
+    let recipient = Recipient::of(session, &message).await;
+    // JSON output uses the node's state name.
+    let said = if out.is_json() { sent.state.clone() } else { recipient.describe(&message) };
+    let kept = if wait > 0 && !sent.delivery_state().is_delivered() {
+        session.safety().await?.and_then(|safety| strings::safety::warning(&safety))
+    } else {
+        None
+    };
+    let running = session.is_running();
 
     let state = sent.delivery_state();
     let delivered = state.is_delivered() || state == DeliveryState::Saved;
     let problem = recipient.problem.as_ref().filter(|_| !delivered);
     let remedy = problem.map(strings::contacts::problem);
-    if recipient.identity_before.is_some() && !out.is_json() {
-        out.line(&out.paint(Style::Waiting, &strings::contacts::key_changed(&recipient.name)))?;
-    }
-    if recipient.is_claimed && !out.is_json() {
-        out.line(&out.paint(Style::Bad, &strings::contacts::claimed(&recipient.name)))?;
-    }
+    recipient.warn(out)?;
     if let Some(reason) = plain_text.filter(|_| !out.is_json()) {
         let name = text::one_line(&recipient.name);
         let line = format!("{name} {reason}, so this goes as a plain text, without the quote");
@@ -206,6 +213,17 @@ impl Recipient {
         let claimed = session.claimed_contacts().await.unwrap_or_default();
         let is_claimed = claimed.iter().any(|contact| contact.identity == message.identity);
         Self { name: message.name.clone(), has_card, identity_before, is_claimed, problem }
+    }
+
+    /// Prints the warnings about their key.
+    fn warn(&self, out: Output) -> Result<(), Failure> {
+        if self.identity_before.is_some() && !out.is_json() {
+            out.line(&out.paint(Style::Waiting, &strings::contacts::key_changed(&self.name)))?;
+        }
+        if self.is_claimed && !out.is_json() {
+            out.line(&out.paint(Style::Bad, &strings::contacts::claimed(&self.name)))?;
+        }
+        Ok(())
     }
 
     /// Describes the delivery state for humans, including the carriers' names.

@@ -11,7 +11,7 @@ use tortalk_node::control::protocol::{
 };
 
 use super::{Exported, Format};
-use crate::{text, time_format};
+use crate::{strings, text, time_format};
 
 /// The version of the JSON format. Fields can be added without changing it.
 const JSON_VERSION: u32 = 1;
@@ -71,12 +71,24 @@ impl<'a> Document<'a> {
         }
     }
 
-    /// Renders a message. `index` is the number of messages before it.
-    pub(super) fn item(&self, item: &TimelineItem, index: u64) -> String {
+    /// Renders a message. `copy` is the path of its file, and `index` the number of messages before
+    /// it.
+    pub(super) fn item(&self, item: &TimelineItem, copy: Option<&str>, index: u64) -> String {
+        #[derive(serde::Serialize)]
+        struct JsonItem<'a> {
+            #[serde(flatten)]
+            item: &'a TimelineItem,
+            #[serde(skip_serializing_if = "Option::is_none")]
+            copy: Option<&'a str>,
+        }
         match self.format {
-            Format::Text => self.text_item(item),
-            Format::Json => format!("{}\n{}", if index == 0 { "" } else { "," }, text::json(item)),
-            Format::Html => self.html_item(item),
+            Format::Text => self.text_item(item, copy),
+            Format::Json => format!(
+                "{}\n{}",
+                if index == 0 { "" } else { "," },
+                text::json(&JsonItem { item, copy })
+            ),
+            Format::Html => self.html_item(item, copy),
         }
     }
 
@@ -96,16 +108,16 @@ impl<'a> Document<'a> {
         }
     }
 
-    fn text_item(&self, item: &TimelineItem) -> String {
+    fn text_item(&self, item: &TimelineItem, copy: Option<&str>) -> String {
         let mut lines = vec![String::new(), self.header(item)];
         lines.extend(item.reply_to.iter().map(|quote| format!("  {}", self.quote(quote))));
         let body = body(item).into_iter().map(|line| format!("  | {line}").trim_end().to_owned());
         lines.extend(body);
-        lines.extend(self.notes(item).into_iter().map(|note| format!("  {note}")));
+        lines.extend(self.notes(item, copy).into_iter().map(|note| format!("  {note}")));
         lines.join("\n") + "\n"
     }
 
-    fn html_item(&self, item: &TimelineItem) -> String {
+    fn html_item(&self, item: &TimelineItem, copy: Option<&str>) -> String {
         let (class, row) = (if is_incoming(item) { "in" } else { "out" }, item.message.row);
         let header = self.header(item);
         let mut html =
@@ -121,7 +133,7 @@ impl<'a> Document<'a> {
         if !lines.is_empty() {
             html += &format!("<p class=\"text\" dir=\"auto\">{}</p>\n", escape(&lines.join("\n")));
         }
-        for note in self.notes(item) {
+        for note in self.notes(item, copy) {
             html += &format!("<p class=\"note\">{note}</p>\n");
         }
         html + "</article>\n"
@@ -143,6 +155,9 @@ impl<'a> Document<'a> {
             Some("in") => "their",
             Some(_) => "your",
         };
+        if let Some(name) = &quote.file_name {
+            return format!("Reply to {whose} file: {}", self.inline(name));
+        }
         match &quote.text {
             Some(words) => {
                 let words = self.inline(&text::lines(words).join(" "));
@@ -153,9 +168,16 @@ impl<'a> Document<'a> {
     }
 
     /// The lines that describe a message's kind, markers and reactions.
-    fn notes(&self, item: &TimelineItem) -> Vec<String> {
+    fn notes(&self, item: &TimelineItem, copy: Option<&str>) -> Vec<String> {
         let kind = match (item.kind, item.timer_s.unwrap_or(0)) {
             (ContentKind::Text, _) => None,
+            (ContentKind::File, _) => item.file.as_ref().map(|file| {
+                let what = self.inline(&strings::files::summary(file));
+                match copy {
+                    Some(copy) => format!("Attached {what}, saved as {}", self.inline(copy)),
+                    None => format!("Attached {what}, not included"),
+                }
+            }),
             (ContentKind::Request, _) => Some("Contact request".to_owned()),
             (ContentKind::Deleted, _) => Some("This message was deleted".to_owned()),
             (ContentKind::Timer, 0) => Some("Disappearing messages turned off".to_owned()),

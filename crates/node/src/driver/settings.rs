@@ -1,8 +1,8 @@
 //! Reads and changes `settings.toml`.
 //!
-//! Name, visibility, receipts, carrying, relays and Safety take effect immediately, as does the
-//! choice of Tor while none is in use. Everything else needs a restart, because sockets and
-//! discovery are built from it.
+//! Name, visibility, receipts, carrying, relays, downloads and Safety take effect immediately, as
+//! does the choice of Tor while none is in use. Everything else needs a restart, because sockets
+//! and discovery are built from it.
 
 use std::path::PathBuf;
 
@@ -14,6 +14,7 @@ use tortalk_settings::{
     Change, ExtraSettings, Relay, SETTINGS_FILE, SetError, Settings, SettingsError, Tor, Value,
 };
 use tortalk_tor::check_bridge;
+use tortalk_transfer::AutoDownload;
 
 use super::NodeDriver;
 use crate::control::protocol::{
@@ -146,15 +147,17 @@ impl NodeDriver {
             ChangeKind::Safety => self.request_safety(core, settings.server.safety_mode),
             _ => {}
         }
-        self.apply_save_data();
+        self.apply_extra_settings();
         Ok(self.settings_line(&settings))
     }
 
-    /// Applies `save_data` from the file. Without a relay it is ignored, because no contact could
-    /// reach this node.
-    pub(super) fn apply_save_data(&self) {
-        let Some(links) = &self.context.links else { return };
-        if let Ok(extra) = ExtraSettings::load(&self.settings_file()) {
+    /// Applies `auto_download` and `save_data` from the file. Without a relay `save_data` is
+    /// ignored, because no contact could reach this node.
+    pub(super) fn apply_extra_settings(&self) {
+        let Ok(extra) = ExtraSettings::load(&self.settings_file()) else { return };
+        let auto = if extra.auto_download { AutoDownload::default() } else { AutoDownload::OFF };
+        self.context.transfers.set_auto_download(auto);
+        if let Some(links) = &self.context.links {
             links.set_save_data(extra.save_data && !self.context.own_relays.is_empty());
         }
     }

@@ -23,6 +23,8 @@ pub(super) const HEADER_BYTES: usize = 95;
 pub(super) const CHUNK_BYTES: usize = 64 * 1024;
 
 const VERSION: u16 = 1;
+/// Used only if there are attachments, so that other backups keep their released form.
+const VERSION_WITH_ATTACHMENTS: u16 = 2;
 const KDF_ARGON2ID: u8 = 1;
 const GZIP_MAGIC: &[u8] = &[0x1f, 0x8b];
 /// Keeps the computation of the file's length from overflowing.
@@ -37,6 +39,7 @@ pub(super) struct Header {
     salt: [u8; 16],
     key_check: [u8; 16],
     pub(super) payload_bytes: u64,
+    pub(super) has_attachments: bool,
 }
 
 impl Header {
@@ -44,12 +47,21 @@ impl Header {
     pub(super) fn new(
         passphrase: &Passphrase,
         cost: Argon2Cost,
-        payload_bytes: u64,
+        (payload_bytes, has_attachments): (u64, bool),
         entropy: &mut dyn Entropy,
     ) -> (Self, ProfileKey) {
         let salt = entropy::array(entropy);
         let key = cost.wrapping_key(passphrase, &salt);
-        (Self { cost, salt, key_check: key.tag(PURPOSE_KEY_CHECK, &[]), payload_bytes }, key)
+        (
+            Self {
+                cost,
+                salt,
+                key_check: key.tag(PURPOSE_KEY_CHECK, &[]),
+                payload_bytes,
+                has_attachments,
+            },
+            key,
+        )
     }
 
     /// Parses the first [`HEADER_BYTES`] of a file, or all of a shorter one.
@@ -76,17 +88,26 @@ impl Header {
         let (salt, key_check) = (reader.array("salt")?, reader.array("key check")?);
         let payload_bytes = reader.u64("length")?;
         Ok(match (version, kdf, cost) {
-            (VERSION, KDF_ARGON2ID, Some(cost)) if payload_bytes <= PAYLOAD_BYTES_MAX => {
-                Ok(Self { cost, salt, key_check, payload_bytes })
+            (VERSION | VERSION_WITH_ATTACHMENTS, KDF_ARGON2ID, Some(cost))
+                if payload_bytes <= PAYLOAD_BYTES_MAX =>
+            {
+                Ok(Self {
+                    cost,
+                    salt,
+                    key_check,
+                    payload_bytes,
+                    has_attachments: version != VERSION,
+                })
             }
-            (0 | VERSION, ..) => Err(FormatError::Damaged),
+            (0..=VERSION_WITH_ATTACHMENTS, ..) => Err(FormatError::Damaged),
             _ => Err(FormatError::Newer),
         })
     }
 
     pub(super) fn to_bytes(&self) -> Vec<u8> {
         let [memory, passes, lanes] = self.cost.parts();
-        let writer = Writer::new().raw(MAGIC).u16(VERSION).u8(KDF_ARGON2ID);
+        let version = if self.has_attachments { VERSION_WITH_ATTACHMENTS } else { VERSION };
+        let writer = Writer::new().raw(MAGIC).u16(version).u8(KDF_ARGON2ID);
         let writer = writer.u32(memory).u32(passes).u32(lanes).raw(&self.salt);
         let writer = writer.raw(&self.key_check).u64(self.payload_bytes);
         let checksum = hash::labelled(CHECKSUM, &[writer.as_slice()]);

@@ -1,4 +1,4 @@
-//! The start of a backup's payload: every file of the profile except the database, which follows.
+//! The start of a backup's payload: the small files. Attachments and the database follow.
 
 use std::collections::BTreeMap;
 use std::io::Read;

@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 
 use tortalk_store::vault::ProfileKey;
 
+use super::attached::{self, Part};
 use super::container::{CHUNK_BYTES, Decryptor, HEADER_BYTES, Header, read_up_to};
 use super::contents::Contents;
 use super::{BackupError, FormatError, Observer, Step, Summary, report};
@@ -95,13 +96,13 @@ impl<R: Read> BackupReader<R> {
         Ok(self.unpack(key, Step::Verifying, observer, &mut |_| Ok(()))?.summary)
     }
 
-    /// Decrypts the backup, passing the database to `database` in pieces.
+    /// Decrypts the backup, passing the attachments and the database to `sink` in pieces.
     pub(super) fn unpack(
         self,
         key: &BackupKey,
         step: Step,
         observer: Observer<'_>,
-        database: &mut dyn FnMut(&[u8]) -> Result<(), BackupError>,
+        sink: &mut dyn FnMut(Part<'_>) -> Result<(), BackupError>,
     ) -> Result<Unpacked, BackupError> {
         let (path, total) = (&self.path, self.header.payload_bytes);
         let mut payload = Decryptor::new(self.source, path, &self.header, key.key.clone());
@@ -115,8 +116,15 @@ impl<R: Read> BackupReader<R> {
         })?;
         // The writer has parsed these settings, so they fail only if they use a newer key or value.
         let settings = contents.settings().ok_or_else(|| FormatError::Newer.at(path))?;
+        if self.header.has_attachments {
+            attached::read(&mut payload, &mut |part, remaining| {
+                sink(part)?;
+                report(observer, step, total - remaining, total)
+            })?;
+        }
+        sink(Part::Database)?;
         while let piece @ [_, ..] = payload.next(CHUNK_BYTES)? {
-            database(piece)?;
+            sink(Part::Bytes(piece))?;
             report(observer, step, total - payload.remaining(), total)?;
         }
         let summary = Summary {

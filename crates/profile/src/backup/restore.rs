@@ -13,6 +13,7 @@ use tortalk_settings::{Change, SETTINGS_FILE, SetError, Settings, Value};
 use tortalk_sqlite::{DirLock, LOCK_FILE, SqliteError, consolidate};
 use tortalk_store::{Store, StoreError};
 
+use super::attached::Part;
 use super::reader::Unpacked;
 use super::scratch::{RESTORE_FOLDER, Scratch};
 use super::{
@@ -24,8 +25,8 @@ use crate::files::{self, Created};
 use crate::identity_file::{self, IdentityFile, Protection};
 use crate::key_files::KeyFiles;
 use crate::{
-    CREATING_FILE, CreateError, FileError, KeySet, Passphrase, STORE_FILE, create, key_files,
-    notes, recovery,
+    CREATING_FILE, CreateError, FileError, KeySet, Passphrase, STORE_FILE, attachments, create,
+    key_files, notes, recovery,
 };
 
 /// The recorded location of a restored profile. It matches no real one, so the next node start
@@ -134,12 +135,11 @@ impl<R: Read> BackupReader<R> {
     ) -> Result<Restored, BackupError> {
         let unwritable = |error: io::Error| BackupError::unwritable(dir, &error);
         let (backup, cost, store) = (self.path.clone(), self.cost(), staged.join(STORE_FILE));
-        let mut database = files::create_private(&store).map_err(unwritable)?;
-        let mut write = |piece: &[u8]| database.write_all(piece).map_err(unwritable);
+        let mut unpacker = Unpacker { staged, file: None };
+        let mut write = |part: Part<'_>| unpacker.write(part).map_err(unwritable);
         let Unpacked { contents, keys, summary } =
             self.unpack(key, Step::Restoring, observer, &mut write)?;
-        database.sync_all().map_err(unwritable)?;
-        drop(database);
+        unpacker.close_file().map_err(unwritable)?;
 
         report(observer, Step::Checking, 0, summary.bytes)?;
         mark_as_restored(&store, &keys).map_err(|error| store_error(error, &backup, dir))?;
@@ -171,6 +171,37 @@ impl<R: Read> BackupReader<R> {
         // The last chance to cancel.
         report(observer, Step::Checking, 0, summary.bytes)?;
         Ok(Restored { summary, aside: None, has_passphrase, paths_reset, safety_kept })
+    }
+}
+
+/// Writes the attachments and the database into the staged profile.
+struct Unpacker<'a> {
+    staged: &'a Path,
+    file: Option<(PathBuf, fs::File)>,
+}
+
+impl Unpacker<'_> {
+    fn write(&mut self, part: Part<'_>) -> io::Result<()> {
+        let path = match part {
+            Part::Bytes(bytes) => {
+                return self.file.iter_mut().try_for_each(|(_, file)| file.write_all(bytes));
+            }
+            Part::Database => self.staged.join(STORE_FILE),
+            Part::Attachment(name) => {
+                attachments::create_folder(self.staged)?;
+                attachments::path(self.staged, name)
+            }
+        };
+        self.close_file()?;
+        let file = files::create_private(&path)?;
+        self.file = Some((path, file));
+        Ok(())
+    }
+
+    fn close_file(&mut self) -> io::Result<()> {
+        let Some((path, file)) = self.file.take() else { return Ok(()) };
+        file.sync_all()?;
+        files::sync_folder_of(&path)
     }
 }
 
@@ -253,7 +284,9 @@ fn install(staged: &Path, dir: &Path) -> io::Result<Option<PathBuf>> {
         && fs::read(&settings).ok() != Some(fs::read(staged.join(SETTINGS_FILE))?);
     let aside = differs.then(|| unused_aside_name(&settings));
     let mut moves: Vec<_> = aside.iter().map(|aside| (settings.clone(), aside.clone())).collect();
-    for name in [SETTINGS_FILE, STORE_FILE, key_files::FOLDER, notes::FOLDER, identity_file::NAME] {
+    let folders = [key_files::FOLDER, notes::FOLDER, attachments::FOLDER];
+    for name in [SETTINGS_FILE, STORE_FILE].into_iter().chain(folders).chain([identity_file::NAME])
+    {
         let is_in_place = name == SETTINGS_FILE && settings.exists() && !differs;
         if staged.join(name).exists() && !is_in_place {
             moves.push((staged.join(name), dir.join(name)));

@@ -9,12 +9,14 @@ use std::path::{Path, PathBuf};
 
 use tortalk_model::UnixMillis;
 use tortalk_model::entropy::Entropy;
+use tortalk_records::StorageName;
 use tortalk_settings::{SETTINGS_BYTES_MAX, SETTINGS_FILE, Settings};
 use tortalk_sqlite::{CopyError, LiveDatabase, LockError, SqliteError, consolidate};
 use tortalk_store::vault::ProfileKey;
 use tortalk_store::{Store, StoreError};
 use zeroize::Zeroizing;
 
+use super::attached::AttachedFiles;
 use super::contents::{Contents, Files, size_limit};
 use super::scratch::Scratch;
 use super::{BackupError, Observer, Progress, Step, report};
@@ -48,6 +50,7 @@ pub(super) struct Snapshot {
     pub(super) contents: Contents,
     /// The copy of the database, as a single file.
     pub(super) database: PathBuf,
+    pub(super) attached: AttachedFiles,
     _scratch: Scratch,
 }
 
@@ -106,10 +109,11 @@ impl BackupSource {
         files.insert(identity_file::NAME.to_owned(), identity.to_bytes());
         let contents = Contents { created: now, had_passphrase: self.has_passphrase, files };
         report(observer, Step::Checking, 0, database.metadata().map_or(0, |file| file.len()))?;
-        self.check(&contents, &database).map_err(|error| {
+        let names = self.check(&contents, &database).map_err(|error| {
             if self.has_key_changed() { BackupError::KeyChanging } else { error }
         })?;
-        Ok(Snapshot { contents, database, _scratch: scratch })
+        let attached = AttachedFiles::list(&self.dir, names)?;
+        Ok(Snapshot { contents, database, attached, _scratch: scratch })
     }
 
     /// Copies the database and returns the other files, or `None` if something changed meanwhile.
@@ -166,8 +170,9 @@ impl BackupSource {
         Ok(all)
     }
 
-    /// Checks everything that a restore will check, and removes the disappearing messages.
-    fn check(&self, contents: &Contents, database: &Path) -> Result<(), BackupError> {
+    /// Checks everything that a restore will check, and removes the disappearing messages. Returns
+    /// the attachments of the others.
+    fn check(&self, contents: &Contents, database: &Path) -> Result<Vec<StorageName>, BackupError> {
         if contents.settings().is_none() {
             // The file was edited since `open`. Loading it gives the line of the error.
             Settings::load(&self.dir.join(SETTINGS_FILE)).map_err(OpenError::from)?;
@@ -175,14 +180,19 @@ impl BackupSource {
         }
         contents.keys()?;
         let opened = Store::open(database, self.key.clone(), Box::new(OsEntropy));
-        let opened = opened.and_then(|mut store| store.delete_timed_messages());
-        opened.and_then(|()| Ok(consolidate(database)?)).map_err(|error| match error {
-            error if error.is_damage() => BackupError::DatabaseDamaged,
-            StoreError::Fault(fault)
-            | StoreError::Open(tortalk_sqlite::OpenError::Fault { fault, .. }) => {
-                self.unwritable(fault)
+        let opened = opened.and_then(|mut store| {
+            store.delete_timed_messages()?;
+            store.file_names()
+        });
+        opened.and_then(|names| Ok(consolidate(database).map(|()| names)?)).map_err(|error| {
+            match error {
+                error if error.is_damage() => BackupError::DatabaseDamaged,
+                StoreError::Fault(fault)
+                | StoreError::Open(tortalk_sqlite::OpenError::Fault { fault, .. }) => {
+                    self.unwritable(fault)
+                }
+                error => OpenError::Store(error).into(),
             }
-            error => OpenError::Store(error).into(),
         })
     }
 

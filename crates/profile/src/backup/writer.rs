@@ -1,7 +1,7 @@
 //! Writing a backup: into a temporary file, which gets its name once it has been read back.
 
 use std::fs::{self, File};
-use std::io::{self, Read as _};
+use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 
 use data_encoding::HEXLOWER;
@@ -50,7 +50,7 @@ impl BackupSource {
 
     /// Writes a backup to `file`, which only its owner can read, and verifies it. Needs free space
     /// for a temporary copy of the database beside the original. Memory use does not depend on the
-    /// database's size.
+    /// size of the database or the attachments.
     ///
     /// # Errors
     ///
@@ -102,20 +102,31 @@ fn encrypt(
     let unwritable = |error: io::Error| BackupError::unwritable(path, &error);
     let contents = snapshot.contents.to_bytes();
     let database = File::open(&snapshot.database).map_err(unreadable)?;
-    let total = contents.len() as u64 + database.metadata().map_err(unreadable)?.len();
-    let (header, key) = Header::new(passphrase, cost, total, &mut OsEntropy);
+    let database_bytes = database.metadata().map_err(unreadable)?.len();
+    let total = contents.len() as u64 + snapshot.attached.payload_bytes() + database_bytes;
+    let payload = (total, !snapshot.attached.is_empty());
+    let (header, key) = Header::new(passphrase, cost, payload, &mut OsEntropy);
     let mut encryptor = Encryptor::start(output, &header, key).map_err(unwritable)?;
-    let mut payload = contents.as_slice().chain(database);
-    let mut buffer = Zeroizing::new(vec![0; CHUNK_BYTES]);
-    let mut done = 0;
-    while done < total {
-        let chunk = &mut buffer[..(total - done).min(CHUNK_BYTES as u64) as usize];
-        payload.read_exact(chunk).map_err(unreadable)?;
-        encryptor.write(chunk, &mut OsEntropy).map_err(unwritable)?;
-        done += chunk.len() as u64;
-        report(observer, Step::Writing, done, total)?;
-    }
-    Ok(())
+    let mut chunk = Zeroizing::new(vec![0; CHUNK_BYTES]);
+    let (mut filled, mut done) = (0, 0);
+    let mut append = |source: &mut dyn Read, length: u64, path: &Path| {
+        let end = done + length;
+        while done < end {
+            let count = (end - done).min((CHUNK_BYTES - filled) as u64) as usize;
+            let read = source.read_exact(&mut chunk[filled..filled + count]);
+            read.map_err(|error| BackupError::unreadable(path, &error))?;
+            (filled, done) = (filled + count, done + count as u64);
+            if filled == CHUNK_BYTES || done == total {
+                let full = &chunk[..std::mem::take(&mut filled)];
+                encryptor.write(full, &mut OsEntropy).map_err(unwritable)?;
+                report(observer, Step::Writing, done, total)?;
+            }
+        }
+        Ok(())
+    };
+    append(&mut contents.as_slice(), contents.len() as u64, &snapshot.database)?;
+    snapshot.attached.copy(&mut append)?;
+    append(&mut &database, database_bytes, &snapshot.database)
 }
 
 /// True for a backup, or for an empty file such as `mktemp` and some file dialogs create.

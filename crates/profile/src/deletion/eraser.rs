@@ -97,6 +97,19 @@ impl Eraser {
         }
     }
 
+    /// Removes files without overwriting them. They can be very large, and their keys are erased.
+    pub(super) fn unlink_files_in(&mut self, folder: &Path, is_ours: fn(&str) -> bool) {
+        let mut paths = self.list(folder);
+        paths.retain(|path| file_name(path).is_some_and(is_ours) && !path.is_dir());
+        for path in &paths {
+            self.record(fs::remove_file(path).map_err(|error| FileError::unwritable(path, &error)));
+        }
+        if let Some(last) = paths.last() {
+            let synced = files::sync_folder_of(last);
+            self.record(synced.map_err(|error| FileError::unwritable(folder, &error)));
+        }
+    }
+
     /// Erases a folder that only torTalk or its Tor writes to. Links are not followed.
     pub(super) fn tree(&mut self, path: &Path) {
         if path.is_symlink() {

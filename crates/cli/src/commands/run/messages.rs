@@ -1,9 +1,10 @@
-//! The log lines for new and changed messages. They contain no text and no emoji.
+//! The log lines for new and changed messages. They contain no text, emoji or file name.
 
-use tortalk_client::time_format;
+use tortalk_client::{strings, time_format};
 use tortalk_node::control::protocol::{ContentKind, MessageChange, TimelineItem};
 
 use crate::items::{disappears, is_incoming, short_id};
+use crate::lines::settled_file_state;
 use crate::output::{Output, Style};
 use crate::text;
 
@@ -18,6 +19,12 @@ pub(super) fn added_line(out: Output, item: &TimelineItem) -> Option<String> {
         }
         (_, false) => return None,
         (ContentKind::Deleted, true) => format!("{name} deleted a message before it arrived"),
+        (ContentKind::File, true) => {
+            let (size, id) = (item.file.as_ref()?.size, short_id(&item.message.message_id));
+            let what = if disappears(item) { "disappearing file" } else { "file" };
+            let size = strings::files::size(size);
+            format!("{what} from {name} ({size}): save it with `tortalk files save {id}`")
+        }
         (_, true) => {
             let what = if item.reply_to.is_some() { "reply" } else { "message" };
             format!("{}{what} from {name}", if disappears(item) { "disappearing " } else { "" })
@@ -38,6 +45,10 @@ pub(super) fn change_line(
     };
     let (who, verb) = match change {
         MessageChange::Added => return added_line(out, item),
+        MessageChange::File => {
+            let id = short_id(&item.message.message_id);
+            return settled_file_state(item).map(|state| format!("file {id}: {state}"));
+        }
         MessageChange::Edited => (author, "edited"),
         MessageChange::Deleted => (author, "deleted"),
         MessageChange::Reacted => (name.as_str(), reacted("in")),

@@ -109,7 +109,7 @@ fn any_change_of_the_file_is_named() {
     for length in [0, 5, HEADER - 1, HEADER, chunk(1), chunk(3), file.len() - 1] {
         assert_eq!(fault(&file[..length]), Some(FormatError::Truncated), "{length}");
     }
-    assert_eq!(fault(&with_field(&file, 8, &[0, 2, 7])), Some(FormatError::Newer));
+    assert_eq!(fault(&with_field(&file, 8, &[0, 3, 7])), Some(FormatError::Newer));
     assert_eq!(fault(&with_field(&file, 23, &[!file[23]])), Some(FormatError::WrongPassphrase));
     assert_eq!(fault(b"Dear diary"), Some(FormatError::NotBackup));
     assert_eq!(fault(b"\x1f\x8b\x08\0"), Some(FormatError::Archive));

@@ -1,0 +1,238 @@
+//! Sending, reading and saving the files of messages.
+//!
+//! Nothing here subscribes to events, because a session has only one stream and the application
+//! needs it.
+
+mod folders;
+mod outgoing;
+
+use std::io;
+use std::path::{Path, PathBuf};
+use std::time::Duration;
+
+use data_encoding::BASE64;
+use tortalk_media::PictureError;
+use tortalk_node::control::client::ClientError;
+use tortalk_node::control::protocol::{
+    FILE_PART_BYTES_MAX, FileLimits, FileLine, FileState, Request, Response,
+};
+
+use crate::session::{Session, SessionError};
+use crate::strings;
+
+pub use folders::{Expansion, FOLDER_FILES_MAX, download_folder, expand};
+pub use outgoing::{Outgoing, has_location, is_picture, send};
+
+/// The first interval between two looks at a download. It doubles, so small files finish quickly.
+const POLL_INTERVAL_MIN: Duration = Duration::from_millis(2);
+const POLL_INTERVAL_MAX: Duration = Duration::from_millis(50);
+
+/// An error sending, reading or saving a file.
+#[derive(Debug, thiserror::Error)]
+#[non_exhaustive]
+pub enum FileError {
+    /// The node refused the request or is gone.
+    #[error(transparent)]
+    Session(#[from] SessionError),
+    /// A file or folder cannot be used.
+    #[error("{}: {error}", path.display())]
+    Io {
+        /// Its path.
+        path: PathBuf,
+        /// The cause.
+        error: io::Error,
+    },
+    /// The path is a device, pipe, socket or folder where a regular file is needed.
+    #[error("{} is not a regular file", .0.display())]
+    NotAFile(PathBuf),
+    /// The node's API cannot express this path.
+    #[error("the path {} is not valid UTF-8: rename it", .0.display())]
+    NotUnicode(PathBuf),
+    /// The folder holds more than [`FOLDER_FILES_MAX`] entries.
+    #[error("{} holds more than {FOLDER_FILES_MAX} files: send an archive of it", .0.display())]
+    TooManyFiles(PathBuf),
+    /// The picture cannot be prepared.
+    #[error(transparent)]
+    Picture(#[from] PictureError),
+    /// The content is larger than the caller allows.
+    #[error("the file is larger than {}", strings::files::size(*limit))]
+    TooLarge {
+        /// The limit in bytes.
+        limit: u64,
+    },
+    /// The message has no file.
+    #[error("that message has no file")]
+    NoFile,
+    /// The download has stopped in this state, and does not continue by itself.
+    #[error("the file was not saved: {}", strings::files::download_stopped(*.0))]
+    Stopped(FileState),
+}
+
+impl FileError {
+    fn io(path: &Path) -> impl Fn(io::Error) -> Self {
+        move |error| Self::Io { path: path.to_owned(), error }
+    }
+
+    fn unexpected_response() -> Self {
+        Self::Session(ClientError::Answer.into())
+    }
+}
+
+/// A reason why a file would not reach its recipient now.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Obstacle {
+    /// The file cannot be sent at all.
+    TooLarge {
+        /// The limit in bytes.
+        limit: u64,
+    },
+    /// The file waits until the recipient upgrades.
+    OldVersion,
+    /// The file waits for a link, because the recipient's relay does not accept its size.
+    RelayLimit {
+        /// The relay's limit in bytes.
+        limit: u64,
+    },
+    /// The file waits for a link, because the recipient has no relay that stores files.
+    NoRelay,
+}
+
+/// Returns what stands in the way of a file of this size, as far as the limits show it.
+pub fn obstacle(limits: &FileLimits, size: u64) -> Option<Obstacle> {
+    if size > limits.max_bytes {
+        return Some(Obstacle::TooLarge { limit: limits.max_bytes });
+    }
+    if limits.old_version {
+        return Some(Obstacle::OldVersion);
+    }
+    match limits.relay_bytes? {
+        _ if limits.linked || size <= limits.inline_bytes => None,
+        0 => Some(Obstacle::NoRelay),
+        limit => (size > limit).then_some(Obstacle::RelayLimit { limit }),
+    }
+}
+
+/// Returns the limits for a recipient. Without a link, this waits for their relays.
+///
+/// # Errors
+/// [`FileError::Session`]
+pub async fn limits(session: &Session, who: &str) -> Result<FileLimits, FileError> {
+    match session.request(Request::FileLimits { who: who.to_owned() }).await? {
+        Response::FileLimits(limits) => Ok(limits),
+        _ => Err(FileError::unexpected_response()),
+    }
+}
+
+/// Reads the whole content of a file that the node has.
+///
+/// # Errors
+/// [`FileError::TooLarge`] above `bytes_max`, or [`FileError::Session`].
+pub async fn read(
+    session: &Session,
+    message_id: &str,
+    bytes_max: usize,
+) -> Result<Vec<u8>, FileError> {
+    let mut bytes = Vec::new();
+    loop {
+        let part = read_part(session, message_id, bytes.len() as u64, false).await?;
+        if bytes.len() + part.len() > bytes_max {
+            return Err(FileError::TooLarge { limit: bytes_max as u64 });
+        }
+        bytes.extend_from_slice(&part);
+        if part.len() < FILE_PART_BYTES_MAX {
+            return Ok(bytes);
+        }
+    }
+}
+
+/// Reads a file's preview: a small picture or a waveform. It is empty if there is none.
+///
+/// # Errors
+/// [`FileError::Session`]
+pub async fn read_preview(session: &Session, message_id: &str) -> Result<Vec<u8>, FileError> {
+    read_part(session, message_id, 0, true).await
+}
+
+/// Saves a file into a folder, which is created if needed, and returns the new path. A file that
+/// the node lacks is downloaded first, without a time limit, and `progress` gets each change.
+///
+/// If the future is dropped, a download continues in the node.
+///
+/// # Errors
+///
+/// [`FileError::Stopped`] if the download is paused, cancelled or impossible, and otherwise the
+/// errors of the folder and the node.
+pub async fn save(
+    session: &Session,
+    message_id: &str,
+    folder: &Path,
+    mut progress: impl FnMut(&FileLine),
+) -> Result<PathBuf, FileError> {
+    let id = || message_id.to_owned();
+    let (mut file, is_incoming) = file_of(session, Request::Item { id: id() }).await?;
+    let to = prepare_folder(folder)?;
+    if is_incoming && !file.readable {
+        (file, _) = file_of(session, Request::StartFile { id: id(), to: Some(to.clone()) }).await?;
+        let (mut interval, mut shown) = (POLL_INTERVAL_MIN, None);
+        while !file.readable {
+            if !matches!(file.state, FileState::Waiting | FileState::Transferring) {
+                return Err(FileError::Stopped(file.state));
+            }
+            if shown.as_ref() != Some(&file) {
+                progress(shown.insert(file));
+            }
+            tokio::time::sleep(interval).await;
+            interval = (interval * 2).min(POLL_INTERVAL_MAX);
+            (file, _) = file_of(session, Request::Item { id: id() }).await?;
+        }
+        progress(&file);
+    }
+    // This or an earlier call has had it downloaded into that folder.
+    if let Some(path) = file.path.map(PathBuf::from)
+        && is_incoming
+        && path.parent() == Some(Path::new(&to))
+        && path.symlink_metadata().is_ok_and(|found| found.is_file() && found.len() == file.size)
+    {
+        return Ok(path);
+    }
+    match session.request(Request::SaveFile { id: id(), to, name: None }).await? {
+        Response::Saved { path } => Ok(path.into()),
+        _ => Err(FileError::unexpected_response()),
+    }
+}
+
+/// Creates a folder if needed, and returns its path as the node's requests take it.
+///
+/// # Errors
+/// If it cannot be created, or its path is not UTF-8.
+pub fn prepare_folder(folder: &Path) -> Result<String, FileError> {
+    let path = unicode(&std::path::absolute(folder).map_err(FileError::io(folder))?)?;
+    std::fs::create_dir_all(&path).map_err(FileError::io(folder))?;
+    Ok(path)
+}
+
+/// Returns the file of the item that answers a request, and true if it is incoming.
+async fn file_of(session: &Session, request: Request) -> Result<(FileLine, bool), FileError> {
+    let Response::Item { item } = session.request(request).await? else {
+        return Err(FileError::unexpected_response());
+    };
+    Ok((*item.file.ok_or(FileError::NoFile)?, item.message.direction == "in"))
+}
+
+async fn read_part(
+    session: &Session,
+    message_id: &str,
+    offset: u64,
+    preview: bool,
+) -> Result<Vec<u8>, FileError> {
+    let request = Request::ReadFile { id: message_id.to_owned(), offset, preview };
+    let Response::FileData { data } = session.request(request).await? else {
+        return Err(FileError::unexpected_response());
+    };
+    BASE64.decode(data.as_bytes()).map_err(|_| FileError::unexpected_response())
+}
+
+fn unicode(path: &Path) -> Result<String, FileError> {
+    path.to_str().map(str::to_owned).ok_or_else(|| FileError::NotUnicode(path.to_owned()))
+}

@@ -1,0 +1,198 @@
+//! Files, pictures and voice messages that are ready to be sent.
+
+use std::fmt;
+use std::fs::File;
+use std::io::Read as _;
+use std::path::Path;
+use std::sync::Arc;
+
+use data_encoding::BASE64;
+use tortalk_media::{
+    INPUT_BYTES_MAX, Picture, PictureError, Recording, SNIFF_BYTES, VOICE_EXTENSION,
+    VOICE_MEDIA_TYPE, Worker,
+};
+use tortalk_node::control::protocol::{
+    FILE_PART_BYTES_MAX, FileKind, FileMedia, Queued, Request, Response,
+};
+
+use super::{FileError, unicode};
+use crate::session::Session;
+
+/// A file that is ready for [`send`].
+#[derive(Clone)]
+pub struct Outgoing {
+    name: String,
+    size: u64,
+    source: Source,
+    media: Option<Box<FileMedia>>,
+}
+
+#[derive(Clone)]
+enum Source {
+    Path(String),
+    Memory(Arc<Vec<u8>>),
+}
+
+impl Outgoing {
+    /// Describes a file that is sent with every byte and under its own name.
+    ///
+    /// # Errors
+    /// If the path is not a readable regular file, or is not UTF-8.
+    pub fn file(path: &Path) -> Result<Self, FileError> {
+        let (_, size) = open_regular(path)?;
+        let absolute = std::path::absolute(path).map_err(FileError::io(path))?;
+        let name = path.file_name().unwrap_or_default().to_string_lossy().into_owned();
+        Ok(Self { name, size, source: Source::Path(unicode(&absolute)?), media: None })
+    }
+
+    /// Reads a picture, removes its metadata and scales it. Blocks while the worker runs.
+    ///
+    /// # Errors
+    /// [`FileError::Picture`], or those of reading the file.
+    pub fn picture_file(worker: &Worker, path: &Path) -> Result<Self, FileError> {
+        if open_regular(path)?.1 > INPUT_BYTES_MAX as u64 {
+            return Err(PictureError::FileTooLarge.into());
+        }
+        Ok(Self::picture(worker.prepare_picture(&read_start(path, INPUT_BYTES_MAX)?)?))
+    }
+
+    /// Describes a prepared picture. Its name is neutral, because a camera's names tell the time
+    /// and the make.
+    pub fn picture(picture: Picture) -> Self {
+        let mut media = FileMedia::default();
+        media.kind = if picture.animated { FileKind::Animation } else { FileKind::Picture };
+        media.media_type = picture.media_type().to_owned();
+        (media.width, media.height) = (picture.width, picture.height);
+        media.preview = BASE64.encode(&picture.preview);
+        let name = format!("picture.{}", picture.extension());
+        Self { media: Some(Box::new(media)), ..Self::bytes(&name, picture.bytes) }
+    }
+
+    /// Describes a voice message.
+    pub fn voice(recording: Recording) -> Self {
+        let mut media = FileMedia::default();
+        (media.kind, media.media_type) = (FileKind::Voice, VOICE_MEDIA_TYPE.to_owned());
+        media.duration_ms = u32::try_from(recording.duration.as_millis()).unwrap_or(u32::MAX);
+        media.preview = BASE64.encode(&recording.waveform);
+        let name = format!("voice.{VOICE_EXTENSION}");
+        Self { media: Some(Box::new(media)), ..Self::bytes(&name, recording.bytes) }
+    }
+
+    /// Describes content that is in no file.
+    pub fn bytes(name: &str, bytes: Vec<u8>) -> Self {
+        let (name, size) = (name.to_owned(), bytes.len() as u64);
+        Self { name, size, source: Source::Memory(Arc::new(bytes)), media: None }
+    }
+
+    /// Returns the name that the recipient gets.
+    pub fn name(&self) -> &str {
+        &self.name
+    }
+
+    /// Returns the size in bytes.
+    pub const fn size(&self) -> u64 {
+        self.size
+    }
+
+    /// Returns the presentation.
+    pub fn kind(&self) -> FileKind {
+        self.media.as_ref().map_or(FileKind::File, |media| media.kind)
+    }
+
+    /// Returns the content, unless the node reads it from a path.
+    pub fn content(&self) -> Option<&[u8]> {
+        match &self.source {
+            Source::Path(_) => None,
+            Source::Memory(bytes) => Some(bytes),
+        }
+    }
+}
+
+/// Omits the name and the content.
+impl fmt::Debug for Outgoing {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter.debug_struct("Outgoing").field("kind", &self.kind()).finish_non_exhaustive()
+    }
+}
+
+/// Queues a file. Returns once the node has read all of it.
+///
+/// # Errors
+/// [`FileError::Session`]
+pub async fn send(
+    session: &Session,
+    to: &str,
+    file: &Outgoing,
+    caption: &str,
+    reply_to: Option<&str>,
+) -> Result<Queued, FileError> {
+    let (path, stage) = match &file.source {
+        Source::Path(path) => (Some(path.clone()), None),
+        Source::Memory(bytes) => (None, Some(stage(session, bytes).await?)),
+    };
+    let request = Request::SendFile {
+        to: to.to_owned(),
+        path,
+        stage,
+        name: Some(file.name.clone()),
+        caption: caption.to_owned(),
+        reply_to: reply_to.map(str::to_owned),
+        media: file.media.clone(),
+    };
+    match session.request(request).await? {
+        Response::Queued(queued) => Ok(queued),
+        _ => Err(FileError::unexpected_response()),
+    }
+}
+
+/// Returns true if a file begins like a picture, whatever its name.
+pub fn is_picture(path: &Path) -> bool {
+    read_start(path, SNIFF_BYTES).is_ok_and(|start| tortalk_media::sniff(&start).is_some())
+}
+
+/// Returns true if coordinates are found in a photo or video. Blocks while the worker runs. Only
+/// the first [`INPUT_BYTES_MAX`] bytes are searched.
+///
+/// # Errors
+/// [`FileError::Picture`], or those of reading the file.
+pub fn has_location(worker: &Worker, path: &Path) -> Result<bool, FileError> {
+    // The worker ignores other formats, so they need not be read.
+    let start = read_start(path, SNIFF_BYTES)?;
+    let is_tiff = start.starts_with(b"II*\0") || start.starts_with(b"MM\0*");
+    let is_video = start.get(4..8) == Some(b"ftyp");
+    if !is_tiff && !is_video && tortalk_media::sniff(&start).is_none() {
+        return Ok(false);
+    }
+    Ok(worker.has_location(&read_start(path, INPUT_BYTES_MAX)?)?)
+}
+
+async fn stage(session: &Session, bytes: &[u8]) -> Result<u64, FileError> {
+    let (mut rest, mut stage) = (bytes, None);
+    loop {
+        let (part, after) = rest.split_at(rest.len().min(FILE_PART_BYTES_MAX));
+        let request = Request::StageFile { stage, data: BASE64.encode(part) };
+        let Response::Staged { stage: id } = session.request(request).await? else {
+            return Err(FileError::unexpected_response());
+        };
+        if after.is_empty() {
+            return Ok(id);
+        }
+        (rest, stage) = (after, Some(id));
+    }
+}
+
+fn read_start(path: &Path, len: usize) -> Result<Vec<u8>, FileError> {
+    let (file, size) = open_regular(path)?;
+    let mut bytes = Vec::with_capacity(len.min(usize::try_from(size).unwrap_or(len)));
+    file.take(len as u64).read_to_end(&mut bytes).map_err(FileError::io(path))?;
+    Ok(bytes)
+}
+
+/// Checks the type first, because opening a named pipe blocks.
+fn open_regular(path: &Path) -> Result<(File, u64), FileError> {
+    let metadata = path.metadata().map_err(FileError::io(path))?;
+    if !metadata.is_file() {
+        return Err(FileError::NotAFile(path.to_owned()));
+    }
+    Ok((File::open(path).map_err(FileError::io(path))?, metadata.len()))
+}
