@@ -3,6 +3,7 @@
 
 mod control;
 mod copies;
+mod files;
 #[cfg(unix)]
 mod key_change;
 mod onions;

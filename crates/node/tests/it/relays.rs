@@ -11,6 +11,7 @@ use tortalk_node::control::event::NodeEvent;
 use tortalk_node::control::protocol::{RelayLine, RelayState, Request, Response};
 use tortalk_node::{SETTINGS_FILE, Settings};
 use tortalk_relay::authority_text::authority_of;
+use tortalk_relay::blobs::{BlobQuotas, DiskStorage};
 use tortalk_relay::env::{Clock, OsEntropy, SharedEntropy};
 use tortalk_relay::rules::config::Config;
 use tortalk_relay::server::{bind, serve};
@@ -22,6 +23,11 @@ use crate::support::{DEADLINE, Person, Room, Running};
 const SECRET: [u8; 32] = [0x77; 32];
 
 async fn relay() -> (SocketAddr, TempDir) {
+    relay_with(None).await
+}
+
+/// Starts a relay, which has a blob service if quotas are given.
+pub(crate) async fn relay_with(blobs: Option<BlobQuotas>) -> (SocketAddr, TempDir) {
     let folder = tempfile::tempdir().unwrap();
     let listener = bind("127.0.0.1:0".parse().unwrap()).await.unwrap();
     let address = listener.local_addr().unwrap();
@@ -31,6 +37,9 @@ async fn relay() -> (SocketAddr, TempDir) {
     let config = Config::new(vec![authority_of(address).unwrap()]);
     let secret = RelaySecret::from_seed(SECRET);
     let (relay, _thread) = Relay::start(&backend, config, secret, environment).unwrap();
+    if let Some(quotas) = blobs {
+        relay.enable_blobs(DiskStorage::new(folder.path().join("blobs")), quotas).unwrap();
+    }
     tokio::spawn(serve(relay, listener, None, Duration::ZERO, std::future::pending()));
     (address, folder)
 }
@@ -229,7 +238,7 @@ async fn a_user_without_a_relay_adopts_the_one_in_an_invite() {
 }
 
 /// Returns a node's address once it includes a relay.
-async fn invite_with_a_relay(running: &Running) -> String {
+pub(crate) async fn invite_with_a_relay(running: &Running) -> String {
     let named = async {
         loop {
             let address = running.address().await;

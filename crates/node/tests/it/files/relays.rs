@@ -1,0 +1,119 @@
+//! Transfers through the recipient's relay. An upload starts only after 10 s without a link.
+
+use std::path::Path;
+
+use serde_json::json;
+use tempfile::TempDir;
+use tortalk_node::SETTINGS_FILE;
+use tortalk_node::control::protocol::{FileState, FileWait, Response};
+use tortalk_relay::blobs::BlobQuotas;
+
+use super::{Cable, KIB, MIB, Pair, until};
+use crate::relays::{invite_with_a_relay, relay_with};
+use crate::support::Person;
+
+/// Returns a pair that uses a new relay, and that relay's folder.
+async fn pair(blobs: Option<BlobQuotas>) -> (Pair, TempDir) {
+    let (address, folder) = relay_with(blobs).await;
+    let people = [Person::new("alice"), Person::new("bob")];
+    let settings = format!("[[relays]]\nurl = \"http://{address}\"\n");
+    people
+        .iter()
+        .for_each(|person| std::fs::write(person.dir.join(SETTINGS_FILE), &settings).unwrap());
+    let (alice, bob) = (people[0].start_quiet().await, people[1].start_quiet().await);
+    invite_with_a_relay(&alice).await;
+    invite_with_a_relay(&bob).await;
+    (Pair::of(people, alice, bob).await, folder)
+}
+
+/// The bytes that are not zero in a relay's blobs. The files may be sparse.
+fn blob_bytes(relay: &Path) -> usize {
+    let files = tortalk_testkit::secret_search::contents(&relay.join("blobs"));
+    files
+        .values()
+        .flat_map(|file| file.chunks(4 * KIB))
+        .filter(|block| **block != [0; 4 * KIB][..block.len()])
+        .map(<[u8]>::len)
+        .sum()
+}
+
+async fn relay_limit(pair: &Pair) -> Option<u64> {
+    let limits = pair.alice.run(json!({"do": "file_limits", "who": "bob"})).await;
+    let Response::FileLimits(limits) = limits else { panic!("no limits") };
+    limits.relay_bytes
+}
+
+#[tokio::test(flavor = "multi_thread")]
+#[ignore = "slow: waits for the upload to start"]
+async fn a_file_waits_at_the_relay_and_is_dropped_when_it_has_arrived() {
+    let (mut pair, relay) = pair(Some(BlobQuotas::default())).await;
+    let (id, bytes) = pair.send(2 * MIB).await;
+    pair.alice.until_state(&id, FileState::AtRelay).await;
+    pair.bob.until_state(&id, FileState::Available).await;
+    assert!(blob_bytes(relay.path()) > bytes.len());
+    assert_eq!(tortalk_testkit::secret_search::search(relay.path(), &bytes[..32]), []);
+
+    pair.alice.stop().await;
+    pair.bob.act("start_file", &id).await;
+    pair.bob.until_state(&id, FileState::Complete).await;
+    until("the blob to be dropped", || blob_bytes(relay.path()) < 64 * KIB).await;
+    pair.alice = pair.people[0].start_quiet().await;
+    pair.expect_received(&id, &bytes).await;
+}
+
+// req: ATT-20
+#[tokio::test(flavor = "multi_thread")]
+#[ignore = "slow: waits for the upload to start"]
+async fn only_what_the_link_did_not_carry_is_uploaded() {
+    let (mut pair, relay) = pair(Some(BlobQuotas::default())).await;
+    let cable = Cable::plug_in(&pair, 12 * MIB).await;
+    let (id, bytes) = pair.send(16 * MIB).await;
+    cable.until_blocked().await;
+    cable.pull_out().await;
+    let done = pair.bob.until_waiting(&id, FileWait::Upload).await.done as usize;
+    pair.bob.stop().await;
+    pair.alice.until_state(&id, FileState::AtRelay).await;
+    let uploaded = blob_bytes(relay.path());
+    assert!(uploaded + done >= bytes.len() && uploaded < 13 * MIB, "{uploaded} after {done}");
+    pair.bob = pair.people[1].start_quiet().await;
+    pair.expect_received(&id, &bytes).await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+#[ignore = "slow: waits for the upload to start"]
+async fn a_blob_that_has_expired_is_uploaded_again() {
+    let mut quotas = BlobQuotas::default();
+    quotas.lifetime = std::time::Duration::from_secs(5);
+    let (pair, _relay) = pair(Some(quotas)).await;
+    let (id, bytes) = pair.send(2 * MIB).await;
+    pair.alice.until_state(&id, FileState::AtRelay).await;
+    pair.alice.until_state(&id, FileState::Waiting).await;
+    pair.bob.act("start_file", &id).await;
+    pair.expect_received(&id, &bytes).await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+#[ignore = "slow: waits for the upload to start"]
+async fn a_file_over_the_limit_of_the_relay_names_it_and_waits_for_a_link() {
+    let mut quotas = BlobQuotas::default();
+    quotas.blob_pieces = 17;
+    let (pair, _relay) = pair(Some(quotas)).await;
+    assert_eq!(relay_limit(&pair).await, Some(MIB as u64));
+    let ((fits, fitting), (id, bytes)) = (pair.send(MIB).await, pair.send(MIB + 1).await);
+    assert_eq!(pair.alice.until_waiting(&id, FileWait::RelayLimit).await.limit, Some(MIB as u64));
+    pair.expect_received(&fits, &fitting).await;
+    pair.alice.dial(&pair.bob).await;
+    pair.expect_received(&id, &bytes).await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+#[ignore = "slow: waits for the upload to start"]
+async fn a_relay_without_blobs_carries_only_inline_files() {
+    let (pair, _relay) = pair(None).await;
+    assert_eq!(relay_limit(&pair).await, Some(0));
+    let ((inline, small), (id, bytes)) = (pair.send(56 * KIB).await, pair.send(56 * KIB + 1).await);
+    pair.expect_received(&inline, &small).await;
+    pair.alice.until_waiting(&id, FileWait::Link).await;
+    pair.alice.dial(&pair.bob).await;
+    pair.expect_received(&id, &bytes).await;
+}
