@@ -9,6 +9,7 @@ mod crashes;
 mod discovery;
 mod disk;
 mod distance;
+mod files;
 mod hosts;
 mod kill;
 mod large_profile;
@@ -16,8 +17,11 @@ mod latency;
 mod namespace;
 mod random;
 mod relay;
+mod resume;
 mod syncs;
+mod system;
 mod table;
+mod transfer;
 
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
@@ -57,6 +61,10 @@ pub(crate) enum Show {
     Leaks(hosts::leaks::Options),
     /// Measure bytes on the wire per delivered message, and copies while a recipient is offline
     Bytes(hosts::bytes::Options),
+    /// Measure file transfers beside scp, rsync and curl
+    Transfer(transfer::Options),
+    /// Interrupt file transfers at random and check that each continues where it stopped
+    Resume(resume::Options),
     /// Simulate delivery rate, latency, copies and bytes for LAN, village and relay scenarios
     Simulation(sim::TableOptions),
 }
@@ -84,6 +92,8 @@ pub(crate) fn run(show: &Show) -> Result<ExitCode, Problem> {
         Show::Idle(options) => hosts::idle::run(options)?,
         Show::Leaks(options) => hosts::leaks::run(options)?,
         Show::Bytes(options) => hosts::bytes::run(options)?,
+        Show::Transfer(options) => transfer::run(options)?,
+        Show::Resume(options) => resume::run(options)?,
     };
     Ok(if holds { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }

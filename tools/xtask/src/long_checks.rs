@@ -60,13 +60,18 @@ const LINK: &str = "xtask show kill --workers 2 --binary tortalk --path link";
 const CARRIER: &str = "xtask show kill --workers 2 --binary tortalk --path carrier";
 const RELAY: &str =
     "xtask show kill --workers 2 --binary tortalk --relay-binary tortalk-relay --path relay";
+const RESUME: &str = "xtask show resume --binary tortalk --relay-binary tortalk-relay";
+const TRANSFER: &str = "xtask show transfer loopback gigabit relay text small --binary tortalk \
+    --relay-binary tortalk-relay";
 const ACTIONS: &str = "tortalk-sim --actions --seeds 1000";
+const FILES: &str = "tortalk-sim --files --seeds 1000";
 
 /// Size options come last, because the last of a repeated option wins.
 const LONG_CHECKS: &[LongCheck] = &[
     sampled_check("kill", "kill-link", LINK, "--rounds 40 --seed SEED"),
     sampled_check("kill", "kill-carrier", CARRIER, "--rounds 40 --seed SEED"),
     sampled_check("kill", "kill-relay", RELAY, "--rounds 40 --seed SEED"),
+    sampled_check("kill", "resume", RESUME, "--interruptions 12 --workers 4 --seed SEED"),
     sampled_check("crash", "crashes-node", "store_crashes", "--every 200 --subsets 2 --seed SEED"),
     sampled_check("crash", "crashes-relay", "relay_crashes", "--every 200 --subsets 2 --seed SEED"),
     sampled_check("sim", "sim", "tortalk-sim --seeds 3000", "--seeds 30 --from SEED"),
@@ -74,6 +79,7 @@ const LONG_CHECKS: &[LongCheck] = &[
     sampled_check("pairs", "life-pairs", "tortalk-sim --pairs", "--sample 100"),
     sampled_check("life", "life-seeds", "tortalk-sim --life --seeds 1000", "--seeds 30"),
     sampled_check("actions", "actions", ACTIONS, "--sample 20 --sample-seed SEED"),
+    sampled_check("actions", "sim-files", FILES, "--sample 60 --sample-seed SEED"),
     sampled_check("build", "readme-build", ".ci/step first_build", ""),
     sampled_check("build", "suite-readme", "conformance/steps", ""),
     sampled_check("build", "released-build", ".ci/step released_build", ""),
@@ -83,6 +89,7 @@ const LONG_CHECKS: &[LongCheck] = &[
     long_check("syncs", "xtask show syncs --messages 200 --binary tortalk"),
     long_check("latency", "xtask show latency --binary tortalk"),
     long_check("weight", "xtask show weight --binary tortalk --relay-binary tortalk-relay"),
+    long_check("transfer", TRANSFER),
     long_check("leaks", "xtask show leaks --binary tortalk"),
     long_check("safety", "xtask show safety --binary tortalk --relay-binary tortalk-relay"),
     // No verdict may depend on the seed or on CPU load.
