@@ -8,6 +8,8 @@ pub mod delivery;
 pub mod dialled;
 pub mod discovery;
 pub mod envelopes;
+pub mod files;
+mod fixtures;
 pub mod gossip;
 pub mod identity;
 pub mod limits;
@@ -80,6 +82,9 @@ pub fn all() -> Vec<Case> {
         (Role::Node, actions::targets::SCRIPTS),
         (Role::Node, actions::deleting::SCRIPTS),
         (Role::Node, actions::timers::SCRIPTS),
+        (Role::Node, files::formats::SCRIPTS),
+        (Role::Node, files::receiving::SCRIPTS),
+        (Role::Node, files::sending::SCRIPTS),
         (Role::Node, limits::SCRIPTS),
         (Role::Node, carrying::forwarding::SCRIPTS),
         (Role::Node, carrying::accepting::SCRIPTS),

@@ -71,8 +71,8 @@ fn enum_word(kind: &str, value: u64) -> Option<&'static str> {
 /// `Msg`.
 fn frame_name(kind: u16) -> Option<String> {
     let word = enum_word("FrameType", u64::from(kind))?.strip_prefix("FRAME_TYPE_")?;
-    let (first, rest) = word.split_at(1);
-    (kind != 0).then(|| first.to_owned() + &rest.to_ascii_lowercase())
+    let capitalise = |part: &str| part[..1].to_owned() + &part[1..].to_ascii_lowercase();
+    (kind != 0).then(|| word.split('_').map(capitalise).collect())
 }
 
 /// A cursor that names the bytes it consumes.

@@ -18,6 +18,7 @@ pub const DECLARED: &[&str] = &[
     include_str!("../mutants/carrying.toml"),
     include_str!("../mutants/delivery.toml"),
     include_str!("../mutants/actions.toml"),
+    include_str!("../mutants/attachments.toml"),
     include_str!("../mutants/contacts.toml"),
     include_str!("../mutants/relay.toml"),
     include_str!("../mutants/relaying.toml"),

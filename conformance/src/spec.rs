@@ -14,6 +14,7 @@ pub const DOCUMENTS: &[(&str, &str)] = &[
     ("carrying.md", include_str!("../../spec/carrying.md")),
     ("delivery.md", include_str!("../../spec/delivery.md")),
     ("actions.md", include_str!("../../spec/actions.md")),
+    ("attachments.md", include_str!("../../spec/attachments.md")),
     ("contacts.md", include_str!("../../spec/contacts.md")),
     ("relay.md", include_str!("../../spec/relay.md")),
     ("relaying.md", include_str!("../../spec/relaying.md")),

@@ -11,6 +11,7 @@ pub mod card;
 pub mod crypto;
 pub mod drop;
 pub mod envelope;
+pub mod file;
 pub mod frame;
 pub mod invite;
 pub mod link;

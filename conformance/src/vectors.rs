@@ -11,12 +11,14 @@ use serde_json::{Map, Value};
 /// Object and content of each file.
 pub const FILES: &[(&str, &str)] = &[
     ("actions", include_str!("../../spec/vectors/actions.json")),
+    ("attachments", include_str!("../../spec/vectors/attachments.json")),
     ("beacon", include_str!("../../spec/vectors/beacon.json")),
     ("body", include_str!("../../spec/vectors/body.json")),
     ("cancellation", include_str!("../../spec/vectors/cancellation.json")),
     ("card", include_str!("../../spec/vectors/card.json")),
     ("drop", include_str!("../../spec/vectors/drop.json")),
     ("envelope", include_str!("../../spec/vectors/envelope.json")),
+    ("file-frame", include_str!("../../spec/vectors/file-frame.json")),
     ("frame", include_str!("../../spec/vectors/frame.json")),
     ("invite", include_str!("../../spec/vectors/invite.json")),
     ("link", include_str!("../../spec/vectors/link.json")),

@@ -6,6 +6,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Any
 
+from attachments import read_manifest, read_report
 from layouts import Input, Output, Reader, Refused, utf8
 
 CARD_MAX = 8128
@@ -14,7 +15,7 @@ ENTRIES_MAX = 256
 CRITICAL = 0x8000
 EMOJI_MAX = 64
 TIMER_SECONDS = range(30, 2_419_200 + 1)
-TEXT, REPLY = 1, 11
+TEXT, REPLY, MANIFEST = 1, 11, 16
 
 #: One part of a body, read into the names of the vectors.
 Part = Callable[[Reader, dict[str, Any]], None]
@@ -106,7 +107,7 @@ def _timed(reader: Reader, fields: dict[str, Any]) -> None:
     seconds, inner = reader.uint(4), reader.uint(2)
     if seconds not in TIMER_SECONDS:  # ACT-03
         raise Refused("rule", f"a lifetime of {seconds} s")
-    if inner in BODIES and inner not in (TEXT, REPLY):  # ACT-04
+    if inner in BODIES and inner not in (TEXT, REPLY, MANIFEST):  # ACT-04
         raise Refused("rule", f"a timed body of type {inner}")
     fields.update(read_body(inner, reader.rest()), seconds=seconds, inner_type=inner)
 
@@ -133,7 +134,9 @@ BODIES = {
     6: BodyType((_range,), visible=False, receipt=True),
     7: BodyType((_counters,), visible=False, receipt=True),
     8: BodyType((_target, _revision, _emoji), visible=False, receipt=True),
+    9: BodyType((read_report,), visible=False, receipt=True),
     REPLY: BodyType((_target, _text), visible=True, receipt=True),
+    MANIFEST: BodyType((read_manifest,), visible=True, receipt=True),
     0x8007: BodyType((_timed,), visible=True, receipt=True),
     0x8013: BodyType((_nonce, _revision, _text), visible=False, receipt=True),
     0x8014: BodyType((_nonce, _position), visible=False, receipt=True),
@@ -159,8 +162,9 @@ def read_body(number: int, data: bytes) -> dict[str, Any]:
 
 
 def run_body(given: Input) -> Output:
-    """body.json, cancellation.json and the bodies in actions.json."""
+    """body.json, cancellation.json and the bodies in actions.json and attachments.json."""
     number, data = given.number("body_type"), given.hex("bytes")
+    data += bytes(given.number("zeros") if "zeros" in given else 0)
     given.done()
     fields = read_body(number, data)
     # A timed message is confirmed if its inner body would be.

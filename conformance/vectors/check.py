@@ -51,7 +51,7 @@ def check(files: dict[str, list[Vector]]) -> bool:
             print(fault)
     for name, r in reports.items():
         counts = f"{r.total:4} vectors: {r.accepting:3} accepting, {r.refusing:3} refusing"
-        print(f"{name:9}{counts}; {r.agreed:4} agreed")
+        print(f"{name:13}{counts}; {r.agreed:4} agreed")
     print(f"PyNaCl agrees on {ed25519.second_opinions} signatures")
     passed = sum(report.agreed for report in reports.values())
     failed = sum(report.total for report in reports.values()) - passed

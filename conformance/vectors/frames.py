@@ -85,14 +85,17 @@ RULES: dict[str, dict[str, Rule]] = {
     "Have": {"ids": _each(_length(32), 256)},
     "Want": {"ids": _each(_length(32), 256)},
     "Purge": {"keys": _each(_length(32), 256)},
+    "FileWant": {"file_id": _length(32), "count": _number(1, 128)},
+    "FilePiece": {"file_id": _length(32), "data": _length(65_536)},
+    "FileStop": {"file_id": _length(32)},
 }
 
 
 def _frame_types() -> dict[int, str]:
     """The registry of `proto/`: `FRAME_TYPE_BYE` is the message `Bye`."""
     types = link_pb.FrameType.items()
-    names = {number: name.removeprefix("FRAME_TYPE_").capitalize() for name, number in types}
-    return {number: name for number, name in names.items() if number}
+    names = {number: name.removeprefix("FRAME_TYPE_").title() for name, number in types}
+    return {number: name.replace("_", "") for number, name in names.items() if number}
 
 
 FRAME_TYPES = _frame_types()
@@ -125,6 +128,8 @@ def check_frame(name: str, message: Message) -> None:
     for field, rule in RULES.get(name, {}).items():
         if not rule(getattr(message, field)):
             raise Refused("rule", f"{name}.{field}")
+    if name == "FileWant" and message.first + message.count >= 1 << 32:
+        raise Refused("rule", "FileWant.count")
     if name == "Ack":
         refused = message.result == link_pb.ACK_RESULT_REFUSED
         known = message.result in link_pb.AckResult.values() and message.result
@@ -219,6 +224,19 @@ def run_frame(given: Input) -> Output:
             {"frame": name, **shown(message)} for name, message in FrameReader().frames(stream)
         ]
     }
+
+
+def run_file_frame(given: Input) -> Output:
+    """file-frame.json: spec/attachments.md, section 4."""
+    stream = given.hex("stream") + bytes(given.number("zeros"))
+    given.done()
+    frames = [{"frame": name, **shown(message)} for name, message in FrameReader().frames(stream)]
+    for frame in frames:
+        if "data" in frame:
+            frame["data_start"] = frame.pop("data")[:8]
+        if frame.get("reason") == "UNSPECIFIED":
+            frame["reason"] = "UNAVAILABLE"
+    return {"frames": frames}
 
 
 def run_beacon(given: Input) -> Output:

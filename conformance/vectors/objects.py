@@ -7,6 +7,7 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
 
+import attachments
 import bodies
 import card
 import envelope
@@ -33,6 +34,7 @@ def by(name: str, operations: Mapping[str, Operation]) -> Operation:
 
 OBJECTS: dict[str, Operation] = {
     "actions": by("op", {"body": bodies.run_body, **seal.OPERATIONS}),
+    "attachments": by("op", {"body": bodies.run_body, **attachments.OPERATIONS, **seal.OPERATIONS}),
     "beacon": frames.run_beacon,
     "body": bodies.run_body,
     "cancellation": bodies.run_body,
@@ -40,6 +42,7 @@ OBJECTS: dict[str, Operation] = {
     "drop": relay.run_drop,
     "entered": by("op", recovery.OPERATIONS),
     "envelope": by("op", envelope.OPERATIONS),
+    "file-frame": frames.run_file_frame,
     "frame": frames.run_frame,
     "invite": identity.run_invite,
     "link": link.run_link,

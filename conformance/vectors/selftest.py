@@ -32,7 +32,7 @@ def run(files: dict[str, list[Vector]]) -> bool:
         if not all(counts.values()):
             unnoticed.append(f"{name}.json: one kind of change was not tried")
         changes += sum(counts.values())
-        print(f"{name:9}" + ", ".join(f"{count:4} {kind}" for kind, count in counts.items()))
+        print(f"{name:13}" + ", ".join(f"{count:4} {kind}" for kind, count in counts.items()))
     unnoticed += _files(files)
     for line in unnoticed:
         print(line)
@@ -106,7 +106,7 @@ def _inputs(name: str, vector: Vector) -> int | None:
     if vector["expect"] != "ok":
         return None
     paths = [path for path in _leaves(vector["input"]) if path[0] not in WORDS]
-    places = [_changed(vector, ["input", *path], at) for path in paths for at in (-1, 0, 9)]
+    places = [_changed(vector, ["input", *path], at) for path in paths for at in (-1, 0, 9, 16)]
     return sum(fault_of(name, changed) is not None for changed in places)
 
 

@@ -3,6 +3,7 @@
 use std::ops::RangeInclusive;
 
 use super::bytes::{Reader, bytes16, join};
+use super::file::{Manifest, Report};
 use super::{StackResult, decode, rule};
 
 /// The body types of version 1.
@@ -16,7 +17,9 @@ pub mod kind {
     pub const RESEND_REQUEST: u16 = 6;
     pub const CANCELLATION: u16 = 7;
     pub const REACTION: u16 = 8;
+    pub const FILE_REPORT: u16 = 9;
     pub const REPLY: u16 = 11;
+    pub const FILE: u16 = 16;
     pub const TIMED: u16 = 0x8007;
     pub const EDIT: u16 = 0x8013;
     pub const DELETION: u16 = 0x8014;
@@ -127,6 +130,10 @@ pub enum Body {
         /// The lifetime of new messages; 0 is off.
         seconds: u32,
     },
+    /// The manifest of a file.
+    File(Box<Manifest>),
+    /// A report on a file.
+    FileReport(Report),
     /// The bytes of a type from a later version.
     Unknown(Vec<u8>),
 }
@@ -195,6 +202,8 @@ impl Body {
                 }
                 Self::Cancellation { chain_id, counters }
             }
+            kind::FILE => Self::File(Box::new(Manifest::read(bytes)?)),
+            kind::FILE_REPORT => Self::FileReport(Report::read(bytes)?),
             _ => Self::read_action(kind, reader)?,
         })
     }
@@ -227,7 +236,7 @@ impl Body {
                     return Err(rule("ACT-03: invalid lifetime"));
                 }
                 if !visible(inner_type) || matches!(inner_type, kind::TIMED | kind::TIMER_CHANGE) {
-                    return Err(rule("ACT-04: a known inner type other than text or reply"));
+                    return Err(rule("ACT-04: a known inner type other than text, reply or file"));
                 }
                 let inner = Box::new(Self::read(inner_type, reader.rest())?);
                 Self::Timed { seconds, inner_type, inner }
@@ -260,7 +269,7 @@ impl Body {
 pub fn visible(kind: u16) -> bool {
     !matches!(
         kind,
-        kind::RECEIPT..=kind::REACTION | kind::EDIT | kind::DELETION | kind::TIMER_STATE
+        kind::RECEIPT..=kind::FILE_REPORT | kind::EDIT | kind::DELETION | kind::TIMER_STATE
     )
 }
 

@@ -2,6 +2,7 @@
 
 use prost::Message;
 
+use super::file::{OUTSTANDING_MAX, PIECE_BYTES};
 use super::v1::{self, FrameType};
 use super::{StackResult, decode, rule};
 
@@ -30,6 +31,9 @@ pub enum Frame {
     Have(v1::Have),
     Want(v1::Want),
     Purge(v1::Purge),
+    FileWant(v1::FileWant),
+    FilePiece(v1::FilePiece),
+    FileStop(v1::FileStop),
 }
 
 impl Frame {
@@ -52,6 +56,9 @@ impl Frame {
             Self::Have(_) => "Have",
             Self::Want(_) => "Want",
             Self::Purge(_) => "Purge",
+            Self::FileWant(_) => "FileWant",
+            Self::FilePiece(_) => "FilePiece",
+            Self::FileStop(_) => "FileStop",
         }
     }
 
@@ -74,6 +81,9 @@ impl Frame {
             Self::Have(m) => (FrameType::Have, m.encode_to_vec()),
             Self::Want(m) => (FrameType::Want, m.encode_to_vec()),
             Self::Purge(m) => (FrameType::Purge, m.encode_to_vec()),
+            Self::FileWant(m) => (FrameType::FileWant, m.encode_to_vec()),
+            Self::FilePiece(m) => (FrameType::FilePiece, m.encode_to_vec()),
+            Self::FileStop(m) => (FrameType::FileStop, m.encode_to_vec()),
         };
         raw(kind as u16, &body)
     }
@@ -222,6 +232,22 @@ pub fn parse(kind: FrameType, body: &[u8]) -> StackResult<Frame> {
             let m: v1::Purge = message(body)?;
             ids(&m.keys)?;
             Frame::Purge(m)
+        }
+        FrameType::FileWant => {
+            let m: v1::FileWant = message(body)?;
+            fits(m.file_id.len() == 32 && (1..=OUTSTANDING_MAX).contains(&m.count))?;
+            fits(m.first.checked_add(m.count).is_some())?;
+            Frame::FileWant(m)
+        }
+        FrameType::FilePiece => {
+            let m: v1::FilePiece = message(body)?;
+            fits(m.file_id.len() == 32 && m.data.len() == PIECE_BYTES)?;
+            Frame::FilePiece(m)
+        }
+        FrameType::FileStop => {
+            let m: v1::FileStop = message(body)?;
+            fits(m.file_id.len() == 32)?;
+            Frame::FileStop(m)
         }
     })
 }

@@ -1,5 +1,6 @@
 //! Answers vectors with the suite's own stack.
 
+mod files;
 mod frames;
 mod sealed;
 
@@ -25,11 +26,13 @@ pub fn answer(object: &str, input: &Value) -> Answer {
     let taken = match object {
         "actions" if input.text("op") == "body" => body(&input),
         "actions" => sealed::answer(&input),
+        "attachments" => files::answer(&input),
         "beacon" => beacon(&input),
         "body" | "cancellation" => body(&input),
         "card" => card(&input),
         "drop" => card_drop(&input),
         "envelope" => envelope(&input),
+        "file-frame" => frames::answer(&input.with_zeros("stream")),
         "frame" => {
             let times = input.0.get("times").map_or(1, |_| input.number("times") as usize);
             frames::answer(&input.bytes("stream").repeat(times))
@@ -64,6 +67,11 @@ impl Input<'_> {
         HEXLOWER.decode(self.text(name).as_bytes()).unwrap_or_default()
     }
 
+    /// Returns a field followed by as many zero bytes as the input `zeros` says.
+    fn with_zeros(&self, name: &str) -> Vec<u8> {
+        [self.bytes(name), vec![0; self.number("zeros") as usize]].concat()
+    }
+
     /// Returns a fixed-length field. A wrong length gives zeros, which no vector expects.
     fn array<const N: usize>(&self, name: &str) -> [u8; N] {
         self.bytes(name).try_into().unwrap_or([0; N])
@@ -91,7 +99,7 @@ fn beacon(input: &Input<'_>) -> StackResult<Value> {
 
 fn body(input: &Input<'_>) -> StackResult<Value> {
     let kind = input.number("body_type") as u16;
-    let body = Body::read(kind, &input.bytes("bytes"))?;
+    let body = Body::read(kind, &input.with_zeros("bytes"))?;
     let is_confirmed = body.is_confirmed(kind);
     let mut output = body_fields(body);
     output["visible"] = body::visible(kind).into();
@@ -140,6 +148,8 @@ fn body_fields(body: Body) -> Value {
             json!({"nonce": hex(&nonce), "chain_id": hex(&chain_id), "counter": counter})
         }
         Body::Timer { revision, seconds } => json!({"revision": revision, "seconds": seconds}),
+        Body::File(manifest) => files::manifest_fields(&manifest),
+        Body::FileReport(report) => files::report_fields(&report),
         Body::Unknown(bytes) => json!({"unknown": hex(&bytes)}),
     }
 }
@@ -186,7 +196,7 @@ fn card_drop(input: &Input<'_>) -> StackResult<Value> {
 }
 
 fn envelope(input: &Input<'_>) -> StackResult<Value> {
-    let bytes = [input.bytes("bytes"), vec![0; input.number("zeros") as usize]].concat();
+    let bytes = input.with_zeros("bytes");
     match input.text("op") {
         "parse" => {
             let envelope = Envelope::read(&bytes)?;

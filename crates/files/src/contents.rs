@@ -57,8 +57,8 @@ impl FileKey {
         self.derive(label::FILE_WRITE, &[relay.as_bytes(), salt])
     }
 
-    /// The key for a node's own disk. With a different `salt` on each side, the two copies cannot be
-    /// matched, and erasing the manifest makes the copy unreadable.
+    /// The key for a node's own disk. With a different `salt` on each side, the two copies cannot
+    /// be matched, and erasing the manifest makes the copy unreadable.
     pub fn storage_key(&self, salt: &[u8; 32]) -> Zeroizing<[u8; 32]> {
         self.derive(label::FILE_STORAGE, &[salt])
     }

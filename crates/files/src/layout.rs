@@ -121,7 +121,10 @@ mod tests {
     }
 
     proptest! {
-        #![proptest_config(ProptestConfig { rng_seed: prop::test_runner::RngSeed::Fixed(1), ..ProptestConfig::default() })]
+        #![proptest_config(ProptestConfig {
+            rng_seed: prop::test_runner::RngSeed::Fixed(1),
+            ..ProptestConfig::default()
+        })]
         #[test]
         fn padding_is_small(size in PIECE..=FILE_BYTES_MAX) {
             prop_assert!((size..=size + size / 31).contains(&padme(size)));

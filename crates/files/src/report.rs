@@ -9,6 +9,16 @@ use tortalk_model::{FileId, RelayKey};
 use crate::FormatError;
 use crate::error::check_len;
 
+const OFFERED: u8 = 1;
+const AT_RELAY: u8 = 2;
+const GONE: u8 = 3;
+const CANCELLED: u8 = 4;
+const WANT: u8 = 5;
+const PAUSED: u8 = 6;
+const DISK_FULL: u8 = 7;
+const COMPLETE: u8 = 8;
+const DECLINED: u8 = 9;
+
 /// One side of a transfer.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Role {
@@ -83,15 +93,15 @@ impl ReportState {
     /// The state's number in the layout.
     pub const fn code(&self) -> u8 {
         match self {
-            Self::Offered => 1,
-            Self::AtRelay { .. } => 2,
-            Self::Gone => 3,
-            Self::Cancelled => 4,
-            Self::Want(_) => 5,
-            Self::Paused => 6,
-            Self::DiskFull => 7,
-            Self::Complete => 8,
-            Self::Declined => 9,
+            Self::Offered => OFFERED,
+            Self::AtRelay { .. } => AT_RELAY,
+            Self::Gone => GONE,
+            Self::Cancelled => CANCELLED,
+            Self::Want(_) => WANT,
+            Self::Paused => PAUSED,
+            Self::DiskFull => DISK_FULL,
+            Self::Complete => COMPLETE,
+            Self::Declined => DECLINED,
             Self::Unknown { code, .. } => *code,
         }
     }
@@ -118,18 +128,18 @@ impl Report {
         let file_id = FileId::from_bytes(reader.array("file_id")?);
         let revision = reader.u64("revision")?;
         let state = match reader.u8("code")? {
-            1 => ReportState::Offered,
-            2 => ReportState::AtRelay {
+            OFFERED => ReportState::Offered,
+            AT_RELAY => ReportState::AtRelay {
                 relay: RelayKey::from_bytes(reader.array("relay_key")?),
                 blob_id: reader.array("blob_id")?,
             },
-            3 => ReportState::Gone,
-            4 => ReportState::Cancelled,
-            5 => ReportState::Want(read_ranges(&mut reader)?),
-            6 => ReportState::Paused,
-            7 => ReportState::DiskFull,
-            8 => ReportState::Complete,
-            9 => ReportState::Declined,
+            GONE => ReportState::Gone,
+            CANCELLED => ReportState::Cancelled,
+            WANT => ReportState::Want(read_ranges(&mut reader)?),
+            PAUSED => ReportState::Paused,
+            DISK_FULL => ReportState::DiskFull,
+            COMPLETE => ReportState::Complete,
+            DECLINED => ReportState::Declined,
             code => {
                 let data = reader.take("data", reader.rest().len())?.to_vec();
                 ReportState::Unknown { code, data }
@@ -155,7 +165,7 @@ impl Report {
                 let head = head.u8(ranges.len() as u8);
                 ranges.iter().fold(head, |writer, range| writer.u32(range.start).u32(range.end))
             }
-            ReportState::Unknown { code: code @ 1..=9, .. } => {
+            ReportState::Unknown { code: code @ OFFERED..=DECLINED, .. } => {
                 return Err(FormatError::KnownCode(*code));
             }
             ReportState::Unknown { data, .. } => head.raw(data),

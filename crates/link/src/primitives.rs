@@ -41,8 +41,8 @@ pub(crate) fn decrypt<'a>(
         .map_err(|_| Error::Decrypt)
 }
 
-/// ring does not zeroise its keys, so one lives only on the stack, for one call. ChaCha20 has no key
-/// schedule to repeat.
+/// ring does not zeroise its keys, so one lives only on the stack, for one call. ChaCha20 has no
+/// key schedule to repeat.
 fn cipher(key: &[u8; 32]) -> LessSafeKey {
     LessSafeKey::new(UnboundKey::new(&CHACHA20_POLY1305, key).expect("the key has 32 bytes"))
 }

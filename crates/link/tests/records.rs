@@ -1,6 +1,8 @@
 //! Tests of records, frames and timers on an established link.
 
 mod common;
+#[path = "records/files.rs"]
+mod files;
 
 use std::time::Duration;
 

@@ -1,8 +1,10 @@
 //! Test vectors for sealing and bodies (sealed.json, body.json, cancellation.json and actions.json
-//! in spec/vectors) and for card drops (drop.json).
+//! in spec/vectors), for attachments (attachments.json) and for card drops (drop.json).
 
 #[path = "vectors/actions.rs"]
 mod actions;
+#[path = "vectors/attachments.rs"]
+mod attachments;
 #[path = "vectors/body.rs"]
 mod body;
 #[path = "vectors/draft.rs"]
@@ -14,6 +16,7 @@ mod forge;
 #[path = "vectors/sealed.rs"]
 mod sealed;
 
+use tortalk_files::FormatError;
 use tortalk_seal::BodyError;
 use tortalk_testkit::vectors::Verdict;
 
@@ -27,6 +30,10 @@ pub(crate) fn body_verdict(error: BodyError) -> Verdict {
         | BodyError::Range
         | BodyError::Lifetime(_)
         | BodyError::InnerType(_) => Verdict::Rule,
+        BodyError::File(FormatError::Layout(_) | FormatError::NotUtf8(_)) => Verdict::Decode,
+        BodyError::File(FormatError::TooLarge(_) | FormatError::Size | FormatError::Ranges) => {
+            Verdict::Rule
+        }
         other => panic!("no layer for {other:?}"),
     }
 }

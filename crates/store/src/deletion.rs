@@ -53,8 +53,8 @@ impl Store {
         self.delete_row(row)
     }
 
-    /// Removes a visible message's text from the search index, and deletes its file, our edits of it
-    /// and reactions to it. A deletion has no content, and must still reach the contact.
+    /// Removes a visible message's text from the search index, and deletes its file, our edits of
+    /// it and reactions to it. A deletion has no content, and must still reach the contact.
     // req: ACT-12
     pub(crate) fn erase_traces(&mut self, row: i64) -> Result<(), StoreError> {
         self.index.replace(row, "");

@@ -3,8 +3,8 @@
 use ring::aead::{Aad, CHACHA20_POLY1305, LessSafeKey, Nonce, UnboundKey};
 use zeroize::Zeroizing;
 
-/// ChaCha20-Poly1305 with a piece's index as the nonce. A key belongs to one file, and only verified
-/// pieces are encrypted, so a repeated nonce yields the same ciphertext.
+/// ChaCha20-Poly1305 with a piece's index as the nonce. A key belongs to one file, and only
+/// verified pieces are encrypted, so a repeated nonce yields the same ciphertext.
 pub(crate) struct PieceCipher(Zeroizing<[u8; 32]>);
 
 impl PieceCipher {
@@ -37,4 +37,25 @@ fn nonce(index: u32) -> Nonce {
     let mut nonce = [0; 12];
     nonce[8..].copy_from_slice(&index.to_be_bytes());
     Nonce::assume_unique_for_key(nonce)
+}
+
+#[cfg(test)]
+mod tests {
+    use data_encoding::HEXLOWER;
+
+    use super::*;
+
+    /// The values are those of the vector `blob` in spec/vectors/attachments.json.
+    #[test]
+    fn an_entry_matches_the_specification() {
+        let key = tortalk_files::FileKey::from_bytes([0x4b; 32]);
+        let cipher =
+            PieceCipher::new(key.blob_key(&tortalk_model::RelayKey::from_bytes([0xe1; 32])));
+        let piece: Vec<u8> = (0..65_536).map(|at| (at % 251) as u8).collect();
+        let mut entry = piece.clone();
+        cipher.seal(0x0102_0304, &mut entry);
+        assert_eq!(HEXLOWER.encode(&entry[65_536..]), "b836977af6bd8b4cf5eb06fd9ecb4068");
+        assert!(cipher.open(0, entry.clone()).is_none());
+        assert!(cipher.open(0x0102_0304, entry) == Some(piece));
+    }
 }

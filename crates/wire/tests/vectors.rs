@@ -1,4 +1,7 @@
-//! `spec/vectors/frame.json` and `spec/vectors/beacon.json`.
+//! `frame.json`, `file-frame.json` and `beacon.json` in `spec/vectors`.
+
+#[path = "vectors/files.rs"]
+mod files;
 
 use core::num::NonZeroU16;
 
@@ -141,6 +144,7 @@ fn describe(frame: &Frame) -> Value {
             let keys = keys.as_slice().iter().map(|key| hex::encode(key.as_bytes()));
             json!({ "keys": keys.collect::<Vec<_>>() })
         }
+        Frame::File(frame) => files::describe(frame),
         Frame::Pull | Frame::End => json!({}),
     };
     fields["frame"] = frame.frame_type().name().into();

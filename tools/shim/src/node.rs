@@ -1,6 +1,7 @@
 //! The node as a conformance target.
 
 mod actions;
+mod files;
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -216,6 +217,14 @@ impl Target for NodeTarget {
             ControlRequest::TimerSet { identity: who, seconds } => {
                 self.execute(Request::SetTimer { who, seconds }).await
             }
+            ControlRequest::FileSend { identity, size } => self.send_file(identity, size).await,
+            ControlRequest::FileFetch { message_id: id } => {
+                self.execute(Request::StartFile { id, to: None }).await
+            }
+            ControlRequest::FileCancel { message_id: id } => {
+                self.execute(Request::CancelFile { id }).await
+            }
+            ControlRequest::File { message_id } => self.file(message_id).await,
             ControlRequest::Counters => self.counters().await,
             ControlRequest::Hello
             | ControlRequest::IdentityImport { .. }

@@ -67,6 +67,14 @@ pub(crate) enum ControlRequest {
     Timer { identity: String },
     #[serde(rename = "timer.set")]
     TimerSet { identity: String, seconds: u32 },
+    #[serde(rename = "file.send")]
+    FileSend { identity: String, size: usize },
+    #[serde(rename = "file.fetch")]
+    FileFetch { message_id: String },
+    #[serde(rename = "file.cancel")]
+    FileCancel { message_id: String },
+    #[serde(rename = "file")]
+    File { message_id: String },
     #[serde(rename = "counters")]
     Counters,
     /// A request that is not in the annex, or only in a newer version of it.

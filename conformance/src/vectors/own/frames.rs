@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 use super::hex;
 use crate::stack::StackResult;
 use crate::stack::frame::{Frame, Frames};
-use crate::stack::v1::{AckResult, ByeReason, Mailboxes, RefusalReason};
+use crate::stack::v1::{AckResult, ByeReason, FileStopReason, Mailboxes, RefusalReason};
 
 /// Parses a whole stream, ignoring a trailing incomplete frame.
 pub(super) fn answer(stream: &[u8]) -> StackResult<Value> {
@@ -82,6 +82,17 @@ fn written(frame: &Frame) -> Value {
         Frame::Have(m) => json!({"ids": ids(&m.ids)}),
         Frame::Want(m) => json!({"ids": ids(&m.ids)}),
         Frame::Purge(m) => json!({"keys": ids(&m.keys)}),
+        Frame::FileWant(m) => {
+            json!({"file_id": hex(&m.file_id), "first": m.first, "count": m.count, "held": m.held})
+        }
+        Frame::FilePiece(m) => {
+            json!({"file_id": hex(&m.file_id), "index": m.index, "data_start": hex(&m.data[..4])})
+        }
+        Frame::FileStop(m) => {
+            let is_paused = m.reason() == FileStopReason::Paused;
+            let reason = if is_paused { "PAUSED" } else { "UNAVAILABLE" };
+            json!({"file_id": hex(&m.file_id), "reason": reason})
+        }
     };
     value["frame"] = frame.name().into();
     value

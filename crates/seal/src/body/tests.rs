@@ -1,4 +1,5 @@
 use proptest::prelude::*;
+use tortalk_files::{Contents, FileKey, ReportState};
 
 use super::*;
 use crate::{Action, Content};
@@ -43,6 +44,16 @@ fn deletion() -> Body {
 
 fn timed(seconds: u32, inner: Body) -> Body {
     Body::Timed { seconds, inner: Box::new(inner) }
+}
+
+fn file() -> Body {
+    let contents = Contents::with_inline(FileKey::from_bytes([4; 32]), b"content".to_vec());
+    Body::File(Arc::new(Manifest::new("a.txt".to_owned(), contents.expect("a small file"))))
+}
+
+fn report() -> Body {
+    let state = ReportState::Want(vec![0..3, 7..9]);
+    Body::FileReport(Report::new(tortalk_model::FileId::from_bytes([5; 32]), 1, state))
 }
 
 fn unknown(number: u16) -> Body {
@@ -115,6 +126,8 @@ fn any_untimed_body() -> impl Strategy<Value = Body> {
             chain_id,
             counter
         }),
+        Just(file()),
+        Just(report()),
         any_timer().prop_map(Body::TimerChange),
         any_timer().prop_map(Body::TimerState),
     ]
@@ -306,7 +319,7 @@ fn a_resend_range_goes_forward() {
 // req: SEA-36, SEA-37
 #[test]
 fn unknown_bodies_are_kept_and_only_critical_ones_are_not_confirmed() {
-    for number in [0, 9, 16, 0x13, 0x7fff, 0x8000, 0x8001, 0x8008, 0xffff] {
+    for number in [0, 10, 17, 0x13, 0x7fff, 0x8000, 0x8001, 0x8008, 0xffff] {
         let body_type = BodyType(number);
         let body = Body::parse(body_type, b"\xffwhatever").expect("kept as it is");
         assert_eq!(body, Body::Unknown { body_type, bytes: b"\xffwhatever".to_vec() });
@@ -365,14 +378,16 @@ fn a_timer_is_between_30_seconds_and_4_weeks() {
 
 // req: ACT-04
 #[test]
-fn only_texts_replies_and_unknown_bodies_can_be_timed() {
-    for inner in [Body::Text("x".to_owned()), reply("x"), unknown(0x0777), unknown(0x8777)] {
+fn only_texts_replies_files_and_unknown_bodies_can_be_timed() {
+    for inner in [Body::Text("x".to_owned()), reply("x"), file(), unknown(0x0777), unknown(0x8777)]
+    {
         let body = timed(30, inner.clone());
         assert_round_trips(&body);
         assert_eq!((body.content(), body.lifetime()), (inner.content(), Some(30)));
     }
     let change = Body::TimerChange(TimerSetting::new(1, 30));
-    for inner in [timed(30, reply("x")), edit("x"), change, Body::Card { card: vec![1] }] {
+    for inner in [timed(30, reply("x")), edit("x"), change, report(), Body::Card { card: vec![1] }]
+    {
         let refusal = BodyError::InnerType(inner.body_type());
         let head = Writer::new().u32(30).u16(inner.body_type().0);
         let bytes = head.raw(&inner.to_bytes().expect("a good body")).into_vec();
@@ -413,6 +428,8 @@ fn visibility_and_receipts_per_body_type() {
         (reaction(""), false, true),
         (edit(""), false, true),
         (deletion(), false, true),
+        (file(), true, true),
+        (report(), false, true),
         (timed(30, reply("")), true, true),
         (timed(30, unknown(0x0777)), true, true),
         (timed(30, unknown(0x8777)), true, false),

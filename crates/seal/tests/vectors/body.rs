@@ -4,6 +4,7 @@ use tortalk_model::bytes::Writer;
 use tortalk_seal::{Body, BodyType, ResendRequest};
 use tortalk_testkit::vectors::{Outcome, Vector, Verdict, check};
 
+use crate::attachments::{manifest_fields, report_fields};
 use crate::body_verdict;
 
 const ABOUT: &str = "`bytes` are the body of a message of type `body_type`. `receipt` says \
@@ -41,7 +42,8 @@ fn cancellation() {
 
 pub(crate) fn run_body(vector: &Vector) -> Outcome {
     let body_type = BodyType(vector.u64("body_type") as u16);
-    match Body::parse(body_type, &vector.bytes("bytes")) {
+    let zeros = if vector.input.contains_key("zeros") { vector.u64("zeros") } else { 0 };
+    match Body::parse(body_type, &[vector.bytes("bytes"), vec![0; zeros as usize]].concat()) {
         Ok(body) => body_outcome(&body),
         Err(error) => body_verdict(error).into(),
     }
@@ -79,6 +81,8 @@ fn with_fields(outcome: Outcome, body: &Body) -> Outcome {
             .hex("chain_id", chain_id.as_bytes())
             .value("count", counters.len())
             .value("last_counter", *counters.last().expect("at least one")),
+        Body::File(manifest) => manifest_fields(outcome, manifest),
+        Body::FileReport(report) => report_fields(outcome, report),
         Body::Unknown { bytes, .. } => outcome.hex("unknown", bytes),
         Body::Reply { target, text } => {
             outcome.hex("target", target.as_bytes()).value("text", text.as_str())
@@ -161,7 +165,7 @@ fn good_bodies() -> Vec<Vector> {
         good("card-8128", &["SEA-34"], "The largest card.", 5, &[1; 8128]),
         good("resend-one", &["SEA-35"], "One missing message.", 6, &resend(9, 9)),
         good("resend-range", &["SEA-35"], "Six missing messages.", 6, &resend(4, 9)),
-        good("unknown", &["SEA-36"], "A later version's body is kept.", 16, b"\xff"),
+        good("unknown", &["SEA-36"], "A later version's body is kept.", 0x7f00, b"\xff"),
         good("unknown-critical", &["SEA-37"], "This one is not confirmed.", 0x8010, b"\xff"),
         good(
             "critical-text",

@@ -391,7 +391,7 @@ fn opened_vectors() -> Vec<Vector> {
             &["SEA-18", "DLV-06"],
             "A receipt for one message.",
         ),
-        later(0x0010).opens("open-unknown-body", &["SEA-36"], "A later version's body."),
+        later(0x7f00).opens("open-unknown-body", &["SEA-36"], "A later version's body."),
         later(0x8010).opens(
             "open-unknown-critical-body",
             &["SEA-36", "SEA-37"],

@@ -20,8 +20,8 @@ const STATUSES: [FileStatus; 7] = [
     FileStatus::Removed,
 ];
 
-/// `sender u8 ‖ size u64 ‖ inline u8 ‖ name 16 ‖ salt 32 ‖ status u8 ‖ path maybe bytes ‖ held u32 ‖
-/// upload maybe (revision u64 ‖ expiry u64) ‖ ours maybe bytes ‖ theirs maybe bytes`.
+/// `sender u8 ‖ size u64 ‖ inline u8 ‖ name 16 ‖ salt 32 ‖ status u8 ‖ path maybe bytes ‖ held u32
+/// ‖ upload maybe (revision u64 ‖ expiry u64) ‖ ours maybe bytes ‖ theirs maybe bytes`.
 pub(crate) fn attachment(record: &Attachment) -> Plaintext {
     let status = STATUSES.iter().position(|status| *status == record.status);
     let writer = start_row(record.path.as_ref().map_or(0, String::len))

@@ -1,6 +1,7 @@
 use tortalk_model::{DeviceId, EnvelopeId, IdentityKey, InstanceId, MailboxKey, PurgeKey, StoreId};
 
 use super::*;
+use crate::{FileStopReason, FileWant};
 
 fn auth() -> proto::Auth {
     proto::Auth {
@@ -17,9 +18,14 @@ fn error(kind: FrameType, message: &impl prost::Message) -> BodyError {
     decode_body(kind, &message.encode_to_vec()).expect("a known type").expect_err("a broken body")
 }
 
+fn known_types() -> impl Iterator<Item = (FrameType, &'static str)> {
+    FrameType::ALL.into_iter().chain(FrameType::FILES)
+}
+
 /// One frame of every type.
 pub(crate) fn one_of_each() -> Vec<Frame> {
     let bytes = |len| vec![9; len];
+    let file_id = tortalk_model::FileId::from_bytes([17; 32]);
     vec![
         Frame::Auth(Auth {
             identity: IdentityKey::from_bytes([1; 32]),
@@ -67,6 +73,10 @@ pub(crate) fn one_of_each() -> Vec<Frame> {
         Frame::Have(EnvelopeIds::new(vec![EnvelopeId::from_bytes([14; 32]); 256]).expect("256")),
         Frame::Want(EnvelopeIds::new(vec![EnvelopeId::from_bytes([15; 32])]).expect("one")),
         Frame::Purge(PurgeKeys::new(vec![PurgeKey::from_bytes([16; 32]); 2]).expect("two")),
+        FileFrame::Want(FileWant::new(file_id, 5..133, 4).expect("128 pieces")).into(),
+        FileFrame::Piece { file_id, index: 5, data: bytes(65_536).try_into().expect("a piece") }
+            .into(),
+        FileFrame::Stop { file_id, reason: FileStopReason::Paused }.into(),
     ]
 }
 
@@ -80,7 +90,7 @@ fn every_type_round_trips_and_is_registered() {
     }
     let mut kinds: Vec<_> = frames.iter().map(Frame::frame_type).collect();
     kinds.sort_unstable();
-    let mut all = FrameType::ALL.map(|(kind, _)| kind);
+    let mut all = Vec::from_iter(known_types().map(|(kind, _)| kind));
     all.sort_unstable();
     assert_eq!(kinds, all);
     assert_eq!(decode_body(FrameType(0x803f), &[]), None);
@@ -88,9 +98,9 @@ fn every_type_round_trips_and_is_registered() {
 
 #[test]
 fn the_registry_is_the_one_of_the_proto_file() {
-    for (kind, name) in FrameType::ALL {
+    for (kind, name) in known_types() {
         let listed = proto::FrameType::try_from(i32::from(kind.0)).expect("a listed type");
-        assert_eq!(listed.as_str_name(), format!("FRAME_TYPE_{}", name.to_uppercase()));
+        assert_eq!(format!("{listed:?}"), name);
     }
 }
 
@@ -180,7 +190,7 @@ fn lengths_and_counts_outside_their_range_are_refused() {
 // req: LNK-38
 #[test]
 fn a_body_that_is_not_protobuf_is_refused() {
-    for (kind, name) in FrameType::ALL {
+    for (kind, name) in known_types() {
         let refused = decode_body(kind, &[0xff; 11]).expect("a known type").expect_err("junk");
         assert_eq!(
             refused,

@@ -10,10 +10,12 @@ use crate::rust::{Source, body_start, closing, is_test_path, words};
 /// Files in which every constant must have a row.
 pub(super) const LIMITS: &str = "crates/model/src/limits.rs";
 const RELAY_LIMITS: &str = "crates/model/src/limits/relay.rs";
+const FILE_LIMITS: &str = "crates/model/src/limits/files.rs";
 const LABELS: &str = "crates/model/src/hash.rs";
 
 /// Registry path prefixes, each with the crate in which to look for such constants.
 const CRATES: &[(&str, &str)] = &[
+    ("files", "crates/files/src/"),
     ("keys", "crates/keys/src/"),
     ("link", "crates/link/src/"),
     ("mesh", "crates/mesh/src/"),
@@ -26,7 +28,7 @@ const CRATES: &[(&str, &str)] = &[
 ];
 
 /// Types whose associated constants are all protocol codes.
-const CODES: &[(&str, &str)] = &[("seal", "BodyType")];
+const CODES: &[(&str, &str)] = &[("files", "FileKind"), ("seal", "BodyType")];
 
 /// A constant, or an enum variant with an explicit discriminant.
 #[derive(Debug)]
@@ -50,7 +52,9 @@ pub(super) struct Constants {
 impl Constants {
     pub(super) fn read(tree: &Tree) -> Self {
         let mut constants = Self::default();
-        for (prefix, file) in [("", LIMITS), ("relay::", RELAY_LIMITS), ("label::", LABELS)] {
+        for (prefix, file) in
+            [("", LIMITS), ("relay::", RELAY_LIMITS), ("files::", FILE_LIMITS), ("label::", LABELS)]
+        {
             if let Some(text) = tree.text(file) {
                 constants.add_file(prefix, file, text);
             }
@@ -132,7 +136,7 @@ impl Constants {
                     (format!("{prefix}{owner}::{name}"), public && code)
                 }
                 None => {
-                    let model = ["", "relay::", "label::"].contains(&prefix);
+                    let model = ["", "relay::", "files::", "label::"].contains(&prefix);
                     // The list of all labels is not itself a label.
                     let table = prefix == "label::" && name == "ALL";
                     (format!("{prefix}{name}"), public && model && !table)
