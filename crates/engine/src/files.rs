@@ -173,8 +173,10 @@ pub enum TransferEvent {
         /// When the relay deletes the blob.
         expires: UnixMillis,
     },
-    /// An outgoing file cannot be served: its source has changed, or the user has withdrawn it.
+    /// The source of an outgoing file is missing or has changed.
     Unavailable,
+    /// The job's status is final, and the other side has to be told again.
+    Repeat,
 }
 
 /// The momentary state of a pending transfer.

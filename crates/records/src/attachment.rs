@@ -68,7 +68,8 @@ pub struct Attachment {
     pub path: Option<String>,
     /// The recipient has all pieces below this index.
     pub held: u32,
-    /// The last upload: the revision of the WANT that it answered, or 0, and the blob's expiry.
+    /// The revision of the other side's report that we last answered with an upload or a final
+    /// state, or 0, and the expiry of that upload's blob.
     pub upload: Option<(u64, UnixMillis)>,
     /// Our last report.
     pub ours: Option<Report>,
@@ -140,18 +141,18 @@ impl Attachment {
 
     /// Returns true if the transfer can still need work without another request from the user.
     pub fn is_pending(&self) -> bool {
-        use ReportState::{Cancelled, Complete, Declined, Gone};
+        use ReportState::{AtRelay, Cancelled, Complete, Declined, Offered, Want};
         match (self.role, self.status) {
             _ if self.is_inline => false,
             (Role::Recipient, FileStatus::Undecided) => self.their_state() != Some(&Cancelled),
-            (Role::Recipient, status) => matches!(status, FileStatus::Active | FileStatus::Paused),
             (Role::Sender, _) if matches!(self.their_state(), Some(Complete | Declined)) => false,
-            (Role::Sender, FileStatus::Active | FileStatus::Paused) => true,
-            // A recipient that asks again has not been told yet.
-            (Role::Sender, _) => {
-                matches!(self.their_state(), Some(ReportState::Want(_)))
-                    && !matches!(self.our_state(), Some(Cancelled | Gone))
-            }
+            (_, FileStatus::Active | FileStatus::Paused) => true,
+            // The other side acts as if it had not got our final state, which it may have lost.
+            // req: ATT-22
+            (_, _) => self.theirs.as_ref().is_some_and(|report| {
+                matches!(report.state, Want(_) | AtRelay { .. } | Offered)
+                    && self.upload.is_none_or(|(answered, _)| answered < report.revision)
+            }),
         }
     }
 

@@ -84,6 +84,14 @@ impl Store {
         let Some(row) = self.db.any_message(id)? else { return Ok(None) };
         if self.db.attachment(row.row)?.is_none() {
             let content = row.open(&self.db)?.content();
+            // A later message with the same manifest keeps the pieces that it has taken over.
+            if let Content::File(manifest) = &content {
+                let (tag, role) =
+                    (self.db.ids.file(&manifest.contents.file_id()), role_of(row.direction));
+                if self.db.attachment_by_tag(tag, role, scope(role, row.conversation))?.is_some() {
+                    return Ok(None);
+                }
+            }
             let owner = (row.row, row.conversation, row.direction);
             self.change(|store| store.attach(owner, &content))?;
         }
@@ -174,7 +182,7 @@ impl Store {
             Attachment::generate(role, contents.layout(), is_inline, &mut *self.entropy);
         // A manifest is sent again as a new message when its recipient has a new identity, which
         // may have a conversation of its own. The newer message takes over the pieces.
-        let within = (role == Role::Recipient).then_some(conversation);
+        let within = scope(role, conversation);
         if let Some((earlier, mut taken)) = self.db.attachment_by_tag(tag, role, within)? {
             self.db.execute("DELETE FROM attachment WHERE message = ?1", [earlier])?;
             if role == Role::Sender {
@@ -313,6 +321,12 @@ impl Db {
 
 pub(crate) fn attachment_aad(row: i64) -> ColumnAad {
     ColumnAad::new(Table::Attachment, row)
+}
+
+/// Returns the conversation to which a search for the same manifest is limited. A contact must not
+/// reach the files of another one.
+fn scope(role: Role, conversation: i64) -> Option<i64> {
+    (role == Role::Recipient).then_some(conversation)
 }
 
 const fn role_of(direction: Direction) -> Role {

@@ -8,10 +8,10 @@ use std::time::Duration;
 
 use tokio::time::Instant;
 use tortalk_api::protocol::FileWait;
-use tortalk_engine::files::{Progress, Support, TransferEvent};
+use tortalk_engine::files::{Progress, Route, Support, TransferEvent};
 use tortalk_files::ReportState;
 use tortalk_keys::relay::RelayAddress;
-use tortalk_model::Backoff;
+use tortalk_model::{Backoff, RelayKey};
 use tortalk_net::blobs::BlobError;
 use tortalk_records::{FileStatus, SEALED_PIECE_BYTES};
 use tortalk_wire::FileStopReason;
@@ -94,10 +94,17 @@ impl Recipient {
             if self.task.refresh() {
                 self.retries = Retries::default();
             }
+            // The last orders of a job still have its record from before the end.
+            if let Some(end) = self.task.orders.end {
+                return end;
+            }
             let job = Arc::clone(&self.task.orders.job);
             match (job.record.status, job.record.their_state()) {
                 (FileStatus::Active | FileStatus::Paused, Some(ReportState::Cancelled)) => {
                     self.task.commit(TransferEvent::Discarded).await;
+                }
+                (FileStatus::Complete | FileStatus::Cancelled | FileStatus::Removed, _) => {
+                    self.task.commit(TransferEvent::Repeat).await;
                 }
                 (_, Some(ReportState::Gone)) => {}
                 (FileStatus::Undecided, _) if self.admit() => {
@@ -176,8 +183,7 @@ impl Recipient {
         if self.exhausted == Some(revision) {
             return None;
         }
-        // req: ATT-19
-        let own = orders.peer.route.own_relays.iter().find(|own| own.key() == relay).cloned();
+        let own = own_relay(&orders.peer.route, relay).cloned();
         if own.is_none() {
             self.exhausted = Some(revision);
             self.ask_again();
@@ -300,11 +306,17 @@ impl Recipient {
             self.task.context.blocking(erase).await;
         }
         if let Some(ReportState::AtRelay { relay, .. }) = job.record.their_state()
-            && let Some(own) = peer.route.own_relays.iter().find(|own| own.key() == *relay)
+            && let Some(own) = own_relay(&peer.route, *relay)
         {
             self.task.drop_blob(own).await;
         }
     }
+}
+
+/// A report names a relay only by its key, so that a sender cannot direct us to another server.
+// req: ATT-19
+fn own_relay(route: &Route, key: RelayKey) -> Option<&RelayAddress> {
+    route.own_relays.iter().find(|own| own.key() == key)
 }
 
 async fn fetch(attempt: &mut Attempt, task: &mut Task, step: &Step) -> Result<(), Failure> {
@@ -322,5 +334,25 @@ async fn fetch(attempt: &mut Attempt, task: &mut Task, step: &Step) -> Result<()
         Step::Link(link) => attempt.over_link(task, link).await,
         Step::Relay { relay, blob_id, .. } => attempt.through_relay(task, relay, *blob_id).await,
         Step::Report { .. } => Ok(()),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use tortalk_keys::relay::RelayHost;
+
+    use super::*;
+
+    // req: ATT-19
+    #[test]
+    fn a_relay_that_only_the_sender_uses_is_not_contacted() {
+        let [ours, theirs] = [1, 2].map(|byte| {
+            let host = RelayHost::Name(format!("relay{byte}.test"));
+            RelayAddress::new(host, 443, RelayKey::from_bytes([byte; 32])).expect("a valid host")
+        });
+        let mut route = Route::default();
+        (route.own_relays, route.their_relays) = (vec![ours.clone()], vec![theirs.clone()]);
+        assert_eq!(own_relay(&route, ours.key()), Some(&ours));
+        assert_eq!(own_relay(&route, theirs.key()), None);
     }
 }

@@ -76,11 +76,12 @@ impl Sender {
             }
             let orders = self.task.orders.clone();
             match orders.job.record.status {
+                _ if orders.end.is_some() => return,
                 FileStatus::Active if orders.link().is_some() => self.follow_link().await,
                 FileStatus::Active => self.without_link().await,
                 FileStatus::Paused => self.idle(FileWait::Turn, None).await,
                 _ => {
-                    self.task.commit(TransferEvent::Unavailable).await;
+                    self.task.commit(TransferEvent::Repeat).await;
                     self.task.wait(None).await;
                 }
             }

@@ -3,7 +3,7 @@
 use tortalk_api::protocol::{ErrorKind, RequestError};
 use tortalk_files::{Manifest, Report, ReportState, Role};
 use tortalk_mesh::{Command, CommandError, Input, NOTE_TO_SELF, Outcome, RequestId};
-use tortalk_model::IdentityKey;
+use tortalk_model::{IdentityKey, UnixMillis};
 use tortalk_records::{Attachment, FileStatus, StorageName};
 use tortalk_seal::Content;
 use tortalk_store::{StoreError, StoredFile};
@@ -51,6 +51,11 @@ impl<D: Driver> Engine<D> {
             || support(&self.core.mesh, &file.party) == Support::Available;
         // req: ATT-21
         if let Some(state) = state.filter(|_| is_understood) {
+            use ReportState::{Cancelled, Complete, Declined, Gone};
+            if matches!(state, Cancelled | Gone | Complete | Declined) {
+                let answered = record.theirs.as_ref().map_or(0, |report| report.revision);
+                record.upload = Some((answered, UnixMillis(0)));
+            }
             let next = record.ours.as_ref().map_or(1, |last| last.revision.saturating_add(1));
             let revision = next.max(self.driver.now().wall.0);
             let report = Report::new(file.manifest.contents.file_id(), revision, state);
@@ -144,11 +149,17 @@ impl<D: Driver> Engine<D> {
                 record.upload = Some((answered, expires));
                 Some(ReportState::AtRelay { relay, blob_id })
             }
-            (TransferEvent::Unavailable, Active | Paused | Lost) => {
+            (TransferEvent::Unavailable, Active | Paused) => {
                 record.status = Lost;
                 Some(ReportState::Gone)
             }
-            (TransferEvent::Unavailable, _) => Some(ReportState::Cancelled),
+            (TransferEvent::Repeat, Undecided | Active | Paused) => return Ok(()),
+            (TransferEvent::Repeat, status) => Some(match (record.role, status) {
+                (Role::Sender, Lost) => ReportState::Gone,
+                (Role::Sender, _) => ReportState::Cancelled,
+                (Role::Recipient, FileStatus::Cancelled) => ReportState::Declined,
+                (Role::Recipient, _) => ReportState::Complete,
+            }),
             _ => return Ok(()),
         };
         self.save_file(batch, file, state)

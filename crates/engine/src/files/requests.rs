@@ -147,18 +147,17 @@ fn control_offer(
             record.discard_copy(Removed, entropy);
             Ok((!is_received && !is_told).then_some(ReportState::Cancelled))
         }
+        (Control::Start(_), Cancelled | Lost) => Ok(Some(offer_again(record))),
         (Control::Start(_), _) if is_received => Ok(None),
         (_, _) if is_received => Err("this file has already been received"),
         (Control::Start(_), Removed) => Err("this file was removed from the profile"),
         (Control::Start(_), Active) if is_declined => Err("the recipient has declined this file"),
-        (Control::Start(_), status) => {
+        (Control::Start(_), Paused) => {
             record.status = Active;
-            let was_withdrawn = matches!(status, Cancelled | Lost);
-            if was_withdrawn {
-                record.upload = None;
-            }
-            Ok(was_withdrawn.then_some(ReportState::Offered))
+            Ok(None)
         }
+        // The recipient answers this if its COMPLETE or DECLINED was lost.
+        (Control::Start(_), _) => Ok(Some(offer_again(record))),
         (Control::Pause, Active | Paused) => {
             record.status = Paused;
             Ok(None)
@@ -170,4 +169,21 @@ fn control_offer(
             Ok(Some(ReportState::Cancelled))
         }
     }
+}
+
+fn offer_again(record: &mut Attachment) -> ReportState {
+    use ReportState::{DiskFull, Paused, Want};
+    // The recipient has discarded its download, and with it the state that it reported.
+    if record.status == FileStatus::Cancelled {
+        record.held = 0;
+        let all = 0..record.layout.pieces();
+        let outdated = record.theirs.as_mut();
+        if let Some(report) =
+            outdated.filter(|last| matches!(last.state, Paused | DiskFull | Want(_)))
+        {
+            report.state = Want(vec![all]);
+        }
+    }
+    (record.status, record.upload) = (FileStatus::Active, None);
+    ReportState::Offered
 }

@@ -4,7 +4,7 @@ mod safety;
 use std::time::Duration;
 
 use tempfile::TempDir;
-use tokio::sync::Notify;
+use tokio::sync::{Notify, oneshot};
 use tortalk_keys::link_auth::Role;
 use tortalk_mesh::{LinkId, PeerAuth, Transport, Visibility, Write};
 use tortalk_model::{DeviceId, IdentityKey, InstanceId, UnixMillis};
@@ -12,7 +12,7 @@ use tortalk_net::links::LinkCommand;
 
 use super::*;
 use crate::control::event::NodeEvent;
-use crate::control::protocol::ErrorKind;
+use crate::control::protocol::{ErrorKind, RequestError, Response};
 use crate::entropy::OsEntropy;
 use crate::handle::unix_now;
 use crate::profile::{self, Argon2Cost, NewProfile};
@@ -54,6 +54,7 @@ impl Bench {
         };
         let (to_engine, inputs) = mpsc::channel(INPUTS_WAITING_MAX);
         let (sender, events) = broadcast::channel(1024);
+        let transfers = runtime.block_on(async { Transfers::new(path.clone(), Clock::system()).0 });
         let context = EngineContext {
             inputs,
             to_self: to_engine.clone(),
@@ -70,6 +71,7 @@ impl Bench {
             safety: SafetySwitch::offline(&Settings::default()),
             networks: None,
             onions: Arc::default(),
+            transfers,
             about: NodeInfo { dir: path, port: 0, started_at: unix_now() },
         };
         let node = EventLoop::new(store, profile, config, context).unwrap();

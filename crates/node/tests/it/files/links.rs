@@ -165,3 +165,26 @@ async fn a_removed_file_can_be_fetched_again_and_forwarded() {
     assert_eq!(pair.alice.until_state(&back, FileState::Complete).await.name, "1048576.bin");
     assert!(pair.alice.content(&back).await == bytes);
 }
+
+// req: ATT-22
+#[tokio::test(flavor = "multi_thread")]
+async fn a_sender_that_lost_the_last_report_gets_it_again() {
+    let mut pair = Pair::unlinked().await;
+    let (id, bytes) = pair.send(MIB).await;
+    pair.alice.stop().await;
+    let profile = tortalk_node::profile::open(&pair.people[0].dir, None).unwrap();
+    let (database, copy) = (profile.settings().storage.path.clone(), pair.outbox.path().join("db"));
+    drop(profile);
+    std::fs::copy(&database, &copy).unwrap();
+    pair.alice = pair.people[0].start_quiet().await;
+    pair.alice.dial(&pair.bob).await;
+    pair.expect_received(&id, &bytes).await;
+
+    pair.alice.stop().await;
+    std::fs::copy(&copy, &database).unwrap();
+    pair.alice = pair.people[0].start_quiet().await;
+    pair.alice.dial(&pair.bob).await;
+    pair.alice.until_waiting(&id, FileWait::Recipient).await;
+    pair.alice.act("start_file", &id).await;
+    pair.alice.until_state(&id, FileState::Complete).await;
+}
