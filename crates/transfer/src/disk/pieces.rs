@@ -179,3 +179,6 @@ pub(super) fn read_chunk(file: &File, layout: Layout, chunk: u32) -> io::Result<
 fn offset(index: u32) -> u64 {
     u64::from(index) * SEALED_PIECE_BYTES as u64
 }
+
+#[cfg(test)]
+mod tests;
