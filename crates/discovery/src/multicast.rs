@@ -172,7 +172,9 @@ impl fmt::Debug for SocketKey {
 // req: DSC-15
 fn share_port(socket: &Socket) -> io::Result<()> {
     socket.set_reuse_address(true)?;
-    #[cfg(unix)]
+    // Linux needs no more for multicast. With this option it can hand a datagram to any socket on
+    // the port, including that of another interface, which then discards it.
+    #[cfg(all(unix, not(any(target_os = "linux", target_os = "android"))))]
     socket.set_reuse_port(true)?;
     Ok(())
 }
@@ -223,5 +225,37 @@ pub(crate) async fn sync_sockets(
             }
             () = tokio::time::sleep(RETRY_AFTER), if !complete => {}
         }
+    }
+}
+
+#[cfg(all(test, target_os = "linux"))]
+mod tests {
+    use tortalk_testkit::namespace::{self, Router};
+
+    use super::*;
+
+    #[test]
+    fn every_datagram_reaches_the_socket_of_its_network() {
+        const SENT: usize = 30;
+        if !namespace::is_inside() {
+            return namespace::run(
+                "multicast::tests::every_datagram_reaches_the_socket_of_its_network",
+            );
+        }
+        let router = Router::start();
+        let interfaces = crate::interfaces::all().expect("the system lists its interfaces");
+        let [lan, _loopback] = ["ta0", "lo"].map(|name| {
+            let found = interfaces.iter().find(|one| one.name == name && one.ip.is_ipv4());
+            let key = found.and_then(SocketKey::of).expect("it has an address");
+            key.open(&Groups::PROTOCOL).expect("the port is free")
+        });
+        // Each datagram has another source port, by which the kernel would spread them.
+        router.run(&format!(
+            "ip route add 224.0.0.0/4 dev ta1 && \
+             bash -c 'for _ in {{1..{SENT}}}; do echo > /dev/udp/239.1.2.3/54545; done'"
+        ));
+        lan.set_nonblocking(false).expect("the socket is open");
+        lan.set_read_timeout(Some(Duration::from_secs(10))).expect("the socket is open");
+        assert_eq!((0..SENT).take_while(|_| lan.recv(&mut [0]).is_ok()).count(), SENT);
     }
 }
