@@ -17,10 +17,11 @@ use crate::i18n::{Translator, time_format};
 use crate::input::InputQueue;
 use crate::notice_text::NoticeText;
 pub use crate::options::Options;
-use crate::platform::{PlatformServices, prefs_file};
+use crate::platform::{PlatformServices, Voice, prefs_file};
 use crate::prefs::{Animations, Notifications, Prefs, PrefsFile, Theme};
 use crate::state::{
-    Action, BackendEvent, Dialog, Effect, Export, NoticeScope, PlatformCommand, ProfileStage, State,
+    Action, BackendEvent, Dialog, Effect, Export, NoticeScope, PersonId, PlatformCommand,
+    ProfileStage, State,
 };
 use crate::system::sheet;
 use crate::tr;
@@ -43,6 +44,7 @@ pub struct App {
     words: Arc<Translator>,
     backend: Backend,
     platform: PlatformServices,
+    voice: Voice,
     prefs_file: Option<PrefsFile>,
     events: mpsc::Receiver<BackendEvent>,
     notes_saved_at: Instant,
@@ -88,7 +90,11 @@ impl App {
         let (prefs_file, prefs) =
             prefs_file(options.folder.as_deref()).map(PrefsFile::open).unzip();
         let profile = options.profile.clone().or(options.implied_profile);
-        let start = BackendConfig { profile, folder: options.folder.clone() };
+        let start = BackendConfig {
+            profile,
+            folder: options.folder.clone(),
+            worker: options.worker.clone(),
+        };
         let backend = Backend::start(start, sender.clone());
         if let Some(invite) = options.invite {
             sender.send(BackendEvent::Invite(invite));
@@ -99,6 +105,7 @@ impl App {
             words: Arc::new(Translator::for_language("")),
             backend,
             platform: around,
+            voice: Voice::new(options.worker),
             prefs_file,
             events: news,
             notes_saved_at: Instant::now(),
@@ -232,6 +239,11 @@ impl App {
                 Effect::Platform(machine) => self.execute_platform_command(ctx, machine),
                 Effect::Notify { who, name, text, message_id } => {
                     let how = self.refresh_notification_setting();
+                    let text = match self.describe_file(&who, &message_id).unwrap_or(text) {
+                        // A file is described by the event after this one.
+                        text if text.is_empty() => self.words.tr("notify-new").into_owned(),
+                        text => text,
+                    };
                     self.platform.notify(&self.words, how, (&who, &message_id), &name, &text);
                 }
                 Effect::NotifyReaction { who, name, emoji, message_id } => {
@@ -251,6 +263,8 @@ impl App {
                 }
                 Effect::ReviseNotification { who, message_id, text } => {
                     let shows_text = self.refresh_notification_setting() == Notifications::All;
+                    let text =
+                        text.map(|text| self.describe_file(&who, &message_id).unwrap_or(text));
                     if shows_text || text.is_none() {
                         self.platform.revise(&who, &message_id, text);
                     }
@@ -258,6 +272,21 @@ impl App {
                 Effect::WithdrawNotification(who) => self.platform.withdraw(&who),
                 order => self.backend.submit(order),
             }
+        }
+    }
+
+    fn describe_file(&self, who: &PersonId, id: &str) -> Option<String> {
+        window::file_text::summary(&self.words, self.state.find_item(who, id)?)
+    }
+
+    fn sync_voice(&mut self, ctx: &Context) {
+        let is_shown = self.visibility.is_open();
+        if let Some(event) = self.voice.sync(&mut self.state, is_shown) {
+            let effects = self.state.handle_event(BackendEvent::File(event));
+            self.execute(ctx, effects);
+        }
+        if let Some(delay) = self.voice.next_poll() {
+            ctx.request_repaint_after(delay);
         }
     }
 
@@ -364,6 +393,7 @@ impl App {
         let orders = self.backlog.take_ready(&self.state);
         self.execute(ctx, orders);
         self.sync_platform(ctx);
+        self.sync_voice(ctx);
         self.save_notes_if_due(ctx);
         self.poll_status_if_due(ctx);
     }

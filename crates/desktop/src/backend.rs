@@ -30,6 +30,7 @@ mod backup;
 mod erase;
 mod event_sender;
 mod export;
+mod files;
 mod key_changes;
 mod legacy;
 mod migration;
@@ -54,6 +55,8 @@ pub struct BackendConfig {
     pub profile: Option<PathBuf>,
     /// The directory that holds the profiles. Defaults to the platform's directory.
     pub folder: Option<PathBuf>,
+    /// The process that decodes pictures.
+    pub worker: tortalk_media::Worker,
 }
 
 /// Handle to the backend threads.
@@ -131,6 +134,8 @@ struct OpenSession {
     tasks: JoinSet<()>,
     writes: UnboundedSender<(Request, RequestTag)>,
     writer: JoinHandle<()>,
+    /// Closes when the attachments that were submitted last have been sent.
+    last_batch: Option<tokio::sync::oneshot::Receiver<()>>,
 }
 
 /// The backend's main loop and its state.
@@ -214,6 +219,7 @@ impl BackendLoop {
             }
             Effect::Erase => self.erase().await,
             Effect::Export(job) => self.start_export(job),
+            Effect::File(job) => self.start_file_job(job),
             Effect::RunDoctor => self.run_doctor(),
             // The UI thread executes these.
             Effect::Notify { .. }
@@ -392,12 +398,17 @@ impl BackendLoop {
         });
         let (writes, mut to_write) = unbounded_channel();
         let (asked, sender) = (Arc::clone(&session), self.sender.clone());
+        let dir = self.dir.clone();
         let writer = tokio::spawn(async move {
             while let Some((request, why)) = to_write.recv().await {
+                let is_setting = matches!(request, Request::Set { .. });
                 request_and_report(&asked, request, why, &sender).await;
+                if is_setting {
+                    files::report_settings(dir.clone(), sender.clone()).await;
+                }
             }
         });
-        self.open = Some(OpenSession { number, session, tasks, writes, writer });
+        self.open = Some(OpenSession { number, session, tasks, writes, writer, last_batch: None });
         self.sender.send(BackendEvent::HasPassphrase(self.passphrase.is_some()));
         self.sender
             .send(BackendEvent::ReplacedProfiles(profiles::copies_before_restore(&self.dir)));
@@ -412,6 +423,9 @@ impl BackendLoop {
         if is_mutation(&request) {
             let _ended = open.writes.send((request, why));
             return;
+        }
+        if request == Request::Settings {
+            open.tasks.spawn(files::report_settings(self.dir.clone(), self.sender.clone()));
         }
         let (session, sender) = (Arc::clone(&open.session), self.sender.clone());
         open.tasks.spawn(async move { request_and_report(&session, request, why, &sender).await });
@@ -534,6 +548,7 @@ const fn is_snapshot_query(request: &Request) -> bool {
             | Request::Conversation { .. }
             | Request::Timeline { .. }
             | Request::Item { .. }
+            | Request::Files { .. }
     )
 }
 
@@ -549,6 +564,10 @@ const fn is_mutation(request: &Request) -> bool {
             | Request::Delete { .. }
             | Request::DeleteForEveryone { .. }
             | Request::SetTimer { .. }
+            | Request::StartFile { .. }
+            | Request::PauseFile { .. }
+            | Request::CancelFile { .. }
+            | Request::RemoveFile { .. }
             | Request::Pin { .. }
             | Request::Archive { .. }
             | Request::ClearConversation { .. }

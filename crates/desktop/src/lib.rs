@@ -19,6 +19,7 @@ pub mod i18n;
 mod input;
 pub mod notice_text;
 mod options;
+pub mod picture;
 pub mod platform;
 pub mod prefs;
 mod shell;

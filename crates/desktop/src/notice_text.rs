@@ -32,12 +32,38 @@ pub enum NoticeText {
     /// The id of a Fluent message, and the technical detail that follows it.
     Detailed(&'static str, String),
     /// The confirmation of an export.
-    Exported {
-        /// The file that was written.
-        file: std::path::PathBuf,
-        /// The number of disappearing messages, which were left out.
-        omitted: u64,
-    },
+    Exported(ExportSummary),
+}
+
+/// The result of an export.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct ExportSummary {
+    /// The file that was written.
+    pub file: std::path::PathBuf,
+    /// The number of disappearing messages, which were left out.
+    pub omitted: u64,
+    /// The number of attachments that were copied into a folder beside it.
+    pub files: u64,
+    /// The number of attachments that are only named.
+    pub files_missing: u64,
+}
+
+impl ExportSummary {
+    fn localize(&self, words: &Translator) -> String {
+        let file = self.file.display().to_string();
+        let mut parts = vec![match self.omitted {
+            0 => tr!(words, "machine-saved", file = &file),
+            count => tr!(words, "chat-export-omitted", file = &file, count = count),
+        }];
+        if self.files > 0 {
+            let folder = tortalk_client::export::files_folder(&self.file).display().to_string();
+            parts.push(tr!(words, "files-exported", folder = &folder));
+        }
+        if self.files_missing > 0 {
+            parts.push(tr!(words, "files-export-missing", count = self.files_missing));
+        }
+        parts.join(" · ")
+    }
 }
 
 impl NoticeText {
@@ -71,6 +97,9 @@ impl NoticeText {
             ErrorKind::KeysFailed | ErrorKind::NoteFailed => detailed("error-profile-file"),
             ErrorKind::SettingsFailed => detailed("error-settings-save"),
             ErrorKind::BadSetting => detailed("error-setting"),
+            ErrorKind::FileTooLarge => detailed("files-error-too-large"),
+            ErrorKind::FileFailed => detailed("files-error-file"),
+            ErrorKind::NoFile => Self::Message("files-error-no-file"),
             _ => detailed("error-unexpected"),
         }
     }
@@ -80,13 +109,7 @@ impl NoticeText {
         match self {
             Self::Literal(text) => text.clone(),
             Self::Message(id) => words.tr(id).into_owned(),
-            Self::Exported { file, omitted } => {
-                let file = file.display().to_string();
-                match *omitted {
-                    0 => tr!(words, "machine-saved", file = &file),
-                    count => tr!(words, "chat-export-omitted", file = &file, count = count),
-                }
-            }
+            Self::Exported(summary) => summary.localize(words),
             Self::Detailed(id, detail) => {
                 tr!(words, "error-with-detail", summary = &*words.tr(id), detail = detail)
             }

@@ -15,4 +15,7 @@ pub struct Options {
     pub hidden: bool,
     /// The directory for profiles and [`Prefs`](crate::prefs::Prefs). Defaults to the platform's.
     pub folder: Option<PathBuf>,
+    /// The process that decodes pictures and sound. Defaults to this executable, whose `main` must
+    /// then call [`tortalk_media::serve_if_worker`].
+    pub worker: tortalk_media::Worker,
 }

@@ -27,9 +27,13 @@ use crate::system::qr::{self, Code, ReadError, Source};
 use crate::system::tray::{self, Tray};
 use crate::tr;
 
+mod attachments;
 mod backup;
 mod export;
 mod sheet;
+mod voice;
+
+pub(crate) use voice::Voice;
 
 /// Pixels per module of a saved or copied QR code.
 const CODE_SCALE: usize = 12;
@@ -237,6 +241,7 @@ impl PlatformServices {
             PlatformCommand::ChooseExportFile(who, format) => {
                 export::choose_file(who, format, words, &self.sender);
             }
+            PlatformCommand::File(command) => attachments::execute(command, &self.sender),
             PlatformCommand::OpenPicture => self.open_picture(words),
             PlatformCommand::ReadPictures(paths) => scan_dropped_images(paths, words, &self.sender),
             PlatformCommand::ReadClipboard => scan_image(Source::Clipboard, words, &self.sender),

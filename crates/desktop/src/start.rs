@@ -57,7 +57,7 @@ pub fn run() -> ExitCode {
         let all: Vec<PathBuf> = all.into_iter().map(|profile| profile.dir).collect();
         implied_profile(&all, profiles::folder(DEFAULT_PROFILE).ok()?, hidden)
     });
-    let options = Options { profile, implied_profile, invite, hidden, folder: None };
+    let options = Options { profile, implied_profile, invite, hidden, ..Options::default() };
     let (tell, heard) = EventSender::new();
     let called = tell.clone();
     let on_call = move |call, token| {

@@ -29,6 +29,7 @@ mod backend_event;
 mod backup;
 mod conversations;
 mod events;
+pub mod files;
 mod jump;
 mod message_actions;
 mod notes;
@@ -86,6 +87,8 @@ pub struct State {
     pub composing: BTreeMap<PersonId, Composing>,
     /// The ids of the selected messages of the open conversation, in selection mode.
     pub selection: Option<BTreeSet<String>>,
+    /// Attachments and their pictures and sound.
+    pub files: files::Files,
     /// The page shown next to the sidebar.
     pub page: Page,
     /// The back stack for settings and similar pages, most recent last.
@@ -248,6 +251,8 @@ pub enum Page {
     Safety,
     /// Third-party works and their licences.
     Credits,
+    /// The space that files take.
+    Storage,
 }
 
 impl Page {
@@ -255,7 +260,12 @@ impl Page {
     pub const fn can_go_back(&self) -> bool {
         matches!(
             self,
-            Self::Settings | Self::Network | Self::Safety | Self::Credits | Self::Contact(_)
+            Self::Settings
+                | Self::Network
+                | Self::Safety
+                | Self::Credits
+                | Self::Storage
+                | Self::Contact(_)
         )
     }
 }
@@ -293,6 +303,10 @@ pub enum Dialog {
     Clear(PersonId),
     /// Confirms deleting a conversation.
     DeleteConversation(PersonId),
+    /// Shows the picture of the message with this id.
+    Picture(PersonId, String),
+    /// Confirms removing files from the profile.
+    RemoveFiles(PersonId, files::Removal),
     /// Confirms erasing the profile.
     Erase,
 }
@@ -456,6 +470,8 @@ pub enum Effect {
     Erase,
     /// Write a conversation to a file.
     Export(ExportJob),
+    /// Read, send or save files.
+    File(files::FileJob),
     /// Run the `doctor` checks.
     RunDoctor,
     /// Show a desktop notification.

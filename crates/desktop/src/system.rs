@@ -5,6 +5,7 @@
 
 pub mod autostart;
 pub mod camera;
+pub mod file_manager;
 pub mod files;
 pub mod icon;
 pub mod motion;

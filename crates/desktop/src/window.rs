@@ -18,6 +18,8 @@ mod banners;
 pub mod chat;
 mod conversation;
 mod edit_menu;
+mod file_input;
+pub(crate) mod file_text;
 mod finding_text;
 mod form;
 mod list_order;
@@ -30,6 +32,7 @@ mod relay_status;
 mod safety;
 pub mod settings;
 pub mod sidebar;
+mod textures;
 
 #[cfg(test)]
 pub(crate) mod accessibility;
@@ -72,6 +75,7 @@ pub struct ViewState {
     people: people::PeopleViewState,
     settings: settings::SettingsViewState,
     quick: quick::QuickViewState,
+    file_input: file_input::FileInput,
     /// True if a text field had the focus in the last frame.
     typing: bool,
     /// True if a dialog was open in the last frame.
@@ -108,6 +112,7 @@ pub fn show(
         people::show_startup(ui, all, scene, &mut memory.people, out);
     }
     edit_menu::show(ui, words);
+    textures::free_unused(ui.ctx());
 }
 
 /// Renders the window for an open profile.
@@ -156,6 +161,7 @@ fn show_profile(
             Page::Settings => settings::show(ui, page, scene, &mut memory.settings, out),
             Page::Network => settings::network(ui, page, scene, &mut memory.settings, out),
             Page::Safety => settings::safety(ui, page, scene, &mut memory.settings, out),
+            Page::Storage => settings::storage(ui, page, scene, out),
             Page::Credits => settings::credits(ui, page, scene, out),
         });
     }
@@ -175,7 +181,12 @@ fn show_profile(
         Some(Dialog::Sheet) => people::recovery_sheet(ui, scene, out),
         Some(dialog) => people::dialog(ui, dialog, scene, &mut memory.people, out),
     }
-    people::handle_dropped_files(ui, scene, out);
+    if file_input::target(scene).is_none() {
+        people::handle_dropped_files(ui, scene, out);
+    }
+    if file_input::handle(ui, scene, &mut memory.file_input, out) {
+        memory.chat.focus_composer();
+    }
     let navigates = |action: &Action| matches!(action, Action::Navigate(_));
     if state.open_chat().is_none() || out.iter().any(navigates) {
         memory.chat.focus_composer();

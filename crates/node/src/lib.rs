@@ -36,8 +36,8 @@ pub use tortalk_net::links::listener::{DEFAULT_PORT, ListenError};
 pub use tortalk_profile as profile;
 pub use tortalk_profile::entropy;
 pub use tortalk_settings::{
-    Change as SettingsChange, Encoding, HostPort, RELAYS_MAX, RelayUrl, SETTINGS_FILE, Scheme,
-    Settings, Visibility,
+    Change as SettingsChange, Encoding, ExtraSettings, HostPort, RELAYS_MAX, RelayUrl,
+    SETTINGS_FILE, Scheme, Settings, Visibility,
 };
 pub use tortalk_sqlite::{LockError, OpenError as DatabaseError, SqliteError};
 pub use tortalk_store::StoreError;

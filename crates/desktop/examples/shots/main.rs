@@ -2,6 +2,7 @@
 //! `cargo xtask shots` runs it on a virtual display.
 #![forbid(unsafe_code)]
 
+mod files;
 mod people;
 mod scenes;
 

@@ -1,5 +1,6 @@
 //! The scene for each screenshot.
 
+use tortalk_desktop::state::files::{FileAction, FileEvent, FileJob, OutboxAction, StorageQuery};
 use tortalk_desktop::state::{
     Action, BackendEvent, Dialog, Effect, Finding, MessageAction, Page, PersonId, ProfileStage,
     RequestTag, State, Unsent, Verdict,
@@ -11,7 +12,7 @@ use tortalk_node::control::protocol::{
     Status, TimelineItem, TorLine, TorState, Visible, Way, WayLine, WayTo, WhichTor,
 };
 
-use crate::people;
+use crate::{files, people};
 
 /// Default screenshot size.
 pub(crate) const SIZE: eframe::egui::Vec2 = eframe::egui::vec2(1280.0, 860.0);
@@ -96,6 +97,10 @@ impl Scene {
 
     fn execute(&mut self, orders: Vec<Effect>) {
         for order in orders {
+            if let Effect::File(FileJob::Load(key, ..)) = &order {
+                let loaded = FileEvent::Loaded(key.clone(), files::media(key.variant));
+                self.handle_event(BackendEvent::File(loaded));
+            }
             let Effect::Request(request, why) = order else { continue };
             let response = match request {
                 Request::Timeline { before: None, after: None, search: None, .. } => {
@@ -117,6 +122,9 @@ impl Scene {
                     let relay = serde_json::from_value(relay).expect("it is a relay line");
                     Response::ContactRelays { relays: vec![relay] }
                 }
+                Request::FileLimits { .. } => files::limits(),
+                Request::Storage => files::storage(),
+                Request::Files { .. } => Response::Timeline { items: self.messages.clone() },
                 Request::Settings => Response::Settings(Box::new(settings())),
                 Request::Status => Response::Status(Box::new(status())),
                 Request::Safety => Response::Safety(self.safety.clone()),
@@ -163,6 +171,14 @@ impl Scene {
         if let Some(bob) = self.state.people.get_mut(&PersonId::new(people::BOB)) {
             (bob.chat.timer_s, bob.chat.pinned, bob.unread) = (HOUR_S, true, 0);
         }
+    }
+
+    fn open_chat_with_files(&mut self) {
+        self.messages = files::timeline();
+        if let Some(bob) = self.state.people.get_mut(&PersonId::new(people::BOB)) {
+            (bob.chat.last, bob.unread) = (self.messages.last().cloned().map(Box::new), 0);
+        }
+        self.open_chat_with_bob();
     }
 
     fn open_chat_with_bob(&mut self) {
@@ -255,6 +271,31 @@ pub(crate) fn all() -> Vec<Scene> {
         Scene::new("talk-dark", |scene| {
             scene.dark = true;
             scene.open_chat_with_bob();
+        }),
+        Scene::new("files", Scene::open_chat_with_files),
+        Scene::new("attach-dark", |scene| {
+            let bob = || PersonId::new(people::BOB);
+            let outbox = |action| Action::File(bob(), FileAction::Outbox(action));
+            scene.dark = true;
+            scene.open_chat_with_files();
+            scene.act(outbox(OutboxAction::Add(Vec::new())));
+            scene.handle_event(BackendEvent::File(FileEvent::Added(
+                bob(),
+                files::attachments(),
+                None,
+            )));
+            scene.act(outbox(OutboxAction::SetAsFiles(true)));
+        }),
+        Scene::new("viewer-dark", |scene| {
+            scene.dark = true;
+            scene.open_chat_with_files();
+            scene.act(Action::OpenDialog(Dialog::Picture(PersonId::new(people::BOB), "m1".into())));
+        }),
+        Scene::new("storage", |scene| {
+            scene.open_chat_with_files();
+            scene.act(Action::Navigate(Page::Storage));
+            let with = Some(PersonId::new(people::BOB));
+            scene.act(Action::ListFiles(StorageQuery { with, before: None }));
         }),
         Scene::new("where-dark", |scene| {
             scene.dark = true;

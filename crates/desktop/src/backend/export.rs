@@ -5,7 +5,7 @@ use std::sync::Arc;
 use tortalk_client::export::{self, Existing, Format};
 
 use super::BackendLoop;
-use crate::notice_text::NoticeText;
+use crate::notice_text::{ExportSummary, NoticeText};
 use crate::state::{BackendEvent, ExportFormat, ExportJob, NoticeScope};
 
 impl BackendLoop {
@@ -23,7 +23,12 @@ impl BackendLoop {
             let who = job.who.selector();
             let done = export::to_file(&session, &who, format, &job.file, Existing::Replace).await;
             sender.send(match done {
-                Ok(done) => BackendEvent::Exported { file: job.file, omitted: done.omitted },
+                Ok(done) => BackendEvent::Exported(ExportSummary {
+                    file: job.file,
+                    omitted: done.omitted,
+                    files: done.files,
+                    files_missing: done.files_missing,
+                }),
                 Err(error) => BackendEvent::Failed(
                     NoticeScope::App,
                     NoticeText::detailed("error-save-file", error),

@@ -15,8 +15,8 @@ pub use labels::{
     Anchor, galley, label, line, line_label, paint, result_label, reveal, tooltip, wrapped_label,
 };
 pub use rows::{
-    MenuIcon, badge, choice_row, group, list_row, menu_row, menu_separator, progress, row,
-    row_button, segmented_control, switch_row,
+    MenuIcon, badge, choice_row, group, list_row, menu_row, menu_separator, progress, progress_of,
+    row, row_button, segmented_control, switch_row,
 };
 pub use surface::{card, close_button, dialog, menu, popup, toolbar};
 

@@ -127,11 +127,12 @@ fn used_ids() -> UsedIds {
 #[test]
 fn every_used_message_id_exists() {
     // Message ids start with the name of their UI area: `talk-send`.
-    const PARTS: [&str; 9] = [
+    const PARTS: [&str; 10] = [
         "chat-",
         "contact-",
         "edit-",
         "error-",
+        "files-",
         "machine-",
         "people-",
         "settings-",

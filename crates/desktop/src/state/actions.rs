@@ -5,6 +5,7 @@ use std::path::PathBuf;
 use serde_json::Value;
 use tortalk_node::control::protocol::{Request, Safety, Visible};
 
+use super::files::{FileAction, StorageQuery};
 use super::message_actions::send;
 use super::thread::PageDirection;
 use super::timeline::request_evidence;
@@ -47,6 +48,10 @@ pub enum Action {
     Message(PersonId, MessageAction),
     /// Act on a whole conversation.
     Conversation(PersonId, ConversationAction),
+    /// Act on the files of a conversation.
+    File(PersonId, FileAction),
+    /// Show a part of the list of files on the storage page.
+    ListFiles(StorageQuery),
     /// Update the draft for a contact.
     Draft(PersonId, String),
     /// Retry a message that the node rejected, with its current text.
@@ -198,6 +203,7 @@ impl State {
             Action::CloseDialog => {
                 self.dialog = None;
                 self.safety_number = None;
+                self.drop_full_picture();
                 self.drop_notice(&NoticeScope::Dialog);
                 self.reset_scan()
             }
@@ -242,6 +248,8 @@ impl State {
                 self.record_replies();
                 effects
             }
+            Action::File(who, action) => self.handle_file_action(who, action),
+            Action::ListFiles(query) => self.show_stored_files(query),
             Action::Conversation(who, action) => self.handle_conversation_action(who, action),
             Action::Platform(machine) => self.handle_platform_command(machine),
             Action::ChangePassphrase { old, new } => {
@@ -428,6 +436,7 @@ impl State {
         orders.extend(self.request_contact_relays());
         orders.extend(self.request_problems());
         orders.extend(self.request_open_conversation());
+        orders.extend(self.follow_page_with_files());
         orders
     }
 
@@ -518,7 +527,7 @@ impl State {
         orders
     }
 
-    fn set_draft(&mut self, to: &PersonId, text: String) {
+    pub(super) fn set_draft(&mut self, to: &PersonId, text: String) {
         if self.notes.draft(to) == text {
             return;
         }
@@ -582,6 +591,7 @@ impl State {
         *self.safety = Safety::default();
         self.node_predates_safety = false;
         self.pending_lookups.clear();
+        self.files.outboxes.values_mut().for_each(|outbox| outbox.adding = 0);
         self.threads.clear();
         let mut orders = vec![Effect::Request(
             Request::Kept { key: super::notes::KEY.into() },

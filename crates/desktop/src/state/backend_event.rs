@@ -43,14 +43,11 @@ pub enum BackendEvent {
     /// The user has chosen the file for an export.
     ExportFileChosen(ExportJob),
     /// A conversation was exported.
-    Exported {
-        /// The file.
-        file: std::path::PathBuf,
-        /// The number of disappearing messages, which were left out.
-        omitted: u64,
-    },
+    Exported(crate::notice_text::ExportSummary),
     /// The progress or result of a backup or restore.
     Backup(BackupEvent),
+    /// The result of work on files.
+    File(super::files::FileEvent),
     /// A success message.
     Succeeded(NoticeScope, String),
     /// A new recovery sheet for the user to store.
@@ -137,6 +134,8 @@ pub enum RequestTag {
     ConversationCleared(PersonId),
     /// A conversation was deleted.
     ConversationDeleted(PersonId),
+    /// A request about files.
+    File(super::files::FileTag),
     /// The delivery details of a message.
     Evidence(String),
     /// The carriers of a message.

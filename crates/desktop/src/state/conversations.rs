@@ -148,6 +148,7 @@ impl State {
         self.notes.drafts.remove(who.as_str());
         self.notes.discard_unsent_to(who);
         self.composing.remove(who);
+        self.files.forget_conversation(who);
         if self.open_chat() == Some(who) {
             (self.page, self.selection) = (Page::Empty, None);
         }

@@ -49,8 +49,8 @@ impl State {
             }
             BackendEvent::Erased(remains) => self.on_erased(remains),
             BackendEvent::ExportFileChosen(job) => vec![Effect::Export(job)],
-            BackendEvent::Exported { file, omitted } => {
-                let line = NoticeText::Exported { file, omitted };
+            BackendEvent::Exported(summary) => {
+                let line = NoticeText::Exported(summary);
                 self.notice =
                     Some(Notice { scope: NoticeScope::App, line, tone: NoticeKind::Success });
                 Vec::new()
@@ -59,6 +59,7 @@ impl State {
                 self.key_change = Some(percent);
                 Vec::new()
             }
+            BackendEvent::File(event) => self.on_file_event(event),
             BackendEvent::Backup(event) => self.on_backup_event(event),
             BackendEvent::HasPassphrase(is_set) => {
                 self.passphrase.is_set = is_set;
@@ -94,6 +95,9 @@ impl State {
                 if self.threads.get(&who).is_none_or(|thread| thread.generation != part) =>
             {
                 Vec::new()
+            }
+            BackendEvent::Response(RequestTag::File(tag), outcome) => {
+                self.on_file_response(tag, outcome)
             }
             BackendEvent::Response(why, Ok(response)) => self.on_response(why, response),
             BackendEvent::Response(why, Err(refusal)) => self.on_request_error(why, refusal),
@@ -352,6 +356,9 @@ impl State {
 
     /// Returns the requests that refresh the open page, if it shows counts or settings.
     pub fn status_poll(&self) -> Vec<Effect> {
+        if self.page == Page::Storage {
+            return self.request_storage();
+        }
         let is_polled = matches!(self.page, Page::Settings | Page::Network | Page::Safety);
         if !is_polled || self.stage != ProfileStage::Open {
             return Vec::new();
@@ -379,7 +386,7 @@ impl State {
     fn on_presence(&mut self, who: &PersonId, is_contact: bool, here: bool) -> Vec<Effect> {
         if let Some(person) = self.people.get_mut(who) {
             person.linked = here;
-            return Vec::new();
+            return self.request_file_limits(who).into_iter().collect();
         }
         if is_contact {
             return self.request_contact(who);
@@ -451,6 +458,7 @@ impl State {
         self.people.remove(who);
         self.contact_notices.remove(who);
         self.threads.remove(who);
+        self.files.forget_conversation(who);
         self.composing.remove(who);
         self.notes.drafts.remove(who.as_str());
         self.notes.muted.remove(who.as_str());

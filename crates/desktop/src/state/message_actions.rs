@@ -6,10 +6,13 @@ use std::collections::BTreeSet;
 
 use tortalk_node::control::protocol::{ErrorKind, Quote, Request, TimelineItem};
 
+use super::files::FileJob;
 use super::{Action, Effect, NoticeScope, Page, PersonId, RequestFailure, RequestTag, State};
 
 /// The length of a quote in characters, as in the node's own quotes.
 const QUOTE_CHARS_MAX: usize = 200;
+/// The largest file whose forwarding later messages wait for. The node reads all of it first.
+const ORDERED_FORWARD_BYTES_MAX: u64 = 16 * 1024 * 1024;
 
 /// An action on the messages of a conversation. Strings without a description are message ids.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -201,6 +204,10 @@ impl State {
         let mut orders = Vec::new();
         for to in recipients {
             orders.extend(ids.iter().map(|id| {
+                let file = self.open_chat().and_then(|from| self.loaded(from, id)?.file.as_ref());
+                if file.is_some_and(|file| file.size > ORDERED_FORWARD_BYTES_MAX) {
+                    return Effect::File(FileJob::Forward(id.clone(), to.clone()));
+                }
                 let request = Request::Forward { id: id.clone(), to: to.selector() };
                 Effect::Request(request, RequestTag::Forwarded(to.clone()))
             }));
@@ -230,5 +237,6 @@ pub(super) fn quote_of(item: &TimelineItem) -> Quote {
     quote.message_id.clone_from(&message.message_id);
     (quote.row, quote.direction) = (Some(message.row), Some(message.direction.clone()));
     quote.text = message.text.as_ref().map(|text| text.chars().take(QUOTE_CHARS_MAX).collect());
+    quote.file_name = item.file.as_ref().map(|file| file.name.clone());
     quote
 }

@@ -29,6 +29,8 @@ pub enum PlatformCommand {
     ChooseExportFile(PersonId, ExportFormat),
     /// Ask for a backup to restore.
     ChooseBackupSource,
+    /// Choose, paste or show attachments.
+    File(super::files::FileCommand),
     /// Scan an invite from an image that the user picks.
     OpenPicture,
     /// Scan invites from these files.

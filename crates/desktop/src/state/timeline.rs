@@ -88,6 +88,11 @@ impl State {
             |text| Effect::ReviseNotification { who: who.clone(), message_id: id.clone(), text };
         let is_incoming = item.message.direction == "in";
         match change {
+            // The notification for a file was shown before its description arrived.
+            MessageChange::Added if is_incoming && item.file.is_some() => {
+                let notification = revise(item.message.text.clone().or(Some(String::new())));
+                self.on_item_added(&who, item).into_iter().chain([notification]).collect()
+            }
             MessageChange::Added => self.on_item_added(&who, item),
             MessageChange::Deleted => {
                 [revise(None)].into_iter().chain(self.refresh_unread(&who)).collect()
@@ -145,6 +150,7 @@ impl State {
 
     /// Reloads all messages after missed events, any of which may have been a deletion.
     pub(super) fn reload_messages(&mut self) -> Vec<Effect> {
+        self.files.forget_content();
         let open = self.open_chat().cloned();
         self.threads.retain(|who, _| Some(who) == open.as_ref());
         let mut orders = open.map(|who| self.load_latest(&who)).unwrap_or_default();
@@ -184,6 +190,7 @@ impl State {
     /// Replaces every copy of a message, and updates the quotes of it.
     fn update_item(&mut self, who: &PersonId, new: &TimelineItem) {
         let (id, quote) = (&new.message.message_id, quote_of(new));
+        self.files.on_item_changed(new);
         self.for_each_item(who, |item| {
             if item.message.message_id == *id {
                 // Events carry no evidence, and the carriers are fetched only once.
@@ -256,6 +263,8 @@ impl State {
 
     /// Ends whatever needs the text of a message that no longer has one.
     fn release_message(&mut self, who: &PersonId, id: &str) {
+        self.files.forget_message(id);
+        self.close_file_dialog(id);
         if let Some(hits) = &mut self.search.hits {
             hits.retain(|hit| hit.message.message_id != id);
         }
@@ -274,6 +283,7 @@ impl State {
 
     /// Removes every copy of a conversation's messages.
     pub(super) fn forget_messages(&mut self, who: &PersonId) {
+        self.files.forget_messages(who);
         if let Some(thread) = self.threads.get_mut(who) {
             thread.clear();
         }

@@ -7,7 +7,7 @@ use std::process::{Command, Stdio};
 /// Dialog options: title, file filters, initial directory and name, and parent window.
 pub use rfd::FileDialog as Dialog;
 
-use super::{portal, print, spawn_named};
+use super::{Unsupported, portal, print, spawn_named};
 
 /// The result of a file dialog.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -23,6 +23,21 @@ pub enum Picked {
 /// Asks the user for an existing file. `then` is called on another thread.
 pub fn open(dialog: Dialog, then: impl FnOnce(Picked) + Send + 'static) {
     pick(move || dialog.pick_file(), then);
+}
+
+/// Asks the user for a folder. `then` is called on another thread.
+pub fn open_folder(dialog: Dialog, then: impl FnOnce(Picked) + Send + 'static) {
+    pick(move || dialog.pick_folder(), then);
+}
+
+/// Asks the user for any number of files. `then` is called on another thread.
+pub fn open_many(
+    dialog: Dialog,
+    then: impl FnOnce(Result<Vec<PathBuf>, Unsupported>) + Send + 'static,
+) {
+    spawn_named("files", move || {
+        then(is_available().then(|| dialog.pick_files().unwrap_or_default()).ok_or(Unsupported));
+    });
 }
 
 /// Asks the user where to save a file, including confirmation to overwrite. `then` is called on

@@ -173,5 +173,10 @@ pub fn copy(picture: Picture, then: impl FnOnce(Result<(), super::Unsupported>) 
     spawn_named("copy a code", move || then(clipboard::copy(picture)));
 }
 
+/// Lists the files that were copied to the clipboard. `then` is called on another thread.
+pub fn copied_files(then: impl FnOnce(Vec<PathBuf>) + Send + 'static) {
+    spawn_named("paste files", move || then(clipboard::files()));
+}
+
 #[cfg(test)]
 mod tests;

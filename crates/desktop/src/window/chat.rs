@@ -4,15 +4,17 @@ use std::borrow::Cow;
 
 use eframe::egui::{Key, Modifiers, Rect, Ui};
 
-use tortalk_node::control::protocol::{ContentKind, Quote, TimelineItem};
+use tortalk_node::control::protocol::{ContentKind, MessageLine, Quote, TimelineItem};
 
 use super::{ViewContext, banners, presence};
+use crate::state::files::FileAction;
 use crate::state::{
     Action, ContactNotice, Edit, MessageAction, Notice, NoticeScope, Person, PersonId,
 };
 use crate::tr;
 use list::ChatEntry;
 
+mod attachment;
 mod bubble;
 mod compose;
 mod compose_bar;
@@ -27,8 +29,10 @@ mod links;
 mod list;
 mod menu;
 mod multi_select;
+mod outbox;
 mod quote;
 mod reaction_picker;
+mod recorder;
 mod scroll;
 mod select;
 mod selection_input;
@@ -108,7 +112,23 @@ impl<'a> ChatContext<'a> {
         Action::Message(self.who.clone(), action)
     }
 
-    /// True if the user wrote this text recently enough to edit it or delete it for everyone.
+    /// Addresses a file action to this conversation.
+    fn file_action(&self, action: FileAction) -> Action {
+        Action::File(self.who.clone(), action)
+    }
+
+    /// Returns the action that sends a message's text or file again, if that is still here.
+    fn resend(&self, message: &MessageLine) -> Option<Action> {
+        let (who, id) = (self.who.clone(), &message.message_id);
+        match self.scene.state.find_item(self.who, id).and_then(|item| item.file.as_ref()) {
+            Some(file) => file
+                .readable
+                .then(|| self.action(MessageAction::Forward(vec![id.clone()], vec![who]))),
+            None => Some(Action::Resend(who, message.text.clone()?)),
+        }
+    }
+
+    /// True if the user wrote this text recently enough to edit it.
     fn is_changeable(&self, item: &TimelineItem) -> bool {
         item.kind == ContentKind::Text
             && item.changeable_until.is_some_and(|until| self.scene.now < until)
@@ -116,7 +136,9 @@ impl<'a> ChatContext<'a> {
 
     /// True if "Delete for everyone" applies to this message. Notes have no other reader.
     fn is_retractable(&self, item: &TimelineItem) -> bool {
-        self.is_changeable(item) && !self.who.is_note_to_self()
+        has_content(item)
+            && item.changeable_until.is_some_and(|until| self.scene.now < until)
+            && !self.who.is_note_to_self()
     }
 
     /// Returns the error or contact notice to show in this conversation.
@@ -141,6 +163,16 @@ impl<'a> ChatContext<'a> {
         };
         Some(line.into())
     }
+}
+
+/// True for a text or a file, which can be replied and reacted to.
+const fn has_content(item: &TimelineItem) -> bool {
+    matches!(item.kind, ContentKind::Text | ContentKind::File)
+}
+
+/// True for a text, and for a file whose content is here.
+fn can_forward(item: &TimelineItem) -> bool {
+    item.kind == ContentKind::Text || item.file.as_ref().is_some_and(|file| file.readable)
 }
 
 /// Renders the conversation with a contact.

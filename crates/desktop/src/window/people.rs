@@ -2,13 +2,10 @@
 
 use std::path::PathBuf;
 
-use eframe::egui::{Area, Id, Order, Rect, Ui};
+use eframe::egui::{Rect, Ui};
 
 use super::ViewContext;
-use crate::design::{
-    theme::{self, Typography},
-    widgets::{Anchor, line_label},
-};
+use super::file_input::drop_hint;
 use crate::state::{Action, Dialog, PersonId, PlatformCommand, State};
 
 mod add;
@@ -139,14 +136,7 @@ pub fn handle_dropped_files(ui: &Ui, scene: ViewContext<'_>, out: &mut Vec<Actio
         (!input.raw.hovered_files.is_empty(), files.collect::<Vec<PathBuf>>())
     });
     if held {
-        let (t, all) = (theme::of(ui), ui.ctx().content_rect());
-        let says = scene.words.tr("people-drop");
-        let over = Area::new(Id::unique("drop")).order(Order::Tooltip).interactable(false);
-        over.fixed_pos(all.min).show(ui.ctx(), |ui| {
-            ui.painter().rect_filled(all, 0, t.page.gamma_multiply(0.92));
-            let room = all.width() - 32.0;
-            line_label(ui, all.center(), Anchor::Middle, Typography::Title, t.text, &says, room);
-        });
+        drop_hint(ui, &scene.words.tr("people-drop"));
     }
     if !files.is_empty() {
         if scene.state.dialog != Some(Dialog::Add) {

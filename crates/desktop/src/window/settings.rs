@@ -22,6 +22,7 @@ mod recovery;
 mod relays;
 mod safety;
 mod setting_id;
+mod storage;
 mod strength;
 
 pub use erase::confirm_erase;
@@ -155,6 +156,7 @@ pub fn show(
         page::notice(ui, desk);
         people::show(ui, desk);
         computer::show(ui, desk);
+        storage::settings(ui, desk);
         recovery::show(ui, desk);
         relays::show(ui, desk);
         advanced::show(ui, desk);
@@ -209,6 +211,13 @@ pub fn contact(
     let mut desk = SettingsContext { scene, memory: &mut memory, out };
     let title = scene.words.tr("contact-title");
     page::show(ui, rect, &title, &mut desk, |ui, desk| contact::show(ui, desk, person));
+}
+
+/// Renders the space that files take.
+pub fn storage(ui: &mut Ui, rect: Rect, scene: ViewContext<'_>, out: &mut Vec<Action>) {
+    let mut memory = SettingsViewState::default();
+    let mut desk = SettingsContext { scene, memory: &mut memory, out };
+    page::show(ui, rect, &scene.words.tr("files-storage"), &mut desk, storage::show);
 }
 
 /// Renders the third-party works and their licences.

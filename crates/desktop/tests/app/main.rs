@@ -5,6 +5,7 @@
 mod backup;
 mod conversations;
 mod failures;
+mod files;
 mod message_actions;
 mod other_clients;
 mod prefs;

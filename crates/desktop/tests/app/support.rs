@@ -40,6 +40,7 @@ impl Window {
         let options = Options {
             profile: Some(home.join(profile)),
             folder: Some(home.to_owned()),
+            worker: tortalk_media::Worker::with_program(env!("CARGO_BIN_EXE_tortalk-desktop")),
             ..Options::default()
         };
         // The tests expect English, whatever the host's locale.
@@ -173,6 +174,27 @@ impl Window {
         self.0.run_steps(4);
         self.0.event(Event::Paste(text.to_owned()));
         self.0.run_steps(4);
+    }
+
+    /// Sends an input event.
+    pub(crate) fn send_input(&mut self, event: Event) {
+        self.0.run_steps(4);
+        self.0.event(event);
+        self.0.run_steps(4);
+    }
+
+    /// Activates a widget as a screen reader does, even if it is scrolled out of view.
+    #[track_caller]
+    pub(crate) fn activate(&mut self, name: &str) {
+        self.wait_for(name);
+        self.named(name).expect("it was there just now").click_accesskit();
+        self.0.run_steps(4);
+    }
+
+    /// Returns the number of textures that hold pictures.
+    pub(crate) fn picture_textures(&self) -> usize {
+        let textures = self.0.ctx.tex_manager();
+        textures.read().allocated().filter(|(_, texture)| texture.name == "picture").count()
     }
 
     /// True if the focused widget's name contains `name`.

@@ -14,6 +14,7 @@
 mod accessibility;
 mod app;
 mod desktop;
+mod drag;
 mod nodes;
 mod process;
 mod services;
@@ -25,6 +26,7 @@ use std::time::{Duration, Instant};
 pub(crate) use accessibility::{Rect, Widget};
 pub(crate) use app::{App, Button};
 pub(crate) use desktop::{Desktop, Selection};
+pub(crate) use drag::{Drag, uri_list};
 pub(crate) use nodes::Profile;
 pub(crate) use services::{Notifications, TrayHost};
 

@@ -9,6 +9,7 @@ mod autostart;
 mod background;
 mod clipboard;
 mod features;
+mod files;
 mod first_contact;
 mod harness;
 mod message_actions;

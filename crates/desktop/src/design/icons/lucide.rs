@@ -58,6 +58,7 @@ icons! {
     File = 0xE0C0, "file";
     FileText = 0xE0CC, "file-text";
     Folder = 0xE0D7, "folder";
+    FolderOpen = 0xE247, "folder-open";
     Forward = 0xE229, "forward";
     Globe = 0xE0E8, "globe";
     Hand = 0xE1D7, "hand";
@@ -83,6 +84,7 @@ icons! {
     MessageCircle = 0xE116, "message-circle";
     MessageSquare = 0xE117, "message-square";
     MessageSquareText = 0xE575, "message-square-text";
+    Mic = 0xE118, "mic";
     Minus = 0xE11C, "minus";
     Monitor = 0xE11D, "monitor";
     Moon = 0xE11E, "moon";
@@ -90,9 +92,11 @@ icons! {
     NotebookPen = 0xE596, "notebook-pen";
     Palette = 0xE1DD, "palette";
     Paperclip = 0xE12D, "paperclip";
+    Pause = 0xE12E, "pause";
     Pencil = 0xE1F9, "pencil";
     Pin = 0xE259, "pin";
     PinOff = 0xE2B6, "pin-off";
+    Play = 0xE13C, "play";
     Plus = 0xE13D, "plus";
     Power = 0xE140, "power";
     Printer = 0xE141, "printer";
@@ -122,6 +126,7 @@ icons! {
     Smartphone = 0xE163, "smartphone";
     Smile = 0xE164, "smile";
     Sparkles = 0xE412, "sparkles";
+    Square = 0xE167, "square";
     Star = 0xE176, "star";
     Sun = 0xE178, "sun";
     SunMoon = 0xE2B2, "sun-moon";

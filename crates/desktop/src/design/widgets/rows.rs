@@ -237,9 +237,14 @@ pub fn segmented_control(ui: &Ui, end: Pos2, options: &[&str], chosen: usize) ->
 
 /// Paints a progress bar for a value from 0 to 1.
 pub fn progress(ui: &Ui, rect: Rect, share: f32, name: &str) {
+    progress_of(ui, name, rect, share, name);
+}
+
+/// Like [`progress`], for one of several bars that may have the same name.
+pub fn progress_of(ui: &Ui, key: &str, rect: Rect, share: f32, name: &str) {
     let t = theme::of(ui);
     let share = share.clamp(0.0, 1.0);
-    let id = ui.scope_id().with(("progress", name));
+    let id = ui.scope_id().with(("progress", key));
     let response = ui.interact(rect, id, Sense::hover());
     response.widget_info(|| WidgetInfo {
         value: Some(f64::from(share * 100.0).round()),

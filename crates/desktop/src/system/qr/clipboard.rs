@@ -38,10 +38,13 @@ pub(super) fn read() -> Result<Vec<String>, ReadError> {
         let size = [copied.width, copied.height];
         return Ok(find(Gray::of_rgba(size, &copied.bytes)));
     }
-    let files = with_clipboard(|clipboard| clipboard.get().file_list()).unwrap_or_default();
-    let file = files.into_iter().next();
+    let file = files().into_iter().next();
     let text = || file_of(&with_clipboard(Clipboard::get_text).ok()?);
     read_file(&file.or_else(text).ok_or(ReadError::NothingCopied)?)
+}
+
+pub(super) fn files() -> Vec<PathBuf> {
+    with_clipboard(|clipboard| clipboard.get().file_list()).unwrap_or_default()
 }
 
 /// Returns the file that a copied path or URL names.

@@ -8,6 +8,7 @@ use eframe::egui::{Galley, Ui, Vec2, vec2};
 
 use tortalk_node::control::protocol::ContentKind;
 
+use super::attachment::Block;
 use super::links::{self, Link};
 use super::list::{BubbleKey, ChatEntry, Dividers, MessageList};
 use super::quote::QuoteBlock;
@@ -21,6 +22,7 @@ use crate::design::widgets::galley;
 use crate::i18n::time_format;
 use crate::tr;
 use crate::window::conversation::{duration, timer_change};
+use crate::window::file_text;
 
 mod annex;
 mod paint;
@@ -36,6 +38,8 @@ const DIVIDER_HEIGHT: f32 = 40.0;
 const GAP: f32 = 12.0;
 /// Gap between a quote and the text of the reply.
 const QUOTE_GAP: f32 = 6.0;
+/// Gap between a file and its caption.
+const ATTACHMENT_GAP: f32 = 4.0;
 /// Width of the timer icon in a footer or before a timer change, with its gap.
 const TIMER_WIDTH: f32 = 18.0;
 
@@ -55,6 +59,7 @@ pub(super) struct Bubble<'a> {
     /// The caption above the text of a contact request, saying who sent it to whom.
     head: Option<Arc<Galley>>,
     quote: Option<QuoteBlock>,
+    attachment: Option<Block<'a>>,
     annex: Annex,
     links: Vec<Link>,
     foot: BubbleFooter,
@@ -85,6 +90,9 @@ impl<'a> Bubble<'a> {
         let entry = list.get(index)?;
         let soft = theme::of(ui).soft;
         let room = (column * 0.82).min(WIDTH_MAX) - 24.0;
+        let attachment = entry.item().and_then(|item| Block::new(ui, talk, item, room));
+        // The file sets the width, so that the bubble keeps it while the state changes.
+        let room = attachment.as_ref().map_or(room, |block| block.size().x);
         let (text, links) = text_of(ui, talk, entry, room);
         let head =
             request(talk, entry).map(|asks| galley(ui, Typography::Small, soft, &asks, room, 3));
@@ -101,7 +109,10 @@ impl<'a> Bubble<'a> {
         let caption = head.as_ref().map_or(Vec2::ZERO, |head| head.size());
         let quoted =
             quote.as_ref().map_or(Vec2::ZERO, |quote| quote.size() + vec2(0.0, QUOTE_GAP + 2.0));
-        let top = vec2(caption.x.max(quoted.x), caption.y + quoted.y);
+        let file = attachment
+            .as_ref()
+            .map_or(Vec2::ZERO, |block| block.size() + vec2(0.0, ATTACHMENT_GAP));
+        let top = vec2(caption.x.max(quoted.x).max(file.x), caption.y + quoted.y + file.y);
         let width = text.size().x.max(top.x).max(if fits { beside } else { foot.width });
         let below = if fits { 0.0 } else { foot.time.size().y + 2.0 };
         let size = if entry.is_timer_change() {
@@ -117,6 +128,7 @@ impl<'a> Bubble<'a> {
             joins: index + 1 < list.len() && list.above(index + 1).joined,
             head,
             quote,
+            attachment,
             annex,
             text,
             links,
@@ -128,6 +140,8 @@ impl<'a> Bubble<'a> {
     /// Returns the screen reader label: author, text and time.
     fn accessible_name(&self, talk: &ChatContext<'_>) -> String {
         let text = if self.entry.text().is_empty() { self.text.text() } else { self.entry.text() };
+        let file = self.entry.item().and_then(|item| file_text::summary(talk.scene.words, item));
+        let text = file.as_deref().unwrap_or(text);
         if self.entry.is_timer_change() {
             return format!("{text}, {}", self.foot.time.text());
         }
@@ -203,7 +217,9 @@ fn text_of(
     room: f32,
 ) -> (Arc<Galley>, Vec<Link>) {
     let t = theme::of(ui);
-    if let Some(item) = entry.item().filter(|item| item.message.text.is_none()) {
+    if let Some(item) =
+        entry.item().filter(|item| item.message.text.is_none() && item.file.is_none())
+    {
         let words = talk.scene.words;
         let (style, text) = match item.kind {
             ContentKind::Timer => {

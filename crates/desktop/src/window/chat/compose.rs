@@ -10,6 +10,8 @@ use tortalk_node::TEXT_BYTES_MAX;
 use super::ChatContext;
 use super::compose_bar::ComposeBar;
 use super::emoji_picker::{Picker, PickerOutcome};
+use super::outbox::{self, Panel};
+use super::recorder;
 use super::view_state::column;
 use crate::design::LayoutDirection;
 use crate::design::icons::{Icon, icon};
@@ -19,6 +21,7 @@ use crate::design::widgets::{
     Anchor, ButtonKind, Field, button, click_area, enter_pressed, focus_ring, galley, hover,
     icon_button, line_label, mix, tooltip, wrapped_label,
 };
+use crate::state::files::{FileAction, OutboxAction};
 use crate::state::{Action, LoadState, MessageAction, Unsent};
 use crate::tr;
 
@@ -89,9 +92,10 @@ pub(super) fn height(ui: &Ui, rect: Rect, talk: &ChatContext<'_>) -> f32 {
         return 44.0 + 2.0 * PADDING + lines;
     }
     let mut text = talk.draft().to_owned();
-    let high = field(&mut text, "").height(ui, column(rect).width()).max(44.0);
+    let high = field(talk, &mut text, "").height(ui, column(rect).width()).max(44.0);
+    let panel = Panel::new(ui, talk, column(rect).width()).map_or(0.0, |panel| panel.height());
     let bar = ComposeBar::new(ui, talk, column(rect).width()).map_or(0.0, |bar| bar.height());
-    high + 2.0 * PADDING + lines + bar
+    high + 2.0 * PADDING + lines + bar + panel
 }
 
 /// Returns the height of a notice. It wraps, because half of a warning can mislead.
@@ -101,8 +105,12 @@ fn notice_height(ui: &Ui, column: Rect, notice: &str) -> f32 {
     text.size().y + LINE - style.line_height()
 }
 
-fn field<'a>(text: &'a mut String, name: &'a str) -> Field<'a> {
-    Field::new(text, name).rows(1, LINES_MAX).enter_submits().end_space(72.0).limit(DRAFT_BYTES_MAX)
+fn field<'a>(talk: &ChatContext<'_>, text: &'a mut String, name: &'a str) -> Field<'a> {
+    Field::new(text, name)
+        .rows(1, LINES_MAX)
+        .enter_submits()
+        .end_space(recorder::buttons_width(talk))
+        .limit(DRAFT_BYTES_MAX)
 }
 
 /// Returns the number of characters by which a text exceeds the message limit.
@@ -157,23 +165,36 @@ pub(super) fn show(
         bar.show(ui, column.with_min_y(top), talk, out);
         top += bar.height();
     }
+    if let Some(panel) = Panel::new(ui, talk, column.width()) {
+        panel.show(ui, column.with_min_y(top), talk, out);
+        top += panel.height();
+    }
     let place = column.with_min_y(top + PADDING - 4.0).with_max_y(rect.bottom() - PADDING - 4.0);
     if talk.person.is_blocked() {
         blocked(ui, place, talk, out);
         return Sent::No;
     }
 
+    if let Some(recording) =
+        talk.scene.state.files.recording.as_ref().filter(|one| one.who == *talk.who)
+    {
+        // The field takes the focus when it returns.
+        memory.focus = true;
+        return if recorder::bar(ui, place, talk, recording, out) { Sent::Yes } else { Sent::No };
+    }
+    let has_files = outbox::has_items(talk);
     type_anywhere(ui, talk, memory);
     memory.follow_targets(talk);
     let name = match talk.edit() {
         Some(_) => tr.tr("chat-editing").into_owned(),
+        None if has_files => tr.tr("files-caption").into_owned(),
         None if talk.who.is_note_to_self() => tr.tr("chat-notes-write").into_owned(),
         None => tr!(tr, "talk-write-to", name = talk.short_name),
     };
     // An edit has its own undo history, which ends with it.
     let key = talk.edit().map_or_else(|| talk.who.as_str(), |edit| &edit.message_id);
     let mut text = begun.to_owned();
-    let response = field(&mut text, &name).key(key).show_in(ui, place);
+    let response = field(talk, &mut text, &name).key(key).show_in(ui, place);
     memory.id = Some(response.id);
     // Read before the focus can move here: Enter in another field must not send the draft.
     let enter = enter_pressed(ui, &response);
@@ -183,6 +204,7 @@ pub(super) fn show(
     if std::mem::take(&mut memory.to_end) {
         select(ui, response.id, Some(CCursorRange::one(CCursor::new(text.chars().count()))));
     }
+    memory.focus |= recorder::buttons(ui, place, talk, out);
     if let Some(emoji) = pick_emoji(ui, place, talk, memory, out) {
         let end = CCursorRange::one(CCursor::new(text.chars().count()));
         let mut caret = text.delete_selected(&selection(ui, response.id).unwrap_or(end));
@@ -195,7 +217,7 @@ pub(super) fn show(
         return Sent::No;
     }
 
-    let ready = !text.trim().is_empty() && over == 0;
+    let ready = outbox::is_ready(talk, &text).unwrap_or(!text.trim().is_empty() && over == 0);
     let button = send_button(ui, pos2(side.end(place, 24.0).x, place.bottom() - 22.0), talk, ready);
     if (enter || button.clicked()) && ready {
         response.request_focus();
@@ -207,7 +229,11 @@ pub(super) fn show(
         if let Some(mut state) = TextEditState::load(ui.ctx(), response.id) {
             state.clear_undoer();
         }
-        out.push(Action::Send(talk.who.clone(), text));
+        out.push(if has_files {
+            talk.file_action(FileAction::Outbox(OutboxAction::Send(text)))
+        } else {
+            Action::Send(talk.who.clone(), text)
+        });
         return Sent::Yes;
     }
     if text != begun {

@@ -73,15 +73,14 @@ fn sent(
                 ui.add_space(8.0);
                 label(ui, Typography::Small, theme::of(ui).soft, &tr.tr("talk-stop-late"));
             }
-            Some(DeliveryAction::Resend) if message.text.is_none() => {}
+            Some(DeliveryAction::Resend) if talk.resend(message).is_none() => {}
             Some(DeliveryAction::Resend) => {
                 ui.add_space(12.0);
-                let text = message.text.clone().unwrap_or_default();
                 let again =
                     button(ui, ButtonKind::Primary, None, &tr.tr("talk-again"), Some(INSIDE));
                 // This button replaces "Cancel sending", so a double click on that one ends here.
                 if again.clicked() && !again.double_clicked() && !again.triple_clicked() {
-                    out.push(Action::Resend(talk.who.clone(), text));
+                    out.extend(talk.resend(message));
                     done = true;
                 }
             }

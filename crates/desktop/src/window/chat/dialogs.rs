@@ -8,12 +8,14 @@ use crate::window::ViewContext;
 mod delete;
 mod forward;
 mod options;
+mod viewer;
 
 /// The input of the open dialog.
 #[derive(Default)]
 pub(in crate::window) struct DialogState {
     forward: forward::ForwardState,
     export_format: ExportFormat,
+    viewer: viewer::ViewerState,
 }
 
 /// Renders the open dialog, if it is one of this module's.
@@ -28,6 +30,10 @@ pub(in crate::window) fn show(
         Some(Dialog::DeleteMessages(who, ids, scope)) => {
             delete::messages(ui, who, ids, *scope, scene, out)
         }
+        Some(Dialog::Picture(who, id)) => {
+            viewer::show(ui, (who, id), scene, &mut memory.viewer, out)
+        }
+        Some(Dialog::RemoveFiles(who, removal)) => delete::files(ui, who, removal, scene, out),
         Some(Dialog::Clear(who)) => delete::clear(ui, who, scene, out),
         Some(Dialog::DeleteConversation(who)) => delete::conversation(ui, who, scene, out),
         Some(Dialog::Timer(who)) => options::timer(ui, who, scene, out),

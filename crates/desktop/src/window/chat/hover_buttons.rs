@@ -46,7 +46,7 @@ pub(super) fn show(
     if !with_popup.map_or_else(|| ui.rect_contains_pointer(row), |of| of == key) {
         return;
     }
-    let all: &[Button] = if item.kind == ContentKind::Text && !talk.person.is_blocked() {
+    let all: &[Button] = if super::has_content(item) && !talk.person.is_blocked() {
         &[Button::React, Button::Reply, Button::More]
     } else {
         &[Button::More]

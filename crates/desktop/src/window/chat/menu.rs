@@ -3,6 +3,7 @@
 use eframe::egui::{Frame, Margin, Ui};
 use tortalk_node::control::protocol::{ContentKind, TimelineItem};
 
+use super::attachment::{FileMessage, controls};
 use super::list::{ChatEntry, MessageList};
 use super::reaction_picker::ReactionPicker;
 use super::steps::{self, DeliveryAction};
@@ -89,6 +90,11 @@ impl Rows<'_, '_> {
         }
         match entry {
             ChatEntry::Message(item) => {
+                for control in
+                    FileMessage::of(item).iter().flat_map(|file| controls::menu(self.talk, *file))
+                {
+                    self.row(ui, control.icon, control.name, control.action);
+                }
                 self.delivery_rows(ui, item);
                 self.delete_rows(ui, item);
             }
@@ -110,7 +116,7 @@ impl Rows<'_, '_> {
     fn respond_rows(&mut self, ui: &mut Ui, item: &TimelineItem) {
         let (talk, id) = (self.talk, || item.message.message_id.clone());
         let has_actions = talk.person.chat.has_actions();
-        if item.kind == ContentKind::Text {
+        if super::has_content(item) {
             let reply = talk.action(MessageAction::StartReply(id())).into();
             self.add(
                 ui,
@@ -124,12 +130,14 @@ impl Rows<'_, '_> {
                 let edit = talk.action(MessageAction::StartEdit(id())).into();
                 self.add(ui, MenuIcon::Icon(Icon::Pencil), "chat-edit", has_actions, edit);
             }
-            self.row(
-                ui,
-                Icon::Forward,
-                "chat-forward",
-                Action::OpenDialog(Dialog::Forward(vec![id()])),
-            );
+            if super::can_forward(item) {
+                self.row(
+                    ui,
+                    Icon::Forward,
+                    "chat-forward",
+                    Action::OpenDialog(Dialog::Forward(vec![id()])),
+                );
+            }
         }
         self.row(
             ui,
@@ -145,12 +153,11 @@ impl Rows<'_, '_> {
         }
         let id = || item.message.message_id.clone();
         self.row(ui, Icon::MapPin, "talk-where-short", Action::ShowDeliveryDetails(id()));
-        match (steps::available_action(&item.message), &item.message.text) {
+        match (steps::available_action(&item.message), self.talk.resend(&item.message)) {
             (Some(DeliveryAction::Cancel), _) => {
                 self.row(ui, Icon::Ban, "talk-stop", Action::Cancel(id()))
             }
-            (Some(DeliveryAction::Resend), Some(text)) => {
-                let again = Action::Resend(self.talk.who.clone(), text.clone());
+            (Some(DeliveryAction::Resend), Some(again)) => {
                 self.row(ui, Icon::RotateCcw, "talk-again", again);
             }
             _ => {}

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use eframe::egui::{Event, Rect, Role, Sense, Shape, Stroke, Ui, WidgetInfo, vec2};
-use tortalk_node::control::protocol::{ContentKind, TimelineItem};
+use tortalk_node::control::protocol::TimelineItem;
 
 use super::ChatContext;
 use super::list::{ChatEntry, MessageList};
@@ -15,6 +15,7 @@ use crate::design::theme::{self, R_CONTROL, Typography};
 use crate::design::widgets::{Anchor, check_mark, focus_ring, icon_button, line_label};
 use crate::state::{Action, DeleteScope, Dialog, MessageAction, PlatformCommand};
 use crate::tr;
+use crate::window::file_text;
 
 /// Height of the bar, the same as that of an empty composer.
 pub(super) const BAR_HEIGHT: f32 = 68.0;
@@ -51,8 +52,16 @@ pub(super) fn rows(
         let is_on = selected.contains(&id);
         // Above the bubble, so that its links and buttons do not take the click.
         let response = ui.interact(row, ui.scope_id().with((text.key, "select")), Sense::click());
-        response
-            .widget_info(|| WidgetInfo::selected(Role::CheckBox, true, is_on, text.galley.text()));
+        response.widget_info(|| {
+            let item = list.get(index).and_then(|entry| entry.item());
+            let file = item.and_then(|item| file_text::summary(talk.scene.words, item));
+            WidgetInfo::selected(
+                Role::CheckBox,
+                true,
+                is_on,
+                file.as_deref().unwrap_or(text.galley.text()),
+            )
+        });
         if is_on {
             highlights.push(Shape::rect_filled(row, R_CONTROL, t.accent.gamma_multiply(0.16)));
         }
@@ -101,7 +110,7 @@ pub(super) fn bar(
     let (at, room) = (side.start(row, 44.0), row.width() - 44.0 - 124.0);
     line_label(ui, at, Anchor::Start, Typography::Strong, t.text, &count, room);
 
-    let has_text = items.iter().any(|item| item.message.text.is_some());
+    let has_text = items.iter().any(|item| !ChatEntry::Message(item).text().is_empty());
     let pressed_copy = talk.scene.state.dialog.is_none()
         && ui.input(|input| input.events.iter().any(|event| matches!(event, Event::Copy)));
     let mut button = |from_end, glyph, id, is_enabled| {
@@ -112,7 +121,7 @@ pub(super) fn bar(
         out.push(Action::Platform(PlatformCommand::Copy(clipboard_text(&items, talk))));
         out.push(talk.action(MessageAction::EndSelection));
     }
-    if button(58.0, Icon::Forward, "chat-forward", all(&|item| item.kind == ContentKind::Text)) {
+    if button(58.0, Icon::Forward, "chat-forward", all(&super::can_forward)) {
         out.push(Action::OpenDialog(Dialog::Forward(ids())));
     }
     if button(18.0, Icon::Trash, "talk-forget", !items.is_empty()) {

@@ -10,6 +10,7 @@ use super::ChatContext;
 use crate::design::LayoutDirection;
 use crate::design::theme::{self, R_CONTROL, Typography};
 use crate::design::widgets::{galley, paint};
+use crate::window::file_text;
 
 /// The space before the text, which holds the accent bar, and the space after it.
 const START: f32 = 12.0;
@@ -72,7 +73,7 @@ impl QuoteBlock {
 
 /// Returns the author of a quoted message, unless the message is gone.
 pub(super) fn author<'a>(talk: &ChatContext<'a>, quote: &Quote) -> Option<Cow<'a, str>> {
-    quote.text.as_ref()?;
+    quote.text.as_ref().or(quote.file_name.as_ref())?;
     Some(match quote.direction.as_deref()? {
         "in" => talk.person.name.as_str().into(),
         _ => talk.scene.words.tr("talk-you"),
@@ -81,5 +82,15 @@ pub(super) fn author<'a>(talk: &ChatContext<'a>, quote: &Quote) -> Option<Cow<'a
 
 /// Returns the text of a quoted message, or a placeholder.
 pub(super) fn text<'a>(talk: &ChatContext<'a>, quote: &'a Quote) -> Cow<'a, str> {
+    if let Some(name) = &quote.file_name {
+        let file = talk
+            .scene
+            .state
+            .find_item(talk.who, &quote.message_id)
+            .and_then(|item| item.file.as_ref());
+        let title =
+            file.map_or_else(|| name.clone(), |file| file_text::title(talk.scene.words, file));
+        return file_text::with_caption(title, quote.text.as_deref()).into();
+    }
     quote.text.as_deref().map_or_else(|| talk.scene.words.tr("chat-quote-missing"), Cow::from)
 }

@@ -1,7 +1,7 @@
 //! The choice of a reaction: six common emoji, and the emoji picker for the rest.
 
 use eframe::egui::{Rect, Sense, Ui, vec2};
-use tortalk_node::control::protocol::{ContentKind, TimelineItem};
+use tortalk_node::control::protocol::TimelineItem;
 
 use super::ChatContext;
 use super::emoji_picker::{Picker, PickerOutcome, cell, with_tone};
@@ -77,7 +77,7 @@ pub(super) fn show(
     let Some(open) = &mut memory.reaction_picker else { return };
     let item =
         list.get(list.find(open.key)).filter(|_| list.has(open.key)).and_then(|entry| entry.item());
-    let Some(item) = item.filter(|item| item.kind == ContentKind::Text) else {
+    let Some(item) = item.filter(|item| super::has_content(item)) else {
         memory.reaction_picker = None;
         return;
     };

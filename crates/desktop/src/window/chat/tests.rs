@@ -13,6 +13,7 @@ use crate::window;
 use node::{FakeNode, NOW, bob_id};
 
 mod delivery_details;
+mod files;
 mod node;
 mod reading;
 mod unread;

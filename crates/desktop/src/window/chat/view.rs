@@ -209,7 +209,7 @@ fn paint(
             out.push(Action::FetchCarriers(message.message_id.clone()));
         }
         let top = column.top() + spot.top;
-        let done = bubble.show(ui, talk, column, top, &look);
+        let done = bubble.show(ui, talk, column, top, &look, out);
         if talk.scene.state.selection.is_none() {
             handle_clicks(talk, bubble, &done, memory, out);
             hover_buttons::show(ui, talk, bubble, done.bubble.rect, column, memory, out);

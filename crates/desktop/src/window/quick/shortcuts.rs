@@ -15,6 +15,7 @@ const SHORTCUTS: &[(&str, &str)] = &[
     ("Ctrl ,", "settings"),
     ("Ctrl F", "side-keys-search"),
     ("Ctrl E", "talk-emoji"),
+    ("Ctrl O", "files-attach"),
     ("Ctrl L", "settings-lock-now"),
     ("Ctrl Q", "side-palette-quit"),
     ("Alt ↑  Alt ↓", "side-keys-next"),

@@ -29,6 +29,10 @@ pub enum SettingId {
     Autostart,
     /// Running in the background.
     Background,
+    /// Automatic downloads.
+    AutoDownload,
+    /// The space that files take.
+    Storage,
     /// The passphrase.
     Passphrase,
     /// Making a backup.
@@ -75,6 +79,8 @@ impl SettingId {
         Self::Notifications,
         Self::Autostart,
         Self::Background,
+        Self::AutoDownload,
+        Self::Storage,
         Self::Passphrase,
         Self::Backup,
         Self::Recovery,
@@ -105,6 +111,8 @@ impl SettingId {
             Self::Notifications => "settings-notifications",
             Self::Autostart => "settings-autostart",
             Self::Background => "settings-background",
+            Self::AutoDownload => "files-auto-download",
+            Self::Storage => "files-storage",
             Self::Passphrase => "settings-passphrase",
             Self::Backup => "backup-title",
             Self::Recovery => "settings-recovery",

@@ -1,7 +1,7 @@
 //! The sidebar's entries, in order, and their heights.
 
 use eframe::egui::Ui;
-use tortalk_node::control::protocol::{MessageLine, RequestedLine, Visible};
+use tortalk_node::control::protocol::{RequestedLine, TimelineItem, Visible};
 
 use super::{SidebarState, ViewContext};
 use crate::design::theme::{self, Typography};
@@ -33,7 +33,7 @@ pub(super) enum SidebarEntry<'a> {
     /// A nearby peer.
     Nearby(&'a NearbyPeer),
     /// A message in the search results.
-    Hit(&'a MessageLine),
+    Hit(&'a TimelineItem),
     /// A section heading, by message id.
     Heading(&'static str),
     /// An informational text: its message id and height.
@@ -65,7 +65,7 @@ impl SidebarEntry<'_> {
             Self::MoreRequests(_) => (1, ""),
             Self::Chat(person) => (2, person.id.as_str()),
             Self::Nearby(near) => (3, near.id.as_str()),
-            Self::Hit(line) => (4, &line.message_id),
+            Self::Hit(item) => (4, &item.message.message_id),
             Self::Heading(id) | Self::Info(id, _) => (5, id),
             Self::Link(id, _) => (6, id),
             Self::Gap => (7, ""),
@@ -191,7 +191,7 @@ fn search_results<'a>(
     match state.search.hits.as_ref().filter(|_| ours) {
         None => all.push(quiet("side-searching")),
         Some(hits) if hits.is_empty() => all.push(quiet("side-nothing-found")),
-        Some(hits) => all.extend(hits.iter().map(|hit| SidebarEntry::Hit(&hit.message))),
+        Some(hits) => all.extend(hits.iter().map(SidebarEntry::Hit)),
     }
     all
 }
@@ -214,7 +214,9 @@ pub(super) fn click_action(entry: &SidebarEntry<'_>) -> Option<Action> {
         }
         SidebarEntry::Chat(person) => Action::Navigate(Page::Chat(person.id.clone())),
         SidebarEntry::Nearby(near) => Action::Navigate(Page::Hello(near.id.clone())),
-        SidebarEntry::Hit(line) => Action::Jump(PersonId::new(&line.identity), line.row),
+        SidebarEntry::Hit(TimelineItem { message, .. }) => {
+            Action::Jump(PersonId::new(&message.identity), message.row)
+        }
         SidebarEntry::Link(_, action) => action.clone(),
         SidebarEntry::NoteToSelf => Action::Navigate(Page::Chat(PersonId::note_to_self())),
         SidebarEntry::MoreRequests(_)

@@ -3,7 +3,7 @@
 use eframe::egui::style::ScrollAnimation;
 use eframe::egui::text::LayoutJob;
 use eframe::egui::{Color32, Key, Rect, Response, Ui, pos2, vec2};
-use tortalk_node::control::protocol::{ContentKind, MessageLine, RequestedLine};
+use tortalk_node::control::protocol::{ContentKind, RequestedLine, TimelineItem};
 
 use super::entries::{SidebarEntry, click_action};
 use super::menu::RowMenu;
@@ -18,6 +18,7 @@ use crate::state::{Action, NearbyPeer, Page, Person, PersonId};
 use crate::tr;
 use crate::window::chat::steps;
 use crate::window::conversation::timer_change;
+use crate::window::file_text;
 use crate::window::matching::excerpt;
 
 /// Offset of the text, next to the avatars.
@@ -256,6 +257,9 @@ impl ChatPreview {
         };
         let text = match last.kind {
             ContentKind::Deleted => tr("chat-deleted"),
+            ContentKind::File => {
+                one_line(&file_text::summary(scene.words, last).unwrap_or_default())
+            }
             ContentKind::Timer => timer_change(scene.words, last, &person.name),
             _ if last.message.request && last.message.text.as_deref() == Some("") => {
                 tr("side-says-hello")
@@ -377,13 +381,14 @@ fn nearby_row(
 /// Renders a search result with its matches highlighted.
 fn search_result_row(
     ui: &mut Ui,
-    line: &MessageLine,
+    item: &TimelineItem,
     searched: &str,
     scene: ViewContext<'_>,
 ) -> Response {
     let t = theme::of(ui);
     let side = LayoutDirection::of(ui);
-    let text = line.text.as_deref().unwrap_or_default();
+    let (line, file) = (&item.message, file_text::summary(scene.words, item));
+    let text = file.as_deref().or(line.text.as_deref()).unwrap_or_default();
     let found = excerpt(text, searched);
     let mine = line.direction == "out";
     let id = PersonId::new(&line.identity);

@@ -154,6 +154,32 @@ impl Desktop {
         wait_eq(|| self.selection(selection), text);
     }
 
+    /// Puts data of one media type on the clipboard, as another application would.
+    #[track_caller]
+    pub(crate) fn copy_data(&self, media_type: &str, data: &[u8]) {
+        let file = self.session.path("selection");
+        fs::write(&file, data).expect("the folder is writable");
+        let mut xclip = self.command("xclip");
+        xclip.args(["-in", "-selection", "clipboard", "-t", media_type]).arg(file);
+        assert!(xclip.stderr(Stdio::null()).status().expect("xclip is installed").success());
+        let list = ["10", "xclip", "-out", "-selection", "clipboard", "-t", "TARGETS"];
+        let is_offered = || self.run("timeout", &list).is_some_and(|all| all.contains(media_type));
+        wait_until("the clipboard's new owner", is_offered);
+    }
+
+    /// Starts PulseAudio with a speaker that discards sound, and a microphone that records it.
+    #[track_caller]
+    pub(crate) fn start_sound_server(&mut self) {
+        let mut server = self.command("pulseaudio");
+        server.args(["-n", "--daemonize=no", "--exit-idle-time=-1", "--use-pid-file=no"]);
+        server.args(["--disable-shm", "--realtime=no", "--high-priority=no"]);
+        server.args(["-L", "module-null-sink norewinds=1"]);
+        server.args(["-L", "module-native-protocol-unix auth-anonymous=1"]);
+        server.env("DBUS_SYSTEM_BUS_ADDRESS", &self.session.env["DBUS_SESSION_BUS_ADDRESS"]);
+        self.session.servers.push(Process::server(&mut server));
+        wait_until("the sound server", || self.session.path("run/pulse/native").exists());
+    }
+
     /// The URLs and files that were passed to `xdg-open` or the browser, oldest first.
     pub(crate) fn opened(&self) -> Vec<String> {
         let log = fs::read_to_string(self.session.path("opened")).unwrap_or_default();

@@ -9,7 +9,9 @@ use tokio::runtime::{Builder, Runtime};
 use tortalk_client::profiles::{self, Passphrase};
 use tortalk_client::session::{Reach, Session};
 use tortalk_node::control::client::Client;
-use tortalk_node::control::protocol::{MessageLine, Request, Response, Status, TimelineItem};
+use tortalk_node::control::protocol::{
+    FileLine, MessageLine, Request, Response, Status, TimelineItem,
+};
 
 use super::{wait_for, wait_until};
 
@@ -151,6 +153,30 @@ impl Peer {
     pub(crate) fn send(&self, text: &str) {
         let to = self.contact.clone().expect("the peer was added as a contact");
         self.ask(Request::Send { to, text: text.to_owned() });
+    }
+
+    /// Sends a file to the profile whose contact this is.
+    #[track_caller]
+    pub(crate) fn send_file(&self, path: &Path, caption: &str) {
+        let to = self.contact.clone().expect("the peer was added as a contact");
+        let (path, caption) = (Some(path.display().to_string()), caption.to_owned());
+        let (stage, name, reply_to, media) = Default::default();
+        self.ask(Request::SendFile { to, path, stage, name, caption, reply_to, media });
+    }
+
+    /// Waits until this node has a file of this name, and returns its description and content.
+    #[track_caller]
+    pub(crate) fn wait_for_file(&self, name: &str) -> (FileLine, Vec<u8>) {
+        let (id, file) = wait_for(&format!("the file {name:?} at the peer"), || {
+            let list = Request::Files { with: None, before: None, limit: None };
+            let Response::Timeline { items } = self.ask(list) else { panic!("not a list") };
+            let mut files =
+                items.into_iter().filter_map(|item| Some((item.message.message_id, item.file?)));
+            files.find(|(_, file)| file.name == name && file.readable)
+        });
+        let session = self.session.as_ref().expect("it is taken only on drop");
+        let content = RUNTIME.block_on(tortalk_client::files::read(session, &id, usize::MAX));
+        (*file, content.expect("it is readable"))
     }
 
     /// Waits for the message with this text, and returns its current state.

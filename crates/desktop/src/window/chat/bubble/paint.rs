@@ -7,13 +7,14 @@ use eframe::egui::{
     WidgetInfo, pos2, vec2,
 };
 
-use super::{Bubble, DIVIDER_HEIGHT, QUOTE_GAP, TIMER_WIDTH, chars};
+use super::{ATTACHMENT_GAP, Bubble, DIVIDER_HEIGHT, QUOTE_GAP, TIMER_WIDTH, chars};
 use crate::design::LayoutDirection;
 use crate::design::icons::{self, Icon, icon};
 use crate::design::text::hit_test;
 use crate::design::theme::{self, R_CARD, R_CONTROL, Typography};
 use crate::design::widgets::{Anchor, click_area, focus_ring, hover, line, mix, paint, tooltip};
 use crate::i18n::time_format;
+use crate::state::Action;
 use crate::tr;
 use crate::window::chat::ChatContext;
 
@@ -51,6 +52,7 @@ impl Bubble<'_> {
         column: Rect,
         top: f32,
         look: &BubbleHighlight,
+        out: &mut Vec<Action>,
     ) -> BubbleResponse {
         let t = theme::of(ui);
         let side = LayoutDirection::of(ui);
@@ -81,7 +83,7 @@ impl Bubble<'_> {
             self.paint_timer_change(ui, rect);
         } else {
             ui.painter().rect_filled(rect, side.corners(self.corners(mine)), fill);
-            self.paint_content(ui, talk, fill, &mut done);
+            self.paint_content(ui, talk, fill, &mut done, out);
             done.foot = self.foot(ui, rect, fill, look.open);
         }
         done.reaction_clicked = self.annex.show(ui, self.key, self.entry, rect);
@@ -98,13 +100,14 @@ impl Bubble<'_> {
         paint(ui, place.min + vec2(0.0, 4.0), Arc::clone(&self.text));
     }
 
-    /// Paints the caption, the quote and the text.
+    /// Paints the caption, the quote, the file and the text.
     fn paint_content(
         &self,
         ui: &Ui,
         talk: &ChatContext<'_>,
         fill: Color32,
         done: &mut BubbleResponse,
+        out: &mut Vec<Action>,
     ) {
         let (t, side, rect) = (theme::of(ui), LayoutDirection::of(ui), done.bubble.rect);
         let mut inner = rect.shrink2(vec2(12.0, 8.0));
@@ -137,6 +140,11 @@ impl Bubble<'_> {
             }
             quote.paint(ui, place, mix(fill, t.page, share));
             inner.min.y = place.bottom() + QUOTE_GAP;
+        }
+        if let Some(block) = &self.attachment {
+            let place = inner.with_max_y(inner.top() + block.size().y);
+            block.show(ui, talk, place, out);
+            inner.min.y = place.bottom() + ATTACHMENT_GAP;
         }
         let text = start(&self.text, inner);
         if !self.selected.is_empty() {

@@ -5,6 +5,7 @@ use eframe::egui::Ui;
 use crate::design::icons::Icon;
 use crate::design::theme::Typography;
 use crate::design::widgets::{ButtonKind, dialog};
+use crate::state::files::{FileAction, Removal};
 use crate::state::{Action, ConversationAction, DeleteScope, MessageAction, PersonId};
 use crate::tr;
 use crate::window::ViewContext;
@@ -50,6 +51,25 @@ pub(super) fn messages(
         out.push(Action::CloseDialog);
     } else if let Some((_, action)) = pressed.and_then(|index| choices.get(index - 1)) {
         out.push(Action::Message(who.clone(), action.clone()));
+    }
+}
+
+pub(super) fn files(
+    ui: &Ui,
+    who: &PersonId,
+    removal: &Removal,
+    scene: ViewContext<'_>,
+    out: &mut Vec<Action>,
+) {
+    let tr = |id| scene.words.tr(id).into_owned();
+    let title =
+        tr(if *removal == Removal::All { "files-remove-all-title" } else { "files-remove-title" });
+    let says = [
+        (Icon::MessageSquare, tr("files-remove-keeps")),
+        (Icon::TriangleAlert, tr("files-remove-loses")),
+    ];
+    if confirm_dialog(ui, &title, &says, (Icon::Eraser, &tr("files-remove")), scene, out) {
+        out.push(Action::File(who.clone(), FileAction::Remove(removal.clone())));
     }
 }
 

@@ -1,0 +1,149 @@
+## Attachments
+
+files-picture = Picture
+files-animation = Animation
+files-voice = Voice message
+# Between the whole part and the fraction of a size.
+files-decimal-separator = .
+
+## The composer
+
+files-attach = Attach files
+files-drop = Drop to attach for { $name }
+files-caption = Add a caption
+files-attached = Attachments: { $count }
+files-listing = Reading files…
+files-preparing = Preparing to send: { $count }
+files-stop = Stop after the current file
+files-detach = Remove { $file }
+files-detach-all = Remove all attachments
+files-as-file = Send as file
+files-as-file-off = Large pictures are scaled down. Location and other metadata are removed.
+files-as-file-on = Originals are sent with their metadata, which can include where they were taken.
+files-has-location = { $file } contains location data.
+files-has-invite = Add the contact whose invite is in this picture
+files-too-large = { $file } is larger than the limit of { $limit }.
+files-caption-too-long = The caption is too long. Characters over the limit: { $count }
+files-old-version = { $name } needs a newer version of torTalk to receive files. They wait until then.
+files-limit-checking = Checking the relay's size limit…
+files-limit-unknown = { $name } is not connected, and no relay has reported its size limit. Files may wait for a direct connection.
+files-limit-none = { $name } has no relay that stores files. They wait for a direct connection.
+files-limit-over = { $name }'s relay accepts files up to { $limit }. Larger ones wait for a direct connection.
+
+## Voice messages
+
+files-record = Record a voice message
+files-recording = Recording { $time }
+files-record-discard = Discard recording
+files-record-stop = Stop recording
+files-record-send = Send recording
+files-play = Play
+files-pause-voice = Pause playback
+files-position = Position: { $done } of { $total }
+
+## Transfers
+
+files-progress = { $done } of { $total }
+files-speed = { $speed }/s · { $time } left
+files-receiving = Downloading
+files-sending = Sending
+files-received = { $name } has the file
+files-available = Not downloaded
+files-paused = Paused
+files-at-relay = Uploaded to the relay
+files-declined = { $name } declined the file
+files-cancelled = Cancelled
+files-withdrawn = { $name } cancelled the transfer
+files-gone = The original file was moved, changed or deleted
+files-gone-theirs = { $name } no longer has this file
+files-removed = Removed from this device
+files-unknown = Unknown state
+files-wait = Waiting
+files-wait-turn = Queued
+files-wait-link = Waiting for a direct connection to { $name }
+files-wait-upload = Waiting for { $name } to connect or upload it
+files-wait-recipient = Waiting for { $name } to download it
+files-wait-peer-paused = Paused by { $name }
+files-wait-peer-disk = { $name }'s disk is full
+files-wait-old-version = { $name } needs a newer version of torTalk
+files-wait-contact = Waiting until you and { $name } are contacts
+files-wait-relay-limit = Over the relay's limit of { $limit }. Waiting for a direct connection
+files-wait-relay-full = The relay has no room at the moment
+files-wait-relay = The relay is unavailable or refuses the file
+files-wait-not-offered = { $name } is not offering this file
+files-wait-bad-data = Damaged data arrived and was discarded
+files-wait-disk-full = Your disk is full
+files-wait-disk-write = The file cannot be written
+files-wait-disk-read = The file cannot be read
+
+## Actions
+
+files-download = Download
+files-download-to = Download to folder…
+files-pause = Pause transfer
+files-resume = Resume transfer
+files-retry = Retry transfer
+files-cancel = Cancel transfer
+files-save = Save to Downloads
+files-save-to = Save to folder…
+files-saving = Saving…
+files-saved = Saved in { $folder }
+files-reveal = Show in folder
+files-remove = Remove from this device
+files-remove-go = Remove
+files-remove-all = Remove all
+files-remove-title = Remove this file from this device?
+files-remove-all-title = Remove this chat's files from this device?
+files-remove-keeps = Messages, previews, small files and copies that you saved remain.
+files-remove-loses = Unfinished transfers are cancelled. You may not be able to download a removed file again.
+
+## The viewer
+
+files-view = View picture
+files-preview = Preview of a picture
+files-viewer = Picture viewer
+files-undecodable = This picture cannot be shown
+files-previous = Previous picture
+files-next = Next picture
+files-zoom-in = Zoom in
+files-zoom-out = Zoom out
+
+## Settings
+
+files-settings = Files
+files-auto-download = Download automatically
+files-auto-download-means = Only from contacts: up to 16 MiB on the local network, and 1 MiB elsewhere.
+files-storage = Storage
+files-storage-means = See and remove the files in your chats.
+files-storage-total = Files take { $size }
+files-storage-about = They are stored encrypted in your profile. Copies that you saved elsewhere are not counted.
+files-storage-line = { $size } · Files: { $count }
+files-storage-all = All chats
+files-storage-inline = Part of its message
+files-storage-none = Not stored in the profile
+files-newest = Newest files
+files-older = Older files
+files-exported = Attachments are in { $folder }
+files-export-missing = Attachments that are not on this device: { $count }
+
+## Errors
+
+files-error-action = The transfer or file could not be changed.
+files-error-file = A file could not be read or written.
+files-error-no-file = This file is not on this device.
+files-error-too-large = The file is too large.
+files-error-too-many = At most 10,000 files can be attached at once. Put them into an archive.
+files-error-skipped = Links and special files in the folder were left out.
+files-error-empty-folder = This folder contains no files.
+files-error-picture = A picture could not be converted. Remove it, or choose "Send as file".
+files-error-heic = HEIC pictures need the program heif-convert. Install it, or choose "Send as file".
+files-error-no-dialog = This desktop has no file dialog. Drag files into the chat, or paste them.
+files-error-no-folder-dialog = This desktop has no dialog for choosing a folder.
+files-error-no-downloads = No download folder was found. Choose "Save to folder…".
+files-error-no-sound = Voice messages need PulseAudio or PipeWire on Linux.
+files-error-no-microphone = No microphone was found.
+files-error-no-speaker = No speaker was found.
+files-error-nothing-recorded = Nothing was recorded.
+files-error-interrupted = The microphone was lost. The recording so far is attached.
+files-error-unplayable = This voice message is damaged or too long to play.
+files-error-sound = Recording or playback failed.

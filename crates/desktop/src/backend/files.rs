@@ -1,0 +1,156 @@
+//! Reads, converts, sends and saves files while the app stays in use. Closing the profile ends this
+//! work.
+
+use std::path::PathBuf;
+use std::sync::Arc;
+
+use tortalk_client::files::{self, FileError};
+use tortalk_client::session::Session;
+use tortalk_media::{PictureError, Worker};
+use tortalk_node::control::protocol::{Request, Response};
+use tortalk_node::{ExtraSettings, SETTINGS_FILE};
+
+use super::{BackendLoop, EventSender, request_and_report, send_request};
+use crate::notice_text::NoticeText;
+use crate::picture::Shared;
+use crate::state::files::{FileEvent, FileJob, FileTag, Media, is_removable};
+use crate::state::{BackendEvent, PersonId, RequestFailure, RequestTag};
+
+mod decode;
+mod outgoing;
+
+/// The largest voice message that is played. Fifteen minutes take 2 MiB.
+const VOICE_BYTES_MAX: usize = 16 * 1024 * 1024;
+
+/// The means of one job.
+struct JobContext {
+    session: Arc<Session>,
+    sender: EventSender,
+    worker: Worker,
+}
+
+impl BackendLoop {
+    pub(super) fn start_file_job(&mut self, job: FileJob) {
+        let Some(open) = &mut self.open else {
+            if let FileJob::Send(batch) = job {
+                self.sender.send(BackendEvent::File(FileEvent::BatchEnded(batch, None)));
+            }
+            return;
+        };
+        while open.tasks.try_join_next().is_some() {}
+        let (session, sender) = (Arc::clone(&open.session), self.sender.clone());
+        let job_context = JobContext { session, sender, worker: self.config.worker.clone() };
+        match job {
+            FileJob::Send(batch) => {
+                // Each batch waits for the one before it, so they arrive in order.
+                let (done, next) = tokio::sync::oneshot::channel::<()>();
+                let previous = open.last_batch.replace(next);
+                let unsent = outgoing::Unsent::new(batch, self.sender.clone());
+                open.tasks.spawn(async move {
+                    if let Some(previous) = previous {
+                        let _closed = previous.await;
+                    }
+                    outgoing::send(&job_context, unsent).await;
+                    drop(done);
+                })
+            }
+            job => open.tasks.spawn(job_context.run(job)),
+        };
+    }
+}
+
+impl JobContext {
+    async fn run(self, job: FileJob) {
+        match job {
+            FileJob::Add(who, paths) => outgoing::add(&self, who, paths).await,
+            // It has a queue of its own.
+            FileJob::Send(_) => {}
+            FileJob::Load(key, size, source) => {
+                let media = decode::load(&self, &key, size, source).await;
+                self.report(FileEvent::Loaded(key, media.unwrap_or(Media::Failed)));
+            }
+            FileJob::ReadVoice(who, id) => {
+                let content = files::read(&self.session, &id, VOICE_BYTES_MAX).await;
+                let content = content.map(Shared::new).map_err(|error| match error {
+                    FileError::TooLarge { .. } => NoticeText::Message("files-error-unplayable"),
+                    error => explain(error),
+                });
+                self.report(FileEvent::VoiceRead(who, id, content));
+            }
+            FileJob::Save(id, folder) => {
+                let saved = self.save(&id, folder).await;
+                self.report(FileEvent::Saved(id, saved));
+            }
+            FileJob::RemoveAll(who) => {
+                let outcome = self.remove_all(&who).await;
+                self.sender
+                    .send(BackendEvent::Response(RequestTag::File(FileTag::Control(who)), outcome));
+            }
+            FileJob::Forward(id, to) => {
+                let request = Request::Forward { id, to: to.selector() };
+                request_and_report(&self.session, request, RequestTag::Forwarded(to), &self.sender)
+                    .await;
+            }
+        }
+    }
+
+    fn report(&self, event: FileEvent) {
+        self.sender.send(BackendEvent::File(event));
+    }
+
+    /// Runs work that waits for the disk or for a worker process.
+    async fn blocking<T: Send + 'static>(
+        &self,
+        work: impl FnOnce(&Worker) -> T + Send + 'static,
+    ) -> Result<T, NoticeText> {
+        let worker = self.worker.clone();
+        Ok(tokio::task::spawn_blocking(move || work(&worker)).await?)
+    }
+
+    async fn save(&self, id: &str, folder: Option<PathBuf>) -> Result<PathBuf, NoticeText> {
+        let folder = self.blocking(|_| folder.or_else(files::download_folder)).await?;
+        let folder = folder.ok_or(NoticeText::Message("files-error-no-downloads"))?;
+        let saved = files::save(&self.session, id, &folder, |_| {}).await;
+        saved.map_err(|error| NoticeText::detailed("error-save-file", error))
+    }
+
+    async fn remove_all(&self, who: &PersonId) -> Result<Response, RequestFailure> {
+        let mut before = None;
+        loop {
+            let page = Request::Files { with: Some(who.selector()), before, limit: Some(500) };
+            let items = match send_request(&self.session, page).await? {
+                Response::Timeline { items } if !items.is_empty() => items,
+                _ => return Ok(Response::Done {}),
+            };
+            before = items.iter().map(|item| item.message.row).min();
+            for item in
+                items.into_iter().filter(|item| item.file.as_deref().is_some_and(is_removable))
+            {
+                send_request(&self.session, Request::RemoveFile { id: item.message.message_id })
+                    .await?;
+            }
+        }
+    }
+}
+
+/// Reads the settings for files, which the node's response does not include.
+pub(super) async fn report_settings(profile: PathBuf, sender: EventSender) {
+    let load = move || ExtraSettings::load(&profile.join(SETTINGS_FILE));
+    if let Ok(Ok(settings)) = tokio::task::spawn_blocking(load).await {
+        sender.send(BackendEvent::File(FileEvent::AutoDownload(settings.auto_download)));
+    }
+}
+
+fn explain(error: FileError) -> NoticeText {
+    match error {
+        FileError::Session(error) => error.into(),
+        FileError::NoFile => NoticeText::Message("files-error-no-file"),
+        FileError::TooManyFiles(_) => NoticeText::Message("files-error-too-many"),
+        FileError::TooLarge { .. } => NoticeText::detailed("files-error-too-large", error),
+        FileError::Picture(PictureError::HeicConverterMissing) => {
+            NoticeText::Message("files-error-heic")
+        }
+        FileError::Picture(_) => NoticeText::detailed("files-error-picture", error),
+        _ => NoticeText::detailed("files-error-file", error),
+    }
+}

@@ -1,0 +1,159 @@
+//! Lists, inspects and sends attachments.
+
+use std::path::{Path, PathBuf};
+use std::sync::atomic::Ordering;
+
+use tortalk_client::files::{self, FileError, Outgoing};
+use tortalk_media::Worker;
+use tortalk_node::invite::Invite;
+use tortalk_qr::Gray;
+
+use super::{JobContext, decode, explain};
+use crate::backend::EventSender;
+use crate::notice_text::NoticeText;
+use crate::state::files::{ATTACHMENTS_MAX, Attachment, Batch, FileEvent, Inspection, Source};
+use crate::state::{BackendEvent, PersonId};
+
+/// The number of files of one drop that are read for location data.
+const INSPECTED_MAX: usize = 200;
+/// The most pictures in a drop that is scanned for invites, and the size at which they are.
+const SCANNED_MAX: usize = 4;
+const SCAN_SIDE: u32 = 1600;
+
+/// A batch that returns its rest to the composer when it is dropped, as on a restart of the node.
+pub(super) struct Unsent {
+    batch: Batch,
+    error: Option<NoticeText>,
+    sender: EventSender,
+}
+
+impl Unsent {
+    pub(super) const fn new(batch: Batch, sender: EventSender) -> Self {
+        Self { batch, error: None, sender }
+    }
+}
+
+impl Drop for Unsent {
+    fn drop(&mut self) {
+        let event = FileEvent::BatchEnded(self.batch.clone(), self.error.take());
+        self.sender.send(BackendEvent::File(event));
+    }
+}
+
+/// Reports the files at `paths` at once, and then what their content reveals.
+pub(super) async fn add(job: &JobContext, who: PersonId, paths: Vec<PathBuf>) {
+    let listed = job.blocking(move |_| list(&paths)).await;
+    let (items, error) = listed.unwrap_or_else(|error| (Vec::new(), Some(error)));
+    let inspected: Vec<_> = items.iter().take(INSPECTED_MAX).cloned().collect();
+    job.report(FileEvent::Added(who.clone(), items, error));
+    let scans = inspected.len() <= SCANNED_MAX;
+    for item in inspected {
+        let Source::Path(path) = item.source else { continue };
+        let inspect = move |worker: &Worker| Inspection {
+            has_location: files::has_location(worker, &path).unwrap_or(false),
+            invite: (scans && item.is_picture).then(|| find_invite(worker, &path)).flatten(),
+        };
+        if let Ok(found) = job.blocking(inspect).await
+            && found != Inspection::default()
+        {
+            job.report(FileEvent::Inspected(who.clone(), item.key, found));
+        }
+    }
+}
+
+/// Sends the attachments in order, until one fails or the user stops it.
+pub(super) async fn send(job: &JobContext, mut unsent: Unsent) {
+    let batch = &mut unsent.batch;
+    while let Some(item) = batch.items.front().cloned()
+        && !batch.is_cancelled.load(Ordering::Relaxed)
+    {
+        if let Err(error) = send_one(job, batch, item).await {
+            unsent.error = error;
+            return;
+        }
+        batch.items.pop_front();
+        (batch.caption, batch.reply_to) = Default::default();
+        job.report(FileEvent::Sent(batch.to.clone()));
+    }
+}
+
+/// Fails without a text if the user has stopped the batch.
+async fn send_one(
+    job: &JobContext,
+    batch: &Batch,
+    item: Attachment,
+) -> Result<(), Option<NoticeText>> {
+    let (as_file, name) = (batch.as_files, item.name.clone());
+    let prepared = job.blocking(move |worker| prepare(worker, &item, as_file)).await?;
+    let file = prepared.map_err(|error| match explain(error) {
+        NoticeText::Detailed(id @ "files-error-picture", detail) if !name.is_empty() => {
+            NoticeText::Detailed(id, format!("{name}: {detail}"))
+        }
+        other => other,
+    })?;
+    if batch.is_cancelled.load(Ordering::Relaxed) {
+        return Err(None);
+    }
+    let (to, reply_to) = (batch.to.selector(), batch.reply_to.as_deref());
+    let caption = if batch.caption.trim().is_empty() { "" } else { &batch.caption };
+    files::send(&job.session, &to, &file, caption, reply_to).await.map_err(explain)?;
+    Ok(())
+}
+
+fn prepare(worker: &Worker, item: &Attachment, as_file: bool) -> Result<Outgoing, FileError> {
+    match &item.source {
+        Source::Path(path) if item.is_picture && !as_file => Outgoing::picture_file(worker, path),
+        Source::Path(path) => Outgoing::file(path),
+        Source::Pasted(pixels) => {
+            let [width, height] = pixels.size.map(|side| u32::try_from(side).unwrap_or(u32::MAX));
+            let rgba: Vec<u8> =
+                pixels.pixels.iter().flat_map(|one| one.to_srgba_unmultiplied()).collect();
+            worker
+                .prepare_rgba(width, height, &rgba)
+                .map(Outgoing::picture)
+                .map_err(FileError::Picture)
+        }
+        Source::Voice(recording) => Ok(Outgoing::voice((**recording).clone())),
+    }
+}
+
+/// Returns the files that can be sent, and the first reason why something else cannot.
+fn list(paths: &[PathBuf]) -> (Vec<Attachment>, Option<NoticeText>) {
+    let (mut items, mut first_error) = (Vec::new(), None);
+    let mut fail = |error| {
+        first_error.get_or_insert(error);
+    };
+    for path in paths {
+        let found = match files::expand(path) {
+            Ok(found) => found,
+            Err(error) => {
+                fail(explain(error));
+                continue;
+            }
+        };
+        if items.len() + found.files.len() > ATTACHMENTS_MAX {
+            return (Vec::new(), Some(NoticeText::Message("files-error-too-many")));
+        }
+        match found.skipped.first() {
+            Some(skipped) => fail(NoticeText::detailed("files-error-skipped", skipped.display())),
+            None if found.files.is_empty() => fail(NoticeText::Message("files-error-empty-folder")),
+            None => {}
+        }
+        for path in found.files {
+            match Outgoing::file(&path) {
+                Ok(file) => {
+                    let (name, is_picture) = (file.name().to_owned(), files::is_picture(&path));
+                    items.push(Attachment::new(name, file.size(), Source::Path(path), is_picture));
+                }
+                Err(error) => fail(explain(error)),
+            }
+        }
+    }
+    (items, first_error)
+}
+
+fn find_invite(worker: &Worker, path: &Path) -> Option<String> {
+    let picture = decode::decode_file(worker, path, SCAN_SIDE)?;
+    let gray = Gray::of_rgba([picture.width as usize, picture.height as usize], &picture.pixels);
+    tortalk_qr::find(gray).into_iter().find(|text| Invite::find(text).is_ok())
+}

@@ -1,0 +1,51 @@
+//! The file dialogs, the clipboard and the file manager, for attachments.
+
+use crate::backend::EventSender;
+use crate::notice_text::NoticeText;
+use crate::state::files::{FileAction, FileCommand, FileEvent, FolderUse, OutboxAction};
+use crate::state::{BackendEvent, NoticeScope};
+use crate::system::files::{self, Dialog, Picked};
+use crate::system::{file_manager, qr};
+
+pub(super) fn execute(command: FileCommand, sender: &EventSender) {
+    let sender = sender.clone();
+    let fail = |id| BackendEvent::Failed(NoticeScope::App, NoticeText::Message(id));
+    match command {
+        FileCommand::Choose(who) => files::open_many(Dialog::new(), move |picked| match picked {
+            Ok(paths) if paths.is_empty() => {}
+            Ok(paths) => {
+                let action = FileAction::Outbox(OutboxAction::Add(paths));
+                sender.send(BackendEvent::File(FileEvent::Chosen(who, action)));
+            }
+            Err(_) => sender.send(fail("files-error-no-dialog")),
+        }),
+        FileCommand::Paste(who, text) => qr::copied_files(move |paths| {
+            if !paths.is_empty() {
+                sender.send(BackendEvent::File(FileEvent::Pasted(who, text, paths)));
+            }
+        }),
+        FileCommand::ChooseFolder(who, id, purpose) => {
+            files::open_folder(Dialog::new(), move |picked| {
+                let action = match (picked, purpose) {
+                    (Picked::Cancelled, _) => return,
+                    (Picked::Unsupported, _) => {
+                        return sender.send(fail("files-error-no-folder-dialog"));
+                    }
+                    (Picked::File(folder), FolderUse::Save) => FileAction::Save(id, Some(folder)),
+                    (Picked::File(folder), FolderUse::Download) => {
+                        FileAction::Start(id, Some(folder))
+                    }
+                };
+                sender.send(BackendEvent::File(FileEvent::Chosen(who, action)));
+            });
+        }
+        FileCommand::Reveal(file) => {
+            let error = NoticeText::detailed("error-open-folder", file.display());
+            file_manager::reveal(file, move |is_shown| {
+                if !is_shown {
+                    sender.send(BackendEvent::Failed(NoticeScope::App, error));
+                }
+            });
+        }
+    }
+}

@@ -1,0 +1,394 @@
+//! Attachments: the actions on them, the work that they need and its results.
+
+use std::collections::BTreeMap;
+use std::path::PathBuf;
+
+use tortalk_node::control::protocol::{FileLine, Request, Response, TimelineItem};
+
+use super::{
+    Dialog, Effect, NoticeScope, Page, PersonId, PlatformCommand, ProfileStage, RequestFailure,
+    RequestTag, State,
+};
+use crate::notice_text::NoticeText;
+use crate::picture::Shared;
+
+mod media;
+mod outbox;
+mod voice;
+
+pub use media::{Media, MediaCache, MediaKey, Variant};
+pub use outbox::{ATTACHMENTS_MAX, Attachment, Batch, Inspection, Outbox, OutboxAction, Source};
+pub use voice::{Playback, Recorded, Recording, RecordingEnd, VoiceAction};
+
+/// The number of files on one page of the storage list.
+pub const STORAGE_PAGE_SIZE: usize = 50;
+/// The largest file that is part of its message.
+const INLINE_BYTES_MAX: u64 = 56 * 1024;
+
+/// The state of all attachments.
+#[derive(Debug, Default)]
+pub struct Files {
+    /// The attachments that have not been sent yet, by conversation.
+    pub outboxes: BTreeMap<PersonId, Outbox>,
+    /// Decoded pictures and waveforms.
+    pub media: MediaCache,
+    /// The copies that were saved since the profile was opened, by message.
+    pub saved: BTreeMap<String, Saved>,
+    /// The content of the storage page, while it is open.
+    pub storage: Storage,
+    /// True if small files are downloaded without asking; `None` until the setting was read.
+    pub auto_download: Option<bool>,
+    /// The voice message that is being recorded.
+    pub recording: Option<Recording>,
+    /// The voice message that is being played, or is paused.
+    pub playback: Option<Playback>,
+}
+
+/// A copy of a file outside the profile.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Saved {
+    who: PersonId,
+    /// Its location; `None` while it is being written.
+    pub path: Option<PathBuf>,
+}
+
+/// The content of the storage page.
+#[derive(Debug, Default)]
+pub struct Storage {
+    /// The space per conversation; `None` until the node has answered.
+    pub usage: Option<Vec<tortalk_node::control::protocol::StorageLine>>,
+    /// The part of the list that is shown.
+    pub query: StorageQuery,
+    /// The files of that part, newest first.
+    pub items: Vec<TimelineItem>,
+}
+
+/// A page of the list of files.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct StorageQuery {
+    /// Only this conversation.
+    pub with: Option<PersonId>,
+    /// Only messages with a lower row.
+    pub before: Option<u64>,
+}
+
+/// The files that a confirmation is about.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Removal {
+    /// The file of the message with this id.
+    One(String),
+    /// All files of the conversation.
+    All,
+}
+
+/// The reason for choosing a folder.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum FolderUse {
+    /// To save a copy into it.
+    Save,
+    /// To download into it instead of the profile.
+    Download,
+}
+
+/// An action on a conversation's files. Strings are message ids.
+#[derive(Debug, Clone, PartialEq)]
+pub enum FileAction {
+    /// Change or send the attachments that wait in the composer.
+    Outbox(OutboxAction),
+    /// Record or play a voice message.
+    Voice(VoiceAction),
+    /// Download, resume or retry; into a folder if one is given.
+    Start(String, Option<PathBuf>),
+    /// Pause the transfer.
+    Pause(String),
+    /// Cancel the transfer.
+    Cancel(String),
+    /// Save a copy into a folder, by default the download folder.
+    Save(String, Option<PathBuf>),
+    /// Erase files from the profile.
+    Remove(Removal),
+    /// Load a picture, scaled to fit this size in pixels, or a waveform.
+    Load(MediaKey, [u32; 2]),
+}
+
+/// Work for the backend.
+#[derive(Debug, Clone, PartialEq)]
+pub enum FileJob {
+    /// List and inspect files and folders for a conversation's outbox.
+    Add(PersonId, Vec<PathBuf>),
+    /// Send attachments, in order.
+    Send(Batch),
+    /// Load media. It comes from the attachment if there is one, and otherwise from the node.
+    Load(MediaKey, [u32; 2], Option<Source>),
+    /// Read the content of a voice message.
+    ReadVoice(PersonId, String),
+    /// Save a copy into a folder, by default the download folder.
+    Save(String, Option<PathBuf>),
+    /// Erase all files of a conversation from the profile.
+    RemoveAll(PersonId),
+    /// Forward a large file without holding up the messages after it.
+    Forward(String, PersonId),
+}
+
+/// A request to the desktop.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum FileCommand {
+    /// Ask for files to attach.
+    Choose(PersonId),
+    /// Attach the files on the clipboard. The text is what was pasted for them, if anything.
+    Paste(PersonId, String),
+    /// Ask for a folder for the file of this message.
+    ChooseFolder(PersonId, String, FolderUse),
+    /// Show a file in the file manager.
+    Reveal(PathBuf),
+}
+
+/// The result of a [`FileJob`] or a [`FileCommand`].
+#[derive(Debug)]
+pub enum FileEvent {
+    /// The user has answered a file dialog.
+    Chosen(PersonId, FileAction),
+    /// The clipboard holds these files, whose paths were pasted as this text.
+    Pasted(PersonId, String, Vec<PathBuf>),
+    /// Files were listed. Holds the first error, if some could not be.
+    Added(PersonId, Vec<Attachment>, Option<NoticeText>),
+    /// The content of the attachment with this key was inspected.
+    Inspected(PersonId, u64, Inspection),
+    /// One attachment of a batch was sent.
+    Sent(PersonId),
+    /// A batch has ended. It holds what was not sent.
+    BatchEnded(Batch, Option<NoticeText>),
+    /// Media was loaded.
+    Loaded(MediaKey, Media),
+    /// The content of a voice message was read.
+    VoiceRead(PersonId, String, Result<Shared<Vec<u8>>, NoticeText>),
+    /// A recording has ended.
+    Recorded(Result<Recorded, NoticeText>),
+    /// The current value of the setting for automatic downloads.
+    AutoDownload(bool),
+    /// A copy was saved.
+    Saved(String, Result<PathBuf, NoticeText>),
+}
+
+/// The purpose of a request about files.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum FileTag {
+    /// The limits for a recipient.
+    Limits(PersonId),
+    /// A transfer was started, paused or cancelled, or a file was removed.
+    Control(PersonId),
+    /// The space that files take.
+    Usage,
+    /// A page of the list of files.
+    List(StorageQuery),
+}
+
+/// True if a file is part of its message, so that it has no transfer and cannot be removed alone.
+pub const fn is_inline(file: &FileLine) -> bool {
+    file.size <= INLINE_BYTES_MAX
+}
+
+/// True if removing a file would free space in the profile.
+pub const fn is_removable(file: &FileLine) -> bool {
+    !is_inline(file) && file.stored_bytes > 0
+}
+
+impl Files {
+    /// Returns a file's location outside the profile, if it has one.
+    pub fn location(&self, item: &TimelineItem) -> Option<PathBuf> {
+        let file = item.file.as_ref().filter(|file| file.readable);
+        let saved = self.saved.get(&item.message.message_id).and_then(|saved| saved.path.clone());
+        saved.or_else(|| file?.path.as_ref().map(PathBuf::from))
+    }
+
+    /// Drops everything about a deleted message.
+    pub(super) fn forget_message(&mut self, id: &str) {
+        self.media.retain(|key| key.id != id);
+        self.saved.remove(id);
+        self.playback.take_if(|playback| playback.id == id);
+        self.storage.items.retain(|item| item.message.message_id != id);
+    }
+
+    /// Drops everything about the messages of a conversation.
+    pub(super) fn forget_messages(&mut self, who: &PersonId) {
+        self.media.retain(|_| false);
+        self.playback.take_if(|playback| playback.who == *who);
+        self.saved.retain(|_, saved| saved.who != *who);
+        self.storage.items.retain(|item| item.message.identity != who.as_str());
+    }
+
+    /// Drops what waits to be sent too.
+    pub(super) fn forget_conversation(&mut self, who: &PersonId) {
+        self.forget_messages(who);
+        self.outboxes.remove(who);
+        self.recording.take_if(|recording| recording.who == *who);
+    }
+
+    /// Drops all content that was read from the node.
+    pub(super) fn forget_content(&mut self) {
+        self.media.retain(|_| false);
+        self.playback = None;
+        // A node that has restarted does not finish these.
+        self.saved.retain(|_, saved| saved.path.is_some());
+    }
+
+    /// Drops the content of a file that was removed. Its preview is part of the message.
+    pub(super) fn on_item_changed(&mut self, item: &TimelineItem) {
+        let id = &item.message.message_id;
+        if item.file.as_ref().is_some_and(|file| !file.readable) {
+            self.media.retain(|key| key.id != *id || key.variant.is_preview());
+            self.playback.take_if(|playback| playback.id == *id);
+        }
+    }
+}
+
+impl State {
+    /// Finds a message in the loaded range, or else as the newest of its conversation.
+    pub fn find_item(&self, who: &PersonId, id: &str) -> Option<&TimelineItem> {
+        let newest = || self.person(who)?.chat.last.as_deref();
+        let loaded = self.threads.get(who).and_then(|thread| thread.in_view().0.find(id));
+        loaded.or_else(newest).filter(|item| item.message.message_id == id)
+    }
+
+    pub(super) fn handle_file_action(&mut self, who: PersonId, action: FileAction) -> Vec<Effect> {
+        let tag = RequestTag::File(FileTag::Control(who.clone()));
+        let request = match action {
+            FileAction::Outbox(action) => return self.handle_outbox_action(who, action),
+            FileAction::Voice(action) => return self.handle_voice_action(who, action),
+            FileAction::Load(key, size) => return self.load_media(&who, key, size),
+            FileAction::Save(id, folder) => {
+                self.files.saved.insert(id.clone(), Saved { who, path: None });
+                return vec![Effect::File(FileJob::Save(id, folder))];
+            }
+            FileAction::Start(id, folder) => {
+                Request::StartFile { id, to: folder.map(|folder| folder.display().to_string()) }
+            }
+            FileAction::Pause(id) => Request::PauseFile { id },
+            FileAction::Cancel(id) => Request::CancelFile { id },
+            FileAction::Remove(removal) => {
+                self.dialog = None;
+                match removal {
+                    Removal::One(id) => Request::RemoveFile { id },
+                    Removal::All => return vec![Effect::File(FileJob::RemoveAll(who))],
+                }
+            }
+        };
+        vec![Effect::Request(request, tag)]
+    }
+
+    pub(super) fn on_file_event(&mut self, event: FileEvent) -> Vec<Effect> {
+        // The work began before the profile was locked or erased.
+        if self.stage != ProfileStage::Open {
+            return Vec::new();
+        }
+        match event {
+            FileEvent::Chosen(who, action) => return self.handle_file_action(who, action),
+            FileEvent::Pasted(who, text, paths) => return self.on_files_pasted(who, &text, paths),
+            FileEvent::Added(who, items, error) => self.on_files_added(who, items, error),
+            FileEvent::Inspected(who, key, found) => self.on_inspected(&who, key, found),
+            FileEvent::Sent(who) => return self.on_file_sent(&who),
+            FileEvent::BatchEnded(batch, error) => return self.on_batch_ended(batch, error),
+            FileEvent::Loaded(key, media) => self.files.media.finish(&key, media),
+            FileEvent::VoiceRead(who, id, content) => self.on_voice_read(who, &id, content),
+            FileEvent::Recorded(result) => return self.on_recorded(result),
+            FileEvent::AutoDownload(is_on) => self.files.auto_download = Some(is_on),
+            FileEvent::Saved(id, Ok(path)) => {
+                if let Some(saved) = self.files.saved.get_mut(&id) {
+                    saved.path = Some(path);
+                }
+            }
+            FileEvent::Saved(id, Err(error)) => {
+                if let Some(saved) = self.files.saved.remove(&id) {
+                    self.show_file_error(saved.who, error);
+                }
+            }
+        }
+        Vec::new()
+    }
+
+    pub(super) fn on_file_response(
+        &mut self,
+        tag: FileTag,
+        outcome: Result<Response, RequestFailure>,
+    ) -> Vec<Effect> {
+        let is_storage = self.page == Page::Storage;
+        match (tag, outcome) {
+            (FileTag::Limits(who), outcome) => self.on_file_limits(who, outcome),
+            (FileTag::Control(who), Ok(_)) => {
+                self.drop_notice(&NoticeScope::Chat(who));
+                return self.request_storage();
+            }
+            (FileTag::Control(who), Err(error)) => {
+                self.show_file_error(who, NoticeText::detailed("files-error-action", error.line));
+            }
+            (FileTag::Usage, Ok(Response::Storage { conversations })) if is_storage => {
+                self.files.storage.usage = Some(conversations);
+            }
+            (FileTag::List(query), Ok(Response::Timeline { items }))
+                if is_storage && query == self.files.storage.query =>
+            {
+                self.files.storage.items = items;
+            }
+            (FileTag::Usage, Err(error)) if is_storage => {
+                self.show_error(NoticeScope::Page, error.into());
+            }
+            _ => {}
+        }
+        Vec::new()
+    }
+
+    pub(super) fn show_stored_files(&mut self, query: StorageQuery) -> Vec<Effect> {
+        (self.files.storage.query, self.files.storage.items) = (query, Vec::new());
+        self.request_storage()
+    }
+
+    /// Requests the content of the storage page, if it is open.
+    pub(super) fn request_storage(&self) -> Vec<Effect> {
+        if self.page != Page::Storage {
+            return Vec::new();
+        }
+        let query = self.files.storage.query.clone();
+        let list = Request::Files {
+            with: query.with.as_ref().map(PersonId::selector),
+            before: query.before,
+            limit: Some(STORAGE_PAGE_SIZE),
+        };
+        vec![
+            Effect::Request(Request::Storage, RequestTag::File(FileTag::Usage)),
+            Effect::Request(list, RequestTag::File(FileTag::List(query))),
+        ]
+    }
+
+    /// Ends what belongs to the previous page, and requests what the new one shows.
+    pub(super) fn follow_page_with_files(&mut self) -> Vec<Effect> {
+        if self.page != Page::Storage {
+            self.files.storage = Storage::default();
+        }
+        let limits = self.open_chat().and_then(|who| self.request_file_limits(who));
+        self.request_storage().into_iter().chain(limits).collect()
+    }
+
+    /// Closes the dialogs that show a message which is gone.
+    pub(super) fn close_file_dialog(&mut self, id: &str) {
+        self.dialog.take_if(|dialog| match dialog {
+            Dialog::Picture(_, of) | Dialog::RemoveFiles(_, Removal::One(of)) => of == id,
+            _ => false,
+        });
+    }
+
+    /// Shows an error in its conversation, or at the top of the window if that is not in view.
+    pub(crate) fn show_file_error(&mut self, who: PersonId, error: NoticeText) {
+        let scope = match self.dialog {
+            Some(Dialog::Picture(..)) => NoticeScope::Dialog,
+            _ if self.open_chat() == Some(&who) => NoticeScope::Chat(who),
+            _ => NoticeScope::App,
+        };
+        self.show_error(scope, error);
+    }
+}
+
+impl From<FileCommand> for super::Action {
+    fn from(command: FileCommand) -> Self {
+        Self::Platform(PlatformCommand::File(command))
+    }
+}

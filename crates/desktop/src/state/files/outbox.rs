@@ -1,0 +1,315 @@
+//! The attachments that wait in a conversation's composer, and those that are being sent.
+
+use std::path::PathBuf;
+use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
+
+use tortalk_node::control::protocol::{ErrorKind, FileLimits, Request, Response};
+
+use super::{FileJob, FileTag, Recorded, Variant};
+use crate::notice_text::NoticeText;
+use crate::picture::{Pixels, Shared};
+use crate::state::timeline::request_conversation;
+use crate::state::{Effect, NoticeScope, PersonId, RequestFailure, RequestTag, State};
+
+/// The most attachments that can wait in one conversation.
+pub const ATTACHMENTS_MAX: usize = 10_000;
+
+/// One conversation's attachments.
+#[derive(Debug, Default)]
+pub struct Outbox {
+    /// The attachments that wait for Send.
+    pub items: Vec<Attachment>,
+    /// True if pictures are sent unchanged.
+    pub as_files: bool,
+    /// The limits for the recipient, once the node has answered.
+    pub limits: Option<FileLimits>,
+    /// The number of drops and choices whose files are still being listed.
+    pub adding: usize,
+    /// The number of attachments that were sent and that the node has not stored yet.
+    pub sending: usize,
+    /// The cancellation flags of their batches.
+    batches: Vec<Shared<AtomicBool>>,
+}
+
+/// A file, picture or recording that has not been sent.
+#[derive(Debug, Clone, PartialEq)]
+pub struct Attachment {
+    /// Unique in this process.
+    pub key: u64,
+    /// The file's name; empty if the source is not a file.
+    pub name: String,
+    /// The size in bytes before any conversion; 0 for a pasted picture.
+    pub size: u64,
+    /// The content.
+    pub source: Source,
+    /// True if it can be sent as a picture.
+    pub is_picture: bool,
+    /// The findings about its content so far.
+    pub inspection: Inspection,
+}
+
+/// The content of an attachment.
+#[derive(Debug, Clone, PartialEq)]
+pub enum Source {
+    /// A file.
+    Path(PathBuf),
+    /// A picture from the clipboard.
+    Pasted(Shared<Pixels>),
+    /// A voice message.
+    Voice(Recorded),
+}
+
+/// The findings about an attachment's content.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct Inspection {
+    /// True if its metadata says where it was taken.
+    pub has_location: bool,
+    /// The invite in its QR code.
+    pub invite: Option<String>,
+}
+
+/// Attachments that are sent together.
+#[derive(Debug, Clone, PartialEq)]
+pub struct Batch {
+    /// The recipient.
+    pub to: PersonId,
+    /// The attachments that have not been sent, in order.
+    pub items: std::collections::VecDeque<Attachment>,
+    /// True if pictures are sent unchanged.
+    pub as_files: bool,
+    /// The caption of the first one.
+    pub caption: String,
+    /// The message that the first one replies to.
+    pub reply_to: Option<String>,
+    /// Set to stop before the next attachment.
+    pub is_cancelled: Shared<AtomicBool>,
+}
+
+/// An action on an [`Outbox`].
+#[derive(Debug, Clone, PartialEq)]
+pub enum OutboxAction {
+    /// Attach files, and the files in folders.
+    Add(Vec<PathBuf>),
+    /// Attach a picture from the clipboard.
+    Paste(Shared<Pixels>),
+    /// Remove the attachment with this key.
+    Remove(u64),
+    /// Remove all attachments.
+    Clear,
+    /// Choose whether pictures are sent unchanged.
+    SetAsFiles(bool),
+    /// Send all attachments, the first with this caption.
+    Send(String),
+    /// Stop sending, and take back the attachments that have not been sent.
+    Stop,
+}
+
+impl Attachment {
+    /// Describes new content.
+    pub fn new(name: String, size: u64, source: Source, is_picture: bool) -> Self {
+        static NEXT_KEY: AtomicU64 = AtomicU64::new(0);
+        let key = NEXT_KEY.fetch_add(1, Ordering::Relaxed);
+        Self { key, name, size, source, is_picture, inspection: Inspection::default() }
+    }
+
+    /// True if it is a picture file, which can be converted or sent unchanged.
+    pub const fn is_convertible(&self) -> bool {
+        self.is_picture && matches!(self.source, Source::Path(_))
+    }
+}
+
+impl Outbox {
+    /// Returns the attachments that the recipient gets byte for byte.
+    pub fn unchanged(&self) -> impl Iterator<Item = &Attachment> {
+        self.items.iter().filter(|item| self.as_files || !item.is_picture)
+    }
+
+    /// Returns an attachment that is over the size limit, with that limit.
+    pub fn oversized(&self) -> Option<(&Attachment, u64)> {
+        let limit = self.limits.as_ref()?.max_bytes;
+        self.items.iter().find(|item| item.size > limit).map(|item| (item, limit))
+    }
+}
+
+impl Drop for Outbox {
+    /// Sending ends with its conversation or contact.
+    fn drop(&mut self) {
+        self.batches.iter().for_each(|flag| flag.store(true, Ordering::Relaxed));
+    }
+}
+
+impl State {
+    pub(super) fn handle_outbox_action(
+        &mut self,
+        who: PersonId,
+        action: OutboxAction,
+    ) -> Vec<Effect> {
+        let outbox = self.files.outboxes.entry(who.clone()).or_default();
+        match action {
+            OutboxAction::Add(paths) => {
+                outbox.adding += 1;
+                let limits = self.request_file_limits(&who);
+                return [Effect::File(FileJob::Add(who, paths))]
+                    .into_iter()
+                    .chain(limits)
+                    .collect();
+            }
+            OutboxAction::Paste(pixels) => {
+                return self
+                    .attach(&who, Attachment::new(String::new(), 0, Source::Pasted(pixels), true));
+            }
+            OutboxAction::Remove(key) => outbox.items.retain(|item| item.key != key),
+            OutboxAction::Clear => (outbox.items, outbox.adding) = Default::default(),
+            OutboxAction::SetAsFiles(as_files) => outbox.as_files = as_files,
+            OutboxAction::Send(caption) => {
+                let (items, as_files) = (std::mem::take(&mut outbox.items), outbox.as_files);
+                self.reset_if_empty(&who);
+                self.set_draft(&who, String::new());
+                let job = self.send_attachments(who, items, as_files, caption);
+                return self.after_saving_notes(job);
+            }
+            OutboxAction::Stop => {
+                outbox.batches.iter().for_each(|flag| flag.store(true, Ordering::Relaxed));
+            }
+        }
+        self.reset_if_empty(&who);
+        Vec::new()
+    }
+
+    /// Adds an attachment that needs no listing.
+    pub(super) fn attach(&mut self, who: &PersonId, item: Attachment) -> Vec<Effect> {
+        self.files.outboxes.entry(who.clone()).or_default().items.push(item);
+        self.request_file_limits(who).into_iter().collect()
+    }
+
+    /// Starts a batch, as a reply if the composer has one.
+    pub(super) fn send_attachments(
+        &mut self,
+        to: PersonId,
+        items: Vec<Attachment>,
+        as_files: bool,
+        caption: String,
+    ) -> Effect {
+        self.drop_notice(&NoticeScope::Chat(to.clone()));
+        let reply = self.composing.get_mut(&to).and_then(|composing| composing.reply.take());
+        let is_cancelled = Shared::new(AtomicBool::new(false));
+        let outbox = self.files.outboxes.entry(to.clone()).or_default();
+        outbox.sending += items.len();
+        outbox.batches.push(is_cancelled.clone());
+        let (items, reply_to) = (items.into(), reply.map(|reply| reply.message_id));
+        self.record_replies();
+        Effect::File(FileJob::Send(Batch { to, items, as_files, caption, reply_to, is_cancelled }))
+    }
+
+    /// Requests the limits for a conversation that has attachments.
+    pub(in crate::state) fn request_file_limits(&self, who: &PersonId) -> Option<Effect> {
+        let outbox = self.files.outboxes.get(who)?;
+        (outbox.adding > 0 || !outbox.items.is_empty()).then(|| {
+            let request = Request::FileLimits { who: who.selector() };
+            Effect::Request(request, RequestTag::File(FileTag::Limits(who.clone())))
+        })
+    }
+
+    pub(super) fn on_file_limits(
+        &mut self,
+        who: PersonId,
+        outcome: Result<Response, RequestFailure>,
+    ) {
+        match (self.files.outboxes.get_mut(&who), outcome) {
+            (Some(outbox), Ok(Response::FileLimits(limits))) => outbox.limits = Some(limits),
+            (Some(_), Err(error)) if error.kind == ErrorKind::BadRequest => {
+                self.show_file_error(who, NoticeText::Message("error-version"));
+            }
+            (Some(_), Err(error)) => self.show_file_error(who, error.into()),
+            _ => {}
+        }
+    }
+
+    /// File managers offer the paths of copied files as text too, which the composer has taken.
+    pub(super) fn on_files_pasted(
+        &mut self,
+        who: PersonId,
+        text: &str,
+        paths: Vec<PathBuf>,
+    ) -> Vec<Effect> {
+        let mut draft = self.notes.draft(&who).to_owned();
+        if let Some(start) = draft.rfind(text) {
+            draft.replace_range(start..start + text.len(), "");
+            self.set_draft(&who, draft);
+        }
+        self.handle_outbox_action(who, OutboxAction::Add(paths))
+    }
+
+    pub(super) fn on_files_added(
+        &mut self,
+        who: PersonId,
+        items: Vec<Attachment>,
+        mut error: Option<NoticeText>,
+    ) {
+        let outbox = self.files.outboxes.get_mut(&who);
+        let Some(outbox) = outbox.filter(|outbox| outbox.adding > 0) else { return };
+        outbox.adding -= 1;
+        if outbox.items.len() + items.len() > ATTACHMENTS_MAX {
+            error = Some(NoticeText::Message("files-error-too-many"));
+        } else {
+            outbox.items.extend(items);
+        }
+        match error {
+            Some(error) => self.show_file_error(who, error),
+            None => self.drop_notice(&NoticeScope::Chat(who)),
+        }
+    }
+
+    pub(super) fn on_inspected(&mut self, who: &PersonId, key: u64, found: Inspection) {
+        let mut items = self.files.outboxes.get_mut(who).into_iter().flat_map(|all| &mut all.items);
+        if let Some(item) = items.find(|item| item.key == key) {
+            item.inspection = found;
+        }
+    }
+
+    pub(super) fn on_file_sent(&mut self, who: &PersonId) -> Vec<Effect> {
+        if let Some(outbox) = self.files.outboxes.get_mut(who) {
+            outbox.sending = outbox.sending.saturating_sub(1);
+        }
+        if self.threads.contains_key(who) { self.catch_up(who) } else { Vec::new() }
+    }
+
+    /// Returns what was not sent to the composer.
+    pub(super) fn on_batch_ended(
+        &mut self,
+        batch: Batch,
+        error: Option<NoticeText>,
+    ) -> Vec<Effect> {
+        let Batch { to, items, as_files, caption, is_cancelled, .. } = batch;
+        // It may belong to a deleted chat, or to the time before a lock.
+        let outbox = self.files.outboxes.get_mut(&to);
+        let Some(outbox) = outbox.filter(|outbox| outbox.batches.contains(&is_cancelled)) else {
+            return Vec::new();
+        };
+        outbox.batches.retain(|flag| *flag != is_cancelled);
+        outbox.sending = outbox.sending.saturating_sub(items.len());
+        if !items.is_empty() {
+            // Pictures that were attached meanwhile must not lose their protection.
+            outbox.as_files = as_files && (outbox.items.is_empty() || outbox.as_files);
+            outbox.items.splice(..0, items);
+        }
+        if !caption.is_empty() {
+            let draft = [&caption, self.notes.draft(&to)].join("\n");
+            self.set_draft(&to, draft.trim_end().to_owned());
+        }
+        let effects = [request_conversation(&to)].into_iter().chain(self.request_file_limits(&to));
+        let effects = effects.collect();
+        if let Some(error) = error {
+            self.show_file_error(to, error);
+        }
+        effects
+    }
+
+    /// The next attachments start from the safe default and with fresh limits.
+    fn reset_if_empty(&mut self, who: &PersonId) {
+        if let Some(outbox) = self.files.outboxes.get_mut(who).filter(|all| all.items.is_empty()) {
+            (outbox.as_files, outbox.limits) = (false, None);
+            self.files.media.retain(|key| key.variant != Variant::Thumbnail);
+        }
+    }
+}

@@ -1,0 +1,144 @@
+//! The actions that apply to a file in its current state.
+
+use tortalk_node::control::protocol::{DeliveryState, FileState, FileWait};
+
+use super::FileMessage;
+use crate::design::icons::Icon;
+use crate::state::files::{self, FileAction, FileCommand, FolderUse, Removal};
+use crate::state::{Action, Dialog};
+use crate::window::chat::ChatContext;
+
+/// A button or menu row.
+pub(in crate::window::chat) struct Control {
+    pub(in crate::window::chat) icon: Icon,
+    /// The message id of its name.
+    pub(in crate::window::chat) name: &'static str,
+    pub(in crate::window::chat) action: Action,
+}
+
+/// True if the transfer has a state that the delivery state of its message does not imply.
+pub(super) fn is_pending(message: FileMessage<'_>) -> bool {
+    let file = message.file;
+    file.state != FileState::Complete
+        && (!files::is_inline(file) || file.waiting_for == Some(FileWait::OldVersion))
+}
+
+/// Returns the control that starts or pauses the transfer.
+pub(super) fn transfer(talk: &ChatContext<'_>, message: FileMessage<'_>) -> Option<Control> {
+    use FileWait::{BadData, DiskError, DiskFull, NotOffered, Relay, RelayFull};
+    let (file, id) = (message.file, || message.id().to_owned());
+    if files::is_inline(file) {
+        return None;
+    }
+    let start = |icon, name| Control {
+        icon,
+        name,
+        action: talk.file_action(FileAction::Start(id(), None)),
+    };
+    let is_stopped = message.item.message.delivery_state() == Some(DeliveryState::Cancelled);
+    let has_failed = matches!(
+        file.waiting_for,
+        Some(BadData | DiskError | DiskFull | NotOffered | Relay | RelayFull)
+    );
+    Some(match (file.state, message.is_incoming()) {
+        (FileState::Available | FileState::Declined | FileState::Removed, true) => {
+            start(Icon::Download, "files-download")
+        }
+        (FileState::Paused, _) => start(Icon::Play, "files-resume"),
+        (FileState::Waiting, _) if has_failed => start(Icon::RotateCcw, "files-retry"),
+        (FileState::Cancelled, false) if file.readable && !is_stopped => {
+            start(Icon::RotateCcw, "files-retry")
+        }
+        (FileState::Gone, false) => start(Icon::RotateCcw, "files-retry"),
+        (FileState::Waiting | FileState::Transferring, _) => {
+            let action = talk.file_action(FileAction::Pause(id()));
+            Control { icon: Icon::Pause, name: "files-pause", action }
+        }
+        _ => return None,
+    })
+}
+
+/// Returns the control that cancels the transfer.
+pub(super) fn cancel(talk: &ChatContext<'_>, message: FileMessage<'_>) -> Option<Control> {
+    use FileState::{AtRelay, Paused, Transferring, Waiting};
+    let is_running = matches!(message.file.state, Waiting | Transferring | Paused | AtRelay);
+    (is_running && !files::is_inline(message.file)).then(|| Control {
+        icon: Icon::X,
+        name: "files-cancel",
+        action: talk.file_action(FileAction::Cancel(message.id().to_owned())),
+    })
+}
+
+/// Returns the control that saves a copy or, once there is one, shows it.
+pub(in crate::window::chat) fn save_or_reveal(
+    talk: &ChatContext<'_>,
+    message: FileMessage<'_>,
+) -> Option<Control> {
+    reveal(talk, message).or_else(|| save(talk, message))
+}
+
+/// Returns the rows for the message's menu.
+pub(in crate::window::chat) fn menu(
+    talk: &ChatContext<'_>,
+    message: FileMessage<'_>,
+) -> Vec<Control> {
+    let (file, id) = (message.file, || message.id().to_owned());
+    let folder = |name, purpose| Control {
+        icon: Icon::Folder,
+        name,
+        action: FileCommand::ChooseFolder(talk.who.clone(), id(), purpose).into(),
+    };
+    let transfer = transfer(talk, message);
+    // The node keeps a disappearing file in the profile.
+    let can_divert = transfer.as_ref().is_some_and(|control| control.icon == Icon::Download)
+        && message.item.timer_s.is_none();
+    let remove = files::is_removable(file).then(|| Control {
+        icon: Icon::Eraser,
+        name: "files-remove",
+        action: Action::OpenDialog(Dialog::RemoveFiles(talk.who.clone(), Removal::One(id()))),
+    });
+    let all = [
+        transfer,
+        can_divert.then(|| folder("files-download-to", FolderUse::Download)),
+        cancel(talk, message),
+        save(talk, message),
+        file.readable.then(|| folder("files-save-to", FolderUse::Save)),
+        reveal(talk, message),
+        remove,
+    ];
+    all.into_iter().flatten().collect()
+}
+
+/// Describes the saved copy, if there is one.
+pub(in crate::window::chat) fn saved_status(
+    talk: &ChatContext<'_>,
+    message: FileMessage<'_>,
+) -> Option<String> {
+    let words = talk.scene.words;
+    Some(match &talk.scene.state.files.saved.get(message.id())?.path {
+        Some(path) => {
+            let folder =
+                path.parent().map(|folder| folder.file_name().unwrap_or(folder.as_os_str()));
+            crate::tr!(
+                words,
+                "files-saved",
+                folder = &*folder.unwrap_or_default().to_string_lossy()
+            )
+        }
+        None => words.tr("files-saving").into_owned(),
+    })
+}
+
+fn save(talk: &ChatContext<'_>, message: FileMessage<'_>) -> Option<Control> {
+    let saved = talk.scene.state.files.saved.get(message.id());
+    (message.file.readable && saved.is_none_or(|saved| saved.path.is_some())).then(|| Control {
+        icon: Icon::Save,
+        name: "files-save",
+        action: talk.file_action(FileAction::Save(message.id().to_owned(), None)),
+    })
+}
+
+fn reveal(talk: &ChatContext<'_>, message: FileMessage<'_>) -> Option<Control> {
+    let action = FileCommand::Reveal(talk.scene.state.files.location(message.item)?).into();
+    Some(Control { icon: Icon::FolderOpen, name: "files-reveal", action })
+}

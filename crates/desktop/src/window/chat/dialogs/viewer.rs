@@ -1,0 +1,204 @@
+//! The picture viewer, which covers the window.
+
+use eframe::egui::{
+    CursorIcon, Frame, Id, Key, Modal, Modifiers, Rect, Role, Sense, Ui, Vec2, WidgetInfo, vec2,
+};
+
+use crate::design::LayoutDirection;
+use crate::design::icons::Icon;
+use crate::design::theme::{self, Typography};
+use crate::design::widgets::{Anchor, icon_button, line_label};
+use crate::i18n::time_format;
+use crate::state::files::{Media, Variant};
+use crate::state::{Action, Dialog, NoticeScope, PersonId};
+use crate::window::chat::ChatContext;
+use crate::window::chat::attachment::{FileMessage, controls, media, plain_button};
+use crate::window::chat::list::ChatEntry;
+use crate::window::{ViewContext, file_text, textures};
+
+const BAR_HEIGHT: f32 = 56.0;
+/// The width beside the picture, which holds the arrows.
+const MARGIN: f32 = 48.0;
+/// The longest side that is decoded, in pixels.
+const SIDE_MAX: usize = 4096;
+const ZOOM_STEP: f32 = 1.5;
+const ZOOM_MAX: f32 = 16.0;
+
+/// The zoom and position of one picture.
+#[derive(Default)]
+pub(super) struct ViewerState {
+    id: String,
+    /// The scale relative to the fitted picture.
+    zoom: f32,
+    offset: Vec2,
+}
+
+pub(super) fn show(
+    ui: &Ui,
+    (who, id): (&PersonId, &str),
+    scene: ViewContext<'_>,
+    memory: &mut ViewerState,
+    out: &mut Vec<Action>,
+) {
+    let state = scene.state;
+    let message = state.find_item(who, id).and_then(FileMessage::of);
+    let (Some(person), Some(message)) =
+        (state.person(who), message.filter(|one| one.file.readable))
+    else {
+        return out.push(Action::CloseDialog);
+    };
+    if memory.id != id {
+        *memory = ViewerState { id: id.to_owned(), zoom: 1.0, offset: Vec2::ZERO };
+    }
+    let talk = ChatContext { scene, who, person, short_name: state.short_name(person) };
+    let (window, name) = (ui.ctx().content_rect(), scene.words.tr("files-viewer"));
+    let modal = Modal::new(Id::unique("viewer")).frame(Frame::new().fill(theme::of(ui).page));
+    let modal = modal.show(ui.ctx(), |ui| {
+        ui.ctx().accesskit_node_builder(ui.scope_id(), |node| {
+            node.set_role(Role::Dialog);
+            node.set_label(&*name);
+        });
+        let (all, _) = ui.allocate_exact_size(window.size(), Sense::hover());
+        let (top, rest) = all.split_top_bottom_at_y(all.top() + BAR_HEIGHT);
+        let (middle, bottom) = rest.split_top_bottom_at_y(all.bottom() - BAR_HEIGHT);
+        picture(ui, middle, &talk, message, memory, out);
+        arrows(ui, middle, &talk, id, out);
+        toolbar(ui, top, &talk, message, memory, out);
+        footer(ui, bottom, &talk, message);
+    });
+    if modal.should_close() {
+        out.push(Action::CloseDialog);
+    }
+}
+
+fn picture(
+    ui: &mut Ui,
+    rect: Rect,
+    talk: &ChatContext<'_>,
+    message: FileMessage<'_>,
+    memory: &mut ViewerState,
+    out: &mut Vec<Action>,
+) {
+    let side = ui.input(|input| input.max_texture_side).min(SIDE_MAX) as f32;
+    let full = media(talk, (message.id(), Variant::Full), Vec2::splat(side), out);
+    let still = talk.scene.state.files.media.get(message.id(), Variant::Still);
+    let frames = [full, still].into_iter().find_map(|media| match media {
+        Some(Media::Picture(frames)) => Some(frames),
+        _ => None,
+    });
+    let Some(frames) = frames else { return };
+    let response = ui.interact(rect, ui.scope_id().with("picture"), Sense::CLICK | Sense::DRAG);
+    let size = textures::size_of(frames);
+    let name =
+        format!("{}, {} × {}", file_text::title(talk.scene.words, message.file), size.x, size.y);
+    response.widget_info(|| WidgetInfo::labeled(Role::Image, true, &name));
+
+    let stated = vec2(message.file.width as f32, message.file.height as f32);
+    let natural = if matches!(full, Some(Media::Picture(_))) { size } else { size.max(stated) };
+    let bounds = natural.min(rect.size() - vec2(2.0 * MARGIN, 0.0));
+    let fitted = textures::fit(size, Rect::from_center_size(rect.center(), bounds)).size();
+    let mut factor = ui.input(|input| (input.smooth_scroll_delta().y / 200.0).exp());
+    if response.double_clicked() {
+        factor = if memory.zoom > 1.0 { 1.0 / memory.zoom } else { ZOOM_STEP * ZOOM_STEP };
+    }
+    memory.scale_by(factor, response.hover_pos().map_or(Vec2::ZERO, |at| at - rect.center()));
+    let slack = ((fitted * memory.zoom - rect.size()) / 2.0).max(Vec2::ZERO);
+    memory.offset = (memory.offset + response.drag_delta()).clamp(-slack, slack);
+    if slack != Vec2::ZERO {
+        response.on_hover_cursor(CursorIcon::Grab);
+    }
+    let place = Rect::from_center_size(rect.center() + memory.offset, fitted * memory.zoom);
+    let clip = ui.clip_rect();
+    ui.set_clip_rect(rect);
+    textures::paint(ui, Id::unique(("viewer", message.id())), frames, place, 0);
+    ui.set_clip_rect(clip);
+}
+
+impl ViewerState {
+    /// Zooms around a point relative to the middle of the view.
+    fn scale_by(&mut self, factor: f32, around: Vec2) {
+        let zoom = (self.zoom * factor).clamp(1.0, ZOOM_MAX);
+        self.offset = around + (self.offset - around) * (zoom / self.zoom);
+        self.zoom = zoom;
+    }
+}
+
+/// Shows the buttons for the previous and the next picture among the loaded messages.
+fn arrows(ui: &Ui, rect: Rect, talk: &ChatContext<'_>, id: &str, out: &mut Vec<Action>) {
+    let side = LayoutDirection::of(ui);
+    let thread = talk.scene.state.threads.get(talk.who).map(|thread| thread.in_view().0);
+    let files = thread.into_iter().flat_map(|thread| &thread.messages).filter_map(FileMessage::of);
+    let ids: Vec<_> =
+        files.filter(|one| one.is_picture() && one.file.readable).map(|one| one.id()).collect();
+    let Some(index) = ids.iter().position(|other| *other == id) else { return };
+    let (back, forward) = if side.is_rtl() {
+        (Key::ArrowRight, Key::ArrowLeft)
+    } else {
+        (Key::ArrowLeft, Key::ArrowRight)
+    };
+    for (target, center, glyph, name, key) in [
+        (index.checked_sub(1), side.start(rect, 24.0), Icon::ChevronBack, "files-previous", back),
+        (Some(index + 1), side.end(rect, 24.0), Icon::ChevronForward, "files-next", forward),
+    ] {
+        let Some(target) = target.and_then(|index| ids.get(index)) else { continue };
+        ui.painter().circle_filled(center, 18.0, theme::of(ui).page);
+        if icon_button(ui, center, glyph, &talk.scene.words.tr(name)).clicked()
+            || ui.input_mut(|input| input.consume_key(Modifiers::NONE, key))
+        {
+            out.push(Action::OpenDialog(Dialog::Picture(talk.who.clone(), (*target).to_owned())));
+        }
+    }
+}
+
+fn toolbar(
+    ui: &Ui,
+    rect: Rect,
+    talk: &ChatContext<'_>,
+    message: FileMessage<'_>,
+    memory: &mut ViewerState,
+    out: &mut Vec<Action>,
+) {
+    let (t, side, words) = (theme::of(ui), LayoutDirection::of(ui), talk.scene.words);
+    let time = time_format::full(words, message.item.message.sent_at, talk.scene.now);
+    let title = format!("{} · {time}", talk.author(&ChatEntry::Message(message.item)));
+    let room = rect.width() - 228.0;
+    line_label(ui, side.start(rect, 16.0), Anchor::Start, Typography::Strong, t.text, &title, room);
+    let button = |place: u8, glyph, name| {
+        let center = side.end(rect, 28.0 + 40.0 * f32::from(place));
+        let button = plain_button(ui, center, &place.to_string(), glyph, &words.tr(name));
+        button.clicked()
+    };
+    let pressed = |key| ui.input_mut(|input| input.consume_key(Modifiers::NONE, key));
+    if button(4, Icon::ZoomOut, "files-zoom-out") || pressed(Key::Minus) {
+        memory.scale_by(1.0 / ZOOM_STEP, Vec2::ZERO);
+    }
+    if button(3, Icon::ZoomIn, "files-zoom-in") || pressed(Key::Plus) || pressed(Key::Equals) {
+        memory.scale_by(ZOOM_STEP, Vec2::ZERO);
+    }
+    if let Some(control) = controls::save_or_reveal(talk, message) {
+        out.extend(button(2, control.icon, control.name).then_some(control.action));
+    }
+    if button(1, Icon::Forward, "chat-forward") {
+        out.push(Action::OpenDialog(Dialog::Forward(vec![message.id().to_owned()])));
+    }
+    if button(0, Icon::X, "close") {
+        out.push(Action::CloseDialog);
+    }
+}
+
+/// Shows an error, or the result of saving, or else the caption.
+fn footer(ui: &Ui, rect: Rect, talk: &ChatContext<'_>, message: FileMessage<'_>) {
+    let (t, state, words) = (theme::of(ui), talk.scene.state, talk.scene.words);
+    let notice = state.notice.as_ref().filter(|notice| notice.scope == NoticeScope::Dialog);
+    let has_failed = state.files.media.get(message.id(), Variant::Full) == Some(&Media::Failed);
+    let error = notice.map(|notice| notice.line.localize(words));
+    let error = error.or_else(|| has_failed.then(|| words.tr("files-undecodable").into_owned()));
+    let caption = message.item.message.text.clone().filter(|caption| !caption.is_empty());
+    let status = error.map(|text| (text, t.bad));
+    let status = status.or_else(|| Some((controls::saved_status(talk, message)?, t.soft)));
+    let lines: Vec<_> = caption.map(|text| (text, t.text)).into_iter().chain(status).collect();
+    for (index, (text, ink)) in lines.iter().enumerate() {
+        let at = rect.center() + vec2(0.0, 22.0 * (index as f32 - (lines.len() - 1) as f32 / 2.0));
+        line_label(ui, at, Anchor::Middle, Typography::Body, *ink, text, rect.width() - 32.0);
+    }
+}

@@ -1,0 +1,115 @@
+//! The settings for files, and the page that shows and frees the space that they take.
+
+use eframe::egui::Ui;
+use tortalk_node::control::protocol::{StorageLine, TimelineItem};
+
+use super::controls::button_row;
+use super::{SettingId, SettingsContext, page, people};
+use crate::design::icons::Icon;
+use crate::design::theme;
+use crate::design::widgets::{group, row, row_button};
+use crate::i18n::time_format;
+use crate::state::files::{self, Removal, STORAGE_PAGE_SIZE, StorageQuery};
+use crate::state::{Action, Dialog, Page, PersonId};
+use crate::tr;
+use crate::window::{ViewContext, file_text};
+
+/// Renders the group on the settings page.
+pub(super) fn settings(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
+    let words = desk.scene.words;
+    group(ui, &words.tr("files-settings"), |ui| {
+        let means = words.tr("files-auto-download-means");
+        if let Some(is_on) = desk.scene.state.files.auto_download {
+            people::switch(ui, desk, SettingId::AutoDownload, &means, is_on, "files.auto_download");
+        }
+        desk.show_setting(ui, SettingId::Storage, |ui, desk| {
+            if row_button(ui, &words.tr("files-storage"), &words.tr("files-storage-means"))
+                .clicked()
+            {
+                desk.out.push(Action::Navigate(Page::Storage));
+            }
+        });
+    });
+}
+
+/// Renders the storage page.
+pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
+    let (scene, words) = (desk.scene, desk.scene.words);
+    let storage = &scene.state.files.storage;
+    page::notice(ui, desk);
+    let Some(usage) = &storage.usage else { return };
+    let total = file_text::size(words, usage.iter().map(|line| line.bytes).sum());
+    let title = tr!(words, "files-storage-total", size = &total);
+    let more = words.tr("files-storage-about");
+    page::summary(ui, theme::of(ui).accent, Icon::HardDrive, &title, &more);
+    let list = |with, before| Action::ListFiles(StorageQuery { with, before });
+    let Some(who) = &storage.query.with else {
+        if !usage.is_empty() {
+            group(ui, "", |ui| {
+                for line in usage {
+                    let who = PersonId::new(&line.identity);
+                    if row_button(ui, &name(scene, line), &amount(scene, line)).clicked() {
+                        desk.out.push(list(Some(who), None));
+                    }
+                }
+            });
+        }
+        return;
+    };
+    group(ui, "", |ui| {
+        if row_button(ui, &words.tr("files-storage-all"), "").clicked() {
+            desk.out.push(list(None, None));
+        }
+        if let Some(line) = usage.iter().find(|line| line.identity == who.as_str())
+            && button_row(
+                ui,
+                &name(scene, line),
+                &amount(scene, line),
+                &words.tr("files-remove-all"),
+            )
+        {
+            desk.out.push(Action::OpenDialog(Dialog::RemoveFiles(who.clone(), Removal::All)));
+        }
+    });
+    group(ui, "", |ui| {
+        if storage.query.before.is_some() && row_button(ui, &words.tr("files-newest"), "").clicked()
+        {
+            desk.out.push(list(Some(who.clone()), None));
+        }
+        for item in &storage.items {
+            ui.push_id(item.message.row, |ui| file_row(ui, desk, who, item));
+        }
+        if let Some(last) = storage.items.get(STORAGE_PAGE_SIZE - 1)
+            && row_button(ui, &words.tr("files-older"), "").clicked()
+        {
+            desk.out.push(list(Some(who.clone()), Some(last.message.row)));
+        }
+    });
+}
+
+fn file_row(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, who: &PersonId, item: &TimelineItem) {
+    let (Some(file), words) = (&item.file, desk.scene.words) else { return };
+    let title = file_text::title(words, file);
+    let time = time_format::full(words, item.message.sent_at, desk.scene.now);
+    let means = format!("{} · {time}", file_text::size(words, file.size));
+    if !files::is_removable(file) {
+        let why =
+            if files::is_inline(file) { "files-storage-inline" } else { "files-storage-none" };
+        row(ui, &title, &format!("{means} · {}", words.tr(why)), 0.0);
+    } else if button_row(ui, &title, &means, &words.tr("files-remove-go")) {
+        let removal = Removal::One(item.message.message_id.clone());
+        desk.out.push(Action::OpenDialog(Dialog::RemoveFiles(who.clone(), removal)));
+    }
+}
+
+/// The history of a removed contact is known only to the node.
+fn name(scene: ViewContext<'_>, line: &StorageLine) -> String {
+    let title = scene.title_of(&PersonId::new(&line.identity));
+    let names = [&*title, &line.name, &scene.words.tr("side-somebody")];
+    names.into_iter().find(|name| !name.is_empty()).unwrap_or_default().to_owned()
+}
+
+fn amount(scene: ViewContext<'_>, line: &StorageLine) -> String {
+    let size = file_text::size(scene.words, line.bytes);
+    tr!(scene.words, "files-storage-line", count = line.files, size = &size)
+}

@@ -1,0 +1,145 @@
+//! Dropping, pasting and saving files, and voice messages, checked from the other side.
+
+use std::fs;
+use std::os::unix::fs::PermissionsExt as _;
+
+use image::{Rgb, RgbImage};
+use tortalk_desktop::system::qr::Code;
+use tortalk_node::control::protocol::{FileKind, Request, Response};
+
+use crate::harness::{Desktop, Drag, Selection, uri_list, wait_eq, wait_until};
+
+#[test]
+#[ignore = "slow: real windows"]
+fn dropped_files_are_attached_in_a_chat_and_scanned_elsewhere() {
+    let desktop = Desktop::new();
+    let alice = desktop.profile("Alice");
+    let bob = alice.add_contact("Bob");
+    let app = desktop.launch(&alice);
+    app.wait_for("Bob");
+    let Response::Address(own) = alice.ask(Request::Address) else { panic!("no invite") };
+    let code = Code::new(&own.address).expect("it fits").picture(4);
+    let [width, height] = code.size.map(|side| u32::try_from(side).expect("it is small"));
+    let invite = desktop.home().join("invite.png");
+    image::save_buffer(&invite, &code.rgba, width, height, image::ColorType::Rgba8).expect("a PNG");
+    Drag::start(&desktop, &app, &[&invite]).drop_files();
+    app.wait_for("This is your own invite");
+    app.key("Escape");
+    app.wait_for_absence("This is your own invite");
+
+    app.click("Bob");
+    app.wait_for_focus("Message Bob");
+    let (file, folder) = (desktop.home().join("city map.pdf"), desktop.home().join("forms"));
+    fs::write(&file, vec![7; 300_000]).expect("a file");
+    fs::create_dir(&folder).expect("a folder");
+    fs::write(folder.join("form.txt"), "Name:").expect("a file");
+    let drag = Drag::start(&desktop, &app, &[&file, &folder]);
+    app.wait_for("Drop to attach for Bob");
+    drag.drop_files();
+    app.wait_for("Attachments: 2");
+    app.wait_for_focus("Add a caption");
+    app.type_text("Both\n");
+    assert!(bob.wait_for_file("city map.pdf").1 == vec![7; 300_000]);
+    assert_eq!(bob.wait_for_file("form.txt").1, b"Name:");
+    bob.wait_for_message("Both");
+}
+
+#[test]
+#[ignore = "slow: real windows"]
+fn a_picture_and_copied_files_are_pasted_but_a_path_stays_text() {
+    let desktop = Desktop::new();
+    let alice = desktop.profile("Alice");
+    let bob = alice.add_contact("Bob");
+    let app = desktop.launch(&alice);
+    app.click("Bob");
+    app.wait_for_focus("Message Bob");
+    let (picture, file) = (desktop.home().join("shot.png"), desktop.home().join("a note.txt"));
+    RgbImage::from_pixel(64, 48, Rgb([0, 90, 200])).save(&picture).expect("a PNG");
+    fs::write(&file, "Bring tea").expect("a file");
+
+    desktop.copy_data("image/png", &fs::read(&picture).expect("it was written"));
+    app.key("ctrl+v");
+    app.wait_for("Picture, 64 × 48");
+    desktop.copy_data("text/uri-list", uri_list(&[&file]).as_bytes());
+    app.key("ctrl+v");
+    app.wait_for("a note.txt");
+    app.wait_for_value("Add a caption", "");
+    app.key("Return");
+    let pasted = image::load_from_memory(&bob.wait_for_file("picture.png").1).expect("a picture");
+    assert_eq!(pasted.to_rgb8()[(10, 10)], Rgb([0, 90, 200]));
+    assert_eq!(bob.wait_for_file("a note.txt").1, b"Bring tea");
+    app.wait_for("View picture");
+
+    let path = file.display().to_string();
+    desktop.set_selection(Selection::Clipboard, &path);
+    app.key("ctrl+v");
+    app.wait_for_value("Message Bob", &path);
+    app.key("Return");
+    bob.wait_for_message(&path);
+    assert!(!app.shows("Attachments:"));
+}
+
+#[test]
+#[ignore = "slow: real windows"]
+fn a_received_file_notifies_and_is_saved_but_never_opened() {
+    let desktop = Desktop::new();
+    let notifications = desktop.notifications();
+    let alice = desktop.profile("Alice");
+    let bob = alice.add_contact("Bob");
+    let app = desktop.launch(&alice);
+    app.wait_for("Bob");
+    let (source, downloads) = (desktop.home().join("run.sh"), desktop.home().join("Downloads"));
+    fs::write(&source, vec![b'#'; 200_000]).expect("a file");
+    fs::create_dir(&downloads).expect("a folder");
+    fs::write(downloads.join("run.sh"), "mine").expect("a file");
+    bob.send_file(&source, "Try this");
+    notifications.wait_for("run.sh · Try this");
+    app.click("Bob");
+    app.click("Save to Downloads: run.sh");
+    app.wait_for("Saved in Downloads");
+
+    let all =
+        fs::read_dir(&downloads).expect("the folder").map(|one| one.expect("an entry").path());
+    let copies: Vec<_> = all.filter(|path| !path.ends_with("run.sh")).collect();
+    let [copy] = &copies[..] else { panic!("not one copy: {copies:?}") };
+    assert!(fs::read(copy).expect("the copy") == vec![b'#'; 200_000]);
+    assert_eq!(copy.metadata().expect("the copy").permissions().mode() & 0o111, 0);
+    assert_eq!(fs::read(downloads.join("run.sh")).expect("it stays"), b"mine");
+    app.click("Show in folder: run.sh");
+    wait_eq(|| desktop.opened(), [downloads.display().to_string()]);
+}
+
+#[test]
+#[ignore = "slow: real windows"]
+fn a_voice_message_is_discarded_or_sent_and_played() {
+    let mut desktop = Desktop::new();
+    desktop.start_sound_server();
+    let alice = desktop.profile("Alice");
+    let bob = alice.add_contact("Bob");
+    let app = desktop.launch(&alice);
+    let streams =
+        |kind| desktop.run("pactl", &["list", "short", kind]).expect("it answers").lines().count();
+    app.click("Bob");
+    app.click("Record a voice message");
+    wait_eq(|| streams("source-outputs"), 1);
+    app.key("Escape");
+    wait_eq(|| streams("source-outputs"), 0);
+
+    app.click("Record a voice message");
+    let seconds = |name: &str| name.strip_prefix("Recording 0:")?.parse::<u32>().ok();
+    wait_until("eight seconds", || app.labels().iter().any(|name| seconds(name) >= Some(8)));
+    app.click("Send recording");
+    let (file, content) = bob.wait_for_file("voice.opus");
+    assert!(
+        file.kind == FileKind::Voice && file.duration_ms >= 8000 && content.starts_with(b"OggS")
+    );
+    assert_eq!((streams("source-outputs"), streams("sink-inputs")), (0, 0));
+
+    app.click("Position: 0:00");
+    app.wait_for_absence("Position: 0:00");
+    app.click("Play");
+    wait_eq(|| streams("sink-inputs"), 1);
+    // It plays to the end, and returns to the start.
+    app.wait_for("Position: 0:00");
+    wait_eq(|| streams("sink-inputs"), 0);
+}
