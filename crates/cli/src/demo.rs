@@ -8,6 +8,7 @@ mod actor;
 mod blind;
 mod carried;
 mod lan;
+mod picture;
 mod relay_process;
 mod relayed;
 mod search;
@@ -18,6 +19,7 @@ use crate::context::Context;
 use crate::exit::Failure;
 use crate::output::Style;
 use actor::{Actor, Problem};
+use picture::DemoPicture;
 use relay_process::Relay;
 use stage::Narrator;
 
@@ -33,22 +35,32 @@ async fn play(stage: Narrator, args: &DemoArgs) -> Result<(), Problem> {
     let mut alice = Actor::new("alice", folder).await?;
     let mut bob = Actor::new("bob", folder).await?;
     let mut sent = Vec::new();
+    let picture = DemoPicture::paint()?;
     if args.lan {
         lan::play(stage, &mut alice, &mut bob, &mut sent).await?;
+        picture.over_link(stage, &mut alice, &mut bob).await?;
+        alice.stop().await?;
     } else {
         // Report a missing relay binary before running any scene.
         let mut relay = Relay::new(folder).await?;
         lan::play(stage, &mut alice, &mut bob, &mut sent).await?;
+        picture.over_link(stage, &mut alice, &mut bob).await?;
         let mut carol = Actor::new("carol", folder).await?;
         carried::play(stage, &mut alice, &mut bob, &mut carol, &mut sent).await?;
         carol.stop().await?;
         relayed::play(stage, &mut alice, &mut bob, &mut relay, &mut sent).await?;
         carol.start().await?;
         let people = &mut [&mut alice, &mut bob, &mut carol];
-        blind::play(stage, people, &mut relay, &sent).await?;
+        let secrets = blind::Secrets::collect(people, &sent, &picture).await?;
         carol.stop().await?;
+        // A relay drops a file once it is received, so the search comes first.
+        let id = picture.deposit(stage, &mut alice, &mut bob).await?;
+        blind::play(stage, &mut relay, &secrets).await?;
+        stage.scene("The relay restarts, and Bob fetches the picture")?;
+        relay.start().await?;
+        bob.start().await?;
+        picture.receive(stage, &bob, &id).await?;
     }
-    alice.stop().await?;
     bob.stop().await?;
     let line = "OK: no messages lost, no duplicates, no delivery state without evidence";
     stage.print(&format!("\n{}", stage.out.paint(Style::Good, line)))

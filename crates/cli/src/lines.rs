@@ -15,8 +15,8 @@ const PREVIEW_COLUMNS: usize = 40;
 
 /// Formats a message for humans. The first line has the `margin`, such as the time, and the name.
 /// The text ends with its markers: the state of an outgoing message, and the arrival time of a late
-/// one. The file, the quote and the reactions follow, with an arrow in the margin, where no text can
-/// be.
+/// one. The file, the quote and the reactions follow, with an arrow in the margin, where no text
+/// can be.
 pub(crate) fn message_lines(out: Output, margin: &str, item: &TimelineItem) -> Vec<String> {
     let message = &item.message;
     let name = text::one_line(&message.name);

@@ -7,6 +7,7 @@ use std::time::{Duration, Instant};
 use tokio::process::{Child, Command};
 use tokio::sync::mpsc::Receiver;
 use tokio::time::timeout_at;
+use tortalk_client::session::Session;
 use tortalk_node::control::client::Client;
 use tortalk_node::control::event::{EventLine, NodeEvent};
 use tortalk_node::control::protocol::{
@@ -43,7 +44,7 @@ pub(crate) struct Actor {
 
 struct Running {
     process: Child,
-    client: Client,
+    session: Session,
     events: Receiver<EventLine>,
 }
 
@@ -91,7 +92,7 @@ impl Actor {
             }
         };
         let events = client.events().await.map_err(|error| format!("{}: {error}", self.name))?;
-        self.running = Some(Running { process, client, events });
+        self.running = Some(Running { process, session: Session::Running(client), events });
         Ok(started.elapsed())
     }
 
@@ -117,8 +118,11 @@ impl Actor {
     }
 
     pub(crate) async fn request(&mut self, request: Request) -> Result<Response, Problem> {
-        let running = self.running.as_ref().ok_or("the process is not running")?;
-        running.client.request(request).await.map_err(|error| format!("{}: {error}", self.name))
+        self.session()?.request(request).await.map_err(|error| format!("{}: {error}", self.name))
+    }
+
+    pub(crate) fn session(&self) -> Result<&Session, Problem> {
+        Ok(&self.running.as_ref().ok_or("the process is not running")?.session)
     }
 
     /// Sends a text to the contact named `to` and returns its message id.

@@ -4,44 +4,70 @@ use std::fs;
 use std::path::Path;
 
 use super::actor::{Actor, Problem};
+use super::picture::DemoPicture;
 use super::relay_process::Relay;
 use super::search::{Needle, NeedleMatch, files_under, search};
 use super::stage::{Narrator, Sent, address};
 
-/// Searches the directory of a killed relay, including its log file, for every text, name and
-/// identity. Then verifies that the search finds planted data.
+/// The relay's folder for attachments.
+const BLOBS_FOLDER: &str = "blobs";
+
+/// What the relay must not have stored, and the mailbox keys that it does store.
+pub(super) struct Secrets {
+    needles: Vec<Needle>,
+    mailboxes: Vec<Vec<u8>>,
+}
+
+impl Secrets {
+    /// Collects every name, identity and text, and parts of the picture.
+    pub(super) async fn collect(
+        people: &mut [&mut Actor],
+        sent: &[Sent],
+        picture: &DemoPicture,
+    ) -> Result<Self, Problem> {
+        let mut needles = Vec::new();
+        let mut mailboxes = Vec::new();
+        for person in people.iter_mut() {
+            let own = address(person).await?;
+            needles
+                .push(Needle::new(format!("{}'s name", person.name), person.full_name.as_bytes()));
+            let identity = unhex(&own.identity)?;
+            needles.push(Needle::new(format!("{}'s identity", person.name), &identity));
+            mailboxes.push(intro_mailbox(&own.address)?);
+        }
+        for sent in sent {
+            needles.push(Needle::new(format!("“{}”", sent.text), sent.text.as_bytes()));
+        }
+        needles.extend(picture.needles());
+        Ok(Self { needles, mailboxes })
+    }
+}
+
+/// Searches the directory of a killed relay, including its log file and its blobs, for the secrets.
+/// Then verifies that the search finds planted data.
 pub(super) async fn play(
     stage: Narrator,
-    people: &mut [&mut Actor],
     relay: &mut Relay,
-    sent: &[Sent],
+    secrets: &Secrets,
 ) -> Result<(), Problem> {
     stage.scene("Searching the relay's files for plaintext")?;
-    let mut needles = Vec::new();
-    let mut mailboxes = Vec::new();
-    for person in people.iter_mut() {
-        let own = address(person).await?;
-        needles.push(Needle::new(format!("{}'s name", person.name), person.full_name.as_bytes()));
-        let identity = unhex(&own.identity)?;
-        needles.push(Needle::new(format!("{}'s identity", person.name), &identity));
-        mailboxes.push(intro_mailbox(&own.address)?);
-    }
-    for sent in sent {
-        needles.push(Needle::new(format!("“{}”", sent.text), sent.text.as_bytes()));
-    }
+    let Secrets { needles, mailboxes } = secrets;
     // Killing it preserves the write-ahead log and the freed pages.
     relay.kill().await?;
-    let found = search(&relay.dir, &needles)?;
+    let found = search(&relay.dir, needles)?;
     if let Some(NeedleMatch { what, form, file, offset }) = found.first() {
         let name = file.file_name().unwrap_or_default().to_string_lossy();
         return Err(format!("the relay stored {what} ({form}, in {name} at byte {offset})"));
     }
     let files = files_under(&relay.dir)?;
+    if !files.iter().any(|file| file.starts_with(relay.dir.join(BLOBS_FOLDER))) {
+        return Err("the search did not cover the picture: the relay has no blob".to_owned());
+    }
     let bytes: u64 = files.iter().filter_map(|file| file.metadata().ok()).map(|m| m.len()).sum();
     let forms: usize = needles.iter().map(Needle::forms).sum();
     stage.step(&format!(
-        "{} files, {bytes} bytes: found none of {} messages, names and identities, in {forms} \
-         encodings",
+        "{} files, {bytes} bytes: found none of {} messages, names, identities and parts of the \
+         picture, in {forms} encodings",
         files.len(),
         needles.len(),
     ))?;
@@ -58,7 +84,7 @@ pub(super) async fn play(
         "control: the mailbox keys, which the relay does store, were found {} times",
         found.len()
     ))?;
-    find_canaries(stage, &relay.dir, &needles)
+    find_canaries(stage, &relay.dir, needles)
 }
 
 /// Plants each form of the needles in every file in turn, and checks that it is found.

@@ -14,12 +14,12 @@ use crate::common::disk::Disk;
 use crate::common::{Home, Outcome, Profile, linked};
 
 /// Runs a command with the backup's passphrase on standard input.
-fn with_secret(profile: &Profile<'_>, arguments: &[&str]) -> Outcome {
+pub(crate) fn with_secret(profile: &Profile<'_>, arguments: &[&str]) -> Outcome {
     profile.run_with_input(&[arguments, &["--backup-passphrase-file", "-"]].concat(), b"secret\n")
 }
 
 /// Writes a backup whose key is quick to derive.
-fn back_up_cheaply(profile: &Profile<'_>, file: &Path) {
+pub(crate) fn back_up_cheaply(profile: &Profile<'_>, file: &Path) {
     let secret = Passphrase::new("secret".to_owned()).unwrap();
     let (source, key) =
         (BackupSource::open(&profile.dir, None).unwrap(), (&secret, Argon2Cost::MIN));

@@ -337,6 +337,8 @@ fn every_command_explains_itself_with_examples() {
         "delete",
         "timer",
         "export",
+        "files",
+        "files save",
         "conversations",
         "conversations clear",
         "delete-everything",

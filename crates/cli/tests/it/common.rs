@@ -65,7 +65,13 @@ impl Home {
 
     fn command_of(&self, program: &Path, arguments: &[&str]) -> Command {
         let mut command = Command::new(program);
-        for variable in ["TORTALK_PROFILE", "TORTALK_PASSPHRASE_FILE", "NO_COLOR", "RUST_LOG"] {
+        for variable in [
+            "TORTALK_PROFILE",
+            "TORTALK_PASSPHRASE_FILE",
+            "NO_COLOR",
+            "RUST_LOG",
+            "XDG_CONFIG_HOME",
+        ] {
             command.env_remove(variable);
         }
         command
@@ -215,7 +221,7 @@ impl Profile<'_> {
     }
 }
 
-fn collect(dir: &Path, files: &mut BTreeMap<PathBuf, Vec<u8>>) {
+pub(crate) fn collect(dir: &Path, files: &mut BTreeMap<PathBuf, Vec<u8>>) {
     for entry in fs::read_dir(dir).unwrap() {
         let path = entry.unwrap().path();
         let name = path.file_name().unwrap().to_str().unwrap();

@@ -14,6 +14,7 @@ mod core_dumps;
 mod delete_everything;
 mod doctor;
 mod export;
+mod files;
 mod key_change;
 mod moving;
 mod reconnecting;

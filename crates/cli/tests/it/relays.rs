@@ -10,6 +10,7 @@ use tempfile::TempDir;
 use tokio::runtime::Runtime;
 use tortalk_keys::RelaySecret;
 use tortalk_relay::authority_text::authority_of;
+use tortalk_relay::blobs::{BlobQuotas, DiskStorage};
 use tortalk_relay::env::{Clock, OsEntropy, SharedEntropy};
 use tortalk_relay::rules::config::Config;
 use tortalk_relay::server::{bind, serve};
@@ -24,7 +25,7 @@ const SECRET: [u8; 32] = [0x77; 32];
 pub(crate) struct TestRelay {
     runtime: Option<Runtime>,
     address: SocketAddr,
-    _folder: TempDir,
+    pub(crate) folder: TempDir,
 }
 
 impl TestRelay {
@@ -33,6 +34,17 @@ impl TestRelay {
     }
 
     pub(crate) fn with_secret(secret: [u8; 32]) -> Self {
+        Self::with(secret, None)
+    }
+
+    /// Starts a relay that stores files of up to this many pieces of 64 KiB.
+    pub(crate) fn with_blobs(blob_pieces: u32) -> Self {
+        let mut quotas = BlobQuotas::default();
+        quotas.blob_pieces = blob_pieces;
+        Self::with(SECRET, Some(quotas))
+    }
+
+    fn with(secret: [u8; 32], blobs: Option<BlobQuotas>) -> Self {
         let folder = tempfile::tempdir().unwrap();
         let runtime = Runtime::new().unwrap();
         let address = runtime.block_on(async {
@@ -44,10 +56,13 @@ impl TestRelay {
             let config = Config::new(vec![authority_of(address).unwrap()]);
             let secret = RelaySecret::from_seed(secret);
             let (relay, _thread) = Relay::start(&backend, config, secret, environment).unwrap();
+            if let Some(quotas) = blobs {
+                relay.enable_blobs(DiskStorage::new(folder.path().join("blobs")), quotas).unwrap();
+            }
             tokio::spawn(serve(relay, listener, None, Duration::ZERO, std::future::pending()));
             address
         });
-        Self { runtime: Some(runtime), address, _folder: folder }
+        Self { runtime: Some(runtime), address, folder }
     }
 
     pub(crate) fn url(&self) -> String {

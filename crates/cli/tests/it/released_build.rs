@@ -10,6 +10,7 @@ use serde_json::json;
 use crate::actions::refused;
 use crate::chat::Chat;
 use crate::common::{Home, Profile, wait_until};
+use crate::files::{create, send_queued, state_of};
 use crate::key_change::copy;
 use crate::relays::TestRelay;
 
@@ -21,6 +22,7 @@ enum Route {
     Relay,
 }
 
+// req: ATT-14, ATT-21
 #[test]
 #[ignore = "slow: needs a build of the released commit"]
 fn over_a_link() {
@@ -63,6 +65,10 @@ fn commands_use_a_node_that_was_started_before_the_upgrade() {
     alice.send("bob", "hello yourself");
     chat.shows("alice: hello yourself");
     assert!(refused(&bob, &["react", &id, "👍"], 1, "failed").contains("different version"));
+    create(&home, "map.pdf", 1);
+    for command in [&["files"][..], &["send", "alice", "--file", "map.pdf"]] {
+        assert!(refused(&bob, command, 1, "failed").contains("different version"));
+    }
     bob.run(&["contacts", "remove", "alice"]).ok();
 }
 
@@ -113,7 +119,7 @@ fn talk_and_upgrade(route: Route) {
     let alice = home.profile("alice");
     let bob = home.folder("bob").run_by(&released);
     bob.run(&["init"]).ok();
-    let relay = (route == Route::Relay).then(TestRelay::start);
+    let relay = (route == Route::Relay).then(|| TestRelay::with_blobs(64));
     for side in [&alice, &bob] {
         relay.iter().for_each(|relay| drop(side.json(&["relays", "add", &relay.url()])));
     }
@@ -149,11 +155,34 @@ fn talk_and_upgrade(route: Route) {
     assert_eq!(bob.json(&["history"]).len(), texts.len());
     assert!(alice.texts() == texts && bob.texts() == texts);
 
+    // The released build confirms and keeps both manifests, and gets nothing else.
+    let files = [("inline.bin", 100), ("pieces.bin", 200_000)].map(|(name, size)| {
+        let content = create(&home, name, size);
+        let (id, warning) = send_queued(&alice, "bob", name);
+        assert!(warning.contains("bob uses an older version"), "{warning}");
+        wait_until("the receipt", || {
+            alice.json(&["history", "--limit", "1"])[0]["state"] == "delivered"
+        });
+        let file = &alice.json(&["files", "list", "--limit", "1"])[0]["file"];
+        assert_eq!(
+            (&file["state"], &file["waiting_for"]),
+            (&json!("waiting"), &json!("old_version"))
+        );
+        (id, name, content)
+    });
+    assert_eq!(bob.run(&["history"]).ok().stdout.matches("needs a newer version").count(), 2);
+
     // Bob's only step is to start the new program on the same profile.
     assert_eq!(of_bob.stop(), Some(0));
     let bob = Profile::of(&home, bob.dir);
     let _of_bob = bob.start();
     wait_until("the new card", || alice.json(&["conversations"])[0]["actions"] == "available");
+    // Carriers take only the file that is inside its message.
+    for (id, name, content) in &files[..if of_carol.is_some() { 1 } else { 2 }] {
+        bob.run(&["files", "save", id, "--to", "saved", "--wait", "100"]).ok();
+        assert!(std::fs::read(home.path().join("saved").join(name)).unwrap() == *content);
+        wait_until("the confirmation", || state_of(&alice, id) == "complete");
+    }
     for (side, action) in [
         (&alice, &["react", &theirs, "👍"][..]),
         (&alice, &["edit", &own, "changed"]),
@@ -167,7 +196,7 @@ fn talk_and_upgrade(route: Route) {
         let all = side.json(&["history"]);
         assert_eq!((&all[0]["kind"], &all[1]["text"]), (&json!("deleted"), &json!("changed")));
         assert_eq!(
-            (&all[1]["reactions"][0]["emoji"], &all[3]["timer_s"]),
+            (&all[1]["reactions"][0]["emoji"], &all[5]["timer_s"]),
             (&json!("🎉"), &json!(3_600))
         );
     }
@@ -177,7 +206,7 @@ fn talk_and_upgrade(route: Route) {
 }
 
 /// Makes two users contacts, each named after their folder.
-fn import_cards(one: &Profile<'_>, other: &Profile<'_>) {
+pub(crate) fn import_cards(one: &Profile<'_>, other: &Profile<'_>) {
     for (from, to) in [(one, other), (other, one)] {
         let card = from.run(&["contacts", "export-card"]).ok().stdout;
         let name = from.dir.file_name().unwrap().to_str().unwrap();

@@ -98,7 +98,7 @@ impl FileCopies {
         }
     }
 
-    /// Keeps only the error's kind, because the text of a `tempfile` error names the temporary path.
+    /// Keeps only the kind, because the text of a `tempfile` error names the temporary path.
     fn failed(&self, error: &io::Error) -> ExportError {
         ExportError::File { path: self.target.clone(), error: error.kind().into() }
     }

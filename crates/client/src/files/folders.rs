@@ -62,7 +62,7 @@ pub fn download_folder() -> Option<PathBuf> {
     Some(configured_folder(&user_dirs, &home).unwrap_or_else(|| home.join("Downloads")))
 }
 
-/// Reads the folder from the file of xdg-user-dirs. The home folder itself means that there is none.
+/// Reads the folder from the file of xdg-user-dirs, where the home folder itself means none.
 fn configured_folder(user_dirs: &str, home: &Path) -> Option<PathBuf> {
     let mut lines = user_dirs.lines().rev();
     let value = lines.find_map(|line| line.trim().strip_prefix("XDG_DOWNLOAD_DIR=\""))?;
@@ -78,14 +78,14 @@ mod tests {
     #[test]
     fn the_download_folder_is_read_from_user_dirs() {
         for (value, folder) in [
-            ("\"$HOME/Téléchargements\"", Some("/home/a/Téléchargements")),
+            ("\"$HOME/Téléchargements\"", Some("/users/a/Téléchargements")),
             ("\"/data/in box\"", Some("/data/in box")),
             ("\"$HOME/\"", None),
             ("\"relative\"", None),
             ("\"/unterminated", None),
         ] {
             let file = format!("# XDG_DOWNLOAD_DIR=\"/old\"\nXDG_DOWNLOAD_DIR={value}\n");
-            let found = configured_folder(&file, Path::new("/home/a"));
+            let found = configured_folder(&file, Path::new("/users/a"));
             assert_eq!(found, folder.map(PathBuf::from), "{value}");
         }
     }

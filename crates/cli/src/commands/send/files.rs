@@ -180,7 +180,10 @@ impl Queue<'_> {
     }
 
     fn obstacle(&self, file: &Outgoing) -> Option<Obstacle> {
+        // A node that has just started has no link yet. If none comes, the file's state says so.
+        let awaits_link = !self.session.is_running() && self.args.wait.seconds > 0;
         files::obstacle(self.limits.as_ref()?, file.size())
+            .filter(|obstacle| *obstacle != Obstacle::NoRelay || !awaits_link)
     }
 
     fn warn(&mut self, line: &str) {

@@ -168,3 +168,28 @@ fn files_of_a_newer_version_are_reported_as_such() {
         assert_eq!(fault(&encode(&file, &payload)), Some(FormatError::Newer));
     }
 }
+
+#[test]
+fn attachments_precede_the_database_in_version_2() {
+    let [file, _] = two_backups();
+    let entry = |marker: u8, name: u8, length: u64| {
+        Writer::new().u8(marker).raw(&[name; 16]).u64(length).raw(b"abc").into_vec()
+    };
+    let with_entries = |entries: &[Vec<u8>]| {
+        let mut payload = decode(&file);
+        payload.database = [&entries.concat()[..], &[0], &payload.database].concat();
+        encode(&with_field(&file, 8, &[0, 2]), &payload)
+    };
+    let (_parent, dir) = place();
+    fs::write(saved(&dir), with_entries(&[entry(1, 0xaa, 3), entry(2, 0xbb, 3)])).expect("a disk");
+    restore(&saved(&dir), &dir, Existing::Keep).expect("a valid backup");
+    let name = tortalk_records::StorageName([0xaa; 16]);
+    assert_eq!(crate::attachments::list(&dir).expect("a folder"), [name]);
+    assert_eq!(fs::read(crate::attachments::path(&dir, name)).expect("a file"), b"abc");
+
+    for entries in
+        [&[entry(3, 1, 3)][..], &[entry(1, 1, u64::MAX)], &[entry(1, 1, 3), entry(1, 1, 3)]]
+    {
+        assert_eq!(fault(&with_entries(entries)), Some(FormatError::Damaged));
+    }
+}
