@@ -29,6 +29,7 @@ const LINK_WINDOW: u64 = MBIT * 1_000_000 / 8 * 200 / 1000;
 const RELAY_WINDOW: u64 = 4 * MIB;
 /// The allowance per file for frame headers, authentication tags, handshakes and messages.
 const FRAMING: u64 = 256 * 1024;
+const MISSED_FILES_MAX: usize = 2;
 
 #[derive(Args)]
 pub(crate) struct Options {
@@ -94,6 +95,14 @@ struct Interruption {
     fault: Fault,
     /// The time from the end of the fault until content flows again.
     stall: Duration,
+    /// The bytes that may reach the recipient twice.
+    window: u64,
+}
+
+impl Interruption {
+    const fn new(leg: Leg, fault: Fault) -> Self {
+        Self { leg, fault, stall: Duration::ZERO, window: leg.window() }
+    }
 }
 
 /// A file that has arrived intact.
@@ -103,6 +112,8 @@ struct Transfer {
     interruptions: Vec<Interruption>,
     /// The TCP and UDP payload that reached the recipient meanwhile.
     received: u64,
+    /// The part of it that came from the relay.
+    relayed: u64,
 }
 
 impl Transfer {
@@ -111,7 +122,7 @@ impl Transfer {
     }
 
     fn excess_limit(&self) -> u64 {
-        FRAMING + self.interruptions.iter().map(|each| each.leg.window()).sum::<u64>()
+        FRAMING + self.interruptions.iter().map(|each| each.window).sum::<u64>()
     }
 
     fn is_within_limit(&self) -> bool {
@@ -120,9 +131,10 @@ impl Transfer {
 
     fn summary(&self) -> String {
         format!(
-            "{:.1} MiB into {}, {} KiB more of at most {}{}: {}",
+            "{:.1} MiB into {}, {:.1} by relay, {} KiB more of at most {}{}: {}",
             self.size as f64 / MIB as f64,
             if self.is_into_folder { "a folder" } else { "the profile" },
+            self.relayed as f64 / MIB as f64,
             self.excess() / 1024,
             self.excess_limit() / 1024,
             if self.is_within_limit() { "" } else { ", OVER" },
@@ -177,13 +189,15 @@ pub(crate) fn run(options: &Options) -> Result<bool, Problem> {
 
 /// Transfers files until they have been interrupted `count` times.
 fn run_pair(mut pair: Pair<'_>, number: u8, mut count: usize) -> Result<Vec<Transfer>, Problem> {
-    let mut transfers = Vec::new();
+    let (mut transfers, mut missed) = (Vec::new(), 0);
     while count > 0 {
         let is_into_folder = (usize::from(number) + transfers.len()) % 2 == 0;
         let transfer = pair.transfer(is_into_folder, count)?;
         println!("pair {number}: {}", transfer.summary());
-        if transfer.interruptions.is_empty() {
-            return Err("a file arrived before it could be interrupted".to_owned());
+        // A busy host can suspend this thread for the whole of a transfer.
+        missed += usize::from(transfer.interruptions.is_empty());
+        if missed > MISSED_FILES_MAX {
+            return Err(format!("{missed} files arrived before they could be interrupted"));
         }
         count -= transfer.interruptions.len();
         transfers.push(transfer);
@@ -223,7 +237,7 @@ fn describe(interruptions: &[Interruption]) -> String {
     interruptions.iter().map(describe).collect::<Vec<_>>().join(" ")
 }
 
-/// Returns the bytes of all pieces of a file of at least one chunk (spec/attachments.md, section 1).
+/// Returns the bytes of all pieces of a file that is not inline (spec/attachments.md, section 1).
 const fn padded_size(size: u64) -> u64 {
     let exponent = size.ilog2();
     let padme = size.next_multiple_of(1 << (exponent - exponent.ilog2() - 1));
@@ -249,9 +263,10 @@ mod tests {
             size: 20 * MIB,
             is_into_folder: true,
             interruptions: [Leg::Link, Leg::Upload, Leg::Download]
-                .map(|leg| Interruption { leg, fault: Fault::CableOut, stall: Duration::ZERO })
+                .map(|leg| Interruption::new(leg, Fault::CableOut))
                 .into(),
             received: 20 * MIB + PIECE + excess,
+            relayed: 0,
         };
         let limit = FRAMING + LINK_WINDOW + RELAY_WINDOW;
         assert!(report(&[transfer(0), transfer(limit)]));

@@ -77,19 +77,28 @@ impl<'a> Pair<'a> {
         let size = (AUTOMATIC_MIB_MAX + 4) * MIB + self.random.next() % (4 * MIB);
         files::create_random(&source, size)?;
         self.network.set_lan(true)?;
+        self.wait_for_link()?;
         let start = self.network.counters()?;
         let message = files::send(self.node(Side::Sender)?, &source)?;
         let folder = is_into_folder.then_some(downloads.as_path());
         files::accept(self.node(Side::Recipient)?, &message, folder)?;
         let mut progress = Progress { message, size, start, interruptions: Vec::new() };
-        let received = self.interrupt_until_complete(&mut progress, limit).and_then(|()| {
-            let received = self.network.counters()?.received_since(start);
-            self.verify(&progress.message, is_into_folder).map(|()| received)
+        let end = self.interrupt_until_complete(&mut progress, limit).and_then(|()| {
+            let end = self.network.counters()?;
+            self.verify(&progress.message, is_into_folder).map(|()| end)
         });
         let Progress { interruptions, .. } = progress;
-        let received =
-            received.map_err(|problem| format!("{problem}, after {}", describe(&interruptions)))?;
-        Ok(Transfer { size, is_into_folder, interruptions, received })
+        let end =
+            end.map_err(|problem| format!("{problem}, after {}", describe(&interruptions)))?;
+        let (received, relayed) = (end.received_since(start), end.since(start, Leg::Download));
+        Ok(Transfer { size, is_into_folder, interruptions, received, relayed })
+    }
+
+    /// Without a link, a new file would start at the relay and change its route uncounted.
+    fn wait_for_link(&mut self) -> Result<(), Problem> {
+        let nearby = json!({"do": "nearby"});
+        let is_linked = |answer: &Value| answer["people"].get(0).map(|_| ());
+        self.node(Side::Sender)?.poll_within(STALL_TIMEOUT, "a link", &nearby, is_linked)
     }
 
     fn interrupt_until_complete(
@@ -103,6 +112,12 @@ impl<'a> Pair<'a> {
             let flowing = self.wait_for_flow(progress, before, [FLOW_BYTES; 3])?;
             if let Some(last) = progress.interruptions.last_mut() {
                 last.stall = started.elapsed();
+                // If the link was slow to return, the transfer has left the relay on the way.
+                let relayed = self.network.counters()?.since(before, Leg::Download);
+                if flowing == Some(Leg::Link) && last.leg != Leg::Download && relayed >= FLOW_BYTES
+                {
+                    last.window += Leg::Download.window();
+                }
             }
             if flowing.is_none() || progress.interruptions.len() == limit {
                 break;
@@ -113,14 +128,14 @@ impl<'a> Pair<'a> {
                 break;
             };
             let fault = leg.faults()[self.random.below(leg.faults().len())];
-            progress.interruptions.push(Interruption { leg, fault, stall: Duration::ZERO });
+            progress.interruptions.push(Interruption::new(leg, fault));
             self.inject(leg, fault)?;
         }
         self.wait_for_flow(progress, progress.start, [u64::MAX; 3]).map(|_| ())
     }
 
-    /// Returns the first leg that has carried its `bytes` since `before` and is still unfinished, or
-    /// `None` once both nodes show the file as complete.
+    /// Returns the first leg that has carried its `bytes` since `before` and is still unfinished,
+    /// or `None` once both nodes show the file as complete.
     fn wait_for_flow(
         &mut self,
         progress: &Progress,

@@ -80,8 +80,8 @@ fn through_relay(
     let started = Instant::now();
     let message = files::send(sender, &setup.source())?;
     let hashing = started.elapsed();
-    // The sender first waits ten seconds for a link, which is not counted. Nor is the opening of its
-    // upload, which ends with this event.
+    // The sender first waits ten seconds for a link, which is not counted. Nor is the opening of
+    // its upload, which ends with this event.
     files::wait_for_state(sender, &message, "transferring")?;
     let started = Instant::now();
     files::wait_for_state(sender, &message, "at_relay")?;
@@ -153,7 +153,8 @@ fn start_nginx(dir: &Path) -> Result<Server, Problem> {
         "daemon off; master_process off; user root; pid nginx.pid; events {{}}\n\
          http {{\n{temporary}\naccess_log off; client_max_body_size 0;\n\
          server {{\nlisten 127.0.0.1:{HTTPS_PORT} ssl; ssl_protocols TLSv1.3;\n\
-         ssl_certificate cert.pem; ssl_certificate_key key.pem; root html; dav_methods PUT;\n}}\n}}\n"
+         ssl_certificate cert.pem; ssl_certificate_key key.pem;\n\
+         root html; dav_methods PUT;\n}}\n}}\n"
     );
     files::write(&dir.join("nginx.conf"), config)?;
     let mut command = parent_bound_command(&[nginx]);
