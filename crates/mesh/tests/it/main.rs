@@ -14,6 +14,7 @@ mod conversation;
 mod delivery;
 mod discovery;
 mod distance;
+mod files;
 mod gossip;
 mod handover;
 mod holding;

@@ -17,8 +17,8 @@ use tortalk_store::{Store, StoreError};
 use tortalk_testkit::contains_bytes;
 
 use crate::world::{
-    HOUR, carried, contact, edit, entropy, envelope, incoming, key, message_id, outgoing, person,
-    purge_key, request,
+    HOUR, carried, contact, edit, entropy, envelope, file, incoming, key, message_id, outgoing,
+    person, purge_key, request,
 };
 
 const PAGE: &str = include_str!("../../../../docs/history-at-rest.md");
@@ -27,8 +27,10 @@ const NOW: UnixMillis = UnixMillis(500_000 * HOUR);
 const TIMES: Range<i64> = 1_700_000_000_000..1_900_000_000_000;
 
 /// The columns that a key change keeps although they differ between profiles: the hashes of ids,
-/// which have their own key, and the nonces.
-const UNCHANGED: [(&str, &str); 6] = [
+/// which have their own key, the nonces, and the names of files.
+const UNCHANGED: [(&str, &str); 8] = [
+    ("attachment", "name"),
+    ("attachment", "tag"),
     ("message_id", "tag"),
     ("waiting_action", "target"),
     ("declined", "tag"),
@@ -86,6 +88,7 @@ fn fill(path: &Path, key: ProfileKey) -> Store {
         Write::StartTimer { message_id: message_id(6), at: NOW },
         Write::PutAction { action: Box::new(waiting), targets: vec![message_id(8)] },
         Write::ApplyOwnAction { action: message_id(1), target: message_id(3) },
+        Write::PutIncoming(Box::new(incoming(9, 1, file(1)))),
         Write::SetPlacement { contact: peer, placement: Placement::Pinned },
     ];
     store.apply(&writes).expect("the writes apply");

@@ -1,6 +1,7 @@
 //! Tests of the store on real files: comparison with an oracle, and confidentiality at rest.
 
 mod actions;
+mod attachments;
 mod columns;
 mod damage;
 mod deletion;

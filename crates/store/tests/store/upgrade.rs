@@ -14,8 +14,8 @@ use tortalk_testkit::contains_bytes;
 
 use crate::schema4::{numbers, seal, to_schema_4};
 use crate::world::{
-    World, entropy, envelope, files_of, incoming, key, message_id, numbered_id, outgoing, person,
-    purge_key,
+    World, entropy, envelope, file, files_of, incoming, key, message_id, numbered_id, outgoing,
+    person, purge_key,
 };
 
 /// More than two batches of the conversion.
@@ -199,4 +199,33 @@ fn bodies_that_were_unknown_are_displayed_or_stay_unsupported() {
     assert_eq!(contents, [text, Content::Unsupported]);
     world.write(&[Write::CorrectTimers { by: Duration::ZERO, now: UnixMillis(1_000) }]);
     assert_eq!(world.store.next_expiry(), Ok(Some(UnixMillis(61_000))));
+}
+
+// req: VER-03
+#[test]
+fn a_manifest_that_was_unknown_is_displayed_and_gets_a_record_when_it_is_claimed() {
+    let stored = |n, bytes| {
+        let body = Body::Unknown { body_type: BodyType(0x7f00), bytes };
+        Write::PutIncoming(Box::new(incoming(n, 0, body)))
+    };
+    let writes = [stored(1, file(1).to_bytes().expect("valid")), stored(2, vec![0xff])];
+    let (dir, path, connection, _) = released(&writes);
+    assign_type(&connection, 1, BodyType::FILE);
+    assign_type(&connection, 2, BodyType::FILE);
+    drop(connection);
+
+    let mut world = World { dir, store: Store::open(&path, key(), entropy()).expect("it opens") };
+    let entries = world.store.timeline(None, Rows::ALL, 9).expect("no damage");
+    let (malformed, valid) = (&entries[0], &entries[1]);
+    assert_eq!(malformed.content, Content::Unsupported);
+    assert_eq!((Some(&valid.content), &valid.attachment), (file(1).content().as_ref(), &None));
+    assert_eq!(world.store.pending_files(), Ok(Vec::new()), "it is not fetched unasked");
+
+    world.store.begin().expect("a transaction");
+    let mut claim = |id| world.store.claim_file(id).expect("a write");
+    assert_eq!(claim(&malformed.message.message_id), None);
+    let claimed = claim(&valid.message.message_id).expect("a file");
+    assert_eq!(claim(&valid.message.message_id).as_ref(), Some(&claimed));
+    world.store.commit().expect("a commit");
+    assert_eq!(world.reopen().store.pending_files(), Ok(vec![claimed.record.name]));
 }

@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicU64, Ordering};
 
 use tempfile::TempDir;
+use tortalk_files::{Contents, FileKey, Manifest};
 use tortalk_keys::RelaySecret;
 use tortalk_keys::relay::{RelayAddress, RelayHost};
 use tortalk_model::envelope::purge_hash;
@@ -126,6 +127,16 @@ pub(crate) fn react(revision: u64, emoji: &str) -> Body {
 pub(crate) fn delete() -> Body {
     let (nonce, chain_id) = (Nonce::from_bytes([0; 16]), ChainId::from_bytes([0; 8]));
     Body::Delete { nonce, chain_id, counter: 0 }
+}
+
+/// Returns the manifest of file `n`, which has one page and two chunks.
+pub(crate) fn manifest(n: u8) -> Manifest {
+    let contents = Contents::with_pages(FileKey::from_bytes([n; 32]), 100_000, vec![[n; 32]]);
+    Manifest::new(format!("timetable {n}.pdf"), contents.expect("one page"))
+}
+
+pub(crate) fn file(n: u8) -> Body {
+    Body::File(manifest(n).into())
 }
 
 /// Returns a relay address.
