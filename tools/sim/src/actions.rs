@@ -110,11 +110,22 @@ pub fn plan(seed: u64) -> Plan {
         let target = dice.chance(400).then(|| dice.next());
         incidents.push((at, Incident::Life(LifeStep { actor, contact, event, presence, target })));
     }
+    with_failures(seed, &mut dice, (route, users), incidents)
+}
+
+/// Returns the plan for these steps. In two thirds of the plans, failures are added around them.
+pub(crate) fn with_failures(
+    seed: u64,
+    dice: &mut SimRng,
+    (route, users): (Route, usize),
+    mut incidents: Vec<(Moment, Incident)>,
+) -> Plan {
+    let at = incidents.last().map_or(Moment(life::FIRST_EVENT_MS), |(at, _)| *at);
     let failures = if dice.chance(667) { dice.between(1..=8) } else { 0 };
     for _ in 0..failures {
         // Failures start around a step, when messages are under way.
         let when = dice.pick(&incidents).0.min(at) + dice.below(2 * SECOND);
-        incidents.extend(sample_failure(&mut dice, when, route, users));
+        incidents.extend(sample_failure(dice, when, route, users));
     }
     incidents.sort_by_key(|(at, _)| *at);
     let mut plan = route.plan(seed, users, incidents);
@@ -135,7 +146,7 @@ pub(crate) fn unedited(text: &str) -> &str {
 }
 
 /// Samples a life event. Those that can lose or bring back messages are more likely.
-fn sample_life_event(dice: &mut SimRng) -> LifeEvent {
+pub(crate) fn sample_life_event(dice: &mut SimRng) -> LifeEvent {
     use LifeEvent::{Add, Backup, Lost, Restore, Stolen, StolenThief, Unblock};
     let likely = [Backup, Restore, Restore, Stolen, StolenThief, Lost, Add, Unblock];
     let events = if dice.chance(500) { &likely } else { LifeEvent::value_variants() };

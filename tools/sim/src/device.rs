@@ -3,6 +3,7 @@
 mod driver;
 pub(crate) mod onions;
 mod outbox;
+mod pieces;
 mod profile;
 
 use core::net::SocketAddr;
@@ -22,6 +23,7 @@ use tortalk_mesh::{
 use tortalk_model::entropy::Entropy as _;
 use tortalk_model::{IdentityKey, InstanceId, MailboxKey, Now, UnixMillis};
 use tortalk_profile::{Argon2Cost, KeySet, MemoryKeyStore};
+use tortalk_records::StorageName;
 use tortalk_store::Store;
 
 use crate::byzantine::ByzantineCarrier;
@@ -33,6 +35,7 @@ pub(crate) use driver::is_significant;
 use driver::{CheckContext, DISK_FULL, SimDriver};
 pub(crate) use outbox::Round;
 use outbox::SimResponder;
+pub(crate) use pieces::Pieces;
 use profile::ProfileCopy;
 pub(crate) use profile::SealingKeys;
 
@@ -62,6 +65,9 @@ pub(crate) struct Device {
     /// Number of times its address has changed.
     pub(crate) lease: u8,
     pub(crate) disk: Disk,
+    pub(crate) attachments: pieces::Folder,
+    /// True if downloads do not fit. The database still works, because they leave a reserve.
+    pub(crate) is_out_of_space: bool,
     pub(crate) liar: Option<ByzantineCarrier>,
     /// True while the device is suspended.
     pub(crate) asleep: bool,
@@ -102,6 +108,8 @@ pub(crate) enum PendingCommand {
     Text { to: usize, text: String },
     /// A command whose response the world waits for.
     Awaited,
+    /// An event of the transfer with this name.
+    Transfer(StorageName),
     /// Any other command.
     Other,
 }
@@ -129,6 +137,8 @@ impl Device {
             place: person.place,
             lease: 0,
             disk: Disk::Works,
+            attachments: pieces::Folder::new(),
+            is_out_of_space: false,
             liar: person.lie.map(|lie| ByzantineCarrier::new(lie, SimRng::new(dice.next()))),
             asleep: false,
             drops_envelopes: false,
@@ -159,6 +169,7 @@ impl Device {
         (self.key_files, self.keyring) =
             create_profile(&self.path, self.now(at).wall, &mut self.dice)?;
         (self.backup, self.passphrase) = (None, None);
+        self.attachments.clear();
         Ok(())
     }
 
@@ -328,13 +339,19 @@ impl Device {
 
     /// Queues a request of the user, if the process runs.
     pub(crate) fn submit(&mut self, request: Request, asked: PendingCommand) {
+        let request = Box::new(request);
+        self.submit_input(asked, |answer| EngineInput::Request(ClientId::new(0), request, answer));
+    }
+
+    /// Queues an input that may be answered, if the process runs.
+    pub(crate) fn submit_input(
+        &mut self,
+        asked: PendingCommand,
+        input: impl FnOnce(SimResponder) -> EngineInput<SimResponder>,
+    ) {
         let Some(driver) = self.running.as_mut().map(Engine::driver_mut) else { return };
         let responder = SimResponder { asked, outbox: Rc::clone(&driver.outbox) };
-        driver.inbox.push_back(EngineInput::Request(
-            ClientId::new(0),
-            Box::new(request),
-            responder,
-        ));
+        driver.inbox.push_back(input(responder));
     }
 
     /// Runs the engine until its inbox is empty or it crashes. Returns `None` if it is off.

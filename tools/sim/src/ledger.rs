@@ -95,8 +95,10 @@ impl Ledger {
     }
 
     fn record_of(&mut self, message: &IncomingMessage, to: usize) -> Option<&mut MessageRecord> {
-        let Some(Content::Text { text, .. }) = message.body.content() else { return None };
-        let id = self.sender_id(message.message_id, &text, to);
+        let content = message.body.content();
+        let content =
+            content.filter(|one| matches!(one, Content::Text { .. } | Content::File(_)))?;
+        let id = self.sender_id(message.message_id, content.text()?, to);
         self.messages.get_mut(&id)
     }
 
@@ -163,8 +165,10 @@ impl Ledger {
     }
 
     fn record_written(&mut self, from: usize, to: usize, at: Moment, message: &OutgoingMessage) {
-        let is_text =
-            matches!(message.body_type, BodyType::TEXT | BodyType::REPLY | BodyType::TIMED);
+        let is_text = matches!(
+            message.body_type,
+            BodyType::TEXT | BodyType::REPLY | BodyType::TIMED | BodyType::FILE
+        );
         if !is_text || message.contact == NOTE_TO_SELF {
             return;
         }

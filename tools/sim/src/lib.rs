@@ -19,6 +19,7 @@
 //! - [`scenarios`]: plans in which messages have to go on as soon as a way is open
 //! - [`life`]: plans in which users change their keys, backups, relays and contacts
 //! - [`actions`]: plans in which they also reply, react, edit, delete and set timers
+//! - [`files`]: plans in which they also send files and control the transfers
 //! - [`shrink`]: smaller plans that fail likewise
 //!
 //! This crate is for checks. It never ends up in a program that people run, and
@@ -30,6 +31,7 @@ pub mod actions;
 mod byzantine;
 pub mod checks;
 mod device;
+pub mod files;
 mod ledger;
 pub mod life;
 pub mod measured;

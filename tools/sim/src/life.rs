@@ -14,6 +14,7 @@ use clap::ValueEnum;
 pub use names::ParseCaseError;
 
 use crate::actions::Action;
+use crate::files::FileAction;
 use crate::measured::quiet;
 use crate::plan::{
     Cards, CrashPoint, FinalPhase, Friends, Incident, Person, Plan, RelayLoss, WireKind,
@@ -122,6 +123,8 @@ pub enum Event {
     Life(LifeEvent),
     /// A change of a message or a conversation.
     Action(Action),
+    /// An action on a file.
+    File(FileAction),
 }
 
 /// One event with its circumstances.
@@ -142,7 +145,7 @@ pub struct LifeStep {
 
 impl LifeStep {
     pub(crate) const fn is_action(&self) -> bool {
-        matches!(self.event, Event::Action(_))
+        matches!(self.event, Event::Action(_) | Event::File(_))
     }
 }
 

@@ -5,7 +5,7 @@ use std::time::Instant;
 
 use tortalk_sim::life::{self, Case};
 use tortalk_sim::rng::SimRng;
-use tortalk_sim::{Plan, TraceRetention, actions};
+use tortalk_sim::{Plan, TraceRetention, actions, files};
 
 use crate::{Arguments, in_parallel, lock};
 
@@ -14,6 +14,7 @@ pub(crate) enum Run {
     Case(Case),
     Seed(u64),
     ActionSeed(u64),
+    FileSeed(u64),
 }
 
 impl Run {
@@ -22,6 +23,7 @@ impl Run {
             Self::Case(case) => case.plan(),
             Self::Seed(seed) => life::plan(*seed),
             Self::ActionSeed(seed) => actions::plan(*seed),
+            Self::FileSeed(seed) => files::plan(*seed),
         }
     }
 
@@ -31,6 +33,7 @@ impl Run {
             Self::Case(case) => format!("--case {case}"),
             Self::Seed(seed) => format!("--life --seed {seed}"),
             Self::ActionSeed(seed) => format!("--actions --seed {seed}"),
+            Self::FileSeed(seed) => format!("--files --seed {seed}"),
         }
     }
 }

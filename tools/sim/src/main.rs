@@ -61,13 +61,16 @@ struct Arguments {
     /// run the pairs that have an action
     #[arg(long, conflicts_with_all = ["table", "waits", "life", "case"])]
     actions: bool,
+    /// Sample file transfers from the seeds, mixed with message actions, life events and failures
+    #[arg(long, conflicts_with_all = ["mode", "actions"])]
+    files: bool,
     /// Run every ordered pair of life events, or the cases whose name contains this text
     #[arg(long, value_name = "TEXT", conflicts_with_all = ["seed", "seeds", "from"])]
     pairs: Option<Option<String>>,
     /// Run one sequence of events, such as relay/bob:new-invite:online/alice:stolen:alone
     #[arg(long, value_name = "CASE")]
     case: Option<Case>,
-    /// With --life, --actions or --pairs: run only this many, chosen by --sample-seed
+    /// With --life, --actions, --files or --pairs: run only this many, chosen by --sample-seed
     #[arg(long, value_name = "N")]
     sample: Option<usize>,
     /// Seed that chooses the sample
@@ -85,12 +88,20 @@ impl Arguments {
 
     /// Returns the single run with life events that was requested, if any.
     fn life_run(&self) -> Option<Run> {
-        let seed = self.seed.filter(|_| self.life || self.actions).map(|seed| self.run_of(seed));
+        let seed = self.seed.filter(|_| self.has_life_seeds()).map(|seed| self.run_of(seed));
         seed.or_else(|| self.case.clone().map(Run::Case))
     }
 
+    const fn has_life_seeds(&self) -> bool {
+        self.life || self.actions || self.files
+    }
+
     const fn run_of(&self, seed: u64) -> Run {
-        if self.actions { Run::ActionSeed(seed) } else { Run::Seed(seed) }
+        match (self.files, self.actions) {
+            (true, _) => Run::FileSeed(seed),
+            (_, true) => Run::ActionSeed(seed),
+            _ => Run::Seed(seed),
+        }
     }
 }
 
@@ -101,7 +112,7 @@ fn main() -> ExitCode {
         _ if arguments.table => print_metrics(arguments.seed.unwrap_or(1)),
         (None, Some(seed)) => run_one_seed(seed, &arguments),
         _ if arguments.waits.is_some() => stall_report::run_scenarios(&arguments),
-        _ if arguments.life || arguments.actions || arguments.pairs.is_some() => {
+        _ if arguments.has_life_seeds() || arguments.pairs.is_some() => {
             life_report::run_all(&arguments)
         }
         _ => run_many_seeds(&arguments),

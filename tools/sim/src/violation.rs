@@ -50,6 +50,8 @@ pub enum Invariant {
     Erasure,
     /// A text has the timer that its writer saw, and is deleted when that ends.
     Expiry,
+    /// The transfer service has exactly the pending transfers, with their records and links.
+    Jobs,
 }
 
 impl Invariant {
@@ -72,6 +74,7 @@ impl Invariant {
             Self::Agreement => "agreement",
             Self::Erasure => "erasure",
             Self::Expiry => "expiry",
+            Self::Jobs => "jobs",
         }
     }
 }

@@ -7,6 +7,7 @@ mod links;
 mod profiles;
 mod relays;
 mod routes;
+mod transfers;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -34,6 +35,7 @@ use crate::violation::{CheckFailure, CheckResult, Invariant, Violation};
 use life::Life;
 use links::{Loss, SimLink};
 use relays::Calls;
+use transfers::{EventInTransit, Transfers};
 
 /// Maximum number of events at one instant before it counts as a livelock.
 const EVENTS_PER_INSTANT_MAX: u64 = 2_000_000;
@@ -68,6 +70,10 @@ enum SimEvent {
     RelayRequest(CallId, Box<RelayAction>),
     /// A relay's response arrives at a device.
     RelayResponse(CallId, Box<RelayInput>),
+    /// A device's transfer service runs the tasks that are due.
+    Transfers(usize),
+    /// An event of a transfer reaches the engine.
+    TransferEvent(Box<EventInTransit>),
     /// A crashed process restarts.
     Start(usize),
     /// A device resumes after a suspend of `ms` milliseconds.
@@ -99,6 +105,7 @@ pub(crate) struct World {
     net: SimRng,
     pub(crate) ledger: Ledger,
     life: Life,
+    transfers: Transfers,
     /// True if an event may have changed the available routes.
     routes_dirty: bool,
     /// Expiry of the newest key that each device has published.
@@ -154,6 +161,7 @@ impl World {
             net: SimRng::branch(plan.seed, 1),
             ledger: Ledger::default(),
             life: Life::default(),
+            transfers: Transfers::default(),
             routes_dirty: false,
             shown_keys: BTreeMap::new(),
             bytes: 0,
@@ -275,6 +283,14 @@ impl World {
                 self.deliver_relay_response(call, *input);
                 Ok(())
             }
+            SimEvent::Transfers(device) => {
+                self.step_transfers(device);
+                Ok(())
+            }
+            SimEvent::TransferEvent(event) => {
+                self.deliver_transfer_event(*event);
+                Ok(())
+            }
             SimEvent::Audit => self.audit(),
             SimEvent::Incident(number) => {
                 let incident = self.plan.incidents[number].1.clone();
@@ -335,6 +351,8 @@ impl World {
             self.record_trace(format_args!("n{device} new keyring"));
             self.routes_dirty = true;
         }
+        let has_changed =
+            activity.rounds.iter().any(|one| !one.writes.is_empty() || !one.transfers.is_empty());
         for round in activity.rounds {
             self.committed(device, &round.writes).map_err(by)?;
             self.execute(device, round).map_err(by)?;
@@ -342,6 +360,9 @@ impl World {
         match activity.crashed_for_ms {
             Some(gone_ms) => self.crash(device, gone_ms),
             None => self.schedule_deadline(device),
+        }
+        if has_changed {
+            self.check_jobs(device).map_err(by)?;
         }
         Ok(())
     }
@@ -369,6 +390,7 @@ impl World {
             self.ledger.record_commit(device, self.now, writes, whose);
         }
         self.observe_writes(device, writes)?;
+        self.observe_reports(device, writes);
         self.model_writes(device, writes)?;
         for write in writes {
             if let Write::AddEvidence {
@@ -460,6 +482,7 @@ impl World {
         let at = self.now;
         self.devices[device].start(at).map_err(|broken| broken.into_violation(at, Some(device)))?;
         self.routes_dirty = true;
+        self.start_transfers(device).map_err(|broken| broken.into_violation(at, Some(device)))?;
         self.model_start(device);
         self.wake(device)
     }

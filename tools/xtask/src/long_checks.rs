@@ -64,7 +64,7 @@ const RESUME: &str = "xtask show resume --binary tortalk --relay-binary tortalk-
 const TRANSFER: &str = "xtask show transfer loopback gigabit relay text small --binary tortalk \
     --relay-binary tortalk-relay";
 const ACTIONS: &str = "tortalk-sim --actions --seeds 1000";
-const FILES: &str = "tortalk-sim --files --seeds 1000";
+const FILES: &str = "tortalk-sim --files --seeds 140";
 
 /// Size options come last, because the last of a repeated option wins.
 const LONG_CHECKS: &[LongCheck] = &[

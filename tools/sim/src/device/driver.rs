@@ -8,6 +8,7 @@ use std::sync::Arc;
 
 use tortalk_api::event::EventLine;
 use tortalk_api::protocol::{RequestError, Response};
+use tortalk_engine::files::TransferUpdate;
 use tortalk_engine::{Core, Driver, EngineInput, Host};
 use tortalk_keys::acquaintance::Acquaintances;
 use tortalk_mesh::{Access, Dial, LinkAction, LinkId, OnionDial, Ready, RelayAction, Write};
@@ -165,6 +166,10 @@ impl Driver for SimDriver {
 
     fn send_beacon(&mut self) {
         self.outbox.borrow_mut().record(|round| round.beacon = true);
+    }
+
+    fn update_transfers(&mut self, updates: Vec<TransferUpdate>) {
+        self.outbox.borrow_mut().record(|round| round.transfers.extend(updates));
     }
 
     fn emit(&mut self, line: EventLine) {

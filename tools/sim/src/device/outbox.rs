@@ -6,6 +6,7 @@ use std::rc::Rc;
 use tortalk_api::event::NodeEvent;
 use tortalk_api::protocol::{RequestError, Response};
 use tortalk_engine::Responder;
+use tortalk_engine::files::TransferUpdate;
 use tortalk_mesh::{Access, Dial, LinkAction, OnionDial, RelayAction, Write};
 
 use super::PendingCommand;
@@ -17,6 +18,7 @@ pub(crate) struct Round {
     pub(crate) writes: Vec<Write>,
     pub(crate) answers: Vec<(PendingCommand, Result<Response, RequestError>)>,
     pub(crate) events: Vec<NodeEvent>,
+    pub(crate) transfers: Vec<TransferUpdate>,
     pub(crate) links: Vec<LinkAction>,
     /// All relay connections end before `relays` applies.
     pub(crate) disconnects_relays: bool,

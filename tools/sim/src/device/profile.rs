@@ -14,6 +14,7 @@ use tortalk_profile::{
 };
 use tortalk_store::Store;
 
+use super::pieces::Folder;
 use super::{Device, Disk, internal_error};
 use crate::rng::SimRng;
 use crate::violation::{CheckFailure, CheckResult};
@@ -29,6 +30,7 @@ const STORE_FILE: &str = "store.sqlite";
 #[derive(Clone)]
 pub(crate) struct ProfileCopy {
     store: PathBuf,
+    attachments: Folder,
     key_files: MemoryKeyStore,
     passphrase: Option<String>,
     relays: Vec<RelayAddress>,
@@ -50,6 +52,7 @@ impl Device {
         copy_database(&self.path, &store).map_err(|e| internal_error(&e))?;
         Ok(ProfileCopy {
             store,
+            attachments: self.attachments.clone(),
             key_files: MemoryKeyStore::clone(&self.key_files),
             passphrase: self.passphrase.clone(),
             relays: self.relays.clone(),
@@ -62,6 +65,7 @@ impl Device {
         copy_database(&copy.store, &self.path).map_err(|e| internal_error(&e))?;
         (self.key_files, self.passphrase) = (Arc::new(copy.key_files), copy.passphrase);
         (self.relays, self.visibility) = (copy.relays, copy.visibility);
+        self.attachments = copy.attachments;
         self.location += 1;
         Ok(())
     }

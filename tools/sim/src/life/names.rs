@@ -7,6 +7,7 @@ use clap::ValueEnum;
 
 use super::{Case, Event, LifeEvent, LifeStep};
 use crate::actions::Action;
+use crate::files::FileAction;
 
 #[derive(Clone, Copy, ValueEnum)]
 enum Actor {
@@ -39,6 +40,7 @@ impl fmt::Display for Case {
             let event = match step.event {
                 Event::Life(event) => name(&event),
                 Event::Action(action) => name(&action),
+                Event::File(action) => name(&action),
             };
             write!(f, "/{}:{event}:{}", name(&actor), name(&step.presence))?;
         }
@@ -67,9 +69,10 @@ fn parse_step(text: &str) -> Result<LifeStep, ParseCaseError> {
 
 fn parse_event(word: &str) -> Result<Event, ParseCaseError> {
     let event = parse_word(word).map(Event::Life).or_else(|_| parse_word(word).map(Event::Action));
+    let event = event.or_else(|_| parse_word(word).map(Event::File));
     event.map_err(|_| ParseCaseError::Word {
         word: word.to_owned(),
-        expected: format!("{}, {}", names::<LifeEvent>(), names::<Action>()),
+        expected: [names::<LifeEvent>(), names::<Action>(), names::<FileAction>()].join(", "),
     })
 }
 

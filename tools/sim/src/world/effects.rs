@@ -17,6 +17,7 @@ impl World {
         if round.disk_was_full {
             self.record_trace(format_args!("n{device} disk full"));
         }
+        self.update_transfers(device, round.transfers)?;
         for (asked, result) in round.answers {
             self.answered(device, asked, result)?;
         }
@@ -24,6 +25,7 @@ impl World {
         for event in round.events.iter().filter(|_| !is_thief) {
             self.show(device, event)?;
             self.observe_event(device, event)?;
+            self.check_file_event(device, event)?;
             self.check_no_removed_text(device, event)?;
         }
         let mut links = round.links;
@@ -70,6 +72,9 @@ impl World {
                 }
             }
             (result, PendingCommand::Awaited) => self.life.response = Some(result),
+            (result, PendingCommand::Transfer(name)) => {
+                self.on_event_answered(device, name, result.is_ok());
+            }
             (Err(error), _) => self.record_trace(format_args!("n{device} may not: {error}")),
             _ => {}
         }

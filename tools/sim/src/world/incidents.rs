@@ -145,6 +145,7 @@ impl World {
         self.relays[relay]
             .lose(what, now.wall())
             .map_err(|broken| broken.into_violation(now, None))?;
+        self.lose_blobs(relay);
         self.drop_relay_clients(relay);
         Ok(())
     }

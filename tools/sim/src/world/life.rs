@@ -109,6 +109,9 @@ impl World {
         if self.plan.incidents.iter().any(|(_, incident)| is_action(incident)) {
             self.life.model = Model::new(self.devices.len());
         }
+        self.transfers.is_active = self.plan.incidents.iter().any(|(_, incident)| {
+            matches!(incident, Incident::Life(LifeStep { event: Event::File(_), .. }))
+        });
         self.introduce_users()?;
         let mut steps = Vec::new();
         for (number, (at, incident)) in self.plan.incidents.iter().enumerate() {
@@ -126,7 +129,8 @@ impl World {
         }
         self.run_until(self.plan.heal_at.max(self.now + PAUSE_MS))?;
         self.reunite(route)?;
-        self.check_conversations()
+        self.check_conversations()?;
+        self.check_transfers()
     }
 
     /// Runs the remaining incidents, and drops the crashes that still wait for a commit.
@@ -178,6 +182,10 @@ impl World {
                 self.ensure_running(user)?;
             }
         }
+        if step.is_action() {
+            // Without a pause, it can overtake or cross the previous action.
+            self.run_until(self.now + if self.presence() == before { 1 } else { PAUSE_MS })?;
+        }
         match step.event {
             Event::Life(event) => {
                 self.pause()?;
@@ -187,11 +195,8 @@ impl World {
                 self.write_round()?;
                 self.check_views_under_way()
             }
-            Event::Action(action) => {
-                // Without a pause, it can overtake or cross the previous action.
-                self.run_until(self.now + if self.presence() == before { 1 } else { PAUSE_MS })?;
-                self.act(step, action)
-            }
+            Event::Action(action) => self.act(step, action),
+            Event::File(action) => self.act_on_file(step, action),
         }
     }
 
@@ -319,17 +324,25 @@ impl World {
         if !UNTRACED_REQUESTS.contains(&verb) {
             self.record_trace(format_args!("n{device} runs {verb}"));
         }
-        // A pending crash waits for a later commit, so that the user knows what has happened.
-        let crash = self.devices[device].crash.take();
         self.devices[device].submit(request, PendingCommand::Awaited);
-        self.wake(device)?;
-        self.devices[device].crash = crash;
-        let seen = match self.life.response.take() {
+        let seen = match self.await_response(device)? {
             Some(Ok(response)) => return Ok(response),
             Some(Err(error)) => format!("{verb} is refused: {error}"),
             None => format!("{verb} is not answered"),
         };
         Err(self.violation(device, Invariant::Liveness, seen))
+    }
+
+    /// Runs a device's engine, and returns the response to an awaited command.
+    fn await_response(
+        &mut self,
+        device: usize,
+    ) -> Result<Option<Result<Response, RequestError>>, Violation> {
+        // A pending crash waits for a later commit, so that the user knows what has happened.
+        let crash = self.devices[device].crash.take();
+        self.wake(device)?;
+        self.devices[device].crash = crash;
+        Ok(self.life.response.take())
     }
 
     fn ensure_running(&mut self, device: usize) -> Result<(), Violation> {

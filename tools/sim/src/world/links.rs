@@ -693,6 +693,14 @@ impl World {
         })
     }
 
+    /// Returns the device at the other end of a link, if packets pass in both directions.
+    pub(super) fn responsive_peer(&self, device: usize, link: LinkId) -> Option<usize> {
+        let cable = self.cables.get(&link.0)?;
+        let other = &cable.ends[1 - self.side_of(device, link.0)?];
+        let is_open = cable.ways.iter().all(|way| way.blocked.is_none());
+        (is_open && other.up && !other.gone).then_some(other.device)
+    }
+
     fn side_of(&self, device: usize, id: u64) -> Option<usize> {
         let ends = &self.cables.get(&id)?.ends;
         ends.iter().position(|end| end.device == device && !end.gone)

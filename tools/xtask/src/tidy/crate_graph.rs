@@ -100,6 +100,8 @@ const ALLOWED_DEPENDENCIES: &[(&str, &[&str])] = &[
             "engine",
             "profile",
             "sqlite",
+            "files",
+            "records",
         ],
     ),
     ("client", &["node", "media"]),

@@ -2,10 +2,11 @@
 //!
 //! It knows what the users did and in which order, and nothing about revisions, tombstones or
 //! resending. `actions` performs the actions, `observer` follows the nodes' commits and events, and
-//! `checks` compares the model with the responses to the users' requests.
+//! `checks` compares the model with the responses to the users' requests. `files` adds attachments.
 
 mod actions;
 mod checks;
+mod files;
 mod observer;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -40,6 +41,7 @@ struct Message {
     /// The recipient, or `from` for a note to self.
     to: usize,
     text: String,
+    file: Option<files::File>,
     reply_to: Option<String>,
     /// The timer that its writer saw, in seconds.
     lifetime: Option<u32>,

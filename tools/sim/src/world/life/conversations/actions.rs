@@ -12,7 +12,7 @@ use crate::life::LifeStep;
 use crate::violation::Violation;
 use crate::world::World;
 
-const TIMER_ON_S: u32 = 120;
+pub(super) const TIMER_ON_S: u32 = 120;
 const TIMER_CHANGED_S: u32 = 30;
 /// The timers that both sides set at once. The shorter one is last, because it wins (ACT-16).
 const TIMERS_AT_ONCE_S: [u32; 2] = [2_419_200, 300];
@@ -32,7 +32,7 @@ impl Shown {
         found.map(|reaction| reaction.emoji.as_str())
     }
 
-    fn id(&self) -> String {
+    pub(super) fn id(&self) -> String {
         self.item.message.message_id.clone()
     }
 }
@@ -165,7 +165,7 @@ impl World {
         candidates.retain(|Shown { item, .. }| {
             let message = &item.message;
             (message.identity == line.identity && message.direction == direction)
-                && (is_local || item.kind == ContentKind::Text)
+                && (is_local || item.kind == ContentKind::Text || (item.file.is_some() && !is_edit))
                 && !(is_edit && message.delivery_state() == Some(DeliveryState::Cancelled))
         });
         let Some(target) = self.choose(step, &candidates) else { return Ok(()) };
@@ -225,7 +225,7 @@ impl World {
     }
 
     /// Chooses a target among messages that are ordered newest first.
-    fn choose(&mut self, step: LifeStep, candidates: &[Shown]) -> Option<Shown> {
+    pub(super) fn choose(&mut self, step: LifeStep, candidates: &[Shown]) -> Option<Shown> {
         let targets = &mut self.life.model.targets;
         let find = |name: &String| candidates.iter().find(|shown| shown.name == *name);
         let chosen = match step.target {
@@ -254,6 +254,7 @@ impl World {
             item.message.text.as_deref().map(unedited) == Some(name)
                 && !messages.contains_key(&forwarded(name))
                 && messages[name].to != contact
+                && item.file.is_none()
         });
         let Some(source) = self.choose(step, &candidates) else { return Ok(()) };
         let name = forwarded(&source.name);
@@ -263,7 +264,12 @@ impl World {
         self.command(actor, Request::Forward { id: source.id(), to }).map(drop)
     }
 
-    fn set_timer(&mut self, user: usize, contact: usize, seconds: u32) -> Result<(), Violation> {
+    pub(super) fn set_timer(
+        &mut self,
+        user: usize,
+        contact: usize,
+        seconds: u32,
+    ) -> Result<(), Violation> {
         self.ensure_running(user)?;
         let Some(line) = self.conversation(user, contact)? else { return Ok(()) };
         if line.actions != ActionSupport::Available || line.timer_s == seconds {

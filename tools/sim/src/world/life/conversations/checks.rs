@@ -74,6 +74,8 @@ impl World {
             let texts = self.texts_shown(user)?;
             let view = View { model: &self.life.model, user, texts: &texts, delivery };
             view.check(self.now).map_err(|e| e.into_violation(self.now, Some(user)))?;
+            let files = self.check_files_shown(user, &texts);
+            files.map_err(|e| e.into_violation(self.now, Some(user)))?;
             for request in [Request::Conversations, Request::Chats] {
                 self.query(user, request)?;
             }

@@ -1,0 +1,59 @@
+//! A model of the relays' blob service.
+
+use std::collections::BTreeSet;
+
+use tortalk_model::{FileId, RelayKey};
+
+use super::Task;
+use crate::time::{DAY, MINUTE, Moment, SECOND};
+use crate::world::World;
+
+/// The lifetime that a sender asks for.
+const LIFETIME_MS: u64 = 14 * DAY;
+/// The lifetimes that a relay grants. The short ones make blobs expire within a run.
+const GRANTED_MS: [u64; 4] = [30 * SECOND, 2 * MINUTE, LIFETIME_MS, LIFETIME_MS];
+
+pub(super) struct Blob {
+    relay: RelayKey,
+    file_id: FileId,
+    pub(super) pieces: BTreeSet<u32>,
+    pub(super) expires: Moment,
+}
+
+impl World {
+    /// Deletes the blobs of a relay that has lost its data.
+    pub(in crate::world) fn lose_blobs(&mut self, relay: usize) {
+        let key = self.relays[relay].key();
+        self.transfers.blobs.retain(|_, blob| blob.relay != key);
+    }
+
+    /// Returns a relay's number if the task can reach it.
+    pub(super) fn reachable_relay(&self, task: &Task, key: RelayKey) -> Option<usize> {
+        self.devices[task.device].network()?;
+        self.relays.iter().position(|relay| relay.key() == key && relay.is_up)
+    }
+
+    /// Returns a blob unless it is missing or has expired.
+    pub(super) fn blob(&mut self, id: &[u8; 32]) -> Option<&mut Blob> {
+        self.transfers.blobs.get_mut(id).filter(|blob| self.now < blob.expires)
+    }
+
+    /// Creates the blob for a task's file unless it exists, and returns its id.
+    pub(super) fn open_blob(&mut self, task: &Task, relay: RelayKey) -> [u8; 32] {
+        let id = *task.job.contents.key().write_token(&relay, &task.job.record.salt);
+        if self.blob(&id).is_none() {
+            let granted = *self.net.pick(&GRANTED_MS);
+            let expires = self.now + if self.transfers.is_calm { LIFETIME_MS } else { granted };
+            let (file_id, pieces) = (task.job.contents.file_id(), BTreeSet::new());
+            self.transfers.blobs.insert(id, Blob { relay, file_id, pieces, expires });
+        }
+        id
+    }
+
+    pub(super) fn drop_blob(&mut self, task: &Task, relay: RelayKey) {
+        if self.reachable_relay(task, relay).is_some() {
+            let file_id = task.job.contents.file_id();
+            self.transfers.blobs.retain(|_, blob| (blob.relay, blob.file_id) != (relay, file_id));
+        }
+    }
+}

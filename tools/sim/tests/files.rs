@@ -1,0 +1,68 @@
+//! File transfers end in true and matching states: a few seeds, and each action on either side.
+
+use clap::ValueEnum as _;
+use tortalk_sim::files::{self, FileAction};
+use tortalk_sim::life::Case;
+use tortalk_sim::{Plan, TraceRetention};
+
+/// Returns the trace of a run that passes.
+#[track_caller]
+fn assert_passes(options: &str, plan: &Plan) -> String {
+    let outcome = tortalk_sim::run(plan, TraceRetention::Whole);
+    if let Some(violation) = outcome.violation {
+        panic!("cargo xtask sim {options} --trace\n  {violation}");
+    }
+    outcome.trace.expect("the whole trace is kept")
+}
+
+#[track_caller]
+fn assert_seed_passes(seed: u64) -> String {
+    assert_passes(&format!("--files --seed {seed}"), &files::plan(seed))
+}
+
+#[track_caller]
+fn assert_case_passes(name: &str) -> String {
+    let case: Case = name.parse().expect("a valid name");
+    assert_passes(&format!("--case {name}"), &case.plan())
+}
+
+#[test]
+fn the_first_seeds_pass() {
+    for seed in 1..=5 {
+        assert_seed_passes(seed);
+    }
+}
+
+// req: ATT-13, ATT-14
+#[test]
+fn a_file_arrives_on_a_link_without_an_upload_and_otherwise_through_the_relay() {
+    for (route, is_uploaded) in [("both", false), ("relay", true)] {
+        let trace = assert_case_passes(&format!("{route}/alice:send-file:online"));
+        assert!(trace.contains("is complete"), "{route}");
+        assert_eq!(trace.contains("is uploaded"), is_uploaded, "{route}");
+    }
+}
+
+#[test]
+fn each_action_on_either_side_meets_a_file_at_the_relay() {
+    for action in FileAction::value_variants() {
+        let name = action.to_possible_value().expect("no variant is skipped");
+        for actor in ["alice", "bob"] {
+            let step = format!("{actor}:{}:online", name.get_name());
+            assert_case_passes(&format!("relay/alice:send-large:online/{step}"));
+        }
+    }
+}
+
+// req: ATT-09
+#[test]
+fn deleting_a_message_erases_its_pieces() {
+    for step in ["alice:delete-own", "alice:retract", "bob:delete-theirs", "bob:clear"] {
+        assert_case_passes(&format!("link/alice:send-file:online/{step}:online"));
+    }
+}
+
+#[test]
+fn a_seed_has_one_trace() {
+    assert_eq!(assert_seed_passes(1), assert_seed_passes(1));
+}
