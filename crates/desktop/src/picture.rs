@@ -71,7 +71,9 @@ impl Frames {
             end += *delay;
             position < end
         });
-        current.or(self.0.last()).map(|(frame, _)| (frame, Some(end.saturating_sub(position))))
+        current
+            .or_else(|| self.0.last())
+            .map(|(frame, _)| (frame, Some(end.saturating_sub(position))))
     }
 }
 

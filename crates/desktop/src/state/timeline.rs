@@ -90,7 +90,7 @@ impl State {
         match change {
             // The notification for a file was shown before its description arrived.
             MessageChange::Added if is_incoming && item.file.is_some() => {
-                let notification = revise(item.message.text.clone().or(Some(String::new())));
+                let notification = revise(Some(item.message.text.clone().unwrap_or_default()));
                 self.on_item_added(&who, item).into_iter().chain([notification]).collect()
             }
             MessageChange::Added => self.on_item_added(&who, item),

@@ -289,6 +289,10 @@ fn scenes() -> Vec<(&'static str, State)> {
                 state.handle_action(Action::OpenDialog(Dialog::Forward(vec!["1".into()])));
             }),
         ),
+        (
+            "remove files",
+            dialog(Dialog::RemoveFiles(bob.clone(), crate::state::files::Removal::All)),
+        ),
         ("erase", dialog(Dialog::Erase)),
         ("note to self", page(Page::Chat(PersonId::note_to_self()))),
         (

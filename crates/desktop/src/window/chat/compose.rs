@@ -217,7 +217,8 @@ pub(super) fn show(
         return Sent::No;
     }
 
-    let ready = outbox::is_ready(talk, &text).unwrap_or(!text.trim().is_empty() && over == 0);
+    let ready =
+        outbox::is_ready(talk, &text).unwrap_or_else(|| !text.trim().is_empty() && over == 0);
     let button = send_button(ui, pos2(side.end(place, 24.0).x, place.bottom() - 22.0), talk, ready);
     if (enter || button.clicked()) && ready {
         response.request_focus();

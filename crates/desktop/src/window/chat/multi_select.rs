@@ -59,7 +59,7 @@ pub(super) fn rows(
                 Role::CheckBox,
                 true,
                 is_on,
-                file.as_deref().unwrap_or(text.galley.text()),
+                file.as_deref().unwrap_or_else(|| text.galley.text()),
             )
         });
         if is_on {

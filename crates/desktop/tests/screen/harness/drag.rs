@@ -40,7 +40,7 @@ impl Drag {
         drag.x11.set_selection_owner(source, selection, CURRENT_TIME).expect("it is sent");
         drag.send("XdndEnter", [XDND_VERSION << 24, drag.atom("text/uri-list"), NONE, NONE]);
         let (x, y) = app.geometry().center();
-        let position = (x << 16 | y).unsigned_abs();
+        let position = ((x << 16) | y).unsigned_abs();
         drag.send("XdndPosition", [0, position, CURRENT_TIME, drag.atom("XdndActionCopy")]);
         wait_until("the app to ask for the files", || {
             matches!(drag.serve(), Some(Event::SelectionRequest(_)))

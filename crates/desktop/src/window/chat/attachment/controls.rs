@@ -117,8 +117,9 @@ pub(in crate::window::chat) fn saved_status(
     let words = talk.scene.words;
     Some(match &talk.scene.state.files.saved.get(message.id())?.path {
         Some(path) => {
-            let folder =
-                path.parent().map(|folder| folder.file_name().unwrap_or(folder.as_os_str()));
+            let folder = path
+                .parent()
+                .map(|folder| folder.file_name().unwrap_or_else(|| folder.as_os_str()));
             crate::tr!(
                 words,
                 "files-saved",
