@@ -95,7 +95,8 @@ impl Source {
         let container = serde_options(&item.attrs);
         for variant in &item.variants {
             let mut options = serde_options(&variant.attrs);
-            if options.contains_key("other") {
+            // `FileKind::File` is a real value that unknown ones fall back to.
+            if options.contains_key("other") && variant.ident == "Other" {
                 continue;
             }
             let value = options.remove("rename").unwrap_or_else(|| {
