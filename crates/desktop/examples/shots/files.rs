@@ -19,7 +19,7 @@ pub(crate) fn timeline() -> Vec<TimelineItem> {
             json!({ "kind": "picture", "width": 1600, "height": 900 }),
         ),
         ("", Some("read"), json!({ "kind": "voice", "duration_ms": 42_000, "has_preview": true })),
-        ("", Some("read"), json!({ "name": "Registration form.pdf", "stored_bytes": MIB })),
+        ("", Some("read"), json!({ "name": "Registration form.pdf" })),
         (
             "",
             None,
@@ -36,7 +36,7 @@ pub(crate) fn timeline() -> Vec<TimelineItem> {
         let mut file = json!({
             "name": "", "size": MIB, "kind": "file", "media_type": "", "width": 0, "height": 0,
             "duration_ms": 0, "has_preview": false, "state": "complete", "done": MIB,
-            "readable": true, "stored_bytes": 0,
+            "readable": true, "stored_bytes": MIB,
         });
         let Value::Object(fields) = fields else { continue };
         fields.into_iter().for_each(|(key, value)| file[key] = value);

@@ -41,7 +41,7 @@ fn dropped_files_are_attached_in_a_chat_and_scanned_elsewhere() {
     app.type_text("Both\n");
     assert!(bob.wait_for_file("city map.pdf").1 == vec![7; 300_000]);
     assert_eq!(bob.wait_for_file("form.txt").1, b"Name:");
-    bob.wait_for_message("Both");
+    app.wait_for("You: city map.pdf · Both");
 }
 
 #[test]
@@ -83,6 +83,7 @@ fn a_picture_and_copied_files_are_pasted_but_a_path_stays_text() {
 #[ignore = "slow: real windows"]
 fn a_received_file_notifies_and_is_saved_but_never_opened() {
     let desktop = Desktop::new();
+    desktop.set_prefs("notifications = \"all\"\n");
     let notifications = desktop.notifications();
     let alice = desktop.profile("Alice");
     let bob = alice.add_contact("Bob");
