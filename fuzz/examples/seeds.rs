@@ -9,7 +9,7 @@ use std::{env, fs, io};
 use data_encoding::HEXLOWER;
 use prost::Message as _;
 use serde_json::Value;
-use tortalk_fuzz::{TARGETS, backup_seeds, conversations};
+use tortalk_fuzz::{TARGETS, backup_seeds, conversations, frame_types};
 use tortalk_keys::IdentitySecret;
 use tortalk_model::envelope::purge_hash;
 use tortalk_model::{Envelope, EnvelopeHeader, MailboxKey, PurgeKey, UnixMillis};
@@ -37,6 +37,7 @@ fn main() -> io::Result<()> {
     let mut seeds = Seeds { folder, written: 0 };
     seeds.wire()?;
     seeds.messages()?;
+    seeds.files()?;
     seeds.people()?;
     seeds.relays()?;
     seeds.local()?;
@@ -75,7 +76,7 @@ impl Seeds {
             self.add("records", &[&[255], &stream])?;
             let Some((head, body)) = stream.split_first_chunk::<6>() else { continue };
             let kind = FrameType(u16::from_be_bytes([head[4], head[5]]));
-            if let Some(at) = FrameType::ALL.iter().position(|(known, _)| *known == kind) {
+            if let Some(at) = frame_types().iter().position(|known| *known == kind) {
                 self.add("frame_body", &[&[at as u8], body])?;
             }
         }
@@ -109,6 +110,40 @@ impl Seeds {
             self.add("sealed", &[&sealed(plain)])?;
         }
         Ok(())
+    }
+
+    fn files(&mut self) -> io::Result<()> {
+        let padded = |vector: &Value, name: &str| {
+            [hex(&vector[name]), vec![0; vector["zeros"].as_u64().unwrap_or(0) as usize]].concat()
+        };
+        for vector in vectors("attachments") {
+            let bytes = padded(&vector, "bytes");
+            match vector["body_type"].as_u64() {
+                Some(16) => self.add("manifest", &[&bytes])?,
+                Some(9) => self.add("file_report", &[&bytes])?,
+                Some(kind) => self.add("body", &[&(kind as u16).to_be_bytes(), &bytes])?,
+                None => {}
+            }
+        }
+        for vector in vectors("file-frame") {
+            let stream = padded(&vector, "stream");
+            self.add("records", &[&[255], &stream, &stream])?;
+            let kind = FrameType(u16::from_be_bytes([stream[4], stream[5]]));
+            if let Some(at) = frame_types().iter().position(|known| *known == kind) {
+                self.add("frame_body", &[&[at as u8], &stream[6..]])?;
+            }
+        }
+        // Two requests and their answers; then a repeated piece.
+        self.add("file_requests", &[&[0, 4, 2, 3, 0, 200, 1, 4, 0, 1, 5, 0, 4, 0, 0, 5, 0, 0]])?;
+        self.add("file_requests", &[&[0, 4, 2, 1, 4, 0, 1, 4, 0]])?;
+        let long = format!("{} .tar.gz", "ä".repeat(120));
+        for name in ["../.a\u{202e}fdp.exe. ", "C:\\nul .txt", "com¹", "a \u{2800}\t.b", &long] {
+            self.add("file_name", &[name.as_bytes()])?;
+        }
+        // An attachment's row with a path, an upload and one report.
+        let report = [&[1, 0, 0, 0, 41][..], &[7; 40], &[8]].concat();
+        let head = [&[17, 1, 1][..], &100_000_u64.to_be_bytes(), &[0; 49], &[2]].concat();
+        self.add("row", &[&head, &[1, 0, 0, 0, 1, b'a'], &[0; 4], &[1; 17], &report, &[0]])
     }
 
     fn people(&mut self) -> io::Result<()> {

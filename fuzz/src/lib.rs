@@ -14,6 +14,7 @@ compile_error!("cfg(fuzzing) is missing: start `cargo xtask fuzz`, which sets it
 
 mod backup;
 mod blobs;
+mod files;
 mod keys;
 mod link;
 mod local;
@@ -28,8 +29,9 @@ mod world;
 
 pub use backup::{backup, backup_seeds};
 pub use blobs::{message as blob_message, preface, record as blob_record};
+pub use files::{file_name, file_report, manifest};
 pub use keys::{authority, card, card_drop, invite, invite_text, recovery};
-pub use link::{conversations, link, records, versions};
+pub use link::{conversations, file_requests, link, records, versions};
 pub use local::{control, row, settings, socks_reply, tor_control};
 pub use media::media;
 pub use mesh::{actions as mesh_actions, events as mesh_events};
@@ -37,7 +39,7 @@ pub use pasted::{bridges, code_text};
 pub use relay::{circuit, request as rpc_request, response as rpc_response};
 pub use rules::rules as relay_rules;
 pub use seal::{body, envelope, opened, sealed, stored_message};
-pub use wire::{beacon, frame, frame_body};
+pub use wire::{beacon, frame, frame_body, frame_types};
 pub use world::world as mesh_world;
 
 /// A target's name and function.
@@ -49,12 +51,16 @@ pub const TARGETS: &[Target] = &[
     ("versions", versions),
     ("link", link),
     ("records", records),
+    ("file_requests", file_requests),
     ("frame", frame),
     ("frame_body", frame_body),
     ("envelope", envelope),
     ("sealed", sealed),
     ("opened", opened),
     ("body", body),
+    ("manifest", manifest),
+    ("file_report", file_report),
+    ("file_name", file_name),
     ("stored_message", stored_message),
     ("card", card),
     ("card_drop", card_drop),

@@ -1,14 +1,16 @@
 //! Links: the handshake and the records after it.
 
+use std::collections::VecDeque;
 use std::sync::Arc;
 
 use tortalk_keys::IdentitySecret;
 use tortalk_keys::fuzzing::with_any_signature;
 use tortalk_link::{Link, LinkEvent, LinkSelf};
 use tortalk_model::entropy::Entropy;
+use tortalk_model::limits::files::{OUTSTANDING_PIECES_MAX, PIECE_BYTES};
 use tortalk_model::limits::{AUTH_TIMEOUT, UNAUTHENTICATED_BYTES_MAX, VERSIONS_MAX};
-use tortalk_model::{DeviceId, InstanceId, MonoMillis};
-use tortalk_wire::Frame;
+use tortalk_model::{DeviceId, FileId, InstanceId, MonoMillis};
+use tortalk_wire::{FileFrame, FileStopReason, FileWant, Frame};
 
 use crate::wire;
 
@@ -68,9 +70,7 @@ pub fn records(bytes: &[u8]) {
     let mut heard = Vec::new();
     let mut ended = false;
     for piece in plain.chunks(usize::from(cut) * 64 + 1) {
-        // A record is a length, the plaintext and a tag that is not checked under fuzzing.
-        let length = u16::try_from(piece.len() + 16).expect("a short piece").to_be_bytes();
-        ended = us.receive(&[&length, piece, &[0; 16]].concat(), now).is_err();
+        ended = us.receive(&record(piece), now).is_err();
         while let Some(event) = us.next_event() {
             match event {
                 LinkEvent::Frame(frame) => heard.push(frame),
@@ -85,14 +85,67 @@ pub fn records(bytes: &[u8]) {
     they.receive(&said, now).expect("what we say is always right");
     let (frames, error) = wire::decode(&[plain]);
     let own = |frame: &Frame| matches!(frame, Frame::Ping(_) | Frame::Pong(_));
-    let ends = |frame: &Frame| matches!(frame, Frame::Bye(_) | Frame::Auth(_));
-    let until = frames.iter().position(ends).map_or(frames.len(), |at| at + 1);
-    let mut expected: Vec<Frame> = frames[..until].to_vec();
-    let second_auth = matches!(expected.last(), Some(Frame::Auth(_)));
-    expected.retain(|frame| !own(frame) && !matches!(frame, Frame::Auth(_)));
+    // We have requested nothing, and answer nothing.
+    let mut outstanding = 0;
+    let violation = frames.iter().position(|frame| match frame {
+        Frame::File(FileFrame::Want(want)) => {
+            outstanding += want.pieces().len();
+            outstanding > OUTSTANDING_PIECES_MAX as usize
+        }
+        other => matches!(other, Frame::Auth(_) | Frame::File(_)),
+    });
+    let valid = &frames[..violation.unwrap_or(frames.len())];
+    let bye = valid.iter().position(|frame| matches!(frame, Frame::Bye(_)));
+    let mut expected = valid[..bye.map_or(valid.len(), |at| at + 1)].to_vec();
+    expected.retain(|frame| !own(frame));
     assert_eq!(heard, expected);
-    let bye = matches!(expected.last(), Some(Frame::Bye(_)));
-    assert!(ended || bye || (error.is_none() && !second_auth), "a fault was passed over");
+    let is_faulty = error.is_some() || violation.is_some();
+    assert!(ended || bye.is_some() || !is_faulty, "a fault was passed over");
+}
+
+/// Each three bytes are a request of ours or an answer of the peer, which are too large for
+/// [`records`] to find. Checks that exactly the next outstanding answer is accepted.
+pub fn file_requests(bytes: &[u8]) {
+    let (mut us, _) = pair();
+    // One entry for each piece: the number of its request, its file and its index.
+    let mut outstanding = VecDeque::new();
+    for (request, &[kind, index, count]) in bytes.as_chunks().0.iter().take(200).enumerate() {
+        let (file_id, index) = (FileId::from_bytes([kind / 3 % 2; 32]), u32::from(index));
+        let answer = match kind % 3 {
+            0 => {
+                let room = OUTSTANDING_PIECES_MAX - outstanding.len() as u32;
+                let pieces = index..index + room.min(count.into());
+                if let Some(want) = FileWant::new(file_id, pieces.clone(), 0) {
+                    us.send(&FileFrame::Want(want).into());
+                    outstanding.extend(pieces.map(|index| (request, file_id, index)));
+                }
+                continue;
+            }
+            1 => {
+                let data = vec![count; PIECE_BYTES].try_into().expect("a piece");
+                FileFrame::Piece { file_id, index, data }
+            }
+            _ => FileFrame::Stop { file_id, reason: FileStopReason::Unavailable },
+        };
+        let is_stop = matches!(answer, FileFrame::Stop { .. });
+        let next = outstanding
+            .pop_front()
+            .filter(|next| next.1 == file_id && (is_stop || next.2 == index));
+        let answer = Frame::File(answer);
+        let records = answer.encode().chunks(60_000).map(record).collect::<Vec<_>>().concat();
+        let result = us.receive(&records, MonoMillis(0));
+        let Some((answered, ..)) = next else {
+            return assert!(result.is_err() && us.next_event().is_none(), "it was not requested");
+        };
+        assert!(matches!(us.next_event(), Some(LinkEvent::Frame(frame)) if frame == answer));
+        outstanding.retain(|(request, ..)| !is_stop || *request != answered);
+    }
+}
+
+/// A record is a length, the plaintext and a tag that is not checked under fuzzing.
+fn record(plain: &[u8]) -> Vec<u8> {
+    let length = u16::try_from(plain.len() + 16).expect("a short piece").to_be_bytes();
+    [&length, plain, &[0; 16]].concat()
 }
 
 /// Returns two endpoints that have completed the handshake.

@@ -121,7 +121,10 @@ pub fn body(bytes: &[u8]) {
         }
         Body::Timed { seconds, inner } => {
             assert!(is_lifetime(*seconds));
-            assert!(matches!(**inner, Body::Text(_) | Body::Reply { .. } | Body::Unknown { .. }));
+            assert!(matches!(
+                **inner,
+                Body::Text(_) | Body::Reply { .. } | Body::File(_) | Body::Unknown { .. }
+            ));
             assert_eq!(body.wants_receipt(), inner.wants_receipt());
         }
         _ => {}

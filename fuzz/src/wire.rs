@@ -24,7 +24,8 @@ pub fn frame(bytes: &[u8]) {
 /// The first byte selects the type; the rest is the body.
 pub fn frame_body(bytes: &[u8]) {
     let Some((&kind, body)) = bytes.split_first() else { return };
-    let (kind, _) = FrameType::ALL[usize::from(kind) % FrameType::ALL.len()];
+    let kinds = frame_types();
+    let kind = kinds[usize::from(kind) % kinds.len()];
     let length = u32::try_from(2 + body.len()).unwrap_or(u32::MAX);
     let stream = [&length.to_be_bytes(), &kind.0.to_be_bytes()[..], body].concat();
     let (frames, error) = decode(&[&stream]);
@@ -33,6 +34,11 @@ pub fn frame_body(bytes: &[u8]) {
         assert_eq!(frame.frame_type(), kind);
         check_round_trip(frame);
     }
+}
+
+/// Returns the types among which the first byte of [`frame_body`] selects.
+pub fn frame_types() -> Vec<FrameType> {
+    FrameType::ALL.into_iter().chain(FrameType::FILES).map(|(kind, _)| kind).collect()
 }
 
 /// Decodes a stream that arrives in these pieces. Returns its frames and the error that ended it,

@@ -1,0 +1,4 @@
+//! Reports on attachments.
+#![no_main]
+
+libfuzzer_sys::fuzz_target!(|bytes: &[u8]| tortalk_fuzz::file_report(bytes));
