@@ -65,6 +65,7 @@ pub struct Backend {
     thread: Option<thread::JoinHandle<()>>,
 }
 
+#[allow(clippy::large_enum_variant, reason = "nearly every task is an effect")]
 enum Task {
     Effect(Effect),
     /// The node of the session with this number has stopped.

@@ -3,6 +3,7 @@
 
 mod conversations;
 mod driver;
+mod files;
 mod history;
 mod keys;
 mod names;

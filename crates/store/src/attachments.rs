@@ -216,7 +216,8 @@ impl Store {
         let conversation = self.intern_conversation(&message.contact)?;
         match self.db.reported_file(conversation, &report.file_id, report.state.author())? {
             Some((row, mut record)) => {
-                if record.apply_report(report) {
+                let is_news = record.apply_report(report);
+                if is_news {
                     self.update_attachment(row, &record)?;
                 }
             }

@@ -11,8 +11,8 @@
 //! - `disk`: the encrypted files in the profile, and copies outside it
 //! - `requests`: sending, saving and reading a file for a client
 //!
-//! This crate never touches the database, sends a message or opens a socket, and never logs a file's
-//! name.
+//! This crate never touches the database, sends a message or opens a socket, and never logs a
+//! file's name.
 #![forbid(unsafe_code)]
 #![deny(missing_docs)]
 

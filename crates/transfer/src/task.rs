@@ -130,7 +130,7 @@ impl Task {
         Self { context, orders, updates, shown: Progress::Waiting(FileWait::Turn) }
     }
 
-    /// Takes the latest orders. Returns true if earlier failures say nothing about the next attempt.
+    /// Takes the latest orders. Returns true if they make earlier failures irrelevant.
     pub(crate) fn refresh(&mut self) -> bool {
         let latest = self.updates.borrow_and_update().clone();
         let before = core::mem::replace(&mut self.orders, latest);

@@ -78,8 +78,8 @@ pub struct TimelineItem {
     /// When a disappearing message will be deleted; absent until its timer starts.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub expires_at: Option<u64>,
-    /// For an outgoing text or file, the time until which it can be deleted for everyone, and a text
-    /// edited.
+    /// For an outgoing text or file, the time until which it can be deleted for everyone, and a
+    /// text edited.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub changeable_until: Option<u64>,
     /// The delivery state of our reaction, edit or deletion, unless it has been delivered.

@@ -185,5 +185,7 @@ fn offer_again(record: &mut Attachment) -> ReportState {
         }
     }
     (record.status, record.upload) = (FileStatus::Active, None);
-    ReportState::Offered
+    // OFFERED would replace the address of a blob that the recipient may not have fetched yet.
+    let at_relay = record.our_state().filter(|ours| matches!(ours, ReportState::AtRelay { .. }));
+    at_relay.cloned().unwrap_or(ReportState::Offered)
 }

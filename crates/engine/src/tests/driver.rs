@@ -14,6 +14,7 @@ use tortalk_model::{MonoMillis, Now};
 use tortalk_profile::{KeySet, Profile};
 
 use super::*;
+use crate::files::TransferUpdate;
 
 /// The wall clock when a test starts.
 pub(super) const START: UnixMillis = UnixMillis(1_790_000_000_000);
@@ -25,12 +26,14 @@ pub(super) struct TestDriver {
     pub(super) inputs: VecDeque<EngineInput<TestResponder>>,
     pub(super) links: BTreeMap<LinkId, mpsc::Sender<LinkAction>>,
     pub(super) events: Vec<NodeEvent>,
+    pub(super) transfers: Vec<TransferUpdate>,
 }
 
 impl TestDriver {
-    pub(super) const fn new(profile: Profile) -> Self {
+    pub(super) fn new(profile: Profile) -> Self {
         let now = Now { wall: START, mono: MonoMillis(1_000) };
-        Self { profile, now, inputs: VecDeque::new(), links: BTreeMap::new(), events: Vec::new() }
+        let (inputs, links) = (VecDeque::new(), BTreeMap::new());
+        Self { profile, now, inputs, links, events: Vec::new(), transfers: Vec::new() }
     }
 
     pub(super) fn advance(&mut self, time: Duration) {
@@ -92,6 +95,10 @@ impl Driver for TestDriver {
     fn set_onion_access(&mut self, _: Access) {}
 
     fn send_beacon(&mut self) {}
+
+    fn update_transfers(&mut self, updates: Vec<TransferUpdate>) {
+        self.transfers.extend(updates);
+    }
 
     fn emit(&mut self, line: EventLine) {
         self.events.push(line.event);

@@ -20,6 +20,9 @@ use crate::attachments;
 const ENTRY_HEADER_BYTES: u64 = 25;
 const END: u8 = 0;
 const PRESENT: u8 = 1;
+
+/// Copies this many bytes from a reader into the payload.
+type PartWriter<'a> = dyn FnMut(&mut dyn Read, u64, &Path) -> Result<(), BackupError> + 'a;
 /// The file was erased after the payload's length was fixed, so zeros take its place.
 const ERASED: u8 = 2;
 
@@ -57,10 +60,7 @@ impl AttachedFiles {
     }
 
     /// Passes the section to `write` in parts, each with the path that a read error would name.
-    pub(super) fn copy(
-        &self,
-        write: &mut dyn FnMut(&mut dyn Read, u64, &Path) -> Result<(), BackupError>,
-    ) -> Result<(), BackupError> {
+    pub(super) fn copy(&self, write: &mut PartWriter<'_>) -> Result<(), BackupError> {
         for &(name, length) in &self.files {
             let path = attachments::path(&self.dir, name);
             let (marker, content): (_, Box<dyn Read>) = match File::open(&path) {

@@ -78,9 +78,10 @@ pub(crate) fn report_fields(outcome: Outcome, report: &Report) -> Outcome {
 fn run(vector: &Vector) -> Outcome {
     match vector.str("op") {
         "body" => run_body(vector),
-        "layout" => Layout::new(vector.u64("size")).map_or(Verdict::Rule.into(), |layout| {
-            Outcome::ok().value("pages", layout.pages()).value("chunks", layout.chunks())
-        }),
+        "layout" => Layout::new(vector.u64("size")).map_or_else(
+            |_| Verdict::Rule.into(),
+            |layout| Outcome::ok().value("pages", layout.pages()).value("chunks", layout.chunks()),
+        ),
         "hashes" => run_hashes(FileKey::from_bytes(vector.array("file_key")), vector.u64("size")),
         "blob" => run_blob(vector),
         _ => run_sealed(vector),

@@ -33,7 +33,7 @@ pub(super) struct Sink {
 }
 
 impl Sink {
-    /// Opens or creates the files, and finds the pieces that were written after the last checkpoint.
+    /// Opens or creates the files, and finds the pieces written after the last checkpoint.
     pub(super) fn open(folder: &Folder, job: &FileJob) -> Result<Self, DiskError> {
         let (record, pieces) = (&job.record, job.record.layout.pieces());
         let (mut plain, mut is_renamed) = (None, false);
@@ -43,7 +43,7 @@ impl Sink {
             plain = Some(if is_renamed { File::open(path)? } else { open_part(&part)? });
         }
         let store = PieceStore::new(&job.contents, record, folder.create(record.name)?, plain);
-        // The files may be shorter than the record says: after a restore, or if the user removed one.
+        // The files may be shorter than the record says: after a restore, or if one was removed.
         let extent = store.extent()?;
         let trusted = if is_renamed { 0 } else { record.held.min(extent) };
         let mut is_held = vec![false; pieces as usize];

@@ -1,8 +1,8 @@
 //! Sizes the window of requested pieces to the path.
 //!
-//! The window is twice the bandwidth-delay product, plus an allowance for scheduling. While it limits
-//! the rate, it therefore doubles with each round trip. Once the path does, it stays, and a text
-//! waits behind no more than this.
+//! The window is twice the bandwidth-delay product, plus an allowance for scheduling. While it
+//! limits the rate, it therefore doubles with each round trip. Once the path does, it stays, and a
+//! text waits behind no more than this.
 
 use std::time::Duration;
 
@@ -40,6 +40,8 @@ impl WindowEstimator {
         if pieces >= self.window && !elapsed.is_zero() {
             let horizon = 2 * self.min_round_trip + SCHEDULING_ALLOWANCE;
             let wanted = (f64::from(pieces) * horizon.div_duration_f64(elapsed)) as u32;
+            // The round trip includes the transmission of a piece, which needs no doubling.
+            let wanted = wanted.saturating_sub(1);
             // The limit on growth keeps a burst from a shaper's bucket from opening it wide.
             let limit = OUTSTANDING_PIECES_MAX.min(2 * self.window);
             (self.window, self.sample) = (wanted.clamp(WINDOW_MIN, limit), (now, 0));
@@ -71,9 +73,13 @@ mod tests {
 
     #[test]
     fn the_window_fills_the_path_and_no_more() {
-        for (mbit, round_trip_ms, windows) in
-            [(1.0, 1, 2..=2), (20.0, 1, 2..=3), (100.0, 100, 20..=45), (1000.0, 1, 20..=50)]
-        {
+        for (mbit, round_trip_ms, windows) in [
+            (1.0, 1, 2..=2),
+            (20.0, 1, 2..=2),
+            (30.0, 1, 2..=2),
+            (100.0, 100, 20..=45),
+            (1000.0, 1, 20..=50),
+        ] {
             let (window, usage) = run(mbit, round_trip_ms);
             assert!(windows.contains(&window) && usage > 0.95, "{mbit}: {window}, {usage}");
         }

@@ -57,7 +57,10 @@ impl Transfer {
     }
 
     fn describe(&self) -> (Style, String) {
-        self.item.as_ref().and_then(file_state).unwrap_or((Style::Bad, "deleted".to_owned()))
+        self.item
+            .as_ref()
+            .and_then(file_state)
+            .unwrap_or_else(|| (Style::Bad, "deleted".to_owned()))
     }
 }
 

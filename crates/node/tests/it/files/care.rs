@@ -92,14 +92,17 @@ async fn staged_content_arrives_with_its_description() {
     let media =
         json!({"kind": "picture", "width": 4, "height": 3, "preview": BASE64.encode(b"small")});
     let request = json!({
-        "do": "send_file", "to": "bob", "stage": stage, "name": "a\u{202e}b.jpg", "caption": "harbour",
-        "media": media,
+        "do": "send_file", "to": "bob", "stage": stage, "name": "a\u{202e}b.jpg",
+        "caption": "harbour", "media": media,
     });
     let id = pair.alice.queue(request.clone()).await;
     assert_eq!(pair.alice.try_run(request).await.unwrap_err().kind, ErrorKind::NoFile);
     let file = pair.bob.until_state(&id, FileState::Complete).await;
     assert_eq!((&*file.name, file.kind, file.width), ("ab.jpg", FileKind::Picture, 4));
-    let read = |offset: usize, preview| json!({"do": "read_file", "message_id": id, "offset": offset, "preview": preview});
+    let read = |offset: usize, preview| {
+        let (action, id) = ("read_file", &id);
+        json!({"do": action, "message_id": id, "offset": offset, "preview": preview})
+    };
     let data = |bytes: &[u8]| Response::FileData { data: BASE64.encode(bytes) };
     assert_eq!(pair.bob.run(read(0, true)).await, data(b"small"));
     assert!(pair.bob.run(read(100_001, false)).await == data(&bytes[100_001..]));

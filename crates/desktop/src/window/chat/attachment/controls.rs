@@ -117,9 +117,10 @@ pub(in crate::window::chat) fn saved_status(
     let words = talk.scene.words;
     Some(match &talk.scene.state.files.saved.get(message.id())?.path {
         Some(path) => {
-            let folder = path
-                .parent()
-                .map(|folder| folder.file_name().unwrap_or_else(|| folder.as_os_str()));
+            let folder = path.parent().map(|folder| {
+                let whole = folder.as_os_str();
+                folder.file_name().unwrap_or(whole)
+            });
             crate::tr!(
                 words,
                 "files-saved",
