@@ -122,8 +122,9 @@ fn class(event: &Event) -> EventClass {
         Event::Key { key, pressed: true, modifiers, .. } => match key {
             Key::Enter | Key::Escape | Key::Tab | Key::Menu | Key::F10 => EventClass::Command,
             _ if modifiers.alt || modifiers.command => EventClass::Command,
-            Key::ArrowUp
-            | Key::ArrowDown
+            // In an empty composer it opens the last message for editing.
+            Key::ArrowUp => EventClass::Command,
+            Key::ArrowDown
             | Key::ArrowLeft
             | Key::ArrowRight
             | Key::Home
@@ -161,6 +162,12 @@ mod tests {
         let events = vec![text("y"), text("es"), enter.clone(), text("no")];
         let expected = [vec![text("y"), text("es")], vec![enter], vec![], vec![], vec![text("no")]];
         assert_eq!(frames(events), expected);
+    }
+
+    #[test]
+    fn text_after_up_waits_for_the_edit_to_open() {
+        let (up, text) = (key(Key::ArrowUp, true), Event::Text("a".to_owned()));
+        assert_eq!(frames(vec![up.clone(), text.clone()]), [vec![up], vec![], vec![], vec![text]]);
     }
 
     #[test]

@@ -606,6 +606,7 @@ impl State {
         let mut orders = vec![
             Effect::Request(Request::Status, RequestTag::Status),
             Effect::Request(Request::Contacts, RequestTag::Contacts),
+            Effect::Request(Request::Problems, RequestTag::Problems),
             Effect::Request(Request::Requests, RequestTag::Requests),
             Effect::Request(Request::Nearby, RequestTag::Nearby),
             Effect::Request(Request::Settings, RequestTag::Settings),

@@ -2,9 +2,11 @@
 
 use std::path::PathBuf;
 
-use tortalk_node::control::protocol::{Request, TimelineItem};
+use tortalk_node::control::protocol::{ProblemKind, Request, TimelineItem};
 
-use super::{Effect, LoadState, Page, Person, PersonId, PlatformCommand, RequestTag, State};
+use super::{
+    ContactNotice, Effect, LoadState, Page, Person, PersonId, PlatformCommand, RequestTag, State,
+};
 
 /// An action on a conversation.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -166,10 +168,18 @@ impl State {
             || !self.notes.draft(&person.id).is_empty()
     }
 
+    /// False for a contact who is blocked only because they have revoked their key. Their chat
+    /// stays listed, so that its warning is seen, and they cannot be unblocked.
+    pub fn is_blocked_by_user(&self, person: &Person) -> bool {
+        person.is_blocked()
+            && self.problem_of(&person.id) != Some(ProblemKind::KeyDisowned)
+            && self.contact_notices.get(&person.id) != Some(&ContactNotice::Revoked)
+    }
+
     fn sorted_chats(&self, wanted: impl Fn(&Person) -> bool) -> Vec<&Person> {
         let everybody = self.people.values().chain([&self.note_to_self.0]);
         let mut all: Vec<&Person> =
-            everybody.filter(|person| !person.is_blocked() && wanted(person)).collect();
+            everybody.filter(|person| !self.is_blocked_by_user(person) && wanted(person)).collect();
         all.sort_by(|a, b| b.sort_key().cmp(&a.sort_key()).then_with(|| a.name.cmp(&b.name)));
         all
     }

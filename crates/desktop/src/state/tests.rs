@@ -533,6 +533,18 @@ fn a_name_conflict_is_shown_until_the_conversation_is_left() {
 }
 
 #[test]
+fn the_chat_of_a_revoked_key_stays_listed() {
+    let mut state = open();
+    let contact = ContactLine { standing: "blocked".to_owned(), ..contact(BOB, "Bob", 0) };
+    state.handle_event(event(NodeEvent::Contact { contact }));
+    let is_listed = |state: &State| state.chats().iter().any(|person| person.id == bob());
+    assert!(!is_listed(&state));
+    let (identity, name) = (BOB.to_owned(), "Bob".to_owned());
+    state.handle_event(event(NodeEvent::ContactRevoked { identity, name }));
+    assert!(is_listed(&state));
+}
+
+#[test]
 fn contact_notices_are_shown_in_their_conversation() {
     let mut state = open();
     state.handle_action(Action::Navigate(Page::Chat(bob())));

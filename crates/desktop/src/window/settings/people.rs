@@ -109,7 +109,8 @@ fn me(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
 
 fn blocked(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
     let state = desk.scene.state;
-    let all: Vec<_> = state.people.values().filter(|person| person.is_blocked()).collect();
+    let all: Vec<_> =
+        state.people.values().filter(|person| state.is_blocked_by_user(person)).collect();
     let title = desk.scene.words.tr(SettingId::Blocked.title());
     let means = tr!(desk.scene.words, "settings-blocked-means", count = all.len());
     if all.is_empty() {
