@@ -98,7 +98,7 @@ pub enum Obstacle {
     NoRelay,
 }
 
-/// Returns what stands in the way of a file of this size, as far as the limits show it.
+/// Returns the obstacle to a file of this size, as far as the limits show it.
 pub fn obstacle(limits: &FileLimits, size: u64) -> Option<Obstacle> {
     if size > limits.max_bytes {
         return Some(Obstacle::TooLarge { limit: limits.max_bytes });

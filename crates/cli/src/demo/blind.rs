@@ -12,7 +12,7 @@ use super::stage::{Narrator, Sent, address};
 /// The relay's folder for attachments.
 const BLOBS_FOLDER: &str = "blobs";
 
-/// What the relay must not have stored, and the mailbox keys that it does store.
+/// The secrets that the relay must not have stored, and the mailbox keys that it does store.
 pub(super) struct Secrets {
     needles: Vec<Needle>,
     mailboxes: Vec<Vec<u8>>,

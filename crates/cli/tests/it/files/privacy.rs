@@ -1,4 +1,4 @@
-//! What a recipient, a relay and a carrier learn from a file.
+//! The privacy of a file towards its recipient, a relay and a carrier.
 
 use std::collections::BTreeMap;
 use std::path::Path;

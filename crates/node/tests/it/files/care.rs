@@ -1,4 +1,4 @@
-//! What attachments leave on disk, and what is refused.
+//! The storage of attachments, and the refusal of unsuitable files.
 
 use std::io::Read as _;
 use std::process::{Command, Stdio};
