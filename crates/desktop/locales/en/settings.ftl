@@ -121,7 +121,7 @@ settings-recovery-wrong = Check the whole code against your recovery sheet
 settings-stolen = My key was stolen
 settings-stolen-means = Someone had access to this computer or has a copy of your profile, and could impersonate you.
 settings-stolen-none = Without a recovery code you cannot prove your identity to your contacts. Warn each of them yourself, and create a new profile.
-settings-stolen-text = You get a new key, invite and recovery code, and keep your contacts and chats. Your contacts switch to the new key automatically and reject the old one. Enter the code from your recovery sheet.
+settings-stolen-text = You get a new key, invite and recovery code, and keep your contacts and chats. Your contacts switch to the new key automatically and reject the old one. With Safety on, this needs a relay or a network that you both trust. Enter the code from your recovery sheet.
 settings-stolen-now = Replace my key
 # Sent to contacts; older versions of torTalk display it as a message.
 settings-stolen-greeting = My old key was stolen. This is my new one.
