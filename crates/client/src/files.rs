@@ -45,6 +45,9 @@ pub enum FileError {
     /// The path is a device, pipe, socket or folder where a regular file is needed.
     #[error("{} is not a regular file", .0.display())]
     NotAFile(PathBuf),
+    /// The path is a file where a folder is needed.
+    #[error("{} is not a folder: name the folder to save into", .0.display())]
+    NotAFolder(PathBuf),
     /// The node's API cannot express this path.
     #[error("the path {} is not valid UTF-8: rename it", .0.display())]
     NotUnicode(PathBuf),
@@ -172,6 +175,10 @@ pub async fn save(
     let id = || message_id.to_owned();
     let (mut file, is_incoming) = file_of(session, Request::Item { id: id() }).await?;
     let to = prepare_folder(folder)?;
+    // The only copy went into a folder, and the user has moved or deleted it since.
+    if is_incoming && file.path.as_ref().is_some_and(|path| !Path::new(path).exists()) {
+        (file, _) = file_of(session, Request::RemoveFile { id: id() }).await?;
+    }
     if is_incoming && !file.readable {
         (file, _) = file_of(session, Request::StartFile { id: id(), to: Some(to.clone()) }).await?;
         let (mut interval, mut shown) = (POLL_INTERVAL_MIN, None);
@@ -208,6 +215,9 @@ pub async fn save(
 /// If it cannot be created, or its path is not UTF-8.
 pub fn prepare_folder(folder: &Path) -> Result<String, FileError> {
     let path = unicode(&std::path::absolute(folder).map_err(FileError::io(folder))?)?;
+    if folder.exists() && !folder.is_dir() {
+        return Err(FileError::NotAFolder(folder.to_owned()));
+    }
     std::fs::create_dir_all(&path).map_err(FileError::io(folder))?;
     Ok(path)
 }

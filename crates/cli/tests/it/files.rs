@@ -160,6 +160,9 @@ fn a_file_that_is_not_fetched_automatically_waits_for_its_recipient() {
         bob.run(&[&save[..], &["100"]].concat()).ok();
         assert_eq!(names_in(&home, "in"), ["a.bin"]);
     }
+    // The only copy is in the folder, so it is downloaded again once it is gone.
+    fs::remove_file(home.path().join("in/a.bin")).unwrap();
+    bob.run(&[&save[..], &["100"]].concat()).ok();
     assert!(read(&home, "in/a.bin") == content);
     wait_until("the confirmation", || state_of(&alice, &third) == "complete");
     assert_eq!(of_alice.stop(), Some(0));
@@ -193,7 +196,8 @@ fn a_wrong_path_or_id_is_refused_before_anything_is_sent() {
         refused(&alice, &["files", command, "0123456789"], 5, "no_such_message");
     }
     let (id, _) = send_queued(&alice, "@self", "good");
-    refused(&alice, &["files", "save", &id, "--to", "good"], 65, "unusable");
+    let line = refused(&alice, &["files", "save", &id, "--to", "good"], 65, "unusable");
+    assert!(line.contains("is not a folder"), "{line}");
 }
 
 #[test]

@@ -118,7 +118,7 @@ fn a_picture_loses_its_location_unless_it_is_sent_as_a_file() {
     let photo = photo(home.path().join("IMG_1.jpg"));
     attach(&mut alice, &photo);
     alice.click("Send as file");
-    alice.wait_for("IMG_1.jpg contains location data");
+    alice.wait_for("IMG_1.jpg contains location data, which is sent");
     alice.click("Send");
     alice.wait_for("You: IMG_1.jpg");
 

@@ -150,7 +150,9 @@ impl Queue<'_> {
             let prepared = tokio::task::block_in_place(|| Outgoing::picture_file(worker, path));
             return prepared.map_err(|error| match error {
                 FileError::Picture(error) => {
-                    let line = format!("{shown}: {error}: add --as-file to send it unchanged");
+                    let line = format!(
+                        "{shown}: {error}: add --as-file to send it unchanged, with its metadata"
+                    );
                     Failure::new(Exit::Data, line)
                 }
                 error => error.into(),

@@ -124,7 +124,8 @@ pub(super) fn media<'a>(
 
 /// Lays out a file name on one line. A long one loses its middle, so that its extension shows.
 pub(super) fn name_galley(ui: &Ui, style: Typography, name: &str, width: f32) -> Arc<Galley> {
-    let lay_out = |text: &str| galley(ui, style, theme::of(ui).text, text, width, 1);
+    let lay_out =
+        |text: &str| galley(ui, style, theme::of(ui).text, &left_to_right(text), width, 1);
     let letters: Vec<char> = name.chars().collect();
     let mut fitted = lay_out(name);
     let mut kept = letters.len().min(96);
@@ -135,6 +136,13 @@ pub(super) fn name_galley(ui: &Ui, style: Typography, name: &str, width: f32) ->
         fitted = lay_out(&start.iter().chain(&['…']).chain(end).collect::<String>());
     }
     fitted
+}
+
+/// Keeps the extension at the right end of a name in a right-to-left script. At the left end, the
+/// name could show a harmless extension in its place.
+fn left_to_right(name: &str) -> String {
+    let has_rtl = unicode_bidi::ParagraphBidiInfo::new(name, None).has_rtl();
+    if has_rtl { format!("\u{2066}{name}\u{2069}") } else { name.to_owned() }
 }
 
 /// Shows a filled round button. Its `id` stays while its meaning changes, and so does the focus.
@@ -157,4 +165,21 @@ pub(super) fn plain_button(ui: &Ui, center: Pos2, id: &str, glyph: Icon, name: &
     icon(ui, center, 18.0, glyph, mix(t.soft, t.text, share));
     focus_ring(ui, &response, rect, 16);
     tooltip(response, name)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::left_to_right;
+
+    #[test]
+    fn the_extension_of_a_right_to_left_name_is_at_the_right_end() {
+        let shown = |text: &str| {
+            let line = unicode_bidi::ParagraphBidiInfo::new(text, None).reorder_line(0..text.len());
+            line.replace(['\u{2066}', '\u{2069}'], "")
+        };
+        let name = "א.report.pdf.ב.exe";
+        assert!(shown(name).starts_with("exe."));
+        assert!(shown(&left_to_right(name)).ends_with(".exe"));
+        assert_eq!(left_to_right("map.pdf"), "map.pdf");
+    }
 }
