@@ -74,8 +74,11 @@ impl Cipher {
     /// Decrypts the next record in place. Returns `None` if it is forged or out of order.
     pub(crate) fn read<'a>(&mut self, record: &'a mut [u8]) -> Option<&'a [u8]> {
         debug_assert!((TAG..=RECORD_BYTES_MAX).contains(&record.len()));
-        let nonce = self.receiving.next_nonce();
-        Some(crypto::decrypt(&self.receiving.key, nonce, &[], record).ok()?)
+        let plain =
+            crypto::decrypt(&self.receiving.key, self.receiving.counter, &[], record).ok()?;
+        // As in Noise, a failure does not use up the nonce.
+        self.receiving.next_nonce();
+        Some(plain)
     }
 }
 
