@@ -175,8 +175,7 @@ pub async fn save(
     let id = || message_id.to_owned();
     let (mut file, is_incoming) = file_of(session, Request::Item { id: id() }).await?;
     let to = prepare_folder(folder)?;
-    // The only copy went into a folder, and the user has moved or deleted it since.
-    if is_incoming && file.path.as_ref().is_some_and(|path| !Path::new(path).exists()) {
+    if is_incoming && is_displaced(&file) {
         (file, _) = file_of(session, Request::RemoveFile { id: id() }).await?;
     }
     if is_incoming && !file.readable {
@@ -207,6 +206,11 @@ pub async fn save(
         Response::Saved { path } => Ok(path.into()),
         _ => Err(FileError::unexpected_response()),
     }
+}
+
+/// Returns true if a file's only copy was outside the profile, and has been moved or deleted.
+pub fn is_displaced(file: &FileLine) -> bool {
+    file.path.as_ref().is_some_and(|path| !Path::new(path).exists())
 }
 
 /// Creates a folder if needed, and returns its path as the node's requests take it.

@@ -71,7 +71,8 @@ async fn choose(session: &Session, args: &Save) -> Result<(Vec<TimelineItem>, u6
 }
 
 fn needs_download(item: &TimelineItem) -> bool {
-    items::is_incoming(item) && item.file.as_ref().is_some_and(|file| !file.readable)
+    items::is_incoming(item)
+        && item.file.as_ref().is_some_and(|file| !file.readable || files::is_displaced(file))
 }
 
 struct Saver<'a> {
