@@ -268,7 +268,9 @@ async fn one_that_hangs_is_ended_and_started_again() {
     until_working(&tor).await;
     let pid = place.pid().await;
     pid.signal("-STOP");
-    pid.gone(Duration::from_secs(25)).await;
+    // The state can still be that of the old process for a moment after it has ended.
+    let is_down = |state: &State| !matches!(state, State::Working { .. });
+    tokio::join!(pid.gone(Duration::from_secs(25)), until(&tor, is_down));
     until_working(&tor).await;
     reaches_echo(&tor, network).await;
 }
