@@ -99,7 +99,9 @@ fn closing_without_a_tray_asks() {
     wait_until("the window", || is_in_front(&desktop));
     swaymsg(&desktop, &["kill"]);
     app.wait_for("Keep torTalk running?");
-    assert!(is_in_front(&desktop));
+    // A window without the keyboard focus is replaced in order to raise it.
+    wait_until("the window", || is_in_front(&desktop));
+    app.wait_for("Keep torTalk running?");
 }
 
 #[test]
