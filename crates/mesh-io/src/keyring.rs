@@ -49,7 +49,7 @@ pub struct RetiredMailbox {
 }
 
 /// The keys of one of our earlier identities. A thief has them too, so they serve only to lead
-/// contacts to the current identity (REQ-53, RLC-34).
+/// contacts to the current identity (REQ-53, RLC-34, TOR-72).
 #[derive(Clone)]
 #[non_exhaustive]
 pub struct Predecessor {
@@ -59,6 +59,8 @@ pub struct Predecessor {
     pub contact_mailbox: MailboxSecret,
     /// The read key of that mailbox's drop.
     pub read_key: [u8; 32],
+    /// Its client key for the onion services of contacts, if it had one (TOR-72).
+    pub onion_client: Option<[u8; 32]>,
 }
 
 impl Predecessor {
@@ -68,7 +70,7 @@ impl Predecessor {
         contact_mailbox: MailboxSecret,
         read_key: [u8; 32],
     ) -> Self {
-        Self { identity: Arc::new(identity), contact_mailbox, read_key }
+        Self { identity: Arc::new(identity), contact_mailbox, read_key, onion_client: None }
     }
 }
 

@@ -360,11 +360,11 @@ impl Egress {
         &self,
         public: &[u8; 32],
         port: u16,
-        client_secret: &Zeroizing<[u8; 32]>,
+        client_secrets: &[Zeroizing<[u8; 32]>],
     ) -> Result<socks::Stream, ConnectError> {
         let tor = self.current_tor().ok_or(ConnectError::NoTor)?;
         let to = Destination { host: onion_name::of_key(public), port };
-        tor.connect_as(&to, &Credentials::generate(), client_secret).await
+        tor.connect_as_any(&to, &Credentials::generate(), client_secrets).await
     }
 
     /// Returns a lease for an inbound connection, or `None` if the rules forbid it.

@@ -182,6 +182,14 @@ impl KeySet {
         Ok(self.onion.insert(keys))
     }
 
+    /// Returns the client keys with which to dial a contact's onion service, newest first. A
+    /// contact who has not received our current card still authorises an earlier one.
+    // req: TOR-72
+    pub fn onion_client_keys(&self) -> Vec<Zeroizing<[u8; 32]>> {
+        let earlier = self.predecessors.iter().rev().filter_map(|keys| keys.onion_client);
+        self.onion.iter().map(|keys| *keys.client).chain(earlier).map(Zeroizing::new).collect()
+    }
+
     /// Generates the first keys and writes their files.
     pub(crate) fn generate(
         files: KeyFiles,

@@ -19,7 +19,9 @@
 //!
 //! After a rotation, `recovery.known` continues with `flag u8 ‖ self-revocation 193 if the flag is
 //! 1 ‖ count u8 ‖ [identity seed 32 ‖ contact mailbox seed 32 ‖ read key 32]*`: the keys of earlier
-//! identities with which a node leads contacts to the current one. They open no message.
+//! identities with which a node leads contacts to the current one. They open no message. If one of
+//! these identities had an onion client key, `flag u8 ‖ client key 32 if the flag is 1` follows for
+//! each of them.
 //!
 //! A rotation is committed with the key change that stages `moving.person` ([`super::key_change`]),
 //! and is complete when that file is erased. Opening the profile in between replays it from the
@@ -89,8 +91,15 @@ fn encode_recovery(writer: Writer, known: &OwnRecovery, predecessors: &[Predeces
         None => writer.u8(0),
     };
     let count = u8::try_from(predecessors.len()).expect("at most four are kept");
-    predecessors.iter().fold(writer.u8(count), |writer, keys| {
+    let writer = predecessors.iter().fold(writer.u8(count), |writer, keys| {
         writer.raw(keys.identity.seed()).raw(keys.contact_mailbox.seed()).raw(&keys.read_key)
+    });
+    if predecessors.iter().all(|keys| keys.onion_client.is_none()) {
+        return writer;
+    }
+    predecessors.iter().fold(writer, |writer, keys| match &keys.onion_client {
+        Some(key) => writer.u8(1).raw(key),
+        None => writer.u8(0),
     })
 }
 
@@ -114,6 +123,13 @@ fn decode_recovery(reader: &mut Reader<'_>) -> Result<RecoveryFile, LayoutError>
             let identity = IdentitySecret::from_seed(reader.array("identity")?);
             let mailbox = MailboxSecret::from_seed(reader.array("mailbox")?);
             predecessors.push(Predecessor::new(identity, mailbox, reader.array("read_key")?));
+        }
+    }
+    if !reader.rest().is_empty() {
+        for keys in &mut predecessors {
+            if reader.count8("flag", 1)? == 1 {
+                keys.onion_client = Some(reader.array("onion_client")?);
+            }
         }
     }
     Ok((OwnRecovery { hash, earlier, end, greeting }, predecessors))
@@ -399,11 +415,12 @@ impl KeySet {
         let end = end.or_else(|| Some(Statement::self_revocation(&self.secrets.identity)));
         moving.recovery = OwnRecovery { hash: Some(recovery), earlier, end, greeting };
         let contact = &self.mailboxes.contact;
-        let retired = Predecessor::new(
+        let mut retired = Predecessor::new(
             self.secrets.identity.clone(),
             contact.mailbox.clone(),
             *contact.read_key,
         );
+        retired.onion_client = self.onion.as_ref().map(|keys| *keys.client);
         let kept = self.predecessors.len().saturating_sub(EARLIER_MAX - 1);
         moving.predecessors = self.predecessors[kept..].iter().cloned().chain([retired]).collect();
         Ok(PreparedSuccessor { rotation: moving, code: own })

@@ -148,7 +148,7 @@ const fn error_for_code(code: u8) -> ConnectError {
 
 /// Returns true if this SOCKS port has `ExtendedErrors`. Probes with an invalid address, which Tor
 /// rejects locally and immediately.
-async fn has_extended_errors(patience: SocksTimeouts, socks: &PortAddress) -> bool {
+pub(crate) async fn has_extended_errors(patience: SocksTimeouts, socks: &PortAddress) -> bool {
     let patience = SocksTimeouts { connection: patience.answer, ..patience };
     let to = Destination { host: NO_ONION.to_owned(), port: 80 };
     let answered = request(patience, socks, &Credentials::generate(), Command::Connect, &to).await;

@@ -160,6 +160,35 @@ impl Tor {
         time::timeout(CONNECT_MAX, connected).await.unwrap_or(Err(ConnectError::TimedOut))
     }
 
+    /// As [`Tor::connect_as`], with the first of `client_secrets` that the service authorises.
+    ///
+    /// # Errors
+    ///
+    /// The error of the last attempt.
+    // req: TOR-72
+    pub async fn connect_as_any(
+        &self,
+        to: &Destination,
+        credentials: &Credentials,
+        client_secrets: &[Zeroizing<[u8; 32]>],
+    ) -> Result<Stream, ConnectError> {
+        let (last, others) = client_secrets.split_last().ok_or(ConnectError::NotAllowed)?;
+        for secret in others {
+            match self.connect_as(to, credentials, secret).await {
+                Err(ConnectError::NotAllowed) => {}
+                // Without extended errors, a wrong key looks like an offline service.
+                Err(ConnectError::NotReached) if !self.has_extended_errors().await => {}
+                result => return result,
+            }
+        }
+        self.connect_as(to, credentials, last).await
+    }
+
+    async fn has_extended_errors(&self) -> bool {
+        let Ok((port, _)) = self.endpoints().await else { return false };
+        socks::has_extended_errors(socks::SocksTimeouts::DEFAULT, &port).await
+    }
+
     /// Sets the desired onion service, replacing the previous one.
     pub fn offer(&self, service: Option<Service>) {
         self.0.wanted.send_if_modified(|wanted| {

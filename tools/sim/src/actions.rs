@@ -87,7 +87,7 @@ pub fn pairs() -> Vec<Case> {
 /// two thirds of the plans some of them are life events, and two thirds have injected failures.
 pub fn plan(seed: u64) -> Plan {
     let mut dice = SimRng::branch(seed, 31);
-    let route = *dice.pick(Route::value_variants());
+    let route = *dice.pick(&Route::GENERAL);
     let users = if dice.chance(400) { 3 } else { 2 };
     let life_events_per_thousand = *dice.pick(&[0, 100, 250]);
     let mut incidents = Vec::new();

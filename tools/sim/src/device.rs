@@ -97,6 +97,7 @@ pub(crate) struct Device {
     /// The visibility in the settings.
     pub(crate) visibility: Visibility,
     tor: bool,
+    onion: Option<onions::OnionIdentity>,
     /// Clients authorised to connect to its onion service.
     pub(crate) access: Access,
 }
@@ -158,6 +159,7 @@ impl Device {
             read_receipts: person.read_receipts,
             relays,
             tor: person.tor,
+            onion: None,
             access: Access::Nobody,
         })
     }
@@ -253,7 +255,8 @@ impl Device {
 
     /// Starts the process, loading the store and the state machine from disk.
     pub(crate) fn start(&mut self, at: Moment) -> Result<(), CheckFailure> {
-        let keys = self.open_keys()?;
+        let mut keys = self.open_keys()?;
+        self.onion = self.tor.then(|| onions::OnionIdentity::load(&mut keys)).transpose()?;
         let store = self.open_store_with(&keys)?;
         let config = MeshConfig {
             name: format!("n{}", self.user),
@@ -309,8 +312,8 @@ impl Device {
 
     /// Returns the inputs for the state machine when this device regains a network.
     pub(crate) fn tor_reconnect_inputs(&self) -> Vec<Input> {
-        let own = Input::OnionUp(onions::service_of(self.index));
-        if self.tor { vec![own, Input::Tor { works: true }] } else { Vec::new() }
+        let Some(onion) = &self.onion else { return Vec::new() };
+        vec![Input::OnionUp(onion.address.clone()), Input::Tor { works: true }]
     }
 
     /// Queues an input for the engine, if the process runs.

@@ -51,7 +51,7 @@ pub enum FileAction {
 /// events, and two thirds have injected failures.
 pub fn plan(seed: u64) -> Plan {
     let mut dice = SimRng::branch(seed, 32);
-    let route = *dice.pick(Route::value_variants());
+    let route = *dice.pick(&Route::GENERAL);
     let users = if dice.chance(200) { 3 } else { 2 };
     let life_events_per_thousand = *dice.pick(&[0, 100, 200]);
     let mut incidents = Vec::new();

@@ -114,7 +114,26 @@ pub enum Route {
     Both,
     /// Like `Both` during the events, and like `Relay` afterwards.
     Parted,
+    /// Onion services and no relay. The users meet on one LAN, and then move to separate networks.
+    Tor,
 }
+
+/// The events that contacts can follow over Tor alone. The others need a contact request from a
+/// stranger, whom an onion service does not admit, or they add a route.
+const EVENTS_OVER_TOR: [LifeEvent; 12] = [
+    LifeEvent::NewInvite,
+    LifeEvent::Block,
+    LifeEvent::Unblock,
+    LifeEvent::Stolen,
+    LifeEvent::StolenThief,
+    LifeEvent::StolenWrongCode,
+    LifeEvent::Backup,
+    LifeEvent::Restore,
+    LifeEvent::Move,
+    LifeEvent::VisibleContacts,
+    LifeEvent::Resend,
+    LifeEvent::Passphrase,
+];
 
 /// A life event or an action.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -169,6 +188,15 @@ impl Case {
 }
 
 impl Route {
+    /// The routes on which every event applies.
+    pub(crate) const GENERAL: [Self; 5] =
+        [Self::Link, Self::Relay, Self::Relays, Self::Both, Self::Parted];
+
+    /// Returns true if the users have relays.
+    pub(crate) const fn has_relays(self) -> bool {
+        !matches!(self, Self::Link | Self::Tor)
+    }
+
     /// Returns true if the users share a LAN during the events.
     pub(crate) const fn starts_on_lan(self) -> bool {
         matches!(self, Self::Link | Self::Both | Self::Parted)
@@ -181,12 +209,13 @@ impl Route {
 
     pub(crate) fn plan(self, seed: u64, users: usize, incidents: Vec<(Moment, Incident)>) -> Plan {
         let person = |user| Person {
-            place: Some(if self.starts_on_lan() { 0 } else { user }),
+            place: Some(if self.starts_on_lan() || self == Self::Tor { 0 } else { user }),
             relays: match self {
-                Self::Link => Vec::new(),
+                Self::Link | Self::Tor => Vec::new(),
                 Self::Relays => vec![user],
                 Self::Relay | Self::Both | Self::Parted => vec![0],
             },
+            tor: self == Self::Tor,
             ..Person::default()
         };
         let people: Vec<Person> = (0..users).map(person).collect();
@@ -213,6 +242,19 @@ impl Route {
 /// [`Route`], and each of them with every presence.
 pub fn pairs() -> Vec<Case> {
     pairs_of(&LifeEvent::value_variants().iter().copied().map(Event::Life).collect::<Vec<_>>())
+}
+
+/// Lists every ordered pair of the events that apply on [`Route::Tor`], by the same user and by
+/// different users. Two users who both replace their keys have no route left (spec/tor.md, 7.5).
+pub fn pairs_over_tor() -> Vec<Case> {
+    let changes_key = |case: &Case, user| {
+        let is_change =
+            |event| matches!(event, Event::Life(LifeEvent::Stolen | LifeEvent::StolenThief));
+        case.steps.iter().any(|step| step.actor == user && is_change(step.event))
+    };
+    let cases = pairs_of(&EVENTS_OVER_TOR.map(Event::Life)).into_iter();
+    let cases = cases.filter(|case| !(changes_key(case, 0) && changes_key(case, 1)));
+    cases.map(|case| Case { route: Route::Tor, ..case }).collect()
 }
 
 pub(crate) fn pairs_of(events: &[Event]) -> Vec<Case> {
@@ -248,7 +290,7 @@ pub(crate) fn pairs_of(events: &[Event]) -> Vec<Case> {
 /// hours. Half of the plans also have crashes, broken links, new addresses and relay outages.
 pub fn plan(seed: u64) -> Plan {
     let mut dice = SimRng::branch(seed, 30);
-    let route = *dice.pick(Route::value_variants());
+    let route = *dice.pick(&Route::GENERAL);
     let users = if dice.chance(300) { 3 } else { 2 };
     let mut incidents = Vec::new();
     let mut at = Moment(FIRST_EVENT_MS);

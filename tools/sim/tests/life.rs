@@ -123,3 +123,19 @@ fn a_case_has_one_trace() {
     let trace = || tortalk_sim::run(&case.plan(), TraceRetention::Whole).trace;
     assert_eq!(trace(), trace());
 }
+
+// req: TOR-72
+#[test]
+fn a_new_key_reaches_contacts_over_tor_alone() {
+    assert_cases_pass(&[
+        "tor/alice:stolen:online",
+        "tor/alice:stolen-thief:online",
+        "tor/alice:stolen:alone/alice:stolen:offline",
+        "tor/alice:stolen:online/bob:restore:alone",
+    ]);
+}
+
+#[test]
+fn a_sample_of_pairs_passes_over_tor() {
+    assert_pass(life::pairs_over_tor().iter().step_by(23).map(of_case));
+}

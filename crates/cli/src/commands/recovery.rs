@@ -139,7 +139,7 @@ fn replace_stolen_key(out: Output, profile: Profile, text: &str) -> Result<(), F
     out.line("Those who know the code that you entered switch to the new key and reject the old")?;
     out.line("one. The others get a contact request: ask them to accept it and to remove the old")?;
     out.line("contact. `tortalk status` lists those who have not answered yet.")?;
-    out.line("With Safety on, they are reached only through a relay or on a trusted network.")?;
+    out.line("With Safety on, a contact request needs a relay or a network that you both trust.")?;
     out.line("If you have no passphrase, or the thief may know it, run `tortalk passphrase set`.")
 }
 

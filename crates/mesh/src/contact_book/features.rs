@@ -31,7 +31,7 @@ impl ContactBook {
         let has_bit = |card: &Card| card.has_feature(FEATURE_ACTIONS);
         // Around an identity change, the last card is the best guess.
         let former = || Card::parse_trusted(known.repair.former_cards.first()?).ok();
-        let current = known.card.as_ref().or(known.ask_by.as_ref()).map(has_bit);
+        let current = known.contact_card().map(has_bit);
         match current.or_else(|| former().as_ref().map(has_bit)) {
             Some(true) => ActionSupport::Available,
             Some(false) => ActionSupport::OldVersion,

@@ -39,6 +39,11 @@ impl ContactState {
         }
     }
 
+    /// Returns their newest contact card, even if it was given to our earlier identity.
+    pub(crate) fn contact_card(&self) -> Option<&Card> {
+        self.card.as_ref().or(self.ask_by.as_ref())
+    }
+
     /// Returns true if the invite says where requests go.
     pub(crate) const fn uses_invite(&self) -> bool {
         self.card.is_none() || self.repair.reintroducing
@@ -49,7 +54,7 @@ impl ContactState {
     pub(crate) fn relays(&self, kind: MailboxKind) -> Vec<RelayAddress> {
         let of = |card: &Card| card.contact().map_or_else(Vec::new, |part| part.relays.clone());
         let invited = if self.uses_invite() { self.invite_relays() } else { Vec::new() };
-        match self.card.as_ref().or(self.ask_by.as_ref()) {
+        match self.contact_card() {
             Some(card) if kind == MailboxKind::Contact || invited.is_empty() => of(card),
             // A successor's forwarding card names no relay. It was found at one of these.
             None if invited.is_empty() => self.former_cards().next().as_ref().map_or(invited, of),

@@ -219,8 +219,9 @@ impl Mesh {
         let known =
             self.contact_book.get(&contact).filter(|_| self.contact_book.is_accepted(&contact));
         let client = known.and_then(|known| {
-            let card = known.card.as_ref()?;
-            Some((card.seq(), card.contact()?.onion.as_ref()?.client_auth))
+            let of = |card: &Card| Some((card.seq(), card.contact()?.onion.as_ref()?.client_auth));
+            // req: TOR-73
+            known.contact_card().map_or_else(|| of(&known.former_cards().next()?), of)
         });
         let before = match client {
             Some(client) => self.links.onions.clients.insert(contact, client),
@@ -331,7 +332,7 @@ impl Mesh {
     fn onion_of(&self, contact: &IdentityKey) -> Option<OnionAddress> {
         let known =
             self.contact_book.get(contact).filter(|_| self.contact_book.is_accepted(contact))?;
-        known.card.as_ref()?.contact()?.onion.clone()
+        known.contact_card()?.contact()?.onion.clone()
     }
 
     fn onion_access(&self) -> Access {

@@ -4,9 +4,10 @@ use core::time::Duration;
 use std::sync::Arc;
 
 use tortalk_keys::recovery::{Code, Statement, Successor, hash_of};
+use tortalk_keys::relay::OnionAddress;
 use tortalk_keys::{IdentitySecret, MailboxSecret};
 use tortalk_mesh::{
-    Command, CommandError, Contact, ContactStatus, DeliveryState, Event, Input, Keyring,
+    Access, Command, CommandError, Contact, ContactStatus, DeliveryState, Event, Input, Keyring,
     OwnRecovery, Published, SealingKey,
 };
 use tortalk_model::entropy::Entropy as _;
@@ -417,4 +418,29 @@ fn following_a_successor_leaves_no_request_under_the_old_identity() {
     }
     assert_eq!(contact(&world, 1, &world.identity(0)).name, "person 0");
     assert_eq!(world.people[1].mesh.requests().count(), 0);
+}
+
+// req: TOR-73
+#[test]
+fn the_old_client_key_is_authorised_until_the_successors_card_arrives() {
+    let onion = |key| {
+        let own = OnionAddress { public: [key; 32], port: 45_454, client_auth: [key; 32] };
+        vec![Input::OnionUp(own)]
+    };
+    let access = |key| Some(Access::Contacts(vec![[key; 32]]));
+    let mut world = friends();
+    world.feed(0, onion(1));
+    world.run();
+    rotate_identity(&mut world, 0, 1);
+    world.feed(0, onion(2));
+    let (identity, earlier) = (world.identity(0), &world.people[0].keyring.recovery.earlier);
+    let statements = earlier[0].to_bytes().to_vec();
+    // The link breaks after the handshake.
+    world.feed(1, vec![Input::Succession { identity, statements }]);
+    assert!(contact(&world, 1, &identity).card.is_none());
+    world.restart(1);
+    assert_eq!(world.people[1].access, access(1));
+    world.connect(0, 1);
+    world.run();
+    assert_eq!(world.people[1].access, access(2));
 }

@@ -44,15 +44,16 @@ pub struct Onion {
 }
 
 impl Links {
-    /// Connects to a contact's onion service and authenticates.
+    /// Connects to a contact's onion service with the first of `client_keys` that it authorises,
+    /// and authenticates.
     ///
     /// Returns when the link is up or has failed.
     pub async fn dial_onion(
         self: &Arc<Self>,
         onion: Onion,
-        client_key: &Zeroizing<[u8; 32]>,
+        client_keys: &[Zeroizing<[u8; 32]>],
     ) -> Result<PeerAuth, DialError> {
-        let stream = self.open_onion_stream(onion, client_key).await?;
+        let stream = self.open_onion_stream(onion, client_keys).await?;
         let (up, answered) = oneshot::channel();
         let connected = Connected { stream, lease: None };
         connection::initiate(self, connected, Transport::Onion, Audience::Anyone, up);
@@ -66,7 +67,7 @@ impl Links {
         onion: Onion,
         client_key: &Zeroizing<[u8; 32]>,
     ) -> bool {
-        match self.open_onion_stream(onion, client_key).await {
+        match self.open_onion_stream(onion, std::slice::from_ref(client_key)).await {
             Ok(stream) => self.is_node(stream).await,
             Err(_) => false,
         }
@@ -95,9 +96,9 @@ impl Links {
     async fn open_onion_stream(
         &self,
         onion: Onion,
-        client_key: &Zeroizing<[u8; 32]>,
+        client_keys: &[Zeroizing<[u8; 32]>],
     ) -> Result<Stream, DialError> {
-        let connecting = self.egress.connect_onion(&onion.public, onion.port, client_key);
+        let connecting = self.egress.connect_onion(&onion.public, onion.port, client_keys);
         let connected = tokio::select! {
             connected = connecting => connected,
             () = self.stopping() => return Err(DialError::Stopping),

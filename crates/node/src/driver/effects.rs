@@ -89,16 +89,13 @@ impl Driver for NodeDriver {
     }
 
     fn dial_onion(&mut self, dial: OnionDial) {
-        let (Some(links), keys) = (self.context.links.clone(), self.context.onions.keys()) else {
-            return;
-        };
+        let Some(links) = self.context.links.clone() else { return };
+        let keys = self.profile.keys().onion_client_keys();
         let service = Onion { public: dial.public, port: dial.port };
         let to_self = self.context.to_self.clone();
         self.context.runtime.spawn(async move {
-            if let Some(keys) = keys {
-                // The state machine learns the result from the link itself.
-                let _linked = links.dial_onion(service, &keys.client).await;
-            }
+            // The state machine learns the result from the link itself.
+            let _linked = links.dial_onion(service, &keys).await;
             let ended = DriverEvent::Mesh(Input::OnionDialled(dial));
             // The node may have stopped.
             let _ended = to_self.send(ended).await;

@@ -281,3 +281,30 @@ async fn two_who_both_changed_their_contacts_while_apart_find_each_other() {
         node.stop().await;
     }
 }
+
+// req: TOR-72
+#[tokio::test(flavor = "multi_thread")]
+#[ignore = "slow: a Tor network"]
+async fn a_new_key_reaches_a_contact_over_tor_without_a_relay() {
+    let Some(network) = TorNetwork::shared() else { return };
+    let people = ["alice", "bob"].map(|name| person(name, network));
+    let open = || profile::open(&people[0].dir, None).unwrap();
+    let code = open().make_recovery(&mut OsEntropy).unwrap();
+    meet_with_safety_off(&people).await;
+    let mut stolen = open();
+    let old_client = stolen.onion_keys(&mut OsEntropy).unwrap().client.clone();
+    let next = stolen.prepare_successor(&code, "", &mut OsEntropy).unwrap();
+    stolen.rotate_identity(next, &mut OsEntropy, &mut |_| {}).unwrap();
+    assert_ne!(stolen.onion_keys(&mut OsEntropy).unwrap().client, old_client);
+    drop(stolen);
+
+    let mut bob = start(&people[1]).await;
+    bob.until_onion_up().await;
+    let mut alice = start(&people[0]).await;
+    bob.until("the new key", |event| matches!(event, NodeEvent::ContactMoved { .. })).await;
+    let id = alice.send("bob", "with a new key").await;
+    alice.until_delivered(&id).await;
+    assert_eq!(alice.routes().await, [("bob".to_owned(), Way::Onion)]);
+    alice.stop().await;
+    bob.stop().await;
+}

@@ -113,6 +113,10 @@ impl World {
             matches!(incident, Incident::Life(LifeStep { event: Event::File(_), .. }))
         });
         self.introduce_users()?;
+        if route == Route::Tor {
+            (0..self.life.users.len()).for_each(|user| self.move_device(user, Some(user + 1)));
+            self.run_until(self.now + reunion::LINK_FADES_MS)?;
+        }
         let mut steps = Vec::new();
         for (number, (at, incident)) in self.plan.incidents.iter().enumerate() {
             match incident {
@@ -176,7 +180,11 @@ impl World {
             if step.presence == Presence::Alone && user != step.actor {
                 self.quit(user)?;
             }
-            let home = if route.starts_on_lan() { 0 } else { user };
+            let home = match route {
+                Route::Tor => user + 1,
+                _ if route.starts_on_lan() => 0,
+                _ => user,
+            };
             self.move_device(user, (step.presence != Presence::Offline).then_some(home));
             if step.presence != Presence::Alone || user == step.actor {
                 self.ensure_running(user)?;
@@ -383,8 +391,8 @@ impl World {
 
     /// Adds a stopped device with a new profile, and returns its index.
     fn add_device(&mut self, place: usize) -> Result<usize, Violation> {
-        let (index, person) =
-            (self.devices.len(), Person { place: Some(place), ..Person::default() });
+        let (index, tor) = (self.devices.len(), self.plan.people.iter().all(|person| person.tor));
+        let person = Person { place: Some(place), tor, ..Person::default() };
         let device = Device::new(index, self.plan.seed, &person, Vec::new(), self.dir.path());
         let device = device.map_err(|failure| failure.into_violation(self.now, Some(index)))?;
         self.people.insert(device.identity(), index);

@@ -17,7 +17,6 @@ use tortalk_wire::{Bye, ByeReason, Frame, Msg};
 
 use super::{SimEvent, World};
 use crate::device::device_at;
-use crate::device::onions::device_of;
 use crate::ledger::Forwarder;
 use crate::plan::WireKind;
 use crate::time::{Moment, SECOND};
@@ -127,8 +126,8 @@ impl World {
     /// Handles a state machine's request to dial a contact's onion service.
     pub(super) fn dial_over_tor(&mut self, device: usize, dial: OnionDial) {
         let to = DialTarget::Onion(dial);
-        let other = device_of(&dial.public).filter(|other| {
-            self.devices.get(*other).is_some_and(|other| other.is_on() && other.authorises(device))
+        let other = (0..self.devices.len()).find(|other| {
+            self.devices[*other].serves(&dial.public, &self.devices[device])
                 && !self.is_offline(device, *other)
         });
         match other {

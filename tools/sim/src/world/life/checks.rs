@@ -164,7 +164,7 @@ impl World {
             }
         }
         (0..self.life.users.len()).try_for_each(|user| self.check_no_duplicates(user))?;
-        if route != Route::Link {
+        if route.has_relays() {
             (0..self.life.users.len()).try_for_each(|user| self.check_invite(user))?;
         }
         // All users are online, so they have fetched everything that they ever will.

@@ -25,7 +25,9 @@ const TOLD_WITHIN_MS: u64 = DAY + HOUR;
 /// and the first regular read of a card drop.
 const KEPT_RUNNING_MS: u64 = 90 * MINUTE;
 /// Time in which a link times out after its users have left their common network.
-const LINK_FADES_MS: u64 = 90 * SECOND;
+pub(super) const LINK_FADES_MS: u64 = 90 * SECOND;
+/// The backoff that dials to an onion service can reach during two events (TOR-49).
+const ONION_BACKOFF_MS: u64 = 80 * SECOND;
 /// Time for a node to register at its relays, so that its invite names them.
 const REGISTRATION_MS: u64 = 3 * SECOND;
 
@@ -76,7 +78,7 @@ impl World {
                     self.change_relays(user, Some(relay), None)?;
                 }
             }
-            if route != Route::Link && self.devices[user].relays().is_empty() {
+            if route.has_relays() && self.devices[user].relays().is_empty() {
                 self.add_new_relay(user)?;
             }
             if route == Route::Link && self.devices[user].visibility == Visibility::Nobody {
@@ -111,6 +113,8 @@ impl World {
     fn wait_for_texts(&mut self) -> Result<Option<(usize, usize)>, Violation> {
         let mut since = self.now;
         let mut linked_since = BTreeMap::new();
+        let is_over_tor = self.plan.then == FinalPhase::Reunite(Route::Tor);
+        let allowed = BY_ANY_MAX_MS + if is_over_tor { ONION_BACKOFF_MS } else { 0 };
         loop {
             if self.answer_requests()? {
                 since = self.now;
@@ -122,7 +126,7 @@ impl World {
             }
             linked_since.retain(|&(from, to), _| self.is_linked(from, to));
             for (from, to) in waiting {
-                let mut deadline = since + BY_ANY_MAX_MS;
+                let mut deadline = since + allowed;
                 if self.is_linked(from, to) {
                     let linked: Moment = *linked_since.entry((from, to)).or_insert(self.now);
                     deadline = deadline.min(linked + BY_LINK_MAX_MS);
