@@ -15,6 +15,8 @@ use tortalk_wire::{Bye, ByeReason, FileFrame, Frame};
 pub const STALL_TIMEOUT: Duration = Duration::from_secs(30);
 /// Maximum output buffered for a peer that does not read.
 const OUTPUT_BYTES_MAX: usize = 16 * 1024 * 1024;
+/// The largest output buffer that is kept for reuse.
+const SPARE_BYTES_MAX: usize = 2 * 1024 * 1024;
 
 /// The reason for which a connection has to be closed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
@@ -66,6 +68,8 @@ pub struct Connection {
     /// Encrypted bytes, of which the first `written` have been sent.
     output: Vec<u8>,
     written: usize,
+    /// The previous output's buffer. It is freed at the next tick, so an idle link holds none.
+    spare: Vec<u8>,
     /// The last time at which `output` was refilled or partly sent.
     progress_at: MonoMillis,
     /// Bytes received since frames were last taken.
@@ -83,6 +87,7 @@ impl Connection {
             stall_timeout,
             output: Vec::new(),
             written: 0,
+            spare: Vec::new(),
             progress_at: MonoMillis(0),
             undelivered_bytes: 0,
             is_authenticated: false,
@@ -105,7 +110,8 @@ impl Connection {
             return Err(CloseReason::Stalled);
         }
         if self.output.is_empty() && self.link.has_output() {
-            (self.output, self.progress_at) = (self.link.take_output(), now);
+            let spare = core::mem::take(&mut self.spare);
+            (self.output, self.progress_at) = (self.link.exchange_output(spare), now);
         }
         let deadline = self.link.next_deadline().ok_or(CloseReason::Ended)?;
         Ok(self.stalls_at().map_or(deadline, |stalls_at| stalls_at.min(deadline)))
@@ -119,6 +125,7 @@ impl Connection {
         if self.stalls_at().is_some_and(|stalls_at| now >= stalls_at) {
             return Err(CloseReason::Stalled);
         }
+        self.spare = Vec::new();
         match self.link.tick(now) {
             Err(LinkError::Aged) => {
                 self.close(ByeReason::Age);
@@ -211,7 +218,11 @@ impl Connection {
         self.progress_at = now;
         self.written += count;
         if self.written >= self.output.len() {
-            (self.output, self.written) = (Vec::new(), 0);
+            let sent = core::mem::take(&mut self.output);
+            if sent.capacity() <= SPARE_BYTES_MAX {
+                self.spare = sent;
+            }
+            self.written = 0;
         }
     }
 

@@ -259,6 +259,23 @@ impl Link {
         core::mem::take(&mut self.out)
     }
 
+    /// Like [`Link::take_output`], but writes into `spare`, which saves an allocation.
+    pub fn exchange_output(&mut self, mut spare: Vec<u8>) -> Vec<u8> {
+        spare.clear();
+        if self.out.is_empty() {
+            self.out = spare;
+        }
+        self.take_output()
+    }
+
+    /// Returns how much of the piece that is now arriving has been received, in bytes.
+    pub fn partial_piece_bytes(&self) -> usize {
+        match &self.phase {
+            Phase::Up(session) => session.decoder.partial_piece_bytes(),
+            _ => 0,
+        }
+    }
+
     /// Returns true if [`Link::take_output`] would return any bytes.
     pub fn has_output(&self) -> bool {
         self.output_len() > 0

@@ -6,6 +6,8 @@ use std::path::{Path, PathBuf};
 
 use tortalk_records::StorageName;
 
+pub use crate::files::sync_folder_of;
+
 /// The folder's name in the profile directory.
 pub const FOLDER: &str = "attachments";
 const SUFFIX: &str = ".sealed";
@@ -46,7 +48,7 @@ pub fn create_folder(dir: &Path) -> io::Result<()> {
     #[cfg(unix)]
     std::os::unix::fs::DirBuilderExt::mode(&mut builder, 0o700);
     match builder.create(&folder) {
-        Ok(()) => crate::files::sync_folder_of(&folder),
+        Ok(()) => sync_folder_of(&folder),
         Err(error) if error.kind() == io::ErrorKind::AlreadyExists => Ok(()),
         Err(error) => Err(error),
     }

@@ -194,7 +194,10 @@ pub(crate) fn write_new(path: &Path, bytes: &[u8]) -> io::Result<()> {
 }
 
 /// Fsyncs the parent directory, making creations, renames and removals in it durable.
-pub(crate) fn sync_folder_of(path: &Path) -> io::Result<()> {
+///
+/// # Errors
+/// If the directory cannot be opened or synced.
+pub fn sync_folder_of(path: &Path) -> io::Result<()> {
     // Other platforms cannot open a directory and do not need to sync it.
     if cfg!(unix) {
         let folder = path.parent().filter(|parent| !parent.as_os_str().is_empty());

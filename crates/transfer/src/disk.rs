@@ -1,5 +1,6 @@
 //! The folder of attachments in a profile, and files outside it. All functions block.
 
+mod bulk;
 mod export;
 mod import;
 mod pieces;
@@ -121,11 +122,15 @@ pub(crate) fn open_regular(path: &Path) -> io::Result<File> {
     File::open(path)
 }
 
-/// Makes a file's directory entry durable. Some file systems, and Windows, do not support that.
-pub(crate) fn sync_entry(path: &Path) {
-    let synced = path.parent().map(|folder| File::open(folder)?.sync_all());
-    if let Some(Err(error)) = synced {
-        tracing::debug!("cannot sync a folder: {error}");
+/// Makes a file's directory entry durable, unless its file system cannot sync folders.
+pub(crate) fn sync_entry(path: &Path) -> io::Result<()> {
+    use io::ErrorKind::{InvalidInput, PermissionDenied, Unsupported};
+    match attachments::sync_folder_of(path) {
+        // A drop box may be written to, but not opened.
+        Err(error) if matches!(error.kind(), InvalidInput | Unsupported | PermissionDenied) => {
+            Ok(())
+        }
+        synced => synced,
     }
 }
 

@@ -36,7 +36,7 @@ pub(crate) fn connect(
     let (wants_in, wants) = mpsc::unbounded_channel();
     let fetcher = Arc::new(Fetcher::new(scope, requests));
     let guard = CloseGuard { fetcher: Arc::clone(&fetcher), on_close: Some(Box::new(on_close)) };
-    let deliver = move |frames: Vec<FileFrame>| {
+    let deliver = move |frames: Vec<FileFrame>, partial_bytes| {
         for frame in frames {
             match frame {
                 // The server ends only with the node.
@@ -45,6 +45,7 @@ pub(crate) fn connect(
                 FileFrame::Stop { reason, .. } => guard.fetcher().on_stop(reason),
             }
         }
+        guard.fetcher().on_partial_piece(partial_bytes);
     };
     (FilePort::new(deliver, requests_out, answers_out), fetcher, Server::new(wants, answers))
 }

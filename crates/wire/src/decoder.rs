@@ -1,8 +1,10 @@
 //! Incremental decoding of a byte stream into frames.
 
+use tortalk_model::limits::files::PIECE_BYTES;
 use tortalk_model::limits::{FRAME_BYTES_MAX, UNKNOWN_FRAME_BYTES_MAX};
 
 use crate::convert::{self, BodyError};
+use crate::files::FileFrame;
 use crate::frame::{Frame, FrameType};
 
 /// Size of the `length` and `type` that precede a frame's body.
@@ -36,14 +38,17 @@ pub enum FrameError {
 
 /// Incremental frame decoder.
 ///
-/// Buffers at most one incomplete frame and allocates only for bytes received. Errors are sticky:
-/// every later call returns the same error.
+/// Buffers at most one incomplete frame and allocates at most 64 KiB ahead of its bytes. Errors
+/// are sticky: every later call returns the same error.
 #[derive(Debug)]
 pub struct FrameDecoder {
     frame_limit: u32,
     unknown_left: usize,
     /// Header and body of the incomplete frame.
     partial: Vec<u8>,
+    /// The last 64 KiB of an incomplete `FilePiece`. They are usually its data, and are then
+    /// passed on without a copy.
+    piece: Vec<u8>,
     /// Remaining bytes of an unknown frame to discard.
     skip: usize,
     failed: Option<FrameError>,
@@ -62,6 +67,7 @@ impl FrameDecoder {
             frame_limit: frame_bytes.min(FRAME_BYTES_MAX) as u32,
             unknown_left: unknown_bytes.min(UNKNOWN_FRAME_BYTES_MAX),
             partial: Vec::new(),
+            piece: Vec::new(),
             skip: 0,
             failed: None,
         }
@@ -81,7 +87,7 @@ impl FrameDecoder {
         let result = self.advance(input);
         self.failed = result.as_ref().err().copied();
         if self.failed.is_some() {
-            self.partial = Vec::new();
+            (self.partial, self.piece) = (Vec::new(), Vec::new());
         }
         result
     }
@@ -89,6 +95,11 @@ impl FrameDecoder {
     /// Returns true if no frame is partially received.
     pub fn is_between_frames(&self) -> bool {
         self.partial.is_empty() && self.skip == 0
+    }
+
+    /// Returns how much of an incomplete `FilePiece`'s data has arrived, in bytes.
+    pub const fn partial_piece_bytes(&self) -> usize {
+        self.piece.len()
     }
 
     fn advance(&mut self, input: &mut &[u8]) -> Result<Option<Frame>, FrameError> {
@@ -109,6 +120,15 @@ impl FrameDecoder {
                 self.skip_unknown(kind, length)?;
                 continue;
             }
+            if kind == FrameType::FILE_PIECE && length >= 2 + PIECE_BYTES {
+                if !self.fill(4 + length - PIECE_BYTES, input) || !self.fill_piece(input) {
+                    return Ok(None);
+                }
+                let tail = core::mem::take(&mut self.piece);
+                let frame = FileFrame::decode_piece(&self.partial[HEADER..], tail)?;
+                self.partial.clear();
+                return Ok(Some(frame.into()));
+            }
             if !self.fill(4 + length, input) {
                 return Ok(None);
             }
@@ -125,6 +145,17 @@ impl FrameDecoder {
         let missing = wanted.saturating_sub(self.partial.len());
         let (taken, rest) = input.split_at(missing.min(input.len()));
         self.partial.extend_from_slice(taken);
+        *input = rest;
+        taken.len() == missing
+    }
+
+    fn fill_piece(&mut self, input: &mut &[u8]) -> bool {
+        let missing = PIECE_BYTES - self.piece.len();
+        let (taken, rest) = input.split_at(missing.min(input.len()));
+        if !taken.is_empty() {
+            self.piece.reserve_exact(missing);
+        }
+        self.piece.extend_from_slice(taken);
         *input = rest;
         taken.len() == missing
     }

@@ -3,7 +3,6 @@
 use core::ops::Range;
 
 use prost::Message as _;
-use prost::encoding::{WireType, encode_key, encode_varint};
 use tortalk_model::FileId;
 use tortalk_model::limits::files::{OUTSTANDING_PIECES_MAX, PIECE_BYTES};
 
@@ -12,6 +11,9 @@ use crate::{BoundedBytes, FrameType, proto};
 
 /// The field number of `FilePiece.data`.
 const DATA_FIELD: u32 = 3;
+
+/// The key and the length that precede the value of that field.
+const DATA_PREFIX: [u8; 4] = [(DATA_FIELD << 3) as u8 | 2, 0x80, 0x80, 0x04];
 
 /// The bytes of one piece.
 pub type PieceBytes = BoundedBytes<PIECE_BYTES, PIECE_BYTES>;
@@ -104,8 +106,7 @@ impl FileFrame {
                 proto::FilePiece { file_id: id(file_id), index: *index, data: Vec::new() }
                     .encode(out)?;
                 // Appending the last field directly saves a copy of the piece.
-                encode_key(DATA_FIELD, WireType::LengthDelimited, out);
-                encode_varint(data.len() as u64, out);
+                out.extend_from_slice(&DATA_PREFIX);
                 out.extend_from_slice(data);
                 Ok(())
             }
@@ -116,6 +117,15 @@ impl FileFrame {
                 };
                 proto::FileStop { file_id: id(file_id), reason: reason.into() }.encode(out)
             }
+        }
+    }
+
+    /// Decodes the body `head ‖ tail` of a `FilePiece`, where `tail` has the size of a piece.
+    pub(crate) fn decode_piece(head: &[u8], tail: Vec<u8>) -> Result<Self, BodyError> {
+        // If whole fields precede the prefix, `tail` is the last value of `data`, which counts.
+        match head.strip_suffix(&DATA_PREFIX).and_then(|head| proto::FilePiece::decode(head).ok()) {
+            Some(fields) => piece(proto::FilePiece { data: tail, ..fields }),
+            None => read("FilePiece", &[head, &tail].concat(), piece),
         }
     }
 

@@ -37,7 +37,7 @@ impl<D: Driver> Engine<D> {
     }
 
     /// Stores a file's record, and sends a report with this state if the other side can read it.
-    pub(super) fn save_file(
+    pub(super) fn store_file_record(
         &mut self,
         batch: &mut Batch<D>,
         mut file: StoredFile,
@@ -162,7 +162,7 @@ impl<D: Driver> Engine<D> {
             }),
             _ => return Ok(()),
         };
-        self.save_file(batch, file, state)
+        self.store_file_record(batch, file, state)
     }
 }
 

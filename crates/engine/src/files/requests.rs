@@ -87,7 +87,7 @@ impl<D: Driver> Engine<D> {
         if matches!(control, Control::Start(_)) {
             self.transfers.retries.push(file.record.name);
         }
-        Ok(self.save_file(batch, file, state)?)
+        Ok(self.store_file_record(batch, file, state)?)
     }
 }
 

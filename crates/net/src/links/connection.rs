@@ -440,9 +440,10 @@ impl Driver {
     fn deliver_file_frames(&mut self) {
         let Some(port) = &mut self.files else { return };
         let frames = self.connection.take_file_frames();
-        if !frames.is_empty() {
+        let partial_bytes = self.connection.link().partial_piece_bytes();
+        if !frames.is_empty() || partial_bytes > 0 {
             self.last_frame = self.links.clock.mono();
-            port.deliver(frames);
+            port.deliver(frames, partial_bytes);
         }
     }
 

@@ -5,24 +5,25 @@ use tortalk_wire::FileFrame;
 
 /// A connection's end of the channels to the transfer service. It is dropped with the link.
 pub struct FilePort {
-    deliver: Box<dyn FnMut(Vec<FileFrame>) + Send>,
+    deliver: Box<dyn FnMut(Vec<FileFrame>, usize) + Send>,
     requests: mpsc::UnboundedReceiver<FileFrame>,
     answers: mpsc::Receiver<Vec<FileFrame>>,
 }
 
 impl FilePort {
-    /// Creates a port. `deliver` gets the peer's frames and must not block. `requests` are sent at
-    /// once, and `answers` only when no other frame is waiting.
+    /// Creates a port. `deliver` gets the peer's frames and the number of bytes that have arrived
+    /// of the next piece, and must not block. `requests` are sent at once, and `answers` only when
+    /// no other frame is waiting.
     pub fn new(
-        deliver: impl FnMut(Vec<FileFrame>) + Send + 'static,
+        deliver: impl FnMut(Vec<FileFrame>, usize) + Send + 'static,
         requests: mpsc::UnboundedReceiver<FileFrame>,
         answers: mpsc::Receiver<Vec<FileFrame>>,
     ) -> Self {
         Self { deliver: Box::new(deliver), requests, answers }
     }
 
-    pub(super) fn deliver(&mut self, frames: Vec<FileFrame>) {
-        (self.deliver)(frames);
+    pub(super) fn deliver(&mut self, frames: Vec<FileFrame>, partial_bytes: usize) {
+        (self.deliver)(frames, partial_bytes);
     }
 }
 

@@ -37,7 +37,7 @@ pub(crate) fn rename_new(from: &Path, to: &Path) -> io::Result<bool> {
     let mut from = TempPath::try_from_path(from)?;
     from.disable_cleanup(true);
     match from.persist_noclobber(to) {
-        Ok(()) => sync_entry(to),
+        Ok(()) => sync_entry(to)?,
         Err(failed) if failed.error.kind() == io::ErrorKind::AlreadyExists => return Ok(false),
         Err(failed) => return Err(failed.error),
     }

@@ -61,7 +61,7 @@ impl Import<'_> {
         let sealed = SealedFile { file: folder.create(name)?, cipher };
         let hashes = self.write_pages(&sealed, &key.hasher())?;
         sealed.file.sync_data()?;
-        sync_entry(&folder.path(name));
+        sync_entry(&folder.path(name))?;
         Ok(Contents::with_pages(key, layout.size(), hashes).expect("there is a hash for each page"))
     }
 

@@ -9,6 +9,7 @@ use tortalk_files::{Contents, Layout, PieceHash, PieceHasher};
 use tortalk_model::limits::files::{PAGE_HASHES, PIECE_BYTES};
 use tortalk_records::{Attachment, SEALED_PIECE_BYTES};
 
+use super::bulk::{BULK_BYTES, drop_from_cache, raise_trim_threshold};
 use super::{DiskError, Folder, open_regular, read_at, write_at};
 use crate::cipher::PieceCipher;
 use crate::context::lock;
@@ -43,6 +44,8 @@ pub(crate) struct PieceStore {
     plain: Option<File>,
     /// The page that was used last.
     page: Mutex<Option<(u32, Vec<u8>)>>,
+    /// All pieces below this index are durable. `None` after a failed sync.
+    durable: Mutex<Option<u32>>,
 }
 
 impl PieceStore {
@@ -70,6 +73,9 @@ impl PieceStore {
         sealed: File,
         plain: Option<File>,
     ) -> Self {
+        if contents.layout().size() >= BULK_BYTES {
+            raise_trim_threshold();
+        }
         let cipher = PieceCipher::new(contents.key().storage_key(&record.salt));
         Self {
             layout: contents.layout(),
@@ -78,6 +84,7 @@ impl PieceStore {
             sealed: SealedFile { file: sealed, cipher },
             plain,
             page: Mutex::default(),
+            durable: Mutex::new(Some(record.held)),
         }
     }
 
@@ -141,10 +148,35 @@ impl PieceStore {
         Ok(pieces.min(self.layout.pieces().into()) as u32)
     }
 
-    /// Makes all writes so far durable.
-    pub(crate) fn sync(&self) -> io::Result<()> {
-        self.sealed.file.sync_data()?;
-        self.plain.as_ref().map_or(Ok(()), File::sync_data)
+    /// Makes all writes so far durable. The pieces below `prefix` have been written.
+    ///
+    /// After a failed `fsync` the page cache still returns data that the disk lacks, and the next
+    /// `fsync` succeeds. A failure therefore discards the unsynced pieces, and is permanent for
+    /// this value.
+    // req: ATT-13
+    pub(crate) fn sync(&self, prefix: u32) -> io::Result<()> {
+        let mut durable = lock(&self.durable);
+        let before =
+            durable.take().ok_or_else(|| io::Error::other("an earlier sync has failed"))?;
+        let files = core::iter::once(&self.sealed.file).chain(&self.plain);
+        files.into_iter().try_for_each(File::sync_data).inspect_err(|_| self.truncate(before))?;
+        *durable = Some(prefix);
+        if self.layout.size() >= BULK_BYTES {
+            core::iter::once(&self.sealed.file).chain(&self.plain).for_each(drop_from_cache);
+        }
+        Ok(())
+    }
+
+    /// Discards all pieces from `index` on.
+    fn truncate(&self, index: u32) {
+        let chunks = u64::from(index.saturating_sub(self.layout.pages()));
+        let plain = self.plain.iter().map(|plain| (plain, chunks * PIECE_BYTES as u64));
+        for (file, len) in plain.chain([(&self.sealed.file, offset(index))]) {
+            let is_longer = file.metadata().map_or(true, |metadata| metadata.len() > len);
+            if is_longer && let Err(error) = file.set_len(len) {
+                tracing::warn!("cannot discard the unsynced part of a download: {error}");
+            }
+        }
     }
 
     fn plain_chunk(&self, index: u32) -> Option<(&File, u32)> {

@@ -136,8 +136,8 @@ impl Attempt {
         let (context, job) = (&task.context, Arc::clone(&task.orders.job));
         let sealed = context.folder.path(job.record.name);
         let syncing = self.with_sink(task, move |sink| {
-            sink.store.sync()?;
-            disk::sync_entry(&sealed);
+            sink.store.sync(sink.holding.prefix)?;
+            disk::sync_entry(&sealed)?;
             Ok::<_, DiskError>(sink.is_renamed)
         });
         let mut is_renamed = syncing.await?;
@@ -209,7 +209,7 @@ impl Attempt {
         let (store, prefix) = (Arc::clone(&lock(&self.sink).store), self.holding.prefix);
         self.checkpoint = (prefix, Instant::now());
         self.syncing.spawn(async move {
-            context.blocking(move || store.sync()).await?;
+            context.blocking(move || store.sync(prefix)).await?;
             context.commit(name, TransferEvent::Checkpoint(prefix)).await;
             Ok(())
         });

@@ -7,6 +7,7 @@ use std::sync::{Arc, Mutex};
 use tokio::sync::{OwnedSemaphorePermit, Semaphore, mpsc, watch};
 use tokio::time::Instant;
 use tortalk_model::FileId;
+use tortalk_model::limits::files::PIECE_BYTES;
 use tortalk_wire::{FileFrame, FileStopReason, FileWant, PieceBytes};
 
 use super::LinkScope;
@@ -33,6 +34,8 @@ pub(crate) struct Fetcher {
     room: Arc<Semaphore>,
     /// The number of permits that exist.
     size: watch::Sender<u32>,
+    /// False while the next request would only wait in the path's queue.
+    is_due: watch::Sender<bool>,
     requests: mpsc::UnboundedSender<FileFrame>,
     state: Mutex<State>,
 }
@@ -40,6 +43,8 @@ pub(crate) struct Fetcher {
 struct State {
     /// The link has checked that answers come in this order.
     unanswered: VecDeque<Request>,
+    /// The bytes that have arrived of the next piece.
+    partial_bytes: usize,
     estimator: WindowEstimator,
 }
 
@@ -64,8 +69,9 @@ impl Fetcher {
             scope,
             room: Arc::new(Semaphore::new(WINDOW_MIN as usize)),
             size: watch::Sender::new(WINDOW_MIN),
+            is_due: watch::Sender::new(true),
             requests,
-            state: Mutex::new(State { unanswered: VecDeque::new(), estimator }),
+            state: Mutex::new(State { unanswered: VecDeque::new(), partial_bytes: 0, estimator }),
         }
     }
 
@@ -79,6 +85,12 @@ impl Fetcher {
 
     /// Waits for room for 1 to `most` pieces. Returns `None` once the link has closed. Cancel safe.
     pub(crate) async fn reserve(&self, most: u32) -> Option<OwnedSemaphorePermit> {
+        let room = self.acquire(most).await?;
+        self.is_due.subscribe().wait_for(|&is_due| is_due).await.ok()?;
+        Some(room)
+    }
+
+    async fn acquire(&self, most: u32) -> Option<OwnedSemaphorePermit> {
         let mut size = self.size.subscribe();
         loop {
             let count = (*size.borrow() / REQUESTS_PER_WINDOW).clamp(1, most);
@@ -110,12 +122,13 @@ impl Fetcher {
             state.estimator.resume(at);
         }
         state.unanswered.push_back(request);
+        self.pace(&state);
         // If the link has just ended, `close` answers the request.
         let _closed = self.requests.send(FileFrame::Want(want));
     }
 
     pub(super) fn on_piece(&self, index: u32, data: PieceBytes) {
-        let State { unanswered, estimator } = &mut *lock(&self.state);
+        let State { unanswered, estimator, .. } = &mut *lock(&self.state);
         let Some(request) = unanswered.front_mut() else { return };
         request.answer.pieces.push((index, data.into_vec()));
         let window = estimator.on_piece(request.at, Instant::now());
@@ -125,6 +138,27 @@ impl Fetcher {
             self.resize(window, &mut request.answer.room);
             request.finish();
         }
+    }
+
+    /// Records how much of the next piece has arrived. It follows every piece and stop.
+    pub(super) fn on_partial_piece(&self, bytes: usize) {
+        let mut state = lock(&self.state);
+        state.partial_bytes = bytes;
+        if let Some(requested_at) = state.unanswered.front().map(|request| request.at)
+            && bytes > 0
+        {
+            state.estimator.on_partial_piece(requested_at, Instant::now());
+        }
+        self.pace(&state);
+    }
+
+    fn pace(&self, state: &State) {
+        let missing = |request: &Request| request.count - request.answer.pieces.len();
+        let is_due = state.estimator.lead_bytes().is_none_or(|lead| {
+            let pieces: usize = state.unanswered.iter().map(missing).sum();
+            (pieces * PIECE_BYTES).saturating_sub(state.partial_bytes) <= lead
+        });
+        self.is_due.send_if_modified(|known| core::mem::replace(known, is_due) != is_due);
     }
 
     pub(super) fn on_stop(&self, reason: FileStopReason) {
@@ -138,6 +172,7 @@ impl Fetcher {
         let mut state = lock(&self.state);
         self.room.close();
         state.unanswered.drain(..).for_each(Request::finish);
+        self.pace(&state);
     }
 
     /// Moves the number of permits towards `window`. Only unused and answered ones can be removed.

@@ -3,11 +3,15 @@
 //! The window is twice the bandwidth-delay product, plus an allowance for scheduling. While it
 //! limits the rate, it therefore doubles with each round trip. Once the path does, it stays, and a
 //! text waits behind no more than this.
+//!
+//! On a slow, short path even the smallest window is far more than that. The next piece is then
+//! requested only when the previous one is nearly complete.
 
 use std::time::Duration;
 
 use tokio::time::Instant;
-use tortalk_model::limits::files::OUTSTANDING_PIECES_MAX;
+use tortalk_model::limits::RECORD_PLAINTEXT_BYTES_SENT;
+use tortalk_model::limits::files::{OUTSTANDING_PIECES_MAX, PIECE_BYTES};
 
 /// With one piece, the path would be idle for a round trip after each.
 pub(super) const WINDOW_MIN: u32 = 2;
@@ -16,6 +20,10 @@ const SCHEDULING_ALLOWANCE: Duration = Duration::from_millis(20);
 /// Estimates the rate and the minimum round-trip time from arrivals.
 pub(super) struct WindowEstimator {
     min_round_trip: Duration,
+    /// The shortest time from a request to the first record of its answer.
+    min_first_record: Duration,
+    /// The rate of the last sample, in bytes per second.
+    rate: Option<f64>,
     /// The start of the current sample, and the pieces that have arrived since.
     sample: (Instant, u32),
     window: u32,
@@ -23,7 +31,30 @@ pub(super) struct WindowEstimator {
 
 impl WindowEstimator {
     pub(super) const fn new(now: Instant) -> Self {
-        Self { min_round_trip: Duration::MAX, sample: (now, 0), window: WINDOW_MIN }
+        Self {
+            min_round_trip: Duration::MAX,
+            min_first_record: Duration::MAX,
+            rate: None,
+            sample: (now, 0),
+            window: WINDOW_MIN,
+        }
+    }
+
+    /// Records that a part of a piece has arrived, which was requested at this time.
+    pub(super) fn on_partial_piece(&mut self, requested_at: Instant, now: Instant) {
+        self.min_first_record = self.min_first_record.min(now - requested_at);
+    }
+
+    /// Returns how many bytes may still be under way when the next piece is requested, or `None` if
+    /// the window alone decides. That is twice the bandwidth-delay product, and a record and a half
+    /// because progress is seen record by record.
+    pub(super) fn lead_bytes(&self) -> Option<usize> {
+        let rate = self.rate.filter(|_| self.window == WINDOW_MIN)?;
+        let record = RECORD_PLAINTEXT_BYTES_SENT as f64;
+        let round_trip = self.min_first_record.min(self.min_round_trip).as_secs_f64();
+        // The measured round trip includes the transmission of one record.
+        let in_flight = (rate * round_trip - record).max(0.0);
+        Some((2.0 * in_flight + 1.5 * record) as usize)
     }
 
     /// Starts a new sample, because nothing was outstanding until now.
@@ -38,6 +69,7 @@ impl WindowEstimator {
         let (elapsed, pieces) = (now - self.sample.0, self.sample.1);
         // A whole window spans a round trip, so bursts do not distort the sample.
         if pieces >= self.window && !elapsed.is_zero() {
+            self.rate = Some(f64::from(pieces) * PIECE_BYTES as f64 / elapsed.as_secs_f64());
             let horizon = 2 * self.min_round_trip + SCHEDULING_ALLOWANCE;
             let wanted = (f64::from(pieces) * horizon.div_duration_f64(elapsed)) as u32;
             // The round trip includes the transmission of a piece, which needs no doubling.
@@ -83,6 +115,23 @@ mod tests {
             let (window, usage) = run(mbit, round_trip_ms);
             assert!(windows.contains(&window) && usage > 0.95, "{mbit}: {window}, {usage}");
         }
+    }
+
+    #[test]
+    fn on_a_slow_path_the_next_request_leads_by_twice_the_delay() {
+        let lead_in_records = |round_trip_ms| {
+            // A record takes 10 ms.
+            let (start, ms) = (Instant::now(), Duration::from_millis);
+            let mut estimator = WindowEstimator::new(start);
+            assert_eq!(estimator.lead_bytes(), None);
+            let begin = start + ms(round_trip_ms);
+            estimator.resume(begin);
+            estimator.on_partial_piece(start, begin + ms(10));
+            estimator.on_piece(start, begin + ms(40));
+            estimator.on_piece(start, begin + ms(80));
+            estimator.lead_bytes().map(|bytes| bytes / RECORD_PLAINTEXT_BYTES_SENT)
+        };
+        assert_eq!([0, 10, 100].map(lead_in_records), [Some(1), Some(3), None]);
     }
 
     #[test]

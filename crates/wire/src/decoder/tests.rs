@@ -139,3 +139,27 @@ fn errors_are_sticky() {
     let good = Frame::Pull.encode();
     assert_eq!(decoder.next(&mut &good[..]), Err(FrameError::TooShort(0)));
 }
+
+#[test]
+fn a_piece_is_decoded_as_protobuf_says_in_any_order_of_its_fields() {
+    let data: Vec<u8> = (0..PIECE_BYTES).map(|at| (at % 251) as u8).collect();
+    let data = [&[0x1a, 0x80, 0x80, 0x04][..], &data].concat();
+    let (id, index) = ([&[0x0a, 32][..], &[7; 32]].concat(), [0x10, 9]);
+    // An unknown field whose value ends like the prefix of `data`, followed by as many bytes.
+    let decoy = [&[0x22, 0x84, 0x80, 0x04, 0x1a, 0x80, 0x80, 0x04][..], &[0; PIECE_BYTES]].concat();
+    let bodies: [&[&[u8]]; 5] = [
+        &[&id, &index, &data],
+        &[&data, &id, &index],
+        &[&id, &[0x1a, 1, 0], &data],
+        &[&id, &decoy],
+        &[&index, &data],
+    ];
+    let decoded = bodies.map(|fields| {
+        let (kind, body) = (FrameType::FILE_PIECE, fields.concat());
+        let whole = convert::decode_body(kind, &body).expect("a known type");
+        let split = decode_in(&[5, 40, 30_000], &framed(kind.0, &body));
+        assert_eq!(split, whole.map(|frame| vec![frame]).map_err(FrameError::Body));
+        split.is_ok()
+    });
+    assert_eq!(decoded, [true, true, true, false, false]);
+}

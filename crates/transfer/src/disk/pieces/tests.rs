@@ -60,3 +60,19 @@ fn the_two_sides_store_different_ciphertexts() {
     };
     assert_ne!(start(&sender), start(&recipient));
 }
+
+// req: ATT-13
+#[cfg(target_os = "linux")]
+#[test]
+fn a_failed_sync_discards_the_unsynced_pieces_and_is_permanent() {
+    let dir = tempfile::tempdir().unwrap();
+    // Linux refuses to sync this device.
+    let unsyncable = File::options().write(true).open("/dev/null").unwrap();
+    let (sender, mut recipient) = stores(dir.path(), Some(unsyncable));
+    recipient.write(0, sender.read(0).unwrap()).unwrap();
+    assert_eq!(recipient.extent().unwrap(), 1);
+    assert!(recipient.sync(1).is_err());
+    assert_eq!(recipient.extent().unwrap(), 0);
+    recipient.plain = None;
+    assert!(recipient.sync(1).is_err(), "the next fsync would succeed");
+}
