@@ -1,5 +1,7 @@
 //! File names that are safe to show and to save on every system (ATT-07).
 
+use tortalk_keys::name::strip_invisible_but_joiners;
+
 /// Leaves room for a number and a temporary suffix within the usual limit of 255 bytes.
 const NAME_BYTES_MAX: usize = 220;
 /// A longer ending is not treated as an extension.
@@ -11,7 +13,7 @@ const FALLBACK: &str = "file";
 // req: ATT-07
 pub fn sanitize(name: &str) -> String {
     let last = name.rsplit(['/', '\\']).find(|part| !part.is_empty()).unwrap_or_default();
-    let visible = tortalk_keys::name::strip_invisible(&last.replace(char::is_whitespace, " "));
+    let visible = strip_invisible_but_joiners(&last.replace(char::is_whitespace, " "));
     // A long run of blanks could push the extension out of view. U+2800 is an empty Braille cell.
     let words: Vec<_> = visible.split([' ', '\u{2800}']).filter(|word| !word.is_empty()).collect();
     let name = words.join(" ").replace(['<', '>', ':', '"', '|', '?', '*'], "_");
@@ -66,6 +68,8 @@ mod tests {
             ("Karte – Köln 2.pdf", "Karte – Köln 2.pdf"),
             ("../../etc/passwd", "passwd"),
             ("C:\\Windows\\a.dll", "a.dll"),
+            ("نامه\u{200c}ها.txt", "نامه\u{200c}ها.txt"),
+            ("a.e\u{200c}xe", "a.exe"),
             ("..", "file"),
             ("", "file"),
             (".bashrc", "_.bashrc"),

@@ -59,6 +59,17 @@ pub fn strip_invisible(name: &str) -> String {
     name.chars().filter(|character| is_visible(*character)).collect()
 }
 
+/// Strips invisible characters, except the joiners that belong to the spelling of a word in a
+/// script such as Persian.
+pub fn strip_invisible_but_joiners(name: &str) -> String {
+    let befores = core::iter::once(None).chain(name.chars().map(Some));
+    let is_joiner = |character| matches!(character, '\u{200c}' | '\u{200d}');
+    let kept = befores.zip(name.chars()).filter(|&(before, character)| {
+        is_visible(character) || is_joiner(character) && before.is_some_and(is_joining_script)
+    });
+    kept.map(|(_, character)| character).collect()
+}
+
 /// Returns true if an invisible character shapes the preceding one, per the table in
 /// spec/identity.md, section 6.6.
 fn shapes_previous(before: Option<char>, character: char, after: Option<char>) -> bool {

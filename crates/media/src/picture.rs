@@ -24,7 +24,9 @@ use crate::{Worker, WorkerError};
 
 /// The size of a picture file that is accepted or produced.
 pub const INPUT_BYTES_MAX: usize = 128 << 20;
-/// The longer side of a prepared picture, in pixels.
+/// The longer side of a prepared picture, in pixels. A picture that is more than twice as long as
+/// it is wide, such as a scrolling screenshot, may be longer, but has no more pixels than one of
+/// 2:1.
 pub const SENT_SIDE_MAX: u32 = 2560;
 /// The longer side of a prepared preview, in pixels.
 pub const PREVIEW_SIDE_MAX: u32 = 320;
@@ -49,9 +51,9 @@ pub struct Picture {
     pub bytes: Vec<u8>,
     /// The file's format, which is never HEIC.
     pub format: Format,
-    /// The width in pixels, at most [`SENT_SIDE_MAX`].
+    /// The width in pixels.
     pub width: u32,
-    /// The height in pixels, at most [`SENT_SIDE_MAX`].
+    /// The height in pixels.
     pub height: u32,
     /// True if the file has more than one frame.
     pub animated: bool,
@@ -277,7 +279,7 @@ impl From<Refusal> for PictureError {
 
 pub(crate) fn validate_picture(parts: Vec<Part>) -> Result<Picture, WorkerError> {
     let [Part { numbers: [width, height, animated, _], bytes }, preview] = exactly(parts)?;
-    let valid = check_size(width, height, SENT_SIDE_MAX).is_ok()
+    let valid = check_size(width, height, SOURCE_SIDE_MAX).is_ok()
         && bytes.len() <= INPUT_BYTES_MAX
         && preview.bytes.len() <= PREVIEW_BYTES_MAX
         && matches!(sniff(&preview.bytes), Some(Format::Jpeg | Format::Png));

@@ -72,7 +72,14 @@ async fn change(
         }
         let mut is_waiting = false;
         for target in targets {
-            let mut item = items::item_for(session, request(target.message.message_id)).await?;
+            let is_lost = items::is_incoming(&target)
+                && target.file.as_deref().is_some_and(tortalk_client::files::is_displaced);
+            let request = request(target.message.message_id);
+            // The node believes that it has the file until it is told otherwise.
+            if is_lost && let Request::StartFile { id, .. } = &request {
+                items::item_for(session, Request::RemoveFile { id: id.clone() }).await?;
+            }
+            let mut item = items::item_for(session, request).await?;
             is_waiting |= item.file.as_ref().is_some_and(|file| file.state == FileState::Waiting);
             items::hide_disappearing(session, &mut item).await;
             print(out, &item)?;

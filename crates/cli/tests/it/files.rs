@@ -164,8 +164,26 @@ fn a_file_that_is_not_fetched_automatically_waits_for_its_recipient() {
     fs::remove_file(home.path().join("in/a.bin")).unwrap();
     bob.run(&[&save[..], &["100"]].concat()).ok();
     assert!(read(&home, "in/a.bin") == content);
+    fs::remove_file(home.path().join("in/a.bin")).unwrap();
+    assert_eq!(bob.json(&["files", "resume", &third])[0]["file"]["state"], "waiting");
     wait_until("the confirmation", || state_of(&alice, &third) == "complete");
     assert_eq!(of_alice.stop(), Some(0));
+}
+
+#[test]
+fn a_folder_is_sent_although_a_name_is_not_utf8_or_has_a_backslash() {
+    use std::os::unix::ffi::OsStrExt as _;
+    let home = Home::new();
+    let alice = home.profile("alice");
+    create(&home, "up/a\\b.txt", 1);
+    let latin = std::ffi::OsStr::from_bytes(b"up/caf\xe9.txt");
+    fs::write(home.path().join(latin), "tea").unwrap();
+    alice.run(&["send", "@self", "--file", "up"]).ok();
+    for line in alice.json(&["files"]) {
+        alice.run(&["files", "save", line["message_id"].as_str().unwrap(), "--to", "in"]).ok();
+    }
+    assert_eq!(names_in(&home, "in"), ["a_b.txt", "caf\u{fffd}.txt"]);
+    assert_eq!(read(&home, "in/caf\u{fffd}.txt"), b"tea");
 }
 
 #[test]

@@ -3,7 +3,7 @@
 use std::fmt;
 use std::fs::File;
 use std::io::Read as _;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use data_encoding::BASE64;
@@ -18,6 +18,9 @@ use tortalk_node::control::protocol::{
 use super::{FileError, unicode};
 use crate::session::Session;
 
+/// The largest file that is read into memory because its path is not UTF-8.
+const STAGED_PATH_BYTES_MAX: usize = 64 << 20;
+
 /// A file that is ready for [`send`].
 #[derive(Clone)]
 pub struct Outgoing {
@@ -30,6 +33,8 @@ pub struct Outgoing {
 #[derive(Clone)]
 enum Source {
     Path(String),
+    /// A path that the node's API cannot express, so that the client has to read the file.
+    StagedPath(PathBuf),
     Memory(Arc<Vec<u8>>),
 }
 
@@ -37,12 +42,19 @@ impl Outgoing {
     /// Describes a file that is sent with every byte and under its own name.
     ///
     /// # Errors
-    /// If the path is not a readable regular file, or is not UTF-8.
+    /// If the path is not a readable regular file, or if it is not UTF-8 and the file has more than
+    /// 64 MiB.
     pub fn file(path: &Path) -> Result<Self, FileError> {
         let (_, size) = open_regular(path)?;
         let absolute = std::path::absolute(path).map_err(FileError::io(path))?;
-        let name = path.file_name().unwrap_or_default().to_string_lossy().into_owned();
-        Ok(Self { name, size, source: Source::Path(unicode(&absolute)?), media: None })
+        // A recipient would take a backslash for the end of a folder's name.
+        let name = path.file_name().unwrap_or_default().to_string_lossy().replace('\\', "_");
+        let source = match unicode(&absolute) {
+            Ok(path) => Source::Path(path),
+            Err(_) if size <= STAGED_PATH_BYTES_MAX as u64 => Source::StagedPath(absolute),
+            Err(error) => return Err(error),
+        };
+        Ok(Self { name, size, source, media: None })
     }
 
     /// Reads a picture, removes its metadata and scales it. Blocks while the worker runs.
@@ -99,10 +111,10 @@ impl Outgoing {
         self.media.as_ref().map_or(FileKind::File, |media| media.kind)
     }
 
-    /// Returns the content, unless the node reads it from a path.
+    /// Returns the content, unless it is read from a path.
     pub fn content(&self) -> Option<&[u8]> {
         match &self.source {
-            Source::Path(_) => None,
+            Source::Path(_) | Source::StagedPath(_) => None,
             Source::Memory(bytes) => Some(bytes),
         }
     }
@@ -118,7 +130,7 @@ impl fmt::Debug for Outgoing {
 /// Queues a file. Returns once the node has read all of it.
 ///
 /// # Errors
-/// [`FileError::Session`]
+/// [`FileError::Session`], or those of reading the file.
 pub async fn send(
     session: &Session,
     to: &str,
@@ -128,6 +140,13 @@ pub async fn send(
 ) -> Result<Queued, FileError> {
     let (path, stage) = match &file.source {
         Source::Path(path) => (Some(path.clone()), None),
+        Source::StagedPath(path) => {
+            let bytes = read_start(path, STAGED_PATH_BYTES_MAX + 1)?;
+            if bytes.len() > STAGED_PATH_BYTES_MAX {
+                return Err(FileError::NotUnicode(path.clone()));
+            }
+            (None, Some(stage(session, &bytes).await?))
+        }
         Source::Memory(bytes) => (None, Some(stage(session, bytes).await?)),
     };
     let request = Request::SendFile {

@@ -29,7 +29,7 @@ pub fn summary(file: &FileLine) -> String {
         FileKind::Picture => format!("picture {name}, {size}"),
         FileKind::Animation => format!("animation {name}, {size}"),
         FileKind::Voice => {
-            let seconds = file.duration_ms.div_ceil(1000);
+            let seconds = file.duration_ms / 1000;
             format!("voice message {name}, {}:{:02}, {size}", seconds / 60, seconds % 60)
         }
         _ => format!("file {name}, {size}"),

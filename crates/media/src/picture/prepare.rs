@@ -19,8 +19,9 @@ const PNG_DEFLATE_LEVEL: u8 = 4;
 pub(crate) fn prepare_file(bytes: &[u8]) -> Reply {
     let Source { format, adjustments, mut frames, .. } = Source::open(bytes, SOURCE_SIDE_MAX)?;
     let stored = frames.next().ok_or(Refusal::Damaged)??.image;
-    let fits = stored.width().max(stored.height()) <= SENT_SIDE_MAX;
-    let first = adjustments.apply(stored, SENT_SIDE_MAX, SENT_SIDE_MAX);
+    let side = sent_side(&stored);
+    let fits = stored.width().max(stored.height()) <= side;
+    let first = adjustments.apply(stored, side, side);
     // Decoding every frame reports damage to the sender instead of the recipient.
     let count = frames.try_fold(1, |count, frame| frame.map(|_| count + 1))?;
     drop(frames);
@@ -38,8 +39,17 @@ pub(crate) fn prepare_file(bytes: &[u8]) -> Reply {
 
 pub(crate) fn prepare_pixels(width: u32, height: u32, pixels: Vec<u8>) -> Reply {
     let image = RgbaImage::from_raw(width, height, pixels).ok_or(Refusal::Damaged)?;
-    let image = scale::fit(image, SENT_SIDE_MAX, SENT_SIDE_MAX);
+    let side = sent_side(&image);
+    let image = scale::fit(image, side, side);
     reply(encode_png(&image)?, image, 1)
+}
+
+/// Returns the limit of the longer side. Beyond 2:1 it keeps the area constant, so that the text
+/// in a scrolling screenshot stays legible.
+fn sent_side(image: &RgbaImage) -> u32 {
+    let (width, height) = (f64::from(image.width()), f64::from(image.height()));
+    let ratio = (width / height).max(height / width);
+    (f64::from(SENT_SIDE_MAX) * (ratio / 2.0).max(1.0).sqrt()) as u32
 }
 
 impl From<png::EncodingError> for Refusal {
@@ -105,7 +115,8 @@ fn encode_animation(source: Source<'_>, first: &RgbaImage, count: u32) -> Result
     let mut writer = encoder.write_header()?;
     for frame in source.frames {
         let frame = frame?;
-        let image = source.adjustments.apply(frame.image, SENT_SIDE_MAX, SENT_SIDE_MAX);
+        let side = sent_side(&frame.image);
+        let image = source.adjustments.apply(frame.image, side, side);
         writer.set_frame_delay(frame.delay_millis.try_into().unwrap_or(u16::MAX), 1000)?;
         writer.write_image_data(&clear_hidden_pixels(&image))?;
     }

@@ -136,13 +136,16 @@ fn large_pictures_are_scaled_down() {
     assert_eq!(as_preview, Err(PictureError::TooManyPixels));
 
     let line = Worker::new().prepare_rgba(16_384, 1, &[255; 16_384 * 4]).unwrap();
-    assert_eq!((line.width, line.height), (2560, 1));
+    assert_eq!((line.width, line.height), (16_384, 1));
+    let long = Worker::new().prepare_rgba(700, 5600, &vec![255; 700 * 5600 * 4]).unwrap();
+    assert_eq!((long.width, long.height), (640, 5120));
 }
 
 fn scaling_does_not_bleed_hidden_colors() {
     let pixels = [[200, 0, 0, 255], [0, 255, 0, 0]].repeat(2560);
     let picture = Worker::new().prepare_rgba(5120, 1, pixels.as_flattened()).unwrap();
-    assert_eq!(decode(&picture.bytes).pixels, [200, 0, 0, 128].repeat(2560));
+    let halved = Worker::new().decode_picture(&picture.bytes, 2560, 1).unwrap();
+    assert_eq!(halved.pixels, [200, 0, 0, 128].repeat(2560));
 }
 
 fn previews_of_noise_stay_within_their_limit() {
