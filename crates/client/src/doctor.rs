@@ -209,6 +209,7 @@ async fn check_environment(
 ) {
     let settings = Settings::load(&dir.join(SETTINGS_FILE));
     files::check_folder(dir, settings.as_ref().ok(), found);
+    files::check_copies(dir, found);
     clock::check(dir, latest_message, running, found);
     match &settings {
         Ok(settings) => {

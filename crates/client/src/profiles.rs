@@ -251,6 +251,13 @@ pub fn rotate_identity(
     profile.rotate_identity(next, &mut OsEntropy, &mut progress)
 }
 
+/// Lists the [`copies_before_restore`] of the profile in `dir` that open without a passphrase.
+pub fn unprotected_copies(dir: &Path) -> Vec<PathBuf> {
+    let mut copies = copies_before_restore(dir);
+    copies.retain(|copy| matches!(profile::needs_passphrase(copy), Ok(false)));
+    copies
+}
+
 /// Erases the profile in `dir` and its [`copies_before_restore`], keys first and without the
 /// passphrase. A node that runs on it is stopped. An interrupted call can be repeated.
 ///

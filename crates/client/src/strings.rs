@@ -206,6 +206,15 @@ pub fn waiting(count: u64) -> String {
     format!("Waiting to be sent from this computer: {count} (messages, receipts and key updates).")
 }
 
+/// Returns the warning about [`unprotected_copies`](crate::profiles::unprotected_copies).
+pub fn unprotected_copy(folder: &std::path::Path) -> String {
+    format!(
+        "a restore has left an earlier copy of your chats and keys in {}, which opens without a \
+         passphrase: delete that folder if you no longer need it",
+        folder.display()
+    )
+}
+
 /// Describes the number of messages this computer carries for others.
 pub fn carried(count: u64) -> String {
     match count {

@@ -411,8 +411,10 @@ impl BackendLoop {
         });
         self.open = Some(OpenSession { number, session, tasks, writes, writer, last_batch: None });
         self.sender.send(BackendEvent::HasPassphrase(self.passphrase.is_some()));
-        self.sender
-            .send(BackendEvent::ReplacedProfiles(profiles::copies_before_restore(&self.dir)));
+        self.sender.send(BackendEvent::ReplacedProfiles {
+            all: profiles::copies_before_restore(&self.dir),
+            unprotected: profiles::unprotected_copies(&self.dir),
+        });
         self.sender.send(BackendEvent::Opened { shared });
         Ok(())
     }

@@ -4,8 +4,11 @@
 //! "hidden" means that there is no window. The app and its node outlive each window.
 
 mod clipboard;
+#[cfg(target_os = "linux")]
+mod image_paste;
 mod placement;
 
+use std::cell::Cell;
 use std::time::{Duration, Instant};
 
 use eframe::UserEvent;
@@ -104,6 +107,7 @@ impl Shell {
         }
         let (raising, mut created) = (self.raising, false);
         let (lent_app, lent_placement, lent_created) = (&mut *app, &mut placement, &mut created);
+        let pasted = &Cell::new(None);
         let create: eframe::AppCreator<'_> = Box::new(move |cc| {
             *lent_created = true;
             lent_app.attach(&cc.egui_ctx, os::raising_of(cc).unwrap_or(raising));
@@ -121,9 +125,13 @@ impl Shell {
                 placement: lent_placement,
                 save_at: None,
                 copied,
+                pasted,
             }))
         });
-        let mut handler = eframe::create_native(APP_NAME, options, create, &self.event_loop);
+        let handler = eframe::create_native(APP_NAME, options, create, &self.event_loop);
+        #[cfg(target_os = "linux")]
+        let handler = image_paste::ImagePaste::new(handler, pasted);
+        let mut handler = handler;
         let ended = self.event_loop.run_app_on_demand(&mut handler);
         drop(handler);
         ended.map_err(ShellError::Display)?;
@@ -181,10 +189,13 @@ struct Windowed<'a> {
     save_at: Option<Instant>,
     /// Present where the clipboard's content ends with the window.
     copied: Option<CopiedText>,
+    /// A paste that was read from the clipboard without egui.
+    pasted: &'a Cell<Option<egui::Event>>,
 }
 
 impl eframe::App for Windowed<'_> {
     fn raw_input_hook(&mut self, ctx: &Context, input: &mut egui::RawInput) {
+        input.events.splice(..0, self.pasted.take());
         self.app.raw_input_hook(ctx, input);
     }
 

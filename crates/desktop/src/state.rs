@@ -71,6 +71,8 @@ pub struct State {
     pub folder: Option<std::path::PathBuf>,
     /// The earlier profiles that a restore has moved aside. Erasing deletes them too.
     pub replaced_profiles: Vec<std::path::PathBuf>,
+    /// Those of them that open without a passphrase.
+    pub unprotected_profiles: Vec<std::path::PathBuf>,
     /// The local user.
     pub me: LocalUser,
     /// Contacts, including blocked ones.
@@ -546,7 +548,8 @@ impl State {
         if matches!(self.stage, ProfileStage::Locked { .. }) {
             return 0;
         }
-        let counted = |person: &&Person| !person.is_blocked() && !self.notes.is_muted(&person.id);
+        let counted =
+            |person: &&Person| !self.is_blocked_by_user(person) && !self.notes.is_muted(&person.id);
         self.people.values().filter(counted).map(|person| person.unread).sum()
     }
 

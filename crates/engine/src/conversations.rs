@@ -230,6 +230,16 @@ impl<D: Driver> Engine<D> {
         self.render_conversation(&party, settings, last.as_ref()).map(Box::new)
     }
 
+    fn render_preview(&mut self, entry: &TimelineEntry) -> Result<TimelineItem, StoreError> {
+        let mut item = self.render_item(entry)?;
+        item.message.text = item.message.text.as_deref().map(preview);
+        // Only the evidence shows whether the recipient or a carrier has taken it.
+        if item.message.peers.is_some() {
+            item.message.evidence = self.evidence_lines(&entry.message)?;
+        }
+        Ok(item)
+    }
+
     fn render_conversation(
         &mut self,
         party: &IdentityKey,
@@ -238,9 +248,10 @@ impl<D: Driver> Engine<D> {
     ) -> Result<ConversationLine, StoreError> {
         let mut line = ConversationLine::default();
         (line.identity, line.name) = (party.to_string(), self.core.name_of(party)?);
-        line.last = last.map(|last| self.render_item(last)).transpose()?;
-        if let Some(last) = &mut line.last {
-            last.message.text = last.message.text.as_deref().map(preview);
+        if let Some(last) = last {
+            line.last = Some(self.render_preview(last)?);
+            let end = self.core.store.final_entry(&last.message)?;
+            line.final_item = end.map(|end| self.render_preview(&end)).transpose()?;
         }
         line.pinned = settings.placement == Placement::Pinned;
         line.archived = settings.placement == Placement::Archived;

@@ -232,6 +232,19 @@ impl Store {
         self.db.row(last, [id], MessageRow::from_row)?.map(|row| self.entry(&row)).transpose()
     }
 
+    /// Returns the message at the end of `last`'s conversation, unless that is `last` itself.
+    ///
+    /// # Errors
+    ///
+    /// See [`Store::history`].
+    pub fn final_entry(&self, last: &HistoryEntry) -> Result<Option<TimelineEntry>, StoreError> {
+        let Some(person) = self.db.person(&last.contact)? else { return Ok(None) };
+        let end =
+            message_columns!("WHERE conversation = ?1 AND shown = 1 ORDER BY place DESC LIMIT 1");
+        let end = self.db.row(end, [person], MessageRow::from_row)?;
+        end.filter(|end| end.row != row_of_number(last.row)).map(|end| self.entry(&end)).transpose()
+    }
+
     /// Like [`Store::newest`], with quotes, reactions and timers.
     ///
     /// # Errors

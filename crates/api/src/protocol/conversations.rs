@@ -23,6 +23,9 @@ pub struct ConversationLine {
     /// The most recently stored message, with texts truncated to 200 characters.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub last: Option<TimelineItem>,
+    /// The message at the end of the conversation, if `last` arrived late and is placed above it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub final_item: Option<TimelineItem>,
     /// True if the user has pinned it.
     pub pinned: bool,
     /// True if the user has archived it and no message has been added since.

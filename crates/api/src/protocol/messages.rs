@@ -52,7 +52,8 @@ pub struct MessageLine {
     /// For an incoming message, true if the user has read it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub read: Option<bool>,
-    /// The evidence for the state, oldest first. Present only in the response to `message`.
+    /// The evidence for the state, oldest first. Present only in the response to `message`, and in
+    /// a conversation's summary for the state `handed`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub evidence: Vec<EvidenceLine>,
 }

@@ -113,7 +113,7 @@ async fn list(context: &Context, archived: bool) -> Result<(), Failure> {
 fn list_line(out: Output, conversation: &ConversationLine, gap: usize, unread: u64) -> String {
     let name = out.paint(Style::Strong, &text::one_line(&conversation.name));
     let mut line = format!("{name}{:gap$}", "");
-    if let Some(last) = &conversation.last {
+    if let Some(last) = conversation.final_item.as_ref().or(conversation.last.as_ref()) {
         let time = out.paint(Style::Faint, &time_format::day_and_time(last.message.sent_at));
         let own = if items::is_incoming(last) { "" } else { "you: " };
         line += &format!("  {time}  {own}{}", preview(last));
@@ -132,7 +132,7 @@ fn list_line(out: Output, conversation: &ConversationLine, gap: usize, unread: u
 }
 
 async fn hide_disappearing_text(session: &Session, conversation: &mut ConversationLine) {
-    if let Some(last) = &mut conversation.last {
-        items::hide_disappearing(session, last).await;
+    for item in conversation.last.iter_mut().chain(&mut conversation.final_item) {
+        items::hide_disappearing(session, item).await;
     }
 }

@@ -1,13 +1,13 @@
 //! `tortalk passphrase`
 
 use serde_json::json;
-use tortalk_client::profiles;
+use tortalk_client::{profiles, strings};
 use tortalk_node::control::client::Client;
 
 use crate::args::Passphrase;
 use crate::context::Context;
 use crate::exit::{Exit, Failure};
-use crate::{passphrase, progress};
+use crate::{output, passphrase, progress};
 
 pub(crate) async fn passphrase(context: &Context, command: Passphrase) -> Result<(), Failure> {
     // Check this before prompting for a passphrase.
@@ -34,6 +34,11 @@ pub(crate) async fn passphrase(context: &Context, command: Passphrase) -> Result
     progress::show_key_change(out, |report| {
         profiles::change_passphrase(profile, new.as_ref(), report).map_err(Failure::from)
     })?;
+    if new.is_some() {
+        for copy in profiles::unprotected_copies(&context.dir) {
+            output::warn(&strings::unprotected_copy(&copy));
+        }
+    }
     if out.is_json() {
         return out.object(&json!({ "passphrase": new.is_some() }));
     }

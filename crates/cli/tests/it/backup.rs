@@ -74,6 +74,21 @@ fn a_backup_beside_a_busy_node_is_consistent_and_the_rest_is_resent() {
 }
 
 #[test]
+fn a_new_passphrase_warns_of_the_copy_that_a_restore_left_unprotected() {
+    let home = Home::new();
+    let alice = home.profile("alice");
+    back_up_cheaply(&alice, &home.path().join("alice.tortalk"));
+    with_secret(&alice, &["restore", "alice.tortalk", "--replace"]).ok();
+    let warning = "alice.before-restore, which opens without a passphrase";
+    assert!(!alice.run(&["doctor"]).stdout.contains(warning), "nothing is claimed yet");
+    fs::write(home.path().join("new"), "tin kettle moon").unwrap();
+    let set = alice.run(&["passphrase", "set", "--new-passphrase-file", "new"]);
+    assert!(set.code == Some(0) && set.stderr.contains(warning), "{}", set.stderr);
+    let doctor = alice.run(&["--passphrase-file", "new", "doctor"]).stdout;
+    assert!(doctor.contains(warning), "{doctor}");
+}
+
+#[test]
 fn a_restore_needs_only_the_passphrase_of_the_backup() {
     let home = Home::new();
     let alice = home.profile("alice");

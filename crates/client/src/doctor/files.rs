@@ -58,6 +58,17 @@ pub(super) fn check_access(dir: &Path) -> Result<(), FindingText> {
     Ok(())
 }
 
+/// Reports the copies that undermine the profile's passphrase.
+pub(super) fn check_copies(dir: &Path, found: &mut Findings) {
+    if !matches!(tortalk_node::profile::needs_passphrase(dir), Ok(true)) {
+        return;
+    }
+    for copy in profiles::unprotected_copies(dir) {
+        let (line, folder) = (crate::strings::unprotected_copy(&copy), copy.display().to_string());
+        found.note(Check::Rights, says!("unprotected-copy", "{line}", folder = folder));
+    }
+}
+
 /// Opens the profile as a node would and returns the time of the latest message.
 pub(super) async fn check_profile(
     dir: &Path,

@@ -31,7 +31,8 @@ pub fn problem(problem: &ContactProblem) -> String {
     match problem.kind {
         ProblemKind::KeyDisowned => format!(
             "{name}'s key was reported stolen, and no new key is proved to be theirs: ask them in \
-             person or by phone before you accept a request in their name"
+             person or by phone before you accept a request in their name, and then remove the \
+             old contact"
         ),
         ProblemKind::UnprovedSuccessor => format!(
             "a contact request claims to come from a new key of {name}, without proof: ask them in \

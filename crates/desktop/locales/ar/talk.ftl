@@ -14,6 +14,7 @@ talk-not-accepted = طلب الإضافة قيد الانتظار
 talk-moved = تغيّر رقم الأمان: تحقق منه مجددًا
 talk-claimed = شخص آخر يدّعي أنه هو أيضًا: اتصل به واسأله
 talk-blocked = محظور · لا يصل منه شيء
+talk-revoked = أُبطل المفتاح · لا يمكنكما التراسل
 talk-verified = تم التحقق من { $name }
 talk-other-name = في قائمتك { $wanted } من قبل، لذلك الاسم هنا { $name }
 talk-asked-again = { $count ->

@@ -2,7 +2,7 @@
 
 backup-title = Sicherung
 backup-also = Backup sichern exportieren speichern Kopie umziehen übertragen
-backup-means = Speichert deine Identität, Kontakte, Nachrichten und Einstellungen in einer verschlüsselten Datei.
+backup-means = Speichert deine Identität, Kontakte, Nachrichten, Dateien und Einstellungen in einer verschlüsselten Datei.
 backup-begin = Sichern…
 backup-file = Sicherungsdatei
 backup-choose = Auswählen…

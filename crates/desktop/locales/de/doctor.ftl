@@ -22,6 +22,9 @@ doctor-folder-closed = Nur du hast Zugriff auf deinen Profilordner
 doctor-folder-open =
     Andere Nutzer dieses Computers haben Zugriff auf deinen Profilordner
     So schränkst du den Zugriff ein: chmod 700 '{ $dir }'
+doctor-unprotected-copy =
+    Eine frühere Kopie deiner Chats in { $folder } lässt sich ohne Passwort öffnen.
+    Lösche den Ordner, wenn du ihn nicht mehr brauchst.
 doctor-disk-full =
     Auf dieser Festplatte sind nur noch { $free_mib } MB frei
     Schaff etwas Platz.

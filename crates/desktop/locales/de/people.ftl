@@ -112,6 +112,8 @@ people-request-unblock = Freigeben
 people-namesake = Das ist nicht dein Kontakt { $name }
 people-namesake-text = Diesen Namen kann sich jeder geben. Behauptet die Person, { $name } mit einem neuen Gerät zu sein? Dann ruf { $name } an oder geh hin und frag nach, bevor du annimmst.
 people-namesake-verified = Du hast die Sicherheitsnummer mit { $name } überprüft, und das hier ist jemand anderes. Behauptet die Person, { $name } mit einem neuen Gerät zu sein, frag { $name } telefonisch oder persönlich, bevor du annimmst.
+people-namesake-revoked = Der Schlüssel von { $name } wurde als gestohlen gemeldet
+people-namesake-revoked-text = Diese Anfrage kann vom neuen Schlüssel stammen oder vom Dieb. Frag { $name } am Telefon oder persönlich, bevor du annimmst. Das Annehmen beginnt einen neuen Chat; danach kannst du den alten Kontakt entfernen.
 
 people-hello-title = „{ $name }“ ist in der Nähe
 people-hello-title-nameless = Jemand ohne Namen ist in der Nähe

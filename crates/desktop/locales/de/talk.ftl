@@ -14,6 +14,7 @@ talk-not-accepted = Kontaktanfrage ausstehend
 talk-moved = Sicherheitsnummer geändert: bitte erneut überprüfen
 talk-claimed = Noch jemand gibt sich für diese Person aus: Ruf sie an und frag
 talk-blocked = Blockiert · hier kommt nichts an
+talk-revoked = Schlüssel widerrufen · ihr könnt euch nicht schreiben
 talk-verified = { $name } ist überprüft
 talk-other-name = { $wanted } gibt es schon in deiner Liste, darum steht hier { $name }
 talk-asked-again = { $count ->

@@ -3,7 +3,7 @@
 backup-title = Backup
 # Further words that find this setting in a search.
 backup-also = back up export save copy move transfer
-backup-means = Saves your identity, contacts, messages and settings in one encrypted file.
+backup-means = Saves your identity, contacts, messages, files and settings in one encrypted file.
 backup-begin = Back up…
 backup-file = Backup file
 backup-choose = Choose…

@@ -26,6 +26,9 @@ doctor-folder-closed = Only you can access your profile folder
 doctor-folder-open =
     Other users of this computer can access your profile folder
     To restrict access, run: chmod 700 '{ $dir }'
+doctor-unprotected-copy =
+    An earlier copy of your chats in { $folder } opens without a passphrase.
+    Delete that folder if you no longer need it.
 doctor-disk-full =
     Only { $free_mib } MB of disk space left
     Free up some space.

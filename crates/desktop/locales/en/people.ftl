@@ -130,6 +130,8 @@ people-request-unblock = Unblock
 people-namesake = This is not your contact { $name }
 people-namesake-text = Anyone can use this name. If they claim to be { $name } on a new device, ask { $name } by phone or in person before you accept.
 people-namesake-verified = You have verified your safety number with { $name }, and this is someone else. If they claim to be { $name } on a new device, ask { $name } by phone or in person before you accept.
+people-namesake-revoked = { $name }’s key was reported stolen
+people-namesake-revoked-text = This request may come from their new key, or from the thief. Ask { $name } by phone or in person before you accept. Accepting starts a new chat; you can then remove the old contact.
 
 people-hello-title = “{ $name }” is nearby
 people-hello-title-nameless = Someone without a name is nearby

@@ -77,6 +77,7 @@ settings-passphrase = Passphrase
 settings-passphrase-also = password lock protect encrypt
 settings-passphrase-not-set = Not set: anyone with this computer can read your chats.
 settings-passphrase-is-set = Set: your chats are protected after you quit or lock torTalk.
+settings-passphrase-copy = Set. An earlier copy of your chats in { $folder } opens without a passphrase. Delete that folder if you no longer need it.
 settings-passphrase-other = Another torTalk process is running this profile. Quit it to change the passphrase or to lock torTalk.
 settings-passphrase-set = Set…
 settings-passphrase-change = Change…
@@ -121,7 +122,7 @@ settings-recovery-wrong = Check the whole code against your recovery sheet
 settings-stolen = My key was stolen
 settings-stolen-means = Someone had access to this computer or has a copy of your profile, and could impersonate you.
 settings-stolen-none = Without a recovery code you cannot prove your identity to your contacts. Warn each of them yourself, and create a new profile.
-settings-stolen-text = You get a new key, invite and recovery code, and keep your contacts and chats. Your contacts switch to the new key automatically and reject the old one. With Safety on, this needs a relay or a network that you both trust. Enter the code from your recovery sheet.
+settings-stolen-text = You get a new key, invite and recovery code, and keep your contacts and chats. Contacts who have been in touch since you created your recovery sheet switch to the new key automatically. The others get a request, which with Safety on needs a relay or a network that you both trust. Enter the code from your recovery sheet.
 settings-stolen-now = Replace my key
 # Sent to contacts; older versions of torTalk display it as a message.
 settings-stolen-greeting = My old key was stolen. This is my new one.

@@ -16,6 +16,7 @@ talk-not-accepted = Contact request pending
 talk-moved = Safety number changed: verify it again
 talk-claimed = Someone else also claims this identity: call your contact to check
 talk-blocked = Blocked · you do not receive their messages
+talk-revoked = Key revoked · you cannot write to each other
 talk-verified = { $name } is verified
 talk-other-name = You already have a contact named { $wanted }, so this one is shown as { $name }
 talk-asked-again = { $count ->

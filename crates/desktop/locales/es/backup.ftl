@@ -2,7 +2,7 @@
 
 backup-title = Copia de seguridad
 backup-also = respaldo backup exportar guardar trasladar transferir
-backup-means = Guarda tu identidad, contactos, mensajes y ajustes en un solo archivo cifrado.
+backup-means = Guarda tu identidad, contactos, mensajes, archivos y ajustes en un solo archivo cifrado.
 backup-begin = Crear copia…
 backup-file = Archivo de la copia
 backup-choose = Elegir…

@@ -22,6 +22,9 @@ doctor-folder-closed = Solo tú tienes acceso a la carpeta de tu perfil
 doctor-folder-open =
     Otros usuarios de este equipo tienen acceso a la carpeta de tu perfil
     Para restringirlo, ejecuta: chmod 700 '{ $dir }'
+doctor-unprotected-copy =
+    Una copia anterior de tus chats en { $folder } se abre sin contraseña.
+    Borra esa carpeta si ya no la necesitas.
 doctor-disk-full =
     En este disco solo quedan { $free_mib } MB libres
     Libera algo de espacio.

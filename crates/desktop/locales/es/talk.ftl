@@ -14,6 +14,7 @@ talk-not-accepted = Solicitud de contacto pendiente
 talk-moved = El número de seguridad ha cambiado: verifícalo de nuevo
 talk-claimed = Alguien más dice ser esta persona: llámala y pregunta
 talk-blocked = Contacto bloqueado · no te llega nada suyo
+talk-revoked = Clave revocada · no podéis escribiros
 talk-verified = Has verificado a { $name }
 talk-other-name = Ya hay { $wanted } en tu lista, así que aquí pone { $name }
 talk-asked-again = { $count ->

@@ -14,6 +14,7 @@ talk-not-accepted = درخواست مخاطب در انتظار پاسخ
 talk-moved = شماره ایمنی تغییر کرده است: دوباره تأیید کنید
 talk-claimed = کس دیگری هم می‌گوید که اوست: تلفن بزنید و بپرسید
 talk-blocked = مسدود · چیزی از او نمی‌رسد
+talk-revoked = کلید باطل شده · نمی‌توانید به هم پیام بدهید
 talk-verified = { $name } تأیید شده است
 talk-other-name = { $wanted } پیش‌تر در فهرستتان بود، برای همین اینجا { $name } است
 talk-asked-again = { $count ->

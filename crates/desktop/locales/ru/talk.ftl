@@ -14,6 +14,7 @@ talk-not-accepted = Запрос ещё не принят
 talk-moved = Код безопасности изменился: проверьте его снова
 talk-claimed = Кто-то ещё выдаёт себя за этого человека: позвоните и спросите
 talk-blocked = Блокировка · ничего не приходит
+talk-revoked = Ключ отозван · переписка невозможна
 talk-verified = Контакт { $name } проверен
 talk-other-name = { $wanted } уже есть в вашем списке, поэтому здесь { $name }
 talk-asked-again = { $count ->

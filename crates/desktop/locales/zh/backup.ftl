@@ -2,7 +2,7 @@
 
 backup-title = 备份
 backup-also = 导出 保存 副本 迁移 转移
-backup-means = 把你的身份、联系人、消息和设置保存到一个加密文件中。
+backup-means = 把你的身份、联系人、消息、文件和设置保存到一个加密文件中。
 backup-begin = 备份…
 backup-file = 备份文件
 backup-choose = 选择…

@@ -22,6 +22,9 @@ doctor-folder-closed = 只有你能访问个人资料文件夹
 doctor-folder-open =
     这台电脑的其他用户可以访问你的个人资料文件夹
     要限制访问，请运行：chmod 700 '{ $dir }'
+doctor-unprotected-copy =
+    { $folder } 中较早的聊天副本无需密码即可打开。
+    如不再需要，请删除该文件夹。
 doctor-disk-full =
     这个硬盘只剩 { $free_mib } MB
     请腾出一些空间。

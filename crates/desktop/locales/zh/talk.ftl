@@ -14,6 +14,7 @@ talk-not-accepted = 联系人请求待接受
 talk-moved = 安全码已更改：请重新验证
 talk-claimed = 还有别人自称是这个人：打电话问问
 talk-blocked = 已屏蔽 · 收不到对方的消息
+talk-revoked = 密钥已撤销 · 无法互发消息
 talk-verified = { $name } 已验证
 talk-other-name = 你的列表里已经有 { $wanted }，所以这里叫 { $name }
 talk-asked-again = { $count ->

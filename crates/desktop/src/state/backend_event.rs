@@ -37,7 +37,12 @@ pub enum BackendEvent {
     /// The percentage of the database that is migrated. Sent only if that is slow.
     Migration(u8),
     /// The earlier profiles that a restore has moved aside.
-    ReplacedProfiles(Vec<std::path::PathBuf>),
+    ReplacedProfiles {
+        /// Their folders.
+        all: Vec<std::path::PathBuf>,
+        /// The folders of those that open without a passphrase.
+        unprotected: Vec<std::path::PathBuf>,
+    },
     /// The profile was erased. Holds a warning about what remains, if anything does.
     Erased(Option<NoticeText>),
     /// The user has chosen the file for an export.

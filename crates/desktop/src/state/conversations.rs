@@ -2,11 +2,9 @@
 
 use std::path::PathBuf;
 
-use tortalk_node::control::protocol::{ProblemKind, Request, TimelineItem};
+use tortalk_node::control::protocol::{ProblemKind, Request};
 
-use super::{
-    ContactNotice, Effect, LoadState, Page, Person, PersonId, PlatformCommand, RequestTag, State,
-};
+use super::{ContactNotice, Effect, Page, Person, PersonId, PlatformCommand, RequestTag, State};
 
 /// An action on a conversation.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -62,25 +60,6 @@ pub struct ExportJob {
 }
 
 impl State {
-    /// Returns the message that the chat list shows for a conversation. The last one stored is not
-    /// the newest if it came late.
-    pub fn preview_of<'a>(&'a self, person: &'a Person) -> Option<&'a TimelineItem> {
-        let last = person.chat.last.as_deref()?;
-        let thread = self.threads.get(&person.id).filter(|_| last.message.late);
-        let at_end = thread.filter(|thread| thread.newer == LoadState::Complete);
-        at_end.and_then(|thread| thread.messages.back()).or(Some(last))
-    }
-
-    /// Loads the conversations whose preview needs the order of their messages.
-    pub(super) fn load_late_previews(&mut self) -> Vec<Effect> {
-        let is_late = |person: &&Person| {
-            person.chat.last.as_ref().is_some_and(|last| last.message.late)
-                && !self.threads.contains_key(&person.id)
-        };
-        let late: Vec<_> = self.people.values().filter(is_late).map(|one| one.id.clone()).collect();
-        late.iter().flat_map(|who| self.catch_up(who)).collect()
-    }
-
     /// Returns a contact, or the other party of "Note to self".
     pub fn person(&self, id: &PersonId) -> Option<&Person> {
         if id.is_note_to_self() { Some(&self.note_to_self.0) } else { self.people.get(id) }
@@ -168,12 +147,17 @@ impl State {
             || !self.notes.draft(&person.id).is_empty()
     }
 
-    /// False for a contact who is blocked only because they have revoked their key. Their chat
+    /// True for a contact whose key is revoked. The node reports them as blocked, but their chat
     /// stays listed, so that its warning is seen, and they cannot be unblocked.
-    pub fn is_blocked_by_user(&self, person: &Person) -> bool {
+    pub fn is_revoked(&self, person: &Person) -> bool {
         person.is_blocked()
-            && self.problem_of(&person.id) != Some(ProblemKind::KeyDisowned)
-            && self.contact_notices.get(&person.id) != Some(&ContactNotice::Revoked)
+            && (self.problem_of(&person.id) == Some(ProblemKind::KeyDisowned)
+                || self.contact_notices.get(&person.id) == Some(&ContactNotice::Revoked))
+    }
+
+    /// True for a contact whom the user has blocked and can unblock.
+    pub fn is_blocked_by_user(&self, person: &Person) -> bool {
+        person.is_blocked() && !self.is_revoked(person)
     }
 
     fn sorted_chats(&self, wanted: impl Fn(&Person) -> bool) -> Vec<&Person> {

@@ -43,8 +43,8 @@ impl State {
                 self.migration = Some(percent);
                 Vec::new()
             }
-            BackendEvent::ReplacedProfiles(folders) => {
-                self.replaced_profiles = folders;
+            BackendEvent::ReplacedProfiles { all, unprotected } => {
+                (self.replaced_profiles, self.unprotected_profiles) = (all, unprotected);
                 Vec::new()
             }
             BackendEvent::Erased(remains) => self.on_erased(remains),
@@ -538,7 +538,6 @@ impl State {
             }
             (RequestTag::Chats, Response::Conversations { conversations }) => {
                 conversations.into_iter().for_each(|line| self.on_conversation(line));
-                return self.load_late_previews();
             }
             (RequestTag::Chats, Response::Conversation { conversation }) => {
                 self.on_conversation(*conversation);
@@ -579,11 +578,11 @@ impl State {
             (RequestTag::Evidence(id), response) => return self.on_delivery_details(id, response),
             (RequestTag::Carriers, Response::Item { item }) => {
                 let message = item.message;
-                let thread = self.threads.get_mut(&PersonId::new(&message.identity));
-                let known = thread.and_then(|thread| thread.find_mut(&message.message_id));
-                if let Some(known) = known {
-                    known.message.evidence = message.evidence;
-                }
+                self.for_each_item(&PersonId::new(&message.identity), |known| {
+                    if known.message.message_id == message.message_id {
+                        known.message.evidence.clone_from(&message.evidence);
+                    }
+                });
             }
             (RequestTag::SafetyNumber(who), Response::SafetyNumber(number)) => {
                 self.safety_number = Some((who, number.number));

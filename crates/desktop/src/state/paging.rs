@@ -81,8 +81,10 @@ impl State {
         if let Some(person) = person
             && thread.newer == LoadState::Complete
             && let Some(last) = thread.messages.iter().max_by_key(|item| item.message.row)
-            && person.chat.last.as_ref().is_none_or(|known| known.message.row <= last.message.row)
+            && person.chat.last.as_ref().is_none_or(|known| known.message.row < last.message.row)
         {
+            let end = thread.messages.back().filter(|end| end.message.row != last.message.row);
+            person.chat.final_item = end.cloned().map(Box::new);
             person.chat.last = Some(Box::new(last.clone()));
         }
         let mut orders = Vec::new();

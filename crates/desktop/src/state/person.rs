@@ -81,6 +81,8 @@ pub struct Person {
 pub struct Conversation {
     /// The most recently stored message.
     pub last: Option<Box<TimelineItem>>,
+    /// The message at the end, if `last` arrived late and is placed above it.
+    pub final_item: Option<Box<TimelineItem>>,
     /// True if it is listed above the others.
     pub pinned: bool,
     /// True if it is listed in the archive.
@@ -97,6 +99,27 @@ pub struct Conversation {
 }
 
 impl Conversation {
+    /// Returns the message that the chat list shows.
+    pub fn preview(&self) -> Option<&TimelineItem> {
+        self.final_item.as_deref().or(self.last.as_deref())
+    }
+
+    /// Records a newly stored message. Returns true if it may be placed above an earlier one, which
+    /// only the node can tell.
+    pub(super) fn add(&mut self, item: TimelineItem) -> bool {
+        if self.last.as_ref().is_some_and(|last| last.message.row > item.message.row) {
+            return false;
+        }
+        let new = &item.message;
+        let may_be_above = new.direction == "in"
+            && self.preview().is_some_and(|end| {
+                end.message.row != new.row && (new.late || new.sent_at <= end.message.sent_at)
+            });
+        let before = self.last.replace(Box::new(item));
+        self.final_item = self.final_item.take().or(before).filter(|_| may_be_above);
+        may_be_above
+    }
+
     /// True if reactions, edits, deletion for everyone and timers are available.
     pub fn has_actions(&self) -> bool {
         self.actions == ActionSupport::Available
@@ -107,6 +130,7 @@ impl From<ConversationLine> for Conversation {
     fn from(line: ConversationLine) -> Self {
         Self {
             last: line.last.map(Box::new),
+            final_item: line.final_item.map(Box::new),
             pinned: line.pinned,
             archived: line.archived,
             deleted: line.deleted,

@@ -284,6 +284,20 @@ fn new_messages_do_not_move_a_reader_in_the_middle() {
 }
 
 #[test]
+fn the_list_previews_the_end_of_a_conversation_and_forgets_it_when_deleted() {
+    let mut state = open();
+    let mut line = conversation_line(message(BOB, 2, "in", "late"));
+    let end = message(BOB, 1, "in", "end");
+    let message_id = end.message_id.clone();
+    line.final_item = Some(end.into());
+    state.on_conversation(line);
+    let preview = |state: &State| state.people[&bob()].chat.preview()?.message.text.clone();
+    assert_eq!(preview(&state).as_deref(), Some("end"));
+    state.on_message_deleted(&bob(), &message_id);
+    assert_eq!(preview(&state).as_deref(), Some("late"));
+}
+
+#[test]
 fn a_late_message_stays_unread_at_its_position() {
     let mut state = open();
     state.handle_action(Action::SetAttended(true));

@@ -9,7 +9,7 @@ use tortalk_node::control::protocol::{
 };
 
 use super::message_actions::quote_of;
-use super::{Dialog, Effect, LoadState, PersonId, RequestTag, State};
+use super::{Dialog, Effect, LoadState, Person, PersonId, RequestTag, State};
 
 impl State {
     pub(super) fn on_message_received(&mut self, message: MessageLine) -> Vec<Effect> {
@@ -30,7 +30,7 @@ impl State {
                 } else if !self.notes.is_muted(&who) {
                     self.arrivals.pending.push((who.clone(), message.message_id.clone()));
                 }
-                person.chat.last = Some(Box::new(message.into()));
+                orders.extend(person.chat.add(message.into()).then(|| request_conversation(&who)));
                 (person.chat.archived, person.chat.deleted) = (false, false);
                 orders.push(request_unread(who.clone()));
             }
@@ -38,8 +38,6 @@ impl State {
         }
         if self.threads.contains_key(&who) {
             orders.extend(self.catch_up(&who));
-        } else {
-            orders.extend(self.load_late_previews());
         }
         orders
     }
@@ -74,7 +72,13 @@ impl State {
             }
         });
         let open = self.evidence.as_ref().is_some_and(|message| message.message_id == id);
-        open.then(|| request_evidence(id.to_owned())).into_iter().collect()
+        let mut orders = Vec::from_iter(open.then(|| request_evidence(id.to_owned())));
+        // The list's icon depends on who has taken the message.
+        let preview = self.person(who).and_then(|person| person.chat.preview());
+        if peers.is_some() && preview.is_some_and(|item| item.message.message_id == id) {
+            orders.push(Effect::Request(Request::Item { id: id.to_owned() }, RequestTag::Carriers));
+        }
+        orders
     }
 
     pub(super) fn on_message_changed(
@@ -222,11 +226,9 @@ impl State {
 
     fn on_item_added(&mut self, who: &PersonId, item: &TimelineItem) -> Vec<Effect> {
         let Some(person) = self.person_mut(who) else { return self.request_contact(who) };
-        if person.chat.last.as_ref().is_none_or(|last| last.message.row <= item.message.row) {
-            person.chat.last = Some(Box::new(item.clone()));
-        }
+        let may_be_above = person.chat.add(item.clone());
         (person.chat.archived, person.chat.deleted) = (false, false);
-        let mut orders = Vec::new();
+        let mut orders = Vec::from_iter(may_be_above.then(|| request_conversation(who)));
         // No `received` event has counted a timer change or a marker.
         if item.message.read == Some(false) && item.kind != ContentKind::Text {
             orders.push(request_unread(who.clone()));
@@ -254,8 +256,10 @@ impl State {
             selection.remove(id);
         }
         let Some(person) = self.person_mut(who) else { return false };
+        let was_final =
+            person.chat.final_item.take_if(|end| end.message.message_id == id).is_some();
         let Some(last) = person.chat.last.take_if(|last| last.message.message_id == id) else {
-            return false;
+            return was_final;
         };
         person.chat.placeholder_at = Some(last.message.stored_at);
         true
@@ -298,12 +302,17 @@ impl State {
                 .take_if(|open| matches!(open, Dialog::Forward(_) | Dialog::DeleteMessages(..)));
         }
         if let Some(person) = self.person_mut(who) {
+            person.chat.final_item = None;
             person.chat.placeholder_at = person.chat.last.take().map(|last| last.message.stored_at);
         }
     }
 
     /// Visits every item of a conversation that is held in memory.
-    fn for_each_item(&mut self, who: &PersonId, mut visit: impl FnMut(&mut TimelineItem)) {
+    pub(super) fn for_each_item(
+        &mut self,
+        who: &PersonId,
+        mut visit: impl FnMut(&mut TimelineItem),
+    ) {
         self.threads
             .get_mut(who)
             .into_iter()
@@ -311,8 +320,8 @@ impl State {
             .for_each(&mut visit);
         let hits = self.search.hits.iter_mut().flatten();
         hits.filter(|hit| hit.message.identity == who.as_str()).for_each(&mut visit);
-        if let Some(last) = self.person_mut(who).and_then(|person| person.chat.last.as_mut()) {
-            visit(last);
+        if let Some(Person { chat, .. }) = self.person_mut(who) {
+            chat.last.iter_mut().chain(&mut chat.final_item).for_each(|item| visit(item));
         }
     }
 

@@ -24,6 +24,8 @@ pub(super) fn line(t: &Tokens, scene: ViewContext<'_>, person: &Person) -> (&'st
         && scene.state.problem_of(&person.id) != Some(ProblemKind::NoOnionAddress);
     if person.id.is_note_to_self() {
         ("chat-notes-status", t.soft)
+    } else if scene.state.is_revoked(person) {
+        ("talk-revoked", t.bad)
     } else if person.is_blocked() {
         ("talk-blocked", t.bad)
     } else if scene.state.claimed.contains(&person.id) {

@@ -11,6 +11,9 @@ use eframe::egui::{
 
 use crate::picture::{Frames, Pixels, Shared};
 
+/// The colour behind transparent pictures. Both black and white content is legible on it.
+const BACKDROP: Color32 = Color32::from_gray(170);
+
 #[derive(Clone)]
 struct Texture {
     handle: TextureHandle,
@@ -53,6 +56,8 @@ pub(super) fn paint(ui: &Ui, id: Id, frames: &Frames, rect: Rect, radius: u8) {
         }
         None => ui.ctx().load_texture("picture", image, options),
     };
+    // Inset, so that it does not show at the smoothed edge of an opaque picture.
+    ui.painter().rect_filled(rect.shrink(1.0), radius, BACKDROP);
     let whole = Rect::from_min_max(pos2(0.0, 0.0), pos2(1.0, 1.0));
     ui.painter()
         .add(RectShape::filled(rect, radius, Color32::WHITE).with_texture(handle.id(), whole));

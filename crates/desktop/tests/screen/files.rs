@@ -54,12 +54,20 @@ fn a_picture_and_copied_files_are_pasted_but_a_path_stays_text() {
     app.click("Bob");
     app.wait_for_focus("Message Bob");
     let (picture, file) = (desktop.home().join("shot.png"), desktop.home().join("a note.txt"));
-    RgbImage::from_pixel(64, 48, Rgb([0, 90, 200])).save(&picture).expect("a PNG");
+    // Noise makes it larger than the 1 MiB from which xclip transfers in several steps.
+    let mut state = 1_u32;
+    let mut noise = RgbImage::from_fn(800, 600, |_, _| {
+        state = state.wrapping_mul(1_664_525).wrapping_add(1_013_904_223);
+        let [r, g, b, _] = state.to_be_bytes();
+        Rgb([r, g, b])
+    });
+    noise[(10, 10)] = Rgb([0, 90, 200]);
+    noise.save(&picture).expect("a PNG");
     fs::write(&file, "Bring tea").expect("a file");
 
     desktop.copy_data("image/png", &fs::read(&picture).expect("it was written"));
     app.key("ctrl+v");
-    app.wait_for("Picture, 64 × 48");
+    app.wait_for("Picture, 800 × 600");
     desktop.copy_data("text/uri-list", uri_list(&[&file]).as_bytes());
     app.key("ctrl+v");
     app.wait_for("a note.txt");

@@ -118,6 +118,14 @@ fn a_late_message_is_placed_earlier_and_returned_by_after() {
     assert_eq!(new.iter().map(|line| line.under).collect::<Vec<_>>(), [Some(2), Some(0)]);
     let both = page(None, None, Some(1), Some(1)).unwrap_err();
     assert_eq!(both.kind, ErrorKind::BadRequest);
+
+    let Ok(Response::Conversations { mut conversations }) = bench.ask(Request::Conversations)
+    else {
+        panic!("no conversations")
+    };
+    let line = conversations.remove(0);
+    let summary = [line.last, line.final_item].map(|item| item.unwrap().message);
+    assert_eq!(texts(&summary), ["two", "three"]);
 }
 
 #[test]

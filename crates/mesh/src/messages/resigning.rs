@@ -169,7 +169,8 @@ impl Mesh {
                 return Ok(true);
             }
             // A thief knows the nonces of pending texts, and could have used one for another.
-            if let Some(stored) = step.incoming(&id)?.filter(|stored| stored.contact == sender)
+            // A successor without a proof has the text in the conversation with their old identity.
+            if let Some(stored) = step.incoming(&id)?
                 && (is_same_content(&stored.body, body) || step.store.annotations(&id)?.deleted)
             {
                 return Ok(true);

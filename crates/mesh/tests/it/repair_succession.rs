@@ -146,6 +146,33 @@ fn a_stolen_key_is_refused_by_a_contact_who_knows_another_recovery_code() {
     assert_eq!(world.people[BOB].mesh.requests().count(), 1);
 }
 
+// req: REQ-54
+#[test]
+fn a_successor_without_a_proof_does_not_repeat_the_old_conversation() {
+    let mut world = friends();
+    // As a successor himself, Bob asks each new contact for the texts that he may have missed.
+    world.people[BOB].rekey(|keys, _| keys.recovery = own_recovery(1));
+    world.restart(BOB);
+    world.connect(ALICE, BOB);
+    world.run();
+    rotate_identity(&mut world, BOB, 1);
+    world.connect(ALICE, BOB);
+    world.run();
+    world.cut_all();
+    report_stolen(&mut world.people[ALICE], 7);
+    start(&mut world, ALICE);
+    world.connect(ALICE, BOB);
+    world.run();
+    let new = world.identity(ALICE);
+    let accept = Command::AcceptRequest { identity: new, name: "new".into() };
+    world.command(BOB, accept).expect("a request");
+    world.run();
+    world.send(ALICE, BOB, "again");
+    world.run();
+    let shown = texts(&world, BOB, &new);
+    assert!(shown.contains(&"again".into()) && !shown.contains(&"from alice".into()), "{shown:?}");
+}
+
 // req: REQ-52
 #[test]
 fn a_thief_who_revokes_the_key_does_not_shut_out_its_owner() {

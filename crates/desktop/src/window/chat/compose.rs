@@ -22,7 +22,7 @@ use crate::design::widgets::{
     icon_button, line_label, mix, tooltip, wrapped_label,
 };
 use crate::state::files::{FileAction, OutboxAction};
-use crate::state::{Action, LoadState, MessageAction, Unsent};
+use crate::state::{Action, Dialog, LoadState, MessageAction, Unsent};
 use crate::tr;
 
 /// Maximum number of visible lines. Longer text scrolls.
@@ -343,8 +343,13 @@ fn blocked(ui: &mut Ui, place: Rect, talk: &ChatContext<'_>, out: &mut Vec<Actio
     let inside =
         eframe::egui::UiBuilder::new().max_rect(place).layout(LayoutDirection::of(ui).row());
     ui.scope_builder(inside, |ui| {
-        if button(ui, ButtonKind::Secondary, None, &tr.tr("talk-unblock"), None).clicked() {
-            out.push(Action::Unblock(talk.who.clone()));
+        let (label, action) = if talk.scene.state.is_revoked(talk.person) {
+            ("talk-remove", Action::OpenDialog(Dialog::Remove(talk.who.clone())))
+        } else {
+            ("talk-unblock", Action::Unblock(talk.who.clone()))
+        };
+        if button(ui, ButtonKind::Secondary, None, &tr.tr(label), None).clicked() {
+            out.push(action);
         }
     });
 }

@@ -195,10 +195,10 @@ fn menu(
         if !is_contact {
             return;
         }
-        if talk.person.is_blocked() {
+        if talk.scene.state.is_blocked_by_user(talk.person) {
             let words = tr.tr("talk-unblock");
             row(ui, MenuIcon::Icon(Icon::Ban), &words, Action::Unblock(who()));
-        } else {
+        } else if !talk.person.is_blocked() {
             row(ui, MenuIcon::Danger(Icon::Ban), &tr.tr("talk-block"), ask(Dialog::Block(who())));
         }
         let remove = tr.tr("talk-remove");

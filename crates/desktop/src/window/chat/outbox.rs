@@ -257,6 +257,17 @@ fn notes(
         (true, false) => add(Icon::Info, t.soft, words.tr("files-as-file-off").into_owned()),
         (false, _) => {}
     }
+    let has_failed = |item: &&Attachment| {
+        let thumbnail = talk.scene.state.files.media.get(&item.key.to_string(), Variant::Thumbnail);
+        matches!(thumbnail, Some(Media::Failed))
+    };
+    if let Some(item) = outbox.items.iter().find(has_failed).filter(|_| !outbox.as_files) {
+        add(
+            Icon::CircleAlert,
+            t.bad,
+            format!("{}: {}", item.name, words.tr("files-error-picture")),
+        );
+    }
     if let Some((item, limit)) = outbox.oversized() {
         let limit = file_text::size(words, limit);
         add(

@@ -285,8 +285,15 @@ fn bubble(ui: &mut Ui, text: &str) {
 /// lost their device also comes back looking like this.
 fn namesake_warning(ui: &mut Ui, who: &PersonId, scene: ViewContext<'_>) -> bool {
     let Some(known) = scene.state.namesake(who) else { return false };
-    let title = tr!(scene.words, "people-namesake", name = &known.name);
-    let text = if known.verified {
+    let is_revoked = scene.state.is_revoked(known);
+    let title = if is_revoked {
+        tr!(scene.words, "people-namesake-revoked", name = &known.name)
+    } else {
+        tr!(scene.words, "people-namesake", name = &known.name)
+    };
+    let text = if is_revoked {
+        tr!(scene.words, "people-namesake-revoked-text", name = &known.name)
+    } else if known.verified {
         tr!(scene.words, "people-namesake-verified", name = &known.name)
     } else {
         tr!(scene.words, "people-namesake-text", name = &known.name)

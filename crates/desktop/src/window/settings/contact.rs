@@ -60,9 +60,9 @@ pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, person: &Per
         let digits = tr!(scene.words, "people-digits", digits = &people::digits(&person.id));
         let date = time_format::day(scene.words, person.added_at, scene.now);
         row(ui, &digits, &tr!(scene.words, "contact-added", date = &date), 0.0);
-        if person.is_blocked() {
+        if scene.state.is_blocked_by_user(person) {
             button(ui, &tr("talk-unblock"), "", Action::Unblock(who()));
-        } else {
+        } else if !person.is_blocked() {
             button(ui, &tr("side-block"), "", Action::OpenDialog(Dialog::Block(who())));
         }
         button(ui, &tr("talk-remove"), "", Action::OpenDialog(Dialog::Remove(who())));

@@ -12,6 +12,7 @@ use crate::design::theme::{self, Typography};
 use crate::design::widgets::{self, ButtonKind, Field, row};
 use crate::i18n::Translator;
 use crate::state::{Action, Secret};
+use crate::tr;
 use crate::window::form::keep_focus;
 
 /// The form while it is open.
@@ -44,7 +45,14 @@ pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
     } else {
         ("settings-passphrase-not-set", "settings-passphrase-set")
     };
-    if button_row(ui, &title, &tr(means), &tr(does)) {
+    let means = match state.unprotected_profiles.first().filter(|_| set) {
+        Some(copy) => {
+            let folder = copy.display().to_string();
+            tr!(desk.scene.words, "settings-passphrase-copy", folder = &folder)
+        }
+        None => tr(means).into_owned(),
+    };
+    if button_row(ui, &title, &means, &tr(does)) {
         let open = desk.memory.passphrase.take();
         desk.memory.passphrase = open.is_none().then(PassphraseForm::default);
     }

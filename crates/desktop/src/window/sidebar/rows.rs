@@ -171,7 +171,7 @@ fn chat(ui: &mut Ui, person: &Person, scene: ViewContext<'_>, names: &NameIndex)
     let muted = scene.state.notes.is_muted(&person.id);
     let last = ChatPreview::of(t, person, scene);
     let (title, pinned) = (scene.title_of(&person.id), person.chat.pinned);
-    let time = scene.state.preview_of(person).map(|last| last.message.stored_at);
+    let time = person.chat.preview().map(|last| last.message.stored_at);
     let time = time.map(|at| time_format::short(scene.words, at, scene.now));
     let open = scene.state.open_chat() == Some(&person.id);
     let said = chat_accessible_name(person, &last, time.as_deref(), muted, scene);
@@ -251,7 +251,7 @@ impl ChatPreview {
             let state = Some(icons::DeliveryIcon::Failed);
             return Self { lead, text: one_line(&unsent.text), state };
         }
-        let Some(last) = scene.state.preview_of(person) else {
+        let Some(last) = person.chat.preview() else {
             let id = if person.has_card { "side-nothing-yet" } else { "side-not-accepted" };
             return Self { lead: None, text: tr(id), state: None };
         };
