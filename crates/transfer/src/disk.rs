@@ -146,9 +146,19 @@ fn is_same_volume(one: &Path, other: &Path) -> bool {
     one.components().next() == other.components().next()
 }
 
+/// Reads exactly `len` bytes, into memory that is not cleared first.
 #[cfg(unix)]
-fn read_at(file: &File, buffer: &mut [u8], offset: u64) -> io::Result<()> {
-    std::os::unix::fs::FileExt::read_exact_at(file, buffer, offset)
+fn read_at(file: &File, len: usize, offset: u64) -> io::Result<Vec<u8>> {
+    let mut bytes = Vec::with_capacity(len);
+    while bytes.len() < len {
+        let at = offset + bytes.len() as u64;
+        let read = || rustix::io::pread(file, rustix::buffer::spare_capacity(&mut bytes), at);
+        if rustix::io::retry_on_intr(read)? == 0 {
+            return Err(io::ErrorKind::UnexpectedEof.into());
+        }
+    }
+    bytes.truncate(len);
+    Ok(bytes)
 }
 
 #[cfg(unix)]
@@ -157,8 +167,8 @@ fn write_at(file: &File, bytes: &[u8], offset: u64) -> io::Result<()> {
 }
 
 #[cfg(windows)]
-fn read_at(file: &File, buffer: &mut [u8], offset: u64) -> io::Result<()> {
-    let mut done = 0;
+fn read_at(file: &File, len: usize, offset: u64) -> io::Result<Vec<u8>> {
+    let (mut buffer, mut done) = (vec![0; len], 0);
     while done < buffer.len() {
         let at = offset + done as u64;
         match std::os::windows::fs::FileExt::seek_read(file, &mut buffer[done..], at)? {
@@ -166,7 +176,7 @@ fn read_at(file: &File, buffer: &mut [u8], offset: u64) -> io::Result<()> {
             count => done += count,
         }
     }
-    Ok(())
+    Ok(buffer)
 }
 
 #[cfg(windows)]

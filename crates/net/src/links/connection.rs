@@ -30,6 +30,8 @@ use crate::event::NetEvent;
 const FIRST_READ_BYTES: usize = 2 * 1024;
 /// The read buffer size for an authenticated peer.
 const READ_BYTES: usize = 64 * 1024;
+/// The read buffer size once the peer sends pieces faster than that takes them.
+const BULK_READ_BYTES: usize = 256 * 1024;
 /// The timeout for flushing queued output when a link closes.
 const FLUSH_MAX: Duration = Duration::from_secs(2);
 /// While data is being saved, an onion link is closed after this long without a frame.
@@ -332,6 +334,9 @@ impl Driver {
                         Ok(read) => {
                             if let Some(end) = self.received(&buffer[..read]) {
                                 return end;
+                            }
+                            if read == READ_BYTES && self.connection.link().partial_piece_bytes() > 0 {
+                                buffer.resize(BULK_READ_BYTES, 0);
                             }
                         }
                         Err(error) if error.kind() == io::ErrorKind::WouldBlock => {}

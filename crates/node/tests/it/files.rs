@@ -3,6 +3,8 @@
 mod care;
 mod links;
 mod relays;
+#[cfg(unix)]
+mod tor;
 
 use std::path::{Path, PathBuf};
 use std::sync::Arc;

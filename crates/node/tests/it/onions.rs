@@ -21,7 +21,7 @@ use crate::support::{DEADLINE, Person, Room, Running};
 const POLL_INTERVAL: Duration = Duration::from_millis(50);
 
 /// Creates a user whose private Tor joins only the test network.
-fn person(name: &'static str, network: &TorNetwork) -> Person {
+pub(crate) fn person(name: &'static str, network: &TorNetwork) -> Person {
     let person = Person::new(name);
     let folder = person.dir.join("tor");
     fs::create_dir(&folder).unwrap();
@@ -32,7 +32,7 @@ fn person(name: &'static str, network: &TorNetwork) -> Person {
 }
 
 /// Starts a node with Safety on and no discovery, not even on loopback.
-async fn start(person: &Person) -> Running {
+pub(crate) async fn start(person: &Person) -> Running {
     let change = |options: &mut tortalk_node::NodeOptions| {
         let settings = options.settings.as_mut().unwrap();
         settings.server.safety_mode = true;
@@ -66,7 +66,7 @@ impl Running {
     }
 
     /// Waits until Tor has published a descriptor for the current contacts.
-    async fn until_onion_up(&mut self) {
+    pub(crate) async fn until_onion_up(&mut self) {
         // A service that is already up is republished for them.
         for state in [OnionServiceState::Announcing, OnionServiceState::Up] {
             let is_so = |event: &NodeEvent| match event {
@@ -114,7 +114,7 @@ async fn befriend(first: &mut Running, second: &mut Running) {
 }
 
 /// Starts two nodes with Safety off, makes them contacts over loopback and stops them.
-async fn meet_with_safety_off(people: &[Person; 2]) {
+pub(crate) async fn meet_with_safety_off(people: &[Person; 2]) {
     // With ports of their own, the addresses that they remember lead nowhere in the next run.
     let change = |options: &mut tortalk_node::NodeOptions| {
         let network = &mut options.settings.as_mut().unwrap().network;

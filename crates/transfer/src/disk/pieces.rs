@@ -22,8 +22,7 @@ pub(super) struct SealedFile {
 
 impl SealedFile {
     fn read(&self, index: u32) -> Result<Vec<u8>, DiskError> {
-        let mut sealed = vec![0; SEALED_PIECE_BYTES];
-        read_at(&self.file, &mut sealed, offset(index))?;
+        let sealed = read_at(&self.file, SEALED_PIECE_BYTES, offset(index))?;
         self.cipher.open(index, sealed).ok_or(DiskError::Changed)
     }
 
@@ -203,8 +202,9 @@ impl PieceStore {
 
 /// Reads a chunk from a file that holds the content, and pads it.
 pub(super) fn read_chunk(file: &File, layout: Layout, chunk: u32) -> io::Result<Vec<u8>> {
-    let ((offset, len), mut piece) = (layout.extent(chunk), vec![0; PIECE_BYTES]);
-    read_at(file, &mut piece[..len], offset)?;
+    let (offset, len) = layout.extent(chunk);
+    let mut piece = read_at(file, len, offset)?;
+    piece.resize(PIECE_BYTES, 0);
     Ok(piece)
 }
 

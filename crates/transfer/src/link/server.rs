@@ -15,7 +15,7 @@ use crate::context::Context;
 use crate::disk::{DiskError, PieceStore};
 
 /// Pieces that are read together. A text can wait behind one such batch.
-const BATCH_PIECES: u32 = 8;
+const BATCH_PIECES: u32 = 16;
 /// Maximum open files per link: as many as a recipient fetches at once.
 const OPEN_FILES_MAX: usize = 4;
 /// Files are closed after this long without a request, so that their space can be freed.

@@ -188,3 +188,16 @@ async fn a_sender_that_lost_the_last_report_gets_it_again() {
     pair.alice.act("start_file", &id).await;
     pair.alice.until_state(&id, FileState::Complete).await;
 }
+
+#[tokio::test(flavor = "multi_thread")]
+#[ignore = "slow: 5,000 files"]
+async fn thousands_of_small_files_all_arrive() {
+    let (pair, mut sent) = (Pair::linked().await, Vec::new());
+    for number in 0..5000 {
+        // Every 50th is too large to travel inside its message.
+        sent.push(pair.send(number + if number % 50 == 0 { 64 * KIB } else { 0 }).await);
+    }
+    for (id, bytes) in sent {
+        pair.expect_received(&id, &bytes).await;
+    }
+}

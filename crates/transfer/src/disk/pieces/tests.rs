@@ -53,11 +53,7 @@ fn the_two_sides_store_different_ciphertexts() {
     let dir = tempfile::tempdir().unwrap();
     let (sender, recipient) = stores(dir.path(), None);
     recipient.write(0, sender.read(0).unwrap()).unwrap();
-    let start = |store: &PieceStore| {
-        let mut bytes = [0; 32];
-        read_at(&store.sealed.file, &mut bytes, 0).unwrap();
-        bytes
-    };
+    let start = |store: &PieceStore| read_at(&store.sealed.file, 32, 0).unwrap();
     assert_ne!(start(&sender), start(&recipient));
 }
 
