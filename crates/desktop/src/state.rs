@@ -36,6 +36,7 @@ mod notes;
 mod paging;
 mod person;
 mod platform;
+mod problems;
 mod recovery;
 mod thread;
 mod timeline;

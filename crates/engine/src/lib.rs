@@ -42,6 +42,7 @@ mod hex;
 mod host;
 mod input_text;
 mod network_change;
+mod problems;
 mod queries;
 mod query_queue;
 mod relays;

@@ -4,15 +4,14 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use tortalk_api::event::NodeEvent;
 use tortalk_api::protocol::{
-    self, ContactLine, ContactProblem, ContentKind, EvidenceLine, MessageLine, ProblemKind,
-    RelayState, RequestedLine,
+    self, ContactLine, ContentKind, EvidenceLine, MessageLine, RelayState, RequestedLine,
 };
 use tortalk_keys::card::Card;
 use tortalk_keys::invite::Invite;
 use tortalk_keys::relay::RelayAddress;
 use tortalk_mesh::{
-    Contact, ContactRequest, ContactStatus, DeliveryState, Event, Evidence, NOTE_TO_SELF, Problem,
-    Read as _, RequestSource, Retirement,
+    Contact, ContactRequest, ContactStatus, DeliveryState, Event, Evidence, NOTE_TO_SELF,
+    RequestSource,
 };
 use tortalk_model::limits::CHAIN_GAP_SHOWN_AFTER;
 use tortalk_model::{IdentityKey, UnixMillis};
@@ -85,7 +84,7 @@ impl<D: Driver> Engine<D> {
             Event::ContactRemoved { identity } => {
                 NodeEvent::ContactRemoved { identity: identity.to_string() }
             }
-            Event::ContactChanged(contact) if is_superseded(&contact) => {
+            Event::ContactChanged(contact) if is_tombstone(&contact) => {
                 NodeEvent::ContactRemoved { identity: contact.identity.to_string() }
             }
             Event::ContactMoved { identity, name, before } => NodeEvent::ContactMoved {
@@ -160,7 +159,7 @@ impl<D: Driver> Engine<D> {
 
     pub(crate) fn contact_lines(&mut self) -> Result<Vec<ContactLine>, StoreError> {
         let around = self.contact_context(None)?;
-        let contacts = self.core.contacts()?.all().iter().filter(|contact| !is_superseded(contact));
+        let contacts = self.core.contacts()?.all().iter().filter(|contact| !is_tombstone(contact));
         Ok(contacts.map(|contact| render_contact(contact, &around)).collect())
     }
 
@@ -169,50 +168,7 @@ impl<D: Driver> Engine<D> {
         &mut self,
         identity: &IdentityKey,
     ) -> Result<bool, StoreError> {
-        Ok(self.core.contact(identity)?.is_some_and(|contact| !is_superseded(contact)))
-    }
-
-    /// Lists the contacts with a problem. Empty while the state machine waits to be rebuilt.
-    pub(crate) fn problem_lines(&mut self) -> Result<Vec<ContactProblem>, StoreError> {
-        if self.core.state.is_stale() {
-            return Ok(Vec::new());
-        }
-        let problems = self.core.mesh.problems(self.driver.now(), &self.core.store)?;
-        let mut problems: BTreeMap<_, _> =
-            problems.into_iter().map(|(identity, kind)| (identity, problem_kind(kind))).collect();
-        if self.driver.dials_onion_services() {
-            self.add_missing_onion_addresses(&mut problems)?;
-        }
-        let line = |(identity, kind): (IdentityKey, ProblemKind)| {
-            Ok(ContactProblem::new(identity.to_string(), self.core.name_of(&identity)?, kind))
-        };
-        problems.into_iter().map(line).collect()
-    }
-
-    /// Marks the contacts to whom Tor has no route. This replaces the problems that follow from it.
-    // req: REQ-55
-    fn add_missing_onion_addresses(
-        &self,
-        problems: &mut BTreeMap<IdentityKey, ProblemKind>,
-    ) -> Result<(), StoreError> {
-        let linked: BTreeSet<_> = self.core.links().map(|link| link.identity).collect();
-        for contact in self.core.store.contacts()? {
-            let card = contact.card.as_deref().and_then(|bytes| Card::parse_trusted(bytes).ok());
-            let Some(part) = card.as_ref().and_then(Card::contact) else { continue };
-            let lacks_relay = match problems.get(&contact.identity) {
-                Some(ProblemKind::KeyDisowned | ProblemKind::UnprovedSuccessor) => continue,
-                Some(ProblemKind::RelaysUnreachable) => true,
-                _ => part.relays.is_empty(),
-            };
-            if lacks_relay
-                && part.onion.is_none()
-                && contact.standing == ContactStatus::Accepted
-                && !linked.contains(&contact.identity)
-            {
-                problems.insert(contact.identity, ProblemKind::NoOnionAddress);
-            }
-        }
-        Ok(())
+        Ok(self.core.contact(identity)?.is_some_and(|contact| !is_tombstone(contact)))
     }
 
     /// Loads the context for one contact, or for all.
@@ -302,10 +258,10 @@ pub(crate) fn relays_of(contact: &Contact) -> Vec<RelayAddress> {
     }
 }
 
-/// Returns true if this identity is hidden because the contact has moved to a successor.
-fn is_superseded(contact: &Contact) -> bool {
-    let moved = matches!(contact.recovery.ended, Some(Retirement::Moved(_)));
-    moved && contact.standing == ContactStatus::Unwanted
+/// Returns true if this identity is hidden because it has ended, and the contact has moved to a
+/// successor or was removed. Only its tombstone is left.
+fn is_tombstone(contact: &Contact) -> bool {
+    contact.recovery.ended.is_some() && contact.standing == ContactStatus::Unwanted
 }
 
 fn render_contact(contact: &Contact, around: &ContactContext) -> ContactLine {
@@ -410,19 +366,6 @@ pub(crate) const fn api_state(state: DeliveryState) -> protocol::DeliveryState {
         DeliveryState::NotConfirmed => protocol::DeliveryState::NotConfirmed,
         DeliveryState::Cancelled => protocol::DeliveryState::Cancelled,
         DeliveryState::Saved => protocol::DeliveryState::Saved,
-    }
-}
-
-const fn problem_kind(problem: Problem) -> ProblemKind {
-    match problem {
-        Problem::KeyDisowned => ProblemKind::KeyDisowned,
-        Problem::UnprovedSuccessor => ProblemKind::UnprovedSuccessor,
-        Problem::NotAccepted => ProblemKind::NotAccepted,
-        Problem::RelaysUnreachable => ProblemKind::RelaysUnreachable,
-        Problem::NewKeyUnconfirmed => ProblemKind::NewKeyUnconfirmed,
-        Problem::NoKey => ProblemKind::NoKey,
-        Problem::Unanswered => ProblemKind::Unanswered,
-        _ => ProblemKind::Other,
     }
 }
 

@@ -86,6 +86,8 @@ pub(crate) struct EngineContext {
     pub(crate) own_relays: Vec<OwnRelay>,
     /// The last state of each relay that was tried, kept after its connection is closed.
     pub(crate) relay_states: BTreeMap<RelayKey, RelayState>,
+    /// Safety, Tor and the networks as they were for `relay_states`.
+    pub(crate) routing: Option<relays::Routing>,
     /// Notified when the state machine requests a beacon.
     pub(crate) beacon: Arc<tokio::sync::Notify>,
     /// Publishes the node's visibility.

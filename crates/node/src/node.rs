@@ -337,6 +337,7 @@ impl Parts {
             relays: None,
             own_relays: Vec::new(),
             relay_states: Default::default(),
+            routing: None,
             beacon: Arc::new(Notify::new()),
             visibility: watch::channel(config.visibility).0,
             safety,

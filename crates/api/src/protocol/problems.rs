@@ -43,7 +43,16 @@ pub enum ProblemKind {
     /// Safety is on, they are not linked, and their card names neither an onion service nor a
     /// usable relay.
     NoOnionAddress,
+    /// Their key is revoked or replaced, and only their conversation is left. No action is needed.
+    KeyRevoked,
     /// A value unknown to this version.
     #[serde(other)]
     Other,
+}
+
+impl ProblemKind {
+    /// True if the contact's key has ended. They are listed as blocked, and cannot be unblocked.
+    pub const fn is_revocation(self) -> bool {
+        matches!(self, Self::KeyDisowned | Self::KeyRevoked)
+    }
 }

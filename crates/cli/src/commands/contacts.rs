@@ -151,10 +151,11 @@ pub(super) fn name_taken(wanted: &str, name: &str) -> String {
 }
 
 async fn list(context: &Context) -> Result<(), Failure> {
-    let (contacts, claimed) = context
+    let (contacts, claimed, problems) = context
         .with_node(Reach::Profile, async |session| {
             let contacts = session.request(Request::Contacts).await?;
-            Ok((contacts, session.claimed_contacts().await.unwrap_or_default()))
+            let claimed = session.claimed_contacts().await.unwrap_or_default();
+            Ok((contacts, claimed, session.problems().await.unwrap_or_default()))
         })
         .await?;
     let Response::Contacts { contacts } = contacts else {
@@ -170,7 +171,9 @@ async fn list(context: &Context) -> Result<(), Failure> {
     let names: Vec<String> = contacts.iter().map(|contact| text::one_line(&contact.name)).collect();
     let widest = names.iter().filter_map(|name| text::columns(name)).max().unwrap_or(0);
     for (contact, name) in contacts.iter().zip(&names) {
-        out.line(&contact_line(out, contact, name, widest))?;
+        let problem = problems.iter().find(|problem| problem.identity == contact.identity);
+        let is_revoked = problem.is_some_and(|problem| problem.kind.is_revocation());
+        out.line(&contact_line(out, contact, is_revoked, name, widest))?;
     }
     for contact in &claimed {
         out.line(&out.paint(Style::Bad, &strings::contacts::claimed(&contact.name)))?;
@@ -197,10 +200,18 @@ fn duplicate_names(contacts: &[ContactLine]) -> Vec<String> {
     several.map(|(name, _)| text::one_line(name)).collect()
 }
 
-fn contact_line(out: Output, contact: &ContactLine, name: &str, widest: usize) -> String {
+fn contact_line(
+    out: Output,
+    contact: &ContactLine,
+    is_revoked: bool,
+    name: &str,
+    widest: usize,
+) -> String {
     let gap = " ".repeat(widest.saturating_sub(text::columns(name).unwrap_or(widest)));
     let mut notes = Vec::new();
-    if contact.standing == "blocked" {
+    if is_revoked {
+        notes.push(out.paint(Style::Bad, "key revoked"));
+    } else if contact.standing == "blocked" {
         notes.push(out.paint(Style::Bad, "blocked"));
     } else if !contact.has_card {
         notes.push(out.paint(Style::Waiting, "has not accepted you yet"));

@@ -191,4 +191,14 @@ fn a_stolen_key_is_refused_after_the_recovery_code_was_replaced() {
     assert_ne!(friends.bob.run(&["send", "Alice", "secret", "--wait", "0"]).code, Some(0));
     wait_for_problem(&friends.bob, "key_disowned");
     wait_for_problem(&friends.alice, "new_key_unconfirmed");
+    let listed = || friends.bob.run(&["contacts"]).ok().stdout;
+    assert!(listed().contains("key revoked") && !listed().contains("blocked"), "{}", listed());
+
+    // Accepting the new key ends the warning, and removing the old one leaves no blocked user.
+    let new = friends.alice.identity();
+    wait_until("the request", || !friends.bob.json(&["requests"]).is_empty());
+    friends.bob.run(&["requests", "accept", &new, "--name", "New"]).ok();
+    wait_for_problem(&friends.bob, "key_revoked");
+    friends.bob.run(&["contacts", "remove", "Alice"]).ok();
+    assert_eq!(friends.bob.json(&["contacts"]).len(), 1, "{}", listed());
 }

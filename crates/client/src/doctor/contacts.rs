@@ -11,6 +11,7 @@ pub(super) async fn check(session: &Session, found: &mut Findings) {
     for problem in session.problems().await.unwrap_or_default() {
         let (line, who) = (strings::contacts::problem(&problem), problem.name.as_str());
         let said = match problem.kind {
+            ProblemKind::KeyRevoked => continue,
             ProblemKind::KeyDisowned => says!("contact-key-disowned", "{line}", name = who),
             ProblemKind::UnprovedSuccessor => says!("contact-unproved", "{line}", name = who),
             ProblemKind::NotAccepted => says!("contact-not-accepted", "{line}", name = who),

@@ -31,9 +31,11 @@ pub fn problem(problem: &ContactProblem) -> String {
     match problem.kind {
         ProblemKind::KeyDisowned => format!(
             "{name}'s key was reported stolen, and no new key is proved to be theirs: ask them in \
-             person or by phone before you accept a request in their name, and then remove the \
-             old contact"
+             person or by phone before you accept a request in their name"
         ),
+        ProblemKind::KeyRevoked => {
+            format!("{name}'s key is revoked: you can still read the conversation, but not write")
+        }
         ProblemKind::UnprovedSuccessor => format!(
             "a contact request claims to come from a new key of {name}, without proof: ask them in \
              person or by phone, and remove the old contact if it is true"
@@ -42,7 +44,10 @@ pub fn problem(problem: &ContactProblem) -> String {
             "{name} is online but does not have you as a contact: ask them to add you again"
         ),
         ProblemKind::RelaysUnreachable => {
-            format!("no relay of {name} can be reached: if it is gone for good, {EXCHANGE}")
+            format!(
+                "no relay of {name} can be reached: an onion relay needs Safety; if a relay is \
+                 gone for good, {EXCHANGE}"
+            )
         }
         ProblemKind::NoOnionAddress => format!(
             "{name} cannot be reached through Tor, because you do not have their onion address and \

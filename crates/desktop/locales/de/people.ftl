@@ -113,7 +113,7 @@ people-namesake = Das ist nicht dein Kontakt { $name }
 people-namesake-text = Diesen Namen kann sich jeder geben. Behauptet die Person, { $name } mit einem neuen Gerät zu sein? Dann ruf { $name } an oder geh hin und frag nach, bevor du annimmst.
 people-namesake-verified = Du hast die Sicherheitsnummer mit { $name } überprüft, und das hier ist jemand anderes. Behauptet die Person, { $name } mit einem neuen Gerät zu sein, frag { $name } telefonisch oder persönlich, bevor du annimmst.
 people-namesake-revoked = Der Schlüssel von { $name } wurde als gestohlen gemeldet
-people-namesake-revoked-text = Diese Anfrage kann vom neuen Schlüssel stammen oder vom Dieb. Frag { $name } am Telefon oder persönlich, bevor du annimmst. Das Annehmen beginnt einen neuen Chat; danach kannst du den alten Kontakt entfernen.
+people-namesake-revoked-text = Diese Anfrage kann vom neuen Schlüssel stammen oder vom Dieb. Frag { $name } am Telefon oder persönlich, bevor du annimmst. Das Annehmen beginnt einen neuen Chat.
 
 people-hello-title = „{ $name }“ ist in der Nähe
 people-hello-title-nameless = Jemand ohne Namen ist in der Nähe
@@ -150,6 +150,7 @@ people-remove-talk = Ihr könnt euch nicht mehr schreiben, bis du { $name } wied
 people-remove-waiting = Nicht zugestellte Nachrichten werden abgebrochen. Das gilt auch für „Für alle löschen“. Was ein Relay oder ein Kontakt schon hat, kann noch ankommen.
 people-remove-told = Das torTalk der Person kann ihr anzeigen, dass du sie entfernt hast. Die Daten, mit denen sie dich erreicht, werden ungültig.
 people-remove-kept = Eure Nachrichten bleiben auf beiden Geräten. Fügst du { $name } wieder hinzu, sind sie wieder hier.
+people-remove-revoked = Der Chat verschwindet für immer aus der Liste, denn ein widerrufener Schlüssel lässt sich nicht wieder hinzufügen. Die Nachrichten bleiben auf diesem Computer. Wenn du sie weiter lesen willst, archiviere den Chat stattdessen.
 people-remove-draft = Dein nicht gesendeter Entwurf wird gelöscht.
 people-remove-go = { $name } entfernen
 
@@ -173,6 +174,7 @@ contact-mute = Benachrichtigungen stummschalten
 contact-no-relay = Kein Relay
 contact-no-relay-means = Nachrichten kommen direkt oder über einen gemeinsamen Kontakt an.
 contact-relay-untried = Noch nicht versucht
+contact-relay-reached = Beim letzten Versuch erreicht
 contact-added = Hinzugefügt: { $date }
 
 people-migrating = Dein Chatverlauf wird aktualisiert

@@ -5,7 +5,7 @@ people-add-reconnect-text = Nutze das, wenn eure Nachrichten nicht mehr ankommen
 
 doctor-contact-key-disowned =
     Der Schlüssel von { $name } wurde als gestohlen gemeldet, und kein neuer Schlüssel ist nachgewiesen.
-    Frag persönlich oder am Telefon nach, bevor du eine Anfrage in diesem Namen annimmst. Entferne danach den alten Kontakt.
+    Frag persönlich oder am Telefon nach, bevor du eine Anfrage in diesem Namen annimmst.
 doctor-contact-unproved =
     Eine Kontaktanfrage behauptet ohne Nachweis, von einem neuen Schlüssel von { $name } zu stammen.
     Frag persönlich oder am Telefon nach und entferne den alten Kontakt, wenn es stimmt.

@@ -131,7 +131,7 @@ people-namesake = This is not your contact { $name }
 people-namesake-text = Anyone can use this name. If they claim to be { $name } on a new device, ask { $name } by phone or in person before you accept.
 people-namesake-verified = You have verified your safety number with { $name }, and this is someone else. If they claim to be { $name } on a new device, ask { $name } by phone or in person before you accept.
 people-namesake-revoked = { $name }’s key was reported stolen
-people-namesake-revoked-text = This request may come from their new key, or from the thief. Ask { $name } by phone or in person before you accept. Accepting starts a new chat; you can then remove the old contact.
+people-namesake-revoked-text = This request may come from their new key, or from the thief. Ask { $name } by phone or in person before you accept. Accepting starts a new chat.
 
 people-hello-title = “{ $name }” is nearby
 people-hello-title-nameless = Someone without a name is nearby
@@ -172,6 +172,7 @@ people-remove-talk = You will not be able to message each other unless you add {
 people-remove-waiting = Undelivered messages are cancelled. This includes deletions for everyone. One that a relay or a contact already has may still arrive.
 people-remove-told = Their torTalk can tell them that you have removed them. The details they use to reach you will stop working.
 people-remove-kept = The chat history stays on both devices and reappears if you add { $name } again.
+people-remove-revoked = The chat leaves the list for good, because a revoked key cannot be added again. Its messages stay on this computer. To keep reading them, archive the chat instead.
 people-remove-draft = Your unsent draft is deleted.
 people-remove-go = Remove { $name }
 
@@ -199,6 +200,7 @@ contact-mute = Mute notifications
 contact-no-relay = No relay
 contact-no-relay-means = Messages arrive directly, or through a mutual contact.
 contact-relay-untried = Not tried yet
+contact-relay-reached = Reached at the last attempt
 contact-added = Added: { $date }
 
 people-migrating = Updating your chat history

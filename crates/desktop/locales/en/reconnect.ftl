@@ -5,7 +5,7 @@ people-add-reconnect-text = Use this if your messages no longer reach each other
 
 doctor-contact-key-disowned =
     { $name }’s key was reported stolen, and no new key is proved to be theirs.
-    Ask them in person or by phone before you accept a request in their name. Then remove the old contact.
+    Ask them in person or by phone before you accept a request in their name.
 doctor-contact-unproved =
     A contact request claims to come from a new key of { $name }, without proof.
     Ask them in person or by phone, and remove the old contact if it is true.

@@ -113,7 +113,7 @@ people-namesake = No es tu contacto { $name }
 people-namesake-text = Cualquiera puede ponerse este nombre. ¿Dice que es { $name } con un dispositivo nuevo? Entonces llama a { $name } o ve en persona, y pregunta antes de aceptar.
 people-namesake-verified = Has verificado tu número de seguridad con { $name }, y esta es otra persona. Si dice ser { $name } con un dispositivo nuevo, pregunta a { $name } por teléfono o en persona antes de aceptar.
 people-namesake-revoked = La clave de { $name } se ha declarado robada
-people-namesake-revoked-text = Esta solicitud puede venir de su clave nueva o del ladrón. Pregunta a { $name } por teléfono o en persona antes de aceptar. Al aceptar empieza un chat nuevo; después puedes quitar el contacto anterior.
+people-namesake-revoked-text = Esta solicitud puede venir de su clave nueva o del ladrón. Pregunta a { $name } por teléfono o en persona antes de aceptar. Al aceptar empieza un chat nuevo.
 
 people-hello-title = «{ $name }» está cerca
 people-hello-title-nameless = Alguien sin nombre está cerca
@@ -150,6 +150,7 @@ people-remove-talk = No podrán escribirse a menos que vuelvas a añadir a { $na
 people-remove-waiting = Los mensajes sin entregar se cancelan. Esto incluye las eliminaciones para todos. Los que ya tenga un relé o un contacto aún pueden llegar.
 people-remove-told = Su torTalk puede indicarle que le has quitado. Los datos que usa para contactarte dejarán de funcionar.
 people-remove-kept = Los mensajes se quedan en los dos dispositivos. Si vuelves a añadir a { $name }, estarán aquí.
+people-remove-revoked = El chat sale de la lista para siempre, porque una clave revocada no se puede volver a añadir. Sus mensajes quedan en este equipo. Para seguir leyéndolos, archiva el chat en su lugar.
 people-remove-draft = Se eliminará tu borrador sin enviar.
 people-remove-go = Quitar a { $name }
 
@@ -173,6 +174,7 @@ contact-mute = Silenciar notificaciones
 contact-no-relay = Sin relé
 contact-no-relay-means = Los mensajes llegan directamente o por un contacto común.
 contact-relay-untried = Aún sin probar
+contact-relay-reached = Respondió en el último intento
 contact-added = Añadido: { $date }
 
 people-migrating = Actualizando tu historial

@@ -5,7 +5,7 @@ people-add-reconnect-text = Úsalo si los mensajes ya no llegan. Envía una nuev
 
 doctor-contact-key-disowned =
     La clave de { $name } se ha declarado robada y no se ha demostrado ninguna clave nueva.
-    Pregúntale en persona o por teléfono antes de aceptar una solicitud en su nombre. Después, quita el contacto anterior.
+    Pregúntale en persona o por teléfono antes de aceptar una solicitud en su nombre.
 doctor-contact-unproved =
     Una solicitud de contacto dice venir de una clave nueva de { $name }, sin pruebas.
     Pregúntale en persona o por teléfono y elimina el contacto anterior si es cierto.

@@ -113,7 +113,7 @@ people-namesake = 这不是你的联系人 { $name }
 people-namesake-text = 谁都可以用这个名字。对方说自己就是 { $name }，只是换了设备？那就先给 { $name } 打电话或当面问清楚，再决定要不要接受。
 people-namesake-verified = 你已与 { $name } 验证过安全码，而这是另一个人。如果对方自称是换了设备的 { $name }，请先打电话或当面向 { $name } 确认，再接受请求。
 people-namesake-revoked = { $name } 的密钥已被报告失窃
-people-namesake-revoked-text = 此请求可能来自对方的新密钥，也可能来自窃贼。接受前请打电话或当面向 { $name } 确认。接受后会开始新的聊天，之后可以删除旧联系人。
+people-namesake-revoked-text = 此请求可能来自对方的新密钥，也可能来自窃贼。接受前请打电话或当面向 { $name } 确认。接受后会开始新的聊天。
 
 people-hello-title = “{ $name }”就在附近
 people-hello-title-nameless = 附近有个没写名字的人
@@ -150,6 +150,7 @@ people-remove-talk = 你们不能再互相发消息，除非你重新添加 { $n
 people-remove-waiting = 未送达的消息会被取消。这也包括“为所有人删除”。已在中继或联系人那里的消息仍可能送达。
 people-remove-told = 对方的 torTalk 可能会显示你已将其删除。以前联系你的方法不能再用了。
 people-remove-kept = 你们的消息会留在两边的设备上。重新添加 { $name } 后，又会出现在这里。
+people-remove-revoked = 此聊天将永久离开列表，因为已撤销的密钥无法再次添加。消息仍保留在这台电脑上。若想继续阅读，请改为归档此聊天。
 people-remove-draft = 未发送的草稿将被删除。
 people-remove-go = 删除 { $name }
 
@@ -173,6 +174,7 @@ contact-mute = 通知静音
 contact-no-relay = 没有中继
 contact-no-relay-means = 消息会直接送达，或经共同联系人转交。
 contact-relay-untried = 尚未尝试
+contact-relay-reached = 上次尝试时可以连接
 contact-added = 添加时间：{ $date }
 
 people-migrating = 正在更新聊天记录

@@ -2,9 +2,9 @@
 
 use std::path::PathBuf;
 
-use tortalk_node::control::protocol::{ProblemKind, Request};
+use tortalk_node::control::protocol::Request;
 
-use super::{ContactNotice, Effect, Page, Person, PersonId, PlatformCommand, RequestTag, State};
+use super::{Effect, Page, Person, PersonId, PlatformCommand, RequestTag, State};
 
 /// An action on a conversation.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -145,19 +145,6 @@ impl State {
             || chat.pinned
             || self.open_chat() == Some(&person.id)
             || !self.notes.draft(&person.id).is_empty()
-    }
-
-    /// True for a contact whose key is revoked. The node reports them as blocked, but their chat
-    /// stays listed, so that its warning is seen, and they cannot be unblocked.
-    pub fn is_revoked(&self, person: &Person) -> bool {
-        person.is_blocked()
-            && (self.problem_of(&person.id) == Some(ProblemKind::KeyDisowned)
-                || self.contact_notices.get(&person.id) == Some(&ContactNotice::Revoked))
-    }
-
-    /// True for a contact whom the user has blocked and can unblock.
-    pub fn is_blocked_by_user(&self, person: &Person) -> bool {
-        person.is_blocked() && !self.is_revoked(person)
     }
 
     fn sorted_chats(&self, wanted: impl Fn(&Person) -> bool) -> Vec<&Person> {

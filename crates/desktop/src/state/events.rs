@@ -5,7 +5,7 @@ use std::time::{SystemTime, UNIX_EPOCH};
 use tortalk_node::control::claims;
 use tortalk_node::control::event::{EventLine, NodeEvent};
 use tortalk_node::control::protocol::{
-    ContactLine, DeliveryState, ErrorKind, Request, Response, Safety, SettingsLine,
+    ContactLine, ErrorKind, Request, Response, Safety, SettingsLine,
 };
 
 use super::actions::set_setting;
@@ -209,29 +209,6 @@ impl State {
         self.passphrase.is_changing = false;
         (self.recovery.busy, self.recovery.on_success) = (false, None);
         self.key_change = None;
-    }
-
-    /// Returns true if the event may begin or end a problem of the contact in view.
-    fn may_change_problems(&self, event: &NodeEvent) -> bool {
-        let Some(who) = self.open_chat() else { return false };
-        match event {
-            // A receipt ends a problem, and a message that finds no key begins one.
-            NodeEvent::State { identity, state, .. } => {
-                let waits = DeliveryState::parse(state) == DeliveryState::WaitingForKey;
-                identity == who.as_str() && (waits || self.problem_of(who).is_some())
-            }
-            NodeEvent::PeerNamed { identity, .. }
-            | NodeEvent::PeerUp { identity, .. }
-            | NodeEvent::PeerDown { identity, .. } => identity == who.as_str(),
-            NodeEvent::Contact { contact } => contact.identity == who.as_str(),
-            NodeEvent::ContactRequest { .. }
-            | NodeEvent::ContactRelay {}
-            | NodeEvent::Safety(_)
-            | NodeEvent::RelayUp { .. }
-            | NodeEvent::RelayDown { .. }
-            | NodeEvent::Missed { .. } => true,
-            _ => false,
-        }
     }
 
     fn on_node_event(&mut self, line: EventLine) -> Vec<Effect> {

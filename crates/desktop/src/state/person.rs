@@ -112,7 +112,7 @@ impl Conversation {
         }
         let new = &item.message;
         let may_be_above = new.direction == "in"
-            && self.preview().is_some_and(|end| {
+            && self.preview().map_or(new.late, |end| {
                 end.message.row != new.row && (new.late || new.sent_at <= end.message.sent_at)
             });
         let before = self.last.replace(Box::new(item));

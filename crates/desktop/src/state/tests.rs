@@ -298,6 +298,23 @@ fn the_list_previews_the_end_of_a_conversation_and_forgets_it_when_deleted() {
 }
 
 #[test]
+fn the_notification_for_a_message_behind_a_dialog_is_withdrawn_when_it_is_read() {
+    let mut state = open();
+    state.handle_action(Action::SetAttended(true));
+    state.handle_action(Action::Navigate(Page::Chat(bob())));
+    answer_page(&mut state, PageDirection::Newer, vec![message(BOB, 1, "out", "hello")]);
+    state.handle_action(Action::OpenDialog(Dialog::Add));
+    let new = message(BOB, 2, "in", "behind");
+    let orders = state.handle_event(event(NodeEvent::Received { message: Box::new(new.clone()) }));
+    assert!(orders.iter().any(|order| matches!(order, Effect::Notify { .. })));
+    answer_page(&mut state, PageDirection::Since, vec![under(1, new)]);
+    assert!(state.notify_of_unseen().is_empty());
+    state.handle_action(Action::MarkRead(bob(), 2));
+    let orders = state.notify_of_unseen();
+    assert!(matches!(orders[..], [Effect::ReviseNotification { text: None, .. }]), "{orders:?}");
+}
+
+#[test]
 fn a_late_message_stays_unread_at_its_position() {
     let mut state = open();
     state.handle_action(Action::SetAttended(true));

@@ -15,6 +15,10 @@ impl State {
     pub(super) fn on_message_received(&mut self, message: MessageLine) -> Vec<Effect> {
         let who = PersonId::new(&message.identity);
         let notifies = self.should_notify(&who);
+        // Behind a dialog, it will be read without the conversation being opened again.
+        if notifies && self.open_chat() == Some(&who) {
+            self.arrivals.notified = Some((who.clone(), message.message_id.clone()));
+        }
         // A request can arrive together with its contact line, which counts it as unread already.
         let mut orders = if message.request { self.request_contact(&who) } else { Vec::new() };
         match self.people.get_mut(&who) {

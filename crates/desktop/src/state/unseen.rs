@@ -12,8 +12,8 @@ use super::{Effect, LoadState, PersonId, State};
 pub(super) struct Arrivals {
     /// The conversations and ids of those that no frame has had the chance to show.
     pub(super) pending: Vec<(PersonId, String)>,
-    /// The one that was last notified.
-    notified: Option<(PersonId, String)>,
+    /// The last message of the open conversation that was notified.
+    pub(super) notified: Option<(PersonId, String)>,
 }
 
 impl State {

@@ -64,6 +64,8 @@ pub(super) fn explain_delay(scene: ViewContext<'_>, person: &Person) -> Option<S
     let Some(problem) = scene.state.problem_of(&person.id) else { return failure };
     let id = match problem {
         ProblemKind::KeyDisowned => "doctor-contact-key-disowned",
+        // The header says so.
+        ProblemKind::KeyRevoked => return None,
         ProblemKind::UnprovedSuccessor => "doctor-contact-unproved",
         ProblemKind::NotAccepted => "doctor-contact-not-accepted",
         ProblemKind::RelaysUnreachable if !is_online || is_waiting_for_tor(scene, person) => {
@@ -109,6 +111,8 @@ fn explain_relay_failure(scene: ViewContext<'_>, person: &Person) -> Option<Stri
 /// Describes the state of one of a contact's relays.
 pub(super) fn describe(scene: ViewContext<'_>, relay: &ContactRelay) -> String {
     match relay.state {
+        // The connection is closed when it is idle.
+        Some(RelayState::Up) => scene.words.tr("contact-relay-reached").into_owned(),
         Some(state) => {
             // The advice for this reason is about an address that the user has typed.
             let reason = relay.reason.filter(|reason| *reason != Unreached::NoTls);

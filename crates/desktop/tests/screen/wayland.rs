@@ -124,5 +124,5 @@ fn copied_text_outlives_the_window() {
     });
     swaymsg(&desktop, &["kill"]);
     wait_eq(|| window(&desktop), None);
-    assert!(pasted().contains("kept"));
+    wait_until("the text to be handed over", || pasted().contains("kept"));
 }

@@ -235,7 +235,7 @@ fn the_stolen_key_form_validates_the_code() {
     // The first of the two forms is for a stolen key.
     window.get_all_by_label("Recover…").next().expect("a button").click();
     window.run();
-    assert!(shows_text(&window, "reject the old one"));
+    assert!(shows_text(&window, "switch to the new key automatically"));
     let other = if code.ends_with('A') { 'B' } else { 'A' };
     type_into(&mut window, "Recovery code", &format!("{}{other}", &code[..38]));
     assert!(shows_text(&window, "Check group 8 of the code"));

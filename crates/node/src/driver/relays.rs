@@ -12,12 +12,31 @@ use tortalk_store::StoreError;
 
 use super::NodeDriver;
 use crate::control::event::NodeEvent;
-use crate::control::protocol::{ContactRelay, RelayLine, RelayState, Unreached};
+use crate::control::protocol::{
+    ContactRelay, NetworkLine, RelayLine, RelayState, Safety, TorState, Unreached,
+};
 
 /// Relays whose last state is remembered. Contacts choose their relays, so this is bounded.
 const RELAY_STATES_MAX: usize = 1024;
 
+/// The state that decides how a relay is reached.
+pub(crate) type Routing = (bool, TorState, Vec<NetworkLine>);
+
 impl NodeDriver {
+    /// Forgets the last result for each relay that is not in use, if its route may have changed.
+    pub(super) fn forget_outdated_relay_states(&mut self, safety: &Safety) {
+        let routing = (safety.on, safety.tor.state, safety.networks.clone());
+        if self.context.routing.replace(routing) == self.context.routing {
+            return;
+        }
+        let (relays, states) = (&self.context.relays, &mut self.context.relay_states);
+        let before = states.len();
+        states.retain(|key, _| relays.as_ref().is_some_and(|all| all.condition(key).is_some()));
+        if states.len() < before {
+            self.emit_event(NodeEvent::ContactRelay {});
+        }
+    }
+
     /// Disconnects all relays before the state machine is rebuilt.
     pub(super) fn drop_relay_connections(&mut self) {
         if let Some(relays) = &mut self.context.relays {

@@ -145,6 +145,7 @@ impl NodeDriver {
 
     fn emit_safety(&mut self, core: &mut Core) {
         let safety = self.safety(core);
+        self.forget_outdated_relay_states(&safety);
         self.emit_event(NodeEvent::Safety(Box::new(safety)));
     }
 

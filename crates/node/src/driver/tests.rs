@@ -66,6 +66,7 @@ impl Bench {
             relays: None,
             own_relays: Vec::new(),
             relay_states: Default::default(),
+            routing: None,
             beacon: Arc::new(Notify::new()),
             visibility: watch::channel(Visibility::Everyone).0,
             safety: SafetySwitch::offline(&Settings::default()),

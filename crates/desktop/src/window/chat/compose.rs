@@ -22,7 +22,7 @@ use crate::design::widgets::{
     icon_button, line_label, mix, tooltip, wrapped_label,
 };
 use crate::state::files::{FileAction, OutboxAction};
-use crate::state::{Action, Dialog, LoadState, MessageAction, Unsent};
+use crate::state::{Action, ConversationAction, LoadState, MessageAction, Unsent};
 use crate::tr;
 
 /// Maximum number of visible lines. Longer text scrolls.
@@ -344,7 +344,10 @@ fn blocked(ui: &mut Ui, place: Rect, talk: &ChatContext<'_>, out: &mut Vec<Actio
         eframe::egui::UiBuilder::new().max_rect(place).layout(LayoutDirection::of(ui).row());
     ui.scope_builder(inside, |ui| {
         let (label, action) = if talk.scene.state.is_revoked(talk.person) {
-            ("talk-remove", Action::OpenDialog(Dialog::Remove(talk.who.clone())))
+            let is_archived = talk.person.chat.archived;
+            let toggle = ConversationAction::Archive(!is_archived);
+            let label = if is_archived { "chat-unarchive" } else { "chat-archive" };
+            (label, Action::Conversation(talk.who.clone(), toggle))
         } else {
             ("talk-unblock", Action::Unblock(talk.who.clone()))
         };

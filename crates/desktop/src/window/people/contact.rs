@@ -221,16 +221,22 @@ pub(super) fn remove(
 ) {
     let name = scene.state.name_of(who);
     let words = scene.words;
-    let mut says = vec![
-        (Icon::MessageSquare, tr!(words, "people-remove-talk", name = name)),
-        (Icon::Clock, words.tr("people-remove-waiting").into_owned()),
-        (Icon::BellOff, words.tr("people-remove-told").into_owned()),
-        if memory.deletes_history {
-            (Icon::Trash, tr!(words, "chat-remove-history-means", name = name))
-        } else {
-            (Icon::History, tr!(words, "people-remove-kept", name = name))
-        },
-    ];
+    let is_revoked = scene.state.person(who).is_some_and(|person| scene.state.is_revoked(person));
+    let mut says = Vec::new();
+    if !is_revoked {
+        says.extend([
+            (Icon::MessageSquare, tr!(words, "people-remove-talk", name = name)),
+            (Icon::Clock, words.tr("people-remove-waiting").into_owned()),
+            (Icon::BellOff, words.tr("people-remove-told").into_owned()),
+        ]);
+    }
+    says.push(if memory.deletes_history {
+        (Icon::Trash, tr!(words, "chat-remove-history-means", name = name))
+    } else if is_revoked {
+        (Icon::History, words.tr("people-remove-revoked").into_owned())
+    } else {
+        (Icon::History, tr!(words, "people-remove-kept", name = name))
+    });
     if !scene.state.notes.draft(who).trim().is_empty() {
         says.push((Icon::MessageSquare, words.tr("people-remove-draft").into_owned()));
     }

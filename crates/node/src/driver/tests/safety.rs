@@ -193,6 +193,21 @@ fn each_connection_reports_its_route() {
 }
 
 #[test]
+fn the_last_result_of_an_idle_relay_is_forgotten_when_the_route_changes() {
+    let (mut bench, _outlet) = Bench::with_egress(true);
+    let mut safety = bench.safety(Request::Safety);
+    let driver = bench.driver();
+    driver.forget_outdated_relay_states(&safety);
+    let relay = tortalk_model::RelayKey::from_bytes([7; 32]);
+    driver.context.relay_states.insert(relay, protocol::RelayState::Up);
+    driver.forget_outdated_relay_states(&safety);
+    assert_eq!(driver.context.relay_states.len(), 1);
+    safety.on = !safety.on;
+    driver.forget_outdated_relay_states(&safety);
+    assert!(driver.context.relay_states.is_empty());
+}
+
+#[test]
 fn new_circuits_are_asked_for_each_time() {
     let (mut bench, outlet) = Bench::with_egress(true);
     bench.safety(Request::NewCircuits);

@@ -1,7 +1,7 @@
 //! A fake node that holds one conversation in memory and answers the UI's requests.
 
 use tortalk_node::control::protocol::{
-    ContactLine, ErrorKind, EvidenceLine, MessageLine, Queued, Request, Response,
+    ContactLine, ConversationLine, ErrorKind, EvidenceLine, MessageLine, Queued, Request, Response,
 };
 
 use crate::state::{BackendEvent, Effect, PersonId, RequestFailure, State};
@@ -142,6 +142,14 @@ impl FakeNode {
             Request::Item { id } => {
                 Response::Item { item: Box::new(self.messages[find(id)].clone().into()) }
             }
+            Request::Conversation { who } if self.is_last_late() => {
+                let mut line = ConversationLine::default();
+                line.identity.clone_from(who);
+                line.last =
+                    Some(self.messages[self.find(self.messages.len() as u64)].clone().into());
+                line.final_item = self.messages.last().cloned().map(Into::into);
+                Response::Conversation { conversation: Box::new(line) }
+            }
             Request::Cancel { id } => {
                 let at = find(id);
                 self.messages[at].state = Some("cancelled".into());
@@ -160,6 +168,10 @@ impl FakeNode {
             }
             _ => return None,
         }))
+    }
+
+    fn is_last_late(&self) -> bool {
+        self.messages.last().is_some_and(|end| end.row != self.messages.len() as u64)
     }
 
     /// Returns the index of a row.

@@ -1,0 +1,94 @@
+//! The contacts whom messages may not reach.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use tortalk_api::protocol::{ContactProblem, ProblemKind};
+use tortalk_keys::card::Card;
+use tortalk_mesh::{Contact, ContactStatus, Problem, Read as _};
+use tortalk_model::IdentityKey;
+use tortalk_store::StoreError;
+
+use crate::{Driver, Engine};
+
+impl<D: Driver> Engine<D> {
+    /// Lists the contacts with a problem. Empty while the state machine waits to be rebuilt.
+    pub(crate) fn problem_lines(&mut self) -> Result<Vec<ContactProblem>, StoreError> {
+        if self.core.state.is_stale() {
+            return Ok(Vec::new());
+        }
+        let problems = self.core.mesh.problems(self.driver.now(), &self.core.store)?;
+        let mut problems: BTreeMap<_, _> =
+            problems.into_iter().map(|(identity, kind)| (identity, problem_kind(kind))).collect();
+        self.add_revoked_keys(&mut problems)?;
+        if self.driver.dials_onion_services() {
+            self.add_missing_onion_addresses(&mut problems)?;
+        }
+        let line = |(identity, kind): (IdentityKey, ProblemKind)| {
+            Ok(ContactProblem::new(identity.to_string(), self.core.name_of(&identity)?, kind))
+        };
+        problems.into_iter().map(line).collect()
+    }
+
+    /// Marks the contacts whose key has ended, which the list of contacts shows only as blocked. The
+    /// warning about a self-revocation ends once the user has accepted the identity that sent it.
+    fn add_revoked_keys(
+        &self,
+        problems: &mut BTreeMap<IdentityKey, ProblemKind>,
+    ) -> Result<(), StoreError> {
+        let contacts = self.core.store.contacts()?;
+        let accepted = contacts.iter().filter(|one| one.standing == ContactStatus::Accepted);
+        let is_succeeded = |old: IdentityKey| {
+            let cards =
+                accepted.clone().filter_map(|one| Card::parse_trusted(one.card.as_ref()?).ok());
+            cards.flat_map(|card| card.predecessors()).any(|statement| statement.identity == old)
+        };
+        for Contact { identity, standing, recovery, .. } in &contacts {
+            if recovery.ended.is_some()
+                && *standing == ContactStatus::Blocked
+                && (!problems.contains_key(identity) || is_succeeded(*identity))
+            {
+                problems.insert(*identity, ProblemKind::KeyRevoked);
+            }
+        }
+        Ok(())
+    }
+
+    /// Marks the contacts to whom Tor has no route. This replaces the problems that follow from it.
+    // req: REQ-55
+    fn add_missing_onion_addresses(
+        &self,
+        problems: &mut BTreeMap<IdentityKey, ProblemKind>,
+    ) -> Result<(), StoreError> {
+        let linked: BTreeSet<_> = self.core.links().map(|link| link.identity).collect();
+        for contact in self.core.store.contacts()? {
+            let card = contact.card.as_deref().and_then(|bytes| Card::parse_trusted(bytes).ok());
+            let Some(part) = card.as_ref().and_then(Card::contact) else { continue };
+            let lacks_relay = match problems.get(&contact.identity) {
+                Some(ProblemKind::KeyDisowned | ProblemKind::UnprovedSuccessor) => continue,
+                Some(ProblemKind::RelaysUnreachable) => true,
+                _ => part.relays.is_empty(),
+            };
+            if lacks_relay
+                && part.onion.is_none()
+                && contact.standing == ContactStatus::Accepted
+                && !linked.contains(&contact.identity)
+            {
+                problems.insert(contact.identity, ProblemKind::NoOnionAddress);
+            }
+        }
+        Ok(())
+    }
+}
+
+const fn problem_kind(problem: Problem) -> ProblemKind {
+    match problem {
+        Problem::KeyDisowned => ProblemKind::KeyDisowned,
+        Problem::UnprovedSuccessor => ProblemKind::UnprovedSuccessor,
+        Problem::NotAccepted => ProblemKind::NotAccepted,
+        Problem::RelaysUnreachable => ProblemKind::RelaysUnreachable,
+        Problem::NewKeyUnconfirmed => ProblemKind::NewKeyUnconfirmed,
+        Problem::NoKey => ProblemKind::NoKey,
+        Problem::Unanswered => ProblemKind::Unanswered,
+        _ => ProblemKind::Other,
+    }
+}
