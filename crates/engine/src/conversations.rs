@@ -297,6 +297,7 @@ impl<D: Driver> Engine<D> {
             Change::Reacted(id, Party::Us) => (id, MessageChange::OwnReaction),
             Change::DeletedForEveryone(id) => (id, MessageChange::Deleted),
             Change::TimerStarted(id) => (id, MessageChange::TimerStarted),
+            Change::Read(id) => (id, MessageChange::Read),
             Change::Deleted(party, id) => {
                 let (identity, message_id) = (party.to_string(), id.to_string());
                 return Ok(Some(NodeEvent::MessageDeleted { identity, message_id }));

@@ -68,6 +68,7 @@ impl Store {
             Write::OwePurge { peer, envelope_id } => self.owe_purge(peer, envelope_id),
             Write::PurgeTold { peer, envelope_id } => self.drop_owed_purge(peer, envelope_id),
             Write::MarkRead(message_id) => {
+                self.changes.push(crate::Change::Read(*message_id));
                 self.change_incoming(message_id, |state| state.read = true)
             }
             Write::Expire { before } => self.expire(*before),

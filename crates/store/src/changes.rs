@@ -17,6 +17,8 @@ pub enum Change {
     DeletedForEveryone(MessageId),
     /// A disappearing message's timer has started.
     TimerStarted(MessageId),
+    /// The user has read a message.
+    Read(MessageId),
     /// A visible message was deleted from the conversation with this party.
     Deleted(IdentityKey, MessageId),
     /// The settings of the conversation with this party have changed.

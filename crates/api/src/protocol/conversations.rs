@@ -199,6 +199,8 @@ pub enum MessageChange {
     Deleted,
     /// Its timer has started.
     TimerStarted,
+    /// The user has read it, in this client or another.
+    Read,
     /// Its `action_state` has changed.
     ActionState,
     /// The state or the progress of its file has changed.

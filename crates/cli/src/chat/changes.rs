@@ -47,6 +47,8 @@ impl Chat<'_, '_> {
     /// Handles the events that change messages or the conversation, and ignores all others.
     pub(super) async fn on_change_event(&mut self, line: EventLine) -> Result<(), RequestFailure> {
         let identity = match &line.event {
+            // The chat marks every message that it shows.
+            NodeEvent::MessageChanged { change: MessageChange::Read, .. } => return Ok(()),
             NodeEvent::MessageChanged { item, .. } => &item.message.identity,
             NodeEvent::Conversation { conversation } => &conversation.identity,
             NodeEvent::MessageDeleted { identity, .. }

@@ -283,8 +283,11 @@ impl State {
                 self.add_contact_notice(&identity, ContactNotice::Revoked)
             }
             NodeEvent::ContactRemoved { identity } => {
-                self.on_contact_removed(&PersonId::new(&identity));
-                vec![Effect::Request(Request::Nearby, RequestTag::Nearby)]
+                let who = PersonId::new(&identity);
+                self.on_contact_removed(&who);
+                // After a key change, nothing would refer to the old identity's notification.
+                let nearby = Effect::Request(Request::Nearby, RequestTag::Nearby);
+                vec![nearby, Effect::WithdrawNotification(who)]
             }
             NodeEvent::ContactMoved { identity, before, .. } => {
                 self.on_contact_moved(&PersonId::new(&before), &PersonId::new(&identity))

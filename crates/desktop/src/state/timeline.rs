@@ -91,6 +91,8 @@ impl State {
         item: &TimelineItem,
     ) -> Vec<Effect> {
         let (who, id) = (PersonId::new(&item.message.identity), &item.message.message_id);
+        let known = self.threads.get(&who).and_then(|thread| thread.find(id));
+        let was_read_here = known.is_some_and(|known| known.message.read == Some(true));
         self.update_item(&who, item);
         let revise =
             |text| Effect::ReviseNotification { who: who.clone(), message_id: id.clone(), text };
@@ -102,7 +104,8 @@ impl State {
                 self.on_item_added(&who, item).into_iter().chain([notification]).collect()
             }
             MessageChange::Added => self.on_item_added(&who, item),
-            MessageChange::Deleted => {
+            MessageChange::Read if was_read_here => Vec::new(),
+            MessageChange::Deleted | MessageChange::Read => {
                 [revise(None)].into_iter().chain(self.refresh_unread(&who)).collect()
             }
             MessageChange::Edited => {

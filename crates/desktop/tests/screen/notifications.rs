@@ -4,6 +4,7 @@ use std::env::consts::ARCH;
 use std::fs;
 
 use tortalk_desktop::prefs::Notifications;
+use tortalk_node::control::protocol::Request;
 
 use crate::harness::{Desktop, wait_eq, wait_until};
 
@@ -136,4 +137,27 @@ fn hiding_names_in_another_profiles_window_applies_here_and_is_kept() {
     assert_eq!(notifications.wait_for("You have a new message").title, "torTalk");
     app.quit();
     assert_eq!(desktop.prefs().notifications, Notifications::Hidden);
+}
+
+#[test]
+#[ignore = "slow: real windows"]
+fn reading_in_another_client_and_removing_the_contact_withdraw_the_notification() {
+    let desktop = Desktop::new();
+    let notifications = desktop.notifications();
+    let alice = desktop.profile("Alice");
+    let (bob, carol) = (alice.add_contact("Bob"), alice.add_contact("Carol"));
+    let app = desktop.launch(&alice);
+    app.wait_for("Carol");
+
+    bob.send("Read elsewhere");
+    app.wait_for("1 unread");
+    notifications.wait_for("Bob");
+    alice.ask(Request::MarkRead { id: alice.wait_for_message("Read elsewhere").message_id });
+    app.wait_for_absence("1 unread");
+    wait_until("the withdrawal", || notifications.wait_for("Bob").closed);
+
+    carol.send("Never read");
+    notifications.wait_for("Carol");
+    alice.ask(Request::Remove { who: "Carol".to_owned() });
+    wait_until("the withdrawal", || notifications.wait_for("Carol").closed);
 }
