@@ -409,6 +409,10 @@ impl State {
     /// Moves the draft and the open page to a contact's new identity.
     fn on_contact_moved(&mut self, before: &PersonId, now: &PersonId) -> Vec<Effect> {
         self.notes.transfer(before, now);
+        self.files.transfer_unsent(before, now);
+        if let Some(composing) = self.composing.remove(before) {
+            self.composing.insert(now.clone(), composing);
+        }
         if self.claimed.remove(before) {
             self.claimed.insert(now.clone());
         }

@@ -224,6 +224,18 @@ impl Files {
         self.recording.take_if(|recording| recording.who == *who);
     }
 
+    /// Keeps the unsent attachments of a contact whose key has changed.
+    pub(super) fn transfer_unsent(&mut self, from: &PersonId, to: &PersonId) {
+        if let Some(mut old) = self.outboxes.remove(from) {
+            let new = self.outboxes.entry(to.clone()).or_default();
+            new.items.append(&mut old.items);
+            (new.as_files, new.limits) = (old.as_files, old.limits.take());
+        }
+        if let Some(recording) = self.recording.as_mut().filter(|one| one.who == *from) {
+            recording.who = to.clone();
+        }
+    }
+
     /// Drops all content that was read from the node.
     pub(super) fn forget_content(&mut self) {
         self.media.retain(|_| false);

@@ -596,11 +596,17 @@ fn contact_notices_are_shown_in_their_conversation() {
 }
 
 #[test]
-fn a_contact_with_a_new_key_keeps_page_draft_and_mute() {
+fn a_contact_with_a_new_key_keeps_page_composer_and_mute() {
     let mut state = open();
     state.handle_action(Action::Navigate(Page::Chat(bob())));
     state.handle_action(Action::Draft(bob(), "I was about to say".into()));
     state.handle_action(Action::Mute(bob(), true));
+    let pixels = crate::picture::Shared::new(crate::picture::Pixels::example());
+    let paste = files::FileAction::Outbox(files::OutboxAction::Paste(pixels));
+    state.handle_action(Action::File(bob(), paste));
+    answer_page(&mut state, PageDirection::Newer, vec![message(BOB, 1, "out", "typo")]);
+    let id = state.threads[&bob()].messages[0].message.message_id.clone();
+    state.handle_action(Action::Message(bob(), MessageAction::StartEdit(id)));
     state.handle_action(Action::OpenDialog(Dialog::Verify(bob())));
     const NOW: &str = "b1b1b1b1b1b1b1b1";
     let mut happens = |event| state.handle_event(BackendEvent::Node(EventLine { at: 1, event }));
@@ -613,6 +619,8 @@ fn a_contact_with_a_new_key_keeps_page_draft_and_mute() {
     assert_eq!(state.page, Page::Chat(now.clone()));
     assert_eq!(state.notes.draft(&now), "I was about to say");
     assert!(state.notes.is_muted(&now) && state.people[&now].moved);
+    assert_eq!(state.files.outboxes[&now].items.len(), 1);
+    assert!(state.composing[&now].edit.is_some());
     assert!(!state.people.contains_key(&bob()));
     assert_eq!(state.dialog, None, "the old safety number is not left on screen");
 }
