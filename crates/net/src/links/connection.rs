@@ -335,7 +335,8 @@ impl Driver {
                             if let Some(end) = self.received(&buffer[..read]) {
                                 return end;
                             }
-                            if read == READ_BYTES && self.connection.link().partial_piece_bytes() > 0 {
+                            let is_in_piece = self.connection.link().partial_piece_bytes() > 0;
+                            if read == READ_BYTES && is_in_piece {
                                 buffer.resize(BULK_READ_BYTES, 0);
                             }
                         }
