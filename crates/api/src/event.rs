@@ -195,6 +195,11 @@ pub enum NodeEvent {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         reason: Option<Unreached>,
     },
+    /// A contact request was declined, or has otherwise ended without being accepted.
+    RequestRemoved {
+        /// The requester.
+        identity: String,
+    },
     /// The state of a relay that is not in the settings has changed. The request `contact_relays`
     /// gives the details.
     ContactRelay {},

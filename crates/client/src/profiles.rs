@@ -265,18 +265,26 @@ pub fn unprotected_copies(dir: &Path) -> Vec<PathBuf> {
 ///
 /// See [`DeleteError`].
 pub async fn delete_everything(dir: &Path) -> Result<Deleted, DeleteError> {
-    let began = Instant::now();
+    let (began, mut is_announced) = (Instant::now(), false);
     loop {
         let owned = dir.to_owned();
         let deleting = tokio::task::spawn_blocking(move || profile::delete_everything(&owned));
         match deleting.await.unwrap_or_else(|error| std::panic::resume_unwind(error.into_panic())) {
-            Err(DeleteError::Lock(LockError::InUse { dir, .. }))
+            Err(DeleteError::Lock(LockError::InUse { dir: held, .. }))
                 if began.elapsed() < STOP_TIMEOUT =>
             {
-                let stop = async { Client::connect(&dir).await?.request(Request::Stop).await };
+                is_announced = is_announced || profile::announce_deletion(dir);
+                let stop = async { Client::connect(&held).await?.request(Request::Stop).await };
                 // The holder may have no socket, or not respond. The lock decides.
                 let _outcome = tokio::time::timeout(STOP_TIMEOUT, stop).await;
                 tokio::time::sleep(STOP_POLL_INTERVAL).await;
+            }
+            // The process that was stopped has carried out the announced deletion itself.
+            Err(DeleteError::NotThere { .. }) if is_announced => return Ok(Deleted::default()),
+            Err(error @ (DeleteError::Lock(_) | DeleteError::Settings(_))) if is_announced => {
+                // If the mark stays, the next start says that the deletion is unfinished.
+                let _kept = profile::withdraw_deletion(dir);
+                return Err(error);
             }
             result => return result,
         }

@@ -130,6 +130,8 @@ pub struct State {
     contact_relays: Option<(PersonId, Vec<ContactRelay>)>,
     /// The contacts whom messages may not reach, as of the last time that one was in view.
     problems: BTreeMap<PersonId, ProblemKind>,
+    /// The contact whose new key each request claims to come from.
+    predecessors: BTreeMap<PersonId, PersonId>,
     /// The safety number for the contact in the open dialog.
     pub safety_number: Option<(PersonId, String)>,
     /// The search query and its results.
@@ -557,7 +559,8 @@ impl State {
     /// Returns a contact's local name, or a stranger's self-chosen name.
     pub fn name_of(&self, id: &PersonId) -> &str {
         let contact = self.people.get(id).map(|person| person.name.as_str());
-        let near = || self.nearby.get(id).map(|near| near.name.as_str());
+        // A linked peer has no name until its card arrives.
+        let near = || self.nearby.get(id).map(|near| near.name.as_str()).filter(|n| !n.is_empty());
         let asks = || {
             let request = self.requests.iter().find(|request| request.identity == id.as_str());
             request.map(|request| request.own_name.as_str())
@@ -612,8 +615,12 @@ impl State {
         self.passphrase.is_set && !self.node_is_shared
     }
 
-    /// Returns a contact with the same name as the stranger `id`. The UI must point this out.
+    /// Returns a contact whom the stranger `id` claims to succeed, or who has the same name. The UI
+    /// must point this out.
     pub fn namesake(&self, id: &PersonId) -> Option<&Person> {
+        if let Some(claimed) = self.predecessors.get(id).and_then(|of| self.people.get(of)) {
+            return Some(claimed);
+        }
         let name = textnorm::name(self.name_of(id));
         let same = |person: &&Person| person.id != *id && textnorm::name(&person.name) == name;
         self.people.values().find(same).filter(|_| !name.is_empty())

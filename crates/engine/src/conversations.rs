@@ -306,6 +306,9 @@ impl<D: Driver> Engine<D> {
                 let conversation = self.conversation_line(&party)?;
                 return Ok(Some(NodeEvent::Conversation { conversation }));
             }
+            Change::RequestDropped(identity) if !self.has_listed_contact(&identity)? => {
+                return Ok(Some(NodeEvent::RequestRemoved { identity: identity.to_string() }));
+            }
             Change::Cleared(party) => {
                 return Ok(Some(NodeEvent::ConversationCleared { identity: party.to_string() }));
             }

@@ -23,14 +23,20 @@ impl<D: Driver> Engine<D> {
         if self.driver.dials_onion_services() {
             self.add_missing_onion_addresses(&mut problems)?;
         }
+        let cards = self.core.mesh.requests().map(|request| Card::parse_trusted(&request.card));
+        let requests: Vec<Card> = cards.flatten().collect();
         let line = |(identity, kind): (IdentityKey, ProblemKind)| {
-            Ok(ContactProblem::new(identity.to_string(), self.core.name_of(&identity)?, kind))
+            let name = self.core.name_of(&identity)?;
+            let mut problem = ContactProblem::new(identity.to_string(), name, kind);
+            let claims = requests.iter().filter(|card| succeeds(card, identity));
+            problem.claimed_by = claims.map(|card| card.identity().to_string()).collect();
+            Ok(problem)
         };
         problems.into_iter().map(line).collect()
     }
 
-    /// Marks the contacts whose key has ended, which the list of contacts shows only as blocked. The
-    /// warning about a self-revocation ends once the user has accepted the identity that sent it.
+    /// Marks the contacts whose key has ended, which the list of contacts shows only as blocked.
+    /// The warning about a self-revocation ends once the user has accepted its sender.
     fn add_revoked_keys(
         &self,
         problems: &mut BTreeMap<IdentityKey, ProblemKind>,
@@ -38,9 +44,9 @@ impl<D: Driver> Engine<D> {
         let contacts = self.core.store.contacts()?;
         let accepted = contacts.iter().filter(|one| one.standing == ContactStatus::Accepted);
         let is_succeeded = |old: IdentityKey| {
-            let cards =
+            let mut cards =
                 accepted.clone().filter_map(|one| Card::parse_trusted(one.card.as_ref()?).ok());
-            cards.flat_map(|card| card.predecessors()).any(|statement| statement.identity == old)
+            cards.any(|card| succeeds(&card, old))
         };
         for Contact { identity, standing, recovery, .. } in &contacts {
             if recovery.ended.is_some()
@@ -78,6 +84,12 @@ impl<D: Driver> Engine<D> {
         }
         Ok(())
     }
+}
+
+/// Returns true if a card claims, with or without proof, that its identity succeeds `old`.
+fn succeeds(card: &Card, old: IdentityKey) -> bool {
+    let statements = card.predecessors().into_iter().chain(card.predecessor_revocation());
+    statements.map(|statement| statement.identity).any(|identity| identity == old)
 }
 
 const fn problem_kind(problem: Problem) -> ProblemKind {

@@ -104,6 +104,24 @@ pub fn delete_everything(dir: &Path) -> Result<Deleted, DeleteError> {
     eraser.into_result().map_err(DeleteError::File)
 }
 
+/// Marks a profile that another process has open as being deleted, so that this process does not
+/// open it again when its node stops. Returns true if this call has set the mark.
+pub fn announce_deletion(dir: &Path) -> bool {
+    // With the mark, a deletion would go ahead although it cannot tell where the files are.
+    let settings = Settings::load(&dir.join(SETTINGS_FILE));
+    matches!(settings, Ok(_) | Err(SettingsError::Missing { .. }))
+        && !is_being_deleted(dir)
+        && files::write_new(&dir.join(DELETING_FILE), b"").is_ok()
+}
+
+/// Undoes [`announce_deletion`], after a failure that has deleted nothing.
+///
+/// # Errors
+/// If the mark cannot be removed.
+pub fn withdraw_deletion(dir: &Path) -> std::io::Result<()> {
+    std::fs::remove_file(dir.join(DELETING_FILE))
+}
+
 /// Returns true if `dir` contains a profile or any remains of one.
 pub fn can_be_deleted(dir: &Path) -> bool {
     let has = |name: &str| dir.join(name).exists();

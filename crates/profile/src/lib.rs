@@ -94,8 +94,8 @@ mod staging;
 
 pub use create::{NewProfile, PersonSeeds, create};
 pub use deletion::{
-    DeleteError, Deleted, can_be_deleted, copies_before_restore, delete_everything,
-    is_being_deleted,
+    DeleteError, Deleted, announce_deletion, can_be_deleted, copies_before_restore,
+    delete_everything, is_being_deleted, withdraw_deletion,
 };
 pub use error::{
     CreateError, IdentityFault, MisspeltOnion, OpenError, PassphraseError, RecoveryError,

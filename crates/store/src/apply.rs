@@ -33,7 +33,10 @@ impl Store {
             Write::DropContact(identity) => self.drop_contact(identity),
             Write::TakePlace { heir, of } => self.swap_identities(heir, of),
             Write::PutRequest(request) => self.put_request(request),
-            Write::DropRequest(identity) => self.drop_request(identity),
+            Write::DropRequest(identity) => {
+                self.changes.push(crate::Change::RequestDropped(*identity));
+                self.drop_request(identity)
+            }
             Write::Declined { message_id, until } => self.decline(message_id, *until),
             Write::PutOwnCards(cards) => {
                 self.put_meta(CARDS, &rows::cards(&cards.intro, &cards.contact))

@@ -25,6 +25,8 @@ pub enum Change {
     Conversation(IdentityKey),
     /// The conversation with this party has been cleared completely.
     Cleared(IdentityKey),
+    /// The contact request of this identity is no longer pending.
+    RequestDropped(IdentityKey),
     /// The attachment with this name is new, has changed or no longer exists.
     File(StorageName),
 }

@@ -12,12 +12,15 @@ pub struct ContactProblem {
     pub name: String,
     /// The most specific reason that applies.
     pub kind: ProblemKind,
+    /// The senders of the pending requests that claim, without proof, to come from their new key.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub claimed_by: Vec<String>,
 }
 
 impl ContactProblem {
     /// Creates the entry for one contact.
     pub const fn new(identity: String, name: String, kind: ProblemKind) -> Self {
-        Self { identity, name, kind }
+        Self { identity, name, kind, claimed_by: Vec::new() }
     }
 }
 

@@ -197,6 +197,7 @@ fn a_stolen_key_is_refused_after_the_recovery_code_was_replaced() {
     // Accepting the new key ends the warning, and removing the old one leaves no blocked user.
     let new = friends.alice.identity();
     wait_until("the request", || !friends.bob.json(&["requests"]).is_empty());
+    assert_eq!(friends.bob.json(&["status"])[0]["problems"][0]["claimed_by"][0], new);
     friends.bob.run(&["requests", "accept", &new, "--name", "New"]).ok();
     wait_for_problem(&friends.bob, "key_revoked");
     friends.bob.run(&["contacts", "remove", "Alice"]).ok();

@@ -56,7 +56,8 @@ pub fn problem(problem: &ContactProblem) -> String {
         ),
         ProblemKind::NewKeyUnconfirmed => format!(
             "{name} has not confirmed your new key yet and may still write to the old one: if \
-             they have been online, ask them to accept your request, or {EXCHANGE}"
+             they have been online, ask them to accept your request, or {EXCHANGE}; with Safety \
+             on, both need a relay or a network that you both trust"
         ),
         ProblemKind::NoKey => format!(
             "no current key of {name} is known, so messages are waiting: if they have been \

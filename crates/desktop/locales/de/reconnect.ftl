@@ -20,7 +20,7 @@ doctor-contact-no-onion =
     Bitte um ein Update von torTalk und verbindet euch einmal in einem Netz, dem ihr beide vertraut. Oder bitte um ein Relay und eine neue Einladung.
 doctor-contact-unconfirmed =
     { $name } hat deinen neuen Schlüssel noch nicht bestätigt und schreibt vielleicht noch an den alten.
-    Wenn die Person online war, tauscht unter „Kontakt hinzufügen“ neue Einladungen aus.
+    Wenn die Person online war, tauscht unter „Kontakt hinzufügen“ neue Einladungen aus. Bei eingeschaltetem Schutz braucht das ein Relay oder ein Netzwerk, dem ihr beide vertraut.
 doctor-contact-no-key =
     Kein aktueller Schlüssel von { $name } ist bekannt, deshalb warten Nachrichten.
     Wenn die Person online war, tauscht unter „Kontakt hinzufügen“ neue Einladungen aus.

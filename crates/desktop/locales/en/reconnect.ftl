@@ -20,7 +20,7 @@ doctor-contact-no-onion =
     Ask them to update torTalk, then connect once on a network that you both trust. Or ask them to add a relay and send you a new invite.
 doctor-contact-unconfirmed =
     { $name } has not confirmed your new key yet and may still write to the old one.
-    If they have been online, exchange fresh invites under “Add contact”.
+    If they have been online, exchange fresh invites under “Add contact”. With Safety on, that needs a relay or a network that you both trust.
 doctor-contact-no-key =
     No current key of { $name } is known, so messages are waiting.
     If they have been online, exchange fresh invites under “Add contact”.

@@ -20,7 +20,7 @@ doctor-contact-no-onion =
     Pídele que actualice torTalk y conectaos una vez en una red de confianza para ambos. O pídele que añada un relé y te envíe una invitación nueva.
 doctor-contact-unconfirmed =
     { $name } aún no ha confirmado tu clave nueva y puede seguir escribiendo a la anterior.
-    Si ha estado en línea, intercambien invitaciones nuevas en «Añadir contacto».
+    Si ha estado en línea, intercambien invitaciones nuevas en «Añadir contacto». Con Seguridad activada, hace falta un relé o una red en la que ambos confiéis.
 doctor-contact-no-key =
     No se conoce ninguna clave vigente de { $name }, así que los mensajes esperan.
     Si ha estado en línea, intercambien invitaciones nuevas en «Añadir contacto».

@@ -1,17 +1,46 @@
 //! "Delete everything": stops the node and erases the profile.
 
-use tortalk_client::profiles::{self, Deleted};
+use std::time::{Duration, Instant};
+
+use tortalk_client::profiles::{self, DeleteError, Deleted};
+use tortalk_node::profile;
 
 use super::BackendLoop;
 use crate::notice_text::NoticeText;
 use crate::state::{BackendEvent, ProfileStage};
 
+/// After this time, the app finishes another program's deletion itself.
+const OTHER_DELETION_TIMEOUT: Duration = Duration::from_secs(20);
+const POLL_INTERVAL: Duration = Duration::from_millis(50);
+
 impl BackendLoop {
+    /// Returns true if another program is deleting the profile, or has done so.
+    pub(super) fn is_deleted_elsewhere(&self) -> bool {
+        profile::is_being_deleted(&self.dir) || !profile::can_be_deleted(&self.dir)
+    }
+
+    /// Forgets the profile at once, and leaves its files to the program that is deleting it.
+    pub(super) async fn follow_deletion(&mut self) {
+        self.send_stage(ProfileStage::Erasing);
+        self.close_or_log().await;
+        let deadline = Instant::now() + OTHER_DELETION_TIMEOUT;
+        while profile::is_being_deleted(&self.dir) && Instant::now() < deadline {
+            tokio::time::sleep(POLL_INTERVAL).await;
+        }
+        if self.is_deleted_elsewhere() {
+            self.erase().await;
+        } else {
+            // The deletion was withdrawn.
+            self.open().await;
+        }
+    }
+
     pub(super) async fn erase(&mut self) {
         self.send_stage(ProfileStage::Erasing);
         self.close_or_log().await;
         (self.passphrase, self.pending) = (None, None);
         match profiles::delete_everything(&self.dir).await {
+            Err(DeleteError::NotThere { .. }) => self.sender.send(BackendEvent::Erased(None)),
             Ok(deleted) => self.sender.send(BackendEvent::Erased(remains(&deleted))),
             // Trying again opens the profile if it is intact, and otherwise continues erasing.
             Err(error) => {

@@ -33,6 +33,12 @@ impl State {
             BackendEvent::Stage(ProfileStage::Erasing) => {
                 self.forget_profile(ProfileStage::Erasing)
             }
+            // Another program has deleted the profile.
+            BackendEvent::Stage(stage @ ProfileStage::Welcome { .. })
+                if !self.people.is_empty() =>
+            {
+                self.forget_profile(stage)
+            }
             BackendEvent::Stage(stage) => {
                 // A shared node has stopped. The state stays, because it may have unsaved drafts.
                 let is_locked = matches!(stage, ProfileStage::Locked { .. });
@@ -263,6 +269,14 @@ impl State {
                     self.page = Page::Request(who.clone());
                 }
                 vec![Effect::notify_of_request(who)]
+            }
+            NodeEvent::RequestRemoved { identity } => {
+                let who = PersonId::new(&identity);
+                self.requests.retain(|request| request.identity != identity);
+                if self.page == Page::Request(who.clone()) {
+                    self.page = Page::Empty;
+                }
+                vec![Effect::WithdrawNotification(who)]
             }
             NodeEvent::Contact { contact } => {
                 let who = self.upsert_contact(&contact);
@@ -516,10 +530,7 @@ impl State {
             (RequestTag::ContactRelays(who), Response::ContactRelays { relays }) => {
                 self.contact_relays = Some((who, relays));
             }
-            (RequestTag::Problems, Response::Problems { problems }) => {
-                let by_person = problems.iter().map(|one| (PersonId::new(&one.identity), one.kind));
-                self.problems = by_person.collect();
-            }
+            (RequestTag::Problems, Response::Problems { problems }) => self.on_problems(&problems),
             (RequestTag::Chats, Response::Conversations { conversations }) => {
                 conversations.into_iter().for_each(|line| self.on_conversation(line));
             }

@@ -1,9 +1,9 @@
 //! The contacts whom messages may not reach.
 
 use tortalk_node::control::event::NodeEvent;
-use tortalk_node::control::protocol::{DeliveryState, ProblemKind};
+use tortalk_node::control::protocol::{ContactProblem, DeliveryState, ProblemKind};
 
-use super::{ContactNotice, Person, State};
+use super::{ContactNotice, Person, PersonId, State};
 
 impl State {
     /// True for a contact whose key is revoked. The node reports them as blocked, but their chat
@@ -19,12 +19,22 @@ impl State {
         person.is_blocked() && !self.is_revoked(person)
     }
 
+    pub(super) fn on_problems(&mut self, problems: &[ContactProblem]) {
+        (self.problems, self.predecessors) = Default::default();
+        for problem in problems {
+            let who = PersonId::new(&problem.identity);
+            let claims = problem.claimed_by.iter().map(|by| (PersonId::new(by), who.clone()));
+            self.predecessors.extend(claims);
+            self.problems.insert(who, problem.kind);
+        }
+    }
+
     /// Returns true if the event may begin or end a problem that is in view.
     pub(super) fn may_change_problems(&self, event: &NodeEvent) -> bool {
-        // A revocation changes the chat list too.
+        // A revocation also changes the chat list and the requests.
         let has_revocation = || self.problems.values().any(|problem| problem.is_revocation());
         match event {
-            NodeEvent::ContactRevoked { .. } => return true,
+            NodeEvent::ContactRevoked { .. } | NodeEvent::ContactRequest { .. } => return true,
             NodeEvent::Contact { .. } if has_revocation() => return true,
             _ => {}
         }
@@ -39,7 +49,7 @@ impl State {
             | NodeEvent::PeerUp { identity, .. }
             | NodeEvent::PeerDown { identity, .. } => identity == who.as_str(),
             NodeEvent::Contact { contact } => contact.identity == who.as_str(),
-            NodeEvent::ContactRequest { .. }
+            NodeEvent::RequestRemoved { .. }
             | NodeEvent::ContactRelay {}
             | NodeEvent::Safety(_)
             | NodeEvent::RelayUp { .. }

@@ -105,3 +105,27 @@ fn delete_everything_removes_the_profile_its_notifications_and_its_autostart_ent
     left.sort();
     assert_eq!(left, ["window.lock", "window.sock"]);
 }
+
+#[test]
+#[ignore = "slow: real windows"]
+fn the_app_follows_a_declined_request_and_a_deletion_in_another_program() {
+    let desktop = Desktop::new();
+    let alice = desktop.profile("Alice");
+    let (bob, eve) = (alice.add_contact("Bob"), alice.add_stranger("Eve"));
+    let app = desktop.launch(&alice);
+    app.wait_for("Bob");
+    bob.send("On the screen");
+    app.wait_for("On the screen");
+
+    app.wait_for("Eve");
+    let (address, text) = (alice.status().identity, String::new());
+    eve.ask(Request::Add { address, name: "Alice".into(), text });
+    app.wait_for("Eve, contact request");
+    alice.ask(Request::Decline { who: eve.status().identity });
+    app.wait_for_absence("Eve, contact request");
+
+    let runtime = tokio::runtime::Runtime::new().expect("a runtime");
+    runtime.block_on(tortalk_client::profiles::delete_everything(alice.dir())).expect("deleted");
+    app.wait_for("The profile was deleted.");
+    assert!(!app.shows("On the screen"));
+}

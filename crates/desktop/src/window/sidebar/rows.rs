@@ -240,6 +240,9 @@ struct ChatPreview {
 impl ChatPreview {
     fn of(t: &theme::Tokens, person: &Person, scene: ViewContext<'_>) -> Self {
         let tr = |id| scene.words.tr(id).into_owned();
+        if scene.state.is_revoked(person) {
+            return Self { lead: None, text: tr("talk-revoked"), state: None };
+        }
         let open = scene.state.open_chat() == Some(&person.id);
         let draft = scene.state.notes.draft(&person.id).trim();
         if !draft.is_empty() && !open {
