@@ -455,10 +455,8 @@ impl BackendLoop {
         if self.open.as_ref().is_none_or(|open| open.number != number) {
             return;
         }
-        if self.is_deleted_elsewhere() {
-            return self.follow_deletion().await;
-        }
         match self.close().await {
+            Ok(()) if self.is_deleted_elsewhere() => self.follow_deletion().await,
             // Another process was running the node; take over.
             Ok(()) => self.open().await,
             // Reopening reports the repair options.

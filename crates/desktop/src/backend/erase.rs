@@ -22,7 +22,6 @@ impl BackendLoop {
     /// Forgets the profile at once, and leaves its files to the program that is deleting it.
     pub(super) async fn follow_deletion(&mut self) {
         self.send_stage(ProfileStage::Erasing);
-        self.close_or_log().await;
         let deadline = Instant::now() + OTHER_DELETION_TIMEOUT;
         while profile::is_being_deleted(&self.dir) && Instant::now() < deadline {
             tokio::time::sleep(POLL_INTERVAL).await;
