@@ -18,7 +18,6 @@ use tortalk_node::control::protocol::{
     RequestedLine, Safety, SettingsLine, Status, TimelineItem, Visible,
 };
 use tortalk_node::profile::Salvaged;
-use tortalk_node::textnorm;
 use zeroize::Zeroizing;
 
 use crate::notice_text::NoticeText;
@@ -548,11 +547,23 @@ impl std::fmt::Debug for Secret {
 impl State {
     /// Returns the number of unread messages from unmuted contacts.
     pub fn unread(&self) -> u64 {
+        self.count_unread(|_| true)
+    }
+
+    /// Returns the part of [`Self::unread`] that is in archived chats.
+    pub fn unread_archived(&self) -> u64 {
+        self.count_unread(|person| person.chat.archived)
+    }
+
+    fn count_unread(&self, is_wanted: impl Fn(&Person) -> bool) -> u64 {
         if matches!(self.stage, ProfileStage::Locked { .. }) {
             return 0;
         }
-        let counted =
-            |person: &&Person| !self.is_blocked_by_user(person) && !self.notes.is_muted(&person.id);
+        let counted = |person: &&Person| {
+            is_wanted(person)
+                && !self.is_blocked_by_user(person)
+                && !self.notes.is_muted(&person.id)
+        };
         self.people.values().filter(counted).map(|person| person.unread).sum()
     }
 
@@ -613,17 +624,6 @@ impl State {
     /// True if locking would protect the profile. It would not if another process has it open.
     pub const fn can_lock(&self) -> bool {
         self.passphrase.is_set && !self.node_is_shared
-    }
-
-    /// Returns a contact whom the stranger `id` claims to succeed, or who has the same name. The UI
-    /// must point this out.
-    pub fn namesake(&self, id: &PersonId) -> Option<&Person> {
-        if let Some(claimed) = self.predecessors.get(id).and_then(|of| self.people.get(of)) {
-            return Some(claimed);
-        }
-        let name = textnorm::name(self.name_of(id));
-        let same = |person: &&Person| person.id != *id && textnorm::name(&person.name) == name;
-        self.people.values().find(same).filter(|_| !name.is_empty())
     }
 
     /// Returns the configured relays and their status.

@@ -280,6 +280,8 @@ impl From<Refusal> for PictureError {
 pub(crate) fn validate_picture(parts: Vec<Part>) -> Result<Picture, WorkerError> {
     let [Part { numbers: [width, height, animated, _], bytes }, preview] = exactly(parts)?;
     let valid = check_size(width, height, SOURCE_SIDE_MAX).is_ok()
+        // A long picture may exceed the side, but not the area.
+        && u64::from(width) * u64::from(height) <= u64::from(SENT_SIDE_MAX).pow(2)
         && bytes.len() <= INPUT_BYTES_MAX
         && preview.bytes.len() <= PREVIEW_BYTES_MAX
         && matches!(sniff(&preview.bytes), Some(Format::Jpeg | Format::Png));
@@ -321,4 +323,20 @@ fn check_size(width: u32, height: u32, side_max: u32) -> Result<(), Refusal> {
 /// The length of the pixels of an image whose sides are at most [`SOURCE_SIDE_MAX`].
 fn rgba_bytes(width: u32, height: u32) -> usize {
     width as usize * height as usize * 4
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_reply_may_be_long_but_not_large() {
+        let png = include_bytes!("../tests/fixtures/transparent.png");
+        let is_valid = |width, height| {
+            let part = || Part { numbers: [width, height, 0, 0], bytes: png.to_vec() };
+            validate_picture(vec![part(), part()]).is_ok()
+        };
+        assert!(is_valid(SENT_SIDE_MAX, SENT_SIDE_MAX) && is_valid(540, 6_000));
+        assert!(!is_valid(SENT_SIDE_MAX, SENT_SIDE_MAX + 1));
+    }
 }

@@ -8,6 +8,7 @@ use tortalk_keys::{IdentitySecret, MailboxSecret};
 use tortalk_model::{DeviceId, KeyId, StoreId, UnixMillis};
 use tortalk_records::OwnRecovery;
 use tortalk_seal::SealingSecret;
+use zeroize::Zeroizing;
 
 /// A sealing key and its validity window.
 #[derive(Debug)]
@@ -60,7 +61,7 @@ pub struct Predecessor {
     /// The read key of that mailbox's drop.
     pub read_key: [u8; 32],
     /// Its client key for the onion services of contacts, if it had one (TOR-72).
-    pub onion_client: Option<[u8; 32]>,
+    pub onion_client: Option<Zeroizing<[u8; 32]>>,
 }
 
 impl Predecessor {

@@ -186,8 +186,8 @@ impl KeySet {
     /// contact who has not received our current card still authorises an earlier one.
     // req: TOR-72
     pub fn onion_client_keys(&self) -> Vec<Zeroizing<[u8; 32]>> {
-        let earlier = self.predecessors.iter().rev().filter_map(|keys| keys.onion_client);
-        self.onion.iter().map(|keys| *keys.client).chain(earlier).map(Zeroizing::new).collect()
+        let earlier = self.predecessors.iter().rev().filter_map(|keys| keys.onion_client.clone());
+        self.onion.iter().map(|keys| keys.client.clone()).chain(earlier).collect()
     }
 
     /// Generates the first keys and writes their files.

@@ -98,7 +98,7 @@ fn encode_recovery(writer: Writer, known: &OwnRecovery, predecessors: &[Predeces
         return writer;
     }
     predecessors.iter().fold(writer, |writer, keys| match &keys.onion_client {
-        Some(key) => writer.u8(1).raw(key),
+        Some(key) => writer.u8(1).raw(&**key),
         None => writer.u8(0),
     })
 }
@@ -128,7 +128,7 @@ fn decode_recovery(reader: &mut Reader<'_>) -> Result<RecoveryFile, LayoutError>
     if !reader.rest().is_empty() {
         for keys in &mut predecessors {
             if reader.count8("flag", 1)? == 1 {
-                keys.onion_client = Some(reader.array("onion_client")?);
+                keys.onion_client = Some(Zeroizing::new(reader.array("onion_client")?));
             }
         }
     }
@@ -420,7 +420,7 @@ impl KeySet {
             contact.mailbox.clone(),
             *contact.read_key,
         );
-        retired.onion_client = self.onion.as_ref().map(|keys| *keys.client);
+        retired.onion_client = self.onion.as_ref().map(|keys| keys.client.clone());
         let kept = self.predecessors.len().saturating_sub(EARLIER_MAX - 1);
         moving.predecessors = self.predecessors[kept..].iter().cloned().chain([retired]).collect();
         Ok(PreparedSuccessor { rotation: moving, code: own })

@@ -80,7 +80,8 @@ impl FromStr for RelayUrl {
     type Err = RelayUrlError;
 
     fn from_str(text: &str) -> Result<Self, RelayUrlError> {
-        let (scheme, rest) = text.split_once("://").ok_or(RelayUrlError)?;
+        let bare = text.split_once("://").is_none();
+        let (scheme, rest) = text.split_once("://").unwrap_or(("http", text));
         let (scheme, port) = match scheme.to_ascii_lowercase().as_str() {
             "http" => (Scheme::Http, 80),
             "https" => (Scheme::Https, 443),
@@ -94,6 +95,8 @@ impl FromStr for RelayUrl {
             .map_err(|_| RelayUrlError)?;
         let fits = match is_onion(&at.host) {
             Some(well_formed) => well_formed && scheme == Scheme::Http,
+            // Only an onion address may omit the scheme, because it has no choice of one.
+            None if bare => false,
             None => at.host.len() <= HOST_BYTES_MAX && !at.host.contains('_'),
         };
         if fits { Ok(Self { scheme, at }) } else { Err(RelayUrlError) }
@@ -132,7 +135,7 @@ impl Settings {
         let count = file.entries(LIST);
         for i in 0..count {
             let url = file.read_entry(i, "url", URL, |value| {
-                word(value, |url| url.parse::<RelayUrl>().map_err(|_| with_scheme(url)))
+                word(value, |url| url.parse::<RelayUrl>().map_err(|_| url_hint(url)))
             });
             let key = file.read_entry(i, "key", KEY, |value| word(value, key));
             let insecure = file.read_entry(i, "insecure", FLAG, flag).unwrap_or(false);
@@ -159,6 +162,16 @@ impl Settings {
             let line = file.entry_line(room);
             file.push_error(SettingsError::TooManyRelays { line, max: RELAYS_MAX });
         }
+    }
+}
+
+/// Suggests a correction for an invalid relay URL.
+fn url_hint(text: &str) -> Hint {
+    let rest = text.split_once("://").map_or(text, |(_, rest)| rest);
+    match rest.parse::<RelayUrl>() {
+        Ok(onion) => Hint::DidYouMean(onion.to_string()),
+        Err(_) if rest.contains(".onion") => Hint::None,
+        Err(_) => with_scheme(text),
     }
 }
 
@@ -207,6 +220,7 @@ mod tests {
             ("http://[::1]", "http://[::1]:80", true),
             ("http://localhost:9", "http://localhost:9", true),
             (&format!("http://{onion}"), &format!("http://{onion}:80"), true),
+            (&format!("{onion}:8443"), &format!("http://{onion}:8443"), true),
         ] {
             let url: RelayUrl = text.parse().expect(text);
             assert_eq!((url.to_string().as_str(), url.is_loopback_or_onion()), (shown, inside));
@@ -224,5 +238,8 @@ mod tests {
         ] {
             assert_eq!(text.parse::<RelayUrl>(), Err(RelayUrlError), "{text}");
         }
+        let hint = url_hint(&format!("https://{onion}:8443"));
+        assert_eq!(hint, Hint::DidYouMean(format!("http://{onion}:8443")));
+        assert_eq!(url_hint("short.onion:8443"), Hint::None);
     }
 }

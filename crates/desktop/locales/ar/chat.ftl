@@ -106,6 +106,7 @@ chat-pinned = مثبّتة
 chat-archive = أرشفة المحادثة
 chat-unarchive = إلغاء الأرشفة
 chat-archived = المؤرشفة ({ $count })
+chat-copy-draft = نسخ المسودة
 chat-archive-back = المؤرشفة: العودة إلى المحادثات
 chat-clear-menu = مسح المحادثة…
 chat-clear-title = مسح محادثة «{ $name }»؟

@@ -172,6 +172,7 @@ contact-verified = تم التحقق
 contact-unverified = لم يتم التحقق
 contact-mute = كتم الإشعارات
 contact-no-relay = لا مرحّل
+contact-copy-relay = نسخ عنوان المرحّل
 contact-no-relay-means = تصل الرسائل مباشرة أو عبر جهة اتصال مشتركة.
 contact-relay-untried = لم يُجرَّب بعد
 contact-relay-reached = أمكن الوصول إليه في آخر محاولة

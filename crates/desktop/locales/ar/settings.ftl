@@ -139,6 +139,7 @@ settings-relays-means = تخزّن المرحّلات الرسائل حتى يت
 settings-relays-most = أربعة مرحّلات هي الحد الأقصى.
 settings-relay-address = عنوان المرحّل
 settings-relay-wrong = أدخل عنوانًا مثل https://relay.example:8443
+settings-relay-wrong-onion = أدخل عنوان onion كاملًا مع المنفذ، من دون https://
 settings-relay-plain = هذا العنوان غير مشفّر. استخدم https:// أو اسمح باتصال غير مشفّر أدناه.
 settings-relay-twice = لديك هذا المرحّل بالفعل
 settings-relay-add = إضافة

@@ -92,6 +92,7 @@ chat-pinned = angeheftet
 chat-archive = Chat archivieren
 chat-unarchive = Aus dem Archiv holen
 chat-archived = Archiviert ({ $count })
+chat-copy-draft = Entwurf kopieren
 chat-archive-back = Archiv: zurück zu den Chats
 chat-clear-menu = Chat leeren…
 chat-clear-title = Den Chat „{ $name }“ leeren?

@@ -172,6 +172,7 @@ contact-verified = Überprüft
 contact-unverified = Nicht überprüft
 contact-mute = Benachrichtigungen stummschalten
 contact-no-relay = Kein Relay
+contact-copy-relay = Relay-Adresse kopieren
 contact-no-relay-means = Nachrichten kommen direkt oder über einen gemeinsamen Kontakt an.
 contact-relay-untried = Noch nicht versucht
 contact-relay-reached = Beim letzten Versuch erreicht

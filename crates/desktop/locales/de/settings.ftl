@@ -138,6 +138,7 @@ settings-relays-means = Relays speichern Nachrichten, bis der Empfänger online 
 settings-relays-most = Mehr als vier Relays gehen nicht.
 settings-relay-address = Relay-Adresse
 settings-relay-wrong = Gib eine Adresse ein wie https://relay.example:8443
+settings-relay-wrong-onion = Gib die vollständige Onion-Adresse mit Port ein, ohne https://
 settings-relay-plain = Diese Adresse ist unverschlüsselt. Verwende https:// oder erlaube unten eine unverschlüsselte Verbindung.
 settings-relay-twice = Dieses Relay hast du schon
 settings-relay-add = Hinzufügen

@@ -99,6 +99,7 @@ chat-pinned = pinned
 chat-archive = Archive chat
 chat-unarchive = Unarchive chat
 chat-archived = Archived ({ $count })
+chat-copy-draft = Copy draft
 chat-archive-back = Archived: back to chats
 chat-clear-menu = Clear chat…
 chat-clear-title = Clear the chat “{ $name }”?

@@ -198,6 +198,7 @@ contact-verified = Verified
 contact-unverified = Not verified
 contact-mute = Mute notifications
 contact-no-relay = No relay
+contact-copy-relay = Copy relay address
 contact-no-relay-means = Messages arrive directly, or through a mutual contact.
 contact-relay-untried = Not tried yet
 contact-relay-reached = Reached at the last attempt

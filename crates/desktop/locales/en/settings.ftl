@@ -144,6 +144,7 @@ settings-relays-means = Relays store messages until the recipient is online. { $
 settings-relays-most = You can add up to four relays.
 settings-relay-address = Relay address
 settings-relay-wrong = Enter an address like https://relay.example:8443
+settings-relay-wrong-onion = Enter the whole onion address and its port, without https://
 settings-relay-plain = This address is not encrypted. Use https://, or allow an unencrypted connection below.
 settings-relay-twice = This relay has already been added
 settings-relay-add = Add

@@ -92,6 +92,7 @@ chat-pinned = fijado
 chat-archive = Archivar chat
 chat-unarchive = Desarchivar chat
 chat-archived = Archivados ({ $count })
+chat-copy-draft = Copiar el borrador
 chat-archive-back = Archivados: volver a los chats
 chat-clear-menu = Vaciar chat…
 chat-clear-title = ¿Vaciar el chat «{ $name }»?

@@ -172,6 +172,7 @@ contact-verified = Verificado
 contact-unverified = Sin verificar
 contact-mute = Silenciar notificaciones
 contact-no-relay = Sin relé
+contact-copy-relay = Copiar la dirección del relé
 contact-no-relay-means = Los mensajes llegan directamente o por un contacto común.
 contact-relay-untried = Aún sin probar
 contact-relay-reached = Respondió en el último intento

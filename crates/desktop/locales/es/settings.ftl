@@ -138,6 +138,7 @@ settings-relays-means = Los relés guardan los mensajes hasta que el destinatari
 settings-relays-most = Cuatro relés es el máximo.
 settings-relay-address = Dirección del relé
 settings-relay-wrong = Introduce una dirección como https://relay.example:8443
+settings-relay-wrong-onion = Escribe la dirección onion completa y su puerto, sin https://
 settings-relay-plain = Esta dirección no está cifrada. Usa https:// o permite abajo una conexión sin cifrar.
 settings-relay-twice = Ya tienes este relé
 settings-relay-add = Añadir

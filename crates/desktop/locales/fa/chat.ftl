@@ -71,6 +71,7 @@ chat-pinned = سنجاق‌شده
 chat-archive = بایگانی گفتگو
 chat-unarchive = خروج از بایگانی
 chat-archived = بایگانی ({ $count })
+chat-copy-draft = کپی پیش‌نویس
 chat-archive-back = بایگانی: بازگشت به گفتگوها
 chat-clear-menu = پاک کردن گفتگو…
 chat-clear-title = گفتگوی «{ $name }» پاک شود؟

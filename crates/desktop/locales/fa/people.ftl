@@ -172,6 +172,7 @@ contact-verified = تأییدشده
 contact-unverified = تأییدنشده
 contact-mute = بی‌صدا کردن اعلان‌ها
 contact-no-relay = بدون رله
+contact-copy-relay = کپی نشانی رله
 contact-no-relay-means = پیام‌ها مستقیم یا از راه یک مخاطب مشترک می‌رسند.
 contact-relay-untried = هنوز امتحان نشده
 contact-relay-reached = در آخرین تلاش در دسترس بود

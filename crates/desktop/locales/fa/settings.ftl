@@ -136,6 +136,7 @@ settings-relays-means = رله‌ها پیام‌ها را تا آنلاین ش�
 settings-relays-most = بیشتر از چهار رله نمی‌شود.
 settings-relay-address = نشانی رله
 settings-relay-wrong = نشانی را به این شکل وارد کنید: https://relay.example:8443
+settings-relay-wrong-onion = نشانی کامل onion و درگاه آن را بدون https:// وارد کنید
 settings-relay-plain = این نشانی رمزگذاری نشده است. از https:// استفاده کنید یا در پایین اتصال بدون رمزگذاری را مجاز کنید.
 settings-relay-twice = این رله را از قبل دارید
 settings-relay-add = افزودن

@@ -71,6 +71,7 @@ chat-pinned = ပင်ထိုးထားသည်
 chat-archive = မော်ကွန်းတင်ရန်
 chat-unarchive = မော်ကွန်းမှ ထုတ်ရန်
 chat-archived = မော်ကွန်း ({ $count })
+chat-copy-draft = မူကြမ်းကို ကူးရန်
 chat-archive-back = မော်ကွန်း- စကားဝိုင်းများသို့
 chat-clear-menu = စကားဝိုင်း ရှင်းရန်…
 chat-clear-title = “{ $name }” စကားဝိုင်းကို ရှင်းမလား။

@@ -172,6 +172,7 @@ contact-verified = အတည်ပြုပြီး
 contact-unverified = အတည်မပြုရသေး
 contact-mute = အသိပေးချက်များ ပိတ်ရန်
 contact-no-relay = ရီလေးမရှိပါ
+contact-copy-relay = ရီလေးလိပ်စာကို ကူးရန်
 contact-no-relay-means = စာများ တိုက်ရိုက် သို့မဟုတ် ဘုံအဆက်အသွယ်မှတစ်ဆင့် ရောက်သည်။
 contact-relay-untried = မစမ်းရသေးပါ
 contact-relay-reached = နောက်ဆုံး စမ်းစဉ်က ဆက်သွယ်ရသည်

@@ -135,6 +135,7 @@ settings-relays-means = ရီလေးများက လက်ခံသူ အ
 settings-relays-most = ရီလေး အများဆုံး လေးခု ထားနိုင်သည်။
 settings-relay-address = ရီလေး၏ လိပ်စာ
 settings-relay-wrong = ဤသို့ ရေးပါ: https://relay.example:8443
+settings-relay-wrong-onion = onion လိပ်စာ အပြည့်အစုံနှင့် port ကို https:// မပါဘဲ ထည့်ပါ
 settings-relay-plain = ဤလိပ်စာကို ကုဒ်ဝှက်မထားပါ။ https:// သုံးပါ၊ သို့မဟုတ် အောက်တွင် ကုဒ်မဝှက်သောချိတ်ဆက်မှုကို ခွင့်ပြုပါ။
 settings-relay-twice = ဤရီလေး ရှိပြီးသားဖြစ်သည်
 settings-relay-add = ထည့်ရန်

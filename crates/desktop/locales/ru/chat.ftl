@@ -99,6 +99,7 @@ chat-pinned = закреплён
 chat-archive = Архивировать чат
 chat-unarchive = Вернуть из архива
 chat-archived = Архив ({ $count })
+chat-copy-draft = Копировать черновик
 chat-archive-back = Архив: назад к чатам
 chat-clear-menu = Очистить чат…
 chat-clear-title = Очистить чат «{ $name }»?

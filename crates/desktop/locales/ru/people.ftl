@@ -172,6 +172,7 @@ contact-verified = Проверен
 contact-unverified = Не проверен
 contact-mute = Отключить уведомления
 contact-no-relay = Нет релея
+contact-copy-relay = Копировать адрес релея
 contact-no-relay-means = Сообщения доходят напрямую или через общего знакомого.
 contact-relay-untried = Ещё не проверялся
 contact-relay-reached = Был доступен при последней попытке

@@ -138,6 +138,7 @@ settings-relays-means = Релеи хранят сообщения, пока п�
 settings-relays-most = Релеев может быть не больше четырёх.
 settings-relay-address = Адрес релея
 settings-relay-wrong = Введите адрес вида https://relay.example:8443
+settings-relay-wrong-onion = Введите onion-адрес целиком и порт, без https://
 settings-relay-plain = Соединение с этим адресом не шифруется. Используйте https:// или разрешите ниже незашифрованное соединение.
 settings-relay-twice = Этот релей у вас уже есть
 settings-relay-add = Добавить

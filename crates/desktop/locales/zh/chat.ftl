@@ -71,6 +71,7 @@ chat-pinned = 已置顶
 chat-archive = 归档聊天
 chat-unarchive = 取消归档
 chat-archived = 已归档（{ $count }）
+chat-copy-draft = 复制草稿
 chat-archive-back = 已归档：返回聊天
 chat-clear-menu = 清空聊天…
 chat-clear-title = 清空聊天“{ $name }”？

@@ -172,6 +172,7 @@ contact-verified = 已验证
 contact-unverified = 未验证
 contact-mute = 通知静音
 contact-no-relay = 没有中继
+contact-copy-relay = 复制中继地址
 contact-no-relay-means = 消息会直接送达，或经共同联系人转交。
 contact-relay-untried = 尚未尝试
 contact-relay-reached = 上次尝试时可以连接

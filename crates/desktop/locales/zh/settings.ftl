@@ -135,6 +135,7 @@ settings-relays-means = 中继会存储消息，直到收件人上线。{ $count
 settings-relays-most = 最多四个中继。
 settings-relay-address = 中继地址
 settings-relay-wrong = 请输入地址，例如 https://relay.example:8443
+settings-relay-wrong-onion = 请输入完整的 onion 地址和端口，不要加 https://
 settings-relay-plain = 此地址未加密。请使用 https://，或在下方允许未加密连接。
 settings-relay-twice = 这个中继已经有了
 settings-relay-add = 添加

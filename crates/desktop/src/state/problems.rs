@@ -2,6 +2,7 @@
 
 use tortalk_node::control::event::NodeEvent;
 use tortalk_node::control::protocol::{ContactProblem, DeliveryState, ProblemKind};
+use tortalk_node::textnorm;
 
 use super::{ContactNotice, Person, PersonId, State};
 
@@ -17,6 +18,30 @@ impl State {
     /// True for a contact whom the user has blocked and can unblock.
     pub fn is_blocked_by_user(&self, person: &Person) -> bool {
         person.is_blocked() && !self.is_revoked(person)
+    }
+
+    /// Returns the contacts whom the stranger `id` claims to succeed, or who have the same name.
+    /// The UI must point them out.
+    pub fn namesakes(&self, id: &PersonId) -> Vec<&Person> {
+        let name = textnorm::name(self.name_of(id));
+        let is_claimed = |person: &Person| self.predecessors.get(id) == Some(&person.id);
+        let has_name = |person: &Person| !name.is_empty() && textnorm::name(&person.name) == name;
+        let others = self.people.values().filter(|person| person.id != *id);
+        let (claimed, rest): (Vec<_>, Vec<_>) = others.partition(|person| is_claimed(person));
+        claimed.into_iter().chain(rest.into_iter().find(|person| has_name(person))).collect()
+    }
+
+    /// True if the stranger `id` claims to succeed a revoked key whose contact was removed.
+    pub fn succeeds_removed_contact(&self, id: &PersonId) -> bool {
+        self.predecessors.get(id).is_some_and(|old| {
+            !self.people.contains_key(old)
+                && self.problem_of(old).is_some_and(ProblemKind::is_revocation)
+        })
+    }
+
+    /// True if the contact's key is verified and still valid.
+    pub fn is_verified(&self, person: &Person) -> bool {
+        person.verified && !self.is_revoked(person)
     }
 
     pub(super) fn on_problems(&mut self, problems: &[ContactProblem]) {

@@ -1,7 +1,7 @@
 use tortalk_node::control::event::{EventLine, NodeEvent};
 use tortalk_node::control::protocol::{
-    ActionSupport, ContactLine, ConversationLine, ErrorKind, EvidenceLine, MessageLine, Queued,
-    Request, RequestedLine, Response,
+    ActionSupport, ContactLine, ContactProblem, ConversationLine, ErrorKind, EvidenceLine,
+    MessageLine, ProblemKind, Queued, Request, RequestedLine, Response,
 };
 
 use super::thread::{PAGE_SIZE, PageDirection};
@@ -223,9 +223,24 @@ fn a_stranger_with_the_name_of_a_contact_has_a_namesake() {
             from: "relay".into(),
         },
     }));
-    let namesake = state.namesake(&PersonId::new("5742a9e5"));
-    assert_eq!(namesake.map(|person| &person.id), Some(&bob()));
-    assert_eq!(state.namesake(&bob()), None);
+    let stranger = PersonId::new("5742a9e5");
+    let namesakes = |state: &State| -> Vec<PersonId> {
+        state.namesakes(&stranger).iter().map(|person| person.id.clone()).collect()
+    };
+    assert_eq!(namesakes(&state), [bob()]);
+    assert!(state.namesakes(&bob()).is_empty());
+
+    // A claim to succeed another contact adds a warning, even once that contact is removed.
+    let old = PersonId::new("c0ffee00");
+    let person = Person { id: old.clone(), name: "Carol".into(), ..state.people[&bob()].clone() };
+    state.people.insert(old.clone(), person);
+    let mut problem = ContactProblem::new("c0ffee00".into(), "".into(), ProblemKind::KeyRevoked);
+    problem.claimed_by = vec!["5742a9e5".into()];
+    state.on_problems(&[problem]);
+    assert_eq!(namesakes(&state), [old.clone(), bob()]);
+    assert!(!state.succeeds_removed_contact(&stranger));
+    state.people.remove(&old);
+    assert!(state.succeeds_removed_contact(&stranger));
 }
 
 #[test]

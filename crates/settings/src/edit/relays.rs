@@ -66,7 +66,10 @@ fn with_learned_value(
 /// Returns the text with a relay appended.
 pub(super) fn with_relay(old: &str, url: &str, insecure: bool) -> Result<String, SetError> {
     let mut wanted = Settings::parse(old)?;
-    let mut lines = vec![format!("url = {}", write_value(&Value::Text(url.to_owned())))];
+    // Released builds reject an onion address without its scheme.
+    let bare = url.parse::<RelayUrl>().ok().filter(|_| !url.contains("://"));
+    let url = bare.map_or_else(|| url.to_owned(), |url| url.to_string());
+    let mut lines = vec![format!("url = {}", write_value(&Value::Text(url)))];
     if insecure {
         lines.push("insecure = true".to_owned());
     }

@@ -67,8 +67,16 @@ pub(crate) fn save(
         drop(file);
         loop {
             let path = free_path(folder, name);
-            if rename_new(&part, &path)? {
-                return Ok(path);
+            match rename_new(&part, &path) {
+                Ok(true) => return Ok(path),
+                Ok(false) => {}
+                Err(error) => {
+                    // The rename happened, but may not last.
+                    if !part.exists() {
+                        remove(&path);
+                    }
+                    return Err(error.into());
+                }
             }
         }
     };

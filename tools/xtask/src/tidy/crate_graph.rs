@@ -147,7 +147,7 @@ const SANS_IO_LIBRARIES: &[(&str, &[&str])] = &[
     ("wire", &["prost", "thiserror"]),
     ("link", &["blake2", "ring", "snow", "subtle", "thiserror", "x25519-dalek", "zeroize"]),
     ("records", &[]),
-    ("mesh-io", &["thiserror"]),
+    ("mesh-io", &["thiserror", "zeroize"]),
     ("mesh", &["thiserror", "zeroize"]),
     ("api", &["serde", "serde_json", "thiserror"]),
     ("engine", &["data-encoding", "thiserror", "tracing"]),

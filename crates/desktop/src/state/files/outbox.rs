@@ -144,6 +144,13 @@ impl State {
         who: PersonId,
         action: OutboxAction,
     ) -> Vec<Effect> {
+        if matches!(
+            action,
+            OutboxAction::Remove(_) | OutboxAction::Clear | OutboxAction::SetAsFiles(_)
+        ) {
+            // These are the remedies that an attachment's error names.
+            self.drop_notice(&NoticeScope::Chat(who.clone()));
+        }
         let outbox = self.files.outboxes.entry(who.clone()).or_default();
         match action {
             OutboxAction::Add(paths) => {

@@ -22,7 +22,7 @@ use crate::design::widgets::{
     icon_button, line_label, mix, tooltip, wrapped_label,
 };
 use crate::state::files::{FileAction, OutboxAction};
-use crate::state::{Action, ConversationAction, LoadState, MessageAction, Unsent};
+use crate::state::{Action, ConversationAction, LoadState, MessageAction, PlatformCommand, Unsent};
 use crate::tr;
 
 /// Maximum number of visible lines. Longer text scrolls.
@@ -353,6 +353,13 @@ fn blocked(ui: &mut Ui, place: Rect, talk: &ChatContext<'_>, out: &mut Vec<Actio
         };
         if button(ui, ButtonKind::Secondary, None, &tr.tr(label), None).clicked() {
             out.push(action);
+        }
+        // The composer is hidden, so this is the only way to reach its text.
+        let draft = talk.scene.state.notes.draft(talk.who);
+        if !draft.trim().is_empty()
+            && button(ui, ButtonKind::Secondary, None, &tr.tr("chat-copy-draft"), None).clicked()
+        {
+            out.push(Action::Platform(PlatformCommand::Copy(draft.to_owned())));
         }
     });
 }

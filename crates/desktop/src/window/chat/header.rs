@@ -93,7 +93,7 @@ pub(super) fn show(
         &scene.title_of(talk.who),
         room - sign,
     );
-    if person.verified {
+    if scene.state.is_verified(person) {
         let center = side.v(name.rect.width() + 14.0, 0.0) + at.to_vec2();
         let center = center.to_pos2();
         icon(ui, center, 16.0, Icon::BadgeCheck, t.good);

@@ -284,7 +284,24 @@ fn bubble(ui: &mut Ui, text: &str) {
 /// Warns explicitly if the stranger uses a contact's name. An identity is its key, so a contact who
 /// lost their device also comes back looking like this.
 fn namesake_warning(ui: &mut Ui, who: &PersonId, scene: ViewContext<'_>) -> bool {
-    let Some(known) = scene.state.namesake(who) else { return false };
+    let namesakes = scene.state.namesakes(who);
+    let succeeds_removed = scene.state.succeeds_removed_contact(who);
+    if succeeds_removed {
+        let name = scene.state.name_of(who);
+        let title = tr!(scene.words, "people-namesake-revoked", name = name);
+        let text = tr!(scene.words, "people-namesake-revoked-text", name = name);
+        warning(ui, false, &title, &text, |ui, at| {
+            icon(ui, at, 24.0, Icon::TriangleAlert, theme::of(ui).warn);
+        });
+        ui.add_space(24.0);
+    }
+    for known in &namesakes {
+        contact_warning(ui, known, scene);
+    }
+    succeeds_removed || !namesakes.is_empty()
+}
+
+fn contact_warning(ui: &mut Ui, known: &Person, scene: ViewContext<'_>) {
     let is_revoked = scene.state.is_revoked(known);
     let title = if is_revoked {
         tr!(scene.words, "people-namesake-revoked", name = &known.name)
@@ -302,7 +319,6 @@ fn namesake_warning(ui: &mut Ui, who: &PersonId, scene: ViewContext<'_>) -> bool
         avatar(ui, at, 36.0, &AvatarSeed { key: known.id.as_str().as_bytes(), name: &known.name });
     });
     ui.add_space(24.0);
-    true
 }
 
 fn unavailable(ui: &mut Ui, title: &str, text: &str, scene: ViewContext<'_>) {

@@ -7,7 +7,7 @@ use crate::design::LayoutDirection;
 use crate::design::theme::{self, Typography};
 use crate::design::widgets::{self, Anchor, AvatarSeed, group, row, row_button, switch_row};
 use crate::i18n::time_format;
-use crate::state::{Action, ContactNotice, Dialog, Page, Person};
+use crate::state::{Action, ContactNotice, Dialog, Page, Person, PlatformCommand};
 use crate::tr;
 use crate::window::{ViewContext, people, presence};
 
@@ -28,6 +28,9 @@ pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, person: &Per
             &tr("people-rename-text"),
             Action::OpenDialog(Dialog::Rename(who())),
         );
+        if scene.state.is_revoked(person) {
+            return;
+        }
         let verified = tr(if person.verified { "contact-verified" } else { "contact-unverified" });
         button(
             ui,
@@ -50,6 +53,8 @@ pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, person: &Per
         group(ui, &tr("settings-relays"), |ui| {
             for relay in relays {
                 row(ui, &relay.address, &presence::describe(scene, relay), 0.0);
+                let copy = PlatformCommand::Copy(relay.address.clone());
+                button(ui, &tr("contact-copy-relay"), "", Action::Platform(copy));
             }
             if relays.is_empty() {
                 row(ui, &tr("contact-no-relay"), &tr("contact-no-relay-means"), 0.0);

@@ -162,6 +162,9 @@ fn add(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, relays: &[RelaySetting])
     if done {
         let known = |url: &RelayUrl| relays.iter().any(|relay| relay.url == url.to_string());
         desk.memory.validation_error = match &url {
+            Err(_) if form.url.contains(".onion") => {
+                Some((SettingId::Relays, "settings-relay-wrong-onion"))
+            }
             Err(_) => Some((SettingId::Relays, "settings-relay-wrong")),
             Ok(_) if plain && !form.insecure => Some((SettingId::Relays, "settings-relay-plain")),
             Ok(url) if known(url) => Some((SettingId::Relays, "settings-relay-twice")),

@@ -40,7 +40,14 @@ pub(super) fn show(
             icon_row(ui, Icon::NotebookPen, &scene.words.tr("chat-note-to-self"))
         }
         SidebarEntry::Archive(count) => {
-            icon_row(ui, Icon::Archive, &tr!(scene.words, "chat-archived", count = *count))
+            let text = tr!(scene.words, "chat-archived", count = *count);
+            let response = icon_row(ui, Icon::Archive, &text);
+            unread_badge(
+                ui,
+                LayoutDirection::of(ui).end(response.rect, 12.0),
+                scene.state.unread_archived(),
+            );
+            response
         }
         SidebarEntry::LeaveArchive => {
             icon_row(ui, Icon::ArrowBack, &scene.words.tr("chat-archive-back"))
@@ -133,6 +140,15 @@ fn icon_row(ui: &mut Ui, glyph: Icon, text: &str) -> Response {
     response
 }
 
+/// Renders the number of unread messages, if there are any, and returns the badge's width.
+fn unread_badge(ui: &mut Ui, at: eframe::egui::Pos2, unread: u64) -> f32 {
+    match unread {
+        0 => 0.0,
+        1..=999 => widgets::badge(ui, at, &unread.to_string()).width(),
+        _ => widgets::badge(ui, at, "999+").width(),
+    }
+}
+
 fn name_or_placeholder<'a>(name: &'a str, somebody: &'a str) -> &'a str {
     if name.trim().is_empty() { somebody } else { name }
 }
@@ -188,14 +204,15 @@ fn chat(ui: &mut Ui, person: &Person, scene: ViewContext<'_>, names: &NameIndex)
         let at = side.at_end(row, 12.0, top);
         widgets::line(ui, at, Anchor::End, Typography::Small, t.soft, &time, 80.0).width() + 8.0
     });
-    let marks = 20.0 * f32::from(u8::from(person.verified) + u8::from(muted) + u8::from(pinned));
+    let is_verified = scene.state.is_verified(person);
+    let marks = 20.0 * f32::from(u8::from(is_verified) + u8::from(muted) + u8::from(pinned));
     let room = row.width() - TEXT_OFFSET - 12.0 - time - marks;
     let shown = (
         &*title,
         names.digits(&person.name, person.id.as_str()).filter(|_| !person.id.is_note_to_self()),
     );
     let (mut x, cut) = name(ui, row, (top, room), Typography::Strong, shown);
-    if person.verified {
+    if is_verified {
         icon(ui, side.at(row, x + 12.0, top), 14.0, Icon::BadgeCheck, t.good);
         x += 20.0;
     }
@@ -209,8 +226,7 @@ fn chat(ui: &mut Ui, person: &Person, scene: ViewContext<'_>, names: &NameIndex)
 
     let mut end = 12.0;
     if person.unread > 0 {
-        let count = if person.unread > 999 { "999+".to_owned() } else { person.unread.to_string() };
-        end += widgets::badge(ui, side.at_end(row, end, bottom), &count).width() + 8.0;
+        end += unread_badge(ui, side.at_end(row, end, bottom), person.unread) + 8.0;
     } else if let Some(state) = last.state {
         let at = side.at_end(row, end + 8.0, bottom);
         icons::delivery_icon(ui, at, 16.0, state, state.color(t));
