@@ -108,6 +108,7 @@ pub fn all() -> Vec<Case> {
         (Role::Relay, relay::slots::SCRIPTS),
         (Role::Relay, relay::expiry::SCRIPTS),
         (Role::Relay, relay::blobs::SCRIPTS),
+        (Role::Relay, relay::websocket::SCRIPTS),
         (Role::Relay, attacks::calls::SCRIPTS),
     ] {
         all.extend(scripts.iter().map(|s| Case {

@@ -20,6 +20,7 @@ pub const GROUPS: &[&str] = &[
     "tor",
     "relay",
     "blobs",
+    "websocket",
 ];
 
 /// A features file. Without one, a target is assumed to implement everything.
@@ -84,6 +85,9 @@ impl Features {
 /// document.
 #[must_use]
 pub fn groups_of(case: &Case) -> Vec<&'static str> {
+    if case.id.starts_with("relay-websocket.") {
+        return vec!["relay", "websocket"];
+    }
     if case.role == Role::Relay {
         return if case.req.starts_with("BLB-") { vec!["relay", "blobs"] } else { vec!["relay"] };
     }

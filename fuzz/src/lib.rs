@@ -39,7 +39,7 @@ pub use pasted::{bridges, code_text};
 pub use relay::{circuit, request as rpc_request, response as rpc_response};
 pub use rules::rules as relay_rules;
 pub use seal::{body, envelope, opened, sealed, stored_message};
-pub use wire::{beacon, frame, frame_body, frame_types};
+pub use wire::{beacon, call_message, frame, frame_body, frame_types, gateway_message};
 pub use world::world as mesh_world;
 
 /// A target's name and function.
@@ -48,6 +48,8 @@ pub type Target = (&'static str, fn(&[u8]));
 /// All targets, in the order a message passes through them.
 pub const TARGETS: &[Target] = &[
     ("beacon", beacon),
+    ("gateway_message", gateway_message),
+    ("call_message", call_message),
     ("versions", versions),
     ("link", link),
     ("records", records),

@@ -1,6 +1,8 @@
-//! Beacons and frames.
+//! Beacons, frames and WebSocket messages.
 
 use tortalk_model::limits::{BEACON_BYTES_MAX, BEACON_PORT_MIN, FRAME_BYTES_MAX};
+use tortalk_wire::call::{CALL_MESSAGE_BYTES_MAX, CallMessage};
+use tortalk_wire::gateway::{DATA_BYTES_MAX, GatewayMessage};
 use tortalk_wire::{Beacon, Frame, FrameDecoder, FrameError, FrameType};
 
 /// Checks that an accepted datagram is within its limits and round-trips.
@@ -71,4 +73,21 @@ fn check_round_trip(frame: &Frame) {
 
 fn reencode(bytes: &[u8]) -> Vec<u8> {
     decode(&[bytes]).0.iter().flat_map(Frame::encode).collect()
+}
+
+/// A message between a page and its gateway. A known one encodes to what it means.
+pub fn gateway_message(bytes: &[u8]) {
+    let Ok(message) = GatewayMessage::parse(bytes) else { return };
+    assert_eq!(GatewayMessage::parse(&message.to_bytes()), Ok(message));
+    if message != GatewayMessage::Unknown {
+        assert!(message.to_bytes().len() == bytes.len() && bytes.len() <= 5 + DATA_BYTES_MAX);
+    }
+}
+
+/// A message of a relay's WebSocket binding. A known one has exactly one encoding.
+pub fn call_message(bytes: &[u8]) {
+    let Ok(message) = CallMessage::parse(bytes) else { return };
+    if message != CallMessage::Unknown {
+        assert!(message.to_bytes() == bytes && bytes.len() <= 5 + CALL_MESSAGE_BYTES_MAX);
+    }
 }

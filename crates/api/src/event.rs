@@ -257,6 +257,8 @@ pub enum NodeEvent {
         /// The conversation.
         identity: String,
     },
+    /// The state of the gateway for phones has changed. The request `phones` gives the details.
+    Phones {},
     /// An event unknown to this version.
     #[serde(other)]
     Other,

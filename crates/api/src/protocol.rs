@@ -5,6 +5,7 @@ mod delivery;
 mod diagnosis;
 mod files;
 mod messages;
+mod phones;
 mod problems;
 mod responses;
 mod safety;
@@ -26,6 +27,7 @@ pub use files::{
     STAGED_BYTES_MAX, StorageLine,
 };
 pub use messages::{ChatLine, EvidenceLine, MessageLine};
+pub use phones::{PhonesLine, PhonesState};
 pub use problems::{ContactProblem, ProblemKind};
 pub use responses::{
     Address, CarriedLine, ContactLine, ContactRelay, Dialled, Elsewhere, NearbyLine, OwnCard,
@@ -479,6 +481,19 @@ pub enum Request {
     },
     /// Get the space that files take in the profile: [`Response::Storage`].
     Storage,
+    /// Get the state of the gateway for phones: [`PhonesLine`].
+    Phones,
+    /// Switch the gateway for phones on or off, until the node stops: [`PhonesLine`].
+    SetPhones {
+        /// True to switch it on.
+        on: bool,
+        /// The interface to use. By default a wireless one is preferred.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        interface: Option<String>,
+        /// True to replace the secret, which disconnects all phones until they scan the new code.
+        #[serde(default, skip_serializing_if = "core::ops::Not::not")]
+        renew: bool,
+    },
 }
 
 /// The visibility of a node on the network.
@@ -581,6 +596,8 @@ pub enum ErrorKind {
     FileFailed,
     /// The message has no file, or this node does not have its content.
     NoFile,
+    /// The files of the web app are not built or not installed.
+    NoWebApp,
     /// A kind unknown to this version.
     #[serde(other)]
     Other,

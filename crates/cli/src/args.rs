@@ -15,9 +15,11 @@ macro_rules! examples {
 
 mod conversations;
 mod files;
+mod phones;
 
 pub(crate) use conversations::*;
 pub(crate) use files::*;
+pub(crate) use phones::*;
 
 /// End-to-end encrypted messaging over the local network, mutual contacts and relays
 #[derive(Debug, Parser)]
@@ -248,6 +250,8 @@ slash. A leading // sends a single slash."
         #[command(subcommand)]
         command: Option<Safety>,
     },
+
+    Phones(Phones),
 
     /// Diagnose problems
     ///

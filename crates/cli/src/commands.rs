@@ -27,6 +27,7 @@ mod history;
 mod init;
 mod nearby;
 mod passphrase;
+mod phones;
 mod recovery;
 mod relays;
 mod repair;
@@ -57,6 +58,7 @@ pub(crate) async fn run(context: &Context, command: Command) -> Result<(), Failu
         Command::Status => status::status(context).await,
         Command::Relays { command } => relays::relays(context, command).await,
         Command::Safety { command } => safety::safety(context, command).await,
+        Command::Phones(args) => phones::phones(context, args).await,
         Command::Demo(args) => demo::run(context, &args).await,
         Command::Doctor => doctor::doctor(context).await,
         Command::Backup(args) => backup::backup(context, &args),

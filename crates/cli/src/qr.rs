@@ -2,8 +2,24 @@
 
 use qrcode::{Color, EcLevel, QrCode};
 
+use crate::exit::{Exit, Failure};
+use crate::output::Output;
+
 /// Width of the quiet zone that scanners rely on, in modules.
 const QUIET_ZONE: usize = 4;
+
+/// Prints a QR code.
+pub(crate) fn show(out: Output, text: &str) -> Result<(), Failure> {
+    let too_long =
+        || Failure::new(Exit::Data, "the invite is too long for a QR code: copy it as text");
+    // White on black, regardless of the terminal's colours.
+    let (start, end) =
+        if out.has_colours() { ("\x1b[38;5;231;48;5;16m", "\x1b[0m") } else { ("", "") };
+    lines(text)
+        .ok_or_else(too_long)?
+        .iter()
+        .try_for_each(|line| out.line(&format!("{start}{line}{end}")))
+}
 
 /// Renders a QR code as lines of text. The light modules are drawn, because a terminal without
 /// colours is assumed to be dark.

@@ -31,6 +31,7 @@ mod holder;
 mod neighbours;
 mod network;
 mod node;
+mod phones;
 mod reach;
 mod relays;
 mod settings;
@@ -84,6 +85,8 @@ pub enum Check {
     Relay,
     /// Contacts whom messages may not reach.
     Contacts,
+    /// The gateway for phones.
+    Phones,
 }
 
 impl Check {
@@ -111,6 +114,7 @@ impl Check {
             Self::Discovery => "discovery",
             Self::Relay => "relay",
             Self::Contacts => "contacts",
+            Self::Phones => "phones",
         }
     }
 }
@@ -219,6 +223,7 @@ async fn check_environment(
                     tor::check(safety, found);
                 }
                 neighbours::check(settings, running, &chosen, found).await;
+                phones::check(&running.phones, found);
             } else {
                 tor::check_without_node(settings, dir, found).await;
             }

@@ -11,6 +11,7 @@ use steps::carriers;
 
 pub mod contacts;
 pub mod files;
+pub mod phones;
 pub mod safety;
 mod steps;
 

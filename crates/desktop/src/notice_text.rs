@@ -99,6 +99,7 @@ impl NoticeText {
             ErrorKind::BadSetting => detailed("error-setting"),
             ErrorKind::FileTooLarge => detailed("files-error-too-large"),
             ErrorKind::FileFailed => detailed("files-error-file"),
+            ErrorKind::NoWebApp => Self::Message("phones-not-built"),
             ErrorKind::NoFile => Self::Message("files-error-no-file"),
             _ => detailed("error-unexpected"),
         }

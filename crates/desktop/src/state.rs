@@ -34,6 +34,7 @@ mod message_actions;
 mod notes;
 mod paging;
 mod person;
+mod phones;
 mod platform;
 mod problems;
 mod recovery;
@@ -54,6 +55,7 @@ pub use conversations::{ConversationAction, ExportFormat, ExportJob};
 pub use message_actions::{Composing, DeleteScope, Edit, MessageAction};
 pub use notes::{Notes, Unsent};
 pub use person::{Conversation, NearbyPeer, Person, PersonId};
+pub use phones::PhonesAction;
 pub use platform::{
     CameraState, DroppedImage, Export, GreyFrame, ImageContent, PlatformCommand, Scan,
 };
@@ -91,6 +93,8 @@ pub struct State {
     pub selection: Option<BTreeSet<String>>,
     /// Attachments and their pictures and sound.
     pub files: files::Files,
+    /// The gateway for phones, as of the last time that a page needed it.
+    pub phones: tortalk_node::control::protocol::PhonesLine,
     /// The page shown next to the sidebar.
     pub page: Page,
     /// The back stack for settings and similar pages, most recent last.
@@ -257,6 +261,8 @@ pub enum Page {
     Credits,
     /// The space that files take.
     Storage,
+    /// The gateway for phones.
+    Phones,
 }
 
 impl Page {
@@ -269,6 +275,7 @@ impl Page {
                 | Self::Safety
                 | Self::Credits
                 | Self::Storage
+                | Self::Phones
                 | Self::Contact(_)
         )
     }

@@ -161,6 +161,7 @@ fn show_profile(
             Page::Settings => settings::show(ui, page, scene, &mut memory.settings, out),
             Page::Network => settings::network(ui, page, scene, &mut memory.settings, out),
             Page::Safety => settings::safety(ui, page, scene, &mut memory.settings, out),
+            Page::Phones => settings::phones(ui, page, scene, &mut memory.settings, out),
             Page::Storage => settings::storage(ui, page, scene, out),
             Page::Credits => settings::credits(ui, page, scene, out),
         });

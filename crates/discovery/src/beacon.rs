@@ -5,7 +5,7 @@
 
 use std::collections::BTreeMap;
 use std::io;
-use std::net::{IpAddr, SocketAddr, UdpSocket};
+use std::net::{IpAddr, Ipv4Addr, SocketAddr, UdpSocket};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Instant;
 
@@ -89,6 +89,18 @@ impl BeaconSender {
             }
         }
         sent
+    }
+
+    /// Sends one beacon for another node that listens on this host, from the address `from` only.
+    pub fn send_for(&self, from: Ipv4Addr, port: u16, instance: InstanceId) {
+        let datagram = Beacon { version: BEACON_VERSION, port, instance }.encode();
+        for (key, socket) in self.0.sockets().iter() {
+            if matches!(key, SocketKey::V4 { own, .. } if *own == from)
+                && let Err(error) = socket.send_to(&datagram, key.group(&self.0.groups))
+            {
+                tracing::debug!(%error, "cannot send a phone's beacon");
+            }
+        }
     }
 
     /// Announces a new instance id from now on. Looped-back beacons with a previous id are still

@@ -121,6 +121,7 @@ impl<D: Driver> Engine<D> {
             let (keyring, config) = (Arc::clone(&self.core.keyring), self.core.config.clone());
             self.core.mesh = Mesh::new(keyring, config, self.driver.entropy(), &self.core.store)?;
             self.core.mesh.set_predecessors(self.driver.keys().predecessors().to_vec());
+            self.core.mesh.set_web_page(self.driver.is_web_page());
             self.core.state.mark_rebuilt();
         }
         let fresh = self.core.state.is_fresh();

@@ -258,7 +258,8 @@ impl<D: Driver> Engine<D> {
         line.deleted = settings.placement == Placement::Deleted;
         line.timer_s = settings.lifetime().unwrap_or(0);
         let support = self.core.mesh.action_support(party);
-        self.reported_support.insert(*party, support);
+        line.web = self.uses_web_page(party);
+        self.reported_support.insert(*party, (support, line.web));
         line.actions = match support {
             ActionSupport::Available => protocol::ActionSupport::Available,
             ActionSupport::OldVersion => protocol::ActionSupport::OldVersion,
@@ -268,10 +269,17 @@ impl<D: Driver> Engine<D> {
         Ok(line)
     }
 
-    /// Returns the change to report after a contact has changed, if actions are affected.
+    /// Returns the change to report after a contact has changed, if it affects the conversation.
     pub(crate) fn support_change(&self, party: &IdentityKey) -> Option<Change> {
-        let reported = self.reported_support.get(party).unwrap_or(&ActionSupport::NotAContact);
-        (*reported != self.core.mesh.action_support(party)).then_some(Change::Conversation(*party))
+        let reported = self.reported_support.get(party).copied();
+        let current = (self.core.mesh.action_support(party), self.uses_web_page(party));
+        (reported.unwrap_or((ActionSupport::NotAContact, false)) != current)
+            .then_some(Change::Conversation(*party))
+    }
+
+    fn uses_web_page(&self, party: &IdentityKey) -> bool {
+        let card = self.core.mesh.file_peer(party).and_then(|peer| peer.card);
+        card.is_some_and(|card| card.has_feature(tortalk_model::limits::FEATURE_WEB))
     }
 
     /// Emits the events for the changes of a committed transaction.

@@ -40,8 +40,8 @@ pub struct Engine<D: Driver> {
     pub(crate) searches: Vec<(ClientId, PendingQuery<D::Responder>)>,
     /// Requests that are answered once the conversation with this party is cleared.
     pub(crate) clears: Vec<(IdentityKey, D::Responder)>,
-    /// The availability of actions that clients were last told for each conversation.
-    pub(crate) reported_support: BTreeMap<IdentityKey, ActionSupport>,
+    /// The fields `actions` and `web` that clients were last told for each conversation.
+    pub(crate) reported_support: BTreeMap<IdentityKey, (ActionSupport, bool)>,
     pub(crate) transfers: JobTable,
 }
 
@@ -58,6 +58,7 @@ impl<D: Driver> Engine<D> {
         let keyring = Arc::new(driver.keys().keyring(store.store_id()));
         let mut mesh = Mesh::new(Arc::clone(&keyring), config.clone(), driver.entropy(), &store)?;
         mesh.set_predecessors(driver.keys().predecessors().to_vec());
+        mesh.set_web_page(driver.is_web_page());
         if mesh.are_secrets_exposed() {
             key_looks.secrets_exposed();
         }

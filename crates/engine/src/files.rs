@@ -4,8 +4,10 @@
 //! never pass through the engine. It gets a [`FileJob`] for each pending transfer and a [`Route`]
 //! for each party, and returns [`FileInput`]s.
 
+pub mod budget;
 mod inputs;
 mod jobs;
+mod outgoing;
 mod render;
 mod requests;
 
@@ -20,6 +22,7 @@ use tortalk_model::{IdentityKey, MailboxKey, MessageId, RelayKey, UnixMillis};
 use tortalk_records::{Attachment, StorageName};
 
 pub(crate) use jobs::JobTable;
+pub use outgoing::{complete_manifest, draft_manifest};
 
 /// A committed change for the transfer service.
 #[non_exhaustive]

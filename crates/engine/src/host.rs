@@ -100,6 +100,11 @@ pub trait Host {
         Vec::new()
     }
 
+    /// True if the node runs in a web page, which its contacts are told.
+    fn is_web_page(&self) -> bool {
+        false
+    }
+
     /// True if Safety is on and Tor works, so that a contact's onion service would be dialled.
     fn dials_onion_services(&self) -> bool {
         false

@@ -1,11 +1,12 @@
 //! The formats of attachments (spec/attachments.md).
 //!
 //! A [`Manifest`] describes a file, and its [`Contents`] commit to every piece. A [`Report`] tells
-//! the other side the state of the transfer. This crate parses, encodes and hashes. It never
-//! performs I/O, encrypts a piece or decides what to transfer.
+//! the other side the state of the transfer. This crate parses, encodes, hashes and encrypts. It
+//! never performs I/O or decides what to transfer.
 #![forbid(unsafe_code)]
 #![deny(missing_docs)]
 
+mod cipher;
 mod contents;
 mod error;
 mod layout;
@@ -13,6 +14,7 @@ mod manifest;
 pub mod name;
 mod report;
 
+pub use cipher::PieceCipher;
 pub use contents::{Contents, FileKey, PieceHash, PieceHasher};
 pub use error::FormatError;
 pub use layout::Layout;

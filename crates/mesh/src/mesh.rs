@@ -61,6 +61,7 @@ pub struct Mesh {
     pub(crate) keyring: Arc<Keyring>,
     /// Our earlier identities, oldest first.
     pub(crate) predecessors: Vec<Predecessor>,
+    pub(crate) is_web_page: bool,
     pub(crate) config: MeshConfig,
     pub(crate) entropy: Box<dyn Entropy + Send>,
     pub(crate) clock: OwnClock,
@@ -98,6 +99,7 @@ impl Mesh {
         let mut mesh = Self {
             keyring,
             predecessors: Vec::new(),
+            is_web_page: false,
             config,
             entropy,
             clock: OwnClock::default(),
@@ -120,6 +122,11 @@ impl Mesh {
     pub fn set_predecessors(&mut self, predecessors: Vec<Predecessor>) {
         self.predecessors = predecessors;
         self.load_acquaintances();
+    }
+
+    /// Sets if our cards say that this node runs in a web page. Call it before the first input.
+    pub const fn set_web_page(&mut self, is_web_page: bool) {
+        self.is_web_page = is_web_page;
     }
 
     /// Handles one input.

@@ -105,6 +105,8 @@ pub const REQUEST_TEXT_BYTES_MAX: usize = 1024;
 pub const REQUESTS_MAX: usize = 32;
 /// Maximum pending contact requests from one address.
 pub const REQUESTS_PER_ADDRESS_MAX: usize = 2;
+/// Maximum pending contact requests of web pages on links, in addition to [`REQUESTS_MAX`].
+pub const WEB_REQUESTS_MAX: usize = 32;
 /// Maximum pending contact requests from one relay.
 pub const REQUESTS_PER_RELAY_MAX: usize = 16;
 /// Retry delay, in seconds, given to the sender of a request when the request queue is full.
@@ -254,6 +256,8 @@ pub const CANCELLED_COUNTERS_MAX: usize = 256;
 pub const FEATURE_FILES: usize = 0;
 /// The feature bit of a card whose owner understands cancellation notices.
 pub const FEATURE_CANCELLATION: usize = 5;
+/// The feature bit of a card whose owner runs in a web page.
+pub const FEATURE_WEB: usize = 7;
 /// The feature bit of a card whose owner understands replies, actions and timers.
 pub const FEATURE_ACTIONS: usize = 8;
 /// Maximum size of a reaction's emoji.

@@ -12,6 +12,7 @@
 mod direct;
 mod guarded;
 mod happy_eyeballs;
+pub mod lan;
 mod leases;
 mod network_changes;
 mod portal;

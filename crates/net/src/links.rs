@@ -154,6 +154,12 @@ impl Links {
         self.me.lock().unwrap_or_else(PoisonError::into_inner).clone()
     }
 
+    /// Returns our identity and the instance id for new links.
+    pub fn own_ids(&self) -> (tortalk_model::IdentityKey, InstanceId) {
+        let me = self.me();
+        (me.identity.public(), me.instance_id)
+    }
+
     /// Sets the instance id for new links.
     pub fn set_instance_id(&self, instance_id: InstanceId) {
         self.me.lock().unwrap_or_else(PoisonError::into_inner).instance_id = instance_id;

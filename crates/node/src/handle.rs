@@ -14,6 +14,7 @@ use crate::control::event::{EventLine, NodeEvent};
 use crate::control::protocol::{Dialled, ErrorKind, Request, RequestError, Response};
 use crate::discovery::interfaces::expand_ip_literal;
 use crate::driver::DriverEvent;
+use crate::phones::Phones;
 
 /// Events buffered for a slow subscriber.
 pub(crate) const EVENT_BUFFER_LEN: usize = 1024;
@@ -33,6 +34,7 @@ pub(crate) struct Shared {
     pub(crate) ready: NodeEvent,
     pub(crate) links: Option<Arc<Links>>,
     pub(crate) transfers: Transfers,
+    pub(crate) phones: Phones,
     pub(crate) last_client_id: AtomicU64,
 }
 
@@ -68,18 +70,23 @@ impl Handle {
                 Pending::ready(Ok(Response::Done {}))
             }
             Request::Dial { address } => self.dial(&address),
-            request => {
-                let request = match self.shared.transfers.submit(request).await {
-                    Submitted::Accepted(answered) => return Pending(answered),
-                    Submitted::Passed(request) => request,
-                };
-                let (answer, answered) = oneshot::channel();
-                let input = DriverEvent::Request(self.client_id, Box::new(request), answer);
-                // If the engine has stopped, the dropped responder signals the error.
-                let _stopped = self.shared.to_engine.send(input).await;
-                Pending(answered)
+            Request::Phones => Pending::ready(self.phones().await),
+            Request::SetPhones { on, interface, renew } => {
+                Pending::ready(self.set_phones(on, interface, renew).await)
             }
+            request => match self.shared.transfers.submit(request).await {
+                Submitted::Accepted(answered) => Pending(answered),
+                Submitted::Passed(request) => self.ask_engine(request).await,
+            },
         }
+    }
+
+    pub(crate) async fn ask_engine(&self, request: Request) -> Pending {
+        let (answer, answered) = oneshot::channel();
+        let input = DriverEvent::Request(self.client_id, Box::new(request), answer);
+        // If the engine has stopped, the dropped responder signals the error.
+        let _stopped = self.shared.to_engine.send(input).await;
+        Pending(answered)
     }
 
     /// Subscribes to events, starting with `ready`.

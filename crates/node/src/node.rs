@@ -183,6 +183,7 @@ impl Node {
             let strict = outlet.strict();
             let neighbourhood =
                 Neighbourhood::start(&settings, &config, &context, strict, options.groups);
+            handle.shared.phones.node.get_or_init(|| neighbourhood.for_gateway(&links, port));
             outlet.set_interfaces(neighbourhood.interfaces());
             context.networks = Some(neighbourhood.networks());
             outlet.set_has_onion_relay(relays::has_onion(&context.own_relays));
@@ -355,6 +356,7 @@ impl Parts {
             ready,
             links,
             transfers,
+            phones: Default::default(),
             last_client_id: askers,
         });
         Self { handle, context, config, gone, from_start }

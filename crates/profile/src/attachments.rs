@@ -44,9 +44,9 @@ pub fn list(dir: &Path) -> io::Result<Vec<StorageName>> {
 /// # Errors
 /// If it cannot be created.
 pub fn create_folder(dir: &Path) -> io::Result<()> {
-    let (folder, mut builder) = (dir.join(FOLDER), fs::DirBuilder::new());
+    let (folder, builder) = (dir.join(FOLDER), &mut fs::DirBuilder::new());
     #[cfg(unix)]
-    std::os::unix::fs::DirBuilderExt::mode(&mut builder, 0o700);
+    std::os::unix::fs::DirBuilderExt::mode(builder, 0o700);
     match builder.create(&folder) {
         Ok(()) => sync_folder_of(&folder),
         Err(error) if error.kind() == io::ErrorKind::AlreadyExists => Ok(()),

@@ -2,6 +2,7 @@
 //!
 //! - [`BackupSource`] writes one. It takes no lock on the profile, so a node may be running.
 //! - [`BackupReader`] checks or restores one.
+//! - [`ProfileParts`] and [`BackupReader::read_parts`] do both without a file system.
 //!
 //! A backup holds the profile key without the profile's passphrase, so its own passphrase is the
 //! only one that a restore needs. It never holds the seeds of sealing keys, which must not outlive
@@ -15,13 +16,17 @@ mod attached;
 mod container;
 mod contents;
 mod error;
+mod in_memory;
 mod reader;
 mod restore;
 mod scratch;
 mod snapshot;
 mod writer;
 
+pub use attached::Part;
+pub use contents::Files;
 pub use error::{BackupError, FormatError};
+pub use in_memory::{ProfileParts, mark_as_restored};
 pub use reader::{BackupKey, BackupReader};
 pub use restore::{Restored, check_destination, name_before_restore};
 pub(crate) use scratch::{RESTORE_FOLDER, remove_stale, snapshot_folder};

@@ -89,8 +89,8 @@ impl Argon2Cost {
         [self.memory_kib, self.passes, self.lanes]
     }
 
-    /// Derives a new key that wraps the profile key or encrypts a backup.
-    pub(crate) fn wrapping_key(self, passphrase: &Passphrase, salt: &[u8; 16]) -> ProfileKey {
+    /// Derives a new key that wraps the profile key, or encrypts a backup or a browser's storage.
+    pub fn wrapping_key(self, passphrase: &Passphrase, salt: &[u8; 16]) -> ProfileKey {
         self.derive(&passphrase.composed(), salt)
     }
 

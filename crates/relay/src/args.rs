@@ -1,5 +1,7 @@
 //! Command-line arguments.
 
+use std::path::PathBuf;
+
 use clap::{Args, Parser, Subcommand};
 use tortalk_relay::program::{BlobOptions, Folder, Run};
 
@@ -42,6 +44,10 @@ pub(crate) struct RunArguments {
     pub(crate) run: Run,
     #[command(flatten)]
     pub(crate) blobs: BlobOptions,
+    /// Also serve the web app for phones from this folder, which `cargo xtask web` builds
+    #[arg(long, value_name = "DIR")]
+    #[arg(env = "TORTALK_RELAY_WEB", hide_env_values = true)]
+    pub(crate) web: Option<PathBuf>,
 }
 
 #[cfg(test)]

@@ -16,6 +16,7 @@ use tortalk_relay::program::{self, Failure, print_line};
 use tortalk_relay::store::sqlite::SqliteBackend;
 use tortalk_relay::store::{Backend as _, Reader as _, Totals};
 use tortalk_sqlite::DirLock;
+use tortalk_webserver::Site;
 use tracing_subscriber::EnvFilter;
 
 use crate::args::{Arguments, Command, RunArguments};
@@ -30,11 +31,7 @@ fn main() -> ExitCode {
         Command::Key(folder) => show_key(&folder.data),
         Command::Status(folder) => show_status(&folder.data),
         Command::Restored(folder) => restored(&folder.data),
-        Command::Run(arguments) => {
-            let RunArguments { run, blobs } = *arguments;
-            start_logs(run.verbose);
-            program::run_with_blobs(&run, blobs.quotas(), Clock::system(), |_| Ok(()))
-        }
+        Command::Run(arguments) => run(*arguments),
     };
     match done {
         Ok(()) => ExitCode::SUCCESS,
@@ -43,6 +40,15 @@ fn main() -> ExitCode {
             ExitCode::FAILURE
         }
     }
+}
+
+fn run(RunArguments { run, blobs, web }: RunArguments) -> Result<(), Failure> {
+    start_logs(run.verbose);
+    let site = web.as_deref().map(Site::load).transpose()?;
+    program::run_with_blobs(&run, blobs.quotas(), Clock::system(), |relay| {
+        site.into_iter().for_each(|site| relay.serve_web_app(site));
+        Ok(())
+    })
 }
 
 fn init(folder: &Path) -> Result<(), Failure> {

@@ -18,6 +18,7 @@ use tortalk_rpc::DESCRIPTORS;
 use tortalk_rpc::blobs::BLOB_WINDOW_BYTES;
 use tortalk_rpc::v1::blob_service_server::BlobServiceServer;
 use tortalk_rpc::v1::relay_service_server::RelayServiceServer;
+use tortalk_webserver::Policy;
 
 use crate::rules::origin::Origin;
 use crate::service::slots::SourceSlots;
@@ -29,6 +30,7 @@ mod incoming;
 mod metrics;
 mod onion;
 mod tls;
+mod web;
 
 pub use metrics::serve_metrics;
 pub use onion::OnionListener;
@@ -128,7 +130,7 @@ pub async fn serve_listeners(
 
     let gate = Gate::new(&relay);
     let (stopped, stopping) = watch::channel(false);
-    let servers = Servers { routes, bulk_slots, stopping };
+    let servers = Servers { routes, bulk_slots, web: Policy::Relay(relay.web_app()), stopping };
     let on_port = async {
         let Some((listener, tls)) = doors.port else { return Ok(()) };
         let connections = incoming::listen(listener, gate.clone());
@@ -166,6 +168,7 @@ struct Servers {
     routes: Routes,
     /// The slots for connections with the large window; `None` without the blob service.
     bulk_slots: Option<Arc<SourceSlots>>,
+    web: Policy,
     stopping: watch::Receiver<bool>,
 }
 
@@ -176,8 +179,8 @@ impl Servers {
         connections: impl Stream<Item = io::Result<S>> + Send + Unpin + 'static,
         origin_of: fn(&S) -> Origin,
     ) -> Result<(), ServeError> {
-        let Some(slots) = &self.bulk_slots else { return self.run(server(), connections).await };
-        let (usual, bulk) = bulk::split(connections, origin_of, Arc::clone(slots));
+        let [usual, bulk, browsers] = bulk::split(connections, origin_of, self.bulk_slots.clone());
+        tokio::spawn(web::serve_all(browsers, self.routes.clone(), self.web.clone()));
         let bulk_server = server()
             .initial_stream_window_size(BLOB_WINDOW_BYTES)
             .initial_connection_window_size(BLOB_WINDOW_BYTES)

@@ -11,6 +11,7 @@ use tortalk_model::Epoch;
 use tortalk_model::limits::relay::{CARD_LIFE, PURGE_KEYS_MAX};
 use tortalk_rpc::v1::relay_service_server::RelayService;
 use tortalk_rpc::{BodyError, CardDrop, InfoQuestion, PurgeKeys, PutCard, requested_mailbox, v1};
+use tortalk_webserver::Site;
 
 use crate::engine::check_card;
 use crate::env::{Clock, SharedEntropy};
@@ -84,6 +85,7 @@ pub(crate) struct Shared {
     sending: Arc<Semaphore>,
     shutdown: ShutdownSignal,
     blobs: OnceLock<Arc<blobs::Blobs>>,
+    web_app: OnceLock<Arc<Site>>,
 }
 
 struct RateLimiters {
@@ -159,6 +161,7 @@ impl Relay {
             sending: semaphore(SENDING_BYTES),
             shutdown: ends,
             blobs: OnceLock::new(),
+            web_app: OnceLock::new(),
             bounds: bounds.clone(),
             config: RwLock::new(Arc::new(config)),
         };
@@ -182,6 +185,15 @@ impl Relay {
     /// Advertises this onion service to clients from now on.
     pub fn advertise_onion(&self, public: [u8; 32], port: u16) {
         self.shared.configure(|config| config.onion = Some((public, port)));
+    }
+
+    /// Serves the web app on every listener. Call it once, before serving.
+    pub fn serve_web_app(&self, site: Site) {
+        self.shared.web_app.get_or_init(|| Arc::new(site));
+    }
+
+    pub(crate) fn web_app(&self) -> Option<Arc<Site>> {
+        self.shared.web_app.get().cloned()
     }
 
     /// Returns the relay's metrics.

@@ -94,6 +94,17 @@ impl Change {
         write(file, &self.text(&old)?, encoding)
     }
 
+    /// Returns a file's text with the change applied, for a host that stores the text itself.
+    ///
+    /// # Errors
+    ///
+    /// As [`Change::check`].
+    pub fn apply(&self, old: &str) -> Result<String, SetError> {
+        let new = self.text(old)?;
+        Settings::parse(&new)?;
+        Ok(new)
+    }
+
     /// Returns the file's text with the change applied.
     fn text(&self, old: &str) -> Result<String, SetError> {
         match self {
@@ -161,6 +172,15 @@ pub fn pin_relay(file: &Path, url: &RelayUrl, key: &[u8; 32]) -> Result<Settings
     let _one_at_a_time = lock_edits();
     let (old, encoding) = read_text(file)?;
     write(file, &relays::with_key(&old, url, key)?, encoding)
+}
+
+/// Like [`pin_relay`], on a file's text.
+///
+/// # Errors
+///
+/// See [`SetError`].
+pub fn with_relay_key(old: &str, url: &RelayUrl, key: &[u8; 32]) -> Result<String, SetError> {
+    relays::with_key(old, url, key)
 }
 
 /// Stores a relay's onion address in its entry, replacing any previous one and preserving every

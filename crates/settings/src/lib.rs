@@ -28,7 +28,7 @@ mod relays;
 mod settings;
 mod values;
 
-pub use edit::{Change, SetError, Value, keep_onion, pin_relay, set};
+pub use edit::{Change, SetError, Value, keep_onion, pin_relay, set, with_relay_key};
 pub use encoding::Encoding;
 pub use error::{Hint, SettingsError};
 pub use networks::{LinkAddress, TrustedNetwork, TrustedNetworkError};

@@ -82,7 +82,16 @@ impl ExtraSettings {
     ///
     /// As [`Settings::load`].
     pub fn load(file: &Path) -> Result<Self, SettingsError> {
-        Ok(Settings::parse_all(&read_text(file)?.0)?.1)
+        Self::parse(&read_text(file)?.0)
+    }
+
+    /// Parses them from the text of a settings file.
+    ///
+    /// # Errors
+    ///
+    /// As [`Settings::parse`].
+    pub fn parse(toml: &str) -> Result<Self, SettingsError> {
+        Ok(Settings::parse_all(toml)?.1)
     }
 }
 

@@ -296,8 +296,11 @@ fn recognise(connection: &Connection, path: &Path, schema: &Schema) -> Result<u3
 
 /// Sets the pragmas for durability and erasure.
 fn configure(connection: &Connection, erasure: Erasure) -> rusqlite::Result<()> {
-    let mode: String = connection.query_row("PRAGMA journal_mode=WAL", [], |row| row.get(0))?;
-    if mode != "wal" {
+    // A browser stores all changed pages in one transaction, so a log would only double the writes.
+    let wanted = if HAS_FILE_SYSTEM { "wal" } else { "memory" };
+    let mode: String =
+        connection.pragma_update_and_check(None, "journal_mode", wanted, |row| row.get(0))?;
+    if mode != wanted {
         // The file system does not support shared memory between processes.
         return Err(rusqlite::Error::SqliteFailure(
             rusqlite::ffi::Error::new(rusqlite::ffi::SQLITE_CANTOPEN),

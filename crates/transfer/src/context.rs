@@ -5,12 +5,12 @@ use std::time::Duration;
 
 use tokio::sync::{mpsc, oneshot, watch};
 use tortalk_api::protocol::{ErrorKind, RequestError, Response};
+use tortalk_engine::files::budget::DailyBudget;
 use tortalk_engine::files::{FileInput, Progress, Reply, TransferEvent};
 use tortalk_net::blobs::Blobs;
 use tortalk_net::clock::Clock;
 use tortalk_records::StorageName;
 
-use crate::budget::DailyBudget;
 use crate::disk::Folder;
 
 /// The delay before an event is offered again to a store that has failed.

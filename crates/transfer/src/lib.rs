@@ -16,8 +16,6 @@
 #![forbid(unsafe_code)]
 #![deny(missing_docs)]
 
-mod budget;
-mod cipher;
 mod context;
 mod disk;
 mod download;
@@ -28,8 +26,8 @@ mod service;
 mod task;
 mod upload;
 
-pub use budget::AutoDownload;
 pub use context::{EngineRequest, ResponseSender};
 pub use link::LinkScope;
 pub use requests::Submitted;
 pub use service::Transfers;
+pub use tortalk_engine::files::budget::AutoDownload;

@@ -6,6 +6,9 @@ use std::sync::{Arc, Mutex, OnceLock, Weak};
 
 use tokio::sync::{mpsc, watch};
 use tokio::time::Instant;
+use tortalk_engine::files::budget::{
+    AUTO_BYTES_PER_DAY, AutoDownload, DailyBudget, INLINE_BYTES_PER_DAY,
+};
 use tortalk_engine::files::{FileJob, Route, Support, TransferUpdate};
 use tortalk_files::Role;
 use tortalk_mesh::LinkId;
@@ -15,7 +18,6 @@ use tortalk_net::clock::Clock;
 use tortalk_net::links::FilePort;
 use tortalk_records::StorageName;
 
-use crate::budget::{AUTO_BYTES_PER_DAY, AutoDownload, DailyBudget, INLINE_BYTES_PER_DAY};
 use crate::context::{Context, EngineRequest, lock};
 use crate::disk::Folder;
 use crate::link::{self, Fetcher, LinkScope, Offer, Served};

@@ -6,12 +6,12 @@ use std::time::Duration;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore, watch};
 use tokio::time::Instant;
 use tortalk_api::protocol::FileWait;
+use tortalk_engine::files::budget::AutoDownload;
 use tortalk_engine::files::{FileJob, Progress, Route, TransferEvent};
 use tortalk_keys::relay::RelayAddress;
 use tortalk_model::Backoff;
 use tortalk_net::blobs::{BlobError, DropToken};
 
-use crate::budget::AutoDownload;
 use crate::context::Context;
 use crate::link::Fetcher;
 

@@ -1,20 +1,18 @@
 //! The sender's task: it follows a transfer on a link, and uploads to a relay without one.
 
-use core::ops::Range;
 use std::sync::Arc;
 use std::time::Duration;
 
 use tokio::sync::watch;
 use tokio::time::Instant;
 use tortalk_api::protocol::{FileRoute, FileWait};
-use tortalk_engine::files::{FileJob, Progress, Support, TransferEvent};
-use tortalk_files::{Layout, ReportState};
+use tortalk_engine::files::{Progress, Support, TransferEvent};
+use tortalk_files::{Layout, PieceCipher, ReportState};
 use tortalk_keys::relay::RelayAddress;
 use tortalk_model::Backoff;
 use tortalk_net::blobs::{BlobError, DropToken, Upload, WriteToken};
 use tortalk_records::FileStatus;
 
-use crate::cipher::PieceCipher;
 use crate::disk::{DiskError, PieceStore};
 use crate::link::Served;
 use crate::meter::Meter;
@@ -139,7 +137,7 @@ impl Sender {
         if peer.route.support != Support::Available {
             return self.idle(FileWait::Contact, None).await;
         }
-        if record.upload.is_some_and(|(answered, _)| answered >= want_revision(&orders.job)) {
+        if orders.job.is_uploaded() {
             return self.idle(FileWait::Recipient, None).await;
         }
         if peer.route.their_relays.is_empty() || self.task.context.blobs.get().is_none() {
@@ -225,7 +223,8 @@ impl Sender {
             held.get(held.partition_point(|range| range.end <= *index))
                 .is_some_and(|r| r.contains(index))
         };
-        let wanted: Vec<u32> = wanted(&job).into_iter().flatten().filter(|i| !is_held(i)).collect();
+        let wanted: Vec<u32> =
+            job.wanted_pieces().into_iter().flatten().filter(|i| !is_held(i)).collect();
         let mut done = count - wanted.len() as u32;
         let (mut meter, first) = Meter::start(FileRoute::Relay, done);
         self.task.show(first).await;
@@ -248,7 +247,7 @@ impl Sender {
         }
         let expires = uploader.expires();
         uploader.finish().await?;
-        let (relay, blob_id, answered) = (relay.key(), *blob_id.as_bytes(), want_revision(&job));
+        let (relay, blob_id, answered) = (relay.key(), *blob_id.as_bytes(), job.want_revision());
         Ok(TransferEvent::Uploaded { relay, blob_id, answered, expires })
     }
 
@@ -263,25 +262,6 @@ impl Sender {
         for relay in &self.used {
             self.task.drop_blob(relay).await;
         }
-    }
-}
-
-/// Returns the revision of the recipient's WANT, or 0 if its last report is none.
-fn want_revision(job: &FileJob) -> u64 {
-    let want = job.record.theirs.as_ref().filter(|last| matches!(last.state, ReportState::Want(_)));
-    want.map_or(0, |want| want.revision)
-}
-
-/// Returns the pieces that the recipient lacks, as far as we know.
-// req: ATT-20
-fn wanted(job: &FileJob) -> Vec<Range<u32>> {
-    let rest = job.record.held..job.record.layout.pieces();
-    match job.record.their_state() {
-        Some(ReportState::Want(ranges)) => ranges
-            .iter()
-            .map(|range| range.start.max(rest.start)..range.end.min(rest.end))
-            .collect(),
-        _ => vec![rest],
     }
 }
 

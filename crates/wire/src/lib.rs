@@ -10,12 +10,14 @@
 
 mod beacon;
 mod bounded;
+pub mod call;
 mod compat;
 mod convert;
 mod decoder;
 mod files;
 pub mod frame;
 mod frames;
+pub mod gateway;
 
 pub use beacon::{BEACON_VERSION, Beacon, BeaconError};
 pub use bounded::{BoundedBytes, LengthError};

@@ -14,7 +14,7 @@ use tortalk_mesh::{
     OwnRecovery, Published, Read as _, Ready, RelayAction, SealingKey, Visibility, Way,
 };
 use tortalk_model::entropy::Entropy as _;
-use tortalk_model::limits::REQUESTS_MAX;
+use tortalk_model::limits::{REQUESTS_MAX, WEB_REQUESTS_MAX};
 use tortalk_model::{
     DeviceId, Envelope, EnvelopeId, IdentityKey, InstanceId, MailboxKey, MessageId, MonoMillis,
     Now, StoreId, UnixMillis,
@@ -166,7 +166,7 @@ impl Harness {
             assert!(stored.is_some(), "a message was shown and is lost");
         }
         let requests = self.store.requests().expect("a store that works").len();
-        assert!(requests <= REQUESTS_MAX, "{requests} requests");
+        assert!(requests <= REQUESTS_MAX + WEB_REQUESTS_MAX, "{requests} requests");
     }
 
     /// Runs one transaction, checking the state machine's output against its writes.

@@ -101,11 +101,12 @@ fn candidates(tree: &Tree) -> BTreeMap<Id, Candidate> {
     let trace = Trace::collect(tree, &mut Report::default());
     let mut found = BTreeMap::new();
     for (id, links) in trace.links() {
-        let marks = links.code.iter();
+        let marks = links.code.iter().filter(|(path, _)| path.ends_with(".rs"));
         let sites: BTreeSet<Site> =
             marks.filter_map(|(path, line)| sites::check_below_tag(tree, path, *line)).collect();
         let runners = links.vectors.values().flat_map(|vectors| &vectors.runners);
-        let tests: BTreeSet<Test> = links.tests.iter().chain(runners).cloned().collect();
+        let mut tests: BTreeSet<Test> = links.tests.iter().chain(runners).cloned().collect();
+        tests.retain(|test| !matches!(test.target, crate::trace::Target::Browser(_)));
         if !sites.is_empty() && !tests.is_empty() {
             found.insert(id.clone(), Candidate { sites, tests });
         }

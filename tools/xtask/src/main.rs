@@ -20,6 +20,7 @@ mod sim;
 mod tidy;
 mod tour;
 mod trace;
+mod web;
 
 use std::process::ExitCode;
 
@@ -54,6 +55,8 @@ enum Command {
     Mutants(mutants::Options),
     /// Regenerate the screenshots in the docs and check screen reader access
     Shots(screenshots::Options),
+    /// Build the web app for phones into target/web
+    Web(web::Options),
     /// Build a .deb for each program and an archive of all, with stripped binaries
     Package(package::Options),
     /// Run the long-running checks and write a one-page summary
@@ -75,6 +78,7 @@ fn main() -> ExitCode {
         Command::Fuzz(options) => fuzz::run(&options),
         Command::Mutants(options) => mutants::run(&options),
         Command::Shots(options) => screenshots::run(&options),
+        Command::Web(options) => web::run(&options),
         Command::Package(options) => package::run(&options),
         Command::Proof(options) => long_checks::run(&options),
         Command::Show(show) => benchmarks::run(&show),

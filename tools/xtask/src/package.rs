@@ -16,8 +16,8 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, ExitCode};
 use std::{env, fs};
 
-use crate::repo;
 use crate::report::Outcome;
+use crate::{repo, web};
 
 #[derive(clap::Args)]
 pub(crate) struct Options {
@@ -57,7 +57,7 @@ pub(crate) fn run(options: &Options) -> Outcome {
     let release = Release::of(root, out, if options.quick { 1 } else { 9 })?;
     let built = match &options.built {
         Some(folder) => std::path::absolute(folder).map_err(|e| at(folder, &e))?,
-        None => programs::build(&release.root)?,
+        None => web::build(&release.root).and_then(|_| programs::build(&release.root))?,
     };
     let programs = programs::split(&built, &release)?;
     let libraries = licences::Libraries::read(&release.root)?;
@@ -81,7 +81,23 @@ pub(crate) fn run(options: &Options) -> Outcome {
     Ok(if all_work { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }
 
+/// Returns the licence texts of the libraries in a package that is built for `target`.
+pub(crate) fn notices(root: &Path, package: &str, target: &str) -> Outcome<String> {
+    licences::Libraries::read_for(root, &format!("--package={package}"), target)?
+        .notices(&[package])
+}
+
 impl Release {
+    /// Copies the built web app to `folder` in a staging directory.
+    fn stage_web_app(&self, staging: &staging::Staging, folder: &str) -> Outcome<()> {
+        let built = self.root.join(web::OUTPUT);
+        let names =
+            staging::files(&built).map_err(|error| format!("{error}: run `cargo xtask web`"))?;
+        names
+            .iter()
+            .try_for_each(|name| staging.copy(&built.join(name), &format!("{folder}/{name}")))
+    }
+
     fn of(root: PathBuf, out: PathBuf, level: u8) -> Outcome<Self> {
         let manifest = fs::read_to_string(root.join("Cargo.toml"));
         let manifest = manifest.map_err(|error| format!("Cargo.toml: {error}"))?;

@@ -8,7 +8,7 @@ use std::{env, fs, io};
 use crate::report::Outcome;
 
 /// Directories that are not part of the repository.
-const SKIPPED_FOLDERS: &[&str] = &["target", ".git", ".idea", ".vscode"];
+const SKIPPED_FOLDERS: &[&str] = &["target", "node_modules", ".git", ".idea", ".vscode"];
 
 /// Every text file below the root, by path with forward slashes.
 #[derive(Debug, Default)]
@@ -98,7 +98,7 @@ impl Tree {
 }
 
 /// The development crates, which are in `tools/`. The crates that ship are in `crates/`.
-pub(crate) const TOOLS: &[&str] = &["relay-memory", "shim", "sim", "testkit", "xtask"];
+pub(crate) const TOOLS: &[&str] = &["bindgen", "relay-memory", "shim", "sim", "testkit", "xtask"];
 
 /// Turns a crate name, or a path that starts with one, into a path relative to the root.
 pub(crate) fn crate_path(path: &str) -> String {

@@ -36,6 +36,9 @@ pub struct ConversationLine {
     pub timer_s: u32,
     /// The availability of reactions, edits, deletion for everyone and timers.
     pub actions: ActionSupport,
+    /// True if the other party uses torTalk in a web page.
+    #[serde(default, skip_serializing_if = "core::ops::Not::not")]
+    pub web: bool,
 }
 
 /// The availability of message actions in a conversation.

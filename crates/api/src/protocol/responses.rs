@@ -4,8 +4,8 @@ use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
 use super::{
-    ChatLine, ContactProblem, ConversationLine, Diagnosis, FileLimits, MessageLine, Request,
-    Safety, SettingsLine, StorageLine, TimelineItem, Unreached, Visible,
+    ChatLine, ContactProblem, ConversationLine, Diagnosis, FileLimits, MessageLine, PhonesLine,
+    Request, Safety, SettingsLine, StorageLine, TimelineItem, Unreached, Visible,
 };
 
 /// The response to a successful [`Request`].
@@ -132,6 +132,8 @@ pub enum Response {
         /// The conversations whose files take space, largest first.
         conversations: Vec<StorageLine>,
     },
+    /// Response to `phones` and `set_phones`.
+    Phones(Box<PhonesLine>),
 }
 
 /// A node's status.
@@ -496,6 +498,7 @@ impl Response {
             Request::Storage => {
                 Self::Storage { conversations: from_value::<Storage>(ok)?.conversations }
             }
+            Request::Phones | Request::SetPhones { .. } => Self::Phones(from_value(ok)?),
             Request::Status => Self::Status(from_value(ok)?),
             Request::Diagnose => Self::Diagnosis(from_value(ok)?),
             Request::Address | Request::RenewAddress => Self::Address(from_value(ok)?),

@@ -13,7 +13,7 @@ use tortalk_node::control::protocol::{
 
 use crate::args;
 use crate::context::{Attempt, Context};
-use crate::exit::{Exit, Failure};
+use crate::exit::Failure;
 use crate::output::{Output, Style, warn};
 use crate::qr;
 
@@ -53,17 +53,7 @@ pub(crate) async fn address(context: &Context, args: &args::Address) -> Result<(
     let text = if args.bare { &address.bare } else { &address.address };
     if args.qr {
         // Upper case and digits need a third less space.
-        let lines = qr::lines(&text.to_ascii_uppercase()).ok_or_else(|| {
-            Failure::new(Exit::Data, "the invite is too long for a QR code: copy it as text")
-        })?;
-        for line in lines {
-            // White on black, regardless of the terminal's colours.
-            let line = match out.has_colours() {
-                true => format!("\x1b[38;5;231;48;5;16m{line}\x1b[0m"),
-                false => line,
-            };
-            out.line(&line)?;
-        }
+        qr::show(out, &text.to_ascii_uppercase())?;
     }
     out.line(text)?;
     // In a pipe, print only the invite.

@@ -121,6 +121,7 @@ fn list_line(out: Output, conversation: &ConversationLine, gap: usize, unread: u
     let timer = conversation.timer_s;
     let notes = [
         conversation.pinned.then(|| "pinned".to_owned()),
+        conversation.web.then(|| "uses a web page".to_owned()),
         (unread > 0).then(|| format!("{unread} unread")),
         (timer > 0).then(|| format!("timer {}", time_format::timer(timer))),
     ];

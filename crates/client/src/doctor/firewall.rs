@@ -60,6 +60,17 @@ pub(super) fn check(
     ))
 }
 
+/// Returns the name of a firewall that may block this TCP port, and the command that opens it.
+pub(super) fn command_for_tcp(root: &Path, port: u16) -> Option<(&'static str, String)> {
+    Some(match active(root, port, port)? {
+        Firewall::Ufw => ("ufw", format!("sudo ufw allow {port}/tcp")),
+        Firewall::Firewalld => ("firewalld", format!("sudo firewall-cmd --add-port={port}/tcp")),
+        Firewall::Nftables => {
+            ("nftables", format!("sudo nft add rule inet filter input tcp dport {port} accept"))
+        }
+    })
+}
+
 /// Returns the enabled firewall, unless its readable rules allow these ports.
 fn active(root: &Path, tcp: u16, udp: u16) -> Option<Firewall> {
     let read = |path: &str| fs::read_to_string(root.join(path)).unwrap_or_default();

@@ -7,7 +7,7 @@ use tokio::time::timeout;
 use tortalk_node::LockError;
 use tortalk_node::control::client::{Client, ClientError};
 use tortalk_node::control::protocol::{
-    Diagnosis, Elsewhere, ErrorKind, Request, Response, Safety, Status,
+    Diagnosis, Elsewhere, ErrorKind, PhonesLine, Request, Response, Safety, Status,
 };
 use tortalk_node::profile::{self, OpenError};
 
@@ -42,6 +42,8 @@ pub(super) struct NodeSnapshot {
     pub(super) needs_restart: bool,
     /// The login page of a captive portal that blocks a relay.
     pub(super) login_page: Option<String>,
+    /// Off for an older node.
+    pub(super) phones: PhonesLine,
 }
 
 pub(super) async fn check(dir: &Path, found: &mut Findings) -> NodePresence {
@@ -130,7 +132,11 @@ async fn query_node(session: &Session) -> Result<NodeSnapshot, SessionError> {
         Ok(Response::LoginPage { url }) => url,
         _ => None,
     };
-    Ok(NodeSnapshot { status: *status, diagnosis, safety, needs_restart, login_page })
+    let phones = match session.request(Request::Phones).await {
+        Ok(Response::Phones(line)) => *line,
+        _ => PhonesLine::default(),
+    };
+    Ok(NodeSnapshot { status: *status, diagnosis, safety, needs_restart, login_page, phones })
 }
 
 fn report_node(running: &NodeSnapshot, found: &mut Findings) {

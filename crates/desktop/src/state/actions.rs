@@ -52,6 +52,8 @@ pub enum Action {
     File(PersonId, FileAction),
     /// Show a part of the list of files on the storage page.
     ListFiles(StorageQuery),
+    /// Changes the gateway for phones.
+    Phones(super::PhonesAction),
     /// Update the draft for a contact.
     Draft(PersonId, String),
     /// Retry a message that the node rejected, with its current text.
@@ -249,6 +251,7 @@ impl State {
                 effects
             }
             Action::File(who, action) => self.handle_file_action(who, action),
+            Action::Phones(action) => self.change_phones(action),
             Action::ListFiles(query) => self.show_stored_files(query),
             Action::Conversation(who, action) => self.handle_conversation_action(who, action),
             Action::Platform(machine) => self.handle_platform_command(machine),
@@ -424,7 +427,9 @@ impl State {
             Page::Settings => orders.extend([
                 Effect::Request(Request::Settings, RequestTag::Settings),
                 Effect::Request(Request::Status, RequestTag::Status),
+                super::phones::request(),
             ]),
+            Page::Phones => orders.push(super::phones::request()),
             Page::Safety => orders.push(Effect::Request(Request::Safety, RequestTag::Safety)),
             Page::Network if self.findings.all.is_empty() => {
                 orders.extend(self.handle_action(Action::RunDoctor))

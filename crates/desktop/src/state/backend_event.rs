@@ -114,6 +114,10 @@ pub enum RequestTag {
     SafetyToggled(bool),
     /// The trusted networks or the Tor circuits were changed.
     RoutesChanged,
+    /// The state of the gateway for phones.
+    Phones,
+    /// A change of that gateway.
+    PhonesChanged,
     /// The notes were loaded.
     LoadNotes,
     /// The notes were saved.

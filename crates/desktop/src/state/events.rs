@@ -343,6 +343,7 @@ impl State {
                 self.drop_notice(&NoticeScope::Store);
                 Vec::new()
             }
+            NodeEvent::Phones {} => vec![super::phones::request()],
             NodeEvent::Missed { .. } => self.refresh_all(),
             _ => Vec::new(),
         }
@@ -601,6 +602,7 @@ impl State {
             (RequestTag::Safety | RequestTag::RoutesChanged, Response::Safety(safety)) => {
                 self.safety = safety
             }
+            (_, Response::Phones(line)) => self.phones = *line,
             (RequestTag::SafetyToggled(_), Response::Safety(safety)) => {
                 self.safety = safety;
                 return vec![Effect::Request(Request::Settings, RequestTag::Settings)];
@@ -770,6 +772,7 @@ impl State {
             | RequestTag::Status
             | RequestTag::SettingsPoll
             | RequestTag::Claimed
+            | RequestTag::Phones
             | RequestTag::Safety => {}
             RequestTag::Added if !matches!(self.dialog, Some(Dialog::Add)) => {
                 self.show_error(NoticeScope::Page, refusal.into());

@@ -93,6 +93,8 @@ pub struct Conversation {
     pub timer_s: u32,
     /// The availability of reactions, edits, deletion for everyone and timers.
     pub actions: ActionSupport,
+    /// True if the contact runs torTalk in a web page.
+    pub is_web: bool,
     /// The storage time of a deleted `last`. It holds the conversation's place in the list until
     /// the node has named the message before it.
     pub(super) placeholder_at: Option<u64>,
@@ -136,6 +138,7 @@ impl From<ConversationLine> for Conversation {
             deleted: line.deleted,
             timer_s: line.timer_s,
             actions: line.actions,
+            is_web: line.web,
             placeholder_at: None,
         }
     }

@@ -264,6 +264,7 @@ fn scenes() -> Vec<(&'static str, State)> {
             state
         }),
         ("credits", page(Page::Credits)),
+        ("phones", page(Page::Phones)),
         ("add", dialog(Dialog::Add)),
         ("add, with the camera", camera),
         ("add, with an invite", found),

@@ -24,6 +24,7 @@ mod tests;
 
 pub(super) use contact::confirm_dialog;
 pub(super) use parts::{buttons, digits, icon_list, paragraph};
+pub(super) use qr_view::QrView;
 
 /// State of these views that persists between frames.
 #[derive(Default)]

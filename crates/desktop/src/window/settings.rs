@@ -18,6 +18,7 @@ mod network;
 mod page;
 mod passphrase;
 mod people;
+mod phones;
 mod recovery;
 mod relays;
 mod safety;
@@ -50,6 +51,7 @@ pub struct SettingsViewState {
     /// The URL of the relay whose removal waits for confirmation.
     relay_to_remove: Option<String>,
     network: network::NetworkPageState,
+    phones_code: super::people::QrView,
 }
 
 /// Scrolls to a setting the next time the page is rendered.
@@ -159,6 +161,7 @@ pub fn show(
         storage::settings(ui, desk);
         recovery::show(ui, desk);
         relays::show(ui, desk);
+        phones::settings(ui, desk);
         advanced::show(ui, desk);
         erase::show(ui, desk);
     });
@@ -182,6 +185,18 @@ pub fn network(
     let title = scene.words.tr("settings-network");
     network::recheck_if_changed(ui, &mut desk);
     page::show(ui, rect, &title, &mut desk, network::show);
+}
+
+/// Renders the page that lets phones join.
+pub fn phones(
+    ui: &mut Ui,
+    rect: Rect,
+    scene: ViewContext<'_>,
+    memory: &mut SettingsViewState,
+    out: &mut Vec<Action>,
+) {
+    let mut desk = SettingsContext { scene, memory, out };
+    page::show(ui, rect, &scene.words.tr("phones-title"), &mut desk, phones::show);
 }
 
 /// Renders the Safety page.

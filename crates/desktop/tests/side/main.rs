@@ -5,6 +5,7 @@ mod fixtures;
 mod list;
 mod network;
 mod palette;
+mod phones;
 mod safety;
 mod settings;
 mod status;

@@ -7,7 +7,9 @@ use tortalk_keys::card::{
 };
 use tortalk_keys::{card, name};
 use tortalk_model::limits::relay::CARD_AGAIN_AFTER;
-use tortalk_model::limits::{CARD_AHEAD_MAX, FEATURE_ACTIONS, FEATURE_CANCELLATION, FEATURE_FILES};
+use tortalk_model::limits::{
+    CARD_AHEAD_MAX, FEATURE_ACTIONS, FEATURE_CANCELLATION, FEATURE_FILES, FEATURE_WEB,
+};
 use tortalk_model::{MonoMillis, Now, UnixMillis, entropy, envelope};
 
 use crate::contact_book::{KINDS, kind_index};
@@ -48,12 +50,14 @@ impl CardSigning {
 
 /// Returns the feature bytes of our cards. Strangers have no use for them, and could tell versions
 /// apart by them.
-const fn features(kind: CardKind) -> &'static [u8] {
+const fn features(kind: CardKind, is_web_page: bool) -> &'static [u8] {
+    const FIRST: u8 = 1 << FEATURE_FILES | 1 << FEATURE_CANCELLATION;
+    const SECOND: u8 = 1 << (FEATURE_ACTIONS - 8);
     match kind {
         CardKind::Intro => &[],
-        CardKind::Contact => {
-            &[1 << FEATURE_FILES | 1 << FEATURE_CANCELLATION, 1 << (FEATURE_ACTIONS - 8)]
-        }
+        // req: WEB-14
+        CardKind::Contact if is_web_page => &[FIRST | 1 << FEATURE_WEB, SECOND],
+        CardKind::Contact => &[FIRST, SECOND],
     }
 }
 
@@ -264,7 +268,7 @@ impl Mesh {
         };
         card.identity() == self.me()
             && (card.name(), card.ext()) == (name.as_str(), ext.as_slice())
-            && card.features() == features(card.kind())
+            && card.features() == features(card.kind(), self.is_web_page)
             && named.eq(published)
             && card.intro_mailbox() == keys.intro_mailbox.public()
             && card.contact().is_none_or(for_contacts)
@@ -295,7 +299,7 @@ impl Mesh {
                     onion: self.links.own_onion().cloned(),
                 }),
             },
-            features: features(kind).to_vec(),
+            features: features(kind, self.is_web_page).to_vec(),
             ext,
         };
         let device_id = keys.device_id;

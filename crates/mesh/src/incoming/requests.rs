@@ -6,7 +6,8 @@ use core::net::IpAddr;
 use tortalk_keys::card::Card;
 use tortalk_model::envelope::Envelope;
 use tortalk_model::limits::{
-    REQUEST_AGAIN_AFTER, REQUEST_RECEIPTS_MAX, REQUEST_RETRY_AFTER_S, REQUESTS_MAX,
+    FEATURE_WEB, REQUEST_AGAIN_AFTER, REQUEST_RECEIPTS_MAX, REQUEST_RETRY_AFTER_S, REQUESTS_MAX,
+    WEB_REQUESTS_MAX,
 };
 use tortalk_model::{IdentityKey, RelayKey};
 use tortalk_seal::{Body, OpenedMessage, ReceiptEntry, ReceiptKind};
@@ -109,12 +110,8 @@ impl Mesh {
             let seconds = u32::try_from(REQUEST_AGAIN_AFTER.as_secs()).unwrap_or(u32::MAX);
             return Ok(Verdict::refused_for(RefusalReason::Quota, seconds));
         }
-        let from_there =
-            self.contact_book.requests().filter(|request| request.source == source).count();
-        let full =
-            self.contact_book.requests().len() >= REQUESTS_MAX || from_there >= source.limit();
-        // req: REQ-16, REQ-17, REQ-18
-        if full && before.is_none() {
+        // req: REQ-16, REQ-17, REQ-18, REQ-57
+        if before.is_none() && self.lacks_request_slot(source, &card) {
             return Ok(Verdict::refused_for(RefusalReason::Quota, REQUEST_RETRY_AFTER_S));
         }
         let request = ContactRequest {
@@ -145,5 +142,20 @@ impl Mesh {
         }
         self.contact_book.put_request(request);
         Ok(Verdict::STORED)
+    }
+
+    /// The pages behind a gateway share its address, so they have slots of their own.
+    fn lacks_request_slot(&self, source: RequestSource, card: &Card) -> bool {
+        let is_page = |source, card: &Card| {
+            matches!(source, RequestSource::Address(_)) && card.has_feature(FEATURE_WEB)
+        };
+        let (pages, others): (Vec<_>, Vec<_>) = self.contact_book.requests().partition(|request| {
+            Card::parse_trusted(&request.card).is_ok_and(|card| is_page(request.source, &card))
+        });
+        if is_page(source, card) {
+            return pages.len() >= WEB_REQUESTS_MAX;
+        }
+        let from_there = others.iter().filter(|request| request.source == source).count();
+        others.len() >= REQUESTS_MAX || from_there >= source.limit()
     }
 }

@@ -46,6 +46,8 @@ pub(crate) struct Puppet {
     pub(crate) store_id: StoreId,
     /// Start of its sealing key's four-week validity, by its own clock.
     pub(crate) not_before: UnixMillis,
+    /// The feature bits of its cards.
+    pub(crate) features: Vec<u8>,
     random: Seeded,
 }
 
@@ -188,6 +190,7 @@ impl Puppet {
             device_id: DeviceId::from_bytes(random.bytes()),
             store_id: StoreId::from_bytes(random.bytes()),
             not_before: UnixMillis(START_MS - 1000),
+            features: Vec::new(),
             random,
         }
     }
@@ -249,7 +252,7 @@ impl Puppet {
                 relays,
                 onion,
             }),
-            features: Vec::new(),
+            features: self.features.clone(),
             ext: Vec::new(),
         };
         let signer = |kind, secret| MailboxSigner { kind, device_id, secret };

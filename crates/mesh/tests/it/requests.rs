@@ -351,7 +351,10 @@ fn a_newer_request_replaces_and_an_older_one_changes_nothing() {
 }
 
 fn stranger_asks(stage: &mut Harness, seed: u64, address: IpAddr) -> AckResult {
-    let mut puppet = Puppet::new(seed);
+    puppet_asks(stage, Puppet::new(seed), address)
+}
+
+fn puppet_asks(stage: &mut Harness, mut puppet: Puppet, address: IpAddr) -> AckResult {
     let link = stage.link_from(&puppet, address);
     let message = puppet.request(&stage.person, "hello", START_MS);
     let ack = bring(stage, link, &mut puppet, &message);
@@ -397,6 +400,24 @@ fn requests_are_limited_to_thirty_two_and_two_per_address() {
     assert_eq!(stranger_asks(&mut stage, 999, address(99)), AckResult::Stored);
     let sources = pending_requests(&stage.person);
     assert_eq!(sources.last().expect("the newest").source, RequestSource::Address(address(99)));
+}
+
+// req: REQ-57
+#[test]
+fn web_pages_behind_one_address_have_slots_of_their_own() {
+    let (mut stage, gateway) = (Harness::new(), IpAddr::from([192, 0, 2, 1]));
+    let quota = refused(RefusalReason::Quota);
+    let page_asks = |stage: &mut Harness, seed| {
+        let mut page = Puppet::new(seed);
+        page.features = vec![1 << tortalk_model::limits::FEATURE_WEB];
+        puppet_asks(stage, page, gateway)
+    };
+    for seed in 1..=32 {
+        assert_eq!(page_asks(&mut stage, seed), AckResult::Stored);
+    }
+    assert_eq!(page_asks(&mut stage, 33), quota);
+    let others = [41, 42, 43].map(|seed| stranger_asks(&mut stage, seed, gateway));
+    assert_eq!(others, [AckResult::Stored, AckResult::Stored, quota]);
 }
 
 // req: REQ-22

@@ -299,7 +299,14 @@ async fn changed(usable: Option<&mut watch::Receiver<Usable>>) {
 }
 
 fn bind_one(ListenBinding { address, interface }: &ListenBinding) -> io::Result<StdListener> {
-    let address = *address;
+    listen_on(*address, interface.as_ref())
+}
+
+/// Opens a non-blocking listener, which is restricted to `interface` if there is one.
+pub(crate) fn listen_on(
+    address: SocketAddr,
+    interface: Option<&Interface>,
+) -> io::Result<StdListener> {
     let socket = Socket::new(Domain::for_address(address), Type::STREAM, Some(Protocol::TCP))?;
     // Otherwise old connections would block the port after a crash.
     socket.set_reuse_address(true)?;

@@ -5,7 +5,8 @@ use std::net::SocketAddr;
 use std::sync::Arc;
 use std::time::Duration;
 
-use tokio::sync::{Notify, mpsc, watch};
+use tokio::sync::{Notify, broadcast, mpsc, watch};
+use tortalk_gateway::LocalNode;
 use tortalk_mesh::{Input, MeshConfig, Visibility};
 use tortalk_model::{InstanceId, entropy};
 use tortalk_net::links::Links;
@@ -27,6 +28,8 @@ const HINTS_WAITING_MAX: usize = 256;
 pub(super) struct Neighbourhood {
     discovery: Discovery,
     hints: mpsc::Receiver<DiscoveryEvent>,
+    /// Copies of the hints, for the gateway while it runs.
+    to_gateway: broadcast::Sender<DiscoveryEvent>,
     to_engine: mpsc::Sender<DriverEvent>,
     beacon: Arc<Notify>,
     visibility: watch::Receiver<Visibility>,
@@ -60,6 +63,7 @@ impl Neighbourhood {
         Self {
             discovery: Discovery::start(options, events),
             hints,
+            to_gateway: broadcast::Sender::new(HINTS_WAITING_MAX),
             to_engine: context.to_self.clone(),
             beacon: Arc::clone(&context.beacon),
             visibility: context.visibility.subscribe(),
@@ -68,6 +72,10 @@ impl Neighbourhood {
 
     pub(super) fn interfaces(&self) -> watch::Receiver<Usable> {
         self.discovery.interfaces()
+    }
+
+    pub(super) fn for_gateway(&self, links: &Arc<Links>, port: u16) -> LocalNode {
+        LocalNode::new(Arc::clone(links), port, self.discovery.sender(), self.to_gateway.clone())
     }
 
     pub(super) fn networks(&self) -> Networks {
@@ -119,6 +127,7 @@ impl Neighbourhood {
                     sender.send();
                 }
                 Some(hint) = self.hints.recv() => {
+                    let _not_running = self.to_gateway.send(hint);
                     let input = match hint {
                         DiscoveryEvent::Heard { address, instance_id } => {
                             links.net_stats().record_beacon(address, instance_id);

@@ -20,11 +20,12 @@ use crate::attachments;
 const ENTRY_HEADER_BYTES: u64 = 25;
 const END: u8 = 0;
 const PRESENT: u8 = 1;
-
-/// Copies this many bytes from a reader into the payload.
-type PartWriter<'a> = dyn FnMut(&mut dyn Read, u64, &Path) -> Result<(), BackupError> + 'a;
 /// The file was erased after the payload's length was fixed, so zeros take its place.
 const ERASED: u8 = 2;
+
+/// Copies this many bytes from a reader into the payload.
+pub(super) type PartWriter<'a> =
+    dyn FnMut(&mut dyn Read, u64, &Path) -> Result<(), BackupError> + 'a;
 
 /// The attachments to write, with their lengths when they were listed.
 pub(super) struct AttachedFiles {
@@ -55,34 +56,55 @@ impl AttachedFiles {
 
     /// The length of the section. Without files it is absent.
     pub(super) fn payload_bytes(&self) -> u64 {
-        let entries: u64 = self.files.iter().map(|(_, length)| ENTRY_HEADER_BYTES + length).sum();
-        entries + u64::from(!self.is_empty())
+        section_bytes(self.files.iter().map(|(_, length)| *length))
     }
 
     /// Passes the section to `write` in parts, each with the path that a read error would name.
     pub(super) fn copy(&self, write: &mut PartWriter<'_>) -> Result<(), BackupError> {
         for &(name, length) in &self.files {
             let path = attachments::path(&self.dir, name);
-            let (marker, content): (_, Box<dyn Read>) = match File::open(&path) {
-                Ok(file) => (PRESENT, Box::new(file)),
-                Err(error) if error.kind() == io::ErrorKind::NotFound => {
-                    (ERASED, Box::new(io::repeat(0)))
-                }
+            let content: Option<Box<dyn Read>> = match File::open(&path) {
+                Ok(file) => Some(Box::new(file)),
+                Err(error) if error.kind() == io::ErrorKind::NotFound => None,
                 Err(error) => return Err(BackupError::unreadable(&path, &error)),
             };
-            let header = Writer::new().u8(marker).raw(&name.0).u64(length);
-            write(&mut header.as_slice().chain(content), ENTRY_HEADER_BYTES + length, &path)?;
+            write_entry(write, (name, length), content, &path)?;
         }
-        if self.is_empty() { Ok(()) } else { write(&mut [END].as_slice(), 1, &self.dir) }
+        if self.is_empty() { Ok(()) } else { write_end(write, &self.dir) }
     }
 }
 
+/// The length of a section with files of these lengths.
+pub(super) fn section_bytes(lengths: impl Iterator<Item = u64>) -> u64 {
+    let entries: u64 = lengths.map(|length| ENTRY_HEADER_BYTES + length).sum();
+    entries + u64::from(entries > 0)
+}
+
+/// Writes one attachment. Without content it is marked as erased.
+pub(super) fn write_entry(
+    write: &mut PartWriter<'_>,
+    (name, length): (StorageName, u64),
+    content: Option<Box<dyn Read + '_>>,
+    path: &Path,
+) -> Result<(), BackupError> {
+    let marker = if content.is_some() { PRESENT } else { ERASED };
+    let header = Writer::new().u8(marker).raw(&name.0).u64(length);
+    let content = content.unwrap_or_else(|| Box::new(io::repeat(0)));
+    write(&mut header.as_slice().chain(content), ENTRY_HEADER_BYTES + length, path)
+}
+
+pub(super) fn write_end(write: &mut PartWriter<'_>, path: &Path) -> Result<(), BackupError> {
+    write(&mut [END].as_slice(), 1, path)
+}
+
 /// A part of the payload after the small files.
-pub(super) enum Part<'a> {
+#[non_exhaustive]
+pub enum Part<'a> {
     /// The bytes that follow belong to this attachment.
     Attachment(StorageName),
     /// The bytes that follow belong to the database, which is last.
     Database,
+    /// Content of the attachment or database that was announced last.
     Bytes(&'a [u8]),
 }
 

@@ -19,7 +19,7 @@ use crate::{IdentityFault, KeySet, KeyStore as _, MemoryKeyStore, OpenError, not
 const FILES_BYTES_MAX: usize = 32 * 1024 * 1024;
 
 /// Files by their path in the profile, such as `keys/intro.mailbox`.
-pub(super) type Files = BTreeMap<String, Zeroizing<Vec<u8>>>;
+pub type Files = BTreeMap<String, Zeroizing<Vec<u8>>>;
 
 /// The small files of a profile, and the facts about its backup.
 pub(super) struct Contents {

@@ -31,7 +31,7 @@ use crate::{
 
 /// The recorded location of a restored profile. It matches no real one, so the next node start
 /// asks contacts to resend what is missing.
-const RESTORED_LOCATION: &[u8] = b"restored";
+pub(super) const RESTORED_LOCATION: &[u8] = b"restored";
 
 /// The result of a restore.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -142,7 +142,7 @@ impl<R: Read> BackupReader<R> {
         unpacker.close_file().map_err(unwritable)?;
 
         report(observer, Step::Checking, 0, summary.bytes)?;
-        mark_as_restored(&store, &keys).map_err(|error| store_error(error, &backup, dir))?;
+        prepare_database(&store, &keys).map_err(|error| store_error(error, &backup, dir))?;
         for (name, bytes) in contents.files.iter().filter(|(name, _)| *name != identity_file::NAME)
         {
             if let Some((folder, _)) = name.split_once('/') {
@@ -225,11 +225,9 @@ fn existing_identity(dir: &Path) -> Option<IdentityFile> {
 }
 
 /// Checks and migrates the database, and makes the next node start treat it as an outdated copy.
-fn mark_as_restored(path: &Path, keys: &KeySet) -> Result<(), StoreError> {
+fn prepare_database(path: &Path, keys: &KeySet) -> Result<(), StoreError> {
     let mut store = Store::open(path, keys.key.clone(), Box::new(OsEntropy))?;
-    store.begin()?;
-    store.put_location(RESTORED_LOCATION)?;
-    store.commit()?;
+    super::mark_as_restored(&mut store)?;
     drop(store);
     Ok(consolidate(path)?)
 }

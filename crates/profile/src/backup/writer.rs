@@ -1,7 +1,7 @@
 //! Writing a backup: into a temporary file, which gets its name once it has been read back.
 
 use std::fs::{self, File};
-use std::io::{self, Read};
+use std::io::{self, Read, Write};
 use std::path::{Path, PathBuf};
 
 use data_encoding::HEXLOWER;
@@ -9,6 +9,7 @@ use tortalk_model::UnixMillis;
 use tortalk_model::entropy::{self, Entropy};
 use zeroize::Zeroizing;
 
+use super::attached::PartWriter;
 use super::container::{CHUNK_BYTES, Encryptor, Header, MAGIC, read_up_to};
 use super::snapshot::Snapshot;
 use super::{BackupError, BackupReader, BackupSource, Existing, Observer, Step, Summary, report};
@@ -69,7 +70,7 @@ impl BackupSource {
         let partial = PartialFile::beside(&target, &mut OsEntropy);
         let output = files::create_private(&partial.0).map_err(unwritable)?;
         let snapshot = self.snapshot(now, &mut OsEntropy, observer)?;
-        encrypt(snapshot, (&output, file), (passphrase, cost), observer)?;
+        write_snapshot(snapshot, (&output, file), (passphrase, cost), observer)?;
         output.sync_all().map_err(unwritable)?;
         evict_from_cache(&output);
         drop(output);
@@ -92,24 +93,38 @@ impl BackupSource {
     }
 }
 
-fn encrypt(
+fn write_snapshot(
     snapshot: Snapshot,
-    (output, path): (&File, &Path),
-    (passphrase, cost): (&Passphrase, Argon2Cost),
+    output: (&File, &Path),
+    protection: (&Passphrase, Argon2Cost),
     observer: Observer<'_>,
 ) -> Result<(), BackupError> {
     let unreadable = |error: io::Error| BackupError::unreadable(&snapshot.database, &error);
-    let unwritable = |error: io::Error| BackupError::unwritable(path, &error);
     let contents = snapshot.contents.to_bytes();
     let database = File::open(&snapshot.database).map_err(unreadable)?;
     let database_bytes = database.metadata().map_err(unreadable)?.len();
     let total = contents.len() as u64 + snapshot.attached.payload_bytes() + database_bytes;
-    let payload = (total, !snapshot.attached.is_empty());
-    let (header, key) = Header::new(passphrase, cost, payload, &mut OsEntropy);
+    encrypt(output, (total, !snapshot.attached.is_empty()), protection, observer, |append| {
+        append(&mut contents.as_slice(), contents.len() as u64, &snapshot.database)?;
+        snapshot.attached.copy(append)?;
+        append(&mut &database, database_bytes, &snapshot.database)
+    })
+}
+
+/// Writes the header, and seals the `total` bytes of payload that `fill` appends.
+pub(super) fn encrypt(
+    (output, path): (impl Write, &Path),
+    (total, has_attachments): (u64, bool),
+    (passphrase, cost): (&Passphrase, Argon2Cost),
+    observer: Observer<'_>,
+    fill: impl FnOnce(&mut PartWriter<'_>) -> Result<(), BackupError>,
+) -> Result<(), BackupError> {
+    let unwritable = |error: io::Error| BackupError::unwritable(path, &error);
+    let (header, key) = Header::new(passphrase, cost, (total, has_attachments), &mut OsEntropy);
     let mut encryptor = Encryptor::start(output, &header, key).map_err(unwritable)?;
     let mut chunk = Zeroizing::new(vec![0; CHUNK_BYTES]);
     let (mut filled, mut done) = (0, 0);
-    let mut append = |source: &mut dyn Read, length: u64, path: &Path| {
+    fill(&mut |source: &mut dyn Read, length: u64, path: &Path| {
         let end = done + length;
         while done < end {
             let count = (end - done).min((CHUNK_BYTES - filled) as u64) as usize;
@@ -123,10 +138,7 @@ fn encrypt(
             }
         }
         Ok(())
-    };
-    append(&mut contents.as_slice(), contents.len() as u64, &snapshot.database)?;
-    snapshot.attached.copy(&mut append)?;
-    append(&mut &database, database_bytes, &snapshot.database)
+    })
 }
 
 /// True for a backup, or for an empty file such as `mktemp` and some file dialogs create.

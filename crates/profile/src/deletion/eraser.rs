@@ -267,11 +267,14 @@ fn damaged_copies(store: &Path) -> BTreeSet<PathBuf> {
     siblings.iter().filter_map(numbered).chain([first.clone()]).collect()
 }
 
+#[cfg(unix)]
 fn is_hard_linked(path: &Path) -> bool {
-    #[cfg(unix)]
-    return path.metadata().is_ok_and(|found| std::os::unix::fs::MetadataExt::nlink(&found) > 1);
-    #[cfg(not(unix))]
-    return false;
+    path.metadata().is_ok_and(|found| std::os::unix::fs::MetadataExt::nlink(&found) > 1)
+}
+
+#[cfg(not(unix))]
+const fn is_hard_linked(_: &Path) -> bool {
+    false
 }
 
 /// Users write-protect their key files.

@@ -3,7 +3,7 @@
 //! The HTTP/2 server fixes a connection's window before its first call. So a client asks for the
 //! large one by announcing it in its own first `SETTINGS` frame (BLB-20), which is read here and
 //! then replayed to one of two servers. Without a free slot it gets the usual window, and uploads
-//! are only slower.
+//! are only slower. The same first bytes tell a browser's HTTP/1.1 from HTTP/2.
 
 use std::io;
 use std::pin::Pin;
@@ -37,14 +37,15 @@ pub(super) fn slots() -> Arc<SourceSlots> {
     Arc::new(SourceSlots::new(BULK_CONNECTIONS_MAX, BULK_CONNECTIONS_PER_SOURCE_MAX))
 }
 
-/// Splits connections into those for the usual window and those for the large one, until the first
-/// queue is dropped.
+/// Splits connections into those for the usual window, those for the large one and those of
+/// browsers, until the first queue is dropped. Without `slots`, none gets the large window.
 pub(super) fn split<S: AsyncRead + Send + Unpin + 'static>(
     mut connections: impl Stream<Item = io::Result<S>> + Send + Unpin + 'static,
     origin_of: fn(&S) -> Origin,
-    slots: Arc<SourceSlots>,
-) -> (Queue<S>, Queue<S>) {
-    let ((usual, usual_queue), (bulk, bulk_queue)) = (mpsc::channel(16), mpsc::channel(16));
+    slots: Option<Arc<SourceSlots>>,
+) -> [Queue<S>; 3] {
+    let [(usual, usual_queue), (bulk, bulk_queue), (web, web_queue)] =
+        [(); 3].map(|()| mpsc::channel(16));
     tokio::spawn(async move {
         loop {
             let next = tokio::select! {
@@ -52,9 +53,13 @@ pub(super) fn split<S: AsyncRead + Send + Unpin + 'static>(
                 next = connections.next() => next,
             };
             let Some(Ok(mut stream)) = next else { return };
-            let (usual, bulk, slots) = (usual.clone(), bulk.clone(), Arc::clone(&slots));
+            let (usual, bulk, web, slots) =
+                (usual.clone(), bulk.clone(), web.clone(), slots.clone());
             tokio::spawn(async move {
                 let mut start = Vec::new();
+                // The connection has its own timeout for this. A browser may connect in advance.
+                let Ok(first) = stream.read_u8().await else { return };
+                start.push(first);
                 let reading = read_window(&mut stream, &mut start);
                 let window = match tokio::time::timeout(PREFACE_TIMEOUT, reading).await {
                     Ok(Ok(window)) => window,
@@ -63,14 +68,19 @@ pub(super) fn split<S: AsyncRead + Send + Unpin + 'static>(
                 };
                 // req: BLB-20
                 let is_bulk = window == Some(BLOB_WINDOW_BYTES);
-                let slot = is_bulk.then(|| slots.take(origin_of(&stream))).flatten();
-                let queue = if slot.is_some() { bulk } else { usual };
+                let slot = slots.filter(|_| is_bulk).and_then(|all| all.take(origin_of(&stream)));
+                let queue = match (&slot, start.first()) {
+                    (Some(_), _) => bulk,
+                    // `GET` or `HEAD`.
+                    (None, Some(b'G' | b'H')) => web,
+                    (None, _) => usual,
+                };
                 // The receiver is gone once the relay stops.
                 let _stopped = queue.send(Ok(Replayed { start, stream, _slot: slot })).await;
             });
         }
     });
-    (ReceiverStream::new(usual_queue), ReceiverStream::new(bulk_queue))
+    [usual_queue, bulk_queue, web_queue].map(ReceiverStream::new)
 }
 
 /// Reads into `start` until the client's stream window is known.

@@ -17,8 +17,9 @@ use tokio_rustls::server::TlsStream;
 
 /// Timeout for the handshake.
 const HANDSHAKE_TIMEOUT: Duration = Duration::from_secs(10);
-/// The ALPN id of the only supported protocol.
-const HTTP2: &[u8] = b"h2";
+/// The ALPN ids in order of preference. gRPC clients offer only HTTP/2. Browsers offer both, and
+/// are served over HTTP/1.1.
+const PROTOCOLS: [&[u8]; 2] = [b"http/1.1", b"h2"];
 
 /// A certificate chain and its key, both as PEM text.
 #[derive(Clone, PartialEq, Eq)]
@@ -67,7 +68,7 @@ impl Tls {
             .map_err(|error| TlsError::Unusable(error.to_string()))?
             .with_no_client_auth()
             .with_cert_resolver(Arc::clone(&shown) as _);
-        config.alpn_protocols = vec![HTTP2.to_vec()];
+        config.alpn_protocols = PROTOCOLS.map(<[u8]>::to_vec).into();
         Ok(Self { config: Arc::new(config), resolver: shown })
     }
 

@@ -22,3 +22,4 @@ mod sync;
 mod tls;
 mod tor;
 mod unused;
+mod websocket;

@@ -4,13 +4,12 @@ use std::fs::File;
 use std::num::NonZero;
 use std::sync::atomic::{AtomicBool, AtomicU32, Ordering::Relaxed};
 
-use tortalk_files::{Contents, FileKey, Layout, PieceHash, PieceHasher};
+use tortalk_files::{Contents, FileKey, Layout, PieceCipher, PieceHash, PieceHasher};
 use tortalk_model::limits::files::PIECE_BYTES;
 use tortalk_records::Attachment;
 
 use super::pieces::{SealedFile, read_chunk};
 use super::{Content, DiskError, Folder, read_part, sync_entry};
-use crate::cipher::PieceCipher;
 
 /// Maximum threads that hash one file. More would only make a disk seek.
 const THREADS_MAX: usize = 4;

@@ -5,13 +5,12 @@ use std::io;
 use std::path::Path;
 use std::sync::Mutex;
 
-use tortalk_files::{Contents, Layout, PieceHash, PieceHasher};
+use tortalk_files::{Contents, Layout, PieceCipher, PieceHash, PieceHasher};
 use tortalk_model::limits::files::{PAGE_HASHES, PIECE_BYTES};
 use tortalk_records::{Attachment, SEALED_PIECE_BYTES};
 
 use super::bulk::{BULK_BYTES, drop_from_cache, raise_trim_threshold};
 use super::{DiskError, Folder, open_regular, read_at, write_at};
-use crate::cipher::PieceCipher;
 use crate::context::lock;
 
 /// A file in the profile: piece `i` is encrypted at offset `i` × 65,552.

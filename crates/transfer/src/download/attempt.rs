@@ -10,13 +10,13 @@ use tokio::task::JoinSet;
 use tokio::time::Instant;
 use tortalk_api::protocol::FileRoute;
 use tortalk_engine::files::TransferEvent;
+use tortalk_files::PieceCipher;
 use tortalk_keys::relay::RelayAddress;
 use tortalk_model::limits::files::WANT_RANGES_MAX;
 use tortalk_net::blobs::{BlobError, BlobId};
 use tortalk_wire::FileStopReason;
 
 use super::sink::{Holding, Sink, part_path, target_folder};
-use crate::cipher::PieceCipher;
 use crate::context::lock;
 use crate::disk::{self, DiskError};
 use crate::link::{Answer, Fetcher};

@@ -4,9 +4,11 @@ use std::path::Path;
 use std::sync::Arc;
 use std::time::Duration;
 
-use tortalk_api::protocol::{self, ErrorKind, FileLimits, FileMedia, RequestError, Response};
-use tortalk_engine::files::{FileInput, LocatedFile, Recipient, Support};
-use tortalk_files::{Contents, FileKey, FileKind, Layout, Manifest, Role, name};
+use tortalk_api::protocol::{ErrorKind, FileLimits, FileMedia, RequestError, Response};
+use tortalk_engine::files::{
+    FileInput, LocatedFile, Recipient, Support, complete_manifest, draft_manifest,
+};
+use tortalk_files::{FileKey, Layout, Manifest, Role};
 use tortalk_mesh::NOTE_TO_SELF;
 use tortalk_model::limits::files::{CAPTION_BYTES_MAX, FILE_BYTES_MAX, INLINE_BYTES_MAX};
 use tortalk_net::blobs::BlobError;
@@ -14,14 +16,12 @@ use tortalk_profile::entropy::OsEntropy;
 use tortalk_records::Attachment;
 use zeroize::Zeroizing;
 
-use super::{CancelOnDrop, Requests, absolute, bad_request, decode, failed};
+use super::{CancelOnDrop, Requests, absolute, failed};
 use crate::context::lock;
 use crate::disk::{self, Content, Import, Source};
 
 /// A larger file is sent from where it is, instead of being copied into the profile.
 const COPIED_BYTES_MAX: u64 = 64 * 1024 * 1024;
-/// A larger preview would not fit beside inline content, which needs none.
-const INLINE_PREVIEW_BYTES_MAX: usize = 1024;
 /// How long `file_limits` waits for the recipient's relays.
 const LIMITS_TIMEOUT: Duration = Duration::from_secs(8);
 
@@ -53,8 +53,13 @@ impl Requests {
         origin: Origin,
         description: Description,
     ) -> Result<Response, RequestError> {
-        let recipient = self.recipient(who, description.reply_to.clone()).await?;
-        let draft = draft(description, &origin)?;
+        let Description { name, caption, reply_to, media } = description;
+        let recipient = self.recipient(who, reply_to).await?;
+        let name = match (&name, &origin) {
+            (Some(name), _) | (None, Origin::Path(name)) => name,
+            (None, Origin::Staged(_)) => "",
+        };
+        let draft = draft_manifest(name, caption, media)?;
         let opened = match origin {
             Origin::Staged(bytes) => {
                 let size = bytes.len() as u64;
@@ -137,12 +142,9 @@ impl Requests {
                     .inspect_err(|_| folder.erase(name))
             }
         });
-        manifest.contents =
-            importing.await.map_err(|error| failed("the file was not sent", &error))?;
+        let contents = importing.await.map_err(|error| failed("the file was not sent", &error))?;
+        complete_manifest(&mut manifest, contents);
         manifest.reply_to = recipient.reply_to;
-        if is_inline && manifest.preview.len() > INLINE_PREVIEW_BYTES_MAX {
-            manifest.preview.clear();
-        }
         let file = Box::new((manifest, record));
         let sent = context.request(|answer| FileInput::Send(recipient.party, file, answer)).await;
         // Without an answer the message may be stored. The next start removes the file otherwise.
@@ -151,33 +153,6 @@ impl Requests {
         }
         sent
     }
-}
-
-/// Builds and validates a manifest whose contents are still empty.
-fn draft(description: Description, origin: &Origin) -> Result<Manifest, RequestError> {
-    let Description { name, caption, media, .. } = description;
-    if caption.len() > CAPTION_BYTES_MAX {
-        let (len, limit) = (caption.len(), CAPTION_BYTES_MAX);
-        let message = format!("the caption has {len} bytes, and the limit is {limit}: shorten it");
-        return Err(RequestError::new(ErrorKind::TextTooLong, message));
-    }
-    let name = name::sanitize(match (&name, origin) {
-        (Some(name), _) | (None, Origin::Path(name)) => name,
-        (None, Origin::Staged(_)) => "",
-    });
-    let empty = Contents::with_inline(FileKey::from_bytes([0; 32]), Vec::new());
-    let mut manifest = Manifest::new(name, empty.expect("nothing is within the limit"));
-    manifest.kind = match media.kind {
-        protocol::FileKind::Picture => FileKind::PICTURE,
-        protocol::FileKind::Animation => FileKind::ANIMATION,
-        protocol::FileKind::Voice => FileKind::VOICE,
-        _ => FileKind::FILE,
-    };
-    (manifest.width, manifest.height) = (media.width, media.height);
-    (manifest.duration_ms, manifest.media_type) = (media.duration_ms, media.media_type);
-    (manifest.caption, manifest.preview) = (caption, decode("preview", &media.preview)?);
-    manifest.to_bytes().map_err(|error| bad_request(format!("`media` is invalid: {error}")))?;
-    Ok(manifest)
 }
 
 fn open_source(path: String) -> Result<Opened, RequestError> {

@@ -93,6 +93,7 @@ impl Scratch {
             Target::Library => command.arg("--lib"),
             Target::Programs => command.arg("--bins"),
             Target::Test(name) => command.args(["--test", name]),
+            Target::Browser(name) => return Err(format!("cargo cannot run {name}")),
         };
         let output = command.output().map_err(|e| format!("cannot run cargo: {e}"))?;
         let messages = String::from_utf8_lossy(&output.stdout);

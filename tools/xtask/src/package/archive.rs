@@ -27,6 +27,7 @@ pub(super) fn make(
     for name in ["LICENSE-MIT", "LICENSE-APACHE"] {
         staging.copy(&release.root.join(name), &format!("{folder}/{name}"))?;
     }
+    release.stage_web_app(&staging, &format!("{folder}/web"))?;
     let crates = ["tortalk-cli", "tortalk-desktop", "tortalk-relay"];
     let notices = libraries.notices(&crates)?;
     staging.write(&format!("{folder}/LICENSES-OF-LIBRARIES"), notices.as_bytes(), Kind::Data)?;

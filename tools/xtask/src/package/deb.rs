@@ -63,6 +63,7 @@ pub(super) fn make(
         let manual = manual::page(&path, program, release)?;
         staging.write_gz(&format!("usr/share/man/man1/{program}.1.gz"), &manual)?;
     }
+    release.stage_web_app(&staging, &format!("usr/share/{name}/web"))?;
     (package.extras)(&staging, programs, release)?;
 
     let documents = format!("usr/share/doc/{name}");

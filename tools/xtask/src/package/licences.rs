@@ -9,10 +9,11 @@ mod tree;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::Path;
+use std::process::Command;
 
 pub(super) use debian::as_field;
 
-use super::{at, staging};
+use super::{at, command_output, staging};
 use crate::report::Outcome;
 
 const BEGIN: &str = "These programs include third-party libraries and fonts. Each licence text\n\
@@ -39,8 +40,13 @@ pub(super) struct Libraries {
 
 impl Libraries {
     pub(super) fn read(root: &Path) -> Outcome<Self> {
+        let host = command_output(Command::new("rustc").args(["--print", "host-tuple"]))?;
+        Self::read_for(root, "--workspace", &host)
+    }
+
+    pub(super) fn read_for(root: &Path, selection: &str, target: &str) -> Outcome<Self> {
         Ok(Self {
-            tree: tree::Tree::read(root)?,
+            tree: tree::Tree::read(root, selection, target)?,
             standard: standard_library::read()?,
             fonts: fonts(&root.join("crates/desktop/assets/fonts"))?,
         })

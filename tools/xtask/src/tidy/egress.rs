@@ -19,6 +19,8 @@ const ALLOWED_PATHS: &[(&str, &[&str])] = &[
         ],
     ),
     ("net", &["crates/net/src/egress"]),
+    ("gateway", &[]),
+    ("webserver", &[]),
     ("node", &[]),
     // The doctor probes on its own, while no node is running.
     ("client", &["crates/client/src/doctor/reach.rs"]),

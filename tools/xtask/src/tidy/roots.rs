@@ -5,6 +5,9 @@ use crate::repo::{self, Tree};
 use crate::report::Report;
 use crate::rust::Source;
 
+/// The only file with unsafe code: SQLite's file system in a browser. Its crate cannot forbid it.
+const UNSAFE_FILE: &str = "crates/web/src/vfs.rs";
+
 pub(super) fn check(tree: &Tree, report: &mut Report) {
     let crates = tree.crate_names().into_iter().map(|name| (name, repo::crate_path(name)));
     let suite = tree.text("conformance/Cargo.toml").map(|_| ("conformance", "conformance".into()));
@@ -17,7 +20,8 @@ pub(super) fn check(tree: &Tree, report: &mut Report) {
             let Some(text) = tree.text(&path) else { continue };
             let source = Source::new(text);
             let code: String = source.code.split_whitespace().collect();
-            if !code.contains("#![forbid(unsafe_code)]") {
+            let level = if name == "web" { "deny" } else { "forbid" };
+            if !code.contains(&format!("#![{level}(unsafe_code)]")) {
                 report.error(&path, 1, "no #![forbid(unsafe_code)]; add it to the crate's root");
             }
             if path == library {
@@ -26,6 +30,12 @@ pub(super) fn check(tree: &Tree, report: &mut Report) {
         }
         check_lints(tree, name, &folder, report);
         check_examples(tree, &folder, report);
+    }
+    for (path, text) in tree.matching("crates/web/", ".rs").filter(|(path, _)| *path != UNSAFE_FILE)
+    {
+        if Source::new(text).words().any(|(_, word)| word == "unsafe") {
+            report.error(path, 1, format!("unsafe code is allowed only in {UNSAFE_FILE}"));
+        }
     }
 }
 
@@ -52,7 +62,8 @@ fn check_library(path: &str, source: &Source<'_>, code: &str, report: &mut Repor
 fn check_lints(tree: &Tree, name: &str, folder: &str, report: &mut Report) {
     let path = format!("{folder}/Cargo.toml");
     let text = tree.text(&path).unwrap_or("");
-    let inherits = text.contains("[lints]\nworkspace = true");
+    let inherits =
+        text.contains(if name == "web" { "[lints.clippy]" } else { "[lints]\nworkspace = true" });
     if !inherits {
         let kind = if SANS_IO.contains(&name) { "sans-IO crate" } else { "crate" };
         report.error(&path, 0, format!("{kind} without [lints] workspace = true; add it"));

@@ -1,4 +1,4 @@
-//! `// req: …` tags in Rust code.
+//! `// req: …` tags in Rust code, and in the web app and its tests.
 
 use std::fmt;
 
@@ -18,6 +18,8 @@ pub(crate) enum Target {
     Programs,
     /// A file or directory in `tests/`.
     Test(String),
+    /// A file of the web app's tests, which cargo does not run.
+    Browser(String),
 }
 
 /// A test, or all tests of a target.
@@ -33,7 +35,7 @@ pub(crate) struct Test {
 impl fmt::Display for Test {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&self.package)?;
-        if let Target::Test(name) = &self.target {
+        if let Target::Test(name) | Target::Browser(name) = &self.target {
             write!(f, "/tests/{name}")?;
         }
         match &self.name {
@@ -67,7 +69,30 @@ pub(super) fn collect(tree: &Tree) -> ReqTags {
             read_file(tree, path, text, &mut marks);
         }
     }
+    for (path, text) in tree.matching("crates/web/app/", "s") {
+        read_script(path, text, &mut marks);
+    }
     marks
+}
+
+/// Reads a TypeScript source, or a file of browser tests.
+fn read_script(path: &str, text: &str, marks: &mut ReqTags) {
+    let file = path.strip_prefix("crates/web/app/tests/").map(str::to_owned);
+    let test = file.map(|file| Test {
+        package: "web/app".to_owned(),
+        target: Target::Browser(file),
+        name: None,
+    });
+    for (line, text) in (1..).zip(text.lines()) {
+        for id in text.trim().strip_prefix("// req:").into_iter().flat_map(|ids| ids.split(',')) {
+            match id.trim().parse() {
+                Ok(id) => {
+                    marks.found.push(ReqTag { id, path: path.to_owned(), line, test: test.clone() })
+                }
+                Err(problem) => marks.errors.push((path.to_owned(), line, problem)),
+            }
+        }
+    }
 }
 
 fn read_file(tree: &Tree, path: &str, text: &str, marks: &mut ReqTags) {

@@ -20,7 +20,7 @@ const DARK: Color32 = Color32::from_rgb(0x1C, 0x1B, 0x22);
 
 /// A QR code, cached while its text is unchanged.
 #[derive(Default)]
-pub(super) struct QrView {
+pub(in crate::window) struct QrView {
     text: String,
     /// Two encodings: one with more error correction, and one whose modules may be larger.
     encodings: Vec<QrCode>,
@@ -29,7 +29,7 @@ pub(super) struct QrView {
 impl QrView {
     /// Paints the invite in a white square, which stays empty while there is no invite. It is dark
     /// on white in both themes, because phones read nothing else.
-    pub(super) fn show(&mut self, ui: &mut Ui, invite: &str, side: f32, name: &str) {
+    pub(in crate::window) fn show(&mut self, ui: &mut Ui, invite: &str, side: f32, name: &str) {
         let (rect, response) = ui.allocate_exact_size(vec2(side, side), Sense::hover());
         response.widget_info(|| WidgetInfo::labeled(Role::Image, true, name));
         self.paint(ui, invite, rect);

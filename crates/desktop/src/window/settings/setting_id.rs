@@ -61,6 +61,8 @@ pub enum SettingId {
     Folder,
     /// Erasing the profile.
     Erase,
+    /// The gateway for phones.
+    Phones,
 }
 
 impl SettingId {
@@ -87,6 +89,7 @@ impl SettingId {
         Self::Stolen,
         Self::Lost,
         Self::Relays,
+        Self::Phones,
         Self::Port,
         Self::Interfaces,
         Self::Peers,
@@ -119,6 +122,7 @@ impl SettingId {
             Self::Stolen => "settings-stolen",
             Self::Lost => "settings-lost",
             Self::Relays => "settings-relays",
+            Self::Phones => "phones-title",
             Self::Bridges => "settings-bridges",
             Self::Advanced => "settings-advanced",
             Self::Port => "settings-port",

@@ -2,7 +2,6 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
-use std::process::Command;
 
 use serde_json::Value;
 
@@ -20,16 +19,16 @@ pub(super) struct Tree {
 }
 
 impl Tree {
-    pub(super) fn read(root: &Path) -> Outcome<Self> {
-        let host = command_output(Command::new("rustc").args(["--print", "host-tuple"]))?;
+    /// Reads the tree of the packages that `selection` names to cargo, as built for `target`.
+    pub(super) fn read(root: &Path, selection: &str, target: &str) -> Outcome<Self> {
         // `cargo metadata` is not specific to a build: it includes dependencies of other platforms
         // and of tests.
         let mut tree = repo::cargo();
-        tree.current_dir(root).args(["tree", "--locked", "--workspace", "--edges", "normal"]);
-        tree.args(["--target", &host, "--prefix", "depth", "--format", " {p} {f}"]);
+        tree.current_dir(root).args(["tree", "--locked", selection, "--edges", "normal"]);
+        tree.args(["--target", target, "--prefix", "depth", "--format", " {p} {f}"]);
         let mut metadata = repo::cargo();
         metadata.current_dir(root).args(["metadata", "--locked", "--format-version", "1"]);
-        let metadata = command_output(metadata.args(["--filter-platform", &host]))?;
+        let metadata = command_output(metadata.args(["--filter-platform", target]))?;
         let mut metadata: Value =
             serde_json::from_str(&metadata).map_err(|error| format!("cargo metadata: {error}"))?;
         let Value::Array(packages) = metadata["packages"].take() else {

@@ -8,10 +8,10 @@ use tortalk_model::{IdentityKey, MonoMillis};
 const MIB: u64 = 1024 * 1024;
 const DAY: Duration = Duration::from_secs(24 * 3600);
 /// Maximum bytes that are fetched automatically from one contact per day.
-pub(crate) const AUTO_BYTES_PER_DAY: u64 = 256 * MIB;
+pub const AUTO_BYTES_PER_DAY: u64 = 256 * MIB;
 /// Maximum bytes that are sent inline to one contact per day. The rest of their quota for messages
 /// (GSP-52) is left for texts.
-pub(crate) const INLINE_BYTES_PER_DAY: u64 = 24 * MIB;
+pub const INLINE_BYTES_PER_DAY: u64 = 24 * MIB;
 
 /// The largest files that are fetched without a request from the user.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -35,18 +35,19 @@ impl Default for AutoDownload {
 }
 
 /// The bytes used per contact, in periods of a day from the first use.
-pub(crate) struct DailyBudget {
+pub struct DailyBudget {
     limit: u64,
     used: BTreeMap<IdentityKey, (MonoMillis, u64)>,
 }
 
 impl DailyBudget {
-    pub(crate) const fn new(limit: u64) -> Self {
+    /// Creates a budget of `limit` bytes per contact and day.
+    pub const fn new(limit: u64) -> Self {
         Self { limit, used: BTreeMap::new() }
     }
 
     /// Charges `bytes` and returns true, unless they would exceed the limit.
-    pub(crate) fn take(&mut self, party: IdentityKey, bytes: u64, now: MonoMillis) -> bool {
+    pub fn take(&mut self, party: IdentityKey, bytes: u64, now: MonoMillis) -> bool {
         let (since, used) = self.used.entry(party).or_insert((now, 0));
         if now.since(*since) >= DAY {
             (*since, *used) = (now, 0);

@@ -1,0 +1,26 @@
+# The gateway for phones, and contacts who use a web page.
+
+phones-title = Telefone beitreten lassen
+phones-switch = torTalk in diesem Netzwerk teilen
+phones-means = Ein Telefon, das den Code scannt, öffnet torTalk ohne Installation im Browser. Das gilt, bis du torTalk beendest oder sperrst.
+phones-connected = Verbundene Telefone: { $count }
+phones-scan = Im Netzwerk von { $name } scannen
+phones-code = QR-Code für Telefone
+phones-address = Ein Browser speichert seine Chats nur für diese Adresse. Bitte alle, in den Einstellungen der Seite eine Sicherung anzulegen, bevor dieser Computer Netzwerk oder Adresse wechselt.
+phones-moved = Telefone waren zuletzt unter { $address } verbunden, und ihre Chats bleiben bei dieser Adresse. Sichere im alten Tab und stelle im neuen wieder her.
+phones-interface = Stattdessen das Netzwerk von { $name } nutzen
+phones-renew = Code ersetzen
+phones-renew-means = Telefone behalten ihre Chats und müssen den neuen Code scannen.
+phones-no-network = Warte auf ein lokales Netzwerk. Verbinde dich mit einem WLAN oder starte einen Hotspot.
+phones-untrusted = Schutz ist an, daher können Telefone nur in einem Netzwerk beitreten, dem du vertraust.
+phones-no-port = Andere Programme belegen die TCP-Ports 45480 bis 45487. Beende eines davon.
+phones-not-built = Die Web-App ist nicht installiert. Installiere ein torTalk-Paket oder führe „cargo xtask web“ im Quellordner aus.
+contact-web = Nutzt eine Webseite
+contact-web-means = Nachrichten kommen nur an, solange sie geöffnet ist, und wer sie ausliefert, könnte eine gefälschte ausliefern, die mitliest.
+doctor-phones-waiting =
+    Telefone können nicht beitreten
+    { $error }
+doctor-phones-reached = Ein Telefon hat { $address } erreicht
+doctor-phones-unreached =
+    Noch kein Telefon hat { $address } erreicht
+    Lädt die Seite nicht, nutze dasselbe WLAN und erlaube TCP-Port { $port } in der Firewall. Gast- und öffentliche WLANs trennen Geräte oft. Starte dann einen Hotspot auf diesem Computer oder einem Telefon und verbinde alle damit.

@@ -1,0 +1,46 @@
+//! The page that lets phones join.
+
+use eframe::egui::vec2;
+use serde_json::json;
+use tortalk_desktop::state::{Action, BackendEvent, Effect, Page, RequestTag};
+use tortalk_node::control::protocol::{Request, Response};
+
+use crate::fixtures::populated_state;
+use crate::view::{Window, click, shows_text, sized};
+
+fn report(window: &mut Window, line: serde_json::Value) {
+    let response = Response::Phones(serde_json::from_value(line).expect("a valid state"));
+    window.state_mut().state.handle_event(BackendEvent::Response(RequestTag::Phones, Ok(response)));
+    window.run();
+}
+
+fn has_requested(window: &Window, interface: Option<&str>, renew: bool) -> bool {
+    let wanted = Request::SetPhones { on: true, interface: interface.map(str::to_owned), renew };
+    let is_wanted = |effect: &Effect| matches!(effect, Effect::Request(own, _) if *own == wanted);
+    window.state().effects.iter().any(is_wanted)
+}
+
+#[test]
+fn the_page_switches_the_gateway_and_explains_its_state() {
+    let mut state = populated_state();
+    state.handle_action(Action::Navigate(Page::Settings));
+    let mut window = sized(state, vec2(1280.0, 3000.0));
+    click(&mut window, "Let phones join");
+    click(&mut window, "Share torTalk on this network");
+    assert!(has_requested(&window, None, false));
+
+    report(&mut window, json!({ "state": "untrusted", "phones": 0, "reached": false }));
+    assert!(shows_text(&window, "only on a network that you trust"));
+
+    let mut on = json!({
+        "state": "on", "url": "http://192.0.2.7:45480/#00", "address": "192.0.2.7:45480",
+        "interface": "wlan0", "previous_address": "192.0.2.6:45480", "phones": 0, "reached": false,
+    });
+    report(&mut window, on.clone());
+    assert!(shows_text(&window, "start a hotspot") && shows_text(&window, "192.0.2.6:45480"));
+    on["reached"] = true.into();
+    report(&mut window, on);
+    assert!(!shows_text(&window, "start a hotspot"));
+    click(&mut window, "Replace the code");
+    assert!(has_requested(&window, Some("wlan0"), true));
+}

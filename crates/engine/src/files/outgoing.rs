@@ -1,0 +1,81 @@
+//! The rules for outgoing files that every transfer service shares.
+
+use core::ops::Range;
+
+use data_encoding::BASE64;
+use tortalk_api::protocol::{self, ErrorKind, FileMedia, RequestError};
+use tortalk_files::{Contents, FileKey, FileKind, Manifest, ReportState, name};
+use tortalk_model::limits::files::CAPTION_BYTES_MAX;
+
+use super::FileJob;
+
+/// A larger preview would not fit beside inline content, which needs none.
+const INLINE_PREVIEW_BYTES_MAX: usize = 1024;
+
+/// Builds and validates a manifest whose contents are still empty.
+///
+/// # Errors
+/// If the caption is too long or `media` is invalid.
+pub fn draft_manifest(
+    name: &str,
+    caption: String,
+    media: FileMedia,
+) -> Result<Manifest, RequestError> {
+    if caption.len() > CAPTION_BYTES_MAX {
+        let (len, limit) = (caption.len(), CAPTION_BYTES_MAX);
+        let message = format!("the caption has {len} bytes, and the limit is {limit}: shorten it");
+        return Err(RequestError::new(ErrorKind::TextTooLong, message));
+    }
+    let bad_request = |message: String| RequestError::new(ErrorKind::BadRequest, message);
+    let empty = Contents::with_inline(FileKey::from_bytes([0; 32]), Vec::new());
+    let mut manifest =
+        Manifest::new(name::sanitize(name), empty.expect("nothing is within the limit"));
+    manifest.kind = match media.kind {
+        protocol::FileKind::Picture => FileKind::PICTURE,
+        protocol::FileKind::Animation => FileKind::ANIMATION,
+        protocol::FileKind::Voice => FileKind::VOICE,
+        _ => FileKind::FILE,
+    };
+    (manifest.width, manifest.height) = (media.width, media.height);
+    (manifest.duration_ms, manifest.media_type) = (media.duration_ms, media.media_type);
+    let preview = BASE64.decode(media.preview.as_bytes());
+    manifest.preview = preview.map_err(|_| bad_request("`preview` is not base64".to_owned()))?;
+    manifest.caption = caption;
+    manifest.to_bytes().map_err(|error| bad_request(format!("`media` is invalid: {error}")))?;
+    Ok(manifest)
+}
+
+/// Puts the contents into a drafted manifest.
+pub fn complete_manifest(manifest: &mut Manifest, contents: Contents) {
+    if contents.inline().is_some() && manifest.preview.len() > INLINE_PREVIEW_BYTES_MAX {
+        manifest.preview.clear();
+    }
+    manifest.contents = contents;
+}
+
+impl FileJob {
+    /// Returns the revision of the recipient's WANT, or 0 if its last report is none.
+    pub fn want_revision(&self) -> u64 {
+        let last = self.record.theirs.as_ref();
+        last.filter(|last| matches!(last.state, ReportState::Want(_)))
+            .map_or(0, |want| want.revision)
+    }
+
+    /// Returns true if an upload has answered the recipient's last report.
+    pub fn is_uploaded(&self) -> bool {
+        self.record.upload.is_some_and(|(answered, _)| answered >= self.want_revision())
+    }
+
+    /// Returns the pieces that the recipient lacks, as far as the sender knows.
+    // req: ATT-20
+    pub fn wanted_pieces(&self) -> Vec<Range<u32>> {
+        let rest = self.record.held..self.record.layout.pieces();
+        match self.record.their_state() {
+            Some(ReportState::Want(ranges)) => ranges
+                .iter()
+                .map(|range| range.start.max(rest.start)..range.end.min(rest.end))
+                .collect(),
+            _ => vec![rest],
+        }
+    }
+}

@@ -1,0 +1,144 @@
+//! Switches the gateway for phones, and remembers its secret and its last address.
+
+use std::sync::OnceLock;
+
+use data_encoding::HEXLOWER;
+use tokio::sync::{Mutex, watch};
+use tortalk_gateway::{Gateway, GatewayOptions, LocalNode, Site};
+use tortalk_model::entropy;
+use tortalk_wire::gateway::SECRET_BYTES;
+
+use crate::Handle;
+use crate::control::event::{EventLine, NodeEvent};
+use crate::control::protocol::{ErrorKind, PhonesLine, Request, RequestError, Response};
+use crate::entropy::OsEntropy;
+use crate::handle::unix_now;
+
+/// The note with the secret, so that phones reconnect after a restart without a new scan.
+const SECRET_NOTE: &str = "node.phones.secret";
+/// The note with the last address at which a phone has joined.
+const ADDRESS_NOTE: &str = "node.phones.address";
+
+/// A node's gateway.
+#[derive(Default)]
+pub(crate) struct Phones {
+    /// Unset without a network.
+    pub(crate) node: OnceLock<LocalNode>,
+    running: Mutex<Option<Running>>,
+}
+
+struct Running {
+    gateway: Gateway,
+    interface: Option<String>,
+    /// The address to which phones last connected before the current one.
+    known_address: watch::Receiver<Option<String>>,
+}
+
+impl Handle {
+    pub(crate) async fn phones(&self) -> Result<Response, RequestError> {
+        Ok(status(self.shared.phones.running.lock().await.as_ref()))
+    }
+
+    pub(crate) async fn set_phones(
+        &self,
+        on: bool,
+        interface: Option<String>,
+        renew: bool,
+    ) -> Result<Response, RequestError> {
+        let mut running = self.shared.phones.running.lock().await;
+        if on && !renew && running.as_ref().is_some_and(|now| now.interface == interface) {
+            return Ok(status(running.as_ref()));
+        }
+        // Everything that can fail comes before the running gateway is stopped.
+        let parts = if on { Some(self.gateway_parts().await?) } else { None };
+        let secret =
+            if on || renew { self.gateway_secret(renew).await? } else { [0; SECRET_BYTES] };
+        if let Some(before) = running.take() {
+            before.gateway.stop().await;
+        }
+        if let Some((node, site)) = parts {
+            let (known, known_address) =
+                watch::channel(self.note(ADDRESS_NOTE).await.ok().flatten());
+            let options = GatewayOptions::new(site, secret, interface.clone());
+            let gateway = Gateway::start(node, options).await;
+            tokio::spawn(self.clone().follow_gateway(gateway.status(), known));
+            *running = Some(Running { gateway, interface, known_address });
+        }
+        self.emit_phones();
+        Ok(status(running.as_ref()))
+    }
+
+    async fn gateway_parts(&self) -> Result<(LocalNode, Site), RequestError> {
+        let node = self.shared.phones.node.get().cloned().ok_or_else(|| {
+            let message = "this request needs the network: start torTalk with `tortalk run`";
+            RequestError::new(ErrorKind::Offline, message)
+        })?;
+        let site = tokio::task::spawn_blocking(Site::find).await.map_err(|error| error.to_string());
+        let site = site.and_then(|site| site.map_err(|error| error.to_string()));
+        Ok((node, site.map_err(|message| RequestError::new(ErrorKind::NoWebApp, message))?))
+    }
+
+    async fn gateway_secret(&self, renew: bool) -> Result<[u8; SECRET_BYTES], RequestError> {
+        let stored = if renew { None } else { self.note(SECRET_NOTE).await? };
+        let stored = stored.and_then(|text| HEXLOWER.decode(text.as_bytes()).ok()?.try_into().ok());
+        if let Some(secret) = stored {
+            return Ok(secret);
+        }
+        let secret = entropy::array(&mut OsEntropy);
+        self.keep_note(SECRET_NOTE, HEXLOWER.encode(&secret)).await?;
+        Ok(secret)
+    }
+
+    /// Emits an event for each change, and records the addresses at which phones join.
+    async fn follow_gateway(
+        self,
+        mut status: watch::Receiver<PhonesLine>,
+        known: watch::Sender<Option<String>>,
+    ) {
+        let mut used: Option<String> = None;
+        while status.changed().await.is_ok() {
+            let PhonesLine { address, phones, .. } = status.borrow_and_update().clone();
+            if used != address
+                && let Some(left) = used.take()
+            {
+                known.send_replace(Some(left));
+            }
+            self.emit_phones();
+            if let Some(address) = address.filter(|_| phones > 0 && used.is_none()) {
+                used = Some(address.clone());
+                if let Err(error) = self.keep_note(ADDRESS_NOTE, address).await {
+                    tracing::warn!("cannot save the address for phones: {error}");
+                }
+            }
+        }
+    }
+
+    async fn note(&self, key: &str) -> Result<Option<String>, RequestError> {
+        match self.ask_engine(Request::Kept { key: key.to_owned() }).await.outcome().await? {
+            Response::Kept { text } => Ok(text),
+            _ => Ok(None),
+        }
+    }
+
+    async fn keep_note(&self, key: &str, text: String) -> Result<(), RequestError> {
+        let request = Request::Keep { key: key.to_owned(), text };
+        self.ask_engine(request).await.outcome().await.map(drop)
+    }
+
+    fn emit_phones(&self) {
+        // Having no subscribers is not an error.
+        let _subscribers =
+            self.shared.events.send(EventLine { at: unix_now(), event: NodeEvent::Phones {} });
+    }
+}
+
+fn status(running: Option<&Running>) -> Response {
+    let line = running.map(|running| {
+        let mut line = running.gateway.status().borrow().clone();
+        let known = running.known_address.borrow().clone();
+        line.previous_address =
+            known.filter(|known| line.address.as_ref().is_some_and(|now| now != known));
+        line
+    });
+    Response::Phones(Box::new(line.unwrap_or_default()))
+}

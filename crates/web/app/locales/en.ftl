@@ -1,0 +1,31 @@
+# The messages that only the web app has. It shares the others with the desktop app.
+
+web-limits = Limits of a web page
+web-limit-page = Whoever serves this page, or controls the Wi-Fi if its address starts with http://, could serve a false one that reads your messages.
+web-limit-closed = There is no Tor, and nothing is sent or received while this page is closed.
+web-limit-storage = Your keys and chats are only in this browser. Safari may erase them after seven days without a visit, and a private tab does when it closes.
+web-limit-address = If the address of the computer that shares this page changes, the browser starts empty. Keep a backup, and restore it at the new address.
+web-elsewhere = torTalk is open in another tab
+web-use-here = Use it here
+web-no-storage = This browser does not let the page store data. Allow site data, or use another browser.
+web-store-failed = The browser cannot store anything, so nothing is sent or received. Free up some space, and torTalk continues by itself.
+web-no-room = The browser has no room for this file
+web-gateway-down = The computer that shares this page cannot be reached. Check the Wi-Fi. If its address has changed, back up now and restore after scanning its new code.
+web-gateway-refused = The code is missing or no longer valid. Scan the computer's code again.
+web-gateway-outdated = The computer runs another version of torTalk. Reload this page.
+web-gateway-full = The computer has no room for another phone. torTalk keeps trying.
+web-no-relay = Nobody can be reached yet. Add a relay, or a contact whose invite names one.
+web-relays-down = None of your relays is connected, so no messages arrive.
+web-host-title = { $name } shares this page
+web-host-text = As your contact, their computer can keep encrypted messages for you while this page is closed.
+web-backup-keep = Only its passphrase can restore a backup, here or in the desktop app. Disappearing messages are left out.
+web-backup-made = Check that { $file } is in your downloads. If it is not, save it again.
+web-restore = Stop using this profile anywhere else first. It can run in only one place.
+web-restore-safety = This profile has Safety on. A web page has no Tor, so relays would see your IP address.
+web-passphrase-not-set = Not set: the key to your chats is stored beside them, so anyone with this device can read them.
+web-passphrase-set = Set: it is needed each time this page is opened.
+web-delete = Deleting from this device cannot be undone.
+web-erase = Your keys, contacts, messages and files are erased from this browser. This cannot be undone. Backups and saved files remain.
+web-take-photo = Take a photo
+web-file = File
+web-unplayable = This browser cannot play this voice message

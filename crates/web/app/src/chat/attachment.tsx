@@ -1,0 +1,125 @@
+// The picture, voice message or file in a message, and the state of its transfer.
+
+import { useSignal } from "@preact/signals";
+import { Download, File as FileIcon, X } from "lucide";
+import type { JSX, RefObject } from "preact";
+import { useEffect, useRef } from "preact/hooks";
+import { FILE_BYTES_MAX, readFile, save } from "../files";
+import { formatSize, t } from "../i18n";
+import { call } from "../node";
+import type { Attachment, Message } from "../protocol";
+import { Icon, IconButton } from "../ui/icon";
+import { act, closeSheet, openSheet } from "../ui/overlays";
+
+/** A larger picture or voice message is shown as a file, so that it is not read unasked. */
+const SHOWN_BYTES_MAX = 32 * 1024 * 1024;
+/** A browser finds the real format of a picture itself, and never takes one of this type for SVG. */
+const PICTURE_TYPE = "image/jpeg";
+
+const WAITS: Record<string, string> = {
+  turn: "files-wait-turn",
+  link: "files-wait-link",
+  upload: "files-wait-upload",
+  recipient: "files-wait-recipient",
+  peer_paused: "files-wait-peer-paused",
+  peer_disk_full: "files-wait-peer-disk",
+  old_version: "files-wait-old-version",
+  contact: "files-wait-contact",
+  relay_limit: "files-wait-relay-limit",
+  relay_full: "files-wait-relay-full",
+  relay: "files-wait-relay",
+  not_offered: "files-wait-not-offered",
+  bad_data: "files-wait-bad-data",
+  disk_full: "web-no-room",
+};
+/** The labels of the other states, for a received and for a sent file. */
+const STATES: Record<string, [string, string]> = {
+  available: ["files-available", "files-available"],
+  paused: ["files-paused", "files-paused"],
+  at_relay: ["files-at-relay", "files-at-relay"],
+  declined: ["files-cancelled", "files-declined"],
+  cancelled: ["files-withdrawn", "files-cancelled"],
+  gone: ["files-gone-theirs", "files-gone"],
+  removed: ["files-removed", "files-removed"],
+};
+
+export function saveAttachment(id: string, file: Attachment): Promise<boolean> {
+  return act(async () => save(await readFile(id, ""), file.name));
+}
+
+function stateText({ name, direction }: Message, file: Attachment): string | undefined {
+  if (file.state === "complete") return undefined;
+  if (direction === "in" && file.size > FILE_BYTES_MAX) return t("files-too-large", { file: file.name, limit: formatSize(FILE_BYTES_MAX) });
+  if (file.state === "transferring") return t("files-progress", { done: formatSize(file.done), total: formatSize(file.size) });
+  const id = file.state === "waiting" ? (WAITS[file.waiting_for ?? ""] ?? "files-wait") : STATES[file.state]?.[direction === "in" ? 0 : 1];
+  return t(id ?? "files-unknown", { name, limit: formatSize(file.limit ?? 0) });
+}
+
+/** Returns a URL for a file's content or preview, from the time that `element` is near the screen. */
+function useContent(element: RefObject<HTMLElement | null>, id: string, type: string, part: "content" | "preview" | undefined): string | undefined {
+  const url = useSignal<string | undefined>(undefined);
+  useEffect(() => {
+    let [isMounted, made]: [boolean, string | undefined] = [true, undefined];
+    const watcher = new IntersectionObserver((entries) => {
+      if (!entries.some((entry) => entry.isIntersecting)) return;
+      watcher.disconnect();
+      readFile(id, type, part === "preview").then((blob) => isMounted && (url.value = made = URL.createObjectURL(blob)), () => {});
+    });
+    if (part && element.current) watcher.observe(element.current);
+    else url.value = undefined;
+    return () => {
+      isMounted = false;
+      watcher.disconnect();
+      if (made) URL.revokeObjectURL(made);
+    };
+  }, [id, type, part]);
+  return url.value;
+}
+
+export function AttachmentView({ message, file }: { message: Message; file: Attachment }): JSX.Element {
+  const id = message.message_id;
+  const [element, isBroken] = [useRef<HTMLDivElement>(null), useSignal(false)];
+  const isShown = file.readable && file.size <= SHOWN_BYTES_MAX && !isBroken.value;
+  const isPicture = (file.kind === "picture" || file.kind === "animation") && (isShown || (!!file.has_preview && !isBroken.value));
+  const isVoice = file.kind === "voice" && isShown;
+  const url = useContent(element, id, isVoice ? "audio/ogg" : PICTURE_TYPE, isPicture || isVoice ? (isShown ? "content" : "preview") : undefined);
+  const fail = (): void => void (isBroken.value = true);
+  const view = (): void =>
+    openSheet(
+      t("files-viewer"),
+      <>
+        <img src={url} alt={t("files-picture")} />
+        <div class="bar">
+          <IconButton shape={X} label={t("close")} onClick={closeSheet} />
+          <IconButton shape={Download} label={t("files-save")} onClick={() => saveAttachment(id, file)} />
+        </div>
+      </>,
+      "viewer",
+    );
+  const canStart = message.direction === "in" && ["available", "paused", "declined"].includes(file.state) && file.size <= FILE_BYTES_MAX;
+  const ratio = Math.min(2.5, Math.max(0.7, (file.width || 4) / (file.height || 3)));
+  const state = stateText(message, file);
+  return (
+    <div ref={element} class="attachment">
+      {isPicture && (
+        <button type="button" class="picture" style={{ aspectRatio: String(ratio) }} disabled={!isShown} aria-label={t(isShown ? "files-view" : "files-preview")} onClick={view}>
+          {url && <img src={url} alt="" onError={fail} />}
+        </button>
+      )}
+      {isVoice && <audio controls preload="metadata" src={url} aria-label={t("files-voice")} onError={fail} />}
+      {!isVoice && !(isPicture && isShown) && (
+        <div class="file">
+          <Icon shape={FileIcon} />
+          <span>
+            <bdi>{file.name}</bdi>
+            <small>{formatSize(file.size)}</small>
+          </span>
+          {canStart && <IconButton shape={Download} label={t("files-download")} onClick={() => act(() => call("start_file", { message_id: id }))} />}
+          {file.readable && <IconButton shape={Download} label={t("files-save")} onClick={() => saveAttachment(id, file)} />}
+        </div>
+      )}
+      {isBroken.value && <small>{t(file.kind === "voice" ? "web-unplayable" : "files-undecodable")}</small>}
+      {state && <small>{state}</small>}
+    </div>
+  );
+}

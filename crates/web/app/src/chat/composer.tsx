@@ -1,0 +1,171 @@
+// The field for new messages, replies and edits, and the files that wait to be sent.
+
+import { type Signal, useSignal } from "@preact/signals";
+import { ArrowUp, Camera, Check, File as FileIcon, Image, Paperclip, X } from "lucide";
+import type { JSX } from "preact";
+import { useEffect, useLayoutEffect, useRef } from "preact/hooks";
+import { Refusal, describe } from "../errors";
+import { FILE_BYTES_MAX, type Outgoing, sendFile } from "../files";
+import { formatSize, t } from "../i18n";
+import { call } from "../node";
+import { isPicture, preparePicture } from "../pictures";
+import type { Contact, Item } from "../protocol";
+import { Icon, IconButton } from "../ui/icon";
+import { Option, chooseFiles } from "../ui/layout";
+import { closeSheet, openSheet, showToast } from "../ui/overlays";
+import { clearDraft, drafts, setDraft } from "./drafts";
+import { summary } from "./labels";
+import type { Timeline } from "./timeline";
+
+const FIELD_HEIGHT_MAX_PX = 160;
+
+/** The message that the text in the field answers or replaces. */
+export interface Target {
+  mode: "reply" | "edit";
+  item: Item;
+}
+
+async function prepare(file: File, isOriginal: boolean): Promise<Outgoing> {
+  if (isOriginal || !isPicture(file)) return { content: file, name: file.name, media: { kind: "file", media_type: "" } };
+  return preparePicture(file).catch(() => Promise.reject(new Refusal(t("files-error-picture"))));
+}
+
+export function Composer({ contact, timeline, target }: { contact: Contact; timeline: Timeline; target: Signal<Target | undefined> }): JSX.Element {
+  const { identity: to, name } = contact;
+  const field = useRef<HTMLTextAreaElement>(null);
+  const [files, isOriginal, isBusy, edited] = [useSignal<File[]>([]), useSignal(false), useSignal(false), useSignal("")];
+  const aim = target.value;
+  const isEditing = aim?.mode === "edit";
+  const text = isEditing ? edited.value : (drafts.value[to] ?? "");
+  const hasFiles = files.value.length > 0 && !isEditing;
+
+  useEffect(() => {
+    if (aim?.mode === "edit") edited.value = aim.item.message.text ?? "";
+    if (aim) field.current?.focus();
+  }, [aim]);
+  useLayoutEffect(() => {
+    const { style } = field.current!;
+    style.height = "auto";
+    if (text) style.height = `${Math.min(field.current!.scrollHeight, FIELD_HEIGHT_MAX_PX)}px`;
+  }, [text]);
+
+  const attach = (chosen: File[]): void => {
+    const large = chosen.find((file) => file.size > FILE_BYTES_MAX);
+    if (large) showToast(t("files-too-large", { file: large.name, limit: formatSize(FILE_BYTES_MAX) }));
+    files.value = [...files.value, ...chosen.filter((file) => file.size <= FILE_BYTES_MAX)];
+  };
+  const pick = (options: Parameters<typeof chooseFiles>[0]) => (): void => {
+    closeSheet();
+    chooseFiles(options, attach);
+  };
+  const offer = (): void =>
+    openSheet(
+      t("files-attach"),
+      <>
+        <Option shape={Camera} label={t("web-take-photo")} onClick={pick({ accept: "image/*", capture: true })} />
+        <Option shape={Image} label={t("files-picture")} onClick={pick({ accept: "image/*", multiple: true })} />
+        <Option shape={FileIcon} label={t("web-file")} onClick={pick({ multiple: true })} />
+        <button type="button" class="button wide" onClick={closeSheet}>{t("cancel")}</button>
+      </>,
+    );
+
+  /** The first file takes the text as its caption. A file that fails stays, with the ones after it. */
+  const sendFiles = async (): Promise<void> => {
+    isBusy.value = true;
+    try {
+      for (const [at, file] of files.value.entries()) {
+        const outgoing = await prepare(file, isOriginal.value);
+        await sendFile(to, outgoing, at === 0 ? text.trim() : "", at === 0 ? aim?.item.message.message_id : undefined);
+        files.value = files.value.filter((other) => other !== file);
+        if (at === 0 && (drafts.value[to] ?? "") === text) clearDraft(to);
+        if (at === 0) target.value = undefined;
+        timeline.onSent();
+      }
+      isOriginal.value = false;
+    } finally {
+      isBusy.value = false;
+    }
+  };
+  /** The field is emptied at once, so that typing can go on, and gets the text back on failure. */
+  const sendText = async (): Promise<void> => {
+    const sending = aim ? call("reply", { message_id: aim.item.message.message_id, text: text.trim() }) : call("send", { to, text: text.trim() });
+    clearDraft(to);
+    target.value = undefined;
+    try {
+      await sending;
+      timeline.onSent();
+    } catch (error) {
+      setDraft(to, [text, drafts.value[to]].filter(Boolean).join("\n"));
+      target.value ??= aim;
+      throw error;
+    }
+  };
+  const saveEdit = async ({ message }: Item): Promise<void> => {
+    if (text.trim() !== message.text) await call("edit", { message_id: message.message_id, text: text.trim() });
+    target.value = undefined;
+  };
+  const canSend = !isBusy.value && (hasFiles || text.trim() !== "");
+  const submit = (event: Event): void => {
+    event.preventDefault();
+    if (canSend) (isEditing ? saveEdit(aim.item) : hasFiles ? sendFiles() : sendText()).catch((error: unknown) => showToast(describe(error)));
+  };
+  const onKeyDown = (event: KeyboardEvent): void => {
+    // On a touch keyboard, Enter is the only way to a new line. Safari reports composition as 229.
+    const isPlainEnter = event.key === "Enter" && !event.shiftKey && !event.isComposing && event.keyCode !== 229;
+    if (isPlainEnter && matchMedia("(pointer: fine)").matches) submit(event);
+    if (event.key === "Escape") target.value = undefined;
+  };
+  const placeholder = hasFiles ? t("files-caption") : t("talk-write-to", { name });
+  return (
+    <form class="composer" onSubmit={submit}>
+      {aim && (
+        <div class="switch">
+          <span class="quote">
+            <strong>{isEditing ? t("chat-editing") : aim.item.message.direction === "out" ? t("chat-replying-self") : t("chat-replying", { name })}</strong>
+            <br />
+            <bdi>{summary(aim.item)}</bdi>
+          </span>
+          <IconButton shape={X} label={t(isEditing ? "chat-edit-cancel" : "chat-reply-cancel")} onClick={() => (target.value = undefined)} />
+        </div>
+      )}
+      {hasFiles && (
+        <div class="pending">
+          {files.value.map((file, at) => (
+            <div key={at} class="switch">
+              <span class="cut"><bdi>{file.name}</bdi> · {formatSize(file.size)}</span>
+              {!isBusy.value && <IconButton shape={X} label={t("files-detach", { file: file.name })} onClick={() => (files.value = files.value.filter((other) => other !== file))} />}
+            </div>
+          ))}
+          {isBusy.value && <small role="status">{t("files-preparing", { count: files.value.length })}</small>}
+          {!isBusy.value && files.value.some(isPicture) && (
+            <label class="switch">
+              <span>
+                {t("files-as-file")}
+                <small>{t(isOriginal.value ? "files-as-file-on" : "files-as-file-off")}</small>
+              </span>
+              <input type="checkbox" checked={isOriginal.value} onChange={(event) => (isOriginal.value = event.currentTarget.checked)} />
+            </label>
+          )}
+        </div>
+      )}
+      <div class="entry">
+        {!isEditing && <IconButton shape={Paperclip} label={t("files-attach")} onClick={offer} />}
+        <textarea
+          ref={field}
+          rows={1}
+          dir={text ? "auto" : undefined}
+          aria-label={placeholder}
+          placeholder={placeholder}
+          value={text}
+          onInput={({ currentTarget: { value } }) => (isEditing ? (edited.value = value) : setDraft(to, value))}
+          onKeyDown={onKeyDown}
+          onPaste={({ clipboardData }) => attach([...(clipboardData?.files ?? [])])}
+        />
+        {/* The field keeps the focus, so that the keyboard stays open. */}
+        <button type="submit" class={`round ${canSend ? "primary" : ""}`} aria-label={t(isEditing ? "chat-edit-save" : "talk-send")} aria-disabled={!canSend} onMouseDown={(event) => event.preventDefault()}>
+          <Icon shape={isEditing ? Check : ArrowUp} />
+        </button>
+      </div>
+    </form>
+  );
+}

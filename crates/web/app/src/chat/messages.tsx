@@ -1,0 +1,112 @@
+// The scrolling list of messages: its position, its paging, and what counts as read.
+
+import { type Signal, useSignal } from "@preact/signals";
+import { ArrowDown } from "lucide";
+import { Fragment, type JSX } from "preact";
+import { useEffect, useLayoutEffect, useMemo, useRef } from "preact/hooks";
+import { formatDay, t } from "../i18n";
+import { call } from "../node";
+import type { Contact, Item } from "../protocol";
+import { conversations } from "../state";
+import { IconButton } from "../ui/icon";
+import { showActions } from "./actions";
+import { Bubble } from "./bubble";
+import type { Target } from "./composer";
+import type { Timeline } from "./timeline";
+
+/** The distance from the bottom within which the list follows new messages. */
+const BOTTOM_PX = 60;
+/** The distance from either end at which the next page is loaded. */
+const PRELOAD_PX = 600;
+
+interface Props {
+  contact: Contact;
+  timeline: Timeline;
+  around: string | undefined;
+  target: Signal<Target | undefined>;
+}
+
+export function Messages({ contact, timeline, around, target }: Props): JSX.Element {
+  const list = useRef<HTMLDivElement>(null);
+  const isAtBottom = useSignal(!around && contact.unread === 0);
+  const marked = useSignal(around);
+  /** The message to hold in place, and its distance from the top. Safari does not do this itself. */
+  const held = useRef<{ id: string; offset: number } | undefined>(around ? { id: around, offset: 120 } : undefined);
+  const reported = useRef(new Set<string>());
+  const items = timeline.items.value;
+  const bubbles = (): HTMLElement[] => [...(list.current?.querySelectorAll<HTMLElement>("[data-id]") ?? [])];
+
+  const observe = (): void => {
+    const view = list.current;
+    if (!view || !timeline.items.value) return;
+    const [top, bottom] = [view.scrollTop, view.scrollTop + view.clientHeight];
+    const first = bubbles().find((bubble) => bubble.offsetTop + bubble.offsetHeight > top);
+    held.current = first && { id: first.dataset.id!, offset: first.offsetTop - top };
+    isAtBottom.value = view.scrollHeight - bottom < BOTTOM_PX && !timeline.hasNewer;
+    if (top < PRELOAD_PX) timeline.extend("older");
+    if (view.scrollHeight - bottom < PRELOAD_PX) timeline.extend("newer");
+    for (const { offsetTop, dataset: { id, unread } } of document.hidden ? [] : bubbles()) {
+      if (unread === undefined || offsetTop >= bottom || reported.current.has(id!)) continue;
+      reported.current.add(id!);
+      call("mark_read", { message_id: id! }).catch(() => reported.current.delete(id!));
+    }
+  };
+  const position = (): void => {
+    const view = list.current;
+    if (!view) return;
+    const unread = bubbles().find((bubble) => bubble.dataset.unread !== undefined);
+    const { id, offset } = held.current ?? { id: unread?.dataset.id, offset: 40 };
+    const anchor = isAtBottom.value ? undefined : bubbles().find((bubble) => bubble.dataset.id === id);
+    const top = anchor ? anchor.offsetTop - offset : view.scrollHeight - view.clientHeight;
+    // Setting it would stop a fling.
+    if (Math.abs(view.scrollTop - top) > 1) view.scrollTop = top;
+    observe();
+  };
+  useLayoutEffect(position, [items]);
+  useEffect(() => {
+    // The keyboard and the composer change the height.
+    const sizes = new ResizeObserver(position);
+    for (const element of [list.current!, list.current!.firstElementChild!]) sizes.observe(element);
+    document.addEventListener("visibilitychange", observe);
+    return () => {
+      sizes.disconnect();
+      document.removeEventListener("visibilitychange", observe);
+    };
+  }, []);
+
+  const jump = useMemo(() => async (id?: string): Promise<void> => {
+    marked.value = id;
+    await timeline.show(id);
+    [held.current, isAtBottom.value] = [id ? { id, offset: 120 } : undefined, !id];
+    // The new items are rendered by then.
+    requestAnimationFrame(() => {
+      [held.current, isAtBottom.value] = [id ? { id, offset: 120 } : undefined, !id];
+      position();
+    });
+  }, [timeline]);
+  timeline.onSent = jump;
+  const open = useMemo(() => (item: Item): void => showActions(item, target), [target]);
+
+  const isPending = conversations.value.get(contact.identity)?.actions === "not_accepted";
+  return (
+    <div class="messages">
+      <div ref={list} class="scroll" onScroll={observe}>
+        <ol aria-label={t("side-messages")}>
+          {items?.length === 0 && !isPending && <li class="note">{t("talk-nothing", { name: contact.name })}</li>}
+          {items?.map((item, at) => {
+            const { message_id: id, stored_at: time } = item.message;
+            const day = formatDay(time);
+            return (
+              <Fragment key={id}>
+                {(at === 0 || formatDay(items[at - 1]!.message.stored_at) !== day) && <li class="note day">{day}</li>}
+                <Bubble item={item} isMarked={marked.value === id} onOpen={open} onJump={jump} />
+              </Fragment>
+            );
+          })}
+          {isPending && <li class="note">{t("talk-nothing-accepted", { name: contact.name })}</li>}
+        </ol>
+      </div>
+      {!isAtBottom.value && items && <IconButton shape={ArrowDown} class={contact.unread > 0 ? "accent" : ""} label={t("talk-down", { count: contact.unread })} onClick={() => jump()} />}
+    </div>
+  );
+}

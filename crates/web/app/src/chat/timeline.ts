@@ -1,0 +1,76 @@
+// The loaded part of a conversation.
+
+import { batch, signal } from "@preact/signals";
+import { call, coalesced } from "../node";
+import type { Item } from "../protocol";
+
+const PAGE = 50;
+const REQUEST_MAX = 500;
+
+export class Timeline {
+  /** Oldest first. `undefined` until the first load. */
+  readonly items = signal<Item[] | undefined>(undefined);
+  hasOlder = false;
+  hasNewer = false;
+  /** Scrolls to the end. The list sets it, and the composer calls it. */
+  onSent: () => unknown = () => {};
+  private above: number;
+  private below = PAGE;
+
+  /** Without an `anchor`, the id of a message to show, it follows the end of the conversation. */
+  constructor(
+    private readonly who: string,
+    unread: number,
+    private anchor?: string,
+  ) {
+    this.above = anchor ? PAGE : PAGE + unread;
+  }
+
+  readonly reload = coalesced(async () => {
+    const { anchor, above, below } = this;
+    // The message may have been deleted.
+    const middle = anchor ? (await call("item", { message_id: anchor }).catch(() => undefined))?.item : undefined;
+    const older = await this.read("before", middle, above);
+    const newer = middle ? await this.read("below", middle, below) : [];
+    if (anchor !== this.anchor) return;
+    const known = new Map(this.items.value?.map((item) => [JSON.stringify(item), item]));
+    // An unchanged item keeps its identity, so that its bubble is not rendered again.
+    const items = [...older, ...(middle ? [middle] : []), ...newer].map((item) => known.get(JSON.stringify(item)) ?? item);
+    batch(() => {
+      [this.hasOlder, this.hasNewer] = [older.length >= above, newer.length >= below];
+      this.items.value = items;
+    });
+  });
+
+  /** Loads another page, and lets go of the far end so that the list stays short. */
+  extend(end: "older" | "newer"): void {
+    const items = this.items.value ?? [];
+    if (!(end === "older" ? this.hasOlder : this.hasNewer)) return;
+    this.hasOlder = this.hasNewer = false;
+    this.anchor = items.at(end === "older" ? 0 : -1)?.message.message_id;
+    [this.above, this.below] = end === "older" ? [PAGE, 3 * PAGE] : [3 * PAGE, PAGE];
+    void this.reload();
+  }
+
+  /** Loads the surroundings of a message, or without one the end. */
+  show(anchor?: string): Promise<void> {
+    [this.anchor, this.above, this.below] = [anchor, PAGE, PAGE];
+    return this.reload();
+  }
+
+  private async read(side: "before" | "below", from: Item | undefined, count: number): Promise<Item[]> {
+    const found: Item[] = [];
+    let row = from?.message.row;
+    while (found.length < count) {
+      const limit = Math.min(REQUEST_MAX, count - found.length);
+      const { items } = await call("timeline", { with: this.who, [side]: row, limit });
+      // Pages list the newest first.
+      const ascending = items.reverse();
+      if (side === "before") found.unshift(...ascending);
+      else found.push(...ascending);
+      row = ascending.at(side === "before" ? 0 : -1)?.message.row;
+      if (items.length < limit) break;
+    }
+    return found;
+  }
+}

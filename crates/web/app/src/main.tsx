@@ -1,0 +1,59 @@
+// The entry point: it picks the screen, and keeps the page the size of what is visible.
+
+import { effect } from "@preact/signals";
+import { type JSX, render } from "preact";
+import { useErrorBoundary } from "preact/hooks";
+import { Chat } from "./chat/chat";
+import { formatNumber, loadLanguage, t } from "./i18n";
+import { route } from "./navigation";
+import { AddContact } from "./screens/add-contact";
+import { Backup, Passphrase } from "./screens/backup";
+import { ContactDetails, Verify } from "./screens/contact";
+import { Home } from "./screens/home";
+import { Relays, Settings } from "./screens/settings";
+import { Halted, Start, Unlock } from "./screens/start";
+import { Stranger } from "./screens/stranger";
+import { open, phase } from "./session";
+import { contactOf, contacts } from "./state";
+import { Overlays } from "./ui/overlays";
+
+const PLAIN_SCREENS = { home: Home, add: AddContact, settings: Settings, relays: Relays, backup: Backup, passphrase: Passphrase };
+
+function Current(): JSX.Element | null {
+  const [now, shown] = [phase.value, route.value];
+  const [failure] = useErrorBoundary((error) => reportError(error));
+  if (failure) return <Halted error={{ kind: "crashed", message: String(failure) }} />;
+  if (now === "opening") return <p class="splash" role="status">{t("people-opening")}</p>;
+  if (now === "new") return <Start />;
+  if (now === "locked") return <Unlock />;
+  if (now !== "running") return <Halted error={now} />;
+  if (!("who" in shown)) {
+    const Plain = PLAIN_SCREENS[shown.screen];
+    return <Plain />;
+  }
+  if (shown.screen === "stranger") return <Stranger key={shown.who} identity={shown.who} />;
+  const contact = contactOf(shown.who);
+  if (!contact) return <Home />;
+  if (shown.screen === "chat") return <Chat key={shown.who} contact={contact} around={shown.around} />;
+  return shown.screen === "verify" ? <Verify contact={contact} /> : <ContactDetails contact={contact} />;
+}
+
+/** iOS covers the page with its keyboard instead of resizing it. */
+function followKeyboard(): void {
+  if (!visualViewport || visualViewport.scale > 1.01) return;
+  Object.assign(document.body.style, { height: `${visualViewport.height}px`, top: `${visualViewport.offsetTop}px` });
+}
+
+async function main(): Promise<void> {
+  void open();
+  await loadLanguage();
+  document.body.replaceChildren();
+  render(<><Current /><Overlays /></>, document.body);
+  effect(() => {
+    const unread = contacts.value.reduce((sum, contact) => sum + contact.unread, 0);
+    document.title = unread > 0 ? t("title-unread", { count: formatNumber(unread) }) : "torTalk";
+  });
+}
+
+for (const event of ["resize", "scroll"]) visualViewport?.addEventListener(event, followKeyboard);
+void main();

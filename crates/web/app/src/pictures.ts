@@ -1,0 +1,55 @@
+// Prepares pictures for sending. Redrawing one removes its location and all other metadata.
+
+import { type Outgoing, toBase64 } from "./files";
+
+const SENT_SIDE_MAX = 2560;
+const PREVIEW_SIDE_MAX = 320;
+const PREVIEW_BYTES_MAX = 12 * 1024;
+
+/** True for a still picture. A canvas would keep only the first frame of a GIF. */
+export function isPicture(file: File): boolean {
+  return /^image\/(jpeg|png|webp|heic|heif|avif|bmp)$/.test(file.type);
+}
+
+export async function decode(file: Blob): Promise<HTMLImageElement> {
+  const image = Object.assign(new Image(), { src: URL.createObjectURL(file) });
+  try {
+    await image.decode();
+    return image;
+  } finally {
+    URL.revokeObjectURL(image.src);
+  }
+}
+
+/** Draws a picture no larger than `sideMax`, upright, on white unless it keeps its transparency. */
+export function draw(source: HTMLImageElement | HTMLVideoElement, sideMax: number, isOpaque = true): HTMLCanvasElement {
+  const [width, height] = source instanceof HTMLImageElement ? [source.naturalWidth, source.naturalHeight] : [source.videoWidth, source.videoHeight];
+  const scale = Math.min(1, sideMax / Math.max(width, height));
+  const scaled = (side: number): number => Math.max(1, Math.round(side * scale));
+  const canvas = Object.assign(document.createElement("canvas"), { width: scaled(width), height: scaled(height) });
+  const context = Object.assign(canvas.getContext("2d")!, { fillStyle: "#fff", imageSmoothingQuality: "high" });
+  if (isOpaque) context.fillRect(0, 0, canvas.width, canvas.height);
+  context.drawImage(source, 0, 0, canvas.width, canvas.height);
+  return canvas;
+}
+
+function encode(canvas: HTMLCanvasElement, type: string, quality: number): Promise<Blob> {
+  return new Promise((resolve, reject) => canvas.toBlob((blob) => (blob ? resolve(blob) : reject(new Error("too large"))), type, quality));
+}
+
+export async function preparePicture(file: File): Promise<Outgoing> {
+  const image = await decode(file);
+  // A screenshot stays sharp, and a drawing transparent.
+  const [type, ending] = file.type === "image/png" ? ["image/png", "png"] : ["image/jpeg", "jpg"];
+  const canvas = draw(image, SENT_SIDE_MAX, type === "image/jpeg");
+  const content = await encode(canvas, type, 0.82);
+  let preview: Blob;
+  let side = PREVIEW_SIDE_MAX;
+  do {
+    preview = await encode(draw(image, side), "image/jpeg", 0.6);
+    side *= 0.75;
+  } while (preview.size > PREVIEW_BYTES_MAX);
+  const media = { kind: "picture", media_type: type, width: canvas.width, height: canvas.height, preview: await toBase64(preview) };
+  // A camera's file name tells when the picture was taken.
+  return { content, name: `picture.${ending}`, media };
+}

@@ -1,0 +1,186 @@
+// The parts of the JSON protocol (docs/json.md) that the page uses, and the requests and events
+// that only its worker has.
+
+export interface Failure {
+  kind: string;
+  message: string;
+}
+
+export interface Contact {
+  identity: string;
+  name: string;
+  standing: string;
+  verified: boolean;
+  has_card: boolean;
+  relays: number;
+  linked: boolean;
+  unread: number;
+  missing: number;
+  identity_before?: string | null;
+}
+
+export interface Message {
+  row: number;
+  message_id: string;
+  direction: "in" | "out";
+  identity: string;
+  name: string;
+  text?: string | null;
+  sent_at: number;
+  stored_at: number;
+  state?: string | null;
+  read?: boolean | null;
+}
+
+export interface Attachment {
+  name: string;
+  size: number;
+  kind: string;
+  width?: number;
+  height?: number;
+  has_preview?: boolean;
+  state: string;
+  waiting_for?: string | null;
+  limit?: number | null;
+  done: number;
+  readable: boolean;
+  stored_bytes?: number;
+}
+
+export interface Item {
+  message: Message;
+  kind: string;
+  reply_to?: { message_id: string; text?: string | null; file_name?: string | null } | null;
+  edited?: boolean;
+  reactions?: { direction: "in" | "out"; emoji: string }[];
+  timer_s?: number | null;
+  changeable_until?: number | null;
+  action_state?: string | null;
+  file?: Attachment | null;
+}
+
+export interface Conversation {
+  identity: string;
+  last?: Item | null;
+  final_item?: Item | null;
+  pinned: boolean;
+  deleted: boolean;
+  timer_s: number;
+  actions: string;
+  web?: boolean;
+}
+
+export interface ContactRequest {
+  identity: string;
+  own_name: string;
+  text: string;
+}
+
+export interface Neighbour {
+  identity: string;
+  own_name?: string | null;
+  contact?: string | null;
+  wants_contact: boolean;
+}
+
+export interface Status {
+  version: string;
+  name: string;
+  identity: string;
+  visibility: string;
+  elsewhere?: string | null;
+  relays: { url: string; state: string; adopted?: boolean }[];
+}
+
+export interface Invite {
+  address: string;
+  relays?: string[];
+}
+
+export interface Media {
+  kind: string;
+  media_type: string;
+  width?: number;
+  height?: number;
+  preview?: string;
+}
+
+type Who = { who: string };
+type Target = { message_id: string };
+type Done = unknown;
+export type ProfileState = "Empty" | "Unprotected" | "Protected";
+
+/** The requests that the worker answers itself, each with its arguments and its result. */
+export interface WorkerRequests {
+  open: [{ takeOver: boolean }, ProfileState];
+  gateway: [{ url: string; secret: string }, Done];
+  create: [{ name: string }, Done];
+  unlock: [{ passphrase: string }, Done];
+  set_passphrase: [{ passphrase: string }, Done];
+  back_up: [{ passphrase: string }, Blob];
+  restore: [{ file: Blob; passphrase: string; withoutTor: boolean }, ProfileState];
+  erase: [object, Done];
+  wake: [object, Done];
+}
+
+export interface Requests extends WorkerRequests {
+  status: [object, Omit<Status, "relays"> & Partial<Status>];
+  address: [object, Invite];
+  contacts: [object, { contacts: Contact[] }];
+  conversations: [object, { conversations: Conversation[] }];
+  requests: [object, { requests: ContactRequest[] }];
+  nearby: [object, { people: Neighbour[] }];
+  problems: [object, { problems: { identity: string; kind: string }[] }];
+  add: [{ address: string; name?: string; text?: string }, { contact: Contact }];
+  accept: [Who, { contact: Contact }];
+  decline: [Who, Done];
+  block: [Who, Done];
+  unblock: [Who, Done];
+  remove: [Who, Done];
+  rename: [Who & { name: string }, Done];
+  verify: [Who & { yes: boolean }, Done];
+  safety_number: [Who, { number: string }];
+  set_timer: [Who & { seconds: number }, Done];
+  clear_conversation: [Who, Done];
+  timeline: [{ with?: string; before?: number; below?: number; limit: number; search?: string }, { items: Item[] }];
+  item: [Target, { item: Item }];
+  send: [{ to: string; text: string }, Target];
+  reply: [Target & { text: string }, Target];
+  edit: [Target & { text: string }, Done];
+  react: [Target & { emoji: string }, Done];
+  delete: [Target, Done];
+  delete_for_everyone: [Target, Done];
+  mark_read: [Target, Done];
+  stage_file: [{ stage?: number; data: string }, { stage: number }];
+  send_file: [{ to: string; stage: number; name: string; caption: string; reply_to?: string; media: Media }, Target];
+  read_file: [Target & { offset: number; preview: boolean }, { data: string }];
+  start_file: [Target, Done];
+  cancel_file: [Target, Done];
+  remove_file: [Target, Done];
+  set_name: [{ name: string }, Done];
+  visibility: [{ value: string }, Done];
+  settings: [object, { read_receipts: boolean }];
+  set: [{ key: string; value: boolean }, Done];
+  add_relay: [{ url: string; insecure: boolean }, Done];
+  remove_relay: [{ url: string }, Done];
+  keep: [{ key: string; text: string }, Done];
+  kept: [{ key: string }, { text?: string | null }];
+}
+
+export interface Answer {
+  id: number;
+  ok?: unknown;
+  error?: Failure;
+}
+
+export type StoreState = "works" | "fails" | "no_room_for_files";
+
+export type NodeEvent =
+  | { event: "gateway"; state: "up" | "down" | "refused" | "outdated" | "full"; host: string | null }
+  | { event: "store"; state: StoreState }
+  // The worker has stopped: another tab has taken over, the storage was erased, or the engine failed.
+  | { event: "halted"; error: Failure }
+  | { event: "received"; message: Message }
+  | { event: "contact_moved"; identity: string; before: string }
+  // Any other event only causes a refresh.
+  | { event: "" };

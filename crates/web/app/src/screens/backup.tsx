@@ -1,0 +1,74 @@
+// The two screens that ask for a new passphrase: for a backup, and for the stored profile.
+
+import { useSignal } from "@preact/signals";
+import type { JSX } from "preact";
+import { Refusal } from "../errors";
+import { save } from "../files";
+import { t } from "../i18n";
+import { back } from "../navigation";
+import { call } from "../node";
+import { hasPassphrase } from "../state";
+import { Field, Form, Screen } from "../ui/layout";
+import { act, showToast } from "../ui/overlays";
+import { dismissBackupReminder } from "./home";
+
+function PassphraseFields({ label }: { label: string }): JSX.Element {
+  return (
+    <>
+      <Field label={label} name="new" type="password" autocomplete="new-password" />
+      <Field label={t("settings-passphrase-again")} name="again" type="password" autocomplete="new-password" />
+    </>
+  );
+}
+
+function confirmed(text: (name: string) => string): string {
+  if (text("new") !== text("again")) throw new Refusal(t("settings-passphrase-differs"));
+  return text("new");
+}
+
+export function Backup(): JSX.Element {
+  const made = useSignal<File | undefined>(undefined);
+  const backUp = async (text: (name: string) => string): Promise<void> => {
+    const content = await call("back_up", { passphrase: confirmed(text) });
+    made.value = new File([content], `tortalk-${new Date().toISOString().slice(0, 10)}.tortalk`);
+    save(made.value, made.value.name);
+    dismissBackupReminder();
+  };
+  return (
+    <Screen title={t("backup-title")}>
+      <p>{t("backup-means")}</p>
+      <p class="soft">{t("web-backup-keep")}</p>
+      {made.value ? (
+        <>
+          <p role="status">{t("web-backup-made", { file: made.value.name })}</p>
+          {/* Safari may block a download that starts long after the tap. */}
+          <button type="button" class="button" onClick={() => save(made.value!, made.value!.name)}>{t("backup-now")}</button>
+        </>
+      ) : (
+        <Form submit={t("backup-now")} busy={t("backup-writing")} onSubmit={backUp}>
+          <PassphraseFields label={t("backup-passphrase")} />
+        </Form>
+      )}
+    </Screen>
+  );
+}
+
+async function setPassphrase(passphrase: string): Promise<void> {
+  await call("set_passphrase", { passphrase });
+  hasPassphrase.value = passphrase !== "";
+  showToast(t(passphrase ? "settings-passphrase-saved" : "settings-passphrase-removed"));
+  back();
+}
+
+export function Passphrase(): JSX.Element {
+  return (
+    <Screen title={t("settings-passphrase")}>
+      <p>{t(hasPassphrase.value ? "web-passphrase-set" : "web-passphrase-not-set")}</p>
+      <Form submit={t(hasPassphrase.value ? "settings-passphrase-change-now" : "settings-passphrase-set-now")} onSubmit={async (text) => setPassphrase(confirmed(text))}>
+        <PassphraseFields label={t("settings-passphrase-new")} />
+        <p class="soft">{t("settings-passphrase-lost")}</p>
+      </Form>
+      {hasPassphrase.value && <button type="button" class="button bad" onClick={() => act(() => setPassphrase(""))}>{t("settings-passphrase-remove")}</button>}
+    </Screen>
+  );
+}

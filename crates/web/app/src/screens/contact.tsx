@@ -1,0 +1,109 @@
+// A contact's details and options, and the comparison of safety numbers.
+
+import { useSignal } from "@preact/signals";
+import { Ban, Check, Circle, Eraser, Pencil, Shield, ShieldCheck, Timer, UserMinus } from "lucide";
+import type { JSX } from "preact";
+import { useEffect } from "preact/hooks";
+import { setDraft } from "../chat/drafts";
+import { whyNoActions } from "../chat/labels";
+import { formatDuration, t } from "../i18n";
+import { back, go } from "../navigation";
+import { call } from "../node";
+import type { Contact } from "../protocol";
+import { conversations, refresh } from "../state";
+import { Avatar } from "../ui/avatar";
+import { Field, Form, Option, Screen } from "../ui/layout";
+import { act, closeSheet, confirm, openSheet, showToast } from "../ui/overlays";
+import { checkName } from "./start";
+
+const TIMERS = [0, 30, 300, 3600, 8 * 3600, 86_400, 604_800, 4 * 604_800];
+
+function timerLabel(seconds: number): string {
+  return seconds > 0 ? formatDuration(seconds) : t("chat-timer-off");
+}
+
+function chooseTimer(contact: Contact, current: number): void {
+  const obstacle = whyNoActions(contact);
+  if (obstacle && current === 0) return showToast(obstacle);
+  openSheet(
+    t("chat-timer"),
+    <>
+      <p class="soft">{t("chat-timer-means")}</p>
+      {TIMERS.map((seconds) => (
+        <Option key={seconds} shape={seconds === current ? Check : Circle} label={timerLabel(seconds)} onClick={() => act(() => call("set_timer", { who: contact.identity, seconds }))} />
+      ))}
+    </>,
+  );
+}
+
+function rename({ identity: who, name }: Contact): void {
+  openSheet(
+    t("people-rename-title", { name }),
+    <Form submit={t("people-rename-go")} onSubmit={async (text) => call("rename", { who, name: checkName(text("name")) }).then(refresh).then(closeSheet)}>
+      <Field label={t("people-rename-field")} name="name" value={name} />
+      <p class="soft">{t("people-rename-text")}</p>
+    </Form>,
+  );
+}
+
+function block({ identity: who, name }: Contact): void {
+  const texts = ["people-block-in", "people-block-told", "people-block-kept"].map((id) => t(id, { name }));
+  confirm(t("people-block-title", { name }), texts, { [t("people-block-go", { name })]: () => call("block", { who }) });
+}
+
+export function ContactDetails({ contact }: { contact: Contact }): JSX.Element {
+  const { identity: who, name, verified } = contact;
+  const conversation = conversations.value.get(who);
+  const timer = conversation?.timer_s ?? 0;
+  const clear = (): void =>
+    confirm(t("chat-clear-title", { name }), [t("web-delete"), t("chat-clear-kept", { name })], { [t("chat-clear-go")]: () => call("clear_conversation", { who }) });
+  const remove = (): void =>
+    confirm(t("people-remove-title", { name }), ["people-remove-talk", "people-remove-waiting", "people-remove-kept"].map((id) => t(id, { name })), {
+      [t("people-remove-go", { name })]: async () => {
+        await call("remove", { who });
+        setDraft(who, "");
+        history.go(-2);
+      },
+    });
+  return (
+    <Screen title={t("contact-title")}>
+      <Avatar identity={who} name={name} size="large" isOnline={contact.linked} />
+      <h2 class="center"><bdi>{name}</bdi></h2>
+      <p class="soft center">{t("people-digits", { digits: who.slice(0, 8) })}</p>
+      {conversation?.web && <p class="card soft">{t("contact-web")}. {t("contact-web-means")}</p>}
+      <div>
+        <Option shape={verified ? ShieldCheck : Shield} label={t("contact-safety-number")} detail={t(verified ? "contact-verified" : "contact-unverified")} onClick={() => go({ screen: "verify", who })} />
+        <Option shape={Timer} label={t("chat-timer")} detail={timerLabel(timer)} onClick={() => chooseTimer(contact, timer)} />
+        <Option shape={Pencil} label={t("talk-rename")} onClick={() => rename(contact)} />
+        <Option shape={Eraser} label={t("chat-clear-menu")} onClick={clear} />
+        {contact.standing === "accepted" ? (
+          <Option shape={Ban} label={t("side-block")} isDanger onClick={() => block(contact)} />
+        ) : (
+          <Option shape={Ban} label={t("talk-unblock")} onClick={() => act(() => call("unblock", { who }))} />
+        )}
+        <Option shape={UserMinus} label={t("talk-remove")} isDanger onClick={remove} />
+      </div>
+    </Screen>
+  );
+}
+
+export function Verify({ contact }: { contact: Contact }): JSX.Element {
+  const { identity: who, name } = contact;
+  const number = useSignal("");
+  useEffect(() => void act(async () => (number.value = (await call("safety_number", { who })).number)), [who, number]);
+  const differ = async (): Promise<void> => {
+    await act(() => call("verify", { who, yes: false }));
+    const texts = ["people-differ-text", "people-differ-then", "people-differ-do"].map((id) => t(id, { name }));
+    confirm(t("people-differ-title"), texts, { [t("people-differ-block")]: () => call("block", { who }) });
+  };
+  return (
+    <Screen title={t("contact-safety-number")}>
+      <h2>{t("people-verify-title", { name })}</h2>
+      <p class="soft">{t("people-verify-text")}</p>
+      <p class="digits" dir="ltr">{number.value.split(/\s+/).map((group, at) => <span key={at}>{group} </span>)}</p>
+      {contact.verified && <p class="good">{t("people-verify-done")}</p>}
+      <button type="button" class="button primary" disabled={!number.value} onClick={() => act(() => call("verify", { who, yes: true }).then(back))}>{t("people-verify-same")}</button>
+      <button type="button" class="button" disabled={!number.value} onClick={differ}>{t("people-verify-differ")}</button>
+    </Screen>
+  );
+}

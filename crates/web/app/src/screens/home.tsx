@@ -1,0 +1,191 @@
+// The list of requests, chats and people nearby, and the search.
+
+import { signal, useSignal } from "@preact/signals";
+import { BadgeCheck, Search, UserPlus } from "lucide";
+import type { ComponentChildren, JSX } from "preact";
+import { useEffect } from "preact/hooks";
+import { drafts } from "../chat/drafts";
+import { StateIcon, summary } from "../chat/labels";
+import { formatNumber, formatRecent, t } from "../i18n";
+import { go } from "../navigation";
+import { call } from "../node";
+import { preference, setPreference } from "../preferences";
+import type { Contact, Item } from "../protocol";
+import { contactOf, contacts, conversations, gateway, host, nearby, requests, status } from "../state";
+import { Avatar } from "../ui/avatar";
+import { ConnectionWarning } from "../ui/connection";
+import { Icon, IconButton } from "../ui/icon";
+import { Title } from "../ui/layout";
+import { act } from "../ui/overlays";
+
+const SEARCH_DELAY_MS = 150;
+const RESULTS_MAX = 100;
+
+/** It outlives the screen, so that going back from a result shows the others. */
+const query = signal("");
+const isReminded = signal(preference("backup_reminder") !== null);
+
+export function dismissBackupReminder(): void {
+  setPreference("backup_reminder", "");
+  isReminded.value = true;
+}
+
+export function Home(): JSX.Element {
+  const { identity, name } = status.value!;
+  const words = query.value.trim();
+  return (
+    <main class="screen home">
+      <Title class="unseen">torTalk</Title>
+      <header class="bar">
+        <button type="button" class="round" aria-label={t("settings")} onClick={() => go({ screen: "settings" })}>
+          <Avatar identity={identity} name={name} size="small" />
+        </button>
+        <label class="search">
+          <Icon shape={Search} />
+          <input type="search" dir={query.value ? "auto" : undefined} aria-label={t("search")} placeholder={t("search")} value={query.value} onInput={(event) => (query.value = event.currentTarget.value)} />
+        </label>
+        <IconButton shape={UserPlus} label={t("side-add")} onClick={() => go({ screen: "add" })} />
+      </header>
+      <ConnectionWarning />
+      <div class="scroll">{words ? <Results words={words} /> : <Lists />}</div>
+    </main>
+  );
+}
+
+function lastOf(contact: Contact): Item | undefined {
+  const conversation = conversations.value.get(contact.identity);
+  return conversation?.final_item ?? conversation?.last ?? undefined;
+}
+
+function Lists(): JSX.Element {
+  const time = (contact: Contact): number => conversations.value.get(contact.identity)?.last?.message.stored_at ?? 0;
+  const chats = contacts.value.filter((contact) => contact.standing === "accepted" || lastOf(contact));
+  chats.sort((one, two) => time(two) - time(one));
+  const isListed = (identity: string): boolean => !!contactOf(identity) || requests.value.some((request) => request.identity === identity);
+  const strangers = nearby.value.filter(({ identity }) => !isListed(identity));
+  const owner = strangers.find(({ identity }) => identity === host.value);
+  return (
+    <>
+      {owner && (
+        <section class="card stack">
+          <h2>{t("web-host-title", { name: owner.own_name || t("side-somebody") })}</h2>
+          <p class="soft">{t("web-host-text")} {t("people-add-learn")}</p>
+          <button type="button" class="button primary" onClick={() => act(() => call("add", { address: owner.identity }))}>{t("side-add")}</button>
+        </section>
+      )}
+      <ul>
+        {requests.value.map(({ identity, own_name }) => (
+          <Row key={identity} identity={identity} name={own_name} onClick={() => go({ screen: "stranger", who: identity })}>
+            <span class="accent">{t("side-says-hello")}</span>
+          </Row>
+        ))}
+        {chats.map((contact) => <ChatRow key={contact.identity} contact={contact} />)}
+      </ul>
+      {chats.length === 0 && !owner && <p class="empty">{t("talk-empty")}</p>}
+      {gateway.value === "up" && <h2 class="section">{t("side-nearby")}</h2>}
+      <ul>
+        {strangers.filter((stranger) => stranger !== owner).map(({ identity, own_name }) => (
+          <Row key={identity} identity={identity} name={own_name ?? ""} isOnline onClick={() => go({ screen: "stranger", who: identity })}>
+            <span class="accent">{t("side-say-hello")}</span>
+          </Row>
+        ))}
+      </ul>
+      {gateway.value === "up" && strangers.every((stranger) => stranger === owner) && <p class="hint">{t(NOBODY[status.value!.visibility] ?? "side-nobody-near")}</p>}
+      {chats.length > 0 && !isReminded.value && (
+        <section class="card stack">
+          <p class="soft">{t(gateway.value === "none" ? "web-limit-storage" : "web-limit-address")}</p>
+          <div class="pair">
+            <button type="button" class="button" onClick={dismissBackupReminder}>{t("close")}</button>
+            <button type="button" class="button" onClick={() => go({ screen: "backup" })}>{t("backup-begin")}</button>
+          </div>
+        </section>
+      )}
+    </>
+  );
+}
+
+const NOBODY: Record<string, string> = { contacts: "side-contacts-only", nobody: "side-hidden" };
+
+interface RowProps {
+  identity: string;
+  name: string;
+  isOnline?: boolean;
+  isVerified?: boolean;
+  at?: number;
+  end?: ComponentChildren;
+  children: ComponentChildren;
+  onClick: () => void;
+}
+
+function Row({ identity, name, isOnline, isVerified, at, end, children, onClick }: RowProps): JSX.Element {
+  return (
+    <li>
+      <button type="button" class="row" onClick={onClick}>
+        <Avatar identity={identity} name={name} isOnline={isOnline} />
+        <span class="lines">
+          <span class="line">
+            <bdi class="name">{name || t("side-somebody")}</bdi>
+            {isVerified && <Icon shape={BadgeCheck} class="good" label={t("side-verified")} />}
+            {isOnline && <span class="unseen">{t("side-here")}</span>}
+            {at !== undefined && <small class="end">{formatRecent(at)}</small>}
+          </span>
+          <span class="line soft">
+            <span class="cut">{children}</span>
+            <span class="end">{end}</span>
+          </span>
+        </span>
+      </button>
+    </li>
+  );
+}
+
+function ChatRow({ contact }: { contact: Contact }): JSX.Element {
+  const { identity, name, unread } = contact;
+  const [last, draft] = [lastOf(contact), drafts.value[identity]];
+  const isPending = conversations.value.get(identity)?.actions === "not_accepted";
+  const badge = (
+    <span class="badge" role="img" aria-label={t("side-unread", { count: unread })}>{formatNumber(unread)}</span>
+  );
+  return (
+    <Row identity={identity} name={name} isOnline={contact.linked} isVerified={contact.verified} at={last?.message.stored_at} end={unread > 0 ? badge : last && <StateIcon item={last} />} onClick={() => go({ screen: "chat", who: identity })}>
+      {draft && unread === 0 && <span class="accent">{t("side-draft")} </span>}
+      <bdi>{contact.standing !== "accepted" ? t("people-request-blocked") : draft && unread === 0 ? draft : isPending ? t("side-not-accepted") : last ? summary(last) : t("side-nothing-yet")}</bdi>
+    </Row>
+  );
+}
+
+function Results({ words }: { words: string }): JSX.Element {
+  const found = useSignal<Item[] | undefined>(undefined);
+  useEffect(() => {
+    let isCurrent = true;
+    const search = (): Promise<boolean> => act(async () => {
+      const { items } = await call("timeline", { search: words, limit: RESULTS_MAX });
+      if (isCurrent) found.value = items.filter(({ message }) => contactOf(message.identity));
+    });
+    const timer = setTimeout(search, SEARCH_DELAY_MS);
+    found.value = undefined;
+    return () => {
+      isCurrent = false;
+      clearTimeout(timer);
+    };
+  }, [words, found]);
+  const people = contacts.value.filter(({ name }) => name.toLocaleLowerCase().includes(words.toLocaleLowerCase()));
+  return (
+    <>
+      {people.length > 0 && <h2 class="section">{t("side-people")}</h2>}
+      <ul>{people.map((contact) => <ChatRow key={contact.identity} contact={contact} />)}</ul>
+      <h2 class="section">{t("side-messages")}</h2>
+      <ul>
+        {found.value?.map((item) => {
+          const { identity, name, message_id, stored_at } = item.message;
+          return (
+            <Row key={message_id} identity={identity} name={name} at={stored_at} onClick={() => go({ screen: "chat", who: identity, around: message_id })}>
+              <bdi>{summary(item)}</bdi>
+            </Row>
+          );
+        })}
+      </ul>
+      <p class="hint" role="status">{!found.value ? t("side-searching") : found.value.length === 0 && t("side-nothing-found")}</p>
+    </>
+  );
+}

@@ -1,0 +1,137 @@
+// The settings, and the list of relays.
+
+import { useSignal } from "@preact/signals";
+import { Archive, Cloud, KeyRound, Lock, Pencil, Trash2, X } from "lucide";
+import type { JSX } from "preact";
+import { useEffect } from "preact/hooks";
+import { Refusal } from "../errors";
+import { LANGUAGES, loadLanguage, t } from "../i18n";
+import { go } from "../navigation";
+import { call } from "../node";
+import { preference, setPreference } from "../preferences";
+import { contacts, gateway, hasPassphrase, refresh, status } from "../state";
+import { Avatar } from "../ui/avatar";
+import { IconButton } from "../ui/icon";
+import { Field, Form, Option, Screen } from "../ui/layout";
+import { act, closeSheet, confirm, openSheet } from "../ui/overlays";
+import { Limits, checkName, confirmErase } from "./start";
+
+const RELAYS_MAX = 4;
+const RELAY_STATES: Record<string, string> = {
+  connecting: "settings-relay-connecting",
+  up: "settings-relay-up",
+  other_key: "settings-relay-other-key",
+  not_a_relay: "settings-relay-no-relay",
+  no_tor: "settings-relay-no-tor",
+  full: "settings-relay-full",
+};
+
+function Choice({ label, value, options, onChange }: { label: string; value: string; options: Record<string, string>; onChange: (value: string) => Promise<unknown> }): JSX.Element {
+  return (
+    <label class="field">
+      {label}
+      <select value={value} onChange={({ currentTarget: { value: chosen } }) => act(() => onChange(chosen))}>
+        {Object.entries(options).map(([key, text]) => <option key={key} value={key}>{text}</option>)}
+      </select>
+    </label>
+  );
+}
+
+export function Settings(): JSX.Element {
+  const { identity, name, visibility, version, relays } = status.value!;
+  const receipts = useSignal(false);
+  useEffect(() => void call("settings").then((settings) => (receipts.value = settings.read_receipts), () => {}), [receipts]);
+  const setReceipts = (value: boolean): Promise<boolean> => act(() => call("set", { key: "messages.read_receipts", value }).then(() => (receipts.value = value)));
+  const rename = (): void =>
+    openSheet(
+      t("settings-name"),
+      <Form submit={t("settings-save")} onSubmit={async (text) => call("set_name", { name: checkName(text("name")) }).then(refresh).then(closeSheet)}>
+        <Field label={t("settings-name")} name="name" value={name} />
+        <p class="soft">{t("settings-name-means")}</p>
+      </Form>,
+    );
+  const visibilities = { everyone: t("settings-visible-everyone"), contacts: t("settings-visible-contacts"), nobody: t("settings-visible-nobody") };
+  const blocked = contacts.value.filter(({ standing }) => standing === "blocked");
+  return (
+    <Screen title={t("settings")}>
+      <Avatar identity={identity} name={name} size="large" />
+      <div>
+        <Option shape={Pencil} label={t("settings-name")} detail={name} onClick={rename} />
+        <Option shape={Archive} label={t("backup-title")} detail={t("backup-means")} onClick={() => go({ screen: "backup" })} />
+        <Option shape={KeyRound} label={t("settings-passphrase")} detail={t(hasPassphrase.value ? "web-passphrase-set" : "web-passphrase-not-set")} onClick={() => go({ screen: "passphrase" })} />
+        {hasPassphrase.value && <Option shape={Lock} label={t("settings-lock-now")} detail={t("settings-lock-means")} onClick={() => location.reload()} />}
+        <Option shape={Cloud} label={t("settings-relays")} detail={relays.length > 0 ? t("settings-relays-means", { count: relays.filter(({ state }) => state === "up").length }) : t("settings-relays-none")} onClick={() => go({ screen: "relays" })} />
+      </div>
+      {gateway.value !== "none" && <Choice label={t("settings-visible")} value={visibility} options={visibilities} onChange={(value) => call("visibility", { value })} />}
+      <Choice label={t("settings-language")} value={preference("language") ?? ""} options={{ "": t("settings-language-system"), ...LANGUAGES }} onChange={(code) => (setPreference("language", code || null), loadLanguage(code || null))} />
+      <label class="switch">
+        <span>
+          {t("settings-read")}
+          <small>{t(receipts.value ? "settings-read-on" : "settings-read-off")}</small>
+        </span>
+        <input type="checkbox" checked={receipts.value} onChange={(event) => setReceipts(event.currentTarget.checked)} />
+      </label>
+      {blocked.length > 0 && <h2>{t("settings-blocked")}</h2>}
+      {blocked.map((contact) => (
+        <div key={contact.identity} class="switch">
+          <bdi>{contact.name || contact.identity.slice(0, 8)}</bdi>
+          <button type="button" class="link" onClick={() => act(() => call("unblock", { who: contact.identity }))}>{t("settings-unblock")}</button>
+        </div>
+      ))}
+      <Limits />
+      <Option shape={Trash2} label={t("settings-erase")} isDanger onClick={confirmErase} />
+      <p class="soft center">{t("settings-version", { version })} · <a href="licences.txt" target="_blank">{t("settings-credits")}</a></p>
+    </Screen>
+  );
+}
+
+/** Accepts a host name, or an address that was copied from the browser. */
+function relayUrl(typed: string): string {
+  const text = typed.trim();
+  let url: URL;
+  try {
+    url = new URL(text.includes("://") ? text : `https://${text}`);
+  } catch {
+    throw new Refusal(t("settings-relay-wrong"));
+  }
+  if (url.hostname.endsWith(".onion")) throw new Refusal(t("settings-relay-no-tor"));
+  const isLoopback = ["localhost", "127.0.0.1", "[::1]"].includes(url.hostname);
+  if (url.protocol !== "https:" && !(isLoopback && url.protocol === "http:")) throw new Refusal(t("settings-relay-wrong"));
+  return url.origin;
+}
+
+export function Relays(): JSX.Element {
+  const { relays } = status.value!;
+  const own = relays.filter(({ adopted }) => !adopted);
+  const remove = (url: string): void => confirm(t("settings-relay-remove", { url }), [t("settings-relay-remove-means")], { [t("settings-relay-remove-now")]: () => call("remove_relay", { url }) });
+  const add = async (typed: string): Promise<void> => {
+    const url = relayUrl(typed);
+    if (own.some((relay) => relay.url === url || relay.url === `${url}:443`)) throw new Refusal(t("settings-relay-twice"));
+    await call("add_relay", { url, insecure: false });
+    await refresh();
+  };
+  return (
+    <Screen title={t("settings-relays")}>
+      {relays.length === 0 && <p class="soft">{t("settings-relays-none")}</p>}
+      {relays.map(({ url, state, adopted }) => {
+        const how = t(RELAY_STATES[state] ?? "settings-relay-unreachable");
+        return (
+          <div key={url} class="switch">
+            <span>
+              <bdi>{url}</bdi>
+              <small class={state === "up" ? "good" : ""}>{adopted ? t("settings-relay-adopted", { how }) : how}</small>
+            </span>
+            {!adopted && <IconButton shape={X} label={t("settings-relay-remove", { url })} onClick={() => remove(url)} />}
+          </div>
+        );
+      })}
+      {own.length >= RELAYS_MAX ? (
+        <p class="soft">{t("settings-relays-most")}</p>
+      ) : (
+        <Form key={own.length} submit={t("settings-relay-add")} onSubmit={(text) => add(text("url"))}>
+          <Field label={t("settings-relay-address")} name="url" type="url" />
+        </Form>
+      )}
+    </Screen>
+  );
+}

@@ -1,0 +1,110 @@
+// The screens before the profile runs.
+
+import { useSignal } from "@preact/signals";
+import type { JSX } from "preact";
+import { Refusal } from "../errors";
+import { t } from "../i18n";
+import { RequestError } from "../node";
+import type { Failure } from "../protocol";
+import { create, erase, restore, takeOver, unlock } from "../session";
+import { gateway } from "../state";
+import { Field, Form, Title, Warning, chooseFiles } from "../ui/layout";
+import { confirm, showToast } from "../ui/overlays";
+
+const NAME_BYTES_MAX = 64;
+
+/** Returns the name without surrounding space, or refuses it with the reason. */
+export function checkName(typed: string): string {
+  const name = typed.trim();
+  if (!name) throw new Refusal(t("people-start-empty"));
+  if (new Blob([name]).size > NAME_BYTES_MAX) throw new Refusal(t("people-name-long"));
+  return name;
+}
+
+export function Limits(): JSX.Element {
+  return (
+    <section class="limits">
+      <h2>{t("web-limits")}</h2>
+      <ul>
+        <li>{t("web-limit-page")}</li>
+        <li>{t("web-limit-closed")}</li>
+        <li>{t("web-limit-storage")}</li>
+        {gateway.value !== "none" && <li>{t("web-limit-address")}</li>}
+      </ul>
+    </section>
+  );
+}
+
+export function confirmErase(): void {
+  confirm(t("settings-erase-title"), [t("web-erase"), t("settings-erase-contacts")], { [t("settings-erase")]: erase });
+}
+
+export function Start(): JSX.Element {
+  const backup = useSignal<File | undefined>(undefined);
+  if (backup.value) return <Restore file={backup.value} onCancel={() => (backup.value = undefined)} />;
+  return (
+    <main class="screen scroll stack padded">
+      <img class="logo" src="icon.png" alt="torTalk" />
+      <Title class="large">{t("people-start-title")}</Title>
+      <Form submit={t("people-start-go")} busy={t("people-start-busy")} onSubmit={async (text) => create(checkName(text("name")))}>
+        <Field label={t("people-start-name")} name="name" autocomplete="nickname" />
+      </Form>
+      <Limits />
+      <button type="button" class="button" onClick={() => chooseFiles({}, ([file]) => (backup.value = file))}>{t("backup-restore")}</button>
+    </main>
+  );
+}
+
+function Restore({ file, onCancel }: { file: File; onCancel: () => void }): JSX.Element {
+  const hasSafety = useSignal(false);
+  const run = async (passphrase: string): Promise<void> => {
+    try {
+      await restore(file, passphrase, hasSafety.value);
+      showToast(t("backup-restored"));
+    } catch (error) {
+      if (!(error instanceof RequestError && error.kind === "needs_tor")) throw error;
+      hasSafety.value = true;
+    }
+  };
+  return (
+    <main class="screen scroll stack padded">
+      <Title class="large">{t("backup-restore")}</Title>
+      <p><bdi>{file.name}</bdi></p>
+      <p class="soft">{t("web-restore")}</p>
+      <Form submit={t(hasSafety.value ? "backup-restore-anyway" : "backup-restore-now")} busy={t("backup-restoring")} onSubmit={(text) => run(text("passphrase"))}>
+        <Field label={t("backup-passphrase")} name="passphrase" type="password" />
+        {hasSafety.value && <Warning>{t("web-restore-safety")}</Warning>}
+      </Form>
+      <button type="button" class="button" onClick={onCancel}>{t("cancel")}</button>
+    </main>
+  );
+}
+
+export function Unlock(): JSX.Element {
+  return (
+    <main class="screen scroll stack padded">
+      <img class="logo" src="icon.png" alt="torTalk" />
+      <Title class="large">{t("people-lock-title")}</Title>
+      <Form submit={t("people-lock-go")} busy={t("people-lock-busy")} onSubmit={(text) => unlock(text("passphrase"))}>
+        <Field label={t("people-lock-field")} name="passphrase" type="password" autocomplete="current-password" />
+      </Form>
+      <button type="button" class="link bad" onClick={confirmErase}>{t("settings-erase")}</button>
+    </main>
+  );
+}
+
+export function Halted({ error }: { error: Failure }): JSX.Element {
+  const isElsewhere = error.kind === "elsewhere";
+  return (
+    <main class="screen scroll stack padded">
+      <img class="logo" src="icon.png" alt="torTalk" />
+      <Title class="large">{t(isElsewhere ? "web-elsewhere" : "people-broken-title")}</Title>
+      {error.kind === "store_failed" && <p>{t("web-no-storage")}</p>}
+      {error.message && <p class="soft" dir="ltr">{error.message}</p>}
+      <button type="button" class="button primary" onClick={isElsewhere ? takeOver : () => location.reload()}>
+        {t(isElsewhere ? "web-use-here" : "people-broken-again")}
+      </button>
+      {error.kind === "damaged" && <button type="button" class="link bad" onClick={confirmErase}>{t("settings-erase")}</button>}
+    </main>
+  );
+}

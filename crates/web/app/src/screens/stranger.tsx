@@ -1,0 +1,67 @@
+// Somebody who is not a contact: their request, or their presence nearby.
+
+import type { JSX } from "preact";
+import { t } from "../i18n";
+import { back, replace } from "../navigation";
+import { call } from "../node";
+import type { Contact } from "../protocol";
+import { contacts, nearby, problems, refresh, requests } from "../state";
+import { Avatar } from "../ui/avatar";
+import { Field, Form, Screen, Warning } from "../ui/layout";
+import { act } from "../ui/overlays";
+
+/** Opens the chat with a contact who has just been added. */
+export async function openNew(adding: Promise<{ contact: Contact }>): Promise<void> {
+  const { contact } = await adding;
+  await refresh();
+  replace({ screen: "chat", who: contact.identity });
+}
+
+function fold(name: string): string {
+  return name.normalize("NFKC").replace(/\p{Default_Ignorable_Code_Point}|\s/gu, "").toLowerCase();
+}
+
+function Namesake({ identity, name }: { identity: string; name: string }): JSX.Element | null {
+  const other = contacts.value.find((contact) => contact.identity !== identity && fold(contact.name) === fold(name));
+  if (!other) return null;
+  const isStolen = ["key_revoked", "key_disowned"].includes(problems.value.get(other.identity) ?? "");
+  return (
+    <Warning>
+      <strong>{t(isStolen ? "people-namesake-revoked" : "people-namesake", { name: other.name })}</strong>
+      <p>{t(isStolen ? "people-namesake-revoked-text" : "people-namesake-text", { name: other.name })}</p>
+    </Warning>
+  );
+}
+
+export function Stranger({ identity }: { identity: string }): JSX.Element {
+  const request = requests.value.find((other) => other.identity === identity);
+  const neighbour = nearby.value.find((other) => other.identity === identity);
+  const name = request?.own_name ?? neighbour?.own_name ?? "";
+  const leave = (verb: "decline" | "block") => (): Promise<boolean> => act(() => call(verb, { who: identity }).then(back));
+  if (!request && !neighbour) return <Screen title={t("people-request-head")}><p>{t("people-request-gone")}</p></Screen>;
+  const [named, nameless] = request ? ["people-request-title", "people-request-title-nameless"] : ["people-hello-title", "people-hello-title-nameless"];
+  return (
+    <Screen title={t(request ? "people-request-head" : "side-nearby")}>
+      <Avatar identity={identity} name={name} size="large" />
+      <h2 class="center">{t(name ? named : nameless, { name })}</h2>
+      <p class="soft center">{t("people-digits", { digits: identity.slice(0, 8) })}</p>
+      <Namesake identity={identity} name={name} />
+      {request ? (
+        <>
+          {request.text && <p class="card text" dir="auto">{request.text}</p>}
+          <p class="soft">{t("people-request-learn")}</p>
+          <Form submit={t("people-request-accept")} onSubmit={() => openNew(call("accept", { who: identity }))} />
+          <div class="pair">
+            <button type="button" class="button" onClick={leave("decline")}>{t("people-request-ignore")}</button>
+            <button type="button" class="button bad" onClick={leave("block")}>{t("people-request-block")}</button>
+          </div>
+        </>
+      ) : (
+        <Form submit={t("side-say-hello")} onSubmit={(text) => openNew(call("add", { address: identity, text: text("text").trim() }))}>
+          <Field label={t("people-add-words-hint")} name="text" isOptional />
+          <p class="soft">{t("people-hello-learn")}</p>
+        </Form>
+      )}
+    </Screen>
+  );
+}

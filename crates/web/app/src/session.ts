@@ -1,0 +1,99 @@
+// Opens, creates and unlocks the profile, and tells the worker about its surroundings.
+
+import { signal } from "@preact/signals";
+import { loadDrafts } from "./chat/drafts";
+import { RequestError, call, onEvent } from "./node";
+import { preference, setPreference } from "./preferences";
+import type { Failure, ProfileState } from "./protocol";
+import { gateway, hasPassphrase, refresh } from "./state";
+
+/** The status with which a gateway or a relay answers a plain request for its WebSocket. */
+const UPGRADE_REQUIRED = 426;
+
+export const phase = signal<"opening" | "new" | "locked" | "running" | Failure>("opening");
+
+function halt(error: Failure): void {
+  // The stored profile is not the one in memory any more.
+  if (error.kind === "erased" || error.kind === "outdated") location.reload();
+  else phase.value = error;
+}
+
+export async function open(): Promise<void> {
+  // The tab that takes over starts with a new worker, and so with a reload.
+  const takeOver = sessionStorage.getItem("tortalk.take_over") !== null;
+  sessionStorage.removeItem("tortalk.take_over");
+  try {
+    const state = await call("open", { takeOver });
+    joinGateway();
+    if (state === "Unprotected") await unlock("");
+    else phase.value = state === "Empty" ? "new" : "locked";
+  } catch (error) {
+    halt(error instanceof RequestError ? error : { kind: "crashed", message: String(error) });
+  }
+}
+
+export function takeOver(): void {
+  sessionStorage.setItem("tortalk.take_over", "");
+  location.reload();
+}
+
+export async function create(name: string): Promise<void> {
+  await call("create", { name });
+  await start("Unprotected");
+  void adoptServingRelay();
+}
+
+export async function unlock(passphrase: string): Promise<void> {
+  await call("unlock", { passphrase });
+  await start(passphrase ? "Protected" : "Unprotected");
+}
+
+export async function restore(file: Blob, passphrase: string, withoutTor: boolean): Promise<void> {
+  await start(await call("restore", { file, passphrase, withoutTor }));
+}
+
+export async function erase(): Promise<void> {
+  await call("erase");
+  for (const key of ["language", "gateway", "backup_reminder"] as const) setPreference(key, null);
+  history.replaceState(null, "");
+  location.reload();
+}
+
+async function start(state: ProfileState): Promise<void> {
+  hasPassphrase.value = state === "Protected";
+  await Promise.all([refresh(), loadDrafts().catch(() => {})]);
+  phase.value = "running";
+  // Both exist only on https.
+  void navigator.storage?.persist?.();
+  if (location.protocol === "https:") navigator.serviceWorker?.register("service-worker.js").catch(() => {});
+}
+
+/** A gateway's QR code has its secret after the `#`, which a browser never sends. */
+function joinGateway(): void {
+  if (location.protocol !== "http:") return;
+  const secret = location.hash.slice(1) || preference("gateway");
+  if (!secret) return;
+  setPreference("gateway", secret);
+  gateway.value = "connecting";
+  call("gateway", { url: `ws://${location.host}/v1/socket`, secret }).catch(() => {});
+}
+
+/** A new profile uses the relay that has served the page, if it is one. */
+async function adoptServingRelay(): Promise<void> {
+  if (gateway.value !== "none") return;
+  const response = await fetch("/v1/socket").catch(() => undefined);
+  if (response?.status !== UPGRADE_REQUIRED) return;
+  // A gateway that was opened without its secret is no relay, and both answer alike on http.
+  if (!isSecureContext) return void (gateway.value = "refused");
+  await call("add_relay", { url: location.origin, insecure: false }).catch(() => {});
+  await refresh();
+}
+
+function wake(): void {
+  if (phase.value === "running" && !document.hidden) call("wake").catch(() => {});
+}
+
+onEvent((event) => event.event === "halted" && halt(event.error));
+addEventListener("hashchange", joinGateway);
+addEventListener("online", wake);
+document.addEventListener("visibilitychange", wake);

@@ -1,0 +1,122 @@
+// The parts that screens are made of.
+
+import { useSignal } from "@preact/signals";
+import { ArrowLeft, type IconNode, TriangleAlert } from "lucide";
+import type { ComponentChildren, JSX } from "preact";
+import { useEffect, useRef } from "preact/hooks";
+import { describe } from "../errors";
+import { t } from "../i18n";
+import { back } from "../navigation";
+import { Icon, IconButton } from "./icon";
+
+export function BackButton(): JSX.Element {
+  return <IconButton shape={ArrowLeft} class="mirrored" label={t("back")} onClick={back} />;
+}
+
+/** A screen's heading. It takes the focus, so that a screen reader announces the screen. */
+export function Title({ children, class: name }: { children: ComponentChildren; class?: string }): JSX.Element {
+  const heading = useRef<HTMLHeadingElement>(null);
+  useEffect(() => heading.current?.focus({ preventScroll: true }), []);
+  return <h1 ref={heading} class={name} tabIndex={-1}>{children}</h1>;
+}
+
+export function Screen({ title, children }: { title: string; children: ComponentChildren }): JSX.Element {
+  return (
+    <main class="screen">
+      <header class="bar">
+        <BackButton />
+        <Title>{title}</Title>
+      </header>
+      <div class="scroll stack padded">{children}</div>
+    </main>
+  );
+}
+
+export function Warning({ children }: { children: ComponentChildren }): JSX.Element {
+  return (
+    <div class="warning" role="alert">
+      <Icon shape={TriangleAlert} />
+      <div>{children}</div>
+    </div>
+  );
+}
+
+interface OptionProps {
+  shape: IconNode;
+  label: string;
+  detail?: string;
+  isDanger?: boolean;
+  onClick: () => void;
+}
+
+/** A line of a menu. */
+export function Option({ shape, label, detail, isDanger, onClick }: OptionProps): JSX.Element {
+  return (
+    <button type="button" class={`option ${isDanger ? "bad" : ""}`} onClick={onClick}>
+      <Icon shape={shape} />
+      <span>
+        {label}
+        {detail && <small>{detail}</small>}
+      </span>
+    </button>
+  );
+}
+
+interface FieldProps {
+  label: string;
+  name: string;
+  type?: "text" | "password" | "url";
+  value?: string;
+  autocomplete?: string;
+  isOptional?: boolean;
+}
+
+export function Field({ label, name, type = "text", value, autocomplete = "off", isOptional }: FieldProps): JSX.Element {
+  const common = { name, autocomplete, defaultValue: value, required: !isOptional, dir: "auto" } as const;
+  return (
+    <label class="field">
+      {label}
+      {type === "password" ? <input type="password" {...common} /> : <input type="text" inputMode={type} autocapitalize={type === "url" ? "none" : undefined} {...common} />}
+    </label>
+  );
+}
+
+interface FormProps {
+  submit: string;
+  /** The label while `onSubmit` runs. */
+  busy?: string;
+  onSubmit: (text: (name: string) => string) => Promise<unknown>;
+  children?: ComponentChildren;
+}
+
+/** A form that keeps its input and shows the reason if `onSubmit` fails. */
+export function Form({ submit, busy = submit, onSubmit, children }: FormProps): JSX.Element {
+  const [isBusy, problem] = [useSignal(false), useSignal("")];
+  const run = async (form: HTMLFormElement): Promise<void> => {
+    if (isBusy.value) return;
+    [isBusy.value, problem.value] = [true, ""];
+    const data = new FormData(form);
+    await onSubmit((name) => String(data.get(name) ?? "")).catch((error: unknown) => (problem.value = describe(error)));
+    isBusy.value = false;
+  };
+  return (
+    <form class="stack" onSubmit={(event) => (event.preventDefault(), run(event.currentTarget))}>
+      {children}
+      {problem.value && <p class="bad" role="alert">{problem.value}</p>}
+      <button type="submit" class="button primary" aria-disabled={isBusy.value}>{isBusy.value ? busy : submit}</button>
+    </form>
+  );
+}
+
+/** Opens the system's chooser. `capture` asks for the camera instead. */
+export function chooseFiles(options: { accept?: string; multiple?: boolean; capture?: boolean }, onChosen: (files: File[]) => void): void {
+  document.querySelector("input.unseen")?.remove();
+  const { accept = "", multiple = false, capture } = options;
+  const input = Object.assign(document.createElement("input"), { type: "file", accept, multiple, className: "unseen", tabIndex: -1, ariaHidden: "true" });
+  if (capture) input.setAttribute("capture", "environment");
+  input.addEventListener("change", () => input.files?.length && onChosen([...input.files]));
+  // Safari ignores an input that is not in the document, and a modal dialog makes the rest inert.
+  document.querySelector("dialog")?.close();
+  document.documentElement.append(input);
+  input.click();
+}

@@ -1,0 +1,115 @@
+// Sheets, toasts and announcements, which appear above any screen.
+
+import { effect, signal } from "@preact/signals";
+import type { ComponentChildren, JSX } from "preact";
+import { useLayoutEffect, useRef } from "preact/hooks";
+import { describe } from "../errors";
+import { t } from "../i18n";
+import { route } from "../navigation";
+import { onEvent } from "../node";
+import { phase } from "../session";
+import { refresh } from "../state";
+
+const TOAST_MS = 6000;
+
+const sheet = signal<{ label: string; content: ComponentChildren; kind: string } | undefined>(undefined);
+const toast = signal("");
+const announcement = signal("");
+let toastTimer: number | undefined;
+
+export function openSheet(label: string, content: ComponentChildren, kind: "sheet" | "viewer" = "sheet"): void {
+  sheet.value = { label, content, kind };
+}
+
+export function closeSheet(): void {
+  sheet.value = undefined;
+}
+
+export function showToast(text: string): void {
+  toast.value = text;
+  clearTimeout(toastTimer);
+  toastTimer = setTimeout(() => (toast.value = ""), TOAST_MS);
+}
+
+/** Closes any sheet and runs a user's action. Its failure is shown. Resolves with its success. */
+export async function act(action: () => Promise<unknown>): Promise<boolean> {
+  closeSheet();
+  try {
+    await action();
+    await refresh();
+    return true;
+  } catch (error) {
+    showToast(describe(error));
+    return false;
+  }
+}
+
+/** Asks before an action that cannot be undone, or that has a risk. */
+export function confirm(title: string, texts: string[], choices: Record<string, () => Promise<unknown>>): void {
+  openSheet(
+    title,
+    <div class="stack">
+      <h2>{title}</h2>
+      {texts.map((text) => <p key={text} class="soft">{text}</p>)}
+      {Object.entries(choices).map(([label, action]) => (
+        <button key={label} type="button" class="button danger" onClick={() => act(action)}>{label}</button>
+      ))}
+      <button type="button" class="button" autofocus onClick={closeSheet}>{t("cancel")}</button>
+    </div>,
+  );
+}
+
+/** Copies text. The Clipboard API does not exist on plain http. */
+export function copy(text: string): void {
+  const fill = (event: ClipboardEvent): void => {
+    event.clipboardData?.setData("text/plain", text);
+    event.preventDefault();
+  };
+  // Safari copies only if something is selected.
+  const field = Object.assign(document.createElement("textarea"), { value: text, readOnly: true, className: "unseen" });
+  const focused = document.activeElement as HTMLElement | null;
+  (document.querySelector("dialog") ?? document.body).append(field);
+  field.select();
+  document.addEventListener("copy", fill);
+  const isCopied = document.execCommand("copy");
+  document.removeEventListener("copy", fill);
+  field.remove();
+  focused?.focus();
+  closeSheet();
+  showToast(t(isCopied ? "people-code-copied" : "error-unexpected"));
+}
+
+function Dialog({ label, kind, children }: { label: string; kind: string; children: ComponentChildren }): JSX.Element {
+  const element = useRef<HTMLDialogElement>(null);
+  useLayoutEffect(() => {
+    const [dialog, opener] = [element.current, document.activeElement as HTMLElement | null];
+    dialog?.showModal();
+    return () => {
+      dialog?.close();
+      if (document.activeElement === document.body) opener?.focus({ preventScroll: true });
+    };
+  }, []);
+  return (
+    <dialog ref={element} class={kind} aria-label={label} onCancel={closeSheet} onClick={(event) => event.target === element.current && closeSheet()}>
+      <div>{children}</div>
+    </dialog>
+  );
+}
+
+export function Overlays(): JSX.Element {
+  const shown = sheet.value;
+  return (
+    <>
+      {shown && <Dialog key={shown.label} label={shown.label} kind={shown.kind}>{shown.content}</Dialog>}
+      <div role="status">{toast.value && <p class="toast">{toast.value}</p>}</div>
+      <div class="unseen" aria-live="polite">{announcement.value}</div>
+    </>
+  );
+}
+
+effect(() => void [route.value, phase.value, closeSheet()]);
+
+onEvent((event) => {
+  if (event.event === "received") announcement.value = `${t("notify-new")}: ${event.message.name}`;
+  if (event.event === "store" && event.state === "no_room_for_files") showToast(t("web-no-room"));
+});

@@ -1,0 +1,42 @@
+/** The WebAssembly module. `crates/web/src/bindings.rs` defines and documents it. */
+declare module "engine" {
+  export type Bytes = Uint8Array<ArrayBuffer>;
+
+  export interface Effects {
+    record(name: string, sealed: Bytes | undefined): void;
+    piece(name: string, index: number, sealed: Bytes): void;
+    erase(name: string): void;
+    eraseOthers(names: string): void;
+    connect(socket: number, url: string): void;
+    send(socket: number, message: Bytes): void;
+    close(socket: number): void;
+    line(json: string): void;
+    load(token: number, name: string, first: number, end: number): void;
+  }
+
+  export interface Blobs {
+    size(name: string): number | undefined;
+    read(name: string, offset: number, length: number): Bytes;
+    append(bytes: Bytes): void;
+  }
+
+  export class Engine {
+    load(name: string, sealed: Bytes): void;
+    profileState(): "Empty" | "Unprotected" | "Protected";
+    setGateway(url: string, secret: string): void;
+    create(name: string): void;
+    unlock(passphrase: string): void;
+    setPassphrase(passphrase: string): void;
+    backUp(passphrase: string, blobs: Blobs): void;
+    restore(passphrase: string, withoutTor: boolean, blobs: Blobs): void;
+    request(line: string): void;
+    onMessage(socket: number, message: Bytes | undefined): void;
+    onPieces(token: number, sealed: Bytes): void;
+    wake(): void;
+    step(effects: Effects): number;
+    markStored(): void;
+    recover(isFailing: boolean, lacksRoomForFiles: boolean): void;
+  }
+
+  export default function init(options: { module_or_path: string }): Promise<unknown>;
+}

@@ -1,0 +1,267 @@
+// The screens and the storage of the page, in Chromium.
+
+import assert from "node:assert/strict";
+import { randomBytes } from "node:crypto";
+import { readFileSync, readdirSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+import encodeQR from "qr";
+import { Network, until } from "./support/network.js";
+import { PHOTO, Phone } from "./support/phone.js";
+
+async function chat(t, options) {
+  const network = new Network(t);
+  const hana = await network.node("Hana");
+  return { network, hana, ann: await Phone.join(network, "Ann", hana, options) };
+}
+
+/** Returns the bytes of a profile's IndexedDB files. */
+function stored(phone) {
+  const folder = join(phone.folder, "Default/IndexedDB");
+  return Buffer.concat(readdirSync(folder, { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile()).map((entry) => readFileSync(join(entry.parentPath, entry.name))));
+}
+
+test("reply, react, edit, delete, timer, safety number, search and block", async (t) => {
+  const { hana, ann } = await chat(t);
+  const question = await hana.call("send", { to: "Ann", text: "where is the water?" });
+  await ann.actOn("where is the water?", "👍");
+  await ann.actOn("where is the water?", "Reply");
+  await ann.send("at the north gate");
+  await hana.item("Ann", "the reaction", ({ reactions }) => reactions?.[0]?.emoji === "👍");
+  await hana.item("Ann", "the reply", ({ reply_to }) => reply_to?.message_id === question.message_id);
+
+  await ann.actOn("at the north gate", "Edit");
+  await ann.type("Message Hana", "at the south gate");
+  await ann.tap("Send edit");
+  await hana.item("Ann", "the edit", ({ edited, message }) => edited && message.text === "at the south gate");
+  await ann.actOn("at the south gate", "Delete", "Delete for everyone");
+  await hana.item("Ann", "the deletion", ({ kind }) => kind === "deleted");
+  await hana.call("edit", { message_id: question.message_id, text: "where is the tea?" });
+  await ann.sees("where is the tea?");
+
+  await ann.tap("Contact details", "Disappearing messages", "5 minutes");
+  await until("the timer", async () => (await hana.call("conversation", { who: "Ann" })).conversation.timer_s === 300);
+  await ann.tap("Safety number");
+  const digits = (await hana.call("safety_number", { who: "Ann" })).number.replace(/\s/g, "");
+  await ann.expect("the same number", async () => (await ann.screen()).replace(/\s/g, "").includes(digits));
+  await ann.tap("They match");
+  await ann.sees("Verified");
+
+  await ann.tap("Block…", "Block Hana");
+  await ann.sees("Unblock");
+  const held = await hana.call("send", { to: "Ann", text: "while blocked" });
+  await ann.tap("Back");
+  await ann.sees("you do not receive their messages");
+  assert.notEqual((await hana.call("message", { message_id: held.message_id })).message.state, "delivered");
+  await ann.tap("Back");
+  await ann.type("Search", "TEA");
+  await ann.tap("where is the tea?");
+  await ann.sees("This message was deleted");
+});
+
+test("a long chat pages both ways, and a draft survives a reload", async (t) => {
+  const { hana, ann } = await chat(t);
+  await ann.tap("Back");
+  for (let number = 1; number <= 400; number += 1) await hana.call("send", { to: "Ann", text: `line ${number} end` });
+  await ann.sees("line 400 end");
+  await ann.type("Search", "line 7 end");
+  await ann.tap("line 7 end");
+  const scroll = (top) => ann.driver.run((to) => document.querySelector(".messages .scroll").scrollTo(0, to), top);
+  const isInOrder = (texts) => texts.every((text, at) => at === 0 || Number(text.split(" ")[1]) === Number(texts[at - 1].split(" ")[1]) + 1);
+  for (const [top, goal] of [[1e6, "line 400 end"], [0, "line 1 end"]]) {
+    await ann.expect(goal, async () => (await scroll(top), (await ann.texts()).includes(goal)));
+    const texts = await ann.texts();
+    assert.ok(isInOrder(texts) && texts.length <= 201, texts.join());
+  }
+  await ann.type("Message Hana", "half a thought");
+  await ann.tap("Back");
+  await ann.type("Search", "");
+  await ann.sees("Draft: half a thought");
+  await ann.expect("the stored draft", async () => (await ann.driver.page.waitForTimeout(400), await ann.driver.reload(), await ann.sees("Hana"), (await ann.screen()).includes("half a thought")));
+});
+
+test("an invite from a photo of its code, and the own one on the clipboard", async (t) => {
+  const network = new Network(t);
+  const [hana, olga] = [await network.node("Hana"), await network.node("Olga")];
+  const ann = await Phone.start(network, "Ann", await hana.letPhonesJoin());
+  await ann.tap("Add contact");
+  await ann.type("Their invite", "hello");
+  await ann.tap("Say hello");
+  await ann.sees("No invite found in this text");
+  await ann.choose("Open image", PHOTO);
+  await ann.sees("No invite found in this image");
+
+  await ann.tap("Copy invite");
+  await ann.type("Nickname (optional)", "");
+  await ann.driver.page.keyboard.press("Control+V");
+  const invite = await ann.driver.run(() => document.activeElement.value);
+  assert.equal((await hana.call("add", { address: invite, name: "By invite" })).contact.name, "By invite");
+  await ann.type("Nickname (optional)", "");
+
+  const code = join(network.folder, "code.gif");
+  writeFileSync(code, encodeQR((await olga.call("address")).address.toUpperCase(), "gif", { scale: 6, border: 4 }));
+  await ann.choose("Scan QR code", code);
+  await ann.sees("Invite found");
+  await ann.tap("Say hello");
+  await olga.accept("Ann");
+  await ann.sees("Connected");
+});
+
+test("the live camera reads an invite on https", async (t) => {
+  const network = new Network(t);
+  const relay = await network.relay();
+  const rita = await network.node("Rita", { env: relay.env });
+  await rita.call("add_relay", { url: relay.url });
+  const modules = encodeQR((await rita.cli("address")).address.toUpperCase(), "raw", { border: 8 });
+  const side = modules.length * 6;
+  const light = Buffer.from(Array.from({ length: side * side }, (_, at) => (modules[Math.floor(at / side / 6)][Math.floor((at % side) / 6)] ? 20 : 230)));
+  const video = join(network.folder, "camera.y4m");
+  writeFileSync(video, Buffer.concat([Buffer.from(`YUV4MPEG2 W${side} H${side} F10:1 Ip A1:1 C420jpeg\nFRAME\n`), light, Buffer.alloc((side * side) / 2, 128)]));
+  const args = ["--use-fake-ui-for-media-stream", "--use-fake-device-for-media-stream", `--use-file-for-fake-video-capture=${video}`];
+  const ann = await Phone.start(network, "Ann", relay.url, { args });
+  await ann.tap("Add contact", "Scan QR code");
+  await ann.sees("Invite found");
+  await ann.tap("Say hello");
+  await rita.accept("Ann");
+  const { installabilityErrors } = await (await ann.driver.context.newCDPSession(ann.driver.page)).send("Page.getInstallabilityErrors");
+  assert.deepEqual(installabilityErrors.filter(({ errorId }) => errorId !== "not-from-secure-origin"), []);
+});
+
+// req: WEB-13
+test("a second tab is told, and only one tab ever writes", async (t) => {
+  const { hana, ann } = await chat(t);
+  const second = await ann.newTab();
+  await second.driver.goto(await hana.letPhonesJoin());
+  await second.sees("torTalk is open in another tab");
+  await second.tap("Use it here");
+  await ann.sees("torTalk is open in another tab");
+  await second.tap("Hana");
+  await second.send("from the second tab");
+  await second.hasState("from the second tab", /device/);
+
+  // A tab that was frozen hears of no takeover, and finds it out at its next write.
+  await second.driver.run(() => new Promise((done) => {
+    indexedDB.open("tortalk").addEventListener("success", ({ target: { result } }) => {
+      const transaction = result.transaction("meta", "readwrite");
+      transaction.objectStore("meta").put("another tab", "owner");
+      transaction.addEventListener("complete", () => done(result.close()));
+    });
+  }));
+  const sent = await hana.call("send", { to: "Ann", text: "to nobody" });
+  await second.sees("torTalk is open in another tab");
+  assert.notEqual((await hana.call("message", { message_id: sent.message_id })).message.state, "delivered");
+  await second.tap("Use it here");
+  await second.sees("to nobody");
+});
+
+// req: WEB-12
+test("a full quota is reported, acknowledges nothing and loses nothing", async (t) => {
+  const { network, hana, ann } = await chat(t);
+  await ann.send("before");
+  await ann.hasState("before", /device/);
+  const [worker] = ann.driver.page.workers();
+  // Chromium checks its quota only now and then, so the refusal is injected where it would occur.
+  const refuse = (stores) => worker.evaluate((names) => {
+    globalThis.realPut ??= IDBObjectStore.prototype.put;
+    IDBObjectStore.prototype.put = function (...values) {
+      const request = globalThis.realPut.apply(this, values);
+      if (names.includes(this.name)) request.addEventListener("success", () => request.transaction.abort());
+      return request;
+    };
+  }, stores);
+
+  await refuse(["meta", "records", "pieces"]);
+  const sent = await hana.call("send", { to: "Ann", text: "during" });
+  await ann.sees("The browser cannot store anything");
+  await ann.send("kept in the field");
+  await ann.expect("the text to return", () => ann.driver.run(() => document.querySelector(".toast") && document.querySelector("textarea").value === "kept in the field"));
+  assert.deepEqual(await ann.texts(), ["before"]);
+  assert.notEqual((await hana.call("message", { message_id: sent.message_id })).message.state, "delivered");
+  await refuse([]);
+  await hana.reaches(sent, "delivered", "read");
+  await ann.tap("Send");
+  await ann.hasState("kept in the field", /device/);
+
+  await refuse(["pieces"]);
+  const large = join(network.folder, "large.bin");
+  writeFileSync(large, randomBytes(1_000_000));
+  await hana.call("send_file", { to: "Ann", path: large });
+  await ann.sees("The browser has no room for this file");
+  await hana.reaches(await hana.call("send", { to: "Ann", text: "texts still fit" }), "delivered", "read");
+  await ann.driver.reload();
+  await hana.item("Ann", "the file", ({ file }) => file?.state === "complete");
+  await ann.sees("texts still fit");
+  assert.deepEqual(await ann.texts(), ["before", "during", "kept in the field", "texts still fit"]);
+});
+
+test("stored data is encrypted, a passphrase locks it, and deleting erases it", async (t) => {
+  const { hana, ann } = await chat(t);
+  const secret = randomBytes(12).toString("hex");
+  await ann.send(secret);
+  await ann.hasState(secret, /device/);
+  assert.ok(stored(ann).includes("header") || stored(ann).includes(Buffer.from("header", "utf16le").swap16()), "these are the right files");
+  for (const text of [secret, "Hana", "SQLite format", "username"]) assert.ok(!stored(ann).includes(text), text);
+
+  await ann.tap("Back", "Settings", "Passphrase");
+  await ann.type("New passphrase", "correct horse");
+  await ann.type("Confirm passphrase", "correct horse");
+  await ann.tap("Set passphrase", "Lock now");
+  await ann.type("Passphrase", "wrong");
+  await ann.tap("Unlock");
+  await ann.sees("Wrong passphrase");
+  await ann.type("Passphrase", "correct horse");
+  await ann.tap("Unlock", "Delete everything", "Delete everything");
+  await ann.sees("What is your name?");
+  await until("the phone to leave", async () => !(await hana.call("contact", { who: "Ann" })).contact.linked);
+});
+
+// req: WEB-15
+test("a backup moves a profile to a new address, to a desktop, and back", async (t) => {
+  const { network, hana, ann } = await chat(t);
+  await ann.sendFile("Picture", PHOTO, "keep this");
+  await hana.item("Ann", "the photo", ({ file }) => file?.readable);
+  const old = await hana.letPhonesJoin();
+  hana.host.ip("addr flush dev wlan0");
+  hana.host.ip("addr add 10.77.0.99/24 dev wlan0");
+  const moved = await until("the new address", async () => [await hana.call("phones")].find(({ url }) => url && url !== old));
+  assert.equal(moved.previous_address, new URL(old).host);
+
+  // The browser's cache still has the page.
+  await ann.driver.goto("about:blank");
+  await ann.driver.goto(old);
+  await ann.tap("Settings", "Backup");
+  await ann.type("Backup passphrase", "moving day");
+  await ann.type("Confirm passphrase", "moving day");
+  await ann.tap("Save backup");
+  const backup = await ann.download(/\.tortalk$/, (bytes) => bytes.length > 100_000);
+  const restore = async (phone, file) => {
+    await phone.driver.goto(moved.url);
+    await phone.choose("Restore from a backup", file);
+    await phone.type("Backup passphrase", "moving day");
+    await phone.tap("Restore");
+  };
+  await restore(ann, backup);
+  await ann.tap("Hana");
+  await ann.seesPicture("keep this", "600x800");
+  await ann.send("at the new address");
+  await ann.hasState("at the new address", /device/);
+  await ann.driver.kill();
+
+  const passphrase = join(network.folder, "passphrase");
+  writeFileSync(passphrase, "moving day\n");
+  const desktop = await network.node("Ann", { prepare: (node) => node.cli("--passphrase-file", passphrase, "restore", backup) });
+  assert.equal(desktop.identity, ann.identity);
+  const { message } = await desktop.item("Hana", "the photo", ({ file }) => file?.readable);
+  assert.ok((await desktop.call("save_file", { message_id: message.message_id, to: network.folder })).path);
+  await until("the new card", async () => !(await hana.call("conversation", { who: "Ann" })).conversation.web);
+  await desktop.stop();
+  await desktop.cli("safety", "on", "--wait", "0");
+  const second = join(network.folder, "desktop.tortalk");
+  await desktop.cli("--passphrase-file", passphrase, "backup", second);
+
+  const again = await Phone.open(network, "Again");
+  await restore(again, second);
+  await again.sees("This profile has Safety on");
+  await again.tap("Restore anyway", "Hana");
+  await again.seesPicture("keep this", "600x800");
+});

@@ -1,0 +1,96 @@
+// Phones on a laptop's network, in both browsers.
+
+import assert from "node:assert/strict";
+import { randomBytes } from "node:crypto";
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+import { BROWSERS } from "./support/browsers.js";
+import { Network, until } from "./support/network.js";
+import { PHOTO, Phone } from "./support/phone.js";
+
+for (const [name, browser] of Object.entries(BROWSERS)) {
+  // req: WEB-14
+  test(`${name}: scan, add the host, and exchange texts, photos and files`, async (t) => {
+    const network = new Network(t);
+    const hana = await network.node("Hana");
+    const ann = await Phone.join(network, "Ann", hana, { browser });
+    assert.equal(await ann.driver.run(() => isSecureContext), false);
+    assert.equal((await hana.call("conversation", { who: "Ann" })).conversation.web, true);
+
+    await ann.send("hello from the phone");
+    await ann.hasState("hello from the phone", /device/);
+    assert.deepEqual(await hana.texts("Ann"), ["hello from the phone"]);
+    const markup = '<img src=x onerror="document.title=1"> & <b>plain</b>';
+    await hana.reaches(await hana.call("send", { to: "Ann", text: markup }), "delivered", "read");
+    await ann.sees(markup);
+
+    await hana.cli("send", "Ann", "a photo for you", "--file", PHOTO);
+    await ann.seesPicture("a photo for you", "600x800");
+    await ann.sendFile("Picture", PHOTO, "and one back");
+    const { message, file } = await hana.item("Ann", "the photo", (item) => item.message.text === "and one back" && item.file.readable);
+    assert.deepEqual([file.kind, file.width, file.height], ["picture", 600, 800], "it is turned upright");
+    const { path } = await hana.call("save_file", { message_id: message.message_id, to: network.folder });
+    assert.deepEqual([PHOTO, path].map((photo) => readFileSync(photo).includes("Exif")), [true, false]);
+
+    const [source, content] = [join(network.folder, "notes.bin"), randomBytes(3_000_000)];
+    writeFileSync(source, content);
+    await ann.sendFile("File", source, "my notes");
+    const notes = await hana.item("Ann", "the file", (item) => item.file?.name === "notes.bin" && item.file.readable);
+    await hana.call("forward", { message_id: notes.message.message_id, to: "Ann" });
+    await hana.item("Ann", "its way back", (item) => item.message.direction === "out" && item.file?.name === "notes.bin" && item.file.state === "complete");
+    await ann.expect("both copies", async () => (await ann.texts()).filter((text) => text === "my notes").length === 2);
+    await ann.actOn("my notes", "Save to Downloads");
+    await ann.download(/^notes\.bin$/, (bytes) => bytes.equals(content));
+  });
+
+  // req: WEB-07, WEB-12
+  test(`${name}: phones talk, the host carries for a closed page, and a kill loses nothing`, async (t) => {
+    const network = new Network(t);
+    const hana = await network.node("Hana");
+    const ann = await Phone.join(network, "Ann", hana, { browser });
+    const bob = await Phone.join(network, "Bob", hana, { browser });
+    await ann.tap("Back", "Bob", "Say hello");
+    await bob.tap("Back", "Contact request", "Accept");
+    await ann.send("one");
+    await bob.sees("one");
+    await bob.send("two");
+    await ann.sees("two");
+    await ann.sendFile("Picture", PHOTO, "three");
+    await bob.seesPicture("three", "600x800");
+
+    await ann.driver.reload();
+    await ann.seesPicture("three", "600x800");
+    await bob.send("four");
+    // The receipt is the promise: from here on the message must survive.
+    await bob.hasState("four", /device|read/);
+    await ann.driver.kill();
+
+    await bob.doesNotSee("Connected");
+    await bob.send("five");
+    await bob.hasState("five", /on the way/);
+    await bob.driver.kill();
+    await until("both phones to be gone", async () => (await hana.call("phones")).phones === 0);
+    await ann.launch();
+    await ann.driver.goto(await hana.letPhonesJoin());
+    await ann.tap("Bob");
+    await ann.sees("five");
+    assert.deepEqual(await ann.texts(), ["one", "two", "three", "four", "five"]);
+    await ann.seesPicture("three", "600x800");
+  });
+}
+
+test("a node on another computer talks to a phone", async (t) => {
+  const network = new Network(t);
+  const hana = await network.node("Hana");
+  // CI names the build of a released commit here.
+  const olga = await network.node("Olga", { program: process.env.TORTALK_RELEASED });
+  const ann = await Phone.start(network, "Ann", await hana.letPhonesJoin());
+  await ann.tap("Olga", "Say hello");
+  await olga.accept("Ann");
+  await ann.send("across the room");
+  await ann.hasState("across the room", /device/);
+  assert.deepEqual(await olga.texts("Ann"), ["across the room"]);
+  await olga.reaches(await olga.call("send", { to: "Ann", text: "and back" }), "delivered", "read");
+  await ann.sees("and back");
+});

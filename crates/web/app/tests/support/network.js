@@ -1,0 +1,201 @@
+// A LAN of network namespaces, with real nodes and relays on it. The test's own namespace has the
+// bridge, so its browsers are the phones.
+
+import assert from "node:assert/strict";
+import { execFile, execFileSync, spawn } from "node:child_process";
+import { once } from "node:events";
+import { mkdirSync, mkdtempSync, readlinkSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join, resolve } from "node:path";
+import { createInterface } from "node:readline";
+import { setTimeout as delay } from "node:timers/promises";
+import { promisify } from "node:util";
+
+export const ROOT = resolve(import.meta.dirname, "../../../../..");
+const PROGRAMS = process.env.TORTALK_PROGRAMS ?? join(ROOT, "target/debug");
+export const TORTALK = join(PROGRAMS, "tortalk");
+export const WEB = process.env.TORTALK_WEB ?? join(ROOT, "target/web");
+const PATIENCE_MS = Number(process.env.PATIENCE_MS ?? 45_000);
+
+/** Polls until `probe` returns something true, and returns that. */
+export async function until(what, probe, patience = PATIENCE_MS) {
+  const deadline = Date.now() + patience;
+  for (let failure = ""; ; await delay(40)) {
+    try {
+      const found = await probe();
+      if (found) return found;
+    } catch (error) {
+      failure = ` (${error.message})`;
+    }
+    assert.ok(Date.now() < deadline, `timed out waiting for ${what}${failure}`);
+  }
+}
+
+export async function stop(child, signal = "SIGKILL") {
+  if (child.exitCode !== null || child.signalCode !== null) return;
+  child.kill(signal);
+  await once(child, "exit");
+}
+
+export function ip(line) {
+  execFileSync("ip", line.split(" "));
+}
+
+function links() {
+  return JSON.parse(execFileSync("ip", ["-json", "link"]));
+}
+
+export class Network {
+  folder = mkdtempSync(join(tmpdir(), "tortalk-web-"));
+  #cleanups = [];
+  #hosts = 1;
+
+  /** `test` takes the function that removes everything. */
+  constructor(test) {
+    assert.ok(links().every(({ operstate, ifname }) => ifname === "lo" || operstate === "DOWN"), "run the tests with `npm test`, which isolates them");
+    for (const line of ["link set lo up", "link add lan type bridge mcast_snooping 0", "link set lan addrgenmode none", "addr add 10.77.0.1/24 dev lan", "link set lan up", "route add default dev lan"]) ip(line);
+    test.after(() => this.#remove());
+  }
+
+  atEnd(cleanup) {
+    this.#cleanups.push(cleanup);
+  }
+
+  async #remove() {
+    for (const cleanup of this.#cleanups.toReversed()) await cleanup();
+    ip("link del lan");
+    rmSync(this.folder, { recursive: true, force: true, maxRetries: 5 });
+  }
+
+  /** Starts a process that ends with the test. */
+  spawn([program, ...args], options = {}) {
+    const child = spawn(program, args, { stdio: ["pipe", "pipe", "inherit"], ...options });
+    this.atEnd(() => stop(child));
+    return child;
+  }
+
+  /** Adds a computer, and returns its address and the prefix that runs a command on it. */
+  async host() {
+    const number = ++this.#hosts;
+    const { pid } = this.spawn(["unshare", "--net", "cat"]);
+    await until("a namespace", () => readlinkSync(`/proc/${pid}/ns/net`) !== readlinkSync("/proc/self/ns/net"));
+    const [address, enter] = [`10.77.0.${number}`, ["nsenter", "-t", String(pid), "-n"]];
+    const inside = (line) => execFileSync(enter[0], [...enter.slice(1), "ip", ...line.split(" ")]);
+    ip(`link add port${number} type veth peer name wlan0 netns ${pid}`);
+    this.atEnd(() => ip(`link del port${number}`));
+    ip(`link set port${number} addrgenmode none`);
+    ip(`link set port${number} master lan up`);
+    ["link set lo up", `addr add ${address}/24 dev wlan0`, "link set wlan0 up"].forEach(inside);
+    // Chromium cancels its requests when an interface changes.
+    await until("the carrier", () => links().every(({ ifname, operstate }) => !/^(lan|port)/.test(ifname) || operstate === "UP"));
+    return { address, enter, ip: inside };
+  }
+
+  async node(name, { program = TORTALK, env = {}, prepare } = {}) {
+    const node = new Node(this, await this.host(), join(this.folder, name), program, env);
+    await (prepare ? prepare(node) : node.cli("init", "--name", name));
+    return node.start();
+  }
+
+  /** Starts a relay that serves the page over https, with a certificate of its own authority. */
+  async relay() {
+    const { address, enter } = await this.host();
+    const folder = join(this.folder, "relay");
+    mkdirSync(folder);
+    const openssl = (line) => execFileSync("openssl", `req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 2 ${line}`.split(" "), { cwd: folder, stdio: "ignore" });
+    openssl("-subj /CN=authority -keyout ca.key -out ca.pem");
+    openssl(`-subj /CN=relay -keyout key.pem -out chain.pem -CA ca.pem -CAkey ca.key -addext subjectAltName=IP:${address} -addext basicConstraints=CA:FALSE`);
+    const program = join(PROGRAMS, "tortalk-relay");
+    execFileSync(program, ["init", "--data", "data"], { cwd: folder });
+    const options = `run --data data --listen ${address}:8443 --authority ${address}:8443 --tls-cert chain.pem --tls-key key.pem`;
+    const start = async () => {
+      const child = this.spawn([...enter, program, ...options.split(" "), "--web", WEB], { cwd: folder, stdio: ["ignore", "pipe", "ignore"] });
+      const lines = [];
+      createInterface(child.stdout).on("line", (line) => lines.push(line));
+      await until("the relay", () => lines.some((line) => line.startsWith("listening")));
+      return child;
+    };
+    let child = await start();
+    return {
+      url: `https://${address}:8443`,
+      env: { SSL_CERT_FILE: join(folder, "ca.pem") },
+      stop: () => stop(child),
+      start: async () => (child = await start()),
+    };
+  }
+}
+
+/** A `tortalk run --json`. */
+class Node {
+  #waiting = new Map();
+  #lastId = 0;
+  events = [];
+
+  constructor(network, host, profile, program, env) {
+    Object.assign(this, { network, host, profile });
+    this.command = [...host.enter, program, "--profile", profile, "--json"];
+    this.env = { ...process.env, TORTALK_WEB: WEB, ...env };
+  }
+
+  async output(...args) {
+    return (await promisify(execFile)(this.command[0], [...this.command.slice(1), ...args], { env: this.env })).stdout;
+  }
+
+  /** Runs a command, and returns its last line. */
+  async cli(...args) {
+    return JSON.parse((await this.output(...args)).trim().split("\n").at(-1) || "{}");
+  }
+
+  async start() {
+    this.events = [];
+    this.child = this.network.spawn([...this.command, "run"], { env: this.env });
+    createInterface(this.child.stdout).on("line", (text) => {
+      const line = JSON.parse(text);
+      if (line.event) this.events.push(line);
+      else this.#waiting.get(line.id)?.(line);
+    });
+    ({ identity: this.identity, port: this.port } = await until("a node", () => this.events.find(({ event }) => event === "ready")));
+    return this;
+  }
+
+  stop() {
+    return stop(this.child, "SIGTERM");
+  }
+
+  async call(name, fields = {}) {
+    const id = ++this.#lastId;
+    this.child.stdin.write(`${JSON.stringify({ id, do: name, ...fields })}\n`);
+    const { ok, error } = await new Promise((done) => this.#waiting.set(id, done));
+    assert.ifError(error?.message);
+    return ok;
+  }
+
+  /** Switches the gateway on, and returns the link in its QR code. */
+  async letPhonesJoin() {
+    return (await this.cli("phones")).url;
+  }
+
+  /** Waits for the request of the person with this name, and accepts it. */
+  async accept(name) {
+    const { identity } = await until(`the request of ${name}`, async () => (await this.call("requests")).requests.find(({ own_name }) => own_name === name));
+    await this.call("accept", { who: identity });
+    return identity;
+  }
+
+  async texts(who) {
+    return (await this.call("history", { with: who, limit: 500 })).messages.filter(({ request }) => !request).map(({ text }) => text).toReversed();
+  }
+
+  /** Waits for an item of the conversation that passes `test`. */
+  item(who, what, test) {
+    return until(what, async () => {
+      const { items } = await this.call("timeline", { with: who });
+      return items.find(test) ?? assert.fail(JSON.stringify(items.slice(0, 3).map(({ message, file }) => [message.text, message.state, file?.state, file?.waiting_for])));
+    });
+  }
+
+  /** Waits until a message is in one of these states. */
+  reaches({ message_id }, ...states) {
+    return until(`the state ${states}`, async () => states.includes((await this.call("message", { message_id })).message.state));
+  }
+}

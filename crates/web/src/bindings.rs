@@ -1,0 +1,206 @@
+//! The interface to JavaScript. `app/src/worker/engine.d.ts` declares the same.
+
+use std::io::{self, Read};
+
+use tortalk_model::{MonoMillis, Now, UnixMillis};
+use tortalk_records::StorageName;
+use wasm_bindgen::prelude::*;
+
+use crate::{Failure, Output, Page, Records, SocketId, Write};
+
+#[wasm_bindgen]
+extern "C" {
+    #[wasm_bindgen(js_namespace = Date, js_name = now)]
+    fn wall_clock() -> f64;
+    #[wasm_bindgen(js_namespace = performance, js_name = now)]
+    fn monotonic_clock() -> f64;
+    #[wasm_bindgen(js_namespace = console, js_name = error)]
+    fn log_error(text: &str);
+
+    /// Collects the effects of a step.
+    pub type Effects;
+    #[wasm_bindgen(method)]
+    fn record(this: &Effects, name: &str, sealed: Option<Vec<u8>>);
+    #[wasm_bindgen(method)]
+    fn piece(this: &Effects, name: &str, index: u32, sealed: Vec<u8>);
+    #[wasm_bindgen(method)]
+    fn erase(this: &Effects, name: &str);
+    #[wasm_bindgen(method, js_name = eraseOthers)]
+    fn erase_others(this: &Effects, names: &str);
+    #[wasm_bindgen(method)]
+    fn connect(this: &Effects, socket: u32, url: &str);
+    #[wasm_bindgen(method)]
+    fn send(this: &Effects, socket: u32, message: Vec<u8>);
+    #[wasm_bindgen(method)]
+    fn close(this: &Effects, socket: u32);
+    #[wasm_bindgen(method)]
+    fn line(this: &Effects, json: &str);
+    #[wasm_bindgen(method)]
+    fn load(this: &Effects, token: u32, name: &str, first: u32, end: u32);
+
+    /// Synchronous access to a backup file and to attachments, by name.
+    pub type Blobs;
+    #[wasm_bindgen(method)]
+    fn size(this: &Blobs, name: &str) -> Option<f64>;
+    #[wasm_bindgen(method, catch)]
+    fn read(this: &Blobs, name: &str, offset: f64, length: usize) -> Result<Vec<u8>, JsValue>;
+    #[wasm_bindgen(method)]
+    fn append(this: &Blobs, bytes: Vec<u8>);
+}
+
+/// A [`Page`] with arguments that JavaScript can pass. Errors are thrown as JSON text.
+#[wasm_bindgen]
+pub struct Engine {
+    page: Page,
+    records: Records,
+}
+
+#[wasm_bindgen]
+impl Engine {
+    #[wasm_bindgen(constructor)]
+    pub fn new() -> Self {
+        // The message could quote a user's text.
+        std::panic::set_hook(Box::new(|panic| {
+            log_error(&format!("panic at {:?}", panic.location()))
+        }));
+        let records = Records::default();
+        assert!(crate::vfs::install(records.clone()), "a worker creates one engine");
+        let clock = || Now {
+            wall: UnixMillis(wall_clock() as u64),
+            mono: MonoMillis(monotonic_clock() as u64),
+        };
+        Self { page: Page::new(records.clone(), clock), records }
+    }
+
+    pub fn load(&self, name: String, sealed: Vec<u8>) {
+        self.records.load(name, sealed);
+    }
+
+    #[wasm_bindgen(js_name = profileState)]
+    pub fn profile_state(&self) -> String {
+        format!("{:?}", self.records.profile_state())
+    }
+
+    #[wasm_bindgen(js_name = setGateway)]
+    pub fn set_gateway(&mut self, url: String, secret: &str) {
+        self.page.set_gateway(url, secret);
+    }
+
+    pub fn create(&mut self, name: String) -> Result<(), String> {
+        self.page.create(name).map_err(Failure::into_json)
+    }
+
+    pub fn unlock(&mut self, passphrase: String) -> Result<(), String> {
+        self.page.unlock(passphrase).map_err(Failure::into_json)
+    }
+
+    #[wasm_bindgen(js_name = setPassphrase)]
+    pub fn set_passphrase(&mut self, passphrase: String) -> Result<(), String> {
+        self.page.set_passphrase(passphrase).map_err(Failure::into_json)
+    }
+
+    #[wasm_bindgen(js_name = backUp)]
+    pub fn back_up(&self, passphrase: String, blobs: &Blobs) -> Result<(), String> {
+        let open = |name: StorageName| {
+            let reader = BlobReader { blobs, name: name.to_string(), offset: 0 };
+            Some((blobs.size(&reader.name)? as u64, Box::new(reader) as Box<dyn Read>))
+        };
+        self.page.back_up(passphrase, &open, BlobWriter(blobs)).map_err(Failure::into_json)
+    }
+
+    /// Restores the blob `backup`.
+    pub fn restore(
+        &mut self,
+        passphrase: String,
+        without_tor: bool,
+        blobs: &Blobs,
+    ) -> Result<(), String> {
+        let source = BlobReader { blobs, name: "backup".to_owned(), offset: 0 };
+        self.page.restore(source, passphrase, without_tor).map_err(Failure::into_json)
+    }
+
+    pub fn request(&mut self, line: &str) {
+        self.page.request(line.as_bytes());
+    }
+
+    #[wasm_bindgen(js_name = onMessage)]
+    pub fn on_message(&mut self, socket: SocketId, message: Option<Vec<u8>>) {
+        self.page.on_message(socket, message.as_deref());
+    }
+
+    #[wasm_bindgen(js_name = onPieces)]
+    pub fn on_pieces(&mut self, token: u32, sealed: Vec<u8>) {
+        self.page.on_pieces(token, sealed);
+    }
+
+    pub fn wake(&mut self) {
+        self.page.wake();
+    }
+
+    /// Returns the milliseconds until the next step is due.
+    pub fn step(&mut self, effects: &Effects) -> Result<f64, String> {
+        let (writes, outputs, delay) = self.page.step().map_err(Failure::into_json)?;
+        for write in writes {
+            match write {
+                Write::Record(name, sealed) => effects.record(&name, sealed),
+                Write::Piece(name, index, sealed) => {
+                    effects.piece(&name.to_string(), index, sealed)
+                }
+                Write::Erase(name) => effects.erase(&name.to_string()),
+                Write::EraseOthers(names) => {
+                    let names: Vec<_> = names.iter().map(ToString::to_string).collect();
+                    effects.erase_others(&names.join(" "));
+                }
+            }
+        }
+        for output in outputs {
+            match output {
+                Output::Connect(socket, url) => effects.connect(socket, &url),
+                Output::Send(socket, message) => effects.send(socket, message),
+                Output::Close(socket) => effects.close(socket),
+                Output::Line(json) => effects.line(&String::from_utf8_lossy(&json)),
+                Output::Load(token, name, pieces) => {
+                    effects.load(token, &name.to_string(), pieces.start, pieces.end);
+                }
+            }
+        }
+        Ok(delay.as_millis() as f64)
+    }
+
+    #[wasm_bindgen(js_name = markStored)]
+    pub fn mark_stored(&self) {
+        self.page.mark_stored();
+    }
+
+    pub fn recover(&mut self, is_failing: bool, lacks_room_for_files: bool) -> Result<(), String> {
+        self.page.recover(is_failing, lacks_room_for_files).map_err(Failure::into_json)
+    }
+}
+
+struct BlobReader<'a> {
+    blobs: &'a Blobs,
+    name: String,
+    offset: u64,
+}
+
+impl Read for BlobReader<'_> {
+    fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
+        let bytes = self.blobs.read(&self.name, self.offset as f64, buffer.len());
+        let len = bytes.map_err(|_| io::ErrorKind::Other)?.as_slice().read(buffer)?;
+        self.offset += len as u64;
+        Ok(len)
+    }
+}
+
+struct BlobWriter<'a>(&'a Blobs);
+
+impl io::Write for BlobWriter<'_> {
+    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
+        self.0.append(bytes.to_vec());
+        Ok(bytes.len())
+    }
+
+    fn flush(&mut self) -> io::Result<()> {
+        Ok(())
+    }
+}

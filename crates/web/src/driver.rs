@@ -1,0 +1,308 @@
+//! The page's implementation of [`Driver`] and [`Host`].
+
+use std::collections::VecDeque;
+use std::sync::Arc;
+
+use tortalk_api::event::{EventLine, NodeEvent};
+use tortalk_api::protocol::{
+    ContactRelay, ErrorKind, RelayLine, RelayState, Request, RequestError, Response, Status,
+};
+use tortalk_engine::files::TransferUpdate;
+use tortalk_engine::{ClientId, Core, Driver, EngineInput, Host, QueryError, format_relay_address};
+use tortalk_keys::acquaintance::Acquaintances;
+use tortalk_keys::relay::RelayAddress;
+use tortalk_link::LinkSelf;
+use tortalk_mesh::{
+    Access, Command, Dial, LinkAction, MeshConfig, OnionDial, Read as _, RelayAction, Visibility,
+};
+use tortalk_model::entropy::{self, Entropy};
+use tortalk_model::limits::INVITE_RELAYS_MAX;
+use tortalk_model::{InstanceId, Now, RelayKey};
+use tortalk_profile::KeySet;
+use tortalk_profile::entropy::OsEntropy;
+use tortalk_settings::{Change, Value};
+use tortalk_sqlite::SqliteError;
+use tortalk_store::{Store, StoreError};
+
+use crate::files::Files;
+use crate::gateway::GatewayAddress;
+use crate::io::{Io, Reply};
+use crate::links::Links;
+use crate::relays::Relays;
+use crate::settings::SettingsFile;
+use crate::{Output, Records, SocketId};
+
+/// The longest note of the front end.
+const NOTE_BYTES_MAX: usize = 256 * 1024;
+
+/// The inputs that wait for the engine.
+pub(crate) type Inputs = VecDeque<EngineInput<Reply>>;
+
+pub(crate) struct PageDriver {
+    io: Io,
+    records: Records,
+    keys: KeySet,
+    inputs: Inputs,
+    links: Links,
+    relays: Relays,
+    pub(crate) settings: SettingsFile,
+    pub(crate) files: Files,
+}
+
+impl PageDriver {
+    pub(crate) fn new(
+        io: &Io,
+        records: &Records,
+        (keys, store): (KeySet, &Store),
+        settings: SettingsFile,
+    ) -> (Self, MeshConfig) {
+        let instance_id = InstanceId::from_bytes(entropy::array(&mut OsEntropy));
+        let (keyring, values) = (keys.keyring(store.store_id()), &settings.values);
+        let me = LinkSelf { identity: keyring.identity, device_id: keyring.device_id, instance_id };
+        let (relays, configured) = settings.relay_addresses();
+        let config = MeshConfig {
+            name: values.user.username.clone().unwrap_or_default(),
+            visibility: settings.visibility().0,
+            read_receipts: values.messages.read_receipts,
+            request_receipts: values.messages.request_receipts,
+            carry: values.network.carry,
+            instance_id,
+            awaits_relays: relays.len() < configured,
+            relays,
+        };
+        let driver = Self {
+            io: io.clone(),
+            records: records.clone(),
+            keys,
+            inputs: Inputs::new(),
+            links: Links::new(io, me),
+            relays: Relays::new(io),
+            files: Files::new(io, settings.downloads_automatically()),
+            settings,
+        };
+        (driver, config)
+    }
+
+    pub(crate) fn set_gateway(&mut self, address: Option<GatewayAddress>) {
+        self.links.set_gateway(address, &mut self.inputs);
+    }
+
+    pub(crate) fn submit(&mut self, request: Request, reply: Reply) {
+        if let Some((request, reply)) = self.files.submit(request, reply, &mut self.inputs) {
+            self.inputs.push_back(EngineInput::Request(ClientId::new(0), Box::new(request), reply));
+        }
+    }
+
+    pub(crate) fn on_message(&mut self, socket: SocketId, message: Option<&[u8]>) {
+        self.links.on_message(socket, message, &mut self.inputs);
+        self.relays.on_message(socket, message, &mut self.settings, &mut self.inputs);
+        self.files.on_message(socket, message, &mut self.inputs);
+    }
+
+    pub(crate) fn wake(&mut self) {
+        self.links.wake();
+        self.relays.wake();
+    }
+
+    /// Lets every part check its timers and act on what the engine has done.
+    pub(crate) fn poll(&mut self) {
+        self.files.answer_requests(&mut self.inputs);
+        // Without storage, nothing could be received or acknowledged.
+        if !self.records.is_failing() {
+            self.relays.poll(&self.settings, &mut self.inputs);
+            self.files.poll(&mut self.links, &self.settings, &mut self.inputs);
+            self.links.poll(&mut self.inputs);
+        }
+    }
+
+    pub(crate) fn has_inputs(&self) -> bool {
+        !self.inputs.is_empty()
+    }
+
+    fn note(&self, key: &str, text: Option<&str>) -> Result<Response, RequestError> {
+        let failed = |why: String| RequestError::new(ErrorKind::NoteFailed, why);
+        let name = format!("kept/{}", key.replace('.', "-"));
+        let Some(text) = text else {
+            let bytes =
+                self.records.get(&name).map_err(|_| failed("the note is damaged".into()))?;
+            let text = bytes.map(|bytes| String::from_utf8_lossy(&bytes).into_owned());
+            return Ok(Response::Kept { text });
+        };
+        if text.len() > NOTE_BYTES_MAX {
+            return Err(RequestError::new(ErrorKind::TextTooLong, "the note is too long"));
+        }
+        let bytes = Some(text.as_bytes()).filter(|bytes| !bytes.is_empty());
+        self.records.put(&name, bytes).map_err(|error| failed(error.to_string()))?;
+        Ok(Response::Done {})
+    }
+
+    fn settings_response(&self) -> Response {
+        Response::Settings(Box::new(self.settings.line()))
+    }
+}
+
+impl Host for PageDriver {
+    /// The new value of `messages.read_receipts`, the only setting that `set` changes in a page.
+    type SettingsChange = bool;
+
+    fn plan_change(&self, request: &Request) -> Result<Option<(Command, bool)>, RequestError> {
+        let Request::Set { key, value } = request else { return Ok(None) };
+        let read =
+            value.as_bool().filter(|_| key == "messages.read_receipts").ok_or_else(|| {
+                RequestError::new(ErrorKind::BadSetting, "a web page cannot change this setting")
+            })?;
+        let requests = self.settings.values.messages.request_receipts;
+        Ok(Some((Command::SetReceipts { read, requests }, read)))
+    }
+
+    fn finish_settings_change(
+        &mut self,
+        core: &mut Core,
+        read: bool,
+    ) -> Result<Response, RequestError> {
+        core.config_mut().read_receipts = read;
+        self.settings.set("messages", "read_receipts", Value::Flag(read))?;
+        Ok(self.settings_response())
+    }
+
+    fn save_name(&mut self, name: String) -> Result<(), RequestError> {
+        self.settings.set_name(name)
+    }
+
+    fn save_visibility(&mut self, visibility: Visibility) -> Result<(), RequestError> {
+        let text = match visibility {
+            Visibility::Everyone => "everyone",
+            Visibility::Contacts => "contacts",
+            Visibility::Nobody => "nobody",
+        };
+        self.settings.set("network", "visibility", Value::Text(text.to_owned()))
+    }
+
+    fn handle_request(&mut self, _: &mut Core, request: &Request) -> Result<Response, QueryError> {
+        let changed = match request.clone() {
+            Request::Keep { key, text } => {
+                return self.note(&key, Some(&text)).map_err(QueryError::Refused);
+            }
+            Request::Kept { key } => return self.note(&key, None).map_err(QueryError::Refused),
+            Request::Settings => Ok(()),
+            Request::AddRelay { url, insecure } => {
+                self.settings.change(&Change::AddRelay { url, insecure })
+            }
+            Request::RemoveRelay { url } => self.settings.change(&Change::RemoveRelay { url }),
+            _ => return Err(QueryError::unsupported()),
+        };
+        changed.map(|()| self.settings_response()).map_err(QueryError::Refused)
+    }
+
+    fn complete_status(&self, core: &Core, status: &mut Status) -> Result<(), StoreError> {
+        let line = |url, authority: &_, adopted| {
+            let state = self.relays.state(authority).unwrap_or(RelayState::Connecting);
+            RelayLine { url, state, reason: None, adopted }
+        };
+        let own = self.settings.relays.iter();
+        status.relays = own.map(|own| line(own.url.to_string(), &own.authority, false)).collect();
+        for relay in core.store().adopted_relays()? {
+            status.relays.push(line(format_relay_address(&relay), &relay.authority(), true));
+        }
+        Ok(())
+    }
+
+    fn record_relay_state(
+        &mut self,
+        _: &Core,
+        relay: &RelayKey,
+        state: RelayState,
+    ) -> Option<NodeEvent> {
+        self.relays.record_state(relay, state).then_some(NodeEvent::ContactRelay {})
+    }
+
+    fn contact_relay_status(&self, _: &Core, relay: &RelayAddress) -> ContactRelay {
+        ContactRelay::new(format_relay_address(relay), self.relays.state(&relay.authority()), None)
+    }
+
+    fn relay_url(&self, relay: &RelayKey) -> Option<String> {
+        self.settings.relay(relay).map(|own| own.url.to_string())
+    }
+
+    fn relays_missing_from_invite(&self, named: &[RelayAddress]) -> Vec<String> {
+        let own = self.settings.relays.iter();
+        let missing =
+            own.filter(|own| named.iter().all(|relay| relay.authority() != own.authority));
+        let room = INVITE_RELAYS_MAX.saturating_sub(named.len());
+        missing.take(room).map(|own| own.url.to_string()).collect()
+    }
+
+    fn is_web_page(&self) -> bool {
+        true
+    }
+}
+
+impl Driver for PageDriver {
+    type Responder = Reply;
+
+    fn now(&self) -> Now {
+        self.io.now()
+    }
+
+    fn entropy(&mut self) -> Box<dyn Entropy + Send> {
+        Box::new(OsEntropy)
+    }
+
+    fn keys(&mut self) -> &mut KeySet {
+        &mut self.keys
+    }
+
+    /// A page cannot tell that its storage was copied, but this differs from a restored profile's.
+    fn location(&self) -> Option<Vec<u8>> {
+        Some(b"browser".to_vec())
+    }
+
+    fn next_input(&mut self, _: &Core) -> Option<EngineInput<Reply>> {
+        self.inputs.pop_front()
+    }
+
+    fn commit(&mut self, store: &mut Store) -> Result<(), StoreError> {
+        if self.records.is_failing() {
+            return Err(StoreError::Fault(SqliteError::Full));
+        }
+        store.commit()
+    }
+
+    fn apply_links(&mut self, actions: Vec<LinkAction>) {
+        actions.into_iter().for_each(|action| self.links.apply(action, &mut self.inputs));
+    }
+
+    fn apply_relays(&mut self, actions: Vec<RelayAction>) {
+        actions.into_iter().for_each(|action| self.relays.apply(action));
+    }
+
+    fn disconnect_relays(&mut self) {
+        self.relays.disconnect_all();
+        self.inputs.retain(|input| !matches!(input, EngineInput::Relay { .. }));
+    }
+
+    fn dial(&mut self, dial: Dial) {
+        self.links.dial(dial, &mut self.inputs);
+    }
+
+    /// Never called, because the engine is never told that Tor works.
+    fn dial_onion(&mut self, _: OnionDial) {}
+
+    fn set_acquaintances(&mut self, acquaintances: Arc<Acquaintances>) {
+        self.links.acquaintances = acquaintances;
+    }
+
+    fn set_onion_access(&mut self, _: Access) {}
+
+    fn send_beacon(&mut self) {
+        self.links.send_beacon();
+    }
+
+    fn update_transfers(&mut self, updates: Vec<TransferUpdate>) {
+        updates.into_iter().for_each(|update| self.files.update(update));
+    }
+
+    fn emit(&mut self, event: EventLine) {
+        self.io.output(Output::Line(event.to_line()));
+    }
+}

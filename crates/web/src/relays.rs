@@ -1,0 +1,194 @@
+//! The page's relays: connecting, reconnecting, and pinning the keys of the user's own.
+
+pub(crate) mod channel;
+mod session;
+
+use core::time::Duration;
+use std::collections::BTreeMap;
+
+use tortalk_api::event::{EventLine, NodeEvent};
+use tortalk_api::protocol::RelayState;
+use tortalk_engine::{EngineInput, relay_state};
+use tortalk_keys::relay::Authority;
+use tortalk_mesh::relay_io::RelayDown;
+use tortalk_mesh::{RelayAction, RelayInput};
+use tortalk_model::{Backoff, MonoMillis, RelayKey};
+
+use crate::driver::Inputs;
+use crate::io::{Io, Retry};
+use crate::settings::SettingsFile;
+use crate::{Output, SocketId};
+use channel::{Channel, ChannelEvent};
+use session::Session;
+
+const RECONNECT: Backoff = Backoff::new(Duration::from_secs(1), Duration::from_secs(60));
+/// A connection that lasts this long resets the backoff.
+const STABLE_AFTER: Duration = Duration::from_secs(5);
+/// Relays whose last state is remembered. Contacts choose their relays, so this is bounded.
+const STATES_MAX: usize = 256;
+
+pub(crate) struct Relays {
+    io: Io,
+    /// The relays that the engine wants, and those whose key is still to be fetched.
+    connections: Vec<Connection>,
+    states: BTreeMap<Vec<u8>, RelayState>,
+}
+
+struct Connection {
+    authority: Authority,
+    /// `None` while the key is fetched on first use.
+    key: Option<RelayKey>,
+    session: Option<(Session, MonoMillis)>,
+    retry: Retry,
+}
+
+impl Relays {
+    pub(crate) fn new(io: &Io) -> Self {
+        Self { io: io.clone(), connections: Vec::new(), states: BTreeMap::new() }
+    }
+
+    pub(crate) fn state(&self, authority: &Authority) -> Option<RelayState> {
+        self.states.get(&authority.to_bytes()).copied()
+    }
+
+    /// Returns true if the state has changed.
+    pub(crate) fn record_state(&mut self, key: &RelayKey, state: RelayState) -> bool {
+        let connection = self.connections.iter().find(|connection| connection.key == Some(*key));
+        let authority = connection.map(|connection| connection.authority.clone());
+        authority.is_some_and(|authority| self.set_state(&authority, state))
+    }
+
+    fn set_state(&mut self, authority: &Authority, state: RelayState) -> bool {
+        if self.states.len() >= STATES_MAX {
+            self.states.pop_first();
+        }
+        self.states.insert(authority.to_bytes(), state) != Some(state)
+    }
+
+    pub(crate) fn wake(&mut self) {
+        self.connections.iter_mut().for_each(|connection| connection.retry = Retry::default());
+    }
+
+    pub(crate) fn disconnect_all(&mut self) {
+        self.connections.retain(|connection| connection.key.is_none());
+        self.states.retain(|_, state| *state != RelayState::Up);
+    }
+
+    pub(crate) fn apply(&mut self, action: RelayAction) {
+        let key = Some(match &action {
+            RelayAction::Connect { address, .. } => address.key(),
+            RelayAction::Disconnect(relay)
+            | RelayAction::Deposit { relay, .. }
+            | RelayAction::Pull { relay, .. }
+            | RelayAction::Prove { relay, .. }
+            | RelayAction::Ack { relay, .. }
+            | RelayAction::StopPull { relay, .. }
+            | RelayAction::PutCard { relay, .. }
+            | RelayAction::GetCard { relay, .. }
+            | RelayAction::Purge { relay, .. } => *relay,
+        });
+        let known = self.connections.iter_mut().find(|connection| connection.key == key);
+        match (action, known) {
+            (RelayAction::Connect { address, .. }, Some(known))
+                if known.authority == address.authority() => {}
+            (RelayAction::Connect { address, .. }, _) => {
+                self.connections.retain(|connection| connection.key != key);
+                self.connections.push(Connection::new(address.authority(), key));
+            }
+            (RelayAction::Disconnect(_), _) => {
+                self.connections.retain(|connection| connection.key != key)
+            }
+            (action, Some(Connection { session: Some((session, _)), .. })) => session.apply(action),
+            _ => {}
+        }
+    }
+
+    pub(crate) fn poll(&mut self, settings: &SettingsFile, inputs: &mut Inputs) {
+        let unpinned = || settings.relays.iter().filter(|own| own.address.is_none());
+        self.connections.retain(|known| {
+            known.key.is_some() || unpinned().any(|own| own.authority == known.authority)
+        });
+        for own in unpinned() {
+            let is_asked =
+                |known: &Connection| known.key.is_none() && known.authority == own.authority;
+            if !self.connections.iter().any(is_asked) {
+                self.connections.push(Connection::new(own.authority.clone(), None));
+            }
+        }
+        let now = self.io.now().mono;
+        for index in 0..self.connections.len() {
+            let Connection { authority, key, session, retry } = &mut self.connections[index];
+            let result = match session {
+                Some((session, _)) => session.poll(now),
+                None if retry.is_due(now) => {
+                    Channel::open(&self.io, authority.clone(), *key, settings)
+                        .map(|channel| *session = Some((Session::new(channel), now)))
+                }
+                None => Ok(()),
+            };
+            if let Err(why) = result {
+                self.fail(index, why, inputs);
+            }
+        }
+    }
+
+    pub(crate) fn on_message(
+        &mut self,
+        socket: SocketId,
+        bytes: Option<&[u8]>,
+        settings: &mut SettingsFile,
+        inputs: &mut Inputs,
+    ) {
+        let now = self.io.now().mono;
+        for index in 0..self.connections.len() {
+            let Connection { authority, key, session, .. } = &mut self.connections[index];
+            let Some((session, _)) = session else { continue };
+            let result = match (session.channel.on_message(socket, bytes), *key) {
+                (Ok(Some(event)), Some(relay)) => session.on_event(relay, event, now),
+                (Ok(Some(ChannelEvent::Up(info))), None) => {
+                    let own = settings.relays.iter().find(|own| own.authority == *authority);
+                    let url = own.map(|own| own.url.clone());
+                    let pinned = url.map(|url| settings.pin(&url, &info.relay_key));
+                    pinned.and_then(Result::ok).map(|()| Vec::new()).ok_or(RelayDown::Protocol)
+                }
+                (other, _) => other.map(|_| Vec::new()),
+            };
+            match result {
+                Ok(reports) => {
+                    let weight = bytes.map_or(0, <[u8]>::len);
+                    inputs.extend(
+                        reports.into_iter().map(|input| EngineInput::Relay { input, weight }),
+                    );
+                }
+                Err(why) => self.fail(index, why, inputs),
+            }
+        }
+    }
+
+    fn fail(&mut self, index: usize, why: RelayDown, inputs: &mut Inputs) {
+        let (connection, now) = (&mut self.connections[index], self.io.now());
+        if let Some((session, since)) = connection.session.take()
+            && session.channel.is_up()
+            && now.mono.since(since) >= STABLE_AFTER
+        {
+            connection.retry = Retry::default();
+        }
+        connection.retry.fail(RECONNECT, now.mono);
+        let authority = connection.authority.clone();
+        if let Some(relay) = connection.key {
+            inputs.push_back(EngineInput::Relay {
+                input: RelayInput::Down { relay, why },
+                weight: 0,
+            });
+        } else if self.set_state(&authority, relay_state(why)) {
+            let event = EventLine { at: now.wall.0, event: NodeEvent::ContactRelay {} };
+            self.io.output(Output::Line(event.to_line()));
+        }
+    }
+}
+
+impl Connection {
+    fn new(authority: Authority, key: Option<RelayKey>) -> Self {
+        Self { authority, key, session: None, retry: Retry::default() }
+    }
+}

@@ -1,0 +1,144 @@
+//! The page's `settings.toml`. It is kept as text, so that a backup returns it to a desktop whole.
+
+use tortalk_api::protocol::{ErrorKind, RelaySetting, RequestError, SettingsLine, Visible};
+use tortalk_keys::onion_name;
+use tortalk_keys::relay::{Authority, RelayAddress, RelayHost};
+use tortalk_mesh::Visibility;
+use tortalk_model::RelayKey;
+use tortalk_settings::{
+    Change, Encoding, ExtraSettings, Relay, RelayUrl, SETTINGS_FILE, Scheme, SetError, Settings,
+    Value,
+};
+
+use crate::records::Damaged;
+use crate::{Failure, Records};
+
+pub(crate) struct SettingsFile {
+    records: Records,
+    text: String,
+    pub(crate) values: Settings,
+    /// The configured relays that a card can name.
+    pub(crate) relays: Vec<OwnRelay>,
+}
+
+pub(crate) struct OwnRelay {
+    pub(crate) url: RelayUrl,
+    pub(crate) authority: Authority,
+    /// `None` until the relay has presented its key.
+    pub(crate) address: Option<RelayAddress>,
+    /// True if the user has allowed a connection without TLS.
+    pub(crate) is_plain: bool,
+}
+
+impl SettingsFile {
+    pub(crate) fn load(records: &Records) -> Result<Self, Failure> {
+        let bytes = records.get(SETTINGS_FILE)?.ok_or(Damaged)?;
+        let (text, _) = Encoding::read(&bytes).map_err(|_| Damaged)?;
+        Self::parse(records, text).map_err(Failure::damaged)
+    }
+
+    fn parse(records: &Records, text: String) -> Result<Self, SetError> {
+        let values = Settings::parse(&text)?;
+        let relays = values.all_relays().into_iter().filter_map(own_relay).collect();
+        Ok(Self { records: records.clone(), text, values, relays })
+    }
+
+    pub(crate) fn change(&mut self, change: &Change) -> Result<(), RequestError> {
+        self.replace(change.apply(&self.text))
+    }
+
+    pub(crate) fn set(
+        &mut self,
+        section: &str,
+        key: &str,
+        value: Value,
+    ) -> Result<(), RequestError> {
+        self.change(&Change::Set { section: section.to_owned(), key: key.to_owned(), value })
+    }
+
+    pub(crate) fn set_name(&mut self, name: String) -> Result<(), RequestError> {
+        self.set("user", "username", Value::Text(name))
+    }
+
+    pub(crate) fn turn_safety_off(&mut self) -> Result<(), RequestError> {
+        if !self.values.server.safety_mode {
+            return Ok(());
+        }
+        self.set("server", "safety_mode", Value::Flag(false))
+    }
+
+    /// Stores the key that a relay has presented on first use.
+    pub(crate) fn pin(&mut self, url: &RelayUrl, key: &RelayKey) -> Result<(), RequestError> {
+        self.replace(tortalk_settings::with_relay_key(&self.text, url, key.as_bytes()))
+    }
+
+    fn replace(&mut self, text: Result<String, SetError>) -> Result<(), RequestError> {
+        let new = text.and_then(|text| Self::parse(&self.records, text));
+        let new =
+            new.map_err(|error| RequestError::new(ErrorKind::BadSetting, error.to_string()))?;
+        let stored = self.records.put(SETTINGS_FILE, Some(new.text.as_bytes()));
+        stored.map_err(|error| RequestError::new(ErrorKind::StoreFailed, error.to_string()))?;
+        *self = new;
+        Ok(())
+    }
+
+    /// Returns the relays whose keys are known, and the number of all.
+    pub(crate) fn relay_addresses(&self) -> (Vec<RelayAddress>, usize) {
+        (self.relays.iter().filter_map(|own| own.address.clone()).collect(), self.relays.len())
+    }
+
+    pub(crate) fn relay(&self, key: &RelayKey) -> Option<&OwnRelay> {
+        self.relays.iter().find(|own| own.address.as_ref().is_some_and(|at| at.key() == *key))
+    }
+
+    pub(crate) fn downloads_automatically(&self) -> bool {
+        ExtraSettings::parse(&self.text).is_ok_and(|extra| extra.auto_download)
+    }
+
+    pub(crate) const fn visibility(&self) -> (Visibility, Visible) {
+        match self.values.network.visibility {
+            tortalk_settings::Visibility::Everyone => (Visibility::Everyone, Visible::Everyone),
+            tortalk_settings::Visibility::Contacts => (Visibility::Contacts, Visible::Contacts),
+            tortalk_settings::Visibility::Nobody => (Visibility::Nobody, Visible::Nobody),
+        }
+    }
+
+    /// Describes the settings that apply to a page.
+    pub(crate) fn line(&self) -> SettingsLine {
+        let relay = |own: &OwnRelay| RelaySetting {
+            url: own.url.to_string(),
+            key: own.address.as_ref().map(|address| address.key().to_string()),
+            insecure: own.is_plain,
+        };
+        SettingsLine {
+            tcp_port: None,
+            interfaces: None,
+            interfaces_here: Vec::new(),
+            beacons: true,
+            mdns: false,
+            peers: Vec::new(),
+            visibility: self.visibility().1,
+            carry: self.values.network.carry,
+            read_receipts: self.values.messages.read_receipts,
+            request_receipts: self.values.messages.request_receipts,
+            safety_mode: false,
+            tor_socks: None,
+            bridges: Vec::new(),
+            relays: self.relays.iter().map(relay).collect(),
+            restart: false,
+        }
+    }
+}
+
+fn own_relay(Relay { url, key, insecure, .. }: Relay) -> Option<OwnRelay> {
+    let host = match url.at.host.ends_with(".onion") {
+        true => RelayHost::Onion(onion_name::to_key(&url.at.host)?),
+        false => RelayHost::Name(url.at.host.clone()),
+    };
+    let authority = Authority::new(host.clone(), url.at.port).ok()?;
+    // A pinned key that is invalid must not lead to trust on first use.
+    let pinned = key.map(tortalk_keys::relay_from_bytes).transpose().ok()?;
+    let address = pinned.and_then(|key| RelayAddress::new(host, url.at.port, key).ok());
+    let is_plain = url.scheme == Scheme::Http && (insecure || url.is_loopback_or_onion());
+    Some(OwnRelay { url, authority, address, is_plain })
+}
