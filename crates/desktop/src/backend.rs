@@ -410,6 +410,8 @@ impl BackendLoop {
             }
         });
         self.open = Some(OpenSession { number, session, tasks, writes, writer, last_batch: None });
+        // A profile without a passphrase opens with any, and another program may have removed it.
+        self.passphrase.take_if(|_| matches!(profile::needs_passphrase(&self.dir), Ok(false)));
         self.sender.send(BackendEvent::HasPassphrase(self.passphrase.is_some()));
         self.sender.send(BackendEvent::ReplacedProfiles {
             all: profiles::copies_before_restore(&self.dir),

@@ -453,9 +453,9 @@ impl State {
         has_relays.then(|| Effect::Request(request, RequestTag::ContactRelays(who.clone())))
     }
 
-    /// Requests the contacts' problems if a chat is in view.
+    /// Requests the contacts' problems if a page that shows them is in view.
     pub(super) fn request_problems(&self) -> Option<Effect> {
-        matches!(self.page, Page::Chat(_))
+        matches!(self.page, Page::Chat(_) | Page::Request(_) | Page::Hello(_))
             .then_some(Effect::Request(Request::Problems, RequestTag::Problems))
     }
 

@@ -195,6 +195,7 @@ pub fn phones(
     memory: &mut SettingsViewState,
     out: &mut Vec<Action>,
 ) {
+    memory.changed = None;
     let mut desk = SettingsContext { scene, memory, out };
     page::show(ui, rect, &scene.words.tr("phones-title"), &mut desk, phones::show);
 }
@@ -207,6 +208,8 @@ pub fn safety(
     memory: &mut SettingsViewState,
     out: &mut Vec<Action>,
 ) {
+    // An error must not be taken for that of a setting on another page, which would hide it.
+    memory.changed.take_if(|part| *part != SettingId::Bridges);
     let mut desk = SettingsContext { scene, memory, out };
     let title = scene.words.tr("side-safety");
     let rect = page::restart_bar(ui, rect, &mut desk);

@@ -91,6 +91,26 @@ fn the_lock_screen_checks_the_passphrase_although_another_program_has_opened_the
 }
 
 #[test]
+fn a_passphrase_that_was_removed_while_the_app_was_locked_is_not_said_to_be_set() {
+    let home = tempfile::tempdir().expect("a folder");
+    let dir = home.path().join("alice");
+    settings(&dir, None);
+    let passphrase = Passphrase::new("right".to_owned());
+    drop(profiles::create(&dir, "Alice", passphrase.as_ref()).expect("a new profile"));
+    let mut alice = Window::open(home.path(), "alice");
+    alice.wait_for("Enter your passphrase");
+    let entropy = &mut tortalk_node::entropy::OsEntropy;
+    tortalk_node::profile::change_passphrase(&dir, passphrase.as_ref(), None, entropy)
+        .expect("removed");
+    alice.write("Passphrase", "anything");
+    alice.press(Modifiers::NONE, Key::Enter);
+    alice.wait_for("No contacts yet");
+    alice.press(Modifiers::COMMAND, Key::Comma);
+    alice.wait_for("Not set: anyone with this computer can read your chats");
+    alice.close();
+}
+
+#[test]
 fn a_damaged_profile_says_what_to_do_and_nothing_of_it_is_touched() {
     let home = tempfile::tempdir().expect("a folder");
     let (identity, damaged) = truncate_profile_file(home.path(), "identity.bin", 40);

@@ -65,6 +65,24 @@ fn the_visibility_setting_is_explained() {
 }
 
 #[test]
+fn the_safety_page_shows_its_error_after_that_of_another_setting() {
+    let mut window = settings(populated_state());
+    click(&mut window, "Nobody");
+    refuse(&mut window, "the first");
+    let refusal = RequestFailure { kind: ErrorKind::SettingsFailed, line: "the second".into() };
+    let event = BackendEvent::Response(RequestTag::SafetyToggled(true), Err(refusal));
+    window.state_mut().state.handle_event(event);
+    window.run();
+    assert!(shows_text(&window, "could not be saved"));
+}
+
+#[test]
+fn a_request_is_checked_against_the_latest_problems() {
+    let effects = populated_state().handle_action(Action::Navigate(Page::Request(id("stranger"))));
+    assert!(effects.iter().any(|effect| matches!(effect, Effect::Request(Request::Problems, _))));
+}
+
+#[test]
 fn a_relay_error_is_shown_at_its_field() {
     let mut window = settings(populated_state());
     window.get_by_label_contains("Relays store").click();
