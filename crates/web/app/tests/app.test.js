@@ -1,6 +1,7 @@
 // The screens and the storage of the page, in Chromium.
 
 import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
 import { randomBytes } from "node:crypto";
 import { readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -73,11 +74,36 @@ test("a long chat pages both ways, and a draft survives a reload", async (t) => 
     const texts = await ann.texts();
     assert.ok(isInOrder(texts) && texts.length <= 201, texts.join());
   }
+  await ann.expect("all to be read", async () => (await ann.driver.page.title()) === "torTalk");
   await ann.type("Message Hana", "half a thought");
   await ann.tap("Back");
   await ann.type("Search", "");
   await ann.sees("Draft: half a thought");
-  await ann.expect("the stored draft", async () => (await ann.driver.page.waitForTimeout(400), await ann.driver.reload(), await ann.sees("Hana"), (await ann.screen()).includes("half a thought")));
+  // Hiding the page saves the draft, and the new name is stored after it.
+  await ann.driver.run(() => document.dispatchEvent(new Event("visibilitychange")));
+  await ann.tap("Settings", "Your name");
+  await ann.type("Your name", "Annie");
+  await ann.tap("Save");
+  await ann.sees("Annie");
+  await ann.driver.reload();
+  await ann.tap("Back");
+  await ann.sees("Draft: half a thought");
+});
+
+test("a voice message plays, and more unread messages than fit are all marked as read", async (t) => {
+  const { network, hana, ann } = await chat(t);
+  await ann.tap("Back");
+  for (let number = 1; number <= 350; number += 1) await hana.call("send", { to: "Ann", text: `line ${number}` });
+  const path = join(network.folder, "voice.ogg");
+  execFileSync("opusenc", ["--quiet", "--raw", "--raw-chan", "1", "-", path], { input: randomBytes(2 * 48_000) });
+  await hana.reaches(await hana.call("send_file", { to: "Ann", path, media: { kind: "voice", media_type: "audio/ogg", duration_ms: 1000 } }), "delivered");
+  await ann.tap("Hana");
+  await ann.expect("all to be read", async () => {
+    await ann.driver.run(() => document.querySelector(".messages .scroll").scrollTo(0, 1e6));
+    return (await ann.driver.page.title()) === "torTalk";
+  });
+  await ann.driver.page.locator("audio[src]").evaluate((audio) => audio.play());
+  await ann.expect("the end of the recording", () => ann.driver.run(() => document.querySelector("audio").ended && document.querySelector("audio").currentTime > 0.9));
 });
 
 test("an invite from a photo of its code, and the own one on the clipboard", async (t) => {

@@ -33,6 +33,7 @@ export function Messages({ contact, timeline, around, target }: Props): JSX.Elem
   /** The message to hold in place, and its distance from the top. Safari does not do this itself. */
   const held = useRef<{ id: string; offset: number } | undefined>(around ? { id: around, offset: 120 } : undefined);
   const reported = useRef(new Set<string>());
+  const hasUnreadAbove = useRef(contact.unread > 0);
   const items = timeline.items.value;
   const bubbles = (): HTMLElement[] => [...(list.current?.querySelectorAll<HTMLElement>("[data-id]") ?? [])];
 
@@ -43,6 +44,10 @@ export function Messages({ contact, timeline, around, target }: Props): JSX.Elem
     const first = bubbles().find((bubble) => bubble.offsetTop + bubble.offsetHeight > top);
     held.current = first && { id: first.dataset.id!, offset: first.offsetTop - top };
     isAtBottom.value = view.scrollHeight - bottom < BOTTOM_PX && !timeline.hasNewer;
+    if (isAtBottom.value && !document.hidden && hasUnreadAbove.current) {
+      hasUnreadAbove.current = false;
+      void timeline.markOlderRead();
+    }
     if (top < PRELOAD_PX) timeline.extend("older");
     if (view.scrollHeight - bottom < PRELOAD_PX) timeline.extend("newer");
     for (const { offsetTop, dataset: { id, unread } } of document.hidden ? [] : bubbles()) {

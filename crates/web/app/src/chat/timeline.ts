@@ -5,6 +5,7 @@ import { call, coalesced } from "../node";
 import type { Item } from "../protocol";
 
 const PAGE = 50;
+const UNREAD_SHOWN_MAX = 250;
 const REQUEST_MAX = 500;
 
 export class Timeline {
@@ -23,7 +24,7 @@ export class Timeline {
     unread: number,
     private anchor?: string,
   ) {
-    this.above = anchor ? PAGE : PAGE + unread;
+    this.above = anchor ? PAGE : PAGE + Math.min(unread, UNREAD_SHOWN_MAX);
   }
 
   readonly reload = coalesced(async () => {
@@ -57,6 +58,16 @@ export class Timeline {
     [this.anchor, this.above, this.below] = [anchor, PAGE, PAGE];
     return this.reload();
   }
+
+  /** Marks the unread messages above the loaded part as read, once the user has reached the end. */
+  readonly markOlderRead = coalesced(async () => {
+    for (let from = this.items.value?.[0]; from; ) {
+      const page = await this.read("before", from, REQUEST_MAX);
+      const unread = page.filter(({ message }) => message.read === false);
+      await Promise.all(unread.map(({ message: { message_id } }) => call("mark_read", { message_id })));
+      from = unread.length > 0 ? page[0] : undefined;
+    }
+  });
 
   private async read(side: "before" | "below", from: Item | undefined, count: number): Promise<Item[]> {
     const found: Item[] = [];
