@@ -1,4 +1,4 @@
-//! The limits of the WebSocket binding. The conformance suite and the web app's tests use it in full.
+//! The limits of the WebSocket binding. The conformance suite and the web app test the rest.
 
 use std::time::Duration;
 
