@@ -34,6 +34,15 @@ struct Running {
     known_address: watch::Receiver<Option<String>>,
 }
 
+impl Running {
+    /// Returns true if a restart for this interface would change nothing but disconnect the phones.
+    fn serves(&self, interface: Option<&str>) -> bool {
+        self.interface.as_deref() == interface
+            || (interface.is_some()
+                && self.gateway.status().borrow().interface.as_deref() == interface)
+    }
+}
+
 impl Handle {
     pub(crate) async fn phones(&self) -> Result<Response, RequestError> {
         Ok(status(self.shared.phones.running.lock().await.as_ref()))
@@ -46,7 +55,7 @@ impl Handle {
         renew: bool,
     ) -> Result<Response, RequestError> {
         let mut running = self.shared.phones.running.lock().await;
-        if on && !renew && running.as_ref().is_some_and(|now| now.interface == interface) {
+        if on && !renew && running.as_ref().is_some_and(|now| now.serves(interface.as_deref())) {
             return Ok(status(running.as_ref()));
         }
         // Everything that can fail comes before the running gateway is stopped.

@@ -15,6 +15,7 @@ const APP: &str = "crates/web/app";
 pub(crate) const OUTPUT: &str = "target/web";
 /// The compilers that are tried for SQLite, unless `CC_wasm32_unknown_unknown` names one.
 const CLANGS: [&str; 5] = ["clang", "clang-21", "clang-20", "clang-19", "clang-18"];
+const NODE_MAJOR_MIN: u32 = 20;
 /// SQLite's extensions that the store does not use. They would double the download.
 const SQLITE_FEATURES_OFF: [&str; 13] = [
     "API_ARMOR",
@@ -102,8 +103,9 @@ impl Toolchain {
             ),
             (clang.is_some(), "clang, which compiles SQLite: apt install clang"),
             (
-                output_of("npm", "--version").is_some(),
-                "Node.js 20 or later with npm: apt install nodejs npm",
+                node_major().is_some_and(|major| major >= NODE_MAJOR_MIN)
+                    && output_of("npm", "--version").is_some(),
+                "Node.js 20 or later with npm: see https://nodejs.org (Debian 12's is too old)",
             ),
         ];
         let missing: Vec<_> =
@@ -138,6 +140,10 @@ impl Toolchain {
         }
         cargo
     }
+}
+
+fn node_major() -> Option<u32> {
+    output_of("node", "--version")?.trim_start_matches('v').split('.').next()?.parse().ok()
 }
 
 fn npm(root: &Path) -> Command {

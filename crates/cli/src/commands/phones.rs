@@ -21,7 +21,7 @@ pub(crate) async fn phones(context: &Context, args: args::Phones) -> Result<(), 
         let set = Request::SetPhones { on: !args.off, interface, renew: args.new };
         let mut shown = request(session, set).await?;
         if session.is_running() || args.off {
-            return match words::obstacle(shown.state) {
+            return match obstacle(&shown) {
                 Some(obstacle) => Err(Failure::new(Exit::Environment, obstacle)),
                 None => show(out, &shown, "`tortalk phones --off` disconnects the phones."),
             };
@@ -64,12 +64,21 @@ async fn request(session: &Session, request: Request) -> Result<PhonesLine, Fail
     }
 }
 
+/// Returns why phones cannot join, with the interfaces on which they could.
+fn obstacle(line: &PhonesLine) -> Option<String> {
+    let obstacle = words::obstacle(line.state)?;
+    Some(match text::one_line(&line.other_interfaces.join(", ")) {
+        others if others.is_empty() => obstacle.to_owned(),
+        others => format!("{obstacle} (usable: {others})"),
+    })
+}
+
 fn show(out: Output, line: &PhonesLine, ending: &str) -> Result<(), Failure> {
     if out.is_json() {
         return out.object(line);
     }
     let (PhonesState::On, Some(url)) = (line.state, &line.url) else {
-        return out.line(words::obstacle(line.state).unwrap_or("Phones cannot join"));
+        return out.line(obstacle(line).as_deref().unwrap_or("Phones cannot join"));
     };
     qr::show(out, url)?;
     out.line(url)?;

@@ -16,7 +16,7 @@ phones-untrusted = Safety is on, so phones can join only on a network that you t
 phones-no-port = Other programs use the TCP ports 45480 to 45487. Quit one of them.
 phones-not-built = The web app is not installed. Install a torTalk package, or run “cargo xtask web” in the source tree.
 contact-web = Uses a web page
-contact-web-means = Messages arrive only while it is open, and whoever serves it could serve a false one that reads them.
+contact-web-means = Messages arrive only while it is open, and its host could serve a modified page that reads them.
 doctor-phones-waiting =
     Phones cannot join
     { $error }

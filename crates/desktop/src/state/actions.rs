@@ -594,6 +594,7 @@ impl State {
         self.drop_notice(&NoticeScope::Start);
         self.findings = Findings::default();
         *self.safety = Safety::default();
+        self.phones = Default::default();
         self.node_predates_safety = false;
         self.pending_lookups.clear();
         self.files.outboxes.values_mut().for_each(|outbox| outbox.adding = 0);

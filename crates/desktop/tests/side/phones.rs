@@ -6,12 +6,18 @@ use tortalk_desktop::state::{Action, BackendEvent, Effect, Page, RequestTag};
 use tortalk_node::control::protocol::{Request, Response};
 
 use crate::fixtures::populated_state;
-use crate::view::{Window, click, shows_text, sized};
+use crate::view::{Window, click, names, shows_text, sized};
 
 fn report(window: &mut Window, line: serde_json::Value) {
     let response = Response::Phones(serde_json::from_value(line).expect("a valid state"));
     window.state_mut().state.handle_event(BackendEvent::Response(RequestTag::Phones, Ok(response)));
     window.run();
+}
+
+/// Clicks a settings row, whose accessible name continues with its description.
+fn click_row(window: &mut Window, title: &str) {
+    let name = names(window, &format!("{title}. ")).pop().expect("the row is shown");
+    click(window, &name);
 }
 
 fn has_requested(window: &Window, interface: Option<&str>, renew: bool) -> bool {
@@ -25,7 +31,7 @@ fn the_page_switches_the_gateway_and_explains_its_state() {
     let mut state = populated_state();
     state.handle_action(Action::Navigate(Page::Settings));
     let mut window = sized(state, vec2(1280.0, 3000.0));
-    click(&mut window, "Let phones join");
+    click_row(&mut window, "Let phones join");
     click(&mut window, "Share torTalk on this network");
     assert!(has_requested(&window, None, false));
 
@@ -41,6 +47,19 @@ fn the_page_switches_the_gateway_and_explains_its_state() {
     on["reached"] = true.into();
     report(&mut window, on);
     assert!(!shows_text(&window, "start a hotspot"));
-    click(&mut window, "Replace the code");
+    click_row(&mut window, "Replace the code");
     assert!(has_requested(&window, Some("wlan0"), true));
+}
+
+#[test]
+fn the_code_is_not_shown_after_the_node_has_restarted() {
+    let mut state = populated_state();
+    state.handle_action(Action::Navigate(Page::Phones));
+    let mut window = sized(state, vec2(1280.0, 3000.0));
+    let on = json!({ "state": "on", "url": "http://a/#00", "phones": 1, "reached": true });
+    report(&mut window, on);
+    assert!(shows_text(&window, "Phones connected"));
+    window.state_mut().state.handle_event(BackendEvent::Opened { shared: false });
+    window.run();
+    assert!(!shows_text(&window, "Phones connected"));
 }

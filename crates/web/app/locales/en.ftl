@@ -1,7 +1,7 @@
 # The messages that only the web app has. It shares the others with the desktop app.
 
 web-limits = Limits of a web page
-web-limit-page = Whoever serves this page, or controls the Wi-Fi if its address starts with http://, could serve a false one that reads your messages.
+web-limit-page = This page's host could serve a modified page that reads your messages. If the address starts with http://, so could an attacker who controls the Wi-Fi.
 web-limit-closed = There is no Tor, and nothing is sent or received while this page is closed.
 web-limit-storage = Your keys and chats are only in this browser. Safari may erase them after seven days without a visit, and a private tab does when it closes.
 web-limit-address = If the address of the computer that shares this page changes, the browser starts empty. Keep a backup, and restore it at the new address.

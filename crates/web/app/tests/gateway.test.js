@@ -152,6 +152,14 @@ test("streams go to discovered nodes and to nothing else", async (t) => {
   await until("the fifth connection", () => ours.length === 5);
 });
 
+test("showing the code again keeps the phones, and a wrong interface names the right ones", async (t) => {
+  const { network, hana, link } = await gateway(t);
+  await (await client(network, link)).receive(WELCOME);
+  const { url, phones, reached } = await hana.cli("phones");
+  assert.deepEqual([url, phones, reached], [link, 1, true]);
+  await assert.rejects(hana.cli("phones", "--interface", "wlan9"), /usable: wlan0/);
+});
+
 // req: WEB-10
 test("a page gets no more than it has given credit for", async (t) => {
   const { network, hana, link } = await gateway(t);

@@ -98,7 +98,7 @@ export class Database {
     await result(indexedDB.deleteDatabase(NAME));
   }
 
-  /** Makes the next operation connect anew. Safari loses connections while a page sleeps. */
+  /** Makes the next operation reconnect. Safari loses connections while a page sleeps. */
   disconnect(): void {
     this.connection?.close();
     this.connection = undefined;

@@ -10,6 +10,7 @@ import { join, resolve } from "node:path";
 import { createInterface } from "node:readline";
 import { setTimeout as delay } from "node:timers/promises";
 import { promisify } from "node:util";
+import decodeQR from "qr/decode.js";
 
 export const ROOT = resolve(import.meta.dirname, "../../../../..");
 const PROGRAMS = process.env.TORTALK_PROGRAMS ?? join(ROOT, "target/debug");
@@ -43,6 +44,16 @@ export function ip(line) {
 
 function links() {
   return JSON.parse(execFileSync("ip", ["-json", "link"]));
+}
+
+/** Decodes the QR code that a command has drawn in half blocks, light on dark. */
+function scan(output) {
+  const SCALE = 4;
+  const lines = output.split("\n").filter((line) => line.startsWith("█") || line.startsWith("▀"));
+  const rows = lines.flatMap((line) => ["▀", "▄"].map((half) => Array.from(line, (block) => block === "█" || block === half)));
+  const [width, height] = [rows[0].length * SCALE, rows.length * SCALE];
+  const isLight = (pixel) => rows[Math.floor(pixel / width / SCALE)][Math.floor((pixel % width) / SCALE)];
+  return decodeQR({ width, height, data: Uint8Array.from({ length: width * height * 4 }, (_, at) => (at % 4 === 3 || isLight(at >> 2) ? 255 : 0)) });
 }
 
 export class Network {
@@ -172,7 +183,8 @@ class Node {
 
   /** Switches the gateway on, and returns the link in its QR code. */
   async letPhonesJoin() {
-    return (await this.cli("phones")).url;
+    const [program, ...args] = this.command.filter((word) => word !== "--json");
+    return scan((await promisify(execFile)(program, [...args, "phones"], { env: this.env })).stdout);
   }
 
   /** Waits for the request of the person with this name, and accepts it. */
