@@ -617,9 +617,11 @@ impl State {
         self.problems.get(id).copied()
     }
 
-    /// True if the node connects to any relay, the user's own or a contact's.
-    pub fn uses_relays(&self) -> bool {
-        !self.relays().is_empty() || self.people.values().any(|person| person.relays > 0)
+    /// True if the node may connect to a relay without Tor, the user's own or a contact's.
+    pub fn may_reveal_address(&self) -> bool {
+        let is_onion = |url: &str| url.rsplit_once(':').is_some_and(|at| at.0.ends_with(".onion"));
+        self.relays().iter().any(|relay| !is_onion(&relay.url))
+            || self.people.values().any(|person| person.relays > 0)
     }
 
     /// True if the host has no interface other than loopback, not even a tunnel.

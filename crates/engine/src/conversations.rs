@@ -7,6 +7,7 @@ use tortalk_api::protocol::{
     self, ContentKind, ConversationLine, ErrorKind, MessageChange, Quote, ReactionLine, Request,
     RequestError, Response, SHORT_ID_DIGITS, TimelineItem,
 };
+use tortalk_keys::card::Card;
 use tortalk_mesh::{
     ActionSupport, Command, Conversation, NOTE_TO_SELF, Party, Placement, Read as _,
     changeable_until,
@@ -259,6 +260,7 @@ impl<D: Driver> Engine<D> {
         line.timer_s = settings.lifetime().unwrap_or(0);
         let support = self.core.mesh.action_support(party);
         line.web = self.uses_web_page(party);
+        line.own_name = self.card_of(party).map(|card| card.display_name().to_owned());
         self.reported_support.insert(*party, (support, line.web));
         line.actions = match support {
             ActionSupport::Available => protocol::ActionSupport::Available,
@@ -278,8 +280,11 @@ impl<D: Driver> Engine<D> {
     }
 
     fn uses_web_page(&self, party: &IdentityKey) -> bool {
-        let card = self.core.mesh.file_peer(party).and_then(|peer| peer.card);
-        card.is_some_and(|card| card.has_feature(tortalk_model::limits::FEATURE_WEB))
+        self.card_of(party).is_some_and(|card| card.has_feature(tortalk_model::limits::FEATURE_WEB))
+    }
+
+    fn card_of(&self, party: &IdentityKey) -> Option<&Card> {
+        self.core.mesh.file_peer(party).and_then(|peer| peer.card)
     }
 
     /// Emits the events for the changes of a committed transaction.

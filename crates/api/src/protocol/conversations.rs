@@ -39,6 +39,9 @@ pub struct ConversationLine {
     /// True if the other party uses torTalk in a web page.
     #[serde(default, skip_serializing_if = "core::ops::Not::not")]
     pub web: bool,
+    /// The name that the contact has chosen, which `name` need not be. Unverified.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub own_name: Option<String>,
 }
 
 /// The availability of message actions in a conversation.

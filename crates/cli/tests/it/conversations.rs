@@ -33,6 +33,9 @@ fn conversations_are_pinned_archived_cleared_and_deleted() {
     assert_eq!(change(&["delete", "Bob", "--yes"]), ["Note to self"]);
     alice.send("Bob", "again");
     assert_eq!(change(&["list"]), ["Bob", "Note to self"]);
+    alice.run(&["contacts", "rename", "Bob", "Plumber"]).ok();
+    let line = alice.json(&["conversations"]).remove(0);
+    assert_eq!((&line["name"], &line["own_name"]), (&json!("Plumber"), &json!("bob")));
 }
 
 #[test]

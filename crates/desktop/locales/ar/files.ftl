@@ -119,6 +119,7 @@ files-error-too-many = يمكن إرفاق 10,000 ملف على الأكثر د�
 files-error-skipped = استُبعدت الروابط والملفات الخاصة في المجلد.
 files-error-empty-folder = لا يحتوي هذا المجلد على ملفات.
 files-error-picture = تعذّر تحويل صورة. أزلها أو اختر «إرسال كملف».
+files-error-pasted = تعذّر تحويل الصورة الملصقة. احفظها كملف ثم أرفقه.
 files-error-heic = تحتاج صور HEIC إلى البرنامج heif-convert. ثبّته أو اختر «إرسال كملف».
 files-error-no-dialog = لا يوجد مربع حوار للملفات في سطح المكتب هذا. اسحب الملفات إلى المحادثة أو الصقها.
 files-error-no-folder-dialog = لا يوجد مربع حوار لاختيار مجلد في سطح المكتب هذا.

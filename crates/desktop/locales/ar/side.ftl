@@ -68,6 +68,7 @@ side-remove = إزالة من جهات الاتصال…
 side-safety = الأمان
 side-safety-off = متوقف · المرحّلات ترى عنوان IP
 side-safety-idle = متوقف · دون Tor
+side-safety-onion = متوقف · مرحّلات onion وحدها تستخدم Tor
 side-safety-starting = الإرسال معلّق · Tor { $percent } %
 side-safety-starting-local = الشبكة المحلية فقط · Tor { $percent } %
 side-safety-on = مفعّل · عنوان IP مخفي على الإنترنت

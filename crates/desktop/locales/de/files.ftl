@@ -119,6 +119,7 @@ files-error-too-many = Höchstens 10.000 Dateien lassen sich auf einmal anhänge
 files-error-skipped = Verknüpfungen und Spezialdateien im Ordner wurden ausgelassen.
 files-error-empty-folder = Dieser Ordner enthält keine Dateien.
 files-error-picture = Ein Bild konnte nicht umgewandelt werden. Entferne es oder wähle „Als Datei senden“.
+files-error-pasted = Das eingefügte Bild konnte nicht umgewandelt werden. Speichere es als Datei und hänge diese an.
 files-error-heic = HEIC-Bilder brauchen das Programm heif-convert. Installiere es oder wähle „Als Datei senden“.
 files-error-no-dialog = Dieser Desktop hat keinen Dateidialog. Ziehe Dateien in den Chat oder füge sie ein.
 files-error-no-folder-dialog = Dieser Desktop hat keinen Dialog zur Ordnerauswahl.

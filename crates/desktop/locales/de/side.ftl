@@ -57,6 +57,7 @@ side-remove = Aus Kontakten entfernen…
 side-safety = Schutz
 side-safety-off = Aus · Relays sehen deine IP
 side-safety-idle = Aus · Tor wird nicht genutzt
+side-safety-onion = Aus · nur Onion-Relays nutzen Tor
 side-safety-starting = Senden pausiert · Tor { $percent } %
 side-safety-starting-local = Nur lokales Netz · Tor { $percent } %
 side-safety-on = An · IP im Internet verborgen

@@ -136,6 +136,7 @@ files-error-too-many = At most 10,000 files can be attached at once. Put them in
 files-error-skipped = Links and special files in the folder were left out.
 files-error-empty-folder = This folder contains no files.
 files-error-picture = A picture could not be converted. Remove it, or choose "Send as file".
+files-error-pasted = The pasted picture could not be converted. Save it as a file, and attach that.
 files-error-heic = HEIC pictures need the program heif-convert. Install it, or choose "Send as file".
 files-error-no-dialog = This desktop has no file dialog. Drag files into the chat, or paste them.
 files-error-no-folder-dialog = This desktop has no dialog for choosing a folder.

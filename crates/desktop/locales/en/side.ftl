@@ -75,6 +75,7 @@ side-remove = Remove from contacts…
 side-safety = Safety
 side-safety-off = Off · relays see your IP address
 side-safety-idle = Off · Tor is not used
+side-safety-onion = Off · only onion relays use Tor
 side-safety-starting = Sending paused · Tor { $percent } %
 side-safety-starting-local = Local network only · Tor { $percent } %
 side-safety-on = On · IP hidden on the internet

@@ -119,6 +119,7 @@ files-error-too-many = Se pueden adjuntar como máximo 10 000 archivos a la vez.
 files-error-skipped = Se omitieron los enlaces y archivos especiales de la carpeta.
 files-error-empty-folder = Esta carpeta no contiene archivos.
 files-error-picture = No se pudo convertir una imagen. Quítala o elige «Enviar como archivo».
+files-error-pasted = No se pudo convertir la imagen pegada. Guárdala como archivo y adjúntalo.
 files-error-heic = Las imágenes HEIC necesitan el programa heif-convert. Instálalo o elige «Enviar como archivo».
 files-error-no-dialog = Este escritorio no tiene diálogo de archivos. Arrastra los archivos al chat o pégalos.
 files-error-no-folder-dialog = Este escritorio no tiene un diálogo para elegir una carpeta.

@@ -55,6 +55,7 @@ side-remove = حذف از مخاطبان…
 side-safety = ایمنی
 side-safety-off = خاموش · رله‌ها IP شما را می‌بینند
 side-safety-idle = خاموش · بدون Tor
+side-safety-onion = خاموش · فقط رله‌های onion از Tor استفاده می‌کنند
 side-safety-starting = ارسال متوقف · Tor { $percent } %
 side-safety-starting-local = فقط شبکهٔ محلی · Tor { $percent } %
 side-safety-on = روشن · IP در اینترنت پنهان است

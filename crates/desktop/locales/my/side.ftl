@@ -54,6 +54,7 @@ side-remove = အဆက်အသွယ်မှ ဖယ်ရှားရန်�
 side-safety = လုံခြုံရေး
 side-safety-off = ပိတ် · ရီလေးက IP မြင်ရ
 side-safety-idle = ပိတ် · Tor မသုံးပါ
+side-safety-onion = ပိတ် · onion ရီလေးများသာ Tor ကို သုံးသည်
 side-safety-starting = ပို့ခြင်း ရပ်ထား · Tor { $percent } %
 side-safety-starting-local = ဒေသတွင်းသာ · Tor { $percent } %
 side-safety-on = ဖွင့် · အင်တာနက်တွင် IP ဖုံးထား

@@ -63,6 +63,7 @@ side-remove = Удалить из контактов…
 side-safety = Защита
 side-safety-off = Выкл. · релеи видят ваш IP
 side-safety-idle = Выкл. · Tor не используется
+side-safety-onion = Выкл. · Tor только для onion-релеев
 side-safety-starting = Отправка ждёт Tor · { $percent } %
 side-safety-starting-local = Только лок. сеть · Tor { $percent } %
 side-safety-on = Вкл. · IP скрыт в интернете

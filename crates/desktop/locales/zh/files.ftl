@@ -119,6 +119,7 @@ files-error-too-many = 一次最多可添加 10,000 个文件。请将它们打�
 files-error-skipped = 文件夹中的链接和特殊文件已被略过。
 files-error-empty-folder = 此文件夹中没有文件。
 files-error-picture = 有一张图片无法转换。请将其移除，或选择“作为文件发送”。
+files-error-pasted = 粘贴的图片无法转换。请将其保存为文件，然后添加该文件。
 files-error-heic = HEIC 图片需要 heif-convert 程序。请安装它，或选择“作为文件发送”。
 files-error-no-dialog = 此桌面没有文件对话框。请将文件拖入聊天或粘贴。
 files-error-no-folder-dialog = 此桌面没有用于选择文件夹的对话框。

@@ -54,6 +54,7 @@ side-remove = 从联系人中删除…
 side-safety = 防护
 side-safety-off = 已关闭 · 中继能看到你的 IP 地址
 side-safety-idle = 已关闭 · 未使用 Tor
+side-safety-onion = 已关闭 · 仅 onion 中继使用 Tor
 side-safety-starting = 发送已暂停 · Tor { $percent } %
 side-safety-starting-local = 仅本地网络 · Tor { $percent } %
 side-safety-on = 已开启 · IP 在互联网上已隐藏

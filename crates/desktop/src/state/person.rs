@@ -95,6 +95,8 @@ pub struct Conversation {
     pub actions: ActionSupport,
     /// True if the contact runs torTalk in a web page.
     pub is_web: bool,
+    /// The name that the contact has chosen.
+    pub own_name: Option<String>,
     /// The storage time of a deleted `last`. It holds the conversation's place in the list until
     /// the node has named the message before it.
     pub(super) placeholder_at: Option<u64>,
@@ -139,6 +141,7 @@ impl From<ConversationLine> for Conversation {
             timer_s: line.timer_s,
             actions: line.actions,
             is_web: line.web,
+            own_name: line.own_name,
             placeholder_at: None,
         }
     }

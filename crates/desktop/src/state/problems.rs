@@ -25,7 +25,12 @@ impl State {
     pub fn namesakes(&self, id: &PersonId) -> Vec<&Person> {
         let name = textnorm::name(self.name_of(id));
         let is_claimed = |person: &Person| self.predecessors.get(id) == Some(&person.id);
-        let has_name = |person: &Person| !name.is_empty() && textnorm::name(&person.name) == name;
+        // An impostor knows the name that the contact has chosen, not the user's name for them.
+        let has_name = |person: &Person| {
+            let mut names =
+                [Some(&person.name), person.chat.own_name.as_ref()].into_iter().flatten();
+            !name.is_empty() && names.any(|known| textnorm::name(known) == name)
+        };
         let others = self.people.values().filter(|person| person.id != *id);
         let (claimed, rest): (Vec<_>, Vec<_>) = others.partition(|person| is_claimed(person));
         claimed.into_iter().chain(rest.into_iter().find(|person| has_name(person))).collect()

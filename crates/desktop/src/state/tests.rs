@@ -230,6 +230,10 @@ fn a_stranger_with_the_name_of_a_contact_has_a_namesake() {
     assert_eq!(namesakes(&state), [bob()]);
     assert!(state.namesakes(&bob()).is_empty());
 
+    let renamed = state.people.get_mut(&bob()).unwrap();
+    (renamed.name, renamed.chat.own_name) = ("Plumber".into(), Some("Bob".into()));
+    assert_eq!(namesakes(&state), [bob()]);
+
     // A claim to succeed another contact adds a warning, even once that contact is removed.
     let old = PersonId::new("c0ffee00");
     let person = Person { id: old.clone(), name: "Carol".into(), ..state.people[&bob()].clone() };

@@ -25,7 +25,10 @@ impl SafetyIndicator {
             SafetySummary::TurningOn if scene.state.node_predates_safety => {
                 ("later", Icon::ShieldAlert, t.warn)
             }
-            SafetySummary::Off if scene.state.uses_relays() => ("off", Icon::Shield, t.soft),
+            SafetySummary::Off if scene.state.may_reveal_address() => ("off", Icon::Shield, t.soft),
+            SafetySummary::Off if !scene.state.relays().is_empty() => {
+                ("onion", Icon::Shield, t.soft)
+            }
             SafetySummary::Off => ("idle", Icon::Shield, t.soft),
             SafetySummary::TurningOn => ("turning-on", Icon::Shield, t.accent),
             SafetySummary::TurningOff => ("turning-off", Icon::Shield, t.accent),
@@ -54,7 +57,11 @@ impl SafetyIndicator {
 
     /// Returns the status as a full sentence.
     pub(super) fn sentence(&self, scene: ViewContext<'_>) -> String {
-        let id = if self.id == "later" { "turning-on" } else { self.id };
+        let id = match self.id {
+            "later" => "turning-on",
+            "onion" => "idle",
+            id => id,
+        };
         scene.words.tr(&format!("talk-safety-{id}")).into_owned()
     }
 
@@ -70,7 +77,7 @@ impl SafetyIndicator {
             };
         }
         let id = match self.id {
-            "idle" => "off",
+            "idle" | "onion" => "off",
             "starting-local" => "starting",
             id => id,
         };

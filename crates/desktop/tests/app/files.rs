@@ -142,11 +142,24 @@ fn a_picture_that_cannot_be_converted_returns_to_the_composer_with_its_caption()
     attach(&mut alice, &broken);
     alice.write("Add a caption", "Look");
     alice.press(Modifiers::NONE, Key::Enter);
-    alice.wait_for("A picture could not be converted");
+    alice.wait_for("Details: broken.png");
+    // The failed thumbnail adds a note, which moves the switch.
+    alice.wait_for("broken.png: A picture could not be converted");
     assert_eq!(alice.app().state().notes.draft(&bob_id(&alice)), "Look");
     alice.click("Send as file");
     alice.click("Send");
     assert_eq!(received(&mut alice, &bob, 1)[0].0.message.text.as_deref(), Some("Look"));
+}
+
+#[test]
+fn a_pasted_picture_that_cannot_be_converted_is_not_said_to_be_sendable_as_a_file() {
+    let home = tempfile::tempdir().expect("a folder");
+    let (mut alice, _bob) = chat(home.path());
+    alice.send_input(Event::PasteImage(Arc::new(ColorImage::filled([20_000, 1], Color32::RED))));
+    alice.wait_for("Picture, 20000 × 1");
+    alice.click("Send");
+    alice.wait_for("Save it as a file, and attach that. Details");
+    assert!(!alice.shows("Send as file"));
 }
 
 #[test]

@@ -112,6 +112,12 @@ fn safety_off_mentions_relays_only_when_one_is_used() {
     let mut window = open(state);
     click(&mut window, "Safety: Off · Tor is not used");
     assert!(shows_text(&window, "through Tor, which hides your IP address"));
+
+    let (mut state, mut status) = (populated_state(), fixtures::status());
+    status.relays[0].url = format!("http://{}d.onion:80", "a".repeat(55));
+    put_contacts(&mut state, Vec::new());
+    put_status(&mut state, status);
+    assert!(shows_text(&open(state), "Off · only onion relays use Tor"));
 }
 
 #[test]

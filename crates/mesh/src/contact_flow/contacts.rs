@@ -385,6 +385,9 @@ impl Mesh {
         identity: IdentityKey,
         verified: bool,
     ) -> CommandResult {
+        if verified && self.contact_book.retirement(&identity).is_some() {
+            return Err(CommandError::GivenUp);
+        }
         let known = self.contact_book.get_mut(&identity).ok_or(CommandError::NotAContact)?;
         known.contact.verified = verified;
         self.contact_changed(step, &identity);

@@ -167,6 +167,7 @@ fn a_key_is_stolen_and_contacts_follow_its_owner() {
     assert!(!texts(&world, 1, &now).contains(&"let us talk".to_owned()));
     for command in [
         Command::SetBlocked { identity: before, blocked: false },
+        Command::SetVerified { identity: before, verified: true },
         Command::AddContact {
             identity: before,
             name: String::new(),

@@ -68,6 +68,7 @@ export interface Conversation {
   timer_s: number;
   actions: string;
   web?: boolean;
+  own_name?: string;
 }
 
 export interface ContactRequest {

@@ -84,8 +84,13 @@ async fn send_one(
     item: Attachment,
 ) -> Result<(), Option<NoticeText>> {
     let (as_file, name) = (batch.as_files, item.name.clone());
+    let is_pasted = matches!(item.source, Source::Pasted(_));
     let prepared = job.blocking(move |worker| prepare(worker, &item, as_file)).await?;
     let file = prepared.map_err(|error| match explain(error) {
+        // There is no file that could be sent unchanged.
+        NoticeText::Detailed("files-error-picture", detail) if is_pasted => {
+            NoticeText::Detailed("files-error-pasted", detail)
+        }
         NoticeText::Detailed(id @ "files-error-picture", detail) if !name.is_empty() => {
             NoticeText::Detailed(id, format!("{name}: {detail}"))
         }

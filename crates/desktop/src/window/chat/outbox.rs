@@ -262,11 +262,11 @@ fn notes(
         matches!(thumbnail, Some(Media::Failed))
     };
     if let Some(item) = outbox.items.iter().find(has_failed).filter(|_| !outbox.as_files) {
-        add(
-            Icon::CircleAlert,
-            t.bad,
-            format!("{}: {}", item.name, words.tr("files-error-picture")),
-        );
+        let text = match item.source {
+            Source::Pasted(_) => words.tr("files-error-pasted").into_owned(),
+            _ => format!("{}: {}", item.name, words.tr("files-error-picture")),
+        };
+        add(Icon::CircleAlert, t.bad, text);
     }
     if let Some((item, limit)) = outbox.oversized() {
         let limit = file_text::size(words, limit);

@@ -5,7 +5,7 @@ import { t } from "../i18n";
 import { back, replace } from "../navigation";
 import { call } from "../node";
 import type { Contact } from "../protocol";
-import { contacts, nearby, problems, refresh, requests } from "../state";
+import { contacts, conversations, nearby, problems, refresh, requests } from "../state";
 import { Avatar } from "../ui/avatar";
 import { Field, Form, Screen, Warning } from "../ui/layout";
 import { act } from "../ui/overlays";
@@ -22,7 +22,10 @@ function fold(name: string): string {
 }
 
 function Namesake({ identity, name }: { identity: string; name: string }): JSX.Element | null {
-  const other = contacts.value.find((contact) => contact.identity !== identity && fold(contact.name) === fold(name));
+  // An impostor knows the name that the contact has chosen, not the user's name for them.
+  const hasName = (contact: Contact): boolean =>
+    [contact.name, conversations.value.get(contact.identity)?.own_name].some((known) => known && fold(known) === fold(name));
+  const other = contacts.value.find((contact) => contact.identity !== identity && hasName(contact));
   if (!other) return null;
   const isStolen = ["key_revoked", "key_disowned"].includes(problems.value.get(other.identity) ?? "");
   return (
