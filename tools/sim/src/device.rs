@@ -273,6 +273,8 @@ impl Device {
             dice: SimRng::new(self.dice.next()),
             keys,
             location: self.location,
+            // Every third device is a web page, and a restored profile may move to or from one.
+            is_web_page: !self.tor && (self.index as u64 + self.location) % 3 == 1,
             acquaintances: Arc::default(),
             inbox: VecDeque::new(),
             outbox: Rc::default(),

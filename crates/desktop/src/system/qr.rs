@@ -103,13 +103,17 @@ pub struct Code {
     dark: Vec<bool>,
 }
 
+/// Converts an invite to upper case, which is equivalent and needs a third less space in a QR code.
+/// Other text is unchanged: Android matches the scheme of a link case-sensitively.
+pub fn compact(text: &str) -> String {
+    let is_invite = text.get(..5).is_some_and(|start| start.eq_ignore_ascii_case("mesh:"));
+    if is_invite { text.to_ascii_uppercase() } else { text.to_owned() }
+}
+
 impl Code {
     /// Encodes `text`. Returns `None` if it is too long for a QR code.
-    ///
-    /// An invite is converted to upper case, which is equivalent and needs a third less space.
     pub fn new(text: &str) -> Option<Self> {
-        let is_address = text.get(..5).is_some_and(|start| start.eq_ignore_ascii_case("mesh:"));
-        let text = if is_address { text.to_ascii_uppercase() } else { text.to_owned() };
+        let text = compact(text);
         // Use the higher error correction level if it fits, to tolerate dirt and shadows.
         let code = [EcLevel::M, EcLevel::L]
             .into_iter()

@@ -131,6 +131,7 @@ export interface Requests extends WorkerRequests {
   conversations: [object, { conversations: Conversation[] }];
   requests: [object, { requests: ContactRequest[] }];
   nearby: [object, { people: Neighbour[] }];
+  contact_relays: [Who, { relays: unknown[] }];
   problems: [object, { problems: { identity: string; kind: string }[] }];
   add: [{ address: string; name?: string; text?: string }, { contact: Contact }];
   accept: [Who, { contact: Contact }];

@@ -10,6 +10,8 @@ import { gateway, hasPassphrase, refresh } from "./state";
 /** The status with which a gateway or a relay answers a plain request for its WebSocket. */
 const UPGRADE_REQUIRED = 426;
 
+let offeredSecret: string | null = null;
+
 export const phase = signal<"opening" | "new" | "locked" | "running" | Failure>("opening");
 
 function halt(error: Failure): void {
@@ -69,13 +71,18 @@ async function start(state: ProfileState): Promise<void> {
 }
 
 /** A gateway's QR code has its secret after the `#`, which a browser never sends. */
-function joinGateway(): void {
-  if (location.protocol !== "http:") return;
-  const secret = location.hash.slice(1) || preference("gateway");
-  if (!secret) return;
-  setPreference("gateway", secret);
+function joinGateway(secret = location.hash.slice(1) || preference("gateway")): void {
+  if (location.protocol !== "http:" || !secret) return;
+  offeredSecret = secret;
   gateway.value = "connecting";
   call("gateway", { url: `ws://${location.host}/v1/socket`, secret }).catch(() => {});
+}
+
+/** Keeps the secret that works, so that an old link or bookmark does not replace it. */
+function onGateway(state: string): void {
+  const kept = preference("gateway");
+  if (state === "up") setPreference("gateway", offeredSecret);
+  if (state === "refused" && kept && kept !== offeredSecret) joinGateway(kept);
 }
 
 /** A new profile uses the relay that has served the page, if it is one. */
@@ -94,6 +101,7 @@ function wake(): void {
 }
 
 onEvent((event) => event.event === "halted" && halt(event.error));
-addEventListener("hashchange", joinGateway);
+onEvent((event) => event.event === "gateway" && onGateway(event.state));
+addEventListener("hashchange", () => joinGateway());
 addEventListener("online", wake);
 document.addEventListener("visibilitychange", wake);

@@ -60,6 +60,51 @@ test("reply, react, edit, delete, timer, safety number, search and block", async
   await ann.sees("This message was deleted");
 });
 
+test("the back gesture closes a sheet before it leaves the chat", async (t) => {
+  const { ann } = await chat(t);
+  await ann.send("still here");
+  await ann.actOn("still here");
+  await ann.sees("Reply");
+  await ann.driver.run(() => history.back());
+  await ann.doesNotSee("Reply");
+  await ann.expect("the chat", () => ann.driver.run(() => history.state?.screen === "chat" && !!document.querySelector(".composer")));
+  await ann.driver.run(() => history.back());
+  await ann.expect("the chat list", () => ann.driver.run(() => !!document.querySelector(".home")));
+});
+
+test("a deleted message leaves the viewer and the reply bar", async (t) => {
+  const { hana, ann } = await chat(t);
+  await hana.cli("send", "Ann", "the bridge", "--file", PHOTO);
+  await ann.seesPicture("the bridge", "600x800");
+  await ann.tap("View picture");
+  const viewedWidth = () => ann.driver.run(() => document.querySelector("dialog img")?.naturalWidth);
+  await ann.expect("the viewer", async () => (await viewedWidth()) === 600);
+  const { message } = await hana.item("Ann", "the photo", ({ file }) => file);
+  await hana.call("delete_for_everyone", { message_id: message.message_id });
+  await ann.expect("the viewer to close", async () => (await viewedWidth()) === undefined);
+
+  const { message_id } = await hana.call("send", { to: "Ann", text: "a secret" });
+  await ann.actOn("a secret", "Reply");
+  await ann.sees("Replying to");
+  await hana.call("delete_for_everyone", { message_id });
+  await ann.doesNotSee("a secret");
+  await ann.send("what was that?");
+  await ann.hasState("what was that?", /device/);
+});
+
+test("an old link does not replace the code that works", async (t) => {
+  const { hana, ann } = await chat(t);
+  const old = await hana.letPhonesJoin();
+  const { url } = await hana.cli("phones", "--new");
+  await ann.sees("no longer valid");
+  for (const link of [url, old, new URL(url).origin]) {
+    await ann.driver.goto("about:blank");
+    await ann.driver.goto(link);
+    await ann.tap("Hana");
+    await ann.sees("Connected");
+  }
+});
+
 test("a long chat pages both ways, and a draft survives a reload", async (t) => {
   const { hana, ann } = await chat(t);
   await ann.tap("Back");

@@ -60,3 +60,31 @@ for (const [name, browser] of Object.entries(BROWSERS)) {
     assert.equal((await rita.texts("Ann")).length, 7);
   });
 }
+
+test("behind the documented nginx, a relay serves the page, browsers and gRPC", async (t) => {
+  const network = new Network(t);
+  const relay = await network.relay({ isProxied: true });
+  const rita = await network.node("Rita", { env: relay.env });
+  await rita.call("add_relay", { url: relay.url });
+  const { address } = await rita.cli("address");
+  const ann = await Phone.start(network, "Ann", relay.url);
+  await ann.tap("Add contact");
+  await ann.type("Their invite", address);
+  await ann.tap("Say hello");
+  await rita.accept("Ann");
+  await rita.call("send", { to: "Ann", text: "through nginx" });
+  await ann.sees("through nginx");
+  assert.doesNotMatch(await ann.screen(), /no relay/);
+
+  const lena = await network.node("Lena");
+  await ann.tap("Back", "Add contact");
+  await ann.type("Their invite", (await lena.cli("address")).address);
+  await ann.tap("Say hello");
+  await ann.sees("This contact has no relay");
+
+  await ann.tap("Back", "Settings", "Relays");
+  await ann.type("Relay address", "not a url");
+  await ann.tap("Add");
+  await ann.sees("Enter an address like");
+  assert.doesNotMatch(await ann.screen(), /settings\.toml/);
+});

@@ -35,6 +35,7 @@ pub(crate) struct SimDriver {
     pub(super) keys: KeySet,
     /// Changes whenever the profile's files are replaced by copies.
     pub(super) location: u64,
+    pub(super) is_web_page: bool,
     pub(super) acquaintances: Arc<Acquaintances>,
     pub(super) inbox: VecDeque<EngineInput<SimResponder>>,
     pub(super) outbox: Rc<RefCell<Outbox>>,
@@ -63,6 +64,10 @@ impl Host for SimDriver {
         change: Infallible,
     ) -> Result<Response, RequestError> {
         match change {}
+    }
+
+    fn is_web_page(&self) -> bool {
+        self.is_web_page
     }
 }
 

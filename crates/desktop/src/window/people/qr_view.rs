@@ -13,6 +13,7 @@ use crate::design::{
     widgets::{Anchor, focus_ring, line, tooltip},
 };
 use crate::state::GreyFrame;
+use crate::system::qr;
 
 /// Width of the quiet zone that scanners need, in modules.
 const QUIET_ZONE: usize = 4;
@@ -52,8 +53,7 @@ impl QrView {
         ui.painter().add(RectShape::new(rect, corner, Color32::WHITE, edge, StrokeKind::Inside));
         if self.text != invite {
             invite.clone_into(&mut self.text);
-            // Upper case allows the compact alphanumeric mode, and so larger modules.
-            let text = invite.to_ascii_uppercase();
+            let text = qr::compact(invite);
             let make = |level| QrCode::with_error_correction_level(&text, level).ok();
             self.encodings = [EcLevel::M, EcLevel::L].into_iter().filter_map(make).collect();
         }
@@ -144,6 +144,18 @@ impl CameraPreview {
 mod tests {
     use super::*;
     use crate::window::accessibility::INVITE;
+
+    #[test]
+    fn only_an_invite_is_encoded_in_upper_case() {
+        let link = "http://192.0.2.7:45480/#00ff";
+        for (text, encoded) in [("mesh:abc", "MESH:ABC"), (link, link)] {
+            let mut view = QrView::default();
+            let builder = egui_kittest::Harness::builder().with_context_setup(theme::install);
+            builder.build_ui(|ui| view.show(ui, text, 200.0, "code")).run();
+            let wanted = QrCode::with_error_correction_level(encoded, EcLevel::M).expect("it fits");
+            assert_eq!(view.encodings[0].to_colors(), wanted.to_colors(), "{text}");
+        }
+    }
 
     #[test]
     fn squares_are_whole_pixels_as_large_as_there_is_room() {

@@ -10,6 +10,7 @@ import { Option } from "../ui/layout";
 import { act, closeSheet, confirm, copy, openSheet } from "../ui/overlays";
 import { saveAttachment } from "./attachment";
 import type { Target } from "./composer";
+import { CloseOnDeletion, hasContent } from "./deletion";
 import { stateLabel, whyNoActions } from "./labels";
 
 const REACTIONS = ["❤️", "👍", "👎", "😂", "😮", "😢"];
@@ -19,7 +20,6 @@ export function showActions(item: Item, target: Signal<Target | undefined>): voi
   const { message_id, name, text } = message;
   const contact = contactOf(message.identity)!;
   const obstacle = whyNoActions(contact);
-  const hasContent = kind === "text" || kind === "file";
   const isChangeable = !obstacle && (item.changeable_until ?? 0) > Date.now();
   const own = item.reactions?.find(({ direction }) => direction === "out")?.emoji;
   const choose = (mode: Target["mode"]) => (): void => {
@@ -36,7 +36,8 @@ export function showActions(item: Item, target: Signal<Target | undefined>): voi
   openSheet(
     t("chat-more"),
     <>
-      {hasContent && !obstacle && (
+      {hasContent(item) && <CloseOnDeletion id={message_id} />}
+      {hasContent(item) && !obstacle && (
         <div class="emoji" role="group" aria-label={t("chat-react")}>
           {[...new Set([...REACTIONS, ...(own ? [own] : [])])].map((emoji) => (
             <button key={emoji} type="button" class="round" aria-pressed={emoji === own} onClick={() => act(() => call("react", { message_id, emoji: emoji === own ? "" : emoji }))}>{emoji}</button>
@@ -44,14 +45,14 @@ export function showActions(item: Item, target: Signal<Target | undefined>): voi
         </div>
       )}
       <p class="hint">{sent}{message.direction === "out" && ` · ${stateLabel(item)}`}</p>
-      {hasContent && contact.standing === "accepted" && <Option shape={Reply} label={t("chat-reply")} onClick={choose("reply")} />}
+      {hasContent(item) && contact.standing === "accepted" && <Option shape={Reply} label={t("chat-reply")} onClick={choose("reply")} />}
       {text && <Option shape={Copy} label={t("talk-copy")} onClick={() => copy(text)} />}
       {isChangeable && kind === "text" && <Option shape={Pencil} label={t("chat-edit")} onClick={choose("edit")} />}
       {file?.readable && <Option shape={Download} label={t("files-save")} onClick={() => saveAttachment(message_id, file)} />}
       {file && ["waiting", "transferring", "paused"].includes(file.state) && <Option shape={X} label={t("files-cancel")} onClick={() => act(() => call("cancel_file", { message_id }))} />}
       {file?.readable && !!file.stored_bytes && <Option shape={FileX} label={t("files-remove")} onClick={removeFile} />}
       <Option shape={Trash2} label={t("talk-forget")} isDanger onClick={remove} />
-      {hasContent && obstacle && <p class="hint">{obstacle}</p>}
+      {hasContent(item) && obstacle && <p class="hint">{obstacle}</p>}
       <button type="button" class="button wide" onClick={closeSheet}>{t("close")}</button>
     </>,
   );

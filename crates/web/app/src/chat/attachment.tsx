@@ -10,6 +10,7 @@ import { call } from "../node";
 import type { Attachment, Message } from "../protocol";
 import { Icon, IconButton } from "../ui/icon";
 import { act, closeSheet, openSheet } from "../ui/overlays";
+import { useDeletion } from "./deletion";
 
 /** A larger picture or voice message is shown as a file, so that it is not read unasked. */
 const SHOWN_BYTES_MAX = 32 * 1024 * 1024;
@@ -76,6 +77,22 @@ function useContent(element: RefObject<HTMLElement | null>, id: string, type: st
   return url.value;
 }
 
+/** It has its own URL, because the bubble revokes its URL when it is paged out or its preview is replaced. */
+function Viewer({ id, file }: { id: string; file: Attachment }): JSX.Element {
+  const element = useRef<HTMLDivElement>(null);
+  const url = useContent(element, id, PICTURE_TYPE, "content");
+  useDeletion(id, closeSheet);
+  return (
+    <>
+      <div ref={element} class="stage">{url && <img src={url} alt={t("files-picture")} />}</div>
+      <div class="bar">
+        <IconButton shape={X} label={t("close")} onClick={closeSheet} />
+        <IconButton shape={Download} label={t("files-save")} onClick={() => saveAttachment(id, file)} />
+      </div>
+    </>
+  );
+}
+
 export function AttachmentView({ message, file }: { message: Message; file: Attachment }): JSX.Element {
   const id = message.message_id;
   const [element, isBroken] = [useRef<HTMLDivElement>(null), useSignal(false)];
@@ -84,18 +101,7 @@ export function AttachmentView({ message, file }: { message: Message; file: Atta
   const isVoice = file.kind === "voice" && isShown;
   const url = useContent(element, id, isVoice ? "audio/ogg" : PICTURE_TYPE, isPicture || isVoice ? (isShown ? "content" : "preview") : undefined);
   const fail = (): void => void (isBroken.value = true);
-  const view = (): void =>
-    openSheet(
-      t("files-viewer"),
-      <>
-        <img src={url} alt={t("files-picture")} />
-        <div class="bar">
-          <IconButton shape={X} label={t("close")} onClick={closeSheet} />
-          <IconButton shape={Download} label={t("files-save")} onClick={() => saveAttachment(id, file)} />
-        </div>
-      </>,
-      "viewer",
-    );
+  const view = (): void => openSheet(t("files-viewer"), <Viewer id={id} file={file} />, "viewer");
   const canStart = message.direction === "in" && ["available", "paused", "declined"].includes(file.state) && file.size <= FILE_BYTES_MAX;
   const ratio = Math.min(2.5, Math.max(0.7, (file.width || 4) / (file.height || 3)));
   const state = stateText(message, file);

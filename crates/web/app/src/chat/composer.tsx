@@ -13,6 +13,7 @@ import type { Contact, Item } from "../protocol";
 import { Icon, IconButton } from "../ui/icon";
 import { Option, chooseFiles } from "../ui/layout";
 import { closeSheet, openSheet, showToast } from "../ui/overlays";
+import { useDeletion } from "./deletion";
 import { clearDraft, drafts, setDraft } from "./drafts";
 import { summary } from "./labels";
 import type { Timeline } from "./timeline";
@@ -27,7 +28,7 @@ export interface Target {
 
 async function prepare(file: File, isOriginal: boolean): Promise<Outgoing> {
   if (isOriginal || !isPicture(file)) return { content: file, name: file.name, media: { kind: "file", media_type: "" } };
-  return preparePicture(file).catch(() => Promise.reject(new Refusal(t("files-error-picture"))));
+  return preparePicture(file).catch(() => Promise.reject(new Refusal(`\u2068${file.name}\u2069: ${t("files-error-picture")}`)));
 }
 
 export function Composer({ contact, timeline, target }: { contact: Contact; timeline: Timeline; target: Signal<Target | undefined> }): JSX.Element {
@@ -43,6 +44,7 @@ export function Composer({ contact, timeline, target }: { contact: Contact; time
     if (aim?.mode === "edit") edited.value = aim.item.message.text ?? "";
     if (aim) field.current?.focus();
   }, [aim]);
+  useDeletion(aim?.item.message.message_id, () => (target.value = undefined));
   useLayoutEffect(() => {
     const { style } = field.current!;
     style.height = "auto";
@@ -69,26 +71,8 @@ export function Composer({ contact, timeline, target }: { contact: Contact; time
       </>,
     );
 
-  /** The first file takes the text as its caption. A file that fails stays, with the ones after it. */
-  const sendFiles = async (): Promise<void> => {
-    isBusy.value = true;
-    try {
-      for (const [at, file] of files.value.entries()) {
-        const outgoing = await prepare(file, isOriginal.value);
-        await sendFile(to, outgoing, at === 0 ? text.trim() : "", at === 0 ? aim?.item.message.message_id : undefined);
-        files.value = files.value.filter((other) => other !== file);
-        if (at === 0 && (drafts.value[to] ?? "") === text) clearDraft(to);
-        if (at === 0) target.value = undefined;
-        timeline.onSent();
-      }
-      isOriginal.value = false;
-    } finally {
-      isBusy.value = false;
-    }
-  };
-  /** The field is emptied at once, so that typing can go on, and gets the text back on failure. */
-  const sendText = async (): Promise<void> => {
-    const sending = aim ? call("reply", { message_id: aim.item.message.message_id, text: text.trim() }) : call("send", { to, text: text.trim() });
+  /** Empties the field at once, so that typing can go on, and puts the text back if `sending` fails. */
+  const takeText = async (sending: Promise<unknown>): Promise<void> => {
     clearDraft(to);
     target.value = undefined;
     try {
@@ -98,6 +82,23 @@ export function Composer({ contact, timeline, target }: { contact: Contact; time
       setDraft(to, [text, drafts.value[to]].filter(Boolean).join("\n"));
       target.value ??= aim;
       throw error;
+    }
+  };
+  const sendText = (): Promise<void> => takeText(aim ? call("reply", { message_id: aim.item.message.message_id, text: text.trim() }) : call("send", { to, text: text.trim() }));
+  /** The first file takes the text as its caption. A file that fails stays, with the ones after it. */
+  const sendFiles = async (): Promise<void> => {
+    const send = async (file: File, caption: string, replyTo?: string): Promise<void> => {
+      await sendFile(to, await prepare(file, isOriginal.value), caption, replyTo);
+      files.value = files.value.filter((other) => other !== file);
+    };
+    const [first, ...rest] = files.value;
+    isBusy.value = true;
+    try {
+      await takeText(send(first!, text.trim(), aim?.item.message.message_id));
+      for (const file of rest) await send(file, "").then(timeline.onSent);
+      isOriginal.value = false;
+    } finally {
+      isBusy.value = false;
     }
   };
   const saveEdit = async ({ message }: Item): Promise<void> => {
@@ -138,13 +139,16 @@ export function Composer({ contact, timeline, target }: { contact: Contact; time
           ))}
           {isBusy.value && <small role="status">{t("files-preparing", { count: files.value.length })}</small>}
           {!isBusy.value && files.value.some(isPicture) && (
-            <label class="switch">
-              <span>
-                {t("files-as-file")}
-                <small>{t(isOriginal.value ? "files-as-file-on" : "files-as-file-off")}</small>
-              </span>
-              <input type="checkbox" checked={isOriginal.value} onChange={(event) => (isOriginal.value = event.currentTarget.checked)} />
-            </label>
+            <>
+              {!isOriginal.value && <small>{t("files-as-file-off")}</small>}
+              <label class="switch">
+                <span>
+                  {t("files-as-file")}
+                  <small>{t("files-as-file-on")}</small>
+                </span>
+                <input type="checkbox" checked={isOriginal.value} onChange={(event) => (isOriginal.value = event.currentTarget.checked)} />
+              </label>
+            </>
           )}
         </div>
       )}

@@ -40,13 +40,13 @@ export function AddContact(): JSX.Element {
     if (!INVITE.test(theirs.value)) throw new Refusal(t("people-invite-none"));
     await openNew(call("add", { address: theirs.value.trim(), name: text("name").trim(), text: text("text").trim() }));
   };
-  const isVisible = gateway.value !== "none" && status.value?.visibility === "everyone";
+  const reach = gateway.value === "none" ? "web-no-relay" : status.value?.visibility === "everyone" ? "people-add-mine-near" : "people-add-mine-hidden";
   return (
     <Screen title={t("people-add-title")}>
       <h2>{t("people-add-mine")}</h2>
       {own.value && (
         <>
-          <p class="soft">{t(own.value.relays?.length ? "people-add-mine-text" : isVisible ? "people-add-mine-near" : "people-add-mine-hidden")}</p>
+          <p class="soft">{t(own.value.relays?.length ? "people-add-mine-text" : reach)}</p>
           <QrCode text={own.value.address.toUpperCase()} label={t("people-code-name")} />
           <button type="button" class="button" onClick={() => copy(own.value!.address)}>{t("people-code-copy")}</button>
         </>

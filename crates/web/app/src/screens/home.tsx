@@ -81,7 +81,12 @@ function Lists(): JSX.Element {
         ))}
         {chats.map((contact) => <ChatRow key={contact.identity} contact={contact} />)}
       </ul>
-      {chats.length === 0 && !owner && <p class="empty">{t("talk-empty")}</p>}
+      {chats.length === 0 && !owner && (
+        <div class="empty stack">
+          <p>{t("talk-empty")}</p>
+          <button type="button" class="button primary" onClick={() => go({ screen: "add" })}>{t("side-add")}</button>
+        </div>
+      )}
       {gateway.value === "up" && <h2 class="section">{t("side-nearby")}</h2>}
       <ul>
         {strangers.filter((stranger) => stranger !== owner).map(({ identity, own_name }) => (

@@ -94,6 +94,8 @@ function relayUrl(typed: string): string {
   } catch {
     throw new Refusal(t("settings-relay-wrong"));
   }
+  // Chromium percent-encodes a space in a host name instead of rejecting it.
+  if (!/^[a-z0-9.:[\]-]+$/.test(url.hostname)) throw new Refusal(t("settings-relay-wrong"));
   if (url.hostname.endsWith(".onion")) throw new Refusal(t("settings-relay-no-tor"));
   const isLoopback = ["localhost", "127.0.0.1", "[::1]"].includes(url.hostname);
   if (url.protocol !== "https:" && !(isLoopback && url.protocol === "http:")) throw new Refusal(t("settings-relay-wrong"));

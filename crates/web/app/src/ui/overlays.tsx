@@ -5,7 +5,7 @@ import type { ComponentChildren, JSX } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { describe } from "../errors";
 import { t } from "../i18n";
-import { route } from "../navigation";
+import { onBack, route } from "../navigation";
 import { onEvent } from "../node";
 import { phase } from "../session";
 import { refresh } from "../state";
@@ -108,6 +108,12 @@ export function Overlays(): JSX.Element {
 }
 
 effect(() => void [route.value, phase.value, closeSheet()]);
+
+onBack(() => {
+  const wasOpen = sheet.value !== undefined;
+  closeSheet();
+  return wasOpen;
+});
 
 onEvent((event) => {
   if (event.event === "received") announcement.value = `${t("notify-new")}: ${event.message.name}`;

@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { execFile, execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdirSync, mkdtempSync, readlinkSync, rmSync } from "node:fs";
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, readlinkSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { createInterface } from "node:readline";
@@ -108,8 +108,18 @@ export class Network {
     return node.start();
   }
 
+  /** Starts nginx on port 443 with the configuration that the manual gives. */
+  async #nginx(enter, folder) {
+    const [server, location] = ["relay", "phones"].map((page) => /```nginx\n([^`]*)/.exec(readFileSync(join(ROOT, `docs/${page}.md`), "utf8"))[1]);
+    const site = server.replace(/\S*fullchain.pem/, "chain.pem").replace(/\S*privkey.pem/, "key.pem").replace("    location / {", (rest) => location + rest);
+    const temporary = ["client_body", "proxy", "fastcgi", "uwsgi", "scgi"].map((kind) => `${kind}_temp_path ${kind};`).join("");
+    writeFileSync(join(folder, "nginx.conf"), `daemon off; master_process off; user root; pid nginx.pid; events {} http { access_log off; ${temporary} ${site} }`);
+    this.spawn([...enter, "nginx", "-e", "stderr", "-p", folder, "-c", join(folder, "nginx.conf")]);
+    await until("nginx", () => existsSync(join(folder, "nginx.pid")));
+  }
+
   /** Starts a relay that serves the page over https, with a certificate of its own authority. */
-  async relay() {
+  async relay({ isProxied = false } = {}) {
     const { address, enter } = await this.host();
     const folder = join(this.folder, "relay");
     mkdirSync(folder);
@@ -118,7 +128,10 @@ export class Network {
     openssl(`-subj /CN=relay -keyout key.pem -out chain.pem -CA ca.pem -CAkey ca.key -addext subjectAltName=IP:${address} -addext basicConstraints=CA:FALSE`);
     const program = join(PROGRAMS, "tortalk-relay");
     execFileSync(program, ["init", "--data", "data"], { cwd: folder });
-    const options = `run --data data --listen ${address}:8443 --authority ${address}:8443 --tls-cert chain.pem --tls-key key.pem`;
+    const authority = `${address}:${isProxied ? 443 : 8443}`;
+    const listen = isProxied ? "127.0.0.1:8443 --shared-source 127.0.0.1" : `${authority} --tls-cert chain.pem --tls-key key.pem`;
+    const options = `run --data data --authority ${authority} --listen ${listen}`;
+    if (isProxied) await this.#nginx(enter, folder);
     const start = async () => {
       const child = this.spawn([...enter, program, ...options.split(" "), "--web", WEB], { cwd: folder, stdio: ["ignore", "pipe", "ignore"] });
       const lines = [];
@@ -128,7 +141,7 @@ export class Network {
     };
     let child = await start();
     return {
-      url: `https://${address}:8443`,
+      url: `https://${authority}`,
       env: { SSL_CERT_FILE: join(folder, "ca.pem") },
       stop: () => stop(child),
       start: async () => (child = await start()),
