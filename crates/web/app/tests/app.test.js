@@ -145,9 +145,8 @@ test("a voice message plays, and more unread messages than fit are all marked as
   await ann.tap("Hana");
   await ann.expect("all to be read", async () => {
     await ann.driver.run(() => document.querySelector(".messages .scroll").scrollTo(0, 1e6));
-    return (await ann.driver.page.title()) === "torTalk";
+    return (await ann.driver.page.title()) === "torTalk" && ann.driver.run(() => document.querySelector("audio[src]")?.play().then(() => true));
   });
-  await ann.driver.page.locator("audio[src]").evaluate((audio) => audio.play());
   await ann.expect("the end of the recording", () => ann.driver.run(() => document.querySelector("audio").ended && document.querySelector("audio").currentTime > 0.9));
 });
 

@@ -17,6 +17,7 @@ export class Timeline {
   onSent: () => unknown = () => {};
   private above: number;
   private below = PAGE;
+  private isExtending = false;
 
   /** Without an `anchor`, the id of a message to show, it follows the end of the conversation. */
   constructor(
@@ -38,7 +39,7 @@ export class Timeline {
     // An unchanged item keeps its identity, so that its bubble is not rendered again.
     const items = [...older, ...(middle ? [middle] : []), ...newer].map((item) => known.get(JSON.stringify(item)) ?? item);
     batch(() => {
-      [this.hasOlder, this.hasNewer] = [older.length >= above, newer.length >= below];
+      [this.hasOlder, this.hasNewer, this.isExtending] = [older.length >= above, newer.length >= below, false];
       this.items.value = items;
     });
   });
@@ -46,8 +47,8 @@ export class Timeline {
   /** Loads another page, and lets go of the far end so that the list stays short. */
   extend(end: "older" | "newer"): void {
     const items = this.items.value ?? [];
-    if (!(end === "older" ? this.hasOlder : this.hasNewer)) return;
-    this.hasOlder = this.hasNewer = false;
+    if (this.isExtending || !(end === "older" ? this.hasOlder : this.hasNewer)) return;
+    this.isExtending = true;
     this.anchor = items.at(end === "older" ? 0 : -1)?.message.message_id;
     [this.above, this.below] = end === "older" ? [PAGE, 3 * PAGE] : [3 * PAGE, PAGE];
     void this.reload();
