@@ -60,24 +60,26 @@ function stateText({ name, direction }: Message, file: Attachment): string | und
 function useContent(element: RefObject<HTMLElement | null>, id: string, type: string, part: "content" | "preview" | undefined): string | undefined {
   const url = useSignal<string | undefined>(undefined);
   useEffect(() => {
-    let [isMounted, made]: [boolean, string | undefined] = [true, undefined];
+    let isMounted = true;
     const watcher = new IntersectionObserver((entries) => {
       if (!entries.some((entry) => entry.isIntersecting)) return;
       watcher.disconnect();
-      readFile(id, type, part === "preview").then((blob) => isMounted && (url.value = made = URL.createObjectURL(blob)), () => {});
+      readFile(id, type, part === "preview").then((blob) => isMounted && (url.value = URL.createObjectURL(blob)), () => {});
     });
     if (part && element.current) watcher.observe(element.current);
     else url.value = undefined;
     return () => {
       isMounted = false;
       watcher.disconnect();
-      if (made) URL.revokeObjectURL(made);
     };
   }, [id, type, part]);
-  return url.value;
+  const current = url.value;
+  // A preview stays valid until it is replaced. Revoked while it loads, it would count as broken.
+  useEffect(() => () => void (current && URL.revokeObjectURL(current)), [current]);
+  return current;
 }
 
-/** It has its own URL, because the bubble revokes its URL when it is paged out or its preview is replaced. */
+/** It has its own URL, because the bubble revokes its URL when it is paged out. */
 function Viewer({ id, file }: { id: string; file: Attachment }): JSX.Element {
   const element = useRef<HTMLDivElement>(null);
   const url = useContent(element, id, PICTURE_TYPE, "content");
