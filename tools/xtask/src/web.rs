@@ -49,7 +49,8 @@ pub(crate) fn run(options: &Options) -> Outcome {
     build(&root)?;
     if options.lint {
         let mut clippy = Toolchain::find()?.cargo(&root, "clippy");
-        execute(clippy.args(["--", "-D", "warnings"]))?;
+        // On this target `File` has no destructor, so closing one would be reported.
+        execute(clippy.args(["--", "-D", "warnings", "-A", "clippy::drop_non_drop"]))?;
         execute(npm(&root).args(["run", "--silent", "check"]))?;
     }
     Ok(ExitCode::SUCCESS)

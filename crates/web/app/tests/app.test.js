@@ -115,11 +115,10 @@ test("a long chat pages both ways, and a draft survives a reload", async (t) => 
   const scroll = (top) => ann.driver.run((to) => document.querySelector(".messages .scroll").scrollTo(0, to), top);
   const isInOrder = (texts) => texts.every((text, at) => at === 0 || Number(text.split(" ")[1]) === Number(texts[at - 1].split(" ")[1]) + 1);
   for (const [top, goal] of [[1e6, "line 400 end"], [0, "line 1 end"]]) {
-    await ann.expect(goal, async () => (await scroll(top), (await ann.texts()).includes(goal)));
+    await ann.expect(`${goal}, with all read`, async () => (await scroll(top), (await ann.texts()).includes(goal) && (await ann.driver.page.title()) === "torTalk"));
     const texts = await ann.texts();
     assert.ok(isInOrder(texts) && texts.length <= 201, texts.join());
   }
-  await ann.expect("all to be read", async () => (await ann.driver.page.title()) === "torTalk");
   await ann.type("Message Hana", "half a thought");
   await ann.tap("Back");
   await ann.type("Search", "");
@@ -154,7 +153,8 @@ test("an invite from a photo of its code, and the own one on the clipboard", asy
   const network = new Network(t);
   const [hana, olga] = [await network.node("Hana"), await network.node("Olga")];
   const ann = await Phone.start(network, "Ann", await hana.letPhonesJoin());
-  await ann.tap("Add contact");
+  // The offer to add the host has a button of the same name.
+  await ann.driver.page.locator("header").getByLabel("Add contact").tap();
   await ann.type("Their invite", "hello");
   await ann.tap("Say hello");
   await ann.sees("No invite found in this text");

@@ -84,7 +84,7 @@ function Lists(): JSX.Element {
       {chats.length === 0 && !owner && (
         <div class="empty stack">
           <p>{t("talk-empty")}</p>
-          <button type="button" class="button primary" onClick={() => go({ screen: "add" })}>{t("side-add")}</button>
+          {gateway.value === "none" && <button type="button" class="button primary" onClick={() => go({ screen: "add" })}>{t("side-add")}</button>}
         </div>
       )}
       {gateway.value === "up" && <h2 class="section">{t("side-nearby")}</h2>}
