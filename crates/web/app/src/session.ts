@@ -9,6 +9,7 @@ import { gateway, hasPassphrase, refresh } from "./state";
 
 /** The status with which a gateway or a relay answers a plain request for its WebSocket. */
 const UPGRADE_REQUIRED = 426;
+const ADOPTION_WAIT_MS = 3000;
 
 let offeredSecret: string | null = null;
 
@@ -41,8 +42,9 @@ export function takeOver(): void {
 
 export async function create(name: string): Promise<void> {
   await call("create", { name });
+  // Otherwise the first screen would briefly warn that there is no relay.
+  await Promise.race([adoptServingRelay(), new Promise((done) => setTimeout(done, ADOPTION_WAIT_MS))]);
   await start("Unprotected");
-  void adoptServingRelay();
 }
 
 export async function unlock(passphrase: string): Promise<void> {

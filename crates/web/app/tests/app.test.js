@@ -153,8 +153,7 @@ test("an invite from a photo of its code, and the own one on the clipboard", asy
   const network = new Network(t);
   const [hana, olga] = [await network.node("Hana"), await network.node("Olga")];
   const ann = await Phone.start(network, "Ann", await hana.letPhonesJoin());
-  // The offer to add the host has a button of the same name.
-  await ann.driver.page.locator("header").getByLabel("Add contact").tap();
+  await ann.openAddContact();
   await ann.type("Their invite", "hello");
   await ann.tap("Say hello");
   await ann.sees("No invite found in this text");
@@ -189,7 +188,8 @@ test("the live camera reads an invite on https", async (t) => {
   writeFileSync(video, Buffer.concat([Buffer.from(`YUV4MPEG2 W${side} H${side} F10:1 Ip A1:1 C420jpeg\nFRAME\n`), light, Buffer.alloc((side * side) / 2, 128)]));
   const args = ["--use-fake-ui-for-media-stream", "--use-fake-device-for-media-stream", `--use-file-for-fake-video-capture=${video}`];
   const ann = await Phone.start(network, "Ann", relay.url, { args });
-  await ann.tap("Add contact", "Scan QR code");
+  await ann.openAddContact();
+  await ann.tap("Scan QR code");
   await ann.sees("Invite found");
   await ann.tap("Say hello");
   await rita.accept("Ann");

@@ -19,7 +19,7 @@ for (const [name, browser] of Object.entries(BROWSERS)) {
     const { address } = await rita.cli("address");
 
     const ann = await Phone.start(network, "Ann", relay.url, { browser });
-    await ann.tap("Add contact");
+    await ann.openAddContact();
     await ann.type("Their invite", `Here is my invite: ${address} (see you)`);
     await ann.tap("Say hello");
     await rita.accept("Ann");
@@ -68,7 +68,7 @@ test("behind the documented nginx, a relay serves the page, browsers and gRPC", 
   await rita.call("add_relay", { url: relay.url });
   const { address } = await rita.cli("address");
   const ann = await Phone.start(network, "Ann", relay.url);
-  await ann.tap("Add contact");
+  await ann.openAddContact();
   await ann.type("Their invite", address);
   await ann.tap("Say hello");
   await rita.accept("Ann");
@@ -77,7 +77,8 @@ test("behind the documented nginx, a relay serves the page, browsers and gRPC", 
   assert.doesNotMatch(await ann.screen(), /no relay/);
 
   const lena = await network.node("Lena");
-  await ann.tap("Back", "Add contact");
+  await ann.tap("Back");
+  await ann.openAddContact();
   await ann.type("Their invite", (await lena.cli("address")).address);
   await ann.tap("Say hello");
   await ann.sees("This contact has no relay");

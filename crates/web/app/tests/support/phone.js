@@ -89,6 +89,11 @@ export class Phone {
     for (const label of labels) await this.expect(`the button "${label}"`, () => this.driver.tap(control, "button, label", label).then(() => true));
   }
 
+  /** Uses the button in the header. The list can have others of the same name, which move. */
+  openAddContact() {
+    return this.expect("the header's button", () => this.driver.tap(control, "header button", "Add contact").then(() => true));
+  }
+
   type(label, text) {
     return this.expect(`the field "${label}"`, () => this.driver.fill(text, control, "input, textarea", label).then(() => true));
   }
