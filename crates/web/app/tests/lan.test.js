@@ -40,7 +40,7 @@ for (const [name, browser] of Object.entries(BROWSERS)) {
     await hana.call("forward", { message_id: notes.message.message_id, to: "Ann" });
     await hana.item("Ann", "its way back", (item) => item.message.direction === "out" && item.file?.name === "notes.bin" && item.file.state === "complete");
     await ann.expect("both copies", async () => (await ann.texts()).filter((text) => text === "my notes").length === 2);
-    await ann.actOn("my notes", "Save to Downloads");
+    await ann.save("my notes");
     await ann.download(/^notes\.bin$/, (bytes) => bytes.equals(content));
   });
 

@@ -43,7 +43,7 @@ for (const [name, browser] of Object.entries(BROWSERS)) {
     await rita.call("forward", { message_id, to: "Ann" });
     await ann.tap("Download");
     await rita.item("Ann", "its way back", ({ message, file }) => message.direction === "out" && file?.name === "map.bin" && file.state === "complete");
-    await ann.actOn("the map", "Save to Downloads");
+    await ann.save("the map");
     await ann.download(/^map\.bin$/, (bytes) => bytes.equals(content));
 
     await ann.expect("the service worker", () => ann.driver.run(async () => (await navigator.serviceWorker.getRegistration())?.active?.state === "activated"));

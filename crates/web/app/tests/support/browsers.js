@@ -49,7 +49,8 @@ export async function openChromium(network, folder, { args = [], ...options } = 
   const kill = async () => {
     if (!isKilled) killTree(pid);
     isKilled = true;
-    await context.close();
+    // Playwright may have noticed the kill already.
+    await context.close().catch((error) => assert.match(error.message, /closed/i));
   };
   network.atEnd(kill);
   const errors = [];

@@ -121,6 +121,13 @@ export class Phone {
     await this.tap(...labels);
   }
 
+  /** Saves the last file with this caption. Its sheet offers that only if it opens after the download. */
+  async save(caption) {
+    const isReadable = `(text) => !!(${actionsOf})(text).closest(".message").querySelector("[aria-label='Save to Downloads']")`;
+    await this.expect(`the file "${caption}"`, () => this.driver.run(isReadable, caption));
+    await this.actOn(caption, "Save to Downloads");
+  }
+
   texts() {
     return this.driver.run(() => [...document.querySelectorAll(".message .text")].map((text) => text.textContent));
   }
