@@ -260,7 +260,12 @@ impl<D: Driver> Engine<D> {
         line.timer_s = settings.lifetime().unwrap_or(0);
         let support = self.core.mesh.action_support(party);
         line.web = self.uses_web_page(party);
-        line.own_name = self.card_of(party).map(|card| card.display_name().to_owned());
+        // The stored card, because a blocked contact's name can be imitated too.
+        let card = self.core.mesh.contact(party).and_then(|contact| contact.card.as_deref());
+        line.own_name = match self.card_of(party) {
+            Some(card) => Some(card.display_name().to_owned()),
+            None => card.and_then(|card| Some(Card::parse(card).ok()?.display_name().to_owned())),
+        };
         self.reported_support.insert(*party, (support, line.web));
         line.actions = match support {
             ActionSupport::Available => protocol::ActionSupport::Available,

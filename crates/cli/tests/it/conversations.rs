@@ -36,6 +36,8 @@ fn conversations_are_pinned_archived_cleared_and_deleted() {
     alice.run(&["contacts", "rename", "Bob", "Plumber"]).ok();
     let line = alice.json(&["conversations"]).remove(0);
     assert_eq!((&line["name"], &line["own_name"]), (&json!("Plumber"), &json!("bob")));
+    alice.run(&["contacts", "block", "Plumber"]).ok();
+    assert_eq!(alice.json(&["conversations"])[0]["own_name"], "bob");
 }
 
 #[test]
