@@ -42,11 +42,15 @@ def relay(_port, settings):
     names = {"mailboxes": "mailboxes", "connections": "connections",
              "connections_per_source": "connections-per-source"}
     settings.pop("restored", None)  # handled by tortalk-relay.sh
+    # The suite assumes the limits of spec/relay.md, section 9. The program's defaults are higher.
+    settings.setdefault("connections", 512)
+    settings.setdefault("connections_per_source", 32)
     options = [f"--{names[name]}={settings.pop(name)}" for name in sorted(names.keys() & settings)]
     for name, option in (("mailbox_bytes", "mailbox-mib"), ("total_bytes", "total-mib")):
         if name in settings:
             options.append(f"--{option}={-(-settings.pop(name) // MIB)}")
-    return options
+    return options + ["--calls=1024", "--calls-per-source=16",
+                      "--new-mailboxes=4096", "--new-mailboxes-per-source=64"]
 
 
 def main():

@@ -23,11 +23,7 @@ node)
 relay)
     settings=$4 control=$5 data=$folder/relay
     relay=${RELAY:-tortalk-relay}
-    [ -d "$data" ] || "$relay" init --data "$data" >/dev/null
-    # Only the operator knows that a backup was restored (spec/relay.md, RLY-69).
-    if grep -q '"restored": *true' "$settings"; then
-        "$relay" restored --data "$data" >/dev/null
-    fi
+    . "$(dirname "$0")/relay-data.sh"
     # The options contain no spaces.
     options=$(python3 "$settings_of" relay "$port" "$settings")
     exec "$shim" relay --control "$control" --data "$data" --listen "127.0.0.1:$port" $options

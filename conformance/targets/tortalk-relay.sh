@@ -4,11 +4,7 @@
 set -eu
 port=$1 data=$2/relay settings=${3:-}
 relay=${RELAY:-tortalk-relay}
-[ -d "$data" ] || "$relay" init --data "$data" >/dev/null
-# Only the operator knows that a backup was restored (spec/relay.md, RLY-69).
-if [ -n "$settings" ] && grep -q '"restored": *true' "$settings"; then
-    "$relay" restored --data "$data" >/dev/null
-fi
+. "$(dirname "$0")/relay-data.sh"
 # The options contain no spaces.
 options=$(python3 "$(dirname "$0")/settings.py" relay "$port" $settings)
 exec "$relay" run --data "$data" --listen "127.0.0.1:$port" $options

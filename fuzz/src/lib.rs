@@ -36,7 +36,7 @@ pub use local::{control, row, settings, socks_reply, tor_control};
 pub use media::media;
 pub use mesh::{actions as mesh_actions, events as mesh_events};
 pub use pasted::{bridges, code_text};
-pub use relay::{circuit, request as rpc_request, response as rpc_response};
+pub use relay::{circuit, forwarded, request as rpc_request, response as rpc_response};
 pub use rules::rules as relay_rules;
 pub use seal::{body, envelope, opened, sealed, stored_message};
 pub use wire::{beacon, call_message, frame, frame_body, frame_types, gateway_message};
@@ -77,6 +77,7 @@ pub const TARGETS: &[Target] = &[
     ("blob_record", blob_record),
     ("preface", preface),
     ("circuit", circuit),
+    ("forwarded", forwarded),
     ("control", control),
     ("tor_control", tor_control),
     ("settings", settings),

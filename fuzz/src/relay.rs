@@ -10,6 +10,7 @@ use tortalk_model::limits::relay::{
 use tortalk_model::limits::{ENVELOPE_BYTES_MAX, STAMP_BYTES_MAX};
 use tortalk_model::{Envelope, UnixMillis};
 use tortalk_relay::engine::check_card;
+use tortalk_relay::rules::access::forwarded_client;
 use tortalk_relay::rules::origin::Origin;
 use tortalk_relay::rules::pull::{SendWindow, check_proof};
 use tortalk_relay::rules::sync::Window;
@@ -67,6 +68,15 @@ pub fn circuit(bytes: &[u8]) {
     assert!(bytes.is_ascii());
     assert_eq!(bytes.iter().position(|byte| *byte == b'\n'), Some(bytes.len() - 1));
     assert!((0..bytes.len()).all(|end| Origin::from_line(&bytes[..end]).is_err()));
+}
+
+/// Checks that a client cannot change the result by writing in front of the proxy's entry.
+pub fn forwarded(bytes: &[u8]) {
+    let proxies = ["10.0.0.0/8".parse().expect("a network")];
+    let _any = forwarded_client(bytes.split(|byte| *byte == b'\n'), &proxies);
+    let appended = [bytes, b", 192.0.2.1, 10.0.0.1"].concat();
+    let client = forwarded_client(appended.split(|byte| *byte == b'\n'), &proxies);
+    assert_eq!(client, Some([192, 0, 2, 1].into()));
 }
 
 /// Parses a message and checks that it round-trips.

@@ -77,7 +77,7 @@ impl Subject for Relay {
             |open| content(open.as_mut().ok_or("no store")?),
         )?;
         let mut open = open.ok_or("no store")?;
-        let mut given = BTreeMap::new();
+        let (mut given, mut has_had_segment) = (BTreeMap::new(), false);
         for k in 1..COMMITS {
             match k % 16 {
                 // A WAL checkpoint, as SQLite runs by itself when the log is long. The log then
@@ -91,12 +91,16 @@ impl Subject for Relay {
                 _ => {}
             }
             diary.commit(&mut open, |open| group(&mut open.writer, k), content)?;
+            has_had_segment |= folder.join("segment-00000001").exists();
             check_unique_sequences(&mut open.reader, &mut given)?;
         }
         let totals = open.reader.totals().map_err(to_problem)?;
         // Otherwise the workload does not cover what it is meant to.
         if totals.first_seq <= 1 || totals.bytes == 0 || totals.mailboxes < u64::from(OWNERS) {
             return Err(format!("no mailbox was forgotten and came back: {totals:?}"));
+        }
+        if !has_had_segment || folder.join("segment-00000001").exists() {
+            return Err("no segment file was written and removed".into());
         }
         Ok(())
     }
@@ -164,7 +168,12 @@ fn envelope(mailbox: &MailboxKey, number: u64, now: UnixMillis) -> Envelope {
         ext: Vec::new(),
     };
     // Every seventh uses a larger size bucket, so that it spans several pages.
-    let bucket = if number % 7 == 3 { 8_192 } else { 256 };
+    let bucket = match number / GROUP % 8 {
+        // Two of these make a group large enough for a segment file.
+        3 | 6 if number % GROUP < 2 => 65_536,
+        _ if number % 7 == 3 => 8_192,
+        _ => 256,
+    };
     let mut sealed = vec![0; SUITE_1_ENC_BYTES + bucket + SUITE_1_TAG_BYTES];
     Seeded::new(number).fill(&mut sealed);
     Envelope::build(&header, &sealed).expect("a well-formed envelope")
@@ -225,7 +234,9 @@ fn group(writer: &mut SqliteWriter, k: u64) -> Result<(), Problem> {
         }
         _ => put_card(&mut batch, who, k)?,
     }
-    batch.commit().map(drop).map_err(to_problem)
+    batch.commit().map_err(to_problem)?;
+    // This changes no content, and erases parts of the segment files.
+    writer.maintain(&Vec::new).map(drop).map_err(to_problem)
 }
 
 fn put_card(batch: &mut Batch<'_>, who: u8, k: u64) -> Result<(), Problem> {

@@ -1,9 +1,10 @@
 //! Command-line arguments.
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
-use clap::{Args, Parser, Subcommand};
-use tortalk_relay::program::{BlobOptions, Folder, Run};
+use clap::{Args, Parser, Subcommand, ValueEnum};
+use tortalk_relay::program::admin::Migration;
+use tortalk_relay::program::{Folder, Options, Run, StoreOptions};
 
 /// Store and forward encrypted torTalk messages and contact cards, without reading them
 #[derive(Debug, Parser)]
@@ -20,34 +21,134 @@ Examples:
       --authority relay.example:8443 --tls-cert chain.pem --tls-key key.pem
   tortalk-relay run --data relay --onion
   tortalk-relay run --data relay --listen 127.0.0.1:0
+  tortalk-relay backup --data relay backups/monday
+
+Flags override the environment, which overrides relay.toml in the data directory.
 
 Exit codes: 0 success or clean shutdown, 1 failure, 2 invalid arguments.";
 
 #[derive(Debug, Subcommand)]
 pub(crate) enum Command {
     /// Create the data directory and key, and print the public key
-    Init(Folder),
+    Init(Directory),
     /// Print the relay's public key
-    Key(Folder),
+    Key(Directory),
     /// Run the relay
     Run(Box<RunArguments>),
     /// Print the number of mailboxes, and the number and size of stored messages. Also works while
     /// the relay is running
-    Status(Folder),
-    /// Start a new epoch, which tells clients that the data was restored from a backup
-    Restored(Folder),
+    Status(Location),
+    /// Create, list and revoke the codes for `--registration invite`
+    #[command(subcommand)]
+    Invite(InviteCommand),
+    /// Copy the key and all messages to a new directory. Also works while the relay is running
+    Backup {
+        /// The directory to create
+        #[arg(value_name = "BACKUP")]
+        to: PathBuf,
+        #[command(flatten)]
+        at: Location,
+    },
+    /// Check every stored message of a relay or a backup. Also works while the relay is running
+    Verify(Location),
+    /// Replace the stored messages with those of a backup
+    Restore {
+        /// The directory that `backup` created
+        #[arg(value_name = "BACKUP")]
+        from: PathBuf,
+        #[command(flatten)]
+        at: Location,
+    },
+    /// Check data that was put back without `restore`, and start a new epoch, which tells clients
+    Restored(Location),
+    /// Copy a stopped relay's data between SQLite and PostgreSQL, or between disk and S3
+    MigrateStore {
+        #[command(flatten)]
+        to: Migration,
+        #[command(flatten)]
+        at: Location,
+    },
+}
+
+#[derive(Debug, Subcommand)]
+pub(crate) enum InviteCommand {
+    /// Create a code and print it. Only its hash is stored
+    Create {
+        /// A note for yourself, such as the group that gets the code
+        #[arg(long, value_name = "TEXT")]
+        label: Option<String>,
+        /// Number of mailboxes that it may register. Allow about ten per person [default: any]
+        #[arg(long, value_name = "COUNT", value_parser = clap::value_parser!(u32).range(2..))]
+        uses: Option<u32>,
+        #[command(flatten)]
+        at: Location,
+    },
+    /// List the codes with the number of mailboxes that each has registered
+    List(Location),
+    /// Stop a code from registering further mailboxes
+    Revoke {
+        /// The code's id, from `invite list`
+        id: String,
+        #[command(flatten)]
+        at: Location,
+    },
+}
+
+#[derive(Debug, Args)]
+pub(crate) struct Directory {
+    #[command(flatten)]
+    pub(crate) folder: Folder,
+    #[command(flatten)]
+    config: ConfigFile,
+}
+
+#[derive(Debug, Args)]
+struct ConfigFile {
+    /// Configuration file [default: relay.toml in the data directory, if it exists]
+    #[arg(long, value_name = "FILE")]
+    #[arg(env = "TORTALK_RELAY_CONFIG", hide_env_values = true)]
+    config: Option<PathBuf>,
+}
+
+#[derive(Debug, Args)]
+pub(crate) struct Location {
+    #[command(flatten)]
+    directory: Directory,
+    #[command(flatten)]
+    pub(crate) store: StoreOptions,
+}
+
+impl Location {
+    pub(crate) fn folder(&self) -> &Path {
+        &self.directory.folder.data
+    }
 }
 
 #[derive(Debug, Args)]
 pub(crate) struct RunArguments {
     #[command(flatten)]
-    pub(crate) run: Run,
+    config: ConfigFile,
+    /// Check the options, print them with their sources, and exit
+    #[arg(long)]
+    pub(crate) check_config: bool,
     #[command(flatten)]
-    pub(crate) blobs: BlobOptions,
+    pub(crate) run: Run,
+    /// Format of the log on stderr
+    #[arg(long, value_name = "FORMAT", default_value = "text")]
+    #[arg(env = "TORTALK_RELAY_LOG_FORMAT", hide_env_values = true)]
+    pub(crate) log_format: LogFormat,
     /// Also serve the web app for phones from this folder, which `cargo xtask web` builds
     #[arg(long, value_name = "DIR")]
     #[arg(env = "TORTALK_RELAY_WEB", hide_env_values = true)]
     pub(crate) web: Option<PathBuf>,
+    #[command(flatten)]
+    pub(crate) options: Options,
+}
+
+#[derive(Debug, Clone, Copy, ValueEnum)]
+pub(crate) enum LogFormat {
+    Text,
+    Json,
 }
 
 #[cfg(test)]

@@ -10,10 +10,11 @@ use tortalk_keys::Signature;
 use tortalk_keys::relay_proof::card_drop;
 use tortalk_model::envelope::purge_hash;
 use tortalk_model::limits::relay::REMEMBERED_MAX;
-use tortalk_model::{MailboxKey, PurgeKey, UnixMillis};
+use tortalk_model::{Epoch, MailboxKey, PurgeKey, UnixMillis};
 use tortalk_rpc::{DepositRefusal, PutCard, PutCardAnswer, PutCardResult};
 
 use crate::rules::config::Quotas;
+use crate::rules::limit::Limit;
 use crate::rules::origin::{Origin, onion_share};
 use crate::rules::quota::{DepositKey, Mailbox, cost_of};
 use crate::rules::sync::{Incoming, Outcome};
@@ -21,9 +22,11 @@ use crate::store::{Group, MailboxId, Room, StoreError, StoredCard, Totals};
 use shares::Ledger;
 use sweep::SWEPT_MAX;
 
+mod admission;
 mod shares;
 mod sweep;
 
+pub(crate) use admission::{Admitted, Proof};
 pub use shares::Shares;
 pub use sweep::Sweep;
 
@@ -66,6 +69,8 @@ pub struct Batch<'g> {
     ids: BTreeMap<MailboxKey, Option<MailboxId>>,
     mailboxes: BTreeMap<MailboxId, Mailbox>,
     fresh: Vec<MailboxKey>,
+    /// The limits that have refused something, one entry per refusal.
+    limits: Vec<Limit>,
 }
 
 impl<'g> Batch<'g> {
@@ -93,6 +98,7 @@ impl<'g> Batch<'g> {
             ids: BTreeMap::new(),
             mailboxes: BTreeMap::new(),
             fresh: Vec::new(),
+            limits: Vec::new(),
         })
     }
 
@@ -113,11 +119,11 @@ impl<'g> Batch<'g> {
         let cost = cost_of(envelope);
         // req: RLY-13, RLY-65
         if self.totals.bytes + cost > self.quotas.total_bytes {
-            return Ok(Outcome::Refused(DepositRefusal::Busy));
+            return Ok(self.refuse(Limit::TotalBytes, DepositRefusal::Busy));
         }
         // req: RLY-77
         if !self.room.has(cost) {
-            return Ok(Outcome::Refused(DepositRefusal::Busy));
+            return Ok(self.refuse(Limit::Disk, DepositRefusal::Busy));
         }
         let key = envelope.header().mailbox;
         let known = self.find(&key)?;
@@ -134,20 +140,21 @@ impl<'g> Batch<'g> {
         }
         let (quotas, held) = (self.quotas, self.totals.bytes);
         let shares = self.shares.as_ref();
-        let has_share = shares.is_none_or(|shares| shares.has_room(id, cost, held, &quotas));
+        let has_share = shares.is_none_or(|shares| shares.has_room(id, cost, held, &quotas))
+            && !self.group.is_over_share(id);
         let mailbox = self.mailbox(id);
         let class = mailbox.class_of(envelope, &incoming.stamp);
         // Refuse as for a full mailbox, so that strangers learn nothing about it (RLY-19).
         // req: RLY-79, RLY-80
         if !has_share {
-            return Ok(Outcome::Refused(class.without_room()));
+            return Ok(self.refuse(Limit::SourceBytes, class.without_room()));
         }
         // req: RLY-78
         let days = mailbox.days(now);
         let quotas = quotas.after_days(days);
         let seq = match mailbox.take(class, cost, &quotas) {
             Ok(seq) => seq,
-            Err(reason) => return Ok(Outcome::Refused(reason)),
+            Err(reason) => return Ok(self.refuse(Limit::MailboxBytes, reason)),
         };
         self.group.insert(id, seq, class, cost, envelope)?;
         self.update_share(id);
@@ -336,7 +343,7 @@ impl<'g> Batch<'g> {
     ///
     /// # Errors
     ///
-    /// As [`Batch::new`]. None of the batch has then taken effect.
+    /// As [`Batch::new`]. The batch has then taken effect entirely or not at all.
     pub fn commit(mut self) -> Result<Vec<MailboxKey>, StoreError> {
         self.flush()?;
         // Each deposit sweeps two acknowledged envelopes, so that reclaiming space keeps up with
@@ -389,6 +396,20 @@ impl<'g> Batch<'g> {
         }
         let Some(id) = self.find(mailbox)? else { return Ok(true) };
         Ok(self.group.card(id)?.is_some())
+    }
+
+    /// Returns true unless the store has another epoch by now.
+    pub(crate) fn has_epoch(&self, epoch: Epoch) -> bool {
+        self.group.epoch().is_none_or(|current| current == epoch)
+    }
+
+    pub(crate) fn take_limits(&mut self) -> Vec<Limit> {
+        std::mem::take(&mut self.limits)
+    }
+
+    fn refuse(&mut self, limit: Limit, reason: DepositRefusal) -> Outcome {
+        self.limits.push(limit);
+        Outcome::Refused(reason)
     }
 
     /// Updates the share after a mailbox's size has changed.

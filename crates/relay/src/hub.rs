@@ -17,6 +17,8 @@ pub(crate) struct Hub {
 #[derive(Debug)]
 struct Listener {
     number: u64,
+    /// The number of its proof among those at all processes.
+    claim: u64,
     wake: watch::Sender<u64>,
 }
 
@@ -35,15 +37,27 @@ pub(crate) struct Subscription {
 pub(crate) struct Superseded;
 
 impl Hub {
-    /// Subscribes to a mailbox, superseding any previous subscriber (RLY-34).
-    pub(crate) fn subscribe(self: &Arc<Self>, mailbox: MailboxKey) -> Subscription {
+    /// Subscribes to a mailbox, superseding any previous subscriber (RLY-34), unless that one has
+    /// a higher `claim`.
+    pub(crate) fn subscribe(self: &Arc<Self>, mailbox: MailboxKey, claim: u64) -> Subscription {
         let number = self.next_number.fetch_add(1, Ordering::Relaxed);
         let mut listeners = self.lock();
         let (sender, wake) = watch::channel(0);
-        // req: RLY-34
-        listeners.insert(mailbox, Listener { number, wake: sender });
+        if listeners.get(&mailbox).is_none_or(|present| present.claim <= claim) {
+            // req: RLY-34
+            listeners.insert(mailbox, Listener { number, claim, wake: sender });
+        }
         drop(listeners);
         Subscription { hub: Arc::clone(self), mailbox, number, wake }
+    }
+
+    /// Ends a mailbox's subscription if its owner has made a later proof at another process.
+    pub(crate) fn supersede(&self, mailbox: &MailboxKey, claim: u64) {
+        let mut listeners = self.lock();
+        // req: RLY-34
+        if listeners.get(mailbox).is_some_and(|listener| listener.claim < claim) {
+            listeners.remove(mailbox);
+        }
     }
 
     /// Wakes the subscribers of mailboxes with newly committed envelopes.
@@ -88,7 +102,7 @@ mod tests {
     #[tokio::test]
     async fn a_wake_before_the_wait_is_not_missed() {
         let hub = Arc::new(Hub::default());
-        let mut subscription = hub.subscribe(mailbox(1));
+        let mut subscription = hub.subscribe(mailbox(1), 0);
         hub.wake([&mailbox(1), &mailbox(2)]);
         assert_eq!(subscription.changed().await, Ok(()));
     }
@@ -97,8 +111,8 @@ mod tests {
     #[tokio::test]
     async fn a_newer_subscription_supersedes_the_older_one() {
         let hub = Arc::new(Hub::default());
-        let mut older = hub.subscribe(mailbox(1));
-        let mut newer = hub.subscribe(mailbox(1));
+        let mut older = hub.subscribe(mailbox(1), 0);
+        let mut newer = hub.subscribe(mailbox(1), 0);
         assert_eq!(older.changed().await, Err(Superseded));
         drop(older);
         hub.wake([&mailbox(1)]);
@@ -109,9 +123,9 @@ mod tests {
     #[tokio::test]
     async fn dropping_a_superseded_subscription_keeps_the_current_one() {
         let hub = Arc::new(Hub::default());
-        let first = hub.subscribe(mailbox(1));
-        drop(hub.subscribe(mailbox(1)));
-        let mut third = hub.subscribe(mailbox(1));
+        let first = hub.subscribe(mailbox(1), 0);
+        drop(hub.subscribe(mailbox(1), 0));
+        let mut third = hub.subscribe(mailbox(1), 0);
         drop(first);
         hub.wake([&mailbox(1)]);
         assert_eq!(third.changed().await, Ok(()));

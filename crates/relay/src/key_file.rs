@@ -155,7 +155,7 @@ pub fn read(folder: &Path) -> Result<RelaySecret, KeyFileError> {
     }
 }
 
-fn make_folder(folder: &Path) -> io::Result<()> {
+pub(crate) fn make_folder(folder: &Path) -> io::Result<()> {
     let mut builder = fs::DirBuilder::new();
     builder.recursive(true);
     #[cfg(unix)]

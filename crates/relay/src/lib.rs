@@ -5,7 +5,7 @@
 //! is durable, and never logs a client's address, key or id.
 //!
 //! - [`rules`]: the policy decisions, free of sockets, clocks and gRPC
-//! - [`store`]: the storage trait and its SQLite implementation
+//! - [`store`]: the storage trait and its SQLite and PostgreSQL implementations
 //! - [`engine`]: the rules applied to one store transaction
 //! - [`blobs`]: storage and quotas for attachments (spec/blobs.md)
 //! - [`service`]: the gRPC services on top of them
@@ -27,7 +27,9 @@ pub mod server;
 pub mod service;
 pub mod store;
 
+mod health;
 mod hub;
 mod notices;
 mod readers;
+mod trust;
 mod writer;

@@ -5,93 +5,128 @@
 #[cfg(fuzzing)]
 compile_error!("the shipped binary must not be built with cfg(fuzzing)");
 
+use std::ffi::OsString;
 use std::path::Path;
 use std::process::ExitCode;
 
-use clap::Parser as _;
+use clap::parser::ValueSource;
+use clap::{ArgMatches, CommandFactory as _, FromArgMatches as _};
 use tortalk_keys::RelaySecret;
 use tortalk_relay::env::{Clock, OsEntropy};
 use tortalk_relay::key_file;
-use tortalk_relay::program::{self, Failure, print_line};
-use tortalk_relay::store::sqlite::SqliteBackend;
-use tortalk_relay::store::{Backend as _, Reader as _, Totals};
-use tortalk_sqlite::DirLock;
+use tortalk_relay::program::{self, Failure, admin, invites, print_line};
 use tortalk_webserver::Site;
 use tracing_subscriber::EnvFilter;
 
-use crate::args::{Arguments, Command, RunArguments};
+use crate::args::{Arguments, Command, InviteCommand, LogFormat, RunArguments};
+use crate::config_file::FileArguments;
 
 mod args;
+mod config_file;
+
+/// The exit code for invalid options, as clap uses it.
+const USAGE: u8 = 2;
 
 fn main() -> ExitCode {
     tortalk_relay::env::write_no_core_dumps();
-    let arguments = Arguments::parse();
-    let done = match arguments.command {
-        Command::Init(folder) => init(&folder.data),
-        Command::Key(folder) => show_key(&folder.data),
-        Command::Status(folder) => show_status(&folder.data),
-        Command::Restored(folder) => restored(&folder.data),
-        Command::Run(arguments) => run(*arguments),
-    };
-    match done {
-        Ok(()) => ExitCode::SUCCESS,
+    let (command, mut arguments) = (Arguments::command(), std::env::args_os().collect::<Vec<_>>());
+    let file = match config_file::load(&command, &arguments) {
+        Ok(file) => file,
         Err(error) => {
             eprintln!("tortalk-relay: {error}");
-            ExitCode::FAILURE
+            return ExitCode::from(USAGE);
+        }
+    };
+    let position =
+        arguments.iter().position(|argument| argument == "--").unwrap_or(arguments.len());
+    arguments.splice(position..position, file.arguments.iter().map(OsString::clone));
+    let matches = command.get_matches_from(arguments);
+    let command =
+        Arguments::from_arg_matches(&matches).unwrap_or_else(|error| error.exit()).command;
+    let (format, verbose) = match &command {
+        Command::Run(run) => (run.log_format, run.run.verbose),
+        _ => (LogFormat::Text, false),
+    };
+    start_logs(format, verbose);
+    let Err(error) = execute(command, &matches, &file) else { return ExitCode::SUCCESS };
+    match format {
+        LogFormat::Text => eprintln!("tortalk-relay: {error}"),
+        LogFormat::Json => tracing::error!("{error}"),
+    }
+    ExitCode::FAILURE
+}
+
+fn execute(command: Command, matches: &ArgMatches, file: &FileArguments) -> Result<(), Failure> {
+    match command {
+        Command::Init(at) => print_key(&key_file::create(&at.folder.data, &mut OsEntropy)?),
+        Command::Key(at) => print_key(&key_file::read(&at.folder.data)?),
+        Command::Run(run) if run.check_config => check_config(&run, matches, file),
+        Command::Run(run) => serve(&run),
+        Command::Status(at) => admin::status(at.folder(), &at.store),
+        Command::Verify(at) => admin::verify(at.folder(), &at.store),
+        Command::Backup { to, at } => admin::backup(at.folder(), &at.store, &to),
+        Command::Restore { from, at } => admin::restore(at.folder(), &at.store, &from),
+        Command::Restored(at) => admin::restored(at.folder(), &at.store),
+        Command::MigrateStore { to, at } => admin::migrate(at.folder(), &at.store, &to),
+        Command::Invite(InviteCommand::Create { label, uses, at }) => {
+            invites::create(at.folder(), &at.store, label.as_deref(), uses)
+        }
+        Command::Invite(InviteCommand::List(at)) => invites::list(at.folder(), &at.store),
+        Command::Invite(InviteCommand::Revoke { id, at }) => {
+            invites::revoke(at.folder(), &at.store, &id)
         }
     }
 }
 
-fn run(RunArguments { run, blobs, web }: RunArguments) -> Result<(), Failure> {
-    start_logs(run.verbose);
+fn serve(RunArguments { run, options, web, .. }: &RunArguments) -> Result<(), Failure> {
     let site = web.as_deref().map(Site::load).transpose()?;
-    program::run_with_blobs(&run, blobs.quotas(), Clock::system(), |relay| {
+    program::serve(run, options, Clock::system(), |relay| {
         site.into_iter().for_each(|site| relay.serve_web_app(site));
         Ok(())
     })
 }
 
-fn init(folder: &Path) -> Result<(), Failure> {
-    print_key(&key_file::create(folder, &mut OsEntropy)?)
-}
-
-fn show_key(folder: &Path) -> Result<(), Failure> {
-    print_key(&key_file::read(folder)?)
+/// Validates the options, and prints each one's value with its source.
+fn check_config(
+    RunArguments { run, options, web, .. }: &RunArguments,
+    matches: &ArgMatches,
+    file: &FileArguments,
+) -> Result<(), Failure> {
+    web.as_deref().map(Site::load).transpose()?;
+    program::check(run, options)?;
+    let (command, matches) = (Arguments::command(), matches.subcommand().expect("`run`").1);
+    let path = file.path.as_deref().unwrap_or_else(|| Path::new("")).display().to_string();
+    for option in config_file::settings(command.find_subcommand("run").expect("`run`")) {
+        let id = option.get_id().as_str();
+        let Some(values) = matches.get_raw(id) else { continue };
+        let values: Vec<_> = values.map(|value| value.to_string_lossy()).collect();
+        let source = match matches.value_source(id) {
+            _ if file.ids.iter().any(|set| set == id) => &path,
+            Some(ValueSource::CommandLine) => "flag",
+            Some(ValueSource::EnvVariable) => "environment",
+            _ => "default",
+        };
+        print_line(&format!("{id} = {} ({source})", values.join(", ")))?;
+    }
+    Ok(print_line("ok")?)
 }
 
 fn print_key(secret: &RelaySecret) -> Result<(), Failure> {
     Ok(print_line(&format!("key {}", secret.public()))?)
 }
 
-fn show_status(folder: &Path) -> Result<(), Failure> {
-    key_file::read(folder)?;
-    let (mut totals, mut waiting) = (Totals::default(), 0);
-    if let Some(backend) = SqliteBackend::existing(folder) {
-        let mut reader = backend.reader()?;
-        (totals, waiting) = (reader.totals()?, reader.waiting()?);
-    }
-    let Totals { mailboxes, bytes, .. } = totals;
-    Ok(print_line(&format!("mailboxes {mailboxes}\nwaiting {waiting}\nbytes {bytes}"))?)
-}
-
-// req: RLY-69
-fn restored(folder: &Path) -> Result<(), Failure> {
-    key_file::read(folder)?;
-    let _lock = DirLock::acquire(folder)?;
-    let backend = SqliteBackend::open(folder, &mut OsEntropy)?;
-    backend.renew_epoch(&mut OsEntropy)?;
-    Ok(print_line("new epoch")?)
-}
-
 /// Logs this crate's events to stderr. Libraries are silenced, because they log addresses.
-fn start_logs(verbose: bool) {
+fn start_logs(format: LogFormat, verbose: bool) {
     let level = if verbose { "debug" } else { "info" };
-    tracing_subscriber::fmt()
+    let logs = tracing_subscriber::fmt()
         .with_env_filter(EnvFilter::new(format!("off,tortalk_relay={level}")))
         .with_writer(std::io::stderr)
         .with_ansi(false)
         .with_target(false)
         // If stderr is closed, reporting that error would fail too, and panic.
-        .log_internal_errors(false)
-        .init();
+        .log_internal_errors(false);
+    match format {
+        LogFormat::Text => logs.init(),
+        LogFormat::Json => logs.json().flatten_event(true).init(),
+    }
 }

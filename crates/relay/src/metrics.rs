@@ -1,12 +1,23 @@
 //! Aggregate counters. They never identify a client.
 
-use std::fmt::Write as _;
 use std::sync::atomic::{AtomicU64, Ordering};
+use std::time::Duration;
 
+use tortalk_model::MonoMillis;
 use tortalk_rpc::DepositRefusal;
 use tortalk_rpc::blobs::BlobRefusal;
 
+use crate::health::Health;
+use crate::rules::limit::Limit;
 use crate::rules::sync::Outcome;
+
+mod text;
+
+/// Minimum interval between two log lines about one limit.
+const LIMIT_LOG_INTERVAL: Duration = Duration::from_secs(60);
+/// The upper bounds of the histogram of commit times, in microseconds.
+const COMMIT_BUCKETS_US: [u64; 11] =
+    [500, 1_000, 2_500, 5_000, 10_000, 25_000, 50_000, 100_000, 250_000, 1_000_000, 5_000_000];
 
 /// The relay's metrics.
 #[derive(Debug, Default)]
@@ -40,6 +51,24 @@ pub struct Metrics {
     pub(crate) blob_bytes_uploaded: AtomicU64,
     pub(crate) blob_bytes_downloaded: AtomicU64,
     pub(crate) blob_errors: AtomicU64,
+    pub(crate) connections_max: AtomicU64,
+    pub(crate) held_bytes_max: AtomicU64,
+    pub(crate) mailboxes_max: AtomicU64,
+    /// Seconds since 1970, or 0 if no envelope waits.
+    pub(crate) oldest_expiry_s: AtomicU64,
+    /// Seconds since 1970, or 0 without TLS.
+    pub(crate) certificate_expiry_s: AtomicU64,
+    pub(crate) health: Health,
+    limits: [LimitCounter; Limit::ALL.len()],
+    commit_buckets: [AtomicU64; COMMIT_BUCKETS_US.len() + 1],
+    commit_us: AtomicU64,
+}
+
+#[derive(Debug, Default)]
+struct LimitCounter {
+    hits: AtomicU64,
+    /// The monotonic time before which it is not logged again.
+    quiet_until: AtomicU64,
 }
 
 impl Metrics {
@@ -80,44 +109,26 @@ impl Metrics {
         self.mailboxes.load(Ordering::Relaxed)
     }
 
-    /// Renders the counters in the text format that monitoring tools read.
-    pub fn render(&self) -> String {
-        let mut text = String::new();
-        for (name, counter) in [
-            ("connections", &self.connections),
-            ("connections_refused_total", &self.connections_refused),
-            ("commits_total", &self.commits),
-            ("commits_failed_total", &self.commits_failed),
-            ("envelopes_stored_total", &self.stored),
-            ("envelopes_duplicate_total", &self.duplicates),
-            ("envelopes_refused_total{reason=\"malformed\"}", &self.refused_malformed),
-            ("envelopes_refused_total{reason=\"expiry\"}", &self.refused_expiry),
-            ("envelopes_refused_total{reason=\"busy\"}", &self.refused_busy),
-            ("envelopes_refused_total{reason=\"no_room\"}", &self.refused_no_room),
-            ("envelopes_refused_total{reason=\"full\"}", &self.refused_full),
-            ("envelopes_pulled_total", &self.pulled),
-            ("pulls_total", &self.pulls),
-            ("proofs_refused_total", &self.proofs_refused),
-            ("calls_limited_total", &self.calls_limited),
-            ("envelopes_waiting", &self.waiting),
-            ("held_bytes", &self.held_bytes),
-            ("mailboxes", &self.mailboxes),
-            ("blobs", &self.blobs),
-            ("blob_bytes", &self.blob_bytes),
-            ("blobs_created_total", &self.blobs_created),
-            ("blobs_dropped_total", &self.blobs_dropped),
-            ("blobs_expired_total", &self.blobs_expired),
-            ("blobs_refused_total{reason=\"too_large\"}", &self.blobs_refused_too_large),
-            ("blobs_refused_total{reason=\"full\"}", &self.blobs_refused_full),
-            ("blobs_refused_total{reason=\"invalid\"}", &self.blobs_refused_invalid),
-            ("blob_bytes_uploaded_total", &self.blob_bytes_uploaded),
-            ("blob_bytes_downloaded_total", &self.blob_bytes_downloaded),
-            ("blob_errors_total", &self.blob_errors),
-        ] {
-            let value = counter.load(Ordering::Relaxed);
-            writeln!(text, "tortalk_relay_{name} {value}").expect("a String grows");
+    /// Counts a refusal by a limit, and logs it unless that was done recently.
+    pub(crate) fn hit(&self, limit: Limit, now: MonoMillis) {
+        let LimitCounter { hits, quiet_until } = &self.limits[limit as usize];
+        let count = hits.fetch_add(1, Ordering::Relaxed) + 1;
+        // The writer logs a full store itself, also when nobody is refused.
+        let is_logged = !matches!(limit, Limit::TotalBytes | Limit::Disk);
+        let postpone = |until| (until <= now.0).then_some((now + LIMIT_LOG_INTERVAL).0);
+        if is_logged
+            && quiet_until.fetch_update(Ordering::Relaxed, Ordering::Relaxed, postpone).is_ok()
+        {
+            let (limit, option) = limit.names();
+            tracing::warn!(limit, count, "a limit was reached: {option}");
         }
-        text
+    }
+
+    /// Records the time that a transaction took.
+    pub(crate) fn record_commit(&self, time: Duration) {
+        let micros = u64::try_from(time.as_micros()).unwrap_or(u64::MAX);
+        add(&self.commit_buckets[COMMIT_BUCKETS_US.partition_point(|bound| *bound < micros)], 1);
+        add(&self.commit_us, micros);
     }
 }
 

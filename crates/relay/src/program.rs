@@ -1,42 +1,40 @@
-//! The `run` command: its options and the relay's whole life cycle.
+//! The relay's commands and their options.
 
 use std::error::Error;
 use std::io::Write as _;
 use std::net::{IpAddr, SocketAddr};
 use std::path::PathBuf;
-use std::time::Duration;
 
 use clap::Args;
 use clap::builder::{BoolishValueParser, RangedU64ValueParser};
-use tokio::net::TcpListener;
 use tortalk_keys::relay::Authority;
-use tortalk_sqlite::DirLock;
 
-use crate::authority_text::{authority_of, parse_authority};
+use crate::authority_text::parse_authority;
 use crate::blobs::BlobQuotas;
-use crate::env::{Clock, OsEntropy, SharedEntropy};
-use crate::key_file;
-use crate::rules::config::{Config, Quotas};
-use crate::server::{Listeners, Tls, bind, serve_listeners, serve_metrics};
-use crate::service::{Environment, Relay};
-use crate::store::sqlite::SqliteBackend;
+use crate::env::Clock;
+use crate::service::Relay;
 
+pub mod admin;
 mod blobs;
 mod certificate;
+mod host;
+pub mod invites;
 mod onion;
+mod options;
+mod serving;
+mod storage;
 mod unused;
 
 pub use blobs::BlobOptions;
-use certificate::{CertificatePaths, Hangup, reload_on_change};
+pub use options::Options;
+use serving::Prepared;
+pub use storage::StoreOptions;
 
 #[allow(deprecated, reason = "the re-export of a deprecated alias")]
 pub use crate::compat::say;
 
-/// The default listen address.
-const LISTEN: &str = "127.0.0.1:8443";
-
-/// `Sync` streams allowed per permitted connection. A client needs one.
-const SYNC_STREAMS: usize = 2;
+/// The default limit for one address, which lets a school share it.
+const CONNECTIONS_PER_SOURCE: usize = 1_024;
 
 /// Why a program has ended, in a line for people.
 pub type Failure = Box<dyn Error>;
@@ -85,7 +83,7 @@ pub struct Run {
     pub metrics: Option<SocketAddr>,
     /// Source address shared by many users, such as a reverse proxy or Tor. It is exempt from
     /// per-address limits
-    #[arg(long, value_name = "IP")]
+    #[arg(long, value_name = "IP", value_parser = options::single_address)]
     #[arg(env = "TORTALK_RELAY_SHARED_SOURCE", hide_env_values = true, value_delimiter = ',')]
     pub shared_source: Vec<IpAddr>,
     /// Storage limit per mailbox, in MiB
@@ -100,13 +98,12 @@ pub struct Run {
     #[arg(long, value_name = "COUNT", default_value_t = 65_536)]
     #[arg(env = "TORTALK_RELAY_MAILBOXES", hide_env_values = true)]
     pub mailboxes: u64,
-    /// Maximum number of concurrent connections. The limit on upload streams is twice this
-    #[arg(long, value_name = "COUNT", default_value_t = 512)]
+    /// Maximum number of concurrent connections. Each person online has one
+    #[arg(long, value_name = "COUNT", default_value_t = 16_384)]
     #[arg(env = "TORTALK_RELAY_CONNECTIONS", hide_env_values = true)]
     pub connections: usize,
-    /// Maximum number of concurrent connections from one address. Its limit on upload streams is
-    /// twice this
-    #[arg(long, value_name = "COUNT", default_value_t = 32)]
+    /// Maximum number of concurrent connections from one address
+    #[arg(long, value_name = "COUNT", default_value_t = CONNECTIONS_PER_SOURCE)]
     #[arg(env = "TORTALK_RELAY_CONNECTIONS_PER_SOURCE", hide_env_values = true)]
     pub connections_per_source: usize,
     /// Seconds to wait for calls to finish after SIGTERM
@@ -148,129 +145,41 @@ pub fn run_with_blobs(
     clock: Clock,
     started: impl FnOnce(&Relay) -> Result<(), Failure>,
 ) -> Result<(), Failure> {
-    let folder = &options.folder.data;
-    let secret = key_file::read(folder)?;
-    let unless_onion = || (!options.onion).then(|| LISTEN.parse().expect("an address"));
-    let port = options.listen.or_else(unless_onion);
-    if port.is_none() && options.tls_cert.is_some() {
-        return Err("TLS options require --listen: the onion service does not use TLS".into());
+    let defaults = Options::from_environment()?;
+    let mut prepared = Prepared::new(options, &defaults)?;
+    prepared.blob_quotas = blob_quotas;
+    prepared.serve(clock, started)
+}
+
+/// Like [`run`], with all options.
+///
+/// # Errors
+///
+/// As [`run`].
+pub fn serve(
+    run: &Run,
+    options: &Options,
+    clock: Clock,
+    started: impl FnOnce(&Relay) -> Result<(), Failure>,
+) -> Result<(), Failure> {
+    Prepared::new(run, options)?.serve(clock, started)
+}
+
+/// Validates the options and the files that they name, and logs the warnings of a start. It works
+/// beside a running relay, and does not connect to a store.
+///
+/// # Errors
+///
+/// As [`run`], and for a certificate that clients would refuse.
+pub fn check(run: &Run, options: &Options) -> Result<(), Failure> {
+    let certificates = Prepared::new(run, options)?.certificates;
+    let now = Clock::system().now().wall;
+    let Some(certificates) = certificates else { return Ok(()) };
+    if let Some(defect) = certificates.defect(now) {
+        return Err(defect.into());
     }
-    for warning in unused::warnings(options) {
-        tracing::warn!("{warning}");
-    }
-    let _lock = DirLock::acquire(folder)?;
-    let tls = match (&options.tls_cert, &options.tls_key) {
-        (Some(certificate), Some(key)) => {
-            let place = CertificatePaths { certificate: certificate.clone(), key: key.clone() };
-            let files = place.read()?;
-            Some((Tls::new(&files)?, place, files))
-        }
-        _ => None,
-    };
-    let backend = SqliteBackend::open(folder, &mut OsEntropy)?;
-    let runtime = tokio::runtime::Builder::new_multi_thread().enable_all().build()?;
-    let thread = runtime.block_on(async {
-        let mut config = Config::new(options.authority.clone());
-        let mut doors = Listeners::default();
-        let mut address = None;
-        if let Some(at) = port {
-            let listener = listen(at).await?;
-            let bound = listener.local_addr()?;
-            if config.authorities.is_empty() {
-                if bound.ip().is_unspecified() {
-                    return Err("--authority is required: clients cannot connect to 0.0.0.0".into());
-                }
-                config.authorities.push(authority_of(bound)?);
-            }
-            let shown = tls.as_ref().map(|(tls, ..)| tls.clone());
-            doors.port = Some((listener, shown));
-            address = Some(bound);
-        }
-        config.quotas = Quotas {
-            mailbox_bytes: options.mailbox_mib * 1024 * 1024,
-            total_bytes: options.total_mib * 1024 * 1024,
-            mailboxes: options.mailboxes,
-        };
-        config.bounds.connections = options.connections;
-        config.bounds.connections_per_source = options.connections_per_source;
-        config.bounds.sync_streams = options.connections.saturating_mul(SYNC_STREAMS);
-        config.bounds.sync_streams_per_source =
-            options.connections_per_source.saturating_mul(SYNC_STREAMS);
-        // Peers are compared in canonical form, so `::ffff:192.0.2.1` would never match.
-        config.bounds.shared_sources =
-            options.shared_source.iter().map(IpAddr::to_canonical).collect();
-        let environment = Environment { clock, entropy: SharedEntropy::new(OsEntropy) };
-        let stop = stop_signal()?;
-        if let Some((tls, place, files)) = tls {
-            tokio::spawn(reload_on_change(tls, place, files, Hangup::listen()?));
-        }
-        let mut tor = None;
-        if options.onion {
-            let (started, listener) = onion::start(folder).await?;
-            (tor, doors.onion) = (Some(started), Some(listener));
-        }
-        let key = secret.public();
-        let (relay, thread) = Relay::start(&backend, config, secret, environment)?;
-        blobs::enable(&relay, folder, blob_quotas);
-        started(&relay)?;
-        if let Some(address) = options.metrics {
-            let listener = listen(address).await?;
-            print_line(&format!("metrics {}", listener.local_addr()?))?;
-            tokio::spawn(serve_metrics(listener, relay.metrics()));
-        }
-        if let Some(address) = address {
-            print_line(&format!("listening {address}"))?;
-        }
-        if let Some(tor) = &tor {
-            tokio::spawn(onion::log(tor.state()));
-            tokio::spawn(onion::announce(tor.service(), relay.clone(), key));
-        }
-        tracing::info!("serving");
-        let stop = async move {
-            stop.await;
-            tracing::info!("stopping");
-        };
-        serve_listeners(relay, doors, Duration::from_secs(options.grace), stop).await?;
-        if let Some(tor) = tor {
-            tor.stop().await;
-        }
-        Ok::<_, Failure>(thread)
-    })?;
-    // Drops every task, and with them the last handles to the relay.
-    runtime.shutdown_timeout(Duration::from_secs(1));
-    thread.join();
-    tracing::info!("stopped");
+    certificates.warnings(now).iter().for_each(|warning| tracing::warn!("{warning}"));
     Ok(())
-}
-
-async fn listen(address: SocketAddr) -> Result<TcpListener, Failure> {
-    let bound = bind(address).await;
-    bound.map_err(|error| format!("cannot listen on {address}: {error}").into())
-}
-
-/// Returns a future that completes on a stop signal.
-#[cfg(unix)]
-fn stop_signal() -> std::io::Result<impl Future<Output = ()>> {
-    use tokio::signal::unix::{SignalKind, signal};
-    let (mut terminate, mut interrupt) =
-        (signal(SignalKind::terminate())?, signal(SignalKind::interrupt())?);
-    Ok(async move {
-        tokio::select! {
-            _ = terminate.recv() => {}
-            _ = interrupt.recv() => {}
-        }
-    })
-}
-
-/// Returns a future that completes on a stop signal.
-#[cfg(not(unix))]
-fn stop_signal() -> std::io::Result<impl Future<Output = ()>> {
-    Ok(async {
-        // Without a handler the process can only be killed, which loses no data.
-        if tokio::signal::ctrl_c().await.is_err() {
-            std::future::pending::<()>().await;
-        }
-    })
 }
 
 /// Writes a line to stdout for the parent process or operator.

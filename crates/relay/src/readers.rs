@@ -5,6 +5,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 use tokio::sync::Semaphore;
 
 use crate::env::Clock;
+use crate::metrics::Metrics;
 use crate::notices::ProblemLog;
 use crate::store::{Reader, StoreError};
 use crate::writer::Unavailable;
@@ -15,6 +16,7 @@ pub(crate) struct ReaderPool {
     idle: Arc<Mutex<Vec<Box<dyn Reader>>>>,
     permits: Arc<Semaphore>,
     notices: Arc<ProblemLog>,
+    metrics: Arc<Metrics>,
     clock: Clock,
 }
 
@@ -34,10 +36,11 @@ impl ReaderPool {
     pub(crate) fn new(
         readers: Vec<Box<dyn Reader>>,
         notices: Arc<ProblemLog>,
+        metrics: Arc<Metrics>,
         clock: Clock,
     ) -> Self {
         let turns = Arc::new(Semaphore::new(readers.len()));
-        Self { idle: Arc::new(Mutex::new(readers)), permits: turns, notices, clock }
+        Self { idle: Arc::new(Mutex::new(readers)), permits: turns, notices, metrics, clock }
     }
 
     /// Runs a read on a blocking thread.
@@ -57,7 +60,9 @@ impl ReaderPool {
         match task.await {
             Ok(Ok(value)) => Ok(value),
             Ok(Err(error)) => {
-                self.notices.failed(&error, self.clock.now().mono);
+                let now = self.clock.now().mono;
+                self.notices.failed(&error, now);
+                self.metrics.health.failed(&error, now);
                 Err(Unavailable)
             }
             Err(_) => Err(Unavailable),

@@ -4,6 +4,7 @@
 //! Nothing here depends on gRPC.
 //!
 //! - [`config`]: the operator's configuration
+//! - [`access`]: admission of new mailboxes, exempt networks and trusted proxies
 //! - [`quota`]: admission of an envelope to a mailbox, and its sequence number
 //! - [`sync`]: accepting a stream of envelopes and responding to it
 //! - [`pull`]: an owner's stream: proof, window and acknowledgements
@@ -11,9 +12,11 @@
 //! - [`origin`]: classification of clients for limits
 //! - [`rate`], [`connections`]: rate and connection limits for unauthenticated clients
 
+pub mod access;
 pub mod config;
 pub mod connections;
 pub mod info;
+pub(crate) mod limit;
 pub mod origin;
 pub mod preface;
 pub mod pull;

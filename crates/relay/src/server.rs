@@ -4,15 +4,19 @@ use std::future::Future;
 use std::io;
 use std::net::SocketAddr;
 use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
 use tokio::io::{AsyncRead, AsyncWrite};
-use tokio::net::TcpListener;
+use tokio::net::{TcpListener, TcpSocket};
 use tokio::sync::watch;
 use tokio_stream::Stream;
+use tonic::server::NamedService;
 use tonic::service::Routes;
 use tonic::transport::Server;
 use tonic::transport::server::Connected;
+use tonic_health::ServingStatus;
+use tonic_health::server::HealthReporter;
 use tortalk_model::limits::relay::CALLS_PER_CONNECTION_MAX;
 use tortalk_rpc::DESCRIPTORS;
 use tortalk_rpc::blobs::BLOB_WINDOW_BYTES;
@@ -20,6 +24,8 @@ use tortalk_rpc::v1::blob_service_server::BlobServiceServer;
 use tortalk_rpc::v1::relay_service_server::RelayServiceServer;
 use tortalk_webserver::Policy;
 
+use crate::health::Readiness;
+use crate::rules::access::Forwarding;
 use crate::rules::origin::Origin;
 use crate::service::slots::SourceSlots;
 use crate::service::{MESSAGE_BYTES_MAX, Relay};
@@ -29,6 +35,7 @@ mod bulk;
 mod incoming;
 mod metrics;
 mod onion;
+mod proxy;
 mod tls;
 mod web;
 
@@ -52,6 +59,8 @@ const KEEPALIVE: Duration = Duration::from_secs(30);
 const BULK_KEEPALIVE_TIMEOUT: Duration = Duration::from_secs(300);
 /// Deadline for unary calls.
 const CALL_TIMEOUT: Duration = Duration::from_secs(30);
+/// Connections that may wait to be accepted, as when all clients return after a restart.
+const BACKLOG: u32 = 4_096;
 /// Interval between garbage collection sweeps.
 const SWEEP_INTERVAL: Duration = Duration::from_secs(1);
 
@@ -112,6 +121,17 @@ pub async fn serve_listeners(
     grace: Duration,
     stop: impl Future<Output = ()> + Send + 'static,
 ) -> Result<(), ServeError> {
+    serve_all(relay, doors, None, grace, stop).await
+}
+
+/// Like [`serve_listeners`], and also on a port to which the operator's own Tor forwards.
+pub(crate) async fn serve_all(
+    relay: Relay,
+    doors: Listeners,
+    external_tor: Option<TcpListener>,
+    grace: Duration,
+    stop: impl Future<Output = ()> + Send + 'static,
+) -> Result<(), ServeError> {
     let (health, health_service) = tonic_health::server::health_reporter();
     health.set_serving::<RelayServiceServer<Relay>>().await;
     let reflection = tonic_reflection::server::Builder::configure()
@@ -130,7 +150,12 @@ pub async fn serve_listeners(
 
     let gate = Gate::new(&relay);
     let (stopped, stopping) = watch::channel(false);
-    let servers = Servers { routes, bulk_slots, web: Policy::Relay(relay.web_app()), stopping };
+    let proxy_header = match &relay.access().sources.forwarding {
+        Forwarding::Header(name) => Some(name.clone()),
+        _ => None,
+    };
+    let web = Policy::Relay(relay.web_app());
+    let servers = Servers { routes, bulk_slots, web, proxy_header, stopping };
     let on_port = async {
         let Some((listener, tls)) = doors.port else { return Ok(()) };
         let connections = incoming::listen(listener, gate.clone());
@@ -146,16 +171,21 @@ pub async fn serve_listeners(
         let Some(listener) = doors.onion else { return Ok(()) };
         servers.serve(incoming::listen_onion(listener, gate.clone()), Connection::origin).await
     };
-    let sweeper = tokio::spawn(sweep(relay.clone()));
+    let on_external_tor = async {
+        let Some(listener) = external_tor else { return Ok(()) };
+        servers.serve(incoming::listen(listener, gate.for_external_tor()), Connection::origin).await
+    };
+    let sweeper = tokio::spawn(sweep(relay.clone(), health.clone()));
     let stop = async {
         stop.await;
-        health.set_not_serving::<RelayServiceServer<Relay>>().await;
         relay.drain();
+        report_health(&health, ServingStatus::NotServing).await;
         stopped.send_replace(true);
         tokio::time::sleep(grace).await;
     };
+    let on_all = async { tokio::try_join!(on_port, on_onion, on_external_tor) };
     let served = tokio::select! {
-        served = async { tokio::try_join!(on_port, on_onion) } => served.map(|_| ()),
+        served = on_all => served.map(|_| ()),
         () = stop => Ok(()),
         () = relay.broken() => Err(ServeError::Broken),
     };
@@ -169,6 +199,7 @@ struct Servers {
     /// The slots for connections with the large window; `None` without the blob service.
     bulk_slots: Option<Arc<SourceSlots>>,
     web: Policy,
+    proxy_header: Option<hyper::header::HeaderName>,
     stopping: watch::Receiver<bool>,
 }
 
@@ -180,7 +211,8 @@ impl Servers {
         origin_of: fn(&S) -> Origin,
     ) -> Result<(), ServeError> {
         let [usual, bulk, browsers] = bulk::split(connections, origin_of, self.bulk_slots.clone());
-        tokio::spawn(web::serve_all(browsers, self.routes.clone(), self.web.clone()));
+        let (routes, header) = (self.routes.clone(), self.proxy_header.clone());
+        tokio::spawn(web::serve_all(browsers, routes, self.web.clone(), header));
         let bulk_server = server()
             .initial_stream_window_size(BLOB_WINDOW_BYTES)
             .initial_connection_window_size(BLOB_WINDOW_BYTES)
@@ -224,12 +256,35 @@ async fn wait_for_stop(mut stopping: watch::Receiver<bool>) {
 ///
 /// The OS error if binding fails.
 pub async fn bind(address: SocketAddr) -> io::Result<TcpListener> {
-    TcpListener::bind(address).await
+    let socket = if address.is_ipv4() { TcpSocket::new_v4() } else { TcpSocket::new_v6() }?;
+    // On Windows this option would let another program take the port over.
+    socket.set_reuseaddr(cfg!(unix))?;
+    socket.bind(address)?;
+    socket.listen(BACKLOG)
 }
 
-/// Sweeps envelopes and blobs independently, so that neither waits for the other's storage.
-async fn sweep(relay: Relay) {
-    tokio::join!(repeat(|| relay.sweep()), repeat(|| relay.sweep_blobs()));
+/// Sweeps envelopes and blobs and follows the store's state, each without waiting for the others.
+async fn sweep(relay: Relay, health: HealthReporter) {
+    let is_reported_ready = AtomicBool::new(true);
+    let follow_readiness = || async {
+        let is_ready = relay.metrics().health.readiness() == Readiness::Ready;
+        if is_reported_ready.swap(is_ready, Ordering::Relaxed) != is_ready {
+            let status = if is_ready { ServingStatus::Serving } else { ServingStatus::NotServing };
+            report_health(&health, status).await;
+        }
+    };
+    tokio::join!(
+        repeat(|| relay.sweep()),
+        repeat(|| relay.sweep_blobs()),
+        repeat(follow_readiness)
+    );
+}
+
+/// Sets the status of the relay service, and of the whole server, whose name is empty.
+async fn report_health(health: &HealthReporter, status: ServingStatus) {
+    for name in [<RelayServiceServer<Relay> as NamedService>::NAME, ""] {
+        health.set_service_status(name, status).await;
+    }
 }
 
 async fn repeat<F: Future<Output = ()>>(sweep: impl Fn() -> F) {

@@ -1,40 +1,45 @@
 //! The gRPC service, which connects the streams, the rules and the store.
 
 use std::sync::atomic::{AtomicU64, Ordering};
-use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError, RwLock};
+use std::sync::{Arc, Mutex, OnceLock, PoisonError, RwLock};
 
 use tokio::sync::Semaphore;
 use tonic::{Request, Response, Status, Streaming};
 use tortalk_keys::RelaySecret;
 use tortalk_keys::relay::Authority;
-use tortalk_model::Epoch;
 use tortalk_model::limits::relay::{CARD_LIFE, PURGE_KEYS_MAX};
+use tortalk_rpc::admission::invite_code;
 use tortalk_rpc::v1::relay_service_server::RelayService;
 use tortalk_rpc::{BodyError, CardDrop, InfoQuestion, PurgeKeys, PutCard, requested_mailbox, v1};
 use tortalk_webserver::Site;
 
 use crate::engine::check_card;
 use crate::env::{Clock, SharedEntropy};
+use crate::health::Readiness;
 use crate::hub::Hub;
-use crate::metrics::{Metrics, add, set};
+use crate::metrics::{Metrics, set};
 use crate::notices::ProblemLog;
 use crate::readers::ReaderPool;
+use crate::rules::access::Access;
 use crate::rules::config::{Bounds, Config};
 use crate::rules::info;
-use crate::rules::origin::Origin;
-use crate::rules::rate::RateLimiter;
+use crate::rules::limit::Limit;
+use crate::service::cluster::Follower;
+use crate::service::limits::RateLimiters;
 use crate::service::outbox::Outbox;
-use crate::service::peer::Peer;
 use crate::service::shutdown::ShutdownSignal;
-use crate::service::slots::StreamSlots;
+use crate::service::slots::SourceSlots;
 use crate::service::sync_slots::SyncSlots;
 use crate::store::{Backend, Reader, StoreError};
-use crate::writer::{self, Context, Job, Jobs, Unavailable};
+use crate::writer::{self, Context, Job, Jobs, RemoteChanges, Unavailable};
 
 pub(crate) mod blobs;
+mod cluster;
+mod limits;
 mod outbox;
 pub(crate) mod peer;
 mod pull;
+mod refusal;
 mod shutdown;
 pub(crate) mod slots;
 mod sync;
@@ -68,8 +73,9 @@ pub(crate) struct Shared {
     /// Authorities can be added at run time; quotas and bounds are fixed.
     config: RwLock<Arc<Config>>,
     bounds: Bounds,
+    access: Access,
     secret: RelaySecret,
-    epoch: Epoch,
+    follower: Arc<Follower>,
     environment: Environment,
     jobs: Jobs,
     readers: ReaderPool,
@@ -78,19 +84,13 @@ pub(crate) struct Shared {
     meters: Mutex<RateLimiters>,
     streams: AtomicU64,
     sync_streams: Arc<SyncSlots>,
-    pull_streams: StreamSlots,
+    pull_streams: SourceSlots,
     /// Byte budget for envelopes queued for writing.
     waiting: Arc<Semaphore>,
     /// Byte budget for outgoing envelopes.
     sending: Arc<Semaphore>,
-    shutdown: ShutdownSignal,
     blobs: OnceLock<Arc<blobs::Blobs>>,
     web_app: OnceLock<Arc<Site>>,
-}
-
-struct RateLimiters {
-    calls: RateLimiter,
-    mailboxes: RateLimiter,
 }
 
 /// The writer thread. It exits when the last handle to the relay is dropped.
@@ -117,49 +117,66 @@ impl Relay {
         secret: RelaySecret,
         environment: Environment,
     ) -> Result<(Self, WriterThread), StoreError> {
+        Self::start_with(backend, config, Access::default(), secret, environment)
+    }
+
+    pub(crate) fn start_with(
+        backend: &impl Backend,
+        config: Config,
+        access: Access,
+        secret: RelaySecret,
+        environment: Environment,
+    ) -> Result<(Self, WriterThread), StoreError> {
         let mut readers: Vec<Box<dyn Reader>> = Vec::with_capacity(READERS);
         for _ in 0..READERS {
             readers.push(Box::new(backend.reader()?));
         }
         let mut reader = backend.reader()?;
-        let (epoch, totals) = (reader.epoch()?, reader.totals()?);
         let (hub, metrics) = (Arc::new(Hub::default()), Arc::new(Metrics::default()));
+        let (remote_changes, now) = (Arc::new(RemoteChanges::default()), environment.clock.now());
+        let follower = Arc::new(Follower {
+            epoch: Mutex::new(reader.epoch()?),
+            shutdown: ShutdownSignal::new(now),
+            hub: Arc::clone(&hub),
+            metrics: Arc::clone(&metrics),
+            remote_changes: Arc::clone(&remote_changes),
+        });
+        let sink = Arc::clone(&follower);
+        backend.subscribe(Box::new(move |event| sink.on_event(event)));
+        let (totals, bounds) = (reader.totals()?, &config.bounds);
         set(&metrics.waiting, reader.waiting()?);
         set(&metrics.held_bytes, totals.bytes);
         set(&metrics.mailboxes, totals.mailboxes);
-        let notices = Arc::new(ProblemLog::default());
+        set(&metrics.held_bytes_max, config.quotas.total_bytes);
+        set(&metrics.mailboxes_max, config.quotas.mailboxes);
+        set(&metrics.connections_max, bounds.connections as u64);
+        let (notices, clock) = (Arc::new(ProblemLog::default()), &environment.clock);
         let context = Context {
-            clock: environment.clock.clone(),
+            clock: clock.clone(),
             quotas: config.quotas,
             hub: Arc::clone(&hub),
             metrics: Arc::clone(&metrics),
             notices: Arc::clone(&notices),
+            remote_changes,
         };
         let (jobs, thread) = writer::start(backend.writer()?, context);
-        let now = environment.clock.now();
-        let readers = ReaderPool::new(readers, notices, environment.clock.clone());
-        let (ends, now) = (ShutdownSignal::new(now), now.mono);
-        let bounds = &config.bounds;
-        let meters = RateLimiters {
-            calls: RateLimiter::new(bounds.calls_per_source, bounds.calls, now),
-            mailboxes: RateLimiter::new(bounds.mailboxes_per_source, bounds.mailboxes, now),
-        };
+        let readers = ReaderPool::new(readers, notices, Arc::clone(&metrics), clock.clone());
         let semaphore = |room: usize| Arc::new(Semaphore::new(room));
         let shared = Shared {
             secret,
-            epoch,
+            follower,
             environment,
             jobs,
             readers,
             hub,
             metrics,
-            meters: Mutex::new(meters),
+            meters: Mutex::new(RateLimiters::new(bounds, now.mono)),
             streams: AtomicU64::new(0),
             sync_streams: SyncSlots::new(bounds.sync_streams, bounds.sync_streams_per_source),
-            pull_streams: StreamSlots::new(bounds.pull_streams),
+            pull_streams: SourceSlots::new(bounds.pull_streams, access.pull_streams_per_source),
+            access,
             waiting: semaphore(bounds.waiting_bytes),
             sending: semaphore(SENDING_BYTES),
-            shutdown: ends,
             blobs: OnceLock::new(),
             web_app: OnceLock::new(),
             bounds: bounds.clone(),
@@ -170,7 +187,8 @@ impl Relay {
 
     /// Ends all streams gracefully: received requests are answered, and no more are read.
     pub fn drain(&self) {
-        self.shared.shutdown.stop();
+        self.shared.metrics.health.set(Readiness::Stopping);
+        self.shared.follower.shutdown.stop();
     }
 
     /// Adds an address that clients may use to dial this relay.
@@ -206,6 +224,17 @@ impl Relay {
         &self.shared.bounds
     }
 
+    pub(crate) fn access(&self) -> &Access {
+        &self.shared.access
+    }
+
+    /// Updates the metric for the oldest envelope, which takes a scan of all mailboxes.
+    pub(crate) async fn measure_oldest(&self) {
+        if let Ok(oldest) = self.shared.readers.read(|reader| reader.oldest_expiry()).await {
+            set(&self.shared.metrics.oldest_expiry_s, oldest.map_or(0, |time| time.0 / 1_000));
+        }
+    }
+
     /// Returns the relay's clocks.
     pub fn clock(&self) -> &Clock {
         &self.shared.environment.clock
@@ -218,7 +247,7 @@ impl Relay {
 
     /// Deletes everything that is due, and detects a jump of the wall clock.
     pub async fn sweep(&self) {
-        self.shared.shutdown.detect_clock_jump(self.clock().now());
+        self.shared.follower.shutdown.detect_clock_jump(self.clock().now());
         while let Ok(crate::engine::Sweep::More) = self.shared.jobs.submit(Job::Sweep).await {}
     }
 }
@@ -233,32 +262,6 @@ impl Shared {
         change(Arc::make_mut(&mut self.config.write().unwrap_or_else(PoisonError::into_inner)));
     }
 
-    /// Charges a call against the rate limits, or refuses it.
-    fn admit(&self, peer: &Peer, calls: u32) -> Result<(), Status> {
-        let now = self.environment.clock.now().mono;
-        let admitted = self.meters().calls.take(peer.origin(), calls, now);
-        // req: RLY-61
-        if !admitted {
-            add(&self.metrics.calls_limited, 1);
-            return Err(Status::resource_exhausted("too many calls"));
-        }
-        Ok(())
-    }
-
-    /// True if the rate limits allow this origin another new mailbox.
-    fn admit_mailbox(&self, origin: Origin) -> bool {
-        let now = self.environment.clock.now().mono;
-        self.meters().mailboxes.take(origin, 1, now)
-    }
-
-    fn refund_mailbox(&self, origin: Origin) {
-        self.meters().mailboxes.give_back(origin, 1);
-    }
-
-    fn meters(&self) -> MutexGuard<'_, RateLimiters> {
-        self.meters.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-
     fn next_stream(&self) -> u64 {
         self.streams.fetch_add(1, Ordering::Relaxed)
     }
@@ -270,14 +273,19 @@ impl RelayService for Relay {
         &self,
         request: Request<v1::GetInfoRequest>,
     ) -> Result<Response<v1::GetInfoResponse>, Status> {
-        let peer = Peer::of(&request);
+        let peer = self.shared.peer_of(&request);
         let _call = peer.call();
         let shared = &self.shared;
         shared.admit(&peer, 1)?;
         let question = InfoQuestion::try_from(request.into_inner()).map_err(malformed)?;
         let now = shared.environment.clock.now().wall;
-        info::answer(&question, &shared.config(), &shared.secret, shared.epoch, now)
-            .map(|info| Response::new(info.into()))
+        let epoch = shared.follower.epoch();
+        info::answer(&question, &shared.config(), &shared.secret, epoch, now)
+            .map(|info| {
+                let mut response = Response::new(info.into());
+                shared.access.operator.write(response.metadata_mut());
+                response
+            })
             .map_err(|error| match error {
                 info::InfoError::MalformedAuthority => Status::invalid_argument(error.to_string()),
                 info::InfoError::OtherAuthority => Status::failed_precondition(error.to_string()),
@@ -290,12 +298,16 @@ impl RelayService for Relay {
         &self,
         request: Request<Streaming<v1::SyncRequest>>,
     ) -> Result<Response<Self::SyncStream>, Status> {
-        let peer = Peer::of(&request);
+        let peer = self.shared.peer_of(&request);
         let call = peer.call();
         let now = self.shared.environment.clock.now().mono;
+        peer.refusal().map_or(Ok(()), |limit| Err(limit.status()))?;
+        if let Some(limit) = self.shared.sync_streams.reached_limit(peer.origin()) {
+            self.shared.hit(limit);
+        }
         let turn = self.shared.sync_streams.take(peer.origin(), now);
         // req: RLY-64
-        let Some((place, turn)) = turn else { return Err(too_many_streams()) };
+        let Some((place, turn)) = turn else { return Err(Limit::SyncStreams.status()) };
         let (sender, outbox) = outbox::outbox((place, call));
         tokio::spawn(sync::run(Arc::clone(&self.shared), request.into_inner(), turn, sender));
         Ok(Response::new(outbox))
@@ -307,15 +319,16 @@ impl RelayService for Relay {
         &self,
         request: Request<Streaming<v1::PullRequest>>,
     ) -> Result<Response<Self::PullStream>, Status> {
-        let peer = Peer::of(&request);
+        let peer = self.shared.peer_of(&request);
         let call = peer.call();
         self.shared.admit(&peer, 1)?;
-        let place = self.shared.pull_streams.take(peer.origin());
+        let (shared, origin) = (Arc::clone(&self.shared), peer.origin());
+        let limits = [Limit::PullStreams, Limit::PullStreamsPerSource];
         // req: RLY-64
-        let Some(place) = place else { return Err(too_many_streams()) };
+        let place = shared.take_slot(&shared.pull_streams, origin, limits)?;
         let (sender, outbox) = outbox::outbox((place, call));
-        let origin = peer.origin();
-        tokio::spawn(pull::run(Arc::clone(&self.shared), origin, request.into_inner(), sender));
+        let permit = shared.access.registration.admit(invite_code(request.metadata()));
+        tokio::spawn(pull::run(shared, origin, permit, request.into_inner(), sender));
         Ok(Response::new(outbox))
     }
 
@@ -323,7 +336,7 @@ impl RelayService for Relay {
         &self,
         request: Request<v1::PurgeRequest>,
     ) -> Result<Response<v1::PurgeResponse>, Status> {
-        let peer = Peer::of(&request);
+        let peer = self.shared.peer_of(&request);
         let _call = peer.call();
         self.shared.admit(&peer, PURGE_CALLS)?;
         let keys = PurgeKeys::try_from(request.into_inner()).map_err(malformed)?.into_vec();
@@ -337,7 +350,7 @@ impl RelayService for Relay {
         &self,
         request: Request<v1::PutCardRequest>,
     ) -> Result<Response<v1::PutCardResponse>, Status> {
-        let peer = Peer::of(&request);
+        let peer = self.shared.peer_of(&request);
         let _call = peer.call();
         self.shared.admit(&peer, 1)?;
         let put = PutCard::try_from(request.into_inner()).map_err(malformed)?;
@@ -350,7 +363,7 @@ impl RelayService for Relay {
         &self,
         request: Request<v1::GetCardRequest>,
     ) -> Result<Response<v1::GetCardResponse>, Status> {
-        let peer = Peer::of(&request);
+        let peer = self.shared.peer_of(&request);
         let _call = peer.call();
         self.shared.admit(&peer, 1)?;
         let mailbox = requested_mailbox(request.get_ref()).map_err(malformed)?;
@@ -372,8 +385,4 @@ fn malformed(error: BodyError) -> Status {
 
 fn unavailable(error: Unavailable) -> Status {
     Status::unavailable(error.to_string())
-}
-
-fn too_many_streams() -> Status {
-    Status::resource_exhausted("too many streams")
 }

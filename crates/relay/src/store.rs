@@ -2,17 +2,24 @@
 //! another database, and so that one test suite covers all implementations (`tests/contract`).
 //!
 //! A [`Writer`] opens [`Group`]s, each of which is one transaction. A group's changes are durable
-//! when [`Group::commit`] returns, and absent if it never does. A group locks every mailbox that it
-//! reads until it ends, and other groups wait for it. So a mailbox's sequence numbers are always
-//! committed in order (RLY-35).
+//! when [`Group::commit`] succeeds. If it fails, they took effect either entirely or not at all. A
+//! group locks every mailbox that it reads until it ends, and other groups wait for it. So a
+//! mailbox's sequence numbers are always committed in order (RLY-35).
 
 use tortalk_keys::Signature;
 use tortalk_model::{Envelope, EnvelopeId, Epoch, MailboxKey, PurgeHash, UnixMillis};
 use tortalk_rpc::{CardDrop, EnvelopeBytes};
 
+use crate::engine::Sweep;
 use crate::rules::quota::{Class, Held, Mailbox};
 
+pub(crate) mod admin;
+mod cluster;
+mod columns;
+pub mod postgres;
 pub mod sqlite;
+
+pub use cluster::{Event, EventSink, Wants};
 
 /// A storage error.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
@@ -24,6 +31,18 @@ pub enum StoreError {
     /// The store could not be opened.
     #[error("{0}")]
     Open(#[from] tortalk_sqlite::OpenError),
+    /// The group collided with another one and had no effect. Repeating it can succeed.
+    #[error("transactions of several relay processes keep colliding")]
+    Conflict,
+    /// No database server is usable, for this reason.
+    #[error("the database is unavailable: {0}")]
+    Unreachable(String),
+    /// The commit was not confirmed as replicated. It may have taken effect, and may yet be lost.
+    #[error("the database did not confirm a commit: check its synchronous standbys")]
+    Unconfirmed,
+    /// The database server refused a statement, or does not fit this relay.
+    #[error("{0}")]
+    Refused(String),
 }
 
 /// A mailbox's id within one store. Not used outside it.
@@ -50,6 +69,9 @@ pub trait Backend: Send + Sync + 'static {
     ///
     /// If the store cannot be opened.
     fn reader(&self) -> Result<Self::Reader, StoreError>;
+
+    /// Reports changes by other processes to `sink`. Call it once. A local store has none.
+    fn subscribe(&self, _sink: EventSink) {}
 }
 
 /// Opens transactions.
@@ -60,6 +82,26 @@ pub trait Writer: Send + 'static {
     ///
     /// If the store cannot start one.
     fn group(&mut self) -> Result<Box<dyn Group + '_>, StoreError>;
+
+    /// Like [`Self::group`], for a caller that knows what it will read.
+    ///
+    /// # Errors
+    ///
+    /// If the store cannot start one.
+    fn group_for(&mut self, _wants: &dyn Fn() -> Wants) -> Result<Box<dyn Group + '_>, StoreError> {
+        self.group()
+    }
+
+    /// Does a bounded amount of housekeeping outside any group. Call it about once a second, and at
+    /// once again while it reports more. `over_share` lists the mailboxes whose share of the
+    /// storage is full (RLY-79), for other processes to refuse.
+    ///
+    /// # Errors
+    ///
+    /// If the store fails.
+    fn maintain(&mut self, _over_share: &dyn Fn() -> Vec<MailboxId>) -> Result<Sweep, StoreError> {
+        Ok(Sweep::Done)
+    }
 }
 
 /// Totals over all mailboxes.
@@ -219,6 +261,28 @@ pub trait Group {
     /// Empties drops that were filled before `before`.
     fn sweep_cards(&mut self, before: UnixMillis, limit: usize) -> Result<usize, StoreError>;
 
+    /// Counts one use of the invite code with this hash. Returns false if it is unknown, revoked or
+    /// used up.
+    fn use_invite(&mut self, _hash: &[u8; 32]) -> Result<bool, StoreError> {
+        Ok(false)
+    }
+
+    /// Records that a locked mailbox's owner has authenticated at this process. Returns a number
+    /// that orders such proofs across processes, or 0 in a local store.
+    fn claim(&mut self, _mailbox: MailboxId) -> Result<u64, StoreError> {
+        Ok(0)
+    }
+
+    /// True if another process has reported that a locked mailbox's share is full.
+    fn is_over_share(&self, _mailbox: MailboxId) -> bool {
+        false
+    }
+
+    /// Returns the epoch, if it can change while the relay runs.
+    fn epoch(&self) -> Option<Epoch> {
+        None
+    }
+
     /// Makes the transaction durable.
     fn commit(self: Box<Self>) -> Result<(), StoreError>;
 }
@@ -257,4 +321,15 @@ pub trait Reader: Send + 'static {
 
     /// Returns the number of envelopes waiting for their owners.
     fn waiting(&mut self) -> Result<u64, StoreError>;
+
+    /// Returns the number of a mailbox's latest [`Group::claim`].
+    fn claim(&mut self, _mailbox: &MailboxKey) -> Result<u64, StoreError> {
+        Ok(0)
+    }
+
+    /// Returns the earliest expiry among the envelopes at the head of each mailbox. It reads every
+    /// mailbox.
+    fn oldest_expiry(&mut self) -> Result<Option<UnixMillis>, StoreError> {
+        Ok(None)
+    }
 }

@@ -49,7 +49,7 @@ where
         let response = respond(&request, policy).unwrap_or_else(refusal);
         if response.status() == StatusCode::SWITCHING_PROTOCOLS {
             *upgrade.lock().unwrap_or_else(PoisonError::into_inner) =
-                Some(hyper::upgrade::on(&mut request));
+                Some((hyper::upgrade::on(&mut request), request.headers().clone()));
         }
         std::future::ready(Ok::<_, Infallible>(response))
     });
@@ -57,8 +57,8 @@ where
     builder.timer(TokioTimer::new()).header_read_timeout(HEAD_TIMEOUT).max_buf_size(HEAD_BYTES_MAX);
     let connection = builder.serve_connection(TokioIo::new(stream), service).with_upgrades();
     tokio::time::timeout(CONNECTION_TIMEOUT, connection).await.ok()?.ok()?;
-    let upgrade = upgrade.lock().unwrap_or_else(PoisonError::into_inner).take()?;
-    Some(WebSocket::new(upgrade.await.ok()?).await)
+    let (upgrade, headers) = upgrade.lock().unwrap_or_else(PoisonError::into_inner).take()?;
+    Some(WebSocket::new(upgrade.await.ok()?, headers).await)
 }
 
 fn respond(

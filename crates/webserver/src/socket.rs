@@ -21,20 +21,27 @@ const MESSAGE_BYTES_MAX: usize = 5 + CALL_MESSAGE_BYTES_MAX;
 const BUFFER_BYTES: usize = 16 * 1024;
 
 /// The server's end of a WebSocket.
-pub struct WebSocket(WebSocketStream<TokioIo<Upgraded>>);
+pub struct WebSocket {
+    stream: WebSocketStream<TokioIo<Upgraded>>,
+    headers: hyper::HeaderMap,
+}
 
 impl WebSocket {
-    pub(crate) async fn new(stream: Upgraded) -> Self {
+    pub(crate) async fn new(stream: Upgraded, headers: hyper::HeaderMap) -> Self {
         let config = WebSocketConfig::default()
             .read_buffer_size(BUFFER_BYTES)
             .write_buffer_size(BUFFER_BYTES)
             .max_write_buffer_size(4 * MESSAGE_BYTES_MAX)
             .max_message_size(Some(MESSAGE_BYTES_MAX))
             .max_frame_size(Some(MESSAGE_BYTES_MAX));
-        Self(
-            WebSocketStream::from_raw_socket(TokioIo::new(stream), Role::Server, Some(config))
-                .await,
-        )
+        let stream = TokioIo::new(stream);
+        let stream = WebSocketStream::from_raw_socket(stream, Role::Server, Some(config)).await;
+        Self { stream, headers }
+    }
+
+    /// Returns the headers of the request that opened the socket.
+    pub const fn request_headers(&self) -> &hyper::HeaderMap {
+        &self.headers
     }
 
     /// Moves messages until the client goes away or sends text, or until `outgoing` is closed and
@@ -45,7 +52,7 @@ impl WebSocket {
         mut outgoing: mpsc::Receiver<Vec<u8>>,
         keepalive: Vec<u8>,
     ) {
-        let (mut sink, mut source) = self.0.split();
+        let (mut sink, mut source) = self.stream.split();
         let read = async move {
             while let Ok(Some(Ok(message))) = timeout(SILENCE_MAX, source.next()).await {
                 match message {

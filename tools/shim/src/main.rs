@@ -47,6 +47,8 @@ struct Node {
 struct Relay {
     #[command(flatten)]
     run: tortalk_relay::program::Run,
+    #[command(flatten)]
+    more: tortalk_relay::program::Options,
     /// Control socket to listen on
     #[arg(long, value_name = "SOCKET")]
     control: PathBuf,
@@ -72,6 +74,6 @@ fn run(target: Target) -> Result<(), Failure> {
             let runtime = tokio::runtime::Builder::new_multi_thread().enable_all().build()?;
             runtime.block_on(node::run(&options.profile, &options.cards, &options.control))
         }
-        Target::Relay(options) => relay::run(&options.run, &options.control),
+        Target::Relay(options) => relay::run(&options.run, &options.more, &options.control),
     }
 }

@@ -6,7 +6,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 use serde_json::json;
 use tortalk_relay::env::Clock;
 use tortalk_relay::key_file;
-use tortalk_relay::program::{self, Run};
+use tortalk_relay::program::{self, Options, Run};
 use tortalk_relay::service::Relay;
 
 use crate::Failure;
@@ -31,7 +31,7 @@ struct RelayTarget {
 /// # Errors
 ///
 /// Any fatal error, with a one-line message.
-pub(crate) fn run(options: &Run, control: &Path) -> Result<(), Failure> {
+pub(crate) fn run(options: &Run, more: &Options, control: &Path) -> Result<(), Failure> {
     let shift = Arc::new(Mutex::new(ClockOffset::default()));
     let (system, moved) = (Clock::system(), Arc::clone(&shift));
     let clock = Clock::new(move || {
@@ -43,7 +43,7 @@ pub(crate) fn run(options: &Run, control: &Path) -> Result<(), Failure> {
     });
     let key = key_file::read(&options.folder.data)?.public().to_string();
     let listener = channel::listen(control)?;
-    let runs = program::run(options, clock, |relay| {
+    let runs = program::serve(options, more, clock, |relay| {
         let mut served = RelayTarget { relay: relay.clone(), key, shift };
         tokio::spawn(async move {
             if let Err(error) = channel::serve(listener, &mut served).await {

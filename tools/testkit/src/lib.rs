@@ -10,6 +10,7 @@
 //! - [`executable`]: programs and scripts that a test creates and then runs
 //! - [`namespace`]: runs a test in a network namespace of its own
 //! - [`tor_network`]: a private Tor network of real Tor processes
+//! - `postgres`, `s3`: a PostgreSQL cluster and an S3 server
 //! - [`folder_in_memory`]: files whose syncs cost nothing
 //! - [`skip_if_missing`]: programs that not every machine has; [`resident_bytes`]: what one takes
 //! - [`contains_bytes`]: whether some bytes are anywhere in others
@@ -24,7 +25,11 @@ pub mod executable;
 pub mod hex;
 mod memory;
 pub mod namespace;
+#[cfg(unix)]
+pub mod postgres;
 mod programs;
+#[cfg(unix)]
+pub mod s3;
 mod search;
 pub mod secret_search;
 mod seeded;

@@ -84,6 +84,7 @@ const LONG_CHECKS: &[LongCheck] = &[
     sampled_check("build", "suite-readme", "conformance/steps", ""),
     sampled_check("build", "released-build", ".ci/step released_build", ""),
     sampled_check("build", "mutants", "xtask mutants --run --jobs 6", "--count 12 --seed SEED"),
+    long_check("released-clients", ".ci/step released_clients"),
     long_check("vectors-changed", "conformance/vectors/run --self-test"),
     long_check("checks-dropped", "xtask drop-checks --all"),
     long_check("syncs", "xtask show syncs --messages 200 --binary tortalk"),

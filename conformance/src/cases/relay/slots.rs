@@ -22,6 +22,17 @@ fn connection_lost(error: std::io::Error) -> Verdict {
     Verdict::Inconclusive(format!("a connection: {error}"))
 }
 
+/// Opens a `Pull` on a new connection and waits for its challenge. Fails if the relay closes the
+/// connection instead, with or without refusing the call first.
+async fn challenge(client: &Attacker) -> std::io::Result<()> {
+    let mut connection = Connection::open(client, 65_535).await?;
+    let stream = connection.next_stream_id();
+    let headers = frame(kind::HEADERS, END_HEADERS, stream, &call("Pull"));
+    connection.write_without_reading(&headers).await?;
+    while connection.read_frame().await? != (kind::DATA, stream) {}
+    Ok(())
+}
+
 /// Opens a third connection from an address that is limited to two.
 async fn connections(ctx: &mut Ctx) -> CaseResult {
     let _target = ctx.own_target(&json!({ "connections_per_source": 2 })).await?;
@@ -35,15 +46,11 @@ async fn connections(ctx: &mut Ctx) -> CaseResult {
         held.push(connection);
     }
     let third = Attacker::new(OTHER, 2, ctx.target);
-    let served = async {
-        let mut connection = Connection::open(&third, 65_535).await?;
-        connection.read_frame().await
-    };
-    match timeout(ctx.deadline, served).await {
+    match timeout(ctx.deadline, challenge(&third)).await {
         Err(_) => {
             return Err(Verdict::Inconclusive("the third is neither served nor closed".into()));
         }
-        Ok(Ok(_)) => return Err(Verdict::Fail("a third connection is served".to_owned())),
+        Ok(Ok(())) => return Err(Verdict::Fail("a third connection is served".to_owned())),
         Ok(Err(_)) => {}
     }
     // Other addresses are served, and closing a connection frees its slot.
@@ -51,11 +58,7 @@ async fn connections(ctx: &mut Ctx) -> CaseResult {
     std::mem::drop(held);
     let until = Instant::now() + ctx.deadline;
     loop {
-        let served = async {
-            let mut connection = Connection::open(&third, 65_535).await?;
-            connection.read_frame().await
-        };
-        if matches!(timeout(ctx.deadline, served).await, Ok(Ok(_))) {
+        if matches!(timeout(ctx.deadline, challenge(&third)).await, Ok(Ok(()))) {
             return Ok(());
         }
         check(Instant::now() < until, || "closing two connections freed no slot".to_owned())?;

@@ -8,7 +8,7 @@ use std::io::{self, ErrorKind};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
-use tortalk_model::UnixMillis;
+use tortalk_model::{MonoMillis, UnixMillis};
 use tortalk_rpc::blobs::{BlobId, BlobOpen, BlobRefusal, DropHash, PIECE_BYTES, Piece, PieceSet};
 
 use super::quota::{Account, BlobQuotas, Usage};
@@ -16,6 +16,9 @@ use super::storage::{BlobRecord, BlobStorage};
 use crate::env::Clock;
 use crate::metrics::{Metrics, add, set};
 use crate::notices::ProblemLog;
+use crate::rules::limit::Limit;
+
+mod shared;
 
 /// An unfinished blob is deleted after this long without an upload.
 const BLOB_IDLE_MAX: Duration = Duration::from_secs(24 * 3_600);
@@ -68,6 +71,8 @@ struct Index {
     usage: Usage,
     /// Pieces that unfinished uploads have yet to send, and for which disk space is kept.
     reserved: u64,
+    /// The time at which a shared storage is next listed.
+    next_listing: MonoMillis,
 }
 
 impl Catalog {
@@ -79,7 +84,9 @@ impl Catalog {
         metrics: Arc<Metrics>,
     ) -> io::Result<Self> {
         let mut index = Index::default();
-        for record in storage.load()? {
+        // The first sweep lists a shared storage, so the relay starts even if that is down.
+        let records = if storage.is_shared() { Vec::new() } else { storage.load()? };
+        for record in records {
             let account = Account { mailbox: record.mailbox, origin: None };
             index.insert(&Blob::new(&record, account), &record);
         }
@@ -100,6 +107,7 @@ impl Catalog {
         days: u64,
     ) -> Result<(Arc<Blob>, BlobRecord), CatalogError> {
         let (id, now) = (open.write_token.blob_id(), self.clock.now().wall);
+        self.refresh(&id)?;
         if let Some(blob) = self.find(&id) {
             match self.reopen(&blob, open) {
                 Err(CatalogError::NotFound) => {}
@@ -109,6 +117,7 @@ impl Catalog {
         let largest = self.quotas.largest_blob();
         // req: BLB-04
         if open.count > largest {
+            self.hit(Limit::BlobBytes);
             return Err(CatalogError::Refused(BlobRefusal::TooLarge(largest)));
         }
         // req: BLB-05
@@ -164,6 +173,7 @@ impl Catalog {
         id: &BlobId,
         wanted: &PieceSet,
     ) -> Result<(Arc<Blob>, PieceSet), CatalogError> {
+        self.refresh(id)?;
         let blob = self.find(id).ok_or(CatalogError::NotFound)?;
         let mut state = lock(&blob.state);
         // req: BLB-16
@@ -189,6 +199,7 @@ impl Catalog {
     /// Deletes every blob with this drop hash.
     // req: BLB-19
     pub(crate) fn drop_blobs(&self, hash: &DropHash) -> Result<(), CatalogError> {
+        self.refresh_by_drop_hash(hash)?;
         let index = lock(&self.index);
         let named = index.by_drop_hash.range((*hash, BlobId::from_bytes([0; 32]))..);
         let named = named.take_while(|(found, _)| found == hash);
@@ -206,13 +217,17 @@ impl Catalog {
 
     /// Deletes blobs that are expired or abandoned. Returns true if more may be due.
     pub(crate) fn sweep(&self) -> bool {
-        let (now, index) = (self.clock.now(), lock(&self.index));
+        let now = self.clock.now();
+        let _logged = self.refresh_all(now.mono);
+        let index = lock(&self.index);
         let due = index.by_deadline.iter().take_while(|(deadline, _)| *deadline <= now.wall);
         let due = due.filter_map(|(_, id)| index.blobs.get(id).cloned());
         let due: Vec<_> = due.take(SWEPT_BLOBS_MAX).collect();
         drop(index);
         let is_deleted = |blob: &&Arc<Blob>| {
-            self.live(blob, &mut lock(&blob.state)).err() == Some(CatalogError::NotFound)
+            // Another process may have continued the upload.
+            self.refresh(&blob.id).is_ok()
+                && self.live(blob, &mut lock(&blob.state)).err() == Some(CatalogError::NotFound)
         };
         let deleted = due.iter().filter(is_deleted).count();
         if self.problems.is_over(now.mono) {
@@ -255,6 +270,7 @@ impl Catalog {
                             some are fetched or expire";
                 self.problems.shortage(line, self.clock.now().mono);
             }
+            self.hit(Limit::BlobQuota);
             return Err(CatalogError::Refused(BlobRefusal::Full));
         }
         // req: BLB-08
@@ -317,9 +333,14 @@ impl Catalog {
     fn check_download_limit(&self, blob: &Blob, pieces: u64) -> Result<(), CatalogError> {
         // req: BLB-18
         if pieces > u64::from(blob.count) * u64::from(self.quotas.download_factor) {
+            self.hit(Limit::BlobDownloads);
             return Err(CatalogError::DownloadLimit);
         }
         Ok(())
+    }
+
+    fn hit(&self, limit: Limit) {
+        self.metrics.hit(limit, self.clock.now().mono);
     }
 
     fn disk_is_full(&self) -> CatalogError {

@@ -142,16 +142,7 @@ impl BlobStorage for DiskStorage {
         std::os::unix::fs::OpenOptionsExt::mode(&mut options, 0o600);
         let mut file =
             options.write(true).create(true).truncate(true).open(self.path(&record.id))?;
-        let header: [&[u8]; 7] = [
-            MAGIC,
-            &[LAYOUT],
-            record.mailbox.as_bytes(),
-            record.drop_hash.as_bytes(),
-            &record.count.to_be_bytes(),
-            &record.expires.0.to_be_bytes(),
-            &encode_state(record),
-        ];
-        file.write_all(&header.concat())?;
+        file.write_all(&encode_record(record))?;
         file.sync_all()?;
         sync_folder(&self.folder)
     }
@@ -197,6 +188,20 @@ impl BlobStorage for DiskStorage {
             free.saturating_sub(BLOB_RESERVE_BYTES_MAX.min(size / BLOB_RESERVE_SHARE))
         })
     }
+}
+
+/// Encodes a record for [`DiskStorage::read_record`].
+pub(super) fn encode_record(record: &BlobRecord) -> Vec<u8> {
+    let header: [&[u8]; 7] = [
+        MAGIC,
+        &[LAYOUT],
+        record.mailbox.as_bytes(),
+        record.drop_hash.as_bytes(),
+        &record.count.to_be_bytes(),
+        &record.expires.0.to_be_bytes(),
+        &encode_state(record),
+    ];
+    header.concat()
 }
 
 /// Encodes the part of a record that changes.

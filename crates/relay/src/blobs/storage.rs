@@ -67,4 +67,25 @@ pub trait BlobStorage: Send + Sync + 'static {
 
     /// Returns the number of bytes that blobs may still use.
     fn free_bytes(&self) -> u64;
+
+    /// Returns true if other relay processes may change the storage. The relay then uses the three
+    /// methods below instead of [`Self::load`].
+    fn is_shared(&self) -> bool {
+        false
+    }
+
+    /// Returns a blob's present record.
+    fn find(&self, _id: &BlobId) -> io::Result<Option<BlobRecord>> {
+        Ok(None)
+    }
+
+    /// Returns the blobs with this drop hash.
+    fn with_drop_hash(&self, _hash: &DropHash) -> io::Result<Vec<BlobId>> {
+        Ok(Vec::new())
+    }
+
+    /// Returns all blobs.
+    fn list(&self) -> io::Result<Vec<BlobId>> {
+        Ok(Vec::new())
+    }
 }

@@ -4,7 +4,9 @@
 //! mailboxes whose owners have connected since the relay started. All other mailboxes share one
 //! pool.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
+
+use tortalk_model::limits::ENVELOPE_BYTES_MAX;
 
 use crate::rules::config::Quotas;
 use crate::rules::origin::{Origin, onion_share};
@@ -37,6 +39,24 @@ struct OriginUsage {
 }
 
 impl Shares {
+    /// Records another process's change of a mailbox's size, or that its owner has moved there.
+    pub(crate) fn observe(&mut self, mailbox: MailboxId, bytes: Option<u64>) {
+        if let Some(&MailboxUsage { origin, .. }) = self.mailboxes.get(&mailbox) {
+            self.set(mailbox, bytes.map(|bytes| MailboxUsage { origin, bytes }));
+        }
+    }
+
+    /// Lists the mailboxes whose share has no room for the largest envelope.
+    pub(crate) fn over_share(&self, quotas: &Quotas) -> Vec<MailboxId> {
+        let is_full = |origin: &Origin| !self.fits(*origin, ENVELOPE_BYTES_MAX as u64, quotas);
+        let full: BTreeSet<Origin> = self.origins.keys().copied().filter(is_full).collect();
+        if full.is_empty() {
+            return Vec::new();
+        }
+        let mailboxes = self.mailboxes.iter().filter(|(_, usage)| full.contains(&usage.origin));
+        mailboxes.map(|(id, _)| *id).collect()
+    }
+
     /// True if this mailbox's share has room for `cost` more bytes. `held` is the total of all
     /// mailboxes.
     fn has_room(&self, mailbox: MailboxId, cost: u64, held: u64, quotas: &Quotas) -> bool {

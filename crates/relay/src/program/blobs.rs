@@ -1,13 +1,12 @@
 //! The options of the blob service.
 
-use std::path::Path;
 use std::time::Duration;
 
 use clap::Args;
 use tortalk_rpc::blobs::PIECES_MAX;
 
 use super::mebibytes;
-use crate::blobs::{BLOBS_FOLDER, BlobQuotas, DiskStorage};
+use crate::blobs::{BLOBS_FOLDER, BlobQuotas, BlobStorage};
 use crate::service::Relay;
 
 const PIECES_PER_MIB: u32 = 16;
@@ -15,6 +14,7 @@ const DAY: Duration = Duration::from_secs(24 * 3_600);
 
 /// Arguments for the blob service.
 #[derive(Debug, Args)]
+#[command(next_help_heading = "Attachments")]
 #[non_exhaustive]
 pub struct BlobOptions {
     /// Size limit for one attachment, in MiB. 0 turns attachments off
@@ -56,7 +56,7 @@ impl BlobOptions {
 }
 
 /// Adds the blob service. A failure is only logged, because messages do not depend on it.
-pub(super) fn enable(relay: &Relay, data: &Path, quotas: BlobQuotas) {
+pub(super) fn enable(relay: &Relay, storage: Box<dyn BlobStorage>, quotas: BlobQuotas) {
     let largest = quotas.largest_blob();
     if largest < quotas.blob_pieces {
         tracing::warn!(
@@ -65,7 +65,7 @@ pub(super) fn enable(relay: &Relay, data: &Path, quotas: BlobQuotas) {
             largest / PIECES_PER_MIB
         );
     }
-    if let Err(error) = relay.enable_blobs(DiskStorage::new(data.join(BLOBS_FOLDER)), quotas) {
+    if let Err(error) = relay.enable_boxed_blobs(storage, quotas) {
         tracing::error!("attachments are off: cannot read the {BLOBS_FOLDER} directory: {error}");
     }
 }

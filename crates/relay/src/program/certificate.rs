@@ -1,15 +1,29 @@
-//! Hot reloading of the TLS certificate. Another program renews the files, and the relay is not
-//! restarted for it.
+//! Checks the TLS certificate, and reloads it when another program renews the files.
 
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 use std::time::Duration;
 
 use tokio::time::sleep;
+use tokio_rustls::rustls::client::verify_server_name;
+use tokio_rustls::rustls::pki_types::pem::PemObject as _;
+use tokio_rustls::rustls::pki_types::{CertificateDer, ServerName};
+use tokio_rustls::rustls::server::ParsedCertificate;
+use tortalk_keys::relay::{Authority, RelayHost};
+use tortalk_model::UnixMillis;
+use x509_cert::Certificate;
+use x509_cert::der::Decode as _;
 
+use crate::env::Clock;
+use crate::metrics::{Metrics, set};
 use crate::server::{Tls, TlsFiles};
 
 /// Polling interval for the files.
 const POLL_INTERVAL: Duration = Duration::from_secs(5);
+/// Warnings start this long before the expiry, or in the last quarter of a shorter life.
+const EXPIRY_WARNING_S: u64 = 14 * DAY_S;
+const DAY_S: u64 = 24 * 3_600;
+const OTHER_NAME: &str = "is not valid for every name of --authority";
 
 /// Paths of the certificate and its key.
 #[derive(Debug, Clone)]
@@ -24,7 +38,7 @@ impl CertificatePaths {
     /// # Errors
     ///
     /// The path that cannot be read, and the reason.
-    pub(super) fn read(&self) -> Result<TlsFiles, String> {
+    fn read(&self) -> Result<TlsFiles, String> {
         Ok(TlsFiles { certificate: read_text(&self.certificate)?, key: read_text(&self.key)? })
     }
 }
@@ -33,37 +47,131 @@ fn read_text(path: &Path) -> Result<String, String> {
     std::fs::read_to_string(path).map_err(|error| format!("{}: {error}", path.display()))
 }
 
-/// Reloads the certificate when its files change, or immediately on SIGHUP. `first` is the current
-/// one. Never returns.
-pub(super) async fn reload_on_change(
-    tls: Tls,
-    place: CertificatePaths,
-    first: TlsFiles,
-    mut hangup: Hangup,
-) {
-    let (mut seen, mut decided) = (Ok(first.clone()), Ok(first));
-    loop {
-        let is_asked = tokio::select! {
-            () = sleep(POLL_INTERVAL) => false,
-            () = hangup.recv() => true,
-        };
-        let found = place.read();
-        // The two files are written one after the other, so wait until two polls agree.
-        let is_settled = found == seen;
-        seen.clone_from(&found);
-        if !is_asked && (!is_settled || found == decided) {
-            continue;
+/// The properties of a certificate that clients check. Times are seconds since 1970.
+struct Validity {
+    from: u64,
+    until: u64,
+    /// For each of the relay's host names, true if the certificate is valid for it.
+    covers: Vec<bool>,
+}
+
+impl Validity {
+    fn of(files: &TlsFiles, names: &[ServerName<'_>]) -> Result<Self, String> {
+        let invalid = "the certificate file contains no valid PEM certificate";
+        let der = CertificateDer::from_pem_slice(files.certificate.as_bytes()).or(Err(invalid))?;
+        let period = Certificate::from_der(&der).or(Err(invalid))?.tbs_certificate.validity;
+        let parsed = ParsedCertificate::try_from(&der).or(Err(invalid))?;
+        Ok(Self {
+            from: period.not_before.to_unix_duration().as_secs(),
+            until: period.not_after.to_unix_duration().as_secs(),
+            covers: names.iter().map(|name| verify_server_name(&parsed, name).is_ok()).collect(),
+        })
+    }
+
+    /// Returns the reason that every client refuses it now, if any.
+    fn out_of_date(&self, now: u64) -> Option<String> {
+        if now > self.until {
+            return Some(format!("expired at {}", format_time(self.until)));
         }
-        decided.clone_from(&found);
-        match found.and_then(|files| tls.replace(&files).map_err(|error| error.to_string())) {
-            Ok(()) => tracing::info!("reloaded the certificate; new connections will use it"),
-            Err(error) => {
-                tracing::error!(
-                    "cannot load the new certificate, keeping the previous one: {error}"
-                );
+        (now < self.from).then(|| format!("is not valid before {}", format_time(self.from)))
+    }
+
+    /// Returns the reason that it must not replace `current`, if any.
+    fn worse_than(&self, current: &Self, now: u64) -> Option<String> {
+        let loses_name = current.covers.iter().zip(&self.covers).any(|(old, new)| *old && !new);
+        let loses_name = loses_name && current.out_of_date(now).is_none();
+        let name = || loses_name.then(|| OTHER_NAME.to_owned());
+        self.out_of_date(now).or_else(name)
+    }
+}
+
+/// The certificate in use, with the files that it is renewed in.
+pub(super) struct Certificates {
+    pub(super) tls: Tls,
+    paths: CertificatePaths,
+    names: Vec<ServerName<'static>>,
+    files: TlsFiles,
+    validity: Validity,
+}
+
+impl Certificates {
+    /// Loads the certificate. One that clients would refuse is accepted, but has a defect.
+    pub(super) fn load(paths: CertificatePaths, authorities: &[Authority]) -> Result<Self, String> {
+        let name = |authority: &Authority| match authority.host() {
+            RelayHost::Name(name) => ServerName::try_from(name.clone()).ok(),
+            RelayHost::Onion(_) => None,
+        };
+        let (files, names) =
+            (paths.read()?, authorities.iter().filter_map(name).collect::<Vec<_>>());
+        let tls = Tls::new(&files).map_err(|error| error.to_string())?;
+        Ok(Self { validity: Validity::of(&files, &names)?, tls, paths, names, files })
+    }
+
+    /// Returns the reason that clients refuse the certificate. It names no host (RLY-67).
+    pub(super) fn defect(&self, now: UnixMillis) -> Option<String> {
+        let name = || self.validity.covers.contains(&false).then(|| OTHER_NAME.to_owned());
+        let defect = self.validity.out_of_date(now.0 / 1_000).or_else(name);
+        defect.map(|defect| format!("the certificate {defect}"))
+    }
+
+    /// Returns the defect, and a warning if the certificate expires soon.
+    pub(super) fn warnings(&self, now: UnixMillis) -> Vec<String> {
+        let Validity { from, until, .. } = self.validity;
+        let last_days = until - EXPIRY_WARNING_S.min(until.saturating_sub(from) / 4)..=until;
+        let ending = last_days.contains(&(now.0 / 1_000));
+        let ending = ending.then(|| format!("the certificate expires at {}", format_time(until)));
+        self.defect(now).into_iter().chain(ending).collect()
+    }
+
+    /// Reloads the certificate when its files change, or immediately on SIGHUP, and repeats the
+    /// warnings daily. Never returns.
+    pub(super) async fn watch(mut self, mut hangup: Hangup, clock: Clock, metrics: Arc<Metrics>) {
+        let (mut seen, mut refusal, mut warned_on) = (Ok(self.files.clone()), None, None);
+        loop {
+            set(&metrics.certificate_expiry_s, self.validity.until);
+            let now = clock.now().wall;
+            let (warnings, day) = (self.warnings(now), Some(now.0 / 1_000 / DAY_S));
+            if !warnings.is_empty() && std::mem::replace(&mut warned_on, day) != day {
+                warnings.iter().for_each(|warning| tracing::warn!("{warning}"));
             }
+            let is_asked = tokio::select! {
+                () = sleep(POLL_INTERVAL) => false,
+                () = hangup.recv() => true,
+            };
+            let found = self.paths.read();
+            // The two files are written one after the other, so wait until two polls agree.
+            let is_settled = std::mem::replace(&mut seen, found.clone()) == found;
+            if !is_asked && (!is_settled || found.as_ref() == Ok(&self.files)) {
+                refusal = None;
+                continue;
+            }
+            // A refused certificate is tried again, because it may not have been valid yet.
+            let error = found.and_then(|files| self.replace(files, clock.now().wall)).err();
+            match &error {
+                None => tracing::info!("reloaded the certificate; new connections will use it"),
+                Some(error) if is_asked || refusal.as_ref() != Some(error) => tracing::error!(
+                    "cannot load the new certificate, keeping the previous one: {error}"
+                ),
+                Some(_) => {}
+            }
+            refusal = error;
         }
     }
+
+    fn replace(&mut self, files: TlsFiles, now: UnixMillis) -> Result<(), String> {
+        let validity = Validity::of(&files, &self.names)?;
+        if let Some(reason) = validity.worse_than(&self.validity, now.0 / 1_000) {
+            return Err(format!("it {reason}"));
+        }
+        self.tls.replace(&files).map_err(|error| error.to_string())?;
+        (self.files, self.validity) = (files, validity);
+        Ok(())
+    }
+}
+
+fn format_time(seconds: u64) -> String {
+    let time = i64::try_from(seconds).ok().and_then(|s| jiff::Timestamp::from_second(s).ok());
+    time.unwrap_or(jiff::Timestamp::MAX).to_string()
 }
 
 /// The SIGHUP listener, which requests a reload.
@@ -83,6 +191,14 @@ impl Hangup {
             #[cfg(unix)]
             signal: tokio::signal::unix::signal(tokio::signal::unix::SignalKind::hangup())?,
         })
+    }
+
+    /// Logs each signal, for a relay without a certificate. Never returns.
+    pub(super) async fn ignore(mut self) {
+        loop {
+            self.recv().await;
+            tracing::info!("SIGHUP: there is no certificate to reload, and options need a restart");
+        }
     }
 
     #[cfg(unix)]

@@ -6,14 +6,19 @@ use std::env;
 use clap::{Args as _, Command};
 use tortalk_keys::relay::RelayHost;
 
-use super::{BlobOptions, Run, onion};
+use super::storage::{DISK, SQLITE};
+use super::{Options, Run, onion};
 
 const VARIABLE_PREFIX: &str = "TORTALK_RELAY_";
+/// The variables of the options that only the binary has.
+const PROGRAM_VARIABLES: [&str; 3] =
+    ["TORTALK_RELAY_CONFIG", "TORTALK_RELAY_LOG_FORMAT", "TORTALK_RELAY_WEB"];
 
 /// Returns one line for each option of `run` that has no effect.
 // req: TOR-65
-pub(super) fn warnings(options: &Run) -> Vec<String> {
+pub(super) fn warnings(options: &Run, more: &Options) -> Vec<String> {
     let mut lines = unknown_variables();
+    lines.extend(more.store.unused().map(|name| format!("{name} has no effect with this store")));
     let mut warn_if = |applies: bool, line: &str| lines.extend(applies.then(|| line.to_owned()));
     let onion_only = options.onion && options.listen.is_none();
     warn_if(
@@ -30,8 +35,13 @@ pub(super) fn warnings(options: &Run) -> Vec<String> {
         "--mailbox-mib is larger than --total-mib, which limits each mailbox too",
     );
     warn_if(
-        options.connections_per_source > options.connections,
+        options.connections_per_source > options.connections
+            && options.connections_per_source != super::CONNECTIONS_PER_SOURCE,
         "--connections-per-source is larger than --connections, which limits each source too",
+    );
+    warn_if(
+        more.store.store != SQLITE && more.store.blobs == DISK && more.blobs.blob_mib > 0,
+        "attachments are on this host's disk, where other processes cannot serve them: see --blobs",
     );
     let folder = options.folder.data.join(onion::FOLDER);
     warn_if(
@@ -44,9 +54,10 @@ pub(super) fn warnings(options: &Run) -> Vec<String> {
 
 /// Unlike a misspelt flag, a misspelt environment variable is invisible to the argument parser.
 fn unknown_variables() -> Vec<String> {
-    let command = BlobOptions::augment_args(Run::augment_args(Command::new("run")));
+    let command = Options::augment_args(Run::augment_args(Command::new("run")));
     let is_known = |name: &str| {
-        command.get_arguments().any(|argument| argument.get_env() == Some(name.as_ref()))
+        PROGRAM_VARIABLES.contains(&name)
+            || command.get_arguments().any(|argument| argument.get_env() == Some(name.as_ref()))
     };
     env::vars_os()
         .filter_map(|(name, _)| name.into_string().ok())

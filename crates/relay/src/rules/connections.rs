@@ -54,6 +54,12 @@ impl Connections {
         true
     }
 
+    /// Returns true if this origin has as many connections as one address may.
+    pub(crate) fn is_source_full(&mut self, origin: Origin) -> bool {
+        let max = self.max_per_source;
+        self.table_for(origin).is_some_and(|(sources, source)| sources.get(&source) >= Some(&max))
+    }
+
     /// Records the end of a counted connection.
     pub fn close(&mut self, origin: Origin) {
         self.open = self.open.saturating_sub(1);

@@ -73,6 +73,16 @@ impl RateLimiter {
         true
     }
 
+    /// Returns true if this origin's own bucket has fewer than `count` tokens.
+    pub(crate) fn is_source_empty(&mut self, origin: Origin, count: u32, now: MonoMillis) -> bool {
+        let bucket = match origin {
+            Origin::Shared => return false,
+            Origin::Address(source) => self.addresses.bucket(source, now),
+            Origin::Circuit(circuit) => self.circuits.bucket(circuit, now),
+        };
+        bucket.refilled(now) < u64::from(count) * UNIT
+    }
+
     /// Returns unused tokens.
     pub fn give_back(&mut self, origin: Origin, count: u32) {
         let tokens = u64::from(count) * UNIT;

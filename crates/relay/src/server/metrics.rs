@@ -1,47 +1,66 @@
-//! Serves the metrics over HTTP, for the operator only.
+//! Serves the metrics and the readiness over HTTP, for the operator only.
 
+use std::collections::VecDeque;
+use std::convert::Infallible;
 use std::sync::Arc;
 use std::time::Duration;
 
-use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
+use http_body_util::Full;
+use hyper::body::Bytes;
+use hyper::server::conn::http1;
+use hyper::{Response, StatusCode, header};
+use hyper_util::rt::TokioIo;
 use tokio::net::{TcpListener, TcpStream};
+use tokio::task::JoinHandle;
 use tokio::time::timeout;
 
+use crate::health::Readiness;
 use crate::metrics::Metrics;
 
-/// Timeout for serving one metrics request.
+/// Timeout for serving one request.
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(5);
+/// Maximum concurrent connections. A further one replaces the oldest.
+const CONNECTIONS_MAX: usize = 32;
+/// Delay before accepting again when the system is out of file descriptors.
+const RETRY: Duration = Duration::from_millis(100);
 
-/// Answers every request with the metrics, one connection at a time. Never returns. The port is for
-/// the operator and must not be exposed publicly.
+/// Answers `/readyz` with the store's state, `/livez` with 200, and every other path with the
+/// metrics. Never returns. The port is for the operator and must not be exposed publicly.
 pub async fn serve_metrics(listener: TcpListener, metrics: Arc<Metrics>) {
+    let mut open: VecDeque<JoinHandle<()>> = VecDeque::new();
     loop {
         let Ok((stream, _)) = listener.accept().await else {
-            tokio::time::sleep(REQUEST_TIMEOUT).await;
+            tokio::time::sleep(RETRY).await;
             continue;
         };
-        // A client that misses the response will ask again.
-        drop(timeout(REQUEST_TIMEOUT, answer(stream, &metrics)).await);
+        open.retain(|task| !task.is_finished());
+        if open.len() == CONNECTIONS_MAX {
+            open.pop_front().iter().for_each(JoinHandle::abort);
+        }
+        open.push_back(tokio::spawn(serve(stream, Arc::clone(&metrics))));
     }
 }
 
-async fn answer(mut stream: TcpStream, metrics: &Metrics) -> std::io::Result<()> {
-    let mut request = [0; 1_024];
-    let mut filled = 0;
-    while !request[..filled].windows(4).any(|end| end == b"\r\n\r\n") && filled < request.len() {
-        let read = stream.read(&mut request[filled..]).await?;
-        if read == 0 {
-            return Ok(());
-        }
-        filled += read;
-    }
-    let body = metrics.render();
-    let head = format!(
-        "HTTP/1.1 200 OK\r\nContent-Type: text/plain; version=0.0.4\r\nContent-Length: {}\r\n\
-         Connection: close\r\n\r\n",
-        body.len()
+async fn serve(stream: TcpStream, metrics: Arc<Metrics>) {
+    let service = hyper::service::service_fn(|request: hyper::Request<_>| {
+        std::future::ready(Ok::<_, Infallible>(respond(request.uri().path(), &metrics)))
+    });
+    let mut builder = http1::Builder::new();
+    let connection = builder.keep_alive(false).half_close(true);
+    // A client that misses the response will ask again.
+    drop(
+        timeout(REQUEST_TIMEOUT, connection.serve_connection(TokioIo::new(stream), service)).await,
     );
-    stream.write_all(head.as_bytes()).await?;
-    stream.write_all(body.as_bytes()).await?;
-    stream.shutdown().await
+}
+
+fn respond(path: &str, metrics: &Metrics) -> Response<Full<Bytes>> {
+    let (status, body) = match (path, metrics.health.readiness()) {
+        ("/livez", _) => (StatusCode::OK, "alive\n".to_owned()),
+        ("/readyz", Readiness::Ready) => (StatusCode::OK, "ready\n".to_owned()),
+        ("/readyz", state) => (StatusCode::SERVICE_UNAVAILABLE, format!("{}\n", state.name())),
+        _ => (StatusCode::OK, metrics.render()),
+    };
+    let response = Response::builder().status(status);
+    let response = response.header(header::CONTENT_TYPE, "text/plain; version=0.0.4");
+    response.body(body.into()).expect("a valid header")
 }

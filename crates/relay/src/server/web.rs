@@ -37,26 +37,32 @@ pub(super) async fn serve_all<S>(
     mut connections: impl Stream<Item = io::Result<S>> + Unpin,
     routes: Routes,
     policy: Policy,
+    proxy_header: Option<http::HeaderName>,
 ) where
     S: AsyncRead + AsyncWrite + Connected + Send + Unpin + 'static,
 {
     while let Some(Ok(stream)) = connections.next().await {
-        tokio::spawn(serve(stream, routes.clone(), policy.clone()));
+        tokio::spawn(serve(stream, routes.clone(), policy.clone(), proxy_header.clone()));
     }
 }
 
 // req: RLY-85
-async fn serve<S>(stream: S, routes: Routes, policy: Policy)
+async fn serve<S>(stream: S, routes: Routes, policy: Policy, proxy_header: Option<http::HeaderName>)
 where
     S: AsyncRead + AsyncWrite + Connected + Send + Unpin + 'static,
 {
     let mut peer = http::Extensions::new();
     peer.insert(stream.connect_info());
     let Some(socket) = tortalk_webserver::serve(stream, &policy).await else { return };
+    let mut headers = http::HeaderMap::new();
+    if let Some(name) = proxy_header {
+        let values = socket.request_headers().get_all(&name).into_iter();
+        headers.extend(values.map(|value| (name.clone(), value.clone())));
+    }
     let ((received, incoming), (outgoing, to_send)) = (mpsc::channel(1), mpsc::channel(2));
     let window = Arc::new(Semaphore::new(CONNECTION_WINDOW_BYTES as usize));
     let (open, tasks) = (BTreeMap::new(), JoinSet::new());
-    let calls = Calls { routes, peer, outgoing, window, open, tasks };
+    let calls = Calls { routes, peer, headers, outgoing, window, open, tasks };
     tokio::select! {
         () = socket.pump(received, to_send, CallMessage::Keepalive.to_bytes()) => {}
         _ = calls.run(incoming) => {}
@@ -67,6 +73,8 @@ where
 struct Calls {
     routes: Routes,
     peer: http::Extensions,
+    /// The header in which a proxy has named the client, for every call.
+    headers: http::HeaderMap,
     outgoing: mpsc::Sender<Vec<u8>>,
     window: Arc<Semaphore>,
     open: BTreeMap<u32, Call>,
@@ -127,6 +135,7 @@ impl Calls {
         let request = http::Request::post([b"/tortalk.v1.", method].concat());
         let mut request = request.body(StreamBody::new(body)).map_err(|_| Code::Unimplemented)?;
         *request.extensions_mut() = self.peer.clone();
+        *request.headers_mut() = self.headers.clone();
         let (response, outgoing) = (self.routes.call(request), self.outgoing.clone());
         let task = self.tasks.spawn(async move {
             let code = match tokio::time::timeout(CALL_TIMEOUT, response).await {

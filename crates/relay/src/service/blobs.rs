@@ -12,20 +12,13 @@ use tortalk_rpc::v1;
 use tortalk_rpc::v1::blob_service_server::BlobService;
 
 use super::outbox::Outbox;
-use super::peer::Peer;
 use super::slots::SourceSlots;
 use super::{PURGE_CALLS, Relay, Shared, malformed, unavailable};
 use crate::blobs::{BlobQuotas, BlobStorage, Catalog, CatalogError};
+use crate::rules::limit::Limit;
 use crate::writer::Unavailable;
 
-/// Maximum concurrent uploads. Each buffers up to 2 MiB.
-const UPLOADS_MAX: usize = 64;
-/// Maximum concurrent uploads per address.
-const UPLOADS_PER_SOURCE_MAX: usize = 8;
-/// Maximum concurrent downloads. Each buffers up to 2 MiB.
-const DOWNLOADS_MAX: usize = 128;
-/// Maximum concurrent downloads per address.
-const DOWNLOADS_PER_SOURCE_MAX: usize = 16;
+const STREAM_LIMITS: [Limit; 2] = [Limit::BlobStreams, Limit::BlobStreamsPerSource];
 
 /// A relay's blobs and the slots for their streams.
 pub(crate) struct Blobs {
@@ -48,18 +41,22 @@ impl Relay {
     ///
     /// The storage's error, or `AlreadyExists` on a second call.
     pub fn enable_blobs(&self, storage: impl BlobStorage, quotas: BlobQuotas) -> io::Result<()> {
+        self.enable_boxed_blobs(Box::new(storage), quotas)
+    }
+
+    pub(crate) fn enable_boxed_blobs(
+        &self,
+        storage: Box<dyn BlobStorage>,
+        quotas: BlobQuotas,
+    ) -> io::Result<()> {
         if self.shared.blobs.get().is_some() {
             return Err(io::ErrorKind::AlreadyExists.into());
         }
+        let (uploads, per_source) = self.shared.access.blob_uploads;
         let blobs = Blobs {
-            catalog: Catalog::load(
-                Box::new(storage),
-                quotas,
-                self.clock().clone(),
-                self.metrics(),
-            )?,
-            uploads: SourceSlots::new(UPLOADS_MAX, UPLOADS_PER_SOURCE_MAX),
-            downloads: SourceSlots::new(DOWNLOADS_MAX, DOWNLOADS_PER_SOURCE_MAX),
+            catalog: Catalog::load(storage, quotas, self.clock().clone(), self.metrics())?,
+            uploads: SourceSlots::new(uploads, per_source),
+            downloads: SourceSlots::new(2 * uploads, 2 * per_source),
         };
         self.shared.blobs.set(Arc::new(blobs)).map_err(|_| io::ErrorKind::AlreadyExists.into())
     }
@@ -95,7 +92,7 @@ impl BlobService for BlobServer {
         &self,
         request: Request<v1::GetBlobLimitsRequest>,
     ) -> Result<Response<v1::GetBlobLimitsResponse>, Status> {
-        let peer = Peer::of(&request);
+        let peer = self.shared.peer_of(&request);
         let _call = peer.call();
         self.shared.admit(&peer, 1)?;
         let quotas = self.blobs.catalog.quotas();
@@ -112,7 +109,7 @@ impl BlobService for BlobServer {
         &self,
         request: Request<Streaming<v1::PutBlobRequest>>,
     ) -> Result<Response<Self::PutBlobStream>, Status> {
-        let peer = Peer::of(&request);
+        let peer = self.shared.peer_of(&request);
         let call = peer.call();
         self.shared.admit(&peer, 1)?;
         upload::start(self, peer.origin(), call, request.into_inner()).await.map(Response::new)
@@ -124,7 +121,7 @@ impl BlobService for BlobServer {
         &self,
         request: Request<v1::GetBlobRequest>,
     ) -> Result<Response<Self::GetBlobStream>, Status> {
-        let peer = Peer::of(&request);
+        let peer = self.shared.peer_of(&request);
         let call = peer.call();
         self.shared.admit(&peer, 1)?;
         let get = GetBlob::try_from(request.into_inner()).map_err(malformed)?;
@@ -135,7 +132,7 @@ impl BlobService for BlobServer {
         &self,
         request: Request<v1::DropBlobRequest>,
     ) -> Result<Response<v1::DropBlobResponse>, Status> {
-        let peer = Peer::of(&request);
+        let peer = self.shared.peer_of(&request);
         let _call = peer.call();
         self.shared.admit(&peer, PURGE_CALLS)?;
         let hash = DropToken::try_from(request.into_inner()).map_err(malformed)?.hash();

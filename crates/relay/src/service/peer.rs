@@ -1,13 +1,14 @@
 //! Per-connection information about the caller, for applying limits.
 
 use std::sync::Arc;
-use std::sync::atomic::{AtomicU64, AtomicUsize, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicU64, AtomicUsize, Ordering};
 
 use tonic::Request;
 use tonic::transport::server::TlsConnectInfo;
 use tortalk_model::MonoMillis;
 
 use crate::env::Clock;
+use crate::rules::limit::Limit;
 use crate::rules::origin::Origin;
 
 /// A connection, as seen by its calls.
@@ -16,6 +17,10 @@ pub(crate) struct Peer {
     origin: Origin,
     calls: Arc<Calls>,
     clock: Option<Clock>,
+    /// The limit that this connection exceeds. It is kept open only to tell its client so.
+    refusal: Option<Limit>,
+    /// True for a trusted proxy that names the client of each call in a header.
+    is_proxy: bool,
 }
 
 /// The calls of one connection.
@@ -24,13 +29,35 @@ pub(crate) struct Calls {
     open: AtomicUsize,
     /// The time at which the last call ended or the connection started.
     idle_since: AtomicU64,
+    has_had_call: AtomicBool,
 }
 
 impl Peer {
     pub(crate) fn new(origin: Origin, clock: &Clock) -> Self {
         let calls = Calls::default();
         calls.idle_since.store(clock.now().mono.0, Ordering::Relaxed);
-        Self { origin, calls: Arc::new(calls), clock: Some(clock.clone()) }
+        let (calls, clock) = (Arc::new(calls), Some(clock.clone()));
+        Self { origin, calls, clock, refusal: None, is_proxy: false }
+    }
+
+    pub(crate) fn with_refusal(self, refusal: Option<Limit>) -> Self {
+        Self { refusal, ..self }
+    }
+
+    pub(crate) fn with_origin(self, origin: Origin) -> Self {
+        Self { origin, ..self }
+    }
+
+    pub(crate) fn into_proxy(self) -> Self {
+        Self { is_proxy: true, ..self }
+    }
+
+    pub(crate) const fn refusal(&self) -> Option<Limit> {
+        self.refusal
+    }
+
+    pub(crate) const fn is_proxy(&self) -> bool {
+        self.is_proxy
     }
 
     /// Returns the peer of a request. One that did not come through our listeners is subject only
@@ -39,7 +66,13 @@ impl Peer {
         let extensions = request.extensions();
         let over_tls = extensions.get::<TlsConnectInfo<Self>>().map(TlsConnectInfo::get_ref);
         let peer = extensions.get::<Self>().or(over_tls).cloned();
-        peer.unwrap_or_else(|| Self { origin: Origin::Shared, calls: Arc::default(), clock: None })
+        peer.unwrap_or_else(|| Self {
+            origin: Origin::Shared,
+            calls: Arc::default(),
+            clock: None,
+            refusal: None,
+            is_proxy: false,
+        })
     }
 
     pub(crate) const fn origin(&self) -> Origin {
@@ -53,11 +86,16 @@ impl Peer {
     /// Counts a call as open until the guard is dropped.
     pub(crate) fn call(&self) -> CallGuard {
         self.calls.open.fetch_add(1, Ordering::Relaxed);
+        self.calls.has_had_call.store(true, Ordering::Relaxed);
         CallGuard { calls: Arc::clone(&self.calls), clock: self.clock.clone() }
     }
 }
 
 impl Calls {
+    pub(crate) fn has_had_call(&self) -> bool {
+        self.has_had_call.load(Ordering::Relaxed)
+    }
+
     /// Returns the time since which no call has been open, or `None` while one is.
     pub(crate) fn idle_since(&self) -> Option<MonoMillis> {
         let open = self.open.load(Ordering::Relaxed);

@@ -10,18 +10,20 @@ use tokio_stream::Stream;
 use tonic::{Status, Streaming};
 use tortalk_model::limits::ENVELOPE_BYTES_MAX;
 use tortalk_model::limits::relay::{PROOF_TIMEOUT, STREAM_LIFE_MAX};
-use tortalk_model::{MailboxKey, UnixMillis};
+use tortalk_model::{Epoch, MailboxKey, UnixMillis};
 use tortalk_rpc::{PullAnswer, PullEndReason, PullStep, v1};
 
 use super::outbox::{ClientGone, Sender};
+use super::shutdown::ShutdownListener;
 use super::{Shared, malformed, unavailable};
-use crate::engine::Registered;
+use crate::engine::{Admitted, Proof, Registered};
 use crate::hub::Subscription;
 use crate::metrics::add;
+use crate::rules::limit::Limit;
 use crate::rules::origin::Origin;
 use crate::rules::pull::{ProofError, Proved, SendWindow, check_proof};
 use crate::store::Queued;
-use crate::writer::Job;
+use crate::writer::{Job, Pending, Unavailable};
 
 /// Approximate bytes of envelopes per store read.
 const CHUNK_BYTES: usize = 256 * 1024;
@@ -48,16 +50,20 @@ impl From<Status> for PullEnd {
     }
 }
 
-/// Serves a stream until it ends.
+/// Serves a stream until it ends. `permit` applies if the mailbox is new.
 pub(super) async fn run(
     shared: Arc<Shared>,
     origin: Origin,
+    permit: Result<Option<[u8; 32]>, Limit>,
     inbound: Streaming<v1::PullRequest>,
     outbox: Sender<v1::PullResponse>,
 ) {
     let inbound = Inbound { messages: inbound, error: None, closed: false };
-    let mut stream = PullTask { shared, origin, inbound, outbox };
-    match stream.serve().await {
+    // Subscribe first, so that a change of the epoch after the next line ends this stream.
+    let end = shared.follower.shutdown.subscribe();
+    let epoch = shared.follower.epoch();
+    let mut stream = PullTask { shared, origin, epoch, end, inbound, outbox, last_ack: None };
+    match stream.serve(permit).await {
         PullEnd::Ended(reason) => {
             // If the client does not read the end message, it has already left.
             let _gone = stream.outbox.send(PullAnswer::End(reason).into(), None).await;
@@ -70,33 +76,50 @@ pub(super) async fn run(
 struct PullTask {
     shared: Arc<Shared>,
     origin: Origin,
+    epoch: Epoch,
+    end: ShutdownListener,
     inbound: Inbound,
     outbox: Sender<v1::PullResponse>,
+    /// The latest acknowledgement, until it is durable. Sending continues meanwhile.
+    last_ack: Option<Pending<()>>,
 }
 
 impl PullTask {
-    async fn serve(&mut self) -> PullEnd {
-        match self.try_serve().await {
-            Ok(reason) => PullEnd::Ended(reason),
-            Err(end) => end,
+    async fn serve(&mut self, permit: Result<Option<[u8; 32]>, Limit>) -> PullEnd {
+        let ended = self.try_serve(permit).await.map_or_else(|end| end, PullEnd::Ended);
+        // The end tells the client that its acknowledgements have taken effect.
+        if self.last_ack.is_some()
+            && let Err(error) = durable(&mut self.last_ack).await
+        {
+            return unavailable(error).into();
         }
+        ended
     }
 
-    async fn try_serve(&mut self) -> Result<PullEndReason, PullEnd> {
-        let mut end = self.shared.shutdown.subscribe();
+    async fn try_serve(
+        &mut self,
+        permit: Result<Option<[u8; 32]>, Limit>,
+    ) -> Result<PullEndReason, PullEnd> {
+        let mut end = self.end.clone();
+        // Boxed, because the task would otherwise keep this step's memory for its whole life.
         let proved = tokio::select! {
             biased;
             () = end.wait() => return Ok(PullEndReason::Drain),
-            proved = self.prove() => proved?,
+            proved = Box::pin(self.prove()) => proved?,
         };
         let mailbox = proved.mailbox;
-        let registered_until = self.register(proved).await?;
+        let (registered_until, claim) = Box::pin(self.register(proved, permit)).await?;
         add(&self.shared.metrics.pulls, 1);
         // Subscribe before reading, so that no envelope is missed in between.
         // req: RLY-37
-        let mut subscription = self.shared.hub.subscribe(mailbox);
+        let mut subscription = self.shared.hub.subscribe(mailbox, claim);
+        if claim > 0 {
+            // Another process's later proof may have been reported before the subscription.
+            let latest = self.shared.readers.read(move |reader| reader.claim(&mailbox)).await;
+            self.shared.hub.supersede(&mailbox, latest.map_err(unavailable)?);
+        }
         self.send(PullAnswer::Opened { registered_until }).await?;
-        let mut window = SendWindow::new(self.shared.epoch);
+        let mut window = SendWindow::new(self.epoch);
         let age = sleep_until(Instant::now() + STREAM_LIFE_MAX);
         tokio::pin!(age);
         // True if the store may hold unsent envelopes.
@@ -113,6 +136,7 @@ impl PullTask {
                     Changed::More => more = true,
                     Changed::Superseded => return Ok(PullEndReason::Superseded),
                 },
+                done = durable(&mut self.last_ack) => done.map_err(unavailable)?,
                 message = self.inbound.message() => match message {
                     Ok(Some(request)) => self.acknowledge(mailbox, &mut window, request).await?,
                     Ok(None) => return Ok(PullEndReason::Closed),
@@ -132,7 +156,7 @@ impl PullTask {
         let now = self.shared.environment.clock.now().wall;
         // req: RLY-27
         let challenge = self.shared.environment.entropy.array();
-        let epoch = self.shared.epoch;
+        let epoch = self.epoch;
         self.send(PullAnswer::Challenge { challenge, epoch, now }).await?;
         // req: RLY-28
         let message = timeout(PROOF_TIMEOUT, self.inbound.message()).await;
@@ -159,32 +183,34 @@ impl PullTask {
         })
     }
 
-    /// Makes the registration durable.
-    async fn register(&self, proved: Proved) -> Result<UnixMillis, PullEnd> {
-        let Proved { mailbox, deposit_key } = proved;
-        let shared = &self.shared;
+    /// Makes the registration durable. Returns its expiry and the proof's number.
+    async fn register(
+        &self,
+        Proved { mailbox, deposit_key }: Proved,
+        permit: Result<Option<[u8; 32]>, Limit>,
+    ) -> Result<(UnixMillis, u64), PullEnd> {
+        let (shared, origin) = (&self.shared, self.origin);
         // Take the token before knowing whether the mailbox is new. Checking first would let many
         // requests through at once.
         let admitted = shared.admit_mailbox(self.origin);
-        let origin = self.origin;
-        let registered = if admitted {
-            shared.jobs.submit(|reply| Job::Register(mailbox, deposit_key, origin, reply)).await
-        } else {
-            // Existing mailboxes are served regardless of the rate limit for new ones.
-            shared.jobs.submit(|reply| Job::Renew(mailbox, deposit_key, origin, reply)).await
-        };
-        let registered = registered.map_err(unavailable)?;
-        if admitted && !matches!(registered, Registered::New(_)) {
-            shared.refund_mailbox(self.origin);
+        let permit = permit.and_then(|code| {
+            if admitted { Ok(code) } else { Err(shared.mailbox_rate_limit(origin)) }
+        });
+        let proof = Proof { mailbox, deposit_key, origin, permit };
+        let result = shared.jobs.submit(|reply| Job::Register(proof, reply)).await;
+        if admitted && !matches!(result, Ok(Admitted { registered: Registered::New(_), .. })) {
+            shared.refund_mailbox(origin);
         }
+        let Admitted { registered, limit, claim } = result.map_err(unavailable)?;
         match registered {
             Registered::Again(until) | Registered::New(until) => Ok(until),
             // req: RLY-32, RLY-62
-            Registered::NoPlace => Err(Status::resource_exhausted("mailbox limit reached").into()),
+            Registered::NoPlace => Err(limit.unwrap_or(Limit::Mailboxes).status().into()),
         }
+        .map(|until| (until, claim))
     }
 
-    /// Makes an acknowledgement durable, together with all others that have already arrived.
+    /// Submits an acknowledgement, together with all others that have already arrived.
     async fn acknowledge(
         &mut self,
         mailbox: MailboxKey,
@@ -199,8 +225,9 @@ impl PullTask {
             taken = handle_ack(window, request, &mut largest);
         }
         if let Some(up_to) = largest {
-            let job = |reply| Job::Acknowledge(mailbox, up_to, reply);
-            self.shared.jobs.submit(job).await.map_err(unavailable)?;
+            let job = |reply| Job::Acknowledge(mailbox, (self.epoch, up_to), reply);
+            // It covers the earlier ones, so their results no longer matter.
+            self.last_ack = Some(self.shared.jobs.enqueue(job).await.map_err(unavailable)?);
         }
         // Acknowledgements before an invalid one still count.
         Ok(taken?)
@@ -221,7 +248,13 @@ impl PullTask {
             .read(move |reader| reader.queued(&mailbox, after, count, bytes))
             .await;
         let queued = read.map_err(unavailable)?;
-        let more = !queued.is_empty();
+        // The sequence numbers that were read may belong to another epoch.
+        // req: RLY-92
+        if self.end.is_reset() {
+            return Err(PullEnd::Ended(PullEndReason::Drain));
+        }
+        let read_bytes: usize = queued.iter().map(|queued| queued.envelope.len()).sum();
+        let more = queued.len() == count || read_bytes + ENVELOPE_BYTES_MAX > bytes;
         for Queued { seq, envelope } in queued {
             window.sent(seq, envelope.len());
             let room = permit.split(envelope.len());
@@ -286,6 +319,14 @@ fn handle_ack(
     let released = window.ack(&ack).map_err(|error| Status::invalid_argument(error.to_string()))?;
     *largest = released.or(*largest);
     Ok(())
+}
+
+/// Completes when an acknowledgement is durable or has failed, and never without one.
+async fn durable(ack: &mut Option<Pending<()>>) -> Result<(), Unavailable> {
+    let Some(pending) = ack else { return std::future::pending().await };
+    let result = pending.wait().await;
+    *ack = None;
+    result
 }
 
 enum Changed {

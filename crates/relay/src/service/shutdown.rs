@@ -1,4 +1,5 @@
-//! Signals that end all streams at once: shutdown, or a jump of the wall clock.
+//! Signals that end all streams at once: shutdown, a jump of the wall clock, or the loss of a
+//! shared store.
 
 use std::sync::atomic::{AtomicI64, Ordering};
 
@@ -18,14 +19,15 @@ pub(crate) struct ShutdownSignal {
 #[derive(Debug, Clone, Copy, Default)]
 struct State {
     is_stopping: bool,
-    /// Number of clock jumps so far.
-    clock_jumps: u64,
+    /// Number of times that all open streams were ended.
+    resets: u64,
 }
 
 /// One stream's receiver for the signal.
+#[derive(Clone)]
 pub(crate) struct ShutdownListener {
     state: watch::Receiver<State>,
-    clock_jumps: u64,
+    resets: u64,
 }
 
 impl ShutdownSignal {
@@ -46,23 +48,33 @@ impl ShutdownSignal {
         let (before, offset_ms) = (self.offset_ms.load(Ordering::Relaxed), offset_ms(now));
         if offset_ms.abs_diff(before) > CLOCK_JUMP_MS {
             self.offset_ms.store(offset_ms, Ordering::Relaxed);
-            self.state.send_modify(|state| state.clock_jumps += 1);
+            self.end_open_streams();
         }
+    }
+
+    /// Ends the current streams, but not future ones.
+    pub(crate) fn end_open_streams(&self) {
+        self.state.send_modify(|state| state.resets += 1);
     }
 
     /// Subscribes a new stream.
     pub(crate) fn subscribe(&self) -> ShutdownListener {
         let state = self.state.subscribe();
-        let times_set = state.borrow().clock_jumps;
-        ShutdownListener { state, clock_jumps: times_set }
+        let resets = state.borrow().resets;
+        ShutdownListener { state, resets }
     }
 }
 
 impl ShutdownListener {
+    /// Returns true if the open streams have been ended since this one began.
+    pub(crate) fn is_reset(&self) -> bool {
+        self.state.borrow().resets != self.resets
+    }
+
     /// Completes when the stream should end.
     pub(crate) async fn wait(&mut self) {
-        let times_set = self.clock_jumps;
-        let is_over = |state: &State| state.is_stopping || state.clock_jumps != times_set;
+        let resets = self.resets;
+        let is_over = |state: &State| state.is_stopping || state.resets != resets;
         // The sender lives as long as the relay, which the stream keeps alive.
         drop(self.state.wait_for(is_over).await);
     }

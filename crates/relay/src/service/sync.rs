@@ -14,6 +14,7 @@ use super::outbox::Sender;
 use super::sync_slots::SyncHandle;
 use super::{Shared, malformed};
 use crate::metrics::add;
+use crate::rules::limit::Limit;
 use crate::rules::sync::{Incoming, TooManyMalformed, Window, answer};
 use crate::writer::{Committed, Deposits, Job};
 
@@ -24,7 +25,7 @@ pub(super) async fn run(
     turn: Arc<SyncHandle>,
     outbox: Sender<v1::SyncResponse>,
 ) {
-    let mut end = shared.shutdown.subscribe();
+    let mut end = shared.follower.shutdown.subscribe();
     let (reply, mut committed) = mpsc::unbounded_channel();
     let number = shared.next_stream();
     let mut stream =
@@ -58,7 +59,7 @@ pub(super) async fn run(
     match stream.end {
         Some(SyncEnd::Failed(status)) => outbox.fail(status),
         Some(SyncEnd::Drained) => {
-            outbox.fail(Status::unavailable("the relay is shutting down, or its clock was changed"))
+            outbox.fail(Status::unavailable("the relay is shutting down, or needs a new stream"))
         }
         // The stream no longer counts against any limit, so its queued responses need a deadline.
         Some(SyncEnd::Evicted) => {
@@ -151,6 +152,9 @@ impl SyncTask {
             arrived.incoming.iter().map(|incoming| incoming.envelope.as_bytes().len()).sum();
         let permits = u32::try_from(bytes).unwrap_or(u32::MAX);
         let waiting = Arc::clone(&self.shared.waiting);
+        if waiting.available_permits() < bytes {
+            self.shared.hit(Limit::QueueBytes);
+        }
         let Ok(room) = waiting.acquire_many_owned(permits).await else { return Ok(()) };
         let deposits = Deposits {
             stream: self.number,

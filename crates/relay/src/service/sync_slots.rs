@@ -12,6 +12,7 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use tokio::sync::Notify;
 use tortalk_model::MonoMillis;
 
+use crate::rules::limit::Limit;
 use crate::rules::origin::{Origin, onion_share};
 
 /// The limits and the open streams (RLY-64, RLY-82, RLY-83).
@@ -76,6 +77,18 @@ impl SyncSlots {
             Arc::new(SyncHandle { last_used: AtomicU64::new(now.0), eviction: Notify::new() });
         let number = open.add(origin, Arc::clone(&turn));
         Some((SyncSlot { slots: Arc::clone(self), origin, number }, turn))
+    }
+
+    /// Returns the limit under which a new stream from this origin evicts another.
+    pub(super) fn reached_limit(&self, origin: Origin) -> Option<Limit> {
+        let open = self.lock();
+        if open.count_for(origin) >= self.max_per_source {
+            return Some(Limit::SyncStreamsPerSource);
+        }
+        let is_onion_full = open.onion as u64 >= onion_share(self.max as u64);
+        let is_full =
+            open.count >= self.max || matches!(origin, Origin::Circuit(_)) && is_onion_full;
+        is_full.then_some(Limit::SyncStreams)
     }
 
     fn lock(&self) -> MutexGuard<'_, OpenStreams> {

@@ -1,4 +1,5 @@
-//! The SQLite store: one file, one writer at a time, and concurrent readers.
+//! The SQLite store: one database with its segment files, one writer at a time, and concurrent
+//! readers.
 //!
 //! An acknowledgement only advances a cursor. The acknowledged content is deleted later, in ranges,
 //! while no client is waiting.
@@ -11,15 +12,25 @@ use tortalk_model::entropy::{self, Entropy};
 use tortalk_model::{Epoch, UnixMillis};
 use tortalk_sqlite::{Erasure, Migration, Schema, SqliteError};
 
-use super::{Backend, Group, StoreError, Writer};
+use super::{Backend, Group, MailboxId, StoreError, Writer};
+use crate::engine::Sweep;
 
+mod admin;
 pub(crate) mod disk;
 mod group;
+mod maintenance;
+mod payloads;
 mod reader;
+mod segment_files;
 mod values;
+mod witness;
 
 use disk::Disk;
+use group::SqliteGroup;
+use payloads::Payloads;
 pub use reader::SqliteReader;
+use segment_files::SegmentFiles;
+pub(crate) use witness::Witness;
 
 /// Name of the database file in a relay's directory.
 pub const STORE_FILE: &str = "relay.sqlite";
@@ -48,6 +59,7 @@ const SCHEMA: Schema = Schema::new(
     &[
         Migration { number: 1, sql: include_str!("../../migrations/0001.sql") },
         Migration { number: 2, sql: include_str!("../../migrations/0002.sql") },
+        Migration { number: 3, sql: include_str!("../../migrations/0003.sql") },
     ],
 );
 /// The file's application id: "toRl".
@@ -86,6 +98,11 @@ impl SqliteBackend {
         path.exists().then_some(Self { path })
     }
 
+    /// Returns the store in `folder` without opening it, for replacing one that may be damaged.
+    pub(crate) fn unopened(folder: &Path) -> Self {
+        Self { path: folder.join(STORE_FILE) }
+    }
+
     /// Gives the database a new epoch, as needed after restoring a backup.
     ///
     /// # Errors
@@ -115,11 +132,18 @@ impl Backend for SqliteBackend {
         };
         tune("wal_autocheckpoint", CHECKPOINT_PAGES).map_err(SqliteError::from)?;
         connection.pragma_update(None, "cache_size", -CACHE_KIB).map_err(SqliteError::from)?;
-        Ok(SqliteWriter { connection, path: self.path.clone(), log_tried: 0 })
+        Ok(SqliteWriter {
+            connection,
+            path: self.path.clone(),
+            files: SegmentFiles::beside(&self.path),
+            log_tried: 0,
+            is_nearly_full: false,
+            may_have_leftovers: true,
+        })
     }
 
     fn reader(&self) -> Result<SqliteReader, StoreError> {
-        Ok(SqliteReader::new(self.connect()?))
+        Ok(SqliteReader::new(self.connect()?, SegmentFiles::beside(&self.path)))
     }
 }
 
@@ -130,9 +154,21 @@ pub struct SqliteWriter {
     path: PathBuf,
     /// The WAL's size when readers last prevented its restart.
     log_tried: u64,
+    files: SegmentFiles,
+    is_nearly_full: bool,
+    /// True until maintenance has looked for what an earlier process left in the segment files.
+    may_have_leftovers: bool,
 }
 
 impl SqliteWriter {
+    fn begin(&mut self) -> Result<SqliteGroup<'_>, StoreError> {
+        let disk = Disk::below(&self.path);
+        self.truncate_wal(disk);
+        let transaction = begin(&mut self.connection)?;
+        let payloads = Payloads::new(&self.files, disk);
+        Ok(SqliteGroup::new(transaction, disk, payloads, &mut self.is_nearly_full))
+    }
+
     /// Checkpoints and restarts the WAL if it is too long. A checkpoint needs as much space as the
     /// WAL, so the WAL is kept short on a nearly full disk.
     fn truncate_wal(&mut self, disk: Disk) {
@@ -159,14 +195,35 @@ impl SqliteWriter {
 
 impl Writer for SqliteWriter {
     fn group(&mut self) -> Result<Box<dyn Group + '_>, StoreError> {
-        let disk = Disk::below(&self.path);
-        self.truncate_wal(disk);
-        let transaction = self
-            .connection
-            .transaction_with_behavior(TransactionBehavior::Immediate)
-            .map_err(SqliteError::from)?;
-        Ok(Box::new(group::SqliteGroup::new(transaction, disk)))
+        Ok(Box::new(self.begin()?))
     }
+
+    fn maintain(&mut self, _: &dyn Fn() -> Vec<MailboxId>) -> Result<Sweep, StoreError> {
+        let transaction = begin(&mut self.connection)?;
+        if self.may_have_leftovers {
+            maintenance::remove_leftovers(&transaction, &self.files)?;
+            self.may_have_leftovers = false;
+        }
+        let erased = maintenance::erase(&transaction, &self.files)?;
+        transaction.commit().map_err(SqliteError::from)?;
+        if erased == Sweep::More {
+            return Ok(erased);
+        }
+        let transaction = begin(&mut self.connection)?;
+        let mut payloads = Payloads::new(&self.files, Disk::below(&self.path));
+        let compacted = maintenance::compact(&transaction, &mut payloads, self.is_nearly_full)?;
+        payloads.sync()?;
+        transaction.commit().map_err(SqliteError::from)?;
+        Ok(compacted)
+    }
+}
+
+fn begin(connection: &mut Connection) -> Result<rusqlite::Transaction<'_>, SqliteError> {
+    Ok(connection.transaction_with_behavior(TransactionBehavior::Immediate)?)
+}
+
+fn io_fault(error: std::io::Error) -> StoreError {
+    SqliteError::of_io(&error).into()
 }
 
 /// Converts a time to its column value, saturating at the maximum.

@@ -15,14 +15,14 @@ use crate::support::{DAY, EnvelopeFactory, Owner};
 const MIB: u64 = 1024 * 1024;
 
 /// Registers the owner's mailbox and connects.
-async fn connect(relay: &Process, owner: &Owner) -> BlobClient {
+pub(crate) async fn connect(relay: &Process, owner: &Owner) -> BlobClient {
     relay.pull(owner).await.expect("a valid proof");
     let mut client = BlobClient::connect(relay.address, relay.key, 1).await;
     client.expires = now().saturating_add(DAY);
     client
 }
 
-async fn assert_accepts_envelopes(relay: &Process, owner: &Owner) {
+pub(crate) async fn assert_accepts_envelopes(relay: &Process, owner: &Owner) {
     let mut maker = EnvelopeFactory::new(now().0);
     maker.expires_at = now().saturating_add(DAY).ceil_to_hour();
     let envelope = maker.envelope(owner.mailbox());

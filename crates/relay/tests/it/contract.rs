@@ -7,15 +7,17 @@ use std::time::Duration;
 
 use tempfile::TempDir;
 use tortalk_model::entropy::{self, Entropy};
-use tortalk_model::{Epoch, MailboxKey, PurgeKey, UnixMillis};
+use tortalk_model::{Epoch, MailboxKey, PurgeKey, RelayKey, UnixMillis};
 use tortalk_relay::engine::{Batch, Registered};
 use tortalk_relay::rules::config::Quotas;
 use tortalk_relay::rules::quota::{Class, DepositKey, Mailbox};
 use tortalk_relay::rules::sync::{Incoming, Outcome};
+use tortalk_relay::store::postgres::{PostgresBackend, PostgresConfig};
 use tortalk_relay::store::sqlite::SqliteBackend;
-use tortalk_relay::store::{Backend, Reader, Totals, Writer};
+use tortalk_relay::store::{Backend, Reader, Totals, Wants, Writer};
 use tortalk_relay_memory::MemoryBackend;
 use tortalk_testkit::Seeded;
+use tortalk_testkit::postgres::{PASSWORD, Postgres};
 
 use crate::support::{DAY, EnvelopeFactory, HOUR, Owner, START};
 
@@ -51,6 +53,21 @@ pub(crate) fn on_each(test: impl Fn(&dyn AnyBackend)) {
         println!("{name}");
         test(world);
     }
+    if let Some(server) = postgres_if_asked() {
+        println!("postgres");
+        test(&Erased(postgres(&server, "relay", RelayKey::from_bytes([1; 32]))));
+    }
+}
+
+/// Starts PostgreSQL if the slow tests are included. The others must run without it.
+fn postgres_if_asked() -> Option<Postgres> {
+    let is_asked = std::env::args().any(|argument| argument == "--include-ignored");
+    is_asked.then(|| Postgres::start(0, "fsync = off\ndeadlock_timeout = 20ms"))?
+}
+
+pub(crate) fn postgres(server: &Postgres, database: &str, key: RelayKey) -> PostgresBackend {
+    let config = PostgresConfig::new(&server.url(database), None).expect("a URL");
+    PostgresBackend::open(config.with_password(PASSWORD).without_standby(), key).expect("a server")
 }
 
 /// Runs operations in one transaction, at a time that the test chooses.
@@ -59,7 +76,17 @@ pub(crate) fn at<T>(
     now: UnixMillis,
     act: impl FnOnce(&mut Batch<'_>) -> T,
 ) -> T {
-    let group = writer.group().expect("a group");
+    wanting(writer, &Wants::default(), now, act)
+}
+
+/// Like [`at`], for a store that fetches ahead.
+fn wanting<T>(
+    writer: &mut dyn Writer,
+    wants: &Wants,
+    now: UnixMillis,
+    act: impl FnOnce(&mut Batch<'_>) -> T,
+) -> T {
+    let group = writer.group_for(&|| wants.clone()).expect("a group");
     let mut batch = Batch::new(group, now, Quotas::default()).expect("a batch");
     let done = act(&mut batch);
     batch.commit().expect("a commit");
@@ -114,8 +141,10 @@ fn of_two_interleaved_writers_the_smaller_sequence_is_never_committed_later() {
                     let owners = &owners;
                     scope.spawn(move || {
                         let (mut writer, mut maker) = (world.writer(), EnvelopeFactory::new(seed));
+                        let mut wants = Wants::default();
+                        wants.mailboxes.extend(owners.iter().map(Owner::mailbox));
                         for i in 0..GROUPS {
-                            at(&mut *writer, START, |batch| {
+                            wanting(&mut *writer, &wants, START, |batch| {
                                 for j in 0..SIZE {
                                     let incoming = maker.stamped(&owners[(i + j) % 2]);
                                     let outcome = batch.deposit(&incoming);
@@ -303,9 +332,17 @@ fn play(world: &dyn AnyBackend, seed: u64) -> Vec<Observed> {
     let (mut seeded, mut maker) = (Seeded::new(seed), EnvelopeFactory::new(seed));
     let (mut now, mut seen) = (START, Vec::new());
     let mut sent: Vec<(Incoming, PurgeKey)> = Vec::new();
-    for _ in 0..40 {
-        let mut outcomes = Vec::new();
-        at(&mut *writer, now, |batch| {
+    for round in 0..40 {
+        let (mut outcomes, mut wants) = (Vec::new(), Wants::default());
+        // Answers that are fetched ahead must not outlive the group's own writes.
+        if round % 3 > 0 {
+            wants.mailboxes.extend(owners.iter().map(Owner::mailbox));
+            wants.acknowledgements.extend(owners.iter().map(|owner| (owner.mailbox(), round)));
+            let envelopes = sent.iter().map(|(incoming, _)| &incoming.envelope);
+            wants.envelopes.extend(envelopes.map(|it| (it.id(), it.header().purge_hash)));
+            wants.purge_hashes.extend(wants.envelopes.iter().map(|(_, hash)| *hash));
+        }
+        wanting(&mut *writer, &wants, now, |batch| {
             for _ in 0..6 {
                 match random_step(&mut seeded) {
                     Step::Register(i) => {
@@ -354,11 +391,17 @@ fn play(world: &dyn AnyBackend, seed: u64) -> Vec<Observed> {
 
 #[test]
 fn all_stores_do_the_same_and_count_what_they_hold() {
+    let server = postgres_if_asked();
     for seed in 0..30 {
         let folder = tortalk_testkit::folder_in_memory();
         let backend = sqlite(&folder);
         let ours = play(&Erased(backend.clone()), seed);
         let memory = play(&Erased(MemoryBackend::new(Epoch::from_bytes([1; 16]))), seed);
+        if let Some(server) = server.as_ref().filter(|_| seed < 10) {
+            server.create_database(&format!("seed{seed}"));
+            let backend = postgres(server, &format!("seed{seed}"), RelayKey::from_bytes([1; 32]));
+            assert_eq!(play(&Erased(backend), seed), memory, "PostgreSQL, seed {seed}");
+        }
         for (i, (ours, memory)) in ours.iter().zip(&memory).enumerate() {
             assert_eq!(ours, memory, "seed {seed}, group {i}");
             let held: usize = ours.queues.values().map(Vec::len).sum();

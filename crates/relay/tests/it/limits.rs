@@ -11,7 +11,9 @@ use tonic::transport::Endpoint;
 use tortalk_relay::rules::config::{Config, Rate};
 use tortalk_rpc::{PullStep, v1};
 
-use crate::support::client::{DepositReply, PullStream, SyncStream, deposit, proof, register};
+use crate::support::client::{
+    DepositReply, PullStream, SyncStream, deposit, is_admitted, proof, register,
+};
 use crate::support::{
     Client, ClientRoute, EnvelopeFactory, Options, Owner, TEST_TIMEOUT, TestRelay,
 };
@@ -21,15 +23,6 @@ const PREFACE: &[u8] = b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\x04\0\0\0\0\0";
 
 async fn connect(address: SocketAddr) -> TcpStream {
     TcpStream::connect(address).await.expect("a relay that listens")
-}
-
-/// True if the relay responds on a connection rather than closing it.
-async fn is_served(stream: &mut TcpStream) -> bool {
-    // The write may fail too, if the connection is already closed.
-    let _closed = stream.write_all(PREFACE).await;
-    let mut byte = [0];
-    let read = timeout(TEST_TIMEOUT, stream.read(&mut byte)).await.expect("an answer in time");
-    matches!(read, Ok(1))
 }
 
 // req: RLY-58
@@ -47,11 +40,11 @@ async fn connections_beyond_the_limits_are_closed_and_an_end_makes_room() {
         let test = TestRelay::with(options).await;
         let mut first = connect(test.address).await;
         let mut second = connect(test.address).await;
-        assert!(is_served(&mut first).await && is_served(&mut second).await);
-        assert!(!is_served(&mut connect(test.address).await).await, "the third of one address");
+        assert!(is_admitted(&mut first).await && is_admitted(&mut second).await);
+        assert!(!is_admitted(&mut connect(test.address).await).await, "the third of one address");
         drop(first);
         let started = Instant::now();
-        while !is_served(&mut connect(test.address).await).await {
+        while !is_admitted(&mut connect(test.address).await).await {
             assert!(started.elapsed() < TEST_TIMEOUT, "the end of the first made no room");
         }
         drop(second);
@@ -74,12 +67,12 @@ async fn an_address_that_uses_up_its_connections_leaves_others_served() {
             let socket = TcpSocket::new_v4().expect("a socket");
             socket.bind(([127, 0, 0, 2], 0).into()).expect("all of 127/8 is loopback");
             let mut stream = socket.connect(test.address).await.expect("it listens");
-            assert_eq!(is_served(&mut stream).await, place < 2, "its limit is two");
+            assert_eq!(is_admitted(&mut stream).await, place < 2, "its limit is two");
             greedy.push(stream);
         }
         // Not HTTP/2 at all.
         greedy[0].write_all(&[0xff; 64]).await.expect("it is open");
-        assert!(is_served(&mut connect(test.address).await).await);
+        assert!(is_admitted(&mut connect(test.address).await).await);
         drop(greedy);
         test.stop().await;
     }
@@ -100,10 +93,10 @@ async fn a_shared_address_has_only_the_global_limit() {
     let mut open = Vec::new();
     for _ in 0..3 {
         let mut stream = connect(test.address).await;
-        assert!(is_served(&mut stream).await);
+        assert!(is_admitted(&mut stream).await);
         open.push(stream);
     }
-    assert!(!is_served(&mut connect(test.address).await).await);
+    assert!(!is_admitted(&mut connect(test.address).await).await);
     drop(open);
     test.stop().await;
 }

@@ -1,9 +1,12 @@
 //! Relay tests, from the rules up to whole processes.
 
+mod access;
+mod backups;
 mod blob_limits;
 mod blob_process;
 mod blobs;
 mod cards;
+mod cluster;
 mod contract;
 mod crash;
 mod disk;
@@ -11,10 +14,12 @@ mod engine;
 mod faults;
 mod limits;
 mod onion;
+mod operation;
 mod oracle;
 mod process;
 mod pull;
 mod rules;
+mod segments;
 mod server;
 mod shares;
 mod support;

@@ -76,8 +76,7 @@ async fn is_served(last: u8, to: SocketAddr) -> (bool, TcpStream) {
     let socket = TcpSocket::new_v4().expect("a socket");
     socket.bind((IpAddr::from([127, 0, 0, last]), 0).into()).expect("all of 127/8 is loopback");
     let mut stream = socket.connect(to).await.expect("it listens");
-    let _closed = stream.write_all(b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\x04\0\0\0\0\0").await;
-    (matches!(stream.read(&mut [0]).await, Ok(1)), stream)
+    (crate::support::client::is_admitted(&mut stream).await, stream)
 }
 
 // req: RLY-70, RLY-73

@@ -18,7 +18,7 @@ use tortalk_rpc::{PullAck, PullAnswer, PullEndReason, PullStep, v1};
 use tortalk_testkit::{Seeded, hex};
 
 use crate::support::client::{DepositReply, PullStream, SyncStream, proof};
-use crate::support::{Client, DAY, EnvelopeFactory, Owner, TEST_TIMEOUT};
+use crate::support::{Client, DAY, EnvelopeFactory, Owner, TEST_TIMEOUT, eventually};
 
 pub(crate) fn program() -> Command {
     let mut command = Command::new(env!("CARGO_BIN_EXE_tortalk-relay"));
@@ -38,26 +38,33 @@ pub(crate) fn text(bytes: &[u8]) -> &str {
 pub(crate) struct Process {
     child: Child,
     pub(crate) address: std::net::SocketAddr,
-    metrics: Option<std::net::SocketAddr>,
-    authority: Authority,
+    pub(crate) metrics: Option<std::net::SocketAddr>,
+    pub(crate) authority: Authority,
     pub(crate) key: RelayKey,
 }
 
 impl Process {
     pub(crate) fn start(folder: &Path, more: &[&str]) -> Self {
+        Self::start_with(folder, more, &[])
+    }
+
+    pub(crate) fn start_with(folder: &Path, more: &[&str], variables: &[(&str, &str)]) -> Self {
         let key_line = run(&["key", "--data", folder.to_str().expect("UTF-8")]).stdout;
         let key = text(&key_line).strip_prefix("key ").expect("one line").trim().to_owned();
         let mut child = program()
             .args(["run", "--listen", "127.0.0.1:0", "--data"])
             .arg(folder)
             .args(more)
+            .envs(variables.iter().copied())
             .spawn()
             .expect("the program starts");
         let mut lines = BufReader::new(child.stdout.take().expect("piped"));
         let (mut address, mut metrics) = (None, None);
         while address.is_none() {
             let mut line = String::new();
-            assert!(lines.read_line(&mut line).expect("lines") > 0, "it has ended");
+            if lines.read_line(&mut line).expect("lines") == 0 {
+                panic!("it has ended: {}", text(&child.wait_with_output().expect("ours").stderr));
+            }
             if let Some(found) = line.strip_prefix("listening ") {
                 address = Some(found.trim().parse().expect("an address"));
             }
@@ -97,11 +104,57 @@ impl Process {
         self.child.wait().expect("our own process");
     }
 
+    /// Stops it gracefully and returns its log.
+    pub(crate) fn stop(&mut self) -> String {
+        self.terminate();
+        let log = std::io::read_to_string(self.stderr()).expect("it ends");
+        assert!(self.child.wait().expect("our own process").success(), "{log}");
+        log
+    }
+
+    /// Sends stamped envelopes on a new stream.
+    pub(crate) async fn send(&self, owner: &Owner, envelopes: &[Envelope]) -> SyncStream {
+        let stream = SyncStream::open(&mut self.client().await, self.key).await;
+        for envelope in envelopes {
+            stream.send(envelope, &owner.stamp(envelope)).await;
+        }
+        stream
+    }
+
+    /// Deposits stamped envelopes, and returns the reply to each.
+    pub(crate) async fn deposit(&self, owner: &Owner, envelopes: &[Envelope]) -> Vec<DepositReply> {
+        let replies = self.send(owner, envelopes).await.outcomes(envelopes.len()).await;
+        let replies: BTreeMap<_, _> = replies.into_iter().collect();
+        envelopes.iter().map(|envelope| replies[&envelope.id()]).collect()
+    }
+
+    /// Waits until `/readyz` reports this state, with the matching status.
+    pub(crate) async fn wait_for_state(&self, state: &str) {
+        let status = if state == "ready" { "HTTP/1.0 200" } else { "HTTP/1.0 503" };
+        eventually(state, async || {
+            let response = self.get("/readyz");
+            response.starts_with(status) && response.ends_with(&format!("\n{state}\n"))
+        })
+        .await;
+    }
+
+    /// Returns a metric, given its name after `tortalk_relay_`.
+    pub(crate) fn metric(&self, name: &str) -> Option<f64> {
+        let (page, name) = (self.counters(), format!("tortalk_relay_{name} "));
+        page.lines().find_map(|line| line.strip_prefix(&name)?.parse().ok())
+    }
+
     pub(crate) fn counters(&self) -> String {
+        self.get("/metrics")
+    }
+
+    /// Returns the response of the metrics port.
+    pub(crate) fn get(&self, path: &str) -> String {
         let metrics = self.metrics.expect("asked for");
         let mut answer = String::new();
         let mut asking = std::net::TcpStream::connect(metrics).expect("it listens");
-        std::io::Write::write_all(&mut asking, b"GET /metrics HTTP/1.0\r\n\r\n").expect("open");
+        let request = format!("GET {path} HTTP/1.0\r\n\r\n");
+        std::io::Write::write_all(&mut asking, request.as_bytes()).expect("open");
         asking.read_to_string(&mut answer).expect("open");
         answer
     }
@@ -130,6 +183,27 @@ impl Drop for Process {
 pub(crate) fn init(folder: &Path) {
     let output = run(&["init", "--data", folder.to_str().expect("UTF-8")]);
     assert!(output.status.success(), "{}", text(&output.stderr));
+}
+
+/// Runs a command on a data directory, and returns its output.
+pub(crate) fn succeeds(data: &Path, arguments: &[&str]) -> String {
+    let output = program().args(arguments).arg("--data").arg(data).output().expect("it starts");
+    assert!(output.status.success(), "{arguments:?}: {}", text(&output.stderr));
+    text(&output.stdout).to_owned()
+}
+
+/// Runs a command on a data directory, and checks that it fails with this text.
+pub(crate) fn fails(data: &Path, arguments: &[&str], error: &str) {
+    let output = program().args(arguments).arg("--data").arg(data).output().expect("it starts");
+    let log = text(&output.stderr);
+    assert!(output.status.code() == Some(1) && log.contains(error), "{arguments:?}: {log}");
+}
+
+/// Returns a source of envelopes that are valid by the system's clock.
+pub(crate) fn current_envelopes(seed: u64) -> EnvelopeFactory {
+    let mut maker = EnvelopeFactory::new(seed);
+    maker.expires_at = now().saturating_add(DAY).ceil_to_hour();
+    maker
 }
 
 pub(crate) fn now() -> UnixMillis {

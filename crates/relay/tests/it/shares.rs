@@ -252,14 +252,15 @@ fn a_clock_that_was_ahead_keeps_no_mailbox_young() {
 #[test]
 fn mailboxes_without_a_recorded_age_have_the_full_quota() {
     let folder = tempfile::tempdir().expect("a folder");
-    register(
-        &mut *AnyBackend::writer(&crate::contract::Erased(sqlite(&folder))),
-        &Owner::new(1),
-        START,
-    );
     let file = rusqlite::Connection::open(folder.path().join(STORE_FILE)).expect("the store");
-    file.execute_batch("ALTER TABLE mailbox DROP COLUMN first_day; PRAGMA user_version = 1;")
-        .expect("as it was");
+    file.execute_batch(include_str!("../../migrations/0001.sql")).expect("the first schema");
+    file.execute_batch("PRAGMA application_id = 0x746f526c; PRAGMA user_version = 1").expect("ok");
+    let (owner, until) = (Owner::new(1), START.0.cast_signed() + 1);
+    file.execute(
+        "INSERT INTO mailbox VALUES (1, ?1, ?2, ?3, 1, 0, 0, 0, 0, 0, 0, 0)",
+        (&owner.mailbox().as_bytes()[..], until, &owner.deposit_key[..]),
+    )
+    .expect("a mailbox");
     drop(file);
     let (world, mut maker) = (crate::contract::Erased(sqlite(&folder)), EnvelopeFactory::new(1));
     // Seven eighths of 32 MiB.

@@ -33,6 +33,7 @@ pub(crate) mod blobs;
 pub(crate) mod circuits;
 pub(crate) mod client;
 pub(crate) mod disk;
+pub(crate) mod load;
 
 pub(crate) type Client = RelayServiceClient<Channel>;
 
@@ -42,6 +43,22 @@ pub(crate) const HOUR: Duration = Duration::from_secs(3600);
 pub(crate) const DAY: Duration = Duration::from_secs(24 * 3600);
 /// Test timeout, long enough for a slow host.
 pub(crate) const TEST_TIMEOUT: Duration = Duration::from_secs(60);
+
+/// Waits until a condition holds.
+pub(crate) async fn eventually(what: &str, mut holds: impl AsyncFnMut() -> bool) {
+    let deadline = std::time::Instant::now() + TEST_TIMEOUT;
+    while !holds().await {
+        assert!(std::time::Instant::now() < deadline, "never happened: {what}");
+        tokio::time::sleep(Duration::from_millis(20)).await;
+    }
+}
+
+/// Returns a client that connects from 127.0.0.`last`.
+pub(crate) async fn connect_from(address: SocketAddr, last: u8) -> Client {
+    let endpoint = Endpoint::from_shared(format!("http://{address}")).expect("a URI");
+    let endpoint = endpoint.tcp_nodelay(true).local_address(Some([127, 0, 0, last].into()));
+    RelayServiceClient::new(endpoint.connect().await.expect("a relay that listens"))
+}
 
 /// A mailbox owner.
 pub(crate) struct Owner {

@@ -32,7 +32,7 @@ fn options_without_effect_are_logged_at_start() {
     assert_eq!(warnings(folder, &["--shared-source", "127.0.0.1"], &[listen]), [""; 0]);
     let misspelt = ("TORTALK_RELAY_TLS_CRT", "chain.pem");
     assert_eq!(warnings(folder, &[], &[listen, misspelt]), [misspelt.0]);
-    let limits = ["--total-mib", "1", "--connections", "1"];
+    let limits = ["--total-mib", "1", "--connections", "1", "--connections-per-source", "2"];
     assert_eq!(warnings(folder, &limits, &[listen]), ["--mailbox-mib", "--connections-per-source"]);
     let onion = ["--onion", "--shared-source", "127.0.0.1", "--authority", "relay.example:1"];
     assert_eq!(warnings(folder, &onion, &[]), ["--shared-source", "--authority"]);

@@ -34,7 +34,12 @@ pub(super) const PACKAGES: [Package; 2] = [
         name: "tortalk-relay",
         programs: &["tortalk-relay"],
         crates: &["tortalk-relay"],
-        extras: |_, _, _| Ok(()),
+        extras: |staging, _, release| {
+            ["alerts.yml", "dashboard.json"].into_iter().try_for_each(|name| {
+                let from = release.root.join("packaging/monitoring").join(name);
+                staging.copy(&from, &format!("usr/share/tortalk-relay/monitoring/{name}"))
+            })
+        },
     },
 ];
 

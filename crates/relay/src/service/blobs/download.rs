@@ -11,7 +11,6 @@ use crate::blobs::{Blob, CatalogError};
 use crate::rules::origin::Origin;
 use crate::service::outbox::{Outbox, Sender, outbox};
 use crate::service::peer::CallGuard;
-use crate::service::too_many_streams;
 
 /// Pieces read from storage at a time.
 const READ_PIECES: usize = 8;
@@ -24,11 +23,12 @@ pub(super) async fn start(
     get: GetBlob,
 ) -> Result<Outbox<v1::GetBlobResponse>, Status> {
     // req: BLB-21
-    let slot = server.blobs.downloads.take(origin).ok_or_else(too_many_streams)?;
+    let slot = server.shared.take_slot(&server.blobs.downloads, origin, super::STREAM_LIMITS)?;
     let selected = server.blobs.run(move |catalog| catalog.select(&get.id, &get.wanted));
     let (blob, pieces) = selected.await.map_err(status)?;
     let (sender, outbox) = outbox(slot);
-    let (blobs, mut shutdown) = (Arc::clone(&server.blobs), server.shared.shutdown.subscribe());
+    let (blobs, mut shutdown) =
+        (Arc::clone(&server.blobs), server.shared.follower.shutdown.subscribe());
     tokio::spawn(async move {
         // The task holds the call, so that a connection whose client has stopped reading becomes
         // idle and is closed, which frees the slot.

@@ -16,7 +16,7 @@ use crate::rules::origin::Origin;
 use crate::service::outbox::{Outbox, Sender, outbox};
 use crate::service::peer::CallGuard;
 use crate::service::shutdown::ShutdownListener;
-use crate::service::{malformed, too_many_streams, unavailable};
+use crate::service::{malformed, unavailable};
 use crate::writer::{Job, Unavailable};
 
 /// Maximum bytes of pieces that are received but not yet durable.
@@ -47,9 +47,9 @@ pub(super) async fn start(
         return Ok(outbox);
     };
     // req: BLB-21
-    let slot = server.blobs.uploads.take(origin).ok_or_else(too_many_streams)?;
+    let slot = server.shared.take_slot(&server.blobs.uploads, origin, super::STREAM_LIMITS)?;
     let (sender, outbox) = outbox(());
-    let (server, shutdown) = (server.clone(), server.shared.shutdown.subscribe());
+    let (server, shutdown) = (server.clone(), server.shared.follower.shutdown.subscribe());
     tokio::spawn(async move {
         // The task holds the slot, because it owns the buffered pieces.
         let _held = (slot, call);

@@ -7,13 +7,13 @@ use tokio_stream::StreamExt as _;
 use tonic::Code;
 
 use super::super::peer::Peer;
-use super::super::slots::StreamSlots;
+use super::super::slots::SourceSlots;
 use super::*;
 use crate::env::Clock;
 use crate::rules::origin::Origin;
 
-fn both() -> (Sender<u8>, Outbox<u8>, StreamSlots) {
-    let places = StreamSlots::new(1);
+fn both() -> (Sender<u8>, Outbox<u8>, SourceSlots) {
+    let places = SourceSlots::new(1, usize::MAX);
     let place = places.take(Origin::Shared).expect("one is free");
     let peer = Peer::new(Origin::Shared, &Clock::system());
     let (sender, outbox) = outbox((place, peer.call()));

@@ -1,55 +1,105 @@
 //! A SQLite write transaction.
 
+use std::collections::BTreeSet;
+
 use rusqlite::{Transaction, params};
 use tortalk_model::{Envelope, EnvelopeId, MailboxKey, PurgeHash, UnixMillis};
 use tortalk_sqlite::SqliteError;
 
 use super::disk::Disk;
-use super::values::{PURGED, array, card, class, class_number, number, prefix, signed};
-use super::{execute, query_all, query_one, time, totals};
-use crate::rules::quota::{Class, DepositKey, Held, Mailbox};
+use super::payloads::{self, Payload, Payloads};
+use super::values::{Location, card, class, location, mailbox, number};
+use super::{execute, io_fault, query_all, query_one, time, totals};
+use crate::rules::quota::{Class, Held, Mailbox};
+use crate::store::admin::EnvelopeRecord;
+use crate::store::columns::{PURGE_HASH_OFFSET, PURGED, class_number, prefix, signed};
 use crate::store::{Group, MailboxId, Room, Row, StoreError, StoredCard, Sums, Totals};
 
-/// One-based offset of the purge hash in an envelope's bytes.
-const PURGE_HASH_AT: i64 = 52;
-/// File size allowed beyond the total quota, for drops, tombstones and partly filled pages.
+/// Size allowed beyond the total quota, for drops, tombstones and partly filled pages.
 const FILE_OVERHEAD_BYTES: u64 = 64 * 1024 * 1024;
 
 pub(super) struct SqliteGroup<'c> {
     transaction: Transaction<'c>,
     disk: Disk,
-    /// The id of the next content row, once one has been written.
-    next_row: Option<i64>,
+    payloads: Payloads<'c>,
+    /// Envelopes that are not written yet, so that their total size can decide where they go.
+    buffered: Vec<(MailboxId, EnvelopeRecord)>,
+    buffered_ids: BTreeSet<EnvelopeId>,
+    /// Tells the writer's maintenance that space is short.
+    is_nearly_full: &'c mut bool,
 }
 
 impl<'c> SqliteGroup<'c> {
-    pub(super) const fn new(transaction: Transaction<'c>, disk: Disk) -> Self {
-        Self { transaction, disk, next_row: None }
+    pub(super) fn new(
+        transaction: Transaction<'c>,
+        disk: Disk,
+        payloads: Payloads<'c>,
+        is_nearly_full: &'c mut bool,
+    ) -> Self {
+        let (buffered, buffered_ids) = (Vec::new(), BTreeSet::new());
+        Self { transaction, disk, payloads, buffered, buffered_ids, is_nearly_full }
     }
 
-    /// Allocates a content row id that has never been used.
-    fn allocate_row(&mut self) -> Result<i64, StoreError> {
-        let row = match self.next_row {
-            Some(row) => row,
-            None => {
-                query_one(&self.transaction, "SELECT next_row FROM relay", [], |row| row.get(0))?
-                    .ok_or(SqliteError::Damaged)?
-            }
-        };
-        self.next_row = Some(row + 1);
-        Ok(row)
+    pub(super) fn buffer(&mut self, mailbox: MailboxId, envelope: EnvelopeRecord) {
+        self.buffered_ids.insert(envelope.id);
+        self.buffered.push((mailbox, envelope));
+    }
+
+    /// Writes the buffered envelopes. Every statement that could touch one needs this first.
+    fn flush(&mut self) -> Result<(), StoreError> {
+        if self.buffered.is_empty() {
+            return Ok(());
+        }
+        let mut buffered = std::mem::take(&mut self.buffered);
+        self.buffered_ids.clear();
+        // A mailbox's envelopes are then adjacent, and are later erased as one range.
+        buffered.sort_unstable_by_key(|(mailbox, envelope)| (*mailbox, envelope.seq));
+        let with_bytes = buffered.iter().filter_map(|(mailbox, envelope)| {
+            Some(((mailbox.0, signed(envelope.seq)), envelope.bytes.as_deref()?))
+        });
+        let with_bytes: Vec<Payload<'_>> = with_bytes.collect();
+        let mut locations = self.payloads.write(&self.transaction, &with_bytes)?.into_iter();
+        let insert = self.transaction.prepare_cached(
+            "INSERT INTO envelope (mailbox, seq, class, cost, expires_at, purge, tag, id,
+                 segment, row, len, checksum)
+             VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12)",
+        );
+        let mut insert = insert.map_err(SqliteError::from)?;
+        for (mailbox, envelope) in &buffered {
+            let location = envelope.bytes.as_ref().and_then(|_| locations.next());
+            let [segment, row, len, checksum] = location.unwrap_or(Location::Row(0)).columns();
+            let inserted = insert.execute(params![
+                mailbox.0,
+                signed(envelope.seq),
+                class_number(envelope.class),
+                signed(envelope.cost),
+                envelope.expires_at,
+                envelope.purge,
+                prefix(envelope.id.as_bytes()),
+                &envelope.id.as_bytes()[..],
+                segment,
+                row,
+                len,
+                checksum,
+            ]);
+            inserted.map_err(|error| SqliteError::on(&self.transaction, &error))?;
+        }
+        Ok(())
     }
 
     /// Deletes the content of a mailbox's envelopes from `after` (exclusive) to `up_to`
     /// (inclusive).
-    fn delete_content(&self, id: i64, after: i64, up_to: i64) -> Result<usize, StoreError> {
-        execute(
-            &self.transaction,
-            "DELETE FROM content WHERE row IN (
-                 SELECT row FROM envelope
-                 WHERE mailbox = ?1 AND seq > ?2 AND seq <= ?3 AND class < 2)",
-            [id, after, up_to],
-        )
+    fn delete_content(&mut self, id: i64, after: i64, up_to: i64) -> Result<(), StoreError> {
+        self.flush_if(|mailbox, envelope| mailbox.0 == id && signed(envelope.seq) <= up_to)?;
+        payloads::delete(&self.transaction, id, after, up_to)
+    }
+
+    fn flush_if(
+        &mut self,
+        is_needed: impl Fn(MailboxId, &EnvelopeRecord) -> bool,
+    ) -> Result<(), StoreError> {
+        let is_needed = self.buffered.iter().any(|(id, envelope)| is_needed(*id, envelope));
+        if is_needed { self.flush() } else { Ok(()) }
     }
 }
 
@@ -144,14 +194,17 @@ impl Group for SqliteGroup<'_> {
         let page = ask("PRAGMA page_size")?.unwrap_or(0);
         let free = ask("PRAGMA freelist_count")?.unwrap_or(0).saturating_mul(page);
         let file = ask("PRAGMA page_count")?.unwrap_or(0).saturating_mul(page);
-        let allowed = total.saturating_add(FILE_OVERHEAD_BYTES);
-        Ok(Room {
-            allowed: allowed.saturating_sub(file.saturating_sub(free)),
-            on_disk: self.disk.above_reserve(free),
-        })
+        let used = file.saturating_sub(free) + ask("SELECT segment_bytes FROM relay")?.unwrap_or(0);
+        let allowed = total.saturating_add(FILE_OVERHEAD_BYTES).saturating_sub(used);
+        let on_disk = self.disk.above_reserve(free);
+        *self.is_nearly_full = allowed.min(on_disk) < FILE_OVERHEAD_BYTES / 2;
+        Ok(Room { allowed, on_disk })
     }
 
     fn knows(&mut self, id: &EnvelopeId, purge: &PurgeHash) -> Result<bool, StoreError> {
+        if self.buffered_ids.contains(id) {
+            return Ok(true);
+        }
         let found = query_one(
             &self.transaction,
             "SELECT 1 FROM envelope WHERE purge = ?1 AND tag = ?2 AND id = ?3",
@@ -169,33 +222,12 @@ impl Group for SqliteGroup<'_> {
         cost: u64,
         envelope: &Envelope,
     ) -> Result<(), StoreError> {
-        let row = self.allocate_row()?;
-        execute(
-            &self.transaction,
-            "INSERT INTO content (row, bytes) VALUES (?1, ?2)",
-            params![row, envelope.as_bytes()],
-        )?;
-        let (id, header) = (envelope.id(), envelope.header());
-        execute(
-            &self.transaction,
-            "INSERT INTO envelope (mailbox, seq, row, class, cost, expires_at, purge, tag, id)
-             VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9)",
-            params![
-                mailbox.0,
-                signed(seq),
-                row,
-                class_number(class),
-                signed(cost),
-                time(header.expires_at),
-                prefix(header.purge_hash.as_bytes()),
-                prefix(id.as_bytes()),
-                &id.as_bytes()[..],
-            ],
-        )?;
+        self.buffer(mailbox, EnvelopeRecord::new(seq, class, cost, envelope));
         Ok(())
     }
 
     fn sums(&mut self, mailbox: MailboxId, after: u64, up_to: u64) -> Result<Sums, StoreError> {
+        self.flush_if(|id, envelope| id == mailbox && envelope.seq <= up_to)?;
         let rows = query_all(
             &self.transaction,
             "SELECT class, count(*), sum(cost) FROM envelope
@@ -218,17 +250,35 @@ impl Group for SqliteGroup<'_> {
     }
 
     fn with_purge_hash(&mut self, hash: &PurgeHash, limit: usize) -> Result<Vec<Row>, StoreError> {
-        let limit = i64::try_from(limit).unwrap_or(i64::MAX);
-        query_all(
-            &self.transaction,
-            "SELECT envelope.mailbox, envelope.seq, envelope.class, envelope.cost
-             FROM envelope JOIN content ON content.row = envelope.row
-             WHERE envelope.purge = ?1 AND envelope.class < 2
-                 AND substr(content.bytes, ?2, 32) = ?3
-             LIMIT ?4",
-            params![prefix(hash.as_bytes()), PURGE_HASH_AT, &hash.as_bytes()[..], limit],
-            row_of,
-        )
+        let start = prefix(hash.as_bytes());
+        self.flush_if(|_, envelope| envelope.purge == start)?;
+        let statement = self.transaction.prepare_cached(
+            "SELECT mailbox, seq, class, cost, segment, envelope.row, len, checksum,
+                 substr(content.bytes, ?2, 32)
+             FROM envelope JOIN mailbox ON mailbox.id = mailbox AND seq > swept
+             LEFT JOIN content ON segment = 0 AND content.row = envelope.row
+             WHERE purge = ?1 AND class < 2",
+        );
+        let mut statement = statement.map_err(SqliteError::from)?;
+        let candidates = statement.query_map([start, signed(PURGE_HASH_OFFSET + 1)], |row| {
+            Ok((row_of(row)?, location(row, 4)?, row.get::<_, Option<Vec<u8>>>(8)?))
+        });
+        let (mut rows, mut reader) = (Vec::new(), self.payloads.files.reader());
+        for candidate in candidates.map_err(SqliteError::from)? {
+            if rows.len() == limit {
+                break;
+            }
+            let (row, location, mut stored) = candidate.map_err(SqliteError::from)?;
+            if let Location::Extent(extent) = location {
+                let bytes = reader.read(extent).map_err(io_fault)?;
+                stored = bytes.and_then(|bytes| Some(bytes.get(PURGE_HASH_OFFSET..)?.to_vec()));
+            }
+            // The index has only the start of the hash.
+            if stored.is_some_and(|stored| stored.starts_with(hash.as_bytes())) {
+                rows.push(row);
+            }
+        }
+        Ok(rows)
     }
 
     fn forget_content(&mut self, mailbox: MailboxId, seq: u64) -> Result<(), StoreError> {
@@ -252,6 +302,8 @@ impl Group for SqliteGroup<'_> {
     }
 
     fn sweep_acknowledged(&mut self, remembered: u64, limit: usize) -> Result<usize, StoreError> {
+        // The segment's sync then overlaps with this work too.
+        self.flush()?;
         let mut done = 0;
         while done < limit {
             let next = query_one(
@@ -261,7 +313,7 @@ impl Group for SqliteGroup<'_> {
                 |row| Ok((row.get::<_, i64>(0)?, row.get::<_, i64>(1)?, row.get::<_, i64>(2)?)),
             )?;
             let Some((id, swept, cursor)) = next else { break };
-            let left = i64::try_from(limit - done).unwrap_or(i64::MAX);
+            let left = signed(limit - done);
             let up_to = cursor.min(swept.saturating_add(left));
             self.delete_content(id, swept, up_to)?;
             execute(
@@ -276,7 +328,8 @@ impl Group for SqliteGroup<'_> {
     }
 
     fn take_expired(&mut self, before: UnixMillis, limit: usize) -> Result<Vec<Row>, StoreError> {
-        let limit = i64::try_from(limit).unwrap_or(i64::MAX);
+        self.flush()?;
+        let limit = signed(limit);
         let rows = query_all(
             &self.transaction,
             "SELECT mailbox, seq, class, cost FROM envelope WHERE expires_at < ?1
@@ -291,7 +344,7 @@ impl Group for SqliteGroup<'_> {
     }
 
     fn lapsed(&mut self, now: UnixMillis, limit: usize) -> Result<Vec<MailboxId>, StoreError> {
-        let limit = i64::try_from(limit).unwrap_or(i64::MAX);
+        let limit = signed(limit);
         query_all(
             &self.transaction,
             "SELECT id FROM mailbox
@@ -328,7 +381,7 @@ impl Group for SqliteGroup<'_> {
     }
 
     fn sweep_cards(&mut self, before: UnixMillis, limit: usize) -> Result<usize, StoreError> {
-        let limit = i64::try_from(limit).unwrap_or(i64::MAX);
+        let limit = signed(limit);
         execute(
             &self.transaction,
             "DELETE FROM card WHERE mailbox IN (
@@ -337,31 +390,18 @@ impl Group for SqliteGroup<'_> {
         )
     }
 
-    fn commit(self: Box<Self>) -> Result<(), StoreError> {
-        if let Some(next) = self.next_row {
-            execute(&self.transaction, "UPDATE relay SET next_row = ?1", [next])?;
-        }
+    fn use_invite(&mut self, hash: &[u8; 32]) -> Result<bool, StoreError> {
+        let sql = "UPDATE invite SET used = used + 1
+                   WHERE hash = ?1 AND NOT is_revoked AND (uses_max IS NULL OR used < uses_max)";
+        Ok(execute(&self.transaction, sql, [&hash[..]])? > 0)
+    }
+
+    fn commit(mut self: Box<Self>) -> Result<(), StoreError> {
+        self.flush()?;
+        self.payloads.sync()?;
         // If this fails, dropping the transaction rolls it back.
         execute(&self.transaction, "COMMIT", []).map(drop)
     }
-}
-
-/// Decodes a mailbox from the columns that `find` and `load` select.
-fn mailbox(row: &rusqlite::Row<'_>) -> rusqlite::Result<Mailbox> {
-    let deposit_key = match row.get_ref(1)? {
-        rusqlite::types::ValueRef::Null => None,
-        _ => Some(DepositKey::from_bytes(array(row, 1)?)),
-    };
-    Ok(Mailbox {
-        registered_until: UnixMillis(number(row, 0)?),
-        deposit_key,
-        next_seq: number(row, 2)?,
-        cursor: number(row, 3)?,
-        stamped: Held { count: number(row, 4)?, bytes: number(row, 5)? },
-        strangers: Held { count: number(row, 6)?, bytes: number(row, 7)? },
-        purged: number(row, 8)?,
-        first_day: number(row, 9)?,
-    })
 }
 
 fn row_of(row: &rusqlite::Row<'_>) -> rusqlite::Result<Row> {

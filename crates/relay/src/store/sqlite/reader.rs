@@ -1,23 +1,67 @@
 //! Reads that run concurrently with the writer.
 
 use rusqlite::{Connection, params};
-use tortalk_model::{Epoch, MailboxKey};
+use tortalk_model::{Epoch, MailboxKey, UnixMillis};
 use tortalk_rpc::EnvelopeBytes;
 use tortalk_sqlite::SqliteError;
 
-use super::values::{array, card, conversion_error, number, signed};
-use super::{query_one, totals};
+use super::segment_files::SegmentFiles;
+use super::values::{Location, array, card, location, number};
+use super::{io_fault, query_one, totals};
+use crate::store::columns::signed;
 use crate::store::{Queued, Reader, StoreError, StoredCard, Totals};
+
+/// Snapshots that a read tries before it reports an envelope's bytes as damaged. Maintenance may
+/// have moved or erased them since the snapshot began.
+const SNAPSHOTS_MAX: usize = 3;
 
 /// Reads the database. Each call sees the data committed when it starts.
 #[derive(Debug)]
 pub struct SqliteReader {
     connection: Connection,
+    files: SegmentFiles,
 }
 
 impl SqliteReader {
-    pub(super) const fn new(connection: Connection) -> Self {
-        Self { connection }
+    pub(super) const fn new(connection: Connection, files: SegmentFiles) -> Self {
+        Self { connection, files }
+    }
+
+    /// As [`Reader::queued`]. Returns `None` if an envelope's bytes are unreadable.
+    fn try_queued(
+        &self,
+        mailbox: &MailboxKey,
+        after: u64,
+        count: usize,
+        mut bytes_left: usize,
+    ) -> Result<Option<Vec<Queued>>, StoreError> {
+        let statement = self.connection.prepare_cached(
+            "SELECT seq, content.bytes, segment, envelope.row, len, checksum
+             FROM mailbox
+             JOIN envelope ON envelope.mailbox = mailbox.id AND seq > max(?2, cursor)
+             LEFT JOIN content ON segment = 0 AND content.row = envelope.row
+             WHERE mailbox.key = ?1 AND class < 2
+             ORDER BY seq LIMIT ?3",
+        );
+        let mut statement = statement.map_err(SqliteError::from)?;
+        let params = params![&mailbox.as_bytes()[..], signed(after), signed(count)];
+        let rows = statement.query_map(params, |row| {
+            Ok((number(row, 0)?, row.get::<_, Option<Vec<u8>>>(1)?, location(row, 2)?))
+        });
+        let (mut found, mut reader) = (Vec::new(), self.files.reader());
+        for row in rows.map_err(SqliteError::from)? {
+            let (seq, mut bytes, location) = row.map_err(SqliteError::from)?;
+            if let Location::Extent(extent) = location {
+                bytes = reader.read(extent).map_err(io_fault)?;
+            }
+            let Some(envelope) = bytes.and_then(|bytes| EnvelopeBytes::try_from(bytes).ok()) else {
+                return Ok(None);
+            };
+            let Some(left) = bytes_left.checked_sub(envelope.len()) else { break };
+            bytes_left = left;
+            found.push(Queued { seq, envelope });
+        }
+        Ok(Some(found))
     }
 }
 
@@ -35,35 +79,12 @@ impl Reader for SqliteReader {
         count: usize,
         bytes: usize,
     ) -> Result<Vec<Queued>, StoreError> {
-        let mut found = Vec::new();
-        let mut left = bytes;
-        let mut read = || -> rusqlite::Result<()> {
-            let mut statement = self.connection.prepare_cached(
-                "SELECT envelope.seq, content.bytes
-                 FROM mailbox
-                 JOIN envelope ON envelope.mailbox = mailbox.id
-                     AND envelope.seq > max(?2, mailbox.cursor)
-                 JOIN content ON content.row = envelope.row
-                 WHERE mailbox.key = ?1 AND envelope.class < 2
-                 ORDER BY envelope.seq LIMIT ?3",
-            )?;
-            let count = i64::try_from(count).unwrap_or(i64::MAX);
-            let mut rows =
-                statement.query(params![&mailbox.as_bytes()[..], signed(after), count])?;
-            while let Some(row) = rows.next()? {
-                let envelope = row.get_ref(1)?.as_blob()?;
-                if envelope.len() > left {
-                    break;
-                }
-                left -= envelope.len();
-                let envelope =
-                    EnvelopeBytes::try_from(envelope).map_err(|e| conversion_error(1, e))?;
-                found.push(Queued { seq: number(row, 0)?, envelope });
+        for _ in 0..SNAPSHOTS_MAX {
+            if let Some(found) = self.try_queued(mailbox, after, count, bytes)? {
+                return Ok(found);
             }
-            Ok(())
-        };
-        read().map_err(SqliteError::from)?;
-        Ok(found)
+        }
+        Err(SqliteError::Damaged.into())
     }
 
     fn card(&mut self, mailbox: &MailboxKey) -> Result<Option<StoredCard>, StoreError> {
@@ -84,5 +105,14 @@ impl Reader for SqliteReader {
     fn waiting(&mut self) -> Result<u64, StoreError> {
         let sql = "SELECT coalesce(sum(stamped_count + stranger_count), 0) FROM mailbox";
         Ok(query_one(&self.connection, sql, [], |row| number(row, 0))?.unwrap_or(0))
+    }
+
+    fn oldest_expiry(&mut self) -> Result<Option<UnixMillis>, StoreError> {
+        let sql = "SELECT min((SELECT expires_at FROM envelope
+                       WHERE mailbox = mailbox.id AND seq > cursor AND class < 2
+                       ORDER BY seq LIMIT 1))
+                   FROM mailbox WHERE stamped_count + stranger_count > 0";
+        let oldest = query_one(&self.connection, sql, [], |row| row.get::<_, Option<i64>>(0))?;
+        Ok(oldest.flatten().map(|time| UnixMillis(time.unsigned_abs())))
     }
 }

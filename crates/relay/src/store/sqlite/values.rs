@@ -2,11 +2,13 @@
 
 use rusqlite::types::Type;
 use rusqlite::{Error, Row};
+use tortalk_model::UnixMillis;
 use tortalk_rpc::{CardBlob, CardDrop};
 
-use crate::rules::quota::Class;
+use super::segment_files::Extent;
+use crate::rules::quota::{Class, DepositKey, Held, Mailbox};
 use crate::store::StoredCard;
-use tortalk_model::UnixMillis;
+use crate::store::columns::{class_of, signed};
 
 /// Reads a non-negative integer.
 pub(super) fn number(row: &Row<'_>, column: usize) -> rusqlite::Result<u64> {
@@ -20,32 +22,59 @@ pub(super) fn array<const N: usize>(row: &Row<'_>, column: usize) -> rusqlite::R
     bytes.try_into().map_err(|error| conversion_error(column, error))
 }
 
-/// Converts a sequence number or cost to its column value.
-pub(super) fn signed(value: u64) -> i64 {
-    i64::try_from(value).unwrap_or(i64::MAX)
-}
-
-pub(super) const PURGED: i64 = 2;
-
-pub(super) const fn class_number(class: Class) -> i64 {
-    match class {
-        Class::Stamped => 0,
-        Class::Stranger => 1,
-    }
-}
-
 pub(super) fn class(row: &Row<'_>, column: usize) -> rusqlite::Result<Option<Class>> {
-    match row.get::<_, i64>(column)? {
-        0 => Ok(Some(Class::Stamped)),
-        1 => Ok(Some(Class::Stranger)),
-        PURGED => Ok(None),
-        other => Err(Error::IntegralValueOutOfRange(column, other)),
+    class_of(row.get(column)?).map_err(|other| Error::IntegralValueOutOfRange(column, other))
+}
+
+/// The place of an envelope's bytes.
+#[derive(Debug, Clone, Copy)]
+pub(super) enum Location {
+    /// A row of `content`.
+    Row(i64),
+    Extent(Extent),
+}
+
+impl Location {
+    /// Returns the columns `segment, row, len, checksum`.
+    pub(super) fn columns(self) -> [i64; 4] {
+        match self {
+            Self::Row(row) => [0, row, 0, 0],
+            Self::Extent(Extent { segment, start, len, checksum }) => {
+                [segment, signed(start), signed(len), checksum.into()]
+            }
+        }
     }
 }
 
-/// Returns the first eight bytes of a hash, for an index.
-pub(super) fn prefix(hash: &[u8; 32]) -> i64 {
-    i64::from_be_bytes(*hash.first_chunk().expect("8 bytes of 32"))
+/// Decodes [`Location::columns`], starting at column `first`.
+pub(super) fn location(row: &Row<'_>, first: usize) -> rusqlite::Result<Location> {
+    Ok(match row.get(first)? {
+        0 => Location::Row(row.get(first + 1)?),
+        segment => Location::Extent(Extent {
+            segment,
+            start: number(row, first + 1)?,
+            len: number(row, first + 2)?,
+            checksum: row.get(first + 3)?,
+        }),
+    })
+}
+
+/// Decodes a mailbox from the first ten columns, in the order in which `Group::find` selects them.
+pub(super) fn mailbox(row: &Row<'_>) -> rusqlite::Result<Mailbox> {
+    let deposit_key = match row.get_ref(1)? {
+        rusqlite::types::ValueRef::Null => None,
+        _ => Some(DepositKey::from_bytes(array(row, 1)?)),
+    };
+    Ok(Mailbox {
+        registered_until: UnixMillis(number(row, 0)?),
+        deposit_key,
+        next_seq: number(row, 2)?,
+        cursor: number(row, 3)?,
+        stamped: Held { count: number(row, 4)?, bytes: number(row, 5)? },
+        strangers: Held { count: number(row, 6)?, bytes: number(row, 7)? },
+        purged: number(row, 8)?,
+        first_day: number(row, 9)?,
+    })
 }
 
 /// Decodes a card from `seq, blob, signature, put_at`.

@@ -149,6 +149,13 @@ impl PullStream {
     pub(crate) async fn challenge(client: &mut Client) -> Result<Self, tonic::Status> {
         let (requests, receiver) = mpsc::channel(1_024);
         let answers = client.pull(ReceiverStream::new(receiver)).await?.into_inner();
+        Self::read_challenge(requests, answers).await
+    }
+
+    pub(crate) async fn read_challenge(
+        requests: mpsc::Sender<v1::PullRequest>,
+        answers: Streaming<v1::PullResponse>,
+    ) -> Result<Self, tonic::Status> {
         let epoch = Epoch::from_bytes([0; 16]);
         let mut stream = Self { requests: Some(requests), answers, epoch, challenge: [0; 32] };
         match stream.next().await? {
@@ -270,4 +277,23 @@ pub(crate) async fn fetch(test: &TestRelay, owner: &Owner, count: usize) -> Vec<
     assert_eq!(reason, PullEndReason::Closed);
     assert_eq!(more, Vec::new(), "more than was expected");
     found
+}
+
+/// Opens a `Pull` in raw HTTP/2. Returns true if the relay sends a challenge, and false if it
+/// refuses the call and closes the connection.
+pub(crate) async fn is_admitted(stream: &mut tokio::net::TcpStream) -> bool {
+    use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
+    const DATA: u8 = 0;
+    let headers = b"\x83\x86\x04\x1d/tortalk.v1.RelayService/Pull\x0f\x10\x10application/grpc";
+    let start = b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\x04\0\0\0\0\0";
+    let call = [&start[..], &[0, 0, headers.len() as u8, 1, 4, 0, 0, 0, 1], headers].concat();
+    // The write may fail too, if the connection is already closed.
+    let _closed = stream.write_all(&call).await;
+    let mut head = [0; 9];
+    while stream.read_exact(&mut head).await.is_ok() && head[3] != DATA {
+        let mut payload = vec![0; u16::from_be_bytes([head[1], head[2]]).into()];
+        let _closed = stream.read_exact(&mut payload).await;
+        head = [0xff; 9];
+    }
+    head[3] == DATA && head[8] == 1
 }

@@ -1,0 +1,296 @@
+//! The operator's commands on a relay's data: status, backups and migration.
+
+use std::fs::{self, File, OpenOptions};
+use std::io;
+use std::path::{Path, PathBuf};
+
+use tortalk_model::RelayKey;
+use tortalk_sqlite::DirLock;
+
+use super::storage::{SQLITE, Store};
+use super::{Failure, StoreOptions, host, print_line};
+use crate::blobs::BlobStorage;
+use crate::env::OsEntropy;
+use crate::key_file::{self, KEY_FILE, KeyFileError};
+use crate::store::admin::{Admin, Summary, verify as verify_store};
+use crate::store::sqlite::{STORE_FILE, SqliteBackend};
+use crate::store::{Backend, Reader as _, StoreError, Totals};
+
+/// The name of the configuration file in a data directory.
+pub const CONFIG_FILE: &str = "relay.toml";
+/// The files that make a relay's identity. The first is required.
+const IDENTITY_FILES: [&str; 4] = [
+    KEY_FILE,
+    "tor/onion/hs_ed25519_secret_key",
+    "tor/onion/hs_ed25519_public_key",
+    "tor/onion/hostname",
+];
+/// Pieces that a migration copies at a time.
+const COPIED_PIECES: usize = 32;
+
+/// Prints the totals.
+///
+/// # Errors
+///
+/// A one-line description of the failure, here and in the other commands.
+pub fn status(folder: &Path, options: &StoreOptions) -> Result<(), Failure> {
+    fn read(backend: &impl Backend) -> Result<(Totals, u64), StoreError> {
+        let mut reader = backend.reader()?;
+        Ok((reader.totals()?, reader.waiting()?))
+    }
+    let (Totals { mailboxes, bytes, .. }, waiting) = match open_existing(folder, options)? {
+        Some(Store::Sqlite(backend)) => read(&backend)?,
+        Some(Store::Postgres(backend)) => read(&backend)?,
+        None => Default::default(),
+    };
+    Ok(print_line(&format!("mailboxes {mailboxes}\nwaiting {waiting}\nbytes {bytes}"))?)
+}
+
+/// Reads the whole store and checks every waiting envelope.
+///
+/// # Errors
+///
+/// Also if anything is damaged.
+pub fn verify(folder: &Path, options: &StoreOptions) -> Result<(), Failure> {
+    let summary = verify_store(open_required(folder, options)?.admin())?;
+    print_summary(&summary)?;
+    if !summary.is_intact() {
+        let advice = "stop the relay and run `tortalk-relay restored`, which drops them";
+        return Err(format!("{}: {advice}", describe_damage(&summary)).into());
+    }
+    Ok(print_line("ok")?)
+}
+
+/// Copies the identity, the configuration and a snapshot of the store into the new directory `to`,
+/// which is a complete data directory without attachments.
+///
+/// # Errors
+///
+/// If `to` exists. A failed backup leaves nothing behind.
+pub fn backup(folder: &Path, options: &StoreOptions, to: &Path) -> Result<(), Failure> {
+    let store = open_required(folder, options)?;
+    if to.exists() {
+        return Err(format!("{}: already exists: choose a new directory", to.display()).into());
+    }
+    let mut partial = to.components().as_path().as_os_str().to_owned();
+    partial.push(format!(".partial-{}", std::process::id()));
+    let partial = PathBuf::from(partial);
+    let write = || {
+        copy_identity(folder, &partial)?;
+        let summary = SqliteBackend::unopened(&partial).import(store.admin())?;
+        // Under another name, because its `store` would point `verify` away from the backup.
+        copy_private(&folder.join(CONFIG_FILE), &partial.join(format!("{CONFIG_FILE}.saved")))?;
+        fs::rename(&partial, to).and_then(|()| sync_parent(to)).map_err(|error| at(to, &error))?;
+        Ok::<_, Failure>(summary)
+    };
+    let summary = write().inspect_err(|_| drop(fs::remove_dir_all(&partial)))?;
+    print_copy(&summary)
+}
+
+/// Replaces the store with a backup, under a new epoch. A new data directory also gets the backup's
+/// identity.
+///
+/// # Errors
+///
+/// If the backup is damaged or another relay's, or if the relay runs. Nothing is changed then.
+pub fn restore(folder: &Path, options: &StoreOptions, from: &Path) -> Result<(), Failure> {
+    let key = key_file::read(from).map_err(|error| match error {
+        KeyFileError::Missing { .. } => format!("{}: not a backup", from.display()),
+        error => error.to_string(),
+    })?;
+    let (key, source) = (key.public(), existing_sqlite(from).ok_or_else(|| no_database(from))?);
+    let found =
+        verify_store(&source).map_err(|error| format!("the backup is unusable: {error}"))?;
+    if !found.is_intact() {
+        return Err(format!("the backup is unusable: {}", describe_damage(&found)).into());
+    }
+    match key_file::read(folder) {
+        Ok(own) if own.public() == key => {}
+        Ok(_) => return Err("the backup is of another relay: restore it to a new directory".into()),
+        Err(KeyFileError::Missing { .. }) => copy_identity(from, folder)?,
+        Err(error) => return Err(error.into()),
+    }
+    let _lock = DirLock::acquire(folder)?;
+    print_copy(&open_target(folder, options, &options.store, key)?.admin().import(&source)?)?;
+    host::return_to_owner(folder)?;
+    Ok(print_line("new epoch")?)
+}
+
+/// Checks a store that was put back by other means, drops what is damaged, and starts a new epoch.
+///
+/// # Errors
+///
+/// If the database is missing, empty or unreadable.
+// req: RLY-69
+pub fn restored(folder: &Path, options: &StoreOptions) -> Result<(), Failure> {
+    key_file::read(folder)?;
+    let _lock = DirLock::acquire(folder)?;
+    let store = open_required(folder, options)?;
+    let found = verify_store(store.admin())?;
+    match &store {
+        Store::Sqlite(backend) if !found.is_intact() => print_copy(&backend.import(backend)?)?,
+        Store::Sqlite(backend) => {
+            backend.renew_epoch(&mut OsEntropy)?;
+        }
+        Store::Postgres(_) if !found.is_intact() => {
+            let advice = "`tortalk-relay backup` and `restore` drop them";
+            return Err(format!("{}: {advice}", describe_damage(&found)).into());
+        }
+        Store::Postgres(backend) => backend.renew_epoch()?,
+    }
+    host::return_to_owner(folder)?;
+    Ok(print_line("new epoch")?)
+}
+
+/// The destination of [`migrate`].
+#[derive(Debug, clap::Args)]
+#[non_exhaustive]
+pub struct Migration {
+    /// The new store for mailboxes: sqlite, or a postgres:// URL
+    #[arg(long, value_name = "STORE", required_unless_present = "to_blobs")]
+    to: Option<String>,
+    /// The new store for attachments: disk, or s3://BUCKET/PREFIX
+    #[arg(long, value_name = "STORE")]
+    to_blobs: Option<String>,
+    /// Overwrite the mailboxes that the new store already has
+    #[arg(long)]
+    replace: bool,
+}
+
+/// Copies a stopped relay's data to other stores. The old ones are not changed.
+///
+/// # Errors
+///
+/// If a relay runs on either store, or if the new one has mailboxes that may not be replaced.
+pub fn migrate(folder: &Path, options: &StoreOptions, to: &Migration) -> Result<(), Failure> {
+    let key = key_file::read(folder)?.public();
+    let _lock = DirLock::acquire(folder)?;
+    if to.to.as_ref() == Some(&options.store) || to.to_blobs.as_ref() == Some(&options.blobs) {
+        return Err(
+            "the old and the new store are the same: --store and --blobs name the old".into()
+        );
+    }
+    let blobs =
+        to.to_blobs.as_ref().map(|blobs| options.blob_storage(blobs, folder)).transpose()?;
+    let source = open_required(folder, options)?;
+    if let Store::Postgres(source) = &source {
+        source.check_unused()?;
+    }
+    if let Some(name) = &to.to {
+        let target = open_target(folder, options, name, key)?;
+        let has_data = name != SQLITE || existing_sqlite(folder).is_some();
+        if !to.replace && has_data && verify_store(target.admin())?.mailboxes > 0 {
+            return Err("the new store already has mailboxes: --replace overwrites them".into());
+        }
+        print_copy(&target.admin().import(source.admin())?)?;
+    }
+    if let Some(target) = blobs {
+        let copied = copy_blobs(&*options.blob_storage(&options.blobs, folder)?, &*target)?;
+        print_line(&format!("attachments {copied}"))?;
+    }
+    host::return_to_owner(folder)?;
+    Ok(print_line("copied: now set `store` and `blobs` to the new stores, and start the relay")?)
+}
+
+/// Opens the configured store, or returns `None` if the relay has never created its database.
+fn open_existing(folder: &Path, options: &StoreOptions) -> Result<Option<Store>, Failure> {
+    let key = key_file::read(folder)?.public();
+    if options.store != SQLITE {
+        return options.open(&options.store, folder, key).map(Some);
+    }
+    host::release_reserve_if_full(folder);
+    Ok(existing_sqlite(folder).map(Store::Sqlite))
+}
+
+fn open_required(folder: &Path, options: &StoreOptions) -> Result<Store, Failure> {
+    Ok(open_existing(folder, options)?.ok_or_else(|| no_database(folder))?)
+}
+
+/// Opens a store that is about to be replaced, and so may be damaged.
+fn open_target(
+    folder: &Path,
+    options: &StoreOptions,
+    store: &str,
+    key: RelayKey,
+) -> Result<Store, Failure> {
+    match store {
+        SQLITE => Ok(Store::Sqlite(SqliteBackend::unopened(folder))),
+        _ => options.open(store, folder, key),
+    }
+}
+
+/// An empty file does not count, although SQLite would make a new database of it.
+fn existing_sqlite(folder: &Path) -> Option<SqliteBackend> {
+    let has_content = fs::metadata(folder.join(STORE_FILE)).is_ok_and(|file| file.len() > 0);
+    SqliteBackend::existing(folder).filter(|_| has_content)
+}
+
+fn no_database(folder: &Path) -> String {
+    format!("{}: the database is missing or empty", folder.join(STORE_FILE).display())
+}
+
+fn describe_damage(Summary { damaged, miscounted, .. }: &Summary) -> String {
+    format!("{damaged} messages are damaged or missing, and {miscounted} mailboxes are miscounted")
+}
+
+fn print_summary(Summary { mailboxes, waiting, bytes, .. }: &Summary) -> io::Result<()> {
+    print_line(&format!("mailboxes {mailboxes}\nwaiting {waiting}\nbytes {bytes}"))
+}
+
+fn print_copy(summary: &Summary) -> Result<(), Failure> {
+    if summary.damaged > 0 {
+        let count = summary.damaged;
+        tracing::warn!("left out {count} damaged or missing messages, which senders upload again");
+    }
+    Ok(print_summary(summary)?)
+}
+
+fn copy_identity(from: &Path, to: &Path) -> Result<(), Failure> {
+    // The key comes last, because it marks the directory as a relay's.
+    IDENTITY_FILES.iter().rev().try_for_each(|name| copy_private(&from.join(name), &to.join(name)))
+}
+
+/// Durably copies a small file, if it exists, so that only its owner can read it.
+fn copy_private(from: &Path, to: &Path) -> Result<(), Failure> {
+    let bytes = match fs::read(from) {
+        Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(()),
+        bytes => zeroize::Zeroizing::new(bytes.map_err(|error| at(from, &error))?),
+    };
+    let mut options = OpenOptions::new();
+    #[cfg(unix)]
+    std::os::unix::fs::OpenOptionsExt::mode(&mut options, 0o600);
+    let mut write = || {
+        to.parent().into_iter().try_for_each(key_file::make_folder)?;
+        let mut file = options.write(true).create(true).truncate(true).open(to)?;
+        io::Write::write_all(&mut file, &bytes)?;
+        file.sync_all().and_then(|()| sync_parent(to))
+    };
+    Ok(write().map_err(|error| at(to, &error))?)
+}
+
+fn sync_parent(path: &Path) -> io::Result<()> {
+    let parent = std::path::absolute(path)?.parent().map(Path::to_owned).filter(|_| cfg!(unix));
+    parent.map_or(Ok(()), |parent| File::open(parent)?.sync_all())
+}
+
+fn at(path: &Path, error: &io::Error) -> String {
+    format!("{}: {error}", path.display())
+}
+
+/// Copies all blobs and returns their number.
+fn copy_blobs(from: &dyn BlobStorage, to: &dyn BlobStorage) -> io::Result<usize> {
+    let records = from.load()?;
+    for record in &records {
+        let mut copy = record.clone();
+        copy.held = tortalk_rpc::blobs::PieceSet::default();
+        to.remove(&copy.id)?;
+        to.create(&copy)?;
+        for indexes in record.held.iter().collect::<Vec<_>>().chunks(COPIED_PIECES) {
+            for index in indexes {
+                copy.held.insert(*index);
+            }
+            to.write(&copy, &from.read(record, indexes)?)?;
+        }
+    }
+    Ok(records.len())
+}

@@ -1,0 +1,164 @@
+//! The options that choose where mailboxes and attachments are stored.
+
+use std::env;
+use std::path::{Path, PathBuf};
+
+use clap::Args;
+use clap::builder::BoolishValueParser;
+use rusty_s3::Credentials;
+use tortalk_model::RelayKey;
+use zeroize::Zeroizing;
+
+use super::Failure;
+use crate::blobs::{BLOBS_FOLDER, BlobStorage, Bucket, BucketConfig, DiskStorage, S3Storage};
+use crate::env::OsEntropy;
+use crate::store::admin::Admin;
+use crate::store::postgres::{PostgresBackend, PostgresConfig};
+use crate::store::sqlite::SqliteBackend;
+
+/// The value of `--store` for the database in the data directory.
+pub(super) const SQLITE: &str = "sqlite";
+/// The value of `--blobs` for the folder in the data directory.
+pub(super) const DISK: &str = "disk";
+
+/// Arguments that locate a relay's data.
+#[derive(Debug, Args)]
+#[command(next_help_heading = "Storage")]
+#[non_exhaustive]
+pub struct StoreOptions {
+    /// Where mailboxes are kept: sqlite, or postgres://USER@HOST:PORT,HOST:PORT/DATABASE
+    #[arg(long, value_name = "STORE", default_value = SQLITE)]
+    #[arg(env = "TORTALK_RELAY_STORE", hide_env_values = true)]
+    pub(super) store: String,
+    /// File with the PostgreSQL password [default: the variable PGPASSWORD]
+    #[arg(long, value_name = "FILE")]
+    #[arg(env = "TORTALK_RELAY_STORE_PASSWORD_FILE", hide_env_values = true)]
+    store_password_file: Option<PathBuf>,
+    /// PEM certificates to trust for PostgreSQL and S3 [default: the system's]
+    #[arg(long, value_name = "FILE")]
+    #[arg(env = "TORTALK_RELAY_STORE_CA", hide_env_values = true)]
+    store_ca: Option<PathBuf>,
+    /// Accept a PostgreSQL server without a synchronous standby
+    #[arg(long, value_parser = BoolishValueParser::new())]
+    #[arg(env = "TORTALK_RELAY_STORE_SINGLE", hide_env_values = true)]
+    store_single: bool,
+    /// Where attachments are kept: disk, or s3://BUCKET/PREFIX
+    #[arg(long, value_name = "STORE", default_value = DISK)]
+    #[arg(env = "TORTALK_RELAY_BLOBS", hide_env_values = true)]
+    pub(super) blobs: String,
+    /// URL of the S3 server [default: Amazon's for the region]
+    #[arg(long, value_name = "URL")]
+    #[arg(env = "TORTALK_RELAY_S3_ENDPOINT", hide_env_values = true)]
+    s3_endpoint: Option<String>,
+    /// Region of the S3 bucket
+    #[arg(long, value_name = "NAME", default_value = "us-east-1")]
+    #[arg(env = "TORTALK_RELAY_S3_REGION", hide_env_values = true)]
+    s3_region: String,
+    /// File with the lines aws_access_key_id=… and aws_secret_access_key=… [default: the variables
+    /// of those names in capitals]
+    #[arg(long, value_name = "FILE")]
+    #[arg(env = "TORTALK_RELAY_S3_CREDENTIALS", hide_env_values = true)]
+    s3_credentials: Option<PathBuf>,
+}
+
+/// An open store.
+pub(super) enum Store {
+    Sqlite(SqliteBackend),
+    Postgres(PostgresBackend),
+}
+
+impl Store {
+    pub(super) fn admin(&self) -> &dyn Admin {
+        match self {
+            Self::Sqlite(backend) => backend,
+            Self::Postgres(backend) => backend,
+        }
+    }
+}
+
+impl StoreOptions {
+    /// Returns the settings for `store`, or `None` if it is the SQLite store.
+    pub(super) fn postgres(&self, store: &str) -> Result<Option<PostgresConfig>, Failure> {
+        if store == SQLITE {
+            return Ok(None);
+        }
+        if !["postgres://", "postgresql://"].iter().any(|scheme| store.trim().starts_with(scheme)) {
+            return Err("the store must be `sqlite` or a URL that starts with postgres://".into());
+        }
+        let mut config = PostgresConfig::new(store, self.store_ca.as_deref())?;
+        let password = match &self.store_password_file {
+            Some(file) => Some(read_secret(file)?),
+            None => env::var("PGPASSWORD").ok().map(Zeroizing::new),
+        };
+        if let Some(password) = password {
+            config = config.with_password(password.trim_end_matches(['\r', '\n']));
+        }
+        Ok(Some(if self.store_single { config.without_standby() } else { config }))
+    }
+
+    /// Opens `store`, and creates it if it is missing.
+    pub(super) fn open(&self, store: &str, folder: &Path, key: RelayKey) -> Result<Store, Failure> {
+        Ok(match self.postgres(store)? {
+            Some(config) => Store::Postgres(PostgresBackend::open(config, key)?),
+            None => Store::Sqlite(SqliteBackend::open(folder, &mut OsEntropy)?),
+        })
+    }
+
+    /// Returns the storage for `blobs`, without accessing it.
+    pub(super) fn blob_storage(
+        &self,
+        blobs: &str,
+        folder: &Path,
+    ) -> Result<Box<dyn BlobStorage>, Failure> {
+        if blobs == DISK {
+            return Ok(Box::new(DiskStorage::new(folder.join(BLOBS_FOLDER))));
+        }
+        if !blobs.trim().starts_with("s3://") {
+            return Err("--blobs must be `disk` or s3://BUCKET/PREFIX".into());
+        }
+        Ok(Box::new(S3Storage::new(Bucket::new(BucketConfig {
+            url: blobs,
+            endpoint: self.s3_endpoint.as_deref(),
+            region: &self.s3_region,
+            credentials: self.s3_credentials()?,
+            ca_file: self.store_ca.as_deref(),
+        })?)))
+    }
+
+    /// Lists the options that apply to neither of the chosen stores.
+    pub(super) fn unused(&self) -> impl Iterator<Item = &'static str> {
+        let (is_sqlite, is_disk) = (self.store == SQLITE, self.blobs == DISK);
+        let options = [
+            ("--store-password-file", is_sqlite && self.store_password_file.is_some()),
+            ("--store-single", is_sqlite && self.store_single),
+            ("--store-ca", is_sqlite && is_disk && self.store_ca.is_some()),
+            ("--s3-endpoint", is_disk && self.s3_endpoint.is_some()),
+            ("--s3-credentials", is_disk && self.s3_credentials.is_some()),
+        ];
+        options.into_iter().filter_map(|(name, is_unused)| is_unused.then_some(name))
+    }
+
+    fn s3_credentials(&self) -> Result<Credentials, Failure> {
+        let file = self.s3_credentials.as_deref().map(read_secret).transpose()?;
+        let value = |name: &str| match &file {
+            Some(text) => text.lines().filter_map(|line| line.split_once('=')).find_map(|pair| {
+                let value = pair.1.trim().trim_matches(['"', '\'']);
+                pair.0.trim().eq_ignore_ascii_case(name).then(|| value.to_owned())
+            }),
+            None => env::var(name).ok(),
+        };
+        let missing = "the S3 credentials are missing: set AWS_ACCESS_KEY_ID and \
+                       AWS_SECRET_ACCESS_KEY in the environment, or in the --s3-credentials file";
+        let (key, secret) =
+            value("AWS_ACCESS_KEY_ID").zip(value("AWS_SECRET_ACCESS_KEY")).ok_or(missing)?;
+        Ok(match value("AWS_SESSION_TOKEN") {
+            Some(token) => Credentials::new_with_token(key, secret, token),
+            None => Credentials::new(key, secret),
+        })
+    }
+}
+
+fn read_secret(file: &Path) -> Result<Zeroizing<String>, String> {
+    let text = std::fs::read_to_string(file).map(Zeroizing::new);
+    text.map_err(|error| format!("{}: {error}", file.display()))
+}

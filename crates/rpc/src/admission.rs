@@ -1,0 +1,148 @@
+//! The call metadata about admission to a relay (spec/relay.md, section 4.4).
+
+use tonic::Status;
+use tonic::metadata::{BinaryMetadataValue, MetadataMap, MetadataValue};
+
+const REASON_KEY: &str = "tortalk-refusal";
+const INVITE_CODE_KEY: &str = "tortalk-invite";
+const CONTACT_KEY: &str = "tortalk-contact-bin";
+const TERMS_KEY: &str = "tortalk-terms-bin";
+
+/// Maximum length of the operator's contact details, and of the terms.
+pub const OPERATOR_TEXT_BYTES_MAX: usize = 512;
+
+/// The reason for a `RESOURCE_EXHAUSTED` status.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum RefusalReason {
+    /// The client's address has reached a per-address limit.
+    AddressLimit,
+    /// The relay has reached a global limit on connections, streams or rates.
+    Overloaded,
+    /// The relay has no room for another mailbox.
+    Full,
+    /// A new mailbox needs an invite code.
+    InviteRequired,
+    /// The invite code is unknown, revoked or used up.
+    InviteInvalid,
+    /// The relay registers no new mailboxes.
+    Closed,
+}
+
+impl RefusalReason {
+    const ALL: [Self; 6] = [
+        Self::AddressLimit,
+        Self::Overloaded,
+        Self::Full,
+        Self::InviteRequired,
+        Self::InviteInvalid,
+        Self::Closed,
+    ];
+
+    const fn token(self) -> &'static str {
+        match self {
+            Self::AddressLimit => "address-limit",
+            Self::Overloaded => "overloaded",
+            Self::Full => "full",
+            Self::InviteRequired => "invite-required",
+            Self::InviteInvalid => "invite-invalid",
+            Self::Closed => "closed",
+        }
+    }
+
+    /// Returns the status that refuses a call for this reason.
+    pub fn status(self, text: &str) -> Status {
+        let mut status = Status::resource_exhausted(text);
+        status.metadata_mut().insert(REASON_KEY, MetadataValue::from_static(self.token()));
+        status
+    }
+
+    /// Returns the reason in a status, if it has a known one.
+    pub fn of(status: &Status) -> Option<Self> {
+        let token = status.metadata().get(REASON_KEY)?;
+        Self::ALL.into_iter().find(|reason| token == reason.token())
+    }
+}
+
+/// Adds an invite code to a `Pull` request. A code that is not printable ASCII is omitted.
+pub fn set_invite_code(metadata: &mut MetadataMap, code: &str) {
+    if let Ok(mut value) = MetadataValue::try_from(code) {
+        value.set_sensitive(true);
+        metadata.insert(INVITE_CODE_KEY, value);
+    }
+}
+
+/// Returns the invite code of a `Pull` request.
+pub fn invite_code(metadata: &MetadataMap) -> Option<&str> {
+    metadata.get(INVITE_CODE_KEY)?.to_str().ok()
+}
+
+/// The details that an operator publishes with each `GetInfo` response. They are not signed.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Operator {
+    /// How to reach the operator.
+    pub contact: Option<String>,
+    /// The terms of use, or their URL.
+    pub terms: Option<String>,
+}
+
+impl Operator {
+    /// Returns true if `text` can be published: one line without control characters, including
+    /// those that reorder text.
+    pub fn is_valid_text(text: &str) -> bool {
+        let is_control = |c: char| {
+            c.is_control() || matches!(c, '\u{2028}'..='\u{202e}' | '\u{2066}'..='\u{2069}')
+        };
+        (1..=OPERATOR_TEXT_BYTES_MAX).contains(&text.len()) && !text.contains(is_control)
+    }
+
+    /// Reads the details, ignoring invalid ones.
+    pub fn read(metadata: &MetadataMap) -> Self {
+        let text = |key| {
+            let bytes = metadata.get_bin(key)?.to_bytes().ok()?;
+            // req: RLY-91
+            String::from_utf8(bytes.to_vec()).ok().filter(|text| Self::is_valid_text(text))
+        };
+        Self { contact: text(CONTACT_KEY), terms: text(TERMS_KEY) }
+    }
+
+    /// Adds the details to a response.
+    pub fn write(&self, metadata: &mut MetadataMap) {
+        for (key, text) in [(CONTACT_KEY, &self.contact), (TERMS_KEY, &self.terms)] {
+            if let Some(text) = text {
+                metadata.insert_bin(key, BinaryMetadataValue::from_bytes(text.as_bytes()));
+            }
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_reason_survives_a_status() {
+        for reason in RefusalReason::ALL {
+            assert_eq!(RefusalReason::of(&reason.status("no")), Some(reason));
+        }
+        assert_eq!(RefusalReason::of(&Status::resource_exhausted("an older relay")), None);
+    }
+
+    // req: RLY-91
+    #[test]
+    fn invalid_operator_details_are_ignored() {
+        let round_trip = |text: &str| {
+            let mut metadata = MetadataMap::new();
+            Operator { contact: Some(text.to_owned()), terms: None }.write(&mut metadata);
+            Operator::read(&metadata).contact
+        };
+        assert_eq!(
+            round_trip("Büro <it@school.example>").as_deref(),
+            Some("Büro <it@school.example>")
+        );
+        for text in ["", "two\nlines", "\x1b[2J", "\u{202e}gpj.exe", &"a".repeat(513)] {
+            assert_eq!(round_trip(text), None, "{text:?}");
+        }
+    }
+}
