@@ -31,7 +31,7 @@ pub use phones::{PhonesLine, PhonesState};
 pub use problems::{ContactProblem, ProblemKind};
 pub use responses::{
     Address, CarriedLine, ContactLine, ContactRelay, Dialled, Elsewhere, NearbyLine, OwnCard,
-    Queued, RelayLine, RelayState, RequestedLine, Response, SafetyNumber, Status,
+    Queued, RelayLine, RelayOperator, RelayState, RequestedLine, Response, SafetyNumber, Status,
 };
 pub use safety::{
     HeldUp, MissingTor, NetworkLine, OnionServiceState, Safety, TorLine, TorState, Way, WayLine,
@@ -57,6 +57,8 @@ pub enum Request {
     Diagnose,
     /// Get the login page of the captive portal that blocks a relay: [`Response::LoginPage`].
     LoginPage,
+    /// Get the contact details and terms of the user's relays: [`Response::RelayOperators`].
+    RelayOperators,
     /// Get the local address to share with others: [`Address`].
     Address,
     /// Replace the local address, invalidating those already shared. Same response.

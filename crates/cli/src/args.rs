@@ -529,7 +529,7 @@ pub(crate) enum Relays {
         "tortalk relays add http://….onion:80      connects through Tor"
     ))]
     Add {
-        /// The relay's URL, as given by its operator
+        /// The relay's URL, as given by its operator. An invite code follows it after `#`
         url: String,
         /// Allow a relay without a certificate. Others on the network path can see who uses it
         #[arg(long)]

@@ -250,6 +250,7 @@ pub fn relay(state: RelayState, reason: Option<Unreached>) -> String {
             "is on a local network, which Tor cannot reach: trust that network, or use a relay on \
              the internet"
         }
+        RelayState::Unreachable | RelayState::Full if let Some(words) = refusal(reason) => words,
         RelayState::Unreachable => {
             let reason = reason.map(unreached).filter(|reason| !reason.is_empty());
             let reason = reason.map(|reason| format!(" ({reason})")).unwrap_or_default();
@@ -274,6 +275,28 @@ pub fn relay(state: RelayState, reason: Option<Unreached>) -> String {
         _ => "is in a state that this version does not recognise",
     };
     words.to_owned()
+}
+
+/// Describes the reason that a relay gave for refusing this node, with the remedy.
+const fn refusal(reason: Option<Unreached>) -> Option<&'static str> {
+    Some(match reason {
+        Some(Unreached::AddressLimit) => {
+            "has too many users from your IP address: wait, or ask its operator to exempt your \
+             network"
+        }
+        Some(Unreached::Overloaded) => "is overloaded: wait, or use another relay",
+        Some(Unreached::InviteRequired) => {
+            "needs an invite code from its operator: add the relay again as URL#CODE"
+        }
+        Some(Unreached::InviteInvalid) => {
+            "does not accept your invite code, which is mistyped, revoked or used up: ask its \
+             operator, and add the relay again as URL#CODE"
+        }
+        Some(Unreached::RegistrationClosed) => {
+            "is closed to new mailboxes: use another relay, or ask its operator"
+        }
+        _ => return None,
+    })
 }
 
 /// Describes why a relay's TLS was rejected, with the remedy. The text follows the relay's address

@@ -5,6 +5,7 @@
 
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::thread;
 use std::time::{Duration, Instant};
 
@@ -47,6 +48,8 @@ const FLUSH_TIMEOUT: Duration = Duration::from_secs(5);
 /// Time allowed for another process's node to finish stopping, and the interval between attempts.
 const TAKEOVER_TIMEOUT: Duration = Duration::from_secs(5);
 const TAKEOVER_RETRY_INTERVAL: Duration = Duration::from_millis(50);
+/// Interval at which a locked app checks that its profile still exists.
+const LOCKED_POLL_INTERVAL: Duration = Duration::from_secs(2);
 
 /// Selects the profile to open at startup.
 #[derive(Debug, Clone, Default)]
@@ -152,6 +155,8 @@ struct BackendLoop {
     backups: BackupJobs,
     open: Option<OpenSession>,
     sessions_opened: u64,
+    /// True if the last stage that was sent asks for the passphrase.
+    is_locked: AtomicBool,
 }
 
 impl BackendLoop {
@@ -167,6 +172,7 @@ impl BackendLoop {
             backups: BackupJobs::default(),
             open: None,
             sessions_opened: 0,
+            is_locked: AtomicBool::new(false),
         }
     }
 
@@ -180,7 +186,15 @@ impl BackendLoop {
             }
         });
         self.find_profile().await;
-        while let Some(task) = todo.recv().await {
+        loop {
+            let task = match tokio::time::timeout(LOCKED_POLL_INTERVAL, todo.recv()).await {
+                Ok(Some(task)) => task,
+                Ok(None) => break,
+                Err(_) => {
+                    self.reopen_if_deleted_while_locked().await;
+                    continue;
+                }
+            };
             match task {
                 Task::Effect(order) => self.execute(order).await,
                 Task::NodeStopped(u64::MAX) => break,
@@ -268,6 +282,7 @@ impl BackendLoop {
     }
 
     fn send_stage(&self, stage: ProfileStage) {
+        self.is_locked.store(matches!(stage, ProfileStage::Locked { .. }), Ordering::Relaxed);
         self.sender.send(BackendEvent::Stage(stage));
     }
 
@@ -548,6 +563,7 @@ const fn is_snapshot_query(request: &Request) -> bool {
             | Request::Contacts
             | Request::Contact { .. }
             | Request::ContactRelays { .. }
+            | Request::RelayOperators
             | Request::Requests
             | Request::Nearby
             | Request::Conversations

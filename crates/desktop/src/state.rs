@@ -13,9 +13,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use tortalk_client::doctor::{self, Value};
 use tortalk_client::strings::first_name;
 use tortalk_client::strings::safety::{SafetySummary, summary};
+use tortalk_node::RelayUrl;
 use tortalk_node::control::protocol::{
-    ContactRelay, ErrorKind, MessageLine, NetworkLine, ProblemKind, RelayLine, Request,
-    RequestedLine, Safety, SettingsLine, Status, TimelineItem, Visible,
+    ContactRelay, ErrorKind, MessageLine, NetworkLine, ProblemKind, RelayLine, RelayOperator,
+    Request, RequestedLine, Safety, SettingsLine, Status, TimelineItem, Visible,
 };
 use tortalk_node::profile::Salvaged;
 use zeroize::Zeroizing;
@@ -131,6 +132,8 @@ pub struct State {
     pub evidence: Option<Box<MessageLine>>,
     /// The relays of the contact in view, with their last known state.
     contact_relays: Option<(PersonId, Vec<ContactRelay>)>,
+    /// The operators of the user's relays.
+    pub relay_operators: Vec<RelayOperator>,
     /// The contacts whom messages may not reach, as of the last time that one was in view.
     problems: BTreeMap<PersonId, ProblemKind>,
     /// The contact whose new key each request claims to come from.
@@ -619,7 +622,7 @@ impl State {
 
     /// True if the node may connect to a relay without Tor, the user's own or a contact's.
     pub fn may_reveal_address(&self) -> bool {
-        let is_onion = |url: &str| url.rsplit_once(':').is_some_and(|at| at.0.ends_with(".onion"));
+        let is_onion = |url: &str| url.parse::<RelayUrl>().is_ok_and(|url| url.is_onion());
         self.relays().iter().any(|relay| !is_onion(&relay.url))
             || self.people.values().any(|person| person.relays > 0)
     }

@@ -43,6 +43,8 @@ pub struct Engine<D: Driver> {
     /// The fields `actions` and `web` that clients were last told for each conversation.
     pub(crate) reported_support: BTreeMap<IdentityKey, (ActionSupport, bool)>,
     pub(crate) transfers: JobTable,
+    /// True if an adopted relay was removed, and the state machine still uses it.
+    pub(crate) has_removed_relay: bool,
 }
 
 impl<D: Driver> Engine<D> {
@@ -78,6 +80,7 @@ impl<D: Driver> Engine<D> {
             clears: Vec::new(),
             reported_support: BTreeMap::new(),
             transfers: JobTable::default(),
+            has_removed_relay: false,
         })
     }
 
@@ -120,6 +123,11 @@ impl<D: Driver> Engine<D> {
             self.do_store_work();
         }
         self.maintain_keys()?;
+        if core::mem::take(&mut self.has_removed_relay) {
+            self.reset_connections(ByeReason::Unspecified);
+            // The relay knows the contact mailbox, which the rebuilt state machine will notice.
+            self.key_schedule.secrets_exposed();
+        }
         self.check_outdated_copy()
     }
 

@@ -86,6 +86,7 @@ pub(crate) const fn is_query(request: &Request) -> bool {
         Request::Status
             | Request::Diagnose
             | Request::LoginPage
+            | Request::RelayOperators
             | Request::Address
             | Request::OwnCard
             | Request::Contacts

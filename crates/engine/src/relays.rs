@@ -19,6 +19,13 @@ impl<D: Driver> Engine<D> {
         let adopted = self.core.store.adopted_relays()?;
         Ok(adopted.iter().find(|adopted| adopted.key() == *relay).map(format_relay_address))
     }
+
+    /// Returns the adopted relay that is listed as `address`. Configured ones have a scheme.
+    pub(crate) fn adopted_relay(&self, address: &str) -> Result<Option<RelayKey>, StoreError> {
+        let adopted = self.core.store.adopted_relays()?;
+        let is_named = |relay: &&RelayAddress| format_relay_address(relay) == address.trim();
+        Ok(adopted.iter().find(is_named).map(RelayAddress::key))
+    }
 }
 
 /// Formats the address of a relay that is not in the settings.

@@ -28,6 +28,8 @@ pub(crate) enum PostCommit<C> {
     Visible(Visibility),
     /// Write this change to the settings file. Includes the resulting settings.
     Changed(C),
+    /// Rebuild the state machine without a removed relay, and answer with the settings.
+    RelayRemoved,
     /// Answer with this message.
     Item(MessageId),
     /// Answer with the conversation with this party.
@@ -174,6 +176,10 @@ impl<D: Driver> Engine<D> {
                 let remove = Command::RemoveContact { identity };
                 return self.plan_revocation(identity, remove, "removed").map(Some);
             }
+            Request::RemoveRelay { url } if let Some(key) = self.adopted_relay(url)? => {
+                let command = Command::RemoveAdoptedRelay(key);
+                return Ok(Some((command, PostCommit::RelayRemoved).into()));
+            }
             Request::Set { .. } | Request::AddRelay { .. } | Request::RemoveRelay { .. } => {
                 let planned = self.driver.plan_change(request).map_err(PlanError::Refused)?;
                 return Ok(
@@ -252,6 +258,11 @@ impl<D: Driver> Engine<D> {
             PostCommit::Visible(visibility) => {
                 self.core.config.visibility = visibility;
                 self.driver.save_visibility(visibility)
+            }
+            PostCommit::RelayRemoved => {
+                self.has_removed_relay = true;
+                let settings = self.driver.handle_request(&mut self.core, &Request::Settings);
+                return Ok(settings.unwrap_or(Response::Done {}));
             }
             PostCommit::Changed(change) => {
                 return self.driver.finish_settings_change(&mut self.core, change);

@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use tortalk_keys::link_auth::Role;
 use tortalk_keys::relay::OnionAddress;
-use tortalk_model::{DeviceId, IdentityKey, InstanceId, MessageId};
+use tortalk_model::{DeviceId, IdentityKey, InstanceId, MessageId, RelayKey};
 use tortalk_records::Placement;
 use tortalk_wire::Frame;
 
@@ -273,6 +273,9 @@ pub enum Command {
     },
     /// Turns carrying of other users' envelopes on or off.
     SetCarry(bool),
+    /// Stops using a relay that was adopted from an invite. The driver then rebuilds the state
+    /// machine, as it does when the configured relays change.
+    RemoveAdoptedRelay(RelayKey),
     /// Marks a message as read, and sends a read receipt if enabled.
     MarkRead {
         /// The incoming message.
@@ -371,6 +374,7 @@ impl fmt::Debug for Command {
             Self::SetVisibility(_) => "SetVisibility",
             Self::SetReceipts { .. } => "SetReceipts",
             Self::SetCarry(_) => "SetCarry",
+            Self::RemoveAdoptedRelay(_) => "RemoveAdoptedRelay",
             Self::MarkRead { .. } => "MarkRead",
             Self::Cancel { .. } => "Cancel",
             Self::Reply { .. } => "Reply",

@@ -330,6 +330,10 @@ impl Mesh {
                 self.config.carry = carry;
                 Ok(Outcome::Done)
             }
+            Command::RemoveAdoptedRelay(relay) => {
+                self.remove_adopted_relay(step, relay);
+                Ok(Outcome::Done)
+            }
             Command::MarkRead { message_id } => self.mark_read(step, message_id)?,
             Command::Cancel { message_id } => self.cancel(step, message_id)?,
             Command::Reply { target, text } => self.reply(step, target, text)?,

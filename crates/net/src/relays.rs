@@ -21,6 +21,7 @@
 //!
 //! Logs identify a relay only by its task number.
 
+mod admission;
 mod backoff;
 pub(crate) mod bulk;
 mod calls;
@@ -48,7 +49,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use tokio::sync::{Notify, OwnedSemaphorePermit, Semaphore, mpsc};
-use tortalk_api::protocol::Unreached;
+use tortalk_api::protocol::{RelayOperator, Unreached};
 use tortalk_keys::relay::{Authority, RelayAddress};
 use tortalk_mesh::RelayAction;
 use tortalk_mesh::relay_io::{RelayDown, RelayInput};
@@ -60,6 +61,7 @@ use crate::blobs::Blobs;
 use crate::egress::Egress;
 use crate::event::{EventSender, NetEvent};
 use crate::links::WAITING_BYTES_MAX;
+pub(crate) use admission::Admissions;
 pub(crate) use dial::Dialler;
 use isolation::InFlight;
 use own::Pinning;
@@ -141,6 +143,7 @@ impl Timeouts {
 pub(crate) struct RelayContext {
     /// The failure reasons of unreachable relays.
     pub(crate) failure_reasons: FailureReasons,
+    pub(crate) admissions: Arc<Admissions>,
     pub(crate) portals: Portals,
     pub(crate) dialler: Box<dyn Dialler>,
     pub(crate) tls_policies: TlsPolicies,
@@ -241,6 +244,7 @@ impl Relays {
     ) -> (Self, mpsc::Receiver<()>) {
         let common = RelayContext {
             failure_reasons: FailureReasons::default(),
+            admissions: Arc::default(),
             portals: Portals::default(),
             dialler: Box::new(outlet),
             tls_policies: own::tls_policies(settings),
@@ -339,7 +343,22 @@ impl Relays {
     /// time according to peers, if any are connected.
     pub fn reason(&self, authority: &Authority, time: Option<UnixMillis>) -> Option<Unreached> {
         let portal = self.common.portals.get(authority).map(|_| Unreached::CaptivePortal);
-        portal.or_else(|| self.common.failure_reasons.get(authority, time))
+        let failure = portal.or_else(|| self.common.failure_reasons.get(authority, time));
+        failure.or_else(|| self.common.admissions.refusal(authority))
+    }
+
+    /// Returns the details that the relay at `authority` has published, under the name `url`.
+    pub fn operator(&self, url: String, authority: &Authority) -> Option<RelayOperator> {
+        self.common.admissions.operator(url, authority)
+    }
+
+    /// Reconnects to the relays that have refused a mailbox, because an invite code may be new.
+    pub fn retry_refused(&self) {
+        for wanted in self.wanted.values() {
+            if self.common.admissions.refusal(&wanted.address.authority()).is_some() {
+                wanted.reconnect.notify_one();
+            }
+        }
     }
 
     /// Returns the login page of the captive portal that answers in place of a relay, if known.

@@ -54,7 +54,7 @@ pub enum Change {
     },
     /// Appends a relay.
     AddRelay {
-        /// The URL as entered by the user.
+        /// The URL as entered by the user, optionally followed by `#` and an invite code.
         url: String,
         /// True to allow a connection that is open to eavesdropping.
         insecure: bool,

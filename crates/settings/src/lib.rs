@@ -32,7 +32,7 @@ pub use edit::{Change, SetError, Value, keep_onion, pin_relay, set, with_relay_k
 pub use encoding::Encoding;
 pub use error::{Hint, SettingsError};
 pub use networks::{LinkAddress, TrustedNetwork, TrustedNetworkError};
-pub use relays::{RELAYS_MAX, Relay, RelayUrl, RelayUrlError, Scheme};
+pub use relays::{InviteCode, RELAYS_MAX, Relay, RelayUrl, RelayUrlError, Scheme};
 pub use settings::{
     ExtraSettings, Identity, Messages, Network, SETTINGS_BYTES_MAX, SETTINGS_FILE, Server,
     Settings, Storage, TEMPLATE, TRUSTED_MAX, Tor, User, Visibility,

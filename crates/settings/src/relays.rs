@@ -15,10 +15,12 @@ pub const RELAYS_MAX: usize = 4;
 pub(crate) const LIST: &str = "relays";
 pub(crate) const SECTION: &str = "[relays]";
 /// The keys of an entry.
-pub(crate) const KEYS: &[&str] = &["url", "key", "insecure", "onion"];
+pub(crate) const KEYS: &[&str] = &["url", "key", "insecure", "onion", "invite"];
 
 /// The longest host that a card can name.
 const HOST_BYTES_MAX: usize = 64;
+/// The longest invite code.
+const INVITE_CODE_BYTES_MAX: usize = 64;
 /// The length of a v3 onion address without `.onion`. Its last character encodes the version.
 const ONION_CHARS: usize = 56;
 
@@ -39,6 +41,29 @@ pub struct Relay {
 impl Relay {
     pub(crate) const fn new(url: RelayUrl) -> Self {
         Self { url, key: None, insecure: false, onion: None }
+    }
+}
+
+/// The code that lets a user register at a relay that requires one. `Debug` does not show it.
+#[derive(Clone, PartialEq, Eq)]
+pub struct InviteCode(String);
+
+impl InviteCode {
+    /// Returns the code as it is sent.
+    pub fn as_str(&self) -> &str {
+        &self.0
+    }
+
+    fn parse(text: &str) -> Result<Self, Hint> {
+        let is_allowed = |byte: u8| byte.is_ascii_alphanumeric() || byte == b'-';
+        let is_valid = (1..=INVITE_CODE_BYTES_MAX).contains(&text.len());
+        (is_valid && text.bytes().all(is_allowed)).then(|| Self(text.to_owned())).ok_or(Hint::None)
+    }
+}
+
+impl fmt::Debug for InviteCode {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("InviteCode(…)")
     }
 }
 
@@ -67,11 +92,22 @@ pub struct RelayUrl {
 pub struct RelayUrlError;
 
 impl RelayUrl {
+    /// Splits `URL#CODE`, the form in which an operator hands out an invite code.
+    pub fn split_invite_code(text: &str) -> (&str, Option<&str>) {
+        let (url, code) = text.split_once('#').unwrap_or((text, ""));
+        (url.trim(), Some(code.trim()).filter(|code| !code.is_empty()))
+    }
+
+    /// Returns true for an onion service.
+    pub fn is_onion(&self) -> bool {
+        is_onion(&self.at.host).is_some()
+    }
+
     /// Returns true if the path is private without TLS: loopback or an onion service.
     pub fn is_loopback_or_onion(&self) -> bool {
         let host = self.at.host.as_str();
         host == "localhost"
-            || host.ends_with(".onion")
+            || self.is_onion()
             || host.parse::<IpAddr>().is_ok_and(|ip| ip.is_loopback())
     }
 }
@@ -127,12 +163,14 @@ impl Settings {
         (!self.relays.iter().any(|relay| relay.url == url)).then_some(url)
     }
 
-    pub(crate) fn read_relays(&mut self, file: &mut Document<'_>) {
+    /// Reads the entries, and returns their invite codes.
+    pub(crate) fn read_relays(&mut self, file: &mut Document<'_>) -> Vec<(RelayUrl, InviteCode)> {
+        const CODE: &str = "an invite code of letters, digits and hyphens";
         const URL: &str = "an address such as \"https://relay.example:8443\"";
         const KEY: &str = "the relay's key of 64 hexadecimal digits";
         const FLAG: &str = "true or false";
         const ONION: &str = "an onion service and its port, such as \"….onion:80\"";
-        let count = file.entries(LIST);
+        let (count, mut codes) = (file.entries(LIST), Vec::new());
         for i in 0..count {
             let url = file.read_entry(i, "url", URL, |value| {
                 word(value, |url| url.parse::<RelayUrl>().map_err(|_| url_hint(url)))
@@ -140,6 +178,7 @@ impl Settings {
             let key = file.read_entry(i, "key", KEY, |value| word(value, key));
             let insecure = file.read_entry(i, "insecure", FLAG, flag).unwrap_or(false);
             let onion = file.read_entry(i, "onion", ONION, |value| word(value, onion));
+            let code = file.read_entry(i, "invite", CODE, |value| word(value, InviteCode::parse));
             let line = file.entry_line(i);
             let Some(url) = url else {
                 // If a key is misspelt, that error is already recorded and explains this one.
@@ -154,6 +193,7 @@ impl Settings {
             if self.relays.iter().any(|other| other.url.at == url.at) {
                 file.push_error(SettingsError::RelayTwice { line });
             }
+            codes.extend(code.map(|code| (url.clone(), code)));
             self.relays.push(Relay { url, key, insecure, onion });
         }
         // The relay in `[server]` counts as the first.
@@ -162,6 +202,7 @@ impl Settings {
             let line = file.entry_line(room);
             file.push_error(SettingsError::TooManyRelays { line, max: RELAYS_MAX });
         }
+        codes
     }
 }
 

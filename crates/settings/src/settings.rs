@@ -67,11 +67,13 @@ pub struct ExtraSettings {
     pub save_data: bool,
     /// `auto_download` under `[files]`: fetch contacts' small files without being asked.
     pub auto_download: bool,
+    /// `invite` under `[[relays]]`: the relays that have an invite code.
+    pub invite_codes: Vec<(crate::RelayUrl, crate::InviteCode)>,
 }
 
 impl Default for ExtraSettings {
     fn default() -> Self {
-        Self { save_data: false, auto_download: true }
+        Self { save_data: false, auto_download: true, invite_codes: Vec::new() }
     }
 }
 
@@ -242,11 +244,11 @@ impl Settings {
         settings.read_server(&mut file);
         settings.read_tor(&mut file);
         settings.read_person(&mut file);
-        settings.read_relays(&mut file);
+        let invite_codes = settings.read_relays(&mut file);
         let save_data = file.read("tor", "save_data", FLAG, flag).unwrap_or_default();
         let auto_download = file.read("files", "auto_download", FLAG, flag).unwrap_or(true);
         file.finish()?;
-        Ok((settings, ExtraSettings { save_data, auto_download }))
+        Ok((settings, ExtraSettings { save_data, auto_download, invite_codes }))
     }
 
     /// Resolves relative paths against `folder`.

@@ -190,6 +190,12 @@ impl Device {
         &self.relays
     }
 
+    /// Returns the addresses of the relays that it has adopted from invites.
+    pub(crate) fn adopted_relays(&self) -> Vec<String> {
+        let relays = self.running.iter().flat_map(|engine| engine.core().mesh().adopted_relays());
+        relays.map(tortalk_engine::format_relay_address).collect()
+    }
+
     /// Changes the relays in the settings.
     pub(crate) fn set_relays(&mut self, relays: Vec<RelayAddress>) {
         if let Some(engine) = &mut self.running {

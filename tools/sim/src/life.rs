@@ -69,7 +69,7 @@ pub enum LifeEvent {
     Move,
     /// The actor adds a relay.
     RelayAdded,
-    /// The actor removes their first relay, which keeps running.
+    /// The actor removes their first relay and any adopted ones, which keep running.
     RelayRemoved,
     /// The actor's first relay shuts down permanently, and the actor configures another.
     RelayGone,

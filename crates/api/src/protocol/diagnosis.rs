@@ -157,6 +157,16 @@ pub enum Unreached {
     PrivateAddress,
     /// A captive portal answers in place of its host, so the network probably requires a login.
     CaptivePortal,
+    /// It refuses this IP address, which has reached one of its limits.
+    AddressLimit,
+    /// It has reached its limit of connections or calls.
+    Overloaded,
+    /// It registers a new mailbox only with an invite code.
+    InviteRequired,
+    /// The invite code is unknown, revoked or used up.
+    InviteInvalid,
+    /// It registers no new mailboxes.
+    RegistrationClosed,
     /// Any other result, including one unknown to this version.
     #[serde(other)]
     Other,

@@ -80,6 +80,11 @@ pub enum Response {
     Safety(Box<Safety>),
     /// Response to `dial`.
     Dialled(Dialled),
+    /// Response to `relay_operators`.
+    RelayOperators {
+        /// The relays that have published details since the node started.
+        operators: Vec<RelayOperator>,
+    },
     /// Response to `contact_relays`.
     ContactRelays {
         /// In the order of the card.
@@ -217,6 +222,20 @@ pub struct RelayLine {
     /// True if it was adopted from an invite because no relay was configured.
     #[serde(default)]
     pub adopted: bool,
+}
+
+/// The details that the operator of one of the user's relays has published. They are not verified.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct RelayOperator {
+    /// The relay, as in [`RelayLine::url`].
+    pub url: String,
+    /// How to reach the operator.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub contact: Option<String>,
+    /// The terms of use, or their URL.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub terms: Option<String>,
 }
 
 /// A relay that a contact's card names.
@@ -441,6 +460,10 @@ impl Response {
             chats: Vec<ChatLine>,
         }
         #[derive(Deserialize)]
+        struct RelayOperators {
+            operators: Vec<RelayOperator>,
+        }
+        #[derive(Deserialize)]
         struct LoginPage {
             #[serde(default)]
             url: Option<String>,
@@ -552,6 +575,9 @@ impl Response {
                 Self::Item { item: from_value::<Item>(ok)?.item }
             }
             Request::Chats => Self::Chats { chats: from_value::<Chats>(ok)?.chats },
+            Request::RelayOperators => {
+                Self::RelayOperators { operators: from_value::<RelayOperators>(ok)?.operators }
+            }
             Request::LoginPage => Self::LoginPage { url: from_value::<LoginPage>(ok)?.url },
             Request::Kept { .. } => Self::Kept { text: from_value::<Kept>(ok)?.text },
             Request::Settings

@@ -4,9 +4,9 @@ use std::cell::Cell;
 use std::time::Duration;
 
 use serde_json::json;
-use tortalk_client::session::Reach;
+use tortalk_client::session::{Reach, Session};
 use tortalk_client::strings;
-use tortalk_node::control::protocol::{RelayLine, RelayState, Request, Response};
+use tortalk_node::control::protocol::{RelayLine, RelayOperator, RelayState, Request, Response};
 use tortalk_node::{RelayUrl, Scheme};
 
 use super::address;
@@ -37,9 +37,10 @@ pub(crate) async fn relays(context: &Context, command: Option<Relays>) -> Result
 /// Lists the user's relays, with their status if a node is running.
 async fn list(context: &Context) -> Result<(), Failure> {
     let asked = context.with_node(Reach::Profile, async |session| {
-        Ok((session.request(Request::Status).await?, session.is_running()))
+        let status = session.request(Request::Status).await?;
+        Ok((status, operators(session).await, session.is_running()))
     });
-    let (Response::Status(status), running) = asked.await? else {
+    let (Response::Status(status), operators, running) = asked.await? else {
         return Err(Failure::unexpected_response());
     };
     let out = context.out;
@@ -53,12 +54,31 @@ async fn list(context: &Context) -> Result<(), Failure> {
     for relay in &status.relays {
         let url = text::one_line(&relay.url);
         out.line(&if running { format!("{url} {}", relay_status(out, relay)) } else { url })?;
+        print_operator(out, operators.iter().find(|operator| operator.url == relay.url))?;
     }
     if running {
         return Ok(());
     }
     let line = "Relay status is available only while torTalk is running: `tortalk run`";
     out.line(&out.paint(Style::Faint, line))
+}
+
+/// Returns the details of the relays' operators. A released node does not know the request.
+async fn operators(session: &Session) -> Vec<RelayOperator> {
+    match session.request(Request::RelayOperators).await {
+        Ok(Response::RelayOperators { operators }) => operators,
+        _ => Vec::new(),
+    }
+}
+
+fn print_operator(out: Output, operator: Option<&RelayOperator>) -> Result<(), Failure> {
+    let Some(RelayOperator { contact, terms, .. }) = operator else { return Ok(()) };
+    for (label, value) in [("operator", contact), ("terms", terms)] {
+        if let Some(value) = value {
+            out.line(&format!("  {label}: {}", text::one_line(value)))?;
+        }
+    }
+    Ok(())
 }
 
 /// Formats a relay's status, for display after its URL.
@@ -82,16 +102,18 @@ async fn add(context: &Context, url: String, insecure: bool) -> Result<(), Failu
             session.request(request).await?;
         }
         let own = address::wait_for_invite(session, reach, STARTUP_GRACE).await?;
+        let operators = operators(session).await;
         Ok(if own.address.lacks.is_empty() {
-            Attempt::Complete(own)
+            Attempt::Complete((own, operators))
         } else {
-            Attempt::Partial(own)
+            Attempt::Partial((own, operators))
         })
     });
-    let is_plain = url
-        .parse::<RelayUrl>()
-        .is_ok_and(|url| url.scheme == Scheme::Http && !url.is_loopback_or_onion());
-    let own = asked.await.map_err(|failure| {
+    let parsed = RelayUrl::split_invite_code(&url).0.parse::<RelayUrl>().ok();
+    let is_plain = parsed
+        .as_ref()
+        .is_some_and(|url| url.scheme == Scheme::Http && !url.is_loopback_or_onion());
+    let (own, operators) = asked.await.map_err(|failure| {
         if failure.kind != "bad_setting" || !is_plain || insecure {
             return failure;
         }
@@ -104,6 +126,11 @@ async fn add(context: &Context, url: String, insecure: bool) -> Result<(), Failu
     let out = context.out;
     if out.is_json() {
         return out.object(&own.address);
+    }
+    let url = parsed.map(|url| url.to_string()).unwrap_or_default();
+    if let Some(operator) = operators.iter().find(|operator| operator.url == url) {
+        out.line(&url)?;
+        print_operator(out, Some(operator))?;
     }
     if !own.address.lacks.is_empty() {
         return out.line("Relay saved. torTalk will keep trying to connect whenever it runs.");

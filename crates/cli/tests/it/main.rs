@@ -19,6 +19,8 @@ mod key_change;
 mod moving;
 mod reconnecting;
 mod recovery;
+#[cfg(unix)]
+mod relay_program;
 mod relays;
 mod released;
 mod released_build;

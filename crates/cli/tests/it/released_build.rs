@@ -217,8 +217,12 @@ pub(crate) fn import_cards(one: &Profile<'_>, other: &Profile<'_>) {
 fn released_program() -> Option<PathBuf> {
     let program = std::env::var_os("TORTALK_RELEASED").map(PathBuf::from);
     if program.is_none() {
-        // The test harness would capture the output of the print macros.
-        std::io::stderr().write_all(b"NOT RUN: see `cargo xtask proof released-build`\n").unwrap();
+        report_not_run();
     }
     program
+}
+
+pub(crate) fn report_not_run() {
+    // The test harness would capture the output of the print macros.
+    std::io::stderr().write_all(b"NOT RUN: see `cargo xtask proof 'released-*'`\n").unwrap();
 }

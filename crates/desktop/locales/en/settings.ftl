@@ -181,6 +181,13 @@ settings-relay-other-tls = Its TLS version is too old. Ask the operator to updat
 settings-relay-in-the-clear = Not used, because http:// is not encrypted. Use https:// if the relay has a certificate.
 settings-relay-no-authorities = This computer has no trusted root certificates. Install them (usually the ca-certificates package).
 settings-relay-full = This relay is full. Use another one, or contact its operator
+settings-relay-address-limit = Too many people use this relay from your IP address. Wait, or contact its operator
+settings-relay-overloaded = This relay is overloaded. Wait, or use another one
+settings-relay-invite-required = This relay needs an invite code. Add the address with the code that its operator gave you
+settings-relay-invite-invalid = The invite code is mistyped, revoked or used up. Ask the operator for a new one
+settings-relay-closed = This relay is closed to new users. Use another one, or contact its operator
+settings-relay-contact = Operator: { $text }
+settings-relay-terms = Terms: { $text }
 
 ## The Safety page
 

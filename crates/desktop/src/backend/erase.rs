@@ -1,5 +1,6 @@
 //! "Delete everything": stops the node and erases the profile.
 
+use std::sync::atomic::Ordering;
 use std::time::{Duration, Instant};
 
 use tortalk_client::profiles::{self, DeleteError, Deleted};
@@ -17,6 +18,15 @@ impl BackendLoop {
     /// Returns true if another program is deleting the profile, or has done so.
     pub(super) fn is_deleted_elsewhere(&self) -> bool {
         profile::is_being_deleted(&self.dir) || !profile::can_be_deleted(&self.dir)
+    }
+
+    /// Leaves the passphrase prompt of a profile that is gone. The folder may only have been moved,
+    /// so the app does not say that it was erased.
+    pub(super) async fn reopen_if_deleted_while_locked(&mut self) {
+        let is_locked = self.open.is_none() && self.is_locked.load(Ordering::Relaxed);
+        if is_locked && !profile::is_being_deleted(&self.dir) && self.is_deleted_elsewhere() {
+            self.open().await;
+        }
     }
 
     /// Forgets the profile at once, and leaves its files to the program that is deleting it.

@@ -439,6 +439,7 @@ impl State {
         }
         self.page = page;
         orders.extend(self.request_contact_relays());
+        orders.extend(self.request_relay_operators());
         orders.extend(self.request_problems());
         orders.extend(self.request_open_conversation());
         orders.extend(self.follow_page_with_files());
@@ -605,6 +606,12 @@ impl State {
         )];
         orders.extend(self.refresh_all());
         orders
+    }
+
+    /// Requests the details of the relays' operators while the page that shows them is open.
+    pub(super) fn request_relay_operators(&self) -> Option<Effect> {
+        let is_shown = self.page == Page::Settings && !self.relays().is_empty();
+        is_shown.then_some(Effect::Request(Request::RelayOperators, RequestTag::SettingsPoll))
     }
 
     /// Requests all state that can be refreshed at any time, including after missed events.

@@ -330,6 +330,7 @@ impl State {
                 let mut orders = vec![Effect::Request(Request::Status, RequestTag::Status)];
                 orders.extend(self.refresh_routes());
                 orders.extend(self.request_contact_relays());
+                orders.extend(self.request_relay_operators());
                 orders
             }
             NodeEvent::StoreFailed { message } => {
@@ -603,6 +604,7 @@ impl State {
                 self.safety = safety
             }
             (_, Response::Phones(line)) => self.phones = *line,
+            (_, Response::RelayOperators { operators }) => self.relay_operators = operators,
             (RequestTag::SafetyToggled(_), Response::Safety(safety)) => {
                 self.safety = safety;
                 return vec![Effect::Request(Request::Settings, RequestTag::Settings)];

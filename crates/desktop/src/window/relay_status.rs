@@ -17,6 +17,11 @@ pub(super) fn describe(
         Some((state, Some(Unreached::PrivateAddress))) if state != RelayState::Connecting => {
             ("private-address", Icon::CloudOff)
         }
+        Some((RelayState::Unreachable | RelayState::Full, Some(reason)))
+            if let Some(id) = refusal(reason) =>
+        {
+            (id, Icon::TriangleAlert)
+        }
         Some((RelayState::NoTor, _)) => ("no-tor", Icon::CloudOff),
         Some((state @ (RelayState::NotPrivate | RelayState::Safety), reason)) => {
             (not_private(state, reason), Icon::TriangleAlert)
@@ -38,6 +43,18 @@ pub(super) fn describe(
         Some(_) => ("unreachable", Icon::CloudOff),
     };
     (scene.words.tr(&format!("settings-relay-{id}")).into_owned(), glyph)
+}
+
+/// Returns the message id suffix for the reason that a relay gave for refusing this node.
+const fn refusal(reason: Unreached) -> Option<&'static str> {
+    Some(match reason {
+        Unreached::AddressLimit => "address-limit",
+        Unreached::Overloaded => "overloaded",
+        Unreached::InviteRequired => "invite-required",
+        Unreached::InviteInvalid => "invite-invalid",
+        Unreached::RegistrationClosed => "closed",
+        _ => return None,
+    })
 }
 
 /// Prepares a description for a sentence that adds its own full stop.

@@ -111,6 +111,21 @@ fn a_passphrase_that_was_removed_while_the_app_was_locked_is_not_said_to_be_set(
 }
 
 #[test]
+fn a_locked_app_notices_that_its_profile_was_deleted() {
+    let home = tempfile::tempdir().expect("a folder");
+    let dir = home.path().join("alice");
+    settings(&dir, None);
+    let passphrase = Passphrase::new("right".to_owned());
+    drop(profiles::create(&dir, "Alice", passphrase.as_ref()).expect("a new profile"));
+    let mut alice = Window::open(home.path(), "alice");
+    alice.wait_for("Enter your passphrase");
+    let runtime = tokio::runtime::Runtime::new().expect("a runtime");
+    runtime.block_on(profiles::delete_everything(&dir)).expect("deleted");
+    alice.wait_for("Your name");
+    alice.close();
+}
+
+#[test]
 fn a_damaged_profile_says_what_to_do_and_nothing_of_it_is_touched() {
     let home = tempfile::tempdir().expect("a folder");
     let (identity, damaged) = truncate_profile_file(home.path(), "identity.bin", 40);

@@ -132,6 +132,31 @@ fn a_relay_is_removed_only_after_a_confirmation() {
 }
 
 #[test]
+fn an_adopted_relay_shows_its_refusal_and_its_operator_and_can_be_removed() {
+    use tortalk_node::control::protocol::{RelayOperator, Unreached};
+    let (mut window, mut status) = (settings(populated_state()), fixtures::status());
+    let (url, reason) = ("school.example:443".to_owned(), Some(Unreached::InviteRequired));
+    let mut operator = RelayOperator::default();
+    (operator.url, operator.contact) = (url.clone(), Some("it@school.example".into()));
+    status.relays.push(RelayLine {
+        url: url.clone(),
+        state: RelayState::Full,
+        reason,
+        adopted: true,
+    });
+    put_status(&mut window.state_mut().state, status);
+    window.state_mut().state.relay_operators = vec![operator];
+    window.get_by_label_contains("Relays store").click();
+    window.run();
+    assert!(
+        shows_text(&window, "needs an invite code") && shows_text(&window, "it@school.example")
+    );
+    click(&mut window, "Remove school.example:443");
+    click(&mut window, "Remove relay");
+    assert!(matches!(last_request(&window), Some(Request::RemoveRelay { url: it }) if *it == url));
+}
+
+#[test]
 fn a_finished_recovery_operation_advises_a_new_backup() {
     let code = || Secret::new(CODE.into());
     let lost = RecoveryOp::Lost { address: String::new(), code: code() };

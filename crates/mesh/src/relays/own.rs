@@ -129,6 +129,12 @@ impl Mesh {
         }
     }
 
+    /// Removes an adopted relay from the store.
+    pub(crate) fn remove_adopted_relay<R: Read>(&mut self, step: &mut Step<'_, R>, key: RelayKey) {
+        self.relays.adopted.retain(|relay| relay.key() != key);
+        step.write(Write::PutAdoptedRelays(self.relays.adopted.clone()));
+    }
+
     /// Puts `relays` in front of the adopted ones, and drops the oldest that do not fit.
     fn add_adopted_relays<R: Read>(&mut self, step: &mut Step<'_, R>, relays: &[RelayAddress]) {
         let before = core::mem::take(&mut self.relays.own);

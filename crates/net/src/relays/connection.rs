@@ -14,6 +14,7 @@ use tortalk_model::MailboxKey;
 use tortalk_model::limits::relay::{CALLS_PER_CONNECTION_MAX, WINDOW_MAX};
 use tortalk_rpc::{Deposit, EnvelopeBytes, StampBytes};
 
+use super::admission::Admission;
 use super::backoff::ReconnectBackoff;
 use super::calls::{Call, Calls};
 use super::error::RelayTaskError;
@@ -32,6 +33,7 @@ const CALLS_WAITING_MAX: usize = 1_024;
 pub(super) struct Connection {
     timeouts: Timeouts,
     authority: Authority,
+    admission: Admission,
     reporter: Reporter,
     client: Client,
     gone: oneshot::Receiver<()>,
@@ -46,10 +48,11 @@ pub(super) struct Connection {
 
 impl Connection {
     pub(super) fn new(times: &Timeouts, reporter: &Reporter, opened: RelayChannel) -> Self {
-        let RelayChannel { client, info: _, authority, gone } = opened;
+        let RelayChannel { client, info: _, authority, gone, admission } = opened;
         Self {
             timeouts: *times,
             authority,
+            admission,
             reporter: reporter.clone(),
             client,
             gone,
@@ -150,6 +153,8 @@ impl Connection {
             client: self.client.clone(),
             reporter: self.reporter.clone(),
             authority: self.authority.clone(),
+            admission: self.admission.clone(),
+            invite_code: self.admission.take_code(mailbox),
             mailbox,
             commands: orders,
             timeouts: self.timeouts,

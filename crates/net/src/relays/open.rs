@@ -18,11 +18,13 @@ use tortalk_model::RelayKey;
 use tortalk_model::entropy::Entropy as _;
 use tortalk_model::limits::relay::NONCE_BYTES;
 use tortalk_profile::entropy::OsEntropy;
+use tortalk_rpc::admission::Operator;
 use tortalk_rpc::blobs::BLOB_WINDOW_BYTES;
 use tortalk_rpc::v1::relay_service_client::RelayServiceClient;
 use tortalk_rpc::{AuthorityBytes, Info, InfoQuestion, v1};
 use tortalk_tor::socks::Credentials;
 
+use super::admission::{Admission, reason_of};
 use super::bulk::CloseGuard;
 use super::dial::{DropNotifyingStream, Stream, watch_end};
 use super::error::classify_unauthenticated_status;
@@ -56,6 +58,7 @@ pub(super) struct RelayChannel {
     pub(super) authority: Authority,
     /// Resolves when the connection closes.
     pub(super) gone: oneshot::Receiver<()>,
+    pub(super) admission: Admission,
 }
 
 /// The purpose of a connection.
@@ -150,11 +153,16 @@ pub(super) async fn open_for(
     let (stream, gone) = watch_end(stream, place);
     let channel = channel(times, &endpoint, stream).await?;
     let mut client = Client::new(channel.clone()).max_decoding_message_size(MESSAGE_BYTES_MAX);
-    let info = timeout(times.proof, prove(&mut client, to.dialled, to.pinned))
+    let info = timeout(times.proof, prove(common, &mut client, to))
         .await
         .map_err(|_| RelayDown::Unreachable)??;
     common.portals.clear(to.named);
-    Ok((RelayChannel { client, info, authority: to.dialled.clone(), gone }, channel))
+    let admission = Admission {
+        all: std::sync::Arc::clone(&common.admissions),
+        relay: to.named.clone(),
+        settings_file: common.settings_file.clone(),
+    };
+    Ok((RelayChannel { client, info, authority: to.dialled.clone(), gone, admission }, channel))
 }
 
 async fn connect(
@@ -249,17 +257,23 @@ fn uri(scheme: &str, authority: &Authority) -> Result<Uri, RelayDown> {
 }
 
 async fn prove(
+    common: &RelayContext,
     client: &mut Client,
-    authority: &Authority,
-    pinned: Option<&RelayKey>,
+    to: &DialParams<'_>,
 ) -> Result<Info, RelayDown> {
+    let (authority, pinned) = (to.dialled, to.pinned);
     let nonce: [u8; NONCE_BYTES] = OsEntropy.bytes();
     let bytes = AuthorityBytes::try_from(authority.to_bytes()).expect("an authority's length");
     let question = InfoQuestion { nonce, authority: bytes };
-    let answer = client
-        .get_info(v1::GetInfoRequest::from(question))
-        .await
-        .map_err(|status| classify_unauthenticated_status(&status))?;
+    let answer = client.get_info(v1::GetInfoRequest::from(question)).await.map_err(|status| {
+        let is_limit =
+            |reason: &_| matches!(reason, Unreached::AddressLimit | Unreached::Overloaded);
+        if let Some(reason) = reason_of(&status).filter(is_limit) {
+            common.failure_reasons.record(to.named, reason);
+        }
+        classify_unauthenticated_status(&status)
+    })?;
+    let operator = Operator::read(answer.metadata());
     let info = Info::try_from(answer.into_inner()).map_err(|_| RelayDown::Protocol)?;
     let pinned = *pinned.unwrap_or(&info.relay_key);
     // req: RLY-08, TOR-35, TOR-39
@@ -270,6 +284,7 @@ async fn prove(
     if !info.versions.contains(&VERSION) {
         return Err(RelayDown::Protocol);
     }
+    common.admissions.record_operator(to.named, operator);
     Ok(info)
 }
 

@@ -11,8 +11,11 @@ use tortalk_keys::relay::Authority;
 use tortalk_mesh::relay_io::{PullEnd, PullProof, RelayDown, RelayInput};
 use tortalk_model::limits::relay::{WINDOW_BYTES_MAX, WINDOW_MAX};
 use tortalk_model::{Epoch, MailboxKey};
+use tortalk_rpc::admission::{RefusalReason, set_invite_code};
 use tortalk_rpc::{AuthorityBytes, PullAck, PullAnswer, PullEndReason, PullStep, v1};
+use tortalk_settings::InviteCode;
 
+use super::admission::Admission;
 use super::backoff::ReconnectBackoff;
 use super::error::{RelayTaskError, classify_status, malformed};
 use super::open::Client;
@@ -59,6 +62,9 @@ pub(super) struct PullTask {
     pub(super) client: Client,
     pub(super) reporter: Reporter,
     pub(super) authority: Authority,
+    pub(super) admission: Admission,
+    /// The code to present, once the relay has asked for it.
+    pub(super) invite_code: Option<InviteCode>,
     pub(super) mailbox: MailboxKey,
     pub(super) commands: PullCommands,
     pub(super) timeouts: Timeouts,
@@ -114,7 +120,11 @@ impl PullTask {
     async fn open(&mut self) -> Result<Result<(PullStream, Epoch), StreamEnd>, RelayTaskError> {
         let (relay, mailbox) = (self.reporter.relay, self.mailbox);
         let (requests, outgoing) = mpsc::channel(2);
-        let opening = timeout(self.timeouts.call, self.client.pull(ReceiverStream::new(outgoing)));
+        let mut request = tonic::Request::new(ReceiverStream::new(outgoing));
+        if let Some(code) = &self.invite_code {
+            set_invite_code(request.metadata_mut(), code.as_str());
+        }
+        let opening = timeout(self.timeouts.call, self.client.pull(request));
         let answers = match opening.await.map_err(|_| RelayDown::Unreachable)? {
             Ok(answers) => answers.into_inner(),
             Err(status) if status.code() == Code::ResourceExhausted => {
@@ -136,6 +146,7 @@ impl PullTask {
         let _ended = open.requests.send(self.proof(proof)).await;
         match self.next_response(&mut open).await? {
             Ok(PullAnswer::Opened { registered_until }) => {
+                self.admission.record_registration(mailbox);
                 let opened = RelayInput::PullOpened { relay, mailbox, registered_until };
                 self.reporter.send(opened).await?;
                 Ok(Ok((open, epoch)))
@@ -143,10 +154,22 @@ impl PullTask {
             Ok(PullAnswer::End(reason)) => Ok(Err(StreamEnd::Theirs(end_for(reason)?))),
             Ok(_) => Err(RelayDown::Protocol.into()),
             Err(status) if status.code() == Code::ResourceExhausted => {
-                Ok(Err(StreamEnd::Theirs(PullEnd::NoPlace)))
+                Ok(Err(StreamEnd::Theirs(self.on_refusal(&status).await)))
             }
             Err(status) => Ok(Err(StreamEnd::Theirs(end_of(&status)?))),
         }
+    }
+
+    /// Handles a refused registration. The state machine signs one challenge per stream that it
+    /// requests, so the invite code goes with the next stream.
+    async fn on_refusal(&self, status: &Status) -> PullEnd {
+        let is_asked = RefusalReason::of(status) == Some(RefusalReason::InviteRequired);
+        // req: RLY-90
+        if is_asked && self.invite_code.is_none() && self.admission.want_code(self.mailbox).await {
+            return PullEnd::Again;
+        }
+        self.admission.record_refusal(self.mailbox, status);
+        PullEnd::NoPlace
     }
 
     fn proof(&self, proof: PullProof) -> v1::PullRequest {

@@ -54,6 +54,9 @@ impl Host for NodeDriver {
         match request {
             Request::Diagnose => Ok(self.diagnosis(core)?),
             Request::LoginPage => Ok(Response::LoginPage { url: self.login_page() }),
+            Request::RelayOperators => {
+                Ok(Response::RelayOperators { operators: self.relay_operators(core)? })
+            }
             Request::Keep { key, text } => {
                 self.profile.keep_note(key, text, &mut OsEntropy).map_err(note_error)?;
                 Ok(Response::Done {})

@@ -13,7 +13,7 @@ use tortalk_store::StoreError;
 use super::NodeDriver;
 use crate::control::event::NodeEvent;
 use crate::control::protocol::{
-    ContactRelay, NetworkLine, RelayLine, RelayState, Safety, TorState, Unreached,
+    ContactRelay, NetworkLine, RelayLine, RelayOperator, RelayState, Safety, TorState, Unreached,
 };
 
 /// Relays whose last state is remembered. Contacts choose their relays, so this is bounded.
@@ -98,6 +98,7 @@ impl NodeDriver {
         }
         if let Some(relays) = &mut self.context.relays {
             relays.update_tls_policies(settings);
+            relays.retry_refused();
             relays.pin(&self.context.own_relays, &self.profile.dir().join(SETTINGS_FILE));
         }
     }
@@ -143,6 +144,16 @@ impl NodeDriver {
     pub(super) fn login_page(&self) -> Option<String> {
         let relays = self.context.relays.as_ref()?;
         self.context.own_relays.iter().find_map(|own| relays.login_page(&own.authority))
+    }
+
+    /// Returns the published details of the configured and the adopted relays.
+    pub(super) fn relay_operators(&self, core: &Core) -> Result<Vec<RelayOperator>, StoreError> {
+        let Some(relays) = &self.context.relays else { return Ok(Vec::new()) };
+        let own = self.context.own_relays.iter();
+        let own = own.map(|own| (own.url.to_string(), own.authority.clone()));
+        let adopted = core.store().adopted_relays()?;
+        let adopted = adopted.iter().map(|relay| (format_relay_address(relay), relay.authority()));
+        Ok(own.chain(adopted).filter_map(|(url, at)| relays.operator(url, &at)).collect())
     }
 
     /// Returns the median time of connected peers and relays, or `None` if there are none.

@@ -233,6 +233,11 @@ async fn a_user_without_a_relay_adopts_the_one_in_an_invite() {
     bob.until_received("there you are").await;
     alice.until_delivered(&id).await;
     assert!(alice.nearby().await.is_empty() && bob.nearby().await.is_empty());
+    let removed = alice.ask(Request::RemoveRelay { url: address.to_string() }).await;
+    assert!(matches!(removed, Ok(Response::Settings(_))), "{removed:?}");
+    assert!(alice.status().await.relays.is_empty());
+    let Ok(Response::Address(own)) = alice.ask(Request::Address).await else { panic!("no invite") };
+    assert!(own.relays.is_empty(), "the invite no longer names it");
     alice.stop().await;
     bob.stop().await;
 }

@@ -63,9 +63,16 @@ fn with_learned_value(
     verify_edit(new, &wanted, name)
 }
 
-/// Returns the text with a relay appended.
+/// Returns the text with a relay appended. If `url` has an invite code and the relay is already
+/// there, only its code is set.
 pub(super) fn with_relay(old: &str, url: &str, insecure: bool) -> Result<String, SetError> {
     let mut wanted = Settings::parse(old)?;
+    let (url, code) = RelayUrl::split_invite_code(url);
+    let is_known = |url: &RelayUrl| wanted.all_relays().iter().any(|relay| relay.url == *url);
+    let is_plain = |code: &&str| code.bytes().all(|b| b.is_ascii_alphanumeric() || b == b'-');
+    if let (Some(url), Some(code)) = (url.parse().ok().filter(is_known), code.filter(is_plain)) {
+        return with_learned_value(old, &url, "invite", code, |_| {});
+    }
     // Released builds reject an onion address without its scheme.
     let bare = url.parse::<RelayUrl>().ok().filter(|_| !url.contains("://"));
     let url = bare.map_or_else(|| url.to_owned(), |url| url.to_string());
@@ -73,6 +80,7 @@ pub(super) fn with_relay(old: &str, url: &str, insecure: bool) -> Result<String,
     if insecure {
         lines.push("insecure = true".to_owned());
     }
+    lines.extend(code.map(|code| format!("invite = {}", write_value(&Value::Text(code.into())))));
     let new = with_section(old, &lines);
     // An invalid address is the caller's error and is reported as such.
     let found = Settings::parse(&new).map_err(|error| match error {

@@ -60,9 +60,10 @@ fn relays(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
         ui.push_id(&relay.url, |ui| relay_row(ui, desk, relay, line));
     }
     for line in state.relays().iter().filter(|line| line.adopted) {
-        let (how, _) = relay_status::describe(desk.scene, Some((line.state, line.reason)));
+        let (how, glyph) = relay_status::describe(desk.scene, Some((line.state, line.reason)));
         let how = relay_status::without_full_stop(&how);
-        row(ui, &line.url, &tr!(desk.scene.words, "settings-relay-adopted", how = how), 0.0);
+        let how = tr!(desk.scene.words, "settings-relay-adopted", how = how);
+        ui.push_id(&line.url, |ui| removable_row(ui, desk, &line.url, vec![how], glyph));
     }
     if settings.relays.len() < RELAYS_MAX {
         add(ui, desk, &settings.relays);
@@ -82,14 +83,30 @@ fn relay_row(
     relay: &RelaySetting,
     line: Option<&RelayLine>,
 ) {
-    let t = theme::of(ui);
     let (how, glyph) =
         relay_status::describe(desk.scene, line.map(|line| (line.state, line.reason)));
     let key = relay.key.as_deref().and_then(|key| key.get(..16));
     let pinned = key.map(|key| tr!(desk.scene.words, "settings-relay-key", key = key));
     let open = relay.insecure.then(|| desk.scene.words.tr("settings-relay-insecure").into_owned());
-    let means: Vec<String> = [Some(how), pinned, open].into_iter().flatten().collect();
-    let place = row(ui, &relay.url, &means.join("\n"), 88.0);
+    let lines = [Some(how), pinned, open].into_iter().flatten().collect();
+    removable_row(ui, desk, &relay.url, lines, glyph);
+}
+
+/// Renders a relay's row with its operator's details and the button that removes it.
+fn removable_row(
+    ui: &mut Ui,
+    desk: &mut SettingsContext<'_, '_>,
+    url: &str,
+    mut lines: Vec<String>,
+    glyph: Icon,
+) {
+    let (t, words) = (theme::of(ui), desk.scene.words);
+    if let Some(operator) = desk.scene.state.relay_operators.iter().find(|of| of.url == url) {
+        let (contact, terms) = (operator.contact.as_ref(), operator.terms.as_ref());
+        lines.extend(contact.map(|text| tr!(words, "settings-relay-contact", text = text)));
+        lines.extend(terms.map(|text| tr!(words, "settings-relay-terms", text = text)));
+    }
+    let place = row(ui, url, &lines.join("\n"), 88.0);
     let side = LayoutDirection::of(ui);
     let ink = match glyph {
         Icon::Check => t.good,
@@ -97,12 +114,12 @@ fn relay_row(
         _ => t.warn,
     };
     icon(ui, side.end(place, 64.0), 18.0, glyph, ink);
-    let remove = tr!(desk.scene.words, "settings-relay-remove", url = &relay.url);
+    let remove = tr!(desk.scene.words, "settings-relay-remove", url = url);
     if widgets::icon_button(ui, side.end(place, 28.0), Icon::Trash, &remove).clicked() {
-        desk.memory.relay_to_remove = Some(relay.url.clone());
+        desk.memory.relay_to_remove = Some(url.to_owned());
     }
-    if desk.memory.relay_to_remove.as_ref() == Some(&relay.url) {
-        group_content(ui, |ui| confirm_removal(ui, desk, &relay.url));
+    if desk.memory.relay_to_remove.as_deref() == Some(url) {
+        group_content(ui, |ui| confirm_removal(ui, desk, url));
     }
 }
 
@@ -150,7 +167,8 @@ fn add(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, relays: &[RelaySetting])
         desk.memory.validation_error = None;
     }
     // Only a URL without TLS needs this switch.
-    let url = form.url.trim().parse::<RelayUrl>();
+    let (address, code) = RelayUrl::split_invite_code(&form.url);
+    let (url, has_code) = (address.parse::<RelayUrl>(), code.is_some());
     let plain =
         url.as_ref().is_ok_and(|url| url.scheme == Scheme::Http && !url.is_loopback_or_onion());
     if plain || form.insecure {
@@ -167,7 +185,7 @@ fn add(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, relays: &[RelaySetting])
             }
             Err(_) => Some((SettingId::Relays, "settings-relay-wrong")),
             Ok(_) if plain && !form.insecure => Some((SettingId::Relays, "settings-relay-plain")),
-            Ok(url) if known(url) => Some((SettingId::Relays, "settings-relay-twice")),
+            Ok(url) if known(url) && !has_code => Some((SettingId::Relays, "settings-relay-twice")),
             Ok(_) => None,
         };
         if desk.memory.validation_error.is_none() {

@@ -214,6 +214,7 @@ impl Dialler for FixedDialler {
 
 pub(in crate::relays) fn common(times: Timeouts) -> RelayContext {
     RelayContext {
+        admissions: Arc::default(),
         failure_reasons: crate::relays::FailureReasons::default(),
         portals: crate::relays::Portals::default(),
         dialler: Box::new(Egress::new(false, tortalk_tor::Options::default())),

@@ -105,7 +105,7 @@ function relayUrl(typed: string): string {
 export function Relays(): JSX.Element {
   const { relays } = status.value!;
   const own = relays.filter(({ adopted }) => !adopted);
-  const remove = (url: string): void => confirm(t("settings-relay-remove", { url }), [t("settings-relay-remove-means")], { [t("settings-relay-remove-now")]: () => call("remove_relay", { url }) });
+  const remove = (url: string): void => confirm(t("settings-relay-remove", { url }), [t("settings-relay-remove-means")], { [t("settings-relay-remove-now")]: () => call("remove_relay", { url }).then(refresh) });
   const add = async (typed: string): Promise<void> => {
     const url = relayUrl(typed);
     if (own.some((relay) => relay.url === url || relay.url === `${url}:443`)) throw new Refusal(t("settings-relay-twice"));
@@ -123,7 +123,7 @@ export function Relays(): JSX.Element {
               <bdi>{url}</bdi>
               <small class={state === "up" ? "good" : ""}>{adopted ? t("settings-relay-adopted", { how }) : how}</small>
             </span>
-            {!adopted && <IconButton shape={X} label={t("settings-relay-remove", { url })} onClick={() => remove(url)} />}
+            <IconButton shape={X} label={t("settings-relay-remove", { url })} onClick={() => remove(url)} />
           </div>
         );
       })}

@@ -66,6 +66,7 @@ impl World {
             LifeEvent::RelayAdded => self.add_new_relay(actor),
             LifeEvent::RelayRemoved => {
                 let relay = self.first_relay(actor)?;
+                self.remove_adopted_relays(actor)?;
                 self.change_relays(actor, Some(relay), None)
             }
             LifeEvent::RelayGone => self.end_relay(actor, RelayDown::Unreachable),
@@ -213,6 +214,14 @@ impl World {
         let relay = Relay::new(self.relays.len(), self.relay_dice());
         let address = self.open_relay(relay);
         self.change_relays(user, None, Some(address))
+    }
+
+    fn remove_adopted_relays(&mut self, user: usize) -> Result<(), Violation> {
+        self.ensure_running(user)?;
+        for url in self.devices[user].adopted_relays() {
+            self.command(user, Request::RemoveRelay { url })?;
+        }
+        Ok(())
     }
 
     /// Returns the number of the user's first relay. A user without one adds one.

@@ -1,0 +1,116 @@
+//! The CLI against the real `tortalk-relay`, which a build of the workspace puts beside it.
+
+use std::io::{BufRead as _, BufReader};
+use std::path::{Path, PathBuf};
+use std::process::{Child, Command, Stdio};
+
+use tortalk_testkit::postgres::{PASSWORD, Postgres};
+
+use crate::common::{Home, Outcome, Profile, wait_until};
+
+/// A relay process, killed on drop.
+struct RelayProcess {
+    child: Child,
+    url: String,
+    data: PathBuf,
+}
+
+impl RelayProcess {
+    fn start(home: &Home, options: &[&str]) -> Self {
+        let data = home.path().join("relay");
+        Outcome::of(relay_command(&data, &["init"])).ok();
+        let mut run = relay_command(&data, &["run", "--listen", "127.0.0.1:0"]);
+        let run = run.args(options).env("PGPASSWORD", PASSWORD).stdout(Stdio::piped());
+        let (mut child, mut line) = (run.spawn().unwrap(), String::new());
+        BufReader::new(child.stdout.take().unwrap()).read_line(&mut line).unwrap();
+        Self { child, url: line.trim().replace("listening ", "http://"), data }
+    }
+}
+
+impl Drop for RelayProcess {
+    fn drop(&mut self) {
+        let _ended = self.child.kill().and_then(|()| self.child.wait());
+    }
+}
+
+fn relay_command(data: &Path, arguments: &[&str]) -> Command {
+    let program = Path::new(env!("CARGO_BIN_EXE_tortalk")).with_file_name("tortalk-relay");
+    let mut command = Command::new(program);
+    command.args(arguments).arg("--data").arg(data);
+    command
+}
+
+fn wait_for_relay(profile: &Profile<'_>, state: &str, reason: Option<&str>) {
+    wait_until(state, || {
+        let relay = profile.json(&["relays"]).remove(0);
+        relay["state"] == state && relay["reason"].as_str() == reason
+    });
+}
+
+// req: RLY-90
+#[test]
+#[ignore = "slow: needs the relay's binary"]
+fn a_user_is_told_why_a_relay_refuses_and_gets_in_with_a_code() {
+    let home = Home::new();
+    let options =
+        ["--registration", "invite", "--contact", "it@school.example", "--terms", "Be kind"];
+    let (relay, alice) = (RelayProcess::start(&home, &options), home.profile("alice"));
+    let invites = |action| Outcome::of(relay_command(&relay.data, &["invite", action])).ok().stdout;
+    let _node = alice.start();
+    let added = alice.run(&["relays", "add", &relay.url]).ok();
+    assert!(
+        added.stdout.contains("operator: it@school.example\n  terms: Be kind"),
+        "{}",
+        added.stdout
+    );
+    wait_for_relay(&alice, "full", Some("invite_required"));
+    assert!(alice.run(&["relays"]).ok().stdout.contains("needs an invite code"));
+    alice.run(&["relays", "add", &format!("{}#mistyped", relay.url)]).ok();
+    wait_for_relay(&alice, "full", Some("invite_invalid"));
+
+    let code = invites("create").split_whitespace().last().unwrap().to_owned();
+    alice.run(&["relays", "add", &format!(" {}/#{code} ", relay.url)]).ok();
+    wait_for_relay(&alice, "up", None);
+    wait_until("both mailboxes are counted", || invites("list").contains("  2  "));
+    assert_eq!(alice.json(&["relays"]).len(), 1);
+    assert!(!alice.run(&["relays"]).ok().stdout.contains(&code));
+}
+
+#[test]
+#[ignore = "slow: needs the released commits"]
+fn clients_of_the_released_commits_use_both_stores() {
+    let Some(programs) = std::env::var_os("TORTALK_RELEASED_CLIENTS") else {
+        return crate::released_build::report_not_run();
+    };
+    let Some(postgres) = Postgres::start(2, "") else { return };
+    for (number, program) in std::env::split_paths(&programs).enumerate() {
+        postgres.create_database(&format!("relay{number}"));
+        for store in ["sqlite".to_owned(), postgres.url(&format!("relay{number}"))] {
+            let home = Home::new();
+            let relay = RelayProcess::start(&home, &["--store", &store]);
+            let [alice, bob] = ["alice", "bob"].map(|name| home.folder(name).run_by(&program));
+            for side in [&alice, &bob] {
+                side.run(&["init"]).ok();
+                side.settings(&format!("[[relays]]\nurl = \"{}\"\n", relay.url));
+            }
+            // Nodes in these tests discover nobody, so everything passes through the relay.
+            let (_of_alice, mut of_bob) = (alice.start(), bob.start());
+            for side in [&alice, &bob] {
+                wait_until("the invite names the relay", || side.address().len() > 150);
+            }
+            alice.add(&bob, "bob");
+            bob.add(&alice, "alice");
+            for side in [&alice, &bob] {
+                wait_until("the card", || side.json(&["contacts", "list"])[0]["has_card"] == true);
+            }
+            bob.send("alice", "live");
+            of_bob.stop();
+            alice.run(&["send", "bob", "while you were away"]).ok();
+            let state = || alice.json(&["history"]).pop().unwrap()["state"].clone();
+            wait_until("the storage receipt", || state().to_string().contains("relay"));
+            let _of_bob = bob.start();
+            wait_until("the delivery", || state() == "delivered");
+            assert_eq!(bob.texts(), ["live", "while you were away"], "{program:?}, {store}");
+        }
+    }
+}

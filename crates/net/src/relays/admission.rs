@@ -1,0 +1,115 @@
+//! Admission to the user's relays: invite codes, refusals and the operators' details.
+
+use std::collections::BTreeMap;
+use std::path::PathBuf;
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+
+use tonic::Status;
+use tortalk_api::protocol::{RelayOperator, Unreached};
+use tortalk_keys::relay::Authority;
+use tortalk_model::MailboxKey;
+use tortalk_rpc::admission::{Operator, RefusalReason};
+use tortalk_settings::{ExtraSettings, InviteCode};
+
+use super::own::authority;
+
+/// Maximum relays in each table. A node talks to far fewer.
+const RELAYS_MAX: usize = 256;
+
+/// The latest statements of relays about admission.
+#[derive(Debug, Default)]
+pub(crate) struct Admissions(Mutex<Tables>);
+
+#[derive(Debug, Default)]
+struct Tables {
+    /// The mailbox whose registration each relay refused last.
+    refusals: BTreeMap<Authority, (MailboxKey, Unreached)>,
+    operators: BTreeMap<Authority, Operator>,
+    /// The code for the next stream of each mailbox for which a relay has asked for one.
+    codes: BTreeMap<(Authority, MailboxKey), InviteCode>,
+}
+
+/// One relay's part of [`Admissions`].
+#[derive(Clone)]
+pub(super) struct Admission {
+    pub(super) all: Arc<Admissions>,
+    /// The relay's address in the settings.
+    pub(super) relay: Authority,
+    pub(super) settings_file: PathBuf,
+}
+
+impl Admissions {
+    pub(super) fn refusal(&self, relay: &Authority) -> Option<Unreached> {
+        self.lock().refusals.get(relay).map(|(_, reason)| *reason)
+    }
+
+    pub(super) fn operator(&self, url: String, relay: &Authority) -> Option<RelayOperator> {
+        let known = self.lock().operators.get(relay)?.clone();
+        let mut operator = RelayOperator::default();
+        (operator.url, operator.contact, operator.terms) = (url, known.contact, known.terms);
+        Some(operator)
+    }
+
+    pub(super) fn record_operator(&self, relay: &Authority, operator: Operator) {
+        let operators = &mut self.lock().operators;
+        operators.remove(relay);
+        if operator != Operator::default() && operators.len() < RELAYS_MAX {
+            operators.insert(relay.clone(), operator);
+        }
+    }
+
+    fn lock(&self) -> MutexGuard<'_, Tables> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+impl Admission {
+    /// Prepares the invite code for the mailbox's next stream. Returns false if there is none.
+    pub(super) async fn want_code(&self, mailbox: MailboxKey) -> bool {
+        let Some(code) = self.invite_code().await else { return false };
+        self.all.lock().codes.insert((self.relay.clone(), mailbox), code);
+        true
+    }
+
+    /// Returns the code that [`Self::want_code`] has prepared.
+    pub(super) fn take_code(&self, mailbox: MailboxKey) -> Option<InviteCode> {
+        self.all.lock().codes.remove(&(self.relay.clone(), mailbox))
+    }
+
+    /// Reads the relay's invite code from the settings, which the user may just have edited.
+    async fn invite_code(&self) -> Option<InviteCode> {
+        let file = self.settings_file.clone();
+        let settings = tokio::task::spawn_blocking(move || ExtraSettings::load(&file)).await;
+        let mut codes = settings.ok()?.ok()?.invite_codes.into_iter();
+        codes
+            .find(|(url, _)| authority(&url.at).as_ref() == Some(&self.relay))
+            .map(|(_, code)| code)
+    }
+
+    pub(super) fn record_refusal(&self, mailbox: MailboxKey, status: &Status) {
+        let refusals = &mut self.all.lock().refusals;
+        refusals.remove(&self.relay);
+        if let Some(reason) = reason_of(status).filter(|_| refusals.len() < RELAYS_MAX) {
+            refusals.insert(self.relay.clone(), (mailbox, reason));
+        }
+    }
+
+    pub(super) fn record_registration(&self, mailbox: MailboxKey) {
+        let refusals = &mut self.all.lock().refusals;
+        if refusals.get(&self.relay).is_some_and(|(refused, _)| *refused == mailbox) {
+            refusals.remove(&self.relay);
+        }
+    }
+}
+
+/// Returns the reason to show for a refused call, if the relay gave one.
+pub(super) fn reason_of(status: &Status) -> Option<Unreached> {
+    Some(match RefusalReason::of(status)? {
+        RefusalReason::AddressLimit => Unreached::AddressLimit,
+        RefusalReason::Overloaded => Unreached::Overloaded,
+        RefusalReason::InviteRequired => Unreached::InviteRequired,
+        RefusalReason::InviteInvalid => Unreached::InviteInvalid,
+        RefusalReason::Closed => Unreached::RegistrationClosed,
+        _ => return None,
+    })
+}
