@@ -191,7 +191,7 @@ impl BackendLoop {
                 Ok(Some(task)) => task,
                 Ok(None) => break,
                 Err(_) => {
-                    self.reopen_if_deleted_while_locked().await;
+                    self.report_if_deleted_while_locked();
                     continue;
                 }
             };

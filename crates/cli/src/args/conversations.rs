@@ -85,7 +85,7 @@ pub(crate) enum ConversationCommand {
     /// Permanently erase this profile: its keys, contacts, messages, files and settings
     ///
     /// The keys are erased first. No passphrase is needed, and torTalk is stopped if it is running.
-    /// Backups, exports and the messages on your contacts' devices are not affected, and your
+    /// Backups, saved recovery sheets, exports and your contacts' copies are not affected, and your
     /// contacts are not notified.
     #[command(after_help = examples!(
         "tortalk delete-everything",

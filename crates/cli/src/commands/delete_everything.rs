@@ -53,7 +53,7 @@ pub(crate) async fn delete_everything(
     list(out, "Left these files, which are not known to be torTalk's:", &deleted.foreign)?;
     let linked = "These files have other hard links, under which their content remains:";
     list(out, linked, &deleted.hard_linked)?;
-    out.line("Backups, exports and the messages on your contacts' devices are not affected.")
+    out.line("Backups, saved recovery sheets, exports and your contacts' copies are not affected.")
 }
 
 fn list(out: Output, heading: &str, paths: &[PathBuf]) -> Result<(), Failure> {

@@ -21,11 +21,12 @@ impl BackendLoop {
     }
 
     /// Leaves the passphrase prompt of a profile that is gone. The folder may only have been moved,
-    /// so the app does not say that it was erased.
-    pub(super) async fn reopen_if_deleted_while_locked(&mut self) {
+    /// so the app does not say that it was erased. The next screen has no text field, because a
+    /// passphrase that is typed into the welcome screen would become the user's public name.
+    pub(super) fn report_if_deleted_while_locked(&self) {
         let is_locked = self.open.is_none() && self.is_locked.load(Ordering::Relaxed);
         if is_locked && !profile::is_being_deleted(&self.dir) && self.is_deleted_elsewhere() {
-            self.open().await;
+            self.send_stage(ProfileStage::Broken(NoticeText::Message("settings-erase-gone")));
         }
     }
 

@@ -288,6 +288,9 @@ impl State {
                 Vec::new()
             }
             Action::Cancel(id) => {
+                let line = NoticeText::Message("talk-stop-late");
+                self.notice =
+                    Some(Notice { scope: NoticeScope::App, line, tone: NoticeKind::Success });
                 vec![Effect::Request(Request::Cancel { id: id.clone() }, RequestTag::Evidence(id))]
             }
             Action::LoadPage(who, toward) => self.request_page(&who, toward),

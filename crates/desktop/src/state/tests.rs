@@ -701,6 +701,14 @@ fn the_unread_count_comes_from_the_node() {
 }
 
 #[test]
+fn cancelling_says_that_the_message_may_still_arrive() {
+    let mut state = open();
+    state.handle_action(Action::Cancel("00".repeat(16)));
+    let line = state.notice.map(|notice| notice.line);
+    assert_eq!(line, Some(NoticeText::Message("talk-stop-late")));
+}
+
+#[test]
 fn renaming_ends_the_notice_about_a_taken_name() {
     let mut state = open();
     state.contact_notices.insert(bob(), ContactNotice::NameTaken("Carol".into()));

@@ -121,6 +121,8 @@ fn a_locked_app_notices_that_its_profile_was_deleted() {
     alice.wait_for("Enter your passphrase");
     let runtime = tokio::runtime::Runtime::new().expect("a runtime");
     runtime.block_on(profiles::delete_everything(&dir)).expect("deleted");
+    alice.wait_for("deleted or moved");
+    alice.click("Try again");
     alice.wait_for("Your name");
     alice.close();
 }

@@ -202,6 +202,10 @@ fn a_relay_behind_tor_says_why_it_is_not_used() {
 fn a_passphrase_is_typed_twice_and_then_set() {
     let mut window = settings(populated_state());
     click(&mut window, "Set…");
+    type_into(&mut window, "New passphrase", "abandoned");
+    click(&mut window, "Cancel");
+    assert!(!shows_text(&window, "New passphrase"));
+    click(&mut window, "Set…");
     type_into(&mut window, "New passphrase", "otters borrow a piano");
     type_into(&mut window, "Confirm passphrase", "otters borrow a pan");
     assert!(shows_text(&window, "The passphrases do not match"));

@@ -123,7 +123,9 @@ pub(super) fn show(
             out.push(Action::CloseDialog);
         }
     });
-    if close {
+    // A click beside the dialog is often a slip, and must not discard what was typed.
+    let has_text = !memory.invite.is_empty() || !memory.greeting.is_empty();
+    if close && !(has_text && ui.input(|input| input.pointer.any_click())) {
         out.push(Action::CloseDialog);
     }
 }

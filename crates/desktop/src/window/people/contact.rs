@@ -12,7 +12,7 @@ use crate::design::{
         enter_pressed, label, line, select_all,
     },
 };
-use crate::state::{Action, ConversationAction, NoticeScope, PersonId};
+use crate::state::{Action, ConversationAction, NoticeScope, PersonId, PlatformCommand};
 use crate::tr;
 use crate::window::ViewContext;
 
@@ -72,6 +72,11 @@ pub(super) fn verify(
                     }
                 }
                 None => {}
+            }
+            ui.add_space(8.0);
+            let copy = (ButtonKind::Secondary, Some(Icon::Copy), &*scene.words.tr("edit-copy"));
+            if let (Some(_), Some((_, number))) = (buttons(ui, &[copy]), number) {
+                out.push(Action::Platform(PlatformCommand::Copy(number.clone())));
             }
             ui.add_space(12.0);
             let why = if done {

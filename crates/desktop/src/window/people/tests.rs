@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use eframe::egui::{DroppedFile, Event, Key, Modifiers, Rect, Role};
+use eframe::egui::{DroppedFile, Event, Key, Modifiers, PointerButton, Rect, Role};
 use egui_kittest::Harness;
 use egui_kittest::kittest::{NodeT as _, Queryable as _};
 
@@ -93,6 +93,24 @@ fn a_success_is_not_presented_as_a_warning() {
     state.handle_event(BackendEvent::Succeeded(NoticeScope::Dialog, "Saved to here".into()));
     let window = window(state, "en", [1280.0, 860.0]);
     assert_eq!(window.get_by_label("Saved to here").accesskit_node().role(), Role::Status);
+}
+
+#[test]
+fn a_click_beside_the_add_dialog_closes_it_only_while_it_is_empty() {
+    for (invite, closes) in [(None, true), (Some(INVITE), false)] {
+        let mut state = with(Dialog::Add);
+        if let Some(invite) = invite {
+            state.handle_event(BackendEvent::Invite(invite.into()));
+        }
+        let mut window = window(state, "en", USUAL);
+        window.run();
+        for pressed in [true, false] {
+            let (pos, button) = ([4.0, 4.0].into(), PointerButton::Primary);
+            window.event(Event::PointerButton { pos, button, pressed, modifiers: Modifiers::NONE });
+            window.step();
+        }
+        assert_eq!(window.state().actions.contains(&Action::CloseDialog), closes);
+    }
 }
 
 #[test]
@@ -469,6 +487,9 @@ fn mismatched_numbers_clear_verification_and_show_advice() {
     let mut window = window(state, "en", SMALL);
     window.run();
     assert!(shows_text(&window, number));
+    click(&mut window, "Copy");
+    let copied = Action::Platform(PlatformCommand::Copy(number.into()));
+    assert_eq!(window.state_mut().actions.pop(), Some(copied));
     click(&mut window, "They do not match");
     assert_eq!(window.state().actions, [Action::Verify(bob(), false)]);
     assert!(shows_text(&window, "Check the numbers again"));

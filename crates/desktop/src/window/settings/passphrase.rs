@@ -29,6 +29,7 @@ pub(super) struct PassphraseForm {
     has_focused: bool,
     /// True once the form was submitted.
     submitted: bool,
+    cancelled: bool,
 }
 
 pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
@@ -76,7 +77,7 @@ pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
         form.submitted = true;
         desk.change(SettingId::Passphrase, Action::ChangePassphrase { old, new });
     }
-    desk.memory.passphrase = Some(form);
+    desk.memory.passphrase = (!form.cancelled).then_some(form);
 }
 
 /// Renders the row that locks the app, if locking is possible.
@@ -166,7 +167,7 @@ fn buttons(
         (false, true) => (ButtonKind::Primary, "settings-passphrase-change-now"),
         (false, false) => (ButtonKind::Primary, "settings-passphrase-set-now"),
     };
-    let mut clicked = false;
+    let (mut clicked, was_removing) = (false, form.removes);
     ui.horizontal_wrapped(|ui| {
         ui.spacing_mut().item_spacing = vec2(8.0, 8.0);
         ui.add_enabled_ui(ready, |ui| {
@@ -185,6 +186,11 @@ fn buttons(
             if widgets::button(ui, ButtonKind::Secondary, None, &tr(id), None).clicked() {
                 (form.removes, form.has_focused) = (!form.removes, false);
             }
+        }
+        // While removing, the button above is this one's counterpart.
+        if !was_removing {
+            form.cancelled =
+                widgets::button(ui, ButtonKind::Secondary, None, &tr("cancel"), None).clicked();
         }
     });
     clicked
