@@ -2,6 +2,8 @@
 
 use std::ffi::OsString;
 use std::io::ErrorKind;
+use std::net::AddrParseError;
+use std::num::ParseIntError;
 use std::path::{Path, PathBuf};
 
 use clap::builder::Resettable;
@@ -41,10 +43,15 @@ pub(crate) fn load(command: &Command, arguments: &[OsString]) -> Result<FileArgu
     let Some(path) = path else { return Ok(FileArguments::default()) };
     let text = match std::fs::read_to_string(&path) {
         Err(error)
+            // A dangling link is an error, because the defaults let anyone register.
             if path_of("config").is_none()
+                && !path.is_symlink()
                 && matches!(error.kind(), ErrorKind::NotFound | ErrorKind::NotADirectory) =>
         {
             return Ok(FileArguments::default());
+        }
+        Err(error) if error.kind() == ErrorKind::InvalidData => {
+            return Err(format!("{}: save this file as UTF-8", path.display()));
         }
         text => text.map_err(|error| format!("{}: {error}", path.display()))?,
     };
@@ -67,7 +74,8 @@ fn translate(
     // The error's own text would quote the line, which may contain a password.
     let table: toml::Table = text.parse().map_err(|error: toml::de::Error| {
         let before = error.span().and_then(|span| text.get(..span.start)).unwrap_or_default();
-        format!("line {}: {}", before.split('\n').count(), error.message().replace('\n', ", "))
+        let (line, cause) = (before.split('\n').count(), error.message().replace('\n', ", "));
+        format!("line {line}: {cause}; addresses, paths and other text need quotes")
     })?;
     let mut file = FileArguments { path: Some(path.to_owned()), ..FileArguments::default() };
     for (key, value) in &table {
@@ -102,6 +110,9 @@ fn convert(option: &Arg, value: &Value, folder: &Path) -> Result<Vec<OsString>, 
             let each = values.iter().map(|value| convert(option, value, folder));
             return Ok(each.collect::<Result<Vec<_>, _>>()?.concat());
         }
+        (_, Value::String(text)) if is_path && text.starts_with("~/") => {
+            return Err("`~` is not expanded: write the full path".to_owned());
+        }
         (_, Value::String(text)) if is_path => folder.join(text).into_os_string(),
         (_, Value::String(text)) => text.into(),
         (_, Value::Integer(number)) if !is_path => number.to_string().into(),
@@ -114,6 +125,12 @@ fn convert(option: &Arg, value: &Value, folder: &Path) -> Result<Vec<OsString>, 
     match alone.try_get_matches_from([OsString::from("run"), argument.clone()]) {
         Ok(_) => Ok(vec![argument]),
         Err(error) => Err(match (std::error::Error::source(&error), error.kind()) {
+            (Some(cause), _) if cause.is::<AddrParseError>() => {
+                "expected an IP address and a port, such as \"0.0.0.0:8443\"".to_owned()
+            }
+            (Some(cause), _) if cause.is::<ParseIntError>() => {
+                "expected a whole number without a unit".to_owned()
+            }
             (Some(cause), _) => cause.to_string(),
             (None, ParseErrorKind::InvalidValue) => match error.get(ContextKind::ValidValue) {
                 Some(values) if !values.to_string().is_empty() => {

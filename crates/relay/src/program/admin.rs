@@ -12,12 +12,14 @@ use super::{Failure, StoreOptions, host, print_line};
 use crate::blobs::BlobStorage;
 use crate::env::OsEntropy;
 use crate::key_file::{self, KEY_FILE, KeyFileError};
+use crate::store::Totals;
 use crate::store::admin::{Admin, Summary, verify as verify_store};
 use crate::store::sqlite::{STORE_FILE, SqliteBackend};
-use crate::store::{Backend, Reader as _, StoreError, Totals};
 
 /// The name of the configuration file in a data directory.
 pub const CONFIG_FILE: &str = "relay.toml";
+/// Its name in a backup, where its `store` would point the commands away from the backup.
+const SAVED_CONFIG_FILE: &str = "relay.toml.saved";
 /// The files that make a relay's identity. The first is required.
 const IDENTITY_FILES: [&str; 4] = [
     KEY_FILE,
@@ -25,6 +27,8 @@ const IDENTITY_FILES: [&str; 4] = [
     "tor/onion/hs_ed25519_public_key",
     "tor/onion/hostname",
 ];
+/// Marks a backup, and holds its public key, because the key file has no checksum.
+const BACKUP_FILE: &str = "backup.pub";
 /// Pieces that a migration copies at a time.
 const COPIED_PIECES: usize = 32;
 
@@ -34,15 +38,8 @@ const COPIED_PIECES: usize = 32;
 ///
 /// A one-line description of the failure, here and in the other commands.
 pub fn status(folder: &Path, options: &StoreOptions) -> Result<(), Failure> {
-    fn read(backend: &impl Backend) -> Result<(Totals, u64), StoreError> {
-        let mut reader = backend.reader()?;
-        Ok((reader.totals()?, reader.waiting()?))
-    }
-    let (Totals { mailboxes, bytes, .. }, waiting) = match open_existing(folder, options)? {
-        Some(Store::Sqlite(backend)) => read(&backend)?,
-        Some(Store::Postgres(backend)) => read(&backend)?,
-        None => Default::default(),
-    };
+    let totals = open_existing(folder, options)?.map(|store| store.totals()).transpose()?;
+    let (Totals { mailboxes, bytes, .. }, waiting) = totals.unwrap_or_default();
     Ok(print_line(&format!("mailboxes {mailboxes}\nwaiting {waiting}\nbytes {bytes}"))?)
 }
 
@@ -52,7 +49,12 @@ pub fn status(folder: &Path, options: &StoreOptions) -> Result<(), Failure> {
 ///
 /// Also if anything is damaged.
 pub fn verify(folder: &Path, options: &StoreOptions) -> Result<(), Failure> {
-    let summary = verify_store(open_required(folder, options)?.admin())?;
+    // The environment may name the live store, which is not what a backup's owner asks about.
+    let summary = if folder.join(BACKUP_FILE).exists() && !folder.join(CONFIG_FILE).exists() {
+        verify_store(&open_backup(folder)?.1)?
+    } else {
+        verify_store(open_required(folder, options)?.admin())?
+    };
     print_summary(&summary)?;
     if !summary.is_intact() {
         let advice = "stop the relay and run `tortalk-relay restored`, which drops them";
@@ -77,13 +79,17 @@ pub fn backup(folder: &Path, options: &StoreOptions, to: &Path) -> Result<(), Fa
     let partial = PathBuf::from(partial);
     let write = || {
         copy_identity(folder, &partial)?;
+        let key = key_file::read(folder)?.public();
+        write_private(format!("{key}\n").as_bytes(), &partial.join(BACKUP_FILE))?;
         let summary = SqliteBackend::unopened(&partial).import(store.admin())?;
-        // Under another name, because its `store` would point `verify` away from the backup.
-        copy_private(&folder.join(CONFIG_FILE), &partial.join(format!("{CONFIG_FILE}.saved")))?;
+        copy_private(&folder.join(CONFIG_FILE), &partial.join(SAVED_CONFIG_FILE))?;
         fs::rename(&partial, to).and_then(|()| sync_parent(to)).map_err(|error| at(to, &error))?;
         Ok::<_, Failure>(summary)
     };
     let summary = write().inspect_err(|_| drop(fs::remove_dir_all(&partial)))?;
+    if summary.mailboxes == 0 {
+        tracing::warn!("the backup has no mailboxes: check `store` if the relay has users");
+    }
     print_copy(&summary)
 }
 
@@ -94,11 +100,7 @@ pub fn backup(folder: &Path, options: &StoreOptions, to: &Path) -> Result<(), Fa
 ///
 /// If the backup is damaged or another relay's, or if the relay runs. Nothing is changed then.
 pub fn restore(folder: &Path, options: &StoreOptions, from: &Path) -> Result<(), Failure> {
-    let key = key_file::read(from).map_err(|error| match error {
-        KeyFileError::Missing { .. } => format!("{}: not a backup", from.display()),
-        error => error.to_string(),
-    })?;
-    let (key, source) = (key.public(), existing_sqlite(from).ok_or_else(|| no_database(from))?);
+    let (key, source) = open_backup(from)?;
     let found =
         verify_store(&source).map_err(|error| format!("the backup is unusable: {error}"))?;
     if !found.is_intact() {
@@ -107,12 +109,34 @@ pub fn restore(folder: &Path, options: &StoreOptions, from: &Path) -> Result<(),
     match key_file::read(folder) {
         Ok(own) if own.public() == key => {}
         Ok(_) => return Err("the backup is of another relay: restore it to a new directory".into()),
-        Err(KeyFileError::Missing { .. }) => copy_identity(from, folder)?,
+        Err(KeyFileError::Missing { .. }) => {
+            // A trial restore must not overwrite the live store that the environment names.
+            if options.store != SQLITE
+                && options.open(&options.store, folder, key)?.totals()?.0.mailboxes > 0
+            {
+                let advice = "to replace them, restore to a directory that has the relay's key; \
+                              for a trial, add `--store sqlite`";
+                return Err(format!("the database already has mailboxes: {advice}").into());
+            }
+            copy_identity(from, folder)?;
+        }
         Err(error) => return Err(error.into()),
     }
     let _lock = DirLock::acquire(folder)?;
-    print_copy(&open_target(folder, options, &options.store, key)?.admin().import(&source)?)?;
+    let target = open_target(folder, options, &options.store, key)?;
+    // The old store may be missing or damaged, which is a reason to restore it.
+    let has_data = options.store != SQLITE || existing_sqlite(folder).is_some();
+    let invites = has_data.then(|| target.admin().invites().ok()).flatten().unwrap_or_default();
+    print_copy(&target.admin().import(&source)?)?;
+    for invite in invites.iter().filter(|invite| invite.is_revoked) {
+        target.admin().revoke_invite(&invite.hash)?;
+    }
     host::return_to_owner(folder)?;
+    let saved = from.join(SAVED_CONFIG_FILE);
+    if saved.exists() && !folder.join(CONFIG_FILE).exists() {
+        let saved = saved.display();
+        tracing::warn!("there is no {CONFIG_FILE}, so the defaults apply: the old one is {saved}");
+    }
     Ok(print_line("new epoch")?)
 }
 
@@ -136,7 +160,7 @@ pub fn restored(folder: &Path, options: &StoreOptions) -> Result<(), Failure> {
             let advice = "`tortalk-relay backup` and `restore` drop them";
             return Err(format!("{}: {advice}", describe_damage(&found)).into());
         }
-        Store::Postgres(backend) => backend.renew_epoch()?,
+        Store::Postgres(backend) => backend.check_unused().and_then(|()| backend.renew_epoch())?,
     }
     host::return_to_owner(folder)?;
     Ok(print_line("new epoch")?)
@@ -165,18 +189,21 @@ pub struct Migration {
 pub fn migrate(folder: &Path, options: &StoreOptions, to: &Migration) -> Result<(), Failure> {
     let key = key_file::read(folder)?.public();
     let _lock = DirLock::acquire(folder)?;
-    if to.to.as_ref() == Some(&options.store) || to.to_blobs.as_ref() == Some(&options.blobs) {
+    let new_store = to.to.as_ref().filter(|store| **store != options.store);
+    let new_blobs = to.to_blobs.as_ref().filter(|blobs| **blobs != options.blobs);
+    if new_store.is_none() && new_blobs.is_none() {
         return Err(
             "the old and the new store are the same: --store and --blobs name the old".into()
         );
     }
-    let blobs =
-        to.to_blobs.as_ref().map(|blobs| options.blob_storage(blobs, folder)).transpose()?;
+    let blobs = new_blobs.map(|blobs| options.blob_storage(blobs, folder)).transpose()?;
+    // A missing bucket must be found before any mailbox is overwritten.
+    blobs.iter().try_for_each(|blobs| blobs.load().map(drop))?;
     let source = open_required(folder, options)?;
     if let Store::Postgres(source) = &source {
         source.check_unused()?;
     }
-    if let Some(name) = &to.to {
+    if let Some(name) = new_store {
         let target = open_target(folder, options, name, key)?;
         let has_data = name != SQLITE || existing_sqlite(folder).is_some();
         if !to.replace && has_data && verify_store(target.admin())?.mailboxes > 0 {
@@ -190,6 +217,24 @@ pub fn migrate(folder: &Path, options: &StoreOptions, to: &Migration) -> Result<
     }
     host::return_to_owner(folder)?;
     Ok(print_line("copied: now set `store` and `blobs` to the new stores, and start the relay")?)
+}
+
+/// Opens a backup, or a stopped relay's directory, and returns its key and store.
+fn open_backup(folder: &Path) -> Result<(RelayKey, SqliteBackend), Failure> {
+    let key = match key_file::read(folder) {
+        Err(KeyFileError::Missing { .. }) => {
+            return Err(format!("{}: not a backup: it has no {KEY_FILE}", folder.display()).into());
+        }
+        key => key?.public(),
+    };
+    let path = folder.join(BACKUP_FILE);
+    match fs::read(&path) {
+        Ok(text) if text.trim_ascii() == key.to_string().as_bytes() => {}
+        Ok(_) => return Err(format!("the backup is unusable: {KEY_FILE} is damaged").into()),
+        Err(error) if error.kind() == io::ErrorKind::NotFound => {}
+        Err(error) => return Err(at(&path, &error).into()),
+    }
+    Ok((key, existing_sqlite(folder).ok_or_else(|| no_database(folder))?))
 }
 
 /// Opens the configured store, or returns `None` if the relay has never created its database.
@@ -252,17 +297,20 @@ fn copy_identity(from: &Path, to: &Path) -> Result<(), Failure> {
 
 /// Durably copies a small file, if it exists, so that only its owner can read it.
 fn copy_private(from: &Path, to: &Path) -> Result<(), Failure> {
-    let bytes = match fs::read(from) {
-        Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(()),
-        bytes => zeroize::Zeroizing::new(bytes.map_err(|error| at(from, &error))?),
-    };
+    match fs::read(from).map(zeroize::Zeroizing::new) {
+        Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(()),
+        bytes => write_private(&bytes.map_err(|error| at(from, &error))?, to),
+    }
+}
+
+fn write_private(bytes: &[u8], to: &Path) -> Result<(), Failure> {
     let mut options = OpenOptions::new();
     #[cfg(unix)]
     std::os::unix::fs::OpenOptionsExt::mode(&mut options, 0o600);
     let mut write = || {
         to.parent().into_iter().try_for_each(key_file::make_folder)?;
         let mut file = options.write(true).create(true).truncate(true).open(to)?;
-        io::Write::write_all(&mut file, &bytes)?;
+        io::Write::write_all(&mut file, bytes)?;
         file.sync_all().and_then(|()| sync_parent(to))
     };
     Ok(write().map_err(|error| at(to, &error))?)

@@ -56,6 +56,9 @@ impl<'o> Prepared<'o> {
         if run.authority.is_empty() && listen.is_some_and(|at| at.ip().is_unspecified()) {
             return Err("--authority is required: clients cannot connect to 0.0.0.0".into());
         }
+        if listen.is_some_and(|at| at.port() != 0) && listen == run.metrics {
+            return Err("--listen and --metrics need different ports".into());
+        }
         let access = options.access(run)?;
         let paths = run.tls_cert.clone().zip(run.tls_key.clone());
         let paths = paths.map(|(certificate, key)| CertificatePaths { certificate, key });

@@ -15,6 +15,7 @@ use crate::env::OsEntropy;
 use crate::store::admin::Admin;
 use crate::store::postgres::{PostgresBackend, PostgresConfig};
 use crate::store::sqlite::SqliteBackend;
+use crate::store::{Backend, Reader as _, StoreError, Totals};
 
 /// The value of `--store` for the database in the data directory.
 pub(super) const SQLITE: &str = "sqlite";
@@ -68,6 +69,18 @@ pub(super) enum Store {
 }
 
 impl Store {
+    /// Returns the totals and the number of waiting envelopes.
+    pub(super) fn totals(&self) -> Result<(Totals, u64), StoreError> {
+        fn read(backend: &impl Backend) -> Result<(Totals, u64), StoreError> {
+            let mut reader = backend.reader()?;
+            Ok((reader.totals()?, reader.waiting()?))
+        }
+        match self {
+            Self::Sqlite(backend) => read(backend),
+            Self::Postgres(backend) => read(backend),
+        }
+    }
+
     pub(super) fn admin(&self) -> &dyn Admin {
         match self {
             Self::Sqlite(backend) => backend,

@@ -114,6 +114,26 @@ async fn damage_is_found_and_never_restored() {
     assert!(succeeds(data, &["restore", text(&backup)]).starts_with(&summary));
 }
 
+#[test]
+fn a_backup_is_checked_by_itself_and_does_not_revive_a_revoked_code() {
+    let ((data, _), other) = (filled(&Owner::new(1)), tempfile::tempdir().expect("a folder"));
+    let (data, backup) = (data.path(), other.path().join("backup"));
+    succeeds(data, &["invite", "create"]);
+    succeeds(data, &["backup", text(&backup)]);
+    let listed = succeeds(data, &["invite", "list"]);
+    let id = listed.lines().last().and_then(|line| line.split_whitespace().next()).expect("a code");
+    succeeds(data, &["invite", "revoke", id]);
+    succeeds(data, &["restore", text(&backup)]);
+    assert!(succeeds(data, &["invite", "list"]).contains("revoked"));
+
+    succeeds(&backup, &["verify", "--store", "postgres://relay@%2Fnowhere/relay"]);
+    let mut key = fs::read(backup.join("relay.key")).expect("our own file");
+    key[9] ^= 1;
+    fs::write(backup.join("relay.key"), key).expect("our own file");
+    fails(&backup, &["verify"], "relay.key is damaged");
+    fails(&other.path().join("new"), &["restore", text(&backup)], "relay.key is damaged");
+}
+
 // req: RLY-69
 #[tokio::test(flavor = "multi_thread")]
 async fn a_store_that_was_put_back_silently_gets_a_new_epoch() {

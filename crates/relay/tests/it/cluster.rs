@@ -129,11 +129,15 @@ async fn a_relay_moves_to_postgres_and_back() {
     let backup = cluster.folder.path().join("backup");
     let status = succeeds(&data, &["backup", backup.to_str().expect("UTF-8")]);
     assert_eq!(succeeds(&backup, &["verify"]), format!("{status}ok\n"));
-    let back = ["migrate-store", "--to", "sqlite", "--replace"];
+    let back = ["migrate-store", "--to", "sqlite", "--to-blobs", "disk", "--replace"];
     fails(&cluster.configure(1, ""), &back, "stop all its relays");
+    fails(&cluster.configure(1, ""), &["restored"], "stop all its relays");
     relay.kill();
     cluster.postgres.wait_until(0, "SELECT count(*) = 0 FROM pg_locks WHERE locktype = 'advisory'");
     assert!(succeeds(&data, &back).starts_with(&status));
+    let (trial, backup) = (cluster.folder.path().join("trial"), backup.to_str().expect("UTF-8"));
+    let restore = [&["restore", backup, "--store", &url], &there[3..]].concat();
+    fails(&trial, &restore, "already has mailboxes");
 
     fs::remove_file(data.join("relay.toml")).expect("our own file");
     let relay = Process::start(&data, &[]);

@@ -55,7 +55,9 @@ fn flags_override_the_environment_which_overrides_the_file() {
     for (config, error) in [
         ("totl_mib = 3", "unknown key `totl_mib`: did you mean `total_mib`?"),
         ("[limits]\ncalls = 3", "[limits]: this file has no sections"),
-        ("grace = 'soon'", "grace: invalid digit"),
+        ("grace = '10s'", "grace: expected a whole number without a unit"),
+        ("listen = 8443", "listen: expected an IP address and a port"),
+        ("tls_key = '~/key.pem'", "tls_key: `~` is not expanded"),
         ("onion = 'yes'", "onion: expected true or false"),
         ("registration = 'secret'", "registration: expected one of open, invite, closed"),
         ("shared_source = ['10.0.0.0/8']", "shared_source: expected an IP address; for a network"),
@@ -69,6 +71,11 @@ fn flags_override_the_environment_which_overrides_the_file() {
         );
     }
     fails(folder.path(), &["run", "--check-config", "--proxy-protocol"], "--trusted-proxy");
+    let same = ["run", "--check-config", "--metrics", "127.0.0.1:8443"];
+    fails(folder.path(), &same, "different ports");
+    std::os::unix::fs::symlink("gone", folder.path().join("relay.toml")).expect("our own folder");
+    let output = program().args(["run", "--check-config", "--data"]).arg(folder.path()).output();
+    assert_eq!(output.expect("it starts").status.code(), Some(2), "a dangling link");
 }
 
 /// Writes a certificate that is valid between these days from now, and returns its expiry.
