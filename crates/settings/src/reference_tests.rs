@@ -36,6 +36,7 @@ fn documented_defaults_are_the_real_ones() {
             let (key, default) = (row[0], row[2]);
             match default {
                 "required" => assert!(Settings::parse("[[relays]]\n").is_err(), "{key}"),
+                "unset" if key == "invite" => assert_eq!(defaults.1.invite_codes, []),
                 "unset" => {
                     let field = key.rsplit_once('.').map_or(key, |(_, field)| field);
                     assert!(format!("{defaults:?}").contains(&format!(" {field}: None")), "{key}");

@@ -98,7 +98,8 @@ mod tests {
             fs::remove_file(deep.join("s")).expect("it is in the folder");
             let link = there.path().parent().expect("a folder").to_owned();
             drop((here, there));
-            assert!(!link.exists(), "nothing stays behind");
+            // Another test's thread may already have reused the descriptor's number.
+            assert_ne!(link.canonicalize().ok(), deep.canonicalize().ok(), "nothing stays behind");
         }
     }
 }
