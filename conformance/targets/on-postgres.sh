@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Runs a command, such as the suite, with a PostgreSQL server for tortalk-relay.sh and shim.sh: each
-# relay that they start then keeps its mailboxes in a schema of its own there.
+# relay that they start then keeps its mailboxes in a database of its own there.
 set -euo pipefail
 programs=$(dirname "$(find /usr/lib/postgresql -name initdb | sort -V | tail -1)")
 folder=$(mktemp -d)
@@ -15,4 +15,4 @@ trap 'server pg_ctl -m immediate stop || true; rm -rf "$folder"' EXIT
 server initdb -U relay -A trust -N --no-locale -E UTF8
 # The server outlives every relay, so syncing would only cost time.
 server pg_ctl -l log -o "-c listen_addresses= -k $folder -c fsync=off -c max_connections=300" start
-RELAY_POSTGRES="postgres://relay@${folder//\//%2F}/postgres" "$@"
+RELAY_POSTGRES="postgres://relay@${folder//\//%2F}" "$@"

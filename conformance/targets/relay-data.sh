@@ -3,10 +3,14 @@
 [ -d "$data" ] || "$relay" init --data "$data" >/dev/null
 is_restored=$([ -z "$settings" ] || grep -o '"restored": *true' "$settings" || true)
 if [ -n "${RELAY_POSTGRES:-}" ]; then
-    schema=relay_$("$relay" key --data "$data" | cut -c5-36)
-    psql -qX "$RELAY_POSTGRES" -c "SET client_min_messages = error" \
-        -c "CREATE SCHEMA IF NOT EXISTS $schema"
-    export TORTALK_RELAY_STORE="$RELAY_POSTGRES?options=-csearch_path%3D$schema"
+    # Each start works on a copy of the database that the directory names, so that an earlier copy
+    # of the directory restores an earlier database. One that is in use cannot be copied.
+    old=$(cat "$data/database" 2>/dev/null || echo template0) new=relay_$$_$(date +%s)
+    if psql -qX "$RELAY_POSTGRES/postgres" -c "CREATE DATABASE $new TEMPLATE $old"; then
+        echo "$new" >"$data/database"
+    fi
+    TORTALK_RELAY_STORE=$RELAY_POSTGRES/$(cat "$data/database")
+    export TORTALK_RELAY_STORE
     export TORTALK_RELAY_STORE_SINGLE=true
 fi
 # A relay cannot always tell that a backup was restored (spec/relay.md, RLY-69).
