@@ -8,7 +8,8 @@ use tokio::time::{Instant, sleep};
 use tortalk_client::session::{Reach, Session};
 use tortalk_client::strings;
 use tortalk_node::control::protocol::{
-    Address, RelayLine, RelayState, Request, Response, Safety, TorState, Visible, Way, WayLine,
+    Address, RelayLine, RelayState, Request, Response, Safety, TorState, Unreached, Visible, Way,
+    WayLine,
 };
 
 use crate::args;
@@ -179,6 +180,11 @@ fn is_expected(relay: &RelayLine, waited: Duration, retry: Duration, timeout: Du
     match relay.state {
         RelayState::Connecting | RelayState::Up => waited < timeout,
         RelayState::Unreachable | RelayState::NoTor => waited < retry,
+        // The refusal may be older than the invite code that was just added.
+        RelayState::Full => {
+            matches!(relay.reason, Some(Unreached::InviteRequired | Unreached::InviteInvalid))
+                && waited < retry
+        }
         _ => false,
     }
 }

@@ -57,7 +57,8 @@ fn a_user_is_told_why_a_relay_refuses_and_gets_in_with_a_code() {
     let (relay, alice) = (RelayProcess::start(&home, &options), home.profile("alice"));
     let invites = |action| Outcome::of(relay_command(&relay.data, &["invite", action])).ok().stdout;
     let _node = alice.start();
-    let added = alice.run(&["relays", "add", &relay.url]).ok();
+    let added = alice.run(&["relays", "add", &relay.url]);
+    assert!(added.stderr.contains("needs an invite code"), "{}", added.stderr);
     assert!(
         added.stdout.contains("operator: it@school.example\n  terms: Be kind"),
         "{}",
@@ -65,11 +66,14 @@ fn a_user_is_told_why_a_relay_refuses_and_gets_in_with_a_code() {
     );
     wait_for_relay(&alice, "full", Some("invite_required"));
     assert!(alice.run(&["relays"]).ok().stdout.contains("needs an invite code"));
-    alice.run(&["relays", "add", &format!("{}#mistyped", relay.url)]).ok();
+    let mistyped = alice.run(&["relays", "add", &format!("{}#mistyped", relay.url)]);
+    assert_eq!(mistyped.code, Some(0), "{}", mistyped.stderr);
     wait_for_relay(&alice, "full", Some("invite_invalid"));
 
     let code = invites("create").split_whitespace().last().unwrap().to_owned();
-    alice.run(&["relays", "add", &format!(" {}/#{code} ", relay.url)]).ok();
+    let admitted = alice.run(&["relays", "add", &format!(" {}/#{code} ", relay.url)]);
+    // A busy machine may need longer than the command waits.
+    assert_eq!(admitted.code, Some(0), "{}", admitted.stderr);
     wait_for_relay(&alice, "up", None);
     wait_until("both mailboxes are counted", || invites("list").contains("  2  "));
     assert_eq!(alice.json(&["relays"]).len(), 1);
@@ -105,7 +109,7 @@ fn clients_of_the_released_commits_use_both_stores() {
             }
             bob.send("alice", "live");
             of_bob.stop();
-            alice.run(&["send", "bob", "while you were away"]).ok();
+            alice.run(&["send", "bob", "--wait", "0", "while you were away"]).ok();
             let state = || alice.json(&["history"]).pop().unwrap()["state"].clone();
             wait_until("the storage receipt", || state().to_string().contains("relay"));
             let _of_bob = bob.start();

@@ -96,7 +96,7 @@ impl BlobStorage for S3Storage {
         self.record(&record.id)?.ok_or(ErrorKind::NotFound)?;
         for run in pieces.chunk_by(|a, b| a.index() + 1 == b.index()) {
             let range = run[0].index()..run[0].index() + run.len() as u32;
-            let bytes: Vec<&[u8]> = run.iter().map(|piece| &piece.data()[..]).collect();
+            let bytes: Vec<&[u8]> = run.iter().map(|piece| piece.data()).collect();
             self.bucket.put(&run_key(&record.id, &range), &bytes.concat())?;
         }
         self.bucket.put(&record_key(&record.id), &encode_record(record))
@@ -144,8 +144,8 @@ impl BlobStorage for S3Storage {
     fn find(&self, id: &BlobId) -> io::Result<Option<BlobRecord>> {
         let Some(mut record) = self.record(id)? else { return Ok(None) };
         let runs = self.list_runs(id)?;
-        let fits = |run: &Range<u32>| run.end <= record.count;
-        record.held = PieceSet::from_ranges(runs.iter().cloned().filter(fits));
+        let fits = |run: &&Range<u32>| run.end <= record.count;
+        record.held = PieceSet::from_ranges(runs.iter().filter(fits).cloned());
         Ok(Some(record))
     }
 

@@ -70,7 +70,7 @@ async fn streams_are_superseded_and_shares_are_enforced_across_processes() {
     let (owners, mut maker) = ([1, 2].map(Owner::new), current_envelopes(1));
     let mut older = a.pull(&owners[0]).await.expect("opened");
     let pushed = maker.envelope(owners[0].mailbox());
-    assert_eq!(b.deposit(&owners[0], &[pushed.clone()]).await, [DepositReply::Stored]);
+    assert_eq!(b.deposit(&owners[0], std::slice::from_ref(&pushed)).await, [DepositReply::Stored]);
     assert_eq!(older.envelopes(1).await[0].1, pushed.id());
     assert_eq!(a.deposit(&owners[0], &[pushed]).await, [DepositReply::Duplicate]);
     let newer = b.pull(&owners[0]).await.expect("opened");
