@@ -114,7 +114,9 @@ fn clients_of_the_released_commits_use_both_stores() {
             wait_until("the storage receipt", || state().to_string().contains("relay"));
             let _of_bob = bob.start();
             wait_until("the delivery", || state() == "delivered");
-            assert_eq!(bob.texts(), ["live", "while you were away"], "{program:?}, {store}");
+            // A contact request is listed with an empty text.
+            let texts: Vec<_> = bob.texts().into_iter().filter(|text| !text.is_empty()).collect();
+            assert_eq!(texts, ["live", "while you were away"], "{program:?}, {store}");
         }
     }
 }
