@@ -93,19 +93,25 @@ fn clients_of_the_released_commits_use_both_stores() {
             let home = Home::new();
             let relay = RelayProcess::start(&home, &["--store", &store]);
             let [alice, bob] = ["alice", "bob"].map(|name| home.folder(name).run_by(&program));
+            let mut without_relay = 0;
             for side in [&alice, &bob] {
                 side.run(&["init"]).ok();
+                without_relay = side.address().len();
                 side.settings(&format!("[[relays]]\nurl = \"{}\"\n", relay.url));
             }
             // Nodes in these tests discover nobody, so everything passes through the relay.
             let (_of_alice, mut of_bob) = (alice.start(), bob.start());
             for side in [&alice, &bob] {
-                wait_until("the invite names the relay", || side.address().len() > 150);
+                wait_until("the invite names the relay", || side.address().len() > without_relay);
             }
             alice.add(&bob, "bob");
             bob.add(&alice, "alice");
-            for side in [&alice, &bob] {
-                wait_until("the card", || side.json(&["contacts", "list"])[0]["has_card"] == true);
+            for (side, other) in [(&alice, "bob"), (&bob, "alice")] {
+                // A card that was not uploaded yet is fetched again when a message waits for it.
+                wait_until("the card", || {
+                    side.run(&["send", other, "--wait", "0", "hello"]);
+                    side.json(&["contacts", "list"])[0]["has_card"] == true
+                });
             }
             bob.send("alice", "live");
             of_bob.stop();
@@ -115,7 +121,8 @@ fn clients_of_the_released_commits_use_both_stores() {
             let _of_bob = bob.start();
             wait_until("the delivery", || state() == "delivered");
             // A contact request is listed with an empty text.
-            let texts: Vec<_> = bob.texts().into_iter().filter(|text| !text.is_empty()).collect();
+            let mut texts = bob.texts();
+            texts.retain(|text| !text.is_empty() && text != "hello");
             assert_eq!(texts, ["live", "while you were away"], "{program:?}, {store}");
         }
     }
