@@ -1,4 +1,4 @@
-//! Who may use the relay, and from which address a client counts as coming.
+//! Access rules: the registration mode, and the source address of a client.
 
 use std::net::{IpAddr, SocketAddr};
 

@@ -1,4 +1,4 @@
-//! Who is admitted, what a refused client is told, and the address for which it counts.
+//! Admission, refusal reasons and source addresses.
 
 use std::net::SocketAddr;
 
