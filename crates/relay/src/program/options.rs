@@ -93,7 +93,7 @@ struct LimitOptions {
 #[derive(Debug, Args)]
 #[command(next_help_heading = "Access")]
 pub(super) struct AccessOptions {
-    /// Who may register a new mailbox
+    /// Registration policy for new mailboxes
     #[arg(long, value_name = "MODE", default_value = "open")]
     #[arg(env = "TORTALK_RELAY_REGISTRATION", hide_env_values = true)]
     registration: Registration,
