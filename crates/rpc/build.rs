@@ -14,6 +14,7 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
     tonic_prost_build::configure()
         // The caller provides the transport.
         .build_transport(false)
+        .codec_path("crate::codec::SmallBufferCodec")
         // Pieces are passed on without copying.
         .bytes(".tortalk.v1.BlobPiece.data")
         .compile_fds(compiler.file_descriptor_set())?;

@@ -36,6 +36,29 @@ CREATE TABLE hole (
     PRIMARY KEY (segment, start)
 ) STRICT, WITHOUT ROWID;
 
+-- The index of envelopes by `purge` and `tag`. The changes in `known_log` may be missing from it.
+CREATE TABLE known (
+    purge INTEGER NOT NULL,
+    tag INTEGER NOT NULL,
+    mailbox INTEGER NOT NULL,
+    seq INTEGER NOT NULL,
+    PRIMARY KEY (purge, tag, mailbox, seq)
+) STRICT, WITHOUT ROWID;
+
+-- One row per transaction. A change is the columns of `known`, of 8 bytes each, and then one byte:
+-- 1 for an insertion, 0 for a deletion.
+CREATE TABLE known_log (
+    id INTEGER PRIMARY KEY,
+    changes BLOB NOT NULL
+) STRICT;
+
+INSERT INTO known SELECT purge, tag, mailbox, seq FROM envelope ORDER BY purge, tag;
+DROP INDEX envelope_known;
+
+-- Within one expiry time, entries are in order of arrival, so a commit changes few pages.
+DROP INDEX envelope_expiry;
+CREATE INDEX envelope_expiry ON envelope (expires_at, segment, row);
+
 -- Invite codes, by hash. No mailbox refers to the code that admitted it, because that would link
 -- one person's mailboxes to each other.
 CREATE TABLE invite (

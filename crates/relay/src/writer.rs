@@ -266,7 +266,9 @@ impl<W: Writer> GroupWriter<W> {
         shortage.iter().for_each(|line| notices.shortage(line, now));
         metrics.health.succeeded(shortage.is_some(), !written.fresh.is_empty(), now);
         notices.succeeded(now);
-        hub.wake(written.fresh.iter().chain(&std::mem::take(&mut self.unconfirmed)));
+        let mut changed = std::mem::take(&mut self.unconfirmed);
+        changed.extend(&written.fresh);
+        hub.wake(&changed);
     }
 
     /// Returns the warning for a relay that is full.

@@ -10,6 +10,7 @@
 pub mod admission;
 pub mod blobs;
 mod cards;
+mod codec;
 mod compat;
 mod field;
 mod info;

@@ -255,12 +255,13 @@ impl PullTask {
         }
         let read_bytes: usize = queued.iter().map(|queued| queued.envelope.len()).sum();
         let more = queued.len() == count || read_bytes + ENVELOPE_BYTES_MAX > bytes;
-        for Queued { seq, envelope } in queued {
+        add(&self.shared.metrics.pulled, queued.len() as u64);
+        let messages = queued.into_iter().map(|Queued { seq, envelope }| {
             window.sent(seq, envelope.len());
             let room = permit.split(envelope.len());
-            self.outbox.send(PullAnswer::Envelope { seq, envelope }.into(), room).await?;
-            add(&self.shared.metrics.pulled, 1);
-        }
+            (PullAnswer::Envelope { seq, envelope }.into(), room)
+        });
+        self.outbox.send_all(messages).await?;
         Ok(more)
     }
 

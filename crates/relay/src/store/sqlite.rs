@@ -18,6 +18,7 @@ use crate::engine::Sweep;
 mod admin;
 pub(crate) mod disk;
 mod group;
+mod id_index;
 mod maintenance;
 mod payloads;
 mod reader;
@@ -27,6 +28,7 @@ mod witness;
 
 use disk::Disk;
 use group::SqliteGroup;
+use id_index::IdIndex;
 use payloads::Payloads;
 pub use reader::SqliteReader;
 use segment_files::SegmentFiles;
@@ -35,9 +37,9 @@ pub(crate) use witness::Witness;
 /// Name of the database file in a relay's directory.
 pub const STORE_FILE: &str = "relay.sqlite";
 
-/// WAL size in pages that triggers a checkpoint: 32 MiB. A relay writes a lot and waits for every
-/// checkpoint.
-const CHECKPOINT_PAGES: i64 = 8_192;
+/// WAL size in pages that triggers a checkpoint. From then on the file is overwritten, which syncs
+/// faster than appending.
+const CHECKPOINT_PAGES: i64 = 1_024;
 /// A longer WAL is checkpointed and restarted before the next transaction. It grows this long if
 /// there is always an active reader, because SQLite only restarts it when there is none.
 const LOG_BYTES_MAX: u64 = 64 * 1024 * 1024;
@@ -136,6 +138,7 @@ impl Backend for SqliteBackend {
             connection,
             path: self.path.clone(),
             files: SegmentFiles::beside(&self.path),
+            ids: IdIndex::default(),
             log_tried: 0,
             is_nearly_full: false,
             may_have_leftovers: true,
@@ -155,6 +158,7 @@ pub struct SqliteWriter {
     /// The WAL's size when readers last prevented its restart.
     log_tried: u64,
     files: SegmentFiles,
+    ids: IdIndex,
     is_nearly_full: bool,
     /// True until maintenance has looked for what an earlier process left in the segment files.
     may_have_leftovers: bool,
@@ -165,8 +169,9 @@ impl SqliteWriter {
         let disk = Disk::below(&self.path);
         self.truncate_wal(disk);
         let transaction = begin(&mut self.connection)?;
+        self.ids.refresh(&transaction)?;
         let payloads = Payloads::new(&self.files, disk);
-        Ok(SqliteGroup::new(transaction, disk, payloads, &mut self.is_nearly_full))
+        Ok(SqliteGroup::new(transaction, disk, payloads, &mut self.ids, &mut self.is_nearly_full))
     }
 
     /// Checkpoints and restarts the WAL if it is too long. A checkpoint needs as much space as the
@@ -212,8 +217,11 @@ impl Writer for SqliteWriter {
         let transaction = begin(&mut self.connection)?;
         let mut payloads = Payloads::new(&self.files, Disk::below(&self.path));
         let compacted = maintenance::compact(&transaction, &mut payloads, self.is_nearly_full)?;
+        self.ids.refresh(&transaction)?;
+        self.ids.maintain(&transaction)?;
         payloads.sync()?;
         transaction.commit().map_err(SqliteError::from)?;
+        self.ids.confirm();
         Ok(compacted)
     }
 }

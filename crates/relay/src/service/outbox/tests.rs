@@ -62,3 +62,31 @@ async fn a_slot_is_freed_when_the_client_drops_the_stream() {
     drop(outbox);
     assert!(places.take(Origin::Shared).is_some());
 }
+
+// req: RLY-63
+#[tokio::test(start_paused = true)]
+async fn a_slow_client_is_dropped_only_a_minute_after_its_last_read() {
+    let (sender, mut outbox, _places) = both();
+    let started = Instant::now();
+    let reading = async {
+        for expected in 0..3 {
+            tokio::time::sleep(Duration::from_secs(50)).await;
+            assert_eq!(outbox.next().await.expect("a message").expect("no status"), expected);
+        }
+    };
+    let (sent, ()) = tokio::join!(sender.send_all((0..100).map(|number| (number, None))), reading);
+    assert_eq!((sent, started.elapsed()), (Err(ClientGone), Duration::from_secs(3 * 50 + 60)));
+}
+
+#[tokio::test]
+async fn a_waiting_task_learns_that_the_client_has_gone() {
+    let (sender, outbox, _places) = both();
+    let sending = tokio::spawn(async move {
+        let sent = sender.send_all((0..100).map(|number| (number, None))).await;
+        sender.closed().await;
+        sent
+    });
+    tokio::task::yield_now().await;
+    drop(outbox);
+    assert_eq!(sending.await.expect("no panic"), Err(ClientGone));
+}

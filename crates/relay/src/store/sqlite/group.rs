@@ -1,12 +1,14 @@
 //! A SQLite write transaction.
 
 use std::collections::BTreeSet;
+use std::ops::ControlFlow;
 
 use rusqlite::{Transaction, params};
 use tortalk_model::{Envelope, EnvelopeId, MailboxKey, PurgeHash, UnixMillis};
 use tortalk_sqlite::SqliteError;
 
 use super::disk::Disk;
+use super::id_index::IdIndex;
 use super::payloads::{self, Payload, Payloads};
 use super::values::{Location, card, class, location, mailbox, number};
 use super::{execute, io_fault, query_all, query_one, time, totals};
@@ -22,6 +24,7 @@ pub(super) struct SqliteGroup<'c> {
     transaction: Transaction<'c>,
     disk: Disk,
     payloads: Payloads<'c>,
+    ids: &'c mut IdIndex,
     /// Envelopes that are not written yet, so that their total size can decide where they go.
     buffered: Vec<(MailboxId, EnvelopeRecord)>,
     buffered_ids: BTreeSet<EnvelopeId>,
@@ -34,10 +37,11 @@ impl<'c> SqliteGroup<'c> {
         transaction: Transaction<'c>,
         disk: Disk,
         payloads: Payloads<'c>,
+        ids: &'c mut IdIndex,
         is_nearly_full: &'c mut bool,
     ) -> Self {
         let (buffered, buffered_ids) = (Vec::new(), BTreeSet::new());
-        Self { transaction, disk, payloads, buffered, buffered_ids, is_nearly_full }
+        Self { transaction, disk, payloads, ids, buffered, buffered_ids, is_nearly_full }
     }
 
     pub(super) fn buffer(&mut self, mailbox: MailboxId, envelope: EnvelopeRecord) {
@@ -68,6 +72,8 @@ impl<'c> SqliteGroup<'c> {
         for (mailbox, envelope) in &buffered {
             let location = envelope.bytes.as_ref().and_then(|_| locations.next());
             let [segment, row, len, checksum] = location.unwrap_or(Location::Row(0)).columns();
+            let tag = prefix(envelope.id.as_bytes());
+            self.ids.insert([envelope.purge, tag, mailbox.0, signed(envelope.seq)]);
             let inserted = insert.execute(params![
                 mailbox.0,
                 signed(envelope.seq),
@@ -75,7 +81,7 @@ impl<'c> SqliteGroup<'c> {
                 signed(envelope.cost),
                 envelope.expires_at,
                 envelope.purge,
-                prefix(envelope.id.as_bytes()),
+                tag,
                 &envelope.id.as_bytes()[..],
                 segment,
                 row,
@@ -92,6 +98,22 @@ impl<'c> SqliteGroup<'c> {
     fn delete_content(&mut self, id: i64, after: i64, up_to: i64) -> Result<(), StoreError> {
         self.flush_if(|mailbox, envelope| mailbox.0 == id && signed(envelope.seq) <= up_to)?;
         payloads::delete(&self.transaction, id, after, up_to)
+    }
+
+    /// Deletes the rows of a mailbox's envelopes from `after` (exclusive) to `up_to` (inclusive).
+    fn delete_rows(&mut self, id: i64, after: i64, up_to: i64) -> Result<(), StoreError> {
+        let entries = query_all(
+            &self.transaction,
+            "SELECT purge, tag, seq FROM envelope WHERE mailbox = ?1 AND seq > ?2 AND seq <= ?3",
+            [id, after, up_to],
+            |row| Ok([row.get(0)?, row.get(1)?, id, row.get(2)?]),
+        )?;
+        if entries.is_empty() {
+            return Ok(());
+        }
+        entries.into_iter().for_each(|entry| self.ids.remove(entry));
+        let sql = "DELETE FROM envelope WHERE mailbox = ?1 AND seq > ?2 AND seq <= ?3";
+        execute(&self.transaction, sql, [id, after, up_to]).map(drop)
     }
 
     fn flush_if(
@@ -166,11 +188,8 @@ impl Group for SqliteGroup<'_> {
 
     fn remove(&mut self, id: MailboxId) -> Result<(), StoreError> {
         self.delete_content(id.0, 0, i64::MAX)?;
-        for sql in [
-            "DELETE FROM envelope WHERE mailbox = ?1",
-            "DELETE FROM card WHERE mailbox = ?1",
-            "DELETE FROM mailbox WHERE id = ?1",
-        ] {
+        self.delete_rows(id.0, 0, i64::MAX)?;
+        for sql in ["DELETE FROM card WHERE mailbox = ?1", "DELETE FROM mailbox WHERE id = ?1"] {
             execute(&self.transaction, sql, [id.0])?;
         }
         Ok(())
@@ -205,13 +224,14 @@ impl Group for SqliteGroup<'_> {
         if self.buffered_ids.contains(id) {
             return Ok(true);
         }
-        let found = query_one(
-            &self.transaction,
-            "SELECT 1 FROM envelope WHERE purge = ?1 AND tag = ?2 AND id = ?3",
-            params![prefix(purge.as_bytes()), prefix(id.as_bytes()), &id.as_bytes()[..]],
-            |_| Ok(()),
-        )?;
-        Ok(found.is_some())
+        let (purge, tag) = (prefix(purge.as_bytes()), prefix(id.as_bytes()));
+        let found = self.ids.search(&self.transaction, purge, tag..=tag, |mailbox, seq| {
+            let sql = "SELECT 1 FROM envelope WHERE mailbox = ?1 AND seq = ?2 AND id = ?3";
+            let params = params![mailbox, seq, &id.as_bytes()[..]];
+            let found = query_one(&self.transaction, sql, params, |_| Ok(()))?;
+            Ok(found.map_or(ControlFlow::Continue(()), ControlFlow::Break))
+        })?;
+        Ok(found.is_break())
     }
 
     fn insert(
@@ -252,23 +272,24 @@ impl Group for SqliteGroup<'_> {
     fn with_purge_hash(&mut self, hash: &PurgeHash, limit: usize) -> Result<Vec<Row>, StoreError> {
         let start = prefix(hash.as_bytes());
         self.flush_if(|_, envelope| envelope.purge == start)?;
-        let statement = self.transaction.prepare_cached(
-            "SELECT mailbox, seq, class, cost, segment, envelope.row, len, checksum,
-                 substr(content.bytes, ?2, 32)
-             FROM envelope JOIN mailbox ON mailbox.id = mailbox AND seq > swept
-             LEFT JOIN content ON segment = 0 AND content.row = envelope.row
-             WHERE purge = ?1 AND class < 2",
-        );
-        let mut statement = statement.map_err(SqliteError::from)?;
-        let candidates = statement.query_map([start, signed(PURGE_HASH_OFFSET + 1)], |row| {
-            Ok((row_of(row)?, location(row, 4)?, row.get::<_, Option<Vec<u8>>>(8)?))
-        });
         let (mut rows, mut reader) = (Vec::new(), self.payloads.files.reader());
-        for candidate in candidates.map_err(SqliteError::from)? {
+        let visit = |mailbox, seq| {
             if rows.len() == limit {
-                break;
+                return Ok(ControlFlow::Break(()));
             }
-            let (row, location, mut stored) = candidate.map_err(SqliteError::from)?;
+            let candidate = query_one(
+                &self.transaction,
+                "SELECT mailbox, seq, class, cost, segment, envelope.row, len, checksum,
+                     substr(content.bytes, ?3, 32)
+                 FROM envelope JOIN mailbox ON mailbox.id = mailbox AND seq > swept
+                 LEFT JOIN content ON segment = 0 AND content.row = envelope.row
+                 WHERE mailbox = ?1 AND seq = ?2 AND class < 2",
+                [mailbox, seq, signed(PURGE_HASH_OFFSET + 1)],
+                |row| Ok((row_of(row)?, location(row, 4)?, row.get::<_, Option<Vec<u8>>>(8)?)),
+            )?;
+            let Some((row, location, mut stored)) = candidate else {
+                return Ok(ControlFlow::Continue(()));
+            };
             if let Location::Extent(extent) = location {
                 let bytes = reader.read(extent).map_err(io_fault)?;
                 stored = bytes.and_then(|bytes| Some(bytes.get(PURGE_HASH_OFFSET..)?.to_vec()));
@@ -277,8 +298,9 @@ impl Group for SqliteGroup<'_> {
             if stored.is_some_and(|stored| stored.starts_with(hash.as_bytes())) {
                 rows.push(row);
             }
-        }
-        Ok(rows)
+            Ok(ControlFlow::Continue(()))
+        };
+        self.ids.search(&self.transaction, start, i64::MIN..=i64::MAX, visit).map(|_| rows)
     }
 
     fn forget_content(&mut self, mailbox: MailboxId, seq: u64) -> Result<(), StoreError> {
@@ -293,12 +315,7 @@ impl Group for SqliteGroup<'_> {
 
     fn forget(&mut self, mailbox: MailboxId, seq: u64) -> Result<(), StoreError> {
         self.delete_content(mailbox.0, signed(seq) - 1, signed(seq))?;
-        execute(
-            &self.transaction,
-            "DELETE FROM envelope WHERE mailbox = ?1 AND seq = ?2",
-            [mailbox.0, signed(seq)],
-        )?;
-        Ok(())
+        self.delete_rows(mailbox.0, signed(seq) - 1, signed(seq))
     }
 
     fn sweep_acknowledged(&mut self, remembered: u64, limit: usize) -> Result<usize, StoreError> {
@@ -316,11 +333,7 @@ impl Group for SqliteGroup<'_> {
             let left = signed(limit - done);
             let up_to = cursor.min(swept.saturating_add(left));
             self.delete_content(id, swept, up_to)?;
-            execute(
-                &self.transaction,
-                "DELETE FROM envelope WHERE mailbox = ?1 AND seq <= ?2",
-                [id, up_to.saturating_sub(signed(remembered))],
-            )?;
+            self.delete_rows(id, 0, up_to.saturating_sub(signed(remembered)))?;
             execute(&self.transaction, "UPDATE mailbox SET swept = ?2 WHERE id = ?1", [id, up_to])?;
             done += usize::try_from(up_to - swept).unwrap_or(usize::MAX).max(1);
         }
@@ -398,9 +411,12 @@ impl Group for SqliteGroup<'_> {
 
     fn commit(mut self: Box<Self>) -> Result<(), StoreError> {
         self.flush()?;
+        self.ids.flush(&self.transaction)?;
         self.payloads.sync()?;
         // If this fails, dropping the transaction rolls it back.
-        execute(&self.transaction, "COMMIT", []).map(drop)
+        execute(&self.transaction, "COMMIT", [])?;
+        self.ids.confirm();
+        Ok(())
     }
 }
 

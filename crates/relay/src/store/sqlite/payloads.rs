@@ -112,9 +112,7 @@ pub(super) fn delete(
             (Location::Row(row), _) => {
                 execute(connection, "DELETE FROM content WHERE row = ?1", [row])?;
             }
-            (Location::Extent(next), Some(last))
-                if (last.segment, last.start + last.len) == (next.segment, next.start) =>
-            {
+            (Location::Extent(next), Some(last)) if last.is_followed_by(&next) => {
                 last.len += next.len;
             }
             (Location::Extent(next), _) => holes.push(next),

@@ -1,6 +1,7 @@
 //! Reads that run concurrently with the writer.
 
 use rusqlite::{Connection, params};
+use tortalk_model::limits::ENVELOPE_BYTES_MAX;
 use tortalk_model::{Epoch, MailboxKey, UnixMillis};
 use tortalk_rpc::EnvelopeBytes;
 use tortalk_sqlite::SqliteError;
@@ -48,20 +49,31 @@ impl SqliteReader {
         let rows = statement.query_map(params, |row| {
             Ok((number(row, 0)?, row.get::<_, Option<Vec<u8>>>(1)?, location(row, 2)?))
         });
-        let (mut found, mut reader) = (Vec::new(), self.files.reader());
+        let (mut chosen, mut extents) = (Vec::new(), Vec::new());
         for row in rows.map_err(SqliteError::from)? {
-            let (seq, mut bytes, location) = row.map_err(SqliteError::from)?;
-            if let Location::Extent(extent) = location {
-                bytes = reader.read(extent).map_err(io_fault)?;
-            }
-            let Some(envelope) = bytes.and_then(|bytes| EnvelopeBytes::try_from(bytes).ok()) else {
-                return Ok(None);
+            let (seq, content, location) = row.map_err(SqliteError::from)?;
+            let (len, extent) = match (&content, location) {
+                (None, Location::Extent(extent)) => (extent.len as usize, Some(extent)),
+                (Some(content), Location::Row(_)) => (content.len(), None),
+                _ => return Ok(None),
             };
-            let Some(left) = bytes_left.checked_sub(envelope.len()) else { break };
+            if len > ENVELOPE_BYTES_MAX {
+                return Ok(None);
+            }
+            let Some(left) = bytes_left.checked_sub(len) else { break };
             bytes_left = left;
-            found.push(Queued { seq, envelope });
+            chosen.push((seq, content));
+            extents.extend(extent);
         }
-        Ok(Some(found))
+        let Some(read) = self.files.reader().read_all(&extents).map_err(io_fault)? else {
+            return Ok(None);
+        };
+        let mut read = read.into_iter();
+        let queued = chosen.into_iter().map(|(seq, content)| {
+            let envelope = EnvelopeBytes::try_from(content.or_else(|| read.next())?).ok()?;
+            Some(Queued { seq, envelope })
+        });
+        Ok(queued.collect())
     }
 }
 

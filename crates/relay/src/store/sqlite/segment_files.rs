@@ -8,6 +8,8 @@ use std::io::{self, ErrorKind};
 use std::path::{Path, PathBuf};
 use std::thread::JoinHandle;
 
+use tortalk_model::limits::ENVELOPE_BYTES_MAX;
+
 const NAME_PREFIX: &str = "segment-";
 /// A larger write is synced on a second thread while the index is written.
 const BACKGROUND_SYNC_BYTES_MIN: usize = 256 * 1024;
@@ -19,6 +21,12 @@ pub(super) struct Extent {
     pub(super) start: u64,
     pub(super) len: u64,
     pub(super) checksum: u32,
+}
+
+impl Extent {
+    pub(super) fn is_followed_by(&self, next: &Self) -> bool {
+        (self.segment, self.start + self.len) == (next.segment, next.start)
+    }
 }
 
 /// The segment files of one directory.
@@ -127,15 +135,36 @@ pub(super) struct SegmentReader<'f> {
 impl SegmentReader<'_> {
     /// Returns `None` if the bytes are missing, erased or damaged.
     pub(super) fn read(&mut self, extent: Extent) -> io::Result<Option<Vec<u8>>> {
-        if self.open.as_ref().is_none_or(|(segment, _)| *segment != extent.segment) {
-            let file = unless_missing(File::open(self.files.path(extent.segment)))?;
-            self.open = file.map(|file| (extent.segment, file));
+        Ok(self.read_all(&[extent])?.and_then(|mut all| all.pop()))
+    }
+
+    /// Like [`Self::read`] for several extents, with one system call for those that are adjacent.
+    pub(super) fn read_all(&mut self, extents: &[Extent]) -> io::Result<Option<Vec<Vec<u8>>>> {
+        // The lengths come from a file that may be damaged.
+        if extents.iter().any(|extent| extent.len > ENVELOPE_BYTES_MAX as u64) {
+            return Ok(None);
         }
-        let Some((_, file)) = &self.open else { return Ok(None) };
-        // The length comes from a file that may be damaged.
-        let mut bytes = vec![0; tortalk_model::limits::ENVELOPE_BYTES_MAX.min(extent.len as usize)];
-        let read = unless_missing(read_at(file, &mut bytes, extent.start))?;
-        Ok((read.is_some() && crc32fast::hash(&bytes) == extent.checksum).then_some(bytes))
+        let (mut all, mut buffer) = (Vec::with_capacity(extents.len()), Vec::new());
+        for run in extents.chunk_by(Extent::is_followed_by) {
+            let Extent { segment, start, .. } = run[0];
+            if self.open.as_ref().is_none_or(|(open, _)| *open != segment) {
+                let file = unless_missing(File::open(self.files.path(segment)))?;
+                self.open = file.map(|file| (segment, file));
+            }
+            let Some((_, file)) = &self.open else { return Ok(None) };
+            buffer.resize(run.iter().map(|extent| extent.len as usize).sum(), 0);
+            if unless_missing(read_at(file, &mut buffer, start))?.is_none() {
+                return Ok(None);
+            }
+            for extent in run {
+                let bytes = &buffer[(extent.start - start) as usize..][..extent.len as usize];
+                if crc32fast::hash(bytes) != extent.checksum {
+                    return Ok(None);
+                }
+                all.push(bytes.to_vec());
+            }
+        }
+        Ok(Some(all))
     }
 }
 
