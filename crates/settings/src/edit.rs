@@ -142,6 +142,9 @@ pub enum SetError {
         /// The requested URL, truncated.
         url: String,
     },
+    /// A relay with the same host and port is in the file already.
+    #[error("this relay is already in your settings")]
+    KnownRelay,
     /// The file could not be written.
     #[error("{}: cannot write the file ({reason})", path.display())]
     Unwritable {

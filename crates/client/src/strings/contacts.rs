@@ -45,8 +45,8 @@ pub fn problem(problem: &ContactProblem) -> String {
         ),
         ProblemKind::RelaysUnreachable => {
             format!(
-                "no relay of {name} can be reached: an onion relay needs Safety; if a relay is \
-                 gone for good, {EXCHANGE}"
+                "no relay of {name} can be reached: it may be down for now, and an onion relay \
+                 needs Safety; if a relay is gone for good, {EXCHANGE}"
             )
         }
         ProblemKind::NoOnionAddress => format!(

@@ -154,6 +154,7 @@ async fn the_database_is_verified_and_mistakes_are_named() {
     fails(&data, &["status", "--store", &url.replace("relay@", "relay:secret@")], "PGPASSWORD");
     fails(&data, &["status", "--store-password-file", "Cargo.toml"], "authentication failed");
     fs::remove_file(data.join("relay.toml")).expect("our own file");
+    fails(&data, &["status", "--store", &url], "needs a password: use --store-password-file");
     let password = cluster.folder.path().join("password").display().to_string();
     fails(
         &data,

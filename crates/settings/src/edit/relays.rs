@@ -85,6 +85,7 @@ pub(super) fn with_relay(old: &str, url: &str, insecure: bool) -> Result<String,
     // An invalid address is the caller's error and is reported as such.
     let found = Settings::parse(&new).map_err(|error| match error {
         SettingsError::Syntax { .. } => form_error("url"),
+        SettingsError::RelayTwice { .. } => SetError::KnownRelay,
         other => SetError::Settings(other),
     })?;
     wanted.relays.extend(found.relays.last().cloned());

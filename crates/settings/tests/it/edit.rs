@@ -540,7 +540,7 @@ fn a_relay_that_the_settings_would_refuse_is_not_added() {
         (one, "a:2", "line 5: `url` in [[relays]] must be an address such as"),
         (one, "https://a\"\ninsecure = true", "must be an address such as"),
         (one, "http://192.0.2.1:1", "line 4: `url` in [[relays]] does not use TLS"),
-        (one, "https://a:1", "line 4: duplicate relay"),
+        (one, "https://a:1", "already in your settings"),
         (&four, "https://b:1", "more than 4 relays"),
     ] {
         let error = with_relay(before, url, false).unwrap_err().to_string();

@@ -135,6 +135,10 @@ fn classify(error: Error) -> StoreError {
 fn describe(error: &Error) -> String {
     match (error.as_db_error(), error.source()) {
         (Some(error), _) => error.message().to_owned(),
+        // The driver has no error kinds.
+        (None, Some(cause)) if cause.to_string() == "password missing" => {
+            "the database needs a password: use --store-password-file or PGPASSWORD".to_owned()
+        }
         (None, Some(cause)) => format!("{error}: {cause}"),
         (None, None) => error.to_string(),
     }
