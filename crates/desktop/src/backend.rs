@@ -155,8 +155,9 @@ struct BackendLoop {
     backups: BackupJobs,
     open: Option<OpenSession>,
     sessions_opened: u64,
-    /// True if the last stage that was sent asks for the passphrase.
+    /// True if the app asks for the passphrase while no profile is open.
     is_locked: AtomicBool,
+    was_open_elsewhere: bool,
 }
 
 impl BackendLoop {
@@ -173,6 +174,7 @@ impl BackendLoop {
             open: None,
             sessions_opened: 0,
             is_locked: AtomicBool::new(false),
+            was_open_elsewhere: false,
         }
     }
 
@@ -191,7 +193,7 @@ impl BackendLoop {
                 Ok(Some(task)) => task,
                 Ok(None) => break,
                 Err(_) => {
-                    self.report_if_deleted_while_locked();
+                    self.watch_locked_profile().await;
                     continue;
                 }
             };
@@ -229,6 +231,7 @@ impl BackendLoop {
             Effect::Backup(job) => self.start_backup_job(job),
             Effect::CancelBackup => self.backups.cancel(),
             Effect::Lock => {
+                self.is_locked.store(true, Ordering::Relaxed);
                 self.close_or_log().await;
                 (self.passphrase, self.pending) = (None, None);
             }

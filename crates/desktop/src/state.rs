@@ -39,6 +39,7 @@ mod phones;
 mod platform;
 mod problems;
 mod recovery;
+mod responses;
 mod thread;
 mod timeline;
 mod unseen;
@@ -68,6 +69,8 @@ pub use thread::{LoadState, PageDirection, Thread};
 pub struct State {
     /// Progress in opening a profile.
     pub stage: ProfileStage,
+    /// True if another program has the profile open while the app is locked.
+    pub is_open_elsewhere: bool,
     /// The percentage done, while a slow migration of the database delays opening.
     pub migration: Option<u8>,
     /// Directory of the profile that was last opened or tried.

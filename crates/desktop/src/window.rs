@@ -126,7 +126,6 @@ fn show_profile(
 ) {
     let ViewContext { state, narrow, .. } = scene;
     memory.people.opened();
-    memory.people.move_greetings_to_drafts(state, out);
     memory.sidebar.order.update(ui.ctx(), state);
     if std::mem::replace(&mut memory.had_dialog, state.dialog.is_some()) && state.dialog.is_none() {
         memory.chat.restore_focus();

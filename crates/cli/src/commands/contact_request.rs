@@ -31,14 +31,20 @@ pub(super) enum RequestStatus {
     Later,
 }
 
+/// The result of adding a contact.
+pub(super) struct Added {
+    pub(super) contact: ContactLine,
+    pub(super) request: RequestStatus,
+    /// The URLs of the invite's relays that the node has adopted.
+    pub(super) adopted: Vec<String>,
+}
+
 /// Adds a contact. One given by digits must be nearby, and is searched for.
-pub(super) async fn add(
-    context: &Context,
-    add: &Add,
-) -> Result<(ContactLine, RequestStatus), Failure> {
+pub(super) async fn add(context: &Context, add: &Add) -> Result<Added, Failure> {
     let added = context.with_network_if_needed(async |session, reach| {
         // Subscribe first, so that no event is missed.
         let mut events = session.events().await?;
+        let earlier = adopted_relays(session).await?;
         let within = if reach == Reach::Network { DISCOVERY_TIMEOUT } else { Duration::ZERO };
         let asking =
             retry_until_discovered(&add.address, within, is_unknown, || send_add(session, add));
@@ -57,9 +63,18 @@ pub(super) async fn add(
         } else {
             RequestStatus::Later
         };
-        Ok(Attempt::Complete(Ok((contact, asked))))
+        let mut adopted = adopted_relays(session).await?;
+        adopted.retain(|url| !earlier.contains(url));
+        Ok(Attempt::Complete(Ok(Added { contact, request: asked, adopted })))
     });
     added.await?
+}
+
+async fn adopted_relays(session: &Session) -> Result<Vec<String>, Failure> {
+    let Response::Status(status) = session.request(Request::Status).await? else {
+        return Err(Failure::unexpected_response());
+    };
+    Ok(status.relays.into_iter().filter(|relay| relay.adopted).map(|relay| relay.url).collect())
 }
 
 /// Returns true if the recent messages to a contact include an unanswered request. The node sends

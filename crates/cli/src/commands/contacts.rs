@@ -11,7 +11,7 @@ use tortalk_client::strings;
 use tortalk_node::control::protocol::{ContactLine, Request, Response};
 use tortalk_node::textnorm;
 
-use super::contact_request::{self, RequestStatus};
+use super::contact_request::{self, Added, RequestStatus};
 use super::{read_text, yes_or_no};
 use crate::args::{Add, Contacts};
 use crate::context::Context;
@@ -100,7 +100,7 @@ async fn remove(
 
 /// Adds a contact and explains what must happen before the two can talk.
 async fn add_contact(context: &Context, add: &Add) -> Result<(), Failure> {
-    let (contact, asked) = contact_request::add(context, add).await?;
+    let Added { contact, request: asked, adopted } = contact_request::add(context, add).await?;
     let out = context.out;
     if out.is_json() {
         return out.object(&contact);
@@ -108,6 +108,14 @@ async fn add_contact(context: &Context, add: &Add) -> Result<(), Failure> {
     let name = text::one_line(&contact.name);
     out.line(&format!("{} is a contact", out.paint(Style::Strong, &name)))?;
     show_name_conflict(out, &contact)?;
+    // req: REQ-29
+    for url in adopted {
+        out.line(&format!(
+            "You have no relay, so you now receive messages through the invite's: {}. Without Tor, \
+             it sees your IP address. `tortalk relays remove` stops using it.",
+            text::one_line(&url)
+        ))?;
+    }
     let line = match asked {
         RequestStatus::Unnecessary => {
             format!("{name} has accepted you. Start a chat with `tortalk chat`.")

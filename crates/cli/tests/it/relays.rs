@@ -206,6 +206,19 @@ fn an_address_names_a_relay_or_says_what_keeps_it_out() {
     other.run(&["address", "--bare"]).ok();
 }
 
+// req: REQ-29
+#[test]
+fn adding_a_contact_says_that_their_relay_is_adopted() {
+    let home = Home::new();
+    let relay = TestRelay::start();
+    let (alice, bob) = (home.profile("alice"), home.profile("bob"));
+    bob.run(&["relays", "add", &relay.url()]).ok();
+    for is_first in [true, false] {
+        let added = alice.run(&["add", &bob.address()]).ok().stdout;
+        assert_eq!(added.contains("you now receive messages through"), is_first, "{added}");
+    }
+}
+
 #[test]
 fn a_relay_is_added_and_left_without_a_file_being_edited() {
     let home = Home::new();

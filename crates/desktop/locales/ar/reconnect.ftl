@@ -2,6 +2,7 @@
 
 people-add-reconnect = إعادة الاتصال
 people-add-reconnect-text = استخدم هذا إذا لم تعد رسائلكما تصل. يرسل طلب إضافة جديدًا بهذه الدعوة.
+people-add-reconnected = حُفظت الدعوة. يحاول torTalk الآن الوصول إلى جهة الاتصال بها.
 
 doctor-contact-key-disowned =
     أُبلغ عن سرقة مفتاح { $name }، ولم يثبت له مفتاح جديد.

@@ -170,6 +170,7 @@ talk-forget = حذف
 
 talk-copy = نسخ
 talk-copy-marked = نسخ المحدد
+talk-copy-link = نسخ الرابط
 talk-where-short = تفاصيل التسليم
 
 talk-link = هل تريد فتح هذا الرابط؟

@@ -2,6 +2,7 @@
 
 people-add-reconnect = Neu verbinden
 people-add-reconnect-text = Nutze das, wenn eure Nachrichten nicht mehr ankommen. Es sendet mit dieser Einladung eine neue Kontaktanfrage.
+people-add-reconnected = Die Einladung ist gespeichert. torTalk versucht jetzt, die Person damit zu erreichen.
 
 doctor-contact-key-disowned =
     Der Schlüssel von { $name } wurde als gestohlen gemeldet, und kein neuer Schlüssel ist nachgewiesen.

@@ -144,6 +144,7 @@ talk-forget = Löschen
 
 talk-copy = Kopieren
 talk-copy-marked = Auswahl kopieren
+talk-copy-link = Link kopieren
 talk-where-short = Zustelldetails
 
 talk-link = Diesen Link öffnen?

@@ -2,6 +2,7 @@
 
 people-add-reconnect = Reconnect
 people-add-reconnect-text = Use this if your messages no longer reach each other. It sends a new contact request with this invite.
+people-add-reconnected = The invite was saved. torTalk now tries to reach them with it.
 
 doctor-contact-key-disowned =
     { $name }’s key was reported stolen, and no new key is proved to be theirs.

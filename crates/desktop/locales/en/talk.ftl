@@ -162,6 +162,7 @@ talk-forget = Delete
 # Context menu of a message.
 talk-copy = Copy
 talk-copy-marked = Copy selected text
+talk-copy-link = Copy link
 talk-where-short = Delivery details
 
 # Confirmation before a link in a message is opened.

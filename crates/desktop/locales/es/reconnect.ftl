@@ -2,6 +2,7 @@
 
 people-add-reconnect = Volver a conectar
 people-add-reconnect-text = Úsalo si los mensajes ya no llegan. Envía una nueva solicitud de contacto con esta invitación.
+people-add-reconnected = Invitación guardada. torTalk la usará ahora para intentar contactar con esta persona.
 
 doctor-contact-key-disowned =
     La clave de { $name } se ha declarado robada y no se ha demostrado ninguna clave nueva.

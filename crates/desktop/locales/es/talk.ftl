@@ -144,6 +144,7 @@ talk-forget = Eliminar
 
 talk-copy = Copiar
 talk-copy-marked = Copiar texto seleccionado
+talk-copy-link = Copiar enlace
 talk-where-short = Detalles de entrega
 
 talk-link = ¿Abrir este enlace?

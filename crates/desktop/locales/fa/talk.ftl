@@ -143,6 +143,7 @@ talk-forget = حذف پیام
 
 talk-copy = کپی
 talk-copy-marked = کپی بخش انتخاب‌شده
+talk-copy-link = کپی پیوند
 talk-where-short = جزئیات تحویل
 
 talk-link = این پیوند باز شود؟

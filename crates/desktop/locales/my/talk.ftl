@@ -137,6 +137,7 @@ talk-forget = ဖျက်ရန်
 
 talk-copy = ကူးယူရန်
 talk-copy-marked = ရွေးထားသည်ကို ကူးယူရန်
+talk-copy-link = လင့်ခ်ကို ကူးယူရန်
 talk-where-short = ပို့ဆောင်မှု အသေးစိတ်
 
 talk-link = ဒီလင့်ခ်ကို ဖွင့်မလား။

@@ -159,6 +159,7 @@ talk-forget = Удалить
 
 talk-copy = Копировать
 talk-copy-marked = Копировать выделенное
+talk-copy-link = Копировать ссылку
 talk-where-short = Сведения о доставке
 
 talk-link = Открыть эту ссылку?

@@ -2,6 +2,7 @@
 
 people-add-reconnect = 重新连接
 people-add-reconnect-text = 如果你们的消息无法再送达，请使用此项。它会用这个邀请码发送新的联系人请求。
+people-add-reconnected = 邀请码已保存。torTalk 正在尝试用它联系对方。
 
 doctor-contact-key-disowned =
     { $name } 的密钥已被报告失窃，且没有经过证实的新密钥。

@@ -137,6 +137,7 @@ talk-forget = 删除这条消息
 
 talk-copy = 复制
 talk-copy-marked = 复制选中的内容
+talk-copy-link = 复制链接
 talk-where-short = 送达详情
 
 talk-link = 打开此链接？

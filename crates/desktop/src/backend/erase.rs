@@ -4,6 +4,7 @@ use std::sync::atomic::Ordering;
 use std::time::{Duration, Instant};
 
 use tortalk_client::profiles::{self, DeleteError, Deleted};
+use tortalk_node::control::client::{Client, ClientError};
 use tortalk_node::profile;
 
 use super::BackendLoop;
@@ -12,6 +13,8 @@ use crate::state::{BackendEvent, ProfileStage};
 
 /// After this time, the app finishes another program's deletion itself.
 const OTHER_DELETION_TIMEOUT: Duration = Duration::from_secs(20);
+/// A node that takes longer to answer is running, but busy or suspended.
+const CONNECT_TIMEOUT: Duration = Duration::from_millis(500);
 const POLL_INTERVAL: Duration = Duration::from_millis(50);
 
 impl BackendLoop {
@@ -20,13 +23,23 @@ impl BackendLoop {
         profile::is_being_deleted(&self.dir) || !profile::can_be_deleted(&self.dir)
     }
 
-    /// Leaves the passphrase prompt of a profile that is gone. The folder may only have been moved,
-    /// so the app does not say that it was erased. The next screen has no text field, because a
-    /// passphrase that is typed into the welcome screen would become the user's public name.
-    pub(super) fn report_if_deleted_while_locked(&self) {
-        let is_locked = self.open.is_none() && self.is_locked.load(Ordering::Relaxed);
-        if is_locked && !profile::is_being_deleted(&self.dir) && self.is_deleted_elsewhere() {
-            self.send_stage(ProfileStage::Broken(NoticeText::Message("settings-erase-gone")));
+    /// Reports what other programs do with a profile that is locked here. One that is gone may only
+    /// have been moved, so the app does not say that it was erased. The next screen has no text
+    /// field, because a passphrase that is typed into the welcome screen would become the user's
+    /// public name.
+    pub(super) async fn watch_locked_profile(&mut self) {
+        if self.open.is_some() || !self.is_locked.load(Ordering::Relaxed) {
+            return;
+        }
+        if !profile::is_being_deleted(&self.dir) && self.is_deleted_elsewhere() {
+            self.is_locked.store(false, Ordering::Relaxed);
+            return self.sender.send(BackendEvent::ProfileGone);
+        }
+        let connected = tokio::time::timeout(CONNECT_TIMEOUT, Client::connect(&self.dir)).await;
+        let is_open = !matches!(connected, Ok(Err(ClientError::NotRunning)));
+        // Each event wakes the window.
+        if std::mem::replace(&mut self.was_open_elsewhere, is_open) || is_open {
+            self.sender.send(BackendEvent::OpenElsewhere(is_open));
         }
     }
 

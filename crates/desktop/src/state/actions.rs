@@ -80,6 +80,8 @@ pub enum Action {
     CloseDeliveryDetails,
     /// Open an invite found in a text.
     Invite(String),
+    /// Add a contact's invite again.
+    Reconnect(String),
     /// Add a contact by invite, with an optional name.
     Add {
         /// `mesh:…`
@@ -269,7 +271,10 @@ impl State {
 
     fn handle_chat_action(&mut self, action: Action) -> Vec<Effect> {
         match action {
-            Action::Resend(to, text) => vec![send(to, text)],
+            Action::Resend(to, text) => {
+                self.announce(NoticeText::Message("talk-stop-late"));
+                vec![send(to, text)]
+            }
             Action::Send(to, text) => {
                 self.set_draft(&to, String::new());
                 let request = self.send_draft(to, text);
@@ -288,9 +293,7 @@ impl State {
                 Vec::new()
             }
             Action::Cancel(id) => {
-                let line = NoticeText::Message("talk-stop-late");
-                self.notice =
-                    Some(Notice { scope: NoticeScope::App, line, tone: NoticeKind::Success });
+                self.announce(NoticeText::Message("talk-stop-late"));
                 vec![Effect::Request(Request::Cancel { id: id.clone() }, RequestTag::Evidence(id))]
             }
             Action::LoadPage(who, toward) => self.request_page(&who, toward),
@@ -313,8 +316,14 @@ impl State {
                 self.open_dialog(Dialog::Add)
             }
             Action::Add { invite, name, text } => {
-                let request = Request::Add { address: invite, name, text };
-                vec![Effect::Request(request, RequestTag::Added)]
+                // The draft stays until the node has accepted it.
+                let is_draft = !text.is_empty() && self.notes.drafts.contains_key(&invite);
+                let tag = if is_draft { RequestTag::Greeted } else { RequestTag::Added };
+                vec![Effect::Request(Request::Add { address: invite, name, text }, tag)]
+            }
+            Action::Reconnect(address) => {
+                let request = Request::Add { address, name: String::new(), text: String::new() };
+                vec![Effect::Request(request, RequestTag::Reconnected)]
             }
             Action::Accept(who) => {
                 let request = Request::Accept { who: who.as_str().to_owned(), name: String::new() };

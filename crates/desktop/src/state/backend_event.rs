@@ -45,6 +45,10 @@ pub enum BackendEvent {
     },
     /// The profile was erased. Holds a warning about what remains, if anything does.
     Erased(Option<NoticeText>),
+    /// The profile was deleted or moved while the app was locked.
+    ProfileGone,
+    /// Whether another program has the locked profile open.
+    OpenElsewhere(bool),
     /// The user has chosen the file for an export.
     ExportFileChosen(ExportJob),
     /// A conversation was exported.
@@ -161,6 +165,10 @@ pub enum RequestTag {
     Search(String),
     /// A contact was added or accepted.
     Added,
+    /// A nearby user was added, with their draft as the greeting.
+    Greeted,
+    /// A contact's invite was added again.
+    Reconnected,
     /// A contact request was discarded.
     Ignored(PersonId),
     /// A contact was changed.

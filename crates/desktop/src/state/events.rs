@@ -1,19 +1,13 @@
 //! Handling of events from the node and the platform.
 
-use std::time::{SystemTime, UNIX_EPOCH};
-
-use tortalk_node::control::claims;
 use tortalk_node::control::event::{EventLine, NodeEvent};
-use tortalk_node::control::protocol::{
-    ContactLine, ErrorKind, Request, Response, Safety, SettingsLine,
-};
+use tortalk_node::control::protocol::{ContactLine, ErrorKind, Request};
 
-use super::actions::set_setting;
-use super::timeline::{request_conversation, request_evidence, request_unread};
+use super::timeline::{request_conversation, request_unread};
 use super::{
     Action, BackendEvent, Backup, CameraState, ContactNotice, Dialog, Effect, Findings, NearbyPeer,
-    Notes, Notice, NoticeKind, NoticeScope, Page, Person, PersonId, PlatformCommand, ProfileStage,
-    RequestFailure, RequestTag, State, Unsent,
+    Notice, NoticeKind, NoticeScope, Page, Person, PersonId, PlatformCommand, ProfileStage,
+    RequestTag, State,
 };
 use crate::notice_text::NoticeText;
 
@@ -45,6 +39,14 @@ impl State {
                 (self.stage, self.migration) = (stage, None);
                 if is_locked { self.withdraw_notifications() } else { Vec::new() }
             }
+            BackendEvent::ProfileGone => {
+                self.stage = ProfileStage::Broken(NoticeText::Message("settings-erase-gone"));
+                self.remove_autostart()
+            }
+            BackendEvent::OpenElsewhere(is_open) => {
+                self.is_open_elsewhere = is_open;
+                Vec::new()
+            }
             BackendEvent::Migration(percent) => {
                 self.migration = Some(percent);
                 Vec::new()
@@ -56,9 +58,7 @@ impl State {
             BackendEvent::Erased(remains) => self.on_erased(remains),
             BackendEvent::ExportFileChosen(job) => vec![Effect::Export(job)],
             BackendEvent::Exported(summary) => {
-                let line = NoticeText::Exported(summary);
-                self.notice =
-                    Some(Notice { scope: NoticeScope::App, line, tone: NoticeKind::Success });
+                self.announce(NoticeText::Exported(summary));
                 Vec::new()
             }
             BackendEvent::KeyChange(percent) => {
@@ -178,11 +178,20 @@ impl State {
         }
     }
 
+    /// Shows a line that is not an error in the bar at the top.
+    pub(super) fn announce(&mut self, line: NoticeText) {
+        self.notice = Some(Notice { scope: NoticeScope::App, line, tone: NoticeKind::Success });
+    }
+
     fn on_erased(&mut self, remains: Option<NoticeText>) -> Vec<Effect> {
         self.stage = ProfileStage::Welcome { busy: false, trouble: None };
         let tone = if remains.is_some() { NoticeKind::Problem } else { NoticeKind::Success };
         let line = remains.unwrap_or(NoticeText::Message("settings-erase-done"));
         self.notice = Some(Notice { scope: NoticeScope::Start, line, tone });
+        self.remove_autostart()
+    }
+
+    fn remove_autostart(&self) -> Vec<Effect> {
         let command = self.folder.clone().map(PlatformCommand::RemoveAutostart);
         command.map(Effect::Platform).into_iter().collect()
     }
@@ -206,7 +215,7 @@ impl State {
             } else {
                 "settings-passphrase-removed"
             });
-            self.notice = Some(Notice { scope: NoticeScope::App, line, tone: NoticeKind::Success });
+            self.announce(line);
         }
     }
 
@@ -218,6 +227,10 @@ impl State {
     }
 
     fn on_node_event(&mut self, line: EventLine) -> Vec<Effect> {
+        // req: REQ-29
+        if matches!(line.event, NodeEvent::RelayAdopted { .. }) {
+            self.announce(NoticeText::Message("people-add-relay-adopted"));
+        }
         match line.event {
             NodeEvent::Received { message } => self.on_message_received(*message),
             NodeEvent::MessageChanged { change, item } => self.on_message_changed(change, &item),
@@ -404,7 +417,7 @@ impl State {
         vec![Effect::Request(request, RequestTag::Person(who.clone()))]
     }
 
-    fn upsert_contact(&mut self, line: &ContactLine) -> PersonId {
+    pub(super) fn upsert_contact(&mut self, line: &ContactLine) -> PersonId {
         let who = PersonId::new(&line.identity);
         let before = self.people.remove(&who);
         if before.as_ref().is_some_and(|person| person.name != line.name)
@@ -441,7 +454,7 @@ impl State {
     }
 
     /// Moves the notes of contacts whose key changed before the notes were loaded.
-    fn follow_key_changes(&mut self) {
+    pub(super) fn follow_key_changes(&mut self) {
         for person in self.people.values() {
             if let Some(before) = &person.previous_id {
                 self.notes.transfer(before, &person.id);
@@ -454,7 +467,7 @@ impl State {
         Vec::new()
     }
 
-    fn on_contact_removed(&mut self, who: &PersonId) {
+    pub(super) fn on_contact_removed(&mut self, who: &PersonId) {
         self.people.remove(who);
         self.contact_notices.remove(who);
         self.threads.remove(who);
@@ -484,313 +497,4 @@ impl State {
             self.page = Page::Empty;
         }
     }
-
-    fn on_response(&mut self, why: RequestTag, response: Response) -> Vec<Effect> {
-        match (why, response) {
-            (RequestTag::Status, Response::Status(status)) => {
-                self.me.name.clone_from(&status.name);
-                self.me.id = PersonId::new(&status.identity);
-                match &status.store_failed {
-                    Some(line) => self.show_error(
-                        NoticeScope::Store,
-                        NoticeText::rejected(ErrorKind::StoreFailed, line),
-                    ),
-                    None => self.drop_notice(&NoticeScope::Store),
-                }
-                // The value in effect differs from the file's if the file could not be written.
-                if let Some(settings) = &mut self.settings {
-                    settings.visibility = status.visibility;
-                }
-                self.status = Some(status);
-            }
-            (RequestTag::SettingsPoll, Response::Settings(mut settings)) => {
-                if let Some(status) = &self.status {
-                    settings.visibility = status.visibility;
-                }
-                self.settings = Some(settings);
-            }
-            (RequestTag::Contacts, Response::Contacts { contacts }) => {
-                let here: Vec<PersonId> =
-                    contacts.iter().map(|line| self.upsert_contact(line)).collect();
-                self.people.retain(|who, _| here.contains(who));
-                self.follow_key_changes();
-                // Only now, because the preview of a contact who is not known yet is dropped.
-                let chats = Effect::Request(Request::Conversations, RequestTag::Chats);
-                let claimed = Effect::Request(claims::request(), RequestTag::Claimed);
-                let in_view = self
-                    .request_contact_relays()
-                    .into_iter()
-                    .chain(self.request_open_conversation());
-                return [chats, claimed].into_iter().chain(in_view).collect();
-            }
-            (RequestTag::Claimed, response) => {
-                let claimed = claims::identities(&response);
-                let unverified = self.people.values().filter(|person| !person.verified);
-                let found = unverified.filter(|person| claimed.contains(person.id.as_str()));
-                self.claimed.extend(found.map(|person| person.id.clone()));
-            }
-            (RequestTag::ContactRelays(who), Response::ContactRelays { relays }) => {
-                self.contact_relays = Some((who, relays));
-            }
-            (RequestTag::Problems, Response::Problems { problems }) => self.on_problems(&problems),
-            (RequestTag::Chats, Response::Conversations { conversations }) => {
-                conversations.into_iter().for_each(|line| self.on_conversation(line));
-            }
-            (RequestTag::Chats, Response::Conversation { conversation }) => {
-                self.on_conversation(*conversation);
-            }
-            (RequestTag::Quoted(who), Response::Item { item })
-                if self.open_chat() == Some(&who) =>
-            {
-                return self.load_around(&who, item.message.row, Some(*item));
-            }
-            (RequestTag::Recheck(..), Response::Item { item }) => return self.on_rechecked(&item),
-            (RequestTag::Requests, Response::Requests { requests }) => self.requests = requests,
-            (RequestTag::Nearby, Response::Nearby { people }) => {
-                let strangers = people.iter().filter(|line| line.contact.is_none());
-                self.nearby = strangers
-                    .map(|line| (PersonId::new(&line.identity), NearbyPeer::from_line(line)))
-                    .collect();
-            }
-            (RequestTag::Address, Response::Address(address)) => {
-                self.me.invite_is_lan_only = address.relays.is_empty();
-                self.me.invite = address.address;
-            }
-            (RequestTag::SaveNotes, _) => self.drafts_unsaved = None,
-            (RequestTag::LoadNotes, Response::Kept { text }) => {
-                let stored = text.as_deref().map(Notes::parse).unwrap_or_default();
-                if std::mem::replace(&mut self.has_loaded_notes, true) {
-                    // The previous node may have stopped before it saved them.
-                    self.notes.changed |= self.notes != stored;
-                } else {
-                    self.notes = stored;
-                }
-                self.follow_key_changes();
-                return self.resume_replies();
-            }
-            (RequestTag::Page(who, toward, asked, _), Response::Timeline { items }) => {
-                self.threads.entry(who.clone()).or_default().finish_jump();
-                return self.on_page(&who, toward, asked, items);
-            }
-            (RequestTag::Evidence(id), response) => return self.on_delivery_details(id, response),
-            (RequestTag::Carriers, Response::Item { item }) => {
-                let message = item.message;
-                self.for_each_item(&PersonId::new(&message.identity), |known| {
-                    if known.message.message_id == message.message_id {
-                        known.message.evidence.clone_from(&message.evidence);
-                    }
-                });
-            }
-            (RequestTag::SafetyNumber(who), Response::SafetyNumber(number)) => {
-                self.safety_number = Some((who, number.number));
-            }
-            (RequestTag::Search(words), Response::Timeline { items }) => {
-                if self.search.query == words {
-                    self.search.hits = Some(items);
-                }
-            }
-            (why, response) => return self.on_mutation_response(why, response),
-        }
-        Vec::new()
-    }
-
-    /// Handles responses to mutating requests.
-    fn on_mutation_response(&mut self, why: RequestTag, response: Response) -> Vec<Effect> {
-        match (why, response) {
-            (RequestTag::Settings, Response::Settings(settings)) => {
-                return self.on_settings(settings);
-            }
-            (RequestTag::Safety | RequestTag::RoutesChanged, Response::Safety(safety)) => {
-                self.safety = safety
-            }
-            (_, Response::Phones(line)) => self.phones = *line,
-            (_, Response::RelayOperators { operators }) => self.relay_operators = operators,
-            (RequestTag::SafetyToggled(_), Response::Safety(safety)) => {
-                self.safety = safety;
-                return vec![Effect::Request(Request::Settings, RequestTag::Settings)];
-            }
-            (RequestTag::Settings, Response::Done {}) => {
-                return vec![
-                    Effect::Request(Request::Settings, RequestTag::Settings),
-                    Effect::Request(Request::Status, RequestTag::Status),
-                ];
-            }
-            (RequestTag::Sent(to, _), Response::Queued(_)) => {
-                self.drop_notice(&NoticeScope::Chat(to.clone()));
-                return self.catch_up(&to);
-            }
-            (RequestTag::Forwarded(to), _) => {
-                let in_view = self.threads.contains_key(&to).then(|| self.catch_up(&to));
-                return in_view.into_iter().flatten().chain([request_conversation(&to)]).collect();
-            }
-            (RequestTag::Edited(who, _) | RequestTag::MessageAction(who), _) => {
-                self.drop_notice(&NoticeScope::Chat(who));
-            }
-            (RequestTag::ConversationCleared(who), _) => {
-                self.notes.discard_unsent_to(&who);
-                return self.write_notes().into_iter().collect();
-            }
-            (RequestTag::ConversationDeleted(who), _) => return self.on_conversation_deleted(&who),
-            (RequestTag::Added, Response::Contact { contact }) => {
-                let who = self.upsert_contact(&contact);
-                let mut orders = vec![Effect::Request(Request::Requests, RequestTag::Requests)];
-                // If several invites were dropped, the dialog moves on to the next one.
-                if self.dialog != Some(Dialog::Add) || !self.next_dropped_invite() {
-                    self.dialog = None;
-                    orders.extend(self.reset_scan());
-                    orders.extend(self.handle_action(Action::Navigate(Page::Chat(who))));
-                }
-                return orders;
-            }
-            (RequestTag::Changed(_), Response::Contact { contact }) => {
-                let (differs, blocked) = (!contact.verified, contact.standing == "blocked");
-                let who = self.upsert_contact(&contact);
-                // If the numbers differ, the dialog stays open to explain what to do.
-                if self.dialog != Some(Dialog::Verify(who)) || !differs || blocked {
-                    self.dialog = None;
-                }
-            }
-            (RequestTag::Changed(who), Response::Done {}) => {
-                self.on_contact_removed(&who);
-                self.dialog = None;
-            }
-            (RequestTag::Unread(who), Response::Done {}) => return vec![request_unread(who)],
-            (RequestTag::Unread(who), Response::Contact { contact }) => {
-                if let Some(person) = self.people.get_mut(&who) {
-                    person.unread = contact.unread;
-                }
-            }
-            (RequestTag::Person(who), Response::Contact { contact }) => {
-                self.pending_lookups.remove(&who);
-                self.upsert_contact(&contact);
-                return vec![request_conversation(&who)];
-            }
-            (RequestTag::Ignored(who), _) => {
-                self.requests.retain(|request| request.identity != who.as_str());
-                if self.page == Page::Request(who) {
-                    self.page = Page::Empty;
-                }
-            }
-            _ => {}
-        }
-        Vec::new()
-    }
-
-    fn on_settings(&mut self, settings: Box<SettingsLine>) -> Vec<Effect> {
-        self.settings = Some(settings);
-        vec![
-            Effect::Request(Request::Status, RequestTag::Status),
-            Effect::Request(Request::Safety, RequestTag::Safety),
-        ]
-    }
-
-    /// Infers the Safety status of a node that predates the request from the settings in effect.
-    fn legacy_safety(&self) -> Safety {
-        let settings = self.settings.as_ref();
-        let wanted = settings.is_some_and(|settings| settings.safety_mode);
-        let on = wanted && settings.is_some_and(|settings| !settings.restart);
-        Safety { on, switching: wanted != on, ..Safety::default() }
-    }
-
-    fn on_delivery_details(&mut self, id: String, response: Response) -> Vec<Effect> {
-        match response {
-            Response::Item { item } => {
-                let message = Box::new(item.message);
-                let who = PersonId::new(&message.identity);
-                let (state, peers) = (message.state.clone().unwrap_or_default(), message.peers);
-                self.evidence = None;
-                self.on_delivery_state(&who, &id, &state, peers);
-                self.evidence = Some(message);
-                Vec::new()
-            }
-            // The message was cancelled: fetch its current state.
-            _ => vec![request_evidence(id)],
-        }
-    }
-
-    fn on_request_error(&mut self, why: RequestTag, refusal: RequestFailure) -> Vec<Effect> {
-        match why {
-            RequestTag::Sent(to, text) => {
-                let (to, at) = (to.as_str().to_owned(), now());
-                let (why, kind) = (refusal.line, Some(refusal.kind));
-                self.notes.unsent.push(Unsent { to, text, at, why, kind });
-                self.notes.changed = true;
-            }
-            RequestTag::Page(who, toward, ..) => {
-                if let Some(thread) = self.threads.get_mut(&who) {
-                    thread.cancel_jump();
-                    thread.on_request_failed(toward);
-                }
-                self.show_error(NoticeScope::Chat(who), refusal.into());
-            }
-            RequestTag::Edited(who, edit) => self.on_edit_rejected(who, edit, refusal),
-            RequestTag::Recheck(who, id) if refusal.kind == ErrorKind::NoSuchMessage => {
-                return self.on_message_deleted(&who, &id);
-            }
-            RequestTag::MessageAction(who) | RequestTag::Quoted(who) => {
-                self.show_error(NoticeScope::Chat(who), refusal.into());
-            }
-            // The conversation need not be in view.
-            RequestTag::Forwarded(_)
-            | RequestTag::ConversationChanged
-            | RequestTag::ConversationCleared(_)
-            | RequestTag::ConversationDeleted(_) => {
-                self.show_error(NoticeScope::App, refusal.into())
-            }
-            RequestTag::Person(who) => {
-                self.pending_lookups.remove(&who);
-            }
-            RequestTag::Search(_) => self.search.hits = Some(Vec::new()),
-            RequestTag::Changed(who) if self.dialog.is_none() => {
-                self.show_error(NoticeScope::Chat(who), refusal.into());
-            }
-            RequestTag::SaveNotes => {
-                self.drafts_unsaved = Some(refusal.kind);
-                // If they are too long, trying again cannot help until one is shortened or sent.
-                self.notes.changed |= refusal.kind != ErrorKind::TextTooLong;
-            }
-            RequestTag::Safety if refusal.kind == ErrorKind::BadRequest => {
-                self.node_predates_safety = true;
-                *self.safety = self.legacy_safety();
-            }
-            // Older nodes expose this as a setting instead.
-            RequestTag::SafetyToggled(on) if refusal.kind == ErrorKind::BadRequest => {
-                return set_setting("server.safety_mode", on.into(), RequestTag::Settings);
-            }
-            RequestTag::SafetyToggled(_) | RequestTag::RoutesChanged => {
-                let orders = self.handle_action(Action::Navigate(Page::Safety));
-                self.show_error(NoticeScope::Page, refusal.into());
-                return orders;
-            }
-            // Older nodes do not support these requests; do without the data.
-            RequestTag::Chats
-            | RequestTag::Recheck(..)
-            | RequestTag::LoadNotes
-            | RequestTag::Carriers
-            | RequestTag::ContactRelays(_)
-            | RequestTag::Problems
-            | RequestTag::Read(_)
-            | RequestTag::Unread(_)
-            | RequestTag::Status
-            | RequestTag::SettingsPoll
-            | RequestTag::Claimed
-            | RequestTag::Phones
-            | RequestTag::Safety => {}
-            RequestTag::Added if !matches!(self.dialog, Some(Dialog::Add)) => {
-                self.show_error(NoticeScope::Page, refusal.into());
-            }
-            _ => {
-                let about =
-                    if self.dialog.is_some() { NoticeScope::Dialog } else { NoticeScope::Page };
-                self.show_error(about, refusal.into());
-            }
-        }
-        Vec::new()
-    }
-}
-
-/// Returns the Unix time in milliseconds. An unsent message has no timestamp from the node.
-fn now() -> u64 {
-    let since = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
-    u64::try_from(since.as_millis()).unwrap_or(u64::MAX)
 }

@@ -777,3 +777,18 @@ fn a_saved_backup_ends_the_advice_to_make_one() {
     state.handle_event(BackendEvent::Backup(BackupEvent::Status(BackupStatus::Saved("b".into()))));
     assert_eq!(state.recovery.outcome, None);
 }
+
+#[test]
+fn sending_again_says_that_the_first_copy_may_still_arrive() {
+    let mut state = open();
+    state.handle_action(Action::Resend(bob(), "noon".into()));
+    assert_eq!(state.notice.map(|notice| notice.line), Some(NoticeText::Message("talk-stop-late")));
+}
+
+#[test]
+fn a_profile_that_is_gone_no_longer_starts_with_the_session() {
+    let mut state = State::default();
+    state.handle_event(BackendEvent::Opening("alice".into()));
+    let remove = Effect::Platform(PlatformCommand::RemoveAutostart("alice".into()));
+    assert_eq!(state.handle_event(BackendEvent::ProfileGone), [remove]);
+}

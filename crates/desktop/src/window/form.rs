@@ -1,8 +1,9 @@
-//! Keyboard focus in forms.
+//! Keyboard handling in forms.
 
-use eframe::egui::{Align, Response, Ui};
+use eframe::egui::{Align, Key, Modifiers, Response, Ui};
 
 use crate::design::widgets::enter_pressed;
+use crate::state::State;
 
 /// Focuses a field if `wanted`, and keeps the focus in it after Enter. Returns true for Enter.
 pub(super) fn keep_focus(ui: &Ui, field: &Response, wanted: bool) -> bool {
@@ -12,4 +13,9 @@ pub(super) fn keep_focus(ui: &Ui, field: &Response, wanted: bool) -> bool {
         field.scroll_to_me(wanted.then_some(Align::Center));
     }
     enter
+}
+
+/// Returns true, and consumes the key, if Esc should close an inline form.
+pub(super) fn escape_pressed(ui: &Ui, state: &State) -> bool {
+    state.dialog.is_none() && ui.input_mut(|input| input.consume_key(Modifiers::NONE, Key::Escape))
 }

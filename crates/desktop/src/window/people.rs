@@ -6,7 +6,7 @@ use eframe::egui::{Rect, Ui};
 
 use super::ViewContext;
 use super::file_input::drop_hint;
-use crate::state::{Action, Dialog, PersonId, PlatformCommand, State};
+use crate::state::{Action, Dialog, PersonId, PlatformCommand};
 
 mod add;
 mod contact;
@@ -41,11 +41,6 @@ impl PeopleViewState {
     /// Records that the hello page is not open.
     pub const fn leave(&mut self) {
         self.hello.leave();
-    }
-
-    /// Turns the unsent greetings to new contacts into drafts.
-    pub fn move_greetings_to_drafts(&mut self, state: &State, out: &mut Vec<Action>) {
-        self.hello.move_to_drafts(state, out);
     }
 
     /// Keeps only what the start and lock screens need.

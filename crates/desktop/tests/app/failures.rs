@@ -81,6 +81,7 @@ fn the_lock_screen_checks_the_passphrase_although_another_program_has_opened_the
     let runtime = tokio::runtime::Runtime::new().expect("a runtime");
     let other = runtime.block_on(Session::open(&dir, Reach::Network, profiles::given(passphrase)));
     let other = other.expect("the profile opens");
+    alice.wait_for("Another program has this profile open");
     for (typed, expected) in [("wrong", "Wrong passphrase"), ("right", "No contacts yet")] {
         alice.write("Passphrase", typed);
         alice.press(Modifiers::NONE, Key::Enter);

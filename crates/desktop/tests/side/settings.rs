@@ -206,6 +206,10 @@ fn a_passphrase_is_typed_twice_and_then_set() {
     click(&mut window, "Cancel");
     assert!(!shows_text(&window, "New passphrase"));
     click(&mut window, "Set…");
+    window.key_press(Key::Escape);
+    window.run();
+    assert!(!shows_text(&window, "New passphrase"));
+    click(&mut window, "Set…");
     type_into(&mut window, "New passphrase", "otters borrow a piano");
     type_into(&mut window, "Confirm passphrase", "otters borrow a pan");
     assert!(shows_text(&window, "The passphrases do not match"));

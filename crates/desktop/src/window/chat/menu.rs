@@ -8,7 +8,7 @@ use super::list::{ChatEntry, MessageList};
 use super::reaction_picker::ReactionPicker;
 use super::steps::{self, DeliveryAction};
 use super::view_state::MessageViewState;
-use super::{ChatContext, selection_input};
+use super::{ChatContext, links, selection_input};
 use crate::design::icons::Icon;
 use crate::design::theme::{self, Typography};
 use crate::design::widgets::{MenuIcon, label, menu, menu_row, menu_separator};
@@ -87,6 +87,11 @@ impl Rows<'_, '_> {
         }
         if !entry.text().is_empty() {
             self.row(ui, Icon::Copy, "talk-copy", copy(entry.text().to_owned()));
+        }
+        // With several links, the row could not say which one it copies.
+        if let [link] = &links::find(entry.text())[..] {
+            let link = entry.text()[link.range.clone()].to_owned();
+            self.row(ui, Icon::Copy, "talk-copy-link", copy(link));
         }
         match entry {
             ChatEntry::Message(item) => {

@@ -40,6 +40,8 @@ pub(super) struct AddDialogState {
     pasted: Option<Pasted>,
     /// The last invite taken from an image, the camera or a link.
     scanned: Option<String>,
+    /// An invite from a link that waits, because the user is writing to another person.
+    offered: Option<String>,
     /// True if a scan was active in the last frame.
     was_scanning: bool,
     /// The visible half, in a window too small for both.
@@ -66,18 +68,33 @@ impl AddDialogState {
     /// Starts over with another invite, discarding the name and greeting typed for the previous
     /// one.
     fn set_invite(&mut self, invite: String) {
-        self.invite = invite;
+        (self.invite, self.offered) = (invite, None);
         self.name.clear();
         self.greeting.clear();
         self.submitted = false;
         self.half = Half::Theirs;
     }
 
+    /// Takes an invite that came from outside, unless that would discard what the user has typed.
+    fn offer_invite(&mut self, invite: String) {
+        let has_text = !(self.submitted || self.name.is_empty() && self.greeting.is_empty());
+        match (&self.pasted, paste::find(&invite)) {
+            (Some(Pasted::Invite(shown)), Pasted::Invite(new)) if has_text => {
+                if shown.who == new.who {
+                    self.invite = invite;
+                } else {
+                    self.offered = Some(invite);
+                }
+            }
+            _ => self.set_invite(invite),
+        }
+    }
+
     fn sync_scan(&mut self, scene: ViewContext<'_>) {
         let scan = &scene.state.scan;
         if scan.invite != self.scanned {
             self.scanned.clone_from(&scan.invite);
-            scan.invite.clone().into_iter().for_each(|invite| self.set_invite(invite));
+            scan.invite.clone().into_iter().for_each(|invite| self.offer_invite(invite));
         }
         let scans = scan.busy || scan.found_nothing || scan.camera != CameraState::Off;
         if scans && !self.was_scanning {
@@ -297,6 +314,12 @@ fn enter_invite_pane(
         out.push(Action::Platform(PlatformCommand::ReadClipboard));
     }
     notice(ui, Half::Theirs, scene, memory);
+    if let Some(invite) = memory.offered.clone() {
+        ui.add_space(8.0);
+        if wide_button(ui, Icon::ClipboardPaste, &tr("people-add-offered")) {
+            memory.set_invite(invite);
+        }
+    }
     if let Some(invite) = dropped::show(ui, scene, &memory.invite) {
         memory.set_invite(invite);
     }
@@ -401,11 +424,11 @@ fn invite_form(
         ui.add_space(8.0);
         let reconnect = tr("people-add-reconnect");
         if buttons(ui, &[(ButtonKind::Secondary, None, &reconnect)]).is_some() {
-            let (name, text) = (String::new(), String::new());
-            out.push(Action::Add { invite: found.text.clone(), name, text });
+            out.push(Action::Reconnect(found.text.clone()));
         }
         ui.add_space(8.0);
         label(ui, Typography::Small, t.soft, &tr("people-add-reconnect-text"));
+        relay_hint(ui, found, scene);
         return;
     }
     if whose == InviteOwner::Me {
@@ -428,6 +451,7 @@ fn invite_form(
     });
     ui.add_space(8.0);
     label(ui, Typography::Small, t.soft, &tr("people-add-learn"));
+    relay_hint(ui, found, scene);
     let enter = entered_above || enter_pressed(ui, &name_field) || enter_pressed(ui, &words_field);
     if can && (pressed.inner || enter) {
         memory.submitted = true;
@@ -436,5 +460,13 @@ fn invite_form(
             name: memory.name.trim().to_owned(),
             text: memory.greeting.trim().to_owned(),
         });
+    }
+}
+
+/// Says beforehand that the node will adopt the invite's relay (REQ-29).
+fn relay_hint(ui: &mut Ui, found: &ParsedInvite, scene: ViewContext<'_>) {
+    if found.has_relay && scene.state.relays().is_empty() {
+        ui.add_space(4.0);
+        label(ui, Typography::Small, theme::of(ui).soft, &scene.words.tr("people-add-relay"));
     }
 }

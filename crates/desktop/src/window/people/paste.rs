@@ -24,6 +24,8 @@ pub(super) struct ParsedInvite {
     pub(super) who: PersonId,
     /// True if it works only while its owner is nearby.
     pub(super) near_only: bool,
+    /// True if it names a relay.
+    pub(super) has_relay: bool,
 }
 
 /// The relation of an invite's owner to the user, which determines the available actions.
@@ -63,6 +65,7 @@ pub(super) fn find(text: &str) -> Pasted {
             text: invite.to_text(),
             who: PersonId::new(&invite.identity().to_string()),
             near_only: matches!(invite, Invite::Bare { .. }),
+            has_relay: matches!(&invite, Invite::Full { relays, .. } if !relays.is_empty()),
         }),
         Err(error) => Pasted::Invalid(advice(error)),
     }
@@ -107,7 +110,8 @@ mod tests {
     #[test]
     fn owner_and_reach_of_an_invite_are_recognised() {
         let who = PersonId::new(WHO);
-        let near = ParsedInvite { text: BARE.into(), who: who.clone(), near_only: true };
+        let near =
+            ParsedInvite { text: BARE.into(), who: who.clone(), near_only: true, has_relay: false };
         assert_eq!(find(BARE), Pasted::Invite(near.clone()));
         let mut state = State::default();
         assert_eq!(near.owner(&state), InviteOwner::Stranger);

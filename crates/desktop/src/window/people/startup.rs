@@ -16,7 +16,9 @@ use crate::design::{
     },
 };
 use crate::notice_text::NoticeText;
-use crate::state::{Action, NoticeScope, PlatformCommand, ProfileEntry, ProfileStage, Secret};
+use crate::state::{
+    Action, NoticeKind, NoticeScope, PlatformCommand, ProfileEntry, ProfileStage, Secret,
+};
 use crate::tr;
 use crate::window::ViewContext;
 
@@ -168,6 +170,10 @@ fn locked(
     let tr = |id| scene.words.tr(id);
     paragraph(ui, Typography::Title, false, &tr("people-lock-title"), 8.0);
     paragraph(ui, Typography::Body, true, &tr("people-lock-text"), 28.0);
+    if scene.state.is_open_elsewhere {
+        inline_notice(ui, NoticeKind::Problem, &tr("people-lock-elsewhere"));
+        ui.add_space(16.0);
+    }
     let (rect, _) = ui.allocate_exact_size(vec2(ui.available_width(), 40.0), Sense::hover());
     let name = tr("people-lock-field");
     let wrong = wrong && !busy && memory.passphrase.is_empty();

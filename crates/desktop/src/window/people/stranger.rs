@@ -1,8 +1,6 @@
 //! Pages for non-contacts: contact requests and nearby users. Their names are self-chosen, so each
 //! is shown in quotes, next to the first digits of the identity.
 
-use std::collections::BTreeMap;
-
 use eframe::egui::{Rect, Role, Sense, Ui, WidgetInfo, vec2};
 use tortalk_node::control::protocol::RequestedLine;
 
@@ -16,7 +14,7 @@ use crate::design::{
     },
 };
 use crate::i18n::time_format;
-use crate::state::{Action, NoticeScope, Person, PersonId, State};
+use crate::state::{Action, NoticeScope, Person, PersonId};
 use crate::tr;
 use crate::window::ViewContext;
 
@@ -24,38 +22,16 @@ const WIDTH: f32 = 420.0;
 /// Maximum size of the greeting in a contact request.
 pub(super) const GREETING_BYTES_MAX: usize = 1_024;
 
-/// The greetings being written to nearby users.
+/// The state of the hello page. Its text is the draft for that person, so it survives a restart,
+/// and moves to the chat if their own request comes first.
 #[derive(Default)]
 pub(super) struct HelloState {
     to: Option<PersonId>,
-    greetings: BTreeMap<PersonId, Greeting>,
     /// True if the field has had the focus since the page was opened.
     has_focused: bool,
 }
 
-#[derive(Default)]
-struct Greeting {
-    text: String,
-    /// True if the text was submitted. It is kept, because the node may reject it.
-    is_submitted: bool,
-}
-
 impl HelloState {
-    /// Turns unsent greetings into drafts once their recipients are contacts, as when the
-    /// recipient's own request came first.
-    pub(super) fn move_to_drafts(&mut self, state: &State, out: &mut Vec<Action>) {
-        self.greetings.retain(|to, greeting| {
-            if state.people.get(to).is_none_or(Person::is_blocked) {
-                return !greeting.text.is_empty();
-            }
-            if !greeting.is_submitted && !greeting.text.trim().is_empty() {
-                let text = format!("{}{}", greeting.text, state.notes.draft(to));
-                out.push(Action::Draft(to.clone(), text));
-            }
-            false
-        });
-    }
-
     /// Records that another page is open.
     pub(super) const fn leave(&mut self) {
         self.has_focused = false;
@@ -214,19 +190,20 @@ fn greet(
     out: &mut Vec<Action>,
 ) {
     let tr = |id| scene.words.tr(id);
-    let Greeting { text: greeting, is_submitted } =
-        memory.greetings.entry(who.clone()).or_default();
+    let mut greeting = scene.state.notes.draft(who).to_owned();
     let long = greeting.trim().len() > GREETING_BYTES_MAX;
     let fault = long.then(|| tr("people-add-words-long"));
     let (name, hint) = (tr("people-add-words"), tr("people-add-words-hint"));
     let column = LayoutDirection::of(ui).column();
     let width = ui.available_width();
     let field = ui.allocate_ui_with_layout(vec2(width, 0.0), column, |ui| {
-        let field = Field::new(greeting, &name).hint(&hint).rows(2, 6).enter_submits();
+        let field = Field::new(&mut greeting, &name).hint(&hint).rows(2, 6).enter_submits();
         field.error(fault.as_deref()).show(ui)
     });
     let field = field.inner;
-    *is_submitted &= !field.changed();
+    if greeting != scene.state.notes.draft(who) {
+        out.push(Action::Draft(who.clone(), greeting.clone()));
+    }
     if !memory.has_focused {
         field.request_focus();
         memory.has_focused = true;
@@ -238,7 +215,6 @@ fn greet(
     let pressed = ui.add_enabled_ui(!long, |ui| buttons(ui, &[(kind, Some(Icon::Hand), &go)]));
     if !long && (pressed.inner.is_some() || enter_pressed(ui, &field)) {
         out.push(add(who, greeting.trim()));
-        *is_submitted = true;
     }
     ui.add_space(16.0);
     paragraph(ui, Typography::Small, true, &tr("people-hello-learn"), 0.0);

@@ -7,11 +7,12 @@ use eframe::egui::{DroppedFile, Event, Key, Modifiers, PointerButton, Rect, Role
 use egui_kittest::Harness;
 use egui_kittest::kittest::{NodeT as _, Queryable as _};
 
+use tortalk_node::control::event::{EventLine, NodeEvent};
 use tortalk_node::control::protocol::Response;
 use tortalk_node::profile::{Count, Salvaged};
 
 use crate::state::{
-    Action, BackendEvent, Dialog, Notice, NoticeScope, Page, PersonId, PlatformCommand,
+    Action, BackendEvent, Dialog, Effect, Notice, NoticeScope, Page, PersonId, PlatformCommand,
     ProfileStage, RequestTag, Secret, State,
 };
 use crate::tr;
@@ -25,6 +26,10 @@ const DOUBLE: [f32; 2] = [640.0, 430.0];
 
 /// An invite of a different identity than [`INVITE`].
 const OTHER_INVITE: &str = "mesh:ad6rojbylkqmow3e7n4m2ybpuhmzd7pl65vrhrmo24bovsbv5h3bq7mkkoea";
+/// An invite of `spec/vectors/invite.json` that names a relay.
+const INVITE_WITH_RELAY: &str = "mesh:agfiry65oqe7dfp5klns2pf2lvzmuzyjx4ozieq36n2iqanub5xvzajzo4hkq\
+    7ixl5lkgvdgyngh5tglrwfjdnhog6rf35qploh4tm4uvww23lnnvww23lnnvww23lnnvww23lnnvww23lnnvww23lnnvw\
+    wqcainojswyylzfzsxqylnobwgkan37ulsioc2uddvwzh3pdgwal5b3gi7327xnmj4ldwxalvmqnpj6ymols7jmy";
 const OTHER_INVITED: &str = "fd1724385aa0c75b64fb78cd602fa1d991fdebf76b13c58ed702eac835e9f618";
 
 fn bob() -> PersonId {
@@ -289,11 +294,48 @@ fn reconnect_adds_the_invite_of_a_contact_again_without_renaming_them() {
     let mut window = window(with_invite_of_contact(), "en", USUAL);
     window.run();
     click(&mut window, "Reconnect");
-    let [Action::Add { invite, name, text }] = &window.state().actions[..] else {
-        panic!("{:?}", window.state().actions)
+    assert_eq!(window.state().actions, [Action::Reconnect(INVITE.to_owned())]);
+    let added = Ok(Response::Contact { contact: contact(INVITED, "Bob") });
+    window.state_mut().state.handle_event(BackendEvent::Response(RequestTag::Reconnected, added));
+    window.run();
+    assert!(shows_text(&window, "The invite was saved"));
+}
+
+#[test]
+fn a_link_does_not_discard_what_was_typed_for_another_invite() {
+    let mut state = with(Dialog::Add);
+    state.handle_event(BackendEvent::Invite(INVITE.into()));
+    let mut window = window(state, "en", USUAL);
+    window.run();
+    tab_to(&mut window, "Nickname");
+    write(&mut window, "Ferry Ben");
+    window.state_mut().state.handle_event(BackendEvent::Invite(OTHER_INVITE.into()));
+    window.run();
+    let typed = |window: &Harness<'_, TestWindow>| {
+        ["Their invite", "Nickname"]
+            .map(|name| window.get_by_label(name).value().unwrap_or_default())
     };
-    assert!(invite.eq_ignore_ascii_case(INVITE), "{invite}");
-    assert_eq!((name.as_str(), text.as_str()), ("", ""));
+    assert_eq!(typed(&window), [INVITE, "Ferry Ben"]);
+    click(&mut window, "Use the invite you just opened");
+    assert_eq!(typed(&window), [OTHER_INVITE, ""]);
+}
+
+#[test]
+fn adopting_a_relay_is_announced_before_and_after() {
+    for (invite, adopts) in [(INVITE, false), (INVITE_WITH_RELAY, true)] {
+        let mut state = with(Dialog::Add);
+        state.status = None;
+        state.handle_event(BackendEvent::Invite(invite.into()));
+        let mut window = window(state, "en", USUAL);
+        window.run();
+        assert_eq!(shows_text(&window, "You have no relay, so you will receive"), adopts);
+    }
+    let mut state = with(Dialog::Add);
+    let event = NodeEvent::RelayAdopted { relay: "relay.example".into() };
+    state.handle_event(BackendEvent::Node(EventLine { at: 0, event }));
+    let added = Ok(Response::Contact { contact: contact(INVITED, "Bob") });
+    state.handle_event(BackendEvent::Response(RequestTag::Added, added));
+    assert!(shows_text(&window(state, "en", USUAL), "You now receive messages through"));
 }
 
 #[test]
@@ -328,14 +370,15 @@ fn a_greeting_becomes_the_draft_unless_it_was_sent() {
         let mut window = window(on(Page::Hello(dana.clone())), "en", USUAL);
         window.run();
         write(&mut window, "We met at noon");
-        if is_sent {
-            press(&mut window, Key::Enter);
-        } else {
-            window.state_mut().state.handle_action(Action::Navigate(Page::Request(dana.clone())));
-            window.run();
-        }
+        let state = &mut window.state_mut().state;
+        assert_eq!(state.notes.draft(&dana), "We met at noon", "it is saved with the drafts");
+        let (invite, text) = (DANA.to_owned(), "We met at noon".to_owned());
+        let greet = Action::Add { invite, name: String::new(), text };
+        let effects =
+            state.handle_action(if is_sent { greet } else { Action::Accept(dana.clone()) });
+        let [Effect::Request(_, tag)] = &effects[..] else { panic!("{effects:?}") };
         let added = Response::Contact { contact: contact(DANA, "Dana") };
-        window.state_mut().state.handle_event(BackendEvent::Response(RequestTag::Added, Ok(added)));
+        state.handle_event(BackendEvent::Response(tag.clone(), Ok(added)));
         window.run();
         write(&mut window, "!");
         assert_eq!(window.state().state.notes.draft(&dana), draft);
@@ -520,7 +563,7 @@ fn a_nearby_peer_is_sent_a_greeting() {
     write(&mut window, "Hi");
     press(&mut window, Key::Enter);
     let add = Action::Add { invite: DANA.into(), name: String::new(), text: "Hi".into() };
-    assert_eq!(window.state().actions, [add]);
+    assert_eq!(window.state().actions, [Action::Draft(dana, "Hi".into()), add]);
     window.state_mut().state.nearby.clear();
     window.run();
     assert!(shows_text(&window, "They are no longer nearby"));

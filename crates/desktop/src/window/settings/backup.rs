@@ -15,7 +15,7 @@ use crate::state::{
 };
 use crate::tr;
 use crate::window::backup::{self, FileInput};
-use crate::window::form::keep_focus;
+use crate::window::form::{escape_pressed, keep_focus};
 
 /// The form while it is open.
 #[derive(Default)]
@@ -53,6 +53,9 @@ pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
             });
         }
         BackupStatus::Idle | BackupStatus::Failed(_) => match desk.memory.backup.take() {
+            Some(_) if escape_pressed(ui, scene.state) => {
+                desk.out.push(Action::Backup(BackupAction::Reset));
+            }
             Some(mut form) => {
                 group_content(ui, |ui| form_fields(ui, desk, &mut form));
                 desk.memory.backup = Some(form);

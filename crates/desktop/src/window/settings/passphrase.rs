@@ -13,7 +13,7 @@ use crate::design::widgets::{self, ButtonKind, Field, row};
 use crate::i18n::Translator;
 use crate::state::{Action, Secret};
 use crate::tr;
-use crate::window::form::keep_focus;
+use crate::window::form::{escape_pressed, keep_focus};
 
 /// The form while it is open.
 #[derive(Default)]
@@ -77,7 +77,8 @@ pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
         form.submitted = true;
         desk.change(SettingId::Passphrase, Action::ChangePassphrase { old, new });
     }
-    desk.memory.passphrase = (!form.cancelled).then_some(form);
+    let is_closed = form.cancelled || (!busy && escape_pressed(ui, state));
+    desk.memory.passphrase = (!is_closed).then_some(form);
 }
 
 /// Renders the row that locks the app, if locking is possible.

@@ -268,6 +268,16 @@ fn a_message_has_a_menu() {
     assert_eq!(place(&window, "Copy"), None, "it closes");
 }
 
+#[test]
+fn the_menu_copies_a_link() {
+    let text = "The timetable has changed again, so look at https://example.org/ferry.";
+    let mut window = open_chat(FakeNode::with([message_line("in", text, 3)]));
+    find(&window, text).expect("it is there").click_secondary();
+    window.run();
+    click(&mut window, "Copy link");
+    assert_eq!(copied(&window), Some("https://example.org/ferry"));
+}
+
 // req: DLV-29
 #[test]
 fn special_messages_are_labelled() {
