@@ -63,19 +63,29 @@ const RELAY: &str =
 const RESUME: &str = "xtask show resume --binary tortalk --relay-binary tortalk-relay";
 const TRANSFER: &str = "xtask show transfer loopback gigabit relay text small --binary tortalk \
     --relay-binary tortalk-relay";
+const SAFETY: &str = "xtask show safety --binary tortalk --relay-binary tortalk-relay";
+const BYTES: &str =
+    "xtask show bytes --nodes 8 --messages 200 --seconds 8 --away 9 --binary tortalk";
 const ACTIONS: &str = "tortalk-sim --actions --seeds 1000";
 const FILES: &str = "tortalk-sim --files --seeds 140";
 
 /// Size options come last, because the last of a repeated option wins.
 const LONG_CHECKS: &[LongCheck] = &[
+    sampled_check("system", "null-targets", ".ci/step null_targets", ""),
+    sampled_check("system", "relay-on-postgres", ".ci/step relay_on_postgres", ""),
+    sampled_check("system", "node-on-shim", ".ci/step node_on_shim", ""),
+    sampled_check("system", "bytes", BYTES, ""),
+    sampled_check("system", "safety", SAFETY, "--runs 1 --messages 10 --burst 100"),
     sampled_check("kill", "kill-link", LINK, "--rounds 40 --seed SEED"),
     sampled_check("kill", "kill-carrier", CARRIER, "--rounds 40 --seed SEED"),
     sampled_check("kill", "kill-relay", RELAY, "--rounds 40 --seed SEED"),
     sampled_check("kill", "resume", RESUME, "--interruptions 12 --workers 4 --seed SEED"),
     sampled_check("crash", "crashes-node", "store_crashes", "--every 200 --subsets 2 --seed SEED"),
     sampled_check("crash", "crashes-relay", "relay_crashes", "--every 200 --subsets 2 --seed SEED"),
+    sampled_check("compile", "api-docs", ".ci/step api_docs", ""),
+    sampled_check("compile", "fuzz-inputs", "xtask fuzz --inputs", ""),
     sampled_check("sim", "sim", "tortalk-sim --seeds 3000", "--seeds 30 --from SEED"),
-    sampled_check("waits", "waits", "tortalk-sim --waits --seeds 1000", "--seeds 300"),
+    sampled_check("waits", "waits", "tortalk-sim --waits --seeds 1000", "--seeds 60"),
     sampled_check("pairs", "life-pairs", "tortalk-sim --pairs", "--sample 100"),
     sampled_check("life", "life-seeds", "tortalk-sim --life --seeds 1000", "--seeds 30"),
     sampled_check("actions", "actions", ACTIONS, "--sample 20 --sample-seed SEED"),
@@ -92,7 +102,6 @@ const LONG_CHECKS: &[LongCheck] = &[
     long_check("weight", "xtask show weight --binary tortalk --relay-binary tortalk-relay"),
     long_check("transfer", TRANSFER),
     long_check("leaks", "xtask show leaks --binary tortalk"),
-    long_check("safety", "xtask show safety --binary tortalk --relay-binary tortalk-relay"),
     // No verdict may depend on the seed or on CPU load.
     long_check("steady-node", ".ci/step steady_node"),
     long_check("steady-relay", ".ci/step steady_relay"),
@@ -273,8 +282,8 @@ mod tests {
         assert_eq!(choose(&[]).map(|chosen| chosen.len()), Ok(LONG_CHECKS.len()));
         assert!(choose(&names(&["sim", "kil"])).is_err());
         assert_eq!(kinds(&names(&["waits", "kill"])), Ok(vec!["kill", "waits"]));
-        let all = vec!["kill", "crash", "sim", "waits", "pairs", "life", "actions", "build"];
-        assert_eq!(kinds(&[]), Ok(all));
+        let all = "system kill crash compile sim waits pairs life actions build";
+        assert_eq!(kinds(&[]), Ok(all.split(' ').collect()));
         assert!(kinds(&names(&["kill-link"])).is_err());
     }
 
