@@ -5,7 +5,7 @@ use std::fs;
 use rustix::process::Signal;
 
 use super::lan::Lan;
-use super::people::{HEALTHY, Person, alice_and_bob, assert_first_line, wait_for_clocks};
+use super::people::{HEALTHY, Person, alice_and_bob, wait_for_clocks, wait_for_first_line};
 use super::table::first_line;
 use crate::common::disk::Disk;
 use crate::common::fake_clock::{build_fake_clock, with_fake_clock};
@@ -57,7 +57,8 @@ fn a_year_off() {
         }
         let mut node = RunningNode::start(command(&["run", "--json"], offset_s));
         wait_for_clocks(&mut node, if of_carol.is_some() { 2 } else { 1 });
-        assert_first_line(&Outcome::of(command(&["doctor"], offset_s)), &line);
+        // If both sides have dialled, a clock is missing while one link replaces the other.
+        wait_for_first_line(|| Outcome::of(command(&["doctor"], offset_s)), &[line]);
         assert_eq!(node.stop(), Some(0));
     }
 }

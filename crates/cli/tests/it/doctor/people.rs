@@ -61,17 +61,23 @@ impl<'h> Person<'h> {
     /// Waits until doctor reports one of these lines.
     #[track_caller]
     pub(crate) fn wait_for_any_finding(&self, lines: &[String]) {
-        let until = Instant::now() + FINDING_TIMEOUT;
-        loop {
-            let looks = self.doctor();
-            let first = looks.stdout.lines().next();
-            if let Some(line) = lines.iter().find(|line| first == Some(line)) {
-                return assert_first_line(&looks, line);
-            }
-            assert!(Instant::now() < until, "{lines:?} is not said: {}", looks.stdout);
-            // Leave CPU time for the other processes.
-            std::thread::sleep(Duration::from_millis(200));
+        wait_for_first_line(|| self.doctor(), lines);
+    }
+}
+
+/// Runs `doctor` until its first line is one of these.
+#[track_caller]
+pub(crate) fn wait_for_first_line(doctor: impl Fn() -> Outcome, lines: &[String]) {
+    let until = Instant::now() + FINDING_TIMEOUT;
+    loop {
+        let looks = doctor();
+        let first = looks.stdout.lines().next();
+        if let Some(line) = lines.iter().find(|line| first == Some(line)) {
+            return assert_first_line(&looks, line);
         }
+        assert!(Instant::now() < until, "{lines:?} is not said: {}", looks.stdout);
+        // Leave CPU time for the other processes.
+        std::thread::sleep(Duration::from_millis(200));
     }
 }
 
