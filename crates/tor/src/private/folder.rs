@@ -54,7 +54,7 @@ pub(crate) struct Folder {
     root: PathBuf,
     /// The socket directory; `None` for loopback ports.
     sockets: Option<PathBuf>,
-    _lock: File,
+    lock: File,
 }
 
 impl Folder {
@@ -85,7 +85,7 @@ impl Folder {
             Ports::Unix => Some(folder_for_sockets(&root)?),
             Ports::Loopback => None,
         };
-        let folder = Self { root, sockets, _lock: lock };
+        let folder = Self { root, sockets, lock };
         for path in folder.runtime_files() {
             // req: TOR-30
             if path.symlink_metadata().is_ok() {
@@ -150,6 +150,8 @@ impl Drop for Folder {
         {
             tracing::debug!(%error, "cannot remove the socket folder");
         }
+        // Closing is not enough while a freshly forked child holds a copy of the descriptor.
+        let _released_when_closed = self.lock.unlock();
     }
 }
 

@@ -41,9 +41,7 @@ impl Admin for SqliteBackend {
 
     fn export(&self, sink: &mut dyn Sink) -> Result<(), StoreError> {
         let files = SegmentFiles::beside(&self.path);
-        let lock = files.erasure_lock();
-        // Without the lock, envelopes that are fetched meanwhile only count as damaged.
-        let _unsupported = lock.as_ref().map(fs::File::lock_shared);
+        let _lock = files.lock_for_export();
         let connection = self.connect()?;
         execute(&connection, "BEGIN", [])?;
         sink.start(totals(&connection)?.first_seq, invites(&connection)?)?;

@@ -44,13 +44,8 @@ pub(super) fn remove_leftovers(
 
 /// Removes the segments without live bytes, and overwrites the holes that are due in the others.
 pub(super) fn erase(connection: &Connection, files: &SegmentFiles) -> Result<Sweep, StoreError> {
-    let lock = files.erasure_lock();
-    let is_taken =
-        |lock: &std::fs::File| matches!(lock.try_lock(), Err(std::fs::TryLockError::WouldBlock));
-    // A backup is reading a snapshot that still refers to these bytes.
-    if lock.as_ref().is_some_and(is_taken) {
-        return Ok(Sweep::Done);
-    }
+    // A backup may be reading a snapshot that still refers to these bytes.
+    let Some(_lock) = files.lock_for_erasure() else { return Ok(Sweep::Done) };
     remove_dead_segments(connection, files)?;
     let holes = query_all(
         connection,

@@ -3,7 +3,7 @@
 //! The database is the authority on their contents. It refers to a range only after that range is
 //! durable, and a range is erased only after its deletion is committed.
 
-use std::fs::{self, File, OpenOptions};
+use std::fs::{self, File, OpenOptions, TryLockError};
 use std::io::{self, ErrorKind};
 use std::path::{Path, PathBuf};
 use std::thread::JoinHandle;
@@ -13,6 +13,22 @@ use tortalk_model::limits::ENVELOPE_BYTES_MAX;
 const NAME_PREFIX: &str = "segment-";
 /// A larger write is synced on a second thread while the index is written.
 const BACKGROUND_SYNC_BYTES_MIN: usize = 256 * 1024;
+
+/// An advisory lock on the store's directory. It has no effect where a directory cannot be opened.
+pub(super) struct FolderLock(Option<File>);
+
+impl FolderLock {
+    fn open(folder: &Path) -> Self {
+        Self(File::open(folder).ok())
+    }
+}
+
+impl Drop for FolderLock {
+    fn drop(&mut self) {
+        // Closing is not enough while a freshly forked child holds a copy of the descriptor.
+        let _released_when_closed = self.0.as_ref().map(File::unlock);
+    }
+}
 
 /// An envelope's position in a segment file.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -111,10 +127,19 @@ impl SegmentFiles {
         if cfg!(unix) { File::open(&self.folder)?.sync_all() } else { Ok(()) }
     }
 
-    /// Opens the directory, whose advisory lock keeps erasure away from a running export. Returns
-    /// `None` on systems that cannot open one.
-    pub(super) fn erasure_lock(&self) -> Option<File> {
-        File::open(&self.folder).ok()
+    /// Locks the files for erasure. Returns `None` while an export reads them.
+    pub(super) fn lock_for_erasure(&self) -> Option<FolderLock> {
+        let lock = FolderLock::open(&self.folder);
+        let result = lock.0.as_ref().map(File::try_lock);
+        (!matches!(result, Some(Err(TryLockError::WouldBlock)))).then_some(lock)
+    }
+
+    /// Waits for a running erasure and keeps further ones away.
+    pub(super) fn lock_for_export(&self) -> FolderLock {
+        let lock = FolderLock::open(&self.folder);
+        // Without the lock, envelopes that are fetched meanwhile only count as damaged.
+        let _unsupported = lock.0.as_ref().map(File::lock_shared);
+        lock
     }
 
     pub(super) fn path(&self, segment: i64) -> PathBuf {
@@ -197,4 +222,20 @@ fn read_at(file: &File, bytes: &mut [u8], start: u64) -> io::Result<()> {
 fn read_at(mut file: &File, bytes: &mut [u8], start: u64) -> io::Result<()> {
     io::Seek::seek(&mut file, io::SeekFrom::Start(start))?;
     io::Read::read_exact(&mut file, bytes)
+}
+
+#[cfg(all(test, unix))]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_copy_of_the_descriptor_does_not_keep_the_lock() {
+        let folder = tempfile::tempdir().expect("a folder");
+        let files = SegmentFiles::beside(&folder.path().join("store"));
+        let lock = files.lock_for_export();
+        let _inherited = lock.0.as_ref().expect("a lock").try_clone().expect("a copy");
+        assert!(files.lock_for_erasure().is_none());
+        drop(lock);
+        assert!(files.lock_for_erasure().is_some());
+    }
 }
