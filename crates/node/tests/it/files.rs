@@ -111,7 +111,7 @@ impl Running {
     }
 
     async fn until_file(&self, id: &str, wanted: impl Fn(&FileLine) -> bool) -> FileLine {
-        let deadline = tokio::time::Instant::now() + DEADLINE;
+        let deadline = tokio::time::Instant::now() + self.deadline;
         loop {
             match self.file(id).await {
                 Some(file) if wanted(&file) => return file,

@@ -19,6 +19,8 @@ use crate::support::{DEADLINE, Person, Room, Running};
 
 /// The polling interval for conditions that have no event.
 const POLL_INTERVAL: Duration = Duration::from_millis(50);
+/// Long enough for a fifth dial. After failures, a node waits 20, 40, 80 and 160 s (TOR-49).
+const DEADLINE_OVER_TOR: Duration = Duration::from_secs(330);
 
 /// Creates a user whose private Tor joins only the test network.
 pub(crate) fn person(name: &'static str, network: &TorNetwork) -> Person {
@@ -39,7 +41,7 @@ pub(crate) async fn start(person: &Person) -> Running {
         settings.network.beacons = false;
         settings.network.mdns = false;
     };
-    person.start_with(Room::new(), change).await
+    Running { deadline: DEADLINE_OVER_TOR, ..person.start_with(Room::new(), change).await }
 }
 
 impl Running {

@@ -81,7 +81,7 @@ impl Person {
         let mut node = self.node(room, change).await;
         let handle = node.handle();
         let events = node.events();
-        Running { name: self.name, node, handle, events }
+        Running { name: self.name, node, handle, events, deadline: DEADLINE }
     }
 
     /// Starts a node whose events have not been claimed yet.
@@ -102,6 +102,8 @@ pub(crate) struct Running {
     pub(crate) node: Node,
     pub(crate) handle: Handle,
     pub(crate) events: Events,
+    /// The longest wait for an event or a file's state.
+    pub(crate) deadline: Duration,
 }
 
 impl Running {
@@ -189,7 +191,7 @@ impl Running {
                 }
             }
         };
-        match tokio::time::timeout(DEADLINE, waiting).await {
+        match tokio::time::timeout(self.deadline, waiting).await {
             Ok(event) => event,
             Err(_) => panic!("{}: no {what}; there was {seen:#?}", self.name),
         }

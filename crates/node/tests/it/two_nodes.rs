@@ -3,7 +3,7 @@
 use tortalk_node::control::event::NodeEvent;
 use tortalk_node::control::protocol::{ErrorKind, Request, Response, Visible};
 
-use crate::support::{Person, Room, Running};
+use crate::support::{DEADLINE, Person, Room, Running};
 
 #[tokio::test(flavor = "multi_thread")]
 async fn neighbours_find_each_other_by_beacon_and_talk_both_ways() {
@@ -184,7 +184,8 @@ async fn a_late_first_subscriber_gets_all_events_since_startup() {
     let (alice, bob) = (Person::new("alice"), Person::new("bob"));
     let (node, b) = (alice.node(Room::new(), |_| {}).await, bob.start_quiet().await);
     let handle = node.handle();
-    let mut a = Running { name: alice.name, events: handle.events(), node, handle };
+    let mut a =
+        Running { name: alice.name, events: handle.events(), node, handle, deadline: DEADLINE };
     a.dial(&b).await;
     let identity = b.status().await.identity;
     assert_eq!(a.nearby().await.len(), 1, "the link is up, and nobody listened");

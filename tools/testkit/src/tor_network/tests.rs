@@ -71,6 +71,10 @@ fn assert_network_works(network: &TorNetwork) {
     assert!(is_in_use(&network.folder().display().to_string()));
     let established = network.open_control().command("GETINFO status/circuit-established");
     assert_eq!(established, ["status/circuit-established=1", "OK"]);
+    let consensus = fs::read_to_string(network.folder().join("nodes/auth0/data/cached-consensus"));
+    let consensus = consensus.expect("a consensus");
+    let stable = consensus.lines().filter(|line| line.starts_with("s ") && line.contains("Stable"));
+    assert_eq!(stable.count(), 5, "rendezvous circuits need every relay");
     assert!(fs::read_to_string(network.join_file()).expect("a file").contains("DirAuthority "));
     let mut echo = TcpStream::connect(network.echo()).expect("it listens");
     echo.write_all(b"torTalk").expect("it reads");
