@@ -242,8 +242,16 @@ fn handle_shortcuts(
             out.push(if open { Action::CloseDialog } else { Action::OpenDialog(dialog) });
         }
     }
+    // Any other dialog acts on the page behind it, which therefore must not change.
+    let navigate = |page, out: &mut Vec<Action>| match scene.state.dialog {
+        None => out.push(Action::Navigate(page)),
+        Some(Dialog::Palette | Dialog::Shortcuts) => {
+            out.extend([Action::CloseDialog, Action::Navigate(page)]);
+        }
+        Some(_) => {}
+    };
     if pressed(Modifiers::COMMAND, Key::Comma) {
-        out.push(Action::Navigate(Page::Settings));
+        navigate(Page::Settings, out);
     }
     if pressed(LOCK.modifiers, LOCK.logical_key) {
         if scene.state.can_lock() {
@@ -275,7 +283,7 @@ fn handle_shortcuts(
         digits.into_iter().position(|key| pressed(Modifiers::COMMAND, key))
     };
     if let Some(person) = step.and_then(|at| chats.get(at)) {
-        out.push(Action::Navigate(Page::Chat(person.id.clone())));
+        navigate(Page::Chat(person.id.clone()), out);
     }
 }
 

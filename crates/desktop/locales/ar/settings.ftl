@@ -8,6 +8,8 @@ settings-restart-other = تستخدم عملية torTalk أخرى هذا الم�
 
 settings-name = اسمك
 settings-name-means = يظهر للأشخاص الجدد. تحتفظ جهات الاتصال بالاسم الذي حفظته.
+settings-own-id = يبدأ معرّفك في torTalk بـ { $digits }
+settings-own-id-means = يراه من ترسل إليهم طلب اتصال.
 settings-name-long = هذا الاسم طويل جدًا
 settings-name-letters = يحتوي هذا الاسم على حرف غير مرئي
 settings-no-name = لا اسم بعد
@@ -184,7 +186,7 @@ settings-relay-terms = الشروط: { $text }
 settings-ways = الاتصالات
 settings-way-onion = عبر Tor، وعنوانا IP مخفيان
 settings-way-tor = عبر Tor
-settings-way-network = على الشبكة المحلية
+settings-way-network = على هذا الحاسوب أو الشبكة المحلية
 settings-way-direct = مباشرة عبر الإنترنت، وعنوان IP ظاهر
 settings-way-other = مسار آخر
 settings-way-stranger = { $name } (ليس جهة اتصال)

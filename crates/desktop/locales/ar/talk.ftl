@@ -34,7 +34,7 @@ talk-safety-starting = الأمان يعمل · الإرسال معلّق حتى
 talk-safety-starting-local = الأمان مفعّل · الشبكة المحلية فقط حتى يجهز Tor
 talk-safety-on = الأمان مفعّل · عنوان IP مخفي خارج شبكتك المحلية
 talk-safety-local = Tor غير متصل · الشبكة المحلية فقط
-talk-safety-failed = Tor غير متصل · لا يُرسل شيء
+talk-safety-failed = Tor غير متصل · لا يغادر شيء هذا الحاسوب
 talk-away-no-tor = غير متصل · تنتظر الرسائل حتى يتصل Tor
 talk-offline = أنت غير متصل · تنتظر الرسائل توفّر شبكة
 talk-invisible = إعداد الظهور لديك «لا أحد» · لا تصل الرسائل إلى القريبين منك
@@ -53,7 +53,7 @@ talk-rename = إعادة التسمية
 talk-mute = كتم الصوت
 talk-mark-read = تعليم كمقروءة
 talk-unmute = إلغاء كتم الصوت
-talk-block = حظر
+talk-block = حظر…
 talk-unblock = إلغاء الحظر
 talk-remove = إزالة من جهات الاتصال…
 

@@ -8,6 +8,8 @@ settings-restart-other = Ein anderer torTalk-Prozess verwendet dieses Profil. Ei
 
 settings-name = Dein Name
 settings-name-means = Für neue Personen. Kontakte behalten den gespeicherten Namen.
+settings-own-id = Deine torTalk-ID beginnt mit { $digits }
+settings-own-id-means = Das sehen andere, wenn du ihnen eine Kontaktanfrage sendest.
 settings-name-long = Dieser Name ist zu lang
 settings-name-letters = Darin steckt ein unsichtbares Zeichen
 settings-no-name = Noch kein Name
@@ -183,7 +185,7 @@ settings-relay-terms = Bedingungen: { $text }
 settings-ways = Verbindungen
 settings-way-onion = Über Tor, beide IP-Adressen verborgen
 settings-way-tor = Über Tor
-settings-way-network = Im lokalen Netzwerk
+settings-way-network = Auf diesem Computer oder im lokalen Netzwerk
 settings-way-direct = Direkt über das Internet, IP-Adresse sichtbar
 settings-way-other = Andere Route
 settings-way-stranger = { $name } (kein Kontakt)

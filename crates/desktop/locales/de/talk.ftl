@@ -30,7 +30,7 @@ talk-safety-starting = Schutz ist an · Senden pausiert, bis Tor bereit ist
 talk-safety-starting-local = Schutz ist an · nur lokales Netz, bis Tor bereit ist
 talk-safety-on = Schutz ist an · IP-Adresse außerhalb deines lokalen Netzes verborgen
 talk-safety-local = Tor ist nicht verbunden · nur lokales Netz
-talk-safety-failed = Tor ist nicht verbunden · nichts wird gesendet
+talk-safety-failed = Tor ist nicht verbunden · nichts verlässt diesen Computer
 talk-away-no-tor = Nicht da · Nachrichten warten, bis Tor verbunden ist
 talk-offline = Du bist offline · Nachrichten warten auf ein Netzwerk
 talk-invisible = Deine Sichtbarkeit ist „Niemand“ · Nachrichten erreichen niemanden in der Nähe
@@ -49,7 +49,7 @@ talk-rename = Umbenennen
 talk-mute = Stummschalten
 talk-mark-read = Als gelesen markieren
 talk-unmute = Stummschaltung aufheben
-talk-block = Blockieren
+talk-block = Blockieren…
 talk-unblock = Nicht mehr blockieren
 talk-remove = Aus Kontakten entfernen…
 

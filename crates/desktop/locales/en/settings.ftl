@@ -11,6 +11,8 @@ settings-restart-other = Another torTalk process is running this profile. Some c
 
 settings-name = Your name
 settings-name-means = Shown to new people. Contacts keep the name they saved.
+settings-own-id = Your torTalk ID starts with { $digits }
+settings-own-id-means = People see this when you send them a contact request.
 settings-name-long = This name is too long
 settings-name-letters = This name contains an invisible character
 settings-no-name = No name yet
@@ -194,7 +196,7 @@ settings-relay-terms = Terms: { $text }
 settings-ways = Connections
 settings-way-onion = Through Tor, neither side sees the other's IP address
 settings-way-tor = Through Tor
-settings-way-network = On the local network
+settings-way-network = On this computer or the local network
 settings-way-direct = Direct over the internet, IP address visible
 settings-way-other = Other route
 settings-way-stranger = { $name } (not a contact)

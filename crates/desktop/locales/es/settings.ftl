@@ -8,6 +8,8 @@ settings-restart-other = Otro proceso de torTalk está usando este perfil. Algun
 
 settings-name = Tu nombre
 settings-name-means = Lo ven las personas nuevas. Tus contactos conservan el que guardaron.
+settings-own-id = Tu ID de torTalk empieza por { $digits }
+settings-own-id-means = Lo ven las personas a las que envías una solicitud de contacto.
 settings-name-long = Este nombre es demasiado largo
 settings-name-letters = Este nombre contiene un carácter invisible
 settings-no-name = Aún sin nombre
@@ -183,7 +185,7 @@ settings-relay-terms = Condiciones: { $text }
 settings-ways = Conexiones
 settings-way-onion = Por Tor, ambas direcciones IP ocultas
 settings-way-tor = Por Tor
-settings-way-network = En la red local
+settings-way-network = En este equipo o en la red local
 settings-way-direct = Directa por internet, dirección IP visible
 settings-way-other = Otra ruta
 settings-way-stranger = { $name } (no es un contacto)

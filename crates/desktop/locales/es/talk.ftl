@@ -30,7 +30,7 @@ talk-safety-starting = Seguridad activada · envío en pausa hasta que Tor esté
 talk-safety-starting-local = Seguridad activada · solo red local hasta que Tor esté listo
 talk-safety-on = Seguridad activada · IP oculta fuera de tu red local
 talk-safety-local = Tor no está conectado · solo red local
-talk-safety-failed = Tor no está conectado · no se envía nada
+talk-safety-failed = Tor no está conectado · nada sale de este equipo
 talk-away-no-tor = Ausente · los mensajes esperan a que Tor se conecte
 talk-offline = No tienes conexión · los mensajes esperan a que haya red
 talk-invisible = Tu visibilidad es «Nadie» · los mensajes no llegan a las personas cercanas
@@ -49,7 +49,7 @@ talk-rename = Cambiar nombre
 talk-mute = Silenciar
 talk-mark-read = Marcar como leído
 talk-unmute = Dejar de silenciar
-talk-block = Bloquear
+talk-block = Bloquear…
 talk-unblock = Desbloquear
 talk-remove = Quitar de los contactos…
 

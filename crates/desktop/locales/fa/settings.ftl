@@ -8,6 +8,8 @@ settings-restart-other = فرایند دیگری از torTalk از این نما
 
 settings-name = نام شما
 settings-name-means = به افراد جدید نشان داده می‌شود. مخاطبان نام ذخیره‌شده را نگه می‌دارند.
+settings-own-id = شناسه torTalk شما با { $digits } شروع می‌شود
+settings-own-id-means = وقتی برای کسی درخواست تماس می‌فرستید، این را می‌بیند.
 settings-name-long = این نام خیلی بلند است
 settings-name-letters = این نام نویسه‌ای نامرئی دارد
 settings-no-name = هنوز نامی ندارید
@@ -181,7 +183,7 @@ settings-relay-terms = شرایط: { $text }
 settings-ways = اتصال‌ها
 settings-way-onion = از راه Tor، هر دو نشانی IP پنهان
 settings-way-tor = از راه Tor
-settings-way-network = در شبکه محلی
+settings-way-network = در همین رایانه یا شبکه محلی
 settings-way-direct = مستقیم از اینترنت، نشانی IP آشکار
 settings-way-other = مسیر دیگر
 settings-way-stranger = { $name } (مخاطب نیست)

@@ -30,7 +30,7 @@ talk-safety-starting = ایمنی روشن است · ارسال تا آماده 
 talk-safety-starting-local = ایمنی روشن است · تا آماده شدن Tor فقط شبکهٔ محلی
 talk-safety-on = ایمنی روشن است · نشانی IP بیرون از شبکهٔ محلی پنهان است
 talk-safety-local = Tor متصل نیست · فقط شبکه محلی
-talk-safety-failed = Tor متصل نیست · چیزی ارسال نمی‌شود
+talk-safety-failed = Tor متصل نیست · چیزی از این رایانه خارج نمی‌شود
 talk-away-no-tor = متصل نیست · پیام‌ها منتظر اتصال Tor می‌مانند
 talk-offline = شما آفلاین هستید · پیام‌ها منتظر شبکه می‌مانند
 talk-invisible = نمایانی شما «هیچ‌کس» است · پیام‌ها به افراد نزدیک نمی‌رسند
@@ -49,7 +49,7 @@ talk-rename = تغییر نام
 talk-mute = بی‌صدا کردن
 talk-mark-read = علامت‌گذاری به‌عنوان خوانده‌شده
 talk-unmute = باصدا کردن
-talk-block = مسدود کردن
+talk-block = مسدود کردن…
 talk-unblock = رفع مسدودی
 talk-remove = حذف از مخاطبان…
 

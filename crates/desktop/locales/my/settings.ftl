@@ -8,6 +8,8 @@ settings-restart-other = အခြား torTalk ပရိုဂရမ်တစ�
 
 settings-name = သင့်အမည်
 settings-name-means = လူသစ်များကို ပြသည်။ အဆက်အသွယ်များတွင် သိမ်းထားသောအမည် ကျန်ရှိမည်။
+settings-own-id = သင့် torTalk ID သည် { $digits } ဖြင့် စသည်
+settings-own-id-means = အဆက်အသွယ်တောင်းဆိုချက် ပို့သည့်အခါ တစ်ဖက်လူက ၎င်းကို မြင်ရသည်။
 settings-name-long = အမည်အတွက် ရှည်လွန်းသည်
 settings-name-letters = ဘယ်သူမှ မမြင်ရသော စာလုံး ပါနေသည်
 settings-no-name = အမည် မရှိသေးပါ
@@ -180,7 +182,7 @@ settings-relay-terms = စည်းကမ်းချက်များ - { $tex
 settings-ways = ချိတ်ဆက်မှုများ
 settings-way-onion = Tor မှတစ်ဆင့်၊ IP လိပ်စာ နှစ်ခုလုံး ဖုံးကွယ်ထားသည်
 settings-way-tor = Tor ကို ဖြတ်သည်
-settings-way-network = ဒေသတွင်းကွန်ရက်ပေါ်တွင်
+settings-way-network = ဤကွန်ပျူတာ သို့မဟုတ် ဒေသတွင်းကွန်ရက်ပေါ်တွင်
 settings-way-direct = အင်တာနက်မှ တိုက်ရိုက်၊ IP လိပ်စာ မြင်ရသည်
 settings-way-other = တခြားလမ်းမှ
 settings-way-stranger = { $name } (အဆက်အသွယ် မဟုတ်ပါ)

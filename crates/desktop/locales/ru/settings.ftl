@@ -8,6 +8,8 @@ settings-restart-other = Этот профиль использует друго
 
 settings-name = Ваше имя
 settings-name-means = Его видят новые люди. У контактов остаётся сохранённое имя.
+settings-own-id = Ваш ID в torTalk начинается с { $digits }
+settings-own-id-means = Его видят те, кому вы отправляете запрос на общение.
 settings-name-long = Имя слишком длинное
 settings-name-letters = В имени есть невидимый символ
 settings-no-name = Имени пока нет
@@ -183,7 +185,7 @@ settings-relay-terms = Условия: { $text }
 settings-ways = Соединения
 settings-way-onion = Через Tor, оба IP-адреса скрыты
 settings-way-tor = Через Tor
-settings-way-network = В локальной сети
+settings-way-network = На этом компьютере или в локальной сети
 settings-way-direct = Напрямую через интернет, IP-адрес виден
 settings-way-other = Другой маршрут
 settings-way-stranger = { $name } (не в контактах)

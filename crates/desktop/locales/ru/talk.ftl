@@ -32,7 +32,7 @@ talk-safety-starting = Защита включена · отправка ждё�
 talk-safety-starting-local = Защита включена · пока Tor не готов, только локальная сеть
 talk-safety-on = Защита включена · IP-адрес скрыт за пределами локальной сети
 talk-safety-local = Tor не подключён · только локальная сеть
-talk-safety-failed = Tor не подключён · ничего не отправляется
+talk-safety-failed = Tor не подключён · ничего не покидает этот компьютер
 talk-away-no-tor = Нет связи · сообщения ждут подключения Tor
 talk-offline = Вы не в сети · сообщения ждут подключения
 talk-invisible = Ваша видимость — «Никто» · сообщения не доходят до людей рядом
@@ -51,7 +51,7 @@ talk-rename = Переименовать
 talk-mute = Без звука
 talk-mark-read = Отметить как прочитанное
 talk-unmute = Включить звук
-talk-block = Заблокировать
+talk-block = Заблокировать…
 talk-unblock = Разблокировать
 talk-remove = Удалить из контактов…
 

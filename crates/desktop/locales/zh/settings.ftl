@@ -8,6 +8,8 @@ settings-restart-other = 另一个 torTalk 进程正在使用此个人资料。�
 
 settings-name = 你的名字
 settings-name-means = 向新认识的人显示。联系人保留其已保存的名称。
+settings-own-id = 你的 torTalk ID 以 { $digits } 开头
+settings-own-id-means = 你发送联系人请求时，对方会看到它。
 settings-name-long = 名字太长
 settings-name-letters = 名字中含有不可见字符
 settings-no-name = 还没有名字
@@ -180,7 +182,7 @@ settings-relay-terms = 条款：{ $text }
 settings-ways = 连接
 settings-way-onion = 经过 Tor，双方 IP 地址均隐藏
 settings-way-tor = 经过 Tor
-settings-way-network = 本地网络
+settings-way-network = 本机或本地网络
 settings-way-direct = 通过互联网直连，IP 地址可见
 settings-way-other = 其他路由
 settings-way-stranger = { $name }（不是联系人）

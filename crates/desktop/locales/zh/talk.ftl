@@ -29,7 +29,7 @@ talk-safety-starting = 防护已开启 · Tor 就绪前暂停发送
 talk-safety-starting-local = 防护已开启 · Tor 就绪前仅限本地网络
 talk-safety-on = 防护已开启 · IP 地址在本地网络之外已隐藏
 talk-safety-local = Tor 未连接 · 仅限本地网络
-talk-safety-failed = Tor 未连接 · 不发送任何内容
+talk-safety-failed = Tor 未连接 · 不会有内容离开本机
 talk-away-no-tor = 未连接 · 消息将等待 Tor 连接
 talk-offline = 你已离线 · 消息将等待网络连接
 talk-invisible = 你的可见性为“没有人” · 消息无法送达附近的人
@@ -48,7 +48,7 @@ talk-rename = 重命名
 talk-mute = 静音
 talk-mark-read = 标为已读
 talk-unmute = 取消静音
-talk-block = 屏蔽
+talk-block = 屏蔽…
 talk-unblock = 取消屏蔽
 talk-remove = 从联系人中删除…
 

@@ -408,17 +408,6 @@ impl State {
     }
 
     fn navigate(&mut self, page: Page) -> Vec<Effect> {
-        self.drop_notice(&NoticeScope::Page);
-        if self.page != page {
-            self.dismiss_contact_notice();
-            self.selection = None;
-            // The backup form closes with its page.
-            if self.page == Page::Settings && self.backup.failure().is_some() {
-                self.backup = Backup::default();
-            }
-        }
-        self.update_back_stack(&page);
-        self.evidence = None;
         let mut orders = Vec::new();
         match &page {
             Page::Chat(who) => {
@@ -434,7 +423,6 @@ impl State {
                 {
                     orders.extend(self.load_latest(who));
                 }
-                orders.push(Effect::WithdrawNotification(who.clone()));
             }
             Page::Settings => orders.extend([
                 Effect::Request(Request::Settings, RequestTag::Settings),
@@ -446,8 +434,28 @@ impl State {
             Page::Network if self.findings.all.is_empty() => {
                 orders.extend(self.handle_action(Action::RunDoctor))
             }
-            Page::Request(who) => orders.push(Effect::WithdrawNotification(who.clone())),
             _ => {}
+        }
+        orders.extend(self.enter_page(page));
+        orders
+    }
+
+    /// Switches to a page, and requests the status that it shows. It loads no messages.
+    pub(super) fn enter_page(&mut self, page: Page) -> Vec<Effect> {
+        self.drop_notice(&NoticeScope::Page);
+        if self.page != page {
+            self.dismiss_contact_notice();
+            self.selection = None;
+            // The backup form closes with its page.
+            if self.page == Page::Settings && self.backup.failure().is_some() {
+                self.backup = Backup::default();
+            }
+        }
+        self.update_back_stack(&page);
+        self.evidence = None;
+        let mut orders = Vec::new();
+        if let Page::Chat(who) | Page::Request(who) = &page {
+            orders.push(Effect::WithdrawNotification(who.clone()));
         }
         self.page = page;
         orders.extend(self.request_contact_relays());

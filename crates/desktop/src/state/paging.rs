@@ -125,11 +125,10 @@ impl State {
     /// Shows a search result in its conversation.
     pub(super) fn jump(&mut self, who: PersonId, row: u64) -> Vec<Effect> {
         let hit = self.search.hits.iter().flatten().find(|hit| hit.message.row == row).cloned();
-        let orders = self.load_around(&who, row, hit);
+        let mut orders = self.load_around(&who, row, hit);
         if self.open_chat() != Some(&who) {
-            self.selection = None;
+            orders.extend(self.enter_page(Page::Chat(who)));
         }
-        self.page = Page::Chat(who);
         orders
     }
 

@@ -1,4 +1,4 @@
-use eframe::egui::{Key, vec2};
+use eframe::egui::{Key, Modifiers, vec2};
 use egui_kittest::kittest::{NodeT as _, Queryable as _};
 use tortalk_desktop::notice_text::NoticeText;
 use tortalk_desktop::state::{
@@ -114,6 +114,45 @@ fn a_search_finds_people_without_accents_and_asks_for_messages() {
     click(&mut window, "Bob, Ask Tomás about the key, 14:29");
     assert!(window.state().actions.contains(&Action::Jump(id(BOB), 12)));
     window.key_press(Key::Escape);
+}
+
+#[test]
+fn a_search_lists_no_message_of_a_removed_contact() {
+    let mut window = open(populated_state());
+    type_into(&mut window, "Search", "lighthouse");
+    let hit = fixtures::message("dddd0001", 12, "The lighthouse", 90, None);
+    window.state_mut().state.search.hits = Some(vec![hit.into()]);
+    window.run();
+    assert!(!shows_text(&window, "The lighthouse"));
+    assert!(shows_text(&window, "No messages found"));
+}
+
+#[test]
+fn a_search_result_opens_its_chat_with_the_same_status_as_the_list() {
+    let effects = |action| populated_state().handle_action(action);
+    let jumped = effects(Action::Jump(id(BOB), 12));
+    let opened = effects(Action::Navigate(Page::Chat(id(BOB))));
+    assert!(opened.contains(&Effect::WithdrawNotification(id(BOB))));
+    let missing: Vec<_> = opened.iter().filter(|effect| !jumped.contains(effect)).collect();
+    assert_eq!(missing, [] as [&Effect; 0]);
+}
+
+#[test]
+fn shortcuts_do_not_change_the_page_behind_a_dialog() {
+    let (alt, command) = (Modifiers::ALT, Modifiers::COMMAND);
+    for (modifiers, key) in [(alt, Key::ArrowDown), (command, Key::Num2), (command, Key::Comma)] {
+        for (dialog, stays) in [(Dialog::Timer(id(BOB)), true), (Dialog::Shortcuts, false)] {
+            let mut state = populated_state();
+            state.handle_action(Action::Navigate(Page::Chat(id(BOB))));
+            state.handle_action(Action::OpenDialog(dialog));
+            let mut window = open(state);
+            window.key_press_modifiers(modifiers, key);
+            window.run();
+            let state = &window.state().state;
+            assert_eq!(state.page == Page::Chat(id(BOB)), stays, "{key:?}");
+            assert_eq!(state.dialog.is_some(), stays, "{key:?}");
+        }
+    }
 }
 
 #[test]

@@ -78,6 +78,20 @@ fn a_setting_is_found_by_another_word_and_shown() {
 }
 
 #[test]
+fn the_advanced_section_and_the_bridges_are_found() {
+    for (query, page, shown) in
+        [("advanced", Page::Settings, "Port"), ("bridges", Page::Safety, "Bridges")]
+    {
+        let mut window = open(populated_state());
+        open_palette(&mut window);
+        write(&mut window, query);
+        press(&mut window, Key::Enter);
+        assert_eq!(window.state().state.page, page);
+        assert!(shows_text(&window, shown), "{query}");
+    }
+}
+
+#[test]
 fn escape_closes_it_and_another_dialog_takes_its_place() {
     let mut window = open(populated_state());
     open_palette(&mut window);

@@ -52,6 +52,31 @@ fn a_name_is_checked_while_it_is_typed() {
 }
 
 #[test]
+fn editing_the_name_is_cancelled_by_its_button_or_escape() {
+    let is_editing = |window: &Window| window.query_by_label("Save").is_some();
+    for by_key in [false, true] {
+        let mut window = settings(populated_state());
+        click(&mut window, "Your name");
+        assert!(is_editing(&window));
+        if by_key {
+            window.key_press(Key::Escape);
+            window.run();
+        } else {
+            click(&mut window, "Cancel");
+        }
+        assert!(!is_editing(&window), "by key: {by_key}");
+        assert_eq!(window.state().state.page, Page::Settings);
+    }
+}
+
+#[test]
+fn the_own_id_is_shown_as_others_see_it() {
+    let mut state = populated_state();
+    state.me.id = id("39f17105");
+    assert!(shows_text(&settings(state), "Your torTalk ID starts with 39f1 7105"));
+}
+
+#[test]
 fn the_visibility_setting_is_explained() {
     let mut window = settings(populated_state());
     assert!(shows_text(&window, "Everybody using torTalk on this network can see your name"));

@@ -7,7 +7,7 @@ use crate::design::LayoutDirection;
 use crate::design::icons::Icon;
 use crate::design::theme::{self, Typography};
 use crate::design::widgets::{self, Anchor, Field, menu_row};
-use crate::state::{Action, Page};
+use crate::state::Action;
 use crate::window::names::NameIndex;
 use crate::window::{ViewContext, settings};
 
@@ -127,7 +127,7 @@ fn execute(ui: &Ui, thing: PaletteItem<'_>, out: &mut Vec<Action>) {
         PaletteCommand::Action(action) => out.extend([Action::CloseDialog, action]),
         PaletteCommand::OpenSetting(part) => {
             settings::open_at(ui.ctx(), part);
-            out.extend([Action::CloseDialog, Action::Navigate(Page::Settings)]);
+            out.extend([Action::CloseDialog, Action::Navigate(part.page())]);
         }
     }
 }

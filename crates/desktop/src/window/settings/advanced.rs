@@ -24,9 +24,11 @@ pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
     group(ui, "", |ui| {
         let (more, means) =
             (desk.scene.words.tr("settings-advanced"), desk.scene.words.tr("settings-more-means"));
-        if row_button(ui, &more, &means).clicked() {
-            desk.toggle_expanded(SettingId::Advanced);
-        }
+        desk.show_setting(ui, SettingId::Advanced, |ui, desk| {
+            if row_button(ui, &more, &means).clicked() {
+                desk.toggle_expanded(SettingId::Advanced);
+            }
+        });
         if desk.is_expanded(SettingId::Advanced) {
             desk.show_setting(ui, SettingId::Port, |ui, desk| port(ui, desk, settings));
             desk.show_setting(ui, SettingId::Interfaces, |ui, desk| interfaces(ui, desk, settings));

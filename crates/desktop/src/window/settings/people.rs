@@ -13,12 +13,19 @@ use crate::design::theme::{self, Typography};
 use crate::design::widgets::{self, Anchor, AvatarSeed, group, row_button, switch_row};
 use crate::state::{Action, PersonId};
 use crate::tr;
+use crate::window::form::escape_pressed;
+use crate::window::people::digits;
 
 /// The visibility options, in display order.
 const VISIBLE: [Visible; 3] = [Visible::Everyone, Visible::Contacts, Visible::Nobody];
 
 pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
-    group(ui, "", |ui| desk.show_setting(ui, SettingId::Name, me));
+    group(ui, "", |ui| {
+        desk.show_setting(ui, SettingId::Name, me);
+        let (words, digits) = (desk.scene.words, digits(&desk.scene.state.me.id));
+        let own_id = tr!(words, "settings-own-id", digits = &digits);
+        widgets::row(ui, &own_id, &words.tr("settings-own-id-means"), 0.0);
+    });
     let Some(settings) = &desk.scene.state.settings else { return };
     let title = desk.scene.words.tr("settings-people");
     group(ui, &title, |ui| {
@@ -82,9 +89,10 @@ fn me(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
     };
     line(30.0, Typography::Heading, t.text, name);
     line(51.0, Typography::Small, t.soft, &tr("settings-name-means"));
-    let pencil = widgets::icon_button(ui, side.end(row, 32.0), Icon::Pencil, &tr("settings-name"));
     let editing = matches!(desk.memory.typed, Some((SettingId::Name, _)));
-    if pencil.clicked() {
+    let (glyph, does) = if editing { (Icon::X, "cancel") } else { (Icon::Pencil, "settings-name") };
+    let pencil = widgets::icon_button(ui, side.end(row, 32.0), glyph, &tr(does));
+    if pencil.clicked() || editing && escape_pressed(ui, desk.scene.state) {
         desk.memory.typed = (!editing).then(|| (SettingId::Name, me.name.clone()));
     }
     let Some(mut typed) = desk.take_typed(SettingId::Name) else { return };

@@ -1,5 +1,7 @@
 //! Identifiers for the individual settings, used for search and to locate errors.
 
+use crate::state::Page;
+
 /// A setting.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum SettingId {
@@ -90,6 +92,8 @@ impl SettingId {
         Self::Lost,
         Self::Relays,
         Self::Phones,
+        Self::Bridges,
+        Self::Advanced,
         Self::Port,
         Self::Interfaces,
         Self::Peers,
@@ -150,13 +154,18 @@ impl SettingId {
         })
     }
 
+    /// Returns the page that shows it.
+    pub const fn page(self) -> Page {
+        if matches!(self, Self::Bridges) { Page::Safety } else { Page::Settings }
+    }
+
     /// Returns the section that must be expanded to show it.
     pub(super) fn parent_section(self) -> Option<Self> {
         match self {
             Self::Port | Self::Interfaces | Self::Peers | Self::RequestReceipts => {
                 Some(Self::Advanced)
             }
-            Self::Blocked | Self::Relays => Some(self),
+            Self::Advanced | Self::Blocked | Self::Relays => Some(self),
             _ => None,
         }
     }

@@ -188,10 +188,17 @@ fn search_results<'a>(
     all.extend(people.into_iter().take(PEOPLE_RESULTS_MAX).map(|(_, entry)| entry));
     all.push(SidebarEntry::Heading("side-messages"));
     let ours = state.search.with.is_none() && state.search.query == memory.typed;
-    match state.search.hits.as_ref().filter(|_| ours) {
-        None => all.push(quiet("side-searching")),
-        Some(hits) if hits.is_empty() => all.push(quiet("side-nothing-found")),
-        Some(hits) => all.extend(hits.iter().map(SidebarEntry::Hit)),
+    let Some(hits) = state.search.hits.as_ref().filter(|_| ours) else {
+        all.push(quiet("side-searching"));
+        return all;
+    };
+    // The history of a removed contact cannot be opened until they are added again.
+    let can_open =
+        |hit: &&TimelineItem| state.person(&PersonId::new(&hit.message.identity)).is_some();
+    let before = all.len();
+    all.extend(hits.iter().filter(can_open).map(SidebarEntry::Hit));
+    if all.len() == before {
+        all.push(quiet("side-nothing-found"));
     }
     all
 }

@@ -411,8 +411,7 @@ fn search_result_row(
     let found = excerpt(text, searched);
     let mine = line.direction == "out";
     let id = PersonId::new(&line.identity);
-    let title = scene.title_of(&id);
-    let who = if title.is_empty() { line.name.as_str() } else { &*title };
+    let who = &*scene.title_of(&id);
     let time = time_format::short(scene.words, line.sent_at, scene.now);
     let said = format!("{who}, {}, {time}", found.text);
     let (row, response, _) = widgets::list_row(ui, 64.0, &said, false);

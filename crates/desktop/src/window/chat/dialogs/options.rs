@@ -24,6 +24,7 @@ pub(super) fn timer(ui: &Ui, who: &PersonId, scene: ViewContext<'_>, out: &mut V
     let title = words.tr("chat-timer");
     let close = dialog(ui, &title, 420.0, |ui| {
         paragraph(ui, Typography::Title, false, &title, 4.0);
+        paragraph(ui, Typography::Strong, false, &scene.title_of(who), 4.0);
         let means =
             if who.is_note_to_self() { "chat-timer-means-notes" } else { "chat-timer-means" };
         paragraph(ui, Typography::Body, true, &words.tr(means), 12.0);

@@ -342,7 +342,7 @@ fn the_menu_of_the_header_does_what_it_says() {
     for (words, dialog) in [
         ("Verify", Dialog::Verify(bob_id())),
         ("Rename", Dialog::Rename(bob_id())),
-        ("Block", Dialog::Block(bob_id())),
+        ("Block…", Dialog::Block(bob_id())),
         ("Remove from contacts", Dialog::Remove(bob_id())),
     ] {
         click(&mut window, "More");
