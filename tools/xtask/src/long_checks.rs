@@ -294,7 +294,7 @@ mod tests {
         let lines = scripts.iter().flat_map(|script| script.lines());
         let mut drawn: Vec<&str> = lines
             .filter_map(|line| line.split_once(" drawn_proofs "))
-            .flat_map(|(_, kinds)| kinds.split(' '))
+            .flat_map(|(_, arguments)| arguments.split(' ').skip(1))
             .collect();
         let mut all = kinds(&[]).expect("none is named");
         drawn.sort_unstable();
