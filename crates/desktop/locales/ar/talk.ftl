@@ -11,6 +11,7 @@ talk-relay-plain-ask = اطلب من { $name } استخدام مرحّل https:/
 talk-relay-plain-allow = اطلب من { $name } استخدام مرحّل https:// أو onion، أو أضف { $url } إلى المرحّلات في الإعدادات واسمح باتصال غير مشفّر.
 talk-relay-failed = يتعذّر استخدام مرحّل { $name } ({ $address }). { $why }. يواصل torTalk المحاولة.
 talk-not-accepted = طلب الإضافة قيد الانتظار
+talk-not-their-contact = لست ضمن جهات اتصاله
 talk-moved = تغيّر رقم الأمان: تحقق منه مجددًا
 talk-claimed = شخص آخر يدّعي أنه هو أيضًا: اتصل به واسأله
 talk-blocked = محظور · لا يصل منه شيء

@@ -11,6 +11,7 @@ talk-relay-plain-ask = Bitte { $name }, ein https://- oder Onion-Relay zu nutzen
 talk-relay-plain-allow = Bitte { $name }, ein https://- oder Onion-Relay zu nutzen, oder füge { $url } in den Einstellungen unter Relays hinzu und erlaube eine unverschlüsselte Verbindung.
 talk-relay-failed = Das Relay von { $name } ({ $address }) ist nicht nutzbar. { $why }. torTalk versucht es weiter.
 talk-not-accepted = Kontaktanfrage ausstehend
+talk-not-their-contact = Hat dich nicht als Kontakt
 talk-moved = Sicherheitsnummer geändert: bitte erneut überprüfen
 talk-claimed = Noch jemand gibt sich für diese Person aus: Ruf sie an und frag
 talk-blocked = Blockiert · hier kommt nichts an

@@ -13,6 +13,7 @@ talk-relay-plain-ask = Ask { $name } to use an https:// or onion relay.
 talk-relay-plain-allow = Ask { $name } to use an https:// or onion relay, or add { $url } under Relays in Settings and allow an unencrypted connection.
 talk-relay-failed = { $name }'s relay ({ $address }) cannot be used. { $why }. torTalk keeps trying.
 talk-not-accepted = Contact request pending
+talk-not-their-contact = Does not have you as a contact
 talk-moved = Safety number changed: verify it again
 talk-claimed = Someone else also claims this identity: call your contact to check
 talk-blocked = Blocked · you do not receive their messages

@@ -11,6 +11,7 @@ talk-relay-plain-ask = Pide a { $name } que use un relé https:// u onion.
 talk-relay-plain-allow = Pide a { $name } que use un relé https:// u onion, o añade { $url } en Relés, en los ajustes, y permite una conexión sin cifrar.
 talk-relay-failed = El relé de { $name } ({ $address }) no se puede usar. { $why }. torTalk sigue intentándolo.
 talk-not-accepted = Solicitud de contacto pendiente
+talk-not-their-contact = No te tiene como contacto
 talk-moved = El número de seguridad ha cambiado: verifícalo de nuevo
 talk-claimed = Alguien más dice ser esta persona: llámala y pregunta
 talk-blocked = Contacto bloqueado · no te llega nada suyo

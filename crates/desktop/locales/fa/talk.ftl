@@ -11,6 +11,7 @@ talk-relay-plain-ask = از { $name } بخواهید از رله https:// یا o
 talk-relay-plain-allow = از { $name } بخواهید از رله https:// یا onion استفاده کند، یا { $url } را در بخش رله‌های تنظیمات بیفزایید و اتصال بدون رمزگذاری را مجاز کنید.
 talk-relay-failed = رله { $name } ({ $address }) قابل استفاده نیست. { $why }. torTalk باز هم تلاش می‌کند.
 talk-not-accepted = درخواست مخاطب در انتظار پاسخ
+talk-not-their-contact = شما در مخاطبان او نیستید
 talk-moved = شماره ایمنی تغییر کرده است: دوباره تأیید کنید
 talk-claimed = کس دیگری هم می‌گوید که اوست: تلفن بزنید و بپرسید
 talk-blocked = مسدود · چیزی از او نمی‌رسد

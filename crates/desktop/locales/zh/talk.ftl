@@ -11,6 +11,7 @@ talk-relay-plain-ask = 请让 { $name } 改用 https:// 或 onion 中继。
 talk-relay-plain-allow = 请让 { $name } 改用 https:// 或 onion 中继，或者在设置的“中继”中添加 { $url } 并允许未加密连接。
 talk-relay-failed = 无法使用 { $name } 的中继（{ $address }）。{ $why }。torTalk 会继续尝试。
 talk-not-accepted = 联系人请求待接受
+talk-not-their-contact = 对方未将你添加为联系人
 talk-moved = 安全码已更改：请重新验证
 talk-claimed = 还有别人自称是这个人：打电话问问
 talk-blocked = 已屏蔽 · 收不到对方的消息

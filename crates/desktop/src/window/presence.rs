@@ -34,6 +34,9 @@ pub(super) fn line(t: &Tokens, scene: ViewContext<'_>, person: &Person) -> (&'st
         ("talk-moved", t.warn)
     } else if !person.has_card {
         ("talk-not-accepted", t.soft)
+    } else if person.linked && scene.state.problem_of(&person.id) == Some(ProblemKind::NotAccepted)
+    {
+        ("talk-not-their-contact", t.warn)
     } else if person.linked {
         ("talk-here", t.good)
     } else if scene.state.is_offline() && !relays.iter().any(is_up_on_this_host) {

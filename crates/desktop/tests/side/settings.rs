@@ -70,6 +70,15 @@ fn editing_the_name_is_cancelled_by_its_button_or_escape() {
 }
 
 #[test]
+fn the_backup_form_can_be_cancelled() {
+    let mut window = settings(populated_state());
+    click(&mut window, "Back up…");
+    assert!(shows_text(&window, "Save backup"));
+    click(&mut window, "Cancel");
+    assert!(!shows_text(&window, "Save backup"));
+}
+
+#[test]
 fn the_own_id_is_shown_as_others_see_it() {
     let mut state = populated_state();
     state.me.id = id("39f17105");

@@ -9,8 +9,8 @@ use tortalk_desktop::state::{
 };
 use tortalk_node::control::event::{EventLine, NodeEvent};
 use tortalk_node::control::protocol::{
-    ContactLine, NetworkLine, RelayState, Request, Response, Safety, SettingsLine, Status,
-    TorState, Unreached, Visible, Way, WayLine, WayTo,
+    ContactLine, ContactProblem, NetworkLine, ProblemKind, RelayState, Request, Response, Safety,
+    SettingsLine, Status, TorState, Unreached, Visible, Way, WayLine, WayTo,
 };
 
 use crate::fixtures::{
@@ -288,4 +288,16 @@ fn the_state_of_a_relay_from_an_invite_ends_with_one_full_stop() {
     window.get_by_label_contains("Relays store messages").click();
     window.run();
     assert!(shows_text(&window, "on the internet. Added automatically"));
+}
+
+#[test]
+fn a_linked_contact_who_has_removed_the_user_is_not_shown_as_connected() {
+    let mut state = populated_state();
+    put_contacts(&mut state, vec![ContactLine { linked: true, ..contact(BOB, "Bob") }]);
+    state.handle_action(Action::Navigate(Page::Chat(id(BOB))));
+    let problems =
+        vec![ContactProblem::new(id(BOB).as_str().into(), "Bob".into(), ProblemKind::NotAccepted)];
+    let response = Ok(Response::Problems { problems });
+    state.handle_event(BackendEvent::Response(RequestTag::Problems, response));
+    assert!(shows_text(&open(state), "Does not have you as a contact"));
 }

@@ -2,7 +2,7 @@
 
 use std::path::PathBuf;
 
-use eframe::egui::{Align, Ui};
+use eframe::egui::{Align, Ui, vec2};
 use tortalk_node::profile::backup::Existing;
 use zeroize::Zeroizing;
 
@@ -31,6 +31,7 @@ pub(super) struct BackupForm {
     submitted: Option<PathBuf>,
     /// True once a field has had the focus since the form was opened or submitted.
     has_focused: bool,
+    cancelled: bool,
 }
 
 pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
@@ -58,7 +59,11 @@ pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
             }
             Some(mut form) => {
                 group_content(ui, |ui| form_fields(ui, desk, &mut form));
-                desk.memory.backup = Some(form);
+                if form.cancelled {
+                    desk.out.push(Action::Backup(BackupAction::Reset));
+                } else {
+                    desk.memory.backup = Some(form);
+                }
             }
             None if *status == BackupStatus::Idle => {}
             None => group_content(ui, |ui| backup::failure(ui, scene)),
@@ -124,7 +129,14 @@ fn form_fields(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, form: &mut Backu
         (ButtonKind::Primary, "backup-now")
     };
     let button = |ui: &mut Ui| widgets::button(ui, kind, None, &tr(id), None).clicked();
-    if ui.add_enabled_ui(ready, button).inner || enter && ready && !is_taken {
+    let buttons = ui.horizontal_wrapped(|ui| {
+        ui.spacing_mut().item_spacing = vec2(8.0, 8.0);
+        let clicked = ui.add_enabled_ui(ready, button).inner;
+        form.cancelled =
+            widgets::button(ui, ButtonKind::Secondary, None, &tr("cancel"), None).clicked();
+        clicked
+    });
+    if buttons.inner || enter && ready && !is_taken {
         (form.submitted, form.has_focused) = (Some(file.clone()), false);
         desk.out.push(Action::Backup(BackupAction::Start(BackupJob {
             kind: JobKind::Save(Secret::new(String::clone(&form.own))),
