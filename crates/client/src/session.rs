@@ -25,6 +25,7 @@ const POLL_INTERVAL: Duration = Duration::from_millis(20);
 
 /// A session with a node. Several tasks may make requests concurrently.
 #[derive(Debug)]
+#[cfg_attr(windows, expect(clippy::large_enum_variant, reason = "a process has one session"))]
 pub enum Session {
     /// A node that runs in another process.
     Running(Client),

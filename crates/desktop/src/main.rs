@@ -1,5 +1,7 @@
 //! The `tortalk-desktop` binary.
 #![forbid(unsafe_code)]
+// Windows would otherwise open a console beside the window.
+#![windows_subsystem = "windows"]
 
 #[cfg(fuzzing)]
 compile_error!("the desktop app must not be built with cfg(fuzzing)");

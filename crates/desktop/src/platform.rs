@@ -20,7 +20,6 @@ use crate::system::autostart::Autostart;
 use crate::system::camera::{self, Camera, CameraError, CameraWatch};
 use crate::system::files::{self, Dialog, Picked};
 use crate::system::icon::{self, Badge};
-use crate::system::motion;
 use crate::system::notify::{Notification, Notifier};
 use crate::system::print::{self, PrintOutcome};
 use crate::system::qr::{self, Code, ReadError, Source};
@@ -88,8 +87,11 @@ impl PlatformServices {
             }
             clicked.send(BackendEvent::Raise(click.activation_token));
         });
-        let asked = sender.clone();
-        motion::watch_reduced_motion(move |less| asked.send(BackendEvent::ReducedMotion(less)));
+        #[cfg(target_os = "linux")]
+        crate::system::motion::watch_reduced_motion({
+            let sender = sender.clone();
+            move |less| sender.send(BackendEvent::ReducedMotion(less))
+        });
         let happened = sender.clone();
         let tray = Tray::start(
             tray_appearance(&Translator::for_system_language(), 0, false),

@@ -46,7 +46,7 @@ pub fn run() -> ExitCode {
         .init();
     let profile = match args.profile.as_deref().map(profiles::folder).transpose() {
         Ok(profile) => profile,
-        Err(error) => return fail(64, &format!("--profile: {error}")),
+        Err(error) => return fail_visibly(64, &format!("--profile: {error}")),
     };
     if cfg!(target_os = "linux") && !has_display() {
         let line = "no display found: use `tortalk chat` or `tortalk demo` in a terminal";
@@ -77,7 +77,7 @@ pub fn run() -> ExitCode {
     let _guard = match first {
         Ok(Some(single_instance::InstanceRole::Forwarded)) => return ExitCode::SUCCESS,
         Ok(first) => first,
-        Err(error) => return fail(1, &error.to_string()),
+        Err(error) => return fail_visibly(1, &error.to_string()),
     };
     let outcome = Shell::connect().and_then(|mut shell| {
         let mut app = App::without_window(options, (tell, heard));
@@ -130,6 +130,14 @@ fn fail(code: u8, line: &str) -> ExitCode {
     // A failure to write to stderr cannot be reported.
     let _nobody_reads = writeln!(io::stderr(), "tortalk-desktop: {line}");
     ExitCode::from(code)
+}
+
+/// Like [`fail`]. Outside Linux, a start from a menu would hide the reason, so it is also shown.
+fn fail_visibly(code: u8, line: &str) -> ExitCode {
+    if cfg!(not(target_os = "linux")) {
+        notify::show_error(line);
+    }
+    fail(code, line)
 }
 
 #[cfg(test)]

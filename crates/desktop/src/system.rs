@@ -8,6 +8,7 @@ pub mod camera;
 pub mod file_manager;
 pub mod files;
 pub mod icon;
+#[cfg(target_os = "linux")]
 pub mod motion;
 pub mod notify;
 pub mod print;
@@ -16,8 +17,11 @@ pub mod sheet;
 pub mod single_instance;
 pub mod tray;
 
+mod default_app;
 mod pdf;
+#[cfg(target_os = "linux")]
 mod portal;
+mod private_file;
 #[cfg(target_os = "linux")]
 pub(crate) mod workspace;
 

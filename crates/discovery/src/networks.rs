@@ -25,7 +25,7 @@ mod move_detection;
 mod uplinks;
 
 #[cfg(not(target_os = "linux"))]
-pub(crate) use elsewhere::{Changes, look};
+pub(crate) use elsewhere::{Changes, query_networks};
 #[cfg(target_os = "linux")]
 pub(crate) use linux::{Changes, query_networks};
 

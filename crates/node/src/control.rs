@@ -23,6 +23,8 @@ pub mod client;
 pub mod lines;
 #[cfg(unix)]
 pub mod path;
+#[cfg(windows)]
+pub mod pipe;
 pub mod server;
 mod socket;
 

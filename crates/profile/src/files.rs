@@ -84,12 +84,13 @@ pub(crate) fn private_folder(path: &Path) -> Result<Created, FileError> {
         }
         match builder.create(path) {
             Ok(()) => {
+                #[cfg(windows)]
+                crate::access::restrict_folder(path)?;
                 sync_folder_of(path)?;
                 Ok(Created::Now)
             }
             Err(error) if error.kind() == io::ErrorKind::AlreadyExists && path.is_dir() => {
-                #[cfg(unix)]
-                fs::set_permissions(path, std::os::unix::fs::PermissionsExt::from_mode(0o700))?;
+                crate::access::restrict_folder(path)?;
                 Ok(Created::Before)
             }
             Err(error) => Err(error),

@@ -62,6 +62,7 @@ use key_set::Secrets;
 use notes::Notes;
 use recovery::IdentityRotation;
 
+pub mod access;
 pub mod attachments;
 pub mod backup;
 mod compat;

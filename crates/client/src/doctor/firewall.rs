@@ -3,6 +3,7 @@
 
 use std::fs;
 use std::path::Path;
+use std::process::Command;
 
 use tortalk_node::control::protocol::Diagnosis;
 use tortalk_node::discovery::beacon::Groups;
@@ -16,7 +17,14 @@ enum Firewall {
     Ufw,
     Firewalld,
     Nftables,
+    Windows,
+    MacOs,
 }
+
+const WINDOWS_NAME: &str = "Windows Firewall";
+const MACOS_NAME: &str = "the macOS firewall";
+/// The command-line interface of the macOS firewall.
+const MACOS_TOOL: &str = "/usr/libexec/ApplicationFirewall/socketfilterfw";
 
 /// Returns a finding for a firewall that may block peers, or `None` if there is none or peers have
 /// got through.
@@ -48,6 +56,10 @@ pub(super) fn check(
                  inet filter input udp dport {udp} accept"
             ),
         ),
+        Firewall::Windows => {
+            (WINDOWS_NAME, format!("{}; {}", windows_rule("TCP", port), windows_rule("UDP", udp)))
+        }
+        Firewall::MacOs => (MACOS_NAME, macos_rule()?),
     };
     Some(says!(
         "firewall-on",
@@ -68,11 +80,53 @@ pub(super) fn command_for_tcp(root: &Path, port: u16) -> Option<(&'static str, S
         Firewall::Nftables => {
             ("nftables", format!("sudo nft add rule inet filter input tcp dport {port} accept"))
         }
+        Firewall::Windows => (WINDOWS_NAME, windows_rule("TCP", port)),
+        Firewall::MacOs => (MACOS_NAME, macos_rule()?),
     })
+}
+
+/// Returns the PowerShell command that opens a port.
+fn windows_rule(protocol: &str, port: u16) -> String {
+    format!("New-NetFirewallRule -DisplayName torTalk -Protocol {protocol} -LocalPort {port}")
+}
+
+/// Returns the command that admits this program. The macOS firewall has no rules for ports.
+fn macos_rule() -> Option<String> {
+    let program = std::env::current_exe().ok()?.to_str()?.replace('\'', r"'\''");
+    Some(format!("sudo {MACOS_TOOL} --add '{program}' --unblockapp '{program}'"))
+}
+
+/// True if Windows Firewall is on for private or public networks.
+#[cfg(windows)]
+fn is_windows_firewall_on() -> bool {
+    const POLICY: &str =
+        r"SYSTEM\CurrentControlSet\Services\SharedAccess\Parameters\FirewallPolicy";
+    ["StandardProfile", "PublicProfile"].into_iter().any(|profile| {
+        let key = windows_registry::LOCAL_MACHINE.open(format!(r"{POLICY}\{profile}"));
+        key.and_then(|key| key.get_u32("EnableFirewall")).is_ok_and(|value| value != 0)
+    })
+}
+
+#[cfg(not(windows))]
+const fn is_windows_firewall_on() -> bool {
+    false
+}
+
+fn is_macos_firewall_on() -> bool {
+    let state = || Command::new(MACOS_TOOL).arg("--getglobalstate").output();
+    // It prints, for example, "Firewall is enabled. (State = 1)".
+    cfg!(target_os = "macos")
+        && state().is_ok_and(|state| !String::from_utf8_lossy(&state.stdout).contains("disabled"))
 }
 
 /// Returns the enabled firewall, unless its readable rules allow these ports.
 fn active(root: &Path, tcp: u16, udp: u16) -> Option<Firewall> {
+    if is_windows_firewall_on() {
+        return Some(Firewall::Windows);
+    }
+    if is_macos_firewall_on() {
+        return Some(Firewall::MacOs);
+    }
     let read = |path: &str| fs::read_to_string(root.join(path)).unwrap_or_default();
     let says = |path: &str, key: &str, values: &[&str]| {
         read(path).lines().filter_map(|line| line.trim().strip_prefix(key)).any(|value| {
@@ -101,7 +155,7 @@ fn active(root: &Path, tcp: u16, udp: u16) -> Option<Firewall> {
     (root.join(wanted).is_symlink() && drops && !names_both(&rules)).then_some(Firewall::Nftables)
 }
 
-#[cfg(test)]
+#[cfg(all(test, target_os = "linux"))]
 mod tests {
     use std::net::{IpAddr, Ipv4Addr};
     use std::os::unix::fs::symlink;

@@ -118,7 +118,12 @@ fn check_port(settings: &Settings, found: &mut Findings) -> Option<(Vec<TcpListe
 fn listen(port: u16) -> io::Result<(Vec<TcpListener>, u16)> {
     let v4 = TcpListener::bind((Ipv4Addr::UNSPECIFIED, port))?;
     let port = v4.local_addr()?.port();
-    // On Linux the IPv6 socket covers IPv4 too, so bind it on its own.
+    // On Windows an IPv6 socket does not cover IPv4.
+    if cfg!(windows) {
+        let v6 = TcpListener::bind((Ipv6Addr::UNSPECIFIED, port));
+        return Ok(([v4].into_iter().chain(v6).collect(), port));
+    }
+    // Elsewhere it does, so bind it on its own.
     drop(v4);
     match TcpListener::bind((Ipv6Addr::UNSPECIFIED, port)) {
         Ok(both) => Ok((vec![both], port)),
@@ -134,7 +139,7 @@ fn check_interfaces(choice: &InterfaceChoice, found: &mut Findings) -> Vec<Inter
         Err(error) => {
             let said = says!(
                 "interfaces-unknown",
-                "cannot list the network interfaces ({error}): try again as root",
+                "cannot list the network interfaces ({error})",
                 error = error.to_string(),
             );
             found.wrong(Check::Interfaces, said);

@@ -16,7 +16,7 @@ pub use labels::{
 };
 pub use rows::{
     MenuIcon, badge, choice_row, group, list_row, menu_row, menu_separator, progress, progress_of,
-    row, row_button, segmented_control, switch_row,
+    row, row_button, segmented_control, shortcut_label, switch_row,
 };
 pub use surface::{card, close_button, dialog, menu, popup, toolbar};
 

@@ -142,6 +142,7 @@ enum CaptureControl {
 
 /// The pixel format of a frame.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[cfg_attr(not(target_os = "linux"), expect(dead_code, reason = "only Linux has cameras"))]
 enum Format {
     /// Each frame is a JPEG file.
     Jpeg,

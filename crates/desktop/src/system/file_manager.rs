@@ -1,45 +1,22 @@
 //! Shows a file in the file manager. The file itself is never opened.
 
-use std::path::{Path, PathBuf};
+#[cfg(target_os = "linux")]
+mod freedesktop;
 
-use zbus::Connection;
+use std::path::PathBuf;
 
-use super::print::{self, PrintOutcome};
-use super::spawn_named;
+#[cfg(target_os = "linux")]
+use freedesktop::reveal as select;
+#[cfg(not(target_os = "linux"))]
+use opener::reveal as select;
 
-const SERVICE: &str = "org.freedesktop.FileManager1";
+use super::{default_app, spawn_named};
 
 /// Selects `file` in the file manager, or else opens its folder. `then` is called on another
 /// thread, with true if either worked.
 pub fn reveal(file: PathBuf, then: impl FnOnce(bool) + Send + 'static) {
     spawn_named("reveal", move || {
-        let open = |folder| matches!(print::open(folder, print::OPENER), PrintOutcome::Opened(_));
         let folder = file.parent().filter(|folder| folder.is_dir());
-        then(folder.is_some_and(|folder| zbus::block_on(select(&file)).is_ok() || open(folder)));
+        then(folder.is_some_and(|folder| select(&file).is_ok() || default_app::open(folder)));
     });
-}
-
-async fn select(file: &Path) -> zbus::Result<()> {
-    let (bus, path) = (Connection::session().await?, "/org/freedesktop/FileManager1");
-    let arguments = (vec![uri(file)], "");
-    bus.call_method(Some(SERVICE), path, Some(SERVICE), "ShowItems", &arguments).await.map(drop)
-}
-
-fn uri(file: &Path) -> String {
-    let encode = |&byte: &u8| match byte {
-        b'/' | b'.' | b'-' | b'_' | b'0'..=b'9' | b'a'..=b'z' | b'A'..=b'Z' => {
-            char::from(byte).to_string()
-        }
-        _ => format!("%{byte:02X}"),
-    };
-    let path: String = file.as_os_str().as_encoded_bytes().iter().map(encode).collect();
-    format!("file://{path}")
-}
-
-#[cfg(test)]
-mod tests {
-    #[test]
-    fn a_name_cannot_change_the_meaning_of_its_uri() {
-        assert_eq!(super::uri("/a b/ü#?%.pdf".as_ref()), "file:///a%20b/%C3%BC%23%3F%25.pdf");
-    }
 }

@@ -2,12 +2,11 @@
 
 use std::ffi::OsString;
 use std::path::PathBuf;
-use std::process::{Command, Stdio};
 
 /// Dialog options: title, file filters, initial directory and name, and parent window.
 pub use rfd::FileDialog as Dialog;
 
-use super::{Unsupported, portal, print, spawn_named};
+use super::{Unsupported, default_app, spawn_named};
 
 /// The result of a file dialog.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -49,9 +48,7 @@ pub fn save(dialog: Dialog, then: impl FnOnce(Picked) + Send + 'static) {
 /// Opens a directory, file or URL in its default application. `then` is called on another thread,
 /// with true if there is one.
 pub fn show(target: OsString, then: impl FnOnce(bool) + Send + 'static) {
-    spawn_named("show", move || {
-        then(matches!(print::open(target.as_ref(), print::OPENER), print::PrintOutcome::Opened(_)));
-    });
+    spawn_named("show", move || then(default_app::open(target.as_ref())));
 }
 
 fn pick(
@@ -70,11 +67,10 @@ fn pick(
 
 /// True if a file dialog is available. This is checked first, because a missing dialog gives the
 /// same result as a cancelled one.
+#[cfg(target_os = "linux")]
 fn is_available() -> bool {
-    if cfg!(not(target_os = "linux")) {
-        return true;
-    }
-    if zbus::block_on(portal::has_interface("org.freedesktop.portal.FileChooser")) {
+    use std::process::{Command, Stdio};
+    if zbus::block_on(super::portal::has_interface("org.freedesktop.portal.FileChooser")) {
         return true;
     }
     // `rfd` falls back to zenity if there is no portal.
@@ -83,7 +79,12 @@ fn is_available() -> bool {
     zenity.status().is_ok_and(|status| status.success())
 }
 
-#[cfg(test)]
+#[cfg(not(target_os = "linux"))]
+const fn is_available() -> bool {
+    true
+}
+
+#[cfg(all(test, target_os = "linux"))]
 mod tests {
     use std::collections::HashMap;
     use std::sync::mpsc;
@@ -94,7 +95,7 @@ mod tests {
     use zbus::zvariant::{OwnedObjectPath, OwnedValue, Value};
 
     use super::*;
-    use crate::system::test;
+    use crate::system::{portal, test};
 
     struct MockFileChooser;
 

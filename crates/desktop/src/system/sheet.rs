@@ -3,13 +3,13 @@
 
 use std::fs::OpenOptions;
 use std::io::{self, Write as _};
-use std::os::unix::fs::{OpenOptionsExt as _, PermissionsExt as _};
 use std::path::{Path, PathBuf};
 
 use tempfile::TempDir;
 use zeroize::Zeroizing;
 
 use super::pdf::{Font, HEIGHT, Page};
+use super::private_file;
 
 const TITLE: &str = "torTalk recovery sheet";
 const ADVICE: [&str; 3] = [
@@ -70,12 +70,15 @@ pub fn save_new(text: &str, folder: &Path, stem: &str) -> io::Result<PathBuf> {
 pub fn print_folder() -> io::Result<TempDir> {
     let parent = std::env::var_os("XDG_RUNTIME_DIR").map(PathBuf::from).filter(|dir| dir.is_dir());
     let mut builder = tempfile::Builder::new();
-    builder.prefix("tortalk-").permissions(std::fs::Permissions::from_mode(0o700));
+    builder.prefix("tortalk-");
+    // On Windows the temporary directory is the user's own.
+    #[cfg(unix)]
+    builder.permissions(std::os::unix::fs::PermissionsExt::from_mode(0o700));
     builder.tempdir_in(parent.unwrap_or_else(std::env::temp_dir))
 }
 
 fn write(text: &str, path: &Path, options: &mut OpenOptions) -> io::Result<()> {
-    let mut file = options.write(true).mode(0o600).open(path)?;
+    let mut file = private_file::open(path, options)?;
     file.write_all(text.as_bytes())?;
     file.sync_all()
 }

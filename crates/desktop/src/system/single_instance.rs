@@ -1,21 +1,19 @@
 //! Ensures a single app instance per profile.
 //!
-//! The first instance holds a lock in the profile directory and listens on a socket next to it. A
-//! later one forwards its request over that socket and exits.
+//! The first instance holds a lock in the profile directory and listens on a socket next to it, or
+//! on Windows on a named pipe. A later one forwards its request there and exits.
 
-use std::fs::{self, File, OpenOptions, Permissions, TryLockError};
-use std::io::{self, BufRead as _, BufReader, Read as _, Write as _};
-use std::os::unix::fs::{OpenOptionsExt as _, PermissionsExt as _};
-use std::os::unix::net::{UnixListener, UnixStream};
+#[cfg_attr(unix, path = "single_instance/socket.rs")]
+#[cfg_attr(windows, path = "single_instance/pipe.rs")]
+mod transport;
+
+use std::fs::{self, File, OpenOptions, TryLockError};
+use std::io;
 use std::path::{Path, PathBuf};
-use std::sync::Arc;
-use std::sync::atomic::{AtomicBool, Ordering};
 use std::thread;
 use std::time::{Duration, Instant};
 
-use tortalk_node::control::path::SocketPath;
-
-use super::spawn_named;
+use super::private_file;
 
 const LOCK_FILE: &str = "window.lock";
 const SOCKET_FILE: &str = "window.sock";
@@ -79,17 +77,18 @@ pub fn start(
     let at = |path: PathBuf| move |error| InstanceError::Io { path, error };
     fs::create_dir_all(dir).map_err(at(dir.into()))?;
     // Restrict the directory before anything is put in it.
-    fs::set_permissions(dir, Permissions::from_mode(0o700)).map_err(at(dir.into()))?;
+    private_file::restrict_folder(dir).map_err(at(dir.into()))?;
     let lock_path = dir.join(LOCK_FILE);
     let mut options = OpenOptions::new();
-    options.write(true).create(true).truncate(false).mode(0o600);
-    let lock = options.open(&lock_path).map_err(at(lock_path.clone()))?;
+    let lock = private_file::open(&lock_path, options.create(true).truncate(false))
+        .map_err(at(lock_path.clone()))?;
     let began = Instant::now();
     loop {
         match lock.try_lock() {
             Ok(()) => {
-                let first = InstanceGuard::listen(dir, lock, on_call);
-                return first.map(InstanceRole::Primary).map_err(at(dir.join(SOCKET_FILE)));
+                let listener = transport::Listener::start(dir, on_call);
+                let _listener = listener.map_err(at(dir.join(SOCKET_FILE)))?;
+                return Ok(InstanceRole::Primary(InstanceGuard { _listener, _lock: lock }));
             }
             Err(TryLockError::Error(error)) => return Err(at(lock_path)(error)),
             Err(TryLockError::WouldBlock) => {}
@@ -105,81 +104,23 @@ pub fn start(
 
 /// Marks this process as the primary instance of a profile until dropped.
 pub struct InstanceGuard {
-    socket: SocketPath,
-    ended: Arc<AtomicBool>,
+    // Dropped first, so that it cannot remove the socket of the next instance.
+    _listener: transport::Listener,
     _lock: File,
 }
 
-impl InstanceGuard {
-    /// Starts listening. The caller holds the lock, so an existing socket is stale, left by a
-    /// killed process.
-    fn listen(
-        dir: &Path,
-        lock: File,
-        on_call: impl Fn(InstanceRequest, Option<String>) + Send + 'static,
-    ) -> io::Result<Self> {
-        let socket = SocketPath::in_folder(dir, SOCKET_FILE)?;
-        match fs::remove_file(socket.path()) {
-            Err(error) if error.kind() != io::ErrorKind::NotFound => return Err(error),
-            _ => {}
-        }
-        let listener = UnixListener::bind(socket.path())?;
-        fs::set_permissions(socket.path(), Permissions::from_mode(0o600))?;
-        let ended = Arc::new(AtomicBool::new(false));
-        let over = Arc::clone(&ended);
-        spawn_named("calls", move || {
-            for caller in listener.incoming() {
-                if over.load(Ordering::Acquire) {
-                    break;
-                }
-                match caller.and_then(|caller| read_request(&caller)) {
-                    Ok((call, token)) => on_call(call, token),
-                    Err(error) => {
-                        tracing::debug!(%error, "invalid request from another instance");
-                        // Possibly a transient error, such as too many open files.
-                        thread::sleep(RETRY_INTERVAL);
-                    }
-                }
-            }
-        });
-        Ok(Self { socket, ended, _lock: lock })
-    }
-}
-
-impl Drop for InstanceGuard {
-    fn drop(&mut self) {
-        self.ended.store(true, Ordering::Release);
-        // Connect once to unblock the listener thread.
-        let _woken = UnixStream::connect(self.socket.path());
-        // The next start replaces a leftover file.
-        let _gone = fs::remove_file(self.socket.path());
-    }
-}
-
-/// Reads one request and acknowledges it.
-fn read_request(caller: &UnixStream) -> io::Result<(InstanceRequest, Option<String>)> {
-    caller.set_read_timeout(Some(RESPONSE_TIMEOUT))?;
-    let mut line = String::new();
-    let mut reader = BufReader::new(caller.take(CALL_BYTES_MAX));
-    reader.read_line(&mut line)?;
-    let call = InstanceRequest::parse(&line).ok_or(io::ErrorKind::InvalidData)?;
-    // The token is optional, so only what arrived together with the call is considered.
-    let rest = str::from_utf8(reader.buffer()).unwrap_or_default();
-    let token = rest.strip_prefix("token ").and_then(|rest| rest.strip_suffix('\n'));
-    let mut caller = caller;
-    caller.write_all(ACK)?;
-    Ok((call, token.map(str::to_owned)))
+/// Parses a request and the optional token on its second line.
+fn parse_call(bytes: &[u8]) -> Option<(InstanceRequest, Option<String>)> {
+    let mut lines = str::from_utf8(bytes).ok()?.split_inclusive('\n');
+    let call = InstanceRequest::parse(lines.next()?)?;
+    let token = lines.next().and_then(|line| line.strip_prefix("token ")?.strip_suffix('\n'));
+    Some((call, token.map(str::to_owned)))
 }
 
 fn forward_request(dir: &Path, call: &InstanceRequest, token: Option<&str>) -> io::Result<()> {
-    let socket = SocketPath::in_folder(dir, SOCKET_FILE)?;
-    let mut window = UnixStream::connect(socket.path())?;
-    window.set_read_timeout(Some(RESPONSE_TIMEOUT))?;
     // A second line, which earlier versions ignore.
     let token = token.map(|token| format!("token {token}\n")).unwrap_or_default();
-    window.write_all((call.line() + &token).as_bytes())?;
-    let mut answer = [0; ACK.len()];
-    window.read_exact(&mut answer)?;
+    let answer = transport::exchange(dir, (call.line() + &token).as_bytes())?;
     if answer == *ACK { Ok(()) } else { Err(io::ErrorKind::InvalidData.into()) }
 }
 
@@ -204,5 +145,5 @@ impl InstanceRequest {
     }
 }
 
-#[cfg(test)]
+#[cfg(all(test, unix))]
 mod tests;

@@ -83,7 +83,10 @@ fn a_missing_tool_fails_tests_only_in_ci() {
         ("Xvfb", "system::qr::clipboard::tests::pictures_and_files_can_be_copied"),
         ("dbus-run-session", "system::files::tests::a_closed_dialog_is_not_a_missing_one"),
         ("pdftoppm", "system::qr::tests::a_printed_page_can_be_read"),
-        ("desktop-file-validate", "system::autostart::tests::it_is_on_after_it_was_turned_on"),
+        (
+            "desktop-file-validate",
+            "system::autostart::desktop_entry::tests::it_is_on_after_it_was_turned_on",
+        ),
     ] {
         let run = |ci: &str| {
             let mut again = Command::new(this_program());

@@ -150,6 +150,10 @@ fn record(audio: &Audio, shared: &Shared) -> Result<Recording, VoiceError> {
             batch.clear();
         }
     }
+    #[cfg_attr(
+        not(target_os = "linux"),
+        expect(clippy::drop_non_drop, reason = "it cannot exist")
+    )]
     drop(microphone);
     if samples == 0 {
         return Err(VoiceError::Empty);

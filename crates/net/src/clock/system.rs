@@ -49,12 +49,22 @@ mod imp {
 
 #[cfg(not(any(target_os = "linux", target_os = "android")))]
 mod imp {
-    use std::sync::OnceLock;
-    use std::time::{Duration, Instant};
+    use std::time::Duration;
 
-    /// Returns the time since the first call. It may or may not include suspend, depending on the
-    /// OS.
+    /// Returns the time since boot. Darwin's `CLOCK_MONOTONIC` includes sleep, unlike the clock
+    /// behind `Instant`.
+    #[cfg(target_vendor = "apple")]
     pub(in super::super) fn uptime() -> Duration {
+        let now = rustix::time::clock_gettime(rustix::time::ClockId::Monotonic);
+        Duration::try_from(now).unwrap_or_default()
+    }
+
+    /// Returns the time since the first call. On Windows, `Instant` reads the performance counter,
+    /// which includes standby and hibernation.
+    #[cfg(not(target_vendor = "apple"))]
+    pub(in super::super) fn uptime() -> Duration {
+        use std::sync::OnceLock;
+        use std::time::Instant;
         static FIRST: OnceLock<Instant> = OnceLock::new();
         FIRST.get_or_init(Instant::now).elapsed()
     }

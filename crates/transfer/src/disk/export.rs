@@ -34,6 +34,10 @@ pub(crate) fn free_path(folder: &Path, name: &str) -> PathBuf {
 /// Renames a file durably. Returns false if the target exists.
 // req: ATT-07
 pub(crate) fn rename_new(from: &Path, to: &Path) -> io::Result<bool> {
+    // Before the rename, so that the file never has its final name without the mark.
+    if let Err(error) = mark_as_download(from) {
+        tracing::debug!(%error, "this file system cannot mark a file as downloaded");
+    }
     let mut from = TempPath::try_from_path(from)?;
     from.disable_cleanup(true);
     match from.persist_noclobber(to) {
@@ -42,6 +46,23 @@ pub(crate) fn rename_new(from: &Path, to: &Path) -> io::Result<bool> {
         Err(failed) => return Err(failed.error),
     }
     Ok(true)
+}
+
+/// Makes SmartScreen or Gatekeeper check a file before it is opened. The mark names no sender.
+fn mark_as_download(path: &Path) -> io::Result<()> {
+    if cfg!(windows) {
+        let mut stream = path.as_os_str().to_owned();
+        stream.push(":Zone.Identifier");
+        // Zone 3 is the internet.
+        std::fs::write(stream, "[ZoneTransfer]\r\nZoneId=3\r\n")?;
+    }
+    #[cfg(target_os = "macos")]
+    {
+        // The flags of a browser's download, a time, the application and an event id.
+        let value = b"0081;00000000;torTalk;";
+        rustix::fs::setxattr(path, "com.apple.quarantine", value, rustix::fs::XattrFlags::empty())?;
+    }
+    Ok(())
 }
 
 /// Writes the content to a new file in `folder`, and returns its path. A failure leaves nothing.

@@ -54,6 +54,15 @@ pub enum MenuIcon<'a> {
     Danger(Icon),
 }
 
+/// Names a shortcut's modifiers as on this system's keyboards.
+pub fn shortcut_label(keys: &str) -> String {
+    if cfg!(target_os = "macos") {
+        keys.replace("Ctrl", "Cmd").replace("Alt", "Option")
+    } else {
+        keys.to_owned()
+    }
+}
+
 /// Shows a 36 px menu row: an icon or avatar, a label and its keyboard shortcut.
 pub fn menu_row(
     ui: &mut Ui,
@@ -83,7 +92,15 @@ pub fn menu_row(
             t.bad
         }
     };
-    let keys = line(ui, side.end(rect, 12.0), Anchor::End, Typography::Small, t.soft, keys, 80.0);
+    let keys = line(
+        ui,
+        side.end(rect, 12.0),
+        Anchor::End,
+        Typography::Small,
+        t.soft,
+        &shortcut_label(keys),
+        80.0,
+    );
     let room = rect.width() - 44.0 - 16.0 - keys.width();
     line(ui, side.start(rect, 44.0), Anchor::Start, Typography::Body, ink, words, room);
     focus_ring(ui, &response, rect, R_CONTROL);

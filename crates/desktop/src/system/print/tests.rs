@@ -1,11 +1,14 @@
+use std::collections::HashMap;
+use std::fs::{self, File};
 use std::io::Read as _;
 use std::sync::mpsc::{self, Sender};
 
+use zbus::Connection;
 use zbus::message::Header;
-use zbus::zvariant::{OwnedFd, OwnedObjectPath};
+use zbus::zvariant::{OwnedFd, OwnedObjectPath, OwnedValue, Value};
 
 use super::*;
-use crate::system::test;
+use crate::system::{portal, test};
 
 type PortalOptions = HashMap<String, OwnedValue>;
 
@@ -56,7 +59,7 @@ fn the_portal_gets_the_page() {
     let file = dir.path().join("invite.pdf");
     let (pages, printed) = mpsc::channel();
     let _bus = portal::tests::serve(Printer(pages));
-    let print = |title: &str| print_now(b"a page", title, &file, "/nothing/here").expect("written");
+    let print = |title: &str| print_now(b"a page", title, &file, |_| false).expect("written");
     assert_eq!(print("Invite"), PrintOutcome::Sent);
     assert_eq!(printed.try_recv(), Ok((41, "a page".into())));
     assert_eq!(print("no"), PrintOutcome::Cancelled);
@@ -71,9 +74,8 @@ fn without_a_portal_another_program_shows_the_page() {
     }
     let dir = tempfile::tempdir().expect("a folder");
     let file = dir.path().join("invite.pdf");
-    let print = |opener| print_now(b"a page", "Invite", &file, opener).expect("written");
-    assert_eq!(print("true"), PrintOutcome::Opened(file.clone()));
-    assert_eq!(print("false"), PrintOutcome::Saved(file.clone()));
-    assert_eq!(print("/nothing/here"), PrintOutcome::Saved(file.clone()));
+    let print = |opens: bool| print_now(b"a page", "Invite", &file, |_| opens).expect("written");
+    assert_eq!(print(true), PrintOutcome::Opened(file.clone()));
+    assert_eq!(print(false), PrintOutcome::Saved(file.clone()));
     assert_eq!(fs::read(&file).expect("it stays"), b"a page");
 }

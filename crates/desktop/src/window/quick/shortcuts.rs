@@ -37,14 +37,14 @@ pub(super) fn show(ui: &Ui, scene: ViewContext<'_>, out: &mut Vec<Action>) {
         ui.add_space(12.0);
         let side = LayoutDirection::of(ui);
         for (keys, does) in SHORTCUTS {
-            let does = scene.words.tr(does);
+            let (keys, does) = (widgets::shortcut_label(keys), scene.words.tr(does));
             let width = ui.available_width();
             let room = width - 148.0;
             let height =
                 widgets::galley(ui, Typography::Body, t.text, &does, room, 3).size().y + 12.0;
             let (rect, _) = ui.allocate_exact_size(vec2(width, height), Sense::hover());
             let at = side.start(rect, 0.0);
-            widgets::line_label(ui, at, Anchor::Start, Typography::Strong, t.text, keys, 140.0);
+            widgets::line_label(ui, at, Anchor::Start, Typography::Strong, t.text, &keys, 140.0);
             let (_, rest) = side.split(rect.shrink2(vec2(0.0, 6.0)), 148.0);
             widgets::wrapped_label(ui, rest, Typography::Body, t.soft, &does);
         }

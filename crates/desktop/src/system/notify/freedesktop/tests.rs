@@ -5,6 +5,7 @@ use std::time::Duration;
 use zbus::zvariant::OwnedValue;
 
 use super::*;
+use crate::system::notify::TEXT_CHARS_MAX;
 use crate::system::test;
 
 /// A call received by the mock service.
