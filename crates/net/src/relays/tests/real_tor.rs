@@ -63,7 +63,10 @@ fn streams(control: &mut Control, targets: &[String]) -> Vec<(String, String, St
         let is_ours = targets.iter().any(|ours| target.ends_with(ours));
         is_ours.then(|| (id.to_owned(), circuit.to_owned(), target.to_owned()))
     });
-    streams.collect()
+    let mut streams: Vec<_> = streams.collect();
+    // Tor reorders its list when a connection closes.
+    streams.sort();
+    streams
 }
 
 // req: TOR-18, TOR-56

@@ -2,15 +2,17 @@
 
 use std::path::Path;
 
+use data_encoding::BASE64;
 use serde_json::json;
 use tempfile::TempDir;
+use tortalk_keys::card::Card;
 use tortalk_node::SETTINGS_FILE;
 use tortalk_node::control::protocol::{FileState, FileWait, Response};
 use tortalk_relay::blobs::BlobQuotas;
 
 use super::{Cable, KIB, MIB, Pair, until};
 use crate::relays::{invite_with_a_relay, relay_with};
-use crate::support::Person;
+use crate::support::{DEADLINE, Person, Running};
 
 /// Returns a pair that uses a new relay, and that relay's folder.
 async fn pair(blobs: Option<BlobQuotas>) -> (Pair, TempDir) {
@@ -21,9 +23,27 @@ async fn pair(blobs: Option<BlobQuotas>) -> (Pair, TempDir) {
         .iter()
         .for_each(|person| std::fs::write(person.dir.join(SETTINGS_FILE), &settings).unwrap());
     let (alice, bob) = (people[0].start_quiet().await, people[1].start_quiet().await);
-    invite_with_a_relay(&alice).await;
-    invite_with_a_relay(&bob).await;
+    until_card_names_a_relay(&alice).await;
+    until_card_names_a_relay(&bob).await;
     (Pair::of(people, alice, bob).await, folder)
+}
+
+/// The invite can name the relay earlier, because it has a mailbox of its own.
+async fn until_card_names_a_relay(running: &Running) {
+    invite_with_a_relay(running).await;
+    let named = async {
+        loop {
+            let Response::OwnCard(own) = running.run(json!({"do": "own_card"})).await else {
+                panic!("no card")
+            };
+            let card = Card::parse(&BASE64.decode(own.card.as_bytes()).unwrap()).unwrap();
+            if !card.contact().unwrap().relays.is_empty() {
+                return;
+            }
+            tokio::time::sleep(std::time::Duration::from_millis(20)).await;
+        }
+    };
+    tokio::time::timeout(DEADLINE, named).await.expect("a relay in the card");
 }
 
 /// The bytes that are not zero in a relay's blobs. The files may be sparse.
