@@ -74,7 +74,7 @@ side-safety-starting-local = الشبكة المحلية فقط · Tor { $percen
 side-safety-on = مفعّل · عنوان IP مخفي على الإنترنت
 side-safety-local = لا Tor · الشبكة المحلية فقط
 side-safety-later = ليس بعد · أعد تشغيل torTalk
-side-safety-failed = لا Tor · لا تُستخدم الشبكة
+side-safety-failed = لا Tor · الرسائل تبقى هنا
 
 side-safety-off-means = يرسل الأمان كل ما يغادر شبكتك المحلية عبر Tor، فيخفي عنوان IP عن المرحّلات وجهات الاتصال. تستغرق الرسائل وقتًا أطول، ولا يُعثر على القريبين إلا في الشبكات التي تثق بها.
 side-safety-on-means = كل ما يغادر شبكتك المحلية يمر عبر Tor الذي يخفي عنوان IP الخاص بك.

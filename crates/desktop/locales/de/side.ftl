@@ -63,7 +63,7 @@ side-safety-starting-local = Nur lokales Netz · Tor { $percent } %
 side-safety-on = An · IP im Internet verborgen
 side-safety-local = Kein Tor · nur lokales Netz
 side-safety-later = Noch aus · Neustart nötig
-side-safety-failed = Kein Tor · kein Netz wird genutzt
+side-safety-failed = Kein Tor · Nachrichten bleiben hier
 
 side-safety-off-means = Der Schutz leitet alles, was dein lokales Netz verlässt, über Tor. So bleibt deine IP-Adresse vor Relays und Kontakten verborgen. Nachrichten brauchen länger, und Personen in der Nähe werden nur in Netzen gefunden, denen du vertraust.
 side-safety-on-means = Alles, was dein lokales Netzwerk verlässt, läuft über Tor. So bleibt deine IP-Adresse verborgen.

@@ -81,7 +81,7 @@ side-safety-starting-local = Local network only · Tor { $percent } %
 side-safety-on = On · IP hidden on the internet
 side-safety-local = No Tor · local network only
 side-safety-later = Not on yet · restart needed
-side-safety-failed = No Tor · no network is used
+side-safety-failed = No Tor · messages stay here
 
 side-safety-off-means = Safety sends everything that leaves your local network through Tor, which hides your IP address from relays and contacts. Messages take longer, and people nearby are found only on networks that you trust.
 # Tor is the name of the anonymity network; do not translate it.

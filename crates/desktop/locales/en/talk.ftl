@@ -34,7 +34,7 @@ talk-safety-starting = Safety is on · sending paused until Tor is ready
 talk-safety-starting-local = Safety is on · local network only until Tor is ready
 talk-safety-on = Safety is on · IP address hidden outside your local network
 talk-safety-local = Tor is not connected · local network only
-talk-safety-failed = Tor is not connected · nothing leaves this computer
+talk-safety-failed = Tor is not connected · no message leaves this computer
 # Status line of a contact who is away while Safety is on and Tor is not connected.
 talk-away-no-tor = Away · messages wait until Tor is connected
 talk-offline = You are offline · messages wait for a network

@@ -63,7 +63,7 @@ side-safety-starting-local = Solo red local · Tor { $percent } %
 side-safety-on = Activada · IP oculta en internet
 side-safety-local = Sin Tor · solo red local
 side-safety-later = Inactiva · hay que reiniciar
-side-safety-failed = Sin Tor · no se usa la red
+side-safety-failed = Sin Tor · no salen mensajes
 
 side-safety-off-means = Seguridad envía por Tor todo lo que sale de tu red local, lo que oculta tu dirección IP a relés y contactos. Los mensajes tardan más, y solo se encuentra a gente cercana en redes de confianza.
 side-safety-on-means = Todo lo que sale de tu red local pasa por Tor, que oculta tu dirección IP.

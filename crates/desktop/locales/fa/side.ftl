@@ -61,7 +61,7 @@ side-safety-starting-local = فقط شبکهٔ محلی · Tor { $percent } %
 side-safety-on = روشن · IP در اینترنت پنهان است
 side-safety-local = بدون Tor · فقط شبکه محلی
 side-safety-later = هنوز نه · نیاز به اجرای دوباره
-side-safety-failed = بدون Tor · از شبکه استفاده نمی‌شود
+side-safety-failed = بدون Tor · پیامی خارج نمی‌شود
 
 side-safety-off-means = ایمنی هر چه را از شبکه محلی بیرون می‌رود از Tor می‌گذراند و نشانی IP شما را از رله‌ها و مخاطبان پنهان می‌کند. پیام‌ها دیرتر می‌رسند و افراد نزدیک فقط در شبکه‌های مورد اعتماد پیدا می‌شوند.
 side-safety-on-means = هر چه از شبکه محلی بیرون می‌رود از Tor می‌گذرد که نشانی IP شما را پنهان می‌کند.

@@ -69,7 +69,7 @@ side-safety-starting-local = Только лок. сеть · Tor { $percent } %
 side-safety-on = Вкл. · IP скрыт в интернете
 side-safety-local = Нет Tor · только локальная сеть
 side-safety-later = После перезапуска torTalk
-side-safety-failed = Нет Tor · сеть не используется
+side-safety-failed = Нет Tor · сообщения не уходят
 
 side-safety-off-means = Защита направляет через Tor всё, что выходит за пределы локальной сети, и скрывает ваш IP-адрес от релеев и контактов. Сообщения идут дольше, а люди рядом видны только в доверенных сетях.
 side-safety-on-means = Весь трафик за пределы локальной сети идёт через Tor, который скрывает ваш IP-адрес.

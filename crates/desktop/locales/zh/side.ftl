@@ -60,7 +60,7 @@ side-safety-starting-local = 仅本地网络 · Tor { $percent } %
 side-safety-on = 已开启 · IP 在互联网上已隐藏
 side-safety-local = Tor 未连接 · 仅限本地网络
 side-safety-later = 尚未生效 · 需要重启
-side-safety-failed = Tor 未连接 · 不使用网络
+side-safety-failed = Tor 未连接 · 消息留在本机
 
 side-safety-off-means = 防护会让所有离开本地网络的流量经过 Tor，从而对中继和联系人隐藏你的 IP 地址。消息会变慢，并且只在你信任的网络上查找附近的人。
 side-safety-on-means = 离开本地网络的所有流量都经过 Tor，从而隐藏你的 IP 地址。

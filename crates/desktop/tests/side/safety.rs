@@ -57,7 +57,7 @@ fn the_footer_never_overstates_the_safety_status() {
             "Safety: Local network only · Tor 45 %",
         ),
         (on(TorState::Working), "Safety: On · IP hidden on the internet"),
-        (starting(5, Some(HeldUp::Blocked)), "Safety: No Tor · no network is used"),
+        (starting(5, Some(HeldUp::Blocked)), "Safety: No Tor · messages stay here"),
         (Safety { switching: true, ..on(TorState::Working) }, "Safety: Turning off"),
     ];
     for (safety, words) in steps {
@@ -75,7 +75,7 @@ fn a_tor_failure_is_explained_unprompted_with_a_remedy() {
     assert!(shows_text(&window, "https://bridges.torproject.org"));
     click(&mut window, "Details");
     assert_eq!(window.state().state.page, Page::Safety);
-    assert!(shows_text(&window, "Tor is not connected · nothing leaves this computer"));
+    assert!(shows_text(&window, "Tor is not connected · no message leaves this computer"));
     assert!(shows_text(&window, "Tor. Not connected"));
     assert!(!shows_text(&window, "Connecting ·") && !shows_text(&window, "Safety is on"));
     click(&mut window, "Turn off");
@@ -220,7 +220,7 @@ fn an_older_node_gets_the_legacy_setting() {
     put_settings(state, SettingsLine { safety_mode: true, ..settings() });
     state.handle_event(BackendEvent::Response(RequestTag::Safety, Err(refused())));
     window.run();
-    assert!(shows_text(&window, "Safety: No Tor · no network is used"), "it knows no Tor");
+    assert!(shows_text(&window, "Safety: No Tor · messages stay here"), "it knows no Tor");
 }
 
 #[test]
