@@ -13,6 +13,9 @@ use tokio::sync::watch;
 pub use device::bind_to_interface;
 
 mod device;
+#[cfg_attr(not(windows), path = "interfaces/unix.rs")]
+#[cfg_attr(windows, path = "interfaces/windows.rs")]
+mod system;
 
 /// Name prefixes of interfaces that do not lead to the LAN: tunnels, virtual machines, containers
 /// and bridges.
@@ -50,6 +53,9 @@ const VIRTUAL_INTERFACE_PREFIXES: &[&str] = &[
     "br-",
     "awdl",
     "llw",
+    "vmware",
+    "virtualbox",
+    "openvpn",
 ];
 
 /// One address of one interface that is up.
@@ -305,24 +311,7 @@ impl Deref for Usable {
 ///
 /// If the OS query fails.
 pub fn all() -> io::Result<Vec<Interface>> {
-    let mut all: Vec<Interface> = if_addrs::get_if_addrs()?
-        .into_iter()
-        .filter(|found| found.is_oper_up())
-        .filter_map(|found| {
-            let kind = match &found {
-                found if found.is_loopback() => InterfaceKind::Loopback,
-                found if found.is_p2p() => InterfaceKind::PointToPoint,
-                _ => InterfaceKind::Network,
-            };
-            let prefix_len = match &found.addr {
-                if_addrs::IfAddr::V4(v4) => v4.prefixlen,
-                if_addrs::IfAddr::V6(v6) => v6.prefixlen,
-            };
-            // An interface without an index disappeared during the query.
-            let index = found.index?;
-            Some(Interface { ip: found.ip(), name: found.name, index, prefix_len, kind })
-        })
-        .collect();
+    let mut all = system::list()?;
     all.sort();
     all.dedup();
     Ok(all)

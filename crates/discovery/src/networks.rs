@@ -17,17 +17,17 @@ use move_detection::{Attachment, MoveDetector};
 pub use uplinks::Connectivity;
 use uplinks::UplinkDetector;
 
-#[cfg(not(target_os = "linux"))]
-mod elsewhere;
 #[cfg(target_os = "linux")]
 mod linux;
 mod move_detection;
+#[cfg(not(target_os = "linux"))]
+mod polled;
 mod uplinks;
 
-#[cfg(not(target_os = "linux"))]
-pub(crate) use elsewhere::{Changes, query_networks};
 #[cfg(target_os = "linux")]
 pub(crate) use linux::{Changes, query_networks};
+#[cfg(not(target_os = "linux"))]
+pub(crate) use polled::{Changes, query_networks};
 
 /// A network this host is attached to.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -19,13 +19,12 @@ use tortalk_node::discovery::interfaces::{self, InterfaceKind};
 pub(super) const STEP_TIMEOUT: Duration = Duration::from_secs(20);
 
 /// Returns settings that keep all traffic on this host. The loopback interface may be called `lo`,
-/// `lo0` or something longer.
-fn settings() -> Result<String, Problem> {
-    let all = interfaces::all()
-        .map_err(|error| format!("cannot list the network interfaces: {error}"))?;
-    let loopback = all.into_iter().find(|found| found.kind == InterfaceKind::Loopback);
-    let name = loopback.ok_or("the loopback interface is missing or down")?.name;
-    Ok(format!("[network]\ninterfaces = [{name:?}]\nmdns = false\n"))
+/// `lo0` or something longer. If the system does not list it, the usual name is assumed.
+fn settings() -> String {
+    let mut all = interfaces::all().into_iter().flatten();
+    let loopback = all.find(|found| found.kind == InterfaceKind::Loopback);
+    let name = loopback.map_or_else(|| "lo".to_owned(), |found| found.name);
+    format!("[network]\ninterfaces = [{name:?}]\nmdns = false\n")
 }
 
 /// A description of a failed check.
@@ -59,7 +58,7 @@ impl Actor {
         if !status.is_ok_and(|status| status.success()) {
             return Err(format!("cannot create {name}'s profile"));
         }
-        std::fs::write(dir.join("settings.toml"), settings()?)
+        std::fs::write(dir.join("settings.toml"), settings())
             .map_err(|error| format!("cannot write {name}'s settings: {error}"))?;
         Ok(Self { name, full_name, dir, running: None, shown: Vec::new() })
     }

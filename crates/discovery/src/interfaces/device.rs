@@ -35,12 +35,25 @@ pub fn bind_to_interface(socket: &SockRef<'_>, interface: &Interface) -> io::Res
     }
 }
 
+/// Checks that a socket can be restricted to one interface by binding it to the interface's
+/// address, which the caller does. Windows sends and accepts an address's packets only on its own
+/// interface (the strong host model, RFC 1122).
+///
+/// # Errors
+///
+/// If another interface has the same address.
+#[cfg(windows)]
+pub fn bind_to_interface(_socket: &SockRef<'_>, interface: &Interface) -> io::Result<()> {
+    let is_twin = |other: &Interface| other.ip == interface.ip && other.index != interface.index;
+    if super::all()?.iter().any(is_twin) { Err(io::ErrorKind::AddrInUse.into()) } else { Ok(()) }
+}
+
 /// Unsupported on this platform, so with Safety on no peer is reached directly.
 ///
 /// # Errors
 ///
 /// Always.
-#[cfg(not(any(target_os = "linux", target_os = "android", target_vendor = "apple")))]
+#[cfg(not(any(target_os = "linux", target_os = "android", target_vendor = "apple", windows)))]
 pub fn bind_to_interface(_socket: &SockRef<'_>, _interface: &Interface) -> io::Result<()> {
     Err(io::ErrorKind::Unsupported.into())
 }

@@ -60,7 +60,12 @@ pub(super) fn bind_on_link(
         return Ok(());
     }
     let interface = usable.interface_to(address).ok_or(io::ErrorKind::Unsupported)?;
-    bind_to_interface(&SockRef::from(socket), interface)
+    bind_to_interface(&SockRef::from(socket), interface)?;
+    // Windows selects the interface by the source address, or by a link-local address's scope.
+    if cfg!(windows) && !matches!(address, SocketAddr::V6(v6) if v6.scope_id() != 0) {
+        socket.bind(SocketAddr::new(interface.ip, 0))?;
+    }
+    Ok(())
 }
 
 /// Makes the close send only a reset. Otherwise the kernel would transmit buffered data after

@@ -308,8 +308,9 @@ pub(crate) fn listen_on(
     interface: Option<&Interface>,
 ) -> io::Result<StdListener> {
     let socket = Socket::new(Domain::for_address(address), Type::STREAM, Some(Protocol::TCP))?;
-    // Otherwise old connections would block the port after a crash.
-    socket.set_reuse_address(true)?;
+    // Otherwise old connections would block the port after a crash. On Windows they do not, and the
+    // option would let two nodes listen on one port.
+    socket.set_reuse_address(cfg!(unix))?;
     if address.is_ipv6() {
         socket.set_only_v6(true)?;
     }
