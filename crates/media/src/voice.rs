@@ -7,7 +7,11 @@ pub(crate) mod codec;
 mod player;
 mod recorder;
 #[cfg_attr(target_os = "linux", path = "voice/pulse.rs")]
-#[cfg_attr(not(target_os = "linux"), path = "voice/unsupported.rs")]
+#[cfg_attr(any(windows, target_os = "macos"), path = "voice/native.rs")]
+#[cfg_attr(
+    not(any(windows, target_os = "linux", target_os = "macos")),
+    path = "voice/unsupported.rs"
+)]
 mod sound;
 
 use std::path::PathBuf;
@@ -35,8 +39,8 @@ const RECORDING_RATE: u32 = 16_000;
 /// Samples per second when playing, and the unit of all positions in Ogg Opus.
 const PLAYBACK_RATE: u32 = 48_000;
 
-/// Access to the default microphone and speaker of a PulseAudio or PipeWire server. Only a local
-/// socket is used, never a server on the network.
+/// Access to the default microphone and speaker. On Linux they are those of a PulseAudio or
+/// PipeWire server on a local socket, never of one on the network.
 #[derive(Clone, Debug)]
 pub struct Audio {
     worker: Worker,
@@ -48,8 +52,8 @@ pub struct Audio {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum VoiceError {
-    /// The platform is not Linux.
-    #[error("recording and playing voice messages is supported only on Linux")]
+    /// The platform is not Linux, Windows or macOS.
+    #[error("recording and playing voice messages is not supported on this system")]
     UnsupportedPlatform,
     /// No local sound server accepted the connection.
     #[error("no sound server is available; voice messages need PulseAudio or PipeWire")]

@@ -151,7 +151,7 @@ fn record(audio: &Audio, shared: &Shared) -> Result<Recording, VoiceError> {
         }
     }
     #[cfg_attr(
-        not(target_os = "linux"),
+        not(any(windows, target_os = "linux", target_os = "macos")),
         expect(clippy::drop_non_drop, reason = "it cannot exist")
     )]
     drop(microphone);

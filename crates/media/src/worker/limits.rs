@@ -1,10 +1,13 @@
-//! The resource limits that a worker places on itself. They are hard limits, which an unprivileged
-//! process cannot raise again.
+//! The resource limits that a worker places on itself. Those of `setrlimit` are hard limits, which
+//! an unprivileged process cannot raise again.
 
 use std::io;
 
 #[cfg(unix)]
 use rustix::process::{self, Resource, Rlimit};
+
+#[cfg(any(windows, target_os = "linux", target_os = "macos"))]
+const MEMORY_BYTES_MAX: u64 = 1 << 30;
 
 /// Limits memory and CPU time, and disables core dumps.
 pub(super) fn limit_resources() -> io::Result<()> {
@@ -18,13 +21,29 @@ pub(super) fn limit_resources() -> io::Result<()> {
     }
     #[cfg(target_os = "linux")]
     {
-        const MEMORY_BYTES_MAX: u64 = 1 << 30;
         lower(Resource::As, MEMORY_BYTES_MAX)?;
         // The core size limit does not apply if the system pipes core dumps to a program.
         process::set_dumpable_behavior(process::DumpableBehavior::NotDumpable)?;
         process::set_parent_process_death_signal(Some(process::Signal::KILL))?;
     }
+    #[cfg(any(windows, target_os = "macos"))]
+    std::thread::Builder::new().spawn(watch_memory)?;
     Ok(())
+}
+
+/// Exits when the process uses too much memory. macOS does not enforce `RLIMIT_AS`, and the memory
+/// limit of a Windows job object has no safe binding. This stops a decompression bomb, but not
+/// injected code.
+#[cfg(any(windows, target_os = "macos"))]
+fn watch_memory() {
+    while let Some(usage) = memory_stats::memory_stats() {
+        // The virtual size is the committed memory on Windows, but the address space on macOS.
+        let bytes = if cfg!(windows) { usage.virtual_mem } else { usage.physical_mem };
+        if bytes as u64 > MEMORY_BYTES_MAX {
+            std::process::exit(1);
+        }
+        std::thread::sleep(std::time::Duration::from_millis(20));
+    }
 }
 
 /// Forbids writing to regular files. Pipes are not affected.

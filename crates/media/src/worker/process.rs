@@ -18,6 +18,9 @@ const INHERITED_VARIABLES: [&str; 5] =
 pub(crate) struct Process {
     child: Child,
     timeout: Duration,
+    /// Ends the worker when this process exits.
+    #[cfg(windows)]
+    _job: Option<win32job::Job>,
 }
 
 impl Process {
@@ -35,7 +38,15 @@ impl Process {
         // In its own process group, the worker survives a Ctrl-C that only ends a recording.
         #[cfg(unix)]
         std::os::unix::process::CommandExt::process_group(&mut command, 0);
-        Ok(Self { child: command.spawn().map_err(failed)?, timeout: worker.timeout })
+        #[cfg(windows)]
+        std::os::windows::process::CommandExt::creation_flags(&mut command, CREATE_NO_WINDOW);
+        let child = command.spawn().map_err(failed)?;
+        Ok(Self {
+            #[cfg(windows)]
+            _job: assign_job(&child).ok(),
+            child,
+            timeout: worker.timeout,
+        })
     }
 
     /// Sends a request and reads a reply of at most `bytes_max` bytes.
@@ -85,6 +96,21 @@ impl Drop for Process {
         self.child.kill().ok();
         self.child.wait().ok();
     }
+}
+
+/// This also keeps the console's Ctrl-C from the worker.
+#[cfg(windows)]
+const CREATE_NO_WINDOW: u32 = 0x0800_0000;
+
+/// Without a job, an orphaned worker still exits when it next uses its pipes.
+#[cfg(windows)]
+fn assign_job(child: &Child) -> Result<win32job::Job, win32job::JobError> {
+    use std::os::windows::io::AsRawHandle as _;
+
+    let mut limits = win32job::ExtendedLimitInfo::new();
+    let job = win32job::Job::create_with_limit_info(limits.limit_kill_on_job_close())?;
+    job.assign_process(child.as_raw_handle() as isize)?;
+    Ok(job)
 }
 
 fn own_executable() -> io::Result<PathBuf> {

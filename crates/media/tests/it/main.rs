@@ -5,7 +5,6 @@
 #![allow(clippy::unwrap_used)]
 
 /// Lists test functions under their module's name.
-#[cfg(target_os = "linux")]
 macro_rules! trials {
     ($($test:ident),* $(,)?) => {
         vec![$(libtest_mimic::Trial::test(
@@ -18,9 +17,8 @@ macro_rules! trials {
     };
 }
 
-#[cfg(target_os = "linux")]
 mod pictures;
-#[cfg(target_os = "linux")]
+#[cfg_attr(not(target_os = "linux"), expect(dead_code, reason = "used by the Linux tests"))]
 mod support;
 #[cfg(target_os = "linux")]
 mod voice;
@@ -36,7 +34,7 @@ fn main() -> ExitCode {
     #[cfg(target_os = "linux")]
     let trials = [pictures::trials(), worker::trials(), voice::trials()];
     #[cfg(not(target_os = "linux"))]
-    let trials: [Vec<libtest_mimic::Trial>; 0] = [];
+    let trials = [pictures::trials()];
     let arguments = libtest_mimic::Arguments::from_args();
     libtest_mimic::run(&arguments, trials.into_iter().flatten().collect()).exit_code()
 }
