@@ -97,7 +97,7 @@ pub fn delete_everything(dir: &Path) -> Result<Deleted, DeleteError> {
     unmarked.iter().for_each(|target| eraser.record(target.mark()));
     targets.iter().for_each(|target| target.erase_data(&mut eraser));
     // The profile itself is last, so that a repeated call still finds the copies through it.
-    for target in targets.iter().rev() {
+    for target in targets.into_iter().rev() {
         eraser.check().map_err(DeleteError::File)?;
         target.finish(&mut eraser);
     }
@@ -164,7 +164,7 @@ struct Target {
     dir: PathBuf,
     identity: PathBuf,
     store: PathBuf,
-    _lock: DirLock,
+    lock: DirLock,
 }
 
 impl Target {
@@ -179,7 +179,7 @@ impl Target {
             }
             Err(error) => return Err(DeleteError::Settings(error)),
         };
-        Ok(Self { dir: dir.to_owned(), identity, store, _lock: lock })
+        Ok(Self { dir: dir.to_owned(), identity, store, lock })
     }
 
     fn mark(&self) -> Result<(), FileError> {
@@ -235,7 +235,7 @@ impl Target {
         }
     }
 
-    fn finish(&self, eraser: &mut Eraser) {
+    fn finish(self, eraser: &mut Eraser) {
         eraser.own_file(&self.dir.join(SETTINGS_FILE), FileKind::Other);
         if eraser.check().is_err() {
             return;
@@ -256,6 +256,8 @@ impl Target {
         eraser.record(unmarked.map_err(|error| FileError::unwritable(&marker, &error)));
         left.iter().for_each(|path| eraser.leave(path));
         files::remove_quietly(&self.dir.join(LOCK_FILE));
+        // Windows may keep the name of an open file.
+        drop(self.lock);
         create::remove_folder(&self.dir);
     }
 }

@@ -72,6 +72,36 @@ pub(crate) fn replace(path: &Path, bytes: &[u8]) -> Result<(), FileError> {
     })
 }
 
+/// Runs `replace`, which renames another file over `path`. Returns the replaced file, open for
+/// overwriting, if there was one.
+///
+/// An open file can be replaced only with POSIX semantics, which FAT, some network drives and Wine
+/// lack. There the file is replaced without being returned.
+pub(crate) fn replace_keeping_old<E>(
+    path: &Path,
+    replace: impl Fn() -> Result<(), E>,
+) -> Result<Option<File>, E> {
+    let old = OpenOptions::new().write(true).open(path).ok();
+    match replace() {
+        Ok(()) => Ok(old),
+        Err(_) if cfg!(windows) && old.is_some() => {
+            drop(old);
+            replace().map(|()| None)
+        }
+        Err(error) => Err(error),
+    }
+}
+
+/// The number of names that an open file has.
+pub(crate) fn link_count(file: &File) -> io::Result<u64> {
+    #[cfg(unix)]
+    return Ok(std::os::unix::fs::MetadataExt::nlink(&file.metadata()?));
+    #[cfg(windows)]
+    return Ok(winapi_util::file::information(file)?.number_of_links());
+    #[cfg(not(any(unix, windows)))]
+    file.metadata().map(|_| 0)
+}
+
 /// Creates an owner-only directory, or restricts an existing one.
 pub(crate) fn private_folder(path: &Path) -> Result<Created, FileError> {
     let made = || -> io::Result<Created> {
@@ -118,7 +148,7 @@ pub(crate) fn remove_quietly(path: &Path) {
 
 /// The target of `path` if that exists, with all symbolic links followed; else `path`.
 pub(crate) fn resolve(path: &Path) -> PathBuf {
-    fs::canonicalize(path).unwrap_or_else(|_| path.to_owned())
+    dunce::canonicalize(path).unwrap_or_else(|_| path.to_owned())
 }
 
 /// The names in a folder, sorted; none if it does not exist. Subfolders and names that are

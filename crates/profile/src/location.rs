@@ -12,7 +12,7 @@
 use std::io;
 use std::path::Path;
 
-#[cfg(unix)]
+#[cfg(any(unix, windows))]
 use tortalk_model::bytes::Writer;
 
 /// Returns the opaque location fingerprint, or `None` if the OS does not provide one.
@@ -34,7 +34,17 @@ fn read_fingerprint(marker: &Path, store: &Path) -> io::Result<Vec<u8>> {
     Ok(writer.u64(made.as_secs()).u64(u64::from(made.subsec_nanos())).into_vec())
 }
 
-#[cfg(not(unix))]
+/// On Windows, programs can set all of a file's times, so its id is used instead. Files that are
+/// overwritten keep theirs.
+#[cfg(windows)]
+fn read_fingerprint(marker: &Path, store: &Path) -> io::Result<Vec<u8>> {
+    let id = |path| {
+        winapi_util::file::information(&std::fs::File::open(path)?).map(|file| file.file_index())
+    };
+    Ok(Writer::with_capacity(16).u64(id(marker)?).u64(id(store)?).into_vec())
+}
+
+#[cfg(not(any(unix, windows)))]
 fn read_fingerprint(_: &Path, _: &Path) -> io::Result<Vec<u8>> {
     Err(io::ErrorKind::Unsupported.into())
 }

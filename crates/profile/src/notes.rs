@@ -19,7 +19,7 @@
 //! In version 1 the sealed bytes are only the text, with the name as associated data. Such a note
 //! cannot be opened without knowing its name, so a key change wraps it instead.
 
-use std::fs::{self, OpenOptions};
+use std::fs;
 use std::path::{Path, PathBuf};
 
 use data_encoding::HEXLOWER;
@@ -130,16 +130,16 @@ impl Notes {
             return Err(NoteError::TooLong { bytes: note.len() });
         }
         files::private_folder(&self.folder)?;
-        let old = OpenOptions::new().write(true).open(&path);
-        if old.is_err() && self.paths()?.len() >= NOTES_MAX {
+        if !path.exists() && self.paths()?.len() >= NOTES_MAX {
             return Err(NoteError::TooMany);
         }
         let writer = Writer::with_capacity(FILE_BYTES_MAX).u8(KIND_NOTE).bytes16(name.as_bytes());
         let plaintext = Zeroizing::new(writer.raw(note.as_bytes()).into_vec());
-        files::replace(&path, &encode(&plaintext, key, entropy))?;
+        let bytes = encode(&plaintext, key, entropy);
+        let old = files::replace_keeping_old(&path, || files::replace(&path, &bytes))?;
         // The old file is already unlinked, so a crash now would free its blocks without
         // overwriting them.
-        if let Ok(old) = old
+        if let Some(old) = old
             && let Err(error) = secure_delete::overwrite(&old)
         {
             tracing::debug!(path = %path.display(), %error, "cannot overwrite the old note");

@@ -1,6 +1,5 @@
 //! Keeps `identity.path` and `storage.path` away from files that a profile overwrites or erases.
 
-use std::fs;
 use std::path::{Path, PathBuf};
 
 use tortalk_settings::{SETTINGS_FILE, Settings};
@@ -59,7 +58,7 @@ fn is_companion(path: &Path, other: &Path) -> bool {
 pub(crate) fn locate(path: &Path) -> PathBuf {
     match (path.parent(), path.file_name()) {
         (Some(folder), Some(name)) => {
-            fs::canonicalize(folder).unwrap_or_else(|_| locate(folder)).join(name)
+            dunce::canonicalize(folder).unwrap_or_else(|_| locate(folder)).join(name)
         }
         _ => path.to_owned(),
     }

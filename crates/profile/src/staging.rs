@@ -1,7 +1,7 @@
 //! Staged files: replacements that wait beside their targets until a key change commits.
 
 use std::collections::BTreeSet;
-use std::fs::{self, File, OpenOptions};
+use std::fs::{self, File};
 use std::io;
 use std::path::{Path, PathBuf};
 
@@ -61,8 +61,7 @@ impl Staged {
 
     /// The atomic half of [`Self::install`]. After an error the target is unchanged.
     pub(crate) fn rename(&self) -> Result<Replaced<'_>, FileError> {
-        let old = OpenOptions::new().write(true).open(&self.target).ok();
-        fs::rename(&self.path, &self.target)
+        let old = files::replace_keeping_old(&self.target, || fs::rename(&self.path, &self.target))
             .map_err(|error| FileError::unwritable(&self.target, &error))?;
         Ok(Replaced { target: &self.target, old })
     }
@@ -99,8 +98,7 @@ impl Replaced<'_> {
 
 /// A file that still has a name is part of a hard-linked backup, which must stay usable.
 fn overwrite_if_unlinked(file: &File) -> io::Result<()> {
-    #[cfg(unix)]
-    if std::os::unix::fs::MetadataExt::nlink(&file.metadata()?) > 0 {
+    if files::link_count(file)? > 0 {
         return Ok(());
     }
     secure_delete::overwrite(file)

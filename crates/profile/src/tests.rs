@@ -11,6 +11,7 @@ mod recovery;
 mod renewal;
 
 use std::fs;
+#[cfg(unix)]
 use std::os::unix::fs::PermissionsExt as _;
 use std::time::Duration;
 
@@ -109,6 +110,7 @@ fn two_profiles_share_nothing() {
     }
 }
 
+#[cfg(unix)]
 #[test]
 fn everything_belongs_to_its_owner_alone() {
     let (_parent, dir) = place();

@@ -155,8 +155,18 @@ pub(crate) fn table(text: &str) -> Result<DeTable<'_>, SettingsError> {
     DeTable::parse(text).map(Spanned::into_inner).map_err(|error| {
         let at = error.span().map_or(0, |span| span.start);
         let said = || error.message().replace(['\n', '\r'], " ");
-        let reason = quoting_hint(text, at).unwrap_or_else(said);
+        let reason =
+            backslash_hint(text, at).or_else(|| quoting_hint(text, at)).unwrap_or_else(said);
         SettingsError::Syntax { line: line_of(text, at), reason }
+    })
+}
+
+/// Returns a suggestion if the error directly follows a backslash, as in `"C:\Users"`.
+fn backslash_hint(text: &str, at: usize) -> Option<String> {
+    let before = text.get(..at)?.lines().next_back()?;
+    let is_escape = before.contains('"') && before.chars().rev().take(2).any(|c| c == '\\');
+    is_escape.then(|| {
+        "a backslash in double quotes starts an escape: put a Windows path in single quotes".into()
     })
 }
 

@@ -8,7 +8,7 @@ use std::{env, fs, thread};
 ///
 /// # Panics
 ///
-/// If the program exists but fails to start, or is missing while `CI=true`.
+/// If the program exists but fails to start, or is missing on Linux while `CI=true`.
 #[track_caller]
 pub fn skip_if_missing<T>(program: &str, outcome: io::Result<T>) -> Option<T> {
     match outcome {
@@ -30,7 +30,8 @@ pub fn resident_bytes(process: u32) -> Option<u64> {
 /// Reports the current test as skipped, with the reason.
 #[track_caller]
 pub(crate) fn skip_test(why: &str) {
-    assert_ne!(env::var("CI").as_deref(), Ok("true"), "{why}");
+    // The programs exist only for Linux.
+    assert!(cfg!(not(target_os = "linux")) || env::var("CI").as_deref() != Ok("true"), "{why}");
     let test = thread::current().name().unwrap_or("a test").to_owned();
     // The test harness would capture the output of the print macros.
     writeln!(io::stderr(), "skipped {test}: {why}").expect("stderr is open");

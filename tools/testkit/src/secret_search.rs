@@ -42,7 +42,7 @@ fn plant_and_find(dir: &Path) {
             let bytes = [&vec![0xa5; before], &canary[..], b"behind"].concat();
             let text = alphabet.as_ref().map(|alphabet| alphabet.encode(&bytes).into_bytes());
             let text = text.unwrap_or(bytes);
-            let path = dir.join(format!("planted-{how}-{before}"));
+            let path = dir.join(format!("planted-{}", planted.len()));
             fs::write(&path, [b"....", &text[..], b"...."].concat()).expect("a file");
             planted.push((path, *how));
         }

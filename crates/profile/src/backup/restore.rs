@@ -2,7 +2,8 @@
 //!
 //! Into a directory without a profile, it is installed as [`crate::create`] does it: under the
 //! marker `creating`, with the identity last. An existing profile is replaced by two renames of
-//! directories, so a crash between them leaves it intact under its new name.
+//! directories, so a crash between them leaves it intact under its new name. On Windows its
+//! files are moved instead.
 
 use std::fs;
 use std::io::{self, Read, Write as _};
@@ -100,7 +101,7 @@ impl<R: Read> BackupReader<R> {
     ) -> Result<Restored, BackupError> {
         check_destination(dir, existing)?;
         let folder = files::private_folder(dir)?;
-        let _lock = DirLock::acquire(dir)?;
+        let lock = DirLock::acquire(dir)?;
         // Check again, because another process may have won the race for the lock.
         let restored = check_destination(dir, existing).and_then(|is_occupied| {
             let scratch = Scratch::for_restore(dir)?;
@@ -120,6 +121,8 @@ impl<R: Read> BackupReader<R> {
         });
         if restored.is_err() && folder == Created::Now {
             files::remove_quietly(&dir.join(LOCK_FILE));
+            // Windows may keep the name of an open file.
+            drop(lock);
             create::remove_folder(dir);
         }
         restored
@@ -297,16 +300,9 @@ fn install(staged: &Path, dir: &Path) -> io::Result<Option<PathBuf>> {
 
 /// Moves the profile in `dir` aside and puts the staged one in its place. Returns its new path.
 fn swap(dir: &Path) -> io::Result<PathBuf> {
-    let resolved = fs::canonicalize(dir)?;
+    let resolved = dunce::canonicalize(dir)?;
     let aside = unused_aside_name(&resolved);
-    let staged = aside.join(RESTORE_FOLDER);
-    rename_all(&[(resolved.clone(), aside.clone()), (staged, resolved.clone())])?;
-    // The desktop app's own files belong to the process that may be running in this directory.
-    for name in files::names_in(&aside).unwrap_or_default() {
-        if name.starts_with(create::WINDOW_PREFIX) {
-            let _recreated_at_next_start = fs::rename(aside.join(&name), resolved.join(&name));
-        }
-    }
+    if cfg!(windows) { swap_contents(&resolved, &aside) } else { swap_folders(&resolved, &aside) }?;
     // An absolute path into the directory would now name a file of the restored profile.
     let file = aside.join(SETTINGS_FILE);
     let Ok(old) = Settings::load(&file) else { return Ok(aside) };
@@ -322,6 +318,37 @@ fn swap(dir: &Path) -> io::Result<PathBuf> {
     Ok(aside)
 }
 
+fn swap_folders(dir: &Path, aside: &Path) -> io::Result<()> {
+    rename_all(&[(dir.into(), aside.into()), (aside.join(RESTORE_FOLDER), dir.into())])?;
+    // The desktop app's own files belong to the process that may be running in this directory.
+    for name in files::names_in(aside).unwrap_or_default() {
+        if name.starts_with(create::WINDOW_PREFIX) {
+            let _recreated_at_next_start = fs::rename(aside.join(&name), dir.join(&name));
+        }
+    }
+    Ok(())
+}
+
+/// Windows cannot rename a folder that has open files, and the locks are open. A crash here loses
+/// nothing, but can leave the old profile's files divided between the two folders.
+fn swap_contents(dir: &Path, aside: &Path) -> io::Result<()> {
+    let stays = |name: &str| {
+        [LOCK_FILE, RESTORE_FOLDER].contains(&name) || name.starts_with(create::WINDOW_PREFIX)
+    };
+    let names = fs::read_dir(dir)?.map(|entry| Ok(entry?.file_name()));
+    let mut names = names.collect::<io::Result<Vec<_>>>()?;
+    names.retain(|name| !name.to_str().is_some_and(stays));
+    // Until the identity has moved, the folder counts as occupied, and nothing cleans it up.
+    names.sort_by_key(|name| name == identity_file::NAME);
+    let moves: Vec<_> = names.iter().map(|name| (dir.join(name), aside.join(name))).collect();
+    fs::create_dir(aside)?;
+    let moved = crate::access::restrict_folder(aside).and_then(|()| rename_all(&moves));
+    let swapped = moved.and_then(|()| {
+        install(&dir.join(RESTORE_FOLDER), dir).inspect_err(|_| undo_renames(&moves))
+    });
+    swapped.map(drop).inspect_err(|_| create::remove_folder(aside))
+}
+
 /// Performs durable renames in order. After a failure, the finished ones are undone.
 fn rename_all(moves: &[(PathBuf, PathBuf)]) -> io::Result<()> {
     let mut done = 0;
@@ -331,13 +358,17 @@ fn rename_all(moves: &[(PathBuf, PathBuf)]) -> io::Result<()> {
         files::sync_folder_of(to)
     });
     if moved.is_err() {
-        for (from, to) in moves[..done].iter().rev() {
-            if let Err(error) = fs::rename(to, from) {
-                tracing::warn!(path = %to.display(), %error, "cannot undo a rename");
-            }
-        }
+        undo_renames(&moves[..done]);
     }
     moved
+}
+
+fn undo_renames(moves: &[(PathBuf, PathBuf)]) {
+    for (from, to) in moves.iter().rev() {
+        if let Err(error) = fs::rename(to, from) {
+            tracing::warn!(path = %to.display(), %error, "cannot undo a rename");
+        }
+    }
 }
 
 fn unused_aside_name(path: &Path) -> PathBuf {

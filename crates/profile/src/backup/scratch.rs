@@ -22,7 +22,7 @@ pub(crate) const RESTORE_FOLDER: &str = ".restoring";
 /// An empty, locked, owner-only folder that is removed on drop.
 pub(super) struct Scratch {
     path: PathBuf,
-    _lock: DirLock,
+    lock: Option<DirLock>,
 }
 
 impl Scratch {
@@ -46,7 +46,7 @@ impl Scratch {
             error => error.into(),
         })?;
         clear(&path).map_err(|error| BackupError::unwritable(&path, &error))?;
-        Ok(Self { path, _lock: lock })
+        Ok(Self { path, lock: Some(lock) })
     }
 
     pub(super) fn path(&self) -> &Path {
@@ -56,7 +56,10 @@ impl Scratch {
 
 impl Drop for Scratch {
     fn drop(&mut self) {
-        match clear(&self.path).and_then(|()| fs::remove_dir_all(&self.path)) {
+        let removed = clear(&self.path).and_then(|()| fs::remove_dir_all(&self.path));
+        // Windows may keep the name of the lock's file until it is closed.
+        self.lock.take();
+        match removed.or_else(|_| fs::remove_dir(&self.path)) {
             Err(error) if error.kind() != io::ErrorKind::NotFound => {
                 tracing::debug!(path = %self.path.display(), %error, "cannot remove a folder");
             }

@@ -273,8 +273,8 @@ fn is_hard_linked(path: &Path) -> bool {
 }
 
 #[cfg(not(unix))]
-const fn is_hard_linked(_: &Path) -> bool {
-    false
+fn is_hard_linked(path: &Path) -> bool {
+    File::open(path).and_then(|file| files::link_count(&file)).is_ok_and(|links| links > 1)
 }
 
 /// Users write-protect their key files.

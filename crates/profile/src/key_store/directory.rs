@@ -1,6 +1,5 @@
 //! Key files in a directory of the file system.
 
-use std::fs;
 use std::path::PathBuf;
 
 use zeroize::Zeroizing;
@@ -39,10 +38,9 @@ impl KeyStore for DirectoryKeyStore {
 
     fn replace_and_wipe(&self, name: &str, bytes: &[u8]) -> Result<(), FileError> {
         let path = self.path(name);
-        let old = fs::OpenOptions::new().write(true).open(&path);
-        files::replace(&path, bytes)?;
+        let old = files::replace_keeping_old(&path, || files::replace(&path, bytes))?;
         // The old file is already unlinked, so a crash here leaves its blocks unwiped.
-        if let Err(error) = old.and_then(|old| secure_delete::overwrite(&old)) {
+        if let Some(Err(error)) = old.as_ref().map(secure_delete::overwrite) {
             tracing::debug!(path = %path.display(), %error, "the old key was not overwritten");
         }
         Ok(())

@@ -95,7 +95,9 @@ fn a_profile_in_use_is_restored_with_everything_but_its_seeds() {
     assert_eq!(files_of(&dir).into_keys().collect::<Vec<_>>(), names);
     drop(in_use);
     let metadata = fs::metadata(saved(&dir)).expect("a file");
-    assert_eq!((metadata.len(), metadata.permissions().mode() & 0o777), (summary.bytes, 0o600));
+    assert_eq!(metadata.len(), summary.bytes);
+    #[cfg(unix)]
+    assert_eq!(metadata.permissions().mode() & 0o777, 0o600);
     assert_eq!((summary.created, &*summary.name), (NOW, "Alice"));
     let bytes = fs::read(saved(&dir)).expect("a file");
     for secret in [&profile.key().as_bytes()[..], b"Alice", b"SQLite format"] {
@@ -136,7 +138,7 @@ fn files_outside_the_folder_are_backed_up_and_never_written() {
     for form in ["[identity]\npath = \"PATH\"\n", "identity = { path = \"PATH\" }\n"] {
         let (parent, dir) = place();
         let (identity, store) = (parent.path().join("stick.bin"), parent.path().join("big.db"));
-        let settings = form.replace("PATH", identity.to_str().expect("text"));
+        let settings = form.replace("PATH", &identity.to_string_lossy().replace('\\', "/"));
         fs::create_dir(&dir).expect("a disk");
         fs::write(dir.join(SETTINGS_FILE), settings + "[storage]\npath = \"../big.db\"\n")
             .expect("a disk");
@@ -171,6 +173,7 @@ fn keys_that_are_renewed_during_the_copy_are_in_the_backup() {
     assert_eq!(back_up_while((&dir, None), Existing::Replace, always), Err(BackupError::TooBusy));
 }
 
+#[cfg(unix)]
 #[test]
 fn a_key_change_stops_the_backup_or_comes_after_its_snapshot() {
     let (parent, dir) = place();
@@ -352,7 +355,8 @@ fn a_failed_installation_is_undone() {
     let key = reader.unlock(&passphrase(SECRET)).expect("the passphrase");
     let failed =
         reader.restore(&key, (&new, Existing::Keep), None, &mut at(Step::Checking, obstacle));
-    let error = FileError::Unwritable { path: new.clone(), fault: SqliteError::Io };
+    let fault = if cfg!(windows) { SqliteError::ReadOnly } else { SqliteError::Io };
+    let error = FileError::Unwritable { path: new.clone(), fault };
     assert_eq!(failed, Err(error.into()));
     let left = [("notes/mine", ""), (SETTINGS_FILE, "# mine")];
     assert_eq!(files_of(&new), left.map(|(name, text)| (name.into(), text.into())).into());

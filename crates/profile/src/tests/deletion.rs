@@ -1,6 +1,8 @@
 //! Deleting a whole profile. The command line's tests interrupt it at every step.
 
+#[cfg(unix)]
 use std::io::Read as _;
+#[cfg(unix)]
 use std::os::unix::fs::symlink;
 
 use super::*;
@@ -14,6 +16,7 @@ fn names(dir: &Path) -> Vec<PathBuf> {
     contents(dir).into_keys().collect()
 }
 
+#[cfg(unix)]
 #[test]
 fn every_file_of_ours_is_overwritten_and_removed() {
     let (parent, dir) = place();
@@ -57,6 +60,7 @@ fn every_file_of_ours_is_overwritten_and_removed() {
     made(&dir, None);
 }
 
+#[cfg(unix)]
 #[test]
 fn files_that_settings_or_links_point_to_are_erased() {
     let (parent, dir) = place();
@@ -74,6 +78,7 @@ fn files_that_settings_or_links_point_to_are_erased() {
     assert_eq!(names(parent.path()), [parent.path().join("db.txt")]);
 }
 
+#[cfg(unix)]
 #[test]
 fn foreign_files_are_left_and_reported_and_do_not_prevent_a_new_profile() {
     let (parent, dir) = place();

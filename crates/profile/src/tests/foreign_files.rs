@@ -1,5 +1,6 @@
 //! Files that are not the profile's own are never changed or removed.
 
+#[cfg(unix)]
 use std::os::unix::fs::symlink;
 
 use super::*;
@@ -42,6 +43,7 @@ fn foreign_files_folders_and_link_targets_survive() {
         fs::write(path, "mine").expect("a file");
     }
     // The last two have names of ours, but their target is not sealed under the profile key.
+    #[cfg(unix)]
     for link in ["keys/link", "keys/link.erasing", "keys/seeds.due", ".identity.bin.rekey"] {
         symlink(parent.path().join("outside"), dir.join(link)).expect("a link");
     }

@@ -1,6 +1,8 @@
 //! Changing the profile key.
 
+#[cfg(unix)]
 use std::io::{Read as _, Seek as _};
+#[cfg(unix)]
 use std::os::unix::fs::symlink;
 
 use data_encoding::HEXLOWER;
@@ -108,6 +110,7 @@ fn a_failed_sync_at_any_step_leaves_the_old_passphrase_or_the_new_one() {
     assert!(unchanged + unfinished < 200, "it never succeeded");
 }
 
+#[cfg(unix)]
 #[test]
 fn replaced_files_are_overwritten() {
     let (_parent, dir) = place();
@@ -138,6 +141,7 @@ fn a_hard_linked_backup_still_opens() {
     assert_eq!(state(&open(&backup, None).expect("the backup opens")), expected);
 }
 
+#[cfg(unix)]
 #[test]
 fn symbolic_links_stay_and_their_targets_are_re_encrypted() {
     let (parent, dir) = place();

@@ -280,6 +280,7 @@ fn a_failed_erasure_is_retried_at_the_next_check() {
 }
 
 // req: SEA-44
+#[cfg(unix)]
 #[test]
 fn copies_that_never_became_keys_are_erased_too() {
     let (parent, dir) = place();
@@ -301,6 +302,7 @@ fn copies_that_never_became_keys_are_erased_too() {
 }
 
 // req: SEA-44
+#[cfg(unix)]
 #[test]
 fn a_seed_in_another_place_is_erased_there() {
     let (parent, dir) = place();

@@ -48,6 +48,10 @@ fn copying_changes_the_location_and_moving_does_not() {
     fs::rename(at("new"), at("linked").join(STORE_FILE)).expect("replaced");
     assert_ne!(location_of(&at("linked")), before, "another database");
 
+    if cfg!(windows) {
+        // An overwritten file keeps its id.
+        return;
+    }
     // Copy into the existing files. File timestamps have a granularity of several milliseconds.
     let (before, until) = (location_of(&dir), Instant::now() + Duration::from_secs(10));
     while location_of(&dir) == before {

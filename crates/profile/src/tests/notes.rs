@@ -41,12 +41,14 @@ fn neither_a_note_nor_its_name_can_be_read_without_the_key() {
     keep(&profile, "draft.0123456789abcdef", "nobody reads this yet").expect("a note");
     assert_eq!(search(&dir, b"nobody reads this yet"), []);
     assert_eq!(search(&dir, b"0123456789abcdef"), []);
-    for path in files(&dir) {
-        let mode = fs::metadata(&path).expect("a file").permissions().mode();
-        assert_eq!(mode & 0o777, 0o600, "{}", path.display());
+    #[cfg(unix)]
+    {
+        let mode = |path: &Path| fs::metadata(path).expect("it exists").permissions().mode();
+        for path in files(&dir) {
+            assert_eq!(mode(&path) & 0o777, 0o600, "{}", path.display());
+        }
+        assert_eq!(mode(&dir.join("notes")) & 0o777, 0o700);
     }
-    let mode = fs::metadata(dir.join("notes")).expect("a folder").permissions().mode();
-    assert_eq!(mode & 0o777, 0o700);
 }
 
 #[test]

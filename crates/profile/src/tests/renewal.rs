@@ -57,6 +57,7 @@ fn new_secrets_for_contacts_are_kept_and_the_old_mailbox_for_a_while() {
     assert_eq!(retired(&open(&dir, None).expect("it opens")), [(second.0, ends[1])]);
 }
 
+#[cfg(unix)]
 #[test]
 fn an_old_mailbox_leaves_nothing_on_the_disk_but_its_own_file() {
     let (parent, dir) = place();

@@ -132,6 +132,11 @@ const TABLE: &[(&str, &str)] = &[
         "[network]\nvisibility = “contacts”",
         "settings.toml line 2: strings need straight quotes: write \"contacts\"",
     ),
+    (
+        "[identity]\npath = \"C:\\Users\\ann\\id\"",
+        "settings.toml line 2: a backslash in double quotes starts an escape: put a Windows path \
+         in single quotes",
+    ),
     ("[server]\nsafety_mode = True", "settings.toml line 2: write `true`, not `True`"),
     ("[user]\n[user]", "settings.toml line 2: duplicate key"),
     ("[network]\nmdns = true\nmdns = false", "settings.toml line 3: duplicate key"),

@@ -72,6 +72,7 @@ fn rows_outlive_the_connection() {
     assert_eq!(check(&again), Ok(()));
 }
 
+#[cfg(unix)]
 #[test]
 fn a_path_is_never_a_uri() {
     let dir = tempfile::tempdir().unwrap();

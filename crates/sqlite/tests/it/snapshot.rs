@@ -85,6 +85,7 @@ fn a_writer_that_comes_and_goes_invalidates_the_copy() {
     assert_eq!(copied, Err(CopyError::Changed));
 }
 
+#[cfg(unix)]
 #[test]
 fn a_replaced_database_is_not_copied() {
     let dir = tempfile::tempdir().unwrap();

@@ -190,9 +190,9 @@ fn crash_during_position_migration_changes_nothing() {
     connection.execute_batch(include_str!("../../migrations/0002_order.sql")).expect("places");
     let copy = tempfile::tempdir().expect("a folder");
     for name in ["store.sqlite", "store.sqlite-wal"] {
-        let from = path.with_file_name(name);
-        let bytes = std::fs::copy(from, copy.path().join(name)).expect("a copy");
-        assert!(bytes > 0, "nothing was written to {name}");
+        let bytes = std::fs::read(path.with_file_name(name)).expect("a file");
+        assert!(!bytes.is_empty(), "nothing was written to {name}");
+        std::fs::write(copy.path().join(name), bytes).expect("a copy");
     }
     let store = Store::open(&copy.path().join("store.sqlite"), key(), entropy()).expect("sound");
     assert_eq!(all(&store), before);

@@ -6,7 +6,6 @@
 
 use std::fs::{File, OpenOptions};
 use std::io::{self, Read as _};
-use std::time::UNIX_EPOCH;
 
 use rusqlite::Connection;
 use tortalk_sqlite::SqliteError;
@@ -68,12 +67,22 @@ impl Witness {
 }
 
 /// Returns a file's inode number and creation time, each 0 where the system has none.
+#[cfg(not(windows))]
 fn identity(file: &File) -> io::Result<[u64; 2]> {
     let metadata = file.metadata()?;
     #[cfg(unix)]
     let inode = std::os::unix::fs::MetadataExt::ino(&metadata);
     #[cfg(not(unix))]
     let inode = 0;
-    let created = metadata.created().ok().and_then(|time| time.duration_since(UNIX_EPOCH).ok());
+    let created = metadata.created().ok();
+    let created = created.and_then(|time| time.duration_since(std::time::UNIX_EPOCH).ok());
     Ok([inode, created.map_or(0, |time| time.as_nanos() as u64)])
+}
+
+/// Returns a file's id and volume. On Windows, backup programs restore creation times, and Wine
+/// changes them with each write.
+#[cfg(windows)]
+fn identity(file: &File) -> io::Result<[u64; 2]> {
+    let information = winapi_util::file::information(file)?;
+    Ok([information.file_index(), information.volume_serial_number()])
 }
