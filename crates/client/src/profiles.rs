@@ -144,9 +144,22 @@ pub fn folder(profile: impl AsRef<OsStr>) -> Result<PathBuf, FolderError> {
         return std::path::absolute(Path::new(profile)).map_err(FolderError::Path);
     }
     let profile = profile.to_str().ok_or(FolderError::Name)?;
-    let no_home = std::env::var_os("HOME").is_none_or(|home| home.is_empty());
+    if cfg!(windows) && is_reserved_on_windows(profile) {
+        return Err(FolderError::Name);
+    }
+    let no_home = cfg!(unix) && std::env::var_os("HOME").is_none_or(|home| home.is_empty());
     let error = if no_home { FolderError::NoHome } else { FolderError::Name };
     profile::default_dir(profile).ok_or(error)
+}
+
+/// True if Windows would refuse a folder of this name, shorten it, or take it for a device.
+fn is_reserved_on_windows(name: &str) -> bool {
+    let stem = name.split('.').next().unwrap_or(name).to_ascii_uppercase();
+    let port = stem.strip_prefix("COM").or_else(|| stem.strip_prefix("LPT"));
+    port.is_some_and(|number| matches!(number.as_bytes(), [b'0'..=b'9']))
+        || ["AUX", "CON", "NUL", "PRN"].contains(&&*stem)
+        || name.contains(['<', '>', '"', '|', '?', '*'])
+        || name.ends_with(['.', ' '])
 }
 
 /// Lists the profiles in the platform's default directory, sorted by name. Read-only, so some may

@@ -196,6 +196,13 @@ struct Windowed<'a> {
 impl eframe::App for Windowed<'_> {
     fn raw_input_hook(&mut self, ctx: &Context, input: &mut egui::RawInput) {
         input.events.splice(..0, self.pasted.take());
+        if cfg!(windows) {
+            // There Ctrl+Alt stands for AltGr, but egui ignores Alt when it matches a shortcut.
+            input.events.retain(|event| {
+                !matches!(event, egui::Event::Key { pressed: true, modifiers, .. }
+                    if modifiers.ctrl && modifiers.alt)
+            });
+        }
         self.app.raw_input_hook(ctx, input);
     }
 

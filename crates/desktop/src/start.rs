@@ -79,6 +79,10 @@ pub fn run() -> ExitCode {
         Ok(first) => first,
         Err(error) => return fail_visibly(1, &error.to_string()),
     };
+    #[cfg(windows)]
+    if let Err(error) = crate::system::url_scheme::register() {
+        tracing::warn!(%error, "could not register for mesh: links");
+    }
     let outcome = Shell::connect().and_then(|mut shell| {
         let mut app = App::without_window(options, (tell, heard));
         let outcome = shell.run(&mut app);

@@ -48,6 +48,10 @@ fn detect_system() -> Option<System> {
     if cfg!(target_os = "macos") {
         return Some(System::MacOs);
     }
+    // Any `\etc\os-release` there belongs to another system.
+    if cfg!(windows) {
+        return None;
+    }
     let files = ["/etc/os-release", "/usr/lib/os-release"];
     let text = files.iter().find_map(|file| fs::read_to_string(file).ok())?;
     by_release(&text)

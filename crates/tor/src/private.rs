@@ -103,9 +103,9 @@ impl PrivateTor {
         let mut command = Command::new(program);
         command
             .arg("-f")
-            .arg(&torrc)
+            .arg(folder.path_for_tor(&torrc))
             .arg("--defaults-torrc")
-            .arg(&defaults)
+            .arg(folder.path_for_tor(&defaults))
             // req: TOR-31
             .args(["__OwningControllerProcess", &std::process::id().to_string()])
             .current_dir(&root)
@@ -212,7 +212,7 @@ fn link_programs(bridges: &mut Bridges, root: &Path) -> io::Result<()> {
         if !program.to_string_lossy().contains(' ') {
             continue;
         }
-        let name = format!("transport-{number}");
+        let name = format!("transport-{number}{}", std::env::consts::EXE_SUFFIX);
         let link = root.join(&name);
         match fs::remove_file(&link) {
             Err(error) if error.kind() != io::ErrorKind::NotFound => return Err(error),

@@ -21,7 +21,7 @@ enum Firewall {
     MacOs,
 }
 
-const WINDOWS_NAME: &str = "Windows Firewall";
+const WINDOWS_NAME: &str = "Windows Firewall (changed in an administrator's PowerShell)";
 const MACOS_NAME: &str = "the macOS firewall";
 /// The command-line interface of the macOS firewall.
 const MACOS_TOOL: &str = "/usr/libexec/ApplicationFirewall/socketfilterfw";

@@ -107,3 +107,13 @@ fn a_passphrase_is_asked_for_until_it_is_right_or_there_is_none() {
     let broken = open(&dir, |_| Err(NoPassphrase::Failed("no terminal".to_owned()))).map(drop);
     assert_eq!(broken, Err(OpenProfileError::NotAsked("no terminal".to_owned())));
 }
+
+#[test]
+fn names_that_windows_reserves_are_recognised() {
+    for name in ["CON", "nul.work", "com1", "what?", "work.", "work "] {
+        assert!(is_reserved_on_windows(name), "{name}");
+    }
+    for name in ["default", "conny", "com", "company", "a.b c"] {
+        assert!(!is_reserved_on_windows(name), "{name}");
+    }
+}

@@ -1,5 +1,7 @@
 //! The icon in the system tray or the menu bar.
 
+#[cfg(target_os = "macos")]
+mod app_menu;
 #[cfg(not(target_os = "linux"))]
 mod native;
 #[cfg(target_os = "linux")]

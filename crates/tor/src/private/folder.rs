@@ -99,6 +99,12 @@ impl Folder {
         &self.root
     }
 
+    /// Returns a path in this directory as it is passed to Tor. On Windows, Tor reads paths in the
+    /// ANSI code page, not in UTF-8, so they are relative to its working directory there.
+    pub(crate) fn path_for_tor<'a>(&self, path: &'a Path) -> &'a Path {
+        path.strip_prefix(&self.root).ok().filter(|_| cfg!(windows)).unwrap_or(path)
+    }
+
     pub(crate) fn data(&self) -> PathBuf {
         self.root.join(DATA)
     }

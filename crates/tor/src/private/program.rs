@@ -62,7 +62,9 @@ fn usual_folders(home: Option<&Path>, set: impl Fn(&str) -> Option<PathBuf>) -> 
     let own = |below: &str| home.map(|home| home.join(below));
     let (folders, bundles): (&[&str], Vec<Option<PathBuf>>) = if cfg!(windows) {
         let below = Path::new("Tor Browser").join("Browser").join("TorBrowser").join("Tor");
-        let places = [set("LOCALAPPDATA"), set("ProgramFiles"), own("Desktop")];
+        // The installer defaults to the desktop, which OneDrive may have moved.
+        let synced = set("OneDrive").map(|folder| folder.join("Desktop"));
+        let places = [set("LOCALAPPDATA"), set("ProgramFiles"), own("Desktop"), synced];
         (&[], places.map(|place| place.map(|place| place.join(&below))).into())
     } else if cfg!(target_os = "macos") {
         let below = "Applications/Tor Browser.app/Contents/MacOS/Tor";

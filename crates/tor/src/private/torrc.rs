@@ -18,11 +18,12 @@ pub(super) fn torrc(
     bridges: &Bridges,
     kept: Option<&PersistentService>,
 ) -> String {
+    let own_path = |path: &Path| quote_path(folder.path_for_tor(path));
     let mut text = String::new();
     let mut line = |name: &str, value: &str| {
         writeln!(text, "{name} {value}").expect("a String takes everything");
     };
-    line("DataDirectory", &quote_path(&folder.data()));
+    line("DataDirectory", &own_path(&folder.data()));
     match (folder.socks(), folder.control()) {
         (Some(socks), Some(control)) => {
             // req: TOR-28
@@ -32,11 +33,11 @@ pub(super) fn torrc(
         _ => {
             line("SocksPort", "auto ExtendedErrors");
             line("ControlPort", "auto");
-            line("ControlPortWriteToFile", &quote_path(&folder.control_port_file()));
+            line("ControlPortWriteToFile", &own_path(&folder.control_port_file()));
         }
     }
     line("CookieAuthentication", "1");
-    line("CookieAuthFile", &quote_path(&folder.cookie()));
+    line("CookieAuthFile", &own_path(&folder.cookie()));
     line("ClientOnly", "1");
     line("AvoidDiskWrites", "1");
     // Otherwise a Tor that exited while dormant would stay at 0 %.
@@ -62,7 +63,7 @@ pub(super) fn torrc(
         line("ClientTransportPlugin", &quote(value.trim_end().as_bytes()));
     }
     if let Some(kept) = kept {
-        line("HiddenServiceDir", &quote_path(&kept.folder(folder)));
+        line("HiddenServiceDir", &own_path(&kept.folder(folder)));
         let target = match &kept.target {
             PortAddress::Tcp(address) => address.to_string(),
             PortAddress::Unix(path) => unix(path),
@@ -73,7 +74,7 @@ pub(super) fn torrc(
     }
     // Included last, so that the user's settings take precedence.
     if let Some(more) = folder.extra_torrc() {
-        line("%include", &quote_path(&more));
+        line("%include", &own_path(&more));
     }
     text
 }

@@ -25,6 +25,8 @@ const QUIT: &str = "quit";
 pub struct Tray {
     /// Holds `None` if there is no tray.
     icon: OnceCell<Option<TrayIcon>>,
+    #[cfg(target_os = "macos")]
+    app_menu: OnceCell<Option<Menu>>,
     on_event: Arc<dyn Fn(Event) + Send + Sync>,
 }
 
@@ -50,11 +52,18 @@ impl Tray {
                 on_click(Event::Open(None));
             }
         }));
-        Self { icon: OnceCell::new(), on_event }
+        Self {
+            icon: OnceCell::new(),
+            #[cfg(target_os = "macos")]
+            app_menu: OnceCell::new(),
+            on_event,
+        }
     }
 
     /// Updates the icon's appearance.
     pub fn show(&self, look: TrayAppearance) {
+        #[cfg(target_os = "macos")]
+        self.app_menu.get_or_init(|| super::app_menu::install(QUIT, &look.quit).ok());
         let tray = self.icon.get_or_init(|| {
             let builder = TrayIconBuilder::new().with_tooltip(APP_NAME);
             let built = builder.with_menu_on_left_click(!CLICK_OPENS_WINDOW).build();
