@@ -10,8 +10,8 @@ pub(crate) const INDEX: &str = "index.html";
 /// The environment variable that names the web app's folder.
 const FOLDER_VARIABLE: &str = "TORTALK_WEB";
 /// The places of that folder relative to the program's: in an archive, in cargo's target
-/// directory, and in a package.
-const FOLDERS: [&str; 3] = ["web", "../web", "../share/tortalk/web"];
+/// directory, in a package, and in an app bundle.
+const FOLDERS: [&str; 4] = ["web", "../web", "../share/tortalk/web", "../Resources/web"];
 /// A bound for all files together, far above the app's size, in case the folder is the wrong one.
 const SITE_BYTES_MAX: u64 = 64 * 1024 * 1024;
 /// The content codings that the build precomputes, best first, with their file suffixes.

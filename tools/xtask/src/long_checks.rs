@@ -289,7 +289,7 @@ mod tests {
 
     /// The scripts decide which kinds run in parallel with the tests.
     #[test]
-    fn every_kind_is_sampled_for_each_commit() {
+    fn every_kind_is_sampled_by_ci() {
         let scripts = [include_str!("../../../.ci/run"), include_str!("../../../.ci/beside")];
         let lines = scripts.iter().flat_map(|script| script.lines());
         let mut drawn: Vec<&str> = lines

@@ -1,5 +1,6 @@
 //! Builds binary packages: a `.deb` of each program, one archive of them all, and separate debug
-//! information, which would otherwise multiply the binaries' size.
+//! information, which would otherwise multiply the binaries' size. For Windows and macOS there is
+//! one zip each.
 //!
 //! The packages' other files are in `packaging/`, at their install paths. The output is
 //! reproducible: the same binaries and commit give the same bytes.
@@ -8,9 +9,11 @@ mod archive;
 mod check;
 mod deb;
 mod licences;
+mod macos;
 mod manual;
 mod programs;
 mod staging;
+mod windows;
 
 use std::path::{Path, PathBuf};
 use std::process::{Command, ExitCode};
@@ -21,6 +24,9 @@ use crate::{repo, web};
 
 #[derive(clap::Args)]
 pub(crate) struct Options {
+    /// The system to package for. Windows is cross-built with mingw-w64
+    #[arg(long = "for", value_name = "SYSTEM", default_value = HOST_SYSTEM)]
+    system: System,
     /// Package the binaries in this directory instead of building them
     #[arg(long, value_name = "DIR")]
     built: Option<PathBuf>,
@@ -35,13 +41,23 @@ pub(crate) struct Options {
     check: bool,
 }
 
+#[derive(Clone, Copy, PartialEq, Eq, clap::ValueEnum)]
+enum System {
+    Linux,
+    Windows,
+    Macos,
+}
+
+const HOST_SYSTEM: &str = if cfg!(target_os = "macos") { "macos" } else { "linux" };
+
+/// The workspace packages of the shipped programs.
+const CRATES: [&str; 3] = ["tortalk-cli", "tortalk-desktop", "tortalk-relay"];
+
 /// Metadata shared by all packages of one run.
 struct Release {
     root: PathBuf,
     out: PathBuf,
     version: String,
-    /// The Debian architecture name.
-    architecture: String,
     /// Timestamp of every file and archive, in Unix seconds.
     epoch: String,
     maintainer: String,
@@ -55,20 +71,36 @@ pub(crate) fn run(options: &Options) -> Outcome {
     let out = std::path::absolute(&options.out).map_err(|e| at(&options.out, &e))?;
     fs::create_dir_all(&out).map_err(|error| at(&out, &error))?;
     let release = Release::of(root, out, if options.quick { 1 } else { 9 })?;
+    if options.check && options.system != System::Linux {
+        return Err(
+            "--check is only for Linux; `.ci/step wine_package` tests the Windows zip".into()
+        );
+    }
+    let target = (options.system == System::Windows).then_some(windows::TARGET);
     let built = match &options.built {
         Some(folder) => std::path::absolute(folder).map_err(|e| at(folder, &e))?,
-        None => web::build(&release.root).and_then(|_| programs::build(&release.root))?,
+        None => web::build(&release.root).and_then(|_| programs::build(&release.root, target))?,
     };
-    let programs = programs::split(&built, &release)?;
+    let zip = match options.system {
+        System::Linux => return package_for_linux(&built, &release, options.check),
+        System::Windows => windows::make(&built, &release)?,
+        System::Macos => macos::make(&built, &release)?,
+    };
+    println!("{:>6.1} MB  {}", megabytes(&zip)?, zip.display());
+    Ok(ExitCode::SUCCESS)
+}
+
+fn package_for_linux(built: &Path, release: &Release, check: bool) -> Outcome {
+    let programs = programs::split(built, release)?;
     let libraries = licences::Libraries::read(&release.root)?;
     let [tortalk, relay] = deb::PACKAGES;
-    let tortalk = deb::make(&tortalk, &programs, &libraries, &release)?;
-    let relay = deb::make(&relay, &programs, &libraries, &release)?;
-    let archive = archive::make(&programs, &libraries, &release)?;
+    let tortalk = deb::make(&tortalk, &programs, &libraries, release)?;
+    let relay = deb::make(&relay, &programs, &libraries, release)?;
+    let archive = archive::make(&programs, &libraries, release)?;
     for path in [&tortalk, &relay, &archive] {
         println!("{:>6.1} MB  {}", megabytes(path)?, path.display());
     }
-    if !options.check {
+    if !check {
         return Ok(ExitCode::SUCCESS);
     }
     let checks = [
@@ -77,7 +109,7 @@ pub(crate) fn run(options: &Options) -> Outcome {
         // With a client to exercise it.
         ("tortalk-relay", vec![relay, programs.path("tortalk")]),
     ];
-    let all_work = check::run(&checks, &release)?;
+    let all_work = check::run(&checks, release)?;
     Ok(if all_work { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }
 
@@ -96,6 +128,26 @@ impl Release {
         names
             .iter()
             .try_for_each(|name| staging.copy(&built.join(name), &format!("{folder}/{name}")))
+    }
+
+    /// Copies the licences of torTalk and its libraries to `folder` in a staging directory.
+    fn stage_licences(
+        &self,
+        staging: &staging::Staging,
+        folder: &str,
+        libraries: &licences::Libraries,
+    ) -> Outcome<()> {
+        for name in ["LICENSE-MIT", "LICENSE-APACHE"] {
+            staging.copy(&self.root.join(name), &format!("{folder}/{name}"))?;
+        }
+        let path = format!("{folder}/LICENSES-OF-LIBRARIES");
+        staging.write(&path, libraries.notices(&CRATES)?.as_bytes(), staging::Kind::Data)
+    }
+
+    /// Reads the app's square PNG icon of this size.
+    fn icon(&self, side: u32) -> Outcome<Vec<u8>> {
+        let path = self.root.join(format!("crates/desktop/assets/icons/{side}.png"));
+        fs::read(&path).map_err(|error| at(&path, &error))
     }
 
     fn of(root: PathBuf, out: PathBuf, level: u8) -> Outcome<Self> {
@@ -119,7 +171,6 @@ impl Release {
         Ok(Self {
             out,
             version,
-            architecture: command_output(Command::new("dpkg").arg("--print-architecture"))?,
             epoch,
             maintainer: git("%an <%ae>")?,
             commit: git("%H")?,
@@ -134,6 +185,10 @@ impl Release {
         date.env("LC_ALL", "C").args(["-u", "-d", &format!("@{}", self.epoch)]);
         command_output(date.arg(format!("+{form}")))
     }
+}
+
+fn debian_architecture() -> Outcome<String> {
+    command_output(Command::new("dpkg").arg("--print-architecture"))
 }
 
 /// Runs a command and returns its standard output without the trailing newline.

@@ -24,15 +24,10 @@ pub(super) fn make(
         staging.write(&format!("{folder}/manual/{name}.1"), manual.as_bytes(), Kind::Data)?;
     }
     staging.copy(&release.root.join("packaging/archive/README"), &format!("{folder}/README"))?;
-    for name in ["LICENSE-MIT", "LICENSE-APACHE"] {
-        staging.copy(&release.root.join(name), &format!("{folder}/{name}"))?;
-    }
     release.stage_web_app(&staging, &format!("{folder}/web"))?;
-    let crates = ["tortalk-cli", "tortalk-desktop", "tortalk-relay"];
-    let notices = libraries.notices(&crates)?;
-    staging.write(&format!("{folder}/LICENSES-OF-LIBRARIES"), notices.as_bytes(), Kind::Data)?;
+    release.stage_licences(&staging, &folder, libraries)?;
 
-    let name = format!("{folder}-linux-{}.tar.gz", release.architecture);
+    let name = format!("{folder}-linux-{}.tar.gz", super::debian_architecture()?);
     let file = release.out.join(name);
     let mut tar = Command::new("tar");
     tar.current_dir(staging.path()).args([

@@ -80,7 +80,7 @@ pub(super) fn make(
     staging.write_gz(&format!("{documents}/changelog.gz"), &changelog(name, release)?)?;
     write_control_files(&staging, package, programs, release)?;
 
-    let file = format!("{name}_{}_{}.deb", release.version, release.architecture);
+    let file = format!("{name}_{}_{}.deb", release.version, super::debian_architecture()?);
     let file = release.out.join(file);
     let mut build = Command::new("dpkg-deb");
     build.env("SOURCE_DATE_EPOCH", &release.epoch);
@@ -145,7 +145,7 @@ fn write_control_files(
     let libraries = format!("libc6 (>= {}), libgcc-s1", programs.c_library(package.programs)?);
     let values = [
         ("{version}", release.version.as_str()),
-        ("{architecture}", &release.architecture),
+        ("{architecture}", &super::debian_architecture()?),
         ("{maintainer}", &release.maintainer),
         ("{size}", &kibibytes.to_string()),
         ("{libraries}", &libraries),

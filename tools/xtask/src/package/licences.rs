@@ -58,7 +58,9 @@ impl Libraries {
     ///
     /// If a library's licence requires a text that cannot be found.
     pub(super) fn notices(&self, packages: &[&str]) -> Outcome<String> {
-        let libraries = self.tree.dependencies_of(packages)?.into_iter().map(texts::library);
+        let libraries = self.tree.dependencies_of(packages)?.into_iter();
+        // The Boost licence exempts compiled code from carrying its notice.
+        let libraries = libraries.filter(|it| it["license"] != "BSL-1.0").map(texts::library);
         let libraries = libraries.collect::<Outcome<Vec<_>>>()?;
         let has_window = packages.contains(&"tortalk-desktop");
         let fonts = self.fonts.iter().filter(|_| has_window);

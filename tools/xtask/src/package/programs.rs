@@ -18,10 +18,11 @@ pub(super) struct Programs {
     pub(super) folder: PathBuf,
 }
 
-/// Builds all programs and returns their directory.
-pub(super) fn build(root: &Path) -> Outcome<PathBuf> {
+/// Builds all programs, for `target` or else for this host, and returns their directory.
+pub(super) fn build(root: &Path, target: Option<&str>) -> Outcome<PathBuf> {
     let mut cargo = repo::cargo();
     cargo.current_dir(root).args(["build", "--locked", "--profile", PROFILE]);
+    cargo.args(target.map(|target| format!("--target={target}")));
     for name in NAMES {
         cargo.args(["--bin", name]);
     }
@@ -29,7 +30,7 @@ pub(super) fn build(root: &Path) -> Outcome<PathBuf> {
     if !status.success() {
         return Err("the binaries do not compile".to_owned());
     }
-    Ok(root.join("target").join(PROFILE))
+    Ok(root.join("target").join(target.unwrap_or_default()).join(PROFILE))
 }
 
 /// Copies the binaries and moves the debug information of each into `NAME.debug`.

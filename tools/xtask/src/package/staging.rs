@@ -6,8 +6,9 @@ use std::io::Write as _;
 use std::os::unix::fs::PermissionsExt as _;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
+use std::time::{Duration, UNIX_EPOCH};
 
-use super::at;
+use super::{Release, at, command_output};
 use crate::report::Outcome;
 
 /// A staging directory, removed on drop.
@@ -74,6 +75,26 @@ impl Staging {
             Ok::<_, String>(output.stdout)
         })?;
         self.write(path, &bytes, Kind::Data)
+    }
+
+    /// Writes all staged files to a zip archive, in a fixed order and with the release's timestamp.
+    pub(super) fn zip(&self, name: &str, release: &Release) -> Outcome<PathBuf> {
+        let seconds = release.epoch.parse().map_err(|_| "SOURCE_DATE_EPOCH is not a number")?;
+        let names = files(self.path())?;
+        for path in names.iter().map(|name| self.path().join(name)) {
+            let time = UNIX_EPOCH + Duration::from_secs(seconds);
+            let dated = fs::File::open(&path).and_then(|file| file.set_modified(time));
+            dated.map_err(|error| at(&path, &error))?;
+        }
+        let archive = release.out.join(name);
+        // `zip` would add to an existing archive.
+        if archive.exists() {
+            fs::remove_file(&archive).map_err(|error| at(&archive, &error))?;
+        }
+        let mut zip = Command::new("zip");
+        zip.current_dir(self.path()).env("TZ", "UTC").args(["-X", &format!("-{}", release.level)]);
+        command_output(zip.arg(&archive).args(names))?;
+        Ok(archive)
     }
 
     /// Creates a staged file's parent directories and returns its path.
