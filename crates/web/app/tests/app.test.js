@@ -31,7 +31,13 @@ test("reply, react, edit, delete, timer, safety number, search and block", async
   await hana.item("Ann", "the reaction", ({ reactions }) => reactions?.[0]?.emoji === "👍");
   await hana.item("Ann", "the reply", ({ reply_to }) => reply_to?.message_id === question.message_id);
 
+  await ann.driver.run(() => {
+    const look = () => (window.firstEditText ??= document.querySelector("[aria-label='Send edit']") && document.querySelector(".entry textarea").value);
+    new MutationObserver(look).observe(document.body, { childList: true, subtree: true });
+  });
   await ann.actOn("at the north gate", "Edit");
+  await ann.sees("Edit message");
+  assert.equal(await ann.driver.run(() => window.firstEditText), "at the north gate");
   await ann.type("Message Hana", "at the south gate");
   await ann.tap("Send edit");
   await hana.item("Ann", "the edit", ({ edited, message }) => edited && message.text === "at the south gate");

@@ -1,9 +1,9 @@
 // The field for new messages, replies and edits, and the files that wait to be sent.
 
-import { type Signal, useSignal } from "@preact/signals";
+import { type Signal, signal, useSignal } from "@preact/signals";
 import { ArrowUp, Camera, Check, File as FileIcon, Image, Paperclip, X } from "lucide";
 import type { JSX } from "preact";
-import { useEffect, useLayoutEffect, useRef } from "preact/hooks";
+import { useEffect, useLayoutEffect, useMemo, useRef } from "preact/hooks";
 import { Refusal, describe } from "../errors";
 import { FILE_BYTES_MAX, type Outgoing, sendFile } from "../files";
 import { formatSize, t } from "../i18n";
@@ -34,14 +34,15 @@ async function prepare(file: File, isOriginal: boolean): Promise<Outgoing> {
 export function Composer({ contact, timeline, target }: { contact: Contact; timeline: Timeline; target: Signal<Target | undefined> }): JSX.Element {
   const { identity: to, name } = contact;
   const field = useRef<HTMLTextAreaElement>(null);
-  const [files, isOriginal, isBusy, edited] = [useSignal<File[]>([]), useSignal(false), useSignal(false), useSignal("")];
+  const [files, isOriginal, isBusy] = [useSignal<File[]>([]), useSignal(false), useSignal(false)];
   const aim = target.value;
   const isEditing = aim?.mode === "edit";
+  // Not filled in an effect, which runs a frame later and would overwrite what was typed meanwhile.
+  const edited = useMemo(() => signal(aim?.item.message.text ?? ""), [aim]);
   const text = isEditing ? edited.value : (drafts.value[to] ?? "");
   const hasFiles = files.value.length > 0 && !isEditing;
 
   useEffect(() => {
-    if (aim?.mode === "edit") edited.value = aim.item.message.text ?? "";
     if (aim) field.current?.focus();
   }, [aim]);
   useDeletion(aim?.item.message.message_id, () => (target.value = undefined));
