@@ -85,9 +85,9 @@ fn switching_on_shows_each_step_until_tor_works() {
         lines,
         [
             "Safety is not on yet: closing connections that could reveal your IP address",
-            "Safety is on, and nothing leaves this computer until Tor is ready (0 %)",
-            "Safety is on, and nothing leaves this computer until Tor is ready (14 %)",
-            "Safety is on, and nothing leaves this computer until Tor is ready (90 %)",
+            "Safety is on, and no message leaves this computer until Tor is ready (0 %)",
+            "Safety is on, and no message leaves this computer until Tor is ready (14 %)",
+            "Safety is on, and no message leaves this computer until Tor is ready (90 %)",
             "Safety is on: your IP address is hidden outside the local network",
         ]
     );
@@ -122,7 +122,7 @@ fn switching_on_reports_what_blocks_tor_and_the_remedy() {
         ),
     ] {
         let _node = MockNode::on(&profile, &[turning(), on(tor)]);
-        let line = format!("Safety is on, and nothing leaves this computer: {line}");
+        let line = format!("Safety is on, and no message leaves this computer: {line}");
         profile.run(&["safety", "on"]).fails(7, &line);
     }
     // JSON output has the state and the error.
@@ -147,13 +147,13 @@ fn switching_on_again_rechecks_tor() {
     let said = profile.run(&["safety", "on"]).ok().stdout;
     assert_eq!(
         said,
-        "Safety is on, and nothing leaves this computer until Tor is ready (5 %)\nSafety is on: \
+        "Safety is on, and no message leaves this computer until Tor is ready (5 %)\nSafety is on: \
          your IP address is hidden outside the local network\n"
     );
     drop(node);
     // This time it has not been fixed.
     let _node = MockNode::on(&profile, &[missing]);
-    let line = "Safety is on, and nothing leaves this computer: another program is using this \
+    let line = "Safety is on, and no message leaves this computer: another program is using this \
                 profile's Tor: stop it";
     profile.run(&["safety", "on"]).fails(7, line);
 }
@@ -182,7 +182,10 @@ fn not_waiting_leaves_it_switched_on() {
     let waited = profile.run(&["safety", "on", "--wait", "1"]);
     waited.fails(7, &format!("{stays}timed out after 1 s{later}"));
     let said = profile.run(&["safety", "on", "--wait", "0"]).ok().stdout;
-    assert_eq!(said, "Safety is on, and nothing leaves this computer until Tor is ready (14 %)\n");
+    assert_eq!(
+        said,
+        "Safety is on, and no message leaves this computer until Tor is ready (14 %)\n"
+    );
     let switched = node.asked().into_iter().filter(|request| request["do"] == "set_safety");
     assert!(switched.map(|request| request["on"].clone()).all(|on| on == json!(true)));
 }
@@ -271,7 +274,7 @@ fn a_tor_error_is_shown_once_even_with_safety_off() {
     drop(node);
     let _node = MockNode::on(&profile, &[on(missing)]);
     let said = profile.run(&["safety"]).ok().stdout;
-    assert_eq!(said, format!("Safety      on, and nothing leaves this computer: {line}"));
+    assert_eq!(said, format!("Safety      on, and no message leaves this computer: {line}"));
 }
 
 #[test]
@@ -318,7 +321,7 @@ fn on_a_terminal_one_line_changes_in_its_place() {
     let said = String::from_utf8(bytes[..read].to_vec()).unwrap();
     assert_eq!(
         said,
-        "\r\x1b[KSafety is on, and nothing leaves this …\r\x1b[KSafety is on: your IP address \
+        "\r\x1b[KSafety is on, and no message leaves th…\r\x1b[KSafety is on: your IP address \
          is hidde…\r\n"
     );
     drop(inner);
@@ -334,7 +337,7 @@ fn a_sender_is_warned_that_nothing_leaves() {
     let nobody = std::net::TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap();
     let server = format!("[server]\nsafety_mode = true\ntor_socks = \"socks5h://{nobody}\"\n");
     alice.settings(&server);
-    let said = "Safety is on, and nothing leaves this computer";
+    let said = "Safety is on, and no message leaves this computer";
     let chat = alice.run_with_input(&["chat", "Bob"], b"/help\n").ok().stdout;
     assert!(chat.contains(said), "{chat}");
     let sent = alice.run(&["send", "Bob", "--wait", "1", "hello"]);

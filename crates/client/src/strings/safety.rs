@@ -92,8 +92,8 @@ impl fmt::Display for SafetySummary {
 impl fmt::Display for Reach {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
-            Self::Network => "nothing leaves this network",
-            Self::Nobody => "nothing leaves this computer",
+            Self::Network => "no message leaves this network",
+            Self::Nobody => "no message leaves this computer",
         })
     }
 }
@@ -199,14 +199,14 @@ mod tests {
         ] {
             let mut safety = on(tor);
             let said = summary(&safety).to_string();
-            assert!(said.starts_with("on, and nothing leaves this computer"), "{said}");
+            assert!(said.starts_with("on, and no message leaves this computer"), "{said}");
             safety.networks = vec![NetworkLine {
                 interface: "wlan0".to_owned(),
                 identity: String::new(),
                 trusted: true,
             }];
             let said = summary(&safety).to_string();
-            assert!(said.starts_with("on, and nothing leaves this network"), "{said}");
+            assert!(said.starts_with("on, and no message leaves this network"), "{said}");
         }
         assert_eq!(summary(&on(tor_line(TorState::Working))), SafetySummary::On);
     }

@@ -29,7 +29,7 @@ fn tor_is_not_shown_as_working_without_a_network_and_is_used_again_on_the_next()
     assert_eq!(safety["tor"]["held_up"], "no_network", "{safety}");
     assert_eq!(safety["ways"][0]["up"], false);
     let status = alice.profile.run(&["status"]).ok().stdout;
-    assert!(status.contains("nothing leaves this computer: Tor has no route"), "{status}");
+    assert!(status.contains("no message leaves this computer: Tor has no route"), "{status}");
 
     let before = tor.take_passwords();
     alice.host.shell("ip addr add 10.78.0.1/24 dev lan0; ip link set lan0 up");

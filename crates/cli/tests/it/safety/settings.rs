@@ -36,7 +36,7 @@ impl SocksPort {
 
 #[track_caller]
 fn safety_on_is_refused(profile: &Profile<'_>) {
-    let line = format!("Safety is on, and nothing leaves this computer: {CONFLICT}");
+    let line = format!("Safety is on, and no message leaves this computer: {CONFLICT}");
     profile.run(&["safety", "on", "--wait", "20"]).fails(7, &line);
 }
 

@@ -19,7 +19,7 @@ fn turns_on(host: &Host, before: &[&str]) {
     for _ in 0..2 {
         host.run(&profile, before).ok();
         let outcome = host.run(&profile, &["safety", "on", "--wait", "20"]);
-        let expected = "tortalk: Safety is on, and nothing leaves this";
+        let expected = "tortalk: Safety is on, and no message leaves this";
         assert!(outcome.stderr.starts_with(expected), "{outcome:?}");
         let safety = node.request(json!({"do": "safety"}));
         assert_eq!([&safety["ok"]["on"], &safety["ok"]["switching"]], [true, false]);
