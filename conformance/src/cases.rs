@@ -16,6 +16,7 @@ pub mod limits;
 pub mod link;
 pub mod link_frames;
 pub mod link_scripts;
+pub mod nat;
 pub mod recognition;
 pub mod relay;
 pub mod relaying;
@@ -93,6 +94,9 @@ pub fn all() -> Vec<Case> {
         (Role::Node, relaying::card_fetch::SCRIPTS),
         (Role::Node, relaying::requests::SCRIPTS),
         (Role::Node, relaying::tls::SCRIPTS),
+        (Role::Node, nat::bodies::SCRIPTS),
+        (Role::Node, nat::consent::SCRIPTS),
+        (Role::Node, nat::attempts::SCRIPTS),
         (Role::Node, safety::SCRIPTS),
         (Role::Node, attacks::links::SCRIPTS),
         (Role::Relay, relay::SCRIPTS),
@@ -109,6 +113,7 @@ pub fn all() -> Vec<Case> {
         (Role::Relay, relay::expiry::SCRIPTS),
         (Role::Relay, relay::blobs::SCRIPTS),
         (Role::Relay, relay::websocket::SCRIPTS),
+        (Role::Relay, relay::stun::SCRIPTS),
         (Role::Relay, attacks::calls::SCRIPTS),
     ] {
         all.extend(scripts.iter().map(|s| Case {

@@ -21,6 +21,7 @@ pub const GROUPS: &[&str] = &[
     "relay",
     "blobs",
     "websocket",
+    "stun",
 ];
 
 /// A features file. Without one, a target is assumed to implement everything.
@@ -88,6 +89,9 @@ pub fn groups_of(case: &Case) -> Vec<&'static str> {
     if case.id.starts_with("relay-websocket.") {
         return vec!["relay", "websocket"];
     }
+    if case.id.starts_with("relay-stun.") {
+        return vec!["relay", "stun"];
+    }
     if case.role == Role::Relay {
         return if case.req.starts_with("BLB-") { vec!["relay", "blobs"] } else { vec!["relay"] };
     }
@@ -100,7 +104,7 @@ pub fn groups_of(case: &Case) -> Vec<&'static str> {
         "mdns" => vec!["mdns"],
         "carry" => vec!["carrying"],
         "request" | "ask" | "contacts" => vec!["requests"],
-        "relays" => vec!["relays"],
+        "relays" | "nat" => vec!["relays"],
         // Traffic through Tor goes to a relay.
         "tor" => vec!["tor", "relays"],
         _ => vec!["gossip"],
@@ -200,8 +204,9 @@ mod tests {
             without(group).into_iter().filter_map(|id| id.split('.').next()).collect()
         };
         assert_eq!(areas("blobs"), ["blob"].into());
-        assert_eq!(areas("tor"), ["tor"].into());
-        assert_eq!(areas("relays"), ["relays", "request", "tor"].into());
+        assert_eq!(areas("stun"), ["relay-stun"].into());
+        assert_eq!(areas("tor"), ["nat", "tor"].into());
+        assert_eq!(areas("relays"), ["nat", "relays", "request", "tor"].into());
         assert_eq!(areas("discovery"), ["dialled", "discovery", "gossip", "link"].into());
         assert_eq!(areas("carrying"), ["carry", "gossip", "origin"].into());
         let [relays, carrying, gossip, relay] =

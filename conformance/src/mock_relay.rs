@@ -96,6 +96,8 @@ pub struct RelayBehaviour {
     pub ends: Option<PullEndReason>,
     /// If set, the relay's proof of its key has this defect.
     pub lie: Option<InfoDefect>,
+    /// If set, the relay announces this UDP port for STUN (NAT-20).
+    pub stun_port: Option<u16>,
 }
 
 /// A defect in a relay's proof of its key.
@@ -222,6 +224,7 @@ impl MockRelay {
             ahead: 0,
             ends: None,
             lie: None,
+            stun_port: None,
         };
         let state =
             State { manner, calls: Vec::new(), queues: BTreeMap::new(), drops: BTreeMap::new() };

@@ -19,6 +19,7 @@ pub const DOCUMENTS: &[(&str, &str)] = &[
     ("relay.md", include_str!("../../spec/relay.md")),
     ("relaying.md", include_str!("../../spec/relaying.md")),
     ("blobs.md", include_str!("../../spec/blobs.md")),
+    ("nat.md", include_str!("../../spec/nat.md")),
     ("limits.md", include_str!("../../spec/limits.md")),
     ("tor.md", include_str!("../../spec/tor.md")),
     ("versioning.md", include_str!("../../spec/versioning.md")),

@@ -15,11 +15,13 @@ pub mod file;
 pub mod frame;
 pub mod invite;
 pub mod link;
+pub mod nat;
 pub mod noise;
 pub mod proofs;
 pub mod recovery;
 pub mod relay;
 pub mod seal;
+pub mod stun;
 pub mod tags;
 
 /// Code generated from `proto/` by the build script.

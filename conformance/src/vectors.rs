@@ -27,6 +27,7 @@ pub const FILES: &[(&str, &str)] = &[
     ("relay", include_str!("../../spec/vectors/relay.json")),
     ("rpc", include_str!("../../spec/vectors/rpc.json")),
     ("sealed", include_str!("../../spec/vectors/sealed.json")),
+    ("stun", include_str!("../../spec/vectors/stun.json")),
 ];
 
 /// One vector.

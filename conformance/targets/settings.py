@@ -49,6 +49,7 @@ def relay(_port, settings):
     for name, option in (("mailbox_bytes", "mailbox-mib"), ("total_bytes", "total-mib")):
         if name in settings:
             options.append(f"--{option}={-(-settings.pop(name) // MIB)}")
+    options += ["--stun-listen=127.0.0.1:0"] * settings.pop("stun_ports", 0)
     return options + ["--calls=1024", "--calls-per-source=16",
                       "--new-mailboxes=4096", "--new-mailboxes-per-source=64"]
 

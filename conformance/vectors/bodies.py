@@ -8,6 +8,7 @@ from typing import Any
 
 from attachments import read_manifest, read_report
 from layouts import Input, Output, Reader, Refused, utf8
+from nat import read_signal
 
 CARD_MAX = 8128
 TEXT_MAX = 1024
@@ -135,6 +136,7 @@ BODIES = {
     7: BodyType((_counters,), visible=False, receipt=True),
     8: BodyType((_target, _revision, _emoji), visible=False, receipt=True),
     9: BodyType((read_report,), visible=False, receipt=True),
+    10: BodyType((read_signal,), visible=False, receipt=False),  # NAT-10
     REPLY: BodyType((_target, _text), visible=True, receipt=True),
     MANIFEST: BodyType((read_manifest,), visible=True, receipt=True),
     0x8007: BodyType((_timed,), visible=True, receipt=True),

@@ -14,6 +14,7 @@ import envelope
 import frames
 import identity
 import link
+import nat
 import recovery
 import relay
 import seal
@@ -51,6 +52,7 @@ OBJECTS: dict[str, Operation] = {
     "relay": by("proof", relay.PROOFS),
     "rpc": frames.run_rpc,
     "sealed": by("op", seal.OPERATIONS),
+    "stun": by("op", nat.OPERATIONS),
 }
 
 

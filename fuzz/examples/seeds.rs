@@ -69,6 +69,9 @@ impl Seeds {
         for beacon in inputs("beacon", "datagram") {
             self.add("beacon", &[&beacon])?;
         }
+        for datagram in inputs("stun", "datagram") {
+            self.add("stun", &[&datagram])?;
+        }
         for stream in inputs("frame", "stream") {
             for cut in [0, 6, 255] {
                 self.add("frame", &[&[cut], &stream])?;
@@ -314,6 +317,9 @@ impl Seeds {
             for length in [16, 32, 100, 180, 260] {
                 self.add("row", &[&[kind, 1], &vec![0; length]])?;
             }
+        }
+        for consent in 0..4 {
+            self.add("row", &[&[18, 1, consent]])?;
         }
         self.conversation_rows()?;
         for envelope in inputs("envelope", "bytes") {

@@ -24,6 +24,7 @@ mod pasted;
 mod relay;
 mod rules;
 mod seal;
+mod stun;
 mod wire;
 mod world;
 
@@ -39,6 +40,7 @@ pub use pasted::{bridges, code_text};
 pub use relay::{circuit, forwarded, request as rpc_request, response as rpc_response};
 pub use rules::rules as relay_rules;
 pub use seal::{body, envelope, opened, sealed, stored_message};
+pub use stun::stun;
 pub use wire::{beacon, call_message, frame, frame_body, frame_types, gateway_message};
 pub use world::world as mesh_world;
 
@@ -50,6 +52,7 @@ pub const TARGETS: &[Target] = &[
     ("beacon", beacon),
     ("gateway_message", gateway_message),
     ("call_message", call_message),
+    ("stun", stun),
     ("versions", versions),
     ("link", link),
     ("records", records),

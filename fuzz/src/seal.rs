@@ -5,10 +5,12 @@ use core::time::Duration;
 use tortalk_keys::fuzzing::with_any_signature;
 use tortalk_keys::{IdentitySecret, Signature};
 use tortalk_model::envelope::purge_hash;
+use tortalk_model::limits::nat::CANDIDATES_MAX;
 use tortalk_model::limits::{
     BUCKETS, EMOJI_BYTES_MAX, ENVELOPE_BYTES_MAX, SUITE_1, TIMER_MAX, TIMER_MIN,
 };
 use tortalk_model::message_id::message_id;
+use tortalk_model::nat::SignalKind;
 use tortalk_model::{Envelope, EnvelopeHeader, IdentityKey, MailboxKey, PurgeKey, UnixMillis};
 use tortalk_seal::fuzzing::{plaintext_of, seal_plaintext};
 use tortalk_seal::{Body, BodyType, OpenedMessage, SealingSecret, SignedMessage, open};
@@ -118,6 +120,12 @@ pub fn body(bytes: &[u8]) {
         Body::Reaction { emoji, .. } => assert!(emoji.len() <= EMOJI_BYTES_MAX),
         Body::TimerChange(timer) | Body::TimerState(timer) => {
             assert!(timer.seconds == 0 || is_lifetime(timer.seconds));
+        }
+        Body::Signal(signal) => {
+            assert!(!body.wants_receipt() && !body.is_user_visible());
+            if let SignalKind::Offer(endpoint) | SignalKind::Answer(endpoint) = &signal.kind {
+                assert!(endpoint.candidates.len() <= CANDIDATES_MAX);
+            }
         }
         Body::Timed { seconds, inner } => {
             assert!(is_lifetime(*seconds));

@@ -13,6 +13,7 @@ pub mod shares;
 pub mod slots;
 pub mod stops;
 pub mod streams;
+pub mod stun;
 pub mod websocket;
 
 use tonic::{Code, Status};

@@ -12,6 +12,7 @@ use super::{Call, DepositBehaviour, InfoDefect, Shared};
 use crate::stack::crypto::{blake2b_256, public, sign};
 use crate::stack::envelope::{HOUR_MS, envelope_id};
 use crate::stack::relay::{Info, PullProof, receipt_bytes};
+use crate::stack::stun::PORTS_KEY;
 use crate::stack::v1::relay_service_server::RelayService;
 use crate::stack::v1::{self, pull_request, pull_response, storage_receipt};
 
@@ -179,7 +180,7 @@ impl RelayService for Service {
             versions: &[version],
             onion: None,
         };
-        Ok(Response::new(v1::GetInfoResponse {
+        let mut response = Response::new(v1::GetInfoResponse {
             relay_key: key.to_vec(),
             now,
             epoch: epoch.to_vec(),
@@ -195,7 +196,11 @@ impl RelayService for Service {
                 expiry_ahead_s: 15 * 24 * 3600,
                 registration_s: 60 * 24 * 3600,
             }),
-        }))
+        });
+        if let Some(port) = self.0.state().manner.stun_port {
+            response.metadata_mut().insert(PORTS_KEY, port.into());
+        }
+        Ok(response)
     }
 
     async fn sync(

@@ -4,6 +4,7 @@ use std::ops::RangeInclusive;
 
 use super::bytes::{Reader, bytes16, join};
 use super::file::{Manifest, Report};
+use super::nat::Signal;
 use super::{StackResult, decode, rule};
 
 /// The body types of version 1.
@@ -18,6 +19,7 @@ pub mod kind {
     pub const CANCELLATION: u16 = 7;
     pub const REACTION: u16 = 8;
     pub const FILE_REPORT: u16 = 9;
+    pub const SIGNAL: u16 = 10;
     pub const REPLY: u16 = 11;
     pub const FILE: u16 = 16;
     pub const TIMED: u16 = 0x8007;
@@ -134,6 +136,8 @@ pub enum Body {
     File(Box<Manifest>),
     /// A report on a file.
     FileReport(Report),
+    /// A step towards a direct link.
+    Signal(Signal),
     /// The bytes of a type from a later version.
     Unknown(Vec<u8>),
 }
@@ -143,7 +147,7 @@ impl Body {
     ///
     /// # Errors
     ///
-    /// `decode` or `rule`, according to SEA-28, SEA-30 to SEA-35 and ACT-01 to ACT-04.
+    /// `decode` or `rule`, according to SEA-28, SEA-30 to SEA-35, ACT-01 to ACT-04 and NAT-04.
     pub fn read(kind: u16, bytes: &[u8]) -> StackResult<Self> {
         let card = |bytes: &[u8]| {
             if (1..=8128).contains(&bytes.len()) {
@@ -204,6 +208,7 @@ impl Body {
             }
             kind::FILE => Self::File(Box::new(Manifest::read(bytes)?)),
             kind::FILE_REPORT => Self::FileReport(Report::read(bytes)?),
+            kind::SIGNAL => Self::Signal(Signal::read(bytes)?),
             _ => Self::read_action(kind, reader)?,
         })
     }
@@ -212,7 +217,7 @@ impl Body {
     #[must_use]
     pub fn is_confirmed(&self, kind: u16) -> bool {
         match self {
-            Self::Receipt(_) | Self::ContactRequest { .. } => false,
+            Self::Receipt(_) | Self::ContactRequest { .. } | Self::Signal(_) => false,
             Self::Timed { inner_type, inner, .. } => inner.is_confirmed(*inner_type),
             Self::Unknown(_) => kind < 0x8000,
             _ => true,
@@ -267,10 +272,7 @@ impl Body {
 /// Returns true if a body of this type is part of the conversation.
 #[must_use]
 pub fn visible(kind: u16) -> bool {
-    !matches!(
-        kind,
-        kind::RECEIPT..=kind::FILE_REPORT | kind::EDIT | kind::DELETION | kind::TIMER_STATE
-    )
+    !matches!(kind, kind::RECEIPT..=kind::SIGNAL | kind::EDIT | kind::DELETION | kind::TIMER_STATE)
 }
 
 /// Encodes a receipt.

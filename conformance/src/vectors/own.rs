@@ -2,6 +2,7 @@
 
 mod files;
 mod frames;
+mod nat;
 mod sealed;
 
 use data_encoding::HEXLOWER;
@@ -44,6 +45,7 @@ pub fn answer(object: &str, input: &Value) -> Answer {
         "relay" => relay_object(&input),
         "rpc" => rpc(&input),
         "sealed" => sealed::answer(&input),
+        "stun" => nat::answer(&input),
         _ => Err(decode("no such object")),
     };
     match taken {
@@ -150,6 +152,7 @@ fn body_fields(body: Body) -> Value {
         Body::Timer { revision, seconds } => json!({"revision": revision, "seconds": seconds}),
         Body::File(manifest) => files::manifest_fields(&manifest),
         Body::FileReport(report) => files::report_fields(&report),
+        Body::Signal(signal) => nat::signal_fields(&signal),
         Body::Unknown(bytes) => json!({"unknown": hex(&bytes)}),
     }
 }

@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::protocol::{
-    ContactLine, ConversationLine, Elsewhere, MessageChange, MessageLine, RelayState,
+    ContactLine, ConversationLine, DirectLink, Elsewhere, MessageChange, MessageLine, RelayState,
     RequestedLine, Safety, TimelineItem, Unreached, to_line,
 };
 
@@ -259,6 +259,11 @@ pub enum NodeEvent {
     },
     /// The state of the gateway for phones has changed. The request `phones` gives the details.
     Phones {},
+    /// The state of direct links with a contact has changed.
+    DirectLink {
+        /// The current state.
+        link: DirectLink,
+    },
     /// An event unknown to this version.
     #[serde(other)]
     Other,

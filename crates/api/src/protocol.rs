@@ -3,6 +3,7 @@
 mod conversations;
 mod delivery;
 mod diagnosis;
+mod direct;
 mod files;
 mod messages;
 mod phones;
@@ -22,6 +23,7 @@ pub use delivery::DeliveryState;
 pub use diagnosis::{
     BeaconLine, ClockLine, Diagnosis, DialLine, DialOutcome, LinkLine, NeighbourLine, Unreached,
 };
+pub use direct::{DirectConsent, DirectLink, DirectReason, DirectState, Nat};
 pub use files::{
     FILE_PART_BYTES_MAX, FileKind, FileLimits, FileLine, FileMedia, FileRoute, FileState, FileWait,
     STAGED_BYTES_MAX, StorageLine,
@@ -495,6 +497,31 @@ pub enum Request {
         /// True to replace the secret, which disconnects all phones until they scan the new code.
         #[serde(default, skip_serializing_if = "core::ops::Not::not")]
         renew: bool,
+    },
+    /// List the state of direct links with each accepted contact: [`Response::DirectLinks`].
+    DirectLinks,
+    /// Get the state of direct links with one contact: [`Response::DirectLink`].
+    DirectLink {
+        /// The contact.
+        who: String,
+    },
+    /// Set the consent to direct links with a contact: [`Response::DirectLink`].
+    SetDirectConsent {
+        /// The contact.
+        who: String,
+        /// The new setting.
+        consent: DirectConsent,
+    },
+    /// Consent to one attempt at a direct link, which reveals this host's IP address to the
+    /// contact, and start it or accept their request: [`Response::DirectLink`].
+    Connect {
+        /// The contact.
+        who: String,
+    },
+    /// Decline a direct link, end an attempt or close the link: [`Response::DirectLink`].
+    Disconnect {
+        /// The contact.
+        who: String,
     },
 }
 

@@ -14,10 +14,12 @@ macro_rules! examples {
 }
 
 mod conversations;
+mod direct;
 mod files;
 mod phones;
 
 pub(crate) use conversations::*;
+pub(crate) use direct::*;
 pub(crate) use files::*;
 pub(crate) use phones::*;
 
@@ -38,8 +40,9 @@ pub(crate) use phones::*;
   3   profile missing, damaged, in use or from a newer version; invalid settings
   4   wrong or missing passphrase
   5   the name or message id matches nothing, or is ambiguous
-  6   message, file or change saved, but not delivered within --wait
-  7   Safety is on but Tor is not working: no traffic leaves this computer,
+  6   message, file or change saved, but not delivered within --wait;
+      no direct link within --wait
+  7   Safety is on but Tor is not working: no message leaves this computer,
       except to a local network that you trust
   64  invalid command line
   65  invalid input: invite, contact card or backup file, name, text, emoji,
@@ -250,6 +253,9 @@ slash. A leading // sends a single slash."
         #[command(subcommand)]
         command: Option<Safety>,
     },
+
+    #[command(flatten)]
+    DirectLink(DirectCommand),
 
     Phones(Phones),
 

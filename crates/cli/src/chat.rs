@@ -10,7 +10,7 @@ use tokio::time::{Instant, timeout_at};
 use tortalk_client::strings;
 use tortalk_node::control::event::{EventLine, NodeEvent};
 use tortalk_node::control::protocol::{
-    ContactLine, MessageLine, Queued, Request, Response, TimelineItem,
+    ContactLine, DirectState, MessageLine, Queued, Request, Response, TimelineItem,
 };
 
 use crate::args;
@@ -418,6 +418,13 @@ impl Chat<'_, '_> {
             }
             NodeEvent::Gap { identity, missing, .. } if identity == me => self.show_gap(missing)?,
             NodeEvent::StoreFailed { message } => self.sink.notice(&message)?,
+            // An event repeats `connecting` when it learns the kind of a NAT.
+            NodeEvent::DirectLink { link }
+                if strings::direct::is_noteworthy(&link)
+                    && link.state != DirectState::Connecting =>
+            {
+                self.sink.notice(&format!("{}: {}", link.name, strings::direct::state(&link)))?;
+            }
             NodeEvent::Safety(safety) => self.on_safety(&safety)?,
             NodeEvent::Missed { .. } => {
                 self.check_safety().await?;

@@ -21,6 +21,7 @@ mod contact_request;
 mod contacts;
 mod conversations;
 mod delete_everything;
+mod direct;
 mod export;
 mod files;
 mod history;
@@ -58,6 +59,7 @@ pub(crate) async fn run(context: &Context, command: Command) -> Result<(), Failu
         Command::Status => status::status(context).await,
         Command::Relays { command } => relays::relays(context, command).await,
         Command::Safety { command } => safety::safety(context, command).await,
+        Command::DirectLink(command) => direct::run(context, command).await,
         Command::Phones(args) => phones::phones(context, args).await,
         Command::Demo(args) => demo::run(context, &args).await,
         Command::Doctor => doctor::doctor(context).await,

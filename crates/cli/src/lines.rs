@@ -1,9 +1,11 @@
 //! Formatting shared by the commands and the chat.
 
+use std::collections::BTreeMap;
+
 use tortalk_client::{strings, time_format};
 use tortalk_node::control::protocol::{
-    ContentKind, DeliveryState, FileState, FileWait, MessageLine, Quote, Request, RequestedLine,
-    TimelineItem,
+    ContentKind, DeliveryState, DirectLink, DirectState, FileState, FileWait, MessageLine, Quote,
+    Request, RequestedLine, TimelineItem,
 };
 
 use crate::items::{disappears, is_incoming, short_id};
@@ -237,6 +239,26 @@ pub(crate) fn contact_request_line(request: &RequestedLine) -> String {
         name => format!("Someone named “{}”", text::one_line(name)),
     };
     format!("{who} sent you a contact request: accept it with `tortalk add {number}`")
+}
+
+/// Formats the state of direct links with a contact.
+pub(crate) fn direct_link_line(out: Output, link: &DirectLink) -> String {
+    let style = if link.state == DirectState::Up { Style::Good } else { Style::Waiting };
+    let name = out.paint(Style::Strong, &text::one_line(&link.name));
+    format!("{name}: {}", out.paint(style, &strings::direct::state(link)))
+}
+
+/// Filters `direct_link` events, which also report changes that a line does not show.
+#[derive(Default)]
+pub(crate) struct DirectLinkChanges(BTreeMap<String, DirectState>);
+
+impl DirectLinkChanges {
+    /// Returns true if the state is noteworthy and new, or a direct link has closed.
+    pub(crate) fn is_news(&mut self, link: &DirectLink) -> bool {
+        let before = self.0.insert(link.identity.clone(), link.state);
+        before != Some(link.state)
+            && (strings::direct::is_noteworthy(link) || before == Some(DirectState::Up))
+    }
 }
 
 #[cfg(test)]

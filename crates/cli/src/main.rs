@@ -150,6 +150,8 @@ fn init_logging(global: &Global, runs: bool) {
         (2, _) => node_at("debug") + ",info",
         _ => "trace".to_owned(),
     };
+    // These log the addresses of contacts, and the keys of probes.
+    let level = level + ",quinn=off,quinn_proto=off,quinn_udp=off,stun_types=off";
     tracing_subscriber::fmt()
         .with_env_filter(EnvFilter::new(level))
         .with_writer(std::io::stderr)

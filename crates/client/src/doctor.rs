@@ -24,6 +24,7 @@ pub use tor::{BRIDGES, trouble as tor_trouble};
 
 mod clock;
 mod contacts;
+mod direct;
 mod files;
 mod finding;
 mod firewall;
@@ -87,6 +88,8 @@ pub enum Check {
     Contacts,
     /// The gateway for phones.
     Phones,
+    /// Direct links through NATs.
+    Direct,
 }
 
 impl Check {
@@ -115,6 +118,7 @@ impl Check {
             Self::Relay => "relay",
             Self::Contacts => "contacts",
             Self::Phones => "phones",
+            Self::Direct => "direct",
         }
     }
 }
@@ -224,6 +228,7 @@ async fn check_environment(
                 }
                 neighbours::check(settings, running, &chosen, found).await;
                 phones::check(&running.phones, found);
+                direct::check(&running.direct_links, found);
             } else {
                 tor::check_without_node(settings, dir, found).await;
             }

@@ -8,7 +8,7 @@ use tortalk_node::control::claims;
 use tortalk_node::control::client::{Client, ClientError};
 use tortalk_node::control::event::EventLine;
 use tortalk_node::control::protocol::{
-    ContactLine, ContactProblem, ErrorKind, Request, RequestError, Response, Safety,
+    ContactLine, ContactProblem, DirectLink, ErrorKind, Request, RequestError, Response, Safety,
 };
 use tortalk_node::profile::{OpenError, Profile, migration_progress};
 use tortalk_node::{Control, Events, LockError, Network, Node, NodeError, NodeOptions, StartError};
@@ -223,6 +223,20 @@ impl Session {
     pub async fn problems(&self) -> Result<Vec<ContactProblem>, SessionError> {
         match self.request(Request::Problems).await {
             Ok(Response::Problems { problems }) => Ok(problems),
+            Ok(_) => Err(ClientError::Answer.into()),
+            Err(error) if error.kind() == Some(ErrorKind::BadRequest) => Ok(Vec::new()),
+            Err(error) => Err(error),
+        }
+    }
+
+    /// Returns the state of direct links with each contact. Empty if the node is too old for them.
+    ///
+    /// # Errors
+    ///
+    /// As [`Session::request`].
+    pub async fn direct_links(&self) -> Result<Vec<DirectLink>, SessionError> {
+        match self.request(Request::DirectLinks).await {
+            Ok(Response::DirectLinks { links }) => Ok(links),
             Ok(_) => Err(ClientError::Answer.into()),
             Err(error) if error.kind() == Some(ErrorKind::BadRequest) => Ok(Vec::new()),
             Err(error) => Err(error),

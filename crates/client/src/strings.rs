@@ -10,6 +10,7 @@ use crate::text;
 use steps::carriers;
 
 pub mod contacts;
+pub mod direct;
 pub mod files;
 pub mod phones;
 pub mod safety;

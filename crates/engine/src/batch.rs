@@ -136,6 +136,7 @@ impl<D: Driver> Engine<D> {
         if fresh || self.restore_state == RestoreState::Renewed {
             self.apply_restore(batch)?;
         }
+        self.sync_punching(batch)?;
         let now = self.driver.now();
         if self.core.mesh.next_deadline(now) <= now.mono {
             self.step(batch, Input::Tick)?;

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use tortalk_api::event::{EventLine, NodeEvent};
 use tortalk_api::protocol::Response;
-use tortalk_mesh::{Answer, Event, LinkAction, LinkId, Ready};
+use tortalk_mesh::{Answer, Event, LinkAction, LinkId, PunchAction, Ready};
 use tortalk_store::StoreError;
 use tortalk_wire::ByeReason;
 
@@ -78,6 +78,10 @@ impl<D: Driver> Engine<D> {
         }
         let (mut missed, mut changed_contacts) = (0, BTreeSet::new());
         for event in ready.events {
+            if let Event::Punch(action) = event {
+                self.driver.punch(action);
+                continue;
+            }
             // The holder of the old key has every secret that we shared with its owner.
             if matches!(event, Event::ContactMoved { .. } | Event::ContactRevoked { .. }) {
                 self.key_schedule.secrets_exposed();
@@ -128,6 +132,13 @@ impl<D: Driver> Engine<D> {
         self.close_links(reason);
         self.driver.disconnect_relays();
         self.core.state.mark_stale();
+        for contact in self.core.mesh.active_direct_links().collect::<Vec<_>>() {
+            self.driver.punch(PunchAction::Stop(contact));
+            // The store may be the cause of the reset.
+            if let Ok(link) = self.direct_link(&contact) {
+                self.emit(NodeEvent::DirectLink { link });
+            }
+        }
     }
 
     /// Closes and forgets all links. Further input from them is ignored.

@@ -7,8 +7,8 @@ use tortalk_api::protocol::{Request, RequestError, Response};
 use tortalk_keys::acquaintance::Acquaintances;
 use tortalk_keys::link_auth::Role;
 use tortalk_mesh::{
-    Access, Dial, Input, LinkAction, LinkId, OnionDial, PeerAuth, Ready, RelayAction, RelayInput,
-    Transport,
+    Access, Dial, Input, LinkAction, LinkId, OnionDial, PeerAuth, PunchAction, Ready, RelayAction,
+    RelayInput, Transport,
 };
 use tortalk_model::entropy::Entropy;
 use tortalk_model::{InstanceId, Now};
@@ -86,6 +86,10 @@ pub trait Driver: Host {
 
     /// Passes changes to the transfer service, in order. Without one, only inline files work.
     fn update_transfers(&mut self, _updates: Vec<TransferUpdate>) {}
+
+    /// Executes an action of NAT traversal. Attempts start only on a host that allows them
+    /// ([`Host::direct_link_obstacle`]).
+    fn punch(&mut self, _action: PunchAction) {}
 
     /// Publishes an event to subscribers.
     fn emit(&mut self, event: EventLine);

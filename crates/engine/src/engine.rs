@@ -107,8 +107,11 @@ impl<D: Driver> Engine<D> {
     /// The time at which the engine needs to run again if no input arrives.
     pub fn next_deadline(&self) -> MonoMillis {
         let now = self.driver.now();
-        let due =
-            self.core.state.next_try(now.mono).unwrap_or_else(|| self.core.mesh.next_deadline(now));
+        let running = || match self.is_punching_outdated() {
+            true => now.mono,
+            false => self.core.mesh.next_deadline(now),
+        };
+        let due = self.core.state.next_try(now.mono).unwrap_or_else(running);
         due.min(self.key_schedule.next)
     }
 

@@ -1,7 +1,9 @@
 //! The parts of requests and responses that depend on the host.
 
 use tortalk_api::event::NodeEvent;
-use tortalk_api::protocol::{ContactRelay, RelayState, Request, RequestError, Response, Status};
+use tortalk_api::protocol::{
+    ContactRelay, DirectReason, RelayState, Request, RequestError, Response, Status,
+};
 use tortalk_keys::relay::RelayAddress;
 use tortalk_mesh::{Command, Visibility};
 use tortalk_model::RelayKey;
@@ -98,6 +100,11 @@ pub trait Host {
     /// The URLs of configured relays that an invite with the relays `named` has room for but lacks.
     fn relays_missing_from_invite(&self, _named: &[RelayAddress]) -> Vec<String> {
         Vec::new()
+    }
+
+    /// The reason that this host cannot set up direct links through NATs now, if any.
+    fn direct_link_obstacle(&self) -> Option<DirectReason> {
+        Some(DirectReason::Offline)
     }
 
     /// True if the node runs in a web page, which its contacts are told.

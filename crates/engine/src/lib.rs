@@ -33,6 +33,7 @@ pub mod connection;
 mod contacts;
 mod conversations;
 mod core_state;
+mod direct_links;
 mod dispatch;
 mod driver;
 mod engine;

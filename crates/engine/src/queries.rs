@@ -161,6 +161,12 @@ impl<D: Driver> Engine<D> {
                 let items = entries.iter().map(|entry| self.render_item(entry));
                 Ok(Response::Timeline { items: items.collect::<Result<_, _>>()? })
             }
+            Request::DirectLinks => Ok(Response::DirectLinks { links: self.direct_links()? }),
+            Request::DirectLink { who } => {
+                let identity = self.resolve_identity(who)?;
+                self.core.contact(&identity)?.ok_or_else(not_a_contact)?;
+                Ok(Response::DirectLink { link: self.direct_link(&identity)? })
+            }
             Request::Storage => Ok(self.storage()?),
             _ => self.driver.handle_request(&mut self.core, request),
         }

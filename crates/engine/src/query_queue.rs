@@ -105,6 +105,8 @@ pub(crate) const fn is_query(request: &Request) -> bool {
             | Request::Item { .. }
             | Request::Files { .. }
             | Request::Storage
+            | Request::DirectLinks
+            | Request::DirectLink { .. }
             | Request::Kept { .. }
             | Request::Settings
             | Request::Safety

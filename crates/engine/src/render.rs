@@ -112,6 +112,9 @@ impl<D: Driver> Engine<D> {
             Event::ProfileElsewhere { how } => {
                 NodeEvent::ProfileElsewhere { how: how.map(crate::restore::elsewhere_to_protocol) }
             }
+            Event::DirectChanged { contact } => {
+                NodeEvent::DirectLink { link: self.direct_link(&contact)? }
+            }
             Event::RelayAdopted { relay } => {
                 NodeEvent::RelayAdopted { relay: format_relay_address(&relay) }
             }

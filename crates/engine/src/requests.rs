@@ -36,6 +36,8 @@ pub(crate) enum PostCommit<C> {
     Conversation(IdentityKey),
     /// Answer once the conversation with this party is cleared.
     Cleared(IdentityKey),
+    /// Answer with the state of direct links with this contact.
+    DirectLink(IdentityKey),
 }
 
 /// A command and its follow-up actions.
@@ -186,6 +188,11 @@ impl<D: Driver> Engine<D> {
                     planned.map(|(command, change)| (command, PostCommit::Changed(change)).into())
                 );
             }
+            Request::SetDirectConsent { who, .. }
+            | Request::Connect { who }
+            | Request::Disconnect { who } => {
+                return Ok(Some(self.plan_direct_change(request, who)?.into()));
+            }
             _ => return Ok(self.plan_conversation_change(request)?.map(Into::into)),
         };
         Ok(Some((command, PostCommit::Answer).into()))
@@ -250,6 +257,11 @@ impl<D: Driver> Engine<D> {
                 let line = self.conversation_line(&party);
                 let conversation = line.map_err(|error| self.unreadable_result(error))?;
                 return Ok(Response::Conversation { conversation });
+            }
+            PostCommit::DirectLink(contact) => {
+                let link = self.direct_link(&contact);
+                let link = link.map_err(|error| self.unreadable_result(error))?;
+                return Ok(Response::DirectLink { link });
             }
             PostCommit::Named(name) => {
                 self.core.config.name.clone_from(&name);
@@ -353,6 +365,7 @@ pub(crate) fn command_error(error: &CommandError) -> RequestError {
         CommandError::OldVersion | CommandError::NotAccepted | CommandError::TimerNotSupported => {
             (ErrorKind::Unsupported, "")
         }
+        CommandError::Direct(_) | CommandError::TooManyAttempts => (ErrorKind::NotAllowed, ""),
         CommandError::BadEmoji => (ErrorKind::BadEmoji, ""),
         CommandError::BadTimer => (ErrorKind::BadTimer, ""),
         _ => (ErrorKind::Other, ""),

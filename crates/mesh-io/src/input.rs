@@ -7,10 +7,11 @@ use std::sync::Arc;
 use tortalk_keys::link_auth::Role;
 use tortalk_keys::relay::OnionAddress;
 use tortalk_model::{DeviceId, IdentityKey, InstanceId, MessageId, RelayKey};
-use tortalk_records::Placement;
+use tortalk_records::{Consent, Placement};
 use tortalk_wire::Frame;
 
 use crate::keyring::Keyring;
+use crate::punch_io::PunchInput;
 #[cfg(doc)]
 use crate::ready;
 use crate::ready::OnionDial;
@@ -47,13 +48,15 @@ pub enum Transport {
     /// An onion service: the contact's if we are the initiator, ours if we are the responder. Both
     /// sides know that the link uses Tor.
     Onion,
+    /// A QUIC stream on a UDP path through NATs, with the peer's address (spec/nat.md).
+    Punched(SocketAddr),
 }
 
 impl Transport {
     /// Returns the address to use for per-address limits. All onion peers share one address.
     pub const fn ip(self) -> IpAddr {
         match self {
-            Self::Address(address) => address.ip(),
+            Self::Address(address) | Self::Punched(address) => address.ip(),
             Self::Onion => IpAddr::V4(Ipv4Addr::UNSPECIFIED),
         }
     }
@@ -184,6 +187,8 @@ pub enum Input {
     KeyringChanged(Arc<Keyring>),
     /// A user command. The answer carries the same id.
     Command(RequestId, Command),
+    /// An input about NAT traversal.
+    Punch(PunchInput),
 }
 
 /// A command from the user.
@@ -355,6 +360,23 @@ pub enum Command {
         /// The report.
         report: tortalk_files::Report,
     },
+    /// Sets the consent to direct links with a contact.
+    SetConsent {
+        /// The contact.
+        contact: IdentityKey,
+        /// The new setting.
+        consent: Consent,
+    },
+    /// Consents to one attempt at a direct link, and starts it or answers the contact's request.
+    Connect {
+        /// The contact.
+        contact: IdentityKey,
+    },
+    /// Declines a direct link, ends an attempt, or closes a punched link.
+    Disconnect {
+        /// The contact.
+        contact: IdentityKey,
+    },
 }
 
 impl fmt::Debug for Command {
@@ -388,6 +410,9 @@ impl fmt::Debug for Command {
             Self::DeleteConversation { .. } => "DeleteConversation",
             Self::SendFile { .. } => "SendFile",
             Self::ReportFile { .. } => "ReportFile",
+            Self::SetConsent { .. } => "SetConsent",
+            Self::Connect { .. } => "Connect",
+            Self::Disconnect { .. } => "Disconnect",
         })
     }
 }

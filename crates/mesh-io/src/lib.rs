@@ -1,13 +1,15 @@
 //! The interface between the protocol state machine and its driver.
 //!
 //! The driver gives `tortalk-mesh` a [`keyring`] and each [`input`], and performs what is [`ready`]
-//! afterwards; [`relay_io`] is the part of both that concerns relays. `tortalk-mesh` re-exports
-//! these modules. This crate never applies a rule of the protocol.
+//! afterwards; [`relay_io`] and [`punch_io`] are the parts of both that concern relays and NAT
+//! traversal. `tortalk-mesh` re-exports these modules. This crate never applies a rule of the
+//! protocol.
 #![forbid(unsafe_code)]
 #![deny(missing_docs)]
 
 mod compat;
 pub mod input;
 pub mod keyring;
+pub mod punch_io;
 pub mod ready;
 pub mod relay_io;

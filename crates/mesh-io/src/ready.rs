@@ -14,6 +14,7 @@ use tortalk_wire::{ByeReason, Frame};
 #[cfg(doc)]
 use crate::input;
 use crate::input::{LinkId, RequestId};
+use crate::punch_io::{DirectObstacle, PunchAction};
 use crate::relay_io::{RelayAction, RelayDown};
 
 #[allow(deprecated, reason = "the re-export of a deprecated alias")]
@@ -233,6 +234,12 @@ pub enum CommandError {
     /// The timer is on, but the contact has gone back to a program without timers.
     #[error("this contact's torTalk does not support disappearing messages: turn the timer off")]
     TimerNotSupported,
+    /// No direct link can be attempted.
+    #[error(transparent)]
+    Direct(#[from] DirectObstacle),
+    /// The rate limit on attempts at a direct link is exhausted.
+    #[error("too many attempts at a direct link with this contact: wait a minute")]
+    TooManyAttempts,
 }
 
 /// An event for the user interface.
@@ -386,6 +393,14 @@ pub enum Event {
         /// Its clock minus ours, in milliseconds.
         offset_ms: i64,
     },
+    /// The state of direct links with a contact has changed.
+    DirectChanged {
+        /// The contact.
+        contact: IdentityKey,
+    },
+    /// An action for the driver. It travels here because the layout of [`Ready`] is public and
+    /// fixed.
+    Punch(PunchAction),
 }
 
 /// The access list of our onion service.

@@ -57,6 +57,11 @@ impl ContactBook {
                 known.repair = repair;
             }
         }
+        for (identity, consent) in store.consents()? {
+            if let Some(known) = book.get_mut(&identity) {
+                known.consent = consent;
+            }
+        }
         Ok(book)
     }
 

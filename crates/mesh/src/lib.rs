@@ -27,6 +27,7 @@
 //! | `carrying` | envelopes held for others | forwards them and copies of ours |
 //! | `messages` | pending retries and receipts | message lifecycle |
 //! | `contact_flow` | pending card updates, clones | requests, accepts, blocks, signs cards |
+//! | `punching` | attempts at direct links | asks for consent, exchanges signals |
 //! | `incoming` | none | dispatches input from links and relays |
 //!
 //! They build on the state machine's four interfaces ([`input`], [`ready`], [`mod@write`] and
@@ -45,6 +46,7 @@ mod incoming;
 mod links;
 mod mesh;
 mod messages;
+mod punching;
 mod rate_limit;
 mod records;
 mod relays;
@@ -52,10 +54,10 @@ mod step;
 mod storage_proof;
 mod verdict;
 
-pub use tortalk_mesh_io::{input, keyring, ready, relay_io};
+pub use tortalk_mesh_io::{input, keyring, punch_io, ready, relay_io};
 pub use tortalk_records::{store_read, store_write};
 
-pub use tortalk_records::{Conversation, NOTE_TO_SELF, Party, Placement};
+pub use tortalk_records::{Consent, Conversation, NOTE_TO_SELF, Party, Placement};
 
 pub use contact_book::ActionSupport;
 pub use contact_flow::Problem;
@@ -66,6 +68,7 @@ pub use links::Nearby;
 pub use links::discovery::Instances;
 pub use mesh::{Mesh, MeshConfig};
 pub use messages::{FilePeer, changeable_until};
+pub use punch_io::{PunchAction, PunchInput};
 pub use ready::{
     Access, Answer, Audience, CloneEvidence, CommandError, Dial, Event, LinkAction, OnionDial,
     Outcome, Ready,

@@ -235,7 +235,16 @@ impl Link {
         !matches!(self.state, LinkState::Active)
     }
 
-    const fn is_over_tor(&self) -> bool {
+    pub(crate) const fn is_punched(&self) -> bool {
+        matches!(self.transport, Transport::Punched(_))
+    }
+
+    /// Returns true if the peer may be on the local network.
+    const fn may_be_near(&self) -> bool {
+        matches!(self.transport, Transport::Address(_))
+    }
+
+    pub(crate) const fn is_over_tor(&self) -> bool {
         matches!(self.transport, Transport::Onion)
     }
 
@@ -311,9 +320,9 @@ impl Mesh {
             (Role::Initiator, Transport::Address(at)) => {
                 self.links.dials.answered(at, link.peer.instance_id)
             }
-            (Role::Initiator, Transport::Onion) => {}
+            (Role::Initiator, Transport::Onion | Transport::Punched(_)) => {}
         }
-        let (identity, is_near) = (link.peer.identity, !link.is_over_tor());
+        let (identity, is_near) = (link.peer.identity, link.may_be_near());
         let first = !self.links.values().any(|other| other.peer.identity == identity);
         self.links.open.insert(id, link);
         self.links.on_contact_linked(&identity);
@@ -322,7 +331,7 @@ impl Mesh {
         if first {
             let contact = self.contact_book.is_accepted(&identity);
             step.ready.events.push(Event::PeerUp { identity, contact });
-            // A peer over Tor is not a neighbour, and beacon timing must not reveal it.
+            // A remote peer is not a neighbour, and beacon timing must not reveal it.
             if is_near {
                 self.links.beacons.neighbourhood_changed(step.now.mono);
             }
@@ -350,7 +359,7 @@ impl Mesh {
         if !linked_still {
             step.ready.events.push(Event::PeerDown { identity });
             // req: DSC-36
-            if !gone.is_over_tor() {
+            if gone.may_be_near() {
                 self.links.beacons.peer_gone(step.now.mono);
             }
             self.on_last_link_closed(&gone);

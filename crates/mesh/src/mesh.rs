@@ -21,6 +21,7 @@ use crate::links::hints::AddressSource;
 use crate::links::onions::Onions;
 use crate::links::{Link, Links};
 use crate::messages::{Messages, Timers};
+use crate::punching::Punching;
 use crate::rate_limit::TokenBucket;
 use crate::ready::{Answer, CommandError, Outcome, Ready};
 use crate::relays::Relays;
@@ -74,6 +75,7 @@ pub struct Mesh {
     pub(crate) carrying: Carrying,
     pub(crate) messages: Messages,
     pub(crate) contact_flow: ContactFlow,
+    pub(crate) punching: Punching,
 }
 
 impl Mesh {
@@ -112,6 +114,7 @@ impl Mesh {
             carrying: Carrying::load(store)?,
             messages,
             contact_flow,
+            punching: Punching::default(),
         };
         mesh.load_onion_clients();
         mesh.load_acquaintances();
@@ -177,7 +180,10 @@ impl Mesh {
                 self.links.on_dial_finished(&step, address, reached)
             }
             Input::Unrecognised { address } => self.links.on_unrecognised(&step, address),
-            Input::Renamed(instance_id) => self.links.renew_instance_id(instance_id),
+            Input::Renamed(instance_id) => {
+                self.links.renew_instance_id(instance_id);
+                self.end_all_attempts(&mut step);
+            }
             Input::AddressUp => {
                 self.address_up(&mut step);
                 self.relays.retry_unanswered_card_fetches();
@@ -196,6 +202,7 @@ impl Mesh {
                 self.retry_all_unopened(&mut step)?;
             }
             Input::Command(request, command) => self.command(&mut step, request, command)?,
+            Input::Punch(input) => self.on_punch_input(&mut step, input),
         }
         // Do this before the driver settles, so that store queries there include what is sealed
         // here.
@@ -222,6 +229,7 @@ impl Mesh {
         self.hand_over_backlogs(&mut step)?;
         self.make_receipts(&mut step);
         self.spread(&mut step)?;
+        self.review_punching(&mut step);
         self.serve_relays(&mut step)?;
         for contact in self.relays.take_finished_fetches() {
             self.mark_checked(&mut step, &contact);
@@ -249,6 +257,7 @@ impl Mesh {
         let links = self.links.values().filter_map(Link::deadline).min();
         let links = links.unwrap_or(MonoMillis(u64::MAX));
         let others = self.carrying_deadline().min(self.relays.deadline(now.mono));
+        let others = self.punching.deadline().map_or(others, |due| due.min(others));
         let is_idle = self.messages.is_review_done() && !self.has_unexamined_requests();
         let others = if is_idle { others } else { now.mono };
         let onions = self.onions_deadline().unwrap_or(MonoMillis(u64::MAX));
@@ -346,6 +355,9 @@ impl Mesh {
                 self.delete_for_everyone(step, message_id)?
             }
             Command::SetTimer { contact, seconds } => self.set_timer(step, contact, seconds),
+            Command::SetConsent { contact, consent } => self.set_consent(step, &contact, consent),
+            Command::Connect { contact } => self.connect(step, &contact),
+            Command::Disconnect { contact } => self.disconnect(step, &contact),
             Command::SetPlacement { contact, placement } => {
                 step.write(Write::SetPlacement { contact, placement });
                 Ok(Outcome::Done)

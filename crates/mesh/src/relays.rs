@@ -22,7 +22,7 @@ use crate::ready::Event;
 use crate::relay_io::RelayDown;
 use crate::step::Step;
 use crate::store_read::Read;
-use crate::store_write::{Purpose, RegisteredMailbox};
+use crate::store_write::{HeldEnvelope, Purpose, RegisteredMailbox};
 
 mod answers;
 mod card_fetch;
@@ -33,6 +33,7 @@ mod epochs;
 mod own;
 mod pull;
 mod purging;
+mod signals;
 mod unopened;
 
 pub(crate) use answers::RelayRefusal;
@@ -59,6 +60,8 @@ pub(crate) struct Relays {
     known: BTreeMap<RelayKey, RelayState>,
     /// Envelopes to deposit, in creation order.
     deposits: DepositQueue,
+    /// The latest signal to each contact with whom an attempt at a direct link is under way.
+    signals: BTreeMap<IdentityKey, HeldEnvelope>,
     /// Contacts for whom the store may hold envelopes that are not in `deposits`.
     unread: ScanQueue,
     card_fetches: CardFetches,
@@ -202,6 +205,7 @@ impl Relays {
             registered: store.own_relays()?.into_iter().collect(),
             known,
             deposits: DepositQueue::default(),
+            signals: BTreeMap::new(),
             unread: ScanQueue::default(),
             card_fetches: CardFetches::default(),
             unopened: Unopened::default(),

@@ -79,6 +79,11 @@ pub mod label {
     /// The key that encrypts its pieces on a node's own disk (keyed).
     pub const FILE_STORAGE: &[u8] = b"tortalk/v1/file-storage\0";
 
+    /// The password that authenticates probes in one direction.
+    pub const NAT_PROBE: &[u8] = b"tortalk/v1/nat-probe\0";
+    /// The hash that pins a QUIC certificate.
+    pub const NAT_CERTIFICATE: &[u8] = b"tortalk/v1/nat-certificate\0";
+
     /// All labels, for testing that the set is prefix-free.
     pub const ALL: &[&[u8]] = &[
         ENVELOPE_ID,
@@ -113,6 +118,8 @@ pub mod label {
         FILE_DROP,
         FILE_WRITE,
         FILE_STORAGE,
+        NAT_PROBE,
+        NAT_CERTIFICATE,
     ];
 }
 

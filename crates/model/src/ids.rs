@@ -127,6 +127,10 @@ byte_id!(
     ChainId, 8
 );
 byte_id!(
+    /// Random id of one attempt at a direct link (spec/nat.md).
+    SessionId, 16
+);
+byte_id!(
     /// The id of an attachment, derived from its key and its hashes (spec/attachments.md).
     FileId, 32
 );

@@ -23,13 +23,14 @@ pub mod hash;
 pub mod ids;
 pub mod limits;
 pub mod message_id;
+pub mod nat;
 pub mod time;
 
 pub use backoff::Backoff;
 pub use envelope::{Envelope, EnvelopeError, EnvelopeHeader};
 pub use ids::{
     ChainId, DeviceId, EnvelopeId, Epoch, FileId, IdentityKey, InstanceId, KeyId, MailboxKey,
-    MessageId, Nonce, PurgeHash, PurgeKey, RecoveryHash, RecoveryKey, RelayKey, SignedHash,
-    StoreId,
+    MessageId, Nonce, PurgeHash, PurgeKey, RecoveryHash, RecoveryKey, RelayKey, SessionId,
+    SignedHash, StoreId,
 };
 pub use time::{MonoMillis, Now, UnixMillis};

@@ -5,6 +5,7 @@
 use core::time::Duration;
 
 pub mod files;
+pub mod nat;
 pub mod relay;
 
 /// Layout number of the only envelope layout.
@@ -260,6 +261,8 @@ pub const FEATURE_CANCELLATION: usize = 5;
 pub const FEATURE_WEB: usize = 7;
 /// The feature bit of a card whose owner understands replies, actions and timers.
 pub const FEATURE_ACTIONS: usize = 8;
+/// Feature bit: the node can set up direct links through NATs (spec/nat.md).
+pub const FEATURE_NAT: usize = 9;
 /// Maximum size of a reaction's emoji.
 pub const EMOJI_BYTES_MAX: usize = 64;
 /// The shortest lifetime of a disappearing message.

@@ -19,6 +19,7 @@ mod portal;
 mod routes;
 mod status;
 mod tor_lifecycle;
+pub(crate) mod udp;
 
 use std::io;
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr};
@@ -223,7 +224,8 @@ impl Egress {
         }
     }
 
-    fn is_strict(&self) -> bool {
+    /// Returns true while Safety's rules apply.
+    pub fn is_strict(&self) -> bool {
         *self.strict.borrow()
     }
 
@@ -238,7 +240,7 @@ impl Egress {
             return true;
         }
         match ends {
-            Endpoints::Resolver | Endpoints::Listener => false,
+            Endpoints::Resolver | Endpoints::Listener | Endpoints::Punch => false,
             Endpoints::Addresses { remote, .. } if remote.ip().to_canonical().is_loopback() => true,
             Endpoints::Addresses { local, remote } => {
                 let usable = self.usable.get().map(|usable| usable.borrow());
@@ -416,7 +418,10 @@ impl Egress {
         if self.allows(lease.endpoints()) { Ok((stream, lease)) } else { Err(forbidden()) }
     }
 
-    async fn resolve(self: &Arc<Self>, authority: &Authority) -> io::Result<Vec<SocketAddr>> {
+    pub(crate) async fn resolve(
+        self: &Arc<Self>,
+        authority: &Authority,
+    ) -> io::Result<Vec<SocketAddr>> {
         let port = authority.port();
         let RelayHost::Name(name) = authority.host() else {
             // req: TOR-06

@@ -5,6 +5,7 @@
 //! - [`relays`]: the gRPC client for relays, with reconnection and stream isolation over Tor
 //! - [`blobs`]: uploads and downloads of attachments at a relay
 //! - [`onions`]: the node's own onion service
+//! - [`punch`]: direct links through NATs, on UDP and QUIC
 //! - [`safety`]: the requested and the actual state of Safety
 //! - [`tor_settings`]: converts a profile's settings into options for Tor
 //! - [`net_stats`]: recent beacons and dials, for diagnostics
@@ -24,6 +25,7 @@ pub mod event;
 pub mod links;
 pub mod net_stats;
 pub mod onions;
+pub mod punch;
 pub mod relays;
 pub mod safety;
 pub mod tor_settings;

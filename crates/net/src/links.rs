@@ -11,6 +11,7 @@ mod file_port;
 mod handshake_limiter;
 pub mod listener;
 pub mod onion;
+mod stream;
 
 use std::io;
 use std::net::{IpAddr, SocketAddr};
@@ -21,6 +22,7 @@ use std::time::Duration;
 use tokio::sync::{Semaphore, mpsc, oneshot, watch};
 use tortalk_discovery::interfaces::Usable;
 use tortalk_engine::connection::STALL_TIMEOUT;
+use tortalk_keys::link_auth::Role;
 use tortalk_link::{Acquaintances, LinkSelf, PeerAuth};
 use tortalk_mesh::{Audience, LinkId, Transport};
 use tortalk_model::InstanceId;
@@ -28,9 +30,10 @@ use tortalk_wire::{ByeReason, Frame};
 
 use crate::Phase;
 use crate::clock::Clock;
-use crate::egress::Egress;
+use crate::egress::{Egress, Lease};
 use crate::event::EventSender;
 use crate::net_stats::NetStats;
+use crate::punch::QuicStream;
 pub use file_port::FilePort;
 use handshake_limiter::HandshakeLimiter;
 
@@ -287,7 +290,25 @@ impl Links {
         self.alive.lock().unwrap_or_else(PoisonError::into_inner).take();
     }
 
-    fn token(&self) -> Option<mpsc::Sender<()>> {
+    /// Runs a link on a punched path. The offerer is the initiator.
+    pub(crate) fn start_punched(self: &Arc<Self>, stream: QuicStream, lease: Lease, role: Role) {
+        let way = Transport::Punched(stream.peer());
+        let connected =
+            stream::LeasedStream { stream: stream::LinkStream::Quic(stream), lease: Some(lease) };
+        match role {
+            Role::Initiator => {
+                connection::initiate(self, connected, way, Audience::Anyone, oneshot::channel().0)
+            }
+            Role::Responder => connection::respond(self, connected, way, None),
+        }
+    }
+
+    pub(crate) async fn send_to_engine(&self, input: tortalk_mesh::Input) {
+        let _stopped = self.to_engine.send(crate::event::NetEvent::Mesh(input)).await;
+    }
+
+    /// Returns a value whose drop the node's shutdown waits for, unless that has begun.
+    pub(crate) fn token(&self) -> Option<mpsc::Sender<()>> {
         self.alive.lock().unwrap_or_else(PoisonError::into_inner).clone()
     }
 

@@ -50,7 +50,7 @@ use std::time::Duration;
 
 use tokio::sync::{Notify, OwnedSemaphorePermit, Semaphore, mpsc};
 use tortalk_api::protocol::{RelayOperator, Unreached};
-use tortalk_keys::relay::{Authority, RelayAddress};
+use tortalk_keys::relay::{Authority, RelayAddress, RelayHost};
 use tortalk_mesh::RelayAction;
 use tortalk_mesh::relay_io::{RelayDown, RelayInput};
 use tortalk_model::limits::relay::DEPOSIT_TIMEOUT;
@@ -217,6 +217,7 @@ pub struct Relays {
 
 struct RelayEntry {
     address: RelayAddress,
+    is_own: bool,
     task_id: u64,
     orders: mpsc::Sender<RelayCommand>,
     /// Notified to force a reconnect.
@@ -352,6 +353,18 @@ impl Relays {
         self.common.admissions.operator(url, authority)
     }
 
+    /// Returns the STUN servers that our own relays have announced. Another user's relay must not
+    /// learn that we punch.
+    // req: NAT-22
+    pub fn stun_servers(&self) -> Vec<Authority> {
+        let own = self.wanted.values().filter(|wanted| wanted.is_own);
+        let servers = own.map(|wanted| wanted.address.authority()).flat_map(|relay| {
+            let ports = self.common.admissions.stun_ports(&relay).into_iter();
+            ports.filter_map(move |port| Authority::new(relay.host().clone(), port).ok())
+        });
+        servers.filter(|server| matches!(server.host(), RelayHost::Name(_))).collect()
+    }
+
     /// Reconnects to the relays that have refused a mailbox, because an invite code may be new.
     pub fn retry_refused(&self) {
         for wanted in self.wanted.values() {
@@ -395,8 +408,15 @@ impl Relays {
             drop(alive);
         });
         let condition = RelayConnState::Connecting;
-        let wanted =
-            RelayEntry { address, task_id: life, orders, reconnect: again, condition, up: None };
+        let wanted = RelayEntry {
+            address,
+            is_own: own,
+            task_id: life,
+            orders,
+            reconnect: again,
+            condition,
+            up: None,
+        };
         self.wanted.insert(wanted.address.key(), wanted);
     }
 }

@@ -4,6 +4,7 @@
 //! that concern this host: settings, notes, Safety, relay status and diagnosis.
 
 mod diagnosis;
+mod direct_links;
 mod effects;
 mod host;
 mod links;
@@ -117,6 +118,9 @@ pub(crate) struct NodeDriver {
     /// The Tor settings have changed and apply to the next Tor instance.
     tor_change_pending: bool,
     table: LinkTable,
+    attempts: tortalk_net::punch::Attempts,
+    /// The STUN servers in the settings.
+    stun_servers: Vec<tortalk_settings::HostPort>,
     /// The input that ended the wait, until the engine takes it.
     received: Option<DriverEvent>,
     /// The buffer quota of the frames that the engine is handling.
@@ -151,13 +155,15 @@ impl EventLoop {
         context: EngineContext,
     ) -> Result<Self, StoreError> {
         context.transfers.erase_orphans(|| store.file_names())?;
-        let driver = NodeDriver {
+        let mut driver = NodeDriver {
             context,
             active_settings: profile.settings().clone(),
             profile,
             unsaved: unsaved::UnsavedChanges::default(),
             tor_change_pending: false,
             table: LinkTable::default(),
+            attempts: Default::default(),
+            stun_servers: Vec::new(),
             received: None,
             room: None,
         };

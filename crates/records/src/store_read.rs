@@ -298,6 +298,15 @@ pub trait Read {
         Ok(Vec::new())
     }
 
+    /// Returns the consents to direct links that differ from the default.
+    ///
+    /// # Errors
+    ///
+    /// If the store cannot be read.
+    fn consents(&self) -> Result<Vec<(IdentityKey, crate::Consent)>, Self::Error> {
+        Ok(Vec::new())
+    }
+
     /// Returns the value last written by [`crate::Write::MailboxExposed`].
     ///
     /// # Errors

@@ -12,7 +12,7 @@ use tortalk_model::{
 };
 use tortalk_seal::{Body, BodyType, ReceiptKind, TimerSetting};
 
-use crate::{ContactRequest, PeerChain, Placement, Recovery, RelayEpoch, RepairState};
+use crate::{Consent, ContactRequest, PeerChain, Placement, Recovery, RelayEpoch, RepairState};
 
 #[allow(deprecated, reason = "the re-export of a deprecated alias")]
 pub use crate::compat::Standing;
@@ -246,6 +246,13 @@ pub enum Write {
         by: Duration,
         /// The time, by our clock. No timer ends later than if it started now.
         now: UnixMillis,
+    },
+    /// Sets the consent to direct links with a contact. [`Write::DropContact`] resets it.
+    PutConsent {
+        /// The contact.
+        contact: IdentityKey,
+        /// The new setting.
+        consent: Consent,
     },
 }
 

@@ -36,6 +36,7 @@ mod incoming;
 mod metrics;
 mod onion;
 mod proxy;
+pub(crate) mod stun;
 mod tls;
 mod web;
 

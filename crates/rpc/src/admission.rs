@@ -2,11 +2,13 @@
 
 use tonic::Status;
 use tonic::metadata::{BinaryMetadataValue, MetadataMap, MetadataValue};
+use tortalk_model::limits::nat::STUN_PORTS_MAX;
 
 const REASON_KEY: &str = "tortalk-refusal";
 const INVITE_CODE_KEY: &str = "tortalk-invite";
 const CONTACT_KEY: &str = "tortalk-contact-bin";
 const TERMS_KEY: &str = "tortalk-terms-bin";
+const STUN_PORTS_KEY: &str = "tortalk-stun-ports";
 
 /// Maximum length of the operator's contact details, and of the terms.
 pub const OPERATOR_TEXT_BYTES_MAX: usize = 512;
@@ -85,6 +87,8 @@ pub struct Operator {
     pub contact: Option<String>,
     /// The terms of use, or their URL.
     pub terms: Option<String>,
+    /// At most two UDP ports on the relay's host that answer STUN (spec/nat.md, section 6).
+    pub stun_ports: Vec<u16>,
 }
 
 impl Operator {
@@ -104,11 +108,18 @@ impl Operator {
             // req: RLY-91
             String::from_utf8(bytes.to_vec()).ok().filter(|text| Self::is_valid_text(text))
         };
-        Self { contact: text(CONTACT_KEY), terms: text(TERMS_KEY) }
+        let ports = metadata.get(STUN_PORTS_KEY).and_then(|ports| ports.to_str().ok());
+        let ports = ports.unwrap_or_default().split(',').filter_map(|port| port.parse().ok());
+        let stun_ports = ports.filter(|port| *port != 0).take(STUN_PORTS_MAX).collect();
+        Self { contact: text(CONTACT_KEY), terms: text(TERMS_KEY), stun_ports }
     }
 
     /// Adds the details to a response.
     pub fn write(&self, metadata: &mut MetadataMap) {
+        let ports: Vec<String> = self.stun_ports.iter().map(u16::to_string).collect();
+        if !ports.is_empty() {
+            metadata.insert(STUN_PORTS_KEY, ports.join(",").parse().expect("digits and commas"));
+        }
         for (key, text) in [(CONTACT_KEY, &self.contact), (TERMS_KEY, &self.terms)] {
             if let Some(text) = text {
                 metadata.insert_bin(key, BinaryMetadataValue::from_bytes(text.as_bytes()));
@@ -134,7 +145,7 @@ mod tests {
     fn invalid_operator_details_are_ignored() {
         let round_trip = |text: &str| {
             let mut metadata = MetadataMap::new();
-            Operator { contact: Some(text.to_owned()), terms: None }.write(&mut metadata);
+            Operator { contact: Some(text.to_owned()), ..Operator::default() }.write(&mut metadata);
             Operator::read(&metadata).contact
         };
         assert_eq!(

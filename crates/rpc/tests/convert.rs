@@ -1,7 +1,9 @@
 //! Tests of valid and invalid conversions.
 
 use proptest::prelude::*;
+use tonic::metadata::MetadataMap;
 use tortalk_model::{EnvelopeId, Epoch, MailboxKey, PurgeKey, RelayKey, UnixMillis};
+use tortalk_rpc::admission::Operator;
 use tortalk_rpc::{
     AuthorityBytes, CardBlob, CardDrop, Deposit, DepositRefusal, EnvelopeBytes, Info, InfoQuestion,
     PullAck, PullAnswer, PullEndReason, PullProof, PullStep, PurgeKeys, PutCard, PutCardAnswer,
@@ -230,5 +232,31 @@ proptest! {
 fn read<P: prost::Message + Default, T: TryFrom<P>>(bytes: &[u8]) {
     if let Ok(message) = P::decode(bytes) {
         drop(T::try_from(message));
+    }
+}
+
+// req: NAT-20
+#[test]
+fn stun_ports_are_written_as_decimal_numbers_and_at_most_two_valid_ones_are_read() {
+    const KEY: &str = "tortalk-stun-ports";
+    let written = |ports: &[u16]| {
+        let (mut operator, mut metadata) = (Operator::default(), MetadataMap::new());
+        operator.stun_ports = ports.to_vec();
+        operator.write(&mut metadata);
+        metadata.get(KEY).map(|value| value.to_str().expect("ASCII").to_owned())
+    };
+    assert_eq!(written(&[]), None);
+    assert_eq!(written(&[3478]).as_deref(), Some("3478"));
+    assert_eq!(written(&[3478, 65535]).as_deref(), Some("3478,65535"));
+
+    let read = |text: &str| {
+        let mut metadata = MetadataMap::new();
+        metadata.insert(KEY, text.parse().expect("ASCII"));
+        Operator::read(&metadata).stun_ports
+    };
+    assert_eq!(read("3478,65535"), [3478, 65535]);
+    assert_eq!(read("1,2,3"), [1, 2]);
+    for invalid in ["", ",", "0", "65536", "-1", "0x10", "relay.example:3478"] {
+        assert_eq!(read(invalid), [0; 0], "{invalid}");
     }
 }

@@ -2,6 +2,7 @@
 
 mod actions;
 mod kind;
+mod signal;
 
 use core::fmt;
 use std::sync::Arc;
@@ -11,6 +12,7 @@ use tortalk_model::bytes::{LayoutError, Reader, Writer};
 use tortalk_model::limits::{
     CANCELLED_COUNTERS_MAX, CARD_BYTES_MAX, RECEIPT_IDS_MAX, REQUEST_TEXT_BYTES_MAX,
 };
+use tortalk_model::nat::Signal;
 use tortalk_model::{ChainId, MessageId, Nonce, SignedHash};
 
 pub use actions::TimerSetting;
@@ -53,6 +55,12 @@ pub enum BodyError {
     /// An invalid manifest or report (spec/attachments.md).
     #[error("malformed attachment: {0}")]
     File(#[from] FormatError),
+    /// A signal of an unknown kind (NAT-04).
+    #[error("unknown signal kind {0}")]
+    SignalKind(u8),
+    /// A candidate of an unknown address family (NAT-04).
+    #[error("unknown address family {0}")]
+    AddressFamily(u8),
 }
 
 /// The number of a body type.
@@ -78,6 +86,8 @@ impl BodyType {
     pub const REACTION: Self = Self(8);
     /// A report on the transfer of a file.
     pub const FILE_REPORT: Self = Self(9);
+    /// A step towards a direct link.
+    pub const SIGNAL: Self = Self(10);
     /// A text that replies to a message.
     pub const REPLY: Self = Self(11);
     /// The manifest of a file.
@@ -198,6 +208,8 @@ pub enum Body {
     File(Arc<Manifest>),
     /// A report on the transfer of a file.
     FileReport(Report),
+    /// A step towards a direct link.
+    Signal(Signal),
 }
 
 /// One message that a receipt confirms.
@@ -256,6 +268,7 @@ impl Body {
             BodyKind::TimerState => actions::parse_timer(bytes).map(Self::TimerState),
             BodyKind::File => Ok(Self::File(Arc::new(Manifest::parse(bytes)?))),
             BodyKind::FileReport => Ok(Self::FileReport(Report::parse(bytes)?)),
+            BodyKind::Signal => signal::parse(bytes).map(Self::Signal),
             // req: SEA-36
             BodyKind::Unknown => Ok(Self::Unknown { body_type, bytes: bytes.to_vec() }),
         }
@@ -316,6 +329,7 @@ impl Body {
             Self::TimerChange(timer) | Self::TimerState(timer) => actions::timer_bytes(*timer)?,
             Self::File(manifest) => manifest.to_bytes()?,
             Self::FileReport(report) => report.to_bytes()?,
+            Self::Signal(signal) => signal::to_bytes(signal)?,
             Self::Unknown { body_type, bytes } => {
                 if body_type.is_known() {
                     return Err(BodyError::KnownType(*body_type));
@@ -345,6 +359,7 @@ impl Body {
             Self::TimerState(_) => BodyType::TIMER_STATE,
             Self::File(_) => BodyType::FILE,
             Self::FileReport(_) => BodyType::FILE_REPORT,
+            Self::Signal(_) => BodyType::SIGNAL,
             Self::Unknown { body_type, .. } => *body_type,
         }
     }
@@ -359,8 +374,8 @@ impl Body {
 
     /// Returns true if the recipient sends a receipt as soon as it has stored this body.
     ///
-    /// The exceptions are receipts, contact requests (confirmed by their acceptance) and unknown
-    /// critical bodies (SEA-37).
+    /// The exceptions are receipts, signals, contact requests (confirmed by their acceptance) and
+    /// unknown critical bodies (SEA-37).
     pub const fn wants_receipt(&self) -> bool {
         match self {
             Self::Timed { inner, .. } => inner.wants_receipt(),

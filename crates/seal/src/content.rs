@@ -116,6 +116,7 @@ impl Body {
             | Self::Edit { .. }
             | Self::Delete { .. }
             | Self::FileReport(_)
+            | Self::Signal(_)
             | Self::TimerState(_) => None,
         }
     }
@@ -136,6 +137,7 @@ impl Body {
             | Self::Unknown { .. }
             | Self::File(_)
             | Self::FileReport(_)
+            | Self::Signal(_)
             | Self::Receipt(_)
             | Self::ContactAccept { .. }
             | Self::Card { .. }

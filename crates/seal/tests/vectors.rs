@@ -15,6 +15,8 @@ mod drop;
 mod forge;
 #[path = "vectors/sealed.rs"]
 mod sealed;
+#[path = "vectors/signal.rs"]
+mod signal;
 
 use tortalk_files::FormatError;
 use tortalk_seal::BodyError;
@@ -28,6 +30,8 @@ pub(crate) fn body_verdict(error: BodyError) -> Verdict {
         | BodyError::EmptyCancellation
         | BodyError::ReceiptKind(_)
         | BodyError::Range
+        | BodyError::SignalKind(_)
+        | BodyError::AddressFamily(_)
         | BodyError::Lifetime(_)
         | BodyError::InnerType(_) => Verdict::Rule,
         BodyError::File(FormatError::Layout(_) | FormatError::NotUtf8(_)) => Verdict::Decode,

@@ -29,7 +29,17 @@ pub(crate) const SCHEMA: Schema = &[
     ("storage", &["path"]),
     (
         "network",
-        &["tcp_port", "interfaces", "beacons", "mdns", "visibility", "peers", "carry", "trusted"],
+        &[
+            "tcp_port",
+            "interfaces",
+            "beacons",
+            "mdns",
+            "visibility",
+            "peers",
+            "carry",
+            "trusted",
+            "stun",
+        ],
     ),
     ("server", &["url", "safety_mode", "tor_socks"]),
     ("tor", &["control", "listen", "bridges", "transports", "save_data"]),
@@ -69,11 +79,13 @@ pub struct ExtraSettings {
     pub auto_download: bool,
     /// `invite` under `[[relays]]`: the relays that have an invite code.
     pub invite_codes: Vec<(crate::RelayUrl, crate::InviteCode)>,
+    /// `stun` under `[network]`: STUN servers to ask besides those of the user's relays.
+    pub stun: Vec<crate::HostPort>,
 }
 
 impl Default for ExtraSettings {
     fn default() -> Self {
-        Self { save_data: false, auto_download: true, invite_codes: Vec::new() }
+        Self { save_data: false, auto_download: true, invite_codes: Vec::new(), stun: Vec::new() }
     }
 }
 
@@ -247,8 +259,11 @@ impl Settings {
         let invite_codes = settings.read_relays(&mut file);
         let save_data = file.read("tor", "save_data", FLAG, flag).unwrap_or_default();
         let auto_download = file.read("files", "auto_download", FLAG, flag).unwrap_or(true);
+        const STUN: &str = "a list of at most 4 host:port such as [\"stun.example:3478\"]";
+        let stun = file.read("network", "stun", STUN, |v| or_none(v, |v| list(v, 4, peer)));
+        let stun = stun.unwrap_or_default();
         file.finish()?;
-        Ok((settings, ExtraSettings { save_data, auto_download, invite_codes }))
+        Ok((settings, ExtraSettings { save_data, auto_download, invite_codes, stun }))
     }
 
     /// Resolves relative paths against `folder`.

@@ -85,7 +85,8 @@ impl Store {
             Write::PutUnopened { envelope, until } => self.put_unopened(envelope, *until),
             Write::DropUnopened(id) => self.drop_unopened(id),
             Write::ReplaceOutgoing(message) => self.replace_outgoing(message),
-            Write::PutRepairState { contact, state } => self.put_repair_state(contact, state),
+            Write::PutRepairState { contact, state } => self.put_contact_meta(contact, state),
+            Write::PutConsent { contact, consent } => self.put_contact_meta(contact, consent),
             Write::MailboxExposed(mailbox) => self.put_meta(EXPOSED, &rows::mailbox(mailbox)),
             Write::RestoredAt(at) => self.put_meta(RESTORED, &rows::time(*at)),
             Write::PutAction { action, targets } => self.put_action(action, targets),
@@ -121,7 +122,8 @@ impl Store {
     }
 
     fn drop_contact(&mut self, identity: &IdentityKey) -> Result<(), StoreError> {
-        self.put_repair_state(identity, &RepairState::default())?;
+        self.put_contact_meta(identity, &RepairState::default())?;
+        self.put_contact_meta(identity, &tortalk_records::Consent::default())?;
         let Some(person) = self.db.person(identity)? else { return Ok(()) };
         self.db.execute("DELETE FROM contact WHERE person = ?1", [person])?;
         Ok(())

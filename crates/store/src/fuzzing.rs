@@ -6,7 +6,7 @@ use zeroize::Zeroizing;
 use crate::rows;
 
 /// Number of layouts that [`row_again`] supports.
-pub const ROWS: u8 = 18;
+pub const ROWS: u8 = 19;
 
 /// Parses the plaintext of a row of the given kind and re-encodes it. Returns `None` if it does not
 /// parse.
@@ -53,6 +53,7 @@ pub fn row_again(kind: u8, bytes: &[u8]) -> Option<Zeroizing<Vec<u8>>> {
         }
         16 => rows::conversation(&rows::read_conversation(bytes).ok()?),
         17 => rows::attachment(&rows::read_attachment(bytes).ok()?),
+        18 => rows::consent(rows::read_consent(bytes).ok()?),
         _ => return None,
     })
 }

@@ -394,7 +394,11 @@ impl Read for Store {
     }
 
     fn repair_states(&self) -> Result<Vec<(IdentityKey, RepairState)>, StoreError> {
-        self.read_repair_states()
+        self.read_contact_meta()
+    }
+
+    fn consents(&self) -> Result<Vec<(IdentityKey, tortalk_records::Consent)>, StoreError> {
+        self.read_contact_meta()
     }
 
     fn exposed_mailbox(&self) -> Result<Option<MailboxKey>, StoreError> {

@@ -181,7 +181,8 @@ impl Store {
         }
         self.drop_dangling_rows()?;
         self.drop_damaged_rows(|store| store.contacts().map(drop))?;
-        self.drop_damaged_repair_states()?;
+        self.drop_damaged_contact_meta::<tortalk_records::RepairState>()?;
+        self.drop_damaged_contact_meta::<tortalk_records::Consent>()?;
         self.drop_damaged_rows(|store| store.requests().map(drop))?;
         let came = self.drop_damaged_messages()?;
         for message in self.ids("SELECT message FROM attachment")? {

@@ -17,9 +17,9 @@ use tortalk_model::{
     RecoveryHash, RelayKey, SignedHash, StoreId, UnixMillis,
 };
 use tortalk_records::{
-    CardOwed, Contact, ContactRequest, ContactStatus, Evidence, HeldEnvelope, MissingRange,
-    PeerChain, Purpose, Recovery, RegisteredMailbox, RelayEpoch, RepairState, RequestSource,
-    ResentMessage, Retirement,
+    CardOwed, Consent, Contact, ContactRequest, ContactStatus, Evidence, HeldEnvelope,
+    MissingRange, PeerChain, Purpose, Recovery, RegisteredMailbox, RelayEpoch, RepairState,
+    RequestSource, ResentMessage, Retirement,
 };
 use tortalk_seal::{ReceiptKind, ResendRequest};
 use zeroize::Zeroizing;
@@ -528,6 +528,24 @@ pub(crate) fn read_repair_state(bytes: &[u8]) -> Result<RepairState, MalformedRo
             Ok(ResentMessage::new(message_id, mailbox, KeyId::from_bytes(reader.array("key_id")?)))
         })?;
         Ok(state)
+    })
+}
+
+/// `consent u8 (0 never, 1 ask, 2 always)`.
+pub(crate) fn consent(consent: Consent) -> Plaintext {
+    finish(start_row(0).u8(match consent {
+        Consent::Never => 0,
+        Consent::Ask => 1,
+        Consent::Always => 2,
+    }))
+}
+
+pub(crate) fn read_consent(bytes: &[u8]) -> Result<Consent, MalformedRow> {
+    read(bytes, |reader| match reader.u8("consent")? {
+        0 => Ok(Consent::Never),
+        1 => Ok(Consent::Ask),
+        2 => Ok(Consent::Always),
+        _ => Err(MalformedRow),
     })
 }
 

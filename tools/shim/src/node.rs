@@ -225,6 +225,12 @@ impl Target for NodeTarget {
                 self.execute(Request::CancelFile { id }).await
             }
             ControlRequest::File { message_id } => self.file(message_id).await,
+            ControlRequest::DirectConsent { identity: who, consent } => {
+                self.execute(Request::SetDirectConsent { who, consent }).await
+            }
+            ControlRequest::DirectConnect { identity: who } => {
+                self.execute(Request::Connect { who }).await
+            }
             ControlRequest::Counters => self.counters().await,
             ControlRequest::Hello
             | ControlRequest::IdentityImport { .. }

@@ -2,6 +2,7 @@
 
 use serde::Deserialize;
 use serde_json::{Map, Value, json};
+use tortalk_node::control::protocol::DirectConsent;
 
 /// A client request.
 #[derive(Debug, Deserialize)]
@@ -75,6 +76,10 @@ pub(crate) enum ControlRequest {
     FileCancel { message_id: String },
     #[serde(rename = "file")]
     File { message_id: String },
+    #[serde(rename = "direct.consent")]
+    DirectConsent { identity: String, consent: DirectConsent },
+    #[serde(rename = "direct.connect")]
+    DirectConnect { identity: String },
     #[serde(rename = "counters")]
     Counters,
     /// A request that is not in the annex, or only in a newer version of it.

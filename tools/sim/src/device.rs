@@ -1,5 +1,6 @@
 //! One device: the real engine with its store, keys and clock.
 
+mod direct;
 mod driver;
 pub(crate) mod onions;
 mod outbox;
@@ -31,6 +32,7 @@ use crate::plan::{CrashPoint, Person};
 use crate::rng::SimRng;
 use crate::time::{Clock, Moment};
 use crate::violation::{CheckFailure, Invariant};
+use direct::DirectSettings;
 pub(crate) use driver::is_significant;
 use driver::{CheckContext, DISK_FULL, SimDriver};
 pub(crate) use outbox::Round;
@@ -96,6 +98,7 @@ pub(crate) struct Device {
     relays: Vec<RelayAddress>,
     /// The visibility in the settings.
     pub(crate) visibility: Visibility,
+    pub(crate) direct: DirectSettings,
     tor: bool,
     onion: Option<onions::OnionIdentity>,
     /// Clients authorised to connect to its onion service.
@@ -158,6 +161,7 @@ impl Device {
             visibility: Visibility::Everyone,
             read_receipts: person.read_receipts,
             relays,
+            direct: DirectSettings::default(),
             tor: person.tor,
             onion: None,
             access: Access::Nobody,
@@ -172,12 +176,20 @@ impl Device {
             create_profile(&self.path, self.now(at).wall, &mut self.dice)?;
         (self.backup, self.passphrase) = (None, None);
         self.attachments.clear();
+        self.direct.consents.clear();
         Ok(())
     }
 
     /// Returns true if it runs a stolen copy of a user's profile.
     pub(crate) const fn is_thief(&self) -> bool {
         self.user != self.index
+    }
+
+    /// Returns true for every third device, so that a restored profile may move to or from a web
+    /// page. Runs with direct links have fewer, because a page has no such links.
+    pub(crate) const fn is_web_page(&self) -> bool {
+        let turn = self.index as u64 + self.location;
+        !self.tor && if self.direct.is_simulated { turn % 4 == 3 } else { turn % 3 == 1 }
     }
 
     /// The keyring that the engine had last.
@@ -279,8 +291,8 @@ impl Device {
             dice: SimRng::new(self.dice.next()),
             keys,
             location: self.location,
-            // Every third device is a web page, and a restored profile may move to or from one.
-            is_web_page: !self.tor && (self.index as u64 + self.location) % 3 == 1,
+            is_web_page: self.is_web_page(),
+            direct_link_obstacle: self.direct.obstacle(self.is_web_page()),
             acquaintances: Arc::default(),
             inbox: VecDeque::new(),
             outbox: Rc::default(),
@@ -348,6 +360,13 @@ impl Device {
         engine.driver_mut().inbox.push_back(input);
     }
 
+    /// Reports a move to another network, if the process runs.
+    pub(crate) fn report_move(&mut self, instance_id: InstanceId) {
+        if let Some(engine) = &mut self.running {
+            engine.driver_mut().inbox.push_back(EngineInput::Moved(instance_id));
+        }
+    }
+
     /// Queues a request of the user, if the process runs.
     pub(crate) fn submit(&mut self, request: Request, asked: PendingCommand) {
         let request = Box::new(request);
@@ -375,6 +394,7 @@ impl Device {
         let Some(engine) = &mut self.running else { return Ok(None) };
         let driver = engine.driver_mut();
         (driver.now, driver.disk) = (now, self.disk);
+        driver.direct_link_obstacle = self.direct.obstacle(driver.is_web_page);
         driver.crash_point = self.crash.map(|(point, _)| point);
         // The driver borrows these for the duration of the run.
         let (peers, liar) = (core::mem::take(&mut self.peers), self.liar.take());

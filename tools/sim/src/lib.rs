@@ -20,6 +20,7 @@
 //! - [`life`]: plans in which users change their keys, backups, relays and contacts
 //! - [`actions`]: plans in which they also reply, react, edit, delete and set timers
 //! - [`files`]: plans in which they also send files and control the transfers
+//! - [`direct`]: plans in which they open direct links through NATs
 //! - [`shrink`]: smaller plans that fail likewise
 //!
 //! This crate is for checks. It never ends up in a program that people run, and
@@ -31,6 +32,7 @@ pub mod actions;
 mod byzantine;
 pub mod checks;
 mod device;
+pub mod direct;
 pub mod files;
 mod ledger;
 pub mod life;

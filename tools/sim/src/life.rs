@@ -14,6 +14,7 @@ use clap::ValueEnum;
 pub use names::ParseCaseError;
 
 use crate::actions::Action;
+use crate::direct::DirectAction;
 use crate::files::FileAction;
 use crate::measured::quiet;
 use crate::plan::{
@@ -144,6 +145,8 @@ pub enum Event {
     Action(Action),
     /// An action on a file.
     File(FileAction),
+    /// An action on a direct link.
+    Direct(DirectAction),
 }
 
 /// One event with its circumstances.
@@ -164,7 +167,7 @@ pub struct LifeStep {
 
 impl LifeStep {
     pub(crate) const fn is_action(&self) -> bool {
-        matches!(self.event, Event::Action(_) | Event::File(_))
+        matches!(self.event, Event::Action(_) | Event::File(_) | Event::Direct(_))
     }
 }
 

@@ -3,6 +3,7 @@
 use std::sync::Mutex;
 use std::time::Instant;
 
+use tortalk_sim::direct::{self, Coverage};
 use tortalk_sim::life::{self, Case};
 use tortalk_sim::rng::SimRng;
 use tortalk_sim::{Plan, TraceRetention, actions, files};
@@ -15,6 +16,7 @@ pub(crate) enum Run {
     Seed(u64),
     ActionSeed(u64),
     FileSeed(u64),
+    DirectSeed(u64),
 }
 
 impl Run {
@@ -24,6 +26,7 @@ impl Run {
             Self::Seed(seed) => life::plan(*seed),
             Self::ActionSeed(seed) => actions::plan(*seed),
             Self::FileSeed(seed) => files::plan(*seed),
+            Self::DirectSeed(seed) => direct::plan(*seed),
         }
     }
 
@@ -34,6 +37,7 @@ impl Run {
             Self::Seed(seed) => format!("--life --seed {seed}"),
             Self::ActionSeed(seed) => format!("--actions --seed {seed}"),
             Self::FileSeed(seed) => format!("--files --seed {seed}"),
+            Self::DirectSeed(seed) => format!("--direct --seed {seed}"),
         }
     }
 }
@@ -44,6 +48,7 @@ struct Results {
     /// The runs that passed after the users were told to exchange invites.
     repaired: usize,
     failed: usize,
+    direct: Coverage,
 }
 
 /// Runs the pairs or seeds. Returns true if all pass.
@@ -54,6 +59,7 @@ pub(crate) fn run_all(arguments: &Arguments) -> bool {
         let run = &runs[usize::try_from(index).expect("it is below a length")];
         let outcome = tortalk_sim::run(&run.plan(), TraceRetention::Last);
         let mut results = lock(&results);
+        results.direct += outcome.direct;
         if let Some(violation) = &outcome.violation {
             // Print at once, because a whole run takes minutes.
             println!("{violation}\n  to reproduce: cargo xtask sim {} --trace", run.options());
@@ -64,7 +70,10 @@ pub(crate) fn run_all(arguments: &Arguments) -> bool {
         }
         true
     });
-    let Results { passed, repaired, failed } = &*lock(&results);
+    let Results { passed, repaired, failed, direct } = &*lock(&results);
+    if arguments.direct {
+        println!("{direct}");
+    }
     println!(
         "{} runs in {} s: {failed} failed, {passed} passed ({repaired} after exchanging invites)",
         runs.len(),

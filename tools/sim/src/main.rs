@@ -64,13 +64,16 @@ struct Arguments {
     /// Sample file transfers from the seeds, mixed with message actions, life events and failures
     #[arg(long, conflicts_with_all = ["mode", "actions"])]
     files: bool,
+    /// Sample attempts at direct links from the seeds, mixed with life events and failures
+    #[arg(long, conflicts_with_all = ["mode", "actions", "files"])]
+    direct: bool,
     /// Run every ordered pair of life events, or the cases whose name contains this text
     #[arg(long, value_name = "TEXT", conflicts_with_all = ["seed", "seeds", "from"])]
     pairs: Option<Option<String>>,
     /// Run one sequence of events, such as relay/bob:new-invite:online/alice:stolen:alone
     #[arg(long, value_name = "CASE")]
     case: Option<Case>,
-    /// With --life, --actions, --files or --pairs: run only this many, chosen by --sample-seed
+    /// With --life, --actions, --files, --direct or --pairs: run this many, by --sample-seed
     #[arg(long, value_name = "N")]
     sample: Option<usize>,
     /// Seed that chooses the sample
@@ -93,11 +96,12 @@ impl Arguments {
     }
 
     const fn has_life_seeds(&self) -> bool {
-        self.life || self.actions || self.files
+        self.life || self.actions || self.files || self.direct
     }
 
     const fn run_of(&self, seed: u64) -> Run {
         match (self.files, self.actions) {
+            _ if self.direct => Run::DirectSeed(seed),
             (true, _) => Run::FileSeed(seed),
             (_, true) => Run::ActionSeed(seed),
             _ => Run::Seed(seed),

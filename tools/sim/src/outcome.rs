@@ -2,6 +2,7 @@
 
 use tortalk_mesh::DeliveryState;
 
+use crate::direct::Coverage;
 use crate::ledger::Ledger;
 use crate::plan::Plan;
 use crate::stalls::StallTimes;
@@ -27,6 +28,8 @@ pub struct Outcome {
     pub messages: Vec<MessageResult>,
     /// True if users were cut off after life events, and had to exchange invites.
     pub was_repaired: bool,
+    /// The situations of direct links that the run has reached.
+    pub direct: Coverage,
     /// Delivery metrics.
     pub figures: Metrics,
     /// Number of events processed.
@@ -48,6 +51,7 @@ impl Outcome {
             trace: None,
             messages: Vec::new(),
             was_repaired: false,
+            direct: Coverage::default(),
             figures: Metrics::default(),
             happenings: 0,
             commits: 0,

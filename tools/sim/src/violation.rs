@@ -52,6 +52,12 @@ pub enum Invariant {
     Expiry,
     /// The transfer service has exactly the pending transfers, with their records and links.
     Jobs,
+    /// A node takes part in an attempt at a direct link only with its user's consent (NAT-01,
+    /// NAT-02).
+    Consent,
+    /// No private candidate is sent or probed, and no signal or candidate is stored (NAT-10,
+    /// NAT-12).
+    Addresses,
 }
 
 impl Invariant {
@@ -75,6 +81,8 @@ impl Invariant {
             Self::Erasure => "erasure",
             Self::Expiry => "expiry",
             Self::Jobs => "jobs",
+            Self::Consent => "consent",
+            Self::Addresses => "addresses",
         }
     }
 }

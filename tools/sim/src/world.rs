@@ -5,6 +5,7 @@ mod incidents;
 mod life;
 mod links;
 mod profiles;
+mod punching;
 mod relays;
 mod routes;
 mod transfers;
@@ -34,6 +35,7 @@ use crate::trace::{Trace, TraceRetention};
 use crate::violation::{CheckFailure, CheckResult, Invariant, Violation};
 use life::Life;
 use links::{Loss, SimLink};
+use punching::Punching;
 use relays::Calls;
 use transfers::{EventInTransit, Transfers};
 
@@ -74,6 +76,8 @@ enum SimEvent {
     Transfers(usize),
     /// An event of a transfer reaches the engine.
     TransferEvent(Box<EventInTransit>),
+    /// A device's sockets for direct links are checked.
+    CheckSockets(usize),
     /// A crashed process restarts.
     Start(usize),
     /// A device resumes after a suspend of `ms` milliseconds.
@@ -106,6 +110,7 @@ pub(crate) struct World {
     pub(crate) ledger: Ledger,
     life: Life,
     transfers: Transfers,
+    punching: Punching,
     /// True if an event may have changed the available routes.
     routes_dirty: bool,
     /// Expiry of the newest key that each device has published.
@@ -162,6 +167,7 @@ impl World {
             ledger: Ledger::default(),
             life: Life::default(),
             transfers: Transfers::default(),
+            punching: Punching::default(),
             routes_dirty: false,
             shown_keys: BTreeMap::new(),
             bytes: 0,
@@ -291,6 +297,9 @@ impl World {
                 self.deliver_transfer_event(*event);
                 Ok(())
             }
+            SimEvent::CheckSockets(device) => self
+                .check_sockets_closed(device)
+                .map_err(|broken| broken.into_violation(self.now, Some(device))),
             SimEvent::Audit => self.audit(),
             SimEvent::Incident(number) => {
                 let incident = self.plan.incidents[number].1.clone();
@@ -391,6 +400,7 @@ impl World {
         }
         self.observe_writes(device, writes)?;
         self.observe_reports(device, writes);
+        self.check_no_signal_stored(device, writes)?;
         self.model_writes(device, writes)?;
         for write in writes {
             if let Write::AddEvidence {
@@ -484,6 +494,7 @@ impl World {
         self.routes_dirty = true;
         self.start_transfers(device).map_err(|broken| broken.into_violation(at, Some(device)))?;
         self.model_start(device);
+        self.reset_punching(device);
         self.wake(device)
     }
 
@@ -607,6 +618,7 @@ impl World {
         Outcome {
             messages: self.message_results(),
             was_repaired: self.life.was_repaired,
+            direct: self.punching.coverage,
             seed: self.plan.seed,
             violation,
             trace_hash: self.trace.hash(),

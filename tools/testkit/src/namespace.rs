@@ -31,7 +31,8 @@ pub fn run(test: &str) {
         if !probe.is_ok_and(|probe| probe.status.success()) {
             continue;
         }
-        let script = format!("{SET_UP} && exec \"$0\" --exact \"$1\" --nocapture");
+        let script =
+            format!("{SET_UP} && exec \"$0\" --exact \"$1\" --include-ignored --nocapture");
         let output = Command::new("unshare")
             .args([flags, "sh", "-c", &script])
             .arg(&program)

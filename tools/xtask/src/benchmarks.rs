@@ -57,8 +57,10 @@ pub(crate) enum Show {
     Roaming(hosts::roaming::Options),
     /// Measure the traffic of an idle node with Safety on, with and without `save_data`
     Idle(hosts::idle::Options),
-    /// Check that with Safety on a host sends packets only to Tor, even when things fail
+    /// Check that packets go only to Tor with Safety on, and to no contact without consent
     Leaks(hosts::leaks::Options),
+    /// Open direct links through each kind of NAT, and check transfers, privacy and speed
+    Nat(hosts::nat::Options),
     /// Measure bytes on the wire per delivered message, and copies while a recipient is offline
     Bytes(hosts::bytes::Options),
     /// Measure file transfers beside scp, rsync and curl
@@ -91,6 +93,7 @@ pub(crate) fn run(show: &Show) -> Result<ExitCode, Problem> {
         Show::Roaming(options) => hosts::roaming::run(options)?,
         Show::Idle(options) => hosts::idle::run(options)?,
         Show::Leaks(options) => hosts::leaks::run(options)?,
+        Show::Nat(options) => hosts::nat::run(options)?,
         Show::Bytes(options) => hosts::bytes::run(options)?,
         Show::Transfer(options) => transfer::run(options)?,
         Show::Resume(options) => resume::run(options)?,

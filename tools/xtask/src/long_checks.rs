@@ -64,10 +64,13 @@ const RESUME: &str = "xtask show resume --binary tortalk --relay-binary tortalk-
 const TRANSFER: &str = "xtask show transfer loopback gigabit relay text small --binary tortalk \
     --relay-binary tortalk-relay";
 const SAFETY: &str = "xtask show safety --binary tortalk --relay-binary tortalk-relay";
+const NAT: &str =
+    "xtask show nat matrix transfers speed --binary tortalk --relay-binary tortalk-relay";
 const BYTES: &str =
     "xtask show bytes --nodes 8 --messages 200 --seconds 8 --away 9 --binary tortalk";
 const ACTIONS: &str = "tortalk-sim --actions --seeds 1000";
 const FILES: &str = "tortalk-sim --files --seeds 140";
+const DIRECT: &str = "tortalk-sim --direct --seeds 150";
 
 /// Size options come last, because the last of a repeated option wins.
 const LONG_CHECKS: &[LongCheck] = &[
@@ -90,6 +93,7 @@ const LONG_CHECKS: &[LongCheck] = &[
     sampled_check("life", "life-seeds", "tortalk-sim --life --seeds 1000", "--seeds 30"),
     sampled_check("actions", "actions", ACTIONS, "--sample 20 --sample-seed SEED"),
     sampled_check("actions", "sim-files", FILES, "--sample 60 --sample-seed SEED"),
+    sampled_check("actions", "sim-direct", DIRECT, "--sample 20 --sample-seed SEED"),
     sampled_check("build", "readme-build", ".ci/step first_build", ""),
     sampled_check("build", "suite-readme", "conformance/steps", ""),
     sampled_check("build", "released-build", ".ci/step released_build", ""),
@@ -101,7 +105,9 @@ const LONG_CHECKS: &[LongCheck] = &[
     long_check("latency", "xtask show latency --binary tortalk"),
     long_check("weight", "xtask show weight --binary tortalk --relay-binary tortalk-relay"),
     long_check("transfer", TRANSFER),
-    long_check("leaks", "xtask show leaks --binary tortalk"),
+    long_check("leaks", "xtask show leaks --binary tortalk --relay-binary tortalk-relay"),
+    long_check("nat", NAT),
+    long_check("nat-released", ".ci/step nat_released"),
     // No verdict may depend on the seed or on CPU load.
     long_check("steady-node", ".ci/step steady_node"),
     long_check("steady-relay", ".ci/step steady_relay"),

@@ -4,8 +4,8 @@ use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
 use super::{
-    ChatLine, ContactProblem, ConversationLine, Diagnosis, FileLimits, MessageLine, PhonesLine,
-    Request, Safety, SettingsLine, StorageLine, TimelineItem, Unreached, Visible,
+    ChatLine, ContactProblem, ConversationLine, Diagnosis, DirectLink, FileLimits, MessageLine,
+    PhonesLine, Request, Safety, SettingsLine, StorageLine, TimelineItem, Unreached, Visible,
 };
 
 /// The response to a successful [`Request`].
@@ -139,6 +139,16 @@ pub enum Response {
     },
     /// Response to `phones` and `set_phones`.
     Phones(Box<PhonesLine>),
+    /// Response to `direct_links`.
+    DirectLinks {
+        /// In the order in which the contacts were added.
+        links: Vec<DirectLink>,
+    },
+    /// Response to `direct_link` and to requests that change one.
+    DirectLink {
+        /// The current state.
+        link: DirectLink,
+    },
 }
 
 /// A node's status.
@@ -513,7 +523,20 @@ impl Response {
         struct Storage {
             conversations: Vec<StorageLine>,
         }
+        #[derive(Deserialize)]
+        struct Links {
+            links: Vec<DirectLink>,
+        }
+        #[derive(Deserialize)]
+        struct Link {
+            link: DirectLink,
+        }
         Ok(match request {
+            Request::DirectLinks => Self::DirectLinks { links: from_value::<Links>(ok)?.links },
+            Request::DirectLink { .. }
+            | Request::SetDirectConsent { .. }
+            | Request::Connect { .. }
+            | Request::Disconnect { .. } => Self::DirectLink { link: from_value::<Link>(ok)?.link },
             Request::FileLimits { .. } => Self::FileLimits(from_value(ok)?),
             Request::StageFile { .. } => Self::Staged { stage: from_value::<Staged>(ok)?.stage },
             Request::SaveFile { .. } => Self::Saved { path: from_value::<Saved>(ok)?.path },

@@ -20,7 +20,7 @@ use crate::args::Run;
 use crate::context::Context;
 use crate::exit::Failure;
 use crate::items::short_id;
-use crate::lines::{contact_request_line, state_label};
+use crate::lines::{DirectLinkChanges, contact_request_line, direct_link_line, state_label};
 use crate::output::{Output, Style};
 use crate::system::{reader_gone, stop_signal};
 use crate::{progress, text};
@@ -89,6 +89,7 @@ async fn show(out: Output, handle: &Handle, mut events: Events) -> Result<(), Fa
     let mut safety = safety_line(&Safety::default());
     // The last message logged as new, which up to two events announce.
     let mut last_added = String::new();
+    let mut direct_links = DirectLinkChanges::default();
     while let Some(event) = events.next().await {
         let event = with_details(handle, event).await;
         let carriers = carriers(handle, &event.event).await;
@@ -109,6 +110,7 @@ async fn show(out: Output, handle: &Handle, mut events: Events) -> Result<(), Fa
                 let id = &item.message.message_id;
                 std::mem::replace(&mut last_added, id.clone()) != *id
             }
+            NodeEvent::DirectLink { link } => direct_links.is_news(link),
             // A contact's name is already known.
             NodeEvent::PeerNamed { identity, .. } => !stand.contains_key(identity),
             NodeEvent::Safety(now) => {
@@ -265,6 +267,7 @@ fn event_line(out: Output, line: &EventLine, carriers: &[EvidenceLine]) -> Optio
         NodeEvent::ClockDiffers { name: of, offset_ms, .. } => {
             clock_line(out, &text::one_line(of), *offset_ms)
         }
+        NodeEvent::DirectLink { link } => direct_link_line(out, link),
         NodeEvent::RelayUp { url } => {
             out.paint(Style::Good, &format!("relay {} is up", text::one_line(url)))
         }

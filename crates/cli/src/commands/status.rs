@@ -10,6 +10,7 @@ use super::safety::style as style_of;
 use super::setting_issues::SettingIssues;
 use crate::context::Context;
 use crate::exit::Failure;
+use crate::lines::direct_link_line;
 use crate::output::Style;
 use crate::text;
 
@@ -17,12 +18,14 @@ use crate::text;
 const PROBLEMS_SHOWN_MAX: usize = 5;
 
 pub(crate) async fn status(context: &Context) -> Result<(), Failure> {
-    let (status, safety, problems, claimed, running) = context
+    let (status, safety, problems, claimed, direct, running) = context
         .with_node(Reach::Profile, async |session| {
             let status = session.request(Request::Status).await?;
             let (safety, problems) = (session.safety().await?, session.problems().await?);
             let claimed = session.claimed_contacts().await.unwrap_or_default();
-            Ok((status, safety, problems, claimed, session.is_running()))
+            let mut direct = session.direct_links().await?;
+            direct.retain(strings::direct::is_noteworthy);
+            Ok((status, safety, problems, claimed, direct, session.is_running()))
         })
         .await?;
     let Response::Status(status) = status else { return Err(Failure::unexpected_response()) };
@@ -36,6 +39,9 @@ pub(crate) async fn status(context: &Context) -> Result<(), Failure> {
         }
         if !problems.is_empty() {
             line["problems"] = json!(problems);
+        }
+        if !direct.is_empty() {
+            line["direct_links"] = json!(direct);
         }
         issues.add_to(&mut line);
         if !running {
@@ -96,6 +102,7 @@ pub(crate) async fn status(context: &Context) -> Result<(), Failure> {
             ));
         }
     }
+    lines.extend(direct.iter().map(|link| ("direct", direct_link_line(out, link))));
     for contact in &claimed {
         lines.push(("contact", out.paint(Style::Bad, &strings::contacts::claimed(&contact.name))));
     }

@@ -12,6 +12,8 @@ mod conversations;
 #[cfg(target_os = "linux")]
 mod core_dumps;
 mod delete_everything;
+#[cfg(target_os = "linux")]
+mod direct;
 mod doctor;
 mod export;
 mod files;

@@ -9,21 +9,22 @@ use tortalk_testkit::postgres::{PASSWORD, Postgres};
 use crate::common::{Home, Outcome, Profile, wait_until};
 
 /// A relay process, killed on drop.
-struct RelayProcess {
+pub(crate) struct RelayProcess {
     child: Child,
-    url: String,
+    pub(crate) url: String,
     data: PathBuf,
 }
 
 impl RelayProcess {
-    fn start(home: &Home, options: &[&str]) -> Self {
+    pub(crate) fn start(home: &Home, options: &[&str]) -> Self {
         let data = home.path().join("relay");
         Outcome::of(relay_command(&data, &["init"])).ok();
         let mut run = relay_command(&data, &["run", "--listen", "127.0.0.1:0"]);
         let run = run.args(options).env("PGPASSWORD", PASSWORD).stdout(Stdio::piped());
-        let (mut child, mut line) = (run.spawn().unwrap(), String::new());
-        BufReader::new(child.stdout.take().unwrap()).read_line(&mut line).unwrap();
-        Self { child, url: line.trim().replace("listening ", "http://"), data }
+        let mut child = run.spawn().unwrap();
+        let mut lines = BufReader::new(child.stdout.take().unwrap()).lines().map(Result::unwrap);
+        let line = lines.find(|line| line.starts_with("listening ")).unwrap();
+        Self { child, url: line.replace("listening ", "http://"), data }
     }
 }
 

@@ -7,7 +7,7 @@ use tokio::time::timeout;
 use tortalk_node::LockError;
 use tortalk_node::control::client::{Client, ClientError};
 use tortalk_node::control::protocol::{
-    Diagnosis, Elsewhere, ErrorKind, PhonesLine, Request, Response, Safety, Status,
+    Diagnosis, DirectLink, Elsewhere, ErrorKind, PhonesLine, Request, Response, Safety, Status,
 };
 use tortalk_node::profile::{self, OpenError};
 
@@ -44,6 +44,8 @@ pub(super) struct NodeSnapshot {
     pub(super) login_page: Option<String>,
     /// Off for an older node.
     pub(super) phones: PhonesLine,
+    /// Empty for an older node.
+    pub(super) direct_links: Vec<DirectLink>,
 }
 
 pub(super) async fn check(dir: &Path, found: &mut Findings) -> NodePresence {
@@ -136,7 +138,8 @@ async fn query_node(session: &Session) -> Result<NodeSnapshot, SessionError> {
         Ok(Response::Phones(line)) => *line,
         _ => PhonesLine::default(),
     };
-    Ok(NodeSnapshot { status: *status, diagnosis, safety, needs_restart, login_page, phones })
+    let (status, direct_links) = (*status, session.direct_links().await?);
+    Ok(NodeSnapshot { status, diagnosis, safety, needs_restart, login_page, phones, direct_links })
 }
 
 fn report_node(running: &NodeSnapshot, found: &mut Findings) {

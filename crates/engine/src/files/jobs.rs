@@ -6,11 +6,13 @@ use std::sync::Arc;
 
 use tortalk_api::event::NodeEvent;
 use tortalk_api::protocol::MessageChange;
+use tortalk_files::{ReportState, Role};
 use tortalk_keys::card::Card;
 use tortalk_mesh::{FilePeer, LinkId, Mesh};
 use tortalk_model::limits::FEATURE_FILES;
+use tortalk_model::limits::nat::LARGE_FILE_BYTES;
 use tortalk_model::{IdentityKey, MessageId};
-use tortalk_records::StorageName;
+use tortalk_records::{FileStatus, StorageName};
 use tortalk_store::{Change, StoreError};
 
 use super::{FileJob, Progress, Route, Support, TransferUpdate};
@@ -31,11 +33,14 @@ struct Tracked {
     party: IdentityKey,
     message_id: MessageId,
     progress: Option<Progress>,
+    is_large: bool,
 }
 
 #[derive(Default)]
 struct Party {
     jobs: usize,
+    /// The jobs that would gain from a direct link.
+    large_jobs: usize,
     route: Option<RouteVersion>,
 }
 
@@ -52,16 +57,25 @@ impl JobTable {
         self.jobs.get(&name)?.progress
     }
 
-    fn insert(&mut self, name: StorageName, party: IdentityKey, message_id: MessageId) {
-        self.parties.entry(party).or_default().jobs += 1;
+    /// Returns the parties with whom a large file has yet to be exchanged.
+    pub(crate) fn large_parties(&self) -> impl Iterator<Item = IdentityKey> {
+        self.parties.iter().filter(|(_, party)| party.large_jobs > 0).map(|(identity, _)| *identity)
+    }
+
+    fn insert(&mut self, job: &FileJob, message_id: MessageId) {
+        let (name, party, is_large) = (job.record.name, job.party, wants_direct_link(job));
+        let entry = self.parties.entry(party).or_default();
+        entry.jobs += 1;
+        entry.large_jobs += usize::from(is_large);
         let progress = self.remove(name).and_then(|before| before.progress);
-        self.jobs.insert(name, Tracked { party, message_id, progress });
+        self.jobs.insert(name, Tracked { party, message_id, progress, is_large });
     }
 
     fn remove(&mut self, name: StorageName) -> Option<Tracked> {
         let tracked = self.jobs.remove(&name)?;
         if let Entry::Occupied(mut party) = self.parties.entry(tracked.party) {
             party.get_mut().jobs -= 1;
+            party.get_mut().large_jobs -= usize::from(tracked.is_large);
             if party.get().jobs == 0 {
                 party.remove();
             }
@@ -150,13 +164,14 @@ impl<D: Driver> Engine<D> {
             return Ok(None);
         };
         if file.record.is_pending() && !file.is_cancelled {
-            self.transfers.insert(name, file.party, file.message_id);
-            updates.push(TransferUpdate::Job(Arc::new(FileJob {
+            let job = FileJob {
                 party: file.party,
                 file_name: tortalk_files::name::sanitize(&file.manifest.name),
                 contents: file.manifest.contents.clone(),
                 record: file.record,
-            })));
+            };
+            self.transfers.insert(&job, file.message_id);
+            updates.push(TransferUpdate::Job(Arc::new(job)));
         } else if self.transfers.remove(name).is_some() {
             updates.push(TransferUpdate::Finished(name));
         }
@@ -174,6 +189,19 @@ impl<D: Driver> Engine<D> {
         }
         updates
     }
+}
+
+/// Returns true for a large, running transfer whose pieces are not at a relay already.
+fn wants_direct_link(job: &FileJob) -> bool {
+    let record = &job.record;
+    let needs_sender = match record.role {
+        Role::Sender => !job.is_uploaded(),
+        Role::Recipient => !matches!(
+            record.their_state(),
+            Some(ReportState::AtRelay { .. } | ReportState::Gone | ReportState::Cancelled)
+        ),
+    };
+    record.status == FileStatus::Active && record.layout.size() > LARGE_FILE_BYTES && needs_sender
 }
 
 pub(super) fn support(mesh: &Mesh, party: &IdentityKey) -> Support {

@@ -7,10 +7,13 @@ use tortalk_model::limits::{
     CONTACT_BYTES_PER_DAY, IDENTITY_CHANGES_BURST, PLACE_TAKEN_AGAIN_AFTER,
 };
 use tortalk_model::{EnvelopeId, IdentityKey, MonoMillis, Now, UnixMillis};
+use tortalk_records::Consent;
 
 use crate::rate_limit::TokenBucket;
 use crate::records::RepairState;
-use crate::store_write::Contact;
+use crate::step::Step;
+use crate::store_read::Read;
+use crate::store_write::{Contact, Write};
 
 const DAY: Duration = Duration::from_secs(24 * 3600);
 /// Resynchronisations per hour that a contact can cause. Each reseals all unconfirmed messages.
@@ -27,6 +30,8 @@ pub(crate) struct ContactState {
     pub(crate) ask_by: Option<Card>,
     /// The stored repair state. Change it with [`Self::update_repair`].
     pub(crate) repair: RepairState,
+    /// The stored consent to direct links. Change it with [`Self::set_consent`].
+    pub(crate) consent: Consent,
     /// Rate limit on resealing all unconfirmed messages.
     pub(crate) resyncs: TokenBucket,
     /// Their intro card, used for contact requests.
@@ -78,6 +83,7 @@ impl ContactState {
             intro_card: ask_by.clone(),
             ask_by,
             repair: RepairState::default(),
+            consent: Consent::default(),
             resyncs: TokenBucket::per(DAY / 24, RESYNCS_PER_HOUR),
             clock_offset_ms: None,
             heard_at: None,
@@ -102,6 +108,12 @@ impl ContactState {
         }
         known.card = card;
         known
+    }
+
+    /// Changes the consent to direct links and stores it.
+    pub(crate) fn set_consent<R: Read>(&mut self, step: &mut Step<'_, R>, consent: Consent) {
+        self.consent = consent;
+        step.write(Write::PutConsent { contact: self.contact.identity, consent });
     }
 
     /// Returns the contact card if we have it, otherwise the intro card.

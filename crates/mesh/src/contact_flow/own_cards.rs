@@ -8,7 +8,7 @@ use tortalk_keys::card::{
 use tortalk_keys::{card, name};
 use tortalk_model::limits::relay::CARD_AGAIN_AFTER;
 use tortalk_model::limits::{
-    CARD_AHEAD_MAX, FEATURE_ACTIONS, FEATURE_CANCELLATION, FEATURE_FILES, FEATURE_WEB,
+    CARD_AHEAD_MAX, FEATURE_ACTIONS, FEATURE_CANCELLATION, FEATURE_FILES, FEATURE_NAT, FEATURE_WEB,
 };
 use tortalk_model::{MonoMillis, Now, UnixMillis, entropy, envelope};
 
@@ -57,7 +57,7 @@ const fn features(kind: CardKind, is_web_page: bool) -> &'static [u8] {
         CardKind::Intro => &[],
         // req: WEB-14
         CardKind::Contact if is_web_page => &[FIRST | 1 << FEATURE_WEB, SECOND],
-        CardKind::Contact => &[FIRST, SECOND],
+        CardKind::Contact => &[FIRST, SECOND | 1 << (FEATURE_NAT - 8)],
     }
 }
 

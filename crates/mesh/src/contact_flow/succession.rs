@@ -5,6 +5,7 @@
 use tortalk_keys::card::Card;
 use tortalk_keys::recovery::{Statement, Successor};
 use tortalk_model::{ChainId, IdentityKey, RecoveryHash, entropy};
+use tortalk_records::Consent;
 use tortalk_seal::{Body, BodyType};
 use tortalk_wire::ByeReason;
 
@@ -191,6 +192,7 @@ impl Mesh {
         unsaid.extend(self.cancel_undelivered(step, &heir)?);
         let Some(old) = self.contact_book.remove(&from) else { return Ok(()) };
         let added = self.contact_book.remove(&heir);
+        let is_never = added.iter().chain([&old]).any(|known| known.consent == Consent::Never);
         let Contact { name, standing, added_at, their_chain, .. } = old.contact;
         let standing = if old.repair.disowned { ContactStatus::Accepted } else { standing };
         // The swap would leave the successor's pending request stored under the dead identity.
@@ -215,6 +217,9 @@ impl Mesh {
         known.repair.former_cards =
             cards.into_iter().chain(old.repair.former_cards).take(1).collect();
         step.write(Write::PutRepairState { contact: heir, state: known.repair.clone() });
+        // The successor is unverified, so a standing consent does not pass to it.
+        // req: NAT-19
+        known.set_consent(step, if is_never { Consent::Never } else { Consent::Ask });
         self.contact_book.insert(heir, known);
         self.record_exposure(step);
 

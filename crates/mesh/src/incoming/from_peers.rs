@@ -10,7 +10,7 @@ use crate::delivery::RetryCause;
 use crate::input::LinkId;
 use crate::links::Link;
 use crate::mesh::Mesh;
-use crate::ready::Event;
+use crate::ready::{Event, LinkAction};
 use crate::step::Step;
 use crate::store_read::Read;
 
@@ -19,10 +19,15 @@ const CLOCK_DIFFERENCE_SHOWN_MS: u64 = 3_600_000;
 
 impl Mesh {
     pub(crate) fn on_link_up<R: Read>(&mut self, step: &mut Step<'_, R>, link: Link) {
-        let id = link.id;
+        let (id, peer) = (link.id, link.peer.identity);
+        // req: NAT-16
+        if link.is_punched() && !self.punching.expects_link(&peer) {
+            return step.ready.links.push(LinkAction::Drop(id));
+        }
         self.check_peer_is_clone(step, link.peer);
         if self.admit(step, link) {
             self.carrying.add_link(id);
+            self.on_peer_linked(step, &peer);
         }
     }
 
@@ -30,6 +35,7 @@ impl Mesh {
         let clock = self.links.get(&id).and_then(|link| link.clock);
         let Some(peer) = self.remove_link(step, id) else { return };
         self.remove_carrying_link(step, id);
+        self.on_peer_unlinked(&peer, step.now.mono);
         // What was sealed by a clock of 1970 is of no use to relays and carriers.
         if clock.is_some_and(|clock| clock.now(step.now).is_unset()) {
             self.messages.queue_review(&peer, RetryCause::Change);

@@ -151,6 +151,15 @@ impl Mesh {
         opened: &OpenedMessage,
     ) -> Result<Verdict, R::Error> {
         let verdict = self.deliver(step, opened)?;
+        // A replay has no effect, not even on the quota.
+        if let Body::Signal(signal) = opened.body()
+            && !step.seen(&envelope.id())?
+        {
+            if !self.charge_storage_quota(step, opened) {
+                return Ok(Verdict::refused_for(RefusalReason::Quota, OVER_QUOTA_RETRY_AFTER_S));
+            }
+            self.on_signal(step, &opened.sender(), signal, opened.sent_at());
+        }
         if !matches!(verdict.result, AckResult::Refused(_)) {
             let (envelope_id, purge_key) = (envelope.id(), Some(opened.purge_key().clone()));
             let until = remember_until(envelope.header().expires_at, step.now.wall);
@@ -196,6 +205,11 @@ impl Mesh {
         }
         if let Body::Receipt(entries) = opened.body() {
             self.handle_receipts(step, opened, entries)?;
+            return Ok(Verdict::STORED);
+        }
+        // Only the id of its envelope is stored.
+        // req: NAT-10
+        if matches!(opened.body(), Body::Signal(_)) {
             return Ok(Verdict::STORED);
         }
         // req: GSP-27

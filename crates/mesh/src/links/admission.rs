@@ -38,9 +38,9 @@ impl Links {
         let young = if over_tor { LINK_YOUNG_OVER_TOR } else { LINK_YOUNG };
         // A simultaneous dial is possible only between the same two processes. A restarted peer has
         // only the newer link.
-        let at_once = other.peer.instance_id == newest.peer.instance_id
-            && other.own_instance == newest.own_instance
-            && now.since(other.up_at) < young;
+        let is_same_run = other.peer.instance_id == newest.peer.instance_id
+            && other.own_instance == newest.own_instance;
+        let at_once = is_same_run && now.since(other.up_at) < young;
         // Both sides compute the same ranking, whichever link came up first.
         let rank = |link: &Link| (link.initiator(), link.handshake_hash);
         // req: GSP-05, GSP-42
@@ -48,6 +48,10 @@ impl Links {
         // req: TOR-59
         if at_once && other.is_over_tor() != newest.is_over_tor() {
             keep_other = newest.is_over_tor();
+        }
+        // req: NAT-17
+        if is_same_run && !over_tor && other.is_punched() != newest.is_punched() {
+            keep_other = newest.is_punched();
         }
         // req: GSP-34
         let loser = if keep_other { new } else { other.id };
@@ -109,6 +113,7 @@ impl Mesh {
             return Some(by_policy);
         }
         let answers = match self.config.visibility {
+            _ if link.is_punched() => contact,
             Visibility::Everyone => true,
             Visibility::Contacts => contact || link.role == Role::Initiator,
             Visibility::Nobody => link.role == Role::Initiator,
@@ -155,6 +160,7 @@ impl Mesh {
             match link.transport {
                 Transport::Address(address) => self.links.dials.back_off(address, up_at, now),
                 Transport::Onion => self.back_off_onion(&contact, now),
+                Transport::Punched(_) => {}
             }
         }
     }

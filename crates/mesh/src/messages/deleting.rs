@@ -135,6 +135,7 @@ const fn outlives_deletion(body_type: BodyType) -> bool {
         | Kind::Timed
         | Kind::Reaction
         | Kind::Edit
+        | Kind::Signal
         | Kind::Unknown => false,
         Kind::Delete
         | Kind::TimerChange

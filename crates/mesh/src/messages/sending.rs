@@ -6,7 +6,9 @@ use tortalk_keys::card::{Card, MailboxKind};
 use tortalk_keys::{Signature, stamp};
 use tortalk_model::entropy::{self, Entropy};
 use tortalk_model::envelope::key_id;
+use tortalk_model::limits::nat::REQUEST_LIFE;
 use tortalk_model::limits::{BODY_BYTES_MAX, ENVELOPE_LIFE_MAX, RESEAL_FOR_CLOCK_AFTER};
+use tortalk_model::nat::Signal;
 use tortalk_model::{
     ChainId, EnvelopeId, IdentityKey, KeyId, MailboxKey, MessageId, Nonce, Now, UnixMillis,
 };
@@ -128,6 +130,19 @@ impl Mesh {
             body,
         };
         SignedMessage::sign(&self.keyring.identity, draft).ok()
+    }
+
+    /// Signs and seals a signal of NAT traversal, if the contact has a valid key.
+    pub(crate) fn seal_signal<R: Read>(
+        &mut self,
+        step: &Step<'_, R>,
+        to: &IdentityKey,
+        signal: Signal,
+    ) -> Option<HeldEnvelope> {
+        let position = (ChainId::from_bytes([0; 8]), 0);
+        let signed = self.sign_new(step, *to, position, Body::Signal(signal))?;
+        // Like a receipt, it is never resealed or retried.
+        self.seal_to_contact(step, to, &signed, Purpose::Receipt)
     }
 
     /// Creates a message to a contact and starts its delivery. Returns `None` if the contact is
@@ -438,6 +453,8 @@ fn seal_to_card(
     // req: ENV-11, SEA-41
     let life = ENVELOPE_LIFE_MAX.saturating_sub(Duration::from_secs(3600));
     let latest = entry.not_after.saturating_add(life);
+    // req: NAT-06
+    let life = if matches!(signed.fields().body, Body::Signal(_)) { REQUEST_LIFE } else { life };
     let expires_at = clock.unwrap_or(their_now).saturating_add(life).min(latest);
     let sealed = seal_with(signed, mailbox, key, expires_at, entropy);
     let [random] = entropy::array::<1>(entropy);

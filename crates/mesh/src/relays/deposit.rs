@@ -271,7 +271,7 @@ impl Mesh {
             self.relays.deposits.forget(&id);
             let turns =
                 if everywhere { DepositStrategy::Everywhere } else { DepositStrategy::InOrder };
-            if let Some(held) = step.envelope(&id)? {
+            if let Some(held) = self.relays.queued_envelope(step, contact, &id)? {
                 self.queue_deposit(step.now.mono, &held, turns);
             }
         }
@@ -374,7 +374,7 @@ impl Mesh {
         purpose: Purpose,
         now: MonoMillis,
     ) -> Option<MonoMillis> {
-        if purpose == Purpose::Carried {
+        if purpose == Purpose::Carried || self.relays.signal(contact, id).is_some() {
             return None;
         }
         self.links.goes_direct_until(id, contact, now)
@@ -396,7 +396,9 @@ impl Mesh {
             return Some((relay, None));
         }
         let through_tor = self.relays.known.get(&relay).is_some_and(|relay| relay.through_tor);
-        if now < from || entry.purpose != Purpose::Receipt || !through_tor {
+        let signal = self.relays.signals.get(&entry.contact).map(|held| held.envelope.id());
+        let is_receipt = entry.purpose == Purpose::Receipt && signal != Some(entry.id);
+        if now < from || !is_receipt || !through_tor {
             return Some((relay, Some(from)));
         }
         // One delay covers all receipts queued in the meantime. Not even a connection is opened
@@ -438,8 +440,8 @@ impl Mesh {
                 self.update_due_targets(number, step.now.mono);
                 continue;
             }
-            let held =
-                if self.contact_book.is_accepted(&contact) { step.envelope(&of)? } else { None };
+            let held = self.relays.queued_envelope(step, &contact, &of)?;
+            let held = held.filter(|_| self.contact_book.is_accepted(&contact));
             let Some(HeldEnvelope { envelope, stamp, .. }) = held else {
                 self.relays.deposits.forget(&of);
                 continue;

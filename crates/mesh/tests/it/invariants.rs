@@ -9,8 +9,9 @@ use tortalk_mesh::{
     RelayAction,
 };
 use tortalk_model::envelope::Envelope;
+use tortalk_model::limits::nat::REQUEST_AGE_MAX;
 use tortalk_model::limits::{CARRY_BYTES_MAX, CARRY_ENVELOPES_MAX, CARRY_GIVERS, WANT_LIFE};
-use tortalk_model::{EnvelopeId, IdentityKey, MailboxKey, MonoMillis};
+use tortalk_model::{EnvelopeId, IdentityKey, MailboxKey, MonoMillis, UnixMillis};
 use tortalk_store::Store;
 use tortalk_wire::{AckResult, Frame, Msg};
 
@@ -132,9 +133,9 @@ impl Ledger {
 
 /// Panics if `ready` sends, answers or shows anything that `store` does not back up. Its writes
 /// must be applied, and no later ones.
-pub(crate) fn check_ready(ready: &Ready, store: &Store) {
+pub(crate) fn check_ready(ready: &Ready, store: &Store, now: UnixMillis) {
     for action in &ready.relays {
-        check_relay_action(action, ready, store);
+        check_relay_action(action, ready, store, now);
     }
     for action in &ready.links {
         if let LinkAction::Send(_, frame) = action {
@@ -162,8 +163,12 @@ pub(crate) fn check_ready(ready: &Ready, store: &Store) {
     }
 }
 
-fn check_relay_action(action: &RelayAction, ready: &Ready, store: &Store) {
+fn check_relay_action(action: &RelayAction, ready: &Ready, store: &Store, now: UnixMillis) {
     match action {
+        // Only a signal of NAT traversal expires this soon, and it is never stored.
+        RelayAction::Deposit { envelope, .. }
+            if (now..=now.saturating_add(REQUEST_AGE_MAX))
+                .contains(&envelope.header().expires_at) => {}
         RelayAction::Deposit { envelope, .. } => {
             let held = store.envelope(&envelope.id()).expect("readable").is_some();
             // Except for envelopes resealed for one relay's clock and deposited only there.

@@ -276,7 +276,7 @@ impl Puppet {
         self.message_at(audience, body, UnixMillis(START_MS))
     }
 
-    fn message_at(
+    pub(crate) fn message_at(
         &mut self,
         audience: IdentityKey,
         body: Body,

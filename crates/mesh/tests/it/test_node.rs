@@ -314,13 +314,13 @@ impl TestNode {
             self.ledger.record_input(&input);
             let ready = self.mesh.handle(input, now, &self.store).expect("a readable store");
             self.store.apply(&ready.writes).expect("a writable store");
-            invariants::check_ready(&ready, &self.store);
+            invariants::check_ready(&ready, &self.store, wall);
             self.ledger.check(&ready, &self.store, now.mono);
             all.merge(ready);
         }
         let ready = self.mesh.settle(now, &self.store).expect("a readable store");
         self.store.apply(&ready.writes).expect("a writable store");
-        invariants::check_ready(&ready, &self.store);
+        invariants::check_ready(&ready, &self.store, wall);
         self.ledger.check(&ready, &self.store, now.mono);
         all.merge(ready);
         if core::mem::take(&mut self.fails_next) {

@@ -15,6 +15,8 @@ pub(crate) enum Endpoints {
     Resolver,
     /// A wildcard listener.
     Listener,
+    /// The UDP sockets of an attempt at a direct link, or of the link.
+    Punch,
     Addresses {
         /// `None` until the OS has chosen the source address.
         local: Option<IpAddr>,

@@ -1,29 +1,26 @@
 //! The socket loop of one link. The rules are in [`tortalk_engine::connection`].
 
 use std::future::Future;
-use std::io;
-use std::mem::MaybeUninit;
 use std::pin::Pin;
 use std::sync::Arc;
 use std::time::Duration;
 
-use socket2::SockRef;
-use tokio::io::AsyncWriteExt as _;
 use tokio::sync::{mpsc, oneshot};
 use tokio::time::sleep_until;
 use tortalk_engine::connection::{CloseReason, Connection};
 use tortalk_link::{Link, LinkError, PeerAuth};
 use tortalk_mesh::{Audience, Input, LinkId, Transport};
+use tortalk_model::limits::nat::LINK_IDLE_MAX;
 use tortalk_model::limits::{AUTH_TIMEOUT, AUTH_TIMEOUT_OVER_TOR};
 use tortalk_model::{InstanceId, MonoMillis};
 use tortalk_profile::entropy::OsEntropy;
-use tortalk_tor::socks::Stream;
 use tortalk_wire::ByeReason;
 
 use super::file_port::{FilePort, next_frames};
 use super::handshake_limiter::HandshakeSlot;
+use super::stream::{LeasedStream, LinkStream};
 use super::{DialError, LinkCommand, LinkCommandSender, Links, WAITING_BYTES_MAX};
-use crate::egress::{Connected, Lease, set_abortive_close};
+use crate::egress::{Connected, Lease};
 use crate::event::NetEvent;
 
 /// The read buffer size before the peer is authenticated.
@@ -44,22 +41,33 @@ pub(super) fn accept(
     way: Transport,
     ticket: HandshakeSlot,
 ) {
-    let (me, within) = (links.me(), auth_timeout(&connected));
+    respond(links, connected.into(), way, Some(ticket));
+}
+
+/// Starts a connection as the responder. One that a stranger could have opened has a ticket.
+pub(super) fn respond(
+    links: &Arc<Links>,
+    connected: LeasedStream,
+    way: Transport,
+    ticket: Option<HandshakeSlot>,
+) {
+    let (me, within) = (links.me(), auth_timeout(connected.lease.as_ref()));
     let own = me.instance_id;
     let link = Link::responder(me, within, links.clock.mono(), &mut OsEntropy)
         .known_to(&links.acquaintances(), &mut OsEntropy);
-    start(links, connected, way, (own, link), Some(ticket), None);
+    start(links, connected, way, (own, link), ticket, None);
 }
 
 /// Starts an outbound connection. `up` receives the handshake result.
 pub(super) fn initiate(
     links: &Arc<Links>,
-    connected: Connected,
+    connected: impl Into<LeasedStream>,
     way: Transport,
     audience: Audience,
     up: oneshot::Sender<Result<PeerAuth, DialError>>,
 ) {
-    let (me, within) = (links.me(), auth_timeout(&connected));
+    let connected = connected.into();
+    let (me, within) = (links.me(), auth_timeout(connected.lease.as_ref()));
     let own = me.instance_id;
     let mut link = Link::initiator(me, within, links.clock.mono(), &mut OsEntropy)
         .with_succession(&links.acquaintances());
@@ -70,9 +78,9 @@ pub(super) fn initiate(
 }
 
 /// Returns the handshake timeout, which is longer over Tor because circuits are slow.
-pub(super) const fn auth_timeout(connected: &Connected) -> Duration {
+pub(super) const fn auth_timeout(lease: Option<&Lease>) -> Duration {
     // req: TOR-51
-    if connected.lease.is_none() {
+    if lease.is_none() {
         return AUTH_TIMEOUT_OVER_TOR;
     }
     AUTH_TIMEOUT
@@ -80,14 +88,14 @@ pub(super) const fn auth_timeout(connected: &Connected) -> Duration {
 
 fn start(
     links: &Arc<Links>,
-    connected: Connected,
+    connected: LeasedStream,
     way: Transport,
     (own, link): (InstanceId, Link),
     ticket: Option<HandshakeSlot>,
     up: Option<oneshot::Sender<Result<PeerAuth, DialError>>>,
 ) {
     let Some(token) = links.token() else { return };
-    let Connected { stream, lease } = connected;
+    let LeasedStream { stream, lease } = connected;
     let driver = Driver {
         links: Arc::clone(links),
         id: links.next_id(),
@@ -114,7 +122,7 @@ type PendingDelivery = Pin<Box<dyn Future<Output = ()> + Send>>;
 struct Driver {
     links: Arc<Links>,
     id: LinkId,
-    stream: Stream,
+    stream: LinkStream,
     /// Our instance id on this link.
     own: InstanceId,
     connection: Connection,
@@ -168,7 +176,7 @@ impl Driver {
             authenticated = self.authenticate() => authenticated,
             () = evicted(&mut ticket) => Err(DialError::TurnedAway),
             () = revoked(lease) => {
-                set_abortive_close(&SockRef::from(&self.stream));
+                self.stream.abort_on_close();
                 Err(DialError::Stopping)
             }
         };
@@ -185,19 +193,21 @@ impl Driver {
         self.report_link_up(peer, orders).await;
         up.map(|up| up.send(Ok(peer)));
         let mut network = self.links.egress().network_changes();
+        let is_path_bound = lease.is_none() || matches!(self.way, Transport::Punched(_));
         let end = tokio::select! {
             biased;
             () = revoked(lease) => CloseMode::Silent,
-            // A shared Tor keeps the stream open although its circuit is broken.
+            // A shared Tor keeps the stream open although its circuit is broken, and QUIC would
+            // notice a lost mapping only at its idle timeout.
             // req: TOR-69
-            Ok(()) = network.changed(), if lease.is_none() => CloseMode::Now,
+            Ok(()) = network.changed(), if is_path_bound => CloseMode::Now,
             end = self.run_established(&mut from_engine) => end,
         };
         // Transfers move to another route while the socket is flushed.
         self.files = None;
         if let CloseMode::Silent = end {
             tracing::info!(link = self.id.0, "closing a link that is no longer permitted");
-            set_abortive_close(&SockRef::from(&self.stream));
+            self.stream.abort_on_close();
             let Self { links, id, stream, handing, .. } = self;
             drop(stream);
             return report_link_down(&links, id, handing, false).await;
@@ -217,17 +227,12 @@ impl Driver {
             let deadline = self.links.clock.instant(deadline);
             let writing = !self.connection.output().is_empty();
             tokio::select! {
-                ready = self.stream.writable(), if writing => {
-                    ready.map_err(|error| DialError::NotReached(error.kind()))?;
-                    self.write().map_err(|error| DialError::NotReached(error.kind()))?;
+                written = self.stream.write(self.connection.output()), if writing => {
+                    let written = written.map_err(|error| DialError::NotReached(error.kind()))?;
+                    self.connection.advance(written, self.links.clock.mono());
                 }
-                ready = self.stream.readable() => {
-                    ready.map_err(|error| DialError::NotReached(error.kind()))?;
-                    let read = match self.stream.try_read(&mut buffer) {
-                        Ok(read) => read,
-                        Err(error) if error.kind() == io::ErrorKind::WouldBlock => continue,
-                        Err(_) => 0,
-                    };
+                read = self.stream.read(&mut buffer) => {
+                    let read = read.unwrap_or(0);
                     if read == 0 {
                         return Err(DialError::TurnedAway);
                     }
@@ -293,7 +298,7 @@ impl Driver {
         tokio::pin!(cut_off);
         loop {
             // Keepalives wake this loop often enough.
-            if self.is_idle_onion_link() {
+            if self.is_idle() {
                 self.connection.close(ByeReason::Unspecified);
                 return CloseMode::Flush;
             }
@@ -310,10 +315,9 @@ impl Driver {
                         return end;
                     }
                 }
-                ready = self.stream.writable(), if writing => {
-                    if ready.and_then(|()| self.write()).is_err() {
-                        return CloseMode::Now;
-                    }
+                written = self.stream.write(self.connection.output()), if writing => {
+                    let Ok(written) = written else { return CloseMode::Now };
+                    self.connection.advance(written, self.links.clock.mono());
                 }
                 () = delivery_done(&mut self.handing) => {
                     self.handing = None;
@@ -328,8 +332,8 @@ impl Driver {
                     self.last_frame = self.links.clock.mono();
                     frames.into_iter().for_each(|frame| self.connection.send(&frame.into()));
                 }
-                ready = self.stream.readable(), if reading => {
-                    match ready.and_then(|()| self.stream.try_read(&mut buffer)) {
+                read = self.stream.read(&mut buffer), if reading => {
+                    match read {
                         Ok(0) => return CloseMode::Flush,
                         Ok(read) => {
                             if let Some(end) = self.received(&buffer[..read]) {
@@ -340,7 +344,6 @@ impl Driver {
                                 buffer.resize(BULK_READ_BYTES, 0);
                             }
                         }
-                        Err(error) if error.kind() == io::ErrorKind::WouldBlock => {}
                         Err(_) => return CloseMode::Now,
                     }
                 }
@@ -353,12 +356,15 @@ impl Driver {
         }
     }
 
-    /// Returns true if the link only costs keepalives, and the user wants to save them.
+    /// Returns true if the link only costs keepalives, and is not worth them.
     // req: TOR-70
-    fn is_idle_onion_link(&self) -> bool {
-        self.way == Transport::Onion
-            && *self.links.save_data.borrow()
-            && self.links.clock.mono().since(self.last_frame) >= ONION_IDLE_MAX
+    fn is_idle(&self) -> bool {
+        let idle_max = match self.way {
+            Transport::Onion if *self.links.save_data.borrow() => ONION_IDLE_MAX,
+            Transport::Punched(_) => LINK_IDLE_MAX,
+            Transport::Onion | Transport::Address(_) => return false,
+        };
+        self.links.clock.mono().since(self.last_frame) >= idle_max
     }
 
     /// Executes all queued commands from the engine.
@@ -400,9 +406,7 @@ impl Driver {
     }
 
     fn admit(&mut self) -> Result<(), CloseReason> {
-        // Peek at the socket directly, because the runtime may not have seen the readiness yet.
-        let mut first = [MaybeUninit::uninit()];
-        let waiting = SockRef::from(&self.stream).peek(&mut first).is_ok_and(|len| len > 0);
+        let waiting = self.stream.has_input();
         // Any early byte is a fault, so its value does not matter.
         // req: LNK-32
         let unread: &[u8] = if waiting { &[0] } else { &[] };
@@ -453,32 +457,13 @@ impl Driver {
         }
     }
 
-    /// Writes as much as the socket accepts without blocking.
-    fn write(&mut self) -> io::Result<()> {
-        match self.stream.try_write(self.connection.output()) {
-            Ok(written) => {
-                self.connection.advance(written, self.links.clock.mono());
-                Ok(())
-            }
-            Err(error) if error.kind() == io::ErrorKind::WouldBlock => Ok(()),
-            Err(error) => Err(error),
-        }
-    }
-
     /// Writes the remaining output, shuts down the write side and reads until EOF. Closing with
     /// unread data would make the kernel discard what was written.
     async fn flush(&mut self) {
         let left = self.connection.take_output();
-        if self.stream.write_all(&left).await.is_err() || self.stream.shutdown().await.is_err() {
-            return;
-        }
-        let mut unread = vec![0; FIRST_READ_BYTES];
-        while self.stream.readable().await.is_ok() {
-            match self.stream.try_read(&mut unread) {
-                Ok(0) => return,
-                Err(error) if error.kind() != io::ErrorKind::WouldBlock => return,
-                Ok(_) | Err(_) => {}
-            }
+        if self.stream.finish(&left).await.is_ok() {
+            let mut unread = vec![0; FIRST_READ_BYTES];
+            while self.stream.read(&mut unread).await.is_ok_and(|read| read > 0) {}
         }
     }
 }

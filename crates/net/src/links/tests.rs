@@ -452,9 +452,8 @@ async fn the_handshake_timeout_is_longer_over_tor() {
     let links = Side::new(1).links;
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let near = links.egress().connect_link(listener.local_addr().unwrap()).await.unwrap();
-    assert_eq!(connection::auth_timeout(&near), AUTH_TIMEOUT);
-    let over_tor = Connected { lease: None, ..near };
-    assert_eq!(connection::auth_timeout(&over_tor), AUTH_TIMEOUT_OVER_TOR);
+    assert_eq!(connection::auth_timeout(near.lease.as_ref()), AUTH_TIMEOUT);
+    assert_eq!(connection::auth_timeout(None), AUTH_TIMEOUT_OVER_TOR);
 }
 
 // req: TOR-70

@@ -45,9 +45,14 @@ impl Admissions {
 
     pub(super) fn operator(&self, url: String, relay: &Authority) -> Option<RelayOperator> {
         let known = self.lock().operators.get(relay)?.clone();
+        known.contact.as_ref().or(known.terms.as_ref())?;
         let mut operator = RelayOperator::default();
         (operator.url, operator.contact, operator.terms) = (url, known.contact, known.terms);
         Some(operator)
+    }
+
+    pub(super) fn stun_ports(&self, relay: &Authority) -> Vec<u16> {
+        self.lock().operators.get(relay).map(|known| known.stun_ports.clone()).unwrap_or_default()
     }
 
     pub(super) fn record_operator(&self, relay: &Authority, operator: Operator) {

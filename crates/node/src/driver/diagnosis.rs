@@ -24,7 +24,7 @@ impl NodeDriver {
         let linked: BTreeSet<InstanceId> = core.links().map(|to| to.instance_id).collect();
         let links = core.links().map(|to| LinkLine {
             address: match to.way {
-                Transport::Address(address) => address.to_string(),
+                Transport::Address(address) | Transport::Punched(address) => address.to_string(),
                 Transport::Onion => OVER_TOR.to_owned(),
             },
             instance: to.instance_id.to_string(),

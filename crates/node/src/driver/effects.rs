@@ -123,9 +123,16 @@ impl Driver for NodeDriver {
         self.context.transfers.update(updates);
     }
 
+    fn punch(&mut self, action: tortalk_mesh::PunchAction) {
+        self.apply_punch(action);
+    }
+
     fn emit(&mut self, event: EventLine) {
         if let Err(error) = claims::record(&self.profile, &event.event) {
             tracing::warn!("cannot update the list of contacts with a second claimant: {error}");
+        }
+        if let (NodeEvent::DirectLink { link }, Some(links)) = (&event.event, &self.context.links) {
+            self.attempts.observe(links, link);
         }
         // Having no subscribers is not an error.
         let _subscribers = self.context.events.send(event);

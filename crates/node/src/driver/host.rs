@@ -12,7 +12,7 @@ use super::NodeDriver;
 use super::settings::visibility_str;
 use crate::control::event::NodeEvent;
 use crate::control::protocol::{
-    ContactRelay, ErrorKind, RelayState, Request, RequestError, Response, Status,
+    ContactRelay, DirectReason, ErrorKind, RelayState, Request, RequestError, Response, Status,
 };
 use crate::entropy::OsEntropy;
 use crate::profile::NoteError;
@@ -105,6 +105,17 @@ impl Host for NodeDriver {
 
     fn relays_missing_from_invite(&self, named: &[RelayAddress]) -> Vec<String> {
         self.relays_omitted_from_invite(named)
+    }
+
+    fn direct_link_obstacle(&self) -> Option<DirectReason> {
+        // req: NAT-02
+        if self.context.safety.desired().on {
+            return Some(DirectReason::Safety);
+        }
+        match &self.context.links {
+            None => Some(DirectReason::Offline),
+            Some(links) => links.egress().is_strict().then_some(DirectReason::Safety),
+        }
     }
 
     fn dials_onion_services(&self) -> bool {

@@ -199,7 +199,7 @@ impl NodeDriver {
         match (link.way, &self.context.links) {
             (LinkWay::Onion, _) => Way::Onion,
             (LinkWay::Address(at), Some(links)) => links.egress().link_route(&at),
-            (LinkWay::Address(_), None) => Way::Direct,
+            (LinkWay::Address(_), None) | (LinkWay::Punched(_), _) => Way::Direct,
         }
     }
 }

@@ -151,12 +151,13 @@ impl NodeDriver {
         Ok(self.settings_line(&settings))
     }
 
-    /// Applies `auto_download` and `save_data` from the file. Without a relay `save_data` is
+    /// Applies `auto_download`, `stun` and `save_data`. Without a relay `save_data` is
     /// ignored, because no contact could reach this node.
-    pub(super) fn apply_extra_settings(&self) {
+    pub(super) fn apply_extra_settings(&mut self) {
         let Ok(extra) = ExtraSettings::load(&self.settings_file()) else { return };
         let auto = if extra.auto_download { AutoDownload::default() } else { AutoDownload::OFF };
         self.context.transfers.set_auto_download(auto);
+        self.stun_servers = extra.stun;
         if let Some(links) = &self.context.links {
             links.set_save_data(extra.save_data && !self.context.own_relays.is_empty());
         }

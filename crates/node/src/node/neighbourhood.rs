@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use tokio::sync::{Notify, broadcast, mpsc, watch};
 use tortalk_gateway::LocalNode;
-use tortalk_mesh::{Input, MeshConfig, Visibility};
+use tortalk_mesh::{Input, MeshConfig, PunchInput, Visibility};
 use tortalk_model::{InstanceId, entropy};
 use tortalk_net::links::Links;
 use tortalk_settings::{HostPort, Settings};
@@ -98,6 +98,7 @@ impl Neighbourhood {
 
     async fn serve(&mut self, links: &Links) {
         let (mut networks, mut moves) = (self.networks().list(), self.networks().moves());
+        let mut connectivity = self.networks().connectivity();
         let sender = self.discovery.sender();
         links.net_stats().set_beacon_source(sender.clone());
         self.apply_visibility();
@@ -113,6 +114,12 @@ impl Neighbourhood {
                     sender.rename(instance_id);
                     self.discovery.rotate_mdns_peer_id();
                     if self.to_engine.send(DriverEvent::Moved(instance_id)).await.is_err() {
+                        return;
+                    }
+                }
+                Ok(()) = connectivity.changed() => {
+                    let input = Input::Punch(PunchInput::NetworkChanged);
+                    if self.to_engine.send(DriverEvent::Mesh(input)).await.is_err() {
                         return;
                     }
                 }

@@ -8,6 +8,7 @@ use clap::builder::{BoolishValueParser, RangedU64ValueParser};
 use hyper::header::HeaderName;
 use ipnet::IpNet;
 use tortalk_keys::relay::{Authority, RelayHost};
+use tortalk_model::limits::nat::STUN_PORTS_MAX;
 use tortalk_rpc::admission::{OPERATOR_TEXT_BYTES_MAX, Operator};
 
 use super::{BlobOptions, Run, StoreOptions};
@@ -129,6 +130,11 @@ pub(super) struct AccessOptions {
     #[arg(long, value_name = "IP:PORT")]
     #[arg(env = "TORTALK_RELAY_ONION_LISTEN", hide_env_values = true)]
     pub(super) onion_listen: Option<SocketAddr>,
+    /// Answer STUN on this UDP address, such as 0.0.0.0:3478, so that users can get direct links.
+    /// A second port lets them see which kind of NAT they have
+    #[arg(long, value_name = "IP:PORT")]
+    #[arg(env = "TORTALK_RELAY_STUN_LISTEN", hide_env_values = true, value_delimiter = ',')]
+    pub(super) stun_listen: Vec<SocketAddr>,
 }
 
 impl Options {
@@ -201,6 +207,9 @@ impl Options {
             (Some(_), None) => shared.extend(["127.0.0.1", "::1"].into_iter().flat_map(network)),
             (None, Some(_)) => return Err("--onion-listen needs --onion-address or MESH_ONION"),
             _ => {}
+        }
+        if access.stun_listen.len() > STUN_PORTS_MAX {
+            return Err("--stun-listen takes at most two addresses");
         }
         let mut operator = Operator::default();
         (operator.contact, operator.terms) = (access.contact.clone(), access.terms.clone());

@@ -4,7 +4,7 @@ use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 
-use tokio::net::TcpListener;
+use tokio::net::{TcpListener, UdpSocket};
 use tortalk_keys::RelaySecret;
 use tortalk_sqlite::DirLock;
 
@@ -17,7 +17,7 @@ use crate::env::{Clock, OsEntropy, SharedEntropy};
 use crate::key_file;
 use crate::rules::access::Access;
 use crate::rules::config::{Config, Quotas};
-use crate::server::{Listeners, bind, serve_all, serve_metrics};
+use crate::server::{Listeners, bind, serve_all, serve_metrics, stun};
 use crate::service::{Environment, Relay, WriterThread};
 use crate::store::sqlite::{SqliteBackend, Witness};
 
@@ -154,7 +154,13 @@ impl<'o> Prepared<'o> {
             let (started, listener) = onion::start(&run.folder.data).await?;
             (tor, listeners.onion) = (Some(started), Some(listener));
         }
-        let Self { secret, access, .. } = self;
+        let stun_sockets = stun::bind(&self.options.access.stun_listen).await?;
+        let stun_addresses: Vec<SocketAddr> =
+            stun_sockets.iter().map(UdpSocket::local_addr).collect::<Result<_, _>>()?;
+        let Self { secret, mut access, .. } = self;
+        // req: NAT-20
+        access.operator.stun_ports = stun_addresses.iter().map(SocketAddr::port).collect();
+        access.operator.stun_ports.dedup();
         let key = secret.public();
         let environment = Environment { clock, entropy: SharedEntropy::new(OsEntropy) };
         let (relay, thread) = match store {
@@ -171,6 +177,10 @@ impl<'o> Prepared<'o> {
             print_line(&format!("metrics {}", listener.local_addr()?))?;
             tokio::spawn(serve_metrics(listener, relay.metrics()));
             tokio::spawn(measure_oldest(relay.clone()));
+        }
+        stun::serve(stun_sockets, relay.clock());
+        for address in stun_addresses {
+            print_line(&format!("stun {address}"))?;
         }
         if let Some(listener) = &external_tor {
             print_line(&format!("onion-listen {}", listener.local_addr()?))?;

@@ -49,7 +49,10 @@ async fn register_from(
     register(relay, &mut connect_from(relay.address, source).await, owner, |_| {}).await
 }
 
-async fn info(client: &mut Client, authority: &str) -> tonic::Response<v1::GetInfoResponse> {
+pub(crate) async fn info(
+    client: &mut Client,
+    authority: &str,
+) -> tonic::Response<v1::GetInfoResponse> {
     let authority = parse_authority(authority).expect("valid").to_bytes();
     let authority = AuthorityBytes::try_from(authority).expect("a short one");
     let question = v1::GetInfoRequest::from(InfoQuestion { nonce: [1; 32], authority });

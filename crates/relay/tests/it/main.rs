@@ -22,6 +22,7 @@ mod rules;
 mod segments;
 mod server;
 mod shares;
+mod stun;
 mod support;
 mod sync;
 mod tls;

@@ -39,6 +39,7 @@ pub(crate) struct Process {
     child: Child,
     pub(crate) address: std::net::SocketAddr,
     pub(crate) metrics: Option<std::net::SocketAddr>,
+    pub(crate) stun: Vec<std::net::SocketAddr>,
     pub(crate) authority: Authority,
     pub(crate) key: RelayKey,
 }
@@ -59,7 +60,7 @@ impl Process {
             .spawn()
             .expect("the program starts");
         let mut lines = BufReader::new(child.stdout.take().expect("piped"));
-        let (mut address, mut metrics) = (None, None);
+        let (mut address, mut metrics, mut stun) = (None, None, Vec::new());
         while address.is_none() {
             let mut line = String::new();
             if lines.read_line(&mut line).expect("lines") == 0 {
@@ -68,13 +69,21 @@ impl Process {
             if let Some(found) = line.strip_prefix("listening ") {
                 address = Some(found.trim().parse().expect("an address"));
             }
+            if let Some(found) = line.strip_prefix("stun ") {
+                stun.push(found.trim().parse().expect("an address"));
+            }
             if let Some(found) = line.strip_prefix("metrics ") {
                 metrics = Some(found.trim().parse().expect("an address"));
             }
         }
         let address = address.expect("found");
         let authority = authority_of(address).expect("a port");
-        Self { child, address, metrics, authority, key: RelayKey::from_bytes(hex::array(&key)) }
+        let key = RelayKey::from_bytes(hex::array(&key));
+        Self { child, address, metrics, stun, authority, key }
+    }
+
+    pub(crate) fn id(&self) -> u32 {
+        self.child.id()
     }
 
     pub(crate) async fn client(&self) -> Client {

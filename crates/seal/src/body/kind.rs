@@ -37,6 +37,8 @@ pub enum BodyKind {
     File,
     /// [`BodyType::FILE_REPORT`].
     FileReport,
+    /// [`BodyType::SIGNAL`].
+    Signal,
     /// A type from a newer version.
     Unknown,
 }
@@ -75,6 +77,7 @@ impl BodyType {
             Self::TIMER_STATE => BodyKind::TimerState,
             Self::FILE => BodyKind::File,
             Self::FILE_REPORT => BodyKind::FileReport,
+            Self::SIGNAL => BodyKind::Signal,
             _ => BodyKind::Unknown,
         }
     }
@@ -87,7 +90,7 @@ impl BodyType {
                 (true, true, true, false)
             }
             Kind::Reaction | Kind::Edit | Kind::Delete => (false, true, false, true),
-            Kind::Receipt => (false, false, false, false),
+            Kind::Receipt | Kind::Signal => (false, false, false, false),
             // It precedes the chain, and its acceptance confirms it.
             Kind::ContactRequest => (false, false, true, false),
             Kind::ContactAccept

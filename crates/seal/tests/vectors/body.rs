@@ -6,17 +6,21 @@ use tortalk_testkit::vectors::{Outcome, Vector, Verdict, check};
 
 use crate::attachments::{manifest_fields, report_fields};
 use crate::body_verdict;
+use crate::signal::{self, signal_fields};
 
 const ABOUT: &str = "`bytes` are the body of a message of type `body_type`. `receipt` says \
     whether the recipient confirms it, `visible` whether it has a place in a chain. Of a receipt \
     `count` is the number of its entries and `last_*` are the fields of the last one; `unknown` \
     is the whole body of a type that version 1 does not know, reserved numbers included. A card \
-    is not read here.";
+    is not read here. The vectors `signal-*` apply only to nodes that set feature bit 9; `nat` is \
+    the byte as sent, and `candidates` has the bytes of each candidate, public or not.";
 
+// req: NAT-04
 #[test]
 fn body() {
     let mut vectors = good_bodies();
     vectors.extend(bad_bodies());
+    vectors.extend(signal::vectors());
     check("body.json", ABOUT, vectors, run_body);
 }
 
@@ -83,6 +87,7 @@ fn with_fields(outcome: Outcome, body: &Body) -> Outcome {
             .value("last_counter", *counters.last().expect("at least one")),
         Body::File(manifest) => manifest_fields(outcome, manifest),
         Body::FileReport(report) => report_fields(outcome, report),
+        Body::Signal(signal) => signal_fields(outcome, signal),
         Body::Unknown { bytes, .. } => outcome.hex("unknown", bytes),
         Body::Reply { target, text } => {
             outcome.hex("target", target.as_bytes()).value("text", text.as_str())

@@ -187,7 +187,7 @@ fn a_file_that_is_no_database_is_refused_in_one_line() {
 }
 
 /// Modifies a database, salvages it, and returns the summary and the opened result.
-fn salvaged(mut world: World, change: impl FnOnce(&Connection)) -> (Salvaged, World) {
+pub(crate) fn salvaged(mut world: World, change: impl FnOnce(&Connection)) -> (Salvaged, World) {
     let place = |name: &str| world.dir.path().join(name);
     let (path, fresh, scratch) = (world.path(), place("fresh"), place("scratch"));
     drop(world.store);
@@ -200,7 +200,7 @@ fn salvaged(mut world: World, change: impl FnOnce(&Connection)) -> (Salvaged, Wo
     (found, world)
 }
 
-fn flip(connection: &Connection, table: &str, row: &str) {
+pub(crate) fn flip(connection: &Connection, table: &str, row: &str) {
     let query = format!("SELECT sealed FROM {table} WHERE {row}");
     let mut sealed: Vec<u8> = connection.query_row(&query, [], |row| row.get(0)).expect("a row");
     sealed[30] ^= 1;

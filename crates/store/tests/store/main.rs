@@ -3,6 +3,7 @@
 mod actions;
 mod attachments;
 mod columns;
+mod consent;
 mod damage;
 mod deletion;
 mod envelopes;

@@ -182,9 +182,10 @@ impl Oracle {
             Write::DropUnopened(id) => self.unopened.retain(|(known, _)| known.id() != *id),
             Write::ReplaceOutgoing(_)
             | Write::PutRepairState { .. }
+            | Write::PutConsent { .. }
             | Write::MailboxExposed(_)
             | Write::RestoredAt(_) => {
-                unreachable!("`writes` does not generate it; `repair_state` tests it")
+                unreachable!("`writes` does not generate it; other modules test it")
             }
             Write::PutAction { .. }
             | Write::AdoptActions { .. }

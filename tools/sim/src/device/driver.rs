@@ -7,11 +7,13 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 use tortalk_api::event::EventLine;
-use tortalk_api::protocol::{RequestError, Response};
+use tortalk_api::protocol::{DirectReason, RequestError, Response};
 use tortalk_engine::files::TransferUpdate;
 use tortalk_engine::{Core, Driver, EngineInput, Host};
 use tortalk_keys::acquaintance::Acquaintances;
-use tortalk_mesh::{Access, Dial, LinkAction, LinkId, OnionDial, Ready, RelayAction, Write};
+use tortalk_mesh::{
+    Access, Dial, LinkAction, LinkId, OnionDial, PunchAction, Ready, RelayAction, Write,
+};
 use tortalk_model::Now;
 use tortalk_model::entropy::Entropy;
 use tortalk_profile::KeySet;
@@ -36,6 +38,7 @@ pub(crate) struct SimDriver {
     /// Changes whenever the profile's files are replaced by copies.
     pub(super) location: u64,
     pub(super) is_web_page: bool,
+    pub(super) direct_link_obstacle: Option<DirectReason>,
     pub(super) acquaintances: Arc<Acquaintances>,
     pub(super) inbox: VecDeque<EngineInput<SimResponder>>,
     pub(super) outbox: Rc<RefCell<Outbox>>,
@@ -64,6 +67,10 @@ impl Host for SimDriver {
         change: Infallible,
     ) -> Result<Response, RequestError> {
         match change {}
+    }
+
+    fn direct_link_obstacle(&self) -> Option<DirectReason> {
+        self.direct_link_obstacle
     }
 
     fn is_web_page(&self) -> bool {
@@ -175,6 +182,15 @@ impl Driver for SimDriver {
 
     fn update_transfers(&mut self, updates: Vec<TransferUpdate>) {
         self.outbox.borrow_mut().record(|round| round.transfers.extend(updates));
+    }
+
+    fn punch(&mut self, action: PunchAction) {
+        let mut outbox = self.outbox.borrow_mut();
+        if matches!(action, PunchAction::Stop(_)) {
+            outbox.record_unchecked(|round| round.punches.push(action));
+        } else {
+            outbox.record(|round| round.punches.push(action));
+        }
     }
 
     fn emit(&mut self, line: EventLine) {

@@ -7,7 +7,7 @@ use tortalk_api::event::NodeEvent;
 use tortalk_api::protocol::{RequestError, Response};
 use tortalk_engine::Responder;
 use tortalk_engine::files::TransferUpdate;
-use tortalk_mesh::{Access, Dial, LinkAction, OnionDial, RelayAction, Write};
+use tortalk_mesh::{Access, Dial, LinkAction, OnionDial, PunchAction, RelayAction, Write};
 
 use super::PendingCommand;
 use crate::violation::{CheckFailure, Invariant};
@@ -23,6 +23,7 @@ pub(crate) struct Round {
     /// All relay connections end before `relays` applies.
     pub(crate) disconnects_relays: bool,
     pub(crate) relays: Vec<RelayAction>,
+    pub(crate) punches: Vec<PunchAction>,
     pub(crate) dials: Vec<Dial>,
     pub(crate) onion_dials: Vec<OnionDial>,
     pub(crate) access: Option<Access>,

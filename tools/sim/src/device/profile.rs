@@ -14,6 +14,7 @@ use tortalk_profile::{
 };
 use tortalk_store::Store;
 
+use super::direct::DirectSettings;
 use super::pieces::Folder;
 use super::{Device, Disk, internal_error};
 use crate::rng::SimRng;
@@ -35,6 +36,7 @@ pub(crate) struct ProfileCopy {
     passphrase: Option<String>,
     relays: Vec<RelayAddress>,
     visibility: Visibility,
+    direct: DirectSettings,
 }
 
 /// The treatment of the sealing keys in a backup.
@@ -57,6 +59,7 @@ impl Device {
             passphrase: self.passphrase.clone(),
             relays: self.relays.clone(),
             visibility: self.visibility,
+            direct: self.direct.clone(),
         })
     }
 
@@ -65,7 +68,7 @@ impl Device {
         copy_database(&copy.store, &self.path).map_err(|e| internal_error(&e))?;
         (self.key_files, self.passphrase) = (Arc::new(copy.key_files), copy.passphrase);
         (self.relays, self.visibility) = (copy.relays, copy.visibility);
-        self.attachments = copy.attachments;
+        (self.attachments, self.direct) = (copy.attachments, copy.direct);
         self.location += 1;
         Ok(())
     }

@@ -7,6 +7,7 @@ use clap::ValueEnum;
 
 use super::{Case, Event, LifeEvent, LifeStep};
 use crate::actions::Action;
+use crate::direct::DirectAction;
 use crate::files::FileAction;
 
 #[derive(Clone, Copy, ValueEnum)]
@@ -41,6 +42,7 @@ impl fmt::Display for Case {
                 Event::Life(event) => name(&event),
                 Event::Action(action) => name(&action),
                 Event::File(action) => name(&action),
+                Event::Direct(action) => name(&action),
             };
             write!(f, "/{}:{event}:{}", name(&actor), name(&step.presence))?;
         }
@@ -70,9 +72,16 @@ fn parse_step(text: &str) -> Result<LifeStep, ParseCaseError> {
 fn parse_event(word: &str) -> Result<Event, ParseCaseError> {
     let event = parse_word(word).map(Event::Life).or_else(|_| parse_word(word).map(Event::Action));
     let event = event.or_else(|_| parse_word(word).map(Event::File));
+    let event = event.or_else(|_| parse_word(word).map(Event::Direct));
     event.map_err(|_| ParseCaseError::Word {
         word: word.to_owned(),
-        expected: [names::<LifeEvent>(), names::<Action>(), names::<FileAction>()].join(", "),
+        expected: [
+            names::<LifeEvent>(),
+            names::<Action>(),
+            names::<FileAction>(),
+            names::<DirectAction>(),
+        ]
+        .join(", "),
     })
 }
 

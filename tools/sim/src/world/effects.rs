@@ -37,7 +37,9 @@ impl World {
         if round.disconnects_relays {
             self.end_calls(device);
         }
+        self.apply_punches(device, &round.punches)?;
         if !round.is_cut_short {
+            self.observe_signals(device, &round.relays)?;
             self.act_on_relays(device, round.relays);
         }
         for dial in round.dials {

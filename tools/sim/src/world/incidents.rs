@@ -104,6 +104,7 @@ impl World {
             return;
         }
         self.devices[device].place = place;
+        self.leave_network(device);
         // Links die with the address they are bound to.
         self.lose_links(device, Loss::Silent);
         self.on_topology_change();

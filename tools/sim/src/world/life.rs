@@ -1,10 +1,12 @@
 //! Runs a plan with life events: the users, what they remember, and how they use their nodes.
 //!
 //! `events` and `recovery` perform the events, `reunion` ends the run and checks liveness, and
-//! `checks` has the checks of safety and truth. `conversations` performs and checks actions.
+//! `checks` has the checks of safety and truth. `conversations` performs and checks actions, and
+//! `direct` those on direct links.
 
 mod checks;
 mod conversations;
+mod direct;
 mod events;
 mod recovery;
 mod reunion;
@@ -18,6 +20,7 @@ use tortalk_model::{IdentityKey, KeyId, RecoveryHash};
 
 use super::{Loss, SimEvent, WARM_UP_MS, World};
 use crate::device::{Device, PendingCommand, internal_error};
+use crate::direct::DirectAction;
 use crate::life::{Event, LifeStep, Presence, Route};
 use crate::plan::{Incident, Person};
 use crate::time::{Moment, SECOND};
@@ -30,7 +33,7 @@ const PAUSE_MS: u64 = 8 * SECOND;
 const RESTART_MS: u64 = SECOND;
 
 /// Requests that are too frequent for the trace.
-const UNTRACED_REQUESTS: [&str; 8] = [
+const UNTRACED_REQUESTS: [&str; 10] = [
     "Address",
     "Problems",
     "Send",
@@ -39,6 +42,8 @@ const UNTRACED_REQUESTS: [&str; 8] = [
     "Conversations",
     "Chats",
     "Contacts",
+    "DirectLink",
+    "DirectLinks",
 ];
 
 /// The ground truth of a run with life events. It is empty in other runs.
@@ -109,9 +114,17 @@ impl World {
         if self.plan.incidents.iter().any(|(_, incident)| is_action(incident)) {
             self.life.model = Model::new(self.devices.len());
         }
-        self.transfers.is_active = self.plan.incidents.iter().any(|(_, incident)| {
-            matches!(incident, Incident::Life(LifeStep { event: Event::File(_), .. }))
+        let has_event = |is_wanted: fn(Event) -> bool| {
+            let mut incidents = self.plan.incidents.iter();
+            incidents.any(|(_, one)| matches!(one, Incident::Life(step) if is_wanted(step.event)))
+        };
+        self.transfers.is_active = has_event(|event| {
+            matches!(event, Event::File(_) | Event::Direct(DirectAction::SendHuge))
         });
+        self.punching.is_active = has_event(|event| matches!(event, Event::Direct(_)));
+        for device in &mut self.devices {
+            device.direct.is_simulated = self.punching.is_active;
+        }
         self.introduce_users()?;
         if route == Route::Tor {
             (0..self.life.users.len()).for_each(|user| self.move_device(user, Some(user + 1)));
@@ -134,7 +147,8 @@ impl World {
         self.run_until(self.plan.heal_at.max(self.now + PAUSE_MS))?;
         self.reunite(route)?;
         self.check_conversations()?;
-        self.check_transfers()
+        self.check_transfers()?;
+        self.check_direct_links()
     }
 
     /// Runs the remaining incidents, and drops the crashes that still wait for a commit.
@@ -205,6 +219,7 @@ impl World {
             }
             Event::Action(action) => self.act(step, action),
             Event::File(action) => self.act_on_file(step, action),
+            Event::Direct(action) => self.act_on_direct_link(step, action),
         }
     }
 

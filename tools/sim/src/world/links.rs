@@ -50,21 +50,24 @@ enum DialTarget {
     Address(SocketAddr),
     /// A peer's onion service.
     Onion(OnionDial),
+    /// A path through NATs, with the peer's address as the initiator and the responder see it.
+    Punched([SocketAddr; 2]),
 }
 
 impl DialTarget {
     const fn auth_within(self) -> Duration {
         match self {
-            Self::Address(_) => AUTH_TIMEOUT,
+            Self::Address(_) | Self::Punched(_) => AUTH_TIMEOUT,
             Self::Onion(_) => AUTH_TIMEOUT_OVER_TOR,
         }
     }
 
-    /// Returns the input that reports the dial's result to the state machine.
-    const fn dialled(self, reached: bool) -> Input {
+    /// Returns the input that reports the dial's result to the state machine, if it has dialled.
+    const fn dialled(self, reached: bool) -> Option<Input> {
         match self {
-            Self::Address(address) => Input::Dialled { address, reached },
-            Self::Onion(dial) => Input::OnionDialled(dial),
+            Self::Address(address) => Some(Input::Dialled { address, reached }),
+            Self::Onion(dial) => Some(Input::OnionDialled(dial)),
+            Self::Punched(_) => None,
         }
     }
 }
@@ -119,7 +122,7 @@ impl World {
             }
             None => DIAL_TIMEOUT_MS,
         };
-        let ended = DialTarget::Address(address).dialled(false);
+        let ended = Input::Dialled { address, reached: false };
         self.queue.add(self.now + wait, SimEvent::Input(device, Box::new(ended)));
     }
 
@@ -133,10 +136,15 @@ impl World {
         match other {
             Some(other) => self.connect(device, other, to, Audience::Anyone),
             None => {
-                let ended = SimEvent::Input(device, Box::new(to.dialled(false)));
+                let ended = SimEvent::Input(device, Box::new(Input::OnionDialled(dial)));
                 self.queue.add(self.now + DIAL_TIMEOUT_MS, ended);
             }
         }
+    }
+
+    /// Opens a link on a path that probes have opened.
+    pub(super) fn connect_punched(&mut self, from: usize, other: usize, seen_at: [SocketAddr; 2]) {
+        self.connect(from, other, DialTarget::Punched(seen_at), Audience::Anyone);
     }
 
     /// Returns true if either device has no network.
@@ -148,7 +156,7 @@ impl World {
     fn is_cut_off(&self, to: DialTarget, from: usize, other: usize) -> bool {
         match to {
             DialTarget::Address(_) => self.is_blocked(from, other),
-            DialTarget::Onion(_) => self.is_offline(from, other),
+            DialTarget::Onion(_) | DialTarget::Punched(_) => self.is_offline(from, other),
         }
     }
 
@@ -272,6 +280,7 @@ impl World {
         let Some(side) = self.side_of(device, id) else { return };
         let Some(me) = self.devices[device].link_self() else { return };
         let Some(cable) = self.cables.get_mut(&id) else { return };
+        self.punching.coverage.links += u64::from(matches!(cable.to, DialTarget::Punched(_)));
         match &mut cable.ends[side].wire {
             Wire::Frames => {
                 let welcome = PeerAuth {
@@ -468,6 +477,7 @@ impl World {
         let role = if side == 0 { Role::Initiator } else { Role::Responder };
         let way = match (to, role) {
             (DialTarget::Onion(_), _) => LinkWay::Onion,
+            (DialTarget::Punched(seen_at), _) => LinkWay::Punched(seen_at[side]),
             (DialTarget::Address(address), Role::Initiator) => LinkWay::Address(address),
             (DialTarget::Address(address), Role::Responder) => {
                 let dialler = &self.devices[cable.ends[0].device];
@@ -487,8 +497,8 @@ impl World {
         let link = LinkId(id);
         self.devices[device].peers.insert(link, other);
         self.enqueue_input(device, Input::LinkUp { link, role, peer, handshake_hash, way });
-        if side == 0 {
-            self.enqueue_input(device, to.dialled(true));
+        if let Some(dialled) = to.dialled(true).filter(|_| side == 0) {
+            self.enqueue_input(device, dialled);
         }
         let mailboxes: Vec<MailboxKey> = self.owners.keys().copied().collect();
         if let Some(liar) = &mut self.devices[device].liar {
@@ -512,7 +522,7 @@ impl World {
         let to = cable.to;
         let failed_dial = match to {
             DialTarget::Address(address) if cable.is_unrecognised => {
-                Input::Unrecognised { address }
+                Some(Input::Unrecognised { address })
             }
             _ => to.dialled(false),
         };
@@ -529,7 +539,7 @@ impl World {
             }
             self.devices[device].peers.remove(&LinkId(id));
             self.enqueue_input(device, Input::LinkDown { link: LinkId(id) });
-        } else if side == 0 {
+        } else if let Some(failed_dial) = failed_dial.filter(|_| side == 0) {
             self.enqueue_input(device, failed_dial);
         }
         self.remove_if_closed(id);

@@ -141,7 +141,9 @@ impl World {
         let Some(call) = self.calls.up.get(&id) else { return Ok(()) };
         let (device, number) = (call.device, call.relay);
         self.routes_dirty = true;
+        let lies = self.relays[number].lies;
         if let RelayAction::Deposit { envelope, .. } = &action {
+            self.relays[number].lies = lies || self.is_withheld(&envelope.id());
             let name = self.ledger.envelope_name(&envelope.id());
             self.record_trace(format_args!("n{device} r{number} deposit {name}"));
             self.ledger.record_sent(&envelope.id(), envelope.as_bytes().len());
@@ -149,6 +151,7 @@ impl World {
         }
         let now = self.now;
         let answers = self.relays[number].handle_request(id, action, now.wall());
+        self.relays[number].lies = lies;
         let answers = answers.map_err(|broken| broken.into_violation(now, Some(device)))?;
         self.send_relay_responses(answers);
         Ok(())

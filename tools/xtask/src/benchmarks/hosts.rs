@@ -19,6 +19,7 @@ mod capture;
 mod holders;
 pub(crate) mod idle;
 pub(crate) mod leaks;
+pub(crate) mod nat;
 pub(crate) mod roaming;
 pub(crate) mod safety;
 pub(crate) mod store_and_forward;
@@ -84,7 +85,7 @@ impl Host {
         let inner = format!("lan{}", self.cables);
         let outer = format!("{}p{number}", bridge.name);
         self.cables += 1;
-        let pid = self.keeper.id().to_string();
+        let pid = self.pid().to_string();
         ip(&["link", "add", &outer, "type", "veth", "peer", "name", &inner, "netns", &pid])?;
         ip(&["link", "set", &outer, "master", &bridge.name, "up"])?;
         let address = bridge.address(number);
@@ -96,9 +97,14 @@ impl Host {
         Ok(Port(outer))
     }
 
+    /// Returns the id of a process in the namespace, by which `ip` names it.
+    pub(crate) fn pid(&self) -> u32 {
+        self.keeper.id()
+    }
+
     /// Adds an interface with this name that is connected to nothing.
     pub(crate) fn add_interface(&self, name: &str) -> Result<(), Problem> {
-        let pid = self.keeper.id().to_string();
+        let pid = self.pid().to_string();
         let outer = format!("{name}x");
         ip(&["link", "add", &outer, "type", "veth", "peer", "name", name, "netns", &pid])?;
         ip(&["link", "set", &outer, "up"])
@@ -134,7 +140,7 @@ impl Host {
 
     /// Returns the command prefix that runs a program on the host. The process keeps its pid.
     pub(crate) fn wrapper(&self) -> Vec<String> {
-        let target = self.keeper.id().to_string();
+        let target = self.pid().to_string();
         ["nsenter", "--target", &target, "--net", "--"].map(str::to_owned).to_vec()
     }
 }

@@ -17,3 +17,9 @@ impl Random {
         (self.next() % end as u64) as usize
     }
 }
+
+/// Returns at most `count` of the items, chosen and ordered by `seed`.
+pub(crate) fn sample<T>(mut items: Vec<T>, count: usize, seed: u64) -> Vec<T> {
+    let mut random = Random(seed);
+    (0..count.min(items.len())).map(|_| items.swap_remove(random.below(items.len()))).collect()
+}

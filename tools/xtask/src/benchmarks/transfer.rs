@@ -6,7 +6,7 @@ mod delay;
 mod pair;
 mod relayed;
 mod small;
-mod ssh;
+pub(super) mod ssh;
 mod text;
 mod usage;
 
@@ -137,14 +137,14 @@ fn in_turn<T: Copy>(tools: &[T], round: usize) -> impl Iterator<Item = (usize, T
 
 /// The limit of a measurement.
 #[derive(Clone, Copy)]
-enum Target {
+pub(super) enum Target {
     AtMost(f64),
     AtLeast(f64),
 }
 
 impl Target {
     /// Prints a measurement next to the target. Returns true if the target is met.
-    fn check(self, what: &str, found: f64) -> bool {
+    pub(super) fn check(self, what: &str, found: f64) -> bool {
         let (is_met, sign, limit) = match self {
             Self::AtMost(limit) => (found <= limit, '≤', limit),
             Self::AtLeast(limit) => (found >= limit, '≥', limit),

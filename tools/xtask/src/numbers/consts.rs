@@ -11,6 +11,7 @@ use crate::rust::{Source, body_start, closing, is_test_path, words};
 pub(super) const LIMITS: &str = "crates/model/src/limits.rs";
 const RELAY_LIMITS: &str = "crates/model/src/limits/relay.rs";
 const FILE_LIMITS: &str = "crates/model/src/limits/files.rs";
+const NAT_LIMITS: &str = "crates/model/src/limits/nat.rs";
 const LABELS: &str = "crates/model/src/hash.rs";
 
 /// Registry path prefixes, each with the crate in which to look for such constants.
@@ -52,9 +53,13 @@ pub(super) struct Constants {
 impl Constants {
     pub(super) fn read(tree: &Tree) -> Self {
         let mut constants = Self::default();
-        for (prefix, file) in
-            [("", LIMITS), ("relay::", RELAY_LIMITS), ("files::", FILE_LIMITS), ("label::", LABELS)]
-        {
+        for (prefix, file) in [
+            ("", LIMITS),
+            ("relay::", RELAY_LIMITS),
+            ("files::", FILE_LIMITS),
+            ("nat::", NAT_LIMITS),
+            ("label::", LABELS),
+        ] {
             if let Some(text) = tree.text(file) {
                 constants.add_file(prefix, file, text);
             }

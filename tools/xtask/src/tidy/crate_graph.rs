@@ -14,6 +14,7 @@ const ALLOWED_DEPENDENCIES: &[(&str, &[&str])] = &[
     ("files", &["keys", "model"]),
     ("seal", &["files", "keys", "model"]),
     ("wire", &["model"]),
+    ("stun", &["model"]),
     ("link", &["wire", "keys", "model"]),
     ("records", &["files", "seal", "keys", "model"]),
     ("mesh-io", &["files", "records", "wire", "seal", "keys", "model"]),
@@ -45,6 +46,7 @@ const ALLOWED_DEPENDENCIES: &[(&str, &[&str])] = &[
             "model",
             "settings",
             "rpc",
+            "stun",
             "tor",
         ],
     ),
@@ -91,7 +93,7 @@ const ALLOWED_DEPENDENCIES: &[(&str, &[&str])] = &[
         "transfer",
         &["api", "engine", "files", "keys", "mesh", "model", "net", "profile", "records", "wire"],
     ),
-    ("relay", &["rpc", "wire", "keys", "model", "sqlite", "tor", "webserver"]),
+    ("relay", &["rpc", "wire", "keys", "model", "sqlite", "stun", "tor", "webserver"]),
     ("relay-memory", &["relay", "rpc", "sqlite", "model"]),
     (
         "sim",
@@ -184,6 +186,7 @@ const RESTRICTED_LIBRARIES: &[(&str, &[&str])] = &[
     // For tests only.
     ("libp2p-*", &[]),
     ("tokio-socks", &["tor"]),
+    ("quinn", &["net"]),
     ("sha3", &["keys"]),
     (
         "tokio*",

@@ -29,6 +29,7 @@ const CRATES: &[Layers] = &[
             "carrying",
             "messages",
             "contact_flow",
+            "punching",
             "incoming",
         ],
         joining: &["lib", "mesh", "compat"],

@@ -19,7 +19,7 @@ use crate::commands::counted;
 use crate::commands::files::PAGE;
 use crate::exit::{Exit, Failure};
 use crate::items::short_id;
-use crate::lines::{file_state, retry_hint};
+use crate::lines::{DirectLinkChanges, direct_link_line, file_state, retry_hint};
 use crate::output::{Output, Style};
 use crate::text;
 use crate::transfer_bar::{REDRAW_INTERVAL, TransferBar};
@@ -97,7 +97,7 @@ impl Transfers<'_> {
         // Subscribe first, so that no change is missed.
         let mut events = self.session.events().await?;
         self.refresh().await?;
-        let mut bar = TransferBar::new(out);
+        let (mut bar, mut direct_links) = (TransferBar::new(out), DirectLinkChanges::default());
         while !self.pending.is_empty() && !wait.is_zero() && !self.has_stalled(wait) {
             if bar.is_due() {
                 self.draw(&mut bar);
@@ -115,6 +115,15 @@ impl Transfers<'_> {
                     self.refresh_one(message_id).await?;
                 }
                 NodeEvent::MessageDeleted { message_id, .. } => self.forget(&message_id),
+                NodeEvent::DirectLink { link }
+                    if link.identity == self.conversation.identity
+                        && !out.is_json()
+                        && direct_links.is_news(&link) =>
+                {
+                    bar.clear();
+                    // A closed output must not interrupt a transfer; the report notices it.
+                    let _unwritten = out.line(&direct_link_line(out, &link));
+                }
                 NodeEvent::Missed { .. } | NodeEvent::ConversationCleared { .. } => {
                     self.refresh().await?;
                 }

@@ -223,7 +223,7 @@ impl World {
     }
 
     /// Stops all running nodes, and starts them again at `until`.
-    fn stay_away_until(&mut self, until: Moment) -> Result<(), Violation> {
+    pub(super) fn stay_away_until(&mut self, until: Moment) -> Result<(), Violation> {
         let running: Vec<usize> =
             (0..self.devices.len()).filter(|device| self.devices[*device].is_on()).collect();
         running.iter().for_each(|device| self.stop_node(*device));

@@ -8,14 +8,15 @@ use std::time::{SystemTime, UNIX_EPOCH};
 use super::super::Problem;
 use super::super::child::{DEFAULT_TIMEOUT, parent_bound_command, spawn_parent_bound};
 use super::tor::{TOR_IP, is_tor_port};
-use super::{ChildGuard, Host};
+use super::{ChildGuard, Host, run_checked};
 
 /// Unused destination of the marker packet that ends a count.
 const MARK: &str = "10.77.9.254.9:";
 
 /// A capture of all packets that leave one host on any interface, including ones added later.
-pub(super) struct Capture<'a> {
-    host: &'a Host,
+pub(super) struct Capture {
+    /// Runs a program on the host.
+    wrapper: Vec<String>,
     _process: ChildGuard,
     lines: Receiver<String>,
 }
@@ -25,14 +26,14 @@ pub(super) struct Capture<'a> {
 pub(super) struct OutgoingPackets {
     /// Number of packets to Tor relays.
     pub(super) to_tor: usize,
-    /// Number of the kernel's own replies to connections to a closed port.
+    /// Number of the kernel's own replies to packets for a closed port.
     pub(super) refusals: usize,
     /// All other packets, one tcpdump line each.
     pub(super) elsewhere: Vec<String>,
 }
 
-impl<'a> Capture<'a> {
-    pub(super) fn start(host: &'a Host) -> Result<Self, Problem> {
+impl Capture {
+    pub(super) fn start(host: &Host) -> Result<Self, Problem> {
         let mut command = parent_bound_command(&host.wrapper());
         command.args(["tcpdump", "-tt", "-i", "any", "-n", "-l", "--immediate-mode", "not arp"]);
         let mut process =
@@ -61,13 +62,14 @@ impl<'a> Capture<'a> {
                 }
             }
         });
-        Ok(Self { host, _process: ChildGuard(process), lines })
+        Ok(Self { wrapper: host.wrapper(), _process: ChildGuard(process), lines })
     }
 
     /// Returns the packets sent since the last call.
     pub(super) fn collect(&mut self) -> Result<OutgoingPackets, Problem> {
         // Packets are captured in order, so all earlier ones have arrived once the marker has.
-        self.host.shell("bash -c 'echo > /dev/udp/10.77.9.254/9'")?;
+        let marker = ["bash", "-c", "echo > /dev/udp/10.77.9.254/9"];
+        run_checked(parent_bound_command(&self.wrapper).args(marker))?;
         let mut left = OutgoingPackets::default();
         loop {
             let line = self.lines.recv_timeout(DEFAULT_TIMEOUT);
@@ -128,7 +130,8 @@ fn classify(line: &str) -> Option<PacketClass> {
     let is_tcp = line.contains("Flags [");
     Some(if is_tcp && host == TOR_IP && port.parse().is_ok_and(is_tor_port) {
         PacketClass::ToTor
-    } else if line.contains("Flags [R") {
+    } else if line.contains("Flags [R") || (line.contains(": ICMP ") && line.contains(" udp port "))
+    {
         PacketClass::Refusal
     } else {
         PacketClass::Elsewhere
@@ -167,6 +170,10 @@ mod tests {
             ),
             (
                 "1798000030.1 lan0  Out IP 10.77.1.1.45454 > 10.77.1.2.50000: Flags [R.], seq 0",
+                Some(PacketClass::Refusal),
+            ),
+            (
+                "1798000030.1 lan0  Out IP 10.0.0.1 > 11.1.1.2: ICMP 10.0.0.1 udp port 5 unreach",
                 Some(PacketClass::Refusal),
             ),
             (

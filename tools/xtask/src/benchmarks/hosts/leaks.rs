@@ -3,24 +3,31 @@
 //! The node is configured with everything that could leak: beacons, mDNS, a clearnet relay by host
 //! name, and static peers. All outgoing packets are captured from before the node starts until
 //! after it exits. A control run with Safety off first shows that the capture works.
+//!
+//! It then checks that direct links reveal nothing without consent ([`nat::privacy`]).
 
+use std::path::Path;
 use std::time::{Duration, SystemTime};
 
 use clap::Args;
 use serde_json::{Value, json};
 
-use super::super::child::Profile;
+use super::super::child::{Profile, exchange_cards, wait_registered_by_key};
+use super::super::relay::{Relay, RelayBuild};
 use super::super::{Build, Problem, argument, namespace, scratch};
-use super::Host;
 use super::capture::{Capture, OutgoingPackets};
+use super::safety::TOR_TIMEOUT;
 use super::tor::{
     IsolatedHost, TOR_START_TIMEOUT as TOR_PATIENCE, TorTestbed, wait_for_tor, wait_tor_working,
 };
+use super::{Host, nat};
 
 #[derive(Args)]
 pub(crate) struct Options {
     #[command(flatten)]
     build: Build,
+    #[command(flatten)]
+    relay: RelayBuild,
 }
 
 /// Long enough for beacons, the next peer query and another relay attempt.
@@ -33,8 +40,10 @@ const LEAK_PRONE_SETTINGS: &str = "[network]\n\
     [[relays]]\nurl = \"https://198.51.100.8:8443\"\n";
 
 pub(crate) fn run(options: &Options) -> Result<bool, Problem> {
-    let program = options.build.program()?;
-    let again = ["show", "leaks", "--binary", &argument(&program.path)].map(str::to_owned);
+    let (program, relay) = (options.build.program()?, options.relay.program()?);
+    let (binary, relay_binary) = (argument(&program.path), argument(&relay));
+    let again =
+        ["show", "leaks", "--binary", &binary, "--relay-binary", &relay_binary].map(str::to_owned);
     namespace::enter(&again, "")?;
     let folder = scratch("leaks")?;
     let mut stage = TorTestbed::new(program, folder.path())?;
@@ -56,7 +65,11 @@ pub(crate) fn run(options: &Options) -> Result<bool, Problem> {
         let left = case(&watch)?;
         holds &= watch.report(what, &left);
     }
-    Ok(holds)
+    let left = watch.direct_link_requested(&compared.host, &relay)?;
+    holds &= watch.report("a contact asks for a direct link", &left);
+    // This makes the namespace forward packets, so it comes last.
+    let internet = nat::Internet::start(stage.program.clone(), &relay, folder.path())?;
+    Ok(nat::privacy::run(&internet) && holds)
 }
 
 type Case<'a> = fn(&LeakTest<'a>) -> Result<OutgoingPackets, Problem>;
@@ -191,6 +204,42 @@ impl LeakTest<'_> {
         node.stop()?;
         theirs.stop()?;
         require_tor_traffic(left)
+    }
+
+    /// A contact with Safety off asks for a direct link, to which the user has always consented.
+    fn direct_link_requested(
+        &self,
+        remote: &Host,
+        relay: &Path,
+    ) -> Result<OutgoingPackets, Problem> {
+        let folder = self.stage.folder.join("relay");
+        let mut relay = Relay::init_onion(relay, &folder, remote.wrapper())?;
+        self.stage.join_tor(&folder)?;
+        relay.start()?;
+        let common = format!("[network]\nstun = [\"11.0.0.1:3478\"]\n{}", relay.settings());
+        let own =
+            self.stage.profile("asked", &format!("[server]\nsafety_mode = true\n{common}"))?;
+        let mut capture = Capture::start(self.host())?;
+        let mut node = self.stage.run(&own, self.host())?;
+        let mut contact = self.stage.run(&self.stage.profile("asking", &common)?, remote)?;
+        for node in [&mut node, &mut contact] {
+            node.wait_within(TOR_TIMEOUT, "the relay", |line| line["event"] == "relay_up")?;
+            wait_registered_by_key(node, &relay.key)?;
+        }
+        exchange_cards((&mut node, "other"), (&mut contact, "other"))?;
+        node.request(json!({"do": "set_direct_consent", "who": "other", "consent": "always"}))?;
+        contact.request(json!({"do": "connect", "who": "other"}))?;
+        // The request is deposited before this text.
+        contact.request(json!({"do": "send", "to": "other", "text": "hello"}))?;
+        node.wait_within(TOR_TIMEOUT, "the text", |line| line["event"] == "received")?;
+        std::thread::sleep(OBSERVATION_TIME);
+        let link = contact.request(json!({"do": "direct_link", "who": "other"}))?;
+        if link["link"]["state"] != "waiting" {
+            return Err(format!("the request was answered with Safety on: {link}"));
+        }
+        node.stop()?;
+        contact.stop()?;
+        require_tor_traffic(capture.collect()?)
     }
 }
 

@@ -65,7 +65,8 @@ impl<'a> Pair<'a> {
 
     /// Starts an SSH server on the recipient's host.
     pub(super) fn start_sshd(&self) -> Result<Sshd, Problem> {
-        Sshd::start(&self.setup.path("ssh"), self.recipient_address, &self.wrappers[1])
+        let address = self.recipient_address;
+        Sshd::start(&self.setup.path("ssh"), address, address, &self.wrappers[1])
     }
 
     /// Returns the command that copies the source from the sender's host into the download folder.

@@ -9,11 +9,11 @@ use super::super::system::{Server, locate, output, poll, shell};
 use super::super::{Problem, argument, files};
 use super::usage;
 
-const PORT: u16 = 2222;
+pub(crate) const PORT: u16 = 2222;
 
 /// A program that copies files over SSH.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Client {
+pub(crate) enum Client {
     Scp,
     ScpAesGcm,
     Rsync,
@@ -30,7 +30,7 @@ impl Client {
 }
 
 /// A running server. It reads neither the system's nor the user's SSH configuration or keys.
-pub(super) struct Sshd {
+pub(crate) struct Sshd {
     _server: Server,
     pid: u32,
     client_config: PathBuf,
@@ -38,10 +38,16 @@ pub(super) struct Sshd {
 
 impl Sshd {
     /// Starts a server under `wrapper` that listens on `address` and keeps its files in `dir`.
-    pub(super) fn start(dir: &Path, address: &str, wrapper: &[String]) -> Result<Self, Problem> {
+    /// Clients reach it at `public`.
+    pub(crate) fn start(
+        dir: &Path,
+        address: &str,
+        public: &str,
+        wrapper: &[String],
+    ) -> Result<Self, Problem> {
         let sshd = locate("sshd", "openssh-server")?;
         let (uid, gid) = (outer_id("uid_map")?, outer_id("gid_map")?);
-        configure(dir, address, shell(&format!("id -un {uid}"))?.trim())?;
+        configure(dir, address, public, shell(&format!("id -un {uid}"))?.trim())?;
         let mut command = parent_bound_command(wrapper);
         // As the first process of a PID namespace, sshd reaps every descendant and so is charged
         // its CPU time. All of them end with it.
@@ -61,7 +67,7 @@ impl Sshd {
     }
 
     /// Returns the command that copies `source` to `copy` at the server.
-    pub(super) fn copy_command(
+    pub(crate) fn copy_command(
         &self,
         client: Client,
         wrapper: &[String],
@@ -87,12 +93,12 @@ impl Sshd {
 }
 
 /// Returns the name and version of OpenSSH.
-pub(super) fn version() -> Result<String, Problem> {
+pub(crate) fn version() -> Result<String, Problem> {
     locate("scp", "openssh-client")?;
     Ok(shell("ssh -V 2>&1")?.split([' ', ',']).next().unwrap_or_default().to_owned())
 }
 
-fn configure(dir: &Path, address: &str, user: &str) -> Result<(), Problem> {
+fn configure(dir: &Path, address: &str, public: &str, user: &str) -> Result<(), Problem> {
     files::create_dir(dir)?;
     for key in ["host_key", "user_key"] {
         let options = ["-q", "-t", "ed25519", "-N", "", "-f"];
@@ -100,7 +106,7 @@ fn configure(dir: &Path, address: &str, user: &str) -> Result<(), Problem> {
     }
     let host_key = std::fs::read_to_string(dir.join("host_key.pub"));
     let host_key = host_key.map_err(|error| format!("the host key: {error}"))?;
-    files::write(&dir.join("known_hosts"), format!("[{address}]:{PORT} {host_key}"))?;
+    files::write(&dir.join("known_hosts"), format!("[{public}]:{PORT} {host_key}"))?;
     let at = dir.display();
     // With another home directory, the user's shell start-up files are not charged to the tools.
     let server = format!(
@@ -111,7 +117,7 @@ fn configure(dir: &Path, address: &str, user: &str) -> Result<(), Problem> {
     );
     files::write(&dir.join("sshd_config"), server)?;
     let client = format!(
-        "HostName {address}\nPort {PORT}\nUser {user}\nBatchMode yes\nServerAliveInterval 30\n\
+        "HostName {public}\nPort {PORT}\nUser {user}\nBatchMode yes\nServerAliveInterval 30\n\
          IdentityFile \"{at}/user_key\"\nIdentitiesOnly yes\nIdentityAgent none\n\
          UserKnownHostsFile \"{at}/known_hosts\"\nGlobalKnownHostsFile none\n"
     );

@@ -11,6 +11,7 @@ use tortalk_engine::files::{FileInput, Recipient};
 use tortalk_files::{Contents, FileKey, Manifest, Role};
 use tortalk_model::FileId;
 use tortalk_model::limits::files::PIECE_BYTES;
+use tortalk_model::limits::nat::LARGE_FILE_BYTES;
 use tortalk_records::Attachment;
 
 use super::actions::{Shown, TIMER_ON_S};
@@ -59,6 +60,15 @@ impl World {
             _ => self.control_file(step, action)?,
         }
         self.check_views_under_way()
+    }
+
+    /// Sends a file that is large enough to start an attempt at a direct link.
+    pub(in crate::world::life) fn send_huge_file(
+        &mut self,
+        user: usize,
+        to: usize,
+    ) -> Result<(), Violation> {
+        self.send_file(user, to, LARGE_FILE_BYTES / PIECE_BYTES as u64 + 1, None)
     }
 
     fn reply_target(&mut self, step: LifeStep) -> Result<Option<Shown>, Violation> {
