@@ -261,6 +261,15 @@ impl App {
                         &text,
                     );
                 }
+                Effect::NotifyDirectRequest { who, name, id } => {
+                    let (title, text) = match self.refresh_notification_setting() {
+                        Notifications::All | Notifications::Names => (&*name, "direct-asks"),
+                        Notifications::Hidden => ("torTalk", "direct-asks-anonymous"),
+                        Notifications::Off => continue,
+                    };
+                    let text = self.words.tr(text);
+                    self.platform.notify(&self.words, Notifications::All, (&who, id), title, &text);
+                }
                 Effect::ReviseNotification { who, message_id, text } => {
                     let shows_text = self.refresh_notification_setting() == Notifications::All;
                     let text =

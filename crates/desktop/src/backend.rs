@@ -242,6 +242,7 @@ impl BackendLoop {
             // The UI thread executes these.
             Effect::Notify { .. }
             | Effect::NotifyReaction { .. }
+            | Effect::NotifyDirectRequest { .. }
             | Effect::ReviseNotification { .. }
             | Effect::WithdrawNotification(_)
             | Effect::Platform(_) => {}
@@ -566,6 +567,8 @@ const fn is_snapshot_query(request: &Request) -> bool {
             | Request::Contacts
             | Request::Contact { .. }
             | Request::ContactRelays { .. }
+            | Request::DirectLinks
+            | Request::DirectLink { .. }
             | Request::RelayOperators
             | Request::Requests
             | Request::Nearby
@@ -615,6 +618,9 @@ const fn is_mutation(request: &Request) -> bool {
             | Request::SetSafety { .. }
             | Request::NewCircuits
             | Request::Trust { .. }
+            | Request::SetDirectConsent { .. }
+            | Request::Connect { .. }
+            | Request::Disconnect { .. }
     )
 }
 

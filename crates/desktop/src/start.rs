@@ -17,6 +17,10 @@ use crate::state::BackendEvent;
 use crate::system::notify;
 use crate::system::single_instance::{self, InstanceRequest};
 
+/// The QUIC and STUN crates are silenced because they log the addresses of peers. No option or
+/// environment variable overrides this.
+const LOG_FILTER: &str = "warn,quinn=off,quinn_proto=off,quinn_udp=off,stun_types=off";
+
 /// An end-to-end encrypted messenger that works without the internet.
 #[derive(Debug, Parser)]
 #[command(
@@ -41,7 +45,7 @@ pub fn run() -> ExitCode {
     tortalk_client::process::write_no_core_dumps();
     let args = Args::parse();
     tracing_subscriber::fmt()
-        .with_env_filter(tracing_subscriber::EnvFilter::new("warn"))
+        .with_env_filter(tracing_subscriber::EnvFilter::new(LOG_FILTER))
         .with_writer(io::stderr)
         .init();
     let profile = match args.profile.as_deref().map(profiles::folder).transpose() {
@@ -146,7 +150,21 @@ fn fail_visibly(code: u8, line: &str) -> ExitCode {
 
 #[cfg(test)]
 mod tests {
+    use tracing::{Level, enabled};
+
     use super::*;
+
+    #[test]
+    fn crates_that_log_peer_addresses_are_silent() {
+        let subscriber = tracing_subscriber::fmt().with_env_filter(LOG_FILTER).finish();
+        tracing::subscriber::with_default(subscriber, || {
+            assert!(enabled!(target: "tortalk_node::driver", Level::WARN));
+            assert!(!enabled!(target: "quinn::endpoint", Level::ERROR));
+            assert!(!enabled!(target: "quinn_proto::connection", Level::ERROR));
+            assert!(!enabled!(target: "quinn_udp", Level::ERROR));
+            assert!(!enabled!(target: "stun_types::message", Level::ERROR));
+        });
+    }
 
     #[test]
     fn the_user_chooses_only_among_several_profiles_and_with_a_window() {

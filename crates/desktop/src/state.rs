@@ -15,8 +15,8 @@ use tortalk_client::strings::first_name;
 use tortalk_client::strings::safety::{SafetySummary, summary};
 use tortalk_node::RelayUrl;
 use tortalk_node::control::protocol::{
-    ContactRelay, ErrorKind, MessageLine, NetworkLine, ProblemKind, RelayLine, RelayOperator,
-    Request, RequestedLine, Safety, SettingsLine, Status, TimelineItem, Visible,
+    ContactRelay, DirectLink, ErrorKind, MessageLine, NetworkLine, ProblemKind, RelayLine,
+    RelayOperator, Request, RequestedLine, Safety, SettingsLine, Status, TimelineItem, Visible,
 };
 use tortalk_node::profile::Salvaged;
 use zeroize::Zeroizing;
@@ -28,6 +28,7 @@ mod actions;
 mod backend_event;
 mod backup;
 mod conversations;
+mod direct_links;
 mod events;
 pub mod files;
 mod jump;
@@ -54,6 +55,7 @@ pub use backup::{
     JobKind,
 };
 pub use conversations::{ConversationAction, ExportFormat, ExportJob};
+pub use direct_links::DirectLinkAction;
 pub use message_actions::{Composing, DeleteScope, Edit, MessageAction};
 pub use notes::{Notes, Unsent};
 pub use person::{Conversation, NearbyPeer, Person, PersonId};
@@ -135,6 +137,8 @@ pub struct State {
     pub evidence: Option<Box<MessageLine>>,
     /// The relays of the contact in view, with their last known state.
     contact_relays: Option<(PersonId, Vec<ContactRelay>)>,
+    /// The state of direct links with each contact.
+    direct_links: BTreeMap<PersonId, DirectLink>,
     /// The operators of the user's relays.
     pub relay_operators: Vec<RelayOperator>,
     /// The contacts whom messages may not reach, as of the last time that one was in view.
@@ -512,6 +516,15 @@ pub enum Effect {
         emoji: String,
         /// The user's message.
         message_id: String,
+    },
+    /// Show a desktop notification for a contact's request for a direct link.
+    NotifyDirectRequest {
+        /// The contact.
+        who: PersonId,
+        /// The contact's name.
+        name: String,
+        /// The id by which [`Self::ReviseNotification`] withdraws it.
+        id: &'static str,
     },
     /// Update a contact's notification if it is about this message.
     ReviseNotification {

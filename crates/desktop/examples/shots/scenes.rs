@@ -7,9 +7,10 @@ use tortalk_desktop::state::{
 };
 use tortalk_node::control::event::{EventLine, NodeEvent};
 use tortalk_node::control::protocol::{
-    Address, CarriedLine, ContentKind, DeliveryState, HeldUp, NetworkLine, OnionServiceState,
-    RelayLine, RelaySetting, RelayState, Request, Response, Safety, SafetyNumber, SettingsLine,
-    Status, TimelineItem, TorLine, TorState, Visible, Way, WayLine, WayTo, WhichTor,
+    Address, CarriedLine, ContentKind, DeliveryState, DirectLink, DirectReason, DirectState,
+    HeldUp, Nat, NetworkLine, OnionServiceState, RelayLine, RelaySetting, RelayState, Request,
+    Response, Safety, SafetyNumber, SettingsLine, Status, TimelineItem, TorLine, TorState, Visible,
+    Way, WayLine, WayTo, WhichTor,
 };
 
 use crate::{files, people};
@@ -122,6 +123,12 @@ impl Scene {
                     let relay = serde_json::from_value(relay).expect("it is a relay line");
                     Response::ContactRelays { relays: vec![relay] }
                 }
+                Request::DirectLink { .. } => {
+                    let mut link = direct_link(DirectState::Failed);
+                    link.reason = Some(DirectReason::NoPath);
+                    (link.own_nat, link.their_nat) = (Some(Nat::Cone), Some(Nat::Symmetric));
+                    Response::DirectLink { link }
+                }
                 Request::FileLimits { .. } => files::limits(),
                 Request::Storage => files::storage(),
                 Request::Files { .. } => Response::Timeline { items: self.messages.clone() },
@@ -184,6 +191,12 @@ impl Scene {
     fn open_chat_with_bob(&mut self) {
         self.act(Action::Navigate(Page::Chat(PersonId::new(people::BOB))));
     }
+}
+
+fn direct_link(state: DirectState) -> DirectLink {
+    let mut link = DirectLink::default();
+    (link.identity, link.state) = (people::BOB.into(), state);
+    link
 }
 
 fn settings() -> SettingsLine {
@@ -330,6 +343,11 @@ pub(crate) fn all() -> Vec<Scene> {
         }),
         Scene::new("contact", |scene| {
             scene.act(Action::Navigate(Page::Contact(PersonId::new(people::BOB))));
+        }),
+        Scene::new("direct-link", |scene| {
+            scene.open_chat_with_files();
+            let event = NodeEvent::DirectLink { link: direct_link(DirectState::Asked) };
+            scene.handle_event(BackendEvent::Node(EventLine { at: people::NOW, event }));
         }),
         Scene::new("emoji", |scene| {
             scene.open_chat_with_bob();

@@ -127,9 +127,10 @@ fn used_ids() -> UsedIds {
 #[test]
 fn every_used_message_id_exists() {
     // Message ids start with the name of their UI area: `talk-send`.
-    const PARTS: [&str; 10] = [
+    const PARTS: [&str; 11] = [
         "chat-",
         "contact-",
+        "direct-",
         "edit-",
         "error-",
         "files-",

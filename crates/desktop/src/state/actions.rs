@@ -52,6 +52,8 @@ pub enum Action {
     File(PersonId, FileAction),
     /// Show a part of the list of files on the storage page.
     ListFiles(StorageQuery),
+    /// Decide about direct links with a contact.
+    DirectLink(PersonId, super::DirectLinkAction),
     /// Changes the gateway for phones.
     Phones(super::PhonesAction),
     /// Update the draft for a contact.
@@ -253,6 +255,7 @@ impl State {
                 effects
             }
             Action::File(who, action) => self.handle_file_action(who, action),
+            Action::DirectLink(who, action) => self.handle_direct_link_action(who, action),
             Action::Phones(action) => self.change_phones(action),
             Action::ListFiles(query) => self.show_stored_files(query),
             Action::Conversation(who, action) => self.handle_conversation_action(who, action),
@@ -459,6 +462,7 @@ impl State {
         }
         self.page = page;
         orders.extend(self.request_contact_relays());
+        orders.extend(self.request_direct_link_in_view());
         orders.extend(self.request_relay_operators());
         orders.extend(self.request_problems());
         orders.extend(self.request_open_conversation());
@@ -491,8 +495,10 @@ impl State {
     /// Withdraws every notification that the profile may have caused.
     pub(super) fn withdraw_notifications(&self) -> Vec<Effect> {
         let requesters = self.requests.iter().map(|request| PersonId::new(&request.identity));
-        // A reaction notifies without being unread.
-        let senders = self.people.values().filter(|one| one.unread > 0 || one.chat.last.is_some());
+        // A reaction or a request for a direct link notifies without being unread.
+        let senders = self.people.values().filter(|one| {
+            one.unread > 0 || one.chat.last.is_some() || self.asks_for_direct_link(&one.id)
+        });
         let senders = senders.map(|person| person.id.clone());
         senders.chain(requesters).map(Effect::WithdrawNotification).collect()
     }
@@ -616,6 +622,7 @@ impl State {
         self.findings = Findings::default();
         *self.safety = Safety::default();
         self.phones = Default::default();
+        self.direct_links.clear();
         self.node_predates_safety = false;
         self.pending_lookups.clear();
         self.files.outboxes.values_mut().for_each(|outbox| outbox.adding = 0);
@@ -640,6 +647,7 @@ impl State {
             Effect::Request(Request::Status, RequestTag::Status),
             Effect::Request(Request::Contacts, RequestTag::Contacts),
             Effect::Request(Request::Problems, RequestTag::Problems),
+            Effect::Request(Request::DirectLinks, RequestTag::DirectLinks),
             Effect::Request(Request::Requests, RequestTag::Requests),
             Effect::Request(Request::Nearby, RequestTag::Nearby),
             Effect::Request(Request::Settings, RequestTag::Settings),

@@ -122,6 +122,10 @@ pub enum RequestTag {
     Phones,
     /// A change of that gateway.
     PhonesChanged,
+    /// The state of direct links with one contact or with all.
+    DirectLinks,
+    /// A decision about direct links with this contact.
+    DirectLinkChanged(PersonId),
     /// The notes were loaded.
     LoadNotes,
     /// The notes were saved.

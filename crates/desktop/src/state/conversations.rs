@@ -71,9 +71,13 @@ impl State {
         self.sorted_chats(|_| true)
     }
 
-    /// Returns the conversations of the main list, in the order of [`Self::all_chats`].
+    /// Returns the conversations of the main list, in the order of [`Self::all_chats`]. A request
+    /// for a direct link brings an archived or deleted one there until it is decided.
     pub fn chats(&self) -> Vec<&Person> {
-        self.sorted_chats(|person| !person.chat.archived && self.is_listed(person))
+        self.sorted_chats(|person| {
+            (!person.chat.archived && self.is_listed(person))
+                || self.asks_for_direct_link(&person.id)
+        })
     }
 
     /// Returns the archived conversations, in the order of [`Self::all_chats`].

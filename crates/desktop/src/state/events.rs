@@ -7,7 +7,7 @@ use super::timeline::{request_conversation, request_unread};
 use super::{
     Action, BackendEvent, Backup, CameraState, ContactNotice, Dialog, Effect, Findings, NearbyPeer,
     Notice, NoticeKind, NoticeScope, Page, Person, PersonId, PlatformCommand, ProfileStage,
-    RequestTag, State,
+    RequestTag, State, direct_links,
 };
 use crate::notice_text::NoticeText;
 
@@ -92,7 +92,9 @@ impl State {
             }
             BackendEvent::Node(line) => {
                 let may_change = self.may_change_problems(&line.event);
+                let affects_links = direct_links::may_change_availability(&line.event);
                 let mut orders = self.on_node_event(line);
+                orders.extend(self.request_direct_link_in_view().filter(|_| affects_links));
                 orders.extend(self.request_problems().filter(|_| may_change));
                 orders
             }
@@ -358,6 +360,7 @@ impl State {
                 Vec::new()
             }
             NodeEvent::Phones {} => vec![super::phones::request()],
+            NodeEvent::DirectLink { link } => self.on_direct_link(link),
             NodeEvent::Missed { .. } => self.refresh_all(),
             _ => Vec::new(),
         }
@@ -469,6 +472,7 @@ impl State {
 
     pub(super) fn on_contact_removed(&mut self, who: &PersonId) {
         self.people.remove(who);
+        self.direct_links.remove(who);
         self.contact_notices.remove(who);
         self.threads.remove(who);
         self.files.forget_conversation(who);

@@ -11,7 +11,7 @@ use super::actions::set_setting;
 use super::timeline::{request_conversation, request_evidence, request_unread};
 use super::{
     Action, Dialog, Effect, NearbyPeer, Notes, NoticeScope, Page, PersonId, RequestFailure,
-    RequestTag, State, Unsent,
+    RequestTag, State, Unsent, direct_links,
 };
 use crate::notice_text::NoticeText;
 
@@ -62,6 +62,12 @@ impl State {
             }
             (RequestTag::ContactRelays(who), Response::ContactRelays { relays }) => {
                 self.contact_relays = Some((who, relays));
+            }
+            (RequestTag::DirectLinks, Response::DirectLinks { links }) => {
+                return self.on_direct_links(links);
+            }
+            (RequestTag::DirectLinks, Response::DirectLink { link }) => {
+                return self.on_direct_link(link);
             }
             (RequestTag::Problems, Response::Problems { problems }) => self.on_problems(&problems),
             (RequestTag::Chats, Response::Conversations { conversations }) => {
@@ -133,6 +139,10 @@ impl State {
             }
             (RequestTag::Safety | RequestTag::RoutesChanged, Response::Safety(safety)) => {
                 self.safety = safety
+            }
+            // An event may have overtaken this response, whereas a query is repeated in that case.
+            (RequestTag::DirectLinkChanged(who), _) => {
+                return vec![direct_links::request_one(&who)];
             }
             (_, Response::Phones(line)) => self.phones = *line,
             (_, Response::RelayOperators { operators }) => self.relay_operators = operators,
@@ -272,6 +282,9 @@ impl State {
                 }
                 self.show_error(NoticeScope::Chat(who), refusal.into());
             }
+            RequestTag::DirectLinkChanged(who) => {
+                return self.on_direct_link_rejected(&who, refusal);
+            }
             RequestTag::Edited(who, edit) => self.on_edit_rejected(who, edit, refusal),
             RequestTag::Recheck(who, id) if refusal.kind == ErrorKind::NoSuchMessage => {
                 return self.on_message_deleted(&who, &id);
@@ -324,6 +337,7 @@ impl State {
             | RequestTag::SettingsPoll
             | RequestTag::Claimed
             | RequestTag::Phones
+            | RequestTag::DirectLinks
             | RequestTag::Safety => {}
             RequestTag::Added if !matches!(self.dialog, Some(Dialog::Add)) => {
                 self.show_error(NoticeScope::Page, refusal.into());

@@ -337,7 +337,7 @@ impl State {
         self.people.get(who).filter(|person| person.unread > 0).map(|_| request_unread(who.clone()))
     }
 
-    fn should_notify(&self, who: &PersonId) -> bool {
+    pub(super) fn should_notify(&self, who: &PersonId) -> bool {
         let seen = self.is_attended && self.dialog.is_none() && self.open_chat() == Some(who);
         !seen && !self.notes.is_muted(who)
     }

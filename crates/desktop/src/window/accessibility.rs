@@ -6,8 +6,9 @@ use egui_kittest::Harness;
 use egui_kittest::kittest::NodeT as _;
 use tortalk_node::control::event::{EventLine, NodeEvent};
 use tortalk_node::control::protocol::{
-    Address, ContactLine, MessageLine, MissingTor, NearbyLine, NetworkLine, Quote, ReactionLine,
-    RequestedLine, Response, Safety, TimelineItem, TorLine, TorState, Way, WayLine, WayTo,
+    Address, ContactLine, DirectLink, DirectState, MessageLine, MissingTor, NearbyLine,
+    NetworkLine, Quote, ReactionLine, RequestedLine, Response, Safety, TimelineItem, TorLine,
+    TorState, Way, WayLine, WayTo,
 };
 
 use tortalk_node::profile::Salvaged;
@@ -220,6 +221,13 @@ fn scenes() -> Vec<(&'static str, State)> {
         let why = RequestTag::Page(PersonId::new(BOB), crate::state::PageDirection::Newer, 100, 1);
         state.handle_event(BackendEvent::Response(why, Ok(Response::Timeline { items })));
     });
+    let asked_for_link = |shown: Page| {
+        let (mut state, mut link) = (page(shown), DirectLink::default());
+        (link.identity, link.state) = (BOB.into(), DirectState::Asked);
+        let event = NodeEvent::DirectLink { link };
+        state.handle_event(BackendEvent::Node(EventLine { at: NOW, event }));
+        state
+    };
     let camera = at(&|state| {
         state.handle_action(Action::OpenDialog(Dialog::Add));
         let picture = GreyFrame { width: 4, height: 3, grey: vec![128; 12].into() };
@@ -245,6 +253,8 @@ fn scenes() -> Vec<(&'static str, State)> {
         ("request", page(Page::Request(PersonId::new(STRANGER)))),
         ("hello", page(Page::Hello(dana))),
         ("contact", page(Page::Contact(bob.clone()))),
+        ("chat, asked for a direct link", asked_for_link(Page::Chat(bob.clone()))),
+        ("contact, asked for a direct link", asked_for_link(Page::Contact(bob.clone()))),
         (
             "recovery sheet",
             at(&|state| {

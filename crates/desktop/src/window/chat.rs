@@ -20,6 +20,7 @@ mod compose;
 mod compose_bar;
 mod delivery_details;
 pub(super) mod dialogs;
+mod direct_link_prompt;
 mod emoji_picker;
 mod empty_state;
 mod find;
@@ -202,6 +203,7 @@ pub fn show(
     if let Some(why) = presence::explain_delay(scene, person) {
         middle = banners::warning_bar(ui, middle, &why).1;
     }
+    middle = direct_link_prompt::show(ui, middle, &talk, out);
     if memory.find.open {
         let (bar, rest) = middle.split_top_bottom_at_y(middle.top() + find::HEIGHT);
         find::show(ui, bar, &talk, &mut memory.find, out);

@@ -4,7 +4,9 @@ use std::net::{IpAddr, SocketAddr};
 
 use eframe::egui::Color32;
 use tortalk_client::strings::safety::{Reach, SafetySummary};
-use tortalk_node::control::protocol::{ContactRelay, ProblemKind, RelayState, Unreached, Visible};
+use tortalk_node::control::protocol::{
+    ContactRelay, DirectState, ProblemKind, RelayState, Unreached, Visible,
+};
 
 use super::{ViewContext, relay_status};
 use crate::design::theme::Tokens;
@@ -22,6 +24,7 @@ pub(super) fn line(t: &Tokens, scene: ViewContext<'_>, person: &Person) -> (&'st
     let needs_onion_service = scene.state.safety.on
         && !has_trusted_network
         && scene.state.problem_of(&person.id) != Some(ProblemKind::NoOnionAddress);
+    let direct = scene.state.direct_link(&person.id).map(|link| link.state);
     if person.id.is_note_to_self() {
         ("chat-notes-status", t.soft)
     } else if scene.state.is_revoked(person) {
@@ -37,6 +40,8 @@ pub(super) fn line(t: &Tokens, scene: ViewContext<'_>, person: &Person) -> (&'st
     } else if person.linked && scene.state.problem_of(&person.id) == Some(ProblemKind::NotAccepted)
     {
         ("talk-not-their-contact", t.warn)
+    } else if person.linked && direct == Some(DirectState::Up) {
+        ("direct-presence-up", t.good)
     } else if person.linked {
         ("talk-here", t.good)
     } else if scene.state.is_offline() && !relays.iter().any(is_up_on_this_host) {
@@ -51,7 +56,12 @@ pub(super) fn line(t: &Tokens, scene: ViewContext<'_>, person: &Person) -> (&'st
     } else if person.relays == 0 || waits_for_tor {
         ("talk-away-friends", t.soft)
     } else if relays.iter().any(|relay| relay.state == Some(RelayState::Up)) {
-        ("talk-away-relay", t.soft)
+        let id = match direct {
+            Some(DirectState::Waiting | DirectState::Connecting) => "direct-presence-pending",
+            Some(DirectState::Failed) => "direct-presence-failed",
+            _ => "talk-away-relay",
+        };
+        (id, t.soft)
     } else if failed_relay(relays).is_some() {
         ("talk-away-relay-failed", t.warn)
     } else {

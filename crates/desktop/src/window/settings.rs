@@ -12,6 +12,7 @@ mod computer;
 mod contact;
 mod controls;
 mod credits;
+mod direct_link;
 mod erase;
 mod finding;
 mod network;

@@ -1,8 +1,8 @@
 //! From the first start to a conversation.
 
 use eframe::egui::{Key, Modifiers};
-use tortalk_desktop::state::Action;
-use tortalk_node::control::protocol::Request;
+use tortalk_desktop::state::{Action, Page};
+use tortalk_node::control::protocol::{DirectConsent, Request};
 
 use crate::failures::friends;
 use crate::support::{TestPeer, Window, settings};
@@ -50,4 +50,21 @@ fn a_draft_is_saved_when_the_app_is_dropped_without_closing() {
     drop(alice);
     let mut alice = Window::open(home.path(), "alice");
     alice.until("the draft", |alice| alice.app().state().notes.draft(&bob) == "half a thought");
+}
+
+#[test]
+fn the_consent_to_direct_links_survives_a_restart() {
+    let home = tempfile::tempdir().expect("a folder");
+    let (mut alice, _bob) = friends(home.path(), "alice");
+    let bob = alice.app().state().chats()[0].id.clone();
+    let is_never = |alice: &Window| {
+        let link = alice.app().state().direct_link(&bob);
+        link.is_some_and(|link| link.consent == DirectConsent::Never)
+    };
+    alice.act(Action::Navigate(Page::Contact(bob.clone())));
+    alice.wait_for("Already connected another way");
+    alice.click("Never");
+    alice.until("the new setting", is_never);
+    alice.close();
+    Window::open(home.path(), "alice").until("the stored setting", is_never);
 }

@@ -2,7 +2,7 @@
 
 use eframe::egui::{Sense, Ui, vec2};
 
-use super::{SettingsContext, page};
+use super::{SettingsContext, direct_link, page};
 use crate::design::LayoutDirection;
 use crate::design::theme::{self, Typography};
 use crate::design::widgets::{self, Anchor, AvatarSeed, group, row, row_button, switch_row};
@@ -16,8 +16,11 @@ pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, person: &Per
     let tr = |id| scene.words.tr(id);
     let who = || person.id.clone();
     page::notice(ui, desk);
+    let mut clicked = None;
     let mut button = |ui: &mut Ui, name: &str, means: &str, action| {
-        desk.out.extend(row_button(ui, name, means).clicked().then_some(action));
+        if row_button(ui, name, means).clicked() {
+            clicked = Some(action);
+        }
     };
     group(ui, "", |ui| {
         heading(ui, scene, person);
@@ -50,6 +53,7 @@ pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, person: &Per
     let mut muted = scene.state.notes.is_muted(&person.id);
     let mut toggled = false;
     group(ui, "", |ui| toggled = switch_row(ui, &tr("contact-mute"), "", &mut muted));
+    direct_link::show(ui, desk, person);
     let relays = scene.state.relays_of(&person.id);
     // Older nodes report only the number of relays.
     if relays.len() == person.relays {
@@ -75,6 +79,7 @@ pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, person: &Per
         }
         button(ui, &tr("talk-remove"), "", Action::OpenDialog(Dialog::Remove(who())));
     });
+    desk.out.extend(clicked);
     if toggled {
         desk.out.push(Action::Mute(who(), muted));
     }

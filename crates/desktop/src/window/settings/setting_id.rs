@@ -65,6 +65,8 @@ pub enum SettingId {
     Erase,
     /// The gateway for phones.
     Phones,
+    /// The consent to direct links, on a contact's page.
+    DirectLink,
 }
 
 impl SettingId {
@@ -127,6 +129,7 @@ impl SettingId {
             Self::Lost => "settings-lost",
             Self::Relays => "settings-relays",
             Self::Phones => "phones-title",
+            Self::DirectLink => "direct-consent",
             Self::Bridges => "settings-bridges",
             Self::Advanced => "settings-advanced",
             Self::Port => "settings-port",

@@ -259,6 +259,10 @@ impl ChatPreview {
         if scene.state.is_revoked(person) {
             return Self { lead: None, text: tr("talk-revoked"), state: None };
         }
+        if scene.state.asks_for_direct_link(&person.id) {
+            let lead = Some((tr("direct-preview-lead"), t.accent));
+            return Self { lead, text: tr("direct-preview"), state: None };
+        }
         let open = scene.state.open_chat() == Some(&person.id);
         let draft = scene.state.notes.draft(&person.id).trim();
         if !draft.is_empty() && !open {

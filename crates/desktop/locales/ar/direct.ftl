@@ -1,0 +1,83 @@
+# Direct links through NATs.
+
+direct-title = اتصال مباشر
+direct-consent = السماح باتصال مباشر
+direct-means = يتجاوز الاتصال المباشر المرحّل، وهذا يفيد مع الملفات الكبيرة.
+direct-reveals = سيرى { $name } عنوان IP الخاص بك وموقعك التقريبي.
+direct-never = أبدًا
+direct-ask = اسألني
+direct-always = دائمًا
+direct-allow-once = السماح مرة واحدة
+direct-not-now = ليس الآن
+direct-connect = اتصال
+direct-disconnect = قطع الاتصال
+direct-refused = لا يمكن بدء اتصال مباشر الآن.
+
+## States
+
+direct-idle = لا يوجد اتصال مباشر
+direct-suggested = قد يسرّع الاتصال المباشر نقل ملف كبير
+direct-asked = يطلب { $name } اتصالًا مباشرًا
+direct-waiting = بانتظار رد { $name }
+direct-connecting = جارٍ الاتصال…
+direct-up = متصل عبر اتصال مباشر
+direct-linked = متصل بالفعل بطريقة أخرى، مثل الشبكة المحلية
+direct-unavailable = غير متاح
+direct-failed = فشلت المحاولة الأخيرة
+direct-unknown = حالة غير معروفة
+
+## Causes of "Not available" and of a failure
+
+direct-reason-safety = الأمان مفعّل، والاتصال المباشر سيكشف عنوان IP الخاص بك.
+direct-reason-offline = يعمل torTalk دون شبكة.
+direct-reason-never = لقد اخترت «أبدًا».
+direct-reason-not-accepted = يجب أن تكون أنت و{ $name } قد قبل كل منكما الآخر.
+direct-reason-old-version = يستخدم { $name } إصدارًا أقدم من torTalk أو تطبيق الويب، ولا يدعمان الاتصال المباشر.
+direct-reason-no-own-relay = يُرتَّب الاتصال المباشر عبر المرحّلات، وليس لديك مرحّل. أضف واحدًا في الإعدادات.
+direct-reason-no-peer-relay = يُرتَّب الاتصال المباشر عبر المرحّلات، وليس لدى { $name } مرحّل.
+direct-reason-no-answer = لم يرد { $name } في الوقت المحدد. ربما هو غير متصل أو رفض الطلب.
+direct-reason-no-path = لم يُعثر على مسار بين شبكتيكما.
+direct-reason-busy = كانت هناك محاولات أخرى كثيرة جارية. حاول مجددًا.
+direct-own-nat = شبكتك: { $nat }
+direct-their-nat = شبكة { $name }: { $nat }
+direct-nat-none = عنوان عام، دون NAT
+direct-nat-cone = نوع NAT مخروطي، يسمح عادةً بالاتصال المباشر
+direct-nat-symmetric = نوع NAT متماثل، يمنع غالبًا الاتصال المباشر
+direct-nat-no-response = لم يرد أي خادم STUN، فالأرجح أن UDP محجوب
+direct-nat-no-server = غير معروفة، إذ لا يوفّر أي مرحّل خدمة STUN
+direct-nat-unknown = نوع NAT غير معروف
+
+## The line below the contact's name
+
+direct-presence-up = متصل · اتصال مباشر
+direct-presence-pending = بانتظار الاتصال المباشر · تذهب الرسائل إلى مرحّله
+direct-presence-failed = فشل الاتصال المباشر · تذهب الرسائل إلى مرحّله
+
+## A contact's request, in the chat list and in a notification
+
+direct-preview-lead = طلب:
+direct-preview = اتصال مباشر
+direct-asks = يطلب اتصالًا مباشرًا
+direct-asks-anonymous = تطلب جهة اتصال اتصالًا مباشرًا
+
+## Findings of `doctor`
+
+doctor-direct-up = يوجد اتصال مباشر مع { $name }
+doctor-direct-no-server =
+    لا يوجد اتصال مباشر مع { $name }
+    لا يوفّر أي من مرحّلاتك خدمة STUN. اطلب من المشغّل تفعيلها، أو اضبط network.stun في settings.toml.
+doctor-direct-udp-blocked =
+    لا يوجد اتصال مباشر مع { $name }
+    لم يرد أي خادم STUN. هذه الشبكة أو جدار حماية الخادم يحجب UDP.
+doctor-direct-peer-no-address =
+    لا يوجد اتصال مباشر مع { $name }
+    ليس لدى الطرف الآخر خادم STUN أو لا يمكنه استخدام UDP.
+doctor-direct-symmetric =
+    لا يوجد اتصال مباشر مع { $name }
+    أنت خلف NAT متماثل، وهذا شائع في شبكات الجوال والشركات. جرّب شبكة أخرى.
+doctor-direct-peer-symmetric =
+    لا يوجد اتصال مباشر مع { $name }
+    الطرف الآخر خلف NAT متماثل. يمكنه تجربة شبكة أخرى.
+doctor-direct-no-path =
+    لا يوجد اتصال مباشر مع { $name }
+    أسقط موجّه أو جدار حماية بينكما حزم الاختبار.

@@ -1,0 +1,83 @@
+# Direct links through NATs.
+
+direct-title = Direktverbindung
+direct-consent = Direktverbindung erlauben
+direct-means = Eine Direktverbindung umgeht das Relay, was bei großen Dateien hilft.
+direct-reveals = { $name } wird deine IP-Adresse und deinen ungefähren Standort sehen.
+direct-never = Nie
+direct-ask = Fragen
+direct-always = Immer
+direct-allow-once = Einmal erlauben
+direct-not-now = Jetzt nicht
+direct-connect = Verbinden
+direct-disconnect = Trennen
+direct-refused = Eine Direktverbindung lässt sich gerade nicht starten.
+
+## States
+
+direct-idle = Keine Direktverbindung
+direct-suggested = Eine Direktverbindung könnte eine große Datei beschleunigen
+direct-asked = { $name } bittet um eine Direktverbindung
+direct-waiting = Wartet auf eine Antwort von { $name }
+direct-connecting = Verbindet…
+direct-up = Über eine Direktverbindung verbunden
+direct-linked = Bereits anders verbunden, etwa über das lokale Netzwerk
+direct-unavailable = Nicht verfügbar
+direct-failed = Der letzte Versuch ist fehlgeschlagen
+direct-unknown = Unbekannter Zustand
+
+## Causes of "Not available" and of a failure
+
+direct-reason-safety = Der Schutz ist an, und eine Direktverbindung würde deine IP-Adresse verraten.
+direct-reason-offline = torTalk läuft ohne Netzwerk.
+direct-reason-never = Du hast „Nie“ gewählt.
+direct-reason-not-accepted = Du und { $name } müsst euch gegenseitig angenommen haben.
+direct-reason-old-version = { $name } nutzt ein älteres torTalk oder die Web-App, die keine Direktverbindungen haben.
+direct-reason-no-own-relay = Eine Direktverbindung wird über Relays ausgehandelt, und du hast keins. Füge in den Einstellungen eins hinzu.
+direct-reason-no-peer-relay = Eine Direktverbindung wird über Relays ausgehandelt, und { $name } hat keins.
+direct-reason-no-answer = { $name } hat nicht rechtzeitig geantwortet, ist also vielleicht offline oder hat abgelehnt.
+direct-reason-no-path = Zwischen euren Netzwerken wurde kein Weg gefunden.
+direct-reason-busy = Es liefen zu viele andere Versuche. Versuche es noch einmal.
+direct-own-nat = Dein Netzwerk: { $nat }
+direct-their-nat = Netzwerk von { $name }: { $nat }
+direct-nat-none = öffentliche Adresse, kein NAT
+direct-nat-cone = Cone-NAT, das Direktverbindungen meist zulässt
+direct-nat-symmetric = symmetrisches NAT, das Direktverbindungen oft verhindert
+direct-nat-no-response = kein STUN-Server hat geantwortet, UDP ist also wohl gesperrt
+direct-nat-no-server = unbekannt, weil kein Relay STUN anbietet
+direct-nat-unknown = NAT unbekannter Art
+
+## The line below the contact's name
+
+direct-presence-up = Verbunden · Direktverbindung
+direct-presence-pending = Direktverbindung steht aus · Nachrichten gehen an das Relay
+direct-presence-failed = Direktverbindung fehlgeschlagen · Nachrichten gehen an das Relay
+
+## A contact's request, in the chat list and in a notification
+
+direct-preview-lead = Anfrage:
+direct-preview = Direktverbindung
+direct-asks = Bittet um eine Direktverbindung
+direct-asks-anonymous = Ein Kontakt bittet um eine Direktverbindung
+
+## Findings of `doctor`
+
+doctor-direct-up = Eine Direktverbindung zu { $name } besteht
+doctor-direct-no-server =
+    Keine Direktverbindung zu { $name }
+    Keines deiner Relays bietet STUN an. Bitte den Betreiber, es einzuschalten, oder setze network.stun in settings.toml.
+doctor-direct-udp-blocked =
+    Keine Direktverbindung zu { $name }
+    Kein STUN-Server hat geantwortet. Dieses Netzwerk oder die Firewall des Servers sperrt UDP.
+doctor-direct-peer-no-address =
+    Keine Direktverbindung zu { $name }
+    Die Gegenseite hat keinen STUN-Server oder kann UDP nicht nutzen.
+doctor-direct-symmetric =
+    Keine Direktverbindung zu { $name }
+    Du bist hinter einem symmetrischen NAT, wie es in Mobilfunk- und Firmennetzen üblich ist. Versuche ein anderes Netzwerk.
+doctor-direct-peer-symmetric =
+    Keine Direktverbindung zu { $name }
+    Die Gegenseite ist hinter einem symmetrischen NAT und könnte ein anderes Netzwerk versuchen.
+doctor-direct-no-path =
+    Keine Direktverbindung zu { $name }
+    Ein Router oder eine Firewall zwischen euch hat die Testpakete verworfen.

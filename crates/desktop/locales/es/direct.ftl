@@ -1,0 +1,83 @@
+# Direct links through NATs.
+
+direct-title = Enlace directo
+direct-consent = Permitir un enlace directo
+direct-means = Un enlace directo evita el relé, lo que ayuda con los archivos grandes.
+direct-reveals = { $name } verá tu dirección IP y tu ubicación aproximada.
+direct-never = Nunca
+direct-ask = Preguntar
+direct-always = Siempre
+direct-allow-once = Permitir una vez
+direct-not-now = Ahora no
+direct-connect = Conectar
+direct-disconnect = Desconectar
+direct-refused = Ahora no se puede iniciar un enlace directo.
+
+## States
+
+direct-idle = Sin enlace directo
+direct-suggested = Un enlace directo podría acelerar un archivo grande
+direct-asked = { $name } pide un enlace directo
+direct-waiting = Esperando la respuesta de { $name }
+direct-connecting = Conectando…
+direct-up = Conectado por un enlace directo
+direct-linked = Ya hay conexión por otra vía, como la red local
+direct-unavailable = No disponible
+direct-failed = El último intento falló
+direct-unknown = Estado desconocido
+
+## Causes of "Not available" and of a failure
+
+direct-reason-safety = Seguridad está activada y un enlace directo revelaría tu dirección IP.
+direct-reason-offline = torTalk se está ejecutando sin red.
+direct-reason-never = Has elegido «Nunca».
+direct-reason-not-accepted = { $name } y tú debéis haberos aceptado como contactos.
+direct-reason-old-version = { $name } usa un torTalk antiguo o la aplicación web, que no tienen enlaces directos.
+direct-reason-no-own-relay = Un enlace directo se acuerda a través de relés y no tienes ninguno. Añade uno en los ajustes.
+direct-reason-no-peer-relay = Un enlace directo se acuerda a través de relés y { $name } no tiene ninguno.
+direct-reason-no-answer = { $name } no respondió a tiempo. Puede que no tenga conexión o que lo haya rechazado.
+direct-reason-no-path = No se encontró ninguna ruta entre las dos redes.
+direct-reason-busy = Había demasiados intentos en curso. Vuelve a intentarlo.
+direct-own-nat = Tu red: { $nat }
+direct-their-nat = Red de { $name }: { $nat }
+direct-nat-none = dirección pública, sin NAT
+direct-nat-cone = NAT de cono, que suele permitir enlaces directos
+direct-nat-symmetric = NAT simétrico, que a menudo impide los enlaces directos
+direct-nat-no-response = ningún servidor STUN respondió, así que UDP probablemente está bloqueado
+direct-nat-no-server = desconocida, porque ningún relé ofrece STUN
+direct-nat-unknown = NAT de tipo desconocido
+
+## The line below the contact's name
+
+direct-presence-up = Conectado · enlace directo
+direct-presence-pending = Enlace directo pendiente · los mensajes van a su relé
+direct-presence-failed = Enlace directo fallido · los mensajes van a su relé
+
+## A contact's request, in the chat list and in a notification
+
+direct-preview-lead = Solicitud:
+direct-preview = enlace directo
+direct-asks = Pide un enlace directo
+direct-asks-anonymous = Un contacto pide un enlace directo
+
+## Findings of `doctor`
+
+doctor-direct-up = Hay un enlace directo con { $name }
+doctor-direct-no-server =
+    No hay enlace directo con { $name }
+    Ninguno de tus relés ofrece STUN. Pide al operador que lo active o define network.stun en settings.toml.
+doctor-direct-udp-blocked =
+    No hay enlace directo con { $name }
+    Ningún servidor STUN respondió. Esta red, o el cortafuegos del servidor, bloquea UDP.
+doctor-direct-peer-no-address =
+    No hay enlace directo con { $name }
+    Su lado no tiene servidor STUN o no puede usar UDP.
+doctor-direct-symmetric =
+    No hay enlace directo con { $name }
+    Estás detrás de un NAT simétrico, algo habitual en redes móviles y de empresa. Prueba con otra red.
+doctor-direct-peer-symmetric =
+    No hay enlace directo con { $name }
+    Está detrás de un NAT simétrico. Podría probar con otra red.
+doctor-direct-no-path =
+    No hay enlace directo con { $name }
+    Un router o un cortafuegos intermedio descartó los paquetes de prueba.

@@ -1,0 +1,83 @@
+# Direct links through NATs.
+
+direct-title = پیوند مستقیم
+direct-consent = اجازهٔ پیوند مستقیم
+direct-means = پیوند مستقیم از رله نمی‌گذرد و برای فایل‌های بزرگ سودمند است.
+direct-reveals = { $name } نشانی IP و موقعیت تقریبی شما را خواهد دید.
+direct-never = هرگز
+direct-ask = بپرس
+direct-always = همیشه
+direct-allow-once = فقط این بار
+direct-not-now = اکنون نه
+direct-connect = اتصال
+direct-disconnect = قطع اتصال
+direct-refused = اکنون نمی‌توان پیوند مستقیم را آغاز کرد.
+
+## States
+
+direct-idle = پیوند مستقیمی برقرار نیست
+direct-suggested = پیوند مستقیم می‌تواند انتقال یک فایل بزرگ را سریع‌تر کند
+direct-asked = { $name } درخواست پیوند مستقیم دارد
+direct-waiting = در انتظار پاسخ { $name }
+direct-connecting = در حال اتصال…
+direct-up = متصل با پیوند مستقیم
+direct-linked = از راه دیگری، مانند شبکهٔ محلی، متصل است
+direct-unavailable = در دسترس نیست
+direct-failed = آخرین تلاش ناموفق بود
+direct-unknown = وضعیت نامشخص
+
+## Causes of "Not available" and of a failure
+
+direct-reason-safety = ایمنی روشن است و پیوند مستقیم نشانی IP شما را آشکار می‌کند.
+direct-reason-offline = برنامهٔ torTalk بدون شبکه اجرا می‌شود.
+direct-reason-never = شما «هرگز» را برگزیده‌اید.
+direct-reason-not-accepted = شما و { $name } باید یکدیگر را پذیرفته باشید.
+direct-reason-old-version = { $name } از نسخهٔ قدیمی‌تر torTalk یا برنامهٔ وب استفاده می‌کند که پیوند مستقیم ندارند.
+direct-reason-no-own-relay = پیوند مستقیم از راه رله‌ها هماهنگ می‌شود و شما رله‌ای ندارید. در تنظیمات یکی بیفزایید.
+direct-reason-no-peer-relay = پیوند مستقیم از راه رله‌ها هماهنگ می‌شود و { $name } رله‌ای ندارد.
+direct-reason-no-answer = { $name } به‌موقع پاسخ نداد. شاید آفلاین است یا نپذیرفته است.
+direct-reason-no-path = مسیری میان شبکه‌های شما پیدا نشد.
+direct-reason-busy = تلاش‌های دیگر زیادی در جریان بود. دوباره تلاش کنید.
+direct-own-nat = شبکهٔ شما: { $nat }
+direct-their-nat = شبکهٔ { $name }: { $nat }
+direct-nat-none = نشانی عمومی، بدون NAT
+direct-nat-cone = نوع NAT مخروطی، که معمولاً پیوند مستقیم را ممکن می‌کند
+direct-nat-symmetric = نوع NAT متقارن، که اغلب مانع پیوند مستقیم می‌شود
+direct-nat-no-response = هیچ سرور STUN پاسخ نداد، پس احتمالاً UDP مسدود است
+direct-nat-no-server = نامشخص، چون هیچ رله‌ای STUN ارائه نمی‌دهد
+direct-nat-unknown = نوع NAT نامشخص
+
+## The line below the contact's name
+
+direct-presence-up = متصل · پیوند مستقیم
+direct-presence-pending = در انتظار پیوند مستقیم · پیام‌ها به رله او می‌روند
+direct-presence-failed = پیوند مستقیم ناموفق بود · پیام‌ها به رله او می‌روند
+
+## A contact's request, in the chat list and in a notification
+
+direct-preview-lead = درخواست:
+direct-preview = پیوند مستقیم
+direct-asks = درخواست پیوند مستقیم دارد
+direct-asks-anonymous = یک مخاطب درخواست پیوند مستقیم دارد
+
+## Findings of `doctor`
+
+doctor-direct-up = پیوند مستقیم با { $name } برقرار است
+doctor-direct-no-server =
+    پیوند مستقیم با { $name } برقرار نشد
+    هیچ‌یک از رله‌های شما STUN ارائه نمی‌دهد. از گرداننده بخواهید آن را فعال کند، یا network.stun را در settings.toml تنظیم کنید.
+doctor-direct-udp-blocked =
+    پیوند مستقیم با { $name } برقرار نشد
+    هیچ سرور STUN پاسخ نداد. این شبکه یا دیوار آتش سرور UDP را مسدود می‌کند.
+doctor-direct-peer-no-address =
+    پیوند مستقیم با { $name } برقرار نشد
+    طرف مقابل سرور STUN ندارد یا نمی‌تواند از UDP استفاده کند.
+doctor-direct-symmetric =
+    پیوند مستقیم با { $name } برقرار نشد
+    شما پشت NAT متقارن هستید که در شبکه‌های همراه و سازمانی رایج است. شبکهٔ دیگری را امتحان کنید.
+doctor-direct-peer-symmetric =
+    پیوند مستقیم با { $name } برقرار نشد
+    طرف مقابل پشت NAT متقارن است و می‌تواند شبکهٔ دیگری را امتحان کند.
+doctor-direct-no-path =
+    پیوند مستقیم با { $name } برقرار نشد
+    یک روتر یا دیوار آتش میان شما بسته‌های آزمایشی را دور انداخت.

@@ -1,0 +1,83 @@
+# Direct links through NATs.
+
+direct-title = တိုက်ရိုက်လင့်ခ်
+direct-consent = တိုက်ရိုက်လင့်ခ်ကို ခွင့်ပြုရန်
+direct-means = တိုက်ရိုက်လင့်ခ်သည် ရီလေးကို မဖြတ်သဖြင့် ဖိုင်ကြီးများအတွက် အသုံးဝင်သည်။
+direct-reveals = { $name } သည် သင့် IP လိပ်စာနှင့် ခန့်မှန်းတည်နေရာကို မြင်ရပါမည်။
+direct-never = ဘယ်တော့မှ
+direct-ask = မေးရန်
+direct-always = အမြဲ
+direct-allow-once = တစ်ကြိမ် ခွင့်ပြုရန်
+direct-not-now = ယခု မလုပ်ပါ
+direct-connect = ချိတ်ဆက်ရန်
+direct-disconnect = ဖြုတ်ရန်
+direct-refused = ယခု တိုက်ရိုက်လင့်ခ် စတင်၍မရပါ။
+
+## States
+
+direct-idle = တိုက်ရိုက်လင့်ခ် မရှိပါ
+direct-suggested = တိုက်ရိုက်လင့်ခ်ဖြင့် ဖိုင်ကြီးတစ်ခု ပိုမြန်နိုင်သည်
+direct-asked = { $name } က တိုက်ရိုက်လင့်ခ် တောင်းဆိုနေသည်
+direct-waiting = { $name } ၏ အဖြေကို စောင့်နေသည်
+direct-connecting = ချိတ်ဆက်နေသည်…
+direct-up = တိုက်ရိုက်လင့်ခ်ဖြင့် ချိတ်ဆက်ထားသည်
+direct-linked = ဒေသတွင်းကွန်ရက်ကဲ့သို့ အခြားနည်းဖြင့် ချိတ်ဆက်ထားပြီးဖြစ်သည်
+direct-unavailable = မရနိုင်ပါ
+direct-failed = နောက်ဆုံးကြိုးစားမှု မအောင်မြင်ပါ
+direct-unknown = အခြေအနေ မသိပါ
+
+## Causes of "Not available" and of a failure
+
+direct-reason-safety = လုံခြုံရေး ဖွင့်ထားပြီး တိုက်ရိုက်လင့်ခ်က သင့် IP လိပ်စာကို ဖော်ပြမိမည်။
+direct-reason-offline = torTalk သည် ကွန်ရက်မပါဘဲ လည်ပတ်နေသည်။
+direct-reason-never = သင် “ဘယ်တော့မှ” ကို ရွေးထားသည်။
+direct-reason-not-accepted = သင်နှင့် { $name } အပြန်အလှန် လက်ခံထားရမည်။
+direct-reason-old-version = { $name } သည် တိုက်ရိုက်လင့်ခ် မပါသော torTalk ဗားရှင်းဟောင်း သို့မဟုတ် ဝဘ်အက်ပ်ကို သုံးနေသည်။
+direct-reason-no-own-relay = တိုက်ရိုက်လင့်ခ်ကို ရီလေးများမှတစ်ဆင့် ညှိနှိုင်းရပြီး သင့်တွင် ရီလေးမရှိပါ။ ဆက်တင်တွင် တစ်ခု ထည့်ပါ။
+direct-reason-no-peer-relay = တိုက်ရိုက်လင့်ခ်ကို ရီလေးများမှတစ်ဆင့် ညှိနှိုင်းရပြီး { $name } တွင် ရီလေးမရှိပါ။
+direct-reason-no-answer = { $name } အချိန်မီ မဖြေပါ။ အော့ဖ်လိုင်းဖြစ်နေခြင်း သို့မဟုတ် ငြင်းလိုက်ခြင်း ဖြစ်နိုင်သည်။
+direct-reason-no-path = ကွန်ရက်နှစ်ခုကြား လမ်းကြောင်း ရှာမတွေ့ပါ။
+direct-reason-busy = အခြားကြိုးစားမှုများ များလွန်းနေသည်။ ထပ်ကြိုးစားပါ။
+direct-own-nat = သင့်ကွန်ရက်: { $nat }
+direct-their-nat = { $name } ၏ ကွန်ရက်: { $nat }
+direct-nat-none = အများသုံးလိပ်စာ၊ NAT မရှိ
+direct-nat-cone = cone NAT၊ များသောအားဖြင့် တိုက်ရိုက်လင့်ခ် ရသည်
+direct-nat-symmetric = symmetric NAT၊ တိုက်ရိုက်လင့်ခ်ကို မကြာခဏ တားဆီးသည်
+direct-nat-no-response = STUN ဆာဗာ မဖြေသဖြင့် UDP ပိတ်ထားပုံရသည်
+direct-nat-no-server = STUN ပေးသော ရီလေးမရှိသဖြင့် မသိပါ
+direct-nat-unknown = အမျိုးအစားမသိသော NAT
+
+## The line below the contact's name
+
+direct-presence-up = ချိတ်ဆက်ထားသည် · တိုက်ရိုက်လင့်ခ်
+direct-presence-pending = တိုက်ရိုက်လင့်ခ် စောင့်နေသည် · စာများ သူ့ရီလေးသို့ သွားမည်
+direct-presence-failed = တိုက်ရိုက်လင့်ခ် မအောင်မြင်ပါ · စာများ သူ့ရီလေးသို့ သွားမည်
+
+## A contact's request, in the chat list and in a notification
+
+direct-preview-lead = တောင်းဆိုချက်:
+direct-preview = တိုက်ရိုက်လင့်ခ်
+direct-asks = တိုက်ရိုက်လင့်ခ် တောင်းဆိုနေသည်
+direct-asks-anonymous = အဆက်အသွယ်တစ်ဦးက တိုက်ရိုက်လင့်ခ် တောင်းဆိုနေသည်
+
+## Findings of `doctor`
+
+doctor-direct-up = { $name } နှင့် တိုက်ရိုက်လင့်ခ် ရှိနေသည်
+doctor-direct-no-server =
+    { $name } နှင့် တိုက်ရိုက်လင့်ခ် မရပါ
+    သင့်ရီလေးများက STUN မပေးပါ။ လည်ပတ်သူကို ဖွင့်ပေးရန် တောင်းဆိုပါ သို့မဟုတ် settings.toml တွင် network.stun ကို သတ်မှတ်ပါ။
+doctor-direct-udp-blocked =
+    { $name } နှင့် တိုက်ရိုက်လင့်ခ် မရပါ
+    STUN ဆာဗာ မဖြေပါ။ ဤကွန်ရက် သို့မဟုတ် ဆာဗာ၏ firewall က UDP ကို ပိတ်ထားသည်။
+doctor-direct-peer-no-address =
+    { $name } နှင့် တိုက်ရိုက်လင့်ခ် မရပါ
+    တစ်ဖက်တွင် STUN ဆာဗာ မရှိပါ သို့မဟုတ် UDP သုံး၍မရပါ။
+doctor-direct-symmetric =
+    { $name } နှင့် တိုက်ရိုက်လင့်ခ် မရပါ
+    သင်သည် မိုဘိုင်းနှင့် ကုမ္ပဏီကွန်ရက်များတွင် တွေ့ရလေ့ရှိသော symmetric NAT နောက်တွင် ရှိနေသည်။ အခြားကွန်ရက်ကို စမ်းကြည့်ပါ။
+doctor-direct-peer-symmetric =
+    { $name } နှင့် တိုက်ရိုက်လင့်ခ် မရပါ
+    တစ်ဖက်သည် symmetric NAT နောက်တွင် ရှိနေသည်။ အခြားကွန်ရက်ကို စမ်းကြည့်နိုင်သည်။
+doctor-direct-no-path =
+    { $name } နှင့် တိုက်ရိုက်လင့်ခ် မရပါ
+    ကြားရှိ router သို့မဟုတ် firewall က စမ်းသပ်ပက်ကက်များကို ပယ်ချလိုက်သည်။

@@ -1,0 +1,83 @@
+# Direct links through NATs.
+
+direct-title = Прямое соединение
+direct-consent = Разрешать прямое соединение
+direct-means = Прямое соединение обходит релей, что полезно для больших файлов.
+direct-reveals = { $name } увидит ваш IP-адрес и примерное местоположение.
+direct-never = Никогда
+direct-ask = Спрашивать
+direct-always = Всегда
+direct-allow-once = Разрешить один раз
+direct-not-now = Не сейчас
+direct-connect = Соединить
+direct-disconnect = Отключить
+direct-refused = Сейчас нельзя начать прямое соединение.
+
+## States
+
+direct-idle = Прямого соединения нет
+direct-suggested = Прямое соединение может ускорить передачу большого файла
+direct-asked = { $name } запрашивает прямое соединение
+direct-waiting = Ожидание ответа от контакта { $name }
+direct-connecting = Соединение…
+direct-up = Прямое соединение установлено
+direct-linked = Связь уже есть другим путём, например по локальной сети
+direct-unavailable = Недоступно
+direct-failed = Последняя попытка не удалась
+direct-unknown = Неизвестное состояние
+
+## Causes of "Not available" and of a failure
+
+direct-reason-safety = Защита включена, а прямое соединение раскрыло бы ваш IP-адрес.
+direct-reason-offline = torTalk работает без сети.
+direct-reason-never = Вы выбрали «Никогда».
+direct-reason-not-accepted = Вы и { $name } должны принять друг друга в контакты.
+direct-reason-old-version = { $name } использует старую версию torTalk или веб-приложение, где нет прямых соединений.
+direct-reason-no-own-relay = Прямое соединение согласуется через релеи, а у вас их нет. Добавьте релей в настройках.
+direct-reason-no-peer-relay = Прямое соединение согласуется через релеи, а у контакта { $name } их нет.
+direct-reason-no-answer = Ответ от контакта { $name } не пришёл вовремя. Возможно, контакт не в сети или отказался.
+direct-reason-no-path = Не удалось найти путь между вашими сетями.
+direct-reason-busy = Выполнялось слишком много других попыток. Повторите.
+direct-own-nat = Ваша сеть: { $nat }
+direct-their-nat = Сеть контакта { $name }: { $nat }
+direct-nat-none = публичный адрес, без NAT
+direct-nat-cone = конусный NAT, обычно допускает прямые соединения
+direct-nat-symmetric = симметричный NAT, часто мешает прямым соединениям
+direct-nat-no-response = ни один сервер STUN не ответил, вероятно, UDP заблокирован
+direct-nat-no-server = неизвестно, так как ни один релей не предоставляет STUN
+direct-nat-unknown = NAT неизвестного типа
+
+## The line below the contact's name
+
+direct-presence-up = На связи · прямое соединение
+direct-presence-pending = Ожидание прямого соединения · сообщения идут на релей
+direct-presence-failed = Прямое соединение не удалось · сообщения идут на релей
+
+## A contact's request, in the chat list and in a notification
+
+direct-preview-lead = Запрос:
+direct-preview = прямое соединение
+direct-asks = Запрашивает прямое соединение
+direct-asks-anonymous = Контакт запрашивает прямое соединение
+
+## Findings of `doctor`
+
+doctor-direct-up = Прямое соединение с контактом { $name } установлено
+doctor-direct-no-server =
+    Нет прямого соединения с контактом { $name }
+    Ни один из ваших релеев не предоставляет STUN. Попросите оператора включить его или задайте network.stun в settings.toml.
+doctor-direct-udp-blocked =
+    Нет прямого соединения с контактом { $name }
+    Ни один сервер STUN не ответил. Эта сеть или брандмауэр сервера блокирует UDP.
+doctor-direct-peer-no-address =
+    Нет прямого соединения с контактом { $name }
+    У другой стороны нет сервера STUN или недоступен UDP.
+doctor-direct-symmetric =
+    Нет прямого соединения с контактом { $name }
+    Вы за симметричным NAT, что обычно для мобильных и корпоративных сетей. Попробуйте другую сеть.
+doctor-direct-peer-symmetric =
+    Нет прямого соединения с контактом { $name }
+    Другая сторона находится за симметричным NAT. Ей стоит попробовать другую сеть.
+doctor-direct-no-path =
+    Нет прямого соединения с контактом { $name }
+    Маршрутизатор или брандмауэр между вами отбросил пробные пакеты.

@@ -1,0 +1,83 @@
+# Direct links through NATs.
+
+direct-title = 直连
+direct-consent = 允许直连
+direct-means = 直连不经过中继，适合传输大文件。
+direct-reveals = { $name } 将看到你的 IP 地址和大致位置。
+direct-never = 从不
+direct-ask = 询问
+direct-always = 始终
+direct-allow-once = 允许一次
+direct-not-now = 暂不
+direct-connect = 连接
+direct-disconnect = 断开
+direct-refused = 现在无法发起直连。
+
+## States
+
+direct-idle = 未建立直连
+direct-suggested = 直连可能会加快大文件的传输
+direct-asked = { $name } 请求直连
+direct-waiting = 正在等待 { $name } 回应
+direct-connecting = 正在连接…
+direct-up = 已通过直连连接
+direct-linked = 已通过其他方式连接，例如本地网络
+direct-unavailable = 不可用
+direct-failed = 上次尝试失败
+direct-unknown = 状态未知
+
+## Causes of "Not available" and of a failure
+
+direct-reason-safety = 防护已开启，而直连会暴露你的 IP 地址。
+direct-reason-offline = torTalk 正在无网络模式下运行。
+direct-reason-never = 你选择了“从不”。
+direct-reason-not-accepted = 你和 { $name } 必须已互相接受为联系人。
+direct-reason-old-version = { $name } 使用的是旧版 torTalk 或网页版，不支持直连。
+direct-reason-no-own-relay = 直连需要通过中继协商，而你没有中继。请在设置中添加。
+direct-reason-no-peer-relay = 直连需要通过中继协商，而 { $name } 没有中继。
+direct-reason-no-answer = { $name } 没有及时回应，可能已离线或已拒绝。
+direct-reason-no-path = 未能在双方的网络之间找到通路。
+direct-reason-busy = 同时进行的其他尝试过多，请重试。
+direct-own-nat = 你的网络：{ $nat }
+direct-their-nat = { $name } 的网络：{ $nat }
+direct-nat-none = 公网地址，无 NAT
+direct-nat-cone = 锥形 NAT，通常允许直连
+direct-nat-symmetric = 对称型 NAT，常会阻止直连
+direct-nat-no-response = 没有 STUN 服务器回应，UDP 可能被屏蔽
+direct-nat-no-server = 未知，因为没有中继提供 STUN
+direct-nat-unknown = 类型未知的 NAT
+
+## The line below the contact's name
+
+direct-presence-up = 已连接 · 直连
+direct-presence-pending = 等待直连 · 消息将发往对方的中继
+direct-presence-failed = 直连失败 · 消息将发往对方的中继
+
+## A contact's request, in the chat list and in a notification
+
+direct-preview-lead = 请求：
+direct-preview = 直连
+direct-asks = 请求直连
+direct-asks-anonymous = 有联系人请求直连
+
+## Findings of `doctor`
+
+doctor-direct-up = 已与 { $name } 建立直连
+doctor-direct-no-server =
+    无法与 { $name } 直连
+    你的中继都不提供 STUN。请让运营者启用，或在 settings.toml 中设置 network.stun。
+doctor-direct-udp-blocked =
+    无法与 { $name } 直连
+    没有 STUN 服务器回应。此网络或服务器的防火墙屏蔽了 UDP。
+doctor-direct-peer-no-address =
+    无法与 { $name } 直连
+    对方没有 STUN 服务器，或无法使用 UDP。
+doctor-direct-symmetric =
+    无法与 { $name } 直连
+    你位于对称型 NAT 之后，这在移动网络和公司网络中很常见。请换一个网络试试。
+doctor-direct-peer-symmetric =
+    无法与 { $name } 直连
+    对方位于对称型 NAT 之后，可以请对方换一个网络试试。
+doctor-direct-no-path =
+    无法与 { $name } 直连
+    双方之间的路由器或防火墙丢弃了探测包。

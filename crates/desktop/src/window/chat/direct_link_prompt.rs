@@ -1,0 +1,53 @@
+//! The bar that asks for consent to a direct link.
+
+use eframe::egui::{Rect, Shape, Ui, UiBuilder, vec2};
+use tortalk_node::control::protocol::{DirectConsent, DirectState};
+
+use super::ChatContext;
+use crate::design::LayoutDirection;
+use crate::design::icons::{Icon, icon};
+use crate::design::theme::{self, Typography};
+use crate::design::widgets::{self, ButtonKind};
+use crate::state::{Action, DirectLinkAction};
+use crate::tr;
+
+const MARGIN: f32 = 12.0;
+const CHOICES: [(&str, DirectLinkAction); 4] = [
+    ("direct-allow-once", DirectLinkAction::Connect),
+    ("direct-always", DirectLinkAction::SetConsent(DirectConsent::Always)),
+    ("direct-not-now", DirectLinkAction::Disconnect),
+    ("direct-never", DirectLinkAction::SetConsent(DirectConsent::Never)),
+];
+
+/// Renders the bar at the top of `all` if the user has to decide, and returns the rest.
+pub(super) fn show(ui: &mut Ui, all: Rect, talk: &ChatContext<'_>, out: &mut Vec<Action>) -> Rect {
+    let (words, name) = (talk.scene.words, talk.short_name);
+    let occasion = match talk.scene.state.direct_link(talk.who).map(|link| link.state) {
+        Some(DirectState::Asked) => tr!(words, "direct-asked", name = name),
+        Some(DirectState::Suggested) => words.tr("direct-suggested").into_owned(),
+        _ => return all,
+    };
+    let (t, side) = (theme::of(ui), LayoutDirection::of(ui));
+    // The height is known only after the text and the buttons have wrapped.
+    let background = ui.painter().add(Shape::Noop);
+    let place = side.between(all, 44.0, all.width() - MARGIN).with_min_y(all.top() + MARGIN);
+    let column = UiBuilder::new().id_salt("direct link").max_rect(place).layout(side.column());
+    let content = &mut ui.new_child(column);
+    widgets::label(content, Typography::Strong, t.text, &occasion);
+    widgets::label(content, Typography::Body, t.text, &tr!(words, "direct-reveals", name = name));
+    content.add_space(8.0);
+    content.horizontal_wrapped(|ui| {
+        ui.spacing_mut().item_spacing = vec2(8.0, 8.0);
+        for (id, action) in CHOICES {
+            // None is primary, so that the design does not nudge the user to consent.
+            if widgets::button(ui, ButtonKind::Secondary, None, &words.tr(id), None).clicked() {
+                out.push(Action::DirectLink(talk.who.clone(), action));
+            }
+        }
+    });
+    let bottom = (content.min_rect().bottom() + MARGIN).min(all.bottom());
+    let (bar, rest) = all.split_top_bottom_at_y(bottom);
+    ui.painter().set(background, Shape::rect_filled(bar, 0, widgets::mix(t.page, t.accent, 0.15)));
+    icon(ui, side.at(bar, 24.0, 22.0), 20.0, Icon::Zap, t.accent);
+    rest
+}

@@ -1,0 +1,197 @@
+//! Direct links: the contact page, the prompt in the chat, and the signs of a request elsewhere.
+
+use eframe::egui::{Event, vec2};
+use serde_json::{Value, json};
+use tortalk_desktop::state::{
+    Action, BackendEvent, Effect, Page, RequestFailure, RequestTag, State,
+};
+use tortalk_node::control::event::{EventLine, NodeEvent};
+use tortalk_node::control::protocol::{DirectConsent, DirectLink, ErrorKind, Request, Response};
+
+use crate::fixtures::{BOB, NOW, id, populated_state};
+use crate::view::{Window, click, names, open, shows_text, sized};
+
+const WARNING: &str = "Bob will see your IP address and approximate location.";
+
+fn bob() -> String {
+    id(BOB).selector()
+}
+
+/// Completes `fields` to a line about Bob.
+fn link(mut fields: Value) -> DirectLink {
+    (fields["identity"], fields["name"], fields["consent"]) =
+        (bob().into(), "Bob".into(), "ask".into());
+    serde_json::from_value(fields).expect("a valid line")
+}
+
+fn emit(state: &mut State, event: NodeEvent) -> Vec<Effect> {
+    state.handle_event(BackendEvent::Node(EventLine { at: NOW, event }))
+}
+
+fn enter(state: &mut State, stage: &str) -> Vec<Effect> {
+    emit(state, NodeEvent::DirectLink { link: link(json!({ "state": stage })) })
+}
+
+fn report(window: &mut Window, fields: Value) {
+    emit(&mut window.state_mut().state, NodeEvent::DirectLink { link: link(fields) });
+    window.run();
+}
+
+fn state_at(page: Page) -> State {
+    let mut state = populated_state();
+    state.handle_action(Action::Navigate(page));
+    state
+}
+
+fn requests(effects: Vec<Effect>) -> Vec<Request> {
+    let request = |effect| match effect {
+        Effect::Request(request, _) => Some(request),
+        _ => None,
+    };
+    effects.into_iter().filter_map(request).collect()
+}
+
+/// Clicks a control and returns the requests that it causes.
+fn requests_of(window: &mut Window, name: &str) -> Vec<Request> {
+    window.state_mut().effects.clear();
+    click(window, name);
+    requests(std::mem::take(&mut window.state_mut().effects))
+}
+
+fn set(consent: DirectConsent) -> Request {
+    Request::SetDirectConsent { who: bob(), consent }
+}
+
+#[test]
+fn the_contact_page_warns_and_offers_the_action_of_each_state() {
+    let mut window = sized(state_at(Page::Contact(id(BOB))), vec2(1280.0, 2000.0));
+    assert!(!shows_text(&window, "Direct link"), "an older node reports none");
+    let (connect, disconnect) =
+        (Request::Connect { who: bob() }, Request::Disconnect { who: bob() });
+    for (state, text, button, request) in [
+        ("idle", "No direct link", "Connect", &connect),
+        ("asked", "Bob asks for a direct link", "Connect", &connect),
+        ("waiting", "Waiting for Bob", "Cancel", &disconnect),
+        ("connecting", "Connecting", "Cancel", &disconnect),
+        ("up", "Connected over a direct link", "Disconnect", &disconnect),
+    ] {
+        report(&mut window, json!({ "state": state }));
+        assert!(shows_text(&window, text) && shows_text(&window, WARNING), "{state}");
+        assert_eq!(requests_of(&mut window, button), std::slice::from_ref(request), "{state}");
+    }
+    assert_eq!(requests_of(&mut window, "Always"), [set(DirectConsent::Always)]);
+    assert_eq!(requests_of(&mut window, "Never"), [set(DirectConsent::Never)]);
+}
+
+#[test]
+fn the_contact_page_gives_the_cause_of_a_failure() {
+    let mut window = sized(state_at(Page::Contact(id(BOB))), vec2(1280.0, 2000.0));
+    let mut failed = json!({
+        "state": "failed", "reason": "no_path", "own_nat": "cone", "their_nat": "symmetric",
+    });
+    report(&mut window, failed.clone());
+    assert!(shows_text(&window, "Your network: cone NAT"));
+    assert!(shows_text(&window, "Bob's network: symmetric NAT"));
+    failed["reason"] = "no_answer".into();
+    report(&mut window, failed);
+    assert!(shows_text(&window, "did not respond") && !shows_text(&window, "NAT"));
+    report(&mut window, json!({ "state": "unavailable", "reason": "safety" }));
+    assert!(shows_text(&window, "Safety is on"));
+    assert!(!names(&window, "Connect").contains(&"Connect".to_owned()));
+}
+
+#[test]
+fn the_chat_asks_with_a_warning_and_four_choices() {
+    for (state, text) in [("asked", "Bob asks for a direct link"), ("suggested", "large file")] {
+        let mut window = sized(state_at(Page::Chat(id(BOB))), vec2(360.0, 480.0));
+        report(&mut window, json!({ "state": state }));
+        assert!(shows_text(&window, text) && shows_text(&window, WARNING), "{state}");
+        for (button, request) in [
+            ("Allow once", Request::Connect { who: bob() }),
+            ("Always", set(DirectConsent::Always)),
+            ("Not now", Request::Disconnect { who: bob() }),
+            ("Never", set(DirectConsent::Never)),
+        ] {
+            assert_eq!(requests_of(&mut window, button), [request], "{state}");
+        }
+        report(&mut window, json!({ "state": "waiting" }));
+        assert!(!shows_text(&window, WARNING));
+    }
+}
+
+#[test]
+fn a_request_does_not_take_the_keyboard_from_the_composer() {
+    let mut window = open(state_at(Page::Chat(id(BOB))));
+    window.event(Event::Text("half".into()));
+    window.run();
+    report(&mut window, json!({ "state": "asked" }));
+    window.event(Event::Text(" a thought".into()));
+    window.run();
+    assert_eq!(window.state().state.notes.draft(&id(BOB)), "half a thought");
+}
+
+#[test]
+fn the_header_names_the_route_and_the_contact_is_not_nearby() {
+    let mut state = state_at(Page::Chat(id(BOB)));
+    emit(&mut state, NodeEvent::PeerUp { identity: bob(), contact: Some("Bob".into()) });
+    let mut window = open(state);
+    report(&mut window, json!({ "state": "up" }));
+    assert!(shows_text(&window, "Connected · direct link"));
+    assert!(!window.state().state.nearby.contains_key(&id(BOB)));
+    report(&mut window, json!({ "state": "linked" }));
+    assert!(!shows_text(&window, "direct link"));
+}
+
+#[test]
+fn a_request_is_listed_even_if_its_chat_is_archived() {
+    let mut state = populated_state();
+    state.people.get_mut(&id(BOB)).expect("a contact").chat.archived = true;
+    let mut window = open(state);
+    report(&mut window, json!({ "state": "asked" }));
+    assert!(shows_text(&window, "Bob, Request: direct link"));
+    report(&mut window, json!({ "state": "idle" }));
+    assert!(window.state().state.chats().iter().all(|person| person.id != id(BOB)));
+}
+
+#[test]
+fn a_request_notifies_once_and_only_while_it_is_open() {
+    let mut state = populated_state();
+    let [Effect::NotifyDirectRequest { id: subject, .. }] = enter(&mut state, "asked")[..] else {
+        panic!("no notification");
+    };
+    assert_eq!(enter(&mut state, "asked"), []);
+    let withdrawal =
+        Effect::ReviseNotification { who: id(BOB), message_id: subject.into(), text: None };
+    assert_eq!(enter(&mut state, "idle"), [withdrawal]);
+    state.handle_action(Action::Mute(id(BOB), true));
+    assert_eq!(enter(&mut state, "asked"), []);
+}
+
+#[test]
+fn the_state_is_reloaded_when_no_event_would_report_it() {
+    let mut state = populated_state();
+    enter(&mut state, "asked");
+    let missed = requests(emit(&mut state, NodeEvent::Missed { count: 1 }));
+    assert!(missed.contains(&Request::DirectLinks));
+    let none = Response::DirectLinks { links: Vec::new() };
+    state.handle_event(BackendEvent::Response(RequestTag::DirectLinks, Ok(none)));
+    assert!(!state.asks_for_direct_link(&id(BOB)));
+
+    let query = Request::DirectLink { who: bob() };
+    let opened = state.handle_action(Action::Navigate(Page::Contact(id(BOB))));
+    assert!(requests(opened).contains(&query));
+    assert!(requests(emit(&mut state, NodeEvent::Safety(Box::default()))).contains(&query));
+}
+
+#[test]
+fn a_refusal_is_explained_where_the_user_asked() {
+    for page in [Page::Chat(id(BOB)), Page::Contact(id(BOB))] {
+        let mut state = state_at(page);
+        let refusal = RequestFailure { kind: ErrorKind::NotAllowed, line: "wait a minute".into() };
+        let tag = RequestTag::DirectLinkChanged(id(BOB));
+        state.handle_event(BackendEvent::Response(tag, Err(refusal)));
+        let window = open(state);
+        assert!(shows_text(&window, "A direct link cannot be started now"));
+        assert!(shows_text(&window, "wait a minute"));
+    }
+}
