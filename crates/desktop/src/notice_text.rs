@@ -33,6 +33,8 @@ pub enum NoticeText {
     Detailed(&'static str, String),
     /// The confirmation of an export.
     Exported(ExportSummary),
+    /// The confirmation of a forward, with the names of its recipients.
+    Forwarded(Vec<Self>),
 }
 
 /// The result of an export.
@@ -111,6 +113,10 @@ impl NoticeText {
             Self::Literal(text) => text.clone(),
             Self::Message(id) => words.tr(id).into_owned(),
             Self::Exported(summary) => summary.localize(words),
+            Self::Forwarded(recipients) => {
+                let names: Vec<_> = recipients.iter().map(|name| name.localize(words)).collect();
+                tr!(words, "chat-forwarded", names = &names.join(", "))
+            }
             Self::Detailed(id, detail) => {
                 tr!(words, "error-with-detail", summary = &*words.tr(id), detail = detail)
             }

@@ -240,8 +240,8 @@ impl PlatformServices {
             PlatformCommand::PrintCode(invite) => self.print_code(words, &invite),
             PlatformCommand::ChooseBackupTarget(file) => backup::choose_target(&file, &self.sender),
             PlatformCommand::ChooseBackupSource => backup::choose_source(&self.sender),
-            PlatformCommand::ChooseExportFile(who, format) => {
-                export::choose_file(who, format, words, &self.sender);
+            PlatformCommand::ChooseExportFile(who, name, format) => {
+                export::choose_file(who, &name, format, words, &self.sender);
             }
             PlatformCommand::File(command) => attachments::execute(command, &self.sender),
             PlatformCommand::OpenPicture => self.open_picture(words),

@@ -105,6 +105,8 @@ pub struct State {
     pub page: Page,
     /// The back stack for settings and similar pages, most recent last.
     back_stack: Vec<Page>,
+    /// The chat that was open when the user locked the app, until it is open again.
+    chat_before_lock: Option<PersonId>,
     /// The open modal dialog.
     pub dialog: Option<Dialog>,
     /// Drafts, muted contacts and unsent messages. The node stores them encrypted.
@@ -151,7 +153,7 @@ pub struct State {
     pub search: Search,
     /// The findings of `doctor` about this host and its network.
     pub findings: Findings,
-    /// A one-line notice, shown until it is dismissed or an operation succeeds.
+    /// A one-line notice, shown until it is dismissed, expires or an operation succeeds.
     pub notice: Option<Notice>,
     /// Per-contact notices, each shown above the conversation until the user leaves it.
     pub contact_notices: BTreeMap<PersonId, ContactNotice>,
@@ -396,7 +398,7 @@ pub enum Verdict {
     Good,
 }
 
-/// A one-line notice, shown in context until it is dismissed.
+/// A one-line notice, shown in context.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Notice {
     /// The place where it is shown.
@@ -412,8 +414,10 @@ pub struct Notice {
 pub enum NoticeKind {
     /// An action failed.
     Problem,
-    /// An action succeeded.
+    /// An action succeeded. In the bar at the top, this notice expires after a few seconds.
     Success,
+    /// An action has consequences that the user must know, so this notice does not expire.
+    Info,
 }
 
 /// An unsolicited notice about a contact.

@@ -76,6 +76,7 @@ pub struct ViewState {
     settings: settings::SettingsViewState,
     quick: quick::QuickViewState,
     file_input: file_input::FileInput,
+    notice_expiry: banners::Expiry,
     /// True if a text field had the focus in the last frame.
     typing: bool,
     /// True if a dialog was open in the last frame.
@@ -142,7 +143,7 @@ fn show_profile(
     if state.page != Page::Settings {
         memory.settings.leave();
     }
-    let all = banners::notices(ui, all, scene, out);
+    let all = banners::notices(ui, all, scene, &mut memory.notice_expiry, out);
     let list_only = narrow && state.page == Page::Empty;
     let (side, page) = columns(ui, all, narrow);
     if !narrow || list_only {

@@ -47,6 +47,7 @@ chat-forward-search = البحث في جهات الاتصال
 chat-forward-nobody = اختر محادثة واحدة على الأقل.
 chat-forward-to = إلى: { $names }
 chat-forward-go = إعادة توجيه
+chat-forwarded = أُعيد التوجيه إلى { $names }
 chat-delete-title = { $count ->
     [one] حذف هذه الرسالة؟
     [two] حذف رسالتين؟

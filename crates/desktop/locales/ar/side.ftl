@@ -54,6 +54,7 @@ side-people = الأشخاص
 side-messages = الرسائل
 side-searching = جارٍ البحث في رسائلك
 side-nothing-found = لم يُعثر على رسائل
+side-removed-found = النتائج في المحادثات مع جهات الاتصال المُزالة مخفية.
 side-nobody-found = لم يُعثر على أشخاص
 side-you = أنت:
 

@@ -45,6 +45,7 @@ chat-forward-search = Kontakte suchen
 chat-forward-nobody = Wähle mindestens einen Chat.
 chat-forward-to = An: { $names }
 chat-forward-go = Weiterleiten
+chat-forwarded = Weitergeleitet an { $names }
 chat-delete-title = { $count ->
     [one] Diese Nachricht löschen?
    *[other] { $count } Nachrichten löschen?

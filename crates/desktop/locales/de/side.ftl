@@ -43,6 +43,7 @@ side-people = Personen
 side-messages = Nachrichten
 side-searching = Deine Nachrichten werden durchsucht
 side-nothing-found = Keine Nachrichten gefunden
+side-removed-found = Treffer in Chats mit entfernten Kontakten sind ausgeblendet.
 side-nobody-found = Keine Personen gefunden
 side-you = Du:
 

@@ -50,6 +50,7 @@ chat-forward-search = Search contacts
 chat-forward-nobody = Choose at least one chat.
 chat-forward-to = To: { $names }
 chat-forward-go = Forward
+chat-forwarded = Forwarded to { $names }
 chat-delete-title = { $count ->
     [one] Delete this message?
    *[other] Delete { $count } messages?

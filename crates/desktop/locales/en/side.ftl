@@ -57,6 +57,7 @@ side-people = People
 side-messages = Messages
 side-searching = Searching messages…
 side-nothing-found = No messages found
+side-removed-found = Matches in chats with removed contacts are hidden.
 side-nobody-found = No people found
 # Prefix of a search result that the user wrote.
 side-you = You:

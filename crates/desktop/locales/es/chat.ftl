@@ -45,6 +45,7 @@ chat-forward-search = Buscar contactos
 chat-forward-nobody = Elige al menos un chat.
 chat-forward-to = Para: { $names }
 chat-forward-go = Reenviar
+chat-forwarded = Reenviado a { $names }
 chat-delete-title = { $count ->
     [one] ¿Eliminar este mensaje?
    *[other] ¿Eliminar { $count } mensajes?

@@ -43,6 +43,7 @@ side-people = Personas
 side-messages = Mensajes
 side-searching = Buscando en tus mensajes
 side-nothing-found = No se encontraron mensajes
+side-removed-found = Las coincidencias en chats con contactos eliminados están ocultas.
 side-nobody-found = No se encontraron personas
 side-you = Tú:
 

@@ -42,6 +42,7 @@ chat-forward-search = جستجوی مخاطبان
 chat-forward-nobody = دست‌کم یک گفتگو انتخاب کنید.
 chat-forward-to = به: { $names }
 chat-forward-go = بازارسال
+chat-forwarded = به { $names } بازارسال شد
 chat-delete-title = { $count } پیام حذف شود؟
 chat-delete-me-means = «حذف برای من» فقط از این رایانه حذف می‌کند و برگشت‌پذیر نیست.
 chat-delete-undelivered = پیام‌های تحویل‌نشده فرستاده نمی‌شوند. پیامی که رله یا مخاطبی آن را دارد ممکن است هنوز برسد.

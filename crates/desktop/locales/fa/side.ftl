@@ -41,6 +41,7 @@ side-people = افراد
 side-messages = پیام‌ها
 side-searching = در حال گشتن میان پیام‌هایتان
 side-nothing-found = پیامی پیدا نشد
+side-removed-found = نتایج گفتگو با مخاطبان حذف‌شده پنهان است.
 side-nobody-found = کسی پیدا نشد
 side-you = شما:
 

@@ -42,6 +42,7 @@ chat-forward-search = အဆက်အသွယ် ရှာရန်
 chat-forward-nobody = စကားဝိုင်း အနည်းဆုံး တစ်ခု ရွေးပါ။
 chat-forward-to = သို့- { $names }
 chat-forward-go = ထပ်ဆင့်ပို့ရန်
+chat-forwarded = { $names } ထံ ထပ်ဆင့်ပို့ပြီးပါပြီ
 chat-delete-title = စာ { $count } စောင်ကို ဖျက်မလား။
 chat-delete-me-means = “ကျွန်ုပ်အတွက် ဖျက်ရန်” သည် ဤကွန်ပျူတာမှသာ ဖျက်သည်။ ပြန်ယူ၍မရပါ။
 chat-delete-undelivered = မရောက်သေးသော စာများကို မပို့တော့ပါ။ ရီလေး သို့မဟုတ် အဆက်အသွယ်ထံ ရောက်ပြီးသောစာမှာ ရောက်သွားနိုင်သေးသည်။

@@ -40,6 +40,7 @@ side-people = လူများ
 side-messages = စာများ
 side-searching = သင့်စာများထဲတွင် ရှာနေသည်
 side-nothing-found = စာ မတွေ့ပါ
+side-removed-found = ဖယ်ရှားထားသော အဆက်အသွယ်များနှင့် စကားဝိုင်းများမှ ရလဒ်များကို ဖျောက်ထားသည်။
 side-nobody-found = လူ မတွေ့ပါ
 side-you = သင်:
 

@@ -46,6 +46,7 @@ chat-forward-search = Поиск контактов
 chat-forward-nobody = Выберите хотя бы один чат.
 chat-forward-to = Кому: { $names }
 chat-forward-go = Переслать
+chat-forwarded = Переслано: { $names }
 chat-delete-title = { $count ->
     [one] Удалить { $count } сообщение?
     [few] Удалить { $count } сообщения?

@@ -49,6 +49,7 @@ side-people = Люди
 side-messages = Сообщения
 side-searching = Поиск сообщений…
 side-nothing-found = Сообщения не найдены
+side-removed-found = Совпадения в чатах с удалёнными контактами скрыты.
 side-nobody-found = Люди не найдены
 side-you = Вы:
 

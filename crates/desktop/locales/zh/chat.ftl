@@ -42,6 +42,7 @@ chat-forward-search = 搜索联系人
 chat-forward-nobody = 请至少选择一个聊天。
 chat-forward-to = 发送给：{ $names }
 chat-forward-go = 转发
+chat-forwarded = 已转发给 { $names }
 chat-delete-title = 删除 { $count } 条消息？
 chat-delete-me-means = “为我删除”只会从这台电脑上删除，且无法撤销。
 chat-delete-undelivered = 未送达的消息不会再发送。中继或联系人已持有的消息仍可能送达。

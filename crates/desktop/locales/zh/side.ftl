@@ -40,6 +40,7 @@ side-people = 联系人
 side-messages = 消息
 side-searching = 正在查找你的消息
 side-nothing-found = 未找到消息
+side-removed-found = 与已移除联系人的聊天中的匹配结果已隐藏。
 side-nobody-found = 未找到用户
 side-you = 你：
 

@@ -42,6 +42,8 @@ pub enum Action {
     CloseDialog,
     /// Dismiss the notice.
     DismissNotice,
+    /// Remove a confirmation that has been shown for long enough.
+    ExpireNotice,
     /// Send a text message.
     Send(PersonId, String),
     /// Act on messages of a conversation.
@@ -220,6 +222,10 @@ impl State {
             Action::DismissNotice => {
                 self.notice = None;
                 self.dismiss_contact_notice();
+                Vec::new()
+            }
+            Action::ExpireNotice => {
+                self.notice.take_if(|notice| notice.tone == NoticeKind::Success);
                 Vec::new()
             }
             Action::SetAttended(looking) => {
@@ -487,9 +493,21 @@ impl State {
     fn lock(&mut self) -> Vec<Effect> {
         let mut orders = self.after_saving_notes(Effect::Lock);
         let (passphrase, recovery) = (self.passphrase, self.recovery.after_lock());
+        // "Lock now" is in the settings, where the chat is on the back stack.
+        let chat = self.back_stack.iter().chain([&self.page]).rev().find_map(|page| match page {
+            Page::Chat(who) => Some(who.clone()),
+            _ => None,
+        });
         orders.extend(self.forget_profile(ProfileStage::Locked { busy: false, wrong: false }));
-        (self.passphrase, self.recovery) = (passphrase, recovery);
+        (self.passphrase, self.recovery, self.chat_before_lock) = (passphrase, recovery, chat);
         orders
+    }
+
+    /// Reopens the chat that locking has closed, unless it is gone or the user has moved on.
+    pub(super) fn reopen_chat_after_unlock(&mut self) -> Vec<Effect> {
+        let is_idle = self.page == Page::Empty && self.dialog.is_none();
+        let chat = self.chat_before_lock.take().filter(|who| is_idle && self.person(who).is_some());
+        chat.map(|who| self.navigate(Page::Chat(who))).unwrap_or_default()
     }
 
     /// Withdraws every notification that the profile may have caused.

@@ -158,7 +158,7 @@ impl State {
                 (self.backup, self.stage) = (Backup::default(), ProfileStage::Opening);
                 (self.notes, self.has_loaded_notes) = (Notes::default(), false);
                 self.notice =
-                    Some(Notice { scope: NoticeScope::App, line, tone: NoticeKind::Success });
+                    Some(Notice { scope: NoticeScope::App, line, tone: NoticeKind::Info });
             }
         }
         Vec::new()

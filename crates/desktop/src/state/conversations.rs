@@ -123,7 +123,8 @@ impl State {
                 return vec![Effect::Request(Request::Remove { who: chat }, changed), delete(who)];
             }
             ConversationAction::Export(format) => {
-                Effect::Platform(PlatformCommand::ChooseExportFile(who, format))
+                let name = self.name_of(&who).to_owned();
+                Effect::Platform(PlatformCommand::ChooseExportFile(who, name, format))
             }
         }]
     }

@@ -149,14 +149,7 @@ impl State {
                 Vec::new()
             }
             BackendEvent::Quit => self.handle_action(Action::Platform(PlatformCommand::Quit)),
-            BackendEvent::ShowChat(who) => {
-                let asks = self.requests.iter().any(|request| request.identity == who.as_str());
-                self.handle_action(Action::Navigate(if asks {
-                    Page::Request(who)
-                } else {
-                    Page::Chat(who)
-                }))
-            }
+            BackendEvent::ShowChat(who) => self.bring_up_chat(who),
             BackendEvent::Invite(invite) => self.handle_action(Action::Invite(invite)),
             BackendEvent::Autostart(autostart) => {
                 self.autostart = autostart;
@@ -180,7 +173,22 @@ impl State {
         }
     }
 
-    /// Shows a line that is not an error in the bar at the top.
+    /// Opens a chat or request after input outside the window, such as a click on a notification.
+    /// An open dialog is cancelled first, because it would appear to belong to the new page.
+    pub(super) fn bring_up_chat(&mut self, who: PersonId) -> Vec<Effect> {
+        let mut effects = match self.dialog {
+            // Cancelling would void a sheet that the user may have printed already.
+            Some(Dialog::Sheet) => return Vec::new(),
+            Some(_) => self.handle_action(Action::CloseDialog),
+            None => Vec::new(),
+        };
+        let asks = self.requests.iter().any(|request| request.identity == who.as_str());
+        let page = if asks { Page::Request(who) } else { Page::Chat(who) };
+        effects.extend(self.handle_action(Action::Navigate(page)));
+        effects
+    }
+
+    /// Shows a confirmation in the bar at the top, for a few seconds.
     pub(super) fn announce(&mut self, line: NoticeText) {
         self.notice = Some(Notice { scope: NoticeScope::App, line, tone: NoticeKind::Success });
     }
@@ -231,7 +239,8 @@ impl State {
     fn on_node_event(&mut self, line: EventLine) -> Vec<Effect> {
         // req: REQ-29
         if matches!(line.event, NodeEvent::RelayAdopted { .. }) {
-            self.announce(NoticeText::Message("people-add-relay-adopted"));
+            let line = NoticeText::Message("people-add-relay-adopted");
+            self.notice = Some(Notice { scope: NoticeScope::App, line, tone: NoticeKind::Info });
         }
         match line.event {
             NodeEvent::Received { message } => self.on_message_received(*message),

@@ -294,7 +294,17 @@ impl State {
             return Vec::new();
         }
         match event {
-            FileEvent::Chosen(who, action) => return self.handle_file_action(who, action),
+            FileEvent::Chosen(who, action) => {
+                // The chat can change behind the system's file dialog. The caption that the user
+                // types next belongs with the attachments.
+                let returns = matches!(action, FileAction::Outbox(_))
+                    && self.open_chat() != Some(&who)
+                    && self.person(&who).is_some();
+                let mut effects =
+                    if returns { self.bring_up_chat(who.clone()) } else { Vec::new() };
+                effects.extend(self.handle_file_action(who, action));
+                return effects;
+            }
             FileEvent::Pasted(who, text, paths) => return self.on_files_pasted(who, &text, paths),
             FileEvent::Added(who, items, error) => self.on_files_added(who, items, error),
             FileEvent::Inspected(who, key, found) => self.on_inspected(&who, key, found),

@@ -7,7 +7,8 @@ use std::collections::BTreeSet;
 use tortalk_node::control::protocol::{ErrorKind, Quote, Request, TimelineItem};
 
 use super::files::FileJob;
-use super::{Action, Effect, NoticeScope, Page, PersonId, RequestFailure, RequestTag, State};
+use super::{Effect, Notice, NoticeKind, NoticeScope, PersonId, RequestFailure, RequestTag, State};
+use crate::notice_text::NoticeText;
 
 /// The length of a quote in characters, as in the node's own quotes.
 const QUOTE_CHARS_MAX: usize = 200;
@@ -201,6 +202,7 @@ impl State {
 
     fn forward(&mut self, ids: &[String], recipients: &[PersonId]) -> Vec<Effect> {
         (self.dialog, self.selection) = (None, None);
+        self.drop_notice(&NoticeScope::App);
         let mut orders = Vec::new();
         for to in recipients {
             orders.extend(ids.iter().map(|id| {
@@ -212,11 +214,34 @@ impl State {
                 Effect::Request(request, RequestTag::Forwarded(to.clone()))
             }));
         }
-        // The recipient's chat shows the delivery state. With several, the chat list does.
-        if let [only] = recipients {
-            orders.extend(self.handle_action(Action::Navigate(Page::Chat(only.clone()))));
-        }
         orders
+    }
+
+    /// Adds a recipient to the confirmation of a forward, once the node has accepted the message.
+    pub(super) fn confirm_forward(&mut self, to: &PersonId) {
+        // The open chat shows the new message itself.
+        if self.open_chat() == Some(to) {
+            return;
+        }
+        let mut recipients = match &self.notice {
+            Some(Notice { line: NoticeText::Forwarded(earlier), .. }) => earlier.clone(),
+            // Another message of the same forward may have been rejected.
+            Some(Notice { scope: NoticeScope::App | NoticeScope::Store, tone, .. })
+                if *tone != NoticeKind::Success =>
+            {
+                return;
+            }
+            _ => Vec::new(),
+        };
+        let name = if to.is_note_to_self() {
+            NoticeText::Message("chat-note-to-self")
+        } else {
+            self.name_of(to).into()
+        };
+        if !recipients.contains(&name) {
+            recipients.push(name);
+        }
+        self.announce(NoticeText::Forwarded(recipients));
     }
 
     fn loaded(&self, who: &PersonId, id: &str) -> Option<&TimelineItem> {

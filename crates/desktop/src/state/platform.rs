@@ -25,8 +25,8 @@ pub enum PlatformCommand {
     DiscardSheet,
     /// Ask where to save a backup, suggesting this file.
     ChooseBackupTarget(PathBuf),
-    /// Ask where to export a conversation.
-    ChooseExportFile(PersonId, ExportFormat),
+    /// Ask where to export the conversation with the contact of this name.
+    ChooseExportFile(PersonId, String, ExportFormat),
     /// Ask for a backup to restore.
     ChooseBackupSource,
     /// Choose, paste or show attachments.

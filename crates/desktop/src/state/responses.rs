@@ -52,7 +52,9 @@ impl State {
                     .request_contact_relays()
                     .into_iter()
                     .chain(self.request_open_conversation());
-                return [chats, claimed].into_iter().chain(in_view).collect();
+                let mut effects: Vec<_> = [chats, claimed].into_iter().chain(in_view).collect();
+                effects.extend(self.reopen_chat_after_unlock());
+                return effects;
             }
             (RequestTag::Claimed, response) => {
                 let claimed = claims::identities(&response);
@@ -161,6 +163,7 @@ impl State {
                 return self.catch_up(&to);
             }
             (RequestTag::Forwarded(to), _) => {
+                self.confirm_forward(&to);
                 let in_view = self.threads.contains_key(&to).then(|| self.catch_up(&to));
                 return in_view.into_iter().flatten().chain([request_conversation(&to)]).collect();
             }

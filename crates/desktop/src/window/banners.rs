@@ -1,4 +1,6 @@
-//! Bars at the top of the window for store and profile problems.
+//! Bars at the top of the window for confirmations, and for store and profile problems.
+
+use std::time::Duration;
 
 use eframe::egui::{Color32, Rect, Ui, vec2};
 use tortalk_node::control::protocol::{Elsewhere, ErrorKind};
@@ -10,11 +12,23 @@ use crate::design::widgets;
 use crate::state::{Action, NoticeKind, NoticeScope, RecoveryOutcome};
 use crate::window::ViewContext;
 
+/// The minimum time for which a confirmation is shown, in seconds.
+const CONFIRMATION_SECONDS: f64 = 4.0;
+/// The additional reading time per character, in seconds.
+const SECONDS_PER_CHAR: f64 = 0.06;
+/// The time for which the pointer must rest before a confirmation goes, in seconds.
+const POINTER_REST_SECONDS: f64 = 1.5;
+
+/// The text of the confirmation on screen, and the time at which it expires.
+#[derive(Default)]
+pub(super) struct Expiry(Option<(String, f64)>);
+
 /// Renders the active bars and returns the rest of `all`.
 pub(super) fn notices(
     ui: &mut Ui,
     all: Rect,
     scene: ViewContext<'_>,
+    expiry: &mut Expiry,
     out: &mut Vec<Action>,
 ) -> Rect {
     let elsewhere = scene.state.status.as_ref().and_then(|status| status.elsewhere);
@@ -56,9 +70,27 @@ pub(super) fn notices(
         .notice
         .as_ref()
         .filter(|notice| matches!(notice.scope, NoticeScope::Store | NoticeScope::App));
+    let running = expiry.0.take();
     let Some(notice) = notice else { return all };
     let line = notice.line.localize(scene.words);
-    closable_bar(ui, all, (notice.tone, &line), scene, Action::DismissNotice, out)
+    let rest = closable_bar(ui, all, (notice.tone, &line), scene, Action::DismissNotice, out);
+    // The time starts again while the user is away or points at the bar, so that it can be read.
+    let is_held = !scene.state.is_attended || ui.rect_contains_pointer(all.with_max_y(rest.top()));
+    if notice.tone == NoticeKind::Success && !is_held {
+        let now = ui.input(|input| input.time);
+        let lifetime = CONFIRMATION_SECONDS + SECONDS_PER_CHAR * line.chars().count() as f64;
+        let end = running.filter(|(shown, _)| *shown == line).map_or(now + lifetime, |(_, at)| at);
+        // The page moves up when the bar goes, which must not happen under a click.
+        let still = f64::from(ui.input(|input| input.pointer.time_since_last_movement()));
+        let end = end.max(now + POINTER_REST_SECONDS - still);
+        if now < end {
+            ui.ctx().request_repaint_after(Duration::from_secs_f64(end - now));
+            expiry.0 = Some((line, end));
+        } else {
+            out.push(Action::ExpireNotice);
+        }
+    }
+    rest
 }
 
 /// Paints a bar whose close button triggers `on_close`, and returns the rest of `all`.
@@ -88,6 +120,7 @@ fn style(ui: &Ui, tone: NoticeKind) -> (Color32, Icon) {
     match tone {
         NoticeKind::Problem => (t.warn, Icon::TriangleAlert),
         NoticeKind::Success => (t.good, Icon::CircleCheck),
+        NoticeKind::Info => (t.accent, Icon::Info),
     }
 }
 

@@ -1,7 +1,8 @@
-//! Keyboard handling in forms.
+//! Behaviour that forms share.
 
 use eframe::egui::{Align, Key, Modifiers, Response, Ui};
 
+use crate::design::icons::Icon;
 use crate::design::widgets::enter_pressed;
 use crate::state::State;
 
@@ -18,4 +19,13 @@ pub(super) fn keep_focus(ui: &Ui, field: &Response, wanted: bool) -> bool {
 /// Returns true, and consumes the key, if Esc should close an inline form.
 pub(super) fn escape_pressed(ui: &Ui, state: &State) -> bool {
     state.dialog.is_none() && ui.input_mut(|input| input.consume_key(Modifiers::NONE, Key::Escape))
+}
+
+/// Returns the icon and the message id of the button that shows or hides passphrases.
+pub(super) const fn reveal_button(is_shown: bool) -> (Icon, &'static str) {
+    if is_shown {
+        (Icon::EyeOff, "settings-passphrase-hide")
+    } else {
+        (Icon::Eye, "settings-passphrase-show")
+    }
 }

@@ -169,6 +169,10 @@ fn selected_messages_are_forwarded_in_order_and_deleted_together() {
     alice.press(Modifiers::NONE, Key::Enter);
     alice.wait_for("To: Note to self");
     alice.press(Modifiers::NONE, Key::Enter);
+    alice.wait_for("Forwarded to");
+    alice.until("Bob's composer", |alice| alice.has_focus("Message Bob"));
+    alice.click("Note to self, ");
+    alice.wait_for("You: First");
     alice.wait_for("You: Third");
     let state = alice.app().state();
     let notes = &state.threads[state.open_chat().expect("the notes are open")].messages;

@@ -28,6 +28,8 @@ fn a_passphrase_leaves_no_undo_history_and_locks_the_app() {
     app.type_text("tin kettle moon\ttin kettle moon\n");
     app.wait_for("Set: your chats are protected");
     app.wait_for_absence("New passphrase");
+    // The page moves when the confirmation expires.
+    app.wait_for_absence("Your new passphrase is set.");
 
     app.click("Change…");
     app.wait_for_focus("Current passphrase");
@@ -46,7 +48,7 @@ fn a_passphrase_leaves_no_undo_history_and_locks_the_app() {
     // A password manager may copy the line break too.
     desktop.set_selection(Selection::Clipboard, "tin kettle moon\r\n");
     app.key("ctrl+v Return");
-    app.wait_for("Draft: half a thought");
+    app.wait_for_value("Message Bob", "half a thought");
 
     // Locking cancels an open recovery sheet.
     app.click("Settings");

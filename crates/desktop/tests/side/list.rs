@@ -124,7 +124,11 @@ fn a_search_lists_no_message_of_a_removed_contact() {
     window.state_mut().state.search.hits = Some(vec![hit.into()]);
     window.run();
     assert!(!shows_text(&window, "The lighthouse"));
-    assert!(shows_text(&window, "No messages found"));
+    assert!(shows_text(&window, "Matches in chats with removed contacts are hidden."));
+    assert!(!shows_text(&window, "No messages found"));
+    window.state_mut().state.search.hits = Some(Vec::new());
+    window.run();
+    assert!(shows_text(&window, "No messages found") && !shows_text(&window, "removed contacts"));
 }
 
 #[test]

@@ -5,6 +5,8 @@ mod direct_links;
 mod fixtures;
 mod list;
 mod network;
+mod notices;
+mod open_chat;
 mod palette;
 mod phones;
 mod safety;

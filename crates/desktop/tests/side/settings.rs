@@ -79,6 +79,24 @@ fn the_backup_form_can_be_cancelled() {
 }
 
 #[test]
+fn the_backup_and_restore_forms_can_show_the_passphrase() {
+    let mut locked = populated_state();
+    locked.handle_action(Action::Lock);
+    let forms =
+        [(settings(populated_state()), "Back up…"), (open(locked), "Restore from a backup")];
+    for (mut window, opener) in forms {
+        click(&mut window, opener);
+        type_into(&mut window, "Backup passphrase", "tin kettle");
+        let is_readable = |window: &Window| window.query_all_by_value("tin kettle").count() > 0;
+        assert!(!is_readable(&window), "{opener}");
+        click(&mut window, "Show");
+        assert!(is_readable(&window), "{opener}");
+        click(&mut window, "Hide");
+        assert!(!is_readable(&window), "{opener}");
+    }
+}
+
+#[test]
 fn the_own_id_is_shown_as_others_see_it() {
     let mut state = populated_state();
     state.me.id = id("39f17105");

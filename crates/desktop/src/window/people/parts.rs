@@ -160,6 +160,7 @@ pub(super) fn inline_notice(ui: &mut Ui, tone: NoticeKind, text: &str) {
     let (ink, glyph, role) = match tone {
         NoticeKind::Problem => (t.warn, Icon::Info, Role::Alert),
         NoticeKind::Success => (t.good, Icon::CircleCheck, Role::Status),
+        NoticeKind::Info => (t.accent, Icon::Info, Role::Status),
     };
     let width = ui.available_width();
     let said = galley(ui, Typography::Body, t.text, text, width - 48.0, usize::MAX);

@@ -15,13 +15,15 @@ use crate::state::{
 };
 use crate::window::ViewContext;
 use crate::window::backup::{self, FileInput};
-use crate::window::form::keep_focus;
+use crate::window::form::{keep_focus, reveal_button};
 
 /// The input of the form.
 #[derive(Default)]
 pub(super) struct RestoreForm {
     file: FileInput,
     passphrase: Zeroizing<String>,
+    /// True while the passphrase is readable.
+    shown: bool,
     /// True once a field has had the focus since the form was opened or submitted.
     has_focused: bool,
     /// The file of the last attempt.
@@ -68,7 +70,9 @@ pub(super) fn show(
         if choose {
             out.push(Action::Platform(PlatformCommand::ChooseBackupSource));
         }
-        let secret = Field::new(&mut form.passphrase, &tr("backup-passphrase")).password().show(ui);
+        let name = tr("backup-passphrase");
+        let secret = Field::new(&mut form.passphrase, &name);
+        let secret = if form.shown { secret.secret() } else { secret.password() }.show(ui);
         ui.add_space(12.0);
         backup::failure(ui, scene);
         keep_focus(ui, &file, fresh && !was_wrong) | keep_focus(ui, &secret, fresh && was_wrong)
@@ -89,7 +93,10 @@ pub(super) fn show(
         out.push(Action::Backup(BackupAction::Start(job)));
     }
     ui.add_space(8.0);
-    if buttons(ui, &[(ButtonKind::Secondary, None, &tr("back"))]).is_some() {
-        out.push(Action::Backup(BackupAction::Reset));
+    let ((glyph, reveal), kind) = (reveal_button(form.shown), ButtonKind::Secondary);
+    match buttons(ui, &[(kind, None, &tr("back")), (kind, Some(glyph), &tr(reveal))]) {
+        Some(0) => out.push(Action::Backup(BackupAction::Reset)),
+        Some(_) => form.shown = !form.shown,
+        None => {}
     }
 }

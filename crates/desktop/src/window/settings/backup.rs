@@ -15,7 +15,7 @@ use crate::state::{
 };
 use crate::tr;
 use crate::window::backup::{self, FileInput};
-use crate::window::form::{escape_pressed, keep_focus};
+use crate::window::form::{escape_pressed, keep_focus, reveal_button};
 
 /// The form while it is open.
 #[derive(Default)]
@@ -31,6 +31,8 @@ pub(super) struct BackupForm {
     submitted: Option<PathBuf>,
     /// True once a field has had the focus since the form was opened or submitted.
     has_focused: bool,
+    /// True while the passphrases are readable.
+    shown: bool,
     cancelled: bool,
 }
 
@@ -99,8 +101,11 @@ fn form_fields(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, form: &mut Backu
         }
     }
     let mut fresh = fresh && !file_is_first;
+    let shown = form.shown;
     let mut secret = |ui: &mut Ui, text: &mut String, id, wrong: Option<&str>| {
-        let field = Field::new(text, &tr(id)).password().error(wrong).show(ui);
+        let name = tr(id);
+        let field = Field::new(text, &name).error(wrong);
+        let field = if shown { field.secret() } else { field.password() }.show(ui);
         enter |= keep_focus(ui, &field, std::mem::take(&mut fresh));
         ui.add_space(8.0);
     };
@@ -132,6 +137,9 @@ fn form_fields(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, form: &mut Backu
     let buttons = ui.horizontal_wrapped(|ui| {
         ui.spacing_mut().item_spacing = vec2(8.0, 8.0);
         let clicked = ui.add_enabled_ui(ready, button).inner;
+        let (glyph, id) = reveal_button(shown);
+        form.shown ^=
+            widgets::button(ui, ButtonKind::Secondary, Some(glyph), &tr(id), None).clicked();
         form.cancelled =
             widgets::button(ui, ButtonKind::Secondary, None, &tr("cancel"), None).clicked();
         clicked

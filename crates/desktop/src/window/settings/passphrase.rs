@@ -7,13 +7,12 @@ use super::controls::{button_row, group_content};
 use super::strength::{self, Strength};
 use super::{SettingId, SettingsContext};
 use crate::design::LayoutDirection;
-use crate::design::icons::Icon;
 use crate::design::theme::{self, Typography};
 use crate::design::widgets::{self, ButtonKind, Field, row};
 use crate::i18n::Translator;
 use crate::state::{Action, Secret};
 use crate::tr;
-use crate::window::form::{escape_pressed, keep_focus};
+use crate::window::form::{escape_pressed, keep_focus, reveal_button};
 
 /// The form while it is open.
 #[derive(Default)]
@@ -174,11 +173,7 @@ fn buttons(
         ui.add_enabled_ui(ready, |ui| {
             clicked = widgets::button(ui, kind, None, &tr(does), None).clicked();
         });
-        let (glyph, id) = if form.shown {
-            (Icon::EyeOff, "settings-passphrase-hide")
-        } else {
-            (Icon::Eye, "settings-passphrase-show")
-        };
+        let (glyph, id) = reveal_button(form.shown);
         if widgets::button(ui, ButtonKind::Secondary, Some(glyph), &tr(id), None).clicked() {
             form.shown = !form.shown;
         }

@@ -195,10 +195,11 @@ fn search_results<'a>(
     // The history of a removed contact cannot be opened until they are added again.
     let can_open =
         |hit: &&TimelineItem| state.person(&PersonId::new(&hit.message.identity)).is_some();
-    let before = all.len();
     all.extend(hits.iter().filter(can_open).map(SidebarEntry::Hit));
-    if all.len() == before {
+    if hits.is_empty() {
         all.push(quiet("side-nothing-found"));
+    } else if !hits.iter().all(|hit| can_open(&hit)) {
+        all.push(quiet("side-removed-found"));
     }
     all
 }

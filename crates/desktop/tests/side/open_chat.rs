@@ -1,0 +1,109 @@
+//! The chat that is open, and so receives what the user types next.
+
+use tortalk_desktop::state::files::{FileAction, FileEvent, OutboxAction};
+use tortalk_desktop::state::{
+    Action, BackendEvent, ConversationAction, Dialog, Effect, ExportFormat, MessageAction, Page,
+    PersonId, PlatformCommand, RequestFailure, RequestTag, State,
+};
+use tortalk_node::control::protocol::{ErrorKind, Response};
+
+use crate::fixtures::{BOB, CAROL, contact, id, populated_state, put_contacts};
+use crate::view::{open, shows_text};
+
+fn chat_with_bob() -> State {
+    let mut state = populated_state();
+    state.handle_action(Action::Navigate(Page::Chat(id(BOB))));
+    state
+}
+
+fn forward(state: &mut State, recipients: Vec<PersonId>) {
+    let action = MessageAction::Forward(vec!["1".into()], recipients);
+    state.handle_action(Action::Message(id(BOB), action));
+}
+
+fn accept_forward(state: &mut State, to: PersonId) {
+    state.handle_event(BackendEvent::Response(RequestTag::Forwarded(to), Ok(Response::Done {})));
+}
+
+#[test]
+fn a_notification_cancels_the_dialog_before_it_switches_the_chat() {
+    for dialog in [
+        Dialog::Forward(vec!["1".into()]),
+        Dialog::Timer(id(BOB)),
+        Dialog::Rename(id(BOB)),
+        Dialog::DeleteConversation(id(BOB)),
+        Dialog::Palette,
+    ] {
+        let mut state = chat_with_bob();
+        state.handle_action(Action::OpenDialog(dialog));
+        state.handle_event(BackendEvent::ShowChat(id(CAROL)));
+        assert_eq!((state.page, state.dialog), (Page::Chat(id(CAROL)), None));
+    }
+}
+
+#[test]
+fn a_notification_leaves_an_unconfirmed_recovery_sheet_alone() {
+    let mut state = chat_with_bob();
+    state.dialog = Some(Dialog::Sheet);
+    assert_eq!(state.handle_event(BackendEvent::ShowChat(id(CAROL))), []);
+    assert_eq!((state.page, state.dialog), (Page::Chat(id(BOB)), Some(Dialog::Sheet)));
+}
+
+#[test]
+fn chosen_attachments_bring_their_chat_back() {
+    let mut state = chat_with_bob();
+    state.handle_event(BackendEvent::ShowChat(id(CAROL)));
+    let add = FileAction::Outbox(OutboxAction::Add(vec!["map.pdf".into()]));
+    state.handle_event(BackendEvent::File(FileEvent::Chosen(id(BOB), add)));
+    assert_eq!(state.page, Page::Chat(id(BOB)));
+}
+
+#[test]
+fn forwarding_stays_in_the_chat_and_names_the_recipients() {
+    let mut state = chat_with_bob();
+    forward(&mut state, vec![id(CAROL)]);
+    assert_eq!((state.open_chat(), &state.notice), (Some(&id(BOB)), &None));
+    accept_forward(&mut state, id(CAROL));
+
+    let recipients = vec![PersonId::note_to_self(), id(CAROL)];
+    forward(&mut state, recipients.clone());
+    recipients.into_iter().for_each(|to| accept_forward(&mut state, to));
+    assert!(shows_text(&open(state), "Forwarded to Note to self, Carol"));
+}
+
+#[test]
+fn the_confirmation_of_a_forward_does_not_hide_a_rejection() {
+    let mut state = chat_with_bob();
+    forward(&mut state, vec![id(CAROL), PersonId::note_to_self()]);
+    let failure = RequestFailure { kind: ErrorKind::Busy, line: String::new() };
+    state.handle_event(BackendEvent::Response(RequestTag::Forwarded(id(CAROL)), Err(failure)));
+    let error = state.notice.clone();
+    accept_forward(&mut state, PersonId::note_to_self());
+    assert!(error.is_some() && state.notice == error);
+}
+
+#[test]
+fn unlocking_reopens_the_chat_if_the_contact_still_exists() {
+    let chat = Page::Chat(id(BOB));
+    for (locked_at, remaining, expected) in [
+        (chat.clone(), BOB, chat.clone()),
+        (Page::Settings, BOB, chat.clone()),
+        (chat, CAROL, Page::Empty),
+    ] {
+        let mut state = chat_with_bob();
+        state.handle_action(Action::Navigate(locked_at));
+        state.handle_action(Action::Lock);
+        assert_eq!(state.page, Page::Empty);
+        state.handle_event(BackendEvent::Opened { shared: false });
+        put_contacts(&mut state, vec![contact(remaining, "Name")]);
+        assert_eq!(state.page, expected);
+    }
+}
+
+#[test]
+fn an_export_is_named_after_its_own_chat() {
+    let export = ConversationAction::Export(ExportFormat::Text);
+    let effects = chat_with_bob().handle_action(Action::Conversation(id(CAROL), export));
+    let command = PlatformCommand::ChooseExportFile(id(CAROL), "Carol".into(), ExportFormat::Text);
+    assert_eq!(effects, [Effect::Platform(command)]);
+}
