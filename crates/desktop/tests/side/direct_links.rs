@@ -106,6 +106,7 @@ fn the_chat_asks_with_a_warning_and_four_choices() {
         let mut window = sized(state_at(Page::Chat(id(BOB))), vec2(360.0, 480.0));
         report(&mut window, json!({ "state": state }));
         assert!(shows_text(&window, text) && shows_text(&window, WARNING), "{state}");
+        window.run_steps(8);
         for (button, request) in [
             ("Allow once", Request::Connect { who: bob() }),
             ("Always", set(DirectConsent::Always)),
@@ -117,6 +118,17 @@ fn the_chat_asks_with_a_warning_and_four_choices() {
         report(&mut window, json!({ "state": "waiting" }));
         assert!(!shows_text(&window, WARNING));
     }
+}
+
+#[test]
+fn a_click_that_was_aimed_at_the_messages_gives_no_consent() {
+    let mut window = open(state_at(Page::Chat(id(BOB))));
+    let link = link(json!({ "state": "asked" }));
+    emit(&mut window.state_mut().state, NodeEvent::DirectLink { link });
+    window.step();
+    assert_eq!(requests_of(&mut window, "Always"), []);
+    window.run_steps(8);
+    assert_eq!(requests_of(&mut window, "Always"), [set(DirectConsent::Always)]);
 }
 
 #[test]

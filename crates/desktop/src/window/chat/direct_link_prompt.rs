@@ -1,6 +1,6 @@
 //! The bar that asks for consent to a direct link.
 
-use eframe::egui::{Rect, Shape, Ui, UiBuilder, vec2};
+use eframe::egui::{Id, Rect, Shape, Ui, UiBuilder, vec2};
 use tortalk_node::control::protocol::{DirectConsent, DirectState};
 
 use super::ChatContext;
@@ -12,6 +12,8 @@ use crate::state::{Action, DirectLinkAction};
 use crate::tr;
 
 const MARGIN: f32 = 12.0;
+/// The bar ignores clicks for this many seconds, since they were aimed at what it has displaced.
+const GUARD_SECONDS: f64 = 1.0;
 const CHOICES: [(&str, DirectLinkAction); 4] = [
     ("direct-allow-once", DirectLinkAction::Connect),
     ("direct-always", DirectLinkAction::SetConsent(DirectConsent::Always)),
@@ -27,6 +29,7 @@ pub(super) fn show(ui: &mut Ui, all: Rect, talk: &ChatContext<'_>, out: &mut Vec
         Some(DirectState::Suggested) => words.tr("direct-suggested").into_owned(),
         _ => return all,
     };
+    let is_armed = seconds_shown(ui, Id::unique(("direct link", &talk.who))) >= GUARD_SECONDS;
     let (t, side) = (theme::of(ui), LayoutDirection::of(ui));
     // The height is known only after the text and the buttons have wrapped.
     let background = ui.painter().add(Shape::Noop);
@@ -40,7 +43,8 @@ pub(super) fn show(ui: &mut Ui, all: Rect, talk: &ChatContext<'_>, out: &mut Vec
         ui.spacing_mut().item_spacing = vec2(8.0, 8.0);
         for (id, action) in CHOICES {
             // None is primary, so that the design does not nudge the user to consent.
-            if widgets::button(ui, ButtonKind::Secondary, None, &words.tr(id), None).clicked() {
+            let button = widgets::button(ui, ButtonKind::Secondary, None, &words.tr(id), None);
+            if button.clicked() && is_armed {
                 out.push(Action::DirectLink(talk.who.clone(), action));
             }
         }
@@ -50,4 +54,15 @@ pub(super) fn show(ui: &mut Ui, all: Rect, talk: &ChatContext<'_>, out: &mut Vec
     ui.painter().set(background, Shape::rect_filled(bar, 0, widgets::mix(t.page, t.accent, 0.15)));
     icon(ui, side.at(bar, 24.0, 22.0), 20.0, Icon::Zap, t.accent);
     rest
+}
+
+/// Returns the time for which this has been called in every pass.
+fn seconds_shown(ui: &Ui, id: Id) -> f64 {
+    let (now, pass) = (ui.input(|input| input.time), ui.ctx().cumulative_pass_nr());
+    ui.data_mut(|data| {
+        let shown = data.get_temp::<(f64, u64)>(id).filter(|(_, last)| last + 1 >= pass);
+        let since = shown.map_or(now, |(since, _)| since);
+        data.insert_temp(id, (since, pass));
+        now - since
+    })
 }
