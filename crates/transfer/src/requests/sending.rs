@@ -127,7 +127,8 @@ impl Requests {
         let is_inline = size <= INLINE_BYTES_MAX as u64
             && lock(&context.inline_budget).take(recipient.party, size, context.clock.mono());
         let mut record = Attachment::generate(Role::Sender, layout, is_inline, &mut OsEntropy);
-        record.path = path.filter(|_| size > COPIED_BYTES_MAX);
+        // In Note to self there is no recipient, so the copy is the only one besides the original.
+        record.path = path.filter(|_| size > COPIED_BYTES_MAX && recipient.party != NOTE_TO_SELF);
 
         let _turn = self.disk_turns.acquire().await;
         let (cancel, folder, name) = (CancelOnDrop::default(), context.folder.clone(), record.name);

@@ -120,6 +120,19 @@ fn lists_withhold_the_name_of_a_disappearing_file() {
 }
 
 #[test]
+#[ignore = "slow: copies 65 MiB"]
+fn a_large_file_in_note_to_self_outlives_its_original() {
+    let home = Home::new();
+    let (alice, original) = (home.profile("alice"), home.path().join("large.bin"));
+    let content = vec![7; 65 << 20];
+    std::fs::write(&original, &content).unwrap();
+    let (id, _) = send_queued(&alice, "@self", "large.bin");
+    std::fs::remove_file(&original).unwrap();
+    alice.run(&["files", "save", &id, "--to", "saved"]).ok();
+    assert!(std::fs::read(home.path().join("saved/large.bin")).unwrap() == content);
+}
+
+#[test]
 fn deleting_everything_erases_the_attachments_and_no_other_file() {
     let home = Home::new();
     let [alice, bob] = ["alice", "bob"].map(|name| home.profile(name));
