@@ -4,7 +4,9 @@ use std::borrow::Cow;
 
 use eframe::egui::{Key, Modifiers, Rect, Ui};
 
-use tortalk_node::control::protocol::{ContentKind, MessageLine, Quote, TimelineItem};
+use tortalk_node::control::protocol::{
+    ContentKind, DeliveryState, MessageLine, Quote, TimelineItem,
+};
 
 use super::{ViewContext, banners, presence};
 use crate::state::files::FileAction;
@@ -132,6 +134,7 @@ impl<'a> ChatContext<'a> {
     /// True if the user wrote this text recently enough to edit it.
     fn is_changeable(&self, item: &TimelineItem) -> bool {
         item.kind == ContentKind::Text
+            && item.message.delivery_state() != Some(DeliveryState::Cancelled)
             && item.changeable_until.is_some_and(|until| self.scene.now < until)
     }
 

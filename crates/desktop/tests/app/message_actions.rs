@@ -190,6 +190,26 @@ fn selected_messages_are_forwarded_in_order_and_deleted_together() {
 }
 
 #[test]
+fn a_cancelled_message_offers_no_edit() {
+    let home = tempfile::tempdir().expect("a folder");
+    let bob = TestPeer::start(home.path(), "Bob", None);
+    settings(&home.path().join("alice"), Some(bob.port()));
+    let mut alice = Window::open(home.path(), "alice");
+    alice.write("Your name", "Alice");
+    alice.click("Start");
+    alice.click("Bob, connected");
+    alice.click("Say hello");
+    alice.write("Message Bob", "Anyone there");
+    alice.press(Modifiers::NONE, Key::Enter);
+    alice.open_menu("You: Anyone there");
+    assert!(alice.shows("Edit"));
+    alice.click("Cancel sending");
+    alice.wait_for("Stopped");
+    alice.open_menu("You: Anyone there");
+    assert!(alice.shows("Reply") && !alice.shows("Edit"));
+}
+
+#[test]
 fn actions_are_disabled_with_the_reason_until_the_contact_accepts() {
     let home = tempfile::tempdir().expect("a folder");
     let bob = TestPeer::start(home.path(), "Bob", None);
