@@ -9,6 +9,7 @@ mod notices;
 mod open_chat;
 mod palette;
 mod phones;
+mod repeated_input;
 mod safety;
 mod settings;
 mod status;

@@ -1,5 +1,6 @@
 //! Buttons and switches.
 
+use eframe::egui::response::Flags;
 use eframe::egui::{
     Color32, Pos2, Rect, Response, Role, Sense, Stroke, Ui, WidgetInfo, lerp, pos2, vec2,
 };
@@ -41,7 +42,11 @@ pub fn button(
     let words = galley(ui, Typography::Strong, ink, text, (room - lead - 16.0).max(0.0), 1);
     let cut = words.elided;
     let size = vec2(width.unwrap_or_else(|| words.size().x + lead + 32.0), 36.0);
-    let (rect, response) = ui.allocate_exact_size(size, Sense::click());
+    let (rect, mut response) = ui.allocate_exact_size(size, Sense::click());
+    // The first click may have opened this confirmation under the pointer.
+    if kind == ButtonKind::Danger && (response.double_clicked() || response.triple_clicked()) {
+        response.flags.remove(Flags::CLICKED);
+    }
     response.widget_info(|| WidgetInfo::labeled(Role::Button, ui.is_enabled(), text));
     let h = hover(ui, &response);
     ui.painter().rect_filled(rect, R_CONTROL, mix(fill, over, h));

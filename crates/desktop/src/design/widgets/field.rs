@@ -219,11 +219,12 @@ pub fn select_all(ui: &Ui, response: &Response, text: &str) {
     );
 }
 
-/// True if Enter was pressed in this field without modifiers.
+/// True if Enter was pressed in this field without modifiers. A key repeat does not count, since
+/// the press may have opened this field.
 pub fn enter_pressed(ui: &Ui, field: &Response) -> bool {
     // Take the modifiers from the event: they may be released by the end of the frame.
     let plain = |event: &Event| {
-        matches!(event, Event::Key { key: Key::Enter, pressed: true, modifiers, .. }
+        matches!(event, Event::Key { key: Key::Enter, pressed: true, repeat: false, modifiers, .. }
             if modifiers.is_none())
     };
     (field.has_focus() || field.lost_focus()) && ui.input(|i| i.events.iter().any(plain))

@@ -29,6 +29,7 @@ fn enter_sends_and_shift_enter_begins_a_line() {
         modifiers,
     };
     window.event(enter(Modifiers::SHIFT));
+    window.key_up(Key::Enter);
     window.run();
     write(&mut window, "two");
     assert_eq!((draft(&window), texts(&window).len()), ("one\ntwo", 60));
