@@ -22,7 +22,7 @@ pub(super) enum Nat {
     UdpBlocked,
     /// Two port-restricted routers in series.
     Carrier,
-    /// A stateful IPv6 firewall. IPv4 is symmetric, so that it cannot stand in.
+    /// A stateful IPv6 firewall. IPv4 is symmetric, so only IPv6 can connect.
     Ipv6Firewall,
     /// Port-restricted, on an uplink with an MTU of 1,280 bytes.
     SmallMtu,
