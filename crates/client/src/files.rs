@@ -14,7 +14,7 @@ use data_encoding::BASE64;
 use tortalk_media::PictureError;
 use tortalk_node::control::client::ClientError;
 use tortalk_node::control::protocol::{
-    FILE_PART_BYTES_MAX, FileLimits, FileLine, FileState, Request, Response,
+    FILE_PART_BYTES_MAX, FileLimits, FileLine, FileState, FileWait, Request, Response,
 };
 
 use crate::session::{Session, SessionError};
@@ -114,6 +114,20 @@ pub fn obstacle(limits: &FileLimits, size: u64) -> Option<Obstacle> {
         0 => Some(Obstacle::NoRelay),
         limit => (size > limit).then_some(Obstacle::RelayLimit { limit }),
     }
+}
+
+/// Returns true if a file waits for a link, or for an upload that the relay may not accept.
+pub const fn may_need_link(file: &FileLine) -> bool {
+    matches!(file.waiting_for, Some(FileWait::Link | FileWait::RelayLimit | FileWait::Upload))
+}
+
+/// Returns the path of an outgoing file that was not copied into the profile, while its transfer
+/// still reads from there.
+pub fn needed_original(file: &FileLine) -> Option<&str> {
+    use FileState::{AtRelay, Paused, Transferring, Waiting};
+    // A file at the relay is uploaded again if it expires there.
+    let is_pending = matches!(file.state, Waiting | Transferring | Paused | AtRelay);
+    file.path.as_deref().filter(|_| is_pending)
 }
 
 /// Returns the limits for a recipient. Without a link, this waits for their relays.

@@ -192,6 +192,10 @@ pub struct FileLimits {
     /// and absent if they did not answer, or were not asked because there is a link.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub relay_bytes: Option<u64>,
+    /// The largest file that is copied into the profile. A larger one is read from its path until
+    /// it is received. Absent if every file is copied.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub copied_bytes: Option<u64>,
 }
 
 /// The space that one conversation's files take in the profile.

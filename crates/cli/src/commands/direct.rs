@@ -3,11 +3,12 @@
 use std::time::Duration;
 
 use tokio::time::{Instant, timeout_at};
+use tortalk_client::files;
 use tortalk_client::session::{EventStream, Reach, Session};
 use tortalk_client::strings::direct as words;
 use tortalk_node::control::event::NodeEvent;
 use tortalk_node::control::protocol::{
-    DirectConsent, DirectLink, DirectState, RelayState, Request, Response,
+    DirectConsent, DirectLink, DirectState, FileLine, RelayState, Request, Response,
 };
 
 use super::ask;
@@ -35,6 +36,16 @@ pub(crate) async fn run(context: &Context, command: DirectCommand) -> Result<(),
     }
 }
 
+/// Returns a clause for the error about a stalled file, if a direct link could help that file.
+pub(super) async fn remedy_clause(session: &Session, who: &str, file: &FileLine) -> Option<String> {
+    if !files::may_need_link(file) {
+        return None;
+    }
+    // An older node has no direct links, and the error is complete without the clause.
+    let link = request(session, Request::DirectLink { who: who.to_owned() }).await.ok()?;
+    words::remedy(&link).map(|remedy| format!("; {remedy}"))
+}
+
 async fn direct(session: &Session, out: Output, args: Direct) -> Result<(), Failure> {
     let links = match (args.who, args.setting) {
         (None, _) => session.direct_links().await?,
@@ -49,6 +60,10 @@ async fn direct(session: &Session, out: Output, args: Direct) -> Result<(), Fail
             if consent == DirectConsent::Always && !out.is_json() {
                 let exposure = words::exposure(&link.name);
                 out.line(&format!("Whenever they ask, or a large file is pending, {exposure}"))?;
+                out.line(
+                    "After `tortalk disconnect`, you are asked again until you connect, change this \
+                     setting or restart torTalk.",
+                )?;
             }
             vec![link]
         }

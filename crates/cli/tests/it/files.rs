@@ -258,3 +258,25 @@ fn the_log_of_run_reports_files_without_their_names() {
     log.shows(&format!("file {id}: downloaded"));
     assert!(!log.seen.contains("secret"), "{}", log.seen);
 }
+
+#[test]
+fn the_sender_is_told_to_keep_an_original_that_is_not_copied() {
+    let home = Home::new();
+    let (alice, bob, _of_alice, _of_bob) = linked(&home);
+    let original = home.path().join("film.bin");
+    fs::File::create(&original).unwrap().set_len((64 << 20) + 1).unwrap();
+    let (id, warning) = send_queued(&alice, "Bob", "film.bin");
+    let line = format!(
+        "{} is too large to be copied into the profile: do not move, change or delete it until Bob \
+         has received it",
+        original.display()
+    );
+    assert_eq!(warning, format!("tortalk: {line}\n"));
+    alice.run(&["forward", &id, "Bob", "--wait", "0"]).fails(0, &line);
+
+    wait_until("the offer", || state_of(&bob, &id) == "available");
+    fs::remove_file(original).unwrap();
+    bob.run(&["files", "resume", &id]).ok();
+    wait_until("the failure", || state_of(&alice, &id) == "gone");
+    assert!(alice.run(&["files"]).ok().stdout.contains("original file is missing or has changed"));
+}

@@ -27,7 +27,9 @@ pub fn state(link: &DirectLink) -> String {
     );
     match link.state {
         DirectState::Unavailable => format!("no direct link possible: {}", reason(link)),
-        DirectState::Suggested => format!("a large file could use a direct link, {consent}"),
+        DirectState::Suggested => {
+            format!("a large file may need a direct link or be faster over one, {consent}")
+        }
         DirectState::Asked => format!("asks for a direct link, {consent}"),
         DirectState::Waiting => "waiting for their side to agree to a direct link".to_owned(),
         DirectState::Connecting => "opening a direct link".to_owned(),
@@ -37,6 +39,17 @@ pub fn state(link: &DirectLink) -> String {
             format!("no direct link, so relays are used: {}", reason(link))
         }
         _ => "no direct link".to_owned(),
+    }
+}
+
+/// Says what prevents or would open the link that a file waits for. `None` if one is up or pending.
+pub fn remedy(link: &DirectLink) -> Option<String> {
+    let connect = format!("`tortalk connect {}` asks for a direct link", argument(link));
+    match link.state {
+        DirectState::Unavailable | DirectState::Asked => Some(state(link)),
+        DirectState::Idle | DirectState::Suggested => Some(connect),
+        DirectState::Failed => Some(format!("{connect}; the last one failed: {}", reason(link))),
+        _ => None,
     }
 }
 

@@ -76,7 +76,9 @@ fn waiting(file: &FileLine, is_incoming: bool, contact: &str) -> String {
     match file.waiting_for.unwrap_or(FileWait::Other) {
         FileWait::Turn => "queued".to_owned(),
         FileWait::Link => format!("waiting for a direct connection to {contact}"),
-        FileWait::Upload => format!("waiting for {contact} to connect or to upload it"),
+        FileWait::Upload => {
+            format!("waiting for {contact} to connect, or to upload it if your relay accepts it")
+        }
         FileWait::Recipient => format!("waiting for {contact} to download it"),
         FileWait::PeerPaused => format!("paused by {contact}"),
         FileWait::PeerDiskFull => format!("waiting: {contact}'s disk is full"),

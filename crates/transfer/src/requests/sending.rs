@@ -10,6 +10,7 @@ use tortalk_engine::files::{
 };
 use tortalk_files::{FileKey, Layout, Manifest, Role};
 use tortalk_mesh::NOTE_TO_SELF;
+use tortalk_model::IdentityKey;
 use tortalk_model::limits::files::{CAPTION_BYTES_MAX, FILE_BYTES_MAX, INLINE_BYTES_MAX};
 use tortalk_net::blobs::BlobError;
 use tortalk_profile::entropy::OsEntropy;
@@ -88,6 +89,7 @@ impl Requests {
         let mut limits = FileLimits::default();
         (limits.max_bytes, limits.inline_bytes) = (FILE_BYTES_MAX, INLINE_BYTES_MAX as u64);
         limits.caption_bytes = CAPTION_BYTES_MAX as u64;
+        limits.copied_bytes = copied_bytes_max(party);
         limits.old_version = route.support == Support::OldVersion;
         limits.linked = route.link.is_some() || party == NOTE_TO_SELF;
         if !limits.linked && route.mailbox.is_some() {
@@ -127,8 +129,8 @@ impl Requests {
         let is_inline = size <= INLINE_BYTES_MAX as u64
             && lock(&context.inline_budget).take(recipient.party, size, context.clock.mono());
         let mut record = Attachment::generate(Role::Sender, layout, is_inline, &mut OsEntropy);
-        // In Note to self there is no recipient, so the copy is the only one besides the original.
-        record.path = path.filter(|_| size > COPIED_BYTES_MAX && recipient.party != NOTE_TO_SELF);
+        record.path =
+            path.filter(|_| copied_bytes_max(recipient.party).is_some_and(|limit| size > limit));
 
         let _turn = self.disk_turns.acquire().await;
         let (cancel, folder, name) = (CancelOnDrop::default(), context.folder.clone(), record.name);
@@ -154,6 +156,12 @@ impl Requests {
         }
         sent
     }
+}
+
+/// Returns the largest file that is copied. Note to self has no limit, because no recipient gets a
+/// copy that outlives the original.
+fn copied_bytes_max(party: IdentityKey) -> Option<u64> {
+    (party != NOTE_TO_SELF).then_some(COPIED_BYTES_MAX)
 }
 
 fn open_source(path: String) -> Result<Opened, RequestError> {

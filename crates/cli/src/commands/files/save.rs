@@ -12,7 +12,7 @@ use tortalk_node::control::protocol::{FileLine, FileState, FileWait, Request, Ti
 
 use super::{latest, resolve};
 use crate::args::Save;
-use crate::commands::counted;
+use crate::commands::{counted, direct};
 use crate::context::{Attempt, Context};
 use crate::exit::{Exit, Failure};
 use crate::items::{self, short_id};
@@ -154,7 +154,10 @@ impl Saver<'_> {
                 if file.waiting_for == Some(FileWait::Turn) {
                     self.moved_at.set(Instant::now());
                 } else if self.time_left().is_zero() {
-                    break self.stalled(&state);
+                    let mut failure = self.stalled(&state);
+                    let who = &item.message.identity;
+                    failure.line.extend(direct::remedy_clause(self.session, who, &file).await);
+                    break failure;
                 }
                 match file.state {
                     FileState::Waiting => bar.show_status(&format!("{label}: {state}")),

@@ -7,7 +7,7 @@ use std::time::Duration;
 use serde_json::json;
 use tokio::time::{Instant, timeout};
 use tortalk_client::session::{Session, SessionError};
-use tortalk_client::strings;
+use tortalk_client::{files, strings};
 use tortalk_node::control::event::NodeEvent;
 use tortalk_node::control::protocol::{
     ConversationLine, DeliveryState, ErrorKind, FileLine, FileState, FileWait, Request, Response,
@@ -15,12 +15,12 @@ use tortalk_node::control::protocol::{
 };
 
 use super::{Recipient, has_ended};
-use crate::commands::counted;
 use crate::commands::files::PAGE;
+use crate::commands::{counted, direct};
 use crate::exit::{Exit, Failure};
 use crate::items::short_id;
 use crate::lines::{DirectLinkChanges, direct_link_line, file_state, retry_hint};
-use crate::output::{Output, Style};
+use crate::output::{Output, Style, warn};
 use crate::text;
 use crate::transfer_bar::{REDRAW_INTERVAL, TransferBar};
 
@@ -97,6 +97,7 @@ impl Transfers<'_> {
         // Subscribe first, so that no change is missed.
         let mut events = self.session.events().await?;
         self.refresh().await?;
+        self.warn_of_originals();
         let (mut bar, mut direct_links) = (TransferBar::new(out), DirectLinkChanges::default());
         while !self.pending.is_empty() && !wait.is_zero() && !self.has_stalled(wait) {
             if bar.is_due() {
@@ -131,6 +132,19 @@ impl Transfers<'_> {
             }
         }
         self.refresh().await
+    }
+
+    fn warn_of_originals(&self) {
+        let mut originals = self.pending_files().filter_map(files::needed_original);
+        let (Some(first), name) = (originals.next(), &self.conversation.name) else { return };
+        let (subject, them) = match originals.count() {
+            0 => (format!("{first} is"), "it"),
+            more => (format!("{first} and {more} more are"), "them"),
+        };
+        warn(&format!(
+            "{subject} too large to be copied into the profile: do not move, change or delete \
+             {them} until {name} has received {them}"
+        ));
     }
 
     fn has_stalled(&self, wait: Duration) -> bool {
@@ -229,6 +243,10 @@ impl Transfers<'_> {
         } else {
             let hint = retry_hint(self.session.is_running());
             line += &format!("not received after {wait} s without progress ({state}): {hint}");
+            if let Some(file) = self.pending_files().find(|file| files::may_need_link(file)) {
+                let who = &self.conversation.identity;
+                line.extend(direct::remedy_clause(self.session, who, file).await);
+            }
             // req: TOR-53
             let safety = self.session.safety().await?;
             let warning = safety.and_then(|safety| strings::safety::warning(&safety));

@@ -150,3 +150,24 @@ fn a_relay_without_blobs_takes_small_files_and_the_sender_is_told() {
     let line = "bob has no relay that stores files, so large needs a direct connection";
     assert_eq!(warning, format!("tortalk: {line}\n"));
 }
+
+#[test]
+fn a_file_that_needs_a_direct_link_names_the_setting_that_prevents_it() {
+    let home = Home::new();
+    let relay = TestRelay::start();
+    let [alice, bob] = ["alice", "bob"].map(|name| home.profile(name));
+    for side in [&alice, &bob] {
+        side.json(&["relays", "add", &relay.url()]);
+    }
+    import_cards(&alice, &bob);
+    let _nodes = [alice.start(), bob.start()];
+    alice.run(&["direct", "bob", "never"]).ok();
+    bob.run(&["direct", "alice", "never"]).ok();
+    create(&home, "large", 56 * 1024 + 1);
+    let cause = "no direct link possible: your setting for this contact is `never`";
+    let sent = alice.run(&["send", "bob", "--file", "large", "--wait", "1"]);
+    assert!(sent.code == Some(6) && sent.stderr.contains(cause), "{sent:?}");
+    let saved = bob.run(&["files", "save", &sent.stdout[..8], "--wait", "1"]);
+    assert!(saved.code == Some(6) && saved.stderr.contains(cause), "{saved:?}");
+    assert!(saved.stderr.contains("if your relay accepts it"), "{saved:?}");
+}
