@@ -2,13 +2,17 @@
 
 direct-title = اتصال مباشر
 direct-consent = السماح باتصال مباشر
-direct-means = يتجاوز الاتصال المباشر المرحّل، وهذا يفيد مع الملفات الكبيرة.
+direct-means = يتجاوز الاتصال المباشر المرحّل. قد يكون أسرع، وهو لازم للملفات التي لا يقبلها المرحّل.
 direct-reveals = سيرى { $name } عنوان IP الخاص بك وموقعك التقريبي.
 direct-never = أبدًا
 direct-ask = اسألني
 direct-always = دائمًا
+direct-always-means = مع «دائمًا» يقبل torTalk طلبات جهة الاتصال هذه، ويبدأ اتصالًا من تلقاء نفسه لملف يتجاوز 16 MiB.
+direct-always-suspended = بعد قطع الاتصال أو الإلغاء يعود إلى سؤالك، حتى تتصل أو تغيّر هذا الإعداد أو تعيد تشغيل torTalk.
 direct-allow-once = السماح مرة واحدة
 direct-not-now = ليس الآن
+direct-decline = رفض هذا الطلب
+direct-decline-means = لن يُبلَّغ { $name }، ويمكنه الطلب مجددًا.
 direct-connect = اتصال
 direct-disconnect = قطع الاتصال
 direct-refused = لا يمكن بدء اتصال مباشر الآن.
@@ -16,7 +20,8 @@ direct-refused = لا يمكن بدء اتصال مباشر الآن.
 ## States
 
 direct-idle = لا يوجد اتصال مباشر
-direct-suggested = قد يسرّع الاتصال المباشر نقل ملف كبير
+direct-suggested = قد يحتاج ملف كبير إلى اتصال مباشر، أو يكون أسرع عبره
+direct-required = يتعذّر نقل ملف عبر المرحّل، وهو يحتاج إلى اتصال مباشر
 direct-asked = يطلب { $name } اتصالًا مباشرًا
 direct-waiting = بانتظار رد { $name }
 direct-connecting = جارٍ الاتصال…

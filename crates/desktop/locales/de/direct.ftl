@@ -2,13 +2,17 @@
 
 direct-title = Direktverbindung
 direct-consent = Direktverbindung erlauben
-direct-means = Eine Direktverbindung umgeht das Relay, was bei großen Dateien hilft.
+direct-means = Eine Direktverbindung umgeht das Relay. Sie kann schneller sein und ist für Dateien nötig, die das Relay nicht annimmt.
 direct-reveals = { $name } wird deine IP-Adresse und deinen ungefähren Standort sehen.
 direct-never = Nie
 direct-ask = Fragen
 direct-always = Immer
+direct-always-means = Bei „Immer“ nimmt torTalk die Anfragen dieses Kontakts an und startet für eine Datei über 16 MiB selbst eine Verbindung.
+direct-always-suspended = Nach dem Trennen oder Abbrechen fragt es wieder, bis du dich verbindest, diese Einstellung änderst oder torTalk neu startest.
 direct-allow-once = Einmal erlauben
 direct-not-now = Jetzt nicht
+direct-decline = Diese Anfrage ablehnen
+direct-decline-means = { $name } erfährt es nicht und kann erneut fragen.
 direct-connect = Verbinden
 direct-disconnect = Trennen
 direct-refused = Eine Direktverbindung lässt sich gerade nicht starten.
@@ -16,7 +20,8 @@ direct-refused = Eine Direktverbindung lässt sich gerade nicht starten.
 ## States
 
 direct-idle = Keine Direktverbindung
-direct-suggested = Eine Direktverbindung könnte eine große Datei beschleunigen
+direct-suggested = Eine große Datei braucht vielleicht eine Direktverbindung oder wäre damit schneller
+direct-required = Eine Datei kann nicht über das Relay gehen und braucht eine Direktverbindung
 direct-asked = { $name } bittet um eine Direktverbindung
 direct-waiting = Wartet auf eine Antwort von { $name }
 direct-connecting = Verbindet…

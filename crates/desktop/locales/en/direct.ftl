@@ -2,13 +2,17 @@
 
 direct-title = Direct link
 direct-consent = Allow a direct link
-direct-means = A direct link bypasses the relay, which helps with large files.
+direct-means = A direct link bypasses the relay. It can be faster, and is needed for files that the relay does not accept.
 direct-reveals = { $name } will see your IP address and approximate location.
 direct-never = Never
 direct-ask = Ask
 direct-always = Always
+direct-always-means = With “Always”, torTalk accepts this contact's requests, and starts a link by itself for a file over 16 MiB.
+direct-always-suspended = After you disconnect or cancel, it asks again until you connect, change this setting or restart torTalk.
 direct-allow-once = Allow once
 direct-not-now = Not now
+direct-decline = Decline this request
+direct-decline-means = { $name } is not told, and can ask again.
 direct-connect = Connect
 direct-disconnect = Disconnect
 direct-refused = A direct link cannot be started now.
@@ -16,7 +20,8 @@ direct-refused = A direct link cannot be started now.
 ## States
 
 direct-idle = No direct link
-direct-suggested = A direct link could speed up a large file
+direct-suggested = A large file may need a direct link, or be faster over one
+direct-required = A file cannot go through the relay and needs a direct link
 direct-asked = { $name } asks for a direct link
 direct-waiting = Waiting for { $name } to respond
 direct-connecting = Connecting…

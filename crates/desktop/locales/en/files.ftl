@@ -23,6 +23,8 @@ files-as-file-on = Originals are sent with their metadata, which can include whe
 files-has-location = { $file } contains location data, which is sent with it.
 files-has-invite = Add the contact whose invite is in this picture
 files-too-large = { $file } is larger than the limit of { $limit }.
+files-keep-original = Files over { $limit } are not copied. Do not move, change or delete { $file } until { $name } has it.
+files-keep-originals = Files over { $limit } are not copied. Do not move, change or delete them until { $name } has them.
 files-caption-too-long = The caption is too long. Characters over the limit: { $count }
 files-old-version = { $name } needs a newer version of torTalk to receive files. They wait until then.
 files-limit-checking = Checking the relay's size limit…
@@ -75,6 +77,13 @@ files-wait-bad-data = Damaged data arrived and was discarded
 files-wait-disk-full = Your disk is full
 files-wait-disk-write = The file cannot be written
 files-wait-disk-read = The file cannot be read
+files-advice-keep = Do not move, change or delete the original until { $name } has the file.
+files-advice-restore = Restore it as { $path } and retry, or send it again.
+files-advice-upload = An upload works only if your relay accepts a file of this size. Otherwise it needs a direct connection.
+files-advice-connect = Open a direct link on the contact's page, or join the same local network.
+files-advice-never = Direct links with { $name } are set to “Never”. Change that on the contact's page, or join the same local network.
+files-advice-safety = Safety is on, so there are no direct links. You can connect through Tor if you both have Safety on, or on a trusted network.
+files-advice-no-link = No direct link: { $reason }
 
 ## Actions
 

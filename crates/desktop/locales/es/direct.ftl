@@ -2,13 +2,17 @@
 
 direct-title = Enlace directo
 direct-consent = Permitir un enlace directo
-direct-means = Un enlace directo evita el relé, lo que ayuda con los archivos grandes.
+direct-means = Un enlace directo evita el relé. Puede ser más rápido y es necesario para los archivos que el relé no acepta.
 direct-reveals = { $name } verá tu dirección IP y tu ubicación aproximada.
 direct-never = Nunca
 direct-ask = Preguntar
 direct-always = Siempre
+direct-always-means = Con «Siempre», torTalk acepta las solicitudes de este contacto e inicia un enlace por sí mismo para un archivo de más de 16 MiB.
+direct-always-suspended = Si desconectas o cancelas, vuelve a preguntar hasta que conectes, cambies este ajuste o reinicies torTalk.
 direct-allow-once = Permitir una vez
 direct-not-now = Ahora no
+direct-decline = Rechazar esta solicitud
+direct-decline-means = No se avisa a { $name }, que puede volver a pedirlo.
 direct-connect = Conectar
 direct-disconnect = Desconectar
 direct-refused = Ahora no se puede iniciar un enlace directo.
@@ -16,7 +20,8 @@ direct-refused = Ahora no se puede iniciar un enlace directo.
 ## States
 
 direct-idle = Sin enlace directo
-direct-suggested = Un enlace directo podría acelerar un archivo grande
+direct-suggested = Un archivo grande puede necesitar un enlace directo, o ir más rápido con uno
+direct-required = Un archivo no puede pasar por el relé y necesita un enlace directo
 direct-asked = { $name } pide un enlace directo
 direct-waiting = Esperando la respuesta de { $name }
 direct-connecting = Conectando…

@@ -2,13 +2,17 @@
 
 direct-title = پیوند مستقیم
 direct-consent = اجازهٔ پیوند مستقیم
-direct-means = پیوند مستقیم از رله نمی‌گذرد و برای فایل‌های بزرگ سودمند است.
+direct-means = پیوند مستقیم از رله نمی‌گذرد. می‌تواند سریع‌تر باشد و برای پرونده‌هایی که رله نمی‌پذیرد لازم است.
 direct-reveals = { $name } نشانی IP و موقعیت تقریبی شما را خواهد دید.
 direct-never = هرگز
 direct-ask = بپرس
 direct-always = همیشه
+direct-always-means = با «همیشه»، torTalk درخواست‌های این مخاطب را می‌پذیرد و برای پروندهٔ بزرگ‌تر از 16 MiB خودش پیوند را آغاز می‌کند.
+direct-always-suspended = پس از قطع اتصال یا لغو، دوباره می‌پرسد تا زمانی که وصل شوید، این تنظیم را تغییر دهید یا torTalk را دوباره راه‌اندازی کنید.
 direct-allow-once = فقط این بار
 direct-not-now = اکنون نه
+direct-decline = رد این درخواست
+direct-decline-means = به { $name } اطلاع داده نمی‌شود و او می‌تواند دوباره درخواست کند.
 direct-connect = اتصال
 direct-disconnect = قطع اتصال
 direct-refused = اکنون نمی‌توان پیوند مستقیم را آغاز کرد.
@@ -16,7 +20,8 @@ direct-refused = اکنون نمی‌توان پیوند مستقیم را آغ�
 ## States
 
 direct-idle = پیوند مستقیمی برقرار نیست
-direct-suggested = پیوند مستقیم می‌تواند انتقال یک فایل بزرگ را سریع‌تر کند
+direct-suggested = یک پروندهٔ بزرگ شاید به پیوند مستقیم نیاز داشته باشد، یا با آن سریع‌تر برسد
+direct-required = یک پرونده نمی‌تواند از رله بگذرد و به پیوند مستقیم نیاز دارد
 direct-asked = { $name } درخواست پیوند مستقیم دارد
 direct-waiting = در انتظار پاسخ { $name }
 direct-connecting = در حال اتصال…

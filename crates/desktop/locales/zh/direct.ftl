@@ -2,13 +2,17 @@
 
 direct-title = 直连
 direct-consent = 允许直连
-direct-means = 直连不经过中继，适合传输大文件。
+direct-means = 直连不经过中继。它可能更快，而且中继不接受的文件必须通过直连传输。
 direct-reveals = { $name } 将看到你的 IP 地址和大致位置。
 direct-never = 从不
 direct-ask = 询问
 direct-always = 始终
+direct-always-means = 选择“始终”后，torTalk 会接受此联系人的请求，并为超过 16 MiB 的文件自动发起直连。
+direct-always-suspended = 断开或取消后，它会重新询问，直到你再次连接、更改此设置或重启 torTalk。
 direct-allow-once = 允许一次
 direct-not-now = 暂不
+direct-decline = 拒绝此请求
+direct-decline-means = { $name } 不会收到通知，并且可以再次请求。
 direct-connect = 连接
 direct-disconnect = 断开
 direct-refused = 现在无法发起直连。
@@ -16,7 +20,8 @@ direct-refused = 现在无法发起直连。
 ## States
 
 direct-idle = 未建立直连
-direct-suggested = 直连可能会加快大文件的传输
+direct-suggested = 大文件可能需要直连，或通过直连传输更快
+direct-required = 有文件无法通过中继传输，需要直连
 direct-asked = { $name } 请求直连
 direct-waiting = 正在等待 { $name } 回应
 direct-connecting = 正在连接…

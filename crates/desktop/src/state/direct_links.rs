@@ -47,10 +47,13 @@ impl State {
         vec![Effect::Request(request, RequestTag::DirectLinkChanged(contact))]
     }
 
-    /// Requests the state that the contact page shows, if it is open.
+    /// Requests the state that the open page shows: a contact page, or a chat's waiting files.
     pub(super) fn request_direct_link_in_view(&self) -> Option<Effect> {
-        let Page::Contact(who) = &self.page else { return None };
-        Some(request_one(who))
+        match &self.page {
+            Page::Contact(who) => Some(request_one(who)),
+            Page::Chat(who) if self.direct_links.contains_key(who) => Some(request_one(who)),
+            _ => None,
+        }
     }
 
     pub(super) fn on_direct_links(&mut self, links: Vec<DirectLink>) -> Vec<Effect> {

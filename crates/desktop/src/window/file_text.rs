@@ -1,5 +1,7 @@
 //! Descriptions of files and their transfers.
 
+pub(super) mod advice;
+
 use std::time::Duration;
 
 use tortalk_node::control::protocol::{FileKind, FileLine, FileState, FileWait, TimelineItem};

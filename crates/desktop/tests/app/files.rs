@@ -284,3 +284,30 @@ fn an_attached_invite_can_still_be_added() {
     alice.click("Add the contact whose invite is in this picture");
     alice.wait_for("Their invite");
 }
+
+#[test]
+fn a_file_that_is_not_copied_asks_for_its_original_until_it_is_received() {
+    let home = tempfile::tempdir().expect("a folder");
+    let (mut alice, bob) = chat(home.path());
+    let (original, moved) = (home.path().join("film.bin"), home.path().join("moved.bin"));
+    fs::File::create(&original).and_then(|file| file.set_len((64 << 20) + 1)).expect("a file");
+    attach(&mut alice, &original);
+    alice.wait_for("Files over 64\u{a0}MiB are not copied. Do not move, change or delete film.bin");
+    alice.click("Send");
+    alice.wait_for("Do not move, change or delete the original until Bob has the file");
+
+    let offer = || bob.timeline().into_iter().find(|item| item.file.is_some());
+    alice.until("the offer", |_| offer().is_some());
+    fs::rename(&original, &moved).expect("it is moved");
+    bob.request(Request::StartFile {
+        id: offer().expect("it is there").message.message_id,
+        to: None,
+    });
+    alice.wait_for("The original file was moved, changed or deleted");
+    alice.wait_for(&format!("Restore it as {} and retry", original.display()));
+
+    fs::rename(&moved, &original).expect("it is moved back");
+    alice.click("Retry transfer: film.bin");
+    alice.wait_for("MiB, Bob has the file");
+    assert!(!alice.shows("the original"));
+}

@@ -3,12 +3,15 @@
 use eframe::egui::{Event, vec2};
 use serde_json::{Value, json};
 use tortalk_desktop::state::{
-    Action, BackendEvent, Effect, Page, RequestFailure, RequestTag, State,
+    Action, BackendEvent, Effect, LoadState, Page, RequestFailure, RequestTag, State,
 };
 use tortalk_node::control::event::{EventLine, NodeEvent};
-use tortalk_node::control::protocol::{DirectConsent, DirectLink, ErrorKind, Request, Response};
+use tortalk_node::control::protocol::{
+    ContentKind, DirectConsent, DirectLink, ErrorKind, FileLine, FileState, FileWait, Request,
+    Response, TimelineItem,
+};
 
-use crate::fixtures::{BOB, NOW, id, populated_state};
+use crate::fixtures::{BOB, NOW, id, message, populated_state};
 use crate::view::{Window, click, names, open, shows_text, sized};
 
 const WARNING: &str = "Bob will see your IP address and approximate location.";
@@ -60,6 +63,21 @@ fn requests_of(window: &mut Window, name: &str) -> Vec<Request> {
 
 fn set(consent: DirectConsent) -> Request {
     Request::SetDirectConsent { who: bob(), consent }
+}
+
+/// Opens Bob's chat, whose last message is a file of 600 MiB that waits.
+fn chat_with_waiting_file(direction: &str, reason: FileWait) -> Window {
+    let mut state = state_at(Page::Chat(id(BOB)));
+    let mut file = FileLine::default();
+    (file.name, file.size, file.limit) = ("film.mkv".into(), 600 << 20, Some(504 << 20));
+    (file.state, file.waiting_for) = (FileState::Waiting, Some(reason));
+    let mut item = TimelineItem::from(message(BOB, 1, "", 1, Some("delivered")));
+    (item.kind, item.file) = (ContentKind::File, Some(Box::new(file)));
+    item.message.direction = direction.into();
+    let thread = state.threads.get_mut(&id(BOB)).expect("it is open");
+    (thread.older, thread.newer) = (LoadState::Complete, LoadState::Complete);
+    thread.messages.push_back(item);
+    open(state)
 }
 
 #[test]
@@ -206,4 +224,74 @@ fn a_refusal_is_explained_where_the_user_asked() {
         assert!(shows_text(&window, "A direct link cannot be started now"));
         assert!(shows_text(&window, "wait a minute"));
     }
+}
+
+#[test]
+fn the_contact_page_declines_one_request() {
+    let mut window = sized(state_at(Page::Contact(id(BOB))), vec2(1280.0, 2000.0));
+    report(&mut window, json!({ "state": "asked" }));
+    assert!(shows_text(&window, "Decline this request"));
+    assert_eq!(requests_of(&mut window, "Not now"), [Request::Disconnect { who: bob() }]);
+    report(&mut window, json!({ "state": "idle" }));
+    assert!(!shows_text(&window, "Decline this request"));
+}
+
+#[test]
+fn always_is_explained_wherever_it_can_be_chosen() {
+    for page in [Page::Contact(id(BOB)), Page::Chat(id(BOB))] {
+        let is_contact_page = matches!(page, Page::Contact(_));
+        let mut window = sized(state_at(page), vec2(1280.0, 2000.0));
+        report(&mut window, json!({ "state": "asked" }));
+        assert!(shows_text(&window, "starts a link by itself for a file over 16 MiB"));
+        assert_eq!(shows_text(&window, "After you disconnect"), is_contact_page);
+    }
+}
+
+#[test]
+fn the_suggestion_says_whether_the_file_needs_the_link() {
+    for (direction, reason, text) in [
+        ("out", FileWait::RelayLimit, "A file cannot go through the relay and needs a direct link"),
+        ("out", FileWait::Link, "A file cannot go through the relay and needs a direct link"),
+        ("out", FileWait::Turn, "A large file may need a direct link"),
+        ("in", FileWait::Upload, "A large file may need a direct link"),
+    ] {
+        let mut window = chat_with_waiting_file(direction, reason);
+        report(&mut window, json!({ "state": "suggested" }));
+        assert!(shows_text(&window, text), "{reason:?}");
+    }
+}
+
+#[test]
+fn a_file_that_waits_for_a_connection_says_what_would_help() {
+    let unavailable = |reason| json!({ "state": "unavailable", "reason": reason });
+    for (direction, reason) in
+        [("out", FileWait::RelayLimit), ("out", FileWait::Link), ("in", FileWait::Upload)]
+    {
+        let mut window = chat_with_waiting_file(direction, reason);
+        for (link, text) in [
+            (unavailable("never"), "Direct links with Bob are set to “Never”"),
+            (unavailable("no_own_relay"), "you have none. Add one in the settings."),
+            (json!({ "state": "failed", "reason": "no_path" }), "No path was found"),
+            (json!({ "state": "idle" }), "Open a direct link on the contact's page"),
+        ] {
+            report(&mut window, link);
+            assert!(shows_text(&window, text), "{reason:?}: {text}");
+        }
+        assert_eq!(shows_text(&window, "only if your relay accepts"), direction == "in");
+        window.state_mut().state.safety.on = true;
+        window.run();
+        assert!(shows_text(&window, "Safety is on, so there are no direct links"), "{reason:?}");
+    }
+    let mut window = chat_with_waiting_file("out", FileWait::Recipient);
+    report(&mut window, unavailable("never"));
+    assert!(shows_text(&window, "film.mkv") && !shows_text(&window, "Never"));
+}
+
+#[test]
+fn an_open_chat_keeps_the_obstacle_to_a_link_up_to_date() {
+    let mut state = populated_state();
+    enter(&mut state, "unavailable");
+    let query = Request::DirectLink { who: bob() };
+    assert!(requests(state.handle_action(Action::Navigate(Page::Chat(id(BOB))))).contains(&query));
+    assert!(requests(emit(&mut state, NodeEvent::Safety(Box::default()))).contains(&query));
 }

@@ -124,6 +124,12 @@ impl Outbox {
         self.items.iter().filter(|item| self.as_files || !item.is_picture)
     }
 
+    /// Returns the attachments that the node would read from their paths instead of copying them.
+    pub fn uncopied(&self) -> impl Iterator<Item = &Attachment> {
+        let limit = self.limits.as_ref().and_then(|limits| limits.copied_bytes);
+        self.unchanged().filter(move |item| limit.is_some_and(|limit| item.size > limit))
+    }
+
     /// Returns an attachment that is over the size limit, with that limit.
     pub fn oversized(&self) -> Option<(&Attachment, u64)> {
         let limit = self.limits.as_ref()?.max_bytes;

@@ -57,9 +57,13 @@ impl<'a> FileMessage<'a> {
         self.item.message.direction == "in"
     }
 
-    /// Describes the state of the transfer.
+    /// Describes the state of the transfer, with advice on further lines.
     fn status(&self, talk: &ChatContext<'_>) -> Option<String> {
-        file_text::status(talk.scene.words, self.item, talk.short_name)
+        let status = file_text::status(talk.scene.words, self.item, talk.short_name)?;
+        let mut lines =
+            file_text::advice::for_transfer(talk.scene, self.item, talk.who, talk.short_name);
+        lines.insert(0, status);
+        Some(lines.join("\n"))
     }
 
     /// Describes the state of a transfer that needs more than the bubble's delivery state.

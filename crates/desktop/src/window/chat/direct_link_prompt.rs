@@ -1,7 +1,7 @@
 //! The bar that asks for consent to a direct link.
 
 use eframe::egui::{Id, Rect, Shape, Ui, UiBuilder, vec2};
-use tortalk_node::control::protocol::{DirectConsent, DirectState};
+use tortalk_node::control::protocol::{DirectConsent, DirectState, FileWait};
 
 use super::ChatContext;
 use crate::design::LayoutDirection;
@@ -26,6 +26,9 @@ pub(super) fn show(ui: &mut Ui, all: Rect, talk: &ChatContext<'_>, out: &mut Vec
     let (words, name) = (talk.scene.words, talk.short_name);
     let occasion = match talk.scene.state.direct_link(talk.who).map(|link| link.state) {
         Some(DirectState::Asked) => tr!(words, "direct-asked", name = name),
+        Some(DirectState::Suggested) if is_required(talk) => {
+            words.tr("direct-required").into_owned()
+        }
         Some(DirectState::Suggested) => words.tr("direct-suggested").into_owned(),
         _ => return all,
     };
@@ -38,6 +41,7 @@ pub(super) fn show(ui: &mut Ui, all: Rect, talk: &ChatContext<'_>, out: &mut Vec
     let content = &mut ui.new_child(column);
     widgets::label(content, Typography::Strong, t.text, &occasion);
     widgets::label(content, Typography::Body, t.text, &tr!(words, "direct-reveals", name = name));
+    widgets::label(content, Typography::Small, t.text, &words.tr("direct-always-means"));
     content.add_space(8.0);
     content.horizontal_wrapped(|ui| {
         ui.spacing_mut().item_spacing = vec2(8.0, 8.0);
@@ -54,6 +58,14 @@ pub(super) fn show(ui: &mut Ui, all: Rect, talk: &ChatContext<'_>, out: &mut Vec
     ui.painter().set(background, Shape::rect_filled(bar, 0, widgets::mix(t.page, t.accent, 0.15)));
     icon(ui, side.at(bar, 24.0, 22.0), 20.0, Icon::Zap, t.accent);
     rest
+}
+
+/// True if a loaded message has a file that no relay takes.
+fn is_required(talk: &ChatContext<'_>) -> bool {
+    let thread = talk.scene.state.threads.get(talk.who);
+    let items = thread.into_iter().flat_map(|thread| &thread.messages);
+    let mut reasons = items.filter_map(|item| item.file.as_ref()?.waiting_for);
+    reasons.any(|reason| matches!(reason, FileWait::Link | FileWait::RelayLimit))
 }
 
 /// Returns the time for which this has been called in every pass.

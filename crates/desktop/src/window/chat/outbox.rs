@@ -276,6 +276,9 @@ fn notes(
             tr!(words, "files-too-large", file = &item.name, limit = &limit),
         );
     }
+    if let Some(text) = originals_warning(talk, outbox) {
+        add(Icon::TriangleAlert, t.warn, text);
+    }
     let count = caption_excess(talk.draft(), outbox);
     if count > 0 {
         add(Icon::CircleAlert, t.bad, tr!(words, "files-caption-too-long", count = count));
@@ -288,6 +291,18 @@ fn notes(
         all.push((Icon::QrCode, t.accent, text, Some(Action::Invite(invite))));
     }
     all
+}
+
+/// Asks the user to keep the files that are sent from where they are.
+fn originals_warning(talk: &ChatContext<'_>, outbox: &Outbox) -> Option<String> {
+    let (words, name) = (talk.scene.words, talk.short_name);
+    let limit = file_text::size(words, outbox.limits.as_ref()?.copied_bytes?);
+    let mut uncopied = outbox.uncopied();
+    let file = &uncopied.next()?.name;
+    Some(match uncopied.next() {
+        None => tr!(words, "files-keep-original", limit = &limit, file = file, name = name),
+        Some(_) => tr!(words, "files-keep-originals", limit = &limit, name = name),
+    })
 }
 
 /// Explains why the attachments may not arrive soon.
@@ -305,11 +320,16 @@ fn route_warning(talk: &ChatContext<'_>, outbox: &Outbox) -> Option<String> {
     if limits.linked || outbox.items.iter().all(is_inline) {
         return None;
     }
-    match limits.relay_bytes {
-        None => Some(tr!(words, "files-limit-unknown", name = name)),
-        Some(0) => Some(tr!(words, "files-limit-none", name = name)),
-        Some(limit) => outbox.items.iter().any(|item| item.size > limit).then(|| {
+    let warning = match limits.relay_bytes {
+        None => return Some(tr!(words, "files-limit-unknown", name = name)),
+        Some(0) => tr!(words, "files-limit-none", name = name),
+        Some(limit) if outbox.items.iter().any(|item| item.size > limit) => {
             tr!(words, "files-limit-over", name = name, limit = &file_text::size(words, limit))
-        }),
-    }
+        }
+        Some(_) => return None,
+    };
+    Some(match file_text::advice::for_connection(talk.scene, talk.who, name) {
+        Some(advice) => format!("{warning}\n{advice}"),
+        None => warning,
+    })
 }

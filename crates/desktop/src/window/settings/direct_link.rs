@@ -9,6 +9,7 @@ use crate::design::widgets::{group, row};
 use crate::i18n::Translator;
 use crate::state::{Action, DirectLinkAction, Person};
 use crate::tr;
+use crate::window::file_text::advice::reason_id;
 
 const CONSENTS: [(DirectConsent, &str); 3] = [
     (DirectConsent::Never, "direct-never"),
@@ -22,14 +23,20 @@ pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, person: &Per
     let name = state.short_name(person);
     group(ui, &words.tr("direct-title"), |ui| {
         // The warning comes first, so that it is read before either control that gives consent.
-        let means =
-            format!("{} {}", words.tr("direct-means"), tr!(words, "direct-reveals", name = name));
+        let means = format!(
+            "{} {}\n{} {}",
+            words.tr("direct-means"),
+            tr!(words, "direct-reveals", name = name),
+            words.tr("direct-always-means"),
+            words.tr("direct-always-suspended"),
+        );
         let options = CONSENTS.map(|(_, id)| words.tr(id).into_owned());
         let current = CONSENTS.iter().position(|(consent, _)| *consent == link.consent);
         let chosen =
             choice_row(ui, desk, SettingId::DirectLink, &means, &options, current.unwrap_or(0));
         let chosen = chosen.map(|index| DirectLinkAction::SetConsent(CONSENTS[index].0));
         let action = status_row(ui, words, link, name).or(chosen);
+        let action = decline_row(ui, words, link, name).or(action);
         desk.out.extend(action.map(|action| Action::DirectLink(person.id.clone(), action)));
     });
 }
@@ -66,21 +73,25 @@ fn status_row(
     ui.push_id(label, show).inner.then_some(action)
 }
 
+/// Renders the button that declines a pending request. Returns its action if it is clicked.
+fn decline_row(
+    ui: &mut Ui,
+    words: &Translator,
+    link: &DirectLink,
+    name: &str,
+) -> Option<DirectLinkAction> {
+    if link.state != DirectState::Asked {
+        return None;
+    }
+    let (title, means) =
+        (words.tr("direct-decline"), tr!(words, "direct-decline-means", name = name));
+    let show = |ui: &mut Ui| button_row(ui, &title, &means, &words.tr("direct-not-now"));
+    ui.push_id("decline", show).inner.then_some(DirectLinkAction::Disconnect)
+}
+
 /// Explains why a link is unavailable or has failed. Empty in the other states.
 fn cause(words: &Translator, link: &DirectLink, name: &str) -> String {
-    let id = match link.reason {
-        Some(DirectReason::Safety) => "direct-reason-safety",
-        Some(DirectReason::Offline) => "direct-reason-offline",
-        Some(DirectReason::Never) => "direct-reason-never",
-        Some(DirectReason::NotAccepted) => "direct-reason-not-accepted",
-        Some(DirectReason::OldVersion) => "direct-reason-old-version",
-        Some(DirectReason::NoOwnRelay) => "direct-reason-no-own-relay",
-        Some(DirectReason::NoPeerRelay) => "direct-reason-no-peer-relay",
-        Some(DirectReason::NoAnswer) => "direct-reason-no-answer",
-        Some(DirectReason::NoPath) => "direct-reason-no-path",
-        Some(DirectReason::Busy) => "direct-reason-busy",
-        _ => return String::new(),
-    };
+    let Some(id) = link.reason.and_then(reason_id) else { return String::new() };
     let mut lines = vec![words.format(id, &[("name", name.into())])];
     if link.reason == Some(DirectReason::NoPath) {
         let own = link.own_nat.map(|nat| words.tr(nat_id(nat)));
