@@ -61,8 +61,8 @@ async fn direct(session: &Session, out: Output, args: Direct) -> Result<(), Fail
                 let exposure = words::exposure(&link.name);
                 out.line(&format!("Whenever they ask, or a large file is pending, {exposure}"))?;
                 out.line(
-                    "After `tortalk disconnect`, you are asked again until you connect, change this \
-                     setting or restart torTalk.",
+                    "After `tortalk disconnect`, you are asked again until you connect, change \
+                     this setting or restart torTalk.",
                 )?;
             }
             vec![link]
