@@ -41,6 +41,7 @@ mod platform;
 mod problems;
 mod recovery;
 mod responses;
+mod retries;
 mod thread;
 mod timeline;
 mod unseen;
@@ -155,6 +156,8 @@ pub struct State {
     pub findings: Findings,
     /// A one-line notice, shown until it is dismissed, expires or an operation succeeds.
     pub notice: Option<Notice>,
+    /// The origin of the error in `notice`, so that a retry removes it.
+    attempts: retries::Attempts,
     /// Per-contact notices, each shown above the conversation until the user leaves it.
     pub contact_notices: BTreeMap<PersonId, ContactNotice>,
     /// State of scanning an invite from an image or camera.
@@ -414,7 +417,7 @@ pub struct Notice {
 pub enum NoticeKind {
     /// An action failed.
     Problem,
-    /// An action succeeded. In the bar at the top, this notice expires after a few seconds.
+    /// An action succeeded. At the top of the window, this notice expires after a few seconds.
     Success,
     /// An action has consequences that the user must know, so this notice does not expire.
     Info,

@@ -176,6 +176,7 @@ pub enum Action {
 impl State {
     /// Handles a user action and returns the resulting effects.
     pub fn handle_action(&mut self, action: Action) -> Vec<Effect> {
+        self.begin_attempt(&action);
         match action {
             Action::ChooseProfile(dir) => {
                 self.stage = ProfileStage::Opening;
@@ -630,6 +631,7 @@ impl State {
     }
 
     pub(super) fn show_error(&mut self, about: NoticeScope, line: NoticeText) {
+        self.attempts.on_error(&about);
         self.notice = Some(Notice { scope: about, line, tone: NoticeKind::Problem });
     }
 

@@ -8,6 +8,7 @@ use tortalk_node::control::protocol::{
 };
 
 use super::actions::set_setting;
+use super::retries::Operation;
 use super::timeline::{request_conversation, request_evidence, request_unread};
 use super::{
     Action, Dialog, Effect, NearbyPeer, Notes, NoticeScope, Page, PersonId, RequestFailure,
@@ -108,6 +109,7 @@ impl State {
                 return self.resume_replies();
             }
             (RequestTag::Page(who, toward, asked, _), Response::Timeline { items }) => {
+                self.drop_error_of(Operation::LoadMessages);
                 self.threads.entry(who.clone()).or_default().finish_jump();
                 return self.on_page(&who, toward, asked, items);
             }
@@ -284,6 +286,7 @@ impl State {
                     thread.on_request_failed(toward);
                 }
                 self.show_error(NoticeScope::Chat(who), refusal.into());
+                self.attempts.failed = Some(Operation::LoadMessages);
             }
             RequestTag::DirectLinkChanged(who) => {
                 return self.on_direct_link_rejected(&who, refusal);
