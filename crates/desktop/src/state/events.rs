@@ -188,7 +188,7 @@ impl State {
         effects
     }
 
-    /// Shows a confirmation in the bar at the top, for a few seconds.
+    /// Shows a confirmation at the top of the window, for a few seconds.
     pub(super) fn announce(&mut self, line: NoticeText) {
         self.notice = Some(Notice { scope: NoticeScope::App, line, tone: NoticeKind::Success });
     }

@@ -1,8 +1,8 @@
-//! Bars at the top of the window for confirmations, and for store and profile problems.
+//! Notices at the top of the window: bars for lasting ones, and a toast for confirmations.
 
 use std::time::Duration;
 
-use eframe::egui::{Color32, Rect, Ui, vec2};
+use eframe::egui::{Area, Color32, Id, Order, Rect, Sense, Ui, Vec2, pos2, vec2};
 use tortalk_node::control::protocol::{Elsewhere, ErrorKind};
 
 use crate::design::LayoutDirection;
@@ -16,8 +16,14 @@ use crate::window::ViewContext;
 const CONFIRMATION_SECONDS: f64 = 4.0;
 /// The additional reading time per character, in seconds.
 const SECONDS_PER_CHAR: f64 = 0.06;
-/// The time for which the pointer must rest before a confirmation goes, in seconds.
-const POINTER_REST_SECONDS: f64 = 1.5;
+/// The maximum width of the toast.
+const TOAST_WIDTH: f32 = 480.0;
+/// The toast's offset from the top, which leaves the page's header visible.
+const TOAST_TOP: f32 = 72.0;
+/// The room for the icon before a notice's text.
+const ICON_ROOM: f32 = 44.0;
+/// The room for the close button after it.
+const CLOSE_ROOM: f32 = 52.0;
 
 /// The text of the confirmation on screen, and the time at which it expires.
 #[derive(Default)]
@@ -73,16 +79,15 @@ pub(super) fn notices(
     let running = expiry.0.take();
     let Some(notice) = notice else { return all };
     let line = notice.line.localize(scene.words);
-    let rest = closable_bar(ui, all, (notice.tone, &line), scene, Action::DismissNotice, out);
-    // The time starts again while the user is away or points at the bar, so that it can be read.
-    let is_held = !scene.state.is_attended || ui.rect_contains_pointer(all.with_max_y(rest.top()));
-    if notice.tone == NoticeKind::Success && !is_held {
+    if notice.tone != NoticeKind::Success {
+        return closable_bar(ui, all, (notice.tone, &line), scene, Action::DismissNotice, out);
+    }
+    let is_pointed_at = toast(ui, all, &line, scene, out);
+    // The time starts again while the user is away or points at the toast, so that it can be read.
+    if scene.state.is_attended && !is_pointed_at {
         let now = ui.input(|input| input.time);
         let lifetime = CONFIRMATION_SECONDS + SECONDS_PER_CHAR * line.chars().count() as f64;
         let end = running.filter(|(shown, _)| *shown == line).map_or(now + lifetime, |(_, at)| at);
-        // The page moves up when the bar goes, which must not happen under a click.
-        let still = f64::from(ui.input(|input| input.pointer.time_since_last_movement()));
-        let end = end.max(now + POINTER_REST_SECONDS - still);
         if now < end {
             ui.ctx().request_repaint_after(Duration::from_secs_f64(end - now));
             expiry.0 = Some((line, end));
@@ -90,7 +95,25 @@ pub(super) fn notices(
             out.push(Action::ExpireNotice);
         }
     }
-    rest
+    all
+}
+
+/// Shows a confirmation above the page, which a bar would move under the pointer as it comes and
+/// goes. Returns true if the pointer is on it.
+fn toast(ui: &Ui, all: Rect, line: &str, scene: ViewContext<'_>, out: &mut Vec<Action>) -> bool {
+    let most = TOAST_WIDTH.min(all.width() - 32.0);
+    let mut size = bar_size(ui, most, line);
+    // Without slack, rounding could wrap the text differently at its own width.
+    size.x = most.min(size.x + 8.0);
+    let at = pos2(all.center().x - size.x / 2.0, all.top() + TOAST_TOP);
+    let area = Area::new(Id::unique("toast")).order(Order::Middle).fixed_pos(at).constrain(false);
+    let content = |ui: &mut Ui| {
+        let (bar, _) = ui.allocate_exact_size(size, Sense::hover());
+        bar_content(ui, bar, style(ui, NoticeKind::Success), line);
+        out.extend(close_button(ui, bar, scene).then_some(Action::DismissNotice));
+        ui.rect_contains_pointer(bar)
+    };
+    area.show(ui.ctx(), |ui| widgets::card(ui).inner_margin(0).show(ui, content).inner).inner
 }
 
 /// Paints a bar whose close button triggers `on_close`, and returns the rest of `all`.
@@ -103,11 +126,13 @@ fn closable_bar(
     out: &mut Vec<Action>,
 ) -> Rect {
     let (bar, rest) = notice_bar(ui, all, style(ui, tone), line);
-    let close = LayoutDirection::of(ui).at_end(bar, 28.0, 22.0);
-    if widgets::icon_button(ui, close, Icon::X, &scene.words.tr("close")).clicked() {
-        out.push(on_close);
-    }
+    out.extend(close_button(ui, bar, scene).then_some(on_close));
     rest
+}
+
+fn close_button(ui: &Ui, bar: Rect, scene: ViewContext<'_>) -> bool {
+    let place = LayoutDirection::of(ui).at_end(bar, 28.0, 22.0);
+    widgets::icon_button(ui, place, Icon::X, &scene.words.tr("close")).clicked()
 }
 
 /// Renders a warning bar. Returns its rectangle and the area below it.
@@ -125,14 +150,22 @@ fn style(ui: &Ui, tone: NoticeKind) -> (Color32, Icon) {
 }
 
 fn notice_bar(ui: &mut Ui, all: Rect, (ink, glyph): (Color32, Icon), line: &str) -> (Rect, Rect) {
-    let t = theme::of(ui);
-    let side = LayoutDirection::of(ui);
-    let room = all.width() - 44.0 - 52.0;
-    let height = widgets::galley(ui, Typography::Body, t.text, line, room, usize::MAX).size().y;
-    let bar = all.with_max_y(all.top() + height + 24.0);
-    ui.painter().rect_filled(bar, 0, widgets::mix(t.page, ink, 0.15));
-    icon(ui, side.at(bar, 24.0, 22.0), 20.0, glyph, ink);
-    let place = side.between(bar, 44.0, 44.0 + room).shrink2(vec2(0.0, 12.0));
-    widgets::wrapped_label(ui, place, Typography::Body, t.text, line);
+    let bar = all.with_max_y(all.top() + bar_size(ui, all.width(), line).y);
+    ui.painter().rect_filled(bar, 0, widgets::mix(theme::of(ui).page, ink, 0.15));
+    bar_content(ui, bar, (ink, glyph), line);
     (bar, all.with_min_y(bar.bottom()))
+}
+
+/// Returns the size that a notice needs, if it is at most `width` wide.
+fn bar_size(ui: &Ui, width: f32, line: &str) -> Vec2 {
+    let (ink, room) = (theme::of(ui).text, width - ICON_ROOM - CLOSE_ROOM);
+    let text = widgets::galley(ui, Typography::Body, ink, line, room, usize::MAX).size();
+    text + vec2(ICON_ROOM + CLOSE_ROOM, 24.0)
+}
+
+fn bar_content(ui: &mut Ui, bar: Rect, (ink, glyph): (Color32, Icon), line: &str) {
+    let side = LayoutDirection::of(ui);
+    icon(ui, side.at(bar, 24.0, 22.0), 20.0, glyph, ink);
+    let place = side.between(bar, ICON_ROOM, bar.width() - CLOSE_ROOM).shrink2(vec2(0.0, 12.0));
+    widgets::wrapped_label(ui, place, Typography::Body, theme::of(ui).text, line);
 }

@@ -3,6 +3,7 @@
 
 mod direct_links;
 mod fixtures;
+mod layout;
 mod list;
 mod network;
 mod notices;
@@ -10,6 +11,7 @@ mod open_chat;
 mod palette;
 mod phones;
 mod repeated_input;
+mod retries;
 mod safety;
 mod settings;
 mod status;

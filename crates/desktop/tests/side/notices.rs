@@ -1,10 +1,11 @@
 //! The lifetime of the notice at the top of the window.
 
-use eframe::egui::{Event, pos2};
-use tortalk_desktop::state::{Notice, NoticeKind, NoticeScope};
+use eframe::egui::Event;
+use egui_kittest::kittest::Queryable as _;
+use tortalk_desktop::state::{Action, Notice, NoticeKind, NoticeScope};
 
 use crate::fixtures::populated_state;
-use crate::view::{open, shows_text};
+use crate::view::{click, open, shows_text};
 
 /// Ten seconds, at the harness's four frames per second.
 const FRAMES: usize = 40;
@@ -28,17 +29,18 @@ fn only_a_confirmation_that_the_user_could_see_expires() {
 }
 
 #[test]
-fn a_confirmation_does_not_move_the_page_under_a_moving_pointer() {
+fn a_confirmation_does_not_move_the_page_and_stays_under_the_pointer() {
     let mut state = populated_state();
     state.is_attended = true;
-    let (scope, tone) = (NoticeScope::App, NoticeKind::Success);
-    state.notice = Some(Notice { scope, line: "A notice".into(), tone });
     let mut window = open(state);
-    // Ten seconds of movement, which is longer than the lifetime of the notice.
-    for frame in 0..400_u16 {
-        window.input_mut().time = Some(2.0 + 0.025 * f64::from(frame));
-        window.event(Event::PointerMoved(pos2(400.0 + f32::from(frame), 400.0)));
-        window.step();
-    }
-    assert!(shows_text(&window, "A notice"));
+    let before = window.get_by_label("Select a chat").rect();
+    let (scope, tone) = (NoticeScope::App, NoticeKind::Success);
+    window.state_mut().state.notice = Some(Notice { scope, line: "A notice".into(), tone });
+    window.run();
+    assert_eq!(window.get_by_label("Select a chat").rect(), before);
+
+    window.event(Event::PointerMoved(window.get_by_label("A notice").rect().center()));
+    window.run_steps(FRAMES);
+    click(&mut window, "Close");
+    assert_eq!(window.state().actions, [Action::DismissNotice]);
 }

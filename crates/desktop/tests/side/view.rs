@@ -18,7 +18,7 @@ pub(crate) struct View {
     pub(crate) actions: Vec<Action>,
     /// The resulting effects.
     pub(crate) effects: Vec<Effect>,
-    words: Translator,
+    pub(crate) words: Translator,
     memory: ViewState,
 }
 

@@ -15,7 +15,7 @@ use crate::state::{
 };
 use crate::window::ViewContext;
 use crate::window::backup::{self, FileInput};
-use crate::window::form::{keep_focus, reveal_button};
+use crate::window::form::{escape_pressed, keep_focus, reveal_button};
 
 /// The input of the form.
 #[derive(Default)]
@@ -56,6 +56,9 @@ pub(super) fn show(
     paragraph(ui, Typography::Body, true, &tr(text), 28.0);
     if scene.state.backup.is_running() {
         return backup::progress(ui, scene, out);
+    }
+    if escape_pressed(ui, scene.state) {
+        out.push(Action::Backup(BackupAction::Reset));
     }
     let cause = scene.state.backup.failure().map(|failure| failure.cause);
     let fresh = !std::mem::replace(&mut form.has_focused, true);

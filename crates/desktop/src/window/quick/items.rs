@@ -17,9 +17,9 @@ const PEOPLE: usize = 5;
 const ROWS_MAX: usize = 40;
 
 /// A palette item.
-pub(super) struct PaletteItem<'a> {
+pub(super) struct PaletteItem {
     /// The leading icon or avatar.
-    pub(super) lead: MenuIcon<'a>,
+    lead: Lead,
     /// The label.
     pub(super) label: String,
     /// Additional search keywords.
@@ -32,6 +32,24 @@ pub(super) struct PaletteItem<'a> {
     pub(super) command: PaletteCommand,
 }
 
+/// The owned form of a [`MenuIcon`], since items outlive the frame.
+enum Lead {
+    Icon(Icon),
+    Avatar(PersonId, String),
+}
+
+impl PaletteItem {
+    /// Returns the leading icon or avatar.
+    pub(super) fn lead(&self) -> MenuIcon<'_> {
+        match &self.lead {
+            Lead::Icon(icon) => MenuIcon::Icon(*icon),
+            Lead::Avatar(id, name) => {
+                MenuIcon::Avatar(AvatarSeed { key: id.as_str().as_bytes(), name })
+            }
+        }
+    }
+}
+
 /// The command of a palette item.
 pub(super) enum PaletteCommand {
     /// An action that is also available elsewhere.
@@ -41,11 +59,11 @@ pub(super) enum PaletteCommand {
 }
 
 /// Returns the items that match the query, ordered by match quality and then by use count.
-pub(super) fn matching_items<'a>(
-    scene: ViewContext<'a>,
+pub(super) fn matching_items(
+    scene: ViewContext<'_>,
     names: &NameIndex,
     typed: &str,
-) -> Vec<PaletteItem<'a>> {
+) -> Vec<PaletteItem> {
     let typed = fold(typed);
     let mut all = people(scene, names, typed.is_empty());
     all.extend(actions(scene));
@@ -53,7 +71,7 @@ pub(super) fn matching_items<'a>(
         all.extend(SettingId::ALL.iter().map(|part| setting(scene, *part)));
     }
     let used = &scene.state.notes.used;
-    let mut fitting: Vec<(MatchQuality, PaletteItem<'a>)> = all
+    let mut fitting: Vec<(MatchQuality, PaletteItem)> = all
         .into_iter()
         .filter_map(|thing| {
             let by_name = match_quality(&fold(&thing.label), &typed);
@@ -70,10 +88,10 @@ pub(super) fn matching_items<'a>(
     fitting.into_iter().map(|(_, thing)| thing).collect()
 }
 
-fn people<'a>(scene: ViewContext<'a>, names: &NameIndex, few: bool) -> Vec<PaletteItem<'a>> {
+fn people(scene: ViewContext<'_>, names: &NameIndex, few: bool) -> Vec<PaletteItem> {
     let state = scene.state;
     let most = if few { PEOPLE } else { usize::MAX };
-    let mut all: Vec<PaletteItem<'_>> = Vec::new();
+    let mut all: Vec<PaletteItem> = Vec::new();
     let chats = if few { state.chats() } else { state.all_chats() };
     // "Note to self" is among the commands, where it is always listed.
     for person in chats.into_iter().filter(|person| !person.id.is_note_to_self()).take(most) {
@@ -89,15 +107,10 @@ fn people<'a>(scene: ViewContext<'a>, names: &NameIndex, few: bool) -> Vec<Palet
     all
 }
 
-fn person_item<'a>(
-    names: &NameIndex,
-    id: &'a PersonId,
-    name: &'a str,
-    page: Page,
-) -> PaletteItem<'a> {
+fn person_item(names: &NameIndex, id: &PersonId, name: &str, page: Page) -> PaletteItem {
     let digits = names.digits(name, id.as_str());
     PaletteItem {
-        lead: MenuIcon::Avatar(AvatarSeed { key: id.as_str().as_bytes(), name }),
+        lead: Lead::Avatar(id.clone(), name.to_owned()),
         label: digits.map_or_else(|| name.to_owned(), |digits| format!("{name} {digits}")),
         keywords: String::new(),
         shortcut: "",
@@ -106,10 +119,10 @@ fn person_item<'a>(
     }
 }
 
-fn actions(scene: ViewContext<'_>) -> Vec<PaletteItem<'_>> {
+fn actions(scene: ViewContext<'_>) -> Vec<PaletteItem> {
     let state = scene.state;
     let thing = |icon, id: &str, keys, action| PaletteItem {
-        lead: MenuIcon::Icon(icon),
+        lead: Lead::Icon(icon),
         label: scene.words.tr(id).into_owned(),
         keywords: String::new(),
         shortcut: keys,
@@ -175,9 +188,9 @@ fn actions(scene: ViewContext<'_>) -> Vec<PaletteItem<'_>> {
     all
 }
 
-fn setting(scene: ViewContext<'_>, part: SettingId) -> PaletteItem<'static> {
+fn setting(scene: ViewContext<'_>, part: SettingId) -> PaletteItem {
     PaletteItem {
-        lead: MenuIcon::Icon(Icon::SlidersHorizontal),
+        lead: Lead::Icon(Icon::SlidersHorizontal),
         label: scene.words.tr(part.title()).into_owned(),
         keywords: part.keywords().map(|id| scene.words.tr(id).into_owned()).unwrap_or_default(),
         shortcut: "",

@@ -15,6 +15,9 @@ use crate::window::{ViewContext, settings};
 #[derive(Default)]
 pub(super) struct PaletteState {
     typed: String,
+    /// The results. They change only with the query, so that a message or a new peer cannot move
+    /// another row under the pointer or the selection.
+    items: Vec<PaletteItem>,
     picked: usize,
     names: NameIndex,
     /// True if it was shown in the last frame.
@@ -42,22 +45,27 @@ pub(super) fn show(
     let modal = Modal::new(id).area(area).frame(frame).backdrop_color(theme::of(ui).backdrop);
     let modal = modal.show(ui.ctx(), |ui| {
         ui.set_width(width - 16.0);
-        if field(ui, scene, memory, fresh) {
+        // The field comes first, because a last letter and Enter may arrive in one frame.
+        if field(ui, scene, memory, fresh) || fresh {
+            memory.items = matching_items(scene, &memory.names, &memory.typed);
             memory.picked = 0;
         }
-        // After the field, because a last letter and Enter may arrive in one frame.
-        let mut things = matching_items(scene, &memory.names, &memory.typed);
-        let count = things.len().max(1);
+        let count = memory.items.len().max(1);
         let picked = memory.picked.min(count - 1) + count;
         memory.picked = picked.saturating_add_signed(step) % count;
         let most = window.height() - top - 96.0;
         let area = ScrollArea::vertical().max_height(most).min_scrolled_height(most);
-        let clicked = area.show(ui, |ui| rows(ui, scene, &things, memory.picked, step != 0)).inner;
+        let clicked =
+            area.show(ui, |ui| rows(ui, scene, &memory.items, memory.picked, step != 0)).inner;
         let done = clicked.or_else(|| enter.then_some(memory.picked));
-        let done = done.filter(|at| *at < things.len());
-        done.map(|at| things.swap_remove(at))
+        done.filter(|at| *at < memory.items.len())
     });
-    if let Some(thing) = modal.inner {
+    if let Some(at) = modal.inner {
+        // The command may have changed since it was listed, such as the invite to copy.
+        let listed = memory.items.swap_remove(at);
+        let mut current = matching_items(scene, &memory.names, &memory.typed).into_iter();
+        let thing = current.find(|item| item.key == listed.key && item.label == listed.label);
+        let thing = thing.unwrap_or(listed);
         *memory = PaletteState::default();
         execute(ui, thing, out);
     } else if modal.should_close() {
@@ -70,7 +78,7 @@ pub(super) fn show(
 fn rows(
     ui: &mut Ui,
     scene: ViewContext<'_>,
-    things: &[PaletteItem<'_>],
+    things: &[PaletteItem],
     picked: usize,
     moved: bool,
 ) -> Option<usize> {
@@ -78,7 +86,7 @@ fn rows(
     let width = ui.available_width();
     ui.with_layout(LayoutDirection::of(ui).column(), |ui| {
         for (at, thing) in things.iter().enumerate() {
-            let row = menu_row(ui, thing.lead, &thing.label, thing.shortcut, at == picked);
+            let row = menu_row(ui, thing.lead(), &thing.label, thing.shortcut, at == picked);
             if at == picked && moved {
                 row.scroll_to_me(None::<Align>);
             }
@@ -119,7 +127,7 @@ fn field(ui: &mut Ui, scene: ViewContext<'_>, memory: &mut PaletteState, fresh: 
     memory.typed != before
 }
 
-fn execute(ui: &Ui, thing: PaletteItem<'_>, out: &mut Vec<Action>) {
+fn execute(ui: &Ui, thing: PaletteItem, out: &mut Vec<Action>) {
     out.push(Action::RecordUse(thing.key));
     match thing.command {
         // Another dialog replaces this one.

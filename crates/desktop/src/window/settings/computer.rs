@@ -4,6 +4,7 @@ use eframe::egui::Ui;
 
 use super::controls::{choice_row, dropdown_row};
 use super::{SettingId, SettingsContext, backup, passphrase};
+use crate::design::theme::Typography;
 use crate::design::widgets::{group, switch_row};
 use crate::i18n::LANGUAGES;
 use crate::prefs::{Animations, Clock, Notifications, Prefs, SCALES, Theme};
@@ -89,9 +90,16 @@ fn size(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
 
 fn language(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
     let system = desk.scene.words.tr("settings-language-system").into_owned();
-    let names = LANGUAGES.iter().map(|language| language.name.to_owned());
-    let options: Vec<String> = std::iter::once(system).chain(names).collect();
     let now = &desk.scene.state.prefs.language;
+    let is_open = desk.memory.open_dropdown == Some(SettingId::Language);
+    let font = Typography::Body.font();
+    let names = LANGUAGES.iter().map(|language| {
+        // The check loads a system font, so it is made only for names on screen.
+        let is_shown = is_open || language.code == now;
+        let lacks_font = is_shown && !ui.fonts_mut(|fonts| fonts.has_glyphs(&font, language.name));
+        if lacks_font { language.english_name } else { language.name }.to_owned()
+    });
+    let options: Vec<String> = std::iter::once(system).chain(names).collect();
     let known = LANGUAGES.iter().position(|language| language.code == now);
     let chosen = known.map_or(0, |at| at + 1);
     if let Some(at) = dropdown_row(ui, desk, SettingId::Language, "", &options, chosen) {

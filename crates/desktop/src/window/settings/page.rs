@@ -39,7 +39,8 @@ pub(super) fn show(
     let body = rect.with_min_y(head.bottom());
     let width = COLUMN.min(rect.width() - 32.0);
     let edge = (body.width() - width) / 2.0;
-    let place = UiBuilder::new().id_salt(title).max_rect(body);
+    // Not the title, which changes with the language. The enclosing id already names the page.
+    let place = UiBuilder::new().id_salt("body").max_rect(body);
     ui.scope_builder(place, |ui| {
         ui.set_clip_rect(body);
         ScrollArea::vertical().auto_shrink(false).show(ui, |ui| {

@@ -16,6 +16,8 @@ use crate::tr;
 use crate::window::form::escape_pressed;
 use crate::window::people::digits;
 
+/// The offset of the hint below the user's name from the top of its row.
+const HINT_TOP: f32 = 42.0;
 /// The visibility options, in display order.
 const VISIBLE: [Visible; 3] = [Visible::Everyone, Visible::Contacts, Visible::Nobody];
 
@@ -78,17 +80,19 @@ fn me(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
     let side = LayoutDirection::of(ui);
     let me = &desk.scene.state.me;
     let tr = |id| desk.scene.words.tr(id);
-    let (row, _) = ui.allocate_exact_size(vec2(ui.available_width(), 80.0), Sense::hover());
+    let (room, hint) = (ui.available_width() - 84.0 - 60.0, tr("settings-name-means"));
+    let hint_height =
+        widgets::galley(ui, Typography::Small, t.soft, &hint, room, usize::MAX).size().y;
+    let size = vec2(ui.available_width(), (HINT_TOP + hint_height + 12.0).max(80.0));
+    let (row, _) = ui.allocate_exact_size(size, Sense::hover());
     let face = AvatarSeed { key: me.id.as_str().as_bytes(), name: &me.name };
     widgets::avatar(ui, side.start(row, 44.0), 48.0, &face);
-    let room = row.width() - 84.0 - 60.0;
     let no_name = tr("settings-no-name");
     let name = if me.name.is_empty() { &*no_name } else { &me.name };
-    let line = |y, step, ink, text: &str| {
-        widgets::line_label(ui, side.at(row, 84.0, y), Anchor::Start, step, ink, text, room);
-    };
-    line(30.0, Typography::Heading, t.text, name);
-    line(51.0, Typography::Small, t.soft, &tr("settings-name-means"));
+    let at = side.at(row, 84.0, 30.0);
+    widgets::line_label(ui, at, Anchor::Start, Typography::Heading, t.text, name, room);
+    let place = side.between(row, 84.0, 84.0 + room).with_min_y(row.top() + HINT_TOP);
+    widgets::wrapped_label(ui, place, Typography::Small, t.soft, &hint);
     let editing = matches!(desk.memory.typed, Some((SettingId::Name, _)));
     let (glyph, does) = if editing { (Icon::X, "cancel") } else { (Icon::Pencil, "settings-name") };
     let pencil = widgets::icon_button(ui, side.end(row, 32.0), glyph, &tr(does));

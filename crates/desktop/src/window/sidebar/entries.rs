@@ -9,6 +9,7 @@ use crate::design::widgets;
 use crate::state::{Action, Dialog, NearbyPeer, Page, Person, PersonId};
 use crate::window::matching::{MatchQuality, fold, match_quality};
 use crate::window::safety::trust_action;
+use crate::window::settings::SettingId;
 
 /// Number of contact requests shown while collapsed, so that many strangers cannot push contacts
 /// out of view.
@@ -40,6 +41,8 @@ pub(super) enum SidebarEntry<'a> {
     Info(&'static str, f32),
     /// A link: its message id and action.
     Link(&'static str, Action),
+    /// A link to a setting: its message id and target.
+    SettingLink(&'static str, SettingId),
     /// A spacer.
     Gap,
 }
@@ -52,7 +55,7 @@ impl SidebarEntry<'_> {
             Self::Nearby(_) | Self::MoreRequests(_) => 48.0,
             Self::NoteToSelf | Self::Archive(_) | Self::LeaveArchive => 40.0,
             Self::Heading(_) => 36.0,
-            Self::Link(..) => 32.0,
+            Self::Link(..) | Self::SettingLink(..) => 32.0,
             Self::Info(_, height) => *height + 8.0,
             Self::Gap => 4.0,
         }
@@ -67,7 +70,7 @@ impl SidebarEntry<'_> {
             Self::Nearby(near) => (3, near.id.as_str()),
             Self::Hit(item) => (4, &item.message.message_id),
             Self::Heading(id) | Self::Info(id, _) => (5, id),
-            Self::Link(id, _) => (6, id),
+            Self::Link(id, _) | Self::SettingLink(id, _) => (6, id),
             Self::Gap => (7, ""),
             Self::NoteToSelf => (8, ""),
             // One key, so that the focus stays on the row that switches between the lists.
@@ -141,10 +144,7 @@ fn people<'a>(
     if !near.is_empty() {
         all.extend(near.into_iter().map(SidebarEntry::Nearby));
     } else if let Some(why) = hidden {
-        all.extend([
-            quiet(why),
-            SidebarEntry::Link("side-change", Action::Navigate(Page::Settings)),
-        ]);
+        all.extend([quiet(why), SidebarEntry::SettingLink("side-change", SettingId::Visible)]);
     } else if let Some(trust) = trust_action(&state.untrusted()) {
         all.extend([quiet("side-untrusted"), SidebarEntry::Link("side-trust", trust)]);
     } else {
@@ -226,6 +226,7 @@ pub(super) fn click_action(entry: &SidebarEntry<'_>) -> Option<Action> {
             Action::Jump(PersonId::new(&message.identity), message.row)
         }
         SidebarEntry::Link(_, action) => action.clone(),
+        SidebarEntry::SettingLink(_, setting) => Action::Navigate(setting.page()),
         SidebarEntry::NoteToSelf => Action::Navigate(Page::Chat(PersonId::note_to_self())),
         SidebarEntry::MoreRequests(_)
         | SidebarEntry::Archive(_)

@@ -20,6 +20,7 @@ use crate::window::chat::steps;
 use crate::window::conversation::timer_change;
 use crate::window::file_text;
 use crate::window::matching::excerpt;
+use crate::window::settings;
 
 /// Offset of the text, next to the avatars.
 const TEXT_OFFSET: f32 = 64.0;
@@ -57,7 +58,9 @@ pub(super) fn show(
             nearby_row(ui, who, scene, names)
         }
         SidebarEntry::Hit(line) => search_result_row(ui, line, &memory.typed, scene),
-        SidebarEntry::Link(id, _) => link_row(ui, &scene.words.tr(id)),
+        SidebarEntry::Link(id, _) | SidebarEntry::SettingLink(id, _) => {
+            link_row(ui, &scene.words.tr(id))
+        }
         SidebarEntry::Heading(id) => {
             return plain_text(ui, Typography::Label, 14.0, &scene.words.tr(id));
         }
@@ -84,6 +87,10 @@ pub(super) fn show(
             SidebarEntry::Archive(_) | SidebarEntry::LeaveArchive => {
                 (memory.shows_archive, memory.scroll_to) = (!memory.shows_archive, Some(0.0));
                 ui.ctx().request_repaint();
+            }
+            SidebarEntry::SettingLink(_, setting) => {
+                settings::open_at(ui.ctx(), *setting);
+                out.extend(click_action(entry));
             }
             _ => out.extend(click_action(entry)),
         }

@@ -1,5 +1,7 @@
 //! The dialog that chooses the recipients of forwarded messages.
 
+use std::collections::BTreeSet;
+
 use eframe::egui::{Role, ScrollArea, Ui, WidgetInfo};
 
 use crate::design::LayoutDirection;
@@ -8,7 +10,7 @@ use crate::design::theme::{self, Typography};
 use crate::design::widgets::{
     AvatarSeed, ButtonKind, Field, MenuIcon, check_mark, dialog, enter_pressed, label, menu_row,
 };
-use crate::state::{Action, MessageAction, PersonId};
+use crate::state::{Action, MessageAction, PersonId, State};
 use crate::tr;
 use crate::window::ViewContext;
 use crate::window::matching::{fold, match_quality};
@@ -23,11 +25,21 @@ const LIST_HEIGHT: f32 = 6.0 * ROW_HEIGHT;
 pub(super) struct ForwardState {
     query: String,
     recipients: Vec<PersonId>,
+    /// The chats in the order in which they were first listed, so that no row moves under a click.
+    order: Vec<PersonId>,
     names: NameIndex,
     has_focused: bool,
 }
 
 impl ForwardState {
+    /// Appends the chats that are not listed yet.
+    fn update_order(&mut self, state: &State) {
+        let listed: BTreeSet<_> = self.order.iter().collect();
+        let all = state.all_chats().into_iter().map(|person| &person.id);
+        let new: Vec<_> = all.filter(|who| !listed.contains(who)).cloned().collect();
+        self.order.extend(new);
+    }
+
     fn toggle(&mut self, who: &PersonId) {
         match self.recipients.iter().position(|other| other == who) {
             Some(index) => drop(self.recipients.remove(index)),
@@ -55,7 +67,8 @@ pub(super) fn show(
     let (state, words) = (scene.state, scene.words);
     let Some(from) = state.open_chat() else { return out.push(Action::CloseDialog) };
     memory.names.update(state);
-    memory.recipients.retain(|who| state.person(who).is_some());
+    memory.update_order(state);
+    memory.recipients.retain(|who| is_available(state, who));
     let title = tr!(words, "chat-forward-title", count = ids.len());
     let mut pressed = None;
     let close = dialog(ui, &title, 420.0, |ui| {
@@ -70,10 +83,9 @@ pub(super) fn show(
         let matches = |who: &&PersonId| {
             query.is_empty() || match_quality(&fold(&scene.title_of(who)), &query).is_some()
         };
-        let chats: Vec<_> =
-            state.all_chats().into_iter().map(|one| &one.id).filter(matches).collect();
+        let chats: Vec<_> = memory.order.iter().filter(matches).cloned().collect();
         if enter_pressed(ui, &field) {
-            match chats.first().filter(|_| !query.is_empty()) {
+            match chats.iter().find(|who| is_available(state, who)).filter(|_| !query.is_empty()) {
                 Some(first) => memory.toggle(first),
                 None => pressed = Some(1),
             }
@@ -103,14 +115,23 @@ pub(super) fn show(
     }
 }
 
+/// False for a contact who was removed or blocked while the dialog was open.
+fn is_available(state: &State, who: &PersonId) -> bool {
+    state.person(who).is_some_and(|person| !state.is_blocked_by_user(person))
+}
+
 /// Lays out only the visible rows, because there may be thousands.
-fn list(ui: &mut Ui, chats: &[&PersonId], scene: ViewContext<'_>, memory: &mut ForwardState) {
+fn list(ui: &mut Ui, chats: &[PersonId], scene: ViewContext<'_>, memory: &mut ForwardState) {
     let area = ScrollArea::vertical().max_height(LIST_HEIGHT).min_scrolled_height(LIST_HEIGHT);
     area.auto_shrink(false).show_rows(ui, ROW_HEIGHT, chats.len(), |ui, rows| {
         if chats.is_empty() {
             label(ui, Typography::Body, theme::of(ui).soft, &scene.words.tr("side-nobody-found"));
         }
         for who in chats.iter().take(rows.end).skip(rows.start) {
+            if !is_available(scene.state, who) {
+                ui.add_space(ROW_HEIGHT);
+                continue;
+            }
             let (name, is_on) = (memory.title(scene, who), memory.recipients.contains(who));
             let face = MenuIcon::Avatar(AvatarSeed { key: who.as_str().as_bytes(), name: &name });
             // Spaces in place of a shortcut keep a long name clear of the mark.
