@@ -128,11 +128,11 @@ talk-with-others = { $count ->
 }
 talk-with-people = { $count ->
     [zero] ليست مع أحد
-    [one] مع شخص في الطريق
-    [two] مع شخصين في الطريق
-    [few] مع { $count } أشخاص في الطريق
-    [many] مع { $count } شخصًا في الطريق
-   *[other] مع { $count } شخص في الطريق
+    [one] مع شخص قد يوصلها
+    [two] مع شخصين قد يوصلانها
+    [few] مع { $count } أشخاص قد يوصلونها
+    [many] مع { $count } شخصًا قد يوصلونها
+   *[other] مع { $count } شخص قد يوصلونها
 }
 talk-at-relay = عند المرحّل
 talk-on-device = على جهاز { $name }

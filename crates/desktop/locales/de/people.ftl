@@ -161,6 +161,7 @@ people-remove-go = { $name } entfernen
 people-block-title = { $name } blockieren?
 people-block-in = Was { $name } schreibt, kommt nicht bei dir an, und du kannst { $name } nicht schreiben.
 people-block-told = Die Person erfährt nichts davon, kann aber merken, dass nichts ankommt.
+people-block-sent = Bereits gesendete Nachrichten werden nicht zurückgeholt und können { $name } noch erreichen. Die Person trägt vielleicht auch noch deine verschlüsselten Nachrichten an andere, kann diese aber nicht lesen.
 people-block-kept = Deine Nachrichten bleiben. Du kannst { $name } jederzeit wieder freigeben. Was bis dahin geschrieben wird, kann dann noch kommen.
 people-block-go = { $name } blockieren
 

@@ -1,11 +1,11 @@
 # model-translated
 
 talk-here = Verbunden
-talk-away-friends = Nicht da · Nachrichten warten auf sie oder einen gemeinsamen Kontakt
+talk-away-friends = Nicht verbunden · Nachrichten warten auf sie oder einen gemeinsamen Kontakt
 talk-away-onion = Nicht verbunden · ohne Relay braucht auch dein Kontakt den Schutz
-talk-away-relay = Nicht da · Nachrichten gehen an das Relay
-talk-away-relay-untried = Nicht da · torTalk versucht es über ihr Relay
-talk-away-relay-failed = Nicht da · ihr Relay ist nicht nutzbar
+talk-away-relay = Nicht verbunden · Nachrichten gehen an das Relay
+talk-away-relay-untried = Nicht verbunden · torTalk versucht es über ihr Relay
+talk-away-relay-failed = Nicht verbunden · ihr Relay ist nicht nutzbar
 talk-relay-plain = Das Relay von { $name } ({ $address }) ist unverschlüsselt und wird nicht genutzt. Nachrichten kommen nur direkt oder über einen Kontakt an.
 talk-relay-plain-ask = Bitte { $name }, ein https://- oder Onion-Relay zu nutzen.
 talk-relay-plain-allow = Bitte { $name }, ein https://- oder Onion-Relay zu nutzen, oder füge { $url } in den Einstellungen unter Relays hinzu und erlaube eine unverschlüsselte Verbindung.
@@ -32,7 +32,7 @@ talk-safety-starting-local = Schutz ist an · nur lokales Netz, bis Tor bereit i
 talk-safety-on = Schutz ist an · IP-Adresse außerhalb deines lokalen Netzes verborgen
 talk-safety-local = Tor ist nicht verbunden · nur lokales Netz
 talk-safety-failed = Tor ist nicht verbunden · keine Nachricht verlässt diesen Computer
-talk-away-no-tor = Nicht da · Nachrichten warten, bis Tor verbunden ist
+talk-away-no-tor = Nicht verbunden · Nachrichten warten, bis Tor verbunden ist
 talk-offline = Du bist offline · Nachrichten warten auf ein Netzwerk
 talk-invisible = Deine Sichtbarkeit ist „Niemand“ · Nachrichten erreichen niemanden in der Nähe
 talk-safety-turning-on = Schutz ist noch nicht an
@@ -105,8 +105,8 @@ talk-with-others = { $count ->
    *[other] Bei { $name } und { $count } anderen
 }
 talk-with-people = { $count ->
-    [one] Mit jemandem unterwegs
-   *[other] Mit { $count } Personenn unterwegs
+    [one] Bei jemandem, der sie weitergeben könnte
+   *[other] Bei { $count } Personen, die sie weitergeben könnten
 }
 talk-at-relay = Beim Relay
 talk-on-device = Auf dem Gerät von { $name }

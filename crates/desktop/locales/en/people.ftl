@@ -183,6 +183,7 @@ people-remove-go = Remove { $name }
 people-block-title = Block { $name }?
 people-block-in = You will not receive messages from { $name }, and you cannot message { $name }.
 people-block-told = They will not be notified, but may notice that their messages are not delivered.
+people-block-sent = Messages already sent are not recalled. They may still reach { $name }, who may also still carry your encrypted messages to others, but cannot read those.
 people-block-kept = The chat history is kept. You can unblock { $name } at any time; messages sent while blocked may then still arrive.
 people-block-go = Block { $name }
 

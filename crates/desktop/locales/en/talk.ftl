@@ -1,13 +1,14 @@
 # The chat view: header, messages, message field and delivery details.
 
-# Status line below the contact's name. "Away" means that there is no direct connection.
+# Status line below the contact's name. "Not connected" means that there is no direct connection.
+# The contact may well be online at a relay, so do not say "away" or "offline".
 talk-here = Connected
-talk-away-friends = Away · messages wait for them or a mutual contact
+talk-away-friends = Not connected · messages wait for them or a mutual contact
 talk-away-onion = Not connected · without a relay, they need Safety on too
 # A relay is a server that stores messages until the recipient is online.
-talk-away-relay = Away · messages go to their relay
-talk-away-relay-untried = Away · torTalk will try their relay
-talk-away-relay-failed = Away · their relay cannot be used
+talk-away-relay = Not connected · messages go to their relay
+talk-away-relay-untried = Not connected · torTalk will try their relay
+talk-away-relay-failed = Not connected · their relay cannot be used
 talk-relay-plain = { $name }'s relay ({ $address }) is not encrypted, so it is not used. Messages arrive only directly or through a contact.
 talk-relay-plain-ask = Ask { $name } to use an https:// or onion relay.
 talk-relay-plain-allow = Ask { $name } to use an https:// or onion relay, or add { $url } under Relays in Settings and allow an unencrypted connection.
@@ -35,8 +36,8 @@ talk-safety-starting-local = Safety is on · local network only until Tor is rea
 talk-safety-on = Safety is on · IP address hidden outside your local network
 talk-safety-local = Tor is not connected · local network only
 talk-safety-failed = Tor is not connected · no message leaves this computer
-# Status line of a contact who is away while Safety is on and Tor is not connected.
-talk-away-no-tor = Away · messages wait until Tor is connected
+# Status line of a contact who is not connected while Safety is on and Tor is not connected.
+talk-away-no-tor = Not connected · messages wait until Tor is connected
 talk-offline = You are offline · messages wait for a network
 talk-invisible = Your visibility is Nobody · messages cannot reach people nearby
 talk-safety-turning-on = Safety is not on yet

@@ -161,6 +161,7 @@ people-remove-go = Quitar a { $name }
 people-block-title = ¿Bloquear a { $name }?
 people-block-in = Nada de lo que escriba { $name } te llegará, y no podrás escribir a { $name }.
 people-block-told = No se le notificará, pero puede notar que sus mensajes no se entregan.
+people-block-sent = Los mensajes ya enviados no se retiran. Aún pueden llegar a { $name }, que quizá también siga llevando tus mensajes cifrados para otras personas, aunque no puede leerlos.
 people-block-kept = Tus mensajes se quedan. Puedes desbloquear a { $name } cuando quieras; lo que escriba hasta entonces aún puede llegar.
 people-block-go = Bloquear a { $name }
 

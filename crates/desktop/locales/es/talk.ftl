@@ -1,11 +1,11 @@
 # model-translated
 
 talk-here = Conectado
-talk-away-friends = Ausente · los mensajes esperan a esta persona o a un contacto común
+talk-away-friends = Sin conexión · los mensajes esperan a esta persona o a un contacto común
 talk-away-onion = Sin conexión · sin relé, también necesita activar Seguridad
-talk-away-relay = Ausente · los mensajes van a su relé
-talk-away-relay-untried = Ausente · torTalk probará su relé
-talk-away-relay-failed = Ausente · su relé no se puede usar
+talk-away-relay = Sin conexión · los mensajes van a su relé
+talk-away-relay-untried = Sin conexión · torTalk probará su relé
+talk-away-relay-failed = Sin conexión · su relé no se puede usar
 talk-relay-plain = El relé de { $name } ({ $address }) no está cifrado, así que no se usa. Los mensajes solo llegan directamente o por un contacto.
 talk-relay-plain-ask = Pide a { $name } que use un relé https:// u onion.
 talk-relay-plain-allow = Pide a { $name } que use un relé https:// u onion, o añade { $url } en Relés, en los ajustes, y permite una conexión sin cifrar.
@@ -32,7 +32,7 @@ talk-safety-starting-local = Seguridad activada · solo red local hasta que Tor 
 talk-safety-on = Seguridad activada · IP oculta fuera de tu red local
 talk-safety-local = Tor no está conectado · solo red local
 talk-safety-failed = Tor no está conectado · ningún mensaje sale de este equipo
-talk-away-no-tor = Ausente · los mensajes esperan a que Tor se conecte
+talk-away-no-tor = Sin conexión · los mensajes esperan a que Tor se conecte
 talk-offline = No tienes conexión · los mensajes esperan a que haya red
 talk-invisible = Tu visibilidad es «Nadie» · los mensajes no llegan a las personas cercanas
 talk-safety-turning-on = La seguridad aún no está activada
@@ -105,8 +105,8 @@ talk-with-others = { $count ->
    *[other] Lo llevan { $name } y { $count } personas más
 }
 talk-with-people = { $count ->
-    [one] Lo lleva alguien en camino
-   *[other] Lo llevan { $count } personas en camino
+    [one] Con alguien que podría entregarlo
+   *[other] Con { $count } personas que podrían entregarlo
 }
 talk-at-relay = En el relé
 talk-on-device = En el dispositivo de { $name }

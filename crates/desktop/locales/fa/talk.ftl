@@ -104,8 +104,8 @@ talk-with-others = { $count ->
    *[other] همراه { $name } و { $count } نفر دیگر
 }
 talk-with-people = { $count ->
-    [one] همراه یک نفر در راه
-   *[other] همراه { $count } نفر در راه
+    [one] نزد کسی که شاید آن را برساند
+   *[other] نزد { $count } نفر که شاید آن را برسانند
 }
 talk-at-relay = پیش رله
 talk-on-device = روی دستگاه { $name }

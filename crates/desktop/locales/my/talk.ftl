@@ -99,7 +99,7 @@ talk-with-others = { $count ->
    *[other] { $name } နှင့် တခြား { $count } ယောက်ဆီမှာ ရှိသည်
 }
 talk-with-people = { $count ->
-   *[other] လမ်းတွင် { $count } ယောက် သယ်လာနေသည်
+   *[other] လက်ဆင့်ကမ်းပေးနိုင်သူ { $count } ယောက်ထံတွင် ရှိသည်
 }
 talk-at-relay = ရီလေးမှာ ရှိသည်
 talk-on-device = { $name } ၏ စက်ထဲ ရောက်ပြီ

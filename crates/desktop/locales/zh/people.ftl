@@ -161,6 +161,7 @@ people-remove-go = 删除 { $name }
 people-block-title = 要屏蔽 { $name } 吗？
 people-block-in = { $name } 写的不会传到你这里，你也不能给 { $name } 发消息。
 people-block-told = 对方不会收到通知，但可能会发现消息送不到。
+people-block-sent = 已发出的消息不会被撤回，仍可能送达 { $name }。对方也可能仍在转交你发给别人的加密消息，但无法读取这些消息。
 people-block-kept = 你的消息会保留。你随时可以取消屏蔽 { $name }，在那之前对方写的消息，之后仍可能送到。
 people-block-go = 屏蔽 { $name }
 

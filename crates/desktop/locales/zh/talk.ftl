@@ -99,7 +99,7 @@ talk-with-others = { $count ->
    *[other] 在 { $name } 和另外 { $count } 人那里
 }
 talk-with-people = { $count ->
-   *[other] 有 { $count } 人正在捎过去
+   *[other] 在 { $count } 位可能转交的人那里
 }
 talk-at-relay = 在中继那里
 talk-on-device = 已到 { $name } 的设备

@@ -13,8 +13,34 @@ use crate::design::theme::Tokens;
 use crate::state::Person;
 use crate::tr;
 
-/// Returns the message id and colour of the status line under a contact's name.
-pub(super) fn line(t: &Tokens, scene: ViewContext<'_>, person: &Person) -> (&'static str, Color32) {
+/// Returns the text and colour of the status line under a contact's name.
+pub(super) fn line(t: &Tokens, scene: ViewContext<'_>, person: &Person) -> (String, Color32) {
+    let (id, ink) = presence(t, scene, person);
+    let presence = scene.words.tr(id);
+    // A warning lasts until the contact is verified, so it must not replace the presence.
+    match key_warning(t, scene, person) {
+        Some((warning, ink)) => (format!("{} · {presence}", scene.words.tr(warning)), ink),
+        None => (presence.into_owned(), ink),
+    }
+}
+
+/// Returns the message id and colour of a warning about the contact's key.
+fn key_warning(
+    t: &Tokens,
+    scene: ViewContext<'_>,
+    person: &Person,
+) -> Option<(&'static str, Color32)> {
+    if person.is_blocked() {
+        None
+    } else if scene.state.claimed.contains(&person.id) {
+        Some(("talk-claimed", t.bad))
+    } else {
+        person.moved.then_some(("talk-moved", t.warn))
+    }
+}
+
+/// Returns the message id and colour that say whether and how messages reach the contact.
+fn presence(t: &Tokens, scene: ViewContext<'_>, person: &Person) -> (&'static str, Color32) {
     let relays = scene.state.relays_of(&person.id);
     let is_invisible =
         scene.state.settings.as_ref().is_some_and(|set| set.visibility == Visible::Nobody);
@@ -31,10 +57,6 @@ pub(super) fn line(t: &Tokens, scene: ViewContext<'_>, person: &Person) -> (&'st
         ("talk-revoked", t.bad)
     } else if person.is_blocked() {
         ("talk-blocked", t.bad)
-    } else if scene.state.claimed.contains(&person.id) {
-        ("talk-claimed", t.bad)
-    } else if person.moved {
-        ("talk-moved", t.warn)
     } else if !person.has_card {
         ("talk-not-accepted", t.soft)
     } else if person.linked && scene.state.problem_of(&person.id) == Some(ProblemKind::NotAccepted)

@@ -75,7 +75,7 @@ fn a_contact_is_not_called_away_while_this_computer_is_offline() {
     let interfaces_here = vec!["lo".into()];
     put_settings(&mut state, SettingsLine { interfaces_here, ..fixtures::settings() });
     let window = open(state);
-    assert!(shows_text(&window, "You are offline") && !shows_text(&window, "Away ·"));
+    assert!(shows_text(&window, "You are offline") && !shows_text(&window, "Not connected ·"));
 }
 
 #[test]
@@ -300,4 +300,29 @@ fn a_linked_contact_who_has_removed_the_user_is_not_shown_as_connected() {
     let response = Ok(Response::Problems { problems });
     state.handle_event(BackendEvent::Response(RequestTag::Problems, response));
     assert!(shows_text(&open(state), "Does not have you as a contact"));
+}
+
+#[test]
+fn a_contact_without_a_link_is_not_called_away() {
+    let window = chat_with_relay(json!({ "address": "relay.example:8443", "state": "up" }));
+    assert!(shows_text(&window, "Not connected · messages go to their relay"));
+}
+
+#[test]
+fn a_changed_safety_number_does_not_hide_the_presence() {
+    for page in [Page::Chat(id(BOB)), Page::Contact(id(BOB))] {
+        let mut state = populated_state();
+        let identity_before = Some(id("01d").as_str().to_owned());
+        let bob = ContactLine { linked: true, identity_before, ..contact(BOB, "Bob") };
+        put_contacts(&mut state, vec![bob]);
+        state.handle_action(Action::Navigate(page));
+        assert!(shows_text(&open(state), "Safety number changed: verify it again · Connected"));
+    }
+}
+
+#[test]
+fn blocking_is_not_said_to_recall_messages() {
+    let mut state = populated_state();
+    state.handle_action(Action::OpenDialog(Dialog::Block(id(BOB))));
+    assert!(shows_text(&open(state), "may also still carry your encrypted messages"));
 }

@@ -105,7 +105,7 @@ pub(super) fn show(
         }
         tooltip(badge, &means);
     }
-    let (id, ink) = presence::line(t, scene, person);
+    let (status, ink) = presence::line(t, scene, person);
     let row = side
         .between(rect, from, from + room)
         .with_min_y(rect.center().y + 1.0)
@@ -119,7 +119,7 @@ pub(super) fn show(
         Anchor::Start,
         Typography::Small,
         ink,
-        &(web + &tr.tr(id)),
+        &(web + &status),
         room - taken,
     );
 }

@@ -92,7 +92,6 @@ fn heading(ui: &mut Ui, scene: ViewContext<'_>, person: &Person) {
     let face = AvatarSeed { key: person.id.as_str().as_bytes(), name: &person.name };
     widgets::avatar(ui, side.start(rect, 48.0), 64.0, &face);
     let (status, ink) = presence::line(t, scene, person);
-    let status = scene.words.tr(status);
     for (y, ty, ink, text) in
         [(36.0, Typography::Title, t.text, &*person.name), (62.0, Typography::Small, ink, &*status)]
     {
