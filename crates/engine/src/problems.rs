@@ -23,12 +23,12 @@ impl<D: Driver> Engine<D> {
         if self.driver.dials_onion_services() {
             self.add_missing_onion_addresses(&mut problems)?;
         }
-        let cards = self.core.mesh.requests().map(|request| Card::parse_trusted(&request.card));
-        let requests: Vec<Card> = cards.flatten().collect();
+        let cards = self.core.mesh.applicant_cards().map(|card| (card.identity(), card));
+        let applicants: BTreeMap<_, _> = cards.collect();
         let line = |(identity, kind): (IdentityKey, ProblemKind)| {
             let name = self.core.name_of(&identity)?;
             let mut problem = ContactProblem::new(identity.to_string(), name, kind);
-            let claims = requests.iter().filter(|card| succeeds(card, identity));
+            let claims = applicants.values().filter(|card| succeeds(card, identity));
             problem.claimed_by = claims.map(|card| card.identity().to_string()).collect();
             Ok(problem)
         };

@@ -12,7 +12,7 @@ pub struct ContactProblem {
     pub name: String,
     /// The most specific reason that applies.
     pub kind: ProblemKind,
-    /// The senders of the pending requests that claim, without proof, to come from their new key.
+    /// The strangers who ask to be a contact and claim, without proof, to be their new key.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub claimed_by: Vec<String>,
 }
@@ -31,7 +31,7 @@ impl ContactProblem {
 pub enum ProblemKind {
     /// Their key has revoked itself, and no successor has been proved with their recovery code.
     KeyDisowned,
-    /// A pending contact request claims to come from their new key, without a valid proof.
+    /// A stranger who asks to be a contact claims to be their new key, without a valid proof.
     UnprovedSuccessor,
     /// They are linked and treat this node as a stranger, although they once accepted it.
     NotAccepted,

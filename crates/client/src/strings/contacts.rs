@@ -37,8 +37,8 @@ pub fn problem(problem: &ContactProblem) -> String {
             format!("{name}'s key is revoked: you can still read the conversation, but not write")
         }
         ProblemKind::UnprovedSuccessor => format!(
-            "a contact request claims to come from a new key of {name}, without proof: ask them in \
-             person or by phone, and remove the old contact if it is true"
+            "someone claims to be {name} with a new key, without proof: ask {name} in person or \
+             by phone, and remove the old contact if it is true"
         ),
         ProblemKind::NotAccepted => format!(
             "{name} is online but does not have you as a contact: ask them to add you again"

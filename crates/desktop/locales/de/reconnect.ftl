@@ -8,7 +8,7 @@ doctor-contact-key-disowned =
     Der Schlüssel von { $name } wurde als gestohlen gemeldet, und kein neuer Schlüssel ist nachgewiesen.
     Frag persönlich oder am Telefon nach, bevor du eine Anfrage in diesem Namen annimmst.
 doctor-contact-unproved =
-    Eine Kontaktanfrage behauptet ohne Nachweis, von einem neuen Schlüssel von { $name } zu stammen.
+    Jemand behauptet ohne Nachweis, { $name } mit einem neuen Schlüssel zu sein.
     Frag persönlich oder am Telefon nach und entferne den alten Kontakt, wenn es stimmt.
 doctor-contact-not-accepted =
     { $name } ist online, hat dich aber nicht als Kontakt.

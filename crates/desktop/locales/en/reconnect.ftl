@@ -8,7 +8,7 @@ doctor-contact-key-disowned =
     { $name }’s key was reported stolen, and no new key is proved to be theirs.
     Ask them in person or by phone before you accept a request in their name.
 doctor-contact-unproved =
-    A contact request claims to come from a new key of { $name }, without proof.
+    Someone claims to be { $name } with a new key, without proof.
     Ask them in person or by phone, and remove the old contact if it is true.
 doctor-contact-not-accepted =
     { $name } is online but does not have you as a contact.

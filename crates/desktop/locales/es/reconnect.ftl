@@ -8,7 +8,7 @@ doctor-contact-key-disowned =
     La clave de { $name } se ha declarado robada y no se ha demostrado ninguna clave nueva.
     Pregúntale en persona o por teléfono antes de aceptar una solicitud en su nombre.
 doctor-contact-unproved =
-    Una solicitud de contacto dice venir de una clave nueva de { $name }, sin pruebas.
+    Alguien dice ser { $name } con una clave nueva, sin pruebas.
     Pregúntale en persona o por teléfono y elimina el contacto anterior si es cierto.
 doctor-contact-not-accepted =
     { $name } está en línea, pero no te tiene como contacto.

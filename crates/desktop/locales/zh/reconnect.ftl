@@ -8,7 +8,7 @@ doctor-contact-key-disowned =
     { $name } 的密钥已被报告失窃，且没有经过证实的新密钥。
     接受以其名义发来的请求之前，请当面或打电话确认。
 doctor-contact-unproved =
-    有一个联系人请求自称来自 { $name } 的新密钥，但没有证明。
+    有人自称是换了新密钥的 { $name }，但没有证明。
     请当面或打电话确认；如果属实，请删除旧联系人。
 doctor-contact-not-accepted =
     { $name } 在线，但联系人中没有你。

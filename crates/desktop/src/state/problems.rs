@@ -64,7 +64,14 @@ impl State {
         // A revocation also changes the chat list and the requests.
         let has_revocation = || self.problems.values().any(|problem| problem.is_revocation());
         match event {
-            NodeEvent::ContactRevoked { .. } | NodeEvent::ContactRequest { .. } => return true,
+            NodeEvent::ContactRevoked { .. }
+            | NodeEvent::ContactRequest { .. }
+            | NodeEvent::WantsContact { .. } => return true,
+            NodeEvent::PeerDown { identity, .. }
+                if self.predecessors.contains_key(&PersonId::new(identity)) =>
+            {
+                return true;
+            }
             NodeEvent::Contact { .. } if has_revocation() => return true,
             _ => {}
         }

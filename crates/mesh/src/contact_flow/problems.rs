@@ -20,7 +20,7 @@ const UNANSWERED_AFTER: Duration = Duration::from_secs(24 * 3600);
 pub enum Problem {
     /// Their key has revoked itself, and no successor has been proved.
     KeyDisowned,
-    /// A pending request claims to come from their successor, without a valid proof.
+    /// A stranger who wants to be a contact claims to be their successor, without a valid proof.
     UnprovedSuccessor,
     /// They are linked and treat us as a stranger, although they once accepted us.
     NotAccepted,
@@ -46,8 +46,7 @@ impl Mesh {
         now: Now,
         store: &R,
     ) -> Result<Vec<(IdentityKey, Problem)>, R::Error> {
-        let cards = self.requests().filter_map(|request| Card::parse_trusted(&request.card).ok());
-        let statements = cards.flat_map(|card| card.predecessors());
+        let statements = self.applicant_cards().flat_map(|card| card.predecessors());
         let claimed: BTreeSet<_> = statements.map(|statement| statement.identity).collect();
         let mut problems = Vec::new();
         for known in self.contact_book.all() {
@@ -61,6 +60,18 @@ impl Mesh {
             problems.extend(problem.map(|problem| (identity, problem)));
         }
         Ok(problems)
+    }
+
+    /// Returns the cards of the strangers who want to be contacts: those with a pending request,
+    /// and linked ones who treat us as a contact. The latter send no request after we restore a
+    /// backup.
+    pub fn applicant_cards(&self) -> impl Iterator<Item = Card> {
+        let requests =
+            self.requests().filter_map(|request| Card::parse_trusted(&request.card).ok());
+        let linked = self.links.values().filter_map(|link| link.card.as_ref()).filter(|card| {
+            card.contact().is_some() && self.contact_book.get(&card.identity()).is_none()
+        });
+        requests.chain(linked.cloned())
     }
 
     fn route_problem<R: Read>(

@@ -44,13 +44,13 @@ impl Mesh {
     }
 
     /// After a restore, stops sealing to contacts who may have replaced a stolen key since the
-    /// backup was made, until their drops are read.
+    /// backup was made, until their drops are read. Their recovery code may be newer than the
+    /// backup too.
     // req: REQ-51
     pub(super) fn doubt_all_cards<R: Read>(&mut self, step: &mut Step<'_, R>) {
         for known in self.contact_book.all_mut() {
             let identity = known.contact.identity;
             if known.contact.standing == ContactStatus::Accepted
-                && known.contact.recovery.hash.is_some()
                 && known.card.is_some()
                 && !known.relays(MailboxKind::Contact).is_empty()
                 && self.links.open_ids_for(&identity).is_empty()

@@ -93,16 +93,33 @@ impl Mesh {
         step: &mut Step<'_, R>,
         card: &Card,
     ) -> Result<(), R::Error> {
-        let Some(statement) = card.predecessor_revocation() else { return Ok(()) };
-        let identity = statement.identity;
+        match card.predecessor_revocation() {
+            // The signature is checked last, because anyone can send a card.
+            Some(statement)
+                if self.contact_book.is_accepted(&statement.identity)
+                    && statement.is_self_signed() =>
+            {
+                self.disown(step, statement.identity, card)
+            }
+            _ => Ok(()),
+        }
+    }
+
+    /// Revokes an accepted contact's identity on the word of one of its own keys, unless `card`
+    /// proves a successor.
+    pub(crate) fn disown<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        identity: IdentityKey,
+        card: &Card,
+    ) -> Result<(), R::Error> {
         let known = self.contact_book.get(&identity);
         let Some(known) = known.filter(|_| self.contact_book.is_accepted(&identity)) else {
             return Ok(());
         };
         // A valid succession is only waiting for the rate limit.
         let hash = known.contact.recovery.hash;
-        let is_proved = hash.is_some_and(|hash| card.verify_succession(&identity, &hash).is_some());
-        if is_proved || !statement.is_self_signed() {
+        if hash.is_some_and(|hash| card.verify_succession(&identity, &hash).is_some()) {
             return Ok(());
         }
         self.retire_contact(step, identity, Retirement::Revoked)?;

@@ -1,7 +1,7 @@
 //! Handlers for relay connection events and responses.
 
 use tortalk_keys::card::{Card, CardKind};
-use tortalk_model::{MailboxKey, RelayKey};
+use tortalk_model::{IdentityKey, MailboxKey, RelayKey};
 
 use crate::contact_book::CardSource;
 use crate::mesh::Mesh;
@@ -64,8 +64,9 @@ impl Mesh {
                 self.on_card_put(step, relay, mailbox, result);
             }
             RelayInput::CardFound { relay, mailbox, drop } => {
-                if let Some(card) = self.on_card_found(relay, mailbox, drop, step.now.mono) {
-                    self.on_fetched_card(step, card)?;
+                if let Some((card, owner)) = self.on_card_found(relay, mailbox, drop, step.now.mono)
+                {
+                    self.on_fetched_card(step, card, owner)?;
                 }
             }
         }
@@ -111,14 +112,20 @@ impl Mesh {
         }
     }
 
-    /// Handles a contact's card fetched from their drop.
+    /// Handles a card fetched from a drop of `owner`, a contact's present or earlier identity.
     fn on_fetched_card<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
         card: Card,
+        owner: IdentityKey,
     ) -> Result<(), R::Error> {
         self.apply_card_statements(step, &card)?;
         let contact = card.identity();
+        // Only the owner's mailbox key can have put a successor's card there.
+        // req: REQ-58
+        if contact != owner && card.predecessors().iter().any(|earlier| earlier.identity == owner) {
+            self.disown(step, owner, &card)?;
+        }
         match card.kind() {
             CardKind::Contact => self.handle_fetched_contact_card(step, card)?,
             CardKind::Intro => self.handle_intro_card(step, &contact, card, CardSource::ThirdParty),

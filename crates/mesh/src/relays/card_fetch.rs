@@ -137,6 +137,8 @@ impl CardFetch {
 
 /// The location and read key of a contact's card drop.
 struct DropLocation {
+    /// The identity that has named the mailbox: the contact's, or one that they had earlier.
+    owner: IdentityKey,
     mailbox: MailboxKey,
     read_key: [u8; 32],
     kind: CardKind,
@@ -148,11 +150,11 @@ fn contact_drops(card: &Card) -> Vec<DropLocation> {
     let (Some(part), Some(mailbox)) = (card.contact(), card.contact_mailbox()) else {
         return Vec::new();
     };
-    let (read_key, kind) = (part.read_key, CardKind::Contact);
+    let (owner, read_key, kind) = (card.identity(), part.read_key, CardKind::Contact);
     part.relays
         .iter()
         .cloned()
-        .map(|relay| DropLocation { mailbox, read_key, kind, relay })
+        .map(|relay| DropLocation { owner, mailbox, read_key, kind, relay })
         .collect()
 }
 
@@ -242,7 +244,8 @@ impl Mesh {
             && let Some(Invite::Full { intro_mailbox: mailbox, read_key, relays, .. }) =
                 known.invite()
         {
-            let at = |relay| DropLocation { mailbox, read_key, kind: CardKind::Intro, relay };
+            let (owner, kind) = (*contact, CardKind::Intro);
+            let at = |relay| DropLocation { owner, mailbox, read_key, kind, relay };
             mailboxes.push(relays.into_iter().map(at).collect());
         }
         mailboxes.extend(known.card.iter().chain(&known.ask_by).map(contact_drops));
@@ -409,15 +412,15 @@ impl Mesh {
         relays.card_fetches.schedule_idle(*contact, next);
     }
 
-    /// Handles a relay's answer to a card fetch. Returns the card if it is valid for the contact it
-    /// was requested for.
+    /// Handles a relay's answer to a card fetch. If the card is valid for the contact it was
+    /// requested for, returns it with the identity that owns the drop.
     pub(crate) fn on_card_found(
         &mut self,
         relay: RelayKey,
         mailbox: MailboxKey,
         drop: Option<CardDrop>,
         now: MonoMillis,
-    ) -> Option<Card> {
+    ) -> Option<(Card, IdentityKey)> {
         let CardFetches { by_contact, active, .. } = &mut self.relays.card_fetches;
         let is_asked =
             |source: &DropLocation| source.relay.key() == relay && source.mailbox == mailbox;
@@ -428,7 +431,9 @@ impl Mesh {
             })
         })?;
         let reading = by_contact.get_mut(&contact)?;
-        let card = drop.and_then(|drop| open_drop(&drop, reading.queue.front()?, &contact));
+        let source = reading.queue.front()?;
+        let card = drop.and_then(|drop| open_drop(&drop, source, &contact));
+        let card = card.map(|card| (card, source.owner));
         let is_first = !core::mem::replace(&mut reading.answered, true);
         let location = (relay, mailbox);
         if card.is_none() {

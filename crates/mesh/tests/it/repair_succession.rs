@@ -14,8 +14,8 @@ use tortalk_model::limits::{LINK_TAG_BYTES, LINK_TAGS};
 use crate::relay_net::RelayNet;
 use crate::repair::{SOON, assert_both_can_write, problem, withdraw_invites};
 use crate::succession::{
-    contact, count_events, friends, own_recovery, replace_identity, rotate_identity, texts,
-    thief_of,
+    contact, count_events, friends, own_recovery, replace_identity, rotate_identity,
+    succession_statement, texts, thief_of,
 };
 use crate::test_node::TestNode;
 use crate::world::World;
@@ -123,6 +123,107 @@ fn a_restored_backup_writes_nothing_to_a_stolen_key() {
     assert!(net.relays[0].deposit_headers.iter().all(|(mailbox, _)| *mailbox != stolen));
     assert!(net.world.people[ALICE].received().contains(&"secret".to_owned()));
     assert_both_can_write(&mut net);
+}
+
+/// Restores Bob's backup from before Alice had a recovery code and then made these key changes.
+/// He writes to her at once.
+fn assert_old_backup_spares_the_stolen_key(codes: &[u8]) {
+    let mut net = RelayNet::new(&[("alice", &[0]), ("bob", &[0])], 1);
+    net.allows_discards = true;
+    net.introduce(ALICE, BOB);
+    assert_both_can_write(&mut net);
+    let backup = net.world.people[BOB].copy_store();
+    let (old, stolen) =
+        (net.world.identity(ALICE), net.world.people[ALICE].keyring.contact_mailbox.public());
+    net.world.people[ALICE].rekey(|keys, _| keys.recovery = own_recovery(1));
+    net.restart(ALICE);
+    net.advance(SOON);
+    for &code in codes {
+        report_stolen(&mut net.world.people[ALICE], code);
+        net.restart(ALICE);
+        net.advance(SOON);
+    }
+
+    net.relays[0].deposit_headers.clear();
+    net.go_offline(BOB);
+    net.world.people[BOB].offline = false;
+    net.world.restore(BOB, backup);
+    let send = Command::SendText { to: old, text: "secret".into() };
+    net.world.command(BOB, send).expect("a contact");
+    net.advance(SOON);
+    assert!(net.relays[0].deposit_headers.iter().all(|(mailbox, _)| *mailbox != stolen));
+    assert_eq!(problem(&net.world, BOB), Some(Problem::KeyDisowned));
+}
+
+// req: REQ-51, REQ-52
+#[test]
+fn a_backup_from_before_the_recovery_code_writes_nothing_to_a_stolen_key() {
+    assert_old_backup_spares_the_stolen_key(&[1]);
+}
+
+// req: REQ-58
+#[test]
+fn a_forwarding_card_revokes_a_key_whose_self_revocation_it_has_no_room_for() {
+    assert_old_backup_spares_the_stolen_key(&[1, 2]);
+}
+
+// req: REQ-58
+#[test]
+fn the_drop_of_a_stolen_key_cannot_revoke_its_successor() {
+    let mut net = RelayNet::new(&[("alice", &[0]), ("bob", &[0]), ("thief", &[0])], 1);
+    net.allows_discards = true;
+    net.world.people[ALICE].rekey(|keys, _| keys.recovery = own_recovery(1));
+    net.restart(ALICE);
+    net.introduce(ALICE, BOB);
+    assert_both_can_write(&mut net);
+    report_stolen(&mut net.world.people[ALICE], 1);
+    net.restart(ALICE);
+    net.advance(SOON);
+    assert_both_can_write(&mut net);
+    net.go_offline(ALICE);
+
+    // The thief claims to succeed the new key. With two changes, his card outranks Alice's.
+    let (alice, stolen) =
+        (net.world.identity(ALICE), net.world.people[ALICE].predecessors[0].clone());
+    let thief = &mut net.world.people[2];
+    thief.predecessors = vec![stolen.clone(), stolen];
+    thief.rekey(|keys, _| {
+        keys.recovery = own_recovery(66);
+        let claim = succession_statement(66, alice, keys);
+        keys.recovery.earlier.push(claim);
+    });
+    net.restart(2);
+    net.advance(SOON);
+    net.world.send(BOB, ALICE, "unanswered");
+    net.advance(Duration::from_secs(2 * 3600));
+    assert_eq!(contact(&net.world, BOB, &alice).standing, ContactStatus::Accepted);
+}
+
+// req: REQ-55
+#[test]
+fn a_linked_successor_without_a_proof_is_reported_after_a_restore() {
+    let mut world = friends();
+    let (backup, old) = (world.people[BOB].copy_store(), world.identity(ALICE));
+    rotate_identity(&mut world, ALICE, 1);
+    world.connect(ALICE, BOB);
+    world.run();
+    // Bob has to decide, because Alice has replaced her code and has lost this key.
+    rotate_identity(&mut world, ALICE, 7);
+    world.connect(ALICE, BOB);
+    world.run();
+    let accept = Command::AcceptRequest { identity: world.identity(ALICE), name: "new".into() };
+    world.command(BOB, accept).expect("a request");
+    world.run();
+
+    world.cut_all();
+    world.restore(BOB, backup);
+    world.connect(ALICE, BOB);
+    world.run();
+    assert_eq!(world.people[BOB].mesh.requests().count(), 0);
+    assert_eq!(contact(&world, BOB, &old).standing, ContactStatus::Accepted);
+    assert_eq!(problem(&world, BOB), Some(Problem::UnprovedSuccessor));
+    world.cut_all();
+    assert_eq!(problem(&world, BOB), None);
 }
 
 // req: REQ-52, REQ-55

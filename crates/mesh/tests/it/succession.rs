@@ -37,7 +37,7 @@ pub(crate) fn own_recovery(seed: u8) -> OwnRecovery {
 }
 
 /// Signs a statement with a recovery code that `heir` succeeds `from`.
-fn succession_statement(paper_of: u8, from: IdentityKey, heir: &Keyring) -> Statement {
+pub(crate) fn succession_statement(paper_of: u8, from: IdentityKey, heir: &Keyring) -> Statement {
     let recovery = heir.recovery.hash.expect("they have a paper, too");
     let heir = Successor { identity: heir.identity.public(), recovery };
     Statement::sign(&recovery_code(paper_of).secret(), from, Some(heir))
