@@ -283,7 +283,7 @@ slash. A leading // sends a single slash."
     ///
     /// Only the backup's passphrase is needed. If the profile had a passphrase, it opens with the
     /// backup's afterwards. An existing profile is never deleted. Contacts are then asked to resend
-    /// what they wrote since the backup.
+    /// what they wrote since the backup, up to 7 days back.
     #[command(after_help = examples!(
         "tortalk restore alice.tortalk",
         "tortalk restore alice.tortalk --replace      move the existing profile aside",

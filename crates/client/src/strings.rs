@@ -217,6 +217,16 @@ pub fn unprotected_copy(folder: &std::path::Path) -> String {
     )
 }
 
+/// Returns the warning about a copy that a restore has moved aside and that has a passphrase of its
+/// own, which no later change reaches.
+pub fn copy_with_own_passphrase(folder: &std::path::Path) -> String {
+    format!(
+        "a restore has left an earlier copy of your chats and keys in {}, which opens with the \
+         passphrase that it had then: delete that folder if you no longer need it",
+        folder.display()
+    )
+}
+
 /// Describes the number of messages this computer carries for others.
 pub fn carried(count: u64) -> String {
     match count {

@@ -52,6 +52,10 @@ pub(crate) fn backup(context: &Context, args: &Backup) -> Result<(), Failure> {
     }
     out.line(&format!("Saved and verified {} ({})", shown(file), size(summary.bytes)))?;
     out.line(
+        "It does not contain disappearing messages, or files outside the profile, such as those \
+         over 64 MiB that you have sent.",
+    )?;
+    out.line(
         "Keep the file away from this computer. Without its passphrase it cannot be restored.",
     )?;
     if summary.had_passphrase {
@@ -143,8 +147,9 @@ fn print_restored(
          this profile.",
     )?;
     out.line(
-        "When torTalk next runs, it will ask your contacts to resend what they wrote since the \
-         backup. Do not run another copy of this profile.",
+        "When torTalk next runs, it will ask your contacts to resend newer messages that were \
+         delivered in the last 7 days. Your own later messages are not restored. Do not run \
+         another copy of this profile.",
     )
 }
 

@@ -35,8 +35,13 @@ pub(crate) async fn passphrase(context: &Context, command: Passphrase) -> Result
         profiles::change_passphrase(profile, new.as_ref(), report).map_err(Failure::from)
     })?;
     if new.is_some() {
-        for copy in profiles::unprotected_copies(&context.dir) {
-            output::warn(&strings::unprotected_copy(&copy));
+        let unprotected = profiles::unprotected_copies(&context.dir);
+        for copy in profiles::copies_before_restore(&context.dir) {
+            output::warn(&if unprotected.contains(&copy) {
+                strings::unprotected_copy(&copy)
+            } else {
+                strings::copy_with_own_passphrase(&copy)
+            });
         }
     }
     if out.is_json() {

@@ -47,7 +47,7 @@ pub(crate) fn repair(context: &Context, args: &Repair) -> Result<(), Failure> {
     }
     out.line(
         "Repaired. When torTalk next runs, it will ask your contacts to resend their lost \
-         messages.",
+         messages of the last 7 days.",
     )
 }
 

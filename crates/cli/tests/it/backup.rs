@@ -89,6 +89,25 @@ fn a_new_passphrase_warns_of_the_copy_that_a_restore_left_unprotected() {
 }
 
 #[test]
+fn a_changed_passphrase_warns_of_the_copy_that_keeps_the_old_one() {
+    let home = Home::new();
+    let alice = home.profile("alice");
+    back_up_cheaply(&alice, &home.path().join("alice.tortalk"));
+    alice.set_cheap_passphrase("own");
+    let restored = with_secret(&alice, &["restore", "alice.tortalk", "--replace"]).ok().stdout;
+    assert!(restored.contains("in the last 7 days"), "{restored}");
+    assert!(restored.contains("Your own later messages are not restored."), "{restored}");
+    fs::write(home.path().join("secret"), "secret").unwrap();
+    fs::write(home.path().join("new"), "tin kettle moon").unwrap();
+    let change = ["passphrase", "set", "--new-passphrase-file", "new"];
+    let set = alice.run(&[&["--passphrase-file", "secret"][..], &change].concat());
+    let warning = "alice.before-restore, which opens with the passphrase that it had then";
+    assert!(set.code == Some(0) && set.stderr.contains(warning), "{}", set.stderr);
+    let doctor = alice.run(&["--passphrase-file", "new", "doctor"]).stdout;
+    assert!(doctor.contains(warning), "{doctor}");
+}
+
+#[test]
 fn a_restore_needs_only_the_passphrase_of_the_backup() {
     let home = Home::new();
     let alice = home.profile("alice");
@@ -101,6 +120,7 @@ fn a_restore_needs_only_the_passphrase_of_the_backup() {
     with_secret(&alice, &["backup", "saved"]).fails(4, line);
     let saved = with_secret(&alice, &["backup", "saved", "--passphrase-file", "own"]).ok().stdout;
     assert!(saved.ends_with("opens with the backup's passphrase.\n"), "{saved}");
+    assert!(saved.contains("It does not contain disappearing messages"), "{saved}");
 
     let (first, second) = (Profile::at(&home, "first"), Profile::at(&home, "second"));
     let restored = first.run(&["restore", "saved", "--passphrase-file", "secret"]).ok().stdout;

@@ -63,9 +63,17 @@ pub(super) fn check_copies(dir: &Path, found: &mut Findings) {
     if !matches!(tortalk_node::profile::needs_passphrase(dir), Ok(true)) {
         return;
     }
-    for copy in profiles::unprotected_copies(dir) {
-        let (line, folder) = (crate::strings::unprotected_copy(&copy), copy.display().to_string());
-        found.note(Check::Rights, says!("unprotected-copy", "{line}", folder = folder));
+    let unprotected = profiles::unprotected_copies(dir);
+    for copy in profiles::copies_before_restore(dir) {
+        let folder = copy.display().to_string();
+        let finding = if unprotected.contains(&copy) {
+            let line = crate::strings::unprotected_copy(&copy);
+            says!("unprotected-copy", "{line}", folder = folder)
+        } else {
+            let line = crate::strings::copy_with_own_passphrase(&copy);
+            says!("copy-with-own-passphrase", "{line}", folder = folder)
+        };
+        found.note(Check::Rights, finding);
     }
 }
 

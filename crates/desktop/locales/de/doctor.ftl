@@ -25,6 +25,9 @@ doctor-folder-open =
 doctor-unprotected-copy =
     Eine frühere Kopie deiner Chats in { $folder } lässt sich ohne Passwort öffnen.
     Lösche den Ordner, wenn du ihn nicht mehr brauchst.
+doctor-copy-with-own-passphrase =
+    Eine frühere Kopie deiner Chats in { $folder } lässt sich mit ihrem damaligen Passwort öffnen.
+    Lösche den Ordner, wenn du ihn nicht mehr brauchst.
 doctor-disk-full =
     Auf dieser Festplatte sind nur noch { $free_mib } MB frei
     Schaff etwas Platz.

@@ -29,6 +29,9 @@ doctor-folder-open =
 doctor-unprotected-copy =
     An earlier copy of your chats in { $folder } opens without a passphrase.
     Delete that folder if you no longer need it.
+doctor-copy-with-own-passphrase =
+    An earlier copy of your chats in { $folder } opens with the passphrase it had then.
+    Delete that folder if you no longer need it.
 doctor-disk-full =
     Only { $free_mib } MB of disk space left
     Free up some space.

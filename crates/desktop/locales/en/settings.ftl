@@ -80,6 +80,7 @@ settings-passphrase-also = password lock protect encrypt
 settings-passphrase-not-set = Not set: anyone with this computer can read your chats.
 settings-passphrase-is-set = Set: your chats are protected after you quit or lock torTalk.
 settings-passphrase-copy = Set. An earlier copy of your chats in { $folder } opens without a passphrase. Delete that folder if you no longer need it.
+settings-passphrase-old-copy = Set. An earlier copy of your chats in { $folder } opens with the passphrase it had then. Delete that folder if you no longer need it.
 settings-passphrase-other = Another torTalk process is running this profile. Quit it to change the passphrase or to lock torTalk.
 settings-passphrase-set = Set…
 settings-passphrase-change = Change…
@@ -95,7 +96,7 @@ settings-passphrase-removing = Without a passphrase, anyone with this computer c
 settings-passphrase-set-now = Set passphrase
 settings-passphrase-change-now = Change passphrase
 settings-passphrase-remove = Remove passphrase
-settings-passphrase-saved = Your new passphrase is set.
+settings-passphrase-saved = Your new passphrase is set. Existing backups still open as before.
 settings-passphrase-removed = Your passphrase was removed.
 # Opens the confirmation for removing the passphrase.
 settings-passphrase-remove-it = Remove…

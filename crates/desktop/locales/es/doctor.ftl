@@ -25,6 +25,9 @@ doctor-folder-open =
 doctor-unprotected-copy =
     Una copia anterior de tus chats en { $folder } se abre sin contraseña.
     Borra esa carpeta si ya no la necesitas.
+doctor-copy-with-own-passphrase =
+    Una copia anterior de tus chats en { $folder } se abre con la contraseña que tenía entonces.
+    Borra esa carpeta si ya no la necesitas.
 doctor-disk-full =
     En este disco solo quedan { $free_mib } MB libres
     Libera algo de espacio.

@@ -25,6 +25,9 @@ doctor-folder-open =
 doctor-unprotected-copy =
     { $folder } 中较早的聊天副本无需密码即可打开。
     如不再需要，请删除该文件夹。
+doctor-copy-with-own-passphrase =
+    { $folder } 中较早的聊天副本仍可用当时的密码打开。
+    如不再需要，请删除该文件夹。
 doctor-disk-full =
     这个硬盘只剩 { $free_mib } MB
     请腾出一些空间。

@@ -292,6 +292,21 @@ fn a_passphrase_is_typed_twice_and_then_set() {
     assert!(!shows_text(&window, "New passphrase"), "the form is closed");
 }
 
+#[test]
+fn the_passphrase_row_names_a_copy_that_the_passphrase_does_not_protect() {
+    let copy = || vec!["default.before-restore".into()];
+    for (unprotected, warning) in
+        [(copy(), "opens without a passphrase"), (vec![], "opens with the passphrase it had then")]
+    {
+        let mut state = populated_state();
+        state.handle_event(BackendEvent::HasPassphrase(true));
+        state.handle_event(BackendEvent::ReplacedProfiles { all: copy(), unprotected });
+        let window = settings(state);
+        assert!(shows_text(&window, warning), "{warning}");
+        assert!(!shows_text(&window, "your chats are protected"));
+    }
+}
+
 const CODE: &str = "AAAA-AAAA-AAAA-AAAA";
 
 fn recovery(window: &mut Window, has_one: bool) {

@@ -53,6 +53,8 @@ pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
             let line = tr!(words, "backup-saved", file = &file.display().to_string());
             group_content(ui, |ui| {
                 widgets::result_label(ui, Typography::Small, theme::of(ui).good, &line);
+                let omitted = words.tr("backup-omitted");
+                widgets::label(ui, Typography::Small, theme::of(ui).soft, &omitted);
             });
         }
         BackupStatus::Idle | BackupStatus::Failed(_) => match desk.memory.backup.take() {

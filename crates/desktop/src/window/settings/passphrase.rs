@@ -11,7 +11,6 @@ use crate::design::theme::{self, Typography};
 use crate::design::widgets::{self, ButtonKind, Field, row};
 use crate::i18n::Translator;
 use crate::state::{Action, Secret};
-use crate::tr;
 use crate::window::form::{escape_pressed, keep_focus, reveal_button};
 
 /// The form while it is open.
@@ -45,10 +44,13 @@ pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
     } else {
         ("settings-passphrase-not-set", "settings-passphrase-set")
     };
-    let means = match state.unprotected_profiles.first().filter(|_| set) {
-        Some(copy) => {
-            let folder = copy.display().to_string();
-            tr!(desk.scene.words, "settings-passphrase-copy", folder = &folder)
+    let copy = match state.unprotected_profiles.first() {
+        Some(copy) => Some(("settings-passphrase-copy", copy)),
+        None => state.replaced_profiles.first().map(|copy| ("settings-passphrase-old-copy", copy)),
+    };
+    let means = match copy.filter(|_| set) {
+        Some((id, copy)) => {
+            desk.scene.words.format(id, &[("folder", (&copy.display().to_string()).into())])
         }
         None => tr(means).into_owned(),
     };

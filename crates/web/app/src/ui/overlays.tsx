@@ -11,6 +11,8 @@ import { phase } from "../session";
 import { refresh } from "../state";
 
 const TOAST_MS = 6000;
+/** Keeps a long toast until a slow reader has finished it. */
+const TOAST_MS_PER_CHARACTER = 80;
 
 const sheet = signal<{ label: string; content: ComponentChildren; kind: string } | undefined>(undefined);
 const toast = signal("");
@@ -28,7 +30,7 @@ export function closeSheet(): void {
 export function showToast(text: string): void {
   toast.value = text;
   clearTimeout(toastTimer);
-  toastTimer = setTimeout(() => (toast.value = ""), TOAST_MS);
+  toastTimer = setTimeout(() => (toast.value = ""), Math.max(TOAST_MS, text.length * TOAST_MS_PER_CHARACTER));
 }
 
 /** Closes any sheet and runs a user's action. Its failure is shown. Resolves with its success. */
