@@ -128,7 +128,6 @@ impl App {
         self.switch_context(ctx);
         self.visibility.opened(raising);
         self.idle = Idle::new();
-        self.starting_hidden = false;
         self.platform.window_opened();
     }
 
@@ -343,6 +342,9 @@ impl App {
                 self.platform.notify_not_receiving(&self.words);
             }
         }
+        if self.state.stage == ProfileStage::Open {
+            self.platform.withdraw_not_receiving();
+        }
         self.platform.watch_cameras(self.state.dialog == Some(Dialog::Add));
         self.platform.show_unread(ctx, &self.words, self.state.unread());
     }
@@ -383,7 +385,12 @@ impl App {
         while let Ok(news) = self.events.try_recv() {
             self.backlog.observe(&news, &self.state);
             match news {
-                BackendEvent::Raise(token) => self.visibility.raise(ctx, token),
+                BackendEvent::Raise(token) => {
+                    // Not for every new window: without a tray, one opens minimised and unseen.
+                    self.starting_hidden = false;
+                    self.platform.withdraw_not_receiving();
+                    self.visibility.raise(ctx, token);
+                }
                 BackendEvent::ReducedMotion(less) => {
                     self.reduced_motion = less;
                     self.set_motion(ctx);

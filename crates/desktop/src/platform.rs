@@ -52,6 +52,8 @@ pub struct PlatformServices {
     /// True if the tray icon is visible.
     tray_shown: bool,
     paused: bool,
+    /// True while the notification that no profile is open may be on screen.
+    is_not_receiving_shown: bool,
     autostart: Option<Autostart>,
     camera: Arc<Mutex<Option<Camera>>>,
     /// Watches for cameras while the user may need one.
@@ -106,6 +108,7 @@ impl PlatformServices {
             tray,
             tray_shown: false,
             paused: false,
+            is_not_receiving_shown: false,
             autostart,
             camera: Arc::default(),
             camera_watch: None,
@@ -180,16 +183,23 @@ impl PlatformServices {
     }
 
     /// Reports that a hidden start got no further than a passphrase prompt or an error.
-    pub fn notify_not_receiving(&self, words: &Translator) {
+    pub fn notify_not_receiving(&mut self, words: &Translator) {
         let text = tr!(words, "system-not-receiving").into_owned();
         let note = Notification { title: APP_NAME.to_owned(), text, actions: Vec::new() };
         self.notifier.show(NOT_RECEIVING, note);
+        self.is_not_receiving_shown = true;
+    }
+
+    /// Withdraws the notification of [`Self::notify_not_receiving`].
+    pub fn withdraw_not_receiving(&mut self) {
+        if std::mem::take(&mut self.is_not_receiving_shown) {
+            self.notifier.withdraw(NOT_RECEIVING);
+        }
     }
 
     /// Prepares for a new window, whose title and icon do not show the unread count yet.
-    pub fn window_opened(&mut self) {
+    pub const fn window_opened(&mut self) {
         self.shown = None;
-        self.notifier.withdraw(NOT_RECEIVING);
     }
 
     /// Withdraws the notification about `who`.

@@ -82,6 +82,23 @@ fn hidden_with_a_locked_profile_says_that_nothing_arrives() {
 
 #[test]
 #[ignore = "slow: real windows"]
+fn a_minimized_window_does_not_withdraw_the_notification_that_nothing_arrives() {
+    let desktop = Desktop::new();
+    let notifications = desktop.notifications();
+    let alice = desktop.empty_profile("Alice");
+    alice.create("Alice", Some("correct horse battery"));
+    let app = spawn_hidden(&desktop, &alice);
+    let notification = notifications.wait_for("No messages can arrive yet");
+    wait_until("a minimised window", || is_minimized(&app) && !app.is_mapped());
+    assert!(!notifications.all()[0].closed);
+
+    notifications.click(&notification, None);
+    wait_until("the window to be raised", || app.is_mapped() && app.is_active());
+    wait_until("the notification to be withdrawn", || notifications.all()[0].closed);
+}
+
+#[test]
+#[ignore = "slow: real windows"]
 fn closing_to_the_tray_keeps_the_node_the_draft_and_the_clipboard() {
     let desktop = Desktop::new();
     let (tray, notifications) = (desktop.tray(), desktop.notifications());
