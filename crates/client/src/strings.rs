@@ -92,8 +92,8 @@ impl fmt::Display for Sentence<'_> {
             Self::With(carrier) => write!(f, "With {}", safe(carrier)),
             Self::WithOthers(carrier, 1) => write!(f, "With {} and 1 other", safe(carrier)),
             Self::WithOthers(carrier, n) => write!(f, "With {} and {n} others", safe(carrier)),
-            Self::WithPeople(1) => f.write_str("With somebody on the way"),
-            Self::WithPeople(n) => write!(f, "With {n} people on the way"),
+            Self::WithPeople(1) => f.write_str("With someone who may pass it on"),
+            Self::WithPeople(n) => write!(f, "With {n} people who may pass it on"),
             Self::AtRelay => f.write_str("At the relay"),
             Self::OnDevice(name) => write!(f, "On {}'s device", safe(name)),
             Self::Read(name) => write!(f, "{} has read it", safe(name)),
@@ -461,8 +461,8 @@ mod tests {
         let said = |peers, evidence: &[EvidenceLine]| {
             state("handed", Some(peers), evidence, "Bob", "b").to_string()
         };
-        assert_eq!(said(1, &[]), "With somebody on the way");
-        assert_eq!(said(2, &[]), "With 2 people on the way");
+        assert_eq!(said(1, &[]), "With someone who may pass it on");
+        assert_eq!(said(2, &[]), "With 2 people who may pass it on");
         assert_eq!(said(1, &[took("c", Some("Carol"))]), "With Carol");
         let both = [took("x", None), took("c", Some("Carol"))];
         assert_eq!(said(2, &both), "With Carol and 1 other");

@@ -118,8 +118,8 @@ talk-with-others = { $count ->
    *[other] With { $name } and { $count } others
 }
 talk-with-people = { $count ->
-    [one] With somebody on the way
-   *[other] With { $count } people on the way
+    [one] With someone who may pass it on
+   *[other] With { $count } people who may pass it on
 }
 talk-at-relay = At the relay
 talk-on-device = On { $name }'s device
