@@ -113,9 +113,9 @@ people-request-blocked = محظور
 people-request-blocked-text = لا يصلك شيء مما يكتبه، ولا يمكنه أن يطلب مرة أخرى.
 people-request-unblock = إلغاء الحظر
 
-people-namesake = هذا ليس { $name } الذي في جهات اتصالك
+people-namesake = قد لا يكون هذا { $name } الذي في جهات اتصالك
 people-namesake-text = يستطيع أي شخص أن يحمل هذا الاسم. هل يقول إنه { $name } وإن لديه جهازًا جديدًا؟ إذن اتصل بـ { $name } أو اذهب إليه واسأله قبل أن تقبل.
-people-namesake-verified = سبق أن تحققت من رقم الأمان مع { $name }، وهذا شخص آخر. إن قال إنه { $name } من جهاز جديد، فاسأل { $name } هاتفيًا أو شخصيًا قبل أن تقبل.
+people-namesake-verified = سبق أن تحققت من رقم الأمان مع { $name }، وهذا مفتاح آخر. إن قال إنه { $name } من جهاز جديد، فاسأل { $name } هاتفيًا أو شخصيًا قبل أن تقبل.
 people-namesake-revoked = أُبلغ عن سرقة مفتاح { $name }
 people-namesake-revoked-text = قد يكون هذا الطلب من مفتاحه الجديد أو من السارق. اسأل { $name } هاتفيًا أو شخصيًا قبل أن تقبل. يبدأ القبول محادثة جديدة.
 

@@ -113,9 +113,9 @@ people-request-blocked = Blockiert
 people-request-blocked-text = Du erhältst von dieser Person weder Nachrichten noch Kontaktanfragen.
 people-request-unblock = Freigeben
 
-people-namesake = Das ist nicht dein Kontakt { $name }
+people-namesake = Das ist vielleicht nicht dein Kontakt { $name }
 people-namesake-text = Diesen Namen kann sich jeder geben. Behauptet die Person, { $name } mit einem neuen Gerät zu sein? Dann ruf { $name } an oder geh hin und frag nach, bevor du annimmst.
-people-namesake-verified = Du hast die Sicherheitsnummer mit { $name } überprüft, und das hier ist jemand anderes. Behauptet die Person, { $name } mit einem neuen Gerät zu sein, frag { $name } telefonisch oder persönlich, bevor du annimmst.
+people-namesake-verified = Du hast die Sicherheitsnummer mit { $name } überprüft, und das hier ist ein anderer Schlüssel. Behauptet die Person, { $name } mit einem neuen Gerät zu sein, frag { $name } telefonisch oder persönlich, bevor du annimmst.
 people-namesake-revoked = Der Schlüssel von { $name } wurde als gestohlen gemeldet
 people-namesake-revoked-text = Diese Anfrage kann vom neuen Schlüssel stammen oder vom Dieb. Frag { $name } am Telefon oder persönlich, bevor du annimmst. Das Annehmen beginnt einen neuen Chat.
 

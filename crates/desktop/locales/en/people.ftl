@@ -131,9 +131,9 @@ people-request-blocked-text = You will not receive messages or contact requests 
 people-request-unblock = Unblock
 
 # Warning when a stranger uses the name of a contact. $name is that contact's name.
-people-namesake = This is not your contact { $name }
+people-namesake = This may not be your contact { $name }
 people-namesake-text = Anyone can use this name. If they claim to be { $name } on a new device, ask { $name } by phone or in person before you accept.
-people-namesake-verified = You have verified your safety number with { $name }, and this is someone else. If they claim to be { $name } on a new device, ask { $name } by phone or in person before you accept.
+people-namesake-verified = You have verified your safety number with { $name }, and this is a different key. If they claim to be { $name } on a new device, ask { $name } by phone or in person before you accept.
 people-namesake-revoked = { $name }’s key was reported stolen
 people-namesake-revoked-text = This request may come from their new key, or from the thief. Ask { $name } by phone or in person before you accept. Accepting starts a new chat.
 

@@ -113,9 +113,9 @@ people-request-blocked = Persona bloqueada
 people-request-blocked-text = No recibirás mensajes ni solicitudes de contacto de esta persona.
 people-request-unblock = Desbloquear
 
-people-namesake = No es tu contacto { $name }
+people-namesake = Puede que no sea tu contacto { $name }
 people-namesake-text = Cualquiera puede ponerse este nombre. ¿Dice que es { $name } con un dispositivo nuevo? Entonces llama a { $name } o ve en persona, y pregunta antes de aceptar.
-people-namesake-verified = Has verificado tu número de seguridad con { $name }, y esta es otra persona. Si dice ser { $name } con un dispositivo nuevo, pregunta a { $name } por teléfono o en persona antes de aceptar.
+people-namesake-verified = Has verificado tu número de seguridad con { $name }, y esta es otra clave. Si dice ser { $name } con un dispositivo nuevo, pregunta a { $name } por teléfono o en persona antes de aceptar.
 people-namesake-revoked = La clave de { $name } se ha declarado robada
 people-namesake-revoked-text = Esta solicitud puede venir de su clave nueva o del ladrón. Pregunta a { $name } por teléfono o en persona antes de aceptar. Al aceptar empieza un chat nuevo.
 

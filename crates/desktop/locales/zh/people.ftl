@@ -113,9 +113,9 @@ people-request-blocked = 已屏蔽
 people-request-blocked-text = 你不会再收到对方的消息或联系人请求。
 people-request-unblock = 取消屏蔽
 
-people-namesake = 这不是你的联系人 { $name }
+people-namesake = 这可能不是你的联系人 { $name }
 people-namesake-text = 谁都可以用这个名字。对方说自己就是 { $name }，只是换了设备？那就先给 { $name } 打电话或当面问清楚，再决定要不要接受。
-people-namesake-verified = 你已与 { $name } 验证过安全码，而这是另一个人。如果对方自称是换了设备的 { $name }，请先打电话或当面向 { $name } 确认，再接受请求。
+people-namesake-verified = 你已与 { $name } 验证过安全码，而这是另一个密钥。如果对方自称是换了设备的 { $name }，请先打电话或当面向 { $name } 确认，再接受请求。
 people-namesake-revoked = { $name } 的密钥已被报告失窃
 people-namesake-revoked-text = 此请求可能来自对方的新密钥，也可能来自窃贼。接受前请打电话或当面向 { $name } 确认。接受后会开始新的聊天。
 
