@@ -28,7 +28,7 @@ people-damaged-title = قاعدة البيانات تالفة
 people-damaged-text = تتعذّر قراءة جزء من ملف جهات اتصالك ورسائلك. مفتاح هويتك سليم.
 people-damaged-contacts = جهات الاتصال: يمكن استرداد { $saved } وفُقد { $lost }
 people-damaged-messages = الرسائل: يمكن استرداد { $saved } وفُقد { $lost }
-people-damaged-after = بعد الإصلاح يطلب torTalk من جهات اتصالك إعادة إرسال رسائلهم المفقودة. يبقى الملف التالف بجانب الملف الجديد.
+people-damaged-after = بعد الإصلاح يطلب torTalk من جهات اتصالك إعادة إرسال رسائلهم المفقودة من آخر 7 أيام. يبقى الملف التالف بجانب الملف الجديد.
 people-damaged-go = إصلاح ومتابعة
 people-damaged-busy = جارٍ الإصلاح…
 

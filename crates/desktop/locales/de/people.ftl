@@ -28,7 +28,7 @@ people-damaged-title = Deine Datenbank ist beschädigt
 people-damaged-text = Ein Teil der Datei mit deinen Kontakten und Nachrichten ist nicht lesbar. Dein Identitätsschlüssel ist intakt.
 people-damaged-contacts = Kontakte: { $saved } wiederherstellbar, { $lost } verloren
 people-damaged-messages = Nachrichten: { $saved } wiederherstellbar, { $lost } verloren
-people-damaged-after = Nach der Reparatur fordert torTalk die verlorenen Nachrichten deiner Kontakte erneut an. Die beschädigte Datei bleibt neben der neuen erhalten.
+people-damaged-after = Nach der Reparatur fordert torTalk die verlorenen Nachrichten deiner Kontakte aus den letzten 7 Tagen erneut an. Die beschädigte Datei bleibt neben der neuen erhalten.
 people-damaged-go = Reparieren und fortfahren
 people-damaged-busy = Wird repariert…
 

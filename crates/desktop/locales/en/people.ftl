@@ -32,7 +32,7 @@ people-damaged-title = Your database is damaged
 people-damaged-text = Part of the file that stores your contacts and messages cannot be read. Your identity key is intact.
 people-damaged-contacts = Contacts: { $saved } recoverable, { $lost } lost
 people-damaged-messages = Messages: { $saved } recoverable, { $lost } lost
-people-damaged-after = After the repair, torTalk asks your contacts to resend the lost messages they wrote. The damaged file is kept next to the new one.
+people-damaged-after = After the repair, torTalk asks your contacts to resend their lost messages of the last 7 days. The damaged file is kept next to the new one.
 people-damaged-go = Repair and continue
 people-damaged-busy = Repairing…
 

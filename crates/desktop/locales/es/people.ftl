@@ -28,7 +28,7 @@ people-damaged-title = Tu base de datos está dañada
 people-damaged-text = No se puede leer parte del archivo con tus contactos y mensajes. Tu clave de identidad está intacta.
 people-damaged-contacts = Contactos: { $saved } recuperables, { $lost } perdidos
 people-damaged-messages = Mensajes: { $saved } recuperables, { $lost } perdidos
-people-damaged-after = Tras la reparación, torTalk pide a tus contactos que reenvíen los mensajes suyos que se han perdido. El archivo dañado se conserva junto al nuevo.
+people-damaged-after = Tras la reparación, torTalk pide a tus contactos que reenvíen sus mensajes perdidos de los últimos 7 días. El archivo dañado se conserva junto al nuevo.
 people-damaged-go = Reparar y continuar
 people-damaged-busy = Reparando…
 
