@@ -272,7 +272,7 @@ impl Mesh {
         self.apply_request_statements(step)?;
         self.start_relays(step)?;
         self.retry_all_unopened(step)?;
-        self.send_deferred_requests(step);
+        self.send_deferred_requests(step)?;
         self.queue_review_of_all();
         self.clamp_retries_at_start(step)
     }

@@ -135,7 +135,7 @@ impl Mesh {
         }
         // The card of a user who has not accepted us can reach them only in the request.
         if let Some(request) = self.open_request(step, contact)? {
-            self.refresh_request(step, request, &card)?;
+            self.refresh_request(step, request, &card, step.now.wall)?;
         }
         self.compose(step, contact, Body::Card { card });
         Ok(())

@@ -67,11 +67,19 @@ impl Mesh {
             // The new request replaces the open one.
             self.cancel_delivery(step, &message)?;
         }
-        self.request_when_answerable(step, identity, text);
+        if text.is_empty() {
+            self.request_when_answerable(step, identity, text);
+            return Ok(());
+        }
+        // The user's text takes its place in the conversation now, even if sealing has to wait.
+        if let Some(known) = self.contact_book.get_mut(identity) {
+            known.contact.asking = None;
+        }
+        self.make_request(step, identity, text);
         Ok(())
     }
 
-    /// Sends a request once the answer can reach us. Our card in it cannot be changed later.
+    /// Creates a request that is not in the conversation yet, once the answer can reach us.
     fn request_when_answerable<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -80,7 +88,6 @@ impl Mesh {
     ) {
         let waits = self.waits_for_registration() && self.links.open_ids_for(identity).is_empty();
         let Some(known) = self.contact_book.get_mut(identity) else { return };
-        // req: REQ-30
         if waits {
             known.contact.asking = Some(text);
             self.contact_changed(step, identity);
@@ -91,7 +98,11 @@ impl Mesh {
     }
 
     /// Sends the requests that were waiting for one of our relays.
-    pub(crate) fn send_deferred_requests<R: Read>(&mut self, step: &mut Step<'_, R>) {
+    pub(crate) fn send_deferred_requests<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+    ) -> Result<(), R::Error> {
+        self.update_unsealed_requests(step)?;
         let waiting = |known: &&ContactState| {
             let has_intro = known.intro_card.is_some();
             let asking = known.contact.asking.as_ref();
@@ -101,6 +112,28 @@ impl Mesh {
         for identity in waiting.map(|known| known.contact.identity).collect::<Vec<_>>() {
             self.send_deferred_request(step, &identity);
         }
+        Ok(())
+    }
+
+    /// Puts our current card, which names the relay, into the requests that have waited for it.
+    // req: REQ-30
+    fn update_unsealed_requests<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+    ) -> Result<(), R::Error> {
+        let card = self.own_contact_card().map(|card| card.as_bytes().to_vec());
+        let Some(card) = card.filter(|_| !self.waits_for_registration()) else { return Ok(()) };
+        let asked = self.contact_book.all().filter(|known| known.card.is_none());
+        for identity in asked.map(|known| known.contact.identity).collect::<Vec<_>>() {
+            if let Some(request) = self.open_request(step, &identity)?
+                && DeliveryState::of(&request) == DeliveryState::WaitingForKey
+            {
+                // Its time stays, so that the recipient shows it above the texts written since.
+                let written_at = request.written_at;
+                self.refresh_request(step, request, &card, written_at)?;
+            }
+        }
+        Ok(())
     }
 
     /// Sends the deferred request to one contact, for whom we have an intro card or a text.

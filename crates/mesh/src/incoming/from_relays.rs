@@ -37,7 +37,7 @@ impl Mesh {
                 self.prove_to_relay(step, relay, mailbox, &challenge, &authority);
             }
             RelayInput::PullOpened { relay, mailbox, registered_until: _ } => {
-                self.on_pull_opened(step, relay, mailbox);
+                self.on_pull_opened(step, relay, mailbox)?;
             }
             RelayInput::Pulled { relay, mailbox, seq, envelope } => {
                 if let Some(envelope) = self.relays.on_pulled(relay, mailbox, seq, envelope) {
@@ -78,18 +78,19 @@ impl Mesh {
         step: &mut Step<'_, R>,
         relay: RelayKey,
         mailbox: MailboxKey,
-    ) {
+    ) -> Result<(), R::Error> {
         let Registration { is_first, is_restored: is_back } =
             self.mailbox_registered(step, relay, mailbox);
         if is_first {
             self.refresh_own_cards(step);
-            self.send_deferred_requests(step);
+            self.send_deferred_requests(step)?;
         }
         // Contacts found no mailbox of ours there and would otherwise retry late.
         // req: RLC-29
         if is_back {
             self.contact_flow.send_card_to_all(step);
         }
+        Ok(())
     }
 
     /// Handles the result of uploading a card.

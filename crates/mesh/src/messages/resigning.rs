@@ -51,13 +51,15 @@ impl Mesh {
         self.replace_signed(step, message, signed)
     }
 
-    /// Puts our current card into a pending request, so that the answer can reach us.
+    /// Puts our current card into a pending request, so that the answer can reach us. It is dated
+    /// `at`, or just after its previous version if that is later.
     // req: REQ-48
     pub(crate) fn refresh_request<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
         request: OutgoingMessage,
         card: &[u8],
+        at: UnixMillis,
     ) -> Result<(), R::Error> {
         let Some(before) = signed_of(&request) else { return Ok(()) };
         let body = Body::ContactRequest { card: card.to_vec(), text: request.text.clone() };
@@ -65,7 +67,7 @@ impl Mesh {
             return Ok(());
         }
         // Only a later request replaces a pending one (REQ-15).
-        let sent_at = step.now.wall.max(UnixMillis(before.fields().sent_at.0.saturating_add(1)));
+        let sent_at = at.max(UnixMillis(before.fields().sent_at.0.saturating_add(1)));
         let signed = self.sign_again(&request, &request.contact, (NO_CHAIN, 0), sent_at, body);
         self.replace_signed(step, request, signed)
     }

@@ -392,10 +392,12 @@ impl Mesh {
         self.contact_book.get(to)?.destination(body_type)
     }
 
-    /// Returns true for a reintroduction that could not be answered yet, as under REQ-30.
+    /// Returns true for a first request or a reintroduction that could not be answered yet.
+    // req: REQ-30
     fn waits_for_own_relay(&self, to: &IdentityKey, body_type: BodyType) -> bool {
+        let known = self.contact_book.get(to);
         body_type == BodyType::CONTACT_REQUEST
-            && self.contact_book.get(to).is_some_and(|known| known.repair.reintroducing)
+            && known.is_some_and(|known| known.card.is_none() || known.repair.reintroducing)
             && self.waits_for_registration()
             && self.links.open_ids_for(to).is_empty()
     }

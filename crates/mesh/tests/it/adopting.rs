@@ -6,6 +6,8 @@ use tortalk_keys::card::Card;
 use tortalk_keys::invite::Invite;
 use tortalk_keys::relay::RelayAddress;
 use tortalk_mesh::{Command, DeliveryState, Event, Read};
+use tortalk_seal::Body;
+use tortalk_store::Rows;
 
 use crate::relay_net::RelayNet;
 
@@ -30,9 +32,40 @@ fn named(net: &RelayNet, person: usize) -> Vec<RelayAddress> {
     card.contact().expect("for contacts").relays.clone()
 }
 
+/// True if Alice has stored a request that she has not sealed yet.
 fn waits(net: &RelayNet) -> bool {
     let contacts = net.world.people[0].store.contacts().expect("readable");
-    contacts[0].asking.is_some() && contacts[0].requested.is_none()
+    contacts[0].requested.is_some_and(|id| net.world.state(0, &id) == DeliveryState::WaitingForKey)
+}
+
+/// Returns the texts in a person's conversation with the other, from the top.
+fn shown(net: &RelayNet, person: usize) -> Vec<String> {
+    let with = net.world.identity(1 - person);
+    let entries = net.world.people[person].store.history(Some(&with), Rows::ALL, 9);
+    let texts = entries.expect("readable").into_iter().rev().map(|entry| match entry.body {
+        Body::Text(text) | Body::ContactRequest { text, .. } => text,
+        other => panic!("{other:?}"),
+    });
+    texts.collect()
+}
+
+// req: REQ-30
+#[test]
+fn the_greeting_of_a_waiting_request_is_shown_at_once_and_stays_first() {
+    let mut net = RelayNet::new(&[("alice", &[]), ("bob", &[0])], 1);
+    net.relays[0].behaviour.unreachable = true;
+    add_bob(&mut net, "greeting");
+    net.advance(HOUR);
+    assert_eq!(shown(&net, 0), ["greeting"]);
+    net.world.send(0, 1, "later");
+    net.advance(HOUR);
+    net.relays[0].behaviour.unreachable = false;
+    net.connect_again();
+    net.advance(HOUR);
+    let accept = Command::AcceptRequest { identity: net.world.identity(0), name: "Alice".into() };
+    net.world.command(1, accept).expect("a request");
+    net.advance(HOUR);
+    assert_eq!([shown(&net, 0), shown(&net, 1)], [["greeting", "later"]; 2]);
 }
 
 // req: REQ-29, REQ-30, REQ-07
@@ -90,7 +123,7 @@ fn linked_peer_is_requested_immediately() {
 
 // req: REQ-30
 #[test]
-fn deferred_request_becomes_a_text_when_the_contact_card_arrives() {
+fn the_text_of_a_waiting_request_is_delivered_when_the_contact_card_arrives() {
     let mut net = RelayNet::new(&[("alice", &[]), ("bob", &[0])], 1);
     net.relays[0].behaviour.unreachable = true;
     add_bob(&mut net, "with your card");
@@ -98,7 +131,7 @@ fn deferred_request_becomes_a_text_when_the_contact_card_arrives() {
     net.relays[0].behaviour.unreachable = false;
     net.connect_again();
     net.advance(HOUR);
-    assert_eq!(net.world.people[1].received(), ["with your card"]);
+    assert_eq!(shown(&net, 1), ["with your card"]);
     assert_eq!(net.world.people[1].mesh.requests().count(), 0);
 }
 
