@@ -111,8 +111,9 @@ async fn add_contact(context: &Context, add: &Add) -> Result<(), Failure> {
     // req: REQ-29
     for url in adopted {
         out.line(&format!(
-            "You have no relay, so you now receive messages through the invite's: {}. Without Tor, \
-             it sees your IP address. `tortalk relays remove` stops using it.",
+            "You have no relay, so the invite's was added: {}. Without Tor, it sees your IP \
+             address. `tortalk relays` shows whether it works, and `tortalk relays remove` stops \
+             using it.",
             text::one_line(&url)
         ))?;
     }

@@ -215,7 +215,7 @@ fn adding_a_contact_says_that_their_relay_is_adopted() {
     bob.run(&["relays", "add", &relay.url()]).ok();
     for is_first in [true, false] {
         let added = alice.run(&["add", &bob.address()]).ok().stdout;
-        assert_eq!(added.contains("you now receive messages through"), is_first, "{added}");
+        assert_eq!(added.contains("so the invite's was added"), is_first, "{added}");
     }
 }
 
