@@ -176,11 +176,17 @@ fn the_drop_of_a_stolen_key_cannot_revoke_its_successor() {
     net.restart(ALICE);
     net.introduce(ALICE, BOB);
     assert_both_can_write(&mut net);
+    let backup = net.world.people[BOB].copy_store();
     report_stolen(&mut net.world.people[ALICE], 1);
     net.restart(ALICE);
     net.advance(SOON);
     assert_both_can_write(&mut net);
+    // Without her new contact card, Bob keeps reading the old drop.
     net.go_offline(ALICE);
+    net.go_offline(BOB);
+    net.world.people[BOB].offline = false;
+    net.world.restore(BOB, backup);
+    net.advance(SOON);
 
     // The thief claims to succeed the new key. With two changes, his card outranks Alice's.
     let (alice, stolen) =
