@@ -50,7 +50,7 @@ fn every_state_is_said_in_words() {
     for (state, kind, note, next) in [
         ("queued", None, "Waiting for", "No one has confirmed taking it yet"),
         ("waiting for key", None, "Waiting for", "reachable again"),
-        ("handed", Some("handed"), "With somebody", "Waiting for one of them"),
+        ("handed", Some("handed"), "With someone", "Waiting for one of them"),
         ("at relay", Some("at_relay"), "At the relay", "to pick it up"),
         ("delivered", Some("delivered"), "On \u{2068}Bob", "No read receipt"),
         ("read", Some("read"), "has read it", "has read it"),
