@@ -269,7 +269,8 @@ impl Relays {
 
 impl Mesh {
     /// Initialises the per-run state from the store.
-    pub(crate) fn start_relays<R: Read>(&mut self, step: &Step<'_, R>) -> Result<(), R::Error> {
+    pub(crate) fn start_relays<R: Read>(&mut self, step: &mut Step<'_, R>) -> Result<(), R::Error> {
+        self.drop_configured_from_adopted(step);
         for contact in self.contact_book.ids() {
             self.relays.unread.add(contact);
         }

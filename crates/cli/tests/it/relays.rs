@@ -217,6 +217,11 @@ fn adding_a_contact_says_that_their_relay_is_adopted() {
         let added = alice.run(&["add", &bob.address()]).ok().stdout;
         assert_eq!(added.contains("so the invite's was added"), is_first, "{added}");
     }
+    alice.run(&["relays", "add", &relay.url()]).ok();
+    let listed = alice.json(&["relays"]);
+    assert!(listed.len() == 1 && listed[0]["adopted"] != true, "{listed:?}");
+    alice.run(&["relays", "remove", &relay.url()]).ok();
+    assert_eq!(alice.json(&["relays"]), [] as [Value; 0]);
 }
 
 #[test]

@@ -135,6 +135,16 @@ impl Mesh {
         step.write(Write::PutAdoptedRelays(self.relays.adopted.clone()));
     }
 
+    /// Forgets the adoption of relays that the user has since configured. It would keep them in use
+    /// after the user removes them.
+    pub(super) fn drop_configured_from_adopted<R: Read>(&mut self, step: &mut Step<'_, R>) {
+        let adopted = self.relays.adopted.iter().map(RelayAddress::key);
+        let configured = &self.relays.own[..self.relays.configured_count];
+        for key in adopted.filter(|key| configured.contains(key)).collect::<Vec<_>>() {
+            self.remove_adopted_relay(step, key);
+        }
+    }
+
     /// Puts `relays` in front of the adopted ones, and drops the oldest that do not fit.
     fn add_adopted_relays<R: Read>(&mut self, step: &mut Step<'_, R>, relays: &[RelayAddress]) {
         let before = core::mem::take(&mut self.relays.own);

@@ -187,3 +187,18 @@ fn adopted_relay_that_is_then_configured_is_listed() {
     assert_eq!(named(&net, 0), both);
     assert_eq!(net.world.people[0].relays_for_invite(), both);
 }
+
+#[test]
+fn a_configured_relay_replaces_its_adopted_entry() {
+    let mut net = RelayNet::new(&[("alice", &[]), ("bob", &[0])], 1);
+    add_bob(&mut net, "");
+    net.run();
+    net.world.people[0].set_relays(vec![net.relays[0].address.clone()]);
+    net.restart(0);
+    assert!(net.world.people[0].mesh.adopted_relays().is_empty());
+    // Otherwise the adopted entry would keep a removed relay in use.
+    net.world.people[0].set_relays(Vec::new());
+    net.restart(0);
+    net.advance(HOUR);
+    assert!(named(&net, 0).is_empty());
+}

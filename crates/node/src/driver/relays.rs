@@ -146,12 +146,21 @@ impl NodeDriver {
         self.context.own_relays.iter().find_map(|own| relays.login_page(&own.authority))
     }
 
+    /// Returns the adopted relays that are not configured too. The state machine drops the others
+    /// only once the configured relay has presented its key.
+    pub(super) fn adopted_relays(&self, core: &Core) -> Result<Vec<RelayAddress>, StoreError> {
+        let mut adopted = core.store().adopted_relays()?;
+        let configured = &self.context.own_relays;
+        adopted.retain(|relay| configured.iter().all(|own| own.authority != relay.authority()));
+        Ok(adopted)
+    }
+
     /// Returns the published details of the configured and the adopted relays.
     pub(super) fn relay_operators(&self, core: &Core) -> Result<Vec<RelayOperator>, StoreError> {
         let Some(relays) = &self.context.relays else { return Ok(Vec::new()) };
         let own = self.context.own_relays.iter();
         let own = own.map(|own| (own.url.to_string(), own.authority.clone()));
-        let adopted = core.store().adopted_relays()?;
+        let adopted = self.adopted_relays(core)?;
         let adopted = adopted.iter().map(|relay| (format_relay_address(relay), relay.authority()));
         Ok(own.chain(adopted).filter_map(|(url, at)| relays.operator(url, &at)).collect())
     }
@@ -184,7 +193,7 @@ impl NodeDriver {
             reason: self.reason(core, &own.authority),
             adopted: false,
         });
-        let adopted = core.store().adopted_relays()?;
+        let adopted = self.adopted_relays(core)?;
         let adopted = adopted.iter().map(|relay| RelayLine {
             url: format_relay_address(relay),
             state: state(Some(relay.key()), None),

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use tortalk_engine::{Core, LinkPeer, QueryError, stranger_name};
 use tortalk_keys::relay::{Authority, RelayAddress};
-use tortalk_mesh::{Read as _, Transport as LinkWay};
+use tortalk_mesh::Transport as LinkWay;
 use tortalk_net::safety::SafetyStatus;
 use tortalk_settings::{Change, Settings, Value};
 use tortalk_store::StoreError;
@@ -157,7 +157,7 @@ impl NodeDriver {
         shown: &SafetyStatus,
     ) -> Result<Vec<WayLine>, StoreError> {
         let configured = self.context.own_relays.iter().map(|own| own.authority.clone());
-        let adopted = core.store().adopted_relays()?;
+        let adopted = self.adopted_relays(core)?;
         let authorities = configured.chain(adopted.iter().map(RelayAddress::authority));
         let relays = self.own_relays(core)?.into_iter().zip(authorities);
         let mut lines: Vec<WayLine> = relays
