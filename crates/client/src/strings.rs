@@ -282,7 +282,10 @@ pub fn relay(state: RelayState, reason: Option<Unreached>) -> String {
              or ask its operator"
         }
         RelayState::NoTor => "needs Tor, which is not working: nothing was sent",
-        RelayState::Safety | RelayState::NotPrivate => not_private(reason),
+        RelayState::Safety => {
+            return format!("is not used while Safety is on, because it {}", not_private(reason));
+        }
+        RelayState::NotPrivate => not_private(reason),
         _ => "is in a state that this version does not recognise",
     };
     words.to_owned()
@@ -436,7 +439,9 @@ mod tests {
         let all: std::collections::BTreeSet<&String> = said.iter().collect();
         assert_eq!(all.len(), reasons.len());
         assert!(said.iter().all(|line| line.contains(": ") && !line.contains("insecure")));
-        assert_eq!(reasons.map(|reason| relay(RelayState::Safety, Some(reason))), said);
+        let with_safety =
+            said.map(|line| format!("is not used while Safety is on, because it {line}"));
+        assert_eq!(reasons.map(|reason| relay(RelayState::Safety, Some(reason))), with_safety);
     }
 
     #[test]

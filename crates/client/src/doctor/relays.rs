@@ -84,6 +84,9 @@ const fn id(state: RelayState, reason: Option<Unreached>) -> &'static str {
 const fn tls_finding_id(state: RelayState, reason: Unreached) -> &'static str {
     match reason {
         Unreached::Clock => "relay-clock",
+        Unreached::NoAuthorities => "relay-no-authorities",
+        // The user has allowed the relay's own faults, so only Safety keeps it unused.
+        _ if matches!(state, RelayState::Safety) => "relay-safety",
         Unreached::Expired => "relay-expired",
         Unreached::NotYetValid => "relay-not-yet-valid",
         Unreached::OtherName => "relay-other-name",
@@ -91,7 +94,6 @@ const fn tls_finding_id(state: RelayState, reason: Unreached) -> &'static str {
         Unreached::NoTls => "relay-no-tls",
         Unreached::OtherTls => "relay-other-tls",
         Unreached::InTheClear => "relay-in-the-clear",
-        Unreached::NoAuthorities => "relay-no-authorities",
         _ => id(state, None),
     }
 }

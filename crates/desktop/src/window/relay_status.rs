@@ -67,6 +67,9 @@ pub(super) fn without_full_stop(description: &str) -> &str {
 const fn not_private(state: RelayState, reason: Option<Unreached>) -> &'static str {
     match reason {
         Some(Unreached::Clock) => "clock",
+        Some(Unreached::NoAuthorities) => "no-authorities",
+        // The user has allowed the relay's own faults, so only Safety keeps it unused.
+        _ if matches!(state, RelayState::Safety) => "safety",
         Some(Unreached::Expired) => "expired",
         Some(Unreached::NotYetValid) => "not-yet-valid",
         Some(Unreached::OtherName) => "other-name",
@@ -74,8 +77,6 @@ const fn not_private(state: RelayState, reason: Option<Unreached>) -> &'static s
         Some(Unreached::NoTls) => "no-tls",
         Some(Unreached::OtherTls) => "other-tls",
         Some(Unreached::InTheClear) => "in-the-clear",
-        Some(Unreached::NoAuthorities) => "no-authorities",
-        _ if matches!(state, RelayState::Safety) => "safety",
         _ => "not-private",
     }
 }

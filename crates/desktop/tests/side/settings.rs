@@ -240,6 +240,8 @@ fn a_relay_behind_tor_says_why_it_is_not_used() {
         (RelayState::NoTor, None, "only through Tor, which is not connected"),
         (RelayState::Unreachable, Some(Unreached::NotDialled), "Turn Safety on, or add its"),
         (RelayState::Safety, None, "it has no valid certificate"),
+        (RelayState::Safety, Some(Unreached::InTheClear), "Not used while Safety is on"),
+        (RelayState::Safety, Some(Unreached::UnknownIssuer), "Not used while Safety is on"),
     ] {
         let mut status = fixtures::status();
         let url = status.relays[0].url.clone();
