@@ -14,7 +14,7 @@ use crate::backend::{Backend, BackendConfig, DEFAULT_PROFILE, EventSender};
 use crate::design::theme::Motion;
 use crate::design::{self, LayoutDirection};
 use crate::i18n::{Translator, time_format};
-use crate::input::InputQueue;
+use crate::input::{self, InputQueue};
 use crate::notice_text::NoticeText;
 pub use crate::options::Options;
 use crate::platform::{PlatformServices, Voice, prefs_file};
@@ -425,6 +425,9 @@ impl App {
         for action in out {
             self.dispatch(&ctx, action);
         }
+        let would_edit = |who: &PersonId| self.state.notes.draft(who).is_empty();
+        let chat = self.state.open_chat().filter(|who| would_edit(who));
+        input::delay_up(&ctx, chat.is_some_and(|who| self.state.is_storing(who)));
         let orders = self.state.notify_of_unseen();
         self.execute(&ctx, orders);
     }

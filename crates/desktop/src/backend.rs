@@ -39,6 +39,7 @@ mod recover;
 
 use backup::BackupJobs;
 pub use event_sender::EventSender;
+use files::{Closing, SendQueue};
 use recover::PendingRecovery;
 
 /// Name of the profile created on first start.
@@ -138,8 +139,7 @@ struct OpenSession {
     tasks: JoinSet<()>,
     writes: UnboundedSender<(Request, RequestTag)>,
     writer: JoinHandle<()>,
-    /// Closes when the attachments that were submitted last have been sent.
-    last_batch: Option<tokio::sync::oneshot::Receiver<()>>,
+    batches: SendQueue,
 }
 
 /// The backend's main loop and its state.
@@ -207,7 +207,7 @@ impl BackendLoop {
                 }
             }
         }
-        self.close_or_log().await;
+        self.close_or_log(Closing::Quit).await;
     }
 
     async fn execute(&mut self, order: Effect) {
@@ -232,7 +232,7 @@ impl BackendLoop {
             Effect::CancelBackup => self.backups.cancel(),
             Effect::Lock => {
                 self.is_locked.store(true, Ordering::Relaxed);
-                self.close_or_log().await;
+                self.close_or_log(Closing::Lock).await;
                 (self.passphrase, self.pending) = (None, None);
             }
             Effect::Erase => self.erase().await,
@@ -428,7 +428,8 @@ impl BackendLoop {
                 }
             }
         });
-        self.open = Some(OpenSession { number, session, tasks, writes, writer, last_batch: None });
+        let batches = SendQueue::default();
+        self.open = Some(OpenSession { number, session, tasks, writes, writer, batches });
         // A profile without a passphrase opens with any, and another program may have removed it.
         self.passphrase.take_if(|_| matches!(profile::needs_passphrase(&self.dir), Ok(false)));
         self.sender.send(BackendEvent::HasPassphrase(self.passphrase.is_some()));
@@ -467,7 +468,7 @@ impl BackendLoop {
     }
 
     async fn restart(&mut self) {
-        self.close_or_log().await;
+        self.close_or_log(Closing::Session).await;
         self.open().await;
     }
 
@@ -476,7 +477,7 @@ impl BackendLoop {
         if self.open.as_ref().is_none_or(|open| open.number != number) {
             return;
         }
-        match self.close().await {
+        match self.close(Closing::Session).await {
             Ok(()) if self.is_deleted_elsewhere() => self.follow_deletion().await,
             // Another process was running the node; take over.
             Ok(()) => self.open().await,
@@ -486,20 +487,28 @@ impl BackendLoop {
         }
     }
 
-    async fn close_or_log(&mut self) {
-        if let Err(error) = self.close().await {
+    async fn close_or_log(&mut self, why: Closing) {
+        if let Err(error) = self.close(why).await {
             tracing::warn!("{error}");
         }
     }
 
     /// Finishes queued writes and closes the profile.
-    async fn close(&mut self) -> Result<(), SessionError> {
+    async fn close(&mut self, why: Closing) -> Result<(), SessionError> {
         let _sources = self.backups.finish().await;
         let Some(open) = self.open.take() else { return Ok(()) };
-        let OpenSession { session, mut tasks, writes, writer, .. } = open;
+        let OpenSession { session, mut tasks, writes, writer, batches, .. } = open;
         drop(writes);
+        let unsent = batches.close(why).await;
         if tokio::time::timeout(FLUSH_TIMEOUT, writer).await.is_err() {
             tracing::warn!("the node did not respond in time");
+        }
+        // After the UI's last write of the notes, which would replace this one.
+        if !unsent.is_empty() {
+            let kept = tokio::time::timeout(FLUSH_TIMEOUT, files::keep_in_notes(&session, &unsent));
+            if !matches!(kept.await, Ok(Ok(()))) {
+                tracing::warn!("could not keep the messages that were not sent");
+            }
         }
         tasks.shutdown().await;
         match Arc::into_inner(session) {

@@ -6,12 +6,15 @@
 //! takes effect before the next event is delivered.
 
 use std::collections::VecDeque;
+use std::time::{Duration, Instant};
 
 use eframe::egui::{Context, Event, InputOptions, Key, Plugin, RawInput};
 
 /// Frames without keyboard input after a command: one to show the new view, and one for the
 /// keyboard focus to arrive in it.
 const SETTLE_FRAMES: u8 = 2;
+/// The longest wait of the Up key, so that a node that hangs does not block all input.
+const UP_WAIT_MAX: Duration = Duration::from_secs(3);
 
 /// The egui plugin that holds events back until it is their turn.
 #[derive(Default)]
@@ -20,6 +23,15 @@ pub(crate) struct InputQueue {
     settle_frames: u8,
     /// True if the current frame delivers a key, text or a click.
     is_delivering: bool,
+    /// Since when [`delay_up`] has been in effect.
+    storing_since: Option<Instant>,
+}
+
+/// Sets whether Up has to wait, because the message that it would edit is still being stored.
+pub(crate) fn delay_up(ctx: &Context, is_storing: bool) {
+    ctx.with_plugin(|queue: &mut InputQueue| {
+        queue.storing_since = is_storing.then(|| queue.storing_since.unwrap_or_else(Instant::now));
+    });
 }
 
 /// True while input is being applied that the user may have aimed at an earlier frame.
@@ -95,7 +107,10 @@ impl InputQueue {
                 // A delay would turn a double click into two clicks.
                 EventClass::Button { .. } => has_text,
             };
-            if must_wait {
+            let is_up =
+                matches!(self.pending[0], Event::Key { key: Key::ArrowUp, pressed: true, .. });
+            let is_storing = self.storing_since.is_some_and(|since| since.elapsed() < UP_WAIT_MAX);
+            if must_wait || (is_up && is_storing) {
                 break;
             }
             batch.extend(self.pending.pop_front());
@@ -168,6 +183,17 @@ mod tests {
     fn text_after_up_waits_for_the_edit_to_open() {
         let (up, text) = (key(Key::ArrowUp, true), Event::Text("a".to_owned()));
         assert_eq!(frames(vec![up.clone(), text.clone()]), [vec![up], vec![], vec![], vec![text]]);
+    }
+
+    #[test]
+    fn up_and_the_text_after_it_wait_until_the_message_is_stored() {
+        let up = key(Key::ArrowUp, true);
+        let mut queue = InputQueue { storing_since: Some(Instant::now()), ..InputQueue::default() };
+        queue.push(up.clone());
+        queue.push(Event::Text("a".to_owned()));
+        assert_eq!(queue.next_batch(), []);
+        queue.storing_since = None;
+        assert_eq!(queue.next_batch(), [up]);
     }
 
     #[test]

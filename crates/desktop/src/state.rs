@@ -58,6 +58,7 @@ pub use backup::{
 pub use conversations::{ConversationAction, ExportFormat, ExportJob};
 pub use direct_links::DirectLinkAction;
 pub use message_actions::{Composing, DeleteScope, Edit, MessageAction};
+pub(crate) use notes::KEY as NOTES_KEY;
 pub use notes::{Notes, Unsent};
 pub use person::{Conversation, NearbyPeer, Person, PersonId};
 pub use phones::PhonesAction;
@@ -158,6 +159,8 @@ pub struct State {
     pub notice: Option<Notice>,
     /// The origin of the error in `notice`, so that a retry removes it.
     attempts: retries::Attempts,
+    /// The number of texts from the composer that the node has not answered for.
+    texts_in_flight: usize,
     /// Per-contact notices, each shown above the conversation until the user leaves it.
     pub contact_notices: BTreeMap<PersonId, ContactNotice>,
     /// State of scanning an invite from an image or camera.

@@ -10,6 +10,7 @@ files-attached = المرفقات: { $count }
 files-listing = جارٍ قراءة الملفات…
 files-preparing = جارٍ التحضير للإرسال: { $count }
 files-stop = التوقف بعد الملف الحالي
+files-interrupted = قُفل torTalk أو أُغلق قبل إرسال كل شيء. عاد الباقي إلى حقل الرسالة في محادثته. راجعه: لا يُحتفظ بالصور الملصقة ولا بالتسجيلات ولا بالملفات بعد أول 200.
 files-detach = إزالة { $file }
 files-detach-all = إزالة كل المرفقات
 files-as-file = إرسال كملف

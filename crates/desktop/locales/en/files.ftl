@@ -15,6 +15,7 @@ files-attached = Attachments: { $count }
 files-listing = Reading files…
 files-preparing = Preparing to send: { $count }
 files-stop = Stop after the current file
+files-interrupted = torTalk was locked or closed before everything was sent. The rest is back in its chat's message field. Check it: pasted pictures, recordings and files beyond the first 200 are not kept.
 files-detach = Remove { $file }
 files-detach-all = Remove all attachments
 files-as-file = Send as file

@@ -60,7 +60,7 @@ impl BackendLoop {
 
     pub(super) async fn erase(&mut self) {
         self.send_stage(ProfileStage::Erasing);
-        self.close_or_log().await;
+        self.close_or_log(super::Closing::Lock).await;
         (self.passphrase, self.pending) = (None, None);
         match profiles::delete_everything(&self.dir).await {
             Err(DeleteError::NotThere { .. }) => self.sender.send(BackendEvent::Erased(None)),

@@ -18,6 +18,9 @@ use crate::state::{BackendEvent, PersonId, RequestFailure, RequestTag};
 
 mod decode;
 mod outgoing;
+mod queue;
+
+pub(super) use queue::{Closing, SendQueue, keep_in_notes};
 
 /// The largest voice message that is played. Fifteen minutes take 2 MiB.
 const VOICE_BYTES_MAX: usize = 16 * 1024 * 1024;
@@ -41,21 +44,9 @@ impl BackendLoop {
         let (session, sender) = (Arc::clone(&open.session), self.sender.clone());
         let job_context = JobContext { session, sender, worker: self.config.worker.clone() };
         match job {
-            FileJob::Send(batch) => {
-                // Each batch waits for the one before it, so they arrive in order.
-                let (done, next) = tokio::sync::oneshot::channel::<()>();
-                let previous = open.last_batch.replace(next);
-                let unsent = outgoing::Unsent::new(batch, self.sender.clone());
-                open.tasks.spawn(async move {
-                    if let Some(previous) = previous {
-                        let _closed = previous.await;
-                    }
-                    outgoing::send(&job_context, unsent).await;
-                    drop(done);
-                })
-            }
-            job => open.tasks.spawn(job_context.run(job)),
-        };
+            FileJob::Send(batch) => open.batches.push(job_context, batch),
+            job => drop(open.tasks.spawn(job_context.run(job))),
+        }
     }
 }
 

@@ -87,7 +87,7 @@ impl BackendLoop {
         if self.open.as_ref().is_some_and(|open| open.session.is_running()) {
             return Err(NoticeText::Message("error-profile-in-use"));
         }
-        self.close_or_log().await;
+        self.close_or_log(super::Closing::Session).await;
         tokio::task::spawn_blocking(work).await.unwrap_or_else(|error| Err(error.into()))
     }
 

@@ -287,7 +287,7 @@ impl State {
             }
             Action::Send(to, text) => {
                 self.set_draft(&to, String::new());
-                let request = self.send_draft(to, text);
+                let request = self.send_in_order(to, text);
                 self.after_saving_notes(request)
             }
             Action::Draft(to, text) => {
@@ -493,6 +493,7 @@ impl State {
 
     fn lock(&mut self) -> Vec<Effect> {
         let mut orders = self.after_saving_notes(Effect::Lock);
+        self.release_batches();
         let (passphrase, recovery) = (self.passphrase, self.recovery.after_lock());
         // "Lock now" is in the settings, where the chat is on the back stack.
         let chat = self.back_stack.iter().chain([&self.page]).rev().find_map(|page| match page {
@@ -645,6 +646,7 @@ impl State {
         self.direct_links.clear();
         self.node_predates_safety = false;
         self.pending_lookups.clear();
+        self.texts_in_flight = 0;
         self.files.outboxes.values_mut().for_each(|outbox| outbox.adding = 0);
         self.threads.clear();
         let mut orders = vec![Effect::Request(

@@ -7,7 +7,9 @@ use std::collections::BTreeSet;
 use tortalk_node::control::protocol::{ErrorKind, Quote, Request, TimelineItem};
 
 use super::files::FileJob;
-use super::{Effect, Notice, NoticeKind, NoticeScope, PersonId, RequestFailure, RequestTag, State};
+use super::{
+    Effect, LoadState, Notice, NoticeKind, NoticeScope, PersonId, RequestFailure, RequestTag, State,
+};
 use crate::notice_text::NoticeText;
 
 /// The length of a quote in characters, as in the node's own quotes.
@@ -176,6 +178,7 @@ impl State {
 
     /// Returns the request that sends the composer's text, as a reply if it is one.
     pub(super) fn send_draft(&mut self, to: PersonId, text: String) -> Effect {
+        self.texts_in_flight += 1;
         match self.composing.get_mut(&to).and_then(|composing| composing.reply.take()) {
             Some(reply) => {
                 let request = Request::Reply { id: reply.message_id, text: text.clone() };
@@ -183,6 +186,13 @@ impl State {
             }
             None => send(to, text),
         }
+    }
+
+    /// True if a message that the user has sent may not be in the loaded conversation yet.
+    pub fn is_storing(&self, who: &PersonId) -> bool {
+        self.texts_in_flight > 0
+            || self.files.outboxes.get(who).is_some_and(|outbox| outbox.sending > 0)
+            || self.threads.get(who).is_some_and(|thread| thread.since == LoadState::Loading)
     }
 
     /// Puts a rejected edit back into the composer, so that its text is not lost.

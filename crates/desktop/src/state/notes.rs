@@ -7,10 +7,11 @@ use serde::{Deserialize, Serialize};
 use tortalk_node::control::protocol::ErrorKind;
 
 use super::PersonId;
+use super::files::{Batch, Source};
 use crate::notice_text::NoticeText;
 
 /// The key under which the node stores the notes.
-pub(super) const KEY: &str = "window";
+pub(crate) const KEY: &str = "window";
 
 /// The app's per-profile data.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -27,6 +28,9 @@ pub struct Notes {
     pub blocked_names: BTreeMap<String, String>,
     /// Messages that the node rejected.
     pub unsent: Vec<Unsent>,
+    /// The conversations whose sending was interrupted by locking or quitting, by identity, with
+    /// the paths of the files that were not sent.
+    pub interrupted: BTreeMap<String, Vec<String>>,
     /// Use counts of contacts and commands chosen by typing.
     pub used: BTreeMap<String, u32>,
     /// Recently picked emoji, newest first.
@@ -43,6 +47,10 @@ const USES_MAX: u32 = 64;
 
 /// One row of the emoji picker.
 const RECENT_EMOJI_MAX: usize = 9;
+
+/// The most files of interrupted batches that are kept for one conversation, since the size of the
+/// notes is limited.
+const INTERRUPTED_FILES_MAX: usize = 200;
 
 /// A message that the node rejected.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -83,6 +91,22 @@ impl Notes {
             to.clone_into(&mut unsent.to);
             self.changed = true;
         }
+    }
+
+    /// Records the rest of an interrupted batch. Its text goes in front of the draft.
+    pub(crate) fn keep_interrupted(&mut self, batch: &Batch) {
+        let who = batch.to.as_str();
+        if !batch.caption.is_empty() {
+            let draft = [&batch.caption, self.draft(&batch.to)].join("\n");
+            self.drafts.insert(who.to_owned(), draft.trim_end().to_owned());
+        }
+        let paths = batch.items.iter().filter_map(|item| match &item.source {
+            Source::Path(path) => path.to_str().map(str::to_owned),
+            Source::Pasted(_) | Source::Voice(_) => None,
+        });
+        let kept = self.interrupted.entry(who.to_owned()).or_default();
+        kept.splice(..0, paths);
+        kept.truncate(INTERRUPTED_FILES_MAX);
     }
 
     /// Drops the rejected messages for a contact.

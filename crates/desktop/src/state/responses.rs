@@ -106,7 +106,9 @@ impl State {
                     self.notes = stored;
                 }
                 self.follow_key_changes();
-                return self.resume_replies();
+                let mut effects = self.resume_replies();
+                effects.extend(self.resume_interrupted());
+                return effects;
             }
             (RequestTag::Page(who, toward, asked, _), Response::Timeline { items }) => {
                 self.drop_error_of(Operation::LoadMessages);
@@ -161,6 +163,7 @@ impl State {
                 ];
             }
             (RequestTag::Sent(to, _), Response::Queued(_)) => {
+                self.texts_in_flight = self.texts_in_flight.saturating_sub(1);
                 self.drop_notice(&NoticeScope::Chat(to.clone()));
                 return self.catch_up(&to);
             }
@@ -275,6 +278,7 @@ impl State {
     ) -> Vec<Effect> {
         match why {
             RequestTag::Sent(to, text) => {
+                self.texts_in_flight = self.texts_in_flight.saturating_sub(1);
                 let (to, at) = (to.as_str().to_owned(), now());
                 let (why, kind) = (refusal.line, Some(refusal.kind));
                 self.notes.unsent.push(Unsent { to, text, at, why, kind });

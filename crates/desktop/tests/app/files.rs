@@ -16,11 +16,11 @@ use tortalk_node::control::protocol::{
 use crate::message_actions::{chat, wait_until_gone};
 use crate::support::{TestPeer, Window};
 
-fn bob_id(alice: &Window) -> PersonId {
+pub(crate) fn bob_id(alice: &Window) -> PersonId {
     alice.app().state().people.keys().next().expect("Bob is a contact").clone()
 }
 
-fn attach(alice: &mut Window, path: &Path) {
+pub(crate) fn attach(alice: &mut Window, path: &Path) {
     let add = FileAction::Outbox(OutboxAction::Add(vec![path.to_owned()]));
     alice.act(Action::File(bob_id(alice), add));
 }
@@ -32,7 +32,7 @@ fn write(path: PathBuf, bytes: usize) -> PathBuf {
 }
 
 /// Writes a JPEG that is too large to be inline, with a GPS position in its metadata.
-fn photo(path: PathBuf) -> PathBuf {
+pub(crate) fn photo(path: PathBuf) -> PathBuf {
     let noise = |x: u32, y: u32| ((x * 7919 + y * 104_729).wrapping_mul(2_654_435_761) >> 24) as u8;
     RgbImage::from_fn(640, 480, |x, y| Rgb([noise(x, y), noise(y, x), 90]))
         .save(&path)

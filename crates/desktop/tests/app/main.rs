@@ -9,5 +9,6 @@ mod files;
 mod message_actions;
 mod other_clients;
 mod prefs;
+mod sending;
 mod support;
 mod talking;

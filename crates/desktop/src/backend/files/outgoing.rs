@@ -1,44 +1,25 @@
 //! Lists, inspects and sends attachments.
 
 use std::path::{Path, PathBuf};
-use std::sync::atomic::Ordering;
 
 use tortalk_client::files::{self, FileError, Outgoing};
 use tortalk_media::Worker;
+use tortalk_node::control::protocol::Request;
 use tortalk_node::invite::Invite;
 use tortalk_qr::Gray;
 
+use super::queue::Unsent;
 use super::{JobContext, decode, explain};
-use crate::backend::EventSender;
+use crate::backend::send_request;
 use crate::notice_text::NoticeText;
+use crate::state::PersonId;
 use crate::state::files::{ATTACHMENTS_MAX, Attachment, Batch, FileEvent, Inspection, Source};
-use crate::state::{BackendEvent, PersonId};
 
 /// The number of files of one drop that are read for location data.
 const INSPECTED_MAX: usize = 200;
 /// The most pictures in a drop that is scanned for invites, and the size at which they are.
 const SCANNED_MAX: usize = 4;
 const SCAN_SIDE: u32 = 1600;
-
-/// A batch that returns its rest to the composer when it is dropped, as on a restart of the node.
-pub(super) struct Unsent {
-    batch: Batch,
-    error: Option<NoticeText>,
-    sender: EventSender,
-}
-
-impl Unsent {
-    pub(super) const fn new(batch: Batch, sender: EventSender) -> Self {
-        Self { batch, error: None, sender }
-    }
-}
-
-impl Drop for Unsent {
-    fn drop(&mut self) {
-        let event = FileEvent::BatchEnded(self.batch.clone(), self.error.take());
-        self.sender.send(BackendEvent::File(event));
-    }
-}
 
 /// Reports the files at `paths` at once, and then what their content reveals.
 pub(super) async fn add(job: &JobContext, who: PersonId, paths: Vec<PathBuf>) {
@@ -61,28 +42,41 @@ pub(super) async fn add(job: &JobContext, who: PersonId, paths: Vec<PathBuf>) {
     }
 }
 
-/// Sends the attachments in order, until one fails or the user stops it.
+/// Sends the messages of a batch in order, until one fails or the batch is stopped.
 pub(super) async fn send(job: &JobContext, mut unsent: Unsent) {
-    let batch = &mut unsent.batch;
-    while let Some(item) = batch.items.front().cloned()
-        && !batch.is_cancelled.load(Ordering::Relaxed)
-    {
-        if let Err(error) = send_one(job, batch, item).await {
+    while unsent.batch.remaining() > 0 && !unsent.is_stopped() {
+        let sent = match unsent.batch.items.front().cloned() {
+            Some(item) => send_one(job, &unsent, item).await,
+            None => send_text(job, &unsent.batch).await.map_err(Some),
+        };
+        if let Err(error) = sent {
             unsent.error = error;
             return;
         }
+        let batch = &mut unsent.batch;
         batch.items.pop_front();
         (batch.caption, batch.reply_to) = Default::default();
         job.report(FileEvent::Sent(batch.to.clone()));
     }
 }
 
-/// Fails without a text if the user has stopped the batch.
+async fn send_text(job: &JobContext, batch: &Batch) -> Result<(), NoticeText> {
+    let text = batch.caption.clone();
+    let request = match batch.reply_to.clone() {
+        Some(id) => Request::Reply { id, text },
+        None => Request::Send { to: batch.to.selector(), text },
+    };
+    send_request(&job.session, request).await?;
+    Ok(())
+}
+
+/// Fails without a text if the batch has been stopped.
 async fn send_one(
     job: &JobContext,
-    batch: &Batch,
+    unsent: &Unsent,
     item: Attachment,
 ) -> Result<(), Option<NoticeText>> {
+    let batch = &unsent.batch;
     let (as_file, name) = (batch.as_files, item.name.clone());
     let is_pasted = matches!(item.source, Source::Pasted(_));
     let prepared = job.blocking(move |worker| prepare(worker, &item, as_file)).await?;
@@ -96,7 +90,7 @@ async fn send_one(
         }
         other => other,
     })?;
-    if batch.is_cancelled.load(Ordering::Relaxed) {
+    if unsent.is_stopped() {
         return Err(None);
     }
     let (to, reply_to) = (batch.to.selector(), batch.reply_to.as_deref());

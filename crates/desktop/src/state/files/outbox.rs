@@ -9,10 +9,15 @@ use super::{FileJob, FileTag, Recorded, Variant};
 use crate::notice_text::NoticeText;
 use crate::picture::{Pixels, Shared};
 use crate::state::timeline::request_conversation;
-use crate::state::{Effect, NoticeScope, PersonId, RequestFailure, RequestTag, State};
+use crate::state::{
+    Effect, Notice, NoticeKind, NoticeScope, PersonId, RequestFailure, RequestTag, State,
+};
 
 /// The most attachments that can wait in one conversation.
 pub const ATTACHMENTS_MAX: usize = 10_000;
+/// The most attachments and bytes of a batch that later texts wait for. More can take minutes.
+const ORDERED_FILES_MAX: usize = 100;
+const ORDERED_BYTES_MAX: u64 = 512 * 1024 * 1024;
 
 /// One conversation's attachments.
 #[derive(Debug, Default)]
@@ -25,8 +30,10 @@ pub struct Outbox {
     pub limits: Option<FileLimits>,
     /// The number of drops and choices whose files are still being listed.
     pub adding: usize,
-    /// The number of attachments that were sent and that the node has not stored yet.
+    /// The number of messages in batches that the node has not stored yet.
     pub sending: usize,
+    /// True if one of those batches is too large for texts to wait for.
+    is_slow: bool,
     /// The cancellation flags of their batches.
     batches: Vec<Shared<AtomicBool>>,
 }
@@ -68,7 +75,7 @@ pub struct Inspection {
     pub invite: Option<String>,
 }
 
-/// Attachments that are sent together.
+/// Attachments that are sent together, or a text that waits for earlier ones.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Batch {
     /// The recipient.
@@ -77,7 +84,7 @@ pub struct Batch {
     pub items: std::collections::VecDeque<Attachment>,
     /// True if pictures are sent unchanged.
     pub as_files: bool,
-    /// The caption of the first one.
+    /// The caption of the first one, or the text.
     pub caption: String,
     /// The message that the first one replies to.
     pub reply_to: Option<String>,
@@ -115,6 +122,13 @@ impl Attachment {
     /// True if it is a picture file, which can be converted or sent unchanged.
     pub const fn is_convertible(&self) -> bool {
         self.is_picture && matches!(self.source, Source::Path(_))
+    }
+}
+
+impl Batch {
+    /// Returns the number of messages that have not been sent.
+    pub fn remaining(&self) -> usize {
+        self.items.len().max(usize::from(!self.caption.is_empty()))
     }
 }
 
@@ -207,11 +221,48 @@ impl State {
         let reply = self.composing.get_mut(&to).and_then(|composing| composing.reply.take());
         let is_cancelled = Shared::new(AtomicBool::new(false));
         let outbox = self.files.outboxes.entry(to.clone()).or_default();
-        outbox.sending += items.len();
+        let bytes = items.iter().map(|item| item.size).fold(0, u64::saturating_add);
+        outbox.is_slow |= items.len() > ORDERED_FILES_MAX || bytes > ORDERED_BYTES_MAX;
         outbox.batches.push(is_cancelled.clone());
         let (items, reply_to) = (items.into(), reply.map(|reply| reply.message_id));
+        let batch = Batch { to, items, as_files, caption, reply_to, is_cancelled };
+        outbox.sending += batch.remaining();
         self.record_replies();
-        Effect::File(FileJob::Send(Batch { to, items, as_files, caption, reply_to, is_cancelled }))
+        Effect::File(FileJob::Send(batch))
+    }
+
+    /// Sends the composer's text, behind any attachments that it would otherwise overtake.
+    pub(in crate::state) fn send_in_order(&mut self, to: PersonId, text: String) -> Effect {
+        let outboxes = &self.files.outboxes;
+        // The batches of all chats share one queue.
+        if outboxes.get(&to).is_some_and(|outbox| outbox.sending > 0)
+            && outboxes.values().all(|outbox| !outbox.is_slow)
+        {
+            self.send_attachments(to, Vec::new(), false, text)
+        } else {
+            self.send_draft(to, text)
+        }
+    }
+
+    /// Leaves the running batches to the backend, which keeps their rest when it locks the profile.
+    pub(in crate::state) fn release_batches(&mut self) {
+        self.files.outboxes.values_mut().for_each(|outbox| outbox.batches.clear());
+    }
+
+    /// Attaches the files again whose sending was interrupted by locking or quitting.
+    pub(in crate::state) fn resume_interrupted(&mut self) -> Vec<Effect> {
+        let interrupted = std::mem::take(&mut self.notes.interrupted);
+        if !interrupted.is_empty() {
+            self.notes.changed = true;
+            let line = NoticeText::Message("files-interrupted");
+            self.notice = Some(Notice { scope: NoticeScope::App, line, tone: NoticeKind::Info });
+        }
+        let mut effects = Vec::new();
+        for (who, paths) in interrupted.into_iter().filter(|(_, paths)| !paths.is_empty()) {
+            let add = OutboxAction::Add(paths.into_iter().map(PathBuf::from).collect());
+            effects.extend(self.handle_outbox_action(PersonId::new(&who), add));
+        }
+        effects
     }
 
     /// Requests the limits for a conversation that has attachments.
@@ -293,6 +344,7 @@ impl State {
         batch: Batch,
         error: Option<NoticeText>,
     ) -> Vec<Effect> {
+        let remaining = batch.remaining();
         let Batch { to, items, as_files, caption, is_cancelled, .. } = batch;
         // It may belong to a deleted chat, or to the time before a lock.
         let outbox = self.files.outboxes.get_mut(&to);
@@ -300,7 +352,8 @@ impl State {
             return Vec::new();
         };
         outbox.batches.retain(|flag| *flag != is_cancelled);
-        outbox.sending = outbox.sending.saturating_sub(items.len());
+        outbox.sending = outbox.sending.saturating_sub(remaining);
+        outbox.is_slow &= !outbox.batches.is_empty();
         if !items.is_empty() {
             // Pictures that were attached meanwhile must not lose their protection.
             outbox.as_files = as_files && (outbox.items.is_empty() || outbox.as_files);

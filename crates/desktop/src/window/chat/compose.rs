@@ -249,7 +249,7 @@ pub(super) fn show(
 /// Edits the last rejected message, or else the user's last message that can be edited.
 fn edit_last(talk: &ChatContext<'_>, memory: &mut ComposerState, out: &mut Vec<Action>) {
     let state = talk.scene.state;
-    if talk.edit().is_some() || talk.reply().is_some() {
+    if talk.edit().is_some() || talk.reply().is_some() || state.is_storing(talk.who) {
         return;
     }
     if let Some(unsent) = state.notes.unsent_to(talk.who).last() {

@@ -1,0 +1,93 @@
+//! Messages that are sent while earlier pictures are still being converted.
+
+use std::path::Path;
+
+use eframe::egui::{Key, Modifiers};
+use tortalk_desktop::state::files::{FileAction, OutboxAction};
+use tortalk_desktop::state::{Action, ProfileStage, Secret};
+
+use crate::files::{attach, bob_id, photo};
+use crate::message_actions::{chat, send};
+use crate::support::{TestPeer, Window};
+
+const PICTURES: usize = 3;
+
+/// Sends pictures with a caption, and a text right behind them.
+fn send_pictures_and_text(alice: &mut Window, home: &Path) {
+    for number in 1..=PICTURES {
+        attach(alice, &photo(home.join(format!("{number}.jpg"))));
+    }
+    alice.wait_for(&format!("Attachments: {PICTURES}"));
+    let bob = bob_id(alice);
+    alice.act(Action::File(bob.clone(), FileAction::Outbox(OutboxAction::Send("caption".into()))));
+    alice.act(Action::Send(bob, "afterword".into()));
+}
+
+/// Returns the texts that Bob has from Alice, oldest first, and whether each has a file.
+fn received(bob: &TestPeer) -> Vec<(String, bool)> {
+    let items = bob.timeline().into_iter().rev().filter(|item| item.message.direction == "in");
+    let items = items.map(|item| (item.message.text.unwrap_or_default(), item.file.is_some()));
+    items.filter(|(text, has_file)| *has_file || text == "afterword").collect()
+}
+
+/// Waits until each picture and text is either with Bob or back in the composer, and not both.
+fn wait_until_nothing_is_lost(alice: &mut Window, bob: &TestPeer) {
+    alice.until("everything to be sent or returned", |alice| {
+        let state = alice.app().state();
+        let Some(who) = state.people.keys().next() else { return false };
+        let (sent, draft) = (received(bob), state.notes.draft(who));
+        let returned = state.files.outboxes.get(who).map_or(0, |outbox| outbox.items.len());
+        let is_once = |word| sent.iter().any(|(text, _)| text == word) != draft.contains(word);
+        sent.iter().filter(|(_, has_file)| *has_file).count() + returned == PICTURES
+            && is_once("caption")
+            && is_once("afterword")
+    });
+}
+
+#[test]
+fn a_text_does_not_overtake_the_pictures_before_it() {
+    let home = tempfile::tempdir().expect("a folder");
+    let (mut alice, bob) = chat(home.path());
+    send_pictures_and_text(&mut alice, home.path());
+    alice.until("all messages", |_| received(&bob).len() == PICTURES + 1);
+    let texts: Vec<_> = received(&bob).into_iter().map(|(text, _)| text).collect();
+    assert_eq!(texts, ["caption", "", "", "afterword"]);
+    alice.wait_for_absence("Preparing to send");
+}
+
+#[test]
+fn quitting_right_after_send_loses_nothing() {
+    let home = tempfile::tempdir().expect("a folder");
+    let (mut alice, bob) = chat(home.path());
+    send_pictures_and_text(&mut alice, home.path());
+    alice.close();
+    wait_until_nothing_is_lost(&mut Window::open(home.path(), "alice"), &bob);
+}
+
+#[test]
+fn locking_right_after_send_loses_nothing() {
+    let home = tempfile::tempdir().expect("a folder");
+    let (mut alice, bob) = chat(home.path());
+    send_pictures_and_text(&mut alice, home.path());
+    alice.act(Action::Lock);
+    assert!(matches!(alice.app().state().stage, ProfileStage::Locked { .. }));
+    // A profile without a passphrase opens with any.
+    alice.act(Action::Unlock(Secret::new("any".into())));
+    wait_until_nothing_is_lost(&mut alice, &bob);
+    if received(&bob).len() <= PICTURES {
+        alice.wait_for("before everything was sent");
+    }
+}
+
+#[test]
+fn up_does_not_edit_an_older_text_while_a_newer_one_is_being_stored() {
+    let home = tempfile::tempdir().expect("a folder");
+    let (mut alice, bob) = chat(home.path());
+    send(&mut alice, &bob, "older");
+    send_pictures_and_text(&mut alice, home.path());
+    alice.press(Modifiers::NONE, Key::ArrowUp);
+    alice.until("all messages", |_| received(&bob).len() == PICTURES + 1);
+    // On a slow machine the key is dropped after a while.
+    let edit = alice.app().state().composing.values().find_map(|one| one.edit.as_ref());
+    assert!(edit.is_none_or(|edit| edit.original == "afterword"), "{edit:?}");
+}
