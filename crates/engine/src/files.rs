@@ -135,6 +135,8 @@ pub struct Recipient {
     pub route: Route,
     /// The message to reply to.
     pub reply_to: Option<MessageId>,
+    /// The conversation's timer for disappearing messages, in seconds.
+    pub lifetime: Option<u32>,
 }
 
 /// The result of [`FileInput::Locate`].

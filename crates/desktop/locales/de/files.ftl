@@ -126,6 +126,7 @@ files-error-file = Eine Datei konnte nicht gelesen oder geschrieben werden.
 files-error-no-file = Diese Datei ist nicht auf diesem Gerät.
 files-error-too-large = Die Datei ist zu groß.
 files-error-too-many = Höchstens 10.000 Dateien lassen sich auf einmal anhängen. Packe sie in ein Archiv.
+files-error-timer = Die Zeit für verschwindende Nachrichten wurde geändert, deshalb wurde der Rest nicht gesendet. Prüfe die Einstellung und sende ihn erneut.
 files-error-skipped = Verknüpfungen und Spezialdateien im Ordner wurden ausgelassen.
 files-error-empty-folder = Dieser Ordner enthält keine Dateien.
 files-error-picture = Ein Bild konnte nicht umgewandelt werden. Entferne es oder wähle „Als Datei senden“.

@@ -143,6 +143,7 @@ files-error-file = A file could not be read or written.
 files-error-no-file = This file is not on this device.
 files-error-too-large = The file is too large.
 files-error-too-many = At most 10,000 files can be attached at once. Put them into an archive.
+files-error-timer = The timer for disappearing messages has changed, so the rest was not sent. Check the timer and send it again.
 files-error-skipped = Links and special files in the folder were left out.
 files-error-empty-folder = This folder contains no files.
 files-error-picture = A picture could not be converted. Remove it, or choose "Send as file".

@@ -126,6 +126,7 @@ files-error-file = No se pudo leer o escribir un archivo.
 files-error-no-file = Este archivo no está en este dispositivo.
 files-error-too-large = El archivo es demasiado grande.
 files-error-too-many = Se pueden adjuntar como máximo 10 000 archivos a la vez. Comprímelos en uno.
+files-error-timer = La duración de los mensajes temporales ha cambiado, así que el resto no se ha enviado. Compruébala y vuelve a enviarlo.
 files-error-skipped = Se omitieron los enlaces y archivos especiales de la carpeta.
 files-error-empty-folder = Esta carpeta no contiene archivos.
 files-error-picture = No se pudo convertir una imagen. Quítala o elige «Enviar como archivo».

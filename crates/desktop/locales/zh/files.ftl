@@ -126,6 +126,7 @@ files-error-file = 无法读取或写入文件。
 files-error-no-file = 此文件不在此设备上。
 files-error-too-large = 文件太大。
 files-error-too-many = 一次最多可添加 10,000 个文件。请将它们打包成压缩文件。
+files-error-timer = 限时消息的时长已更改，因此其余内容未发送。请检查时长后重新发送。
 files-error-skipped = 文件夹中的链接和特殊文件已被略过。
 files-error-empty-folder = 此文件夹中没有文件。
 files-error-picture = 有一张图片无法转换。请将其移除，或选择“作为文件发送”。

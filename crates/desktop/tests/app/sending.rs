@@ -4,7 +4,8 @@ use std::path::Path;
 
 use eframe::egui::{Key, Modifiers};
 use tortalk_desktop::state::files::{FileAction, OutboxAction};
-use tortalk_desktop::state::{Action, ProfileStage, Secret};
+use tortalk_desktop::state::{Action, ConversationAction, ProfileStage, Secret};
+use tortalk_node::control::protocol::ContentKind;
 
 use crate::files::{attach, bob_id, photo};
 use crate::message_actions::{chat, send};
@@ -90,4 +91,18 @@ fn up_does_not_edit_an_older_text_while_a_newer_one_is_being_stored() {
     // On a slow machine the key is dropped after a while.
     let edit = alice.app().state().composing.values().find_map(|one| one.edit.as_ref());
     assert!(edit.is_none_or(|edit| edit.original == "afterword"), "{edit:?}");
+}
+
+#[test]
+fn nothing_outlives_the_timer_under_which_it_was_sent() {
+    let home = tempfile::tempdir().expect("a folder");
+    let (mut alice, bob) = chat(home.path());
+    alice.act(Action::Conversation(bob_id(&alice), ConversationAction::SetTimer(3_600)));
+    alice.wait_for("Disappearing messages: 1 hour");
+    send_pictures_and_text(&mut alice, home.path());
+    alice.act(Action::Conversation(bob_id(&alice), ConversationAction::SetTimer(0)));
+    wait_until_nothing_is_lost(&mut alice, &bob);
+    let timed = bob.timeline().into_iter().filter(|item| item.timer_s == Some(3_600));
+    let timed = timed.filter(|item| item.kind != ContentKind::Timer).count();
+    assert_eq!(received(&bob).len(), timed);
 }

@@ -2,7 +2,7 @@
 
 use tortalk_api::protocol::{ErrorKind, RequestError};
 use tortalk_files::{Manifest, Report, ReportState, Role};
-use tortalk_mesh::{Command, CommandError, Input, NOTE_TO_SELF, Outcome, RequestId};
+use tortalk_mesh::{Command, CommandError, Input, NOTE_TO_SELF, Outcome, Read as _, RequestId};
 use tortalk_model::{IdentityKey, UnixMillis};
 use tortalk_records::{Attachment, FileStatus, StorageName};
 use tortalk_seal::Content;
@@ -81,7 +81,8 @@ impl<D: Driver> Engine<D> {
             return Err(PlanError::Refused(command_error(&CommandError::NoSuchMessage)));
         }
         let reply_to = target.map(|target| target.message.message_id);
-        Ok(Recipient { party, route: route(&self.core.mesh, &party), reply_to })
+        let lifetime = self.core.store.conversation(&party)?.lifetime();
+        Ok(Recipient { party, route: route(&self.core.mesh, &party), reply_to, lifetime })
     }
 
     fn locate(&self, id: &str) -> Result<LocatedFile, PlanError> {

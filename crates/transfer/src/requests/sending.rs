@@ -149,12 +149,30 @@ impl Requests {
         complete_manifest(&mut manifest, contents);
         manifest.reply_to = recipient.reply_to;
         let file = Box::new((manifest, record));
-        let sent = context.request(|answer| FileInput::Send(recipient.party, file, answer)).await;
+        let sent = match self.check_timer(&recipient).await {
+            Ok(()) => {
+                context.request(|answer| FileInput::Send(recipient.party, file, answer)).await
+            }
+            Err(error) => Err(error),
+        };
         // Without an answer the message may be stored. The next start removes the file otherwise.
         if sent.as_ref().is_err_and(|error| error.kind != ErrorKind::Stopping) {
             context.blocking(move || folder.erase(name)).await;
         }
         sent
+    }
+
+    /// Refuses a file that was meant to disappear if the timer has changed while it was read, which
+    /// can take minutes.
+    async fn check_timer(&self, before: &Recipient) -> Result<(), RequestError> {
+        let who = before.party.to_string();
+        if before.lifetime.is_none() || self.recipient(who, None).await?.lifetime == before.lifetime
+        {
+            return Ok(());
+        }
+        let message = "the timer for disappearing messages has changed, so the file was not sent: \
+                       check the timer, and send it again";
+        Err(RequestError::new(ErrorKind::FileFailed, message))
     }
 }
 

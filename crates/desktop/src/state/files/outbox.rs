@@ -88,6 +88,8 @@ pub struct Batch {
     pub caption: String,
     /// The message that the first one replies to.
     pub reply_to: Option<String>,
+    /// The timer for disappearing messages under which it was sent, in seconds; 0 for none.
+    pub timer_s: u32,
     /// Set to stop before the next attachment.
     pub is_cancelled: Shared<AtomicBool>,
 }
@@ -219,13 +221,14 @@ impl State {
     ) -> Effect {
         self.drop_notice(&NoticeScope::Chat(to.clone()));
         let reply = self.composing.get_mut(&to).and_then(|composing| composing.reply.take());
+        let timer_s = self.person(&to).map_or(0, |person| person.chat.timer_s);
         let is_cancelled = Shared::new(AtomicBool::new(false));
         let outbox = self.files.outboxes.entry(to.clone()).or_default();
         let bytes = items.iter().map(|item| item.size).fold(0, u64::saturating_add);
         outbox.is_slow |= items.len() > ORDERED_FILES_MAX || bytes > ORDERED_BYTES_MAX;
         outbox.batches.push(is_cancelled.clone());
         let (items, reply_to) = (items.into(), reply.map(|reply| reply.message_id));
-        let batch = Batch { to, items, as_files, caption, reply_to, is_cancelled };
+        let batch = Batch { to, items, as_files, caption, reply_to, timer_s, is_cancelled };
         outbox.sending += batch.remaining();
         self.record_replies();
         Effect::File(FileJob::Send(batch))
