@@ -328,7 +328,7 @@ fn adopting_a_relay_is_announced_before_and_after() {
         state.handle_event(BackendEvent::Invite(invite.into()));
         let mut window = window(state, "en", USUAL);
         window.run();
-        assert_eq!(shows_text(&window, "You have no relay, so you will receive"), adopts);
+        assert_eq!(shows_text(&window, "so torTalk will try to receive"), adopts);
     }
     let mut state = with(Dialog::Add);
     let event = NodeEvent::RelayAdopted { relay: "relay.example".into() };
