@@ -94,7 +94,12 @@ impl State {
         who: PersonId,
         action: ConversationAction,
     ) -> Vec<Effect> {
+        use ConversationAction::{Clear, Delete, RemoveContactAndDelete};
         self.dialog = None;
+        // Their dialogs promise that undelivered messages are not sent.
+        if matches!(action, Clear | Delete | RemoveContactAndDelete) {
+            self.files.outboxes.get(&who).inspect(|outbox| outbox.stop());
+        }
         let (chat, changed) = (who.selector(), RequestTag::ConversationChanged);
         let delete = |who: PersonId| {
             let request = Request::DeleteConversation { who: who.selector() };

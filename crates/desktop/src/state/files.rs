@@ -229,6 +229,7 @@ impl Files {
         if let Some(mut old) = self.outboxes.remove(from) {
             let new = self.outboxes.entry(to.clone()).or_default();
             new.items.append(&mut old.items);
+            new.take_over_batches(&mut old);
             (new.as_files, new.limits) = (old.as_files, old.limits.take());
         }
         if let Some(recording) = self.recording.as_mut().filter(|one| one.who == *from) {

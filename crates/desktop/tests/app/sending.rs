@@ -106,3 +106,14 @@ fn nothing_outlives_the_timer_under_which_it_was_sent() {
     let timed = timed.filter(|item| item.kind != ContentKind::Timer).count();
     assert_eq!(received(&bob).len(), timed);
 }
+
+#[test]
+fn clearing_the_chat_stops_what_is_being_prepared() {
+    let home = tempfile::tempdir().expect("a folder");
+    let (mut alice, bob) = chat(home.path());
+    send_pictures_and_text(&mut alice, home.path());
+    alice.act(Action::Conversation(bob_id(&alice), ConversationAction::Clear));
+    alice.wait_for_absence("Preparing to send");
+    assert!(alice.app().state().notes.draft(&bob_id(&alice)).contains("afterword"));
+    assert!(received(&bob).len() < PICTURES);
+}

@@ -135,6 +135,18 @@ impl Batch {
 }
 
 impl Outbox {
+    /// Stops its batches before their next message.
+    pub(in crate::state) fn stop(&self) {
+        self.batches.iter().for_each(|flag| flag.store(true, Ordering::Relaxed));
+    }
+
+    /// Stops the batches of `other`, and becomes the place to which they return their rest.
+    pub(super) fn take_over_batches(&mut self, other: &mut Self) {
+        other.stop();
+        self.batches.append(&mut other.batches);
+        self.sending += other.sending;
+    }
+
     /// Returns the attachments that the recipient gets byte for byte.
     pub fn unchanged(&self) -> impl Iterator<Item = &Attachment> {
         self.items.iter().filter(|item| self.as_files || !item.is_picture)
@@ -156,7 +168,7 @@ impl Outbox {
 impl Drop for Outbox {
     /// Sending ends with its conversation or contact.
     fn drop(&mut self) {
-        self.batches.iter().for_each(|flag| flag.store(true, Ordering::Relaxed));
+        self.stop();
     }
 }
 
@@ -197,9 +209,7 @@ impl State {
                 let job = self.send_attachments(who, items, as_files, caption);
                 return self.after_saving_notes(job);
             }
-            OutboxAction::Stop => {
-                outbox.batches.iter().for_each(|flag| flag.store(true, Ordering::Relaxed));
-            }
+            OutboxAction::Stop => outbox.stop(),
         }
         self.reset_if_empty(&who);
         Vec::new()
@@ -348,15 +358,19 @@ impl State {
         error: Option<NoticeText>,
     ) -> Vec<Effect> {
         let remaining = batch.remaining();
-        let Batch { to, items, as_files, caption, is_cancelled, .. } = batch;
-        // It may belong to a deleted chat, or to the time before a lock.
-        let outbox = self.files.outboxes.get_mut(&to);
-        let Some(outbox) = outbox.filter(|outbox| outbox.batches.contains(&is_cancelled)) else {
+        let Batch { items, as_files, caption, is_cancelled, .. } = batch;
+        // It may belong to a deleted chat, to the time before a lock, or to a contact's former key.
+        let mut outboxes = self.files.outboxes.iter_mut();
+        let Some((to, outbox)) = outboxes.find(|(_, one)| one.batches.contains(&is_cancelled))
+        else {
             return Vec::new();
         };
+        let to = to.clone();
         outbox.batches.retain(|flag| *flag != is_cancelled);
         outbox.sending = outbox.sending.saturating_sub(remaining);
-        outbox.is_slow &= !outbox.batches.is_empty();
+        if outbox.batches.is_empty() {
+            (outbox.sending, outbox.is_slow) = (0, false);
+        }
         if !items.is_empty() {
             // Pictures that were attached meanwhile must not lose their protection.
             outbox.as_files = as_files && (outbox.items.is_empty() || outbox.as_files);
