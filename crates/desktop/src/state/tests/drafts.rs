@@ -75,3 +75,24 @@ fn a_restore_brings_the_notes_of_the_backup() {
     load(&mut state, &restored);
     assert_eq!(state.notes.draft(&bob()), "See you");
 }
+
+#[test]
+fn a_batch_that_a_key_change_stops_returns_to_the_composer() {
+    const NOW: &str = "b1b1b1b1b1b1b1b1";
+    let outbox = |action| Action::File(bob(), files::FileAction::Outbox(action));
+    let mut state = open();
+    let pixels = crate::picture::Shared::new(crate::picture::Pixels::example());
+    state.handle_action(outbox(files::OutboxAction::Paste(pixels)));
+    let sent = state.handle_action(outbox(files::OutboxAction::Send("caption".into()))).pop();
+    let Some(Effect::File(files::FileJob::Send(batch))) = sent else { panic!("{sent:?}") };
+    let contact = ContactLine { identity_before: Some(BOB.into()), ..contact(NOW, "Bob", 0) };
+    let (identity, name) = (NOW.to_owned(), "Bob".to_owned());
+    let moved = NodeEvent::ContactMoved { identity, name, before: BOB.into() };
+    for event in [NodeEvent::Contact { contact }, moved] {
+        state.handle_event(BackendEvent::Node(EventLine { at: 1, event }));
+    }
+    state.handle_event(BackendEvent::File(files::FileEvent::BatchEnded(batch, None)));
+    let now = PersonId::new(NOW);
+    let outbox = &state.files.outboxes[&now];
+    assert_eq!((state.notes.draft(&now), outbox.items.len(), outbox.sending), ("caption", 1, 0));
+}
