@@ -25,7 +25,7 @@ files-caption-too-long = El comentario es demasiado largo. Caracteres de más: {
 files-old-version = { $name } necesita una versión más reciente de torTalk para recibir archivos. Esperarán hasta entonces.
 files-limit-checking = Comprobando el límite de tamaño del relé…
 files-limit-unknown = No hay conexión con { $name } y ningún relé ha indicado su límite de tamaño. Es posible que los archivos esperen una conexión directa.
-files-limit-none = { $name } no tiene ningún relé que guarde archivos. Esperarán una conexión directa.
+files-limit-none = { $name } no tiene ningún relé que guarde archivos. Los de más de { $limit } esperarán una conexión directa.
 files-limit-over = El relé de { $name } acepta archivos de hasta { $limit }. Los más grandes esperarán una conexión directa.
 
 files-record = Grabar un mensaje de voz

@@ -197,9 +197,11 @@ impl State {
                 let (differs, blocked) = (!contact.verified, contact.standing == "blocked");
                 let who = self.upsert_contact(&contact);
                 // If the numbers differ, the dialog stays open to explain what to do.
-                if self.dialog != Some(Dialog::Verify(who)) || !differs || blocked {
+                if self.dialog != Some(Dialog::Verify(who.clone())) || !differs || blocked {
                     self.dialog = None;
                 }
+                // The node refuses this request for a blocked contact.
+                return self.request_file_limits(&who).filter(|_| !blocked).into_iter().collect();
             }
             (RequestTag::Changed(who), Response::Done {}) => {
                 self.on_contact_removed(&who);

@@ -117,3 +117,14 @@ fn clearing_the_chat_stops_what_is_being_prepared() {
     assert!(alice.app().state().notes.draft(&bob_id(&alice)).contains("afterword"));
     assert!(received(&bob).len() < PICTURES);
 }
+
+#[test]
+fn enter_sends_after_a_click_among_the_attachments() {
+    let home = tempfile::tempdir().expect("a folder");
+    let (mut alice, bob) = chat(home.path());
+    attach(&mut alice, &photo(home.path().join("1.jpg")));
+    alice.click("Send as file");
+    alice.wait_for("contains location data");
+    alice.press(Modifiers::NONE, Key::Enter);
+    alice.until("the file", |_| received(&bob).len() == 1);
+}

@@ -96,3 +96,14 @@ fn a_batch_that_a_key_change_stops_returns_to_the_composer() {
     let outbox = &state.files.outboxes[&now];
     assert_eq!((state.notes.draft(&now), outbox.items.len(), outbox.sending), ("caption", 1, 0));
 }
+
+#[test]
+fn unblocking_checks_the_limits_for_waiting_attachments_again() {
+    let mut state = open();
+    let pixels = crate::picture::Shared::new(crate::picture::Pixels::example());
+    let paste = files::FileAction::Outbox(files::OutboxAction::Paste(pixels));
+    state.handle_action(Action::File(bob(), paste));
+    let unblocked = Ok(Response::Contact { contact: contact(BOB, "Bob", 0) });
+    let effects = state.handle_event(BackendEvent::Response(RequestTag::Changed(bob()), unblocked));
+    assert!(matches!(effects[..], [Effect::Request(Request::FileLimits { .. }, _)]), "{effects:?}");
+}

@@ -166,7 +166,10 @@ pub(super) fn show(
         top += bar.height();
     }
     if let Some(panel) = Panel::new(ui, talk, column.width()) {
+        let actions = out.len();
         panel.show(ui, column.with_min_y(top), talk, out);
+        // After a click there, Enter should send. A keyboard user keeps their place.
+        memory.focus |= out.len() > actions && ui.input(|input| input.pointer.any_click());
         top += panel.height();
     }
     let place = column.with_min_y(top + PADDING - 4.0).with_max_y(rect.bottom() - PADDING - 4.0);

@@ -316,13 +316,19 @@ fn route_warning(talk: &ChatContext<'_>, outbox: &Outbox) -> Option<String> {
         return Some(tr!(words, "files-old-version", name = name));
     }
     // The size of a converted picture is not known yet.
-    let is_inline = |item: &Attachment| !item.is_picture && item.size <= limits.inline_bytes;
+    let is_inline = |item: &Attachment| {
+        let is_unchanged = !item.is_picture || outbox.as_files && item.is_convertible();
+        is_unchanged && item.size <= limits.inline_bytes
+    };
     if limits.linked || outbox.items.iter().all(is_inline) {
         return None;
     }
     let warning = match limits.relay_bytes {
         None => return Some(tr!(words, "files-limit-unknown", name = name)),
-        Some(0) => tr!(words, "files-limit-none", name = name),
+        Some(0) => {
+            let limit = file_text::size(words, limits.inline_bytes);
+            tr!(words, "files-limit-none", name = name, limit = &limit)
+        }
         Some(limit) if outbox.items.iter().any(|item| item.size > limit) => {
             tr!(words, "files-limit-over", name = name, limit = &file_text::size(words, limit))
         }
