@@ -333,6 +333,7 @@ impl App {
     fn sync_platform(&mut self, ctx: &Context) {
         self.state.notifications_paused = self.platform.is_paused();
         self.state.tray_missing = !self.platform.has_tray();
+        self.state.drop_unsupported = self.visibility.is_on_wayland();
         self.visibility.update(ctx, self.state.prefs.background, self.platform.has_tray());
         if self.starting_hidden
             && !matches!(self.state.stage, ProfileStage::Searching | ProfileStage::Opening)

@@ -175,6 +175,8 @@ pub struct State {
     pub notifications_paused: bool,
     /// The desktop has no tray to hide in.
     pub tray_missing: bool,
+    /// The window receives no dropped files, as on Wayland.
+    pub drop_unsupported: bool,
     /// True if another process runs the node, which then outlives the window.
     pub node_is_shared: bool,
     /// True if the user is looking at the window.

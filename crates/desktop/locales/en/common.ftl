@@ -36,7 +36,7 @@ machine-sheet-copied = Copied. Other apps can read the clipboard, so paste it so
 machine-no-printer = No print dialog or PDF viewer was found. Save the sheet or write it down.
 machine-no-browser = No browser could be opened. Set a default browser, or copy the link.
 machine-not-copied = Images cannot be copied on this desktop. Save the image instead.
-machine-no-dialog = No file dialog is available. Drag the image into this window.
+machine-no-dialog = No file dialog is available. Copy the image and paste it here.
 machine-no-camera = No camera found. Open an image or paste the invite.
 # Errors from reading an image or the camera.
 machine-file-gone = This file no longer exists.

@@ -104,6 +104,10 @@ impl Visibility {
         }
     }
 
+    pub(super) const fn is_on_wayland(&self) -> bool {
+        matches!(self.window, WindowState::Open(RaiseStrategy::ByReopening))
+    }
+
     /// Closes the window and keeps running.
     pub(super) fn close(&mut self, ctx: &Context) {
         if self.is_open() {

@@ -106,6 +106,20 @@ fn closing_without_a_tray_asks() {
 
 #[test]
 #[ignore = "slow: real windows"]
+fn dragging_is_not_suggested() {
+    let desktop = Desktop::wayland();
+    let app = spawn(&desktop, &desktop.profile("Alice"), &[]);
+    wait_until("the window", || is_in_front(&desktop));
+    // The seat has a keyboard only while wtype runs, so the app may miss the first keys.
+    wait_until("the dialog", || {
+        desktop.run("wtype", &["-s", "500", "-M", "ctrl", "-k", "n", "-m", "ctrl", "-s", "500"]);
+        app.shows("Paste image")
+    });
+    assert!(!app.shows("drag an image"));
+}
+
+#[test]
+#[ignore = "slow: real windows"]
 fn copied_text_outlives_the_window() {
     let desktop = Desktop::wayland();
     let tray = desktop.tray();

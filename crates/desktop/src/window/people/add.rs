@@ -381,7 +381,9 @@ fn scan(ui: &mut Ui, scene: ViewContext<'_>, memory: &mut AddDialogState, out: &
     } else if scan.found_nothing {
         inline_notice(ui, NoticeKind::Problem, &tr("people-add-nothing"));
     } else {
-        label(ui, Typography::Small, t.soft, &tr("people-add-drop-hint"));
+        if !scene.state.drop_unsupported {
+            label(ui, Typography::Small, t.soft, &tr("people-add-drop-hint"));
+        }
         if !scene.state.nearby.is_empty() {
             ui.add_space(4.0);
             label(ui, Typography::Small, t.soft, &tr("people-near-text"));
