@@ -3,6 +3,7 @@
 mod backlog;
 mod close_prompt;
 mod idle;
+pub(crate) mod instance;
 mod visibility;
 
 use std::sync::{Arc, Mutex, PoisonError, mpsc};
@@ -24,6 +25,7 @@ use crate::state::{
     ProfileStage, State,
 };
 use crate::system::sheet;
+use crate::system::single_instance::InstanceGuard;
 use crate::tr;
 use crate::window::{self, ViewState};
 use backlog::Backlog;
@@ -58,6 +60,10 @@ pub struct App {
     starting_hidden: bool,
     /// True if the system requests reduced motion.
     reduced_motion: bool,
+    /// Passes on the requests of later instances.
+    sender: EventSender,
+    /// The claim on a profile that the user has chosen from the list.
+    chosen_profile: Option<InstanceGuard>,
 }
 
 impl App {
@@ -116,6 +122,8 @@ impl App {
             wake_context: awake,
             starting_hidden: options.hidden,
             reduced_motion: false,
+            sender,
+            chosen_profile: None,
         };
         app.state.prefs = prefs.unwrap_or_default();
         app
@@ -450,12 +458,16 @@ impl App {
 
     /// Applies a user action.
     pub fn dispatch(&mut self, ctx: &Context, action: Action) {
-        // An autostart entry that names no profile opens the default one.
         if let (Action::ChooseProfile(dir), ProfileStage::Choosing(_)) =
             (&action, &self.state.stage)
-            && !dir.ends_with(DEFAULT_PROFILE)
         {
-            self.platform.set_autostart_profile(dir);
+            if !self.claim_profile(ctx, dir) {
+                return;
+            }
+            // An autostart entry that names no profile opens the default one.
+            if !dir.ends_with(DEFAULT_PROFILE) {
+                self.platform.set_autostart_profile(dir);
+            }
         }
         let orders = self.state.handle_action(action);
         self.execute(ctx, orders);

@@ -9,13 +9,12 @@ use std::process::ExitCode;
 use clap::Parser;
 use tortalk_client::profiles;
 
-use crate::app::{App, Options};
+use crate::app::{App, Options, instance};
 use crate::backend::{DEFAULT_PROFILE, EventSender, profiles_dir};
 use crate::i18n::Translator;
 use crate::shell::{Shell, ShellError};
-use crate::state::BackendEvent;
 use crate::system::notify;
-use crate::system::single_instance::{self, InstanceRequest};
+use crate::system::single_instance;
 
 /// The QUIC and STUN crates are silenced because they log the addresses of peers. No option or
 /// environment variable overrides this.
@@ -63,20 +62,14 @@ pub fn run() -> ExitCode {
     });
     let options = Options { profile, implied_profile, invite, hidden, ..Options::default() };
     let (tell, heard) = EventSender::new();
-    let called = tell.clone();
-    let on_call = move |call, token| {
-        if let InstanceRequest::Link(invite) = call {
-            called.send(BackendEvent::Invite(invite));
-        }
-        called.send(BackendEvent::Raise(token));
-    };
-    let call = options.invite.clone().map_or(InstanceRequest::Show, InstanceRequest::Link);
     // While the user has yet to choose, a single instance serves all profiles.
     let folder = options.profile.as_ref().or(options.implied_profile.as_ref());
     let folder = folder.cloned().or_else(|| profiles_dir(None));
     let token = env::var("XDG_ACTIVATION_TOKEN").ok();
     let first = folder
-        .map(|folder| single_instance::start(&folder, &call, token.as_deref(), on_call))
+        .map(|folder| {
+            instance::claim(&folder, options.invite.clone(), token.as_deref(), tell.clone())
+        })
         .transpose();
     let _guard = match first {
         Ok(Some(single_instance::InstanceRole::Forwarded)) => return ExitCode::SUCCESS,

@@ -60,7 +60,7 @@ pub enum InstanceError {
 }
 
 /// Becomes the primary instance for the profile in `dir`, or forwards `call` to the existing one.
-/// Forwarding blocks for up to a few seconds, which is acceptable because no window exists yet.
+/// Forwarding blocks for up to a few seconds, which is acceptable because no profile is open yet.
 ///
 /// `token` is this process's activation token, which lets the other window take the focus.
 /// `on_call` is called on another thread.

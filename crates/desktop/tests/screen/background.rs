@@ -193,3 +193,24 @@ fn the_background_setting_describes_what_closing_does() {
     app.close_window();
     assert!(app.wait_for_exit().success());
 }
+
+#[test]
+#[ignore = "slow: real windows"]
+fn a_chosen_profile_has_only_one_window() {
+    let desktop = Desktop::new();
+    let (work, _home) = (desktop.profile("Work"), desktop.profile("Home"));
+    let choose_work = || {
+        let app = desktop.spawn(&mut desktop.command(env!("CARGO_BIN_EXE_tortalk-desktop")));
+        app.focus();
+        app.click("work");
+        app
+    };
+    let first = choose_work();
+    first.wait_for("Settings");
+    assert!(desktop.spawn(&mut desktop.app_command(&work)).wait_for_exit().success());
+    first.quit();
+
+    let first = desktop.launch(&work);
+    first.wait_for("Settings");
+    assert!(choose_work().wait_for_exit().success());
+}

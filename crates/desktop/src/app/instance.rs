@@ -1,0 +1,44 @@
+//! Keeps a profile to one window, whether it is named at startup or chosen from the list.
+
+use std::path::Path;
+
+use eframe::egui::Context;
+
+use super::App;
+use crate::backend::EventSender;
+use crate::notice_text::NoticeText;
+use crate::state::{BackendEvent, ProfileStage};
+use crate::system::single_instance::{self, InstanceError, InstanceRequest, InstanceRole};
+
+/// Becomes the primary instance for `dir`, or asks the existing one to show itself and the invite.
+pub(crate) fn claim(
+    dir: &Path,
+    invite: Option<String>,
+    token: Option<&str>,
+    sender: EventSender,
+) -> Result<InstanceRole, InstanceError> {
+    let call = invite.map_or(InstanceRequest::Show, InstanceRequest::Link);
+    single_instance::start(dir, &call, token, move |call, token| {
+        if let InstanceRequest::Link(invite) = call {
+            sender.send(BackendEvent::Invite(invite));
+        }
+        sender.send(BackendEvent::Raise(token));
+    })
+}
+
+impl App {
+    /// Returns true if this instance may open the chosen profile. If another one has it open, this
+    /// one quits: two windows would overwrite each other's drafts.
+    pub(super) fn claim_profile(&mut self, ctx: &Context, dir: &Path) -> bool {
+        self.chosen_profile = None;
+        match claim(dir, self.state.scan.invite.clone(), None, self.sender.clone()) {
+            Ok(InstanceRole::Primary(guard)) => self.chosen_profile = Some(guard),
+            Ok(InstanceRole::Forwarded) => self.visibility.quit(ctx),
+            Err(error) => {
+                let line = NoticeText::detailed("error-profile-file", error);
+                self.sender.send(BackendEvent::Stage(ProfileStage::Broken(line)));
+            }
+        }
+        self.chosen_profile.is_some()
+    }
+}
