@@ -62,7 +62,10 @@ fn lost(found: &Salvaged) -> String {
         Some(lost) => Some(counted(lost, what)),
         None => Some(format!("an unknown number of {what}s")),
     };
-    let lost = [of(found.contacts, "contact"), of(found.messages, "message")];
+    // An unreadable row may be a contact's former key, so that number is an upper bound.
+    let bound = if found.contacts.lost.is_some() { "up to " } else { "" };
+    let contacts = of(found.contacts, "contact").map(|contacts| format!("{bound}{contacts}"));
+    let lost = [contacts, of(found.messages, "message")];
     let lost: Vec<String> = lost.into_iter().flatten().collect();
     if lost.is_empty() {
         return "Lost: only the delivery details of some messages.".to_owned();

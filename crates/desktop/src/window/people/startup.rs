@@ -229,6 +229,8 @@ fn damaged(
         (count.saved.to_string(), lost)
     };
     let (saved, lost) = numbers(found.contacts);
+    // An unreadable row may be a contact's former key, so that number is an upper bound.
+    let lost = if found.contacts.lost > Some(0) { format!("≤ {lost}") } else { lost };
     let contacts = tr!(scene.words, "people-damaged-contacts", saved = &saved, lost = &lost);
     let (saved, lost) = numbers(found.messages);
     let messages = tr!(scene.words, "people-damaged-messages", saved = &saved, lost = &lost);

@@ -213,7 +213,7 @@ fn salvage_counts_are_shown_before_the_repair() {
     // Interpolated values are bidi-isolated.
     assert!(shows_text(
         &window,
-        "Contacts: \u{2068}12\u{2069} recoverable, \u{2068}1\u{2069} lost"
+        "Contacts: \u{2068}12\u{2069} recoverable, \u{2068}≤ 1\u{2069} lost"
     ));
     assert!(shows_text(
         &window,
