@@ -206,6 +206,14 @@ pub enum Write {
         /// Its other ids.
         earlier_ids: Vec<MessageId>,
     },
+    /// Records an id that a visible message has had on the wire, so that replies and reactions
+    /// which name it find the message. An id that is already known keeps its meaning.
+    PutAlias {
+        /// The id under which the message is stored.
+        message_id: MessageId,
+        /// Its id under other identities.
+        alias: MessageId,
+    },
     /// Applies one of our stored outgoing actions to its target.
     ApplyOwnAction {
         /// The action.

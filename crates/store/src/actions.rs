@@ -12,7 +12,7 @@ use crate::apply::column_of_time;
 use crate::changes::Change;
 use crate::db::Db;
 use crate::error::StoreError;
-use crate::ids::{Lookup, NO_ROW, Tag};
+use crate::ids::{ALIAS, Lookup, NO_ROW, Tag};
 use crate::messages::{Direction, MessageRow, message_columns};
 use crate::reads::column_of_limit;
 use crate::store::Store;
@@ -111,6 +111,18 @@ impl Store {
             self.changes.push(Change::Added(*id));
         }
         Ok(())
+    }
+
+    // req: ACT-23
+    pub(crate) fn put_alias(
+        &mut self,
+        id: &MessageId,
+        alias: &MessageId,
+    ) -> Result<(), StoreError> {
+        match self.db.any_message(id)?.filter(MessageRow::is_shown) {
+            Some(row) if !self.db.is_known(alias)? => self.db.put_id(alias, ALIAS, row.row),
+            _ => Ok(()),
+        }
     }
 
     pub(crate) fn apply_own_action(

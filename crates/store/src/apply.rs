@@ -93,6 +93,7 @@ impl Store {
             Write::AdoptActions { message_id, earlier_ids } => {
                 self.adopt_earlier_actions(message_id, earlier_ids)
             }
+            Write::PutAlias { message_id, alias } => self.put_alias(message_id, alias),
             Write::ApplyOwnAction { action, target } => self.apply_own_action(action, target),
             Write::DeleteMessage(id) => self.delete_message(id),
             Write::ClearConversation(contact) => self.clear_conversation(contact),

@@ -14,7 +14,7 @@ use crate::vault::ProfileKey;
 
 /// The length of the id prefix by which a message can be found.
 pub const ID_PREFIX_BYTES: usize = 4;
-/// The `kind` of an id that one of our messages has on the wire since it was signed again.
+/// The `kind` of an id that a message has had on the wire, because it was signed again.
 pub(crate) const ALIAS: i64 = 2;
 /// The `message` of an id that never had a row.
 pub(crate) const NO_ROW: i64 = 0;

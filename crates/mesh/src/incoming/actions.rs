@@ -53,8 +53,14 @@ impl Mesh {
             return;
         }
         let earlier_ids = self.earlier_ids(&opened.sender(), &opened.message().fields().nonce);
+        let message_id = message.message_id;
+        // If it was signed again, its sender may name it by any of them.
+        // req: ACT-23
+        for &alias in &earlier_ids {
+            step.write(Write::PutAlias { message_id, alias });
+        }
         if !earlier_ids.is_empty() {
-            step.write(Write::AdoptActions { message_id: message.message_id, earlier_ids });
+            step.write(Write::AdoptActions { message_id, earlier_ids });
         }
         step.ready.events.push(Event::Received(Box::new(message)));
     }

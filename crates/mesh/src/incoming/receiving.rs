@@ -236,7 +236,11 @@ impl Mesh {
             return self.confirm_deleted(step, opened);
         }
         // req: REQ-54
-        if self.is_resigned_duplicate(step, opened)? {
+        if let Some(message_id) = self.find_resigned_original(step, opened)? {
+            // req: ACT-23
+            let alias = opened.message_id();
+            step.write(Write::PutAlias { message_id, alias });
+            step.write(Write::AdoptActions { message_id, earlier_ids: vec![alias] });
             self.record_in_chain(step, opened)?;
             self.messages.queue_receipt(opened);
             return Ok(Verdict::DUPLICATE);

@@ -154,31 +154,32 @@ impl Mesh {
         Ok(entries)
     }
 
-    /// Returns true if this text is already stored from before an identity change of either side.
+    /// Returns the id under which this text is stored or was deleted, if it has arrived before an
+    /// identity change of either side.
     // req: REQ-54
-    pub(crate) fn is_resigned_duplicate<R: Read>(
+    pub(crate) fn find_resigned_original<R: Read>(
         &self,
         step: &Step<'_, R>,
         opened: &OpenedMessage,
-    ) -> Result<bool, R::Error> {
+    ) -> Result<Option<MessageId>, R::Error> {
         let (sender, body) = (opened.sender(), opened.body());
         if !body.is_user_visible() {
-            return Ok(false);
+            return Ok(None);
         }
         for id in self.earlier_ids(&sender, &opened.message().fields().nonce) {
             // req: ACT-13
             if step.store.is_deleted(&id)? {
-                return Ok(true);
+                return Ok(Some(id));
             }
             // A thief knows the nonces of pending texts, and could have used one for another.
             // A successor without a proof has the text in the conversation with their old identity.
             if let Some(stored) = step.incoming(&id)?
                 && (is_same_content(&stored.body, body) || step.store.annotations(&id)?.deleted)
             {
-                return Ok(true);
+                return Ok(Some(id));
             }
         }
-        Ok(false)
+        Ok(None)
     }
 
     /// Returns the ids that a contact's message with this nonce had under the earlier identities of
@@ -237,6 +238,11 @@ impl Mesh {
                 self.sign_again(&message, contact, (NO_CHAIN, 0), message.written_at, body)
             };
             let Some(signed) = signed else { continue };
+            // req: ACT-23
+            if is_stale {
+                let (message_id, alias) = (message.message_id, signed.message_id());
+                step.write(Write::PutAlias { message_id, alias });
+            }
             last = self.resend_confirmed(step, contact, &signed).or(last);
             // The answer of DLV-17 has reported those of the requested chain.
             count += u64::from(chain_id != requested);

@@ -14,7 +14,7 @@ use tortalk_wire::{AckResult, RefusalReason};
 use crate::puppet::{Harness, Puppet, handed, msg};
 use crate::relay_net::RelayNet;
 use crate::repair::SOON;
-use crate::succession::{own_recovery, rotate_identity};
+use crate::succession::{friends, own_recovery, rotate_identity};
 use crate::test_node::TestNode;
 use crate::world::World;
 
@@ -223,6 +223,52 @@ fn actions_follow_an_identity_change_of_either_side() {
         assert_ne!(found[0].message_id, pending);
         run(&mut world, BOB, react(found[0].message_id, "👍"));
         assert_both_show(&world, &["older (edited)", "Deleted", "signed again (edited)👍"]);
+    }
+}
+
+/// Lets each side reply and react to "noon" by its own id, and checks that both see the same.
+fn assert_noon_can_be_answered(world: &mut World) {
+    let ids = [ALICE, BOB].map(|person| {
+        let found = world.people[person].store.search("noon", None, Rows::ALL, 1);
+        found.expect("readable")[0].message_id
+    });
+    for (person, text, emoji) in [(ALICE, "a", "👍"), (BOB, "b", "🙏")] {
+        run(world, person, Command::Reply { target: ids[person], text: text.into() });
+        run(world, person, react(ids[person], emoji));
+    }
+    for person in [ALICE, BOB] {
+        let shown = shown(&world.people[person]);
+        assert_eq!(shown[2..], ["noon👍🙏", "a > noon", "b > noon"], "at {person}");
+    }
+}
+
+// req: ACT-23
+#[test]
+fn a_text_that_is_resent_to_a_new_key_can_be_answered_by_both_sides() {
+    let mut world = friends();
+    let backup = world.people[ALICE].copy_store();
+    world.send(BOB, ALICE, "noon");
+    world.run();
+    world.restore(ALICE, backup);
+    rotate_identity(&mut world, ALICE, 1);
+    world.connect(ALICE, BOB);
+    world.run();
+    world.advance(SOON);
+    assert_noon_can_be_answered(&mut world);
+}
+
+// req: ACT-23
+#[test]
+fn a_text_that_arrives_again_under_a_new_key_can_be_answered_by_both_sides() {
+    for (from, to) in [(ALICE, BOB), (BOB, ALICE)] {
+        let mut world = friends();
+        world.send(from, to, "noon");
+        world.run_until(|world| world.people[to].received().contains(&"noon".to_owned()));
+        rotate_identity(&mut world, ALICE, 1);
+        world.connect(ALICE, BOB);
+        world.run();
+        world.advance(SOON);
+        assert_noon_can_be_answered(&mut world);
     }
 }
 

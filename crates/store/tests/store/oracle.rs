@@ -189,6 +189,7 @@ impl Oracle {
             }
             Write::PutAction { .. }
             | Write::AdoptActions { .. }
+            | Write::PutAlias { .. }
             | Write::ApplyOwnAction { .. }
             | Write::DeleteMessage(_)
             | Write::ClearConversation(_)

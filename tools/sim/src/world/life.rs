@@ -112,7 +112,11 @@ impl World {
         let is_action =
             |incident: &Incident| matches!(incident, Incident::Life(step) if step.is_action());
         if self.plan.incidents.iter().any(|(_, incident)| is_action(incident)) {
-            self.life.model = Model::new(self.devices.len());
+            let steps = self.plan.incidents.iter().filter_map(|(_, incident)| match incident {
+                Incident::Life(step) => Some(step),
+                _ => None,
+            });
+            self.life.model = Model::new(self.devices.len(), steps);
         }
         let has_event = |is_wanted: fn(Event) -> bool| {
             let mut incidents = self.plan.incidents.iter();

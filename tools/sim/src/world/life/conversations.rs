@@ -14,6 +14,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use tortalk_mesh::Placement;
 use tortalk_model::IdentityKey;
 
+use crate::life::{Event, LifeEvent, LifeStep};
 use crate::time::{Moment, SECOND};
 
 /// The expected state of all conversations. Messages have the names of `Life::texts`.
@@ -32,6 +33,9 @@ pub(super) struct Model {
     /// The pairs of which one has had two conversations with the other, because a new identity was
     /// accepted without proof. An action does not reach a message in the other conversation.
     split: BTreeSet<(usize, usize)>,
+    /// The users who lose a device after an earlier identity change. Their new device knows only
+    /// the identity on the recovery sheet, so it cannot compute all earlier ids of a text (ACT-23).
+    forgetful: BTreeSet<usize>,
 }
 
 /// A text with all that the users did to it.
@@ -45,8 +49,6 @@ struct Message {
     reply_to: Option<String>,
     /// The timer that its writer saw, in seconds.
     lifetime: Option<u32>,
-    /// True if the two sides may know it by different ids.
-    is_signed_again: bool,
     edits: Vec<Change<String>>,
     /// The reactions of both users. An empty one removes the earlier one.
     reactions: Vec<Change<String>>,
@@ -117,8 +119,21 @@ enum Delivery {
 }
 
 impl Model {
-    pub(super) fn new(users: usize) -> Self {
-        Self { users: (0..users).map(|_| UserState::default()).collect(), ..Self::default() }
+    pub(super) fn new<'a>(users: usize, steps: impl Iterator<Item = &'a LifeStep>) -> Self {
+        use LifeEvent::{Lost, LostThief, LostWrongCode, Stolen, StolenThief, StolenWrongCode};
+        let (mut changed, mut forgetful) = (BTreeSet::new(), BTreeSet::new());
+        for step in steps {
+            let is_loss = match step.event {
+                Event::Life(Lost | LostThief | LostWrongCode) => true,
+                Event::Life(Stolen | StolenThief | StolenWrongCode) => false,
+                _ => continue,
+            };
+            if !changed.insert(step.actor) && is_loss {
+                forgetful.insert(step.actor);
+            }
+        }
+        let users = (0..users).map(|_| UserState::default()).collect();
+        Self { users, forgetful, ..Self::default() }
     }
 
     /// Returns true if the run has actions. Otherwise the model stays empty.
