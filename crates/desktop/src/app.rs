@@ -21,7 +21,7 @@ pub use crate::options::Options;
 use crate::platform::{PlatformServices, Voice, prefs_file};
 use crate::prefs::{Animations, Notifications, Prefs, PrefsFile, Theme};
 use crate::state::{
-    Action, BackendEvent, Dialog, Effect, Export, NoticeScope, PersonId, PlatformCommand,
+    Action, BackendEvent, Dialog, Effect, Export, NoticeScope, Page, PersonId, PlatformCommand,
     ProfileStage, State,
 };
 use crate::system::sheet;
@@ -355,6 +355,7 @@ impl App {
             self.platform.withdraw_not_receiving();
         }
         self.platform.watch_cameras(self.state.dialog == Some(Dialog::Add));
+        self.platform.probe_notifications(self.state.page == Page::Settings);
         self.platform.show_unread(ctx, &self.words, self.state.unread());
     }
 

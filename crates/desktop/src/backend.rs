@@ -504,7 +504,7 @@ impl BackendLoop {
             tracing::warn!("the node did not respond in time");
         }
         // After the UI's last write of the notes, which would replace this one.
-        if !unsent.is_empty() {
+        if let Some(unsent) = unsent {
             let kept = tokio::time::timeout(FLUSH_TIMEOUT, files::keep_in_notes(&session, &unsent));
             if !matches!(kept.await, Ok(Ok(()))) {
                 tracing::warn!("could not keep the messages that were not sent");

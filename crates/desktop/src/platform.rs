@@ -58,6 +58,8 @@ pub struct PlatformServices {
     camera: Arc<Mutex<Option<Camera>>>,
     /// Watches for cameras while the user may need one.
     camera_watch: Option<CameraWatch>,
+    /// True if the notification service was probed for the settings page that is open.
+    has_probed: bool,
     /// Holds the printable recovery sheet until its dialog closes.
     sheet_folder: Option<tempfile::TempDir>,
     /// The state last shown in the title and icons, so that they are only updated on change.
@@ -112,6 +114,7 @@ impl PlatformServices {
             autostart,
             camera: Arc::default(),
             camera_watch: None,
+            has_probed: false,
             sheet_folder: None,
             shown: None,
         }
@@ -224,6 +227,15 @@ impl PlatformServices {
         }
     }
 
+    /// Checks for a notification service, once each time that it becomes `wanted`.
+    pub fn probe_notifications(&mut self, wanted: bool) {
+        let is_due = !std::mem::replace(&mut self.has_probed, wanted) && wanted;
+        if is_due {
+            let sender = self.sender.clone();
+            crate::system::notify::probe(move |is| sender.send(BackendEvent::CanNotify(is)));
+        }
+    }
+
     /// Shows the unread count in the title and icons.
     pub fn show_unread(&mut self, ctx: &Context, words: &Translator, unread: u64) {
         let now = (unread, self.paused, words.language.code);
@@ -248,12 +260,14 @@ impl PlatformServices {
             PlatformCommand::CopyCode(invite) => self.copy_code(words, &invite),
             PlatformCommand::SaveCode(invite) => self.save_code(words, &invite),
             PlatformCommand::PrintCode(invite) => self.print_code(words, &invite),
-            PlatformCommand::ChooseBackupTarget(file) => backup::choose_target(&file, &self.sender),
-            PlatformCommand::ChooseBackupSource => backup::choose_source(&self.sender),
+            PlatformCommand::ChooseBackupTarget(file) => {
+                backup::choose_target(&file, words, &self.sender)
+            }
+            PlatformCommand::ChooseBackupSource => backup::choose_source(words, &self.sender),
             PlatformCommand::ChooseExportFile(who, name, format) => {
                 export::choose_file(who, &name, format, words, &self.sender);
             }
-            PlatformCommand::File(command) => attachments::execute(command, &self.sender),
+            PlatformCommand::File(command) => attachments::execute(command, words, &self.sender),
             PlatformCommand::OpenPicture => self.open_picture(words),
             PlatformCommand::ReadPictures(paths) => scan_dropped_images(paths, words, &self.sender),
             PlatformCommand::ReadClipboard => scan_image(Source::Clipboard, words, &self.sender),
@@ -336,7 +350,8 @@ impl PlatformServices {
         let Some(code) = Code::new(invite) else { return };
         let name = tr!(words, "machine-invite-file").into_owned();
         let (sender, words) = (self.sender.clone(), Arc::clone(words));
-        let dialog = Dialog::new().set_file_name(format!("{name}.png")).add_filter("PNG", &["png"]);
+        let dialog = titled(&words, "people-code-save");
+        let dialog = dialog.set_file_name(format!("{name}.png")).add_filter("PNG", &["png"]);
         files::save(dialog, move |picked| {
             let path = match picked {
                 Picked::Cancelled => return,
@@ -378,7 +393,8 @@ impl PlatformServices {
 
     fn open_picture(&self, words: &Arc<Translator>) {
         let (sender, words) = (self.sender.clone(), Arc::clone(words));
-        files::open(Dialog::new().add_filter("PNG, JPEG, WebP", IMAGE_EXTENSIONS), move |picked| {
+        let dialog = titled(&words, "people-add-picture");
+        files::open(dialog.add_filter("PNG, JPEG, WebP", IMAGE_EXTENSIONS), move |picked| {
             match picked {
                 Picked::File(path) => scan_image(Source::File(path), &words, &sender),
                 Picked::Cancelled => sender.send(BackendEvent::ScanFinished),
@@ -492,6 +508,11 @@ fn to_greyscale(picture: &crate::system::Picture) -> GreyFrame {
         u8::try_from(sum / 3).unwrap_or(u8::MAX)
     };
     GreyFrame { width, height, grey: picture.rgba.chunks_exact(4).map(light).collect() }
+}
+
+/// Returns a file dialog that is named after the control which opens it.
+fn titled(words: &Translator, id: &str) -> Dialog {
+    Dialog::new().set_title(format!("{} – {APP_NAME}", words.tr(id).trim_end_matches('…')))
 }
 
 /// Returns the default directory for saved files.

@@ -173,6 +173,8 @@ pub struct State {
     pub autostart: Option<bool>,
     /// True while notifications are paused from the tray menu.
     pub notifications_paused: bool,
+    /// The desktop had no notification service when the settings were last opened.
+    pub notifier_missing: bool,
     /// The desktop has no tray to hide in.
     pub tray_missing: bool,
     /// The window receives no dropped files, as on Wayland.
@@ -338,6 +340,8 @@ pub enum Dialog {
     Picture(PersonId, String),
     /// Confirms removing files from the profile.
     RemoveFiles(PersonId, files::Removal),
+    /// Confirms replacing the user's invite.
+    RenewInvite,
     /// Confirms erasing the profile.
     Erase,
 }

@@ -27,7 +27,7 @@ chat-reply-plain = يُرسل هذا الرد نصًا عاديًا دون ال�
 
 chat-quote = اقتباس: { $quote }
 chat-quote-missing = الرسالة الأصلية غير متاحة
-chat-edited = معدّلة { $time }
+chat-edited = معدّلة · { $time }
 chat-deleted = حُذفت هذه الرسالة
 chat-reacted = تفاعل { $name } بـ { $emoji }
 chat-reacted-you = تفاعلت بـ { $emoji }

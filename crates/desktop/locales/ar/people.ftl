@@ -29,6 +29,7 @@ people-damaged-text = تتعذّر قراءة جزء من ملف جهات اتص
 people-damaged-contacts = جهات الاتصال: يمكن استرداد { $saved } وفُقد { $lost }
 people-damaged-messages = الرسائل: يمكن استرداد { $saved } وفُقد { $lost }
 people-damaged-after = بعد الإصلاح يطلب torTalk من جهات اتصالك إعادة إرسال رسائلهم المفقودة من آخر 7 أيام. يبقى الملف التالف بجانب الملف الجديد.
+people-damaged-add = تبقى محادثة جهة الاتصال المفقودة مخفية حتى تضيفها من جديد.
 people-damaged-go = إصلاح ومتابعة
 people-damaged-busy = جارٍ الإصلاح…
 

@@ -27,7 +27,7 @@ chat-reply-plain = Diese Antwort wird als einfacher Text ohne das Zitat gesendet
 
 chat-quote = Zitat: { $quote }
 chat-quote-missing = Ursprüngliche Nachricht nicht verfügbar
-chat-edited = Bearbeitet { $time }
+chat-edited = Bearbeitet · { $time }
 chat-deleted = Diese Nachricht wurde gelöscht
 chat-reacted = { $name } hat mit { $emoji } reagiert
 chat-reacted-you = Du hast mit { $emoji } reagiert

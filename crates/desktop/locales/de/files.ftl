@@ -11,6 +11,7 @@ files-listing = Dateien werden gelesen…
 files-preparing = Senden wird vorbereitet: { $count }
 files-stop = Nach der aktuellen Datei anhalten
 files-interrupted = torTalk wurde gesperrt oder beendet, bevor alles gesendet war. Der Rest steht wieder im Nachrichtenfeld des Chats. Prüfe ihn: Eingefügte Bilder, Aufnahmen und Dateien nach den ersten 200 bleiben nicht erhalten.
+files-not-kept = Einige nicht gesendete Anhänge wurden verworfen, als torTalk gesperrt oder beendet wurde: Eingefügte Bilder, Aufnahmen und Dateien nach den ersten 200 bleiben nicht erhalten.
 files-detach = { $file } entfernen
 files-detach-all = Alle Anhänge entfernen
 files-as-file = Als Datei senden

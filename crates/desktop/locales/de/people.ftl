@@ -29,6 +29,7 @@ people-damaged-text = Ein Teil der Datei mit deinen Kontakten und Nachrichten is
 people-damaged-contacts = Kontakte: { $saved } wiederherstellbar, { $lost } verloren
 people-damaged-messages = Nachrichten: { $saved } wiederherstellbar, { $lost } verloren
 people-damaged-after = Nach der Reparatur fordert torTalk die verlorenen Nachrichten deiner Kontakte aus den letzten 7 Tagen erneut an. Die beschädigte Datei bleibt neben der neuen erhalten.
+people-damaged-add = Der Chat eines verlorenen Kontakts bleibt verborgen, bis du den Kontakt wieder hinzufügst.
 people-damaged-go = Reparieren und fortfahren
 people-damaged-busy = Wird repariert…
 

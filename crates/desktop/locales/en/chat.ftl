@@ -31,7 +31,7 @@ chat-reply-plain = This reply is sent as plain text, without the quote.
 # Parts of a message.
 chat-quote = Quote: { $quote }
 chat-quote-missing = Original message not available
-chat-edited = Edited { $time }
+chat-edited = Edited · { $time }
 chat-deleted = This message was deleted
 chat-reacted = { $name } reacted with { $emoji }
 chat-reacted-you = You reacted with { $emoji }

@@ -33,6 +33,7 @@ people-damaged-text = Part of the file that stores your contacts and messages ca
 people-damaged-contacts = Contacts: { $saved } recoverable, { $lost } lost
 people-damaged-messages = Messages: { $saved } recoverable, { $lost } lost
 people-damaged-after = After the repair, torTalk asks your contacts to resend their lost messages of the last 7 days. The damaged file is kept next to the new one.
+people-damaged-add = A lost contact’s chat stays hidden until you add that contact again.
 people-damaged-go = Repair and continue
 people-damaged-busy = Repairing…
 

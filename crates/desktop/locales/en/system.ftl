@@ -15,6 +15,7 @@ system-not-receiving = No messages can arrive yet. Open torTalk to continue.
 
 # Below the notification setting.
 system-paused = Paused. Resume them in the tray icon's menu.
+system-no-notifications = No notifications can be shown: no notification service answers on this desktop.
 
 # Errors at start-up. Package names are not translated.
 system-no-opengl = torTalk needs OpenGL 2.0 or newer and could not start it. Install your graphics driver or these packages. Debian, Ubuntu: libgl1 libegl1 libgl1-mesa-dri. Fedora: mesa-libGL mesa-libEGL mesa-dri-drivers.

@@ -27,7 +27,7 @@ chat-reply-plain = Esta respuesta se envía como texto normal, sin la cita.
 
 chat-quote = Cita: { $quote }
 chat-quote-missing = Mensaje original no disponible
-chat-edited = Editado { $time }
+chat-edited = Editado · { $time }
 chat-deleted = Este mensaje se ha eliminado
 chat-reacted = { $name } reaccionó con { $emoji }
 chat-reacted-you = Reaccionaste con { $emoji }

@@ -11,6 +11,7 @@ files-listing = Leyendo archivos…
 files-preparing = Preparando el envío: { $count }
 files-stop = Detener tras el archivo actual
 files-interrupted = torTalk se bloqueó o se cerró antes de enviarlo todo. El resto vuelve a estar en el campo de mensaje de su chat. Revísalo: no se conservan las imágenes pegadas, las grabaciones ni los archivos a partir de los primeros 200.
+files-not-kept = Algunos adjuntos sin enviar se descartaron al bloquear o cerrar torTalk: no se conservan las imágenes pegadas, las grabaciones ni los archivos a partir de los primeros 200.
 files-detach = Quitar { $file }
 files-detach-all = Quitar todos los adjuntos
 files-as-file = Enviar como archivo

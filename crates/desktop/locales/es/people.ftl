@@ -29,6 +29,7 @@ people-damaged-text = No se puede leer parte del archivo con tus contactos y men
 people-damaged-contacts = Contactos: { $saved } recuperables, { $lost } perdidos
 people-damaged-messages = Mensajes: { $saved } recuperables, { $lost } perdidos
 people-damaged-after = Tras la reparación, torTalk pide a tus contactos que reenvíen sus mensajes perdidos de los últimos 7 días. El archivo dañado se conserva junto al nuevo.
+people-damaged-add = El chat de un contacto perdido queda oculto hasta que vuelvas a añadirlo.
 people-damaged-go = Reparar y continuar
 people-damaged-busy = Reparando…
 

@@ -27,7 +27,7 @@ chat-reply-plain = این پاسخ به‌صورت متن ساده و بدون �
 
 chat-quote = نقل‌قول: { $quote }
 chat-quote-missing = پیام اصلی در دسترس نیست
-chat-edited = ویرایش‌شده { $time }
+chat-edited = ویرایش‌شده · { $time }
 chat-deleted = این پیام حذف شد
 chat-reacted = { $name } با { $emoji } واکنش داد
 chat-reacted-you = شما با { $emoji } واکنش دادید

@@ -29,6 +29,7 @@ people-damaged-text = بخشی از پروندهٔ مخاطبان و پیام‌
 people-damaged-contacts = مخاطبان: { $saved } قابل بازیابی، { $lost } از دست رفته
 people-damaged-messages = پیام‌ها: { $saved } قابل بازیابی، { $lost } از دست رفته
 people-damaged-after = سپس از مخاطبانتان خواسته می‌شود آنچه را در ۷ روز گذشته نوشته‌اند و از دست رفته دوباره بفرستند. پروندهٔ آسیب‌دیده کنار پروندهٔ تازه می‌ماند.
+people-damaged-add = گفتگوی مخاطبِ ازدست‌رفته پنهان می‌ماند تا دوباره او را بیفزایید.
 people-damaged-go = ترمیم و ادامه
 people-damaged-busy = در حال ترمیم…
 

@@ -27,7 +27,7 @@ chat-reply-plain = ဤအဖြေကို ကိုးကားချက်မ
 
 chat-quote = ကိုးကားချက်- { $quote }
 chat-quote-missing = မူရင်းစာ မရနိုင်ပါ
-chat-edited = ပြင်ထား { $time }
+chat-edited = ပြင်ထား · { $time }
 chat-deleted = ဤစာကို ဖျက်လိုက်ပြီ
 chat-reacted = { $name } က { $emoji } ဖြင့် တုံ့ပြန်ခဲ့သည်
 chat-reacted-you = သင်က { $emoji } ဖြင့် တုံ့ပြန်ခဲ့သည်

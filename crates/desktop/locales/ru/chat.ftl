@@ -27,7 +27,7 @@ chat-reply-plain = Этот ответ будет отправлен обычн�
 
 chat-quote = Цитата: { $quote }
 chat-quote-missing = Исходное сообщение недоступно
-chat-edited = Изменено { $time }
+chat-edited = Изменено · { $time }
 chat-deleted = Это сообщение удалено
 chat-reacted = Реакция { $emoji }: { $name }
 chat-reacted-you = Ваша реакция: { $emoji }

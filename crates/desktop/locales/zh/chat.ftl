@@ -27,7 +27,7 @@ chat-reply-plain = 此回复将以普通文本发送，不含引用。
 
 chat-quote = 引用：{ $quote }
 chat-quote-missing = 原消息不可用
-chat-edited = 已编辑 { $time }
+chat-edited = 已编辑 · { $time }
 chat-deleted = 此消息已删除
 chat-reacted = { $name } 回应了 { $emoji }
 chat-reacted-you = 你回应了 { $emoji }

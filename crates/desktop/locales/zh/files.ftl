@@ -11,6 +11,7 @@ files-listing = 正在读取文件…
 files-preparing = 正在准备发送：{ $count }
 files-stop = 在当前文件之后停止
 files-interrupted = torTalk 在全部发送完之前被锁定或关闭。其余内容已放回该聊天的输入框。请检查：粘贴的图片、录音以及前 200 个之后的文件不会保留。
+files-not-kept = torTalk 锁定或关闭时丢弃了部分未发送的附件：粘贴的图片、录音以及前 200 个之后的文件不会保留。
 files-detach = 移除 { $file }
 files-detach-all = 移除所有附件
 files-as-file = 作为文件发送

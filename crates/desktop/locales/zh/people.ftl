@@ -29,6 +29,7 @@ people-damaged-text = 保存联系人和消息的文件有一部分无法读取�
 people-damaged-contacts = 联系人：可恢复 { $saved }，丢失 { $lost }
 people-damaged-messages = 消息：可恢复 { $saved }，丢失 { $lost }
 people-damaged-after = 修复后，torTalk 会请联系人重新发送他们最近 7 天内丢失的消息。损坏的文件会保留在新文件旁边。
+people-damaged-add = 丢失的联系人的聊天会保持隐藏，直到你重新添加该联系人。
 people-damaged-go = 修复并继续
 people-damaged-busy = 正在修复…
 

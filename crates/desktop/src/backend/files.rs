@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use tortalk_client::files::{self, FileError};
 use tortalk_client::session::Session;
-use tortalk_media::{PictureError, Worker};
+use tortalk_media::{INPUT_BYTES_MAX, PictureError, Worker};
 use tortalk_node::control::protocol::{Request, Response};
 use tortalk_node::{ExtraSettings, SETTINGS_FILE};
 
@@ -15,6 +15,7 @@ use crate::notice_text::NoticeText;
 use crate::picture::Shared;
 use crate::state::files::{FileEvent, FileJob, FileTag, Media, is_removable};
 use crate::state::{BackendEvent, PersonId, RequestFailure, RequestTag};
+use crate::system::{Picture, qr};
 
 mod decode;
 mod outgoing;
@@ -24,6 +25,8 @@ pub(super) use queue::{Closing, SendQueue, keep_in_notes};
 
 /// The largest voice message that is played. Fifteen minutes take 2 MiB.
 const VOICE_BYTES_MAX: usize = 16 * 1024 * 1024;
+/// The longest side of a picture on the clipboard, which bounds its memory.
+const COPIED_SIDE_MAX: u32 = 4096;
 
 /// The means of one job.
 struct JobContext {
@@ -72,6 +75,11 @@ impl JobContext {
                 let saved = self.save(&id, folder).await;
                 self.report(FileEvent::Saved(id, saved));
             }
+            FileJob::Copy(who, id) => {
+                if let Err(error) = self.copy(&id).await {
+                    self.report(FileEvent::NotCopied(who, error));
+                }
+            }
             FileJob::RemoveAll(who) => {
                 let outcome = self.remove_all(&who).await;
                 self.sender
@@ -103,6 +111,20 @@ impl JobContext {
         let folder = folder.ok_or(NoticeText::Message("files-error-no-downloads"))?;
         let saved = files::save(&self.session, id, &folder, |_| {}).await;
         saved.map_err(|error| NoticeText::detailed("error-save-file", error))
+    }
+
+    async fn copy(&self, id: &str) -> Result<(), NoticeText> {
+        let bytes = files::read(&self.session, id, INPUT_BYTES_MAX).await.map_err(explain)?;
+        let decode =
+            move |worker: &Worker| worker.decode_picture(&bytes, COPIED_SIDE_MAX, COPIED_SIDE_MAX);
+        let decoded = self.blocking(decode).await?;
+        let decoded = decoded.map_err(|_| NoticeText::Message("files-undecodable"))?;
+        let size = [decoded.width as usize, decoded.height as usize];
+        let (done, copied) = tokio::sync::oneshot::channel();
+        qr::copy(Picture { size, rgba: decoded.pixels }, move |result| {
+            let _closed = done.send(result);
+        });
+        copied.await.ok().and_then(Result::ok).ok_or(NoticeText::Message("machine-not-copied"))
     }
 
     async fn remove_all(&self, who: &PersonId) -> Result<Response, RequestFailure> {

@@ -1,31 +1,39 @@
 //! The file dialogs, the clipboard and the file manager, for attachments.
 
+use super::titled;
 use crate::backend::EventSender;
+use crate::i18n::Translator;
 use crate::notice_text::NoticeText;
 use crate::state::files::{FileAction, FileCommand, FileEvent, FolderUse, OutboxAction};
 use crate::state::{BackendEvent, NoticeScope};
-use crate::system::files::{self, Dialog, Picked};
+use crate::system::files::{self, Picked};
 use crate::system::{file_manager, qr};
 
-pub(super) fn execute(command: FileCommand, sender: &EventSender) {
+pub(super) fn execute(command: FileCommand, words: &Translator, sender: &EventSender) {
     let sender = sender.clone();
     let fail = |id| BackendEvent::Failed(NoticeScope::App, NoticeText::Message(id));
     match command {
-        FileCommand::Choose(who) => files::open_many(Dialog::new(), move |picked| match picked {
-            Ok(paths) if paths.is_empty() => {}
-            Ok(paths) => {
-                let action = FileAction::Outbox(OutboxAction::Add(paths));
-                sender.send(BackendEvent::File(FileEvent::Chosen(who, action)));
-            }
-            Err(_) => sender.send(fail("files-error-no-dialog")),
-        }),
+        FileCommand::Choose(who) => {
+            files::open_many(titled(words, "files-attach"), move |picked| match picked {
+                Ok(paths) if paths.is_empty() => {}
+                Ok(paths) => {
+                    let action = FileAction::Outbox(OutboxAction::Add(paths));
+                    sender.send(BackendEvent::File(FileEvent::Chosen(who, action)));
+                }
+                Err(_) => sender.send(fail("files-error-no-dialog")),
+            })
+        }
         FileCommand::Paste(who, text) => qr::copied_files(move |paths| {
             if !paths.is_empty() {
                 sender.send(BackendEvent::File(FileEvent::Pasted(who, text, paths)));
             }
         }),
         FileCommand::ChooseFolder(who, id, purpose) => {
-            files::open_folder(Dialog::new(), move |picked| {
+            let title = match purpose {
+                FolderUse::Save => "files-save-to",
+                FolderUse::Download => "files-download-to",
+            };
+            files::open_folder(titled(words, title), move |picked| {
                 let action = match (picked, purpose) {
                     (Picked::Cancelled, _) => return,
                     (Picked::Unsupported, _) => {

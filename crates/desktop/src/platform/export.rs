@@ -4,11 +4,11 @@ use std::path::PathBuf;
 
 use tortalk_node::name::strip_invisible_but_joiners;
 
-use super::home;
+use super::{home, titled};
 use crate::backend::EventSender;
 use crate::i18n::Translator;
 use crate::state::{BackendEvent, ExportFormat, ExportJob, PersonId};
-use crate::system::files::{self, Dialog, Picked};
+use crate::system::files::{self, Picked};
 
 /// Leaves room for the rest of the file name within the usual limit of 255 bytes.
 const NAME_BYTES_MAX: usize = 120;
@@ -23,7 +23,9 @@ pub(super) fn choose_file(
 ) {
     let name = if who.is_note_to_self() { words.tr("chat-note-to-self") } else { name.into() };
     let (stem, extension) = (file_stem(words, &name), format.extension());
-    let dialog = Dialog::new().set_directory(home()).set_file_name(format!("{stem}.{extension}"));
+    let dialog = titled(words, "chat-export-title")
+        .set_directory(home())
+        .set_file_name(format!("{stem}.{extension}"));
     let sender = sender.clone();
     files::save(dialog, move |picked| {
         let file = match picked {

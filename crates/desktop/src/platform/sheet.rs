@@ -4,12 +4,12 @@ use std::sync::Arc;
 
 use tempfile::TempDir;
 
-use super::home;
+use super::{home, titled};
 use crate::backend::EventSender;
 use crate::i18n::Translator;
 use crate::notice_text::NoticeText;
 use crate::state::{BackendEvent, NoticeScope, RecoverySheet};
-use crate::system::files::{self, Dialog, Picked};
+use crate::system::files::{self, Picked};
 use crate::system::print::{self, PrintOutcome};
 use crate::system::sheet;
 use crate::tr;
@@ -44,24 +44,27 @@ pub(super) fn save(sheet: &RecoverySheet, words: &Arc<Translator>, sender: &Even
     let text = sheet::text(sheet.code.as_str(), &sheet.address);
     let (words, sender) = (Arc::clone(words), sender.clone());
     let name = tr!(words, "machine-sheet-file").into_owned();
-    files::save(Dialog::new().set_file_name(format!("{name}.txt")), move |picked| {
-        let saved = match picked {
-            Picked::Cancelled => return,
-            Picked::File(path) => sheet::save(&text, &path).map(|()| path),
-            Picked::Unsupported => sheet::save_new(&text, &home(), &name),
-        };
-        sender.send(match saved {
-            Ok(path) => {
-                let file = path.display().to_string();
-                BackendEvent::Succeeded(
+    files::save(
+        titled(&words, "machine-sheet-file").set_file_name(format!("{name}.txt")),
+        move |picked| {
+            let saved = match picked {
+                Picked::Cancelled => return,
+                Picked::File(path) => sheet::save(&text, &path).map(|()| path),
+                Picked::Unsupported => sheet::save_new(&text, &home(), &name),
+            };
+            sender.send(match saved {
+                Ok(path) => {
+                    let file = path.display().to_string();
+                    BackendEvent::Succeeded(
+                        NoticeScope::Dialog,
+                        tr!(words, "machine-sheet-saved", file = &file),
+                    )
+                }
+                Err(error) => BackendEvent::Failed(
                     NoticeScope::Dialog,
-                    tr!(words, "machine-sheet-saved", file = &file),
-                )
-            }
-            Err(error) => BackendEvent::Failed(
-                NoticeScope::Dialog,
-                NoticeText::detailed("error-save-file", error),
-            ),
-        });
-    });
+                    NoticeText::detailed("error-save-file", error),
+                ),
+            });
+        },
+    );
 }

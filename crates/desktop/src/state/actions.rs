@@ -74,7 +74,7 @@ pub enum Action {
     JumpToLatest(PersonId),
     /// Mark the message at this row as read.
     MarkRead(PersonId, u64),
-    /// Mark the loaded messages of a conversation as read, at the user's request.
+    /// Mark all messages of a conversation as read, at the user's request.
     MarkAllRead(PersonId),
     /// Fetch the carriers of a message.
     FetchCarriers(String),
@@ -127,6 +127,8 @@ pub enum Action {
     NewCircuits,
     /// Set the user's display name.
     SetName(String),
+    /// Replace the user's invite.
+    RenewInvite,
     /// Set who can see the user.
     SetVisible(Visible),
     /// Change a setting in `settings.toml`; `null` restores its default.
@@ -261,7 +263,11 @@ impl State {
                 self.record_replies();
                 effects
             }
-            Action::File(who, action) => self.handle_file_action(who, action),
+            Action::File(who, action) => {
+                let effects = self.handle_file_action(who, action);
+                self.record_unsent_files();
+                effects
+            }
             Action::DirectLink(who, action) => self.handle_direct_link_action(who, action),
             Action::Phones(action) => self.change_phones(action),
             Action::ListFiles(query) => self.show_stored_files(query),
@@ -309,7 +315,7 @@ impl State {
             Action::LoadPage(who, toward) => self.request_page(&who, toward),
             Action::JumpToLatest(who) => self.load_latest(&who),
             Action::MarkRead(who, row) => self.mark_read(&who, |other| other == row),
-            Action::MarkAllRead(who) => self.mark_read(&who, |_| true),
+            Action::MarkAllRead(who) => self.mark_all_read(&who),
             Action::FetchCarriers(id) => {
                 vec![Effect::Request(Request::Item { id }, RequestTag::Carriers)]
             }
@@ -395,6 +401,10 @@ impl State {
             }
             Action::SetName(name) => {
                 vec![Effect::Request(Request::SetName { name }, RequestTag::Settings)]
+            }
+            Action::RenewInvite => {
+                self.drop_notice(&NoticeScope::Dialog);
+                vec![Effect::Request(Request::RenewAddress, RequestTag::InviteRenewed)]
             }
             Action::SetVisible(value) => {
                 vec![Effect::Request(Request::Visibility { value }, RequestTag::Settings)]
@@ -684,6 +694,7 @@ impl State {
     /// before the window closes.
     pub fn write_notes(&mut self) -> Option<Effect> {
         self.record_replies();
+        self.record_unsent_files();
         if self.stage != ProfileStage::Open || !std::mem::take(&mut self.notes.changed) {
             return None;
         }

@@ -89,6 +89,8 @@ pub enum BackendEvent {
     Invite(String),
     /// True if torTalk starts at login.
     Autostart(Option<bool>),
+    /// True if the desktop has a notification service.
+    CanNotify(bool),
 }
 
 /// The purpose of a request, returned with its response.
@@ -181,6 +183,10 @@ pub enum RequestTag {
     Read(PersonId),
     /// The last message of a run was marked as read, or the unread count was requested.
     Unread(PersonId),
+    /// Messages to mark as read, with the number of unread ones that are still to be found.
+    UnreadPage(PersonId, u64),
+    /// The user's invite was replaced.
+    InviteRenewed,
 }
 
 /// An error response from the node.

@@ -155,6 +155,7 @@ impl State {
             || chat.pinned
             || self.open_chat() == Some(&person.id)
             || !self.notes.draft(&person.id).is_empty()
+            || self.files.attached(&person.id) > 0
     }
 
     fn sorted_chats(&self, wanted: impl Fn(&Person) -> bool) -> Vec<&Person> {

@@ -16,6 +16,7 @@ impl State {
     pub fn handle_event(&mut self, news: BackendEvent) -> Vec<Effect> {
         let mut effects = self.apply_event(news);
         self.record_replies();
+        self.record_unsent_files();
         if std::mem::take(&mut self.lock_is_pending) && self.can_lock() {
             effects.extend(self.handle_action(Action::Lock));
         }
@@ -138,6 +139,10 @@ impl State {
             }
             BackendEvent::HasCamera(has_camera) => {
                 self.has_camera = has_camera;
+                Vec::new()
+            }
+            BackendEvent::CanNotify(can_notify) => {
+                self.notifier_missing = !can_notify;
                 Vec::new()
             }
             BackendEvent::ScanFinished => {
@@ -355,6 +360,10 @@ impl State {
                 orders.extend(self.refresh_routes());
                 orders.extend(self.request_contact_relays());
                 orders.extend(self.request_relay_operators());
+                // The invite names the relays that the node has reached.
+                if self.dialog == Some(Dialog::Add) {
+                    orders.push(Effect::Request(Request::Address, RequestTag::Address));
+                }
                 orders
             }
             NodeEvent::StoreFailed { message } => {
@@ -470,6 +479,7 @@ impl State {
         for person in self.people.values() {
             if let Some(before) = &person.previous_id {
                 self.notes.transfer(before, &person.id);
+                self.files.transfer_unsent(before, &person.id);
             }
         }
     }

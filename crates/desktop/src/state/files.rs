@@ -12,10 +12,12 @@ use super::{
 use crate::notice_text::NoticeText;
 use crate::picture::Shared;
 
+mod kept;
 mod media;
 mod outbox;
 mod voice;
 
+pub use kept::KeptFiles;
 pub use media::{Media, MediaCache, MediaKey, Variant};
 pub use outbox::{ATTACHMENTS_MAX, Attachment, Batch, Inspection, Outbox, OutboxAction, Source};
 pub use voice::{Playback, Recorded, Recording, RecordingEnd, VoiceAction};
@@ -105,6 +107,8 @@ pub enum FileAction {
     Cancel(String),
     /// Save a copy into a folder, by default the download folder.
     Save(String, Option<PathBuf>),
+    /// Copy a picture to the clipboard.
+    Copy(String),
     /// Erase files from the profile.
     Remove(Removal),
     /// Load a picture, scaled to fit this size in pixels, or a waveform.
@@ -124,6 +128,8 @@ pub enum FileJob {
     ReadVoice(PersonId, String),
     /// Save a copy into a folder, by default the download folder.
     Save(String, Option<PathBuf>),
+    /// Decode a picture at its full size, and copy it to the clipboard.
+    Copy(PersonId, String),
     /// Erase all files of a conversation from the profile.
     RemoveAll(PersonId),
     /// Forward a large file without holding up the messages after it.
@@ -166,6 +172,8 @@ pub enum FileEvent {
     Recorded(Result<Recorded, NoticeText>),
     /// The current value of the setting for automatic downloads.
     AutoDownload(bool),
+    /// A picture could not be copied to the clipboard.
+    NotCopied(PersonId, NoticeText),
     /// A copy was saved.
     Saved(String, Result<PathBuf, NoticeText>),
 }
@@ -194,6 +202,11 @@ pub const fn is_removable(file: &FileLine) -> bool {
 }
 
 impl Files {
+    /// Returns the number of attachments that wait in a conversation's composer.
+    pub fn attached(&self, who: &PersonId) -> usize {
+        self.outboxes.get(who).map_or(0, |outbox| outbox.items.len())
+    }
+
     /// Returns a file's location outside the profile, if it has one.
     pub fn location(&self, item: &TimelineItem) -> Option<PathBuf> {
         let file = item.file.as_ref().filter(|file| file.readable);
@@ -229,6 +242,7 @@ impl Files {
         if let Some(mut old) = self.outboxes.remove(from) {
             let new = self.outboxes.entry(to.clone()).or_default();
             new.items.append(&mut old.items);
+            new.adding += old.adding;
             new.take_over_batches(&mut old);
             (new.as_files, new.limits) = (old.as_files, old.limits.take());
         }
@@ -269,6 +283,7 @@ impl State {
             FileAction::Outbox(action) => return self.handle_outbox_action(who, action),
             FileAction::Voice(action) => return self.handle_voice_action(who, action),
             FileAction::Load(key, size) => return self.load_media(&who, key, size),
+            FileAction::Copy(id) => return vec![Effect::File(FileJob::Copy(who, id))],
             FileAction::Save(id, folder) => {
                 self.files.saved.insert(id.clone(), Saved { who, path: None });
                 return vec![Effect::File(FileJob::Save(id, folder))];
@@ -315,6 +330,7 @@ impl State {
             FileEvent::VoiceRead(who, id, content) => self.on_voice_read(who, &id, content),
             FileEvent::Recorded(result) => return self.on_recorded(result),
             FileEvent::AutoDownload(is_on) => self.files.auto_download = Some(is_on),
+            FileEvent::NotCopied(who, error) => self.show_file_error(who, error),
             FileEvent::Saved(id, Ok(path)) => {
                 if let Some(saved) = self.files.saved.get_mut(&id) {
                     saved.path = Some(path);

@@ -191,7 +191,7 @@ impl State {
     /// True if a message that the user has sent may not be in the loaded conversation yet.
     pub fn is_storing(&self, who: &PersonId) -> bool {
         self.texts_in_flight > 0
-            || self.files.outboxes.get(who).is_some_and(|outbox| outbox.sending > 0)
+            || self.files.outboxes.get(who).is_some_and(|outbox| outbox.sending() > 0)
             || self.threads.get(who).is_some_and(|thread| thread.since == LoadState::Loading)
     }
 

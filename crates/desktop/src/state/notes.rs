@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use tortalk_node::control::protocol::ErrorKind;
 
 use super::PersonId;
-use super::files::{Batch, Source};
+use super::files::KeptFiles;
 use crate::notice_text::NoticeText;
 
 /// The key under which the node stores the notes.
@@ -28,9 +28,10 @@ pub struct Notes {
     pub blocked_names: BTreeMap<String, String>,
     /// Messages that the node rejected.
     pub unsent: Vec<Unsent>,
-    /// The conversations whose sending was interrupted by locking or quitting, by identity, with
-    /// the paths of the files that were not sent.
-    pub interrupted: BTreeMap<String, Vec<String>>,
+    /// The attachments that wait in the composers.
+    pub attached: Vec<KeptFiles>,
+    /// The parts of the batches that the node has not stored yet, oldest first.
+    pub sending: Vec<KeptFiles>,
     /// Use counts of contacts and commands chosen by typing.
     pub used: BTreeMap<String, u32>,
     /// Recently picked emoji, newest first.
@@ -47,10 +48,6 @@ const USES_MAX: u32 = 64;
 
 /// One row of the emoji picker.
 const RECENT_EMOJI_MAX: usize = 9;
-
-/// The most files of interrupted batches that are kept for one conversation, since the size of the
-/// notes is limited.
-const INTERRUPTED_FILES_MAX: usize = 200;
 
 /// A message that the node rejected.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -76,7 +73,7 @@ impl Unsent {
 }
 
 impl Notes {
-    /// Moves a contact's draft, mute and unsent messages to their new identity.
+    /// Moves a contact's draft, mute, attachments and unsent messages to their new identity.
     pub(super) fn transfer(&mut self, from: &PersonId, to: &PersonId) {
         let (from, to) = (from.as_str(), to.as_str());
         if let Some(draft) = self.drafts.remove(from) {
@@ -87,26 +84,23 @@ impl Notes {
             self.muted.insert(to.to_owned());
             self.changed = true;
         }
+        for kept in self.attached.iter_mut().chain(&mut self.sending).filter(|one| one.to == from) {
+            to.clone_into(&mut kept.to);
+            self.changed = true;
+        }
         for unsent in self.unsent.iter_mut().filter(|unsent| unsent.to == from) {
             to.clone_into(&mut unsent.to);
             self.changed = true;
         }
     }
 
-    /// Records the rest of an interrupted batch. Its text goes in front of the draft.
-    pub(crate) fn keep_interrupted(&mut self, batch: &Batch) {
-        let who = batch.to.as_str();
-        if !batch.caption.is_empty() {
-            let draft = [&batch.caption, self.draft(&batch.to)].join("\n");
-            self.drafts.insert(who.to_owned(), draft.trim_end().to_owned());
+    /// Returns a text that was not sent to the front of the draft.
+    pub(super) fn prepend_to_draft(&mut self, id: &PersonId, text: &str) {
+        if !text.is_empty() {
+            let draft = [text, self.draft(id)].join("\n");
+            self.drafts.insert(id.as_str().to_owned(), draft.trim_end().to_owned());
+            self.changed = true;
         }
-        let paths = batch.items.iter().filter_map(|item| match &item.source {
-            Source::Path(path) => path.to_str().map(str::to_owned),
-            Source::Pasted(_) | Source::Voice(_) => None,
-        });
-        let kept = self.interrupted.entry(who.to_owned()).or_default();
-        kept.splice(..0, paths);
-        kept.truncate(INTERRUPTED_FILES_MAX);
     }
 
     /// Drops the rejected messages for a contact.

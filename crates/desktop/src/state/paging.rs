@@ -122,6 +122,40 @@ impl State {
         orders
     }
 
+    /// Marks a whole conversation as read, including the messages that are not loaded.
+    pub(super) fn mark_all_read(&mut self, who: &PersonId) -> Vec<Effect> {
+        let mut effects = self.mark_read(who, |_| true);
+        let left = self.people.get(who).map_or(0, |person| person.unread);
+        effects.extend(request_unread_page(who, None, left));
+        effects.push(Effect::WithdrawNotification(who.clone()));
+        effects
+    }
+
+    /// Marks the unread messages of a page, and goes on until `left` have been found.
+    pub(super) fn on_unread_page(
+        &mut self,
+        who: &PersonId,
+        left: u64,
+        page: &[TimelineItem],
+    ) -> Vec<Effect> {
+        let unread = page.iter().map(|item| &item.message).filter(|one| one.read == Some(false));
+        let mut unread: Vec<_> = unread.collect();
+        let mut effects = self.mark_read(who, |row| unread.iter().any(|one| one.row == row));
+        let thread = self.threads.get(who);
+        unread.retain(|one| thread.is_none_or(|thread| thread.find(&one.message_id).is_none()));
+        effects.extend(unread.iter().map(|one| {
+            let request = Request::MarkRead { id: one.message_id.clone() };
+            Effect::Request(request, RequestTag::Read(who.clone()))
+        }));
+        let left = left.saturating_sub(effects.len() as u64);
+        if let Some(Effect::Request(_, tag)) = effects.last_mut() {
+            *tag = RequestTag::Unread(who.clone());
+        }
+        let oldest = page.last().map(|item| item.message.row);
+        effects.extend(oldest.and_then(|row| request_unread_page(who, Some(row), left)));
+        effects
+    }
+
     /// Shows a search result in its conversation.
     pub(super) fn jump(&mut self, who: PersonId, row: u64) -> Vec<Effect> {
         let hit = self.search.hits.iter().flatten().find(|hit| hit.message.row == row).cloned();
@@ -158,4 +192,11 @@ impl State {
         self.threads.entry(who.clone()).or_default().start_jump(Thread::around(item, last));
         self.request_page(who, PageDirection::Older)
     }
+}
+
+/// Requests the messages before a row, unless no unread one is `left` to find.
+fn request_unread_page(who: &PersonId, before: Option<u64>, left: u64) -> Option<Effect> {
+    let (with, limit) = (Some(who.selector()), Some(4 * PAGE_SIZE));
+    let request = Request::Timeline { with, before, below: None, after: None, limit, search: None };
+    (left > 0).then(|| Effect::Request(request, RequestTag::UnreadPage(who.clone(), left)))
 }

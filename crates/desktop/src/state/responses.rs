@@ -46,6 +46,7 @@ impl State {
                     contacts.iter().map(|line| self.upsert_contact(line)).collect();
                 self.people.retain(|who, _| here.contains(who));
                 self.follow_key_changes();
+                self.files.outboxes.retain(|who, _| who.is_note_to_self() || here.contains(who));
                 // Only now, because the preview of a contact who is not known yet is dropped.
                 let chats = Effect::Request(Request::Conversations, RequestTag::Chats);
                 let claimed = Effect::Request(claims::request(), RequestTag::Claimed);
@@ -96,24 +97,35 @@ impl State {
                 self.me.invite_is_lan_only = address.relays.is_empty();
                 self.me.invite = address.address;
             }
+            (RequestTag::InviteRenewed, response @ Response::Address(_)) => {
+                self.on_response(RequestTag::Address, response);
+                // The new invite is shown, ready to be shared.
+                if self.dialog == Some(Dialog::RenewInvite) {
+                    return self.handle_action(Action::OpenDialog(Dialog::Add));
+                }
+            }
             (RequestTag::SaveNotes, _) => self.drafts_unsaved = None,
             (RequestTag::LoadNotes, Response::Kept { text }) => {
                 let stored = text.as_deref().map(Notes::parse).unwrap_or_default();
-                if std::mem::replace(&mut self.has_loaded_notes, true) {
+                let is_first = !std::mem::replace(&mut self.has_loaded_notes, true);
+                if is_first {
+                    self.notes = stored;
+                } else {
                     // The previous node may have stopped before it saved them.
                     self.notes.changed |= self.notes != stored;
-                } else {
-                    self.notes = stored;
                 }
                 self.follow_key_changes();
-                let mut effects = self.resume_replies();
-                effects.extend(self.resume_interrupted());
+                let mut effects = if is_first { self.resume_unsent_files() } else { Vec::new() };
+                effects.extend(self.resume_replies());
                 return effects;
             }
             (RequestTag::Page(who, toward, asked, _), Response::Timeline { items }) => {
                 self.drop_error_of(Operation::LoadMessages);
                 self.threads.entry(who.clone()).or_default().finish_jump();
                 return self.on_page(&who, toward, asked, items);
+            }
+            (RequestTag::UnreadPage(who, left), Response::Timeline { items }) => {
+                return self.on_unread_page(&who, left, &items);
             }
             (RequestTag::Evidence(id), response) => return self.on_delivery_details(id, response),
             (RequestTag::Carriers, Response::Item { item }) => {
@@ -306,6 +318,7 @@ impl State {
             }
             // The conversation need not be in view.
             RequestTag::Forwarded(_)
+            | RequestTag::UnreadPage(..)
             | RequestTag::ConversationChanged
             | RequestTag::ConversationCleared(_)
             | RequestTag::ConversationDeleted(_) => {

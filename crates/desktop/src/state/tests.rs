@@ -340,7 +340,7 @@ fn a_late_message_stays_unread_at_its_position() {
     state.handle_action(Action::Navigate(Page::Chat(bob())));
     let page = [4, 3, 2, 1].map(|row| message(BOB, row, "in", &row.to_string()));
     answer_page(&mut state, PageDirection::Newer, page.into());
-    assert_eq!(state.handle_action(Action::MarkAllRead(bob())).len(), 4);
+    assert_eq!(state.handle_action(Action::MarkAllRead(bob())).len(), 4 + 1, "and a withdrawal");
     state.handle_event(received("late"));
     state.handle_event(received("first"));
     let late = under(2, message(BOB, 5, "in", "late"));

@@ -15,7 +15,7 @@ mod freedesktop;
 mod worker;
 
 #[cfg(target_os = "linux")]
-pub use freedesktop::{Notifier, show_error};
+pub use freedesktop::{Notifier, probe, show_error};
 #[cfg(not(target_os = "linux"))]
 pub use worker::{Notifier, show_error};
 
@@ -42,6 +42,12 @@ pub struct Click {
     pub action: Option<String>,
     /// Lets a window take the focus because of this click.
     pub activation_token: Option<String>,
+}
+
+/// These systems always have a notification service.
+#[cfg(not(target_os = "linux"))]
+pub fn probe(then: impl FnOnce(bool) + Send + 'static) {
+    then(true);
 }
 
 /// Collapses a text to one truncated line.

@@ -304,6 +304,7 @@ fn scenes() -> Vec<(&'static str, State)> {
             "remove files",
             dialog(Dialog::RemoveFiles(bob.clone(), crate::state::files::Removal::All)),
         ),
+        ("new invite", dialog(Dialog::RenewInvite)),
         ("erase", dialog(Dialog::Erase)),
         ("note to self", page(Page::Chat(PersonId::note_to_self()))),
         (

@@ -25,7 +25,7 @@ pub(super) fn line(t: &Tokens, scene: ViewContext<'_>, person: &Person) -> (Stri
 }
 
 /// Returns the message id and colour of a warning about the contact's key.
-fn key_warning(
+pub(super) fn key_warning(
     t: &Tokens,
     scene: ViewContext<'_>,
     person: &Person,

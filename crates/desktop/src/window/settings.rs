@@ -15,6 +15,7 @@ mod credits;
 mod direct_link;
 mod erase;
 mod finding;
+mod invite;
 mod network;
 mod page;
 mod passphrase;
@@ -28,6 +29,7 @@ mod storage;
 mod strength;
 
 pub use erase::confirm_erase;
+pub use invite::confirm_new_invite;
 pub use setting_id::SettingId;
 
 /// State of these pages that persists between frames.

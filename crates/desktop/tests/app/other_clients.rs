@@ -49,6 +49,43 @@ fn the_palette_copies_the_current_invite() {
 }
 
 #[test]
+fn an_invite_that_the_app_replaces_is_replaced_for_all_clients() {
+    let home = tempfile::tempdir().expect("a folder");
+    let (mut alice, _bob) = friends(home.path(), "alice");
+    let current = || match request(&home.path().join("alice"), Request::Address) {
+        Response::Address(own) => own.address,
+        other => panic!("{other:?}"),
+    };
+    let old = current();
+    alice.act(Action::Navigate(Page::Settings));
+    alice.click("Replace your invite");
+    alice.wait_for("Your contacts and chats stay");
+    assert_eq!(current(), old);
+    alice.click("Replace invite");
+    alice.wait_for("Copy invite");
+    assert_ne!(current(), old);
+    assert_eq!(alice.app().state().me.invite, current());
+}
+
+#[test]
+fn a_chat_is_marked_as_read_from_the_list_without_opening_it() {
+    let home = tempfile::tempdir().expect("a folder");
+    let (mut alice, bob) = friends(home.path(), "alice");
+    alice.act(Action::Navigate(Page::Empty));
+    let unread =
+        || match request(&home.path().join("alice"), Request::Contact { who: "Bob".into() }) {
+            Response::Contact { contact } => contact.unread,
+            other => panic!("{other:?}"),
+        };
+    // More than one page.
+    (0..230).for_each(|number| drop(bob.send(&format!("number {number}"))));
+    alice.wait_for("number 229");
+    assert!(unread() >= 230);
+    alice.choose("Bob", "Mark as read");
+    alice.until("all to be read", |alice| alice.app().state().unread() == 0 && unread() == 0);
+}
+
+#[test]
 fn a_second_claim_to_a_contact_is_shown_after_a_restart() {
     let home = tempfile::tempdir().expect("a folder");
     let (alice, _bob) = friends(home.path(), "alice");

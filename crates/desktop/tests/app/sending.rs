@@ -66,6 +66,26 @@ fn quitting_right_after_send_loses_nothing() {
 }
 
 #[test]
+fn attachments_outlast_a_restart_and_show_in_the_chat_list() {
+    let home = tempfile::tempdir().expect("a folder");
+    let (mut alice, bob) = chat(home.path());
+    attach(&mut alice, &photo(home.path().join("1.jpg")));
+    alice.wait_for("Attachments: 1");
+    alice.close();
+    let mut alice = Window::open(home.path(), "alice");
+    alice.wait_for("Draft: Attachments: 1");
+    alice.click("Bob");
+    alice.wait_for("1.jpg");
+    alice.press(Modifiers::NONE, Key::Enter);
+    alice.until("the picture", |_| received(&bob).len() == 1);
+    alice.close();
+    let mut alice = Window::open(home.path(), "alice");
+    alice.wait_for("Bob, Picture");
+    assert_eq!(alice.app().state().notes.sending, []);
+    assert!(alice.app().state().files.outboxes.is_empty());
+}
+
+#[test]
 fn locking_right_after_send_loses_nothing() {
     let home = tempfile::tempdir().expect("a folder");
     let (mut alice, bob) = chat(home.path());

@@ -2,12 +2,13 @@
 
 use std::fs;
 use std::os::unix::fs::PermissionsExt as _;
+use std::process::Stdio;
 
 use image::{Rgb, RgbImage};
 use tortalk_desktop::system::qr::Code;
 use tortalk_node::control::protocol::{FileKind, Request, Response};
 
-use crate::harness::{Desktop, Drag, Selection, uri_list, wait_eq, wait_until};
+use crate::harness::{Button, Desktop, Drag, Selection, uri_list, wait_eq, wait_until};
 
 #[test]
 #[ignore = "slow: real windows"]
@@ -85,6 +86,40 @@ fn a_picture_and_copied_files_are_pasted_but_a_path_stays_text() {
     app.key("Return");
     bob.wait_for_message(&path);
     assert!(!app.shows("Attachments:"));
+}
+
+#[test]
+#[ignore = "slow: real windows"]
+fn a_picture_is_copied_from_its_menu_and_from_the_viewer() {
+    let desktop = Desktop::new();
+    let alice = desktop.profile("Alice");
+    let _bob = alice.add_contact("Bob");
+    let app = desktop.launch(&alice);
+    app.click("Bob");
+    app.wait_for_focus("Message Bob");
+    let (picture, file) =
+        (RgbImage::from_pixel(900, 700, Rgb([0, 90, 200])), desktop.home().join("a.png"));
+    picture.save(&file).expect("a PNG");
+    desktop.copy_data("image/png", &fs::read(&file).expect("it was written"));
+    app.key("ctrl+v");
+    app.wait_for("Picture, 900 × 700");
+    app.key("Return");
+    let is_copied = || {
+        let mut xclip = desktop.command("timeout");
+        xclip.args(["10", "xclip", "-out", "-selection", "clipboard", "-t", "image/png"]);
+        let bytes = xclip.stdout(Stdio::piped()).output().expect("xclip runs").stdout;
+        image::load_from_memory(&bytes).is_ok_and(|copied| copied.to_rgb8() == picture)
+    };
+    desktop.set_selection(Selection::Clipboard, "text");
+    app.click_with(Button::Right, "View picture");
+    app.click("Copy image");
+    wait_until("the picture on the clipboard", is_copied);
+
+    desktop.set_selection(Selection::Clipboard, "text");
+    app.click("View picture");
+    app.wait_for("Zoom in");
+    app.key("ctrl+c");
+    wait_until("the picture on the clipboard", is_copied);
 }
 
 #[test]

@@ -161,3 +161,18 @@ fn reading_in_another_client_and_removing_the_contact_withdraw_the_notification(
     alice.ask(Request::Remove { who: "Carol".to_owned() });
     wait_until("the withdrawal", || notifications.wait_for("Carol").closed);
 }
+
+#[test]
+#[ignore = "slow: real windows"]
+fn the_settings_say_when_no_notification_service_runs() {
+    let desktop = Desktop::new();
+    let app = desktop.launch(&desktop.profile("Alice"));
+    app.click("Settings");
+    app.wait_for("No notifications can be shown");
+    let _notifications = desktop.notifications();
+    app.key("Escape");
+    app.wait_for_absence("No notifications can be shown");
+    app.click("Settings");
+    app.wait_for("Read receipts");
+    app.wait_for_absence("No notifications can be shown");
+}

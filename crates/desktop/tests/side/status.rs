@@ -326,3 +326,16 @@ fn blocking_is_not_said_to_recall_messages() {
     state.handle_action(Action::OpenDialog(Dialog::Block(id(BOB))));
     assert!(shows_text(&open(state), "may also still carry your encrypted messages"));
 }
+
+#[test]
+fn a_click_on_the_key_warning_opens_the_verification() {
+    let mut state = populated_state();
+    let person = state.people.values_mut().find(|one| !one.is_blocked()).expect("a contact");
+    (person.moved, person.verified) = (true, false);
+    let who = person.id.clone();
+    state.page = Page::Chat(who.clone());
+    let mut window = open(state);
+    window.get_by_label_contains("Safety number changed").click();
+    window.run();
+    assert_eq!(window.state().state.dialog, Some(Dialog::Verify(who)));
+}

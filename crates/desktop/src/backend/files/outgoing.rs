@@ -53,10 +53,8 @@ pub(super) async fn send(job: &JobContext, mut unsent: Unsent) {
             unsent.error = error;
             return;
         }
-        let batch = &mut unsent.batch;
-        batch.items.pop_front();
-        (batch.caption, batch.reply_to) = Default::default();
-        job.report(FileEvent::Sent(batch.to.clone()));
+        unsent.batch.advance();
+        job.report(FileEvent::Sent(unsent.batch.to.clone()));
     }
 }
 

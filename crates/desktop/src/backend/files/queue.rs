@@ -12,7 +12,7 @@ use tortalk_node::control::protocol::{Request, Response};
 use super::{JobContext, outgoing};
 use crate::backend::{EventSender, FLUSH_TIMEOUT, send_request};
 use crate::notice_text::NoticeText;
-use crate::state::files::{Batch, FileEvent};
+use crate::state::files::{Batch, FileEvent, KeptFiles};
 use crate::state::{BackendEvent, NOTES_KEY, Notes, RequestFailure};
 
 /// The reason for closing a profile.
@@ -90,8 +90,8 @@ impl SendQueue {
         });
     }
 
-    /// Ends all batches, and returns those that the UI cannot take back.
-    pub(in crate::backend) async fn close(mut self, why: Closing) -> Vec<Batch> {
+    /// Ends all batches and returns their rests. `None` if the UI learns of them, or there were none.
+    pub(in crate::backend) async fn close(mut self, why: Closing) -> Option<Vec<Batch>> {
         *self.rests.lock() = Some(Vec::new());
         if why != Closing::Lock {
             self.wait().await;
@@ -100,7 +100,7 @@ impl SendQueue {
         self.is_closed.store(true, Ordering::Relaxed);
         self.wait().await;
         self.tasks.shutdown().await;
-        self.rests.lock().take().filter(|_| why != Closing::Session).unwrap_or_default()
+        self.rests.lock().take().filter(|_| why != Closing::Session && self.last.is_some())
     }
 
     async fn wait(&mut self) {
@@ -109,7 +109,7 @@ impl SendQueue {
     }
 }
 
-/// Adds unsent batches to the stored notes, from which the next session takes them back.
+/// Corrects the unsent batches in the stored notes, from which the next session takes them back.
 pub(in crate::backend) async fn keep_in_notes(
     session: &Session,
     batches: &[Batch],
@@ -119,7 +119,10 @@ pub(in crate::backend) async fn keep_in_notes(
         Response::Kept { text: Some(text) } => Notes::parse(&text),
         _ => Notes::default(),
     };
-    batches.iter().rev().for_each(|batch| notes.keep_interrupted(batch));
-    send_request(session, Request::Keep { key, text: notes.to_text() }).await?;
+    let rests: Vec<_> = batches.iter().map(KeptFiles::of_batch).collect();
+    if notes.sending != rests {
+        notes.sending = rests;
+        send_request(session, Request::Keep { key, text: notes.to_text() }).await?;
+    }
     Ok(())
 }

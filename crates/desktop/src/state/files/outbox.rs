@@ -9,9 +9,7 @@ use super::{FileJob, FileTag, Recorded, Variant};
 use crate::notice_text::NoticeText;
 use crate::picture::{Pixels, Shared};
 use crate::state::timeline::request_conversation;
-use crate::state::{
-    Effect, Notice, NoticeKind, NoticeScope, PersonId, RequestFailure, RequestTag, State,
-};
+use crate::state::{Effect, NoticeScope, PersonId, RequestFailure, RequestTag, State};
 
 /// The most attachments that can wait in one conversation.
 pub const ATTACHMENTS_MAX: usize = 10_000;
@@ -30,12 +28,10 @@ pub struct Outbox {
     pub limits: Option<FileLimits>,
     /// The number of drops and choices whose files are still being listed.
     pub adding: usize,
-    /// The number of messages in batches that the node has not stored yet.
-    pub sending: usize,
-    /// True if one of those batches is too large for texts to wait for.
+    /// The running batches, oldest first, without the messages that the node has stored.
+    pub(super) batches: Vec<Batch>,
+    /// True if one of them is too large for texts to wait for.
     is_slow: bool,
-    /// The cancellation flags of their batches.
-    batches: Vec<Shared<AtomicBool>>,
 }
 
 /// A file, picture or recording that has not been sent.
@@ -132,19 +128,29 @@ impl Batch {
     pub fn remaining(&self) -> usize {
         self.items.len().max(usize::from(!self.caption.is_empty()))
     }
+
+    /// Removes the message that has been sent.
+    pub(crate) fn advance(&mut self) {
+        self.items.pop_front();
+        (self.caption, self.reply_to) = Default::default();
+    }
 }
 
 impl Outbox {
+    /// Returns the number of messages in batches that the node has not stored yet.
+    pub fn sending(&self) -> usize {
+        self.batches.iter().map(Batch::remaining).sum()
+    }
+
     /// Stops its batches before their next message.
     pub(in crate::state) fn stop(&self) {
-        self.batches.iter().for_each(|flag| flag.store(true, Ordering::Relaxed));
+        self.batches.iter().for_each(|batch| batch.is_cancelled.store(true, Ordering::Relaxed));
     }
 
     /// Stops the batches of `other`, and becomes the place to which they return their rest.
     pub(super) fn take_over_batches(&mut self, other: &mut Self) {
         other.stop();
         self.batches.append(&mut other.batches);
-        self.sending += other.sending;
     }
 
     /// Returns the attachments that the recipient gets byte for byte.
@@ -236,10 +242,9 @@ impl State {
         let outbox = self.files.outboxes.entry(to.clone()).or_default();
         let bytes = items.iter().map(|item| item.size).fold(0, u64::saturating_add);
         outbox.is_slow |= items.len() > ORDERED_FILES_MAX || bytes > ORDERED_BYTES_MAX;
-        outbox.batches.push(is_cancelled.clone());
         let (items, reply_to) = (items.into(), reply.map(|reply| reply.message_id));
         let batch = Batch { to, items, as_files, caption, reply_to, timer_s, is_cancelled };
-        outbox.sending += batch.remaining();
+        outbox.batches.push(batch.clone());
         self.record_replies();
         Effect::File(FileJob::Send(batch))
     }
@@ -248,7 +253,7 @@ impl State {
     pub(in crate::state) fn send_in_order(&mut self, to: PersonId, text: String) -> Effect {
         let outboxes = &self.files.outboxes;
         // The batches of all chats share one queue.
-        if outboxes.get(&to).is_some_and(|outbox| outbox.sending > 0)
+        if outboxes.get(&to).is_some_and(|outbox| outbox.sending() > 0)
             && outboxes.values().all(|outbox| !outbox.is_slow)
         {
             self.send_attachments(to, Vec::new(), false, text)
@@ -260,22 +265,6 @@ impl State {
     /// Leaves the running batches to the backend, which keeps their rest when it locks the profile.
     pub(in crate::state) fn release_batches(&mut self) {
         self.files.outboxes.values_mut().for_each(|outbox| outbox.batches.clear());
-    }
-
-    /// Attaches the files again whose sending was interrupted by locking or quitting.
-    pub(in crate::state) fn resume_interrupted(&mut self) -> Vec<Effect> {
-        let interrupted = std::mem::take(&mut self.notes.interrupted);
-        if !interrupted.is_empty() {
-            self.notes.changed = true;
-            let line = NoticeText::Message("files-interrupted");
-            self.notice = Some(Notice { scope: NoticeScope::App, line, tone: NoticeKind::Info });
-        }
-        let mut effects = Vec::new();
-        for (who, paths) in interrupted.into_iter().filter(|(_, paths)| !paths.is_empty()) {
-            let add = OutboxAction::Add(paths.into_iter().map(PathBuf::from).collect());
-            effects.extend(self.handle_outbox_action(PersonId::new(&who), add));
-        }
-        effects
     }
 
     /// Requests the limits for a conversation that has attachments.
@@ -323,6 +312,9 @@ impl State {
         items: Vec<Attachment>,
         mut error: Option<NoticeText>,
     ) {
+        // The contact's key may have changed while the files were being listed.
+        let successor = self.people.values().find(|one| one.previous_id.as_ref() == Some(&who));
+        let who = successor.map_or(who, |person| person.id.clone());
         let outbox = self.files.outboxes.get_mut(&who);
         let Some(outbox) = outbox.filter(|outbox| outbox.adding > 0) else { return };
         outbox.adding -= 1;
@@ -345,10 +337,20 @@ impl State {
     }
 
     pub(super) fn on_file_sent(&mut self, who: &PersonId) -> Vec<Effect> {
-        if let Some(outbox) = self.files.outboxes.get_mut(who) {
-            outbox.sending = outbox.sending.saturating_sub(1);
+        let mut effects = Vec::new();
+        if let Some(outbox) = self.files.outboxes.get_mut(who)
+            && let Some(batch) = outbox.batches.first_mut()
+        {
+            batch.advance();
+            // After a crash, the notes would return it to the composer.
+            if !outbox.is_slow {
+                effects.extend(self.write_notes());
+            }
         }
-        if self.threads.contains_key(who) { self.catch_up(who) } else { Vec::new() }
+        if self.threads.contains_key(who) {
+            effects.extend(self.catch_up(who));
+        }
+        effects
     }
 
     /// Returns what was not sent to the composer.
@@ -357,29 +359,22 @@ impl State {
         batch: Batch,
         error: Option<NoticeText>,
     ) -> Vec<Effect> {
-        let remaining = batch.remaining();
         let Batch { items, as_files, caption, is_cancelled, .. } = batch;
         // It may belong to a deleted chat, to the time before a lock, or to a contact's former key.
         let mut outboxes = self.files.outboxes.iter_mut();
-        let Some((to, outbox)) = outboxes.find(|(_, one)| one.batches.contains(&is_cancelled))
-        else {
+        let is_it = |other: &Batch| other.is_cancelled == is_cancelled;
+        let Some((to, outbox)) = outboxes.find(|(_, one)| one.batches.iter().any(is_it)) else {
             return Vec::new();
         };
         let to = to.clone();
-        outbox.batches.retain(|flag| *flag != is_cancelled);
-        outbox.sending = outbox.sending.saturating_sub(remaining);
-        if outbox.batches.is_empty() {
-            (outbox.sending, outbox.is_slow) = (0, false);
-        }
+        outbox.batches.retain(|other| !is_it(other));
+        outbox.is_slow &= !outbox.batches.is_empty();
         if !items.is_empty() {
             // Pictures that were attached meanwhile must not lose their protection.
             outbox.as_files = as_files && (outbox.items.is_empty() || outbox.as_files);
             outbox.items.splice(..0, items);
         }
-        if !caption.is_empty() {
-            let draft = [&caption, self.notes.draft(&to)].join("\n");
-            self.set_draft(&to, draft.trim_end().to_owned());
-        }
+        self.notes.prepend_to_draft(&to, &caption);
         let effects = [request_conversation(&to)].into_iter().chain(self.request_file_limits(&to));
         let effects = effects.collect();
         if let Some(error) = error {

@@ -94,7 +94,7 @@ fn a_batch_that_a_key_change_stops_returns_to_the_composer() {
     state.handle_event(BackendEvent::File(files::FileEvent::BatchEnded(batch, None)));
     let now = PersonId::new(NOW);
     let outbox = &state.files.outboxes[&now];
-    assert_eq!((state.notes.draft(&now), outbox.items.len(), outbox.sending), ("caption", 1, 0));
+    assert_eq!((state.notes.draft(&now), outbox.items.len(), outbox.sending()), ("caption", 1, 0));
 }
 
 #[test]
@@ -106,4 +106,72 @@ fn unblocking_checks_the_limits_for_waiting_attachments_again() {
     let unblocked = Ok(Response::Contact { contact: contact(BOB, "Bob", 0) });
     let effects = state.handle_event(BackendEvent::Response(RequestTag::Changed(bob()), unblocked));
     assert!(matches!(effects[..], [Effect::Request(Request::FileLimits { .. }, _)]), "{effects:?}");
+}
+
+fn attach_files(state: &mut State, count: usize) {
+    let path = |number: usize| std::path::PathBuf::from(format!("/{number}.jpg"));
+    let item =
+        |number| files::Attachment::new(String::new(), 1, files::Source::Path(path(number)), true);
+    let add = files::OutboxAction::Add(Vec::new());
+    state.handle_action(Action::File(bob(), files::FileAction::Outbox(add)));
+    let added = files::FileEvent::Added(bob(), (0..count).map(item).collect(), None);
+    state.handle_event(BackendEvent::File(added));
+}
+
+/// Starts an app from the last notes among `effects`, as after a crash. Returns it with the paths
+/// that it attaches.
+fn after_crash(effects: impl IntoIterator<Item = Effect>) -> (State, Vec<std::path::PathBuf>) {
+    let kept = effects.into_iter().filter_map(|effect| match effect {
+        Effect::Request(Request::Keep { text, .. }, _) => Some(text),
+        _ => None,
+    });
+    let (mut state, kept) = (open(), Response::Kept { text: kept.last() });
+    let effects = state.handle_event(BackendEvent::Response(RequestTag::LoadNotes, Ok(kept)));
+    let paths = effects.into_iter().flat_map(|effect| match effect {
+        Effect::File(files::FileJob::Add(_, paths)) => paths,
+        _ => Vec::new(),
+    });
+    (state, paths.collect())
+}
+
+#[test]
+fn a_crash_returns_the_part_of_a_batch_that_was_not_sent() {
+    let outbox = |action| Action::File(bob(), files::FileAction::Outbox(action));
+    let mut state = open();
+    attach_files(&mut state, 2);
+    state.handle_action(outbox(files::OutboxAction::SetAsFiles(true)));
+    let (next, paths) =
+        after_crash(state.handle_action(outbox(files::OutboxAction::Send("caption".into()))));
+    assert_eq!((next.notes.draft(&bob()), paths.len()), ("caption", 2));
+    assert!(next.files.outboxes[&bob()].as_files && next.notice.is_some());
+
+    let (next, paths) =
+        after_crash(state.handle_event(BackendEvent::File(files::FileEvent::Sent(bob()))));
+    assert_eq!((next.notes.draft(&bob()), paths), ("", vec!["/1.jpg".into()]));
+}
+
+#[test]
+fn attachments_that_cannot_be_kept_are_reported() {
+    for (count, is_reported) in [(200, false), (201, true)] {
+        let mut state = open();
+        attach_files(&mut state, count);
+        let (next, paths) = after_crash(state.write_notes());
+        assert_eq!((paths.len(), next.notice.is_some()), (200, is_reported));
+    }
+    let mut state = open();
+    state.handle_action(Action::File(bob(), files::FileAction::Voice(files::VoiceAction::Record)));
+    let (next, _) = after_crash(state.handle_action(Action::Lock));
+    assert_eq!(next.notice.map(|one| one.line), Some(NoticeText::Message("files-not-kept")));
+}
+
+#[test]
+fn a_text_waits_for_at_most_100_files() {
+    for (count, waits) in [(100, true), (101, false)] {
+        let mut state = open();
+        attach_files(&mut state, count);
+        let send = files::FileAction::Outbox(files::OutboxAction::Send(String::new()));
+        state.handle_action(Action::File(bob(), send));
+        let sent = state.handle_action(Action::Send(bob(), "later".into())).pop();
+        assert_eq!(matches!(sent, Some(Effect::File(_))), waits, "{count}");
+    }
 }

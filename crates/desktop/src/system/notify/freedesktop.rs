@@ -79,6 +79,15 @@ pub fn show_error(text: &str) {
     }
 }
 
+/// Asks if the desktop has a notification service. `then` is called on another thread.
+pub fn probe(then: impl FnOnce(bool) + Send + 'static) {
+    let ask = async {
+        let service = connection::Builder::session()?.method_timeout(CALL_TIMEOUT).build().await?;
+        call(&service, "GetCapabilities", &()).await
+    };
+    spawn_named("probe notifications", move || then(block_on(ask).is_ok()));
+}
+
 enum NotifierCommand {
     Show { chat: String, note: Notification },
     Update { chat: String, note: Notification },

@@ -113,7 +113,7 @@ pub(super) fn show(
     let taken = timer(ui, row, talk, out);
     let web =
         if person.chat.is_web { format!("{} · ", tr.tr("contact-web")) } else { String::new() };
-    line_label(
+    let line = line_label(
         ui,
         side.start(row, taken),
         Anchor::Start,
@@ -122,6 +122,14 @@ pub(super) fn show(
         &(web + &status),
         room - taken,
     );
+    if presence::key_warning(t, scene, person).is_some() {
+        let name = tr!(tr, "talk-is-it", name = talk.short_name);
+        let verify = click_area(ui, line.rect, "key warning", &name);
+        widgets::focus_ring(ui, &verify, line.rect, 4);
+        if verify.on_hover_cursor(CursorIcon::PointingHand).clicked() {
+            out.push(Action::OpenDialog(Dialog::Verify(person.id.clone())));
+        }
+    }
 }
 
 /// Renders the current timer, if it is on, at the start of `row`. Returns the width taken.

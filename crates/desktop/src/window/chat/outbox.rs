@@ -71,7 +71,7 @@ impl<'a> Panel<'a> {
     /// Lays out the panel, if there is anything to show.
     pub(super) fn new(ui: &Ui, talk: &ChatContext<'a>, width: f32) -> Option<Self> {
         let outbox = outbox(talk)?;
-        if outbox.items.is_empty() && outbox.adding == 0 && outbox.sending == 0 {
+        if outbox.items.is_empty() && outbox.adding == 0 && outbox.sending() == 0 {
             return None;
         }
         // Half a row shows that the list goes on.
@@ -87,7 +87,7 @@ impl<'a> Panel<'a> {
     }
 
     pub(super) fn height(&self) -> f32 {
-        let bars = [self.outbox.sending > 0, self.has_header(), self.has_switch()];
+        let bars = [self.outbox.sending() > 0, self.has_header(), self.has_switch()];
         let notes: f32 = self.notes.iter().map(|note| note.text.size().y + 2.0 * GAP).sum();
         let bars = bars.into_iter().filter(|is_shown| *is_shown).count() as f32 * BAR_HEIGHT;
         2.0 * GAP + bars + self.list_height + notes
@@ -119,8 +119,8 @@ impl<'a> Panel<'a> {
             }
         };
         let outbox = self.outbox;
-        if outbox.sending > 0 {
-            let text = tr!(words, "files-preparing", count = outbox.sending);
+        if outbox.sending() > 0 {
+            let text = tr!(words, "files-preparing", count = outbox.sending());
             bar(take(BAR_HEIGHT), &text, "files-stop", OutboxAction::Stop);
         }
         if self.has_header() {

@@ -236,6 +236,9 @@ fn damaged(
     let messages = tr!(scene.words, "people-damaged-messages", saved = &saved, lost = &lost);
     paragraph(ui, Typography::Body, false, &contacts, 4.0);
     paragraph(ui, Typography::Body, false, &messages, 16.0);
+    if found.contacts.lost != Some(0) {
+        paragraph(ui, Typography::Body, true, &tr("people-damaged-add"), 8.0);
+    }
     paragraph(ui, Typography::Body, true, &tr("people-damaged-after"), 28.0);
     let go = tr(if busy { "people-damaged-busy" } else { "people-damaged-go" });
     let pressed = ui.add_enabled_ui(!busy, |ui| buttons(ui, &[(ButtonKind::Primary, None, &*go)]));

@@ -131,6 +131,7 @@ fn notifications(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
     let now = desk.scene.state.prefs.notifications;
     let chosen = NOTIFICATIONS.iter().position(|what| *what == now).unwrap_or(0);
     let means = match now {
+        _ if desk.scene.state.notifier_missing => desk.scene.words.tr("system-no-notifications"),
         _ if desk.scene.state.notifications_paused => desk.scene.words.tr("system-paused"),
         Notifications::All | Notifications::Names => {
             desk.scene.words.tr("settings-notifications-means")

@@ -47,6 +47,7 @@ pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
                 desk.change(SettingId::Visible, Action::SetVisible(VISIBLE[now]));
             }
         });
+        desk.show_setting(ui, SettingId::NewInvite, super::invite::show);
         let carried = desk.scene.state.status.as_ref().map_or(0, |status| status.carried.envelopes);
         let means = tr!(desk.scene.words, "settings-carry-means", count = carried);
         switch(ui, desk, SettingId::Carry, &means, settings.carry, "network.carry");

@@ -9,6 +9,8 @@ pub enum SettingId {
     Name,
     /// The user's visibility.
     Visible,
+    /// Replacing the invite.
+    NewInvite,
     /// Store-and-forward for others.
     Carry,
     /// Read receipts.
@@ -74,6 +76,7 @@ impl SettingId {
     pub const ALL: &'static [Self] = &[
         Self::Name,
         Self::Visible,
+        Self::NewInvite,
         Self::Carry,
         Self::ReadReceipts,
         Self::Blocked,
@@ -109,6 +112,7 @@ impl SettingId {
         match self {
             Self::Name => "settings-name",
             Self::Visible => "settings-visible",
+            Self::NewInvite => "settings-invite",
             Self::Carry => "settings-carry",
             Self::ReadReceipts => "settings-read",
             Self::Blocked => "settings-blocked",

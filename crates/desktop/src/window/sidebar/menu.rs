@@ -82,6 +82,10 @@ fn rows(ui: &mut Ui, who: &PersonId, scene: ViewContext<'_>, take_keys: bool) ->
     row(ui, MenuIcon::Icon(Icon::UserRound), &tr("contact-title"), details);
     row(ui, MenuIcon::Icon(Icon::Pencil), &tr("side-rename"), ask(Dialog::Rename));
     row(ui, MenuIcon::Icon(sound), &tr(mute), Action::Mute(who.clone(), !muted));
+    if person.unread > 0 {
+        let read = Action::MarkAllRead(who.clone());
+        row(ui, MenuIcon::Icon(Icon::Check), &tr("talk-mark-read"), read);
+    }
     menu_separator(ui);
     let organize = organize_rows(ui, person, scene.words);
     menu_separator(ui);

@@ -276,6 +276,12 @@ impl ChatPreview {
             let lead = Some((tr("side-draft"), t.accent));
             return Self { lead, text: one_line(draft), state: None };
         }
+        let count = scene.state.files.attached(&person.id);
+        if count > 0 && !open {
+            let lead = Some((tr("side-draft"), t.accent));
+            let text = crate::tr!(scene.words, "files-attached", count = count);
+            return Self { lead, text, state: None };
+        }
         if let Some(unsent) = scene.state.notes.unsent_to(&person.id).last() {
             let lead = Some((tr("side-unsent"), t.bad));
             let state = Some(icons::DeliveryIcon::Failed);

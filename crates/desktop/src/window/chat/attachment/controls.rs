@@ -77,6 +77,18 @@ pub(in crate::window::chat) fn save_or_reveal(
     reveal(talk, message).or_else(|| save(talk, message))
 }
 
+/// Returns the control that copies a picture to the clipboard.
+pub(in crate::window::chat) fn copy(
+    talk: &ChatContext<'_>,
+    message: FileMessage<'_>,
+) -> Option<Control> {
+    (message.is_picture() && message.file.readable).then(|| Control {
+        icon: Icon::Copy,
+        name: "people-code-copy-picture",
+        action: talk.file_action(FileAction::Copy(message.id().to_owned())),
+    })
+}
+
 /// Returns the rows for the message's menu.
 pub(in crate::window::chat) fn menu(
     talk: &ChatContext<'_>,
@@ -98,6 +110,7 @@ pub(in crate::window::chat) fn menu(
         action: Action::OpenDialog(Dialog::RemoveFiles(talk.who.clone(), Removal::One(id()))),
     });
     let all = [
+        copy(talk, message),
         transfer,
         can_divert.then(|| folder("files-download-to", FolderUse::Download)),
         cancel(talk, message),

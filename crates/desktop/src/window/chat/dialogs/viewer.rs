@@ -1,7 +1,8 @@
 //! The picture viewer, which covers the window.
 
 use eframe::egui::{
-    CursorIcon, Frame, Id, Key, Modal, Modifiers, Rect, Role, Sense, Ui, Vec2, WidgetInfo, vec2,
+    CursorIcon, Event, Frame, Id, Key, Modal, Modifiers, Rect, Role, Sense, Ui, Vec2, WidgetInfo,
+    vec2,
 };
 
 use crate::design::LayoutDirection;
@@ -161,7 +162,7 @@ fn toolbar(
     let (t, side, words) = (theme::of(ui), LayoutDirection::of(ui), talk.scene.words);
     let time = time_format::full(words, message.item.message.sent_at, talk.scene.now);
     let title = format!("{} · {time}", talk.author(&ChatEntry::Message(message.item)));
-    let room = rect.width() - 228.0;
+    let room = rect.width() - 268.0;
     line_label(ui, side.start(rect, 16.0), Anchor::Start, Typography::Strong, t.text, &title, room);
     let button = |place: u8, glyph, name| {
         let center = side.end(rect, 28.0 + 40.0 * f32::from(place));
@@ -169,11 +170,17 @@ fn toolbar(
         button.clicked()
     };
     let pressed = |key| ui.input_mut(|input| input.consume_key(Modifiers::NONE, key));
-    if button(4, Icon::ZoomOut, "files-zoom-out") || pressed(Key::Minus) {
+    if button(5, Icon::ZoomOut, "files-zoom-out") || pressed(Key::Minus) {
         memory.scale_by(1.0 / ZOOM_STEP, Vec2::ZERO);
     }
-    if button(3, Icon::ZoomIn, "files-zoom-in") || pressed(Key::Plus) || pressed(Key::Equals) {
+    if button(4, Icon::ZoomIn, "files-zoom-in") || pressed(Key::Plus) || pressed(Key::Equals) {
         memory.scale_by(ZOOM_STEP, Vec2::ZERO);
+    }
+    if let Some(control) = controls::copy(talk, message)
+        && (button(3, control.icon, control.name)
+            || ui.input(|input| input.events.contains(&Event::Copy)))
+    {
+        out.push(control.action);
     }
     if let Some(control) = controls::save_or_reveal(talk, message) {
         out.extend(button(2, control.icon, control.name).then_some(control.action));
