@@ -82,7 +82,7 @@ settings-background = Keep running in the background
 settings-background-means = Keep receiving messages, and forwarding them for your contacts, when the window is closed.
 
 settings-passphrase = Passphrase
-settings-passphrase-also = password lock protect encrypt
+settings-passphrase-also = change set password lock protect encrypt
 settings-passphrase-not-set = Not set: anyone with this computer can read your chats.
 settings-passphrase-is-set = Set: your chats are protected after you quit or lock torTalk.
 settings-passphrase-copy = Set. An earlier copy of your chats in { $folder } opens without a passphrase. Delete that folder if you no longer need it.

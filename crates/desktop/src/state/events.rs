@@ -451,18 +451,18 @@ impl State {
         }
         let chat = before.map(|person| person.chat).unwrap_or_default();
         self.people.insert(who.clone(), Person::from_line(line, chat));
+        // The event that reports the change can follow the first message, or be missed at the start.
+        if let Some(before) = &line.identity_before {
+            self.follow_key_change(&PersonId::new(before), &who);
+        }
         self.nearby.remove(&who);
         self.requests.retain(|request| request.identity != who.as_str());
         who
     }
 
-    /// Moves the draft and the open page to a contact's new identity.
+    /// Moves the open page and all else to a contact's new identity.
     fn on_contact_moved(&mut self, before: &PersonId, now: &PersonId) -> Vec<Effect> {
-        self.notes.transfer(before, now);
-        self.files.transfer_unsent(before, now);
-        if let Some(composing) = self.composing.remove(before) {
-            self.composing.insert(now.clone(), composing);
-        }
+        self.follow_key_change(before, now);
         if self.claimed.remove(before) {
             self.claimed.insert(now.clone());
         }
@@ -476,11 +476,19 @@ impl State {
 
     /// Moves the notes of contacts whose key changed before the notes were loaded.
     pub(super) fn follow_key_changes(&mut self) {
-        for person in self.people.values() {
-            if let Some(before) = &person.previous_id {
-                self.notes.transfer(before, &person.id);
-                self.files.transfer_unsent(before, &person.id);
-            }
+        let moves =
+            self.people.values().filter_map(|one| Some((one.previous_id.clone()?, one.id.clone())));
+        for (before, now) in moves.collect::<Vec<_>>() {
+            self.follow_key_change(&before, &now);
+        }
+    }
+
+    /// Moves what only the app knows of a contact to their new identity.
+    fn follow_key_change(&mut self, before: &PersonId, now: &PersonId) {
+        self.notes.transfer(before, now);
+        self.files.transfer_unsent(before, now);
+        if let Some(composing) = self.composing.remove(before) {
+            self.composing.insert(now.clone(), composing);
         }
     }
 

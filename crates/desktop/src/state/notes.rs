@@ -80,6 +80,10 @@ impl Notes {
             self.drafts.entry(to.to_owned()).or_default().insert_str(0, &draft);
             self.changed = true;
         }
+        if let Some(reply) = self.replies.remove(from) {
+            self.replies.insert(to.to_owned(), reply);
+            self.changed = true;
+        }
         if self.muted.remove(from) {
             self.muted.insert(to.to_owned());
             self.changed = true;

@@ -196,7 +196,7 @@ impl State {
 
 /// Requests the messages before a row, unless no unread one is `left` to find.
 fn request_unread_page(who: &PersonId, before: Option<u64>, left: u64) -> Option<Effect> {
-    let (with, limit) = (Some(who.selector()), Some(4 * PAGE_SIZE));
+    let (with, limit) = (Some(who.selector()), Some(PAGE_SIZE));
     let request = Request::Timeline { with, before, below: None, after: None, limit, search: None };
     (left > 0).then(|| Effect::Request(request, RequestTag::UnreadPage(who.clone(), left)))
 }

@@ -45,7 +45,6 @@ impl State {
                 let here: Vec<PersonId> =
                     contacts.iter().map(|line| self.upsert_contact(line)).collect();
                 self.people.retain(|who, _| here.contains(who));
-                self.follow_key_changes();
                 self.files.outboxes.retain(|who, _| who.is_note_to_self() || here.contains(who));
                 // Only now, because the preview of a contact who is not known yet is dropped.
                 let chats = Effect::Request(Request::Conversations, RequestTag::Chats);

@@ -105,3 +105,17 @@ fn escape_closes_it_and_another_dialog_takes_its_place() {
     press(&mut window, Key::Escape);
     assert_eq!(window.state().actions.last(), Some(&Action::CloseDialog));
 }
+
+#[test]
+fn the_label_of_a_button_finds_its_setting_first() {
+    for (typed, setting) in [("back up", "backup-title"), ("change pass", "settings-passphrase")] {
+        let mut state = populated_state();
+        // Its keywords match too.
+        state.handle_action(Action::RecordUse("settings-recovery".into()));
+        let mut window = open(state);
+        open_palette(&mut window);
+        write(&mut window, typed);
+        press(&mut window, Key::Enter);
+        assert!(window.state().state.notes.used.contains_key(setting), "{typed}");
+    }
+}

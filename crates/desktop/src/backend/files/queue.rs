@@ -90,7 +90,7 @@ impl SendQueue {
         });
     }
 
-    /// Ends all batches and returns their rests. `None` if the UI learns of them, or there were none.
+    /// Ends all batches and returns their rests; `None` if the UI gets them, or there were none.
     pub(in crate::backend) async fn close(mut self, why: Closing) -> Option<Vec<Batch>> {
         *self.rests.lock() = Some(Vec::new());
         if why != Closing::Lock {

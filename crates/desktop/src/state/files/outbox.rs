@@ -283,6 +283,8 @@ impl State {
     ) {
         match (self.files.outboxes.get_mut(&who), outcome) {
             (Some(outbox), Ok(Response::FileLimits(limits))) => outbox.limits = Some(limits),
+            // The composer is hidden, and the user has not tried to send anything.
+            (_, Err(error)) if error.kind == ErrorKind::Blocked => {}
             (Some(_), Err(error)) if error.kind == ErrorKind::BadRequest => {
                 self.show_file_error(who, NoticeText::Message("error-version"));
             }

@@ -103,6 +103,10 @@ fn unblocking_checks_the_limits_for_waiting_attachments_again() {
     let pixels = crate::picture::Shared::new(crate::picture::Pixels::example());
     let paste = files::FileAction::Outbox(files::OutboxAction::Paste(pixels));
     state.handle_action(Action::File(bob(), paste));
+    let refusal = RequestFailure { kind: ErrorKind::Blocked, line: "blocked".into() };
+    let tag = RequestTag::File(files::FileTag::Limits(bob()));
+    state.handle_event(BackendEvent::Response(tag, Err(refusal)));
+    assert_eq!(state.notice, None);
     let unblocked = Ok(Response::Contact { contact: contact(BOB, "Bob", 0) });
     let effects = state.handle_event(BackendEvent::Response(RequestTag::Changed(bob()), unblocked));
     assert!(matches!(effects[..], [Effect::Request(Request::FileLimits { .. }, _)]), "{effects:?}");
@@ -173,5 +177,29 @@ fn a_text_waits_for_at_most_100_files() {
         state.handle_action(Action::File(bob(), send));
         let sent = state.handle_action(Action::Send(bob(), "later".into())).pop();
         assert_eq!(matches!(sent, Some(Effect::File(_))), waits, "{count}");
+    }
+}
+
+#[test]
+fn mute_and_reply_follow_a_key_change_whose_event_is_late() {
+    const NOW: &str = "b1b1b1b1b1b1b1b1";
+    let mut stored = Notes::default();
+    stored.muted.insert(BOB.into());
+    stored.replies.insert(BOB.into(), "id".into());
+    for notes_first in [true, false] {
+        let mut state = open();
+        let contact = ContactLine { identity_before: Some(BOB.into()), ..contact(NOW, "Bob", 0) };
+        if notes_first {
+            load(&mut state, &stored);
+        }
+        state.handle_event(BackendEvent::Node(EventLine {
+            at: 1,
+            event: NodeEvent::Contact { contact },
+        }));
+        if !notes_first {
+            load(&mut state, &stored);
+        }
+        assert!(!state.should_notify(&PersonId::new(NOW)));
+        assert_eq!(Vec::from_iter(state.notes.replies.keys()), [NOW]);
     }
 }

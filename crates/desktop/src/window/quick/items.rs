@@ -71,13 +71,15 @@ pub(super) fn matching_items(
         all.extend(SettingId::ALL.iter().map(|part| setting(scene, *part)));
     }
     let used = &scene.state.notes.used;
-    let mut fitting: Vec<(MatchQuality, PaletteItem)> = all
+    let mut fitting: Vec<((bool, MatchQuality), PaletteItem)> = all
         .into_iter()
         .filter_map(|thing| {
-            let by_name = match_quality(&fold(&thing.label), &typed);
+            let by_name = match_quality(&fold(&thing.label), &typed).map(|fit| (false, fit));
             // Keyword matches rank below label matches.
-            let by_other =
-                || match_quality(&fold(&thing.keywords), &typed).map(|_| MatchQuality::Substring);
+            let by_other = || {
+                let all = format!("{} {}", thing.keywords, thing.label);
+                match_quality(&fold(&all), &typed).map(|fit| (true, fit))
+            };
             Some((by_name.or_else(by_other)?, thing))
         })
         .collect();
