@@ -272,6 +272,7 @@ impl PlatformServices {
             PlatformCommand::ReadPictures(paths) => scan_dropped_images(paths, words, &self.sender),
             PlatformCommand::ReadClipboard => scan_image(Source::Clipboard, words, &self.sender),
             PlatformCommand::Camera(on) => self.set_camera(words, on),
+            PlatformCommand::ResumeNotifications => self.paused = false,
             PlatformCommand::Autostart(on) => self.set_autostart(on),
             PlatformCommand::RemoveAutostart(dir) => self.remove_autostart(&dir),
             PlatformCommand::Show(folder) => {

@@ -70,6 +70,7 @@ chat-timer-set = ضبط { $name } الرسائل المؤقتة على: { $time 
 chat-timer-unset = أوقف { $name } الرسائل المؤقتة
 chat-timer-you-set = ضبطت الرسائل المؤقتة على: { $time }
 chat-timer-you-unset = أوقفت الرسائل المؤقتة
+chat-timer-now = { $change } (الآن: { $time })
 chat-seconds = { $count ->
     [one] ثانية واحدة
     [two] ثانيتان

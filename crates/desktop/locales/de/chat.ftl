@@ -66,6 +66,7 @@ chat-timer-set = { $name } hat verschwindende Nachrichten auf { $time } gestellt
 chat-timer-unset = { $name } hat verschwindende Nachrichten ausgeschaltet
 chat-timer-you-set = Du hast verschwindende Nachrichten auf { $time } gestellt
 chat-timer-you-unset = Du hast verschwindende Nachrichten ausgeschaltet
+chat-timer-now = { $change } (jetzt: { $time })
 chat-seconds = { $count ->
     [one] { $count } Sekunde
    *[other] { $count } Sekunden

@@ -19,8 +19,8 @@ talk-revoked = Schlüssel widerrufen · ihr könnt euch nicht schreiben
 talk-verified = { $name } ist überprüft
 talk-other-name = { $wanted } gibt es schon in deiner Liste, darum steht hier { $name }
 talk-asked-again = { $count ->
-    [one] { $name } hat eine Nachricht noch einmal angefordert, die schon angekommen war. Das ist nach einem Schlüsselwechsel und bei einem neuen oder wiederhergestellten Gerät normal. Andernfalls frag { $name } selbst: Jemand anderes könnte den Schlüssel haben.
-   *[other] { $name } hat { $count } Nachrichten noch einmal angefordert, die schon angekommen waren. Das ist nach einem Schlüsselwechsel und bei einem neuen oder wiederhergestellten Gerät normal. Andernfalls frag { $name } selbst: Jemand anderes könnte den Schlüssel haben.
+    [one] { $name } hat eine Nachricht noch einmal angefordert, die schon angekommen war. Das ist normal, wenn jemand von euch den Schlüssel oder das Gerät gewechselt oder eine Sicherung wiederhergestellt hat. Andernfalls frag { $name } selbst: Jemand anderes könnte den Schlüssel haben.
+   *[other] { $name } hat { $count } Nachrichten noch einmal angefordert, die schon angekommen waren. Das ist normal, wenn jemand von euch den Schlüssel oder das Gerät gewechselt oder eine Sicherung wiederhergestellt hat. Andernfalls frag { $name } selbst: Jemand anderes könnte den Schlüssel haben.
 }
 talk-too-much = { $name } schreibt so viel, dass der Rest warten muss, sonst wäre dieser Speicher bald voll. Blockieren beendet das.
 talk-given-up = { $name } hat den eigenen Schlüssel widerrufen. Wer ihn noch verwendet, ist jemand anderes.

@@ -72,6 +72,7 @@ chat-timer-set = { $name } set disappearing messages to { $time }
 chat-timer-unset = { $name } turned off disappearing messages
 chat-timer-you-set = You set disappearing messages to { $time }
 chat-timer-you-unset = You turned off disappearing messages
+chat-timer-now = { $change } (now: { $time })
 chat-seconds = { $count ->
     [one] { $count } second
    *[other] { $count } seconds

@@ -14,7 +14,7 @@ system-background-no-tray = This desktop has no tray, so closing the window asks
 system-not-receiving = No messages can arrive yet. Open torTalk to continue.
 
 # Below the notification setting.
-system-paused = Paused. Resume them in the tray icon's menu.
+system-paused = Notifications are paused
 system-no-notifications = No notifications can be shown: no notification service answers on this desktop.
 
 # Errors at start-up. Package names are not translated.

@@ -22,8 +22,8 @@ talk-revoked = Key revoked · you cannot write to each other
 talk-verified = { $name } is verified
 talk-other-name = You already have a contact named { $wanted }, so this one is shown as { $name }
 talk-asked-again = { $count ->
-    [one] { $name } requested a message that was already delivered, and it was sent again. This is normal after a key change and for a new or restored device. Otherwise, check in person: someone else may have their key.
-   *[other] { $name } requested { $count } messages that were already delivered, and they were sent again. This is normal after a key change and for a new or restored device. Otherwise, check in person: someone else may have their key.
+    [one] { $name } requested a message that was already delivered, and it was sent again. This is normal after either of you has changed keys or devices, or restored a backup. Otherwise, check in person: someone else may have their key.
+   *[other] { $name } requested { $count } messages that were already delivered, and they were sent again. This is normal after either of you has changed keys or devices, or restored a backup. Otherwise, check in person: someone else may have their key.
 }
 talk-too-much = { $name } is sending so much that further messages are delayed to keep your disk from filling up. Block them to stop this.
 talk-given-up = { $name } has revoked their key. Anyone who still uses it is someone else.

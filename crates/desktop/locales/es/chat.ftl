@@ -66,6 +66,7 @@ chat-timer-set = { $name } fijó los mensajes temporales en { $time }
 chat-timer-unset = { $name } desactivó los mensajes temporales
 chat-timer-you-set = Fijaste los mensajes temporales en { $time }
 chat-timer-you-unset = Desactivaste los mensajes temporales
+chat-timer-now = { $change } (ahora: { $time })
 chat-seconds = { $count ->
     [one] { $count } segundo
    *[other] { $count } segundos

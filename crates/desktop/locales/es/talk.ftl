@@ -19,8 +19,8 @@ talk-revoked = Clave revocada · no podéis escribiros
 talk-verified = Has verificado a { $name }
 talk-other-name = Ya hay { $wanted } en tu lista, así que aquí pone { $name }
 talk-asked-again = { $count ->
-    [one] { $name } ha vuelto a pedir un mensaje que ya había llegado, y lo ha recibido. Es normal tras un cambio de clave o con un dispositivo nuevo o restaurado. Si no es el caso, pregúntale en persona: alguien podría tener su clave.
-   *[other] { $name } ha vuelto a pedir { $count } mensajes que ya habían llegado, y los ha recibido. Es normal tras un cambio de clave o con un dispositivo nuevo o restaurado. Si no es el caso, pregúntale en persona: alguien podría tener su clave.
+    [one] { $name } ha vuelto a pedir un mensaje que ya había llegado, y lo ha recibido. Es normal si alguno de los dos ha cambiado de clave o de dispositivo, o ha restaurado una copia. Si no es el caso, pregúntale en persona: alguien podría tener su clave.
+   *[other] { $name } ha vuelto a pedir { $count } mensajes que ya habían llegado, y los ha recibido. Es normal si alguno de los dos ha cambiado de clave o de dispositivo, o ha restaurado una copia. Si no es el caso, pregúntale en persona: alguien podría tener su clave.
 }
 talk-too-much = { $name } escribe tanto que el resto tiene que esperar, o llenaría este disco. Si lo bloqueas, termina.
 talk-given-up = { $name } ha revocado su clave. Quien la siga usando es otra persona.

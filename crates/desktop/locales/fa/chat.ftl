@@ -60,6 +60,7 @@ chat-timer-set = { $name } پیام‌های ناپدیدشونده را روی 
 chat-timer-unset = { $name } پیام‌های ناپدیدشونده را خاموش کرد
 chat-timer-you-set = شما پیام‌های ناپدیدشونده را روی { $time } گذاشتید
 chat-timer-you-unset = شما پیام‌های ناپدیدشونده را خاموش کردید
+chat-timer-now = { $change } (اکنون: { $time })
 chat-seconds = { $count } ثانیه
 chat-minutes = { $count } دقیقه
 chat-hours = { $count } ساعت

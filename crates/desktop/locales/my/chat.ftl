@@ -60,6 +60,7 @@ chat-timer-set = { $name } က ပျောက်ကွယ်မည့်စာ�
 chat-timer-unset = { $name } က ပျောက်ကွယ်မည့်စာများကို ပိတ်ခဲ့သည်
 chat-timer-you-set = သင်က ပျောက်ကွယ်မည့်စာများကို { $time } သတ်မှတ်ခဲ့သည်
 chat-timer-you-unset = သင်က ပျောက်ကွယ်မည့်စာများကို ပိတ်ခဲ့သည်
+chat-timer-now = { $change } (ယခု - { $time })
 chat-seconds = { $count } စက္ကန့်
 chat-minutes = { $count } မိနစ်
 chat-hours = { $count } နာရီ

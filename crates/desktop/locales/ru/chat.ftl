@@ -68,6 +68,7 @@ chat-timer-set = { $name } включает исчезающие сообщен�
 chat-timer-unset = { $name } выключает исчезающие сообщения
 chat-timer-you-set = Вы включили исчезающие сообщения: { $time }
 chat-timer-you-unset = Вы выключили исчезающие сообщения
+chat-timer-now = { $change } (сейчас: { $time })
 chat-seconds = { $count ->
     [one] { $count } секунда
     [few] { $count } секунды

@@ -60,6 +60,7 @@ chat-timer-set = { $name } 将限时消息设为 { $time }
 chat-timer-unset = { $name } 关闭了限时消息
 chat-timer-you-set = 你将限时消息设为 { $time }
 chat-timer-you-unset = 你关闭了限时消息
+chat-timer-now = { $change } (现在：{ $time })
 chat-seconds = { $count } 秒
 chat-minutes = { $count } 分钟
 chat-hours = { $count } 小时

@@ -19,7 +19,7 @@ talk-revoked = 密钥已撤销 · 无法互发消息
 talk-verified = { $name } 已验证
 talk-other-name = 你的列表里已经有 { $wanted }，所以这里叫 { $name }
 talk-asked-again = { $count ->
-   *[other] { $name } 又要了 { $count } 条早已收到的消息，已经重新发出。更换密钥、换了新设备或恢复了备份时会这样。否则，请当面问一问：密钥可能在别人手里。
+   *[other] { $name } 又要了 { $count } 条早已收到的消息，已经重新发出。你们任何一方更换密钥或设备、或恢复备份后都会这样。否则，请当面问一问：密钥可能在别人手里。
 }
 talk-too-much = { $name } 写得太多，其余的要等一等，不然会占满这块磁盘。屏蔽对方就不会再这样。
 talk-given-up = { $name } 已撤销其密钥。仍在使用该密钥的是其他人。

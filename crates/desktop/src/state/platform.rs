@@ -43,6 +43,8 @@ pub enum PlatformCommand {
     Browse(String),
     /// Save and apply these preferences.
     Prefs(Box<Prefs>),
+    /// End the pause of notifications.
+    ResumeNotifications,
     /// Enable or disable starting at login.
     Autostart(bool),
     /// Remove every autostart entry that opens the profile in this directory.

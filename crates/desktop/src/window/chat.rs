@@ -11,7 +11,7 @@ use tortalk_node::control::protocol::{
 use super::{ViewContext, banners, presence};
 use crate::state::files::FileAction;
 use crate::state::{
-    Action, ContactNotice, Edit, MessageAction, Notice, NoticeScope, Person, PersonId,
+    Action, ContactNotice, Edit, LoadState, MessageAction, Notice, NoticeScope, Person, PersonId,
 };
 use crate::tr;
 use list::ChatEntry;
@@ -143,6 +143,17 @@ impl<'a> ChatContext<'a> {
         has_content(item)
             && item.changeable_until.is_some_and(|until| self.scene.now < until)
             && !self.who.is_note_to_self()
+    }
+
+    /// True if no change of the timer follows this one.
+    fn is_latest_timer_change(&self, item: &TimelineItem) -> bool {
+        let thread = self.scene.state.threads.get(self.who).map(|thread| thread.in_view().0);
+        let mut all = thread
+            .filter(|thread| thread.newer == LoadState::Complete)
+            .into_iter()
+            .flat_map(|thread| &thread.messages);
+        all.rfind(|one| one.kind == ContentKind::Timer)
+            .is_some_and(|latest| latest.message.row == item.message.row)
     }
 
     /// Returns the error or contact notice to show in this conversation.

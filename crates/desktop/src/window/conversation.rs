@@ -73,15 +73,25 @@ pub(super) fn duration(words: &Translator, seconds: u32) -> String {
     parts.collect::<Vec<_>>().join(" ")
 }
 
-/// Describes a change of the timer. `name` is the other party.
-pub(super) fn timer_change(words: &Translator, item: &TimelineItem, name: &str) -> String {
-    let time = item.timer_s.filter(|seconds| *seconds > 0).map(|seconds| duration(words, seconds));
-    match (item.message.direction == "in", time) {
+/// Describes a change of the timer. `name` is the other party. `current` is the timer in effect, for
+/// the latest change: it differs if a later one was lost with a restore, or two have crossed.
+pub(super) fn timer_change(
+    words: &Translator,
+    item: &TimelineItem,
+    name: &str,
+    current: Option<u32>,
+) -> String {
+    let describe = |seconds: u32| (seconds > 0).then(|| duration(words, seconds));
+    let seconds = item.timer_s.unwrap_or(0);
+    let change = match (item.message.direction == "in", describe(seconds)) {
         (true, Some(time)) => tr!(words, "chat-timer-set", name = name, time = &time),
         (true, None) => tr!(words, "chat-timer-unset", name = name),
         (false, Some(time)) => tr!(words, "chat-timer-you-set", time = &time),
         (false, None) => words.tr("chat-timer-you-unset").into_owned(),
-    }
+    };
+    let Some(current) = current.filter(|current| *current != seconds) else { return change };
+    let time = describe(current).unwrap_or_else(|| words.tr("chat-timer-off").into_owned());
+    tr!(words, "chat-timer-now", change = &change, time = &time)
 }
 
 fn show_rows(

@@ -4,9 +4,12 @@ use std::fs;
 use std::time::Duration;
 
 use eframe::egui::{Key, Modifiers};
-use tortalk_desktop::state::{BackendEvent, ExportFormat, ExportJob, ProfileStage};
-use tortalk_node::control::protocol::Request;
+use tortalk_desktop::state::{
+    Action, BackendEvent, ConversationAction, ExportFormat, ExportJob, ProfileStage, RequestTag,
+};
+use tortalk_node::control::protocol::{Request, Response};
 
+use crate::files::bob_id;
 use crate::message_actions::{chat, send, wait_until_gone};
 use crate::support::{Window, settings};
 
@@ -196,4 +199,25 @@ fn a_slow_migration_shows_its_progress_until_the_next_screen() {
     alice.inject_event(BackendEvent::Stage(ProfileStage::Broken("The disk is full.".into())));
     alice.wait_for("The disk is full.");
     assert!(!alice.shows("Updating"));
+}
+
+#[test]
+fn the_latest_timer_line_names_the_timer_in_effect_if_that_differs() {
+    let home = tempfile::tempdir().expect("a folder");
+    let (mut alice, bob) = chat(home.path());
+    let who = bob_id(&alice);
+    alice.act(Action::Conversation(who.clone(), ConversationAction::SetTimer(3_600)));
+    alice.wait_for("You set disappearing messages to 1 hour");
+    bob.wait_for_event(&["message_changed", "timer"]);
+    alice.wait_for_absence("(now:");
+    // As after a restore, when a timer state has replaced the timer without a line.
+    let Response::Conversation { mut conversation } =
+        bob.request(Request::Conversation { who: "Alice".into() })
+    else {
+        panic!("no conversation")
+    };
+    (conversation.identity, conversation.timer_s) = (who.as_str().to_owned(), 0);
+    let response = Ok(Response::Conversation { conversation });
+    alice.inject_event(BackendEvent::Response(RequestTag::Chats, response));
+    alice.wait_for("You set disappearing messages to 1 hour (now: Off)");
 }

@@ -80,6 +80,9 @@ fn a_chat_is_marked_as_read_from_the_list_without_opening_it() {
     // More than one page.
     (0..230).for_each(|number| drop(bob.send(&format!("number {number}"))));
     alice.wait_for("number 229");
+    alice.close();
+    let mut alice = Window::open(home.path(), "alice");
+    alice.wait_for("number 229");
     assert!(unread() >= 230);
     alice.choose("Bob", "Mark as read");
     alice.until("all to be read", |alice| alice.app().state().unread() == 0 && unread() == 0);

@@ -1,8 +1,10 @@
 //! Tests for user preferences and the system defaults behind them.
 
 use tortalk_desktop::prefs::{Animations, Prefs};
-use tortalk_desktop::state::{Action, BackendEvent, PlatformCommand};
+use tortalk_desktop::state::{Action, BackendEvent, Page, PlatformCommand};
+use tortalk_desktop::system::tray;
 
+use crate::failures::friends;
 use crate::support::{Window, settings};
 
 #[test]
@@ -22,4 +24,15 @@ fn animations_follow_the_system_unless_overridden() {
         window.act(Action::Platform(PlatformCommand::Prefs(Box::new(prefs))));
         assert_eq!(window.animates(), moves, "{animations:?}");
     }
+}
+
+#[test]
+fn paused_notifications_are_resumed_in_the_settings() {
+    let home = tempfile::tempdir().expect("a folder");
+    let (mut alice, _bob) = friends(home.path(), "alice");
+    alice.inject_event(BackendEvent::Tray(tray::Event::Pause));
+    alice.act(Action::Navigate(Page::Settings));
+    alice.wait_for("Notifications are paused");
+    alice.activate("Resume");
+    alice.until("the end of the pause", |alice| !alice.app().state().notifications_paused);
 }

@@ -427,7 +427,7 @@ fn port_interfaces_and_addresses_are_under_more() {
 fn paused_notifications_are_named() {
     let mut state = populated_state();
     state.notifications_paused = true;
-    assert!(shows_text(&settings(state), "Paused. Resume them"));
+    assert!(shows_text(&settings(state), "Notifications are paused"));
 }
 
 #[test]

@@ -325,6 +325,8 @@ impl State {
         } else {
             outbox.items.extend(items);
         }
+        // The files that an earlier session has kept with this choice may all be gone.
+        outbox.as_files &= !outbox.items.is_empty() || outbox.adding > 0;
         match error {
             Some(error) => self.show_file_error(who, error),
             None => self.drop_notice(&NoticeScope::Chat(who)),

@@ -144,10 +144,12 @@ fn a_crash_returns_the_part_of_a_batch_that_was_not_sent() {
     let mut state = open();
     attach_files(&mut state, 2);
     state.handle_action(outbox(files::OutboxAction::SetAsFiles(true)));
-    let (next, paths) =
+    let (mut next, paths) =
         after_crash(state.handle_action(outbox(files::OutboxAction::Send("caption".into()))));
     assert_eq!((next.notes.draft(&bob()), paths.len()), ("caption", 2));
     assert!(next.files.outboxes[&bob()].as_files && next.notice.is_some());
+    next.handle_event(BackendEvent::File(files::FileEvent::Added(bob(), Vec::new(), None)));
+    assert!(!next.files.outboxes[&bob()].as_files, "the choice ends with its files");
 
     let (next, paths) =
         after_crash(state.handle_event(BackendEvent::File(files::FileEvent::Sent(bob()))));

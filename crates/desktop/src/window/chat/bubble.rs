@@ -223,7 +223,8 @@ fn text_of(
         let words = talk.scene.words;
         let (style, text) = match item.kind {
             ContentKind::Timer => {
-                (Typography::Small, timer_change(words, item, talk.short_name).into())
+                let current = talk.is_latest_timer_change(item).then_some(talk.person.chat.timer_s);
+                (Typography::Small, timer_change(words, item, talk.short_name, current).into())
             }
             ContentKind::Deleted => (Typography::Body, words.tr("chat-deleted")),
             _ => (Typography::Body, words.tr("talk-newer-version")),

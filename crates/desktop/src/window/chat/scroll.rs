@@ -6,8 +6,9 @@ use eframe::egui::{
 
 use super::ChatContext;
 use super::list::{BubbleKey, MessageList};
+use super::view::LAST_LINE;
 use super::view_state::{MessageViewState, column};
-use super::virtual_list::{ScrollAnchor, Viewport};
+use super::virtual_list::{ScrollAnchor, Viewport, VisibleBubble};
 use crate::design::icons::{Icon, icon};
 use crate::design::widgets::{badge, click_area, focus_ring, hover, mix, tooltip};
 use crate::design::{LayoutDirection, theme};
@@ -96,7 +97,9 @@ pub(super) fn unread_above_button(
 /// Returns the number of unread messages above the view, and the row of the first.
 fn unread_above(talk: &ChatContext<'_>, view: &Viewport) -> (u64, Option<u64>) {
     let thread = talk.scene.state.threads.get(talk.who).map(|thread| thread.in_view().0);
+    let is_above = |spot: &&VisibleBubble| spot.bottom() < LAST_LINE;
     let first = view.spots.front().map_or(0, |spot| spot.index);
+    let first = first + view.spots.iter().take_while(is_above).count();
     let above = thread.into_iter().flat_map(|thread| thread.messages.iter().take(first));
     let mut unread = above.map(|item| &item.message).filter(|message| message.read == Some(false));
     let row = unread.next().map(|message| message.row);

@@ -22,7 +22,7 @@ const PREFETCH_MARGIN: usize = 40;
 /// The distance of the first unread message from the top of the view, below its divider.
 const UNREAD_TOP: f32 = 64.0;
 /// The height of a bubble's last line. With less of it in view, the message cannot be read.
-const LAST_LINE: f32 = 24.0;
+pub(super) const LAST_LINE: f32 = 24.0;
 /// Duration of the highlight on a search result.
 const HIGHLIGHT_SECONDS: f64 = 2.0;
 

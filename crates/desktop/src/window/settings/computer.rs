@@ -2,7 +2,7 @@
 
 use eframe::egui::Ui;
 
-use super::controls::{choice_row, dropdown_row};
+use super::controls::{button_row, choice_row, dropdown_row};
 use super::{SettingId, SettingsContext, backup, passphrase};
 use crate::design::theme::Typography;
 use crate::design::widgets::{group, switch_row};
@@ -132,7 +132,6 @@ fn notifications(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
     let chosen = NOTIFICATIONS.iter().position(|what| *what == now).unwrap_or(0);
     let means = match now {
         _ if desk.scene.state.notifier_missing => desk.scene.words.tr("system-no-notifications"),
-        _ if desk.scene.state.notifications_paused => desk.scene.words.tr("system-paused"),
         Notifications::All | Notifications::Names => {
             desk.scene.words.tr("settings-notifications-means")
         }
@@ -142,6 +141,13 @@ fn notifications(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
         change_prefs(desk, SettingId::Notifications, |prefs| {
             prefs.notifications = NOTIFICATIONS[at]
         });
+    }
+    // The tray, in whose menu they are paused, may be gone.
+    let tr = |id| desk.scene.words.tr(id);
+    if desk.scene.state.notifications_paused
+        && button_row(ui, &tr("system-paused"), "", &tr("files-resume"))
+    {
+        desk.out.push(Action::Platform(PlatformCommand::ResumeNotifications));
     }
 }
 

@@ -296,7 +296,9 @@ impl ChatPreview {
             ContentKind::File => {
                 one_line(&file_text::summary(scene.words, last).unwrap_or_default())
             }
-            ContentKind::Timer => timer_change(scene.words, last, &person.name),
+            ContentKind::Timer => {
+                timer_change(scene.words, last, &person.name, Some(person.chat.timer_s))
+            }
             _ if last.message.request && last.message.text.as_deref() == Some("") => {
                 tr("side-says-hello")
             }

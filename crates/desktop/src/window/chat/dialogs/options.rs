@@ -65,7 +65,8 @@ pub(super) fn export(
     let title = tr("chat-export-title");
     let mut pressed = None;
     let close = dialog(ui, &title, 420.0, |ui| {
-        paragraph(ui, Typography::Title, false, &title, 12.0);
+        paragraph(ui, Typography::Title, false, &title, 4.0);
+        paragraph(ui, Typography::Strong, false, &scene.title_of(who), 12.0);
         for (format, id) in [
             (ExportFormat::Html, "chat-export-html"),
             (ExportFormat::Text, "chat-export-text"),

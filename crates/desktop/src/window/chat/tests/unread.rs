@@ -61,3 +61,20 @@ fn skipped_messages_stay_unread_until_the_user_marks_them() {
     click(&mut window, "Mark as read");
     assert_eq!((marked(&window).len(), window.state().state.unread()), (60, 0));
 }
+
+#[test]
+fn a_message_that_the_top_edge_cuts_off_is_not_counted_as_below() {
+    let mut node = numbers(100, 60);
+    let mut state =
+        node.open(tortalk_node::control::protocol::ContactLine { unread: 60, ..node::bob() });
+    state.handle_action(Action::SetAttended(true));
+    let orders = state.handle_action(Action::Navigate(Page::Chat(bob_id())));
+    node.execute(&mut state, orders);
+    let mut window = window(state, node);
+    click(&mut window, "new messages below");
+    for _ in 0..12 {
+        turn_wheel(&mut window, 17.0);
+        assert!(place(&window, "new messages above").is_some());
+        assert!(place(&window, "new message below").is_none());
+    }
+}

@@ -117,7 +117,7 @@ fn a_long_warning_is_shown_whole() {
         state.contact_notices.insert(bob_id(), crate::state::ContactNotice::ResendRequested(1));
     });
     let warning = place(&window, "may have their key").expect("shown");
-    assert!(place(&window, "normal after a key change").is_some());
+    assert!(place(&window, "normal after either of you").is_some());
     assert!(warning.height() > 24.0, "it wraps: {warning:?}");
     let field = place(&window, "Message \u{2068}Bob").expect("shown");
     assert!(warning.bottom() <= field.top());
