@@ -34,8 +34,9 @@ use idle::Idle;
 use visibility::Visibility;
 pub(crate) use visibility::{RaiseStrategy, WindowRequest};
 
-/// Maximum delay between a change to a draft and saving it.
-const NOTES_SAVE_INTERVAL: Duration = Duration::from_secs(2);
+/// Maximum delay between a change to a draft and saving it. Xlib ends the process without notice
+/// when its server goes, as at logout.
+const NOTES_SAVE_INTERVAL: Duration = Duration::from_millis(500);
 /// The refresh interval of a page with counts or settings, which change without an event.
 const STATUS_POLL_INTERVAL: Duration = Duration::from_secs(2);
 

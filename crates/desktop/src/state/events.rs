@@ -451,7 +451,7 @@ impl State {
         }
         let chat = before.map(|person| person.chat).unwrap_or_default();
         self.people.insert(who.clone(), Person::from_line(line, chat));
-        // The event that reports the change can follow the first message, or be missed at the start.
+        // The event that reports the change can be later than the first message, or be missed.
         if let Some(before) = &line.identity_before {
             self.follow_key_change(&PersonId::new(before), &who);
         }

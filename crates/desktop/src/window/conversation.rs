@@ -73,8 +73,8 @@ pub(super) fn duration(words: &Translator, seconds: u32) -> String {
     parts.collect::<Vec<_>>().join(" ")
 }
 
-/// Describes a change of the timer. `name` is the other party. `current` is the timer in effect, for
-/// the latest change: it differs if a later one was lost with a restore, or two have crossed.
+/// Describes a change of the timer. `name` is the other party. For the latest change, `current` is
+/// the timer in effect. It differs if a later change was lost with a restore, or two have crossed.
 pub(super) fn timer_change(
     words: &Translator,
     item: &TimelineItem,
