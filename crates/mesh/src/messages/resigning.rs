@@ -48,7 +48,7 @@ impl Mesh {
             step.write(Write::PutContact(Box::new(known.contact.clone())));
         }
         let signed = self.sign_again(&message, to, position, message.written_at, body);
-        self.replace_signed(step, message, signed)
+        self.replace_signed(step, OutgoingMessage { evidence: Vec::new(), ..message }, signed)
     }
 
     /// Puts our current card into a pending request, so that the answer can reach us. It is dated
@@ -57,7 +57,7 @@ impl Mesh {
     pub(crate) fn refresh_request<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
-        request: OutgoingMessage,
+        mut request: OutgoingMessage,
         card: &[u8],
         at: UnixMillis,
     ) -> Result<(), R::Error> {
@@ -69,6 +69,9 @@ impl Mesh {
         // Only a later request replaces a pending one (REQ-15).
         let sent_at = at.max(UnixMillis(before.fields().sent_at.0.saturating_add(1)));
         let signed = self.sign_again(&request, &request.contact, (NO_CHAIN, 0), sent_at, body);
+        // The recipient keeps the earlier version, and may refuse this one for a minute (REQ-32).
+        let to = request.contact;
+        request.evidence.retain(|one| matches!(one, Evidence::Handed { peer, .. } if *peer == to));
         self.replace_signed(step, request, signed)
     }
 
@@ -108,7 +111,6 @@ impl Mesh {
             envelope_id: None,
             attempts: 0,
             next_try: Some(self.next_check_at(step.now, None)),
-            evidence: Vec::new(),
             ..message
         };
         self.messages.record_due(message.next_try);

@@ -168,6 +168,26 @@ fn a_pending_request_follows_its_sender_to_another_relay() {
     assert_both_can_write(&mut net);
 }
 
+#[test]
+fn a_request_stays_handed_over_while_its_new_card_is_on_the_way() {
+    let mut net = RelayNet::new(&[("alice", &[]), ("bob", &[])], 1);
+    net.world.connect(ALICE, BOB);
+    net.run();
+    let (identity, name, text) = (net.world.identity(ALICE), String::new(), "hello".into());
+    net.world
+        .command(BOB, Command::AddContact { identity, name, invite: None, text })
+        .expect("new");
+    net.run();
+    let request = |net: &RelayNet| net.world.people[ALICE].mesh.requests().next().cloned();
+    let first = request(&net).expect("it has arrived");
+    move_to_relay(&mut net, BOB, 0);
+    net.world.connect(ALICE, BOB);
+    net.run();
+    assert_eq!(net.world.state(BOB, &first.message_id), DeliveryState::Handed { peers: 1 });
+    net.advance(Duration::from_secs(120));
+    assert_ne!(request(&net).expect("it is pending").card, first.card);
+}
+
 // req: REQ-50
 #[test]
 fn messages_written_while_blocked_arrive_after_unblocking() {
