@@ -21,7 +21,7 @@ use crate::session::{Session, SessionError};
 use crate::strings;
 
 pub use folders::{Expansion, FOLDER_FILES_MAX, download_folder, expand};
-pub use outgoing::{Outgoing, has_location, is_picture, send};
+pub use outgoing::{Outgoing, has_location, is_picture, message_has_location, send};
 
 /// The first interval between two looks at a download. It doubles, so small files finish quickly.
 const POLL_INTERVAL_MIN: Duration = Duration::from_millis(2);

@@ -7,8 +7,10 @@ use std::time::Duration;
 
 use serde_json::json;
 use tokio::time::{Instant, timeout_at};
+use tortalk_client::files::message_has_location;
 use tortalk_client::session::{EventStream, Reach, Session, SessionError};
 use tortalk_client::strings;
+use tortalk_media::Worker;
 use tortalk_node::control::event::NodeEvent;
 use tortalk_node::control::protocol::{
     ActionSupport, ContactProblem, DeliveryState, ErrorKind, MessageLine, NOTE_TO_SELF, Queued,
@@ -20,7 +22,7 @@ use crate::args::{Forward, Send};
 use crate::context::Context;
 use crate::exit::{Exit, Failure};
 use crate::lines::{message_state_label, retry_hint, style_of};
-use crate::output::{Output, Style};
+use crate::output::{Output, Style, warn};
 use crate::{items, text};
 
 pub(crate) async fn send(context: &Context, args: Send) -> Result<(), Failure> {
@@ -61,6 +63,10 @@ pub(crate) async fn forward(context: &Context, args: Forward) -> Result<(), Fail
     let work = async |session: &Session| {
         let source = items::item(session, &args.id).await?;
         let (id, to) = (source.message.message_id.clone(), args.who.clone());
+        if let Some(file) = source.file.as_ref().filter(|file| file.readable) {
+            let found = message_has_location(session, &Worker::new(), &id).await;
+            files::location_warning(&format!("“{}”", file.name), &found).inspect(|line| warn(line));
+        }
         let response = items::request(session, Request::Forward { id, to }).await?;
         // The copy shows the text, so the original counts as read.
         items::start_timer(session, &source).await?;

@@ -47,6 +47,8 @@ chat-forward-search = البحث في جهات الاتصال
 chat-forward-nobody = اختر محادثة واحدة على الأقل.
 chat-forward-to = إلى: { $names }
 chat-forward-go = إعادة توجيه
+chat-forward-unchanged = تُعاد الملفات دون تغيير، مع أي بيانات موقع فيها.
+chat-forward-location = يحتوي أحد الملفات على بيانات موقع، وستُرسل معه.
 chat-forwarded = أُعيد التوجيه إلى { $names }
 chat-delete-title = { $count ->
     [one] حذف هذه الرسالة؟

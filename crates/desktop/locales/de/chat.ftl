@@ -45,6 +45,8 @@ chat-forward-search = Kontakte suchen
 chat-forward-nobody = Wähle mindestens einen Chat.
 chat-forward-to = An: { $names }
 chat-forward-go = Weiterleiten
+chat-forward-unchanged = Dateien werden unverändert weitergeleitet, samt etwaigen Standortdaten.
+chat-forward-location = Eine Datei enthält Standortdaten, die mit weitergeleitet werden.
 chat-forwarded = Weitergeleitet an { $names }
 chat-delete-title = { $count ->
     [one] Diese Nachricht löschen?

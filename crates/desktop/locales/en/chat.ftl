@@ -50,6 +50,8 @@ chat-forward-search = Search contacts
 chat-forward-nobody = Choose at least one chat.
 chat-forward-to = To: { $names }
 chat-forward-go = Forward
+chat-forward-unchanged = Files are forwarded unchanged, with any location data in them.
+chat-forward-location = A file contains location data, which is forwarded with it.
 chat-forwarded = Forwarded to { $names }
 chat-delete-title = { $count ->
     [one] Delete this message?

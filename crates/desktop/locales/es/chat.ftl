@@ -45,6 +45,8 @@ chat-forward-search = Buscar contactos
 chat-forward-nobody = Elige al menos un chat.
 chat-forward-to = Para: { $names }
 chat-forward-go = Reenviar
+chat-forward-unchanged = Los archivos se reenvían sin cambios, con los datos de ubicación que tengan.
+chat-forward-location = Un archivo contiene datos de ubicación, que se reenvían con él.
 chat-forwarded = Reenviado a { $names }
 chat-delete-title = { $count ->
     [one] ¿Eliminar este mensaje?

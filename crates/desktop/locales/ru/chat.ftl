@@ -46,6 +46,8 @@ chat-forward-search = Поиск контактов
 chat-forward-nobody = Выберите хотя бы один чат.
 chat-forward-to = Кому: { $names }
 chat-forward-go = Переслать
+chat-forward-unchanged = Файлы пересылаются без изменений, включая данные о месте, если они есть.
+chat-forward-location = Файл содержит данные о месте, и они будут пересланы вместе с ним.
 chat-forwarded = Переслано: { $names }
 chat-delete-title = { $count ->
     [one] Удалить { $count } сообщение?

@@ -85,6 +85,14 @@ impl JobContext {
                 self.sender
                     .send(BackendEvent::Response(RequestTag::File(FileTag::Control(who)), outcome));
             }
+            FileJob::FindLocation(ids) => {
+                for id in ids {
+                    let found = files::message_has_location(&self.session, &self.worker, &id).await;
+                    if found.unwrap_or(false) {
+                        return self.report(FileEvent::Located(id));
+                    }
+                }
+            }
             FileJob::Forward(id, to) => {
                 let request = Request::Forward { id, to: to.selector() };
                 request_and_report(&self.session, request, RequestTag::Forwarded(to), &self.sender)

@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use serde_json::Value;
 use tortalk_node::control::protocol::{Request, Safety, Visible};
 
-use super::files::{FileAction, StorageQuery};
+use super::files::{FileAction, FileJob, StorageQuery};
 use super::message_actions::send;
 use super::thread::PageDirection;
 use super::timeline::request_evidence;
@@ -576,6 +576,11 @@ impl State {
             Dialog::Verify(who) => {
                 let request = Request::SafetyNumber { who: who.as_str().to_owned() };
                 orders.push(Effect::Request(request, RequestTag::SafetyNumber(who.clone())));
+            }
+            Dialog::Forward(ids) => {
+                let ids: Vec<_> = self.with_files(ids).cloned().collect();
+                orders
+                    .extend((!ids.is_empty()).then_some(Effect::File(FileJob::FindLocation(ids))));
             }
             Dialog::Add | Dialog::Palette => {
                 orders.push(Effect::Request(Request::Address, RequestTag::Address));

@@ -36,6 +36,8 @@ pub struct Files {
     pub media: MediaCache,
     /// The copies that were saved since the profile was opened, by message.
     pub saved: BTreeMap<String, Saved>,
+    /// The last message chosen for forwarding whose file was found to have location data.
+    pub located: Option<String>,
     /// The content of the storage page, while it is open.
     pub storage: Storage,
     /// True if small files are downloaded without asking; `None` until the setting was read.
@@ -132,6 +134,8 @@ pub enum FileJob {
     Copy(PersonId, String),
     /// Erase all files of a conversation from the profile.
     RemoveAll(PersonId),
+    /// Search the files of these messages for location data, until one has it.
+    FindLocation(Vec<String>),
     /// Forward a large file without holding up the messages after it.
     Forward(String, PersonId),
 }
@@ -174,6 +178,8 @@ pub enum FileEvent {
     AutoDownload(bool),
     /// A picture could not be copied to the clipboard.
     NotCopied(PersonId, NoticeText),
+    /// The file of this message has location data.
+    Located(String),
     /// A copy was saved.
     Saved(String, Result<PathBuf, NoticeText>),
 }
@@ -277,6 +283,14 @@ impl State {
         loaded.or_else(newest).filter(|item| item.message.message_id == id)
     }
 
+    /// Returns those of the open chat's messages that have a file.
+    pub fn with_files<'a>(&'a self, ids: &'a [String]) -> impl Iterator<Item = &'a String> {
+        ids.iter().filter(|id| {
+            let item = self.open_chat().and_then(|who| self.find_item(who, id));
+            item.is_some_and(|item| item.file.is_some())
+        })
+    }
+
     pub(super) fn handle_file_action(&mut self, who: PersonId, action: FileAction) -> Vec<Effect> {
         let tag = RequestTag::File(FileTag::Control(who.clone()));
         let request = match action {
@@ -330,6 +344,7 @@ impl State {
             FileEvent::VoiceRead(who, id, content) => self.on_voice_read(who, &id, content),
             FileEvent::Recorded(result) => return self.on_recorded(result),
             FileEvent::AutoDownload(is_on) => self.files.auto_download = Some(is_on),
+            FileEvent::Located(id) => self.files.located = Some(id),
             FileEvent::NotCopied(who, error) => self.show_file_error(who, error),
             FileEvent::Saved(id, Ok(path)) => {
                 if let Some(saved) = self.files.saved.get_mut(&id) {

@@ -121,6 +121,9 @@ fn a_picture_loses_its_location_unless_it_is_sent_as_a_file() {
     alice.wait_for("IMG_1.jpg contains location data, which is sent");
     alice.click("Send");
     alice.wait_for("You: IMG_1.jpg");
+    alice.choose("You: IMG_1.jpg", "Forward");
+    alice.wait_for("A file contains location data, which is forwarded");
+    alice.click("Cancel");
 
     attach(&mut alice, &photo);
     alice.wait_for("Location and other metadata are removed");

@@ -158,12 +158,9 @@ impl Queue<'_> {
                 error => error.into(),
             });
         }
-        match tokio::task::block_in_place(|| files::has_location(worker, path)) {
-            Ok(false) => {}
-            Ok(true) => {
-                self.warn(&format!("{shown} contains location data, which is sent with it"))
-            }
-            Err(_) => self.warn(&format!("{shown} could not be checked for location data")),
+        let found = tokio::task::block_in_place(|| files::has_location(worker, path));
+        if let Some(line) = location_warning(&shown.to_string(), &found) {
+            self.warn(&line);
         }
         Ok(file.clone())
     }
@@ -204,5 +201,14 @@ fn explain(obstacle: Obstacle, file: &str, name: &str) -> String {
             size(limit)
         ),
         _ => format!("{name} has no relay that stores files, so {file} needs a direct connection"),
+    }
+}
+
+/// Returns the warning for the result of searching a file for coordinates.
+pub(super) fn location_warning(name: &str, found: &Result<bool, FileError>) -> Option<String> {
+    match found {
+        Ok(false) => None,
+        Ok(true) => Some(format!("{name} contains location data, which is sent with it")),
+        Err(_) => Some(format!("{name} could not be checked for location data")),
     }
 }

@@ -20,6 +20,18 @@ fn contains(bytes: &[u8], part: &[u8]) -> bool {
 }
 
 #[test]
+fn forwarding_warns_of_a_location() {
+    let home = Home::new();
+    let (alice, bob, _of_alice, _of_bob) = linked(&home);
+    let photo = fixture("gps.jpg");
+    for (arguments, warns) in [(&[&*photo, "--as-file"][..], true), (&[&*photo], false)] {
+        let outcome = bob.run(&["forward", &send_received(&alice, arguments), "@self"]);
+        assert_eq!(outcome.code, Some(0), "{outcome:?}");
+        assert_eq!(outcome.stderr.contains("contains location data"), warns, "{outcome:?}");
+    }
+}
+
+#[test]
 fn photos_arrive_without_location_unless_they_are_sent_as_files() {
     let home = Home::new();
     let (alice, bob, _of_alice, _of_bob) = linked(&home);

@@ -2,13 +2,14 @@
 
 use std::collections::BTreeSet;
 
-use eframe::egui::{Role, ScrollArea, Ui, WidgetInfo};
+use eframe::egui::{Role, ScrollArea, Sense, Ui, WidgetInfo, vec2};
 
 use crate::design::LayoutDirection;
 use crate::design::icons::Icon;
 use crate::design::theme::{self, Typography};
 use crate::design::widgets::{
-    AvatarSeed, ButtonKind, Field, MenuIcon, check_mark, dialog, enter_pressed, label, menu_row,
+    AvatarSeed, ButtonKind, Field, MenuIcon, check_mark, dialog, enter_pressed, galley, label,
+    menu_row, wrapped_label,
 };
 use crate::state::{Action, MessageAction, PersonId, State};
 use crate::tr;
@@ -102,6 +103,7 @@ pub(super) fn show(
             _ => tr!(words, "chat-forward-to", names = &names.join(", ")),
         };
         paragraph(ui, Typography::Small, true, &summary, 12.0);
+        location_note(ui, ids, scene);
         let (cancel, go) = (words.tr("cancel"), words.tr("chat-forward-go"));
         let kind = if names.is_empty() { ButtonKind::Secondary } else { ButtonKind::Primary };
         let all = [(ButtonKind::Secondary, None, &*cancel), (kind, Some(Icon::Forward), &*go)];
@@ -113,6 +115,25 @@ pub(super) fn show(
         let action = MessageAction::Forward(ids.to_vec(), memory.recipients.clone());
         out.push(Action::Message(from.clone(), action));
     }
+}
+
+/// Says that files keep their location data. The height is the same once some has been found, so
+/// that nothing moves under a click.
+fn location_note(ui: &mut Ui, ids: &[String], scene: ViewContext<'_>) {
+    if scene.state.with_files(ids).next().is_none() {
+        return;
+    }
+    let (t, width) = (theme::of(ui), ui.available_width());
+    let notes = [("chat-forward-unchanged", t.soft), ("chat-forward-location", t.warn)]
+        .map(|(id, ink)| (scene.words.tr(id), ink));
+    let heights = notes
+        .iter()
+        .map(|(text, ink)| galley(ui, Typography::Small, *ink, text, width, usize::MAX).size().y);
+    let size = vec2(width, heights.fold(0.0, f32::max) + 12.0);
+    let (place, _) = ui.allocate_exact_size(size, Sense::hover());
+    let is_found = scene.state.files.located.as_ref().is_some_and(|id| ids.contains(id));
+    let (text, ink) = &notes[usize::from(is_found)];
+    wrapped_label(ui, place, Typography::Small, *ink, text);
 }
 
 /// False for a contact who was removed or blocked while the dialog was open.
