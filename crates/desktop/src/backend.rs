@@ -238,6 +238,7 @@ impl BackendLoop {
             Effect::Erase => self.erase().await,
             Effect::Export(job) => self.start_export(job),
             Effect::File(job) => self.start_file_job(job),
+            Effect::ListReplacedProfiles => self.report_replaced_profiles(),
             Effect::RunDoctor => self.run_doctor(),
             // The UI thread executes these.
             Effect::Notify { .. }
@@ -433,12 +434,16 @@ impl BackendLoop {
         // A profile without a passphrase opens with any, and another program may have removed it.
         self.passphrase.take_if(|_| matches!(profile::needs_passphrase(&self.dir), Ok(false)));
         self.sender.send(BackendEvent::HasPassphrase(self.passphrase.is_some()));
+        self.report_replaced_profiles();
+        self.sender.send(BackendEvent::Opened { shared });
+        Ok(())
+    }
+
+    fn report_replaced_profiles(&self) {
         self.sender.send(BackendEvent::ReplacedProfiles {
             all: profiles::copies_before_restore(&self.dir),
             unprotected: profiles::unprotected_copies(&self.dir),
         });
-        self.sender.send(BackendEvent::Opened { shared });
-        Ok(())
     }
 
     fn submit_request(&mut self, request: Request, why: RequestTag) {

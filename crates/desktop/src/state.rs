@@ -509,6 +509,8 @@ pub enum Effect {
     Export(ExportJob),
     /// Read, send or save files.
     File(files::FileJob),
+    /// List the profiles that a restore has moved aside.
+    ListReplacedProfiles,
     /// Run the `doctor` checks.
     RunDoctor,
     /// Show a desktop notification.

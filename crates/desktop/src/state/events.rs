@@ -154,7 +154,17 @@ impl State {
                 Vec::new()
             }
             BackendEvent::Quit => self.handle_action(Action::Platform(PlatformCommand::Quit)),
-            BackendEvent::ShowChat(who) => self.bring_up_chat(who),
+            BackendEvent::ShowChat(who) => {
+                // An open chat keeps its position, so the message may be out of view.
+                let unread = self.people.get(&who).filter(|one| one.unread > 0);
+                let newest = unread.and_then(|person| person.chat.last.clone());
+                let newest = newest.filter(|_| self.open_chat() == Some(&who));
+                let mut effects = self.bring_up_chat(who.clone());
+                if let Some(item) = newest {
+                    effects.extend(self.load_around(&who, item.message.row, Some(*item)));
+                }
+                effects
+            }
             BackendEvent::Invite(invite) => self.handle_action(Action::Invite(invite)),
             BackendEvent::Autostart(autostart) => {
                 self.autostart = autostart;
@@ -393,7 +403,13 @@ impl State {
         if !is_polled || self.stage != ProfileStage::Open {
             return Vec::new();
         }
-        self.request_status_and_settings().into_iter().chain(self.refresh_routes()).collect()
+        let mut effects = self.request_status_and_settings();
+        effects.extend(self.refresh_routes());
+        // The settings ask the user to delete them.
+        if !self.replaced_profiles.is_empty() {
+            effects.push(Effect::ListReplacedProfiles);
+        }
+        effects
     }
 
     /// Requests the status and the settings, which other clients change without an event.

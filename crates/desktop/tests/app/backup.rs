@@ -134,6 +134,11 @@ fn a_damaged_profile_with_a_passphrase_is_replaced_by_its_backup() {
     assert_eq!(fs::read(aside).expect("it is kept"), b"damaged");
     assert_eq!(profile::opens_with(&dir, own.as_ref()), Ok(false));
 
+    go_to(&mut alice, "Passphrase");
+    alice.wait_for("An earlier copy of your chats");
+    fs::remove_dir_all(home.path().join("alice.before-restore")).expect("it is there");
+    alice.wait_for_absence("An earlier copy of your chats");
+
     // The lock screen offers a restore to a user who has forgotten the passphrase.
     alice.act(Action::Lock);
     alice.click("Restore from a backup");

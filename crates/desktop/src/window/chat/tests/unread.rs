@@ -78,3 +78,17 @@ fn a_message_that_the_top_edge_cuts_off_is_not_counted_as_below() {
         assert!(place(&window, "new message below").is_none());
     }
 }
+
+#[test]
+fn a_click_on_a_notification_shows_its_message_in_the_open_chat() {
+    let mut window = open_chat(numbers(100, 0));
+    turn_wheel(&mut window, 2000.0);
+    receive_between_frames(&mut window, "Look here.");
+    window.run();
+    assert!(!is_in_view(&window, "Look here."));
+    let ChatFixture { state, node, .. } = window.state_mut();
+    let effects = state.handle_event(crate::state::BackendEvent::ShowChat(bob_id()));
+    node.execute(state, effects);
+    window.run();
+    assert!(is_in_view(&window, "Look here."));
+}
