@@ -217,6 +217,8 @@ impl Session {
         }
         // A script written here could fail with "Text file busy" while other threads fork.
         symlink(Path::new(HARNESS_DIR).join("xdg-open"), path("bin/xdg-open")).expect("a symlink");
+        // The session has no file dialog, whatever the host has installed.
+        symlink("/bin/false", path("bin/zenity")).expect("a symlink");
         let mut search_path = path("bin").into_os_string();
         search_path.push(":");
         search_path.push(std::env::var_os("PATH").unwrap_or_default());
