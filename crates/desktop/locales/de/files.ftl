@@ -73,6 +73,7 @@ files-wait-disk-read = Die Datei kann nicht gelesen werden
 files-advice-keep = Verschiebe, ändere oder lösche das Original nicht, bis { $name } die Datei hat.
 files-advice-restore = Stelle sie als { $path } wieder her und übertrage sie erneut, oder sende sie neu.
 files-advice-upload = Das Hochladen geht nur, wenn dein Relay eine Datei dieser Größe annimmt. Sonst braucht sie eine direkte Verbindung.
+files-advice-deleted = Sie kommt nicht an, falls { $name } die Nachricht gelöscht hat.
 files-advice-connect = Öffne in den Kontaktdetails eine Direktverbindung, oder nutzt dasselbe lokale Netzwerk.
 files-advice-never = Direktverbindungen mit { $name } stehen auf „Nie“. Ändere das in den Kontaktdetails, oder nutzt dasselbe lokale Netzwerk.
 files-advice-safety = Der Schutz ist an, daher gibt es keine Direktverbindungen. Ihr könnt euch über Tor verbinden, wenn er bei beiden an ist, oder in einem vertrauenswürdigen Netzwerk.

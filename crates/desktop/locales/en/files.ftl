@@ -82,6 +82,7 @@ files-wait-disk-read = The file cannot be read
 files-advice-keep = Do not move, change or delete the original until { $name } has the file.
 files-advice-restore = Restore it as { $path } and retry, or send it again.
 files-advice-upload = An upload works only if your relay accepts a file of this size. Otherwise it needs a direct connection.
+files-advice-deleted = It will not arrive if { $name } has deleted the message.
 files-advice-connect = Open a direct link on the contact's page, or join the same local network.
 files-advice-never = Direct links with { $name } are set to “Never”. Change that on the contact's page, or join the same local network.
 files-advice-safety = Safety is on, so there are no direct links. You can connect through Tor if you both have Safety on, or on a trusted network.

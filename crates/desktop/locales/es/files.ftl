@@ -73,6 +73,7 @@ files-wait-disk-read = No se puede leer el archivo
 files-advice-keep = No muevas, modifiques ni elimines el original hasta que { $name } tenga el archivo.
 files-advice-restore = Restáuralo como { $path } y reintenta, o envíalo de nuevo.
 files-advice-upload = Solo se puede subir si tu relé acepta un archivo de este tamaño. Si no, necesita una conexión directa.
+files-advice-deleted = No llegará si { $name } ha eliminado el mensaje.
 files-advice-connect = Abre un enlace directo en los datos del contacto, o conéctate a su misma red local.
 files-advice-never = Los enlaces directos con { $name } están en «Nunca». Cámbialo en los datos del contacto, o conéctate a su misma red local.
 files-advice-safety = Seguridad está activada, así que no hay enlaces directos. La conexión es posible por Tor si ambos tienen Seguridad activada, o en una red de confianza.

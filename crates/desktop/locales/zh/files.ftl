@@ -73,6 +73,7 @@ files-wait-disk-read = 无法读取文件
 files-advice-keep = 在 { $name } 收到文件之前，请勿移动、更改或删除原文件。
 files-advice-restore = 请将其恢复到 { $path } 后重试，或重新发送。
 files-advice-upload = 只有你的中继接受这个大小的文件时才能上传，否则需要直接连接。
+files-advice-deleted = 如果 { $name } 已删除这条消息，文件将不会送达。
 files-advice-connect = 请在联系人页面发起直连，或加入同一局域网。
 files-advice-never = 与 { $name } 的直连已设为“从不”。请在联系人页面更改，或加入同一局域网。
 files-advice-safety = 防护已开启，因此没有直连。双方都开启防护时可以通过 Tor 连接，也可以在受信任的网络中连接。

@@ -124,6 +124,9 @@ fn a_picture_loses_its_location_unless_it_is_sent_as_a_file() {
     alice.choose("You: IMG_1.jpg", "Forward");
     alice.wait_for("A file contains location data, which is forwarded");
     alice.click("Cancel");
+    alice.choose("You: IMG_1.jpg", "Delete for me");
+    alice.wait_for("Files that Bob has not downloaded yet are withdrawn");
+    alice.click("Cancel");
 
     attach(&mut alice, &photo);
     alice.wait_for("Location and other metadata are removed");

@@ -30,6 +30,11 @@ pub(in crate::window) fn for_transfer(
         lines.extend(awaits_upload.then(|| words.tr("files-advice-upload").into_owned()));
         lines.extend(for_connection(scene, who, name));
     }
+    // Deleting a message sends no report (spec/attachments.md).
+    let awaits_sender = awaits_upload || file.waiting_for == Some(FileWait::Link);
+    if item.message.direction == "in" && file.state == FileState::Waiting && awaits_sender {
+        lines.push(tr!(words, "files-advice-deleted", name = name));
+    }
     match &file.path {
         Some(path) if item.message.direction != "in" && file.state == FileState::Gone => {
             lines.push(tr!(words, "files-advice-restore", path = path));

@@ -26,6 +26,9 @@ pub(super) fn messages(
         says.push((Icon::Laptop, words.tr("chat-delete-me-means").into_owned()));
         if !who.is_note_to_self() {
             says.push((Icon::Clock, words.tr("chat-delete-undelivered").into_owned()));
+            if scene.state.with_files(ids).next().is_some() {
+                says.push((Icon::File, tr!(words, "chat-delete-files", name = name)));
+            }
         }
         choices.push((words.tr("chat-delete-me"), MessageAction::Delete(ids.to_vec())));
     }
@@ -110,6 +113,7 @@ fn consequences(who: &PersonId, scene: ViewContext<'_>) -> Vec<(Icon, String)> {
     if !who.is_note_to_self() {
         says.push((Icon::Users, tr!(words, "chat-clear-kept", name = scene.state.name_of(who))));
         says.push((Icon::Clock, words.tr("chat-delete-undelivered").into_owned()));
+        says.push((Icon::File, tr!(words, "chat-delete-files", name = scene.state.name_of(who))));
     }
     says
 }

@@ -45,7 +45,12 @@ fn each_state_has_its_description_and_its_controls() {
         ("in", moving, "10 MiB of 100 MiB, 512 KiB/s · 3 minutes left", &[pause, cancel]),
         ("in", state("paused"), "Paused", &["Resume transfer", cancel]),
         ("in", wait("disk_full"), "Your disk is full", &[retry, cancel]),
-        ("in", wait("upload"), "Waiting for Bob to connect or upload it", &[pause, cancel]),
+        (
+            "in",
+            wait("upload"),
+            "to connect or upload it\nIt will not arrive if Bob has deleted the message.",
+            &[pause, cancel],
+        ),
         ("in", wait("newer reason"), "Waiting", &[pause, cancel]),
         ("in", state("cancelled"), "Bob cancelled the transfer", &[]),
         ("in", state("gone"), "Bob no longer has this file", &[]),
