@@ -122,12 +122,11 @@ async fn the_state_of_a_contacts_relay_is_reported_once_it_was_tried() {
     let settings = format!("[[relays]]\nurl = \"http://{address}\"\n");
     std::fs::write(alice.dir.join(SETTINGS_FILE), settings).unwrap();
     let alice = alice.start_quiet().await;
-    invite_with_a_relay(&alice).await;
-    let Ok(Response::OwnCard(own)) = alice.ask(Request::OwnCard).await else { panic!("a card") };
+    let card = card_with_a_relay(&alice).await;
     alice.stop().await;
 
     let mut bob = bob.start_quiet().await;
-    bob.ask(Request::Import { card: own.card, name: "Alice".into() }).await.unwrap();
+    bob.ask(Request::Import { card, name: "Alice".into() }).await.unwrap();
     bob.send("Alice", "hello").await;
     bob.until("the relay", |event| matches!(event, NodeEvent::ContactRelay {})).await;
     let answer = bob.ask(Request::ContactRelays { who: "Alice".into() }).await;
@@ -240,6 +239,23 @@ async fn a_user_without_a_relay_adopts_the_one_in_an_invite() {
     assert!(own.relays.is_empty(), "the invite no longer names it");
     alice.stop().await;
     bob.stop().await;
+}
+
+/// Returns a node's contact card once it includes a relay, which can be later than in its invite.
+async fn card_with_a_relay(running: &Running) -> String {
+    let named = async {
+        loop {
+            let answer = running.ask(Request::OwnCard).await;
+            let Ok(Response::OwnCard(own)) = answer else { panic!("{answer:?}") };
+            let bytes = data_encoding::BASE64.decode(own.card.as_bytes()).unwrap();
+            let card = tortalk_keys::card::Card::parse(&bytes).unwrap();
+            if card.contact().is_some_and(|part| !part.relays.is_empty()) {
+                return own.card;
+            }
+            tokio::time::sleep(Duration::from_millis(20)).await;
+        }
+    };
+    tokio::time::timeout(DEADLINE, named).await.expect("a relay in the card")
 }
 
 /// Returns a node's address once it includes a relay.
