@@ -49,6 +49,8 @@ struct Message {
     reply_to: Option<String>,
     /// The timer that its writer saw, in seconds.
     lifetime: Option<u32>,
+    /// True if the two sides may know it by different ids.
+    is_signed_again: bool,
     edits: Vec<Change<String>>,
     /// The reactions of both users. An empty one removes the earlier one.
     reactions: Vec<Change<String>>,

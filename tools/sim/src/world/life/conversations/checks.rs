@@ -298,11 +298,15 @@ impl View<'_> {
         fail(Invariant::Agreement, name, &format!("is {shown:?}, but its edit is in {allowed:?}"))
     }
 
+    /// Returns true if a reply or reaction may name this text by an id that the user cannot know.
+    fn may_miss(&self, name: &str) -> bool {
+        self.model.messages[name].is_signed_again && self.model.forgetful.contains(&self.user)
+    }
+
     // req: ACT-09, ACT-23
     fn check_reactions(&self, shown: &Shown) -> CheckResult {
         let message = &self.model.messages[&shown.name];
-        let is_forgetful = self.model.forgetful.contains(&self.user);
-        let delivery = if is_forgetful { Delivery::UnderWay } else { self.delivery };
+        let delivery = if self.may_miss(&shown.name) { Delivery::UnderWay } else { self.delivery };
         for (direction, is_own) in [("out", true), ("in", false)] {
             let changes = message.reactions.iter();
             let changes = changes.filter(|change| (change.author == self.user) == is_own);
@@ -324,7 +328,7 @@ impl View<'_> {
         };
         let found = self.texts.iter().find(|shown| shown.name == *target);
         let expected = found.and_then(|shown| shown.item.message.text.as_ref());
-        let may_miss = self.model.forgetful.contains(&self.user) && quote.row.is_none();
+        let may_miss = self.may_miss(target) && quote.row.is_none();
         if quote.text.as_ref() == expected || may_miss {
             return Ok(());
         }

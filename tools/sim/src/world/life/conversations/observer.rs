@@ -32,6 +32,11 @@ impl World {
                         self.record_stored(user, &message.contact, message.message_id, name);
                     }
                 }
+                Write::ReplaceOutgoing(message) => {
+                    if let Some(name) = self.name_of_id(&message.message_id) {
+                        self.life.model.message_mut(&name).is_signed_again = true;
+                    }
+                }
                 Write::PutAction { action, targets } => {
                     self.record_identity(user, &action.contact);
                     if matches!(action.body, Body::Delete { .. })
@@ -166,6 +171,9 @@ impl World {
         let Some(name) = name else { return };
         self.record_identity(user, identity);
         let model = &mut self.life.model;
+        let is_new_id = !model.names.contains_key(&id.to_string());
+        let is_second_id = is_new_id && model.names.values().any(|known| *known == name);
+        model.message_mut(&name).is_signed_again |= is_second_id;
         model.names.insert(id.to_string(), name.clone());
         let profile = &mut model.users[user].profile;
         profile.stored.insert(name.clone());
