@@ -16,6 +16,7 @@ use crate::support::client::{
 };
 use crate::support::{
     Client, ClientRoute, EnvelopeFactory, Options, Owner, TEST_TIMEOUT, TestRelay,
+    limit_clock_speed,
 };
 
 /// The HTTP/2 client connection preface.
@@ -104,6 +105,7 @@ async fn a_shared_address_has_only_the_global_limit() {
 // req: RLY-59
 #[tokio::test(start_paused = true)]
 async fn a_connection_that_says_nothing_is_closed() {
+    limit_clock_speed();
     for way in ClientRoute::ALL {
         let test = TestRelay::with(Options { way, ..Options::default() }).await;
         for said in [&b""[..], &PREFACE[..23]] {
@@ -115,7 +117,7 @@ async fn a_connection_that_says_nothing_is_closed() {
             let waited = started.elapsed();
             assert!(read.is_err() || left.len() < 64, "{left:?}");
             assert!(waited >= Duration::from_secs(9), "{way:?}: {waited:?}");
-            assert!(waited < Duration::from_secs(15), "{way:?}: {waited:?}");
+            assert!(waited < Duration::from_secs(20), "{way:?}: {waited:?}");
         }
         test.stop().await;
     }
@@ -124,6 +126,7 @@ async fn a_connection_that_says_nothing_is_closed() {
 // req: RLY-59
 #[tokio::test(start_paused = true)]
 async fn a_connection_without_a_call_is_closed_after_five_minutes() {
+    limit_clock_speed();
     for way in ClientRoute::ALL {
         let test = TestRelay::with(Options { way, ..Options::default() }).await;
         let mut stream = connect(test.address).await;

@@ -331,6 +331,7 @@ async fn streams_end_once_when_the_clock_was_set() {
 // req: RLY-28
 #[tokio::test(start_paused = true)]
 async fn a_stream_without_a_proof_ends() {
+    crate::support::limit_clock_speed();
     let test = TestRelay::start().await;
     let mut client = test.client().await;
     let mut stream = PullStream::challenge(&mut client).await.expect("a stream is taken");

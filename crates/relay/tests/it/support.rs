@@ -177,6 +177,21 @@ impl TestClock {
     }
 }
 
+/// Limits a paused clock to ten times the real speed, for the rest of the test.
+///
+/// Tokio skips to the next timer whenever all tasks wait, even for a socket. The peer of a closed
+/// socket may see the end late, for example while another test's child process holds a copy of it
+/// between fork and exec. Without a limit, a few milliseconds of that would count as minutes.
+pub(crate) fn limit_clock_speed() {
+    const STEP: Duration = Duration::from_millis(100);
+    tokio::spawn(async {
+        loop {
+            tokio::time::sleep(STEP).await;
+            std::thread::sleep(STEP / 10);
+        }
+    });
+}
+
 /// A relay on a loopback socket with a database file.
 pub(crate) struct TestRelay {
     pub(crate) relay: Option<Relay>,
