@@ -289,13 +289,22 @@ impl TorSupervisor {
         }
     }
 
-    /// Sleeps for the backoff, unless a handle requests a retry.
+    /// Sleeps for the backoff, unless a handle requests a retry or the user installs Tor.
     async fn back_off(&mut self, wait: Duration) {
+        let programs = &self.system.programs;
+        let awaits_program = *self.status.state.borrow() == State::Missing(Missing::NotInstalled)
+            && programs.tor().is_none();
+        let mut poll = time::interval(self.timeouts.step);
         let until = time::sleep(wait);
         tokio::pin!(until);
         loop {
             tokio::select! {
                 () = &mut until => return,
+                _ = poll.tick(), if awaits_program => {
+                    if programs.tor().is_some() {
+                        return;
+                    }
+                }
                 wish = self.inputs.requests.recv() => match wish {
                     Some(TorRequest::Retry | TorRequest::NetworkChanged(..)) => return,
                     // Dropping a lookup request tells its sender that there is no answer.

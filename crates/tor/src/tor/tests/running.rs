@@ -268,6 +268,17 @@ async fn a_closed_port_is_checked_again() {
     until(&tor, |state| *state == State::Missing(Missing::NotInstalled)).await;
 }
 
+#[tokio::test]
+async fn an_installed_tor_is_found_without_waiting_for_the_backoff() {
+    let (place, folder) = (TorDir::with(""), tempfile::tempdir().expect("a folder"));
+    let programs = Programs { tor: None, folders: vec![folder.path().to_owned()] };
+    let timeouts = Timeouts { backoff: [Duration::from_secs(3600); 2], ..Timeouts::DEFAULT };
+    let tor = Tor::start_with(place.options(), System { programs, ..machine(&[], &[]) }, timeouts);
+    until(&tor, |state| *state == State::Missing(Missing::NotInstalled)).await;
+    executable::write_script(&folder.path().join("tor"), "#!/bin/sh\nexit 1\n");
+    until(&tor, |state| matches!(state, State::Missing(Missing::DoesNotStart { .. }))).await;
+}
+
 #[test]
 fn the_usual_places_are_those_of_tor_on_this_machine_alone() {
     let system = System::new();
