@@ -25,6 +25,7 @@ mod picture;
 mod voice;
 mod worker;
 
+pub use picture::location::may_have_location;
 pub use picture::{
     Animation, FRAMES_MAX, Format, Frame, INPUT_BYTES_MAX, PREVIEW_BYTES_MAX, PREVIEW_SIDE_MAX,
     Picture, PictureError, Rgba, SENT_SIDE_MAX, SNIFF_BYTES, sniff,

@@ -168,7 +168,7 @@ impl Worker {
     ///
     /// [`PictureError::Worker`] if the worker fails.
     pub fn has_location(&self, bytes: &[u8]) -> Result<bool, PictureError> {
-        if !location::is_searchable(bytes) {
+        if !location::may_have_location(bytes) {
             return Ok(false);
         }
         let request = Request::new(Job::FindLocation, &bytes[..bytes.len().min(INPUT_BYTES_MAX)]);

@@ -175,7 +175,7 @@ pub fn is_picture(path: &Path) -> bool {
 /// # Errors
 /// [`FileError::Picture`], or those of reading the file.
 pub fn has_location(worker: &Worker, path: &Path) -> Result<bool, FileError> {
-    if !may_have_location(&read_start(path, SNIFF_BYTES)?) {
+    if !tortalk_media::may_have_location(&read_start(path, SNIFF_BYTES)?) {
         return Ok(false);
     }
     Ok(worker.has_location(&read_start(path, INPUT_BYTES_MAX)?)?)
@@ -194,7 +194,7 @@ pub async fn message_has_location(
     loop {
         let part = super::read_part(session, message_id, bytes.len() as u64, false).await?;
         bytes.extend_from_slice(&part);
-        if !may_have_location(&bytes) {
+        if !tortalk_media::may_have_location(&bytes) {
             return Ok(false);
         }
         if part.len() < FILE_PART_BYTES_MAX || bytes.len() >= INPUT_BYTES_MAX {
@@ -204,13 +204,6 @@ pub async fn message_has_location(
     let worker = worker.clone();
     let search = tokio::task::spawn_blocking(move || worker.has_location(&bytes));
     Ok(search.await.unwrap_or_else(|error| std::panic::resume_unwind(error.into_panic()))?)
-}
-
-/// The worker ignores other formats, so they need not be read.
-fn may_have_location(start: &[u8]) -> bool {
-    let is_tiff = start.starts_with(b"II*\0") || start.starts_with(b"MM\0*");
-    let is_video = start.get(4..8) == Some(b"ftyp");
-    is_tiff || is_video || tortalk_media::sniff(start).is_some()
 }
 
 async fn stage(session: &Session, bytes: &[u8]) -> Result<u64, FileError> {

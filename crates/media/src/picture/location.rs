@@ -7,8 +7,9 @@ use memchr::memmem;
 
 use super::sniff;
 
-/// Returns true for pictures, TIFF (which includes most raw photos) and ISO media files.
-pub(super) fn is_searchable(bytes: &[u8]) -> bool {
+/// Returns true if a file that starts with these bytes is searched for location data: a picture,
+/// TIFF (which includes most raw photos) or an ISO media file.
+pub fn may_have_location(bytes: &[u8]) -> bool {
     sniff(bytes).is_some()
         || bytes.starts_with(b"II*\0")
         || bytes.starts_with(b"MM\0*")
