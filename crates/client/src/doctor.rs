@@ -20,6 +20,7 @@ use finding::{FindingText, says};
 use node::NodeSnapshot;
 
 pub use finding::Value;
+pub use relays::finding_id as relay_finding_id;
 pub use tor::{BRIDGES, trouble as tor_trouble};
 
 mod clock;

@@ -257,6 +257,9 @@ pub fn relay(state: RelayState, reason: Option<Unreached>) -> String {
             "is reachable only through Tor, which is used only with Safety on or for your own \
              relays"
         }
+        RelayState::Unreachable if reason == Some(Unreached::Standby) => {
+            "is on standby: another address of the same relay is in use"
+        }
         _ if reason == Some(Unreached::PrivateAddress) => {
             "is on a local network, which Tor cannot reach: trust that network, or use a relay on \
              the internet"

@@ -65,7 +65,7 @@ pub use engine::Engine;
 pub use host::Host;
 pub use queries::QueryError;
 pub use query_queue::ClientId;
-pub use relays::{format_relay_address, relay_state};
+pub use relays::{format_authority, format_relay_address, relay_state};
 pub use render::stranger_name;
 
 use batch::Batch;

@@ -2,7 +2,7 @@
 
 use tortalk_api::protocol::RelayState;
 use tortalk_keys::onion_name;
-use tortalk_keys::relay::{RelayAddress, RelayHost};
+use tortalk_keys::relay::{Authority, RelayAddress, RelayHost};
 use tortalk_mesh::Read as _;
 use tortalk_mesh::relay_io::RelayDown;
 use tortalk_model::RelayKey;
@@ -30,6 +30,11 @@ impl<D: Driver> Engine<D> {
 
 /// Formats the address of a relay that is not in the settings.
 pub fn format_relay_address(relay: &RelayAddress) -> String {
+    format_authority(&relay.authority())
+}
+
+/// Formats a relay's host and port.
+pub fn format_authority(relay: &Authority) -> String {
     match relay.host() {
         RelayHost::Name(name) if name.contains(':') => format!("[{name}]:{}", relay.port()),
         RelayHost::Name(name) => format!("{name}:{}", relay.port()),

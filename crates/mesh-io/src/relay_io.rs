@@ -21,6 +21,9 @@ use tortalk_keys::relay::{Authority, RelayAddress};
 use tortalk_model::envelope::Envelope;
 use tortalk_model::{EnvelopeId, Epoch, MailboxKey, PurgeKey, RelayKey, UnixMillis};
 
+/// The most pull streams on one connection. Its other calls are for deposits and cards.
+pub const PULLS_MAX: usize = tortalk_model::limits::relay::CALLS_PER_CONNECTION_MAX as usize - 4;
+
 /// An action on a relay, performed in order after the commit.
 #[derive(Debug, Clone)]
 pub enum RelayAction {

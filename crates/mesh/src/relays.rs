@@ -78,8 +78,11 @@ pub(crate) struct Relays {
 
 /// State of one relay.
 struct RelayState {
+    /// The address to connect to.
     address: RelayAddress,
-    /// Alternative addresses, since contacts may disagree on where the relay is.
+    /// The first known address. Our cards name it, so that they do not change with our network.
+    first_address: RelayAddress,
+    /// Alternative addresses: from the settings for our own relays, otherwise from contacts.
     alternative_addresses: VecDeque<RelayAddress>,
     own: bool,
     /// When the driver was told to connect.
@@ -141,8 +144,9 @@ pub(crate) struct InFlightDeposit {
 }
 
 impl RelayState {
-    const fn new(address: RelayAddress, own: bool) -> Self {
+    fn new(address: RelayAddress, own: bool) -> Self {
         Self {
+            first_address: address.clone(),
             address,
             alternative_addresses: VecDeque::new(),
             own,
@@ -195,6 +199,13 @@ impl Relays {
             if own.len() < OWN_RELAYS_MAX && !own.contains(&address.key()) {
                 own.push(address.key());
                 known.insert(address.key(), RelayState::new(address.clone(), true));
+            }
+        }
+        for address in configured {
+            if let Some(relay) = known.get_mut(&address.key())
+                && relay.address != *address
+            {
+                relay.alternative_addresses.push_back(address.clone());
             }
         }
         let is_set = |key: &&RelayKey| configured.iter().any(|address| address.key() == **key);
@@ -260,7 +271,7 @@ impl Relays {
         let Some(known) = self.known.get_mut(&relay) else { return };
         known.reset_connection_state();
         known.failed = true;
-        known.try_next_address(step, relay);
+        self.changed = true;
         self.deposits.requeue_in_flight(&relay);
         self.deposits.skip_relay(&relay, step.now.mono);
         step.ready.events.push(Event::RelayDown { relay, why });

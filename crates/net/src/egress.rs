@@ -307,7 +307,11 @@ impl Egress {
                 };
                 let to = Destination { host, port: authority.port() };
                 let connected = self.connect_through_tor(&to, credentials).await;
-                self.record_relay_result(&to, connected.as_ref().err());
+                // Tor's own reason for a private address is misleading.
+                let private = is_private_host(authority)
+                    .then(|| io::Error::other("Tor cannot reach an address in a private network"));
+                let error = connected.as_ref().err().map(|error| private.as_ref().unwrap_or(error));
+                self.record_relay_result(&to, error);
                 let stream: Stream = Box::new(connected?);
                 Ok(Box::new(Guarded::new(stream, self.record_open(relay, way))))
             }

@@ -340,6 +340,11 @@ impl Relays {
         self.wanted.get(relay).map(|wanted| wanted.condition)
     }
 
+    /// Returns the address at which a requested relay is dialled.
+    pub fn address_in_use(&self, relay: &RelayKey) -> Option<&RelayAddress> {
+        self.wanted.get(relay).map(|wanted| &wanted.address)
+    }
+
     /// Returns the reason the last attempt to use a relay failed, if known. `time` is the current
     /// time according to peers, if any are connected.
     pub fn reason(&self, authority: &Authority, time: Option<UnixMillis>) -> Option<Unreached> {

@@ -68,7 +68,7 @@ pub enum ConnectError {
     #[error("lost the connection to Tor ({0})")]
     Broken(io::ErrorKind),
     /// The destination is offline, or its service is not published yet.
-    #[error("unreachable: offline, or not published yet")]
+    #[error("unreachable: offline, or an onion service that is not published yet")]
     NotReached,
     /// The onion service requires a different client key.
     #[error("the onion service has not authorised this node")]

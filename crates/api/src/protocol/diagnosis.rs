@@ -167,6 +167,8 @@ pub enum Unreached {
     InviteInvalid,
     /// It registers no new mailboxes.
     RegistrationClosed,
+    /// It has the same key as another configured address, which is in use.
+    Standby,
     /// Any other result, including one unknown to this version.
     #[serde(other)]
     Other,

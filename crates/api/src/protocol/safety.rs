@@ -170,6 +170,8 @@ pub enum WayTo {
     Contact,
     /// A stranger.
     Neighbour,
+    /// Another user's relay, while a connection to it is open.
+    OtherRelay,
     /// A state unknown to this version.
     #[serde(other)]
     Other,

@@ -135,8 +135,6 @@ async fn add(context: &Context, url: String, insecure: bool) -> Result<(), Failu
     if !own.address.lacks.is_empty() {
         return out.line("Relay saved. torTalk will keep trying to connect whenever it runs.");
     }
-    out.line(
-        "Relay added. It stores your messages while you are offline. Your invite has changed:",
-    )?;
+    out.line("Relay added. It stores your messages while you are offline. Your invite is now:")?;
     out.line(&out.paint(Style::Strong, &own.address.address))
 }

@@ -244,7 +244,7 @@ fn show(out: Output, safety: &Safety, running: bool) -> Result<(), Failure> {
     }
     for way in &safety.ways {
         let what = match way.what {
-            WayTo::Relay => "relay",
+            WayTo::Relay | WayTo::OtherRelay => "relay",
             WayTo::Neighbour => "stranger",
             _ => "person",
         };

@@ -37,7 +37,11 @@ pub(super) fn check(settings: &Settings, node: Option<&NodeSnapshot>, found: &mu
         let verdict = match state {
             RelayState::Up => Verdict::Good,
             // This is the user's choice.
-            RelayState::Unreachable if *reason == Some(Unreached::NotDialled) => Verdict::Note,
+            RelayState::Unreachable
+                if matches!(reason, Some(Unreached::NotDialled | Unreached::Standby)) =>
+            {
+                Verdict::Note
+            }
             RelayState::Unreachable
             | RelayState::OtherKey
             | RelayState::NotARelay
@@ -48,7 +52,7 @@ pub(super) fn check(settings: &Settings, node: Option<&NodeSnapshot>, found: &mu
             _ => Verdict::Note,
         };
         let said = FindingText {
-            id: id(*state, *reason),
+            id: finding_id(*state, *reason),
             line: format!("relay {shown} {}", strings::relay(*state, *reason)),
             values: [("url", Value::from(&**url))].into(),
         };
@@ -56,7 +60,8 @@ pub(super) fn check(settings: &Settings, node: Option<&NodeSnapshot>, found: &mu
     }
 }
 
-const fn id(state: RelayState, reason: Option<Unreached>) -> &'static str {
+/// Returns the id of the finding about a relay in this state. Clients key their texts by it.
+pub const fn finding_id(state: RelayState, reason: Option<Unreached>) -> &'static str {
     match (state, reason) {
         (RelayState::Up, _) => "relay-up",
         (_, Some(Unreached::CaptivePortal)) => "relay-captive-portal",
@@ -64,6 +69,11 @@ const fn id(state: RelayState, reason: Option<Unreached>) -> &'static str {
         (_, Some(Unreached::PrivateAddress)) => "relay-private-address",
         (RelayState::NotPrivate | RelayState::Safety, Some(reason)) => {
             tls_finding_id(state, reason)
+        }
+        (RelayState::Unreachable | RelayState::Full, Some(reason))
+            if let Some(id) = refusal_id(reason) =>
+        {
+            id
         }
         (RelayState::OtherKey, _) => "relay-other-key",
         (RelayState::NotARelay, _) => "relay-no-relay",
@@ -76,8 +86,21 @@ const fn id(state: RelayState, reason: Option<Unreached>) -> &'static str {
         (RelayState::Unreachable, Some(Unreached::NoRoute)) => "relay-no-way",
         (RelayState::Unreachable, Some(Unreached::NoAddress)) => "relay-no-address",
         (RelayState::Unreachable, Some(Unreached::NotDialled)) => "relay-not-dialled",
+        (RelayState::Unreachable, Some(Unreached::Standby)) => "relay-standby",
         _ => "relay-unreachable",
     }
+}
+
+/// Returns the finding id for the reason that a relay gave for refusing this node.
+const fn refusal_id(reason: Unreached) -> Option<&'static str> {
+    Some(match reason {
+        Unreached::AddressLimit => "relay-address-limit",
+        Unreached::Overloaded => "relay-overloaded",
+        Unreached::InviteRequired => "relay-invite-required",
+        Unreached::InviteInvalid => "relay-invite-invalid",
+        Unreached::RegistrationClosed => "relay-closed",
+        _ => return None,
+    })
 }
 
 /// Returns the finding id for a relay that was rejected for lack of valid TLS.
@@ -94,6 +117,19 @@ const fn tls_finding_id(state: RelayState, reason: Unreached) -> &'static str {
         Unreached::NoTls => "relay-no-tls",
         Unreached::OtherTls => "relay-other-tls",
         Unreached::InTheClear => "relay-in-the-clear",
-        _ => id(state, None),
+        _ => finding_id(state, None),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_relay_that_names_its_reason_for_refusing_is_not_called_full() {
+        let id = |reason| finding_id(RelayState::Full, reason);
+        assert_eq!(id(Some(Unreached::InviteRequired)), "relay-invite-required");
+        assert_eq!(id(Some(Unreached::RegistrationClosed)), "relay-closed");
+        assert_eq!(id(None), "relay-full");
     }
 }

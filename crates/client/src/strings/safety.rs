@@ -143,7 +143,9 @@ pub fn way(line: &WayLine) -> String {
         (Way::Onion, _) => "through Tor, with both ends hidden",
         (Way::Tor, _) => "through Tor",
         (Way::Network, _) => "on this computer or the local network",
-        (Way::Direct, WayTo::Relay) => "over the open internet: it sees your IP address",
+        (Way::Direct, WayTo::Relay | WayTo::OtherRelay) => {
+            "over the open internet: it sees your IP address"
+        }
         (Way::Direct, _) => "over the open internet: they see your IP address",
         (Way::None, _) => "no route is allowed: see `tortalk doctor`",
         _ => "over a route that this version does not recognise",

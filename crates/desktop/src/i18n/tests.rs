@@ -153,11 +153,24 @@ fn every_used_message_id_exists() {
 fn every_message_is_used() {
     let UsedIds { ids, strings, composed } = used_ids();
     let found = findings().into_keys().map(|id| format!("doctor-{id}")).collect();
-    let all = [ids, strings, composed, found];
+    let all = [ids, strings, composed, found, relay_states()];
     let english = texts("en");
     let idle: Vec<_> =
         english.keys().filter(|id| !all.iter().any(|asked| asked.contains(*id))).collect();
     assert!(idle.is_empty(), "nothing says {idle:?}");
+}
+
+/// Returns the ids of the texts for relay states, which `doctor` chooses.
+fn relay_states() -> BTreeSet<String> {
+    let source = include_str!("../../../client/src/doctor/relays.rs");
+    let ids = source.split('"').filter(|part| part.starts_with("relay-") && is_id(part));
+    ids.map(|id| format!("settings-{id}")).collect()
+}
+
+#[test]
+fn every_relay_state_has_a_message() {
+    let english = texts("en");
+    assert_eq!(relay_states().into_iter().find(|id| !english.contains_key(id)), None);
 }
 
 /// Returns the ids of all `doctor` findings, with the names of their arguments.

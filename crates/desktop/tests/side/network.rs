@@ -32,6 +32,15 @@ fn the_main_finding_comes_first_with_its_remedy() {
 }
 
 #[test]
+fn the_headline_about_a_relay_is_more_than_its_address() {
+    let mut state = examined();
+    let values = [("url", "https://a.example:1".into())].into();
+    let found = Finding { id: "relay-refused", values, ..finding(Verdict::Wrong, "relay", "") };
+    state.handle_event(BackendEvent::DoctorFindings(vec![found]));
+    assert!(shows_text(&open(state), "Problem with the relay https://a.example:1"));
+}
+
+#[test]
 fn findings_are_localised() {
     let found = |verdict, id, values: Vec<(&'static str, Value)>| {
         let values = values.into_iter().collect();

@@ -27,6 +27,7 @@ impl Relays {
         let mut places = OTHER_RELAYS_MAX;
         let mut wake = MonoMillis(u64::MAX);
         for (key, relay) in &mut self.known {
+            wake = wake.min(relay.try_next_address(step, *key).unwrap_or(wake));
             if relay.own {
                 if relay.connect_requested_at.is_none() {
                     relay.connect(step);
@@ -110,17 +111,23 @@ impl RelayState {
         step.ready.relays.push(RelayAction::Connect { address, own });
     }
 
-    /// Periodically rotates to the next address that contacts list. One contact might list a wrong
-    /// address to cut us off from another's relay.
-    pub(super) fn try_next_address<R: Read>(&mut self, step: &mut Step<'_, R>, key: RelayKey) {
-        let tried_for_long = self
-            .connect_requested_at
-            .is_some_and(|asked| step.now.mono >= asked + NEXT_ADDRESS_AFTER);
-        let Some(next) = self.alternative_addresses.pop_front_if(|_| tried_for_long) else {
-            return;
-        };
+    /// Periodically rotates to the next known address. One contact might list a wrong address to
+    /// cut us off from another's relay, and an address of our own may work only on one network.
+    /// Returns the time of the next rotation, since the driver reports a lasting failure only once.
+    fn try_next_address<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        key: RelayKey,
+    ) -> Option<MonoMillis> {
+        let is_stuck = self.failed && !self.alternative_addresses.is_empty();
+        let due = self.connect_requested_at.filter(|_| is_stuck)? + NEXT_ADDRESS_AFTER;
+        if step.now.mono < due {
+            return Some(due);
+        }
+        let next = self.alternative_addresses.pop_front()?;
         self.alternative_addresses.push_back(core::mem::replace(&mut self.address, next));
         self.disconnect(step, key);
+        None
     }
 
     pub(super) fn disconnect<R: Read>(&mut self, step: &mut Step<'_, R>, key: RelayKey) {

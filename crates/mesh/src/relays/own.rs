@@ -59,7 +59,7 @@ impl Relays {
                 self.registered.contains(&RegisteredMailbox { relay: **relay, mailbox })
             });
             let relays = registered.filter_map(|relay| self.known.get(relay));
-            relays.map(|relay| relay.address.clone()).collect::<Vec<_>>()
+            relays.map(|relay| relay.first_address.clone()).collect::<Vec<_>>()
         };
         let (set, adopted) = self.own.split_at(self.configured_count);
         // req: REQ-31

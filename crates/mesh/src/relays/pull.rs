@@ -8,7 +8,7 @@ use tortalk_model::{Backoff, MailboxKey, MonoMillis, RelayKey};
 use super::Relays;
 use crate::mesh::Mesh;
 use crate::ready::Event;
-use crate::relay_io::{PullEnd, RelayAction};
+use crate::relay_io::{PULLS_MAX, PullEnd, RelayAction};
 use crate::step::Step;
 use crate::store_read::Read;
 
@@ -20,6 +20,9 @@ const WAIT_MAX: Duration = Duration::from_secs(600);
 /// other.
 const WAIT_SUPERSEDED: Duration = Duration::from_secs(60);
 const WAIT_RELAY_FULL: Duration = Duration::from_secs(3600);
+/// The time for which each mailbox is pulled, if several have to share a stream. It is no shorter
+/// than the delays of RLC-11, which a stream forgets when its turn ends.
+const TURN_MS: u64 = 60_000;
 /// Time after a stream opens in which the relay sends what it holds.
 const BACKLOG_EXPECTED_WITHIN: Duration = Duration::from_millis(250);
 /// Longest wait for that backlog after a connection to a contact's relay comes up.
@@ -144,12 +147,17 @@ impl Mesh {
     /// Opens a stream for each of our mailboxes at each of our relays, and closes those of
     /// mailboxes that we no longer use.
     pub(super) fn maintain_pull_streams<R: Read>(&mut self, step: &mut Step<'_, R>) {
-        let mailboxes = self.own_mailboxes(step.now);
+        let all = self.own_mailboxes(step.now);
         let now = step.now.mono;
         let mut wake = MonoMillis(u64::MAX);
         for key in &self.relays.own {
             let up = self.relays.known.get_mut(key).filter(|relay| relay.up.is_some());
             let Some(relay) = up else { continue };
+            let mut mailboxes = all.clone();
+            // Through Tor, each mailbox has a connection of its own.
+            if mailboxes.len() > PULLS_MAX && !relay.through_tor {
+                wake = wake.min(share_last_stream(&mut mailboxes, now));
+            }
             relay.pulls.retain(|mailbox, _| {
                 let ours = mailboxes.contains(mailbox);
                 if !ours {
@@ -195,4 +203,15 @@ impl Mesh {
     pub fn is_full(&self, relay: &RelayKey) -> bool {
         self.relays.known.get(relay).is_some_and(|known| known.full)
     }
+}
+
+/// Reduces the mailboxes to as many as one connection carries. It keeps the two current ones and
+/// the most recently retired ones, and gives the older ones turns. Returns the end of this turn.
+fn share_last_stream(mailboxes: &mut Vec<MailboxKey>, now: MonoMillis) -> MonoMillis {
+    const CURRENT: usize = 2;
+    let (turn, older) = (now.0 / TURN_MS, mailboxes.len() + 1 - PULLS_MAX);
+    let older: Vec<_> = mailboxes.drain(CURRENT..CURRENT + older).collect();
+    let index = usize::try_from(turn % older.len() as u64).unwrap_or(0);
+    mailboxes.push(older[index]);
+    MonoMillis((turn + 1) * TURN_MS)
 }

@@ -4,7 +4,7 @@ use core::time::Duration;
 
 use tortalk_keys::card::{Card, CardKind};
 use tortalk_keys::{MailboxSecret, relay_proof};
-use tortalk_mesh::relay_io::CardDrop;
+use tortalk_mesh::relay_io::{CardDrop, PULLS_MAX};
 use tortalk_mesh::{Command, DeliveryState, Keyring, SealingKey};
 use tortalk_model::entropy::Entropy as _;
 use tortalk_model::{IdentityKey, UnixMillis};
@@ -98,6 +98,32 @@ fn each_mailbox_has_its_card_in_its_drop_sealed_under_its_read_key() {
     net.world.pace = Duration::from_secs(3600);
     net.advance(8 * DAY);
     assert!(!net.has_stream(1, 0, old), "a week is over");
+}
+
+#[test]
+fn mailboxes_that_one_connection_cannot_carry_take_turns() {
+    let mut net = RelayNet::pair([&[], &[0]], 1);
+    let changed = net.world.people[1].rotated(|keys, random| {
+        for _ in 0..13 {
+            let secret = MailboxSecret::from_seed(random.bytes());
+            let until = UnixMillis(START_MS + WEEK_MS);
+            keys.retired_mailboxes.push(tortalk_mesh::RetiredMailbox { secret, until });
+        }
+    });
+    net.world.feed(1, vec![changed]);
+    net.run();
+    let keys = &net.world.people[1].keyring;
+    let current = keys.contact_mailbox.public();
+    let retired: Vec<_> = keys.retired_mailboxes.iter().map(|old| old.secret.public()).collect();
+    let mut waiting = retired.clone();
+    for _ in 0..4 {
+        let is_pulled = |mailbox: &&_| net.has_stream(1, 0, **mailbox);
+        assert_eq!(retired.iter().filter(is_pulled).count() + 2, PULLS_MAX);
+        assert!(is_pulled(&&current) && is_pulled(&&retired[12]));
+        waiting.retain(|mailbox| !is_pulled(&mailbox));
+        net.advance(60 * SECOND);
+    }
+    assert_eq!(waiting, []);
 }
 
 // req: RLC-06

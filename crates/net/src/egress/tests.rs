@@ -293,3 +293,12 @@ async fn the_last_error_names_a_relay_and_ends_with_its_next_connection() {
         assert_eq!(last_error().is_some(), remains);
     }
 }
+
+#[tokio::test]
+async fn the_last_error_says_that_a_relay_has_a_private_address() {
+    let (egress, relay) = (egress(true), relay("relay.internal"));
+    // It does not leave this host: there is no Tor.
+    assert!(egress.connect(&relay, &relay, &Credentials::generate()).await.is_err());
+    let line = egress.last_error.borrow().clone().expect("an error");
+    assert!(line.ends_with("an address in a private network"), "{line}");
+}

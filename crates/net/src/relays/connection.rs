@@ -9,7 +9,7 @@ use tokio::task::{JoinError, JoinSet};
 use tokio::time::timeout;
 use tortalk_keys::relay::Authority;
 use tortalk_mesh::RelayAction;
-use tortalk_mesh::relay_io::{PullEnd, RelayDown, RelayInput};
+use tortalk_mesh::relay_io::{PULLS_MAX, PullEnd, RelayDown, RelayInput};
 use tortalk_model::MailboxKey;
 use tortalk_model::limits::relay::{CALLS_PER_CONNECTION_MAX, WINDOW_MAX};
 use tortalk_rpc::{Deposit, EnvelopeBytes, StampBytes};
@@ -23,10 +23,8 @@ use super::pull::{PullHandle, PullTask};
 use super::sync::SyncTask;
 use super::{EngineGone, Reporter, Timeouts};
 
-/// Maximum concurrent unary calls. The relay allows 16 calls of all kinds.
-const CALLS_MAX: usize = 3;
-/// Maximum concurrent pull streams.
-const PULLS_MAX: usize = CALLS_PER_CONNECTION_MAX as usize - CALLS_MAX - 1;
+/// Maximum concurrent unary calls: those that the pull streams and the deposit stream leave.
+const CALLS_MAX: usize = CALLS_PER_CONNECTION_MAX as usize - PULLS_MAX - 1;
 /// Maximum queued calls.
 const CALLS_WAITING_MAX: usize = 1_024;
 

@@ -90,6 +90,10 @@ pub(super) fn from_dial_error(error: &io::Error) -> Unreached {
     if let Some(ConnectError::NoTor | ConnectError::Broken(_)) = inner {
         return Unreached::NoTor;
     }
+    // This host's network has a route: it has reached Tor.
+    if inner == Some(&ConnectError::NotReached) {
+        return Unreached::Other;
+    }
     match error.kind() {
         io::ErrorKind::ConnectionRefused => Unreached::Refused,
         io::ErrorKind::TimedOut => Unreached::TimedOut,

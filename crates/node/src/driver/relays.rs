@@ -73,6 +73,9 @@ impl NodeDriver {
     pub(super) fn contact_relay(&self, core: &Core, relay: &RelayAddress) -> ContactRelay {
         let state = self.context.relay_states.get(&relay.key()).copied();
         let failed = state.is_some_and(|state| state != RelayState::Up);
+        // The attempt may have gone to another address of that relay, such as our own for it.
+        let tried = self.context.relays.as_ref().and_then(|all| all.address_in_use(&relay.key()));
+        let relay = tried.filter(|_| failed).unwrap_or(relay);
         let reason = self.reason(core, &relay.authority()).filter(|_| failed);
         ContactRelay::new(format_relay_address(relay), state, reason)
     }
@@ -187,11 +190,15 @@ impl NodeDriver {
                 state => state,
             }
         };
-        let set = self.context.own_relays.iter().map(|own| RelayLine {
-            url: own.url.to_string(),
-            state: state(own.key, own.trouble),
-            reason: self.reason(core, &own.authority),
-            adopted: false,
+        let set = self.context.own_relays.iter().map(|own| {
+            let in_use = own.key.and_then(|key| relays?.address_in_use(&key));
+            let (state, reason) = match in_use {
+                Some(address) if address.authority() != own.authority => {
+                    (RelayState::Unreachable, Some(Unreached::Standby))
+                }
+                _ => (state(own.key, own.trouble), self.reason(core, &own.authority)),
+            };
+            RelayLine { url: own.url.to_string(), state, reason, adopted: false }
         });
         let adopted = self.adopted_relays(core)?;
         let adopted = adopted.iter().map(|relay| RelayLine {

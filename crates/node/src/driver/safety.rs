@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use tortalk_engine::{Core, LinkPeer, QueryError, stranger_name};
+use tortalk_engine::{Core, LinkPeer, QueryError, format_authority, stranger_name};
 use tortalk_keys::relay::{Authority, RelayAddress};
 use tortalk_mesh::Transport as LinkWay;
 use tortalk_net::safety::SafetyStatus;
@@ -149,8 +149,8 @@ impl NodeDriver {
         self.emit_event(NodeEvent::Safety(Box::new(safety)));
     }
 
-    /// Lists the routes to our relays, then to linked peers. Each peer appears once, with its most
-    /// recent link.
+    /// Lists the routes to our relays, to other connected relays, then to linked peers. Each peer
+    /// appears once, with its most recent link.
     fn route_lines(
         &self,
         core: &mut Core,
@@ -158,16 +158,20 @@ impl NodeDriver {
     ) -> Result<Vec<WayLine>, StoreError> {
         let configured = self.context.own_relays.iter().map(|own| own.authority.clone());
         let adopted = self.adopted_relays(core)?;
-        let authorities = configured.chain(adopted.iter().map(RelayAddress::authority));
-        let relays = self.own_relays(core)?.into_iter().zip(authorities);
+        let own: Vec<_> = configured.chain(adopted.iter().map(RelayAddress::authority)).collect();
+        let relays = self.own_relays(core)?.into_iter().zip(&own);
         let mut lines: Vec<WayLine> = relays
             .map(|(relay, authority)| WayLine {
                 what: WayTo::Relay,
-                way: self.relay_route(shown, &authority, relay.reason),
+                way: self.relay_route(shown, authority, relay.reason),
                 name: relay.url,
                 up: matches!(relay.state, RelayState::Up | RelayState::Full),
             })
             .collect();
+        for (relay, &way) in shown.relays.iter().filter(|(relay, _)| !own.contains(relay)) {
+            let name = format_authority(relay);
+            lines.push(WayLine { what: WayTo::OtherRelay, name, way, up: true });
+        }
         let linked: BTreeMap<_, _> =
             core.links().map(|to| (to.identity, self.link_route(to))).collect();
         for (identity, way) in linked {

@@ -8,7 +8,9 @@ use tortalk_keys::RelaySecret;
 use tortalk_keys::invite::Invite;
 use tortalk_keys::relay::RelayAddress;
 use tortalk_node::control::event::NodeEvent;
-use tortalk_node::control::protocol::{RelayLine, RelayState, Request, Response};
+use tortalk_node::control::protocol::{
+    RelayLine, RelayState, Request, Response, Unreached, WayLine, WayTo,
+};
 use tortalk_node::{SETTINGS_FILE, Settings};
 use tortalk_relay::authority_text::authority_of;
 use tortalk_relay::blobs::{BlobQuotas, DiskStorage};
@@ -102,6 +104,25 @@ async fn a_relay_with_another_key_than_the_pinned_one_is_said_to_have_it() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn the_second_address_of_a_relay_is_used_if_the_first_fails() {
+    let (address, _folder) = relay().await;
+    let (person, key) = (Person::new("alice"), RelaySecret::from_seed(SECRET).public());
+    let dead: SocketAddr = "127.0.0.1:1".parse().unwrap();
+    let entry = |at| format!("[[relays]]\nurl = \"http://{at}\"\nkey = \"{key}\"\n");
+    std::fs::write(person.dir.join(SETTINGS_FILE), entry(dead) + &entry(address)).unwrap();
+    let running = person.start_with(Room::new(), |_| {}).await;
+    let is_refused = |relay: &RelayLine| relay.reason == Some(Unreached::Refused);
+    let relays = until(&running, |relays| is_refused(&relays[0])).await;
+    assert_eq!(relays[1].reason, Some(Unreached::Standby));
+    let relays = until(&running, |relays| relays[1].state == RelayState::Up).await;
+    assert_eq!(relays[0].reason, Some(Unreached::Standby));
+    let invite = invite_with_a_relay(&running).await;
+    let Ok(Invite::Full { relays, .. }) = Invite::parse_text(&invite) else { panic!("full") };
+    assert_eq!(relays[0].authority(), authority_of(dead).unwrap());
+    running.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn a_relay_is_named_in_the_invite_when_the_mailbox_is_registered_there() {
     let (address, _folder) = relay().await;
     let person = Person::new("alice");
@@ -133,6 +154,13 @@ async fn the_state_of_a_contacts_relay_is_reported_once_it_was_tried() {
     let Ok(Response::ContactRelays { relays }) = answer else { panic!("{answer:?}") };
     let relays: Vec<_> = relays.into_iter().map(|relay| (relay.address, relay.state)).collect();
     assert_eq!(relays, [(address.to_string(), Some(RelayState::Up))]);
+    let is_listed = |line: &WayLine| line.what == WayTo::OtherRelay && line.name == relays[0].0;
+    let listed = async {
+        while !matches!(bob.ask(Request::Safety).await,
+            Ok(Response::Safety(safety)) if safety.ways.iter().any(is_listed))
+        {}
+    };
+    tokio::time::timeout(DEADLINE, listed).await.expect("the connection in the list of routes");
     bob.stop().await;
 }
 

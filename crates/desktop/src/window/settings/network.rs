@@ -102,7 +102,12 @@ fn main_finding(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, first: Option<&
     let (ink, glyph, title, more) = match first {
         Some(finding) => {
             let (is, to_do) = finding_text::answer(words, finding);
-            (t.warn, Icon::Wifi, is, to_do)
+            // An address alone is no headline.
+            if finding.id.starts_with("relay-") && finding.values.contains_key("url") {
+                (t.warn, Icon::Wifi, tr!(words, "settings-network-relay", url = &is), to_do)
+            } else {
+                (t.warn, Icon::Wifi, is, to_do)
+            }
         }
         None if state.findings.all.is_empty() => {
             let title = words.tr("settings-network-looking").into_owned();

@@ -63,7 +63,11 @@ fn relays(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
         let (how, glyph) = relay_status::describe(desk.scene, Some((line.state, line.reason)));
         let how = relay_status::without_full_stop(&how);
         let how = tr!(desk.scene.words, "settings-relay-adopted", how = how);
-        ui.push_id(&line.url, |ui| removable_row(ui, desk, &line.url, vec![how], glyph));
+        let mut lines = vec![how];
+        if !settings.relays.is_empty() {
+            lines.push(desk.scene.words.tr("settings-relay-superseded").into_owned());
+        }
+        ui.push_id(&line.url, |ui| removable_row(ui, desk, &line.url, lines, glyph));
     }
     if settings.relays.len() < RELAYS_MAX {
         add(ui, desk, &settings.relays);
@@ -179,19 +183,24 @@ fn add(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, relays: &[RelaySetting])
     }
     if done {
         let known = |url: &RelayUrl| relays.iter().any(|relay| relay.url == url.to_string());
+        let is_listed = url.as_ref().is_ok_and(known);
         desk.memory.validation_error = match &url {
             Err(_) if form.url.contains(".onion") => {
                 Some((SettingId::Relays, "settings-relay-wrong-onion"))
             }
             Err(_) => Some((SettingId::Relays, "settings-relay-wrong")),
             Ok(_) if plain && !form.insecure => Some((SettingId::Relays, "settings-relay-plain")),
-            Ok(url) if known(url) && !has_code => Some((SettingId::Relays, "settings-relay-twice")),
+            Ok(_) if is_listed && !has_code => Some((SettingId::Relays, "settings-relay-twice")),
             Ok(_) => None,
         };
         if desk.memory.validation_error.is_none() {
             form.sent = Some(relays.len());
             let (url, insecure) = (form.url.trim().to_owned(), form.insecure);
             desk.change(SettingId::Relays, Action::AddRelay { url, insecure });
+            // A new invite code for a listed relay adds no row.
+            if is_listed {
+                form = RelayForm::default();
+            }
         }
     }
     desk.memory.relay = form;

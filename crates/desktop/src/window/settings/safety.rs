@@ -109,6 +109,9 @@ fn tor(ui: &mut Ui, desk: &SettingsContext<'_, '_>) {
 /// Returns the name of a connection's remote party. The node names a stranger by their identity's
 /// first digits.
 fn remote_name(desk: &SettingsContext<'_, '_>, line: &WayLine) -> String {
+    if line.what == WayTo::OtherRelay {
+        return tr!(desk.scene.words, "settings-way-other-relay", name = &line.name);
+    }
     if line.what != WayTo::Neighbour {
         return line.name.clone();
     }
@@ -145,8 +148,9 @@ fn networks(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
             }
         }
         group_content(ui, |ui| {
-            let means = words.tr("settings-networks-means");
-            widgets::label(ui, Typography::Small, theme::of(ui).soft, &means);
+            for id in ["settings-networks-means", "settings-networks-earlier"] {
+                widgets::label(ui, Typography::Small, theme::of(ui).soft, &words.tr(id));
+            }
         });
     });
 }
