@@ -326,10 +326,9 @@ impl App {
 
     /// Determines whether the user is looking at the window.
     fn update_attention(&mut self, ctx: &Context) {
-        let looking = self.visibility.is_open()
-            && !self.visibility.is_asking
+        let looking = !self.visibility.is_asking
             && visibility::has_focus(ctx)
-            && visibility::is_on_screen(ctx)
+            && self.visibility.is_on_screen(ctx)
             && !self.idle.is_idle();
         if looking != self.state.is_attended {
             self.refresh_notification_setting();

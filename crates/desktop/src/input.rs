@@ -89,7 +89,15 @@ impl InputQueue {
         let is_repeat = matches!(event, Event::Key { pressed: true, .. })
             && class(&event) != EventClass::Text
             && self.pending.back() == Some(&event);
-        if !is_repeat {
+        // Elsewhere Alt takes part in typing characters. On Linux only AltGr does, which is no Alt.
+        let has_alt = |key: &Event| {
+            matches!(key, Event::Key { pressed: true, modifiers, .. }
+            if modifiers.alt)
+        };
+        let is_shortcut = cfg!(target_os = "linux")
+            && matches!(event, Event::Text(_))
+            && self.pending.back().is_some_and(has_alt);
+        if !is_repeat && !is_shortcut {
             self.pending.push_back(event);
         }
     }
@@ -137,10 +145,9 @@ fn class(event: &Event) -> EventClass {
         Event::Key { key, pressed: true, modifiers, .. } => match key {
             Key::Enter | Key::Escape | Key::Tab | Key::Menu | Key::F10 => EventClass::Command,
             _ if modifiers.alt || modifiers.command => EventClass::Command,
-            // In an empty composer it opens the last message for editing.
-            Key::ArrowUp => EventClass::Command,
-            Key::ArrowDown
-            | Key::ArrowLeft
+            // These move the focus in a menu, and Up in an empty composer edits the last message.
+            Key::ArrowUp | Key::ArrowDown => EventClass::Command,
+            Key::ArrowLeft
             | Key::ArrowRight
             | Key::Home
             | Key::End

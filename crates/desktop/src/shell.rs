@@ -7,6 +7,8 @@ mod clipboard;
 #[cfg(target_os = "linux")]
 mod image_paste;
 mod placement;
+#[cfg(target_os = "linux")]
+mod selection;
 
 use std::cell::Cell;
 use std::time::{Duration, Instant};

@@ -22,6 +22,8 @@ mod pdf;
 #[cfg(target_os = "linux")]
 mod portal;
 mod private_file;
+#[cfg(target_os = "linux")]
+pub(crate) mod shading;
 #[cfg(windows)]
 pub(crate) mod url_scheme;
 #[cfg(target_os = "linux")]

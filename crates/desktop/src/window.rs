@@ -112,6 +112,10 @@ pub fn show(
             ..ViewState::default()
         };
         people::show_startup(ui, all, scene, &mut memory.people, out);
+        if matches!(state.stage, ProfileStage::Locked { .. }) && state.dialog == Some(Dialog::Erase)
+        {
+            settings::confirm_erase(ui, scene, out);
+        }
     }
     edit_menu::show(ui, words);
     textures::free_unused(ui.ctx());

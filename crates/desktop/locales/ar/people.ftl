@@ -19,6 +19,7 @@ people-lock-field = كلمة السر
 people-lock-show = إظهار كلمة السر
 people-lock-hide = إخفاء كلمة السر
 people-lock-go = فتح القفل
+people-lock-forgot = نسيت كلمة السر
 people-lock-busy = جارٍ الفتح…
 people-lock-wrong = كلمة السر غير صحيحة. تأكد أن Caps Lock غير مفعّل، ثم حاول مرة أخرى.
 

@@ -91,6 +91,7 @@ side-safety-turning-off-means = الأمان ما زال يعمل. بعد إيق
 side-safety-failed-means = لا يخرج أي اتصال من شبكتك المحلية حتى يتصل Tor.
 side-safety-details = التفاصيل
 side-untrusted = الأمان يعمل، لذلك لا يبحث torTalk عن أشخاص في الشبكات غير الموثوقة.
+side-relays-down = لا يعمل أي من مرحّلاتك. تتأخر الرسائل المرسلة عبرها.
 side-trust = الثقة بهذه الشبكة
 
 side-palette = البحث في الأشخاص والأوامر والإعدادات

@@ -19,6 +19,7 @@ people-lock-field = Passwort
 people-lock-show = Passwort zeigen
 people-lock-hide = Passwort verbergen
 people-lock-go = Entsperren
+people-lock-forgot = Ich habe mein Passwort vergessen
 people-lock-busy = Wird entsperrt…
 people-lock-wrong = Falsches Passwort. Prüfe die Feststelltaste und versuche es erneut.
 

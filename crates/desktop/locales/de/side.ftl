@@ -80,6 +80,7 @@ side-safety-turning-off-means = Der Schutz ist noch an. Sobald er aus ist, sehen
 side-safety-failed-means = Keine Verbindung verlässt dein lokales Netz, bis Tor verbunden ist.
 side-safety-details = Mehr dazu
 side-untrusted = Der Schutz ist an, daher sucht torTalk nur in vertrauenswürdigen Netzwerken nach Personen.
+side-relays-down = Keines deiner Relays funktioniert. Nachrichten, die darüber gesendet werden, verzögern sich.
 side-trust = Diesem Netzwerk vertrauen
 
 side-palette = Personen, Befehle und Einstellungen suchen

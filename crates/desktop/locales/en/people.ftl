@@ -23,6 +23,7 @@ people-lock-field = Passphrase
 people-lock-show = Show passphrase
 people-lock-hide = Hide passphrase
 people-lock-go = Unlock
+people-lock-forgot = I forgot my passphrase
 people-lock-busy = Unlocking…
 people-lock-wrong = Wrong passphrase. Check Caps Lock and try again.
 

@@ -99,6 +99,7 @@ side-safety-turning-off-means = Safety is still on. Once it is off, relays can s
 side-safety-failed-means = No connection leaves your local network until Tor is connected.
 side-safety-details = Details
 side-untrusted = Safety is on, so torTalk does not look for people on untrusted networks.
+side-relays-down = None of your relays is working. Messages sent through them are delayed.
 side-trust = Trust this network
 
 # The command palette (Ctrl K), which searches people, commands and settings.

@@ -19,6 +19,7 @@ people-lock-field = Contraseña
 people-lock-show = Mostrar la contraseña
 people-lock-hide = Ocultar la contraseña
 people-lock-go = Desbloquear
+people-lock-forgot = He olvidado mi contraseña
 people-lock-busy = Desbloqueando…
 people-lock-wrong = Contraseña incorrecta. Comprueba Bloq Mayús e inténtalo de nuevo.
 

@@ -80,6 +80,7 @@ side-safety-turning-off-means = La seguridad sigue activada. Cuando se desactive
 side-safety-failed-means = Ninguna conexión sale de tu red local hasta que Tor se conecte.
 side-safety-details = Detalles
 side-untrusted = La seguridad está activada, así que no se busca a nadie en una red en la que no confías.
+side-relays-down = Ninguno de tus relés funciona. Los mensajes enviados a través de ellos se retrasan.
 side-trust = Confiar en esta red
 
 side-palette = Buscar personas, comandos y ajustes

@@ -19,6 +19,7 @@ people-lock-field = گذرواژه
 people-lock-show = نمایش گذرواژه
 people-lock-hide = پنهان کردن گذرواژه
 people-lock-go = باز کردن قفل
+people-lock-forgot = گذرواژه‌ام را فراموش کرده‌ام
 people-lock-busy = در حال باز شدن…
 people-lock-wrong = گذرواژه درست نیست. ببینید Caps Lock روشن نباشد و دوباره امتحان کنید.
 

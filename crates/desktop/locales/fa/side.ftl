@@ -78,6 +78,7 @@ side-safety-turning-off-means = ایمنی هنوز روشن است. پس از �
 side-safety-failed-means = تا وصل شدن Tor هیچ اتصالی از شبکهٔ محلی شما بیرون نمی‌رود.
 side-safety-details = جزئیات
 side-untrusted = ایمنی روشن است، پس torTalk در شبکه‌های غیرمعتمد دنبال افراد نمی‌گردد.
+side-relays-down = هیچ‌یک از رله‌های شما کار نمی‌کند. پیام‌هایی که از راه آن‌ها فرستاده شوند دیر می‌رسند.
 side-trust = اعتماد به این شبکه
 
 side-palette = جستجوی افراد، فرمان‌ها و تنظیمات

@@ -19,6 +19,7 @@ people-lock-field = စကားဝှက်
 people-lock-show = စကားဝှက် ပြရန်
 people-lock-hide = စကားဝှက် ဖျောက်ရန်
 people-lock-go = လော့ခ်ဖွင့်ရန်
+people-lock-forgot = စကားဝှက် မေ့သွားသည်
 people-lock-busy = ဖွင့်နေသည်…
 people-lock-wrong = စကားဝှက် မမှန်ပါ။ Caps Lock ဖွင့်ထားသလား ကြည့်ပြီး ထပ်စမ်းပါ။
 

@@ -19,6 +19,7 @@ people-lock-field = Пароль
 people-lock-show = Показать пароль
 people-lock-hide = Скрыть пароль
 people-lock-go = Разблокировать
+people-lock-forgot = Я не помню пароль
 people-lock-busy = Разблокировка…
 people-lock-wrong = Пароль не подошёл. Проверьте, не включён ли Caps Lock, и попробуйте ещё раз.
 

@@ -19,6 +19,7 @@ people-lock-field = 密码
 people-lock-show = 显示密码
 people-lock-hide = 隐藏密码
 people-lock-go = 解锁
+people-lock-forgot = 我忘记了密码
 people-lock-busy = 正在解锁…
 people-lock-wrong = 密码不对。看看大写锁定是不是开着，再试一次。
 

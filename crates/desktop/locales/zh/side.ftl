@@ -77,6 +77,7 @@ side-safety-turning-off-means = 防护仍然生效。关闭后，中继将能看
 side-safety-failed-means = Tor 连接前，不会有连接离开你的本地网络。
 side-safety-details = 详情
 side-untrusted = 防护已开启，因此 torTalk 不会在不受信任的网络上查找用户。
+side-relays-down = 你的中继都无法使用。通过它们发送的消息会延迟。
 side-trust = 信任此网络
 
 side-palette = 搜索用户、命令和设置

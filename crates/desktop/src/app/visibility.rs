@@ -37,6 +37,8 @@ enum WindowState {
 /// Window state that outlives any single window.
 pub(super) struct Visibility {
     window: WindowState,
+    #[cfg(target_os = "linux")]
+    shading: Option<crate::system::shading::Shading>,
     request: Option<WindowRequest>,
     /// The app was hidden on the assumption that a tray icon shows it is running.
     relies_on_tray: bool,
@@ -50,6 +52,8 @@ impl Visibility {
     pub(super) fn new(hidden: bool) -> Self {
         Self {
             window: WindowState::Absent,
+            #[cfg(target_os = "linux")]
+            shading: None,
             request: (!hidden).then(WindowRequest::default),
             relies_on_tray: hidden,
             tray_missing_since: None,
@@ -60,6 +64,10 @@ impl Visibility {
 
     pub(super) fn opened(&mut self, raising: RaiseStrategy) {
         self.window = WindowState::Open(raising);
+        #[cfg(target_os = "linux")]
+        if let RaiseStrategy::X11(window) = raising {
+            self.shading = crate::system::shading::Shading::of(window).ok();
+        }
         self.request = None;
         self.relies_on_tray = false;
     }
@@ -70,6 +78,15 @@ impl Visibility {
 
     pub(super) const fn is_open(&self) -> bool {
         matches!(self.window, WindowState::Open(_))
+    }
+
+    /// False if the window is minimised, rolled up or covered, which it can be with the focus.
+    pub(super) fn is_on_screen(&self, ctx: &Context) -> bool {
+        #[cfg(target_os = "linux")]
+        if self.shading.as_ref().is_some_and(|shading| shading.is_shaded()) {
+            return false;
+        }
+        self.is_open() && ctx.input(|input| input.viewport().visible().unwrap_or(true))
     }
 
     /// True if there is no window and none is about to open.
@@ -149,9 +166,4 @@ impl Visibility {
 
 pub(super) fn has_focus(ctx: &Context) -> bool {
     ctx.input(|input| input.viewport().focused.unwrap_or(true))
-}
-
-/// False if the window is minimised, rolled up or covered, which it can be with the focus.
-pub(super) fn is_on_screen(ctx: &Context) -> bool {
-    ctx.input(|input| input.viewport().visible().unwrap_or(true))
 }

@@ -5,6 +5,7 @@ mod avatar;
 mod button;
 mod field;
 mod labels;
+mod menu_keys;
 mod rows;
 mod surface;
 

@@ -26,6 +26,8 @@ pub(super) fn execute(command: FileCommand, words: &Translator, sender: &EventSe
         FileCommand::Paste(who, text) => qr::copied_files(move |paths| {
             if !paths.is_empty() {
                 sender.send(BackendEvent::File(FileEvent::Pasted(who, text, paths)));
+            } else if text.is_empty() {
+                sender.send(BackendEvent::File(FileEvent::NothingPasted(who)));
             }
         }),
         FileCommand::ChooseFolder(who, id, purpose) => {

@@ -1,27 +1,30 @@
 //! Pastes an image on X11 without asking the clipboard's owner for text first.
 //!
-//! egui requests text, and an image only if that fails. `xclip` answers every request with its
-//! image, and above 1 MiB it then waits forever for the unwanted transfer to be completed.
+//! egui requests text, and only if that fails an image, which must be a PNG. `xclip` answers every
+//! request with its image, and above 1 MiB it then waits forever for the unwanted transfer to be
+//! completed.
 
 use std::cell::Cell;
 use std::error::Error;
 use std::sync::Arc;
-use std::time::{Duration, Instant};
 
 use eframe::UserEvent;
 use eframe::egui::{ColorImage, Event};
+use tortalk_media::{INPUT_BYTES_MAX, Worker};
 use winit::application::ApplicationHandler;
 use winit::event::{DeviceEvent, DeviceId, KeyEvent, Modifiers, StartCause, WindowEvent};
 use winit::event_loop::ActiveEventLoop;
 use winit::keyboard::{Key, KeyCode, ModifiersState, NamedKey};
 use winit::platform::x11::ActiveEventLoopExtX11 as _;
 use winit::window::WindowId;
-use x11rb::connection::Connection as _;
-use x11rb::protocol::xproto::{AtomEnum, ConnectionExt as _, CreateWindowAux, WindowClass};
 
-/// The time for the clipboard's owner to list its formats. The window does not respond meanwhile.
-const TARGETS_TIMEOUT: Duration = Duration::from_millis(500);
-const TARGETS_MAX: u32 = 1024;
+use super::selection::Selection;
+
+/// In order of preference.
+const IMAGE_FORMATS: [&str; 4] = ["image/png", "image/jpeg", "image/webp", "image/gif"];
+const TEXT_FORMATS: [&str; 3] = ["UTF8_STRING", "text/plain", "STRING"];
+/// A larger image is scaled down, which sending it would do anyway.
+const PASTED_SIDE_MAX: u32 = 8192;
 
 /// Passes all events on to `inner`, except the shortcut that pastes an image.
 pub(super) struct ImagePaste<'a, H> {
@@ -54,9 +57,11 @@ impl<H: ApplicationHandler<UserEvent>> ApplicationHandler<UserEvent> for ImagePa
             WindowEvent::KeyboardInput { event: key, is_synthetic: false, .. }
                 if event_loop.is_x11()
                     && self.is_paste(key)
-                    && offers_only_an_image().unwrap_or(false) =>
+                    && let Some((clipboard, format)) = find_image() =>
             {
-                self.pasted.set(read_image());
+                let image = read_image(&clipboard, format);
+                let warn = |error: &_| tracing::warn!("cannot paste an image: {error}");
+                self.pasted.set(image.inspect_err(warn).ok());
                 // This changes nothing, but causes a frame.
                 event = WindowEvent::ModifiersChanged(self.modifiers);
             }
@@ -98,33 +103,19 @@ impl<H: ApplicationHandler<UserEvent>> ApplicationHandler<UserEvent> for ImagePa
     }
 }
 
-fn read_image() -> Option<Event> {
-    let image = arboard::Clipboard::new().and_then(|mut clipboard| clipboard.get_image());
-    let image = image.inspect_err(|error| tracing::warn!("cannot paste an image: {error}")).ok()?;
-    let image = ColorImage::from_rgba_unmultiplied([image.width, image.height], &image.bytes);
-    Some(Event::PasteImage(Arc::new(image)))
+fn read_image(clipboard: &Selection, format: &str) -> Result<Event, Box<dyn Error>> {
+    let bytes = clipboard.read(format, INPUT_BYTES_MAX)?;
+    let image = Worker::new().decode_picture(&bytes, PASTED_SIDE_MAX, PASTED_SIDE_MAX)?;
+    let size = [image.width as usize, image.height as usize];
+    Ok(Event::PasteImage(Arc::new(ColorImage::from_rgba_unmultiplied(size, &image.pixels))))
 }
 
-/// Returns true if the clipboard's formats (ICCCM `TARGETS`) include PNG and no text.
-fn offers_only_an_image() -> Result<bool, Box<dyn Error>> {
-    let (x, screen) = x11rb::connect(None)?;
-    let root = x.setup().roots.get(screen).ok_or("the screen does not exist")?.root;
-    let atom = |name: &str| -> Result<u32, Box<dyn Error>> {
-        Ok(x.intern_atom(false, name.as_bytes())?.reply()?.atom)
-    };
-    let (window, class, targets) = (x.generate_id()?, WindowClass::INPUT_ONLY, atom("TARGETS")?);
-    x.create_window(0, window, root, 0, 0, 1, 1, 0, class, 0, &CreateWindowAux::new())?;
-    x.convert_selection(window, atom("CLIPBOARD")?, targets, targets, x11rb::CURRENT_TIME)?;
-    x.flush()?;
-    let deadline = Instant::now() + TARGETS_TIMEOUT;
-    while !matches!(x.poll_for_event()?, Some(x11rb::protocol::Event::SelectionNotify(_))) {
-        if Instant::now() >= deadline {
-            return Ok(false);
-        }
-        std::thread::sleep(Duration::from_millis(1));
-    }
-    let reply = x.get_property(true, window, targets, AtomEnum::ATOM, 0, TARGETS_MAX)?.reply()?;
-    let offered: Vec<u32> = reply.value32().into_iter().flatten().collect();
-    let texts = [atom("UTF8_STRING")?, atom("text/plain")?, AtomEnum::STRING.into()];
-    Ok(offered.contains(&atom("image/png")?) && !texts.iter().any(|text| offered.contains(text)))
+/// Returns the clipboard and its best image format, if it offers an image and no text.
+fn find_image() -> Option<(Selection, &'static str)> {
+    let clipboard = Selection::clipboard().ok()?;
+    let offered = clipboard.formats().ok()?;
+    let is_offered = |format: &&str| clipboard.atom(format).is_ok_and(|id| offered.contains(&id));
+    let has_text = TEXT_FORMATS.iter().any(is_offered);
+    let format = IMAGE_FORMATS.into_iter().find(is_offered).filter(|_| !has_text)?;
+    Some((clipboard, format))
 }

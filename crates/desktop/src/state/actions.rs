@@ -259,6 +259,7 @@ impl State {
             Action::Lock => self.lock(),
             Action::Erase => self.after_saving_notes(Effect::Erase),
             Action::Message(who, action) => {
+                self.drop_paste_error();
                 let effects = self.handle_message_action(who, action);
                 self.record_replies();
                 effects
@@ -297,6 +298,7 @@ impl State {
                 self.after_saving_notes(request)
             }
             Action::Draft(to, text) => {
+                self.drop_paste_error();
                 self.set_draft(&to, text);
                 Vec::new()
             }
@@ -582,6 +584,7 @@ impl State {
                 orders
                     .extend((!ids.is_empty()).then_some(Effect::File(FileJob::FindLocation(ids))));
             }
+            Dialog::Erase => orders.push(Effect::ListReplacedProfiles),
             Dialog::Add | Dialog::Palette => {
                 orders.push(Effect::Request(Request::Address, RequestTag::Address));
                 // The routes to the relays decide who can use the invite.

@@ -160,6 +160,8 @@ pub enum FileEvent {
     Chosen(PersonId, FileAction),
     /// The clipboard holds these files, whose paths were pasted as this text.
     Pasted(PersonId, String, Vec<PathBuf>),
+    /// The clipboard holds nothing that can be pasted.
+    NothingPasted(PersonId),
     /// Files were listed. Holds the first error, if some could not be.
     Added(PersonId, Vec<Attachment>, Option<NoticeText>),
     /// The content of the attachment with this key was inspected.
@@ -318,6 +320,16 @@ impl State {
         vec![Effect::Request(request, tag)]
     }
 
+    /// Drops the reason for which a paste did nothing, once the user has gone on.
+    pub(super) fn drop_paste_error(&mut self) {
+        self.notice.take_if(|notice| {
+            matches!(
+                notice.line,
+                NoticeText::Message("files-error-nothing-pasted" | "files-error-editing")
+            )
+        });
+    }
+
     pub(super) fn on_file_event(&mut self, event: FileEvent) -> Vec<Effect> {
         // The work began before the profile was locked or erased.
         if self.stage != ProfileStage::Open {
@@ -336,6 +348,9 @@ impl State {
                 return effects;
             }
             FileEvent::Pasted(who, text, paths) => return self.on_files_pasted(who, &text, paths),
+            FileEvent::NothingPasted(who) => {
+                self.show_file_error(who, NoticeText::Message("files-error-nothing-pasted"));
+            }
             FileEvent::Added(who, items, error) => self.on_files_added(who, items, error),
             FileEvent::Inspected(who, key, found) => self.on_inspected(&who, key, found),
             FileEvent::Sent(who) => return self.on_file_sent(&who),

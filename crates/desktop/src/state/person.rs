@@ -189,7 +189,7 @@ impl Person {
 
     /// True if the contact is linked and has accepted us, so that a message arrives immediately.
     pub const fn is_online(&self) -> bool {
-        self.linked && self.has_card
+        self.linked && self.has_card && !self.blocked
     }
 
     /// Returns the sort key for the chat list.

@@ -8,8 +8,9 @@ use tortalk_node::control::protocol::{
     ContentKind, DeliveryState, MessageLine, Quote, TimelineItem,
 };
 
+use super::form::escape_pressed;
 use super::{ViewContext, banners, presence};
-use crate::state::files::FileAction;
+use crate::state::files::{FileAction, VoiceAction};
 use crate::state::{
     Action, ContactNotice, Edit, LoadState, MessageAction, Notice, NoticeScope, Person, PersonId,
 };
@@ -239,17 +240,31 @@ pub fn show(
         memory.view.scroll_to_latest(&talk, out);
     }
     delivery_details::show(ui, &talk, &mut memory.view, &mut memory.compose, out);
-    // Last, because Esc closes a menu or popup first.
-    let cancel = match selection {
-        Some(_) => Some(MessageAction::EndSelection),
-        None => (talk.edit().is_some() || talk.reply().is_some())
-            .then_some(MessageAction::CancelComposing),
+    handle_escape(ui, &talk, memory, out);
+}
+
+/// Ends one thing on Esc, and unsent input last. Menus and popups have taken the key before.
+fn handle_escape(
+    ui: &Ui,
+    talk: &ChatContext<'_>,
+    memory: &mut ChatViewState,
+    out: &mut Vec<Action>,
+) {
+    let state = talk.scene.state;
+    let is_recording = state.files.recording.as_ref().is_some_and(|one| one.who == *talk.who);
+    let cancel = if state.selection.is_some() {
+        Some(talk.action(MessageAction::EndSelection))
+    } else if is_recording {
+        Some(talk.file_action(FileAction::Voice(VoiceAction::Discard)))
+    } else {
+        let is_composing = talk.edit().is_some() || talk.reply().is_some();
+        is_composing.then(|| talk.action(MessageAction::CancelComposing))
     };
-    if let Some(cancel) = cancel.filter(|_| scene.state.dialog.is_none())
-        && ui.input_mut(|input| input.consume_key(Modifiers::NONE, Key::Escape))
-    {
-        out.push(talk.action(cancel));
+    if memory.find.open && escape_pressed(ui, state) {
+        memory.find.close(talk, out);
+        memory.compose.focus = true;
     }
+    out.extend(cancel.filter(|_| escape_pressed(ui, state)));
 }
 
 /// Renders the placeholder shown while no conversation is selected.

@@ -43,8 +43,7 @@ pub(super) fn handle(
         out.extend([Action::CloseDialog, add(OutboxAction::Add(dropped))]);
         return true;
     }
-    let is_editing = scene.state.composing.get(who).is_some_and(|one| one.edit.is_some());
-    if scene.state.dialog.is_none() && !is_editing {
+    if scene.state.dialog.is_none() {
         out.extend(pasted.map(|pasted| match pasted {
             Pasted::Picture(action) => add(action),
             Pasted::MaybeFiles(text) => FileCommand::Paste(who.clone(), text).into(),

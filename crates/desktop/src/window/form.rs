@@ -16,7 +16,7 @@ pub(super) fn keep_focus(ui: &Ui, field: &Response, wanted: bool) -> bool {
     enter
 }
 
-/// Returns true, and consumes the key, if Esc should close an inline form.
+/// Returns true, and consumes the key, if Esc should end something outside a dialog.
 pub(super) fn escape_pressed(ui: &Ui, state: &State) -> bool {
     state.dialog.is_none() && ui.input_mut(|input| input.consume_key(Modifiers::NONE, Key::Escape))
 }

@@ -112,7 +112,7 @@ fn head(
         }
     }
     let pressed = |key| ui.input(|input| input.key_pressed(key));
-    if field.lost_focus() && pressed(Key::Escape) {
+    if field.lost_focus() && super::form::escape_pressed(ui, scene.state) {
         memory.typed.clear();
     }
     if field.has_focus() && pressed(Key::ArrowDown) {

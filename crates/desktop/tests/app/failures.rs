@@ -69,6 +69,26 @@ fn a_blocked_contact_is_ignored_and_history_stays_searchable() {
 }
 
 #[test]
+fn a_profile_whose_passphrase_is_forgotten_is_deleted_only_after_a_confirmation() {
+    let home = tempfile::tempdir().expect("a folder");
+    let dir = home.path().join("alice");
+    settings(&dir, None);
+    let passphrase = Passphrase::new("right".to_owned());
+    drop(profiles::create(&dir, "Alice", passphrase.as_ref()).expect("a new profile"));
+    let mut alice = Window::open(home.path(), "alice");
+    alice.click("I forgot my passphrase");
+    alice.wait_for("If you have a backup, cancel and restore it");
+    alice.press(Modifiers::NONE, Key::Enter);
+    alice.click("Cancel");
+    alice.click("I forgot my passphrase");
+    alice.wait_for("Delete everything?");
+    assert!(dir.exists());
+    alice.click("Delete everything");
+    alice.wait_for("The profile was deleted.");
+    assert!(!dir.exists() && alice.shows("Your name") && !alice.shows("Delete everything?"));
+}
+
+#[test]
 fn the_lock_screen_checks_the_passphrase_although_another_program_has_opened_the_profile() {
     let home = tempfile::tempdir().expect("a folder");
     let dir = home.path().join("alice");

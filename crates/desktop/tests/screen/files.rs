@@ -90,6 +90,42 @@ fn a_picture_and_copied_files_are_pasted_but_a_path_stays_text() {
 
 #[test]
 #[ignore = "slow: real windows"]
+fn a_paste_attaches_a_jpeg_or_says_why_nothing_was_attached() {
+    let desktop = Desktop::new();
+    let alice = desktop.profile("Alice");
+    let bob = alice.add_contact("Bob");
+    let app = desktop.launch(&alice);
+    app.click("Bob");
+    app.wait_for_focus("Message Bob");
+    desktop.copy_data("image/jpeg", b"not a picture");
+    app.key("ctrl+v");
+    app.wait_for("The clipboard has no text, file or picture");
+
+    let file = desktop.home().join("a.jpg");
+    RgbImage::from_pixel(640, 480, Rgb([0, 90, 200])).save(&file).expect("a JPEG");
+    desktop.copy_data("image/jpeg", &fs::read(&file).expect("it was written"));
+    app.type_text("Look");
+    app.wait_for_absence("The clipboard has no");
+    app.key("Return");
+    bob.wait_for_message("Look");
+    app.key("Up");
+    app.wait_for_focus("Edit message");
+    app.key("ctrl+v");
+    app.wait_for("Nothing can be attached while you edit");
+    app.key("Escape");
+    app.wait_for_focus("Message Bob");
+    app.wait_for_absence("Nothing can be attached");
+    app.key("ctrl+v");
+    app.wait_for("Picture, 640 × 480");
+
+    let uri = uri_list(&[&file]).replace("file://", "file://localhost");
+    desktop.copy_data("text/uri-list", uri.as_bytes());
+    app.key("ctrl+v");
+    app.wait_for("a.jpg, ");
+}
+
+#[test]
+#[ignore = "slow: real windows"]
 fn a_picture_is_copied_from_its_menu_and_from_the_viewer() {
     let desktop = Desktop::new();
     let alice = desktop.profile("Alice");
@@ -169,9 +205,20 @@ fn a_voice_message_is_discarded_or_sent_and_played() {
     app.key("Escape");
     wait_eq(|| streams("source-outputs"), 0);
 
-    app.click("Record a voice message");
-    let seconds = |name: &str| name.strip_prefix("Recording 0:")?.parse::<u32>().ok();
-    wait_until("eight seconds", || app.labels().iter().any(|name| seconds(name) >= Some(8)));
+    let record = || {
+        app.click("Record a voice message");
+        let seconds = |name: &str| name.strip_prefix("Recording 0:")?.parse::<u32>().ok();
+        wait_until("eight seconds", || app.labels().iter().any(|name| seconds(name) >= Some(8)));
+    };
+    record();
+    app.click("Stop recording");
+    app.click("Play");
+    wait_eq(|| streams("sink-inputs"), 1);
+    app.click("Pause");
+    app.click("Remove Voice message");
+    wait_eq(|| streams("sink-inputs"), 0);
+
+    record();
     app.click("Send recording");
     let (file, content) = bob.wait_for_file("voice.opus");
     assert!(
@@ -181,6 +228,10 @@ fn a_voice_message_is_discarded_or_sent_and_played() {
 
     app.click("Position: 0:00");
     app.wait_for_absence("Position: 0:00");
+    app.key("Left Left Left Left");
+    app.wait_for("Position: 0:00");
+    app.key("Right");
+    app.wait_for("Position: 0:05");
     app.click("Play");
     wait_eq(|| streams("sink-inputs"), 1);
     // It plays to the end, and returns to the start.

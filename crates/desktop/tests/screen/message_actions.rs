@@ -46,6 +46,27 @@ fn reply_react_edit_and_delete_with_pointer_and_keyboard() {
 
 #[test]
 #[ignore = "slow: real windows"]
+fn the_arrow_keys_move_within_a_menu_that_the_pointer_has_opened() {
+    let desktop = Desktop::new();
+    let alice = desktop.profile("Alice");
+    let bob = alice.add_contact("Bob");
+    let app = desktop.launch(&alice);
+    app.click("Bob");
+    bob.send("Lunch?");
+    app.click_with(Button::Right, "Bob: Lunch?");
+    app.wait_for("Delete for me");
+    for (key, row) in
+        [("Up", "Delete for me"), ("Down", "Reply"), ("Down", "React"), ("Home", "Reply")]
+    {
+        app.key(key);
+        app.wait_for_focus(row);
+    }
+    app.key("Return");
+    app.wait_for("Replying to Bob: Lunch?");
+}
+
+#[test]
+#[ignore = "slow: real windows"]
 fn a_notification_follows_an_edit_and_is_withdrawn_with_its_message() {
     let desktop = Desktop::new();
     let notifications = desktop.notifications();

@@ -108,10 +108,19 @@ fn a_message_in_the_open_chat_notifies_if_it_is_out_of_view() {
     app.key("Next Next Next");
     wait_until("the notification to be withdrawn", || notifications.all()[0].closed);
 
+    app.wait_for_absence("Scroll to the latest message");
+    bob.send("In view again");
+    wait_eq(|| alice.wait_for_message("In view again").read, Some(true));
+
     app.wmctrl("-r", &["-b", "add,shaded"]);
     wait_until("the window to roll up", || app.window_property("_NET_WM_STATE").contains("SHADED"));
-    bob.send("Rolled up");
-    notifications.wait_for("Rolled up");
+    for text in ["Rolled up", "Still rolled up"] {
+        bob.send(text);
+        notifications.wait_for(text);
+    }
+    assert_eq!(alice.wait_for_message("Rolled up").read, Some(false));
+    app.wmctrl("-r", &["-b", "remove,shaded"]);
+    wait_eq(|| alice.wait_for_message("Still rolled up").read, Some(true));
 }
 
 #[test]

@@ -128,3 +128,17 @@ fn the_contact_page_renames_with_the_old_name_selected() {
     app.click("Open chat");
     app.wait_for("Message Robert");
 }
+
+#[test]
+#[ignore = "slow: real windows"]
+fn a_letter_with_alt_types_nothing() {
+    let desktop = Desktop::new();
+    let alice = desktop.profile("Alice");
+    let _bob = alice.add_contact("Bob");
+    let app = desktop.launch(&alice);
+    app.click("Bob");
+    app.wait_for_focus("Message Bob");
+    app.key("alt+f");
+    app.type_text("ok");
+    app.wait_for_value("Message Bob", "ok");
+}

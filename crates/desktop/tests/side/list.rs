@@ -117,6 +117,29 @@ fn a_search_finds_people_without_accents_and_asks_for_messages() {
 }
 
 #[test]
+fn the_list_says_when_no_own_relay_works() {
+    use tortalk_node::control::protocol::RelayState;
+    for (relay, is_shown) in [(RelayState::Connecting, false), (RelayState::Unreachable, true)] {
+        let (mut state, mut status) = (populated_state(), fixtures::status());
+        status.relays.iter_mut().for_each(|line| line.state = relay);
+        fixtures::put_status(&mut state, status);
+        let window = sized(state, vec2(1000.0, 1400.0));
+        assert_eq!(shows_text(&window, "None of your relays is working"), is_shown);
+    }
+}
+
+#[test]
+fn a_search_by_name_finds_the_chat_of_a_blocked_contact() {
+    let mut state = populated_state();
+    state.people.get_mut(&id(BOB)).expect("a contact").blocked = true;
+    let mut window = open(state);
+    type_into(&mut window, "Search", "bob");
+    window.key_press(Key::Enter);
+    window.run();
+    assert_eq!(window.state().state.page, Page::Chat(id(BOB)));
+}
+
+#[test]
 fn a_search_lists_no_message_of_a_removed_contact() {
     let mut window = open(populated_state());
     type_into(&mut window, "Search", "lighthouse");

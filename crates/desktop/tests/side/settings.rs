@@ -203,6 +203,7 @@ fn an_adopted_relay_shows_its_refusal_and_its_operator_and_can_be_removed() {
     assert!(
         shows_text(&window, "needs an invite code") && shows_text(&window, "it@school.example")
     );
+    assert!(shows_text(&window, "Contacts stop using it once"));
     click(&mut window, "Remove school.example:443");
     click(&mut window, "Remove relay");
     assert!(matches!(last_request(&window), Some(Request::RemoveRelay { url: it }) if *it == url));
@@ -265,7 +266,10 @@ fn a_passphrase_is_typed_twice_and_then_set() {
     assert!(!shows_text(&window, "New passphrase"));
     click(&mut window, "Set…");
     type_into(&mut window, "New passphrase", "otters borrow a piano");
-    type_into(&mut window, "Confirm passphrase", "otters borrow a pan");
+    window.key_press(Key::Enter);
+    window.run();
+    window.event(eframe::egui::Event::Text("otters borrow a pan".into()));
+    window.run();
     assert!(shows_text(&window, "The passphrases do not match"));
     click(&mut window, "Set passphrase");
     let changes = |window: &Window| {

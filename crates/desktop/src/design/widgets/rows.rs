@@ -74,6 +74,7 @@ pub fn menu_row(
     let t = theme::of(ui);
     let (rect, response) = ui.allocate_exact_size(vec2(ui.available_width(), 36.0), Sense::click());
     response.widget_info(|| WidgetInfo::selected(Role::MenuItem, ui.is_enabled(), chosen, words));
+    super::menu_keys::register(ui, &response);
     let fill = if chosen { t.selected } else { mix(t.raised, t.field, hover(ui, &response)) };
     ui.painter().rect_filled(rect, R_CONTROL, fill);
     let side = LayoutDirection::of(ui);

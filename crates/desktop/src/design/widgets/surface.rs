@@ -5,7 +5,7 @@ use eframe::egui::{
     Stroke, Ui, vec2,
 };
 
-use super::icon_button;
+use super::{icon_button, menu_keys};
 use crate::design::{
     direction::LayoutDirection,
     icons::Icon,
@@ -80,7 +80,7 @@ pub fn menu<R>(ui: &Ui, name: &str, from: Rect, content: impl FnOnce(&mut Ui) ->
     let column = LayoutDirection::of(ui).column();
     floating(ui, name, from, 256.0, 8, |ui| {
         let area = ScrollArea::vertical().max_height(most).min_scrolled_height(most);
-        area.show(ui, |ui| ui.with_layout(column, content))
+        area.show(ui, |ui| ui.with_layout(column, |ui| menu_keys::navigate(ui, content)))
     })
 }
 

@@ -191,6 +191,15 @@ impl State {
             // These are the remedies that an attachment's error names.
             self.drop_notice(&NoticeScope::Chat(who.clone()));
         }
+        // An edit hides the attachments.
+        if matches!(action, OutboxAction::Add(_) | OutboxAction::Paste(_)) && self.is_editing(&who)
+        {
+            self.show_file_error(who, NoticeText::Message("files-error-editing"));
+            return Vec::new();
+        }
+        if matches!(action, OutboxAction::Remove(_) | OutboxAction::Clear | OutboxAction::Send(_)) {
+            self.stop_preview(&who);
+        }
         let outbox = self.files.outboxes.entry(who.clone()).or_default();
         match action {
             OutboxAction::Add(paths) => {
@@ -219,6 +228,10 @@ impl State {
         }
         self.reset_if_empty(&who);
         Vec::new()
+    }
+
+    fn is_editing(&self, who: &PersonId) -> bool {
+        self.composing.get(who).is_some_and(|composing| composing.edit.is_some())
     }
 
     /// Adds an attachment that needs no listing.
@@ -301,7 +314,7 @@ impl State {
         paths: Vec<PathBuf>,
     ) -> Vec<Effect> {
         let mut draft = self.notes.draft(&who).to_owned();
-        if let Some(start) = draft.rfind(text) {
+        if let Some(start) = draft.rfind(text).filter(|_| !self.is_editing(&who)) {
             draft.replace_range(start..start + text.len(), "");
             self.set_draft(&who, draft);
         }

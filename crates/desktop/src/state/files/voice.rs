@@ -39,7 +39,7 @@ pub enum RecordingEnd {
 pub struct Playback {
     /// Its conversation.
     pub who: PersonId,
-    /// Its message.
+    /// Its message, or the key of a recording that has not been sent.
     pub id: String,
     /// True if it should be playing.
     pub is_playing: bool,
@@ -53,7 +53,7 @@ pub struct Playback {
     pub content: Option<Shared<Vec<u8>>>,
 }
 
-/// An action on voice messages. Strings are message ids.
+/// An action on voice messages. Strings are the ids of a [`Playback`].
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum VoiceAction {
     /// Start recording.
@@ -96,9 +96,13 @@ impl State {
         };
         let mut effects = Vec::new();
         self.files.playback.take_if(|playback| playback.id != id);
+        let unsent = self.unsent_recording(&who, &id).cloned();
         let playback = self.files.playback.get_or_insert_with(|| {
-            effects.push(Effect::File(FileJob::ReadVoice(who.clone(), id.clone())));
-            let (is_playing, position, duration, is_seeking, content) = Default::default();
+            let content = unsent.map(|recording| Shared::new(recording.bytes.clone()));
+            if content.is_none() {
+                effects.push(Effect::File(FileJob::ReadVoice(who.clone(), id.clone())));
+            }
+            let (is_playing, position, duration, is_seeking) = Default::default();
             Playback { who, id, is_playing, position, duration, is_seeking, content }
         });
         match position {
@@ -106,6 +110,21 @@ impl State {
             None => playback.is_playing = !playback.is_playing,
         }
         effects
+    }
+
+    fn unsent_recording(&self, who: &PersonId, key: &str) -> Option<&Recorded> {
+        self.files.outboxes.get(who)?.items.iter().find_map(|item| match &item.source {
+            Source::Voice(recording) if item.key.to_string() == key => Some(recording),
+            _ => None,
+        })
+    }
+
+    /// Stops playing a recording from the composer, whose controls are about to change.
+    pub(super) fn stop_preview(&mut self, who: &PersonId) {
+        let playing = self.files.playback.as_ref();
+        if playing.is_some_and(|one| self.unsent_recording(who, &one.id).is_some()) {
+            self.files.playback = None;
+        }
     }
 
     pub(super) fn on_voice_read(

@@ -44,7 +44,13 @@ pub(super) fn read() -> Result<Vec<String>, ReadError> {
 }
 
 pub(super) fn files() -> Vec<PathBuf> {
-    with_clipboard(|clipboard| clipboard.get().file_list()).unwrap_or_default()
+    let paths = with_clipboard(|clipboard| clipboard.get().file_list()).unwrap_or_default();
+    // arboard leaves the host of `file://localhost/…` in the path.
+    let without_host = |path: PathBuf| match path.strip_prefix("localhost") {
+        Ok(rest) => Path::new("/").join(rest),
+        Err(_) => path,
+    };
+    paths.into_iter().map(without_host).collect()
 }
 
 /// Returns the file that a copied path or URL names.

@@ -1,6 +1,6 @@
 //! Search within one conversation.
 
-use eframe::egui::{Key as Press, Modifiers, Rect, Stroke, Ui, vec2};
+use eframe::egui::{Key as Press, Rect, Stroke, Ui, vec2};
 
 use super::ChatContext;
 use crate::design::LayoutDirection;
@@ -118,7 +118,7 @@ pub(super) fn show(
         line_label(ui, side.end(place, 12.0), Anchor::End, Typography::Small, t.soft, &found, 88.0);
     }
     let closes = icon_button(ui, side.end(rect, 26.0), Icon::X, &tr.tr("talk-search-close"));
-    if closes.clicked() || ui.input_mut(|input| input.consume_key(Modifiers::NONE, Press::Escape)) {
+    if closes.clicked() {
         memory.close(talk, out);
     }
 }

@@ -7,7 +7,7 @@ use eframe::egui::{
 };
 
 use super::ChatContext;
-use super::attachment::{media, name_galley, plain_button};
+use super::attachment::{media, name_galley, plain_button, round_button};
 use crate::design::LayoutDirection;
 use crate::design::icons::{Icon, icon};
 use crate::design::theme::{self, Typography};
@@ -15,7 +15,9 @@ use crate::design::widgets::{
     Anchor, click_area, focus_ring, galley, line, line_label, paint, switch,
 };
 use crate::state::Action;
-use crate::state::files::{Attachment, FileAction, Media, Outbox, OutboxAction, Source, Variant};
+use crate::state::files::{
+    Attachment, FileAction, Media, Outbox, OutboxAction, Source, Variant, VoiceAction,
+};
 use crate::tr;
 use crate::window::{file_text, textures};
 
@@ -188,6 +190,8 @@ impl Note {
 
 fn show_item(ui: &Ui, row: Rect, talk: &ChatContext<'_>, item: &Attachment, out: &mut Vec<Action>) {
     let (t, side, words) = (theme::of(ui), LayoutDirection::of(ui), talk.scene.words);
+    let key = item.key.to_string();
+    let playback = talk.scene.state.files.playback.as_ref().filter(|one| one.id == key);
     let (glyph, name, detail) = match &item.source {
         Source::Path(_) => {
             let glyph = if item.is_picture { Icon::Image } else { Icon::File };
@@ -199,19 +203,29 @@ fn show_item(ui: &Ui, row: Rect, talk: &ChatContext<'_>, item: &Attachment, out:
             format!("{} × {}", pixels.width(), pixels.height()),
         ),
         Source::Voice(voice) => {
-            (Icon::Mic, words.tr("files-voice"), file_text::clock(voice.duration))
+            let time = playback.map_or(voice.duration, |one| one.position);
+            (Icon::Mic, words.tr("files-voice"), file_text::clock(time))
         }
     };
-    let key = item.key.to_string();
     let square = Vec2::splat(THUMBNAIL);
     let place = Rect::from_center_size(side.start(row, INSET + THUMBNAIL / 2.0), square);
-    ui.painter().rect_filled(place, 6, t.field);
-    match item.is_picture.then(|| media(talk, (&key, Variant::Thumbnail), square * 2.0, out)) {
-        Some(Some(Media::Picture(frames))) => {
-            let fitted = textures::fit(textures::size_of(frames), place);
-            textures::paint(ui, ui.scope_id().with(&key), frames, fitted, 4);
+    if matches!(item.source, Source::Voice(_)) {
+        let (glyph, name) = match playback {
+            Some(playback) if playback.is_playing => (Icon::Pause, "files-pause-voice"),
+            _ => (Icon::Play, "files-play"),
+        };
+        if round_button(ui, place.center(), &key, glyph, &words.tr(name)).clicked() {
+            out.push(talk.file_action(FileAction::Voice(VoiceAction::Toggle(key.clone()))));
         }
-        _ => icon(ui, place.center(), 20.0, glyph, t.soft),
+    } else {
+        ui.painter().rect_filled(place, 6, t.field);
+        match item.is_picture.then(|| media(talk, (&key, Variant::Thumbnail), square * 2.0, out)) {
+            Some(Some(Media::Picture(frames))) => {
+                let fitted = textures::fit(textures::size_of(frames), place);
+                textures::paint(ui, ui.scope_id().with(&key), frames, fitted, 4);
+            }
+            _ => icon(ui, place.center(), 20.0, glyph, t.soft),
+        }
     }
     let text = side.between(row, THUMBNAIL + 2.0 * INSET, row.width() - 44.0);
     let title = name_galley(ui, Typography::Body, &name, text.width());

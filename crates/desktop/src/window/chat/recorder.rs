@@ -66,9 +66,8 @@ pub(super) fn bar(
     ui.painter().rect_filled(rect, 12, t.field);
     let has_keyboard = talk.scene.state.dialog.is_none();
     let discard = words.tr("files-record-discard");
-    let discard = plain_button(ui, side.start(rect, 24.0), "discard", Icon::Trash, &discard)
-        .clicked()
-        || has_keyboard && ui.input_mut(|input| input.consume_key(Modifiers::NONE, Key::Escape));
+    let discard =
+        plain_button(ui, side.start(rect, 24.0), "discard", Icon::Trash, &discard).clicked();
 
     ui.painter().circle_filled(side.start(rect, 54.0), 5.0, t.bad);
     let time = tr!(words, "files-recording", time = &clock(recording.elapsed));

@@ -15,6 +15,7 @@ use super::view_state::MessageViewState;
 use crate::design::text::hit_test;
 use crate::i18n::time_format;
 use crate::state::{Action, PlatformCommand};
+use crate::window::form::escape_pressed;
 
 /// A visible message text.
 pub(super) struct VisibleText {
@@ -111,10 +112,7 @@ fn keys(
         memory.selection = None;
     }
     let marked = memory.selection.filter(|marked| !marked.is_empty());
-    if marked.is_some()
-        && memory.menu.is_none()
-        && ui.input_mut(|input| input.consume_key(Modifiers::NONE, Press::Escape))
-    {
+    if marked.is_some() && memory.menu.is_none() && escape_pressed(ui, talk.scene.state) {
         memory.selection = None;
     }
     let own =

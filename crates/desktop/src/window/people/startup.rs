@@ -17,7 +17,7 @@ use crate::design::{
 };
 use crate::notice_text::NoticeText;
 use crate::state::{
-    Action, NoticeKind, NoticeScope, PlatformCommand, ProfileEntry, ProfileStage, Secret,
+    Action, Dialog, NoticeKind, NoticeScope, PlatformCommand, ProfileEntry, ProfileStage, Secret,
 };
 use crate::tr;
 use crate::window::ViewContext;
@@ -210,7 +210,13 @@ fn locked(
         out.push(Action::Unlock(Secret::new(std::mem::take(&mut memory.passphrase))));
     }
     ui.add_space(24.0);
-    ui.add_enabled_ui(!busy, |ui| restore::offer(ui, scene, out));
+    ui.add_enabled_ui(!busy, |ui| {
+        restore::offer(ui, scene, out);
+        ui.add_space(8.0);
+        if buttons(ui, &[(ButtonKind::Secondary, None, &tr("people-lock-forgot"))]).is_some() {
+            out.push(Action::OpenDialog(Dialog::Erase));
+        }
+    });
 }
 
 /// Shows what can be salvaged and what is lost before anything is changed.

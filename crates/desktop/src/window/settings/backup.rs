@@ -104,11 +104,14 @@ fn form_fields(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, form: &mut Backu
     }
     let mut fresh = fresh && !file_is_first;
     let shown = form.shown;
+    let mut has_moved = false;
     let mut secret = |ui: &mut Ui, text: &mut String, id, wrong: Option<&str>| {
         let name = tr(id);
         let field = Field::new(text, &name).error(wrong);
         let field = if shown { field.secret() } else { field.password() }.show(ui);
-        enter |= keep_focus(ui, &field, std::mem::take(&mut fresh));
+        // Enter moves on to the next empty field.
+        let is_next = enter && text.is_empty() && !std::mem::replace(&mut has_moved, true);
+        enter |= keep_focus(ui, &field, std::mem::take(&mut fresh) || is_next);
         ui.add_space(8.0);
     };
     if form.needs_own {

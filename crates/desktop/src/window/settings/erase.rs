@@ -5,7 +5,7 @@ use eframe::egui::Ui;
 use super::{SettingId, SettingsContext};
 use crate::design::icons::Icon;
 use crate::design::widgets::{group, row_button};
-use crate::state::{Action, Dialog};
+use crate::state::{Action, Dialog, ProfileStage};
 use crate::tr;
 use crate::window::ViewContext;
 use crate::window::people::confirm_dialog;
@@ -19,11 +19,15 @@ pub fn confirm_erase(ui: &Ui, scene: ViewContext<'_>, out: &mut Vec<Action>) {
         plain(Icon::Users, "settings-erase-contacts"),
         plain(Icon::HardDrive, "settings-erase-backups"),
     ];
+    if state.stage != ProfileStage::Open {
+        let lost = words.tr("settings-lost");
+        says.insert(0, (Icon::Info, tr!(words, "settings-erase-forgot", lost = &*lost)));
+    }
     for copy in &state.replaced_profiles {
         let folder = copy.display().to_string();
         says.push((Icon::Folder, tr!(words, "settings-erase-copy", folder = &folder)));
     }
-    if state.node_is_shared {
+    if state.node_is_shared || state.is_open_elsewhere {
         says.push(plain(Icon::Power, "settings-erase-shared"));
     }
     let (title, go) = (words.tr("settings-erase-title"), words.tr("settings-erase"));

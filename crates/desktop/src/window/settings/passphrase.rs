@@ -110,10 +110,13 @@ fn form_fields(
     let mut enter = false;
     let shown = form.shown;
     let mut fresh = !std::mem::replace(&mut form.has_focused, ui.is_enabled());
+    let mut has_moved = false;
     let mut field = |ui: &mut Ui, text: &mut String, name: &str, wrong: Option<&str>| {
         let field = Field::new(text, name).error(wrong);
         let response = if shown { field.secret() } else { field.password() }.show(ui);
-        enter |= keep_focus(ui, &response, std::mem::take(&mut fresh));
+        // Enter moves on to the next empty field.
+        let is_next = enter && text.is_empty() && !std::mem::replace(&mut has_moved, true);
+        enter |= keep_focus(ui, &response, std::mem::take(&mut fresh) || is_next);
         ui.add_space(8.0);
     };
     if set {

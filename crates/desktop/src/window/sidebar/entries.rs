@@ -1,7 +1,9 @@
 //! The sidebar's entries, in order, and their heights.
 
 use eframe::egui::Ui;
-use tortalk_node::control::protocol::{RequestedLine, TimelineItem, Visible};
+use tortalk_node::control::protocol::{
+    RelayLine, RelayState, RequestedLine, TimelineItem, Unreached, Visible,
+};
 
 use super::{SidebarState, ViewContext};
 use crate::design::theme::{self, Typography};
@@ -158,6 +160,18 @@ fn people<'a>(
             all.push(SidebarEntry::Link("side-add", Action::OpenDialog(Dialog::Add)));
         }
     }
+    // Last, so that no row moves when it comes and goes.
+    let is_down =
+        |relay: &RelayLine| !matches!(relay.state, RelayState::Up | RelayState::Connecting);
+    let is_standby = |relay: &&RelayLine| relay.reason == Some(Unreached::Standby);
+    if !state.relays().is_empty()
+        && state.relays().iter().filter(|one| !is_standby(one)).all(is_down)
+    {
+        all.extend([
+            quiet("side-relays-down"),
+            SidebarEntry::SettingLink("side-safety-details", SettingId::Relays),
+        ]);
+    }
     all
 }
 
@@ -174,7 +188,10 @@ fn search_results<'a>(
             people.push((fit, entry));
         }
     };
-    for person in state.all_chats() {
+    // A blocked contact is not in the list, but their history can still be read.
+    let blocked = state.people.values().filter(|person| state.is_blocked_by_user(person));
+    for person in state.all_chats().into_iter().chain(blocked.filter(|one| one.chat.last.is_some()))
+    {
         note(&scene.title_of(&person.id), SidebarEntry::Chat(person));
     }
     state.requests.iter().for_each(|line| note(&line.own_name, SidebarEntry::Request(line)));

@@ -75,6 +75,9 @@ impl<'a> VoiceBlock<'a> {
                 crate::tr!(words, "files-position", done = &clock(position), total = &clock(total));
             WidgetInfo::slider(true, position.as_secs_f64().floor(), name)
         });
+        if slider.clicked() || slider.drag_stopped() {
+            slider.request_focus();
+        }
         focus_ring(ui, &slider, wave.expand(4.0), 6);
         if let Some(target) = seek_target(ui, &slider, position, total) {
             out.push(voice(VoiceAction::Seek(id.to_owned(), target)));

@@ -18,6 +18,19 @@ fn set_attended(window: &mut Window, is_attended: bool) {
     window.state_mut().state.handle_action(Action::SetAttended(is_attended));
 }
 
+/// Opens a chat with 60 unread messages, and jumps to the last one.
+fn skip_to_the_end() -> Window {
+    let mut node = numbers(100, 60);
+    let mut state =
+        node.open(tortalk_node::control::protocol::ContactLine { unread: 60, ..node::bob() });
+    state.handle_action(Action::SetAttended(true));
+    let orders = state.handle_action(Action::Navigate(Page::Chat(bob_id())));
+    node.execute(&mut state, orders);
+    let mut window = window(state, node);
+    click(&mut window, "new messages below");
+    window
+}
+
 #[test]
 fn a_new_window_continues_at_the_first_unread_message() {
     let mut window = open_chat(numbers(100, 60));
@@ -47,14 +60,7 @@ fn messages_that_arrive_between_two_frames_are_shown_from_the_first() {
 
 #[test]
 fn skipped_messages_stay_unread_until_the_user_marks_them() {
-    let mut node = numbers(100, 60);
-    let mut state =
-        node.open(tortalk_node::control::protocol::ContactLine { unread: 60, ..node::bob() });
-    state.handle_action(Action::SetAttended(true));
-    let orders = state.handle_action(Action::Navigate(Page::Chat(bob_id())));
-    node.execute(&mut state, orders);
-    let mut window = window(state, node);
-    click(&mut window, "new messages below");
+    let mut window = skip_to_the_end();
     assert!(marked(&window).contains(&100) && !marked(&window).contains(&70));
     assert!(place(&window, "new messages above").is_some());
     click(&mut window, "More");
@@ -64,14 +70,7 @@ fn skipped_messages_stay_unread_until_the_user_marks_them() {
 
 #[test]
 fn a_message_that_the_top_edge_cuts_off_is_not_counted_as_below() {
-    let mut node = numbers(100, 60);
-    let mut state =
-        node.open(tortalk_node::control::protocol::ContactLine { unread: 60, ..node::bob() });
-    state.handle_action(Action::SetAttended(true));
-    let orders = state.handle_action(Action::Navigate(Page::Chat(bob_id())));
-    node.execute(&mut state, orders);
-    let mut window = window(state, node);
-    click(&mut window, "new messages below");
+    let mut window = skip_to_the_end();
     for _ in 0..12 {
         turn_wheel(&mut window, 17.0);
         assert!(place(&window, "new messages above").is_some());

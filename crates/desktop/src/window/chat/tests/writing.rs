@@ -190,3 +190,32 @@ fn undo_does_not_bring_back_a_sent_message() {
         assert_eq!(draft(&window), "");
     }
 }
+
+#[test]
+fn escape_ends_only_what_is_on_top() {
+    let mut window = open_chat(numbers(1, 0));
+    let state = &mut window.state_mut().state;
+    let id = state.threads[&bob_id()].messages[0].message.message_id.clone();
+    state.handle_action(Action::Message(bob_id(), crate::state::MessageAction::StartReply(id)));
+    window.run();
+    let is_replying = |window: &Window| place(window, "Replying to").is_some();
+    assert!(is_replying(&window));
+
+    window.get_by_label("Search").click();
+    window.run();
+    write(&mut window, "car");
+    press(&mut window, Modifiers::NONE, Key::Escape);
+    assert!(is_replying(&window));
+
+    press(&mut window, Modifiers::COMMAND, Key::F);
+    let link = crate::state::Dialog::Link("https://example.org".into());
+    window.state_mut().state.handle_action(Action::OpenDialog(link));
+    window.run();
+    press(&mut window, Modifiers::NONE, Key::Escape);
+    assert_eq!(window.state().state.dialog, None);
+    assert!(place(&window, "Close search").is_some());
+    press(&mut window, Modifiers::NONE, Key::Escape);
+    assert!(place(&window, "Close search").is_none() && is_replying(&window));
+    press(&mut window, Modifiers::NONE, Key::Escape);
+    assert!(!is_replying(&window));
+}
