@@ -446,7 +446,7 @@ impl App {
         if !self.visibility.is_asking {
             return;
         }
-        let Some(answer) = close_prompt::show(ui, &self.words, self.state.node_is_shared) else {
+        let Some(answer) = close_prompt::show(ui, &self.words, &self.state) else {
             return;
         };
         self.visibility.is_asking = false;

@@ -6,6 +6,8 @@
 mod clipboard;
 #[cfg(target_os = "linux")]
 mod image_paste;
+#[cfg(target_os = "linux")]
+mod key_filter;
 mod placement;
 #[cfg(target_os = "linux")]
 mod selection;
@@ -132,7 +134,7 @@ impl Shell {
         });
         let handler = eframe::create_native(APP_NAME, options, create, &self.event_loop);
         #[cfg(target_os = "linux")]
-        let handler = image_paste::ImagePaste::new(handler, pasted);
+        let handler = key_filter::KeyFilter::new(handler, pasted);
         let mut handler = handler;
         let ended = self.event_loop.run_app_on_demand(&mut handler);
         drop(handler);

@@ -144,7 +144,7 @@ fn print_restored(
     out.line(
         "Later changes are undone: repeat any block or removal of a contact, and run `tortalk \
          address --new` if you had replaced your invite. A newer recovery sheet does not match \
-         this profile.",
+         this profile, but keep it: your contacts will not accept a new one in its place.",
     )?;
     out.line(
         "When torTalk next runs, it will ask your contacts to resend newer messages that were \

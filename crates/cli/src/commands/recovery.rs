@@ -64,7 +64,9 @@ pub(crate) async fn recovery(context: &Context, command: Option<Recovery>) -> Re
                 "Only future contacts accept this code. Your present contacts still accept the \
                  previous sheet, which you can use only with `tortalk init --lost`."
             } else {
-                "Your contacts will be updated the next time torTalk runs."
+                "Your contacts will be updated the next time torTalk runs. If you restored a \
+                 backup that is older than your last sheet, keep that sheet: they accept only its \
+                 code."
             })
         }
         Recovery::Check => {

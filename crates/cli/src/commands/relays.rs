@@ -127,6 +127,8 @@ async fn add(context: &Context, url: String, insecure: bool) -> Result<(), Failu
     if out.is_json() {
         return out.object(&own.address);
     }
+    let is_named =
+        parsed.as_ref().is_some_and(|url| own.address.relays.contains(&url.at.to_string()));
     let url = parsed.map(|url| url.to_string()).unwrap_or_default();
     if let Some(operator) = operators.iter().find(|operator| operator.url == url) {
         out.line(&url)?;
@@ -134,6 +136,11 @@ async fn add(context: &Context, url: String, insecure: bool) -> Result<(), Failu
     }
     if !own.address.lacks.is_empty() {
         return out.line("Relay saved. torTalk will keep trying to connect whenever it runs.");
+    }
+    // The invite was complete without it, so nothing has waited for this relay.
+    if !is_named {
+        return out
+            .line("Relay saved. It is not in your invite; `tortalk relays` shows its state.");
     }
     out.line("Relay added. It stores your messages while you are offline. Your invite is now:")?;
     out.line(&out.paint(Style::Strong, &own.address.address))

@@ -256,6 +256,19 @@ fn a_relay_is_added_and_left_without_a_file_being_edited() {
 }
 
 #[test]
+fn a_relay_that_the_invite_has_no_room_for_is_not_said_to_work() {
+    let home = Home::new();
+    let (relays, profile) = ([TestRelay::start(), TestRelay::start()], home.profile("p"));
+    let mut node = profile.start();
+    for relay in &relays {
+        profile.run(&["relays", "add", &relay.url()]).ok();
+    }
+    let said = profile.run(&["relays", "add", "http://127.0.0.1:1"]).ok().stdout;
+    assert!(said.starts_with("Relay saved."), "{said}");
+    assert_eq!(node.stop(), Some(0));
+}
+
+#[test]
 fn an_insecure_or_misnamed_relay_is_reported() {
     let home = Home::new();
     let profile = home.profile("p");

@@ -53,7 +53,7 @@ people-add-theirs = Enter an invite
 people-add-mine-text = Anyone who scans this can send you a contact request.
 # Replaces people-add-mine-text when the user has no relay.
 people-add-mine-near = Anyone who scans this can send you a contact request while you are on the same network.
-people-add-mine-hidden = Nobody can use this invite right now: you have no relay, and strangers nearby cannot see you.
+people-add-mine-hidden = Nobody can use this invite right now: you have no working relay, and strangers nearby cannot see you.
 people-add-mine-forbidden = Nobody can use this invite right now: Safety does not allow a connection to your relay, and strangers nearby cannot see you.
 people-add-mine-plain = Your relay is not encrypted. People on other networks must add it themselves to reach you.
 people-add-theirs-text = Paste or scan the invite you received.

@@ -116,6 +116,7 @@ settings-recovery-title = Recovery
 settings-recovery = Recovery code
 settings-recovery-also = lost stolen sheet paper key backup new device
 settings-recovery-none = Not created yet. It proves your identity to your contacts if this computer is lost or stolen.
+settings-recovery-earlier = If you restored a backup that is older than your recovery sheet, keep that sheet: your existing contacts accept only its code.
 settings-recovery-there = Created. Keep the recovery sheet in a safe place, away from this computer.
 settings-recovery-other = Another torTalk process is running this profile. Quit it first.
 settings-recovery-make = Create
@@ -131,7 +132,7 @@ settings-recovery-wrong = Check the whole code against your recovery sheet
 settings-stolen = My key was stolen
 settings-stolen-means = Someone had access to this computer or has a copy of your profile, and could impersonate you.
 settings-stolen-none = Without a recovery code you cannot prove your identity to your contacts. Warn each of them yourself, and create a new profile.
-settings-stolen-text = You get a new key, invite and recovery code, and keep your contacts and chats. Contacts who have been in touch since you created your recovery sheet switch to the new key automatically. The others get a request, which with Safety on needs a relay or a network that you both trust. Enter the code from your recovery sheet.
+settings-stolen-text = You get a new key, invite and recovery code, and keep your contacts and chats. Contacts who have been in touch since you created your recovery sheet switch to the new key automatically. The others, including those who knew you with a code that you have replaced, get a request, which with Safety on needs a relay or a network that you both trust. Enter the code from your recovery sheet.
 settings-stolen-now = Replace my key
 # Sent to contacts; older versions of torTalk display it as a message.
 settings-stolen-greeting = My old key was stolen. This is my new one.

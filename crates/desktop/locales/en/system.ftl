@@ -3,6 +3,7 @@
 # Asked when the window is closed on a desktop without a tray.
 system-close-title = Keep torTalk running?
 system-close-text = This desktop has no tray, so no icon will show that torTalk is running. Start it again to get the window back. If you quit, messages wait until the next start.
+system-close-locked = This desktop has no tray, so no icon will show that torTalk is running. It receives no messages until you start it again and open your profile.
 system-close-shared = This desktop has no tray, so no icon will show that the app is running. If you quit, another torTalk process still receives your messages, but you get no notifications.
 system-close-keep = Keep running
 

@@ -2,6 +2,7 @@
 
 system-close-title = ¿Dejar torTalk en ejecución?
 system-close-text = Este escritorio no tiene bandeja del sistema, así que ningún icono indicará que torTalk sigue en ejecución. Ábrelo de nuevo para recuperar la ventana. Si sales, los mensajes esperan hasta el próximo inicio.
+system-close-locked = Este escritorio no tiene bandeja, así que ningún icono indicará que torTalk está en marcha. No recibe mensajes hasta que lo inicies de nuevo y abras tu perfil.
 system-close-shared = Este escritorio no tiene bandeja, así que ningún icono mostrará que la aplicación sigue abierta. Si sales, otro proceso de torTalk seguirá recibiendo tus mensajes, pero no tendrás notificaciones.
 system-close-keep = Dejar en ejecución
 system-background-off = Al cerrar la ventana se sale de torTalk.

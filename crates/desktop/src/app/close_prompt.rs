@@ -5,6 +5,7 @@ use eframe::egui::Ui;
 use crate::design::theme::{self, Typography};
 use crate::design::widgets::{ButtonKind, button, dialog, label};
 use crate::i18n::Translator;
+use crate::state::{ProfileStage, State};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum CloseChoice {
@@ -13,8 +14,12 @@ pub(super) enum CloseChoice {
     Cancel,
 }
 
-pub(super) fn show(ui: &Ui, words: &Translator, node_is_shared: bool) -> Option<CloseChoice> {
-    let text = if node_is_shared { "system-close-shared" } else { "system-close-text" };
+pub(super) fn show(ui: &Ui, words: &Translator, state: &State) -> Option<CloseChoice> {
+    let text = match state.stage {
+        ProfileStage::Open if state.node_is_shared => "system-close-shared",
+        ProfileStage::Open => "system-close-text",
+        _ => "system-close-locked",
+    };
     let title = words.tr("system-close-title");
     let mut answer = None;
     let dismissed = dialog(ui, &title, 420.0, |ui| {

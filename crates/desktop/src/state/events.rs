@@ -320,9 +320,12 @@ impl State {
             NodeEvent::Contact { contact } => {
                 let who = self.upsert_contact(&contact);
                 // Standing and card decide which actions are available.
+                let is_blocked =
+                    self.people.get(&who).is_some_and(|one| self.is_blocked_by_user(one));
                 [request_conversation(&who)]
                     .into_iter()
                     .chain(self.request_contact_relays())
+                    .chain(is_blocked.then_some(Effect::WithdrawNotification(who)))
                     .collect()
             }
             NodeEvent::ContactRelay {} => self.request_contact_relays().into_iter().collect(),

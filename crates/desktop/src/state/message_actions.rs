@@ -102,7 +102,10 @@ impl State {
         match action {
             MessageAction::StartReply(id) => {
                 if let Some(reply) = self.loaded(&who, &id).map(quote_of) {
-                    self.composing.insert(who, Composing { reply: Some(reply), edit: None });
+                    let composing = self.composing.entry(who).or_default();
+                    composing.reply = Some(reply);
+                    // A changed text stays, and the reply appears when the edit ends.
+                    composing.edit.take_if(|edit| edit.text == edit.original);
                 }
             }
             MessageAction::StartEdit(id) => {

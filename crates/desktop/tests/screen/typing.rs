@@ -142,3 +142,25 @@ fn a_letter_with_alt_types_nothing() {
     app.type_text("ok");
     app.wait_for_value("Message Bob", "ok");
 }
+
+#[test]
+#[ignore = "slow: real windows"]
+fn an_enter_that_is_held_from_another_window_sends_nothing() {
+    let desktop = Desktop::new();
+    let alice = desktop.profile("Alice");
+    let bob = alice.add_contact("Bob");
+    let app = desktop.launch(&alice);
+    app.click("Bob");
+    app.wait_for_focus("Message Bob");
+    app.type_text("not");
+    app.wait_for_value("Message Bob", "not");
+    let other = desktop.launch(&desktop.profile("Dave"));
+    other.wait_for("Settings");
+    other.focus();
+    other.xdotool(&["keydown", "Return"]);
+    app.focus();
+    // The key is held for longer than the delay of the auto-repeat.
+    app.xdotool(&["sleep", "1.5", "keyup", "Return"]);
+    app.type_text(" yet\n");
+    bob.wait_for_message("not yet");
+}

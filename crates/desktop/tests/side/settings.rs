@@ -325,6 +325,7 @@ fn recovery(window: &mut Window, has_one: bool) {
 fn a_recovery_code_is_made_and_shown_until_it_is_on_paper() {
     let mut window = settings(populated_state());
     assert!(shows_text(&window, "Not created yet"));
+    assert!(shows_text(&window, "keep that sheet"));
     assert!(shows_text(&window, "Warn each of them yourself"), "without one there is no other way");
     click(&mut window, "Create");
     assert_eq!(window.state().effects.last(), Some(&Effect::Recover(RecoveryOp::Make)));

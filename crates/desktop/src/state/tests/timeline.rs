@@ -93,6 +93,22 @@ fn a_quoted_message_outside_the_loaded_range_is_fetched() {
 }
 
 #[test]
+fn a_reply_ends_an_edit_only_if_nothing_was_changed() {
+    for changed in [None, Some("new")] {
+        let mut state = open();
+        state.threads.entry(bob()).or_default().messages.push_back(target());
+        let edit = changed.map(|text| MessageAction::SetEditText(text.into()));
+        let start = [MessageAction::StartEdit(ID.into())];
+        for action in start.into_iter().chain(edit).chain([MessageAction::StartReply(ID.into())]) {
+            state.handle_action(Action::Message(bob(), action));
+        }
+        let composing = &state.composing[&bob()];
+        assert!(composing.reply.is_some());
+        assert_eq!(composing.edit.as_ref().map(|edit| &*edit.text), changed);
+    }
+}
+
+#[test]
 fn a_rejected_edit_returns_to_the_composer() {
     let mut state = open();
     state.threads.entry(bob()).or_default().messages.push_back(target());
@@ -114,4 +130,14 @@ fn a_reaction_notifies_only_for_the_users_own_message() {
         let effects = open().handle_event(changed(MessageChange::Reacted, item));
         assert_eq!(matches!(effects[..], [Effect::NotifyReaction { .. }]), notifies);
     }
+}
+
+#[test]
+fn a_blocked_contact_has_no_notification_and_is_not_shown_as_online() {
+    let mut state = open();
+    let (standing, linked) = ("blocked".to_owned(), true);
+    let contact = ContactLine { standing, linked, ..contact(BOB, "Bob", 1) };
+    let effects = state.handle_event(event(NodeEvent::Contact { contact }));
+    assert!(effects.contains(&Effect::WithdrawNotification(bob())));
+    assert!(!state.people[&bob()].is_online());
 }

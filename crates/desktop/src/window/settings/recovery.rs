@@ -61,8 +61,12 @@ fn recovery_code_row(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, has_one: b
         ("settings-recovery-none", "settings-recovery-make")
     };
     let title = words.tr(SettingId::Recovery.title());
+    let mut means = words.tr(means).into_owned();
+    if !has_one && !state.people.is_empty() {
+        means = format!("{means}\n{}", words.tr("settings-recovery-earlier"));
+    }
     let mut make = false;
-    if button_row(ui, &title, &words.tr(means), &words.tr(does)) {
+    if button_row(ui, &title, &means, &words.tr(does)) {
         if has_one {
             desk.toggle_expanded(SettingId::Recovery);
         } else {

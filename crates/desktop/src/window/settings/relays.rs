@@ -1,7 +1,7 @@
 //! Connectivity settings: relays, and links to the Safety and diagnostics pages.
 
 use eframe::egui::{Ui, vec2};
-use tortalk_node::control::protocol::{RelayLine, RelaySetting, RelayState};
+use tortalk_node::control::protocol::{RelayLine, RelaySetting, RelayState, Unreached};
 use tortalk_node::{RELAYS_MAX, RelayUrl, Scheme};
 
 use super::controls::{FieldLabels, field, group_content, is_not_blank};
@@ -69,7 +69,11 @@ fn relays(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
         }
         ui.push_id(&line.url, |ui| removable_row(ui, desk, &line.url, lines, glyph));
     }
-    if settings.relays.len() < RELAYS_MAX {
+    // A code is entered by adding its relay again.
+    let needs_code = |line: &RelayLine| {
+        matches!(line.reason, Some(Unreached::InviteRequired | Unreached::InviteInvalid))
+    };
+    if settings.relays.len() < RELAYS_MAX || state.relays().iter().any(needs_code) {
         add(ui, desk, &settings.relays);
     } else {
         let words = desk.scene.words.tr("settings-relays-most");

@@ -1,0 +1,107 @@
+//! Intercepts two keys before egui sees them: the shortcut that pastes an image, and an Enter that
+//! has closed another window. Its auto-repeat would send the draft or the files just chosen.
+
+use std::cell::Cell;
+
+use eframe::UserEvent;
+use eframe::egui::Event;
+use winit::application::ApplicationHandler;
+use winit::event::{DeviceEvent, DeviceId, KeyEvent, Modifiers, StartCause, WindowEvent};
+use winit::event_loop::ActiveEventLoop;
+use winit::keyboard::{Key, KeyCode, ModifiersState, NamedKey};
+use winit::platform::x11::ActiveEventLoopExtX11 as _;
+use winit::window::WindowId;
+
+use super::image_paste::ClipboardImage;
+
+/// Passes all other events on to `inner`.
+pub(super) struct KeyFilter<'a, H> {
+    inner: H,
+    modifiers: Modifiers,
+    /// True while Enter is held from before the window got the focus.
+    is_enter_stale: bool,
+    /// The event for the next frame.
+    pasted: &'a Cell<Option<Event>>,
+}
+
+impl<'a, H> KeyFilter<'a, H> {
+    pub(super) fn new(inner: H, pasted: &'a Cell<Option<Event>>) -> Self {
+        Self { inner, modifiers: Modifiers::default(), is_enter_stale: false, pasted }
+    }
+
+    fn is_paste(&self, key: &KeyEvent) -> bool {
+        let is_v = match &key.logical_key {
+            Key::Character(text) if text.is_ascii() => text.eq_ignore_ascii_case("v"),
+            // In other scripts, shortcuts go by the key's position.
+            _ => key.physical_key == KeyCode::KeyV,
+        };
+        let is_shortcut = is_v && self.modifiers.state() == ModifiersState::CONTROL;
+        key.state.is_pressed() && (is_shortcut || key.logical_key == NamedKey::Paste)
+    }
+}
+
+impl<H: ApplicationHandler<UserEvent>> ApplicationHandler<UserEvent> for KeyFilter<'_, H> {
+    fn window_event(&mut self, event_loop: &ActiveEventLoop, id: WindowId, mut event: WindowEvent) {
+        // Another key ends the auto-repeat, so the next Enter is meant for this window.
+        if let WindowEvent::KeyboardInput { event: key, is_synthetic: false, .. } = &event {
+            self.is_enter_stale &= key.logical_key == NamedKey::Enter || !key.state.is_pressed();
+        }
+        match &event {
+            WindowEvent::ModifiersChanged(modifiers) => self.modifiers = *modifiers,
+            // X11 reports the keys that are down when the focus changes as synthetic events.
+            WindowEvent::KeyboardInput { event: key, is_synthetic, .. }
+                if key.logical_key == NamedKey::Enter =>
+            {
+                self.is_enter_stale =
+                    key.state.is_pressed() && (self.is_enter_stale || *is_synthetic);
+                if self.is_enter_stale {
+                    return;
+                }
+            }
+            WindowEvent::KeyboardInput { event: key, is_synthetic: false, .. }
+                if event_loop.is_x11()
+                    && self.is_paste(key)
+                    && let Some(image) = ClipboardImage::find() =>
+            {
+                let warn = |error: &_| tracing::warn!("cannot paste an image: {error}");
+                self.pasted.set(image.read().inspect_err(warn).ok());
+                // This changes nothing, but causes a frame.
+                event = WindowEvent::ModifiersChanged(self.modifiers);
+            }
+            _ => {}
+        }
+        self.inner.window_event(event_loop, id, event);
+    }
+
+    fn new_events(&mut self, event_loop: &ActiveEventLoop, cause: StartCause) {
+        self.inner.new_events(event_loop, cause);
+    }
+
+    fn resumed(&mut self, event_loop: &ActiveEventLoop) {
+        self.inner.resumed(event_loop);
+    }
+
+    fn user_event(&mut self, event_loop: &ActiveEventLoop, event: UserEvent) {
+        self.inner.user_event(event_loop, event);
+    }
+
+    fn device_event(&mut self, event_loop: &ActiveEventLoop, id: DeviceId, event: DeviceEvent) {
+        self.inner.device_event(event_loop, id, event);
+    }
+
+    fn about_to_wait(&mut self, event_loop: &ActiveEventLoop) {
+        self.inner.about_to_wait(event_loop);
+    }
+
+    fn suspended(&mut self, event_loop: &ActiveEventLoop) {
+        self.inner.suspended(event_loop);
+    }
+
+    fn exiting(&mut self, event_loop: &ActiveEventLoop) {
+        self.inner.exiting(event_loop);
+    }
+
+    fn memory_warning(&mut self, event_loop: &ActiveEventLoop) {
+        self.inner.memory_warning(event_loop);
+    }
+}
