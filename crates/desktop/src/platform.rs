@@ -380,10 +380,10 @@ impl PlatformServices {
         let sender = self.sender.clone();
         print::print(code.page(), name, file, move |printed| {
             sender.send(match printed {
-                Ok(PrintOutcome::Sent | PrintOutcome::Cancelled | PrintOutcome::Opened(_)) => {
-                    return;
+                Ok(PrintOutcome::Sent | PrintOutcome::Cancelled) => return,
+                Ok(PrintOutcome::Opened(_) | PrintOutcome::Saved(_)) => {
+                    BackendEvent::Succeeded(NoticeScope::Dialog, saved)
                 }
-                Ok(PrintOutcome::Saved(_)) => BackendEvent::Succeeded(NoticeScope::Dialog, saved),
                 Err(error) => BackendEvent::Failed(
                     NoticeScope::Dialog,
                     NoticeText::detailed("error-print", error),

@@ -136,7 +136,14 @@ impl State {
                 self.scan.camera = if *on { CameraState::On(None) } else { CameraState::Off };
             }
             PlatformCommand::ExportSheet(..) => self.recovery.is_exported = true,
-            PlatformCommand::Prefs(prefs) => self.prefs = (**prefs).clone(),
+            PlatformCommand::Prefs(prefs) => {
+                let before = std::mem::replace(&mut self.prefs, (**prefs).clone());
+                // The notifications on screen may show more than the new setting allows.
+                if before.notifications != prefs.notifications {
+                    let effect = Effect::Platform(machine);
+                    return self.withdraw_notifications().into_iter().chain([effect]).collect();
+                }
+            }
             _ => {}
         }
         vec![Effect::Platform(machine)]

@@ -191,6 +191,27 @@ fn a_received_picture_is_viewed_and_leaves_memory_with_its_message() {
 }
 
 #[test]
+fn a_picture_that_only_the_viewer_has_shown_is_read() {
+    let home = tempfile::tempdir().expect("a folder");
+    let (mut alice, bob) = chat(home.path());
+    let (who, photo) = (bob_id(&alice), photo(home.path().join("a.jpg")));
+    alice.act(Action::Navigate(Page::Settings));
+    let ids: Vec<_> = (0..6).map(|_| send_file(&bob, &photo, FileKind::Picture, "")).collect();
+    alice.until("all pictures", |alice| alice.app().state().unread() == 6);
+    alice.act(Action::Navigate(Page::Chat(who.clone())));
+    let last = |alice: &Window| alice.app().state().threads.get(&who)?.find(&ids[5]).cloned();
+    alice.until("the last one", |alice| {
+        last(alice).and_then(|item| item.file).is_some_and(|file| file.readable)
+    });
+    assert_eq!(last(&alice).and_then(|item| item.message.read), Some(false));
+    alice.act(Action::OpenDialog(tortalk_desktop::state::Dialog::Picture(
+        who.clone(),
+        ids[5].clone(),
+    )));
+    alice.until("the mark", |alice| last(alice).and_then(|item| item.message.read) == Some(true));
+}
+
+#[test]
 fn locking_drops_pictures_and_attachments() {
     let home = tempfile::tempdir().expect("a folder");
     let (mut alice, bob) = chat(home.path());

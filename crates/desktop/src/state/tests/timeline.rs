@@ -141,3 +141,15 @@ fn a_blocked_contact_has_no_notification_and_is_not_shown_as_online() {
     assert!(effects.contains(&Effect::WithdrawNotification(bob())));
     assert!(!state.people[&bob()].is_online());
 }
+
+#[test]
+fn a_new_notification_setting_withdraws_what_is_shown() {
+    let mut state = open();
+    state.handle_event(event(NodeEvent::Contact { contact: contact(BOB, "Bob", 1) }));
+    let notifications = crate::prefs::Notifications::Off;
+    let prefs = Box::new(crate::prefs::Prefs { notifications, ..state.prefs.clone() });
+    for is_new in [true, false] {
+        let effects = state.handle_action(Action::Platform(PlatformCommand::Prefs(prefs.clone())));
+        assert_eq!(effects.contains(&Effect::WithdrawNotification(bob())), is_new);
+    }
+}

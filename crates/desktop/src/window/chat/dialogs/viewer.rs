@@ -88,6 +88,11 @@ fn picture(
         _ => None,
     });
     let Some(frames) = frames else { return };
+    // The arrows reach pictures that are not in view in the chat.
+    let line = &message.item.message;
+    if line.read == Some(false) && talk.scene.state.is_attended {
+        out.push(Action::MarkRead(talk.who.clone(), line.row));
+    }
     let response = ui.interact(rect, ui.scope_id().with("picture"), Sense::CLICK | Sense::DRAG);
     let size = textures::size_of(frames);
     let name =
