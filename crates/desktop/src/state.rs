@@ -344,6 +344,9 @@ pub enum Dialog {
     RenewInvite,
     /// Confirms erasing the profile.
     Erase,
+    /// Says, with this message id, why an input has ended by itself. It takes the keys that were
+    /// meant for that input, which the composer would otherwise send.
+    Interrupted(&'static str),
 }
 
 /// A search over all conversations, or in one.

@@ -288,8 +288,12 @@ fn handle_shortcuts(
         ];
         digits.into_iter().position(|key| pressed(Modifiers::COMMAND, key))
     };
-    if let Some(person) = step.and_then(|at| chats.get(at)) {
-        navigate(Page::Chat(person.id.clone()), out);
+    // An empty "Note to self" is the row after the last chat.
+    let notes =
+        (!chats.iter().any(|person| person.id.is_note_to_self())).then(PersonId::note_to_self);
+    let mut rows = chats.iter().map(|person| person.id.clone()).chain(notes);
+    if let Some(who) = step.and_then(|at| rows.nth(at)) {
+        navigate(Page::Chat(who), out);
     }
 }
 

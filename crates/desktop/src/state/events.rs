@@ -541,7 +541,8 @@ impl State {
         ) = &self.dialog
             && of == who
         {
-            self.dialog = None;
+            let was_typing = matches!(self.dialog, Some(Dialog::Rename(_)));
+            self.dialog = was_typing.then_some(Dialog::Interrupted("chat-interrupted-contact"));
         }
         if is_theirs(&self.page) {
             self.page = Page::Empty;

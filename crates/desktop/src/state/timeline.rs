@@ -282,12 +282,15 @@ impl State {
         self.evidence.take_if(|details| details.message_id == id);
         if let Some(composing) = self.composing.get_mut(who) {
             composing.reply.take_if(|reply| reply.message_id == id);
-            composing.edit.take_if(|edit| edit.message_id == id);
+            let was_edited = composing.edit.take_if(|edit| edit.message_id == id).is_some();
+            if was_edited && self.open_chat() == Some(who) {
+                self.dialog.get_or_insert(Dialog::Interrupted("chat-interrupted-message"));
+            }
         }
         if let Some(Dialog::Forward(ids) | Dialog::DeleteMessages(_, ids, _)) = &mut self.dialog {
             ids.retain(|other| other != id);
             if ids.is_empty() {
-                self.dialog = None;
+                self.dialog = Some(Dialog::Interrupted("chat-interrupted-message"));
             }
         }
     }

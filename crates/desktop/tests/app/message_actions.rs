@@ -3,6 +3,7 @@
 use std::path::Path;
 
 use eframe::egui::{Key, Modifiers};
+use tortalk_desktop::state::{Action, MessageAction};
 use tortalk_node::control::protocol::{ContentKind, Request};
 
 use crate::failures::friends;
@@ -144,6 +145,36 @@ fn deleting_asks_first_and_reaches_the_contact_only_for_everyone() {
     let at_bob = bob.timeline();
     assert_eq!(at_bob[0].message.text.as_deref(), Some("Only mine"));
     assert_eq!(at_bob[1].kind, ContentKind::Deleted);
+}
+
+#[test]
+fn keys_for_a_message_that_has_just_gone_are_not_sent() {
+    let home = tempfile::tempdir().expect("a folder");
+    let (mut alice, bob) = chat(home.path());
+    let type_blindly = |alice: &mut Window| {
+        alice.wait_for("The message has just been deleted");
+        alice.type_text("Carol");
+        alice.press(Modifiers::NONE, Key::Enter);
+        alice.press(Modifiers::NONE, Key::Escape);
+        alice.until("the composer", |alice| alice.has_focus("Message Bob"));
+    };
+    let id = bob.send("A secret");
+    alice.choose("Bob: A secret", "Forward");
+    alice.wait_for("Search contacts");
+    bob.request(Request::DeleteForEveryone { id });
+    type_blindly(&mut alice);
+
+    send(&mut alice, &bob, "A typo");
+    alice.press(Modifiers::NONE, Key::ArrowUp);
+    alice.wait_for("Edit message: A typo");
+    let state = alice.app().state();
+    let who = state.chats()[0].id.clone();
+    let id = state.composing[&who].edit.as_ref().expect("an edit").message_id.clone();
+    alice.act(Action::Message(who.clone(), MessageAction::Delete(vec![id])));
+    type_blindly(&mut alice);
+
+    send(&mut alice, &bob, "The end");
+    assert!(!alice.shows("Carol"));
 }
 
 #[test]

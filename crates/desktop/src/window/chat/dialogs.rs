@@ -2,8 +2,11 @@
 
 use eframe::egui::Ui;
 
+use crate::design::theme::Typography;
+use crate::design::widgets::{ButtonKind, dialog};
 use crate::state::{Action, Dialog, ExportFormat};
 use crate::window::ViewContext;
+use crate::window::people::{buttons, paragraph};
 
 mod delete;
 mod forward;
@@ -40,6 +43,21 @@ pub(in crate::window) fn show(
         Some(Dialog::Export(who)) => {
             options::export(ui, who, scene, &mut memory.export_format, out)
         }
+        Some(Dialog::Interrupted(reason)) => {
+            *memory = DialogState::default();
+            interrupted(ui, reason, scene, out);
+        }
         _ => *memory = DialogState::default(),
     }
+}
+
+/// Its button does not take the focus, so that a pending Enter or Space does not close it.
+fn interrupted(ui: &Ui, reason: &str, scene: ViewContext<'_>, out: &mut Vec<Action>) {
+    let (text, close) = (scene.words.tr(reason), scene.words.tr("close"));
+    let mut pressed = None;
+    let dismissed = dialog(ui, &text, 420.0, |ui| {
+        paragraph(ui, Typography::Body, false, &text, 20.0);
+        pressed = buttons(ui, &[(ButtonKind::Secondary, None, &close)]);
+    });
+    out.extend((dismissed || pressed.is_some()).then_some(Action::CloseDialog));
 }
