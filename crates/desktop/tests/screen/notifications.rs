@@ -108,6 +108,9 @@ fn a_message_in_the_open_chat_notifies_if_it_is_out_of_view() {
     app.key("Next Next Next");
     wait_until("the notification to be withdrawn", || notifications.all()[0].closed);
 
+    // A maximised window gets no event that says that it is covered when it rolls up.
+    app.wmctrl("-r", &["-b", "add,maximized_vert,maximized_horz"]);
+    wait_until("the window to grow", || app.window_property("_NET_WM_STATE").contains("MAXIMIZED"));
     app.wait_for_absence("Scroll to the latest message");
     bob.send("In view again");
     wait_eq(|| alice.wait_for_message("In view again").read, Some(true));
