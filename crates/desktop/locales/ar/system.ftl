@@ -9,6 +9,7 @@ system-background-off = إغلاق النافذة ينهي torTalk.
 system-background-no-tray = لا توجد منطقة إشعارات في سطح المكتب هذا، لذا تُسأل عند إغلاق النافذة عن مواصلة التشغيل.
 system-not-receiving = لا يمكن أن تصل الرسائل بعد. افتح torTalk للمتابعة.
 system-paused = الإشعارات متوقفة مؤقتًا
+system-resume = استئناف الإشعارات
 system-no-notifications = لا يمكن عرض الإشعارات: لا توجد خدمة إشعارات تستجيب على سطح المكتب هذا.
 system-no-opengl = يحتاج torTalk إلى OpenGL 2.0 أو أحدث وتعذّر تشغيله. ثبّت برنامج تشغيل الرسوميات أو هذه الحزم. Debian, Ubuntu: libgl1 libegl1 libgl1-mesa-dri. Fedora: mesa-libGL mesa-libEGL mesa-dri-drivers.
 system-no-display = يتعذّر على torTalk الاتصال بالشاشة. تأكد من أن جلسة سطح المكتب تعمل وأن هذه الحزم مثبّتة. Debian, Ubuntu: libx11-xcb1 libxcursor1 libxi6 libxkbcommon-x11-0 libwayland-client0 libwayland-egl1.

@@ -9,6 +9,7 @@ system-background-off = Das Schließen des Fensters beendet torTalk.
 system-background-no-tray = Dieser Desktop hat keinen Infobereich. Beim Schließen des Fensters wirst du gefragt, ob torTalk weiterlaufen soll.
 system-not-receiving = Es können noch keine Nachrichten ankommen. Öffne torTalk, um fortzufahren.
 system-paused = Benachrichtigungen sind pausiert
+system-resume = Benachrichtigungen fortsetzen
 system-no-notifications = Es können keine Benachrichtigungen erscheinen: Auf diesem Desktop antwortet kein Benachrichtigungsdienst.
 system-no-opengl = torTalk braucht OpenGL 2.0 oder neuer und konnte es nicht starten. Installiere deinen Grafiktreiber oder diese Pakete. Debian, Ubuntu: libgl1 libegl1 libgl1-mesa-dri. Fedora: mesa-libGL mesa-libEGL mesa-dri-drivers.
 system-no-display = torTalk kann sich nicht mit der Anzeige verbinden. Prüfe, ob eine Desktop-Sitzung läuft und diese Pakete installiert sind. Debian, Ubuntu: libx11-xcb1 libxcursor1 libxi6 libxkbcommon-x11-0 libwayland-client0 libwayland-egl1.

@@ -16,6 +16,7 @@ system-not-receiving = No messages can arrive yet. Open torTalk to continue.
 
 # Below the notification setting.
 system-paused = Notifications are paused
+system-resume = Resume notifications
 system-no-notifications = No notifications can be shown: no notification service answers on this desktop.
 
 # Errors at start-up. Package names are not translated.

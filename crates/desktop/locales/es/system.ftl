@@ -9,6 +9,7 @@ system-background-off = Al cerrar la ventana se sale de torTalk.
 system-background-no-tray = Este escritorio no tiene bandeja del sistema: al cerrar la ventana se pregunta si torTalk debe seguir en ejecución.
 system-not-receiving = Aún no pueden llegar mensajes. Abre torTalk para continuar.
 system-paused = Las notificaciones están en pausa
+system-resume = Reanudar notificaciones
 system-no-notifications = No se pueden mostrar notificaciones: ningún servicio de notificaciones responde en este escritorio.
 system-no-opengl = torTalk necesita OpenGL 2.0 o posterior y no pudo iniciarlo. Instala tu controlador gráfico o estos paquetes. Debian, Ubuntu: libgl1 libegl1 libgl1-mesa-dri. Fedora: mesa-libGL mesa-libEGL mesa-dri-drivers.
 system-no-display = torTalk no puede conectarse a la pantalla. Comprueba que haya una sesión de escritorio y que estos paquetes estén instalados. Debian, Ubuntu: libx11-xcb1 libxcursor1 libxi6 libxkbcommon-x11-0 libwayland-client0 libwayland-egl1.

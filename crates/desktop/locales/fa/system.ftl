@@ -9,6 +9,7 @@ system-background-off = با بستن پنجره از torTalk خارج می‌ش
 system-background-no-tray = این میزکار سینی سیستم ندارد، پس هنگام بستن پنجره پرسیده می‌شود که اجرا ادامه یابد یا نه.
 system-not-receiving = هنوز پیامی نمی‌تواند برسد. برای ادامه torTalk را باز کنید.
 system-paused = اعلان‌ها موقتاً متوقف شده‌اند
+system-resume = ازسرگیری اعلان‌ها
 system-no-notifications = اعلانی نمایش داده نمی‌شود: هیچ سرویس اعلانی در این میزکار پاسخ نمی‌دهد.
 system-no-opengl = برنامهٔ torTalk به OpenGL 2.0 یا جدیدتر نیاز دارد و نتوانست آن را راه بیندازد. درایور گرافیک یا این بسته‌ها را نصب کنید. Debian, Ubuntu: libgl1 libegl1 libgl1-mesa-dri. Fedora: mesa-libGL mesa-libEGL mesa-dri-drivers.
 system-no-display = برنامهٔ torTalk نمی‌تواند به نمایشگر وصل شود. بررسی کنید که نشست میزکار در حال اجرا و این بسته‌ها نصب باشند. Debian, Ubuntu: libx11-xcb1 libxcursor1 libxi6 libxkbcommon-x11-0 libwayland-client0 libwayland-egl1.

@@ -9,6 +9,7 @@ system-background-off = ဝင်းဒိုးကို ပိတ်လျှ�
 system-background-no-tray = ဤဒက်စ်တော့တွင် စနစ်ဗန်း မရှိသဖြင့် ဝင်းဒိုးကို ပိတ်သည့်အခါ ဆက်ဖွင့်ထားမလားဟု မေးမည်။
 system-not-receiving = စာများ မဝင်နိုင်သေးပါ။ ဆက်လုပ်ရန် torTalk ကို ဖွင့်ပါ။
 system-paused = အသိပေးချက်များကို ခေတ္တရပ်ထားသည်
+system-resume = အသိပေးချက်များ ပြန်ဖွင့်ရန်
 system-no-notifications = အသိပေးချက် မပြနိုင်ပါ - ဤဒက်စတော့တွင် အသိပေးချက်ဝန်ဆောင်မှု မတုံ့ပြန်ပါ။
 system-no-opengl = torTalk သည် OpenGL 2.0 နှင့်အထက် လိုအပ်သော်လည်း စတင်၍ မရပါ။ ဂရပ်ဖစ် ဒရိုက်ဘာ သို့မဟုတ် ဤပက်ကေ့ချ်များကို ထည့်သွင်းပါ။ Debian, Ubuntu: libgl1 libegl1 libgl1-mesa-dri. Fedora: mesa-libGL mesa-libEGL mesa-dri-drivers.
 system-no-display = torTalk သည် မျက်နှာပြင်နှင့် ချိတ်ဆက်၍ မရပါ။ ဒက်စ်တော့ ဖွင့်ထားကြောင်းနှင့် ဤပက်ကေ့ချ်များ ထည့်သွင်းထားကြောင်း စစ်ဆေးပါ။ Debian, Ubuntu: libx11-xcb1 libxcursor1 libxi6 libxkbcommon-x11-0 libwayland-client0 libwayland-egl1.

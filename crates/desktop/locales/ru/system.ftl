@@ -9,6 +9,7 @@ system-background-off = Закрытие окна завершает работ�
 system-background-no-tray = На этом рабочем столе нет системного лотка, поэтому при закрытии окна torTalk спросит, продолжать ли работу.
 system-not-receiving = Сообщения пока не могут приходить. Откройте torTalk, чтобы продолжить.
 system-paused = Уведомления приостановлены
+system-resume = Возобновить уведомления
 system-no-notifications = Уведомления не показываются: служба уведомлений на этом рабочем столе не отвечает.
 system-no-opengl = Для torTalk нужен OpenGL 2.0 или новее, но запустить его не удалось. Установите видеодрайвер или эти пакеты. Debian, Ubuntu: libgl1 libegl1 libgl1-mesa-dri. Fedora: mesa-libGL mesa-libEGL mesa-dri-drivers.
 system-no-display = torTalk не может подключиться к дисплею. Проверьте, что запущен графический сеанс и установлены эти пакеты. Debian, Ubuntu: libx11-xcb1 libxcursor1 libxi6 libxkbcommon-x11-0 libwayland-client0 libwayland-egl1.

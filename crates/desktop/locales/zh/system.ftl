@@ -9,6 +9,7 @@ system-background-off = 关闭窗口会退出 torTalk。
 system-background-no-tray = 此桌面没有系统托盘，关闭窗口时会询问是否继续运行。
 system-not-receiving = 目前还无法接收消息。请打开 torTalk 以继续。
 system-paused = 通知已暂停
+system-resume = 恢复通知
 system-no-notifications = 无法显示通知：此桌面上没有通知服务响应。
 system-no-opengl = torTalk 需要 OpenGL 2.0 或更高版本，但无法启动它。请安装显卡驱动或以下软件包。Debian, Ubuntu: libgl1 libegl1 libgl1-mesa-dri. Fedora: mesa-libGL mesa-libEGL mesa-dri-drivers.
 system-no-display = torTalk 无法连接到显示服务。请确认桌面会话正在运行，并已安装以下软件包。Debian, Ubuntu: libx11-xcb1 libxcursor1 libxi6 libxkbcommon-x11-0 libwayland-client0 libwayland-egl1.

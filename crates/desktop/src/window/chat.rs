@@ -236,7 +236,7 @@ pub fn show(
         // The composer takes the focus when it returns.
         memory.compose.focus = true;
     } else if compose::show(ui, foot, &talk, &mut memory.compose, out) == compose::Sent::Yes {
-        memory.view.selection = None;
+        (memory.view.selection, memory.view.reaction_picker) = (None, None);
         memory.view.scroll_to_latest(&talk, out);
     }
     delivery_details::show(ui, &talk, &mut memory.view, &mut memory.compose, out);

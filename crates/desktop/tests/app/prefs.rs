@@ -33,6 +33,6 @@ fn paused_notifications_are_resumed_in_the_settings() {
     alice.inject_event(BackendEvent::Tray(tray::Event::Pause));
     alice.act(Action::Navigate(Page::Settings));
     alice.wait_for("Notifications are paused");
-    alice.activate("Resume");
+    alice.activate("Resume notifications");
     alice.until("the end of the pause", |alice| !alice.app().state().notifications_paused);
 }

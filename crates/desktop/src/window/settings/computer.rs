@@ -145,7 +145,7 @@ fn notifications(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
     // The tray, in whose menu they are paused, may be gone.
     let tr = |id| desk.scene.words.tr(id);
     if desk.scene.state.notifications_paused
-        && button_row(ui, &tr("system-paused"), "", &tr("files-resume"))
+        && button_row(ui, &tr("system-paused"), "", &tr("system-resume"))
     {
         desk.out.push(Action::Platform(PlatformCommand::ResumeNotifications));
     }

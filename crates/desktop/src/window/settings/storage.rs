@@ -91,11 +91,15 @@ fn file_row(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, who: &PersonId, ite
     let (Some(file), words) = (&item.file, desk.scene.words) else { return };
     let title = file_text::title(words, file);
     let time = time_format::full(words, item.message.sent_at, desk.scene.now);
-    let means = format!("{} · {time}", file_text::size(words, file.size));
-    if !files::is_removable(file) {
+    let mut means = format!("{} · {time}", file_text::size(words, file.size));
+    // Of a file that has a path, the profile holds only a little.
+    if !files::is_removable(file) || file.path.is_some() {
         let why =
             if files::is_inline(file) { "files-storage-inline" } else { "files-storage-none" };
-        row(ui, &title, &format!("{means} · {}", words.tr(why)), 0.0);
+        means = format!("{means} · {}", words.tr(why));
+    }
+    if !files::is_removable(file) {
+        row(ui, &title, &means, 0.0);
     } else if button_row(ui, &title, &means, &words.tr("files-remove-go")) {
         let removal = Removal::One(item.message.message_id.clone());
         desk.out.push(Action::OpenDialog(Dialog::RemoveFiles(who.clone(), removal)));
