@@ -174,6 +174,8 @@ pub(super) fn check_folder(dir: &Path, settings: Option<&Settings>, found: &mut 
                     free_mib = free / MIB,
                 );
                 found.wrong(Check::Disk, said);
+                // That the last small write has succeeded says nothing about the next message.
+                found.0.retain(|finding| free >= MIB || finding.id != "store-works");
             } else {
                 let said = says!("disk-free", "{free_mib} MiB free", free_mib = free / MIB);
                 found.good(Check::Disk, said);

@@ -25,9 +25,16 @@ const ICON_ROOM: f32 = 44.0;
 /// The room for the close button after it.
 const CLOSE_ROOM: f32 = 52.0;
 
-/// The text of the confirmation on screen, and the time at which it expires.
+/// The time for which a storage error stays after a successful write, in seconds. On a full disk a
+/// small write can succeed between two failures, and the bar would come and go.
+const STORE_ERROR_SECONDS: f64 = 15.0;
+
+/// The texts on screen that go by themselves, each with the time at which it expires.
 #[derive(Default)]
-pub(super) struct Expiry(Option<(String, f64)>);
+pub(super) struct Expiry {
+    confirmation: Option<(String, f64)>,
+    store_error: Option<(String, f64)>,
+}
 
 /// Renders the active bars and returns the rest of `all`.
 pub(super) fn notices(
@@ -71,12 +78,9 @@ pub(super) fn notices(
             |ui: &mut Ui| closable_bar(ui, all, (tone, &line), scene, Action::DismissOutcome, out);
         ui.push_id("outcome", bar).inner
     });
-    let notice = scene
-        .state
-        .notice
-        .as_ref()
-        .filter(|notice| matches!(notice.scope, NoticeScope::Store | NoticeScope::App));
-    let running = expiry.0.take();
+    let notice = scene.state.notice.as_ref().filter(|notice| notice.scope == NoticeScope::App);
+    let all = store_error(ui, all, scene, &mut expiry.store_error, out);
+    let running = expiry.confirmation.take();
     let Some(notice) = notice else { return all };
     let line = notice.line.localize(scene.words);
     if notice.tone != NoticeKind::Success {
@@ -90,12 +94,38 @@ pub(super) fn notices(
         let end = running.filter(|(shown, _)| *shown == line).map_or(now + lifetime, |(_, at)| at);
         if now < end {
             ui.ctx().request_repaint_after(Duration::from_secs_f64(end - now));
-            expiry.0 = Some((line, end));
+            expiry.confirmation = Some((line, end));
         } else {
             out.push(Action::ExpireNotice);
         }
     }
     all
+}
+
+/// Renders the bar for a storage error, and returns the rest of `all`.
+fn store_error(
+    ui: &mut Ui,
+    all: Rect,
+    scene: ViewContext<'_>,
+    shown: &mut Option<(String, f64)>,
+    out: &mut Vec<Action>,
+) -> Rect {
+    let now = ui.input(|input| input.time);
+    let notice = scene.state.notice.as_ref().filter(|notice| notice.scope == NoticeScope::Store);
+    if let Some(notice) = notice {
+        *shown = Some((notice.line.localize(scene.words), f64::INFINITY));
+    } else if let Some((_, end)) = shown {
+        *end = end.min(now + STORE_ERROR_SECONDS);
+        ui.ctx().request_repaint_after(Duration::from_secs_f64((*end - now).max(0.0)));
+    }
+    shown.take_if(|(_, end)| now >= *end);
+    let Some((line, _)) = shown else { return all };
+    let (bar, rest) = warning_bar(ui, all, line);
+    if ui.push_id("store", |ui| close_button(ui, bar, scene)).inner {
+        *shown = None;
+        out.extend(notice.map(|_| Action::DismissNotice));
+    }
+    rest
 }
 
 /// Shows a confirmation above the page, which a bar would move under the pointer as it comes and

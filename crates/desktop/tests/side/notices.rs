@@ -44,3 +44,15 @@ fn a_confirmation_does_not_move_the_page_and_stays_under_the_pointer() {
     click(&mut window, "Close");
     assert_eq!(window.state().actions, [Action::DismissNotice]);
 }
+
+#[test]
+fn a_storage_error_outlasts_a_brief_recovery() {
+    let (mut state, tone) = (populated_state(), NoticeKind::Problem);
+    state.notice = Some(Notice { scope: NoticeScope::Store, line: "No room".into(), tone });
+    let mut window = open(state);
+    window.state_mut().state.notice = None;
+    for is_shown in [true, false] {
+        window.run_steps(FRAMES);
+        assert_eq!(shows_text(&window, "No room"), is_shown);
+    }
+}
