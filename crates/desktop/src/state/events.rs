@@ -399,6 +399,10 @@ impl State {
 
     /// Returns the requests that refresh the open page, if it shows counts or settings.
     pub fn status_poll(&self) -> Vec<Effect> {
+        // No event says that a relay has registered the mailbox of a new invite.
+        if self.dialog == Some(Dialog::Add) && self.stage == ProfileStage::Open {
+            return vec![Effect::Request(Request::Address, RequestTag::Address)];
+        }
         if self.page == Page::Storage {
             return self.request_storage();
         }

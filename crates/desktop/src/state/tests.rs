@@ -9,6 +9,7 @@ use super::*;
 
 mod drafts;
 mod jump;
+mod outdated;
 mod timeline;
 
 const BOB: &str = "b0b0b0b0b0b0b0b0";

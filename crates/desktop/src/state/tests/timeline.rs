@@ -131,25 +131,3 @@ fn a_reaction_notifies_only_for_the_users_own_message() {
         assert_eq!(matches!(effects[..], [Effect::NotifyReaction { .. }]), notifies);
     }
 }
-
-#[test]
-fn a_blocked_contact_has_no_notification_and_is_not_shown_as_online() {
-    let mut state = open();
-    let (standing, linked) = ("blocked".to_owned(), true);
-    let contact = ContactLine { standing, linked, ..contact(BOB, "Bob", 1) };
-    let effects = state.handle_event(event(NodeEvent::Contact { contact }));
-    assert!(effects.contains(&Effect::WithdrawNotification(bob())));
-    assert!(!state.people[&bob()].is_online());
-}
-
-#[test]
-fn a_new_notification_setting_withdraws_what_is_shown() {
-    let mut state = open();
-    state.handle_event(event(NodeEvent::Contact { contact: contact(BOB, "Bob", 1) }));
-    let notifications = crate::prefs::Notifications::Off;
-    let prefs = Box::new(crate::prefs::Prefs { notifications, ..state.prefs.clone() });
-    for is_new in [true, false] {
-        let effects = state.handle_action(Action::Platform(PlatformCommand::Prefs(prefs.clone())));
-        assert_eq!(effects.contains(&Effect::WithdrawNotification(bob())), is_new);
-    }
-}
