@@ -70,6 +70,7 @@ people-add-reading = جارٍ قراءة الصورة…
 people-add-nothing = لا توجد دعوة في هذه الصورة. التقط صورة يظهر فيها رمز QR كله واضحًا مع إطاره الأبيض.
 people-add-drop-hint = يمكنك أيضًا سحب صورة إلى هذه النافذة.
 people-add-found = هذه دعوة torTalk.
+people-add-found-local = هذه دعوة torTalk. لا تذكر أي مرحّل، لذا لن يصل طلبك إلا عندما تكونان على الشبكة نفسها.
 people-add-found-near = هذه دعوة قصيرة: لا تعمل إلا وصاحبها قريب.
 people-add-found-mine = هذه دعوتك أنت. أرسلها إلى الآخرين، والصق هنا ما يرسلونه إليك.
 people-add-found-friend = هذه دعوة { $name }، وهو من جهات اتصالك بالفعل.

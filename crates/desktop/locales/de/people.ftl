@@ -70,6 +70,7 @@ people-add-reading = Das Bild wird gelesen…
 people-add-nothing = In diesem Bild ist keine Einladung. Nimm eins, auf dem der ganze QR-Code mit seinem weißen Rand scharf ist.
 people-add-drop-hint = Du kannst auch ein Bild in dieses Fenster ziehen.
 people-add-found = Das ist eine torTalk-Einladung.
+people-add-found-local = Das ist eine torTalk-Einladung. Sie nennt kein Relay, daher kommt deine Anfrage nur an, wenn ihr im selben Netzwerk seid.
 people-add-found-near = Das ist eine kurze Einladung. Sie geht nur, solange die Person in der Nähe ist.
 people-add-found-mine = Das ist deine eigene Einladung. Schick sie anderen, und füg hier ein, was du von ihnen bekommst.
 people-add-found-friend = Diese Einladung ist von { $name }, bereits in deinen Kontakten.

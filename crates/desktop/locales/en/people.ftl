@@ -80,6 +80,7 @@ people-add-reading = Reading image…
 people-add-nothing = No invite found in this image. Use one that shows the whole QR code in focus, including its white border.
 people-add-drop-hint = You can also drag an image into this window.
 people-add-found = This is a torTalk invite.
+people-add-found-local = This is a torTalk invite. It names no relay, so your request arrives only when you are on the same network.
 people-add-found-near = This is a short invite: it works only while its owner is nearby.
 people-add-found-mine = This is your own invite. Send it to others, and paste their invite here.
 people-add-found-friend = This invite is from { $name }, who is already a contact.

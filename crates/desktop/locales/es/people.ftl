@@ -70,6 +70,7 @@ people-add-reading = Leyendo la imagen…
 people-add-nothing = En esta imagen no hay ninguna invitación. Usa una en la que se vea nítido todo el código QR, con su borde blanco.
 people-add-drop-hint = También puedes soltar una imagen en esta ventana.
 people-add-found = Esta es una invitación de torTalk.
+people-add-found-local = Es una invitación de torTalk. No indica ningún relé, así que tu solicitud solo llega cuando estéis en la misma red.
 people-add-found-near = Es una invitación corta: solo sirve mientras esa persona esté cerca.
 people-add-found-mine = Esta es tu propia invitación. Envíala a otros y pega aquí la que te envíen.
 people-add-found-friend = Esta invitación es de { $name }, que ya es tu contacto.

@@ -70,6 +70,7 @@ people-add-reading = 正在读取图片…
 people-add-nothing = 这张图片里没有邀请码。请换一张，整个二维码连同白边都要清楚。
 people-add-drop-hint = 也可以把图片直接拖到这个窗口里。
 people-add-found = 这是一个 torTalk 邀请。
+people-add-found-local = 这是 torTalk 邀请码。它不含中继，因此只有你们在同一网络时请求才能送达。
 people-add-found-near = 这是短邀请码，只有对方在附近时才能用。
 people-add-found-mine = 这是你自己的邀请码。把它发给别人，再把别人发来的粘贴到这里。
 people-add-found-friend = 这是 { $name } 的邀请码，对方已是你的联系人。

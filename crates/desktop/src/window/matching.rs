@@ -35,6 +35,8 @@ pub(super) fn fold(text: &str) -> String {
 /// The quality of a match; lower is better.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum MatchQuality {
+    /// The name is the query.
+    Exact,
     /// The name starts with the query.
     Prefix,
     /// Each query term starts a word of the name.
@@ -46,7 +48,7 @@ pub(super) enum MatchQuality {
 /// Matches `name` against the query. Both must be folded.
 pub(super) fn match_quality(name: &str, typed: &str) -> Option<MatchQuality> {
     if name.starts_with(typed) {
-        return Some(MatchQuality::Prefix);
+        return Some(if name == typed { MatchQuality::Exact } else { MatchQuality::Prefix });
     }
     let mut worst = MatchQuality::WordPrefixes;
     for part in typed.split(' ') {
@@ -155,6 +157,7 @@ mod tests {
         assert_eq!(fits("Aleksandra-Wilhelmina", "wil al"), Some(MatchQuality::WordPrefixes));
         assert_eq!(fits("Aleksandra-Wilhelmina", "helm al"), Some(MatchQuality::Substring));
         assert_eq!(fits("Aleksandra-Wilhelmina", "al bob"), None);
+        assert!(fits("Alice", "alice") < fits("Alice (2)", "alice"));
     }
 
     fn shown(message: &str, searched: &str) -> String {

@@ -413,6 +413,7 @@ fn invite_form(
         InviteOwner::Contact(name) => tr!(scene.words, "people-add-found-friend", name = name),
         InviteOwner::Blocked => tr("people-add-found-blocked").into_owned(),
         InviteOwner::Stranger if found.near_only => tr("people-add-found-near").into_owned(),
+        InviteOwner::Stranger if !found.has_relay => tr("people-add-found-local").into_owned(),
         InviteOwner::Stranger => tr("people-add-found").into_owned(),
     };
     let color = if whose == InviteOwner::Me { t.warn } else { t.text };
