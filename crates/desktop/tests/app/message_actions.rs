@@ -164,6 +164,12 @@ fn keys_for_a_message_that_has_just_gone_are_not_sent() {
     bob.request(Request::DeleteForEveryone { id });
     type_blindly(&mut alice);
 
+    let id = bob.send("A joke");
+    alice.choose("Bob: A joke", "React");
+    alice.click("More emoji");
+    bob.request(Request::DeleteForEveryone { id });
+    type_blindly(&mut alice);
+
     send(&mut alice, &bob, "A typo");
     alice.press(Modifiers::NONE, Key::ArrowUp);
     alice.wait_for("Edit message: A typo");

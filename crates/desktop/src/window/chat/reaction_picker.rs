@@ -10,7 +10,7 @@ use super::view_state::MessageViewState;
 use crate::design::LayoutDirection;
 use crate::design::icons::Icon;
 use crate::design::widgets::{icon_button, toolbar};
-use crate::state::{Action, MessageAction};
+use crate::state::{Action, Dialog, MessageAction};
 
 const QUICK_REACTIONS: [&str; 6] = ["❤️", "👍", "👎", "😂", "😮", "😢"];
 const CELL: f32 = 38.0;
@@ -78,6 +78,10 @@ pub(super) fn show(
     let item =
         list.get(list.find(open.key)).filter(|_| list.has(open.key)).and_then(|entry| entry.item());
     let Some(item) = item.filter(|item| super::has_content(item)) else {
+        // The full picker has a search field.
+        if open.all.is_some() {
+            out.push(Action::OpenDialog(Dialog::Interrupted("chat-interrupted-message")));
+        }
         memory.reaction_picker = None;
         return;
     };
