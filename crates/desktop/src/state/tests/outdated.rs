@@ -1,4 +1,4 @@
-//! What is on screen must follow a change of a contact, a setting or the invite.
+//! Tests that the screen follows a change of a contact, a setting or the invite.
 
 use super::*;
 
