@@ -117,7 +117,7 @@ async fn a_connection_that_says_nothing_is_closed() {
             let waited = started.elapsed();
             assert!(read.is_err() || left.len() < 64, "{left:?}");
             assert!(waited >= Duration::from_secs(9), "{way:?}: {waited:?}");
-            assert!(waited < Duration::from_secs(20), "{way:?}: {waited:?}");
+            assert!(waited < Duration::from_secs(15), "{way:?}: {waited:?}");
         }
         test.stop().await;
     }

@@ -61,13 +61,13 @@ async fn a_connection_that_names_no_circuit_is_closed() {
     let long = format!("PROXY TCP6 {widest} {widest} 65535 65535\r\n");
     for wrong in ["", "PROXY UNKNOWN\r\n", &proxy_header(7)[1..], &long] {
         let (said, waited) = served(wrong.as_bytes()).await;
-        assert!(!said && waited < Duration::from_secs(9), "{wrong:?} after {waited:?}");
+        assert!(!said && waited < Duration::from_secs(1), "{wrong:?} after {waited:?}");
     }
     let mut silent = connect(&target).await;
     silent.write_all(&proxy_header(7).as_bytes()[..20]).await.expect("it is open");
     let begun = Instant::now();
     assert!(matches!(silent.read(&mut [0]).await, Ok(0) | Err(_)));
-    assert!(begun.elapsed() < Duration::from_secs(20), "{:?}", begun.elapsed());
+    assert!(begun.elapsed() < Duration::from_secs(12), "{:?}", begun.elapsed());
     drop(silent);
     test.stop().await;
 }
