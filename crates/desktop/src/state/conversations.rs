@@ -99,6 +99,8 @@ impl State {
         // Their dialogs promise that undelivered messages are not sent.
         if matches!(action, Clear | Delete | RemoveContactAndDelete) {
             self.files.outboxes.get(&who).inspect(|outbox| outbox.stop());
+            // The user ends an edit here, so its message's deletion interrupts nothing.
+            self.composing.remove(&who);
         }
         let (chat, changed) = (who.selector(), RequestTag::ConversationChanged);
         let delete = |who: PersonId| {

@@ -305,11 +305,14 @@ impl State {
             hits.retain(|hit| hit.message.identity != who.as_str());
         }
         self.evidence.take_if(|details| details.identity == who.as_str());
-        self.composing.remove(who);
+        let was_editing = self.composing.remove(who).is_some_and(|ended| ended.edit.is_some());
         if self.open_chat() == Some(who) {
             self.selection = None;
-            self.dialog
-                .take_if(|open| matches!(open, Dialog::Forward(_) | Dialog::DeleteMessages(..)));
+            let is_about_messages =
+                |open: &mut Dialog| matches!(open, Dialog::Forward(_) | Dialog::DeleteMessages(..));
+            if self.dialog.take_if(is_about_messages).is_some() || was_editing {
+                self.dialog.get_or_insert(Dialog::Interrupted("chat-interrupted-message"));
+            }
         }
         if let Some(person) = self.person_mut(who) {
             person.chat.final_item = None;

@@ -131,3 +131,22 @@ fn a_reaction_notifies_only_for_the_users_own_message() {
         assert_eq!(matches!(effects[..], [Effect::NotifyReaction { .. }]), notifies);
     }
 }
+
+#[test]
+fn a_chat_that_another_client_clears_keeps_keys_from_the_composer() {
+    let edit = || Action::Message(bob(), MessageAction::StartEdit(ID.into()));
+    let forward = Action::OpenDialog(Dialog::Forward(vec![ID.into()]));
+    let own_clear = Action::Conversation(bob(), ConversationAction::Clear);
+    for (actions, interrupts) in
+        [(vec![edit()], true), (vec![forward], true), (vec![edit(), own_clear], false)]
+    {
+        let mut state = open();
+        state.handle_action(Action::Navigate(Page::Chat(bob())));
+        answer_page(&mut state, PageDirection::Newer, vec![target().message]);
+        for action in actions {
+            state.handle_action(action);
+        }
+        state.handle_event(event(NodeEvent::ConversationCleared { identity: BOB.into() }));
+        assert_eq!(matches!(state.dialog, Some(Dialog::Interrupted(_))), interrupts);
+    }
+}
