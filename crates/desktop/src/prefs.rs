@@ -74,8 +74,8 @@ pub enum Clock {
     Hours24,
 }
 
-/// The level of detail in notifications.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+/// The level of detail in notifications, ordered from the least to the most strict.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Notifications {
     /// Sender and text.

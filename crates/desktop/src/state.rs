@@ -248,6 +248,8 @@ pub struct LocalUser {
     pub invite: String,
     /// True if the invite names no relay, so it works only on the same network.
     pub invite_is_lan_only: bool,
+    /// The number of times that a replaced invite is still withheld if it lacks its relay.
+    invite_retries: u8,
 }
 
 /// A profile's passphrase status.

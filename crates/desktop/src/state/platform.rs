@@ -139,7 +139,7 @@ impl State {
             PlatformCommand::Prefs(prefs) => {
                 let before = std::mem::replace(&mut self.prefs, (**prefs).clone());
                 // The notifications on screen may show more than the new setting allows.
-                if before.notifications != prefs.notifications {
+                if before.notifications < prefs.notifications {
                     let effect = Effect::Platform(machine);
                     return self.withdraw_notifications().into_iter().chain([effect]).collect();
                 }

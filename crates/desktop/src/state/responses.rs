@@ -16,6 +16,9 @@ use super::{
 };
 use crate::notice_text::NoticeText;
 
+/// The number of polls for which a replaced invite waits until a relay has registered its mailbox.
+const INVITE_RETRIES: u8 = 5;
+
 impl State {
     pub(super) fn on_response(&mut self, why: RequestTag, response: Response) -> Vec<Effect> {
         match (why, response) {
@@ -93,10 +96,19 @@ impl State {
                     .collect();
             }
             (RequestTag::Address, Response::Address(address)) => {
-                self.me.invite_is_lan_only = address.relays.is_empty();
-                self.me.invite = address.address;
+                let me = &mut self.me;
+                if address.relays.is_empty() && me.invite_retries > 0 {
+                    me.invite_retries -= 1;
+                    me.invite.clear();
+                } else {
+                    me.invite_is_lan_only = address.relays.is_empty();
+                    (me.invite, me.invite_retries) = (address.address, 0);
+                }
             }
             (RequestTag::InviteRenewed, response @ Response::Address(_)) => {
+                if !self.me.invite_is_lan_only {
+                    self.me.invite_retries = INVITE_RETRIES;
+                }
                 self.on_response(RequestTag::Address, response);
                 // The new invite is shown, ready to be shared.
                 if self.dialog == Some(Dialog::RenewInvite) {

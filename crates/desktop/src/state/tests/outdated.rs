@@ -13,14 +13,14 @@ fn a_blocked_contact_has_no_notification_and_is_not_shown_as_online() {
 }
 
 #[test]
-fn a_new_notification_setting_withdraws_what_is_shown() {
+fn only_a_stricter_notification_setting_withdraws_what_is_shown() {
+    use crate::prefs::Notifications::{All, Names, Off};
     let mut state = open();
     state.handle_event(event(NodeEvent::Contact { contact: contact(BOB, "Bob", 1) }));
-    let notifications = crate::prefs::Notifications::Off;
-    let prefs = Box::new(crate::prefs::Prefs { notifications, ..state.prefs.clone() });
-    for is_new in [true, false] {
-        let effects = state.handle_action(Action::Platform(PlatformCommand::Prefs(prefs.clone())));
-        assert_eq!(effects.contains(&Effect::WithdrawNotification(bob())), is_new);
+    for (notifications, withdraws) in [(All, false), (Names, true), (Names, false), (Off, true)] {
+        let prefs = Box::new(crate::prefs::Prefs { notifications, ..state.prefs.clone() });
+        let effects = state.handle_action(Action::Platform(PlatformCommand::Prefs(prefs)));
+        assert_eq!(effects.contains(&Effect::WithdrawNotification(bob())), withdraws);
     }
 }
 
@@ -31,4 +31,26 @@ fn the_invite_on_screen_is_polled() {
     assert!(!state.status_poll().contains(&request));
     state.handle_action(Action::OpenDialog(Dialog::Add));
     assert!(state.status_poll().contains(&request));
+}
+
+#[test]
+fn a_replaced_invite_waits_for_its_relay_but_not_for_long() {
+    let answer = |state: &mut State, tag, relays: &[&str]| {
+        let line = serde_json::json!({
+            "address": format!("mesh:{}", relays.len()), "identity": BOB, "bare": "",
+            "relays": relays,
+        });
+        let line = serde_json::from_value(line).expect("an address");
+        state.handle_event(BackendEvent::Response(tag, Ok(Response::Address(line))));
+        state.me.invite.clone()
+    };
+    let (state, relay) = (&mut open(), ["https://relay.example"]);
+    answer(state, RequestTag::Address, &relay);
+    assert_eq!(answer(state, RequestTag::InviteRenewed, &[]), "");
+    assert_eq!(answer(state, RequestTag::Address, &relay), "mesh:1");
+
+    answer(state, RequestTag::InviteRenewed, &[]);
+    let polls: Vec<_> = (0..5).map(|_| answer(state, RequestTag::Address, &[])).collect();
+    assert_eq!(polls, ["", "", "", "", "mesh:0"]);
+    assert_eq!(answer(state, RequestTag::InviteRenewed, &[]), "mesh:0");
 }
