@@ -36,15 +36,8 @@ pub(super) fn title(words: &Translator, file: &FileLine) -> String {
 
 /// Formats a size in binary units, in which the limits are round.
 pub(super) fn size(words: &Translator, bytes: u64) -> String {
-    let (mut value, mut unit) = (bytes as f64, "B");
-    for next in ["KiB", "MiB", "GiB", "TiB"] {
-        if value >= 1023.5 {
-            (value, unit) = (value / 1024.0, next);
-        }
-    }
-    let number = if value < 100.0 { format!("{value:.1}") } else { format!("{value:.0}") };
-    let number = number.trim_end_matches(".0").replace('.', &words.tr("files-decimal-separator"));
-    format!("{number}\u{a0}{unit}")
+    let english = tortalk_client::strings::files::size(bytes);
+    english.replace('.', &words.tr("files-decimal-separator")).replace(' ', "\u{a0}")
 }
 
 /// Formats a position in a voice message, as in "1:05".
@@ -147,7 +140,8 @@ mod tests {
             (100, "100 B"),
             (1024, "1 KiB"),
             (1536, "1.5 KiB"),
-            (1024 * 1024 - 1, "1 MiB"),
+            (1024 * 1024 - 1, "1023 KiB"),
+            (3_000_000, "2.8 MiB"),
             (512 << 20, "512 MiB"),
             (64 << 30, "64 GiB"),
         ] {
