@@ -68,6 +68,10 @@ pub(crate) async fn status(context: &Context) -> Result<(), Failure> {
     } else {
         strings::visible_to(status.visibility)
     };
+    let mut carrying = strings::carried(status.carried.envelopes);
+    if status.carried.envelopes > 0 {
+        carrying.push_str(" (the count includes receipts and key updates)");
+    }
     let mut lines = vec![
         ("torTalk", node),
         ("profile", text::one_line(&status.profile)),
@@ -76,7 +80,7 @@ pub(crate) async fn status(context: &Context) -> Result<(), Failure> {
         ("visible to", visible_to.to_owned()),
         ("contacts", status.contacts.to_string()),
         ("unread", status.unread.to_string()),
-        ("carrying", strings::carried(status.carried.envelopes)),
+        ("carrying", carrying),
     ];
     if status.waiting > 0 {
         lines.push(("waiting", strings::waiting(status.waiting)));

@@ -36,6 +36,7 @@ settings-carry-means = Verschlüsselte Nachrichten speichern und weiterleiten, w
     [one] Derzeit ist { $count } gespeichert.
    *[other] Derzeit sind { $count } gespeichert.
 }
+settings-carry-count = Die Zahl enthält auch Bestätigungen und Schlüsselaktualisierungen.
 settings-read = Lesebestätigungen
 settings-read-on = Kontakte sehen, wenn du ihre Nachrichten gelesen hast.
 settings-read-off = Kontakte sehen, dass eine Nachricht ankam, aber nicht, ob du sie gelesen hast.

@@ -36,6 +36,7 @@ settings-carry-means = Guarda mensajes cifrados y los reenvía si el destinatari
     [one] Ahora hay { $count } guardado.
    *[other] Ahora hay { $count } guardados.
 }
+settings-carry-count = El recuento incluye confirmaciones y actualizaciones de claves.
 settings-read = Confirmaciones de lectura
 settings-read-on = Tus contactos ven cuándo has leído sus mensajes.
 settings-read-off = Tus contactos ven que un mensaje llegó, pero no que lo leíste.

@@ -26,6 +26,7 @@ fn the_main_finding_comes_first_with_its_remedy() {
     assert!(answer < top("Open a hotspot"));
     assert!(top("Open a hotspot") < top("Links come in on port 45454"));
     assert!(shows_text(&window, "You are carrying 12 messages for others"));
+    assert!(shows_text(&window, "The count includes receipts and key updates."));
     click(&mut window, "Check again");
     assert_eq!(window.state().effects.last(), Some(&Effect::RunDoctor));
     assert!(shows_text(&window, "Checking…"));

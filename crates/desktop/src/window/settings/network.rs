@@ -188,8 +188,11 @@ fn current_status(ui: &mut Ui, desk: &SettingsContext<'_, '_>) {
         };
         row(ui, &words.tr("settings-relays"), &relays, 0.0);
         let carried = tr!(words, "settings-network-carried", count = status.carried.envelopes);
-        let waiting = tr!(words, "settings-network-waiting", count = status.waiting);
+        let includes = words.tr("settings-carry-count");
+        row(ui, &carried, if status.carried.envelopes > 0 { &includes } else { "" }, 0.0);
         // The count leaves out messages that cannot be sealed yet, so zero proves nothing.
-        row(ui, &carried, if status.waiting > 0 { &waiting } else { "" }, 0.0);
+        if status.waiting > 0 {
+            row(ui, &tr!(words, "settings-network-waiting", count = status.waiting), "", 0.0);
+        }
     });
 }

@@ -49,7 +49,10 @@ pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
         });
         desk.show_setting(ui, SettingId::NewInvite, super::invite::show);
         let carried = desk.scene.state.status.as_ref().map_or(0, |status| status.carried.envelopes);
-        let means = tr!(desk.scene.words, "settings-carry-means", count = carried);
+        let mut means = tr!(desk.scene.words, "settings-carry-means", count = carried);
+        if carried > 0 {
+            means = format!("{means} {}", desk.scene.words.tr("settings-carry-count"));
+        }
         switch(ui, desk, SettingId::Carry, &means, settings.carry, "network.carry");
         let on = settings.read_receipts;
         let means = desk.scene.words.tr(if on { "settings-read-on" } else { "settings-read-off" });
