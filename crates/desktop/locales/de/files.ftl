@@ -132,6 +132,7 @@ files-error-timer = Die Zeit für verschwindende Nachrichten wurde geändert, de
 files-error-skipped = Verknüpfungen und Spezialdateien im Ordner wurden ausgelassen.
 files-error-empty-folder = Dieser Ordner enthält keine Dateien.
 files-error-picture = Ein Bild konnte nicht umgewandelt werden. Entferne es oder wähle „Als Datei senden“.
+files-error-thumbnail = Dieses Bild konnte nicht gelesen oder umgewandelt werden. Entferne es oder wähle „Als Datei senden“, falls die Datei noch existiert.
 files-error-pasted = Das eingefügte Bild konnte nicht umgewandelt werden. Speichere es als Datei und hänge diese an.
 files-error-heic = HEIC-Bilder brauchen das Programm heif-convert. Installiere es oder wähle „Als Datei senden“.
 files-error-no-dialog = Dieser Desktop hat keinen Dateidialog. Kopiere die Dateien und füge sie im Chat ein.

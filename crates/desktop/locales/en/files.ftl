@@ -149,6 +149,7 @@ files-error-timer = The timer for disappearing messages has changed, so the rest
 files-error-skipped = Links and special files in the folder were left out.
 files-error-empty-folder = This folder contains no files.
 files-error-picture = A picture could not be converted. Remove it, or choose "Send as file".
+files-error-thumbnail = This picture could not be read or converted. Remove it, or choose "Send as file" if the file still exists.
 files-error-pasted = The pasted picture could not be converted. Save it as a file, and attach that.
 files-error-heic = HEIC pictures need the program heif-convert. Install it, or choose "Send as file".
 files-error-no-dialog = This desktop has no file dialog. Copy the files and paste them into the chat.

@@ -132,6 +132,7 @@ files-error-timer = La duración de los mensajes temporales ha cambiado, así qu
 files-error-skipped = Se omitieron los enlaces y archivos especiales de la carpeta.
 files-error-empty-folder = Esta carpeta no contiene archivos.
 files-error-picture = No se pudo convertir una imagen. Quítala o elige «Enviar como archivo».
+files-error-thumbnail = No se pudo leer o convertir esta imagen. Quítala o, si el archivo aún existe, elige «Enviar como archivo».
 files-error-pasted = No se pudo convertir la imagen pegada. Guárdala como archivo y adjúntalo.
 files-error-heic = Las imágenes HEIC necesitan el programa heif-convert. Instálalo o elige «Enviar como archivo».
 files-error-no-dialog = Este escritorio no tiene diálogo de archivos. Copia los archivos y pégalos en el chat.

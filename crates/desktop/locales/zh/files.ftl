@@ -132,6 +132,7 @@ files-error-timer = 限时消息的时长已更改，因此其余内容未发送
 files-error-skipped = 文件夹中的链接和特殊文件已被略过。
 files-error-empty-folder = 此文件夹中没有文件。
 files-error-picture = 有一张图片无法转换。请将其移除，或选择“作为文件发送”。
+files-error-thumbnail = 无法读取或转换这张图片。请将其移除；如果文件仍然存在，也可以选择“作为文件发送”。
 files-error-pasted = 粘贴的图片无法转换。请将其保存为文件，然后添加该文件。
 files-error-heic = HEIC 图片需要 heif-convert 程序。请安装它，或选择“作为文件发送”。
 files-error-no-dialog = 此桌面没有文件对话框。请复制文件并粘贴到聊天中。

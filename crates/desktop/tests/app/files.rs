@@ -150,7 +150,7 @@ fn a_picture_that_cannot_be_converted_returns_to_the_composer_with_its_caption()
     alice.press(Modifiers::NONE, Key::Enter);
     alice.wait_for("Details: broken.png");
     // The failed thumbnail adds a note, which moves the switch.
-    alice.wait_for("broken.png: A picture could not be converted");
+    alice.wait_for("broken.png: This picture could not be read or converted");
     assert_eq!(alice.app().state().notes.draft(&bob_id(&alice)), "Look");
     alice.click("Send as file");
     alice.click("Send");

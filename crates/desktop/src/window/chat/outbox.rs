@@ -278,7 +278,7 @@ fn notes(
     if let Some(item) = outbox.items.iter().find(has_failed).filter(|_| !outbox.as_files) {
         let text = match item.source {
             Source::Pasted(_) => words.tr("files-error-pasted").into_owned(),
-            _ => format!("{}: {}", item.name, words.tr("files-error-picture")),
+            _ => format!("{}: {}", item.name, words.tr("files-error-thumbnail")),
         };
         add(Icon::CircleAlert, t.bad, text);
     }
