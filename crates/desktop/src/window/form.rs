@@ -16,6 +16,27 @@ pub(super) fn keep_focus(ui: &Ui, field: &Response, wanted: bool) -> bool {
     enter
 }
 
+/// The keyboard focus of a form's fields in one frame: Enter moves on to the next empty field.
+pub(super) struct FieldSequence {
+    /// True if Enter was pressed in one of the fields so far.
+    pub(super) enter: bool,
+    focuses_next: bool,
+    has_moved: bool,
+}
+
+impl FieldSequence {
+    /// `enter` is true if Enter was pressed in a field that precedes the sequence.
+    pub(super) const fn new(focuses_first: bool, enter: bool) -> Self {
+        Self { enter, focuses_next: focuses_first, has_moved: false }
+    }
+
+    /// Handles the focus of the next field.
+    pub(super) fn add(&mut self, ui: &Ui, field: &Response, is_empty: bool) {
+        let is_next = self.enter && is_empty && !std::mem::replace(&mut self.has_moved, true);
+        self.enter |= keep_focus(ui, field, std::mem::take(&mut self.focuses_next) || is_next);
+    }
+}
+
 /// Returns true, and consumes the key, if Esc should end something outside a dialog.
 pub(super) fn escape_pressed(ui: &Ui, state: &State) -> bool {
     state.dialog.is_none() && ui.input_mut(|input| input.consume_key(Modifiers::NONE, Key::Escape))

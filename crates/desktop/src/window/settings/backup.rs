@@ -15,7 +15,7 @@ use crate::state::{
 };
 use crate::tr;
 use crate::window::backup::{self, FileInput};
-use crate::window::form::{escape_pressed, keep_focus, reveal_button};
+use crate::window::form::{FieldSequence, escape_pressed, keep_focus, reveal_button};
 
 /// The form while it is open.
 #[derive(Default)]
@@ -94,7 +94,7 @@ fn form_fields(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, form: &mut Backu
     let file_is_first = matches!(cause, Some(FailureCause::NameTaken | FailureCause::Other));
 
     let (field, choose) = form.file.show(ui, scene);
-    let mut enter = keep_focus(ui, &field, fresh && file_is_first);
+    let enter = keep_focus(ui, &field, fresh && file_is_first);
     if file_is_first {
         backup::failure(ui, scene);
         if fresh {
@@ -102,16 +102,13 @@ fn form_fields(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, form: &mut Backu
             ui.scroll_to_rect(field.rect.expand(8.0), Some(Align::Min));
         }
     }
-    let mut fresh = fresh && !file_is_first;
+    let mut fields = FieldSequence::new(fresh && !file_is_first, enter);
     let shown = form.shown;
-    let mut has_moved = false;
     let mut secret = |ui: &mut Ui, text: &mut String, id, wrong: Option<&str>| {
         let name = tr(id);
         let field = Field::new(text, &name).error(wrong);
         let field = if shown { field.secret() } else { field.password() }.show(ui);
-        // Enter moves on to the next empty field.
-        let is_next = enter && text.is_empty() && !std::mem::replace(&mut has_moved, true);
-        enter |= keep_focus(ui, &field, std::mem::take(&mut fresh) || is_next);
+        fields.add(ui, &field, text.is_empty());
         ui.add_space(8.0);
     };
     if form.needs_own {
@@ -149,7 +146,7 @@ fn form_fields(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, form: &mut Backu
             widgets::button(ui, ButtonKind::Secondary, None, &tr("cancel"), None).clicked();
         clicked
     });
-    if buttons.inner || enter && ready && !is_taken {
+    if buttons.inner || fields.enter && ready && !is_taken {
         (form.submitted, form.has_focused) = (Some(file.clone()), false);
         desk.out.push(Action::Backup(BackupAction::Start(BackupJob {
             kind: JobKind::Save(Secret::new(String::clone(&form.own))),

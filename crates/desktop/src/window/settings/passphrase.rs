@@ -11,7 +11,7 @@ use crate::design::theme::{self, Typography};
 use crate::design::widgets::{self, ButtonKind, Field, row};
 use crate::i18n::Translator;
 use crate::state::{Action, Secret};
-use crate::window::form::{escape_pressed, keep_focus, reveal_button};
+use crate::window::form::{FieldSequence, escape_pressed, reveal_button};
 
 /// The form while it is open.
 #[derive(Default)]
@@ -107,16 +107,13 @@ fn form_fields(
 ) -> bool {
     let t = theme::of(ui);
     let tr = |id| desk.scene.words.tr(id);
-    let mut enter = false;
     let shown = form.shown;
-    let mut fresh = !std::mem::replace(&mut form.has_focused, ui.is_enabled());
-    let mut has_moved = false;
+    let fresh = !std::mem::replace(&mut form.has_focused, ui.is_enabled());
+    let mut fields = FieldSequence::new(fresh, false);
     let mut field = |ui: &mut Ui, text: &mut String, name: &str, wrong: Option<&str>| {
         let field = Field::new(text, name).error(wrong);
         let response = if shown { field.secret() } else { field.password() }.show(ui);
-        // Enter moves on to the next empty field.
-        let is_next = enter && text.is_empty() && !std::mem::replace(&mut has_moved, true);
-        enter |= keep_focus(ui, &response, std::mem::take(&mut fresh) || is_next);
+        fields.add(ui, &response, text.is_empty());
         ui.add_space(8.0);
     };
     if set {
@@ -137,7 +134,7 @@ fn form_fields(
     widgets::label(ui, Typography::Small, t.soft, &tr(risk));
     ui.add_space(12.0);
     let clicked = buttons(ui, desk, form, set, ready);
-    clicked || (enter && ready)
+    clicked || (fields.enter && ready)
 }
 
 /// Renders the estimated strength of a new passphrase, unless it is empty.
