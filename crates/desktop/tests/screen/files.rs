@@ -118,6 +118,19 @@ fn a_paste_attaches_a_jpeg_or_says_why_nothing_was_attached() {
     app.key("ctrl+v");
     app.wait_for("Picture, 640 × 480");
 
+    let webp = desktop.home().join("b.webp");
+    RgbImage::new(30, 20).save(&webp).expect("a WebP");
+    let gif = b"GIF89a\x01\0\x01\0\x80\0\0\0\0\0\xff\xff\xff\
+        ,\0\0\0\0\x01\0\x01\0\0\x02\x02\x44\x01\0;";
+    for (format, data, size) in [
+        ("image/webp", &fs::read(&webp).expect("it was written")[..], "30 × 20"),
+        ("image/gif", gif, "1 × 1"),
+    ] {
+        desktop.copy_data(format, data);
+        app.key("ctrl+v");
+        app.wait_for(&format!("Picture, {size}"));
+    }
+
     let uri = uri_list(&[&file]).replace("file://", "file://localhost");
     desktop.copy_data("text/uri-list", uri.as_bytes());
     app.key("ctrl+v");
