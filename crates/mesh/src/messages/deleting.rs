@@ -46,6 +46,24 @@ impl Mesh {
         Ok(())
     }
 
+    /// Stops our reactions and edits to a cancelled message. They stay stored, so that the user
+    /// sees that they were not delivered.
+    // req: ACT-12
+    pub(super) fn cancel_actions<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        target: &MessageId,
+    ) -> Result<(), R::Error> {
+        for id in step.store.own_actions_on(target)? {
+            if let Some(action) = step.outgoing(&id)?
+                && !outlives_deletion(action.body_type)
+            {
+                self.take_back(step, &action)?;
+            }
+        }
+        Ok(())
+    }
+
     pub(crate) fn delete_for_everyone<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,

@@ -264,6 +264,7 @@ impl Mesh {
             return Ok(Ok(Outcome::Done));
         }
         self.cancel_delivery(step, &message)?;
+        self.cancel_actions(step, &message_id)?;
         self.announce_cancellation(step, message);
         Ok(Ok(Outcome::Done))
     }

@@ -125,15 +125,16 @@ fn invalid_commands_change_nothing() {
 
 // req: ACT-11, ACT-12
 #[test]
-fn a_text_that_is_deleted_before_delivery_is_never_sent_and_leaves_no_gap() {
+fn a_text_that_is_deleted_or_cancelled_before_delivery_is_never_sent_and_leaves_no_gap() {
     let for_me = |message_id| Command::Delete { message_id };
     let for_everyone = |message_id| Command::DeleteForEveryone { message_id };
-    let deletions: [&dyn Fn(MessageId) -> Command; 2] = [&for_me, &for_everyone];
+    let cancel = |message_id| Command::Cancel { message_id };
+    let deletions: [&dyn Fn(MessageId) -> Command; 3] = [&for_me, &for_everyone, &cancel];
     for delete in deletions {
         let (mut world, _) = with_text();
         world.cut_all();
         let id = world.send(ALICE, BOB, "regretted");
-        run(&mut world, ALICE, edit(id, "also regretted"));
+        run(&mut world, ALICE, edit(id, "also regretted, and longer than a deletion is"));
         run(&mut world, ALICE, delete(id));
         world.send(ALICE, BOB, "after");
         world.connect(ALICE, BOB);
