@@ -46,6 +46,7 @@ mod tls_policy;
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
 use tokio::sync::{Notify, OwnedSemaphorePermit, Semaphore, mpsc};
@@ -223,6 +224,8 @@ struct RelayEntry {
     /// Notified to force a reconnect.
     reconnect: Arc<Notify>,
     condition: RelayConnState,
+    /// True while no lane is connected after a loss. Tor may need minutes to report a failure.
+    is_reconnecting: Arc<AtomicBool>,
     /// The id of the connection known to the state machine.
     up: Option<u64>,
 }
@@ -340,6 +343,15 @@ impl Relays {
         self.wanted.get(relay).map(|wanted| wanted.condition)
     }
 
+    /// Returns true if a relay that counts as up is not known to work: it has yet to judge our
+    /// invite code, or all connections through Tor were lost and none has been replaced.
+    pub fn is_unconfirmed(&self, relay: &RelayKey) -> bool {
+        self.wanted.get(relay).is_some_and(|wanted| {
+            wanted.is_reconnecting.load(Ordering::Relaxed)
+                || self.common.admissions.is_undecided(&wanted.address.authority())
+        })
+    }
+
     /// Returns the address at which a requested relay is dialled.
     pub fn address_in_use(&self, relay: &RelayKey) -> Option<&RelayAddress> {
         self.wanted.get(relay).map(|wanted| &wanted.address)
@@ -392,6 +404,7 @@ impl Relays {
         let life = self.last_task_id;
         let (orders, from_engine) = mpsc::channel(COMMANDS_WAITING_MAX);
         let again = Arc::new(Notify::new());
+        let is_reconnecting = Arc::default();
         let reporter = Reporter {
             relay: address.key(),
             task_id: life,
@@ -399,6 +412,7 @@ impl Relays {
             to_engine: self.to_engine.clone(),
             room: Arc::clone(&self.room),
             in_flight: None,
+            is_reconnecting: Arc::clone(&is_reconnecting),
         };
         let keeper = supervisor::RelaySupervisor {
             common: Arc::clone(&self.common),
@@ -420,6 +434,7 @@ impl Relays {
             orders,
             reconnect: again,
             condition,
+            is_reconnecting,
             up: None,
         };
         self.wanted.insert(wanted.address.key(), wanted);
@@ -436,6 +451,7 @@ struct Reporter {
     room: Arc<Semaphore>,
     /// Tracks responses when a request may be sent on more than one connection.
     in_flight: Option<InFlight>,
+    is_reconnecting: Arc<AtomicBool>,
 }
 
 /// The engine has stopped.

@@ -1,6 +1,6 @@
 //! Admission to the user's relays: invite codes, refusals and the operators' details.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
@@ -27,6 +27,8 @@ struct Tables {
     operators: BTreeMap<Authority, Operator>,
     /// The code for the next stream of each mailbox for which a relay has asked for one.
     codes: BTreeMap<(Authority, MailboxKey), InviteCode>,
+    /// The relays that have asked for a code and have not judged it yet.
+    undecided: BTreeSet<Authority>,
 }
 
 /// One relay's part of [`Admissions`].
@@ -41,6 +43,10 @@ pub(super) struct Admission {
 impl Admissions {
     pub(super) fn refusal(&self, relay: &Authority) -> Option<Unreached> {
         self.lock().refusals.get(relay).map(|(_, reason)| *reason)
+    }
+
+    pub(super) fn is_undecided(&self, relay: &Authority) -> bool {
+        self.lock().undecided.contains(relay)
     }
 
     pub(super) fn operator(&self, url: String, relay: &Authority) -> Option<RelayOperator> {
@@ -72,7 +78,9 @@ impl Admission {
     /// Prepares the invite code for the mailbox's next stream. Returns false if there is none.
     pub(super) async fn want_code(&self, mailbox: MailboxKey) -> bool {
         let Some(code) = self.invite_code().await else { return false };
-        self.all.lock().codes.insert((self.relay.clone(), mailbox), code);
+        let mut tables = self.all.lock();
+        tables.codes.insert((self.relay.clone(), mailbox), code);
+        tables.undecided.insert(self.relay.clone());
         true
     }
 
@@ -92,7 +100,8 @@ impl Admission {
     }
 
     pub(super) fn record_refusal(&self, mailbox: MailboxKey, status: &Status) {
-        let refusals = &mut self.all.lock().refusals;
+        let Tables { refusals, undecided, .. } = &mut *self.all.lock();
+        undecided.remove(&self.relay);
         refusals.remove(&self.relay);
         if let Some(reason) = reason_of(status).filter(|_| refusals.len() < RELAYS_MAX) {
             refusals.insert(self.relay.clone(), (mailbox, reason));
@@ -100,7 +109,8 @@ impl Admission {
     }
 
     pub(super) fn record_registration(&self, mailbox: MailboxKey) {
-        let refusals = &mut self.all.lock().refusals;
+        let Tables { refusals, undecided, .. } = &mut *self.all.lock();
+        undecided.remove(&self.relay);
         if refusals.get(&self.relay).is_some_and(|(refused, _)| *refused == mailbox) {
             refusals.remove(&self.relay);
         }
@@ -117,4 +127,33 @@ pub(super) fn reason_of(status: &Status) -> Option<Unreached> {
         RefusalReason::Closed => Unreached::RegistrationClosed,
         _ => return None,
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[tokio::test]
+    async fn a_relay_is_undecided_until_it_has_judged_the_code() {
+        let dir = tempfile::tempdir().expect("a folder");
+        let settings_file = dir.path().join("settings.toml");
+        let text = "[[relays]]\nurl = \"https://relay.example:8443\"\ninvite = \"code\"\n";
+        std::fs::write(&settings_file, text).expect("a file");
+        let settings = ExtraSettings::load(&settings_file).expect("valid settings");
+        let relay = authority(&settings.invite_codes[0].0.at).expect("a valid address");
+        let admission = Admission { all: Arc::default(), relay, settings_file };
+        let is_undecided = || admission.all.is_undecided(&admission.relay);
+        let mailbox = MailboxKey::from_bytes([1; 32]);
+        for is_accepted in [false, true] {
+            assert!(admission.want_code(mailbox).await);
+            assert!(admission.take_code(mailbox).is_some());
+            assert!(is_undecided());
+            if is_accepted {
+                admission.record_registration(mailbox);
+            } else {
+                admission.record_refusal(mailbox, &RefusalReason::InviteInvalid.status(""));
+            }
+            assert!(!is_undecided());
+        }
+    }
 }

@@ -17,6 +17,7 @@ mod lane;
 mod stream;
 
 use std::collections::BTreeMap;
+use std::sync::atomic::Ordering;
 use std::sync::{Arc, Mutex, PoisonError};
 
 use tokio::sync::{Notify, mpsc};
@@ -112,6 +113,7 @@ impl<'a> IsolatedRelay<'a> {
         again: &Notify,
     ) -> Result<SessionEnd, EngineGone> {
         let ended = self.run_lanes(orders, again).await?;
+        self.reporter.is_reconnecting.store(false, Ordering::Relaxed);
         if let SessionEnd::Unwanted = ended {
             // Each lane closes gracefully when its channel closes.
             self.lanes.clear();
@@ -185,6 +187,7 @@ impl<'a> IsolatedRelay<'a> {
             }
             LaneEvent::Up(epoch) => {
                 self.health.on_up(key, epoch);
+                self.reporter.is_reconnecting.store(false, Ordering::Relaxed);
                 return None;
             }
             LaneEvent::Idle => {
@@ -201,6 +204,7 @@ impl<'a> IsolatedRelay<'a> {
                 return Some(SessionEnd::RouteChanged);
             }
         };
+        self.reporter.is_reconnecting.store(!self.health.is_connected(), Ordering::Relaxed);
         (is_away && self.spare.is_none()).then_some(SessionEnd::Broken(why))
     }
 

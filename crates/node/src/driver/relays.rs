@@ -6,7 +6,7 @@ use tortalk_mesh::Read as _;
 use tortalk_mesh::relay_io::RelayDown;
 use tortalk_model::limits::INVITE_RELAYS_MAX;
 use tortalk_model::{RelayKey, UnixMillis};
-use tortalk_net::relays::{OwnRelay, RelayConnState, has_onion, own_relays};
+use tortalk_net::relays::{OwnRelay, RelayConnState, Relays, has_onion, own_relays};
 use tortalk_settings::{SETTINGS_FILE, Settings};
 use tortalk_store::StoreError;
 
@@ -71,7 +71,10 @@ impl NodeDriver {
 
     /// One of a contact's relays, with the result of the last attempt to connect to it.
     pub(super) fn contact_relay(&self, core: &Core, relay: &RelayAddress) -> ContactRelay {
-        let state = self.context.relay_states.get(&relay.key()).copied();
+        // A relay that refuses us a mailbox still takes deposits for the contact.
+        let state = self.context.relay_states.get(&relay.key());
+        let state =
+            state.map(|&state| if state == RelayState::Full { RelayState::Up } else { state });
         let failed = state.is_some_and(|state| state != RelayState::Up);
         // The attempt may have gone to another address of that relay, such as our own for it.
         let tried = self.context.relays.as_ref().and_then(|all| all.address_in_use(&relay.key()));
@@ -180,12 +183,16 @@ impl NodeDriver {
     /// Returns the state of the configured relays, followed by those adopted from invites.
     pub(super) fn own_relays(&self, core: &Core) -> Result<Vec<RelayLine>, StoreError> {
         let relays = self.context.relays.as_ref();
+        let is_unconfirmed = |(key, relays): (RelayKey, &Relays)| relays.is_unconfirmed(&key);
         let state = |key: Option<RelayKey>, trouble: Option<RelayDown>| {
             let known = key.and_then(|key| relays?.condition(&key));
             let unknown = trouble.map_or(RelayConnState::Connecting, RelayConnState::Down);
             match state_of(known.unwrap_or(unknown)) {
                 RelayState::Up if key.is_some_and(|key| core.mesh().is_full(&key)) => {
                     RelayState::Full
+                }
+                RelayState::Up if key.zip(relays).is_some_and(is_unconfirmed) => {
+                    RelayState::Connecting
                 }
                 state => state,
             }

@@ -30,13 +30,21 @@ async fn relay() -> (SocketAddr, TempDir) {
 
 /// Starts a relay, which has a blob service if quotas are given.
 pub(crate) async fn relay_with(blobs: Option<BlobQuotas>) -> (SocketAddr, TempDir) {
+    configured_relay(blobs, |_| {}).await
+}
+
+async fn configured_relay(
+    blobs: Option<BlobQuotas>,
+    configure: impl FnOnce(&mut Config),
+) -> (SocketAddr, TempDir) {
     let folder = tempfile::tempdir().unwrap();
     let listener = bind("127.0.0.1:0".parse().unwrap()).await.unwrap();
     let address = listener.local_addr().unwrap();
     let backend = SqliteBackend::open(folder.path(), &mut OsEntropy).unwrap();
     let environment =
         Environment { clock: Clock::system(), entropy: SharedEntropy::new(OsEntropy) };
-    let config = Config::new(vec![authority_of(address).unwrap()]);
+    let mut config = Config::new(vec![authority_of(address).unwrap()]);
+    configure(&mut config);
     let secret = RelaySecret::from_seed(SECRET);
     let (relay, _thread) = Relay::start(&backend, config, secret, environment).unwrap();
     if let Some(quotas) = blobs {
@@ -161,6 +169,26 @@ async fn the_state_of_a_contacts_relay_is_reported_once_it_was_tried() {
         {}
     };
     tokio::time::timeout(DEADLINE, listed).await.expect("the connection in the list of routes");
+    bob.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_relay_without_a_mailbox_for_us_still_works_for_a_contact() {
+    let (address, _folder) = configured_relay(None, |config| config.quotas.mailboxes = 2).await;
+    let (alice, bob) = (Person::new("alice"), Person::new("bob"));
+    let settings = format!("[[relays]]\nurl = \"http://{address}\"\n");
+    std::fs::write(alice.dir.join(SETTINGS_FILE), settings).unwrap();
+    let alice = alice.start_quiet().await;
+    card_with_a_relay(&alice).await;
+    let address = invite_with_a_relay(&alice).await;
+    alice.stop().await;
+
+    let bob = bob.start_quiet().await;
+    bob.ask(Request::Add { address, name: "Alice".into(), text: String::new() }).await.unwrap();
+    until(&bob, |own| own.iter().any(|relay| relay.state == RelayState::Full)).await;
+    let answer = bob.ask(Request::ContactRelays { who: "Alice".into() }).await;
+    let Ok(Response::ContactRelays { relays }) = answer else { panic!("{answer:?}") };
+    assert_eq!((relays[0].state, relays[0].reason), (Some(RelayState::Up), None));
     bob.stop().await;
 }
 

@@ -30,6 +30,10 @@ impl RelayHealth {
         self.up.insert(key, epoch);
     }
 
+    pub(super) fn is_connected(&self) -> bool {
+        !self.up.is_empty()
+    }
+
     /// Records a lost connection. Returns true if the relay is down, which a single loss does not
     /// prove.
     pub(super) fn on_lost(&mut self, key: StreamKey, did_well: bool) -> bool {

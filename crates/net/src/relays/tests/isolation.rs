@@ -186,6 +186,19 @@ async fn cards_and_purges_are_asked_for_again_after_a_loss() {
 }
 
 #[tokio::test]
+async fn a_relay_is_unconfirmed_from_the_loss_of_its_last_connection_to_the_next_one() {
+    let (relay, tor, mut bench) = up(QUICK).await;
+    let (key, owner) = (relay.address.key(), Owner::new(1));
+    bench.pull(&relay.address, &owner).await;
+    assert!(!bench.relays.is_unconfirmed(&key));
+    only(&tor, &owner.mailbox()).cut();
+    assert!(matches!(bench.next().await, RelayInput::PullEnded { .. }));
+    until("the loss", || bench.relays.is_unconfirmed(&key)).await;
+    bench.pull(&relay.address, &owner).await;
+    assert!(!bench.relays.is_unconfirmed(&key));
+}
+
+#[tokio::test]
 async fn a_relay_that_is_gone_is_down_and_comes_back() {
     let (relay, tor, mut bench) = up(QUICK).await;
     let (address, owner) = (relay.address.clone(), Owner::new(1));
