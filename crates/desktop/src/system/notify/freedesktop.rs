@@ -110,6 +110,8 @@ struct Worker<F> {
     service: Option<Connection>,
     /// The service's id for each chat's notification.
     shown: BTreeMap<String, u32>,
+    /// The unique bus name of the process that has issued those ids.
+    issuer: Option<String>,
     /// The activation token that the service sends just before it reports a click.
     token: Option<(u32, String)>,
     /// True if the missing service has already been logged.
@@ -123,6 +125,7 @@ impl<F: Fn(Click)> Worker<F> {
             orders,
             service: None,
             shown: BTreeMap::new(),
+            issuer: None,
             token: None,
             error_logged: false,
             on_click,
@@ -131,6 +134,7 @@ impl<F: Fn(Click)> Worker<F> {
 
     fn run(mut self, orders: impl IntoIterator<Item = NotifierCommand>) {
         for order in orders {
+            self.forget_ids_of_earlier_service();
             match order {
                 NotifierCommand::Show { chat, note } => {
                     match block_on(self.show(&chat, &note, Alert::Sound)) {
@@ -180,6 +184,20 @@ impl<F: Fn(Click)> Worker<F> {
         }
     }
 
+    /// A restarted service gives the same ids to other programs' notifications.
+    fn forget_ids_of_earlier_service(&mut self) {
+        const BUS: &str = "org.freedesktop.DBus";
+        let Some(service) = self.service.as_ref().filter(|_| !self.shown.is_empty()) else {
+            return;
+        };
+        let path = "/org/freedesktop/DBus";
+        let ask = service.call_method(Some(BUS), path, Some(BUS), "GetNameOwner", &(SERVICE,));
+        let owner = block_on(ask).and_then(|reply| reply.body().deserialize::<String>());
+        if owner.ok() != self.issuer {
+            self.shown.clear();
+        }
+    }
+
     fn chat(&self, id: u32) -> Option<String> {
         self.shown.iter().find(|(_, shown)| **shown == id).map(|(chat, _)| chat.clone())
     }
@@ -221,7 +239,9 @@ impl<F: Fn(Click)> Worker<F> {
         // Let the desktop choose the timeout.
         let stands = -1_i32;
         let whole = (APP_NAME, replaces, APP_ID, title, text, actions, hints, stands);
-        call(service, "Notify", &whole).await?.body().deserialize()
+        let reply = call(service, "Notify", &whole).await?;
+        self.issuer = reply.header().sender().map(ToString::to_string);
+        reply.body().deserialize()
     }
 
     fn close(&self, id: u32) {

@@ -156,6 +156,25 @@ fn a_service_that_comes_later_is_found() {
 }
 
 #[test]
+fn the_ids_of_an_earlier_service_are_not_used() {
+    if !test::has_bus(concat!(module_path!(), "::the_ids_of_an_earlier_service_are_not_used")) {
+        return;
+    }
+    let show = |chat: &str| NotifierCommand::Show { chat: chat.into(), note: note(chat, "hi") };
+    let (first, _asked) = Service::start(&["actions"]);
+    let mut second = None;
+    let restart = std::iter::once_with(|| {
+        block_on(first.release_name(SERVICE)).expect("the bus is there");
+        second = Some(Service::start(&["actions"]));
+        NotifierCommand::Withdraw { chat: "carol".into() }
+    });
+    let commands = [show("bob"), show("carol")].into_iter().chain(restart).chain([show("bob")]);
+    Worker::new(mpsc::channel().0, |_| {}).run(commands);
+    let (_service, asked) = second.expect("all commands were taken");
+    assert_eq!(next(&asked), shown(0, "bob", "hi"));
+}
+
+#[test]
 fn long_texts_are_cut_between_letters() {
     let cut = body(&"ü".repeat(TEXT_CHARS_MAX + 1), true);
     assert_eq!(cut, "ü".repeat(TEXT_CHARS_MAX) + "…");
