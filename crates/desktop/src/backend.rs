@@ -235,6 +235,7 @@ impl BackendLoop {
                 self.close_or_log(Closing::Lock).await;
                 (self.passphrase, self.pending) = (None, None);
             }
+            Effect::Close => self.close_or_log(Closing::Lock).await,
             Effect::Erase => self.erase().await,
             Effect::Export(job) => self.start_export(job),
             Effect::File(job) => self.start_file_job(job),

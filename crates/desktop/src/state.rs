@@ -213,6 +213,8 @@ pub enum ProfileStage {
     },
     /// The profile is being opened.
     Opening,
+    /// The profile was closed so that a backup can replace it.
+    Closed,
     /// The profile is being erased.
     Erasing,
     /// The profile is open and ready for use.
@@ -508,6 +510,8 @@ pub enum Effect {
     CancelBackup,
     /// Close the profile and forget its passphrase.
     Lock,
+    /// Close the profile but keep its passphrase, so that [`Self::Restart`] reopens it.
+    Close,
     /// Stop the node and erase the profile.
     Erase,
     /// Write a conversation to a file.

@@ -88,7 +88,7 @@ pub enum BackupAction {
     Start(BackupJob),
     /// Cancel the running job.
     Cancel,
-    /// Open the restore form.
+    /// Open the restore form, after closing the profile if it is open.
     OpenRestore,
     /// Forget the last result, and close the restore form.
     Reset,
@@ -129,12 +129,32 @@ impl State {
                 self.backup.status = BackupStatus::Running(None);
                 return self.after_saving_notes(Effect::Backup(job));
             }
-            BackupAction::OpenRestore => {
-                self.backup = Backup { shows_restore: true, ..Backup::default() };
+            BackupAction::OpenRestore => return self.open_restore_form(),
+            BackupAction::Reset => {
+                self.backup = Backup::default();
+                if self.stage == ProfileStage::Closed {
+                    self.stage = ProfileStage::Opening;
+                    return vec![Effect::Restart];
+                }
             }
-            BackupAction::Reset => self.backup = Backup::default(),
         }
         Vec::new()
+    }
+
+    /// True if the open profile can be closed for a restore.
+    pub const fn can_close_for_restore(&self) -> bool {
+        !self.node_is_shared && !self.is_changing_profile() && !self.backup.is_running()
+    }
+
+    fn open_restore_form(&mut self) -> Vec<Effect> {
+        let mut effects = Vec::new();
+        if self.stage == ProfileStage::Open {
+            effects = self.after_saving_notes(Effect::Close);
+            self.release_batches();
+            effects.extend(self.forget_profile(ProfileStage::Closed));
+        }
+        self.backup = Backup { shows_restore: true, ..Backup::default() };
+        effects
     }
 
     pub(super) fn on_backup_event(&mut self, event: BackupEvent) -> Vec<Effect> {

@@ -72,9 +72,12 @@ impl State {
                 self.passphrase.is_set = is_set;
                 Vec::new()
             }
-            // These were in flight when the profile was locked or erased.
+            // These were in flight when the profile was locked, closed or erased.
             BackendEvent::Node(_) | BackendEvent::Response(..)
-                if matches!(self.stage, ProfileStage::Locked { .. } | ProfileStage::Erasing) =>
+                if matches!(
+                    self.stage,
+                    ProfileStage::Locked { .. } | ProfileStage::Closed | ProfileStage::Erasing
+                ) =>
             {
                 Vec::new()
             }

@@ -95,6 +95,34 @@ fn a_backup_from_the_settings_is_restored_at_a_first_start() {
 }
 
 #[test]
+fn an_open_profile_is_replaced_from_the_settings_or_reopened() {
+    let home = tempfile::tempdir().expect("a folder");
+    let (file, (mut alice, bob)) = (home.path().join("saved"), friends(home.path(), "alice"));
+    go_to(&mut alice, "Backup");
+    fill_backup_form(&mut alice, &file);
+    alice.wait_for("Backup saved and verified");
+    alice.act(Action::SetName("Renamed".into()));
+    alice.until("the new name", |alice| alice.app().state().me.name == "Renamed");
+
+    go_to(&mut alice, "Restore from a backup");
+    alice.click("Restore…");
+    alice.wait_for("The present profile is not deleted.");
+    bob.request(Request::Send { to: "Alice".into(), text: "Are you back?".into() });
+    alice.click("Back");
+    alice.wait_for("Are you back?");
+    assert_eq!(alice.app().state().me.name, "Renamed");
+
+    go_to(&mut alice, "Restore from a backup");
+    alice.click("Restore…");
+    alice.write("Backup file", file.to_str().expect("text"));
+    alice.write("Backup passphrase", "tin kettle moon");
+    alice.click("Restore");
+    alice.wait_for("Your backup was restored.");
+    alice.until("the old name", |alice| alice.app().state().me.name == "Alice");
+    assert!(home.path().join("alice.before-restore/store.sqlite").exists());
+}
+
+#[test]
 fn a_damaged_profile_with_a_passphrase_is_replaced_by_its_backup() {
     let home = tempfile::tempdir().expect("a folder");
     let (dir, file) = (home.path().join("alice"), home.path().join("saved"));

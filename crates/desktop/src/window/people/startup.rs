@@ -62,7 +62,7 @@ pub(super) fn show(
             return restore::show(ui, scene, &mut memory.restore, out);
         }
         match stage {
-            ProfileStage::Searching | ProfileStage::Open => {}
+            ProfileStage::Searching | ProfileStage::Open | ProfileStage::Closed => {}
             ProfileStage::Opening => {
                 paragraph(ui, Typography::Body, true, &scene.words.tr("people-opening"), 0.0)
             }

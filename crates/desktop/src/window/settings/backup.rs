@@ -1,4 +1,4 @@
-//! The form that makes a backup.
+//! The form that makes a backup, and the row that leads to a restore.
 
 use std::path::PathBuf;
 
@@ -72,6 +72,21 @@ pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
             None if *status == BackupStatus::Idle => {}
             None => group_content(ui, |ui| backup::failure(ui, scene)),
         },
+    }
+}
+
+pub(super) fn restore_row(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
+    let (state, tr) = (desk.scene.state, |id| desk.scene.words.tr(id));
+    let title = tr(SettingId::Restore.title());
+    if state.node_is_shared {
+        widgets::row(ui, &title, &tr("settings-recovery-other"), 0.0);
+        return;
+    }
+    let row = |ui: &mut Ui| {
+        button_row(ui, &title, &tr("backup-restore-means"), &tr("backup-restore-begin"))
+    };
+    if ui.add_enabled_ui(state.can_close_for_restore(), row).inner {
+        desk.out.push(Action::Backup(BackupAction::OpenRestore));
     }
 }
 

@@ -30,6 +30,7 @@ pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
         desk.show_setting(ui, SettingId::Passphrase, passphrase::show);
         passphrase::lock(ui, desk);
         desk.show_setting(ui, SettingId::Backup, backup::show);
+        desk.show_setting(ui, SettingId::Restore, backup::restore_row);
     });
 }
 

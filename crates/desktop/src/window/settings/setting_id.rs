@@ -41,6 +41,8 @@ pub enum SettingId {
     Passphrase,
     /// Making a backup.
     Backup,
+    /// Restoring a backup.
+    Restore,
     /// The recovery code.
     Recovery,
     /// Replacing a stolen key.
@@ -92,6 +94,7 @@ impl SettingId {
         Self::Storage,
         Self::Passphrase,
         Self::Backup,
+        Self::Restore,
         Self::Recovery,
         Self::Stolen,
         Self::Lost,
@@ -128,6 +131,7 @@ impl SettingId {
             Self::Storage => "files-storage",
             Self::Passphrase => "settings-passphrase",
             Self::Backup => "backup-title",
+            Self::Restore => "backup-restore",
             Self::Recovery => "settings-recovery",
             Self::Stolen => "settings-stolen",
             Self::Lost => "settings-lost",
