@@ -29,9 +29,9 @@ doctor-copy-with-own-passphrase =
     نسخة سابقة من محادثاتك في { $folder } تُفتح بكلمة السر التي كانت لها آنذاك.
     احذف ذلك المجلد إن لم تعد بحاجة إليه.
 doctor-disk-full =
-    لم يبق على هذا القرص سوى { $free_mib } ميغابايت
+    لم يبق على هذا القرص سوى { $free_mib } MiB
     أفرغ بعض المساحة.
-doctor-disk-free = على هذا القرص { $free_mib } ميغابايت فارغة
+doctor-disk-free = على هذا القرص { $free_mib } MiB فارغة
 doctor-disk-unknown = لا يُعرف كم بقي فارغًا على هذا القرص
 doctor-clock-long-ago =
     تشير الساعة إلى { $time }، وذلك منذ زمن بعيد

@@ -10,6 +10,7 @@ talk-relay-plain = مرحّل { $name } ({ $address }) غير مشفّر، لذ�
 talk-relay-plain-ask = اطلب من { $name } استخدام مرحّل https:// أو onion.
 talk-relay-plain-allow = اطلب من { $name } استخدام مرحّل https:// أو onion، أو أضف { $url } إلى المرحّلات في الإعدادات واسمح باتصال غير مشفّر.
 talk-relay-failed = يتعذّر استخدام مرحّل { $name } ({ $address }). { $why }. يواصل torTalk المحاولة.
+talk-no-mailbox = طلبك قيد الانتظار لأن أي مرحّل لم يقبلك، ولن يصل رد { $name }. أضف مرحّلًا آخر في الإعدادات، أو اتصلا بالشبكة نفسها.
 talk-not-accepted = طلب الإضافة قيد الانتظار
 talk-not-their-contact = لست ضمن جهات اتصاله
 talk-moved = تغيّر رقم الأمان: تحقق منه مجددًا

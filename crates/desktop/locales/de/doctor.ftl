@@ -29,9 +29,9 @@ doctor-copy-with-own-passphrase =
     Eine frühere Kopie deiner Chats in { $folder } lässt sich mit ihrem damaligen Passwort öffnen.
     Lösche den Ordner, wenn du ihn nicht mehr brauchst.
 doctor-disk-full =
-    Auf dieser Festplatte sind nur noch { $free_mib } MB frei
+    Auf dieser Festplatte sind nur noch { $free_mib } MiB frei
     Schaff etwas Platz.
-doctor-disk-free = Auf dieser Festplatte sind { $free_mib } MB frei
+doctor-disk-free = Auf dieser Festplatte sind { $free_mib } MiB frei
 doctor-disk-unknown = Wie viel auf dieser Festplatte frei ist, lässt sich nicht sagen
 doctor-clock-long-ago =
     Die Systemuhr steht auf { $time }, weit in der Vergangenheit

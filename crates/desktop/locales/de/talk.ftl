@@ -10,6 +10,7 @@ talk-relay-plain = Das Relay von { $name } ({ $address }) ist unverschlüsselt u
 talk-relay-plain-ask = Bitte { $name }, ein https://- oder Onion-Relay zu nutzen.
 talk-relay-plain-allow = Bitte { $name }, ein https://- oder Onion-Relay zu nutzen, oder füge { $url } in den Einstellungen unter Relays hinzu und erlaube eine unverschlüsselte Verbindung.
 talk-relay-failed = Das Relay von { $name } ({ $address }) ist nicht nutzbar. { $why }. torTalk versucht es weiter.
+talk-no-mailbox = Deine Anfrage wartet, weil dich kein Relay angenommen hat und { $name } nicht antworten könnte. Füge in den Einstellungen ein anderes Relay hinzu, oder trefft euch im selben Netzwerk.
 talk-not-accepted = Kontaktanfrage ausstehend
 talk-not-their-contact = Hat dich nicht als Kontakt
 talk-moved = Sicherheitsnummer geändert: bitte erneut überprüfen

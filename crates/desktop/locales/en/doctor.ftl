@@ -33,9 +33,9 @@ doctor-copy-with-own-passphrase =
     An earlier copy of your chats in { $folder } opens with the passphrase it had then.
     Delete that folder if you no longer need it.
 doctor-disk-full =
-    Only { $free_mib } MB of disk space left
+    Only { $free_mib } MiB of disk space left
     Free up some space.
-doctor-disk-free = { $free_mib } MB of disk space available
+doctor-disk-free = { $free_mib } MiB of disk space available
 doctor-disk-unknown = Could not determine the free disk space
 doctor-clock-long-ago =
     The system clock is set to { $time }, which is far in the past

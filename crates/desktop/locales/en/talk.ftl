@@ -13,6 +13,7 @@ talk-relay-plain = { $name }'s relay ({ $address }) is not encrypted, so it is n
 talk-relay-plain-ask = Ask { $name } to use an https:// or onion relay.
 talk-relay-plain-allow = Ask { $name } to use an https:// or onion relay, or add { $url } under Relays in Settings and allow an unencrypted connection.
 talk-relay-failed = { $name }'s relay ({ $address }) cannot be used. { $why }. torTalk keeps trying.
+talk-no-mailbox = Your request waits, because no relay has accepted you and { $name } could not answer. Add another relay in Settings, or meet on the same network.
 talk-not-accepted = Contact request pending
 talk-not-their-contact = Does not have you as a contact
 talk-moved = Safety number changed: verify it again

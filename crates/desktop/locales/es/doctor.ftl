@@ -29,9 +29,9 @@ doctor-copy-with-own-passphrase =
     Una copia anterior de tus chats en { $folder } se abre con la contraseña que tenía entonces.
     Borra esa carpeta si ya no la necesitas.
 doctor-disk-full =
-    En este disco solo quedan { $free_mib } MB libres
+    En este disco solo quedan { $free_mib } MiB libres
     Libera algo de espacio.
-doctor-disk-free = En este disco hay { $free_mib } MB libres
+doctor-disk-free = En este disco hay { $free_mib } MiB libres
 doctor-disk-unknown = No se sabe cuánto espacio libre hay en este disco
 doctor-clock-long-ago =
     El reloj del sistema marca { $time }, y eso fue hace mucho

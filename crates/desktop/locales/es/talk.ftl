@@ -10,6 +10,7 @@ talk-relay-plain = El relé de { $name } ({ $address }) no está cifrado, así q
 talk-relay-plain-ask = Pide a { $name } que use un relé https:// u onion.
 talk-relay-plain-allow = Pide a { $name } que use un relé https:// u onion, o añade { $url } en Relés, en los ajustes, y permite una conexión sin cifrar.
 talk-relay-failed = El relé de { $name } ({ $address }) no se puede usar. { $why }. torTalk sigue intentándolo.
+talk-no-mailbox = Tu solicitud está en espera porque ningún relé te ha aceptado y { $name } no podría responder. Añade otro relé en Ajustes o conectaos a la misma red.
 talk-not-accepted = Solicitud de contacto pendiente
 talk-not-their-contact = No te tiene como contacto
 talk-moved = El número de seguridad ha cambiado: verifícalo de nuevo

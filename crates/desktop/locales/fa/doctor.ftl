@@ -29,9 +29,9 @@ doctor-copy-with-own-passphrase =
     نسخه‌ای قدیمی از گفتگوهایتان در { $folder } با گذرواژهٔ آن زمان باز می‌شود.
     اگر دیگر لازمش ندارید آن پوشه را حذف کنید.
 doctor-disk-full =
-    روی این دیسک فقط { $free_mib } مگابایت خالی است
+    روی این دیسک فقط { $free_mib } MiB خالی است
     کمی جا باز کنید.
-doctor-disk-free = روی این دیسک { $free_mib } مگابایت خالی است
+doctor-disk-free = روی این دیسک { $free_mib } MiB خالی است
 doctor-disk-unknown = معلوم نیست روی این دیسک چقدر جا خالی است
 doctor-clock-long-ago =
     ساعت { $time } را نشان می‌دهد که خیلی وقت پیش است

@@ -10,6 +10,7 @@ talk-relay-plain = رله { $name } ({ $address }) رمزگذاری نشده و 
 talk-relay-plain-ask = از { $name } بخواهید از رله https:// یا onion استفاده کند.
 talk-relay-plain-allow = از { $name } بخواهید از رله https:// یا onion استفاده کند، یا { $url } را در بخش رله‌های تنظیمات بیفزایید و اتصال بدون رمزگذاری را مجاز کنید.
 talk-relay-failed = رله { $name } ({ $address }) قابل استفاده نیست. { $why }. torTalk باز هم تلاش می‌کند.
+talk-no-mailbox = درخواست شما منتظر است، چون هیچ رله‌ای شما را نپذیرفته و { $name } نمی‌تواند پاسخ دهد. در تنظیمات رلهٔ دیگری بیفزایید یا به یک شبکه وصل شوید.
 talk-not-accepted = درخواست مخاطب در انتظار پاسخ
 talk-not-their-contact = شما در مخاطبان او نیستید
 talk-moved = شماره ایمنی تغییر کرده است: دوباره تأیید کنید

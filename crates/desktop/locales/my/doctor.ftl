@@ -29,9 +29,9 @@ doctor-copy-with-own-passphrase =
     { $folder } ရှိ စကားဝိုင်း မိတ္တူဟောင်းကို ထိုစဉ်က စကားဝှက်ဖြင့် ဖွင့်နိုင်သည်။
     မလိုတော့လျှင် ထိုဖိုင်တွဲကို ဖျက်ပါ။
 doctor-disk-full =
-    ဒီဒစ်တွင် { $free_mib } MB သာ လွတ်နေသည်
+    ဒီဒစ်တွင် { $free_mib } MiB သာ လွတ်နေသည်
     နေရာ အနည်းငယ် ရှင်းပါ။
-doctor-disk-free = ဒီဒစ်တွင် { $free_mib } MB လွတ်နေသည်
+doctor-disk-free = ဒီဒစ်တွင် { $free_mib } MiB လွတ်နေသည်
 doctor-disk-unknown = ဒီဒစ်တွင် နေရာ ဘယ်လောက် လွတ်နေသည်ကို မသိပါ
 doctor-clock-long-ago =
     နာရီက { $time } ဟု ပြနေပြီး ကြာခဲ့ပြီ ဖြစ်သည်

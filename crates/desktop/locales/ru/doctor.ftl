@@ -29,9 +29,9 @@ doctor-copy-with-own-passphrase =
     Прежняя копия ваших чатов в { $folder } открывается своим прежним паролем.
     Удалите эту папку, если она больше не нужна.
 doctor-disk-full =
-    На этом диске свободно всего { $free_mib } МБ
+    На этом диске свободно всего { $free_mib } MiB
     Освободите место.
-doctor-disk-free = На этом диске свободно { $free_mib } МБ
+doctor-disk-free = На этом диске свободно { $free_mib } MiB
 doctor-disk-unknown = Неизвестно, сколько места свободно на этом диске
 doctor-clock-long-ago =
     Часы показывают { $time }, а это было давно

@@ -29,9 +29,9 @@ doctor-copy-with-own-passphrase =
     { $folder } 中较早的聊天副本仍可用当时的密码打开。
     如不再需要，请删除该文件夹。
 doctor-disk-full =
-    这个硬盘只剩 { $free_mib } MB
+    这个硬盘只剩 { $free_mib } MiB
     请腾出一些空间。
-doctor-disk-free = 这个硬盘还有 { $free_mib } MB 空间
+doctor-disk-free = 这个硬盘还有 { $free_mib } MiB 空间
 doctor-disk-unknown = 不知道这个硬盘还有多少空间
 doctor-clock-long-ago =
     时钟显示 { $time }，那是很久以前

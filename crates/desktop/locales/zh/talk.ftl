@@ -10,6 +10,7 @@ talk-relay-plain = { $name } 的中继（{ $address }）未加密，因此不会
 talk-relay-plain-ask = 请让 { $name } 改用 https:// 或 onion 中继。
 talk-relay-plain-allow = 请让 { $name } 改用 https:// 或 onion 中继，或者在设置的“中继”中添加 { $url } 并允许未加密连接。
 talk-relay-failed = 无法使用 { $name } 的中继（{ $address }）。{ $why }。torTalk 会继续尝试。
+talk-no-mailbox = 你的请求正在等待，因为没有中继接受你，{ $name } 将无法回复。请在设置中添加其他中继，或连接到同一网络。
 talk-not-accepted = 联系人请求待接受
 talk-not-their-contact = 对方未将你添加为联系人
 talk-moved = 安全码已更改：请重新验证

@@ -96,7 +96,9 @@ pub(super) fn explain_delay(scene: ViewContext<'_>, person: &Person) -> Option<S
     // Without a network, no relay is to blame.
     let is_online = !scene.state.is_offline();
     let failure = explain_relay_failure(scene, person).filter(|_| is_online);
-    let Some(problem) = scene.state.problem_of(&person.id) else { return failure };
+    let Some(problem) = scene.state.problem_of(&person.id) else {
+        return failure.or_else(|| explain_missing_mailbox(scene, person));
+    };
     let id = match problem {
         ProblemKind::KeyDisowned => "doctor-contact-key-disowned",
         // The header says so.
@@ -117,6 +119,15 @@ pub(super) fn explain_delay(scene: ViewContext<'_>, person: &Person) -> Option<S
     // The relay's own error is more exact.
     let failure = failure.filter(|_| problem == ProblemKind::RelaysUnreachable);
     Some(format!("{} {remedy}", failure.as_deref().unwrap_or(cause)))
+}
+
+/// Explains why a request waits while all of the user's relays refuse a mailbox (REQ-30).
+fn explain_missing_mailbox(scene: ViewContext<'_>, person: &Person) -> Option<String> {
+    let own = scene.state.relays();
+    let is_refused = !own.is_empty() && own.iter().all(|relay| relay.state == RelayState::Full);
+    let is_pending = !person.has_card && !person.linked && !person.is_blocked();
+    (is_refused && is_pending)
+        .then(|| tr!(scene.words, "talk-no-mailbox", name = scene.state.short_name(person)))
 }
 
 /// Explains why none of an offline contact's relays takes messages.

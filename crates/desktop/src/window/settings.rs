@@ -1,6 +1,6 @@
 //! The settings, network diagnostics and credits pages.
 
-use eframe::egui::{Align, Context, Event, Id, InputState, Rect, Stroke, StrokeKind, Ui};
+use eframe::egui::{Context, Event, Id, InputState, Rect, Stroke, StrokeKind, Ui};
 
 use super::ViewContext;
 use crate::design::theme;
@@ -49,6 +49,8 @@ pub struct SettingsViewState {
     typed: Option<(SettingId, String)>,
     passphrase: Option<passphrase::PassphraseForm>,
     backup: Option<backup::BackupForm>,
+    /// The place of the setting that was asked for, until the end of the frame.
+    scroll_to: Option<Rect>,
     recovery: Option<(SettingId, recovery::RecoveryForm)>,
     relay: relays::RelayForm,
     /// The URL of the relay whose removal waits for confirmation.
@@ -114,7 +116,7 @@ impl SettingsContext<'_, '_> {
             asked
         });
         if asked {
-            ui.scroll_to_rect(place.expand(24.0), Some(Align::Center));
+            self.memory.scroll_to = Some(place.expand(24.0));
             self.memory.highlighted = Some(part);
         }
         if self.memory.highlighted == Some(part) {

@@ -61,7 +61,7 @@ fn findings_are_localised() {
     ]));
     let window = open_in("de", state);
     for words in [
-        "Auf dieser Festplatte sind nur noch 3 MB frei",
+        "Auf dieser Festplatte sind nur noch 3 MiB frei",
         "Schaff etwas Platz.",
         "Die Systemuhr von Bob geht 3 Stunden vor",
         "https://a.example:1",

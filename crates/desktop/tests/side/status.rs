@@ -339,3 +339,29 @@ fn a_click_on_the_key_warning_opens_the_verification() {
     window.run();
     assert_eq!(window.state().state.dialog, Some(Dialog::Verify(who)));
 }
+
+#[test]
+fn a_request_that_waits_for_an_own_mailbox_says_so() {
+    for (own, waits) in [(RelayState::Full, true), (RelayState::Up, false)] {
+        let (mut state, mut status) = (populated_state(), fixtures::status());
+        status.relays.iter_mut().for_each(|relay| relay.state = own);
+        put_status(&mut state, status);
+        let bob = ContactLine { has_card: false, linked: false, ..contact(BOB, "Bob") };
+        put_contacts(&mut state, vec![bob]);
+        state.handle_action(Action::Navigate(Page::Chat(id(BOB))));
+        assert_eq!(shows_text(&open(state), "no relay has accepted you"), waits);
+    }
+}
+
+#[test]
+fn a_setting_from_the_palette_is_in_view_despite_an_earlier_result() {
+    let mut state = populated_state();
+    state.backup.status = BackupStatus::Saved("backup.tortalk".into());
+    state.handle_action(Action::OpenDialog(Dialog::Palette));
+    let mut window = low_window(state);
+    window.event(eframe::egui::Event::Text("who can see".into()));
+    window.run();
+    window.key_press(Key::Enter);
+    window.run();
+    assert!(is_in_view(&window, "Everybody using torTalk on this network"));
+}

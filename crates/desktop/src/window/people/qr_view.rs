@@ -36,13 +36,17 @@ impl QrView {
         self.paint(ui, invite, rect);
     }
 
-    /// Shows the code as a button. `name` describes its action.
+    /// Shows the code as a button. `name` describes its action, or stands in for a missing invite.
     pub(super) fn button(&mut self, ui: &mut Ui, invite: &str, side: f32, name: &str) -> Response {
         let sense = if invite.is_empty() { Sense::hover() } else { Sense::click() };
         let (rect, response) = ui.allocate_exact_size(vec2(side, side), sense);
         let role = if invite.is_empty() { Role::Image } else { Role::Button };
         response.widget_info(|| WidgetInfo::labeled(role, true, name));
         self.paint(ui, invite, rect);
+        if invite.is_empty() {
+            let (step, ink) = (theme::Typography::Body, Color32::DARK_GRAY);
+            line(ui, rect.center(), Anchor::Middle, step, ink, name, side - 32.0);
+        }
         focus_ring(ui, &response, rect.expand(3.0), 15);
         tooltip(response, name)
     }

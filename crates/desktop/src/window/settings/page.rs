@@ -1,6 +1,6 @@
 //! The page frame: a header and a scrollable column.
 
-use eframe::egui::{Color32, Rect, ScrollArea, Sense, Stroke, Ui, UiBuilder, pos2, vec2};
+use eframe::egui::{Align, Color32, Rect, ScrollArea, Sense, Stroke, Ui, UiBuilder, pos2, vec2};
 
 use super::SettingsContext;
 use crate::design::LayoutDirection;
@@ -52,6 +52,10 @@ pub(super) fn show(
                 ui.set_width(width);
                 ui.add_space(24.0);
                 content(ui, desk);
+                // The last request wins, and results further down ask to be in view too.
+                if let Some(setting) = desk.memory.scroll_to.take() {
+                    ui.scroll_to_rect(setting, Some(Align::Center));
+                }
                 ui.add_space(24.0);
             });
         });
