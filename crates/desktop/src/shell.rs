@@ -9,8 +9,6 @@ mod image_paste;
 #[cfg(target_os = "linux")]
 mod key_filter;
 mod placement;
-#[cfg(target_os = "linux")]
-mod selection;
 
 use std::cell::Cell;
 use std::time::{Duration, Instant};

@@ -23,6 +23,8 @@ mod pdf;
 mod portal;
 mod private_file;
 #[cfg(target_os = "linux")]
+pub(crate) mod selection;
+#[cfg(target_os = "linux")]
 pub(crate) mod shading;
 #[cfg(windows)]
 pub(crate) mod url_scheme;

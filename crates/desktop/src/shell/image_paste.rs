@@ -10,7 +10,7 @@ use std::sync::Arc;
 use eframe::egui::{ColorImage, Event};
 use tortalk_media::{INPUT_BYTES_MAX, Worker};
 
-use super::selection::Selection;
+use crate::system::selection::Selection;
 
 /// In order of preference.
 const IMAGE_FORMATS: [&str; 4] = ["image/png", "image/jpeg", "image/webp", "image/gif"];

@@ -135,6 +135,12 @@ fn a_paste_attaches_a_jpeg_or_says_why_nothing_was_attached() {
     desktop.copy_data("text/uri-list", uri.as_bytes());
     app.key("ctrl+v");
     app.wait_for("a.jpg, ");
+
+    let latin1 = <std::ffi::OsStr as std::os::unix::ffi::OsStrExt>::from_bytes(b"caf\xe9.txt");
+    fs::write(desktop.home().join(latin1), "text").expect("a file");
+    desktop.copy_data("text/uri-list", uri.replace("a.jpg", "caf%E9.txt").as_bytes());
+    app.key("ctrl+v");
+    app.wait_for(".txt, 4");
 }
 
 #[test]

@@ -44,6 +44,10 @@ pub(super) fn read() -> Result<Vec<String>, ReadError> {
 }
 
 pub(super) fn files() -> Vec<PathBuf> {
+    #[cfg(target_os = "linux")]
+    if let Some(paths) = x11_files() {
+        return paths;
+    }
     let paths = with_clipboard(|clipboard| clipboard.get().file_list()).unwrap_or_default();
     // arboard leaves the host of `file://localhost/…` in the path.
     let without_host = |path: PathBuf| match path.strip_prefix("localhost") {
@@ -53,18 +57,32 @@ pub(super) fn files() -> Vec<PathBuf> {
     paths.into_iter().map(without_host).collect()
 }
 
+/// Reads the list without arboard, which leaves out the names that are not UTF-8.
+#[cfg(target_os = "linux")]
+fn x11_files() -> Option<Vec<PathBuf>> {
+    const FORMAT: &str = "text/uri-list";
+    const BYTES_MAX: usize = 16 << 20;
+    if std::env::var_os("WAYLAND_DISPLAY").is_some() {
+        return None;
+    }
+    let clipboard = crate::system::selection::Selection::clipboard().ok()?;
+    clipboard.formats().ok()?.contains(&clipboard.atom(FORMAT).ok()?).then_some(())?;
+    let list = String::from_utf8(clipboard.read(FORMAT, BYTES_MAX).ok()?).ok()?;
+    Some(list.lines().filter(|uri| uri.starts_with("file://")).filter_map(file_of).collect())
+}
+
 /// Returns the file that a copied path or URL names.
 fn file_of(text: &str) -> Option<PathBuf> {
     let line = text.lines().next()?.trim();
     let path = match line.strip_prefix("file://") {
         Some(address) => percent_decode(&address[address.find('/')?..])?,
-        None => line.to_owned(),
+        None => line.into(),
     };
-    Some(path.into()).filter(|path: &PathBuf| Path::is_absolute(path))
+    path.is_absolute().then_some(path)
 }
 
 /// Percent-decodes a URL path.
-fn percent_decode(address: &str) -> Option<String> {
+fn percent_decode(address: &str) -> Option<PathBuf> {
     let mut bytes = Vec::with_capacity(address.len());
     let mut parts = address.split('%');
     bytes.extend(parts.next()?.bytes());
@@ -73,7 +91,11 @@ fn percent_decode(address: &str) -> Option<String> {
         bytes.push(u8::from_str_radix(digits, 16).ok()?);
         bytes.extend(rest.bytes());
     }
-    String::from_utf8(bytes).ok()
+    #[cfg(unix)]
+    let path = <std::ffi::OsString as std::os::unix::ffi::OsStringExt>::from_vec(bytes);
+    #[cfg(not(unix))]
+    let path = String::from_utf8(bytes).ok()?;
+    Some(path.into())
 }
 
 #[cfg(test)]
@@ -91,7 +113,7 @@ mod tests {
         assert_eq!(path("file:///tmp/a%20b.png\r\n").as_deref(), Some("/tmp/a b.png"));
         assert_eq!(path("file://here/tmp/%C3%BC.png").as_deref(), Some("/tmp/ü.png"));
         assert_eq!(path(" /tmp/a%20b.png").as_deref(), Some("/tmp/a%20b.png"));
-        for other in ["", "hello", "file://", "file:///tmp/%", "file:///%FF", "a/b.png"] {
+        for other in ["", "hello", "file://", "file:///tmp/%", "a/b.png"] {
             assert_eq!(path(other), None, "{other}");
         }
     }

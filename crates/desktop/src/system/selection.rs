@@ -20,13 +20,13 @@ const TARGETS_BYTES_MAX: usize = 4096;
 type Outcome<T> = Result<T, Box<dyn Error>>;
 
 /// A connection with a hidden window, in whose properties the owner puts its answers.
-pub(super) struct Selection {
+pub(crate) struct Selection {
     x: RustConnection,
     window: Window,
 }
 
 impl Selection {
-    pub(super) fn clipboard() -> Outcome<Self> {
+    pub(crate) fn clipboard() -> Outcome<Self> {
         let (x, screen) = x11rb::connect(None)?;
         let root = x.setup().roots.get(screen).ok_or("the screen does not exist")?.root;
         let options = CreateWindowAux::new().event_mask(EventMask::PROPERTY_CHANGE);
@@ -35,12 +35,12 @@ impl Selection {
         Ok(Self { x, window })
     }
 
-    pub(super) fn atom(&self, name: &str) -> Outcome<Atom> {
+    pub(crate) fn atom(&self, name: &str) -> Outcome<Atom> {
         Ok(self.x.intern_atom(false, name.as_bytes())?.reply()?.atom)
     }
 
     /// Returns the formats that the owner offers.
-    pub(super) fn formats(&self) -> Outcome<Vec<Atom>> {
+    pub(crate) fn formats(&self) -> Outcome<Vec<Atom>> {
         let targets = self.atom("TARGETS")?;
         self.request(targets, Instant::now() + TARGETS_TIMEOUT)?;
         let reply = self.take(targets, TARGETS_BYTES_MAX)?;
@@ -48,7 +48,7 @@ impl Selection {
     }
 
     /// Returns the content in one format, or an error if it is larger than `limit`.
-    pub(super) fn read(&self, format: &str, limit: usize) -> Outcome<Vec<u8>> {
+    pub(crate) fn read(&self, format: &str, limit: usize) -> Outcome<Vec<u8>> {
         let (format, deadline) = (self.atom(format)?, Instant::now() + CONTENT_TIMEOUT);
         self.request(format, deadline)?;
         let reply = self.take(format, limit)?;
