@@ -457,6 +457,12 @@ impl App {
         }
     }
 
+    /// Reports that the clipboard's owner has answered a paste, or has not.
+    #[cfg(target_os = "linux")]
+    pub(crate) fn report_paste(&mut self, is_answered: bool) {
+        self.state.on_paste(is_answered);
+    }
+
     /// Applies a user action.
     pub fn dispatch(&mut self, ctx: &Context, action: Action) {
         if let (Action::ChooseProfile(dir), ProfileStage::Choosing(_)) =

@@ -5,12 +5,11 @@
 
 mod clipboard;
 #[cfg(target_os = "linux")]
-mod image_paste;
-#[cfg(target_os = "linux")]
 mod key_filter;
+#[cfg(target_os = "linux")]
+mod paste;
 mod placement;
 
-use std::cell::Cell;
 use std::time::{Duration, Instant};
 
 use eframe::UserEvent;
@@ -109,7 +108,8 @@ impl Shell {
         }
         let (raising, mut created) = (self.raising, false);
         let (lent_app, lent_placement, lent_created) = (&mut *app, &mut placement, &mut created);
-        let pasted = &Cell::new(None);
+        #[cfg(target_os = "linux")]
+        let pasted = &paste::PasteQueue::default();
         let create: eframe::AppCreator<'_> = Box::new(move |cc| {
             *lent_created = true;
             lent_app.attach(&cc.egui_ctx, os::raising_of(cc).unwrap_or(raising));
@@ -127,6 +127,7 @@ impl Shell {
                 placement: lent_placement,
                 save_at: None,
                 copied,
+                #[cfg(target_os = "linux")]
                 pasted,
             }))
         });
@@ -191,13 +192,16 @@ struct Windowed<'a> {
     save_at: Option<Instant>,
     /// Present where the clipboard's content ends with the window.
     copied: Option<CopiedText>,
-    /// A paste that was read from the clipboard without egui.
-    pasted: &'a Cell<Option<egui::Event>>,
+    #[cfg(target_os = "linux")]
+    pasted: &'a paste::PasteQueue,
 }
 
 impl eframe::App for Windowed<'_> {
     fn raw_input_hook(&mut self, ctx: &Context, input: &mut egui::RawInput) {
-        input.events.splice(..0, self.pasted.take());
+        #[cfg(target_os = "linux")]
+        if let Some(is_answered) = self.pasted.fill_in(&mut input.events) {
+            self.app.report_paste(is_answered);
+        }
         if cfg!(windows) {
             // There Ctrl+Alt stands for AltGr, but egui ignores Alt when it matches a shortcut.
             input.events.retain(|event| {

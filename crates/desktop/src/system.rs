@@ -59,7 +59,7 @@ impl std::fmt::Debug for Picture {
 pub struct Unsupported;
 
 /// Runs slow `work` on a named background thread.
-fn spawn_named(name: &str, work: impl FnOnce() + Send + 'static) {
+pub(crate) fn spawn_named(name: &str, work: impl FnOnce() + Send + 'static) {
     let thread = std::thread::Builder::new().name(name.to_owned());
     if let Err(error) = thread.spawn(work) {
         tracing::warn!(%error, name, "could not start a thread");

@@ -38,6 +38,7 @@ error-recovery-taken = سبق أن استعاد هذا الملف الشخصي �
 error-recovery-unfinished = انقطع تغيير المفتاح. احتفظ بورقتي الاستعادة حتى تعرف أيهما الصالحة.
 error-recovery-unchanged = لم يتغيّر مفتاحك. احتفظ بورقة الاستعادة القديمة وتخلّص من الجديدة.
 error-save-file = تعذّر حفظ الملف.
+error-clipboard-frozen = لم يُلصق شيء لأن البرنامج الذي نسخت منه لا يستجيب.
 error-print = فشلت الطباعة.
 error-open-folder = تعذّر فتح المجلد.
 error-autostart = تعذّر تغيير إعداد «الفتح عند تسجيل الدخول».

@@ -38,6 +38,7 @@ error-recovery-taken = Dieses Profil hat bereits eine andere Identität wiederhe
 error-recovery-unfinished = Der Schlüsselwechsel wurde unterbrochen. Bewahre beide Wiederherstellungsblätter auf, bis du weißt, welches gültig ist.
 error-recovery-unchanged = Dein Schlüssel wurde nicht geändert. Behalte das alte Wiederherstellungsblatt und vernichte das neue.
 error-save-file = Die Datei konnte nicht gespeichert werden.
+error-clipboard-frozen = Es wurde nichts eingefügt, weil das Programm, aus dem du kopiert hast, nicht antwortet.
 error-print = Das Drucken ist fehlgeschlagen.
 error-open-folder = Der Ordner konnte nicht geöffnet werden.
 error-autostart = Die Einstellung „Bei der Anmeldung öffnen“ konnte nicht geändert werden.

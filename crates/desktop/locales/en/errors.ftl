@@ -60,6 +60,7 @@ error-recovery-unchanged = Your key was not changed. Keep the old recovery sheet
 ## Desktop
 
 error-save-file = The file could not be saved.
+error-clipboard-frozen = Nothing was pasted, because the program that you copied from does not respond.
 error-print = Printing failed.
 error-open-folder = The folder could not be opened.
 error-autostart = The “Open at login” setting could not be changed.

@@ -38,6 +38,7 @@ error-recovery-taken = Este perfil ya ha recuperado otra identidad. Crea un perf
 error-recovery-unfinished = El cambio de clave se interrumpió. Conserva ambas hojas de recuperación hasta saber cuál es válida.
 error-recovery-unchanged = Tu clave no ha cambiado. Conserva la hoja de recuperación anterior y desecha la nueva.
 error-save-file = No se pudo guardar el archivo.
+error-clipboard-frozen = No se pegó nada porque el programa del que copiaste no responde.
 error-print = No se pudo imprimir.
 error-open-folder = No se pudo abrir la carpeta.
 error-autostart = No se pudo cambiar el ajuste «Abrir al iniciar sesión».

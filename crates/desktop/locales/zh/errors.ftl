@@ -38,6 +38,7 @@ error-recovery-taken = 此个人资料已恢复过另一个身份。请为这个
 error-recovery-unfinished = 密钥更换被中断。在确定哪张有效之前，请保留两张恢复单。
 error-recovery-unchanged = 密钥未更改。请保留旧恢复单，销毁新恢复单。
 error-save-file = 无法保存文件。
+error-clipboard-frozen = 未粘贴任何内容，因为你复制内容的那个程序没有响应。
 error-print = 打印失败。
 error-open-folder = 无法打开文件夹。
 error-autostart = 无法更改“登录时打开”设置。

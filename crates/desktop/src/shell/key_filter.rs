@@ -1,10 +1,7 @@
-//! Intercepts two keys before egui sees them: the shortcut that pastes an image, and an Enter that
-//! has closed another window. Its auto-repeat would send the draft or the files just chosen.
-
-use std::cell::Cell;
+//! Intercepts two keys before egui sees them: the shortcut that pastes, and an Enter that has
+//! closed another window. Its auto-repeat would send the draft or the files just chosen.
 
 use eframe::UserEvent;
-use eframe::egui::Event;
 use winit::application::ApplicationHandler;
 use winit::event::{DeviceEvent, DeviceId, KeyEvent, Modifiers, StartCause, WindowEvent};
 use winit::event_loop::ActiveEventLoop;
@@ -12,7 +9,7 @@ use winit::keyboard::{Key, KeyCode, ModifiersState, NamedKey};
 use winit::platform::x11::ActiveEventLoopExtX11 as _;
 use winit::window::WindowId;
 
-use super::image_paste::ClipboardImage;
+use super::paste::{self, PasteQueue};
 
 /// Passes all other events on to `inner`.
 pub(super) struct KeyFilter<'a, H> {
@@ -20,12 +17,11 @@ pub(super) struct KeyFilter<'a, H> {
     modifiers: Modifiers,
     /// True while Enter is held from before the window got the focus.
     is_enter_stale: bool,
-    /// The event for the next frame.
-    pasted: &'a Cell<Option<Event>>,
+    pasted: &'a PasteQueue,
 }
 
 impl<'a, H> KeyFilter<'a, H> {
-    pub(super) fn new(inner: H, pasted: &'a Cell<Option<Event>>) -> Self {
+    pub(super) fn new(inner: H, pasted: &'a PasteQueue) -> Self {
         Self { inner, modifiers: Modifiers::default(), is_enter_stale: false, pasted }
     }
 
@@ -35,7 +31,11 @@ impl<'a, H> KeyFilter<'a, H> {
             // In other scripts, shortcuts go by the key's position.
             _ => key.physical_key == KeyCode::KeyV,
         };
-        let is_shortcut = is_v && self.modifiers.state() == ModifiersState::CONTROL;
+        let is_shortcut = match self.modifiers.state() {
+            ModifiersState::CONTROL => is_v,
+            ModifiersState::SHIFT => key.logical_key == NamedKey::Insert,
+            _ => false,
+        };
         key.state.is_pressed() && (is_shortcut || key.logical_key == NamedKey::Paste)
     }
 }
@@ -46,7 +46,7 @@ impl<H: ApplicationHandler<UserEvent>> ApplicationHandler<UserEvent> for KeyFilt
         if let WindowEvent::KeyboardInput { event: key, is_synthetic: false, .. } = &event {
             self.is_enter_stale &= key.logical_key == NamedKey::Enter || !key.state.is_pressed();
         }
-        match &event {
+        match &mut event {
             WindowEvent::ModifiersChanged(modifiers) => self.modifiers = *modifiers,
             // X11 reports the keys that are down when the focus changes as synthetic events.
             WindowEvent::KeyboardInput { event: key, is_synthetic, .. }
@@ -59,14 +59,13 @@ impl<H: ApplicationHandler<UserEvent>> ApplicationHandler<UserEvent> for KeyFilt
                 }
             }
             WindowEvent::KeyboardInput { event: key, is_synthetic: false, .. }
-                if event_loop.is_x11()
-                    && self.is_paste(key)
-                    && let Some(image) = ClipboardImage::find() =>
+                if self.is_paste(key) =>
             {
-                let warn = |error: &_| tracing::warn!("cannot paste an image: {error}");
-                self.pasted.set(image.read().inspect_err(warn).ok());
-                // This changes nothing, but causes a frame.
-                event = WindowEvent::ModifiersChanged(self.modifiers);
+                let read = if event_loop.is_x11() { paste::read_x11 } else { paste::read_wayland };
+                if let Some(paste) = read() {
+                    self.pasted.push(paste);
+                    (key.logical_key, key.text) = (NamedKey::F35.into(), None);
+                }
             }
             _ => {}
         }

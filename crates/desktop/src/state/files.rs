@@ -330,6 +330,18 @@ impl State {
         });
     }
 
+    /// Shows that a paste has timed out, until the next one succeeds.
+    #[cfg(target_os = "linux")]
+    pub(crate) fn on_paste(&mut self, is_answered: bool) {
+        let error = NoticeText::Message("error-clipboard-frozen");
+        if is_answered {
+            self.notice.take_if(|notice| notice.line == error);
+        } else {
+            let scope = if self.dialog.is_some() { NoticeScope::Dialog } else { NoticeScope::App };
+            self.show_error(scope, error);
+        }
+    }
+
     pub(super) fn on_file_event(&mut self, event: FileEvent) -> Vec<Effect> {
         // The work began before the profile was locked or erased.
         if self.stage != ProfileStage::Open {

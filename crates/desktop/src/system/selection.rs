@@ -11,13 +11,18 @@ use x11rb::protocol::xproto::{
 };
 use x11rb::rust_connection::RustConnection;
 
-/// The time for the clipboard's owner to list its formats, and to deliver its content. The window
-/// does not respond meanwhile.
-const TARGETS_TIMEOUT: Duration = Duration::from_millis(500);
+/// The time for the clipboard's owner to answer, and to deliver an image. The window does not
+/// respond meanwhile.
+pub(crate) const ANSWER_TIMEOUT: Duration = Duration::from_secs(3);
 const CONTENT_TIMEOUT: Duration = Duration::from_secs(10);
 const TARGETS_BYTES_MAX: usize = 4096;
 
 type Outcome<T> = Result<T, Box<dyn Error>>;
+
+/// The error of a request that has timed out.
+#[derive(Debug, thiserror::Error)]
+#[error("the clipboard's owner does not answer")]
+pub(crate) struct NoAnswer;
 
 /// A connection with a hidden window, in whose properties the owner puts its answers.
 pub(crate) struct Selection {
@@ -42,7 +47,7 @@ impl Selection {
     /// Returns the formats that the owner offers.
     pub(crate) fn formats(&self) -> Outcome<Vec<Atom>> {
         let targets = self.atom("TARGETS")?;
-        self.request(targets, Instant::now() + TARGETS_TIMEOUT)?;
+        self.request(targets, Instant::now() + ANSWER_TIMEOUT)?;
         let reply = self.take(targets, TARGETS_BYTES_MAX)?;
         Ok(reply.value32().into_iter().flatten().collect())
     }
@@ -94,6 +99,6 @@ impl Selection {
                 None => std::thread::sleep(Duration::from_millis(1)),
             }
         }
-        Err("the clipboard's owner does not answer".into())
+        Err(NoAnswer.into())
     }
 }

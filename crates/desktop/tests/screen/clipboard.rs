@@ -121,3 +121,24 @@ fn a_right_click_on_a_link_opens_the_menu_of_its_message() {
     wait_eq(|| desktop.selection(Selection::Clipboard), "https://example.org/a_(b), ok");
     assert!(!app.shows("It leads to"));
 }
+
+#[test]
+#[ignore = "slow: real windows"]
+fn a_paste_from_a_frozen_program_gives_up() {
+    let desktop = Desktop::new();
+    let alice = desktop.profile("Alice");
+    let bob = alice.add_contact("Bob");
+    let app = desktop.launch(&alice);
+    app.click("Bob");
+    app.wait_for_focus(COMPOSER);
+    let owner = desktop.copy_and_freeze();
+    app.key("ctrl+v");
+    app.wait_for("the program that you copied from does not respond");
+    drop(owner);
+    desktop.copy_data("UTF8_STRING", b"here");
+    app.type_text("still ");
+    app.key("ctrl+v");
+    app.wait_for_absence("does not respond");
+    app.key("Return");
+    bob.wait_for_message("still here");
+}

@@ -115,8 +115,13 @@ fn a_paste_attaches_a_jpeg_or_says_why_nothing_was_attached() {
     app.key("Escape");
     app.wait_for_focus("Message Bob");
     app.wait_for_absence("Nothing can be attached");
+    desktop.copy_data("application/x-unknown", b"unknown");
+    app.key("ctrl+v");
+    app.wait_for("The clipboard has no");
+    desktop.copy_data("image/jpeg", &fs::read(&file).expect("it was written"));
     app.key("ctrl+v");
     app.wait_for("Picture, 640 × 480");
+    app.wait_for_absence("The clipboard has no");
 
     let webp = desktop.home().join("b.webp");
     RgbImage::new(30, 20).save(&webp).expect("a WebP");

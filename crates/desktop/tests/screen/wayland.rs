@@ -1,5 +1,7 @@
 //! Hiding and raising under a Wayland compositor, observed through sway's IPC.
 
+use std::process::Stdio;
+
 use serde_json::Value;
 
 use crate::harness::{App, Desktop, Profile, wait_eq, wait_until};
@@ -139,4 +141,34 @@ fn copied_text_outlives_the_window() {
     swaymsg(&desktop, &["kill"]);
     wait_eq(|| window(&desktop), None);
     wait_until("the text to be handed over", || pasted().contains("kept"));
+}
+
+#[test]
+#[ignore = "slow: real windows"]
+fn a_paste_stays_in_order_and_gives_up_on_a_frozen_program() {
+    let desktop = Desktop::wayland();
+    let alice = desktop.profile("Alice");
+    let bob = alice.add_contact("Bob");
+    let app = spawn(&desktop, &alice, &[]);
+    app.wait_for("Bob");
+    let press = |keys: &str| desktop.run("wtype", &keys.split_whitespace().collect::<Vec<_>>());
+    // The seat has a keyboard only while wtype runs, so the app may miss the first keys.
+    wait_until("the chat", || {
+        press("-s 500 -M alt -k Down -m alt -s 500");
+        app.shows("Message Bob")
+    });
+    let mut copy = desktop.command("wl-copy");
+    copy.arg("two").stdout(Stdio::null()).stderr(Stdio::null());
+    assert!(copy.status().expect("wl-clipboard is installed").success());
+    wait_until("the message", || {
+        press("-s 500 -M ctrl -k a -m ctrl one -M ctrl -k v -m ctrl three -k Return -s 1000");
+        app.shows("onetwothree")
+    });
+    bob.wait_for_message("onetwothree");
+
+    let _owner = desktop.copy_and_freeze();
+    wait_until("the error", || {
+        press("-s 500 -M ctrl -k v -m ctrl -s 4000");
+        app.shows("the program that you copied from does not respond")
+    });
 }

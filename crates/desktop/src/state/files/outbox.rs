@@ -184,11 +184,8 @@ impl State {
         who: PersonId,
         action: OutboxAction,
     ) -> Vec<Effect> {
-        if matches!(
-            action,
-            OutboxAction::Remove(_) | OutboxAction::Clear | OutboxAction::SetAsFiles(_)
-        ) {
-            // These are the remedies that an attachment's error names.
+        if !matches!(action, OutboxAction::Send(_) | OutboxAction::Stop) {
+            // These retry attaching, or are the remedies that an attachment's error names.
             self.drop_notice(&NoticeScope::Chat(who.clone()));
         }
         // An edit hides the attachments.

@@ -167,6 +167,27 @@ impl Desktop {
         wait_until("the clipboard's new owner", is_offered);
     }
 
+    /// Puts a text on the clipboard, and stops the program that serves it until the result is
+    /// dropped.
+    #[track_caller]
+    pub(crate) fn copy_and_freeze(&self) -> impl Sized + use<> {
+        let file = self.session.path("selection");
+        fs::write(&file, "frozen").expect("the folder is writable");
+        let (copy, paste) = if self.session.env.contains_key("WAYLAND_DISPLAY") {
+            (&["wl-copy", "--foreground", "frozen"][..], &["10", "wl-paste"][..])
+        } else {
+            let file = file.to_str().expect("a path in UTF-8");
+            let paste = &["10", "xclip", "-out", "-selection", "clipboard"][..];
+            (&["xclip", "-quiet", "-selection", "clipboard", file][..], paste)
+        };
+        let mut owner =
+            Process::client(self.command(copy[0]).args(&copy[1..]).stderr(Stdio::null()));
+        let is_copied = || self.run("timeout", paste).is_some_and(|text| text.contains("frozen"));
+        wait_until("the clipboard's new owner", is_copied);
+        owner.signal(rustix::process::Signal::STOP);
+        owner
+    }
+
     /// Starts PulseAudio with a speaker that discards sound, and a microphone that records it.
     #[track_caller]
     pub(crate) fn start_sound_server(&mut self) {

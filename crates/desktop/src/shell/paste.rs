@@ -1,0 +1,105 @@
+//! Reads the clipboard for the paste shortcuts where egui's way fails.
+//!
+//! egui waits for a frozen clipboard owner without limit on Wayland, and for half a minute on X11.
+//! It also requests text first, and then only a PNG. `xclip` answers every request with its image,
+//! and above 1 MiB it then waits forever for the unwanted transfer to be completed.
+
+use std::cell::RefCell;
+use std::collections::VecDeque;
+use std::error::Error;
+use std::io::Read as _;
+use std::sync::Arc;
+use std::sync::mpsc::{self, RecvTimeoutError};
+
+use eframe::egui::{ColorImage, Event, Key};
+use tortalk_media::{INPUT_BYTES_MAX, Worker};
+use wl_clipboard_rs::paste::{ClipboardType, MimeType, Seat, get_contents};
+
+use crate::system::selection::{ANSWER_TIMEOUT, NoAnswer, Selection};
+use crate::system::spawn_named;
+
+/// In order of preference.
+const IMAGE_FORMATS: [&str; 4] = ["image/png", "image/jpeg", "image/webp", "image/gif"];
+const TEXT_FORMATS: [&str; 3] = ["UTF8_STRING", "text/plain", "STRING"];
+/// A larger image is scaled down, which sending it would do anyway.
+const PASTED_SIDE_MAX: u32 = 8192;
+/// Far more than any field accepts, so that a longer text is still refused.
+const TEXT_BYTES_MAX: u64 = 16 << 20;
+
+/// The result of reading the clipboard without egui.
+pub(super) enum Paste {
+    Content(Event),
+    Unreadable,
+    /// The clipboard's owner is frozen.
+    Unanswered,
+}
+
+/// The pastes for the next frame. Each has a press of F35 as its placeholder among the frame's
+/// events, which keeps it in order with the keys around it.
+#[derive(Default)]
+pub(super) struct PasteQueue(RefCell<VecDeque<Paste>>);
+
+impl PasteQueue {
+    pub(super) fn push(&self, paste: Paste) {
+        self.0.borrow_mut().push_back(paste);
+    }
+
+    /// Replaces the placeholders. If there was a paste, returns whether the clipboard's owner has
+    /// answered.
+    pub(super) fn fill_in(&self, events: &mut Vec<Event>) -> Option<bool> {
+        let mut is_unanswered = false;
+        events.retain_mut(|event| {
+            let Event::Key { key: key @ Key::F35, pressed: true, .. } = event else { return true };
+            match self.0.borrow_mut().pop_front() {
+                Some(Paste::Content(content)) => *event = content,
+                Some(Paste::Unreadable) => return false,
+                // The release of V without a press would make the chat ask the clipboard again.
+                Some(Paste::Unanswered) => (*key, is_unanswered) = (Key::V, true),
+                None => {}
+            }
+            true
+        });
+        let is_paste = |event: &Event| matches!(event, Event::Paste(_) | Event::PasteImage(_));
+        if events.iter().any(is_paste) { Some(true) } else { is_unanswered.then_some(false) }
+    }
+}
+
+/// Returns `None` unless the clipboard has only an image, or its owner is frozen.
+pub(super) fn read_x11() -> Option<Paste> {
+    let clipboard = Selection::clipboard().ok()?;
+    let offered = match clipboard.formats() {
+        Ok(offered) => offered,
+        Err(error) => return error.is::<NoAnswer>().then_some(Paste::Unanswered),
+    };
+    let is_offered = |format: &&str| clipboard.atom(format).is_ok_and(|id| offered.contains(&id));
+    let has_text = TEXT_FORMATS.iter().any(is_offered);
+    let format = IMAGE_FORMATS.into_iter().find(is_offered).filter(|_| !has_text)?;
+    let warn = |error: &_| tracing::warn!("cannot paste an image: {error}");
+    Some(read_image(&clipboard, format).inspect_err(warn).map_or(Paste::Unreadable, Paste::Content))
+}
+
+fn read_image(clipboard: &Selection, format: &str) -> Result<Event, Box<dyn Error>> {
+    let bytes = clipboard.read(format, INPUT_BYTES_MAX)?;
+    let image = Worker::new().decode_picture(&bytes, PASTED_SIDE_MAX, PASTED_SIDE_MAX)?;
+    let size = [image.width as usize, image.height as usize];
+    Ok(Event::PasteImage(Arc::new(ColorImage::from_rgba_unmultiplied(size, &image.pixels))))
+}
+
+/// Returns `None` if the clipboard has no text, or the compositor has no data-control protocol.
+pub(super) fn read_wayland() -> Option<Paste> {
+    let format = MimeType::Specific("text/plain;charset=utf-8");
+    let (pipe, _) = get_contents(ClipboardType::Regular, Seat::Unspecified, format).ok()?;
+    let (sender, received) = mpsc::channel();
+    spawn_named("paste", move || {
+        let mut text = Vec::new();
+        let _timed_out =
+            sender.send(pipe.take(TEXT_BYTES_MAX).read_to_end(&mut text).map(|_| text));
+    });
+    Some(match received.recv_timeout(ANSWER_TIMEOUT) {
+        Ok(Ok(text)) if !text.is_empty() => {
+            Paste::Content(Event::Paste(String::from_utf8_lossy(&text).replace("\r\n", "\n")))
+        }
+        Err(RecvTimeoutError::Timeout) => Paste::Unanswered,
+        _ => Paste::Unreadable,
+    })
+}
