@@ -1,6 +1,7 @@
 //! Monitors a Tor through its control port and manages its onion service.
 
 mod recovery;
+mod uplink;
 
 use std::future;
 use std::time::Duration;
@@ -76,6 +77,8 @@ pub(crate) struct Session<'a> {
     socks: Option<PortAddress>,
     /// Set from a network change until Tor is known to work on the new network.
     recovery: Option<Recovery>,
+    /// The ticks since a stream was slow, until Tor extends a circuit.
+    silent_steps: Option<u32>,
 }
 
 impl<'a> Session<'a> {
@@ -105,6 +108,7 @@ impl<'a> Session<'a> {
             nudged: Duration::ZERO,
             socks: None,
             recovery: None,
+            silent_steps: None,
         }
     }
 
@@ -152,6 +156,9 @@ impl<'a> Session<'a> {
                         self.found(false);
                     }
                     self.advance_recovery().await?;
+                    if self.advance_silence().await? {
+                        until_look = 0;
+                    }
                     if let Some(over) = self.nudge_if_stalled().await? {
                         return Ok(over);
                     }
@@ -183,8 +190,10 @@ impl<'a> Session<'a> {
     }
 
     async fn subscribe(&self) -> Result<(), ControlError> {
+        // A shared Tor's circuits are those of other programs too.
+        let circuits = if self.is_private() { " CIRC" } else { "" };
         for events in EVENTS {
-            match self.control.command(format!("SETEVENTS {events}")).await {
+            match self.control.command(format!("SETEVENTS {events}{circuits}")).await {
                 Err(ControlError::Refused { said, .. }) => {
                     tracing::debug!(said, "cannot subscribe to {events} on Tor's control port");
                 }
@@ -212,7 +221,7 @@ impl<'a> Session<'a> {
         let phase = self.query_info("status/bootstrap-phase").await?;
         let has_circuits = match self.query_info("status/circuit-established").await?.as_str() {
             // req: TOR-26
-            "1" => true,
+            "1" => !self.is_cut_off(),
             "0" => false,
             // A control port filter blocks the query.
             _ => self.has_carried,
@@ -249,6 +258,9 @@ impl<'a> Session<'a> {
     /// Handles an event. Returns true if it concerns Tor's status.
     fn on_event(&mut self, event: &Message) -> bool {
         let text = event.last();
+        if let Some(circuit) = text.strip_prefix("CIRC ") {
+            return self.on_circuit_event(circuit);
+        }
         if text.starts_with("HS_DESC ") {
             if self.service.on_event(event) {
                 self.found(true);
@@ -329,6 +341,7 @@ impl<'a> Session<'a> {
                 self.on_network_change(network).await?;
                 self.publish();
             }
+            Some(TorRequest::SlowStream) => self.on_slow_stream(),
             Some(TorRequest::NotReached) => {
                 if let Tor::Running { socks } = &self.tor {
                     return Ok(check::is_tor(socks).await.is_ok());

@@ -160,6 +160,8 @@ pub(crate) enum TorEndpoints {
 pub(crate) enum TorRequest {
     /// The SOCKS port was unreachable.
     NotReached,
+    /// A stream is taking long to open.
+    SlowStream,
     /// A stream was established.
     Connected,
     /// Retry now, after a network change, a suspend or the user's request.
@@ -439,7 +441,7 @@ impl TorSupervisor {
                     let held_up = (!is_awaited).then_some(StallReason::NoNetwork);
                     self.status.state(State::Starting { percent: 0, held_up });
                 }
-                Some(TorRequest::Announce | TorRequest::Find(_)) => {}
+                Some(TorRequest::Announce | TorRequest::Find(_) | TorRequest::SlowStream) => {}
                 None => future::pending().await,
             }
         }

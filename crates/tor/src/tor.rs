@@ -23,6 +23,8 @@ use crate::{Near, PortAddress};
 
 /// The timeout for a stream, including waiting for Tor to start and for a circuit.
 const CONNECT_MAX: Duration = Duration::from_secs(120);
+/// A stream that is pending for this long makes the supervisor check Tor's uplink.
+const SLOW_STREAM: Duration = Duration::from_secs(15);
 /// The timeout for a descriptor lookup.
 const FIND_MAX: Duration = Duration::from_secs(60);
 /// The maximum wait for the supervisor to act on a network change.
@@ -259,7 +261,14 @@ impl Tor {
         to: &Destination,
         credentials: &Credentials,
     ) -> Result<Stream, ConnectError> {
-        let connected = socks::connect(socks, to, credentials).await;
+        let mut connecting = std::pin::pin!(socks::connect(socks, to, credentials));
+        let connected = match time::timeout(SLOW_STREAM, &mut connecting).await {
+            Ok(connected) => connected,
+            Err(_) => {
+                self.request(TorRequest::SlowStream);
+                connecting.await
+            }
+        };
         match &connected {
             Ok(_) if !matches!(*self.0.state.borrow(), State::Working { .. }) => {
                 self.request(TorRequest::Connected);

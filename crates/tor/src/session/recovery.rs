@@ -78,7 +78,7 @@ impl Session<'_> {
 
     /// Has Tor build a circuit. No stream is opened before it has one, and a Tor that has been idle
     /// for an hour builds none of its own accord.
-    async fn request_circuit(&self) -> Result<(), ControlError> {
+    pub(super) async fn request_circuit(&self) -> Result<(), ControlError> {
         if !self.progress.has_bootstrapped() {
             return Ok(());
         }

@@ -249,3 +249,67 @@ async fn a_bad_bridge_is_named() {
     let said = "bridge 2 cannot be used: cert= is missing; copy the whole line".to_owned();
     until(&tor, |state| *state == State::Missing(Missing::Settings { said: said.clone() })).await;
 }
+
+/// Starts an HTTP CONNECT proxy that passes data only while `is_open` is true.
+async fn valve(is_open: watch::Receiver<bool>) -> SocketAddr {
+    async fn pass(
+        mut from: OwnedReadHalf,
+        mut to: OwnedWriteHalf,
+        mut is_open: watch::Receiver<bool>,
+    ) -> Option<()> {
+        let mut buffer = [0; 4096];
+        loop {
+            let count = from.read(&mut buffer).await.ok().filter(|count| *count > 0)?;
+            is_open.wait_for(|is_open| *is_open).await.ok()?;
+            to.write_all(&buffer[..count]).await.ok()?;
+        }
+    }
+    async fn serve(mut client: TcpStream, is_open: watch::Receiver<bool>) -> Option<()> {
+        let mut request = String::new();
+        while !request.ends_with("\r\n\r\n") {
+            request.push(client.read_u8().await.ok()?.into());
+        }
+        let target: SocketAddr = request.split(' ').nth(1)?.parse().ok()?;
+        assert!(target.ip().is_loopback(), "{target}");
+        let (from_relay, to_relay) = TcpStream::connect(target).await.ok()?.into_split();
+        client.write_all(b"HTTP/1.0 200 OK\r\n\r\n").await.ok()?;
+        let (from_tor, to_tor) = client.into_split();
+        tokio::spawn(pass(from_tor, to_relay, is_open.clone()));
+        pass(from_relay, to_tor, is_open).await
+    }
+    let listener = TcpListener::bind("127.0.0.1:0").await.expect("a free port");
+    let address = listener.local_addr().expect("it is bound");
+    tokio::spawn(async move {
+        while let Ok((client, _)) = listener.accept().await {
+            tokio::spawn(serve(client, is_open.clone()));
+        }
+    });
+    address
+}
+
+// req: TOR-74
+#[tokio::test]
+#[ignore = "slow: a Tor network"]
+async fn an_uplink_that_goes_silent_is_noticed_and_so_is_its_return() {
+    let Some(network) = TorNetwork::shared() else { return };
+    let (uplink, is_open) = watch::channel(true);
+    let place =
+        TorDir::with(&format!("{}\nHTTPSProxy {}\n", network.torrc(), valve(is_open).await));
+    let tor = place.start();
+    reaches_echo(&tor, network).await;
+    uplink.send_replace(false);
+    let (echo, credentials) = (tcp(network.echo()), Credentials::generate());
+    let is_noticed = async || !matches!(*tor.state().borrow(), State::Working { .. });
+    let use_tor = async {
+        loop {
+            assert!(tor.connect(&echo, &credentials).await.is_err());
+        }
+    };
+    tokio::select! {
+        () = eventually(3 * LONG, "Tor no longer counts as working", is_noticed) => {}
+        () = use_tor => {}
+    }
+    uplink.send_replace(true);
+    until_working(&tor).await;
+    reaches_echo(&tor, network).await;
+}
