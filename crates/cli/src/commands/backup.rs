@@ -139,7 +139,10 @@ fn print_restored(
         )?;
     }
     if restored.safety_kept {
-        out.line("Safety was off in the backup, and stays on as in the previous settings.")?;
+        out.line(
+            "Safety was off in the backup, and stays on because the previous settings had it on \
+             or could not be read.",
+        )?;
     }
     out.line(
         "Later changes are undone: repeat any block or removal of a contact, and run `tortalk \

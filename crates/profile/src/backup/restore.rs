@@ -46,7 +46,8 @@ pub struct Restored {
     pub has_passphrase: bool,
     /// True if the backup had `identity.path` or `storage.path` set. Both are reset.
     pub paths_reset: bool,
-    /// True if Safety was off in the backup, and stays on as in the settings that were replaced.
+    /// True if Safety was off in the backup, and is on because the replaced settings had it on or
+    /// could not be read.
     pub safety_kept: bool,
 }
 
@@ -249,7 +250,7 @@ fn store_error(error: StoreError, backup: &Path, dir: &Path) -> BackupError {
 }
 
 /// Points the staged settings at the restored files, and keeps Safety on if the settings in `dir`
-/// have it on. Returns `(paths_reset, safety_kept)` of [`Restored`].
+/// have it on or cannot be read. Returns `(paths_reset, safety_kept)` of [`Restored`].
 fn adapt_settings(staged: &Path, dir: &Path) -> Result<(bool, bool), SetError> {
     let file = staged.join(SETTINGS_FILE);
     let settings = Settings::load(&file)?;
@@ -266,7 +267,11 @@ fn adapt_settings(staged: &Path, dir: &Path) -> Result<(bool, bool), SetError> {
             paths_reset = true;
         }
     }
-    let was_on = Settings::load(&dir.join(SETTINGS_FILE)).is_ok_and(|old| old.server.safety_mode);
+    // Damaged or lost settings may have had it on, and a connection without Tor cannot be undone.
+    let has_profile =
+        [SETTINGS_FILE, identity_file::NAME, STORE_FILE].iter().any(|name| dir.join(name).exists());
+    let old = Settings::load(&dir.join(SETTINGS_FILE));
+    let was_on = old.map_or(has_profile, |old| old.server.safety_mode);
     let safety_kept = was_on && !settings.server.safety_mode;
     if safety_kept {
         tortalk_settings::set(&file, "server", "safety_mode", &Value::Flag(true))?;

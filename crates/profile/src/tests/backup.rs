@@ -298,6 +298,21 @@ fn an_existing_profile_is_refused_or_moved_aside_whole() {
 }
 
 #[test]
+fn mistyped_or_lost_settings_do_not_turn_safety_off() {
+    for settings in [Some("[server]\nsafety_mode = true\n[tor]\nbridge = []\n"), None] {
+        let (_parent, dir) = place();
+        drop(filled(&dir, None));
+        back_up(&dir).expect("a backup");
+        let file = dir.join(SETTINGS_FILE);
+        settings
+            .map_or_else(|| fs::remove_file(&file), |text| fs::write(&file, text))
+            .expect("a disk");
+        assert!(restore(&saved(&dir), &dir, Existing::Replace).expect("a restore").safety_kept);
+        assert!(open(&dir, None).expect("it opens").settings().server.safety_mode);
+    }
+}
+
+#[test]
 fn a_folder_keeps_its_settings_and_unrelated_files() {
     let (parent, dir) = place();
     made(&dir, None);
