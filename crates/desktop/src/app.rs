@@ -4,6 +4,8 @@ mod backlog;
 mod close_prompt;
 mod idle;
 pub(crate) mod instance;
+#[cfg(target_os = "linux")]
+mod primary_selection;
 mod visibility;
 
 use std::sync::{Arc, Mutex, PoisonError, mpsc};
@@ -54,6 +56,8 @@ pub struct App {
     status_polled_at: Instant,
     visibility: Visibility,
     idle: Idle,
+    #[cfg(target_os = "linux")]
+    primary_selection: primary_selection::PrimarySelection,
     backlog: Backlog,
     /// The context that background threads wake: the current window's, if there is one.
     wake_context: Arc<Mutex<Context>>,
@@ -119,6 +123,8 @@ impl App {
             status_polled_at: Instant::now(),
             visibility: Visibility::new(options.hidden),
             idle: Idle::new(),
+            #[cfg(target_os = "linux")]
+            primary_selection: Default::default(),
             backlog,
             wake_context: awake,
             starting_hidden: options.hidden,
@@ -419,6 +425,8 @@ impl App {
         let orders = self.backlog.take_ready(&self.state);
         self.execute(ctx, orders);
         self.sync_platform(ctx);
+        #[cfg(target_os = "linux")]
+        self.primary_selection.clear_if_outdated(&self.state);
         self.sync_voice(ctx);
         self.save_notes_if_due(ctx);
         self.poll_status_if_due(ctx);
@@ -432,6 +440,8 @@ impl App {
         let mut out = Vec::new();
         window::show(ui, &self.state, &self.words, now(), &mut self.view_state, &mut out);
         let ctx = ui.ctx().clone();
+        #[cfg(target_os = "linux")]
+        self.primary_selection.track(&ctx, &self.state);
         for action in out {
             self.dispatch(&ctx, action);
         }

@@ -109,6 +109,8 @@ pub struct State {
     back_stack: Vec<Page>,
     /// The chat that was open when the user locked the app, until it is open again.
     chat_before_lock: Option<PersonId>,
+    /// The number of times that each chat has lost messages since the profile was opened.
+    deletions: BTreeMap<PersonId, u64>,
     /// The open modal dialog.
     pub dialog: Option<Dialog>,
     /// Drafts, muted contacts and unsent messages. The node stores them encrypted.

@@ -56,7 +56,7 @@ chat-delete-title = { $count ->
 }
 chat-delete-me-means = „Für mich löschen“ löscht nur auf diesem Computer. Das lässt sich nicht rückgängig machen.
 chat-delete-undelivered = Nicht zugestellte Nachrichten werden nicht gesendet. Was ein Relay oder Kontakt schon hat, kann noch ankommen.
-chat-delete-files = { $name } kann deine Dateien darunter nicht mehr herunterladen und erfährt das nicht.
+chat-delete-files = Dateien, die { $name } noch nicht heruntergeladen hat, werden ohne Hinweis zurückgezogen. Eine Datei, die schon beim Relay liegt, bleibt verfügbar, wenn torTalk es nicht erreicht.
 chat-delete-everyone-means = „Für alle löschen“ hinterlässt hier einen Hinweis und bittet das torTalk von { $name }, dasselbe zu tun. Das lässt sich nicht rückgängig machen.
 chat-delete-copies = Empfänger und Sicherungen können Kopien behalten.
 

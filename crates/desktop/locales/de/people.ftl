@@ -154,6 +154,7 @@ people-rename-twice = Ein anderer Kontakt hat bereits diesen Namen.
 
 people-remove-title = { $name } entfernen?
 people-remove-talk = Ihr könnt euch nicht mehr schreiben, bis du { $name } wieder hinzufügst. Die Person kann dir eine neue Kontaktanfrage senden.
+people-remove-unblocks = Dadurch wird { $name } auch entsperrt. Brich ab, wenn die Blockierung bleiben soll.
 people-remove-waiting = Nicht zugestellte Nachrichten werden abgebrochen. Das gilt auch für „Für alle löschen“. Was ein Relay oder ein Kontakt schon hat, kann noch ankommen.
 people-remove-told = Das torTalk der Person kann ihr anzeigen, dass du sie entfernt hast. Die Daten, mit denen sie dich erreicht, werden ungültig.
 people-remove-kept = Eure Nachrichten bleiben auf beiden Geräten. Fügst du { $name } wieder hinzu, sind sie wieder hier.
@@ -184,6 +185,8 @@ contact-copy-relay = Relay-Adresse kopieren
 contact-no-relay-means = Nachrichten kommen direkt oder über einen gemeinsamen Kontakt an.
 contact-relay-untried = Noch nicht versucht
 contact-relay-reached = Beim letzten Versuch erreicht
+contact-relay-private = Es liegt in einem lokalen Netzwerk, das Tor nicht erreicht. Vertraue diesem Netzwerk, wenn du darin bist, oder bitte deinen Kontakt, ein Relay im Internet hinzuzufügen.
+contact-relay-other-key = Sein Schlüssel ist nicht der, den dein Kontakt dir gegeben hat. Wurde das Relay neu eingerichtet, muss dein Kontakt es entfernen und wieder hinzufügen.
 contact-added = Hinzugefügt: { $date }
 
 people-migrating = Dein Chatverlauf wird aktualisiert

@@ -61,7 +61,7 @@ chat-delete-title = { $count ->
 }
 chat-delete-me-means = “Delete for me” deletes from this computer only. It cannot be undone.
 chat-delete-undelivered = Undelivered messages are not sent. One that a relay or a contact already has may still arrive.
-chat-delete-files = Files that { $name } has not downloaded yet are withdrawn, without a notice to them.
+chat-delete-files = Files that { $name } has not downloaded yet are withdrawn, without a notice to them. One that is already at their relay stays available if torTalk cannot reach that relay.
 chat-delete-everyone-means = “Delete for everyone” leaves a marker here, and asks { $name }'s torTalk to do the same. It cannot be undone.
 chat-delete-copies = Recipients and backups may keep copies.
 

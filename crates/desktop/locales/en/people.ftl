@@ -176,6 +176,7 @@ people-rename-twice = Another contact already has this name.
 
 people-remove-title = Remove { $name }?
 people-remove-talk = You will not be able to message each other unless you add { $name } again. They can send you a new contact request.
+people-remove-unblocks = This also unblocks { $name }. To keep them blocked, cancel.
 people-remove-waiting = Undelivered messages are cancelled. This includes deletions for everyone. One that a relay or a contact already has may still arrive.
 people-remove-told = Their torTalk can tell them that you have removed them. The details they use to reach you will stop working.
 people-remove-kept = The chat history stays on both devices and reappears if you add { $name } again.
@@ -210,6 +211,8 @@ contact-copy-relay = Copy relay address
 contact-no-relay-means = Messages arrive directly, or through a mutual contact.
 contact-relay-untried = Not tried yet
 contact-relay-reached = Reached at the last attempt
+contact-relay-private = It is on a local network, which Tor cannot reach. Trust that network if you are on it, or ask your contact to add a relay on the internet.
+contact-relay-other-key = Its key is not the one that your contact has given you. If the relay was set up again, they must remove it and add it again.
 contact-added = Added: { $date }
 
 people-migrating = Updating your chat history

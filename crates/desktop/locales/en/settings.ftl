@@ -228,7 +228,7 @@ settings-service-relays = Contacts can reach you only through relays, because th
 settings-last-error = Last error
 settings-networks = Current networks
 settings-networks-means = With Safety on, you and people nearby can find each other only on networks that you trust. The address below each network is its router's MAC address or its IP range.
-settings-networks-earlier = A network that you trusted earlier stays trusted, and is listed here when you are on it again.
+settings-networks-earlier = A network with a router stays trusted, and is listed here when you are on it again. One without a router, shown by its IP range, is trusted only until it is disconnected or torTalk stops.
 # $name is a network interface, such as wlan0.
 settings-trust = Trust the network on { $name }
 # Bridges are unlisted entry points to the Tor network. Use Tor Browser's term.

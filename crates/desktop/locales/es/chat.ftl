@@ -56,7 +56,7 @@ chat-delete-title = { $count ->
 }
 chat-delete-me-means = «Eliminar para mí» solo elimina en este ordenador. No se puede deshacer.
 chat-delete-undelivered = Los mensajes no entregados no se envían. Los que ya tenga un relé o un contacto aún pueden llegar.
-chat-delete-files = { $name } ya no podrá descargar tus archivos incluidos, y no recibirá ningún aviso.
+chat-delete-files = Los archivos que { $name } aún no ha descargado se retiran sin avisarle. Uno que ya esté en su relé sigue disponible si torTalk no puede llegar a ese relé.
 chat-delete-everyone-means = «Eliminar para todos» deja aquí un aviso y pide al torTalk de { $name } que haga lo mismo. No se puede deshacer.
 chat-delete-copies = Los destinatarios y las copias de seguridad pueden conservar copias.
 

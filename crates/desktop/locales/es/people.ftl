@@ -154,6 +154,7 @@ people-rename-twice = Ya hay otro contacto con este nombre.
 
 people-remove-title = ¿Quitar a { $name }?
 people-remove-talk = No podrán escribirse a menos que vuelvas a añadir a { $name }. Puede enviarte una nueva solicitud de contacto.
+people-remove-unblocks = Esto también desbloquea a { $name }. Para mantener el bloqueo, cancela.
 people-remove-waiting = Los mensajes sin entregar se cancelan. Esto incluye las eliminaciones para todos. Los que ya tenga un relé o un contacto aún pueden llegar.
 people-remove-told = Su torTalk puede indicarle que le has quitado. Los datos que usa para contactarte dejarán de funcionar.
 people-remove-kept = Los mensajes se quedan en los dos dispositivos. Si vuelves a añadir a { $name }, estarán aquí.
@@ -184,6 +185,8 @@ contact-copy-relay = Copiar la dirección del relé
 contact-no-relay-means = Los mensajes llegan directamente o por un contacto común.
 contact-relay-untried = Aún sin probar
 contact-relay-reached = Respondió en el último intento
+contact-relay-private = Está en una red local a la que Tor no llega. Confía en esa red si estás en ella, o pide a tu contacto que añada un relé en internet.
+contact-relay-other-key = Su clave no es la que te dio tu contacto. Si el relé se volvió a instalar, tu contacto debe quitarlo y añadirlo de nuevo.
 contact-added = Añadido: { $date }
 
 people-migrating = Actualizando tu historial

@@ -50,7 +50,7 @@ chat-forwarded = 已转发给 { $names }
 chat-delete-title = 删除 { $count } 条消息？
 chat-delete-me-means = “为我删除”只会从这台电脑上删除，且无法撤销。
 chat-delete-undelivered = 未送达的消息不会再发送。中继或联系人已持有的消息仍可能送达。
-chat-delete-files = { $name } 将无法再下载其中你发送的文件，且不会收到通知。
+chat-delete-files = { $name } 尚未下载的文件会被撤回，且不会通知对方。如果 torTalk 无法连接对方的中继，已存到该中继的文件仍可下载。
 chat-delete-everyone-means = “为所有人删除”会在这里留下标记，并请求 { $name } 的 torTalk 同样处理，且无法撤销。
 chat-delete-copies = 收件人和备份可能仍保留副本。
 

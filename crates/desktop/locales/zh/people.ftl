@@ -154,6 +154,7 @@ people-rename-twice = 已有同名联系人。
 
 people-remove-title = 要删除 { $name } 吗？
 people-remove-talk = 你们不能再互相发消息，除非你重新添加 { $name }。对方可以请你这样做。
+people-remove-unblocks = 这也会解除对 { $name } 的屏蔽。如需保持屏蔽，请取消。
 people-remove-waiting = 未送达的消息会被取消。这也包括“为所有人删除”。已在中继或联系人那里的消息仍可能送达。
 people-remove-told = 对方的 torTalk 可能会显示你已将其删除。以前联系你的方法不能再用了。
 people-remove-kept = 你们的消息会留在两边的设备上。重新添加 { $name } 后，又会出现在这里。
@@ -184,6 +185,8 @@ contact-copy-relay = 复制中继地址
 contact-no-relay-means = 消息会直接送达，或经共同联系人转交。
 contact-relay-untried = 尚未尝试
 contact-relay-reached = 上次尝试时可以连接
+contact-relay-private = 它位于 Tor 无法访问的本地网络。如果你在该网络中，请信任它；否则请让联系人添加互联网上的中继。
+contact-relay-other-key = 它的密钥与联系人提供给你的不一致。如果该中继已重新搭建，对方需要将其移除后重新添加。
 contact-added = 添加时间：{ $date }
 
 people-migrating = 正在更新聊天记录

@@ -34,7 +34,8 @@ impl<'a, H> KeyFilter<'a, H> {
         let is_shortcut = match self.modifiers.state() {
             ModifiersState::CONTROL => is_v,
             ModifiersState::SHIFT => key.logical_key == NamedKey::Insert,
-            _ => false,
+            // "Paste as plain text" in other apps.
+            held => is_v && held == ModifiersState::CONTROL | ModifiersState::SHIFT,
         };
         key.state.is_pressed() && (is_shortcut || key.logical_key == NamedKey::Paste)
     }
@@ -62,10 +63,11 @@ impl<H: ApplicationHandler<UserEvent>> ApplicationHandler<UserEvent> for KeyFilt
                 if self.is_paste(key) =>
             {
                 let read = if event_loop.is_x11() { paste::read_x11 } else { paste::read_wayland };
-                if let Some(paste) = read() {
+                let placeholder = read().map_or(NamedKey::Paste, |paste| {
                     self.pasted.push(paste);
-                    (key.logical_key, key.text) = (NamedKey::F35.into(), None);
-                }
+                    NamedKey::F35
+                });
+                (key.logical_key, key.text) = (placeholder.into(), None);
             }
             _ => {}
         }

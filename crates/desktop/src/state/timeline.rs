@@ -274,6 +274,7 @@ impl State {
 
     /// Ends whatever needs the text of a message that no longer has one.
     fn release_message(&mut self, who: &PersonId, id: &str) {
+        *self.deletions.entry(who.clone()).or_default() += 1;
         self.files.forget_message(id);
         self.close_file_dialog(id);
         if let Some(hits) = &mut self.search.hits {
@@ -297,6 +298,7 @@ impl State {
 
     /// Removes every copy of a conversation's messages.
     pub(super) fn forget_messages(&mut self, who: &PersonId) {
+        *self.deletions.entry(who.clone()).or_default() += 1;
         self.files.forget_messages(who);
         if let Some(thread) = self.threads.get_mut(who) {
             thread.clear();
@@ -318,6 +320,11 @@ impl State {
             person.chat.final_item = None;
             person.chat.placeholder_at = person.chat.last.take().map(|last| last.message.stored_at);
         }
+    }
+
+    /// Returns a count that changes whenever a message of this chat is deleted.
+    pub fn deletions_in(&self, who: &PersonId) -> u64 {
+        self.deletions.get(who).copied().unwrap_or(0)
     }
 
     /// Visits every item of a conversation that is held in memory.

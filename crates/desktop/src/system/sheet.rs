@@ -79,6 +79,23 @@ pub fn print_folder() -> io::Result<TempDir> {
 
 fn write(text: &str, path: &Path, options: &mut OpenOptions) -> io::Result<()> {
     let mut file = private_file::open(path, options)?;
+    // A file that is replaced keeps its mode. A drive without modes refuses this.
+    #[cfg(unix)]
+    let _unsupported = file.set_permissions(std::os::unix::fs::PermissionsExt::from_mode(0o600));
     file.write_all(text.as_bytes())?;
     file.sync_all()
+}
+
+#[cfg(all(test, unix))]
+mod tests {
+    use std::fs::{self, Permissions};
+    use std::os::unix::fs::PermissionsExt as _;
+
+    #[test]
+    fn a_sheet_that_replaces_a_file_is_private() {
+        let file = tempfile::NamedTempFile::new().expect("a file");
+        fs::set_permissions(&file, Permissions::from_mode(0o644)).expect("it is ours");
+        super::save("sheet", file.path()).expect("it is writable");
+        assert_eq!(fs::metadata(&file).expect("it exists").permissions().mode() & 0o777, 0o600);
+    }
 }

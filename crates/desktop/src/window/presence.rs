@@ -93,8 +93,9 @@ fn presence(t: &Tokens, scene: ViewContext<'_>, person: &Person) -> (&'static st
 
 /// Explains why messages may not reach a contact, and what would help.
 pub(super) fn explain_delay(scene: ViewContext<'_>, person: &Person) -> Option<String> {
-    // Without a network, no relay is to blame.
-    let is_online = !scene.state.is_offline();
+    // No relay is to blame without a network, or while Safety closes the connections.
+    let is_online =
+        !scene.state.is_offline() && scene.state.safety_status() != SafetySummary::TurningOn;
     let failure = explain_relay_failure(scene, person).filter(|_| is_online);
     let Some(problem) = scene.state.problem_of(&person.id) else {
         return failure.or_else(|| explain_missing_mailbox(scene, person));
@@ -159,6 +160,11 @@ pub(super) fn describe(scene: ViewContext<'_>, relay: &ContactRelay) -> String {
     match relay.state {
         // The connection is closed when it is idle.
         Some(RelayState::Up) => scene.words.tr("contact-relay-reached").into_owned(),
+        // The usual texts for these advise the relay's own user.
+        Some(RelayState::OtherKey) => scene.words.tr("contact-relay-other-key").into_owned(),
+        Some(_) if relay.reason == Some(Unreached::PrivateAddress) => {
+            scene.words.tr("contact-relay-private").into_owned()
+        }
         Some(state) => {
             // The advice for this reason is about an address that the user has typed.
             let reason = relay.reason.filter(|reason| *reason != Unreached::NoTls);

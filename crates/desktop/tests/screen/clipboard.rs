@@ -137,7 +137,7 @@ fn a_paste_from_a_frozen_program_gives_up() {
     drop(owner);
     desktop.copy_data("UTF8_STRING", b"here");
     app.type_text("still ");
-    app.key("ctrl+v");
+    app.key("ctrl+shift+v");
     app.wait_for_absence("does not respond");
     app.key("Return");
     bob.wait_for_message("still here");

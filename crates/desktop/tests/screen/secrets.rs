@@ -102,3 +102,31 @@ fn a_recovery_code_counts_only_once_its_sheet_is_confirmed() {
     let profile = profiles::open(alice.dir(), profiles::given(None)).expect("the profile opens");
     assert!(profile.is_own_code(&Code::parse(code).expect("a valid code")));
 }
+
+#[test]
+#[ignore = "slow: real windows"]
+fn highlighted_text_is_gone_after_a_deletion_and_after_locking() {
+    let desktop = Desktop::new();
+    let alice = desktop.profile("Alice");
+    let _bob = alice.add_contact("Bob");
+    let app = desktop.launch(&alice);
+    app.click("Settings");
+    app.click("Set…");
+    app.wait_for_focus("New passphrase");
+    app.type_text("tin kettle moon\ttin kettle moon\n");
+    app.wait_for("Set: your chats are protected");
+    app.click("Bob");
+    let highlight = |text: &str| {
+        app.wait_for_focus("Message Bob");
+        app.key("ctrl+a");
+        app.type_text(text);
+        app.key("ctrl+a");
+        wait_eq(|| desktop.selection(Selection::Primary), text);
+    };
+    highlight("first");
+    alice.ask(Request::ClearConversation { who: "Bob".into() });
+    wait_eq(|| desktop.selection(Selection::Primary), "");
+    highlight("second");
+    app.key("ctrl+l");
+    wait_eq(|| desktop.selection(Selection::Primary), "");
+}

@@ -164,3 +164,21 @@ fn an_enter_that_is_held_from_another_window_sends_nothing() {
     app.type_text(" yet\n");
     bob.wait_for_message("not yet");
 }
+
+#[test]
+#[ignore = "slow: real windows"]
+fn a_draft_is_corrected_after_a_click_on_the_background() {
+    let desktop = Desktop::new();
+    let alice = desktop.profile("Alice");
+    let bob = alice.add_contact("Bob");
+    let app = desktop.launch(&alice);
+    app.click("Bob");
+    app.wait_for_focus("Message Bob");
+    app.type_text("noonx");
+    app.wait_for_value("Message Bob", "noonx");
+    app.click_at(Button::Left, (app.geometry().width - 100, 120));
+    app.key("BackSpace");
+    app.wait_for_value("Message Bob", "noon");
+    app.key("Return");
+    bob.wait_for_message("noon");
+}

@@ -209,7 +209,7 @@ fn with_safety_on_the_same_network_is_not_promised_to_help() {
     let mut window = chat_with_relay(local);
     *window.state_mut().state.safety = safety_with_tor();
     window.run();
-    assert!(shows_text(&window, "cannot be used. This relay is on a local network"));
+    assert!(shows_text(&window, "cannot be used. It is on a local network"));
     assert!(!shows_text(&window, "on the same network"));
 }
 
@@ -364,4 +364,26 @@ fn a_setting_from_the_palette_is_in_view_despite_an_earlier_result() {
     window.key_press(Key::Enter);
     window.run();
     assert!(is_in_view(&window, "Everybody using torTalk on this network"));
+}
+
+#[test]
+fn the_remedy_for_a_contacts_relay_is_addressed_to_the_contact() {
+    for (state, reason, remedy) in [
+        ("other_key", None, "they must remove it and add it again"),
+        ("unreachable", Some("private_address"), "ask your contact to add a relay"),
+    ] {
+        let relay = json!({ "address": "192.168.1.7:8443", "state": state, "reason": reason });
+        assert!(shows_text(&chat_with_relay(relay), remedy), "{state}");
+    }
+}
+
+#[test]
+fn removing_a_blocked_contact_is_said_to_unblock_them() {
+    for (standing, unblocks) in [("blocked", true), ("accepted", false)] {
+        let mut state = populated_state();
+        let bob = ContactLine { standing: standing.into(), ..contact(BOB, "Bob") };
+        put_contacts(&mut state, vec![bob]);
+        state.handle_action(Action::OpenDialog(Dialog::Remove(id(BOB))));
+        assert_eq!(shows_text(&open(state), "This also unblocks"), unblocks);
+    }
 }

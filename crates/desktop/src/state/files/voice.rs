@@ -94,6 +94,8 @@ impl State {
                 return Vec::new();
             }
         };
+        // An error of the previous attempt may no longer apply.
+        self.drop_notice(&NoticeScope::Chat(who.clone()));
         let mut effects = Vec::new();
         self.files.playback.take_if(|playback| playback.id != id);
         let unsent = self.unsent_recording(&who, &id).cloned();

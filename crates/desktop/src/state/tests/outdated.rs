@@ -54,3 +54,21 @@ fn a_replaced_invite_waits_for_its_relay_but_not_for_long() {
     assert_eq!(polls, ["", "", "", "", "mesh:0"]);
     assert_eq!(answer(state, RequestTag::InviteRenewed, &[]), "mesh:0");
 }
+
+#[test]
+fn playing_again_drops_the_earlier_error() {
+    use crate::state::files::{FileAction, VoiceAction};
+    let mut state = open();
+    state.handle_action(Action::Navigate(Page::Chat(bob())));
+    state.show_file_error(bob(), NoticeText::Message("files-error-no-sound"));
+    state.handle_action(Action::File(bob(), FileAction::Voice(VoiceAction::Toggle("id".into()))));
+    assert_eq!(state.notice, None);
+}
+
+#[test]
+fn a_rename_of_a_removed_contact_keeps_keys_from_the_window() {
+    let mut state = open();
+    state.handle_action(Action::OpenDialog(Dialog::Rename(bob())));
+    state.handle_event(event(NodeEvent::ContactRemoved { identity: BOB.into() }));
+    assert_eq!(state.dialog, Some(Dialog::Interrupted("chat-interrupted-contact")));
+}

@@ -306,9 +306,11 @@ pub(super) enum Sent {
 fn type_anywhere(ui: &Ui, talk: &ChatContext<'_>, memory: &ComposerState) {
     let idle = talk.scene.state.dialog.is_none() && !ui.ctx().text_edit_focused();
     // Space activates the focused button instead.
-    let takes_space = !talk.draft().is_empty() && ui.memory(|memory| memory.focused().is_none());
+    let continues = !talk.draft().is_empty() && ui.memory(|memory| memory.focused().is_none());
     let writes = |event: &Event| match event {
-        Event::Text(text) => text != " " || takes_space,
+        Event::Text(text) => text != " " || continues,
+        // Not Enter: it may just have ended another field, and would send the draft.
+        Event::Key { key: Press::Backspace, pressed: true, .. } => continues,
         Event::Paste(_) => true,
         _ => false,
     };

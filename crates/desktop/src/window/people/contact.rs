@@ -228,6 +228,9 @@ pub(super) fn remove(
     let words = scene.words;
     let is_revoked = scene.state.person(who).is_some_and(|person| scene.state.is_revoked(person));
     let mut says = Vec::new();
+    if scene.state.person(who).is_some_and(|person| scene.state.is_blocked_by_user(person)) {
+        says.push((Icon::TriangleAlert, tr!(words, "people-remove-unblocks", name = name)));
+    }
     if !is_revoked {
         says.extend([
             (Icon::MessageSquare, tr!(words, "people-remove-talk", name = name)),
