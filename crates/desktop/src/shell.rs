@@ -22,6 +22,8 @@ use winit::platform::run_on_demand::EventLoopExtRunOnDemand as _;
 use winit::window::WindowId;
 
 use crate::app::{App, RaiseStrategy, WindowRequest};
+#[cfg(target_os = "linux")]
+use crate::design::text::paste_request;
 use crate::platform;
 use crate::system::{APP_ID, APP_NAME};
 use clipboard::CopiedText;
@@ -234,6 +236,10 @@ impl eframe::App for Windowed<'_> {
             }
         }
         self.app.ui(ui, frame);
+        #[cfg(target_os = "linux")]
+        if paste_request::take(ui.ctx()) {
+            self.pasted.serve_request(ui.ctx(), self.copied.is_none());
+        }
         if let Some(copied) = &mut self.copied {
             copied.track(ui.ctx());
         }

@@ -12,6 +12,7 @@ pub mod field;
 pub mod hit_test;
 mod insertion;
 mod masked;
+pub(crate) mod paste_request;
 pub mod registry;
 mod replacement;
 pub mod selection;

@@ -62,11 +62,11 @@ impl<H: ApplicationHandler<UserEvent>> ApplicationHandler<UserEvent> for KeyFilt
             WindowEvent::KeyboardInput { event: key, is_synthetic: false, .. }
                 if self.is_paste(key) =>
             {
-                let read = if event_loop.is_x11() { paste::read_x11 } else { paste::read_wayland };
-                let placeholder = read().map_or(NamedKey::Paste, |paste| {
-                    self.pasted.push(paste);
-                    NamedKey::F35
-                });
+                let placeholder =
+                    paste::read(event_loop.is_x11()).map_or(NamedKey::Paste, |paste| {
+                        self.pasted.push(paste);
+                        NamedKey::F35
+                    });
                 (key.logical_key, key.text) = (placeholder.into(), None);
             }
             _ => {}

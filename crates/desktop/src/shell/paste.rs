@@ -1,17 +1,17 @@
-//! Reads the clipboard for the paste shortcuts where egui's way fails.
+//! Reads the clipboard for a paste where egui's way fails.
 //!
 //! egui waits for a frozen clipboard owner without limit on Wayland, and for half a minute on X11.
 //! It also requests text first, and then only a PNG. `xclip` answers every request with its image,
 //! and above 1 MiB it then waits forever for the unwanted transfer to be completed.
 
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::collections::VecDeque;
 use std::error::Error;
 use std::io::Read as _;
 use std::sync::Arc;
 use std::sync::mpsc::{self, RecvTimeoutError};
 
-use eframe::egui::{ColorImage, Event, Key};
+use eframe::egui::{ColorImage, Context, Event, Key, ViewportCommand};
 use tortalk_media::{INPUT_BYTES_MAX, Worker};
 use wl_clipboard_rs::paste::{ClipboardType, MimeType, Seat, get_contents};
 
@@ -20,7 +20,14 @@ use crate::system::spawn_named;
 
 /// In order of preference.
 const IMAGE_FORMATS: [&str; 4] = ["image/png", "image/jpeg", "image/webp", "image/gif"];
-const TEXT_FORMATS: [&str; 3] = ["UTF8_STRING", "text/plain", "STRING"];
+const TEXT_FORMATS: [&str; 6] = [
+    "UTF8_STRING",
+    "text/plain;charset=utf-8",
+    "text/plain;charset=UTF-8",
+    "text/plain",
+    "STRING",
+    "TEXT",
+];
 /// A larger image is scaled down, which sending it would do anyway.
 const PASTED_SIDE_MAX: u32 = 8192;
 /// Far more than any field accepts, so that a longer text is still refused.
@@ -29,53 +36,84 @@ const TEXT_BYTES_MAX: u64 = 16 << 20;
 /// The result of reading the clipboard without egui.
 pub(super) enum Paste {
     Content(Event),
-    Unreadable,
     /// The clipboard's owner is frozen.
     Unanswered,
 }
 
-/// The pastes for the next frame. Each has a press of F35 as its placeholder among the frame's
-/// events, which keeps it in order with the keys around it.
+impl Paste {
+    /// An empty text, which makes a chat look for copied files and otherwise say that there is
+    /// nothing to paste.
+    const EMPTY: Self = Self::Content(Event::Paste(String::new()));
+}
+
+/// The pastes for the next frame.
 #[derive(Default)]
-pub(super) struct PasteQueue(RefCell<VecDeque<Paste>>);
+pub(super) struct PasteQueue {
+    /// Each has a press of F35 as its placeholder among the frame's events, which keeps it in order
+    /// with the keys around it.
+    by_key: RefCell<VecDeque<Paste>>,
+    /// One that the previous frame has requested.
+    requested: Cell<Option<Paste>>,
+}
 
 impl PasteQueue {
     pub(super) fn push(&self, paste: Paste) {
-        self.0.borrow_mut().push_back(paste);
+        self.by_key.borrow_mut().push_back(paste);
+    }
+
+    /// Reads the clipboard for a menu's "Paste", at the end of a frame.
+    pub(super) fn serve_request(&self, ctx: &Context, is_x11: bool) {
+        match read(is_x11) {
+            Some(paste) => self.requested.set(Some(paste)),
+            None => ctx.send_viewport_cmd(ViewportCommand::RequestPaste),
+        }
+        ctx.request_repaint();
     }
 
     /// Replaces the placeholders. If there was a paste, returns whether the clipboard's owner has
     /// answered.
     pub(super) fn fill_in(&self, events: &mut Vec<Event>) -> Option<bool> {
         let mut is_unanswered = false;
-        events.retain_mut(|event| {
-            let Event::Key { key: key @ Key::F35, pressed: true, .. } = event else { return true };
-            match self.0.borrow_mut().pop_front() {
+        match self.requested.take() {
+            Some(Paste::Content(content)) => events.insert(0, content),
+            Some(Paste::Unanswered) => is_unanswered = true,
+            None => {}
+        }
+        for event in events.iter_mut() {
+            let Event::Key { key: key @ Key::F35, pressed: true, .. } = event else { continue };
+            match self.by_key.borrow_mut().pop_front() {
                 Some(Paste::Content(content)) => *event = content,
-                Some(Paste::Unreadable) => return false,
                 // The release of V without a press would make the chat ask the clipboard again.
                 Some(Paste::Unanswered) => (*key, is_unanswered) = (Key::V, true),
                 None => {}
             }
-            true
-        });
+        }
         let is_paste = |event: &Event| matches!(event, Event::Paste(_) | Event::PasteImage(_));
         if events.iter().any(is_paste) { Some(true) } else { is_unanswered.then_some(false) }
     }
 }
 
-/// Returns `None` unless the clipboard has only an image, or its owner is frozen.
-pub(super) fn read_x11() -> Option<Paste> {
+/// Returns `None` if the clipboard is left to egui.
+pub(super) fn read(is_x11: bool) -> Option<Paste> {
+    if is_x11 { read_x11() } else { read_wayland() }
+}
+
+/// Leaves text to egui, once the owner has answered.
+fn read_x11() -> Option<Paste> {
     let clipboard = Selection::clipboard().ok()?;
     let offered = match clipboard.formats() {
         Ok(offered) => offered,
         Err(error) => return error.is::<NoAnswer>().then_some(Paste::Unanswered),
     };
     let is_offered = |format: &&str| clipboard.atom(format).is_ok_and(|id| offered.contains(&id));
-    let has_text = TEXT_FORMATS.iter().any(is_offered);
-    let format = IMAGE_FORMATS.into_iter().find(is_offered).filter(|_| !has_text)?;
+    if offered.is_empty() || TEXT_FORMATS.iter().any(is_offered) {
+        return None;
+    }
+    let Some(format) = IMAGE_FORMATS.into_iter().find(is_offered) else {
+        return Some(Paste::EMPTY);
+    };
     let warn = |error: &_| tracing::warn!("cannot paste an image: {error}");
-    Some(read_image(&clipboard, format).inspect_err(warn).map_or(Paste::Unreadable, Paste::Content))
+    Some(read_image(&clipboard, format).inspect_err(warn).map_or(Paste::EMPTY, Paste::Content))
 }
 
 fn read_image(clipboard: &Selection, format: &str) -> Result<Event, Box<dyn Error>> {
@@ -86,7 +124,7 @@ fn read_image(clipboard: &Selection, format: &str) -> Result<Event, Box<dyn Erro
 }
 
 /// Returns `None` if the clipboard has no text, or the compositor has no data-control protocol.
-pub(super) fn read_wayland() -> Option<Paste> {
+fn read_wayland() -> Option<Paste> {
     let format = MimeType::Specific("text/plain;charset=utf-8");
     let (pipe, _) = get_contents(ClipboardType::Regular, Seat::Unspecified, format).ok()?;
     let (sender, received) = mpsc::channel();
@@ -100,6 +138,6 @@ pub(super) fn read_wayland() -> Option<Paste> {
             Paste::Content(Event::Paste(String::from_utf8_lossy(&text).replace("\r\n", "\n")))
         }
         Err(RecvTimeoutError::Timeout) => Paste::Unanswered,
-        _ => Paste::Unreadable,
+        _ => Paste::EMPTY,
     })
 }

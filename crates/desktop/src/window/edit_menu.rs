@@ -1,8 +1,9 @@
 //! The popups of text fields: the context menu, and the refusal of text that is too long.
 
-use eframe::egui::{Event, Key, Modifiers, Rect, Ui, ViewportCommand};
+use eframe::egui::{Event, Key, Modifiers, Rect, Ui};
 
 use crate::design::icons::Icon;
+use crate::design::text::paste_request;
 use crate::design::text::registry::{self, EditCommand, Popup};
 use crate::design::theme::{self, Typography};
 use crate::design::widgets::{self, MenuIcon, menu_row};
@@ -37,7 +38,7 @@ pub(super) fn translate_insert_keys(ui: &Ui) {
         ui.input_mut(|input| input.events.push(Event::Copy));
     }
     if ui.input_mut(|input| input.consume_key(Modifiers::SHIFT, Key::Insert)) {
-        ui.ctx().send_viewport_cmd(ViewportCommand::RequestPaste);
+        paste_request::send(ui.ctx());
     }
 }
 

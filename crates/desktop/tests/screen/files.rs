@@ -123,6 +123,10 @@ fn a_paste_attaches_a_jpeg_or_says_why_nothing_was_attached() {
     app.wait_for("Picture, 640 × 480");
     app.wait_for_absence("The clipboard has no");
 
+    let paste_from_menu = || {
+        app.click_with(Button::Right, "Add a caption");
+        app.click("Paste");
+    };
     let webp = desktop.home().join("b.webp");
     RgbImage::new(30, 20).save(&webp).expect("a WebP");
     let gif = b"GIF89a\x01\0\x01\0\x80\0\0\0\0\0\xff\xff\xff\
@@ -132,7 +136,7 @@ fn a_paste_attaches_a_jpeg_or_says_why_nothing_was_attached() {
         ("image/gif", gif, "1 × 1"),
     ] {
         desktop.copy_data(format, data);
-        app.key("ctrl+v");
+        paste_from_menu();
         app.wait_for(&format!("Picture, {size}"));
     }
 
@@ -144,7 +148,7 @@ fn a_paste_attaches_a_jpeg_or_says_why_nothing_was_attached() {
     let latin1 = <std::ffi::OsStr as std::os::unix::ffi::OsStrExt>::from_bytes(b"caf\xe9.txt");
     fs::write(desktop.home().join(latin1), "text").expect("a file");
     desktop.copy_data("text/uri-list", uri.replace("a.jpg", "caf%E9.txt").as_bytes());
-    app.key("ctrl+v");
+    app.key("shift+Insert");
     app.wait_for(".txt, 4");
 }
 

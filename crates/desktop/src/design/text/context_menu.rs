@@ -1,7 +1,7 @@
 //! A field's side of its context menu: opening it, keeping the selection, executing the choice.
 
 use eframe::egui::text::CCursorRange;
-use eframe::egui::{Event, Id, PointerButton, Rect, Ui, ViewportCommand};
+use eframe::egui::{Event, Id, PointerButton, Rect, Ui};
 
 use super::registry::{self, EditCommand, Popup};
 use super::selection::{select, selection};
@@ -30,7 +30,7 @@ impl ContextMenu {
             match command {
                 EditCommand::Cut => ui.input_mut(|input| input.events.push(Event::Cut)),
                 EditCommand::Copy => ui.input_mut(|input| input.events.push(Event::Copy)),
-                EditCommand::Paste => ui.ctx().send_viewport_cmd(ViewportCommand::RequestPaste),
+                EditCommand::Paste => super::paste_request::send(ui.ctx()),
                 EditCommand::SelectAll | EditCommand::Dismiss => {}
             }
             ui.ctx().request_repaint();
