@@ -51,7 +51,7 @@ error-busy = Too many programs are connected to torTalk. Quit one and try again.
 
 ## Recovery
 
-error-recovery-other-code = This recovery code belongs to another profile. Check that you have the right recovery sheet. A backup that is older than the sheet does not know its code.
+error-recovery-other-code = This is not the current recovery code of this profile. Check that you have the right recovery sheet. A backup that is older than the sheet does not know its code.
 error-recovery-itself = This is the invite of this profile. Enter the invite of the lost device.
 error-recovery-taken = This profile has already recovered another identity. Create a new profile for this one.
 error-recovery-unfinished = The key change was interrupted. Keep both recovery sheets until you know which one is valid.

@@ -77,7 +77,10 @@ impl Placement {
             return;
         }
         self.maximized = window.is_maximized();
-        if !self.maximized && window.fullscreen().is_none() {
+        // On X11, winit does not know of a full screen that the window manager has set.
+        let fills_monitor =
+            window.current_monitor().is_some_and(|on| on.size() == window.inner_size());
+        if !self.maximized && window.fullscreen().is_none() && !fills_monitor {
             let scale = window.scale_factor();
             self.size = size(window.inner_size(), scale);
             // Wayland does not reveal positions.

@@ -251,7 +251,7 @@ fn the_code_field_takes_a_whole_sheet_and_keeps_the_focus_after_errors() {
     let other = Code::from_bytes([3; 16]).to_text();
     for (typed, error) in [
         (&"ABCD-".repeat(8), "Check the whole code against your recovery sheet"),
-        (&*other, "This recovery code belongs to another profile."),
+        (&*other, "This is not the current recovery code"),
         (&sheet.replace(&**code, &code.replace('O', "0").replace('I', "1")), "Your recovery sheet"),
     ] {
         alice.until("the focus", |alice| alice.has_focus("Recovery code"));

@@ -112,3 +112,18 @@ fn the_geometry_is_remembered_if_the_window_is_never_closed() {
     wait_until("a maximised window", || is_maximized(&app));
     unmaximize_to(&app, chosen);
 }
+
+#[test]
+#[ignore = "slow: real windows"]
+fn full_screen_does_not_replace_the_saved_size() {
+    let desktop = Desktop::new();
+    let app = desktop.launch(&desktop.profile("Alice"));
+    app.wait_for("Add contact");
+    app.wmctrl("-r", &["-e", "0,120,90,900,600"]);
+    wait_eq(|| desktop.prefs().size, Some([900.0, 600.0]));
+    app.wmctrl("-r", &["-b", "add,fullscreen"]);
+    wait_until("the window to grow", || app.geometry().height > 900);
+    wait_for_layout(&app);
+    app.quit();
+    assert_eq!(desktop.prefs().size, Some([900.0, 600.0]));
+}

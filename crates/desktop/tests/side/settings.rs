@@ -380,7 +380,7 @@ fn the_stolen_key_form_validates_the_code() {
     let line = tortalk_node::profile::RecoveryError::OtherCode;
     window.state_mut().state.handle_event(BackendEvent::Failed(NoticeScope::Page, line.into()));
     window.run();
-    assert!(shows_text(&window, "This recovery code belongs to another profile"));
+    assert!(shows_text(&window, "This is not the current recovery code"));
     assert!(shows_text(&window, "Replace my key"), "it can be tried again");
 }
 
