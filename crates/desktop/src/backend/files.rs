@@ -93,10 +93,12 @@ impl JobContext {
                     }
                 }
             }
-            FileJob::Forward(id, to) => {
-                let request = Request::Forward { id, to: to.selector() };
-                request_and_report(&self.session, request, RequestTag::Forwarded(to), &self.sender)
-                    .await;
+            FileJob::Forward(ids, to) => {
+                for id in ids {
+                    let request = Request::Forward { id, to: to.selector() };
+                    let tag = RequestTag::Forwarded(to.clone());
+                    request_and_report(&self.session, request, tag, &self.sender).await;
+                }
             }
         }
     }

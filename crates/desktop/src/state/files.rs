@@ -136,8 +136,8 @@ pub enum FileJob {
     RemoveAll(PersonId),
     /// Search the files of these messages for location data, until one has it.
     FindLocation(Vec<String>),
-    /// Forward a large file without holding up the messages after it.
-    Forward(String, PersonId),
+    /// Forward messages with a large file, in order, without holding up later ones.
+    Forward(Vec<String>, PersonId),
 }
 
 /// A request to the desktop.

@@ -216,13 +216,16 @@ impl State {
     fn forward(&mut self, ids: &[String], recipients: &[PersonId]) -> Vec<Effect> {
         (self.dialog, self.selection) = (None, None);
         self.drop_notice(&NoticeScope::App);
+        let file = |id| self.open_chat().and_then(|from| self.loaded(from, id)?.file.as_ref());
+        let is_slow =
+            ids.iter().any(|id| file(id).is_some_and(|file| file.size > ORDERED_FORWARD_BYTES_MAX));
         let mut orders = Vec::new();
         for to in recipients {
+            if is_slow {
+                orders.push(Effect::File(FileJob::Forward(ids.to_vec(), to.clone())));
+                continue;
+            }
             orders.extend(ids.iter().map(|id| {
-                let file = self.open_chat().and_then(|from| self.loaded(from, id)?.file.as_ref());
-                if file.is_some_and(|file| file.size > ORDERED_FORWARD_BYTES_MAX) {
-                    return Effect::File(FileJob::Forward(id.clone(), to.clone()));
-                }
                 let request = Request::Forward { id: id.clone(), to: to.selector() };
                 Effect::Request(request, RequestTag::Forwarded(to.clone()))
             }));

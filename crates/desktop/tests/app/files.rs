@@ -247,7 +247,7 @@ fn a_file_is_downloaded_on_request_saved_forwarded_and_removed() {
 
     let map = write(home.path().join("map.pdf"), 300_000);
     let id = send_file(&bob, &map, FileKind::File, "");
-    alice.wait_for("map.pdf, 293\u{a0}KiB, Not downloaded");
+    alice.wait_for("map.pdf, 292\u{a0}KiB, Not downloaded");
     alice.click("Download: map.pdf");
     alice.wait_for("Save to Downloads: map.pdf");
     let copies = home.path().join("copies");

@@ -1,6 +1,8 @@
 //! Tests that edits and deletions reach every copy of a message.
 
-use tortalk_node::control::protocol::{ContentKind, MessageChange, ReactionLine, TimelineItem};
+use tortalk_node::control::protocol::{
+    ContentKind, FileLine, MessageChange, ReactionLine, TimelineItem,
+};
 
 use super::*;
 use crate::state::message_actions::quote_of;
@@ -149,4 +151,19 @@ fn a_chat_that_another_client_clears_keeps_keys_from_the_composer() {
         state.handle_event(event(NodeEvent::ConversationCleared { identity: BOB.into() }));
         assert_eq!(matches!(state.dialog, Some(Dialog::Interrupted(_))), interrupts);
     }
+}
+
+#[test]
+fn a_text_is_forwarded_behind_a_large_file() {
+    let mut state = open();
+    state.handle_action(Action::Navigate(Page::Chat(bob())));
+    let (mut large, mut file) = (target(), FileLine::default());
+    file.size = 1 << 30;
+    large.file = Some(Box::new(file));
+    let text = TimelineItem::from(message(BOB, 3, "in", "comment"));
+    let ids = vec![ID.to_owned(), text.message.message_id.clone()];
+    state.threads.entry(bob()).or_default().messages.extend([large, text]);
+    let forward = MessageAction::Forward(ids.clone(), vec![bob()]);
+    let effects = state.handle_action(Action::Message(bob(), forward));
+    assert_eq!(effects, [Effect::File(files::FileJob::Forward(ids, bob()))]);
 }
