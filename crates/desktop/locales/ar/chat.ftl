@@ -52,6 +52,8 @@ chat-interrupted-contact = أُزيلت جهة الاتصال هذه أو أصب
 chat-forward-unchanged = تُعاد الملفات دون تغيير، مع أي بيانات موقع فيها.
 chat-forward-location = يحتوي أحد الملفات على بيانات موقع، وستُرسل معه.
 chat-forwarded = أُعيد التوجيه إلى { $names }
+chat-forwarding = جارٍ تحضير ملف كبير لإعادة توجيهه. أبقِ torTalk مفتوحًا وغير مقفل.
+chat-forward-interrupted = أُغلق torTalk أو قُفل أو أُعيد تشغيله أثناء إعادة توجيه ملف كبير. راجع محادثات المستلمين وأعد توجيه ما ينقص.
 chat-delete-title = { $count ->
     [one] حذف هذه الرسالة؟
     [two] حذف رسالتين؟

@@ -124,7 +124,7 @@ files-exported = المرفقات في { $folder }
 files-export-missing = مرفقات غير موجودة على هذا الجهاز: { $count }
 
 files-error-action = تعذّر تغيير النقل أو الملف.
-files-error-file = تعذّرت قراءة ملف أو كتابته.
+files-error-file = حدثت مشكلة في ملف.
 files-error-no-file = هذا الملف غير موجود على هذا الجهاز.
 files-error-too-large = الملف كبير جدًا.
 files-error-too-many = يمكن إرفاق 10,000 ملف على الأكثر دفعة واحدة. ضعها في أرشيف.

@@ -50,6 +50,8 @@ chat-interrupted-contact = Dieser Kontakt wurde entfernt oder hat einen neuen Sc
 chat-forward-unchanged = Dateien werden unverändert weitergeleitet, samt etwaigen Standortdaten.
 chat-forward-location = Eine Datei enthält Standortdaten, die mit weitergeleitet werden.
 chat-forwarded = Weitergeleitet an { $names }
+chat-forwarding = Eine große Datei wird zum Weiterleiten vorbereitet. Lass torTalk geöffnet und entsperrt.
+chat-forward-interrupted = torTalk wurde beim Weiterleiten einer großen Datei beendet, gesperrt oder neu gestartet. Prüfe die Chats der Empfänger und leite Fehlendes erneut weiter.
 chat-delete-title = { $count ->
     [one] Diese Nachricht löschen?
    *[other] { $count } Nachrichten löschen?

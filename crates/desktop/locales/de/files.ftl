@@ -124,7 +124,7 @@ files-exported = Anhänge liegen in { $folder }
 files-export-missing = Anhänge, die nicht auf diesem Gerät sind: { $count }
 
 files-error-action = Die Übertragung oder Datei konnte nicht geändert werden.
-files-error-file = Eine Datei konnte nicht gelesen oder geschrieben werden.
+files-error-file = Es gab ein Problem mit einer Datei.
 files-error-no-file = Diese Datei ist nicht auf diesem Gerät.
 files-error-too-large = Die Datei ist zu groß.
 files-error-too-many = Höchstens 10.000 Dateien lassen sich auf einmal anhängen. Packe sie in ein Archiv.

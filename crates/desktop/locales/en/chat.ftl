@@ -55,6 +55,8 @@ chat-interrupted-contact = This contact was removed or has a new key, so they we
 chat-forward-unchanged = Files are forwarded unchanged, with any location data in them.
 chat-forward-location = A file contains location data, which is forwarded with it.
 chat-forwarded = Forwarded to { $names }
+chat-forwarding = Preparing to forward a large file. Keep torTalk open and unlocked.
+chat-forward-interrupted = torTalk was closed, locked or restarted while it was forwarding a large file. Check the recipients' chats, and forward again what is missing.
 chat-delete-title = { $count ->
     [one] Delete this message?
    *[other] Delete { $count } messages?

@@ -141,7 +141,7 @@ files-export-missing = Attachments that are not on this device: { $count }
 ## Errors
 
 files-error-action = The transfer or file could not be changed.
-files-error-file = A file could not be read or written.
+files-error-file = There was a problem with a file.
 files-error-no-file = This file is not on this device.
 files-error-too-large = The file is too large.
 files-error-too-many = At most 10,000 files can be attached at once. Put them into an archive.

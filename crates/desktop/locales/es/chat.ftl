@@ -50,6 +50,8 @@ chat-interrupted-contact = Este contacto se ha eliminado o tiene una clave nueva
 chat-forward-unchanged = Los archivos se reenvían sin cambios, con los datos de ubicación que tengan.
 chat-forward-location = Un archivo contiene datos de ubicación, que se reenvían con él.
 chat-forwarded = Reenviado a { $names }
+chat-forwarding = Preparando el reenvío de un archivo grande. Mantén torTalk abierto y desbloqueado.
+chat-forward-interrupted = torTalk se cerró, se bloqueó o se reinició mientras reenviaba un archivo grande. Revisa los chats de los destinatarios y reenvía lo que falte.
 chat-delete-title = { $count ->
     [one] ¿Eliminar este mensaje?
    *[other] ¿Eliminar { $count } mensajes?

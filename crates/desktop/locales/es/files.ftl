@@ -124,7 +124,7 @@ files-exported = Los adjuntos están en { $folder }
 files-export-missing = Adjuntos que no están en este dispositivo: { $count }
 
 files-error-action = No se pudo cambiar la transferencia o el archivo.
-files-error-file = No se pudo leer o escribir un archivo.
+files-error-file = Hubo un problema con un archivo.
 files-error-no-file = Este archivo no está en este dispositivo.
 files-error-too-large = El archivo es demasiado grande.
 files-error-too-many = Se pueden adjuntar como máximo 10 000 archivos a la vez. Comprímelos en uno.

@@ -124,7 +124,7 @@ files-exported = پیوست‌ها در { $folder } هستند
 files-export-missing = پیوست‌هایی که روی این دستگاه نیستند: { $count }
 
 files-error-action = تغییر انتقال یا پرونده ممکن نشد.
-files-error-file = خواندن یا نوشتن یک پرونده ممکن نشد.
+files-error-file = مشکلی با یک پرونده پیش آمد.
 files-error-no-file = این پرونده روی این دستگاه نیست.
 files-error-too-large = پرونده بیش از حد بزرگ است.
 files-error-too-many = هر بار حداکثر ۱۰٬۰۰۰ پرونده پیوست می‌شود. آن‌ها را در یک بایگانی بگذارید.

@@ -124,7 +124,7 @@ files-exported = ပူးတွဲဖိုင်များသည် { $folde
 files-export-missing = ဤစက်တွင် မရှိသော ပူးတွဲဖိုင်: { $count }
 
 files-error-action = လွှဲပြောင်းမှု သို့မဟုတ် ဖိုင်ကို ပြောင်း၍မရပါ။
-files-error-file = ဖိုင်တစ်ခုကို ဖတ်၍ သို့မဟုတ် ရေး၍မရပါ။
+files-error-file = ဖိုင်တစ်ခုတွင် ပြဿနာ ဖြစ်ခဲ့သည်။
 files-error-no-file = ဤဖိုင်သည် ဤစက်တွင် မရှိပါ။
 files-error-too-large = ဖိုင် ကြီးလွန်းသည်။
 files-error-too-many = တစ်ကြိမ်လျှင် ဖိုင် ၁၀,၀၀၀ အထိသာ ပူးတွဲနိုင်သည်။ ဖိုင်ချုံ့တစ်ခုထဲ ထည့်ပါ။

@@ -124,7 +124,7 @@ files-exported = Вложения находятся в { $folder }
 files-export-missing = Вложений, которых нет на этом устройстве: { $count }
 
 files-error-action = Не удалось изменить передачу или файл.
-files-error-file = Не удалось прочитать или записать файл.
+files-error-file = Возникла проблема с файлом.
 files-error-no-file = Этого файла нет на этом устройстве.
 files-error-too-large = Файл слишком большой.
 files-error-too-many = За один раз можно прикрепить не более 10 000 файлов. Упакуйте их в архив.

@@ -124,7 +124,7 @@ files-exported = 附件位于 { $folder }
 files-export-missing = 不在此设备上的附件：{ $count }
 
 files-error-action = 无法更改传输或文件。
-files-error-file = 无法读取或写入文件。
+files-error-file = 处理文件时出现问题。
 files-error-no-file = 此文件不在此设备上。
 files-error-too-large = 文件太大。
 files-error-too-many = 一次最多可添加 10,000 个文件。请将它们打包成压缩文件。

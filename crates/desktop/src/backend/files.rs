@@ -99,6 +99,7 @@ impl JobContext {
                     let tag = RequestTag::Forwarded(to.clone());
                     request_and_report(&self.session, request, tag, &self.sender).await;
                 }
+                self.report(FileEvent::ForwardEnded);
             }
         }
     }

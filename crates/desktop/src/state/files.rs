@@ -166,6 +166,8 @@ pub enum FileEvent {
     Added(PersonId, Vec<Attachment>, Option<NoticeText>),
     /// The content of the attachment with this key was inspected.
     Inspected(PersonId, u64, Inspection),
+    /// A [`FileJob::Forward`] has ended.
+    ForwardEnded,
     /// One attachment of a batch was sent.
     Sent(PersonId),
     /// A batch has ended. It holds what was not sent.
@@ -365,6 +367,7 @@ impl State {
             }
             FileEvent::Added(who, items, error) => self.on_files_added(who, items, error),
             FileEvent::Inspected(who, key, found) => self.on_inspected(&who, key, found),
+            FileEvent::ForwardEnded => return self.on_slow_forward_ended(),
             FileEvent::Sent(who) => return self.on_file_sent(&who),
             FileEvent::BatchEnded(batch, error) => return self.on_batch_ended(batch, error),
             FileEvent::Loaded(key, media) => self.files.media.finish(&key, media),

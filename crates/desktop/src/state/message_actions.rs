@@ -219,18 +219,35 @@ impl State {
         let file = |id| self.open_chat().and_then(|from| self.loaded(from, id)?.file.as_ref());
         let is_slow =
             ids.iter().any(|id| file(id).is_some_and(|file| file.size > ORDERED_FORWARD_BYTES_MAX));
+        if is_slow {
+            let count = u32::try_from(recipients.len()).unwrap_or(u32::MAX);
+            self.notes.forwarding = self.notes.forwarding.saturating_add(count);
+            self.notes.changed = true;
+            let job = |to: &PersonId| Effect::File(FileJob::Forward(ids.to_vec(), to.clone()));
+            return self.write_notes().into_iter().chain(recipients.iter().map(job)).collect();
+        }
         let mut orders = Vec::new();
         for to in recipients {
-            if is_slow {
-                orders.push(Effect::File(FileJob::Forward(ids.to_vec(), to.clone())));
-                continue;
-            }
             orders.extend(ids.iter().map(|id| {
                 let request = Request::Forward { id: id.clone(), to: to.selector() };
                 Effect::Request(request, RequestTag::Forwarded(to.clone()))
             }));
         }
         orders
+    }
+
+    pub(super) fn on_slow_forward_ended(&mut self) -> Vec<Effect> {
+        (self.notes.forwarding, self.notes.changed) =
+            (self.notes.forwarding.saturating_sub(1), true);
+        self.write_notes().into_iter().collect()
+    }
+
+    /// Reports the forwards that the closing of the profile has cut short.
+    pub(super) fn report_interrupted_forwards(&mut self) {
+        if std::mem::take(&mut self.notes.forwarding) > 0 {
+            self.notes.changed = true;
+            self.show_error(NoticeScope::App, NoticeText::Message("chat-forward-interrupted"));
+        }
     }
 
     /// Adds a recipient to the confirmation of a forward, once the node has accepted the message.

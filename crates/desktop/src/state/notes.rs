@@ -32,6 +32,8 @@ pub struct Notes {
     pub attached: Vec<KeptFiles>,
     /// The parts of the batches that the node has not stored yet, oldest first.
     pub sending: Vec<KeptFiles>,
+    /// The number of forwards of large files that have not ended.
+    pub forwarding: u32,
     /// Use counts of contacts and commands chosen by typing.
     pub used: BTreeMap<String, u32>,
     /// Recently picked emoji, newest first.

@@ -126,6 +126,7 @@ impl State {
                     self.notes.changed |= self.notes != stored;
                 }
                 self.follow_key_changes();
+                self.report_interrupted_forwards();
                 let mut effects = if is_first { self.resume_unsent_files() } else { Vec::new() };
                 effects.extend(self.resume_replies());
                 return effects;

@@ -66,6 +66,12 @@ pub(super) fn notices(
         );
         rest
     });
+    let all = if scene.state.notes.forwarding > 0 {
+        notice_bar(ui, all, (theme::of(ui).accent, Icon::Info), &scene.words.tr("chat-forwarding"))
+            .1
+    } else {
+        all
+    };
     let all = scene.state.recovery.outcome.map_or(all, |outcome| {
         let (tone, id) = match outcome {
             RecoveryOutcome::CodeCreated => (NoticeKind::Success, "side-code-created"),

@@ -154,7 +154,7 @@ fn a_chat_that_another_client_clears_keeps_keys_from_the_composer() {
 }
 
 #[test]
-fn a_text_is_forwarded_behind_a_large_file() {
+fn a_forward_of_a_large_file_keeps_its_order_and_is_reported_if_interrupted() {
     let mut state = open();
     state.handle_action(Action::Navigate(Page::Chat(bob())));
     let (mut large, mut file) = (target(), FileLine::default());
@@ -165,5 +165,18 @@ fn a_text_is_forwarded_behind_a_large_file() {
     state.threads.entry(bob()).or_default().messages.extend([large, text]);
     let forward = MessageAction::Forward(ids.clone(), vec![bob()]);
     let effects = state.handle_action(Action::Message(bob(), forward));
-    assert_eq!(effects, [Effect::File(files::FileJob::Forward(ids, bob()))]);
+    let [Effect::Request(Request::Keep { text, .. }, _), job] = &effects[..] else {
+        panic!("{effects:?}")
+    };
+    assert_eq!(*job, Effect::File(files::FileJob::Forward(ids, bob())));
+
+    let mut restarted = State::default();
+    restarted.handle_event(BackendEvent::Opened { shared: false });
+    let kept = Ok(Response::Kept { text: Some(text.clone()) });
+    restarted.handle_event(BackendEvent::Response(RequestTag::LoadNotes, kept));
+    let line = restarted.notice.map(|notice| notice.line);
+    assert_eq!(line, Some(NoticeText::Message("chat-forward-interrupted")));
+
+    state.handle_event(BackendEvent::File(files::FileEvent::ForwardEnded));
+    assert_eq!((state.notes.forwarding, restarted.notes.forwarding), (0, 0));
 }
