@@ -512,7 +512,7 @@ pub enum Effect {
     CancelBackup,
     /// Close the profile and forget its passphrase.
     Lock,
-    /// Close the profile but keep its passphrase, so that [`Self::Restart`] reopens it.
+    /// Close the profile but keep its passphrase, with which a restore reads its former keys.
     Close,
     /// Stop the node and erase the profile.
     Erase,

@@ -11,7 +11,9 @@ use crate::design::text::registry;
 use crate::design::{LayoutDirection, theme};
 use crate::i18n::Translator;
 use crate::prefs::Prefs;
-use crate::state::{Action, Dialog, Page, PersonId, PlatformCommand, ProfileStage, State};
+use crate::state::{
+    Action, BackupAction, Dialog, Page, PersonId, PlatformCommand, ProfileStage, State,
+};
 
 mod backup;
 mod banners;
@@ -111,6 +113,12 @@ pub fn show(
             people: std::mem::take(&mut memory.people).locked(),
             ..ViewState::default()
         };
+        if state.stage == ProfileStage::Closed
+            && state.can_lock()
+            && ui.input_mut(|input| input.consume_shortcut(&LOCK))
+        {
+            out.push(Action::Backup(BackupAction::Reset));
+        }
         people::show_startup(ui, all, scene, &mut memory.people, out);
         if matches!(state.stage, ProfileStage::Locked { .. }) && state.dialog == Some(Dialog::Erase)
         {

@@ -134,7 +134,8 @@ impl State {
                 self.backup = Backup::default();
                 if self.stage == ProfileStage::Closed {
                     self.stage = ProfileStage::Opening;
-                    return vec![Effect::Restart];
+                    // The form looks like the lock screen, so leaving it needs the passphrase.
+                    return vec![Effect::Open(PathBuf::new(), None)];
                 }
             }
         }
@@ -151,7 +152,9 @@ impl State {
         if self.stage == ProfileStage::Open {
             effects = self.after_saving_notes(Effect::Close);
             self.release_batches();
+            let passphrase = self.passphrase;
             effects.extend(self.forget_profile(ProfileStage::Closed));
+            self.passphrase = passphrase;
         }
         self.backup = Backup { shows_restore: true, ..Backup::default() };
         effects

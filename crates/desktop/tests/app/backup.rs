@@ -167,6 +167,18 @@ fn a_damaged_profile_with_a_passphrase_is_replaced_by_its_backup() {
     fs::remove_dir_all(home.path().join("alice.before-restore")).expect("it is there");
     alice.wait_for_absence("An earlier copy of your chats");
 
+    // A profile that was closed for a restore does not reopen without its passphrase.
+    for (modifiers, key) in [(Modifiers::NONE, Key::Escape), (Modifiers::COMMAND, Key::L)] {
+        go_to(&mut alice, "Restore from a backup");
+        alice.click("Restore…");
+        alice.wait_for("The present profile is not deleted.");
+        alice.press(modifiers, key);
+        alice.wait_for("Enter your passphrase");
+        alice.write("Passphrase", "tin kettle moon");
+        alice.press(Modifiers::NONE, Key::Enter);
+        alice.wait_for("No contacts yet");
+    }
+
     // The lock screen offers a restore to a user who has forgotten the passphrase.
     alice.act(Action::Lock);
     alice.click("Restore from a backup");
