@@ -11,9 +11,7 @@ use crate::design::text::registry;
 use crate::design::{LayoutDirection, theme};
 use crate::i18n::Translator;
 use crate::prefs::Prefs;
-use crate::state::{
-    Action, BackupAction, Dialog, Page, PersonId, PlatformCommand, ProfileStage, State,
-};
+use crate::state::{Action, Dialog, Page, PersonId, PlatformCommand, ProfileStage, State};
 
 mod backup;
 mod banners;
@@ -113,11 +111,19 @@ pub fn show(
             people: std::mem::take(&mut memory.people).locked(),
             ..ViewState::default()
         };
-        if state.stage == ProfileStage::Closed
+        // These screens can lead to the chats with the passphrase that was entered before.
+        let holds_passphrase = matches!(
+            state.stage,
+            ProfileStage::Closed
+                | ProfileStage::Broken(_)
+                | ProfileStage::Damaged { busy: false, .. }
+        );
+        if holds_passphrase
             && state.can_lock()
+            && !state.backup.is_running()
             && ui.input_mut(|input| input.consume_shortcut(&LOCK))
         {
-            out.push(Action::Backup(BackupAction::Reset));
+            out.push(Action::Lock);
         }
         people::show_startup(ui, all, scene, &mut memory.people, out);
         if matches!(state.stage, ProfileStage::Locked { .. }) && state.dialog == Some(Dialog::Erase)

@@ -37,6 +37,7 @@ impl State {
             BackendEvent::Stage(stage) => {
                 // A shared node has stopped. The state stays, because it may have unsaved drafts.
                 let is_locked = matches!(stage, ProfileStage::Locked { .. });
+                self.passphrase.is_set |= is_locked;
                 (self.stage, self.migration) = (stage, None);
                 if is_locked { self.withdraw_notifications() } else { Vec::new() }
             }

@@ -151,6 +151,11 @@ fn a_damaged_profile_with_a_passphrase_is_replaced_by_its_backup() {
     fs::write(dir.join("store.sqlite"), "damaged").expect("a file");
     let mut alice = unlocked();
     alice.wait_for("Your database is damaged");
+    alice.press(Modifiers::COMMAND, Key::L);
+    alice.wait_for("Enter your passphrase");
+    alice.write("Passphrase", "own");
+    alice.press(Modifiers::NONE, Key::Enter);
+    alice.wait_for("Your database is damaged");
     alice.click("Restore from a backup");
     alice.write("Backup file", file.to_str().expect("text"));
     alice.write("Backup passphrase", "tin kettle moon");

@@ -36,7 +36,7 @@ impl QrView {
         self.paint(ui, invite, rect);
     }
 
-    /// Shows the code as a button. `name` describes its action, or stands in for a missing invite.
+    /// Shows the code as a button. `name` describes its action, and is shown if there is no invite.
     pub(super) fn button(&mut self, ui: &mut Ui, invite: &str, side: f32, name: &str) -> Response {
         let sense = if invite.is_empty() { Sense::hover() } else { Sense::click() };
         let (rect, response) = ui.allocate_exact_size(vec2(side, side), sense);
