@@ -35,6 +35,8 @@ pub enum NoticeText {
     Exported(ExportSummary),
     /// The confirmation of a forward, with the names of its recipients.
     Forwarded(Vec<Self>),
+    /// Notices that have arisen together, in order.
+    Several(Vec<Self>),
 }
 
 /// The result of an export.
@@ -116,6 +118,9 @@ impl NoticeText {
             Self::Forwarded(recipients) => {
                 let names: Vec<_> = recipients.iter().map(|name| name.localize(words)).collect();
                 tr!(words, "chat-forwarded", names = &names.join(", "))
+            }
+            Self::Several(parts) => {
+                parts.iter().map(|part| part.localize(words)).collect::<Vec<_>>().join(" ")
             }
             Self::Detailed(id, detail) => {
                 tr!(words, "error-with-detail", summary = &*words.tr(id), detail = detail)

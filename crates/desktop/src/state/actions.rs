@@ -504,17 +504,26 @@ impl State {
     }
 
     fn lock(&mut self) -> Vec<Effect> {
-        let mut orders = self.after_saving_notes(Effect::Lock);
-        self.release_batches();
-        let (passphrase, recovery) = (self.passphrase, self.recovery.after_lock());
+        let recovery = self.recovery.after_lock();
         // "Lock now" is in the settings, where the chat is on the back stack.
         let chat = self.back_stack.iter().chain([&self.page]).rev().find_map(|page| match page {
             Page::Chat(who) => Some(who.clone()),
             _ => None,
         });
-        orders.extend(self.forget_profile(ProfileStage::Locked { busy: false, wrong: false }));
-        (self.passphrase, self.recovery, self.chat_before_lock) = (passphrase, recovery, chat);
-        orders
+        let locked = ProfileStage::Locked { busy: false, wrong: false };
+        let effects = self.close_profile(Effect::Lock, locked);
+        (self.recovery, self.chat_before_lock) = (recovery, chat);
+        effects
+    }
+
+    /// Saves the notes, closes the profile with `close`, and remembers only if it has a passphrase.
+    pub(super) fn close_profile(&mut self, close: Effect, stage: ProfileStage) -> Vec<Effect> {
+        let mut effects = self.after_saving_notes(close);
+        self.release_batches();
+        let passphrase = self.passphrase;
+        effects.extend(self.forget_profile(stage));
+        self.passphrase = passphrase;
+        effects
     }
 
     /// Reopens the chat that locking has closed, unless it is gone or the user has moved on.
@@ -654,6 +663,19 @@ impl State {
         self.notice = Some(Notice { scope: about, line, tone: NoticeKind::Problem });
     }
 
+    /// Reports something that was found while the profile was opened, after any earlier finding.
+    pub(super) fn report_at_start(&mut self, line: NoticeText, tone: NoticeKind) {
+        let earlier = self.notice.take().filter(|notice| notice.scope == NoticeScope::App);
+        let (line, tone) = match earlier.filter(|notice| notice.tone != NoticeKind::Success) {
+            Some(earlier) => {
+                let tone = if earlier.tone == NoticeKind::Problem { earlier.tone } else { tone };
+                (NoticeText::Several(vec![earlier.line, line]), tone)
+            }
+            None => (line, tone),
+        };
+        self.notice = Some(Notice { scope: NoticeScope::App, line, tone });
+    }
+
     /// Resets the state for a newly opened profile and requests everything that the UI shows.
     pub(super) fn on_profile_opened(&mut self) -> Vec<Effect> {
         self.stage = ProfileStage::Open;
@@ -667,10 +689,7 @@ impl State {
         self.texts_in_flight = 0;
         self.files.outboxes.values_mut().for_each(|outbox| outbox.adding = 0);
         self.threads.clear();
-        let mut orders = vec![Effect::Request(
-            Request::Kept { key: super::notes::KEY.into() },
-            RequestTag::LoadNotes,
-        )];
+        let mut orders = vec![request_notes()];
         orders.extend(self.refresh_all());
         orders
     }
@@ -701,6 +720,10 @@ impl State {
     /// Returns the effect that saves the notes, if they have changed. Called periodically and
     /// before the window closes.
     pub fn write_notes(&mut self) -> Option<Effect> {
+        // An event can change the empty notes before the stored ones arrive.
+        if !self.has_loaded_notes {
+            return None;
+        }
         self.record_replies();
         self.record_unsent_files();
         if self.stage != ProfileStage::Open || !std::mem::take(&mut self.notes.changed) {
@@ -709,6 +732,10 @@ impl State {
         let (key, text) = (super::notes::KEY.to_owned(), self.notes.to_text());
         Some(Effect::Request(Request::Keep { key, text }, RequestTag::SaveNotes))
     }
+}
+
+pub(super) fn request_notes() -> Effect {
+    Effect::Request(Request::Kept { key: super::notes::KEY.into() }, RequestTag::LoadNotes)
 }
 
 pub(super) fn set_setting(key: &str, value: Value, why: RequestTag) -> Vec<Effect> {

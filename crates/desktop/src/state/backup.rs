@@ -150,11 +150,7 @@ impl State {
     fn open_restore_form(&mut self) -> Vec<Effect> {
         let mut effects = Vec::new();
         if self.stage == ProfileStage::Open {
-            effects = self.after_saving_notes(Effect::Close);
-            self.release_batches();
-            let passphrase = self.passphrase;
-            effects.extend(self.forget_profile(ProfileStage::Closed));
-            self.passphrase = passphrase;
+            effects = self.close_profile(Effect::Close, ProfileStage::Closed);
         }
         self.backup = Backup { shows_restore: true, ..Backup::default() };
         effects

@@ -119,6 +119,7 @@ pub(super) const fn may_change_availability(event: &NodeEvent) -> bool {
             | NodeEvent::RelayUp { .. }
             | NodeEvent::RelayDown { .. }
             | NodeEvent::RelayAdopted { .. }
+            | NodeEvent::ContactRelay {}
     )
 }
 

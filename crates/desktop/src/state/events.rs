@@ -332,7 +332,10 @@ impl State {
                     .chain(is_blocked.then_some(Effect::WithdrawNotification(who)))
                     .collect()
             }
-            NodeEvent::ContactRelay {} => self.request_contact_relays().into_iter().collect(),
+            // This is also the only event about the state of an adopted relay.
+            NodeEvent::ContactRelay {} if !self.relays().iter().any(|relay| relay.adopted) => {
+                self.request_contact_relays().into_iter().collect()
+            }
             NodeEvent::SentAgain { identity, count, .. } => {
                 self.add_contact_notice(&identity, ContactNotice::ResendRequested(count))
             }
@@ -370,6 +373,7 @@ impl State {
             NodeEvent::RelayUp { .. }
             | NodeEvent::RelayDown { .. }
             | NodeEvent::RelayAdopted { .. }
+            | NodeEvent::ContactRelay {}
             | NodeEvent::RelayClockDiffers { .. }
             | NodeEvent::ProfileElsewhere { .. }
             | NodeEvent::ClockDiffers { .. } => {
@@ -514,6 +518,9 @@ impl State {
     fn follow_key_change(&mut self, before: &PersonId, now: &PersonId) {
         self.notes.transfer(before, now);
         self.files.transfer_unsent(before, now);
+        if self.chat_before_lock.as_ref() == Some(before) {
+            self.chat_before_lock = Some(now.clone());
+        }
         if let Some(composing) = self.composing.remove(before) {
             self.composing.insert(now.clone(), composing);
         }

@@ -5,6 +5,7 @@ use std::path::PathBuf;
 
 use tortalk_node::control::protocol::{FileLine, Request, Response, TimelineItem};
 
+use super::retries::Operation;
 use super::{
     Dialog, Effect, NoticeScope, Page, PersonId, PlatformCommand, ProfileStage, RequestFailure,
     RequestTag, State,
@@ -399,7 +400,7 @@ impl State {
         match (tag, outcome) {
             (FileTag::Limits(who), outcome) => self.on_file_limits(who, outcome),
             (FileTag::Control(who), Ok(_)) => {
-                self.drop_notice(&NoticeScope::Chat(who));
+                self.drop_file_error(&who);
                 return self.request_storage();
             }
             (FileTag::Control(who), Err(error)) => {
@@ -468,6 +469,14 @@ impl State {
             _ => NoticeScope::App,
         };
         self.show_error(scope, error);
+        self.attempts.failed = Some(Operation::UseFile);
+    }
+
+    /// Removes the chat's error if it is about a file, which may no longer apply.
+    fn drop_file_error(&mut self, who: &PersonId) {
+        if self.attempts.failed == Some(Operation::UseFile) {
+            self.drop_notice(&NoticeScope::Chat(who.clone()));
+        }
     }
 }
 

@@ -14,7 +14,8 @@ use crate::notice_text::NoticeText;
 
 /// The length of a quote in characters, as in the node's own quotes.
 const QUOTE_CHARS_MAX: usize = 200;
-/// The largest file whose forwarding later messages wait for. The node reads all of it first.
+/// A forward with a larger file runs in the background, so that later messages need not wait while
+/// the node copies it.
 const ORDERED_FORWARD_BYTES_MAX: u64 = 16 * 1024 * 1024;
 
 /// An action on the messages of a conversation. Strings without a description are message ids.
@@ -246,7 +247,10 @@ impl State {
     pub(super) fn report_interrupted_forwards(&mut self) {
         if std::mem::take(&mut self.notes.forwarding) > 0 {
             self.notes.changed = true;
-            self.show_error(NoticeScope::App, NoticeText::Message("chat-forward-interrupted"));
+            self.report_at_start(
+                NoticeText::Message("chat-forward-interrupted"),
+                NoticeKind::Problem,
+            );
         }
     }
 

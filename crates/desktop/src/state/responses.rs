@@ -7,12 +7,12 @@ use tortalk_node::control::protocol::{
     ContactLine, ErrorKind, Request, Response, Safety, SettingsLine,
 };
 
-use super::actions::set_setting;
+use super::actions::{request_notes, set_setting};
 use super::retries::Operation;
 use super::timeline::{request_conversation, request_evidence, request_unread};
 use super::{
-    Action, Dialog, Effect, NearbyPeer, Notes, NoticeScope, Page, PersonId, RequestFailure,
-    RequestTag, State, Unsent, direct_links,
+    Action, Dialog, Effect, NearbyPeer, Notes, NoticeKind, NoticeScope, Page, PersonId,
+    RequestFailure, RequestTag, State, Unsent, direct_links,
 };
 use crate::notice_text::NoticeText;
 
@@ -343,6 +343,18 @@ impl State {
             RequestTag::Changed(who) if self.dialog.is_none() => {
                 self.show_error(NoticeScope::Chat(who), refusal.into());
             }
+            RequestTag::LoadNotes => match refusal.kind {
+                ErrorKind::Busy => return vec![request_notes()],
+                // They are damaged, so saving new ones loses nothing more.
+                ErrorKind::NoteFailed => {
+                    self.has_loaded_notes = true;
+                    self.report_at_start(refusal.into(), NoticeKind::Problem);
+                }
+                // An older node stores none, which the first attempt to save them reports.
+                ErrorKind::BadRequest | ErrorKind::Unsupported => self.has_loaded_notes = true,
+                // The node is stopping, and the next one is asked again.
+                _ => {}
+            },
             RequestTag::SaveNotes => {
                 self.drafts_unsaved = Some(refusal.kind);
                 // If they are too long, trying again cannot help until one is shortened or sent.
@@ -364,7 +376,6 @@ impl State {
             // Older nodes do not support these requests; do without the data.
             RequestTag::Chats
             | RequestTag::Recheck(..)
-            | RequestTag::LoadNotes
             | RequestTag::Carriers
             | RequestTag::ContactRelays(_)
             | RequestTag::Problems

@@ -1,7 +1,7 @@
 //! Removal of an error when the action that has caused it is tried again. If the retry fails too,
 //! its own error appears.
 
-use super::files::FileAction;
+use super::files::{FileAction, OutboxAction};
 use super::{Action, BackupAction, MessageAction, NoticeKind, NoticeScope, PlatformCommand, State};
 
 /// An operation whose error is shown in a place that unrelated errors share.
@@ -56,6 +56,8 @@ const fn operation_of(action: &Action) -> Option<Operation> {
         Action::Message(_, MessageAction::Forward(..)) => Some(Operation::Forward),
         // Views load media on their own, which is no retry by the user.
         Action::File(_, FileAction::Load(..)) => None,
+        // The error may be the reason for stopping.
+        Action::File(_, FileAction::Outbox(OutboxAction::Stop)) => None,
         Action::File(..) | Action::Platform(PlatformCommand::File(_)) => Some(Operation::UseFile),
         Action::Backup(BackupAction::Start(_)) => Some(Operation::Backup),
         _ => None,

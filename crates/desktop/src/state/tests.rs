@@ -70,6 +70,14 @@ fn bob() -> PersonId {
 
 /// Returns an open profile with Bob and Carol as contacts.
 fn open() -> State {
+    let mut state = open_without_notes();
+    let none = Ok(Response::Kept { text: None });
+    state.handle_event(BackendEvent::Response(RequestTag::LoadNotes, none));
+    state
+}
+
+/// Returns an open profile whose stored notes have not arrived yet.
+fn open_without_notes() -> State {
     let mut state = State::default();
     state.handle_event(BackendEvent::Opened { shared: false });
     let contacts = vec![contact(BOB, "Bob", 0), contact(CAROL, "Carol", 0)];
@@ -430,24 +438,6 @@ fn an_invite_in_a_message_opens_the_add_dialog() {
     let mut state = open();
     state.handle_action(Action::Invite("mesh:AB".into()));
     assert_eq!((state.dialog, state.scan.invite), (Some(Dialog::Add), Some("mesh:AB".into())));
-}
-
-#[test]
-fn notes_go_to_the_node_once_and_come_back() {
-    let mut state = open();
-    state.handle_action(Action::Draft(bob(), "half a".into()));
-    let Some(Effect::Request(Request::Keep { text, .. }, RequestTag::SaveNotes)) =
-        state.write_notes()
-    else {
-        panic!("nothing was written")
-    };
-    assert_eq!(state.write_notes(), None);
-    let mut later = open();
-    later.handle_event(BackendEvent::Response(
-        RequestTag::LoadNotes,
-        Ok(Response::Kept { text: Some(text) }),
-    ));
-    assert_eq!(later.notes.draft(&bob()), "half a");
 }
 
 #[test]

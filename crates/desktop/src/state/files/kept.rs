@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use super::{Attachment, Batch, FileJob, Source};
 use crate::notice_text::NoticeText;
-use crate::state::{Effect, Notice, NoticeKind, NoticeScope, PersonId, State};
+use crate::state::{Effect, NoticeKind, PersonId, State};
 
 /// The most files that are kept of one composer or batch, since the size of the notes is limited.
 const KEPT_FILES_MAX: usize = 200;
@@ -79,8 +79,7 @@ impl State {
         self.notes.changed |= !all.is_empty();
         if was_sending || all.iter().any(|kept| kept.is_partial) {
             let id = if was_sending { "files-interrupted" } else { "files-not-kept" };
-            let line = NoticeText::Message(id);
-            self.notice = Some(Notice { scope: NoticeScope::App, line, tone: NoticeKind::Info });
+            self.report_at_start(NoticeText::Message(id), NoticeKind::Info);
         }
         let mut files = BTreeMap::<PersonId, (Vec<PathBuf>, bool)>::new();
         for kept in all.into_iter().rev() {

@@ -9,7 +9,7 @@ use super::{FileJob, FileTag, Recorded, Variant};
 use crate::notice_text::NoticeText;
 use crate::picture::{Pixels, Shared};
 use crate::state::timeline::request_conversation;
-use crate::state::{Effect, NoticeScope, PersonId, RequestFailure, RequestTag, State};
+use crate::state::{Effect, PersonId, RequestFailure, RequestTag, State};
 
 /// The most attachments that can wait in one conversation.
 pub const ATTACHMENTS_MAX: usize = 10_000;
@@ -184,10 +184,6 @@ impl State {
         who: PersonId,
         action: OutboxAction,
     ) -> Vec<Effect> {
-        if !matches!(action, OutboxAction::Send(_) | OutboxAction::Stop) {
-            // These retry attaching, or are the remedies that an attachment's error names.
-            self.drop_notice(&NoticeScope::Chat(who.clone()));
-        }
         // An edit hides the attachments.
         if matches!(action, OutboxAction::Add(_) | OutboxAction::Paste(_)) && self.is_editing(&who)
         {
@@ -245,7 +241,6 @@ impl State {
         as_files: bool,
         caption: String,
     ) -> Effect {
-        self.drop_notice(&NoticeScope::Chat(to.clone()));
         let reply = self.composing.get_mut(&to).and_then(|composing| composing.reply.take());
         let timer_s = self.person(&to).map_or(0, |person| person.chat.timer_s);
         let is_cancelled = Shared::new(AtomicBool::new(false));
@@ -339,7 +334,7 @@ impl State {
         outbox.as_files &= !outbox.items.is_empty() || outbox.adding > 0;
         match error {
             Some(error) => self.show_file_error(who, error),
-            None => self.drop_notice(&NoticeScope::Chat(who)),
+            None => self.drop_file_error(&who),
         }
     }
 

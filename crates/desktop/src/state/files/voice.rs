@@ -7,7 +7,7 @@ use std::time::Duration;
 use super::{Attachment, FileJob, Source};
 use crate::notice_text::NoticeText;
 use crate::picture::Shared;
-use crate::state::{Effect, NoticeScope, PersonId, State};
+use crate::state::{Effect, PersonId, State};
 
 /// A finished recording.
 pub type Recorded = Shared<tortalk_media::Recording>;
@@ -78,7 +78,6 @@ impl State {
             VoiceAction::Toggle(id) => (id, None),
             VoiceAction::Seek(id, position) => (id, Some(position)),
             VoiceAction::Record => {
-                self.drop_notice(&NoticeScope::Chat(who.clone()));
                 // The microphone would pick it up.
                 self.files.playback = None;
                 let (elapsed, levels) = Default::default();
@@ -94,8 +93,6 @@ impl State {
                 return Vec::new();
             }
         };
-        // An error of the previous attempt may no longer apply.
-        self.drop_notice(&NoticeScope::Chat(who.clone()));
         let mut effects = Vec::new();
         self.files.playback.take_if(|playback| playback.id != id);
         let unsent = self.unsent_recording(&who, &id).cloned();

@@ -29,6 +29,24 @@ fn fail(state: &mut State, effects: Vec<Effect>) {
 }
 
 #[test]
+fn notes_go_to_the_node_once_and_come_back() {
+    let mut state = open();
+    state.handle_action(Action::Draft(bob(), "half a".into()));
+    let Some(Effect::Request(Request::Keep { text, .. }, RequestTag::SaveNotes)) =
+        state.write_notes()
+    else {
+        panic!("nothing was written")
+    };
+    assert_eq!(state.write_notes(), None);
+    let mut later = open_without_notes();
+    later.handle_event(BackendEvent::Response(
+        RequestTag::LoadNotes,
+        Ok(Response::Kept { text: Some(text) }),
+    ));
+    assert_eq!(later.notes.draft(&bob()), "half a");
+}
+
+#[test]
 fn a_saved_draft_is_deleted_before_its_text_is_sent() {
     let mut state = open();
     state.handle_action(Action::Draft(bob(), "See you".into()));
@@ -51,7 +69,7 @@ fn a_saved_unsent_message_is_deleted_before_it_is_retried() {
 fn a_restarted_node_does_not_roll_the_notes_back() {
     let mut stored = Notes::default();
     stored.drafts.insert(BOB.into(), "See you".into());
-    let mut state = open();
+    let mut state = open_without_notes();
     load(&mut state, &stored);
     let effects = state.handle_action(Action::Send(bob(), "See you at noon".into()));
     fail(&mut state, effects);
@@ -65,9 +83,39 @@ fn a_restarted_node_does_not_roll_the_notes_back() {
 }
 
 #[test]
+fn a_key_change_before_the_notes_arrive_does_not_overwrite_them() {
+    const NOW: &str = "b1b1b1b1b1b1b1b1";
+    let mut state = open_without_notes();
+    state.chat_before_lock = Some(bob());
+    let contact = ContactLine { identity_before: Some(BOB.into()), ..contact(NOW, "Bob", 0) };
+    state.handle_event(event(NodeEvent::Contact { contact }));
+    state.handle_event(event(NodeEvent::ContactRemoved { identity: BOB.into() }));
+    assert_eq!(state.write_notes(), None);
+
+    let mut stored = Notes::default();
+    stored.drafts.extend([BOB, CAROL].map(|who| (who.to_owned(), "See you".to_owned())));
+    load(&mut state, &stored);
+    assert_eq!(state.notes.drafts.keys().collect::<Vec<_>>(), [NOW, CAROL]);
+    assert_eq!(state.chat_before_lock, Some(PersonId::new(NOW)));
+}
+
+#[test]
+fn notes_that_could_not_be_loaded_are_replaced_only_if_they_are_damaged() {
+    for (kind, is_replaced) in
+        [(ErrorKind::Stopping, false), (ErrorKind::Busy, false), (ErrorKind::NoteFailed, true)]
+    {
+        let mut state = open_without_notes();
+        let failure = Err(RequestFailure { kind, line: String::new() });
+        state.handle_event(BackendEvent::Response(RequestTag::LoadNotes, failure));
+        state.handle_action(Action::Draft(bob(), "See you".into()));
+        let outcome = (state.write_notes().is_some(), state.notice.is_some());
+        assert_eq!(outcome, (is_replaced, is_replaced), "{kind:?}");
+    }
+}
+
+#[test]
 fn a_restore_brings_the_notes_of_the_backup() {
     let mut state = open();
-    load(&mut state, &Notes::default());
     state.handle_event(BackendEvent::Backup(BackupEvent::Restored("restored".into())));
     state.handle_event(BackendEvent::Opened { shared: false });
     let mut restored = Notes::default();
@@ -129,7 +177,7 @@ fn after_crash(effects: impl IntoIterator<Item = Effect>) -> (State, Vec<std::pa
         Effect::Request(Request::Keep { text, .. }, _) => Some(text),
         _ => None,
     });
-    let (mut state, kept) = (open(), Response::Kept { text: kept.last() });
+    let (mut state, kept) = (open_without_notes(), Response::Kept { text: kept.last() });
     let effects = state.handle_event(BackendEvent::Response(RequestTag::LoadNotes, Ok(kept)));
     let paths = effects.into_iter().flat_map(|effect| match effect {
         Effect::File(files::FileJob::Add(_, paths)) => paths,
@@ -189,7 +237,7 @@ fn mute_and_reply_follow_a_key_change_whose_event_is_late() {
     stored.muted.insert(BOB.into());
     stored.replies.insert(BOB.into(), "id".into());
     for notes_first in [true, false] {
-        let mut state = open();
+        let mut state = open_without_notes();
         let contact = ContactLine { identity_before: Some(BOB.into()), ..contact(NOW, "Bob", 0) };
         if notes_first {
             load(&mut state, &stored);

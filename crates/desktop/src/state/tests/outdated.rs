@@ -72,3 +72,32 @@ fn a_rename_of_a_removed_contact_keeps_keys_from_the_window() {
     state.handle_event(event(NodeEvent::ContactRemoved { identity: BOB.into() }));
     assert_eq!(state.dialog, Some(Dialog::Interrupted("chat-interrupted-contact")));
 }
+
+#[test]
+fn playing_or_attaching_keeps_an_error_that_is_not_about_a_file() {
+    use crate::state::files::{FileAction, FileEvent, OutboxAction, VoiceAction};
+    let mut state = open();
+    state.handle_action(Action::Navigate(Page::Chat(bob())));
+    state.show_error(NoticeScope::Chat(bob()), NoticeText::Message("error-no-message"));
+    let error = state.notice.clone();
+    for action in [
+        FileAction::Voice(VoiceAction::Toggle("id".into())),
+        FileAction::Voice(VoiceAction::Record),
+        FileAction::Outbox(OutboxAction::Add(vec!["/a".into()])),
+    ] {
+        state.handle_action(Action::File(bob(), action));
+    }
+    state.handle_event(BackendEvent::File(FileEvent::Added(bob(), Vec::new(), None)));
+    assert_eq!(state.notice, error);
+}
+
+#[test]
+fn a_start_reports_both_an_interrupted_forward_and_unsent_attachments() {
+    let mut state = State::default();
+    state.handle_event(BackendEvent::Opened { shared: false });
+    let notes = serde_json::json!({ "forwarding": 1, "sending": [{ "to": BOB }] });
+    let kept = Ok(Response::Kept { text: Some(notes.to_string()) });
+    state.handle_event(BackendEvent::Response(RequestTag::LoadNotes, kept));
+    let lines = ["chat-forward-interrupted", "files-interrupted"].map(NoticeText::Message);
+    assert_eq!(state.notice.map(|notice| notice.line), Some(NoticeText::Several(lines.into())));
+}

@@ -399,6 +399,11 @@ fn the_chat_list_previews_the_newest_message_and_not_a_late_one() {
 fn a_reply_keeps_its_quote_across_a_restart() {
     let mut window = open_chat(numbers(3, 0));
     let state = &mut window.state_mut().state;
+    let loaded = |text| {
+        let kept = tortalk_node::control::protocol::Response::Kept { text };
+        BackendEvent::Response(crate::state::RequestTag::LoadNotes, Ok(kept))
+    };
+    state.handle_event(loaded(None));
     let reply = crate::state::MessageAction::StartReply("m2".into());
     state.handle_action(Action::Message(bob_id(), reply));
     assert!(state.notes.changed && state.write_notes().is_some());
@@ -407,9 +412,7 @@ fn a_reply_keeps_its_quote_across_a_restart() {
 
     let mut node = numbers(3, 0);
     let mut state = node.open(node::bob());
-    let kept = tortalk_node::control::protocol::Response::Kept { text: Some(text) };
-    let loaded = BackendEvent::Response(crate::state::RequestTag::LoadNotes, Ok(kept));
-    node.handle_event(&mut state, loaded);
+    node.handle_event(&mut state, loaded(Some(text)));
     let quote = state.composing[&bob_id()].reply.clone();
     assert_eq!(quote.and_then(|quote| quote.text).as_deref(), Some("Number 2."));
 }
