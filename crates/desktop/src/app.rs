@@ -61,8 +61,8 @@ pub struct App {
     backlog: Backlog,
     /// The context that background threads wake: the current window's, if there is one.
     wake_context: Arc<Mutex<Context>>,
-    /// The app was started hidden and has not yet found out whether the profile opens.
-    starting_hidden: bool,
+    /// The app was started hidden or closed to the tray, and has not reported a closed profile.
+    is_in_background: bool,
     /// True if the system requests reduced motion.
     reduced_motion: bool,
     /// Passes on the requests of later instances.
@@ -127,7 +127,7 @@ impl App {
             primary_selection: Default::default(),
             backlog,
             wake_context: awake,
-            starting_hidden: options.hidden,
+            is_in_background: options.hidden,
             reduced_motion: false,
             sender,
             chosen_profile: None,
@@ -348,21 +348,19 @@ impl App {
         self.state.notifications_paused = self.platform.is_paused();
         self.state.tray_missing = !self.platform.has_tray();
         self.state.drop_unsupported = self.visibility.is_on_wayland();
-        self.visibility.update(ctx, self.state.prefs.background, self.platform.has_tray());
-        if self.starting_hidden
-            && !matches!(self.state.stage, ProfileStage::Searching | ProfileStage::Opening)
-        {
-            self.starting_hidden = false;
-            if self.state.stage != ProfileStage::Open {
-                self.platform.notify_not_receiving(&self.words);
-            }
+        let (keep_running, has_tray) = (self.state.prefs.background, self.platform.has_tray());
+        let went_to_tray = self.visibility.update(ctx, keep_running, has_tray);
+        self.is_in_background = went_to_tray || self.is_in_background && !self.state.is_attended;
+        if self.is_in_background && self.state.stage.waits_for_user() {
+            self.is_in_background = false;
+            self.platform.notify_not_receiving(&self.words);
         }
         if self.state.stage == ProfileStage::Open {
             self.platform.withdraw_not_receiving();
         }
         self.platform.watch_cameras(self.state.dialog == Some(Dialog::Add));
         self.platform.probe_notifications(self.state.page == Page::Settings);
-        self.platform.show_unread(ctx, &self.words, self.state.unread());
+        self.platform.show_indicators(ctx, &self.words, &self.state);
     }
 
     fn poll_status_if_due(&mut self, ctx: &Context) {
@@ -403,7 +401,7 @@ impl App {
             match news {
                 BackendEvent::Raise(token) => {
                     // Not for every new window: without a tray, one opens minimised and unseen.
-                    self.starting_hidden = false;
+                    self.is_in_background = false;
                     self.platform.withdraw_not_receiving();
                     self.visibility.raise(ctx, token);
                 }

@@ -14,7 +14,9 @@ use crate::i18n::Translator;
 use crate::notice_text::NoticeText;
 use crate::options::Options;
 use crate::prefs::{self, Notifications};
-use crate::state::{BackendEvent, Export, GreyFrame, NoticeScope, PersonId, PlatformCommand};
+use crate::state::{
+    BackendEvent, Export, GreyFrame, NoticeScope, PersonId, PlatformCommand, State,
+};
 use crate::system::APP_NAME;
 use crate::system::autostart::Autostart;
 use crate::system::camera::{self, Camera, CameraError, CameraWatch};
@@ -29,9 +31,11 @@ use crate::tr;
 mod attachments;
 mod backup;
 mod export;
+mod indicators;
 mod sheet;
 mod voice;
 
+use indicators::Indicators;
 pub(crate) use voice::Voice;
 
 /// Pixels per module of a saved or copied QR code.
@@ -63,7 +67,7 @@ pub struct PlatformServices {
     /// Holds the printable recovery sheet until its dialog closes.
     sheet_folder: Option<tempfile::TempDir>,
     /// The state last shown in the title and icons, so that they are only updated on change.
-    shown: Option<(u64, bool, &'static str)>,
+    shown: Option<(Indicators, &'static str)>,
 }
 
 /// The message that a notification is about.
@@ -98,7 +102,7 @@ impl PlatformServices {
         });
         let happened = sender.clone();
         let tray = Tray::start(
-            tray_appearance(&Translator::for_system_language(), 0, false),
+            Indicators::default().tray(&Translator::for_system_language()),
             move |event| {
                 happened.send(BackendEvent::Tray(event));
             },
@@ -185,7 +189,7 @@ impl PlatformServices {
         }
     }
 
-    /// Reports that a hidden start got no further than a passphrase prompt or an error.
+    /// Reports that the app, which is out of sight, is at a passphrase prompt or an error.
     pub fn notify_not_receiving(&mut self, words: &Translator) {
         let text = tr!(words, "system-not-receiving").into_owned();
         let note = Notification { title: APP_NAME.to_owned(), text, actions: Vec::new() };
@@ -236,20 +240,18 @@ impl PlatformServices {
         }
     }
 
-    /// Shows the unread count in the title and icons.
-    pub fn show_unread(&mut self, ctx: &Context, words: &Translator, unread: u64) {
-        let now = (unread, self.paused, words.language.code);
+    /// Keeps the title and the icons in step with the state.
+    pub fn show_indicators(&mut self, ctx: &Context, words: &Translator, state: &State) {
+        let indicators = Indicators::of(state);
+        let now = (indicators, words.language.code);
         let before = self.shown.replace(now);
         if before == Some(now) {
             return;
         }
-        self.tray.show(tray_appearance(words, unread, self.paused));
-        let title = match unread {
-            0 => "torTalk".to_owned(),
-            count => tr!(words, "title-unread", count = count),
-        };
-        ctx.send_viewport_cmd(ViewportCommand::Title(title));
-        if before.is_none_or(|(before, ..)| (before == 0) != (unread == 0)) {
+        self.tray.show(indicators.tray(words));
+        ctx.send_viewport_cmd(ViewportCommand::Title(indicators.title(words)));
+        let unread = indicators.unread;
+        if before.is_none_or(|(before, _)| (before.unread == 0) != (unread == 0)) {
             ctx.send_viewport_cmd(ViewportCommand::Icon(Some(Arc::new(window_icon(unread)))));
         }
     }
@@ -340,10 +342,12 @@ impl PlatformServices {
     fn copy_code(&self, words: &Translator, invite: &str) {
         let Some(code) = Code::new(invite) else { return };
         let (sender, failed) = (self.sender.clone(), tr!(words, "machine-not-copied").into_owned());
+        let done = tr!(words, "people-code-copied").into_owned();
         qr::copy(code.picture(CODE_SCALE), move |copied| {
-            if copied.is_err() {
-                sender.send(BackendEvent::Failed(NoticeScope::Dialog, failed.into()));
-            }
+            sender.send(match copied {
+                Ok(()) => BackendEvent::Succeeded(NoticeScope::Dialog, done),
+                Err(_) => BackendEvent::Failed(NoticeScope::Dialog, failed.into()),
+            });
         });
     }
 
@@ -489,16 +493,6 @@ const fn camera_error_message_id(fault: CameraError) -> &'static str {
         CameraError::Busy => "machine-camera-busy",
         CameraError::Denied => "machine-camera-denied",
         CameraError::Unknown => "machine-camera-unknown",
-    }
-}
-
-fn tray_appearance(words: &Translator, unread: u64, paused: bool) -> tray::TrayAppearance {
-    tray::TrayAppearance {
-        badge: if unread == 0 { Badge::Plain } else { Badge::Unread },
-        paused,
-        open: tr!(words, "tray-open").into_owned(),
-        pause: tr!(words, "tray-pause").into_owned(),
-        quit: tr!(words, "tray-quit").into_owned(),
     }
 }
 

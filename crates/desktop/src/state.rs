@@ -232,6 +232,13 @@ pub enum ProfileStage {
     Broken(NoticeText),
 }
 
+impl ProfileStage {
+    /// True if no messages can arrive until the user does something.
+    pub const fn waits_for_user(&self) -> bool {
+        !matches!(self, Self::Searching | Self::Opening | Self::Open)
+    }
+}
+
 /// A profile that exists on this host.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ProfileEntry {

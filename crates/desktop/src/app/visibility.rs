@@ -138,9 +138,11 @@ impl Visibility {
         self.close(ctx);
     }
 
-    /// Handles the window's close button and a missing tray.
-    pub(super) fn update(&mut self, ctx: &Context, keep_running: bool, has_tray: bool) {
-        if self.is_open() && ctx.input(|input| input.viewport().close_requested()) {
+    /// Handles the window's close button and a missing tray. Returns true if the button has sent
+    /// the app to the tray.
+    pub(super) fn update(&mut self, ctx: &Context, keep_running: bool, has_tray: bool) -> bool {
+        let is_closed = self.is_open() && ctx.input(|input| input.viewport().close_requested());
+        if is_closed {
             self.is_asking = keep_running && !has_tray;
             if self.is_asking {
                 ctx.send_viewport_cmd(ViewportCommand::CancelClose);
@@ -152,6 +154,11 @@ impl Visibility {
                 self.relies_on_tray = true;
             }
         }
+        self.reopen_if_tray_is_missing(ctx, has_tray);
+        is_closed && keep_running && has_tray
+    }
+
+    fn reopen_if_tray_is_missing(&mut self, ctx: &Context, has_tray: bool) {
         if has_tray || !self.relies_on_tray || !self.is_hidden() {
             self.tray_missing_since = None;
             return;

@@ -4,6 +4,7 @@
 //! * [`emoji`] routes emoji to a separate colour font.
 //! * [`hit_test`] maps between characters and positions, for selection and clicks.
 //! * [`field`] is egui's `TextEdit` with bidi-aware clicks, arrow keys and selection.
+//! * `paste_request` lets a field's menu ask the window for the clipboard.
 //! * [`registry`] tracks the fields on screen and their popups.
 pub mod bidi;
 mod context_menu;

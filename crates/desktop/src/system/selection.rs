@@ -11,9 +11,10 @@ use x11rb::protocol::xproto::{
 };
 use x11rb::rust_connection::RustConnection;
 
-/// The time for the clipboard's owner to answer, and to deliver an image. The window does not
-/// respond meanwhile.
+/// The time for the clipboard's owner to list its formats, or on Wayland to deliver its text. The
+/// window does not respond meanwhile.
 pub(crate) const ANSWER_TIMEOUT: Duration = Duration::from_secs(3);
+/// The time for the owner to deliver an image or a list of files.
 const CONTENT_TIMEOUT: Duration = Duration::from_secs(10);
 const TARGETS_BYTES_MAX: usize = 4096;
 

@@ -1,5 +1,7 @@
 //! Running without a window: `--hidden`, closing with and without a tray, and raising.
 
+use tortalk_node::control::protocol::Request;
+
 use crate::harness::{App, Desktop, Profile, Selection, wait_eq, wait_until};
 
 const QUESTION: &str = "Keep torTalk running?";
@@ -130,6 +132,42 @@ fn closing_to_the_tray_keeps_the_node_the_draft_and_the_clipboard() {
     wait_eq(|| app.window(), None);
     tray.choose("Quit torTalk");
     assert!(app.wait_for_exit().success());
+}
+
+#[test]
+#[ignore = "slow: real windows"]
+fn closing_a_locked_profile_to_the_tray_says_that_nothing_arrives() {
+    let desktop = Desktop::new();
+    let (tray, notifications) = (desktop.tray(), desktop.notifications());
+    let alice = desktop.empty_profile("Alice");
+    alice.create("Alice", Some("correct horse battery"));
+    let app = desktop.spawn(&mut desktop.app_command(&alice));
+    app.wait_for("Enter your passphrase");
+    wait_until("the tooltip", || tray.appearance().1.starts_with("No messages can arrive yet"));
+    assert_eq!(notifications.all().len(), 0);
+    app.close_window();
+    notifications.wait_for("No messages can arrive yet");
+}
+
+#[test]
+#[ignore = "slow: real windows"]
+fn the_tray_shows_a_contact_request_and_unread_messages() {
+    let desktop = Desktop::new();
+    let tray = desktop.tray();
+    let alice = desktop.profile("Alice");
+    let bob = alice.add_contact("Bob");
+    let eve = alice.add_stranger("Eve");
+    let app = desktop.launch(&alice);
+    app.wait_for("Eve");
+    let shows = |status: &str, text: &str| {
+        wait_eq(|| tray.appearance(), (status.to_owned(), text.to_owned()));
+    };
+    shows("Active", "");
+    let (address, text) = (alice.status().identity, String::new());
+    eve.ask(Request::Add { address, name: "Alice".into(), text });
+    shows("NeedsAttention", "New contact request");
+    bob.send("Hello");
+    wait_until("the count", || tray.appearance().1.contains("unread message"));
 }
 
 #[test]

@@ -11,6 +11,8 @@ fn an_invite_is_exchanged_as_text() {
     let app = desktop.launch(&desktop.profile("Alice"));
     app.key("ctrl+n");
     app.wait_for("Enlarge QR code");
+    app.click("Copy image");
+    app.wait_for("Copied");
     app.click("Copy invite");
     let copied = || Some(desktop.selection(Selection::Clipboard));
     let invite = wait_for("the invite", || copied().filter(|text| text.starts_with("mesh:")));

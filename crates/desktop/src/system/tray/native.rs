@@ -65,7 +65,7 @@ impl Tray {
         #[cfg(target_os = "macos")]
         self.app_menu.get_or_init(|| super::app_menu::install(QUIT, &look.quit).ok());
         let tray = self.icon.get_or_init(|| {
-            let builder = TrayIconBuilder::new().with_tooltip(APP_NAME);
+            let builder = TrayIconBuilder::new();
             let built = builder.with_menu_on_left_click(!CLICK_OPENS_WINDOW).build();
             (self.on_event)(Event::Shown(built.is_ok()));
             built.inspect_err(|error| tracing::info!(%error, "this desktop has no tray")).ok()
@@ -86,6 +86,7 @@ fn update(tray: &TrayIcon, look: &TrayAppearance) -> Result<(), Box<dyn Error>> 
         &MenuItem::with_id(QUIT, label(&look.quit), true, None),
     ])?;
     tray.set_menu(Some(Box::new(menu)));
+    tray.set_tooltip(Some(format!("{APP_NAME}\n{}", look.status).trim_end()))?;
     let picture = Icon::from_rgba(icon(SIDE as usize, look.badge).rgba, SIDE, SIDE)?;
     Ok(tray.set_icon(Some(picture))?)
 }

@@ -11,7 +11,7 @@ use std::time::Duration;
 
 use ksni::blocking::TrayMethods as _;
 use ksni::menu::{CheckmarkItem, StandardItem};
-use ksni::{Category, MenuItem, OfflineReason, Status};
+use ksni::{Category, MenuItem, OfflineReason, Status, ToolTip};
 use zbus::block_on;
 
 use super::{Event, TrayAppearance};
@@ -122,6 +122,11 @@ impl ksni::Tray for Item {
 
     fn title(&self) -> String {
         APP_NAME.into()
+    }
+
+    fn tool_tip(&self) -> ToolTip {
+        let (title, description) = (APP_NAME.into(), self.look.status.clone());
+        ToolTip { title, description, ..ToolTip::default() }
     }
 
     fn category(&self) -> Category {

@@ -132,6 +132,20 @@ impl TrayHost {
             .expect("the icon answers");
     }
 
+    /// Returns the icon's status and the text of its tooltip.
+    #[track_caller]
+    pub(crate) fn appearance(&self) -> (String, String) {
+        type ToolTip = (String, Vec<(i32, i32, Vec<u8>)>, String, String);
+        let item = object(&self.wait_for_icon(), "/StatusNotifierItem");
+        let get = |name: &str| -> OwnedValue {
+            let property = ("org.kde.StatusNotifierItem", name);
+            call(&self.bus, &item, "org.freedesktop.DBus.Properties.Get", &property)
+                .expect("the icon answers")
+        };
+        let (.., text) = ToolTip::try_from(get("ToolTip")).expect("a tooltip");
+        (get("Status").try_into().expect("a text"), text)
+    }
+
     /// Chooses an entry of the icon's menu.
     #[track_caller]
     pub(crate) fn choose(&self, label: &str) {

@@ -41,6 +41,7 @@ fn appearance(mark: Badge) -> TrayAppearance {
     let words = |text: &str| text.to_owned();
     TrayAppearance {
         badge: mark,
+        status: String::new(),
         paused: false,
         open: words("Open"),
         pause: words("Pause"),

@@ -1,0 +1,56 @@
+//! What the tray icon and the window's title show of the state.
+
+use crate::i18n::Translator;
+use crate::state::{ProfileStage, State};
+use crate::system::APP_NAME;
+use crate::system::icon::Badge;
+use crate::system::tray::TrayAppearance;
+use crate::tr;
+
+/// The part of the state that is visible without looking into the window.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub(super) struct Indicators {
+    pub(super) unread: u64,
+    has_request: bool,
+    is_waiting_for_user: bool,
+    is_paused: bool,
+}
+
+impl Indicators {
+    pub(super) fn of(state: &State) -> Self {
+        Self {
+            unread: state.unread(),
+            has_request: state.stage == ProfileStage::Open && !state.requests.is_empty(),
+            is_waiting_for_user: state.stage.waits_for_user(),
+            is_paused: state.notifications_paused,
+        }
+    }
+
+    pub(super) fn title(self, words: &Translator) -> String {
+        match self.unread {
+            0 => APP_NAME.to_owned(),
+            count => tr!(words, "title-unread", count = count),
+        }
+    }
+
+    pub(super) fn tray(self, words: &Translator) -> TrayAppearance {
+        let tr = |id| words.tr(id).into_owned();
+        let status = if self.is_waiting_for_user {
+            tr("system-not-receiving")
+        } else if self.unread > 0 {
+            tr!(words, "side-unread", count = self.unread)
+        } else if self.has_request {
+            tr("notify-hello")
+        } else {
+            String::new()
+        };
+        TrayAppearance {
+            badge: if self.unread > 0 || self.has_request { Badge::Unread } else { Badge::Plain },
+            status,
+            paused: self.is_paused,
+            open: tr("tray-open"),
+            pause: tr("tray-pause"),
+            quit: tr("tray-quit"),
+        }
+    }
+}
