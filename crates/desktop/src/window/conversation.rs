@@ -15,6 +15,15 @@ pub(super) const HOUR: u32 = 60 * MINUTE;
 pub(super) const DAY: u32 = 24 * HOUR;
 pub(super) const WEEK: u32 = 7 * DAY;
 
+/// Renders "Mark as read". It is disabled rather than left out, so that a new message does not move
+/// the other rows under the pointer.
+pub(super) fn mark_read_row(ui: &mut Ui, person: &Person, words: &Translator) -> Option<Action> {
+    let label = words.tr("talk-mark-read");
+    let row = |ui: &mut Ui| menu_row(ui, MenuIcon::Icon(Icon::Check), &label, "", false);
+    let is_clicked = ui.add_enabled_ui(person.unread > 0, row).inner.clicked();
+    is_clicked.then(|| Action::MarkAllRead(person.id.clone()))
+}
+
 /// Renders the menu rows that organise a conversation. Returns the chosen action.
 pub(super) fn organize_rows(ui: &mut Ui, person: &Person, words: &Translator) -> Option<Action> {
     let (who, chat) = (|| person.id.clone(), &person.chat);

@@ -129,6 +129,21 @@ fn the_list_says_when_no_own_relay_works() {
 }
 
 #[test]
+fn the_status_is_requested_when_an_adopted_relay_may_have_changed() {
+    use tortalk_desktop::state::BackendEvent;
+    use tortalk_node::control::event::{EventLine, NodeEvent};
+    for is_adopted in [false, true] {
+        let (mut state, mut status) = (populated_state(), fixtures::status());
+        status.relays.iter_mut().for_each(|line| line.adopted = is_adopted);
+        fixtures::put_status(&mut state, status);
+        let line = EventLine { at: 0, event: NodeEvent::ContactRelay {} };
+        let effects = state.handle_event(BackendEvent::Node(line));
+        let request = Effect::Request(Request::Status, RequestTag::Status);
+        assert_eq!(effects.contains(&request), is_adopted);
+    }
+}
+
+#[test]
 fn a_search_by_name_finds_the_chat_of_a_blocked_contact() {
     let mut state = populated_state();
     state.people.get_mut(&id(BOB)).expect("a contact").blocked = true;
@@ -305,4 +320,18 @@ fn a_long_name_is_truncated_but_available_in_full() {
     window.run_steps(60);
     assert!(names(&window, LONG_NAME).len() > 1, "the tooltip has the whole name");
     assert_eq!(window.state().state.name_of(&id(LONG)), LONG_NAME);
+}
+
+#[test]
+fn a_new_message_does_not_move_the_rows_of_an_open_menu() {
+    let mut window = open(populated_state());
+    window.get_by_label_contains("I'm at the north entrance").click_secondary();
+    window.run();
+    let mut places = Vec::new();
+    for unread in [0, 1] {
+        window.state_mut().state.people.get_mut(&id(BOB)).expect("Bob").unread = unread;
+        window.run();
+        places.push(["Rename", "Clear chat"].map(|row| window.get_by_label_contains(row).rect()));
+    }
+    assert_eq!(places[0], places[1]);
 }

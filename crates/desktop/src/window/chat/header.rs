@@ -12,7 +12,7 @@ use crate::design::widgets::{
 };
 use crate::state::{Action, Dialog, Page};
 use crate::tr;
-use crate::window::conversation::{delete_rows, duration, organize_rows};
+use crate::window::conversation::{delete_rows, duration, mark_read_row, organize_rows};
 use crate::window::presence;
 use crate::window::safety::SafetyIndicator;
 
@@ -192,16 +192,13 @@ fn menu(
             let id = if muted { "talk-unmute" } else { "talk-mute" };
             row(ui, MenuIcon::Icon(bell), &tr.tr(id), Action::Mute(who(), !muted));
         }
-        if talk.person.unread > 0 {
-            let words = tr.tr("talk-mark-read");
-            row(ui, MenuIcon::Icon(Icon::Check), &words, Action::MarkAllRead(who()));
-        }
+        let read = is_contact.then(|| mark_read_row(ui, talk.person, tr)).flatten();
         let words = tr.tr("talk-search");
         search = menu_row(ui, MenuIcon::Icon(Icon::Search), &words, "Ctrl F", false).clicked();
         menu_separator(ui);
         let organize = organize_rows(ui, talk.person, tr);
         menu_separator(ui);
-        chosen = delete_rows(ui, talk.person, tr).or(organize);
+        chosen = delete_rows(ui, talk.person, tr).or(organize).or(read);
         if !is_contact {
             return;
         }

@@ -7,7 +7,7 @@ use crate::design::icons::Icon;
 use crate::design::widgets::{self, MenuIcon, menu_row, menu_separator};
 use crate::state::{Action, Dialog, Page, PersonId};
 use crate::tr;
-use crate::window::conversation::{delete_rows, organize_rows};
+use crate::window::conversation::{delete_rows, mark_read_row, organize_rows};
 
 /// An open menu.
 pub(super) struct RowMenu {
@@ -82,15 +82,12 @@ fn rows(ui: &mut Ui, who: &PersonId, scene: ViewContext<'_>, take_keys: bool) ->
     row(ui, MenuIcon::Icon(Icon::UserRound), &tr("contact-title"), details);
     row(ui, MenuIcon::Icon(Icon::Pencil), &tr("side-rename"), ask(Dialog::Rename));
     row(ui, MenuIcon::Icon(sound), &tr(mute), Action::Mute(who.clone(), !muted));
-    if person.unread > 0 {
-        let read = Action::MarkAllRead(who.clone());
-        row(ui, MenuIcon::Icon(Icon::Check), &tr("talk-mark-read"), read);
-    }
+    let read = mark_read_row(ui, person, scene.words);
     menu_separator(ui);
     let organize = organize_rows(ui, person, scene.words);
     menu_separator(ui);
     let delete = delete_rows(ui, person, scene.words);
     row(ui, MenuIcon::Danger(Icon::Ban), &tr("side-block"), ask(Dialog::Block));
     row(ui, MenuIcon::Danger(Icon::UserRoundMinus), &tr("side-remove"), ask(Dialog::Remove));
-    done.or(organize).or(delete)
+    done.or(read).or(organize).or(delete)
 }

@@ -234,7 +234,9 @@ fn chat(ui: &mut Ui, person: &Person, scene: ViewContext<'_>, names: &NameIndex)
     let mut end = 12.0;
     if person.unread > 0 {
         end += unread_badge(ui, side.at_end(row, end, bottom), person.unread) + 8.0;
-    } else if let Some(state) = last.state {
+    }
+    // Also beside a badge, because it marks the preview as the user's own message.
+    if let Some(state) = last.state {
         let at = side.at_end(row, end + 8.0, bottom);
         icons::delivery_icon(ui, at, 16.0, state, state.color(t));
         end += 24.0;
