@@ -29,6 +29,7 @@ backup-restore-now = Restore
 backup-restore-anyway = Restore anyway
 backup-restored = Your backup was restored. Your contacts will resend newer messages that were delivered in the last 7 days. Your own later messages are not restored. Later changes are undone, including blocked contacts and a replaced invite. If you made a recovery sheet after this backup, keep it: this profile does not know its code, but your contacts will not accept a new one in its place.
 backup-restored-passphrase = Your backup was restored. Your contacts will resend newer messages that were delivered in the last 7 days. Your own later messages are not restored. From now on, torTalk unlocks with the backup's passphrase. Later changes are undone, including blocked contacts and a replaced invite. If you made a recovery sheet after this backup, keep it: this profile does not know its code, but your contacts will not accept a new one in its place.
+backup-safety-on = Safety was off in the backup. It is on now, because the previous settings had it on or could not be read.
 backup-needs-passphrase = Enter the passphrase of this profile.
 backup-wrong-passphrase = This is not the passphrase of this backup.
 backup-exists = A backup with this name exists. Choose another name, or replace it.

@@ -28,6 +28,7 @@ backup-restore-now = Restaurar
 backup-restore-anyway = Restaurar de todos modos
 backup-restored = Tu copia se ha restaurado. Tus contactos reenviarán los mensajes posteriores entregados en los últimos 7 días. Tus propios mensajes posteriores no se restauran. Los cambios posteriores se han deshecho, incluidos los bloqueos y una invitación reemplazada. Si creaste una hoja de recuperación después de esta copia, consérvala: este perfil no conoce su código, pero tus contactos no aceptarán uno nuevo en su lugar.
 backup-restored-passphrase = Tu copia se ha restaurado. Tus contactos reenviarán los mensajes posteriores entregados en los últimos 7 días. Tus propios mensajes posteriores no se restauran. A partir de ahora, torTalk se desbloquea con la contraseña de la copia. Los cambios posteriores se han deshecho, incluidos los bloqueos y una invitación reemplazada. Si creaste una hoja de recuperación después de esta copia, consérvala: este perfil no conoce su código, pero tus contactos no aceptarán uno nuevo en su lugar.
+backup-safety-on = El modo Seguridad estaba desactivado en la copia. Ahora está activado, porque los ajustes anteriores lo tenían activado o no se pudieron leer.
 backup-needs-passphrase = Escribe la contraseña de este perfil.
 backup-wrong-passphrase = Esta no es la contraseña de esta copia.
 backup-exists = Ya existe una copia con este nombre. Elige otro nombre o reemplázala.

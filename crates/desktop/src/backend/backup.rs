@@ -65,7 +65,10 @@ impl BackendLoop {
                 let is_protected = restored.has_passphrase;
                 let id =
                     if is_protected { "backup-restored-passphrase" } else { "backup-restored" };
-                sender.send(BackendEvent::Backup(BackupEvent::Restored(NoticeText::Message(id))));
+                let ids =
+                    [id].into_iter().chain(restored.safety_kept.then_some("backup-safety-on"));
+                let line = NoticeText::Several(ids.map(NoticeText::Message).collect());
+                sender.send(BackendEvent::Backup(BackupEvent::Restored(line)));
                 let _closing = to_self.send(Task::Restored(is_protected.then_some(job.passphrase)));
                 return None;
             };

@@ -123,6 +123,33 @@ fn an_open_profile_is_replaced_from_the_settings_or_reopened() {
 }
 
 #[test]
+fn a_restore_says_why_it_has_turned_safety_on() {
+    let home = tempfile::tempdir().expect("a folder");
+    let (dir, file) = (home.path().join("alice"), home.path().join("saved"));
+    // It stands in for Tor, so that the node starts none.
+    let proxy = std::net::TcpListener::bind("127.0.0.1:0").expect("a port");
+    let tor =
+        format!("[server]\ntor_socks = \"socks5h://{}\"\n", proxy.local_addr().expect("bound"));
+    settings(&dir, None);
+    let path = dir.join("settings.toml");
+    fs::write(&path, fs::read_to_string(&path).expect("a file") + &tor).expect("a disk");
+    profiles::create(&dir, "Alice", None).expect("a profile");
+    let mut alice = Window::open(home.path(), "alice");
+    alice.wait_for("No contacts yet");
+    go_to(&mut alice, "Backup");
+    fill_backup_form(&mut alice, &file);
+    alice.wait_for("Backup saved and verified");
+
+    go_to(&mut alice, "Restore from a backup");
+    alice.click("Restore…");
+    fs::write(&path, "not TOML").expect("a disk");
+    alice.write("Backup file", file.to_str().expect("text"));
+    alice.write("Backup passphrase", "tin kettle moon");
+    alice.click("Restore");
+    alice.wait_for("Safety was off in the backup. It is on now");
+}
+
+#[test]
 fn a_damaged_profile_with_a_passphrase_is_replaced_by_its_backup() {
     let home = tempfile::tempdir().expect("a folder");
     let (dir, file) = (home.path().join("alice"), home.path().join("saved"));
