@@ -4,7 +4,7 @@
 //! There may be thousands of contacts and each message is signed and sealed separately, so the
 //! broadcast runs in small steps and its cursor is persisted.
 
-use tortalk_model::{IdentityKey, MonoMillis};
+use tortalk_model::{IdentityKey, MonoMillis, UnixMillis};
 use tortalk_seal::{Body, BodyType};
 
 use super::ContactFlow;
@@ -135,9 +135,21 @@ impl Mesh {
         }
         // The card of a user who has not accepted us can reach them only in the request.
         if let Some(request) = self.open_request(step, contact)? {
-            self.refresh_request(step, request, &card, step.now.wall)?;
+            let at = date_of_refresh(request.written_at, step.now.wall);
+            self.refresh_request(step, request, &card, at)?;
         }
         self.compose(step, contact, Body::Card { card });
         Ok(())
     }
+}
+
+/// Dates a request that is signed again. The addressee shows this as the time of writing, so it
+/// advances by only 1 ms per minute. It has to advance with the clock, so that a restored profile
+/// outranks the versions that were signed after its backup (REQ-15).
+// req: REQ-48
+const fn date_of_refresh(written_at: UnixMillis, now: UnixMillis) -> UnixMillis {
+    if written_at.is_unset() {
+        return now;
+    }
+    UnixMillis(written_at.0.saturating_add(now.0.saturating_sub(written_at.0) / 60_000))
 }

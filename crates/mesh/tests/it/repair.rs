@@ -188,6 +188,22 @@ fn a_request_stays_handed_over_while_its_new_card_is_on_the_way() {
     assert_ne!(request(&net).expect("it is pending").card, first.card);
 }
 
+// req: REQ-48
+#[test]
+fn a_request_with_a_new_card_keeps_its_time_of_writing() {
+    let mut net = RelayNet::new(&[("alice", &[0]), ("bob", &[0])], 2);
+    net.allows_discards = true;
+    send_request(&mut net, BOB, ALICE, "hello");
+    net.advance(Duration::from_secs(3600));
+    let request = |net: &RelayNet| net.world.people[ALICE].mesh.requests().next().cloned();
+    let first = request(&net).expect("it has arrived");
+    move_to_relay(&mut net, BOB, 1);
+    net.advance(SOON);
+    let second = request(&net).expect("it is pending");
+    assert_ne!(second.card, first.card);
+    assert!((60..1000).contains(&(second.sent_at.0 - first.sent_at.0)), "{first:?} {second:?}");
+}
+
 // req: REQ-50
 #[test]
 fn messages_written_while_blocked_arrive_after_unblocking() {
