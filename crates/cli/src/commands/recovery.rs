@@ -77,9 +77,10 @@ pub(crate) async fn recovery(context: &Context, command: Option<Recovery>) -> Re
             if is_right {
                 return out.line("The recovery code matches this profile.");
             }
-            let line = "this recovery code belongs to another profile: check that you have the \
-                        right recovery sheet; if the profile was restored from a backup that is \
-                        older than the sheet, use the sheet with `tortalk init --lost`";
+            let line = "this recovery code was replaced or belongs to another profile: check that \
+                        you have the right recovery sheet; if the profile was restored from a \
+                        backup that is older than the sheet, use the sheet with \
+                        `tortalk init --lost`";
             Err(Failure::new(Exit::Data, line))
         }
         Recovery::Lost { address } => {

@@ -76,9 +76,10 @@ fn a_stolen_key_is_left_behind_and_contacts_follow() {
     assert!(texts(&alice, "Bob").contains(&"before".to_owned()));
     assert_eq!((of_alice.stop(), of_bob.stop()), (Some(0), Some(0)));
     // The old sheet is no longer valid.
-    let line = "this recovery code belongs to another profile: check that you have the right \
-                recovery sheet; if the profile was restored from a backup that is \
-                older than the sheet, use the sheet with `tortalk init --lost`";
+    let line = "this recovery code was replaced or belongs to another profile: check that \
+                you have the right recovery sheet; if the profile was restored from a \
+                backup that is older than the sheet, use the sheet with \
+                `tortalk init --lost`";
     alice.run_with_input(&["recovery", "check"], code.as_bytes()).fails(65, line);
 }
 
