@@ -85,7 +85,7 @@ pub enum LifeEvent {
     /// The actor's computer restarts with its clock in 1970.
     #[value(name = "clock-1970")]
     Clock1970,
-    /// The actor cancels a text and sends it again.
+    /// The actor cancels a text and sends it again. In a run with actions, it is edited first.
     Resend,
     /// The actor changes the passphrase.
     Passphrase,

@@ -152,7 +152,7 @@ impl World {
 
     fn cancel_and_resend(&mut self, user: usize, contact: usize) -> Result<(), Violation> {
         let Some((text, id)) = self.write_text(user, contact)? else { return Ok(()) };
-        self.command(user, Request::Cancel { id: id.clone() })?;
+        self.cancel_text((user, contact), (&text, id.clone()))?;
         self.life.texts.entry(text).and_modify(|text| text.is_owed = false);
         match self.command(user, Request::Message { id })? {
             Response::Message { message }

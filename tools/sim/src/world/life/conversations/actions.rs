@@ -9,7 +9,7 @@ use tortalk_mesh::Placement;
 use super::{Message, Removal, forwarded, pair};
 use crate::actions::{Action, EDIT_MARK, unedited};
 use crate::life::LifeStep;
-use crate::violation::Violation;
+use crate::violation::{Invariant, Violation};
 use crate::world::World;
 
 pub(super) const TIMER_ON_S: u32 = 120;
@@ -176,14 +176,7 @@ impl World {
                 self.record_removed(actor, name, Removal::Erased);
                 Request::Delete { id }
             }
-            _ if is_edit => {
-                let model = &mut self.life.model;
-                let original = unedited(&model.messages[name].text);
-                let text = format!("{original}{EDIT_MARK}{}", model.changes);
-                let change = model.new_change(actor, text.clone());
-                model.message_mut(name).edits.push(change);
-                Request::Edit { id, text }
-            }
+            _ if is_edit => self.edit(actor, &target),
             Action::Retract | Action::RetractNew => {
                 self.record_removed(actor, name, Removal::Marker);
                 let change = self.life.model.new_change(actor, ());
@@ -236,6 +229,45 @@ impl World {
         }?;
         targets.push(chosen.name.clone());
         Some(chosen.clone())
+    }
+
+    /// Records an edit, and returns its request.
+    fn edit(&mut self, user: usize, target: &Shown) -> Request {
+        let model = &mut self.life.model;
+        let original = unedited(&model.messages[&target.name].text);
+        let text = format!("{original}{EDIT_MARK}{}", model.changes);
+        let change = model.new_change(user, text.clone());
+        model.message_mut(&target.name).edits.push(change);
+        Request::Edit { id: target.id(), text }
+    }
+
+    /// Cancels a text that was just written. In a run with actions, the user edits it first.
+    // req: ACT-12
+    pub(in crate::world::life) fn cancel_text(
+        &mut self,
+        (user, contact): (usize, usize),
+        (name, id): (&str, String),
+    ) -> Result<(), Violation> {
+        let is_available = |line: ConversationLine| line.actions == ActionSupport::Available;
+        if !self.life.model.is_active()
+            || !self.conversation(user, contact)?.is_some_and(is_available)
+        {
+            return self.command(user, Request::Cancel { id }).map(drop);
+        }
+        let find = |all: Vec<Shown>| all.into_iter().find(|shown| shown.name == name);
+        if let Some(target) = find(self.texts_shown(user)?) {
+            let edit = self.edit(user, &target);
+            self.command(user, edit)?;
+        }
+        self.command(user, Request::Cancel { id })?;
+        self.life.model.message_mut(name).withdraw_actions(user);
+        match find(self.texts_shown(user)?).and_then(|shown| shown.item.action_state) {
+            Some(DeliveryState::Cancelled) => Ok(()),
+            state => {
+                let seen = format!("the edit of the cancelled {name} is {state:?}");
+                Err(self.violation(user, Invariant::Erasure, seen))
+            }
+        }
     }
 
     /// Writes a text that becomes the target of the next action.
