@@ -8,8 +8,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use tortalk_keys::Signature;
 use tortalk_keys::card::Card;
+use tortalk_keys::recovery::Statement;
 use tortalk_model::hash::{self, label};
-use tortalk_model::limits::{RESEND_CONFIRMED_FOR, RESEND_MESSAGES_MAX};
+use tortalk_model::limits::{EARLIER_MAX, RESEND_CONFIRMED_FOR, RESEND_MESSAGES_MAX};
 use tortalk_model::message_id::message_id;
 use tortalk_model::{ChainId, IdentityKey, MessageId, Nonce, SignedHash, UnixMillis};
 use tortalk_records::ResentMessage;
@@ -212,6 +213,13 @@ impl Mesh {
         let Some(known) = self.contact_book.get(contact) else { return Ok(None) };
         let current = known.contact.chain_id;
         let requested = if request.chain_id == NO_CHAIN { current } else { request.chain_id };
+        let theirs = known.any_card().map(Card::predecessors).unwrap_or_default();
+        // req: DLV-43
+        let is_unrecognisable = |signed: &SignedMessage| {
+            let fields = signed.fields();
+            is_forgotten(&fields.sender, &self.me(), &self.keyring.recovery.earlier)
+                || is_forgotten(&fields.audience, contact, &theirs)
+        };
         let mut later = Vec::new();
         for id in step.store.latest_written(contact, EXAMINED_MAX)? {
             let Some(message) = step.outgoing(&id)? else { continue };
@@ -221,7 +229,7 @@ impl Mesh {
             if signed.fields().chain_id == requested && message.counter < request.from {
                 break;
             }
-            if is_recently_confirmed(&message, step.now.wall) {
+            if is_recently_confirmed(&message, step.now.wall) && !is_unrecognisable(&signed) {
                 later.push((message, signed));
             }
         }
@@ -288,6 +296,13 @@ pub(crate) fn body_for_successor(message: &OutgoingMessage) -> Body {
         Some(Body::ContactRequest { .. }) | None => Body::Text(message.text.clone()),
         Some(body) => body,
     }
+}
+
+/// Returns true if `identity` is older than all predecessors for which a card has room.
+fn is_forgotten(identity: &IdentityKey, present: &IdentityKey, earlier: &[Statement]) -> bool {
+    identity != present
+        && earlier.len() >= EARLIER_MAX
+        && earlier.iter().all(|statement| statement.identity != *identity)
 }
 
 /// Returns true if `new` is `stored`, or the text into which that request was turned.

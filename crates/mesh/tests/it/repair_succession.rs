@@ -69,6 +69,27 @@ fn a_text_whose_receipt_was_lost_in_a_key_change_appears_once_on_both_sides() {
     }
 }
 
+// req: DLV-43
+#[test]
+fn texts_appear_once_after_more_key_changes_than_a_card_lists() {
+    for restorer in [BOB, ALICE] {
+        let mut world = friends();
+        let backup = world.people[restorer].copy_store();
+        world.restore(restorer, backup);
+        world.connect(ALICE, BOB);
+        world.run();
+        for paper in 1..=6 {
+            rotate_identity(&mut world, ALICE, paper);
+            world.connect(ALICE, BOB);
+            world.run();
+            for (person, with) in [(ALICE, BOB), (BOB, ALICE)] {
+                let shown = texts(&world, person, &world.identity(with));
+                assert_eq!(shown, ["from alice", "from bob"], "change {paper}, at {person}");
+            }
+        }
+    }
+}
+
 // req: DLV-39
 #[test]
 fn texts_that_a_thief_has_confirmed_reach_the_owner() {

@@ -11,7 +11,7 @@ use tortalk_mesh::{
     OwnRecovery, Published, SealingKey,
 };
 use tortalk_model::entropy::Entropy as _;
-use tortalk_model::limits::IDENTITY_CHANGES_BURST;
+use tortalk_model::limits::{EARLIER_MAX, IDENTITY_CHANGES_BURST};
 use tortalk_model::{IdentityKey, UnixMillis};
 use tortalk_seal::{Body, SealingSecret};
 use tortalk_store::Rows;
@@ -62,6 +62,7 @@ pub(crate) fn replace_identity(keys: &mut Keyring, random: &mut Seeded, paper_of
         OwnRecovery { earlier, greeting: GREETING.into(), ..own_recovery(paper_of + 1) };
     let statement = succession_statement(paper_of, from, keys);
     keys.recovery.earlier.push(statement);
+    keys.recovery.earlier.drain(..keys.recovery.earlier.len().saturating_sub(EARLIER_MAX));
 }
 
 /// Rotates the identity using the recovery code, while the node is stopped.
