@@ -1,15 +1,36 @@
-//! Intercepts two keys before egui sees them: the shortcut that pastes, and an Enter that has
-//! closed another window. Its auto-repeat would send the draft or the files just chosen.
+//! Intercepts keys before egui sees them: the shortcut that pastes, a character on the position of
+//! a command key, and an Enter that has closed another window. Its auto-repeat would send the draft
+//! or the files just chosen.
 
 use eframe::UserEvent;
 use winit::application::ApplicationHandler;
 use winit::event::{DeviceEvent, DeviceId, KeyEvent, Modifiers, StartCause, WindowEvent};
 use winit::event_loop::ActiveEventLoop;
-use winit::keyboard::{Key, KeyCode, ModifiersState, NamedKey};
+use winit::keyboard::{Key, KeyCode, ModifiersState, NamedKey, NativeKeyCode, PhysicalKey};
 use winit::platform::x11::ActiveEventLoopExtX11 as _;
 use winit::window::WindowId;
 
 use super::paste::{self, PasteQueue};
+
+/// The keys that edit or navigate without a modifier.
+const COMMAND_KEYS: [KeyCode; 16] = [
+    KeyCode::ArrowDown,
+    KeyCode::ArrowLeft,
+    KeyCode::ArrowRight,
+    KeyCode::ArrowUp,
+    KeyCode::Backspace,
+    KeyCode::Delete,
+    KeyCode::End,
+    KeyCode::Enter,
+    KeyCode::Escape,
+    KeyCode::Home,
+    KeyCode::Insert,
+    KeyCode::NumpadEnter,
+    KeyCode::PageDown,
+    KeyCode::PageUp,
+    KeyCode::Space,
+    KeyCode::Tab,
+];
 
 /// Passes all other events on to `inner`.
 pub(super) struct KeyFilter<'a, H> {
@@ -41,6 +62,13 @@ impl<'a, H> KeyFilter<'a, H> {
     }
 }
 
+/// True if a character comes from the position of a command key, as with a virtual keyboard. egui
+/// would go by the position for any character that is not in its list of keys.
+fn is_misplaced_character(key: &KeyEvent) -> bool {
+    matches!(key.logical_key, Key::Character(_) | Key::Dead(_) | Key::Unidentified(_))
+        && COMMAND_KEYS.iter().any(|code| key.physical_key == *code)
+}
+
 impl<H: ApplicationHandler<UserEvent>> ApplicationHandler<UserEvent> for KeyFilter<'_, H> {
     fn window_event(&mut self, event_loop: &ActiveEventLoop, id: WindowId, mut event: WindowEvent) {
         // Another key ends the auto-repeat, so the next Enter is meant for this window.
@@ -68,6 +96,9 @@ impl<H: ApplicationHandler<UserEvent>> ApplicationHandler<UserEvent> for KeyFilt
                         NamedKey::F35
                     });
                 (key.logical_key, key.text) = (placeholder.into(), None);
+            }
+            WindowEvent::KeyboardInput { event: key, .. } if is_misplaced_character(key) => {
+                key.physical_key = PhysicalKey::Unidentified(NativeKeyCode::Unidentified);
             }
             _ => {}
         }

@@ -37,6 +37,19 @@ fn wait_for_activation(app: &App<'_>, token: &str) {
     wait_until("the token to reach the compositor", || app.stderr().contains(&request));
 }
 
+/// Runs wtype with these arguments.
+fn press(desktop: &Desktop, keys: &str) {
+    desktop.run("wtype", &keys.split_whitespace().collect::<Vec<_>>());
+}
+
+fn open_first_chat(desktop: &Desktop, app: &App<'_>) {
+    // The seat has a keyboard only while wtype runs, so the app may miss the first keys.
+    wait_until("the chat", || {
+        press(desktop, "-s 500 -M alt -k Down -m alt -s 500");
+        app.shows("Message Bob")
+    });
+}
+
 #[test]
 #[ignore = "slow: real windows"]
 fn the_window_hides_in_the_tray_and_returns_with_the_activation_token() {
@@ -135,7 +148,7 @@ fn copied_text_outlives_the_window() {
     let keys = "-s 500 -M alt -k Down -m alt -s 500 -M ctrl -k a -m ctrl kept \
                 -M ctrl -k a -k c -m ctrl -s 1000";
     wait_until("the text to be copied", || {
-        desktop.run("wtype", &keys.split_whitespace().collect::<Vec<_>>());
+        press(&desktop, keys);
         pasted().contains("kept")
     });
     swaymsg(&desktop, &["kill"]);
@@ -151,24 +164,40 @@ fn a_paste_stays_in_order_and_gives_up_on_a_frozen_program() {
     let bob = alice.add_contact("Bob");
     let app = spawn(&desktop, &alice, &[]);
     app.wait_for("Bob");
-    let press = |keys: &str| desktop.run("wtype", &keys.split_whitespace().collect::<Vec<_>>());
-    // The seat has a keyboard only while wtype runs, so the app may miss the first keys.
-    wait_until("the chat", || {
-        press("-s 500 -M alt -k Down -m alt -s 500");
-        app.shows("Message Bob")
-    });
+    open_first_chat(&desktop, &app);
     let mut copy = desktop.command("wl-copy");
     copy.arg("two").stdout(Stdio::null()).stderr(Stdio::null());
     assert!(copy.status().expect("wl-clipboard is installed").success());
     wait_until("the message", || {
-        press("-s 500 -M ctrl -k a -m ctrl one -M ctrl -k v -m ctrl three -k Return -s 1000");
+        press(
+            &desktop,
+            "-s 500 -M ctrl -k a -m ctrl one -M ctrl -k v -m ctrl three -k Return -s 1000",
+        );
         app.shows("onetwothree")
     });
     bob.wait_for_message("onetwothree");
 
     let _owner = desktop.copy_and_freeze();
     wait_until("the error", || {
-        press("-s 500 -M ctrl -k v -m ctrl -s 4000");
+        press(&desktop, "-s 500 -M ctrl -k v -m ctrl -s 4000");
         app.shows("the program that you copied from does not respond")
     });
+}
+
+#[test]
+#[ignore = "slow: real windows"]
+fn characters_on_the_positions_of_command_keys_are_typed() {
+    // wtype numbers its keys in order of use, so these include Escape, Backspace, Tab and Enter.
+    const TEXT: &str = "абвгдежзийклмнопрстуфхцчшщыэюя";
+    let desktop = Desktop::wayland();
+    let alice = desktop.profile("Alice");
+    let bob = alice.add_contact("Bob");
+    let app = spawn(&desktop, &alice, &[]);
+    app.wait_for("Bob");
+    open_first_chat(&desktop, &app);
+    wait_until("the text", || {
+        press(&desktop, &format!("-s 500 -M ctrl -k a -m ctrl {TEXT} -s 1000"));
+        app.value("Message Bob") == TEXT
+    });
+    assert_eq!(bob.received(), [""; 0]);
 }
