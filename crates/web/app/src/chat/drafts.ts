@@ -9,8 +9,15 @@ const SAVE_DELAY_MS = 300;
 export const drafts = signal<Record<string, string>>({});
 let timer: number | undefined;
 
+let markLoaded = (): void => {};
+const loaded = new Promise<void>((resolve) => (markLoaded = resolve));
+
 export async function loadDrafts(): Promise<void> {
-  drafts.value = JSON.parse((await call("kept", { key: NOTE })).text ?? "{}") as Record<string, string>;
+  try {
+    drafts.value = JSON.parse((await call("kept", { key: NOTE })).text ?? "{}") as Record<string, string>;
+  } finally {
+    markLoaded();
+  }
 }
 
 function save(): void {
@@ -34,7 +41,9 @@ export function clearDraft(who: string): void {
 
 document.addEventListener("visibilitychange", () => timer !== undefined && save());
 
-onEvent((event) => {
+onEvent(async (event) => {
+  // Before that, saving would erase the stored drafts, and a key change would miss them.
+  await loaded;
   if (event.event === "store" && event.state !== "fails") save();
   if (event.event === "contact_moved" && drafts.value[event.before]) {
     setDraft(event.identity, drafts.value[event.before]!);
