@@ -33,6 +33,13 @@ fn the_first_seeds_pass() {
     }
 }
 
+/// The oldest pending message was written in 1970, and the later ones are a day old.
+// req: REQ-55
+#[test]
+fn a_message_of_unknown_age_does_not_hide_that_a_contact_is_silent() {
+    assert_seed_passes(142);
+}
+
 // req: ATT-13, ATT-14
 #[test]
 fn a_file_arrives_on_a_link_without_an_upload_and_otherwise_through_the_relay() {

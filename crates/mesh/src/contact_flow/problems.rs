@@ -11,6 +11,9 @@ use crate::mesh::Mesh;
 use crate::store_read::Read;
 use crate::store_write::ContactStatus;
 
+/// The most pending messages of a contact that are searched for one whose age is known.
+const EXAMINED_MAX: usize = 32;
+
 /// Time without a receipt after which the user is told.
 const UNANSWERED_AFTER: Duration = Duration::from_secs(24 * 3600);
 
@@ -92,9 +95,10 @@ impl Mesh {
         if known.ask_by.is_some() {
             return Ok(Some(Problem::NewKeyUnconfirmed));
         }
-        let Some(oldest) = store.oldest_unfinished(identity, 1)?.pop() else {
+        let pending = store.oldest_unfinished(identity, EXAMINED_MAX)?;
+        if pending.is_empty() {
             return Ok(None);
-        };
+        }
         // A linked successor has our request, and only has to accept it.
         let is_unasked = || self.links.open_ids_for(identity).is_empty();
         let has_talked =
@@ -102,11 +106,15 @@ impl Mesh {
         if has_talked && !known.repair.unchecked && !self.can_seal(identity, now) {
             return Ok(Some(Problem::NoKey));
         }
-        let overdue_at = store
-            .outgoing(&oldest)?
+        for id in pending {
             // The age of a message that was written in 1970 is unknown once the clock is set.
-            .filter(|message| message.written_at.is_unset() == now.wall.is_unset())
-            .map(|message| message.written_at.saturating_add(UNANSWERED_AFTER));
-        Ok(overdue_at.is_some_and(|at| at <= now.wall).then_some(Problem::Unanswered))
+            if let Some(message) = store.outgoing(&id)?
+                && message.written_at.is_unset() == now.wall.is_unset()
+            {
+                let overdue_at = message.written_at.saturating_add(UNANSWERED_AFTER);
+                return Ok((overdue_at <= now.wall).then_some(Problem::Unanswered));
+            }
+        }
+        Ok(None)
     }
 }
