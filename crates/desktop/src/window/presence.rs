@@ -84,7 +84,7 @@ fn presence(t: &Tokens, scene: ViewContext<'_>, person: &Person) -> (&'static st
             _ => "talk-away-relay",
         };
         (id, t.soft)
-    } else if failed_relay(relays).is_some() {
+    } else if failed_relay(relays).is_some() && !is_closing_connections(scene) {
         ("talk-away-relay-failed", t.warn)
     } else {
         ("talk-away-relay-untried", t.soft)
@@ -93,9 +93,8 @@ fn presence(t: &Tokens, scene: ViewContext<'_>, person: &Person) -> (&'static st
 
 /// Explains why messages may not reach a contact, and what would help.
 pub(super) fn explain_delay(scene: ViewContext<'_>, person: &Person) -> Option<String> {
-    // No relay is to blame without a network, or while Safety closes the connections.
-    let is_online =
-        !scene.state.is_offline() && scene.state.safety_status() != SafetySummary::TurningOn;
+    // No relay is to blame without a network.
+    let is_online = !scene.state.is_offline() && !is_closing_connections(scene);
     let failure = explain_relay_failure(scene, person).filter(|_| is_online);
     let Some(problem) = scene.state.problem_of(&person.id) else {
         return failure.or_else(|| explain_missing_mailbox(scene, person));
@@ -172,6 +171,11 @@ pub(super) fn describe(scene: ViewContext<'_>, relay: &ContactRelay) -> String {
         }
         None => scene.words.tr("contact-relay-untried").into_owned(),
     }
+}
+
+/// True while Safety closes the connections, which makes every relay look failed.
+fn is_closing_connections(scene: ViewContext<'_>) -> bool {
+    scene.state.safety_status() == SafetySummary::TurningOn
 }
 
 /// True if Safety is on, Tor is not connected, and the contact has no relay that works without it.

@@ -48,6 +48,16 @@ fn a_relay_is_said_to_keep_messages_only_after_it_was_reached() {
     assert!(shows_text(&chat_with_relay(down), "cannot be used. Not responding."));
 }
 
+#[test]
+fn a_relay_is_not_blamed_while_safety_turns_on() {
+    let down = json!({ "address": "relay.example:8443", "state": "unreachable" });
+    let mut window = chat_with_relay(down);
+    assert!(shows_text(&window, "cannot be used"));
+    *window.state_mut().state.safety = Safety { switching: true, ..Safety::default() };
+    window.run();
+    assert!(!shows_text(&window, "cannot be used") && shows_text(&window, "will try their relay"));
+}
+
 // req: TOR-53
 #[test]
 fn only_a_relay_on_a_trusted_network_takes_messages_without_tor() {
