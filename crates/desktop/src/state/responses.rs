@@ -239,6 +239,10 @@ impl State {
             }
             (RequestTag::Person(who), Response::Contact { contact }) => {
                 self.pending_lookups.remove(&who);
+                // The node also describes a contact's former key as blocked, but does not list it.
+                if contact.standing == "blocked" && self.person(&who).is_none() {
+                    return vec![Effect::Request(Request::Contacts, RequestTag::Contacts)];
+                }
                 self.upsert_contact(&contact);
                 return vec![request_conversation(&who)];
             }

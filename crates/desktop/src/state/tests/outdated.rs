@@ -101,3 +101,14 @@ fn a_start_reports_both_an_interrupted_forward_and_unsent_attachments() {
     let lines = ["chat-forward-interrupted", "files-interrupted"].map(NoticeText::Message);
     assert_eq!(state.notice.map(|notice| notice.line), Some(NoticeText::Several(lines.into())));
 }
+
+#[test]
+fn a_late_event_about_a_replaced_key_does_not_list_it_as_blocked() {
+    let mut state = open();
+    state.handle_event(event(NodeEvent::ContactRemoved { identity: BOB.into() }));
+    let contact = ContactLine { standing: "blocked".into(), ..contact(BOB, "", 0) };
+    let tombstone = Ok(Response::Contact { contact });
+    let effects = state.handle_event(BackendEvent::Response(RequestTag::Person(bob()), tombstone));
+    assert!(state.person(&bob()).is_none());
+    assert_eq!(effects, [Effect::Request(Request::Contacts, RequestTag::Contacts)]);
+}
