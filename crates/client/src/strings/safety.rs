@@ -92,7 +92,8 @@ impl fmt::Display for SafetySummary {
 impl fmt::Display for Reach {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
-            Self::Network => "no message leaves this network",
+            // A contact on that network can still carry a message further.
+            Self::Network => "no connection leaves this network",
             Self::Nobody => "no message leaves this computer",
         })
     }
@@ -208,7 +209,7 @@ mod tests {
                 trusted: true,
             }];
             let said = summary(&safety).to_string();
-            assert!(said.starts_with("on, and no message leaves this network"), "{said}");
+            assert!(said.starts_with("on, and no connection leaves this network"), "{said}");
         }
         assert_eq!(summary(&on(tor_line(TorState::Working))), SafetySummary::On);
     }

@@ -9,7 +9,7 @@ use crate::doctor::lan::{Host, Lan};
 
 /// Runs `before` and then `safety on` beside a node on `host`, twice, and expects Safety to be on
 /// each time. The host has no Tor, which does not delay the switch.
-fn turns_on(host: &Host, before: &[&str]) {
+fn turns_on(host: &Host, before: &[&str], reach: &str) {
     let home = Home::new();
     let profile = home.profile("p");
     fs::write(profile.dir.join("settings.toml"), "").unwrap();
@@ -19,8 +19,8 @@ fn turns_on(host: &Host, before: &[&str]) {
     for _ in 0..2 {
         host.run(&profile, before).ok();
         let outcome = host.run(&profile, &["safety", "on", "--wait", "20"]);
-        let expected = "tortalk: Safety is on, and no message leaves this";
-        assert!(outcome.stderr.starts_with(expected), "{outcome:?}");
+        let expected = format!("tortalk: Safety is on, and {reach}");
+        assert!(outcome.stderr.starts_with(&expected), "{outcome:?}");
         let safety = node.request(json!({"do": "safety"}));
         assert_eq!([&safety["ok"]["on"], &safety["ok"]["switching"]], [true, false]);
         host.run(&profile, &["safety", "off"]).ok();
@@ -32,7 +32,7 @@ fn turns_on(host: &Host, before: &[&str]) {
 #[test]
 fn it_turns_on_in_a_trusted_network() {
     let Some(lan) = Lan::new("Safety in a trusted network") else { return };
-    turns_on(&lan.host(1), &["safety", "trust", "lan0"]);
+    turns_on(&lan.host(1), &["safety", "trust", "lan0"], "no connection leaves this network");
 }
 
 #[test]
@@ -40,7 +40,7 @@ fn it_turns_on_offline() {
     let Some(lan) = Lan::new("Safety offline") else { return };
     let host = lan.host(1);
     host.unplug();
-    turns_on(&host, &["safety"]);
+    turns_on(&host, &["safety"], "no message leaves this computer");
 }
 
 #[test]
@@ -50,5 +50,5 @@ fn it_turns_on_with_only_a_tunnel() {
     host.unplug();
     // Tunnels are recognised by their names.
     host.shell("ip link set lan0 name wg0; ip addr add 10.77.0.1/24 dev wg0; ip link set wg0 up");
-    turns_on(&host, &["safety"]);
+    turns_on(&host, &["safety"], "no message leaves this computer");
 }
