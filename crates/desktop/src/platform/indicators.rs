@@ -1,4 +1,4 @@
-//! What the tray icon and the window's title show of the state.
+//! The status indicators: the tray icon and the window's title.
 
 use crate::i18n::Translator;
 use crate::state::{ProfileStage, State};

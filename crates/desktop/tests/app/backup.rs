@@ -126,7 +126,7 @@ fn an_open_profile_is_replaced_from_the_settings_or_reopened() {
 fn a_restore_says_why_it_has_turned_safety_on() {
     let home = tempfile::tempdir().expect("a folder");
     let (dir, file) = (home.path().join("alice"), home.path().join("saved"));
-    // It stands in for Tor, so that the node starts none.
+    // A placeholder SOCKS port, so that the node starts no Tor of its own.
     let proxy = std::net::TcpListener::bind("127.0.0.1:0").expect("a port");
     let tor =
         format!("[server]\ntor_socks = \"socks5h://{}\"\n", proxy.local_addr().expect("bound"));
