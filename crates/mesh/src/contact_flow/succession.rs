@@ -198,6 +198,8 @@ impl Mesh {
         if talks {
             // Both identities already have a conversation, so keep both.
             self.messages.timers.inherit(step, heir, &from);
+            // req: ACT-19
+            self.send_timer_state(step, &heir);
             for body in self.retire_contact(step, from, Retirement::Moved(heir))? {
                 self.send_as_new(step, heir, body);
             }

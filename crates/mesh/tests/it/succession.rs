@@ -262,6 +262,35 @@ fn user_with_only_the_recovery_code_is_recognised() {
     assert_eq!(contact(&world, 1, &before).standing, ContactStatus::Unwanted);
 }
 
+// req: ACT-19
+#[test]
+fn a_contact_who_turns_out_to_be_a_successor_learns_the_inherited_timer() {
+    let mut world = friends();
+    let (before, bob) = (world.identity(0), world.identity(1));
+    world.command(1, Command::SetTimer { contact: before, seconds: 300 }).expect("a contact");
+    world.run();
+    world.cut_all();
+    world.people.push(TestNode::new("alice", 3));
+    world.feed(2, vec![Input::Started, Input::AddressUp]);
+    world.befriend(2, 1);
+    world.connect(2, 1);
+    world.run();
+
+    world.cut_all();
+    world.people[2].rekey(|keys, _| {
+        keys.recovery = own_recovery(3);
+        keys.recovery.earlier = vec![succession_statement(1, before, keys)];
+    });
+    world.feed(2, vec![Input::Started, Input::AddressUp]);
+    world.connect(2, 1);
+    world.run();
+    let timers = [(1, world.identity(2)), (2, bob)].map(|(person, with)| {
+        let conversation = tortalk_mesh::Read::conversation(&world.people[person].store, &with);
+        conversation.expect("readable").lifetime()
+    });
+    assert_eq!(timers, [Some(300); 2]);
+}
+
 // req: IDN-60, REQ-43
 #[test]
 fn later_card_or_second_claim_does_not_change_the_successor() {
