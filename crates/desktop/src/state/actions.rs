@@ -429,7 +429,7 @@ impl State {
         }
     }
 
-    fn navigate(&mut self, page: Page) -> Vec<Effect> {
+    pub(super) fn navigate(&mut self, page: Page) -> Vec<Effect> {
         let mut orders = Vec::new();
         match &page {
             Page::Chat(who) => {

@@ -326,8 +326,13 @@ impl State {
                 // Standing and card decide which actions are available.
                 let is_blocked =
                     self.people.get(&who).is_some_and(|one| self.is_blocked_by_user(one));
+                // Another client can add the stranger whose page is open.
+                let chat = (self.page == Page::Hello(who.clone())).then(|| {
+                    self.navigate(if is_blocked { Page::Empty } else { Page::Chat(who.clone()) })
+                });
                 [request_conversation(&who)]
                     .into_iter()
+                    .chain(chat.into_iter().flatten())
                     .chain(self.request_contact_relays())
                     .chain(is_blocked.then_some(Effect::WithdrawNotification(who)))
                     .collect()

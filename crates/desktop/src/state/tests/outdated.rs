@@ -112,3 +112,12 @@ fn a_late_event_about_a_replaced_key_does_not_list_it_as_blocked() {
     assert!(state.person(&bob()).is_none());
     assert_eq!(effects, [Effect::Request(Request::Contacts, RequestTag::Contacts)]);
 }
+
+#[test]
+fn the_page_of_a_stranger_becomes_their_chat_when_another_client_adds_them() {
+    const DANA: &str = "da4ada4ada4ada4a";
+    let mut state = open();
+    state.handle_action(Action::Navigate(Page::Hello(PersonId::new(DANA))));
+    state.handle_event(event(NodeEvent::Contact { contact: contact(DANA, "Dana", 0) }));
+    assert_eq!(state.page, Page::Chat(PersonId::new(DANA)));
+}
