@@ -36,6 +36,8 @@ pub(crate) struct ContactState {
     pub(crate) resyncs: TokenBucket,
     /// Their intro card, used for contact requests.
     pub(crate) intro_card: Option<Card>,
+    /// The last intro card from their drop that was newer than their contact card.
+    pub(crate) later_intro_card: Option<Card>,
     /// Their clock minus ours, from their last hello.
     pub(crate) clock_offset_ms: Option<i64>,
     /// When their last sealed message arrived in this run.
@@ -81,6 +83,7 @@ impl ContactState {
             contact,
             card: None,
             intro_card: ask_by.clone(),
+            later_intro_card: None,
             ask_by,
             repair: RepairState::default(),
             consent: Consent::default(),

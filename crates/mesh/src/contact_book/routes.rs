@@ -16,6 +16,9 @@ use crate::store_write::Write;
 /// Maximum cards with earlier mailboxes that are kept per contact.
 const FORMER_CARDS_MAX: usize = 3;
 
+/// Two cards whose sequence numbers differ by no more than this were signed on one occasion.
+const SIGNED_TOGETHER_MS: u64 = 5_000;
+
 impl ContactState {
     /// Returns the card and mailbox for a body of this type, or `None` if it has to wait.
     pub(crate) fn destination(&self, body_type: BodyType) -> Option<(&Card, MailboxKind)> {
@@ -30,6 +33,11 @@ impl ContactState {
                 let fallback = self.invite_relays().is_empty().then_some(card);
                 Some((intro_card.or(fallback)?, MailboxKind::Intro))
             }
+            // req: RLC-38
+            (Some(card), BodyType::CARD) => Some(
+                (self.later_intro_card.as_ref().filter(|intro| self.has_card_older_than(intro)))
+                    .map_or((card, MailboxKind::Contact), |intro| (intro, MailboxKind::Intro)),
+            ),
             (Some(card), _) => Some((card, MailboxKind::Contact)),
             // req: REQ-03
             (None, BodyType::CONTACT_REQUEST) => Some((intro_card?, MailboxKind::Intro)),
@@ -37,6 +45,12 @@ impl ContactState {
             (None, BodyType::CARD) => Some((self.ask_by.as_ref()?, MailboxKind::Contact)),
             (None, _) => None,
         }
+    }
+
+    /// Returns true if `intro` was signed after their contact card and not together with it.
+    pub(crate) fn has_card_older_than(&self, intro: &Card) -> bool {
+        (self.card.as_ref())
+            .is_some_and(|card| intro.seq().saturating_sub(card.seq()) > SIGNED_TOGETHER_MS)
     }
 
     /// Returns their newest contact card, even if it was given to our earlier identity.

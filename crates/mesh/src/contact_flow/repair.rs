@@ -127,6 +127,33 @@ impl Mesh {
         Ok(())
     }
 
+    /// Handles an intro card from a drop.
+    pub(crate) fn handle_fetched_intro_card<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        card: Card,
+    ) -> Result<(), R::Error> {
+        let identity = card.identity();
+        let is_accepted = self.contact_book.is_accepted(&identity);
+        let Some(known) = self.contact_book.get_mut(&identity) else { return Ok(()) };
+        if known.uses_invite() {
+            self.handle_intro_card(step, &identity, card, CardSource::ThirdParty);
+            return Ok(());
+        }
+        // They may have restored a backup with a contact mailbox that we have never known.
+        // req: RLC-38
+        if is_accepted
+            && !self.keyring.recovery.earlier.is_empty()
+            && known.has_card_older_than(&card)
+            && !card.is_ahead_of(step.now.wall)
+            && known.later_intro_card.as_ref().is_none_or(|held| card.supersedes(held))
+        {
+            known.later_intro_card = Some(card);
+            self.send_card_to(step, &identity)?;
+        }
+        Ok(())
+    }
+
     /// Returns true if the oldest pending message was stored for the contact well before `time`.
     fn was_ignored<R: Read>(
         &self,

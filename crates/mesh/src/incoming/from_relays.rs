@@ -3,7 +3,6 @@
 use tortalk_keys::card::{Card, CardKind};
 use tortalk_model::{IdentityKey, MailboxKey, RelayKey};
 
-use crate::contact_book::CardSource;
 use crate::mesh::Mesh;
 use crate::relay_io::{CardPutResult, RelayDown, RelayInput};
 use crate::relays::{Registration, RelayRefusal};
@@ -129,7 +128,7 @@ impl Mesh {
         }
         match card.kind() {
             CardKind::Contact => self.handle_fetched_contact_card(step, card)?,
-            CardKind::Intro => self.handle_intro_card(step, &contact, card, CardSource::ThirdParty),
+            CardKind::Intro => self.handle_fetched_intro_card(step, card)?,
         }
         Ok(())
     }

@@ -158,6 +158,15 @@ fn contact_drops(card: &Card) -> Vec<DropLocation> {
         .collect()
 }
 
+/// Returns the drop of the intro mailbox in a contact's invite at each of its relays.
+fn invite_drops(known: &ContactState) -> Vec<DropLocation> {
+    let Some(Invite::Full { intro_mailbox: mailbox, read_key, relays, .. }) = known.invite() else {
+        return Vec::new();
+    };
+    let (owner, kind) = (known.contact.identity, CardKind::Intro);
+    relays.into_iter().map(|relay| DropLocation { owner, mailbox, read_key, kind, relay }).collect()
+}
+
 impl Relays {
     /// Abandons any round in progress and starts a new one, because the contact's drops have
     /// changed.
@@ -240,22 +249,22 @@ impl Mesh {
     ) -> Vec<DropLocation> {
         let Some(known) = self.contact_book.get(contact) else { return Vec::new() };
         let mut mailboxes = Vec::new();
-        if known.uses_invite()
-            && let Some(Invite::Full { intro_mailbox: mailbox, read_key, relays, .. }) =
-                known.invite()
-        {
-            let (owner, kind) = (*contact, CardKind::Intro);
-            let at = |relay| DropLocation { owner, mailbox, read_key, kind, relay };
-            mailboxes.push(relays.into_iter().map(at).collect());
+        if known.uses_invite() {
+            mailboxes.push(invite_drops(known));
         }
         mailboxes.extend(known.card.iter().chain(&known.ask_by).map(contact_drops));
+        let is_watched = self.watches_for_restore(known, now);
         // req: RLC-36
-        if is_silent || known.card.is_none() || self.watches_for_restore(known, now) {
+        if is_silent || known.card.is_none() || is_watched {
             let is_recent = |card: &Card| {
                 now.wall < UnixMillis(card.seq()).saturating_add(FORMER_DROP_READ_FOR)
             };
             mailboxes
                 .extend(known.former_cards().filter(is_recent).map(|card| contact_drops(&card)));
+        }
+        // It is read last, because its card is compared with the newest contact card.
+        if is_watched && !known.uses_invite() {
+            mailboxes.push(invite_drops(known));
         }
         // Each round starts with another relay.
         for drops in &mut mailboxes {

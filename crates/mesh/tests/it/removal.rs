@@ -29,7 +29,7 @@ pub(crate) fn renew(keys: &mut Keyring, random: &mut Seeded) {
 }
 
 /// Removes a contact as a driver does, with the new secrets generated beforehand.
-fn remove(world: &mut World, person: usize, whom: usize) {
+pub(crate) fn remove(world: &mut World, person: usize, whom: usize) {
     let identity = world.identity(whom);
     let keyring = world.people[person].rotated(renew);
     let remove = Input::Command(RequestId(7), Command::RemoveContact { identity });

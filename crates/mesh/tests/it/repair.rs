@@ -53,7 +53,11 @@ pub(crate) fn withdraw_invites(keys: &mut Keyring, random: &mut Seeded) {
     keys.intro_read_key = random.bytes();
 }
 
-fn change_keys(net: &mut RelayNet, person: usize, change: fn(&mut Keyring, &mut Seeded)) {
+pub(crate) fn change_keys(
+    net: &mut RelayNet,
+    person: usize,
+    change: fn(&mut Keyring, &mut Seeded),
+) {
     let changed = net.world.people[person].rotated(change);
     net.world.feed(person, vec![changed]);
     net.advance(SOON);

@@ -12,7 +12,9 @@ use tortalk_mesh::{
 use tortalk_model::limits::{LINK_TAG_BYTES, LINK_TAGS};
 
 use crate::relay_net::RelayNet;
-use crate::repair::{SOON, assert_both_can_write, problem, withdraw_invites};
+use crate::relays_first_contact::send_request;
+use crate::removal::{remove, renew};
+use crate::repair::{SOON, assert_both_can_write, change_keys, problem, withdraw_invites};
 use crate::succession::{
     contact, count_events, friends, own_recovery, replace_identity, rotate_identity,
     succession_statement, texts, thief_of,
@@ -437,4 +439,54 @@ fn the_successor_of_a_lost_device_notices_that_a_contact_has_restored_a_backup()
     net.world.pace = Duration::from_secs(60);
     net.advance(Duration::from_secs(80 * 60));
     assert_eq!(contact(&net.world, BOB, &net.world.identity(ALICE)).name, "alice");
+}
+
+/// Replaces Alice's lost device. She then adds Bob with his invite.
+fn recover_with_invite(net: &mut RelayNet) {
+    net.world.people[ALICE].rekey(|keys, random| replace_identity(keys, random, 1));
+    net.restart(ALICE);
+    net.advance(SOON);
+    send_request(net, ALICE, BOB, "");
+    net.advance(SOON);
+    assert_both_can_write(net);
+    net.world.pace = Duration::from_secs(60);
+}
+
+// req: RLC-38
+#[test]
+fn the_successor_of_a_lost_device_notices_a_restore_to_a_mailbox_that_it_never_knew() {
+    let mut net = remote_friends();
+    let backup = net.world.people[BOB].copy_store();
+    let keys = Arc::clone(&net.world.people[BOB].keyring);
+    // A node remembers three former mailboxes.
+    for _ in 0..5 {
+        change_keys(&mut net, BOB, renew);
+    }
+    recover_with_invite(&mut net);
+
+    net.world.people[BOB].keyring = keys;
+    net.world.people[BOB].forget_sealing_keys();
+    net.restore(BOB, backup);
+    net.advance(Duration::from_secs(80 * 60));
+    assert_eq!(contact(&net.world, BOB, &net.world.identity(ALICE)).name, "alice");
+    net.world.pace = Duration::from_secs(1);
+    assert_both_can_write(&mut net);
+}
+
+// req: RLC-38
+#[test]
+fn a_successor_sends_no_request_to_a_person_who_has_removed_it() {
+    let mut net = remote_friends();
+    recover_with_invite(&mut net);
+    remove(&mut net.world, BOB, ALICE);
+    net.world.people[BOB].forget_sealing_keys();
+    net.restart(BOB);
+    net.world.people[BOB].events.clear();
+    net.relays[0].deposit_headers.clear();
+    net.advance(Duration::from_secs(3 * 3600));
+
+    let intro = net.world.people[BOB].keyring.intro_mailbox.public();
+    assert!(net.relays[0].deposit_headers.iter().any(|(mailbox, _)| *mailbox == intro));
+    let events = &net.world.people[BOB].events;
+    assert!(!events.iter().any(|event| matches!(event, Event::ContactRequest(_))));
 }
