@@ -34,6 +34,7 @@ pub mod files;
 mod jump;
 mod message_actions;
 mod notes;
+mod notes_storage;
 mod paging;
 mod person;
 mod phones;
@@ -117,6 +118,8 @@ pub struct State {
     pub notes: Notes,
     /// True once the notes were read from the profile. From then on, those in memory are the newer.
     has_loaded_notes: bool,
+    /// The failed attempts to read them.
+    notes_retries: notes_storage::Retries,
     /// The error of the last attempt to save the drafts, which would be lost on exit.
     pub drafts_unsaved: Option<ErrorKind>,
     /// The node's last reported status.

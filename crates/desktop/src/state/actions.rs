@@ -689,7 +689,7 @@ impl State {
         self.texts_in_flight = 0;
         self.files.outboxes.values_mut().for_each(|outbox| outbox.adding = 0);
         self.threads.clear();
-        let mut orders = vec![request_notes()];
+        let mut orders = vec![self.load_notes()];
         orders.extend(self.refresh_all());
         orders
     }
@@ -716,26 +716,6 @@ impl State {
         orders.extend(self.reload_messages());
         orders
     }
-
-    /// Returns the effect that saves the notes, if they have changed. Called periodically and
-    /// before the window closes.
-    pub fn write_notes(&mut self) -> Option<Effect> {
-        // An event can change the empty notes before the stored ones arrive.
-        if !self.has_loaded_notes {
-            return None;
-        }
-        self.record_replies();
-        self.record_unsent_files();
-        if self.stage != ProfileStage::Open || !std::mem::take(&mut self.notes.changed) {
-            return None;
-        }
-        let (key, text) = (super::notes::KEY.to_owned(), self.notes.to_text());
-        Some(Effect::Request(Request::Keep { key, text }, RequestTag::SaveNotes))
-    }
-}
-
-pub(super) fn request_notes() -> Effect {
-    Effect::Request(Request::Kept { key: super::notes::KEY.into() }, RequestTag::LoadNotes)
 }
 
 pub(super) fn set_setting(key: &str, value: Value, why: RequestTag) -> Vec<Effect> {

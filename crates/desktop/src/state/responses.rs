@@ -7,12 +7,12 @@ use tortalk_node::control::protocol::{
     ContactLine, ErrorKind, Request, Response, Safety, SettingsLine,
 };
 
-use super::actions::{request_notes, set_setting};
+use super::actions::set_setting;
 use super::retries::Operation;
 use super::timeline::{request_conversation, request_evidence, request_unread};
 use super::{
-    Action, Dialog, Effect, NearbyPeer, Notes, NoticeKind, NoticeScope, Page, PersonId,
-    RequestFailure, RequestTag, State, Unsent, direct_links,
+    Action, Dialog, Effect, NearbyPeer, Notes, NoticeScope, Page, PersonId, RequestFailure,
+    RequestTag, State, Unsent, direct_links,
 };
 use crate::notice_text::NoticeText;
 
@@ -117,19 +117,7 @@ impl State {
             }
             (RequestTag::SaveNotes, _) => self.drafts_unsaved = None,
             (RequestTag::LoadNotes, Response::Kept { text }) => {
-                let stored = text.as_deref().map(Notes::parse).unwrap_or_default();
-                let is_first = !std::mem::replace(&mut self.has_loaded_notes, true);
-                if is_first {
-                    self.notes = stored;
-                } else {
-                    // The previous node may have stopped before it saved them.
-                    self.notes.changed |= self.notes != stored;
-                }
-                self.follow_key_changes();
-                self.report_interrupted_forwards();
-                let mut effects = if is_first { self.resume_unsent_files() } else { Vec::new() };
-                effects.extend(self.resume_replies());
-                return effects;
+                return self.on_notes_loaded(text.as_deref().map(Notes::parse).unwrap_or_default());
             }
             (RequestTag::Page(who, toward, asked, _), Response::Timeline { items }) => {
                 self.drop_error_of(Operation::LoadMessages);
@@ -347,18 +335,7 @@ impl State {
             RequestTag::Changed(who) if self.dialog.is_none() => {
                 self.show_error(NoticeScope::Chat(who), refusal.into());
             }
-            RequestTag::LoadNotes => match refusal.kind {
-                ErrorKind::Busy => return vec![request_notes()],
-                // They are damaged, so saving new ones loses nothing more.
-                ErrorKind::NoteFailed => {
-                    self.has_loaded_notes = true;
-                    self.report_at_start(refusal.into(), NoticeKind::Problem);
-                }
-                // An older node stores none, which the first attempt to save them reports.
-                ErrorKind::BadRequest | ErrorKind::Unsupported => self.has_loaded_notes = true,
-                // The node is stopping, and the next one is asked again.
-                _ => {}
-            },
+            RequestTag::LoadNotes => return self.on_notes_not_loaded(refusal),
             RequestTag::SaveNotes => {
                 self.drafts_unsaved = Some(refusal.kind);
                 // If they are too long, trying again cannot help until one is shortened or sent.

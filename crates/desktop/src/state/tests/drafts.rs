@@ -99,18 +99,40 @@ fn a_key_change_before_the_notes_arrive_does_not_overwrite_them() {
     assert_eq!(state.chat_before_lock, Some(PersonId::new(NOW)));
 }
 
+/// Fails an attempt to load the notes, and returns what the timer then asks of the node.
+fn fail_to_load(state: &mut State, kind: ErrorKind) -> Option<Request> {
+    let failure = Err(RequestFailure { kind, line: String::new() });
+    assert_eq!(state.handle_event(BackendEvent::Response(RequestTag::LoadNotes, failure)), []);
+    let Effect::Request(request, _) = state.write_notes()? else { panic!("not a request") };
+    Some(request)
+}
+
 #[test]
-fn notes_that_could_not_be_loaded_are_replaced_only_if_they_are_damaged() {
-    for (kind, is_replaced) in
-        [(ErrorKind::Stopping, false), (ErrorKind::Busy, false), (ErrorKind::NoteFailed, true)]
-    {
+fn notes_survive_a_passing_error_along_with_what_was_typed_meanwhile() {
+    for kind in [ErrorKind::Busy, ErrorKind::StoreFailed, ErrorKind::NoteFailed] {
         let mut state = open_without_notes();
-        let failure = Err(RequestFailure { kind, line: String::new() });
-        state.handle_event(BackendEvent::Response(RequestTag::LoadNotes, failure));
-        state.handle_action(Action::Draft(bob(), "See you".into()));
-        let outcome = (state.write_notes().is_some(), state.notice.is_some());
-        assert_eq!(outcome, (is_replaced, is_replaced), "{kind:?}");
+        state.handle_action(Action::Draft(bob(), "at noon".into()));
+        assert!(matches!(fail_to_load(&mut state, kind), Some(Request::Kept { .. })), "{kind:?}");
+        assert_eq!((state.write_notes(), state.drafts_unsaved), (None, Some(kind)));
+
+        let mut stored = Notes::default();
+        stored.drafts.insert(BOB.into(), "See you".into());
+        load(&mut state, &stored);
+        assert_eq!((state.notes.draft(&bob()), state.drafts_unsaved), ("See you\nat noon", None));
+        assert!(matches!(state.write_notes(), Some(Effect::Request(Request::Keep { .. }, _))));
     }
+}
+
+#[test]
+fn notes_are_replaced_only_after_repeated_read_errors() {
+    let mut state = open_without_notes();
+    assert_eq!(fail_to_load(&mut state, ErrorKind::Stopping), None);
+    for kind in [[ErrorKind::Busy; 4], [ErrorKind::NoteFailed; 4]].concat() {
+        assert!(matches!(fail_to_load(&mut state, kind), Some(Request::Kept { .. })));
+    }
+    assert_eq!(state.notice, None);
+    assert!(matches!(fail_to_load(&mut state, ErrorKind::NoteFailed), Some(Request::Keep { .. })));
+    assert!(state.notice.is_some());
 }
 
 #[test]

@@ -1,0 +1,91 @@
+//! Loading the notes from the profile and saving them there.
+
+use tortalk_node::control::protocol::{ErrorKind, Request};
+
+use super::notes::{KEY, Notes};
+use super::{Effect, NoticeKind, ProfileStage, RequestFailure, RequestTag, State};
+
+/// The node reports a passing read error like a damaged note, so a note counts as damaged only
+/// after this many attempts.
+const READ_ATTEMPTS: u32 = 5;
+
+/// The state of repeated attempts to load the notes.
+#[derive(Debug, Default)]
+pub(super) struct Retries {
+    failed_reads: u32,
+    is_due: bool,
+}
+
+impl State {
+    /// Returns the first request for the notes of a profile that was just opened.
+    pub(super) fn load_notes(&mut self) -> Effect {
+        self.notes_retries = Retries::default();
+        request_notes()
+    }
+
+    /// Returns the effect that saves the notes if they have changed, or that repeats a failed
+    /// attempt to load them. Called periodically and before the window closes.
+    pub fn write_notes(&mut self) -> Option<Effect> {
+        // An event can change the empty notes before the stored ones arrive.
+        if !self.has_loaded_notes {
+            let is_due = std::mem::take(&mut self.notes_retries.is_due);
+            return (is_due && self.stage == ProfileStage::Open).then(request_notes);
+        }
+        self.record_replies();
+        self.record_unsent_files();
+        if self.stage != ProfileStage::Open || !std::mem::take(&mut self.notes.changed) {
+            return None;
+        }
+        let (key, text) = (KEY.to_owned(), self.notes.to_text());
+        Some(Effect::Request(Request::Keep { key, text }, RequestTag::SaveNotes))
+    }
+
+    pub(super) fn on_notes_loaded(&mut self, stored: Notes) -> Vec<Effect> {
+        let is_first = !std::mem::replace(&mut self.has_loaded_notes, true);
+        if is_first {
+            // The user may have typed while loading failed.
+            let Notes { drafts, unsent, .. } = std::mem::replace(&mut self.notes, stored);
+            self.notes.changed = !drafts.is_empty() || !unsent.is_empty();
+            for (who, typed) in drafts {
+                let draft = self.notes.drafts.entry(who).or_default();
+                *draft = if draft.is_empty() { typed } else { format!("{draft}\n{typed}") };
+            }
+            self.notes.unsent.extend(unsent);
+            self.drafts_unsaved = None;
+        } else {
+            // The previous node may have stopped before it saved them.
+            self.notes.changed |= self.notes != stored;
+        }
+        self.follow_key_changes();
+        self.report_interrupted_forwards();
+        let mut effects = if is_first { self.resume_unsent_files() } else { Vec::new() };
+        effects.extend(self.resume_replies());
+        effects
+    }
+
+    pub(super) fn on_notes_not_loaded(&mut self, refusal: RequestFailure) -> Vec<Effect> {
+        self.notes_retries.failed_reads += u32::from(refusal.kind == ErrorKind::NoteFailed);
+        match refusal.kind {
+            // The next node is asked again.
+            ErrorKind::Stopping => {}
+            // An older node stores none, which the first attempt to save them reports.
+            ErrorKind::BadRequest | ErrorKind::Unsupported => self.has_loaded_notes = true,
+            _ if self.has_loaded_notes => return self.on_notes_loaded(Notes::default()),
+            // They are damaged, so saving new ones loses nothing more.
+            ErrorKind::NoteFailed if self.notes_retries.failed_reads >= READ_ATTEMPTS => {
+                self.has_loaded_notes = true;
+                self.report_at_start(refusal.into(), NoticeKind::Problem);
+            }
+            kind => {
+                self.drafts_unsaved = Some(kind);
+                // The timer that saves changed notes also spaces the attempts.
+                (self.notes_retries.is_due, self.notes.changed) = (true, true);
+            }
+        }
+        Vec::new()
+    }
+}
+
+fn request_notes() -> Effect {
+    Effect::Request(Request::Kept { key: KEY.into() }, RequestTag::LoadNotes)
+}
