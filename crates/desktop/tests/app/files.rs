@@ -268,10 +268,10 @@ fn a_file_is_downloaded_on_request_saved_forwarded_and_removed() {
     alice.act(Action::Search(String::new(), None));
 
     alice.act(Action::Navigate(Page::Storage));
-    alice.click("Files: 2");
+    alice.click("Files that take space: 2");
     alice.click("Remove");
     alice.click("Remove from this device");
-    alice.wait_for("Files: 1");
+    alice.wait_for("Files that take space: 1");
     alice.click("Remove all");
     alice.click("Remove from this device");
     alice.wait_for("Files take 0\u{a0}B");
