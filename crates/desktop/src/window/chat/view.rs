@@ -346,11 +346,16 @@ fn mark_visible_as_read(
         return;
     }
     let seen = view.spots.iter().rev().filter_map(|spot| {
-        let message = &bubbles.get(&spot.index)?.entry.item()?.message;
+        let item = bubbles.get(&spot.index)?.entry.item()?;
         let is_end_in_view = (LAST_LINE..=height + 1.0).contains(&spot.bottom());
         // For a message taller than the view, seeing its beginning is enough.
-        let whole = is_end_in_view || spot.top <= UNREAD_TOP && spot.bottom() > height;
-        (whole && message.read == Some(false)).then_some(message.row)
+        let fills_view = spot.top <= UNREAD_TOP && spot.bottom() > height;
+        // Most of a picture shows what it is. A caption would be in the hidden part.
+        let shown = spot.bottom().min(height) - spot.top.max(0.0);
+        let is_bare_file = item.file.is_some() && ChatEntry::Message(item).text().is_empty();
+        let is_recognisable = is_bare_file && shown >= (spot.bottom() - spot.top) * 2.0 / 3.0;
+        let is_seen = is_end_in_view || fills_view || is_recognisable;
+        (is_seen && item.message.read == Some(false)).then_some(item.message.row)
     });
     out.extend(seen.map(|row| Action::MarkRead(talk.who.clone(), row)));
 }

@@ -91,3 +91,32 @@ fn a_click_on_a_notification_shows_its_message_in_the_open_chat() {
     window.run();
     assert!(is_in_view(&window, "Look here."));
 }
+
+#[test]
+fn a_picture_is_read_when_most_of_it_is_in_view() {
+    let picture = serde_json::json!({
+        "name": "a.jpg", "size": 900_000, "kind": "picture", "media_type": "image/jpeg",
+        "width": 600, "height": 600, "duration_ms": 0, "has_preview": true, "state": "available",
+        "done": 0, "readable": false, "stored_bytes": 0,
+    });
+    // The picture follows more and more unread texts, until it has left the view.
+    let is_read = |texts: u64, caption: &str| {
+        let mut window = open_chat_with(numbers(40 + texts + 1, texts + 1), |state| {
+            state.handle_action(Action::SetAttended(false));
+        });
+        let thread = window.state_mut().state.threads.get_mut(&bob_id()).expect("it is open");
+        let item = thread.messages.back_mut().expect("a message");
+        item.kind = tortalk_node::control::protocol::ContentKind::File;
+        item.file = Some(serde_json::from_value(picture.clone()).expect("a file"));
+        item.message.text = Some(caption.into());
+        let row = item.message.row;
+        window.state_mut().memory = window::ViewState::default();
+        window.run();
+        set_attended(&mut window, true);
+        window.run();
+        marked(&window).contains(&row)
+    };
+    let first_unread = |caption| (1..20).find(|texts| !is_read(*texts, caption)).expect("one");
+    let (bare, captioned) = (first_unread(""), first_unread("Look"));
+    assert!(bare > captioned + 1, "{bare} and {captioned} texts");
+}
