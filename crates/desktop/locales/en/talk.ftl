@@ -72,6 +72,8 @@ talk-late = Sent { $written }, received { $came }
 talk-newer-version = This message needs a newer version of torTalk
 talk-asked-them = Contact request to { $name }
 talk-asked-me = { $name } sent you a contact request
+talk-reconnect-them = Request to reconnect with { $name }
+talk-reconnect-me = Request from { $name } to reconnect
 talk-you = You
 # Screen reader label of a message: sender, text, time.
 talk-said = { $name }: { $text }, { $time }

@@ -253,8 +253,19 @@ fn text_of(
 /// Returns the caption for a message that is a contact request.
 fn request(talk: &ChatContext<'_>, entry: ChatEntry<'_>) -> Option<String> {
     let message = &entry.item()?.message;
-    let id = if entry.is_mine() { "talk-asked-them" } else { "talk-asked-me" };
-    let words = || talk.scene.words.format(id, &[("name", talk.short_name.into())]);
+    let words = || {
+        // After a key change, the node sends a request by itself in the middle of a chat.
+        let thread = talk.scene.state.threads.get(talk.who).into_iter();
+        let mut above = (thread.flat_map(|thread| &thread.messages))
+            .take_while(|item| item.message.message_id != message.message_id);
+        let id = match (above.any(|item| !item.message.request), entry.is_mine()) {
+            (true, true) => "talk-reconnect-them",
+            (true, false) => "talk-reconnect-me",
+            (false, true) => "talk-asked-them",
+            (false, false) => "talk-asked-me",
+        };
+        talk.scene.words.format(id, &[("name", talk.short_name.into())])
+    };
     message.request.then(words)
 }
 

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use eframe::egui::{Event, Rect, Role, Sense, Shape, Stroke, Ui, WidgetInfo, vec2};
-use tortalk_node::control::protocol::TimelineItem;
+use tortalk_node::control::protocol::{ContentKind, TimelineItem};
 
 use super::ChatContext;
 use super::list::{ChatEntry, MessageList};
@@ -121,8 +121,15 @@ pub(super) fn bar(
         out.push(Action::Platform(PlatformCommand::Copy(clipboard_text(&items, talk))));
         out.push(talk.action(MessageAction::EndSelection));
     }
-    if button(58.0, Icon::Forward, "chat-forward", all(&super::can_forward)) {
-        out.push(Action::OpenDialog(Dialog::Forward(ids())));
+    // A range also covers notices and deleted messages. A file that is not here still blocks, so
+    // that it is not left out unnoticed.
+    let contents =
+        items.iter().filter(|item| matches!(item.kind, ContentKind::Text | ContentKind::File));
+    let is_forwardable =
+        contents.clone().next().is_some() && contents.clone().all(|item| super::can_forward(item));
+    if button(58.0, Icon::Forward, "chat-forward", is_forwardable) {
+        let ids = contents.map(|item| item.message.message_id.clone());
+        out.push(Action::OpenDialog(Dialog::Forward(ids.collect())));
     }
     if button(18.0, Icon::Trash, "talk-forget", !items.is_empty()) {
         let for_everyone = talk.person.chat.has_actions() && all(&|item| talk.is_retractable(item));

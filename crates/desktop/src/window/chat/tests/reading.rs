@@ -299,7 +299,7 @@ fn special_messages_are_labelled() {
         &format!("Sent \u{2068}{}", time(NOW + 3_600_000)),
         "needs a newer version",
         "earlier messages have not arrived yet",
-        "Contact request to",
+        "Request to reconnect with",
         "Today",
     ] {
         assert!(place(&window, words).is_some(), "{words}");
@@ -307,6 +307,19 @@ fn special_messages_are_labelled() {
     window.state_mut().state.people.get_mut(&bob_id()).expect("Bob").missing = 0;
     window.run();
     assert_eq!(place(&window, "earlier message"), None);
+}
+
+#[test]
+fn a_request_is_a_contact_request_only_at_the_start_of_a_chat() {
+    let request = || {
+        let mut line = message_line("in", "", 0);
+        line.request = true;
+        line
+    };
+    let window = open_chat(FakeNode::with([request(), message_line("out", "hi", 0), request()]));
+    let captions = ["sent you a contact request", "to reconnect"];
+    let [first, later] = captions.map(|words| place(&window, words).expect(words).top());
+    assert!(first < later);
 }
 
 #[test]
@@ -415,4 +428,20 @@ fn a_reply_keeps_its_quote_across_a_restart() {
     node.handle_event(&mut state, loaded(Some(text)));
     let quote = state.composing[&bob_id()].reply.clone();
     assert_eq!(quote.and_then(|quote| quote.text).as_deref(), Some("Number 2."));
+}
+
+#[test]
+fn forwarding_a_selection_skips_deleted_messages() {
+    use crate::state::{Dialog, MessageAction};
+
+    let mut window = open_chat(numbers(3, 0));
+    let state = &mut window.state_mut().state;
+    let messages = &mut state.threads.get_mut(&bob_id()).expect("it is open").messages;
+    messages[1].kind = tortalk_node::control::protocol::ContentKind::Deleted;
+    let ids: Vec<_> = messages.iter().map(|item| item.message.message_id.clone()).collect();
+    state.handle_action(Action::Message(bob_id(), MessageAction::Select(ids.clone())));
+    window.run();
+    click(&mut window, "Forward");
+    let forwarded = vec![ids[0].clone(), ids[2].clone()];
+    assert_eq!(window.state().state.dialog, Some(Dialog::Forward(forwarded)));
 }
