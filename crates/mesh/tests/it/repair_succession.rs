@@ -461,6 +461,7 @@ fn the_successor_of_a_lost_device_notices_a_restore_to_a_mailbox_that_it_never_k
     // A node remembers three former mailboxes.
     for _ in 0..5 {
         change_keys(&mut net, BOB, renew);
+        assert_both_can_write(&mut net);
     }
     recover_with_invite(&mut net);
 
