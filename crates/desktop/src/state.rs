@@ -110,6 +110,8 @@ pub struct State {
     back_stack: Vec<Page>,
     /// The chat that was open when the user locked the app, until it is open again.
     chat_before_lock: Option<PersonId>,
+    /// True if another page covered that chat.
+    was_chat_covered: bool,
     /// The number of times that each chat has lost messages since the profile was opened.
     deletions: BTreeMap<PersonId, u64>,
     /// The open modal dialog.

@@ -510,9 +510,11 @@ impl State {
             Page::Chat(who) => Some(who.clone()),
             _ => None,
         });
+        let is_covered = !matches!(self.page, Page::Chat(_));
         let locked = ProfileStage::Locked { busy: false, wrong: false };
         let effects = self.close_profile(Effect::Lock, locked);
-        (self.recovery, self.chat_before_lock) = (recovery, chat);
+        (self.recovery, self.chat_before_lock, self.was_chat_covered) =
+            (recovery, chat, is_covered);
         effects
     }
 
@@ -529,7 +531,13 @@ impl State {
     /// Reopens the chat that locking has closed, unless it is gone or the user has moved on.
     pub(super) fn reopen_chat_after_unlock(&mut self) -> Vec<Effect> {
         let is_idle = self.page == Page::Empty && self.dialog.is_none();
-        let chat = self.chat_before_lock.take().filter(|who| is_idle && self.person(who).is_some());
+        // Opening a chat that the user had left would read its messages and start their timers.
+        let chat = self.chat_before_lock.take().filter(|who| {
+            is_idle
+                && self
+                    .person(who)
+                    .is_some_and(|person| !self.was_chat_covered || person.unread == 0)
+        });
         chat.map(|who| self.navigate(Page::Chat(who))).unwrap_or_default()
     }
 

@@ -121,3 +121,21 @@ fn the_page_of_a_stranger_becomes_their_chat_when_another_client_adds_them() {
     state.handle_event(event(NodeEvent::Contact { contact: contact(DANA, "Dana", 0) }));
     assert_eq!(state.page, Page::Chat(PersonId::new(DANA)));
 }
+
+#[test]
+fn unlocking_reads_no_messages_in_a_chat_that_the_user_had_left() {
+    for (page, unread, is_reopened) in
+        [(Page::Chat(bob()), 1, true), (Page::Settings, 0, true), (Page::Settings, 1, false)]
+    {
+        let mut state = open();
+        state.handle_event(BackendEvent::HasPassphrase(true));
+        state.handle_action(Action::Navigate(Page::Chat(bob())));
+        state.handle_action(Action::Navigate(page));
+        state.handle_action(Action::Lock);
+        state.handle_event(BackendEvent::Opened { shared: false });
+        let contacts = Response::Contacts { contacts: vec![contact(BOB, "Bob", unread)] };
+        state.handle_event(BackendEvent::Response(RequestTag::Contacts, Ok(contacts)));
+        state.reopen_chat_after_unlock();
+        assert_eq!(state.page == Page::Chat(bob()), is_reopened, "{unread} unread");
+    }
+}
