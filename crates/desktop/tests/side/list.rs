@@ -26,6 +26,17 @@ fn conversations_show_their_last_message() {
 }
 
 #[test]
+fn the_list_shows_the_time_of_arrival_only_for_a_late_message() {
+    for (is_late, time) in [(false, "15:31"), (true, "15:32")] {
+        let mut state = populated_state();
+        let last = state.people.get_mut(&id(CAROL)).and_then(|carol| carol.chat.last.as_mut());
+        let last = &mut last.expect("a message").message;
+        (last.stored_at, last.late) = (last.sent_at + 60_000, is_late);
+        assert!(names(&open(state), "Carol,")[0].contains(time), "{time}");
+    }
+}
+
+#[test]
 fn a_click_opens_a_conversation_and_a_draft_is_shown_as_one() {
     let mut window = open(populated_state());
     window.get_by_label_contains("Carol, I have").click();

@@ -194,7 +194,9 @@ fn chat(ui: &mut Ui, person: &Person, scene: ViewContext<'_>, names: &NameIndex)
     let muted = scene.state.notes.is_muted(&person.id);
     let last = ChatPreview::of(t, person, scene);
     let (title, pinned) = (scene.title_of(&person.id), person.chat.pinned);
-    let time = person.chat.preview().map(|last| last.message.stored_at);
+    // The chat shows the time of arrival only for a late message.
+    let time = person.chat.preview().map(|last| &last.message);
+    let time = time.map(|last| if last.late { last.stored_at } else { last.sent_at });
     let time = time.map(|at| time_format::short(scene.words, at, scene.now));
     let open = scene.state.open_chat() == Some(&person.id);
     let said = chat_accessible_name(person, &last, time.as_deref(), muted, scene);
