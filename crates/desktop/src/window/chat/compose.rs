@@ -348,6 +348,7 @@ fn blocked(ui: &mut Ui, place: Rect, talk: &ChatContext<'_>, out: &mut Vec<Actio
     let inside =
         eframe::egui::UiBuilder::new().max_rect(place).layout(LayoutDirection::of(ui).row());
     ui.scope_builder(inside, |ui| {
+        ui.spacing_mut().item_spacing.x = 8.0;
         let (label, action) = if talk.scene.state.is_revoked(talk.person) {
             let is_archived = talk.person.chat.archived;
             let toggle = ConversationAction::Archive(!is_archived);
