@@ -466,7 +466,11 @@ impl State {
     pub(super) fn enter_page(&mut self, page: Page) -> Vec<Effect> {
         self.drop_notice(&NoticeScope::Page);
         if self.page != page {
-            self.dismiss_contact_notice();
+            // A warning about a possibly stolen key must not be lost in passing.
+            let notice = self.open_chat().and_then(|who| self.contact_notices.get(who));
+            if !matches!(notice, Some(super::ContactNotice::ResendRequested(_))) {
+                self.dismiss_contact_notice();
+            }
             self.selection = None;
             // The backup form closes with its page.
             if self.page == Page::Settings && self.backup.failure().is_some() {

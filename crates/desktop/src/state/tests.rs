@@ -597,6 +597,9 @@ fn contact_notices_are_shown_in_their_conversation() {
         name: name.clone(),
         count: 3,
     }));
+    for page in [Page::Settings, Page::Chat(bob())] {
+        state.handle_action(Action::Navigate(page));
+    }
     assert_eq!(state.contact_notices.get(&bob()), Some(&ContactNotice::ResendRequested(3)));
     state.handle_event(event(NodeEvent::TooMuch { identity, name }));
     assert_eq!(state.contact_notices.get(&bob()), Some(&ContactNotice::Throttled));
