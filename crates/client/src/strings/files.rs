@@ -55,7 +55,7 @@ pub fn state(file: &FileLine, direction: &str, contact: &str) -> String {
         (FileState::Cancelled, false) => "cancelled".to_owned(),
         (FileState::Gone, true) => format!("{contact} no longer has the file"),
         (FileState::Gone, false) => "the original file is missing or has changed".to_owned(),
-        (FileState::Removed, _) => "removed from this device".to_owned(),
+        (FileState::Removed, _) => "removed from the profile".to_owned(),
         _ => "unknown state".to_owned(),
     }
 }

@@ -212,6 +212,11 @@ pub const fn is_removable(file: &FileLine) -> bool {
     !is_inline(file) && file.stored_bytes > 0
 }
 
+/// True if removing a file would erase its content, which is not so for one kept in a folder.
+pub const fn is_erasable(file: &FileLine) -> bool {
+    is_removable(file) && file.path.is_none()
+}
+
 impl Files {
     /// Returns the number of attachments that wait in a conversation's composer.
     pub fn attached(&self, who: &PersonId) -> usize {

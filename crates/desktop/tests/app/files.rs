@@ -276,7 +276,7 @@ fn a_file_is_downloaded_on_request_saved_forwarded_and_removed() {
     alice.click("Remove from this device");
     alice.wait_for("Files take 0\u{a0}B");
     alice.act(Action::Navigate(Page::Chat(who)));
-    alice.wait_for("Removed from this device");
+    alice.wait_for("Removed from torTalk on this device");
 }
 
 #[test]

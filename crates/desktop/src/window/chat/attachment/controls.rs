@@ -104,7 +104,7 @@ pub(in crate::window::chat) fn menu(
     // The node keeps a disappearing file in the profile.
     let can_divert = transfer.as_ref().is_some_and(|control| control.icon == Icon::Download)
         && message.item.timer_s.is_none();
-    let remove = files::is_removable(file).then(|| Control {
+    let remove = files::is_erasable(file).then(|| Control {
         icon: Icon::Eraser,
         name: "files-remove",
         action: Action::OpenDialog(Dialog::RemoveFiles(talk.who.clone(), Removal::One(id()))),

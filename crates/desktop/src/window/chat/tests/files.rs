@@ -54,7 +54,7 @@ fn each_state_has_its_description_and_its_controls() {
         ("in", wait("newer reason"), "Waiting", &[pause, cancel]),
         ("in", state("cancelled"), "Bob cancelled the transfer", &[]),
         ("in", state("gone"), "Bob no longer has this file", &[]),
-        ("in", state("removed"), "Removed from this device", &["Download"]),
+        ("in", state("removed"), "Removed from torTalk on this device", &["Download"]),
         ("in", json!({ "state": "complete", "readable": true }), "100 MiB", &["Save to Downloads"]),
         ("out", over, "limit of 64 MiB. Waiting for a direct connection", &[pause, cancel]),
         ("out", wait("old_version"), "Bob needs a newer version of torTalk", &[pause, cancel]),
@@ -68,6 +68,20 @@ fn each_state_has_its_description_and_its_controls() {
         assert!(names.iter().any(is_row), "{fields}: {names:#?}");
         let buttons = names.iter().filter_map(|name| name.strip_suffix(": map.pdf"));
         assert_eq!(buttons.collect::<Vec<_>>(), controls, "{fields}");
+    }
+}
+
+#[test]
+fn a_file_that_is_kept_in_a_folder_cannot_be_removed_in_the_app() {
+    for (path, is_offered) in [(Value::Null, true), (json!("downloads/map.pdf"), false)] {
+        let mut window = open_chat(numbers(1, 0));
+        let file =
+            json!({ "state": "complete", "readable": true, "stored_bytes": MIB, "path": path });
+        set_file(&mut window, "in", &file);
+        find(&window, "map.pdf, ").expect("the file").click_secondary();
+        window.run();
+        assert!(place(&window, "Forward").is_some(), "the menu is open");
+        assert_eq!(place(&window, "Remove from this device").is_some(), is_offered);
     }
 }
 
