@@ -56,7 +56,7 @@ impl ChangeKind {
 }
 
 impl NodeDriver {
-    /// Returns the settings currently in the file.
+    /// Returns the settings in the file, with the changes that could not be written to it.
     pub(super) fn settings(&self) -> Result<Response, QueryError> {
         let settings = Settings::load(&self.settings_file());
         let settings = settings.map_err(|error| QueryError::Refused(refused(&error.into())))?;
@@ -71,7 +71,8 @@ impl NodeDriver {
     ) -> Result<Option<(Command, <Self as Host>::SettingsChange)>, RequestError> {
         let change = change_of(request)?;
         let settings = change.check(&self.settings_file());
-        let settings = settings.map_err(|error| refused(&error))?;
+        let mut settings = settings.map_err(|error| refused(&error))?;
+        self.unsaved.overlay(&mut settings, &self.active_settings, Some(&change));
         let bad =
             |error: &dyn ToString| RequestError::new(ErrorKind::BadSetting, error.to_string());
         check_onions(&settings).map_err(|error| bad(&error))?;
@@ -214,6 +215,8 @@ impl NodeDriver {
     }
 
     fn settings_line(&self, settings: &Settings) -> Response {
+        let settings = &mut settings.clone();
+        self.unsaved.overlay(settings, &self.active_settings, None);
         let (network, server) = (&settings.network, &settings.server);
         let relay = |relay: Relay| RelaySetting {
             url: relay.url.to_string(),

@@ -39,6 +39,34 @@ impl UnsavedChanges {
         written
     }
 
+    /// Puts the values that are in effect but unsaved into `settings`, which are from the file.
+    /// Safety has its own status. `newer` is a change that `settings` already has.
+    pub(super) fn overlay(
+        &self,
+        settings: &mut Settings,
+        active: &Settings,
+        newer: Option<&Change>,
+    ) {
+        for change in &self.0 {
+            let (Change::Set { section, key, .. } | Change::Reset { section, key }) = change else {
+                continue;
+            };
+            let (network, messages) = (&mut settings.network, &mut settings.messages);
+            match (section.as_str(), key.as_str()) {
+                _ if newer.is_some_and(|newer| is_same_setting(change, newer)) => {}
+                ("network", "visibility") => network.visibility = active.network.visibility,
+                ("network", "carry") => network.carry = active.network.carry,
+                ("messages", "read_receipts") => {
+                    messages.read_receipts = active.messages.read_receipts;
+                }
+                ("messages", "request_receipts") => {
+                    messages.request_receipts = active.messages.request_receipts;
+                }
+                _ => {}
+            }
+        }
+    }
+
     fn forget(&mut self, newer: &Change) {
         self.0.retain(|older| !is_same_setting(older, newer));
     }

@@ -67,6 +67,26 @@ fn notes_are_stored_and_returned() {
 }
 
 #[test]
+fn settings_that_cannot_be_saved_are_reported_as_they_are_in_effect() {
+    let mut bench = Bench::new();
+    // A folder takes the name of the temporary file.
+    let obstacle = bench.driver().profile.dir().join(".settings.toml.new");
+    std::fs::create_dir(obstacle).unwrap();
+    let switches = |bench: &mut Bench| match bench.ask(Request::Settings) {
+        Ok(Response::Settings(line)) => [line.read_receipts, line.request_receipts, line.carry],
+        other => panic!("{other:?}"),
+    };
+    let keys = ["messages.read_receipts", "messages.request_receipts", "network.carry"];
+    let mut expected = switches(&mut bench);
+    for index in [0, 1, 2, 0] {
+        expected[index] ^= true;
+        let set = Request::Set { key: keys[index].to_owned(), value: expected[index].into() };
+        assert_eq!(bench.ask(set).unwrap_err().kind, ErrorKind::SettingsFailed);
+        assert_eq!(switches(&mut bench), expected);
+    }
+}
+
+#[test]
 fn live_settings_apply_immediately_and_others_need_a_restart() {
     let mut bench = Bench::new();
     let first = bench.settings(Request::Settings);
