@@ -561,7 +561,7 @@ async fn request_and_report(
     }
     let outcome = send_request(session, request).await;
     // A long conversation causes many mark-as-read requests; report only the failures.
-    if let (RequestTag::Read(_), Ok(Response::Done {})) = (&why, &outcome) {
+    if let (RequestTag::Read(..), Ok(Response::Done {})) = (&why, &outcome) {
         return;
     }
     sender.send(BackendEvent::Response(why, outcome));

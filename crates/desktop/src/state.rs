@@ -114,6 +114,8 @@ pub struct State {
     was_chat_covered: bool,
     /// The number of times that each chat has lost messages since the profile was opened.
     deletions: BTreeMap<PersonId, u64>,
+    /// The ids of messages that were read while the store could not be written.
+    unsaved_reads: BTreeMap<PersonId, BTreeSet<String>>,
     /// The open modal dialog.
     pub dialog: Option<Dialog>,
     /// Drafts, muted contacts and unsent messages. The node stores them encrypted.

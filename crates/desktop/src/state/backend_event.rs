@@ -179,9 +179,11 @@ pub enum RequestTag {
     Ignored(PersonId),
     /// A contact was changed.
     Changed(PersonId),
-    /// A message was marked as read.
-    Read(PersonId),
-    /// The last message of a run was marked as read, or the unread count was requested.
+    /// The message with this id was marked as read.
+    Read(PersonId, String),
+    /// The same for the last message of a run.
+    LastRead(PersonId, String),
+    /// The unread count was requested.
     Unread(PersonId),
     /// Messages to mark as read, with the number of unread ones that are still to be found.
     UnreadPage(PersonId, u64),

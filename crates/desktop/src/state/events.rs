@@ -401,7 +401,7 @@ impl State {
             }
             NodeEvent::StoreWorks => {
                 self.drop_notice(&NoticeScope::Store);
-                Vec::new()
+                self.retry_reads()
             }
             NodeEvent::Phones {} => vec![super::phones::request()],
             NodeEvent::DirectLink { link } => self.on_direct_link(link),

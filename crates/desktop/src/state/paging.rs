@@ -105,21 +105,25 @@ impl State {
         chosen: impl Fn(u64) -> bool,
     ) -> Vec<Effect> {
         let Some(thread) = self.threads.get_mut(who) else { return Vec::new() };
-        let mut orders = Vec::new();
+        let mut ids = Vec::new();
         let messages = thread.messages.iter_mut().map(|item| &mut item.message);
         for message in messages.filter(|message| message.read == Some(false) && chosen(message.row))
         {
             message.read = Some(true);
-            let request = Request::MarkRead { id: message.message_id.clone() };
-            orders.push(Effect::Request(request, RequestTag::Read(who.clone())));
+            ids.push(message.message_id.clone());
         }
-        if let Some(Effect::Request(_, tag)) = orders.last_mut() {
-            *tag = RequestTag::Unread(who.clone());
-        }
+        let orders = request_reads(who, ids);
         if let Some(person) = self.people.get_mut(who) {
             person.unread = person.unread.saturating_sub(orders.len() as u64);
         }
         orders
+    }
+
+    /// Repeats the requests to mark messages as read that failed with the store. The messages
+    /// already show as read, and their timers have not started.
+    pub(super) fn retry_reads(&mut self) -> Vec<Effect> {
+        let failed = std::mem::take(&mut self.unsaved_reads).into_iter();
+        failed.flat_map(|(who, ids)| request_reads(&who, ids)).collect()
     }
 
     /// Marks a whole conversation as read, including the messages that are not loaded.
@@ -143,14 +147,8 @@ impl State {
         let mut effects = self.mark_read(who, |row| unread.iter().any(|one| one.row == row));
         let thread = self.threads.get(who);
         unread.retain(|one| thread.is_none_or(|thread| thread.find(&one.message_id).is_none()));
-        effects.extend(unread.iter().map(|one| {
-            let request = Request::MarkRead { id: one.message_id.clone() };
-            Effect::Request(request, RequestTag::Read(who.clone()))
-        }));
+        effects.extend(request_reads(who, unread.iter().map(|one| one.message_id.clone())));
         let left = left.saturating_sub(effects.len() as u64);
-        if let Some(Effect::Request(_, tag)) = effects.last_mut() {
-            *tag = RequestTag::Unread(who.clone());
-        }
         let oldest = page.last().map(|item| item.message.row);
         effects.extend(oldest.and_then(|row| request_unread_page(who, Some(row), left)));
         effects
@@ -199,4 +197,15 @@ fn request_unread_page(who: &PersonId, before: Option<u64>, left: u64) -> Option
     let (with, limit) = (Some(who.selector()), Some(PAGE_SIZE));
     let request = Request::Timeline { with, before, below: None, after: None, limit, search: None };
     (left > 0).then(|| Effect::Request(request, RequestTag::UnreadPage(who.clone(), left)))
+}
+
+/// Returns the requests that mark these messages as read. The last one refreshes the unread count.
+fn request_reads(who: &PersonId, ids: impl IntoIterator<Item = String>) -> Vec<Effect> {
+    let mut ids = ids.into_iter().peekable();
+    let mut effects = Vec::new();
+    while let Some(id) = ids.next() {
+        let tag = if ids.peek().is_some() { RequestTag::Read } else { RequestTag::LastRead };
+        effects.push(Effect::Request(Request::MarkRead { id: id.clone() }, tag(who.clone(), id)));
+    }
+    effects
 }

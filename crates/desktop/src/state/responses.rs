@@ -36,7 +36,10 @@ impl State {
                 if let Some(settings) = &mut self.settings {
                     settings.visibility = status.visibility;
                 }
+                // This covers a missed `store_works` event.
+                let retries = status.store_failed.is_none().then(|| self.retry_reads());
                 self.status = Some(status);
+                return retries.unwrap_or_default();
             }
             (RequestTag::SettingsPoll, Response::Settings(mut settings)) => {
                 if let Some(status) = &self.status {
@@ -219,7 +222,7 @@ impl State {
                 self.on_contact_removed(&who);
                 self.dialog = None;
             }
-            (RequestTag::Unread(who), Response::Done {}) => return vec![request_unread(who)],
+            (RequestTag::LastRead(who, _), Response::Done {}) => return vec![request_unread(who)],
             (RequestTag::Unread(who), Response::Contact { contact }) => {
                 if let Some(person) = self.people.get_mut(&who) {
                     person.unread = contact.unread;
@@ -335,6 +338,11 @@ impl State {
             RequestTag::Changed(who) if self.dialog.is_none() => {
                 self.show_error(NoticeScope::Chat(who), refusal.into());
             }
+            RequestTag::Read(who, id) | RequestTag::LastRead(who, id)
+                if refusal.kind == ErrorKind::StoreFailed =>
+            {
+                self.unsaved_reads.entry(who).or_default().insert(id);
+            }
             RequestTag::LoadNotes => return self.on_notes_not_loaded(refusal),
             RequestTag::SaveNotes => {
                 self.drafts_unsaved = Some(refusal.kind);
@@ -360,7 +368,8 @@ impl State {
             | RequestTag::Carriers
             | RequestTag::ContactRelays(_)
             | RequestTag::Problems
-            | RequestTag::Read(_)
+            | RequestTag::Read(..)
+            | RequestTag::LastRead(..)
             | RequestTag::Unread(_)
             | RequestTag::Status
             | RequestTag::SettingsPoll
