@@ -169,6 +169,7 @@ talk-next-read = لم يُعرف بعد هل قرأها { $name }
 talk-stop = إلغاء الإرسال
 talk-stop-late = قد تصل النسخ التي سبق تمريرها.
 talk-again = إعادة الإرسال
+talk-again-timer = تغيّر المؤقت. ستختفي الرسالة الجديدة في وقت لاحق أو لن تختفي.
 talk-shorten = اختصارها وإرسالها مجددًا
 talk-forget = حذف
 

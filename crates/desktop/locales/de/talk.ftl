@@ -143,6 +143,7 @@ talk-next-read = Ob { $name } sie gelesen hat, ist noch nicht bekannt
 talk-stop = Senden abbrechen
 talk-stop-late = Bereits übergebene Kopien können noch ankommen.
 talk-again = Noch einmal senden
+talk-again-timer = Der Timer wurde geändert. Die neue Nachricht verschwindet später oder gar nicht.
 talk-shorten = Kürzen und noch einmal senden
 talk-forget = Löschen
 

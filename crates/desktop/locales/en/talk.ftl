@@ -161,6 +161,7 @@ talk-stop = Cancel sending
 # Shown below talk-stop when a carrier or relay already has the message.
 talk-stop-late = Copies that were already handed over may still arrive.
 talk-again = Send again
+talk-again-timer = The timer has changed. The new message will disappear later, or not at all.
 talk-shorten = Shorten and send again
 talk-forget = Delete
 

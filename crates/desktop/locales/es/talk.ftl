@@ -143,6 +143,7 @@ talk-next-read = Aún no se sabe si { $name } lo ha leído
 talk-stop = Cancelar envío
 talk-stop-late = Las copias que ya salieron aún pueden llegar.
 talk-again = Enviar de nuevo
+talk-again-timer = El temporizador ha cambiado. El mensaje nuevo desaparecerá más tarde, o no desaparecerá.
 talk-shorten = Acortar y enviar de nuevo
 talk-forget = Eliminar
 

@@ -136,6 +136,7 @@ talk-next-read = 还不知道 { $name } 有没有看
 talk-stop = 取消发送
 talk-stop-late = 已转交的副本仍可能送达。
 talk-again = 重新发送
+talk-again-timer = 计时器已更改。新消息会更晚消失，或不会消失。
 talk-shorten = 改短后重新发送
 talk-forget = 删除这条消息
 

@@ -132,6 +132,13 @@ impl<'a> ChatContext<'a> {
         }
     }
 
+    /// True if a message that is sent again would get a longer timer than it had, or none.
+    fn resend_lasts_longer(&self, message: &MessageLine) -> bool {
+        let item = self.scene.state.find_item(self.who, &message.message_id);
+        let now = self.person.chat.timer_s;
+        item.and_then(|item| item.timer_s).is_some_and(|then| now == 0 || now > then)
+    }
+
     /// True if the user wrote this text recently enough to edit it.
     fn is_changeable(&self, item: &TimelineItem) -> bool {
         item.kind == ContentKind::Text

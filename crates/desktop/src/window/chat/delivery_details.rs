@@ -83,6 +83,10 @@ fn sent(
                     out.extend(talk.resend(message));
                     done = true;
                 }
+                if talk.resend_lasts_longer(message) {
+                    ui.add_space(8.0);
+                    label(ui, Typography::Small, theme::of(ui).warn, &tr.tr("talk-again-timer"));
+                }
             }
         }
     });

@@ -162,7 +162,10 @@ impl Rows<'_, '_> {
             (Some(DeliveryAction::Cancel), _) => {
                 self.row(ui, Icon::Ban, "talk-stop", Action::Cancel(id()))
             }
-            (Some(DeliveryAction::Resend), Some(again)) => {
+            // The delivery details have room for the warning about the timer.
+            (Some(DeliveryAction::Resend), Some(again))
+                if !self.talk.resend_lasts_longer(&item.message) =>
+            {
                 self.row(ui, Icon::RotateCcw, "talk-again", again);
             }
             _ => {}

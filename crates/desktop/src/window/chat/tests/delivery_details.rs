@@ -78,6 +78,20 @@ fn a_message_can_be_cancelled_and_resent() {
 }
 
 #[test]
+fn resending_warns_if_the_message_would_last_longer() {
+    for (timer_s, warns) in [(0, true), (3600, true), (300, false), (30, false)] {
+        let mut window = sent("handed", vec![evidence("handed", Some("Carol"), 9)]);
+        click(&mut window, "With \u{2068}Carol");
+        click(&mut window, "Cancel sending");
+        let state = &mut window.state_mut().state;
+        state.threads.get_mut(&bob_id()).expect("it is open").messages[0].timer_s = Some(300);
+        state.people.get_mut(&bob_id()).expect("Bob").chat.timer_s = timer_s;
+        window.run();
+        assert_eq!(place(&window, "The timer has changed").is_some(), warns, "{timer_s}");
+    }
+}
+
+#[test]
 fn many_carriers_are_counted() {
     let names = ["Ann", "Ben", "Cleo", "Dan", "Eve"];
     let steps = names.iter().map(|name| evidence("handed", Some(name), 5)).collect();
