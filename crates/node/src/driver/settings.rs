@@ -343,7 +343,9 @@ pub(super) fn refused(error: &SetError) -> RequestError {
 
 /// Builds the error for a change that is in effect but could not be persisted.
 pub(super) fn not_persisted(error: &SetError) -> RequestError {
-    let message = format!("the change applies only until torTalk stops: {error}");
+    let message = format!(
+        "the change applies only until torTalk stops, unless it can be saved by then: {error}"
+    );
     RequestError::new(ErrorKind::SettingsFailed, message)
 }
 
