@@ -42,7 +42,8 @@ pub(super) fn show(
         .menu
         .map(|(of, _)| of)
         .or_else(|| memory.reaction_picker.as_ref().map(|open| open.key));
-    let row = Rect::from_x_y_ranges(column.x_range(), rect.y_range()).expand2(vec2(0.0, 2.0));
+    // The gap between two bubbles belongs to the upper one alone.
+    let row = Rect::from_x_y_ranges(column.x_range(), rect.top()..=rect.bottom() + 3.9);
     if !with_popup.map_or_else(|| ui.rect_contains_pointer(row), |of| of == key) {
         return;
     }

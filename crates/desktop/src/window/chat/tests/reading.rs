@@ -445,3 +445,14 @@ fn forwarding_a_selection_skips_deleted_messages() {
     let forwarded = vec![ids[0].clone(), ids[2].clone()];
     assert_eq!(window.state().state.dialog, Some(Dialog::Forward(forwarded)));
 }
+
+#[test]
+fn only_one_message_shows_its_buttons_between_two_bubbles() {
+    let mut window = open_chat(numbers(2, 0));
+    let [upper, lower] = ["Number 1.", "Number 2."].map(|text| place(&window, text).expect(text));
+    for y in upper.bottom() as i16 - 2..=lower.top() as i16 + 2 {
+        window.hover_at(eframe::egui::pos2(upper.center().x, y.into()));
+        window.run();
+        assert_eq!(window.query_all_by_label("Reply").count(), 1, "at {y} of {upper} and {lower}");
+    }
+}
