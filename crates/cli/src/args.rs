@@ -757,8 +757,8 @@ pub(crate) enum Recovery {
         "tortalk recovery stolen --text 'My laptop was stolen. This is my new key.'"
     ))]
     Stolen {
-        /// Message for contacts whose torTalk is too old to switch keys automatically. They see it
-        /// in a contact request, which they must accept
+        /// Message that each contact gets with your new key. Those who cannot switch keys
+        /// automatically see it in a contact request, which they must accept
         #[arg(
             long,
             default_value = "My old key was stolen. This is my new one.",

@@ -137,6 +137,7 @@ settings-stolen-text = You get a new key, invite and recovery code, and keep you
 settings-stolen-now = Replace my key
 # Sent to contacts; older versions of torTalk display it as a message.
 settings-stolen-greeting = My old key was stolen. This is my new one.
+settings-stolen-sends = Each contact gets this message from you, without a timer: “{ $text }”
 settings-lost = I lost my previous device
 settings-lost-means = Use the lost device's recovery code to prove to your contacts that this is still you.
 settings-lost-text = Enter the details from the lost device's recovery sheet. Then add your contacts again, with their invites or from the Nearby list.
@@ -189,7 +190,7 @@ settings-relay-expired = Its certificate has expired. If this computer's clock i
 settings-relay-not-yet-valid = Its certificate is not valid yet. Ask the operator to check the relay's clock.
 settings-relay-other-name = Its certificate is for a different host name. Enter the address exactly as the operator gave it.
 settings-relay-unknown-issuer = Its certificate is not from a trusted authority. Ask the operator for a trusted certificate or an onion address.
-settings-relay-no-tls = It does not support encrypted connections. Check the address, or ask the operator for an onion address.
+settings-relay-no-tls = It does not support encrypted connections. Check the address, or ask the operator for an onion address. To use it unencrypted, add it again with an http:// address.
 settings-relay-other-tls = Its TLS version is too old. Ask the operator to update it.
 settings-relay-in-the-clear = Not used, because http:// is not encrypted. Use https:// if the relay has a certificate.
 settings-relay-no-authorities = This computer has no trusted root certificates. Install them (usually the ca-certificates package).

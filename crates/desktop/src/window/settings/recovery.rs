@@ -132,6 +132,12 @@ fn form_fields(ui: &mut Ui, words: &Translator, part: SettingId, form: &mut Reco
         _ => ("settings-stolen-text", "settings-stolen-now"),
     };
     widgets::label(ui, Typography::Body, t.text, &words.tr(text));
+    if part == SettingId::Stolen {
+        let greeting = words.tr("settings-stolen-greeting");
+        let sends = words.format("settings-stolen-sends", &[("text", (&*greeting).into())]);
+        ui.add_space(8.0);
+        widgets::label(ui, Typography::Body, t.soft, &sends);
+    }
     ui.add_space(12.0);
     let fresh = !std::mem::replace(&mut form.has_focused, ui.is_enabled());
     let starts_at_address = part == SettingId::Lost && !form.submitted;
