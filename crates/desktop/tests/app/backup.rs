@@ -146,7 +146,7 @@ fn a_restore_says_why_it_has_turned_safety_on() {
     alice.write("Backup file", file.to_str().expect("text"));
     alice.write("Backup passphrase", "tin kettle moon");
     alice.click("Restore");
-    alice.wait_for("Safety was off in the backup. It is on now");
+    alice.wait_for("Safety was off in the backup. The restore turned it on");
 }
 
 #[test]
