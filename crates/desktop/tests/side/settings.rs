@@ -525,3 +525,11 @@ fn keyboard_zoom_is_persisted() {
     window.run();
     assert_eq!(window.state().actions.len(), done, "it is kept once");
 }
+
+#[test]
+fn the_passphrase_row_names_every_earlier_copy() {
+    let mut state = populated_state();
+    state.handle_event(BackendEvent::HasPassphrase(true));
+    state.replaced_profiles = vec!["a.before-restore".into(), "a.before-restore-2".into()];
+    assert!(shows_text(&settings(state), "a.before-restore, a.before-restore-2"));
+}

@@ -44,15 +44,15 @@ pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
     } else {
         ("settings-passphrase-not-set", "settings-passphrase-set")
     };
-    let copy = match state.unprotected_profiles.first() {
-        Some(copy) => Some(("settings-passphrase-copy", copy)),
-        None => state.replaced_profiles.first().map(|copy| ("settings-passphrase-old-copy", copy)),
+    let (id, copies) = match &state.unprotected_profiles {
+        copies if copies.is_empty() => ("settings-passphrase-old-copy", &state.replaced_profiles),
+        copies => ("settings-passphrase-copy", copies),
     };
-    let means = match copy.filter(|_| set) {
-        Some((id, copy)) => {
-            desk.scene.words.format(id, &[("folder", (&copy.display().to_string()).into())])
-        }
-        None => tr(means).into_owned(),
+    let means = if set && !copies.is_empty() {
+        let folders: Vec<_> = copies.iter().map(|copy| copy.display().to_string()).collect();
+        desk.scene.words.format(id, &[("folder", (&folders.join(", ")).into())])
+    } else {
+        tr(means).into_owned()
     };
     if button_row(ui, &title, &means, &tr(does)) {
         let open = desk.memory.passphrase.take();
