@@ -37,6 +37,21 @@ fn the_list_shows_the_time_of_arrival_only_for_a_late_message() {
 }
 
 #[test]
+fn an_unsent_message_does_not_hide_an_unread_one() {
+    let mut state = populated_state();
+    state.notes.unsent.extend([BOB, CAROL].map(|who| tortalk_desktop::state::Unsent {
+        to: id(who).as_str().into(),
+        text: "stuck".into(),
+        at: 0,
+        why: String::new(),
+        kind: None,
+    }));
+    let window = open(state);
+    assert!(shows_text(&window, "Bob, Not sent: stuck"));
+    assert!(shows_text(&window, "Carol, I have your note"));
+}
+
+#[test]
 fn a_click_opens_a_conversation_and_a_draft_is_shown_as_one() {
     let mut window = open(populated_state());
     window.get_by_label_contains("Carol, I have").click();

@@ -286,7 +286,9 @@ impl ChatPreview {
             let text = crate::tr!(scene.words, "files-attached", count = count);
             return Self { lead, text, state: None };
         }
-        if let Some(unsent) = scene.state.notes.unsent_to(&person.id).last() {
+        // A new message matters more than an old failure.
+        let is_news = person.unread > 0;
+        if let Some(unsent) = scene.state.notes.unsent_to(&person.id).last().filter(|_| !is_news) {
             let lead = Some((tr("side-unsent"), t.bad));
             let state = Some(icons::DeliveryIcon::Failed);
             return Self { lead, text: one_line(&unsent.text), state };
