@@ -33,6 +33,17 @@ fn somebody_is_found_by_a_few_letters() {
 }
 
 #[test]
+fn a_nearby_person_who_has_sent_a_request_opens_as_that_request() {
+    let mut state = populated_state();
+    state.requests.push(crate::fixtures::requested("40de1f6b", "Dana"));
+    let mut window = open(state);
+    open_palette(&mut window);
+    write(&mut window, "dana");
+    press(&mut window, Key::Enter);
+    assert_eq!(window.state().state.page, Page::Request(id("40de1f6b")));
+}
+
+#[test]
 fn reopens_empty_and_focused_after_a_shortcut_closed_it() {
     for key in [Key::K, Key::N, Key::Slash] {
         let mut window = open(populated_state());

@@ -101,10 +101,11 @@ fn people(scene: ViewContext<'_>, names: &NameIndex, few: bool) -> Vec<PaletteIt
     }
     if !few {
         let named = state.nearby.values().filter(|near| !near.name.is_empty());
-        all.extend(
-            named
-                .map(|near| person_item(names, &near.id, &near.name, Page::Hello(near.id.clone()))),
-        );
+        all.extend(named.map(|near| {
+            let has_asked = state.requests.iter().any(|one| one.identity == near.id.as_str());
+            let page = if has_asked { Page::Request } else { Page::Hello };
+            person_item(names, &near.id, &near.name, page(near.id.clone()))
+        }));
     }
     all
 }
