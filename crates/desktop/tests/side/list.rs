@@ -42,12 +42,13 @@ fn an_unsent_message_does_not_hide_an_unread_one() {
     state.notes.unsent.extend([BOB, CAROL].map(|who| tortalk_desktop::state::Unsent {
         to: id(who).as_str().into(),
         text: "stuck".into(),
-        at: 0,
+        at: fixtures::NOW - 3 * 3_600_000,
         why: String::new(),
         kind: None,
     }));
     let window = open(state);
     assert!(shows_text(&window, "Bob, Not sent: stuck"));
+    assert!(names(&window, "Bob, Not sent")[0].contains("12:"));
     assert!(shows_text(&window, "Carol, I have your note"));
 }
 

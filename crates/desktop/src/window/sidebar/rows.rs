@@ -14,7 +14,7 @@ use crate::design::text::bidi::{self, RtlAlign};
 use crate::design::theme::{self, Typography};
 use crate::design::widgets::{self, Anchor};
 use crate::i18n::time_format;
-use crate::state::{Action, NearbyPeer, Page, Person, PersonId};
+use crate::state::{Action, NearbyPeer, Page, Person, PersonId, Unsent};
 use crate::tr;
 use crate::window::chat::steps;
 use crate::window::conversation::timer_change;
@@ -197,6 +197,7 @@ fn chat(ui: &mut Ui, person: &Person, scene: ViewContext<'_>, names: &NameIndex)
     // The chat shows the time of arrival only for a late message.
     let time = person.chat.preview().map(|last| &last.message);
     let time = time.map(|last| if last.late { last.stored_at } else { last.sent_at });
+    let time = previewed_unsent(person, scene).map(|unsent| unsent.at).or(time);
     let time = time.map(|at| time_format::short(scene.words, at, scene.now));
     let open = scene.state.open_chat() == Some(&person.id);
     let said = chat_accessible_name(person, &last, time.as_deref(), muted, scene);
@@ -264,6 +265,11 @@ struct ChatPreview {
     state: Option<icons::DeliveryIcon>,
 }
 
+/// Returns the unsent message that stands for a chat, unless there are new messages.
+fn previewed_unsent<'a>(person: &'a Person, scene: ViewContext<'a>) -> Option<&'a Unsent> {
+    scene.state.notes.unsent_to(&person.id).last().filter(|_| person.unread == 0)
+}
+
 impl ChatPreview {
     fn of(t: &theme::Tokens, person: &Person, scene: ViewContext<'_>) -> Self {
         let tr = |id| scene.words.tr(id).into_owned();
@@ -286,9 +292,7 @@ impl ChatPreview {
             let text = crate::tr!(scene.words, "files-attached", count = count);
             return Self { lead, text, state: None };
         }
-        // A new message matters more than an old failure.
-        let is_news = person.unread > 0;
-        if let Some(unsent) = scene.state.notes.unsent_to(&person.id).last().filter(|_| !is_news) {
+        if let Some(unsent) = previewed_unsent(person, scene) {
             let lead = Some((tr("side-unsent"), t.bad));
             let state = Some(icons::DeliveryIcon::Failed);
             return Self { lead, text: one_line(&unsent.text), state };
