@@ -147,7 +147,10 @@ impl Store {
             }
         }
         self.db.clear_caches();
-        Ok(())
+        // Without a conversation row there are no messages, and the update changes nothing.
+        let Some(conversation) = before else { return Ok(()) };
+        let next = self.db.next_message_row()?;
+        self.change_conversation(conversation, |stored| stored.key_changed_at = Some(next))
     }
 
     fn put_request(&mut self, request: &ContactRequest) -> Result<(), StoreError> {

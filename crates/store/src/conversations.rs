@@ -18,6 +18,8 @@ pub(crate) struct StoredConversation {
     /// The chain and the highest counter of the deleted incoming messages. Up to there, a message
     /// that is not stored is not taken for a missing one.
     pub(crate) erased: Option<(ChainId, u64)>,
+    /// The first row that was stored after the contact's last key change.
+    pub(crate) key_changed_at: Option<i64>,
 }
 
 impl StoredConversation {

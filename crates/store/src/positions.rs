@@ -105,10 +105,16 @@ impl Conversations {
             receipts.insert(row, found);
             Ok::<_, StoreError>(found)
         };
+        let key_changed_at = db.conversation(person)?.key_changed_at;
         let at = loop {
-            let end = ConversationTail { messages: &known.messages, is_whole: known.is_whole };
+            // Only the messages since the last key change may end up below this one.
+            // req: DLV-44
+            let old = key_changed_at
+                .map_or(0, |first| known.messages.partition_point(|one| one.row < first));
+            let is_whole = known.is_whole || old > 0;
+            let end = ConversationTail { messages: &known.messages[old..], is_whole };
             if let Some(at) = order::insertion_index(theirs, end, &mut receipt_for)? {
-                break at;
+                break old + at;
             }
             known.load_more(db, person)?;
         };

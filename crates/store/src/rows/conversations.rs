@@ -54,7 +54,8 @@ fn read_revised(reader: &mut Reader<'_>) -> Result<Option<Revised>, MalformedRow
 }
 
 /// `placement u8 (0 listed, 1 pinned, 2 archived, 3 deleted) ‖ timer maybe (revision u64 ‖ seconds
-/// u32) ‖ erased maybe (chain_id 8 ‖ counter u64)`.
+/// u32) ‖ erased maybe (chain_id 8 ‖ counter u64) ‖ key_changed_at u64`. The last field is absent
+/// if there was no key change.
 pub(crate) fn conversation(stored: &StoredConversation) -> Plaintext {
     let writer = start_row(0).u8(match stored.settings.placement {
         Placement::Listed => 0,
@@ -65,9 +66,10 @@ pub(crate) fn conversation(stored: &StoredConversation) -> Plaintext {
     let writer = maybe(writer, stored.settings.timer, |writer, timer| {
         writer.u64(timer.revision).u32(timer.seconds)
     });
-    finish(maybe(writer, stored.erased, |writer, (chain_id, counter)| {
+    let writer = maybe(writer, stored.erased, |writer, (chain_id, counter)| {
         writer.raw(chain_id.as_bytes()).u64(counter)
-    }))
+    });
+    finish(stored.key_changed_at.map(i64::cast_unsigned).into_iter().fold(writer, Writer::u64))
 }
 
 pub(crate) fn read_conversation(bytes: &[u8]) -> Result<StoredConversation, MalformedRow> {
@@ -86,6 +88,9 @@ pub(crate) fn read_conversation(bytes: &[u8]) -> Result<StoredConversation, Malf
         stored.erased = read_optional(reader, |reader| {
             Ok((ChainId::from_bytes(reader.array("chain_id")?), reader.u64("counter")?))
         })?;
+        if !reader.rest().is_empty() {
+            stored.key_changed_at = Some(reader.u64("key_changed_at")?.cast_signed());
+        }
         Ok(stored)
     })
 }

@@ -33,6 +33,8 @@ pub(crate) struct Oracle {
     relay_lives: Vec<RelayEpoch>,
     key_known_until: Option<UnixMillis>,
     card_owed: Option<CardOwed>,
+    /// The first row after each key change of a contact.
+    key_changes: Vec<(IdentityKey, u64)>,
 }
 
 #[derive(Debug, Clone)]
@@ -213,6 +215,10 @@ impl Oracle {
         self.contacts.iter_mut().for_each(|contact| now(&mut contact.identity));
         self.requests.iter_mut().for_each(|request| now(&mut request.identity));
         self.envelopes.iter_mut().for_each(|held| now(&mut held.contact));
+        self.key_changes.iter_mut().for_each(|(who, _)| now(who));
+        if heir != of {
+            self.key_changes.push((heir, self.messages.len() as u64 + 1));
+        }
         for message in &mut self.messages {
             match message {
                 Message::To(message) => now(&mut message.contact),
@@ -465,7 +471,13 @@ impl Oracle {
             Message::From(message) => Some((row, (message.chain_id, message.counter))),
             Message::To(_) => None,
         });
-        assert_ordered(&all, &numbers.collect());
+        let numbers = numbers.collect();
+        // The messages of each key are in order, and below those of the previous key.
+        let changes = self.key_changes.iter().filter(|(who, _)| who == with);
+        let key =
+            |entry: &HistoryEntry| changes.clone().filter(|(_, row)| *row <= entry.row).count();
+        assert!(all.is_sorted_by_key(|entry| std::cmp::Reverse(key(entry))), "{all:?}");
+        all.chunk_by(|a, b| key(a) == key(b)).for_each(|part| assert_ordered(part, &numbers));
         for (at, entry) in all.iter().enumerate() {
             let above = store.history(Some(with), Rows::before(entry.row), 3).expect("history");
             assert_eq!(above, all[at + 1..].iter().take(3).cloned().collect::<Vec<_>>());

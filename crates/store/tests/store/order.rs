@@ -123,6 +123,26 @@ fn a_receipt_that_is_stored_bounds_what_comes_later() {
     assert_eq!(read(&world.store, Rows::ALL), ["100", "1", "101", "2"]);
 }
 
+// req: DLV-44
+#[test]
+fn messages_of_a_successor_go_below_those_of_the_old_key() {
+    let mut world = World::new();
+    // A thief has used a later number and time than the owner will.
+    world.write(&[theirs(1, 1, 1), theirs(90, 50, 2)]);
+    world.write(&[Write::TakePlace { heir: person(1), of: person(0) }]);
+    let successor = |n, written| match theirs(n, written, 9) {
+        Write::PutIncoming(message) => {
+            Write::PutIncoming(Box::new(IncomingMessage { contact: person(1), ..*message }))
+        }
+        other => other,
+    };
+    world.write(&[successor(4, 4)]);
+    let mut world = world.reopen();
+    world.write(&[successor(2, 2), successor(3, 3)]);
+    let all = world.store.history(Some(&person(1)), Rows::ALL, 100).expect("readable");
+    assert_eq!(texts(&all), ["1", "90", "2", "3", "4"]);
+}
+
 #[test]
 fn there_is_always_room_between_two_messages() {
     let mut world = World::new();
