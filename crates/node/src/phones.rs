@@ -14,7 +14,8 @@ use crate::control::protocol::{ErrorKind, PhonesLine, Request, RequestError, Res
 use crate::entropy::OsEntropy;
 use crate::handle::unix_now;
 
-/// The note with the secret, so that phones reconnect after a restart without a new scan.
+/// The note with the secret, so that phones reconnect after a restart without a new scan. It
+/// also names the identity, because a thief of the previous one knows that identity's secret.
 const SECRET_NOTE: &str = "node.phones.secret";
 /// The note with the last address at which a phone has joined.
 const ADDRESS_NOTE: &str = "node.phones.address";
@@ -88,13 +89,16 @@ impl Handle {
     }
 
     async fn gateway_secret(&self, renew: bool) -> Result<[u8; SECRET_BYTES], RequestError> {
+        let identity = match self.ask_engine(Request::Status).await.outcome().await? {
+            Response::Status(status) => status.identity,
+            _ => return Err(RequestError::new(ErrorKind::Other, "unexpected response to status")),
+        };
         let stored = if renew { None } else { self.note(SECRET_NOTE).await? };
-        let stored = stored.and_then(|text| HEXLOWER.decode(text.as_bytes()).ok()?.try_into().ok());
-        if let Some(secret) = stored {
+        if let Some(secret) = stored.and_then(|note| decode_secret(&note, &identity)) {
             return Ok(secret);
         }
         let secret = entropy::array(&mut OsEntropy);
-        self.keep_note(SECRET_NOTE, HEXLOWER.encode(&secret)).await?;
+        self.keep_note(SECRET_NOTE, encode_secret(&secret, &identity)).await?;
         Ok(secret)
     }
 
@@ -141,6 +145,16 @@ impl Handle {
     }
 }
 
+fn encode_secret(secret: &[u8; SECRET_BYTES], identity: &str) -> String {
+    format!("{} {identity}", HEXLOWER.encode(secret))
+}
+
+/// Returns the secret in a note, unless it was generated for another identity.
+fn decode_secret(note: &str, identity: &str) -> Option<[u8; SECRET_BYTES]> {
+    let (secret, _) = note.split_once(' ').filter(|(_, owner)| *owner == identity)?;
+    HEXLOWER.decode(secret.as_bytes()).ok()?.try_into().ok()
+}
+
 fn status(running: Option<&Running>) -> Response {
     let line = running.map(|running| {
         let mut line = running.gateway.status().borrow().clone();
@@ -150,4 +164,16 @@ fn status(running: Option<&Running>) -> Response {
         line
     });
     Response::Phones(Box::new(line.unwrap_or_default()))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_secret_does_not_outlast_its_identity() {
+        let note = encode_secret(&[7; SECRET_BYTES], "a11ce");
+        assert_eq!(decode_secret(&note, "a11ce"), Some([7; SECRET_BYTES]));
+        assert_eq!(decode_secret(&note, "5ucce550"), None);
+    }
 }
