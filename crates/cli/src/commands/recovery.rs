@@ -19,9 +19,10 @@ use crate::{progress, recovery_code};
 /// The next step for the user after recovering from a lost device.
 pub(crate) const RECOGNISED: &str = "The code is saved, but only your contacts can check that it \
     belongs to this invite. Add them with their invites, or meet them on a network. Their torTalk \
-    will recognise you if the code is from your latest sheet. Otherwise they get a contact \
-    request, and you can run `tortalk recovery lost` again with the right code. Earlier backups \
-    do not hold this recovery: make a new one with `tortalk backup`.";
+    will recognise you only if the code is from your latest sheet. If the code was wrong, run \
+    `tortalk recovery lost` again with the same invite. If the sheet was an older one, create a \
+    new profile with the latest. Earlier backups do not hold this recovery: make a new one with \
+    `tortalk backup`.";
 
 pub(crate) async fn recovery(context: &Context, command: Option<Recovery>) -> Result<(), Failure> {
     // Check this before the user types a code.
