@@ -18,7 +18,7 @@ use zeroize::Zeroizing;
 
 use crate::Transfers;
 use crate::context::{Context, lock};
-use crate::disk::{self, Content, PieceStore};
+use crate::disk::{self, Content, DiskError, PieceStore};
 use sending::{Description, Origin};
 use staging::Staging;
 
@@ -121,7 +121,7 @@ impl Requests {
             profile.check_space(Some(&folder), size)?;
             disk::save(&content, (&folder, &name), &is_cancelled)
         });
-        let path = saving.await.map_err(|error| failed("the file was not saved", &error))?;
+        let path = saving.await.map_err(|error| read_failed("the file was not saved", &error))?;
         Ok(Response::Saved { path: path.display().to_string() })
     }
 
@@ -134,7 +134,7 @@ impl Requests {
         let reading = self.context.blocking(move || {
             disk::read_part(&content, offset, FILE_PART_BYTES_MAX).map(|part| BASE64.encode(&part))
         });
-        let data = reading.await.map_err(|error| failed("cannot read the file", &error))?;
+        let data = reading.await.map_err(|error| read_failed("cannot read the file", &error))?;
         Ok(Response::FileData { data })
     }
 
@@ -154,7 +154,7 @@ impl Requests {
         let folder = self.context.folder.clone();
         let opening =
             self.context.blocking(move || PieceStore::open(&folder, &manifest.contents, &record));
-        let store = opening.await.map_err(|error| failed("cannot read the file", &error))?;
+        let store = opening.await.map_err(|error| read_failed("cannot read the file", &error))?;
         Ok(Content::Stored(Box::new(store)))
     }
 
@@ -199,6 +199,15 @@ fn decode(field: &str, base64: &str) -> Result<Vec<u8>, RequestError> {
 
 fn bad_request(message: impl Into<String>) -> RequestError {
     RequestError::new(ErrorKind::BadRequest, message)
+}
+
+/// Tells content that is gone from a failure to read or write, so that a client can skip the file.
+fn read_failed(what: &str, error: &DiskError) -> RequestError {
+    let kind = match error {
+        DiskError::Changed => ErrorKind::NoFile,
+        _ => ErrorKind::FileFailed,
+    };
+    RequestError::new(kind, format!("{what}: {error}"))
 }
 
 fn failed(what: &str, error: &dyn Display) -> RequestError {

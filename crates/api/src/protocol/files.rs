@@ -27,6 +27,9 @@ pub struct FileLine {
     pub duration_ms: u32,
     /// True if `read_file` returns a preview: a small picture or a waveform.
     pub has_preview: bool,
+    /// True if the content is part of the message, so that it has no transfer of its own.
+    #[serde(default)]
+    pub inline: bool,
     /// The state of the transfer.
     pub state: FileState,
     /// The reason, in the state `waiting`.

@@ -43,8 +43,6 @@ impl FileCopies {
             Ok(_) => return Ok(None),
             Err(error) => match error.kind() {
                 Some(ErrorKind::NoFile | ErrorKind::NoSuchMessage) => return Ok(None),
-                // Content outside the profile may have been moved or changed since.
-                Some(ErrorKind::FileFailed) if file.path.is_some() => return Ok(None),
                 _ => return Err(error.into()),
             },
         };

@@ -30,6 +30,7 @@ impl<D: Driver> Engine<D> {
             (Direction::Incoming, Some(record)) => incoming_state(record),
             (Direction::Incoming, None) => Stored::Final(FileState::Available),
         };
+        line.inline = is_inline;
         line.readable = is_inline || record.is_some_and(Attachment::is_readable);
         let mut progress = None;
         if let Some(record) = record {

@@ -67,6 +67,13 @@ async fn saving_replaces_no_file_and_follows_no_link() {
     assert_eq!(names(inbox), expected);
     assert_eq!(std::fs::read(inbox.join("17825792.bin")).unwrap(), b"mine");
     assert!(!outside.exists() && std::fs::read(inbox.join(expected[1])).unwrap() == bytes);
+
+    // An export skips content that is gone, but must not skip a file that it failed to write.
+    let save = |to: &std::path::Path| json!({"do": "save_file", "message_id": id, "to": to});
+    let unwritable = pair.bob.try_run(save(&inbox.join("missing"))).await;
+    assert_eq!(unwritable.unwrap_err().kind, ErrorKind::FileFailed);
+    std::fs::remove_file(inbox.join(expected[0])).unwrap();
+    assert_eq!(pair.bob.try_run(save(inbox)).await.unwrap_err().kind, ErrorKind::NoFile);
 }
 
 #[tokio::test(flavor = "multi_thread")]
