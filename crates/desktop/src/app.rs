@@ -13,7 +13,7 @@ use std::time::{Duration, Instant, SystemTime, UNIX_EPOCH};
 
 use eframe::egui::{self, Context, ThemePreference, Ui};
 
-use crate::backend::{Backend, BackendConfig, DEFAULT_PROFILE, EventSender};
+use crate::backend::{Backend, BackendConfig, EventSender};
 use crate::design::theme::Motion;
 use crate::design::{self, LayoutDirection};
 use crate::i18n::{Translator, time_format};
@@ -479,10 +479,7 @@ impl App {
             if !self.claim_profile(ctx, dir) {
                 return;
             }
-            // An autostart entry that names no profile opens the default one.
-            if !dir.ends_with(DEFAULT_PROFILE) {
-                self.platform.set_autostart_profile(dir);
-            }
+            self.platform.set_autostart_profile(dir);
         }
         let orders = self.state.handle_action(action);
         self.execute(ctx, orders);

@@ -2,14 +2,14 @@
 //! [`crate::system`].
 
 use std::collections::BTreeMap;
-use std::ffi::{OsStr, OsString};
+use std::ffi::OsStr;
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, PoisonError};
 
 use eframe::egui::{Context, IconData, ViewportCommand};
 
-use crate::backend::{DEFAULT_PROFILE, EventSender, profiles_dir};
+use crate::backend::{EventSender, profiles_dir};
 use crate::i18n::Translator;
 use crate::notice_text::NoticeText;
 use crate::options::Options;
@@ -18,7 +18,6 @@ use crate::state::{
     BackendEvent, Export, GreyFrame, NoticeScope, PersonId, PlatformCommand, State,
 };
 use crate::system::APP_NAME;
-use crate::system::autostart::Autostart;
 use crate::system::camera::{self, Camera, CameraError, CameraWatch};
 use crate::system::files::{self, Dialog, Picked};
 use crate::system::icon::{self, Badge};
@@ -29,12 +28,14 @@ use crate::system::tray::{self, Tray};
 use crate::tr;
 
 mod attachments;
+mod autostart;
 mod backup;
 mod export;
 mod indicators;
 mod sheet;
 mod voice;
 
+use autostart::ProfileAutostart;
 use indicators::Indicators;
 pub(crate) use voice::Voice;
 
@@ -58,7 +59,7 @@ pub struct PlatformServices {
     paused: bool,
     /// True while the notification that no profile is open may be on screen.
     is_not_receiving_shown: bool,
-    autostart: Option<Autostart>,
+    autostart: ProfileAutostart,
     camera: Arc<Mutex<Option<Camera>>>,
     /// Watches for cameras while the user may need one.
     camera_watch: Option<CameraWatch>,
@@ -80,14 +81,9 @@ struct NotifiedMessage {
 impl PlatformServices {
     /// Starts the services available on this host.
     pub fn new(options: &Options, sender: EventSender) -> Self {
-        let profile = options.profile.as_ref().map(|dir| dir.clone().into_os_string());
-        let arguments: Vec<OsString> =
-            profile.map(|dir| vec!["--profile".into(), dir]).unwrap_or_default();
-        let autostart = Autostart::for_current_exe(&arguments).ok();
-        if let Some(Err(error)) = autostart.as_ref().map(Autostart::repair_if_moved) {
-            tracing::warn!(%error, "could not update the autostart file");
-        }
-        sender.send(BackendEvent::Autostart(autostart.as_ref().map(Autostart::is_on)));
+        let profile = options.profile.as_deref().or(options.implied_profile.as_deref());
+        let autostart = ProfileAutostart::new(profile);
+        sender.send(BackendEvent::Autostart(autostart.is_on()));
         let clicked = sender.clone();
         let notifier = Notifier::start(move |click| {
             if click.chat != NOT_RECEIVING {
@@ -131,8 +127,8 @@ impl PlatformServices {
 
     /// Makes "Open at login" refer to a profile that the user chose after the start.
     pub fn set_autostart_profile(&mut self, dir: &Path) {
-        self.autostart = Autostart::for_current_exe(&["--profile".into(), dir.into()]).ok();
-        self.sender.send(BackendEvent::Autostart(self.autostart.as_ref().map(Autostart::is_on)));
+        self.autostart = ProfileAutostart::new(Some(dir));
+        self.sender.send(BackendEvent::Autostart(self.autostart.is_on()));
     }
 
     /// Handles a tray event. Returns true if the app should quit.
@@ -275,8 +271,8 @@ impl PlatformServices {
             PlatformCommand::ReadClipboard => scan_image(Source::Clipboard, words, &self.sender),
             PlatformCommand::Camera(on) => self.set_camera(words, on),
             PlatformCommand::ResumeNotifications => self.paused = false,
-            PlatformCommand::Autostart(on) => self.set_autostart(on),
-            PlatformCommand::RemoveAutostart(dir) => self.remove_autostart(&dir),
+            PlatformCommand::Autostart(on) => self.set_autostart(on, NoticeScope::Page),
+            PlatformCommand::RemoveAutostart => self.set_autostart(false, NoticeScope::Start),
             PlatformCommand::Show(folder) => {
                 let (sender, line) = (
                     self.sender.clone(),
@@ -311,32 +307,12 @@ impl PlatformServices {
         }
     }
 
-    fn set_autostart(&self, on: bool) {
-        let Some(autostart) = &self.autostart else { return };
-        let changed = if on { autostart.turn_on() } else { autostart.turn_off() };
-        if let Err(error) = changed {
-            self.sender.send(BackendEvent::Failed(
-                NoticeScope::Page,
-                NoticeText::detailed("error-autostart", error),
-            ));
-        }
-        self.sender.send(BackendEvent::Autostart(Some(autostart.is_on())));
-    }
-
-    /// An earlier start may have named the same profile differently.
-    fn remove_autostart(&self, dir: &Path) {
-        let mut names = vec![vec!["--profile".into(), dir.into()]];
-        if profiles_dir(None).is_some_and(|all| all.join(DEFAULT_PROFILE) == dir) {
-            names.push(Vec::new());
-        }
-        let others =
-            names.iter().filter_map(|arguments| Autostart::for_current_exe(arguments).ok());
-        let others: Vec<_> = others.collect();
-        if let Err(error) = others.iter().chain(&self.autostart).try_for_each(Autostart::turn_off) {
+    fn set_autostart(&self, on: bool, scope: NoticeScope) {
+        if let Err(error) = self.autostart.set(on) {
             let line = NoticeText::detailed("error-autostart", error);
-            self.sender.send(BackendEvent::Failed(NoticeScope::Start, line));
+            self.sender.send(BackendEvent::Failed(scope, line));
         }
-        self.sender.send(BackendEvent::Autostart(self.autostart.as_ref().map(Autostart::is_on)));
+        self.sender.send(BackendEvent::Autostart(self.autostart.is_on()));
     }
 
     fn copy_code(&self, words: &Translator, invite: &str) {

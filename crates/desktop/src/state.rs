@@ -16,7 +16,7 @@ use tortalk_client::strings::safety::{SafetySummary, summary};
 use tortalk_node::RelayUrl;
 use tortalk_node::control::protocol::{
     ContactRelay, DirectLink, ErrorKind, MessageLine, NetworkLine, ProblemKind, RelayLine,
-    RelayOperator, Request, RequestedLine, Safety, SettingsLine, Status, TimelineItem, Visible,
+    RelayOperator, Request, RequestedLine, Safety, SettingsLine, Status, Visible,
 };
 use tortalk_node::profile::Salvaged;
 use zeroize::Zeroizing;
@@ -41,8 +41,10 @@ mod phones;
 mod platform;
 mod problems;
 mod recovery;
+mod reminders;
 mod responses;
 mod retries;
+mod search;
 mod thread;
 mod timeline;
 mod unseen;
@@ -67,6 +69,8 @@ pub use platform::{
     CameraState, DroppedImage, Export, GreyFrame, ImageContent, PlatformCommand, Scan,
 };
 pub use recovery::{Recovery, RecoveryOp, RecoveryOutcome, RecoverySheet};
+pub use reminders::Reminder;
+pub use search::Search;
 pub use thread::{LoadState, PageDirection, Thread};
 
 /// The whole application state.
@@ -126,6 +130,8 @@ pub struct State {
     notes_retries: notes_storage::Retries,
     /// The error of the last attempt to save the drafts, which would be lost on exit.
     pub drafts_unsaved: Option<ErrorKind>,
+    /// The notices that wait to be dismissed, oldest first.
+    pub reminders: Vec<Reminder>,
     /// The node's last reported status.
     pub status: Option<Box<Status>>,
     /// The profile's settings.
@@ -367,19 +373,6 @@ pub enum Dialog {
     /// Says, with this message id, why an input has ended by itself. It takes the keys that were
     /// meant for that input, which the composer would otherwise send.
     Interrupted(&'static str),
-}
-
-/// A search over all conversations, or in one.
-#[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub struct Search {
-    /// The query; empty if no search is active.
-    pub query: String,
-    /// Restricts the search to this conversation.
-    pub with: Option<PersonId>,
-    /// The results, newest first; `None` while the search runs.
-    pub hits: Option<Vec<TimelineItem>>,
-    /// Row of the result or quoted message that the conversation should scroll to.
-    pub jump: Option<u64>,
 }
 
 /// The results of `doctor`.

@@ -87,6 +87,7 @@ settings-passphrase-not-set = غير معيّنة: كل من يحوز هذا ا�
 settings-passphrase-is-set = معيّنة: محادثاتك محمية ما دام torTalk مغلقًا أو مقفلًا.
 settings-passphrase-copy = معيّنة. نسخة سابقة من محادثاتك في { $folder } تُفتح دون كلمة سر. احذف ذلك المجلد إن لم تعد بحاجة إليه.
 settings-passphrase-old-copy = معيّنة. نسخة سابقة من محادثاتك في { $folder } تُفتح بكلمة السر التي كانت لها آنذاك. احذف ذلك المجلد إن لم تعد بحاجة إليه.
+settings-passphrase-copies = معيّنة. النسخ السابقة من محادثاتك في { $folder } تُفتح بكلمة السر التي كانت لها آنذاك، أو دونها إن لم تكن معيّنة. احذف تلك المجلدات إن لم تعد بحاجة إليها.
 settings-passphrase-other = تستخدم عملية torTalk أخرى هذا الملف الشخصي. أنهِها لتغيير كلمة السر أو لقفل torTalk.
 settings-passphrase-set = تعيين…
 settings-passphrase-change = تغيير…

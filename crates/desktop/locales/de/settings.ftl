@@ -85,6 +85,7 @@ settings-passphrase-not-set = Nicht gesetzt: Wer diesen Computer hat, kann deine
 settings-passphrase-is-set = Gesetzt: Deine Chats sind geschützt, solange torTalk beendet oder gesperrt ist.
 settings-passphrase-copy = Gesetzt. Eine frühere Kopie deiner Chats in { $folder } lässt sich ohne Passwort öffnen. Lösche den Ordner, wenn du ihn nicht mehr brauchst.
 settings-passphrase-old-copy = Gesetzt. Eine frühere Kopie deiner Chats in { $folder } lässt sich mit ihrem damaligen Passwort öffnen. Lösche den Ordner, wenn du ihn nicht mehr brauchst.
+settings-passphrase-copies = Gesetzt. Frühere Kopien deiner Chats in { $folder } lassen sich mit ihrem damaligen Passwort öffnen, oder ohne, falls keines gesetzt war. Lösche die Ordner, wenn du sie nicht mehr brauchst.
 settings-passphrase-other = Ein anderer torTalk-Prozess verwendet dieses Profil. Beende ihn, um das Passwort zu ändern oder torTalk zu sperren.
 settings-passphrase-set = Festlegen…
 settings-passphrase-change = Ändern…

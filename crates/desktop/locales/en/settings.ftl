@@ -88,6 +88,7 @@ settings-passphrase-not-set = Not set: anyone with this computer can read your c
 settings-passphrase-is-set = Set: your chats are protected after you quit or lock torTalk.
 settings-passphrase-copy = Set. An earlier copy of your chats in { $folder } opens without a passphrase. Delete that folder if you no longer need it.
 settings-passphrase-old-copy = Set. An earlier copy of your chats in { $folder } opens with the passphrase it had then. Delete that folder if you no longer need it.
+settings-passphrase-copies = Set. Earlier copies of your chats in { $folder } open with the passphrase they had then, or without one if none was set. Delete those folders if you no longer need them.
 settings-passphrase-other = Another torTalk process is running this profile. Quit it to change the passphrase or to lock torTalk.
 settings-passphrase-set = Set…
 settings-passphrase-change = Change…

@@ -85,6 +85,7 @@ settings-passphrase-not-set = Sin definir: cualquiera con este equipo puede leer
 settings-passphrase-is-set = Definida: tus chats están protegidos mientras torTalk está cerrado o bloqueado.
 settings-passphrase-copy = Definida. Una copia anterior de tus chats en { $folder } se abre sin contraseña. Borra esa carpeta si ya no la necesitas.
 settings-passphrase-old-copy = Definida. Una copia anterior de tus chats en { $folder } se abre con la contraseña que tenía entonces. Borra esa carpeta si ya no la necesitas.
+settings-passphrase-copies = Definida. Las copias anteriores de tus chats en { $folder } se abren con la contraseña que tenían entonces, o sin ella si no tenían ninguna. Borra esas carpetas si ya no las necesitas.
 settings-passphrase-other = Otro proceso de torTalk está usando este perfil. Ciérralo para cambiar la contraseña o bloquear torTalk.
 settings-passphrase-set = Poner…
 settings-passphrase-change = Cambiar…

@@ -83,6 +83,7 @@ settings-passphrase-not-set = 未设置：任何拿到这台电脑的人都能�
 settings-passphrase-is-set = 已设置：torTalk 退出或锁定时，你的聊天受到保护。
 settings-passphrase-copy = 已设置。 { $folder } 中较早的聊天副本无需密码即可打开。 如不再需要，请删除该文件夹。
 settings-passphrase-old-copy = 已设置。 { $folder } 中较早的聊天副本仍可用当时的密码打开。 如不再需要，请删除该文件夹。
+settings-passphrase-copies = 已设置。 { $folder } 中较早的多个聊天副本仍可用当时的密码打开；当时未设密码的则无需密码。 如不再需要，请删除这些文件夹。
 settings-passphrase-other = 另一个 torTalk 进程正在使用此个人资料。请先退出它，才能更改密码或锁定 torTalk。
 settings-passphrase-set = 设置…
 settings-passphrase-change = 更改…

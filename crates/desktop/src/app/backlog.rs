@@ -11,7 +11,7 @@ use tortalk_node::control::protocol::{
     ContentKind, ConversationLine, MessageLine, RequestedLine, Response,
 };
 
-use crate::state::{BackendEvent, Effect, PersonId, RequestTag, State};
+use crate::state::{BackendEvent, Effect, PersonId, State};
 
 /// Messages and contact requests that have not been notified yet.
 #[derive(Default)]
@@ -24,7 +24,6 @@ pub(super) struct Backlog {
     newest_request: u64,
     messages: BTreeMap<PersonId, MessageLine>,
     requests: Vec<PersonId>,
-    knows_muted: bool,
 }
 
 impl Backlog {
@@ -35,8 +34,6 @@ impl Backlog {
     /// Inspects `news` before `state` handles it.
     pub(super) fn observe(&mut self, news: &BackendEvent, state: &State) {
         match news {
-            BackendEvent::Opened { .. } => self.knows_muted = false,
-            BackendEvent::Response(RequestTag::LoadNotes, _) => self.knows_muted = true,
             BackendEvent::Response(_, Ok(Response::Conversations { conversations })) => {
                 conversations.iter().for_each(|line| self.add_conversation(line));
             }
@@ -46,9 +43,10 @@ impl Backlog {
             BackendEvent::Node(line) => match &line.event {
                 NodeEvent::Received { message } => {
                     self.add_message(message);
-                    // The state notifies of messages from contacts that it knows.
+                    // The state notifies of messages from contacts that it knows, unless it waits
+                    // for the muted chats.
                     let who = PersonId::new(&message.identity);
-                    if state.people.contains_key(&who) {
+                    if state.people.contains_key(&who) && state.knows_muted() {
                         self.messages.remove(&who);
                     }
                 }
@@ -83,7 +81,7 @@ impl Backlog {
     pub(super) fn take_ready(&mut self, state: &State) -> Vec<Effect> {
         let mut orders: Vec<Effect> =
             self.requests.drain(..).map(Effect::notify_of_request).collect();
-        if !self.knows_muted {
+        if !state.knows_muted() {
             return orders;
         }
         self.messages.retain(|who, message| {
@@ -137,23 +135,30 @@ impl Backlog {
 #[cfg(test)]
 mod tests {
     use serde_json::{Value, from_value, json};
+    use tortalk_node::control::event::EventLine;
 
     use super::*;
+    use crate::state::RequestTag;
 
     const STARTED_AT: u64 = 1000;
 
     /// Feeds answers to a fresh state and returns the identities that were notified.
     fn notified(answers: Vec<(RequestTag, Response)>) -> Vec<String> {
+        notified_of(answers.into_iter().map(|(why, it)| BackendEvent::Response(why, Ok(it))))
+    }
+
+    fn notified_of(events: impl IntoIterator<Item = BackendEvent>) -> Vec<String> {
         let (mut backlog, mut state) = (Backlog::new(STARTED_AT), State::default());
+        state.handle_event(BackendEvent::Opened { shared: false });
         let mut all = Vec::new();
-        for (why, response) in answers {
-            let news = BackendEvent::Response(why, Ok(response));
+        for news in events {
             backlog.observe(&news, &state);
-            state.handle_event(news);
-            for order in backlog.take_ready(&state) {
-                let Effect::Notify { who, .. } = order else { panic!("not a notification") };
-                all.push(who.as_str().to_owned());
-            }
+            let mut orders = state.handle_event(news);
+            orders.extend(backlog.take_ready(&state));
+            all.extend(orders.into_iter().filter_map(|order| match order {
+                Effect::Notify { who, .. } => Some(who.as_str().to_owned()),
+                _ => None,
+            }));
         }
         all
     }
@@ -194,6 +199,24 @@ mod tests {
             chats,
         ];
         assert_eq!(notified(answers), ["new"]);
+    }
+
+    #[test]
+    fn a_message_that_precedes_the_notes_is_notified_once_unless_it_is_muted() {
+        let node = |event| BackendEvent::Node(EventLine { at: 0, event });
+        let mut events = Vec::new();
+        for who in ["new", "muted"] {
+            let contact = from_value(contact(who)).expect("a contact");
+            let message = from_value(chat(who, 1001)["last"]["message"].take()).expect("a message");
+            events.extend(
+                [NodeEvent::Contact { contact }, NodeEvent::Received { message }].map(node),
+            );
+        }
+        let mut notes = crate::state::Notes::default();
+        notes.muted.insert("muted".to_owned());
+        let kept = Response::Kept { text: Some(notes.to_text()) };
+        events.push(BackendEvent::Response(RequestTag::LoadNotes, Ok(kept)));
+        assert_eq!(notified_of(events), ["new"]);
     }
 
     #[test]

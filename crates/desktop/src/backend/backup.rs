@@ -63,10 +63,12 @@ impl BackendLoop {
                     .map_err(failed)
                     .ok()?;
                 let is_protected = restored.has_passphrase;
-                let id =
-                    if is_protected { "backup-restored-passphrase" } else { "backup-restored" };
-                let ids =
-                    [id].into_iter().chain(restored.safety_kept.then_some("backup-safety-on"));
+                let ids = [
+                    Some("backup-restored"),
+                    is_protected.then_some("backup-restored-passphrase"),
+                    restored.safety_kept.then_some("backup-safety-on"),
+                ];
+                let ids = ids.into_iter().flatten();
                 let line = NoticeText::Several(ids.map(NoticeText::Message).collect());
                 sender.send(BackendEvent::Backup(BackupEvent::Restored(line)));
                 let _closing = to_self.send(Task::Restored(is_protected.then_some(job.passphrase)));

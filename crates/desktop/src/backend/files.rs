@@ -3,17 +3,18 @@
 
 use std::path::PathBuf;
 use std::sync::Arc;
+use std::sync::atomic::Ordering;
 
 use tortalk_client::files::{self, FileError};
 use tortalk_client::session::Session;
 use tortalk_media::{INPUT_BYTES_MAX, PictureError, Worker};
-use tortalk_node::control::protocol::{Request, Response};
+use tortalk_node::control::protocol::{FileLine, Request, Response};
 use tortalk_node::{ExtraSettings, SETTINGS_FILE};
 
 use super::{BackendLoop, EventSender, request_and_report, send_request};
 use crate::notice_text::NoticeText;
 use crate::picture::Shared;
-use crate::state::files::{FileEvent, FileJob, FileTag, Media, is_removable};
+use crate::state::files::{FileEvent, FileJob, FileTag, Media, is_removable, is_unfinished};
 use crate::state::{BackendEvent, PersonId, RequestFailure, RequestTag};
 use crate::system::{Picture, qr};
 
@@ -75,6 +76,15 @@ impl JobContext {
                 let saved = self.save(&id, folder).await;
                 self.report(FileEvent::Saved(id, saved));
             }
+            FileJob::CheckCopies(mut paths) => {
+                let missing = move |_: &Worker| {
+                    paths.retain(|path| !path.exists());
+                    paths
+                };
+                self.report(FileEvent::CopiesGone(
+                    self.blocking(missing).await.unwrap_or_default(),
+                ));
+            }
             FileJob::Copy(who, id) => {
                 if let Err(error) = self.copy(&id).await {
                     self.report(FileEvent::NotCopied(who, error));
@@ -93,8 +103,8 @@ impl JobContext {
                     }
                 }
             }
-            FileJob::Forward(ids, to) => {
-                for id in ids {
+            FileJob::Forward(ids, to, is_cancelled) => {
+                for id in ids.into_iter().take_while(|_| !is_cancelled.load(Ordering::Relaxed)) {
                     let request = Request::Forward { id, to: to.selector() };
                     let tag = RequestTag::Forwarded(to.clone());
                     request_and_report(&self.session, request, tag, &self.sender).await;
@@ -147,8 +157,9 @@ impl JobContext {
                 _ => return Ok(Response::Done {}),
             };
             before = items.iter().map(|item| item.message.row).min();
+            let is_affected = |file: &FileLine| is_removable(file) || is_unfinished(file);
             for item in
-                items.into_iter().filter(|item| item.file.as_deref().is_some_and(is_removable))
+                items.into_iter().filter(|item| item.file.as_deref().is_some_and(is_affected))
             {
                 send_request(&self.session, Request::RemoveFile { id: item.message.message_id })
                     .await?;

@@ -6,8 +6,8 @@ use tortalk_media::{Audio, Player, Recorder, VoiceError, Worker};
 
 use crate::notice_text::NoticeText;
 use crate::picture::Shared;
-use crate::state::State;
 use crate::state::files::{FileEvent, Recording, RecordingEnd};
+use crate::state::{Person, ProfileStage, State};
 
 /// The interval between samples of the level and the position.
 const POLL_INTERVAL: Duration = Duration::from_millis(80);
@@ -36,15 +36,19 @@ impl Voice {
     /// Starts, stops and polls the devices. Returns the result of a recording that has ended.
     pub(crate) fn sync(&mut self, state: &mut State, has_window: bool) -> Option<FileEvent> {
         // No device stays on without its controls.
-        let in_view =
-            state.open_chat().filter(|_| has_window && state.selection.is_none()).cloned();
+        let has_controls =
+            has_window && state.stage == ProfileStage::Open && state.selection.is_none();
+        let in_view = state.open_chat().filter(|_| has_controls).cloned();
+        // A blocked contact's chat has no composer.
+        let is_blocked =
+            in_view.as_ref().and_then(|who| state.person(who)).is_some_and(Person::is_blocked);
         state.files.playback.take_if(|playback| Some(&playback.who) != in_view.as_ref());
         self.sync_player(state);
         let Some(recording) = &mut state.files.recording else {
             self.recorder = None;
             return None;
         };
-        if Some(&recording.who) != in_view.as_ref() {
+        if Some(&recording.who) != in_view.as_ref() || is_blocked {
             recording.end.get_or_insert(RecordingEnd::Attach);
         }
         self.sync_recorder(recording)

@@ -12,12 +12,9 @@ use super::timeline::request_evidence;
 use super::{
     Backup, BackupAction, ConversationAction, Dialog, Effect, Findings, LoadState, MessageAction,
     Notice, NoticeKind, NoticeScope, Page, Person, PersonId, PlatformCommand, ProfileStage,
-    RecoveryOp, RequestTag, Search, Secret, State, Unsent,
+    RecoveryOp, Reminder, RequestTag, Secret, State, Unsent,
 };
 use crate::notice_text::NoticeText;
-
-/// Maximum number of search results.
-const SEARCH_RESULTS_MAX: usize = 100;
 
 /// A user action, as returned by views.
 #[derive(Debug, Clone, PartialEq)]
@@ -42,6 +39,8 @@ pub enum Action {
     CloseDialog,
     /// Dismiss the notice.
     DismissNotice,
+    /// Dismiss the notice about the contact whose conversation is open.
+    DismissContactNotice,
     /// Remove a confirmation that has been shown for long enough.
     ExpireNotice,
     /// Send a text message.
@@ -159,6 +158,10 @@ pub enum Action {
     ConfirmSheet,
     /// Dismiss the result of a recovery operation.
     DismissOutcome,
+    /// Dismiss a notice that stays until then.
+    DismissReminder(Reminder),
+    /// Replace the stored drafts and unsent messages, which cannot be read.
+    DiscardUnreadableNotes,
     /// Close the profile until the passphrase is entered again.
     Lock,
     /// Erase the profile and return to the first-start screen.
@@ -218,12 +221,20 @@ impl State {
                 self.drop_notice(&NoticeScope::Dialog);
                 self.reset_scan()
             }
+            Action::DiscardUnreadableNotes => self.discard_unreadable_notes(),
+            Action::DismissReminder(reminder) => {
+                self.dismiss_reminder(&reminder);
+                Vec::new()
+            }
             Action::DismissOutcome => {
                 self.recovery.outcome = None;
                 Vec::new()
             }
             Action::DismissNotice => {
                 self.notice = None;
+                Vec::new()
+            }
+            Action::DismissContactNotice => {
                 self.dismiss_contact_notice();
                 Vec::new()
             }
@@ -245,6 +256,11 @@ impl State {
                 }
                 let mut orders = self.request_status_and_settings();
                 orders.extend(open.map(Effect::WithdrawNotification));
+                orders.extend(self.files.check_saved_copies());
+                // The user may have left to fix a problem, or the window was closed meanwhile.
+                if self.page == Page::Network && !self.findings.busy {
+                    orders.extend(self.handle_action(Action::RunDoctor));
+                }
                 orders
             }
             Action::RunDoctor => {
@@ -315,7 +331,10 @@ impl State {
                 vec![Effect::Request(Request::Cancel { id: id.clone() }, RequestTag::Evidence(id))]
             }
             Action::LoadPage(who, toward) => self.request_page(&who, toward),
-            Action::JumpToLatest(who) => self.load_latest(&who),
+            Action::JumpToLatest(who) => {
+                self.selection = None;
+                self.load_latest(&who)
+            }
             Action::MarkRead(who, row) => self.mark_read(&who, |other| other == row),
             Action::MarkAllRead(who) => self.mark_all_read(&who),
             Action::FetchCarriers(id) => {
@@ -416,6 +435,9 @@ impl State {
                 vec![Effect::Request(Request::AddRelay { url, insecure }, RequestTag::Settings)]
             }
             Action::RemoveRelay(url) => {
+                if self.relays().iter().any(|relay| relay.adopted && relay.url == url) {
+                    self.dismiss_reminder(&Reminder::RelayAdopted);
+                }
                 vec![Effect::Request(Request::RemoveRelay { url }, RequestTag::Settings)]
             }
             _ => Vec::new(),
@@ -433,13 +455,7 @@ impl State {
         let mut orders = Vec::new();
         match &page {
             Page::Chat(who) => {
-                // The unread divider stays until the user reopens the conversation.
-                if self.page != page
-                    && let Some(thread) = self.threads.get_mut(who)
-                {
-                    thread.first_unread = None;
-                    thread.update_unread_divider();
-                }
+                self.reset_unread_divider(who);
                 // Discard a range from the middle of the history that a search jumped to.
                 if self.threads.get(who).is_none_or(|thread| thread.newer == LoadState::MayHaveMore)
                 {
@@ -453,7 +469,7 @@ impl State {
             ]),
             Page::Phones => orders.push(super::phones::request()),
             Page::Safety => orders.push(Effect::Request(Request::Safety, RequestTag::Safety)),
-            Page::Network if self.findings.all.is_empty() => {
+            Page::Network if !self.findings.busy => {
                 orders.extend(self.handle_action(Action::RunDoctor))
             }
             _ => {}
@@ -503,12 +519,15 @@ impl State {
 
     /// Requests the contacts' problems if a page that shows them is in view.
     pub(super) fn request_problems(&self) -> Option<Effect> {
-        matches!(self.page, Page::Chat(_) | Page::Request(_) | Page::Hello(_))
+        matches!(self.page, Page::Chat(_) | Page::Contact(_) | Page::Request(_) | Page::Hello(_))
             .then_some(Effect::Request(Request::Problems, RequestTag::Problems))
     }
 
     fn lock(&mut self) -> Vec<Effect> {
         let recovery = self.recovery.after_lock();
+        if self.backup.is_running() {
+            self.remind(Reminder::BackupCancelled);
+        }
         // "Lock now" is in the settings, where the chat is on the back stack.
         let chat = self.back_stack.iter().chain([&self.page]).rev().find_map(|page| match page {
             Page::Chat(who) => Some(who.clone()),
@@ -522,13 +541,14 @@ impl State {
         effects
     }
 
-    /// Saves the notes, closes the profile with `close`, and remembers only if it has a passphrase.
+    /// Saves the notes and closes the profile with `close`. Only the reminders and the fact that it
+    /// has a passphrase are remembered.
     pub(super) fn close_profile(&mut self, close: Effect, stage: ProfileStage) -> Vec<Effect> {
         let mut effects = self.after_saving_notes(close);
         self.release_batches();
-        let passphrase = self.passphrase;
+        let kept = (self.passphrase, std::mem::take(&mut self.reminders));
         effects.extend(self.forget_profile(stage));
-        self.passphrase = passphrase;
+        (self.passphrase, self.reminders) = kept;
         effects
     }
 
@@ -643,27 +663,6 @@ impl State {
         self.notes.changed = true;
     }
 
-    fn start_search(&mut self, words: String, with: Option<PersonId>) -> Vec<Effect> {
-        let jump = self.search.jump;
-        self.search = Search { query: words, with, hits: None, jump };
-        self.request_search().into_iter().collect()
-    }
-
-    /// Requests the results of the active search, if there is one.
-    pub(super) fn request_search(&self) -> Option<Effect> {
-        let Search { query, with, .. } = &self.search;
-        let request = Request::Timeline {
-            with: with.as_ref().map(PersonId::selector),
-            before: None,
-            below: None,
-            after: None,
-            limit: Some(SEARCH_RESULTS_MAX),
-            search: Some(query.clone()),
-        };
-        (!query.trim().is_empty())
-            .then(|| Effect::Request(request, RequestTag::Search(query.clone())))
-    }
-
     pub(super) fn drop_notice(&mut self, about: &NoticeScope) {
         if self.notice.as_ref().is_some_and(|notice| notice.scope == *about) {
             self.notice = None;
@@ -690,7 +689,7 @@ impl State {
 
     /// Resets the state for a newly opened profile and requests everything that the UI shows.
     pub(super) fn on_profile_opened(&mut self) -> Vec<Effect> {
-        self.stage = ProfileStage::Open;
+        (self.stage, self.is_open_elsewhere) = (ProfileStage::Open, false);
         self.drop_notice(&NoticeScope::Start);
         self.findings = Findings::default();
         *self.safety = Safety::default();

@@ -5,8 +5,7 @@ use std::path::PathBuf;
 use tortalk_node::profile::backup::{Existing, Step};
 
 use super::{
-    Effect, Notes, Notice, NoticeKind, NoticeScope, Page, ProfileStage, RecoveryOutcome, Secret,
-    State,
+    Effect, Notes, NoticeScope, Page, ProfileStage, RecoveryOutcome, Reminder, Secret, State,
 };
 use crate::notice_text::NoticeText;
 
@@ -169,6 +168,7 @@ impl State {
                 // This outcome only asks for a new backup.
                 if matches!(status, BackupStatus::Saved(_)) {
                     self.recovery.outcome.take_if(|shown| *shown == RecoveryOutcome::CodeCreated);
+                    self.dismiss_reminder(&Reminder::BackupCancelled);
                 }
                 self.backup.status = status;
             }
@@ -176,8 +176,9 @@ impl State {
             BackupEvent::Restored(line) => {
                 (self.backup, self.stage) = (Backup::default(), ProfileStage::Opening);
                 (self.notes, self.has_loaded_notes) = (Notes::default(), false);
-                self.notice =
-                    Some(Notice { scope: NoticeScope::App, line, tone: NoticeKind::Info });
+                // What was reported about the replaced profile does not apply to this one.
+                self.recovery.outcome.take_if(|shown| *shown != RecoveryOutcome::SheetVoid);
+                (self.notice, self.reminders) = (None, vec![Reminder::Restored(line)]);
             }
         }
         Vec::new()

@@ -98,7 +98,7 @@ impl State {
         self.dialog = None;
         // Their dialogs promise that undelivered messages are not sent.
         if matches!(action, Clear | Delete | RemoveContactAndDelete) {
-            self.files.outboxes.get(&who).inspect(|outbox| outbox.stop());
+            self.files.stop_sending(&who);
             // The user ends an edit here, so its message's deletion interrupts nothing.
             self.composing.remove(&who);
         }

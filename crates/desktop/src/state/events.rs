@@ -43,7 +43,7 @@ impl State {
             }
             BackendEvent::ProfileGone => {
                 self.stage = ProfileStage::Broken(NoticeText::Message("settings-erase-gone"));
-                self.remove_autostart()
+                vec![Effect::Platform(PlatformCommand::RemoveAutostart)]
             }
             BackendEvent::OpenElsewhere(is_open) => {
                 self.is_open_elsewhere = is_open;
@@ -217,12 +217,7 @@ impl State {
         let tone = if remains.is_some() { NoticeKind::Problem } else { NoticeKind::Success };
         let line = remains.unwrap_or(NoticeText::Message("settings-erase-done"));
         self.notice = Some(Notice { scope: NoticeScope::Start, line, tone });
-        self.remove_autostart()
-    }
-
-    fn remove_autostart(&self) -> Vec<Effect> {
-        let command = self.folder.clone().map(PlatformCommand::RemoveAutostart);
-        command.map(Effect::Platform).into_iter().collect()
+        vec![Effect::Platform(PlatformCommand::RemoveAutostart)]
     }
 
     /// Returns true while the backend works on the profile's keys. It reopens the profile or shows
@@ -239,6 +234,7 @@ impl State {
         }
         self.recovery.outcome = self.recovery.on_success.or(self.recovery.outcome);
         if self.passphrase.is_changing {
+            self.forget_backup_passphrase();
             let line = NoticeText::Message(if self.passphrase.is_set {
                 "settings-passphrase-saved"
             } else {
@@ -258,8 +254,7 @@ impl State {
     fn on_node_event(&mut self, line: EventLine) -> Vec<Effect> {
         // req: REQ-29
         if matches!(line.event, NodeEvent::RelayAdopted { .. }) {
-            let line = NoticeText::Message("people-add-relay-adopted");
-            self.notice = Some(Notice { scope: NoticeScope::App, line, tone: NoticeKind::Info });
+            self.remind(super::Reminder::RelayAdopted);
         }
         match line.event {
             NodeEvent::Received { message } => self.on_message_received(*message),

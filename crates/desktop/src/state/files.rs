@@ -2,8 +2,9 @@
 
 use std::collections::BTreeMap;
 use std::path::PathBuf;
+use std::sync::atomic::{AtomicBool, Ordering};
 
-use tortalk_node::control::protocol::{FileLine, Request, Response, TimelineItem};
+use tortalk_node::control::protocol::{FileLine, FileState, Request, Response, TimelineItem};
 
 use super::retries::Operation;
 use super::{
@@ -25,8 +26,6 @@ pub use voice::{Playback, Recorded, Recording, RecordingEnd, VoiceAction};
 
 /// The number of files on one page of the storage list.
 pub const STORAGE_PAGE_SIZE: usize = 50;
-/// The largest file that is part of its message.
-const INLINE_BYTES_MAX: u64 = 56 * 1024;
 
 /// The state of all attachments.
 #[derive(Debug, Default)]
@@ -37,6 +36,8 @@ pub struct Files {
     pub media: MediaCache,
     /// The copies that were saved since the profile was opened, by message.
     pub saved: BTreeMap<String, Saved>,
+    /// The flag that stops the background forwards to each recipient.
+    forwards: BTreeMap<PersonId, Shared<AtomicBool>>,
     /// The last message chosen for forwarding whose file was found to have location data.
     pub located: Option<String>,
     /// The content of the storage page, while it is open.
@@ -137,8 +138,11 @@ pub enum FileJob {
     RemoveAll(PersonId),
     /// Search the files of these messages for location data, until one has it.
     FindLocation(Vec<String>),
-    /// Forward messages with a large file, in order, without holding up later ones.
-    Forward(Vec<String>, PersonId),
+    /// Report those of these saved copies that no longer exist.
+    CheckCopies(Vec<PathBuf>),
+    /// Forward messages with a large file, in order, without holding up later ones. The flag
+    /// is set to stop before the next message.
+    Forward(Vec<String>, PersonId, Shared<AtomicBool>),
 }
 
 /// A request to the desktop.
@@ -187,6 +191,8 @@ pub enum FileEvent {
     Located(String),
     /// A copy was saved.
     Saved(String, Result<PathBuf, NoticeText>),
+    /// These saved copies were deleted or moved.
+    CopiesGone(Vec<PathBuf>),
 }
 
 /// The purpose of a request about files.
@@ -202,14 +208,15 @@ pub enum FileTag {
     List(StorageQuery),
 }
 
-/// True if a file is part of its message, so that it has no transfer and cannot be removed alone.
-pub const fn is_inline(file: &FileLine) -> bool {
-    file.size <= INLINE_BYTES_MAX
-}
-
 /// True if removing a file would free space in the profile.
 pub const fn is_removable(file: &FileLine) -> bool {
-    !is_inline(file) && file.stored_bytes > 0
+    !file.inline && file.stored_bytes > 0
+}
+
+/// True if a file has a transfer that has not ended.
+pub const fn is_unfinished(file: &FileLine) -> bool {
+    use FileState::{Paused, Transferring, Waiting};
+    !file.inline && matches!(file.state, Waiting | Transferring | Paused)
 }
 
 /// True if removing a file would erase its content, which is not so for one kept in a folder.
@@ -228,6 +235,25 @@ impl Files {
         let file = item.file.as_ref().filter(|file| file.readable);
         let saved = self.saved.get(&item.message.message_id).and_then(|saved| saved.path.clone());
         saved.or_else(|| file?.path.as_ref().map(PathBuf::from))
+    }
+
+    /// Returns the job that forwards messages in the background.
+    pub(super) fn start_forward(&mut self, ids: &[String], to: &PersonId) -> Effect {
+        let flag = self.forwards.entry(to.clone());
+        let flag = flag.or_insert_with(|| Shared::new(AtomicBool::new(false)));
+        Effect::File(FileJob::Forward(ids.to_vec(), to.clone(), flag.clone()))
+    }
+
+    /// Stops the batches and forwards to a contact before their next message.
+    pub(super) fn stop_sending(&mut self, to: &PersonId) {
+        self.outboxes.get(to).inspect(|outbox| outbox.stop());
+        self.forwards.remove(to).inspect(|flag| flag.store(true, Ordering::Relaxed));
+    }
+
+    /// Returns the job that looks for the saved copies, which other programs may have deleted.
+    pub(super) fn check_saved_copies(&self) -> Option<Effect> {
+        let paths: Vec<_> = self.saved.values().filter_map(|saved| saved.path.clone()).collect();
+        (!paths.is_empty()).then_some(Effect::File(FileJob::CheckCopies(paths)))
     }
 
     /// Drops everything about a deleted message.
@@ -351,8 +377,9 @@ impl State {
     }
 
     pub(super) fn on_file_event(&mut self, event: FileEvent) -> Vec<Effect> {
-        // The work began before the profile was locked or erased.
-        if self.stage != ProfileStage::Open {
+        // The work began before the profile was locked or erased. If a shared node has stopped, the
+        // state is kept, and its recording has to end.
+        if self.stage != ProfileStage::Open && !matches!(event, FileEvent::Recorded(_)) {
             return Vec::new();
         }
         match event {
@@ -382,6 +409,11 @@ impl State {
             FileEvent::AutoDownload(is_on) => self.files.auto_download = Some(is_on),
             FileEvent::Located(id) => self.files.located = Some(id),
             FileEvent::NotCopied(who, error) => self.show_file_error(who, error),
+            FileEvent::CopiesGone(paths) => {
+                let is_gone =
+                    |saved: &Saved| saved.path.as_ref().is_some_and(|at| paths.contains(at));
+                self.files.saved.retain(|_, saved| !is_gone(saved));
+            }
             FileEvent::Saved(id, Ok(path)) => {
                 if let Some(saved) = self.files.saved.get_mut(&id) {
                     saved.path = Some(path);

@@ -6,7 +6,6 @@ use std::collections::BTreeSet;
 
 use tortalk_node::control::protocol::{ErrorKind, Quote, Request, TimelineItem};
 
-use super::files::FileJob;
 use super::{
     Effect, LoadState, Notice, NoticeKind, NoticeScope, PersonId, RequestFailure, RequestTag, State,
 };
@@ -94,6 +93,17 @@ impl Composing {
 }
 
 impl State {
+    /// True if the composer holds changes to a message, which another edit would discard.
+    pub fn has_changed_edit(&self, who: &PersonId) -> bool {
+        let edit = self.composing.get(who).and_then(|composing| composing.edit.as_ref());
+        edit.is_some_and(|edit| edit.text != edit.original)
+    }
+
+    /// True if the composer holds text or attachments that were not sent.
+    pub fn has_draft(&self, who: &PersonId) -> bool {
+        !self.notes.draft(who).trim().is_empty() || self.files.attached(who) > 0
+    }
+
     pub(super) fn handle_message_action(
         &mut self,
         who: PersonId,
@@ -109,6 +119,7 @@ impl State {
                     composing.edit.take_if(|edit| edit.text == edit.original);
                 }
             }
+            MessageAction::StartEdit(_) if self.has_changed_edit(&who) => {}
             MessageAction::StartEdit(id) => {
                 if let Some(text) =
                     self.loaded(&who, &id).and_then(|item| item.message.text.clone())
@@ -169,15 +180,15 @@ impl State {
 
     /// Resumes the replies in the notes, and requests the messages that they quote.
     pub(super) fn resume_replies(&mut self) -> Vec<Effect> {
-        let mut effects = Vec::new();
-        for (who, id) in &self.notes.replies {
-            let who = PersonId::new(who);
-            let reply = &mut self.composing.entry(who.clone()).or_default().reply;
-            reply.get_or_insert_default().message_id.clone_from(id);
-            let tag = RequestTag::Recheck(who, id.clone());
-            effects.push(Effect::Request(Request::Item { id: id.clone() }, tag));
-        }
-        effects
+        let replies = self.notes.replies.clone().into_iter();
+        replies.map(|(who, id)| self.resume_reply(PersonId::new(&who), id)).collect()
+    }
+
+    /// Makes a draft a reply to a message of which only the id is known, and requests its quote.
+    pub(super) fn resume_reply(&mut self, who: PersonId, id: String) -> Effect {
+        let reply = &mut self.composing.entry(who.clone()).or_default().reply;
+        reply.get_or_insert_default().message_id.clone_from(&id);
+        Effect::Request(Request::Item { id: id.clone() }, RequestTag::Recheck(who, id))
     }
 
     /// Returns the request that sends the composer's text, as a reply if it is one.
@@ -224,8 +235,9 @@ impl State {
             let count = u32::try_from(recipients.len()).unwrap_or(u32::MAX);
             self.notes.forwarding = self.notes.forwarding.saturating_add(count);
             self.notes.changed = true;
-            let job = |to: &PersonId| Effect::File(FileJob::Forward(ids.to_vec(), to.clone()));
-            return self.write_notes().into_iter().chain(recipients.iter().map(job)).collect();
+            let save = self.write_notes();
+            let jobs = recipients.iter().map(|to| self.files.start_forward(ids, to));
+            return save.into_iter().chain(jobs).collect();
         }
         let mut orders = Vec::new();
         for to in recipients {

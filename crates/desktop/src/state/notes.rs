@@ -100,6 +100,19 @@ impl Notes {
         }
     }
 
+    /// Adds what the user has entered while these notes were not loaded yet.
+    pub(super) fn merge(&mut self, later: Self) {
+        let before = self.clone();
+        for (who, typed) in later.drafts {
+            let draft = self.drafts.entry(who).or_default();
+            *draft = if draft.is_empty() { typed } else { format!("{draft}\n{typed}") };
+        }
+        self.unsent.extend(later.unsent);
+        self.muted.extend(later.muted);
+        self.blocked_names.extend(later.blocked_names);
+        self.changed = *self != before;
+    }
+
     /// Returns a text that was not sent to the front of the draft.
     pub(super) fn prepend_to_draft(&mut self, id: &PersonId, text: &str) {
         if !text.is_empty() {
@@ -107,6 +120,23 @@ impl Notes {
             self.drafts.insert(id.as_str().to_owned(), draft.trim_end().to_owned());
             self.changed = true;
         }
+    }
+
+    /// Returns a text that was not sent to the draft: behind `earlier` if the draft still starts
+    /// with that, and otherwise at the front. Returns the draft up to the end of the text.
+    pub(super) fn insert_into_draft(&mut self, id: &PersonId, earlier: &str, text: &str) -> String {
+        if text.is_empty() {
+            return earlier.to_owned();
+        }
+        let (front, rest) = match self.draft(id).strip_prefix(earlier) {
+            Some(rest) if !earlier.is_empty() => {
+                (format!("{earlier}\n{text}"), rest.strip_prefix('\n').unwrap_or(rest))
+            }
+            _ => (text.to_owned(), self.draft(id)),
+        };
+        self.drafts.insert(id.as_str().to_owned(), rest.to_owned());
+        self.prepend_to_draft(id, &front);
+        front.trim_end().to_owned()
     }
 
     /// Drops the rejected messages for a contact.

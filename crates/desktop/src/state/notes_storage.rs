@@ -3,10 +3,10 @@
 use tortalk_node::control::protocol::{ErrorKind, Request};
 
 use super::notes::{KEY, Notes};
-use super::{Effect, NoticeKind, ProfileStage, RequestFailure, RequestTag, State};
+use super::{Effect, ProfileStage, RequestFailure, RequestTag, State};
 
-/// The node reports a passing read error like a damaged note, so a note counts as damaged only
-/// after this many attempts.
+/// The failed attempts after which the user is offered to discard the stored notes. The node
+/// reports a passing read error like a damaged note, so the app never discards them by itself.
 const READ_ATTEMPTS: u32 = 5;
 
 /// The state of repeated attempts to load the notes.
@@ -40,17 +40,32 @@ impl State {
         Some(Effect::Request(Request::Keep { key, text }, RequestTag::SaveNotes))
     }
 
+    /// True once the muted chats are known, or have failed to load. Notifications wait for that.
+    pub(crate) const fn knows_muted(&self) -> bool {
+        self.has_loaded_notes || self.drafts_unsaved.is_some()
+    }
+
+    /// True if the stored notes keep failing to load, so that they may be damaged.
+    pub fn are_notes_unreadable(&self) -> bool {
+        !self.has_loaded_notes && self.notes_retries.failed_reads >= READ_ATTEMPTS
+    }
+
+    /// Gives up on stored notes that cannot be read, so that new ones can be saved.
+    pub(super) fn discard_unreadable_notes(&mut self) -> Vec<Effect> {
+        if !self.are_notes_unreadable() {
+            return Vec::new();
+        }
+        let effects = self.on_notes_loaded(Notes::default());
+        self.notes.changed = true;
+        effects
+    }
+
     pub(super) fn on_notes_loaded(&mut self, stored: Notes) -> Vec<Effect> {
         let is_first = !std::mem::replace(&mut self.has_loaded_notes, true);
         if is_first {
             // The user may have typed while loading failed.
-            let Notes { drafts, unsent, .. } = std::mem::replace(&mut self.notes, stored);
-            self.notes.changed = !drafts.is_empty() || !unsent.is_empty();
-            for (who, typed) in drafts {
-                let draft = self.notes.drafts.entry(who).or_default();
-                *draft = if draft.is_empty() { typed } else { format!("{draft}\n{typed}") };
-            }
-            self.notes.unsent.extend(unsent);
+            let meanwhile = std::mem::replace(&mut self.notes, stored);
+            self.notes.merge(meanwhile);
             self.drafts_unsaved = None;
         } else {
             // The previous node may have stopped before it saved them.
@@ -64,18 +79,14 @@ impl State {
     }
 
     pub(super) fn on_notes_not_loaded(&mut self, refusal: RequestFailure) -> Vec<Effect> {
-        self.notes_retries.failed_reads += u32::from(refusal.kind == ErrorKind::NoteFailed);
+        let failed = &mut self.notes_retries.failed_reads;
+        *failed = failed.saturating_add(u32::from(refusal.kind == ErrorKind::NoteFailed));
         match refusal.kind {
             // The next node is asked again.
             ErrorKind::Stopping => {}
             // An older node stores none, which the first attempt to save them reports.
             ErrorKind::BadRequest | ErrorKind::Unsupported => self.has_loaded_notes = true,
             _ if self.has_loaded_notes => return self.on_notes_loaded(Notes::default()),
-            // They are damaged, so saving new ones loses nothing more.
-            ErrorKind::NoteFailed if self.notes_retries.failed_reads >= READ_ATTEMPTS => {
-                self.has_loaded_notes = true;
-                self.report_at_start(refusal.into(), NoticeKind::Problem);
-            }
             kind => {
                 self.drafts_unsaved = Some(kind);
                 // The timer that saves changed notes also spaces the attempts.

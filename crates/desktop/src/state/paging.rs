@@ -154,9 +154,19 @@ impl State {
         effects
     }
 
+    /// Moves the unread divider of a conversation that is about to be opened to what is unread now.
+    pub(super) fn reset_unread_divider(&mut self, who: &PersonId) {
+        if self.page != Page::Chat(who.clone())
+            && let Some(thread) = self.threads.get_mut(who)
+        {
+            thread.update_unread_divider();
+        }
+    }
+
     /// Shows a search result in its conversation.
     pub(super) fn jump(&mut self, who: PersonId, row: u64) -> Vec<Effect> {
         let hit = self.search.hits.iter().flatten().find(|hit| hit.message.row == row).cloned();
+        self.reset_unread_divider(&who);
         let mut orders = self.load_around(&who, row, hit);
         if self.open_chat() != Some(&who) {
             orders.extend(self.enter_page(Page::Chat(who)));
@@ -184,6 +194,8 @@ impl State {
         if self.threads.get(who).is_some_and(has_row) {
             return Vec::new();
         }
+        // The actions on a selection cover only loaded messages.
+        self.selection = None;
         let Some(item) = item else { return self.load_latest(who) };
         let last = self.person(who).and_then(|person| person.chat.last.as_ref());
         let last = last.map_or(row, |last| last.message.row.max(row));

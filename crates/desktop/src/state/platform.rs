@@ -47,8 +47,8 @@ pub enum PlatformCommand {
     ResumeNotifications,
     /// Enable or disable starting at login.
     Autostart(bool),
-    /// Remove every autostart entry that opens the profile in this directory.
-    RemoveAutostart(PathBuf),
+    /// Remove every autostart entry that opens the profile.
+    RemoveAutostart,
     /// Reveal a directory or file.
     Show(PathBuf),
     /// Quit, including the background process.

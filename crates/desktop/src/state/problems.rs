@@ -75,7 +75,7 @@ impl State {
             NodeEvent::Contact { .. } if has_revocation() => return true,
             _ => {}
         }
-        let Some(who) = self.open_chat() else { return false };
+        let (super::Page::Chat(who) | super::Page::Contact(who)) = &self.page else { return false };
         match event {
             // A receipt ends a problem, and a message that finds no key begins one.
             NodeEvent::State { identity, state, .. } => {

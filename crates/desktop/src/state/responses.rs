@@ -143,9 +143,7 @@ impl State {
                 self.safety_number = Some((who, number.number));
             }
             (RequestTag::Search(words), Response::Timeline { items }) => {
-                if self.search.query == words {
-                    self.search.hits = Some(items);
-                }
+                return self.on_search_results(&words, items);
             }
             (why, response) => return self.on_mutation_response(why, response),
         }
@@ -180,7 +178,7 @@ impl State {
             (RequestTag::Sent(to, _), Response::Queued(_)) => {
                 self.texts_in_flight = self.texts_in_flight.saturating_sub(1);
                 self.drop_notice(&NoticeScope::Chat(to.clone()));
-                return self.catch_up(&to);
+                return self.catch_up(&to).into_iter().chain(self.refresh_search(&to)).collect();
             }
             (RequestTag::Forwarded(to), _) => {
                 self.confirm_forward(&to);
@@ -334,7 +332,7 @@ impl State {
             RequestTag::Person(who) => {
                 self.pending_lookups.remove(&who);
             }
-            RequestTag::Search(_) => self.search.hits = Some(Vec::new()),
+            RequestTag::Search(query) => return self.on_search_results(&query, Vec::new()),
             RequestTag::Changed(who) if self.dialog.is_none() => {
                 self.show_error(NoticeScope::Chat(who), refusal.into());
             }

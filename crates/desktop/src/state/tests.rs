@@ -10,6 +10,9 @@ use super::*;
 mod drafts;
 mod jump;
 mod outdated;
+mod read_marks;
+mod reminders;
+mod search;
 mod timeline;
 
 const BOB: &str = "b0b0b0b0b0b0b0b0";
@@ -604,6 +607,8 @@ fn contact_notices_are_shown_in_their_conversation() {
     state.handle_event(event(NodeEvent::TooMuch { identity, name }));
     assert_eq!(state.contact_notices.get(&bob()), Some(&ContactNotice::Throttled));
     state.handle_action(Action::DismissNotice);
+    assert!(state.contact_notices.contains_key(&bob()), "closing another notice leaves it");
+    state.handle_action(Action::DismissContactNotice);
     // Notices about other contacts wait until their conversation is opened.
     assert_eq!(state.contact_notices, [(PersonId::new(&other), ContactNotice::Revoked)].into());
 }
@@ -783,6 +788,6 @@ fn sending_again_says_that_the_first_copy_may_still_arrive() {
 fn a_profile_that_is_gone_no_longer_starts_with_the_session() {
     let mut state = State::default();
     state.handle_event(BackendEvent::Opening("alice".into()));
-    let remove = Effect::Platform(PlatformCommand::RemoveAutostart("alice".into()));
+    let remove = Effect::Platform(PlatformCommand::RemoveAutostart);
     assert_eq!(state.handle_event(BackendEvent::ProfileGone), [remove]);
 }

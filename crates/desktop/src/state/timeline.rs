@@ -14,7 +14,7 @@ use super::{Dialog, Effect, LoadState, Person, PersonId, RequestTag, State};
 impl State {
     pub(super) fn on_message_received(&mut self, message: MessageLine) -> Vec<Effect> {
         let who = PersonId::new(&message.identity);
-        let notifies = self.should_notify(&who);
+        let (notifies, may_notify) = (self.should_notify(&who), self.may_notify(&who));
         // Behind a dialog, it will be read without the conversation being opened again.
         if notifies && self.open_chat() == Some(&who) {
             self.arrivals.notified = Some((who.clone(), message.message_id.clone()));
@@ -31,7 +31,7 @@ impl State {
                         text: message.text.clone().unwrap_or_default(),
                         message_id: message.message_id.clone(),
                     });
-                } else if !self.notes.is_muted(&who) {
+                } else if may_notify {
                     self.arrivals.pending.push((who.clone(), message.message_id.clone()));
                 }
                 orders.extend(person.chat.add(message.into()).then(|| request_conversation(&who)));
@@ -43,6 +43,7 @@ impl State {
         if self.threads.contains_key(&who) {
             orders.extend(self.catch_up(&who));
         }
+        orders.extend(self.refresh_search(&who));
         orders
     }
 
@@ -60,6 +61,7 @@ impl State {
         if in_thread.is_some() {
             orders.extend(self.catch_up(who));
         }
+        orders.extend(self.refresh_search(who));
         orders
     }
 
@@ -244,6 +246,7 @@ impl State {
         if self.threads.get(who).is_some_and(|thread| thread.find(id).is_none()) {
             orders.extend(self.catch_up(who));
         }
+        orders.extend(self.refresh_search(who));
         orders
     }
 
@@ -352,7 +355,11 @@ impl State {
 
     pub(super) fn should_notify(&self, who: &PersonId) -> bool {
         let seen = self.is_attended && self.dialog.is_none() && self.open_chat() == Some(who);
-        !seen && !self.notes.is_muted(who)
+        !seen && self.may_notify(who)
+    }
+
+    fn may_notify(&self, who: &PersonId) -> bool {
+        self.knows_muted() && !self.notes.is_muted(who)
     }
 
     /// A chat has one notification, so a reaction does not displace that of an unread message.

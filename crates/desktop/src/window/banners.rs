@@ -2,14 +2,14 @@
 
 use std::time::Duration;
 
-use eframe::egui::{Area, Color32, Id, Order, Rect, Sense, Ui, Vec2, pos2, vec2};
+use eframe::egui::{Area, Color32, Id, Order, Rect, Sense, Ui, UiBuilder, Vec2, pos2, vec2};
 use tortalk_node::control::protocol::{Elsewhere, ErrorKind};
 
 use crate::design::LayoutDirection;
 use crate::design::icons::{Icon, icon};
 use crate::design::theme::{self, Typography};
-use crate::design::widgets;
-use crate::state::{Action, NoticeKind, NoticeScope, RecoveryOutcome};
+use crate::design::widgets::{self, ButtonKind};
+use crate::state::{Action, NoticeKind, NoticeScope, RecoveryOutcome, Reminder};
 use crate::window::ViewContext;
 
 /// The minimum time for which a confirmation is shown, in seconds.
@@ -24,6 +24,8 @@ const TOAST_TOP: f32 = 72.0;
 const ICON_ROOM: f32 = 44.0;
 /// The room for the close button after it.
 const CLOSE_ROOM: f32 = 52.0;
+/// The height of a button below a notice's text, with its margin.
+const BUTTON_STRIP_HEIGHT: f32 = 48.0;
 
 /// The time for which a storage error stays after a successful write, in seconds. On a full disk a
 /// small write can succeed between two failures, and the bar would come and go.
@@ -50,11 +52,7 @@ pub(super) fn notices(
         Some(Elsewhere::Card) => warning_bar(ui, all, &scene.words.tr("side-elsewhere-before")).1,
         Some(_) => warning_bar(ui, all, &scene.words.tr("side-elsewhere")).1,
     };
-    let all = scene.state.drafts_unsaved.map_or(all, |error| {
-        let too_long = error == ErrorKind::TextTooLong;
-        let id = if too_long { "side-drafts-unsaved" } else { "side-drafts-failed" };
-        warning_bar(ui, all, &scene.words.tr(id)).1
-    });
+    let all = drafts_error(ui, all, scene, out);
     let all = scene.state.key_change.map_or(all, |percent| {
         let line = crate::tr!(scene.words, "side-key-change", percent = u64::from(percent));
         let (bar, rest) = notice_bar(ui, all, (theme::of(ui).accent, Icon::Info), &line);
@@ -84,6 +82,14 @@ pub(super) fn notices(
             |ui: &mut Ui| closable_bar(ui, all, (tone, &line), scene, Action::DismissOutcome, out);
         ui.push_id("outcome", bar).inner
     });
+    let all = scene.state.reminders.iter().fold(all, |all, reminder| {
+        let is_problem = *reminder == Reminder::BackupCancelled;
+        let tone = if is_problem { NoticeKind::Problem } else { NoticeKind::Info };
+        let (line, dismiss) =
+            (reminder.text().localize(scene.words), Action::DismissReminder(reminder.clone()));
+        let bar = |ui: &mut Ui| closable_bar(ui, all, (tone, &line), scene, dismiss, out);
+        ui.push_id(std::mem::discriminant(reminder), bar).inner
+    });
     let notice = scene.state.notice.as_ref().filter(|notice| notice.scope == NoticeScope::App);
     let all = store_error(ui, all, scene, &mut expiry.store_error, out);
     let running = expiry.confirmation.take();
@@ -106,6 +112,29 @@ pub(super) fn notices(
         }
     }
     all
+}
+
+/// Renders the bar for drafts that cannot be loaded or saved, and returns the rest of `all`.
+fn drafts_error(ui: &mut Ui, all: Rect, scene: ViewContext<'_>, out: &mut Vec<Action>) -> Rect {
+    let Some(error) = scene.state.drafts_unsaved else { return all };
+    let tr = |id| scene.words.tr(id);
+    if !scene.state.are_notes_unreadable() {
+        let too_long = error == ErrorKind::TextTooLong;
+        let id = if too_long { "side-drafts-unsaved" } else { "side-drafts-failed" };
+        return warning_bar(ui, all, &tr(id)).1;
+    }
+    let rest = warning_bar(ui, all, &tr("side-drafts-unreadable")).1;
+    let strip = rest.with_max_y(rest.top() + BUTTON_STRIP_HEIGHT);
+    ui.painter().rect_filled(strip, 0, bar_fill(ui, theme::of(ui).warn));
+    let side = LayoutDirection::of(ui);
+    let place = side.between(strip, ICON_ROOM, strip.width() - CLOSE_ROOM);
+    let mut row = ui.new_child(UiBuilder::new().id_salt("drafts").max_rect(place));
+    if widgets::button(&mut row, ButtonKind::Danger, None, &tr("side-drafts-discard"), None)
+        .clicked()
+    {
+        out.push(Action::DiscardUnreadableNotes);
+    }
+    rest.with_min_y(strip.bottom())
 }
 
 /// Renders the bar for a storage error, and returns the rest of `all`.
@@ -187,9 +216,13 @@ fn style(ui: &Ui, tone: NoticeKind) -> (Color32, Icon) {
 
 fn notice_bar(ui: &mut Ui, all: Rect, (ink, glyph): (Color32, Icon), line: &str) -> (Rect, Rect) {
     let bar = all.with_max_y(all.top() + bar_size(ui, all.width(), line).y);
-    ui.painter().rect_filled(bar, 0, widgets::mix(theme::of(ui).page, ink, 0.15));
+    ui.painter().rect_filled(bar, 0, bar_fill(ui, ink));
     bar_content(ui, bar, (ink, glyph), line);
     (bar, all.with_min_y(bar.bottom()))
+}
+
+fn bar_fill(ui: &Ui, ink: Color32) -> Color32 {
+    widgets::mix(theme::of(ui).page, ink, 0.15)
 }
 
 /// Returns the size that a notice needs, if it is at most `width` wide.

@@ -164,12 +164,17 @@ impl<'a> ChatContext<'a> {
             .is_some_and(|latest| latest.message.row == item.message.row)
     }
 
+    /// Returns the error to show in this conversation, which covers a contact notice.
+    fn error(&self) -> Option<&'a Notice> {
+        let here =
+            |notice: &&Notice| matches!(&notice.scope, NoticeScope::Chat(who) if who == self.who);
+        self.scene.state.notice.as_ref().filter(here)
+    }
+
     /// Returns the error or contact notice to show in this conversation.
     fn notice(&self) -> Option<Cow<'a, str>> {
         let state = self.scene.state;
-        let here =
-            |notice: &&Notice| matches!(&notice.scope, NoticeScope::Chat(who) if who == self.who);
-        if let Some(notice) = state.notice.as_ref().filter(here) {
+        if let Some(notice) = self.error() {
             return Some(notice.line.localize(self.scene.words).into());
         }
         let remark = state.contact_notices.get(self.who)?;

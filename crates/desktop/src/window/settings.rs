@@ -1,5 +1,7 @@
 //! The settings, network diagnostics and credits pages.
 
+use std::collections::BTreeMap;
+
 use eframe::egui::{Context, Event, Id, InputState, Rect, Stroke, StrokeKind, Ui};
 
 use super::ViewContext;
@@ -45,8 +47,8 @@ pub struct SettingsViewState {
     open_dropdown: Option<SettingId>,
     /// The expanded sections.
     expanded: Vec<SettingId>,
-    /// Text typed into a field, while it differs from the stored value.
-    typed: Option<(SettingId, String)>,
+    /// The text typed into each field, while it differs from the stored value.
+    typed: BTreeMap<SettingId, String>,
     passphrase: Option<passphrase::PassphraseForm>,
     backup: Option<backup::BackupForm>,
     /// The place of the setting that was asked for, until the end of the frame.
@@ -127,7 +129,7 @@ impl SettingsContext<'_, '_> {
 
     /// Takes the text typed into the field of `part`, if any.
     fn take_typed(&mut self, part: SettingId) -> Option<String> {
-        self.memory.typed.take_if(|(of, _)| *of == part).map(|(_, text)| text)
+        self.memory.typed.remove(&part)
     }
 
     fn is_expanded(&self, part: SettingId) -> bool {
@@ -259,6 +261,7 @@ impl SettingsViewState {
         self.backup = None;
         self.relay_to_remove = None;
         // Bridges are typed on another page.
-        self.typed.take_if(|(part, _)| *part != SettingId::Bridges);
+        self.typed.retain(|part, _| *part == SettingId::Bridges);
+        self.validation_error.take_if(|(part, _)| *part == SettingId::Peers);
     }
 }

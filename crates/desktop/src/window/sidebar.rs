@@ -124,6 +124,10 @@ fn head(
         out.push(action);
         memory.typed.clear();
     }
+    // There is one search at a time, and the chat's search bar has taken it over.
+    if scene.state.search.with.is_some() && memory.typed == before && !field.has_focus() {
+        memory.typed.clear();
+    }
     let elsewhere = scene.state.search.with.is_some() || scene.state.search.query != memory.typed;
     let asks = memory.typed != before || (field.gained_focus() && elsewhere);
     if asks && !(memory.typed.is_empty() && scene.state.search.with.is_some()) {

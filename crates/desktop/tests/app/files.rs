@@ -255,6 +255,9 @@ fn a_file_is_downloaded_on_request_saved_forwarded_and_removed() {
     alice.wait_for("Saved in copies");
     assert!(alice.shows("Show in folder: map.pdf"));
     assert!(fs::read(copies.join("map.pdf")).expect("a copy") == fs::read(&map).expect("a file"));
+    fs::remove_file(copies.join("map.pdf")).expect("the copy is deleted");
+    alice.act(Action::SetAttended(true));
+    alice.until("no claim of a copy", |alice| !alice.shows("Saved in copies"));
 
     alice.choose("Bob: map.pdf", "Forward");
     alice.type_text("Bob");
@@ -277,6 +280,22 @@ fn a_file_is_downloaded_on_request_saved_forwarded_and_removed() {
     alice.wait_for("Files take 0\u{a0}B");
     alice.act(Action::Navigate(Page::Chat(who)));
     alice.wait_for("Removed from torTalk on this device");
+}
+
+#[test]
+fn removing_all_files_cancels_a_download_that_has_not_begun() {
+    use tortalk_desktop::state::files::Removal;
+    let home = tempfile::tempdir().expect("a folder");
+    let (mut alice, bob) = chat(home.path());
+    alice.act(Action::Set("files.auto_download", false.into()));
+    alice.until("the setting", |alice| alice.app().state().files.auto_download == Some(false));
+    send_file(&bob, &write(home.path().join("map.pdf"), 300_000), FileKind::File, "");
+    alice.wait_for("Not downloaded");
+    drop(bob);
+    alice.click("Download: map.pdf");
+    alice.wait_for("Cancel transfer: map.pdf");
+    alice.act(Action::File(bob_id(&alice), FileAction::Remove(Removal::All)));
+    alice.wait_for("Download: map.pdf");
 }
 
 #[test]

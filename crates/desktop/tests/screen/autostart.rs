@@ -49,3 +49,22 @@ fn each_profile_has_its_own_entry() {
     app.click(SWITCH);
     wait_eq(|| commands(&desktop), [&*for_alice]);
 }
+
+#[test]
+#[ignore = "slow: real windows"]
+fn a_profile_has_one_entry_whether_or_not_the_start_names_it() {
+    let desktop = Desktop::new();
+    let work = desktop.profile("Work");
+    let app = open_settings(&desktop, &work);
+    app.click(SWITCH);
+    wait_eq(|| commands(&desktop), [command_for(&work)]);
+    app.quit();
+
+    let app = desktop.spawn(&mut desktop.command(env!("CARGO_BIN_EXE_tortalk-desktop")));
+    app.focus();
+    app.wait_for("Add contact");
+    app.key("ctrl+comma");
+    assert!(app.wait_for(SWITCH).is_on());
+    app.click(SWITCH);
+    wait_eq(|| commands(&desktop).len(), 0);
+}

@@ -246,6 +246,13 @@ fn a_voice_message_is_discarded_or_sent_and_played() {
     app.click("Remove Voice message");
     wait_eq(|| streams("sink-inputs"), 0);
 
+    // Blocking takes the controls away, so it ends the recording.
+    record();
+    alice.ask(Request::Block { who: "Bob".into() });
+    wait_eq(|| streams("source-outputs"), 0);
+    alice.ask(Request::Unblock { who: "Bob".into() });
+    app.click("Remove Voice message");
+
     record();
     app.click("Send recording");
     let (file, content) = bob.wait_for_file("voice.opus");

@@ -197,6 +197,17 @@ fn a_search_lists_no_message_of_a_removed_contact() {
 }
 
 #[test]
+fn a_search_in_a_chat_ends_the_search_of_the_list() {
+    let mut window = open(populated_state());
+    type_into(&mut window, "Search", "bob");
+    window.state_mut().state.handle_action(Action::Navigate(Page::Chat(id(BOB))));
+    window.key_press_modifiers(eframe::egui::Modifiers::COMMAND, Key::F);
+    window.run();
+    type_into(&mut window, "Search in chat", "light");
+    assert!(!shows_text(&window, "Searching messages") && shows_text(&window, "Carol,"));
+}
+
+#[test]
 fn a_search_result_opens_its_chat_with_the_same_status_as_the_list() {
     let effects = |action| populated_state().handle_action(action);
     let jumped = effects(Action::Jump(id(BOB), 12));
@@ -288,6 +299,23 @@ fn drafts_that_cannot_be_saved_are_announced_until_they_are() {
         window.run();
         assert_eq!(shows_text(&window, "cannot be saved right now"), warns);
     }
+}
+
+#[test]
+fn drafts_that_cannot_be_read_can_be_discarded() {
+    use tortalk_desktop::state::{BackendEvent, RequestFailure, RequestTag};
+    use tortalk_node::control::protocol::ErrorKind;
+    let mut state = populated_state();
+    for _ in 0..5 {
+        let damaged = RequestFailure { kind: ErrorKind::NoteFailed, line: "damaged".into() };
+        state.handle_event(BackendEvent::Response(RequestTag::LoadNotes, Err(damaged)));
+    }
+    let mut window = open(state);
+    assert!(shows_text(&window, "cannot be read"));
+    window.get_by_label("Discard saved drafts").click();
+    window.run();
+    assert!(window.state().actions.contains(&Action::DiscardUnreadableNotes));
+    assert!(!shows_text(&window, "cannot be read"));
 }
 
 #[test]

@@ -73,6 +73,13 @@ fn findings_are_localised() {
 }
 
 #[test]
+fn old_findings_are_checked_again_when_the_user_returns() {
+    for action in [Action::Navigate(Page::Network), Action::SetAttended(true)] {
+        assert!(examined().handle_action(action).contains(&Effect::RunDoctor));
+    }
+}
+
+#[test]
 fn checks_rerun_once_per_change() {
     let mut window = open(examined());
     let looks = |window: &crate::view::Window| {

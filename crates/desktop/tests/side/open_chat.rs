@@ -8,7 +8,7 @@ use tortalk_desktop::state::{
 use tortalk_node::control::protocol::{ErrorKind, Response};
 
 use crate::fixtures::{BOB, CAROL, contact, id, populated_state, put_contacts};
-use crate::view::{open, shows_text};
+use crate::view::{open, shows_text, type_into};
 
 fn chat_with_bob() -> State {
     let mut state = populated_state();
@@ -106,4 +106,19 @@ fn an_export_is_named_after_its_own_chat() {
     let effects = chat_with_bob().handle_action(Action::Conversation(id(CAROL), export));
     let command = PlatformCommand::ChooseExportFile(id(CAROL), "Carol".into(), ExportFormat::Text);
     assert_eq!(effects, [Effect::Platform(command)]);
+}
+
+#[test]
+fn enter_in_the_forward_dialog_takes_the_best_match_or_nothing() {
+    let mut state = chat_with_bob();
+    let contacts = vec![contact(BOB, "Joanna"), contact(CAROL, "Ann")];
+    put_contacts(&mut state, contacts);
+    state.handle_action(Action::OpenDialog(Dialog::Forward(vec!["1".into()])));
+    let mut window = open(state);
+    for typed in ["ann", "nobody"] {
+        type_into(&mut window, "Search contacts", typed);
+        window.key_press(eframe::egui::Key::Enter);
+        window.run();
+        assert!(shows_text(&window, "To: Ann"), "{typed}");
+    }
 }

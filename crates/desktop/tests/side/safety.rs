@@ -306,6 +306,7 @@ fn bridges_are_pasted_and_removed() {
     click(&mut window, "Add");
     assert!(shows_text(&window, "No bridge found"));
     type_into(&mut window, "Bridges", " 192.0.2.8:443 A5A1B2C3");
+    assert!(!shows_text(&window, "No bridge found"));
     click(&mut window, "Add");
     let set = |value| {
         Effect::Request(Request::Set { key: "tor.bridges".into(), value }, RequestTag::Settings)

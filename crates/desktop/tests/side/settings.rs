@@ -398,6 +398,17 @@ fn a_pending_restart_offers_a_button_or_names_the_other_process() {
 }
 
 #[test]
+fn each_field_keeps_its_own_unsaved_text() {
+    let mut window = settings(populated_state());
+    window.get_by_label_contains("Advanced").click();
+    window.run();
+    type_into(&mut window, "Port", "80");
+    type_into(&mut window, "Address and port", "192.168.1.7");
+    window.run();
+    assert!(shows_text(&window, "Enter a port from 1024 to 65535"));
+}
+
+#[test]
 fn port_interfaces_and_addresses_are_under_more() {
     let mut window = settings(populated_state());
     assert!(!shows_text(&window, "Choose network interfaces automatically"));
@@ -531,5 +542,6 @@ fn the_passphrase_row_names_every_earlier_copy() {
     let mut state = populated_state();
     state.handle_event(BackendEvent::HasPassphrase(true));
     state.replaced_profiles = vec!["a.before-restore".into(), "a.before-restore-2".into()];
+    state.unprotected_profiles = vec!["a.before-restore".into()];
     assert!(shows_text(&settings(state), "a.before-restore, a.before-restore-2"));
 }

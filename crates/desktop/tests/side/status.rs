@@ -397,3 +397,15 @@ fn removing_a_blocked_contact_is_said_to_unblock_them() {
         assert_eq!(shows_text(&open(state), "This also unblocks"), unblocks);
     }
 }
+
+#[test]
+fn deleting_a_chat_warns_of_attachments_without_a_caption() {
+    use tortalk_desktop::state::files::{Attachment, Source};
+    for dialog in [Dialog::Remove(id(BOB)), Dialog::DeleteConversation(id(BOB))] {
+        let mut state = populated_state();
+        let file = Attachment::new("a".into(), 1, Source::Path("a".into()), false);
+        state.files.outboxes.entry(id(BOB)).or_default().items.push(file);
+        state.handle_action(Action::OpenDialog(dialog));
+        assert!(shows_text(&open(state), "Your unsent draft is deleted"));
+    }
+}

@@ -32,6 +32,15 @@ pub struct Outbox {
     pub(super) batches: Vec<Batch>,
     /// True if one of them is too large for texts to wait for.
     is_slow: bool,
+    returned: Returned,
+}
+
+/// The front of the composer that came back from earlier batches, while later ones still run. What
+/// those return goes behind it, so that the order is kept.
+#[derive(Debug, Default)]
+struct Returned {
+    items: usize,
+    text: String,
 }
 
 /// A file, picture or recording that has not been sent.
@@ -368,7 +377,7 @@ impl State {
         batch: Batch,
         error: Option<NoticeText>,
     ) -> Vec<Effect> {
-        let Batch { items, as_files, caption, is_cancelled, .. } = batch;
+        let Batch { items, as_files, caption, reply_to, is_cancelled, .. } = batch;
         // It may belong to a deleted chat, to the time before a lock, or to a contact's former key.
         let mut outboxes = self.files.outboxes.iter_mut();
         let is_it = |other: &Batch| other.is_cancelled == is_cancelled;
@@ -378,14 +387,25 @@ impl State {
         let to = to.clone();
         outbox.batches.retain(|other| !is_it(other));
         outbox.is_slow &= !outbox.batches.is_empty();
+        let mut returned = std::mem::take(&mut outbox.returned);
         if !items.is_empty() {
             // Pictures that were attached meanwhile must not lose their protection.
             outbox.as_files = as_files && (outbox.items.is_empty() || outbox.as_files);
-            outbox.items.splice(..0, items);
+            let at = returned.items.min(outbox.items.len());
+            returned.items = at + items.len();
+            outbox.items.splice(at..at, items);
         }
-        self.notes.prepend_to_draft(&to, &caption);
-        let effects = [request_conversation(&to)].into_iter().chain(self.request_file_limits(&to));
-        let effects = effects.collect();
+        returned.text = self.notes.insert_into_draft(&to, &returned.text, &caption);
+        if !outbox.batches.is_empty() {
+            outbox.returned = returned;
+        }
+        let mut effects = vec![request_conversation(&to)];
+        effects.extend(self.request_file_limits(&to));
+        if let Some(id) = reply_to
+            && self.composing.get(&to).is_none_or(|composing| composing.reply.is_none())
+        {
+            effects.push(self.resume_reply(to.clone(), id));
+        }
         if let Some(error) = error {
             self.show_file_error(to, error);
         }

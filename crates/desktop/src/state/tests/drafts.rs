@@ -124,15 +124,31 @@ fn notes_survive_a_passing_error_along_with_what_was_typed_meanwhile() {
 }
 
 #[test]
-fn notes_are_replaced_only_after_repeated_read_errors() {
+fn unreadable_notes_are_replaced_only_when_the_user_says_so() {
     let mut state = open_without_notes();
+    state.handle_action(Action::Draft(bob(), "at noon".into()));
     assert_eq!(fail_to_load(&mut state, ErrorKind::Stopping), None);
     for kind in [[ErrorKind::Busy; 4], [ErrorKind::NoteFailed; 4]].concat() {
         assert!(matches!(fail_to_load(&mut state, kind), Some(Request::Kept { .. })));
+        state.handle_action(Action::DiscardUnreadableNotes);
     }
-    assert_eq!(state.notice, None);
-    assert!(matches!(fail_to_load(&mut state, ErrorKind::NoteFailed), Some(Request::Keep { .. })));
-    assert!(state.notice.is_some());
+    for _ in 0..20 {
+        let next = fail_to_load(&mut state, ErrorKind::NoteFailed);
+        assert!(matches!(next, Some(Request::Kept { .. })) && state.are_notes_unreadable());
+    }
+    state.handle_action(Action::DiscardUnreadableNotes);
+    let Some(Effect::Request(Request::Keep { text, .. }, _)) = state.write_notes() else {
+        panic!("nothing was written")
+    };
+    assert_eq!(Notes::parse(&text).draft(&bob()), "at noon");
+}
+
+#[test]
+fn a_chat_that_was_muted_before_the_notes_loaded_stays_muted() {
+    let mut state = open_without_notes();
+    state.notes.muted.insert(BOB.into());
+    load(&mut state, &Notes::default());
+    assert!(state.notes.is_muted(&bob()) && state.write_notes().is_some());
 }
 
 #[test]
@@ -274,4 +290,30 @@ fn mute_and_reply_follow_a_key_change_whose_event_is_late() {
         assert!(!state.should_notify(&PersonId::new(NOW)));
         assert_eq!(Vec::from_iter(state.notes.replies.keys()), [NOW]);
     }
+}
+
+#[test]
+fn stopped_batches_return_in_order_and_as_a_reply() {
+    use crate::state::files::{Attachment, FileAction, FileEvent, FileJob, OutboxAction, Source};
+    let (mut state, mut batches) = (open(), Vec::new());
+    state.composing.entry(bob()).or_default().reply.get_or_insert_default().message_id = "q".into();
+    for name in ["first", "second", "third"] {
+        let file = Attachment::new(name.into(), 1, Source::Path(name.into()), false);
+        state.files.outboxes.entry(bob()).or_default().items.push(file);
+        let send = FileAction::Outbox(OutboxAction::Send(name.into()));
+        let Some(Effect::File(FileJob::Send(batch))) =
+            state.handle_action(Action::File(bob(), send)).pop()
+        else {
+            panic!("no batch")
+        };
+        batches.push(batch);
+    }
+    state.handle_action(Action::Draft(bob(), "typed".into()));
+    for batch in batches {
+        state.handle_event(BackendEvent::File(FileEvent::BatchEnded(batch, None)));
+    }
+    let names: Vec<_> = state.files.outboxes[&bob()].items.iter().map(|one| &*one.name).collect();
+    assert_eq!(names, ["first", "second", "third"]);
+    assert_eq!(state.notes.draft(&bob()), "first\nsecond\nthird\ntyped");
+    assert_eq!(state.composing[&bob()].reply.as_ref().map(|reply| &*reply.message_id), Some("q"));
 }

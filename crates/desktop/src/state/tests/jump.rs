@@ -59,3 +59,13 @@ fn new_messages_are_shown_after_a_failed_jump() {
     state.handle_event(BackendEvent::Response(hit, Err(refusal)));
     assert_eq!(pages(&state.handle_event(received("two"))), ["since 900"]);
 }
+
+#[test]
+fn leaving_the_loaded_range_ends_a_selection() {
+    for action in [Action::Jump(bob(), 300), Action::JumpToLatest(bob())] {
+        let (mut state, _) = jumped_state();
+        state.selection = Some(["id".to_owned()].into());
+        state.handle_action(action);
+        assert_eq!(state.selection, None);
+    }
+}

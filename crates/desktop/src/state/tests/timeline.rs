@@ -135,6 +135,18 @@ fn a_reaction_notifies_only_for_the_users_own_message() {
 }
 
 #[test]
+fn a_second_edit_does_not_discard_a_changed_one() {
+    let mut state = open();
+    state.handle_action(Action::Navigate(Page::Chat(bob())));
+    answer_page(&mut state, PageDirection::Newer, vec![target().message]);
+    let start = || MessageAction::StartEdit(ID.into());
+    for action in [start(), MessageAction::SetEditText("rewritten".into()), start()] {
+        state.handle_action(Action::Message(bob(), action));
+    }
+    assert_eq!(state.composing[&bob()].edit.as_ref().map(|edit| &*edit.text), Some("rewritten"));
+}
+
+#[test]
 fn a_chat_that_another_client_clears_keeps_keys_from_the_composer() {
     let edit = || Action::Message(bob(), MessageAction::StartEdit(ID.into()));
     let forward = Action::OpenDialog(Dialog::Forward(vec![ID.into()]));
@@ -168,7 +180,13 @@ fn a_forward_of_a_large_file_keeps_its_order_and_is_reported_if_interrupted() {
     let [Effect::Request(Request::Keep { text, .. }, _), job] = &effects[..] else {
         panic!("{effects:?}")
     };
-    assert_eq!(*job, Effect::File(files::FileJob::Forward(ids, bob())));
+    let Effect::File(files::FileJob::Forward(listed, to, is_cancelled)) = job else {
+        panic!("{job:?}")
+    };
+    let is_cancelled = || is_cancelled.load(std::sync::atomic::Ordering::Relaxed);
+    assert_eq!((listed, to, is_cancelled()), (&ids, &bob(), false));
+    state.handle_action(Action::Conversation(bob(), ConversationAction::Clear));
+    assert!(is_cancelled());
 
     let mut restarted = State::default();
     restarted.handle_event(BackendEvent::Opened { shared: false });

@@ -32,6 +32,8 @@ pub(super) use paint::{BubbleHighlight, BubbleResponse};
 
 /// Maximum width of a bubble.
 const WIDTH_MAX: f32 = 520.0;
+/// The gap between two bubbles of one group, which is the smallest between any two.
+pub(super) const JOINED_GAP: f32 = 4.0;
 /// Height of a divider between messages, such as a date or "New".
 const DIVIDER_HEIGHT: f32 = 40.0;
 /// Gap between a message's text and its footer.
@@ -156,7 +158,7 @@ impl<'a> Bubble<'a> {
         let above = &self.above;
         let lines = [above.day, above.missing > 0, above.new].into_iter().filter(|line| *line);
         let lines = lines.count() as f32 * DIVIDER_HEIGHT;
-        let gap = if above.joined { 4.0 } else { 12.0 };
+        let gap = if above.joined { JOINED_GAP } else { 12.0 };
         BubbleHeight {
             above: if lines > 0.0 { lines } else { gap },
             body: self.size.y + self.annex.height(),

@@ -141,7 +141,7 @@ pub(super) fn show(
         let text = text.translate(vec2(0.0, (LINE - Typography::Small.line_height()) / 2.0));
         wrapped_label(ui, text, Typography::Small, t.bad, &notice);
         if icon_button(ui, side.end(row, 18.0), Icon::X, &tr.tr("close")).clicked() {
-            out.push(Action::DismissNotice);
+            out.push(talk.error().map_or(Action::DismissContactNotice, |_| Action::DismissNotice));
         }
         top += notice_height(ui, column, &notice);
     }

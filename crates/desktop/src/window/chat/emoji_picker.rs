@@ -93,8 +93,11 @@ impl Picker {
         let (field_rect, tone_rect) = LayoutDirection::of(ui).split(top, top.width() - CELL - 4.0);
         let hint = words.tr("talk-emoji-search");
         let field = Field::new(&mut self.query, &hint).icon(Icon::Search).show_in(ui, field_rect);
-        // A popup is measured invisibly first, and cannot take the focus then.
-        if !self.has_focused && ui.is_visible() {
+        let is_entered = enter_pressed(ui, &field);
+        // A popup is measured invisibly first, and cannot take the focus then. After a click or
+        // Enter nothing has the focus, and typing would go to the composer.
+        if ui.is_visible() && (!self.has_focused || ui.memory(|memory| memory.focused().is_none()))
+        {
             self.has_focused = true;
             field.request_focus();
         }
@@ -123,7 +126,7 @@ impl Picker {
             recent.chain(group).collect()
         };
         let clicked = self.grid(ui, &shown, &words.tr("talk-emoji-none"));
-        clicked.or_else(|| shown.first().copied().filter(|_| enter_pressed(ui, &field)))
+        clicked.or_else(|| shown.first().copied().filter(|_| is_entered))
     }
 
     /// Lays out only the visible rows.

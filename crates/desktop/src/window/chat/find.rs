@@ -1,6 +1,7 @@
 //! Search within one conversation.
 
 use eframe::egui::{Key as Press, Rect, Stroke, Ui, vec2};
+use tortalk_node::control::protocol::TimelineItem;
 
 use super::ChatContext;
 use crate::design::LayoutDirection;
@@ -20,8 +21,24 @@ pub(super) struct FindBarState {
     pub(super) open: bool,
     /// True if the field should take the focus.
     focus: bool,
-    /// The query and the index of the result being shown.
-    at: Option<(String, usize)>,
+    at: Option<ShownResult>,
+}
+
+/// The result being shown.
+struct ShownResult {
+    query: String,
+    row: u64,
+    /// Its last known place among the results, which its neighbour takes if it is deleted.
+    index: usize,
+}
+
+impl ShownResult {
+    /// Returns its place among `hits`, which change as messages arrive and are deleted.
+    fn locate(&mut self, hits: &[TimelineItem]) -> usize {
+        let found = hits.iter().position(|hit| hit.message.row == self.row);
+        self.index = found.unwrap_or(self.index.min(hits.len().saturating_sub(1)));
+        self.index
+    }
 }
 
 impl FindBarState {
@@ -76,7 +93,7 @@ pub(super) fn show(
     // In the frame of an edit, the results are still those of the previous query.
     let search = search.filter(|search| search.query == text);
     let hits = search.and_then(|search| search.hits.as_deref()).unwrap_or_default();
-    let known = memory.at.as_ref().filter(|(words, _)| *words == text).map(|(_, at)| *at);
+    let known = memory.at.as_mut().filter(|at| at.query == text).map(|at| at.locate(hits));
     let mut go = known.is_none().then_some(0);
     let buttons = [
         (98.0, Icon::ChevronUp, "talk-search-above"),
@@ -104,16 +121,17 @@ pub(super) fn show(
     if let Some(at) = go
         && let Some(hit) = hits.get(at)
     {
-        memory.at = Some((text.clone(), at));
+        memory.at = Some(ShownResult { query: text.clone(), row: hit.message.row, index: at });
         out.push(Action::Jump(talk.who.clone(), hit.message.row));
     }
 
     if !text.trim().is_empty() && search.is_some_and(|search| search.hits.is_some()) {
-        let at = memory.at.as_ref().map_or(0, |(_, at)| *at) + 1;
+        let at = memory.at.as_ref().map_or(0, |at| at.index) + 1;
         let found = if hits.is_empty() {
             tr.tr("talk-no-hits").into_owned()
         } else {
-            tr!(tr, "talk-hits", at = at, count = hits.len())
+            let more = if search.is_some_and(|search| search.is_truncated) { "+" } else { "" };
+            tr!(tr, "talk-hits", at = at, count = &format!("{}{more}", hits.len()))
         };
         line_label(ui, side.end(place, 12.0), Anchor::End, Typography::Small, t.soft, &found, 88.0);
     }

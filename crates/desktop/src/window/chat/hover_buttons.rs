@@ -4,7 +4,7 @@ use eframe::egui::{Rect, Role, Sense, Ui, WidgetInfo, pos2, vec2};
 use tortalk_node::control::protocol::ContentKind;
 
 use super::ChatContext;
-use super::bubble::Bubble;
+use super::bubble::{Bubble, JOINED_GAP};
 use super::reaction_picker::ReactionPicker;
 use super::view_state::MessageViewState;
 use crate::design::LayoutDirection;
@@ -43,7 +43,8 @@ pub(super) fn show(
         .map(|(of, _)| of)
         .or_else(|| memory.reaction_picker.as_ref().map(|open| open.key));
     // The gap between two bubbles belongs to the upper one alone.
-    let row = Rect::from_x_y_ranges(column.x_range(), rect.top()..=rect.bottom() + 3.9);
+    let bottom = rect.bottom() + JOINED_GAP - 0.1;
+    let row = Rect::from_x_y_ranges(column.x_range(), rect.top()..=bottom);
     if !with_popup.map_or_else(|| ui.rect_contains_pointer(row), |of| of == key) {
         return;
     }

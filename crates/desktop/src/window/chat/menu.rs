@@ -131,7 +131,7 @@ impl Rows<'_, '_> {
                 reply,
             );
             self.add(ui, MenuIcon::Icon(Icon::Smile), "chat-react", has_actions, Choice::React);
-            if talk.is_changeable(item) {
+            if talk.is_changeable(item) && !talk.scene.state.has_changed_edit(talk.who) {
                 let edit = talk.action(MessageAction::StartEdit(id())).into();
                 self.add(ui, MenuIcon::Icon(Icon::Pencil), "chat-edit", has_actions, edit);
             }

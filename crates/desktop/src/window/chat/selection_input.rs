@@ -97,10 +97,12 @@ fn keys(
     if talk.scene.state.dialog.is_some() {
         return;
     }
-    let field =
-        ui.memory(|memory| memory.focused()).and_then(|id| TextEditState::load(ui.ctx(), id));
-    let free =
-        field.is_none() || talk.draft().is_empty() && talk.scene.state.search.query.is_empty();
+    let focused = ui.memory(|memory| memory.focused());
+    let field = focused.and_then(|id| TextEditState::load(ui.ctx(), id));
+    let layer = focused.and_then(|id| ui.ctx().read_response(id)).map(|widget| widget.layer_id);
+    let is_in_popup = layer.is_some_and(|layer| layer != ui.layer_id());
+    let free = field.is_none()
+        || !is_in_popup && talk.draft().is_empty() && talk.scene.state.search.query.is_empty();
     if free && ui.input_mut(|input| input.consume_key(Modifiers::COMMAND, Press::A)) {
         memory.selection = Selection::all(list);
         ui.ctx().request_repaint();

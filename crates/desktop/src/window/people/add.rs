@@ -411,12 +411,14 @@ fn invite_form(
     let is = match whose {
         InviteOwner::Me => tr("people-add-found-mine").into_owned(),
         InviteOwner::Contact(name) => tr!(scene.words, "people-add-found-friend", name = name),
+        InviteOwner::Revoked(name) => tr!(scene.words, "talk-given-up", name = name),
         InviteOwner::Blocked => tr("people-add-found-blocked").into_owned(),
         InviteOwner::Stranger if found.near_only => tr("people-add-found-near").into_owned(),
         InviteOwner::Stranger if !found.has_relay => tr("people-add-found-local").into_owned(),
         InviteOwner::Stranger => tr("people-add-found").into_owned(),
     };
-    let color = if whose == InviteOwner::Me { t.warn } else { t.text };
+    let is_unusable = matches!(whose, InviteOwner::Me | InviteOwner::Revoked(_));
+    let color = if is_unusable { t.warn } else { t.text };
     label(ui, Typography::Body, color, &is);
     ui.add_space(12.0);
     if let InviteOwner::Contact(name) = whose {
@@ -434,7 +436,7 @@ fn invite_form(
         relay_hint(ui, found, scene);
         return;
     }
-    if whose == InviteOwner::Me {
+    if is_unusable {
         return;
     }
     let name_fault = name_error_id(&memory.name).map(tr);

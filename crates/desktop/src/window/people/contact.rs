@@ -245,7 +245,7 @@ pub(super) fn remove(
     } else {
         (Icon::History, tr!(words, "people-remove-kept", name = name))
     });
-    if !scene.state.notes.draft(who).trim().is_empty() {
+    if scene.state.has_draft(who) {
         says.push((Icon::MessageSquare, words.tr("people-remove-draft").into_owned()));
     }
     let title = tr!(words, "people-remove-title", name = name);

@@ -39,6 +39,8 @@ pub(super) enum InviteOwner<'a> {
     Contact(&'a str),
     /// A blocked contact.
     Blocked,
+    /// A contact who has revoked the key in this invite.
+    Revoked(&'a str),
 }
 
 impl ParsedInvite {
@@ -46,6 +48,7 @@ impl ParsedInvite {
     pub(super) fn owner<'a>(&self, state: &'a State) -> InviteOwner<'a> {
         match state.people.get(&self.who) {
             _ if self.who == state.me.id => InviteOwner::Me,
+            Some(person) if state.is_revoked(person) => InviteOwner::Revoked(&person.name),
             Some(person) if person.is_blocked() => InviteOwner::Blocked,
             Some(person) => InviteOwner::Contact(&person.name),
             None => InviteOwner::Stranger,

@@ -290,6 +290,18 @@ fn with_invite_of_contact() -> State {
 }
 
 #[test]
+fn the_invite_of_a_revoked_key_is_not_said_to_be_blocked() {
+    let (mut state, who) = (with_invite_of_contact(), PersonId::new(INVITED));
+    state.people.get_mut(&who).expect("the contact").blocked = true;
+    state.contact_notices.insert(who, crate::state::ContactNotice::Revoked);
+    let mut window = window(state, "en", USUAL);
+    window.run();
+    assert!(
+        shows_text(&window, "Anyone who still uses it") && !shows_text(&window, "have blocked")
+    );
+}
+
+#[test]
 fn reconnect_adds_the_invite_of_a_contact_again_without_renaming_them() {
     let mut window = window(with_invite_of_contact(), "en", USUAL);
     window.run();

@@ -79,7 +79,7 @@ fn port(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, settings: &SettingsLine
         desk.change(SettingId::Port, Action::Set("network.tcp_port", port));
     }
     if typed.trim() != set && !done {
-        desk.memory.typed = Some((SettingId::Port, typed));
+        desk.memory.typed.insert(SettingId::Port, typed);
     }
 }
 
@@ -156,7 +156,7 @@ fn peers(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, settings: &SettingsLin
         desk.change(SettingId::Peers, Action::Set(KEY, Value::from(now)));
     }
     if !typed.is_empty() {
-        desk.memory.typed = Some((SettingId::Peers, typed));
+        desk.memory.typed.insert(SettingId::Peers, typed);
     }
 }
 

@@ -44,9 +44,11 @@ pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
     } else {
         ("settings-passphrase-not-set", "settings-passphrase-set")
     };
-    let (id, copies) = match &state.unprotected_profiles {
-        copies if copies.is_empty() => ("settings-passphrase-old-copy", &state.replaced_profiles),
-        copies => ("settings-passphrase-copy", copies),
+    let copies = &state.replaced_profiles;
+    let id = match (copies.len(), state.unprotected_profiles.len()) {
+        (1, 0) => "settings-passphrase-old-copy",
+        (1, _) => "settings-passphrase-copy",
+        _ => "settings-passphrase-copies",
     };
     let means = if set && !copies.is_empty() {
         let folders: Vec<_> = copies.iter().map(|copy| copy.display().to_string()).collect();

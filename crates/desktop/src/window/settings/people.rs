@@ -97,11 +97,15 @@ fn me(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
     widgets::line_label(ui, at, Anchor::Start, Typography::Heading, t.text, name, room);
     let place = side.between(row, 84.0, 84.0 + room).with_min_y(row.top() + HINT_TOP);
     widgets::wrapped_label(ui, place, Typography::Small, t.soft, &hint);
-    let editing = matches!(desk.memory.typed, Some((SettingId::Name, _)));
+    let editing = desk.memory.typed.contains_key(&SettingId::Name);
     let (glyph, does) = if editing { (Icon::X, "cancel") } else { (Icon::Pencil, "settings-name") };
     let pencil = widgets::icon_button(ui, side.end(row, 32.0), glyph, &tr(does));
     if pencil.clicked() || editing && escape_pressed(ui, desk.scene.state) {
-        desk.memory.typed = (!editing).then(|| (SettingId::Name, me.name.clone()));
+        if editing {
+            desk.memory.typed.remove(&SettingId::Name);
+        } else {
+            desk.memory.typed.insert(SettingId::Name, me.name.clone());
+        }
     }
     let Some(mut typed) = desk.take_typed(SettingId::Name) else { return };
     // Validate early: the node would reject the name for the same reason.
@@ -119,7 +123,7 @@ fn me(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
     if done {
         desk.change(SettingId::Name, Action::SetName(typed.trim().to_owned()));
     } else {
-        desk.memory.typed = Some((SettingId::Name, typed));
+        desk.memory.typed.insert(SettingId::Name, typed);
     }
 }
 

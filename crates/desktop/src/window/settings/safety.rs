@@ -177,13 +177,14 @@ fn bridges(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
         let (hint, does) = ("obfs4 192.0.2.7:443 …", words.tr("settings-relay-add"));
         let wrong = desk.error_for(SettingId::Bridges);
         let says = FieldLabels { name: &title, hint, button: &does, fresh: false };
-        let mut done = false;
+        let (before, mut done) = (typed.clone(), false);
         group_content(ui, |ui| {
             ui.add_space(12.0);
             widgets::label(ui, Typography::Small, theme::of(ui).soft, &means);
             ui.add_space(8.0);
             done = field(ui, &mut typed, &says, wrong.as_deref(), is_not_blank);
         });
+        desk.memory.validation_error.take_if(|_| typed != before);
         if done {
             let new = find_bridges(&typed);
             if new.is_empty() {
@@ -197,7 +198,7 @@ fn bridges(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
         }
     });
     if !typed.is_empty() {
-        desk.memory.typed = Some((SettingId::Bridges, typed));
+        desk.memory.typed.insert(SettingId::Bridges, typed);
     }
 }
 

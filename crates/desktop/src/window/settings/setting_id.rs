@@ -3,7 +3,7 @@
 use crate::state::Page;
 
 /// A setting.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum SettingId {
     /// The user's display name.
     Name,

@@ -218,6 +218,9 @@ fn search_results<'a>(
     } else if !hits.iter().all(|hit| can_open(&hit)) {
         all.push(quiet("side-removed-found"));
     }
+    if state.search.is_truncated {
+        all.push(quiet("side-more-found"));
+    }
     all
 }
 

@@ -20,14 +20,14 @@ pub(in crate::window::chat) struct Control {
 pub(super) fn is_pending(message: FileMessage<'_>) -> bool {
     let file = message.file;
     file.state != FileState::Complete
-        && (!files::is_inline(file) || file.waiting_for == Some(FileWait::OldVersion))
+        && (!file.inline || file.waiting_for == Some(FileWait::OldVersion))
 }
 
 /// Returns the control that starts or pauses the transfer.
 pub(super) fn transfer(talk: &ChatContext<'_>, message: FileMessage<'_>) -> Option<Control> {
     use FileWait::{BadData, DiskError, DiskFull, NotOffered, Relay, RelayFull};
     let (file, id) = (message.file, || message.id().to_owned());
-    if files::is_inline(file) {
+    if file.inline {
         return None;
     }
     let start = |icon, name| Control {
@@ -62,7 +62,7 @@ pub(super) fn transfer(talk: &ChatContext<'_>, message: FileMessage<'_>) -> Opti
 pub(super) fn cancel(talk: &ChatContext<'_>, message: FileMessage<'_>) -> Option<Control> {
     use FileState::{AtRelay, Paused, Transferring, Waiting};
     let is_running = matches!(message.file.state, Waiting | Transferring | Paused | AtRelay);
-    (is_running && !files::is_inline(message.file)).then(|| Control {
+    (is_running && !message.file.inline).then(|| Control {
         icon: Icon::X,
         name: "files-cancel",
         action: talk.file_action(FileAction::Cancel(message.id().to_owned())),

@@ -88,7 +88,7 @@ pub(super) fn conversation(ui: &Ui, who: &PersonId, scene: ViewContext<'_>, out:
     let words = scene.words;
     let title = tr!(words, "chat-delete-chat-title", name = &*scene.title_of(who));
     let mut says = consequences(who, scene);
-    if !scene.state.notes.draft(who).trim().is_empty() {
+    if scene.state.has_draft(who) {
         says.push((Icon::MessageSquare, words.tr("people-remove-draft").into_owned()));
     }
     if !who.is_note_to_self() {

@@ -81,16 +81,20 @@ pub(super) fn show(
             field.request_focus();
         }
         let query = fold(&memory.query);
-        let matches = |who: &&PersonId| {
-            query.is_empty() || match_quality(&fold(&scene.title_of(who)), &query).is_some()
-        };
-        let chats: Vec<_> = memory.order.iter().filter(matches).cloned().collect();
+        let quality = |who: &PersonId| match_quality(&fold(&scene.title_of(who)), &query);
+        let mut chats = memory.order.clone();
+        if !query.is_empty() {
+            chats.retain(|who| quality(who).is_some());
+            // Enter takes the first, which must be the best match.
+            chats.sort_by_cached_key(quality);
+        }
         if enter_pressed(ui, &field) {
-            match chats.iter().find(|who| is_available(state, who)).filter(|_| !query.is_empty()) {
-                Some(first) => memory.toggle(first),
-                None => pressed = Some(1),
+            if query.is_empty() {
+                pressed = Some(1);
+            } else if let Some(best) = chats.iter().find(|who| is_available(state, who)) {
+                memory.toggle(best);
+                memory.query.clear();
             }
-            memory.query.clear();
             field.request_focus();
         }
         ui.add_space(8.0);

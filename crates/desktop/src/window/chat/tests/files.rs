@@ -42,6 +42,7 @@ fn each_state_has_its_description_and_its_controls() {
     let mut window = open_chat(numbers(1, 0));
     for (direction, fields, text, controls) in [
         ("in", state("available"), "100 MiB, Not downloaded", &["Download"][..]),
+        ("in", json!({ "state": "available", "size": 2048 }), "Not downloaded", &["Download"]),
         ("in", moving, "10 MiB of 100 MiB, 512 KiB/s · 3 minutes left", &[pause, cancel]),
         ("in", state("paused"), "Paused", &["Resume transfer", cancel]),
         ("in", wait("disk_full"), "Your disk is full", &[retry, cancel]),

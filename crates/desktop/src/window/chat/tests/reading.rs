@@ -140,6 +140,27 @@ fn a_search_leads_to_its_hits_and_back() {
 }
 
 #[test]
+fn the_number_of_a_result_follows_the_results() {
+    let mut window = open_chat(numbers(150, 0));
+    press(&mut window, Modifiers::COMMAND, Key::F);
+    window.event(Event::Text("Number".into()));
+    window.run();
+    let shows = |window: &Window, at: u8, count: &str| {
+        place(window, &format!("\u{2068}{at}\u{2069} of \u{2068}{count}\u{2069}")).is_some()
+    };
+    press(&mut window, Modifiers::NONE, Key::Enter);
+    press(&mut window, Modifiers::NONE, Key::Enter);
+    assert!(shows(&window, 3, "100+"));
+    // The first deletion is of a newer result, and the second of the one that is shown.
+    for (left, at, count) in [(1..4, 2, "3+"), (0..1, 1, "1+")] {
+        let hits = window.state_mut().state.search.hits.as_mut().expect("results");
+        *hits = hits[left].to_vec();
+        window.run();
+        assert!(shows(&window, at, count), "{at} of {count}");
+    }
+}
+
+#[test]
 fn a_changed_query_leads_to_its_own_hit() {
     let mut window = open_chat(numbers(90, 0));
     press(&mut window, Modifiers::COMMAND, Key::F);
@@ -320,6 +341,10 @@ fn a_request_is_a_contact_request_only_at_the_start_of_a_chat() {
     let captions = ["sent you a contact request", "to reconnect"];
     let [first, later] = captions.map(|words| place(&window, words).expect(words).top());
     assert!(first < later);
+
+    let mut own = request();
+    own.direction = "out".into();
+    assert!(place(&open_chat(FakeNode::with([own])), "Contact request to").is_some());
 }
 
 #[test]

@@ -219,3 +219,21 @@ fn escape_ends_only_what_is_on_top() {
     press(&mut window, Modifiers::NONE, Key::Escape);
     assert!(!is_replying(&window));
 }
+
+#[test]
+fn keys_stay_in_the_search_of_the_emoji_picker() {
+    let mut window = open_chat(numbers(2, 0));
+    let write = |window: &mut Window, text: &str| {
+        window.event(Event::Text(text.into()));
+        window.run();
+    };
+    press(&mut window, Modifiers::COMMAND, Key::E);
+    click(&mut window, "Skin tone");
+    write(&mut window, "no such emoji");
+    press(&mut window, Modifiers::NONE, Key::Enter);
+    press(&mut window, Modifiers::COMMAND, Key::A);
+    write(&mut window, "avocado");
+    press(&mut window, Modifiers::NONE, Key::Enter);
+    assert_eq!(window.state().state.notes.draft(&bob_id()), "🥑");
+    assert_eq!(window.state().node.messages.len(), 2);
+}

@@ -1,0 +1,46 @@
+//! Notices that stay until the user dismisses them, whatever else is reported, and across a lock.
+
+use super::State;
+use crate::notice_text::NoticeText;
+
+/// A notice that stays until it is dismissed.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Reminder {
+    /// A backup was restored, with these consequences.
+    Restored(NoticeText),
+    /// The relay in an invite was added to the user's relays.
+    RelayAdopted,
+    /// Locking has cancelled a backup.
+    BackupCancelled,
+}
+
+impl Reminder {
+    /// Returns its text.
+    pub fn text(&self) -> NoticeText {
+        match self {
+            Self::Restored(text) => text.clone(),
+            Self::RelayAdopted => NoticeText::Message("people-add-relay-adopted"),
+            Self::BackupCancelled => NoticeText::Message("backup-cancelled-by-lock"),
+        }
+    }
+}
+
+impl State {
+    pub(super) fn remind(&mut self, reminder: Reminder) {
+        self.dismiss_reminder(&reminder);
+        self.reminders.push(reminder);
+    }
+
+    pub(super) fn dismiss_reminder(&mut self, reminder: &Reminder) {
+        self.reminders.retain(|other| other != reminder);
+    }
+
+    /// Stops saying that the backup's passphrase unlocks the profile.
+    pub(super) fn forget_backup_passphrase(&mut self) {
+        for reminder in &mut self.reminders {
+            if let Reminder::Restored(NoticeText::Several(parts)) = reminder {
+                parts.retain(|part| *part != NoticeText::Message("backup-restored-passphrase"));
+            }
+        }
+    }
+}

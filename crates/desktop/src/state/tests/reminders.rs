@@ -1,0 +1,50 @@
+//! Tests of the notices that stay until they are dismissed.
+
+use super::*;
+
+fn lock_and_unlock(state: &mut State) {
+    state.handle_event(BackendEvent::HasPassphrase(true));
+    state.handle_action(Action::Lock);
+    state.handle_event(BackendEvent::Opened { shared: false });
+}
+
+fn restored(ids: &[&'static str]) -> NoticeText {
+    NoticeText::Several(ids.iter().copied().map(NoticeText::Message).collect())
+}
+
+#[test]
+fn a_restore_notice_outlasts_other_notices_and_a_lock() {
+    let mut state = open();
+    state.recovery.outcome = Some(RecoveryOutcome::KeyReplaced);
+    let line = restored(&["backup-restored"]);
+    state.handle_event(BackendEvent::Backup(BackupEvent::Restored(line.clone())));
+    state.handle_event(BackendEvent::Opened { shared: false });
+    assert_eq!(state.recovery.outcome, None, "it was about the replaced profile");
+    state.handle_event(event(NodeEvent::RelayAdopted { relay: "relay.example".into() }));
+    state.announce(NoticeText::Message("people-code-copied"));
+    lock_and_unlock(&mut state);
+    assert_eq!(state.reminders, [Reminder::Restored(line.clone()), Reminder::RelayAdopted]);
+    state.handle_action(Action::DismissReminder(Reminder::Restored(line)));
+    assert_eq!(state.reminders, [Reminder::RelayAdopted]);
+}
+
+#[test]
+fn a_restore_notice_drops_the_backups_passphrase_when_it_is_changed() {
+    let mut state = open();
+    let line = restored(&["backup-restored", "backup-restored-passphrase"]);
+    state.handle_event(BackendEvent::Backup(BackupEvent::Restored(line)));
+    state.handle_event(BackendEvent::Opened { shared: false });
+    state.handle_action(Action::ChangePassphrase { old: Some(Secret::new("a".into())), new: None });
+    state.handle_event(BackendEvent::Done(NoticeScope::Page));
+    assert_eq!(state.reminders, [Reminder::Restored(restored(&["backup-restored"]))]);
+}
+
+#[test]
+fn a_backup_that_locking_cancels_is_reported_until_one_is_saved() {
+    let mut state = open();
+    state.backup.status = BackupStatus::Running(None);
+    lock_and_unlock(&mut state);
+    assert_eq!(state.reminders, [Reminder::BackupCancelled]);
+    state.handle_event(BackendEvent::Backup(BackupEvent::Status(BackupStatus::Saved("b".into()))));
+    assert_eq!(state.reminders, []);
+}
