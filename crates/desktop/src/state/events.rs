@@ -58,7 +58,10 @@ impl State {
                 Vec::new()
             }
             BackendEvent::Erased(remains) => self.on_erased(remains),
-            BackendEvent::ExportFileChosen(job) => vec![Effect::Export(job)],
+            BackendEvent::ExportFileChosen(mut job) => {
+                self.follow_successor(&mut job.who);
+                vec![Effect::Export(job)]
+            }
             BackendEvent::Exported(summary) => {
                 self.announce(NoticeText::Exported(summary));
                 Vec::new()
@@ -503,6 +506,15 @@ impl State {
             orders.extend(self.handle_action(Action::Navigate(Page::Chat(now.clone()))));
         }
         orders
+    }
+
+    /// Updates the identity in the result of a file dialog or of background work, during which the
+    /// contact's key may have changed.
+    pub(super) fn follow_successor(&self, who: &mut PersonId) {
+        let successor = self.people.values().find(|one| one.previous_id.as_ref() == Some(who));
+        if let Some(successor) = successor {
+            who.clone_from(&successor.id);
+        }
     }
 
     /// Moves the notes of contacts whose key changed before the notes were loaded.

@@ -195,6 +195,30 @@ pub enum FileEvent {
     CopiesGone(Vec<PathBuf>),
 }
 
+impl FileEvent {
+    /// Returns the contact whom it names.
+    const fn contact_mut(&mut self) -> Option<&mut PersonId> {
+        match self {
+            Self::Chosen(who, _)
+            | Self::Pasted(who, ..)
+            | Self::NothingPasted(who)
+            | Self::Added(who, ..)
+            | Self::Inspected(who, ..)
+            | Self::Sent(who)
+            | Self::VoiceRead(who, ..)
+            | Self::NotCopied(who, _) => Some(who),
+            Self::ForwardEnded
+            | Self::BatchEnded(..)
+            | Self::Loaded(..)
+            | Self::Recorded(_)
+            | Self::AutoDownload(_)
+            | Self::Located(_)
+            | Self::Saved(..)
+            | Self::CopiesGone(_) => None,
+        }
+    }
+}
+
 /// The purpose of a request about files.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum FileTag {
@@ -376,11 +400,14 @@ impl State {
         }
     }
 
-    pub(super) fn on_file_event(&mut self, event: FileEvent) -> Vec<Effect> {
+    pub(super) fn on_file_event(&mut self, mut event: FileEvent) -> Vec<Effect> {
         // The work began before the profile was locked or erased. If a shared node has stopped, the
         // state is kept, and its recording has to end.
         if self.stage != ProfileStage::Open && !matches!(event, FileEvent::Recorded(_)) {
             return Vec::new();
+        }
+        if let Some(who) = event.contact_mut() {
+            self.follow_successor(who);
         }
         match event {
             FileEvent::Chosen(who, action) => {

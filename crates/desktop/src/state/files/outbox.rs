@@ -328,9 +328,6 @@ impl State {
         items: Vec<Attachment>,
         mut error: Option<NoticeText>,
     ) {
-        // The contact's key may have changed while the files were being listed.
-        let successor = self.people.values().find(|one| one.previous_id.as_ref() == Some(&who));
-        let who = successor.map_or(who, |person| person.id.clone());
         let outbox = self.files.outboxes.get_mut(&who);
         let Some(outbox) = outbox.filter(|outbox| outbox.adding > 0) else { return };
         outbox.adding -= 1;

@@ -36,7 +36,7 @@ impl ShownResult {
     /// Returns its place among `hits`, which change as messages arrive and are deleted.
     fn locate(&mut self, hits: &[TimelineItem]) -> usize {
         let found = hits.iter().position(|hit| hit.message.row == self.row);
-        self.index = found.unwrap_or(self.index.min(hits.len().saturating_sub(1)));
+        self.index = found.unwrap_or_else(|| self.index.min(hits.len().saturating_sub(1)));
         self.index
     }
 }
