@@ -72,7 +72,7 @@ async fn saving_replaces_no_file_and_follows_no_link() {
     let save = |to: &std::path::Path| json!({"do": "save_file", "message_id": id, "to": to});
     let unwritable = pair.bob.try_run(save(&inbox.join("missing"))).await;
     assert_eq!(unwritable.unwrap_err().kind, ErrorKind::FileFailed);
-    std::fs::remove_file(inbox.join(expected[0])).unwrap();
+    std::fs::remove_file(inbox.join(expected[1])).unwrap();
     assert_eq!(pair.bob.try_run(save(inbox)).await.unwrap_err().kind, ErrorKind::NoFile);
 }
 
