@@ -346,6 +346,10 @@ impl<'a> Session<'a> {
                 if let Tor::Running { socks } = &self.tor {
                     return Ok(check::is_tor(socks).await.is_ok());
                 }
+                // Tor does not notice if its socket is unlinked, and nothing can connect then.
+                let listed = self.control.info("net/listeners/socks").await?;
+                let is_unlinked = |port: &_| matches!(port, PortAddress::Unix(at) if !at.exists());
+                return Ok(!listeners(&listed).iter().any(is_unlinked));
             }
             Some(TorRequest::Retry) => {
                 self.progress.reset_problems();

@@ -39,6 +39,8 @@ const SKIP_LAUNCH: &str = "TOR_SKIP_LAUNCH";
 /// The maximum wait for an exiting Tor to release its directory, and the polling interval.
 const IN_USE_MAX: Duration = Duration::from_secs(6);
 const IN_USE_POLL_INTERVAL: Duration = Duration::from_millis(50);
+/// The maximum wait for the Tor of a killed process, which looks for its owner every 15 s.
+const ORPHAN_MAX: Duration = Duration::from_secs(20);
 
 /// Timeouts and intervals.
 #[derive(Debug, Clone)]
@@ -108,14 +110,14 @@ impl System {
 /// Locks the directory, waiting briefly. After Tor is switched off and on again, the old process
 /// may still be exiting.
 async fn acquire_when_free(root: &Path, ports: Ports) -> Result<Folder, FolderError> {
-    let given_up = Instant::now() + IN_USE_MAX;
+    let began = Instant::now();
     loop {
         match Folder::acquire(root, ports) {
-            Err(FolderError::InUse(_)) if Instant::now() < given_up => {
-                time::sleep(IN_USE_POLL_INTERVAL).await;
-            }
+            Err(FolderError::InUse(_)) if began.elapsed() < IN_USE_MAX => {}
+            Err(FolderError::Orphaned(_)) if began.elapsed() < ORPHAN_MAX => {}
             other => return other,
         }
+        time::sleep(IN_USE_POLL_INTERVAL).await;
     }
 }
 

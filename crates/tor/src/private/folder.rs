@@ -38,6 +38,9 @@ pub(crate) enum FolderError {
     /// Another process holds the lock.
     #[error("another process is using {}", .0.display())]
     InUse(PathBuf),
+    /// The Tor of a process that was killed still runs there.
+    #[error("an earlier Tor is still using {}", .0.display())]
+    Orphaned(PathBuf),
     /// The directory cannot be created or read.
     #[error("{}: {error}: check the folder's permissions", path.display())]
     Io {
@@ -81,6 +84,11 @@ impl Folder {
         }
         let data = root.join(DATA);
         private_folder(&data).map_err(at(&data))?;
+        // On exit it would unlink the sockets of the new Tor, which have the same paths.
+        if is_locked(&data.join(LOCK)) {
+            let _released_when_closed = lock.unlock();
+            return Err(FolderError::Orphaned(root));
+        }
         let sockets = match ports {
             Ports::Unix => Some(folder_for_sockets(&root)?),
             Ports::Loopback => None,
@@ -159,6 +167,14 @@ impl Drop for Folder {
         // Closing is not enough while a freshly forked child holds a copy of the descriptor.
         let _released_when_closed = self.lock.unlock();
     }
+}
+
+/// True if another process holds the lock on this file.
+fn is_locked(path: &Path) -> bool {
+    let Ok(file) = OpenOptions::new().write(true).open(path) else { return false };
+    let is_taken = matches!(file.try_lock(), Err(TryLockError::WouldBlock));
+    let _released_when_closed = file.unlock();
+    is_taken
 }
 
 /// Returns the socket directory: `root` itself or, if its path is too long for a socket, a short

@@ -8,6 +8,7 @@ use super::*;
 use crate::private::PrivateTor;
 use crate::private::bridges::Bridges;
 use crate::private::folder::Folder;
+use crate::private::folder::FolderError;
 use crate::state::Missing;
 
 /// Environment variable with the Tor directory, set in the child test process that gets killed.
@@ -211,6 +212,44 @@ async fn it_ends_when_this_program_is_killed_at_its_start() {
     child.wait().expect("it is ours");
     assert!(pid.is_there());
     pid.gone(Duration::from_secs(20)).await;
+}
+
+#[tokio::test]
+#[ignore = "slow: a Tor network"]
+async fn the_tor_of_a_killed_program_is_waited_for() {
+    let Some(network) = TorNetwork::shared() else { return };
+    let place = TorDir::new(network);
+    fs::write(place.folder().join("early"), "").expect("the folder is there");
+    let mut child = victim_of(&place);
+    eventually(LONG, "Tor is ready", async || {
+        place.folder().join("data/control_auth_cookie").exists()
+    })
+    .await;
+    let orphan = place.pid().await;
+    child.kill().expect("it is ours");
+    child.wait().expect("it is ours");
+    let acquired = Folder::acquire(&place.folder(), Ports::Unix);
+    assert!(matches!(acquired, Err(FolderError::Orphaned(_))), "{acquired:?}");
+
+    let tor = place.start();
+    until_working(&tor).await;
+    assert!(!orphan.is_there());
+    reaches_echo(&tor, network).await;
+}
+
+#[tokio::test]
+#[ignore = "slow: a Tor network"]
+async fn one_whose_socket_is_unlinked_is_started_again() {
+    let Some(network) = TorNetwork::shared() else { return };
+    let place = TorDir::new(network);
+    let tor = place.start();
+    until_working(&tor).await;
+    let pid = place.pid().await;
+    fs::remove_file(place.folder().join("socks")).expect("it listens there");
+    tor.request(crate::supervisor::TorRequest::NotReached);
+    pid.gone(LONG).await;
+    until_working(&tor).await;
+    reaches_echo(&tor, network).await;
 }
 
 /// The user switches Tor off and on again.
