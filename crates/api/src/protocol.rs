@@ -147,6 +147,11 @@ pub enum Request {
         /// The contact.
         who: String,
     },
+    /// Get the contact who has or once had an identity: [`Response::Contact`].
+    Successor {
+        /// The identity, which may have been replaced several times since.
+        who: String,
+    },
     /// List the contacts whom messages may not reach: [`Response::Problems`].
     Problems,
     /// List the currently linked peers: [`Response::Nearby`].

@@ -1,6 +1,6 @@
 //! Answers queries from committed state.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use data_encoding::BASE64;
 use tortalk_api::protocol::{
@@ -11,11 +11,12 @@ use tortalk_keys::invite::Invite;
 use tortalk_keys::safety_number;
 use tortalk_mesh::{ContactStatus, Nearby, Read as _};
 use tortalk_model::IdentityKey;
+use tortalk_records::Retirement;
 use tortalk_store::{HistoryEntry, Rows, StoreError};
 
 use crate::conversations::{no_such_message, preview};
 use crate::failure::is_fatal;
-use crate::render::relays_of;
+use crate::render::{is_tombstone, relays_of};
 use crate::requests::{PlanError, visible};
 use crate::{Driver, Engine, Responder as _};
 
@@ -104,6 +105,7 @@ impl<D: Driver> Engine<D> {
                 let contact = self.contact_line(&identity)?.ok_or_else(not_a_contact)?;
                 Ok(Response::Contact { contact })
             }
+            Request::Successor { who } => self.successor(who),
             Request::Requests => {
                 let requests = self.core.store.requests()?;
                 let requests = requests.iter().map(crate::render::requested_line).collect();
@@ -252,6 +254,23 @@ impl<D: Driver> Engine<D> {
         })?;
         let (_, contact) = cards;
         Ok(Response::OwnCard(OwnCard { card: BASE64.encode(&contact) }))
+    }
+
+    /// Follows the tombstones of a contact's former identities to the present one.
+    fn successor(&mut self, who: &str) -> Result<Response, QueryError> {
+        let (mut identity, mut seen) = (self.resolve_identity(who)?, BTreeSet::new());
+        while seen.insert(identity) {
+            let contact = self.core.contact(&identity)?.ok_or_else(not_a_contact)?;
+            match contact.recovery.ended {
+                _ if !is_tombstone(&contact) => {
+                    let contact = self.contact_line(&identity)?.ok_or_else(not_a_contact)?;
+                    return Ok(Response::Contact { contact });
+                }
+                Some(Retirement::Moved(next)) => identity = next,
+                _ => break,
+            }
+        }
+        Err(not_a_contact().into())
     }
 
     fn safety_number(&mut self, who: &str) -> Result<Response, QueryError> {

@@ -94,6 +94,7 @@ pub(crate) const fn is_query(request: &Request) -> bool {
             | Request::Requests
             | Request::SafetyNumber { .. }
             | Request::ContactRelays { .. }
+            | Request::Successor { .. }
             | Request::Problems
             | Request::Nearby
             | Request::Chats

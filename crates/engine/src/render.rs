@@ -263,7 +263,7 @@ pub(crate) fn relays_of(contact: &Contact) -> Vec<RelayAddress> {
 
 /// Returns true if this identity is hidden because it has ended, and the contact has moved to a
 /// successor or was removed. Only its tombstone is left.
-fn is_tombstone(contact: &Contact) -> bool {
+pub(crate) fn is_tombstone(contact: &Contact) -> bool {
     contact.recovery.ended.is_some() && contact.standing == ContactStatus::Unwanted
 }
 

@@ -551,6 +551,7 @@ impl Response {
             Request::OwnCard => Self::OwnCard(from_value(ok)?),
             Request::Contacts => Self::Contacts { contacts: from_value::<Contacts>(ok)?.contacts },
             Request::Contact { .. }
+            | Request::Successor { .. }
             | Request::Add { .. }
             | Request::Import { .. }
             | Request::Rename { .. }

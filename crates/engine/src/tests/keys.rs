@@ -247,3 +247,26 @@ fn contacts_get_other_secrets_when_one_of_them_has_another_identity() {
         assert_eq!(mailbox(&bench) != known, contact == 7);
     }
 }
+
+#[test]
+fn every_former_identity_leads_to_the_present_contact() {
+    let mut bench = Bench::new();
+    let paper = |of: u8| Code::from_bytes([of; 16]).secret();
+    let mut all = vec![bench.add(7)];
+    let _orders = bench.link_up(7, all[0]);
+    bench.present_card(7, 7, &Items::default().recovery(&hash_of(&paper(7).public())));
+    for (before, next) in [(7, 17), (17, 27)] {
+        let identity = IdentitySecret::from_seed([next; 32]).public();
+        let moved = Successor { identity, recovery: hash_of(&paper(next).public()) };
+        let moved = Statement::sign(&paper(before), all[all.len() - 1], Some(moved));
+        let _orders = bench.link_up(next.into(), identity);
+        bench.present_card(next.into(), next, &Items::default().earlier(&[moved]));
+        all.push(identity);
+    }
+    let mut successor = |who: String| bench.ask(Request::Successor { who });
+    for who in &all {
+        let Ok(Response::Contact { contact }) = successor(who.to_string()) else { panic!("{who}") };
+        assert_eq!(contact.identity, all[2].to_string());
+    }
+    assert!(successor(IdentitySecret::from_seed([9; 32]).public().to_string()).is_err());
+}
