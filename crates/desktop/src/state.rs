@@ -32,6 +32,7 @@ mod direct_links;
 mod events;
 pub mod files;
 mod jump;
+mod key_changes;
 mod message_actions;
 mod notes;
 mod notes_storage;
@@ -130,6 +131,8 @@ pub struct State {
     notes_retries: notes_storage::Retries,
     /// The error of the last attempt to save the drafts, which would be lost on exit.
     pub drafts_unsaved: Option<ErrorKind>,
+    /// The contacts' former identities.
+    successors: key_changes::Successors,
     /// The notices that wait to be dismissed, oldest first.
     pub reminders: Vec<Reminder>,
     /// The node's last reported status.

@@ -49,6 +49,7 @@ chat-forward-to = إلى: { $names }
 chat-forward-go = إعادة توجيه
 chat-interrupted-message = حُذفت الرسالة أو اختفت للتو.
 chat-interrupted-contact = أُزيلت جهة الاتصال هذه أو أصبح لها مفتاح جديد، فلم يُغيَّر اسمها.
+chat-interrupted-key = غيّرت جهة الاتصال هذه مفتاحها للتو.
 chat-forward-unchanged = تُعاد الملفات دون تغيير، مع أي بيانات موقع فيها.
 chat-forward-location = يحتوي أحد الملفات على بيانات موقع، وستُرسل معه.
 chat-forwarded = أُعيد التوجيه إلى { $names }

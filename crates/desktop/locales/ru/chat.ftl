@@ -48,6 +48,7 @@ chat-forward-to = Кому: { $names }
 chat-forward-go = Переслать
 chat-interrupted-message = Сообщение только что было удалено или исчезло.
 chat-interrupted-contact = Этот контакт удалён или сменил ключ, поэтому он не переименован.
+chat-interrupted-key = Этот контакт только что сменил ключ.
 chat-forward-unchanged = Файлы пересылаются без изменений, включая данные о месте, если они есть.
 chat-forward-location = Файл содержит данные о месте, и они будут пересланы вместе с ним.
 chat-forwarded = Переслано: { $names }

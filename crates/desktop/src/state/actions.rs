@@ -697,6 +697,7 @@ impl State {
         self.direct_links.clear();
         self.node_predates_safety = false;
         self.pending_lookups.clear();
+        self.successors.asked.clear();
         self.texts_in_flight = 0;
         self.files.outboxes.values_mut().for_each(|outbox| outbox.adding = 0);
         self.threads.clear();

@@ -161,6 +161,8 @@ pub enum RequestTag {
     Carriers,
     /// The relays of a contact.
     ContactRelays(PersonId),
+    /// The present identity of the contact who had this one.
+    Successor(PersonId),
     /// The contacts whom messages may not reach.
     Problems,
     /// The contacts whom a second identity has claimed to succeed.

@@ -3,7 +3,7 @@
 use tortalk_node::control::event::{EventLine, NodeEvent};
 use tortalk_node::control::protocol::{ContactLine, ErrorKind, Request};
 
-use super::timeline::{request_conversation, request_unread};
+use super::timeline::request_conversation;
 use super::{
     Action, BackendEvent, Backup, CameraState, ContactNotice, Dialog, Effect, Findings, NearbyPeer,
     Notice, NoticeKind, NoticeScope, Page, Person, PersonId, PlatformCommand, ProfileStage,
@@ -492,50 +492,6 @@ impl State {
         self.nearby.remove(&who);
         self.requests.retain(|request| request.identity != who.as_str());
         who
-    }
-
-    /// Moves the open page and all else to a contact's new identity.
-    fn on_contact_moved(&mut self, before: &PersonId, now: &PersonId) -> Vec<Effect> {
-        self.follow_key_change(before, now);
-        if self.claimed.remove(before) {
-            self.claimed.insert(now.clone());
-        }
-        let chats = Effect::Request(Request::Conversations, RequestTag::Chats);
-        let mut orders = vec![chats, request_unread(now.clone())];
-        if self.open_chat() == Some(before) {
-            orders.extend(self.handle_action(Action::Navigate(Page::Chat(now.clone()))));
-        }
-        orders
-    }
-
-    /// Updates the identity in the result of a file dialog or of background work, during which the
-    /// contact's key may have changed.
-    pub(super) fn follow_successor(&self, who: &mut PersonId) {
-        let successor = self.people.values().find(|one| one.previous_id.as_ref() == Some(who));
-        if let Some(successor) = successor {
-            who.clone_from(&successor.id);
-        }
-    }
-
-    /// Moves the notes of contacts whose key changed before the notes were loaded.
-    pub(super) fn follow_key_changes(&mut self) {
-        let moves =
-            self.people.values().filter_map(|one| Some((one.previous_id.clone()?, one.id.clone())));
-        for (before, now) in moves.collect::<Vec<_>>() {
-            self.follow_key_change(&before, &now);
-        }
-    }
-
-    /// Moves what only the app knows of a contact to their new identity.
-    fn follow_key_change(&mut self, before: &PersonId, now: &PersonId) {
-        self.notes.transfer(before, now);
-        self.files.transfer_unsent(before, now);
-        if self.chat_before_lock.as_ref() == Some(before) {
-            self.chat_before_lock = Some(now.clone());
-        }
-        if let Some(composing) = self.composing.remove(before) {
-            self.composing.insert(now.clone(), composing);
-        }
     }
 
     fn add_contact_notice(&mut self, identity: &str, remark: ContactNotice) -> Vec<Effect> {

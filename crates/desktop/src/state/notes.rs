@@ -75,6 +75,18 @@ impl Unsent {
 }
 
 impl Notes {
+    /// Returns the identities that have a draft, a mute, or an unsent message or file.
+    pub(super) fn identities(&self) -> impl Iterator<Item = PersonId> {
+        let unsent = self.unsent.iter().map(|unsent| &unsent.to);
+        let files = self.attached.iter().chain(&self.sending).map(|files| &files.to);
+        self.drafts
+            .keys()
+            .chain(&self.muted)
+            .chain(unsent)
+            .chain(files)
+            .map(|who| PersonId::new(who))
+    }
+
     /// Moves a contact's draft, mute, attachments and unsent messages to their new identity.
     pub(super) fn transfer(&mut self, from: &PersonId, to: &PersonId) {
         let (from, to) = (from.as_str(), to.as_str());

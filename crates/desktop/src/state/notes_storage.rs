@@ -41,8 +41,8 @@ impl State {
     }
 
     /// True once the muted chats are known, or have failed to load. Notifications wait for that.
-    pub(crate) const fn knows_muted(&self) -> bool {
-        self.has_loaded_notes || self.drafts_unsaved.is_some()
+    pub(crate) fn knows_muted(&self) -> bool {
+        (self.has_loaded_notes || self.drafts_unsaved.is_some()) && !self.is_following_muted()
     }
 
     /// True if the stored notes keep failing to load, so that they may be damaged.
@@ -71,10 +71,11 @@ impl State {
             // The previous node may have stopped before it saved them.
             self.notes.changed |= self.notes != stored;
         }
-        self.follow_key_changes();
+        let lookups = self.follow_key_changes();
         self.report_interrupted_forwards();
         let mut effects = if is_first { self.resume_unsent_files() } else { Vec::new() };
         effects.extend(self.resume_replies());
+        effects.extend(lookups);
         effects
     }
 

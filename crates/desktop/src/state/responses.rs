@@ -51,7 +51,6 @@ impl State {
                 let here: Vec<PersonId> =
                     contacts.iter().map(|line| self.upsert_contact(line)).collect();
                 self.people.retain(|who, _| here.contains(who));
-                self.files.outboxes.retain(|who, _| who.is_note_to_self() || here.contains(who));
                 // Only now, because the preview of a contact who is not known yet is dropped.
                 let chats = Effect::Request(Request::Conversations, RequestTag::Chats);
                 let claimed = Effect::Request(claims::request(), RequestTag::Claimed);
@@ -60,8 +59,12 @@ impl State {
                     .into_iter()
                     .chain(self.request_open_conversation());
                 let mut effects: Vec<_> = [chats, claimed].into_iter().chain(in_view).collect();
+                effects.extend(self.follow_key_changes());
                 effects.extend(self.reopen_chat_after_unlock());
                 return effects;
+            }
+            (RequestTag::Successor(before), Response::Contact { contact }) => {
+                self.on_successor(&before, Some(PersonId::new(&contact.identity)));
             }
             (RequestTag::Claimed, response) => {
                 let claimed = claims::identities(&response);
@@ -296,8 +299,10 @@ impl State {
         refusal: RequestFailure,
     ) -> Vec<Effect> {
         match why {
-            RequestTag::Sent(to, text) => {
+            RequestTag::Successor(who) => self.on_successor(&who, None),
+            RequestTag::Sent(mut to, text) => {
                 self.texts_in_flight = self.texts_in_flight.saturating_sub(1);
+                self.follow_successor(&mut to);
                 let (to, at) = (to.as_str().to_owned(), now());
                 let (why, kind) = (refusal.line, Some(refusal.kind));
                 self.notes.unsent.push(Unsent { to, text, at, why, kind });
@@ -314,7 +319,10 @@ impl State {
             RequestTag::DirectLinkChanged(who) => {
                 return self.on_direct_link_rejected(&who, refusal);
             }
-            RequestTag::Edited(who, edit) => self.on_edit_rejected(who, edit, refusal),
+            RequestTag::Edited(mut who, edit) => {
+                self.follow_successor(&mut who);
+                self.on_edit_rejected(who, edit, refusal);
+            }
             RequestTag::Recheck(who, id) if refusal.kind == ErrorKind::NoSuchMessage => {
                 return self.on_message_deleted(&who, &id);
             }

@@ -9,6 +9,7 @@ use super::*;
 
 mod drafts;
 mod jump;
+mod key_changes;
 mod outdated;
 mod read_marks;
 mod reminders;

@@ -12,7 +12,8 @@ use super::form::escape_pressed;
 use super::{ViewContext, banners, presence};
 use crate::state::files::{FileAction, VoiceAction};
 use crate::state::{
-    Action, ContactNotice, Edit, LoadState, MessageAction, Notice, NoticeScope, Person, PersonId,
+    Action, ContactNotice, Dialog, Edit, LoadState, MessageAction, Notice, NoticeScope, Person,
+    PersonId,
 };
 use crate::tr;
 use list::ChatEntry;
@@ -217,8 +218,16 @@ pub fn show(
     let short_name = if who.is_note_to_self() { &title } else { scene.state.short_name(person) };
     let talk = ChatContext { scene, who, person, short_name };
     if memory.who.as_ref() != Some(who) {
-        *memory = ChatViewState { who: Some(who.clone()), ..ChatViewState::default() };
-        memory.compose.focus = true;
+        let before = std::mem::take(memory);
+        memory.who = Some(who.clone());
+        // A key change must not move the user's typing from a search field to the composer.
+        if before.who.is_some() && before.who == person.previous_id {
+            memory.find = before.find.reopened();
+            if before.view.reaction_picker.is_some() || before.compose.has_picker() {
+                out.push(Action::OpenDialog(Dialog::Interrupted("chat-interrupted-key")));
+            }
+        }
+        memory.compose.focus = !memory.find.is_in_use();
     }
     let searching = memory.find.open;
     let search = |ui: &Ui| ui.input_mut(|input| input.consume_key(Modifiers::COMMAND, Key::F));

@@ -186,6 +186,9 @@ fn a_request_is_listed_even_if_its_chat_is_archived() {
 #[test]
 fn a_request_notifies_once_and_only_while_it_is_open() {
     let mut state = populated_state();
+    // Notifications wait for the notes, which name the muted chats.
+    let notes = Ok(Response::Kept { text: None });
+    state.handle_event(BackendEvent::Response(RequestTag::LoadNotes, notes));
     let [Effect::NotifyDirectRequest { id: subject, .. }] = enter(&mut state, "asked")[..] else {
         panic!("no notification");
     };

@@ -136,20 +136,3 @@ fn an_opened_profile_is_not_said_to_be_open_elsewhere() {
     state.handle_event(BackendEvent::Opened { shared: false });
     assert!(!state.is_open_elsewhere);
 }
-
-#[test]
-fn a_file_dialog_follows_a_key_change() {
-    use crate::state::files::{FileAction, FileEvent, FileJob, OutboxAction};
-    const NOW: &str = "b1b1b1b1b1b1b1b1";
-    let (mut state, now) = (open(), PersonId::new(NOW));
-    let contact = ContactLine { identity_before: Some(BOB.into()), ..contact(NOW, "Bob", 0) };
-    state.handle_event(event(NodeEvent::Contact { contact }));
-    state.handle_event(event(NodeEvent::ContactRemoved { identity: BOB.into() }));
-
-    let add = FileAction::Outbox(OutboxAction::Add(vec!["/a".into()]));
-    let effects = state.handle_event(BackendEvent::File(FileEvent::Chosen(bob(), add)));
-    assert!(effects.contains(&Effect::File(FileJob::Add(now.clone(), vec!["/a".into()]))));
-    let job = |who| ExportJob { who, format: ExportFormat::Text, file: "/b".into() };
-    let effects = state.handle_event(BackendEvent::ExportFileChosen(job(bob())));
-    assert_eq!(effects, [Effect::Export(job(now))]);
-}

@@ -74,6 +74,11 @@ impl ComposerState {
         (self.focus, self.to_end) = (true, true);
     }
 
+    /// True while the emoji picker is open.
+    pub(super) const fn has_picker(&self) -> bool {
+        self.picker.is_some()
+    }
+
     /// Takes the focus when an edit or a reply begins or ends.
     fn follow_targets(&mut self, talk: &ChatContext<'_>) {
         let edited = talk.edit().map(|edit| edit.message_id.clone());

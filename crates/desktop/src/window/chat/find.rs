@@ -21,6 +21,8 @@ pub(super) struct FindBarState {
     pub(super) open: bool,
     /// True if the field should take the focus.
     focus: bool,
+    /// True if the field had the focus in the last frame.
+    has_focus: bool,
     at: Option<ShownResult>,
 }
 
@@ -50,6 +52,16 @@ impl FindBarState {
             self.open = true;
             self.focus = true;
         }
+    }
+
+    /// Returns the bar for the same conversation under another identity, with a new field.
+    pub(super) fn reopened(self) -> Self {
+        Self { focus: self.is_in_use(), ..self }
+    }
+
+    /// True if the bar is open and the user is typing into it.
+    pub(super) const fn is_in_use(&self) -> bool {
+        self.open && self.has_focus
     }
 
     /// Closes the bar and clears the search.
@@ -107,6 +119,7 @@ pub(super) fn show(
         (enter && !input.modifiers.shift, enter && input.modifiers.shift)
     });
     let typing = field.has_focus() || field.lost_focus();
+    memory.has_focus = typing;
     if let Some(at) = known {
         // Results are ordered newest first.
         if above || typing && older {

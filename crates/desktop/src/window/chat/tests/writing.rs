@@ -237,3 +237,25 @@ fn keys_stay_in_the_search_of_the_emoji_picker() {
     assert_eq!(window.state().state.notes.draft(&bob_id()), "🥑");
     assert_eq!(window.state().node.messages.len(), 2);
 }
+
+#[test]
+fn a_key_change_leaves_typing_in_the_search_bar() {
+    use tortalk_node::control::event::{EventLine, NodeEvent};
+    let mut window = open_chat(numbers(2, 0));
+    press(&mut window, Modifiers::COMMAND, Key::F);
+    window.event(Event::Text("Num".into()));
+    window.run();
+
+    let (now, state) = (crate::state::PersonId::new("b1b1b1b1"), &mut window.state_mut().state);
+    let mut bob = state.people[&bob_id()].clone();
+    (bob.id, bob.previous_id) = (now.clone(), Some(bob_id()));
+    state.people.insert(now.clone(), bob);
+    let (identity, before) = (now.as_str().into(), bob_id().as_str().into());
+    let event = NodeEvent::ContactMoved { identity, name: "Bob".into(), before };
+    state.handle_event(crate::state::BackendEvent::Node(EventLine { at: 0, event }));
+    window.run_steps(2);
+    window.event(Event::Text("ber".into()));
+    window.run_steps(2);
+    let state = &window.state().state;
+    assert_eq!((&*state.search.query, state.notes.draft(&now)), ("Number", ""));
+}
