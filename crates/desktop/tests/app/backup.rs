@@ -110,6 +110,8 @@ fn an_open_profile_is_replaced_from_the_settings_or_reopened() {
     bob.request(Request::Send { to: "Alice".into(), text: "Are you back?".into() });
     alice.click("Back");
     alice.wait_for("Are you back?");
+    // The message can be shown before the status has arrived.
+    alice.until("the status", |alice| alice.app().state().status.is_some());
     assert_eq!(alice.app().state().me.name, "Renamed");
 
     go_to(&mut alice, "Restore from a backup");
