@@ -24,7 +24,7 @@ doctor-contact-unconfirmed =
     Wenn die Person online war, tauscht unter „Kontakt hinzufügen“ neue Einladungen aus. Bei eingeschaltetem Schutz braucht das ein Relay oder ein Netzwerk, dem ihr beide vertraut.
 doctor-contact-no-key =
     Kein aktueller Schlüssel von { $name } ist bekannt, deshalb warten Nachrichten.
-    Wenn die Person online war, tauscht unter „Kontakt hinzufügen“ neue Einladungen aus.
+    Prüfe zuerst die Uhr dieses Computers. Wenn die Person online war, tauscht unter „Kontakt hinzufügen“ neue Einladungen aus.
 doctor-contact-unanswered =
     { $name } hat seit mehr als einem Tag nicht geantwortet.
     Wenn die Person online war, tauscht unter „Kontakt hinzufügen“ neue Einladungen aus.

@@ -24,7 +24,7 @@ doctor-contact-unconfirmed =
     If they have been online, exchange fresh invites under “Add contact”. With Safety on, that needs a relay or a network that you both trust.
 doctor-contact-no-key =
     No current key of { $name } is known, so messages are waiting.
-    If they have been online, exchange fresh invites under “Add contact”.
+    Check this computer's clock first. If they have been online, exchange fresh invites under “Add contact”.
 doctor-contact-unanswered =
     { $name } has not answered for more than a day.
     If they have been online, exchange fresh invites under “Add contact”.

@@ -24,7 +24,7 @@ doctor-contact-unconfirmed =
     Si ha estado en línea, intercambien invitaciones nuevas en «Añadir contacto». Con Seguridad activada, hace falta un relé o una red en la que ambos confiéis.
 doctor-contact-no-key =
     No se conoce ninguna clave vigente de { $name }, así que los mensajes esperan.
-    Si ha estado en línea, intercambien invitaciones nuevas en «Añadir contacto».
+    Comprueba primero el reloj de este equipo. Si ha estado en línea, intercambien invitaciones nuevas en «Añadir contacto».
 doctor-contact-unanswered =
     { $name } lleva más de un día sin responder.
     Si ha estado en línea, intercambien invitaciones nuevas en «Añadir contacto».

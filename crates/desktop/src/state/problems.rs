@@ -50,6 +50,12 @@ impl State {
     }
 
     pub(super) fn on_problems(&mut self, problems: &[ContactProblem]) {
+        // The node lists none while it cannot write, and a revoked key would seem merely blocked.
+        let is_store_failing =
+            self.notice.as_ref().is_some_and(|notice| notice.scope == super::NoticeScope::Store);
+        if problems.is_empty() && is_store_failing {
+            return;
+        }
         (self.problems, self.predecessors) = Default::default();
         for problem in problems {
             let who = PersonId::new(&problem.identity);
@@ -66,7 +72,8 @@ impl State {
         match event {
             NodeEvent::ContactRevoked { .. }
             | NodeEvent::ContactRequest { .. }
-            | NodeEvent::WantsContact { .. } => return true,
+            | NodeEvent::WantsContact { .. }
+            | NodeEvent::StoreWorks => return true,
             NodeEvent::PeerDown { identity, .. }
                 if self.predecessors.contains_key(&PersonId::new(identity)) =>
             {
@@ -81,6 +88,13 @@ impl State {
             NodeEvent::State { identity, state, .. } => {
                 let waits = DeliveryState::parse(state) == DeliveryState::WaitingForKey;
                 identity == who.as_str() && (waits || self.problem_of(who).is_some())
+            }
+            // The receipt for a reaction, an edit or a deletion has no `state` event.
+            NodeEvent::MessageChanged { item, .. } => {
+                item.message.identity == who.as_str() && self.problem_of(who).is_some()
+            }
+            NodeEvent::Received { message } => {
+                message.identity == who.as_str() && self.problem_of(who).is_some()
             }
             NodeEvent::PeerNamed { identity, .. }
             | NodeEvent::PeerUp { identity, .. }

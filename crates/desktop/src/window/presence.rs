@@ -5,13 +5,16 @@ use std::net::{IpAddr, SocketAddr};
 use eframe::egui::Color32;
 use tortalk_client::strings::safety::{Reach, SafetySummary};
 use tortalk_node::control::protocol::{
-    ContactRelay, DirectState, ProblemKind, RelayState, Unreached, Visible,
+    ContactRelay, DeliveryState, DirectState, ProblemKind, RelayState, Unreached, Visible,
 };
 
 use super::{ViewContext, relay_status};
 use crate::design::theme::Tokens;
 use crate::state::Person;
 use crate::tr;
+
+/// The time within which a relay normally takes a message.
+const DEPOSIT_MS_MAX: u64 = 5_000;
 
 /// Returns the text and colour of the status line under a contact's name.
 pub(super) fn line(t: &Tokens, scene: ViewContext<'_>, person: &Person) -> (String, Color32) {
@@ -77,10 +80,14 @@ fn presence(t: &Tokens, scene: ViewContext<'_>, person: &Person) -> (&'static st
         ("talk-away-onion", t.soft)
     } else if person.relays == 0 || waits_for_tor {
         ("talk-away-friends", t.soft)
+    } else if scene.state.problem_of(&person.id) == Some(ProblemKind::NoKey) {
+        // Nothing can be encrypted, so nothing goes to a relay.
+        ("talk-away-relay-untried", t.warn)
     } else if relays.iter().any(|relay| relay.state == Some(RelayState::Up)) {
         let id = match direct {
             Some(DirectState::Waiting | DirectState::Connecting) => "direct-presence-pending",
             Some(DirectState::Failed) => "direct-presence-failed",
+            _ if has_stuck_message(scene, person) => "talk-away-relay-untried",
             _ => "talk-away-relay",
         };
         (id, t.soft)
@@ -191,12 +198,28 @@ fn is_waiting_for_tor(scene: ViewContext<'_>, person: &Person) -> bool {
     };
     !scene.state.relays_of(&person.id).iter().any(|relay| {
         is_up_on_this_host(relay)
-            || reach == Reach::Network && ip_if_up(relay).is_some_and(is_private)
+            || reach == Reach::Network
+                && (ip_if_up(relay).is_some_and(is_private)
+                    || host_if_up(relay).is_some_and(|host| host.ends_with(".local")))
     })
 }
 
 fn is_up_on_this_host(relay: &ContactRelay) -> bool {
-    ip_if_up(relay).is_some_and(|ip| ip.is_loopback())
+    ip_if_up(relay).is_some_and(|ip| ip.is_loopback()) || host_if_up(relay) == Some("localhost")
+}
+
+/// Returns the host of a relay, if the last attempt reached it.
+fn host_if_up(relay: &ContactRelay) -> Option<&str> {
+    let (host, _port) = relay.address.rsplit_once(':')?;
+    (relay.state == Some(RelayState::Up)).then_some(host)
+}
+
+/// True if the newest message has not left for a while, as when a reachable relay refuses it.
+fn has_stuck_message(scene: ViewContext<'_>, person: &Person) -> bool {
+    person.chat.last.as_ref().is_some_and(|last| {
+        last.message.delivery_state() == Some(DeliveryState::Queued)
+            && scene.now.saturating_sub(last.message.stored_at) > DEPOSIT_MS_MAX
+    })
 }
 
 /// Returns the IP address by which a relay is named, if the last attempt reached it.

@@ -83,6 +83,15 @@ fn a_tor_failure_is_explained_unprompted_with_a_remedy() {
 }
 
 #[test]
+fn the_explanation_of_a_failure_closes_when_tor_works_again() {
+    let mut window = open(populated_state());
+    update_safety(&mut window, starting(5, Some(HeldUp::Blocked)));
+    assert!(shows_text(&window, "Turn off"));
+    update_safety(&mut window, on(TorState::Working));
+    assert!(!shows_text(&window, "Turn off"));
+}
+
+#[test]
 fn a_connected_stranger_is_named_as_one() {
     let stranger = |digits: &str| WayLine {
         what: WayTo::Neighbour,

@@ -64,6 +64,8 @@ fn only_a_relay_on_a_trusted_network_takes_messages_without_tor() {
     for (address, trusted, line) in [
         ("192.168.1.7:8443", true, "messages go to their relay"),
         ("192.168.1.7:8443", false, "wait until Tor is connected"),
+        ("localhost:8443", false, "messages go to their relay"),
+        ("box.local:8443", true, "messages go to their relay"),
         ("198.51.100.7:8443", true, "wait for them or a mutual contact"),
     ] {
         let mut window = chat_with_relay(json!({ "address": address, "state": "up" }));
@@ -310,6 +312,28 @@ fn a_linked_contact_who_has_removed_the_user_is_not_shown_as_connected() {
     let response = Ok(Response::Problems { problems });
     state.handle_event(BackendEvent::Response(RequestTag::Problems, response));
     assert!(shows_text(&open(state), "Does not have you as a contact"));
+}
+
+#[test]
+fn a_message_without_a_key_is_not_said_to_go_to_a_relay() {
+    let mut window = chat_with_relay(json!({ "address": "relay.example:8443", "state": "up" }));
+    let problems =
+        vec![ContactProblem::new(id(BOB).as_str().into(), "Bob".into(), ProblemKind::NoKey)];
+    let response = Ok(Response::Problems { problems });
+    window.state_mut().state.handle_event(BackendEvent::Response(RequestTag::Problems, response));
+    window.run();
+    assert!(shows_text(&window, "Check this computer's clock"));
+    assert!(!shows_text(&window, "go to their relay"));
+}
+
+#[test]
+fn a_relay_that_does_not_take_a_message_is_not_said_to_get_it() {
+    let mut window = chat_with_relay(json!({ "address": "relay.example:8443", "state": "up" }));
+    let waiting = fixtures::message(BOB, 91, "hello?", 1, Some("queued"));
+    let bob = window.state_mut().state.people.get_mut(&id(BOB)).expect("a contact");
+    bob.chat.last = Some(Box::new(waiting.into()));
+    window.run();
+    assert!(shows_text(&window, "will try their relay"));
 }
 
 #[test]

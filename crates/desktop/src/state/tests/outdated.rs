@@ -136,3 +136,24 @@ fn an_opened_profile_is_not_said_to_be_open_elsewhere() {
     state.handle_event(BackendEvent::Opened { shared: false });
     assert!(!state.is_open_elsewhere);
 }
+
+#[test]
+fn a_problem_outlasts_a_full_disk_but_not_an_answer() {
+    let mut state = open();
+    state.handle_action(Action::Navigate(Page::Chat(bob())));
+    let report = |state: &mut State, problems| {
+        let problems = Ok(Response::Problems { problems });
+        state.handle_event(BackendEvent::Response(RequestTag::Problems, problems));
+    };
+    report(
+        &mut state,
+        vec![ContactProblem::new(BOB.into(), "Bob".into(), ProblemKind::Unanswered)],
+    );
+    state.show_error(NoticeScope::Store, NoticeText::Message("error-disk-full"));
+    report(&mut state, Vec::new());
+    assert_eq!(state.problem_of(&bob()), Some(ProblemKind::Unanswered));
+    for news in [event(NodeEvent::StoreWorks), received("here")] {
+        let request = Effect::Request(Request::Problems, RequestTag::Problems);
+        assert!(state.handle_event(news).contains(&request));
+    }
+}

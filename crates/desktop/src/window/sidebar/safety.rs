@@ -18,6 +18,8 @@ pub(super) struct SafetyFooterState {
     open: bool,
     /// True if Tor was not working in the last frame.
     failed: bool,
+    /// True if a failure opened the popup, which then closes when Tor works again.
+    is_unprompted: bool,
 }
 
 /// Renders the footer.
@@ -67,7 +69,11 @@ pub(super) fn show(
         memory.open = !on;
     }
     let failed = matches!(stand, SafetySummary::CutOff(_));
-    memory.open |= failed && !memory.failed;
+    memory.is_unprompted &= memory.open;
+    if failed && !memory.failed && !memory.open {
+        (memory.open, memory.is_unprompted) = (true, true);
+    }
+    memory.open &= !(memory.is_unprompted && matches!(stand, SafetySummary::On));
     memory.failed = failed;
     if memory.open {
         card(ui, rect, &shown.explanation(scene), on, scene, memory, out);
