@@ -217,7 +217,10 @@ fn the_latest_timer_line_names_the_timer_in_effect_if_that_differs() {
         panic!("no conversation")
     };
     (conversation.identity, conversation.timer_s) = (who.as_str().to_owned(), 0);
-    let response = Ok(Response::Conversation { conversation });
-    alice.inject_event(BackendEvent::Response(RequestTag::Chats, response));
-    alice.wait_for("You set disappearing messages to 1 hour (now: Off)");
+    // It is repeated, because a real response that is still in flight would replace it.
+    alice.until("the timer in effect", |alice| {
+        let response = Ok(Response::Conversation { conversation: conversation.clone() });
+        alice.queue_event(BackendEvent::Response(RequestTag::Chats, response));
+        alice.shows("You set disappearing messages to 1 hour (now: Off)")
+    });
 }

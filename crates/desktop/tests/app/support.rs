@@ -228,8 +228,13 @@ impl Window {
 
     /// Injects a backend event.
     pub(crate) fn inject_event(&mut self, news: BackendEvent) {
-        self.1.send(news);
+        self.queue_event(news);
         self.0.step();
+    }
+
+    /// Like [`Self::inject_event`], for the next frame.
+    pub(crate) fn queue_event(&self, news: BackendEvent) {
+        self.1.send(news);
     }
 
     /// True if animations are enabled.
