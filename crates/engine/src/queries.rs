@@ -262,7 +262,7 @@ impl<D: Driver> Engine<D> {
         while seen.insert(identity) {
             let contact = self.core.contact(&identity)?.ok_or_else(not_a_contact)?;
             match contact.recovery.ended {
-                _ if !is_tombstone(&contact) => {
+                _ if !is_tombstone(contact) => {
                     let contact = self.contact_line(&identity)?.ok_or_else(not_a_contact)?;
                     return Ok(Response::Contact { contact });
                 }
@@ -270,7 +270,7 @@ impl<D: Driver> Engine<D> {
                 _ => break,
             }
         }
-        Err(not_a_contact().into())
+        Err(not_a_contact())
     }
 
     fn safety_number(&mut self, who: &str) -> Result<Response, QueryError> {
