@@ -50,6 +50,9 @@ pub(crate) struct ContactState {
     pub(crate) resent_at: Vec<MonoMillis>,
     /// The same for open-ended resend requests.
     pub(crate) resent_open_at: Vec<MonoMillis>,
+    /// Counters of our current chain that the user cancelled before their card said whether they
+    /// understand a notice. After a restart, their resend request closes the gap instead.
+    pub(crate) unannounced: Vec<u64>,
     /// When they wrote their last open-ended resend request, by their clock.
     pub(crate) catch_up_sent_at: Option<UnixMillis>,
     /// Envelopes in the latest resend responses whose messages already have receipts, oldest
@@ -94,6 +97,7 @@ impl ContactState {
             gap_shown: 0,
             resent_at: Vec::new(),
             resent_open_at: Vec::new(),
+            unannounced: Vec::new(),
             catch_up_sent_at: None,
             resent: Vec::new(),
             store_is_new: false,

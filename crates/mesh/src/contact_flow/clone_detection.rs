@@ -205,6 +205,7 @@ impl Mesh {
         }
         for known in self.contact_book.all_mut() {
             known.contact.chain_id = ChainId::from_bytes(entropy::array(&mut *self.entropy));
+            known.unannounced.clear();
             known.contact.next_counter = 1;
             step.write(Write::PutContact(Box::new(known.contact.clone())));
         }

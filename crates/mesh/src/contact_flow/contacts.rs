@@ -6,6 +6,7 @@ use tortalk_keys::name;
 use tortalk_model::entropy;
 use tortalk_model::limits::RESEND_CONFIRMED_FOR;
 use tortalk_model::{ChainId, IdentityKey, Now};
+use tortalk_records::Placement;
 use tortalk_wire::ByeReason;
 
 use crate::contact_book::names::{UniqueName, is_blank, placeholder_name};
@@ -55,6 +56,10 @@ impl Mesh {
         known.intro_card = intro_card;
         self.contact_book.insert(identity, known);
         self.record_peer_clock(&identity, step.now);
+        // If they still have us as a contact, no request is stored that would list it again.
+        if step.store.conversation(&identity)?.placement == Placement::Deleted {
+            step.write(Write::SetPlacement { contact: identity, placement: Placement::Listed });
+        }
         // A contact who was removed a moment ago may still have a fetch schedule.
         self.relays.forget_card_fetch(&identity);
         self.contact_changed(step, &identity);
@@ -258,6 +263,7 @@ impl Mesh {
             self.links.clear_backoff_for(identity);
             // req: ACT-19
             self.send_timer_state(step, identity);
+            self.send_deferred_cancellation(step, identity);
         }
         // The read that we are waiting for may be stuck at a relay that they have left.
         if is_awaited && relays != kept {

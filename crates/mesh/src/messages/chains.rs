@@ -155,6 +155,19 @@ impl Mesh {
         }
     }
 
+    /// Sends the notice that had to wait for the contact's first card.
+    pub(crate) fn send_deferred_cancellation<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        contact: &IdentityKey,
+    ) {
+        let Some(known) = self.contact_book.get_mut(contact) else { return };
+        let mut counters = core::mem::take(&mut known.unannounced);
+        counters.sort_unstable();
+        counters.dedup();
+        self.send_cancellation(step, contact, counters);
+    }
+
     /// Sends a notice for these counters of our current chain.
     // req: DLV-36
     pub(super) fn send_cancellation<R: Read>(
@@ -163,7 +176,11 @@ impl Mesh {
         contact: &IdentityKey,
         mut counters: Vec<u64>,
     ) {
-        let Some(known) = self.contact_book.get(contact) else { return };
+        let Some(known) = self.contact_book.get_mut(contact) else { return };
+        if known.card.is_none() {
+            known.unannounced.append(&mut counters);
+            known.unannounced.truncate(CANCELLED_COUNTERS_MAX);
+        }
         // A released version would show the notice as content that it cannot display.
         let understands = |card: &Card| card.has_feature(FEATURE_CANCELLATION);
         if counters.is_empty() || !known.card.as_ref().is_some_and(understands) {

@@ -241,8 +241,11 @@ impl Mesh {
             let Some(signed) = signed.ok().filter(|s| s.fields().chain_id == chain_id) else {
                 continue;
             };
-            if DeliveryState::of(&message) == DeliveryState::Cancelled {
+            // It may have been delivered after the user cancelled it.
+            // req: DLV-17
+            if message.evidence.iter().any(|e| matches!(e, Evidence::Cancelled { .. })) {
                 cancelled.push(message.counter);
+                continue;
             }
             // req: DLV-33
             if !may_resend(step.now, &message) {
@@ -273,10 +276,6 @@ impl Mesh {
     ) -> Option<ResentMessage> {
         if !DeliveryState::of(message).is_final() {
             self.messages.queue_messages(vec![message.message_id], RetryCause::Time);
-            return None;
-        }
-        // req: DLV-17
-        if message.evidence.iter().any(|e| matches!(e, Evidence::Cancelled { .. })) {
             return None;
         }
         self.resend_confirmed(step, &message.contact, signed)

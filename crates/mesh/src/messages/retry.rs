@@ -263,7 +263,7 @@ impl Mesh {
         if DeliveryState::of(&message).is_final() {
             return Ok(Ok(Outcome::Done));
         }
-        self.cancel_delivery(step, &message)?;
+        self.take_back(step, &message)?;
         self.cancel_actions(step, &message_id)?;
         self.announce_cancellation(step, message);
         Ok(Ok(Outcome::Done))

@@ -163,6 +163,25 @@ fn a_deleted_text_is_purged_from_the_relay() {
     assert_eq!(shown(&net.world.people[BOB]), [""; 0]);
 }
 
+// req: ACT-12
+#[test]
+fn a_cancelled_text_is_purged_from_the_relay_with_its_edit() {
+    let mut net = RelayNet::pair([&[0], &[0]], 1);
+    net.allows_discards = true;
+    net.advance(SOON);
+    net.go_offline(BOB);
+    let message_id = net.world.send(ALICE, BOB, "at 8");
+    net.advance(SOON);
+    run(&mut net.world, ALICE, edit(message_id, "at 9"));
+    net.advance(SOON);
+    assert_eq!(net.world.state(ALICE, &message_id), DeliveryState::AtRelay);
+    run(&mut net.world, ALICE, Command::Cancel { message_id });
+    net.advance(SOON);
+    net.go_online(BOB);
+    net.advance(SOON);
+    assert_eq!(shown(&net.world.people[BOB]), [""; 0]);
+}
+
 #[test]
 fn clearing_stops_texts_but_still_delivers_deletions() {
     let (mut world, id) = with_text();

@@ -381,6 +381,50 @@ fn a_resend_after_a_restore_names_the_cancelled_messages() {
 
 // req: DLV-36
 #[test]
+fn a_text_that_was_cancelled_before_the_acceptance_is_not_reported_as_missing() {
+    let mut world = World::new(&["alice", "bob"]);
+    world.connect(0, 1);
+    world.run();
+    let (identity, name, text) = (world.identity(1), String::new(), "hello".into());
+    world.command(0, Command::AddContact { identity, name, invite: None, text }).expect("new");
+    let message_id = world.send(0, 1, "never mind");
+    world.command(0, Command::Cancel { message_id }).expect("ours");
+    let sent = world.send(0, 1, "one");
+    world.run();
+    let (identity, name, text) = (world.identity(0), String::new(), String::new());
+    world.command(1, Command::AddContact { identity, name, invite: None, text }).expect("new");
+    world.run();
+    for _ in 0..5 {
+        world.advance(MINUTE);
+    }
+    assert_eq!(world.state(0, &sent), DeliveryState::Delivered);
+    assert_eq!(gap_events(&world, 1), [] as [&Event; 0]);
+}
+
+// req: DLV-36
+#[test]
+fn a_resend_names_a_message_that_was_delivered_although_it_was_cancelled() {
+    let mut world = World::pair();
+    let copy = world.people[1].copy_store();
+    let message_id = world.send(0, 1, "too late");
+    world.command(0, Command::Cancel { message_id }).expect("ours");
+    world.run();
+    assert_eq!(world.state(0, &message_id), DeliveryState::Delivered);
+    world.send(0, 1, "one");
+    world.run();
+    world.cut_all();
+    world.restore(1, copy);
+    world.connect(0, 1);
+    world.run();
+    for _ in 0..12 {
+        world.advance(MINUTE);
+    }
+    let resent = Event::SentAgain { contact: world.identity(1), count: 1 };
+    assert_eq!((gap_events(&world, 0), gap_events(&world, 1)), (vec![&resent], vec![]));
+}
+
+// req: DLV-36
+#[test]
 fn a_contact_without_the_feature_bit_gets_no_cancellation_notice() {
     let puppet = Puppet::new(1);
     let (mut stage, _) = Harness::with_contact(&puppet);
