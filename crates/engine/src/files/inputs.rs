@@ -118,10 +118,11 @@ impl<D: Driver> Engine<D> {
         name: StorageName,
         event: TransferEvent,
     ) -> Result<(), StoreError> {
-        use FileStatus::{Active, Complete, Lost, Paused, Undecided};
+        use FileStatus::{Active, Complete, Lost, Paused, Removed, Undecided};
         let Some(mut file) = self.core.store.file(name)? else { return Ok(()) };
         let record = &mut file.record;
         let is_cancelled = record.their_state() == Some(&ReportState::Cancelled);
+        let is_withdrawn = record.our_state() == Some(&ReportState::Cancelled);
         // The user or the other side may have changed the record since the service read it.
         let state = match (event, record.status) {
             (TransferEvent::Started, Undecided) => {
@@ -157,6 +158,7 @@ impl<D: Driver> Engine<D> {
             (TransferEvent::Repeat, Undecided | Active | Paused) => return Ok(()),
             (TransferEvent::Repeat, status) => Some(match (record.role, status) {
                 (Role::Sender, Lost) => ReportState::Gone,
+                (Role::Sender, Removed) if !is_withdrawn => ReportState::Gone,
                 (Role::Sender, _) => ReportState::Cancelled,
                 (Role::Recipient, FileStatus::Cancelled) => ReportState::Declined,
                 (Role::Recipient, _) => ReportState::Complete,

@@ -84,6 +84,7 @@ impl<D: Driver> Engine<D> {
         use DeliveryState::{Cancelled, Delivered, Read, Saved};
         let (record, delivery) = (entry.attachment.as_ref(), entry.message.state);
         let (status, theirs) = (record.map(|r| r.status), record.and_then(Attachment::their_state));
+        let is_withdrawn = record.and_then(Attachment::our_state) == Some(&ReportState::Cancelled);
         let obstacle = match support(&self.core.mesh, &entry.message.contact) {
             Support::Available => None,
             Support::OldVersion => Some(FileWait::OldVersion),
@@ -99,6 +100,8 @@ impl<D: Driver> Engine<D> {
                 _ => FileState::Complete,
             },
             _ if is_inline => return Stored::Waiting(obstacle.unwrap_or(FileWait::Recipient)),
+            // The recipient asks again for a file that the user removed after it was received.
+            (Some(FileStatus::Removed), _) if !is_withdrawn => FileState::Removed,
             (None | Some(FileStatus::Cancelled | FileStatus::Removed), _) => FileState::Cancelled,
             (Some(FileStatus::Lost), _) => FileState::Gone,
             (_, Some(ReportState::Declined)) => FileState::Declined,

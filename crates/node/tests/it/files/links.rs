@@ -166,6 +166,18 @@ async fn a_removed_file_can_be_fetched_again_and_forwarded() {
     assert!(pair.alice.content(&back).await == bytes);
 }
 
+#[tokio::test(flavor = "multi_thread")]
+async fn a_file_that_both_have_removed_is_gone_and_not_cancelled() {
+    let pair = Pair::linked().await;
+    let (id, bytes) = pair.send(MIB).await;
+    pair.expect_received(&id, &bytes).await;
+    pair.alice.act("remove_file", &id).await;
+    pair.bob.act("remove_file", &id).await;
+    pair.bob.act("start_file", &id).await;
+    pair.bob.until_state(&id, FileState::Gone).await;
+    pair.alice.until_state(&id, FileState::Removed).await;
+}
+
 // req: ATT-22
 #[tokio::test(flavor = "multi_thread")]
 async fn a_sender_that_lost_the_last_report_gets_it_again() {
