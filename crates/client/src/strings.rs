@@ -261,8 +261,8 @@ pub fn relay(state: RelayState, reason: Option<Unreached>) -> String {
             "is on standby: another address of the same relay is in use"
         }
         _ if reason == Some(Unreached::PrivateAddress) => {
-            "is on a local network, which Tor cannot reach: trust that network, or use a relay on \
-             the internet"
+            "is on a local network, which Tor cannot reach: trust that network and name the \
+             relay by its IP address, or use a relay on the internet"
         }
         RelayState::Unreachable | RelayState::Full if let Some(words) = refusal(reason) => words,
         RelayState::Unreachable => {

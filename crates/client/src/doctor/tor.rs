@@ -208,8 +208,8 @@ pub(super) fn check(safety: &Safety, found: &mut Findings) {
     for relay in safety.ways.iter().filter(|way| is_private_relay_over_tor(way)) {
         let said = says!(
             "local-relay",
-            "relay {url} is on a local network, which Tor cannot reach: trust that network, or use \
-             a relay on the internet",
+            "relay {url} is on a local network, which Tor cannot reach: trust that network and \
+             name the relay by its IP address, or use a relay on the internet",
             url = &*relay.name,
         );
         found.wrong(Check::Relay, said);

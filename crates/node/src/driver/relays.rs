@@ -1,7 +1,7 @@
 //! Connects the state machine to relay connections and to the configured relays.
 
 use tortalk_engine::{Core, format_relay_address, relay_state};
-use tortalk_keys::relay::{Authority, RelayAddress};
+use tortalk_keys::relay::{Authority, RelayAddress, RelayHost};
 use tortalk_mesh::Read as _;
 use tortalk_mesh::relay_io::RelayDown;
 use tortalk_model::limits::INVITE_RELAYS_MAX;
@@ -14,6 +14,7 @@ use super::NodeDriver;
 use crate::control::event::NodeEvent;
 use crate::control::protocol::{
     ContactRelay, NetworkLine, RelayLine, RelayOperator, RelayState, Safety, TorState, Unreached,
+    Way,
 };
 
 /// Relays whose last state is remembered. Contacts choose their relays, so this is bounded.
@@ -75,6 +76,8 @@ impl NodeDriver {
         let state = self.context.relay_states.get(&relay.key());
         let state =
             state.map(|&state| if state == RelayState::Full { RelayState::Up } else { state });
+        let state =
+            state.or(self.is_beyond_tor(&relay.authority()).then_some(RelayState::Unreachable));
         let failed = state.is_some_and(|state| state != RelayState::Up);
         // The attempt may have gone to another address of that relay, such as our own for it.
         let tried = self.context.relays.as_ref().and_then(|all| all.address_in_use(&relay.key()));
@@ -143,7 +146,18 @@ impl NodeDriver {
 
     /// Returns the reason a relay is unreachable or unused, if known.
     fn reason(&self, core: &Core, relay: &Authority) -> Option<Unreached> {
+        if self.is_beyond_tor(relay) {
+            return Some(Unreached::PrivateAddress);
+        }
         self.context.relays.as_ref()?.reason(relay, self.median_peer_time(core))
+    }
+
+    /// Returns true for a private address that Safety sends to Tor. Tor can take minutes to give up
+    /// on one, and the relay must not be shown as connecting meanwhile.
+    // req: TOR-66
+    fn is_beyond_tor(&self, relay: &Authority) -> bool {
+        let route = self.context.links.as_ref().map(|links| links.egress().planned_route(relay));
+        route == Some(Way::None) && matches!(relay.host(), RelayHost::Name(_))
     }
 
     /// Returns the login page of a captive portal that blocks one of the configured relays.
@@ -184,7 +198,7 @@ impl NodeDriver {
     pub(super) fn own_relays(&self, core: &Core) -> Result<Vec<RelayLine>, StoreError> {
         let relays = self.context.relays.as_ref();
         let is_unconfirmed = |(key, relays): (RelayKey, &Relays)| relays.is_unconfirmed(&key);
-        let state = |key: Option<RelayKey>, trouble: Option<RelayDown>| {
+        let state = |at: &Authority, key: Option<RelayKey>, trouble: Option<RelayDown>| {
             let known = key.and_then(|key| relays?.condition(&key));
             let unknown = trouble.map_or(RelayConnState::Connecting, RelayConnState::Down);
             match state_of(known.unwrap_or(unknown)) {
@@ -194,6 +208,7 @@ impl NodeDriver {
                 RelayState::Up if key.zip(relays).is_some_and(is_unconfirmed) => {
                     RelayState::Connecting
                 }
+                RelayState::Connecting if self.is_beyond_tor(at) => RelayState::Unreachable,
                 state => state,
             }
         };
@@ -203,14 +218,16 @@ impl NodeDriver {
                 Some(address) if address.authority() != own.authority => {
                     (RelayState::Unreachable, Some(Unreached::Standby))
                 }
-                _ => (state(own.key, own.trouble), self.reason(core, &own.authority)),
+                _ => {
+                    (state(&own.authority, own.key, own.trouble), self.reason(core, &own.authority))
+                }
             };
             RelayLine { url: own.url.to_string(), state, reason, adopted: false }
         });
         let adopted = self.adopted_relays(core)?;
         let adopted = adopted.iter().map(|relay| RelayLine {
             url: format_relay_address(relay),
-            state: state(Some(relay.key()), None),
+            state: state(&relay.authority(), Some(relay.key()), None),
             reason: self.reason(core, &relay.authority()),
             adopted: true,
         });

@@ -84,3 +84,21 @@ fn the_route_of_a_closed_connection_is_not_shown() {
         assert_eq!(route(&mut node).0, "direct");
     }
 }
+
+// req: TOR-66
+#[test]
+fn a_private_relay_is_not_shown_as_connecting_while_tor_tries_it() {
+    let home = Home::new();
+    let profile = home.profile("p");
+    // A SOCKS port that never answers, like a Tor that is looking for an exit.
+    let socks = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
+    profile.settings(&format!(
+        "[server]\nsafety_mode = true\ntor_socks = \"socks5h://{}\"\n\
+         url = \"https://10.77.0.2:8443\"\n",
+        socks.local_addr().unwrap()
+    ));
+    let mut node = profile.start();
+    let relay = &node.request(json!({"do": "status"}))["ok"]["relays"][0];
+    assert_eq!(relay["state"], "unreachable");
+    assert_eq!(relay["reason"], "private_address");
+}
